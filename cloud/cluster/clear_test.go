@@ -20,5 +20,10 @@ func TestTheHospitalsMessagesInClearAreNamed(t *testing.T) {
 		if got := tc.join.Clear(); !slices.Equal(got, tc.want) {
 			t.Errorf("%s: %q pass in clear, want %q", name, got, tc.want)
 		}
+		for _, tc.join.Plaintext = range []bool{false, true} {
+			if want := len(tc.want) > 0 && !tc.join.Plaintext; tc.join.NeedsTLS() != want {
+				t.Errorf("%s, plaintext %t: want NeedsTLS to be %t", name, tc.join.Plaintext, want)
+			}
+		}
 	}
 }

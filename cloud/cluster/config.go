@@ -88,7 +88,6 @@ type Config struct {
 	SMS        *sms.Gateway  // the SMS provider; nil: SMSDir applies
 	SMSDir     string        // where a trial writes its messages; empty: no messages
 	Trial      bool          // nobody depends on this county, and its pages say so
-	Reopened   bool          // the process has closed the node by itself, and opens it again
 	Theme      string
 	Small      bool           // the machine has little memory to give: a desk, a test
 	Disk       store.DiskSize // of which photos leave the records their part
@@ -124,6 +123,8 @@ type HospitalConfig struct {
 	From callers.Machines
 	// TLS is what both sides show and believe, in both directions; nil: messages are in clear.
 	TLS *tls.Config
+	// Plaintext is the operator's statement that the hospital has no TLS.
+	Plaintext bool
 	// Profiles translate the dialects of its systems; nil: the default dialect.
 	Profiles *profile.Set
 	// WST846 is the second transport; nil: MLLP only.
@@ -131,6 +132,9 @@ type HospitalConfig struct {
 	// PACS has the images of its reports; nil: none are fetched.
 	PACS *pacs.Client
 }
+
+// NeedsTLS reports whether messages cross a network in clear, although the operator has not chosen that.
+func (h *HospitalConfig) NeedsTLS() bool { return !h.Plaintext && len(h.Clear()) > 0 }
 
 // Clear lists the addresses at which messages leave this machine, or come to it, in clear.
 func (h *HospitalConfig) Clear() (out []string) {

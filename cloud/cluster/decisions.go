@@ -14,8 +14,11 @@ func (n *Node) watchDecisions(ctx context.Context) error {
 	for {
 		if n.Decisions != nil {
 			open := n.Decisions()
-			if due, _ := n.ledger.EncryptionDue(); due { // a ledger that cannot be read shows in the node's status
+			if n.ledger.InClear() {
 				open = append(open, fleet.StoreInClear)
+			}
+			if !n.Trial && n.Hospital.NeedsTLS() {
+				open = append(open, fleet.HospitalInClear)
 			}
 			n.board.decisions.Store(&open)
 		}
@@ -23,6 +26,14 @@ func (n *Node) watchDecisions(ctx context.Context) error {
 			return err
 		}
 	}
+}
+
+// reportedLevel is zero until this node knows its decisions, so that xyctl upgrade finish cannot overtake them.
+func (n *Node) reportedLevel() int {
+	if n.Decisions != nil && n.board.decisions.Load() == nil {
+		return 0
+	}
+	return protocol.SupportedLevel()
 }
 
 func (n *Node) openDecisions() []fleet.Problem {

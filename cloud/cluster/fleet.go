@@ -182,6 +182,7 @@ func (n *Node) health() json.RawMessage {
 	if r := m.FirstToRunOut(); r.Known {
 		h.Runway = &fleet.Runway{Resource: r.Name, Days: r.Days}
 	}
+	h.Level = n.reportedLevel()
 	h.Faults = n.openDecisions()
 	storage, checks := n.ledger.Health().State, n.checkStatus()
 	for problem, has := range map[fleet.Problem]bool{

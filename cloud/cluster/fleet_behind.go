@@ -10,14 +10,34 @@ import (
 	"xiangyi/protocol/care/service/fleet"
 )
 
-// Awaited lists the stations for which xyctl upgrade finish waits.
+// Awaited lists what xyctl upgrade finish waits for.
 type Awaited struct {
 	Behind  []protocol.Site `json:"behind,omitempty"`  // not known to run the county's program
 	Sending []protocol.Site `json:"sending,omitempty"` // they run it, and may still hold Changes of their old program
+
+	Unheard   []string                   `json:"unheard,omitempty"`   // nodes whose new program has not reported yet
+	Decisions map[fleet.Problem][]string `json:"decisions,omitempty"` // the machines that have each
+	Records   []AwaitedPass              `json:"records,omitempty"`
 }
 
-// Any reports whether a station is awaited.
-func (a Awaited) Any() bool { return len(a.Behind)+len(a.Sending) > 0 }
+// Any reports whether anything is awaited.
+func (a Awaited) Any() bool {
+	return len(a.Behind)+len(a.Sending)+len(a.Unheard)+len(a.Decisions)+len(a.Records) > 0
+}
+
+// addDecisions notes the protections that a machine lacks.
+func (a *Awaited) addDecisions(m *fleet.Machine) {
+	for _, p := range m.Problems {
+		if !p.NeedsDecision() {
+			continue
+		}
+		if a.Decisions == nil {
+			a.Decisions = map[fleet.Problem][]string{}
+		}
+		a.Decisions[p] = append(a.Decisions[p], m.Name)
+		slices.Sort(a.Decisions[p])
+	}
+}
 
 // ParseSites splits a list such as "v02,v07".
 func ParseSites(list string) (out []protocol.Site) {
@@ -52,8 +72,15 @@ func awaitedAmong(all []fleet.Machine, leave []protocol.Site) (out Awaited, obst
 		}
 	}
 	for i := range all {
-		switch m, site := &all[i], protocol.Site(all[i].Name); {
-		case !m.IsBehind(), slices.Contains(leave, site):
+		m, site := &all[i], protocol.Site(all[i].Name)
+		if !m.Node && slices.Contains(leave, site) {
+			continue
+		}
+		out.addDecisions(m)
+		switch {
+		case m.Node && !m.RunsCurrentProgram():
+			out.Unheard = append(out.Unheard, m.Name)
+		case !m.IsBehind():
 		case m.RunsCurrentProgram():
 			out.Sending = append(out.Sending, site)
 		default:
@@ -62,5 +89,6 @@ func awaitedAmong(all []fleet.Machine, leave []protocol.Site) (out Awaited, obst
 	}
 	slices.Sort(out.Behind)
 	slices.Sort(out.Sending)
+	slices.Sort(out.Unheard)
 	return out, ""
 }

@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"xiangyi/protocol"
@@ -49,4 +50,35 @@ func (n *Node) runPass(ctx context.Context, pass care.UpgradePass) error {
 		n.Log.Warn("a pass left records as they were; the audit log has the refusals", "pass", pass.Name, "count", len(refused))
 	}
 	return n.ledger.CompletePass(ctx, pass.Name)
+}
+
+// AwaitedPass lists the old records that wait for one kind of decision.
+type AwaitedPass struct {
+	Effect string   `json:"effect"`
+	Items  []string `json:"items"`
+}
+
+// awaitedRecords asks each care.UpgradePass that is Awaited.
+func (n *Node) awaitedRecords(ctx context.Context, passes []care.UpgradePass) (out []AwaitedPass, _ error) {
+	for _, pass := range passes {
+		if !pass.Awaited {
+			continue
+		}
+		var items []care.UpgradeItem
+		err := n.ledger.View(ctx, func(r protocol.Reader) (err error) {
+			items, err = pass.Pending(n.local.Linked(r))
+			return err
+		})
+		if err != nil {
+			return nil, fmt.Errorf("list %s: %w", pass.Name, err)
+		}
+		awaited := AwaitedPass{Effect: pass.Effect}
+		for _, item := range items {
+			awaited.Items = append(awaited.Items, item.Note)
+		}
+		if len(items) > 0 {
+			out = append(out, awaited)
+		}
+	}
+	return out, nil
 }

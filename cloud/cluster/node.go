@@ -93,7 +93,7 @@ type Node struct {
 	blobChecks *scrub.Runner
 
 	settings      SettingsStatus
-	checkSettings func([]byte) error // nil: it ignores shared settings
+	mergeSettings MergeSettings // nil: it ignores shared settings
 
 	listeners []net.Listener
 	payment   net.Listener // one of them; nil: no payment providers
@@ -219,7 +219,6 @@ func (n *Node) ledgerOptions() ledger.Options {
 	o := ledger.Options{Node: n.Node(), Dir: n.Dir, Bind: n.Raft, TLS: nodesOnly(n.TLS), Keys: n.keys, Kinds: care.Kinds(n.roster),
 		Rand: n.Rand, Now: n.Now, Log: n.Log, Small: n.Small, Via: n.Via, Rejoin: n.Join, Checks: n.Checks}
 	o.TestRestore = n.TestRestore
-	o.PostponeEncryption = n.Reopened // shared settings reopen all nodes within a minute, at any time of day
 	if n.clock != nil {
 		o.Clock, o.Outvoted = n.clock.State, n.clockOutvoted
 	}

@@ -93,11 +93,14 @@ type SettingsStatus struct {
 	RestartDue bool     `json:"restartDue,omitzero"`  // it is about to restart with newer ones
 }
 
+// MergeSettings applies the given sections to the stored settings, which may be empty, and validates the result.
+type MergeSettings func(stored, given []byte) (merged []byte, err error)
+
 // FollowSettings makes Run end when the shared settings are no longer status.Wanted. running are those that the node
-// was opened with, and check validates new ones. Call it before Run.
-func (n *Node) FollowSettings(running SealedSettings, status SettingsStatus, check func(plain []byte) error) {
+// was opened with. Call it before Run.
+func (n *Node) FollowSettings(running SealedSettings, status SettingsStatus, merge MergeSettings) {
 	status.Running = running.Version()
-	n.settings, n.checkSettings = status, check
+	n.settings, n.mergeSettings = status, merge
 	if running == "" {
 		return
 	}
@@ -125,14 +128,10 @@ func (n *Node) watchSettings(ctx context.Context) error {
 
 // dueSettings are those with which the node should restart now, or none.
 func (n *Node) dueSettings(ctx context.Context) SealedSettings {
-	if n.checkSettings == nil || n.ledger.Learning() || n.ledger.Incomplete() {
+	if n.mergeSettings == nil || n.ledger.Learning() || n.ledger.Incomplete() {
 		return ""
 	}
-	var s nodes.Settings
-	err := n.ledger.View(ctx, func(r protocol.Reader) (err error) {
-		s, err = care.ReadOrNone[nodes.Settings](r, nodes.SettingsRef)
-		return err
-	})
+	s, err := n.ledgerSettings(ctx)
 	if err != nil {
 		return "" // a ledger that cannot be read shows in the node's status
 	}
@@ -141,6 +140,33 @@ func (n *Node) dueSettings(ctx context.Context) SealedSettings {
 		return ""
 	}
 	return sealed
+}
+
+func (n *Node) ledgerSettings(ctx context.Context) (s nodes.Settings, err error) {
+	err = n.ledger.View(ctx, func(r protocol.Reader) (err error) {
+		s, err = care.ReadOrNone[nodes.Settings](r, nodes.SettingsRef)
+		return err
+	})
+	return s, err
+}
+
+// mergedSettings goes by the ledger, since this node may not have restarted with the newest settings yet.
+func (n *Node) mergedSettings(ctx context.Context, given []byte) ([]byte, error) {
+	if n.ledger.Learning() || n.ledger.Incomplete() {
+		return nil, errors.New("this node is still receiving the county's records: use another, or try again later")
+	}
+	s, err := n.ledgerSettings(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("read the shared settings: %w", err)
+	}
+	if s.Sealed == "" {
+		return n.mergeSettings(nil, given)
+	}
+	stored, err := SealedSettings(s.Sealed).Open(&n.Secrets)
+	if err != nil {
+		return nil, err
+	}
+	return n.mergeSettings(stored, given)
 }
 
 func (n *Node) restartTurn() int {
@@ -155,16 +181,17 @@ func (n *Node) restartTurn() int {
 // applySettings serves xyctl settings apply, and answers with their version.
 func (n *Node) applySettings(w http.ResponseWriter, r *http.Request) {
 	const tooLarge = "the settings and their files are too large: about 45 KB fit after compression"
-	plain, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxSettings))
+	given, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxSettings))
 	if err != nil {
 		http.Error(w, tooLarge, http.StatusRequestEntityTooLarge)
 		return
 	}
-	if n.checkSettings == nil {
+	if n.mergeSettings == nil {
 		http.Error(w, "this node does not take shared settings", http.StatusConflict)
 		return
 	}
-	if err := n.checkSettings(plain); err != nil {
+	plain, err := n.mergedSettings(r.Context(), given)
+	if err != nil {
 		http.Error(w, "nothing was changed: "+err.Error(), http.StatusUnprocessableEntity)
 		return
 	}

@@ -106,11 +106,6 @@ func (n *Node) checkIn(ctx context.Context, raw []byte) (a escrow.Answer, err er
 	}
 	key := n.openEscrow(&report.Slot, holder)
 	defer clear(key)
-	upgrade, err := n.upgradeStatus(ctx)
-	if err != nil {
-		return a, err
-	}
-	a.Undoable = upgrade.Unfinished
 	a.Escrow, a.Opened = current.Public().Marshal(), key != nil
 	return a, nil
 }

@@ -46,7 +46,7 @@ type finishAnswer struct {
 	Status   UpgradeStatus
 }
 
-// finishUpgrade passes the request to the leader. Asking again is harmless, and tells which stations are awaited, or
+// finishUpgrade passes the request to the leader. Asking again is harmless, and tells what is awaited, or
 // how far the passes are.
 func (n *Node) finishUpgrade(w http.ResponseWriter, r *http.Request) {
 	var answer finishAnswer
@@ -56,6 +56,7 @@ func (n *Node) finishUpgrade(w http.ResponseWriter, r *http.Request) {
 }
 
 // answerFinish runs on the leader. The passes run once, so it waits for every station that is behind, except those to leave.
+// It also waits for every decision, so that a finished county has the protections of a new one.
 func (n *Node) answerFinish(ctx context.Context, leave []protocol.Site) ([]byte, error) {
 	status, err := n.upgradeStatus(ctx)
 	if err != nil {
@@ -75,19 +76,26 @@ func (n *Node) answerFinish(ctx context.Context, leave []protocol.Site) ([]byte,
 	if err != nil {
 		return nil, err
 	}
-	if obstacle != "" || awaited.Any() {
-		status.Awaited = awaited
-		return json.Marshal(finishAnswer{Obstacle: obstacle, Status: status})
+	if obstacle != "" {
+		return json.Marshal(finishAnswer{Obstacle: obstacle})
 	}
 	level, err := n.ledger.Level()
 	if err != nil {
 		return nil, fmt.Errorf("read the ledger level: %w", err)
 	}
-	var passes []string
-	for _, pass := range care.UpgradePasses(n.roster) {
-		if pass.DueFrom(level) {
-			passes = append(passes, pass.Name)
+	due := slices.DeleteFunc(care.UpgradePasses(n.roster), func(p care.UpgradePass) bool { return !p.DueFrom(level) })
+	if !awaited.Any() { // this reads many records, and a station's unsent ones count too
+		if awaited.Records, err = n.awaitedRecords(ctx, due); err != nil {
+			return nil, err
 		}
+	}
+	if awaited.Any() {
+		status.Awaited = awaited
+		return json.Marshal(finishAnswer{Status: status})
+	}
+	var passes []string
+	for _, pass := range due {
+		passes = append(passes, pass.Name)
 	}
 	if err := n.ledger.FinishUpgrade(ctx, passes); err != nil {
 		return nil, fmt.Errorf("finish the upgrade: %w", err)

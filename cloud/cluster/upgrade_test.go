@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"log/slog"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/seal"
 )
 
@@ -69,6 +71,51 @@ func TestAnUpgradeIsFinishedOnlyWhenEveryMemberRunsThisRelease(t *testing.T) {
 		if got, _, _ := strings.Cut(finishObstacle(upgraded(tt.layout, tt.old)), ":"); got != tt.want {
 			t.Errorf("%s: got %q, want %q", tt.layout, got, tt.want)
 		}
+	}
+}
+
+func TestFinishWaitsForEveryDecisionExceptAtStationsThatAreLeft(t *testing.T) {
+	current := fleet.Contact{Health: &fleet.Health{Level: protocol.SupportedLevel()}}
+	all := []fleet.Machine{
+		{Name: "n1", Node: true, Contact: current, Problems: []fleet.Problem{fleet.DiskLow, fleet.CAKeyMissing}},
+		{Name: "n2", Node: true, Contact: fleet.Contact{Health: &fleet.Health{}}},
+		{Name: "v01", Contact: current, Problems: []fleet.Problem{fleet.DeviceUnprotected}},
+		{Name: "v02", Contact: current, Problems: []fleet.Problem{fleet.DeviceUnprotected}},
+		{Name: "v03", Contact: current, Problems: []fleet.Problem{fleet.Offline}},
+	}
+	got, _ := awaitedAmong(all, []protocol.Site{"v02"})
+	want := Awaited{
+		Unheard:   []string{"n2"},
+		Decisions: map[fleet.Problem][]string{fleet.CAKeyMissing: {"n1"}, fleet.DeviceUnprotected: {"v01"}},
+	}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+	for i, waits := range []bool{true, true, true, true, false} {
+		if got, _ := awaitedAmong(all[i:i+1], nil); got.Any() != waits {
+			t.Errorf("waits for %s: %t", all[i].Name, got.Any())
+		}
+	}
+}
+
+func TestFinishWaitsForRecordsThatNeedADecision(t *testing.T) {
+	items := []care.UpgradeItem{{Note: "batch A"}}
+	pending := func(protocol.Reader) ([]care.UpgradeItem, error) { return items, nil }
+	c := newAgingCounty(t)
+	n := bareNode(c)
+	n.local, n.keys, n.carry = c.engine, seal.Derived(seal.Secrets{}), n.couriers()
+	n.board = newBoard(c.now())
+	n.roster = []care.Service{{Contributes: []care.Contribution{care.UpgradePass{Name: "unlisted", Pending: pending, Awaited: true}}}}
+	c.must(c.ledger.Raise(t.Context(), protocol.SupportedLevel()-1))
+	for _, waits := range []bool{true, false} {
+		answer, err := n.answerFinish(t.Context(), nil)
+		c.must(err)
+		status, err := n.upgradeStatus(t.Context())
+		c.must(err)
+		if status.Unfinished != waits || strings.Contains(string(answer), "batch A") != waits {
+			t.Errorf("want it to wait: %t; it answers %s", waits, answer)
+		}
+		items = nil
 	}
 }
 

@@ -10,9 +10,6 @@ import (
 	"xiangyi/replication/store"
 )
 
-// encryptionLevel is the first level at which no program runs that needs its files in clear.
-const encryptionLevel = 10
-
 // inClear reports whether this node's files show kinds, IDs and envelopes, as those of release 0.6 do.
 func (s *shelf) inClear() bool {
 	h, err := s.take()
@@ -23,24 +20,13 @@ func (s *shelf) inClear() bool {
 	return h.InClear()
 }
 
-// EncryptionDue reports whether this node's files are in clear although a start would encrypt them. That is not so
-// before the upgrade is finished.
-func (l *Ledger) EncryptionDue() (bool, error) {
-	if !l.shelf.inClear() {
-		return false, nil
-	}
-	level, err := l.Level()
-	return level >= encryptionLevel, err
-}
+// InClear reports whether this node's files are in clear, because its start could not convert them.
+func (l *Ledger) InClear() bool { return l.shelf.inClear() }
 
 // encryptRecords replaces records in clear with an encrypted copy, before the node serves. If no sound copy can be
 // made, the original serves, and the next start tries again.
 func (l *Ledger) encryptRecords() error {
-	due, err := l.EncryptionDue()
-	if err != nil {
-		return err
-	}
-	if !due || l.opts.PostponeEncryption {
+	if !l.shelf.inClear() || l.opts.keepClear {
 		return nil
 	}
 	l.log.Info("encrypting the store's files")

@@ -34,7 +34,7 @@ func filesShowing(t *testing.T, dir string, id protocol.ID) (files []string) {
 	return files
 }
 
-// startInClear starts a node whose files are as release 0.6 made them.
+// startInClear starts a node whose files are as release 0.6 made them. They stay so until c.tune is replaced.
 func (c *cluster) startInClear(id string) *member {
 	c.Helper()
 	l := &Ledger{opts: c.options(id)}
@@ -51,6 +51,12 @@ func (c *cluster) startInClear(id string) *member {
 	}
 	if err := s.close(); err != nil {
 		c.Fatal(err)
+	}
+	tune := c.tune
+	c.tune = func(o *Options) {
+		if o.keepClear = true; tune != nil {
+			tune(o)
+		}
 	}
 	return c.start(id)
 }
@@ -84,34 +90,23 @@ func TestFilesInClearAreEncryptedAtTheFirstStartAfterTheUpgrade(t *testing.T) {
 	if len(filesShowing(t, dir, telling.ID)) == 0 {
 		t.Fatal("the search does not find an ID in clear")
 	}
-	for _, level := range []int{encryptionLevel - 1, encryptionLevel} {
-		if err := c.leader().Raise(t.Context(), level); err != nil {
-			t.Fatal(err)
-		}
-		if due, err := c.leader().EncryptionDue(); err != nil || due != (level == encryptionLevel) {
-			t.Errorf("at level %d, due: %v, %v", level, due, err)
-		}
-		c.stop("n1")
-		crashes := map[string]string{}
-		c.tune = func(o *Options) {
-			o.step = func(step string) {
-				crashes[step] = filepath.Join(t.TempDir(), "n1")
-				if err := os.CopyFS(crashes[step], os.DirFS(dir)); err != nil {
-					t.Error(err)
-				}
+	c.stop("n1")
+	crashes := map[string]string{"none": dir}
+	c.tune = func(o *Options) {
+		o.step = func(step string) {
+			crashes[step] = filepath.Join(t.TempDir(), "n1")
+			if err := os.CopyFS(crashes[step], os.DirFS(dir)); err != nil {
+				t.Error(err)
 			}
 		}
-		m := c.start("n1")
-		if want := level < encryptionLevel; m.shelf.inClear() != want {
-			t.Fatalf("at level %d, in clear: %v", level, m.shelf.inClear())
-		}
-		expectRecord(t, m, telling)
-		if level == encryptionLevel {
-			c.stop("n1")
-			crashes["none"] = dir
-			expectEncryptedAfter(t, c, crashes)
-		}
 	}
+	m := c.start("n1")
+	if m.InClear() {
+		t.Fatal("the files are still in clear")
+	}
+	expectRecord(t, m, telling)
+	c.stop("n1")
+	expectEncryptedAfter(t, c, crashes)
 }
 
 // expectEncryptedAfter starts the node on each directory that a power cut could leave.
@@ -139,9 +134,6 @@ func TestOriginalServesIfItsEncryptedCopyIsDamaged(t *testing.T) {
 	dir := c.options("n1").Dir
 	c.startInClear("n1")
 	c.write(c.leader(), telling, "text")
-	if err := c.leader().Raise(t.Context(), encryptionLevel); err != nil {
-		t.Fatal(err)
-	}
 	c.stop("n1")
 	c.tune = func(o *Options) {
 		o.step = func(step string) {
@@ -172,23 +164,16 @@ func damageFirstBlock(t *testing.T, records string) {
 	}
 }
 
-func TestReceivedRecordsAreInClearOnlyIfTheNodesOwnWere(t *testing.T) {
+func TestReceivedRecordsAreEncrypted(t *testing.T) {
 	t.Parallel()
-	for _, inClear := range []bool{false, true} {
-		c := trimmed(t)
-		c.start("n1")
-		c.start("n2")
-		c.goOn(c.village("v01", 7), 70)
-		start := c.start
-		if inClear {
-			start = c.startInClear
-		}
-		m := start("n3")
-		c.settled()
-		c.taken("n3", 1)
-		if m.shelf.inClear() != inClear {
-			t.Errorf("in clear before: %v; after: %v", inClear, m.shelf.inClear())
-		}
-		c.stopAll()
+	c := trimmed(t)
+	c.start("n1")
+	c.start("n2")
+	c.goOn(c.village("v01", 7), 70)
+	m := c.startInClear("n3")
+	c.settled()
+	c.taken("n3", 1)
+	if m.InClear() {
+		t.Error("the received records are in clear")
 	}
 }

@@ -44,9 +44,6 @@ type Options struct {
 	// TestRestore runs the function TestRestore elsewhere, such as in a child process. Nil: in this process.
 	TestRestore func(ctx context.Context, backup io.Reader, dir string) error
 
-	// PostponeEncryption leaves files in clear as they are. Converting them takes about a minute for each GB.
-	PostponeEncryption bool
-
 	Timeouts  Timeouts
 	Checks    scrub.Budget   // of the background checks, a day
 	Log       *slog.Logger   // nil: slog.Default
@@ -55,8 +52,9 @@ type Options struct {
 	Transport raft.Transport // tests hand in their own network
 	Release   Release        // simulations play a program of another release; zero is this one
 
-	step    func(name string) // tests look at the disk between two steps
-	segment int               // tests make the log's files small; 0 is the usual
+	keepClear bool              // tests look into files that an old release made
+	step      func(name string) // tests look at the disk between two steps
+	segment   int               // tests make the log's files small; 0 is the usual
 }
 
 // Release is what a program knows that the one before it did not. Zero fields are this program's.

@@ -105,9 +105,7 @@ func (r *receiving) begin() {
 	out, in := io.Pipe()
 	r.in, r.done = in, make(chan error, 1)
 	go func() {
-		// A node whose files are in clear may still go back to release 0.6.
-		encrypt := !r.store.shelf.inClear()
-		err := dump.Load(store.CoreOptions{Dir: r.dir(), Keys: r.store.machine.keys, Encrypt: encrypt}, out)
+		err := dump.Load(store.CoreOptions{Dir: r.dir(), Keys: r.store.machine.keys, Encrypt: true}, out)
 		out.CloseWithError(errors.Join(err, dump.ErrDamaged))
 		r.done <- err
 	}()

@@ -24,13 +24,15 @@ type clinic struct {
 	WST846       *wst846.Config   `json:"wst846"`
 	PACS         pacs.Config      `json:"pacs"`
 	Organisation care.ID          `json:"organisation"`
-	Profiles     string           `json:"profiles"` // file of mapping profiles
-	From         callers.Machines `json:"from"`     // who speaks in its name at listen; empty: the machines of addr and records
-	TLS          boot.TLSFiles    `json:"tls"`      // ca signed what the hospital shows; without cert and key this node shows its own; without ca all is in clear
+	Profiles     string           `json:"profiles"`  // file of mapping profiles
+	From         callers.Machines `json:"from"`      // who speaks in its name at listen; empty: the machines of addr and records
+	TLS          boot.TLSFiles    `json:"tls"`       // ca signed what the hospital shows; without cert and key this node shows its own; without ca all is in clear
+	Plaintext    bool             `json:"plaintext"` // the hospital has no TLS
 }
 
 func (h *clinic) config(own boot.TLSFiles, key *safe.Key) (c cluster.HospitalConfig, err error) {
 	c = cluster.HospitalConfig{Addr: h.Addr, Records: h.Records, Listen: h.Listen, Organisation: h.Organisation, From: h.From}
+	c.Plaintext = h.Plaintext
 	if c.Profiles, err = profile.Load(h.Profiles); err != nil {
 		return c, fmt.Errorf("hospital.profiles: %w", err)
 	}

@@ -46,10 +46,8 @@ type file struct {
 		From   callers.Machines `json:"from"`
 	} `json:"admin"`
 	Pages boot.TLSFiles `json:"pages"` // the operator's own certificate for browsers
-	// PortalRoot serves browsers under the constrained root. It is false where they still trust tls.ca.
-	PortalRoot bool   `json:"portalRoot"`
-	Ops        string `json:"ops"`
-	Peers      []struct {
+	Ops   string        `json:"ops"`
+	Peers []struct {
 		ID     string `json:"id"`
 		Raft   string `json:"raft"`
 		Routes string `json:"routes"`
@@ -98,8 +96,7 @@ type file struct {
 
 	retiredKeys
 
-	path     string // of this file
-	reopened bool   // see cluster.Config
+	path string // of this file
 }
 
 func main() {
@@ -123,8 +120,8 @@ func (f *file) joinCredentials(key *safe.Key) func() ([]byte, error) {
 }
 
 func run(ctx context.Context, path string, log *slog.Logger) error {
-	for reopened := false; ; reopened = true {
-		if again, err := runOnce(ctx, file{path: path, reopened: reopened}, log); !again {
+	for {
+		if again, err := runOnce(ctx, file{path: path}, log); !again {
 			return err
 		}
 	}

@@ -11,6 +11,8 @@ type retiredKeys struct {
 	// Sites are stations that were set up without an enrolment code, as release 0.6 allowed. A certificate of the nodes'
 	// root admits each until it enrols. They cannot become admissions, which name a key that the county was never told.
 	Sites []protocol.Site `json:"sites"`
+	// PortalRoot has no effect. Without it, release 0.7 served browsers under tls.ca.
+	PortalRoot bool `json:"portalRoot"`
 }
 
 // Migrate converts the settings of release 0.6 and earlier, whether they are the node's own or shared.

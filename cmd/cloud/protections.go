@@ -17,9 +17,6 @@ func (f *file) protections(c *cluster.Config) error {
 		return err
 	}
 	c.Decisions = installed.Decisions
-	if !f.PortalRoot {
-		return nil
-	}
 	root, err := install.NewPortalRoot(&c.Secrets)
 	if err != nil {
 		return err

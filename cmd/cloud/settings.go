@@ -27,7 +27,7 @@ func (f *file) open(log *slog.Logger) (n *cluster.Node, err error) {
 	for _, sealed := range slices.Compact([]cluster.SealedSettings{wanted, working, ""}) {
 		status := cluster.SettingsStatus{Wanted: wanted.Version(), Fault: fault}
 		if n, err = f.openWith(sealed, &status, log); err == nil {
-			n.FollowSettings(sealed, status, f.checkShared)
+			n.FollowSettings(sealed, status, f.mergeShared)
 			return n, nil
 		}
 		_, damaged := errors.AsType[*ledger.DamageError](err)
@@ -63,7 +63,6 @@ func (f *file) openWith(sealed cluster.SealedSettings, status *cluster.SettingsS
 	if err := merged.sealSecrets(log); err != nil {
 		return nil, err
 	}
-	c.Reopened = f.reopened
 	return cluster.Open(c)
 }
 
@@ -88,21 +87,45 @@ func (f *file) sharedDir() string {
 	return filepath.Join(cmp.Or(os.Getenv("RUNTIME_DIRECTORY"), filepath.Dir(f.Secrets)), "shared-settings-"+f.Node)
 }
 
-// checkShared loads new settings as a start would, without opening a port or calling anybody.
-func (f *file) checkShared(plain []byte) error {
-	var shared boot.Shared
-	if err := json.Unmarshal(plain, &shared); err != nil {
-		return fmt.Errorf("shared settings: %w", err)
+// errHospitalInClear refuses new settings. A node that has such settings already runs, and reports a fault.
+var errHospitalInClear = errors.New(`is required; if the hospital has no TLS, isolate the network and set "plaintext": true`)
+
+// mergeShared is the node's cluster.MergeSettings.
+func (f *file) mergeShared(stored, given []byte) ([]byte, error) {
+	var shared, change boot.Shared
+	if len(stored) > 0 {
+		if err := json.Unmarshal(stored, &shared); err != nil {
+			return nil, fmt.Errorf("the stored settings: %w", err)
+		}
 	}
+	if err := json.Unmarshal(given, &change); err != nil {
+		return nil, fmt.Errorf("shared settings: %w", err)
+	}
+	merged, err := shared.With(change)
+	if err != nil {
+		return nil, err
+	}
+	c, err := f.loadShared(merged)
+	if err != nil {
+		return nil, err
+	}
+	givesHospital := change.Sections["hospital"] != nil && merged.Sections["hospital"] != nil
+	if givesHospital && !c.Trial && c.Hospital.NeedsTLS() {
+		return nil, fmt.Errorf("hospital.tls: %w", errHospitalInClear)
+	}
+	return json.Marshal(merged)
+}
+
+// loadShared loads new settings as a start would, without opening a port or calling anybody.
+func (f *file) loadShared(shared boot.Shared) (c cluster.Config, _ error) {
 	dir, err := os.MkdirTemp(filepath.Dir(f.sharedDir()), "checking-settings-")
 	if err != nil {
-		return err
+		return c, err
 	}
 	defer os.RemoveAll(dir)
 	merged := &file{path: f.path}
 	if _, err := shared.Load(f.path, dir, true, merged); err != nil {
-		return err
+		return c, err
 	}
-	_, err = merged.config(slog.New(slog.DiscardHandler))
-	return err
+	return merged.config(slog.New(slog.DiscardHandler))
 }

@@ -27,11 +27,9 @@ type device struct {
 	Name        string  `json:"name"`
 	Secret      string  `json:"secret"`
 	Certificate string  `json:"certificate"` // SHA-256 of its own, in hex
-	Plaintext   *bool   `json:"plaintext"`   // true: it cannot speak TLS
+	Plaintext   bool    `json:"plaintext"`   // true: it cannot speak TLS
 	Terminal    care.ID `json:"terminal"`
 	Model       string  `json:"model"` // of a fixed-firmware device: an mqtt-json profile
-
-	exempt deviceExemption
 }
 
 func (d *device) broker() broker.Device {
@@ -39,8 +37,7 @@ func (d *device) broker() broker.Device {
 		Name:        d.Name,
 		Secret:      d.Secret,
 		Certificate: d.Certificate,
-		Plaintext:   d.Plaintext != nil && *d.Plaintext || d.exempt.plaintext,
-		NoSecret:    d.exempt.noSecret,
+		Plaintext:   d.Plaintext,
 	}
 }
 
@@ -52,38 +49,49 @@ func (d *device) hasCredential() bool {
 // portSetting is a key of the configuration whose value port.Open takes.
 type portSetting struct {
 	key     string
-	address *string
+	address string
 }
 
 func (f *file) ports() []portSetting {
 	all := []portSetting{
-		{"reader", &f.Reader}, {"scanner", &f.Scanner}, {"finger", &f.Finger}, {"face", &f.Face}, {"printers.slips", &f.Printers.Slips},
+		{"reader", f.Reader}, {"scanner", f.Scanner}, {"finger", f.Finger}, {"face", f.Face}, {"printers.slips", f.Printers.Slips},
 	}
 	for i := range f.Instruments {
-		all = append(all, portSetting{fmt.Sprintf("instruments[%d].port", i), &f.Instruments[i].Port})
+		all = append(all, portSetting{fmt.Sprintf("instruments[%d].port", i), f.Instruments[i].Port})
 	}
 	return all
 }
 
 // checkDevices refuses an address that cannot work, and a device for which anybody on the network could speak.
 func (f *file) checkDevices(r *boot.Report) {
-	exempt, err := f.readExemptions()
-	r.Add("devices", err)
 	for i := range f.Devices {
-		if d := &f.Devices[i]; !d.hasCredential() && !exempt.coversSecret(d) {
+		if d := &f.Devices[i]; !d.hasCredential() {
 			r.Add(fmt.Sprintf("devices[%d]", i), errors.New("needs a secret"))
 		}
 	}
 	for _, p := range f.ports() {
-		if *p.address == "" {
+		if p.address == "" {
 			continue
 		}
-		r.Add(p.key, port.Check(*p.address))
-		if !exempt.coversPort(*p.address) {
-			r.Add(p.key, port.CheckSources(*p.address))
-		}
+		r.Add(p.key, port.Check(p.address))
+		r.Add(p.key, port.CheckSources(p.address))
 	}
 	f.checkPrinters(r)
+}
+
+// unprotectedDevices names the devices that the running station refuses, each with the key that it lacks.
+func (f *file) unprotectedDevices() (out []string) {
+	for i := range f.Devices {
+		if d := &f.Devices[i]; !d.hasCredential() {
+			out = append(out, d.Name+" (secret)")
+		}
+	}
+	for _, p := range f.ports() {
+		if port.CheckSources(p.address) != nil {
+			out = append(out, p.address+" ("+p.key+")")
+		}
+	}
+	return out
 }
 
 func (f *file) checkPrinters(r *boot.Report) {

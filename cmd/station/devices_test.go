@@ -6,7 +6,6 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"os"
 	"os/exec"
 	"slices"
 	"strings"
@@ -22,7 +21,7 @@ func withDevices(t *testing.T) (b *box, monitor string) {
 		t.Skip("needs mosquitto_pub, and starts a station")
 	}
 	b = newBox(t)
-	b.at.Devices = []device{{Name: "tls", Secret: "s"}, {Name: "plain", Secret: "s", Plaintext: new(true)}, {Name: "open"}}
+	b.at.Devices = []device{{Name: "tls", Secret: "s"}, {Name: "plain", Secret: "s", Plaintext: true}, {Name: "open"}}
 	free, err := loopback.Free(1)
 	b.must(err)
 	instruments := fmt.Sprintf(`[{"name": "monitor", "model": "comen-nc5", "port": "listen:%s"}]`, free[0])
@@ -81,11 +80,12 @@ func listens(address string, patience time.Duration) bool {
 	return false
 }
 
-func TestANewStationRefusesDevicesWithoutSecretOrSource(t *testing.T) {
+func TestAStationRefusesAndReportsDevicesWithoutSecretOrSource(t *testing.T) {
 	b, monitor := withDevices(t)
 	for range 2 { // the second start finds a store, as an upgrade does
-		if unprotected := b.restart(); len(unprotected) > 0 {
-			t.Errorf("exempted: %v", unprotected)
+		refused := []string{"open (secret)", b.at.Instruments[0].Port + " (instruments[0].port)"}
+		if got := b.restart(); !slices.Equal(got, refused) {
+			t.Errorf("reported %v, want %v", got, refused)
 		}
 		if got, want := b.admitted(), []string{"tls/tls", "plain/tls", "plain/clear"}; !slices.Equal(got, want) {
 			t.Errorf("admitted %v, want %v", got, want)
@@ -100,40 +100,5 @@ func TestANewStationRefusesDevicesWithoutSecretOrSource(t *testing.T) {
 		if !strings.Contains(report, want) {
 			t.Errorf("the check lacks %q:\n%s", want, report)
 		}
-	}
-}
-
-func TestAnUpgradeKeepsDevicesDeliveringUntilTheyAreProtected(t *testing.T) {
-	b, monitor := withDevices(t)
-	b.at.Devices = slices.Delete(b.at.Devices, 1, 2)
-	b.restart()
-	b.stop()
-	b.must(os.Remove(b.at.exemptionsPath())) // release 0.6 leaves a store, and no list
-	if err := check(b.path("station.json")); err != nil {
-		t.Errorf("before the first start: %v", err)
-	}
-	want := []string{"tls (plaintext)", "open (secret)", "open (plaintext)", "listen:" + monitor + " (instruments[0].port)"}
-	if got := b.restart(); !slices.Equal(got, want) {
-		t.Errorf("reported %v, want %v", got, want)
-	}
-
-	b.at.Devices = append(b.at.Devices, device{Name: "later"})
-	b.restart()
-	if got, want := b.admitted(), []string{"tls/tls", "tls/clear", "open/tls", "open/clear"}; !slices.Equal(got, want) {
-		t.Errorf("admitted %v, want %v", got, want)
-	}
-	if !listens(monitor, time.Minute) {
-		t.Error("the monitor is locked out")
-	}
-
-	b.at.Devices = []device{{Name: "tls", Secret: "s", Plaintext: new(false)}, {Name: "open", Secret: "s", Plaintext: new(true)}}
-	b.at.Instruments[0].Port += ",127.0.0.1"
-	if got := b.restart(); len(got) > 0 {
-		t.Errorf("still reported: %v", got)
-	}
-	b.at.Devices[1].Secret = ""
-	b.restart()
-	if got, want := b.admitted(), []string{"tls/tls"}; !slices.Equal(got, want) {
-		t.Errorf("after the exemptions ended, admitted %v, want %v", got, want)
 	}
 }

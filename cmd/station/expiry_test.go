@@ -7,5 +7,5 @@ import (
 )
 
 func TestEveryConfiguredCertificateIsListed(t *testing.T) {
-	boottest.EveryCertificateIsListed(t, &file{}, "gm.cert", "mqtts.cert", "updates.anchors")
+	boottest.EveryCertificateIsListed(t, &file{}, "gm.cert", "mqtts.cert")
 }

@@ -65,8 +65,6 @@ type file struct {
 
 	manualCredentials
 	retiredBroker
-
-	unprotected []string // see migrateDevices
 }
 
 func main() {
@@ -89,9 +87,6 @@ func run(ctx context.Context, path string, log *slog.Logger) error {
 	limitMemory()
 	var f file
 	if err := boot.Load(path, &f); err != nil {
-		return boot.Explain(err, path, check)
-	}
-	if err := f.migrateDevices(); err != nil {
 		return boot.Explain(err, path, check)
 	}
 	opened, err := f.open(ctx, log)
@@ -152,7 +147,7 @@ func (f *file) config(ctx context.Context, opened station.Opened, log *slog.Logg
 		c.Instruments = append(c.Instruments, station.Instrument{
 			Placed: registry.Placed{Device: i.Name, Model: i.Model, Address: i.Port, Calibrated: i.Calibrated}, Terminal: i.Terminal})
 	}
-	c.Unprotected, c.Attached = f.unprotected, f.attachedPath()
+	c.Unprotected, c.Attached = f.unprotectedDevices(), f.attachedPath()
 	c.Mark = boot.StationMark(f.Papers, f.Secrets, string(f.Site))
 	var err error
 	if c.MQTTS, err = f.brokerCertificate(); err != nil {

@@ -117,8 +117,15 @@ func (m *manualCredentials) applyToEnrolled(c *station.Config) error {
 	return nil
 }
 
-// retiredUpdates has no effect. Release 0.6 copied the installed program into the programs' folder under this version;
-// that folder's state names the copy, which runs until a newer program is installed or fetched.
+// retiredUpdates has no effect.
 type retiredUpdates struct {
+	// Release 0.6 copied the installed program into the programs' folder under this version; that folder's state names
+	// the copy, which runs until a newer program is installed or fetched.
 	Version string `json:"version"`
+	Anchors string `json:"anchors"` // up to release 0.7, authorities whose updates needed no approval
+}
+
+// retiredBroker is the certificate that release 0.6 needed for TLS. It is still served, because devices trust it.
+type retiredBroker struct {
+	MQTTS pair `json:"mqtts"`
 }

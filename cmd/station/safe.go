@@ -37,7 +37,6 @@ func (f *file) open(ctx context.Context, log *slog.Logger) (station.Opened, erro
 	if err := f.moveManualKeystore(); err != nil {
 		return station.Opened{}, fmt.Errorf("move the keystore: %w", err)
 	}
-	started := time.Now()
 	ks, err := keystore.Open(keystore.Config{
 		Path:        f.Safe.File,
 		Credentials: f.sealable(f.Papers, f.Secrets),
@@ -48,10 +47,9 @@ func (f *file) open(ctx context.Context, log *slog.Logger) (station.Opened, erro
 			}
 			return f.wait(ctx, locked, log)
 		},
-		TrialPassed: func() bool { return f.Updates.trialPassed(f.Dir, started) },
-		Now:         time.Now,
-		Rand:        rand.Reader,
-		Log:         log,
+		Now:  time.Now,
+		Rand: rand.Reader,
+		Log:  log,
 	})
 	if err != nil {
 		return station.Opened{}, err

@@ -64,7 +64,7 @@ func newBox(t *testing.T) *box {
 	b.at.manualCredentials = manualCredentials{Site: "v01", Name: "青石村卫生站", Secrets: b.path("secrets.json"), CountyKey: b.path("county.pub")}
 	b.at.TLS, err = trust.Files(b.dir, "v01", "station")
 	b.must(err)
-	b.at.Devices = append(b.at.Devices, device{Name: "bp-1", Secret: "s", Plaintext: new(true), Terminal: "v01-kiosk"})
+	b.at.Devices = append(b.at.Devices, device{Name: "bp-1", Secret: "s", Plaintext: true, Terminal: "v01-kiosk"})
 	b.must(boot.WriteSecrets(b.at.Secrets, b.secret))
 	b.must(os.WriteFile(b.at.CountyKey, []byte(hex.EncodeToString(key.Public().Marshal())), 0o600))
 	return b

@@ -14,17 +14,15 @@ import (
 	"xiangyi/edge/station"
 	"xiangyi/edge/update"
 	"xiangyi/protocol/release"
-	"xiangyi/protocol/seal"
 )
 
 // updates is the part of the configuration that says where programs stand.
 type updates struct {
 	retiredUpdates
-	Home    string `json:"home" is:"file"`    // empty: "programs" in the data directory
-	Anchors string `json:"anchors" is:"file"` // certificates of those whose signers may make updates; empty: the county's security officer approves each
-	Ready   int    `json:"readySeconds"`
-	Good    int    `json:"goodSeconds"`
-	Look    int    `json:"lookSeconds"`
+	Home  string `json:"home" is:"file"` // empty: "programs" in the data directory
+	Ready int    `json:"readySeconds"`
+	Good  int    `json:"goodSeconds"`
+	Look  int    `json:"lookSeconds"`
 }
 
 // config is what the running station needs to know; a supervisor told it its version.
@@ -35,16 +33,6 @@ func (u *updates) config(dir string) (station.Updates, error) {
 	}
 	if own, err := os.Executable(); err == nil {
 		out.Built = update.BuildTime(own)
-	}
-	if u.Anchors == "" {
-		return out, out.Version.Check()
-	}
-	raw, err := os.ReadFile(u.Anchors)
-	if err != nil {
-		return out, fmt.Errorf("anchors of updates: %w", err)
-	}
-	if out.Anchors, err = seal.ParseCertificates(raw); err != nil {
-		return out, fmt.Errorf("anchors of updates %s: %w", u.Anchors, err)
 	}
 	return out, out.Version.Check()
 }
@@ -58,21 +46,6 @@ func (u *updates) watched(dir string) bool {
 	}
 	state, err := (&update.Home{Dir: u.home(dir)}).State()
 	return u.Home != "" || err != nil || state.Trial != nil
-}
-
-// trialPassed reports whether this program will stay. One that was installed by hand has no trial, and gets as long.
-func (u *updates) trialPassed(dir string, started time.Time) bool {
-	if time.Since(started) < seconds(u.Good, goodTime) {
-		return false
-	}
-	if os.Getenv(update.Version) == "" {
-		return true
-	}
-	state, err := (&update.Home{Dir: u.home(dir)}).State()
-	if err != nil {
-		return false
-	}
-	return state.Trial == nil
 }
 
 // prepare readies the programs' folder.

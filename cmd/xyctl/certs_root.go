@@ -15,9 +15,6 @@ import (
 	"xiangyi/protocol/care/service/nodes"
 )
 
-// portalRootKey is the key in cloud.json that makes a node serve browsers under the portal root.
-const portalRootKey = "portalRoot"
-
 const importRoot = "Before staff use a new name or address, export the root with xyctl certs root and import it into their browsers."
 
 // certsRoot prints the root for browsers, limited to the hosts in the nodes' certificates.

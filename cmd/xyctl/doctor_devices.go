@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/cloud/cluster"
 	"xiangyi/edge/intake"
 	"xiangyi/edge/station"
 	"xiangyi/protocol/care/service/equipment"
@@ -100,25 +99,11 @@ func ofDenied(paths []string, add func(code string, grave bool, what, do, whatZH
 	}
 }
 
-// ofUnprotected reports the devices that only an upgrade's exemption admits. Each entry names the key that it lacks.
+// ofUnprotected reports the devices that a station refuses. Each entry names the key that it lacks.
 func ofUnprotected(devices []string, add func(code string, grave bool, what, do, whatZH, doZH string)) {
 	for _, device := range devices {
-		add(string(fleet.DeviceUnprotected), true, "others on the network can send readings as a device: "+device,
+		add(string(fleet.DeviceUnprotected), true, "a device is refused, since others on the network could speak for it: "+device,
 			"set that in station.json and on the device, and restart the station",
-			"网内其他机器可以冒充仪器："+device, "在 station.json 和仪器上补上这一项，再重启卫生站")
+			"仪器可能被冒充，所以不予接入："+device, "在 station.json 和仪器上补上这一项，再重启卫生站")
 	}
-}
-
-// deviceDecisions names the stations that report unprotected devices. A station reports them once it is replaced: only it
-// has its configuration.
-func deviceDecisions(status *cluster.Status) (out []string) {
-	if status.Fleet == nil {
-		return nil
-	}
-	for _, m := range status.Fleet.Troubled {
-		if slices.Contains(m.Problems, fleet.DeviceUnprotected) {
-			out = append(out, m.Name+" has devices without a secret, TLS or a source address. They keep delivering; xyctl doctor there lists them.")
-		}
-	}
-	return out
 }

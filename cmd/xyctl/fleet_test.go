@@ -78,6 +78,10 @@ func TestSettingsReachEveryNodeAndADeadOneIsReported(t *testing.T) {
 	apply(`{"llm": {"url": "http://`+served(t, nil)+`/v1", "model": "m", "secret": "llm.secret"}}`, "llm.secret")
 	await("with: llm", 3, show...)
 
+	apply(`{}`, "has no section")
+	apply(`{"check": "http://127.0.0.1", "sms": null}`, "Removed:  sms")
+	await("with: check, llm", 3, show...)
+
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -85,12 +89,12 @@ func TestSettingsReachEveryNodeAndADeadOneIsReported(t *testing.T) {
 	defer taken.Close()
 	apply(fmt.Sprintf(`{"tv": {"listen": %q}}`, taken.Addr()), "exit 0")
 	await("failed here", 3, show...)
-	await("with: llm", 3, show...)
+	await("with: check, llm", 3, show...)
 
 	g.Nodes[0].Kill()
 	for _, n := range g.Nodes[1:] {
 		await("!! n1: A county node does not answer", 1, "doctor", n.Door)
 		await("do not load", 3, "doctor", n.Door)
 	}
-	apply(`{}`, "nothing was changed: n1 does not answer")
+	apply(`{"tv": null}`, "nothing was changed: n1 does not answer")
 }

@@ -128,7 +128,6 @@ func (s *setup) createCounty(kitFlag string) (node install.Node, kit string, err
 	if err != nil {
 		return node, "", err
 	}
-	config[portalRootKey] = true
 	export := func(path string) error {
 		n, err := openNodeAt(path)
 		if err != nil {

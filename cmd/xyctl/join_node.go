@@ -54,9 +54,6 @@ func (s *setup) joinNode(out io.Writer, text string) error {
 		return err
 	}
 	config["join"] = true
-	if slices.Contains(credentials.Settings, portalRootKey) { // otherwise the browsers do not have that root yet
-		config[portalRootKey] = true
-	}
 	if err := m.Commit(install.Cloud, s.apply(config)); err != nil {
 		return err
 	}
@@ -75,7 +72,9 @@ func (s *setup) joinNode(out io.Writer, text string) error {
 	if len(grant.Peers) == 1 {
 		fmt.Fprintln(out, "Add a third node now: a county of two stops when either fails.")
 	}
-	has := func(key string) bool { return config[key] != nil || key == "small" || key == "safe" }
+	has := func(key string) bool {
+		return config[key] != nil || slices.Contains([]string{"small", "safe", "portalRoot"}, key)
+	}
 	if missing := slices.DeleteFunc(credentials.Settings, has); len(missing) > 0 {
 		fmt.Fprintf(out, "The leader also configures %s. Add what applies to %s and restart this node.\n",
 			strings.Join(missing, ", "), m.Config(install.Cloud))

@@ -114,18 +114,3 @@ func backupMove(out io.Writer, args []string) error {
 		"  xyctl backup now --whole --node %s\n  xyctl backup kit --from OLD --out NEW\n", to, node.Ops)
 	return err
 }
-
-func certsSwitch(out io.Writer, args []string) error {
-	m, _, err := installedNode(args, noFlags)
-	if err != nil {
-		return err
-	}
-	if err := whileStopped(m, func() error {
-		return m.EditConfig(func(config map[string]any) { config[portalRootKey] = true })
-	}); err != nil {
-		return err
-	}
-	_, err = fmt.Fprintln(out, "Browsers now need the root from xyctl certs root. Once all nodes are switched, delete the root\n"+
-		`"Xiangyi county CA" from every browser: it can vouch for any website.`)
-	return err
-}

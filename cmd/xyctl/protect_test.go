@@ -44,7 +44,7 @@ func TestInitTakesNoPlaceOnTheDataDisk(t *testing.T) {
 
 func (in *installation) faults(machine string, codes ...string) {
 	in.Helper()
-	all := regexp.MustCompile(`\[(backups-on-data-disk|kit-on-node|keys-unsealed|root-unconstrained|trial-option|trial)\]`)
+	all := regexp.MustCompile(`\[(backups-on-data-disk|kit-on-node|keys-unsealed|trial-option|trial)\]`)
 	in.eventually("doctor's findings", func() error {
 		_, _, text := ctl("doctor", in.address(machine, 1))
 		var found []string
@@ -84,7 +84,7 @@ func TestUnprotectedCountyIsProtectedJoinedAndRecovered(t *testing.T) {
 	in.xyctl("n1", 0, "stopped", "stop")
 	in.configure("n1", map[string]any{"trial": false, "portalRoot": false, "smsDir": "sms"})
 	in.xyctl("n1", 0, "running", "start")
-	in.faults("n1", "backups-on-data-disk", "kit-on-node", "keys-unsealed", "root-unconstrained", "trial-option")
+	in.faults("n1", "backups-on-data-disk", "kit-on-node", "keys-unsealed", "trial-option")
 	in.xyctl("", 1, "[alarm-no-sms]", "doctor", in.address("n1", 1))
 	checklistSays("security", "只凭数据盘就能打开记录")
 	in.xyctl("n1", 0, "xyctl keys seal", "upgrade", "check")
@@ -96,7 +96,6 @@ func TestUnprotectedCountyIsProtectedJoinedAndRecovered(t *testing.T) {
 	in.xyctl("n1", 2, "same disk", "backup", "move", "--to", "elsewhere")
 	in.xyctl("n1", 0, "New backups", "backup", "move", "--to", disk+"/n1")
 	in.xyctl("n1", 0, "sealed to "+disk, "keys", "seal")
-	in.xyctl("n1", 0, "Browsers now", "certs", "switch")
 	in.faults("n1")
 	in.xyctl("n1", 0, ": ok", "config", "check")
 	in.xyctl("", 0, "backup: done", "backup", "now", "--whole", "--node", in.address("n1", 1))

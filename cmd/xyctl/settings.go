@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/boot"
+	"xiangyi/protocol"
 )
 
 // settingsApply sends integration settings to every node, through the one on this machine.
@@ -37,6 +38,12 @@ func settingsApply(out io.Writer, args []string) error {
 	if err != nil {
 		return err
 	}
+	if len(shared.Sections) == 0 {
+		return fmt.Errorf(`%s has no section. To remove one, set it to null, as in {"sms": null}`, files[0])
+	}
+	if level := runningStatus(node).Level; level > 0 && level < protocol.SupportedLevel() {
+		return fmt.Errorf("%s runs an earlier release, which would drop the other sections: replace its program first", node)
+	}
 	warnOfPlainFHIR(os.Stderr, files[0])
 	body, err := json.Marshal(shared)
 	if err != nil {
@@ -56,9 +63,17 @@ func settingsApply(out io.Writer, args []string) error {
 	if r.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s: %s", node, bytes.TrimSpace(said))
 	}
-	_, err = fmt.Fprintf(out, "Version %s replaces all shared settings.\n  Sections: %s\n  Files:    %s\n"+
+	var set, removed []string
+	for _, section := range slices.Sorted(maps.Keys(shared.Sections)) {
+		if shared.Removes(section) {
+			removed = append(removed, section)
+		} else {
+			set = append(set, section)
+		}
+	}
+	_, err = fmt.Fprintf(out, "Version %s changes these sections, and keeps all others.\n  Sections: %s\n  Files:    %s\n  Removed:  %s\n"+
 		"The nodes restart with it, 15 seconds apart. Then run xyctl doctor.\n",
-		said, listOrNone(slices.Sorted(maps.Keys(shared.Sections))), listOrNone(slices.Sorted(maps.Keys(shared.Files))))
+		said, listOrNone(set), listOrNone(slices.Sorted(maps.Keys(shared.Files))), listOrNone(removed))
 	return err
 }
 

@@ -152,7 +152,7 @@ func (p *programFile) pack(a release.About, signer seal.Authority) ([]byte, erro
 	return raw, nil
 }
 
-// updateVerify says whether a station with these anchors would take a package; and with --program, whether the program
+// updateVerify says whether a station that trusts these signers would take a package; and with --program, whether the program
 // that is installed is the one that was signed: a unit asks that before it starts one.
 func updateVerify(out io.Writer, args []string) error {
 	file, anchors, running, program, target := "", "", "", "", runtime.GOOS+"/"+runtime.GOARCH

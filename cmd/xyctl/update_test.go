@@ -44,7 +44,7 @@ func TestAnUpdateIsPackedAndVerified(t *testing.T) {
 		{"altered after it was signed", []string{"altered"}},
 		{"fetch it again", []string{"cut"}},
 		{"no update package", []string{"station"}},
-		{"among the station's anchors", []string{"p", "--anchors", "ca2.pem"}},
+		{"the county's update key", []string{"p", "--anchors", "ca2.pem"}},
 		{"stations do not go back", []string{"p", "--running=1.6.0", "--target=linux/amd64"}},
 		{"the release between them first", []string{"p", "--running=1.3.0", "--target=linux/amd64"}},
 		{"for other machines", []string{"p", "--running=1.4.0", "--target=linux/arm"}},

@@ -23,18 +23,18 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/seal"
 )
 
 // upgradeCheck reads a copy of the newest backup, because the running node may be of a release that knows no preview.
 func upgradeCheck(out io.Writer, args []string) (err error) {
-	var config, dir, in, aside, verified, language string
+	var config, dir, in, aside, language string
 	if err := options("upgrade check", args, func(f *flag.FlagSet) {
 		f.StringVar(&config, "config", "", "")
 		f.StringVar(&dir, "dir", "", "")
 		f.StringVar(&in, "in", "", "")
 		f.StringVar(&aside, "aside", "", "")
-		f.StringVar(&verified, "verified", "", "")
 		f.StringVar(&language, "lang", "en", "")
 	}); err != nil {
 		return err
@@ -54,7 +54,7 @@ func upgradeCheck(out io.Writer, args []string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
-	report, err := previewUpgrade(ctx, config, in, scratch, cluster.ParseSites(verified))
+	report, err := previewUpgrade(ctx, config, in, scratch)
 	if err != nil {
 		return err
 	}
@@ -72,7 +72,7 @@ func upgradeCheck(out io.Writer, args []string) (err error) {
 	return nil
 }
 
-func previewUpgrade(ctx context.Context, config, in, scratch string, verified []protocol.Site) (*upgradeReport, error) {
+func previewUpgrade(ctx context.Context, config, in, scratch string) (*upgradeReport, error) {
 	node, err := readNode(config)
 	if err != nil {
 		return nil, err
@@ -101,17 +101,20 @@ func previewUpgrade(ctx context.Context, config, in, scratch string, verified []
 	}
 	status := runningStatus(node.Ops)
 	report := &upgradeReport{
-		backup:   chain,
-		finished: finishedUpgrade(&status),
-		stations: stationCheck{configured: node.Sites, unused: unusedStations(&status), verified: verified},
+		backup:      chain,
+		finished:    finishedUpgrade(&status),
+		unprotected: machinesWith(&status, fleet.DeviceUnprotected),
 	}
-	report.decisions = append(report.decisions, deviceDecisions(&status)...)
+	report.checkBrowsers(&status)
 	err = withProgress("reading the backup", progress, func() error {
-		return preview.View(ctx, func(r protocol.Reader) error {
+		return preview.View(ctx, func(r protocol.Reader) (err error) {
 			if err := report.read(r, services); err != nil {
 				return err
 			}
-			return report.stations.read(r)
+			if status.Level < protocol.SupportedLevel() {
+				report.oldStations, err = oldStations(r, node.Sites)
+			}
+			return err
 		})
 	})
 	if err != nil {
@@ -211,7 +214,7 @@ func (u *upgradeReport) checkSpace(node *nodeFile, restored string) error {
 	if info, err := os.Stat(filepath.Join(node.Backups.Dir, u.backup.Whole)); err == nil {
 		backup = info.Size()
 	}
-	if u.reversible() {
+	if u.hasPacks() {
 		return u.needSpace(node.Backups.Dir, backup, "the next full backup")
 	}
 	return u.needSpace(node.Backups.Dir, 7*backup, "seven weekly and monthly backups")

@@ -2,8 +2,11 @@ package main
 
 import (
 	"fmt"
+	"slices"
 
+	"xiangyi/cloud/cluster"
 	"xiangyi/cmd/internal/install"
+	"xiangyi/protocol/care/service/fleet"
 )
 
 // checkInstallation lists the protections that this node lacks. The other nodes report theirs after the upgrade.
@@ -13,7 +16,34 @@ func (u *upgradeReport) checkInstallation(config string) error {
 		return err
 	}
 	for _, p := range node.Decisions() {
-		u.decisions = append(u.decisions, fmt.Sprintf("%s: %s. %s.", node.Name, inEnglish(p.Words()), inEnglish(p.Advice())))
+		u.decisions = append(u.decisions, describeDecision(node.Name, p))
 	}
 	return nil
+}
+
+func describeDecision(machines string, p fleet.Problem) string {
+	return fmt.Sprintf("%s: %s. %s.", machines, inEnglish(p.Words()), inEnglish(p.Advice()))
+}
+
+// checkBrowsers fails the check while a node of the last release reports that it serves browsers under the county CA.
+// The new program never does, so staff would meet a warning as soon as it starts.
+func (u *upgradeReport) checkBrowsers(status *cluster.Status) {
+	for _, node := range machinesWith(status, "root-unconstrained") {
+		u.missing = append(u.missing, "The portal root at "+node+": import what xyctl certs root prints into the staff's "+
+			"browsers, then run the installed xyctl certs switch there.")
+	}
+}
+
+// machinesWith names the nodes and stations that report a problem.
+func machinesWith(status *cluster.Status, p fleet.Problem) (names []string) {
+	if status.Fleet == nil {
+		return nil
+	}
+	for _, m := range status.Fleet.Troubled {
+		if slices.Contains(m.Problems, p) {
+			names = append(names, m.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
 }

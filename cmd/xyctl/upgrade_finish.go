@@ -6,8 +6,10 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -15,7 +17,7 @@ import (
 	"xiangyi/protocol"
 )
 
-// upgradeFinish waits for the stations, has the leader raise the ledger level, and waits for the passes over old records.
+// upgradeFinish waits for the stations and for all decisions, has the leader raise the ledger level, and waits for the passes over old records.
 func upgradeFinish(out io.Writer, args []string) error {
 	var node, leave string
 	if err := options("upgrade finish", args, func(f *flag.FlagSet) {
@@ -81,6 +83,18 @@ func finishProgress(status *cluster.UpgradeStatus) string {
 	}
 	if sites := status.Awaited.Sending; len(sites) > 0 {
 		fmt.Fprintf(&b, "Waiting for upgraded stations to pass their trial and send what they hold: %s.\n", joinSites(sites))
+	}
+	if nodes := status.Awaited.Unheard; len(nodes) > 0 {
+		fmt.Fprintf(&b, "Waiting for nodes to report: %s.\n", listOrNone(nodes))
+	}
+	if decisions := status.Awaited.Decisions; len(decisions) > 0 {
+		b.WriteString("Waiting for decisions:\n")
+		for _, p := range slices.Sorted(maps.Keys(decisions)) {
+			fmt.Fprintf(&b, "  - %s [%s]\n", describeDecision(listOrNone(decisions[p]), p), p)
+		}
+	}
+	for _, pass := range status.Awaited.Records {
+		fmt.Fprintf(&b, "Waiting for decisions. %s:\n  - %s\n", pass.Effect, strings.Join(pass.Items, "\n  - "))
 	}
 	return b.String() + "  If you interrupt this, the upgrade stays unfinished. To finish without a station, add --leave SITE,SITE.\n"
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"encoding/json"
-	"slices"
 	"strings"
 	"testing"
 
@@ -11,49 +10,36 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/fleet"
 )
 
-func TestUpgradeCheckNamesStationsBeforeReleaseSix(t *testing.T) {
-	const (
-		third = `{"at":"2026-12-01T08:00:00Z","cursor":500,"follower":"v.reactions"}`
-		fifth = `{"at":"2026-12-01T08:00:00Z","cursor":9,"follower":"v.reactions",` +
-			`"release":{"after":9,"at":"2026-12-01T08:00:00Z","level":7}}`
-		sixth = `{"at":"2026-12-01T08:00:00Z","cursor":9,"follower":"v.reactions",` +
-			`"later":[{"after":9,"at":"2026-12-01T08:00:00Z","level":9}],"release":{"at":"2026-12-01T08:00:00Z","level":7}}`
-	)
+func TestUpgradeCheckFailsForWhatTheUpgradeWouldBreak(t *testing.T) {
 	county := caretest.New(t, roster.Services()...).County()
-	var configured []protocol.Site
-	for site, cursor := range map[protocol.Site]string{
-		"third": third, "fifth": fifth, "sixth": sixth, "retired": fifth, "revoked": fifth, "new": "", "seen": "", "unused": "",
-	} {
-		configured = append(configured, site)
-		if cursor != "" {
-			county.Seed(protocol.Ref{Kind: care.KindCursor, ID: care.ID(site) + ".reactions"}, "", json.RawMessage(cursor))
-		}
+	const left, upgraded = `{"level":0}`, `{"level":10,"reported":"2027-01-08T08:00:00Z"}`
+	for site, record := range map[care.ID]string{"left": left, "retired": left, "upgraded": upgraded} {
+		county.Seed(protocol.Ref{Kind: "station-level", ID: site}, "", json.RawMessage(record))
 	}
-	for site, standing := range map[protocol.Site]care.Standing{"retired": care.Retired, "revoked": care.Revoked} {
-		county.Seed(care.AdmissionRef(site), "", &care.Admission{Site: site, Standing: standing})
-	}
-	status := cluster.Status{Stations: []cluster.StationStatus{{Site: "unused"}, {Site: "new", Uncounted: true}}}
-	check := stationCheck{configured: configured, unused: unusedStations(&status), verified: []protocol.Site{"seen", "fifth"}}
-	county.Look(check.read)
-	if !slices.Equal(check.tooOld, []string{"fifth", "third"}) || !slices.Equal(check.unknown, []string{"new"}) {
-		t.Errorf("too old: %v; unknown: %v", check.tooOld, check.unknown)
-	}
-	report := upgradeReport{stations: check}
-	for _, want := range []string{"fifth, third: release 0.5 or earlier", "Install the package there", "--verified new"} {
-		if !strings.Contains(report.String(), want) {
-			t.Errorf("want %q in\n%s", want, &report)
-		}
-	}
-	if !report.fails() {
-		t.Error("the check passes")
-	}
-
-	county.Look(func(r protocol.Reader) error {
-		if err := (&stationCheck{verified: []protocol.Site{"v99"}}).read(r); err == nil {
-			t.Error("--verified takes a station that does not exist")
-		}
-		return nil
+	county.Seed(care.AdmissionRef("retired"), "", &care.Admission{Site: "retired", Standing: care.Retired})
+	var old upgradeReport
+	county.Look(func(r protocol.Reader) (err error) {
+		old.oldStations, err = oldStations(r, []protocol.Site{"left", "retired", "upgraded", "new"})
+		return err
 	})
+
+	status := cluster.Status{Fleet: &cluster.FleetStatus{Troubled: []fleet.Machine{
+		{Name: "v01", Problems: []fleet.Problem{fleet.Offline}},
+		{Name: "v02", Problems: []fleet.Problem{fleet.DeviceUnprotected}},
+		{Name: "n1", Node: true, Problems: []fleet.Problem{"root-unconstrained"}},
+	}}}
+	var browsers upgradeReport
+	browsers.checkBrowsers(&status)
+	for want, report := range map[string]*upgradeReport{
+		"- left: older than release 0.7":  &old,
+		"- v02: devices without a secret": {unprotected: machinesWith(&status, fleet.DeviceUnprotected)},
+		"- The portal root at n1":         &browsers,
+	} {
+		if !strings.Contains(report.String(), want) || !report.fails() {
+			t.Errorf("want a failure with %q in\n%s", want, report)
+		}
+	}
 }

@@ -25,13 +25,14 @@ const (
 	thirdRelease  = "0.3"
 	fourthRelease = "0.4"
 	fifthRelease  = "0.5"
-	lastRelease   = "0.6"
+	sixthRelease  = "0.6"
+	lastRelease   = "0.7"
 )
 
-var releases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease, lastRelease}
+var releases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease, sixthRelease, lastRelease}
 
 // releaseAtLevel has the releases with a ledger level of their own.
-var releaseAtLevel = map[int]string{7: fourthRelease, 8: fifthRelease, 9: lastRelease}
+var releaseAtLevel = map[int]string{7: fourthRelease, 8: fifthRelease, 9: sixthRelease, 10: lastRelease}
 
 //go:embed upgrade_steps.txt
 var upgradeSteps string
@@ -47,15 +48,17 @@ type upgradeReport struct {
 	actions   []string                   // of the passes, each with its items
 	reviews   []string                   // likewise, of the items that are only listed
 	templates []string                   // that have no ID
-	decisions []string                   // each shows as a fault after the upgrade, until it is made
+	decisions []string                   // for which xyctl upgrade finish waits
 	missing   []string
-	stations  stationCheck
+
+	oldStations []protocol.Site
+	unprotected []string // stations with devices that lack protection
 
 	chineseSteps string // printed in place of the English ones
 }
 
 // fails reports whether something must be put right before the upgrade.
-func (u *upgradeReport) fails() bool { return len(u.missing)+len(u.stations.obstacles()) > 0 }
+func (u *upgradeReport) fails() bool { return len(u.missing)+len(u.stationObstacles()) > 0 }
 
 func (u *upgradeReport) read(r protocol.Reader, services []care.Service) (err error) {
 	u.status, err = cluster.ReadUpgrade(r)
@@ -103,8 +106,8 @@ func (u *upgradeReport) read(r protocol.Reader, services []care.Service) (err er
 	return nil
 }
 
-// reversible reports whether the county's release can be put back before finish, which is so since 0.3.
-func (u *upgradeReport) reversible() bool { return u.from != firstRelease && u.from != secondRelease }
+// hasPacks reports whether the county's release keeps photos in packs, and weekly and monthly backups: since 0.3.
+func (u *upgradeReport) hasPacks() bool { return u.from != firstRelease && u.from != secondRelease }
 
 // releaseOf tells the first three releases apart by what each writes when it starts, since all have one ledger level.
 func releaseOf(r protocol.Reader) (string, error) {
@@ -154,9 +157,12 @@ func (u *upgradeReport) addPass(pass care.UpgradePass, items []care.UpgradeItem)
 		acts = acts || item.Request.Name != ""
 		lines = append(lines, strings.TrimSpace(item.About.String()+"  "+item.Note))
 	}
-	if text := strings.Join(lines, "\n      "); acts {
+	switch text := strings.Join(lines, "\n      "); {
+	case pass.Awaited:
+		u.decisions = append(u.decisions, text)
+	case acts:
 		u.actions = append(u.actions, text)
-	} else {
+	default:
 		u.reviews = append(u.reviews, text)
 	}
 }
@@ -179,7 +185,10 @@ func (u *upgradeReport) migrations() (out []string) {
 	if len(u.indexes) > 0 && u.finished == nil {
 		out = append(out, "New indexes are built: "+listOrNone(u.indexes)+".")
 	}
-	if !u.reversible() {
+	if u.from != lastRelease {
+		out = append(out, "Each node and station encrypts its store's files at its first start, in about a minute for each GB.")
+	}
+	if !u.hasPacks() {
 		out = append(out, "Photos move into pack files, which release "+u.from+" cannot read. The FHIR index is rebuilt.")
 	}
 	return out
@@ -199,14 +208,15 @@ func (u *upgradeReport) String() string {
 	switch {
 	case !u.status.Unfinished:
 		fmt.Fprintf(&b, "The county is past release %s, and no upgrade waits to be finished.\n", lastRelease)
-	case u.reversible():
+	case u.from == lastRelease:
 		fmt.Fprintf(&b, "The county comes from release %s. Its programs can be put back, unless finish has run since this backup.\n", u.from)
 	default:
 		fmt.Fprintf(&b, "The county comes from release %s. Going back needs a backup: copy the whole backup location first.\n", u.from)
+		b.WriteString("Old and new programs cannot work together: stop all nodes, replace them, and then every station.\n")
 	}
 	section("Missing", u.missing)
-	section("Stations that hold up the upgrade", u.stations.obstacles())
-	section("Decisions, which show as faults until they are made", u.decisions)
+	section("Stations that hold up the upgrade", u.stationObstacles())
+	section("Decisions that finish waits for", u.decisions)
 	section("SMS templates to register", u.templates)
 	section("Migrations when the programs are replaced", u.migrations())
 	section("Changes to old records at finish", u.actions)

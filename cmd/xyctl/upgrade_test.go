@@ -25,7 +25,7 @@ func TestUpgradeCheckPrintsWhatAppliesToEachRelease(t *testing.T) {
 	for release, phrases := range map[string][]string{
 		firstRelease:  {"needs a backup", "pause the hospital's report feed", "MDM^T11", "!OpenID"},
 		secondRelease: {"needs a backup", "!report feed", "MDM^T11", "pack files", "New indexes", "!insurance bridge"},
-		thirdRelease:  {"can be put back", "!MDM^T11", "!pack files"},
+		thirdRelease:  {"needs a backup", "!MDM^T11", "!pack files"},
 	} {
 		services := roster.Services()
 		w := caretest.New(t, services...)
@@ -53,7 +53,8 @@ func TestUpgradeCheckListsOnlyThePassesThatWouldRun(t *testing.T) {
 	services := []care.Service{{Name: "pass", Contributes: []care.Contribution{
 		care.UpgradePass{Name: "identity.takeovers", Effect: "pass.7", Pending: oneItem},
 		care.UpgradePass{Name: "identity.narrowed-accounts", Effect: "pass.9", Pending: oneItem},
-		care.UpgradePass{Name: "unlisted", Effect: "pass.10", Pending: oneItem},
+		care.UpgradePass{Name: "signature.certificates", Effect: "pass.10", Pending: oneItem},
+		care.UpgradePass{Name: "unlisted", Effect: "pass.11", Pending: oneItem},
 	}}}
 	for _, tt := range []struct {
 		level   int
@@ -62,11 +63,12 @@ func TestUpgradeCheckListsOnlyThePassesThatWouldRun(t *testing.T) {
 	}{
 		{0, nil, []string{"no upgrade waits", "!pass."}},
 		{6, nil, []string{"pass.7", "pass.9", "pass.10"}},
-		{7, nil, []string{"from release 0.4. Its programs", "fee-rules", "!pass.7", "pass.9", "pass.10"}},
-		{8, nil, []string{"from release 0.5. Its programs", "!fee-rules", "权限表核对", "!pass.7", "pass.9"}},
+		{7, nil, []string{"from release 0.4. Going back needs", "fee-rules", "!pass.7", "pass.9", "pass.10"}},
+		{8, nil, []string{"from release 0.5. Going back needs", "!fee-rules", "权限表核对", "!pass.7", "pass.9"}},
 		{8, []string{"identity.takeovers"}, []string{"pass.7", "pass.9"}},
-		{9, nil, []string{"from release 0.6. Its programs", "!pass.7", "!pass.9", "pass.10"}},
-		{10, nil, []string{"!pass."}},
+		{9, nil, []string{"from release 0.6. Going back needs", "!pass.7", "!pass.9", "pass.10"}},
+		{10, nil, []string{"from release 0.7. Its programs", "!encrypts", "!pass.10", "pass.11"}},
+		{11, nil, []string{"!pass."}},
 	} {
 		county := caretest.New(t, services...).County()
 		county.Seed(protocol.LevelRef, "", &protocol.LedgerLevel{Level: tt.level, Passes: tt.left})
@@ -104,8 +106,7 @@ func TestReleaseOfACountyThatHasNotSweptYet(t *testing.T) {
 func TestUpgradeCheckKnowsOfAFinishAfterTheBackup(t *testing.T) {
 	services := roster.Services()
 	w := caretest.New(t, services...)
-	w.County().Seed(protocol.Ref{Kind: protocol.KindKind, ID: care.ID(ending.KindStep)}, "", &protocol.KindSpec{Kind: ending.KindStep})
-	w.BeforeUpgrade(func() {})
+	w.County().Seed(protocol.LevelRef, "", &protocol.LedgerLevel{Level: protocol.SupportedLevel() - 1})
 	answering := func(status any) string {
 		s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _ = json.NewEncoder(w).Encode(status) }))
 		t.Cleanup(s.Close)
@@ -143,6 +144,16 @@ func TestUpgradeCheckNamesMissingTemplatesAndSpace(t *testing.T) {
 	}
 	if len(report.missing) != 1 {
 		t.Errorf("missing: %v", report.missing)
+	}
+}
+
+func TestFinishSaysHowToMakeEachDecision(t *testing.T) {
+	decisions := map[fleet.Problem][]string{fleet.KeysUnsealed: {"n1", "n2"}, fleet.HospitalInClear: {"n1"}}
+	said := finishProgress(&cluster.UpgradeStatus{Unfinished: true, Awaited: cluster.Awaited{Decisions: decisions}})
+	for _, want := range []string{"n1, n2: The data disk alone opens the records. Run xyctl keys seal", "Configure hospital.tls"} {
+		if !strings.Contains(said, want) {
+			t.Errorf("want %q in\n%s", want, said)
+		}
 	}
 }
 

@@ -147,9 +147,6 @@ func speed(address string, m Mode) (string, Mode) {
 // open while it has nothing to say.
 func Calls(address string) bool { return strings.HasPrefix(address, "listen:") }
 
-// AnySource, in place of the source addresses, admits every caller.
-const AnySource = "*"
-
 // CheckSources refuses the address of an instrument that calls unless it says from where. Such instruments have no secret.
 func CheckSources(address string) error {
 	if !Calls(address) {
@@ -168,10 +165,10 @@ var errNoSource = errors.New("needs the device's own IP address after a comma, a
 
 // accept waits until an instrument calls.
 func (o *Opener) accept(ctx context.Context, host string) (io.ReadWriteCloser, error) {
-	host, list, _ := strings.Cut(host, ",")
-	if list == "" {
-		return nil, fmt.Errorf("open port: %w", errNoSource)
+	if err := CheckSources("listen:" + host); err != nil {
+		return nil, fmt.Errorf("open port: %w", err)
 	}
+	host, list, _ := strings.Cut(host, ",")
 	if o.door == nil {
 		var c net.ListenConfig
 		l, err := c.Listen(ctx, "tcp", host)
@@ -187,7 +184,7 @@ func (o *Opener) accept(ctx context.Context, host string) (io.ReadWriteCloser, e
 			o.leave()
 			return nil, fmt.Errorf("open port: %w", err)
 		}
-		if list == AnySource || slices.Contains(strings.Split(list, ","), caller(conn)) {
+		if slices.Contains(strings.Split(list, ","), caller(conn)) {
 			return conn, nil
 		}
 		_ = conn.Close()

@@ -27,7 +27,6 @@ type Device struct {
 	// password alone. To trust a device is to write it down here, to revoke it is to take it away.
 	Certificate string
 	Plaintext   bool // it may connect without TLS
-	NoSecret    bool // it is admitted although it has neither Secret nor Certificate
 }
 
 // Config of a broker.

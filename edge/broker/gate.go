@@ -122,7 +122,7 @@ func (d *Device) HasCredential() bool { return d.Secret != "" || d.Certificate !
 
 func (d *Device) admits(p *peer, password string) bool {
 	switch {
-	case !d.HasCredential() && !d.NoSecret:
+	case !d.HasCredential():
 		return false
 	case !p.encrypted && !d.Plaintext:
 		return false

@@ -26,8 +26,6 @@ type Config struct {
 
 	// Unlock gets the key of a locked keystore, which can take until somebody comes.
 	Unlock func(*safe.Safe) (*safe.Key, error)
-	// TrialPassed reports that this program will not be rolled back to one that needs clear keys.
-	TrialPassed func() bool
 
 	Now  func() time.Time
 	Rand io.Reader

@@ -33,7 +33,6 @@ type disk struct {
 	*testing.T
 	dir    string
 	county *seal.PrivateKey
-	passed bool // the trial
 }
 
 func newDisk(t *testing.T) *disk {
@@ -69,7 +68,6 @@ func (d *disk) config(unlock func(*safe.Safe) (*safe.Key, error)) Config {
 		Credentials: []string{d.path(keyFiles[0]), d.path(keyFiles[1])},
 		Others:      []string{d.path(keyFiles[2])},
 		Unlock:      unlock,
-		TrialPassed: func() bool { return d.passed },
 		Now:         time.Now,
 		Rand:        rand.Reader,
 		Log:         slog.New(slog.DiscardHandler),
@@ -144,14 +142,12 @@ func (d *disk) meetConditions(k *Keystore) {
 	d.must(k.Escrow(d.county.Public(), "v01/host"))
 	k.EscrowOpened()
 	d.must(k.Admit(doctor, login, password))
-	d.passed = true
 }
 
 func TestClearKeysStayUntilEveryConditionIsMet(t *testing.T) {
 	for awaited, undo := range map[fleet.Problem]func(*disk, *Keystore){
 		fleet.KeysAwaitSignIn: func(d *disk, k *Keystore) { d.must(k.Remove(k.Accounts())) },
 		fleet.KeysAwaitCounty: func(d *disk, k *Keystore) { d.must(k.Escrow(d.county.Public(), "v01/not-opened-yet")) },
-		fleet.KeysAwaitTrial:  func(d *disk, _ *Keystore) { d.passed = false },
 	} {
 		t.Run(string(awaited), func(t *testing.T) {
 			d := clearDisk(t)
@@ -164,7 +160,7 @@ func TestClearKeysStayUntilEveryConditionIsMet(t *testing.T) {
 			}
 			d.must(k.WriteFile(rand.Reader, d.path(keyFiles[0]), secretOf(keyFiles[0]))) // a renewal
 			if got := d.clearFiles(); !slices.Equal(got, keyFiles) {
-				t.Errorf("a rollback can read only %v", got)
+				t.Errorf("only %v are still in clear", got)
 			}
 		})
 	}
@@ -188,7 +184,7 @@ func TestPowerCutAtEachStepOfTheMigrationLosesNothing(t *testing.T) {
 		t.Run(fmt.Sprint("after step ", i+1), func(t *testing.T) {
 			image.T = t
 			if got := image.clearFiles(); i < beforeSealing && !slices.Equal(got, keyFiles) {
-				t.Errorf("a rollback can read only %v", got)
+				t.Errorf("only %v are still in clear", got)
 			}
 			unlock := nobody
 			if i == len(images)-1 {

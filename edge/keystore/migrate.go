@@ -18,8 +18,8 @@ import (
 //
 //  1. A key file is written beside the keystore.
 //  2. The keystore is written, with one slot that this file opens. So the station starts unattended, as before.
-//  3. The county's slot and staff slots are added, as at any station. Release 0.6 ignores all of this after a rollback.
-//  4. When nothing is awaited, the station's files are sealed.
+//  3. The county's slot and staff slots are added, as at any station.
+//  4. Once both have opened the keystore, so that nobody can be locked out, the station's files are sealed.
 //  5. The key file's slot is removed, and then the file.
 
 const (
@@ -100,7 +100,7 @@ func (k *Keystore) openWithKeyFile(stored *safe.Safe) (*safe.Key, error) {
 	return stored.Open(holder)
 }
 
-// EscrowOpened notes that a county whose upgrade is finished has opened the slot that is stored now.
+// EscrowOpened notes that the county has opened the slot that is stored now.
 func (k *Keystore) EscrowOpened() {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -125,22 +125,14 @@ func (k *Keystore) awaited() fleet.Problem {
 	case !k.escrowOpened:
 		return fleet.KeysAwaitCounty
 	}
-	return fleet.KeysAwaitTrial
-}
-
-// Committed reports whether this station can no longer go back to release 0.6: the county has finished its upgrade
-// and opened the slot, and the program is past its trial.
-func (k *Keystore) Committed() bool {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return k.escrowOpened && k.TrialPassed()
+	return ""
 }
 
 // Advance seals the keys that are in clear, once nothing is awaited. After a failure, the next start tries again.
 func (k *Keystore) Advance() {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.awaited() == fleet.KeysAwaitTrial && k.TrialPassed() {
+	if k.keepClear && k.awaited() == "" {
 		k.seal()
 	}
 }

@@ -24,10 +24,10 @@ const (
 // checkIn keeps the county able to unlock this station. A new source address shows as a new connection.
 func (s *Station) checkIn(ctx context.Context) error {
 	const never = -1
-	var renewed, due, repeat time.Time
+	var renewed, due time.Time
 	var stored []string // the county's addresses, which a locked station cannot read from its records
 	reported := never   // the uplink's count of connections at the last check-in
-	for fails, repeats := 0, 0; ; {
+	for fails := 0; ; {
 		county := s.known(ctx)
 		if time.Since(renewed) >= ticketInterval || !slices.Equal(county, stored) {
 			s.noteAddress(ctx)
@@ -38,14 +38,11 @@ func (s *Station) checkIn(ctx context.Context) error {
 		}
 		line := s.uplink.State()
 		unreported := line.Up && line.Connections != reported
-		asksAgain := line.Up && s.awaitsFinish() && time.Now().After(repeat)
-		if (unreported || asksAgain) && time.Now().After(due) {
+		if unreported && time.Now().After(due) {
 			s.noteAddress(ctx)
 			err := s.Unlock.CheckIn(ctx, county, s.Now())
 			if err == nil {
 				reported, due, fails = line.Connections, time.Now().Add(checkInInterval), 0
-				repeat = time.Now().Add(retry.Delay(checkInInterval, mostDoubt, repeats))
-				repeats++
 			} else if ctx.Err() == nil {
 				s.Log.Warn("the county may not be able to unlock this station", "err", err)
 				due = time.Now().Add(retry.Delay(lookTime, mostDoubt, fails))
@@ -56,12 +53,6 @@ func (s *Station) checkIn(ctx context.Context) error {
 			return err
 		}
 	}
-}
-
-// awaitsFinish reports whether something stays in clear until the county has finished its upgrade. Only the answer to
-// a check-in tells that.
-func (s *Station) awaitsFinish() bool {
-	return s.Keystore != nil && s.clearKeys() != "" && !s.Keystore.Committed()
 }
 
 // noteAddress gives the locked kiosk what the open one shows on its emergency page. Without records it keeps the name.

@@ -52,7 +52,7 @@ type Config struct {
 	Mark store.MarkStore // outside Dir; nil: a missing Dir is taken for a new one
 
 	Devices     []Device
-	Unprotected []string     // devices that an upgrade still admits without a secret, TLS or a source address
+	Unprotected []string     // devices that are refused for want of a secret or a source address
 	Instruments []Instrument // at serial ports and on TCP
 	Attached    string       // file of the devices that are added at the desk, which the fields here include; empty: none can be
 	Models      string       // folder of profiles of models that are not shipped; empty: none

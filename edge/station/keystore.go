@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/safe"
 )
@@ -87,4 +88,15 @@ func (s *Station) removeStaleSlots(ctx context.Context) error {
 		}
 	}
 	return s.Keystore.Remove(stale)
+}
+
+// clearKeys says what is awaited before a locked disk shows nothing. It is empty if nothing is.
+func (s *Station) clearKeys() (awaited fleet.Problem) {
+	if s.Keystore != nil {
+		awaited = s.Keystore.Awaited()
+	}
+	if awaited == "" && s.store.InClear() {
+		return fleet.StoreInClear
+	}
+	return awaited
 }

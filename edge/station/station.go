@@ -279,7 +279,6 @@ func (s *Station) Run(ctx context.Context) error {
 		run(s.checkIn)
 	}
 	run(s.tendKeystore)
-	run(s.encryptStore)
 	run(s.renewDocumentCertificate)
 	run(s.hear)
 	run(s.runMeasured)

@@ -20,8 +20,7 @@ import (
 type Updates struct {
 	Home    string
 	Version release.Version
-	Built   time.Time // of this program; zero: unknown
-	Anchors []seal.Certificate
+	Built   time.Time     // of this program; zero: unknown
 	Look    time.Duration // between two looks at what the county wants
 }
 
@@ -31,7 +30,7 @@ func (s *Station) openUpdates() {
 	}
 	s.updater = &update.Updater{
 		Home:    &update.Home{Dir: s.Updates.Home, Free: func() (uint64, uint64, error) { return s.Disk.Room(s.Updates.Home) }},
-		Running: s.Updates.Version, Built: s.Updates.Built, Target: runtime.GOOS + "/" + runtime.GOARCH, Anchors: s.Updates.Anchors,
+		Running: s.Updates.Version, Built: s.Updates.Built, Target: runtime.GOOS + "/" + runtime.GOARCH,
 		Order: s.order, Signer: s.updateSigner, Percent: s.percent, Read: s.readPackage, Busy: s.busy, Report: s.reportSoftware,
 		Pause: func(ctx context.Context) error { return protocol.Pause(ctx, s.Updates.Look) }, Now: s.Now, Log: s.Log,
 	}

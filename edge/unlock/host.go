@@ -29,8 +29,7 @@ type Host struct {
 
 	// Rebind stores the keystore's escrow slot for the county's present key and this host.
 	Rebind func(county seal.PublicKey, host string) error
-	// Proven is called when the county has opened the slot that the keystore has, and can no longer go back to a
-	// release that would not. It may be nil.
+	// Proven is called when the county has opened the slot that the keystore has. It may be nil.
 	Proven func() error
 }
 
@@ -121,7 +120,7 @@ func (h *Host) checkInOnce(ctx context.Context, county []string, now time.Time) 
 	if !answer.Opened || !bytes.Equal(slot.Public, answer.Escrow) {
 		return false, h.rebind(answer.Escrow)
 	}
-	if h.Proven == nil || answer.Undoable {
+	if h.Proven == nil {
 		return true, nil
 	}
 	return true, h.Proven()

@@ -1,7 +1,6 @@
 package update
 
 import (
-	"context"
 	"crypto/rand"
 	"testing"
 	"time"
@@ -21,19 +20,6 @@ func anotherAuthority(t *testing.T) []seal.Certificate {
 		t.Fatal(err)
 	}
 	return []seal.Certificate{other.Cert}
-}
-
-func TestAStationWithoutAnchorsTakesOnlyAnApprovedRelease(t *testing.T) {
-	v := newVillage(t)
-	signer := v.u.Anchors
-	v.u.Anchors, v.u.Signer = nil, func(context.Context) ([]seal.Certificate, error) { return signer, nil }
-	v.expect(fleet.Refused, 0, nil)
-	v.order.Approved = true
-	v.expect(fleet.Fetching, 0, nil)
-	v.now = v.now.AddDate(30, 0, 0)
-	v.expect(fleet.Refused, 0, nil) // the signer's certificate has ended
-	v.now, v.u.Anchors, v.order.Approved = time.Now(), anotherAuthority(t), true
-	v.expect(fleet.Refused, 0, nil) // an approval does not override the station's own anchors
 }
 
 func TestTheNewerOfInstalledAndFetchedVersionRuns(t *testing.T) {

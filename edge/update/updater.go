@@ -25,9 +25,8 @@ type Updater struct {
 	Running release.Version
 	Built   time.Time // of the running program, see BuildTime
 	Target  string
-	Anchors []seal.Certificate // authorities whose signers may make updates; none: a security officer approves each release
 	Order   func(context.Context) (fleet.Order, bool, error)
-	// Signer gives the county's update signer, or none. Without Anchors, an approved release must also be the pinned signer's,
+	// Signer gives the county's update signer, or none. A release must be approved and be the pinned signer's,
 	// and a station that has pinned none takes no release.
 	Signer func(context.Context) ([]seal.Certificate, error)
 	// Percent is how much of a package is here; Read gives a whole one.
@@ -189,14 +188,10 @@ func (u *Updater) objection(o *fleet.Order) string {
 	if u.Built.After(r.At) { // installed on site since, perhaps under a lower number
 		return fleet.ReasonNewer
 	}
-	if len(u.Anchors) == 0 && !o.Approved {
-		return "签名者不在本站信任的名单里，请安全管理员在“程序升级”里核准升级包"
+	if !o.Approved {
+		return "请安全管理员在“程序升级”里核准升级包"
 	}
-	signers := u.Anchors
-	if len(signers) == 0 {
-		signers = u.pinned
-	}
-	if len(signers) == 0 {
+	if len(u.pinned) == 0 {
 		return fleet.ReasonNoKey
 	}
 	raw, err := r.HeadBytes()
@@ -208,9 +203,9 @@ func (u *Updater) objection(o *fleet.Order) string {
 		err = release.ErrAltered
 	}
 	if err == nil {
-		err = h.Trusted(u.Now(), signers...)
+		err = h.Trusted(u.Now(), u.pinned...)
 	}
-	if errors.Is(err, release.ErrSigner) && len(u.Anchors) == 0 {
+	if errors.Is(err, release.ErrSigner) {
 		return "本站认的是另一把升级密钥。请先核实本县确实更换过密钥，再删除该站的 programs/signer.pem"
 	}
 	if err == nil {
@@ -221,7 +216,6 @@ func (u *Updater) objection(o *fleet.Order) string {
 	}
 	u.Log.Warn("an update is refused", "version", string(r.Version), "err", err)
 	for known, words := range map[error]string{
-		release.ErrSigner:    "签名者不在本站信任的名单里，请由受信任的机构签名",
 		release.ErrSignerNow: "签名证书已过期或尚未生效，请重新签名；也请核对本站时钟",
 		release.ErrTarget:    fleet.ReasonWrongTarget,
 		release.ErrOlder:     fleet.ReasonNewer,

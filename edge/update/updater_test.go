@@ -21,8 +21,9 @@ import (
 type village struct {
 	*testing.T
 	u       *Updater
-	raw     []byte // the package
-	came    int    // percent of it that is here
+	raw     []byte             // the package
+	came    int                // percent of it that is here
+	signer  []seal.Certificate // the county's
 	busy    bool
 	order   fleet.Order
 	ordered bool
@@ -38,9 +39,11 @@ func newVillage(t *testing.T) *village {
 	if err != nil {
 		t.Fatal(err)
 	}
-	v.order = fleet.Order{Rollout: "r1", Release: fleet.Release{Version: "1.5.0", Size: h.About.Size, Head: base64.StdEncoding.EncodeToString(v.raw[:n]),
+	v.order = fleet.Order{Rollout: "r1", Approved: true, Release: fleet.Release{Version: "1.5.0", Size: h.About.Size, Head: base64.StdEncoding.EncodeToString(v.raw[:n]),
 		Blob: care.Blob{Ref: "ref", Size: int64(len(v.raw))}}}
-	v.u = &Updater{Home: b.home, Running: "1.4.0", Target: "any", Anchors: []seal.Certificate{h.Signer},
+	v.signer = []seal.Certificate{h.Signer}
+	v.u = &Updater{Home: b.home, Running: "1.4.0", Target: "any",
+		Signer:  func(context.Context) ([]seal.Certificate, error) { return v.signer, nil },
 		Order:   func(context.Context) (fleet.Order, bool, error) { return v.order, v.ordered, nil },
 		Percent: func(string) int { return v.came },
 		Read:    func(string) ([]byte, error) { return v.raw, nil },
@@ -117,7 +120,8 @@ func TestWhatMayNotBeTakenIsSaidAndNotFetched(t *testing.T) {
 		spoil func(*village)
 		words string
 	}{
-		"not trusted":    {func(v *village) { v.u.Anchors = anotherAuthority(v.T) }, "签名者不在本站信任的名单里，请由受信任的机构签名"},
+		"not trusted":    {func(v *village) { v.signer = anotherAuthority(v.T) }, "本站认的是另一把升级密钥。请先核实本县确实更换过密钥，再删除该站的 programs/signer.pem"},
+		"not approved":   {func(v *village) { v.order.Approved = false }, "请安全管理员在“程序升级”里核准升级包"},
 		"expired":        {func(v *village) { v.now = v.now.AddDate(2, 0, 0) }, "签名证书已过期或尚未生效，请重新签名；也请核对本站时钟"},
 		"other machines": {func(v *village) { v.u.Target = "linux/arm64" }, "升级包不适用于这台机器，请换对应机型的升级包"},
 		"older":          {func(v *village) { v.u.Running = "1.6.0" }, fleet.ReasonNewer},
@@ -181,12 +185,11 @@ func TestAStationKeepsTheFirstSignerThatItSaw(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		signers, want := []seal.Certificate{v.u.Anchors[0], other.Cert}, fleet.Fetching
+		signers, want := []seal.Certificate{v.signer[0], other.Cert}, fleet.Fetching
 		if !ownFirst {
 			slices.Reverse(signers)
 			want = fleet.Refused
 		}
-		v.u.Anchors, v.order.Approved = nil, true
 		for _, signer := range signers {
 			v.u.Signer = func(context.Context) ([]seal.Certificate, error) { return []seal.Certificate{signer}, nil }
 			v.u.pinned = nil // as after a restart
@@ -197,8 +200,7 @@ func TestAStationKeepsTheFirstSignerThatItSaw(t *testing.T) {
 
 func TestAStationWithoutAPinnedKeyTakesNoApprovedRelease(t *testing.T) {
 	v := newVillage(t)
-	v.u.Anchors, v.order.Approved, v.came = nil, true, 100
-	v.u.Signer = func(context.Context) ([]seal.Certificate, error) { return nil, nil }
+	v.signer, v.came = nil, 100
 	if said := v.expect(fleet.Refused, 0, nil); said.Reason != fleet.ReasonNoKey {
 		t.Errorf("said %q", said.Reason)
 	}

@@ -17,6 +17,9 @@ type UpgradePass struct {
 	// Pending lists what is left to do. It is asked again after an interruption, so it leaves out what is done, or
 	// gives each request a Key.
 	Pending func(r protocol.Reader) ([]UpgradeItem, error)
+	// Awaited marks items that a person must decide: `xyctl upgrade finish` waits until Pending lists none. Effect
+	// then says how.
+	Awaited bool
 }
 
 func (UpgradePass) IsContribution() {}

@@ -26,7 +26,7 @@ var (
 	ErrFormat    = errors.New("this is no update package: fetch the file again, or pack it with this version of xyctl")
 	ErrCut       = errors.New("the package ends too early or has bytes behind its end: fetch it again")
 	ErrAltered   = errors.New("the package was altered after it was signed: do not use it, and ask its maker for another")
-	ErrSigner    = errors.New("this station does not take updates from the package's signer: have it signed by one whose authority is among the station's anchors")
+	ErrSigner    = errors.New("this station does not take updates from the package's signer: have it signed with the county's update key")
 	ErrSignerNow = errors.New("the signer's certificate does not count now: have the package signed again with one that does")
 	ErrTarget    = errors.New("the package is for other machines: take the one that was packed for this target")
 	ErrOlder     = errors.New("the package is not newer than what runs: stations do not go back in number; xyctl update stations gives an old program a new one")

@@ -33,10 +33,11 @@ type CoreOptions struct {
 	Salvage bool
 	// ReadOnly changes no file. Opening fails with ErrNeedsWrite if the records cannot be read as they lie.
 	ReadOnly bool
-	// Encrypt has a new directory's files encrypted whole. An existing one stays as it is: see InClear.
+	// Encrypt has a new directory's files encrypted whole. Open also converts an existing one, and OpenCore does not.
 	Encrypt bool
 
 	fileKey []byte // see withFileKey
+	convert bool   // see encryptClearFiles
 }
 
 // Core holds the records of one site. Reads may run at once; Update is serial.

@@ -89,6 +89,7 @@ type condition struct {
 // of the software asks for. A lost tail is no error: the station must go on.
 // Frozen and Alarm say so.
 func Open(o Options) (*DB, error) {
+	o.convert = o.Encrypt && !o.ReadOnly
 	o.CoreOptions = quiet(o.CoreOptions)
 	if o.Now == nil {
 		return nil, errors.New("open store: Now is required")

@@ -19,7 +19,7 @@ type badgerEngine struct {
 }
 
 func openBadger(o CoreOptions, failed func(error)) (*badgerEngine, error) {
-	if err := encryptIfRequested(o); err != nil {
+	if err := encryptClearFiles(o); err != nil {
 		return nil, fmt.Errorf("encrypt the store's files: %w", err)
 	}
 	return openChecked(o, failed)

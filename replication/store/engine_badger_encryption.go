@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"xiangyi/protocol/host/safe"
@@ -15,11 +16,8 @@ import (
 )
 
 // Row keys and envelopes name kinds, people and times. A disk can be stolen, so Badger encrypts its files
-// whole, below the sealed values. Two empty files in Badger's directory say how it stands.
-const (
-	encryptedPrefix = "ENCRYPTED-" // and a mark of the key
-	encryptFile     = "ENCRYPT"    // the next opening converts the files, which are in clear
-)
+// whole, below the sealed values. An empty file in Badger's directory, named with this and a mark of the key, says so.
+const encryptedPrefix = "ENCRYPTED-"
 
 // Beside the directory, during a conversion.
 const (
@@ -79,15 +77,19 @@ func (c *Core) InClear() bool {
 // InClear is that of the Core.
 func (d *DB) InClear() bool { return d.core.InClear() }
 
-// RequestEncryption has the next Open encrypt a store that is InClear. No older program can read it then.
-func (d *DB) RequestEncryption() error { return createEmpty(d.core.opts.Dir, encryptFile) }
+// holdsClearFiles is false for a directory that is missing or empty.
+func holdsClearFiles(dir string) bool {
+	entries, _ := os.ReadDir(dir) // opening it reports any other error
+	isMarker := func(e fs.DirEntry) bool { return strings.HasPrefix(e.Name(), encryptedPrefix) }
+	return len(entries) > 0 && !slices.ContainsFunc(entries, isMarker)
+}
 
-// encryptIfRequested replaces a directory in clear with an encrypted copy. Until that is complete and on the disk, the
+// encryptClearFiles replaces a directory in clear with an encrypted copy. Until that is complete and on the disk, the
 // original stays as it is. If no copy can be made, the original serves, and the next opening tries again.
-func encryptIfRequested(o CoreOptions) error {
+func encryptClearFiles(o CoreOptions) error {
 	next, old := o.Dir+encryptedSuffix, o.Dir+clearSuffix
-	requested := exists(filepath.Join(o.Dir, encryptFile))
-	if !requested && !exists(old) {
+	due := func() bool { return o.convert && holdsClearFiles(o.Dir) }
+	if !due() && !exists(old) {
 		return nil
 	}
 	unlock, locked := lsm.Lock(filepath.Dir(o.Dir))
@@ -95,7 +97,7 @@ func encryptIfRequested(o CoreOptions) error {
 		return errors.New("another process is doing so")
 	}
 	defer unlock()
-	if exists(filepath.Join(o.Dir, encryptFile)) { // again, under the lock
+	if due() { // again, under the lock
 		if err := copyEncrypted(o, next); err != nil {
 			o.Log.Error("the store's files stay in clear", "error", err)
 			return os.RemoveAll(next)

@@ -28,7 +28,7 @@ func filesShowingVisits(t *testing.T, dir string) (files []string) {
 	return files
 }
 
-// clearStation is a closed store as release 0.6 left it, whose encryption has been requested.
+// clearStation is a closed store as release 0.6 left it.
 func clearStation(t *testing.T) Options {
 	o := stationOptions(t.TempDir())
 	o.Encrypt = false
@@ -36,11 +36,9 @@ func clearStation(t *testing.T) Options {
 	fillVisits(t, d)
 	must(t, d.Close())
 	o.Encrypt = true
-	if d = openDB(t, o); !d.InClear() || len(filesShowingVisits(t, o.Dir)) == 0 {
-		t.Fatal("the store was encrypted unasked")
+	if len(filesShowingVisits(t, o.Dir)) == 0 {
+		t.Fatal("the search does not find a visit in clear")
 	}
-	must(t, d.RequestEncryption())
-	must(t, d.Close())
 	return o
 }
 

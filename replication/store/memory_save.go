@@ -11,12 +11,12 @@ import (
 // SaveCore writes the disk's rows to a new directory for OpenCore.
 func (d *Disk) SaveCore(dir string) error { return d.save(CoreOptions{Dir: dir, Small: true}) }
 
-// Save writes an idle station's rows and witness to a new directory for Open. Without keys, the files are in clear.
+// Save writes an idle station's rows and witness to a new directory for Open.
 func (d *Disk) Save(dir string, keys seal.Keyring) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return fmt.Errorf("save disk: %w", err)
 	}
-	o := CoreOptions{Dir: filepath.Join(dir, recordsDir), Small: true, Keys: keys, Encrypt: keys != nil}
+	o := CoreOptions{Dir: filepath.Join(dir, recordsDir), Small: true, Keys: keys, Encrypt: true}
 	if err := d.save(o); err != nil {
 		return err
 	}

@@ -10,5 +10,6 @@ func migrate(config any) {
 	}
 }
 
-// retiredSharable are keys that stored shared settings, and the files that they were applied from, may still have.
-var retiredSharable = []string{"platform"}
+// renamedSections are keys that stored shared settings, and the files that they were applied from, may still have. Each
+// has today's name, under which a section replaces it.
+var renamedSections = map[string]string{"platform": "platforms"}

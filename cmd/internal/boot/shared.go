@@ -55,7 +55,7 @@ func ReadShared(path string) (Shared, error) {
 
 func (s *Shared) checkKeys() error {
 	for _, key := range slices.Sorted(maps.Keys(s.Sections)) {
-		if !slices.Contains(Sharable, key) && !slices.Contains(retiredSharable, key) {
+		if !slices.Contains(Sharable, key) && renamedSections[key] == "" {
 			return fmt.Errorf("%q cannot be shared; these can: %s", key, strings.Join(Sharable, ", "))
 		}
 	}

@@ -27,7 +27,6 @@ func (f *NodeConfig) Decisions() (open []fleet.Problem) {
 		{fleet.KeysInTPM, f.sealedToTPM()},
 		{fleet.SwapExposed, boot.ServiceSwapExposed(f.path)},
 		{fleet.KeyFileMissing, len(f.Safe.Keys) > 0 && len(f.unlockFiles()) == 0},
-		{fleet.RootUnconstrained, !f.PortalRoot && f.Pages.Cert == ""},
 		{fleet.CAKeyMissing, f.CAKey == "" || f.GM.Listen != "" && f.GM.CAKey == ""},
 		{fleet.TrialOption, f.SMSDir != "" || len(f.Demo) > 0},
 	} {

@@ -200,7 +200,6 @@ func TestEachDecisionLastsUntilItIsMade(t *testing.T) {
 			must(t, err)
 			must(t, m.Seal(keystore, filepath.Join(usb, "key")))
 		}},
-		{fleet.RootUnconstrained, set("portalRoot", true)},
 		{fleet.CAKeyMissing, set("gm", map[string]any{})},
 		{fleet.TrialOption, set("smsDir", "")},
 	}

@@ -5,18 +5,17 @@ import "xiangyi/cmd/internal/boot"
 // NodeConfig is the part of cloud.json that installation reads.
 type NodeConfig struct {
 	Node
-	Dir        string            `json:"dir" is:"file"`
-	Secrets    string            `json:"secrets" is:"file"`
-	CAKey      string            `json:"caKey" is:"file"`
-	TLS        boot.TLSFiles     `json:"tls"`
-	GM         boot.GM           `json:"gm"`
-	Pages      boot.TLSFiles     `json:"pages"`
-	PortalRoot bool              `json:"portalRoot"`
-	Safe       boot.Safe         `json:"safe"`
-	Backups    boot.Backups      `json:"backups"`
-	Trial      bool              `json:"trial"`
-	SMSDir     string            `json:"smsDir"`
-	Demo       map[string]string `json:"demo"`
+	Dir     string            `json:"dir" is:"file"`
+	Secrets string            `json:"secrets" is:"file"`
+	CAKey   string            `json:"caKey" is:"file"`
+	TLS     boot.TLSFiles     `json:"tls"`
+	GM      boot.GM           `json:"gm"`
+	Pages   boot.TLSFiles     `json:"pages"`
+	Safe    boot.Safe         `json:"safe"`
+	Backups boot.Backups      `json:"backups"`
+	Trial   bool              `json:"trial"`
+	SMSDir  string            `json:"smsDir"`
+	Demo    map[string]string `json:"demo"`
 
 	path string // of the file
 }

@@ -36,9 +36,6 @@ type fixture struct {
 	Manifest
 	Installation
 	t *testing.T
-
-	enrolled     map[string]*outsider.Browser // by login, the first at the portal: it has the second factor's codes
-	codeAtSignIn bool                         // release 0.6 runs, which asks for a code with the password
 }
 
 func noError(t *testing.T, err error) {
@@ -52,13 +49,14 @@ func openFixture(t *testing.T, name string) *fixture {
 	t.Parallel()
 	bin, err := programs.Tested(t.Context())
 	noError(t, err)
-	f := &fixture{t: t, enrolled: map[string]*outsider.Browser{}}
+	f := &fixture{t: t}
 	manifest, err := os.ReadFile(filepath.Join("testdata", name+".json"))
 	noError(t, err)
 	noError(t, json.Unmarshal(manifest, &f.Manifest))
 	f.Installation = Installation{Dir: t.TempDir(), Bin: bin, Ahead: time.Until(f.Frozen.Add(downtime))}
 	unpack(t, filepath.Join("testdata", name+".tar.zst"), f.Dir)
 	f.replacePorts()
+	f.configure(Node, "trial", true) // a fixture keeps keys and backups on one disk, for which finish would wait
 	t.Cleanup(f.showLogs)
 	return f
 }
@@ -127,6 +125,20 @@ func (f *fixture) replacePorts() {
 	}
 }
 
+// configure sets one key of a program's configuration.
+func (f *fixture) configure(p Program, key string, value any) {
+	path := filepath.Join(f.Dir, p.Config)
+	raw, err := os.ReadFile(path)
+	noError(f.t, err)
+	var config map[string]json.RawMessage
+	noError(f.t, json.Unmarshal(raw, &config))
+	config[key], err = json.Marshal(value)
+	noError(f.t, err)
+	raw, err = json.Marshal(config)
+	noError(f.t, err)
+	noError(f.t, os.WriteFile(path, raw, 0o600))
+}
+
 // showLogs prints the end of each program's log after a failure.
 func (f *fixture) showLogs() {
 	if !f.t.Failed() {
@@ -170,41 +182,11 @@ func (f *fixture) await(check func() error) {
 // signIn retries, since a node is ready before it has published its kinds and begun to lead.
 func (f *fixture) signIn(p Program, login string) (b *outsider.Browser) {
 	f.t.Helper()
-	if f.codeAtSignIn && f.enrolled[login] != nil {
-		return f.signInWithCode(p, login)
-	}
 	f.await(func() (err error) {
 		b, err = f.SignIn(f.t.Context(), p, login, f.Passwords[login])
 		return err
 	})
 	f.t.Cleanup(b.Close)
-	if p == Node && f.enrolled[login] == nil {
-		f.enrolled[login] = b
-	}
-	return b
-}
-
-// signInWithCode gives release 0.6 one of the paper codes that today's portal printed. It waits until that is asked
-// for, since there are only eight.
-func (f *fixture) signInWithCode(p Program, login string) *outsider.Browser {
-	f.t.Helper()
-	at, err := f.Addresses(p)
-	noError(f.t, err)
-	b, err := outsider.NewBrowser(at.Portal + at.Desk)
-	noError(f.t, err)
-	f.t.Cleanup(b.Close)
-	typed := map[string]string{"login": login, "password": f.Passwords[login]}
-	f.await(func() error {
-		page, err := b.Press(f.t.Context(), "/identity/signin", "/identity/enter", typed)
-		if page != nil && page.Says("请再输入手机上的动态口令") {
-			return nil
-		}
-		return errors.Join(fmt.Errorf("%s is not asked for a code", login), err)
-	})
-	typed["code"], err = f.enrolled[login].Code(f.t.Context())
-	noError(f.t, err)
-	_, err = b.Press(f.t.Context(), "/identity/signin", "/identity/enter", typed)
-	noError(f.t, err)
 	return b
 }
 

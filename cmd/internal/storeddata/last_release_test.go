@@ -8,7 +8,7 @@ import (
 )
 
 // lastRelease is the fixture of the commit in .ci/release.
-const lastRelease = "0.6"
+const lastRelease = "0.7"
 
 func TestUpgradeFromLastReleaseCanBeUndoneUntilItIsFinished(t *testing.T) {
 	released := os.Getenv("RELEASED_BIN")
@@ -17,26 +17,20 @@ func TestUpgradeFromLastReleaseCanBeUndoneUntilItIsFinished(t *testing.T) {
 	}
 	f := openFixture(t, lastRelease)
 	current := f.Bin
-	f.shortenTrial()
 	for _, f.Bin = range []string{current, released} {
-		f.codeAtSignIn = f.Bin == released
 		stopNode := f.start(Node)
 		stopStation := f.connectStation()
 		f.checkFacts("with the node of "+f.Bin, Node, f.County)
 		f.checkFacts("with the station of "+f.Bin, Station, f.Unsent)
 		f.await(func() error { return f.CheckSynced(t.Context(), Station) })
-		if f.Bin == current {
-			stopStation = f.checkEncryptionWaitsForFinish(stopStation)
-		}
 		stopStation()
 		stopNode()
 	}
 
-	f.Bin, f.codeAtSignIn = current, false
+	f.Bin = current
 	stop := f.start(Node)
 	f.finishUpgrade()
 	f.checkChangesKept(f.changes(), CountyChanges, UnsentChanges)
-	f.checkEncryptionWaitsForRestart()
 	stop()
 
 	f.Bin = released
@@ -47,7 +41,4 @@ func TestUpgradeFromLastReleaseCanBeUndoneUntilItIsFinished(t *testing.T) {
 	if err == nil || !strings.Contains(string(out), "this program is older than the county's records") {
 		t.Errorf("after finish, the released node ends with %v:\n%s", err, out)
 	}
-
-	f.Bin = current
-	f.encryptByTheRunbook()
 }

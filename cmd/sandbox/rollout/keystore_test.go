@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/hex"
-	"encoding/json"
 	"fmt"
 	"io/fs"
 	"os"
@@ -105,14 +104,6 @@ func (s *scene) villageWithClearKeys() *village {
 	s.must(err)
 	v.keystore = boot.StationKeystore("", files+".json", string(v.Site))
 	s.must(os.RemoveAll(filepath.Dir(v.keystore)))
-
-	path := filepath.Join(s.county.Dir, string(v.Site)+".json")
-	var config map[string]any
-	s.must(boot.Look(path, &config))
-	config["updates"] = map[string]any{"goodSeconds": 1}
-	raw, err := json.Marshal(config)
-	s.must(err)
-	s.must(os.WriteFile(path, raw, 0o600))
 	return v
 }
 

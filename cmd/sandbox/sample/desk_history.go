@@ -70,9 +70,8 @@ func WriteDesk(ctx context.Context, size DeskSize, listed Register, counties ...
 		return DeskCases{}, errors.Join(fmt.Errorf("write the desks' history, at %s: %w", h.today(), err), h.close())
 	}
 	cases := h.prepareDeskDay(villages, size.Cases)
-	for i, c := range counties {
+	for _, c := range counties {
 		c.Plan.Accounts, h.sandbox = counties[0].Plan.Accounts, c
-		h.inClear = i > 0
 		h.saveDelivered()
 	}
 	if err := errors.Join(h.err, h.close()); err != nil {

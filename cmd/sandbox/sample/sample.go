@@ -43,8 +43,6 @@ func Write(ctx context.Context, c *county.County, now time.Time) (skipped []erro
 
 // history is a discrete-event simulation. An event's first error makes its remaining steps do nothing.
 type history struct {
-	inClear bool // the stations' files are saved so that release 0.6 opens them
-
 	ctx      context.Context
 	sandbox  *county.County
 	services []care.Service

@@ -243,12 +243,8 @@ func (h *history) save() error {
 	// The platform starts today, so that the start page's visit does not wait behind the year.
 	err = errors.Join(err, h.county.skipFeed(h.ctx, "connect.platform."+province.PlatformName))
 	for _, s := range h.stations {
-		keys := s.keys
-		if h.inClear {
-			keys = nil
-		}
 		err = errors.Join(err, s.skipFeed(h.ctx, string(s.name)+".reactions"),
-			s.disk.Save(filepath.Join(h.sandbox.Dir, string(s.name), "store"), keys))
+			s.disk.Save(filepath.Join(h.sandbox.Dir, string(s.name), "store"), s.keys))
 	}
 	var peers []ledger.Peer
 	for _, n := range h.sandbox.Plan.Nodes {

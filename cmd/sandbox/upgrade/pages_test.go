@@ -26,20 +26,6 @@ func (s *scene) signIn(at county.Address, login string) *outsider.Browser {
 	return b
 }
 
-// signInWithCode signs in at a desk of release 0.6, which asks for a code once the account has enrolled at the portal.
-func (s *scene) signInWithCode(at county.Address, login string, enrolled *outsider.Browser) *outsider.Browser {
-	s.Helper()
-	desk, err := outsider.NewBrowser(string(at))
-	s.must(err)
-	s.Cleanup(desk.Close)
-	code, err := enrolled.Code(s.ctx)
-	s.must(err)
-	typed := fields{"login": login, "password": s.county.Password(login), "code": code}
-	_, err = desk.Press(s.ctx, "/identity/signin", "/identity/enter", typed)
-	s.must(err)
-	return desk
-}
-
 // sees reloads a page until it says the phrases.
 func (s *scene) sees(b *outsider.Browser, address string, phrases ...string) (p *outsider.Page) {
 	s.Helper()

@@ -24,7 +24,7 @@ func TestUpgradeFromLastReleaseWaitsForAnOfflineStation(t *testing.T) {
 	cardiac, other := s.register(desk, "赵测甲"), s.register(desk, "钱测乙")
 	s.press(desk, "/taking/person/"+cardiac, "taking.note", fields{"name": aspirin, "dose": "100", "often": "qd"})
 	s.converge()
-	s.must(says(s.check(), "from release 0.6. Its programs can be put back", "Stations that hold up the upgrade: none", "exit 0"))
+	s.must(says(s.check(), "from release 0.7. Its programs can be put back", "Stations that hold up the upgrade: none", "exit 0"))
 	s.must(says(s.xyctl("upgrade", "finish", "--node", s.ops), "still runs an earlier release", "^exit 0"))
 
 	t.Log("one station goes offline, and the nodes are replaced")
@@ -43,8 +43,7 @@ func TestUpgradeFromLastReleaseWaitsForAnOfflineStation(t *testing.T) {
 	t.Log("both stations are behind")
 	s.awaitDoctor("en", "!! v01, v02: Its program is older", "[behind]", "exit 1")
 	s.awaitDoctor("zh", "!! v01, v02: 程序比县中心旧")
-	// The three nodes are faulty too: they lack protections that an upgrade leaves to the operator.
-	s.sees(s.signIn(portal, "operator"), "/fleet/health", "程序比县中心旧", "故障 5 台", "只凭数据盘就能打开记录", "^记录的类别和编号仍是明文")
+	s.sees(s.signIn(portal, "operator"), "/fleet/health", "程序比县中心旧", "故障 2 台")
 	if p := s.sees(s.signIn(online.Desk, "doctor2"), tasksPath, behindTask); strings.Count(p.Text, behindTask) != 1 {
 		t.Errorf("want one task: %s", p.Text)
 	}
@@ -71,7 +70,7 @@ func TestUpgradeFromLastReleaseWaitsForAnOfflineStation(t *testing.T) {
 	}
 	s.sees(atPortal, "/conflict", aspirin, "黑便")
 	s.converge()
-	desk = s.signInWithCode(offline.Desk, "doctor1", atPortal) // enrolling at the portal has ended the desk's session
+	desk = s.signIn(offline.Desk, "doctor1") // enrolling at the portal has ended the desk's session
 	s.shows(desk, "/conflict", aspirin, "黑便")
 	s.shows(desk, tasksPath, behindTask)
 	s.sees(atPortal, "/alarm-feed", "抽搐", "我来接手")
@@ -85,11 +84,6 @@ func TestUpgradeFromLastReleaseWaitsForAnOfflineStation(t *testing.T) {
 	s.converge()
 	s.awaitDoctor("en", "^[behind]", "^[upgrade-")
 
-	t.Log("the station and then the nodes are restarted, and encrypt their files")
-	s.signIn(offline.Desk, "doctor1") // its keys stay in clear until then
-	s.encryptStation(offline)
-	s.encryptNodes()
-	s.converge()
 	atPortal = s.signIn(portal, "doctor1")
 	desk = s.signIn(offline.Desk, "doctor1")
 	s.shows(desk, tasksPath, "^"+behindTask)

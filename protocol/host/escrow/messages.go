@@ -95,8 +95,6 @@ type Answer struct {
 	Escrow []byte `json:"escrow,omitempty"` // of a check-in: the public key that the slot should be for
 	Opened bool   `json:"opened,omitzero"`  // the county has opened the slot
 	Serial uint64 `json:"serial,omitzero"`  // the lowest that is not spent
-
-	Undoable bool `json:"undoable,omitzero"` // the county's upgrade is not finished, so older programs may be put back
 }
 
 // Reply encodes an answer or a refusal. Any other error is returned, and the host asks again.

@@ -1,6 +1,7 @@
 package fleet
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -162,4 +163,16 @@ func levelDue(r protocol.Reader, m *Machine) (*levelNote, error) {
 		return nil, nil
 	}
 	return &levelNote{Site: site, Level: record.Level, Reported: record.Reported}, nil
+}
+
+// RecordedBelow reports whether the county has recorded a station's program as older than a ledger level.
+func RecordedBelow(r protocol.Reader, site protocol.Site, level int) (bool, error) {
+	record, _, err := care.Read[stationlevel.Record](r, stationlevel.Ref(site))
+	if errors.Is(err, protocol.ErrNotFound) {
+		return false, nil
+	}
+	if err != nil {
+		return false, fmt.Errorf("read the level of station %s: %w", site, err)
+	}
+	return record.Level < level, nil
 }

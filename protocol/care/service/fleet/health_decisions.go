@@ -13,17 +13,17 @@ const (
 	KeysUnsealable    Problem = "keystore-failed"
 	KeysAwaitSignIn   Problem = "keystore-sign-in"
 	KeysAwaitCounty   Problem = "keystore-county"
-	KeysAwaitTrial    Problem = "keystore-trial"
 	StoreInClear      Problem = "store-in-clear"
-	RootUnconstrained Problem = "root-unconstrained"
 	CAKeyMissing      Problem = "ca-key-missing"
 	DeviceUnprotected Problem = "device-unprotected"
+	HospitalInClear   Problem = "hospital-in-clear"
 	TrialOption       Problem = "trial-option"
 	CoversUndecided   Problem = "covers-undecided"
 )
 
 // decisions are the problems that an upgrade leaves to the operator, because solving them unasked could stop a machine or
-// lock somebody out. The machine reports one in Health.Faults until it is solved.
+// lock somebody out. The machine reports one in Health.Faults until it is solved, and xyctl upgrade finish
+// waits for that.
 var decisions = []problem{
 	{BackupsOnDataDisk, Failing, "数据盘以外没有备份", "挂载另一块磁盘，在该节点上运行 xyctl backup move --to 目录"},
 	{KitOnNode, Failing, "恢复包还留在节点上", "把节点状态目录、配置目录和备份目录里的 .kit 文件移到 U 盘，送到异地"},
@@ -33,11 +33,10 @@ var decisions = []problem{
 	{KeyFileMissing, Failing, "钥匙文件不见了，节点停止后不能再启动", "接回存放它的磁盘；文件已丢失的，运行 xyctl keys seal --kit 恢复包"},
 	{KeysUnsealable, Failing, "密钥仍是明文：密钥文件无法改写", "查看该站的日志，把其中指出的文件移到 /var/lib/xiangyi 并修改配置"},
 	{KeysAwaitSignIn, Failing, "密钥仍是明文：等待工作人员登录", "请村医在该站的工作台登录一次"},
-	{KeysAwaitCounty, Failing, "密钥仍是明文：等待县中心验证远程解锁", "让该站保持联网；县中心须已完成升级"},
-	{KeysAwaitTrial, Failing, "密钥仍是明文：等待新程序试运行结束", "让该站保持开机，约 10 分钟后自动完成"},
-	{StoreInClear, Failing, "记录的类别和编号仍是明文", "完成县中心的升级后，逐个重启节点，让卫生站联网并整夜开机；仍未消失的，查看它的日志"},
-	{RootUnconstrained, Failing, "浏览器信任的根证书不限于本县的地址", "用 xyctl certs root 导出新的根证书，导入浏览器，再运行 xyctl certs switch"},
+	{KeysAwaitCounty, Failing, "密钥仍是明文：等待县中心验证远程解锁", "让该站保持联网几分钟"},
+	{StoreInClear, Failing, "记录的类别和编号仍是明文", "查看它的日志，腾出再放一份记录的空间，然后重启"},
 	{CAKeyMissing, Failing, "节点没有 CA 私钥，不能续期证书", "在 cloud.json 里写上 caKey；使用国密线路的，还要写上 gm.caKey"},
+	{HospitalInClear, Failing, "和医院之间的消息没有加密", "配置 hospital.tls；医院不支持的，隔离网络后写上 hospital.plaintext"},
 	{DeviceUnprotected, Failing, "有仪器没有密码、加密或来源地址", "在该站运行 xyctl doctor 列出仪器，再按提示修改 station.json"},
 	{CoversUndecided, Failing, "升级保留的代管权限尚未确认", "请安全管理员在“代管安排”里逐项保留或结束"},
 	{TrialOption, Failing, "配置了只在试用时生效的选项", "从 cloud.json 删去 demo 和 smsDir，并停用演示账号；发短信请配置 sms"},

@@ -46,6 +46,7 @@ func Service(judge chart.CheckMedicines, roster []care.Service) care.Service {
 		},
 		Reactions: []care.Reaction{follows(), afterwards(), reconciler()},
 		Contributes: []care.Contribution{
+			stock.LocalStops,
 			editForms, taskTypes, retractable, care.AfterRetraction(tellWithdrawn), chartTimeline, chartMedicines,
 			parts.CareSteps(careSteps), care.RegulatorData(used), commitments, shipments, uncollectedMedicines,
 			givenAfterEnding(KindHandout, "发药"), givenAfterEnding(rx.KindDose, "给药记录"),
