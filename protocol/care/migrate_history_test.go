@@ -19,7 +19,8 @@ var reactionOfLevel = map[int]string{
 	7:  "alarm.arrived",
 	8:  "record.reconcile-vitals",
 	9:  "conflict-joins",
-	10: "unlisted",
+	10: "appointment-leave",
+	11: "unlisted",
 }
 
 // answered starts the county's reactor with the reaction of a level, and lists the residents whose Changes it answers.
@@ -46,7 +47,7 @@ func answered(t *testing.T, county *caretest.Site, level int) (seen []care.ID) {
 }
 
 func TestAReactionSkipsOnlyWhatPrecedesItsLevel(t *testing.T) {
-	for _, countyLevel := range []int{0, 6, 7, 8, 9, 10} {
+	for _, countyLevel := range []int{0, 6, 7, 8, 9, 10, 11} {
 		w := caretest.New(t, caretest.People())
 		county, offline := w.County(), w.Station("v01")
 		county.Seed(protocol.LevelRef, "", &protocol.LedgerLevel{Level: countyLevel})
