@@ -32,7 +32,7 @@ func TestTheLeaderFinishesOnlyWithoutStationsThatAreBehind(t *testing.T) {
 		c.must(json.Unmarshal(raw, &answer))
 		level, err := c.ledger.Level()
 		c.must(err)
-		got := fmt.Sprint(answer.Status.Unfinished, answer.Status.Awaited, answer.Obstacle)
+		got := fmt.Sprint(answer.Status.Unfinished, answer.Status.Awaited.Behind, answer.Status.Awaited.Sending, answer.Obstacle)
 		if !strings.Contains(got, want) || level != wantLevel {
 			t.Fatalf("leaving %q: %s at level %d; want %s at level %d", leave, got, level, want, wantLevel)
 		}
@@ -40,11 +40,11 @@ func TestTheLeaderFinishesOnlyWithoutStationsThatAreBehind(t *testing.T) {
 	report("current", current, 0)
 	report("old", 0, 0)
 	report("sending", current, 5)
-	finish("", "true {[old unheard] [sending]}", current-1)
-	finish("old, unheard", "true {[] [sending]}", current-1)
+	finish("", "true [old unheard] [sending]", current-1)
+	finish("old, unheard", "true [] [sending]", current-1)
 	report("sending", current, 0)
 	finish("old,unheard,n1", `"n1", which is no station`, current-1)
-	finish("old,unheard", "false {[] []}", current)
+	finish("old,unheard", "false [] []", current)
 
 	n.board = newBoard(c.now()) // as after a restore
 	all, err := n.survey(t.Context())

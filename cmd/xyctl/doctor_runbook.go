@@ -20,7 +20,7 @@ var runbookSections = map[string][]string{
 	},
 	"backups.md#更换备份目录":           {"backups-on-data-disk"},
 	"backups.md#异地保管":             {"kit-on-node"},
-	"doctor.md#时钟密钥和证书":           {"ca-key-missing", "trial-option", "covers-undecided"},
+	"doctor.md#时钟密钥和证书":           {"ca-key-missing", "hospital-in-clear", "trial-option", "covers-undecided"},
 	"installation.md#试用":          {"trial"},
 	"keys.md#节点的密钥库":              {"keys-unsealed", "keys-in-tpm"},
 	"keys.md#交换空间和休眠":             {"swap-exposed"},

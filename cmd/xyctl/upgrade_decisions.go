@@ -30,7 +30,7 @@ func describeDecision(machines string, p fleet.Problem) string {
 func (u *upgradeReport) checkBrowsers(status *cluster.Status) {
 	for _, node := range machinesWith(status, "root-unconstrained") {
 		u.missing = append(u.missing, "The portal root at "+node+": import what xyctl certs root prints into the staff's "+
-			"browsers, then run the installed xyctl certs switch there.")
+			`browsers, then set "portalRoot": true there, and restart it.`)
 	}
 }
 

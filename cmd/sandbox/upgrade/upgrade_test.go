@@ -100,7 +100,7 @@ func TestUpgradeFromLastReleaseLeavesNamedStationsBehind(t *testing.T) {
 	s := newScene(t, "1", false)
 	offline, online := s.county.Plan.Stations[0], s.county.Plan.Stations[1]
 
-	t.Log("one station gets the package before the nodes, as xyctl upgrade check asks of one that is too old")
+	t.Log("one station gets the package before the nodes")
 	s.replace(online.Site, "station", s.current)
 	s.register(s.signIn(online.Desk, "doctor2"), "孙测丙")
 	s.converge()
