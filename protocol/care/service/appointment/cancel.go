@@ -29,7 +29,11 @@ var cancel = care.Do(care.Action{
 	if err != nil {
 		return err
 	}
-	return a.callOff(d, in.Appointment, in.Reason)
+	was := a
+	if err := a.callOff(d, in.Appointment, in.Reason); err != nil {
+		return err
+	}
+	return oweCall(d, in.Appointment, &was)
 })
 
 func (a *Appointment) callOff(d *care.Deed, id care.ID, reason string) error {

@@ -3,6 +3,7 @@ package appointment
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -72,22 +73,29 @@ func displaceAppointment(d *care.Deed, in DisplaceInput) error {
 	if err := tell(d, in.Appointment, &a, "displaced"); err != nil {
 		return err
 	}
-	return care.Task{Reason: "rebook", For: care.Scheduler, Site: a.Site, About: AppointmentRef(in.Appointment), Person: a.Person, Path: "/appointment/displaced",
+	task := care.Task{Reason: "rebook", For: care.Scheduler, Site: a.Site, About: AppointmentRef(in.Appointment), Person: a.Person, Path: "/appointment/displaced",
 		Words: fmt.Sprintf("预约 %s 不能按时就诊（%s）。请确认本人已经知道，并协助改约。", a.Number, a.Reason),
-	}.Open(d, rebookTask(in.Appointment))
+	}
+	if a.Start.Before(d.Now().Add(rebookWithin)) { // the person must hear of it before they come
+		task.Due = either(a.Start.After(d.Now()), a.Start, d.Now())
+	}
+	return task.Open(d, rebookTask(in.Appointment))
 }
+
+const rebookWithin = 24 * time.Hour
 
 func rebookTask(appointment care.ID) care.ID { return "rebook-" + appointment }
 
-// rebookResult ends the scheduler's task once the patient has another booking, called the visit off, or was seen. A
-// check-in ends nothing: if the session is stopped, the booking is displaced again.
+// rebookResult ends the scheduler's task once the patient has another booking, called the visit off, or was seen,
+// and is owed no call. A check-in ends nothing: if the session is stopped, the booking is displaced again.
 func rebookResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 	a, ok, err := settled(r, t.About.ID)
 	if err != nil {
 		return "", err
 	}
-	if ok && slices.Contains([]State{Rescheduled, Cancelled, Seen}, a.State) {
-		return string(a.State), nil
+	if !ok || !slices.Contains([]State{Rescheduled, Cancelled, Seen}, a.State) {
+		return "", nil
 	}
-	return "", nil
+	owed, err := callOwed(r, t.About.ID, &a)
+	return either(owed, "", string(a.State)), err
 }

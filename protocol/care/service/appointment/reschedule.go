@@ -44,7 +44,11 @@ func (in RescheduleInput) run(d *care.Deed) error {
 	}
 	id := d.NewID()
 	a.Previous, a.Number = in.Appointment, n.text
+	was := old
 	if err := replace(d, id, &a, &old); err != nil {
+		return err
+	}
+	if err := oweCall(d, in.Appointment, &was); err != nil {
 		return err
 	}
 	if err := n.use(d); err != nil {

@@ -14,10 +14,10 @@ var taskTypes = care.TaskTypeList{
 		Label:  "联系改约",
 		For:    []care.Role{care.Scheduler},
 		Paths:  []string{"/appointment/displaced"},
-		Within: 24 * time.Hour,
+		Within: rebookWithin,
 		Sides:  bookingSides,
 
-		OpenWhile: care.TaskRule{Reads: []protocol.Kind{KindAppointment}, Result: rebookResult},
+		OpenWhile: care.TaskRule{Reads: []protocol.Kind{KindAppointment, kindPhoneCall}, Result: rebookResult},
 	},
 	{
 		Reason:        "doubled",

@@ -89,7 +89,15 @@ var requests = care.Show(care.View{
 var displaced = care.Show(care.View{
 	Name: "appointment.displaced", Roles: []care.Role{care.Scheduler, care.Supervisor}, Purpose: care.ForBooking, Personal: true,
 }, func(l *care.Look, _ nobody) (toldList, error) {
-	found, err := inState(l, Displaced)
+	var found []care.Found[Appointment]
+	for _, state := range []State{Displaced, Rescheduled, Cancelled} {
+		more, err := inState(l, state)
+		if err != nil {
+			return toldList{}, err
+		}
+		found = append(found, more...)
+	}
+	found, err := toContact(l, found)
 	if err != nil {
 		return toldList{}, err
 	}

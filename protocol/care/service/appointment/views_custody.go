@@ -103,8 +103,12 @@ func (p *SessionPage) addStatus(l *care.Look, id care.ID, s *Session) (err error
 		return err
 	}
 	// The page opens before the reaction has displaced everybody.
-	booked = slices.DeleteFunc(booked, func(a care.Found[Appointment]) bool { return !a.Value.Live() && a.Value.State != Displaced })
-	told, err := toldListOf(l, booked, p.here)
+	displaced, err := toContact(l, booked)
+	if err != nil {
+		return err
+	}
+	booked = slices.DeleteFunc(booked, func(a care.Found[Appointment]) bool { return !a.Value.Live() || a.Value.State == Displaced })
+	told, err := toldListOf(l, append(displaced, booked...), p.here)
 	p.Told = &told
 	return err
 }

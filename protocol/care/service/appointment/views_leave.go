@@ -1,8 +1,6 @@
 package appointment
 
 import (
-	"slices"
-
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
@@ -111,7 +109,10 @@ var leaveView = care.Show(care.View{
 			out.Pending++
 		}
 	}
-	toMove := slices.DeleteFunc(booked, func(a care.Found[Appointment]) bool { return a.Value.State != Displaced })
+	toMove, err := toContact(l, booked)
+	if err != nil {
+		return out, err
+	}
 	out.Told, err = toldListOf(l, toMove, here)
 	return out, err
 })

@@ -15,6 +15,7 @@ const kindPhoneCall protocol.Kind = "rebooking-call"
 
 type phoneCall struct {
 	Reached bool          `json:"reached"`
+	Owed    bool          `json:"owed,omitzero"` // a scheduler moved or cancelled the booking before the person knew
 	By      care.ID       `json:"by"`
 	At      time.Time     `json:"at"`
 	Rest    protocol.Rest `json:",unknown"`
@@ -33,13 +34,72 @@ var recordCall = care.Do(care.Action{
 	if err != nil {
 		return err
 	}
-	if a.State != Displaced {
+	call, err := care.ReadOrNone[phoneCall](d, callRef(in.Appointment))
+	if err != nil {
+		return err
+	}
+	if a.State != Displaced && (!call.Owed || call.Reached) {
 		return protocol.Refuse("not-open", "这个预约不用再安排")
 	}
-	draft := protocol.Draft{Ref: protocol.Ref{Kind: kindPhoneCall, ID: in.Appointment}, Subject: a.Person}
-	_, err = care.Write(d, draft, &phoneCall{Reached: in.Reached, By: d.Actor.ID, At: d.Now()})
+	call.Reached, call.By, call.At = in.Reached, d.Actor.ID, d.Now()
+	_, err = care.Write(d, protocol.Draft{Ref: callRef(in.Appointment), Subject: a.Person}, &call)
 	return err
 })
+
+func callRef(appointment care.ID) protocol.Ref {
+	return protocol.Ref{Kind: kindPhoneCall, ID: appointment}
+}
+
+// oweCall keeps a person on the list when a scheduler ends a displaced booking of which they have not heard. They
+// would otherwise come on the old day.
+func oweCall(d *care.Deed, id care.ID, a *Appointment) (err error) {
+	if a.State != Displaced || d.Actor.Role != care.Scheduler || d.Site() != protocol.County {
+		return nil
+	}
+	row := toldRow{Visit: Visit{ID: id}}
+	if row.Call, err = care.ReadOrNone[phoneCall](d, callRef(id)); err != nil {
+		return err
+	}
+	told, _, err := row.receipt(d, &care.Person{})
+	if err != nil {
+		return err
+	}
+	if told {
+		return nil
+	}
+	if row.Call.Owed = true; row.Call.By == "" {
+		row.Call.At = d.Now()
+	}
+	_, err = care.Write(d, protocol.Draft{Ref: callRef(id), Subject: a.Person}, &row.Call)
+	return err
+}
+
+// callOwed reports whether oweCall still holds. Who has come to the new booking knows of it.
+func callOwed(r protocol.Reader, id care.ID, a *Appointment) (bool, error) {
+	if a.Cause == "" || a.State != Rescheduled && a.State != Cancelled {
+		return false, nil
+	}
+	call, err := care.ReadOrNone[phoneCall](r, callRef(id))
+	if !call.Owed || call.Reached || a.Next == "" {
+		return call.Owed && !call.Reached, err
+	}
+	next, _, err := settled(r, a.Next)
+	return !slices.Contains([]State{CheckedIn, Called, Seen}, next.State), err
+}
+
+// toContact keeps the bookings that are displaced, or whose person is owed a call.
+func toContact(r protocol.Reader, all []care.Found[Appointment]) (out []care.Found[Appointment], _ error) {
+	for _, f := range all {
+		owed, err := callOwed(r, f.Ref.ID, &f.Value)
+		if err != nil {
+			return nil, err
+		}
+		if owed || f.Value.State == Displaced {
+			out = append(out, f)
+		}
+	}
+	return out, nil
+}
 
 // toldList says of each displaced person whether they know.
 type toldList struct {
@@ -71,11 +131,14 @@ func toldListOf(l *care.Look, found []care.Found[Appointment], here string) (tol
 		if err != nil {
 			return out, err
 		}
-		if row.Call, err = care.ReadOrNone[phoneCall](l, protocol.Ref{Kind: kindPhoneCall, ID: v.ID}); err != nil {
+		if row.Call, err = care.ReadOrNone[phoneCall](l, callRef(v.ID)); err != nil {
 			return out, err
 		}
 		if row.Told, row.Why, err = row.receipt(l, &person); err != nil {
 			return out, err
+		}
+		if row.Call.Owed { // a later receipt of the first notice says nothing of what became of the booking
+			row.Told, row.Why = false, either(found[i].Value.State == Cancelled, "已取消，尚未告知本人", "已改约，尚未告知本人")
 		}
 		row.Contact, err = contact.Of(l, id, &person, care.ErrandBooking)
 		if err != nil {

@@ -3,7 +3,9 @@ package appointment
 import (
 	"fmt"
 	"testing"
+	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/internal/contact"
@@ -98,4 +100,58 @@ func TestNumberToRing(t *testing.T) {
 			t.Errorf("%s: %+v, want %+v", errand, got, want)
 		}
 	}
+}
+
+func TestAPersonStaysListedUntilTheyAreTold(t *testing.T) {
+	for name, end := range map[string]func(c *county, id, slot care.ID){
+		"moved": func(c *county, id, slot care.ID) {
+			c.office.Do(planner, "appointment.reschedule", RescheduleInput{id, slot})
+		},
+		"cancelled": func(c *county, id, _ care.ID) {
+			c.office.Do(planner, "appointment.cancel", CancelInput{Appointment: id})
+		},
+	} {
+		for _, reached := range []bool{false, true} {
+			c, session := opened(t, clinic())
+			id := c.office.Do(planner, "appointment.book", Booking{Person: "p01", Slot: firstFree(c.office, session)}).About.ID
+			c.office.Do(planner, "appointment.stop", StopInput{session, "请假"})
+			c.Settle()
+			c.office.Do(planner, "appointment.record-call", phoneCallInput{id, reached})
+			other := clinic()
+			other.From, other.To = "14:00", "16:00"
+			end(c, id, firstFree(c.office, c.office.Do(planner, "appointment.open", other).About.ID))
+			expect := func(want int) {
+				t.Helper()
+				c.Settle()
+				all := caretest.Show[toldList](c.office, planner, "appointment.displaced", nobody{})
+				own := caretest.Show[SessionPage](c.office, planner, "appointment.session", SessionInput{Session: session}).Told
+				if open := tasks(c.office, "open")["rebook"]; all.Untold != want || own.Untold != want || open != want {
+					t.Errorf("%s, reached %t: the lists have %d and %d, with %d tasks, want %d", name, reached, all.Untold, own.Untold, open, want)
+				}
+			}
+			if !reached {
+				expect(1)
+				c.office.Do(planner, "appointment.record-call", phoneCallInput{id, false})
+				expect(1)
+				c.office.Do(planner, "appointment.record-call", phoneCallInput{id, true})
+			}
+			expect(0)
+		}
+	}
+}
+
+func TestTheTaskOfTodaysBookingIsDueBeforeIt(t *testing.T) {
+	c, session := opened(t, clinic())
+	id := c.office.Do(planner, "appointment.book", Booking{Person: "p01", Slot: firstFree(c.office, session)}).About.ID
+	start := visit(c.office, id).Start
+	c.Advance(start.Add(-time.Hour).Sub(c.Now()))
+	c.office.Do(planner, "appointment.stop", StopInput{session, "请假"})
+	c.Settle()
+	c.office.Look(func(r protocol.Reader) error {
+		task, _, err := care.Read[care.Task](r, care.TaskRef(rebookTask(id)))
+		if !task.Due.Equal(start) {
+			t.Errorf("due at %s, want %s", task.Due, start)
+		}
+		return err
+	})
 }

@@ -26,6 +26,11 @@ func (f *fixture) checkedIn() *fixture {
 
 func (f *fixture) displaced() *fixture {
 	f.county.Do(scheduler, "appointment.displace", form{"appointment": f.bookingID(), "cause": appointment.CauseStopped})
+	return f.toldByPhone()
+}
+
+func (f *fixture) toldByPhone() *fixture {
+	f.county.Do(scheduler, "appointment.record-call", form{"appointment": f.bookingID(), "reached": true})
 	f.Settle()
 	return f
 }
@@ -91,7 +96,7 @@ func TestBookingThatTheHospitalCancelsIsATaskUntilItIsReplaced(t *testing.T) {
 		}
 		return err
 	})
-	f.must(f.book(scheduler, "b")).expectBookings(1, appointment.Booked, appointment.Rescheduled)
+	f.must(f.toldByPhone().book(scheduler, "b")).expectBookings(1, appointment.Booked, appointment.Rescheduled)
 }
 
 func TestWithdrawalCrossesABooking(t *testing.T) {
