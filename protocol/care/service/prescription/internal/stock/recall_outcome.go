@@ -66,20 +66,24 @@ func ownRecall(r protocol.Reader, who care.Actor, id care.ID) (c *recall, t care
 	if t.Reason != recallReason {
 		return nil, t, protocol.Refuse("not-your-task", "该事项不存在，或不由您的岗位处理")
 	}
-	employer, err := Employer(r, who.ID)
-	if err != nil {
-		return nil, t, err
-	}
-	inPortal := who.Role == care.Pharmacist && r.Site() == protocol.County
-	atItsDesk := r.Site() == t.Site && t.Site != protocol.County
-	if employer != t.Organisation && !inPortal && !atItsDesk {
-		return nil, t, notOwnStock()
-	}
-	if err := needReach(r, t.Organisation); err != nil {
+	if err := needOwnRecall(r, who, &t); err != nil {
 		return nil, t, err
 	}
 	c, err = recallOfTask(r, id, &t)
 	return c, t, err
+}
+
+func needOwnRecall(r protocol.Reader, who care.Actor, t *care.Task) error {
+	employer, err := Employer(r, who.ID)
+	if err != nil {
+		return err
+	}
+	inPortal := who.Role == care.Pharmacist && r.Site() == protocol.County
+	atItsDesk := r.Site() == t.Site && t.Site != protocol.County
+	if employer != t.Organisation && !inPortal && !atItsDesk {
+		return notOwnStock()
+	}
+	return needReach(r, t.Organisation)
 }
 
 func recordRecall() care.Action {

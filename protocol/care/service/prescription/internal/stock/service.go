@@ -83,7 +83,9 @@ func addRecalls(s *care.Service) {
 		Title:    "停售批号的患者",
 		Back:     "/prescription/stock",
 	})
-	s.Contributes = append(s.Contributes, recallType())
+	s.Contributes = append(s.Contributes, recallType(),
+		care.HomeQueue{Role: care.Pharmacist, Rows: sharedRecalls},
+		care.HomeQueue{Role: care.Doctor, Rows: sharedRecalls})
 }
 
 func addTransfers(s *care.Service) {

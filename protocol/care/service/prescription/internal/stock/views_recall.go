@@ -127,3 +127,25 @@ func recallFields(patients []screen.Option) []screen.Field {
 		{Name: "remark", Label: "备注", Optional: true, MaxLength: maxRecallRemark},
 	}
 }
+
+// sharedRecalls puts a list on the home page of whoever can work through it although its task is another role's: the
+// place's own staff, and the pharmacists who reach it.
+func sharedRecalls(l *care.Look) (out []care.Task, _ error) {
+	open, err := recallType().List(l, "")
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range open {
+		if f.Value.For == l.Actor.Role {
+			continue
+		}
+		err := needOwnRecall(l, l.Actor, &f.Value)
+		if err == nil {
+			out = append(out, f.Value)
+		}
+		if err := forms.UnlessRefusal(err); err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
+}
