@@ -71,7 +71,7 @@ func (t *text) allergies(s section, products []name) (out []Allergy, allergens [
 				out = append(out, t.unknownAllergens(part, cues)...)
 			}
 			out = t.addSuspects(out, quoted, append(suspects, t.notTolerated(part, drugs, products)...))
-			allergens = append(allergens, t.onlyAllergens(part, drugs, denials, isHistory)...)
+			allergens = append(allergens, t.onlyAllergens(part, drugs, denials, s.kind, isHistory)...)
 			previous = slices.DeleteFunc(drugs, isDenied)
 		}
 	}
@@ -199,20 +199,44 @@ func (t *text) unknownAllergens(s span, cues []span) (out []Allergy) {
 	return out
 }
 
-var allergyFollows = regexp.MustCompile(`^(?:[类等均都"”]|药物)*(?:不?过敏|皮试|\(\+)`)
+var (
+	allergyFollows = regexp.MustCompile(`^(?:[类等均都"”]|药物)*(?:不?过敏|皮试|\(\+)`)
+	// ownStatement matches an allergy word that begins a label or a disease's name, and so needs no drug before it.
+	ownStatement = regexp.MustCompile(`^(?:过敏性|过敏体质|(?:过敏|皮试)[^,;]{0,4}:)`)
+	allergicTo   = regexp.MustCompile(`对[^,;:用服]*$`)
+	// nextAllergen matches what precedes a name in a list of allergens.
+	nextAllergen = regexp.MustCompile(`^(?:类|药物?|过敏|\([^)]*\))*[、,及和]?对?$`)
+)
 
-// onlyAllergens lists the drugs that are denied, head an allergy history, or stand directly before 过敏. Beside a
-// line break a drug may belong to another statement, so it also counts as in use.
-func (t *text) onlyAllergens(s span, drugs []name, denials []span, isHistory bool) (out []span) {
+// onlyAllergens lists the drugs that are denied, head an allergy history, or stand directly before 过敏. A line break
+// matters only where both lines can be whole statements: the drug is then also a mention.
+func (t *text) onlyAllergens(s span, drugs []name, denials []span, kind sectionKind, isHistory bool) (out []span) {
 	listStart := s.end // of the list of allergens that follows
-	for _, n := range slices.Backward(drugs) {
+	listed := t.leadingList(s, drugs)
+	for i, n := range slices.Backward(drugs) {
+		before, after := t.joined[s.start:n.start], t.joined[n.end:s.end]
 		inList := listStart < s.end && t.joined[n.end:listStart] == "、"
-		heads := isHistory && !strings.ContainsAny(t.joined[s.start:n.start], "服用予带;")
-		stated := inList || allergyFollows.MatchString(t.joined[n.end:s.end])
+		endsLine := t.gaps[n.end] && !allergicTo.MatchString(before) && (kind == orders || ownStatement.MatchString(after))
+		stated := inList || allergyFollows.MatchString(after) && !endsLine
+		onFirstLine := !strings.Contains(t.original(span{s.start, n.start}), "\n")
+		heads := isHistory && !strings.ContainsAny(before, "服用予带;") && (onFirstLine || i < listed)
 		denied := slices.ContainsFunc(denials, func(d span) bool { return d.start < n.start && d.holds(n.span) })
-		if denied || stated && !t.gaps[n.end] || heads && !strings.Contains(t.original(span{s.start, n.start}), "\n") {
+		if denied || stated || heads {
 			out, listStart = append(out, n.span), n.start
 		}
 	}
 	return out
+}
+
+// leadingList counts the drugs of the list with which a sentence begins.
+func (t *text) leadingList(s span, drugs []name) int {
+	end := s.start
+	for i, n := range drugs {
+		between := t.joined[min(end, n.start):n.start]
+		if !nextAllergen.MatchString(between) || i > 0 && !strings.ContainsAny(between, "、,及和") {
+			return i
+		}
+		end = n.end
+	}
+	return len(drugs)
 }

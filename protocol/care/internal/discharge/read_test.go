@@ -121,6 +121,32 @@ func TestLineBreaksRemoveNoWarningAndAddNoDose(t *testing.T) {
 	}
 }
 
+func TestALineBreakMakesNoAllergenAMedicine(t *testing.T) {
+	for _, text := range []string{
+		"既往史：胃炎5年，对布洛芬过敏。",
+		"既往史：布洛芬、青霉素过敏史10年。",
+		"既往史：对布洛芬过敏性休克。",
+		"出院医嘱：患者对布洛芬过敏。",
+		"过敏史：布洛芬、青霉素（皮疹）、阿司匹林。",
+	} {
+		want := conclusions(Read(text))
+		if slices.ContainsFunc(want, func(c string) bool { return c[0] != '!' }) || len(want) == 0 {
+			t.Errorf("%q gives %v, want only allergies", text, want)
+		}
+		for place := range len([]rune(text)) {
+			wrapped := wrap(text, func(at int) bool { return at == place })
+			if got := conclusions(Read(wrapped)); !slices.Equal(got, want) {
+				t.Errorf("%q gives %v, want %v", wrapped, got, want)
+			}
+		}
+	}
+	for _, text := range []string{"出院带药：华法林\n过敏者停药", "诊疗经过：予华法林\n过敏性鼻炎未治", "过敏史：青霉素\n华法林 3mg qd"} {
+		if got := conclusions(Read(text)); !slices.Contains(got, "华法林") {
+			t.Errorf("%q gives %v, without warfarin", text, got)
+		}
+	}
+}
+
 func TestDiagnosesSurviveWrapping(t *testing.T) {
 	for text, want := range map[string]string{
 		"出院诊断：1.冠心病 2.胃溃\n疡\n3.2型糖尿病\n出院医嘱：随诊": "冠心病;胃溃疡;2型糖尿病",
