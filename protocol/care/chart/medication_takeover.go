@@ -87,7 +87,7 @@ func (t *MedicationStatement) absorbSupply(earlier *MedicationStatement, first t
 	if t.Ended == "" {
 		until := earlier.Until
 		if t.Use == useLongTerm && until != forGood {
-			until = first.AddDate(0, 0, daysThrough(t.From, until)+t.Days-1).Format(time.DateOnly)
+			until = first.AddDate(0, 0, daysThrough(t.From, until)+t.Days+t.Surplus-1).Format(time.DateOnly)
 		}
 		t.Until = max(t.Until, until)
 	}

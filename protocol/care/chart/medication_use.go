@@ -35,6 +35,9 @@ type MedicationStatement struct {
 	// Cycle is the day from which weekly and alternate-day doses are counted; empty: From.
 	Cycle string `json:"cycle,omitempty"`
 
+	// Surplus is the days beyond Days that the packs of a long-term medicine hold.
+	Surplus int `json:"surplus,omitzero"`
+
 	// Detached marks a supply from a station without the chart, until the county has continued it from earlier entries.
 	Detached bool `json:"detached,omitzero"`
 

@@ -13,18 +13,19 @@ import (
 // The values of Taking.Use.
 const (
 	useLongTerm = "long-term"
-	useCourse   = "course"
+	UseCourse   = "course"
 )
 
 func useOf(o summary.Order) string {
 	if o.LongTerm {
 		return useLongTerm
 	}
-	return useCourse
+	return UseCourse
 }
 
 // placeInSummary sets what a new entry replaces, and whether it is long-term. Use is not supply: a hand-out replaces the
 // earlier supplies, but only those stops and changes that its prescriber had seen, which the caller lists in Replaces.
+// The caller sets Use if it knows that the supply is a course.
 func (t *MedicationStatement) placeInSummary(d *care.Deed) error {
 	use, err := MedicineUse(d, t)
 	if err != nil {
@@ -40,7 +41,7 @@ func (t *MedicationStatement) placeInSummary(d *care.Deed) error {
 	if err != nil {
 		return err
 	}
-	continued, course := false, false
+	continued, course := false, t.Use == UseCourse
 	for _, earlier := range e.Current {
 		supply := !earlier.Stored && !earlier.Reported()
 		agrees := earlier.Holds() && (supply || earlier.Order.Equal(use.Order))

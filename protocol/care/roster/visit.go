@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/care/service/signature"
 	"xiangyi/protocol/care/service/visit"
 )
@@ -94,6 +95,9 @@ func visitSections(l *care.Look, person, note care.ID) (s visit.Sections, err er
 		s.Closing = closing
 	}
 	if s.Tests, err = order.OfVisit(l, note); err != nil {
+		return s, err
+	}
+	if s.Referrals, err = referral.OfVisit(l, note); err != nil {
 		return s, err
 	}
 	if s.Teleconsult, err = consult.OffersTeleconsult(l); err != nil {

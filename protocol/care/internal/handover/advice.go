@@ -85,6 +85,8 @@ type Source struct {
 
 	// Pending lists a person's advice that the viewer can adopt. It leaves out what is specially protected.
 	Pending func(l *care.Look, person care.ID) ([]Advice, error)
+	// Find, if set, reads advice that leaves no report in the summary. It gives the zero Advice for another source's ID.
+	Find func(r protocol.Reader, person, id care.ID) (Advice, error)
 	// Adopted, if set, hears that a note was saved from some source's advice.
 	Adopted func(d *care.Deed, person, advice, note care.ID) error
 }
@@ -156,7 +158,7 @@ func Reports(d *care.Deed, person care.ID, diagnoses string, lines []Line) (out 
 			return nil, err
 		}
 		if use.Order, use.Until = l.Order, l.Until; l.Action == Stop {
-			use.Status = summary.Stopped
+			use.Status, use.Detail = summary.Stopped, l.Detail
 		}
 		out = append(out, use)
 	}
@@ -174,13 +176,14 @@ func conditionsIn(r protocol.Reader, roster []care.Service, diagnoses string) (o
 	return out, nil
 }
 
-// Proposed is the note with which the village adopts advice. If that has a long-term medicine, the chronic conditions
+// Proposed is the note with which the village adopts advice. If that has a usually long-term medicine, the chronic conditions
 // follow its diagnoses, which may name only the reason for a switch.
 func (a *Advice) Proposed(l *care.Look, person care.ID) (chart.NoteText, error) {
 	note := a.Note
 	note.Plan = a.proposedPlan(l.Now())
-	if !slices.ContainsFunc(a.Lines, func(l Line) bool { return l.Action != Stop && l.Order.LongTerm }) {
-		return note, nil
+	chronic, err := a.treatsChronicDisease(l)
+	if !chronic {
+		return note, err
 	}
 	named, err := conditionsIn(l, l.Roster(), note.Diagnosis)
 	if err != nil {
@@ -191,6 +194,19 @@ func (a *Advice) Proposed(l *care.Look, person care.ID) (chart.NoteText, error) 
 		note.Diagnosis = join(note.Diagnosis, name)
 	}
 	return note, err
+}
+
+func (a *Advice) treatsChronicDisease(r protocol.Reader) (bool, error) {
+	for _, l := range a.Lines {
+		usual, err := chart.MedicineUse(r, &chart.MedicationStatement{Dosage: chart.DosageOf(l.Order), Name: l.Name})
+		if err != nil {
+			return false, err
+		}
+		if l.Action != Stop && (l.Order.LongTerm || l.Order.Days > 0 && usual.Order.LongTerm) {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // furtherDiagnoses names the chronic conditions that a clinician has diagnosed, and that named does not cover. A past

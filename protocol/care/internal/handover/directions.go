@@ -44,3 +44,12 @@ func Doubt(e *summary.Entry) string {
 	}
 	return ""
 }
+
+// AdoptLabel is the label of the choice that confirms a report as it counts in the checks. A hospital's system does not
+// say whether its days are a course or a supply, so the label says when they are not kept.
+func AdoptLabel(report *summary.Statement) string {
+	if report.OpenEnded && report.Until != "" {
+		return "采纳为长期用药"
+	}
+	return "采纳"
+}

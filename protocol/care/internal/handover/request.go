@@ -134,7 +134,8 @@ func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request,
 	if in.Diagnosis, err = Diagnosis(l, person, visit.Ref.ID, n); err != nil {
 		return in, err
 	}
-	if in.Treatment, err = treatmentText(l, person, visit.Indexed.AddDate(0, 0, -treatmentDays)); err != nil {
+	episode := visit.Indexed.AddDate(0, 0, -treatmentDays)
+	if in.Treatment, err = treatmentText(l, person, episode); err != nil {
 		return in, fmt.Errorf("read the treatment: %w", err)
 	}
 	err = care.NeedChart(l, person)
@@ -153,7 +154,7 @@ func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request,
 	if err != nil {
 		return in, err
 	}
-	in.Past, in.Medicines = pastHistory(s, &visit), medicineText(&s)
+	in.Past, in.Medicines = pastHistory(s, &visit), medicineText(&s, episode)
 	in.Treatment = cmp.Or(in.Treatment, in.Medicines) // long-term treatment was prescribed earlier
 	return in, nil
 }
@@ -178,13 +179,19 @@ func AllergyText(l *care.Look, person care.ID, reported string) (string, error) 
 	return text, err
 }
 
-func medicineText(s *summary.Summary) string {
+// medicineText lists the medicines in use, and then those that were stopped since a time.
+func medicineText(s *summary.Summary, since time.Time) string {
 	var texts []string
 	for _, m := range chart.MedicineLines(s) {
 		if m.LastDay != "" {
 			m.Note += " 用到 " + m.LastDay
 		}
 		texts = append(texts, strings.Join(strings.Fields(m.Name+" "+m.Value+" "+m.Note+" "+m.Usual), " "))
+	}
+	for _, e := range s.Ended {
+		if e.Fact == summary.Medicine && e.Status == summary.Stopped && !e.At.Before(since) && e.Changes(&e.Statement) {
+			texts = append(texts, dayOf(e.At)+" 已"+strings.TrimSuffix(chart.StopWords(&e.Statement), "。"))
+		}
 	}
 	return strings.Join(texts, "；")
 }

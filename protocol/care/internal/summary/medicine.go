@@ -1,6 +1,7 @@
 package summary
 
 import (
+	"cmp"
 	_ "embed"
 	"slices"
 	"strings"
@@ -220,4 +221,12 @@ func disputed(current []*Statement) bool {
 		}
 	}
 	return false
+}
+
+// creditHospital gives a stop the date and reason of the hospital's stop that it adopts, wherever it is decided.
+func (e *Entry) creditHospital(stop *Statement) {
+	stop.Advised = e.Advised
+	if reported := e.ReportedStop; reported != nil {
+		stop.Advised, stop.Detail = reported.At, cmp.Or(stop.Detail, reported.Detail)
+	}
 }

@@ -8,6 +8,10 @@ import (
 // OnlyNamed reports whether a hospital's document or an import names the medicine without directions that count.
 func (s *Statement) OnlyNamed() bool { return s.Mention && s.Order.Dose == "" }
 
+// BareMention reports whether a hospital only names the medicine, so that nothing says that the patient takes it. It
+// counts in the checks, and is no medicine in use on any list until a clinician decides.
+func (s *Statement) BareMention() bool { return s.OnlyNamed() && !s.Imported() && s.Holds() }
+
 // InDoubt reports whether a hospital has stopped or may have changed a medicine in use.
 func (e *Entry) InDoubt() bool { return e.ReportedStop != nil || e.Questioned != nil }
 

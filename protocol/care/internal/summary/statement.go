@@ -74,6 +74,8 @@ type Statement struct {
 	Order  Order  `json:"order,omitzero"`
 	Until  string `json:"until,omitempty"` // yyyy-mm-dd: the last day of a supply, course or pregnancy status; a recheck's day
 
+	Advised time.Time `json:"advised,omitzero"` // of a clinician's stop: when a hospital advised it
+
 	Reporter Reporter      `json:"reporter,omitempty"` // empty: a clinician
 	Source   protocol.Ref  `json:"source,omitzero"`    // the record whose withdrawal and protection it follows
 	Replaces []protocol.ID `json:"replaces,omitempty"` // the statements that its author saw and overruled

@@ -86,7 +86,7 @@ func (e *Entry) Handle() string { return "entry-" + digest(e.seen) }
 // Decide returns a clinician's statement that replaces the entry's current ones. The caller may change its content,
 // and sets Source if a note covers it.
 func (e *Entry) Decide(status Status, detail string) Statement {
-	return Statement{
+	s := Statement{
 		Person:   e.Person, // of linked records, the one that has the fact, so that the decision follows a separation
 		Fact:     e.Fact,
 		Key:      e.Key,
@@ -99,6 +99,10 @@ func (e *Entry) Decide(status Status, detail string) Statement {
 		Until:    e.Until,
 		Replaces: e.Seen(),
 	}
+	if status == Stopped {
+		e.creditHospital(&s)
+	}
+	return s
 }
 
 // Entries lists every entry, ended ones last.

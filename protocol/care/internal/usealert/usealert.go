@@ -9,11 +9,12 @@ import (
 	"xiangyi/protocol/care/internal/summary"
 )
 
-// Alert is a serious finding against one prescribed medicine in use.
+// Alert is a serious finding against one prescribed medicine in use. A dispute has an empty Finding.
 type Alert struct {
 	chart.Finding
 	Prescription care.ID
 	Medicine     care.ID
+	Open         bool // its task is; otherwise a doctor has accepted it
 }
 
 // Shown is an alert for one viewer. It has neither finding nor orders if the viewer may not see all that it rests on.
@@ -29,6 +30,9 @@ type Standing struct {
 
 	List func(l *care.Look, person care.ID, s *summary.Summary) ([]Shown, error)
 }
+
+// TellTask names the task of telling the patient of a stop.
+func TellTask(stop care.ID) care.ID { return "stop-untold-" + stop }
 
 // Handled lists a person's alerts that have an open task on the medication list, or that a doctor has accepted.
 type Handled struct {

@@ -193,6 +193,9 @@ func (d *HospitalDocument) appendStatements(
 		}
 		for _, s := range read {
 			parts := []string{string(f.Fact), s.Name, s.Detail, f.Detail, string(f.Dosage.Dose), f.Dosage.Often}
+			if f.Fact == summary.Medicine && f.Stop { // which gives it an ID of its own
+				parts[2] = string(summary.Stopped)
+			}
 			if f.Fact == summary.Medicine && f.Sentence != "" { // a corrected sentence needs a new decision
 				parts = append(parts, f.Sentence)
 			}
@@ -239,7 +242,7 @@ func (f *HospitalFact) medicine(r protocol.Reader, at time.Time) (summary.Statem
 		s.Status = summary.Unknown
 	}
 	if f.Stop {
-		s.Status, s.Detail = summary.Stopped, string(summary.Stopped) // which gives it an ID of its own
+		s.Status = summary.Stopped
 	}
 	if taking.Days > 0 {
 		s.Until = at.In(care.Zone).AddDate(0, 0, taking.Days).Format(time.DateOnly)

@@ -92,7 +92,8 @@ func TestReadersFollowAChangeOfDoseAndAStop(t *testing.T) {
 		want := [][]string{{"氨氯地平片", "5mg", "半片", "!1 片"}, {"!氨氯地平片"}}[i]
 		f.expectTexts(f.view(patient, "consult.renew-form", form{"doctor": doctor.ID}), want...)
 		f.expectTexts(f.view(villageDoctor, "followup.form", form{"person": patient.ID}), want...)
-		f.expectTexts(f.view(villageDoctor, "referral.form", form{"person": patient.ID}), want...)
+		inLetter := [][]string{want, {"已停用氨氯地平片", "!半片"}}[i]
+		f.expectTexts(f.view(villageDoctor, "referral.form", form{"person": patient.ID}), inLetter...)
 		f.expectTexts(f.page(f.county, doctor, id).Record, want...)
 	}
 }

@@ -70,7 +70,7 @@ func teleconsults(chart Chart) care.Service {
 			care.WorkCounts{Count: teleCount, Live: []protocol.Kind{KindCase}, HomeOnly: true},
 			care.Cares(mayStillRefer),
 			chart.Documents(),
-			handover.Source{Pending: pendingOpinions},
+			handover.Source{Pending: pendingOpinions, Find: findOpinion},
 		},
 	}
 }

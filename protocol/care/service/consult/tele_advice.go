@@ -47,6 +47,17 @@ func pendingOpinions(l *care.Look, person care.ID) (out []handover.Advice, _ err
 	return out, err
 }
 
+func findOpinion(r protocol.Reader, person, id care.ID) (handover.Advice, error) {
+	cases, err := casesOf(r, person)
+	for _, c := range cases {
+		if c.ID == id && c.Type == Teleconsult && !c.Signed.IsZero() {
+			o, _, err := care.Read[Opinion](care.Unmasked(r), c.part(KindOpinion))
+			return o.advice(c), err
+		}
+	}
+	return handover.Advice{}, err
+}
+
 // standsDecided is decided, without the decisions whose note was withdrawn.
 func (c *Case) standsDecided(r protocol.Reader) (stands bool, _ error) {
 	entries, err := c.entries(r)

@@ -77,10 +77,19 @@ var factCases = map[string]factCase{
 	},
 	"discharge medicine": {
 		fact:    summary.Medicine,
-		sources: sources{"listed": discharged("出院带药：华法林钠片 5mg qd"), "outside": discharged("出院带药：华法林(进口) 3mg*100片 遵医嘱")},
+		sources: sources{"listed": discharged("出院带药：华法林钠片 5mg qd")},
 		revoke:  stopMedicine,
 		shows: map[string]string{
 			"chart": "华法林", "summary": "华法林", "order form": "华法林", "medication list": "医院记载", "referral": "华法林",
+			"checks": "华法林", "pharmacist": "华法林", "triage of a bruise": "urgent", "test order": "抗凝",
+		},
+	},
+	"discharge mention": {
+		fact:    summary.Medicine,
+		sources: sources{"outside": discharged("出院带药：华法林(进口) 3mg*100片 遵医嘱")},
+		revoke:  stopMedicine,
+		shows: map[string]string{
+			"chart": "医院记录提到的药", "summary": "华法林", "order form": "华法林", "referral": "华法林",
 			"checks": "华法林", "pharmacist": "华法林", "triage of a bruise": "urgent", "test order": "抗凝",
 		},
 	},

@@ -2,6 +2,7 @@ package correction_test
 
 import (
 	"reflect"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -86,11 +87,14 @@ func (s *story) referralForm() (text string) {
 	in := form{"person": "p1", "note": "none"}
 	for _, f := range caretest.Show[referral.FormPage](s.station, doctor, "referral.form", in).Fields {
 		if copiesTheNote := slices.Contains([]string{"diagnosis", "illness", "treatment"}, f.Name); !copiesTheNote {
-			text += f.Value + "\n"
+			text += statedStop.ReplaceAllString(f.Value, "") + "\n"
 		}
 	}
 	return text
 }
+
+// statedStop matches what a letter says of a medicine that is no longer in use.
+var statedStop = regexp.MustCompile(`已停用[^；]*`)
 
 func probeOrder() form {
 	rx := form{"where": "here", "asked": true, "valid": 1, "why": "病情需要，已告知风险"}

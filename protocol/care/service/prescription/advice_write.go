@@ -74,9 +74,8 @@ func (o *Order) advisedLines(r protocol.Reader) (listed []Line, all []summary.St
 		if err != nil {
 			return nil, nil, err
 		}
-		s.Order.LongTerm = lasting && s.Order.LongTerm
-		if openEnded {
-			s.Order.LongTerm, s.Until = true, ""
+		if s.Order.LongTerm = openEnded; openEnded {
+			s.Until = ""
 		}
 		if openEnded && !lasting && !strings.HasPrefix(s.Detail, "长期") {
 			errs = append(errs, protocol.Refuse("days-wrong", "请写用几天；要一直用的，在用药嘱托里写“长期”").OnField(prefix+"days"))

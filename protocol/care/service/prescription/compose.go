@@ -167,7 +167,11 @@ func (o *Order) hasMedicines() bool {
 
 // apply replaces lines and terms. It reports every field that is wrong.
 func (o *Order) apply(d *care.Deed, p *Prescription) error {
+	old := p.Lines
 	lines := o.replaceLines(d, d.Actor, p)
+	if err := o.markCourses(d, p, old); err != nil {
+		return err
+	}
 	terms := Settled{Terms: o.Terms}.Check()
 	if terms == nil {
 		terms = setTerms(d, p, &o.Terms)

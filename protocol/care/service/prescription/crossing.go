@@ -24,7 +24,7 @@ var contactType = care.TaskType{
 	Paths:      []string{paths.Sheet("{id}")},
 	OpensChart: true,
 	ClosedBy:   []protocol.ActionName{"prescription.contacted"},
-	OpenWhile:  care.TaskRule{Reads: rx.UseKinds(), Result: contactResult},
+	OpenWhile:  care.TaskRule{Reads: append(rx.UseKinds(), care.KindTask), Result: contactResult},
 	Sides:      contactSides,
 }
 
@@ -43,7 +43,14 @@ func contactResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 	if !use.Returned && (mayBeAnothers || r.Site() != protocol.County) {
 		return "", nil
 	}
-	return use.EndedSince(t.Opened), nil
+	if ended := use.EndedSince(t.Opened); ended != "" || t.Words == twiceWords {
+		return ended, nil
+	}
+	covered, err := coveredByList(r, &c, use)
+	if !covered {
+		return "", err
+	}
+	return mergedResult, nil
 }
 
 // crossing is a prescription's hand-outs, and what was written without knowing of them.
@@ -150,7 +157,11 @@ func contactPatient(d *care.Deed, c *rx.Case, twice bool) error {
 		return nil
 	}
 	secondHandout := twice && before.State != "" && before.Words != twiceWords
-	inUseAgain := before.ByRule && use.EndedSince(before.Opened) == ""
+	covered, err := coveredByList(d, c, use)
+	if err != nil {
+		return err
+	}
+	inUseAgain := before.ByRule && use.EndedSince(before.Opened) == "" && !covered
 	if secondHandout || inUseAgain {
 		t.Reason, t.For, t.State, t.Opened = before.Reason, before.For, "open", d.Now()
 		t.Alarm = care.TaskAlarm{At: t.Opened, Since: t.Opened}

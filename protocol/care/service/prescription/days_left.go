@@ -139,7 +139,7 @@ func handedOutFor(r protocol.Reader, plan protocol.Ref) (handedOut, error) {
 func daysHandedOut(r protocol.Reader, plan care.ID, t *chart.MedicationStatement) (int, error) {
 	p, _, err := care.Read[Prescription](care.Unmasked(r), t.Because)
 	if errors.Is(err, protocol.ErrNotFound) {
-		return t.Days, nil
+		return rx.DaysHeld(t), nil
 	}
 	if err != nil {
 		return 0, err
@@ -151,10 +151,13 @@ func daysHandedOut(r protocol.Reader, plan care.ID, t *chart.MedicationStatement
 	}
 	at := slices.IndexFunc(b.Lines, func(l rx.LineBalance) bool { return l.Medicine == t.Medicine })
 	if at < 0 || b.First.Person == "" || b.Formula() || t.AsNeeded {
-		return t.Days, nil
+		return rx.DaysHeld(t), nil
 	}
 	line, days := &b.Lines[at], t.Days
 	kept := line.Handed - line.Returned
+	if held := rx.DaysHeld(t); held > t.Days {
+		return held * kept / max(line.Handed, 1), nil
+	}
 	for kept < line.Prescribed() && days > 0 && line.ForDoses(rx.DivideUp(rx.DoseCount(&line.Line)*days, t.Days)) > kept {
 		days--
 	}

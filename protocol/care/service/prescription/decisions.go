@@ -211,11 +211,11 @@ func (in useInput) setUnitAndDuration(r protocol.Reader, e *summary.Entry) error
 
 // decisionWords is a decision as the note states it.
 func decisionWords(s *summary.Statement) string {
-	words := fmt.Sprintf("停用%s", s.Title())
-	if s.Holds() {
-		words = fmt.Sprintf("%s，今后%s", s.Title(), rx.UsageWords(s.Order))
+	if !s.Holds() {
+		return chart.StopWords(s)
 	}
-	if adoptedCourse := !s.Order.LongTerm && s.Order.Prescription == "" && s.Until != ""; s.Holds() && adoptedCourse {
+	words := fmt.Sprintf("%s，今后%s", s.Title(), rx.UsageWords(s.Order))
+	if adoptedCourse := !s.Order.LongTerm && s.Order.Prescription == "" && s.Until != ""; adoptedCourse {
 		words += "，" + fmt.Sprintf("用到 %s", s.Until)
 	}
 	if s.Detail != "" {
@@ -226,7 +226,7 @@ func decisionWords(s *summary.Statement) string {
 
 // Decisions words what the order decides about the medicines in use, for the note that is saved with it.
 func (o Order) Decisions(d *care.Deed, person care.ID) (words []string, _ error) {
-	decided, err := o.resolve(d, d.Actor, person)
+	decided, err := o.resolveAdopted(d, person)
 	if err != nil {
 		return nil, care.InField(forms.OrderField, err)
 	}
@@ -246,7 +246,7 @@ func (o *Order) stateDecisions(d *care.Deed, note care.ID) error {
 		return err
 	}
 	visit.Terms = o.Terms
-	decided, err := o.resolve(d, d.Actor, visit.Person)
+	decided, err := o.resolveAdopted(d, visit.Person)
 	if err != nil {
 		return err
 	}

@@ -129,8 +129,19 @@ func (p *SheetPage) showContact(l *care.Look, c *rx.Case) error {
 	if err != nil {
 		return err
 	}
+	if slices.ContainsFunc(tasks, func(t care.Found[care.Task]) bool { return t.Value.ByRule }) {
+		outcome, typed, err := toldOfStop(l, c)
+		if err := forms.UnlessRefusal(err); err != nil {
+			return err
+		}
+		p.addFact("联系本人的结果", outcome, typed)
+	}
 	for _, t := range tasks {
-		p.addFact("联系本人的结果", t.Value.Result, !t.Value.ByRule)
+		if t.Value.ByRule { // the records have ended it, and nobody need have called
+			p.addFact("待办结束的原因", t.Value.Result, false)
+		} else {
+			p.addFact("联系本人的结果", t.Value.Result, true)
+		}
 		if t.Value.State != "open" || !may || p.Contact != nil {
 			continue
 		}

@@ -50,24 +50,39 @@ func afterwards() care.Reaction {
 		Name:      "prescription-stopped",
 		Place:     care.InCounty,
 		Unread:    true,
-		Do:        followUps(contested),
-		OnHistory: followUps(cancelledUntold),
+		Do:        followUps(one(contested), mergedContacts),
+		OnHistory: followUps(one(cancelledUntold)),
 	}
 }
 
-// followUps requests prescription.stopped for each prescription that find names.
-func followUps(
-	find func(protocol.Reader, protocol.Ref) (care.ID, error),
-) func(protocol.Reader, protocol.Change) ([]care.Request, error) {
+// finder names the prescriptions that a write concerns.
+type finder func(protocol.Reader, protocol.Ref) ([]care.ID, error)
+
+// one makes a finder of a function that names one prescription, or none.
+func one(find func(protocol.Reader, protocol.Ref) (care.ID, error)) finder {
+	return func(r protocol.Reader, written protocol.Ref) ([]care.ID, error) {
+		id, err := find(r, written)
+		if id == "" {
+			return nil, err
+		}
+		return []care.ID{id}, err
+	}
+}
+
+// followUps requests prescription.stopped for each prescription that a finder names.
+func followUps(finders ...finder) func(protocol.Reader, protocol.Change) ([]care.Request, error) {
 	return func(r protocol.Reader, change protocol.Change) (out []care.Request, _ error) {
+		var ids []care.ID
 		for _, w := range change.Writes {
-			id, err := find(r, w.Ref)
-			if err := forms.UnlessRefusal(err); err != nil {
-				return nil, err
+			for _, find := range finders {
+				found, err := find(r, w.Ref)
+				if err := forms.UnlessRefusal(err); err != nil {
+					return nil, err
+				}
+				ids = append(ids, found...)
 			}
-			if id == "" {
-				continue
-			}
+		}
+		for _, id := range ids {
 			in, err := protocol.Encode(forms.Coded{Prescription: id})
 			if err != nil {
 				return nil, err

@@ -171,8 +171,12 @@ func orderRow(r protocol.Reader, e *summary.Entry, s *summary.Statement, daysLef
 		o.Keep = "仍在用"
 		warn("医院让停用，待核实")
 	case s.Reported():
-		o.Keep, o.Author = "采纳", rx.DayOf(s.At)
-		warn(chart.ReporterLabel(s.Reporter))
+		o.Keep, o.Author = handover.AdoptLabel(s), rx.DayOf(s.At)
+		if s.BareMention() {
+			warn(chart.MentionLabel)
+		} else {
+			warn(chart.ReporterLabel(s.Reporter))
+		}
 	case e.Questioned != nil && !e.Disputed:
 		o.Keep, o.Quote = "仍按原用法", e.Questioned.Passage
 		warn("医院可能有调整，待核实")

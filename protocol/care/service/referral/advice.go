@@ -83,7 +83,8 @@ func adopted(d *care.Deed, person, id, note care.ID) error {
 	return err
 }
 
-// addAdoption says what became of the summary's lines, and offers the village doctor to adopt them.
+// addAdoption says what became of the summary's lines, and offers the village doctor to adopt them, or to decide
+// those that the adopting visit left open.
 func (s *Sheet) addAdoption(l *care.Look) error {
 	if s.State != Returned || s.Documents[0].Withheld != nil {
 		return nil
@@ -100,8 +101,16 @@ func (s *Sheet) addAdoption(l *care.Look) error {
 		return nil
 	}
 	pending, err := pendingAdvice(l, s.Person)
+	if err != nil {
+		return err
+	}
 	if slices.ContainsFunc(pending, func(b handover.Advice) bool { return b.ID == a.ID }) && l.MayOpen(a.Path) {
 		s.AdoptPath = a.Path
+		return nil
+	}
+	undecided, err := s.undecided(l)
+	if list := "/taking/person/" + string(s.Person); undecided && l.MayOpen(list) {
+		s.DecidePath = list
 	}
 	return err
 }

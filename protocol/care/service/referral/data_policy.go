@@ -20,7 +20,7 @@ func init() {
 		Fields:      fieldTable,
 		Labels:      kindLabels,
 		Protections: protections,
-		Statements:  []care.StatementAdapter{allergyAdapter},
+		Statements:  []care.StatementAdapter{allergyAdapter, mentionAdapter},
 		Exceptions:  accessExceptions,
 	})
 }

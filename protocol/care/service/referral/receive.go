@@ -132,7 +132,10 @@ type Summary struct {
 	Sender string          `json:"sender"`
 	At     time.Time       `json:"at"`
 	Lines  []handover.Line `json:"lines,omitempty"` // which Plan also states
-	Rest   protocol.Rest   `json:",unknown"`
+
+	Mentions []handover.Mention `json:"mentions,omitempty"` // in Treatment and Plan
+
+	Rest protocol.Rest `json:",unknown"`
 }
 
 func (in Findings) fields() []screen.Field {
@@ -176,6 +179,7 @@ func summarise[Order any]() care.Action {
 		if err != nil || day.After(d.Now()) || !day.AddDate(0, 0, 1).After(letter.At) {
 			return protocol.Refuse("day-wrong", "就诊日期须在转诊当天到今天之间").OnField("day")
 		}
+		typedPlan := in.Plan
 		lines, err := handover.Read(d, p.Person, in.Order, &in.Plan)
 		if err != nil {
 			return err
@@ -188,6 +192,7 @@ func summarise[Order any]() care.Action {
 			draft.Class = protocol.ClassSensitive
 		}
 		s := Summary{Findings: in.Findings, Person: p.Person, By: d.Actor.ID, Sender: name, At: d.Now(), Lines: lines}
+		s.Mentions = handover.Mentions(lines, in.Treatment, typedPlan)
 		_, err = care.Write(d, draft, &s)
 		return err
 	})

@@ -34,6 +34,7 @@ type Sheet struct {
 	Orders      any         // the body of the summary's order form
 	Adoption    []care.Line // of its lines
 	AdoptPath   string
+	DecidePath  string
 
 	denied error // why a party sees no clinical text; they can still decline or withdraw
 }

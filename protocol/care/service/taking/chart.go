@@ -1,6 +1,7 @@
 package taking
 
 import (
+	"slices"
 	"time"
 
 	"xiangyi/protocol"
@@ -42,7 +43,7 @@ func (k checker) currentMedicines(r protocol.Reader, person care.ID) (out []char
 			return nil, err
 		}
 	}
-	for _, u := range usesIn(&s) {
+	for _, u := range takenIn(&s) {
 		item := u.chartItem(person)
 		if last := u.CourseEnd(); last != "" {
 			item.Terms = append(item.Terms, "最后一天是", last)
@@ -50,6 +51,11 @@ func (k checker) currentMedicines(r protocol.Reader, person care.ID) (out []char
 		if mark := u.mark(alerts); mark != nil {
 			item = item.Marked(*mark)
 		}
+		out = append(out, item)
+	}
+	if len(mentionsIn(&s)) > 0 {
+		item := chart.Item{Title: mentionsCaption, Path: personPath(person)}
+		item.Locked = !slices.ContainsFunc(mentionsIn(&s), func(u use) bool { return !u.Protected })
 		out = append(out, item)
 	}
 	return out, nil

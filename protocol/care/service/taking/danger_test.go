@@ -265,7 +265,7 @@ func TestTellingOfAStopInABrowser(t *testing.T) {
 		d.dispenseAgainstAllergy()
 		d.Settle()
 		d.home.Cut()
-		names := strings.Fields("王样例 女 区医生 卫生站 布洛芬片 布洛芬 腰痛 片")
+		names := strings.Fields("王样例 女 区医生 卫生站 病历上写着对这种药或同类药过敏：布洛芬 布洛芬片 布洛芬 腰痛 片")
 		sites := pagetest.Sites{Services: roster.Services(), Station: d.home.Site, County: d.county.Site, Now: d.Now, Names: names}
 		b := sites.Serve(t, first, pagetest.On(care.Desk, lang), d.home.doctor)
 		b.Open("/record/summary/p1")

@@ -21,6 +21,8 @@ const (
 	decideStop = "stop"
 	decideKeep = "keep" // adopts a report, or settles a dispute for this side
 	decideUndo = "undo"
+
+	decideDismiss = "dismiss" // the patient does not take what a hospital only names, so there is no stop to tell of
 )
 
 func decision(name protocol.ActionName, title string) care.Action {
@@ -76,7 +78,8 @@ func needOpeningOf(d *care.Deed, person care.ID) error {
 
 type decideInput struct {
 	chosen
-	Decision string `json:"decision"`
+	Decision string  `json:"decision"`
+	Note     care.ID `json:"note,omitempty"` // on whose page the medicine is stopped
 }
 
 func decide(d *care.Deed, in decideInput) error {
@@ -93,6 +96,12 @@ func decide(d *care.Deed, in decideInput) error {
 		if s = u.entry.Decide(summary.Stopped, strings.TrimSpace(in.Why)); in.Order != "" {
 			s = u.stop(in.Why)
 		}
+		if err := stateInNote(d, in.Note, &s, u.Protected); err != nil {
+			return err
+		}
+	case in.Decision == decideDismiss && u.BareMention():
+		s = u.entry.Decide(summary.Completed, notTaken)
+		s.Replaces = u.entry.SeenExcept(func(o *summary.Statement) bool { return !o.BareMention() })
 	case in.Decision == decideKeep && handover.LacksDirections(u.Statement):
 		return protocol.Refuse("dose-missing", "%s：请对照医院原文，填写剂量、频次和疗程", u.Name)
 	case in.Decision == decideKeep:

@@ -271,7 +271,7 @@ func TestResidentIsToldOfAChangeOnce(t *testing.T) {
 	shows(t, c.paper(patient), "不要再用了", "!半片")
 	c.home.press("撤销停用")
 	told(3)
-	c.Advance(20 * day)
+	c.Advance(60 * day) // the pack of 28, at half a tablet
 	shows(t, own("taking.mine"), "可能已用完")
 	shows(t, caretest.Show[any](c.home.Site, c.home.doctor, "identity.person", ofPatient), "可能已用完", "用药到期")
 }

@@ -206,3 +206,50 @@ func TestEndingAnAllergyThatHasAnUrgentTaskNeedsAReason(t *testing.T) {
 		shows(t, all[summary.Statement](d.home, care.KindStatement, "p1"), "再次用药没有反应")
 	}
 }
+
+// cancelledAndAllergic hands out a prescription that was cancelled meanwhile, to an allergic patient.
+func (d *danger) cancelledAndAllergic() {
+	dangers["prescription"].arise(d)
+	d.Settle()
+	d.county.allergy("布洛芬")
+	d.Settle()
+}
+
+func TestAnObjectionWaitsBehindTheAlertOfTheSameMedicine(t *testing.T) {
+	for label, want := range map[string]string{"停用": "stop-untold@v01", "继续使用": "prescription@v01"} {
+		d := newDanger(t)
+		d.cancelledAndAllergic()
+		if got := d.home.urgent(); got != "medicine-alert@v01" {
+			t.Fatalf("got %q, want only the alert", got)
+		}
+		d.home.press(label)
+		d.Settle()
+		if got := d.home.urgent(); got != want {
+			t.Errorf("after %s: got %q, want %q", label, got, want)
+		}
+	}
+}
+
+func TestAStopIsNoContact(t *testing.T) {
+	d := newDanger(t)
+	dangers["prescription"].arise(d)
+	d.Settle()
+	contact := func() string {
+		page := caretest.Show[prescription.SheetPage](d.home.Site, d.home.doctor, "prescription.sheet", form{"prescription": d.rx})
+		for _, row := range page.Facts.Rows {
+			if row.Key == "联系本人的结果" {
+				return row.Value
+			}
+		}
+		return ""
+	}
+	d.home.stopMedicine()
+	d.Settle()
+	if got, tasks := contact(), d.home.urgent(); got != "尚未告知本人" || tasks != "stop-untold@v01" {
+		t.Errorf("before the call: %q, with the tasks %q", got, tasks)
+	}
+	d.home.submit(d.home.page().Untold[0].Answers[1])
+	if got := contact(); got != "已电话告知本人或家属" {
+		t.Errorf("after the call: %q", got)
+	}
+}

@@ -89,19 +89,19 @@ func TestSuppliesFromAnotherStationAddUpAndCanBeTakenBack(t *testing.T) {
 			c.dispense("enalapril", 5)
 			c.home.remind()
 			c.Advance(3 * day)
-			wrong := refill()
-			expect(4 + 7)
+			wrong := refill() // a week's prescription, in a pack of 28
+			expect(25 + 28)
 			far.do("prescription.take-back", form{"handout": wrong, "why": "拿错了"})
-			expect(4)
-			for range 16 { // longer than a lapse may last
+			expect(25)
+			for range 4 { // longer than a lapse may last
 				refill()
-				expect(4 + 7)
-				c.Advance(7 * day)
+				expect(25 + 28)
+				c.Advance(28 * day)
 			}
 			wrong = refill()
-			expect(4 + 7)
+			expect(25 + 28)
 			far.do("prescription.take-back", form{"handout": wrong, "why": "拿错了"})
-			expect(4)
+			expect(25)
 		})
 	}
 }

@@ -28,7 +28,7 @@ func scheduled(t *chart.MedicationStatement) bool { return t.DoseTimes(0) != nil
 func onDay(t *chart.MedicationStatement, day string) bool {
 	from, err1 := time.Parse(time.DateOnly, cmp.Or(t.Cycle, t.From))
 	at, err2 := time.Parse(time.DateOnly, day)
-	if err1 != nil || err2 != nil || day < t.From || day > t.Until {
+	if err1 != nil || err2 != nil || day < t.From || day > lastReminder(t) {
 		return false
 	}
 	since := int(at.Sub(from).Hours()) / 24
@@ -208,4 +208,14 @@ func tell() care.Action {
 		}
 		return care.Notify(d, n)
 	})
+}
+
+// lastReminder leaves out the rest of the pack after a short prescription, since the doctor may have meant a course.
+func lastReminder(t *chart.MedicationStatement) string {
+	last, err := time.Parse(time.DateOnly, t.Until)
+	if err != nil || t.Days >= longCourseDays {
+		return t.Until
+	}
+	prescribed := t.At.In(care.Zone).AddDate(0, 0, t.Days-1).Format(time.DateOnly)
+	return min(t.Until, max(prescribed, last.AddDate(0, 0, -t.Surplus).Format(time.DateOnly)))
 }

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 )
 
 func TestRemindersFollowAMoveAndStopOnDeath(t *testing.T) {
@@ -36,6 +37,16 @@ func TestRemindersFollowAMoveAndStopOnDeath(t *testing.T) {
 				}
 				return err
 			})
+		}
+	}
+}
+
+func TestThePacksSurplusProlongsNoRemindersOfAShortPrescription(t *testing.T) {
+	handed := time.Date(2030, 1, 1, 9, 0, 0, 0, care.Zone)
+	for days, want := range map[int]string{7: "2030-01-07", 14: "2030-01-28"} {
+		supply := chart.MedicationStatement{Dosage: chart.Dosage{Days: days}, At: handed, Until: "2030-01-28", Surplus: 28 - days}
+		if got := lastReminder(&supply); got != want {
+			t.Errorf("%d days: reminders end on %s, want %s", days, got, want)
 		}
 	}
 }

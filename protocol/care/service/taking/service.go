@@ -32,6 +32,7 @@ func WithChecks(
 			chart.PanelItems{Panel: chart.PanelMedicines, Items: k.currentMedicines},
 			chart.PanelItems{Panel: chart.PanelDue, Items: dueRenewals},
 			chart.SummarySection(k.section),
+			chart.SummarySection(k.mentionsTable),
 			offlineForm(),
 			chart.SummaryQuestions(k.questions),
 			care.ToDoList(changeToDos),

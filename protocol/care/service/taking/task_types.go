@@ -134,11 +134,11 @@ func (k checker) handledAlerts(r protocol.Reader, person care.ID) (out []usealer
 	if err != nil {
 		return nil, err
 	}
-	for _, a := range all {
+	for _, a := range append(all, disputesIn(&s)...) {
 		reason := alertTask.Reason
 		if withdrawn {
 			reason = givenTask.Reason
-		} else if a.ofDisputedStop(&s) {
+		} else if a.Code == "" || a.ofDisputedStop(&s) {
 			reason = disputeTask.Reason
 		}
 		open, err := openTasks(r, reason, person)
@@ -149,7 +149,12 @@ func (k checker) handledAlerts(r protocol.Reader, person care.ID) (out []usealer
 			continue
 		}
 		for _, o := range a.orders {
-			out = append(out, usealert.Alert{Finding: a.Finding, Prescription: o.Order.Prescription, Medicine: o.Order.Medicine})
+			out = append(out, usealert.Alert{
+				Finding:      a.Finding,
+				Prescription: o.Order.Prescription,
+				Medicine:     o.Order.Medicine,
+				Open:         !a.accepted && !withdrawn,
+			})
 		}
 	}
 	return out, nil

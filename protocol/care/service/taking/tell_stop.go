@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/contact"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/internal/usealert"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -38,7 +39,7 @@ func (u use) stateDecision(d *care.Deed, s summary.Statement) error {
 		return err
 	}
 	held := slices.ContainsFunc(u.entry.Holding(), func(o *summary.Statement) bool { return o.Order.LongTerm || !o.RanOut(u.today) })
-	if !endsOrder(&s) || !held {
+	if dismissed := s.Status == summary.Completed && u.BareMention(); dismissed || !endsOrder(&s) || !held {
 		return nil
 	}
 	return askToTell(d, s.Person, id)
@@ -77,9 +78,10 @@ func askToTell(d *care.Deed, person, stop care.ID) error {
 	}
 	for _, f := range open {
 		ofMedicines := f.Value.Reason == alertTask.Reason || f.Value.Reason == disputeTask.Reason
-		t.Now = t.Now || ofMedicines // it is as urgent as the task that the stop ends
+		ofPrescription := f.Value.Now && f.Value.About.Kind == chart.KindPrescription
+		t.Now = t.Now || ofMedicines || ofPrescription // it is as urgent as the task that the stop ends
 	}
-	return tellTask().Open(d, "stop-untold-"+stop, t)
+	return tellTask().Open(d, usealert.TellTask(stop), t)
 }
 
 // tellResult ends the task of a stop that was undone. If two sites stopped one medicine, the county keeps one task.

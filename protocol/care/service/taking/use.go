@@ -31,6 +31,16 @@ func usesIn(s *summary.Summary) (out []use) {
 	return out
 }
 
+// takenIn is usesIn for a list of what the patient takes.
+func takenIn(s *summary.Summary) []use {
+	return slices.DeleteFunc(usesIn(s), func(u use) bool { return u.BareMention() })
+}
+
+// mentionsIn lists the rest of usesIn.
+func mentionsIn(s *summary.Summary) []use {
+	return slices.DeleteFunc(usesIn(s), func(u use) bool { return !u.BareMention() })
+}
+
 // decisionsIn lists the current statements about medicines, stops too.
 func decisionsIn(s *summary.Summary) (out []use) {
 	for _, e := range s.Entries() {
@@ -129,6 +139,8 @@ func (u use) mark(alerts []alert) *screen.Mark {
 		return &screen.Mark{Kind: screen.Bad, Text: "有严重用药警示"}
 	case u.entry.ReportedStop != nil:
 		return &screen.Mark{Kind: screen.Bad, Text: "医院让停用，待核实"}
+	case u.BareMention():
+		return &screen.Mark{Kind: screen.Warn, Text: chart.MentionLabel}
 	case u.Reported():
 		return &screen.Mark{Kind: screen.Warn, Text: chart.ReporterLabel(u.Reporter)}
 	case slices.ContainsFunc(alerts, func(a alert) bool { return a.concerns(u.Statement) }):
@@ -148,8 +160,6 @@ func (u use) doubt() string {
 		return "两位医生说的不一样，请先问村医"
 	case u.entry.InDoubt():
 		return handover.Doubt(u.entry)
-	case u.OnlyNamed() && !u.Imported():
-		return "医院的记录提到这种药，用不用请先问村医"
 	case u.Reported():
 		return "村医还没核对，怎么用请问村医"
 	case u.Stored && handover.LacksDose(u.Order):

@@ -41,7 +41,11 @@ func (u use) buttons(person care.ID) (out []screen.Button) {
 			out[0].Reason = reasonField(token(u.Statement))
 		}
 	case u.Reported() && u.Order.Dose != "" && u.Order.Often != "":
-		add("采纳", decideKeep)
+		add(handover.AdoptLabel(u.Statement), decideKeep)
+	case u.BareMention():
+		add(notTaken, decideDismiss)
+	case u.entry.ReportedStop != nil && !u.Reported():
+		add("仍在用", decideKeep)
 	case u.questioned():
 		add("仍按原用法", decideKeep)
 	case u.undoable() && u.notedByName():
@@ -53,7 +57,11 @@ func (u use) buttons(person care.ID) (out []screen.Button) {
 	}
 	if u.Holds() {
 		path := "/taking/change/" + string(person) + "/" + token(u.Statement)
-		out = append(out, screen.Button{Label: "调整或停用", Href: path})
+		label := "调整或停用"
+		if u.BareMention() {
+			label = "采纳或停用"
+		}
+		out = append(out, screen.Button{Label: label, Href: path})
 	}
 	return out
 }
@@ -119,7 +127,10 @@ func (a alert) prompt(l *care.Look, person care.ID, s *summary.Summary, next str
 			return p, false, nil
 		}
 		stop := screen.Button{Label: "停用||order", Action: "/do/taking.decide", Fields: hidden(
-			"person", string(person), "entry", e.Handle(), "decision", decideStop, "why", "有严重用药警示", "next", next)}
+			"person", string(person), "entry", e.Handle(), "decision", decideStop, "why", a.stopReason(), "next", next)}
+		if note := noteOfPage(next); note != "" {
+			stop.Fields = append(stop.Fields, hidden("note", note)...)
+		}
 		if titles = append(titles, o.Title()); len(a.orders) > 1 {
 			stop.Label, titles[i] = fmt.Sprintf("停用第 %d 种", i+1), "("+itoa(i+1)+") "+o.Title()
 		}
@@ -169,7 +180,7 @@ func changeForm(l *care.Look, in changeInput) (changePage, error) {
 	dose, often, days := dosageFields()
 	dose.Type, dose.MaxLength = "", 30 // it also takes 半片 and 0.25-0.75g
 	dose.Value, dose.Unit, often.Value = chart.DosageOf(u.Order).DoseRange(), u.unit(), chart.DosageOf(u.Order).FrequencyChoice()
-	if last, _ := time.Parse(time.DateOnly, u.Until); !last.IsZero() && !u.Order.LongTerm {
+	if last, _ := time.Parse(time.DateOnly, u.Until); !last.IsZero() && (!u.Order.LongTerm || u.OpenEnded && !u.RanOut(u.today)) {
 		days.Value = itoa(int(last.Sub(care.Today(l)).Hours()/24) + 1)
 	}
 	despite := screen.Field{Name: "despite", Label: "坚持使用的理由", Hint: "出现严重警示时才填", MaxLength: maxReason, Optional: true}

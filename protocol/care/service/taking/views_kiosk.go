@@ -45,7 +45,7 @@ func mine() care.View {
 			}
 			out.All = append(out.All, yes, screen.Tile{Label: "有没吃的", Icon: "circle-x", Href: "/taking/missed"})
 		}
-		for _, u := range usesIn(&own.Summary) {
+		for _, u := range takenIn(&own.Summary) {
 			tile, err := u.tile(l, own.plans)
 			if err != nil {
 				return out, err
@@ -57,7 +57,7 @@ func mine() care.View {
 		if slices.ContainsFunc(decisionsIn(&own.Summary), func(u use) bool { return u.changedLately(l.Now()) }) {
 			list.Note, list.Icon = "用药有变化，请看一看", "triangle-alert"
 			out.All = slices.Insert(out.All, 0, list)
-		} else if len(out.All) > 0 || own.delegate || own.Withholds(summary.Medicine) {
+		} else if len(out.All)+len(own.Medicines) > 0 || own.delegate || own.Withholds(summary.Medicine) {
 			out.All = append(out.All, list)
 		}
 		l.Saw(me, len(own.Medicines))

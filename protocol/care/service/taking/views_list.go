@@ -86,7 +86,7 @@ func listOf(l *care.Look, person care.ID, s *summary.Summary) (listPage, error) 
 		return p, err
 	}
 	p.Items = append(p.Items, awaited...)
-	for _, u := range usesIn(s) {
+	for _, u := range takenIn(s) {
 		item, err := u.listItem(l)
 		if err != nil {
 			return p, err
@@ -105,6 +105,8 @@ func listOf(l *care.Look, person care.ID, s *summary.Summary) (listPage, error) 
 		p.Notes = append(p.Notes, delegateNote)
 	case s.Withholds(summary.Medicine):
 		p.Notes = append(p.Notes, "还有药没有列在这里，请问村医。")
+	case len(mentionsIn(s)) > 0:
+		p.Notes = append(p.Notes, "医院的记录还提到别的药，用不用请先问村医。")
 	case len(s.Medicines)+len(awaited) == 0:
 		p.Notes = append(p.Notes, "没有正在用的药")
 	}

@@ -18,6 +18,7 @@ import (
 type PersonPage struct {
 	Person care.ID
 	Now    screen.Table
+	Named  screen.Table // see mentionsTable
 	Before screen.Table
 	Fields []screen.Field // to add something
 	Stop   []screen.Option
@@ -48,6 +49,9 @@ func (k checker) ofPerson(l *care.Look, in care.AboutPerson) (PersonPage, error)
 	l.Saw(in.Person, len(all))
 	out.Withheld = s.Withholds(summary.Medicine)
 	if out.Now, err = k.table(l, in.Person, &s); err != nil {
+		return out, err
+	}
+	if out.Named, _, err = k.mentionsTable(l, in.Person, &s); err != nil {
 		return out, err
 	}
 	if out.Prompts, err = k.questions(l, in.Person, &s, personPath(in.Person)); err != nil {
@@ -93,7 +97,7 @@ func (k checker) table(l *care.Look, person care.ID, s *summary.Summary) (screen
 	if err != nil {
 		return table, err
 	}
-	uses := usesIn(s)
+	uses := takenIn(s)
 	for _, u := range decisionsIn(s) {
 		if u.entry.Disputed && !u.Holds() {
 			uses = slices.Insert(uses, 1+slices.IndexFunc(uses, func(o use) bool { return o.Key == u.Key }), u)
@@ -105,7 +109,7 @@ func (k checker) table(l *care.Look, person care.ID, s *summary.Summary) (screen
 		var until, times, adherence screen.Cell
 		switch {
 		case !u.Holds():
-			usage = screen.Cell{Text: "停用||order", Note: u.Detail, NoteRecorded: typedReason(u.Detail)}
+			usage = screen.Cell{Text: "停用||order", Note: chart.StopReason(u.Statement), NoteRecorded: typedReason(u.Detail)}
 		case u.Until == "" && (u.OpenEnded || u.Stored && handover.LacksDose(u.Order)):
 			until.Text = "疗程不详"
 		case u.Order.LongTerm && !u.OpenEnded:
@@ -151,7 +155,7 @@ func history(l *care.Look, person care.ID, s *summary.Summary, all []care.Found[
 			return table, err
 		}
 		add(screen.Cell{Text: u.Title(), Recorded: true}, screen.Cell{Text: u.Order.Amount, Note: u.often()}, recorded,
-			screen.Cell{Text: u.Detail, Recorded: typedReason(u.Detail)}, screen.Cell{Buttons: u.buttons(person)})
+			screen.Cell{Text: chart.StopReason(u.Statement), Recorded: typedReason(u.Detail)}, screen.Cell{Buttons: u.buttons(person)})
 	}
 	for _, f := range all {
 		t, last := &f.Value, lastDayTaken(&f.Value)
@@ -337,4 +341,6 @@ func (PersonPage) Why() screen.Field {
 }
 
 // typedReason tells what somebody wrote from the reasons that the program gives.
-func typedReason(why string) bool { return why != "有严重用药警示" && why != "调整用法" }
+func typedReason(why string) bool {
+	return why != "有严重用药警示" && why != "调整用法" && why != notTaken
+}

@@ -33,7 +33,7 @@ func TestTheDefaultDaysBeginALongTermUseAndACourseShowsItsEnd(t *testing.T) {
 			t.Errorf("%+v", l)
 		}
 	}
-	c.Advance(10 * day)
+	c.Advance(14 * day) // the pack
 	shows(t, c.shown(newVisit), valsartan, "可能已用完")
 }
 

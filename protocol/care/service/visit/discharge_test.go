@@ -85,12 +85,12 @@ func TestUnreadDirectionsAreNeverAnInstruction(t *testing.T) {
 	c := handoverClinic(t)
 	c.note("past=无")
 	c.receiveSummary("出院诊断：冠心病。出院医嘱：1.2周后加用" + aspirin + " 100mg qd")
-	shows(t, c.shown("/taking/person/p1"), "2周后加用", "疗程不详")
+	shows(t, c.shown("/taking/person/p1"), "医院记录提到的药", "2周后加用")
 	c.adopt(adoptHospital)
 	if !c.entry(aspirin).Reported() || len(c.dischargeTasks()) != 1 {
 		t.Error("saving the form as it comes has decided the line")
 	}
-	shows(t, c.residentsList(), "用不用请先问村医", "!每次用")
+	shows(t, c.residentsList(), "用不用请先问村医", "!每次用", "!"+aspirin)
 }
 
 func TestAdoptingUnreadDirectionsTakesTheDoctors(t *testing.T) {

@@ -96,15 +96,21 @@ func (c *clinic) advised(order string) (id care.ID, path string) {
 	return id, "/consult/follow-on/" + string(id) + "/prescribe"
 }
 
-func (c *clinic) discharged(order string) (id care.ID, path string) {
+func (c *clinic) referred() care.ID {
 	c.t.Helper()
-	id = c.station.Do(doctor, "referral.write", values{
+	id := c.station.Do(doctor, "referral.write", values{
 		"person": "p1", "department": "c1-03", "agreed": true, "urgent": true,
 		"diagnosis": "冠心病？", "illness": "活动后不适", "treatment": "无", "reason": "请诊治",
 	}).About.ID
 	c.must(c.station.ApplySignature(c.services, doctor, protocol.Ref{Kind: referral.KindLetter, ID: id}))
 	c.Settle()
 	c.County().Do(centre, "referral.book", values{"referral": id})
+	return id
+}
+
+func (c *clinic) discharged(order string) (id care.ID, path string) {
+	c.t.Helper()
+	id = c.referred()
 	c.must(c.expertSends("referral.summarise", "diagnosis=冠心病&results=前降支狭窄&treatment=PCI&plan=戒烟&referral="+string(id)+
 		"&day="+c.Now().In(care.Zone).Format(time.DateOnly)+"&"+order))
 	c.expertSigns(referral.KindSummary, id)
@@ -192,8 +198,8 @@ func TestAdviceDoesNotUndoALaterDecision(t *testing.T) {
 func TestADischargeWarnsBeforeItIsAdopted(t *testing.T) {
 	c := handoverClinic(t)
 	c.dispense("past=无" + line(1, enalapril, 10, 28) + line(2, amlodipine, 5, 28))
-	outside := "&rx.more.6.medicine=替格瑞洛片&rx.more.6.dose=90mg&rx.more.6.route=1&rx.more.6.often=bid&rx.more.6.days=28"
-	id, path := c.discharged(c.about(enalapril, "rx.stop=@") + line(1, aspirin, 100, 7) + outside +
+	outside := "&rx.more.6.medicine=替格瑞洛片&rx.more.6.dose=90mg&rx.more.6.route=1&rx.more.6.often=bid"
+	id, path := c.discharged(c.about(enalapril, "rx.stop=@") + line(1, aspirin, 100, 0) + outside +
 		c.about(amlodipine, "&rx.adjust=@&rx.use.@.dose=2.5&rx.use.@.often=qd"))
 	c.station.Do(doctor, "referral.remark", values{"referral": id, "text": "已电话联系"})
 	c.Advance(10 * day)

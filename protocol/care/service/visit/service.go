@@ -54,6 +54,7 @@ type Sections struct {
 	Closing   any // a consult.Closing, if the visit is an online case that is still open
 
 	Tests       *screen.Table // ordered from a hospital on the visit's day
+	Referrals   *screen.Table // of that day
 	Teleconsult bool          // the viewer can ask for one
 }
 

@@ -165,6 +165,12 @@ func addToMedicationList(d *care.Deed, h *rx.Handout, id care.ID, lines []rx.Lin
 		if err := addReminders(d, &t); err != nil {
 			return err
 		}
+		if lines[i].Course {
+			t.Use = chart.UseCourse
+		}
+		if t.Surplus, err = surplusDays(d, h.Person, &lines[i], piecesHanded(h, i, lines[i].PerPack)); err != nil {
+			return err
+		}
 		if err := chart.StartMedication(d, rx.TakingID(id, i), t); err != nil {
 			return err
 		}

@@ -165,7 +165,7 @@ func CoverReplaced(d *care.Deed, like *chart.MedicationStatement) error {
 	longTerm := current.Use == "long-term" // a course is not prolonged by what is left of an earlier one
 	var supply Supply
 	for _, f := range SupplyRun(all, i) {
-		supply.Add(&f.Value, f.Value.Days)
+		supply.Add(&f.Value, DaysHeld(&f.Value))
 		if longTerm {
 			until = supply.Until
 		} else {

@@ -174,7 +174,9 @@ func (c *Case) against(r protocol.Reader, line int, s *summary.Statement) (f cha
 	case !PrescriberSaw(&c.Prescription, l, s):
 		f.Code = CodeOverruled
 	case s.Source != chart.VisitRef(c.Note):
-		f.Grade = chart.GradeInfo
+		if s.Advised.IsZero() { // a hospital's stop stays serious
+			f.Grade = chart.GradeInfo
+		}
 	case !s.Holds() && !stoppedAsWritten: // the visit stops one product or dose for another
 		return f, false
 	}
@@ -187,10 +189,10 @@ func WhoDecided(r protocol.Reader, s *summary.Statement) Said {
 	switch {
 	case s.Holds():
 		out.Words, out.Args = "%s已于 %s 将这种药的用法定为：%s", append(out.Args, UsageWords(s.Order))
-	case s.Detail == "":
+	case chart.StopReason(s) == "":
 		out.Words = "%s已于 %s 停用这种药，未写原因"
 	default:
-		out.Words, out.Args = "%s已于 %s 停用这种药：%s", append(out.Args, s.Detail)
+		out.Words, out.Args = "%s已于 %s 停用这种药：%s", append(out.Args, chart.StopReason(s))
 	}
 	return out
 }

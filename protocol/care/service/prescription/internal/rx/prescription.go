@@ -56,6 +56,9 @@ type Line struct {
 	Pieces int    `json:"pieces,omitzero"` // its whole quantity, if that leaves a part of the last pack
 	Piece  string `json:"piece,omitempty"` // 片, 支; likewise
 
+	// Course says that the use ends with Days, as a hospital has advised, also of a medicine that is usually long-term.
+	Course bool `json:"course,omitzero"`
+
 	// Overrules has the space-separated IDs of the stops and other doses of the medicine that the prescriber was shown.
 	Overrules string `json:"overrules,omitempty"`
 

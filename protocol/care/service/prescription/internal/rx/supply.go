@@ -9,9 +9,9 @@ import (
 )
 
 const (
-	// settledDays is the shortest supply at another dosage that takes over what is left. A few days at another dose, as
+	// SettledDays is the shortest supply at another dosage that takes over what is left. A few days at another dose, as
 	// of a steroid, keep their own last day.
-	settledDays = 14
+	SettledDays = 14
 
 	// maxDoseChange bounds the factor between two daily doses. Beyond it, the catalogue's unit has probably changed.
 	maxDoseChange = 10
@@ -39,7 +39,7 @@ func SupplyRun(plans []care.Found[chart.MedicationStatement], current int) (run 
 		if supply.lastsFor(&f.Value) < DayOf(f.Value.At) {
 			run = nil
 		}
-		supply.Add(&f.Value, f.Value.Days)
+		supply.Add(&f.Value, DaysHeld(&f.Value))
 		run = append(run, f)
 	}
 	return run
@@ -52,7 +52,15 @@ func takesOver(next, earlier *chart.MedicationStatement) bool {
 	}
 	before, after := dailyDose(earlier), dailyDose(next)
 	inProportion := before < after*maxDoseChange && after < before*maxDoseChange
-	return inProportion && next.Route == earlier.Route && next.Use == "long-term" && next.Days >= settledDays
+	return inProportion && next.Route == earlier.Route && next.Use == "long-term" && next.Days >= SettledDays
+}
+
+// DaysHeld is for how many days an entry's supply counts.
+func DaysHeld(t *chart.MedicationStatement) int {
+	if t.Use == chart.UseCourse {
+		return t.Days
+	}
+	return t.Days + t.Surplus
 }
 
 // dailyDose is zero if the entry has none.

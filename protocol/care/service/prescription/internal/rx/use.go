@@ -16,6 +16,9 @@ type Use struct {
 	Returned bool // all of it came back, and no dose was given
 	InUse    bool // the medication list has some of it as in use
 
+	Medicines []care.ID // those in use
+	Stops     []care.ID // the statements that have stopped the others
+
 	stopped  bool     // a clinician who knew of a supply has ended it
 	lastDays []string // of the supplies
 	today    string
@@ -49,8 +52,15 @@ func ReadUse(r protocol.Reader, c *Case) (u Use, _ error) {
 		}
 		replaces := func(e summary.Entry) bool { return e.Status == summary.Stopped && e.Replaced(id) }
 		u.Supplied, u.lastDays = true, append(u.lastDays, t.LastDay())
-		u.InUse = u.InUse || slices.ContainsFunc(s.Medicines, has)
-		u.stopped = u.stopped || t.Stopped() || slices.ContainsFunc(s.Ended, replaces)
+		if slices.ContainsFunc(s.Medicines, has) {
+			u.InUse, u.Medicines = true, append(u.Medicines, t.Medicine)
+		}
+		if at := slices.IndexFunc(s.Ended, replaces); at >= 0 {
+			for _, stop := range s.Ended[at].Current {
+				u.Stops = append(u.Stops, stop.ID)
+			}
+		}
+		u.stopped = u.stopped || t.Stopped() || len(u.Stops) > 0
 	}
 	if u.Returned && !u.Supplied {
 		if u.Supplied, err = doseGiven(r, c); err != nil {

@@ -1,0 +1,43 @@
+package referral
+
+import (
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/screen"
+)
+
+// OfVisit lists a patient's referrals for the page of a visit. A letter names no visit, so these are the ones of the
+// visit's day. It is nil if there are none, or the viewer may not read them.
+func OfVisit(l *care.Look, note care.ID) (*screen.Table, error) {
+	visit, _, err := care.Read[chart.Visit](l, chart.VisitRef(note))
+	if err != nil {
+		return nil, err
+	}
+	consented, err := l.MayShow(visit.Person, care.ConsentHealth)
+	if err != nil {
+		return nil, err
+	}
+	if !consented {
+		return nil, nil
+	}
+	referrals, err := find(l, 0, "person", string(visit.Person))
+	if err != nil {
+		return nil, err
+	}
+	t := screen.Table{Caption: "当天的转诊", Columns: []screen.Column{{Label: "接收科室"}, {Label: "状态"}}}
+	for _, p := range referrals {
+		letter, err := care.ReadOrNone[Letter](care.WithoutProtected(l), p.ref(KindLetter))
+		if err != nil && !care.IsRefusal(err) {
+			return nil, err
+		}
+		if care.StartOfDay(letter.At).Equal(care.StartOfDay(visit.At)) {
+			status := p.Status()
+			cells := []screen.Cell{{Text: p.Recipient, Href: p.Path(), Recorded: true}, {Mark: &status}}
+			t.Rows = append(t.Rows, screen.Row{Cells: cells})
+		}
+	}
+	if len(t.Rows) == 0 {
+		return nil, nil
+	}
+	return &t, nil
+}
