@@ -40,7 +40,7 @@ func TestSharedListsKeepTheRowsOfProtectedWork(t *testing.T) {
 	for _, path := range []string{"/report", "/referral/list", "/appointment/today"} {
 		shows(t, c.get(care.Desk, doctor, path), "王样例", care.NotListed)
 	}
-	shows(t, c.get(care.Desk, doctor, "/report/person/p1"), "特别保护", "CD4细胞计数")
+	shows(t, c.get(care.Desk, doctor, "/report/person/p1"), "特别保护", "!CD4细胞计数")
 }
 
 func TestTheListOfUnmatchedReportsNamesNoProtectedTest(t *testing.T) {
