@@ -43,6 +43,7 @@ type ToDo struct {
 	Code    string // what the person says at the counter
 	Fen     Fen    // to pay
 
+	Reply    bool `json:",omitzero"` // a doctor's answer is unread, so it is listed like a Changed one
 	Recorded bool `json:",omitzero"` // Subject is what somebody wrote, and is not translated
 
 	// Instruction is the doctor's own words for this step. It precedes all general advice. Lists show PublicInstruction.

@@ -90,7 +90,7 @@ func caseToDos(r protocol.Reader, person care.ID) (out []care.ToDo, err error) {
 			if err != nil {
 				return nil, err
 			}
-			out = append(out, care.ToDo{Label: "看医生的回复", Icon: "message-circle", Path: c.Path(), Subject: doctor})
+			out = append(out, care.ToDo{Label: "看医生的回复", Icon: "message-circle", Path: c.Path(), Subject: doctor, Reply: true})
 		case c.Type == Renewal && c.State != Closed:
 			served, err := c.served(r)
 			if err != nil {

@@ -229,7 +229,7 @@ func waiting(l *care.Look, _ struct{}) (out parts.Waiting, err error) {
 		switch {
 		case p.Urgent:
 			return -2
-		case p.Changed:
+		case p.Changed, p.Reply:
 			return -1
 		case p.Booked && p.Due.In(care.Zone).Format(time.DateOnly) == today:
 			return 1
