@@ -102,6 +102,9 @@ func callJoinAction() care.Action {
 		if err := cmp.Or(c.mayCall(d, d.Actor, in.Mode), c.checkCallConsent(d, in.Agreed)); err != nil {
 			return err
 		}
+		if err := c.needPatientToSpeak(d); err != nil {
+			return err
+		}
 		consent := CallConsent{Case: c.ID, By: d.Actor.ID, Role: d.Actor.Role, Mode: in.Mode, Terms: callTermsVersion, At: d.Now()}
 		if _, err := care.Write(d, protocol.Draft{Ref: callConsentRef(d.NewID()), Subject: c.Person}, &consent); err != nil {
 			return err

@@ -117,26 +117,64 @@ const (
 	labelPresenceSeen  = "医生已确认本人在场"
 )
 
-// awaitsPatient reports whether the doctor asked for the patient, who has since neither written nor joined a call under
-// their own sign-in, nor been seen by the doctor.
-func (c *Case) awaitsPatient(r protocol.Reader) (bool, error) {
+// presence is whether the patient takes part in a case that somebody else opened.
+type presence int
+
+const (
+	presenceNotAsked  presence = iota
+	presenceAwaited            // the doctor asked for them
+	presenceConfirmed          // they have since written or joined a call under their own sign-in, or the doctor has seen them
+)
+
+func (c *Case) presence(r protocol.Reader) (presence, error) {
 	if c.By == c.Person {
-		return false, nil
+		return presenceConfirmed, nil
 	}
 	entries, err := c.entries(r)
 	if err != nil {
-		return false, err
+		return presenceNotAsked, err
 	}
 	names, err := care.Names(r, c.Person)
 	for _, f := range slices.Backward(entries) {
 		switch e := &f.Value; {
 		case e.Event && e.Label == labelPresenceAsked:
-			return true, err
+			return presenceAwaited, err
 		case e.Event && e.Label == labelPresenceSeen, e.Role == care.Resident && slices.Contains(names, e.By):
-			return false, err
+			return presenceConfirmed, err
 		}
 	}
-	return false, err
+	return presenceNotAsked, err
+}
+
+func (c *Case) awaitsPatient(r protocol.Reader) (bool, error) {
+	p, err := c.presence(r)
+	return p == presenceAwaited, err
+}
+
+// speaksPastPatient reports whether a county doctor's words would reach only the delegate of a patient who has
+// specially protected records. Hints and speech cannot be screened.
+func (c *Case) speaksPastPatient(r protocol.Reader, who care.Actor) (bool, error) {
+	delegated, err := c.needsWrittenReply(r, who)
+	if !delegated || err != nil {
+		return false, err
+	}
+	p, err := c.presence(r)
+	if p == presenceConfirmed || err != nil {
+		return false, err
+	}
+	return hasProtectedRecords(r, c.Person)
+}
+
+// needPatientToSpeak guards a doctor's message or call.
+func (c *Case) needPatientToSpeak(d *care.Deed) error {
+	past, err := c.speaksPastPatient(d, d.Actor)
+	if err != nil {
+		return err
+	}
+	if past {
+		return protocol.Refuse("patient-needed", "患者有特别保护的资料。本人在场以后，才能发消息或通话").Offer(c.Path())
+	}
+	return nil
 }
 
 // needPresence keeps the doctor from writing the note, and so from prescribing, and from completing the case.

@@ -82,6 +82,42 @@ func TestDoctorRequiresThePatient(t *testing.T) {
 	f.do(f.county, doctor, "consult.close", form{"case": id})
 }
 
+func TestADoctorCallsARelativeOnlyWithAPatientWhoHasProtectedRecords(t *testing.T) {
+	f := newRenewal(t, renewalDocumented)
+	f.do(f.county, care.Machine("relay"), consult.OfferCalls, form{"relay": true})
+	son := f.son(care.ErrandConsult)
+	in := f.basedOn("consult-document/" + f.document)
+	in["mode"] = consult.ByVoice
+	id := f.accept(f.pay(f.do(f.county, son, "consult.renew", in)))
+	join := form{"case": id, "mode": consult.ByVoice, "agreed": true}
+	f.do(f.county, doctor, "consult.call-join", join)
+	f.hospitalSends("2", consult.HospitalDocument{Person: patient.ID, Diagnosis: "精神分裂症", Code: "F20"})
+	f.county.Refused("patient-needed", doctor, "consult.call-join", join)
+	f.do(f.county, son, "consult.call-join", join)
+	f.county.Refused("patient-needed", doctor, "consult.call-join", join)
+	f.do(f.county, patient, "consult.call-join", join)
+	f.do(f.county, doctor, "consult.call-join", join)
+}
+
+func TestTheDraftNoteSaysThatARelativeReported(t *testing.T) {
+	f := setUp(t)
+	id := f.accept(f.pay(f.do(f.county, f.son(care.ErrandConsult), "consult.ask", request(nil))))
+	if shown := f.shown(doctor, "consult.conclude", form{"case": id}); !strings.Contains(shown, "家属代述：咳嗽三天") {
+		t.Errorf("the draft: %s", shown)
+	}
+}
+
+func TestAnUnreadReplyComesFirstOnTheHomePage(t *testing.T) {
+	f := setUp(t)
+	f.ask(form{"doctor": colleague.ID}) // waits for its fee
+	id := f.accept(f.pay(f.ask(nil)))
+	f.do(f.county, doctor, "consult.send", form{"case": id, "text": "多喝水"})
+	steps := caretest.Show[parts.Waiting](f.county, patient, parts.WaitingView, nil).Steps
+	if len(steps) < 2 || steps[0].Label != "看医生的回复" {
+		t.Errorf("%+v", steps)
+	}
+}
+
 func TestDelegateNeedsTheErrandAndARealName(t *testing.T) {
 	f := setUp(t)
 	f.county.Refused("not-asked", f.son(care.ErrandBooking, care.ErrandResults), "consult.ask", request(nil))
@@ -123,6 +159,12 @@ func TestDelegateNeverMeetsProtectedRecords(t *testing.T) {
 	}
 	r.county.Refused("special", son, "consult.renew", r.basedOn("consult-document/"+secret))
 	id := r.accept(r.pay(r.do(r.county, son, "consult.renew", r.basedOn("consult-document/"+r.document))))
+	r.county.Refused("patient-needed", doctor, "consult.send", form{"case": id, "text": "那个药还在按时吃吗"})
+	if !r.page(r.county, doctor, id).Relative.NeedsPatient || r.page(r.county, son, id).Relative.NeedsPatient {
+		t.Error("want the doctor, and only the doctor, told that the patient must take part")
+	}
+	r.do(r.county, doctor, "consult.presence", form{"case": id})
+	r.do(r.county, patient, "consult.send", form{"case": id, "text": "我是本人，我在"})
 	r.do(r.county, doctor, "consult.send", form{"case": id, "text": "患者有艾滋病，用药要当面说"})
 	r.do(r.county, patient, "consult.add-evidence", form{"case": id, "documents": []care.ID{"consult-document/" + secret}})
 	for _, view := range []protocol.ActionName{"consult.case", "consult.evidence"} {

@@ -76,14 +76,18 @@ func splitMessage(e *Entry) (questions []string, advice string) {
 
 // historyLine words a resident's entry for 现病史, after the questions that it answers. The safety checks read that
 // section, so a question that they would take for a finding is not quoted.
-func historyLine(asked []string, e *Entry, now time.Time) string {
+func historyLine(asked []string, e *Entry, byRelative bool, now time.Time) string {
 	question := strings.Join(asked, " ")
+	complaint, answer := "患者自述：", "答："
+	if byRelative {
+		complaint, answer = "家属代述：", "家属答："
+	}
 	if question == "" {
-		return map[string]string{labelComplaint: "患者自述：", labelDuration: "病程："}[e.Label] + e.Text
+		return map[string]string{labelComplaint: complaint, labelDuration: "病程："}[e.Label] + e.Text
 	}
 	findings := len(prose.MentionedAllergies(question, "")) + len(prose.SuspectedReactions(question)) + len(prose.Results(question, now))
 	if findings > 0 || screening.RedFlag(question) != "" || prose.Pregnancy("", "", question, now).Status != "" {
 		question = "（见问诊记录）"
 	}
-	return "问：" + question + "\n" + "答：" + e.Text
+	return "问：" + question + "\n" + answer + e.Text
 }

@@ -50,6 +50,9 @@ func sendAction(chart Chart) care.Action {
 		if err := c.mayPostVoice(d, in.Voice); err != nil {
 			return err
 		}
+		if err := c.needPatientToSpeak(d); err != nil && u.Flag == "" {
+			return err
+		}
 		if err := c.announceReply(d, in.As != ""); err != nil {
 			return err
 		}

@@ -2,11 +2,32 @@ package consult
 
 import (
 	"errors"
+	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/summary"
 )
+
+// hasProtectedRecords looks at a person's notes, reports and hospital documents, and at the conditions and medicines of
+// their summary.
+func hasProtectedRecords(r protocol.Reader, person care.ID) (bool, error) {
+	r = care.Unmasked(r)
+	for _, kind := range []protocol.Kind{chart.KindVisitNote, reportKind, KindHospitalDocument} {
+		for rec, err := range care.Every(r, protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}}) {
+			if err != nil {
+				return false, err
+			}
+			if care.Locked(&rec) {
+				return true, nil
+			}
+		}
+	}
+	s, err := chart.SummaryOf(r, person, summary.Condition, summary.Medicine)
+	protected := func(e summary.Entry) bool { return e.Protected }
+	return slices.ContainsFunc(slices.Concat(s.Conditions, s.Medicines), protected), err
+}
 
 // needOpeningOfMedia refuses the photos and recordings of a case with a protected document to whoever has not opened
 // that. They cannot be screened, so they are protected and released with it.

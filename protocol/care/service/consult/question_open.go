@@ -31,7 +31,7 @@ func (card *DoctorCard) showOpen(c *Case) {
 
 // takingLine is the note's sentence on the medicines that a request names. It marks those that have ended, and
 // keeps them, since the patient may still take them.
-func (c *Case) takingLine(l *care.Look, said string) (string, error) {
+func (c *Case) takingLine(l *care.Look, said string, byRelative bool) (string, error) {
 	s, err := chart.ShownSummary(l, c.Person, summary.Medicine)
 	if err != nil {
 		return "", err
@@ -45,9 +45,13 @@ func (c *Case) takingLine(l *care.Look, said string) (string, error) {
 			ended = append(ended, e.Name)
 		}
 	}
+	current, atRequest := "自述目前用药：", "提交问诊时自述用药："
+	if byRelative {
+		current, atRequest = "家属代述目前用药：", "提交问诊时家属代述用药："
+	}
 	if len(ended) == 0 {
-		return "自述目前用药：" + said, nil
+		return current + said, nil
 	}
 	slices.Sort(ended)
-	return "提交问诊时自述用药：" + said + "。其中医嘱已停用或疗程已结束：" + strings.Join(slices.Compact(ended), "、"), nil
+	return atRequest + said + "。其中医嘱已停用或疗程已结束：" + strings.Join(slices.Compact(ended), "、"), nil
 }

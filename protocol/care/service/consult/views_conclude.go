@@ -117,21 +117,33 @@ func concludeView(records Chart) care.View {
 	})
 }
 
+func reportedBy(relative bool) string {
+	if relative {
+		return "家属代述"
+	}
+	return "自述"
+}
+
 // draftNote copies what the patient and the doctor wrote, for the doctor to edit.
 func (c *Case) draftNote(l *care.Look, chart Chart, items []TimelineItem) (NoteText, error) {
 	said := map[string]string{}
 	var results, illness, advice, asked []string
+	names, err := care.Names(l, c.Person)
+	if err != nil {
+		return NoteText{}, err
+	}
 	for i := range items {
+		byRelative := items[i].Role == care.Resident && !slices.Contains(names, items[i].By)
 		switch e := &items[i]; {
 		case strings.Contains(e.Text, care.Withheld):
 		case e.Excerpt != nil:
 			results = append(results, excerptLine(e.Excerpt))
 		case e.Role == care.Resident && e.Text != "":
 			if said[e.Label] = e.Text; !e.Past {
-				illness, asked = append(illness, historyLine(asked, &e.Entry, l.Now())), nil
+				illness, asked = append(illness, historyLine(asked, &e.Entry, byRelative, l.Now())), nil
 			}
 		case e.Event && (e.Label == labelWorsening || slices.Contains(slices.Collect(maps.Values(feelings)), e.Label)):
-			illness = append(illness, "自述"+e.Label+"。")
+			illness = append(illness, reportedBy(byRelative)+e.Label+"。")
 		case e.Role == care.CountyDoctor && !e.Event && !e.IsCard():
 			questions, advised := splitMessage(&e.Entry)
 			if asked = append(asked, questions...); e.Mine && advised != "" {
@@ -140,7 +152,7 @@ func (c *Case) draftNote(l *care.Look, chart Chart, items []TimelineItem) (NoteT
 		}
 	}
 	if said[labelTaking] != "" {
-		line, err := c.takingLine(l, said[labelTaking])
+		line, err := c.takingLine(l, said[labelTaking], !slices.Contains(names, c.By))
 		if err != nil {
 			return NoteText{}, err
 		}
@@ -157,7 +169,7 @@ func (c *Case) draftNote(l *care.Look, chart Chart, items []TimelineItem) (NoteT
 		Results:   strings.Join(results, "\n"),
 		Plan:      strings.Join(advice, "\n"),
 	}
-	err := c.addDefaults(l, chart, &text)
+	err = c.addDefaults(l, chart, &text)
 	if err != nil {
 		return text, err
 	}

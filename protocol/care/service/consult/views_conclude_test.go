@@ -62,9 +62,15 @@ func TestAQuotedQuestionChangesNoFinding(t *testing.T) {
 		"怀孕了吗？", "有没有怀孕", "没怀孕吧", "怀孕了没有", "青霉素过敏不", "对头孢过敏吗？", "吃阿莫西林起过皮疹没有", "eGFR 25 是您的吗",
 		"有没有胸痛", "胸口疼得厉害不", "喘不上气吗？", "家里人有没有这样",
 	} {
-		for _, answer := range []string{"没有", "我怀孕三个月了", "我对磺胺过敏"} {
-			if line := historyLine([]string{question}, &Entry{Text: answer}, now); read(line) != read(answer) {
-				t.Errorf("%q is read as %s, the answer alone as %s", line, read(line), read(answer))
+		for _, answer := range []string{"没有", "我怀孕三个月了", "我对磺胺过敏", "青霉素过敏", "胸口疼得厉害", "怀孕三个月"} {
+			for _, line := range []string{
+				historyLine([]string{question}, &Entry{Text: answer}, false, now),
+				historyLine([]string{question}, &Entry{Text: answer}, true, now),
+				historyLine(nil, &Entry{Label: labelComplaint, Text: answer}, true, now),
+			} {
+				if read(line) != read(answer) {
+					t.Errorf("%q is read as %s, the answer alone as %s", line, read(line), read(answer))
+				}
 			}
 		}
 	}

@@ -31,6 +31,7 @@ type relativePane struct {
 	MayAsk        bool // the viewer is the responsible doctor
 	IsPatient     bool // the viewer is
 	WrittenReply  bool // the viewer cannot send a voice message
+	NeedsPatient  bool // nor any other, until the patient is present
 }
 
 func (p *CasePage) addRelative(l *care.Look) (err error) {
@@ -46,6 +47,11 @@ func (p *CasePage) addRelative(l *care.Look) (err error) {
 	}
 	if pane.WrittenReply, err = p.needsWrittenReply(l, l.Actor); err != nil {
 		return err
+	}
+	if pane.MayAsk {
+		if pane.NeedsPatient, err = p.speaksPastPatient(l, l.Actor); err != nil {
+			return err
+		}
 	}
 	if p.State == Active {
 		pane.Awaited, err = p.awaitsPatient(l)
