@@ -30,6 +30,7 @@ type Resubmission struct {
 	Action protocol.ActionName
 	Input  any
 	Next   string
+	Back   string // the page of the first record
 }
 
 // Enquiry finds the declaration for the screening's record. A reply in a conversation has none: its patient is settled.

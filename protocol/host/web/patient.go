@@ -1,6 +1,7 @@
 package web
 
 import (
+	"errors"
 	"net/http"
 	"net/url"
 	"strings"
@@ -54,6 +55,10 @@ func (h *Host) patientLine(r *http.Request, who Session, p servedPage, own bool)
 	return line
 }
 
+// ErrNotEntrusted means that the resident may not run this errand for the patient. The session must stay as it is, and
+// the complaint goes on, at the page that CarryOver returns, as one about somebody else.
+var ErrNotEntrusted = errors.New("not entrusted with this errand")
+
 // CarryOver enters the complaint that a form names again, as the patient to whom the session is about to switch, and
 // withdraws the first record. It returns the page on which the resident goes on, or back if the form names none.
 // The new record is written first, so a failure leaves the complaint and its open question on record.
@@ -78,8 +83,11 @@ func (h *Host) CarryOver(w http.ResponseWriter, r *http.Request, to Session, bac
 		return no.Next + "?ask=1&back=" + url.QueryEscape(screening.ConfirmPath(screeningID)), nil // a guardian can give it
 	}
 	if refused { // it is still not the first patient's complaint
-		if _, err := h.doAs(r, from, confirmAction, whoAnswer(screeningID, triage.Yes, screening.ChoiceOther)); err != nil {
+		other, err := h.doAs(r, from, confirmAction, whoAnswer(screeningID, triage.Yes, screening.ChoiceOther))
+		if err != nil {
 			h.Log.Warn("enquiry not marked as somebody else's", "err", err)
+		} else if no.Code == "not-asked" {
+			return h.pageAfter(w, from, other, again.Back), ErrNotEntrusted
 		}
 	}
 	if err != nil {
@@ -94,13 +102,18 @@ func (h *Host) CarryOver(w http.ResponseWriter, r *http.Request, to Session, bac
 			return "", err
 		}
 	}
-	if next.Asks == "" {
-		return strings.ReplaceAll(again.Next, "{about}", url.PathEscape(string(entered.About.ID))), nil
+	return h.pageAfter(w, to, next, strings.ReplaceAll(again.Next, "{about}", url.PathEscape(string(entered.About.ID)))), nil
+}
+
+// pageAfter is the page of the question that an answer leaves open, or else result.
+func (h *Host) pageAfter(w http.ResponseWriter, who Session, a care.Answer, result string) string {
+	if a.Asks == "" {
+		return result
 	}
-	if !next.Untimed {
-		h.awaitAnswer(w, to, next.Asks)
+	if !a.Untimed {
+		h.awaitAnswer(w, who, a.Asks)
 	}
-	return screening.ConfirmPath(next.Asks), nil
+	return screening.ConfirmPath(a.Asks)
 }
 
 func whoAnswer(screeningID care.ID, value triage.Answer, choice string) map[string]any {

@@ -29,7 +29,9 @@ var resubmissionView = care.Show(care.View{
 		return screening.Resubmission{}, unknownChoice()
 	}
 	l.Saw(sc.Person, 1)
-	return enquiry.Resubmit(l, sc.About.ID, care.ID(in.Patient))
+	again, err := enquiry.Resubmit(l, sc.About.ID, care.ID(in.Patient))
+	again.Back = sc.Path
+	return again, err
 })
 
 // withdraw refuses a record that cannot be resubmitted, such as a consultation that a doctor has accepted.
