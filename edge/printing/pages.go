@@ -55,6 +55,8 @@ func (p *Printing) printPage(ctx context.Context, j *job) (bool, error) {
 	switch {
 	case err == nil:
 		return false, p.mark(ctx, j, printing.Step{State: printing.Printing, Number: int32(number)})
+	case errors.Is(err, ipp.ErrNoExpiry):
+		return false, p.mark(ctx, j, printing.Step{State: printing.Failed, Why: printing.StaffOnly, Unsent: true})
 	case errors.As(err, &f) && f.Outcome == printer.NotSent:
 		return p.notTaken(ctx, j, err)
 	}

@@ -1,12 +1,15 @@
 package printing
 
 import (
+	"context"
 	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"xiangyi/cmd/sandbox/peer/paper"
+	"xiangyi/devices/printer"
+	"xiangyi/devices/printer/ipp"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/printing"
@@ -118,4 +121,28 @@ func TestAStoppedPrinterKeepsNoResidentsPage(t *testing.T) {
 	v.clearJam(0)
 	again, _ := v.print("")
 	v.until(again, printing.Printed)
+}
+
+// keepsJobs is a printer that lets no job expire.
+type keepsJobs struct{ PagePrinter }
+
+func (k keepsJobs) Print(ctx context.Context, name string, pdf []byte, copies int, expiry time.Duration) (printer.JobID, error) {
+	if expiry > 0 {
+		return 0, &printer.Fault{Outcome: printer.NotSent, Err: ipp.ErrNoExpiry}
+	}
+	return k.PagePrinter.Print(ctx, name, pdf, copies, expiry)
+}
+
+func TestAResidentPrintsNoPageWhereNoJobExpires(t *testing.T) {
+	v := open(t)
+	v.lab()
+	v.watchTurn()
+	v.config.Pages = keepsJobs{v.config.Pages}
+	v.run()
+	id, copied := v.print("")
+	v.because(id, printing.Failed, printing.StaffOnly)
+	v.copyUntil(copied, report.PrintFailed)
+	if pages := v.paper.Pages(); len(pages) != 0 {
+		t.Errorf("%d pages came out", len(pages))
+	}
 }

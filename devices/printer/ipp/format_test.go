@@ -91,7 +91,7 @@ func TestUnsupportedFormatIsReportedAndNothingSent(t *testing.T) {
 	}
 }
 
-func TestAnExpiryGoesOnlyToAPrinterThatOffersIt(t *testing.T) {
+func TestAJobWithAnExpiryGoesOnlyToAPrinterThatOffersIt(t *testing.T) {
 	for offers, want := range map[bool]int{true: 120, false: 0} {
 		got := -1
 		c := serve(t, func(m *goipp.Message, _ []byte) *goipp.Message {
@@ -104,7 +104,8 @@ func TestAnExpiryGoesOnlyToAPrinterThatOffersIt(t *testing.T) {
 			return r
 		})
 		c.wish.Store(nil)
-		if _, err := c.Print(t.Context(), "a", []byte("page"), 1, 2*time.Minute); err != nil || got != want {
+		_, err := c.Print(t.Context(), "a", []byte("page"), 1, 2*time.Minute)
+		if (err == nil) != offers || errors.Is(err, ErrNoExpiry) == offers || got != want {
 			t.Errorf("offered: %v; the job expires after %d s, want %d: %v", offers, got, want, err)
 		}
 	}

@@ -28,12 +28,16 @@ func (c *Client) Status(ctx context.Context) (printer.Status, error) {
 // printers show it on their panels. copies below 1 is 1. Every error is a *printer.Fault: after NotSent the document may
 // be sent again; after Sent ask Find first. A job that was taken is not printed yet: ask JobStatus.
 //
-// With an expiry, a printer that offers job-cancel-after (PWG 5100.7) drops the job by itself if it has not finished
-// that long after it began.
+// With an expiry, the printer drops the job by itself if it has not finished that long after it began. One that does
+// not offer job-cancel-after (PWG 5100.7) is sent nothing, and the error wraps ErrNoExpiry.
 func (c *Client) Print(ctx context.Context, name string, pdf []byte, copies int, expiry time.Duration) (printer.JobID, error) {
 	w, err := c.wishes(ctx)
 	if err != nil {
 		return 0, err
+	}
+	if expiry > 0 && !w.expires {
+		c.wish.Store(nil) // a queue that offers it may stand there next time
+		return 0, fault(printer.NeedsService, printer.NotSent, ErrNoExpiry)
 	}
 	document, err := c.as(ctx, w, pdf)
 	if err != nil {
@@ -45,7 +49,7 @@ func (c *Client) Print(ctx context.Context, name string, pdf []byte, copies int,
 	if copies > 1 {
 		m.Job.Add(goipp.MakeAttr("copies", goipp.TagInteger, goipp.Integer(copies)))
 	}
-	if expiry > 0 && w.expires {
+	if expiry > 0 {
 		m.Job.Add(goipp.MakeAttr("job-cancel-after", goipp.TagInteger, goipp.Integer(expiry/time.Second)))
 	}
 	answer, err := c.do(ctx, m, document)
@@ -59,6 +63,9 @@ func (c *Client) Print(ctx context.Context, name string, pdf []byte, copies int,
 	}
 	return job.ID, nil
 }
+
+// ErrNoExpiry means that the printer would keep a job for as long as it cannot print it.
+var ErrNoExpiry = errors.New("printer lets no job expire")
 
 // ErrNoJob means that the printer knows no such job (any more).
 var ErrNoJob = errors.New("printer knows no such job")

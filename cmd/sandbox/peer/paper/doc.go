@@ -10,7 +10,8 @@
 // A slip ends at a cut, or when the connection ends. Off loses the buffer.
 //
 // Page printer. Print-Job, Validate-Job, Get-Printer-Attributes, Get-Job-Attributes, Get-Jobs and Cancel-Job at any
-// path. A job that cannot print stays pending with job-state-reasons printer-stopped, and completes once when it can.
+// path. A job that cannot print stays pending with job-state-reasons printer-stopped, and completes once when it can,
+// unless its job-cancel-after has passed by then.
 //
 // Admin (JSON over HTTP, loopback): GET /slips, GET /pages, GET /jobs, and POST /condition
 // {"printer":"slip"|"page","paper":"ok"|"low"|"out","cover":bool,"jam":bool,"offline":bool,"mute":bool,"off":bool},

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io"
 	"net/http"
+	"time"
 
 	"github.com/OpenPrinting/goipp"
 )
@@ -72,7 +73,7 @@ func (p *pagePrinter) print(m *goipp.Message, document []byte) *goipp.Message {
 		return say(m, goipp.StatusErrorDocumentFormatError)
 	}
 	copies := max(number(m.Job, "copies"), 1)
-	job, lost := p.take(text(m.Operation, "job-name"), copies, document)
+	job, lost := p.take(text(m.Operation, "job-name"), copies, time.Duration(number(m.Job, "job-cancel-after"))*time.Second, document)
 	if lost {
 		panic(http.ErrAbortHandler)
 	}
@@ -115,6 +116,7 @@ func (p *pagePrinter) describe(m *goipp.Message) *goipp.Message {
 	add("compression-supported", goipp.TagKeyword, goipp.String("none"))
 	add("pdl-override-supported", goipp.TagKeyword, goipp.String("not-attempted"))
 	add("copies-supported", goipp.TagRange, goipp.Range{Lower: 1, Upper: 99})
+	add("job-cancel-after-supported", goipp.TagRange, goipp.Range{Upper: 3600})
 	add("queued-job-count", goipp.TagInteger, goipp.Integer(p.waiting()))
 	add("printer-up-time", goipp.TagInteger, goipp.Integer(1))
 	rsp.Printer = wanted(m, rsp.Printer)

@@ -27,6 +27,7 @@ type Job struct {
 
 	copies int
 	pdf    []byte
+	until  time.Time // zero: it does not expire
 }
 
 const (
@@ -83,10 +84,13 @@ func (p *pagePrinter) powerOff() {
 }
 
 // take stores a job and prints it if it can. lost means that the connection must break now.
-func (p *pagePrinter) take(name string, copies int, pdf []byte) (job Job, lost bool) {
+func (p *pagePrinter) take(name string, copies int, expiry time.Duration, pdf []byte) (job Job, lost bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	j := &Job{ID: len(p.jobs) + 1, Name: name, State: jobPending, copies: copies, pdf: pdf}
+	if expiry > 0 {
+		j.until = p.now().Add(expiry)
+	}
 	p.jobs = append(p.jobs, j)
 	p.pump()
 	lost, p.lose = p.lose, false
@@ -100,6 +104,10 @@ func (p *pagePrinter) pump() {
 	}
 	for _, j := range p.jobs {
 		if j.State != jobPending {
+			continue
+		}
+		if !j.until.IsZero() && p.now().After(j.until) {
+			j.State, j.pdf = jobCanceled, nil
 			continue
 		}
 		j.State = jobCompleted

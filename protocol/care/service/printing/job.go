@@ -61,6 +61,7 @@ const (
 	NotTaken    Why = "not-taken"   // the printer refuses it again and again
 	Aborted     Why = "aborted"     // cancelled at the printer
 	Withdrawn   Why = "withdrawn"   // a resident's page was taken back from a printer that stopped
+	StaffOnly   Why = "staff-only"  // the printer lets no job expire, so a resident's page could come out after their turn
 	Interrupted Why = "interrupted" // the station stopped while it was printing
 	Silent      Why = "silent"      // the printer took it and did not answer
 	Unconfirmed Why = "unconfirmed" // with Printed: taken whole by a model that never confirms

@@ -44,6 +44,7 @@ var reasons = map[Why]string{
 	NotTaken:        "打印机几次都没有接受，请联系维护人员",
 	Aborted:         "在打印机上被取消了",
 	Withdrawn:       "打印机中途停了，这一份已取消，免得被别人拿走。请村医处理好以后重新打印",
+	StaffOnly:       "这台打印机不能自助打印，免得纸被别人拿走。请找村医打印",
 	Interrupted:     "打印到一半时机器停过一次",
 	Silent:          "打印机没有说有没有打完",
 	Forgotten:       "打印机已经不记得这份文件",

@@ -27,6 +27,13 @@
   var television = document.documentElement.className === 'tv';
   var started = false, finished = false;
 
+  // A kiosk is shared, and a video plays on after its viewer has left. There it counts only shortly after a touch.
+  var kiosk = /\bkiosk\b/.test(document.documentElement.className) && !/\bphone\b/.test(document.documentElement.className);
+  var kioskWatchMs = 2 * 60000, touched = Date.now();
+  ['pointerdown', 'keydown', 'click'].forEach(function (name) {
+    document.addEventListener(name, function () { touched = Date.now(); }, true);
+  });
+
   function report() {
     var form = /** @type {HTMLFormElement} */ (find('#viewing'));
     if (!form) return;
@@ -70,7 +77,7 @@
     started = true;
   });
   video.addEventListener('timeupdate', function () {
-    stayActive();
+    if (!kiosk || Date.now() - touched < kioskWatchMs) stayActive();
     if (finished || !(playedSeconds() >= 0.8 * video.duration)) return;
     finished = true;
     report();
