@@ -119,6 +119,9 @@ type ClockState struct {
 	// Frozen says that the county came back from a backup and does not know yet what it had
 	// lent: nothing that it holds may be used or lent.
 	Frozen bool
+	// Unconfirmed says that a station started long after its last trusted time, and that neither the county nor staff
+	// have confirmed the date. Only chores wait for that.
+	Unconfirmed bool
 }
 
 // Draft is a revision that an action wants to write.

@@ -31,16 +31,22 @@ func adminReset(out io.Writer, args []string) error {
 	if err != nil {
 		return err
 	}
+	code, err := identity.NewEnrolmentCode(rand.Reader)
+	if err != nil {
+		return err
+	}
 	salt := make([]byte, 16)
 	_, _ = rand.Read(salt) // does not fail
 	secret := identity.Secret{Text: password, Again: password, Salt: hex.EncodeToString(salt)}
-	change, err := fromConsole(node, "/admin/reset", identity.AdministratorReset{Login: login, Secret: secret})
+	reset := identity.AdministratorReset{Login: login, Secret: secret, EnrolmentCode: code}
+	change, err := fromConsole(node, "/admin/reset", reset)
 	if err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(out, "First password of %s, shown once: %s\n"+
+		"Enrolment code for the second factor: %s\n"+
 		"The account is unlocked and active. Its sessions have ended and its second factor is removed.\n"+
-		"Audit log entry: %s\n", login, password, change)
+		"Audit log entry: %s\n", login, password, code, change)
 	return err
 }
 

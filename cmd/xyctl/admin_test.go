@@ -38,6 +38,7 @@ func TestTheOnlySecurityOfficerIsResetOnTheNode(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer b.Close()
+	b.EnrolWith(regexp.MustCompile(`second factor: (\S+)`).FindStringSubmatch(text)[1])
 	if err := b.EnterStaff(t.Context(), "qin", printed[1], "Chosen-by-me-1"); err != nil {
 		t.Error(err)
 	}

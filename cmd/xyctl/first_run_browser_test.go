@@ -123,6 +123,7 @@ func (n *newcomer) notePasswords(printed string) {
 	for _, m := range regexp.MustCompile(`([a-z0-9]+)\s+(A7\S+)`).FindAllStringSubmatch(printed, -1) {
 		n.passwords[m[1]] = m[2]
 	}
+	n.noteEnrolmentCodes(printed)
 }
 
 // as signs somebody in: the village doctor at the desk, everybody else at the portal.
@@ -160,7 +161,7 @@ func (n *newcomer) as(login string) {
 func (n *newcomer) passFactor() {
 	n.Helper()
 	eval := func(script string) string { return webtest.Eval[string](n, n.tab, script) }
-	n.check(outsider.PassFactorInTab(eval, func(script string) { webtest.Follow(n, n.tab, script) }))
+	n.check(outsider.PassFactorInTab(n.enrolmentCodes[n.login], eval, func(script string) { webtest.Follow(n, n.tab, script) }))
 }
 
 // step opens the checklist's link for a step, or only finds the step if it is done elsewhere.

@@ -71,6 +71,7 @@ func (n *newcomer) bringFiles() {
 func (n *newcomer) approve() {
 	n.step("security", "批准角色")
 	n.send("/all/roles", "")
+	n.noteEnrolmentCodes(n.text())
 	n.step("supervisor", "批准资质证件")
 	n.send("/all/papers", "")
 	n.step("pharmacist", "启用药品")

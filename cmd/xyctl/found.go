@@ -54,15 +54,20 @@ func (p *founders) draw() error {
 		if err != nil {
 			return err
 		}
+		code, err := identity.NewEnrolmentCode(rand.Reader)
+		if err != nil {
+			return err
+		}
 		salt := make([]byte, 16)
 		_, _ = rand.Read(salt) // does not fail
 		person := identity.Enrolment{
-			ID:           care.ID(login),
-			Login:        login,
-			Name:         name,
-			Organisation: cluster.FoundingPlace,
-			Roles:        []string{string(role)},
-			Secret:       identity.Secret{Text: password, Again: password, Salt: hex.EncodeToString(salt)},
+			ID:            care.ID(login),
+			Login:         login,
+			Name:          name,
+			Organisation:  cluster.FoundingPlace,
+			Roles:         []string{string(role)},
+			Secret:        identity.Secret{Text: password, Again: password, Salt: hex.EncodeToString(salt)},
+			EnrolmentCode: code,
 		}
 		raw, err := protocol.Encode(&person)
 		if err == nil {
@@ -101,6 +106,10 @@ func (p *founders) send(out io.Writer, node string) error {
 	text := "First passwords, shown once:\n"
 	for _, e := range p.People {
 		text += fmt.Sprintf("%-10s %-16s %s\n", e.Roles[0], e.Login, e.Secret.Text)
+	}
+	text += "Enrolment codes for the second factor, which the first sign-in asks for:\n"
+	for _, e := range p.People {
+		text += fmt.Sprintf("  %s: %s\n", e.Login, e.EnrolmentCode)
 	}
 	_, unwritten := io.WriteString(out, text)
 	return errors.Join(err, unwritten)

@@ -37,6 +37,7 @@ func TestANewCountyHasNoAccountUntilItsFirstPeopleAreNamed(t *testing.T) {
 	if err != nil || p.URL.Path != "/identity/password" {
 		t.Fatalf("the first password leads to %s, %v", p.Short(), err)
 	}
+	b.EnrolWith(regexp.MustCompile(`liang: (\S+)`).FindStringSubmatch(text)[1])
 	if err := b.EnterStaff(t.Context(), "liang", first[1], "Chosen-by-me-1"); err != nil {
 		t.Fatal(err)
 	}

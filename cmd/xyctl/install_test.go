@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"strconv"
@@ -23,6 +24,18 @@ type installation struct {
 	*testing.T
 	bin, root string
 	ports     map[string]int
+
+	enrolmentCodes map[string]string // by login
+}
+
+// noteEnrolmentCodes reads them from what xyctl printed, or from the text of a security officer's list.
+func (in *installation) noteEnrolmentCodes(text string) {
+	if in.enrolmentCodes == nil {
+		in.enrolmentCodes = map[string]string{}
+	}
+	for _, m := range regexp.MustCompile(`([a-z0-9-]+):?\s+(\d{4}-\d{4}-\d{4})`).FindAllStringSubmatch(text, -1) {
+		in.enrolmentCodes[m[1]] = m[2]
+	}
 }
 
 func (in *installation) check(err error) {
@@ -84,6 +97,8 @@ func (in *installation) signIn(address, login, printed string) *outsider.Browser
 	in.check(err)
 	in.Cleanup(b.Close)
 	first := regexp.MustCompile(login + ` +(A7\S+)`).FindStringSubmatch(printed)[1]
+	in.noteEnrolmentCodes(printed)
+	b.EnrolWith(in.enrolmentCodes[login])
 	in.eventually("sign in "+login, func() error { return b.EnterStaff(in.Context(), login, first, "Chosen-by-me-1") })
 	return b
 }
@@ -99,6 +114,9 @@ func (in *installation) submit(b *outsider.Browser, page, action, pairs string) 
 	p, err := b.Press(in.Context(), page, action, values)
 	in.check(err)
 	in.check(p.OK())
+	if code := p.EnrolmentCode(); code != "" {
+		in.noteEnrolmentCodes(path.Base(page) + " " + code) // staff numbers are logins here
+	}
 	return p
 }
 

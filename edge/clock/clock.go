@@ -17,6 +17,9 @@ const Most = time.Minute
 // MaxDowntime is the longest gap since the last trusted time that counts as the station having been switched off.
 const MaxDowntime = 90 * 24 * time.Hour
 
+// MaxUnconfirmed is the longest such gap that needs no confirmation. It covers a weekend.
+const MaxUnconfirmed = 3 * 24 * time.Hour
+
 // Watch compares a wall clock, which people and time services set, with time that
 // nobody sets. It is safe for concurrent use.
 //
@@ -29,6 +32,9 @@ type Watch struct {
 	expected time.Time // of the wall clock, unless somebody sets it
 	trusted  time.Time // of the last trusted time; zero: none is known
 	checked  time.Time // of the wall clock when the county last told the time; zero: it has not since the start
+	vouched  time.Time // of the wall clock when staff confirmed the time; zero: they have not since the start
+
+	unconfirmed time.Time // the last trusted time itself, while the gap after it waits for confirmation
 }
 
 // New begins to watch. steady counts from any moment on and is never set.
@@ -54,7 +60,32 @@ func (w *Watch) Sync(county time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.expected, w.checked = w.origin(county), w.origin(w.wall())
-	w.trusted = w.expected
+	w.trusted, w.unconfirmed = w.expected, time.Time{}
+}
+
+// Unconfirmed gives the last trusted time while the date waits for confirmation, and otherwise zero.
+func (w *Watch) Unconfirmed() time.Time {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.judge(w.origin(w.wall()))
+	return w.unconfirmed
+}
+
+// Confirm takes the time that staff read from another clock. It reports false for one before the last trusted time, or
+// over MaxDowntime after it and ahead of the clock.
+// It changes nothing unless the date waits for confirmation.
+func (w *Watch) Confirm(now time.Time) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.unconfirmed.IsZero() {
+		return true
+	}
+	if gap := now.Sub(w.unconfirmed); gap < 0 || gap > MaxDowntime && now.After(w.wall().Add(Most)) {
+		return false
+	}
+	w.expected, w.vouched = w.origin(now), w.origin(w.wall())
+	w.trusted, w.unconfirmed = w.expected, time.Time{}
+	return true
 }
 
 // Reading is the machine's own clock. unchecked: the county has not told the time since the clock was last set.
@@ -93,7 +124,7 @@ func (w *Watch) State() protocol.ClockState {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	_, off := w.judge(w.origin(w.wall()))
-	return protocol.ClockState{Error: off, Suspect: off > Most}
+	return protocol.ClockState{Error: off, Suspect: off > Most, Unconfirmed: !w.unconfirmed.IsZero()}
 }
 
 // judge gives what to add to the wall clock, and how far that clock may be off. An unchecked step forward of up to
@@ -104,11 +135,15 @@ func (w *Watch) judge(wall time.Time) (correction, off time.Duration) {
 		return 0, off
 	}
 	ahead := wall.Sub(w.trusted)
-	refuted := ahead > Most && w.isChecked(wall)
+	vouched := !w.vouched.IsZero() && wall.Sub(w.vouched).Abs() <= Most
+	refuted := ahead > Most && (w.isChecked(wall) || vouched)
 	if ahead < -Most || ahead > MaxDowntime || refuted {
 		return -ahead, max(off, ahead.Abs())
 	}
 	if wasOff := ahead > Most && off <= Most; wasOff {
+		if ahead > MaxUnconfirmed {
+			w.unconfirmed = w.trusted.Add(w.steady())
+		}
 		w.trusted = wall
 	}
 	return 0, max(off, -ahead)

@@ -3,6 +3,8 @@ package clock_test
 import (
 	"testing"
 	"time"
+
+	"xiangyi/edge/clock"
 )
 
 func TestStationTime(t *testing.T) {
@@ -37,6 +39,38 @@ func TestStationTime(t *testing.T) {
 			}
 			if uses, suspect := w.Now().Sub(d.truth()), w.State().Suspect; uses != s.uses || suspect != s.suspect {
 				t.Errorf("%s, step %d: uses %v, suspect %v; want %v, %v", tt.name, i, uses, suspect, s.uses, s.suspect)
+			}
+		}
+	}
+}
+
+func TestALongGapWaitsForConfirmation(t *testing.T) {
+	const day = 24 * time.Hour
+	start := func(off, gap time.Duration) (*desk, *clock.Watch) {
+		d := &desk{off: off}
+		w := d.watch()
+		w.Was(began.Add(-gap))
+		return d, w
+	}
+	if _, w := start(0, 3*day); w.State().Unconfirmed {
+		t.Error("a weekend needs a confirmation")
+	}
+	for name, confirm := range map[string]func(*desk, *clock.Watch){
+		"the county": func(d *desk, w *clock.Watch) { w.Sync(d.truth()) },
+		"staff":      func(d *desk, w *clock.Watch) { w.Confirm(d.truth()) },
+	} {
+		for _, off := range []time.Duration{0, 30 * day} {
+			d, w := start(off, 4*day)
+			if s := w.State(); !s.Unconfirmed || s.Suspect {
+				t.Errorf("off by %v: %+v", off, s)
+			}
+			if w.Confirm(began.Add(-5*day)) || w.Confirm(began.Add(200*day)) {
+				t.Error("an impossible date was taken")
+			}
+			confirm(d, w)
+			d.passed += time.Hour
+			if s := w.State(); s.Unconfirmed || s.Suspect != (off != 0) || !w.Now().Equal(d.truth()) {
+				t.Errorf("off by %v and confirmed by %s: %+v at %v", off, name, s, w.Now())
 			}
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/docs"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/door"
 	"xiangyi/protocol/host/help"
 	"xiangyi/protocol/host/refills"
@@ -28,6 +29,8 @@ type Config struct {
 	CallVoice web.Voice // speaks the waiting room's calls; may be nil
 
 	Password func(ctx context.Context, holder care.ID, password string) // as in door.Door
+
+	Clock Clock // may be nil
 }
 
 // Desk serves it.
@@ -47,7 +50,8 @@ func New(c Config) (*Desk, error) {
 		return nil, err
 	}
 	d.Host = host
-	(&door.Door{Host: host, Staff: true, Password: c.Password}).Mount()
+	(&door.Door{Host: host, Staff: true, Password: c.Password, AsksDate: d.asksDate}).Mount()
+	host.Handle("POST "+identity.DatePath, http.HandlerFunc(d.confirmDate))
 	sheet.Mount(host, c.Address)
 	roll.Mount(host)
 	refills.Mount(host)

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/edge/clock"
 	"xiangyi/edge/desk"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -28,6 +29,7 @@ import (
 
 // room is a doctor in front of the desk's screen.
 type room struct {
+	clock *clock.Watch
 	store *store.DB
 	*testing.T
 	engine *care.Engine
@@ -42,9 +44,11 @@ func open(t *testing.T) *room {
 	if err != nil {
 		t.Fatal(err)
 	}
+	began := time.Now()
+	watch := clock.New(time.Now, func() time.Duration { return time.Since(began) })
 	db, err := store.Open(store.Options{CoreOptions: store.CoreOptions{Disk: store.NewDisk(), Site: "v01", Rand: rand.Reader, Small: true,
 		Keys:  seal.Derived(seal.Secrets{County: [32]byte{1}, Site: [32]byte{2}}),
-		Kinds: care.Kinds(services), Log: slog.New(slog.DiscardHandler)}, Now: time.Now, Ballast: -1})
+		Kinds: care.Kinds(services), Log: slog.New(slog.DiscardHandler)}, Now: watch.Now, Clock: watch.State, Ballast: -1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,12 +57,12 @@ func open(t *testing.T) *room {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := &room{T: t, store: db}
+	r := &room{T: t, store: db, clock: watch}
 	if r.engine, err = care.NewEngine(db, care.AtStation, nil, services); err != nil {
 		t.Fatal(err)
 	}
 	sessions := &web.Sessions{Cookie: "desk", Key: seal.Derive([]byte("test"), "sessions", nil), Rand: rand.Reader, Now: time.Now}
-	if r.desk, err = desk.New(desk.Config{Place: "青石村卫生站", Theme: screen.Xiangyi(), Fresh: func(context.Context) screen.Freshness { return screen.Freshness{} },
+	if r.desk, err = desk.New(desk.Config{Clock: watch, Place: "青石村卫生站", Theme: screen.Xiangyi(), Fresh: func(context.Context) screen.Freshness { return screen.Freshness{} },
 		Web: web.Config{Engine: r.engine, Store: db, Roster: services, Screens: look.Screens, Words: look.Words, Static: look.Static, Sessions: sessions,
 			Blobs: blobs.Named{Store: photos}, Terminal: "desk-1", Wait: 10 * time.Second, Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}}); err != nil {
 		t.Fatal(err)

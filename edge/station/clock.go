@@ -43,9 +43,27 @@ func (s *Station) resumeClock(newest time.Time) {
 		s.Log.Warn("time is reckoned from the newest record", "err", err)
 	}
 	s.clock.Was(last)
+	if !s.clock.Unconfirmed().IsZero() { // saveTime ends it
+		s.holdTrustedTime()
+	}
 }
 
-func (s *Station) saveTime(ctx context.Context) error { return timefile.Keep(ctx, s.Dir, s.Now, s.Log) }
+func (s *Station) holdTrustedTime() {
+	if err := timefile.Hold(s.Dir, s.clock.Unconfirmed()); err != nil {
+		s.Log.Warn("a restart will not know whether the date was confirmed", "err", err)
+	}
+}
+
+func (s *Station) saveTime(ctx context.Context) error {
+	held := true
+	return timefile.Keep(ctx, s.Dir, func() time.Time {
+		if held && s.clock.Unconfirmed().IsZero() {
+			held = false
+			s.holdTrustedTime()
+		}
+		return s.Now()
+	}, s.Log)
+}
 
 // onSiteTime converts a moment that the uplink noted by the machine's clock. Zero stays zero.
 func (s *Station) onSiteTime(at time.Time) time.Time {
@@ -57,7 +75,7 @@ func (s *Station) onSiteTime(at time.Time) time.Time {
 
 // clockWarning is the desk's warning in zh-CN, or empty.
 func (s *Station) clockWarning() string {
-	if !s.clock.State().Suspect {
+	if state := s.clock.State(); !state.Suspect && !state.Unconfirmed {
 		return ""
 	}
 	if _, unchecked := s.clock.Reading(); unchecked {

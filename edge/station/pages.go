@@ -51,7 +51,7 @@ func (s *Station) openScreens() error {
 	}
 	s.desk, err = desk.New(desk.Config{
 		Web: s.web(look, "desk", "desk-1"), Place: s.Name, Theme: theme, Fresh: s.freshForStaff, Address: s.Check,
-		CallVoice: s.kiosk.Voice, Password: s.keepSlot,
+		CallVoice: s.kiosk.Voice, Password: s.keepSlot, Clock: s.clock,
 	})
 	if err != nil {
 		return err

@@ -45,7 +45,7 @@ func (c *Clerk) Run(ctx context.Context) error {
 func (c *Clerk) permitted(list func(protocol.Reader) ([]Request, error)) func(protocol.Reader) ([]Request, error) {
 	return func(r protocol.Reader) ([]Request, error) {
 		due, err := list(r)
-		if r.Clock().Suspect {
+		if clock := r.Clock(); clock.Suspect || clock.Unconfirmed {
 			due = slices.DeleteFunc(due, func(q Request) bool { return !c.Engine.actions[q.Name].DespiteClockDoubt })
 		}
 		return due, err

@@ -247,13 +247,14 @@ func (f *founder) addPharmacist(id care.ID) error {
 
 func (f *founder) enrol(who care.Actor, organisation care.ID) error {
 	_, err := f.do(care.Machine("setup"), "identity.enrol-staff", input{
-		"id":           who.ID,
-		"login":        who.ID,
-		"name":         "示例医务人员",
-		"phone":        "13800000911",
-		"roles":        []care.Role{who.Role},
-		"organisation": organisation,
-		"secret":       secret(firstPassword),
+		"id":            who.ID,
+		"login":         who.ID,
+		"name":          "示例医务人员",
+		"phone":         "13800000911",
+		"roles":         []care.Role{who.Role},
+		"organisation":  organisation,
+		"secret":        secret(firstPassword),
+		"enrolmentCode": demo.EnrolmentCode,
 	})
 	if err != nil {
 		return err

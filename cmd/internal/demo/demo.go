@@ -19,6 +19,9 @@ import (
 	"xiangyi/protocol/care/service/privacy"
 )
 
+// EnrolmentCode enrols the second factor of every account here. It is of no use without the account's password.
+const EnrolmentCode = "2468-2468-2468"
+
 // Person works in the county of the demonstration.
 type Person struct {
 	identity.Enrolment
@@ -79,6 +82,7 @@ func (p Person) enrol(password string) care.Request {
 	var salt [16]byte
 	_, _ = rand.Read(salt[:]) // does not fail
 	in := p.Enrolment
+	in.EnrolmentCode = EnrolmentCode
 	in.Secret = identity.Secret{Text: password, Again: password, Salt: hex.EncodeToString(salt[:])}
 	input, err := protocol.Encode(in)
 	if err != nil {

@@ -105,9 +105,10 @@ func TestTheFactorIsEnrolledAndGivenInABrowser(t *testing.T) {
 	webtest.Open(t, tab, server.URL+"/identity/signin")
 	send("/identity/enter", "login=county1", "password=Demo-pass-1")
 	send("/do/identity.set-password", "secret.text="+ownPassword, "secret.again="+ownPassword)
-	send("/do/identity.begin-factor")
+	check("enrolment-code", identity.FactorPath)
+	send("/do/identity.begin-factor", "enrolment="+outsider.DemoEnrolmentCode)
 	check("enrol", identity.FactorPath)
-	if err := outsider.PassFactorInTab(eval, follow); err != nil {
+	if err := outsider.PassFactorInTab("", eval, follow); err != nil {
 		t.Fatal(err)
 	}
 	if at := eval("location.pathname"); at != "/" {

@@ -136,6 +136,9 @@ func (in Installation) SignIn(ctx context.Context, p Program, login, password st
 		return nil, err
 	}
 	_, err = b.SignIn(ctx, login, password)
+	if errors.Is(err, outsider.ErrEnrolmentCode) {
+		err = in.enrol(ctx, b, login, password)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("sign in as %s: %w", login, err)
 	}

@@ -47,7 +47,8 @@ func CardsOf(s Station) []Card {
 
 func (p *Plan) sampleHint() string {
 	if !p.Sample {
-		return "第一次登录县平台要开通动态口令；没有手机就记下页面上的备用口令，输入其中一个。\n" +
+		return "开通码 / enrolment code: " + outsider.DemoEnrolmentCode + "\n" +
+			"第一次登录县平台要开通动态口令；没有手机就记下页面上的备用口令，输入其中一个。\n" +
 			"The first portal sign-in sets up one-time codes. Without a phone, note the page's paper codes and type one.\n"
 	}
 	return "\n签名密码 / signing password: " + SigningPassword + "    本机口令 / PIN: " + PIN + "\n" +

@@ -2,6 +2,7 @@ package county
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"xiangyi/cmd/sandbox/outsider"
@@ -38,6 +39,35 @@ func (c *County) OpenStaff(ctx context.Context, login string) (*outsider.Browser
 // SignIn signs a member of staff in at a portal or desk. It changes a first password and enrols the second factor where
 // the pages ask for that.
 func (c *County) SignIn(ctx context.Context, b *outsider.Browser, at Address, login string) error {
+	err := c.signIn(ctx, b, at, login)
+	if !errors.Is(err, outsider.ErrEnrolmentCode) || login == securityOfficer {
+		return err
+	}
+	code, err := c.enrolmentCode(ctx, login)
+	if err != nil {
+		return fmt.Errorf("fetch the enrolment code of %s: %w", login, err)
+	}
+	b.EnrolWith(code)
+	return c.signIn(ctx, b, at, login)
+}
+
+const securityOfficer = "security"
+
+// enrolmentCode asks the security officer, for an account that an earlier release made without the demo's code.
+func (c *County) enrolmentCode(ctx context.Context, login string) (string, error) {
+	officer, err := c.OpenStaff(ctx, securityOfficer)
+	if err != nil {
+		return "", err
+	}
+	defer officer.Close()
+	p, err := officer.Open(ctx, "/identity/staff/"+string(c.Plan.Account(login).Staff))
+	if err != nil {
+		return "", err
+	}
+	return p.EnrolmentCode(), nil
+}
+
+func (c *County) signIn(ctx context.Context, b *outsider.Browser, at Address, login string) error {
 	password := c.Password(login)
 	credentials := map[string]string{"login": login, "password": password}
 	p, err := b.Press(ctx, "http://"+string(at)+"/identity/signin", "/identity/enter", credentials)

@@ -318,7 +318,7 @@ func sound(t *testing.T, tab webtest.Tab, host, login string, pages ...string) {
 	webtest.Follow(t, tab, fmt.Sprintf(`const f = document.querySelector('form[action="/identity/enter"]');
 		f.elements.login.value = %q; f.elements.password.value = %q; f.requestSubmit()`, login, chosen))
 	eval := func(script string) string { return webtest.Eval[string](t, tab, script) }
-	if err := outsider.PassFactorInTab(eval, func(script string) { webtest.Follow(t, tab, script) }); err != nil {
+	if err := outsider.PassFactorInTab("", eval, func(script string) { webtest.Follow(t, tab, script) }); err != nil {
 		t.Fatal(err)
 	}
 	for _, p := range pages {

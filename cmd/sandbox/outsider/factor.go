@@ -1,6 +1,8 @@
 package outsider
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"encoding/base32"
 	"encoding/json"
@@ -25,12 +27,19 @@ const (
 	bindAction    = "/do/identity.bind-computer"
 )
 
+// DemoEnrolmentCode is that of the accounts that a demonstration begins with.
+const DemoEnrolmentCode = "2468-2468-2468"
+
 var (
+	enrolmentCode   = regexp.MustCompile(`<code>(\d{4}-\d{4}-\d{4})</code>`)
 	holderAttribute = regexp.MustCompile(`data-holder="([^"]+)"`)
 	nowAttribute    = regexp.MustCompile(`data-now="(\d+)"`)
 	secretText      = regexp.MustCompile(`(?:[A-Z2-7]{4} ){7}[A-Z2-7]{4}`)
 	paperCode       = regexp.MustCompile(`<code>(\d{4} \d{4})</code>`)
 )
+
+// ErrEnrolmentCode means that an account was not enrolled with the code that was tried.
+var ErrEnrolmentCode = errors.New("the enrolment code was not accepted")
 
 // submitter sends a form, and returns the page that follows.
 type submitter func(f *Form, values map[string]string) (*Page, error)
@@ -62,7 +71,14 @@ func passFactor(p *Page, app *authenticator, submit submitter) (*Page, error) {
 // enrol sets up codes, confirms them with one from paper, and sets a PIN for the account's ComputerOf.
 func enrol(p *Page, app *authenticator, submit submitter) (*Page, error) {
 	if begin, err := p.Form(beginAction); err == nil {
-		if p, err = submit(begin, nil); err != nil {
+		typed := map[string]string{}
+		if bytes.Contains(p.Body, []byte(`name="enrolment"`)) { // the last release, which upgrades start from, asks for none
+			typed["enrolment"] = cmp.Or(app.enrolment, DemoEnrolmentCode)
+		}
+		if p, err = submit(begin, typed); err != nil {
+			if len(typed) > 0 {
+				err = fmt.Errorf("%w: %w", ErrEnrolmentCode, err)
+			}
 			return nil, err
 		}
 	}
@@ -87,6 +103,12 @@ func enrol(p *Page, app *authenticator, submit submitter) (*Page, error) {
 	return submit(bind, map[string]string{"public": computer.Public, "next": confirm.Get("next")})
 }
 
+// EnrolmentCode is the first one that a security officer's page shows, or empty.
+func (p *Page) EnrolmentCode() string { return p.submatch(enrolmentCode) }
+
+// EnrolWith gives the code for the next enrolment, in place of DemoEnrolmentCode.
+func (b *Browser) EnrolWith(code string) { b.authenticator.enrolment = code }
+
 func (p *Page) submatch(pattern *regexp.Regexp) string {
 	if found := pattern.FindSubmatch(p.Body); found != nil {
 		return string(found[1])
@@ -95,8 +117,8 @@ func (p *Page) submatch(pattern *regexp.Regexp) string {
 }
 
 // PassFactorInTab is Browser.PassFactor for a real browser. eval returns what a script gives, and follow runs one and
-// waits for the page that it leads to.
-func PassFactorInTab(eval func(script string) string, follow func(script string)) error {
+// waits for the page that it leads to. An empty enrolment code stands for DemoEnrolmentCode.
+func PassFactorInTab(enrolment string, eval func(script string) string, follow func(script string)) error {
 	current := func() (*Page, error) {
 		at, err := url.Parse(eval("location.href"))
 		if err != nil {
@@ -108,7 +130,7 @@ func PassFactorInTab(eval func(script string) string, follow func(script string)
 	if err != nil {
 		return err
 	}
-	_, err = passFactor(p, new(authenticator), func(f *Form, values map[string]string) (*Page, error) {
+	_, err = passFactor(p, &authenticator{enrolment: enrolment}, func(f *Form, values map[string]string) (*Page, error) {
 		typed, err := json.Marshal(values)
 		if err != nil {
 			return nil, err
@@ -123,9 +145,10 @@ func PassFactorInTab(eval func(script string) string, follow func(script string)
 
 // authenticator is the phone and the sheet of paper of whoever enrolled in a Browser.
 type authenticator struct {
-	secret []byte
-	paper  []string
-	step   int64 // of the last timed code that was given out
+	enrolment string // the code that they were handed
+	secret    []byte
+	paper     []string
+	step      int64 // of the last timed code that was given out
 }
 
 func (a *authenticator) read(p *Page) error {

@@ -97,6 +97,7 @@ func (h *history) enrolDoctor(p demo.Person) {
 	first := account.Password + "-first"
 	p.Secret = identity.Secret{Text: first, Again: first, Salt: randomHex()}
 	p.Phone = fmt.Sprintf("138000007%02d", len(h.sandbox.Plan.Accounts)%100)
+	p.EnrolmentCode = demo.EnrolmentCode
 	h.do(h.county.site, care.Machine("setup"), "identity.enrol-staff", p.Enrolment)
 	for _, e := range []dossier.Entry{
 		{Sort: care.Qualification, Number: "示例资格", From: fmt.Sprintf("%d-07-01", p.Since)},

@@ -195,8 +195,10 @@ func (h *history) prepareAccount(a county.Account, who care.Actor) {
 	if h.err == nil {
 		key, h.err = outsider.ComputerOf(a.Staff)
 	}
-	h.do(h.county.site, who, "identity.bind-computer", identity.NewComputer{Public: key.Public, Name: "演示浏览器"})
-	h.do(h.county.site, who, "identity.begin-factor", identity.Seed{Seed: hex.EncodeToString(a.FactorSecret())})
+	seed := identity.Seed{Seed: hex.EncodeToString(a.FactorSecret()), Enrolment: demo.EnrolmentCode}
+	h.do(h.county.site, who, "identity.begin-factor", seed)
 	// The code before the current one, which stays unused for the visitor.
 	h.do(h.county.site, who, "identity.confirm-factor", identity.Confirmation{Code: otp.Code(a.FactorSecret(), otp.Step(h.now)-1)})
+	who.Assurance = care.TwoFactors
+	h.do(h.county.site, who, "identity.bind-computer", identity.NewComputer{Public: key.Public, Name: "演示浏览器"})
 }

@@ -20,7 +20,8 @@ import (
 func (w *world) colleagues() {
 	w.t.Helper()
 	for login, role := range map[string]care.Role{"doctor3": care.Doctor, "clerk3": care.Scheduler, "keeper3": care.Operator} {
-		w.must(w.office, "identity.enrol-staff", identity.Enrolment{ID: care.ID("w-" + login), Login: login, Name: "邝示例", Phone: "13800000878",
+		w.must(w.office, "identity.enrol-staff", identity.Enrolment{EnrolmentCode: outsider.DemoEnrolmentCode,
+			ID: care.ID("w-" + login), Login: login, Name: "邝示例", Phone: "13800000878",
 			Organisation: "v01", Roles: []string{string(role)}, Secret: identity.Secret{Text: password, Again: password, Salt: strings.Repeat("ab", 16)}}, "week:"+login)
 	}
 }

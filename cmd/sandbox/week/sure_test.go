@@ -195,7 +195,7 @@ var secretText = regexp.MustCompile(`[A-Z2-7]{4}( [A-Z2-7]{4}){7}`)
 func (p *person) hasAnApp() {
 	p.t.Helper()
 	page := p.open("/identity/factor")
-	if next := p.do(page, "identity.begin-factor", nil); next != nil { // else they began before
+	if next := p.do(page, "identity.begin-factor", map[string]string{"enrolment": outsider.DemoEnrolmentCode}); next != nil { // else they began before
 		page = next
 	}
 	secret, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(strings.ReplaceAll(secretText.FindString(page.Text), " ", ""))

@@ -64,9 +64,13 @@ func runChores(t *testing.T, s *caretest.Site, services []care.Service) (done []
 // runInDoubt fails for any chore that is not declared, and for a declared one that destroys or touches money.
 func runInDoubt(t *testing.T, s *caretest.Site, services []care.Service) {
 	t.Helper()
-	s.SetClock(protocol.ClockState{Suspect: true})
 	defer s.SetClock(protocol.ClockState{})
-	for _, c := range runChores(t, s, services) {
+	var done []protocol.Change
+	for _, doubt := range []protocol.ClockState{{Unconfirmed: true}, {Suspect: true}} {
+		s.SetClock(doubt)
+		done = append(done, runChores(t, s, services)...)
+	}
+	for _, c := range done {
 		if despiteDoubt[c.Action] == "" {
 			t.Errorf("%s ran while the time was in doubt", c.Action)
 		}

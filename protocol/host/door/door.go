@@ -6,6 +6,7 @@ package door
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"net/url"
 	"slices"
@@ -30,6 +31,8 @@ type Door struct {
 	Replaced func(before, after web.Session)
 	// Password is given a staff member's password after they signed in with it, or set it. It may be nil.
 	Password func(ctx context.Context, holder care.ID, password string)
+	// AsksDate reports whether a sign-in must lead to the confirmation of the date. It may be nil.
+	AsksDate func() bool
 }
 
 // Mount adds the addresses.
@@ -131,6 +134,9 @@ func (d *Door) Admit(w http.ResponseWriter, r *http.Request, s identity.Session,
 		return
 	}
 	back = screen.SafeBack(back)
+	if d.AsksDate != nil && d.AsksDate() && !strings.HasPrefix(back, identity.DatePath) {
+		back = withBack(identity.DatePath, back)
+	}
 	who := Session(s)
 	signIn := []string{"/identity/signin", identity.EnterPath, identity.VerifyPath}
 	switch {
@@ -183,6 +189,10 @@ func (d *Door) actFor(w http.ResponseWriter, r *http.Request) {
 // Switch is Admit for a change of patient. A complaint that the form names goes along.
 func (d *Door) Switch(w http.ResponseWriter, r *http.Request, s identity.Session, back string) {
 	back, err := d.Host.CarryOver(w, r, Session(s), back)
+	if errors.Is(err, web.ErrNotEntrusted) {
+		http.Redirect(w, r, back, http.StatusSeeOther)
+		return
+	}
 	if err != nil {
 		d.Host.Refuse(w, r, err)
 		return

@@ -121,6 +121,7 @@ func (s *stations) runAll(r *http.Request, who protocol.Actor) (all onboarding.R
 		all.Done += page.Done
 		all.Faults = append(all.Faults, page.Faults...)
 		all.Passwords, all.Codes = append(all.Passwords, page.Passwords...), append(all.Codes, page.Codes...)
+		all.EnrolmentCodes = append(all.EnrolmentCodes, page.EnrolmentCodes...)
 		if err != nil { // the secrets of the earlier batches must still be shown
 			all.Faults = append(all.Faults, onboarding.CellFault{Text: s.text(r, s.reasonOf(err, r.PathValue("step")))})
 		}
@@ -153,6 +154,14 @@ func (s *stations) runItem(ctx context.Context, who protocol.Actor, item onboard
 		switch call.Action {
 		case onboarding.EnrolStaff:
 			page.Passwords = append(page.Passwords, onboarding.Password{Row: item.Row, Text: secret.password})
+		case onboarding.AssignRoles:
+			code, err := s.enrolmentCode(ctx, who, item.Row.Cells["staff"])
+			if err != nil {
+				return err
+			}
+			if code != "" {
+				page.EnrolmentCodes = append(page.EnrolmentCodes, onboarding.Password{Row: item.Row, Text: code})
+			}
 		case onboarding.Invite:
 			text := enrol.Invitation{Code: secret.code, Nodes: s.reach(ctx)}.String()
 			picture, err := qr.PNG(text, 3)
@@ -164,4 +173,15 @@ func (s *stations) runItem(ctx context.Context, who protocol.Actor, item onboard
 		}
 	}
 	return nil
+}
+
+// enrolmentCode is what an account's page shows to the security officer. It is empty once the holder has enrolled.
+func (s *stations) enrolmentCode(ctx context.Context, who protocol.Actor, staff string) (string, error) {
+	input, err := json.Marshal(map[string]string{"id": staff})
+	if err != nil {
+		return "", err
+	}
+	body, err := s.Engine.Show(ctx, care.Request{Actor: who, Name: "identity.staff-page", Input: input})
+	page, _ := body.(identity.StaffPage)
+	return page.EnrolmentCode, err
 }

@@ -170,7 +170,7 @@ func TestOneWorkbookSetsUpStationsWithOneApprovalARole(t *testing.T) {
 
 	o.county.Do(asRole(care.Operator), "identity.edit-staff", identity.Employment{ID: "v51", Name: "别人", Organisation: "c1"})
 	o.says(step(care.Security, "roles", "2", "3", "4", "5"), "办好 3 项", "账号与名册不符")
-	o.says(step(care.Security, "roles", "2", "3", "4"), "已办好 3 项")
+	o.says(step(care.Security, "roles", "2", "3", "4"), "已办好 3 项", "动态口令开通码")
 	o.says(step(care.Security, "roles", "5"), "已经办完")
 	o.says(step(care.Supervisor, "papers", "2", "3", "4", "5"), "办好 3 项")
 	o.says(step(care.Supervisor, "papers", "2", "3", "4"), "已办好 3 项")

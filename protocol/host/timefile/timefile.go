@@ -20,6 +20,8 @@ const (
 	name = "last-time"
 	// withdrawnName holds the latest time that was saved and then corrected. Records up to it were written ahead.
 	withdrawnName = "withdrawn-time"
+	// unconfirmedName holds the last trusted time while the site runs on a later one that nobody has confirmed.
+	unconfirmedName = "unconfirmed-time"
 	// interval is how old the file may be. Records written since then cover the rest.
 	interval = 5 * time.Minute
 	// maxLag is how far a record may be ahead of the file without having been written under a wrong clock.
@@ -39,6 +41,9 @@ func Last(dir string, newest, clock time.Time) (time.Time, error) {
 }
 
 func read(dir string, newest, clock time.Time) (time.Time, error) {
+	if trusted, err := load(dir, unconfirmedName); err == nil {
+		return trusted, nil
+	}
 	saved, err := load(dir, name)
 	if errors.Is(err, fs.ErrNotExist) {
 		return newest, nil
@@ -77,6 +82,19 @@ func Save(dir string, at time.Time) error {
 		}
 	}
 	return store(dir, name, at)
+}
+
+// Hold makes Last give trusted, whatever is saved or recorded afterwards, so that a restart confirms no date. Zero ends
+// that.
+func Hold(dir string, trusted time.Time) error {
+	if !trusted.IsZero() {
+		return store(dir, unconfirmedName, trusted)
+	}
+	err := os.Remove(filepath.Join(dir, unconfirmedName))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
 }
 
 func store(dir, file string, at time.Time) error {

@@ -58,3 +58,19 @@ func TestACorrectedTimeIsNotTrustedAtTheNextJump(t *testing.T) {
 		t.Errorf("got %v, %v; want %v", got, err, right)
 	}
 }
+
+func TestAHeldTimeOutlastsLaterSavesAndRecords(t *testing.T) {
+	dir, trusted := t.TempDir(), time.Date(2030, 1, 7, 8, 0, 0, 0, time.UTC)
+	later := trusted.AddDate(0, 1, 0)
+	if err := Save(dir, later); err != nil {
+		t.Fatal(err)
+	}
+	for _, step := range []struct{ hold, want time.Time }{{trusted, trusted}, {time.Time{}, later}, {time.Time{}, later}} {
+		if err := Hold(dir, step.hold); err != nil {
+			t.Fatal(err)
+		}
+		if got, err := Last(dir, later, later); err != nil || !got.Equal(step.want) {
+			t.Errorf("holding %v, the last trusted time is %v, %v", step.hold, got, err)
+		}
+	}
+}

@@ -91,6 +91,7 @@ func setPassword() care.Action {
 		if in.Secret.used(&c) {
 			return protocol.Refuse("password-used", "这个密码用过了。请换一个新的，最近 %d 个都不能再用", mostPast).OnField("secret.text")
 		}
+		c.keepEnrolmentCode(d)
 		c.replace(in.Secret.hash)
 		c.Set, c.By, c.First = d.Now(), d.Actor.ID, false
 		return putAnew(d, protocol.Draft{Ref: ref}, &c)
@@ -137,6 +138,7 @@ func resetPassword() care.Action {
 		if err != nil {
 			return err
 		}
+		c.keepEnrolmentCode(d)
 		c.replace(in.Secret.hash)
 		c.Set, c.By, c.First, c.Cleared = d.Now(), d.Actor.ID, true, d.Now()
 		if err = putAnew(d, protocol.Draft{Ref: ref}, &c); err != nil || !apart(s.Roles) {

@@ -16,10 +16,17 @@ const ResetAdministrator protocol.ActionName = "identity.reset-administrator"
 type AdministratorReset struct {
 	Login  string `json:"login"`
 	Secret Secret `json:"secret"`
+
+	EnrolmentCode string `json:"enrolmentCode,omitzero"` // from NewEnrolmentCode
 }
 
 // Check implements care.Checked.
-func (in AdministratorReset) Check() error { return in.Secret.asPassword() }
+func (in AdministratorReset) Check() error {
+	if err := checkEnrolmentCode(in.EnrolmentCode); err != nil {
+		return err
+	}
+	return in.Secret.asPassword()
+}
 
 // resetAdministrator sets a first password, lifts lock and suspension, removes the second factors and ends all sessions.
 func resetAdministrator() care.Action {
@@ -46,7 +53,7 @@ func resetAdministrator() care.Action {
 		}
 		c.replace(in.Secret.hash)
 		c.Set, c.By, c.First, c.Cleared = d.Now(), d.Actor.ID, true, d.Now()
-		c.Factor.remove(d.Now())
+		c.removeFactor(d, in.EnrolmentCode)
 		if err := putAnew(d, protocol.Draft{Ref: ref}, &c); err != nil {
 			return err
 		}

@@ -31,7 +31,7 @@ func TestNodeResetsPasswordLockSuspensionAndFactor(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.Do(before.Actor, "identity.begin-factor", Seed{"00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"})
+	begins(w, c, before.Actor)
 	_, err = c.Model.Do(t.Context(), protocol.Order{Action: "test.factor"}, func(tx protocol.Tx) error {
 		ref, credential, err := account(tx, "o01")
 		if err != nil {
@@ -54,10 +54,13 @@ func TestNodeResetsPasswordLockSuspensionAndFactor(t *testing.T) {
 	}
 	c.Do(guard, "identity.suspend-staff", Suspension{ID: "o01", Suspend: true, Reason: "核查"})
 
-	reset := AdministratorReset{Login: "O01", Secret: secret("From-the-node-2030")}
+	reset := AdministratorReset{Login: "O01", Secret: secret("From-the-node-2030"), EnrolmentCode: "1234-5678-9012"}
 	c.Refused("role", guard, ResetAdministrator, reset)
-	c.Refused("no-such-administrator", setup, ResetAdministrator, AdministratorReset{"vd01", reset.Secret})
+	c.Refused("no-such-administrator", setup, ResetAdministrator, AdministratorReset{Login: "vd01", Secret: reset.Secret})
 	c.Do(setup, ResetAdministrator, reset)
+	if got := handedCode(w, "o01"); got != reset.EnrolmentCode {
+		t.Errorf("the enrolment code is %q, want the printed one", got)
+	}
 	if s, err := signIn("From-the-node-2030"); err != nil || !s.First || s.Enrolled || s.Actor.Role != care.Operator {
 		t.Errorf("after the reset: %+v, %v", s, err)
 	}

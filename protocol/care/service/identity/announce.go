@@ -22,6 +22,7 @@ const (
 	changedHome     changeKind = "home"
 	changedDeath    changeKind = "death"
 	changedLink     changeKind = "link"
+	changedPIN      changeKind = "pin"     // or a finger or face, of a resident without a home station
 	changedSignIn   changeKind = "sign-in" // it does not count, nor does the next
 	changeProposed  changeKind = "proposed"
 )
@@ -32,6 +33,7 @@ var (
 		changedPhone:    "您在乡医登记的手机号改了。不是您本人的意思，请马上找村医。",
 		changedGuardian: "有医生为您登记了监护人或代办人。不是您本人的意思，请马上找村医。",
 		changedHome:     "您的档案迁到了另一个卫生站。不是您本人的意思，请马上找原来的村医。",
+		changedPIN:      "有人在卫生站给您设了登录密码、指纹或人脸。不是您本人的意思，请马上找村医。",
 		changedSignIn:   "有人在别的卫生站给您设了密码、指纹或人脸，没有生效。不是您本人的意思，请马上找村医。",
 		changeProposed:  "别的卫生站要改您的登记资料，核实以后才算数。不是您本人的意思，请马上找村医。",
 		changedLink:     "您的档案和另一个卫生站登记的一份档案合成了一份。不是您本人的意思，请马上找村医。",
@@ -73,6 +75,7 @@ type announcement struct {
 var countyTaskTexts = map[changeKind]string{
 	changedPhone:    "卫生站修改了一位没有所属卫生站的居民的手机号，已经生效，请向本人核实",
 	changedGuardian: "卫生站为一位没有所属卫生站的居民登记了监护人或代办人，已经生效，请向本人核实",
+	changedPIN:      "有人在卫生站未刷身份证就为一位没有所属卫生站的居民设置了登录方式，已经生效，请向本人核实",
 	changedHome:     "卫生站为一位没有所属卫生站的居民登记了迁入，已经生效，请向本人核实",
 }
 
@@ -83,7 +86,7 @@ func announceChanges() care.Reaction {
 		Name: "identity.announce", Place: care.InCounty, Unread: true, Do: announcementsOf,
 		// The last Changes of the history may be unannounced. Anything before them is for earlierTakeovers.
 		OnHistory: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
-			if c.Actor.Role == care.System || c.Action == "identity.register" {
+			if c.Actor.Role == care.System || c.Action == "identity.register" || setsUpSignIn(&c) {
 				return nil, nil
 			}
 			return announcementsOf(r, c)
@@ -104,6 +107,15 @@ func eventID(change protocol.Position, at protocol.HLC, parts ...string) care.ID
 // nothing yet, and is announced by taskFor.
 func announcementsOf(r protocol.Reader, c protocol.Change) (out []care.Request, _ error) {
 	for n, w := range c.Writes {
+		setUp, err := unwitnessedSignInSetUp(r, &c, &w)
+		if err != nil {
+			return nil, err
+		}
+		if setUp {
+			a := announcement{Person: w.Subject, What: changedPIN, By: c.Actor.ID, ForCounty: true}
+			a.Event, a.At = eventID(c.Position, c.HLC, string(changedPIN)), care.DateOfChange(&c, r.Now())
+			out = append(out, request(care.Machine("identity"), "identity.announce", &a, ""))
+		}
 		if !slices.Contains([]protocol.Kind{care.KindResident, care.KindRelation, care.KindSame}, w.Ref.Kind) {
 			continue
 		}
@@ -144,6 +156,24 @@ func announcementsOf(r protocol.Reader, c protocol.Change) (out []care.Request, 
 		}
 	}
 	return out, nil
+}
+
+// unwitnessedSignInSetUp reports whether a station gave a PIN, finger or face to a resident without a home station, who
+// had not put their card on its reader.
+func unwitnessedSignInSetUp(r protocol.Reader, c *protocol.Change, w *protocol.Write) (bool, error) {
+	setsUp := setsUpSignIn(c) && (w.Ref.Kind == KindCredential || w.Ref.Kind == KindTrait)
+	if !setsUp || c.Site == protocol.County || c.Actor.Method == care.ByCard {
+		return false, nil
+	}
+	p, err := care.PersonOf(r, w.Subject)
+	if err != nil {
+		return false, ignoreMissing(err)
+	}
+	return p.Home == "" || p.Home == protocol.County, nil
+}
+
+func setsUpSignIn(c *protocol.Change) bool {
+	return c.Action == "identity.set-pin" || c.Action == "identity.enrol-trait"
 }
 
 func writesKind(c *protocol.Change, kind protocol.Kind) bool {

@@ -181,6 +181,31 @@ func TestResidenceFieldsAreBounded(t *testing.T) {
 	v01.Do(doctor, "identity.contact", Contact{Person: who.ID, Address: strings.Repeat("村", maxAddress)})
 }
 
+func TestAPINOfAResidentWithoutAHomeGoesToSupervisors(t *testing.T) {
+	w, _, v02, who := reachable(t)
+	var p care.Person
+	w.County().Look(func(r protocol.Reader) (err error) {
+		p, _, err = care.StoredPerson(r, who.ID)
+		return err
+	})
+	p.Home = ""
+	w.County().Seed(care.ResidentRef(who.ID), who.ID, &p)
+	w.Settle()
+	v02.Do(outsideDoctor, "identity.vouch", Vouching{who.ID, kiosk})
+	vouched, err := ByDoctor(t.Context(), v02.Engine, kiosk)
+	if err != nil {
+		t.Fatal(err)
+	}
+	v02.Do(vouched.Actor, "identity.set-pin", NewPIN{Person: who.ID, Secret: secret("739164")})
+	w.Settle()
+	if tasks := toCheck(w.County(), who.ID); len(tasks) != 1 || tasks[0].Value.For != care.Supervisor {
+		t.Errorf("tasks: %+v", tasks)
+	}
+	if told := announced(w.County(), who.ID); len(told[ownNumber]) != 1 {
+		t.Errorf("told %v, want her own number", told)
+	}
+}
+
 func TestStationsChangeOfAResidentWithoutAHomeGoesToSupervisors(t *testing.T) {
 	w, _, v02, who := reachable(t)
 	var p care.Person

@@ -110,12 +110,6 @@ func needFactor(who protocol.Actor, c *Credential) error {
 	return nil
 }
 
-// remove leaves the account without codes and computers, so that its holder enrols again.
-func (f *Factor) remove(now time.Time) {
-	f.endComputers(now)
-	*f = Factor{Since: now, Computers: f.Computers}
-}
-
 // use writes down that a code was used, so that it never is again. Two sign-ins at
 // once with one code are one too many.
 func use(d *care.Deed, ref protocol.Ref, a *Attempts, p proof) error {

@@ -10,7 +10,8 @@ import (
 // Seed is the input of identity.begin-factor: random bytes in hex that the host puts
 // in, over whatever the browser sent.
 type Seed struct {
-	Seed string `json:"seed"`
+	Seed      string `json:"seed"`
+	Enrolment string `json:"enrolment,omitzero"` // the EnrolmentCode, unless a factor is being replaced
 }
 
 // beginFactor makes a secret for the holder's app. The one before, if any, holds until
@@ -34,7 +35,13 @@ func beginFactor() care.Action {
 		if err := needFactor(d.Actor, &c); err != nil {
 			return err
 		}
+		if err := c.needEnrolmentCode(d, in.Enrolment); err != nil {
+			return err
+		}
 		c.Factor.Next = hex.EncodeToString(raw[:secretBytes])
+		if !c.Factor.on() { // other sessions have given only the password, and must not see the secret
+			return putAnew(d, protocol.Draft{Ref: ref}, &c)
+		}
 		_, err = care.Write(d, protocol.Draft{Ref: ref}, &c)
 		return err
 	})
@@ -73,6 +80,9 @@ func confirmFactor() care.Action {
 		if p.Paper > 0 {
 			next.Used = []int{p.Paper}
 		}
+		if !c.Factor.on() { // a password alone set these PINs, and they would now open the portal
+			next.endComputers(d.Now())
+		}
 		c.Factor = next
 		if err = putAnew(d, protocol.Draft{Ref: ref}, &c); err != nil || p.Step == 0 {
 			return err
@@ -83,7 +93,7 @@ func confirmFactor() care.Action {
 }
 
 // freeFactor is for who lost the telephone and the paper: the security officer, who
-// asks the holder in person, removes the factor. The holder enrols again at the next portal sign-in.
+// asks the holder in person, removes the factor. The holder enrols again, with a new enrolment code.
 func freeFactor() care.Action {
 	return care.Do(care.Action{
 		Name: "identity.free-factor", Title: "取消动态口令，重新开通", Roles: []care.Role{care.Security},
@@ -96,7 +106,7 @@ func freeFactor() care.Action {
 		if err != nil {
 			return err
 		}
-		c.Factor.remove(d.Now())
+		c.removeFactor(d, "")
 		return putAnew(d, protocol.Draft{Ref: ref}, &c)
 	})
 }

@@ -15,7 +15,7 @@ import (
 	"xiangyi/protocol/codec/otp"
 )
 
-var seed = Seed{hex.EncodeToString([]byte("thirty-two random bytes of hosts"))}
+var seed = Seed{Seed: hex.EncodeToString([]byte("thirty-two random bytes of hosts"))}
 
 // phone is the app of somebody whose secret comes from seed.
 func phone(at time.Time) string {
@@ -27,6 +27,16 @@ func enters(s *caretest.Site, login, code string) (Session, error) {
 	return ByBoth(context.Background(), s.Engine, "desk", Claim{Name: login, Text: firstWord(care.ID(login)), Code: code}, "")
 }
 
+// handedCode is the enrolment code that the security officer reads on an account's page.
+func handedCode(w *caretest.World, id care.ID) string {
+	return caretest.Show[StaffPage](w.County(), guard, "identity.staff-page", staffPageInput{ID: id}).EnrolmentCode
+}
+
+// begins starts a first enrolment, and gives the session that goes on.
+func begins(w *caretest.World, s *caretest.Site, who care.Actor) care.Actor {
+	return goesOn(who, s.Do(who, "identity.begin-factor", Seed{Seed: seed.Seed, Enrolment: handedCode(w, who.ID)}))
+}
+
 // withFactor has somebody set up their second factor, and gives the codes on paper.
 func withFactor(t *testing.T, w *caretest.World, s *caretest.Site, login string) []string {
 	t.Helper()
@@ -34,7 +44,7 @@ func withFactor(t *testing.T, w *caretest.World, s *caretest.Site, login string)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.Do(got.Actor, "identity.begin-factor", seed)
+	got.Actor = begins(w, s, got.Actor)
 	paper := caretest.Show[FactorPage](s, got.Actor, "identity.factor-form", Return{}).Setup.Paper
 	s.Refused("code-differs", got.Actor, "identity.confirm-factor", Confirmation{"000000"})
 	s.Do(got.Actor, "identity.confirm-factor", Confirmation{phone(w.Now())})
@@ -165,8 +175,7 @@ func TestALostFactorIsEnrolledAgainAfterAReset(t *testing.T) {
 	if !care.LacksFactor(who) {
 		t.Error("a code of the lost factor still counts")
 	}
-	c.Do(who, "identity.begin-factor", seed)
-	c.Do(who, "identity.confirm-factor", Confirmation{phone(w.Now())})
+	c.Do(begins(w, c, who), "identity.confirm-factor", Confirmation{phone(w.Now())})
 }
 
 func TestFactorsThatWereChangedApartKeepEveryUsedCode(t *testing.T) {
@@ -202,6 +211,6 @@ func TestNoSecretOfAFactorIsShownAgain(t *testing.T) {
 		t.Errorf("%+v", page)
 	}
 	v01.Refused("not-begun", got.Actor, "identity.confirm-factor", Confirmation{phone(w.Now())})
-	v01.Refused("salt-missing", got.Actor, "identity.begin-factor", Seed{"-"})
+	v01.Refused("salt-missing", got.Actor, "identity.begin-factor", Seed{Seed: "-"})
 	v01.Refused("role", protocol.Actor{ID: "p1", Role: care.Resident}, "identity.begin-factor", seed)
 }

@@ -128,6 +128,7 @@ func mergeCredential(a, b protocol.Value) (protocol.Value, bool) {
 		return nil, false
 	}
 	out.Factor = mergeFactor(c.Factor, d.Factor)
+	out.Enrolment = mergeEnrolmentCode(c.Enrolment, d.Enrolment)
 	out.Cleared = slices.MaxFunc([]time.Time{c.Cleared.UTC(), d.Cleared.UTC()}, time.Time.Compare)
 	v, err := protocol.Encode(&out)
 	return v, err == nil

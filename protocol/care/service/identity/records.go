@@ -20,6 +20,8 @@ type Credential struct {
 	Cleared time.Time     `json:"cleared,omitzero"` // wrong tries and days without use before this do not count
 	Factor  Factor        `json:"factor,omitzero"`  // staff: what they need beside the password
 	Rest    protocol.Rest `json:",unknown"`
+
+	Enrolment EnrolmentCode `json:"enrolment,omitzero"` // counts only while there is no Factor
 }
 
 // Attempts counts wrong tries at one site, and remembers the newest code of a second factor. Each site writes its own, so that

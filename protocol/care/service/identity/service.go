@@ -38,7 +38,7 @@ func Service() care.Service {
 			me(), looks(), phoneForm(), wishForm(), pinForm(), wards(), helpers(), helperForm(), consents(), consentPage(), consentForms(), formPage(),
 			findView(), lookupPage(), registerForm(), personView(), registrationView(), personConsentsView(), endingsView(),
 			portrait(), editForm(), guardianForm(), entrustPage(), calls(),
-			staffList(), newStaff(), staffPage(), orphans(), glassForm(), glassList(), glassOne(),
+			dateForm(), enrolmentCodes(), staffList(), newStaff(), staffPage(), orphans(), glassForm(), glassList(), glassOne(),
 			deathForm(), moveForm(), pregnancyForm(), residentsView(),
 		},
 	}))))))
@@ -87,6 +87,7 @@ func officePages() []care.Page {
 		{Path: "/identity/signin", Channels: office, View: "identity.staff-entry", Template: "identity/enter", Title: "工作人员登录"},
 		{Path: "/identity/password", Channels: office, View: "identity.password-form", Template: "identity/staff-password", Title: "修改密码", Entry: word},
 		{Path: FactorPath, Channels: office, View: "identity.factor-form", Template: "identity/factor", Title: "动态口令", Entry: factor},
+		{Path: DatePath, Channels: "desk", View: "identity.date-form", Template: "identity/date", Title: "核对日期"},
 		{Path: "/identity/computer", Channels: office, View: "identity.computer-form", Template: "identity/computer", Title: "本机口令", Entry: computer},
 		{Path: "/identity/find", Channels: office, View: "identity.find", Template: "identity/find", Title: "居民档案", Entry: search},
 		{Path: residentsPath, Channels: office, View: "identity.residents", Template: "identity/residents", Title: "居民名册",
@@ -122,6 +123,8 @@ func staffPages() []care.Page {
 		{Path: "/identity/staff", Channels: "portal", View: "identity.staff", Template: "identity/staff", Title: "工作人员", Entry: people},
 		{Path: "/identity/staff/new", Channels: "portal", View: "identity.staff-new", Template: "identity/staff-page", Title: "新增工作人员", Back: "/identity/staff"},
 		{Path: "/identity/staff/orphans", Channels: "portal", View: "identity.orphans", Template: "identity/table", Title: "待清理账号", Back: "/identity/staff"},
+		{Path: enrolmentCodesPath, Channels: "portal", View: "identity.enrolment-codes", Template: "identity/table",
+			Title: "动态口令开通码", Back: "/identity/staff"},
 		{Path: "/identity/staff/{id}", Channels: "portal", View: "identity.staff-page", Template: "identity/staff-page", Title: "工作人员", Back: "/identity/staff"},
 	}
 }

@@ -31,8 +31,12 @@ func signedIn() care.Action {
 			if err := mayActAs(d, in.Holder, in.Role); err != nil {
 				return err
 			}
+			var c Credential
 			var err error
-			if ref, _, err = account(d, in.Holder); err != nil {
+			if ref, c, err = account(d, in.Holder); err != nil {
+				return err
+			}
+			if err := dropUnfinishedEnrolment(d, ref, &c); err != nil {
 				return err
 			}
 		} else {

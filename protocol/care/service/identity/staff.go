@@ -28,6 +28,8 @@ type Enrolment struct {
 	Sites        []string `json:"sites,omitzero"` // stations where they sign in, beside their organisation's
 	Phone        string   `json:"phone,omitzero"` // for alarms; see care.AlarmPhone
 	Secret       Secret   `json:"secret"`
+
+	EnrolmentCode string `json:"enrolmentCode,omitzero"` // of a new county's first people, who have no security officer yet
 }
 
 // Check implements care.Checked.
@@ -45,6 +47,9 @@ func (in Enrolment) Check() error {
 		return err
 	}
 	if err := checkRoles(in.Roles); err != nil {
+		return err
+	}
+	if err := checkEnrolmentCode(in.EnrolmentCode); err != nil {
 		return err
 	}
 	return in.Secret.asPassword()
@@ -75,7 +80,7 @@ func enrol() care.Action {
 		Name: "identity.enrol-staff", Title: "新增工作人员", Roles: care.Roles(care.Operator, care.System),
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty, Assured: 2,
 	}, func(d *care.Deed, in Enrolment) error {
-		if d.Actor.Role != care.System && len(in.Roles) > 0 {
+		if d.Actor.Role != care.System && (len(in.Roles) > 0 || in.EnrolmentCode != "") {
 			return protocol.Refuse("roles-elsewhere", "身份由安全管理员分配").OnField("roles")
 		}
 		return enter(d, &in)
@@ -108,6 +113,7 @@ func enter(d *care.Deed, in *Enrolment) error {
 		return err
 	}
 	c := Credential{Holder: in.ID, Staff: true, Hash: in.Secret.hash, Set: d.Now(), By: d.Actor.ID, First: true}
+	c.Enrolment.Code = in.EnrolmentCode
 	_, err = care.Write(d, protocol.Draft{Ref: key, Scopes: places(org.Site, in.Sites)}, &c)
 	return err
 }

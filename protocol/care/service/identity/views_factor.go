@@ -19,7 +19,9 @@ const FactorPath = "/identity/factor"
 // FactorPage is where a member of staff sets up their second factor, or gives it.
 type FactorPage struct {
 	Notice screen.Notice
-	Begin  screen.Button
+	Begin  string // the label of the form that makes a secret
+	Hidden []screen.Hidden
+	Code   *screen.Field // the enrolment code, which Begin then needs
 	Setup  *Setup        // a secret waits to be confirmed
 	Ask    *screen.Again // the account has a factor, and the session has not given it
 	Back   string
@@ -53,12 +55,14 @@ func factorForm() care.View {
 			Back: screen.SafeBack(in.Back),
 			Notice: screen.Notice{Kind: screen.Info, Title: "尚未开通动态口令",
 				Text: "登录县平台除了密码，还要输入手机上每 30 秒换一次的 6 位数字。别人知道了密码也进不来。手机不用联网。"},
-			Begin: screen.Button{Label: "开通动态口令", Action: "/do/identity.begin-factor", Look: screen.Primary, Icon: "smartphone",
-				Fields: []screen.Hidden{{Name: "seed", Value: "-"}, {Name: "next", Value: next}}},
+			Begin:  "开通动态口令",
+			Hidden: []screen.Hidden{{Name: "seed", Value: "-"}, {Name: "next", Value: next}},
 		}
 		if c.Factor.on() {
 			out.Notice = screen.Notice{Kind: screen.Good, Title: "动态口令已开通", Text: "换手机前，请先在新手机上重新开通。手机和纸上的备用口令都丢了，请找安全管理员。"}
-			out.Begin.Label, out.Begin.Look = "换一部手机，重新开通", screen.Secondary
+			out.Begin = "换一部手机，重新开通"
+		} else {
+			out.Code = &screen.Field{Name: "enrolment", Label: "开通码", Hint: "12 位数字，向安全管理员索取", Width: 16, MaxLength: 20}
 		}
 		if c.Factor.Next == "" {
 			return out, nil

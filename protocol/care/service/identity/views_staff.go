@@ -17,6 +17,7 @@ import (
 type StaffList struct {
 	Table screen.Table
 	Can   bool // may enrol somebody
+	Codes bool // may see the enrolment codes
 }
 
 func staffList() care.View {
@@ -47,7 +48,7 @@ func staffList() care.View {
 		if err != nil {
 			return StaffList{}, err
 		}
-		return StaffList{Table: t, Can: l.Actor.Role == care.Operator}, nil
+		return StaffList{Table: t, Can: l.Actor.Role == care.Operator, Codes: l.Actor.Role == care.Security}, nil
 	})
 }
 
@@ -102,7 +103,8 @@ type StaffPage struct {
 	Buttons []screen.Button
 
 	Login         string
-	PasswordReset bool // the page follows a reset
+	PasswordReset bool   // the page follows a reset
+	EnrolmentCode string // only for the security officer
 }
 
 // Forms are those of them that the looker has.
@@ -198,7 +200,7 @@ type staffPageInput struct {
 
 func staffPage() care.View {
 	return care.Show(care.View{
-		Name: "identity.staff-page", Roles: care.Roles(care.Operator, care.Security), Purpose: care.ForOperations,
+		Name: "identity.staff-page", Reads: 5, Roles: care.Roles(care.Operator, care.Security), Purpose: care.ForOperations,
 	}, func(l *care.Look, in staffPageInput) (StaffPage, error) {
 		s, _, err := care.Read[care.StaffMember](l, care.StaffRef(in.ID))
 		if errors.Is(err, protocol.ErrNotFound) {
@@ -211,7 +213,8 @@ func staffPage() care.View {
 		here := []screen.Hidden{{Name: "id", Value: string(in.ID)}, {Name: "next", Value: "/identity/staff/" + string(in.ID)}}
 		if l.Actor.Role == care.Security {
 			out.rights(&s, here)
-			return out, nil
+			out.EnrolmentCode, err = enrolmentCodeOf(l, &s)
+			return out, err
 		}
 		return out, out.work(l, &s, here)
 	})
@@ -275,5 +278,5 @@ func (p *StaffPage) rights(s *care.StaffMember, here []screen.Hidden) {
 		Fields: []screen.Field{{Name: "reason", Label: "理由", Hint: hint, Width: 20, MaxLength: 100}}, Submit: screen.Button{Label: label, Look: screen.Danger}}
 	p.Buttons = []screen.Button{{Label: "解除登录锁定", Action: "/do/identity.unlock-staff", Icon: "key-round", Fields: here, Look: screen.Quiet},
 		{Label: "保留账号，再等 90 天", Action: "/do/identity.keep-staff", Icon: "user-round", Fields: here, Look: screen.Quiet},
-		{Label: "手机丢了：取消动态口令，下次登录时重新开通", Action: "/do/identity.free-factor", Icon: "smartphone", Fields: here, Look: screen.Quiet}}
+		{Label: "手机或开通码丢了：取消动态口令，换发开通码", Action: "/do/identity.free-factor", Icon: "smartphone", Fields: here, Look: screen.Quiet}}
 }

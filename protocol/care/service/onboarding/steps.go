@@ -57,10 +57,11 @@ type Call struct {
 	Columns map[string]string // the column behind each field of the form
 }
 
-// Actions whose secret the host fills in.
+// Actions whose secret the host fills in or shows.
 const (
-	EnrolStaff protocol.ActionName = "identity.enrol-staff"
-	Invite     protocol.ActionName = "stations.invite"
+	EnrolStaff  protocol.ActionName = "identity.enrol-staff"
+	AssignRoles protocol.ActionName = "identity.assign-roles"
+	Invite      protocol.ActionName = "stations.invite"
 )
 
 // call fills fields from columns, which are given in pairs.
@@ -117,7 +118,7 @@ func (r *Row) Calls(step Step) (out []Call) {
 		if r.Cells["role"] == "" {
 			return nil
 		}
-		c := r.call("identity.assign-roles", "id", "staff", "roles", "role", "phone", "phone")
+		c := r.call(AssignRoles, "id", "staff", "roles", "role", "phone", "phone")
 		if r.hasAlarmPhone() {
 			c = r.call(c.Action, "id", "staff", "roles", "role", "phone", "contact")
 		}

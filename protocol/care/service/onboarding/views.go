@@ -231,6 +231,8 @@ type ResultPage struct {
 	Faults    []CellFault
 	Passwords []Password
 	Codes     []Code
+
+	EnrolmentCodes []Password // for the second factor, of those who were given a role
 }
 
 // Password is an account's first one.

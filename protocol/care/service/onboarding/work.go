@@ -132,7 +132,7 @@ func RoleWord(role string) string {
 
 func (p *planner) describe(c *Call) [][2]string {
 	switch c.Action {
-	case "identity.assign-roles":
+	case AssignRoles:
 		lines := [][2]string{{RoleWord(c.value("roles")), ""}}
 		if phone := c.value("phone"); phone != "" {
 			lines = append(lines, [2]string{"联系电话", mask.Phone(phone)})
