@@ -109,10 +109,17 @@ func (n *newcomer) upload(file []byte) {
 	n.press("form:has([type=file]) button", "")
 }
 
-// importAll uploads a list, of which no row may be refused, and confirms it with its unsure rows.
-func (n *newcomer) importAll(file []byte) {
+// importAll uploads a list, of which no row may be refused, and confirms it with its unsure rows. It must be asked about
+// exactly the unknown columns, and leaves them out.
+func (n *newcomer) importAll(file []byte, unknown ...string) {
 	n.Helper()
 	n.upload(file)
+	if len(unknown) > 0 {
+		const undecided = `[...document.querySelectorAll('details[open] select')].filter((list) => list.value === '')`
+		n.need(fmt.Sprintf(`%s.map((list) => list.labels[0].innerText.slice(1, -1)).join() === %q`, undecided, strings.Join(unknown, ",")))
+		n.need(undecided + `.every((list) => list.value = [...list.options].find((o) => o.text === '不导入这一列').value)`)
+		n.press("details[open] form button", "")
+	}
 	n.need("!" + saying("条有问题"))
 	n.tickAll("confirm")
 	n.send("/run", "")

@@ -113,7 +113,7 @@ func (n *newcomer) fillStation() {
 	n.menu("批量导入", "送货单")
 	n.importAll(stockFile())
 	n.menu("批量导入", "居民名册")
-	n.importAll(workbook(residentList))
+	n.importAll(workbook(residentList), "序号", "户主姓名")
 }
 
 const visitNote = "complaint=头晕咽痛 illness=两天 past=不详 allergies=不详 findings=神清 diagnosis=原发性高血压 code=I10.x09 plan=按时服药"

@@ -17,7 +17,9 @@ func SwapExposed() bool { return swapExposed(os.DirFS("/")) }
 
 // ServiceSwapExposed is SwapExposed for the packaged service that has this configuration. Any other program is a trial
 // or a test, which promises nothing about its disk.
-func ServiceSwapExposed(config string) bool { return filepath.Dir(config) == SystemEtc && SwapExposed() }
+func ServiceSwapExposed(config string) bool {
+	return filepath.Dir(config) == SystemEtc && SwapExposed()
+}
 
 func swapExposed(root fs.FS) bool {
 	return slices.ContainsFunc(swapAreas(root), func(area string) bool { return !safeArea(root, area) }) && maySwap(root)
