@@ -120,11 +120,12 @@ func (s *queueStation) must(err error) {
 	}
 }
 
-func (s *queueStation) do(who protocol.Actor, name protocol.ActionName, in any) {
+func (s *queueStation) do(who protocol.Actor, name protocol.ActionName, in any) care.Answer {
 	input, err := protocol.Encode(in)
 	s.must(err)
-	_, err = s.engine.Do(s.t.Context(), care.Request{Actor: who, Name: name, Input: input})
+	a, err := s.engine.Do(s.t.Context(), care.Request{Actor: who, Name: name, Input: input})
 	s.must(err)
+	return a
 }
 
 func inBackground(run func(context.Context) error) (stop func()) {

@@ -51,6 +51,9 @@ type measurement struct {
 	systolic int
 	taken    time.Time
 	clock    time.Time // the device's; zero without one
+	turn     care.ID
+	started  time.Time // its turn
+	answered bool      // its turn got a reading
 	payload  string    // kept for retransmission
 
 	stored         bool // the station acknowledged it
@@ -78,13 +81,11 @@ type queue struct {
 	skew      time.Duration         // how far the device's clock is ahead
 	unsettled int                   // prompt readings that may still be held after the clock was set
 
-	all      []*measurement
-	backlog  []func() // what arrives when the link is back
-	turnUsed bool     // by an unrecognisable reading
-	events   []string
-
-	emptyTurns int // turns, including this one, that began after the device's last new reading
-	owed       int // earlier empty turns that have yet to hold a reading in this turn
+	all       []*measurement
+	backlog   []func()       // what arrives when the link is back
+	overtaken []*measurement // they arrive early in the turn after the next
+	turnUsed  bool           // by an unrecognisable reading
+	events    []string
 }
 
 func newQueue(s *queueStation, name care.ID, seed int) *queue {
@@ -180,14 +181,18 @@ func (q *queue) betweenPatients(n int) {
 func (q *queue) turn(n int) {
 	m := &measurement{patient: patientID(n), systolic: 110 + 10*q.rand.IntN(11) + n}
 	who := protocol.Actor{ID: m.patient, Role: care.Resident, Method: care.ByCard, Terminal: q.terminals[q.name]}
-	q.do(who, "exam.start", exam.Start{Person: m.patient, What: exam.Pressure})
+	q.noteAnswer()
+	m.turn, m.started = q.do(who, "exam.start", exam.Start{Person: m.patient, What: exam.Pressure}).About.ID, q.now()
 	q.note("%s starts", m.patient)
-	q.turnUsed, q.owed = false, q.emptyTurns
-	q.emptyTurns++
+	q.turnUsed = false
 	q.wait(1, 10)
 	wasDown := q.backlog != nil
 	if !q.chance(4) {
 		q.flush()
+	}
+	if len(q.overtaken) > 0 && q.backlog == nil && q.overtaken[0] != q.all[n-1] {
+		q.device.deliver(q.overtaken[0])
+		q.overtaken = q.overtaken[1:]
 	}
 	if _, isSerial := q.device.(*serialCuff); !isSerial && q.backlog == nil && q.fault(6) {
 		q.note("an earlier message is sent again")
@@ -202,6 +207,11 @@ func (q *queue) turn(n int) {
 	switch {
 	case q.backlog != nil:
 		q.delay(m)
+	case q.clockless && q.fault(4): // may leave the device a reading behind for several turns
+		q.delay(m)
+	case q.clockless && q.fault(6):
+		q.note("this message is overtaken by the next")
+		q.overtaken = append(q.overtaken, m)
 	case wasDown: // the manual excepts a link that is always equally late
 		q.device.deliver(m)
 	case q.fault(5):
@@ -219,6 +229,37 @@ func (q *queue) turn(n int) {
 		q.device.deliver(m)
 	}
 	q.all = append(q.all, m)
+	if w := q.page(m); w.Offer != nil && w.Offer.Figures[0].Figure == fmt.Sprint(m.systolic, "/80") && !q.chance(4) {
+		q.note("%s confirms what the display shows", m.patient)
+		q.do(who, exam.Confirm, w.Offer.Confirmation)
+		m.mustBeHeld, m.mustBeFiled = false, true
+	}
+}
+
+// page is what the kiosk shows in a measurement's turn.
+func (q *queue) page(m *measurement) exam.Wait {
+	who := protocol.Actor{ID: m.patient, Role: care.Resident, Method: care.ByCard, Terminal: q.terminals[q.name]}
+	page, err := q.engine.Show(q.t.Context(), care.Request{Actor: who, Name: exam.Waits, Input: fmt.Appendf(nil, `{"session":%q}`, m.turn)})
+	q.must(err)
+	return page.(exam.Wait)
+}
+
+// noteAnswer looks whether the last turn has ended with a reading.
+func (q *queue) noteAnswer() {
+	if len(q.all) > 0 {
+		last := q.all[len(q.all)-1]
+		last.answered = q.page(last).Result != nil
+	}
+}
+
+// emptyTurns reports whether an earlier turn without a reading must cast doubt on an untimed one, since it is recent,
+// and whether one may, since no later turn was answered.
+func (q *queue) emptyTurns() (must, may bool) {
+	for _, m := range q.all {
+		may = !m.answered
+		must = must || may && q.now().Before(m.started.Add(exam.SessionLasts+10*time.Minute))
+	}
+	return must, must || may
 }
 
 func (q *queue) delay(m *measurement) {
@@ -243,15 +284,11 @@ func (q *queue) arrived(m *measurement, markedDuplicate bool) {
 	delay := q.now().Sub(m.taken)
 	q.note("%d arrives after %v", m.systolic, delay)
 	isNew := !m.stored // the station drops a repeat, so it answers no turn
-	if isNew {
-		q.emptyTurns = 0
-	}
-	_, isMQTT := q.device.(*mqttCuff) // only the cuff both lacks a clock and loses readings for good
-	mayAnswerEarlierTurn := isMQTT && q.clockless && q.owed > 0
+	must, may := q.emptyTurns()
 	switch {
-	case isNew && mayAnswerEarlierTurn:
-		q.owed--
+	case isNew && q.clockless && must:
 		m.mustBeHeld = true
+	case delay == 0 && q.clockless && may:
 	case delay == 0:
 		q.unsettled = max(q.unsettled-1, 0)
 		m.mustBeFiled = q.unsettled == 0 && !q.turnUsed
@@ -263,7 +300,8 @@ func (q *queue) arrived(m *measurement, markedDuplicate bool) {
 	m.stored = true
 }
 
-// recorded returns the filed and held readings by systolic value, and those whose Change wrote an urgent task.
+// recorded returns the filed and held readings by systolic value, and those whose Change wrote an urgent task. A held
+// reading that was confirmed counts as filed.
 func (q *queue) recorded(after protocol.Cursor) (records map[string][]exam.Observation, alarmed map[string]bool) {
 	items, err := q.store.Next(q.t.Context(), after, 1000, protocol.AllValues)
 	q.must(err)
@@ -272,17 +310,22 @@ func (q *queue) recorded(after protocol.Cursor) (records map[string][]exam.Obser
 		var held exam.Held
 		var task care.Task
 		for _, w := range item.Change.Writes {
-			switch w.Ref.Kind {
-			case exam.KindObservation:
+			switch {
+			case w.Ref.Kind == exam.KindObservation:
 				q.must(protocol.Decode(w.Value, &held.Reading))
-			case exam.KindHeld:
+			case w.Ref.Kind == exam.KindHeld && item.Change.Action == exam.Record:
 				q.must(protocol.Decode(w.Value, &held))
-			case care.KindTask:
+			case w.Ref.Kind == care.KindTask:
 				q.must(protocol.Decode(w.Value, &task))
 			}
 		}
-		if values := held.Reading.Values; len(values) > 0 {
-			value := values[0].Figure()
+		if len(held.Reading.Values) == 0 {
+			continue
+		}
+		value := held.Reading.Values[0].Figure()
+		if item.Change.Action == exam.Confirm {
+			records[value][0] = held.Reading
+		} else {
 			records[value], alarmed[value] = append(records[value], held.Reading), task.Now
 		}
 	}
@@ -308,7 +351,7 @@ func (q *queue) verify(after protocol.Cursor) {
 				q.t.Errorf("%s of %s came in time, and was held", value, m.patient)
 			}
 		case m.mustBeHeld:
-			q.t.Errorf("%s of %s followed an empty turn without a time, and was filed for %s", value, m.patient, o.Person)
+			q.t.Errorf("%s of %s had no time, followed an empty turn, and was filed unconfirmed for %s", value, m.patient, o.Person)
 		case o.Person != m.patient:
 			q.t.Errorf("%s of %s was filed for %s", value, m.patient, o.Person)
 		case o.ObservedAt.Sub(m.taken).Abs() > 2*time.Minute && !q.clockless:

@@ -34,7 +34,7 @@ var errandSteps = map[errandStep]string{
 		consult.answer-allergies
 		consult.call-join consult.send consult.read consult.cancel consult.add-evidence exam.start exam.stop exam.answer
 		identity.call order.answer order.print order.cancel payment.print payment.code payment.bind payment.end-mandate
-		prescription.remind report.open taking.remind taking.say exam.withdraw-home exam.report-chest-pain`,
+		prescription.remind report.open taking.remind taking.say exam.withdraw-home exam.report-chest-pain exam.confirm`,
 }
 
 func errandStepOf(name protocol.ActionName) errandStep {

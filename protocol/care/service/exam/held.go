@@ -98,7 +98,6 @@ func assign() care.Action {
 			return protocol.Refuse("no-values", "这条消息里没有可用的读数，请重测或手工录入")
 		}
 		o := h.Reading
-		o.Values = slices.Clone(o.Values) // the held copy keeps its assessment
 		if in.UseDeviceTime && o.deviceTimeUsable() {
 			o.ObservedAt, o.TimeRule = o.DeviceTime, TimeOfDevice
 		}
@@ -106,18 +105,27 @@ func assign() care.Action {
 			o.ObservedAt, o.TimeRule = o.Received, TimeReceived
 		}
 		o.Person, o.By = in.Person, d.Actor.ID
-		if err := file(d, in.Reading, &o); err != nil {
-			return err
-		}
-		if err := keepTaken(d, &h, in.Reading); err != nil {
-			return err
-		}
-		h.State, h.Done, h.By = Assigned, d.Now(), d.Actor.ID
-		if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(in.Reading)}, &h); err != nil {
-			return err
-		}
-		return narrowAlarm(d, &h, in.Reading)
+		return h.fileAs(d, in.Reading, &o)
 	})
+}
+
+// fileAs files a held reading as o, which names the person, and notes which of their turns it answers.
+func (h *Held) fileAs(d *care.Deed, id care.ID, o *Observation) (err error) {
+	o.Values = slices.Clone(o.Values) // the held copy keeps its assessment
+	if err := file(d, id, o); err != nil {
+		return err
+	}
+	if err := keepTaken(d, h, id); err != nil {
+		return err
+	}
+	if h.Reading.Session, err = h.turnOf(d, o.Person); err != nil {
+		return err
+	}
+	h.State, h.Done, h.By = Assigned, d.Now(), d.Actor.ID
+	if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(id)}, h); err != nil {
+		return err
+	}
+	return narrowAlarm(d, h, id)
 }
 
 // discardForm is the input of exam.discard, with the critical readings that the doctor saw beside this one.

@@ -20,90 +20,129 @@ const (
 // converter or a cuff that is still deflating can deliver a result after its turn.
 func (m Message) undatable() bool { return m.DeviceTime.IsZero() && !m.namesSession() }
 
-// owedTurns lists other people's turns before s that asked for a reading such as o, and since whose start its device
-// has sent nothing. The latest comes first.
-func owedTurns(r protocol.Reader, s *Session, o *Observation) ([]care.Found[Session], error) {
-	var owed []care.Found[Session]
-	for id, n := s.Previous, 0; id != "" && n < maxTurnsBack; n++ {
+// recent reports whether a reading that arrives at some time may still be the turn's answer, whatever else has come.
+func (s *Session) recent(at time.Time) bool { return at.Before(s.Until.Add(recentTurn)) }
+
+// owedTurns lists other people's turns before s that asked for a reading such as o and got none, the latest first. An
+// old turn is left out once the device has caught up: it has answered a later turn, or sent something else.
+func owedTurns(r protocol.Reader, s *Session, o *Observation) (owed []care.Found[Session], _ error) {
+	caughtUp := false
+	for next, n := s.Previous, 0; next != "" && n < maxTurnsBack; n++ {
+		id := next
 		earlier, err := care.ReadOrNone[Session](r, SessionRef(id))
 		if err != nil {
 			return nil, err
 		}
+		next = earlier.Previous
+		recent := earlier.recent(o.Received)
+		if caughtUp && !recent {
+			break
+		}
 		forDevice := earlier.Device == "" || earlier.Device == o.Device
-		if earlier.Person != "" && forDevice && earlier.askedFor(o) {
-			answered, err := care.Exists(r, Ref(id))
-			if err != nil {
-				return nil, err
-			}
-			if answered {
-				break
-			}
-			if earlier.Person != s.Person {
-				owed = append(owed, care.Found[Session]{Record: protocol.Record{Ref: SessionRef(id)}, Value: earlier})
-			}
+		if earlier.Person == "" || !forDevice || !earlier.askedFor(o) {
+			continue
 		}
-		id = earlier.Previous
-	}
-	if len(owed) == 0 {
-		return nil, nil
-	}
-	arrivals, err := heldSince(r, o, owed[len(owed)-1].Value.Started)
-	return slices.DeleteFunc(owed, func(f care.Found[Session]) bool {
-		return slices.ContainsFunc(arrivals, func(at time.Time) bool { return !at.Before(f.Value.Started) && at.Before(s.Started) })
-	}), err
-}
-
-// maybeLate says why a reading without a time is held, or returns "". Each owed turn accounts for one reading.
-func maybeLate(r protocol.Reader, s *Session, owed []care.Found[Session], o *Observation) (why string, _ error) {
-	if len(owed) == 0 {
-		return "", nil
-	}
-	arrivals, err := heldSince(r, o, s.Started)
-	if err != nil {
-		return "", err
-	}
-	if len(arrivals) >= len(owed) {
-		return "", nil
-	}
-	return heldMaybeLate, nil
-}
-
-// heldSince gives the arrival times of the held readings of o's device, whatever became of them.
-func heldSince(r protocol.Reader, o *Observation, since time.Time) (arrivals []time.Time, _ error) {
-	for _, state := range []HeldState{Waiting, Assigned, Discarded} {
-		q := protocol.Query{
-			Kind:   KindHeld,
-			Index:  "state",
-			Match:  []string{string(o.Site), string(state)},
-			From:   since.Truncate(time.Second),
-			Latest: true,
-		}
-		found, _, err := care.First[Held](r, q, maxRepeatScan) // one that is missed can only get a reading held
-		if errors.Is(err, protocol.ErrNoIndex) {
-			return nil, nil // while it is built, a doubtful reading is held
-		}
+		answer, err := earlier.answer(r, id)
 		if err != nil {
 			return nil, err
 		}
+		if answer != "" {
+			caughtUp = true
+			continue
+		}
+		if !recent {
+			if sent, err := sentSince(r, o, earlier.Started); sent || err != nil {
+				return owed, err
+			}
+		}
+		if earlier.Person != s.Person {
+			owed = append(owed, care.Found[Session]{Record: protocol.Record{Ref: SessionRef(id)}, Value: earlier})
+		}
+	}
+	return owed, nil
+}
+
+// answer is the ID of the turn's observation: one that was filed at once, or held first. It is empty if there is none.
+func (s *Session) answer(r protocol.Reader, id care.ID) (care.ID, error) {
+	filed, err := care.Exists(r, Ref(id))
+	if err != nil {
+		return "", err
+	}
+	if filed {
+		return id, nil
+	}
+	assigned, err := heldSince(r, s.Site, Assigned, s.Started)
+	if err != nil {
+		return "", err
+	}
+	for i := range assigned {
+		if assigned[i].Value.Reading.Session == id {
+			return assigned[i].Ref.ID, nil
+		}
+	}
+	return "", nil
+}
+
+// sentSince reports whether a reading of o's device was held after some time. One that may itself be late does not
+// count: the device may still be a reading behind.
+func sentSince(r protocol.Reader, o *Observation, since time.Time) (bool, error) {
+	for _, state := range []HeldState{Waiting, Assigned, Discarded} {
+		found, err := heldSince(r, o.Site, state, since)
+		if err != nil {
+			return false, err
+		}
 		for i := range found {
 			h := &found[i].Value
-			if h.Reading.Device == o.Device && h.Why != heldUnreadable && !h.Reading.Received.Before(since) {
-				arrivals = append(arrivals, h.Reading.Received)
+			counts := h.Why != heldUnreadable && h.Why != heldMaybeLate
+			if counts && h.Reading.Device == o.Device && !h.Reading.Received.Before(since) {
+				return true, nil
 			}
 		}
 	}
-	return arrivals, nil
+	return false, nil
+}
+
+// heldSince gives the latest held readings in a state.
+func heldSince(r protocol.Reader, site protocol.Site, state HeldState, since time.Time) ([]care.Found[Held], error) {
+	q := protocol.Query{
+		Kind:   KindHeld,
+		Index:  "state",
+		Match:  []string{string(site), string(state)},
+		From:   since.Truncate(time.Second),
+		Latest: true,
+	}
+	found, _, err := care.First[Held](r, q, maxRepeatScan) // one that is missed can only get a reading held
+	if errors.Is(err, protocol.ErrNoIndex) {
+		return nil, nil // while it is built, a doubtful reading is held
+	}
+	return found, err
+}
+
+// turnOf is the latest of a person's turns that a reading without a time may answer, if any.
+func (h *Held) turnOf(r protocol.Reader, person care.ID) (care.ID, error) {
+	if !h.Reading.DeviceTime.IsZero() {
+		return "", nil
+	}
+	for _, id := range h.Turns {
+		s, err := care.ReadOrNone[Session](r, SessionRef(id))
+		if err != nil {
+			return "", err
+		}
+		if s.Person == person && s.askedFor(&h.Reading) {
+			return id, nil
+		}
+	}
+	return "", nil
 }
 
 // noteTurns records whose the reading may be: the terminal's last turn, s, and those that it is owed to. A turn that
 // ran out long ago counts only if it is why the reading is held.
 func (h *Held) noteTurns(id care.ID, s *Session, owed []care.Found[Session]) {
-	recent := func(s *Session) bool { return h.Reading.Received.Before(s.Until.Add(recentTurn)) }
-	if recent(s) {
+	if s.recent(h.Reading.Received) {
 		h.Turns = append(h.Turns, id)
 	}
 	for i := range owed {
-		if h.Why == heldMaybeLate || recent(&owed[i].Value) {
+		if h.Why == heldMaybeLate || owed[i].Value.recent(h.Reading.Received) {
 			h.Turns = append(h.Turns, owed[i].Ref.ID)
 		}
 	}

@@ -18,46 +18,90 @@ func (s *scene) skip(who care.ID, what What) {
 
 func TestUntimedReadingAfterAnEmptyTurn(t *testing.T) {
 	skipped := func(s *scene) { s.skip(uncle, Pressure) }
+	arrives := func(s *scene) protocol.Ref { s.Advance(time.Second); return s.measure(pressure("120", "80", "70")...) }
+	between := func(s *scene) protocol.Ref { skipped(s); s.Advance(SessionLasts); return arrives(s) }
+	retried := func(s *scene) { skipped(s); s.start(uncle, Pressure); arrives(s) }
+	behind := func(s *scene) { skipped(s); s.start(baby, Pressure); arrives(s) }
 	for _, c := range []struct {
 		name   string
 		before func(*scene)
 		change func(*Message, care.ID)
-		held   int // of three readings in a row
+		held   bool
 	}{
-		{"another's empty turn", skipped, nil, 1},
-		{"two empty turns", func(s *scene) { skipped(s); s.skip(baby, Pressure) }, nil, 2},
-		{"another device's turn between", func(s *scene) { skipped(s); s.took(baby, warmthOf("36.6")) }, nil, 1},
-		{"her own empty turn", func(s *scene) { s.skip(grandma, Pressure) }, nil, 0},
-		{"an empty turn at another device", func(s *scene) { s.skip(uncle, Temperature) }, nil, 0},
-		{"an answered turn since", func(s *scene) { skipped(s); s.took(uncle, pressure("120", "80", "70")...) }, nil, 0},
-		{"its reading came between the turns", func(s *scene) {
-			skipped(s)
-			s.Advance(SessionLasts)
-			s.measure(pressure("120", "80", "70")...)
-			s.Advance(time.Minute)
-		}, nil, 0},
-		{"with a time", skipped, func(m *Message, _ care.ID) { m.DeviceTime = m.Received }, 0},
-		{"with the session", skipped, func(m *Message, session care.ID) { m.Session = session }, 0},
-		{"not from a memory", skipped, func(m *Message, _ care.ID) { m.Live = true }, 1},
+		{"another's empty turn", skipped, nil, true},
+		{"another's empty turn an hour ago", func(s *scene) { skipped(s); s.Advance(time.Hour) }, nil, true},
+		{"another device's turn between", func(s *scene) { skipped(s); s.took(baby, warmthOf("36.6")) }, nil, true},
+		{"her own empty turn", func(s *scene) { s.skip(grandma, Pressure) }, nil, false},
+		{"an empty turn at another device", func(s *scene) { s.skip(uncle, Temperature) }, nil, false},
+		{"an answered turn since", retried, nil, true},
+		{"an answered turn since, an hour ago", func(s *scene) { retried(s); s.Advance(time.Hour) }, nil, false},
+		{"a device that is one reading behind", behind, nil, true},
+		{"the same an hour ago", func(s *scene) { behind(s); s.Advance(time.Hour) }, nil, true},
+		{"a reading came between the turns", func(s *scene) { between(s) }, nil, true},
+		{"it came an hour ago", func(s *scene) { between(s); s.Advance(time.Hour) }, nil, false},
+		{"it was assigned to him", func(s *scene) {
+			s.station.Do(doctor, "exam.assign", assignForm{Reading: between(s).ID, Person: uncle})
+		}, nil, false},
+		{"with a time", skipped, func(m *Message, _ care.ID) { m.DeviceTime = m.Received }, false},
+		{"with the session", skipped, func(m *Message, session care.ID) { m.Session = session }, false},
+		{"not from a memory", skipped, func(m *Message, _ care.ID) { m.Live = true }, true},
 	} {
 		s := newScene(t)
 		c.before(s)
 		session := s.start(grandma, Pressure)
-		held := 0
-		for ; held < 3; held++ {
+		filed := false
+		for range 3 {
 			s.Advance(time.Second)
 			m := s.message(pressure("130", "80", "70")...)
 			if c.change != nil {
 				c.change(&m, session)
 			}
-			if s.send(m) == Ref(session) {
-				break
-			}
+			filed = s.send(m) == Ref(session) || filed
 		}
-		if held != c.held {
-			t.Errorf("%s: %d held, want %d", c.name, held, c.held)
+		if filed == c.held {
+			t.Errorf("%s: filed is %t", c.name, filed)
 		}
 	}
+}
+
+func TestResidentConfirmsADoubtedReading(t *testing.T) {
+	s := newScene(t)
+	earlier := s.start(uncle, Pressure)
+	s.Advance(time.Minute)
+	session := s.start(grandma, Pressure)
+	page := func() Wait { return caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{session}) }
+	his := s.measure(pressure("120", "80", "70")...)
+	s.Advance(time.Minute)
+	hers := s.measure(pressure("205", "125", "80")...)
+	offer := page().Offer
+	if offer == nil || offer.Reading != hers.ID || offer.Figures[0].Figure != "205/125" {
+		t.Fatalf("offered %+v", offer)
+	}
+	caretest.PagesOf(t, Service()).Says("exam/wait", "-offer", page(),
+		[]string{"205/125", "和您刚测出的数一样吗", `action="/do/exam.confirm"`}, []string{"Yes, I just measured this"})
+	s.station.Refused("no-session", resident(uncle), Confirm, Confirmation{earlier, hers.ID})
+	if _, err := s.station.Try(resident(uncle), Confirm, offer.Confirmation); err == nil {
+		t.Error("somebody else confirmed it")
+	}
+	s.station.Do(resident(grandma), Confirm, offer.Confirmation)
+	if r := page().Result; r == nil || r.ID != hers.ID {
+		t.Errorf("the result is %+v", r)
+	}
+	if alarm := task(s.station, alarmTask(hers.ID)); !alarm.Now || alarm.Person != grandma {
+		t.Errorf("her alarm is %+v", alarm)
+	}
+	if a, b := task(s.station, assignTask(hers.ID)), task(s.station, assignTask(his.ID)); a.State != "done" || b.State != "open" {
+		t.Errorf("the task of her reading is %s, and that of his %s", a.State, b.State)
+	}
+	s.station.Refused("no-session", resident(grandma), Confirm, Confirmation{session, his.ID})
+
+	session = s.start(grandma, Pressure)
+	unconfirmed := s.measure(pressure("130", "80", "70")...)
+	s.Advance(SessionLasts)
+	if w := page(); w.Offer != nil || w.Unsure() == nil {
+		t.Errorf("three minutes later the page is %+v", w)
+	}
+	s.station.Refused("no-session", resident(grandma), Confirm, Confirmation{session, unconfirmed.ID})
 }
 
 func TestASkippedMeasurementCostsOnePress(t *testing.T) {
@@ -65,11 +109,9 @@ func TestASkippedMeasurementCostsOnePress(t *testing.T) {
 	s.skip(uncle, Pressure)
 	session := s.start(grandma, Pressure)
 	held := s.measure(pressure("130", "80", "70")...)
-	if caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{session}).Unsure() == nil {
+	if caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{session}).Offer == nil {
 		t.Error("the kiosk does not say that a reading came")
 	}
-	s.Advance(time.Minute)
-	s.took(uncle, pressure("120", "80", "70")...) // the doubt does not pass to the next turn
 
 	people := caretest.Show[AssignPage](s.station, doctor, "exam.assigning", assignInput{Reading: held.ID}).People.Options
 	if len(people) != 2 || people[0].Value != string(grandma) || !people[0].Checked || people[1].Value != string(uncle) {
@@ -79,6 +121,8 @@ func TestASkippedMeasurementCostsOnePress(t *testing.T) {
 	if got := task(s.station, assignTask(held.ID)); got.State != "done" {
 		t.Errorf("the task is %s", got.State)
 	}
+	s.Advance(time.Minute)
+	s.took(uncle, pressure("120", "80", "70")...) // her turn has its reading, so the doubt does not pass on
 }
 
 func TestHeldReadingIsAssessedForThePeopleOfItsTurns(t *testing.T) {

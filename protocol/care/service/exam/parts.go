@@ -78,6 +78,9 @@ func (w Wait) Unsure() *screen.Notice {
 	if w.Held.Alarming() {
 		return &screen.Notice{Kind: screen.Bad, Title: "收到一个危险的读数，可能是您的", Text: "正在呼叫医生。请坐着别走，再测一次。不舒服请立即打 120。"}
 	}
+	if w.Offer != nil {
+		return nil
+	}
 	return &screen.Notice{Kind: screen.Warn, Title: "收到一个读数，还不能确定是您的", Text: "请再测一次，或请医生确认。"}
 }
 

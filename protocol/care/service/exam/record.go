@@ -102,10 +102,8 @@ func record() care.Action {
 		if err != nil {
 			return err
 		}
-		if why == "" && m.undatable() {
-			if why, err = maybeLate(d, &session, owed, &o); err != nil {
-				return err
-			}
+		if why == "" && m.undatable() && len(owed) > 0 {
+			why = heldMaybeLate
 		}
 		if why != "" {
 			h := Held{Why: why, Reading: o}

@@ -189,7 +189,7 @@ func (s *Session) askedFor(o *Observation) bool {
 }
 
 func unfit(d *care.Deed, s *Session, id care.ID, m Message, o *Observation) (string, error) {
-	used, err := care.Exists(d, Ref(id))
+	answer, err := s.answer(d, id)
 	if err != nil {
 		return "", err
 	}
@@ -204,7 +204,7 @@ func unfit(d *care.Deed, s *Session, id care.ID, m Message, o *Observation) (str
 		return old, nil
 	case o.Received.After(s.Until), !s.Ended.IsZero() && o.Received.After(s.Ended):
 		return heldLate, nil
-	case used:
+	case answer != "":
 		return heldUsed, nil
 	case !agreed:
 		return heldConsent, nil

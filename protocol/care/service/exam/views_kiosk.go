@@ -133,9 +133,12 @@ type Wait struct {
 	Again   string
 	Open    bool  // still waiting
 	Held    *Flag // of a reading that came, but may be the previous person's
+	Offer   *Offer
 	Until   time.Time
 	Result  *Result
 }
+
+func waitPath(session care.ID) string { return "/exam/wait/" + string(session) }
 
 type sessionInput struct {
 	Session care.ID `json:"session"`
@@ -154,35 +157,43 @@ func waits() care.View {
 			if err := l.Own(s.Person); err != nil {
 				return Wait{}, err
 			}
-			w := Wait{Session: in.Session, What: s.What, Path: "/exam/wait/" + string(in.Session), Again: "/exam/measure/" + string(s.What), Until: s.Until}
+			w := Wait{Session: in.Session, What: s.What, Path: waitPath(in.Session), Again: "/exam/measure/" + string(s.What), Until: s.Until}
 			if s.What == "" {
 				w.Again = "/exam"
 			}
-			there, err := care.Exists(l, Ref(in.Session))
+			answer, err := s.answer(l, in.Session)
 			if err != nil {
 				return w, err
 			}
-			if there {
-				r, err := resultFor(l, in.Session)
+			if answer != "" {
+				r, err := resultFor(l, answer)
 				w.Result = &r
 				return w, err
 			}
 			l.Saw(s.Person, 0)
 			w.Open = s.Ended.IsZero() && !l.Now().After(s.Until)
-			w.Held, err = heldInTurn(l, in.Session)
+			err = w.addHeld(l, &s)
 			return w, err
 		})
 }
 
-// heldInTurn gives the worst flag of the readings that came in a turn and may be late, or nil if there is none.
-func heldInTurn(r protocol.Reader, session care.ID) (worst *Flag, _ error) {
-	held, err := heldAt(r, r.Site())
+// addHeld notes the worst flag of the readings that came in the turn and may be late, and offers the latest of them.
+func (w *Wait) addHeld(l *care.Look, s *Session) error {
+	held, err := heldAt(l, l.Site())
+	if err != nil {
+		return err
+	}
 	for i := range held {
 		h := &held[i].Value
-		inTurn := h.Why == heldMaybeLate && slices.Index(h.Turns, session) == 0
-		if inTurn && (worst == nil || h.Reading.Flag.Alarming()) {
-			worst = &h.Reading.Flag
+		if !h.doubtedIn(w.Session) {
+			continue
+		}
+		if w.Held == nil && h.confirmable(s, l.Now()) {
+			w.Offer = &Offer{Confirmation{w.Session, held[i].Ref.ID}, brief(&h.Reading)}
+		}
+		if w.Held == nil || h.Reading.Flag.Alarming() {
+			w.Held = &h.Reading.Flag
 		}
 	}
-	return worst, err
+	return nil
 }
