@@ -200,6 +200,7 @@ var dangersTestedElsewhere = map[string]string{
 	"vacancy":           "../roster TestUnreviewedPrescriptionOpensOneTaskAndWidensNobody",
 	"notifiable-filer":  "visit TestACardWithoutAFilerAsksTheSupervisor",
 	"order":             "order TestEmergencyAlertsTheDoctorOffline",
+	"import-identity":   "roll TestDisputedSevereAllergyIsUrgent",
 	"discharge":         "visit TestAMentionQuestionsAMedicineInUseUntilADoctorDecides",
 	"print-left-behind": "printing TestDoctorIsToldOfAResidentsPaperThatMayComeOutLater",
 }

@@ -41,7 +41,7 @@ func historyQuestions(l *care.Look, person care.ID, s *summary.Summary, next str
 	}
 	return append(out, screen.Prompt{
 		Question: "有一份导入资料可能是这位患者的",
-		Source:   "身份资料不一致。核实之前，其中的病史不参与用药审核",
+		Source:   "身份资料不一致。证件号不同的，核实之前其病史不参与用药审核",
 		Answers:  []screen.Button{{Label: "核实身份", Href: disputePrefix + string(person)}},
 	}), nil
 }

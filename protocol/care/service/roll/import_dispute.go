@@ -17,9 +17,11 @@ var disputeTask = care.TaskType{
 	Label:         "核实导入资料的身份",
 	For:           []care.Role{care.Doctor},
 	Paths:         []string{disputePrefix + "{person}"},
+	Grade:         care.GradeAlarm,
+	Lower:         care.AlarmIfUrgent,
 	FollowsMove:   true,
 	ClosesAtDeath: true,
-	OpenWhile:     care.TaskRule{Reads: []protocol.Kind{KindImportedRow}, Result: disputeResult},
+	OpenWhile:     care.TaskRule{Reads: []protocol.Kind{KindImportedRow}, Result: disputeResult, EndsAlarms: true},
 }
 
 func disputeResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
@@ -33,19 +35,49 @@ func disputeResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 	return "decided", nil
 }
 
-// askVillageDoctor opens one task for all of a resident's disputed rows in an import.
+// askVillageDoctor opens one task for all of a resident's disputed rows in an import. A severe allergy makes it urgent,
+// or adds an urgent one if an earlier row has opened it as routine.
 func askVillageDoctor(d *care.Deed, row *ImportedRow) error {
 	p, err := care.PersonOf(d, row.Person)
 	if err != nil {
 		return err
 	}
-	return disputeTask.Open(d, summary.DerivedID(care.ID(disputeTask.Reason), string(row.Import), string(row.Person)), care.Task{
+	id := summary.DerivedID(care.ID(disputeTask.Reason), string(row.Import), string(row.Person))
+	t := care.Task{
 		Site:   p.Home,
 		Person: row.Person,
 		About:  care.ResidentRef(row.Person),
 		Path:   disputePrefix + string(row.Person),
-		Words:  "导入的名册里有一行可能是这位居民，但身份资料不一致。核实之前，那一行的病史不参与用药审核",
-	})
+		Words:  "导入的名册里有一行可能是这位居民，但身份资料不一致，请核实",
+	}
+	if t.Now, err = row.statesSevereAllergy(d); err != nil {
+		return err
+	}
+	if t.Now {
+		t.Words = "导入的名册里有一行写着严重过敏，可能是这位居民，但身份资料不一致。请马上核实"
+		first, err := care.ReadOrNone[care.Task](d, care.TaskRef(id))
+		if err != nil {
+			return err
+		}
+		if first.State != "" && !first.Now {
+			id = summary.DerivedID(id, "urgent")
+		}
+	}
+	return disputeTask.Open(d, id, t)
+}
+
+func (row *ImportedRow) statesSevereAllergy(r protocol.Reader) (bool, error) {
+	severe := func(s summary.Statement) bool { return s.Fact == summary.Allergy && s.Severe }
+	for _, item := range row.Items {
+		stated, err := item.statements(r, []summary.Fact{summary.Allergy})
+		if err != nil {
+			return false, err
+		}
+		if slices.ContainsFunc(stated, severe) {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // DisputePage sets each identity that a list claims beside the resident's.

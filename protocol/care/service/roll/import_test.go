@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/roll"
@@ -115,6 +117,35 @@ func TestDifferentIdentityGoesToTheVillageDoctor(t *testing.T) {
 	equal(t, "rejected", history(summaryAt(c.County(), c.id(2)))+history(summaryAt(c.County(), c.id(5))), "")
 	equal(t, "tasks after the answers", len(c.openTasks()), 0)
 	equal(t, "asked again", c.bring(append(second, "何示寿|"+number(4)+"||")...).results(), "unchanged other-person added")
+}
+
+func TestDisputedSevereAllergyIsUrgent(t *testing.T) {
+	c := newCounty(t)
+	const heads = "姓名|身份证号|过敏史"
+	c.bring(heads, "何示福|"+number(1)+"|", "何示禄|"+number(2)+"|")
+	c.bring(heads, "何示富|"+number(1)+"|青霉素（过敏性休克）", "何示录|"+number(2)+"|青霉素（皮疹）")
+	urgent := func() (people []care.ID) {
+		c.station.Look(func(r protocol.Reader) error {
+			found, err := care.All[care.Task](r, care.OpenTasksOf(care.Doctor, ""))
+			for _, f := range found {
+				if f.Value.Now {
+					people = append(people, f.Value.Person)
+				}
+			}
+			return err
+		})
+		return people
+	}
+	equal(t, "tasks", len(c.openTasks()), 2)
+	equal(t, "urgent", fmt.Sprint(urgent()), fmt.Sprint([]care.ID{c.id(1)}))
+
+	in := form{}
+	for _, f := range caretest.Show[roll.DisputePage](c.station, doctor, "roll.dispute", form{"person": c.id(1)}).Claims[0].Answers[0].Fields {
+		in[f.Name] = f.Value
+	}
+	c.station.Do(doctor, "roll.decide-row", in)
+	c.Settle()
+	equal(t, "urgent after the answer", len(urgent()), 0)
 }
 
 func TestWithdrawalKeepsWhatWasUsedAlsoOffline(t *testing.T) {
