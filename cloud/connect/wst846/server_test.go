@@ -1,6 +1,7 @@
 package wst846
 
 import (
+	"encoding/base64"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"xiangyi/cloud/connect/internal/exampletest"
 	"xiangyi/cloud/connect/internal/soapcall"
+	"xiangyi/protocol"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/gb18030"
@@ -51,6 +53,30 @@ func TestIncomingReports(t *testing.T) {
 	f.receive("Base64", f.register("%PDF"))
 	f.receive("不接收", f.example("ProviderInfoUpdate"))
 	f.receive("测试消息", strings.Replace(f.register(f.example("C0007")), `code="P"`, `code="T"`, 1))
+}
+
+func TestReportKeepsItsPDFAndDocumentRefusesIt(t *testing.T) {
+	const pdf, end = "%PDF-1.4\n%%EOF", "</structuredBody>"
+	media := `<component><section><entry><observationMedia><value mediaType="application/pdf" representation="B64">` +
+		base64.StdEncoding.EncodeToString([]byte(pdf)) + `</value></observationMedia></entry></section></component>` + end
+	f := setUp(t)
+	f.receive("成功", f.register(f.example("C0007", end, media)))
+	reports := recordsOf[report.Report](f, report.KindReport)
+	if len(reports) != 1 || len(reports[0].Value.Attachments()) != 1 {
+		t.Fatalf("reports %+v", reports)
+	}
+	f.Look(func(r protocol.Reader) error {
+		got, err := reports[0].Value.Attachments()[0].Read(r, reports[0].Ref.ID, reports[0].Value.Person)
+		if string(got) != pdf {
+			t.Errorf("the attachment is %q", got)
+		}
+		return err
+	})
+
+	f.receive("附件没有保存", f.register(f.example("C0002", "20300107", "20300101", end, media)))
+	if all := recordsOf[consult.HospitalDocument](f, consult.KindHospitalDocument); len(all) != 1 {
+		t.Errorf("documents %+v", all)
+	}
 }
 
 func TestIncomingPatientsAndRecords(t *testing.T) {
