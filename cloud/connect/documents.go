@@ -106,8 +106,9 @@ func DueVersion(r protocol.Reader, to string, class *parts.DocumentClass, it Ite
 func (l *Loop) takeCauses(it *protocol.Item) {
 	for n := range it.Change.Writes {
 		w := &it.Change.Writes[n]
+		everyClass := w.Ref.Kind == delivery.KindCorrection || delivery.Separated(w, l.Connector.Name()) != ""
 		for _, class := range l.Documents() {
-			if id, others := affected(&class, w); id != "" || others || w.Ref.Kind == delivery.KindCorrection {
+			if id, others := affected(&class, w); id != "" || others || everyClass {
 				item := Item{Cursor: it.Cursor, Rev: it.Change.Rev(n), Ref: w.Ref, Subject: w.Subject}
 				l.waiting = append(l.waiting, &work{Item: item, cause: w, class: &class})
 			}
@@ -163,9 +164,13 @@ func (l *Loop) outdated(r protocol.Reader, class *parts.DocumentClass, cause *pr
 	_, others := affected(class, cause)
 	ruleOnly := others && !ofContent
 	found := []care.Found[struct{}]{{Record: protocol.Record{Ref: protocol.Ref{ID: named}}}}
-	if others {
+	separated := delivery.Separated(cause, l.Connector.Name())
+	switch {
+	case separated != "":
+		found, err = recordsOf(r, class, separated)
+	case others:
 		found, err = recordsOfSubject(r, class, cause)
-	} else if cause.Ref.Kind == delivery.KindCorrection {
+	case cause.Ref.Kind == delivery.KindCorrection:
 		found, err = l.requested(r, class, cause)
 	}
 	if err != nil {
@@ -199,7 +204,7 @@ func (l *Loop) outdated(r protocol.Reader, class *parts.DocumentClass, cause *pr
 		if unasked || upgrade.leavesToOperator(class, &c) {
 			continue
 		}
-		released := cause.Ref == chart.VisitRef(care.ID(now.VisitID))
+		released := separated != "" || cause.Ref == chart.VisitRef(care.ID(now.VisitID))
 		backfill := cause.Ref.Kind == delivery.KindCorrection && c.Unsent(r.Now())
 		if c.NeedsCorrection() || c.Due() && (c.Withdrawn || released) || backfill {
 			due = append(due, delivery.Mark{
@@ -215,12 +220,13 @@ func (l *Loop) hasReceipt(r protocol.Reader, about protocol.Ref) (bool, error) {
 	return slices.ContainsFunc(all, func(d care.Delivery) bool { return d.To == l.Connector.Name() }), err
 }
 
+func recordsOf(r protocol.Reader, class *parts.DocumentClass, person care.ID) ([]care.Found[struct{}], error) {
+	return care.All[struct{}](r, protocol.Query{Kind: class.Kind, Index: "person", Match: []string{string(person)}})
+}
+
 // recordsOfSubject lists the records of a write's patient, and after an unlinking also those of the record that left.
 func recordsOfSubject(r protocol.Reader, class *parts.DocumentClass, cause *protocol.Write) ([]care.Found[struct{}], error) {
-	of := func(person care.ID) ([]care.Found[struct{}], error) {
-		return care.All[struct{}](r, protocol.Query{Kind: class.Kind, Index: "person", Match: []string{string(person)}})
-	}
-	found, err := of(cause.Subject)
+	found, err := recordsOf(r, class, cause.Subject)
 	if err != nil || cause.Ref.Kind != care.KindSame {
 		return found, err
 	}
@@ -228,7 +234,7 @@ func recordsOfSubject(r protocol.Reader, class *parts.DocumentClass, cause *prot
 	if linked || err != nil {
 		return found, err
 	}
-	others, err := of(cause.Ref.ID)
+	others, err := recordsOf(r, class, cause.Ref.ID)
 	return append(found, others...), err
 }
 

@@ -7,6 +7,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/codec/cda"
 	"xiangyi/protocol/codec/hip"
 )
@@ -16,8 +17,6 @@ type merge struct {
 	*hip.Patient
 	prior string
 }
-
-var errUnmerge = protocol.Refuse("no-unmerge", "两份档案已拆分，但平台没有拆分接口。请联系平台人工拆分")
 
 // person sends each revision that changes the demographics, so that a registration precedes the first document.
 func (p *Platform) person(r protocol.Reader, it connect.Item, m *message) error {
@@ -86,7 +85,7 @@ func (p *Platform) link(r protocol.Reader, it connect.Item, m *message) error {
 	case err != nil, l.this != l.newest && !it.Sent, !same.On && l.previous == nil && !it.Sent:
 		return err
 	case !same.On:
-		return errUnmerge
+		return delivery.ErrNoUnmerge
 	}
 	survivor, err := p.survivor(r, same.Person)
 	m.subject = merge{survivor, string(same.Other)}

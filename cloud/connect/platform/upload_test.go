@@ -95,10 +95,6 @@ func TestEveryMessageMatchesItsExample(t *testing.T) {
 		if !strings.Contains(update, main.Phone) || !strings.Contains(update, resident("").Document.Number) {
 			f.t.Errorf("an update after the merge loses the identity: %s", update)
 		}
-		f.put(care.KindSame, "p2", &care.Same{Person: "p1", Other: "p2", At: visitTime})
-		if got := fmt.Sprint(f.receipts(care.KindSame, "p2")); strings.Count(got, "人工拆分") != 2 {
-			f.t.Errorf("unlinking reaches nobody: %s", got)
-		}
 	})
 }
 

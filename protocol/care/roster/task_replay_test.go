@@ -27,9 +27,10 @@ var taskTestPackages = []string{
 
 // tasksTestedElsewhere are the task types that only other packages' tests close. No other sample is taken from those.
 var tasksTestedElsewhere = map[string]string{
-	"vacancy":          ".",
-	"cover-review":     ".",
-	"platform-licence": "../../../cloud/connect/platform",
+	"vacancy":             ".",
+	"cover-review":        ".",
+	"platform-separation": "../../../cloud/connect/platform",
+	"platform-licence":    "../../../cloud/connect/platform",
 }
 
 // TestEveryTaskTypeIsOpenedAndClosed replays the tasks of the services' own tests under the whole roster, once as they

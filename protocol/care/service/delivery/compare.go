@@ -157,6 +157,9 @@ func (doc *comparer) compare(to string, own Attempt) (_ Comparison, err error) {
 	if err := c.applyRule(r, doc.decider, care.ID(to)); err != nil {
 		return c, err
 	}
+	if err := c.applySeparation(r, to); err != nil {
+		return c, err
+	}
 	if err := c.checkNumber(r, to); err != nil {
 		return c, err
 	}

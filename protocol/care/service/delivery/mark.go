@@ -73,6 +73,12 @@ func mark() care.Action {
 				return err
 			}
 		}
+		if in.State == care.DeliveryParked && in.Reason == ErrNoUnmerge.Words {
+			if err := askForSeparation(d, in); err != nil {
+				return err
+			}
+			in.State, in.Reason = Overtaken, ""
+		}
 		if in.State == care.DeliverySent {
 			rec.Tries++
 			rec.SentAs, rec.Digest = in.SentAs, in.Digest

@@ -17,7 +17,7 @@ func Service() care.Service {
 		Kinds:       []care.Kind{{Record: Joined{}, KindSpec: protocol.KindSpec{Kind: KindJoined, Class: protocol.ClassInternal, Retention: protocol.RetainOperational}}},
 		Actions:     []care.Action{mark(), retry(), join(), refile()},
 		Reactions:   []care.Reaction{findMisfiled()},
-		Contributes: []care.Contribution{licenceTask},
+		Contributes: []care.Contribution{licenceTask, separationTask},
 		Views:       []care.View{undelivered()},
 		Shares:      shares, Partners: partners, Waits: waits, Moves: []protocol.Kind{care.KindDelivery},
 		Pages: []care.Page{{Path: "/delivery", Channels: "portal", View: "delivery.open", Template: "delivery/open",

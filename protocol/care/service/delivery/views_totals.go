@@ -36,6 +36,7 @@ var withheldColumns = map[parts.Withholding]string{
 	parts.WithheldProtected:     "特别保护||totals",
 	parts.WithheldCancelled:     "已作废||totals",
 	parts.WithheldUnreviewed:    "未审核||totals",
+	withheldMerged:              outstanding,
 	disclosure.Unsigned:         "未签名||totals",
 	disclosure.ConsentWithdrawn: noConsent,
 	disclosure.ConsentMissing:   noConsent,
