@@ -26,6 +26,7 @@ import (
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/host/round"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/seal"
@@ -134,7 +135,7 @@ var (
 	// These refusals depend on the patient, not the role.
 	offersNextStep = regexp.MustCompile(` (no-tie|not-attending|no-consent|person-missing)<`)
 	// Registries show the codes that they assign, and pseudonymous logs must not show names.
-	showsCodes = regexp.MustCompile(`^/(catalogue/places|roll|identity/staff|dossier|fleet|stations|privacy|delivery)`)
+	showsCodes = regexp.MustCompile(`^/(catalogue/places|roll|identity/(staff|enrolment-codes)|dossier|fleet|stations|privacy|delivery)`)
 )
 
 func TestStaffNavigation(t *testing.T) {
@@ -185,7 +186,7 @@ func (c staffClient) crawl(t *testing.T, maySearch bool, queue ...string) {
 		if w.Code >= 400 && !offersNextStep.MatchString(page) {
 			t.Errorf("%s, linked from %s, answers %d", path, from[parameter.ReplaceAllString(path, "*")], w.Code)
 		}
-		if !strings.Contains(page, "<main") {
+		if !strings.Contains(page, "<main") || strings.HasPrefix(path, round.Path) { // its shell has no session, and no menu
 			continue
 		}
 		if strings.Contains(page, `action="`+screen.SearchPath) != maySearch {
