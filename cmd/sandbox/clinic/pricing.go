@@ -33,7 +33,7 @@ var feePrices = map[string]fen{
 	feeGivingSet: 150,
 	feeSyringe:   50,
 
-	"XCG": 1500, "NCG": 800, "CRP": 1800, "XT": 430, "XDT": 1500, // tests, which only a cashier adds here
+	"XCG": 1500, "NCG": 800, "CRP": 1800, "DJZ": 2000, "XT": 430, "XDT": 1500, // tests, which only a cashier adds here
 }
 
 // doseFees are due once for each dose by a route. The sample county's visit fee includes giving it, so feeInjection and
