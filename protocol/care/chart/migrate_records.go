@@ -23,3 +23,11 @@ func (l *takingList) inferReplaced(s *summary.Statement) {
 		s.Order.LongTerm = s.Order.LongTerm || continuesLongTerm(s, earlier)
 	}
 }
+
+// doubtStatedDays keeps an outside medicine in the checks that release 0.7 or earlier took as long-term despite its days.
+// They may be a course or a supply, so a doctor decides once they are over.
+func doubtStatedDays(s *summary.Statement, t *MedicationStatement) {
+	if t.Because.IsZero() && t.Days > 0 && s.Order.LongTerm {
+		s.TopUp, s.OpenEnded = true, true
+	}
+}

@@ -68,7 +68,8 @@ func DosageOf(o summary.Order) Dosage {
 }
 
 // MedicineUse is the statement that a person takes a medicine as t says. For a product of the catalogue t needs only its
-// Dosage. The result's Key finds that medicine's entry in a summary.
+// Dosage. The result's Key finds that medicine's entry in a summary. Its LongTerm reads the days as those of a
+// prescription's supply; days from any other source end the medicine.
 func MedicineUse(r protocol.Reader, t *MedicationStatement) (summary.Statement, error) {
 	s := summary.Statement{Person: t.Person, Fact: summary.Medicine, Status: summary.Active, Name: t.Name}
 	s.Order = summary.Order{
@@ -224,6 +225,7 @@ func (l *takingList) add(f *care.Found[MedicationStatement]) (err error) {
 		l.inferReplaced(&s)
 	}
 	s.TopUp = short && s.Order.LongTerm
+	doubtStatedDays(&s, t)
 	l.append(s, f)
 	if t.Stopped() {
 		s.ID, s.Replaces, s.Void, s.Inferred = summary.DerivedID(f.Ref.ID, "stop"), []care.ID{s.ID}, false, true

@@ -25,7 +25,7 @@ func useOf(o summary.Order) string {
 
 // placeInSummary sets what a new entry replaces, and whether it is long-term. Use is not supply: a hand-out replaces the
 // earlier supplies, but only those stops and changes that its prescriber had seen, which the caller lists in Replaces.
-// The caller sets Use if it knows that the supply is a course.
+// The caller sets Use if it knows that the supply is a course, or repeats an entry.
 func (t *MedicationStatement) placeInSummary(d *care.Deed) error {
 	use, err := MedicineUse(d, t)
 	if err != nil {
@@ -53,10 +53,15 @@ func (t *MedicationStatement) placeInSummary(d *care.Deed) error {
 			lapsed := !chronic && earlier.RanOut(s.Today) && earlier.NeedsReview(s.Today)
 			continued = continued || continuesLongTerm(&use, earlier) && !lapsed
 			ordered := !supply && earlier.Holds() && !earlier.RanOut(s.Today) && earlier.Order.Days >= use.Order.Days
+			outside := supply && earlier.Holds() && earlier.Order.Prescription == ""
+			ordered = ordered || outside && daysThrough(s.Today, earlier.Until) >= use.Order.Days
 			course = course || ordered && !earlier.Order.LongTerm // supplying a hospital's course does not prolong it
 		}
 	}
 	use.Order.LongTerm = continued || use.Order.LongTerm && !course
+	if t.Because.IsZero() { // it is no supply, so its days are those of its use
+		use.Order.LongTerm = t.Days == 0 || t.Use == useLongTerm
+	}
 	t.Use = useOf(use.Order)
 	return nil
 }

@@ -77,7 +77,7 @@ var longTermDays = sync.OnceValue(func() map[string]int {
 	return byPrefix
 })
 
-// LongTerm reports whether an order of the product is for long-term use, where no doctor has said so.
+// LongTerm reports whether a prescription's supply of the product is for long-term use, where no doctor has said so.
 func (p Product) LongTerm(o Order) bool {
 	if o.Days == 0 {
 		return true

@@ -77,7 +77,7 @@ func usualMedicine(s *summary.Statement, today time.Time) UsualMedicine {
 		order:    s,
 	}
 	m.Days = cmp.Or(s.Order.Days, usualDays)
-	if m.LongTerm && s.Order.Prescription == "" { // a hospital sends the patient home with a few days' supply
+	if m.LongTerm && s.Order.Prescription == "" && !s.TopUp { // a hospital sends the patient home with a few days' supply
 		m.Days = max(m.Days, usualDays)
 	}
 	if last, err := time.Parse(time.DateOnly, s.Until); err == nil {

@@ -195,7 +195,7 @@ func (o *offers) addInUse(e *summary.Entry) error {
 				continue
 			}
 			l = p.Lines[at]
-		} else if s.Order.LongTerm { // a hospital sends the patient home with a few days' supply
+		} else if s.Order.LongTerm && !s.TopUp { // a hospital sends the patient home with a few days' supply
 			l.Days = max(l.Days, usualLongDays)
 		}
 		source := &rx.Case{}

@@ -389,11 +389,18 @@ func TestOnlyTheSameMedicineIsReplaced(t *testing.T) {
 
 func TestAWeekOfAColdRemedyIsACourse(t *testing.T) {
 	c := newClinic(t)
-	for _, name := range []string{"复方氨酚烷胺片", "去痛片", "阿咖酚散", "复方利血平片"} {
-		c.home.do("taking.note", form{"person": "p1", "name": name, "dose": 1, "often": "qd", "days": 7})
-	}
-	c.Advance(8 * day)
-	shows(t, c.home.page().Now, "利血平", "!氨酚烷胺", "!去痛片", "!阿咖酚")
+	c.home.Look(func(r protocol.Reader) error {
+		for name, want := range map[string]bool{"复方氨酚烷胺片": false, "去痛片": false, "阿咖酚散": false, "复方利血平片": true} {
+			supply, err := chart.MedicineUse(r, &chart.MedicationStatement{Name: name, Dosage: chart.Dosage{Days: 7}})
+			if err != nil {
+				return err
+			}
+			if supply.Order.LongTerm != want {
+				t.Errorf("%s: long-term is %v", name, !want)
+			}
+		}
+		return nil
+	})
 }
 
 // A station without the chart cannot name the supply that its own replaces.
