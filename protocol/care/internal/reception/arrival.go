@@ -88,6 +88,16 @@ func (a *Arrival) Seen(r protocol.Reader) (bool, error) {
 	return false, nil
 }
 
+// maxInRoom is for how long after the claim a patient is taken to be with the doctor. Nothing records that they leave.
+const maxInRoom = 30 * time.Minute
+
+// Present reports whether the patient is known to be at the station. A claim that gave them their number, and was not
+// announced, only shows that a doctor began a note.
+func (a *Arrival) Present(now time.Time) bool {
+	came := a.At.Before(a.Claimed) || !a.Announced.IsZero()
+	return a.State == Waiting || a.State == Called && came && now.Sub(a.Claimed) <= maxInRoom
+}
+
 // Set changes the state. Called gives the patient to the actor, and any other state frees them. The last call
 // then stays on record, or the board would show the room's call before it again.
 func (a *Arrival) Set(d *care.Deed, state string) {

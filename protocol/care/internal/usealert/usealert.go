@@ -34,6 +34,13 @@ type Standing struct {
 // TellTask names the task of telling the patient of a stop.
 func TellTask(stop care.ID) care.ID { return "stop-untold-" + stop }
 
+// AfterStop opens that task for a stop that another service has stored in the patient's absence.
+type AfterStop struct {
+	care.Contribution // nil; it only marks the type
+
+	Tell func(d *care.Deed, person, stop care.ID) error
+}
+
 // Handled lists a person's alerts that have an open task on the medication list, or that a doctor has accepted.
 type Handled struct {
 	care.Contribution // nil; it only marks the type

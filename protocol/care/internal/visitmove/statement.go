@@ -64,10 +64,3 @@ func (m *Move) KeptAllergy(medicine string) bool {
 	}
 	return false
 }
-
-// AfterStop is the Contribution that follows up a moved stop which no note states, as the medication list does its own.
-type AfterStop struct {
-	care.Contribution // nil; it only marks the type
-
-	Tell func(d *care.Deed, person, stop care.ID) error
-}

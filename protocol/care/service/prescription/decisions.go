@@ -258,11 +258,19 @@ func (o *Order) stateDecisions(d *care.Deed, note care.ID) error {
 			return err
 		}
 	}
+	var stops []care.ID
 	for _, c := range decided {
 		c.Source = chart.VisitRef(note)
-		if _, err := chart.RecordStatement(d, c.Statement); err != nil {
+		id, err := chart.RecordStatement(d, c.Statement)
+		if err != nil {
 			return err
 		}
+		if !c.Holds() {
+			stops = append(stops, id)
+		}
+	}
+	if err := o.tellAbsent(d, visit.Person, stops); err != nil {
+		return err
 	}
 	return cancelEmptied(d, decided)
 }

@@ -116,11 +116,9 @@ func moveDecision(d *care.Deed, m *visitmove.Move, step visitmove.Step) error {
 			return err
 		}
 	}
-	if untold := step.Moves && old.Status == summary.Stopped && old.Source.IsZero(); untold {
-		for _, after := range care.Contributions[visitmove.AfterStop](d.Roster()) {
-			if err := after.Tell(d, m.Person, m.NewID(d, old.ID)); err != nil {
-				return err
-			}
+	if step.Moves && old.Status == summary.Stopped {
+		if err := tellMoved(d, &old, m.Person, m.NewID(d, old.ID)); err != nil {
+			return err
 		}
 	}
 	return m.Undo(d, &old)

@@ -9,7 +9,6 @@ import (
 	"xiangyi/protocol/care/internal/dosechange"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/internal/usealert"
-	"xiangyi/protocol/care/internal/visitmove"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -27,7 +26,7 @@ func WithChecks(
 	s := care.Service{
 		Name: "taking", Title: "用药提醒", Screens: screens, Kinds: kinds(), Chores: chores, Tell: outward, Waits: waits, Moves: []protocol.Kind{KindDay},
 		Contributes: []care.Contribution{
-			k.taskTypes(), retractable, visitPart, visitmove.AfterStop{Tell: tellMovedStop}, commitments,
+			k.taskTypes(), retractable, visitPart, usealert.AfterStop{Tell: askDoctorToTell}, commitments,
 			chart.FactReader(chart.MedicationFacts),
 			chart.PanelItems{Panel: chart.PanelMedicines, Items: k.currentMedicines},
 			chart.PanelItems{Panel: chart.PanelDue, Items: dueRenewals},

@@ -15,7 +15,7 @@ import (
 )
 
 // A stop on the list changes nothing until the patient hears of it, and its notice may go by no SMS. A stop in the order
-// form needs no task, since it is part of a visit.
+// form needs no task, since it is part of a visit, unless that only adopts advice: see usealert.AfterStop.
 
 func tellTask() care.TaskType {
 	return care.TaskType{
@@ -28,7 +28,10 @@ func tellTask() care.TaskType {
 		FollowsMove:   true,
 		ClosesAtDeath: true,
 		Outcomes:      []string{"已当面告知本人或家属", "已电话告知本人或家属"},
-		OpenWhile:     care.TaskRule{Reads: []protocol.Kind{care.KindStatement, care.KindTask}, Result: tellResult},
+		OpenWhile: care.TaskRule{
+			Reads:  []protocol.Kind{care.KindStatement, care.KindTask, chart.KindVisitNote}, // a withdrawn note voids its stops
+			Result: tellResult,
+		},
 	}
 }
 
@@ -84,6 +87,17 @@ func askToTell(d *care.Deed, person, stop care.ID) error {
 	return tellTask().Open(d, usealert.TellTask(stop), t)
 }
 
+// askDoctorToTell is askToTell that also finds the doctor when a later step of moving a visit runs as the system.
+func askDoctorToTell(d *care.Deed, person, stop care.ID) error {
+	doctor := *d
+	if d.Actor.Role == care.System {
+		if doctor.Actor.Role = care.Doctor; d.Site() == protocol.County {
+			doctor.Actor.Role = care.CountyDoctor
+		}
+	}
+	return askToTell(&doctor, person, stop)
+}
+
 // tellResult ends the task of a stop that was undone. If two sites stopped one medicine, the county keeps one task.
 func tellResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 	if r.Site() != protocol.County && r.Site() != t.Site { // another station may lack the chart
@@ -118,8 +132,8 @@ func tellResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 	return "", nil
 }
 
-// tellPrompts offers the outcomes of the viewer's tasks, with the number to call.
-func tellPrompts(l *care.Look, person care.ID) (out []screen.Prompt, _ error) {
+// tellPrompts offers the outcomes of the viewer's tasks, with the number to call. shown has the medicines that it may name.
+func tellPrompts(l *care.Look, person care.ID, shown *summary.Summary) (out []screen.Prompt, _ error) {
 	open, err := openTasks(l, tellTask().Reason, person)
 	if err != nil {
 		return nil, err
@@ -139,12 +153,15 @@ func tellPrompts(l *care.Look, person care.ID) (out []screen.Prompt, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	next := personPath(person)
+	next, decisions := personPath(person), decisionsIn(shown)
 	for _, t := range open {
 		if !inbox.MayTake(t.Value) {
 			continue
 		}
 		prompt := screen.Prompt{Question: "停药的事，告知本人了吗？", Source: "没有联系电话", Quote: number.Phone}
+		if at := slices.IndexFunc(decisions, func(u use) bool { return u.ID == t.Value.About.ID }); at >= 0 {
+			prompt.Question, prompt.Subject = "停用%s的事，告知本人了吗？", decisions[at].Title()
+		}
 		if number.Phone != "" {
 			prompt.Source = cmp.Or(number.Role, "联系电话")
 		}

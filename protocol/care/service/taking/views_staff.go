@@ -57,7 +57,7 @@ func (k checker) ofPerson(l *care.Look, in care.AboutPerson) (PersonPage, error)
 	if out.Prompts, err = k.questions(l, in.Person, &s, personPath(in.Person)); err != nil {
 		return out, err
 	}
-	if out.Untold, err = tellPrompts(l, in.Person); err != nil {
+	if out.Untold, err = tellPrompts(l, in.Person, &s); err != nil {
 		return out, err
 	}
 	for _, u := range usesIn(&s) {

@@ -46,20 +46,9 @@ func moveNoted(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		return nil
 	}
 	id, then := m.NewID(d, s.About.ID), d.As(old.By, old.At)
-	t := chart.MedicationStatement{Person: m.Person, Dosage: old.Dosage, Name: old.Name, Amount: old.Amount}
+	t := chart.MedicationStatement{Person: m.Person, Dosage: old.Dosage, Name: old.Name, Amount: old.Amount, Use: old.Use}
 	if t.Medicine == "" {
 		return chart.StartOutsideMedication(then, id, t)
 	}
 	return chart.StartMedication(then, id, t)
-}
-
-// tellMovedStop gives the task to the doctor who moved the visit, also when a later step runs as the system.
-func tellMovedStop(d *care.Deed, person, stop care.ID) error {
-	doctor := *d
-	if d.Actor.Role == care.System {
-		if doctor.Actor.Role = care.Doctor; d.Site() == protocol.County {
-			doctor.Actor.Role = care.CountyDoctor
-		}
-	}
-	return askToTell(&doctor, person, stop)
 }
