@@ -17,6 +17,9 @@ func (r *Row) Refusal() *protocol.Refusal {
 		return protocol.Refuse("row-hidden", "这一行被隐藏或筛选掉了。要登记它，请先取消隐藏或筛选")
 	case r.struck:
 		return protocol.Refuse("row-struck", "这一行有删除线。要登记它，请先删除划去的内容，或取消删除线")
+	case r.yearAsDate != "":
+		const words = "%s 只填了年份，表格软件把它当成了别的日期。请写全年月日；只知道年份的，请把这一格设成文本格式，再填一次"
+		return protocol.Refuse("year-as-date", words, r.yearAsDate)
 	}
 	return nil
 }

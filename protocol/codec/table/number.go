@@ -31,6 +31,15 @@ var yearlessFormats = []int{16, 28, 29, 51, 53, 54, 58}
 
 func (k numberKind) isDate() bool { return k == dayNumber || k == monthNumber || k == yearlessNumber }
 
+// holdsYear reports whether a date's number is a year that was typed alone: 1952 is shown as 1905-05-05.
+func (k numberKind) holdsYear(raw string) bool {
+	if !k.isDate() {
+		return false
+	}
+	n, _ := strconv.ParseFloat(raw, 64) // zero if it is no number
+	return n >= 1900 && n < 2101
+}
+
 // literals are the quoted words, colours and conditions of a number format.
 var literals = regexp.MustCompile(`\[.*?\]|\\.|".*?"`)
 

@@ -98,6 +98,8 @@ type Row struct {
 	commented   bool     // a cell has a comment
 	conditional bool     // its sheet has a conditional format
 	colours     []string // opaque names of its fills and font colours, other than white and black
+
+	yearAsDate string // the name of a date cell that holds only a year, such as C5
 }
 
 // Cell is the text of a column, "" beyond the last.

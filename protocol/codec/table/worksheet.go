@@ -151,6 +151,9 @@ func (s *worksheet) endCell() error {
 		return ErrUnpacked
 	}
 	s.cells = append(s.cells, make([]string, s.column-1-len(s.cells))...)
+	if s.kind.holdsYear(text) {
+		row.yearAsDate, text = ColumnName(s.column-1)+strconv.Itoa(s.line), guessedDate
+	}
 	// The stored value is read: the displayed one would round a dose of 0.125 to 0.13.
 	text = s.kind.format(text, s.from1904)
 	if s.kind.isDate() && s.batches[s.column-1] { // 2603-1 is stored as January 2603, and its spelling is lost

@@ -78,3 +78,28 @@ func TestWhatTheSpreadsheetGuessedIsNoValue(t *testing.T) {
 		}
 	}
 }
+
+func TestAYearInADateCellRefusesItsRow(t *testing.T) {
+	const styles = `<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="14"/><xf numFmtId="17"/></cellXfs></styleSheet>`
+	for xml, want := range map[string]string{
+		`s="1"><v>1952</v>`:   guessedDate,
+		`s="1"><v>1900</v>`:   guessedDate,
+		`s="1"><v>2100</v>`:   guessedDate,
+		`s="2"><v>1952.3</v>`: guessedDate,
+		`s="1"><v>2101</v>`:   "1905-10-01",
+		`s="1"><v>19000</v>`:  "1952-01-07",
+		`s="0"><v>1952</v>`:   "1952",
+	} {
+		rows := "<row>" + cell("A1", "出生日期") + "</row><row><c " + xml + "</c></row><row>" + cell("A3", "1952") + "</row>"
+		sheets, err := Read(workbookOf(t, rows, map[string]string{"xl/styles.xml": styles}))
+		if err != nil {
+			t.Fatal(err)
+		}
+		row, next := sheets[0].Rows[1], sheets[0].Rows[2]
+		no := row.Refusal()
+		refused := no != nil && no.Code == "year-as-date" && no.Args[0] == "A2"
+		if row.Cell(0) != want || refused != (want == guessedDate) || next.Refusal() != nil {
+			t.Errorf("%s: got %s and %v, want %s", xml, row.Cell(0), no, want)
+		}
+	}
+}

@@ -138,3 +138,26 @@ func TestALaterImportSaysThatTheEarlierMedicineStays(t *testing.T) {
 		t.Errorf("a row that repeats the earlier medicine: %s", page)
 	}
 }
+
+func TestALaterImportThatOmitsAMedicineIsAChange(t *testing.T) {
+	o := open(t, caretest.Staff("v11", care.Doctor))
+	o.run("residents", o.bring("residents", sheet("长期用药", "华法林")))
+	choices := map[string]string{"用药状态": "status", "用药状态 = 已停用": "medicine"}
+	page := o.answer("residents", o.bring("residents", sheet("长期用药,用药状态", "华法林,已停用")), choices)
+	o.says(page, "1 条可以登记", "以前导入的长期用药仍然保留")
+	o.run("residents", page)
+	o.says(o.bring("residents", sheet("长期用药,用药状态", "华法林,已停用")), "没有变化")
+}
+
+func TestASectionOfFormerResidentsRefusesTheFile(t *testing.T) {
+	o := open(t, caretest.Staff("v11", care.Doctor))
+	const first, last = "村民小组,姓名,性别,生日\n一组,甲,男,1961-02-03\n", "二组,乙,女,1962-03-04\n"
+	for rest, want := range map[string]string{
+		"二组（已迁出）,,,\n" + last: "第 3 行写着“二组（已迁出）”",
+		",以下已死亡,,\n" + last:   "第 3 行写着“以下已死亡”",
+		"二组（未迁出）,,,\n" + last: "2 条可以登记",
+		last + "死亡的已删去,,,\n":  "2 条可以登记",
+	} {
+		o.says(o.bring("residents", first+rest), want)
+	}
+}

@@ -15,7 +15,7 @@ import (
 // An import assumes that a sheet is one table, that each row is current, and that a bare number counts packs. The checks
 // in this file refuse a sheet or row whose unread content says otherwise.
 
-// checkLayout refuses a title that contradicts the import, and headings below the headings.
+// checkLayout refuses a title or a section's title that contradicts the import, and headings below the headings.
 func (t *Table) checkLayout(h *Heading, rows, body []table.Row) error {
 	for _, r := range rows[:h.Line] {
 		for _, cell := range r.Cells {
@@ -33,8 +33,26 @@ func (t *Table) checkLayout(h *Heading, rows, body []table.Row) error {
 			const words = "第 %d 行又是一行列名。两行的列名请合成一行，例如 数量（盒）；两张表请分成两个文件"
 			return protocol.Refuse("headings-twice", words, r.Line)
 		}
+		if title := onlyText(r); i < len(body)-1 && t.excludes(title) {
+			const words = "第 %d 行写着“%s”，看不出下面哪些行不该登记。请删除这一行，以及不该登记的行"
+			return protocol.Refuse("title-contradicts", words, r.Line, title)
+		}
 	}
 	return nil
+}
+
+// onlyText is the text of a row that has just one, which a merged cell may repeat. Otherwise it is empty.
+func onlyText(r table.Row) (text string) {
+	for _, cell := range r.Cells {
+		if cell == "" || cell == text {
+			continue
+		}
+		if text != "" {
+			return ""
+		}
+		text = cell
+	}
+	return text
 }
 
 // checkUnread refuses a row that one of its unread cells contradicts.

@@ -152,6 +152,9 @@ func (c *fileColumn) apply(e *Entry, row *ListedRow) error {
 		return protocol.Refuse("row-excluded", "%s 是“%s”，按您的选择不导入", name, sample(cell))
 	case c.use == useStatus:
 		fact, before := summary.Fact(c.effect(cell)), len(row.Items)
+		if slices.Contains(replaceableFacts, fact) {
+			row.Omitted = append(row.Omitted, fact)
+		}
 		if row.Items = slices.DeleteFunc(row.Items, func(i Item) bool { return i.Fact == fact }); len(row.Items) < before {
 			const words = "%s 是“%s”，按您的选择不导入%s"
 			e.Warnings = append(e.Warnings, protocol.Refuse("not-kept", words, name, sample(cell), factLabels[fact]))

@@ -16,6 +16,7 @@ import (
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/followup"
 	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/roll"
 )
 
 const historyHeads = "姓名|身份证号|联系电话|药物过敏史|慢性病|长期用药"
@@ -300,4 +301,22 @@ func TestTheDoctorIsToldWhichImportIsNewer(t *testing.T) {
 		t.Fatalf("no prompt tells of it: %v", prompts)
 	}
 	equal(t, "older", fmt.Sprint(prompts[at].Args[3]), "青霉素、华法林")
+}
+
+func TestTheDoctorIsToldOfAMedicineThatANewerImportOmits(t *testing.T) {
+	c := newCounty(t)
+	c.bring("姓名|身份证号|过敏史|长期用药", "何示福|"+number(1)+"|青霉素|华法林")
+	row := c.rows("residents", "姓名|身份证号", "何示福|"+number(1))[0]
+	row.Omitted = []summary.Fact{summary.Medicine}
+	id := c.County().Do(operator, roll.ActStart, roll.StartInput{Table: "residents", Content: "later", Rows: 1}).About.ID
+	c.County().Do(operator, roll.ActImportRow, roll.RowInput{Import: id, Home: "v01", Row: row})
+	c.Settle()
+	c.consent(c.id(1))
+	equal(t, "history", history(summaryAt(c.station, c.id(1))), "A:青霉素 M:华法林")
+	prompts, page := c.summaryPage(c.id(1))
+	equal(t, "marked rows", strings.Count(page, `"较新的导入里没有"`), 1)
+	told := func(p screen.Prompt) bool {
+		return strings.Contains(p.Source, "较早的导入") && p.Args[3] == "华法林"
+	}
+	equal(t, "a prompt names it", slices.ContainsFunc(prompts, told), true)
 }

@@ -46,7 +46,7 @@ type Plan struct {
 	Kept    []string // zh-CN: those that differ, and stay as a person entered them
 	Items   []Item   // that no import has given yet
 
-	Adds []summary.Fact // of which it gives a new item, and lacks an earlier import's
+	Adds []summary.Fact // of which it gives a new item or omits all, and lacks an earlier import's
 }
 
 // change is a Plan with its writes.
@@ -112,7 +112,7 @@ func (k registry) plan(r protocol.Reader, who care.Actor, table string, in RowIn
 	}
 	c := change{listed: m.Listed}
 	c.row = ImportedRow{Person: m.Person, Import: in.Import, Line: in.Row.Line, At: r.Now(), Items: in.Row.Items}
-	c.row.Protected = in.Row.Protected
+	c.row.Omitted, c.row.Protected = in.Row.Omitted, in.Row.Protected
 	switch {
 	case m.Person == "" && table == historiesTable:
 		return change{}, protocol.Refuse("no-such-person", "没有这位居民，请先导入居民名册").OnField("name")
@@ -181,22 +181,34 @@ func (c *change) revise(r protocol.Reader, who care.Actor, table string, m *resi
 	c.Items = slices.DeleteFunc(slices.Clone(c.row.Items), func(item Item) bool {
 		return slices.ContainsFunc(counting, func(f care.Found[ImportedRow]) bool { return slices.Contains(f.Value.Items, item) })
 	})
-	others := slices.DeleteFunc(counting, func(f care.Found[ImportedRow]) bool { return f.Value.Import == c.row.Import })
-	protected := earlier.protection()
-	for _, fact := range replaceableFacts {
-		adds := slices.ContainsFunc(c.Items, func(i Item) bool { return i.Fact == fact })
-		lacks := func(i Item) bool {
-			return i.Fact == fact && i.asserts() && !protected(i) && !slices.Contains(c.row.Items, i)
-		}
-		if adds && slices.ContainsFunc(itemsOf(others), lacks) {
-			c.Adds = append(c.Adds, fact)
-		}
-	}
+	outdates := c.compareItems(earlier)
 	c.Result = Unchanged
-	if len(c.Items)+len(c.updates) > 0 {
+	if outdates || len(c.Items)+len(c.updates) > 0 {
 		c.Result = Updated
 	}
 	return nil
+}
+
+// compareItems sets Adds, and reports whether the row is the first to outdate an earlier import's item.
+func (c *change) compareItems(earlier importsOf) (outdates bool) {
+	protected := earlier.protection()
+	for _, fact := range replaceableFacts {
+		adds := slices.ContainsFunc(c.Items, func(i Item) bool { return i.Fact == fact })
+		if !adds && !slices.Contains(c.row.Omitted, fact) {
+			continue
+		}
+		lacks := func(i Item) bool {
+			return i.Fact == fact && i.asserts() && !protected(i) && !slices.Contains(c.row.Items, i)
+		}
+		differing := slices.DeleteFunc(earlier.counting(), func(f care.Found[ImportedRow]) bool {
+			return f.Value.Import == c.row.Import || !slices.ContainsFunc(f.Value.Items, lacks)
+		})
+		if len(differing) > 0 {
+			c.Adds = append(c.Adds, fact)
+			outdates = outdates || !earlier.outdated(differing[0].Ref, fact)
+		}
+	}
+	return outdates
 }
 
 // mayImportFor gives one refusal for every reason, since who imports may know none of them.

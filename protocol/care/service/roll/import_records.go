@@ -127,6 +127,8 @@ type ImportedRow struct {
 	Details []residentlist.Detail `json:"details,omitempty"` // those that rest on imports, and on nobody's entry
 	Items   []Item                `json:"items,omitempty"`
 
+	Omitted []summary.Fact `json:"omitted,omitempty"` // whose items a status column leaves out, such as 已停用
+
 	Protected bool `json:"protected,omitzero"` // the list marks its items as specially protected, whatever they name
 
 	Claim     residentlist.Identity `json:"claim,omitzero"` // if it differs from the resident's
@@ -254,7 +256,8 @@ func (all importsOf) outdated(row protocol.Ref, fact summary.Fact) bool {
 	}
 	return slices.ContainsFunc(counting[:own], func(f care.Found[ImportedRow]) bool {
 		speaks := func(i Item) bool { return i.Fact == fact && answerIn(i.Words) != saysUnknown }
-		return f.Value.Import != counting[own].Value.Import && slices.ContainsFunc(f.Value.Items, speaks)
+		spoken := slices.ContainsFunc(f.Value.Items, speaks) || slices.Contains(f.Value.Omitted, fact)
+		return f.Value.Import != counting[own].Value.Import && spoken
 	})
 }
 

@@ -35,12 +35,17 @@ type ListedRow struct {
 	Details []residentlist.Detail `json:"details,omitempty"`
 	Items   []Item                `json:"items,omitempty"`
 
-	Protected bool `json:"protected,omitzero"` // see ImportedRow
+	// See ImportedRow.
+	Omitted   []summary.Fact `json:"omitted,omitempty"`
+	Protected bool           `json:"protected,omitzero"`
 }
 
 func (row *ListedRow) check() error {
 	if len(row.Items) > maxItems {
 		return protocol.Refuse("too-many", "一次最多登记 %d 项", maxItems)
+	}
+	if slices.ContainsFunc(row.Omitted, func(f summary.Fact) bool { return !slices.Contains(replaceableFacts, f) }) {
+		return protocol.Refuse("bad-input", "填写的内容看不懂，请检查后重试")
 	}
 	for _, item := range row.Items {
 		if !slices.Contains(historyFacts, item.Fact) {
