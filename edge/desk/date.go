@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/codec/normal"
 )
 
 // Clock is the part of clock.Watch with which staff confirm the date.
@@ -33,15 +34,15 @@ func (d *Desk) confirmDate(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, back, http.StatusSeeOther)
 		return
 	}
-	refusal := identity.ImpossibleDate().Offer(identity.DatePath + "?back=" + url.QueryEscape(back))
+	again := identity.DatePath + "?back=" + url.QueryEscape(back)
 	shown := d.Now()
 	now, err := statedTime(r.PostForm, shown)
 	if err != nil {
-		d.Refuse(w, r, refusal)
+		d.Refuse(w, r, identity.UnreadableDate().Offer(again))
 		return
 	}
 	if !d.config.Clock.Confirm(now) {
-		d.Refuse(w, r, refusal)
+		d.Refuse(w, r, identity.ImpossibleDate().Offer(again))
 		return
 	}
 	d.Log.Info("staff confirmed the date", "staff", string(who.ID), "correction", now.Sub(shown))
@@ -52,5 +53,5 @@ func statedTime(form url.Values, shown time.Time) (time.Time, error) {
 	if !form.Has("time") {
 		return shown, nil
 	}
-	return time.ParseInLocation("2006-01-02T15:04", form.Get("time"), care.Zone)
+	return normal.Time(form.Get("time"), care.Zone)
 }

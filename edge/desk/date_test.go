@@ -34,7 +34,7 @@ func TestTheFirstSignInAfterALongGapConfirmsTheDate(t *testing.T) {
 			fits(t, tab)
 			picture(t, tab, "date")
 			state := func(ago time.Duration) string {
-				return `type('f-time', '` + time.Now().Add(-ago).In(care.Zone).Format("2006-01-02T15:04") + `');
+				return `type('f-time', '` + time.Now().Add(-ago).In(care.Zone).Format("2006-01-02 15:04") + `');
 					document.querySelector('form:has(#f-time) button').click()`
 			}
 			has(t, "an impossible date", leads(t, tab, state(20*day)), "请核对年、月、日")

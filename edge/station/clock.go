@@ -75,7 +75,11 @@ func (s *Station) onSiteTime(at time.Time) time.Time {
 
 // clockWarning is the desk's warning in zh-CN, or empty.
 func (s *Station) clockWarning() string {
-	if state := s.clock.State(); !state.Suspect && !state.Unconfirmed {
+	switch state := s.clock.State(); {
+	case state.Suspect:
+	case state.Unconfirmed:
+		return web.DateUnconfirmed
+	default:
 		return ""
 	}
 	if _, unchecked := s.clock.Reading(); unchecked {

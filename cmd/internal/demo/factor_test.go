@@ -106,6 +106,9 @@ func TestTheFactorIsEnrolledAndGivenInABrowser(t *testing.T) {
 	send("/identity/enter", "login=county1", "password=Demo-pass-1")
 	send("/do/identity.set-password", "secret.text="+ownPassword, "secret.again="+ownPassword)
 	check("enrolment-code", identity.FactorPath)
+	if drafted := eval(`String(!!document.querySelector('[name=_draft]'))`); drafted != "false" {
+		t.Error("the code is saved as a draft, whose answer can bring back the session that enrolling ends")
+	}
 	send("/do/identity.begin-factor", "enrolment="+outsider.DemoEnrolmentCode)
 	check("enrol", identity.FactorPath)
 	if err := outsider.PassFactorInTab("", eval, follow); err != nil {

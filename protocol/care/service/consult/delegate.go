@@ -165,25 +165,28 @@ func (c *Case) speaksPastPatient(r protocol.Reader, who care.Actor) (bool, error
 	return hasProtectedRecords(r, c.Person)
 }
 
-// needPatientToSpeak guards a doctor's message or call.
+// needPatientToSpeak guards a doctor's message, call or advice.
 func (c *Case) needPatientToSpeak(d *care.Deed) error {
 	past, err := c.speaksPastPatient(d, d.Actor)
 	if err != nil {
 		return err
 	}
 	if past {
-		return protocol.Refuse("patient-needed", "患者有特别保护的资料。本人在场以后，才能发消息或通话").Offer(c.Path())
+		return protocol.Refuse("patient-needed", "患者有特别保护的资料。本人在场以后，才能发消息、通话或写意见").Offer(c.Path())
 	}
 	return nil
 }
 
 // needPresence keeps the doctor from writing the note, and so from prescribing, and from completing the case.
-func (c *Case) needPresence(r protocol.Reader) error {
-	awaits, err := c.awaitsPatient(r)
+func (c *Case) needPresence(d *care.Deed) error {
+	awaits, err := c.awaitsPatient(d)
+	if err != nil {
+		return err
+	}
 	if awaits {
 		return protocol.Refuse("patient-absent", "已要求患者本人在场，尚未确认。请先确认本人在场，或终止并转线下").Offer(c.Path())
 	}
-	return err
+	return c.needPatientToSpeak(d)
 }
 
 type presenceInput struct {

@@ -160,6 +160,8 @@ func TestDelegateNeverMeetsProtectedRecords(t *testing.T) {
 	r.county.Refused("special", son, "consult.renew", r.basedOn("consult-document/"+secret))
 	id := r.accept(r.pay(r.do(r.county, son, "consult.renew", r.basedOn("consult-document/"+r.document))))
 	r.county.Refused("patient-needed", doctor, "consult.send", form{"case": id, "text": "那个药还在按时吃吗"})
+	r.county.Refused("patient-needed", doctor, "consult.note", conclusion(id))
+	r.county.Refused("patient-needed", doctor, "consult.close", conclusion(id))
 	if !r.page(r.county, doctor, id).Relative.NeedsPatient || r.page(r.county, son, id).Relative.NeedsPatient {
 		t.Error("want the doctor, and only the doctor, told that the patient must take part")
 	}

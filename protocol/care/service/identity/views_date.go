@@ -16,6 +16,11 @@ type DatePage struct {
 	Back  string
 }
 
+// UnreadableDate refuses what is no date with a time.
+func UnreadableDate() *protocol.Refusal {
+	return protocol.Refuse("date-unreadable", "请按“年-月-日 时:分”填写").OnField("time")
+}
+
 // ImpossibleDate refuses a time that the station cannot have now.
 func ImpossibleDate() *protocol.Refusal {
 	return protocol.Refuse("date-impossible", "这个时间早于本站上次运行的时间，或晚得太多。请核对年、月、日").OnField("time")

@@ -62,7 +62,14 @@ func factorForm() care.View {
 			out.Notice = screen.Notice{Kind: screen.Good, Title: "动态口令已开通", Text: "换手机前，请先在新手机上重新开通。手机和纸上的备用口令都丢了，请找安全管理员。"}
 			out.Begin = "换一部手机，重新开通"
 		} else {
-			out.Code = &screen.Field{Name: "enrolment", Label: "开通码", Hint: "12 位数字，向安全管理员索取", Width: 16, MaxLength: 20}
+			out.Code = &screen.Field{
+				Name:         "enrolment",
+				Label:        "开通码",
+				Hint:         "12 位数字，向安全管理员索取",
+				Width:        16,
+				MaxLength:    20,
+				Autocomplete: "one-time-code", // so that no draft keeps it
+			}
 		}
 		if c.Factor.Next == "" {
 			return out, nil

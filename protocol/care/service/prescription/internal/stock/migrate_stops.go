@@ -15,7 +15,7 @@ import (
 // pharmacist knows whether one was a recall, which must reach the other pharmacies and the patients.
 var LocalStops = care.UpgradePass{
 	Name:    "prescription.local-stops",
-	Effect:  "An old stop of a batch holds in one pharmacy only. Have a pharmacist press 停售这一批 again, or lift the stop",
+	Effect:  "An old stop of a batch holds in one pharmacy only. Have a pharmacist stop the batch again, or lift the stop",
 	Pending: pendingLocalStops,
 	Awaited: true,
 }
