@@ -99,6 +99,16 @@ func TestADoctorCallsARelativeOnlyWithAPatientWhoHasProtectedRecords(t *testing.
 	f.do(f.county, doctor, "consult.call-join", join)
 }
 
+func TestADoctorAdvisesARelativeOnlyWithAPatientWhoHasProtectedRecords(t *testing.T) {
+	f := newRenewal(t, renewalDocumented)
+	f.hospitalSends("2", consult.HospitalDocument{Person: patient.ID, Diagnosis: "精神分裂症", Code: "F20"})
+	id := f.accept(f.pay(f.do(f.county, f.son(care.ErrandConsult), "consult.ask", request(nil))))
+	f.county.Refused("patient-needed", doctor, "consult.note", conclusion(id))
+	f.county.Refused("patient-needed", doctor, "consult.close", conclusion(id))
+	f.do(f.county, patient, "consult.send", form{"case": id, "text": "我是本人，我在"})
+	f.do(f.county, doctor, "consult.note", conclusion(id))
+}
+
 func TestTheDraftNoteSaysThatARelativeReported(t *testing.T) {
 	f := setUp(t)
 	id := f.accept(f.pay(f.do(f.county, f.son(care.ErrandConsult), "consult.ask", request(nil))))
@@ -160,8 +170,6 @@ func TestDelegateNeverMeetsProtectedRecords(t *testing.T) {
 	r.county.Refused("special", son, "consult.renew", r.basedOn("consult-document/"+secret))
 	id := r.accept(r.pay(r.do(r.county, son, "consult.renew", r.basedOn("consult-document/"+r.document))))
 	r.county.Refused("patient-needed", doctor, "consult.send", form{"case": id, "text": "那个药还在按时吃吗"})
-	r.county.Refused("patient-needed", doctor, "consult.note", conclusion(id))
-	r.county.Refused("patient-needed", doctor, "consult.close", conclusion(id))
 	if !r.page(r.county, doctor, id).Relative.NeedsPatient || r.page(r.county, son, id).Relative.NeedsPatient {
 		t.Error("want the doctor, and only the doctor, told that the patient must take part")
 	}
