@@ -141,14 +141,15 @@ func notices(m *hl7.Message, event string) ([]deed, error) {
 	if len(all) == 0 {
 		return nil, nil
 	}
-	if unidentified != nil {
-		return nil, notRegistered
-	}
-	return []deed{{name: consult.ReceiveDocument, input: &consult.IncomingDocument{
+	in := &consult.IncomingDocument{
 		Number:   all[0].Number,
 		IDNumber: patient.Document.Number,
 		Name:     nameOf(pid),
 		Content:  all[0].Content,
 		Further:  all[1:],
-	}}}, nil
+	}
+	if unidentified != nil {
+		return nil, noticeOfNobody(in)
+	}
+	return []deed{{name: consult.ReceiveDocument, input: in}}, nil
 }

@@ -74,3 +74,24 @@ func allergyNotices(m *hl7.Message) (out []allergyNotice) {
 	slices.SortStableFunc(out, func(a, b allergyNotice) int { return rank(a) - rank(b) })
 	return out
 }
+
+// allergiesByPatient reads the AL1 and IAM segments of any message as those of an ADT. Each belongs to the PID before it.
+func allergiesByPatient(m *hl7.Message) (out []deed, err error) {
+	var header []hl7.Segment
+	patients := [][]hl7.Segment{nil} // what precedes the first PID names nobody
+	for _, s := range m.Segments {
+		switch last := len(patients) - 1; s.Name {
+		case "MSH", "EVN":
+			header = append(header, s)
+		case "PID":
+			patients = append(patients, []hl7.Segment{s})
+		case "AL1", "IAM":
+			patients[last] = append(patients[last], s)
+		}
+	}
+	for _, own := range patients {
+		deeds, unidentified := notices(&hl7.Message{Segments: slices.Concat(header, own)}, "A60")
+		out, err = append(out, deeds...), gravest(err, unidentified)
+	}
+	return out, err
+}

@@ -107,18 +107,18 @@ func (in *Inbox) act(ctx context.Context, m *hl7.Message, p *profile.Profile, ke
 	defer done()
 	deeds, err := in.readFrom(reading, m, p)
 	var f *fault
-	if err != nil && !errors.As(err, &f) && !errors.Is(err, notRegistered) {
+	if err != nil && !errors.As(err, &f) && !isOfNobody(err) {
 		return err
 	}
-	if f != nil && len(deeds) == 0 {
+	if f != nil && len(deeds) == 0 && !isOfNobody(err) {
 		deeds = wholeRefusal(m, f)
 	}
-	return cmp.Or(in.run(ctx, m, deeds, key), err, unreadSegments(m, deeds))
+	return gravest(in.run(ctx, m, deeds, key), err, unreadSegments(m, deeds))
 }
 
 // run commits the actions of a message. It goes on after one that is refused, and returns the first such fault.
 func (in *Inbox) run(ctx context.Context, m *hl7.Message, deeds []deed, message string) (first error) {
-	var remark error
+	var ofNobody error
 	for n := 0; n < len(deeds); n++ {
 		d := deeds[n]
 		err := in.do(ctx, d, keyOf("in:", []byte(message), []byte(d.name), binaryOf(uint64(n))))
@@ -126,8 +126,8 @@ func (in *Inbox) run(ctx context.Context, m *hl7.Message, deeds []deed, message 
 		if err == nil {
 			continue
 		}
-		if errors.Is(err, notRegistered) {
-			remark = err
+		if isOfNobody(err) {
+			ofNobody = gravest(ofNobody, err)
 			continue
 		}
 		if !errors.As(err, &f) {
@@ -140,7 +140,7 @@ func (in *Inbox) run(ctx context.Context, m *hl7.Message, deeds []deed, message 
 		}
 		first = cmp.Or(first, err)
 	}
-	return cmp.Or(first, remark)
+	return cmp.Or(first, ofNobody)
 }
 
 func faultOf(r *protocol.Refusal) *fault {
@@ -155,6 +155,19 @@ func (in *Inbox) readFrom(ctx context.Context, m *hl7.Message, p *profile.Profil
 	case processing != "" && processing != "P":
 		return nil, wrong(hl7.UnsupportedProcessingID, "MSH", 11, "这里只收正式消息（MSH-11 为 P），测试消息不保存")
 	}
+	deeds, err := in.readByType(ctx, m, p)
+	if err != nil && len(deeds) == 0 {
+		return nil, err
+	}
+	readsAllergies := func(d deed) bool { return slices.Contains(d.segmentsRead(), "AL1") }
+	if slices.ContainsFunc(deeds, readsAllergies) {
+		return deeds, err
+	}
+	allergies, unidentified := allergiesByPatient(m)
+	return append(deeds, allergies...), gravest(err, unidentified)
+}
+
+func (in *Inbox) readByType(ctx context.Context, m *hl7.Message, p *profile.Profile) ([]deed, error) {
 	switch kind, event := m.Type(); kind {
 	case "SIU":
 		return in.scheduling(ctx, m, p)
@@ -217,7 +230,7 @@ func (in *Inbox) do(ctx context.Context, d deed, key string) error {
 	case refused && refusal.Code == d.fine:
 		return nil
 	case refused && refusal.Code == consult.CodePatientUnknown && isNotice(d):
-		return notRegistered
+		return noticeOfNobody(d.input.(*consult.IncomingDocument))
 	case refused && refusal.Words == "": // of an earlier try, which kept the code alone
 		return wrong(hl7.DataType, "", 0, "县里不接受这条消息（"+string(refusal.Code)+"）")
 	case refused:

@@ -147,10 +147,11 @@ func TestHeldResultWarnsButStandsInForNone(t *testing.T) {
 func TestAcknowledgementNamesWhatWasNotFiled(t *testing.T) {
 	v, reported := factVillage(t)
 	for _, c := range []struct{ message, code, words string }{
-		{strings.Replace(adtFor("张试用", "01", anaphylaxis), wang, zhang, 1), "AA", string(notRegistered)},
-		{strings.Replace(adtFor("王样例", "02", anaphylaxis), wang+"^^^MPS^NI", "77^^^HIS^MR", 1), "AA", string(notRegistered)},
+		{strings.Replace(adtFor("张试用", "01", anaphylaxis), wang, zhang, 1), "AE", "过敏没有保存"},
+		{strings.Replace(adtFor("张试用", "04", "AL1|1||NKDA\r"), wang, zhang, 1), "AA", string(notRegistered)},
+		{strings.Replace(adtFor("张试用", "05", "DG1|1||^胃炎|||F\r"), wang, zhang, 1), "AA", string(notRegistered)},
+		{strings.Replace(adtFor("王样例", "02", anaphylaxis), wang+"^^^MPS^NI", "77^^^HIS^MR", 1), "AE", "过敏没有保存"},
 		{adtFor("王样例", "03", renalFailure), "AA", "OBX"},
-		{oruFor("王样例", "AL1|1||^青霉素\rOBX|1|ST|^外观||清||||||F\r"), "AA", "AL1"},
 		{mdm("|DS|", "|C0002|") + "ORC|DC\rRXE||^华法林\r", "AA", "RXE"},
 		{mdm("D1", "D2", "M1", "M2") + "OBX|2|ED|^原件||^AP^PDF^Base64^JVBERi0=\r", "AE", "附件没有保存"},
 	} {
@@ -161,6 +162,32 @@ func TestAcknowledgementNamesWhatWasNotFiled(t *testing.T) {
 	}
 	v.Settle()
 	reported("高血压")
+}
+
+func TestAllergyOfNobodyIsRefusedWithoutATask(t *testing.T) {
+	v, _ := factVillage(t)
+	v.send("AE", strings.Replace(adtFor("张试用", "01", anaphylaxis), wang, zhang, 1))
+	v.send("AE", strings.Replace(adtFor("王样例", "02", anaphylaxis), wang+"^^^MPS^NI", "77^^^HIS^MR", 1))
+	v.County().Look(func(r protocol.Reader) error {
+		for _, role := range care.Staff {
+			open, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}})
+			if err != nil {
+				return err
+			}
+			if len(open) > 0 {
+				t.Errorf("the %s has %+v", role, open[0].Value)
+			}
+		}
+		return nil
+	})
+}
+
+func TestAllergyInAReportBelongsToThePatientBeforeIt(t *testing.T) {
+	v, reported := factVillage(t)
+	const clear = "OBX|1|ST|^外观||清||||||F\r"
+	_, stranger, _ := strings.Cut(oruFor("张试用", "AL1|1||^磺胺\r"+clear), "\r")
+	v.send("AE", oruFor("王样例", "AL1|1||^青霉素\r"+clear)+strings.NewReplacer(wang, zhang, "|L1|", "|L2|").Replace(stranger))
+	reported("青霉素")
 }
 
 func TestHeldItemsInABrowser(t *testing.T) {

@@ -1,6 +1,8 @@
 package hospital
 
 import (
+	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
@@ -16,6 +18,33 @@ type notFiled string
 func (n notFiled) Error() string { return "message accepted in part" }
 
 const notRegistered notFiled = "未归档：病人编号或证件号不是县里的居民，过敏和诊断没有保存"
+
+// errAllergyOfNobody is AE, since the sender must not take an allergy for delivered. Unlike other faults it opens no
+// task: most of a hospital's patients are not the county's.
+var errAllergyOfNobody error = wrong(hl7.UnknownKey, "PID", 3, "县里没有登记这位居民，或病人编号与证件号不符，过敏没有保存")
+
+// noticeOfNobody is the answer to a notice whose identifiers name no one resident.
+func noticeOfNobody(in *consult.IncomingDocument) error {
+	statesAllergy := func(n consult.NumberedDocument) bool { return n.Content.StatesAllergy() }
+	if in.Content.StatesAllergy() || slices.ContainsFunc(in.Further, statesAllergy) {
+		return errAllergyOfNobody
+	}
+	return notRegistered
+}
+
+func isOfNobody(err error) bool {
+	return errors.Is(err, notRegistered) || errors.Is(err, errAllergyOfNobody)
+}
+
+// gravest is the first error that is more than a remark, or else the first remark.
+func gravest(errs ...error) error {
+	for _, err := range errs {
+		if err != nil && !errors.As(err, new(notFiled)) {
+			return err
+		}
+	}
+	return cmp.Or(errs...)
+}
 
 func (n notFiled) addTo(answers []*hl7.Message) []*hl7.Message {
 	for _, a := range answers {

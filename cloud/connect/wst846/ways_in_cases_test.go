@@ -30,8 +30,13 @@ var ways = []way{
 		stop:     "refused refused refused",
 	}},
 	{"HL7 ORU", []string{"ORU", "OUL", "report", "report-held"}, (*clinic).oru, map[item]string{
-		allergy:  "refused refused refused",
+		allergy:  "filed held refused",
 		critical: "filed held waiting",
+		stop:     "refused refused refused",
+	}},
+	{"HL7 order status", []string{"ORM", "OML", "OMG"}, (*clinic).orderStatus, map[item]string{
+		allergy:  "filed held refused",
+		critical: "refused refused refused",
 		stop:     "refused refused refused",
 	}},
 	{"HL7 MDM", []string{"MDM", "consult-document"}, (*clinic).mdm, map[item]string{
@@ -56,7 +61,7 @@ var ways = []way{
 	}},
 	{"home visit", []string{string(homevisit.KindHeld)}, (*clinic).homeVisit, map[item]string{
 		allergy:  "filed held held",
-		critical: "filed waiting waiting", // a vital sign rings at once, and is no part of the summary
+		critical: "filed waiting waiting", // a vital sign rings at once and counts in the checks, but not in the summary
 		stop:     "no: the phone's forms record medicines, and stop none",
 	}},
 	{"paper result", nil, (*clinic).paper, map[item]string{
@@ -147,21 +152,33 @@ var segments = map[item]string{
 	stop:     "ORC|DC\rRXE||^华法林\r",
 }
 
-func (c *clinic) hl7(kind string, who identity, body string) (cause string) {
+// hl7 gives the words of the acknowledgement. Few senders read those of an AA, so they are no refusal of an allergy.
+func (c *clinic) hl7(kind string, what item, who identity, body string) (cause string) {
 	message := header(kind) + "EVN||20300107090000\rPID|1||" + who.number + "^^^MPS^NI||" + who.name + "\r" + body
-	return c.inbox.Hear(c.t.Context(), []byte(message))[0].First("MSA").Text(3)
+	msa := c.inbox.Hear(c.t.Context(), []byte(message))[0].First("MSA")
+	if what == allergy && msa.Text(1) == "AA" {
+		return ""
+	}
+	return msa.Text(3)
 }
 
-func (c *clinic) adt(what item, who identity) string { return c.hl7("ADT^A60", who, segments[what]) }
+func (c *clinic) adt(what item, who identity) string {
+	return c.hl7("ADT^A60", what, who, segments[what])
+}
 
 func (c *clinic) oru(what item, who identity) string {
 	const request = "OBR|1||L1|K^血钾|||203001070700|||||||||||||||203001070850||LAB|F|||||||0312\r"
-	return c.hl7("ORU^R01", who, request+"OBX|2|ST|^外观||清||||||F\r"+segments[what])
+	return c.hl7("ORU^R01", what, who, request+"OBX|2|ST|^外观||清||||||F\r"+segments[what])
+}
+
+// orderStatus is about an order of the hospital's own.
+func (c *clinic) orderStatus(what item, who identity) string {
+	return c.hl7("ORM^O01", what, who, "ORC|SC|H77|||IP\r"+segments[what])
 }
 
 func (c *clinic) mdm(what item, who identity) string {
 	kind := map[item]string{allergy: "DS", critical: "C0007", stop: "DS"}[what]
-	return c.hl7("MDM^T02", who, "TXA|1|"+kind+"|TX|20300107||||||||D1|||||AU\rOBX|2|TX|^小结||好转||||||F\r"+segments[what])
+	return c.hl7("MDM^T02", what, who, "TXA|1|"+kind+"|TX|20300107||||||||D1|||||AU\rOBX|2|TX|^小结||好转||||||F\r"+segments[what])
 }
 
 func (c *clinic) cda(what item, who identity) string {

@@ -52,7 +52,7 @@ type way struct {
 
 // notWays are the sources that bring in no item from outside, each with the reason.
 var notWays = map[string]string{
-	"SIU ORM OML OMG": "bookings and the status of orders; the answer names any clinical segment as not filed",
+	"SIU": "bookings; its clinical segments are treated as those of an order's status",
 	"PRPA_IN201311UV PRPA_IN201314UV PRPA_IN201304UV":                                 "a patient's details",
 	"PRSC_IN030101UV PRSC_IN030102UV PRPA_IN410001UV PRPA_IN410002UV POLB_IN224000UV": "bookings and the status of orders",
 	"visit-note allergy-review problem-status allergies skin-test taking pregnancy resident chronic-enrolment": "staff " +

@@ -110,6 +110,14 @@ var heldFiler = helddoc.Filer{
 	},
 }
 
+// StatesAllergy reports whether a coded fact is an allergy, and no denial such as NKDA.
+func (d *HospitalDocument) StatesAllergy() bool {
+	holds := func(s summary.Statement) bool { return s.Holds() }
+	return slices.ContainsFunc(d.Facts, func(f HospitalFact) bool {
+		return f.Fact == summary.Allergy && slices.ContainsFunc(prose.StatedAllergies(f.Name), holds)
+	})
+}
+
 var factHeadings = map[summary.Fact]string{summary.Allergy: "过敏：", summary.Condition: "诊断：", summary.Medicine: "用药："}
 
 func heldLines(content string) (out []helddoc.Line, _ error) {
