@@ -231,7 +231,10 @@ func (e *Engine) checkAndRun(a *Action, raw protocol.Tx, who protocol.Actor, in 
 	if err := a.run(&Deed{Tx: guardedTx{tx, g}, Actor: who, engine: e, action: a.Name, at: in.at}, in.sent); err != nil {
 		return filter.explain(who, err)
 	}
-	return g.checkWritten()
+	if err := g.checkWritten(); err != nil {
+		return err
+	}
+	return g.checkRegisteredNames(a.Lane)
 }
 
 // mayEnter is the first question at the door: may somebody in this role do it,

@@ -145,9 +145,6 @@ func stateAll(d *care.Deed, person care.ID, stated []summary.Statement) error {
 	if len(stated) > maxStated {
 		return protocol.Refuse("too-many", "一次最多登记 %d 项", maxStated)
 	}
-	if err := needRegisteredName(d, person); err != nil {
-		return err
-	}
 	for _, s := range stated {
 		s.Person = person
 		if _, err := chart.RecordStatement(d, s); err != nil {

@@ -62,9 +62,6 @@ func (in writeInput) save(d *care.Deed, id care.ID) error {
 	if !there {
 		return protocol.Refuse("no-such-person", "没有找到这位居民，请先登记").Offer("/identity/register")
 	}
-	if err := needRegisteredName(d, in.Person); err != nil {
-		return err
-	}
 	n := Note{Person: in.Person, Site: d.Site(), By: d.Actor.ID, At: d.Now(), Words: in.trimmed()}
 	n.Ticked, n.ClockSuspect = in.ticked(), clockIsOff(d)
 	var draft Draft

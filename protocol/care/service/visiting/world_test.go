@@ -95,6 +95,10 @@ func (w *villages) sync() {
 }
 
 func (w *villages) register(at *caretest.Site, doctor care.Actor) care.ID {
+	return w.registerAs(at, doctor, card.Name)
+}
+
+func (w *villages) registerAs(at *caretest.Site, doctor care.Actor, name string) care.ID {
 	var chosen []string
 	at.Look(func(r protocol.Reader) error {
 		for _, purpose := range []care.ID{"basic", "health"} {
@@ -104,7 +108,7 @@ func (w *villages) register(at *caretest.Site, doctor care.Actor) care.ID {
 		}
 		return nil
 	})
-	return at.Do(doctor, "identity.register", form{"name": card.Name, "number": card.Number, "chosen": chosen}).About.ID
+	return at.Do(doctor, "identity.register", form{"name": name, "number": card.Number, "chosen": chosen}).About.ID
 }
 
 func (w *villages) submit(at *caretest.Site, who care.Actor, name protocol.ActionName, fields string) care.ID {
