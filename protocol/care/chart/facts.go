@@ -33,7 +33,21 @@ type PatientFacts struct {
 	Bilirubin  Measurement // total, µmol/L
 	Platelets  Measurement // 10⁹/L
 
-	Vitals map[clinical.Vital]VitalSign // the latest of the last 24 hours
+	Vitals map[clinical.Vital]VitalSign // the latest within VitalsValidity
+
+	// HeldVitals are all those of held items within VitalsValidity. They may raise an alert, and never prevent one.
+	HeldVitals map[clinical.Vital][]VitalSign
+}
+
+// VitalsValidity is how long a vital sign counts in the checks.
+const VitalsValidity = 24 * time.Hour
+
+// AddHeldVital adds to HeldVitals.
+func (f *PatientFacts) AddHeldVital(v clinical.Vital, sign VitalSign) {
+	if f.HeldVitals == nil {
+		f.HeldVitals = map[clinical.Vital][]VitalSign{}
+	}
+	f.HeldVitals[v] = append(f.HeldVitals[v], sign)
 }
 
 // VitalSign is a reading in a unit of clinical.AssessVital.

@@ -19,6 +19,11 @@ type FactReader func(r protocol.Reader, person care.ID, facts *PatientFacts) err
 
 func (FactReader) IsContribution() {}
 
+// HeldFactReader is a FactReader of held items, which FiledFactsOf leaves out.
+type HeldFactReader FactReader
+
+func (HeldFactReader) IsContribution() {}
+
 // establishedDays is how long after its last day a dose still counts as the patient's own.
 const establishedDays = 180
 
@@ -38,8 +43,12 @@ func FiledFactsOf(r protocol.Reader, roster []care.Service, person care.ID) (Pat
 
 func gatherFacts(r protocol.Reader, roster []care.Service, person care.ID, held bool) (f PatientFacts, err error) {
 	summaryOf, allergiesOf := SummaryOf, FiledAllergies
+	readers := care.Contributions[FactReader](roster)
 	if held {
 		summaryOf, allergiesOf = CheckedSummary, UnmaskedAllergies
+		for _, add := range care.Contributions[HeldFactReader](roster) {
+			readers = append(readers, FactReader(add))
+		}
 	}
 	r = care.NewSummaryReader(r)
 	if f.Summary, err = summaryOf(r, person); err != nil {
@@ -48,7 +57,7 @@ func gatherFacts(r protocol.Reader, roster []care.Service, person care.ID, held 
 	if err := f.addSummary(r, person); err != nil {
 		return PatientFacts{}, err
 	}
-	for _, add := range care.Contributions[FactReader](roster) {
+	for _, add := range readers {
 		if err := add(r, person, &f); err != nil {
 			return PatientFacts{}, fmt.Errorf("gather patient facts: %w", err)
 		}

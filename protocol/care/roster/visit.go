@@ -52,6 +52,7 @@ func visitPorts() visit.Ports {
 		NoteForm: record.VisitFields,
 		Note:     record.VisitNote,
 		Warning:  record.NoteWarning,
+		Held:     record.HeldTable,
 		Readings: exam.TodaysReadings,
 		Orders: func(l *care.Look, person, note care.ID) (visit.Orders, error) {
 			return prescription.VisitForm(l, medicine.Judge, person, note)

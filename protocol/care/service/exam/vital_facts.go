@@ -1,17 +1,15 @@
 package exam
 
 import (
-	"time"
-
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/clinical"
 )
 
-// vitalFacts is chart.FactReader: the latest vital signs of the last 24 hours.
+// vitalFacts is chart.FactReader: the latest vital signs.
 func vitalFacts(r protocol.Reader, person care.ID, f *chart.PatientFacts) error {
-	values, err := latestValues(r, person, r.Now().Add(-24*time.Hour))
+	values, err := latestValues(r, person, r.Now().Add(-chart.VitalsValidity))
 	f.Vitals = map[clinical.Vital]chart.VitalSign{}
 	for sign, v := range values {
 		f.Vitals[sign] = chart.VitalSign{Quantity: v.Quantity, Source: care.FactSource{Ref: Ref(v.observation), At: v.at}}

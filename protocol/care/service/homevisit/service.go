@@ -78,6 +78,7 @@ func Service(ports Ports) care.Service {
 		Contributes: []care.Contribution{
 			heldTaskType(ports.FiledKinds),
 			dangerTask,
+			chart.HeldFactReader(heldVitals),
 			care.TaskCloser{Action: fileAction, Reasons: ports.AlarmReasons},
 			consentForms[0].Form,
 			consentForms[1].Form,

@@ -38,17 +38,22 @@ func (h *hearing) readCriticalValues() {
 	if h.Pregnant {
 		patient.Pregnant = clinical.Yes
 	}
-	h.criticalResults = map[string]*summary.Statement{}
+	h.criticalResults, h.heldDiseases = map[string]*summary.Statement{}, map[string]care.FactSource{}
 	for _, c := range h.criticalValues {
 		if _, diagnosed := h.diseases[c.disease]; diagnosed {
 			continue
 		}
 		recent := func(s care.FactSource) bool { return s.At.IsZero() || !s.At.Before(h.now.AddDate(0, 0, -c.days)) }
 		vital := clinical.Vital(c.key)
-		sign, measured := h.Facts.Vitals[vital]
-		if measured && recent(sign.Source) && clinical.AssessVital(vital, sign.Quantity, patient).Assessment == c.grade {
+		critical := func(sign chart.VitalSign) bool {
+			return recent(sign.Source) && clinical.AssessVital(vital, sign.Quantity, patient).Assessment == c.grade
+		}
+		if sign, measured := h.Facts.Vitals[vital]; measured && critical(sign) {
 			h.diseases[c.disease] = sign.Source
 			continue
+		}
+		if at := slices.IndexFunc(h.Facts.HeldVitals[vital], critical); at >= 0 {
+			h.heldDiseases[c.disease] = h.Facts.HeldVitals[vital][at].Source
 		}
 		results := h.Facts.Summary.CriticalResults
 		at := slices.IndexFunc(results, func(e summary.Entry) bool {

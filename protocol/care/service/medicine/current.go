@@ -117,7 +117,11 @@ func (h *hearing) addOutside(orders map[care.ID]*summary.Statement) {
 		if h.sets["@topical-name"].hasProduct(&d) {
 			d.Routes = []string{"699"}
 		}
-		if len(d.substances) == 0 {
+		switch {
+		case len(d.substances) > 0:
+		case d.order != nil && d.order.Held:
+			h.unchecked("taking-unchecked", "有一种待核实的药品系统不能识别，相互作用未核对", &d)
+		default:
 			h.unchecked("taking-unchecked", "有一种正在用的目录外药品系统不能识别，相互作用未核对", &d)
 		}
 		h.drugs = append(h.drugs, d)

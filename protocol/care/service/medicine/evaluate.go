@@ -173,6 +173,9 @@ func (h *hearing) readSigns() {
 func (h *hearing) diagnosed(t *term) (source care.FactSource, found bool) {
 	if t.kind == "disease" {
 		source, found = h.diseases[t.value]
+		if !found && !t.not { // a held reading may raise an alert, and never prevents one
+			source, found = h.heldDiseases[t.value]
+		}
 		return source, found
 	}
 	i := slices.IndexFunc(h.Facts.Problems, func(p chart.Problem) bool { return t.icd.Contains(p.Code) })

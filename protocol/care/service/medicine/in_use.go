@@ -18,7 +18,8 @@ func JudgeInUse(r protocol.Reader, c chart.Course, orders []*patient.Statement) 
 		return nil, err
 	}
 	c.Facts.Narratives = nil // they are slow to read, and count only when a doctor prescribes
-	c.Facts.Vitals = nil     // a critical reading has its own alarm
+	// A critical reading has its own alarm.
+	c.Facts.Vitals, c.Facts.HeldVitals = nil, nil
 	h := hearing{aid: a.compiled, Course: c, now: r.Now().In(care.Zone), established: c.Facts.Established}
 	h.months, h.days = ageAt(c.Birth, h.now)
 	for i, o := range orders {

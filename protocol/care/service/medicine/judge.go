@@ -93,6 +93,7 @@ type hearing struct {
 	otherFluids float64 // ml a day, of Course.Infusions
 
 	criticalResults map[string]*summary.Statement // by the disease that each stands for
+	heldDiseases    map[string]care.FactSource    // those that a held vital sign stands for
 }
 
 // ageAt returns completed months and days, or -1 for both.

@@ -86,7 +86,16 @@ func carriedHistory(r protocol.Reader, person care.ID) (out Words, _ error) {
 			wrong = append(wrong, c.Passage)
 		}
 	}
-	return Words{Allergies: allergyText(&s), Past: prose.WithoutPast(past, wrong)}, nil
+	out.Past = prose.WithoutPast(past, wrong)
+	held, err := chart.HeldStatements(r, person, summary.Allergy)
+	if err != nil {
+		return out, err
+	}
+	if len(held) > 0 { // as under any open report, an earlier denial is not repeated
+		s.AllergyAnswers = nil
+	}
+	out.Allergies = allergyText(&s)
+	return out, nil
 }
 
 // pastText is the past history as the doctors last worded it. It looks no further back than a protected note.

@@ -19,30 +19,52 @@ var heldFactLabels = map[summary.Fact]string{
 	summary.Result:    "检验结果",
 }
 
-// addHeld lists what held items say. The summary has no decision about them: a link leads to where they are filed.
-func (p *summaryPage) addHeld(l *care.Look) error {
-	held, err := chart.HeldStatements(l, p.Person, summary.Facts...)
+// heldItems is what held items say. Nothing is decided about them here: a link leads to where they are filed.
+type heldItems struct {
+	table    screen.Table
+	allergy  bool // one of them is an allergy, shown or not
+	withheld bool
+}
+
+func readHeldItems(l *care.Look, person care.ID) (out heldItems, _ error) {
+	held, err := chart.HeldStatements(l, person, summary.Facts...)
 	if err != nil {
-		return err
+		return out, err
 	}
-	p.Held = screen.Table{
+	out.table = screen.Table{
 		Caption: "待核实：尚未归档，用药审核已计入",
 		Columns: []screen.Column{{Label: "类别"}, {Label: "内容"}, {Label: "状态"}, {Label: "记录日期"}, {Label: "操作", Hidden: true}},
 	}
 	for i := range held {
 		s := &held[i]
-		shown, err := care.MayShowStatement(l, p.Person, s)
+		shown, err := care.MayShowStatement(l, person, s)
 		if err != nil {
-			return err
+			return out, err
 		}
-		if s.Fact == summary.Allergy {
-			p.Allergies.Empty.Title, p.NoAllergy = "有待核实的过敏记录", nil
-		}
+		out.allergy = out.allergy || s.Fact == summary.Allergy
 		if shown {
-			p.Held.Rows = append(p.Held.Rows, heldRow(s))
+			out.table.Rows = append(out.table.Rows, heldRow(s))
 		} else {
-			p.Withheld = true
+			out.withheld = true
 		}
+	}
+	return out, nil
+}
+
+// HeldTable is the summary's table of held items, for a new visit. The caller checks consent.
+func HeldTable(l *care.Look, person care.ID) (screen.Table, error) {
+	held, err := readHeldItems(l, person)
+	return held.table, err
+}
+
+func (p *summaryPage) addHeld(l *care.Look) error {
+	held, err := readHeldItems(l, p.Person)
+	if err != nil {
+		return err
+	}
+	p.Held, p.Withheld = held.table, p.Withheld || held.withheld
+	if held.allergy {
+		p.Allergies.Empty.Title, p.NoAllergy = "有待核实的过敏记录", nil
 	}
 	return nil
 }

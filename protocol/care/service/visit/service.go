@@ -23,6 +23,7 @@ type Ports struct {
 	NoteForm func(l *care.Look, person care.ID) ([]screen.Field, []screen.Choices, error)
 	Note     func(l *care.Look, id care.ID) (person care.ID, content screen.Summary, err error)
 	Warning  func(l *care.Look, note care.ID) (*screen.Notice, error) // optional
+	Held     func(l *care.Look, person care.ID) (screen.Table, error) // items that are not filed yet
 	Readings func(r protocol.Reader, person care.ID) (string, error)
 	Orders   func(l *care.Look, person, note care.ID) (Orders, error)
 	Signing  func(l *care.Look, refs ...protocol.Ref) (any, error) // a signature.Batch

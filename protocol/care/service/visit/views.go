@@ -42,6 +42,7 @@ type Page struct {
 	Sections Sections
 	Progress Progress
 	History  *History
+	Held     screen.Table
 	room     roomPanel
 
 	Fee   string // 一般诊疗费 in yuan; empty: none is charged here
@@ -163,6 +164,9 @@ func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 		if there, err := care.Exists(l, care.ResidentRef(in.Person)); !there {
 			return p, cmp.Or(err, error(protocol.Refuse("no-such-person", "没有找到这位居民，请先登记")))
 		}
+		if err := needRegisteredName(l, in.Person); err != nil {
+			return p, err
+		}
 		l.Saw(in.Person, 1)
 		fields, choices, err := ports.NoteForm(l, in.Person)
 		if err != nil {
@@ -189,6 +193,9 @@ func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 		}
 		if consented {
 			values["findings"] = p.room.Readings
+			if p.Held, err = ports.Held(l, in.Person); err != nil {
+				return p, err
+			}
 			if p.History, err = historyOf(l, in.Person); err != nil {
 				return p, err
 			}

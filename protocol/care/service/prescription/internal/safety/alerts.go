@@ -24,6 +24,7 @@ var factPages = map[protocol.Kind]struct {
 	"allergy-review":              {"既往史", "/record/allergies/", false},
 	"report":                      {"检查报告", "/report/staff/", false},
 	"report-held":                 {"医院发来，未归档，待核实", "/report/held/", false},
+	"home-visit-held":             {"本站记录，未归档，待核实", "/homevisit/held/", false},
 	"observation":                 {"测量", "/exam/person/", true},
 	care.KindPregnancy:            {"孕产状态", "/identity/person/", true},
 	care.KindStatement:            {"患者摘要", "/record/summary/", true},
@@ -39,12 +40,26 @@ func basisOf(r protocol.Reader, person care.ID, s care.FactSource) (b rx.Basis, 
 	}
 	page, known := factPages[s.Ref.Kind]
 	b = rx.Basis{Label: page.label, Day: rx.DayOf(s.At)}
-	if l, viewing := r.(*care.Look); viewing && slices.Contains(care.Clinicians, l.Actor.Role) {
+	if readByClinician(r) {
 		if b.Path = page.path + string(s.Ref.ID); page.ofPerson {
 			b.Path = page.path + string(person)
 		}
 	}
 	return b, known
+}
+
+// heldBasis leads to where a held item is filed.
+func heldBasis(r protocol.Reader, s *summary.Statement) rx.Basis {
+	b := rx.Basis{Label: chart.SourceLabel(s), Day: rx.DayOf(s.At)}
+	if readByClinician(r) {
+		b.Path = s.HeldPath
+	}
+	return b
+}
+
+func readByClinician(r protocol.Reader) bool {
+	l, viewing := r.(*care.Look)
+	return viewing && slices.Contains(care.Clinicians, l.Actor.Role)
 }
 
 // lookupFirst leads to the lookup of a visitor, without which an opening would show nothing.
@@ -110,6 +125,10 @@ func AlertOf(r protocol.Reader, c *rx.Case, f *chart.Finding, nameLines bool) (r
 		}
 		if s.Fact == summary.Medicine && s.Order.Medicine == "" {
 			names = append(names, s.Name)
+		}
+		if s.Fact == summary.Medicine && s.Held { // it is not on the list of medicines in use
+			sources = slices.DeleteFunc(sources, func(source care.FactSource) bool { return source.Ref.ID == s.ID })
+			out.Basis = append(out.Basis, heldBasis(r, s))
 		}
 		if s.Fact == summary.Allergy && !s.At.IsZero() {
 			sources = append(sources, chart.StatementSource(s))
