@@ -43,7 +43,9 @@ func (c *Course) ProposeResults(now time.Time, texts ...string) {
 		}
 	}
 	s := &c.Facts.Summary
-	s.ProposedResults = append(summary.Build(typed, s.Today).ProposedResults, s.ProposedResults...)
+	unsaved := summary.Build(typed, s.Today)
+	s.ProposedResults = append(unsaved.ProposedResults, s.ProposedResults...)
+	s.CriticalResults = slices.Concat(s.CriticalResults, unsaved.CriticalResults)
 }
 
 // ResultSourceLabel tells staff, in zh-CN, that a result was typed in or is only proposed. It is empty otherwise.

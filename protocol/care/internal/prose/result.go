@@ -27,13 +27,14 @@ var (
 	// An ICD-10 code such as K02.9, which is no potassium.
 	digestiveCode = regexp.MustCompile(`^k\d\d`)
 	// A duration, dose or date.
-	otherNumber = regexp.MustCompile(`^(?:[-~]\d+)?(?:[余多个]?[天日周月年]|[次倍片粒袋支项级期%]|小时|m?g\b|[-./]\d+[-./]\d)`)
+	otherNumber = regexp.MustCompile(`^(?:[-~]\d+)?(?:[余多个]?[天日周月年]|[次倍片粒袋支项级期%]|小时|m?g\b|h\b|[-./]\d+[-./]\d)`)
 	sampleDate  = regexp.MustCompile(`(20\d\d)[-./年](\d\d?)[-./月](\d\d?)|(\d\d?)月(\d\d?)[日号]|今`)
 	bedsideSign = regexp.MustCompile(`(血压|血糖|体温|脉搏|心率|血氧|体重|bp)[ :]*\d`)
 )
 
-// Results proposes each analyte that a text of some day names with a number. A missing unit is taken as the standard
-// one. A value that is then impossible, or whose unit is not understood, has the status Unknown.
+// Results proposes each measure, and each other analyte with critical limits, that a text of some day names with a
+// number. A missing unit is taken as the standard one. A value that is then impossible, or a measure whose unit is not
+// understood, has the status Unknown.
 func Results(text string, day time.Time) []summary.Statement {
 	if !strings.ContainsFunc(text, unicode.IsDigit) {
 		return nil
@@ -44,7 +45,13 @@ func Results(text string, day time.Time) []summary.Statement {
 
 func readResults(text string, day time.Time) []summary.Statement {
 	text = clinical.FoldText(text)
-	out := resultsIn(text, summary.Analytes())
+	all := resultsIn(text, clinical.Analytes())
+	var out []summary.Statement
+	for _, s := range all {
+		if a := clinical.FindAnalyte(s.Key); a.IsMeasure || mayBeCritical(a, &s, text, all) {
+			out = append(out, s)
+		}
+	}
 	for i := range out {
 		out[i].Sample.Day = sampledOn(text[:out[i].Position], day)
 	}
@@ -89,6 +96,10 @@ func resultAt(a *clinical.Analyte, before, name, after string) (s summary.Statem
 	}
 	sample := summary.Sample{Text: text, Unit: unitOf(a, unit)}
 	sample.Value, _ = a.Convert(text, sample.Unit)
+	if !a.IsMeasure && !slices.Contains(a.Units, sample.Unit) { // grading converts it
+		q, _ := clinical.ParseQuantity(text, "")
+		sample.Value = q.Value
+	}
 	if sample.Value == 0 {
 		sample.Unit = unit
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"xiangyi/protocol/care/internal/summary"
 )
 
 func TestResults(t *testing.T) {
@@ -25,6 +27,31 @@ func TestResults(t *testing.T) {
 		var got []string
 		for _, s := range Results(text, time.Date(2030, 1, 7, 9, 0, 0, 0, time.UTC)) {
 			got = append(got, strings.TrimSuffix(fmt.Sprintf("%s %.3g@%s", s.Key, s.Sample.Value, s.Sample.Day), "@2030-01-07"))
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%s: got %v, want %s", text, got, want)
+		}
+	}
+}
+
+func TestOnlyCriticalValuesOfOtherAnalytesAreProposed(t *testing.T) {
+	for text, want := range map[string]string{
+		"血钠 119 mmol/L，血红蛋白 45 g/L，INR 7.5":            "sodium hgb inr",
+		"空腹血糖2.1，随机血糖 35 mg/dl，Hb 4.5g/dL":             "glucose random-glucose hgb",
+		"尿常规正常，血常规 WBC 0.8，中性粒细胞 0.3×10^9/L":           "wbc neut",
+		"钙离子 0.6，PT 55s，肌钙蛋白T 0.5ng/ml":                "ionised-calcium pt troponin-t",
+		"血钠 138，血糖 110 mg/dl，Hb 12.5g/dL，肌钙蛋白T 14ng/L": "",
+		"糖化血红蛋白 11，餐后血糖2h 9.1，血糖升高2年，低血糖 2 次，CA125 30": "",
+		"尿常规：潜血+，白细胞 45，GLU 28。白细胞 0-1/HP，白细胞 125/ul":  "",
+		"中性粒细胞 0.45，钙离子 2.3，PT 85%，氯化钠 100ml":          "",
+	} {
+		stated := Results(text, time.Date(2030, 1, 7, 9, 0, 0, 0, time.UTC))
+		for i := range stated {
+			stated[i].ID = summary.DerivedID("", stated[i].Passage)
+		}
+		var got []string
+		for _, e := range summary.Build(stated, "2030-01-07").ProposedResults {
+			got = append(got, e.Key)
 		}
 		if strings.Join(got, " ") != want {
 			t.Errorf("%s: got %v, want %s", text, got, want)

@@ -6,7 +6,7 @@ import (
 	"xiangyi/protocol/clinical"
 )
 
-// ofOtherAnalyte reports a result that the summary holds only while it is critical. Its Sample has no Value.
+// ofOtherAnalyte reports a result that the summary holds only while it is critical. Only its grade counts.
 func ofOtherAnalyte(r *Statement) bool {
 	a := clinical.FindAnalyte(r.Key)
 	return a != nil && !a.IsMeasure
@@ -26,4 +26,34 @@ func (s *Summary) addCritical(all []*Statement) {
 			s.CriticalResults = append(s.CriticalResults, resultEntry(clinical.FindAnalyte(r.Key), r))
 		}
 	}
+}
+
+// proposeCritical takes a note's value of another analyte only if it is critical, so that an ordinary note asks nothing.
+// Until it is answered it also stands among the critical results, where the checks find it.
+func (s *Summary) proposeCritical(all []*Statement) {
+	for _, p := range all {
+		if proposal := p.Reported() && !p.Held && p.Holds(); !proposal || !p.Assessment().IsCritical() {
+			continue
+		}
+		a := clinical.FindAnalyte(p.Key)
+		filedAs := clinical.LabResult{Code: a.LOINC}.CheckedAnalyte().Key // reports keep every glucose under one key
+		settles := func(r *Statement) bool {
+			quoted := r.Sample.equals(p.Sample) && p.At.Sub(r.At) < quotedWithin
+			return r.Key == filedAs && r.Holds() && confirmed(r) && (r.At.After(p.At) || quoted)
+		}
+		if slices.ContainsFunc(all, settles) {
+			continue
+		}
+		e := resultEntry(a, p)
+		s.ProposedResults = append(s.ProposedResults, e)
+		e.Key = filedAs
+		s.CriticalResults = append(s.CriticalResults, e)
+	}
+}
+
+// equals compares the numbers as written, so that 45.0 is 45.
+func (s Sample) equals(other Sample) bool {
+	a, isNumber := clinical.ParseQuantity(s.Text, "")
+	b, _ := clinical.ParseQuantity(other.Text, "")
+	return isNumber && a == b
 }

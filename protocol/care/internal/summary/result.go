@@ -39,10 +39,13 @@ func (s Sample) String() string { return strings.TrimSpace(s.Text + " " + s.Unit
 // Assessment grades a result as its report does. An estimate or a proposal has no report of its own, and is graded as
 // one without a reference range would be.
 func (s *Statement) Assessment() clinical.Assessment {
-	if hasReport := !s.Sample.Estimated && !s.Reported(); hasReport || ofOtherAnalyte(s) {
+	if hasReport := !s.Sample.Estimated && !s.Reported(); hasReport || s.Held && ofOtherAnalyte(s) {
 		return s.Sample.Graded
 	}
 	a := clinical.FindAnalyte(s.Key)
+	if !a.IsMeasure { // its value is not converted
+		return clinical.LabResult{Code: a.LOINC, Value: s.Sample.Text, Unit: s.Sample.Unit}.Assess(s.Sample.Patient)
+	}
 	value := strconv.FormatFloat(s.Sample.Value, 'f', -1, 64)
 	return clinical.LabResult{Code: a.LOINC, Value: value, Unit: a.Units[0]}.Assess(s.Sample.Patient)
 }
@@ -52,7 +55,7 @@ const quotedWithin = 30 * 24 * time.Hour
 
 // addResults takes the current statements of all analytes, since a creatinine also gives an eGFR.
 func (s *Summary) addResults(all []*Statement) {
-	s.addCritical(filter(all, ofOtherAnalyte))
+	others := filter(all, ofOtherAnalyte)
 	all = filter(all, func(r *Statement) bool { return !ofOtherAnalyte(r) && (r.Status == Active || r.Status == Unknown) })
 	measured := withEstimates(filter(all, confirmed))
 	for _, a := range Analytes() {
@@ -62,6 +65,8 @@ func (s *Summary) addResults(all []*Statement) {
 	for _, p := range proposed {
 		s.ProposedResults = append(s.ProposedResults, resultEntry(clinical.FindAnalyte(p.Key), p))
 	}
+	s.addCritical(others)
+	s.proposeCritical(others)
 }
 
 // addLatest lets no older value stand in for one that cannot be read. Samples whose order is unknown all stay current.

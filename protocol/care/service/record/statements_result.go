@@ -53,12 +53,30 @@ func proposedResults(r protocol.Reader, person care.ID, _ []summary.Fact) (out [
 					continue
 				}
 				passages[s.Passage] = true
+				measured, err := n.filedAsReading(r, section.Name, &s)
+				if err != nil {
+					return nil, err
+				}
+				if measured {
+					continue
+				}
 				s.Sample.Patient = clinical.Patient{Age: clinical.AgeAt(who.Birth, day), Sex: clinical.ParseSex(who.Sex)}
 				out = append(out, n.sign(s, len(out)))
 			}
 		}
 	}
 	return out, nil
+}
+
+// filedAsReading reports the glucose of the visit's own vital signs, which begin the examination and have their own alarm.
+func (n *noteVersion) filedAsReading(r protocol.Reader, section string, s *summary.Statement) (bool, error) {
+	if section != "findings" || s.Key != "random-glucose" {
+		return false, nil
+	}
+	if vitals, _, _ := strings.Cut(clinical.FoldText(n.Findings), "。"); s.Position >= len(vitals) {
+		return false, nil
+	}
+	return care.Exists(r, protocol.Ref{Kind: "observation", ID: n.ref.ID})
 }
 
 // examinations says what each visit measured. Collecting medicines for an absent patient answers no recheck,

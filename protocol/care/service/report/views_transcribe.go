@@ -147,13 +147,13 @@ func (g proposalGroup) quote() string {
 func (g proposalGroup) prompt(person care.ID, next string) screen.Prompt {
 	confirm := append(g.fields(person, next), screen.Hidden{Name: "day", Value: g[0].Sample.Day})
 	query, doubtful := url.Values{"back": {next}}, false
-	for _, a := range summary.Analytes() {
+	for _, a := range paperTests() {
 		if e := g.of(a.Key); e != nil {
 			query.Add("entry", e.Handle())
 			doubtful = doubtful || paperValue{Value: e.Sample.Text, Unit: e.Sample.Unit}.check(&a, a.Key) != nil
 			confirm = append(confirm,
-				screen.Hidden{Name: a.Key + ".value", Value: e.Sample.Text},
-				screen.Hidden{Name: a.Key + ".unit", Value: e.Sample.Unit})
+				screen.Hidden{Name: fieldOf(&a) + ".value", Value: e.Sample.Text},
+				screen.Hidden{Name: fieldOf(&a) + ".unit", Value: e.Sample.Unit})
 		}
 	}
 	p := screen.Prompt{
