@@ -43,6 +43,11 @@ func (s *service) withdrawVisit(d *care.Deed, w *care.Retracting, in Input) (err
 	if w.To, err = care.Main(d, w.To); err != nil {
 		return err
 	}
+	if w.To == "" && !in.chartWasRight() {
+		if err := needUrgentTasksHandled(d, w.Record.Ref); err != nil {
+			return err
+		}
+	}
 	v, err := visitmove.Read(d, w.Record.Ref.ID, w.To)
 	if err != nil {
 		return err

@@ -65,3 +65,18 @@ func openMoveTasks(d *care.Deed, m *visitmove.Move) error {
 	}
 	return openFollowUp(d, m, "holder", "作废的就诊发出的药被别人拿走了。请找到取药的人，核对用药并补写病历", true)
 }
+
+// needUrgentTasksHandled guards the void of somebody else's note. A task such as that of a critical value in its text
+// would end with the note, while the patient is still in danger.
+func needUrgentTasksHandled(r protocol.Reader, note protocol.Ref) error {
+	tasks, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(note.ID)}})
+	if err != nil {
+		return err
+	}
+	for _, f := range tasks {
+		if t := f.Value; t.About == note && t.Now && t.State == "open" {
+			return protocol.Refuse(urgentOpen, "这条记录还有紧急待办没有处理，请先处理再作废").Offer(t.Path)
+		}
+	}
+	return nil
+}

@@ -123,10 +123,17 @@ func (s *service) withdraw(d *care.Deed, in Input) error {
 		}
 	}
 	if in.Kind == chart.KindVisitNote {
-		return s.withdrawVisit(d, &w, in)
+		err = s.withdrawVisit(d, &w, in)
+	} else {
+		err = s.reviewAndRetract(d, &w)
 	}
-	return s.reviewAndRetract(d, &w)
+	if no, refused := protocol.AsRefusal(err); refused && no.Code == urgentOpen && in.To != "" {
+		return protocol.Refuse(urgentOpen, "这条记录还有紧急待办没有处理，请先处理再转移").Offer(no.Next)
+	}
+	return err
 }
+
+const urgentOpen = "urgent-open"
 
 // reviewAndRetract first saves the facts that would be lost with a record and its dependants.
 func (s *service) reviewAndRetract(d *care.Deed, w *care.Retracting) (err error) {

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/clinical"
 )
 
 // noteResults lets the results that a note states follow it. A correction withdraws what was confirmed from the earlier
@@ -125,7 +126,7 @@ func withdrawUnstated(d *care.Deed, note protocol.Ref, visit *chart.Visit, state
 	if err != nil {
 		return err
 	}
-	k := retractable()
+	k := replaceable()
 	for i := range reports {
 		r := &reports[i].Value
 		confirmed := r.Note == note.ID && r.transcribed() && r.Status != Cancelled
@@ -143,11 +144,11 @@ func withdrawUnstated(d *care.Deed, note protocol.Ref, visit *chart.Visit, state
 // unstated reports whether a note has dropped an item's value, or its test altogether. A value that the doctor changed or
 // added when confirming was never the note's.
 func (i *Item) unstated(ever, now []summary.Statement) bool {
-	at := slices.IndexFunc(summary.Analytes(), func(a summary.Analyte) bool { return a.LOINC == i.Code })
+	at := slices.IndexFunc(clinical.Analytes(), func(a summary.Analyte) bool { return a.LOINC == i.Code })
 	if at < 0 {
 		return false
 	}
-	sameTest := func(s summary.Statement) bool { return s.Key == summary.Analytes()[at].Key }
+	sameTest := func(s summary.Statement) bool { return s.Key == clinical.Analytes()[at].Key }
 	sameValue := func(s summary.Statement) bool { return sameTest(s) && s.Sample.Text == i.Value }
 	dropped := func(match func(summary.Statement) bool) bool {
 		return slices.ContainsFunc(ever, match) && !slices.ContainsFunc(now, match)
@@ -208,9 +209,29 @@ func criticalProposalResult(r protocol.Reader, _ care.ID, t care.Task) (string, 
 	if _, err := r.Heads(t.About); err != nil { // an urgent task may overtake its note
 		return "", err
 	}
+	emptied, err := statesNoResult(r, t.About)
+	if err != nil {
+		return "", err
+	}
+	if emptied {
+		return "answered", nil
+	}
 	critical, err := hasCriticalProposal(r, t.Person, t.About)
 	if critical {
 		return "", err
 	}
 	return "answered", err
+}
+
+// statesNoResult reads the note itself, since the summary of a rehearsed move still has the text that the move replaces.
+func statesNoResult(r protocol.Reader, ref protocol.Ref) (bool, error) {
+	visit, note, err := care.Read[chart.Visit](care.Unmasked(r), ref)
+	if isNotFound(err) {
+		return false, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	stated, err := resultsIn(note.Heads, visit.At)
+	return len(stated) == 0, err
 }

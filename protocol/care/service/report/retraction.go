@@ -10,6 +10,18 @@ import (
 )
 
 func retractable() care.Retractable {
+	k := replaceable()
+	k.Cancel = func(d *care.Deed, w *care.Retracting) error {
+		if err := needHandledUnlessKept(d, w); err != nil {
+			return err
+		}
+		return retract(d, w)
+	}
+	return k
+}
+
+// replaceable withdraws a report whose values the caller states anew, so that its alarm need not be handled first.
+func replaceable() care.Retractable {
 	return care.Retractable{
 		Kind:       KindReport,
 		Label:      "检查报告",
@@ -81,6 +93,43 @@ func fileAfterWithdrawal(d *care.Deed, id care.ID, r *Report) (why string, err e
 // incoming is the report without what was known of its patient.
 func (r *Report) incoming() Incoming {
 	return Incoming{Content: r.Content, Panels: r.Panels, Critical: len(r.Critical) > 0}
+}
+
+// needHandledUnlessKept refuses to drop a critical value that staff entered: somebody has it, and nothing else would say
+// so. A hospital's report is held with its alarm, and a note that stands or moves proposes its value again.
+func needHandledUnlessKept(d *care.Deed, w *care.Retracting) error {
+	was, err := newest(w.Record)
+	if err != nil {
+		return err
+	}
+	byStaff := was.entered() || was.transcribed()
+	proposedAgain := was.transcribed() && was.Note != "" && w.Cause.ID == ""
+	followsOtherSite := d.Actor.Role == care.System
+	if !byStaff || proposedAgain || followsOtherSite || w.To != "" {
+		return nil
+	}
+	if w.Cause.ID != "" {
+		cause, err := care.ReadOrNone[care.Retraction](d, care.RetractionRef(w.Cause))
+		if err != nil {
+			return err
+		}
+		if cause.Refiled {
+			return nil
+		}
+	}
+	return needHandled(d, w.Record.Ref.ID, &was)
+}
+
+func needHandled(rd protocol.Reader, id care.ID, r *Report) error {
+	level, err := pending(rd, id, r)
+	if err != nil {
+		return err
+	}
+	if level == AlertCritical {
+		const words = "这项结果的危急值还没有处理。请先找到患者并记录处理结果，再作废"
+		return protocol.Refuse("urgent-open", words).Offer("/report/staff/" + string(id))
+	}
+	return nil
 }
 
 // retract refiles a report or else holds it for matching: it is somebody's result, and the hospital must hear of it.
@@ -245,7 +294,7 @@ func move(d *care.Deed, paper *Incoming) error {
 	if err != nil {
 		return err
 	}
-	k := retractable()
+	k := replaceable()
 	k.Cancel = cancel // the held version is filed instead of this one
 	return k.Retract(d, &care.Retracting{Retraction: care.Retraction{Reason: "医院核实，报告是另一位居民的"}, Record: &rec})
 }

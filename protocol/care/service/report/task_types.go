@@ -109,6 +109,14 @@ func replacedVersions(r protocol.Reader, report protocol.Ref) (out []int64, _ er
 			out = append(out, before)
 		}
 	}
+	// A rehearsed withdrawal has its cancelling version, but not in the history.
+	now, _, err := care.Read[Report](care.Unmasked(r), report)
+	if err != nil && !isNotFound(err) {
+		return nil, err
+	}
+	if now.Status == Cancelled {
+		out = append(out, now.Version-1)
+	}
 	return out, nil
 }
 

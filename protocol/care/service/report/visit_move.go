@@ -55,7 +55,12 @@ func moveResult(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 	if err != nil {
 		return err
 	}
-	if err := m.Withdraw(d, retractable(), s.About.ID); err != nil {
+	if m.Void {
+		if err := needHandled(d, s.About.ID, &was); err != nil {
+			return err
+		}
+	}
+	if err := m.Withdraw(d, replaceable(), s.About.ID); err != nil {
 		return err
 	}
 	if !s.Moves {

@@ -69,8 +69,10 @@ func TestACriticalValueInANoteIsUrgentUntilItIsAnswered(t *testing.T) {
 		"confirmed":  {func(_ *clinic, _ care.ID, answer func(int) care.ID) { answer(0) }, []string{"!" + asks, alarm}},
 		"dismissed":  {func(_ *clinic, _ care.ID, answer func(int) care.ID) { answer(2) }, []string{"!" + asks}},
 		"corrected":  {func(c *clinic, note care.ID, _ func(int) care.ID) { c.correctFields(note, "results=血钾 3.9") }, []string{"!" + asks}},
-		"voided":     {func(c *clinic, note care.ID, _ func(int) care.ID) { c.void(note, "") }, []string{"!" + asks}},
-		"moved":      {func(c *clinic, note care.ID, _ func(int) care.ID) { c.move(note, "") }, []string{asks}},
+		"voided as not done": {func(c *clinic, note care.ID, _ func(int) care.ID) {
+			c.enteredInError(chart.KindVisitNote, note)
+		}, []string{"!" + asks}},
+		"moved": {func(c *clinic, note care.ID, _ func(int) care.ID) { c.move(note, "") }, []string{asks}},
 		"confirmed, and corrected to another critical value": {func(c *clinic, note care.ID, answer func(int) care.ID) {
 			answer(0)
 			c.correctFields(note, "results=血钾 7.1")
