@@ -7,10 +7,11 @@ import (
 
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/clinical"
 )
 
-// applyRulesToNote quotes each sentence of the visit's note that would raise a serious alert if it were a diagnosis. Prose
-// cannot be read reliably, so the finding neither asks nor stops.
+// applyRulesToNote quotes each sentence of the visit's note that would raise a serious alert if it were a diagnosis or a
+// measured vital sign. Prose cannot be read reliably, so the finding neither asks nor stops.
 func (h *hearing) applyRulesToNote() {
 	ends := func(r rune) bool { return strings.ContainsRune("。；;！!\r\n", r) }
 	for sentence := range strings.FieldsFuncSeq(h.Note.Text, ends) {
@@ -22,6 +23,11 @@ func (h *hearing) applyRulesToNote() {
 				assumed.diseases[m.Code] = h.Note.Source
 			}
 		}
+		for _, disease := range h.criticalVitalsIn(sentence) {
+			if _, known := h.diseases[disease]; !known {
+				assumed.diseases[disease] = h.Note.Source
+			}
+		}
 		if len(assumed.diseases) == len(h.diseases) {
 			continue
 		}
@@ -30,6 +36,23 @@ func (h *hearing) applyRulesToNote() {
 			h.quote(f, strings.TrimSpace(sentence))
 		}
 	}
+}
+
+// criticalVitalsIn lists the diseases that a sentence's critical vital signs count as.
+func (h *hearing) criticalVitalsIn(sentence string) (diseases []string) {
+	patient := clinical.Patient{Age: clinical.AgeAt(h.Birth, h.now), Sex: clinical.ParseSex(h.Sex)}
+	if h.Pregnant {
+		patient.Pregnant = clinical.Yes
+	}
+	stated := prose.Vitals(sentence)
+	for _, c := range h.criticalValues {
+		vital := clinical.Vital(c.key)
+		critical := func(q clinical.Quantity) bool { return clinical.AssessVital(vital, q, patient).Assessment == c.grade }
+		if slices.ContainsFunc(stated[vital], critical) {
+			diseases = append(diseases, c.disease)
+		}
+	}
+	return diseases
 }
 
 // quote leaves out what a line has been told already.
