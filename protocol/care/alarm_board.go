@@ -39,6 +39,8 @@ type AlarmItem struct {
 	Number      int       // the patient's in this station's queue today; zero: none
 	Room        int       // to which they are called now; zero: none
 	Waiting     bool      // they are in the waiting room
+	Unqueued    bool      // its patient is known, and has no number here today
+	Issuer      string    // of the report that raised it, unless that is Place or points to a protected condition
 	Phone       string    // of the station
 	OutcomePath string    // the form that ends it, if it has no page of its own
 	Since       time.Time // since when it waits

@@ -32,6 +32,8 @@ type Alarm struct {
 	// For whom it rings, without a name.
 	Number, Room int      // in the station's queue; zero: none
 	Waiting      bool     // in the waiting room
+	Unqueued     bool     // known, and without a number at this station today
+	Issuer       string   // of its report, which says where they were tested
 	Patients     []string // the PatientTag of each of their linked records
 	Unidentified bool     // it claims a danger, and nobody knows whose
 

@@ -110,6 +110,7 @@ func (h *Host) staffAlarms(items []care.AlarmItem, viewer care.ID, anonymous boo
 // identify says for whom an alarm rings, without a name.
 func identify(a *screen.Alarm, item *care.AlarmItem) {
 	a.Number, a.Room, a.Waiting = item.Number, item.Room, item.Waiting
+	a.Unqueued, a.Issuer = item.Unqueued, item.Issuer
 	a.Unidentified = item.Task.Person == "" && item.Task.Reason != care.CallReason
 	for _, id := range item.People {
 		a.Patients = append(a.Patients, screen.PatientTag(string(id)))

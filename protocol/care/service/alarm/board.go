@@ -2,6 +2,7 @@ package alarm
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"time"
 
@@ -118,7 +119,32 @@ func (s service) describe(r protocol.Reader, item *care.AlarmItem) (err error) {
 			return err
 		}
 	}
-	return placeInQueue(r, item)
+	if err := placeInQueue(r, item); err != nil {
+		return err
+	}
+	return nameIssuer(r, item)
+}
+
+// nameIssuer says where the patient of a report's alarm was tested, since they are often not at the station.
+func nameIssuer(r protocol.Reader, item *care.AlarmItem) error {
+	if item.Task.About.Kind != "report" {
+		return nil
+	}
+	type issued struct {
+		Issuer string        `json:"issuer"`
+		Rest   protocol.Rest `json:",unknown"`
+	}
+	report, rec, err := care.Read[issued](r, item.Task.About)
+	if errors.Is(err, protocol.ErrNotFound) { // an alarm may overtake its report
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if !care.Protected(rec.Head()) && report.Issuer != item.Place {
+		item.Issuer = care.Nameable(report.Issuer)
+	}
+	return nil
 }
 
 // placeInQueue tells staff whom an alarm is for, without a name. After the visit the room is somebody else's.
@@ -130,7 +156,8 @@ func placeInQueue(r protocol.Reader, item *care.AlarmItem) error {
 	if err != nil {
 		return err
 	}
-	if arrival.State == reception.Cancelled {
+	if arrival.State == reception.Cancelled || arrival.Number == 0 {
+		item.Unqueued = true
 		return nil
 	}
 	seen, err := arrival.Seen(r)

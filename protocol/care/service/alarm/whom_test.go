@@ -33,6 +33,18 @@ func TestAnAlarmHasItsPatientsPlaceInTheQueue(t *testing.T) {
 	expect("after the visit", 0, false)
 }
 
+func TestAReportsAlarmSaysForWhomAndFromWhere(t *testing.T) {
+	f := newFixture(t)
+	f.criticalResult(1)
+	if got := f.ringing(f.station, 1); !got.Unqueued || got.Issuer != "县医院" {
+		t.Errorf("at home: unqueued %t, issuer %q", got.Unqueued, got.Issuer)
+	}
+	f.station.Do(nurse, "visit.check-in", in{"person": anna.ID})
+	if got := f.ringing(f.station, 1); got.Unqueued || got.Number != 1 || !got.Waiting {
+		t.Errorf("in the queue: unqueued %t, number %d, waiting %t", got.Unqueued, got.Number, got.Waiting)
+	}
+}
+
 func TestABarAboveAnotherPatientSaysSo(t *testing.T) {
 	inBothLanguages(t, func(f *fixture, first webtest.Tab, lang screen.Lang, pick func(zh, en string) string) {
 		f.queueBehindAnother()
