@@ -124,7 +124,7 @@ func (v *village) kiosk(number string) string {
 
 func (v *village) handle(number string) {
 	s := v.staffSheet(number)
-	v.station.Do(villageDoctor, "report.handle", report.Handle{Report: s.ID, Version: s.Version, Note: "已联系"})
+	v.station.Do(villageDoctor, "report.handle", report.Handle{Report: s.ID, Version: s.Version, Note: "已联系", Outcome: care.CallBackOutcomes[1]})
 	v.Settle()
 }
 

@@ -78,7 +78,8 @@ func sameTimeCorrection(ctx context.Context, t *tale) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if _, err = t.atDesk.Submit(ctx, f, map[string]string{"note": "已电话联系本人，马上去县医院急诊"}); err != nil {
+	handled := map[string]string{"outcome": "已联系本人，已转诊或呼叫 120", "note": "已电话联系本人，马上去县医院急诊"}
+	if _, err = t.atDesk.Submit(ctx, f, handled); err != nil {
 		return "", err
 	}
 	_, err = t.readsReport(ctx, "血钾复查", "7.1", "危急", "已更正")

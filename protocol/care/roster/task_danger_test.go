@@ -134,7 +134,7 @@ var alarmDangers = map[string]struct {
 	"critical": {
 		arise: func(w *dangerWorld) { w.receivePotassium("石大妹", 1, criticalPotassium) },
 		remedies: map[string]remedy{
-			"handled": submit("report.handle", "report", dangerForm{"version": 1, "note": "已通知本人来复查"}),
+			"handled": submit("report.handle", "report", dangerForm{"version": 1, "note": "已通知本人来复查", "outcome": "已联系本人，已安排就诊"}),
 			"corrected": func(w *dangerWorld) {
 				w.receivePotassium("石大妹", 2, report.Item{Value: "4.2", Flag: report.Normal})
 				w.station.Restore()
@@ -142,7 +142,7 @@ var alarmDangers = map[string]struct {
 				if open := w.openAt(w.at, "critical"); len(open) != 1 || open[0].Ref.ID == w.task.Ref.ID {
 					w.t.Errorf("got %+v, want only the new version's alarm", open)
 				}
-				w.do("report.handle", dangerForm{"report": w.task.Value.About.ID, "version": 2, "note": "更正后正常"})
+				w.do("report.handle", dangerForm{"report": w.task.Value.About.ID, "version": 2, "note": "更正后正常", "outcome": "其他，无需再联系"})
 			},
 		},
 	},

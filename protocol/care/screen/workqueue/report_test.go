@@ -61,7 +61,10 @@ func TestReportsComeByUrgencyAndTheKeyPassesOnlyRoutineOnes(t *testing.T) {
 		_, err := f.submit(f.station, doctor, "report.handle", fmt.Sprintf("report=%s&version=1&note=Seen&queue=true", id))
 		wantRefusal(t, err, "serious-alert")
 		u.Open(reportPath(id))
-		u.Check(string(id), "已处理", "")
+		u.Check(string(id), "处理", "")
+		if id == critical {
+			u.Fill("outcome", care.CallBackOutcomes[1])
+		}
 		u.types("Phoned")
 		u.ignores("the key", func() { u.key("F2", false) })
 		u.Press(`[action="/do/report.handle"] button`)

@@ -198,7 +198,7 @@ func TestADangerSignRingsWithoutASignIn(t *testing.T) {
 	b = f.serve(first, phone, onDuty)
 	b.Press(".alarm button")
 	b.Check("result", "查看电话和住址", "")
-	b.Fill("note", "已电话联系")
+	b.Fill("note", "已电话联系", "outcome", "已联系本人，已安排就诊")
 	b.Press(`[action="/do/report.handle"] button`)
 	b.Await(`location.pathname == '/alarm'`)
 

@@ -122,7 +122,7 @@ func (f *fixture) expectReview(id care.ID, want bool) {
 
 func (f *fixture) handle(who care.Actor, id care.ID) {
 	version := caretest.Show[report.StaffSheet](f.station, village, "report.staff", form{"report": id}).Version
-	f.station.Do(who, "report.handle", report.Handle{Report: id, Version: version, Note: "read"})
+	f.station.Do(who, "report.handle", report.Handle{Report: id, Version: version, Note: "read", Outcome: care.CallBackOutcomes[1]})
 }
 
 func TestAFollowUpAlsoReviewsTheReportsThatItShowed(t *testing.T) {

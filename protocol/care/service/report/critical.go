@@ -60,6 +60,7 @@ type Handle struct {
 	Report  care.ID `json:"report"`
 	Version int64   `json:"version"` // which the doctor looked at
 	Note    string  `json:"note"`
+	Outcome string  `json:"outcome,omitempty"` // of the contact; a critical value needs one
 }
 
 // Check asks for words.
@@ -95,6 +96,9 @@ func handle() care.Action {
 		serious := len(r.Critical) > 0 || highest(r.Alerts) >= AlertSerious
 		if in.Queue && serious {
 			return protocol.Refuse("serious-alert", "这份报告有危急值或重要异常，不能用快捷键处理。请核对后点击按钮")
+		}
+		if critical := len(r.Critical) > 0 || highest(r.Alerts) == AlertCritical; critical {
+			return recordContact(d, &r, in.Handle)
 		}
 		return markHandled(d, in.Report, &r, in.Note)
 	})

@@ -15,6 +15,28 @@ func potassium(value string, flag Flag) Item {
 	return Item{Code: "2823-3", Name: "钾", Value: value, Unit: "mmol/L", Range: "3.5-5.3", Flag: flag}
 }
 
+const reached = "已联系本人，已安排就诊"
+
+func TestAFailedCallIsRecordedAndKeepsTheAlarm(t *testing.T) {
+	s := newScene(t)
+	id := s.receive(s.blood("K1", 1, Final, "d77", potassium("6.8", VeryHigh)))
+	s.station.Refused("outcome-missing", doctor, "report.handle", Handle{id, 1, "电话未接通", ""})
+	s.station.Do(doctor, "report.handle", Handle{id, 1, "电话未接通", NotReached})
+	s.station.Do(doctor, "report.handle", Handle{id, 1, "家里没有人", NotReached})
+	s.Settle()
+	sheet := caretest.Show[StaffSheet](s.County(), countyDoctor, "report.staff", reportInput{id})
+	if !sheet.Critical || len(sheet.Attempts) != 2 {
+		t.Errorf("critical is %t, with the attempts %+v", sheet.Critical, sheet.Attempts)
+	}
+	if task(s.station, criticalTask(id, 1)).State != "open" || len(s.list(grandma)) != 0 {
+		t.Error("a failed call ended the task, or released the report")
+	}
+	s.station.Do(doctor, "report.handle", Handle{id, 1, "马上来复查", reached})
+	if got := task(s.station, criticalTask(id, 1)); got.State != "done" || got.Result != reached+"：马上来复查" {
+		t.Errorf("task %+v", got)
+	}
+}
+
 func TestACriticalValueGoesToADoctorFirst(t *testing.T) {
 	s := newScene(t)
 	id := s.receive(s.blood("K1", 1, Final, "d77", potassium("6.8", VeryHigh)))
@@ -31,9 +53,9 @@ func TestACriticalValueGoesToADoctorFirst(t *testing.T) {
 		t.Errorf("task %+v", open)
 	}
 	s.station.Refused("no-reason", doctor, "report.handle", Handle{Report: id, Version: 1})
-	s.station.Refused("role", resident(grandma), "report.handle", Handle{id, 1, "我自己看"})
-	s.station.Do(doctor, "report.handle", Handle{id, 1, "已打电话，马上来抽血复查"})
-	s.station.Refused("already-handled", doctor, "report.handle", Handle{id, 1, "再处理"})
+	s.station.Refused("role", resident(grandma), "report.handle", Handle{id, 1, "我自己看", reached})
+	s.station.Do(doctor, "report.handle", Handle{id, 1, "已打电话，马上来抽血复查", reached})
+	s.station.Refused("already-handled", doctor, "report.handle", Handle{id, 1, "再处理", reached})
 	if len(s.list(grandma)) != 1 || !there(s.station, care.NoticeRef(Ref(id), "ready-1")) || task(s.station, criticalTask(id, 1)).State != "done" {
 		t.Error("the person does not see it after the doctor dealt with it")
 	}
@@ -83,7 +105,7 @@ func TestANewVersionAsksForItself(t *testing.T) {
 	if len(s.list(grandma)) != 1 {
 		t.Error("the corrected report is not shown")
 	}
-	s.station.Refused("not-critical", doctor, "report.handle", Handle{id, 2, "看过"})
+	s.station.Refused("not-critical", doctor, "report.handle", Handle{id, 2, "看过", reached})
 }
 
 func TestALifeInDangerWaitsForNoForm(t *testing.T) {
@@ -91,7 +113,7 @@ func TestALifeInDangerWaitsForNoForm(t *testing.T) {
 	id := s.receive(s.blood("K1", 1, Final, "d77", potassium("6.8", VeryHigh)))
 	s.station.Do(care.Machine("clerk"), "village.agree", wish{grandma, false})
 	caretest.Show[StaffSheet](s.station, doctor, "report.staff", reportInput{id})
-	s.station.Do(doctor, "report.handle", Handle{id, 1, "已联系家属"})
+	s.station.Do(doctor, "report.handle", Handle{id, 1, "已联系家属", reached})
 	s.station.ShowRefused("no-consent", doctor, "report.staff", reportInput{id})
 	s.station.ShowRefused("no-consent", doctor, "report.person", care.AboutPerson{Person: grandma})
 	if len(s.list(grandma)) != 1 {

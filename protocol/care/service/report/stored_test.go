@@ -68,7 +68,7 @@ func TestRecentStoredDangerAlertsOnce(t *testing.T) {
 			t.Errorf("%s: task %q, want %q", id, got, want)
 		}
 	}
-	s.station.Do(doctor, "report.handle", Handle{missed, 1, "已复查"})
+	s.station.Do(doctor, "report.handle", Handle{missed, 1, "已复查", reached})
 }
 
 func TestPanelUpdatesAReportStoredWithoutPanels(t *testing.T) {

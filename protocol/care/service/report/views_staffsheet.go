@@ -24,6 +24,8 @@ type StaffSheet struct {
 	Handler  string // name
 	Sign     string // where the doctor puts their signature to what they did
 	Note     screen.Field
+	Outcome  screen.Field // of a critical value
+	Attempts []AttemptRow
 	Versions []VersionRow
 	Prints   []PrintRow
 
@@ -107,6 +109,14 @@ func tellStaff(l *care.Look, rec *protocol.Record, r *Report) (StaffSheet, error
 			return out, err
 		}
 		if out.Photo, err = r.photo(l, id); err != nil {
+			return out, err
+		}
+	}
+	if out.Critical {
+		out.Outcome = outcomeField()
+	}
+	if out.WasCritical {
+		if out.Attempts, err = attemptRows(l, id, r.Version); err != nil {
 			return out, err
 		}
 	}

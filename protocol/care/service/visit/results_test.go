@@ -106,7 +106,7 @@ func TestPaperResultIsGradedStaysHereAndCanBeWithdrawn(t *testing.T) {
 	shows(t, serious(p)+fmt.Sprint(p.Known), "肾功能", "纸质结果转录")
 	shows(t, c.doctorsTasks(), report.TaskCritical, "!"+report.TaskReview)
 	shows(t, c.get(care.Desk, doctor, "/report/staff/"+string(id)), "≈24", "过高，危急", "非医院签发", "!医院未审核")
-	c.station.Do(doctor, "report.handle", report.Handle{Report: id, Version: 1, Note: "已转诊"})
+	c.station.Do(doctor, "report.handle", report.Handle{Report: id, Version: 1, Note: "已转诊", Outcome: care.CallBackOutcomes[1]})
 	if rows := caretest.Show[report.Mine](c.station, caretest.Resident("p1"), "report.mine", nil).Rows; len(rows) > 0 {
 		t.Errorf("the resident has %v", rows)
 	}
