@@ -138,7 +138,8 @@ func (p *SheetPage) showContact(l *care.Look, c *rx.Case) error {
 	}
 	for _, t := range tasks {
 		if t.Value.ByRule { // the records have ended it, and nobody need have called
-			p.addFact("待办结束的原因", t.Value.Result, false)
+			ownWords := t.Value.Result == mergedResult || slices.Contains(rx.Endings, t.Value.Result)
+			p.addFact("待办结束的原因", t.Value.Result, !ownWords)
 		} else {
 			p.addFact("联系本人的结果", t.Value.Result, true)
 		}

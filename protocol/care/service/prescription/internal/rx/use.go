@@ -81,19 +81,28 @@ func doseGiven(r protocol.Reader, c *Case) (bool, error) {
 	return slices.ContainsFunc(doses, given), err
 }
 
+const (
+	endedReturned = "药已全部退回"
+	endedStopped  = "医生已停药"
+	endedCourse   = "疗程已结束"
+)
+
+// Endings lists the answers of Use.EndedSince.
+var Endings = []string{endedReturned, endedStopped, endedCourse}
+
 // EndedSince is the result of a task that was opened at a time, or empty while it is needed. A course that was over by
 // then ends nothing: the patient took it all, and must be asked how they are.
 func (u Use) EndedSince(opened time.Time) string {
 	firstDay := opened.In(care.Zone).Format(time.DateOnly)
 	switch {
 	case u.Returned:
-		return "药已全部退回"
+		return endedReturned
 	case u.InUse:
 		return ""
 	case u.stopped:
-		return "医生已停药"
+		return endedStopped
 	case slices.ContainsFunc(u.lastDays, func(last string) bool { return firstDay <= last && last < u.today }):
-		return "疗程已结束"
+		return endedCourse
 	}
 	return ""
 }
