@@ -16,6 +16,7 @@ import (
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/medicine"
 	"xiangyi/protocol/care/service/visit"
+	"xiangyi/protocol/host/round"
 	"xiangyi/protocol/host/web/webtest"
 )
 
@@ -206,7 +207,8 @@ func (k *walk) through(t *testing.T, limits webtest.Limits, who string, also ...
 		}
 		for _, l := range found {
 			queue = append(queue, l.To)
-			hostsOwn := l.To == "/help" || l.To == deviceSetup || k.channel == care.Phone && l.To == "/identity/signin" // tested in their packages
+			hostsOwn := l.To == "/help" || l.To == deviceSetup || strings.HasPrefix(l.To, round.Path+"?") ||
+				k.channel == care.Phone && l.To == "/identity/signin" // tested in their packages
 			if k.pattern(l.To) == "" && !download(l.To) && !hostsOwn {
 				t.Errorf("%s: %q leads to %s, where no page is", address, l.Words, l.To)
 			}
