@@ -101,20 +101,31 @@ func (n *newcomer) tickAll(name string) {
 	n.need(fmt.Sprintf(`(document.querySelectorAll('[type=checkbox][name=%s]').forEach((box) => box.checked = true), true)`, name))
 }
 
+const uploadButton = "form:has([type=file]) button"
+
 func (n *newcomer) upload(file []byte) {
+	n.Helper()
+	n.chooseFile(file)
+	n.press(uploadButton, "")
+}
+
+func (n *newcomer) chooseFile(file []byte) {
 	n.Helper()
 	const script = `((d) => (d.items.add(new File([Uint8Array.from(atob(%q), (c) => c.charCodeAt(0))], 'list')), %s.files = d.files))(
 		new DataTransfer())`
 	n.need(fmt.Sprintf(script, base64.StdEncoding.EncodeToString(file), element("[type=file]")))
-	n.press("form:has([type=file]) button", "")
 }
 
 // importAll uploads a list, of which no row may be refused, and confirms it with its unsure rows. It must be asked about
 // exactly the unknown columns, and leaves them out.
 func (n *newcomer) importAll(file []byte, unknown ...string) {
 	n.Helper()
-	n.upload(file)
-	if len(unknown) > 0 {
+	if len(unknown) == 0 {
+		n.upload(file)
+	} else {
+		n.chooseFile(file)
+		n.follow(uploadButton) // the answer is the question, with the status of a refusal
+		n.forms++
 		const undecided = `[...document.querySelectorAll('details[open] select')].filter((list) => list.value === '')`
 		n.need(fmt.Sprintf(`%s.map((list) => list.labels[0].innerText.slice(1, -1)).join() === %q`, undecided, strings.Join(unknown, ",")))
 		n.need(undecided + `.every((list) => list.value = [...list.options].find((o) => o.text === '不导入这一列').value)`)

@@ -17,7 +17,7 @@ const (
 	signingPassword = "qianming2030"
 
 	// Of the short path, beside sign-ins and the visit.
-	maxForms  = 20
+	maxForms  = 21 // one asks about the resident list's unknown columns
 	maxPeople = 5
 )
 
