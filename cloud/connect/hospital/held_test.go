@@ -204,10 +204,11 @@ func TestHeldItemsInABrowser(t *testing.T) {
 		at := slices.IndexFunc(services, func(s care.Service) bool { return s.Name == name })
 		return v.serveService(services[at], care.Desk, villageDoctor)
 	}
+	records, reports := serve("record"), serve("report") // before the browser, whose open stream their Close would wait for
 	tab := webtest.Browser(t, 1366, 900)
 	for name, c := range map[string]struct{ url, text string }{
-		"summary": {serve("record") + "/record/summary/" + string(v.wang()), "青霉素|6.9|eGFR 21"},
-		"held":    {serve("report") + held, "青霉素|王样丽|王样例"},
+		"summary": {records + "/record/summary/" + string(v.wang()), "青霉素|6.9|eGFR 21"},
+		"held":    {reports + held, "青霉素|王样丽|王样例"},
 	} {
 		for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
 			webtest.Open(t, tab, fmt.Sprint(c.url, "?lang=", lang))

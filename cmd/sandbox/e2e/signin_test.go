@@ -40,6 +40,9 @@ func (w *world) staffIn(t testing.TB, b *tab, login string) {
 func (w *world) staffOut(t testing.TB, b *tab) {
 	t.Helper()
 	b.open(t, "/")
+	if see[bool](t, b, `document.body.textContent.includes('signed-out')`) { // they have enrolled elsewhere meanwhile
+		b.open(t, "/")
+	}
 	if !strings.HasPrefix(b.path(t), "/identity/signin") {
 		b.say(t, "退出")
 	}
