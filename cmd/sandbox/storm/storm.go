@@ -61,7 +61,11 @@ const racing = 3
 func (w *weather) begin(ctx context.Context) (string, error) {
 	sites := cell.Sites(w.Stations + racing)
 	var err error
-	if w.group, err = cell.Open(cell.Options{Dir: w.Dir, Program: cmp.Or(w.Earlier, w.Program), Sites: sites, Parted: w.Earlier == ""}); err != nil {
+	options := cell.Options{Dir: w.Dir, Program: cmp.Or(w.Earlier, w.Program), Sites: sites, Parted: w.Earlier == ""}
+	if w.Earlier != "" { // these nodes have one disk, and only a trial finishes its upgrade so
+		options.More = func(int) map[string]any { return map[string]any{"trial": true} }
+	}
+	if w.group, err = cell.Open(options); err != nil {
 		return "", err
 	}
 	if err := w.group.Start(ctx); err != nil {
