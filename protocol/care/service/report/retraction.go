@@ -96,7 +96,8 @@ func (r *Report) incoming() Incoming {
 }
 
 // needHandledUnlessKept refuses to drop a critical value that staff entered: somebody has it, and nothing else would say
-// so. A hospital's report is held with its alarm, and a note that stands or moves proposes its value again.
+// so. A hospital's report is held with its alarm, and a note that stands or moves proposes its value again. A void that
+// another site has made cannot be refused, so the value is then held as a hospital's is.
 func needHandledUnlessKept(d *care.Deed, w *care.Retracting) error {
 	was, err := newest(w.Record)
 	if err != nil {
@@ -104,20 +105,26 @@ func needHandledUnlessKept(d *care.Deed, w *care.Retracting) error {
 	}
 	byStaff := was.entered() || was.transcribed()
 	proposedAgain := was.transcribed() && was.Note != "" && w.Cause.ID == ""
-	followsOtherSite := d.Actor.Role == care.System
-	if !byStaff || proposedAgain || followsOtherSite || w.To != "" {
+	if !byStaff || proposedAgain || w.To != "" {
 		return nil
 	}
+	var cause care.Retraction
 	if w.Cause.ID != "" {
-		cause, err := care.ReadOrNone[care.Retraction](d, care.RetractionRef(w.Cause))
-		if err != nil {
+		if cause, err = care.ReadOrNone[care.Retraction](d, care.RetractionRef(w.Cause)); err != nil {
 			return err
 		}
-		if cause.Refiled {
-			return nil
-		}
 	}
-	return needHandled(d, w.Record.Ref.ID, &was)
+	if cause.Refiled {
+		return nil
+	}
+	err = needHandled(d, w.Record.Ref.ID, &was)
+	if d.Actor.Role != care.System || !care.IsRefusal(err) {
+		return err
+	}
+	if noteWasCorrected := cause.Person == ""; noteWasCorrected {
+		return nil
+	}
+	return holdWithdrawn(d, w.Record.Ref.ID, &was, w.Record.Head().Site) // whose staff know the patient
 }
 
 func needHandled(rd protocol.Reader, id care.ID, r *Report) error {
@@ -163,7 +170,7 @@ func retract(d *care.Deed, w *care.Retracting) error {
 			return err
 		}
 	case was.Status != Cancelled && !was.transcribed():
-		if err := holdWithdrawn(d, id, &was); err != nil {
+		if err := holdWithdrawn(d, id, &was, d.Site()); err != nil {
 			return err
 		}
 	}
@@ -195,10 +202,11 @@ func cancel(d *care.Deed, w *care.Retracting) error {
 	})
 }
 
-func holdWithdrawn(d *care.Deed, id care.ID, r *Report) error {
+// holdWithdrawn gives the task to the doctors of a site.
+func holdWithdrawn(d *care.Deed, id care.ID, r *Report, site protocol.Site) error {
 	h := Held{Why: heldWithdrawn, Paper: r.incoming()}
-	if d.Site() != protocol.County {
-		h.Paper.Station = d.Site()
+	if site != protocol.County {
+		h.Paper.Station = site
 	}
 	home, err := homeOf(d, r.Person)
 	if err != nil {
@@ -229,7 +237,7 @@ func holdLateVersions(d *care.Deed, t *care.Retraction) error {
 		return err
 	}
 	if i := slices.IndexFunc(all, func(r Report) bool { return r.Version > withdrawn.Version && r.Status != Cancelled }); i >= 0 {
-		if err := holdWithdrawn(d, t.About.ID, &all[i]); err != nil {
+		if err := holdWithdrawn(d, t.About.ID, &all[i], d.Site()); err != nil {
 			return err
 		}
 	}

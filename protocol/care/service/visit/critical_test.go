@@ -102,3 +102,19 @@ func TestACriticalVitalSignInProseIsQuotedAndStopsNothing(t *testing.T) {
 	}
 	shows(t, c.visitText(c.note("findings=HR 40"+metoprolol)), "病历里写着“HR 40”")
 }
+
+func TestACriticalResultThatCrossesAVoidIsHeldWithAnUrgentTask(t *testing.T) {
+	for value, want := range map[string]string{"7.1": "危急值", "4.1": "!危急值"} {
+		c := orderClinic(t).addLaboratory()
+		order := c.orderNamed("电解质")
+		c.station.Restore()
+		c.Settle()
+		c.station.Cut()
+		_, r := c.enterResult(labNurse, "item.potassium.value="+value+order, "")
+		void := map[string]any{"kind": "visit-note", "id": r.Note, "reason": "wrong-patient"}
+		c.County().Do(supervisor, correction.Withdraw, void)
+		c.station.Restore()
+		c.Settle()
+		shows(t, c.doctorsTasks(), want)
+	}
+}
