@@ -32,12 +32,18 @@ func parseCriticalValue(f []string) (c criticalValue, err error) {
 	return c, err
 }
 
-// readCriticalValues adds to what readProblems found. A vital sign that is being typed has no time.
-func (h *hearing) readCriticalValues() {
+// gradedPatient is what the limits of vital signs depend on.
+func (h *hearing) gradedPatient() clinical.Patient {
 	patient := clinical.Patient{Age: clinical.AgeAt(h.Birth, h.now), Sex: clinical.ParseSex(h.Sex)}
 	if h.Pregnant {
 		patient.Pregnant = clinical.Yes
 	}
+	return patient
+}
+
+// readCriticalValues adds to what readProblems found. A vital sign that is being typed has no time.
+func (h *hearing) readCriticalValues() {
+	patient := h.gradedPatient()
 	h.criticalResults, h.heldDiseases = map[string]*summary.Statement{}, map[string]care.FactSource{}
 	for _, c := range h.criticalValues {
 		if _, diagnosed := h.diseases[c.disease]; diagnosed {

@@ -40,10 +40,7 @@ func (h *hearing) applyRulesToNote() {
 
 // criticalVitalsIn lists the diseases that a sentence's critical vital signs count as.
 func (h *hearing) criticalVitalsIn(sentence string) (diseases []string) {
-	patient := clinical.Patient{Age: clinical.AgeAt(h.Birth, h.now), Sex: clinical.ParseSex(h.Sex)}
-	if h.Pregnant {
-		patient.Pregnant = clinical.Yes
-	}
+	patient := h.gradedPatient()
 	stated := prose.Vitals(sentence)
 	for _, c := range h.criticalValues {
 		vital := clinical.Vital(c.key)
