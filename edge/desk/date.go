@@ -53,5 +53,8 @@ func statedTime(form url.Values, shown time.Time) (time.Time, error) {
 	if !form.Has("time") {
 		return shown, nil
 	}
+	if _, err := normal.Day(form.Get("time")); err == nil {
+		return time.Time{}, normal.ErrAmbiguous // a date alone would set the clock to midnight
+	}
 	return normal.Time(form.Get("time"), care.Zone)
 }

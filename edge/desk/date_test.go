@@ -37,6 +37,10 @@ func TestTheFirstSignInAfterALongGapConfirmsTheDate(t *testing.T) {
 				return `type('f-time', '` + time.Now().Add(-ago).In(care.Zone).Format("2006-01-02 15:04") + `');
 					document.querySelector('form:has(#f-time) button').click()`
 			}
+			dateAlone := `type('f-time', '` + time.Now().In(care.Zone).Format(time.DateOnly) + `');
+				document.querySelector('form:has(#f-time) button').click()`
+			has(t, "a date without a time", leads(t, tab, dateAlone), "年-月-日 时:分")
+			webtest.Open(t, tab, server.URL+identity.DatePath)
 			has(t, "an impossible date", leads(t, tab, state(20*day)), "请核对年、月、日")
 			webtest.Open(t, tab, server.URL+identity.DatePath)
 			answer := `document.querySelector('main .button.primary').click()`
