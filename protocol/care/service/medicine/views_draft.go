@@ -22,7 +22,7 @@ var keepers = []care.Role{care.Pharmacist}
 
 func form() care.View {
 	return care.Show(care.View{Name: "medicine.form", Roles: keepers, Purpose: care.ForOperations, Place: care.InCounty},
-		func(_ *care.Look, in typed) (FormPage, error) { return FormPage{Entry(in).ownForm()}, nil })
+		func(_ *care.Look, in typed) (FormPage, error) { return FormPage{Entry(in).form()}, nil })
 }
 
 // edit is the form with what stands there: a draft that was returned or waits comes before what is in use.
@@ -61,7 +61,7 @@ func options(list []care.Coded, chosen ...string) (out []screen.Option) {
 	return out
 }
 
-// ownForm is form without the fields of herbs, unless the entry is one.
+// ownForm is form for a stored entry: without the fields of herbs, unless it is one. A new entry may become either.
 func (in Entry) ownForm() *Form {
 	f := in.form()
 	if in.Form != chart.FormHerb {
