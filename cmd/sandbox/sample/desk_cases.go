@@ -107,13 +107,14 @@ func (h *history) enrolAtTownship(n int, role care.Role) {
 	h.sandbox.Plan.Accounts = append(h.sandbox.Plan.Accounts, account)
 	first := account.Password + "-first"
 	h.do(h.county.site, care.Machine("setup"), "identity.enrol-staff", identity.Enrolment{
-		ID:           id,
-		Login:        account.Login,
-		Name:         account.Name,
-		Organisation: demo.TownshipID,
-		Phone:        fmt.Sprint("1380000080", n),
-		Roles:        []string{string(role)},
-		Secret:       identity.Secret{Text: first, Again: first, Salt: randomHex()},
+		ID:            id,
+		Login:         account.Login,
+		Name:          account.Name,
+		Organisation:  demo.TownshipID,
+		Phone:         fmt.Sprint("1380000080", n),
+		Roles:         []string{string(role)},
+		Secret:        identity.Secret{Text: first, Again: first, Salt: randomHex()},
+		EnrolmentCode: demo.EnrolmentCode,
 	})
 	h.prepareAccount(account, care.Actor{ID: id, Role: role, Method: care.ByPassword, Assurance: 2})
 }
