@@ -9,7 +9,7 @@ export GOFLAGS := -trimpath -gcflags=all=-dwarf=false $(GOFLAGS) '-toolexec=env 
 # in which they compute most keep it, and seal needs it to keep keys out of a panic's trace.
 # The gate runs the same tests with inlining, as the programs are shipped.
 INLINED := std github.com/go-json-experiment/... xiangyi/devices/ear xiangyi/protocol/seal
-demo test: GOFLAGS += '-gcflags=all=-dwarf=false -l' $(INLINED:%=-gcflags=%=-dwarf=false)
+demo test costs: GOFLAGS += '-gcflags=all=-dwarf=false -l' $(INLINED:%=-gcflags=%=-dwarf=false)
 PREFIX ?= /usr/local
 VERSION ?= 0.$(shell TZ=UTC git log -1 --date=format-local:%Y%m%d.%H%M%S --format=%cd 2>/dev/null || echo 0)
 DIST ?= dist
@@ -19,9 +19,9 @@ FORMATS ?= tar deb rpm
 AT_ONCE := -timeout 30m -p $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 
 # Tests spend about a sixth of their time collecting garbage at the default of 100. Benchmarks keep the default.
-test test-all quick replay walk: export GOGC ?= 300
+test test-all costs quick replay walk: export GOGC ?= 300
 
-.PHONY: pictures test-all
+.PHONY: pictures test-all costs
 .PHONY: demo help test quick replay check lint race walk scenarios long race-long bench soak clinic e2e build story install dist interop
 
 demo: ## a county on your desk: prints addresses and test accounts; NODES=1 for a lighter one
@@ -48,9 +48,15 @@ dist: ## tarballs, deb and rpm for amd64 and arm64, into dist/; set VERSION, ARC
 	GO="$(GO)" GOFLAGS="$$GOFLAGS -trimpath" VERSION="$(VERSION)" ARCHS="$(ARCHS)" FORMATS="$(FORMATS)" DIST="$(DIST)" \
 		deploy/package/build.sh
 
-test: ## short tests, except of the packages that play a whole county or week
+test: ## short tests, except of the packages that play a whole county or week; and the test of costs
 	@all=$$($(GO) list ./...) && $(GO) test -short -vet=off $(AT_ONCE) \
 		$$(echo "$$all" | grep -vxF $(patsubst ./%,-e xiangyi/%,$(call listed,county)))
+	@$(COSTS)
+
+COSTS = $(GO) test -vet=off -run '^TestCosts' ./cmd/sandbox/sample
+
+costs: ## what a visit reads, decodes and allocates, against the reviewed counts; UPDATE=1 rewrites them
+	$(COSTS) $(if $(UPDATE),-update)
 
 test-all: ## short tests of every package
 	$(GO) test -short -vet=off $(AT_ONCE) ./...

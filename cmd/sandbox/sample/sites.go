@@ -194,6 +194,14 @@ func (s *station) upload(ctx context.Context, c *countySite) error {
 	if s.offline {
 		return nil
 	}
+	if err := s.send(ctx, c); err != nil {
+		return err
+	}
+	return c.react(ctx)
+}
+
+// send has the county apply the station's new Changes.
+func (s *station) send(ctx context.Context, c *countySite) error {
 	var frames []replication.Departure
 	if err := s.up.Fill(func(d replication.Departure) { frames = append(frames, d) }); err != nil {
 		return err
@@ -204,7 +212,7 @@ func (s *station) upload(ctx context.Context, c *countySite) error {
 			return err
 		}
 	}
-	return c.react(ctx)
+	return nil
 }
 
 func (s *station) exchange(ctx context.Context, c *countySite) (more bool, err error) {

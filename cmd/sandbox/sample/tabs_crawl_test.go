@@ -33,6 +33,9 @@ type inProcess struct{ http.Handler }
 func (p inProcess) RoundTrip(r *http.Request) (*http.Response, error) {
 	w, served := httptest.NewRecorder(), r.Clone(r.Context())
 	served.Host, served.RemoteAddr = r.URL.Host, "127.0.0.1:1"
+	for name, values := range r.Header {
+		served.Header[http.CanonicalHeaderKey(name)] = values // as a server reads them
+	}
 	p.ServeHTTP(w, served)
 	answer := w.Result()
 	answer.Request = r
