@@ -113,14 +113,27 @@ func readLibrary(r protocol.Reader) (lib *library, versions int, err error) {
 	if err != nil {
 		return nil, 0, err
 	}
-	lib = &library{byID: map[string]*Published{}}
+	if len(stored) == 0 {
+		return starterLibrary(), 0, nil
+	}
+	for _, f := range stored {
+		versions += f.Value.Version
+	}
+	return newLibrary(stored), versions, nil
+}
+
+// starterLibrary is shared by every service in the process, because an index takes half a second to build.
+var starterLibrary = sync.OnceValue(func() *library { return newLibrary(nil) })
+
+// newLibrary lays the stored articles over the starters.
+func newLibrary(stored []care.Found[Published]) *library {
+	lib := &library{byID: map[string]*Published{}}
 	add := func(p Published) {
 		if old := lib.byID[p.Article.ID]; old != nil {
 			*old = p
 		} else {
 			lib.byID[p.Article.ID], lib.all = &p, append(lib.all, &p)
 		}
-		versions += p.Version
 	}
 	for _, a := range knowledge.Starters() {
 		add(Published{Article: a})
@@ -134,7 +147,7 @@ func readLibrary(r protocol.Reader) (lib *library, versions int, err error) {
 		}
 	}
 	lib.index = sync.OnceValue(func() *knowledge.Index { return knowledge.NewIndex(lib.visible) })
-	return lib, versions, nil
+	return lib
 }
 
 // history lists an article's versions, the newest first.
