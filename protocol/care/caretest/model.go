@@ -29,6 +29,7 @@ type Model struct {
 	seq     [protocol.Lanes]protocol.Seq
 	revs    map[protocol.Rev]*revision
 	records map[protocol.Kind]map[protocol.Ref]*record
+	indexes map[protocol.Kind]map[string]index
 	used    map[string]protocol.Position
 	changes map[protocol.Position]protocol.Change
 	feed    []protocol.Item
@@ -46,6 +47,7 @@ func NewModel(site protocol.Site, inc protocol.Incarnation, kinds []protocol.Kin
 		kinds:   map[protocol.Kind]protocol.KindSpec{},
 		revs:    map[protocol.Rev]*revision{},
 		records: map[protocol.Kind]map[protocol.Ref]*record{},
+		indexes: map[protocol.Kind]map[string]index{},
 		used:    map[string]protocol.Position{},
 		changes: map[protocol.Position]protocol.Change{},
 		held:    map[protocol.Position]bool{},

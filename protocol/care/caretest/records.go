@@ -27,6 +27,7 @@ type record struct {
 func (m *Model) keep(rev protocol.Rev, w protocol.Write, at protocol.HLC) {
 	spec := m.kinds[w.Ref.Kind]
 	m.revs[rev] = &revision{w, at, sync.OnceValues(func() ([]protocol.Entry, error) { return spec.Entries(w.Value) })}
+	m.reindex(m.revs[rev])
 	refs := m.records[w.Ref.Kind]
 	if refs == nil {
 		refs = map[protocol.Ref]*record{}
@@ -152,7 +153,7 @@ func (t *tx) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 	}
 }
 
-// rows looks at every record of the kind, as no real store would.
+// rows returns all matches of a query in order, whatever its limit.
 func (t *tx) rows(q protocol.Query) ([]protocol.IndexKey, error) {
 	spec := t.m.kinds[q.Kind]
 	known := slices.ContainsFunc(spec.Indexes, func(x protocol.Index) bool { return x.Name == q.Index })
@@ -170,8 +171,12 @@ func (t *tx) rows(q protocol.Query) ([]protocol.IndexKey, error) {
 			}
 		}
 	}
-	for ref, r := range t.m.records[q.Kind] {
-		for _, rev := range r.heads {
+	candidates, err := t.m.candidates(q)
+	if err != nil {
+		return nil, err
+	}
+	for ref := range candidates {
+		for _, rev := range t.m.record(ref).heads {
 			entries, err := t.m.revs[rev].entries()
 			if err != nil {
 				return nil, err

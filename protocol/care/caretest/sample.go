@@ -143,6 +143,7 @@ func (m *Model) Load(revisions []protocol.Head) {
 	m.stampAll()
 	clear(m.revs)
 	clear(m.records)
+	clear(m.indexes)
 	clear(m.used)
 	clear(m.changes)
 	m.feed, m.hlc = nil, 0
