@@ -190,7 +190,7 @@ func (p *infusionPapers) labels(l *care.Look, _ *rx.Case, copyNumber int) (out [
 }
 
 func (p *infusionPapers) sheet(l *care.Look, c *rx.Case, copyNumber int) (parts.Sheet, error) {
-	place, err := institutionOf(l, c)
+	place, err := InstitutionOf(l, c)
 	if err != nil {
 		return parts.Sheet{}, err
 	}

@@ -144,7 +144,7 @@ func layOut(r *care.Look, c *rx.Case, k *safety.Checker) (out parts.Sheet, err e
 	}
 	doctor, err1 := forms.StaffName(r, c.By)
 	pharmacist, err2 := forms.StaffName(r, c.Review.Reviewer)
-	place, err3 := institutionOf(r, c)
+	place, err3 := InstitutionOf(r, c)
 	for _, err := range []error{err1, err2, err3} {
 		if err != nil {
 			return out, err
@@ -208,8 +208,8 @@ func layOut(r *care.Look, c *rx.Case, k *safety.Checker) (out parts.Sheet, err e
 	return out, nil
 }
 
-// institutionOf is where the prescription was written. The county's site serves several, so there it is the prescriber's.
-func institutionOf(r protocol.Reader, c *rx.Case) (string, error) {
+// InstitutionOf is where the prescription was written. The county's site serves several, so there it is the prescriber's.
+func InstitutionOf(r protocol.Reader, c *rx.Case) (string, error) {
 	if c.Site != protocol.County {
 		return care.PlaceName(r, c.Site)
 	}

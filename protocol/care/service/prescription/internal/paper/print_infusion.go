@@ -47,7 +47,8 @@ func needInfusionPaper(r protocol.Reader, who care.Actor, c *rx.Case, on string)
 	return nil
 }
 
-type printInput struct {
+// PrintInput names the print job whose paper is made.
+type PrintInput struct {
 	Print care.ID `json:"print"`
 }
 
@@ -56,7 +57,7 @@ func infusionFile[T any](k *safety.Checker, name protocol.ActionName, on string,
 	layOut func(*infusionPapers, *care.Look, *rx.Case, int) (T, error),
 ) care.View {
 	v := care.View{Name: name, Roles: care.Roles(care.CareTeam, care.System), Purpose: care.ForPrint, Personal: true}
-	return care.Show(v, func(l *care.Look, in printInput) (none T, _ error) {
+	return care.Show(v, func(l *care.Look, in PrintInput) (none T, _ error) {
 		ref := protocol.Ref{Kind: KindPrint, ID: in.Print}
 		request, err := care.ReadOrNone[Print](l, ref)
 		if err != nil {

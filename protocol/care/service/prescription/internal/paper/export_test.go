@@ -1,9 +1,0 @@
-package paper
-
-type (
-	PrintInput = printInput
-)
-
-var (
-	InstitutionOf = institutionOf
-)
