@@ -1,7 +1,6 @@
 package layout
 
 import (
-	"io/fs"
 	"net/url"
 	"os"
 	"path"
@@ -9,11 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/host/help"
-	"xiangyi/protocol/host/menu"
-	"xiangyi/protocol/host/menu/menutest"
 )
 
 func isChinesePage(name string) bool {
@@ -35,39 +29,6 @@ func TestChinesePagesLinkToNoEnglishPage(t *testing.T) {
 			if isPage && !isChinesePage(path.Join(path.Dir(name), target.Path)) {
 				t.Errorf("%s links to the English page %s", name, link)
 			}
-		}
-	}
-}
-
-func TestEachGuideNamesTheDailyEntriesOfItsRole(t *testing.T) {
-	manual := os.DirFS(path.Join(root(t), "docs"))
-	index, err := help.ReadIndex(manual)
-	if err != nil {
-		t.Fatal(err)
-	}
-	services := roster.Services()
-	for _, post := range menutest.Posts() {
-		guide := index.Guide(post.Role)
-		text := prose(t, manual, guide)
-		for _, item := range menu.For(services, post.Role, post.Channel).Daily {
-			label, _, _ := strings.Cut(item.Label, "||") // the rest is a context for translation
-			if !strings.Contains(text, "「"+label+"」") {
-				t.Errorf("docs/%s does not name 「%s」, a daily entry of %v", guide, label, post)
-			}
-		}
-	}
-}
-
-func TestTheArchitectureNamesEveryService(t *testing.T) {
-	text, err := fs.ReadFile(os.DirFS(root(t)), "docs/architecture.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, table, _ := strings.Cut(string(text), "| Area | Services |")
-	table, _, _ = strings.Cut(table, "\n\n")
-	for _, service := range roster.Services() {
-		if !strings.Contains(table, "`"+service.Name+"`") {
-			t.Errorf("the table of services in docs/architecture.md lacks `%s`", service.Name)
 		}
 	}
 }

@@ -93,6 +93,25 @@ func TestEveryDailyEntryHasItsOwnSection(t *testing.T) {
 	}
 }
 
+func TestEachGuideNamesTheDailyEntriesOfItsRole(t *testing.T) {
+	index, services := readIndex(t, docs.Chinese), roster.Services()
+	codeBlock := regexp.MustCompile("(?ms)^ *```.*?^ *```")
+	for _, post := range menutest.Posts() {
+		guide := index.Guide(post.Role)
+		page, err := fs.ReadFile(docs.Chinese, guide)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text := codeBlock.ReplaceAllString(string(page), "")
+		for _, item := range menu.For(services, post.Role, post.Channel).Daily {
+			label, _, _ := strings.Cut(item.Label, "||") // the rest is a context for translation
+			if !strings.Contains(text, "「"+label+"」") {
+				t.Errorf("docs/%s does not name 「%s」, a daily entry of %v", guide, label, post)
+			}
+		}
+	}
+}
+
 func TestEveryDirectiveNamesAPageAndASection(t *testing.T) {
 	var pages []string
 	for _, s := range roster.Services() {

@@ -14,7 +14,7 @@ import (
 	"xiangyi/protocol/care/service/record"
 )
 
-// The online note is tried in package consult, and the FHIR Composition in fhirtest, with the same markers.
+// The online note is tried in package consult, and the FHIR Composition in connecttest, with the same markers.
 func TestEverySectionOfANoteReachesEveryOutput(t *testing.T) {
 	c := newClinic(t)
 	c.certify()
