@@ -54,7 +54,7 @@ type totals struct {
 }
 
 // values are nil for a row that Keep rejects.
-func (s List[T]) values(row *T, number int) ([]any, error) {
+func (s *untyped) values(row any, number int) ([]any, error) {
 	if s.Fill != nil {
 		if err := s.Fill(row); err != nil {
 			return nil, err
@@ -66,7 +66,7 @@ func (s List[T]) values(row *T, number int) ([]any, error) {
 	return s.cells(row, number), nil
 }
 
-func (s List[T]) cells(row *T, number int) []any {
+func (s *untyped) cells(row any, number int) []any {
 	values := make([]any, len(s.Columns))
 	for i, c := range s.Columns {
 		if values[i] = number; c.Value != nil {
@@ -76,7 +76,7 @@ func (s List[T]) cells(row *T, number int) []any {
 	return values
 }
 
-func (s List[T]) add(sum *totals, values []any) {
+func (s *untyped) add(sum *totals, values []any) {
 	for i, value := range values {
 		switch v := value.(type) {
 		case int:
@@ -90,7 +90,7 @@ func (s List[T]) add(sum *totals, values []any) {
 }
 
 // totalled yields the number of rows, and then each total, with their labels.
-func (s List[T]) totalled(sum totals) iter.Seq2[string, any] {
+func (s *untyped) totalled(sum totals) iter.Seq2[string, any] {
 	return func(yield func(string, any) bool) {
 		more := yield("记录数", sum.rows)
 		for i, c := range s.Columns {
@@ -106,7 +106,7 @@ const maxSpelled = 16
 
 // matches reports whether each word stands in some cell. It sees only what the page shows, so a search cannot reveal
 // what is masked.
-func (s List[T]) matches(values []any, words map[string]*drugsearch.Query) bool {
+func (s *untyped) matches(values []any, words map[string]*drugsearch.Query) bool {
 	for word, drug := range words {
 		found, spelled := false, strings.Trim(word, "abcdefghijklmnopqrstuvwxyz") == ""
 		for i, value := range values {
@@ -127,7 +127,7 @@ func (s List[T]) matches(values []any, words map[string]*drugsearch.Query) bool 
 	return true
 }
 
-func (s List[T]) headings() (out []screen.Column) {
+func (s *untyped) headings() (out []screen.Column) {
 	for _, c := range s.Columns {
 		if c.Under == "" {
 			out = append(out, screen.Column{Label: c.Label, Numeric: c.Numeric || c.Total || strings.Contains(c.Label, "（元）")})
@@ -136,7 +136,7 @@ func (s List[T]) headings() (out []screen.Column) {
 	return out
 }
 
-func (s List[T]) row(row *T, values []any) screen.Row {
+func (s *untyped) row(row any, values []any) screen.Row {
 	headings := s.headings()
 	cells, next := make([]screen.Cell, len(headings)), 0
 	for i, c := range s.Columns {

@@ -55,10 +55,14 @@ func Plain(name string, rows [][]any) Sheet {
 	}
 }
 
-// Sheet is the list as one sheet of several. It holds headings and rows alone, so that its columns can be summed.
-func (s List[T]) Sheet(q Query) Sheet {
+// SheetOf is a list as one sheet of several. It holds headings and rows alone, so that its columns can be summed.
+func SheetOf[T any](s List[T], q Query) Sheet {
+	return untypedList(&s).sheet(q)
+}
+
+func (s *untyped) sheet(q Query) Sheet {
 	return func(l *care.Look, w *table.Writer) (notes [][]any, _ error) {
-		write := func(_ *T, values []any) {
+		write := func(_ any, values []any) {
 			var row []any
 			for i, c := range s.Columns {
 				if !c.PageOnly {

@@ -41,7 +41,7 @@ type Query struct {
 	Export bool   `json:"export,omitzero"`
 }
 
-// List declares a list of T.
+// List declares a list of T. Go compiles every method of it for each T in each package, so new code belongs to untyped.
 type List[T any] struct {
 	Name  string // tells the lists of one page apart; empty for the main one
 	Title string
@@ -69,7 +69,6 @@ type List[T any] struct {
 	Footer *T
 	// Person, if set, is the patient of a row, for the audit and the bulk access limit.
 	Person func(*T) care.ID
-	onPage func(*T) // if set, receives each row of the table
 }
 
 // Of is Rows for a slice.
@@ -113,6 +112,10 @@ func Join[T any](parts ...iter.Seq2[T, error]) iter.Seq2[T, error] {
 
 // Show gives the page that q asks for. For an export it gives no table, and the view answers with the workbook.
 func (s List[T]) Show(l *care.Look, q Query) (screen.Table, error) {
+	return untypedList(&s).show(l, q)
+}
+
+func (s *untyped) show(l *care.Look, q Query) (screen.Table, error) {
 	inUse := q.List == s.Name && (q.List != "" || q.Search != "")
 	if q.List != s.Name {
 		if q.Export || q.Print {
@@ -121,7 +124,7 @@ func (s List[T]) Show(l *care.Look, q Query) (screen.Table, error) {
 		q = Query{List: s.Name}
 	}
 	if q.Export {
-		return screen.Table{}, Export(l, cmp.Or(s.File, s.Title+"-"+care.Today(l).Format(time.DateOnly)), s.Sheet(q))
+		return screen.Table{}, Export(l, cmp.Or(s.File, s.Title+"-"+care.Today(l).Format(time.DateOnly)), s.sheet(q))
 	}
 	q.Page = min(max(q.Page, 1), maxExamined)
 	size := min(max(cmp.Or(q.Size, pageRows), 1), pageRows)
@@ -134,7 +137,7 @@ func (s List[T]) Show(l *care.Look, q Query) (screen.Table, error) {
 	}
 	t := screen.Table{Caption: s.Title, Columns: s.headings()}
 	t.Empty = &screen.Empty{Icon: "inbox", Title: s.Empty, Text: s.Hint}
-	sum, err := s.scan(l, q.Search, w, func(row *T, values []any) {
+	sum, err := s.scan(l, q.Search, w, func(row any, values []any) {
 		t.Rows = append(t.Rows, s.row(row, values))
 		if s.onPage != nil {
 			s.onPage(row)
@@ -149,7 +152,7 @@ func (s List[T]) Show(l *care.Look, q Query) (screen.Table, error) {
 	pages := max((sum.rows+size-1)/size, 1)
 	if q.Page > pages && !q.Print {
 		q.Page = pages
-		return s.Show(l, q)
+		return s.show(l, q)
 	}
 	if q.Search != "" || s.Empty == "" {
 		t.Empty.Title = "没有符合条件的记录"
@@ -185,7 +188,7 @@ type window struct {
 	whole    bool
 }
 
-func (s List[T]) scan(l *care.Look, search string, w window, take func(*T, []any)) (totals, error) {
+func (s *untyped) scan(l *care.Look, search string, w window, take func(row any, values []any)) (totals, error) {
 	sum := totals{columns: make([]any, len(s.Columns))}
 	if utf8.RuneCountInString(search) > maxSearch {
 		return sum, protocol.Refuse("search-too-long", "关键字最多 %d 个字", maxSearch).OnField("q")
@@ -196,7 +199,7 @@ func (s List[T]) scan(l *care.Look, search string, w window, take func(*T, []any
 			words[word] = drugsearch.Parse(word)
 		}
 	}
-	readsAll := len(words) > 0 || s.Keep != nil || slices.ContainsFunc(s.Columns, func(c Column[T]) bool { return c.Total })
+	readsAll := len(words) > 0 || s.Keep != nil || slices.ContainsFunc(s.Columns, func(c column) bool { return c.Total })
 	examined := 0
 	for row, err := range s.Rows {
 		if err != nil {
@@ -208,7 +211,7 @@ func (s List[T]) scan(l *care.Look, search string, w window, take func(*T, []any
 		var values []any
 		taken := w.from <= sum.rows && sum.rows < w.to
 		if taken || readsAll {
-			if values, err = s.values(&row, sum.rows+1); err != nil {
+			if values, err = s.values(row, sum.rows+1); err != nil {
 				return sum, err
 			}
 			if values == nil || !s.matches(values, words) {
@@ -223,10 +226,10 @@ func (s List[T]) scan(l *care.Look, search string, w window, take func(*T, []any
 		if !taken {
 			continue
 		}
-		if s.Person != nil && s.Person(&row) != "" {
-			l.Listed(s.Person(&row))
+		if s.Person != nil && s.Person(row) != "" {
+			l.Listed(s.Person(row))
 		}
-		take(&row, values)
+		take(row, values)
 	}
 	if s.Footer != nil && min(sum.rows, w.to)-w.from > 1 {
 		take(s.Footer, s.cells(s.Footer, 0))
@@ -235,7 +238,7 @@ func (s List[T]) scan(l *care.Look, search string, w window, take func(*T, []any
 }
 
 // link is the list's address with its filters and search, and one more parameter.
-func (s List[T]) link(q Query, name, value string) string {
+func (s *untyped) link(q Query, name, value string) string {
 	v := url.Values{name: {value}}
 	if q.Size != 0 {
 		v.Set("perPage", strconv.Itoa(q.Size))
@@ -248,7 +251,7 @@ func (s List[T]) link(q Query, name, value string) string {
 	return s.Path + "?" + v.Encode()
 }
 
-func (s List[T]) pager(q Query, pages int, uncounted bool) screen.Pager {
+func (s *untyped) pager(q Query, pages int, uncounted bool) screen.Pager {
 	p := screen.Pager{Page: q.Page, Pages: pages, Uncounted: uncounted}
 	if q.Page > 1 {
 		p.Prev = s.link(q, "page", strconv.Itoa(q.Page-1))
@@ -259,7 +262,7 @@ func (s List[T]) pager(q Query, pages int, uncounted bool) screen.Pager {
 	return p
 }
 
-func (s List[T]) controls(q Query, sum totals) *screen.ListControls {
+func (s *untyped) controls(q Query, sum totals) *screen.ListControls {
 	c := &screen.ListControls{
 		Hidden:   []screen.Hidden{{Name: "of", Value: s.Name}},
 		Export:   s.link(q, "export", "true"),

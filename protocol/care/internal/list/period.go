@@ -47,8 +47,8 @@ type Recent struct {
 
 // ShowRecent is Show for the records of q, of which row makes the Rows. A page reads one care.Search, and its template
 // links to Pager.Next. Totals, print and export read the whole month or history.
-func (s List[T]) ShowRecent(
-	l *care.Look, in Recent, q protocol.Query, row func(*protocol.Record) (T, error),
+func ShowRecent[T any](
+	l *care.Look, s List[T], in Recent, q protocol.Query, row func(*protocol.Record) (T, error),
 ) (t screen.Table, shown []T, err error) {
 	month, filters, err := in.Period(l.Now())
 	if err != nil {
@@ -84,8 +84,9 @@ func (s List[T]) ShowRecent(
 		*made, err = row(&current)
 		return err
 	}
-	s.onPage = func(made *T) { shown, last = append(shown, *made), current }
-	if t, err = s.Show(l, in.Query); t.Controls == nil {
+	u := untypedList(&s)
+	u.onPage = func(made any) { shown, last = append(shown, *made.(*T)), current }
+	if t, err = u.show(l, in.Query); t.Controls == nil {
 		return t, nil, err
 	}
 	if t.Pager.Next != "" {
@@ -95,12 +96,12 @@ func (s List[T]) ShowRecent(
 		t.Empty.Title = "这一页没有您可查看的记录"
 	}
 	if older.After != "" {
-		t.Pager = screen.Pager{Next: s.link(in.Query, "after", older.After)}
+		t.Pager = screen.Pager{Next: u.link(in.Query, "after", older.After)}
 	} else if !older.Before.IsZero() {
-		t.Pager = screen.Pager{Next: s.link(in.Query, "before", older.Before.UTC().Format(time.RFC3339Nano))}
+		t.Pager = screen.Pager{Next: u.link(in.Query, "before", older.Before.UTC().Format(time.RFC3339Nano))}
 	}
 	if onePage := t.Pager.Next == "" && in.After == "" && in.Before.IsZero(); !whole && !onePage {
-		t.Controls.Totals, t.Controls.Total = nil, s.link(in.Query, "total", "true")
+		t.Controls.Totals, t.Controls.Total = nil, u.link(in.Query, "total", "true")
 	}
 	return t, shown, nil
 }

@@ -19,7 +19,7 @@ func TestRecentPagesAreBoundedAndSaySo(t *testing.T) {
 	view := care.View{Name: "probe.list", Roles: care.Roles(care.Finance), Purpose: care.ForPayment}
 	view = care.Show(view, func(l *care.Look, in Recent) (screen.Table, error) {
 		q := protocol.Query{Kind: "probe", Index: "all", Latest: true}
-		table, _, err := ids.ShowRecent(l, in, q, func(rec *protocol.Record) (care.ID, error) { return rec.Ref.ID, nil })
+		table, _, err := ShowRecent(l, ids, in, q, func(rec *protocol.Record) (care.ID, error) { return rec.Ref.ID, nil })
 		return table, err
 	})
 	kind := care.Kind{KindSpec: protocol.KindSpec{Kind: "probe", Indexes: []protocol.Index{{Name: "all", Time: "at"}}}}

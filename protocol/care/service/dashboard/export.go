@@ -36,7 +36,7 @@ func exportReport(l *care.Look, in Selection) (care.File, error) {
 	}
 	return care.File{}, list.Export(l, "运营月报-"+p.Month+"-"+cmp.Or(string(p.Site), strings.TrimSuffix(p.names[""], "合计")),
 		p.byIndicator("运营月报", allIndicators).sheet(p.notes(l.Now())...), p.byFunction().sheet(), bySite.sheet(),
-		p.byMonth(columns).sheet(), p.findings(l).Sheet(list.Query{}), prescribing.sheet(definitions...))
+		p.byMonth(columns).sheet(), list.SheetOf(p.findings(l), list.Query{}), prescribing.sheet(definitions...))
 }
 
 // notes say what the workbook covers and how fresh it is.

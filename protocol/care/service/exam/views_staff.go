@@ -96,7 +96,7 @@ func (r *Readings) addRecent(l *care.Look, in list.Recent) (err error) {
 	if r.Site != "" {
 		q.Index, q.Match = "site", []string{string(r.Site)}
 	}
-	r.Table, r.Rows, err = recent.ShowRecent(l, in, q, func(rec *protocol.Record) (Row, error) {
+	r.Table, r.Rows, err = list.ShowRecent(l, recent, in, q, func(rec *protocol.Record) (Row, error) {
 		o, err := current(rec)
 		if err != nil {
 			return Row{}, err

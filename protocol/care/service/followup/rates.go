@@ -176,7 +176,8 @@ func ratesPage(l *care.Look, in list.Query) (page RatesPage, _ error) {
 	}
 	lists := rateLists(loader, villages, total)
 	if in.Export {
-		return page, list.Export(l, datedName(l, "慢病控制率"), lists[Hypertension].Sheet(in), lists[Diabetes].Sheet(in))
+		sheets := []list.Sheet{list.SheetOf(lists[Hypertension], in), list.SheetOf(lists[Diabetes], in)}
+		return page, list.Export(l, datedName(l, "慢病控制率"), sheets...)
 	}
 	in.List, in.Size = "", min(cmp.Or(in.Size, villagesPerPage), villagesPerPage)
 	if page.Tables, err = list.ShowAll(l, in, lists[Hypertension].Show, lists[Diabetes].Show); err != nil {

@@ -231,9 +231,9 @@ func exportMonth(l *care.Look, in monthFigure) (care.File, error) {
 // export has the workbook open on its notes if they hold a warning.
 func (m *monthReport) export(l *care.Look, q list.Query) error {
 	whole := m.list(l, false, care.Fen(0))
-	sheets := []list.Sheet{whole.Sheet(q)}
+	sheets := []list.Sheet{list.SheetOf(whole, q)}
 	if !isDay(m.month) {
-		sheets = append(sheets, m.list(l, true, care.Fen(0)).Sheet(q))
+		sheets = append(sheets, list.SheetOf(m.list(l, true, care.Fen(0)), q))
 	}
 	notes := [][]any{{periodFilter(m.month).Label, m.month}, {"金额单位", "元"}, {"导出时间", l.Now().In(care.Zone).Format(time.DateTime)}}
 	position := len(sheets)

@@ -63,7 +63,9 @@ func (d *Desk) addRecent(l *care.Look, in deskInput) (err error) {
 	recent := list.List[Row]{Title: "最近的报告", Path: queuePath, Empty: d.None().Title, Columns: reportColumns}
 	recent.Person = func(r *Row) care.ID { return r.Person }
 	q := protocol.Query{Kind: KindReport, Index: "all", Latest: true}
-	d.Table, d.Rows, err = recent.ShowRecent(l, in.Recent, q, func(rec *protocol.Record) (Row, error) { return staffRow(l, rec) })
+	d.Table, d.Rows, err = list.ShowRecent(l, recent, in.Recent, q, func(rec *protocol.Record) (Row, error) {
+		return staffRow(l, rec)
+	})
 	d.Older = d.Table.Pager.Next
 	return err
 }
