@@ -27,7 +27,9 @@ type Head struct {
 func (r *Record) Head() *Head { return &r.Heads[0] }
 
 // Custodian is the head that says who may write: the one of the highest
-// fence, the newest of equals.
+// fence, the newest of equals. Like Revs, it is not inlined.
+//
+//go:noinline
 func (r *Record) Custodian() *Head {
 	best := &r.Heads[0]
 	for i := range r.Heads {
@@ -38,7 +40,9 @@ func (r *Record) Custodian() *Head {
 	return best
 }
 
-// Revs names the heads.
+// Revs names the heads. It is not inlined, since hundreds of types embed a Record and each would get a copy of the loop.
+//
+//go:noinline
 func (r *Record) Revs() []Rev {
 	out := make([]Rev, len(r.Heads))
 	for i := range r.Heads {
