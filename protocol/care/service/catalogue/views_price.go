@@ -39,6 +39,26 @@ type pricesInput struct {
 	Text string `json:"text,omitzero"` // as in PriceSearch
 }
 
+type unconfirmedKey struct{}
+
+// countUnconfirmed reads every price.
+func countUnconfirmed(r protocol.Reader) (count int, _ error) {
+	items, err := unstatedItems(r)
+	if err != nil {
+		return 0, err
+	}
+	confirmed, err := care.ReadOrNone[billing.ConfirmedTypes](r, billing.ConfirmedTypesRef)
+	if err != nil {
+		return 0, err
+	}
+	for _, p := range items {
+		if confirmed.Index(&p) < 0 {
+			count++
+		}
+	}
+	return count, nil
+}
+
 // prices lists what the station itself charges, and finds what others do.
 func prices() care.View {
 	return care.Show(care.View{
@@ -52,11 +72,11 @@ func prices() care.View {
 		out := Prices{Search: screen.Field{Name: "text", Label: "收费项目查询", Hint: "名称的前几个字，或拼音首字母", Type: "search", Value: in.Search, Width: 20, Optional: true},
 			Add: addTo(l, "登记收费标准", "/catalogue/prices/new")}
 		if out.Add != nil {
-			types, err := readPriceTypes(l, struct{}{})
+			count, err := care.Derived(l, unconfirmedKey{}, func(int) int { return 0 }, countUnconfirmed)
 			if err != nil {
 				return out, err
 			}
-			out.Unconfirmed = len(types.Pending) + types.Further
+			out.Unconfirmed = count
 		}
 		found, err := findPrices(l, in)
 		if err != nil {
