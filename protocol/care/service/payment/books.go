@@ -125,8 +125,12 @@ func (b Books) invoicesOf(r protocol.Reader, person care.ID) ([]*billing.Invoice
 		return nil, err
 	}
 	var payable, past []*billing.Invoice
-	seen := map[care.ID]bool{}
+	priced, seen := map[care.ID]bool{}, map[care.ID]bool{}
 	for _, id := range orders {
+		if priced[id] { // its source lists it, and so does each of its payments
+			continue
+		}
+		priced[id] = true
 		v, err := b.Invoice(r, id)
 		if _, refused := protocol.AsRefusal(err); refused || err == nil && seen[v.ID] {
 			continue
