@@ -17,9 +17,9 @@ func (h *hearing) addCurrent(r protocol.Reader) error {
 		return err
 	}
 	h.established = slices.Clone(h.Facts.Established)
-	outside := map[care.ID]*summary.Statement{}
+	outside, uses := map[care.ID]*summary.Statement{}, map[int]summary.Statement{}
 	for _, order := range orders {
-		continued, err := h.continued(r, order)
+		continued, err := h.continued(r, order, uses)
 		if err != nil {
 			return err
 		}
@@ -70,18 +70,24 @@ func (h *hearing) currentOrders(r protocol.Reader) (out []*summary.Statement, er
 
 // continued reports whether a line only carries an order on, so that the two are one medicine. Another product of the
 // same ingredients is a second medicine while the patient has a dispensed supply of the first, or if its dose differs.
-func (h *hearing) continued(r protocol.Reader, order *summary.Statement) (bool, error) {
+// uses keeps what each line would add to the summary, for the next order.
+func (h *hearing) continued(r protocol.Reader, order *summary.Statement, uses map[int]summary.Statement) (bool, error) {
 	dispensed := !order.Stored && order.Order.Prescription != ""
-	for _, line := range h.Lines {
+	for i, line := range h.Lines {
 		if line.Medicine == order.Order.Medicine {
 			return true, nil
 		}
 		if dispensed && !order.RanOut(h.day) {
 			continue
 		}
-		use, err := chart.MedicineUse(r, &chart.MedicationStatement{Dosage: line})
-		if err != nil {
-			return false, err
+		use, known := uses[i]
+		if !known {
+			var err error
+			use, err = chart.MedicineUse(r, &chart.MedicationStatement{Dosage: line})
+			if err != nil {
+				return false, err
+			}
+			uses[i] = use
 		}
 		replaces := use.Key == order.Key && !use.Beside(order)
 		confirmedByName := order.Stored && order.Order.Amount == "" // as an imported medicine is
