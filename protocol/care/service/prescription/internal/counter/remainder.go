@@ -21,6 +21,9 @@ func RemainderPickup(r protocol.Reader, c *rx.Case) (*pickup, error) {
 	if err != nil {
 		return nil, err
 	}
+	if !rx.AnyPositive(rest) {
+		return nil, nil
+	}
 	p, err := pickupAt(r, c, c.Site)
 	if err != nil {
 		return nil, err
