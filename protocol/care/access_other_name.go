@@ -8,23 +8,83 @@ import (
 	"xiangyi/protocol"
 )
 
-// A station may register a patient under a number that proves to be another station's resident of another name. What
-// its staff then enter would reach a stranger's chart, so it is refused until an ID card or a lookup shows that the
-// holder of the number is the one who is here.
+// A station may register a patient under a number that proves to be another station's resident of another name. The
+// name is then contested: what is entered here would reach a stranger's chart, so it is refused until an ID card or a
+// lookup shows that the holder of the number is the one who is here. Alarms ring under nobody's name.
 
-// NeedRegisteredName lets a form refuse on opening what the engine would refuse on saving.
-func NeedRegisteredName(l *Look, person ID) error { return l.guard.needRegisteredName(person) }
+// CodeOtherName refuses an entry for a person whose name is contested.
+const CodeOtherName protocol.Code = "other-name"
+
+// ContestedName returns the name under which this station registered a person, if it is contested, and otherwise "".
+// It applies no access rule.
+func ContestedName(r protocol.Reader, person ID) (string, error) {
+	if person == "" || r.Site() == protocol.County {
+		return "", nil
+	}
+	if g := guardOf(r); g != nil {
+		r = g.records
+	}
+	a, err := (&guard{records: r}).readStationAccess(person)
+	if err != nil {
+		return "", err
+	}
+	if a.chart || a.claimed {
+		return "", nil
+	}
+	records, err := Names(r, person)
+	if err != nil {
+		return "", err
+	}
+	for _, id := range records {
+		typed, err := otherRegisteredName(r, id)
+		if err != nil {
+			return "", err
+		}
+		if typed != "" {
+			return typed, nil
+		}
+	}
+	return "", nil
+}
+
+// otherRegisteredName compares this station's registrations that do not count with the established one.
+func otherRegisteredName(r protocol.Reader, person ID) (string, error) {
+	history, err := IdentityHistory(r, ResidentRef(person))
+	if err != nil {
+		return "", fmt.Errorf("read the registrations: %w", err)
+	}
+	for _, v := range history {
+		if v.Site != r.Site() || v.Counts || len(v.Parents) > 0 {
+			continue
+		}
+		holder, err := PersonOf(r, person)
+		if err != nil {
+			return "", err
+		}
+		if typed := DecodeOrZero[Person](v.Value).Name; FoldName(typed) != FoldName(holder.Name) {
+			return typed, nil
+		}
+	}
+	return "", nil
+}
+
+// NeedRegisteredName refuses a contested name where the engine does not: when a form opens, and in the system's actions.
+func NeedRegisteredName(r protocol.Reader, person ID) error {
+	if g := guardOf(r); g != nil {
+		return g.needRegisteredName(person)
+	}
+	return refuseOtherName(r, person)
+}
 
 // checkRegisteredNames runs when an action has ended, on the health records that it wrote for a person whom its input
-// names. An input that names only a record continues or takes back earlier work, or answers an alarm, and passes. So
-// does an urgent action that raised an alarm, which has to ring whoever the patient is.
-func (g *guard) checkRegisteredNames(lane protocol.Lane) error {
+// names. An input that names only a record continues or takes back earlier work, or answers an alarm, and passes.
+func (g *guard) checkRegisteredNames() error {
 	if !g.limitedAtStation() {
 		return nil
 	}
 	var subjects []ID
 	for _, ref := range g.written {
-		if !g.health[ref.Kind] && ref.Kind != KindTask {
+		if !g.health[ref.Kind] {
 			continue
 		}
 		rec, err := g.records.Get(ref)
@@ -34,13 +94,8 @@ func (g *guard) checkRegisteredNames(lane protocol.Lane) error {
 		if err != nil {
 			return fmt.Errorf("read the written %s: %w", ref.Kind, err)
 		}
-		switch h := rec.Head(); {
-		case ref.Kind == KindTask:
-			if lane == protocol.Urgent && DecodeOrZero[Task](h.Value).Now {
-				return nil
-			}
-		case slices.Contains(g.named, h.Subject) && !slices.Contains(subjects, h.Subject):
-			subjects = append(subjects, h.Subject)
+		if subject := rec.Head().Subject; slices.Contains(g.named, subject) && !slices.Contains(subjects, subject) {
+			subjects = append(subjects, subject)
 		}
 	}
 	for _, person := range subjects {
@@ -51,18 +106,14 @@ func (g *guard) checkRegisteredNames(lane protocol.Lane) error {
 	return nil
 }
 
-// needRegisteredName binds staff only, since what a resident says at the kiosk may be a call for help. A doctor who has
-// declared an emergency passes too.
+// needRegisteredName lets a doctor pass who has declared an emergency.
 func (g *guard) needRegisteredName(person ID) error {
-	if !g.limitedAtStation() || !allowed(Staff, g.who.Role) {
+	if !g.limitedAtStation() {
 		return nil
 	}
-	a, err := g.stationAccess(person)
-	if err != nil {
-		return err
-	}
-	if a.chart || a.claimed {
-		return nil
+	refusal := refuseOtherName(g.records, person)
+	if !IsRefusal(refusal) {
+		return refusal
 	}
 	emergency, err := InEmergency(g.records, g.who.ID, person)
 	if err != nil {
@@ -71,26 +122,40 @@ func (g *guard) needRegisteredName(person ID) error {
 	if emergency != "" {
 		return nil
 	}
-	return refuseOtherName(g.records, person)
+	return refusal
 }
 
-// refuseOtherName compares this station's registrations that do not count with the established one.
+// refuseOtherName names the holder, so it is for staff only. A resident's session ends before it gets here.
 func refuseOtherName(r protocol.Reader, person ID) error {
-	history, err := IdentityHistory(r, ResidentRef(person))
+	typed, err := ContestedName(r, person)
 	if err != nil {
-		return fmt.Errorf("read the registrations: %w", err)
+		return err
 	}
-	for _, v := range history {
-		if v.Site != r.Site() || v.Counts || len(v.Parents) > 0 {
-			continue
-		}
-		holder, err := PersonOf(r, person)
+	if typed == "" {
+		return nil
+	}
+	holder, err := PersonOf(r, person)
+	if err != nil {
+		return err
+	}
+	const words = "本站登记的是%s，这个证件号却是外站居民%s的。号码录错的，请用正确的号码重新登记；确是同一人的，请刷身份证或跨站调档"
+	return protocol.Refuse(CodeOtherName, words, typed, holder.Name)
+}
+
+// needUncontestedSession ends a kiosk session that would read and write the holder's records without proof of being
+// theirs. The resident goes on as a visitor, who can call for help.
+func needUncontestedSession(r protocol.Reader, who protocol.Actor) error {
+	if who.Role != Resident || !(&guard{records: r, who: who}).limitedAtStation() {
+		return nil
+	}
+	for _, person := range []ID{who.ID, who.For} {
+		typed, err := ContestedName(r, person)
 		if err != nil {
 			return err
 		}
-		if typed := DecodeOrZero[Person](v.Value).Name; FoldName(typed) != FoldName(holder.Name) {
-			const words = "本站登记的是%s，这个证件号却是外站居民%s的。号码录错的，请用正确的号码重新登记；确是同一人的，请刷身份证或跨站调档"
-			return protocol.Refuse("other-name", words, typed, holder.Name)
+		if typed != "" {
+			const words = "登记的名字和身份证号对不上，这里先办不了。请带上身份证找村医。不舒服请按“呼叫村医”，急症请马上打 120"
+			return protocol.Refuse("signed-out", words).Offer("/")
 		}
 	}
 	return nil

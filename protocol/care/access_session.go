@@ -66,8 +66,12 @@ func WayInNow(r protocol.Reader, holder ID) (ID, error) {
 // SignedOut are the refusals after which a session is worth nothing: its host ends it.
 var SignedOut = []protocol.Code{"out-of-office", "signed-out"}
 
-// signedInStill refuses who came in by a password, factor or account that was changed since.
+// signedInStill refuses who came in by a password, factor or account that was changed since, or under a name that
+// has become contested.
 func signedInStill(r protocol.Reader, who protocol.Actor) error {
+	if err := needUncontestedSession(r, who); err != nil {
+		return err
+	}
 	if who.Under == "" { // by card, by face, by the village doctor's word; or before marks were kept
 		return nil
 	}

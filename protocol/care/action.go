@@ -27,6 +27,9 @@ type Action struct {
 	Triaged bool           // its text goes to Deed.Assess, so a host asks the same engine when the form fails
 	Asks    Sensitive      // what its form takes of a resident that can hurt them; empty: nothing
 
+	// RedFlag is the danger sign that a resident reports by running it. A host raises the alarm if it fails.
+	RedFlag string
+
 	// ListsErrors has a refused form rehearsed, to show all that JoinRefusals collected. An action that checks a secret
 	// must not set it: a rehearsal counts no attempt.
 	ListsErrors bool

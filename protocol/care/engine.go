@@ -234,7 +234,7 @@ func (e *Engine) checkAndRun(a *Action, raw protocol.Tx, who protocol.Actor, in 
 	if err := g.checkWritten(); err != nil {
 		return err
 	}
-	return g.checkRegisteredNames(a.Lane)
+	return g.checkRegisteredNames()
 }
 
 // mayEnter is the first question at the door: may somebody in this role do it,

@@ -204,10 +204,9 @@ func (d *Door) Switch(w http.ResponseWriter, r *http.Request, s identity.Session
 func (d *Door) call(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, 8<<10)
 	back := screen.SafeBack(r.PostFormValue(screen.FieldBack))
-	who := d.Host.Sessions.Of(r)
-	input, err := protocol.Encode(identity.Ring{Path: back})
-	if err == nil {
-		_, err = d.Host.Engine.Do(r.Context(), care.Request{Actor: d.Host.Actor(who), Name: "identity.call", Input: input})
+	err := d.ring(r.Context(), d.Host.Sessions.Of(r), back)
+	if refusal, refused := protocol.AsRefusal(err); refused && slices.Contains(care.SignedOut, refusal.Code) {
+		err = d.ring(r.Context(), web.Session{}, back) // the next page ends the session
 	}
 	if err != nil {
 		d.Host.Refuse(w, r, err)
@@ -219,4 +218,13 @@ func (d *Door) call(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	http.Redirect(w, r, "/identity/calling?back="+url.QueryEscape(back), http.StatusSeeOther)
+}
+
+func (d *Door) ring(ctx context.Context, who web.Session, path string) error {
+	input, err := protocol.Encode(identity.Ring{Path: path})
+	if err != nil {
+		return err
+	}
+	_, err = d.Host.Engine.Do(ctx, care.Request{Actor: d.Host.Actor(who), Name: "identity.call", Input: input})
+	return err
 }

@@ -47,6 +47,9 @@ func (h *Host) describesSymptoms(who Session, action *care.Action) bool {
 }
 
 func (h *Host) screenForm(who Session, action *care.Action, form url.Values) danger {
+	if action.RedFlag != "" && h.forResidents() {
+		return danger{flag: action.RedFlag}
+	}
 	if !h.describesSymptoms(who, action) {
 		return danger{}
 	}
@@ -156,7 +159,7 @@ func (h *Host) raiseAlarm(r *http.Request, who Session, action *care.Action, d d
 	}
 	done := make(chan error, 1)
 	go func() {
-		err := h.storeAlarm(q)
+		err := h.storeAlarm(q, d.flag)
 		h.usages.pendingAlarms.release(1, pending)
 		if err != nil {
 			h.Log.Error("alarm not stored", "err", err)
@@ -171,13 +174,19 @@ func (h *Host) raiseAlarm(r *http.Request, who Session, action *care.Action, d d
 	}
 }
 
-// storeAlarm outlives its request: the resident may close the page to make the call.
-func (h *Host) storeAlarm(q care.Request) error {
+// storeAlarm outlives its request: the resident may close the page to make the call. Under a contested name the
+// alarm rings for the kiosk, as a visitor's does.
+func (h *Host) storeAlarm(q care.Request, flag string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), alarmRetry)
 	defer cancel()
 	for {
 		_, err := h.Do(ctx, q)
-		if _, refused := protocol.AsRefusal(err); refused || err == nil {
+		refusal, refused := protocol.AsRefusal(err)
+		contested := refused && refusal.Code == care.CodeOtherName
+		if contested && h.alarmAtKiosk(flag) {
+			return nil
+		}
+		if refused || err == nil {
 			return err
 		}
 		select {

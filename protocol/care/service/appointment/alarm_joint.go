@@ -17,6 +17,9 @@ var raiseReported = care.Do(care.Action{
 	if !in.Person.Valid() {
 		return protocol.Refuse("no-person", "没有找到这位居民")
 	}
+	if err := care.NeedRegisteredName(d, in.Person); err != nil {
+		return err
+	}
 	task := care.Task{
 		Reason: care.AlarmReason,
 		About:  care.ResidentRef(in.Person),

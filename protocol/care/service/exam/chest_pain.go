@@ -13,7 +13,7 @@ const ruleChestPain = "RF02"
 // Like any report of a danger sign it needs no consent.
 var reportChestPain = care.Do(care.Action{
 	Name: "exam.report-chest-pain", Title: "测量后报告胸痛", Roles: care.Roles(care.Resident),
-	Purpose: care.ForCare, Errand: care.ErrandConsult, Lane: protocol.Urgent, Always: true,
+	Purpose: care.ForCare, Errand: care.ErrandConsult, Lane: protocol.Urgent, Always: true, RedFlag: ruleChestPain,
 }, func(d *care.Deed, in observationInput) error {
 	o, _, err := findRef(d, homeRef(in.Observation))
 	if _, missing := protocol.AsRefusal(err); missing {

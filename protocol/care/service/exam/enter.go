@@ -159,11 +159,18 @@ func enter() care.Action {
 			}
 			o.ObservedAt, o.TimeRule = e.At, TimeStated
 		}
+		cross(o.Values)
+		contested, err := care.ContestedName(d, e.Person)
+		if err != nil {
+			return err
+		}
+		if contested != "" {
+			return hold(d, Held{Why: heldOtherName, Name: contested, Reading: o})
+		}
 		weight := bodyweight.Typed{Kg: e.Weight, Confirmed: e.WeightConfirmed, At: e.At}
 		if err := bodyweight.Check(d, e.Person, weight); err != nil {
 			return err
 		}
-		cross(o.Values)
 		if err := file(d, d.NewID(), &o); err != nil || e.Pregnancy == chart.PregnancyUnknown {
 			return err
 		}

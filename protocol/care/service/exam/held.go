@@ -23,6 +23,7 @@ type Held struct {
 	Reason  string        `json:"reason,omitempty"`  // why it was discarded
 	Problem string        `json:"problem,omitempty"` // with Excerpt: see Unreadable
 	Excerpt string        `json:"excerpt,omitempty"`
+	Name    string        `json:"name,omitempty"` // under which the patient was registered here, if it is contested
 	Rest    protocol.Rest `json:",unknown"`
 }
 
@@ -44,6 +45,7 @@ func hold(d *care.Deed, h Held) error {
 	if err := h.assess(d); err != nil {
 		return err
 	}
+	o.Person = ""
 	here := protocol.SiteScope(d.Site())
 	h.Site, h.State = d.Site(), Waiting
 	if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(id), Scopes: []protocol.Scope{here}}, &h); err != nil {
@@ -53,7 +55,7 @@ func hold(d *care.Deed, h Held) error {
 	switch {
 	case o.Flag.Alarming():
 		t.Words = "有危急的测量读数没有对上人，请马上确认是谁的"
-		return ringHeld(d, t, o)
+		return ringHeld(d, t, &h)
 	case h.Why == heldUnreadable:
 		t.Words = "仪器发来的消息读不懂，可能有读数没有记录，请查看"
 	default:

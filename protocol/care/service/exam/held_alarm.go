@@ -85,13 +85,14 @@ func sharedAlarm(r protocol.Reader, site protocol.Site, device care.ID) (care.Ta
 }
 
 // ringHeld rings for a held critical reading, with t unless its device has a task.
-func ringHeld(d *care.Deed, t care.Task, o *Observation) error {
+func ringHeld(d *care.Deed, t care.Task, h *Held) error {
+	o := &h.Reading
 	shared, err := sharedAlarm(d, d.Site(), o.Device)
 	if err != nil {
 		return err
 	}
 	if shared.State != "" {
-		repeated, err := repeatsAlarm(d, t.About.ID, o)
+		repeated, err := repeatsAlarm(d, t.About.ID, h)
 		if err != nil {
 			return err
 		}
@@ -104,7 +105,8 @@ func ringHeld(d *care.Deed, t care.Task, o *Observation) error {
 	return t.Ring(d, assignTask(t.About.ID), joinSigns(signs))
 }
 
-func repeatsAlarm(r protocol.Reader, id care.ID, o *Observation) (bool, error) {
+func repeatsAlarm(r protocol.Reader, id care.ID, h *Held) (bool, error) {
+	o := &h.Reading
 	recent, _, err := care.First[Held](r, protocol.Query{
 		Kind:   KindHeld,
 		Index:  "state",
@@ -114,7 +116,8 @@ func repeatsAlarm(r protocol.Reader, id care.ID, o *Observation) (bool, error) {
 	}, maxCompared)
 	sign := o.sign()
 	return slices.ContainsFunc(recent, func(f care.Found[Held]) bool {
-		return f.Ref.ID != id && f.Value.Reading.Device == o.Device && f.Value.Reading.sign() == sign
+		sameSource := f.Value.Reading.Device == o.Device && f.Value.Name == h.Name
+		return f.Ref.ID != id && sameSource && f.Value.Reading.sign() == sign
 	}), err
 }
 

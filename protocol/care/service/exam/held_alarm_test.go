@@ -175,7 +175,7 @@ func TestAFloodOfCriticalReadingsReadsABoundedNumberEach(t *testing.T) {
 			return err
 		}
 		counter := &scanCounter{Reader: r}
-		repeated, err := repeatsAlarm(counter, last, &h.Reading)
+		repeated, err := repeatsAlarm(counter, last, &h)
 		if !repeated || counter.records > maxCompared+1 {
 			t.Errorf("repeated is %v after %d records", repeated, counter.records)
 		}

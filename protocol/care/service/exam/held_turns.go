@@ -162,7 +162,8 @@ func (h *Held) candidates(r protocol.Reader) (people []care.ID, _ error) {
 	return people, nil
 }
 
-// assess applies the limits for an unknown person, and adds what is critical for one of the candidates.
+// assess applies the limits for an unknown person, and adds what is critical for one of the candidates, or for
+// whom the reading was typed.
 func (h *Held) assess(r protocol.Reader) error {
 	sent := h.Reading
 	sent.Values = slices.Clone(sent.Values)
@@ -170,6 +171,9 @@ func (h *Held) assess(r protocol.Reader) error {
 	people, err := h.candidates(r)
 	if err != nil {
 		return err
+	}
+	if sent.Person != "" {
+		people = append(people, sent.Person)
 	}
 	for _, person := range people {
 		p, err := personOf(r, person)

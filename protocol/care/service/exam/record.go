@@ -105,8 +105,18 @@ func record() care.Action {
 		if why == "" && m.undatable() && len(owed) > 0 {
 			why = heldMaybeLate
 		}
+		contested, err := care.ContestedName(d, session.Person)
+		if err != nil {
+			return err
+		}
+		if why == "" && contested != "" {
+			why = heldOtherName
+		}
 		if why != "" {
 			h := Held{Why: why, Reading: o}
+			if session.recent(o.Received) {
+				h.Name = contested
+			}
 			h.noteTurns(id, &session, owed)
 			return hold(d, h)
 		}

@@ -146,6 +146,8 @@ const (
 	heldUnsure  = "time"         // nobody can tell when it was taken
 	heldConsent = "no-consent"   // the person withdrew their consent meanwhile
 
+	heldOtherName = "other-name" // see care.ContestedName
+
 	heldRepeat     = "maybe-repeat" // equals a message from before the turn
 	heldResent     = "resent"       // a retransmission without a time, whose first copy never came
 	heldMaybeLate  = "maybe-late"   // has no time, and the device owes an earlier turn its reading

@@ -1,6 +1,7 @@
 package exam
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 	"time"
@@ -17,6 +18,7 @@ type HeldRow struct {
 	Terminal string
 	Device   string
 	Why      string // zh-CN
+	Name     string // see Held.Name
 	Figures  []Figure
 	Mark     screen.Mark
 	Href     string
@@ -35,6 +37,8 @@ var heldWhy = map[string]string{
 	heldBefore:  "读数早于“开始测量”",
 	heldUnsure:  "设备时间不符，可能是以前的读数",
 	heldConsent: "本人没有同意记录健康信息",
+
+	heldOtherName: "姓名与证件号不符，请先用正确的号码重新登记，或刷身份证",
 
 	heldRepeat:     "和上一条读数完全相同，可能是仪器重发的",
 	heldResent:     "仪器补发的读数，没有测量时间",
@@ -65,7 +69,7 @@ func heldRow(id care.ID, h *Held) HeldRow {
 	row := HeldRow{
 		ID: id, At: h.Reading.ObservedAt, Terminal: string(h.Reading.Terminal), Device: string(h.Reading.Device),
 		Why: heldWhy[h.Why], Figures: brief(&h.Reading), Mark: overallMark(&h.Reading), Href: heldPath(id),
-		Problem: h.Problem, Excerpt: h.Excerpt,
+		Name: h.Name, Problem: h.Problem, Excerpt: h.Excerpt,
 	}
 	if h.Reading.TimeRule == TimeUnsure {
 		row.DeviceTime = h.Reading.DeviceTime
@@ -163,9 +167,13 @@ func assignPage() care.View {
 			}
 			if in.Q == "" && len(h.Turns) > 0 {
 				out.People, err = candidateChoices(l, &h)
-				return out, err
+				if err != nil {
+					return out, err
+				}
 			}
-			out.People, err = peopleChoices(l, in.Q)
+			if len(out.People.Options) == 0 {
+				out.People, err = peopleChoices(l, cmp.Or(in.Q, h.Name))
+			}
 			return out, err
 		})
 }
@@ -183,7 +191,11 @@ func candidateChoices(l *care.Look, h *Held) (screen.Choices, error) {
 		if err != nil {
 			return out, err
 		}
-		if p == nil {
+		contested, err := care.ContestedName(l, id)
+		if err != nil {
+			return out, err
+		}
+		if p == nil || contested != "" {
 			continue
 		}
 		l.Listed(id)

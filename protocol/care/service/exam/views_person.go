@@ -88,6 +88,7 @@ type EnterPage struct {
 	At        screen.Field
 	Confirm   screen.Choices
 	Nurse     bool // returns to the waiting list
+	Held      bool // the name is contested, so the reading will be held
 }
 
 func enterPage() care.View {
@@ -122,6 +123,13 @@ func enterPage() care.View {
 			Confirm: screen.Choices{Name: "confirmed", Legend: "极端数值", Many: true, Options: []screen.Option{
 				{Value: "true", Label: "已复测，数值属实", Note: "不勾选也会报警，但标为存疑"},
 			}},
+		}
+		contested, err := care.ContestedName(l, in.Person)
+		if err != nil {
+			return out, err
+		}
+		if contested != "" {
+			out.Name, out.Held = contested, true
 		}
 		out.Fields[0].Hint = "也可以一起填，例如 120/80"
 		out.Fields = append(out.Fields,

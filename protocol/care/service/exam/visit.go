@@ -122,6 +122,13 @@ func fileTyped(d *care.Deed, id care.ID, e Entry, values []Value) error {
 		By: d.Actor.ID, ObservedAt: d.Now(), Received: d.Now(), TimeRule: TimeReceived, Status: Final,
 		ClockSuspect: d.Clock().Suspect, Values: values, Meal: e.Meal,
 	}
+	contested, err := care.ContestedName(d, e.Person)
+	if err != nil {
+		return err
+	}
+	if contested != "" {
+		return hold(d, Held{Why: heldOtherName, Name: contested, Reading: o})
+	}
 	if err := file(d, id, &o); err != nil {
 		return err
 	}

@@ -51,6 +51,14 @@ func glassForm() care.View {
 			l.Saw(in.Person, 1)
 			head := HeadOf(in.Person, &p, l)
 			out.Head = &head
+			contested, err := care.ContestedName(l, in.Person)
+			if err != nil {
+				return out, err
+			}
+			if contested != "" {
+				out.Form.Note.Kind = screen.Bad
+				out.Form.Note.Title = "姓名与证件号不符：将打开证件号持有人的档案，病历也会记在其名下。不是同一人的，请先重新登记"
+			}
 		}
 		q := protocol.Query{Kind: care.KindEmergency, Index: "by", Match: []string{string(l.Actor.ID)}, Latest: true}
 		own := emergencyList(l, q, func(_ care.ID, e *care.Emergency) string { return "/identity/person/" + string(e.Person) })

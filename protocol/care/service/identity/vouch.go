@@ -35,6 +35,9 @@ func vouch() care.Action {
 		if _, _, err := resident(d, in.Person); err != nil {
 			return err
 		}
+		if err := care.NeedRegisteredName(d, in.Person); err != nil {
+			return err
+		}
 		was, err := kioskAt(d, in.Terminal)
 		if err != nil {
 			return err

@@ -107,6 +107,9 @@ func storeDoubt(d *care.Deed, in care.AlarmReport) error {
 	if !in.Person.Valid() {
 		return protocol.Refuse("no-person", "没有找到这位居民")
 	}
+	if err := care.NeedRegisteredName(d, in.Person); err != nil {
+		return err
+	}
 	sc := screening.Screening{Person: in.Person, By: in.Person, About: care.ResidentRef(in.Person), Path: "/"}
 	sc.Complaint = screening.Complaint{Text: in.Text, NoRecords: true}
 	return sc.Save(d, d.NewID(), rules.Default().Assess(sc.Complaint.Case()))

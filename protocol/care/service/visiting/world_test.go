@@ -99,7 +99,10 @@ func (w *villages) register(at *caretest.Site, doctor care.Actor) care.ID {
 }
 
 func (w *villages) registerAs(at *caretest.Site, doctor care.Actor, name string) care.ID {
-	var chosen []string
+	return at.Do(doctor, "identity.register", form{"name": name, "number": card.Number, "chosen": w.consents(at)}).About.ID
+}
+
+func (w *villages) consents(at *caretest.Site) (chosen []string) {
 	at.Look(func(r protocol.Reader) error {
 		for _, purpose := range []care.ID{"basic", "health"} {
 			text, _, err := care.Read[identity.ConsentForm](r, protocol.Ref{Kind: care.KindConsentForm, ID: purpose})
@@ -108,7 +111,7 @@ func (w *villages) registerAs(at *caretest.Site, doctor care.Actor, name string)
 		}
 		return nil
 	})
-	return at.Do(doctor, "identity.register", form{"name": name, "number": card.Number, "chosen": chosen}).About.ID
+	return chosen
 }
 
 func (w *villages) submit(at *caretest.Site, who care.Actor, name protocol.ActionName, fields string) care.ID {
