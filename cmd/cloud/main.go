@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"xiangyi/cloud/archive"
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/connect/payment/adapters"
 	"xiangyi/cloud/connect/sms"
@@ -74,7 +75,7 @@ type file struct {
 	Payment    adapters.Config   `json:"payment"`
 	Calls      relay.Options     `json:"calls"`
 	Accounts   accounts          `json:"accounts"`
-	Backups    boot.Backups      `json:"backups"`
+	Backups    archive.Settings  `json:"backups"`
 	Neighbours struct {          // other counties with which records of people who are treated there are exchanged
 		Name   neighbour.Name `json:"name"`
 		Title  string         `json:"title"`

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"xiangyi/cloud/archive"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol"
 )
@@ -15,10 +16,10 @@ type nodeFile struct {
 		ID   string `json:"id"`
 		Raft string `json:"raft"`
 	} `json:"peers"`
-	Secrets string          `json:"secrets" is:"file"`
-	Safe    boot.Safe       `json:"safe"`
-	Sites   []protocol.Site `json:"sites"`
-	Backups boot.Backups    `json:"backups"`
+	Secrets string           `json:"secrets" is:"file"`
+	Safe    boot.Safe        `json:"safe"`
+	Sites   []protocol.Site  `json:"sites"`
+	Backups archive.Settings `json:"backups"`
 }
 
 func readNode(path string) (f nodeFile, err error) {

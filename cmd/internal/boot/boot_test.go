@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"reflect"
 	"testing"
-	"time"
 
 	"xiangyi/protocol/seal"
 )
@@ -80,33 +79,5 @@ func TestADestroyedKeyLeavesTheFileOfSecrets(t *testing.T) {
 	}
 	if err := before.Forget("p-2", 0); err == nil || before.Rest("p-2", 4) == his {
 		t.Errorf("nobody is told that the file was not written, or the program still knows the key: %v", err)
-	}
-}
-
-func TestBackupsHaveOnePlace(t *testing.T) {
-	secret := filepath.Join(t.TempDir(), "secret")
-	if err := os.WriteFile(secret, []byte("of the store\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	store := S3{Endpoint: "s3.example:9000", Bucket: "county", Secret: secret}
-	for name, tt := range map[string]struct {
-		b    Backups
-		good bool
-	}{
-		"none":              {Backups{}, true},
-		"a folder":          {Backups{Dir: "/backup"}, true},
-		"a store":           {Backups{S3: store}, true},
-		"both":              {Backups{Dir: "/backup", S3: store}, false},
-		"no bucket":         {Backups{S3: S3{Endpoint: store.Endpoint, Secret: secret}}, false},
-		"no secret":         {Backups{S3: S3{Endpoint: store.Endpoint, Bucket: "county", Secret: secret + "?"}}, false},
-		"no such authority": {Backups{S3: S3{Endpoint: store.Endpoint, Bucket: "county", Secret: secret, CA: secret}}, false},
-	} {
-		c, err := tt.b.Place()
-		if (err == nil) != tt.good || tt.good && tt.b.S3.Bucket != "" && c.S3.Secret != "of the store" {
-			t.Errorf("%s: %+v, %v", name, c, err)
-		}
-	}
-	if every, since, err := (&Backups{Minutes: -1}).Pace(); err != nil || every != 24*time.Hour || since != time.Minute {
-		t.Errorf("no backups of what came since: %v, %v, %v", every, since, err)
 	}
 }

@@ -1,6 +1,9 @@
 package install
 
-import "xiangyi/cmd/internal/boot"
+import (
+	"xiangyi/cloud/archive"
+	"xiangyi/cmd/internal/boot"
+)
 
 // NodeConfig is the part of cloud.json that installation reads.
 type NodeConfig struct {
@@ -12,7 +15,7 @@ type NodeConfig struct {
 	GM      boot.GM           `json:"gm"`
 	Pages   boot.TLSFiles     `json:"pages"`
 	Safe    boot.Safe         `json:"safe"`
-	Backups boot.Backups      `json:"backups"`
+	Backups archive.Settings  `json:"backups"`
 	Trial   bool              `json:"trial"`
 	SMSDir  string            `json:"smsDir"`
 	Demo    map[string]string `json:"demo"`

@@ -1,4 +1,4 @@
-package boot
+package archive
 
 import (
 	"cmp"
@@ -9,25 +9,24 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cloud/archive"
 	"xiangyi/replication/store"
 )
 
-// Backups says where a node of the county keeps its backups, and how often: in a folder, or
-// in a bucket of a store that speaks S3.
-type Backups struct {
-	Dir     string `json:"dir" is:"file"`
-	S3      S3     `json:"s3"`
-	Hours   int    `json:"hours"`   // between two of all records; 0: 24
-	Minutes int    `json:"minutes"` // between two of what came since; 0 or less: 1
-	Keep    int    `json:"keep"`    // whole ones, each with what came since; 0: 7
+// Settings is the section "backups" of a node's configuration. It says how often backups are made, and where they are
+// kept: in a folder, or in a bucket of a store that speaks S3.
+type Settings struct {
+	Dir     string     `json:"dir" is:"file"`
+	S3      S3Settings `json:"s3"`
+	Hours   int        `json:"hours"`   // between two of all records; 0: 24
+	Minutes int        `json:"minutes"` // between two of what came since; 0 or less: 1
+	Keep    int        `json:"keep"`    // whole ones, each with what came since; 0: 7
 
 	Weekly  int `json:"weekly,omitzero"`  // weeks of which one full backup is kept too; 0: 4, below 0: none
 	Monthly int `json:"monthly,omitzero"` // months likewise; 0: 3
 }
 
-// S3 names a bucket.
-type S3 struct {
+// S3Settings names a bucket.
+type S3Settings struct {
 	Endpoint string `json:"endpoint"` // host:port
 	Bucket   string `json:"bucket"`
 	Prefix   string `json:"prefix"`
@@ -39,8 +38,8 @@ type S3 struct {
 }
 
 // Place is where they lie; it names none when the configuration does not.
-func (b *Backups) Place() (archive.Config, error) {
-	c := archive.Config{Dir: b.Dir}
+func (b *Settings) Place() (Config, error) {
+	c := Config{Dir: b.Dir}
 	if b.S3.Bucket == "" && b.S3.Endpoint == "" {
 		return c, nil
 	}
@@ -51,7 +50,7 @@ func (b *Backups) Place() (archive.Config, error) {
 	if err != nil {
 		return c, fmt.Errorf("configuration: backups.s3.secret: %w", err)
 	}
-	c.S3 = archive.S3{Endpoint: b.S3.Endpoint, Bucket: b.S3.Bucket, Prefix: b.S3.Prefix, Region: b.S3.Region, Key: b.S3.Key, Secret: strings.TrimSpace(string(secret))}
+	c.S3 = S3{Endpoint: b.S3.Endpoint, Bucket: b.S3.Bucket, Prefix: b.S3.Prefix, Region: b.S3.Region, Key: b.S3.Key, Secret: strings.TrimSpace(string(secret))}
 	c.S3.Style = b.S3.Style
 	if b.S3.CA == "" {
 		return c, nil
@@ -65,12 +64,12 @@ func (b *Backups) Place() (archive.Config, error) {
 }
 
 // Retention applies the defaults to the numbers of backups that are kept.
-func (b *Backups) Retention() (keep, weekly, monthly int) {
+func (b *Settings) Retention() (keep, weekly, monthly int) {
 	return cmp.Or(b.Keep, 7), max(0, cmp.Or(b.Weekly, 4)), max(0, cmp.Or(b.Monthly, 3))
 }
 
 // Pace is how long there is between two of all records, and of what came since.
-func (b *Backups) Pace() (every, since time.Duration, err error) {
+func (b *Settings) Pace() (every, since time.Duration, err error) {
 	if b.Hours < 0 || b.Keep < 0 {
 		return 0, 0, errors.New("configuration: backups.hours and backups.keep are numbers above zero")
 	}
