@@ -22,11 +22,18 @@ func Font() []byte { return notoSansSC }
 
 const family = "XYAAAA+NotoSansSC-Regular" // six letters and a plus: PDF's mark of a subset (ISO 32000-1, 9.6.4)
 
-// fonts is parsed once: a document then costs about ten milliseconds.
-var fonts = sync.OnceValues(func() (*gopdf.FontContainer, error) {
-	c := &gopdf.FontContainer{}
-	if err := c.AddTTFFontData(family, notoSansSC); err != nil {
-		return nil, fmt.Errorf("pdf: parse font: %w", err)
+// parsed is not a sync.OnceValues, whose initialiser would link the font's 10 MB into programs that print nothing.
+var parsed struct {
+	once  sync.Once
+	fonts gopdf.FontContainer
+	err   error
+}
+
+// fonts parses the font once: a document then costs about ten milliseconds.
+func fonts() (*gopdf.FontContainer, error) {
+	parsed.once.Do(func() { parsed.err = parsed.fonts.AddTTFFontData(family, notoSansSC) })
+	if parsed.err != nil {
+		return nil, fmt.Errorf("pdf: parse font: %w", parsed.err)
 	}
-	return c, nil
-})
+	return &parsed.fonts, nil
+}
