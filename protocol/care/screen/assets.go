@@ -7,9 +7,11 @@ import (
 	"encoding/hex"
 	"io"
 	"io/fs"
+	"maps"
 	"path"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -21,9 +23,8 @@ var assetFiles embed.FS
 // Cache-Control: public, max-age=31536000, immutable.
 const AssetPrefix = "/static/"
 
-// assetNames maps a plain name to the one with its hash; assetBytes maps that
-// to the content. Both are filled once, before anything can read them.
-var assetNames, assetBytes = loadAssets()
+// assets maps a plain name to the one with its hash, and that to the content.
+var assets = sync.OnceValues(loadAssets)
 
 func loadAssets() (map[string]string, shelf) {
 	names, content := map[string]string{}, shelf{}
@@ -54,7 +55,8 @@ func hashName(name string, content []byte) string {
 // AssetName is the name under which an embedded file is served:
 // "app.css" gives "app.3f2a9c81.css". An unknown name comes back as it is.
 func AssetName(name string) string {
-	if n, ok := assetNames[name]; ok {
+	names, _ := assets()
+	if n, ok := names[name]; ok {
 		return n
 	}
 	return name
@@ -63,10 +65,8 @@ func AssetName(name string) string {
 // Static is everything that a host serves under AssetPrefix: the embedded
 // files and the stylesheets of the themes and panels that it uses.
 func Static(themes []Theme, metrics []Metric) fs.FS {
-	all := shelf{}
-	for name, b := range assetBytes {
-		all[name] = b
-	}
+	_, embedded := assets()
+	all := maps.Clone(embedded)
 	for _, t := range themes {
 		all[t.File()] = ThemeCSS(t)
 	}

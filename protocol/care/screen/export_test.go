@@ -10,4 +10,4 @@ func MetricCSS(widthPx int, widthMM float64) []byte {
 }
 
 // Assets is a file system of the embedded files under their hashed names.
-func Assets() fs.FS { return assetBytes }
+func Assets() fs.FS { return Static(nil, nil) }

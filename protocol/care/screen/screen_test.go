@@ -153,6 +153,8 @@ func TestABrokenTemplateIsAnErrorAtTheStart(t *testing.T) {
 		"has text outside":         `hello {{define "a/b"}}x{{end}}`,
 		"cannot be made safe":      `{{define "a/b"}}<a href="{{if .X}}/a?{{end}}{{.Y}}"{{.Z}}{{end}}`,
 		"ends inside an attribute": `{{define "a/b"}}<p class="{{end}}`,
+		"is called in two contexts": `{{define "a/b"}}<p title="{{template "a/c"}}">{{template "a/c"}}</p>{{end}}` +
+			`{{define "a/c"}}{{.}}{{end}}`,
 	} {
 		if _, err := screen.Load(w, fstest.MapFS{"t.html": {Data: []byte(text)}}); err == nil {
 			t.Errorf("a template that %s was loaded", name)

@@ -9,15 +9,17 @@ import (
 	"html/template"
 	"io"
 	"io/fs"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
+	"testing"
 )
 
 //go:embed templates/*.html
 var baseTemplates embed.FS
 
-// Set is every template of a program, checked and ready. It may be used from
+// Set is every template of a program. It may be used from
 // several goroutines.
 type Set struct {
 	*compiled
@@ -47,8 +49,12 @@ type binding struct {
 
 // Load parses the base templates and those of each folder, at any depth. A
 // file holds only {{define "service/page"}} blocks. A template that does not
-// parse, that names another which is not there, that two files define, or whose
-// markup html/template cannot make safe is an error here, not on a page.
+// parse, or that two files define, is an error.
+//
+// In a program, html/template escapes each template at its first use. In a test
+// Load escapes them all, so one that names another which is not there, or whose
+// markup cannot be made safe, is an error here too. Templates are embedded, so
+// tests and programs have the same.
 func Load(words *Words, folders ...fs.FS) (*Set, error) {
 	c, err := templatesCache.get(words, folders, func() (*compiled, error) { return compile(words, folders) })
 	if c == nil {
@@ -73,6 +79,9 @@ func compile(words *Words, folders []fs.FS) (*compiled, error) {
 		}
 	}
 	slices.Sort(s.names)
+	if !testing.Testing() {
+		return s, nil
+	}
 	return s, s.check(t)
 }
 
@@ -134,10 +143,26 @@ func (s *compiled) check(t *template.Template) error {
 	if err != nil {
 		return err
 	}
-	if err = all.Execute(io.Discard, nil); err == nil {
-		return nil
+	if err = all.Execute(io.Discard, nil); err != nil {
+		return cmp.Or(s.locateFault(), err)
 	}
-	return cmp.Or(s.locateFault(), err)
+	return s.checkContexts(t)
+}
+
+// checkContexts refuses a template that is called both between tags and elsewhere, such as in an attribute. html/template
+// copies it for the second context, and a copy made after its first use would keep the escaping of the first.
+func (s *compiled) checkContexts(escaped *template.Template) error {
+	var source strings.Builder
+	for _, name := range s.names {
+		source.WriteString(escaped.Lookup(name).Tree.Root.String())
+	}
+	callsOfCopies := regexp.MustCompile(`\{\{template "([^"$]+)\$htmltemplate_`)
+	for _, call := range callsOfCopies.FindAllStringSubmatch(source.String(), -1) {
+		if name := call[1]; strings.Contains(source.String(), fmt.Sprintf("{{template %q", name)) {
+			return fmt.Errorf("screen: template %s is called both between tags and elsewhere", name)
+		}
+	}
+	return nil
 }
 
 // locateFault names the template that cannot be escaped. Data are missing here,

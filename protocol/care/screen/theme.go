@@ -94,8 +94,9 @@ func (t Theme) Check() error {
 			return fmt.Errorf("screen: theme %s has no high-contrast colour %q", t.Name, role)
 		}
 	}
+	embedded, _ := assets()
 	for _, name := range []string{t.Logo, t.IconSet} {
-		if _, ok := assetNames[name]; !ok {
+		if _, ok := embedded[name]; !ok {
 			return fmt.Errorf("screen: theme %s names no embedded file %q", t.Name, name)
 		}
 	}
