@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"unicode/utf8"
 
 	"xiangyi/protocol/care/service/report"
 )
@@ -24,10 +25,15 @@ func (s stateError) Error() string { return "study is " + string(s) }
 
 var (
 	uidPattern       = regexp.MustCompile(`^[0-9]+(\.[0-9]+)+$`)
-	accessionPattern = regexp.MustCompile(`^[^*?,\\\pC]{1,64}$`) // no wildcard and no list
+	accessionPattern = regexp.MustCompile(`^[^*?,\\\pC]+$`) // no wildcard and no list
 )
 
 func validUID(uid string) bool { return len(uid) <= 64 && uidPattern.MatchString(uid) }
+
+// validAccession counts the characters itself: a counted repeat of so large a class compiles to 2 MB.
+func validAccession(number string) bool {
+	return utf8.RuneCountInString(number) <= 64 && accessionPattern.MatchString(number)
+}
 
 // studies compares the matches itself, because a PACS ignores a search key that it does not support.
 func (c *Client) studies(ctx context.Context, tag, value string) ([]dataset, error) {
@@ -54,10 +60,10 @@ func (c *Client) byUID(ctx context.Context, uid string, p *patient) ([]dataset, 
 // find falls back to the accession number, because a modality may replace the UID that the RIS assigned.
 func (c *Client) find(ctx context.Context, s report.Study, p *patient) (out []dataset, err error) {
 	if validUID(s.UID) {
-		if out, err = c.byUID(ctx, s.UID, p); err != nil || len(out) > 0 || !accessionPattern.MatchString(s.Accession) {
+		if out, err = c.byUID(ctx, s.UID, p); err != nil || len(out) > 0 || !validAccession(s.Accession) {
 			return out, err
 		}
-	} else if !accessionPattern.MatchString(s.Accession) {
+	} else if !validAccession(s.Accession) {
 		return nil, stateError(report.ImagesInvalid)
 	}
 	found, err := c.studies(ctx, tagAccession, s.Accession)

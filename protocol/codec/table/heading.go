@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"xiangyi/protocol/codec/normal"
 )
@@ -101,14 +102,17 @@ func locate(cells []string, fields []Field) (h Header, found int) {
 	return h, found
 }
 
-// Named makes a Field's Fit from regular expressions for the whole of Heading.Name, the best first.
+// Named makes a Field's Fit from regular expressions for the whole of Heading.Name, the best first. They are
+// compiled at its first use.
 func Named(patterns ...string) func(Heading) int {
-	var names []*regexp.Regexp
-	for _, p := range slices.Backward(patterns) {
-		names = append(names, regexp.MustCompile("^(?:"+p+")$"))
-	}
+	names := sync.OnceValue(func() (compiled []*regexp.Regexp) {
+		for _, p := range slices.Backward(patterns) {
+			compiled = append(compiled, regexp.MustCompile("^(?:"+p+")$"))
+		}
+		return compiled
+	})
 	return func(h Heading) int {
-		return 1 + slices.IndexFunc(names, func(name *regexp.Regexp) bool { return name.MatchString(h.Name) })
+		return 1 + slices.IndexFunc(names(), func(name *regexp.Regexp) bool { return name.MatchString(h.Name) })
 	}
 }
 
