@@ -116,6 +116,16 @@ func (r *Replica) Mend(site protocol.Site, offer []byte) error { return r.ledger
 // Raise is Ledger.Raise.
 func (r *Replica) Raise(ctx context.Context, to int) error { return r.ledger.Raise(ctx, to) }
 
+// Renew brings all values and index rows under the newest secret, which a running node does in the background.
+func (r *Replica) Renew() error {
+	for piece := r.ledger.renewing(); piece != nil; piece = r.ledger.renewing() {
+		if _, err := r.ledger.machine.between(piece); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // Return is Ledger.Return.
 func (r *Replica) Return(site protocol.Site, packed []byte) error {
 	return r.ledger.Return(site, packed)

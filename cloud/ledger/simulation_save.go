@@ -1,7 +1,6 @@
 package ledger
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -26,7 +25,10 @@ func (r *Replica) SaveAsNode(disk *store.Disk, dir string, peers []Peer) error {
 	if err := h.Update(func(b *store.Batch) error { return b.SetMeta(rowMembers, voters.encode()) }); err != nil {
 		return err
 	}
-	if err := errors.Join(disk.SaveCore(filepath.Join(dir, name)), (&Restoring{Dir: dir}).vote(at.Term)); err != nil {
+	if err := disk.SaveCore(filepath.Join(dir, name), r.ledger.opts.Keys); err != nil {
+		return err
+	}
+	if err := (&Restoring{Dir: dir}).vote(at.Term); err != nil {
 		return err
 	}
 	return (&shelf{dir: dir}).point(name)

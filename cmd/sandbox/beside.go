@@ -11,6 +11,7 @@ import (
 	"xiangyi/cmd/sandbox/control"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/meeting"
+	"xiangyi/cmd/sandbox/stand"
 )
 
 // counties of the sandbox, when there are two. The second is small: who is asked, or asks, needs one node and one station.
@@ -32,11 +33,16 @@ func beside(ctx context.Context, o options, out, say io.Writer) (err error) {
 		if i > 0 {
 			dir = filepath.Join(dir, string(counties[i].Name)) // in a folder of the first
 		}
-		c, err := county.Open(county.Options{Dir: dir, Bin: o.bin, As: &counties[i], Nodes: o.nodes})
+		c, err := county.Open(county.Options{Dir: dir, Bin: o.bin, As: &counties[i], Nodes: o.nodes, Simulate: stand.Main})
 		if err != nil {
 			return err
 		}
 		both = append(both, c)
+		if i == 0 { // one log serves both counties
+			if err := logSimulators(c); err != nil {
+				return err
+			}
+		}
 		if err := start(ctx, c, o.wait, say); err != nil {
 			return err
 		}

@@ -1,5 +1,5 @@
-// Command sandbox is a county on your desk: three nodes, two village stations, a hospital, instruments, printers, card
-// readers and telephone lines as processes on loopback, with a page on which lines are cut and power is pulled.
+// Command sandbox is a county on your desk: three nodes and two village stations as processes on loopback, with a page
+// on which lines are cut and power is pulled. It simulates a hospital, instruments, printers, card readers and lines.
 //
 //	go run ./cmd/sandbox            start it, print addresses and accounts, run until Ctrl-C
 //	go run ./cmd/sandbox --sample-data  the same, with 200 residents, a year of history and a start page
@@ -66,8 +66,8 @@ func main() {
 }
 
 func run(ctx context.Context, args []string) error {
-	if len(args) == 3 && args[0] == "peer" {
-		return stand.Main(ctx, county.Role(args[1]), args[2])
+	if len(args) == 1 && args[0] == sampleCommand {
+		return playSample(ctx, os.Stdin, os.Stdout, os.Stderr)
 	}
 	o, err := parse(args, os.Stderr)
 	if errors.Is(err, flag.ErrHelp) {
@@ -186,11 +186,23 @@ func sandbox(ctx context.Context, o options, out, say io.Writer) (err error) {
 	if err := o.place(ctx, say); err != nil {
 		return err
 	}
-	c, err := county.Open(county.Options{Dir: o.dir, Bin: o.bin, Keep: o.keep, Nodes: o.nodes, Province: o.sample, Township: o.township})
+	c, err := county.Open(county.Options{
+		Dir:        o.dir,
+		Bin:        o.bin,
+		Keep:       o.keep,
+		Nodes:      o.nodes,
+		Province:   o.sample,
+		Township:   o.township,
+		SmallNodes: o.sample,
+		Simulate:   stand.Main,
+	})
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
+	if err := logSimulators(c); err != nil {
+		return err
+	}
 	if o.scenario != nil && o.scenario.flag == joinsFlag {
 		return o.scenario.play(ctx, c, scripted.Printer(out, o.json))
 	}
@@ -221,10 +233,22 @@ func sandbox(ctx context.Context, o options, out, say io.Writer) (err error) {
 	return nil
 }
 
+// logSimulators keeps what the simulators log off the terminal. The file stays open until the program ends.
+func logSimulators(c *county.County) error {
+	file, err := os.OpenFile(filepath.Join(c.Dir, "logs", "simulators.log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	if err != nil {
+		return err
+	}
+	slog.SetDefault(slog.New(slog.NewTextHandler(file, nil)))
+	return nil
+}
+
 func countyTime() string { return democlock.Now().In(care.Zone).Format("Mon " + time.DateTime) }
 
 func start(ctx context.Context, c *county.County, wait time.Duration, say io.Writer) error {
-	fmt.Fprintf(say, "Starting %d processes: county nodes, village stations and simulators …\n", len(c.Processes()))
+	nodes, stations := len(c.Plan.Nodes), len(c.Plan.Stations)
+	fmt.Fprintf(say, "Starting the county's nodes (%d), stations (%d) and simulators (%d) …\n",
+		nodes, stations, len(c.Processes())-nodes-stations)
 	if err := c.Start(); err != nil {
 		return err
 	}

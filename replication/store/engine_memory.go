@@ -47,9 +47,12 @@ const (
 // pastMost bounds how many transactions a Disk can lose.
 const pastMost = 64
 
+// treeDegree is small, because a transaction copies every node on the way to each row that it writes.
+const treeDegree = 8
+
 // NewDisk gives an empty one.
 func NewDisk() *Disk {
-	d := &Disk{now: &btree.Map[string, []byte]{}}
+	d := &Disk{now: btree.NewMap[string, []byte](treeDegree)}
 	d.witness.disk = d
 	return d
 }

@@ -137,10 +137,13 @@ func processCard(st county.State, back string) ProcessCard {
 	}
 	switch st.Condition {
 	case county.Running:
-		c.Mark, c.Note = yes("运行中"), fmt.Sprintf("pid %d", st.PID)
+		c.Mark = yes("运行中")
 		button("拔电源", "kill", "circle-x", screen.Danger)
 		button("重启", "restart", "refresh-cw", screen.Secondary)
-		button("暂停", "pause", "hourglass", screen.Secondary)
+		if st.PID != 0 { // a simulator may have no process of its own
+			c.Note = fmt.Sprintf("pid %d", st.PID)
+			button("暂停", "pause", "hourglass", screen.Secondary)
+		}
 	case county.Paused:
 		c.Mark, c.Note = warn("已暂停"), fmt.Sprintf("pid %d", st.PID)
 		button("继续", "resume", "arrow-right", screen.Secondary)

@@ -84,6 +84,7 @@ type nodeConfig struct {
 	// Demo gives each login of the demonstration its first password. All nodes hold it: whoever leads first begins.
 	Demo  map[string]string `json:"demo"`
 	Trial bool              `json:"trial"`
+	Small bool              `json:"small,omitempty"`
 
 	Payment   adapters.Config  `json:"payment"`
 	SMS       sms.Settings     `json:"sms"`
@@ -180,7 +181,7 @@ func (p *Plan) writeNode(dir string, a *authority, n *Node) error {
 	c := nodeConfig{Node: n.ID, Dir: filepath.Join(dir, string(n.ID)), Raft: n.Raft, Stations: n.Stations, Routes: n.Routes,
 		Portal: n.Portal, Ops: n.Ops, TLS: pair, Secrets: a.path("county.json"),
 		Hospital: hospitalConfig{Addr: p.Hospital.Addr, Listen: n.HL7, Organisation: "c1", TLS: trusted{pair.CA}}, Theme: "xiangyi", Disk: disk, Check: p.check(), Demo: map[string]string{}}
-	c.Trial = true
+	c.Trial, c.Small = true, p.SmallNodes
 	c.Hospital.PACS.URL = "http://" + string(p.Hospital.Admin) + "/dicom-web"
 	c.Hospital.Profiles = configPath(dir, "hospital-profiles")
 	feeds := map[string]any{"name": "simulator", "application": "HIS", "receives": []string{"charges", "referrals"}}

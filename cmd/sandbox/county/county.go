@@ -29,6 +29,12 @@ type Options struct {
 	Nodes    int  // 1 or 3; zero means 3, or as many as a kept county has
 	Province bool // connect a new county to a simulated regional platform and regulator
 	Township bool // give a new county a township node, whose records the sample data write
+
+	SmallNodes bool // give a new county's nodes the setting "small"
+
+	// Simulate, if set, runs each simulator in this process: pass stand.Main. Otherwise each is a process of its own,
+	// which a test can pause or kill outright, and this program must play it as its command "peer".
+	Simulate func(ctx context.Context, role Role, config string) error
 }
 
 // ControlPort is the port of the control page where it is free.
@@ -49,8 +55,7 @@ type County struct {
 	err       error
 }
 
-// Open makes a county ready: a plan, certificates, configurations. No process runs yet. The program that opens it will play
-// the stand-ins too, as its command "peer".
+// Open makes a county ready: a plan, certificates, configurations. No process runs yet.
 func Open(o Options) (_ *County, err error) {
 	dir, err := filepath.Abs(o.Dir)
 	if err != nil {
@@ -77,7 +82,7 @@ func Open(o Options) (_ *County, err error) {
 		return nil, err
 	}
 	c.spawn = newSpawner()
-	for _, s := range c.Plan.specs(dir, o.Bin, self) {
+	for _, s := range c.Plan.specs(dir, self, o) {
 		c.processes = append(c.processes, newProcess(s, c.spawn))
 	}
 	return c, nil
@@ -140,6 +145,7 @@ func (c *County) prepare(o Options) error {
 		control = control[1:] // the large one's is the one that people remember
 	}
 	c.Plan = newPlan(p.free, secret, o.As, cmp.Or(o.Nodes, 3))
+	c.Plan.SmallNodes = o.SmallNodes
 	if o.Township {
 		c.Plan.addTownship(p.free, secret)
 	}
@@ -178,17 +184,21 @@ func wipe(dir string) error {
 }
 
 // specs lists the processes in the order of starting: what others lean on comes first.
-func (p *Plan) specs(dir, bin, self string) []Spec {
+func (p *Plan) specs(dir, self string, o Options) []Spec {
 	var out []Spec
 	add := func(name Name, sort Sort, site Name, title, path string, args ...string) {
 		out = append(out, Spec{Name: name, Sort: sort, Site: site, Title: title, Path: path, Args: args,
 			Log: filepath.Join(dir, "logs", string(name)+".log")})
 	}
 	peer := func(role Role, name, site Name, title string) {
-		add(name, SortPeer, site, title, self, "peer", string(role), configPath(dir, name))
+		config := configPath(dir, name)
+		add(name, SortPeer, site, title, self, "peer", string(role), config)
+		if o.Simulate != nil {
+			out[len(out)-1].Func = func(ctx context.Context) error { return o.Simulate(ctx, role, config) }
+		}
 	}
 	for _, n := range p.Nodes {
-		add(n.ID, SortNode, "", "县平台节点", filepath.Join(bin, "cloud"), "-config", configPath(dir, n.ID))
+		add(n.ID, SortNode, "", "县平台节点", filepath.Join(o.Bin, "cloud"), "-config", configPath(dir, n.ID))
 	}
 	peer(RoleHospital, "hospital", "", "县医院系统")
 	if p.Provider.Addr != "" { // a county that was kept may be older than this
@@ -205,7 +215,7 @@ func (p *Plan) specs(dir, bin, self string) []Spec {
 		peer(RolePaper, s.Process("paper"), s.Site, "打印机")
 		peer(RoleReader, s.Process("card"), s.Site, "读卡器")
 		peer(RolePeople, s.Process("people"), s.Site, "指纹仪和人脸识别仪")
-		add(s.Site, SortStation, s.Site, s.Title, filepath.Join(bin, "station"), "-config", configPath(dir, s.Site))
+		add(s.Site, SortStation, s.Site, s.Title, filepath.Join(o.Bin, "station"), "-config", configPath(dir, s.Site))
 		out[len(out)-1].Memory = memoryDir(dir, s.Site)
 		for _, t := range s.Tools {
 			peer(RoleInstrument, s.Process(t.Device), s.Site, t.Title)

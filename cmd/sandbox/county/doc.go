@@ -1,6 +1,7 @@
 // Package county is a county on one machine: three nodes, two stations, a hospital, and in each station two
-// instruments, two printers, a card reader and a telephone line, all as operating system processes on loopback. It
-// chooses their addresses, mints their certificates and secrets, writes their configurations, and pulls their power.
+// instruments, two printers, a card reader and a telephone line, all on loopback. It chooses their addresses, mints
+// their certificates and secrets, writes their configurations, and pulls their power. Nodes and stations are operating
+// system processes. So are the simulators, unless Options.Simulate runs them in the caller's.
 //
 // The demo, the scripted runs, tests and benchmarks all start their programs with it. Package cell builds a county of
 // bare nodes from the same parts: Process, and the packages pki and loopback. Of the product's pages it knows only the

@@ -8,7 +8,7 @@ import (
 	"xiangyi/cmd/internal/boot"
 )
 
-// The configurations of the stand-ins, as package stand reads them. They are the sandbox's own program, started again.
+// The configurations of the stand-ins, as package stand reads them.
 
 // LineConfig is of a telephone line: who dials Near reaches one of Far.
 type LineConfig struct {
@@ -72,7 +72,7 @@ type ProviderConfig struct {
 	People map[Name]string `json:"people"` // names, by the provider's number for them
 }
 
-// Role is what a process of the sandbox's own program stands in for.
+// Role is what a simulator stands in for.
 type Role string
 
 // The stand-ins.

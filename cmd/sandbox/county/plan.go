@@ -32,6 +32,8 @@ type Plan struct {
 	Cashier  Address   `json:"cashier,omitempty"`  // the payment and SMS simulators
 	Province Address   `json:"province,omitempty"` // the platform and regulator simulators
 	Sample   bool      `json:"sample,omitempty"`   // it began with sample data
+
+	SmallNodes bool `json:"smallNodes,omitempty"` // see Options
 }
 
 // Among is what a county is called among others; nil where it is alone.

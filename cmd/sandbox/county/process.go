@@ -1,15 +1,13 @@
 package county
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"sync"
 	"syscall"
 	"time"
-
-	"xiangyi/cmd/internal/boot"
 )
 
 // Sort groups processes as people think of them.
@@ -35,6 +33,9 @@ type Spec struct {
 	Memory    string   // folder that outlasts a crash, and not a power cut; empty: none
 	Env       []string // further environment variables
 	NoRestart bool     // it stays off when it ends by itself
+
+	// Func, if set, runs in this process in place of the program, until its context ends. It cannot be paused.
+	Func func(context.Context) error
 }
 
 // Condition is how a process is.
@@ -55,7 +56,7 @@ type State struct {
 	Site      Name
 	Title     string
 	Condition Condition
-	PID       int // 0 unless running or paused
+	PID       int // 0 unless it is a program that is running or paused
 	Since     time.Time
 	Starts    int
 	Crashes   int    // how often it ended though nobody asked it to
@@ -74,12 +75,6 @@ type Process struct {
 	want  bool // it should be there
 	again *time.Timer
 	state State
-}
-
-// run is one life of a process.
-type run struct {
-	cmd  *exec.Cmd
-	done chan struct{} // closed when it ended and the state says so
 }
 
 // sharedSpawner starts the processes that belong to no County.
@@ -119,28 +114,13 @@ func (p *Process) start() error {
 		return nil
 	}
 	p.cancelAgain()
-	log, err := os.OpenFile(p.spec.Log, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	r, err := p.launch()
 	if err != nil {
 		return fmt.Errorf("start %s: %w", p.spec.Name, err)
 	}
-	defer log.Close() // the child has its own copy
-	cmd := exec.Command(p.spec.Path, p.spec.Args...)
-	cmd.Stdout, cmd.Stderr = log, log
-	cmd.SysProcAttr = apart()
-	cmd.Env = append(os.Environ(), p.spec.Env...)
-	if p.spec.Memory != "" {
-		if err := os.MkdirAll(p.spec.Memory, 0o700); err != nil {
-			return fmt.Errorf("start %s: %w", p.spec.Name, err)
-		}
-		cmd.Env = append(cmd.Env, boot.MemoryEnv(p.spec.Memory))
-	}
-	if err := p.spawn.start(cmd); err != nil {
-		return fmt.Errorf("start %s: %w", p.spec.Name, err)
-	}
-	r := &run{cmd: cmd, done: make(chan struct{})}
 	p.run = r
 	p.enter(Running)
-	p.state.PID, p.state.Starts = cmd.Process.Pid, p.state.Starts+1
+	p.state.PID, p.state.Starts = r.pid(), p.state.Starts+1
 	go p.attend(r)
 	return nil
 }
@@ -155,7 +135,7 @@ func (p *Process) enter(c Condition) {
 
 // attend waits for the end of one life, and has the next one begin where nobody wanted the end.
 func (p *Process) attend(r *run) {
-	err := r.cmd.Wait()
+	err := r.wait()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	defer close(r.done)
@@ -209,7 +189,7 @@ func (p *Process) Kill() error {
 	if r == nil {
 		return os.RemoveAll(p.spec.Memory)
 	}
-	err := signalTree(r.cmd.Process.Pid, syscall.SIGKILL)
+	err := r.signal(syscall.SIGKILL)
 	if err != nil && !errors.Is(err, os.ErrProcessDone) && !errors.Is(err, syscall.ESRCH) {
 		return fmt.Errorf("kill %s: %w", p.spec.Name, err)
 	}
@@ -224,8 +204,8 @@ func (p *Process) Stop(within time.Duration) error {
 		return nil
 	}
 	// What is paused cannot hear: wake it first.
-	_ = signalTree(r.cmd.Process.Pid, syscall.SIGCONT)
-	_ = signalTree(r.cmd.Process.Pid, syscall.SIGTERM)
+	_ = r.signal(syscall.SIGCONT)
+	_ = r.signal(syscall.SIGTERM)
 	t := time.NewTimer(within)
 	defer t.Stop()
 	select {
@@ -244,12 +224,12 @@ func (p *Process) Restart() error {
 	return p.Start()
 }
 
-// Signal sends a signal to the process alone, if it runs.
+// Signal sends a signal to the program alone, if it runs.
 func (p *Process) Signal(sig syscall.Signal) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.run != nil {
-		_ = p.run.cmd.Process.Signal(sig) // it may have ended just now
+	if p.run != nil && p.run.process != nil {
+		_ = p.run.process.Signal(sig) // it may have ended just now
 	}
 }
 
@@ -279,7 +259,7 @@ func (p *Process) hold(sig syscall.Signal, from, to Condition) error {
 	if p.run == nil || p.state.Condition != from {
 		return fmt.Errorf("%s: %w", p.spec.Name, errNotThere)
 	}
-	if err := signalTree(p.run.cmd.Process.Pid, sig); err != nil {
+	if err := p.run.signal(sig); err != nil {
 		return fmt.Errorf("signal %s: %w", p.spec.Name, err)
 	}
 	p.enter(to)

@@ -30,9 +30,20 @@ const (
 
 // Write plays the year before now and saves it in a county that has never run. A case that a service refuses ends
 // there, and is listed in skipped. The doctors whom only the sample county has are added to the plan's accounts.
-func Write(ctx context.Context, c *county.County, now time.Time) (skipped []error, err error) {
-	h, err := play(ctx, c, now)
+// Each stage is passed to progress as it begins.
+func Write(ctx context.Context, c *county.County, now time.Time, progress func(string)) (skipped []error, err error) {
+	progress("staff, catalogues and residents")
+	h, err := playPlan(ctx, c, now, func(h *history) {
+		h.err = h.county.replica.Renew() // now, or each node would seal the whole year again
+		h.planAll()
+		for _, months := range []int{12, 9, 6, 3, 2, 1} {
+			from := h.end.AddDate(0, -months, 0)
+			h.at(from, func() { progress("visits from " + from.Format("January 2006")) })
+		}
+		h.at(h.end.Add(-todaySpan), func() { progress("today's waiting cases, and sign-ins") })
+	})
 	if err == nil {
+		progress("saving the databases")
 		err = h.save()
 	}
 	if err = errors.Join(err, h.close()); err != nil {

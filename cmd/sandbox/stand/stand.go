@@ -1,4 +1,4 @@
-// Package stand runs one stand-in of the sandbox as a process of its own: a telephone line, printers, a card reader, the
+// Package stand runs one stand-in of the sandbox: a telephone line, printers, a card reader, the
 // instruments that know people, any other instrument or the hospital, with the door by which the control page steers it. It
 // knows the stand-ins; what they do is theirs. Nothing here knows the product, but for the simulators that two of its
 // instruments bring.

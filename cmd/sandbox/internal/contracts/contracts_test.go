@@ -84,7 +84,7 @@ func openDemo(t *testing.T) *demo {
 	check(t, err)
 	t.Cleanup(func() { check(t, c.Close()) })
 	check(t, c.Populate(func() error {
-		_, err := sample.Write(t.Context(), c, time.Now())
+		_, err := sample.Write(t.Context(), c, time.Now(), func(string) {})
 		return err
 	}))
 	return &demo{County: c}
