@@ -19,8 +19,8 @@ var Billing = billing.Billable{Kind: rx.Kind, Charge: charge, Recent: recentlyWr
 // Prepaid is the Handout.Paid of medicine that the order had covered already.
 const Prepaid = billing.SoldPrepaid
 
-// offlineGrace delays the refund of an expired prescription that a station may have dispensed without its uplink.
-const offlineGrace = 7 * 24 * time.Hour
+// OfflineGrace delays the refund of an expired prescription that a station may have dispensed without its uplink.
+const OfflineGrace = 7 * 24 * time.Hour
 
 func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 	choice, err := rx.ReadChoice(r, id)
@@ -77,7 +77,7 @@ func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 		return dispensedCharge(r, out, c.Lines, right.Handout)
 	}
 	if out.Review = out.Until; right.Holder != protocol.County || right.Taken != "" {
-		out.Review = out.Until.Add(offlineGrace)
+		out.Review = out.Until.Add(OfflineGrace)
 	}
 	out.Closed = c.State != rx.Good
 	out.Cancelled = !c.Stop.At.IsZero() || !r.Now().Before(out.Review)

@@ -71,8 +71,8 @@ type Slip struct {
 // The values of Slip.Insure.
 const (
 	InsureAsk   = "ask"   // for the estimate; nothing is handed out
-	insureLater = "later" // the county settles it without an estimate
-	insureOrder = "order" // it is settled on the order's page
+	InsureLater = "later" // the county settles it without an estimate
+	InsureOrder = "order" // it is settled on the order's page
 )
 
 func checkoutAction(k *safety.Checker) care.Action {

@@ -15,6 +15,7 @@ import (
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
 	. "xiangyi/protocol/care/service/prescription/internal/counter"
+	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
 	"xiangyi/protocol/care/service/prescription/internal/stock"
@@ -358,7 +359,7 @@ func TestBillPagesInBothLanguages(t *testing.T) {
 		{"prescription/checkout", "患者选择本站取药，收费发药", open},
 		{"prescription/checkout", "欠 19.80 元", v.Bill(note)},
 		{"prescription/sale", "欠 19.80 元", caretest.Show[SalePage](v.V01, Doctor, "prescription.sale", SaleInput{sale})},
-		{"prescription/sales", "23.60", caretest.Show[SalesPage](v.V01, Doctor, "prescription.sales", care.AboutPerson{Person: Granny})},
+		{"prescription/sales", "23.60", caretest.Show[forms.ListPage](v.V01, Doctor, "prescription.sales", care.AboutPerson{Person: Granny})},
 		{"prescription/stock", "供货单位", caretest.Show[stock.ListPage](v.V01, Doctor, "prescription.stock", nil)},
 	} {
 		if page := pages.Show(show.template, show.body, screen.Chinese, screen.Mode{}); !strings.Contains(page, show.says) {

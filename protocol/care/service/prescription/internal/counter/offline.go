@@ -187,10 +187,10 @@ type OfflineSlip struct {
 	Slip
 }
 
-const actHandOutOffline protocol.ActionName = "prescription.hand-out-offline"
+const ActHandOutOffline protocol.ActionName = "prescription.hand-out-offline"
 
 func handOutOffline(k *safety.Checker) care.Action {
-	a := forms.ClinicalAction(actHandOutOffline, "断网时先发药", care.Doctor)
+	a := forms.ClinicalAction(ActHandOutOffline, "断网时先发药", care.Doctor)
 	a.Lane, a.Place = protocol.Administrative, care.AtStation
 	return care.Do(a, func(d *care.Deed, in OfflineSlip) error {
 		c, err := rx.Read(d, in.Prescription)
@@ -223,7 +223,7 @@ func checkoutView(k *safety.Checker) care.View {
 		if c.State == rx.Good || c.State == rx.Handed || l.Actor.Role == care.Pharmacist {
 			b, err = visitDraft(l, k, l.Actor, c.Note, c.ID)
 		} else {
-			action = actHandOutOffline
+			action = ActHandOutOffline
 			b, err = offlineDraft(l, k, l.Actor, &c)
 		}
 		if err != nil {
@@ -232,7 +232,7 @@ func checkoutView(k *safety.Checker) care.View {
 		if err := out.show(l, b, action, paths.Checkout(c.ID)); err != nil {
 			return out, err
 		}
-		if action == actHandOutOffline {
+		if action == ActHandOutOffline {
 			out.Checkout.Next = paths.Sheet(c.ID)
 		}
 		if err := out.addHanded(l, &c); err != nil {

@@ -101,7 +101,7 @@ func setOfflinePolicy() care.Action {
 
 const notListable = "只能选目录里的药，不含特殊管理药品和限制使用的抗菌药"
 
-type offlinePolicyPage struct {
+type OfflinePolicyPage struct {
 	Enabled, Medicines screen.Choices
 	Days, Wait         screen.Field
 	Saved              time.Time
@@ -112,13 +112,13 @@ func offlinePolicyForm() care.View {
 	v := care.View{
 		Name: "prescription.offline-rules", Place: care.InCounty, Roles: care.Roles(care.Supervisor), Purpose: care.ForOperations,
 	}
-	return care.Show(v, func(l *care.Look, _ struct{}) (offlinePolicyPage, error) {
+	return care.Show(v, func(l *care.Look, _ struct{}) (OfflinePolicyPage, error) {
 		policy, err := care.ReadOrNone[OfflinePolicy](l, OfflinePolicyRef)
 		if err != nil {
-			return offlinePolicyPage{}, err
+			return OfflinePolicyPage{}, err
 		}
 		answered := !policy.At.IsZero()
-		out := offlinePolicyPage{
+		out := OfflinePolicyPage{
 			Saved: policy.At,
 			Enabled: screen.Choices{Name: "enabled", Legend: "断网发药", Required: true, Options: []screen.Option{
 				{Value: "false", Label: "不允许，一律先审核", Checked: answered && !policy.Enabled},

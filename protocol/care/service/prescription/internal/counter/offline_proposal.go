@@ -26,15 +26,15 @@ const formSolution = "23" // see chart.Forms
 func proposedMedicines(r protocol.Reader) (out []care.ID, _ error) {
 	all, err := care.All[chart.Medicine](r, protocol.Query{Kind: chart.KindMedicine, Index: "all"})
 	for i := range all {
-		if m := &all[i].Value; m.Usable(r.Now()) && proposed(m) && len(out) < maxOfflineMedicines {
+		if m := &all[i].Value; m.Usable(r.Now()) && Proposed(m) && len(out) < maxOfflineMedicines {
 			out = append(out, all[i].Ref.ID)
 		}
 	}
 	return out, err
 }
 
-// proposed takes an oral medicine with a usual dose to check against, if all its substances are proposed.
-func proposed(m *chart.Medicine) bool {
+// Proposed takes an oral medicine with a usual dose to check against, if all its substances are proposed.
+func Proposed(m *chart.Medicine) bool {
 	if !listable(m) || m.Usual == "" || !slices.Equal(m.Routes, []string{"1"}) {
 		return false
 	}

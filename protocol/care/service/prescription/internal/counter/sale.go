@@ -50,8 +50,8 @@ func (in *Slip) tender() (billing.Tender, error) {
 	case atTerminal:
 		return in.withCopay(t)
 	case in.Insure == InsureAsk:
-	case in.Insure == insureLater || in.Insure == insureOrder:
-		t = billing.Tender{Paid: billing.SoldInsurance, Amount: t.Amount, Authorised: true, Later: in.Insure == insureLater}
+	case in.Insure == InsureLater || in.Insure == InsureOrder:
+		t = billing.Tender{Paid: billing.SoldInsurance, Amount: t.Amount, Authorised: true, Later: in.Insure == InsureLater}
 	case in.Insure != "" || t.Paid == unbooked || care.CodedLabel(payments, t.Paid) == "":
 		return t, protocol.Refuse("paid-missing", "请写明怎么付的钱").OnField("paid")
 	}

@@ -19,7 +19,7 @@ func AddTo(k *safety.Checker, s care.Service) care.Service {
 		forms.WholeKind(KindSaleRefund, SaleRefund{}, protocol.ClassPersonal),
 		forms.WholeKind(KindOfflinePolicy, OfflinePolicy{}, protocol.ClassInternal),
 		forms.WholeKind(administration.KindFeePolicy, administration.FeePolicy{}, protocol.ClassInternal),
-		offlineKind(),
+		OfflineKind(),
 		forms.WholeKind(KindSupply, Supply{}, protocol.ClassHealth))
 	s.Pages = append(s.Pages, counterPages()...)
 	s.Actions = append(s.Actions, checkoutAction(k), handOut(k), handOutOffline(k), takeBack(), returnSale(), applyRefund(),

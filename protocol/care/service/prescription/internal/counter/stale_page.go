@@ -45,7 +45,7 @@ func (b *draft) displayedQuote(r protocol.Reader, in *Slip) (q quote.Quote, _ er
 }
 
 func (in *Slip) givesFree() bool {
-	return in.Paid == billing.SoldFree && in.Insure != insureLater && in.Insure != insureOrder
+	return in.Paid == billing.SoldFree && in.Insure != InsureLater && in.Insure != InsureOrder
 }
 
 // basis has every price behind a page's total. An equal total is not enough: a credit may have brought it to zero.

@@ -197,14 +197,14 @@ func (c *Checkout) tender(page screen.Page) *billing.TenderForm {
 	case c.Estimated():
 		insure("重新试算", InsureAsk)
 	case c.Note != "" && !c.Claim.Offered: // only a terminal or the bridge can settle it, on the order's page
-		f.MoreButtons = append(f.MoreButtons, screen.Button{Label: "医保（待结算）", Name: "insure", Value: insureOrder})
+		f.MoreButtons = append(f.MoreButtons, screen.Button{Label: "医保（待结算）", Name: "insure", Value: InsureOrder})
 	case down || c.countyClaims:
-		insure("医保（待结算）", insureLater)
+		insure("医保（待结算）", InsureLater)
 	case c.ownEstimate && c.inCounty && c.Estimate == nil && !c.superseded:
 		insure("医保试算", InsureAsk)
-		insure("医保（待结算）", insureOrder)
+		insure("医保（待结算）", InsureOrder)
 	case !c.Claim.Offered || !c.onBill && !c.ownEstimate:
-		insure("医保（待结算）", insureOrder)
+		insure("医保（待结算）", InsureOrder)
 	case len(c.Claim.Problems) > 0:
 	case c.superseded: // F8 was about to take an own share, and must not take the whole total instead
 		f.Buttons[0].Look, f.Buttons[0].Key = "", ""
@@ -212,7 +212,7 @@ func (c *Checkout) tender(page screen.Page) *billing.TenderForm {
 	case c.Estimate == nil:
 		insure("医保试算", InsureAsk)
 	case c.Estimate.State != billing.EstimateWaiting:
-		insure("医保（待结算）", insureLater)
+		insure("医保（待结算）", InsureLater)
 		insure("重新试算", InsureAsk)
 	}
 	return f

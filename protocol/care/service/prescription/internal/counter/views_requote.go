@@ -90,7 +90,7 @@ func draftOfForm(l *care.Look, k *safety.Checker, in *RequoteInput) (*draft, *Sl
 		b, err = counterDraft(l, k, l.Actor, form.Code)
 	case in.Action == ActCheckout:
 		b, err = draftAmongOpen(l, k, form.Note, form.Prescription)
-	case in.Action == actHandOutOffline && atDesk:
+	case in.Action == ActHandOutOffline && atDesk:
 		var c rx.Case
 		if c, err = rx.Read(l, form.Prescription); err == nil {
 			b, err = offlineDraft(l, k, l.Actor, &c)

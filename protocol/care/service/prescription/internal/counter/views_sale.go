@@ -69,14 +69,14 @@ type SaleInput struct {
 	Sale care.ID `json:"sale"`
 }
 
-type salePageInput struct {
+type SalePageInput struct {
 	Sale care.ID `json:"sale"`
 	Form string  `json:"form,omitempty"` // the return form's fields to preview, URL-encoded
 }
 
 func saleView() care.View {
 	v := care.View{Name: "prescription.sale", Reads: 4, Roles: billing.Cashiers, Purpose: care.ForCare, Personal: true}
-	return care.Show(v, func(l *care.Look, in salePageInput) (SalePage, error) {
+	return care.Show(v, func(l *care.Look, in SalePageInput) (SalePage, error) {
 		s, err := saleFor(l, l.Actor, in.Sale)
 		if err != nil {
 			return SalePage{}, err

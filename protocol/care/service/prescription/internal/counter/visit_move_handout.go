@@ -16,7 +16,7 @@ import (
 
 const (
 	planWithdrawn = "录入有误，已作废" // a Taking.Ended which says that the patient never had the medicine
-	movedWhy      = "写错了人，已转给正确的居民"
+	MovedWhy      = "写错了人，已转给正确的居民"
 )
 
 // HandoutsOf lists a prescription's hand-outs that were not taken back, oldest first.
@@ -67,7 +67,7 @@ func MoveHandouts(d *care.Deed, m *visitmove.Move, given []care.Found[rx.Handout
 			}
 		}
 		old := f.Value
-		old.Back, old.BackBy, old.Wrong = d.Now(), d.Actor.ID, movedWhy
+		old.Back, old.BackBy, old.Wrong = d.Now(), d.Actor.ID, MovedWhy
 		if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &old); err != nil {
 			return err
 		}

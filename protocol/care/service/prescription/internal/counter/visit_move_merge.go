@@ -17,10 +17,10 @@ var MergeMovedHandouts = merge.Decoded(func(x, y *rx.Handout) (*rx.Handout, bool
 		x, y = y, x
 	}
 	y.Back, y.BackBy = x.Back, x.BackBy
-	return x, x.Wrong == movedWhy && reflect.DeepEqual(x, y)
+	return x, x.Wrong == MovedWhy && reflect.DeepEqual(x, y)
 })
 
-func offlineKind() care.Kind {
+func OfflineKind() care.Kind {
 	k := forms.WholeKind(rx.KindOffline, rx.OfflineIssue{}, protocol.ClassHealth)
 	k.Merge = merge.Decoded(mergeIssues)
 	return k

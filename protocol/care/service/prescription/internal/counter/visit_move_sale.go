@@ -40,10 +40,10 @@ func moveSale(d *care.Deed, m *visitmove.Move, step visitmove.Step) error {
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(old.Returns, func(back billing.Sale) bool { return back.Why == movedWhy }) {
+	if slices.ContainsFunc(old.Returns, func(back billing.Sale) bool { return back.Why == MovedWhy }) {
 		return nil // two sites moved the visit
 	}
-	move := billing.SaleMove{From: &old, Why: movedWhy}
+	move := billing.SaleMove{From: &old, Why: MovedWhy}
 	for i := range old.Kept {
 		if l := Unreturned(&old, i); l.Quantity+l.Pieces > 0 {
 			move.Reversed = append(move.Reversed, l)
@@ -166,7 +166,7 @@ func movedHandout(r protocol.Reader, m *visitmove.Move, s *billing.NetSale) (car
 	case s.Advance && at > 0: // of a remainder, unless no such hand-out is there
 		first = first[:at]
 	}
-	if h.Person != "" && h.Wrong != movedWhy {
+	if h.Person != "" && h.Wrong != MovedWhy {
 		return "", nil
 	}
 	moved, err := care.Exists(r, rx.HandoutRef(m.NewID(r, first)))

@@ -127,7 +127,7 @@ func (s *shelf) drawLine(now time.Time, l *rx.Line, named string, sold *billing.
 }
 
 func (s *shelf) short(now time.Time, l *rx.Line, named string) error {
-	shortDated := func(lot shelfLot) bool {
+	shortDated := func(lot ShelfLot) bool {
 		return !lot.Stopped && lot.Expires >= rx.DayOf(now) && !Outlasts((rx.Lot{Expires: lot.Expires}), now, l.Days)
 	}
 	switch {
@@ -135,7 +135,7 @@ func (s *shelf) short(now time.Time, l *rx.Line, named string) error {
 		return protocol.Refuse("stock-short", "%s：这一批不够。几个批号用 + 连起来，或者少发", l.Name).OnField("packs")
 	case slices.ContainsFunc(s.Lots, shortDated):
 		return protocol.Refuse("stock-short", "%s：除去用完前会过期的批号，库存不够。请先入库，或者少发", l.Name).OnField("packs")
-	case slices.ContainsFunc(s.Lots, func(lot shelfLot) bool { return lot.Stopped }):
+	case slices.ContainsFunc(s.Lots, func(lot ShelfLot) bool { return lot.Stopped }):
 		return protocol.Refuse("stock-short", "%s：除去停售的批号，库存不够。请先入库，或者少发", l.Name).OnField("packs")
 	}
 	return protocol.Refuse("stock-short", "%s：库存不够，请先入库，或者少发", l.Name).OnField("packs")

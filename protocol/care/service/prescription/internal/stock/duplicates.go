@@ -14,11 +14,11 @@ import (
 // Each site refuses a code that it has received and asks about a repeated delivery, so only the county and an offline
 // station can both book one unawares.
 // The task has a button because a stocktake also repairs the balance.
-var receivedTwice = care.TaskType{
+var ReceivedTwice = care.TaskType{
 	Reason:       "code-received-twice",
 	Label:        "重复入库",
 	For:          []care.Role{care.Pharmacist},
-	Paths:        []string{receiptPath("{id}")},
+	Paths:        []string{ReceiptPath("{id}")},
 	Within:       3 * 24 * time.Hour,
 	ClosedByHand: true,
 	OpenWhile:    care.TaskRule{Reads: []protocol.Kind{KindMovement}, About: reversedWithTwins, Result: receivedTwiceResult},
@@ -43,7 +43,7 @@ func receivedTwiceResult(r protocol.Reader, _ care.ID, t care.Task) (string, err
 
 const actCheckReceipt protocol.ActionName = "prescription.check-receipt"
 
-type receiptInput struct {
+type ReceiptInput struct {
 	Receipt care.ID `json:"receipt"`
 }
 
@@ -163,7 +163,7 @@ func reverseCopy(d *care.Deed, id care.ID, receipt *Receipt, twins []care.ID) (r
 // checkReceipt reverses a receipt of the county that counts packs which the station counts too, or else opens a task.
 func checkReceipt() care.Action {
 	a := forms.AdminAction(actCheckReceipt, "核对重复入库", care.InCounty, care.System)
-	return care.Do(a, func(d *care.Deed, in receiptInput) error {
+	return care.Do(a, func(d *care.Deed, in ReceiptInput) error {
 		receipt, _, err := readReceipt(d, in.Receipt)
 		if err != nil {
 			return err
@@ -187,9 +187,9 @@ func checkReceipt() care.Action {
 		if err != nil {
 			return err
 		}
-		return receivedTwice.Open(d, id, care.Task{
+		return ReceivedTwice.Open(d, id, care.Task{
 			About:   receiptRef(in.Receipt),
-			Path:    receiptPath(in.Receipt),
+			Path:    ReceiptPath(in.Receipt),
 			Staff:   receipt.By,
 			Subject: m.Generic,
 			Words:   "县里和卫生站登记了相同的追溯码或批号，库存可能多算了。是同一份货的，请冲销其中一次入库",
@@ -201,7 +201,7 @@ func receiptChecker() care.Reaction {
 	return care.Reaction{
 		Name:   "prescription-receipts",
 		Place:  care.InCounty,
-		On:     []protocol.ActionName{ActStockIn, actStockImport, actReverseReceipt, actAnswerTransfer},
+		On:     []protocol.ActionName{ActStockIn, ActStockImport, ActReverseReceipt, actAnswerTransfer},
 		Unread: true,
 		Do:     receiptChecks,
 	}
@@ -225,7 +225,7 @@ func receiptChecks(r protocol.Reader, c protocol.Change) (out []care.Request, er
 			ofCounty = []care.ID{care.ID(id)}
 		}
 		for _, receipt := range ofCounty {
-			input, err := protocol.Encode(receiptInput{receipt})
+			input, err := protocol.Encode(ReceiptInput{receipt})
 			if err != nil {
 				return nil, err
 			}

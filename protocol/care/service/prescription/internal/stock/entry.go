@@ -156,7 +156,7 @@ func (p Pharmacy) prepareReceipt(d *care.Deed, in *StockDelivery) (*Movement, er
 		receipt.Besides = append(receipt.Besides, known[i].Ref.ID)
 	}
 	m := Movement{Type: MovedIn, receipt: &receipt}
-	at := slices.IndexFunc(s.Lots, func(l shelfLot) bool { return l.Batch == receipt.Batch })
+	at := slices.IndexFunc(s.Lots, func(l ShelfLot) bool { return l.Batch == receipt.Batch })
 	switch {
 	case s.Stopped(receipt.Batch):
 		return nil, BatchStopped(s.medicine.Generic, receipt.Batch)
@@ -323,7 +323,7 @@ func stocktake() care.Action {
 			return err
 		}
 		lot := billing.SoldLot{Batch: in.Batch, Expires: in.Expires, Packs: in.Packs, Pieces: in.Pieces}
-		if !slices.ContainsFunc(s.Lots, func(l shelfLot) bool { return l.SoldLot == lot }) {
+		if !slices.ContainsFunc(s.Lots, func(l ShelfLot) bool { return l.SoldLot == lot }) {
 			return protocol.Refuse("stock-changed", "这一批的库存刚有变动，请重新盘点")
 		}
 		if !given && counted > 0 {

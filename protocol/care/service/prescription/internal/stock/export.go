@@ -38,7 +38,7 @@ func (p Pharmacy) WalkLedger(r protocol.Reader, medicine care.ID, visit func(*Le
 		if book := s.books[writer]; book.lastUnposted().IsZero() {
 			continue
 		}
-		unposted, err := s.unposted(r, stockRef(p.ID, medicine, writer))
+		unposted, err := s.unposted(r, StockRef(p.ID, medicine, writer))
 		if err != nil {
 			return err
 		}

@@ -39,7 +39,7 @@ func (f *forecast) low() bool { return f.hasRate() && f.days < lowStockDays }
 
 func (p Pharmacy) forecast(r protocol.Reader, s *shelf) (*forecast, error) {
 	f := &forecast{stock: s}
-	var lots []shelfLot
+	var lots []ShelfLot
 	for _, l := range s.Lots {
 		if s.medicine.Usable(r.Now()) && l.Quantity() > 0 && l.unfit(r.Now(), &rx.Line{}, s.PackSize(0)) == nil {
 			lots, f.usable = append(lots, l), f.usable+l.Quantity()

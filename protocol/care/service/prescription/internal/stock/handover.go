@@ -47,7 +47,7 @@ func Unshared(r protocol.Reader, place care.ID, node protocol.Site) (out []proto
 		return nil, err
 	}
 	for _, stop := range stops { // the balance of a medicine without stock control is in no index
-		if book, err := r.Get(stockRef(place, stop.Value.Medicine, protocol.County)); err == nil {
+		if book, err := r.Get(StockRef(place, stop.Value.Medicine, protocol.County)); err == nil {
 			add(book.Head())
 		} else if !errors.Is(err, protocol.ErrNotFound) {
 			return nil, err

@@ -48,7 +48,7 @@ type StockRow struct {
 const unnumbered = "无单号"
 
 func stockImport() care.Action {
-	a := forms.AdminAction(actStockImport, "导入库存", care.Everywhere, rx.CounterRoles...)
+	a := forms.AdminAction(ActStockImport, "导入库存", care.Everywhere, rx.CounterRoles...)
 	return care.Do(a, func(d *care.Deed, in StockRow) error {
 		delivery, m, err := in.delivery(d, d.Actor)
 		if err != nil {

@@ -169,7 +169,7 @@ func (p Pharmacy) rebalance(d *care.Deed, medicine care.ID, m *Movement) error {
 		s.Loose = addLoose(m.At, s.Loose, Loose{l.Batch, l.Expires, l.Quantity - l.Sealed*l.PerPack})
 		s.note(m, &l, before)
 	}
-	return p.put(d, stockRef(p.ID, medicine, d.Site()), &s)
+	return p.put(d, StockRef(p.ID, medicine, d.Site()), &s)
 }
 
 // note updates what is special about a batch. before is the shelf without the movement.
@@ -236,7 +236,7 @@ func (p Pharmacy) movements(r protocol.Reader, s *shelf, most int) ([]care.Found
 	}
 	for _, writer := range p.writers() {
 		if book := s.books[writer]; book.lastUnposted().After(since) {
-			unposted, err := s.unposted(r, stockRef(p.ID, s.id, writer))
+			unposted, err := s.unposted(r, StockRef(p.ID, s.id, writer))
 			if err != nil {
 				return nil, err
 			}

@@ -62,7 +62,7 @@ func (p Pharmacy) bookedBefore(r protocol.Reader, in *StockDelivery, m *chart.Me
 			equal = append(equal, was)
 		}
 	}
-	known := len(all) > 0 || slices.ContainsFunc(s.Lots, func(l shelfLot) bool { return l.Batch == batch })
+	known := len(all) > 0 || slices.ContainsFunc(s.Lots, func(l ShelfLot) bool { return l.Batch == batch })
 	numbered := document != "" && document != unnumbered
 	switch {
 	case len(equal) >= max(listed.equal, 1):

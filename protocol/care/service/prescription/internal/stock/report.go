@@ -29,9 +29,9 @@ const (
 	closing
 )
 
-// columnsOfType gives the column of a movement that adds stock, and of one that takes some. A reversal and a returned
+// ColumnsOfType gives the column of a movement that adds stock, and of one that takes some. A reversal and a returned
 // transfer reduce the column of what they undo (红字冲销).
-var columnsOfType = map[MovementType]struct{ in, out reportColumn }{
+var ColumnsOfType = map[MovementType]struct{ in, out reportColumn }{
 	MovedIn:           {received, received},
 	MovedReversal:     {received, received},
 	movedTransferIn:   {transferredIn, transferredIn},
@@ -56,7 +56,7 @@ type ledgerEntry struct {
 
 // column is adjusted for a movement without a type, or with that of a later release.
 func (e *ledgerEntry) column() reportColumn {
-	columns := columnsOfType[e.kind]
+	columns := ColumnsOfType[e.kind]
 	if e.quantity < 0 {
 		return cmp.Or(columns.out, adjusted)
 	}
@@ -76,8 +76,8 @@ func (f *figures) unpriced() bool {
 	return slices.ContainsFunc(f[:], func(one figure) bool { return one.unpriced })
 }
 
-// reportMonth is a calendar month in local time.
-type reportMonth struct{ from, to time.Time }
+// ReportMonth is a calendar month in local time.
+type ReportMonth struct{ from, to time.Time }
 
 type batchKey struct{ batch, expires string }
 
@@ -111,7 +111,7 @@ func (p Pharmacy) movementsSince(from time.Time) protocol.Query {
 }
 
 // report has a row for each medicine that the place held or moved in the month, by name.
-func (p Pharmacy) report(r protocol.Reader, month reportMonth) (rows []medicineMonth, _ error) {
+func (p Pharmacy) report(r protocol.Reader, month ReportMonth) (rows []medicineMonth, _ error) {
 	ids, err := p.stocked(r)
 	if err != nil {
 		return nil, err
@@ -147,13 +147,13 @@ func (p Pharmacy) report(r protocol.Reader, month reportMonth) (rows []medicineM
 }
 
 // presentBalances starts from the stored balances, less their revisions since the month began that have no Movement.
-func (p Pharmacy) presentBalances(r protocol.Reader, medicine care.ID, month reportMonth) (*medicineMonth, error) {
+func (p Pharmacy) presentBalances(r protocol.Reader, medicine care.ID, month ReportMonth) (*medicineMonth, error) {
 	s, err := p.Shelf(r, medicine)
 	if err != nil {
 		return nil, err
 	}
 	m := &medicineMonth{place: p, stock: s, batches: map[batchKey]*batchMonth{}}
-	m.forked = slices.ContainsFunc(s.Lots, func(l shelfLot) bool { return l.Forked })
+	m.forked = slices.ContainsFunc(s.Lots, func(l ShelfLot) bool { return l.Forked })
 	for _, writer := range p.writers() {
 		book := s.books[writer]
 		for _, l := range s.heldLines(&book) {
@@ -162,7 +162,7 @@ func (p Pharmacy) presentBalances(r protocol.Reader, medicine care.ID, month rep
 		if book.lastUnposted().Before(month.from) {
 			continue
 		}
-		unposted, err := s.unposted(r, stockRef(p.ID, medicine, writer))
+		unposted, err := s.unposted(r, StockRef(p.ID, medicine, writer))
 		if err != nil {
 			return nil, err
 		}
@@ -176,7 +176,7 @@ func (p Pharmacy) presentBalances(r protocol.Reader, medicine care.ID, month rep
 }
 
 // undo takes a movement out of the opening balances, and keeps it if it is of the month.
-func (m *medicineMonth) undo(f *care.Found[Movement], month reportMonth) {
+func (m *medicineMonth) undo(f *care.Found[Movement], month ReportMonth) {
 	moved := &f.Value
 	for _, l := range moved.Lapsed {
 		if l.Medicine == m.stock.id {
@@ -197,7 +197,7 @@ func (m *medicineMonth) undo(f *care.Found[Movement], month reportMonth) {
 	}
 }
 
-func (m *medicineMonth) sum(r protocol.Reader, month reportMonth) error {
+func (m *medicineMonth) sum(r protocol.Reader, month ReportMonth) error {
 	for key, b := range m.batches {
 		if key.expires < oldestExpiry(month.from) {
 			b.opening = 0
@@ -216,7 +216,7 @@ func (m *medicineMonth) sum(r protocol.Reader, month reportMonth) error {
 }
 
 // figures prices the batch's month. A batch that lapses, a year after its expiry, is lost.
-func (b *batchMonth) figures(layers costLayers, month reportMonth, lapses bool) *figures {
+func (b *batchMonth) figures(layers costLayers, month ReportMonth, lapses bool) *figures {
 	var f figures
 	f[opening], _ = layers.before(month.from).value(b.opening)
 	sum, atEnd := f[opening], layers.before(month.to)

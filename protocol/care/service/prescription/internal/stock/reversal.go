@@ -45,7 +45,7 @@ type ReceiptReversal struct {
 func (in ReceiptReversal) Check() error { return forms.Reason{Why: in.Why}.Check() }
 
 func reverseReceipt() care.Action {
-	a := forms.AdminAction(actReverseReceipt, "冲销入库", care.Everywhere, rx.CounterRoles...)
+	a := forms.AdminAction(ActReverseReceipt, "冲销入库", care.Everywhere, rx.CounterRoles...)
 	return care.Do(a, func(d *care.Deed, in ReceiptReversal) error {
 		p, line, err := reversalOf(d, d.Actor, in.Receipt)
 		if err != nil {

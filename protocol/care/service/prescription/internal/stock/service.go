@@ -9,15 +9,15 @@ import (
 
 const (
 	ActStockIn        protocol.ActionName = "prescription.stock-in"
-	actStockImport    protocol.ActionName = "prescription.stock-import"
-	actReverseReceipt protocol.ActionName = "prescription.reverse-receipt"
+	ActStockImport    protocol.ActionName = "prescription.stock-import"
+	ActReverseReceipt protocol.ActionName = "prescription.reverse-receipt"
 	actAnswerTransfer protocol.ActionName = "prescription.answer-transfer"
 	actReissue        protocol.ActionName = "prescription.reissue-transfer"
 )
 
 func lotsPath(medicine care.ID) string { return "/prescription/stock/" + string(medicine) }
 
-func receiptPath(receipt care.ID) string { return "/prescription/receipt/" + string(receipt) }
+func ReceiptPath(receipt care.ID) string { return "/prescription/receipt/" + string(receipt) }
 
 // AddTo adds the stock ledger with its pages to the service.
 func AddTo(s care.Service) care.Service {
@@ -47,9 +47,9 @@ func AddTo(s care.Service) care.Service {
 	s.Views = append(s.Views, listView(), lotsView(), packView(), receiptView(), stockPreview(), orderList())
 	s.Actions = append(s.Actions, checkCrossing())
 	s.Reactions = append(s.Reactions, receiptChecker(), crossingChecker())
-	s.Contributes = append(s.Contributes, receivedTwice, recount, stoppedBatchGiven)
+	s.Contributes = append(s.Contributes, ReceivedTwice, recount, stoppedBatchGiven)
 	s.Pages = append(s.Pages, care.Page{
-		Path:     receiptPath("{receipt}"),
+		Path:     ReceiptPath("{receipt}"),
 		Channels: "desk,portal",
 		View:     "prescription.receipt",
 		Template: "prescription/stock-receipt",

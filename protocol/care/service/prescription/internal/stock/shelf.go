@@ -44,8 +44,8 @@ func AddSold(all []billing.SoldLot, more billing.SoldLot) []billing.SoldLot {
 	return all
 }
 
-// shelfLot is the balance of one batch.
-type shelfLot struct {
+// ShelfLot is the balance of one batch.
+type ShelfLot struct {
 	billing.SoldLot
 	PerPack int
 	Unit    string // of a pack
@@ -55,7 +55,7 @@ type shelfLot struct {
 }
 
 // Quantity is what is left of the batch.
-func (l shelfLot) Quantity() int { return l.Packs*l.PerPack + l.Pieces }
+func (l ShelfLot) Quantity() int { return l.Packs*l.PerPack + l.Pieces }
 
 // shelf is a working copy of one medicine's stock at a place.
 type shelf struct {
@@ -63,7 +63,7 @@ type shelf struct {
 	medicine chart.Medicine
 	books    map[protocol.Site]Stock
 	Tracked  bool
-	Lots     []shelfLot        // earliest expiry first
+	Lots     []ShelfLot        // earliest expiry first
 	moved    []billing.SoldLot // the changes that are still to be posted
 }
 
@@ -78,7 +78,7 @@ func (p Pharmacy) Shelf(r protocol.Reader, medicine care.ID) (*shelf, error) {
 	}
 	s := &shelf{id: medicine, medicine: m, books: map[protocol.Site]Stock{}}
 	for _, writer := range p.writers() {
-		book, err := readStock(r, stockRef(p.ID, medicine, writer))
+		book, err := readStock(r, StockRef(p.ID, medicine, writer))
 		if err != nil {
 			return nil, err
 		}
@@ -99,7 +99,7 @@ func (p Pharmacy) Shelf(r protocol.Reader, medicine care.ID) (*shelf, error) {
 		}
 	}
 	oldest := oldestExpiry(r.Now())
-	s.Lots = slices.DeleteFunc(s.Lots, func(l shelfLot) bool {
+	s.Lots = slices.DeleteFunc(s.Lots, func(l ShelfLot) bool {
 		usedUp := l.Packs == 0 && l.Pieces == 0 && !l.Forked
 		return usedUp || l.Expires < oldest
 	})
@@ -112,14 +112,14 @@ func (p Pharmacy) Shelf(r protocol.Reader, medicine care.ID) (*shelf, error) {
 		}
 		l.Unit, l.Piece = chart.PackUnitOf(stored, m.Herb(), l.PerPack, m.Piece), m.Piece
 	}
-	slices.SortStableFunc(s.Lots, func(a, b shelfLot) int { return cmp.Compare(a.Expires, b.Expires) })
+	slices.SortStableFunc(s.Lots, func(a, b ShelfLot) int { return cmp.Compare(a.Expires, b.Expires) })
 	return s, nil
 }
 
 func (s *shelf) add(more billing.SoldLot, perPack int) {
 	i := s.find(more.Batch, more.Expires)
 	if i < 0 {
-		s.Lots = append(s.Lots, shelfLot{SoldLot: more, PerPack: perPack})
+		s.Lots = append(s.Lots, ShelfLot{SoldLot: more, PerPack: perPack})
 		return
 	}
 	l := &s.Lots[i]
@@ -130,22 +130,22 @@ func (s *shelf) add(more billing.SoldLot, perPack int) {
 func (s *shelf) PackSize(recorded int) int { return cmp.Or(recorded, s.medicine.Pack, 1) }
 
 func (s *shelf) find(batch, expires string) int {
-	return slices.IndexFunc(s.Lots, func(l shelfLot) bool { return l.Batch == batch && l.Expires == expires })
+	return slices.IndexFunc(s.Lots, func(l ShelfLot) bool { return l.Batch == batch && l.Expires == expires })
 }
 
 // Lot is empty if the batch is not on the shelf.
-func (s *shelf) Lot(batch, expires string) shelfLot {
+func (s *shelf) Lot(batch, expires string) ShelfLot {
 	if i := s.find(batch, expires); i >= 0 {
 		return s.Lots[i]
 	}
-	return shelfLot{}
+	return ShelfLot{}
 }
 
 func (s *shelf) quantity(batch, expires string) int { return s.Lot(batch, expires).Quantity() }
 
 // expiryOf is a batch's date on the shelf, or of its latest receipt if none is left. It is empty for an unknown batch.
 func (p Pharmacy) expiryOf(r protocol.Reader, s *shelf, batch string) (string, error) {
-	if i := slices.IndexFunc(s.Lots, func(l shelfLot) bool { return l.Batch == batch }); i >= 0 {
+	if i := slices.IndexFunc(s.Lots, func(l ShelfLot) bool { return l.Batch == batch }); i >= 0 {
 		return s.Lots[i].Expires, nil
 	}
 	receipt, err := p.ReceiptOf(r, "batch", string(s.id), batch)
@@ -183,7 +183,7 @@ func (s *shelf) StoppedBatches() (out []string) {
 }
 
 // unfit says why a lot cannot fill a line that was written for packs of a size.
-func (l *shelfLot) unfit(now time.Time, line *rx.Line, perPack int) error {
+func (l *ShelfLot) unfit(now time.Time, line *rx.Line, perPack int) error {
 	switch {
 	case l.Stopped:
 		return BatchStopped(line.Name, l.Batch)
@@ -208,7 +208,7 @@ func (s *shelf) Lacks(now time.Time, l *rx.Line, reserved int) bool {
 
 // holdsUnfit reports whether a pack of unknown batch may be one that cannot fill the line.
 func (s *shelf) holdsUnfit(now time.Time, line *rx.Line, perPack int) bool {
-	return slices.ContainsFunc(s.Lots, func(l shelfLot) bool { return l.Quantity() > 0 && l.unfit(now, line, perPack) != nil })
+	return slices.ContainsFunc(s.Lots, func(l ShelfLot) bool { return l.Quantity() > 0 && l.unfit(now, line, perPack) != nil })
 }
 
 func expiresTooSoon(name string) *protocol.Refusal {

@@ -90,7 +90,7 @@ const (
 	BatchSeparator   = "+"
 )
 
-func stockRef(place, medicine care.ID, writer protocol.Site) protocol.Ref {
+func StockRef(place, medicine care.ID, writer protocol.Site) protocol.Ref {
 	return protocol.Ref{Kind: KindStock, ID: place + "." + medicine + "." + care.ID(writer)}
 }
 

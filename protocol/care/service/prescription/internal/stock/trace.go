@@ -67,7 +67,7 @@ type pack struct {
 	Printed  printedLot `json:"printed"`
 	Problem  string     `json:"problem,omitempty"` // for the page's script: ambiguous, expired or stopped
 
-	booked     shelfLot  // its batch
+	booked     ShelfLot  // its batch
 	gone       int       // pieces that were sold by its code
 	writtenOff []care.ID // its receipts, if their batch was counted to zero
 }
@@ -204,7 +204,7 @@ func (p Pharmacy) pack(r protocol.Reader, code drugcode.Scan) (pack, error) {
 func (p *pack) locate(s *shelf, receipt *Receipt) {
 	p.Medicine, p.Name, p.Batch = s.id, s.medicine.Generic, receipt.Batch
 	batch := cmp.Or(p.Batch, p.Printed.Batch)
-	if i := slices.IndexFunc(s.Lots, func(l shelfLot) bool { return l.Batch == batch }); i >= 0 {
+	if i := slices.IndexFunc(s.Lots, func(l ShelfLot) bool { return l.Batch == batch }); i >= 0 {
 		p.booked = s.Lots[i]
 	}
 	p.Left, p.Opened = s.PackSize(p.booked.PerPack)-p.gone, p.gone > 0

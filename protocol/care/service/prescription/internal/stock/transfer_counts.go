@@ -22,10 +22,10 @@ func transferCounts(l *care.Look) ([]care.Count, error) {
 	if err != nil {
 		return nil, forms.UnlessRefusal(err)
 	}
-	return own.transferWork(l)
+	return own.TransferWork(l)
 }
 
-func (p Pharmacy) transferWork(r protocol.Reader) (out []care.Count, _ error) {
+func (p Pharmacy) TransferWork(r protocol.Reader) (out []care.Count, _ error) {
 	for _, work := range []struct {
 		label, step, index string
 		open               func(*transfer) bool // nil for orders

@@ -338,7 +338,7 @@ func TestOpenTransfersAreCounted(t *testing.T) {
 			t.Helper()
 			w.Settle()
 			site.Look(func(r protocol.Reader) error {
-				counts, err := TransferWork(Pharmacy{ID: place}, r)
+				counts, err := Pharmacy{ID: place}.TransferWork(r)
 				got := ""
 				for _, c := range counts {
 					got += fmt.Sprint(c.Label, c.Count)

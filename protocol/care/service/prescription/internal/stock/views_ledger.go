@@ -32,7 +32,7 @@ var movementNames = map[MovementType]string{
 	"":                "未注明类型",
 }
 
-type ledgerInput struct {
+type LedgerInput struct {
 	list.Query
 	Medicine care.ID `json:"medicine"`
 	Place    care.ID `json:"place,omitempty"` // in the county; empty: the user's own
@@ -44,7 +44,7 @@ type LotsPage struct {
 	Name, Pharmacy  string
 	Path            string
 	Split           bool
-	Lots            []shelfLot
+	Lots            []ShelfLot
 	MayCount        bool
 	Stops           []stopRow
 	Fields          []screen.Field // to stop a batch
@@ -78,7 +78,7 @@ func (p LotsPage) CountFields(n int) []screen.Field {
 
 func lotsView() care.View {
 	v := care.View{Name: "prescription.lots", Roles: rx.CounterRoles, Purpose: care.ForOperations}
-	return care.Show(v, func(l *care.Look, in ledgerInput) (out LotsPage, err error) {
+	return care.Show(v, func(l *care.Look, in LedgerInput) (out LotsPage, err error) {
 		place, err := shownPlace(l, in.Place)
 		if err != nil {
 			return out, err
@@ -240,7 +240,7 @@ func movementRow(r protocol.Reader, f *care.Found[Movement], line *MovementLine,
 	}
 	kind := screen.Cell{Text: movementNames[m.Type]}
 	if m.Type == MovedIn || m.Type == MovedCodes {
-		kind.Href = receiptPath(f.Ref.ID)
+		kind.Href = ReceiptPath(f.Ref.ID)
 	}
 	if m.Transfer != "" {
 		kind.Href = transferPath(m.Transfer)
@@ -249,7 +249,7 @@ func movementRow(r protocol.Reader, f *care.Found[Movement], line *MovementLine,
 	return list.Values{Cells: []any{m.At, kind, line.Batch, change, left, by, m.Why}}, err
 }
 
-type receiptPage struct {
+type ReceiptPage struct {
 	Receipt
 	ID             care.ID
 	Pharmacy, Next string
@@ -260,8 +260,8 @@ type receiptPage struct {
 
 func receiptView() care.View {
 	v := care.View{Name: "prescription.receipt", Roles: rx.CounterRoles, Purpose: care.ForOperations}
-	return care.Show(v, func(l *care.Look, in receiptInput) (receiptPage, error) {
-		out := receiptPage{ID: in.Receipt}
+	return care.Show(v, func(l *care.Look, in ReceiptInput) (ReceiptPage, error) {
+		out := ReceiptPage{ID: in.Receipt}
 		doubled, err := standingTwins(l, in.Receipt)
 		if err != nil {
 			return out, err
@@ -313,7 +313,7 @@ func (r *Receipt) row(l *care.Look, id care.ID, linked bool) (list.Values, error
 	}
 	at, cost := screen.Cell{Text: screen.Stamp(r.At)}, ""
 	if linked {
-		at.Href = receiptPath(id)
+		at.Href = ReceiptPath(id)
 	}
 	if reversed {
 		at.Mark = &screen.Mark{Kind: screen.Warn, Text: "已冲销"}
@@ -324,8 +324,8 @@ func (r *Receipt) row(l *care.Look, id care.ID, linked bool) (list.Values, error
 	case r.Cost != nil:
 		cost = r.Cost.Yuan()
 	}
-	lot := shelfLot{SoldLot: billing.SoldLot{Packs: r.Packs, Pieces: r.Pieces}, PerPack: m.Pack, Unit: m.PackedIn(), Piece: m.Piece}
-	amount := lot.amount(screen.Cell{Text: strconv.Itoa(r.Packs), Note: lot.Unit})
+	lot := ShelfLot{SoldLot: billing.SoldLot{Packs: r.Packs, Pieces: r.Pieces}, PerPack: m.Pack, Unit: m.PackedIn(), Piece: m.Piece}
+	amount := lot.Amount(screen.Cell{Text: strconv.Itoa(r.Packs), Note: lot.Unit})
 	supplier := screen.Cell{Text: r.Supplier, Note: r.Document, Recorded: true, NoteRecorded: true}
 	return list.Values{Cells: []any{at, m.Generic, r.Batch, amount, supplier, cost, len(r.Codes)}}, nil
 }

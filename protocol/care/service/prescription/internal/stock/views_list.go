@@ -152,7 +152,7 @@ func (out *ListPage) showBooked(l *care.Look, p Pharmacy) (Receipt, error) {
 }
 
 type batchRow struct {
-	shelfLot
+	ShelfLot
 	name, days screen.Cell
 	state      *screen.Mark
 }
@@ -162,7 +162,7 @@ var batchColumns = []list.Column[batchRow]{
 	{Label: "批号", Value: func(b *batchRow) any { return b.Batch }},
 	{Label: "有效期到", Value: func(b *batchRow) any { return b.Expires }},
 	{Label: "单位", Value: func(b *batchRow) any { return list.Word(b.Unit) }},
-	{Label: "数量", Value: func(b *batchRow) any { return b.amount(b.Packs) }},
+	{Label: "数量", Value: func(b *batchRow) any { return b.Amount(b.Packs) }},
 	{Label: "状态", Value: func(b *batchRow) any { return b.state }},
 	{Label: "本药可用天数", Value: func(b *batchRow) any { return b.days }},
 }
@@ -187,14 +187,14 @@ func (out *ListPage) batchRows(l *care.Look, p Pharmacy, all []*forecast, linked
 			name.Href = p.lotsPath(l, s.id)
 		}
 		if len(lots) == 0 {
-			lots = []shelfLot{{}}
+			lots = []ShelfLot{{}}
 		}
 		for _, lot := range lots {
 			mark := lot.mark(l.Now(), m)
 			if mark.Kind == screen.Good && f.low() {
 				mark = &screen.Mark{Kind: screen.Warn, Text: "即将用完"}
 			}
-			rows = append(rows, batchRow{shelfLot: lot, name: name, days: f.daysCell(), state: mark})
+			rows = append(rows, batchRow{ShelfLot: lot, name: name, days: f.daysCell(), state: mark})
 		}
 	}
 	urgency := map[screen.Kind]int{screen.Bad: -2, screen.Warn: -1}
@@ -220,15 +220,15 @@ func (p Pharmacy) receiptList(l *care.Look, linked bool) list.List[list.Values] 
 	}
 }
 
-// amount is whole unless a pack is split, which reads 43 盒 4 片.
-func (l *shelfLot) amount(whole any) any {
+// Amount is whole unless a pack is split, which reads 43 盒 4 片.
+func (l *ShelfLot) Amount(whole any) any {
 	if l.Pieces == 0 {
 		return whole
 	}
 	return fmt.Sprintf("%d %s %d %s", l.Packs, l.Unit, l.Pieces, l.Piece)
 }
 
-func (l *shelfLot) mark(now time.Time, m *chart.Medicine) *screen.Mark {
+func (l *ShelfLot) mark(now time.Time, m *chart.Medicine) *screen.Mark {
 	switch lot := (rx.Lot{Expires: l.Expires}); {
 	case !m.Usable(now):
 		return &screen.Mark{Kind: screen.Bad, Text: "已停用或召回"}

@@ -20,7 +20,7 @@ type orderPageInput struct {
 	} `json:"lines,omitempty"`
 }
 
-type orderPage struct {
+type OrderPage struct {
 	supply
 	Rows   []orderRow
 	Fields []screen.Field // for one more medicine
@@ -36,7 +36,7 @@ type orderRow struct {
 
 // showOrder proposes what runs out, and what the last order still awaits, since the new one replaces it. A refused
 // form also gets back the lines that were added to it.
-func showOrder(l *care.Look, in orderPageInput) (out orderPage, err error) {
+func showOrder(l *care.Look, in orderPageInput) (out OrderPage, err error) {
 	if out.supply, err = readOwnSupply(l, l.Actor, in.Supplier); err != nil {
 		return out, err
 	}

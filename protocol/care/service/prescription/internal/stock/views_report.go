@@ -110,15 +110,15 @@ func (unsynced SyncWarnings) showReport(l *care.Look, in reportInput) (out Repor
 	return out, err
 }
 
-func parseReportMonth(now time.Time, typed string) (reportMonth, error) {
+func parseReportMonth(now time.Time, typed string) (ReportMonth, error) {
 	from, err := time.ParseInLocation(monthLayout, cmp.Or(list.Month(typed), now.In(care.Zone).Format(monthLayout)), care.Zone)
 	if err != nil {
-		return reportMonth{}, protocol.Refuse("bad-month", "月份请写成 2030-01 的形式").OnField("month").Offer(reportPath)
+		return ReportMonth{}, protocol.Refuse("bad-month", "月份请写成 2030-01 的形式").OnField("month").Offer(reportPath)
 	}
 	if from.After(now) {
-		return reportMonth{}, protocol.Refuse("bad-month", "不能查询以后的月份").OnField("month").Offer(reportPath)
+		return ReportMonth{}, protocol.Refuse("bad-month", "不能查询以后的月份").OnField("month").Offer(reportPath)
 	}
-	return reportMonth{from, from.AddDate(0, 1, 0)}, nil
+	return ReportMonth{from, from.AddDate(0, 1, 0)}, nil
 }
 
 // places gives a desk its station, a doctor their workplace, and others their choice within reach.
@@ -162,8 +162,8 @@ func (in *reportInput) places(l *care.Look) (places []Pharmacy, filters []screen
 }
 
 // reportOf also gives the totals of each place that has rows.
-func reportOf(r protocol.Reader, places []Pharmacy, month reportMonth) (rows, totals []medicineMonth, _ error) {
-	err := needReportFits(r, places, month, maxReportBalances, maxReportMovements)
+func reportOf(r protocol.Reader, places []Pharmacy, month ReportMonth) (rows, totals []medicineMonth, _ error) {
+	err := NeedReportFits(r, places, month, maxReportBalances, maxReportMovements)
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil, protocol.Refuse("index-building", "升级后正在整理库存台账，请稍后再试")
 	}
@@ -190,8 +190,8 @@ func reportOf(r protocol.Reader, places []Pharmacy, month reportMonth) (rows, to
 	return rows, totals, nil
 }
 
-// needReportFits counts in the indexes, before any figure is computed.
-func needReportFits(r protocol.Reader, places []Pharmacy, month reportMonth, balances, movements int) error {
+// NeedReportFits counts in the indexes, before any figure is computed.
+func NeedReportFits(r protocol.Reader, places []Pharmacy, month ReportMonth, balances, movements int) error {
 	tooLarge := protocol.Refuse("report-too-large", "记录太多，不能一次统计。请选择一个卫生院或一个药房，或者较近的月份")
 	take := func(left *int, q protocol.Query) error {
 		n, more, err := care.TallyUpTo(r, q, *left)
@@ -245,7 +245,7 @@ func (p Pharmacy) needLedgerSince(r protocol.Reader, from time.Time) error {
 }
 
 func (unsynced SyncWarnings) warnings(
-	r protocol.Reader, places []Pharmacy, month reportMonth, totals []medicineMonth,
+	r protocol.Reader, places []Pharmacy, month ReportMonth, totals []medicineMonth,
 ) (out []screen.Notice, err error) {
 	if r.Site() == protocol.County {
 		out, err = unsynced(r, month.from, func(site protocol.Site) bool {

@@ -111,7 +111,7 @@ func (out *transfersPage) addOrders(l *care.Look) error {
 	return err
 }
 
-type issuePage struct {
+type IssuePage struct {
 	forms.CounterFields
 	supply
 	Rows []issueRow // what was ordered
@@ -127,7 +127,7 @@ type issueRow struct {
 	Field   screen.Field
 }
 
-func showIssue(l *care.Look, in issueInput) (out issuePage, err error) {
+func showIssue(l *care.Look, in issueInput) (out IssuePage, err error) {
 	if out.supply, err = readSupply(l, l.Actor, in.Station); err != nil {
 		return out, err
 	}
@@ -167,7 +167,7 @@ func showIssue(l *care.Look, in issueInput) (out issuePage, err error) {
 	return out, nil
 }
 
-type transferPage struct {
+type TransferPage struct {
 	forms.CounterFields
 	Transfer *transfer
 	Next     string
@@ -197,7 +197,7 @@ func (e earlyReceipt) Field() screen.Field {
 	return screen.Field{Name: "early." + string(e.ID) + ".same", Label: "是不是这批货", Type: "select", Options: options}
 }
 
-func showTransfer(l *care.Look, in transferInput) (out transferPage, _ error) {
+func showTransfer(l *care.Look, in transferInput) (out TransferPage, _ error) {
 	t, err := readTransfer(l, in.Transfer)
 	if err != nil {
 		return out, err
