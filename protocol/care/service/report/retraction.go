@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/visitmove"
 	"xiangyi/protocol/seal"
 )
 
@@ -96,8 +97,8 @@ func (r *Report) incoming() Incoming {
 }
 
 // needHandledUnlessKept refuses to drop a critical value that staff entered: somebody has it, and nothing else would say
-// so. A hospital's report is held with its alarm, and a note that stands or moves proposes its value again. A void that
-// another site has made cannot be refused, so the value is then held as a hospital's is.
+// so. A hospital's report is held with its alarm, and a note that stands or moves proposes its value again. A void or move
+// that another site made without it cannot be refused, so the value is then held as a hospital's is.
 func needHandledUnlessKept(d *care.Deed, w *care.Retracting) error {
 	was, err := newest(w.Record)
 	if err != nil {
@@ -115,7 +116,10 @@ func needHandledUnlessKept(d *care.Deed, w *care.Retracting) error {
 		}
 	}
 	if cause.Refiled {
-		return nil
+		crossed, err := crossedMove(d, w)
+		if !crossed {
+			return err
+		}
 	}
 	err = needHandled(d, w.Record.Ref.ID, &was)
 	if d.Actor.Role != care.System || !care.IsRefusal(err) {
@@ -125,6 +129,18 @@ func needHandledUnlessKept(d *care.Deed, w *care.Retracting) error {
 		return nil
 	}
 	return holdWithdrawn(d, w.Record.Ref.ID, &was, w.Record.Head().Site) // whose staff know the patient
+}
+
+// crossedMove reports whether the county withdraws a result that the move of its note did not know of.
+func crossedMove(d *care.Deed, w *care.Retracting) (bool, error) {
+	if d.Actor.Role != care.System {
+		return false, nil
+	}
+	moves, err := visitmove.Of(d, w.Cause.ID)
+	if err != nil {
+		return false, err
+	}
+	return !slices.ContainsFunc(moves, func(m *visitmove.Move) bool { return m.Moves(w.Record.Ref) }), nil
 }
 
 func needHandled(rd protocol.Reader, id care.ID, r *Report) error {

@@ -118,3 +118,23 @@ func TestACriticalResultThatCrossesAVoidIsHeldWithAnUrgentTask(t *testing.T) {
 		shows(t, c.doctorsTasks(), want)
 	}
 }
+
+func TestACriticalResultThatCrossesAMoveIsHeldWithAnUrgentTask(t *testing.T) {
+	for _, crosses := range []bool{true, false} {
+		c := orderClinic(t).addLaboratory()
+		c.registerRightPatient()
+		order := c.orderNamed("电解质")
+		c.station.Restore()
+		c.Settle()
+		c.station.Cut()
+		_, r := c.enterResult(labNurse, "item.potassium.value=7.1"+order, "")
+		if !crosses {
+			c.station.Restore()
+			c.Settle()
+		}
+		c.County().Do(inspector, correction.Withdraw, map[string]any{"kind": "visit-note", "id": r.Note, "to": "p2"})
+		c.station.Restore()
+		c.Settle()
+		saysOnce(t, c.doctorsTasks(), "危急值")
+	}
+}
