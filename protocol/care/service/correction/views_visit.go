@@ -61,10 +61,11 @@ func (s *service) visitForm(l *care.Look, f *Form, note *protocol.Record, to car
 	if !mayCompare { // why an item cannot move tells of her record
 		v.To = ""
 	}
-	items, err := s.items(care.Unmasked(l), l.Actor, v)
+	items, err := s.items(care.Unmasked(l), v)
 	if err != nil {
 		return nil, err
 	}
+	items = decidedBy(l.Actor, items)
 	if err := s.addItems(l, p, v.Person, items); err != nil {
 		return nil, err
 	}

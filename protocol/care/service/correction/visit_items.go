@@ -39,8 +39,8 @@ func (i *item) stage() visitmove.Stage {
 	return i.part.Stage
 }
 
-// items lists all that a visit wrote, in the order of moving. A supervisor gets only what is linked to the note.
-func (s *service) items(r protocol.Reader, who care.Actor, v *visitmove.Visit) (out []item, _ error) {
+// items lists all that a visit wrote, in the order of moving.
+func (s *service) items(r protocol.Reader, v *visitmove.Visit) (out []item, _ error) {
 	for i := range s.parts {
 		found, err := s.parts[i].Items(r, v)
 		if err != nil {
@@ -63,11 +63,16 @@ func (s *service) items(r protocol.Reader, who care.Actor, v *visitmove.Visit) (
 		return nil, err
 	}
 	out = append(out, others...)
-	if who.Role == care.Supervisor {
-		out = slices.DeleteFunc(out, func(it item) bool { return it.Link == visitmove.Unlinked })
-	}
 	slices.SortStableFunc(out, func(a, b item) int { return cmp.Compare(a.stage(), b.stage()) })
 	return out, nil
+}
+
+// decidedBy leaves a supervisor, who reads no content, only what is linked to the note.
+func decidedBy(who care.Actor, items []item) []item {
+	if who.Role != care.Supervisor {
+		return items
+	}
+	return slices.DeleteFunc(items, func(it item) bool { return it.Link == visitmove.Unlinked })
 }
 
 // partOf gives the first part of a kind, or nil.

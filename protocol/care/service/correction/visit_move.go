@@ -52,10 +52,21 @@ func (s *service) withdrawVisit(d *care.Deed, w *care.Retracting, in Input) (err
 	if err != nil {
 		return err
 	}
-	all, err := s.items(d, d.Actor, v)
+	all, err := s.items(d, v)
 	if err != nil {
 		return err
 	}
+	likely := slices.ContainsFunc(all, func(it item) bool { return it.Link == visitmove.Unlinked && it.Likely })
+	if err := s.withdrawItems(d, w, in, v, decidedBy(d.Actor, all)); err != nil {
+		return err
+	}
+	if likely && d.Actor.Role == care.Supervisor && !in.chartWasRight() {
+		return askAboutUnlinked(d, v)
+	}
+	return nil
+}
+
+func (s *service) withdrawItems(d *care.Deed, w *care.Retracting, in Input, v *visitmove.Visit, all []item) (err error) {
 	m := &visitmove.Move{
 		Person:     cmp.Or(w.To, v.Person),
 		Note:       v.Note,

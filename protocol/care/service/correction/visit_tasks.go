@@ -66,6 +66,22 @@ func openMoveTasks(d *care.Deed, m *visitmove.Move) error {
 	return openFollowUp(d, m, "holder", "作废的就诊发出的药被别人拿走了。请找到取药的人，核对用药并补写病历", true)
 }
 
+// askAboutUnlinked leaves to the visit's doctors what a supervisor's withdrawal of it left on the wrong chart.
+func askAboutUnlinked(d *care.Deed, v *visitmove.Visit) error {
+	t := care.Task{
+		For:    care.Doctor,
+		Site:   v.Site,
+		Person: v.Person,
+		About:  care.ResidentRef(v.Person),
+		Path:   chartPath + string(v.Person),
+		Words:  "一次写错了人的就诊已由质控督导处理。就诊时另录的内容（如过敏、体征、用药）还在这份档案里，请核对，不是本人的请作废",
+	}
+	if v.Site == protocol.County {
+		t.For = care.CountyDoctor
+	}
+	return followUpTask.Open(d, "move-unlinked-"+v.Note, t)
+}
+
 // needUrgentTasksHandled guards the void of somebody else's note. A task such as that of a critical value in its text
 // would end with the note, while the patient is still in danger.
 func needUrgentTasksHandled(r protocol.Reader, note protocol.Ref) error {

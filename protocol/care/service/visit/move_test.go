@@ -374,3 +374,26 @@ func TestAMoveReopensARecallThatAskedTheWrongPatient(t *testing.T) {
 	_, path := c.openRecall()
 	shows(t, c.get(care.Desk, doctor, path), "李样例", "!王样例")
 }
+
+func TestASupervisorsVoidAsksTheDoctorAboutEntriesBesideTheNote(t *testing.T) {
+	for _, s := range []struct {
+		reason  string
+		allergy bool
+		want    string
+	}{
+		{"wrong-patient", true, "另录的内容"},
+		{"wrong-patient", false, "!另录的内容"},
+		{"duplicate", true, "!另录的内容"},
+	} {
+		c := moveClinic(t)
+		note := c.review(onWrongChart).Note
+		if s.allergy {
+			_, err := c.submit("record.state-allergy", "person=p1&allergen=磺胺")
+			c.must(err)
+		}
+		c.station.Restore()
+		c.Settle()
+		c.County().Do(inspector, correction.Withdraw, map[string]any{"kind": chart.KindVisitNote, "id": note, "reason": s.reason})
+		shows(t, c.doctorsTasks(), s.want)
+	}
+}
