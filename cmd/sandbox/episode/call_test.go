@@ -3,7 +3,6 @@ package episode
 import (
 	"bytes"
 	"context"
-	"errors"
 	"os/exec"
 	"strings"
 	"testing"
@@ -14,8 +13,7 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
 	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/cmd/sandbox/peer/hospital"
-	"xiangyi/cmd/sandbox/stand"
+	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/web/webtest"
 )
@@ -26,108 +24,70 @@ func TestCallSurvivesAKilledLeader(t *testing.T) {
 	if _, err := exec.LookPath("ffprobe"); err != nil || testing.Short() {
 		t.Skip("needs a county of processes, browsers and ffprobe")
 	}
-	check := func(err error) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
 	c := countytest.Launch(t, county.Options{})
 	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
 	defer cancel()
-	e, err := newEpisode(c)
-	check(err)
-	defer e.close()
-	check(e.openVideoCase(ctx))
+	e := newEpisode(ctx, c)
+	defer e.Close()
+	if err := scripted.Try(func() { e.callThroughFailover(t) }); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func (e *episode) callThroughFailover(t *testing.T) {
+	e.register()
+	id := e.request(kiosk, e.offerOfInterpretation(kiosk, "曾内科"), "consult.interpret", fields{"mode": "video", "text": "要紧吗"})
+	e.pay(kiosk, feePath(id))
+	e.accept(internist, id)
 
 	var tabs []webtest.Tab
 	for _, who := range []string{internist, phone, kiosk} { // the kiosk takes over from the phone
 		tab := webtest.Browser(t, 1080, 900, webtest.Seeing, chromedp.Flag("disable-background-networking", true),
 			chromedp.Flag("disable-features", "WebRtcHideLocalIpsWithMdns,MediaRouter"))
-		notice, err := e.follow(ctx, who, casePath(e.current()), "进入通话")
-		check(err)
-		b, form, err := e.form(ctx, who, notice, "consult.call-join")
-		check(err)
+		u := e.As(who)
+		notice := u.Follow(casePath(id), "进入通话")
 		mode := "video"
 		if who == phone {
 			mode = "voice"
 		}
-		room, err := b.Submit(ctx, form, fields{"mode": mode})
-		check(accepted(room, err))
+		room := u.Do(notice, "consult.call-join", fields{"mode": mode})
 		webtest.Open(t, tab, "http://"+room.URL.Host+screen.AssetPrefix+screen.AssetName("call.css"))
-		for _, cookie := range b.Cookies() {
+		for _, cookie := range u.Browser.Cookies() {
 			webtest.Eval[string](t, tab, `document.cookie = '`+cookie.String()+`; path=/'`)
 		}
 		webtest.Open(t, tab, room.URL.String())
 		if tabs = append(tabs, tab); who != internist {
-			check(awaitCallState(ctx, t, tab, "talking"))
+			e.awaitCallState(t, tab, "talking")
 		}
 	}
-	check(awaitCallState(ctx, t, tabs[1], "replaced"))
+	e.awaitCallState(t, tabs[1], "replaced")
+	doctor := e.As(internist)
 	recordings := func(n int) []outsider.Link {
-		p, err := e.browsers[internist].Await(ctx, casePath(e.current())+"?all=true", func(p *outsider.Page) error {
+		return doctor.Await(casePath(id)+"?all=true", func(p scripted.Page) {
 			if len(p.LinksTo("/consult/recording/")) < n {
-				return errors.New("a recording is not in the timeline")
+				scripted.Failf("a recording is not in the timeline")
 			}
-			return nil
-		})
-		check(err)
-		return p.LinksTo("/consult/recording/")
+		}).LinksTo("/consult/recording/")
 	}
-	check(e.do(ctx, internist, recordings(1)[0].Href, "consult.call-review", fields{"text": "核对病情"}))
-	check(e.sees(ctx, internist, recordings(1)[0].Href, "曾内科 ·", "患者或家属 ·"))
+	doctor.Do(recordings(1)[0].Href, "consult.call-review", fields{"text": "核对病情"})
+	doctor.Sees(recordings(1)[0].Href, "曾内科 ·", "患者或家属 ·")
 	killed := time.Now()
-	_, err = e.killLeader(ctx)
-	check(err)
+	e.killLeader()
 	for _, link := range recordings(2) {
-		check(outsider.Until(ctx, func() error {
-			_, _, data, err := e.browsers[internist].Bytes(ctx, strings.Replace(link.Href, "/consult/", "/rtc/", 1)+"/1")
+		e.Eventually(func() {
 			probe := exec.Command("ffprobe", "-v", "warning", "-count_frames", "-of", "csv=p=0", "-show_entries", "stream=codec_name", "-")
-			probe.Stdin = bytes.NewReader(data)
+			probe.Stdin = bytes.NewReader(doctor.Open(strings.Replace(link.Href, "/consult/", "/rtc/", 1) + "/1").Body)
 			if out, _ := probe.CombinedOutput(); string(out) != "opus\nvp8\n" && string(out) != "opus\n" {
-				return errors.Join(errors.New("ffprobe: "+string(out)), err)
+				scripted.Failf("ffprobe: %s", out)
 			}
-			return nil
-		}))
+		})
 	}
-	check(awaitCallState(ctx, t, tabs[2], "talking"))
+	e.awaitCallState(t, tabs[2], "talking")
 	t.Logf("a new recording was playable %v after the kill", time.Since(killed).Round(time.Second))
 }
 
-func awaitCallState(ctx context.Context, t *testing.T, tab webtest.Tab, want string) error {
-	return outsider.Until(ctx, func() error {
-		if got := webtest.Eval[string](t, tab, `document.getElementById('call-room').dataset.state || 'not started'`); got != want {
-			return errors.New("the call is " + got + ", not " + want)
-		}
-		return nil
+func (e *episode) awaitCallState(t *testing.T, tab webtest.Tab, want string) {
+	e.Eventually(func() {
+		scripted.Expect("the call", webtest.Eval[string](t, tab, `document.getElementById('call-room').dataset.state || 'not started'`), want)
 	})
-}
-
-func (e *episode) openVideoCase(ctx context.Context) error {
-	if _, err := register(ctx, e); err != nil {
-		return err
-	}
-	report := stand.BloodCount(e.Card(), "LAB-1", hospital.UTF8)
-	if _, err := outsider.Tell[outsider.Told](ctx, string(e.county.Plan.Hospital.Admin), "/report", report); err != nil {
-		return err
-	}
-	b, f, err := e.form(ctx, kiosk, "/report", "report.open")
-	if err != nil {
-		return err
-	}
-	p, err := b.Submit(ctx, f, nil)
-	if err != nil {
-		return err
-	}
-	address, err := e.follow(ctx, kiosk, p.URL.Path, "请医生解读", "曾内科")
-	if err != nil {
-		return err
-	}
-	return inOrder(
-		func() error {
-			return e.request(ctx, kiosk, address, "consult.interpret", fields{"mode": "video", "text": "要紧吗"})
-		},
-		func() error { return e.pay(ctx, feePath(e.current())) },
-		func() error { return e.accept(ctx, internist, e.current()) },
-	)
 }

@@ -2,7 +2,6 @@ package episode
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -72,47 +71,37 @@ type day struct {
 
 // Day plays a village doctor's day of 40 visits in a new county that is ready, and reports each part.
 func Day(ctx context.Context, c *county.County, report scripted.Report) error {
-	e, err := newEpisode(c)
-	if err != nil {
-		return err
-	}
-	defer e.close()
-	d := &day{episode: e, began: time.Now(), pieces: map[string]int{}, takings: map[string]care.Fen{}}
-	step := func(name string, minutes time.Duration, play func(context.Context) (string, error)) chapter {
-		return chapter{name, minutes * time.Minute, func(ctx context.Context, _ *episode) (string, error) { return play(ctx) }}
-	}
-	return e.play(ctx, []chapter{
-		step("a delivery is scanned into stock", 2, d.receive),
-		step("18 visits are reviewed, charged and dispensed", 4, func(ctx context.Context) (string, error) { return d.see(ctx, 18) }),
-		step("a positive skin test stops an infusion", 2, d.skinTest),
-		step("an outage: 12 visits, one of them left for the insurer", 4, d.outage),
-		step("a return of one line, still offline", 1, d.returnLine),
-		step("the uplink is back: 9 more visits", 4, d.afternoon),
-		step("a withdrawn note: its medicine and money come back", 2, d.withdraw),
-		step("a debt is collected", 1, d.collect),
-		step("the register agrees", 1, d.checkRegister),
-		step("the stock agrees", 1, d.checkStock),
-		step("the cash close agrees", 1, d.checkClose),
-		step("the monthly report agrees", 2, d.checkReport),
-		step("digests equal everywhere, chains verify", 2, e.Converged),
-	}, report)
+	d, step := newDay(ctx, c), scripted.NewStep
+	defer d.Close()
+	return d.Play(report, []scripted.Step{
+		step("a delivery is scanned into stock", 2*time.Minute, d.receive),
+		step("18 visits are reviewed, charged and dispensed", 4*time.Minute, func() string { return d.see(18) }),
+		step("a positive skin test stops an infusion", 2*time.Minute, d.skinTest),
+		step("an outage: 12 visits, one of them left for the insurer", 4*time.Minute, d.outage),
+		step("a return of one line, still offline", time.Minute, d.returnLine),
+		step("the uplink is back: 9 more visits", 4*time.Minute, d.afternoon),
+		step("a withdrawn note: its medicine and money come back", 2*time.Minute, d.withdraw),
+		step("a debt is collected", time.Minute, d.collect),
+		step("the register agrees", time.Minute, d.checkRegister),
+		step("the stock agrees", time.Minute, d.checkStock),
+		step("the cash close agrees", time.Minute, d.checkClose),
+		step("the monthly report agrees", 2*time.Minute, d.checkReport),
+		step("digests equal everywhere, chains verify", 2*time.Minute, d.Converge),
+	})
+}
+
+func newDay(ctx context.Context, c *county.County) *day {
+	return &day{episode: newEpisode(ctx, c), began: time.Now(), pieces: map[string]int{}, takings: map[string]care.Fen{}}
 }
 
 func packCode(n int) string { return fmt.Sprintf("8990002%09d0000", n) }
 
-func (d *day) receive(ctx context.Context) (string, error) {
-	if _, err := d.Register(ctx); err != nil {
-		return "", err
-	}
-	if err := errors.Join(d.certify(ctx, villageDoctor), d.certify(ctx, pharmacist)); err != nil {
-		return "", err
-	}
+func (d *day) receive() string {
+	d.Register()
+	d.Certify(villageDoctor)
+	d.Certify(pharmacist)
 	for _, m := range dayDrugs {
-		opening, err := d.onShelf(ctx, m)
-		if err != nil {
-			return "", err
-		}
-		d.pieces[m.id] = opening + deliveredPacks*m.perPack
+		d.pieces[m.id] = d.onShelf(m) + deliveredPacks*m.perPack
 		delivery := fields{
 			"medicine": m.id, "batch": "D01", "expires": d.began.AddDate(2, 0, 0).Format("2006-01"),
 			"made": d.began.AddDate(0, -3, 0).Format(time.DateOnly), "packs": strconv.Itoa(deliveredPacks),
@@ -121,11 +110,9 @@ func (d *day) receive(ctx context.Context) (string, error) {
 		for n := 1; m == paracetamol && n <= deliveredPacks; n++ {
 			delivery["codes"] += packCode(n) + "\n"
 		}
-		if err := d.do(ctx, villageDoctor, "/prescription/stock", "prescription.stock-in", delivery); err != nil {
-			return "", err
-		}
+		d.As(villageDoctor).Do("/prescription/stock", "prescription.stock-in", delivery)
 	}
-	return fmt.Sprintf("%d medicines, %d codes", len(dayDrugs), deliveredPacks), nil
+	return fmt.Sprintf("%d medicines, %d codes", len(dayDrugs), deliveredPacks)
 }
 
 // routine is the nth visit of the day. The four cases and five ways to pay go through all their pairs.
@@ -141,13 +128,11 @@ func routine(n int) plannedVisit {
 }
 
 // see plays routine visits.
-func (d *day) see(ctx context.Context, count int) (string, error) {
+func (d *day) see(count int) string {
 	for range count {
-		if err := d.visit(ctx, routine(len(d.visits)), nil); err != nil {
-			return "", fmt.Errorf("visit %d: %w", len(d.visits)+1, err)
-		}
+		d.visit(routine(len(d.visits)))
 	}
-	return d.soFar(), nil
+	return d.soFar()
 }
 
 func (d *day) soFar() string {
@@ -161,90 +146,69 @@ func (d *day) revenue() (sum care.Fen) {
 	return sum
 }
 
-func (d *day) skinTest(ctx context.Context) (string, error) {
+func (d *day) skinTest() string {
 	v := plannedVisit{
 		diagnosis: "急性扁桃体炎", drugs: []drug{paracetamol, penicillin, saline}, extra: "ps", extraFee: skinTestFee, paid: billing.SoldCash,
 	}
-	return "nothing went out before the result; then only the tablets did", d.visit(ctx, v, func(note, rx string) error {
-		p, err := d.page(ctx, villageDoctor, notePath(note), "等皮试结果，暂不能发药")
-		if err != nil {
-			return err
-		}
-		if p.Says("患者选择本站取药") {
-			return errors.New("penicillin is offered without a skin test")
-		}
-		return d.do(ctx, villageDoctor, "/prescription/treatment/"+rx, "prescription.skin-test", fields{"result": "positive"})
-	})
+	note, rx := d.writeNote(d.newPatient(), v)
+	d.As(villageDoctor).Sees(notePath(note), "等皮试结果，暂不能发药").Lacks("患者选择本站取药")
+	d.As(villageDoctor).Do("/prescription/treatment/"+rx, "prescription.skin-test", fields{"result": "positive"})
+	d.checkout(v, note)
+	return "nothing went out before the result; then only the tablets did"
 }
 
-func (d *day) outage(ctx context.Context) (string, error) {
-	if err := d.Cut(ctx); err != nil {
-		return "", err
-	}
+func (d *day) outage() string {
+	d.Cut()
 	d.offline = true
-	insured := plannedVisit{person: d.Person(), diagnosis: "手擦伤", extra: "hy", extraFee: dressingFee, paid: billing.SoldInsurance}
-	if err := d.visit(ctx, insured, nil); err != nil {
-		return "", err
-	}
-	return d.see(ctx, 11)
+	d.visit(plannedVisit{person: d.ID, diagnosis: "手擦伤", extra: "hy", extraFee: dressingFee, paid: billing.SoldInsurance})
+	return d.see(11)
 }
 
 // returnLine takes back the first patient's paracetamol by its code, and one of their two packs of ambroxol.
-func (d *day) returnLine(ctx context.Context) (string, error) {
-	v, fen := &d.visits[0], paracetamol.price+ambroxol.price
+func (d *day) returnLine() string {
+	fen := paracetamol.price + ambroxol.price
 	d.pieces[paracetamol.id] += paracetamol.perPack
 	d.pieces[ambroxol.id] += ambroxol.perPack
-	return fen.Yuan() + " yuan in cash", d.takeBack(ctx, v, fen, "家里还有", "", "1")
+	d.takeBack(&d.visits[0], fen, "家里还有", "", "1")
+	return fen.Yuan() + " yuan in cash"
 }
 
 // takeBack returns lines of a cash sale. Its pack of paracetamol is scanned.
-func (d *day) takeBack(ctx context.Context, v *playedVisit, fen care.Fen, why string, packs ...string) error {
-	b, f, err := d.form(ctx, villageDoctor, v.sale, "prescription.return-sale")
-	if err != nil {
-		return err
-	}
+func (d *day) takeBack(v *playedVisit, fen care.Fen, why string, packs ...string) {
+	desk := d.As(villageDoctor)
+	f := desk.Form(v.sale, "prescription.return-sale")
 	column(f, "packs", packs...)
-	if err := accepted(b.Submit(ctx, f, fields{"codes": v.code, "why": why})); err != nil {
-		return err
-	}
+	desk.Send(f, fields{"codes": v.code, "why": why})
 	v.fen -= fen
 	d.cash(-fen)
-	return d.sees(ctx, villageDoctor, v.sale, "退现金 "+fen.Yuan()+" 元")
+	desk.Sees(v.sale, "退现金 "+fen.Yuan()+" 元")
 }
 
-func (d *day) afternoon(ctx context.Context) (string, error) {
-	if err := d.Restore(ctx); err != nil {
-		return "", err
-	}
+func (d *day) afternoon() string {
+	d.Restore()
 	d.offline = false
-	return d.see(ctx, dayVisits-len(d.visits))
+	return d.see(dayVisits - len(d.visits))
 }
 
 // withdraw finds that a headache, paid in cash, was written in the wrong patient's record.
-func (d *day) withdraw(ctx context.Context) (string, error) {
+func (d *day) withdraw() string {
 	const n = 35
 	v := &d.visits[n]
-	err := d.do(ctx, villageDoctor, "/correction/record/visit-note/"+v.note, "correction.withdraw", fields{"reason": "wrong-patient"})
-	if err != nil {
-		return "", err
-	}
+	d.As(villageDoctor).Do("/correction/record/visit-note/"+v.note, "correction.withdraw", fields{"reason": "wrong-patient"})
 	d.pieces[paracetamol.id] += paracetamol.perPack
 	detail := v.fen.Yuan() + " yuan, with the visit fee"
-	if err := d.takeBack(ctx, v, v.fen, "病历写错了人", "", "1"); err != nil {
-		return "", err
-	}
+	d.takeBack(v, v.fen, "病历写错了人", "", "1")
 	d.visits = slices.Delete(d.visits, n, n+1)
-	return detail, nil
+	return detail
 }
 
 // collect takes the first debt of the day in cash. That fills the drawer, but is no new revenue.
-func (d *day) collect(ctx context.Context) (string, error) {
-	v := d.visits[4]
+func (d *day) collect() string {
+	v, desk := d.visits[4], d.As(villageDoctor)
 	d.cash(v.fen)
 	d.takings["记账"] -= v.fen
-	return v.fen.Yuan() + " yuan", inOrder(
-		func() error { _, err := d.links(ctx, villageDoctor, "/payment/debts", v.order, 1); return err },
-		func() error { return d.do(ctx, villageDoctor, v.order, "payment.tender", fields{"paid": "cash"}) },
-		func() error { _, err := d.links(ctx, villageDoctor, "/payment/debts", v.order, 0); return err },
-	)
+	desk.Links("/payment/debts", v.order, 1)
+	desk.Do(v.order, "payment.tender", fields{"paid": "cash"})
+	desk.Links("/payment/debts", v.order, 0)
+	return v.fen.Yuan() + " yuan"
 }

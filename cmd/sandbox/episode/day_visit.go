@@ -1,11 +1,8 @@
 package episode
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"path"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -13,54 +10,39 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 func notePath(id string) string { return "/visit/note/" + id }
 
-// visit is one patient from the door to the hand-over. beforePaying may be nil.
-func (d *day) visit(ctx context.Context, v plannedVisit, beforePaying func(note, rx string) error) (err error) {
+// visit is one patient from the door to the hand-over.
+func (d *day) visit(v plannedVisit) {
 	if v.person == "" {
-		if v.person, err = d.newPatient(ctx); err != nil {
-			return err
-		}
+		v.person = d.newPatient()
 	}
-	note, err := d.create(ctx, villageDoctor, "/visit/new/"+v.person, "record.write", v.fields())
-	if err != nil {
-		return err
+	note, _ := d.writeNote(v.person, v)
+	d.checkout(v, note)
+}
+
+// writeNote signs a visit's note with its prescription, which the pharmacist reviews if the station is online.
+func (d *day) writeNote(person string, v plannedVisit) (note, rx string) {
+	desk := d.As(villageDoctor)
+	note = desk.Do("/visit/new/"+person, "record.write", v.fields()).ID()
+	desk.SignAt(notePath(note))
+	if len(v.drugs) == 0 {
+		return note, ""
 	}
-	password := fields{"password.text": d.signingPassword(villageDoctor)}
-	if err := d.do(ctx, villageDoctor, notePath(note), "signature.sign", password); err != nil {
-		return err
+	rx = path.Base(desk.Sees(notePath(note)).Link(sheetPath("")))
+	if !d.offline {
+		d.Sign(pharmacist, prescription.Kind, rx)
 	}
-	var rx string
-	if len(v.drugs) > 0 {
-		p, err := d.page(ctx, villageDoctor, notePath(note))
-		if err != nil {
-			return err
-		}
-		sheet, err := p.Link(sheetPath(""))
-		if rx = path.Base(sheet.Href); err == nil && !d.offline {
-			err = d.sign(ctx, pharmacist, "prescription", rx)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	if beforePaying != nil {
-		if err := beforePaying(note, rx); err != nil {
-			return err
-		}
-	}
-	return d.checkout(ctx, v, note)
+	return note, rx
 }
 
 // newPatient registers somebody over 60, with the two consents that a visit needs.
-func (d *day) newPatient(ctx context.Context) (string, error) {
-	n := len(d.visits)
-	b, f, err := d.form(ctx, villageDoctor, "/identity/register?visit=1", "identity.register")
-	if err != nil {
-		return "", err
-	}
+func (d *day) newPatient() string {
+	n, desk := len(d.visits), d.As(villageDoctor)
+	f := desk.Form("/identity/register?visit=1", "identity.register")
 	for i, x := range f.Fields {
 		if x.Name == "chosen" {
 			f.Fields[i].Sent = strings.HasPrefix(x.Value, "basic") || strings.HasPrefix(x.Value, "health")
@@ -68,11 +50,7 @@ func (d *day) newPatient(ctx context.Context) (string, error) {
 	}
 	name := string([]rune("赵钱孙李周吴郑冯")[n%8]) + "测" + string([]rune("甲乙丙丁戊")[n/8])
 	birth := d.began.AddDate(-61-n%20, 0, -n).Format(time.DateOnly)
-	p, err := b.Submit(ctx, f, fields{"name": name, "sex": strconv.Itoa(1 + n%2), "birth": birth})
-	if err := accepted(p, err); err != nil {
-		return "", err
-	}
-	return path.Base(p.URL.Path), nil
+	return desk.Send(f, fields{"name": name, "sex": strconv.Itoa(1 + n%2), "birth": birth}).ID()
 }
 
 func (v *plannedVisit) fields() fields {
@@ -82,7 +60,7 @@ func (v *plannedVisit) fields() fields {
 	}
 	for i, m := range v.drugs {
 		line := fields{"medicine": m.name, "dose": m.dose, "often": m.often, "route": m.route, "days": strconv.Itoa(m.days)}
-		if m == penicillin {
+		if m.id == penicillin.id {
 			line["test"] = "before"
 		}
 		if m.route != "1" {
@@ -105,19 +83,13 @@ func column(f *outsider.Form, name string, values ...string) {
 }
 
 // checkout presses the one button, and works out by itself what that should cost.
-func (d *day) checkout(ctx context.Context, v plannedVisit, note string) error {
+func (d *day) checkout(v plannedVisit, note string) {
 	var button []string
 	if len(v.drugs) > 0 {
 		button = []string{"患者选择本站取药，收费发药"}
 	}
-	p, err := d.page(ctx, villageDoctor, notePath(note), button...)
-	if err != nil {
-		return err
-	}
-	f, err := p.Form("/do/prescription.checkout")
-	if err != nil {
-		return err
-	}
+	desk := d.As(villageDoctor)
+	f := desk.Sees(notePath(note), button...).Form("prescription.checkout")
 	played, values := playedVisit{note: note, fen: visitFee + v.extraFee}, fields{"paid": v.paid}
 	column(f, "extra", v.extra)
 	for i, m := range v.drugs {
@@ -136,24 +108,14 @@ func (d *day) checkout(ctx context.Context, v plannedVisit, note string) error {
 		d.pieces[m.id] -= pieces
 		played.fen += m.price * care.Fen(pieces) / care.Fen(m.perPack) // the day's splits come to whole fen
 	}
-	if slices.ContainsFunc(f.Fields, func(x outsider.Field) bool { return x.Name == "verified" }) {
+	if hasField(f, "verified") {
 		values["verified"] = "已当面核实过敏史和肝肾功能"
 	}
 	d.tender(v.paid, played.fen, values)
-	if p, err = d.browsers[villageDoctor].Submit(ctx, f, values); accepted(p, err) != nil {
-		return accepted(p, err)
-	}
-	sale, saleErr := p.Link("/prescription/sale/")
-	order, orderErr := p.Link("/payment/order/")
-	if err := errors.Join(saleErr, orderErr); err != nil {
-		return err
-	}
-	if !p.Says(" " + played.fen.Yuan() + " 元") {
-		return fmt.Errorf("the bill is not %s yuan: %s", played.fen.Yuan(), p.Short())
-	}
-	played.sale, played.order = sale.Href, order.Href
+	p := desk.Send(f, values)
+	p.Expect(" " + played.fen.Yuan() + " 元")
+	played.sale, played.order = p.Link("/prescription/sale/"), p.Link("/payment/order/")
 	d.visits = append(d.visits, played)
-	return nil
 }
 
 // tender adds to the form what a method needs, and books the amount.

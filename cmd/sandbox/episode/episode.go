@@ -4,117 +4,83 @@ package episode
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/scripted"
-	"xiangyi/cmd/sandbox/story"
 	"xiangyi/protocol/seal"
 )
 
-// chapter is one reported step.
-type chapter struct {
-	name  string
-	limit time.Duration // on a busy machine
-	play  func(context.Context, *episode) (detail string, err error)
-}
+// fields are the values typed into a form.
+type fields = scripted.Fields
 
-func chapters() []chapter {
-	all := []chapter{{"a villager registers at station A, which lists the online doctors", 2 * time.Minute, register}}
-	all = append(all, questionChapters...)
-	all = append(all, interpretationChapters...)
-	all = append(all, renewalChapters()...)
-	all = append(all, teleconsultChapters()...)
-	return append(all,
-		chapter{"each case exists once, and the money balances", time.Minute, balance},
-		chapter{"digests equal everywhere, chains verify", 2 * time.Minute, converge},
-	)
-}
+// Who uses a page: the villager on a channel, or any member of staff by login.
+const (
+	kiosk         = scripted.Kiosk
+	phone         = scripted.Phone
+	television    = "tv"
+	internist     = "county1"
+	cardiologist  = "county2"
+	villageDoctor = "doctor1"
+	pharmacist    = "pharmacist1"
+	centre        = "scheduler"
+)
 
-// episode is the state that chapters share.
+// episode is a villager, with the state that steps share.
 type episode struct {
-	story.Stage
-	county   *county.County
-	browsers map[string]*outsider.Browser // by login
-	pins     map[string]*seal.PrivateKey  // by login
-	signers  map[string]bool              // logins that have a certificate
-	cases    []string                     // that the villager opened, oldest first
-	kept     map[string]int64             // by order page: fen that the providers should hold in the end
+	*scripted.Resident
+	pins  map[string]*seal.PrivateKey // by login
+	cases []string                    // that the villager opened, oldest first
+	kept  map[string]int64            // by order page: fen that the providers should hold in the end
 }
 
-func newEpisode(c *county.County) (*episode, error) {
-	stage, err := story.NewStage(c)
-	return &episode{
-		Stage: stage, county: c, browsers: map[string]*outsider.Browser{}, pins: map[string]*seal.PrivateKey{},
-		signers: map[string]bool{}, kept: map[string]int64{},
-	}, err
+func newEpisode(ctx context.Context, c *county.County) *episode {
+	villager := scripted.New(ctx, c).A.Resident(0, "13800138000")
+	return &episode{Resident: villager, pins: map[string]*seal.PrivateKey{}, kept: map[string]int64{}}
 }
 
-func (e *episode) close() {
-	e.Close()
-	for _, b := range e.browsers {
-		b.Close()
-	}
-}
-
-// Play runs the chapters in a new county that is ready, and reports each. It stops at the first that fails.
+// Play runs the episode in a new county that is ready, and reports each step. It stops at the first that fails.
 func Play(ctx context.Context, c *county.County, report scripted.Report) error {
-	e, err := newEpisode(c)
-	if err != nil {
-		return err
-	}
-	defer e.close()
-	return e.play(ctx, chapters(), report)
+	e, step := newEpisode(ctx, c), scripted.NewStep
+	defer e.Close()
+	r, t := &renewal{episode: e}, &teleconsult{episode: e}
+	return e.Play(report, []scripted.Step{
+		step("a villager registers at station A, which lists the online doctors", 2*time.Minute, e.register),
+		step("图文问诊: written offline with a reading, a photo and a voice message", time.Minute, e.askOffline),
+		step("图文问诊: paid when the uplink returns, accepted only after the real-name check", 2*time.Minute, e.payAndAccept),
+		step("图文问诊: answered and closed, with a visit note and a survey", time.Minute, func() string { return e.answer(kiosk) }),
+		step("图文问诊: a red flag stops a paid case, calls the village doctor and refunds", 2*time.Minute, e.redFlag),
+		step("报告解读: requested on the phone from a report, and handed over to a colleague", 2*time.Minute, e.requestInterpretation),
+		step("报告解读: signed, and filed with the report at A", 2*time.Minute, func() string { return e.interpret(kiosk) }),
+		step("复诊续方: requested during the first uplink cut, with the hospital's discharge summary", 2*time.Minute, r.ask),
+		step("复诊续方: paid once, although the payment notice is repeated", 2*time.Minute, r.payFee),
+		step("复诊续方: found eligible and signed; then the leader is killed", 3*time.Minute, r.prescribe),
+		step("复诊续方: the pharmacist rejects the prescription, and approves its correction", 2*time.Minute, r.correct),
+		step("复诊续方: paid online, and collected during the second uplink cut", 2*time.Minute, r.collect),
+		step("复诊续方: a medicine that A lacks is delivered and tracked", 2*time.Minute, r.deliver),
+		step("复诊续方: every record exists once", time.Minute, r.count),
+		step("断网发药: dispensed under the county's policy, and reviewed after sync", 3*time.Minute, e.dispenseOffline),
+		step("基层医院会诊: requested offline with written consent, scheduled by the centre", 2*time.Minute, t.ask),
+		step("基层医院会诊: three doctors discuss, the expert signs the opinion", 2*time.Minute, t.discuss),
+		step("基层医院会诊: the village doctor signs the four follow-on actions offline", 2*time.Minute, t.followOn),
+		step("转诊: accepted with a booking, and returned with a signed summary", 2*time.Minute, t.refer),
+		step("each case exists once, and the money balances", time.Minute, e.balance),
+		step("digests equal everywhere, chains verify", 2*time.Minute, e.Converge),
+	})
 }
 
-func (e *episode) play(ctx context.Context, all []chapter, report scripted.Report) error {
-	for _, ch := range all {
-		play := func(ctx context.Context) (string, error) { return ch.play(ctx, e) }
-		if err := report.StepWithin(ctx, ch.name, ch.limit, play); err != nil {
-			return err
-		}
-	}
-	return nil
+func (e *episode) register() string {
+	detail := e.Register()
+	e.As(kiosk).Sees("/consult/doctors/consult", "曾内科", "主任医师", "高血压", "8.00", "解全科")
+	return detail
 }
-
-func register(ctx context.Context, e *episode) (string, error) {
-	detail, err := e.Register(ctx)
-	if err != nil {
-		return "", err
-	}
-	return detail, e.sees(ctx, kiosk, "/consult/doctors/consult", "曾内科", "主任医师", "高血压", "8.00", "解全科")
-}
-
-func converge(ctx context.Context, e *episode) (string, error) { return e.Converged(ctx) }
 
 // killLeader kills the leading node, waits for its successor and restarts it.
-func (e *episode) killLeader(ctx context.Context) (detail string, err error) {
-	elected := func(except county.Name) (name county.Name, err error) {
-		err = outsider.Until(ctx, func() error {
-			var ok bool
-			if name, ok = e.Leader(ctx, except); !ok {
-				return errors.New("no node leads")
-			}
-			return nil
-		})
-		return name, err
-	}
-	dead, err := elected("")
-	if err == nil {
-		err = e.county.Process(dead).Kill()
-	}
-	if err != nil {
-		return "", err
-	}
-	next, err := elected(dead)
-	if err == nil {
-		err = e.county.Process(dead).Start()
-	}
-	if err != nil {
-		return "", err
-	}
-	return fmt.Sprintf("%s was killed, %s leads", dead, next), e.county.Ready(ctx, func([]county.Name) {})
+func (e *episode) killLeader() string {
+	e.Eventually(func() { e.Leader() })
+	dead, next := e.KillLeader()
+	scripted.Check(e.County.Process(dead).Start())
+	e.Ready()
+	return fmt.Sprintf("%s was killed, %s leads", dead, next)
 }

@@ -3,7 +3,6 @@ package episode
 import (
 	"context"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -14,6 +13,7 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
 	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/web/webtest"
 )
@@ -27,7 +27,6 @@ var (
 type outageWeek struct {
 	*day
 	t      *testing.T
-	ctx    context.Context
 	people []string
 	sheets map[int]string // each patient's latest prescription
 	seen   int
@@ -36,20 +35,36 @@ type outageWeek struct {
 // TestWeekOfOutageListsItsFiveCrossings plants them in patients 0 to 4. SHOTS names a folder for a screenshot.
 func TestWeekOfOutageListsItsFiveCrossings(t *testing.T) {
 	tab := webtest.Browser(t, 1366, 1500) // it skips in short mode
-	w := newOutageWeek(t)
+	c := countytest.Launch(t, county.Options{Nodes: 1})
+	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
+	defer cancel()
+	w := &outageWeek{day: newDay(ctx, c), t: t, sheets: map[int]string{}}
+	defer w.Close()
+	if err := scripted.Try(func() { w.play(t, tab) }); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func (w *outageWeek) play(t *testing.T, tab webtest.Tab) {
+	w.receive()
+	for range 40 {
+		w.people = append(w.people, w.newPatient())
+		w.visits = append(w.visits, playedVisit{}) // their count picks the next name
+	}
+	w.offline = true // medicines are dispensed before any review
 	w.note(villageDoctor, 0, aspirin.name, "100")
-	w.must(w.Cut(w.ctx))
+	w.Cut()
 	infusion := []drug{penicillin, saline}
 	infusion[0].days, infusion[1].days = 3, 3
 	w.treat(4, "急性扁桃体炎", infusion...)
-	w.must(w.Restore(w.ctx))
+	w.Restore()
 
-	w.must(w.Cut(w.ctx))
+	w.Cut()
 	w.seen = 0
 	planted := map[int]func(){
 		0: func() {
 			w.stop(4, penicillin.name, "全身皮疹")
-			w.must(w.do(w.ctx, villageDoctor, "/prescription/treatment/"+w.sheets[4], "prescription.administer", fields{"outcome": "given"}))
+			w.As(villageDoctor).Do("/prescription/treatment/"+w.sheets[4], "prescription.administer", fields{"outcome": "given"})
 		},
 		1: func() { // the course is over before the outage is
 			w.countyVisit(1, "布洛芬过敏（喉头水肿）")
@@ -85,15 +100,14 @@ func TestWeekOfOutageListsItsFiveCrossings(t *testing.T) {
 		}
 		w.moveClocks(day + 1)
 	}
-	w.must(w.Restore(w.ctx))
+	w.Restore()
 	reasons := []string{"黑便", "喉头水肿", "华法林", "半片", "全身皮疹"}
-	w.must(w.sees(w.ctx, villageDoctor, "/conflict", reasons...))
-	_, err := w.Converged(w.ctx)
-	w.must(err)
+	w.As(villageDoctor).Sees("/conflict", reasons...)
+	w.Converge()
 
-	desk := "http://" + string(w.county.Plan.Stations[0].Desk)
+	desk := "http://" + string(w.County.Plan.Stations[0].Desk)
 	webtest.Open(t, tab, desk+screen.AssetPrefix+screen.AssetName("call.css"))
-	for _, cookie := range w.browsers[villageDoctor].Cookies() {
+	for _, cookie := range w.As(villageDoctor).Browser.Cookies() {
 		webtest.Eval[string](t, tab, `document.cookie = '`+cookie.String()+`; path=/'`)
 	}
 	webtest.Open(t, tab, desk)
@@ -113,100 +127,62 @@ func TestWeekOfOutageListsItsFiveCrossings(t *testing.T) {
 		}
 	}
 	// The pharmacist's late review shows the stop.
-	w.must(w.sees(w.ctx, pharmacist, sheetPath(w.sheets[0]), "停用这种药：黑便"))
-}
-
-func newOutageWeek(t *testing.T) *outageWeek {
-	w := &outageWeek{t: t, sheets: map[int]string{}}
-	c := countytest.Launch(t, county.Options{Nodes: 1})
-	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
-	t.Cleanup(cancel)
-	e, err := newEpisode(c)
-	w.must(err)
-	t.Cleanup(e.close)
-	w.ctx, w.day = ctx, &day{episode: e, began: time.Now(), pieces: map[string]int{}}
-	_, err = w.receive(ctx)
-	w.must(err)
-	for range 40 {
-		person, err := w.newPatient(ctx)
-		w.must(err)
-		w.people, w.visits = append(w.people, person), append(w.visits, playedVisit{}) // their count picks the next name
-	}
-	return w
-}
-
-func (w *outageWeek) must(err error) {
-	w.t.Helper()
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	w.As(pharmacist).Sees(sheetPath(w.sheets[0]), "停用这种药：黑便")
 }
 
 // moveClocks restarts the node and the stations some days ahead of the machine's time.
 func (w *outageWeek) moveClocks(days int) {
 	name, value, _ := strings.Cut(democlock.Env(time.Duration(days)*24*time.Hour), "=")
 	w.t.Setenv(name, value)
-	for login, b := range w.browsers {
-		b.Close()
-		delete(w.browsers, login)
-	}
-	plan := &w.county.Plan
+	w.ForgetSessions()
+	plan := &w.County.Plan
 	for _, name := range []county.Name{plan.Nodes[0].ID, plan.Stations[0].Site, plan.Stations[1].Site} {
-		w.must(w.county.Process(name).Stop(20 * time.Second))
-		w.must(w.county.Process(name).Start())
+		scripted.Check(w.County.Process(name).Stop(20 * time.Second))
+		scripted.Check(w.County.Process(name).Start())
 	}
-	w.must(w.county.Ready(w.ctx, func([]county.Name) {}))
+	w.Ready()
 }
 
 // chart gives a patient's ID, after a county doctor has stated a reason.
 func (w *outageWeek) chart(who string, patient int) string {
 	if who == internist {
-		w.must(w.do(w.ctx, who, "/privacy/tie/"+w.people[patient], "privacy.tie", fields{"why": "来县医院门诊就诊"}))
+		w.As(who).Do("/privacy/tie/"+w.people[patient], "privacy.tie", fields{"why": "来县医院门诊就诊"})
 	}
 	return w.people[patient]
 }
 
 func (w *outageWeek) note(who string, patient int, name, dose string) {
-	w.must(w.do(w.ctx, who, "/taking/person/"+w.chart(who, patient), "taking.note", fields{"name": name, "dose": dose, "often": "qd"}))
+	w.As(who).Do("/taking/person/"+w.chart(who, patient), "taking.note", fields{"name": name, "dose": dose, "often": "qd"})
 }
 
 func (w *outageWeek) stop(patient int, name, why string) {
-	b, f, err := w.form(w.ctx, internist, "/taking/person/"+w.chart(internist, patient), "taking.stop")
-	w.must(err)
+	f := w.As(internist).Form("/taking/person/"+w.chart(internist, patient), "taking.stop")
 	at := slices.IndexFunc(f.Fields, func(x outsider.Field) bool { return strings.HasPrefix(x.Label, name) })
-	w.must(accepted(b.Submit(w.ctx, f, fields{"taking": f.Fields[at].Value, "why": why})))
+	w.As(internist).Send(f, fields{"taking": f.Fields[at].Value, "why": why})
 }
 
 func (w *outageWeek) countyVisit(patient int, allergies string) {
 	values := (&plannedVisit{diagnosis: "皮炎"}).fields()
 	values["allergies"] = allergies
 	delete(values, "rx.asked")
-	w.must(w.do(w.ctx, internist, "/visit/new/"+w.chart(internist, patient), "record.write", values))
+	w.As(internist).Do("/visit/new/"+w.chart(internist, patient), "record.write", values)
 }
 
 // treat writes, signs and dispenses before any review.
 func (w *outageWeek) treat(patient int, diagnosis string, drugs ...drug) {
-	ctx, cancel := context.WithTimeout(w.ctx, 30*time.Second)
+	whole := w.Ctx
+	ctx, cancel := context.WithTimeout(whole, 30*time.Second)
 	defer cancel()
-	values, tested := (&plannedVisit{diagnosis: diagnosis, drugs: drugs}).fields(), drugs[0].id == penicillin.id
+	w.Ctx = ctx
+	defer func() { w.Ctx = whole }()
+	desk, tested := w.As(villageDoctor), drugs[0].id == penicillin.id
+	note, rx := w.writeNote(w.people[patient], plannedVisit{diagnosis: diagnosis, drugs: drugs})
+	w.sheets[patient] = rx
 	if tested {
-		values["rx.1.test"] = "before"
+		desk.Do("/prescription/treatment/"+rx, "prescription.skin-test", fields{"result": "negative"})
 	}
-	note, err := w.create(ctx, villageDoctor, "/visit/new/"+w.people[patient], "record.write", values)
-	w.must(err)
-	w.must(w.do(ctx, villageDoctor, notePath(note), "signature.sign", fields{"password.text": w.signingPassword(villageDoctor)}))
-	p, err := w.page(ctx, villageDoctor, notePath(note))
-	w.must(err)
-	sheet, err := p.Link(sheetPath(""))
-	w.must(err)
-	w.sheets[patient] = path.Base(sheet.Href)
-	if tested {
-		w.must(w.do(ctx, villageDoctor, "/prescription/treatment/"+w.sheets[patient], "prescription.skin-test", fields{"result": "negative"}))
-	}
-	w.must(w.sees(ctx, villageDoctor, notePath(note), "收费发药"))
-	b, f, err := w.form(ctx, villageDoctor, notePath(note), "prescription.checkout")
-	w.must(err)
+	f := desk.Sees(notePath(note), "收费发药").Form("prescription.checkout")
 	column(f, "verified", "已当面核实过敏史和肝肾功能")
-	w.must(accepted(b.Submit(ctx, f, fields{"paid": "cash"})))
+	desk.Send(f, fields{"paid": "cash"})
 	w.seen++
 }

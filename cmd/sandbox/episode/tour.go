@@ -36,78 +36,65 @@ var residentFunctions = []function{
 
 // tourist is somebody who uses one channel throughout the tour.
 type tourist struct {
-	e                   *episode
+	*episode
 	channel, label      string
-	doctor              string // their village doctor's login
-	pharmacy, dispenser string // where they collect medicines, and from whom
-	viewer              int    // 1 for the first to watch the lecture
+	pharmacy, dispenser string         // where they collect medicines, and from whom
+	viewer              int            // 1 for the first to watch the lecture
+	tv                  *scripted.User // on that channel, which has no sign-in
 
 	carePath, department, booking string // pages that earlier steps reached
 }
 
 // Tour completes each function on each channel that must offer it, in a new county that is ready, and reports one step
 // for each. It stops at the first that fails.
+//
+// Each channel has its own resident, so that none passes on another's records. Station B's terminal is the government's.
 func Tour(ctx context.Context, c *county.County, report scripted.Report) error {
-	atA, err := newEpisode(c)
-	if err != nil {
-		return err
-	}
-	defer atA.close()
+	atA := newEpisode(ctx, c)
+	defer atA.Close()
 	atB := *atA // shares the staff and the record of payments
-	atB.Stage = atA.AtB()
-	return atA.play(ctx, tourChapters(atA, &atB), report)
-}
-
-// tourChapters gives each channel its own resident, so that none passes on another's records. Station B's terminal is
-// the government's.
-func tourChapters(atA, atB *episode) (all []chapter) {
+	atB.Resident = atA.B.Resident(3, "13800138002")
+	var steps []scripted.Step
 	for _, t := range []*tourist{
-		{
-			e: atB, channel: kiosk, label: "government kiosk", doctor: "doctor2",
-			pharmacy: "示范县人民医院", dispenser: pharmacist, viewer: 1,
-		},
-		{
-			e: atA, channel: phone, label: "phone", doctor: villageDoctor,
-			pharmacy: "青石村卫生站", dispenser: villageDoctor, viewer: 2,
-		},
+		{episode: &atB, channel: kiosk, label: "government kiosk", pharmacy: "示范县人民医院", dispenser: pharmacist, viewer: 1},
+		{episode: atA, channel: phone, label: "phone", pharmacy: "青石村卫生站", dispenser: villageDoctor, viewer: 2},
 	} {
 		for _, f := range residentFunctions {
-			all = append(all, t.chapter(f))
+			steps = append(steps, t.step(f))
 		}
 	}
-	tv := &tourist{e: atA, channel: television, label: "TV", viewer: 3}
-	return append(all, chapter{"desk: 基层医院会诊 teleconsultation", stepLimit, teleconsultAtDesk}, tv.chapter(lectures))
+	desk := scripted.NewStep("desk: 基层医院会诊 teleconsultation", stepLimit, atA.teleconsultAtDesk)
+	tv := &tourist{episode: atA, channel: television, label: "TV", viewer: 3}
+	return atA.Play(report, append(steps, desk, tv.step(lectures)))
 }
 
-func (t *tourist) chapter(f function) chapter {
-	return chapter{t.label + ": " + f.name, stepLimit, func(ctx context.Context, _ *episode) (string, error) {
-		j := &journey{tourist: t, ctx: ctx}
-		if t.e.Person() == "" {
-			j.then(j.register)
+func (t *tourist) step(f function) scripted.Step {
+	return scripted.NewStep(t.label+": "+f.name, stepLimit, func() string {
+		if t.ID == "" {
+			t.enrol()
 		}
+		if t.channel == television {
+			t.tv = t.Visitor(t.County.Plan.Nodes[0].TV)
+		}
+		j := &journey{tourist: t}
 		j.enter(f.entry)
-		detail := f.play(j)
-		return detail, j.err
-	}}
+		return f.play(j)
+	})
 }
 
-// register enrols the resident by card, and checks who owns the kiosk. For the phone it waits until the county has the
+// enrol registers the resident by card, and checks who owns the kiosk. For the phone it waits until the county has the
 // number, since a sign-in code can be requested only once a minute.
-func (j *journey) register() error {
-	if _, err := register(j.ctx, j.e); err != nil {
-		return err
+func (t *tourist) enrol() {
+	t.register()
+	if t.channel == kiosk {
+		t.As(t.Doctor).Sees("/catalogue/terminals", "政务服务")
+	} else {
+		t.CaughtUp()
 	}
-	if j.channel == kiosk {
-		return j.e.sees(j.ctx, j.doctor, "/catalogue/terminals", "政务服务")
-	}
-	return j.e.Restore(j.ctx)
 }
 
-func teleconsultAtDesk(ctx context.Context, e *episode) (string, error) {
-	var t teleconsult
-	if _, err := t.request(ctx, e); err != nil {
-		return "", err
-	}
-	detail, err := t.discuss(ctx, e)
-	return "requested offline, scheduled and discussed; the desk has the expert's signed opinion; " + detail, err
+func (e *episode) teleconsultAtDesk() string {
+	t := teleconsult{episode: e}
+	t.ask()
+	return "requested offline, scheduled and discussed; the desk has the expert's signed opinion; " + t.discuss()
 }

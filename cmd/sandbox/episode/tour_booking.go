@@ -1,5 +1,7 @@
 package episode
 
+import "xiangyi/cmd/sandbox/scripted"
+
 func (j *journey) triage() string {
 	j.clickTo("/triage/body")
 	j.click("胸部")
@@ -18,11 +20,9 @@ func (j *journey) triage() string {
 func (j *journey) book() string {
 	j.clickTo("/appointment/departments")
 	j.clickTo(j.department)
-	var slot string
-	j.then(func() (err error) { slot, err = j.e.FreeSlot(j.ctx, j.browser, j.department); return err })
-	j.open(slot)
+	j.open(j.freeSlot())
 	j.press("appointment.book", "确认预约")
-	j.then(func() error { return j.e.Booked(j.ctx, j.id()) })
+	j.Booked(j.page.ID())
 	j.click("查看这个预约")
 	j.sees("医院已确认")
 	j.booking = j.address
@@ -30,14 +30,29 @@ func (j *journey) book() string {
 	return "the hospital holds the booking once and has confirmed it; the care path has moved on"
 }
 
-func (j *journey) payBooking() (detail string) {
-	j.pay()
+// freeSlot waits until the department offers a slot that the hospital keeps for the county, and returns the address of
+// the latest day's first.
+func (j *journey) freeSlot() (address string) {
+	j.Eventually(func() {
+		kept := j.KeptSlots()
+		for _, session := range j.user.Sessions(j.department) {
+			if free, _ := j.user.Slots(scripted.SessionPath + session); len(free) > 0 && kept[free[0]] {
+				address = scripted.SlotPath + free[0]
+				return
+			}
+		}
+		scripted.Failf("%s has no free slot", j.department)
+	})
+	return address
+}
+
+func (j *journey) payBooking() string {
+	j.payAndReturn()
 	j.open(j.booking, "已缴费")
 	if j.channel == kiosk {
 		j.clickTo("/payment/order/")
 		j.press("payment.print", "打印缴费凭证")
-		j.then(func() error { return j.e.Slip(j.ctx, "微信支付") })
+		j.AwaitSlip(0, "微信支付")
 	}
-	j.then(func() (err error) { detail, err = j.e.reconcile(j.ctx); return err })
-	return "the booking is paid with WeChat Pay; so far " + detail
+	return "the booking is paid with WeChat Pay; so far " + j.reconcile()
 }

@@ -22,17 +22,17 @@ func (j *journey) placeOrder(name string) (number string) {
 	j.clickTo("?slot=")
 	j.sees("注意事项")
 	j.fill("order.submit", nil)
-	j.pay()
-	j.then(func() error { return j.e.sign(j.ctx, internist, string(order.KindApplication), j.id()) })
+	j.payAndReturn()
+	j.Sign(internist, order.KindApplication, j.page.ID())
 	j.sees("已约好")
 	return orderNumber.FindString(j.page.Text)
 }
 
 // fulfil has the hospital sample and report, and opens the report from the order's page.
 func (j *journey) fulfil(number string) {
-	j.then(func() error { return j.e.tellHospital(j.ctx, "/sample", fields{"placer": number}) })
+	j.TellHospital("/sample", fields{"placer": number})
 	j.sees("已检查，等报告")
-	j.then(func() error { return j.e.tellHospital(j.ctx, "/complete", fields{"placer": number}) })
+	j.TellHospital("/complete", fields{"placer": number})
 	j.sees("医院已出报告")
 	j.click("看报告")
 }
@@ -44,7 +44,7 @@ func (j *journey) orderTest() string {
 	return "fasting glucose " + number + ": paid, countersigned and sampled; the result is matched to the order"
 }
 
-func (j *journey) checkUp() (detail string) {
+func (j *journey) checkUp() string {
 	j.clickTo("choose=population")
 	j.click("成年人")
 	const name = "基础体检套餐"
@@ -55,6 +55,5 @@ func (j *journey) checkUp() (detail string) {
 	kept := j.keepReport(hospital.Report{Service: hospital.Code{Name: name}, Items: []hospital.Item{
 		{Code: hospital.Code{Name: "体质指数"}, Value: "23.1"}, {Code: hospital.Code{Name: "肌酐"}, Value: "68"},
 	}})
-	j.then(func() (err error) { detail, err = j.e.reconcile(j.ctx); return err })
-	return "package " + number + ": booked and paid, its report read and " + kept + "; so far " + detail
+	return "package " + number + ": booked and paid, its report read and " + kept + "; so far " + j.reconcile()
 }

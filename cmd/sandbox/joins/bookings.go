@@ -1,15 +1,11 @@
 package joins
 
 import (
-	"context"
-	"errors"
-	"path"
 	"slices"
 	"strings"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/protocol/care/billing"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
 // The messages of bookings and self-ordered tests, which share a queue.
@@ -28,126 +24,98 @@ type requests struct {
 }
 
 // findSlot looks for a slot that the hospital has reserved and station A can sell. Each cancellation frees it again.
-func (r *run) findSlot(ctx context.Context) error {
-	b, err := r.Kiosk(ctx)
-	if err != nil {
-		return err
-	}
-	for _, s := range r.hospital.Slots() {
-		if time.Until(s.Start) < 24*time.Hour {
-			continue
+func (r *run) findSlot() {
+	r.Eventually(func() {
+		u := r.AtKiosk()
+		for _, s := range r.hospital.Slots() {
+			r.offer = scripted.SlotPath + string(s.ID)
+			if time.Until(s.Start) >= 24*time.Hour && u.Open(r.offer).Offers("appointment.book") {
+				return
+			}
 		}
-		r.offer = "/appointment/slot/" + string(s.ID)
-		p, err := b.Open(ctx, r.offer)
-		if err != nil {
-			return err
-		}
-		if _, err := p.Form("/do/appointment.book"); err == nil {
-			return nil
-		}
-	}
-	return errors.New("station A has no reserved slot to sell")
+		scripted.Failf("station A has no reserved slot to sell")
+	})
 }
 
-func (r *run) book(ctx context.Context) error {
+func (r *run) book() {
 	r.due = append(r.due, bookMessage)
-	p, err := r.submit(ctx, kiosk, r.offer, "appointment.book", nil)
-	if err == nil {
-		r.booking = path.Base(p.URL.Path)
-	}
-	return err
+	r.booking = r.submit(kiosk, r.offer, "appointment.book", nil).ID()
 }
 
 // link waits for a link on a kiosk page whose text or address has the words, and returns the last.
-func (r *run) link(ctx context.Context, page, words string) (address string, err error) {
-	err = r.checks(kiosk, page, func(p *outsider.Page) error {
+func (r *run) link(page, words string) (address string) {
+	r.checks(kiosk, page, func(p scripted.Page) {
 		for _, l := range slices.Backward(p.Links) {
 			if address = l.Href; strings.Contains(l.Text+l.Href, words) {
-				return nil
+				return
 			}
 		}
-		return errors.New(page + " has no link with " + words + ": " + p.Short())
-	})(ctx)
-	return address, err
+		scripted.Failf("%s has no link with %s: %s", page, words, p.Short())
+	})
+	return address
 }
 
 // orderTest orders a laboratory test and pays, which releases it to the hospital.
-func (r *run) orderTest(ctx context.Context) error {
+func (r *run) orderTest() {
 	r.due = append(r.due, orderMessage)
-	page, err := r.link(ctx, "/order?category=laboratory", "空腹血糖")
-	if err != nil {
-		return err
+	p := r.submit(kiosk, r.link("/order?category=laboratory", "空腹血糖"), "order.start", nil)
+	for len(p.LinksTo(p.URL.Path+"?day=2")) == 0 {
+		p = r.submit(kiosk, p.URL.Path, "order.answer", fields{"reply": "no"})
 	}
-	p, err := r.submit(ctx, kiosk, page, "order.start", nil)
-	for err == nil && len(p.LinksTo(p.URL.Path+"?day=2")) == 0 {
-		p, err = r.submit(ctx, kiosk, p.URL.Path, "order.answer", fields{"reply": "no"})
-	}
-	if err != nil {
-		return err
-	}
-	r.sheet, page = p.URL.Path, p.URL.Path
-	for _, choice := range []string{"?day=2", "?slot="} {
-		if page, err = r.link(ctx, page, choice); err != nil {
-			return err
-		}
-	}
-	if _, err = r.submit(ctx, kiosk, page, "order.submit", nil); err != nil {
-		return err
-	}
-	if page, err = r.link(ctx, r.sheet, "/payment/order/"); err != nil {
-		return err
-	}
-	r.orders++
-	return inOrder(ctx, r.press(kiosk, page, "payment.start", fields{"method": string(billing.PayWeChat)}),
-		r.sees(kiosk, page, "请用手机扫这个码"), eventually(r.scanCode))
+	r.sheet = p.URL.Path
+	day := r.link(r.sheet, "?day=2")
+	r.submit(kiosk, r.link(day, "?slot="), "order.submit", nil)
+	r.pay(r.link(r.sheet, "/payment/order/"))
 }
 
 // unconfirmed checks that the kiosk promises nothing that the hospital has not accepted.
-func (r *run) unconfirmed(ctx context.Context) error {
-	return inOrder(ctx, r.sees(kiosk, r.sheet, "等医院接收"),
-		r.checks(kiosk, "/appointment/mine/"+r.booking, func(p *outsider.Page) error {
-			return errors.Join(p.OK(), expect("the booking shows as confirmed", p.Says("医院已确认"), false))
-		}))
+func (r *run) unconfirmed() {
+	r.sees(kiosk, r.sheet, "等医院接收")
+	r.checks(kiosk, "/appointment/mine/"+r.booking, func(p scripted.Page) { p.Accepted().Lacks("医院已确认") })
 }
 
-func (r *run) confirmed(ctx context.Context) error {
-	return inOrder(ctx, r.sees(kiosk, "/appointment/mine/"+r.booking, "医院已确认"), r.sees(kiosk, r.sheet, "已约好"),
-		r.requestedOnce)
+func (r *run) confirmed() {
+	r.sees(kiosk, "/appointment/mine/"+r.booking, "医院已确认")
+	r.sees(kiosk, r.sheet, "已约好")
+	r.requestedOnce()
 }
 
-func (r *run) cancelBooking(ctx context.Context) error {
+// cancelBoth cancels the booking and the order, whose refund follows the hospital's confirmation.
+func (r *run) cancelBoth() {
 	r.due = append(r.due, cancelMessage)
-	return r.press(kiosk, "/appointment/cancel/"+r.booking, "appointment.cancel", nil)(ctx)
-}
-
-// cancelOrder waits for the refund, which follows the hospital's confirmation.
-func (r *run) cancelOrder(ctx context.Context) error {
+	r.submit(kiosk, "/appointment/cancel/"+r.booking, "appointment.cancel", nil)
+	r.requestedOnce()
 	r.due = append(r.due, orderMessage)
-	return inOrder(ctx, r.press(kiosk, r.sheet+"?cancel=true", "order.cancel", nil), r.sees(kiosk, r.sheet, "已取消"),
-		r.requestedOnce, eventually(r.paidOnce))
-}
-
-func (r *run) cancelBoth(ctx context.Context) error {
-	return inOrder(ctx, r.cancelBooking, r.requestedOnce, r.cancelOrder)
+	r.submit(kiosk, r.sheet+"?cancel=true", "order.cancel", nil)
+	r.sees(kiosk, r.sheet, "已取消")
+	r.requestedOnce()
+	r.Eventually(r.paidOnce)
 }
 
 // requestedOnce compares messages, since the simulator's books would hide a repeat.
-func (r *run) requestedOnce(ctx context.Context) error {
-	return eventually(func(context.Context) error {
-		var accepted []string
-		for _, m := range r.hospital.Messages() {
-			if m.Answer == "AA" && slices.Contains([]string{bookMessage, cancelMessage, orderMessage}, m.Type) {
-				accepted = append(accepted, m.Type)
-			}
+func (r *run) requestedOnce() {
+	r.Eventually(func() {
+		got := r.accepted(bookMessage, cancelMessage, orderMessage)
+		scripted.Expect("bookings and orders at the hospital", strings.Join(got, " "), strings.Join(r.due, " "))
+	})
+}
+
+// accepted lists the messages of some types that the hospital has acknowledged, in order.
+func (r *run) accepted(types ...string) (got []string) {
+	for _, m := range r.hospital.Messages() {
+		if m.Answer == "AA" && slices.Contains(types, m.Type) {
+			got = append(got, m.Type)
 		}
-		return expect("bookings and orders at the hospital", strings.Join(accepted, " "), strings.Join(r.due, " "))
-	})(ctx)
+	}
+	return got
 }
 
 // spoilRequests runs actions in which the next message of a booking, and of an order, each meet a fault.
-func (r *run) spoilRequests(booking, order fault, actions ...action) action {
-	return func(ctx context.Context) error {
-		return inOrder(ctx, slices.Concat([]action{r.bookingFault.inject(booking), r.orderFault.inject(order)},
-			actions, []action{r.bookingFault.struck, r.orderFault.struck})...)
+func (r *run) spoilRequests(booking, order fault, actions ...func()) func() {
+	return func() {
+		inOrder(r.bookingFault.inject(booking), r.orderFault.inject(order))
+		inOrder(actions...)
+		r.bookingFault.struck()
+		r.orderFault.struck()
 	}
 }

@@ -4,33 +4,22 @@ package joins
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/scripted"
-	"xiangyi/cmd/sandbox/story"
 )
 
 // stepLimit is for a busy machine. Steps wait for conditions, never for a fixed time.
 const stepLimit = 3 * time.Minute
 
-type step struct {
-	name string
-	play func(context.Context) (detail string, err error)
-}
-
-// run is the state that steps share.
+// run is the state that steps share. The resident is the first patient.
 type run struct {
-	story.Stage
+	*scripted.Resident
 	peers
 	requests
-	county   *county.County
-	staff    map[string]*outsider.Browser // by login
 	patients [2]string
 	notes    []note // as written
 	reports  int    // that the county has filed for the first patient
@@ -38,116 +27,79 @@ type run struct {
 }
 
 // Play starts a new county and reports each step. It stops at the first that fails.
-func Play(ctx context.Context, c *county.County, report scripted.Report) (err error) {
-	r := &run{county: c, staff: map[string]*outsider.Browser{}}
-	if r.Stage, err = story.NewStage(c); err != nil {
-		return err
-	}
+func Play(ctx context.Context, c *county.County, report scripted.Report) error {
+	r := &run{Resident: scripted.New(ctx, c).A.Resident(0, "13800138000")}
 	defer r.Close()
 	defer r.closeAll()
-	if err := r.open(c); err != nil {
+	if err := scripted.Try(func() { r.open(c) }); err != nil {
 		return fmt.Errorf("open the external systems: %w", err)
 	}
-	for _, s := range slices.Concat(
-		[]step{{"the county starts, and every external system is connected", r.connect}},
+	return r.Play(report, slices.Concat(
+		[]scripted.Step{scripted.NewStep("the county starts, and every external system is connected", stepLimit, r.connect)},
 		// The hospital comes late, when it has reserved the new county's slots: bookings queue behind those.
 		r.platformSteps(), r.subscriberSteps(), r.smsSteps(), r.paymentSteps(), r.insuranceSteps(),
 		r.hospitalSteps(), r.refusalSteps(),
-		[]step{{"everything arrived once and in order, and no backlog is left", r.settled}},
-	) {
-		if err := report.StepWithin(ctx, s.name, stepLimit, s.play); err != nil {
-			return err
-		}
-	}
-	return nil
+		[]scripted.Step{scripted.NewStep("everything arrived once and in order, and no backlog is left", stepLimit, r.settled)},
+	))
 }
 
-func (r *run) connect(ctx context.Context) (string, error) {
-	return "a hospital, two platforms, a FHIR subscriber, SMS, WeChat Pay and an insurer; two patients at station A", inOrder(ctx,
-		r.startCounty,
-		r.certifyDoctor,
-		func(ctx context.Context) (err error) {
-			if r.patients[1], err = r.RegisterNeighbour(ctx); err == nil {
-				_, err = r.Register(ctx)
-			}
-			r.patients[0] = r.Person()
-			return err
-		},
-		r.subscribe, r.writeNotes, r.delivered(),
-	)
+func (r *run) connect() string {
+	r.startCounty()
+	r.Certify(doctor) // no note leaves the county unsigned
+	neighbour := r.A.Resident(1, "")
+	neighbour.Register()
+	r.Register()
+	r.patients = [2]string{r.ID, neighbour.ID}
+	scripted.Must(r.fhir.Subscribe(r.Ctx, "Composition", r.County.Plan.FHIREndpoint()))
+	r.writeNotes()
+	r.delivered()
+	return "a hospital, two platforms, a FHIR subscriber, SMS, WeChat Pay and an insurer; two patients at station A"
 }
 
 // startCounty leaves out the instruments, and the simulators that this process replaces.
-func (r *run) startCounty(ctx context.Context) (err error) {
+func (r *run) startCounty() {
 	var names []county.Name
-	for _, n := range r.county.Plan.Nodes {
+	for _, n := range r.County.Plan.Nodes {
 		names = append(names, n.ID)
 	}
-	for _, s := range r.county.Plan.Stations {
+	for _, s := range r.County.Plan.Stations {
 		names = append(names, s.Process("line"), s.Process("card"), s.Site)
 	}
 	for _, name := range names {
-		if err := r.county.Process(name).Start(); err != nil {
-			return err
-		}
+		scripted.Check(r.County.Process(name).Start())
 	}
-	return inOrder(ctx,
-		func(ctx context.Context) error { return r.county.Ready(ctx, func([]county.Name) {}) },
-		eventually(r.fhir.SignIn), // the client is among the last of the demo's records
-	)
+	r.Ready()
+	r.signInToFHIR()
 }
 
-func (r *run) settled(ctx context.Context) (string, error) {
-	err := inOrder(ctx, r.delivered(), r.requestedOnce, r.paidOnce, r.textedOnce,
-		r.sees(operator, "/delivery", "都送到了"),
-		r.checks(operator, "/delivery/console", func(p *outsider.Page) error {
-			if slices.ContainsFunc([]string{"接口异常", "已暂停传送", "等待传送", "需人工处理"}, p.Says) {
-				return errors.New("the console still shows: " + p.Text)
-			}
-			return nil
-		}))
+// signInToFHIR waits, since the client is among the last of the demo's records.
+func (r *run) signInToFHIR() { r.Eventually(func() { scripted.Check(r.fhir.SignIn(r.Ctx)) }) }
+
+func (r *run) settled() string {
+	r.delivered()
+	r.requestedOnce()
+	r.paidOnce()
+	r.textedOnce()
+	r.sees(operator, "/delivery", "都送到了")
+	r.checks(operator, "/delivery/console", func(p scripted.Page) {
+		for _, fault := range []string{"接口异常", "已暂停传送", "等待传送", "需人工处理"} {
+			p.Lacks(fault)
+		}
+	})
 	return fmt.Sprintf("%d notes at each of %d systems, %d booking and order messages, %d reports with one SMS each, %d payments",
-		len(r.notes), len(r.recipients()), len(r.due), r.reports, r.orders), err
+		len(r.notes), len(r.recipients()), len(r.due), r.reports, r.orders)
 }
 
-// action is a part of a step.
-type action = func(context.Context) error
+// step is one whose actions prove what detail says.
+func step(name, detail string, actions ...func()) scripted.Step {
+	return scripted.NewStep(name, stepLimit, func() string {
+		inOrder(actions...)
+		return detail
+	})
+}
 
-func inOrder(ctx context.Context, actions ...action) error {
-	for _, a := range actions {
-		if err := a(ctx); err != nil {
-			return err
-		}
+func inOrder(actions ...func()) {
+	for _, action := range actions {
+		action()
 	}
-	return nil
-}
-
-// script is a step whose actions prove what detail says.
-func script(name, detail string, actions ...action) step {
-	return step{name, func(ctx context.Context) (string, error) { return detail, inOrder(ctx, actions...) }}
-}
-
-func call(f func()) action { return func(context.Context) error { f(); return nil } }
-
-// eventually repeats an action until it passes. At the deadline it reports the last real failure.
-func eventually(a action) action {
-	return func(ctx context.Context) error {
-		return outsider.Until(ctx, func() error { return a(ctx) })
-	}
-}
-
-func expect[T comparable](what string, got, want T) error {
-	if got != want {
-		return fmt.Errorf("%s: got %v, want %v", what, got, want)
-	}
-	return nil
-}
-
-func contains(what, text string, words ...string) error {
-	for _, w := range words {
-		if !strings.Contains(text, w) {
-			return fmt.Errorf("%s does not say %q: %.1500s", what, w, text)
-		}
-	}
-	return nil
 }

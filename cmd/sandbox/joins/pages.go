@@ -1,15 +1,14 @@
 package joins
 
 import (
-	"context"
 	"net/http"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
 // Who uses a page: the first patient at the kiosk, or staff by login.
 const (
-	kiosk      = "kiosk"
+	kiosk      = scripted.Kiosk
 	doctor     = "doctor1"
 	operator   = "operator"
 	supervisor = "supervisor"
@@ -23,78 +22,43 @@ const (
 	invalidResponse    = "没有得到有效的应答"
 )
 
-type fields = map[string]string
+type fields = scripted.Fields
 
-func (r *run) browser(ctx context.Context, who string) (*outsider.Browser, error) {
-	if who == kiosk {
-		return r.Kiosk(ctx)
-	}
-	if b := r.staff[who]; b != nil {
-		return b, nil
-	}
-	b, err := r.county.OpenStaff(ctx, who)
-	if err != nil {
-		return nil, err
-	}
-	r.closers = append(r.closers, b.Close)
-	r.staff[who] = b
-	return b, nil
-}
-
-// checks reloads a page until it passes a check.
-func (r *run) checks(who, path string, check func(*outsider.Page) error) action {
-	return eventually(func(ctx context.Context) error {
-		b, err := r.browser(ctx, who)
-		if err != nil {
-			return err
+// checks reloads a page, whatever its status, until it passes a check.
+func (r *run) checks(who, path string, check func(scripted.Page)) (p scripted.Page) {
+	r.Eventually(func() {
+		if p = r.As(who).Open(path); p.URL.Path == "/identity/signin" {
+			r.ForgetSessions() // this one has timed out
 		}
-		p, err := b.Open(ctx, path)
-		if err != nil {
-			return err
-		}
-		if p.URL.Path == "/identity/signin" {
-			delete(r.staff, who) // the session has timed out
-		}
-		return check(p)
+		check(p)
 	})
+	return p
 }
 
-func (r *run) sees(who, path string, words ...string) action {
-	return r.checks(who, path, func(p *outsider.Page) error { return contains(path, p.Text, words...) })
+func (r *run) sees(who, path string, words ...string) {
+	r.checks(who, path, func(p scripted.Page) { p.Expect(words...) })
 }
 
-// shows waits for words on a system's page of the console.
-func (r *run) shows(system string, words ...string) action {
-	return r.sees(operator, "/delivery/system/"+system, words...)
+// shows is the action of waiting for words on a system's page of the console.
+func (r *run) shows(system string, words ...string) func() {
+	return func() { r.sees(operator, "/delivery/system/"+system, words...) }
 }
 
-// submit waits until a page offers an action, and submits its form.
-func (r *run) submit(ctx context.Context, who, path, name string, values fields) (p *outsider.Page, err error) {
-	var f *outsider.Form
-	if err := r.checks(who, path, func(p *outsider.Page) (err error) {
-		f, err = p.Form("/do/" + name)
-		return err
-	})(ctx); err != nil {
-		return nil, err
-	}
-	b, err := r.browser(ctx, who)
-	if err == nil {
-		err = eventually(func(ctx context.Context) (err error) { // through an election; the form's key prevents a repeat
-			if p, err = b.Submit(ctx, f, values); err == nil && p.Status >= http.StatusInternalServerError {
-				err = p.OK()
-			}
-			return err
-		})(ctx)
-	}
-	if err != nil {
-		return nil, err
-	}
-	return p, p.OK()
+// submit waits until a page offers an action, and submits its form. It retries through an election, in which the
+// form's key prevents a repeat.
+func (r *run) submit(who, path, action string, values fields) (p scripted.Page) {
+	f := r.checks(who, path, func(p scripted.Page) { p.Form(action) }).Form(action)
+	u := r.As(who)
+	r.Eventually(func() {
+		if p = u.Submit(f, values); p.Status >= http.StatusInternalServerError {
+			scripted.Check(p.OK())
+		}
+	})
+	return p.Accepted()
 }
 
-func (r *run) press(who, path, name string, values fields) action {
-	return func(ctx context.Context) error {
-		_, err := r.submit(ctx, who, path, name, values)
-		return err
-	}
-}
+// parked is the action of waiting until the operator sees why a message is parked.
+func (r *run) parked(reason string) func() { return func() { r.sees(operator, "/delivery", reason) } }
+
+// retry has the operator send the parked message again.
+func (r *run) retry() { r.submit(operator, "/delivery", "delivery.retry", nil) }

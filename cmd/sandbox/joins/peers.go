@@ -1,8 +1,6 @@
 package joins
 
 import (
-	"cmp"
-	"context"
 	"crypto/tls"
 	"encoding/json"
 	"os"
@@ -15,6 +13,7 @@ import (
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/cmd/sandbox/peer/region"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
 // peers are the external systems.
@@ -46,40 +45,24 @@ func (p *peers) closeAll() {
 	}
 }
 
-func readJSON(path string, into any) error {
-	raw, err := os.ReadFile(path)
-	if err != nil {
-		return err
-	}
-	return json.Unmarshal(raw, into)
+func readJSON[T any](path string) (value T) {
+	scripted.Check(json.Unmarshal(scripted.Must(os.ReadFile(path)), &value))
+	return value
 }
 
 // open starts the simulators. Those that the plan lacks borrow the addresses of processes that stay off.
-func (p *peers) open(c *county.County) error {
-	var his county.HospitalConfig
-	var providers county.SimulatorsConfig
-	err := cmp.Or(readJSON(filepath.Join(c.Dir, "hospital.json"), &his), readJSON(filepath.Join(c.Dir, "simulators.json"), &providers))
-	if err != nil {
-		return err
-	}
-	secret, err := os.ReadFile(providers.SMSSecret)
-	if err != nil {
-		return err
-	}
-	if p.fhir, _, err = county.FHIRClient(c.Dir); err != nil {
-		return err
-	}
-	if p.hospitalTLS, err = his.TLS.Config(nil); err != nil {
-		return err
-	}
-	if p.cashier, err = pay.Open(providers.Dir); err != nil {
-		return err
-	}
+func (p *peers) open(c *county.County) {
+	his := readJSON[county.HospitalConfig](filepath.Join(c.Dir, "hospital.json"))
+	providers := readJSON[county.SimulatorsConfig](filepath.Join(c.Dir, "simulators.json"))
+	secret := scripted.Must(os.ReadFile(providers.SMSSecret))
+	client, _, err := county.FHIRClient(c.Dir)
+	scripted.Check(err)
+	p.fhir = client
+	p.hospitalTLS = scripted.Must(his.TLS.Config(nil))
+	p.cashier = scripted.Must(pay.Open(providers.Dir))
 	p.carrier = carrier.New(string(secret), providers.Outbox)
 	p.closers = append(p.closers, p.cashier.Close, p.carrier.Close)
-	if p.hospital, err = hospital.Open(hospital.Options{Addr: "127.0.0.1:0", Adopt: true, Quiet: true}); err != nil {
-		return err
-	}
+	p.hospital = scripted.Must(hospital.Open(hospital.Options{Addr: "127.0.0.1:0", Adopt: true, Quiet: true}))
 	p.closers = append(p.closers, func() { _ = p.hospital.Close() })
 
 	p.hospitalPort = mllpPort(his.Addr, p.hospitalTLS, p.hospital.Addr(), &p.bookingFault, &p.orderFault)
@@ -92,16 +75,14 @@ func (p *peers) open(c *county.County) error {
 		ports = append(ports, x.port)
 	}
 	for _, x := range ports {
-		if err := x.up(context.Background()); err != nil {
-			return err
-		}
+		x.up()
 		p.closers = append(p.closers, func() { x.stop() })
 	}
-	return p.configure(c)
+	p.configure(c)
 }
 
 // configure adds the platforms to each node's file, and gives SMS an address of its own.
-func (p *peers) configure(c *county.County) error {
+func (p *peers) configure(c *county.County) {
 	var platforms []any
 	for _, x := range p.platforms {
 		platforms = append(platforms, map[string]any{
@@ -110,16 +91,10 @@ func (p *peers) configure(c *county.County) error {
 		})
 	}
 	for _, n := range c.Plan.Nodes {
-		path, config := filepath.Join(c.Dir, string(n.ID)+".json"), map[string]any{}
-		if err := readJSON(path, &config); err != nil {
-			return err
-		}
+		path := filepath.Join(c.Dir, string(n.ID)+".json")
+		config := readJSON[map[string]any](path)
 		config["platforms"] = platforms
 		config["sms"].(map[string]any)["url"] = p.smsPort.origin()
-		raw, err := json.MarshalIndent(config, "", "  ")
-		if err = cmp.Or(err, os.WriteFile(path, raw, 0o600)); err != nil {
-			return err
-		}
+		scripted.Check(os.WriteFile(path, scripted.Must(json.MarshalIndent(config, "", "  ")), 0o600))
 	}
-	return nil
 }

@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/tls"
-	"errors"
 	"io"
 	"maps"
 	"net"
@@ -15,6 +14,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
+	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol"
 )
 
@@ -47,33 +47,26 @@ type port struct {
 
 func (p *port) origin() string { return "http://" + string(p.addr) }
 
-func (p *port) up(context.Context) error {
-	l, err := net.Listen("tcp", string(p.addr))
-	if err != nil {
-		return err
-	}
+func (p *port) up() {
+	l := scripted.Must(net.Listen("tcp", string(p.addr)))
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan struct{})
 	p.stop = func() { cancel(); _ = l.Close(); <-ended }
 	go func() { defer close(ended); p.serve(ctx, l) }()
-	return nil
 }
 
-func (p *port) down(context.Context) error { p.stop(); return nil }
+func (p *port) down() { p.stop() }
 
 // injector holds the fault for the next request.
 type injector struct{ next atomic.Int32 }
 
 func (p *injector) take() fault { return fault(p.next.Swap(int32(none))) }
 
-func (p *injector) inject(f fault) action { return call(func() { p.next.Store(int32(f)) }) }
+func (p *injector) inject(f fault) func() { return func() { p.next.Store(int32(f)) } }
 
 // struck fails if no request has met the injected fault.
-func (p *injector) struck(context.Context) error {
-	if fault(p.next.Load()) != none {
-		return errors.New("no request met the fault")
-	}
-	return nil
+func (p *injector) struck() {
+	scripted.Expect("the fault that no request has met", fault(p.next.Load()), none)
 }
 
 func httpPort(addr county.Address, simulator http.Handler) *port {

@@ -1,7 +1,6 @@
 package joins
 
 import (
-	"context"
 	"encoding/json"
 	"io"
 	"net/http"
@@ -10,6 +9,7 @@ import (
 	"sync/atomic"
 
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
 const regulator = "fhir." + demo.FHIRClientID
@@ -65,22 +65,17 @@ func (s *subscriber) markers() (out []string) {
 	return out
 }
 
-func (r *run) subscribe(ctx context.Context) error {
-	_, err := r.fhir.Subscribe(ctx, "Composition", r.county.Plan.FHIREndpoint())
-	return err
-}
-
-func (r *run) subscriberSteps() []step {
+func (r *run) subscriberSteps() []scripted.Step {
 	const name = "the regulator's FHIR subscriber"
 	s := &r.subscriber
-	return []step{
+	return []scripted.Step{
 		r.outage(name, regulator, r.subscriberPort),
-		script(name+" is slow", "it answers after 1.5 s, and later events keep their order", r.spoiled(r.subscriberPort, late)),
-		script(name+" is wrong", "HTTP 500 shows in the console, and no event is skipped",
-			call(func() { s.broken.Store(true) }), r.writeNotes, r.shows(regulator, "HTTP 500", backlog),
-			call(func() { s.broken.Store(false) }), r.delivered()),
-		script(name+" is repetitive", "it stores an event and asks for it again; the repeat has the same event ID",
-			call(func() { s.repeats.Store(0) }), r.spoiled(r.subscriberPort, lost),
-			func(context.Context) error { return expect("an event was repeated", s.repeats.Load() > 0, true) }),
+		step(name+" is slow", "it answers after 1.5 s, and later events keep their order", r.spoiled(r.subscriberPort, late)),
+		step(name+" is wrong", "HTTP 500 shows in the console, and no event is skipped",
+			func() { s.broken.Store(true) }, r.writeNotes, r.shows(regulator, "HTTP 500", backlog),
+			func() { s.broken.Store(false) }, r.delivered),
+		step(name+" is repetitive", "it stores an event and asks for it again; the repeat has the same event ID",
+			func() { s.repeats.Store(0) }, r.spoiled(r.subscriberPort, lost),
+			func() { scripted.Expect("an event was repeated", s.repeats.Load() > 0, true) }),
 	}
 }

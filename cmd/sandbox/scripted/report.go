@@ -1,4 +1,3 @@
-// Package scripted times and reports the steps of the sandbox's scripted runs.
 package scripted
 
 import (

@@ -1,48 +1,66 @@
 package story
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"regexp"
+	"slices"
+	"time"
 
 	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
-// bookOffline books at the kiosk while the line is down, and reads the slip.
-func bookOffline(ctx context.Context, t *tale) (string, error) {
-	if err := t.signed(ctx, t.a, villager); err != nil {
-		return "", err
-	}
-	before, err := t.slips(ctx)
-	if err != nil {
-		return "", err
-	}
-	p, err := t.atA.Press(ctx, slotPath+t.offers[0], "/do/appointment.book", nil)
-	if err != nil {
-		return "", err
-	}
-	if t.booking, err = aboutOf(p); err != nil {
-		return "", err
-	}
-	if !p.Says(savedWords) {
-		return "", fmt.Errorf("the kiosk does not say %s: %s", savedWords, p.Short())
-	}
-	slip, err := t.slipWith(ctx, len(before), savedWords)
-	if err != nil {
-		return "", err
-	}
-	if t.number = bookingNumber(p, slip.Text); t.number == "" {
-		return "", errors.New("the slip and the page do not show one and the same number")
-	}
-	return fmt.Sprintf("number %s; slip %d says %s", t.number, slip.Number, savedWords), nil
-}
+// A session needs so many slots that can be sold at A, and elsewhere.
+const (
+	enoughHere  = 2
+	enoughThere = 4
+)
 
-// savedWords and confirmedWords are how pages and slips say how safe a booking is.
+// How pages and slips say how safe a booking is.
 const (
 	savedWords     = "已保存在本站"
 	confirmedWords = "医院已确认"
 )
+
+// schedules waits until station A offers a session whose slots the hospital keeps for the county, with slots in A's own
+// custody and others.
+func (t *tale) schedules() string {
+	t.Poll(time.Second, t.chooseSession)
+	return fmt.Sprintf("%s: %d slots in A's custody, %d elsewhere", t.session, len(t.offers), len(t.elsewhere))
+}
+
+// chooseSession looks through the kiosk's departments and days, as somebody does who wants any doctor.
+func (t *tale) chooseSession() {
+	const departments = "/appointment/departments"
+	kiosk, kept := t.A.Screen(), t.KeptSlots()
+	if len(kept) == 0 {
+		scripted.Failf("the hospital keeps no slot for the county yet")
+	}
+	for _, department := range kiosk.All(departments, departments+"/") {
+		for _, session := range kiosk.Sessions(department.Href) {
+			here, there := kiosk.Slots(scripted.SessionPath + session)
+			allKept := !slices.ContainsFunc(slices.Concat(here, there), func(slot string) bool { return !kept[slot] })
+			if allKept && len(here) >= enoughHere && len(there) >= enoughThere {
+				t.session, t.offers, t.elsewhere = session, here, there
+				return
+			}
+		}
+	}
+	scripted.Failf("no session has %d slots at A and %d elsewhere that the hospital keeps", enoughHere, enoughThere)
+}
+
+// bookOffline books at the kiosk while the line is down, and reads the slip.
+func (t *tale) bookOffline() string {
+	kiosk, before := t.villager.AtKiosk(), len(t.A.Slips())
+	p := kiosk.Press(scripted.SlotPath+t.offers[0], "appointment.book", nil)
+	t.booking = p.IDUnder("/appointment/done/")
+	p.Expect(savedWords)
+	slip := t.A.AwaitSlip(before, savedWords)
+	if t.number = bookingNumber(p.Page, slip.Text); t.number == "" {
+		scripted.Failf("the slip and the page do not show one and the same number")
+	}
+	return fmt.Sprintf("number %s; slip %d says %s", t.number, slip.Number, savedWords)
+}
 
 var (
 	numberOnPage = regexp.MustCompile(`尾号\s*(\d+)`)
@@ -59,91 +77,39 @@ func bookingNumber(p *outsider.Page, slip string) string {
 }
 
 // sellMeanwhile sells in the portal what the county holds, and finds that what A holds cannot be sold there.
-func sellMeanwhile(ctx context.Context, t *tale) (string, error) {
-	if err := t.enter(ctx, t.scheduler, "scheduler"); err != nil {
-		return "", err
-	}
+func (t *tale) sellMeanwhile() string {
+	scheduler := t.Staff("scheduler")
 	// The other station holds some of the other slots; what is left is the county's.
-	ours, _, err := slotsOn(ctx, t.scheduler, "http://"+string(t.portal)+sessionPath+t.session+"?person="+t.person(farOne))
-	if err != nil {
-		return "", err
+	t.elsewhere, _ = scheduler.Slots(scripted.SessionPath + t.session + "?person=" + t.farOne.ID)
+	if len(t.elsewhere) < enoughThere {
+		scripted.Failf("the portal has only %d slots of the session to sell", len(t.elsewhere))
 	}
-	if len(ours) < enoughThere {
-		return "", fmt.Errorf("the portal has only %d slots of the session to sell", len(ours))
-	}
-	t.elsewhere = ours
-	for i, who := range []int{farOne, farTwo} {
-		if err := t.sell(ctx, who, t.elsewhere[i]); err != nil {
-			return "", err
-		}
-	}
+	t.sell(t.farOne, t.elsewhere[0])
+	t.sell(t.farTwo, t.elsewhere[1])
 	for _, taken := range t.offers[:enoughHere] {
-		p, err := t.at(ctx, t.scheduler, slotPath+taken+"?person="+t.person(youngster))
-		if err != nil {
-			return "", err
-		}
-		if _, err := p.Form("/do/appointment.book"); err == nil {
-			return "", fmt.Errorf("the portal would sell slot %s, which A holds", taken)
+		if scheduler.Open(scripted.SlotPath + taken + "?person=" + t.youngster.ID).Accepted().Offers("appointment.book") {
+			scripted.Failf("the portal would sell slot %s, which A holds", taken)
 		}
 	}
-	return fmt.Sprintf("sold %d of the same session; A's slots are not for sale in the portal", len(t.sold)), nil
+	return fmt.Sprintf("sold %d of the same session; A's slots are not for sale in the portal", len(t.sold))
 }
 
 // sell books a slot in the portal for somebody.
-func (t *tale) sell(ctx context.Context, who int, slot string) error {
-	p, err := t.scheduler.Press(ctx, "http://"+string(t.portal)+slotPath+slot+"?person="+t.person(who), "/do/appointment.book", nil)
-	if err != nil {
-		return fmt.Errorf("sell %s in the portal: %w", slot, err)
-	}
-	id, err := aboutOf(p)
-	if err != nil {
-		return err
-	}
-	t.sold = append(t.sold, id)
-	return nil
+func (t *tale) sell(who *scripted.Resident, slot string) {
+	p := t.Staff("scheduler").Press(t.inPortal(scripted.SlotPath+slot+"?person="+who.ID), "appointment.book", nil)
+	t.sold = append(t.sold, p.IDUnder("/appointment/done/"))
 }
 
-// refused presses for a slot that A does not hold, as a page would that is older than its slot, and follows the offer.
-func refused(ctx context.Context, t *tale) (string, error) {
-	if _, err := t.lay(ctx, t.a, neighbour); err != nil {
-		return "", err
-	}
-	p, err := t.atA.Open(ctx, slotPath+t.offers[1])
-	if err != nil {
-		return "", err
-	}
-	f, err := p.Form("/do/appointment.book")
-	if err != nil {
-		return "", err
-	}
-	foreign := t.elsewhere[3]
-	if p, err = t.atA.Submit(ctx, f, map[string]string{"slot": foreign}); err != nil {
-		return "", err
-	}
-	if p.Status < 400 || p.Status >= 500 {
-		return "", fmt.Errorf("the kiosk answers %d instead of refusing: %s", p.Status, p.Short())
-	}
-	reason := p.Short()
-	offer, err := p.Link(requestPath + foreign)
-	if err != nil {
-		return "", err
-	}
-	return reason, t.request(ctx, offer.Href)
-}
-
-// request follows the offer: what cannot be sold here can be asked for.
-func (t *tale) request(ctx context.Context, page string) error {
-	before, err := t.slips(ctx)
-	if err != nil {
-		return err
-	}
-	p, err := t.atA.Press(ctx, page, "/do/appointment.request", nil)
-	if err != nil {
-		return err
-	}
-	if p.Says("预约成功") || !p.Says(askWords) {
-		return fmt.Errorf("a request must not look like a booking: %s", p.Short())
-	}
-	_, err = t.slipWith(ctx, len(before), askWords)
-	return err
+// refused presses for a slot that A does not hold, as a page would that is older than its slot, and follows the offer to
+// request it.
+func (t *tale) refused() string {
+	kiosk, foreign := t.neighbour.PresentCard(), t.elsewhere[3]
+	f := kiosk.Open(scripted.SlotPath + t.offers[1]).Form("appointment.book")
+	refusal := kiosk.Submit(f, fields{"slot": foreign}).Refused()
+	before := len(t.A.Slips())
+	p := kiosk.Press(refusal.Link(scripted.RequestPath+foreign), "appointment.request", nil)
+	p.Lacks("预约成功")
+	p.Expect(scripted.RequestWords)
+	t.A.AwaitSlip(before, scripted.RequestWords)
+	return refusal.Short()
 }

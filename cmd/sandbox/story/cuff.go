@@ -1,80 +1,80 @@
 package story
 
 import (
-	"context"
 	"fmt"
-	"strings"
 
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/peer/monitor"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
-// cuffQueue is who uses the cuff that drops out. It has no clock, and numbers both messages and both packets 1.
-var cuffQueue = []struct {
-	who      int
+const monitorTopic = "/monitor/A1.07/up"
+
+type cuffPatient struct {
+	*scripted.Resident
 	pressure string
 	finishes bool // its QoS 2 exchange
-}{
-	{youngster, "118/76", false},
-	{neighbour, "168/104", true},
+}
+
+// cuffQueue is who uses the cuff that drops out. It has no clock, and numbers both messages and both packets 1.
+func (t *tale) cuffQueue() []cuffPatient {
+	return []cuffPatient{{t.youngster, "118/76", false}, {t.neighbour, "168/104", true}}
+}
+
+func (t *tale) wardMonitor() monitor.Options {
+	return monitor.Options{Addr: string(t.A.MQTT), Device: county.WardMonitor, Secret: t.A.Tools[0].Secret}
 }
 
 // cuffDropsOut cuts the cuff's power in the middle of one patient's exchange, and measures the next patient.
-func cuffDropsOut(ctx context.Context, t *tale) (string, error) {
-	cuff := monitor.Options{Addr: string(t.a.MQTT), Device: county.WardMonitor, Secret: t.a.Tools[0].Secret}
-	for _, patient := range cuffQueue {
-		if err := t.signed(ctx, t.a, patient.who); err != nil {
-			return "", err
-		}
-		wait, err := t.startMeasuring(ctx)
-		if err != nil {
-			return "", err
-		}
+func (t *tale) cuffDropsOut() string {
+	for _, patient := range t.cuffQueue() {
+		kiosk := patient.AtKiosk()
+		wait := t.A.StartMeasuring()
 		payload := fmt.Sprintf(`{"n":1,"data":{"nibp":%q}}`, patient.pressure)
-		if err := monitor.PublishQoS2(ctx, cuff, "/monitor/A1.07/up", payload, patient.finishes); err != nil {
-			return "", err
-		}
-		if err := showsOwnPressure(ctx, t.atA, wait, patient.who); err != nil {
-			return "", fmt.Errorf("on the kiosk: %w", err)
-		}
+		scripted.Check(monitor.PublishQoS2(t.Ctx, t.wardMonitor(), monitorTopic, payload, patient.finishes))
+		t.showsOwnPressure(kiosk, wait, patient)
 	}
-	return "118/76 was cut off after PUBREC; the next patient's 168/104 had the same numbers", t.signed(ctx, t.a, villager)
+	t.villager.AtKiosk()
+	return "118/76 was cut off after PUBREC; the next patient's 168/104 had the same numbers"
 }
 
 // cuffCharts looks at both charts in the county.
-func cuffCharts(ctx context.Context, t *tale) (string, error) {
-	doctor, err := outsider.NewBrowser(string(t.portal))
-	if err != nil {
-		return "", err
+func (t *tale) cuffCharts() string {
+	doctor := t.SignIn(t.node.Portal, "county1")
+	for _, patient := range t.cuffQueue() {
+		t.showsOwnPressure(doctor, openReadings(doctor, patient.Resident), patient)
 	}
-	defer doctor.Close()
-	if err := t.enter(ctx, doctor, "county1"); err != nil {
-		return "", err
-	}
-	for _, patient := range cuffQueue {
-		person, reason := t.person(patient.who), map[string]string{"why": "村医请我看血压"}
-		if _, err := doctor.Press(ctx, "/privacy/tie/"+person, "/do/privacy.tie", reason); err != nil {
-			return "", err
-		}
-		if err := showsOwnPressure(ctx, doctor, "/exam/person/"+person, patient.who); err != nil {
-			return "", fmt.Errorf("in the portal: %w", err)
-		}
-	}
-	return "118/76 and 168/104 are each in their own chart, and not in the other", nil
+	return "118/76 and 168/104 are each in their own chart, and not in the other"
 }
 
-func showsOwnPressure(ctx context.Context, b *outsider.Browser, path string, who int) error {
-	return outsider.Until(ctx, func() error {
-		p, err := b.Open(ctx, path)
-		if err != nil {
-			return err
+func (t *tale) showsOwnPressure(u *scripted.User, address string, own cuffPatient) {
+	u.Await(address, func(p scripted.Page) {
+		for _, patient := range t.cuffQueue() {
+			scripted.Expect(address+" shows "+patient.pressure, p.Says(patient.pressure), patient == own)
 		}
-		for _, patient := range cuffQueue {
-			if shown, own := strings.Contains(p.Text, patient.pressure), patient.who == who; shown != own {
-				return fmt.Errorf("%s: shown %t, this patient's %t: %s", patient.pressure, shown, own, p.Short())
-			}
-		}
-		return nil
 	})
+}
+
+// fixedFirmware has a monitor with its own topic, fields and units number two measurements 1, repeat the second, and
+// then send something that its profile does not cover.
+func (t *tale) fixedFirmware() string {
+	const critical = `{"n":1,"data":{"nibp":"205/125","temp":[1004]}}`
+	t.desk.Leave()
+	t.desk = openDesk(t.A)
+	device := t.wardMonitor()
+	device.Now = democlock.Now
+	var list scripted.Page
+	for _, step := range []struct{ payload, shows string }{
+		{`{"n":1,"data":{"nibp":"121/80","temp":[979]}}`, "121/80 mmHg · 体温 36.6"},
+		{critical, "过高，危急"},
+		{critical, "205/125"},
+		{`{"n":2,"error":"E3"}`, "仪器发来的消息读不懂"},
+		{`{"n":3,"data":{"nibp":"133/85"}}`, "133/85"},
+	} {
+		scripted.Check(monitor.PublishRaw(t.Ctx, device, monitorTopic, step.payload))
+		list = t.desk.Sees("/exam/unassigned", step.shows)
+	}
+	list.Once("205/125")
+	return "121/80 and a critical 205/125, both numbered 1, are listed once each; so is the message not understood"
 }

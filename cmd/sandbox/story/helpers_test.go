@@ -1,43 +1,26 @@
 package story
 
 import (
-	"context"
-	"fmt"
-	"strings"
+	"io"
 	"testing"
+	"time"
 
+	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
 func TestMain(m *testing.M) { countytest.Main(m) }
 
-func noError(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
+// playInCounty plays a test as the one step of a script.
+func playInCounty(t *testing.T, limit time.Duration, play func(*tale)) {
+	s := newTale(t.Context(), countytest.Launch(t, county.Options{}))
+	defer s.Close()
+	step := scripted.NewStep(t.Name(), limit, func() string {
+		play(s)
+		return ""
+	})
+	if err := s.Play(scripted.Printer(io.Discard, false), []scripted.Step{step}); err != nil {
 		t.Fatal(err)
 	}
-}
-
-// awaitText waits until a page has the phrases, and lacks those that begin with "!".
-func awaitText(ctx context.Context, t *testing.T, b *outsider.Browser, path string, phrases ...string) {
-	t.Helper()
-	retry(ctx, t, func() error {
-		p, err := b.Open(ctx, path)
-		if err != nil {
-			return err
-		}
-		for _, phrase := range phrases {
-			if text, absent := strings.CutPrefix(phrase, "!"); p.Says(text) == absent {
-				return fmt.Errorf("%s: want %q in %q", path, phrase, p.Text)
-			}
-		}
-		return nil
-	})
-}
-
-// retry repeats a request through elections, as a client does after 503.
-func retry(ctx context.Context, t *testing.T, request func() error) {
-	t.Helper()
-	noError(t, outsider.Until(ctx, request))
 }

@@ -11,21 +11,19 @@ import (
 
 	"golang.org/x/text/encoding/simplifiedchinese"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/peer/hospital"
+	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/cmd/sandbox/stand"
 )
 
 // nothingReadable looks through everything that nodes and stations left on their disks so far, as somebody does who carried
 // the machines away: records, logs of the group, photos, the messages of instruments, backups, and what the programs said.
-func nothingReadable(ctx context.Context, t *tale) (string, error) {
-	plan := &t.county.Plan
-	if _, err := outsider.Tell[outsider.Told](ctx, string(plan.Nodes[0].Ops), "/backup?whole=1", struct{}{}); err != nil {
-		return "", fmt.Errorf("a backup: %w", err)
-	}
-	texts := t.planted()
-	if known, err := readable(ctx, filepath.Join(t.county.Dir, "hospital.memory"), texts); err != nil || len(known.found) == 0 {
-		return "", fmt.Errorf("this looks for the wrong texts: the hospital's own file has none of them: %w", err)
+func (t *tale) nothingReadable() string {
+	plan, texts := &t.County.Plan, t.planted()
+	t.Tell(plan.Nodes[0].Ops, "/backup?whole=1", struct{}{})
+	if known := scripted.Must(readable(t.Ctx, filepath.Join(t.County.Dir, "hospital.memory"), texts)); len(known.found) == 0 {
+		scripted.Failf("this looks for the wrong texts: the hospital's own file has none of them")
 	}
 	folders := []string{"backups", "logs"}
 	for _, n := range plan.Nodes {
@@ -35,15 +33,15 @@ func nothingReadable(ctx context.Context, t *tale) (string, error) {
 		folders = append(folders, string(s.Site))
 	}
 	files, size := 0, 0
-	var found []error
 	for _, folder := range folders {
-		seen, err := readable(ctx, filepath.Join(t.county.Dir, folder), texts)
-		if err == nil && seen.files == 0 {
-			err = fmt.Errorf("there is nothing in %s", folder)
+		seen := scripted.Must(readable(t.Ctx, filepath.Join(t.County.Dir, folder), texts))
+		if seen.files == 0 {
+			scripted.Failf("there is nothing in %s", folder)
 		}
-		files, size, found = files+seen.files, size+seen.size, append(append(found, seen.found...), err)
+		scripted.Check(errors.Join(seen.found...))
+		files, size = files+seen.files, size+seen.size
 	}
-	return fmt.Sprintf("%d texts looked for in %d files of %d MB", len(texts), files, size>>20), errors.Join(found...)
+	return fmt.Sprintf("%d texts looked for in %d files of %d MB", len(texts), files, size>>20)
 }
 
 // seen is what somebody saw who looked for texts.
@@ -77,10 +75,13 @@ func readable(ctx context.Context, where string, texts map[string][]byte) (s see
 
 // planted are the texts of the story that are somebody's, each as our programs and as the hospital write it.
 func (t *tale) planted() map[string][]byte {
-	report := stand.BloodCount(t.cards[villager], "L", hospital.UTF8)
-	texts := map[string]string{"a phone number": phone, "the code of a blood pressure": "8480-6", "the photo": string(t.photoBytes[len(t.photoBytes)/2:][:32]),
-		"the comment of a report": report.Comment, "an item of a report": report.Items[0].Name}
-	for i, c := range t.cards[:farTwo+1] {
+	report := stand.BloodCount(t.villager.Card, "L", hospital.UTF8)
+	texts := map[string]string{
+		"a phone number": t.villager.PhoneNumber, "the code of a blood pressure": "8480-6",
+		"the photo":               string(t.photoBytes[len(t.photoBytes)/2:][:32]),
+		"the comment of a report": report.Comment, "an item of a report": report.Items[0].Name,
+	}
+	for i, c := range county.Cards()[:5] {
 		who := fmt.Sprintf("of card %d the ", i+1)
 		texts[who+"name"], texts[who+"number"], texts[who+"address"] = c.Name, c.Number, c.Address
 	}

@@ -1,53 +1,35 @@
 package story
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
-	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/cmd/sandbox/peer/line"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
 // newcomer is a resident without a document, whose ID the station mints.
-type newcomer struct{ name, birth, id string }
+type newcomer struct{ name, id string }
 
 // restoreStation puts an older copy of A's disk back. Before that, A registers a resident whom the county keeps; after
 // it, offline, another. Both are A's first registration since the copy was taken.
-func restoreStation(ctx context.Context, t *tale) (string, error) {
-	dir := filepath.Join(t.county.Dir, string(t.a.Site))
+func (t *tale) restoreStation() string {
+	dir := filepath.Join(t.County.Dir, string(t.A.Site))
 	image := dir + ".image"
-	if err := t.whileStopped(ctx, func() error { return os.CopyFS(image, os.DirFS(dir)) }); err != nil {
-		return "", err
-	}
-	t.lost = newcomer{name: "邝示例", birth: "1951-02-03"}
-	if err := t.register(ctx, &t.lost); err != nil {
-		return "", err
-	}
-	if err := t.caughtUp(ctx); err != nil {
-		return "", err
-	}
-	if _, err := cut(ctx, t); err != nil {
-		return "", err
-	}
-	if err := t.whileStopped(ctx, func() error { return putBack(image, dir) }); err != nil {
-		return "", err
-	}
-	t.offline = newcomer{name: "岑示例", birth: "1964-05-06"}
-	if err := t.register(ctx, &t.offline); err != nil {
-		return "", err
-	}
+	t.whileStopped(func() error { return os.CopyFS(image, os.DirFS(dir)) })
+	t.lost = t.register("邝示例", "1951-02-03")
+	t.A.CaughtUp()
+	t.A.Cut()
+	t.whileStopped(func() error { return putBack(image, dir) })
+	t.offline = t.register("岑示例", "1964-05-06")
 	if t.lost.id == t.offline.id {
-		return "", fmt.Errorf("both residents are %s", t.lost.id)
+		scripted.Failf("both residents are %s", t.lost.id)
 	}
-	if missing, _ := t.chartShows(ctx, t.lost, t.offline); missing == "" {
-		return "", fmt.Errorf("the copy is not older: it knows %s", t.lost.name)
-	}
-	return fmt.Sprintf("%s is %s at the county; %s is %s at A", t.lost.name, t.lost.id, t.offline.name, t.offline.id), nil
+	chart := t.desk.Open("/identity/person/" + t.lost.id)
+	chart.Lacks(t.lost.name) // or the copy is not older
+	chart.Lacks(t.offline.name)
+	return fmt.Sprintf("%s is %s at the county; %s is %s at A", t.lost.name, t.lost.id, t.offline.name, t.offline.id)
 }
 
 // putBack replaces a directory by its copy, with the permissions that a station insists on.
@@ -69,117 +51,37 @@ func putBack(image, dir string) error {
 	})
 }
 
-// rejoin gives the restored station its line back.
-func rejoin(ctx context.Context, t *tale) (string, error) {
-	if err := t.setLine(ctx, t.a, line.Settings{}); err != nil {
-		return "", err
-	}
-	if err := t.caughtUp(ctx); err != nil {
-		return "", err
-	}
-	for _, pair := range [][2]newcomer{{t.lost, t.offline}, {t.offline, t.lost}} {
-		if err := until(ctx, soon, func() (string, error) { return t.chartShows(ctx, pair[0], pair[1]) }); err != nil {
-			return "", err
-		}
-	}
-	err := until(ctx, soon, func() (string, error) {
-		s, err := ask[stationSays](ctx, t.a.Ops)
-		if err == nil && s.Alarm != "" {
-			return "custody is still frozen: " + s.Alarm, nil
-		}
-		return "", err
-	})
-	if err != nil {
-		return "", err
-	}
-	if err := t.checkFork(ctx); err != nil {
-		return "", err
-	}
-	return "A has both residents, each under their own ID; the security officer was told and closed the task", nil
-}
-
-// checkFork has the security officer find the task about A, and close it.
-func (t *tale) checkFork(ctx context.Context) error {
-	officer, err := outsider.NewBrowser(string(t.portal))
-	if err != nil {
-		return err
-	}
-	defer officer.Close()
-	if err := t.enter(ctx, officer, "security"); err != nil {
-		return err
-	}
-	var task outsider.Link
-	err = until(ctx, time.Second, func() (string, error) {
-		home, err := t.at(ctx, officer, "/")
-		if err != nil {
-			return "", err
-		}
-		if task, err = home.Link("/conflict/fork-"); err != nil {
-			return "the security officer has no task: " + home.Short(), nil
-		}
-		return "", nil
-	})
-	if err != nil {
-		return err
-	}
-	home, err := officer.Press(ctx, task.Href, "/do/conflict.decide", map[string]string{"reason": "运维人员还原过这台机器"})
-	if err != nil {
-		return err
-	}
-	if len(home.LinksTo(task.Href)) > 0 {
-		return fmt.Errorf("the task is still open: %s", home.Short())
-	}
-	return home.OK()
+// rejoin gives the restored station its line back. The security officer finds a task about it, and closes that.
+func (t *tale) rejoin() string {
+	t.A.Restore()
+	t.awaitOwnCharts()
+	t.Eventually(func() { scripted.Expect("the alarm that freezes custody", t.A.Status().Alarm, "") })
+	officer := t.SignIn(t.node.Portal, "security")
+	var task string
+	t.Poll(time.Second, func() { task = officer.Open("/").Accepted().Link("/conflict/fork-") })
+	home := officer.Press(task, "conflict.decide", fields{"reason": "运维人员还原过这台机器"})
+	scripted.Expect("links to the closed task", len(home.LinksTo(task)), 0)
+	return "A has both residents, each under their own ID; the security officer was told and closed the task"
 }
 
 // whileStopped stops A, does something to its disk, starts it and signs its doctor in.
-func (t *tale) whileStopped(ctx context.Context, do func() error) error {
-	p := t.county.Process(t.a.Site)
-	if err := p.Stop(20 * time.Second); err != nil {
-		return err
-	}
-	if err := do(); err != nil {
-		return err
-	}
-	if err := p.Start(); err != nil {
-		return err
-	}
-	if err := t.county.Ready(ctx, func([]county.Name) {}); err != nil {
-		return err
-	}
-	t.atDesk.Close()
-	desk, err := outsider.NewBrowser(string(t.a.Desk))
-	if err != nil {
-		return err
-	}
-	t.atDesk = desk
-	return t.county.SignIn(ctx, desk, t.a.Desk, "doctor1")
+func (t *tale) whileStopped(do func() error) {
+	process := t.County.Process(t.A.Site)
+	scripted.Check(process.Stop(20 * time.Second))
+	scripted.Check(do())
+	scripted.Check(process.Start())
+	t.Ready()
+	t.desk = openDesk(t.A)
 }
 
-func (t *tale) register(ctx context.Context, who *newcomer) error {
-	values := map[string]string{"name": who.name, "sex": "2", "birth": who.birth}
-	p, err := t.atDesk.Press(ctx, "/identity/register", "/do/identity.register", values)
-	if err != nil {
-		return err
-	}
-	id, ok := strings.CutPrefix(p.URL.Path, "/identity/person/")
-	if !ok {
-		return fmt.Errorf("%s is not registered: %s: %s", who.name, p.URL.Path, p.Short())
-	}
-	who.id = id
-	return nil
+func (t *tale) register(name, birth string) newcomer {
+	p := t.desk.Press("/identity/register", "identity.register", fields{"name": name, "sex": "2", "birth": birth})
+	return newcomer{name, p.IDUnder("/identity/person/")}
 }
 
-// chartShows says what is missing for a resident's page at A to be theirs alone.
-func (t *tale) chartShows(ctx context.Context, who, other newcomer) (missing string, err error) {
-	p, err := t.atDesk.Open(ctx, "/identity/person/"+who.id)
-	switch {
-	case err != nil:
-		return "", err
-	case p.Says(other.name):
-		return "", fmt.Errorf("the page of %s shows %s", who.name, other.name)
-	case !p.Says(who.name):
-		return fmt.Sprintf("A does not show %s: %s", who.name, p.Short()), nil
+// awaitOwnCharts waits until each newcomer's page at A is theirs alone.
+func (t *tale) awaitOwnCharts() {
+	for who, other := range map[newcomer]newcomer{t.lost: t.offline, t.offline: t.lost} {
+		t.desk.Sees("/identity/person/"+who.id, who.name).Lacks(other.name)
 	}
-	return "", nil
 }

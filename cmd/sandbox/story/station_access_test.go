@@ -1,75 +1,42 @@
 package story
 
 import (
-	"context"
-	"errors"
-	"strings"
 	"testing"
 	"time"
 
-	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/county/countytest"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
 // TestAVisitorAndALocumAtRealStations covers what the services' tests only model: the first copy of a scope, and a
 // credential that joins a station's scope later.
 func TestAVisitorAndALocumAtRealStations(t *testing.T) {
-	c := countytest.Launch(t, county.Options{})
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
-	t.Cleanup(cancel)
-	s, err := newTale(c)
-	noError(t, err)
-	t.Cleanup(s.close)
-	for _, step := range []func(context.Context, *tale) (string, error){schedules, signIn} {
-		_, err := step(ctx, s)
-		noError(t, err)
-	}
+	playInCounty(t, 3*time.Minute, func(s *tale) {
+		s.schedules()
+		s.villager.Register()
 
-	type fields = map[string]string
-	card, chart := s.cards[villager], "/identity/person/"+s.person(villager)
-	desk := secondDesk(ctx, t, s)
-	_, err = desk.Press(ctx, "/identity/register", "/do/identity.register", fields{"name": card.Name, "number": card.Number})
-	noError(t, err)
-	retry(ctx, t, func() error {
-		p, err := desk.Open(ctx, chart)
-		if err != nil {
-			return err
+		card, chart := s.villager.Card, "/identity/person/"+s.villager.ID
+		desk := openDesk(s.B)
+		desk.Press("/identity/register", "identity.register", fields{"name": card.Name, "number": card.Number})
+		desk.Await(chart, func(p scripted.Page) { // the banner of a visitor whose record has arrived
+			p.Expect("仅显示本站记录")
+			p.Lacks("既往史不详")
+		})
+
+		if scripted.Try(func() { s.SignIn(s.A.Desk, "doctor2") }) == nil {
+			t.Fatal("the next village's doctor signs in without a grant")
 		}
-		if !strings.Contains(p.Text, "仅显示本站记录") || strings.Contains(p.Text, "既往史不详") {
-			return errors.New("the banner does not show a visitor whose record has arrived")
+		supervisor := s.Staff("supervisor")
+		grant := fields{"site": "v01", "doctor": "v12", "until": time.Now().AddDate(0, 0, 3).Format(time.DateOnly)}
+		for range 2 { // the second time, the station has missed a revision of the credential
+			supervisor.Press("/identity/locums", "identity.grant-locum", grant)
+			supervisor.Sees("/identity/locums", "站点已收到")
+			locum := s.SignIn(s.A.Desk, "doctor2")
+			locum.Sees(chart, card.Name)
+			supervisor.Press("/identity/locums", "identity.end-locum", nil)
+			supervisor.Sees("/identity/locums", "没有代班安排")
+			if locum.Open(chart).Says(card.Name) {
+				t.Error("the session outlives the cover")
+			}
 		}
-		return nil
 	})
-
-	if err := s.county.SignIn(ctx, s.atDesk, s.a.Desk, "doctor2"); err == nil {
-		t.Fatal("the next village's doctor signs in without a grant")
-	}
-	noError(t, s.enter(ctx, s.scheduler, "supervisor"))
-	grant := fields{"site": "v01", "doctor": "v12", "until": time.Now().AddDate(0, 0, 3).Format(time.DateOnly)}
-	for range 2 { // the second time, the station has missed a revision of the credential
-		_, err = s.scheduler.Press(ctx, "/identity/locums", "/do/identity.grant-locum", grant)
-		noError(t, err)
-		awaitText(ctx, t, s.scheduler, "/identity/locums", "站点已收到")
-		noError(t, s.county.SignIn(ctx, s.atDesk, s.a.Desk, "doctor2"))
-		awaitText(ctx, t, s.atDesk, chart, card.Name)
-		_, err = s.scheduler.Press(ctx, "/identity/locums", "/do/identity.end-locum", nil)
-		noError(t, err)
-		awaitText(ctx, t, s.scheduler, "/identity/locums", "没有代班安排")
-		p, err := s.atDesk.Open(ctx, chart)
-		noError(t, err)
-		if strings.Contains(p.Text, card.Name) {
-			t.Error("the session outlives the cover")
-		}
-	}
-}
-
-// secondDesk signs the second station's doctor in there.
-func secondDesk(ctx context.Context, t *testing.T, s *tale) *outsider.Browser {
-	t.Helper()
-	desk, err := outsider.NewBrowser(string(s.b.Desk))
-	noError(t, err)
-	t.Cleanup(func() { desk.Close() })
-	noError(t, s.county.SignIn(ctx, desk, s.b.Desk, "doctor2"))
-	return desk
 }

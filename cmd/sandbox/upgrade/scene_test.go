@@ -15,7 +15,7 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
 	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/cmd/sandbox/story"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
 func TestMain(m *testing.M) { countytest.Main(m) }
@@ -26,7 +26,7 @@ const stepTime = 3 * time.Minute
 // scene is a county that the last release has founded, and whose programs can be replaced one by one.
 type scene struct {
 	*testing.T
-	story.Stage
+	villager          *scripted.Resident
 	ctx               context.Context
 	county            *county.County
 	released, current string // directories of programs
@@ -54,9 +54,8 @@ func newScene(t *testing.T, nodes string, supervised bool) *scene {
 	}
 	s.must(s.county.Start())
 	s.ready()
-	s.Stage, err = story.NewStage(s.county)
-	s.must(err)
-	t.Cleanup(s.Stage.Close)
+	s.villager = scripted.New(s.ctx, s.county).A.Resident(0, "13800138000")
+	t.Cleanup(s.villager.Close)
 	s.converge()
 	return s
 }
@@ -106,8 +105,9 @@ func (s *scene) converge() {
 	s.until(func() error {
 		ctx, cancel := context.WithTimeout(s.ctx, 20*time.Second)
 		defer cancel()
-		_, err := s.Converged(ctx)
-		return err
+		s.villager.Ctx = ctx
+		defer func() { s.villager.Ctx = s.ctx }()
+		return scripted.Try(func() { s.villager.Converge() })
 	})
 }
 

@@ -5,6 +5,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
 const (
@@ -17,8 +20,7 @@ func TestUpgradeFromLastReleaseWaitsForAnOfflineStation(t *testing.T) {
 	offline, online, portal := s.county.Plan.Stations[0], s.county.Plan.Stations[1], s.county.Plan.Nodes[0].Portal
 
 	t.Log("the last release is at work")
-	_, err := s.Register(s.ctx)
-	s.must(err)
+	s.must(scripted.Try(func() { s.villager.Register() }))
 	desk := s.signIn(offline.Desk, "doctor1")
 	s.createSigningKey(desk)
 	cardiac, other := s.register(desk, "赵测甲"), s.register(desk, "钱测乙")
@@ -28,10 +30,10 @@ func TestUpgradeFromLastReleaseWaitsForAnOfflineStation(t *testing.T) {
 	s.must(says(s.xyctl("upgrade", "finish", "--node", s.ops), "still runs an earlier release", "^exit 0"))
 
 	t.Log("one station goes offline, and the nodes are replaced")
-	s.must(s.Cut(s.ctx))
+	s.must(scripted.Try(s.villager.Cut))
 	visits := []visit{s.treat(desk, other, "过敏性鼻炎", "氯雷他定片", "10")}
-	kiosk, err := s.Kiosk(s.ctx)
-	s.must(err)
+	var kiosk *outsider.Browser
+	s.must(scripted.Try(func() { kiosk = s.villager.AtKiosk().Browser }))
 	s.press(kiosk, "/triage/describe", "triage.describe", fields{"text": "小孩抽筋，眼睛往上翻"})
 	leave, err := s.sees(kiosk, "/").Form("/leave") // a station does not change its program while somebody is at the kiosk
 	s.must(err)
@@ -61,7 +63,7 @@ func TestUpgradeFromLastReleaseWaitsForAnOfflineStation(t *testing.T) {
 	s.sees(s.signIn(online.Desk, "doctor2"), tasksPath, "^"+behindTask)
 
 	t.Log("the other returns with its old program")
-	s.must(s.Restore(s.ctx))
+	s.must(scripted.Try(s.villager.Restore))
 	s.converge()
 	atPortal, finance := s.signIn(portal, "doctor1"), s.signIn(portal, "finance")
 	for _, v := range visits {
@@ -107,7 +109,7 @@ func TestUpgradeFromLastReleaseLeavesNamedStationsBehind(t *testing.T) {
 	s.must(says(s.check(), "Stations that hold up the upgrade: none", "exit 0"))
 
 	t.Log("the other is offline, and is left behind")
-	s.must(s.Cut(s.ctx))
+	s.must(scripted.Try(s.villager.Cut))
 	s.replaceNodes()
 	s.must(says(s.xyctl("upgrade", "finish", "--node", s.ops, "--leave", "v01,v99"), `"v99", which is no station`, "^exit 0"))
 	s.must(says(s.xyctl("upgrade", "finish", "--node", s.ops, "--leave", "v01"), "The upgrade is finished", "exit 0"))
@@ -121,7 +123,7 @@ func TestUpgradeFromLastReleaseLeavesNamedStationsBehind(t *testing.T) {
 	s.awaitDoctor("en", "!! v01: Its program is older", "^[upgrade-")
 
 	t.Log("the station that was left syncs, and is upgraded later")
-	s.must(s.Restore(s.ctx))
+	s.must(scripted.Try(s.villager.Restore))
 	s.converge()
 	s.sees(s.signIn(offline.Desk, "doctor1"), tasksPath, behindTask)
 	s.replace(offline.Site, "station", s.current)

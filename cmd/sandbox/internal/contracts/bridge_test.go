@@ -76,8 +76,7 @@ func testBridge(t *testing.T, d *demo, tap *bridgeTap) {
 
 // payAndRefundVisit has the node settle a visit's fee with the insurer, collect the rest in e-CNY, and refund both.
 func payAndRefundVisit(t *testing.T, d *demo, tap *bridgeTap) {
-	kiosk, err := d.stage.Kiosk(bounded(t))
-	check(t, err)
+	kiosk := d.kiosk(t)
 	patient := form(t, kiosk, "/exam/measure/pressure", "exam.start").Get("person")
 	desk := d.signIn(t, d.Plan.Stations[0].Desk, "doctor1")
 	note := press(t, desk, "/record/new/"+patient, "record.write", fields{

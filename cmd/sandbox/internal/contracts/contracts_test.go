@@ -21,7 +21,7 @@ import (
 	"xiangyi/cmd/sandbox/county/countytest"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/sample"
-	"xiangyi/cmd/sandbox/story"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
 const (
@@ -72,10 +72,7 @@ func TestValidatorsRefuseInvalidContracts(t *testing.T) {
 }
 
 // demo is the county of "sandbox --sample-data --nodes 1".
-type demo struct {
-	*county.County
-	stage story.Stage
-}
+type demo struct{ *county.County }
 
 func openDemo(t *testing.T) *demo {
 	bin, err := programs.Tested(t.Context())
@@ -105,10 +102,14 @@ func (d *demo) configure(t *testing.T, process county.Name, edit func(object)) {
 
 func (d *demo) start(t *testing.T) {
 	check(t, d.Launch(bounded(t)))
-	var err error
-	d.stage, err = story.NewStage(d.County)
-	check(t, err)
-	t.Cleanup(d.stage.Close)
+}
+
+// kiosk has a resident sign in by card at the first station.
+func (d *demo) kiosk(t *testing.T) (b *outsider.Browser) {
+	s := scripted.New(bounded(t), d.County)
+	t.Cleanup(s.Close)
+	check(t, scripted.Try(func() { b = s.A.Resident(0, "").AtKiosk().Browser }))
+	return b
 }
 
 func (d *demo) signIn(t *testing.T, at county.Address, login string) *outsider.Browser {

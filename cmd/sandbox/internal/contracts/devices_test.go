@@ -91,13 +91,12 @@ func testDevices(t *testing.T, d *demo, tap *brokerTap) {
 	wait(client.SubscribeMultiple(map[string]byte{prefix + "cmd/#": 1, prefix + "ack/#": 1}, func(mqtt.Client, mqtt.Message) {}))
 	tap.await(t, prefix+"hb")
 
-	kiosk, err := d.stage.Kiosk(bounded(t))
-	check(t, err)
+	kiosk := d.kiosk(t)
 	press(t, kiosk, "/exam/measure/pressure", "exam.start", nil)
 	var measure struct{ ID string }
 	check(t, json.Unmarshal([]byte(tap.await(t, prefix+"cmd/").Payload), &measure))
 	wait(client.Publish(prefix+"reply/"+measure.ID, 1, false, `{"state":"accepted"}`))
-	_, err = outsider.Tell[outsider.Told](bounded(t), string(cuff.Admin), "/measure", stand.Measurement{Session: measure.ID})
+	_, err := outsider.Tell[outsider.Told](bounded(t), string(cuff.Admin), "/measure", stand.Measurement{Session: measure.ID})
 	check(t, err)
 	tap.await(t, prefix+"ack/")
 

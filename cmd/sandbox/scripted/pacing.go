@@ -1,4 +1,4 @@
-package episode
+package scripted
 
 import (
 	"net/http"

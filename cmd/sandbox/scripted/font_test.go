@@ -1,4 +1,4 @@
-package story
+package scripted
 
 import (
 	"bytes"
@@ -63,5 +63,24 @@ func TestOnlyWhatThePaperNeedsMayBeEmbedded(t *testing.T) {
 	}
 	if _, err := outlines([]byte("OTTO")); !errors.Is(err, errFont) {
 		t.Errorf("what is no font: %v", err)
+	}
+}
+
+func TestEveryFontMustBeEmbeddedAndReadable(t *testing.T) {
+	const head = "name                                 type              encoding         emb sub uni object ID\n" +
+		"------------------------------------ ----------------- ---------------- --- --- --- ---------\n"
+	good := "ABCDEF+SourceHanSans                 CID TrueType      Identity-H       yes yes yes      6  0\n"
+	for name, x := range map[string]struct {
+		out  string
+		fine bool
+	}{
+		"embedded":         {head + good, true},
+		"no font":          {head, false},
+		"not embedded":     {head + good + "SimSun    CID TrueType      Identity-H       no  no  yes      6  0\n", false},
+		"no text in there": {head + "SimSun    CID TrueType      Identity-H       yes yes no       7  0\n", false},
+	} {
+		if err := fontTable(x.out); (err == nil) != x.fine {
+			t.Errorf("%s: %v", name, err)
+		}
 	}
 }
