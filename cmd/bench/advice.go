@@ -31,12 +31,7 @@ func adviceSearch(r *run) error {
 		return err
 	}
 	do := func(who care.ID, name protocol.ActionName, in any) error {
-		raw, err := protocol.Encode(in)
-		if err == nil {
-			doctor := care.Actor{ID: who, Role: care.CountyDoctor, Method: care.ByPassword, Assurance: 2}
-			_, err = engine.Do(r.ctx, care.Request{Actor: doctor, Name: name, Input: raw})
-		}
-		return err
+		return act(r.ctx, engine, care.Actor{ID: who, Role: care.CountyDoctor, Method: care.ByPassword, Assurance: 2}, name, in)
 	}
 	for n := range 9 {
 		for _, a := range knowledge.Starters() {

@@ -14,6 +14,7 @@ import (
 
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/protocol"
 )
 
 // box is a station process whose county never runs: a station does not need one.
@@ -81,10 +82,8 @@ func (b *box) settle(ctx context.Context) error { return awaitIdle(ctx, 4, b.cpu
 func awaitIdle(ctx context.Context, periods int, cpu func() int) error {
 	calm := 0
 	for last := cpu(); calm < periods; {
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(500 * time.Millisecond):
+		if err := protocol.Pause(ctx, 500*time.Millisecond); err != nil {
+			return err
 		}
 		now := cpu()
 		if calm++; now-last > 5 { // of 50 ticks

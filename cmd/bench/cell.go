@@ -7,7 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"sync"
+	"slices"
 	"time"
 
 	"xiangyi/cmd/internal/cell"
@@ -93,16 +93,11 @@ func (v volley) records() int { return v.stations * v.frames * v.each }
 // cellCommit measures Changes of 1 KB with receipts. Their frames are made before
 // the clock runs.
 func cellCommit(r *run, program string) error {
-	g, err := r.openCell(program, 64)
+	g, stations, stop, err := r.connectedCell(program, 64)
 	if err != nil {
 		return err
 	}
-	defer g.Close()
-	stations, err := connect(r.ctx, g, 64)
-	defer hangUp(stations)
-	if err != nil {
-		return err
-	}
+	defer stop()
 	more := 1
 	if r.long {
 		more = 5
@@ -182,27 +177,17 @@ func (v volley) fire(ctx context.Context, stations []*cell.Station, frames [][]c
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()
 	times := make([][]time.Duration, len(frames))
-	failed := make([]error, len(frames))
-	began := time.Now()
-	var work sync.WaitGroup
-	for i := range frames {
-		work.Go(func() {
-			for n := range frames[i] {
-				left := time.Now()
-				if failed[i] = stations[i].Send(ctx, &frames[i][n]); failed[i] != nil {
-					return
-				}
-				times[i] = append(times[i], time.Since(left))
+	took, err := atOnce(len(frames), func(i int) error {
+		for n := range frames[i] {
+			left := time.Now()
+			if err := stations[i].Send(ctx, &frames[i][n]); err != nil {
+				return err
 			}
-		})
-	}
-	work.Wait()
-	took := time.Since(began)
-	var all []time.Duration
-	for _, t := range times {
-		all = append(all, t...)
-	}
-	return took, all, errors.Join(failed...)
+			times[i] = append(times[i], time.Since(left))
+		}
+		return nil
+	})
+	return took, slices.Concat(times...), err
 }
 
 // cloudProgram builds the county's program.
@@ -235,4 +220,22 @@ func (r *run) build(names ...string) error {
 		return err
 	}
 	return programs.Build(r.ctx, module, r.dir, names...)
+}
+
+// connectedCell is openCell with the stations connected. Unless it fails, the caller ends both with stop.
+func (r *run) connectedCell(program string, n int) (g *cell.Group, stations []*cell.Station, stop func(), err error) {
+	if g, err = r.openCell(program, n); err != nil {
+		return nil, nil, nil, err
+	}
+	ctx, cancel := context.WithTimeout(r.ctx, 10*time.Minute)
+	defer cancel()
+	stations, err = connect(ctx, g, n)
+	stop = func() {
+		hangUp(stations)
+		g.Close()
+	}
+	if err != nil {
+		stop()
+	}
+	return g, stations, stop, err
 }

@@ -10,7 +10,6 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
@@ -29,14 +28,8 @@ func patientChart(r *run) error {
 	if err != nil {
 		return fmt.Errorf("fill: %w", err)
 	}
-	if _, err := b.start(r.ctx); err != nil {
-		return err
-	}
-	c, err := b.signIn(r.ctx)
+	c, err := b.openDesk(r.ctx)
 	if err != nil {
-		return err
-	}
-	if err := b.settle(r.ctx); err != nil {
 		return err
 	}
 	var took []time.Duration
@@ -64,21 +57,16 @@ func (b *box) fillHistory(r *run) (care.ID, error) {
 		return "", err
 	}
 	defer db.Close()
-	engine, err := care.NewEngine(db, care.Everywhere, nil, roster.Services())
+	engine, err := seededEngine(r.ctx, db)
 	if err != nil {
-		return "", err
-	}
-	if err := seedDemo(r.ctx, engine); err != nil {
 		return "", err
 	}
 	who, err := demo.Villager(r.ctx, engine, 0)
 	if err != nil {
 		return "", err
 	}
-	order := protocol.Order{Actor: care.Machine("bench"), Action: "bench.history", Lane: protocol.Clinical}
 	return who.ID, spread(3653, func(daysAgo int) error {
-		_, err := db.Do(r.ctx, order, func(tx protocol.Tx) error { return writeHistoryDay(tx, who.ID, daysAgo) })
-		return err
+		return writeHistory(r.ctx, db, func(tx protocol.Tx) error { return writeHistoryDay(tx, who.ID, daysAgo) })
 	})
 }
 

@@ -29,13 +29,7 @@ func (r *run) inSandbox(limit time.Duration, measure func(context.Context, *sand
 	defer func() { err = errors.Join(err, c.Close()) }()
 	ctx, cancel := context.WithTimeout(r.ctx, startLimit)
 	defer cancel()
-	if err := c.Start(); err != nil {
-		return err
-	}
-	if err := c.Ready(ctx, func([]sandbox.Name) {}); err != nil {
-		return err
-	}
-	if err := c.Seeded(ctx); err != nil {
+	if err := c.Launch(ctx); err != nil {
 		return err
 	}
 	ctx, stop := context.WithTimeout(r.ctx, limit)

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"crypto/rand"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -16,7 +15,6 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
@@ -105,24 +103,13 @@ func (b *box) fillSales(ctx context.Context, days, perDay int) error {
 	var daysAgo atomic.Int64
 	daysAgo.Store(int64(days))
 	now := func() time.Time { return time.Now().AddDate(0, 0, -int(daysAgo.Load())) }
-	db, err := store.Open(store.Options{Now: now, CoreOptions: store.CoreOptions{
-		Dir:   filepath.Join(b.Dir, "store"),
-		Site:  "v01",
-		Keys:  seal.Derived(b.Secrets),
-		Rand:  rand.Reader,
-		Kinds: care.Kinds(roster.Services()),
-		Small: true,
-		Log:   quiet,
-	}})
+	db, err := openStore(filepath.Join(b.Dir, "store"), site, seal.Derived(b.Secrets), now)
 	if err != nil {
 		return err
 	}
 	defer db.Close()
-	engine, err := care.NewEngine(db, care.Everywhere, nil, roster.Services())
+	engine, err := seededEngine(ctx, db)
 	if err != nil {
-		return err
-	}
-	if err := seedDemo(ctx, engine); err != nil {
 		return err
 	}
 	c := salesCounter{db: db, engine: engine}
@@ -160,20 +147,9 @@ type salesCounter struct {
 	sales    int
 }
 
-func (c *salesCounter) do(ctx context.Context, name protocol.ActionName, in any) error {
-	input, err := protocol.Encode(in)
-	if err != nil {
-		return err
-	}
-	if _, err := c.engine.Do(ctx, care.Request{Actor: cashier, Name: name, Input: input}); err != nil {
-		return fmt.Errorf("%s: %w", name, err)
-	}
-	return nil
-}
-
 func (c *salesCounter) receive(ctx context.Context, lot prescription.Lot) error {
 	for _, id := range counterMedicines {
-		if err := c.do(ctx, "prescription.stock-in", prescription.StockIn{Place: "v01", Medicine: id, Lot: lot}); err != nil {
+		if err := act(ctx, c.engine, cashier, "prescription.stock-in", prescription.StockIn{Place: "v01", Medicine: id, Lot: lot}); err != nil {
 			return err
 		}
 	}
@@ -192,17 +168,16 @@ func (c *salesCounter) closeTill(ctx context.Context) error {
 	if till.Entries == 0 {
 		return nil
 	}
-	return c.do(ctx, "payment.close-till", payment.Count{Entries: till.Entries, Counted: (till.In - till.Out).Yuan()})
+	return act(ctx, c.engine, cashier, "payment.close-till", payment.Count{Entries: till.Entries, Counted: (till.In - till.Out).Yuan()})
 }
 
 func (c *salesCounter) sell(ctx context.Context) error {
 	c.sales++
 	id, person := care.ID(fmt.Sprintf("%016d", c.sales)), c.patients[c.sales%counterPatients]
-	order := protocol.Order{Actor: care.Machine("bench"), Action: "bench.history", Lane: protocol.Clinical}
-	if _, err := c.db.Do(ctx, order, func(tx protocol.Tx) error { return writeSentVisit(tx, id, person) }); err != nil {
+	if err := writeHistory(ctx, c.db, func(tx protocol.Tx) error { return writeSentVisit(tx, id, person) }); err != nil {
 		return err
 	}
-	return c.do(ctx, "prescription.checkout", map[string]any{"note": id, "paid": billing.SoldCash, "verified": "已人工核对"})
+	return act(ctx, c.engine, cashier, "prescription.checkout", map[string]any{"note": id, "paid": billing.SoldCash, "verified": "已人工核对"})
 }
 
 // writeSentVisit stores a prescription that the demo's policy lets an offline station dispense. It leaves out the

@@ -16,8 +16,6 @@ import (
 	"xiangyi/cmd/sandbox/peer/line"
 	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -66,8 +64,7 @@ func (r *run) meet(now func() time.Time, adjust ...func(*cluster.Config)) (*meet
 }
 
 func (m *meeting) openStation(site protocol.Site, keys seal.Keyring, now func() time.Time) (err error) {
-	m.station, err = store.Open(store.Options{CoreOptions: store.CoreOptions{Dir: filepath.Join(m.dir, "station"), Site: site, Keys: keys, Rand: rand.Reader,
-		Kinds: care.Kinds(roster.Services()), Small: true, Log: quiet}, Now: now})
+	m.station, err = openStore(filepath.Join(m.dir, "station"), site, keys, now)
 	m.uplink.Store, m.uplink.Keys, m.uplink.Site, m.uplink.Rand, m.uplink.Log = m.station, keys, site, rand.Reader, quiet
 	return err
 }

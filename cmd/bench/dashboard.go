@@ -36,10 +36,8 @@ func measureDashboard(r *run, name string, stations, perMonth int) error {
 		return err
 	}
 	defer db.Close()
-	order := protocol.Order{Actor: care.Machine("bench"), Action: "bench.history", Lane: protocol.Clinical}
 	if err := spread(stations*12, func(i int) error {
-		_, err := db.Do(r.ctx, order, func(tx protocol.Tx) error { return writeStationMonth(tx, i%stations, i/stations, perMonth) })
-		return err
+		return writeHistory(r.ctx, db, func(tx protocol.Tx) error { return writeStationMonth(tx, i%stations, i/stations, perMonth) })
 	}); err != nil {
 		return fmt.Errorf("fill: %w", err)
 	}

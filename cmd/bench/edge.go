@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
 
@@ -54,10 +55,8 @@ func idle(r *run, b *box) error {
 		return err
 	}
 	defer b.stop()
-	select {
-	case <-r.ctx.Done():
-		return r.ctx.Err()
-	case <-time.After(3 * time.Second):
+	if err := protocol.Pause(r.ctx, 3*time.Second); err != nil {
+		return err
 	}
 	all, _, err := residentMB(b.State().PID)
 	if err != nil {
@@ -145,23 +144,13 @@ func (b *box) crowd(c *outsider.Browser, residents []care.ID, round int) (float6
 		}
 		defer all[w].Close()
 	}
-	began := time.Now()
-	done := make(chan error, writers)
-	for w, one := range all {
-		go func() {
-			for i := range each {
-				if err := one.save(residents[w], fmt.Sprintf("many-%d-%d-%d", round, w, i)); err != nil {
-					done <- err
-					return
-				}
+	took, err := atOnce(writers, func(w int) error {
+		for i := range each {
+			if err := all[w].save(residents[w], fmt.Sprintf("many-%d-%d-%d", round, w, i)); err != nil {
+				return err
 			}
-			done <- nil
-		}()
-	}
-	for range writers {
-		if err := <-done; err != nil {
-			return 0, err
 		}
-	}
-	return writers * each / time.Since(began).Seconds(), nil
+		return nil
+	})
+	return writers * each / took.Seconds(), err
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"xiangyi/cmd/internal/cell"
@@ -12,16 +13,11 @@ import (
 // next receipt. The dead one comes back before the next kill.
 func cellFailover(r *run, program string) error {
 	const stations, kills = 8, 20
-	g, err := r.openCell(program, stations)
+	g, load, stop, err := r.connectedCell(program, stations)
 	if err != nil {
 		return err
 	}
-	defer g.Close()
-	load, err := connect(r.ctx, g, stations)
-	defer hangUp(load)
-	if err != nil {
-		return err
-	}
+	defer stop()
 	n := sized(r, 2, kills, 5*kills)
 	var times []time.Duration
 	for range n {
@@ -51,38 +47,22 @@ func oneKill(ctx context.Context, g *cell.Group, load []*cell.Station) (time.Dur
 	if err != nil {
 		return 0, err
 	}
-	type sent struct {
-		at  time.Time
-		err error
-	}
-	landed := make(chan sent, len(load))
 	leader.Kill()
-	began := time.Now()
-	for _, s := range load {
-		p, err := s.Pack(8)
+	began, landed := time.Now(), make([]time.Duration, len(load))
+	_, err = atOnce(len(load), func(i int) error {
+		p, err := load[i].Pack(8)
 		if err != nil {
-			return 0, err
+			return err
 		}
-		go func() {
-			err := s.Send(ctx, &p)
-			landed <- sent{time.Now(), err}
-		}()
-	}
-	var first time.Time
-	for range load {
-		l := <-landed
-		if l.err != nil && err == nil {
-			err = l.err
-		}
-		if first.IsZero() || l.at.Before(first) {
-			first = l.at
-		}
-	}
+		err = load[i].Send(ctx, &p)
+		landed[i] = time.Since(began)
+		return err
+	})
 	if err != nil {
 		return 0, err
 	}
 	if err := leader.Start(); err != nil {
 		return 0, err
 	}
-	return first.Sub(began), leader.Ready(ctx)
+	return slices.Min(landed), leader.Ready(ctx)
 }

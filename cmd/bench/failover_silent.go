@@ -2,10 +2,8 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"path/filepath"
-	"sync"
 	"syscall"
 	"time"
 
@@ -31,7 +29,7 @@ func cellSilent(r *run, program string) error {
 			return err
 		}
 		defer m.Close()
-		_, stop, err := m.runUplink(r.ctx)
+		_, stop, err := runUplink(r.ctx, m.uplink)
 		if err != nil {
 			return err
 		}
@@ -68,13 +66,12 @@ func oneFreeze(ctx context.Context, g *cell.Group, load []*meeting) ([]time.Dura
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	alarms := func() ([]time.Duration, error) {
-		took, errs := make([]time.Duration, len(load)), make([]error, len(load))
-		var work sync.WaitGroup
-		for i, m := range load {
-			work.Go(func() { took[i], errs[i] = m.alarm(ctx, reading(0)) })
-		}
-		work.Wait()
-		return took, errors.Join(errs...)
+		took := make([]time.Duration, len(load))
+		_, err := atOnce(len(load), func(i int) (err error) {
+			took[i], err = load[i].alarm(ctx, reading(0))
+			return err
+		})
+		return took, err
 	}
 	if _, err := alarms(); err != nil {
 		return nil, err
@@ -105,9 +102,9 @@ func (m *meeting) alarm(ctx context.Context, record func(protocol.ID, time.Time)
 	return time.Since(began), err
 }
 
-// runUplink runs the station's uplink until stop is called.
-func (m *meeting) runUplink(ctx context.Context) (u *uplink.Uplink, stop func(), err error) {
-	if u, err = uplink.Open(m.uplink); err != nil {
+// runUplink runs a station's uplink until stop is called.
+func runUplink(ctx context.Context, c uplink.Config) (u *uplink.Uplink, stop func(), err error) {
+	if u, err = uplink.Open(c); err != nil {
 		return nil, nil, err
 	}
 	ctx, cancel := context.WithCancel(ctx)

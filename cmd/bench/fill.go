@@ -3,11 +3,8 @@ package main
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"path/filepath"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"xiangyi/cmd/internal/demo"
@@ -30,8 +27,34 @@ func (b *box) records() (*store.DB, error) {
 }
 
 func recordsIn(dir string, secrets seal.Secrets) (*store.DB, error) {
-	return store.Open(store.Options{CoreOptions: store.CoreOptions{Dir: dir, Site: "v01",
-		Keys: seal.Derived(secrets), Rand: rand.Reader, Kinds: care.Kinds(roster.Services()), Small: true, Log: quiet}, Now: time.Now})
+	return openStore(dir, site, seal.Derived(secrets), time.Now)
+}
+
+// openStore opens a station's records on this disk.
+func openStore(dir string, site protocol.Site, keys seal.Keyring, now func() time.Time) (*store.DB, error) {
+	return store.Open(store.Options{Now: now, CoreOptions: store.CoreOptions{
+		Dir: dir, Site: site, Keys: keys, Rand: rand.Reader, Kinds: care.Kinds(roster.Services()), Small: true, Log: quiet,
+	}})
+}
+
+var villageDoctor = care.Actor{ID: "v11", Role: care.Doctor, Method: care.ByPassword, Assurance: 2, Terminal: "desk-1"}
+
+// act runs an action of the services.
+func act(ctx context.Context, engine *care.Engine, who care.Actor, name protocol.ActionName, in any) error {
+	input, err := protocol.Encode(in)
+	if err != nil {
+		return err
+	}
+	if _, err := engine.Do(ctx, care.Request{Actor: who, Name: name, Input: input}); err != nil {
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	return nil
+}
+
+// writeHistory stores clinical records directly, which is much faster than their actions.
+func writeHistory(ctx context.Context, db protocol.Store, write func(protocol.Tx) error) error {
+	_, err := db.Do(ctx, protocol.Order{Actor: care.Machine("bench"), Action: "bench.history", Lane: protocol.Clinical}, write)
+	return err
 }
 
 // fill puts records into a box that is not running, through the same door as
@@ -43,12 +66,8 @@ func (b *box) fill(ctx context.Context, n int) ([]care.ID, error) {
 		return nil, err
 	}
 	defer db.Close()
-	// The county's part of the seeding is done here, as if it had come down the line.
-	engine, err := care.NewEngine(db, care.Everywhere, nil, roster.Services())
+	engine, err := seededEngine(ctx, db)
 	if err != nil {
-		return nil, err
-	}
-	if err := seedDemo(ctx, engine); err != nil {
 		return nil, err
 	}
 	residents, err := registerAll(ctx, engine)
@@ -58,7 +77,12 @@ func (b *box) fill(ctx context.Context, n int) ([]care.ID, error) {
 	return residents, enterAll(ctx, engine, residents, n-2*people)
 }
 
-func seedDemo(ctx context.Context, engine *care.Engine) error {
+// seededEngine writes the demonstration's places and staff at a station, as if they had come from the county.
+func seededEngine(ctx context.Context, db *store.DB) (*care.Engine, error) {
+	engine, err := care.NewEngine(db, care.Everywhere, nil, roster.Services())
+	if err != nil {
+		return nil, err
+	}
 	for _, q := range demo.Requests([]protocol.Site{"v01"}, map[string]string{"doctor1": password}) {
 		if q.Name == "prescription.stock-in" {
 			continue // a station refuses the stock of other sites
@@ -67,10 +91,10 @@ func seedDemo(ctx context.Context, engine *care.Engine) error {
 			continue // its batches were made after the first day of a long history
 		}
 		if _, err := engine.Do(ctx, q); err != nil {
-			return fmt.Errorf("seed: %w", err)
+			return nil, fmt.Errorf("seed: %w", err)
 		}
 	}
-	return nil
+	return engine, nil
 }
 
 func registerAll(ctx context.Context, engine *care.Engine) ([]care.ID, error) {
@@ -83,41 +107,8 @@ func registerAll(ctx context.Context, engine *care.Engine) ([]care.ID, error) {
 }
 
 func enterAll(ctx context.Context, engine *care.Engine, residents []care.ID, n int) error {
-	doctor := care.Actor{ID: "v11", Role: care.Doctor, Method: care.ByPassword, Assurance: 2, Terminal: "desk-1"}
 	return spread(n, func(i int) error {
-		input, err := protocol.Encode(exam.Entry{Person: residents[i%len(residents)], Technique: "counted",
+		return act(ctx, engine, villageDoctor, "exam.enter", exam.Entry{Person: residents[i%len(residents)], Technique: "counted",
 			Systolic: protocol.Decimal(fmt.Sprint(105 + i%40)), Diastolic: protocol.Decimal(fmt.Sprint(65 + i%20)), Pulse: protocol.Decimal(fmt.Sprint(60 + i%30))})
-		if err != nil {
-			return err
-		}
-		_, err = engine.Do(ctx, care.Request{Actor: doctor, Name: "exam.enter", Input: input})
-		return err
 	})
-}
-
-// spread runs do for 0 … n-1 on 128 workers, whose commits share fsyncs.
-func spread(n int, do func(i int) error) error {
-	var next atomic.Int64
-	var work sync.WaitGroup
-	var mu sync.Mutex
-	var all []error
-	for range 128 {
-		work.Go(func() {
-			for {
-				i := int(next.Add(1)) - 1
-				if i >= n {
-					return
-				}
-				if err := do(i); err != nil {
-					mu.Lock()
-					all = append(all, err)
-					mu.Unlock()
-					next.Store(int64(n))
-					return
-				}
-			}
-		})
-	}
-	work.Wait()
-	return errors.Join(all...)
 }

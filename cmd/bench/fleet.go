@@ -9,8 +9,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"xiangyi/cloud/cluster"
@@ -128,24 +126,17 @@ func (r *run) enrolWith(g *cell.Group, code string) (*cell.Station, *tls.Config,
 	return g.Enrolled(welcome.Site, secrets), own, err
 }
 
-// seededNode is a stopped node with an operator. It learns of the sites afterwards: the demonstration would give each of
-// them a quarter of all slots.
-func (r *run) seededNode(program string, sites []protocol.Site) (*cell.Group, error) {
+// withRegisteredSites runs a measurement on one node whose operator has registered the sites. The node learns of them
+// after seeding: the demonstration would give each of them a quarter of all slots.
+func (r *run) withRegisteredSites(program string, sites []protocol.Site, measure func(*cell.Group, *countyOffice) error) error {
 	g, err := r.openCellWith(program, cell.Options{Nodes: 1, Demo: map[string]string{"operator": pass}})
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if err := errors.Join(awaitSeeds(r.ctx, g), g.Close()); err != nil {
-		return nil, err
+		return err
 	}
-	return cell.Open(cell.Options{Dir: filepath.Dir(g.Nodes[0].Dir), Program: program, Nodes: 1, Sites: sites})
-}
-
-// largeFleet gives one node ten counties' stations. They have no staff, whom the page does not read.
-func largeFleet(r *run, program string) error {
-	sites := cell.Sites(sized(r, 20, 2000, 2000))
-	g, err := r.seededNode(program, sites)
-	if err != nil {
+	if g, err = cell.Open(cell.Options{Dir: filepath.Dir(g.Nodes[0].Dir), Program: program, Nodes: 1, Sites: sites}); err != nil {
 		return err
 	}
 	defer g.Close()
@@ -160,14 +151,22 @@ func largeFleet(r *run, program string) error {
 	if err := office.register(sites); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(r.ctx, 10*time.Minute)
-	defer cancel()
-	stations, err := connect(ctx, g, len(sites))
-	defer hangUp(stations)
-	if err != nil {
-		return err
-	}
-	return r.fleetPage(ctx, g.Nodes[0], office, stations, "p95_ms_2000")
+	return measure(g, office)
+}
+
+// largeFleet gives one node ten counties' stations. They have no staff, whom the page does not read.
+func largeFleet(r *run, program string) error {
+	sites := cell.Sites(sized(r, 20, 2000, 2000))
+	return r.withRegisteredSites(program, sites, func(g *cell.Group, office *countyOffice) error {
+		ctx, cancel := context.WithTimeout(r.ctx, 10*time.Minute)
+		defer cancel()
+		stations, err := connect(ctx, g, len(sites))
+		defer hangUp(stations)
+		if err != nil {
+			return err
+		}
+		return r.fleetPage(ctx, g.Nodes[0], office, stations, "p95_ms_2000")
+	})
 }
 
 // fleetPage has every station report a low disk, waits until the node has heard them all, and opens the page.
@@ -210,20 +209,4 @@ func (r *run) fleetPage(ctx context.Context, n *cell.Node, office *countyOffice,
 	r.emit(Figure{Bench: "fleet.page", Metric: metric, Value: percentile(times, 0.95), Unit: "ms"})
 	r.emit(Figure{Bench: "fleet.page", Metric: "cpu_ms" + suffix, Value: float64(cpuOf(n.PID())-worked) * 10 / float64(len(times)), Unit: "ms"})
 	return nil
-}
-
-// inParallel runs n jobs, so many at a time.
-func inParallel(n, workers int, job func(i int) error) error {
-	var next atomic.Int64
-	var work sync.WaitGroup
-	failed := make([]error, workers)
-	for w := range workers {
-		work.Go(func() {
-			for i := int(next.Add(1)) - 1; i < n && failed[w] == nil; i = int(next.Add(1)) - 1 {
-				failed[w] = job(i)
-			}
-		})
-	}
-	work.Wait()
-	return errors.Join(failed...)
 }

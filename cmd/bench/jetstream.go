@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/nats-io/nats-server/v2/server"
@@ -159,18 +158,14 @@ func (j *jetCluster) round(v volley, _ [][]cell.Packed) (round, error) {
 
 // fire is volley.fire, with a window of asynchronous publishes for each frame.
 func (j *jetCluster) fire(v volley) (time.Duration, error) {
-	failed := make([]error, v.stations)
-	began := time.Now()
-	var work sync.WaitGroup
-	for i, client := range j.clients[:v.stations] {
-		work.Go(func() {
-			for n := 0; n < v.frames && failed[i] == nil; n++ {
-				failed[i] = j.publish(client, v.each)
+	return atOnce(v.stations, func(i int) error {
+		for range v.frames {
+			if err := j.publish(j.clients[i], v.each); err != nil {
+				return err
 			}
-		})
-	}
-	work.Wait()
-	return time.Since(began), errors.Join(failed...)
+		}
+		return nil
+	})
 }
 
 func (j *jetCluster) publish(client jetstream.JetStream, n int) (err error) {

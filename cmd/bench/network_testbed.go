@@ -80,7 +80,7 @@ func (r *run) onTestbed(measure func(*testbed) error) (err error) {
 	defer t.meeting.Close()
 	t.meeting.uplink.Servers, t.meeting.uplink.TLS.ServerName = []string{fmt.Sprint(countyIP, ":", stationPort)}, "n1"
 	var stop func()
-	if t.uplink, stop, err = t.runUplink(r.ctx); err != nil {
+	if t.uplink, stop, err = runUplink(r.ctx, t.meeting.uplink); err != nil {
 		return err
 	}
 	defer stop()

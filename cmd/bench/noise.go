@@ -18,16 +18,11 @@ import (
 // time, and every ten seconds the processors and the disk are busy with something else for two.
 func cellFalse(r *run, program string) error {
 	lasts := sized(r, 10*time.Second, 30*time.Second, 10*time.Minute)
-	g, err := r.openCell(program, 8)
+	g, load, stop, err := r.connectedCell(program, 8)
 	if err != nil {
 		return err
 	}
-	defer g.Close()
-	load, err := connect(r.ctx, g, 8)
-	defer hangUp(load)
-	if err != nil {
-		return err
-	}
+	defer stop()
 	before, err := termOf(r.ctx, g)
 	if err != nil {
 		return err

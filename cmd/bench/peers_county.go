@@ -33,16 +33,11 @@ func compareCounty(r *run, withJetStream, withPostgres bool) error {
 	if err != nil {
 		return err
 	}
-	g, err := r.openCell(program, clients)
+	g, stations, stop, err := r.connectedCell(program, clients)
 	if err != nil {
 		return err
 	}
-	defer g.Close()
-	stations, err := connect(r.ctx, g, clients)
-	defer hangUp(stations)
-	if err != nil {
-		return err
-	}
+	defer stop()
 	var peers []commitPeer
 	j := &jetCluster{r: r}
 	defer j.close()

@@ -7,14 +7,13 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"sync"
 	"time"
 
-	_ "github.com/lib/pq" // the driver "postgres"
+	_ "github.com/lib/pq"
 
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/sandbox/county/loopback"
-	"xiangyi/protocol"
+	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/seal"
 )
 
@@ -127,15 +126,7 @@ func (p *postgresCluster) close() {
 func (p *postgresCluster) await(check func() error) error {
 	ctx, cancel := context.WithTimeout(p.ctx, time.Minute)
 	defer cancel()
-	for {
-		err := check()
-		if err == nil {
-			return nil
-		}
-		if protocol.Pause(ctx, 50*time.Millisecond) != nil {
-			return err
-		}
-	}
+	return outsider.Poll(ctx, 50*time.Millisecond, check)
 }
 
 // synchronous fails unless a commit waits for the primary's disk and for one of two standbys.
@@ -223,18 +214,12 @@ func (p *postgresCluster) round(v volley, frames [][]cell.Packed) (round, error)
 
 // fire has each client execute its statement with one list of arguments after the other.
 func (p *postgresCluster) fire(statements []*sql.Stmt, arguments [][][]any) (time.Duration, error) {
-	failed := make([]error, len(statements))
-	began := time.Now()
-	var work sync.WaitGroup
-	for i, statement := range statements {
-		work.Go(func() {
-			for _, args := range arguments[i] {
-				if _, failed[i] = statement.ExecContext(p.ctx, args...); failed[i] != nil {
-					return
-				}
+	return atOnce(len(statements), func(i int) error {
+		for _, args := range arguments[i] {
+			if _, err := statements[i].ExecContext(p.ctx, args...); err != nil {
+				return err
 			}
-		})
-	}
-	work.Wait()
-	return time.Since(began), errors.Join(failed...)
+		}
+		return nil
+	})
 }

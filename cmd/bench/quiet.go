@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	mathrand "math/rand/v2"
@@ -10,11 +9,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/peer/line"
-	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/replication/store"
 )
 
 // sampled pulls while the line's bytes are counted 50 times a second, and gives
@@ -50,36 +45,6 @@ func sampled(m *meeting, pull func() error) (alone, all int64, err error) {
 	}
 	asked, answered := counts[settle]-begin, end-counts[len(counts)-settle]
 	return asked + answered, end - begin, err
-}
-
-// silent counts what a station with nothing to say costs: two connections, pulls
-// that wait, and what keeps them alive.
-func silent(r *run) error {
-	m, err := r.meet(time.Now)
-	if err != nil {
-		return err
-	}
-	defer m.Close()
-	u, err := uplink.Open(m.uplink)
-	if err != nil {
-		return err
-	}
-	defer u.Close()
-	ctx, cancel := context.WithCancel(r.ctx)
-	ended := make(chan error, 1)
-	go func() { ended <- u.Run(ctx) }()
-	defer func() { cancel(); <-ended }()
-	if err := protocol.Pause(ctx, 10*time.Second); err != nil { // it dials, and learns where it stands
-		return err
-	}
-	span := sized(r, 5*time.Second, 100*time.Second, 10*time.Minute) // 100 s: four pulls, five pings of each connection
-	up, down := m.passed()
-	if err := protocol.Pause(ctx, span); err != nil {
-		return err
-	}
-	up2, down2 := m.passed()
-	r.emit(Figure{Bench: "sync.idle", Metric: "bytes_hour", Value: float64(up2-up+down2-down) * float64(time.Hour) / float64(span), Unit: "B/h"})
-	return nil
 }
 
 // bootstrap measures how long a new box takes to hold what its station follows:
@@ -148,25 +113,20 @@ func (m *meeting) newBox(ctx context.Context, l line.Settings, people int) (took
 	m.line.Set(l)
 	defer m.line.Set(line.Settings{})
 	const most = 9 * time.Minute
-	c := m.uplink
-	db, err := store.Open(store.Options{CoreOptions: store.CoreOptions{Dir: filepath.Join(m.dir, word(8)), Site: site, Keys: c.Keys, Rand: rand.Reader,
-		Kinds: care.Kinds(roster.Services()), Small: true, Log: quiet}, Now: time.Now})
+	db, err := openStore(filepath.Join(m.dir, word(8)), site, m.uplink.Keys, time.Now)
 	if err != nil {
 		return 0, 0, err
 	}
 	defer db.Close()
+	c := m.uplink
 	c.Store = db
 	_, before := m.passed()
 	began := time.Now()
-	u, err := uplink.Open(c)
+	u, stop, err := runUplink(ctx, c)
 	if err != nil {
 		return 0, 0, err
 	}
-	defer u.Close()
-	ctx, cancel := context.WithCancel(ctx)
-	ended := make(chan error, 1)
-	go func() { ended <- u.Run(ctx) }()
-	defer func() { cancel(); <-ended }()
+	defer stop()
 	for {
 		fresh := u.State().Fresh
 		if fresh.Level && fresh.Compared && fresh.Equal && len(db.Scopes()) > people {
@@ -182,32 +142,6 @@ func (m *meeting) newBox(ctx context.Context, l line.Settings, people int) (took
 	took = time.Since(began)
 	_, after := m.passed()
 	return took, after - before, nil
-}
-
-// documents measures how many of the 735-byte observations of the comparison with
-// other stores a thin line carries.
-func documents(r *run) error {
-	m, err := r.meet(time.Now)
-	if err != nil {
-		return err
-	}
-	defer m.Close()
-	span := sized(r, 3*time.Second, 20*time.Second, time.Minute)
-	n := sized(r, 6_000, 40_000, 110_000)
-	if _, err := m.backlog(r.ctx, protocol.Clinical, n, document); err != nil {
-		return err
-	}
-	for _, c := range []struct {
-		name  string
-		reset time.Duration
-	}{{"docs_256k", 0}, {"docs_256k_resets", 5 * time.Second}} {
-		_, docs, err := m.stream(r.ctx, line.Settings{Rate: 256_000, Delay: 150 * time.Millisecond}, c.reset, span)
-		if err != nil {
-			return err
-		}
-		r.emit(Figure{Bench: "sync.thin", Metric: c.name, Value: float64(docs) / span.Seconds(), Unit: "1/s"})
-	}
-	return nil
 }
 
 // document is a blood pressure as 735 bytes of JSON, most of it the same in each.

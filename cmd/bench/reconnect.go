@@ -2,8 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
-	"sync"
 	"time"
 
 	"xiangyi/cmd/internal/cell"
@@ -14,18 +12,13 @@ import (
 // meanwhile: one frame of 8 Changes.
 func cellReconnect(r *run, program string) error {
 	stations := sized(r, 50, 500, 3000)
-	g, err := r.openCell(program, stations)
+	g, all, stop, err := r.connectedCell(program, stations)
 	if err != nil {
 		return err
 	}
-	defer g.Close()
+	defer stop()
 	ctx, cancel := context.WithTimeout(r.ctx, 10*time.Minute)
 	defer cancel()
-	all, err := connect(ctx, g, stations)
-	defer hangUp(all)
-	if err != nil {
-		return err
-	}
 	frames := make([]cell.Packed, len(all)) // before the county goes: the longer it is away, the more slowly stations look for it
 	for i, s := range all {
 		if frames[i], err = s.Pack(8); err != nil {
@@ -40,15 +33,8 @@ func cellReconnect(r *run, program string) error {
 			return err
 		}
 	}
-	began := time.Now()
-	failed := make([]error, len(all))
-	var work sync.WaitGroup
-	for i, s := range all {
-		work.Go(func() { failed[i] = s.Send(ctx, &frames[i]) })
-	}
-	work.Wait()
-	took := time.Since(began)
-	if err := errors.Join(failed...); err != nil {
+	took, err := atOnce(len(all), func(i int) error { return all[i].Send(ctx, &frames[i]) })
+	if err != nil {
 		return err
 	}
 	r.emit(Figure{Bench: "cell.reconnect", Metric: "seconds", Value: took.Seconds(), Unit: "s"})

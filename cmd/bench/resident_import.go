@@ -37,7 +37,7 @@ func residentImport(r *run) error {
 	sites := cell.Sites(sized(r, 6, 200, 200))
 	tenth, whole := &importRun{run: r, rows: rows / 10, sites: sites}, &importRun{run: r, rows: rows, sites: sites, killed: true}
 	for _, i := range []*importRun{tenth, whole} {
-		if err := i.measure(program); err != nil {
+		if err := r.withRegisteredSites(program, sites, i.measure); err != nil {
 			return fmt.Errorf("import %d rows: %w", i.rows, err)
 		}
 	}
@@ -84,23 +84,7 @@ func (i *importRun) sheet() []byte {
 	return b.Bytes()
 }
 
-func (i *importRun) measure(program string) error {
-	g, err := i.seededNode(program, i.sites)
-	if err != nil {
-		return err
-	}
-	defer g.Close()
-	if err := g.Start(i.ctx); err != nil {
-		return err
-	}
-	office := &countyOffice{ctx: i.ctx, portal: g.Nodes[0].Portal, staff: map[string]*outsider.Browser{}}
-	defer office.close()
-	if err := office.signIn("operator"); err != nil {
-		return err
-	}
-	if err := office.register(i.sites); err != nil {
-		return err
-	}
+func (i *importRun) measure(g *cell.Group, office *countyOffice) error {
 	i.node, i.operator = g.Nodes[0], office.staff["operator"]
 	if err := i.importAll(); err != nil {
 		return err

@@ -19,20 +19,13 @@ import (
 // can serve: from a whole backup, and from the log's entries behind an empty one.
 func cellRestore(r *run, program string) error {
 	backups := filepath.Join(r.dir, "backups")
-	dir, err := os.MkdirTemp(r.dir, "cell")
-	if err != nil {
-		return err
-	}
-	g, err := cell.Open(cell.Options{Dir: dir, Program: program, Sites: cell.Sites(16), Backups: backups})
+	g, err := r.openCellWith(program, cell.Options{Sites: cell.Sites(16), Backups: backups})
 	if err != nil {
 		return err
 	}
 	defer g.Close()
 	ctx, cancel := context.WithTimeout(r.ctx, 10*time.Minute)
 	defer cancel()
-	if err := g.Start(ctx); err != nil {
-		return err
-	}
 	stations, err := connect(ctx, g, 16)
 	defer hangUp(stations)
 	if err != nil {
@@ -60,20 +53,13 @@ func cellRestore(r *run, program string) error {
 	return nil
 }
 
+// backUp has a node make a backup, however long that takes.
 func backUp(ctx context.Context, url string) error {
 	q, err := http.NewRequestWithContext(ctx, http.MethodPost, url, nil)
 	if err != nil {
 		return err
 	}
-	a, err := http.DefaultClient.Do(q)
-	if err != nil {
-		return err
-	}
-	defer a.Body.Close()
-	if a.StatusCode != http.StatusOK {
-		return fmt.Errorf("backup: %s", a.Status)
-	}
-	return nil
+	return exchangeJSON(q, new(any))
 }
 
 // restore makes a directory from the newest chain, and leaves nothing of it.

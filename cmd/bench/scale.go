@@ -96,16 +96,14 @@ func (s *scaleStation) fillReadings(r *run, n int) error {
 		return err
 	}
 	defer db.Close()
-	order := protocol.Order{Actor: care.Machine("bench"), Action: "bench.history", Lane: protocol.Clinical}
 	return spread(n/perChange, func(change int) error {
-		_, err := db.Do(r.ctx, order, func(tx protocol.Tx) (err error) {
+		return writeHistory(r.ctx, db, func(tx protocol.Tx) (err error) {
 			for i := change * perChange; i < (change+1)*perChange && err == nil; i++ {
 				at := tx.Now().Add(-time.Duration(n-i) * (5 * 24 * time.Hour / people))
 				err = writePressure(tx, s.residents[i%people], at, i%19)
 			}
 			return err
 		})
-		return err
 	})
 }
 

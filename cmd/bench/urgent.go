@@ -10,10 +10,8 @@ import (
 
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/sandbox/peer/line"
-	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/media"
 	"xiangyi/replication/blobs"
@@ -33,10 +31,8 @@ func urgentFirst(r *run) error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithCancel(r.ctx)
-	ended := make(chan error, 1)
-	go func() { ended <- c.up.Run(ctx) }()
-	defer func() { cancel(); <-ended; c.up.Close() }()
+	defer c.stop()
+	ctx := r.ctx
 	known, err := demo.Villager(ctx, c.engine, 1)
 	if err != nil {
 		return err
@@ -120,31 +116,22 @@ type clinic struct {
 	*meeting
 	engine *care.Engine
 	photos *blobs.Store
-	up     *uplink.Uplink
-	doctor care.Actor
+	stop   func() // the uplink
 }
 
 func (m *meeting) openClinic(ctx context.Context) (*clinic, error) {
-	c := &clinic{meeting: m, doctor: care.Actor{ID: "v11", Role: care.Doctor, Method: care.ByPassword, Assurance: 2, Terminal: "desk-1"}}
-	var err error
-	if c.engine, err = care.NewEngine(m.station, care.Everywhere, nil, roster.Services()); err != nil {
+	engine, err := seededEngine(ctx, m.station)
+	if err != nil {
 		return nil, err
 	}
-	for _, q := range demo.Requests([]protocol.Site{site}, map[string]string{"doctor1": password}) {
-		if q.Name == "prescription.stock-in" {
-			continue // a station refuses the stock of other sites
-		}
-		if _, err := c.engine.Do(ctx, q); err != nil {
-			return nil, fmt.Errorf("seed: %w", err)
-		}
-	}
+	c := &clinic{meeting: m, engine: engine}
 	if c.photos, err = blobs.Open(blobs.Options{Dir: filepath.Join(m.dir, "photos"), Keys: m.uplink.Keys, Rand: rand.Reader, Now: time.Now, Log: quiet}); err != nil {
 		return nil, err
 	}
 	up := m.uplink
 	up.Blobs, up.Errands = c.photos, c.errands
 	up.NextErrands = func(ctx context.Context, _ int) error { return protocol.Pause(ctx, 100*time.Millisecond) }
-	c.up, err = uplink.Open(up)
+	_, c.stop, err = runUplink(ctx, up)
 	return c, err
 }
 
@@ -173,7 +160,7 @@ func (c *clinic) photograph(ctx context.Context, person care.ID, l line.Settings
 	}
 	c.line.Set(l)
 	taken := media.Taken{Person: person, Sort: "wound", Photo: care.Blob{Ref: ref.String(), Type: "image/jpeg", Size: int64(len(picture))}}
-	if err := c.do(ctx, media.Add, taken); err != nil {
+	if err := act(ctx, c.engine, villageDoctor, media.Add, taken); err != nil {
 		return 0, err
 	}
 	if err := c.drain(ctx); err != nil {
@@ -190,20 +177,11 @@ func (c *clinic) photograph(ctx context.Context, person care.ID, l line.Settings
 	}
 }
 
-func (c *clinic) do(ctx context.Context, name protocol.ActionName, in any) error {
-	input, err := protocol.Encode(in)
-	if err != nil {
-		return err
-	}
-	_, err = c.engine.Do(ctx, care.Request{Actor: c.doctor, Name: name, Input: input})
-	return err
-}
-
 // alarms measures somebody's pressure so many times, and how long each reading took.
 func (c *clinic) alarms(ctx context.Context, person care.ID, n int) (took []time.Duration, err error) {
 	for range n {
 		began := time.Now()
-		if err := c.do(ctx, "exam.enter", exam.Entry{Person: person, Technique: exam.Techniques[0].Code, Systolic: "212", Diastolic: "128", Pulse: "96"}); err != nil {
+		if err := act(ctx, c.engine, villageDoctor, "exam.enter", exam.Entry{Person: person, Technique: exam.Techniques[0].Code, Systolic: "212", Diastolic: "128", Pulse: "96"}); err != nil {
 			return nil, err
 		}
 		if err := c.held(ctx, protocol.Urgent); err != nil {
