@@ -77,7 +77,7 @@ func (l *Look) tied(person ID) error {
 	if l.guard == nil {
 		return nil
 	}
-	person, err := Main(l.Reader, person)
+	person, err := Main(l.beneath(ruleAccess), person)
 	if err != nil {
 		return err
 	}
@@ -96,7 +96,7 @@ func (l *Look) Attends(person ID) (bool, error) {
 	if l.guard == nil {
 		return true, nil
 	}
-	person, err := Main(l.Reader, person)
+	person, err := Main(l.beneath(ruleAccess), person)
 	if err != nil {
 		return false, err
 	}

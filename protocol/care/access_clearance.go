@@ -40,19 +40,18 @@ func Clearance(r Role) Level {
 	return 1
 }
 
-// cleared is a reader that keeps what is labelled above a level, and what is held for
-// care from who came for something else.
-type cleared struct {
-	protocol.Reader
-	who    protocol.Actor
-	up     Level
-	care   bool
-	unseen bool
-	shared bool
-	guard  *guard // may be nil
+// clearance is the state of a view's stage that keeps back what is labelled above a level, what is held for care from who
+// came for something else, and what is specially protected.
+type clearance struct {
+	up      Level
+	care    bool
+	unseen  bool
+	shared  bool
+	purpose protocol.Purpose
 
-	purpose protocol.Purpose // of the view
-	held    *withholding
+	openings map[ID]error          // by person; nil for those who are open to the viewer
+	consents map[protocol.Ref]bool // see Look.consented
+	withheld bool                  // a text was
 }
 
 // everybodys is the label up to which whoever signed in may open records: no resident can be told
@@ -60,26 +59,30 @@ type cleared struct {
 // name out of the register of staff, says so (View.Reads).
 const everybodys Level = 3
 
-// clear is the reader of a view.
-func (v *View) clear(r protocol.Reader, who protocol.Actor, g *guard) cleared {
-	up := max(v.Reads, Clearance(who.Role))
-	if who.Role != Visitor {
+// applyClearance adds that stage to the viewer's reads.
+func (l *Look) applyClearance(v *View) {
+	up := max(v.Reads, Clearance(l.Actor.Role))
+	if l.Actor.Role != Visitor {
 		up = max(up, everybodys)
 	}
-	return cleared{
-		Reader:  r,
-		who:     who,
-		up:      up,
-		care:    v.Reads > everybodys || v.Purpose == ForCare || v.Purpose == ForPrint,
-		unseen:  v.Unseen,
-		shared:  v.Shared && who.Role != Resident,
-		guard:   g,
-		purpose: v.Purpose,
-		held:    new(withholding),
+	l.clearance = &clearance{
+		up:       up,
+		care:     v.Reads > everybodys || v.Purpose == ForCare || v.Purpose == ForPrint,
+		unseen:   v.Unseen,
+		shared:   v.Shared && l.Actor.Role != Resident,
+		purpose:  v.Purpose,
+		openings: map[ID]error{},
+		consents: map[protocol.Ref]bool{},
 	}
+	l.rules |= ruleClearance
 }
 
-func (c cleared) may(h *protocol.Head) error {
+// masks reports whether the scope withholds specially protected records.
+func (s RequestScope) masks() bool {
+	return s.has(ruleClearance) && !s.has(unmasked) && !s.clearance.unseen
+}
+
+func (c *clearance) may(h *protocol.Head) error {
 	level := LabelOf(h.Class)
 	if Protected(h) && screenings()[h.Ref.Kind] != nil {
 		level = 4 // what it would be but for its disease, which protect asks about
@@ -94,15 +97,15 @@ func (c cleared) may(h *protocol.Head) error {
 }
 
 // admit checks one revision and masks what the reader may not see of it.
-func (c cleared) admit(h *protocol.Head, listed bool) error {
-	if err := c.may(h); err != nil {
+func (s RequestScope) admit(h *protocol.Head, listed bool) error {
+	if err := s.clearance.may(h); err != nil {
 		return err
 	}
-	return c.protect(h, listed)
+	return s.protect(h, listed)
 }
 
 // admitAll is admit for each head of a record. The heads are copied before one changes, since the store may share them.
-func (c cleared) admitAll(rec *protocol.Record, listed bool) error {
+func (s RequestScope) admitAll(rec *protocol.Record, listed bool) error {
 	if screenings()[rec.Ref.Kind] != nil {
 		rec.Heads = slices.Clone(rec.Heads)
 		if Locked(rec) { // a concurrent edit repeats the protected text without its label
@@ -112,7 +115,7 @@ func (c cleared) admitAll(rec *protocol.Record, listed bool) error {
 		}
 	}
 	for i := range rec.Heads {
-		if err := c.admit(&rec.Heads[i], listed); err != nil {
+		if err := s.admit(&rec.Heads[i], listed); err != nil {
 			return err
 		}
 	}
@@ -123,14 +126,13 @@ func tooHigh() error {
 	return protocol.Refuse("label", "这份资料的保护级别高于您的权限，请找负责的工作人员")
 }
 
-// names lets Main ask through it who is one person.
-func (c cleared) names(id ID) ([]ID, error) { return Names(c.Reader, id) }
-
-// Get implements protocol.Reader.
-func (c cleared) Get(ref protocol.Ref) (protocol.Record, error) {
-	rec, err := c.Reader.Get(ref)
+func (s RequestScope) getCleared(ref protocol.Ref) (protocol.Record, error) {
+	if !s.has(ruleClearance) {
+		return s.getLinked(ref)
+	}
+	rec, err := s.getLinked(ref)
 	if err == nil {
-		err = c.admitAll(&rec, false)
+		err = s.admitAll(&rec, false)
 	}
 	if err != nil {
 		return protocol.Record{}, err
@@ -138,27 +140,27 @@ func (c cleared) Get(ref protocol.Ref) (protocol.Record, error) {
 	return rec, nil
 }
 
-// Scan implements protocol.Reader. What may not be opened ends it: a list that leaves
+// scanCleared ends at what may not be opened: a list that leaves
 // something out without a word would lie. Of what is specially protected it tells that it is there, except
 // to a delegate.
-func (c cleared) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
-	if q.Shut {
-		return c.Reader.Scan(q) // it says how many, and nothing of what they say
+func (s RequestScope) scanCleared(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	if !s.has(ruleClearance) || q.Shut {
+		return s.scanLinked(q) // Shut says how many, and nothing of what they say
 	}
 	return func(yield func(protocol.Record, error) bool) {
-		wide, shown, hides := q, 0, !c.unseen && ActsForAnother(c.who)
+		wide, shown, hides := q, 0, s.masks() && ActsForAnother(s.actor)
 		if hides && q.Limit > 0 {
 			wide.Limit = math.MaxInt // hidden records do not count
 		}
-		for rec, err := range c.Reader.Scan(wide) {
+		for rec, err := range s.scanLinked(wide) {
 			if err == nil && hides {
 				var hidden bool
-				if hidden, err = anyHiddenFromDelegate(c.Reader, c.who, rec.Heads); hidden {
+				if hidden, err = anyHiddenFromDelegate(s.beneath(ruleClearance), s.actor, rec.Heads); hidden {
 					continue
 				}
 			}
 			if err == nil {
-				err = c.admitAll(&rec, true)
+				err = s.admitAll(&rec, true)
 			}
 			if err != nil {
 				yield(protocol.Record{}, err)
@@ -173,32 +175,33 @@ func (c cleared) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 
 // Glance is Get for a list: of what is specially protected it tells that it is there.
 func (l *Look) Glance(ref protocol.Ref) (protocol.Record, error) {
-	c, ok := l.Reader.(cleared)
-	if !ok {
+	if !l.has(ruleClearance) {
 		return l.Get(ref)
 	}
 	if err := l.mayRead(ref); err != nil {
 		return protocol.Record{}, err
 	}
-	rec, err := c.Reader.Get(ref)
+	rec, err := l.getLinked(ref)
 	if err == nil {
-		err = c.admitAll(&rec, true)
+		err = l.admitAll(&rec, true)
 	}
 	return rec, err
 }
 
-// History implements protocol.Reader.
-func (c cleared) History(ref protocol.Ref) ([]protocol.Head, error) {
-	all, err := c.Reader.History(ref)
+func (s RequestScope) historyCleared(ref protocol.Ref) ([]protocol.Head, error) {
+	all, err := s.historyStored(ref)
 	if err != nil {
 		return nil, err
+	}
+	if !s.has(ruleClearance) {
+		return all, nil
 	}
 	all = slices.Clone(all)
 	for i := range all {
 		if released(&all[i], all[i+1:]) {
 			continue
 		}
-		if err := c.admit(&all[i], false); err != nil {
+		if err := s.admit(&all[i], false); err != nil {
 			return nil, err
 		}
 	}

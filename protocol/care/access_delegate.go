@@ -96,7 +96,7 @@ func (n *Notice) hiddenFromDelegate(r protocol.Reader, who protocol.Actor) (bool
 func refHiddenFromDelegate(r protocol.Reader, who protocol.Actor, ref protocol.Ref) (bool, error) {
 	rec, err := r.Get(ref)
 	if errors.Is(err, protocol.ErrNotFound) {
-		history, err := innermost(r).History(ref)
+		history, err := unchecked(r).History(ref)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return false, err
 		}
@@ -162,7 +162,7 @@ func (g *guard) needStandingRelation(person ID) error {
 
 // mayRun reports whether the viewer's errands cover a view. A failed read counts as no.
 func (l *Look) mayRun(v *View) bool {
-	return l.guard.mayRun(v.Name) && MayStandFor(l.Reader, l.Actor, v.Roles, v.Errand) == nil
+	return l.guard.mayRun(v.Name) && MayStandFor(l.beneath(ruleAccess), l.Actor, v.Roles, v.Errand) == nil
 }
 
 // FamilyView lists, for a host, the Wards of the resident whom its AboutPerson names.
@@ -181,14 +181,14 @@ func (w *Ward) Allows(e Errand) bool { return len(w.Errands) == 0 || slices.Cont
 // Proxy names somebody who acts or acted for a ward. Call it only for the author of a record that the viewer has read:
 // it asks no right to the proxy's own record. The name is empty where that record is not on this site.
 func (l *Look) Proxy(who, ward ID) (name string, rel Relation, err error) {
-	found, err := relations(l.Reader, who, ward)
+	found, err := relations(l.beneath(ruleAccess), who, ward)
 	if err != nil || len(found) == 0 {
 		return "", rel, err
 	}
 	if err := protocol.Decode(found[0].Head().Value, &rel); err != nil {
 		return "", rel, err
 	}
-	p, err := ReadOrNone[Person](l.Reader, ResidentRef(who))
+	p, err := ReadOrNone[Person](l.beneath(ruleAccess), ResidentRef(who))
 	return p.Name, rel, err
 }
 
@@ -200,9 +200,9 @@ func WithOwn(ctx context.Context, own *bool) context.Context {
 	return context.WithValue(ctx, ownKey{}, own)
 }
 
-func (l *Look) reportOwn(ctx context.Context, r protocol.Reader) (err error) {
+func (l *Look) reportOwn(ctx context.Context) (err error) {
 	if own, asked := ctx.Value(ownKey{}).(*bool); asked && ActsForAnother(l.Actor) && l.subject != "" {
-		*own, err = SamePerson(r, l.subject, l.Actor.ID)
+		*own, err = SamePerson(l, l.subject, l.Actor.ID)
 	}
 	return err
 }

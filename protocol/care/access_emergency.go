@@ -94,15 +94,29 @@ func (l *Look) MayShow(person ID, need ConsentPurpose) (bool, error) {
 	return err == nil, err
 }
 
+// consented remembers a consent that stands, since a list asks for each row. The guard's answer would not do: it is read
+// without the view's clearance.
+func (l *Look) consented(person ID, need ConsentPurpose) error {
+	ref, cleared := ConsentRef(person, need), l.has(ruleClearance)
+	if cleared && l.clearance.consents[ref] {
+		return nil
+	}
+	err := agreed(l.beneath(ruleAccess), l.Actor, person, need)
+	if cleared {
+		l.clearance.consents[ref] = err == nil
+	}
+	return err
+}
+
 func (l *Look) agreed(person ID, need ConsentPurpose) error {
-	err := agreed(l.Reader, l.Actor, person, need)
+	err := l.consented(person, need)
 	if err == nil && need == ConsentHealth && person != "" {
 		err = l.tied(person)
 	}
 	if _, refused := protocol.AsRefusal(err); !refused || !allowed(Clinicians, l.Actor.Role) {
 		return err
 	}
-	id, failed := InEmergency(l.Reader, l.Actor.ID, person)
+	id, failed := InEmergency(l.beneath(ruleAccess), l.Actor.ID, person)
 	if failed != nil {
 		return failed
 	}

@@ -10,32 +10,28 @@ import (
 	"xiangyi/protocol"
 )
 
-// guarded is a view's reader under the access rule.
-type guarded struct {
-	protocol.Reader
-	guard *guard
-	whole bool // a scan is refused rather than filtered: its reader is a safety check
-}
+// The last stage of a read, and the first of a write. A view's reads all pass the access rule. An action's writes do,
+// and the records that its input names. Its other reads are invariants and safety checks: they see everything, and an
+// action shows nothing.
 
-func (l *Look) guarded() protocol.Reader {
-	if l.guard == nil {
-		return l.Reader
+// withGuard adds the stage, unless the guard is nil.
+func (s RequestScope) withGuard(g *guard) RequestScope {
+	if s.guard = g; g == nil {
+		return s
 	}
-	return guarded{Reader: l.Reader, guard: l.guard}
+	return s.with(ruleAccess)
 }
 
-// Get implements protocol.Reader. It refuses a record that the viewer may not read.
-func (l *Look) Get(ref protocol.Ref) (protocol.Record, error) { return l.guarded().Get(ref) }
+func (s RequestScope) guardsView() bool   { return s.has(ruleAccess) && !s.has(ofAction) }
+func (s RequestScope) guardsAction() bool { return s.has(ruleAccess) && s.has(ofAction) }
 
-// Scan implements protocol.Reader. A scan of one person's records is refused if the viewer may not read them; any
-// other scan leaves those records out. A scan that only counts (Query.Shut) across people counts them all.
-func (l *Look) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] { return l.guarded().Scan(q) }
-
-// History implements protocol.Reader.
-func (l *Look) History(ref protocol.Ref) ([]protocol.Head, error) { return l.guarded().History(ref) }
-
-// AllAbout implements protocol.Reader.
-func (l *Look) AllAbout(person ID) ([]protocol.Head, error) { return l.guarded().AllAbout(person) }
+// ruleRecords is the reader on which the access rule decides, or the view's own if the rule does not apply.
+func (l *Look) ruleRecords() protocol.Reader {
+	if l.guard == nil {
+		return l.beneath(ruleAccess)
+	}
+	return l.guard.records
+}
 
 // RecordsAbout reads the wanted kinds of the records that are about a person now. A record that was theirs once and has
 // passed to somebody else, as a terminal's measuring session does, is left out without being read.
@@ -44,10 +40,7 @@ func (l *Look) RecordsAbout(person ID, wanted func(protocol.Kind) bool) (out []p
 	if err != nil {
 		return nil, err
 	}
-	envelopes := l.Reader
-	if l.guard != nil {
-		envelopes = l.guard.records
-	}
+	envelopes := l.ruleRecords()
 	names, err := Names(envelopes, person)
 	if err != nil {
 		return nil, err
@@ -77,22 +70,22 @@ func (l *Look) RecordsAbout(person ID, wanted func(protocol.Kind) bool) (out []p
 }
 
 // mayRead refuses a record that exists and that the viewer may not read.
-func (l *Look) mayRead(ref protocol.Ref) error {
-	if l.guard == nil {
+func (s RequestScope) mayRead(ref protocol.Ref) error {
+	if s.guard == nil {
 		return nil
 	}
-	return l.guard.checkStored(viewing, ref)
+	return s.guard.checkStored(viewing, ref)
 }
 
 // guardedHead is the patient banner, if the viewer may know who the patient is. As the last read of a view, it also
 // tells the audit if an alarm or a task admitted the viewer.
-func (l *Look) guardedHead(all protocol.Reader) (Banner, error) {
+func (l *Look) guardedHead() (Banner, error) {
 	defer func() {
 		if l.guard != nil && l.guard.basis != "" {
 			l.purpose = l.guard.basis
 		}
 	}()
-	head, err := l.head(all)
+	head, err := l.head()
 	if err != nil || head == nil {
 		return nil, err
 	}
@@ -129,22 +122,23 @@ func (g *guard) checkHeads(op operation, heads []protocol.Head) error {
 	return g.checkAtStation(op, heads)
 }
 
-// forChecks puts a safety check's reader under the rule, unless an exception frees the view's checks from it.
-func (r guarded) forChecks(inner protocol.Reader) protocol.Reader {
-	if slices.ContainsFunc(r.guard.exceptions, func(x Exception) bool { return x.Waives&WaiveInChecks != 0 }) {
-		return inner
-	}
-	return guarded{Reader: inner, guard: r.guard, whole: true}
+// waivedInChecks reports whether an exception frees the view's safety checks from the rule.
+func (g *guard) waivedInChecks() bool {
+	return slices.ContainsFunc(g.exceptions, func(x Exception) bool { return x.Waives&WaiveInChecks != 0 })
 }
 
-func (r guarded) names(id ID) ([]ID, error) { return Names(r.Reader, id) }
-
-func (r guarded) Get(ref protocol.Ref) (protocol.Record, error) {
-	rec, err := r.Reader.Get(ref)
-	if err != nil {
-		return protocol.Record{}, r.first(ref, err)
+func (s RequestScope) getGuarded(ref protocol.Ref) (protocol.Record, error) {
+	switch {
+	case s.guardsAction():
+		return s.getNamed(ref)
+	case !s.guardsView():
+		return s.getCleared(ref)
 	}
-	if err := r.guard.checkHeads(r.operation(), rec.Heads); err != nil {
+	rec, err := s.getCleared(ref)
+	if err != nil {
+		return protocol.Record{}, s.guard.first(ref, err)
+	}
+	if err := s.guard.checkHeads(s.operation(), rec.Heads); err != nil {
 		return protocol.Record{}, err
 	}
 	return rec, nil
@@ -152,38 +146,44 @@ func (r guarded) Get(ref protocol.Ref) (protocol.Record, error) {
 
 // first puts the rule's refusal before that of special protection, which would tell an outsider that the record is
 // protected.
-func (r guarded) first(ref protocol.Ref, err error) error {
+func (g *guard) first(ref protocol.Ref, err error) error {
 	if no, refused := protocol.AsRefusal(err); refused && (no.Code == "special" || no.Code == "assurance") {
-		if denied := r.guard.checkStored(viewing, ref); denied != nil {
+		if denied := g.checkStored(viewing, ref); denied != nil {
 			return denied
 		}
 	}
 	return err
 }
 
-// History is decided by the record's present subject: a reading that was moved belongs to whom it was moved to.
-func (r guarded) History(ref protocol.Ref) ([]protocol.Head, error) {
-	if err := r.guard.checkStored(r.operation(), ref); err != nil {
+// historyGuarded is decided by the record's present subject: a reading that was moved belongs to whom it was moved to.
+func (s RequestScope) historyGuarded(ref protocol.Ref) ([]protocol.Head, error) {
+	if !s.guardsView() {
+		return s.historyCleared(ref)
+	}
+	if err := s.guard.checkStored(s.operation(), ref); err != nil {
 		return nil, err
 	}
-	return r.Reader.History(ref)
+	return s.historyCleared(ref)
 }
 
-func (r guarded) AllAbout(person ID) ([]protocol.Head, error) {
-	if err := r.guard.check(viewing, protocol.Ref{Kind: KindResident}, person); err != nil {
+func (s RequestScope) allAboutGuarded(person ID) ([]protocol.Head, error) {
+	if !s.guardsView() {
+		return s.allAboutLinked(person)
+	}
+	if err := s.guard.check(viewing, protocol.Ref{Kind: KindResident}, person); err != nil {
 		return nil, err
 	}
-	if r.guard.reach != nil {
-		if err := r.guard.checkStored(r.operation(), ResidentRef(person)); err != nil {
+	if s.guard.reach != nil {
+		if err := s.guard.checkStored(s.operation(), ResidentRef(person)); err != nil {
 			return nil, err
 		}
 	}
-	r.guard.chartRead = person
-	all, err := r.Reader.AllAbout(person)
+	s.guard.chartRead = person
+	all, err := s.allAboutLinked(person)
 	if err != nil {
 		return nil, err
 	}
-	return r.guard.listedAtStation(r.operation(), all)
+	return s.guard.listedAtStation(s.operation(), all)
 }
 
 // personOf is whose records a query asks for; empty if it asks across people.
@@ -195,19 +195,23 @@ func (p *policy) personOf(q *protocol.Query) ID {
 	return ID(q.Match[0])
 }
 
-func (r guarded) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
+func (s RequestScope) scanGuarded(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	if !s.guardsView() {
+		return s.scanCleared(q)
+	}
+	whole := s.has(unmasked) // a safety check's scan is refused rather than filtered
 	return func(yield func(protocol.Record, error) bool) {
-		person := r.guard.personOf(&q)
-		if err := r.guard.check(viewing, protocol.Ref{Kind: q.Kind}, person); err != nil {
+		person := s.guard.personOf(&q)
+		if err := s.guard.check(viewing, protocol.Ref{Kind: q.Kind}, person); err != nil {
 			yield(protocol.Record{}, err)
 			return
 		}
-		r.guard.noteChartRead(q.Kind, person)
-		if err := r.guard.limitTimeline(&q); err != nil {
+		s.guard.noteChartRead(q.Kind, person)
+		if err := s.guard.limitTimeline(&q); err != nil {
 			yield(protocol.Record{}, err)
 			return
 		}
-		if looksRowsUp := r.guard.reach != nil || !slices.Contains(identityKinds, q.Kind); looksRowsUp {
+		if looksRowsUp := s.guard.reach != nil || !slices.Contains(identityKinds, q.Kind); looksRowsUp {
 			q.IndexOnly = false // checkListed and checkHeldRow need records that exist
 		}
 		// Withheld records do not count. One person's scan tries its Limit first, since linked records are merged in
@@ -218,27 +222,27 @@ func (r guarded) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 		}
 		for {
 			seen := 0
-			for rec, err := range r.Reader.Scan(next) {
+			for rec, err := range s.window.bound(s.scanCleared(next)) {
 				if err == nil {
 					seen++
 					next.After = protocol.IndexKey{Time: rec.Indexed, ID: rec.Ref.ID}
-					if person == "" && (!r.whole || q.Local) {
-						if err = r.guard.checkHeldRow(rec, q.Shut); IsRefusal(err) {
+					if person == "" && (!whole || q.Local) {
+						if err = s.guard.checkHeldRow(rec, q.Shut); IsRefusal(err) {
 							continue
 						}
 					}
 				}
 				if err == nil {
-					if person == "" && !r.whole {
-						err = r.guard.checkListed(rec, &q)
+					if person == "" && !whole {
+						err = s.guard.checkListed(rec, &q)
 					}
 					if err == nil {
-						err = r.guard.checkHeads(r.operation(), rec.Heads)
+						err = s.guard.checkHeads(s.operation(), rec.Heads)
 					}
-					if err == nil && q.Shut && person != "" && !r.whole {
-						err = r.guard.checkCountedAtStation(person, rec.Ref)
+					if err == nil && q.Shut && person != "" && !whole {
+						err = s.guard.checkCountedAtStation(person, rec.Ref)
 					}
-					if IsRefusal(err) && !r.whole {
+					if IsRefusal(err) && !whole {
 						continue
 					}
 				}
@@ -258,40 +262,37 @@ func (r guarded) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 	}
 }
 
-// guardedTx is an action's transaction under the access rule. It checks every write, and every record that the input
-// names. Other reads are the action's invariants and safety checks: they see everything, and an action shows nothing.
-type guardedTx struct {
-	deedPeople
-	guard *guard
-}
-
-func (t guardedTx) Get(ref protocol.Ref) (protocol.Record, error) {
-	rec, err := t.deedPeople.Get(ref)
-	if err != nil || !slices.Contains(t.guard.named, ref.ID) {
+// getNamed checks a record that an action's input names.
+func (s RequestScope) getNamed(ref protocol.Ref) (protocol.Record, error) {
+	rec, err := s.getCleared(ref)
+	if err != nil || !slices.Contains(s.guard.named, ref.ID) {
 		return rec, err
 	}
-	if err := t.guard.checkHeads(naming, rec.Heads); err != nil {
+	if err := s.guard.checkHeads(naming, rec.Heads); err != nil {
 		return protocol.Record{}, err
 	}
-	if err := needOpenToDelegate(t.guard.records, t.guard.who, rec.Heads); err != nil {
+	if err := needOpenToDelegate(s.guard.records, s.guard.who, rec.Heads); err != nil {
 		return protocol.Record{}, err
 	}
-	t.guard.choose(StrictestHead(&rec))
+	s.guard.choose(StrictestHead(&rec))
 	return rec, nil
 }
 
-func (t guardedTx) Put(d protocol.Draft) (protocol.Rev, error) {
-	if err := t.guard.checkDraft(&d); err != nil {
-		if t.guard.refused == nil {
-			t.guard.refused = err
+func (s RequestScope) putGuarded(d protocol.Draft) (protocol.Rev, error) {
+	if !s.guardsAction() {
+		return s.putLabelled(d)
+	}
+	if err := s.guard.checkDraft(&d); err != nil {
+		if s.guard.refused == nil {
+			s.guard.refused = err
 		}
 		return protocol.Rev{}, err
 	}
-	rev, err := t.deedPeople.Put(d)
+	rev, err := s.putLabelled(d)
 	if err != nil {
 		return rev, err
 	}
-	t.guard.written = append(t.guard.written, d.Ref)
+	s.guard.written = append(s.guard.written, d.Ref)
 	return rev, nil
 }
 
@@ -324,19 +325,6 @@ func (g *guard) checkDraft(d *protocol.Draft) error {
 		}
 	}
 	return g.needOpeningToRevise(StrictestHead(&rec))
-}
-
-// unnoted reads without adding to a transaction's read set, where the store can. The rule reads much that an action
-// does not depend on, and the county runs an action again when anything in that set has changed.
-type unnoted struct{ protocol.Reader }
-
-func (r unnoted) Get(ref protocol.Ref) (protocol.Record, error) {
-	if p, ok := r.Reader.(interface {
-		Peek(protocol.Ref) (protocol.Record, error)
-	}); ok {
-		return p.Peek(ref)
-	}
-	return r.Reader.Get(ref)
 }
 
 // namedIDs appends the IDs in an input.

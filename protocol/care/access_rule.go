@@ -76,7 +76,8 @@ const (
 // guard applies the rule during one request. It asks each question once a person.
 type guard struct {
 	*policy
-	records    protocol.Reader // unguarded
+	records    protocol.Reader // with identities and links only
+	store      protocol.Reader // beneath those
 	who        protocol.Actor
 	purpose    protocol.Purpose
 	exceptions []Exception
@@ -105,11 +106,11 @@ type question struct {
 }
 
 // guard returns nil for the system's own actors, to which the rule does not apply.
-func (p *policy) guard(r protocol.Reader, who protocol.Actor, name protocol.ActionName, purpose protocol.Purpose) *guard {
+func (p *policy) guard(r RequestScope, who protocol.Actor, name protocol.ActionName, purpose protocol.Purpose) *guard {
 	if who.Role == System {
 		return nil
 	}
-	return &guard{policy: p, records: r, who: who, purpose: purpose, exceptions: p.exceptions[name]}
+	return &guard{policy: p, records: r, store: r.store, who: who, purpose: purpose, exceptions: p.exceptions[name]}
 }
 
 func (g *guard) once(what string, person ID, ask func() (bool, error)) (bool, error) {

@@ -28,13 +28,17 @@ func SpecialTerms(kind protocol.Kind, v protocol.Value) []string {
 	return termsWithoutPolicy(kind, v)
 }
 
-// Put masks card numbers in free text, and labels a document that names no class itself.
-func (d deedPeople) Put(draft protocol.Draft) (protocol.Rev, error) {
+// putLabelled masks card numbers in free text, and labels a document that names no class itself.
+func (s RequestScope) putLabelled(draft protocol.Draft) (protocol.Rev, error) {
+	if byEngine := s.has(ofAction) && s.has(ruleWrites); !byEngine {
+		return s.putUnretracted(draft)
+	}
+	r := s.beneath(ruleLinks)
 	var err error
 	if draft.Value, err = withoutCards(draft.Ref.Kind, draft.Value); err != nil {
 		return protocol.Rev{}, err
 	}
-	if err := keepsWithheldText(d.Tx, &draft); err != nil {
+	if err := keepsWithheldText(r, &draft); err != nil {
 		return protocol.Rev{}, err
 	}
 	if draft.Ref.Kind == KindTask && draft.Subject != "" {
@@ -43,13 +47,13 @@ func (d deedPeople) Put(draft protocol.Draft) (protocol.Rev, error) {
 		}
 	}
 	if IsDocument(draft.Ref.Kind) && draft.Class == 0 {
-		if protect, err := needsProtection(d.Tx, &draft); err != nil {
+		if protect, err := needsProtection(r, &draft); err != nil {
 			return protocol.Rev{}, err
 		} else if protect {
 			draft.Class = protocol.ClassSensitive
 		}
 	}
-	return d.Tx.Put(draft)
+	return s.putUnretracted(draft)
 }
 
 // keepsWithheldText refuses a form that was filled from a masked record, and would overwrite the text with the mask.

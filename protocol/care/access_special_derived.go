@@ -93,19 +93,25 @@ func IsProtected(r protocol.Reader, h *protocol.Head) (bool, error) {
 // WithoutProtected returns a reader whose scans leave out specially protected records, whoever reads. Use it to derive
 // something that is stored, sent or shown without protection: a summary, a profile, a recommendation. Its scans can
 // return fewer records than their limit although there are more, so it does not suit List.
-func WithoutProtected(r protocol.Reader) protocol.Reader { return unprotectedOnly{r} }
+func WithoutProtected(r protocol.Reader) protocol.Reader { return scopeOf(r).with(withoutProtected) }
 
-type unprotectedOnly struct{ protocol.Reader }
+// WithoutProtected is the function of that name, for code that takes a Look. What that code shows is not audited.
+func (l *Look) WithoutProtected() *Look {
+	narrowed := *l
+	narrowed.rules |= withoutProtected
+	return &narrowed
+}
 
-func (u unprotectedOnly) names(id ID) ([]ID, error) { return Names(u.Reader, id) }
-
-// Scan implements protocol.Reader.
-func (u unprotectedOnly) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
+func (s RequestScope) scanUnprotected(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	rows := s.scanFiltered(q)
+	if !s.has(withoutProtected) {
+		return rows
+	}
 	return func(yield func(protocol.Record, error) bool) {
-		for rec, err := range u.Reader.Scan(q) {
+		for rec, err := range rows {
 			protected := false
 			for i := 0; i < len(rec.Heads) && err == nil && !protected; i++ {
-				protected, err = IsProtected(u.Reader, &rec.Heads[i])
+				protected, err = IsProtected(s, &rec.Heads[i])
 			}
 			if err != nil {
 				yield(protocol.Record{}, err)
@@ -118,66 +124,61 @@ func (u unprotectedOnly) Scan(q protocol.Query) iter.Seq2[protocol.Record, error
 	}
 }
 
-// withholding is what one run of a view has learnt about special protection.
-type withholding struct {
-	refusals map[ID]error // by person; nil for those who are open to the reader
-	texts    bool         // a text was withheld
-}
-
 // needOpening is NeedOpening for a person, asked once in a view.
-func (c cleared) needOpening(person ID) error {
-	err, known := c.held.refusals[person]
+func (s RequestScope) needOpening(person ID) error {
+	err, known := s.clearance.openings[person]
 	if !known {
-		err = NeedOpeningOf(c.Reader, c.who, person)
-		if c.held.refusals == nil {
-			c.held.refusals = map[ID]error{}
-		}
-		c.held.refusals[person] = err
+		err = NeedOpeningOf(s.beneath(ruleClearance), s.actor, person)
+		s.clearance.openings[person] = err
 	}
 	return err
 }
 
-// addressee reports whether records of a kind are written to the reader; see Protection.Addressed.
-func (c cleared) addressee(kind protocol.Kind) bool {
-	if !screenings()[kind].Addressed || !slices.Contains(Staff, c.who.Role) {
+// addressee reports whether records of a kind are written to somebody; see Protection.Addressed.
+func addressee(who Actor, purpose protocol.Purpose, kind protocol.Kind) bool {
+	if !screenings()[kind].Addressed || !slices.Contains(Staff, who.Role) {
 		return false
 	}
-	return !allowed(CareTeam, c.who.Role) || c.purpose != ForCare && c.purpose == registeredPurpose(kind)
+	return !allowed(CareTeam, who.Role) || purpose != ForCare && purpose == registeredPurpose(kind)
 }
 
-// readsAsWritten reports whether the reader sees a revision whole, protected or not.
-func (c cleared) readsAsWritten(h *protocol.Head) bool {
-	self := c.who.Role == Resident && Self(c.who) == c.who.ID && !WeakSession(c.who)
+// readsAsWritten reports whether somebody sees a revision whole, protected or not.
+func readsAsWritten(r protocol.Reader, who Actor, purpose protocol.Purpose, h *protocol.Head) bool {
+	self := who.Role == Resident && Self(who) == who.ID && !WeakSession(who)
 	if self {
-		self, _ = SamePerson(c.Reader, c.who.ID, h.Subject) // on an error the text stays masked
+		self, _ = SamePerson(r, who.ID, h.Subject) // on an error the text stays masked
 	}
-	return c.unseen || c.who.Role == System || self || !Protected(h) && c.addressee(h.Ref.Kind)
+	return who.Role == System || self || !Protected(h) && addressee(who, purpose, h.Ref.Kind)
 }
 
 // protect labels and masks a revision that the reader has not opened. A document is refused, unless it stands in a list.
-func (c cleared) protect(h *protocol.Head, listed bool) error {
-	if screenings()[h.Ref.Kind] == nil || c.readsAsWritten(h) {
+func (s RequestScope) protect(h *protocol.Head, listed bool) error {
+	screening, c := screenings()[h.Ref.Kind], s.clearance
+	if screening == nil || !s.masks() {
 		return nil
 	}
-	e, err := extentOf(c.Reader, h)
+	r := s.beneath(ruleClearance)
+	if readsAsWritten(r, s.actor, c.purpose, h) {
+		return nil
+	}
+	e, err := extentOf(r, h)
 	if err != nil || e == unprotected {
 		return err
 	}
 	maskable := e != wholeRecord || listed
 	if !c.shared || !maskable {
-		err = c.guard.unlessRecordOpened(h, c.needOpening(h.Subject))
+		err = s.guard.unlessRecordOpened(h, s.needOpening(h.Subject))
 		if !IsRefusal(err) || !maskable {
 			return err
 		}
 	}
-	s := screenings()[h.Ref.Kind]
 	h.Class = protocol.ClassSensitive
-	c.held.texts = c.held.texts || e != wholeRecord || s.Inline
+	c.withheld = c.withheld || e != wholeRecord || screening.Inline
 	if e == wholeRecord {
 		h.Value, err = Masked(h.Ref.Kind, h.Value, everybodys)
 		return err
 	}
-	if h.Value, err = s.withhold(h.Value, e == allTexts); err != nil {
+	if h.Value, err = screening.withhold(h.Value, e == allTexts); err != nil {
 		return fmt.Errorf("mask %s: %w", h.Ref.Kind, err)
 	}
 	if c.shared {
@@ -188,6 +189,5 @@ func (c cleared) protect(h *protocol.Head, listed bool) error {
 
 // withheldTexts reports whether the view has read a text that it may not show.
 func (l *Look) withheldTexts() bool {
-	c, ok := l.Reader.(cleared)
-	return ok && c.held.texts && !c.shared
+	return l.has(ruleClearance) && l.clearance.withheld && !l.clearance.shared
 }

@@ -28,26 +28,6 @@ func LockedRef(r protocol.Reader, ref protocol.Ref) (bool, error) {
 	return protectedUnlabelled(Unmasked(r), rec.Head())
 }
 
-// Unmasked returns a view's reader without the masking of specially protected records, for safety checks only.
-// Clearance, purpose and the access rule still apply, but a scan is refused instead of leaving anything out.
-// The caller may show the check's findings, but not the records.
-func Unmasked(r protocol.Reader) protocol.Reader {
-	if u, ok := r.(unprotectedOnly); ok {
-		return Unmasked(u.Reader)
-	}
-	if l, ok := r.(*Look); ok {
-		r = l.guarded()
-	}
-	if g, ok := r.(guarded); ok {
-		return g.forChecks(Unmasked(g.Reader))
-	}
-	if c, ok := r.(cleared); ok {
-		c.unseen = true
-		return c
-	}
-	return r
-}
-
 // Nameable returns the name of a medicine, test or department, or "" if it points to a specially protected condition.
 func Nameable(name string) string {
 	if clinical.ProtectedMedicine(name) || clinical.ProtectedService(name) || len(clinical.ProtectedTerms(name, false)) > 0 {
@@ -72,8 +52,8 @@ func SourceOf(r protocol.Reader, rec *protocol.Record) (FactSource, error) {
 // MayShowFact reports whether a fact of a person may be shown through a reader. A protected one needs a view whose
 // viewer has opened the person's protected records.
 func MayShowFact(r protocol.Reader, person ID, source FactSource) (bool, error) {
-	l, viewing := r.(*Look)
-	if !source.Protected || !viewing {
+	l := scopeOf(r)
+	if !source.Protected || !l.is(ofView) {
 		return !source.Protected, nil
 	}
 	// An opening at a visited station covers only what that station may read.
@@ -87,14 +67,14 @@ func MayShowFact(r protocol.Reader, person ID, source FactSource) (bool, error) 
 	if limited != nil {
 		return false, limited
 	}
-	return isOpen(l, l.Actor, person)
+	return isOpen(l, l.actor, person)
 }
 
 // MayShowStatement reports whether a statement about a person may be shown through a reader. What is stored or sent
 // has an imported one only after the person's consent.
 func MayShowStatement(r protocol.Reader, person ID, s *summary.Statement) (bool, error) {
-	l := lookOf(r)
-	if forOthers := l == nil || l.Actor.Role == System; forOthers && s.Imported() {
+	scope := scopeOf(r)
+	if forOthers := !scope.has(ofView) || scope.actor.Role == System; forOthers && s.Imported() {
 		given, err := Consented(r, person, ConsentHealth)
 		if err != nil {
 			return false, err
@@ -103,9 +83,10 @@ func MayShowStatement(r protocol.Reader, person ID, s *summary.Statement) (bool,
 			return false, nil
 		}
 	}
-	if l == nil {
+	if !scope.has(ofView) {
 		return !s.Protected, nil
 	}
+	l := scope.without(withoutProtected)
 	err := NeedChart(l, person)
 	if IsRefusal(err) {
 		err = l.mayRead(StatementRecord(s))
@@ -119,25 +100,13 @@ func MayShowStatement(r protocol.Reader, person ID, s *summary.Statement) (bool,
 	if !s.Protected {
 		return true, nil
 	}
-	c, masks := l.Reader.(cleared)
-	if _, direct := r.(*Look); !direct || !masks || c.shared {
+	if scope.has(withoutProtected) || !l.has(ruleClearance) || l.clearance.shared {
 		return false, nil
 	}
 	open, err := MayShowFact(l, person, FactSource{Ref: StatementRecord(s), Protected: true})
-	c.held.texts = c.held.texts || !open // the banner then offers the opening
+	l.clearance.withheld = l.clearance.withheld || !open // the banner then offers the opening
 	return open, err
 }
 
 // ReadsForDisplay reports whether a reader is a view's, or one that leaves out protected records.
-func ReadsForDisplay(r protocol.Reader) bool {
-	_, filters := r.(unprotectedOnly)
-	return filters || lookOf(r) != nil
-}
-
-func lookOf(r protocol.Reader) *Look {
-	if u, ok := r.(unprotectedOnly); ok {
-		return lookOf(u.Reader)
-	}
-	l, _ := r.(*Look)
-	return l
-}
+func ReadsForDisplay(r protocol.Reader) bool { return scopeOf(r).has(ofView | withoutProtected) }

@@ -108,7 +108,7 @@ func (g *guard) needSightOf(h *protocol.Head) error {
 	if err != nil {
 		return err
 	}
-	if reader := (cleared{Reader: g.records, who: g.who, purpose: g.purpose}); e == unprotected || reader.readsAsWritten(h) {
+	if e == unprotected || readsAsWritten(g.records, g.who, g.purpose, h) {
 		return nil
 	}
 	open, err := g.openTasks(h.Subject)

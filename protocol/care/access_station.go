@@ -164,7 +164,7 @@ func (a *stationAccess) add(r protocol.Reader, f *Follow) {
 }
 
 func (g *guard) fetched(person ID, f *Follow) (bool, error) {
-	store, tells := establishedOf(g.records).store.(scopeFetcher)
+	store, tells := g.store.(scopeFetcher)
 	mintedHere := strings.HasPrefix(string(person), string(f.Site)+".") // without a document there is nothing to fetch
 	if !tells || mintedHere || f.Has(FollowEarlier, g.records.Now()) {
 		return true, nil
@@ -172,8 +172,8 @@ func (g *guard) fetched(person ID, f *Follow) (bool, error) {
 	return store.Fetched(f.Scope)
 }
 
-func (r guarded) operation() operation {
-	if r.whole {
+func (s RequestScope) operation() operation {
+	if s.has(unmasked) {
 		return checking
 	}
 	return viewing
@@ -221,7 +221,7 @@ func (g *guard) checkCountedAtStation(person ID, ref protocol.Ref) error {
 	if a.chart {
 		return nil
 	}
-	rec, err := establishedOf(g.records).store.Get(ref)
+	rec, err := g.store.Get(ref)
 	if err != nil {
 		return err
 	}
@@ -303,12 +303,8 @@ func visitOnly(who protocol.Actor) error {
 
 // guardOf is the guard of a view or action. It is nil for any other reader.
 func guardOf(r protocol.Reader) *guard {
-	switch run := r.(type) {
-	case *Look:
-		return run.guard
-	case *Deed:
-		tx, _ := run.Tx.(guardedTx)
-		return tx.guard
+	if s := scopeOf(r); s.is(ofView | ofAction) {
+		return s.guard
 	}
 	return nil
 }
@@ -331,7 +327,7 @@ func NeedChart(r protocol.Reader, person ID) error {
 	if a.chart || a.claimed {
 		return nil
 	}
-	if _, isView := r.(*Look); !isView {
+	if !scopeOf(r).is(ofView) {
 		return visitOnly(g.who)
 	}
 	emergency, err := g.overridden(viewing, protocol.Ref{Kind: KindStatement}, person)

@@ -116,7 +116,7 @@ func (g *guard) checkHeldRow(rec protocol.Record, shut bool) error {
 		return err
 	}
 	if shut {
-		if rec, err = establishedOf(g.records).store.Get(rec.Ref); err != nil {
+		if rec, err = g.store.Get(rec.Ref); err != nil {
 			return err
 		}
 	}

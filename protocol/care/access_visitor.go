@@ -53,7 +53,7 @@ func consentedFor(r protocol.Reader, who Actor, person ID, purpose ConsentPurpos
 	if err != nil {
 		return false, err
 	}
-	e := establishedOf(r)
+	e := identitiesOf(r)
 	if !asked || !e.inForce() {
 		return false, nil
 	}

@@ -16,17 +16,15 @@ func (l *Look) ForWards(view protocol.ActionName, read func(ward *Look) error) e
 	if err != nil {
 		return err
 	}
-	e, v := l.engine, l.engine.views[view]
+	v := l.engine.views[view]
 	for _, rel := range related {
-		ward := Look{Actor: l.Actor, store: l.store, roster: l.roster, engine: e}
-		ward.Actor.For = rel.Value.Ward
-		stored := e.established(l.store)
-		all := &people{Reader: e.withoutRetracted(stored, ward.Actor, v.Purpose, true, nil), indexes: e.indexes}
-		ward.guard = e.policy.guard(&people{Reader: stored, indexes: e.indexes}, ward.Actor, v.Name, v.Purpose)
-		ward.Reader = v.clear(all, ward.Actor, ward.guard)
-		err := v.admits(all, ward.Actor)
+		proxy := l.Actor
+		proxy.For = rel.Value.Ward
+		ward := l.another().forView(&v, proxy, nil)
+		ward.applyClearance(&v)
+		err := v.admits(ward.beneath(ruleClearance), proxy)
 		if err == nil {
-			err = read(&ward)
+			err = read(ward)
 		}
 		if err != nil && !IsRefusal(err) {
 			return err

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"time"
 
 	"github.com/go-json-experiment/json"
 
@@ -73,12 +72,35 @@ func Do[In any](a Action, run func(d *Deed, in In) error) Action {
 
 // Deed is one run of an action: the records, and who does it.
 type Deed struct {
-	protocol.Tx
+	RequestScope
 	Actor protocol.Actor
 
-	engine *Engine
 	action protocol.ActionName // empty within a Derivation
-	at     time.Time           // see As
+}
+
+// NewDeed is for code that writes outside an Engine. It applies none of the engine's rules.
+func NewDeed(tx protocol.Tx, who protocol.Actor) *Deed {
+	s := bareScope(tx)
+	s.tx, s.actor = tx, who
+	return &Deed{RequestScope: s.with(ofAction), Actor: who}
+}
+
+// Put implements protocol.Tx.
+func (d *Deed) Put(draft protocol.Draft) (protocol.Rev, error) { return d.putGuarded(draft) }
+
+// NewID implements protocol.Tx.
+func (d *Deed) NewID() protocol.ID {
+	if d.rehearsal != nil {
+		return d.rehearsal.newID()
+	}
+	return d.tx.NewID()
+}
+
+// Hurry implements protocol.Tx.
+func (d *Deed) Hurry() {
+	if d.rehearsal == nil {
+		d.tx.Hurry()
+	}
 }
 
 // Subjected is an input that names whose data it is about.

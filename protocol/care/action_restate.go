@@ -11,6 +11,7 @@ import (
 // record anew. The Change still names the real actor and time. A zero time is now.
 func (d *Deed) As(author ID, at time.Time) *Deed {
 	restating := *d
+	restating.RequestScope = d.fork()
 	restating.Actor.ID, restating.at = author, at
 	return &restating
 }
@@ -28,46 +29,20 @@ func (d *Deed) RunForm(name protocol.ActionName, values map[string][]string, at 
 	}
 	in := a.read(raw)
 	in.at = at.UTC()
-	return d.engine.checkAndRun(&a, d.establishedTx(), d.Actor, in)
-}
-
-// Now implements protocol.Reader.
-func (d *Deed) Now() time.Time {
-	if !d.at.IsZero() {
-		return d.at
-	}
-	return d.Tx.Now()
+	return d.engine.checkAndRun(&a, d.beneath(ruleRetractions), d.Actor, in)
 }
 
 // ScanOwnWrites lets the action's further scans find the records that it has created, at every kind of site.
 func (d *Deed) ScanOwnWrites() {
-	if tx := d.establishedTx(); tx != nil {
-		tx.scansCreated = true
+	if d.has(ruleWrites) {
+		d.writes.scansCreated = true
 	}
 }
 
 // WritesLeft is how many more writes fit the action's Change.
 func (d *Deed) WritesLeft() int {
-	if tx := d.establishedTx(); tx != nil {
-		return protocol.MaxWrites - len(tx.written)
+	if d.has(ruleWrites) {
+		return protocol.MaxWrites - len(d.writes.written)
 	}
 	return protocol.MaxWrites
-}
-
-// establishedTx is nil outside the engine.
-func (d *Deed) establishedTx() *establishedTx {
-	for tx := d.Tx; ; {
-		switch outer := tx.(type) {
-		case guardedTx:
-			tx = outer.deedPeople
-		case deedPeople:
-			tx = outer.Tx
-		case filteredTx:
-			tx = outer.Tx
-		case *establishedTx:
-			return outer
-		default:
-			return nil
-		}
-	}
 }

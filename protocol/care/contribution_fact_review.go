@@ -20,35 +20,34 @@ func (FactReview) IsContribution() {}
 
 // Filtered returns a reader that lacks the records which keep rejects. Its scans can fall short of their Limit.
 func Filtered(r protocol.Reader, keep func(*protocol.Record) bool) protocol.Reader {
-	return filtered{r, keep}
+	s := bareScope(r)
+	s.keep = keep
+	return s.with(filtered)
 }
 
-type filtered struct {
-	protocol.Reader
-	keep func(*protocol.Record) bool
-}
-
-func (f filtered) names(id ID) ([]ID, error) { return Names(f.Reader, id) }
-
-func (f filtered) Get(ref protocol.Ref) (protocol.Record, error) {
-	rec, err := f.Reader.Get(ref)
+func (s RequestScope) getFiltered(ref protocol.Ref) (protocol.Record, error) {
+	rec, err := s.getTracked(ref)
 	if err != nil {
 		return rec, err
 	}
-	if !f.keep(&rec) {
+	if s.has(filtered) && !s.keep(&rec) {
 		return protocol.Record{}, fmt.Errorf("%s is left out: %w", ref.Kind, protocol.ErrNotFound)
 	}
 	return rec, nil
 }
 
-func (f filtered) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
+func (s RequestScope) scanFiltered(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	rows := s.scanTracked(q)
+	if !s.has(filtered) {
+		return rows
+	}
 	return func(yield func(protocol.Record, error) bool) {
-		for rec, err := range f.Reader.Scan(q) {
+		for rec, err := range rows {
 			if err != nil {
 				yield(rec, err)
 				return
 			}
-			if f.keep(&rec) && !yield(rec, nil) {
+			if s.keep(&rec) && !yield(rec, nil) {
 				return
 			}
 		}

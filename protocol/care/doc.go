@@ -10,6 +10,7 @@
 //	contribution*                      what it adds to other services' pages and to the engine's rules
 //	extension                          what the layers above add to every engine
 //	engine*                            running actions, views, reactions and scheduled jobs
+//	scope*                             the reader of a request, and its first stage
 //	form*, blob, quota                 decoding and limiting input
 //	list*                              complete and paged reads
 //	access_*                           access policy

@@ -136,7 +136,9 @@ func (e *Engine) Do(ctx context.Context, r Request) (Answer, error) {
 	ran := false
 	change, err := e.store.Do(ctx, order, func(tx protocol.Tx) error {
 		ran = true
-		return e.attempt(&a, tx, r.Actor, in)
+		s := e.begin(tx)
+		s.tx = tx
+		return e.attempt(&a, s, r.Actor, in)
 	})
 	if errors.Is(err, protocol.ErrNotLeader) && e.leader != nil {
 		return e.leader.Do(ctx, r)
@@ -156,9 +158,11 @@ func (e *Engine) Do(ctx context.Context, r Request) (Answer, error) {
 // tests, and must be called before the Engine is used.
 func (e *Engine) Trace(f func(Request, Answer)) { e.trace = f }
 
-// oneEach is a transaction in which somebody with two records is one person.
-func (e *Engine) oneEach(tx protocol.Tx) deedPeople {
-	return deedPeople{tx, &people{Reader: tx, indexes: e.indexes, roster: e.roster}}
+// forAction is the scope of one action within a transaction, before the access rule. named are the IDs in its input.
+func (s RequestScope) forAction(a *Action, who protocol.Actor, named []ID) RequestScope {
+	s = s.withRetractions(a.hiding(who), named).withLinks(s.engine.indexes)
+	s.actor = who
+	return s
 }
 
 // input is what was sent, with what is wrong with it in itself: that is found out before an action runs, since others wait
@@ -183,9 +187,9 @@ func (a *Action) read(raw []byte) (in input) {
 }
 
 // attempt runs an action, and reconciles what must follow its writes at once.
-func (e *Engine) attempt(a *Action, raw protocol.Tx, who protocol.Actor, in input) error {
-	tx := e.newEstablishedTx(raw, who)
-	tx.basis = in.basis
+func (e *Engine) attempt(a *Action, begun RequestScope, who protocol.Actor, in input) error {
+	tx := begun.writing(who)
+	tx.writes.basis = in.basis
 	if err := e.checkAndRun(a, tx, who, in); err != nil {
 		return err
 	}
@@ -196,9 +200,8 @@ func (e *Engine) attempt(a *Action, raw protocol.Tx, who protocol.Actor, in inpu
 }
 
 // checkAndRun checks role, consent and input, and runs the action.
-func (e *Engine) checkAndRun(a *Action, raw protocol.Tx, who protocol.Actor, in input) error {
-	filter := e.actionFilter(raw, who, a, in.named)
-	tx := e.oneEach(filteredTx{raw, filter})
+func (e *Engine) checkAndRun(a *Action, raw RequestScope, who protocol.Actor, in input) error {
+	tx := raw.forAction(a, who, in.named)
 	if err := mayEnter(who, a.Roles, a.Assured, a.WithoutFactor); err != nil {
 		return err
 	}
@@ -218,18 +221,20 @@ func (e *Engine) checkAndRun(a *Action, raw protocol.Tx, who protocol.Actor, in 
 	if err := mayTouch(tx, who, in.subject, in.wrong, consented); err != nil {
 		return err
 	}
-	if err := e.admitExtensions(e.oneEach(raw), who, a, in.named); err != nil {
+	if err := e.admitExtensions(raw.withLinks(e.indexes), who, a, in.named); err != nil {
 		return err
 	}
-	g := e.policy.guard(&people{Reader: unnoted{raw}, indexes: e.indexes}, who, a.Name, a.Purpose)
-	if g == nil {
-		return filter.explain(who, a.run(&Deed{Tx: tx, Actor: who, engine: e, action: a.Name, at: in.at}, in.sent))
-	}
+	// The rule has links of its own, since it also reads what is withdrawn, and outside the read set.
+	g := e.policy.guard(raw.with(peeking).withLinks(e.indexes), who, a.Name, a.Purpose)
 	if err := g.limitReach(a.Name, in.named); err != nil {
 		return err
 	}
-	if err := a.run(&Deed{Tx: guardedTx{tx, g}, Actor: who, engine: e, action: a.Name, at: in.at}, in.sent); err != nil {
-		return filter.explain(who, err)
+	tx.at = in.at
+	if err := a.run(&Deed{RequestScope: tx.withGuard(g).with(ofAction), Actor: who, action: a.Name}, in.sent); err != nil {
+		return tx.retractions.explain(who, err)
+	}
+	if g == nil {
+		return nil
 	}
 	if err := g.checkWritten(); err != nil {
 		return err

@@ -6,26 +6,24 @@ import (
 	"xiangyi/protocol"
 )
 
-// ConnectorReader wraps a store's reader as a clinical action has it: linked records are one person, and what was
+// ConnectorReader gives a store's reader the rules of a clinical action: linked records are one person, and what was
 // entered in error is not found. Orders, prescriptions and other records of the mode RetractWorkflow stay, since their
 // cancellation must be sent. History hides nothing.
 func (e *Engine) ConnectorReader(stored protocol.Reader) protocol.Reader {
-	stored = e.established(stored)
-	filter := e.withoutRetracted(stored, Machine("connect"), ForCare, false, nil)
-	return connectorReader{&people{Reader: filter, indexes: e.indexes}, stored}
-}
-
-type connectorReader struct {
-	*people
-	stored protocol.Reader
+	h := hidingFor(Machine("connect"), ForCare, false)
+	return e.begin(stored).withRetractions(h, nil).withLinks(e.indexes).with(ofConnector)
 }
 
 // ReadStored is ReadOrNone past the links and withdrawals of a ConnectorReader. Any other reader is read as it is.
 func ReadStored[T any](r protocol.Reader, ref protocol.Ref) (T, error) {
-	if c, ok := r.(connectorReader); ok {
-		r = c.stored
+	return ReadOrNone[T](storedForConnector(r), ref)
+}
+
+func storedForConnector(r protocol.Reader) protocol.Reader {
+	if scopeOf(r).is(ofConnector) {
+		return unchecked(r)
 	}
-	return ReadOrNone[T](r, ref)
+	return r
 }
 
 // StoredRefs names every match of a query, also the records that were entered in error and whose withdrawal a receiver
@@ -33,7 +31,7 @@ func ReadStored[T any](r protocol.Reader, ref protocol.Ref) (T, error) {
 func StoredRefs(r protocol.Reader, q protocol.Query) iter.Seq2[protocol.Ref, error] {
 	q.Shut = true
 	return func(yield func(protocol.Ref, error) bool) {
-		for rec, err := range Every(innermost(r), q) {
+		for rec, err := range Every(unchecked(r), q) {
 			if !yield(rec.Ref, err) {
 				return
 			}

@@ -69,10 +69,9 @@ var (
 // reuse gives a recipe's value, from the cache or newly computed. If ok is false the caller computes it through r, and so
 // gets the refusal or the error that stood in the way.
 func reuse(r protocol.Reader, rc *recipe) (value any, ok bool) {
-	if s, wrapped := r.(SummaryReader); wrapped {
-		r = s.Reader
-	}
-	if outer, nested := r.(*trackedReader); nested {
+	s := scopeOf(r)
+	if s.has(tracked) && !s.has(withoutProtected) {
+		outer := s.computing
 		d, err := outer.request.find(rc, outer.hiding)
 		if err != nil {
 			outer.inputs.failed = true
@@ -81,7 +80,7 @@ func reuse(r protocol.Reader, rc *recipe) (value any, ok bool) {
 		outer.inputs.add(d.inputs)
 		return d.value, !d.inputs.notReusable
 	}
-	q, ok := derivingRequestOf(r)
+	q, ok := s.without(summarising).deriving()
 	if !ok {
 		return nil, false
 	}
@@ -123,7 +122,7 @@ func (q *derivingRequest) find(rc *recipe, h hiding) (*derived, error) {
 }
 
 func (q *derivingRequest) findAs(rc *recipe, h hiding) (d *derived, err error) {
-	key := derivedKey{q.engine.serial, rc.key, h}
+	key := derivedKey{q.scope.engine.serial, rc.key, h}
 	d, changedFrom := q.latest(key)
 	if changedFrom != stamp.Never {
 		if d, err = q.compute(rc, h, d, changedFrom); err != nil {
@@ -133,16 +132,17 @@ func (q *derivingRequest) findAs(rc *recipe, h hiding) (d *derived, err error) {
 			derivedValues.Set(key, d)
 		}
 	}
-	if q.memo.values == nil || len(q.memo.values) >= maxMemoEntries {
-		*q.memo = derivedMemo{values: map[derivedKey]memoEntry{}}
+	memo := q.scope.derived
+	if memo.values == nil || len(memo.values) >= maxMemoEntries {
+		*memo = derivedMemo{values: map[derivedKey]memoEntry{}}
 	}
-	q.memo.values[key] = memoEntry{d, len(q.stamps.Pending)}
+	memo.values[key] = memoEntry{d, len(q.stamps.Pending)}
 	return d, nil
 }
 
 // latest gives the last value that was derived under a key, if any, and from when on its inputs have changed.
 func (q *derivingRequest) latest(key derivedKey) (*derived, int64) {
-	if own, ok := q.memo.values[key]; ok {
+	if own, ok := q.scope.derived.values[key]; ok {
 		return own.derived, own.inputs.changedFrom(q.today, q.pendingSince(own.pending))
 	}
 	d, ok := derivedValues.Get(key)
@@ -160,10 +160,10 @@ func (q *derivingRequest) pendingSince(n int) func(stamp.Key) int64 {
 
 var errReadFailed = errors.New("a read of a derived value failed")
 
-// compute reads through readers of its own, whose caches are empty and so hide no input.
+// compute reads through a scope of its own, which notes every input.
 func (q *derivingRequest) compute(rc *recipe, h hiding, stale *derived, changedFrom int64) (*derived, error) {
 	d := &derived{inputs: newDerivedInputs(), version: q.stamps.Version}
-	r := SummaryReader{Reader: q.track(d.inputs, h, rc.lists)}
+	r := q.track(d.inputs, h, rc.lists)
 	var err error
 	if rc.update != nil && changedFrom != stamp.Always && !stale.inputs.notReusable {
 		d.inputs.add(stale.inputs)
@@ -188,18 +188,19 @@ func (q *derivingRequest) compute(rc *recipe, h hiding, stale *derived, changedF
 func (e *Engine) VerifyDerived(report func(error)) { e.reportDerived = report }
 
 func (q *derivingRequest) verify(rc *recipe, d *derived) {
-	if q.engine.reportDerived == nil || q.memo.verified[d] {
+	memo, report := q.scope.derived, q.scope.engine.reportDerived
+	if report == nil || memo.verified[d] {
 		return
 	}
-	if q.memo.verified == nil {
-		q.memo.verified = map[*derived]bool{}
+	if memo.verified == nil {
+		memo.verified = map[*derived]bool{}
 	}
-	q.memo.verified[d], q.memo.off = true, true
-	fresh, _, err := rc.compute(SummaryReader{q.reader, summaryCache{}})
-	q.memo.off = false
+	memo.verified[d], memo.off = true, true
+	fresh, _, err := rc.compute(q.scope.withNewSummaries())
+	memo.off = false
 	if err != nil {
-		q.engine.reportDerived(fmt.Errorf("%#v is reused, but computing it fails: %w", rc.key, err))
+		report(fmt.Errorf("%#v is reused, but computing it fails: %w", rc.key, err))
 	} else if !reflect.DeepEqual(fresh, d.value) {
-		q.engine.reportDerived(fmt.Errorf("%#v is reused as\n%+v\nbut computed as\n%+v", rc.key, d.value, fresh))
+		report(fmt.Errorf("%#v is reused as\n%+v\nbut computed as\n%+v", rc.key, d.value, fresh))
 	}
 }

@@ -45,11 +45,11 @@ var compactValues = cache.New(compactBytes, derivedAge, func(_ derivedKey, v *co
 
 // reuseCompact is reuse of a compactValue.
 func reuseCompact(r protocol.Reader, rc *recipe) (value any, ok bool) {
-	q, ok := derivingRequestOf(r)
+	q, ok := scopeOf(r).deriving()
 	if !ok {
 		return nil, false
 	}
-	if needsNames := q.recorder != nil || q.hiding.byName; needsNames {
+	if needsNames := q.scope.live != nil || q.hiding.byName; needsNames {
 		return nil, false
 	}
 	v, err := q.findCompact(rc)
@@ -66,7 +66,7 @@ func reuseCompact(r protocol.Reader, rc *recipe) (value any, ok bool) {
 }
 
 func (q *derivingRequest) findCompact(rc *recipe) (*compactValue, error) {
-	key := derivedKey{q.engine.serial, rc.key, q.hiding}
+	key := derivedKey{q.scope.engine.serial, rc.key, q.hiding}
 	if v, ok := compactValues.Get(key); ok && q.stillHolds(v) {
 		return v, nil
 	}

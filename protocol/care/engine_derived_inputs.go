@@ -90,64 +90,60 @@ func (in *derivedInputs) changedFrom(today time.Time, changed func(stamp.Key) in
 	return earliest
 }
 
-// hiding is which withdrawn records a request does not see. See retractionFilter.
-type hiding struct{ any, byName, workflow bool }
-
-var hidingOfViews = hiding{any: true, byName: true, workflow: true}
-
-// track makes the reader of one computation. No viewer's rights apply to it.
-func (q *derivingRequest) track(in *derivedInputs, h hiding, lists protocol.Kind) *trackedReader {
-	store := &trackedStore{Reader: q.store, request: q, inputs: in, lists: lists}
-	filter := &retractionFilter{
-		Reader:   &established{Reader: store, store: store, kinds: q.engine.kinds},
-		clinical: h.byName,
-		view:     h.workflow,
-	}
-	if h.any {
-		filter.kinds = q.engine.retractable
-	}
-	return &trackedReader{Reader: &people{Reader: filter, indexes: q.engine.indexes}, request: q, inputs: in, hiding: h}
-}
-
-// trackedReader notes what a request's guard would have checked.
-type trackedReader struct {
-	protocol.Reader
+// computation is one run of a recipe. Outside one it is nil, and notes no read by name.
+type computation struct {
 	request *derivingRequest
 	inputs  *derivedInputs
 	hiding  hiding
+	lists   protocol.Kind
 }
 
-func (t *trackedReader) names(id ID) ([]ID, error) { return Names(t.Reader, id) }
+// track makes the scope of one computation. No viewer's rights apply to it, and it knows no link or lineage yet.
+func (q *derivingRequest) track(in *derivedInputs, h hiding, lists protocol.Kind) RequestScope {
+	s := q.scope.rehearsing(q.scope.rehearsal)
+	s.computing = &computation{request: q, inputs: in, hiding: h, lists: lists}
+	return s.withRetractions(h, nil).withLinks(s.engine.indexes).with(tracked | summarising)
+}
 
-func (t *trackedReader) note(heads []protocol.Head) {
+// The tracked stage notes what a request's guard would have checked.
+
+func (c *computation) noteEnvelopes(heads []protocol.Head) {
 	for i := range heads {
-		t.inputs.envelopes[envelope{kind: heads[i].Ref.Kind, subject: heads[i].Subject, class: heads[i].Class}] = true
+		c.inputs.envelopes[envelope{kind: heads[i].Ref.Kind, subject: heads[i].Subject, class: heads[i].Class}] = true
 	}
 }
 
-func (t *trackedReader) Get(ref protocol.Ref) (protocol.Record, error) {
-	rec, err := t.Reader.Get(ref)
-	t.inputs.named[ref] = err == nil
-	t.note(rec.Heads)
+func (s RequestScope) getTracked(ref protocol.Ref) (protocol.Record, error) {
+	rec, err := s.getGuarded(ref)
+	if s.has(tracked) {
+		s.computing.inputs.named[ref] = err == nil
+		s.computing.noteEnvelopes(rec.Heads)
+	}
 	return rec, err
 }
 
-func (t *trackedReader) History(ref protocol.Ref) ([]protocol.Head, error) {
-	history, err := t.Reader.History(ref)
-	t.note(history)
+func (s RequestScope) historyTracked(ref protocol.Ref) ([]protocol.Head, error) {
+	history, err := s.historyGuarded(ref)
+	if s.has(tracked) {
+		s.computing.noteEnvelopes(history)
+	}
 	return history, err
 }
 
-func (t *trackedReader) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
-	policy := t.request.engine.policy
-	t.inputs.envelopes[envelope{kind: q.Kind, subject: policy.personOf(&q), scanned: true}] = true
+func (s RequestScope) scanTracked(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	rows, shut := s.scanGuarded(q), q.Shut
+	if !s.has(tracked) {
+		return rows
+	}
+	c, policy := s.computing, s.engine.policy
+	c.inputs.envelopes[envelope{kind: q.Kind, subject: policy.personOf(&q), scanned: true}] = true
 	if policy.isTimeline(&q) { // what it finds depends on the site's kind
-		t.inputs.notReusable = true
+		c.inputs.notReusable = true
 	}
 	return func(yield func(protocol.Record, error) bool) {
-		for rec, err := range t.Reader.Scan(q) {
-			if !q.Shut {
-				t.note(rec.Heads)
+		for rec, err := range rows {
+			if !shut {
+				c.noteEnvelopes(rec.Heads)
 			}
 			if !yield(rec, err) {
 				return
@@ -158,87 +154,70 @@ func (t *trackedReader) Scan(q protocol.Query) iter.Seq2[protocol.Record, error]
 
 // timeForDate is r.Now for a caller that takes only the date from it.
 func timeForDate(r protocol.Reader) time.Time {
-	switch outer := r.(type) {
-	case SummaryReader:
-		return timeForDate(outer.Reader)
-	case unprotectedOnly:
-		return timeForDate(outer.Reader)
-	case *trackedReader:
-		outer.inputs.day = outer.request.today
-		return outer.request.reader.Now()
+	s := scopeOf(r)
+	if !s.has(tracked) {
+		return r.Now()
 	}
-	return r.Now()
+	s.computing.inputs.day = s.computing.request.today
+	return s.computing.request.scope.Now()
 }
+
+// The stored stage notes the stamps of what is read. It ends a computation as soon as that proves not to be reusable.
 
 var errNotReusable = errors.New("the derived value cannot be reused")
 
-// trackedStore notes the stamps of what is read. It ends a computation as soon as that proves not to be reusable.
-type trackedStore struct {
-	protocol.Reader
-	request *derivingRequest
-	inputs  *derivedInputs
-	lists   protocol.Kind
+// anyRetraction stands for the withdrawals that were looked for, one for each record that was read.
+var anyRetraction = &trackedScan{query: protocol.Query{Kind: KindRetraction}}
+
+// noteRef notes a read by name, and returns its outcome.
+func (c *computation) noteRef(ref protocol.Ref, heads int, err error) error {
+	switch {
+	case c == nil:
+		return err
+	case ref.Kind == KindRetraction:
+		c.inputs.stamps[stamp.Kind(ref.Kind)], c.inputs.scans[anyRetraction] = false, true
+	default:
+		c.inputs.stamps[stamp.Record(ref)], c.inputs.refs[ref] = false, true
+	}
+	return c.outcome(ref.Kind, heads, err)
 }
 
-// retractions stands for the withdrawals that were looked for, one for each record that was read.
-var retractions = &trackedScan{query: protocol.Query{Kind: KindRetraction}}
-
-func (t *trackedStore) noteRef(ref protocol.Ref) {
-	if ref.Kind == KindRetraction {
-		t.inputs.stamps[stamp.Kind(ref.Kind)], t.inputs.scans[retractions] = false, true
-		return
+// noteHeads also notes a retraction by name. Retracted may ask about a record of a separated person, and on a live page
+// the scan of retractions covers only the page's own people.
+func (c *computation) noteHeads(ref protocol.Ref, heads int, err error) error {
+	if c != nil {
+		c.inputs.refs[ref] = true
 	}
-	t.inputs.stamps[stamp.Record(ref)], t.inputs.refs[ref] = false, true
+	return c.noteRef(ref, heads, err)
 }
 
 // outcome judges a read that gave so many heads. Concurrent edits are read differently by actions and views.
-func (t *trackedStore) outcome(kind protocol.Kind, heads int, err error) error {
+func (c *computation) outcome(kind protocol.Kind, heads int, err error) error {
 	switch {
 	case errors.Is(err, protocol.ErrNotFound):
 	case err != nil:
-		t.inputs.failed = true
+		c.inputs.failed = true
 	case kind == KindRetraction:
-		t.inputs.withdrawals = true
+		c.inputs.withdrawals = true
 	}
-	if t.inputs.notReusable = t.inputs.notReusable || heads > 1; t.inputs.notReusable {
+	if c.inputs.notReusable = c.inputs.notReusable || heads > 1; c.inputs.notReusable {
 		return errNotReusable
 	}
 	return err
 }
 
-func (t *trackedStore) Get(ref protocol.Ref) (protocol.Record, error) {
-	t.noteRef(ref)
-	rec, err := unnoted{t.Reader}.Get(ref)
-	return rec, t.outcome(ref.Kind, len(rec.Heads), err)
-}
-
-// Heads also notes a retraction by name. Retracted may ask about a record of a separated person, and on a live page the
-// scan of retractions covers only the page's own people.
-func (t *trackedStore) Heads(ref protocol.Ref) ([]protocol.Rev, error) {
-	t.noteRef(ref)
-	t.inputs.refs[ref] = true
-	heads, err := t.Reader.Heads(ref)
-	return heads, t.outcome(ref.Kind, len(heads), err)
-}
-
-func (t *trackedStore) History(ref protocol.Ref) ([]protocol.Head, error) {
-	t.noteRef(ref)
-	history, err := t.Reader.History(ref)
-	return history, t.outcome(ref.Kind, 0, err)
-}
-
-func (t *trackedStore) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
+func (c *computation) noteScan(q protocol.Query, rows iter.Seq2[protocol.Record, error]) iter.Seq2[protocol.Record, error] {
 	return func(yield func(protocol.Record, error) bool) {
-		key, err := t.request.source.IndexStamp(q)
+		key, err := c.request.source.IndexStamp(q)
 		if err != nil {
-			yield(protocol.Record{}, t.outcome(q.Kind, 0, err))
+			yield(protocol.Record{}, c.outcome(q.Kind, 0, err))
 			return
 		}
 		scan := &trackedScan{query: q}
 		scan.query.Match = slices.Clone(q.Match)
-		t.inputs.stamps[key], t.inputs.scans[scan] = q.Kind == t.lists && q.Index == personIndex, true
-		for rec, err := range t.Reader.Scan(q) {
-			if err = t.outcome(q.Kind, len(rec.Heads), err); err != nil {
+		c.inputs.stamps[key], c.inputs.scans[scan] = q.Kind == c.lists && q.Index == personIndex, true
+		for rec, err := range rows {
+			if err = c.outcome(q.Kind, len(rec.Heads), err); err != nil {
 				yield(protocol.Record{}, err)
 				return
 			}
@@ -250,34 +229,10 @@ func (t *trackedStore) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] 
 	}
 }
 
-// Kind is for established.inForce. A store stamps everything when its kinds change.
-func (t *trackedStore) Kind(kind protocol.Kind) (protocol.KindSpec, bool) {
-	return protocol.KindSpec{Kind: kind}, kind == KindProvenance && t.request.established.inForce()
-}
-
-// What follows has no stamp.
-
-func (t *trackedStore) Now() time.Time {
-	t.inputs.notReusable = true
-	return t.Reader.Now()
-}
-
-func (t *trackedStore) Clock() protocol.ClockState {
-	t.inputs.notReusable = true
-	return t.Reader.Clock()
-}
-
-func (t *trackedStore) RecordsMissing() bool {
-	t.inputs.notReusable = true
-	return true
-}
-
-func (t *trackedStore) AllAbout(ID) ([]protocol.Head, error) {
-	t.inputs.notReusable = true
-	return nil, errNotReusable
-}
-
-func (t *trackedStore) CursorOf(protocol.Position) (protocol.Cursor, error) {
-	t.inputs.notReusable = true
-	return 0, errNotReusable
+// noteUnstamped is for a read of what has no stamp, such as the time. It reports whether that has spoilt a computation.
+func (c *computation) noteUnstamped() bool {
+	if c != nil {
+		c.inputs.notReusable = true
+	}
+	return c != nil
 }

@@ -2,7 +2,6 @@ package care
 
 import (
 	"errors"
-	"iter"
 	"slices"
 	"time"
 
@@ -10,98 +9,41 @@ import (
 	"xiangyi/protocol/stamp"
 )
 
-// derivingRequest is a request's reader, taken apart for one use of a Derived value.
+// derivingRequest is one use of a Derived value by a request.
 type derivingRequest struct {
-	reader protocol.Reader
+	scope  RequestScope
 	today  time.Time
-	engine *Engine
-	memo   *derivedMemo
-
-	guard       *guard // nil: the access rule does not apply to these reads
-	cleared     *cleared
-	named       []ID
-	hiding      hiding
-	established *established
-	recorder    *recorder
-
-	store  protocol.Reader // the store's reader, or a rehearsal on it
+	hiding hiding
+	named  []ID // by the input
 	source stamp.Source
 	stamps stamp.Snapshot
 }
 
-// derivingRequestOf accepts only the engine's own readers, unmasked, on a store with stamps. Any other wrapper may change
-// what is read.
-func derivingRequestOf(reader protocol.Reader) (*derivingRequest, bool) {
-	q := &derivingRequest{reader: reader}
-	linked, scansCreated := false, false
-	for r := reader; q.established == nil; {
-		switch outer := r.(type) {
-		case *Deed:
-			r = outer.Tx
-		case guarded:
-			if !outer.whole {
-				return nil, false
-			}
-			q.guard, r = outer.guard, outer.Reader
-		case cleared:
-			if !outer.unseen {
-				return nil, false
-			}
-			q.cleared, r = &outer, outer.Reader
-		case guardedTx:
-			r = outer.deedPeople
-		case deedPeople:
-			r = outer.people
-		case connectorReader:
-			r = outer.people
-		case *people:
-			linked, r = true, outer.Reader
-		case filteredTx:
-			r = outer.filter
-		case *retractionFilter:
-			q.addFilter(outer)
-			r = outer.Reader
-		case *establishedTx:
-			q.established, scansCreated = outer.established, outer.scansCreated
-		case *established:
-			q.established = outer
-		default:
-			return nil, false
-		}
-	}
-	q.engine, q.memo = q.established.engine, &q.established.derived
-	if !linked || q.engine == nil || q.memo.off || len(q.established.assumed) > 0 {
+// deriving accepts only the engine's own scopes, unmasked, on a store with stamps. Any other may change what is read.
+func (s RequestScope) deriving() (q *derivingRequest, ok bool) {
+	if s.engine == nil || !s.has(ruleLinks) || s.has(peeking) || s.narrowed() || s.computing != nil || s.derived.off {
 		return nil, false
 	}
-	q.today = Today(reader)
-	return q, q.findStore(q.established.Reader, scansCreated)
-}
-
-func (q *derivingRequest) addFilter(f *retractionFilter) {
-	q.named = append(q.named, f.named...)
-	if f.kinds != nil {
-		q.hiding = hiding{any: true, byName: q.hiding.byName || f.clinical, workflow: q.hiding.workflow || f.view && !f.money}
+	if withholds := s.has(ofView) || s.masks() || s.guardsView() && !s.has(unmasked); withholds {
+		return nil, false
 	}
-}
-
-func (q *derivingRequest) findStore(r protocol.Reader, scansCreated bool) (ok bool) {
-	if q.recorder, _ = r.(*recorder); q.recorder != nil {
-		r = q.recorder.Reader
-	}
-	q.store = r
 	var rehearsed []stamp.Write
-	if s, rehearses := r.(*stage); rehearses {
-		r, rehearsed = s.Reader, s.stamps
+	if s.rehearsal != nil {
+		rehearsed = s.rehearsal.stamps
 	}
-	if unindexed := scansCreated && len(rehearsed) > 0; unindexed {
-		return false
+	if unindexed := s.scansCreated() && len(rehearsed) > 0; unindexed {
+		return nil, false
 	}
-	if q.source, ok = r.(stamp.Source); !ok {
-		return false
+	q = &derivingRequest{scope: s, today: Today(s)}
+	if s.has(ruleRetractions) {
+		q.hiding, q.named = s.retractions.hiding, s.retractions.named
+	}
+	if q.source, ok = s.store.(stamp.Source); !ok {
+		return nil, false
 	}
 	q.stamps, ok = q.source.Stamps()
 	q.stamps.Pending = append(slices.Clip(q.stamps.Pending), rehearsed...)
-	return ok
+	return q, ok
 }
 
 // admits makes the checks that reading a value's inputs would have met, with their effects on the audit.
@@ -116,7 +58,7 @@ func (q *derivingRequest) admits(in *derivedInputs) bool {
 		if !slices.Contains(q.named, ref.ID) {
 			continue
 		}
-		_, err := q.reader.Get(ref)
+		_, err := q.scope.Get(ref)
 		if same := found && err == nil || !found && errors.Is(err, protocol.ErrNotFound); !same {
 			return false
 		}
@@ -125,27 +67,28 @@ func (q *derivingRequest) admits(in *derivedInputs) bool {
 }
 
 func (q *derivingRequest) check(e envelope) error {
-	ref := protocol.Ref{Kind: e.kind}
-	if q.guard != nil {
-		if err := q.guard.check(viewing, ref, e.subject); err != nil {
+	s, ref := q.scope, protocol.Ref{Kind: e.kind}
+	if s.guardsView() {
+		if err := s.guard.check(viewing, ref, e.subject); err != nil {
 			return err
 		}
 		if e.scanned {
-			q.guard.noteChartRead(e.kind, e.subject)
+			s.guard.noteChartRead(e.kind, e.subject)
 		}
 	}
-	if q.cleared == nil || e.scanned {
+	if !s.has(ruleClearance) || e.scanned {
 		return nil
 	}
-	return q.cleared.may(&protocol.Head{Write: protocol.Write{Ref: ref, Subject: e.subject, Class: e.class}})
+	return s.clearance.may(&protocol.Head{Write: protocol.Write{Ref: ref, Subject: e.subject, Class: e.class}})
 }
 
 // stampsForm reports whether the page's EditBasis wants the heads of an input.
 func (q *derivingRequest) stampsForm(in *derivedInputs) bool {
-	if q.recorder == nil || q.recorder.reads.Basis == nil {
+	live := q.scope.live
+	if live == nil || live.reads.Basis == nil {
 		return false
 	}
-	kind := q.recorder.reads.Basis.Kind
+	kind := live.reads.Basis.Kind
 	for ref := range in.refs {
 		if ref.Kind == kind {
 			return true
@@ -159,44 +102,26 @@ func (q *derivingRequest) stampsForm(in *derivedInputs) bool {
 	return false
 }
 
-// recordReads replays a value's reads to a live page's recorder, without the store.
+// recordReads tells a live page of a value's reads, as if it had made them.
 func (q *derivingRequest) recordReads(in *derivedInputs) {
-	if q.recorder == nil {
+	live, memo := q.scope.live, q.scope.derived
+	if live == nil {
 		return
 	}
-	if q.memo.recorded == nil {
-		q.memo.recorded = map[*trackedScan]bool{}
+	if memo.recorded == nil {
+		memo.recorded = map[*trackedScan]bool{}
 	}
-	replay, recorder := &replayedReads{}, *q.recorder
-	recorder.Reader = replay
 	for ref := range in.refs {
-		_, _ = recorder.Heads(ref) // a replay cannot fail
+		live.noteRef(ref)
 	}
 	for scan := range in.scans {
-		if q.memo.recorded[scan] {
+		if memo.recorded[scan] {
 			continue
 		}
-		q.memo.recorded[scan], replay.found = true, scan.found
-		for range recorder.Scan(scan.query) {
-		}
-	}
-}
-
-type replayedReads struct {
-	protocol.Reader // nil
-	found           []foundRecord
-}
-
-func (*replayedReads) Heads(protocol.Ref) ([]protocol.Rev, error) { return nil, nil }
-
-func (r *replayedReads) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
-	return func(yield func(protocol.Record, error) bool) {
-		heads := make([]protocol.Head, 1)
-		for _, f := range r.found {
-			heads[0].Subject = f.subject
-			if !yield(protocol.Record{Ref: protocol.Ref{Kind: q.Kind, ID: f.id}, Heads: heads}, nil) {
-				return
-			}
+		memo.recorded[scan] = true
+		live.noteQuery(&scan.query)
+		for _, f := range scan.found {
+			live.noteFound(protocol.Ref{Kind: scan.query.Kind, ID: f.id}, f.subject)
 		}
 	}
 }

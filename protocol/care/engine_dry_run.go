@@ -17,14 +17,14 @@ import (
 func (e *Engine) Rehearse(ctx context.Context, requests []Request) ([]error, error) {
 	out, refusals := make([]error, len(requests)), uint32(0)
 	err := e.store.View(ctx, func(r protocol.Reader) error {
-		stage := &stage{Reader: r, written: map[protocol.Ref]protocol.Record{}}
+		s, tried := e.begin(r), newRehearsal()
 		for i, q := range requests {
 			a, ok := e.actions[q.Name]
 			if !ok || a.Place != 0 && a.Place&e.place == 0 {
 				return fmt.Errorf("rehearse %s: there is no such action here", q.Name)
 			}
-			stage.trying = map[protocol.Ref]protocol.Record{}
-			out[i] = e.attempt(&a, stage, q.Actor, a.read(q.Input))
+			clear(tried.trying)
+			out[i] = e.attempt(&a, s.rehearsing(tried), q.Actor, a.read(q.Input))
 			if _, refused := protocol.AsRefusal(out[i]); out[i] != nil && !refused {
 				return out[i]
 			}
@@ -32,7 +32,7 @@ func (e *Engine) Rehearse(ctx context.Context, requests []Request) ([]error, err
 				refusals++
 				continue
 			}
-			maps.Copy(stage.written, stage.trying)
+			maps.Copy(tried.written, tried.trying)
 		}
 		return nil
 	})
@@ -52,62 +52,72 @@ func (l *Look) Rehearse(name protocol.ActionName, input []byte) (protocol.Reader
 	if !ok || a.Place != 0 && a.Place&e.place == 0 {
 		return nil, fmt.Errorf("rehearse %s: there is no such action here", name)
 	}
-	tx := e.newEstablishedTx(&stage{Reader: l.store, trying: map[protocol.Ref]protocol.Record{}}, l.Actor)
+	tx := l.rehearsing(newRehearsal()).writing(l.Actor)
 	if err := e.checkAndRun(&a, tx, l.Actor, a.read(input)); err != nil {
 		return nil, err
 	}
-	tx.scansCreated = true
-	return e.oneEach(tx), nil
+	tx.writes.scansCreated = true
+	return tx.withLinks(e.indexes), nil
 }
 
-// stage is a transaction that ends with the look it is made from.
-type stage struct {
-	protocol.Reader
+// rehearsal holds writes that end with the snapshot on which they are tried.
+type rehearsal struct {
 	written map[protocol.Ref]protocol.Record // by those that would be done
 	trying  map[protocol.Ref]protocol.Record // by the one under way
 	minted  int
 	stamps  []stamp.Write
 }
 
-// Get implements protocol.Reader.
-func (s *stage) Get(ref protocol.Ref) (protocol.Record, error) {
-	if rec, there := s.trying[ref]; there {
-		return rec, nil
-	}
-	if rec, there := s.written[ref]; there {
-		return rec, nil
-	}
-	return s.Reader.Get(ref)
+func newRehearsal() *rehearsal {
+	return &rehearsal{written: map[protocol.Ref]protocol.Record{}, trying: map[protocol.Ref]protocol.Record{}}
 }
 
-// Heads implements protocol.Reader.
-func (s *stage) Heads(ref protocol.Ref) ([]protocol.Rev, error) {
-	rec, err := s.Get(ref)
+// rehearsing starts a request on the same snapshot, whose writes go to a rehearsal.
+func (s RequestScope) rehearsing(tried *rehearsal) RequestScope {
+	s = s.another()
+	s.rehearsal = tried
+	return s
+}
+
+func (r *rehearsal) newID() protocol.ID {
+	r.minted++
+	return ID(fmt.Sprintf("rehearsed-%d", r.minted))
+}
+
+func (s RequestScope) getRehearsed(ref protocol.Ref) (protocol.Record, error) {
+	if s.rehearsal == nil {
+		return s.fetch(ref)
+	}
+	if rec, there := s.rehearsal.trying[ref]; there {
+		return rec, nil
+	}
+	if rec, there := s.rehearsal.written[ref]; there {
+		return rec, nil
+	}
+	return s.fetch(ref)
+}
+
+func (s RequestScope) headsRehearsed(ref protocol.Ref) ([]protocol.Rev, error) {
+	if s.rehearsal == nil {
+		return s.store.Heads(ref)
+	}
+	rec, err := s.getRehearsed(ref)
 	return rec.Revs(), err
 }
 
-// NewID implements protocol.Tx.
-func (s *stage) NewID() protocol.ID {
-	s.minted++
-	return ID(fmt.Sprintf("rehearsed-%d", s.minted))
-}
-
-// Put implements protocol.Tx. As in a store, a draft without a subject keeps the record's.
-func (s *stage) Put(d protocol.Draft) (protocol.Rev, error) {
+// putRehearsed keeps the record's subject for a draft without one, as a store does.
+func (s RequestScope) putRehearsed(d protocol.Draft) error {
 	write := protocol.Write{Ref: d.Ref, Subject: d.Subject, Scopes: d.Scopes, Value: d.Value}
 	if d.Subject == "" {
-		stored, err := s.Get(d.Ref)
+		stored, err := s.getRehearsed(d.Ref)
 		switch {
 		case err == nil:
 			write.Subject = stored.Head().Subject
 		case !errors.Is(err, protocol.ErrNotFound):
-			return protocol.Rev{}, err
+			return err
 		}
 	}
-	s.stamps = stamp.AppendRecord(s.stamps, d.Ref)
-	s.trying[d.Ref] = protocol.Record{Ref: d.Ref, Heads: []protocol.Head{{Write: write}}}
-	return protocol.Rev{}, nil
+	s.rehearsal.stamps = stamp.AppendRecord(s.rehearsal.stamps, d.Ref)
+	s.rehearsal.trying[d.Ref] = protocol.Record{Ref: d.Ref, Heads: []protocol.Head{{Write: write}}}
+	return nil
 }
-
-// Hurry implements protocol.Tx.
-func (s *stage) Hurry() {}

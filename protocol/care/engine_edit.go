@@ -66,23 +66,23 @@ func headsText(rec *protocol.Record) string {
 
 // checkBasis refuses to overwrite revisions that the form does not rest on. The host merges a moment before the action
 // runs, and possibly on a node that is behind.
-func (t *establishedTx) checkBasis(ref protocol.Ref) error {
-	if t.basis == nil || ref.Kind != t.basis.Kind || slices.Contains(t.written, ref) {
+func (s RequestScope) checkBasis(ref protocol.Ref) error {
+	if s.writes.basis == nil || ref.Kind != s.writes.basis.Kind || slices.Contains(s.writes.written, ref) {
 		return nil
 	}
-	rec, err := t.Tx.Get(ref)
+	rec, err := s.getStored(ref)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	seen, read := t.basis.Heads[ref.ID]
+	seen, read := s.writes.basis.Heads[ref.ID]
 	changed := read && seen != headsText(&rec)
-	if !changed && !t.basis.Outdated {
+	if !changed && !s.writes.basis.Outdated {
 		return nil
 	}
-	return t.editedBy(rec.Head())
+	return s.editedBy(rec.Head())
 }
 
 // changeOf is the Change that wrote a revision. It is empty if the store does not hold it.
@@ -102,22 +102,23 @@ func changeOf(store protocol.Reader, h *protocol.Head) (none protocol.Change, _ 
 
 // AuthorOf is who wrote a revision. It is empty if this site does not hold the Change.
 func AuthorOf(r protocol.Reader, h *protocol.Head) (Actor, error) {
-	change, err := changeOf(establishedOf(r).store, h)
+	change, err := changeOf(identitiesOf(r).store, h)
 	return change.Actor, err
 }
 
 // editedBy names the author of a revision, or its site if this one does not hold the Change.
-func (t *establishedTx) editedBy(h *protocol.Head) error {
-	author, err := AuthorOf(t, h)
+func (s RequestScope) editedBy(h *protocol.Head) error {
+	r := s.beneath(ruleRetractions)
+	author, err := AuthorOf(r, h)
 	if err != nil {
 		return err
 	}
-	name := SiteLabel(t, h.Site)
+	name := SiteLabel(r, h.Site)
 	switch {
 	case author.Role == Resident:
 		return protocol.Refuse(EditedMeanwhile, "这一页打开以后，本人或家人改过这些内容，所以这次没有保存")
 	case slices.Contains(Staff, author.Role):
-		name = StaffLabel(t, author.ID)
+		name = StaffLabel(r, author.ID)
 	}
 	return protocol.Refuse(EditedMeanwhile, "这一页打开以后，%s 改过这些内容，所以这次没有保存", name)
 }

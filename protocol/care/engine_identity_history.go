@@ -22,7 +22,7 @@ type IdentityRevision struct {
 
 // IdentityHistory judges each revision of an identity record, parents first. It applies no access rule.
 func IdentityHistory(r protocol.Reader, ref protocol.Ref) ([]IdentityRevision, error) {
-	e := establishedOf(r)
+	e := identitiesOf(r)
 	l, err := e.lineage(ref)
 	if err != nil {
 		return nil, err
@@ -82,7 +82,7 @@ func (l *lineage) value(tips []*judged) (protocol.Value, error) {
 // Counts reports whether a revision's value may be acted on as it is stored. Whoever takes an identity record from a
 // Change or from History must ask.
 func Counts(r protocol.Reader, ref protocol.Ref, rev protocol.Rev) (bool, error) {
-	e := establishedOf(r)
+	e := identitiesOf(r)
 	if !e.governs(ref.Kind) {
 		return true, nil
 	}

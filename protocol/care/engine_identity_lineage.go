@@ -33,57 +33,57 @@ type judged struct {
 // maxLineages bounds what one reader remembers while it scans all residents.
 const maxLineages = 64
 
-func (e *established) lineage(ref protocol.Ref) (*lineage, error) {
-	if l := e.residents[ref.ID]; l != nil && ref.Kind == KindResident {
+func (s RequestScope) lineage(ref protocol.Ref) (*lineage, error) {
+	if l := s.identities.residents[ref.ID]; l != nil && ref.Kind == KindResident {
 		return l, nil
 	}
-	l, err := e.readLineage(ref)
+	l, err := s.readLineage(ref)
 	if err != nil {
 		return nil, fmt.Errorf("read the history of a %s: %w", ref.Kind, err)
 	}
 	for _, v := range l.revisions {
-		if err := e.judge(l, v); err != nil {
+		if err := s.judge(l, v); err != nil {
 			return nil, fmt.Errorf("judge a revision of a %s: %w", ref.Kind, err)
 		}
 	}
 	if ref.Kind == KindResident {
-		if e.residents == nil || len(e.residents) == maxLineages {
-			e.residents = map[ID]*lineage{}
+		if s.identities.residents == nil || len(s.identities.residents) == maxLineages {
+			s.identities.residents = map[ID]*lineage{}
 		}
-		e.residents[ref.ID] = l
+		s.identities.residents[ref.ID] = l
 	}
 	return l, nil
 }
 
 // history gives all revisions of a record. One that was never rewritten has only its head, which the store caches.
-func (e *established) history(ref protocol.Ref) ([]protocol.Head, error) {
-	if len(e.assumed) > 0 && e.assumed[0].Ref == ref {
-		return e.assumed, nil
+func (s RequestScope) history(ref protocol.Ref) ([]protocol.Head, error) {
+	if len(s.identities.assumed) > 0 && s.identities.assumed[0].Ref == ref {
+		return s.identities.assumed, nil
 	}
-	rec, err := unnoted{e.Reader}.Get(ref)
+	rec, err := s.only(peeking).Get(ref)
 	if err != nil {
 		return nil, err
 	}
 	if len(rec.Heads) == 1 && len(rec.Heads[0].Parents) == 0 {
 		return rec.Heads, nil
 	}
-	if tx, ok := e.store.(interface {
+	if tx, ok := s.store.(interface {
 		PeekHistory(protocol.Ref) ([]protocol.Head, error)
-	}); ok {
+	}); ok && s.computing == nil {
 		return tx.PeekHistory(ref)
 	}
-	return e.Reader.History(ref)
+	return s.historyStored(ref)
 }
 
-func (e *established) readLineage(ref protocol.Ref) (*lineage, error) {
-	history, err := e.history(ref)
+func (s RequestScope) readLineage(ref protocol.Ref) (*lineage, error) {
+	history, err := s.history(ref)
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return nil, err
 	}
 	all, byRev := make([]*judged, len(history)), map[protocol.Rev]*judged{}
 	for i := range history {
 		v := &judged{Head: history[i]}
-		if v.stated, err = e.provenance(&v.Head); err != nil {
+		if v.stated, err = s.provenance(&v.Head); err != nil {
 			return nil, err
 		}
 		all[i], byRev[v.Rev] = v, v
@@ -95,7 +95,7 @@ func (e *established) readLineage(ref protocol.Ref) (*lineage, error) {
 			}
 		}
 	}
-	first, err := e.firstRoot(all)
+	first, err := s.firstRoot(all)
 	if err != nil {
 		return nil, err
 	}
@@ -116,7 +116,7 @@ func (e *established) readLineage(ref protocol.Ref) (*lineage, error) {
 }
 
 // firstRoot picks, of revisions that were written without knowledge of each other, the one that the county had first.
-func (e *established) firstRoot(all []*judged) ([]*judged, error) {
+func (s RequestScope) firstRoot(all []*judged) ([]*judged, error) {
 	roots := slices.DeleteFunc(slices.Clone(all), func(v *judged) bool {
 		return len(v.parents) > 0 || v.stated.Authority == AuthorityOutside
 	})
@@ -126,7 +126,7 @@ func (e *established) firstRoot(all []*judged) ([]*judged, error) {
 	arrived := map[*judged]protocol.Cursor{}
 	for _, v := range roots {
 		var err error
-		if arrived[v], _, err = e.arrival(&v.Head); err != nil {
+		if arrived[v], _, err = s.arrival(&v.Head); err != nil {
 			return nil, err
 		}
 	}
@@ -134,17 +134,17 @@ func (e *established) firstRoot(all []*judged) ([]*judged, error) {
 	return roots[:1], nil
 }
 
-func (e *established) judge(l *lineage, v *judged) (err error) {
+func (s RequestScope) judge(l *lineage, v *judged) (err error) {
 	v.partial = len(v.parents) < len(v.Parents) ||
 		slices.ContainsFunc(v.parents, func(p *judged) bool { return p.partial && !p.counts })
-	if v.authority, err = e.statedAuthority(l, v); err != nil {
+	if v.authority, err = s.statedAuthority(l, v); err != nil {
 		return err
 	}
 	if l.ref.Kind == KindResident {
-		return e.judgeResident(l, v)
+		return s.judgeResident(l, v)
 	}
 	if v.authority == "" {
-		if err := e.judgeBySite(v); err != nil {
+		if err := s.judgeBySite(v); err != nil {
 			return err
 		}
 	}
@@ -164,7 +164,7 @@ func (e *established) judge(l *lineage, v *judged) (err error) {
 }
 
 // statedAuthority is what a revision's Provenance says, or empty.
-func (e *established) statedAuthority(l *lineage, v *judged) (_ Authority, err error) {
+func (s RequestScope) statedAuthority(l *lineage, v *judged) (_ Authority, err error) {
 	if v.stated.Authority == AuthorityCorrection && v.partial {
 		return AuthorityHome, nil
 	}
@@ -172,7 +172,7 @@ func (e *established) statedAuthority(l *lineage, v *judged) (_ Authority, err e
 		return v.stated.Authority, nil
 	}
 	if l.ref.Kind != KindResident {
-		if l, err = e.lineage(ResidentRef(v.Subject)); err != nil {
+		if l, err = s.lineage(ResidentRef(v.Subject)); err != nil {
 			return "", err
 		}
 	}
@@ -183,19 +183,19 @@ func (e *established) statedAuthority(l *lineage, v *judged) (_ Authority, err e
 	return v.stated.Authority, nil
 }
 
-func (e *established) judgeBySite(v *judged) error {
+func (s RequestScope) judgeBySite(v *judged) error {
 	v.authority = AuthorityHome
-	home, err := e.writtenAtHome(&v.Head, v.HLC)
+	home, err := s.writtenAtHome(&v.Head, v.HLC)
 	if err != nil {
 		return err
 	}
 	if home {
 		return nil
 	}
-	if v.earlier, err = e.predatesRule(&v.Head); err != nil {
+	if v.earlier, err = s.predatesRule(&v.Head); err != nil {
 		return err
 	}
-	home, err = e.writtenAtHome(&v.Head, math.MaxInt64) // the clock that dated a move may be ahead of the new home's
+	home, err = s.writtenAtHome(&v.Head, math.MaxInt64) // the clock that dated a move may be ahead of the new home's
 	if v.earlier || !home {
 		v.authority = AuthorityOutside
 	}

@@ -18,7 +18,7 @@ var IdentityDetails = append(slices.Clone(Details), Detail{
 	},
 })
 
-func (e *established) judgeResident(l *lineage, v *judged) (err error) {
+func (s RequestScope) judgeResident(l *lineage, v *judged) (err error) {
 	if err := protocol.Decode(v.Value, &v.stored); err != nil {
 		return err
 	}
@@ -30,7 +30,7 @@ func (e *established) judgeResident(l *lineage, v *judged) (err error) {
 			v.authority = AuthorityOutside
 		}
 		if v.authority == AuthorityOutside && len(counting) > 0 {
-			if v.earlier, err = e.predatesRule(&v.Head); err != nil {
+			if v.earlier, err = s.predatesRule(&v.Head); err != nil {
 				return err
 			}
 		}
@@ -44,7 +44,7 @@ func (e *established) judgeResident(l *lineage, v *judged) (err error) {
 		return nil
 	}
 	// The home station's revision may merely copy what an outsider stored. That is no acceptance.
-	earlier, err := e.predatesRule(&v.Head)
+	earlier, err := s.predatesRule(&v.Head)
 	if err != nil {
 		return err
 	}

@@ -4,83 +4,68 @@ import (
 	"bytes"
 	"cmp"
 	"errors"
-	"iter"
 	"slices"
 
 	"xiangyi/protocol"
 )
 
-// establishedTx is an action's transaction on established identities. It adds a Provenance to each identity record
-// whose authority the site alone would tell wrongly.
-type establishedTx struct {
-	protocol.Tx
-	established *established
-	who         Actor
-	homes       map[ID]protocol.Site // as the action found them
-	written     []protocol.Ref       // of every kind, for Engine.reconcileWrites
-	basis       *EditBasis
+// writes is what a transaction has written. Its stage adds a Provenance to each identity record whose authority the site
+// alone would tell wrongly.
+type writes struct {
+	who     Actor                // of the Change
+	homes   map[ID]protocol.Site // as the action found them
+	written []protocol.Ref       // of every kind, for Engine.reconcileWrites
+	basis   *EditBasis
 
-	scansCreated bool // see withCreated
+	scansCreated bool // see scanCreated
 }
 
-func (e *Engine) newEstablishedTx(tx protocol.Tx, who Actor) *establishedTx {
-	t := &establishedTx{Tx: tx, established: establishedOf(tx), who: who}
-	t.established.kinds, t.established.engine = e.kinds, e
-	t.established.contested = map[protocol.Ref][]protocol.Head{}
-	t.established.byMachine = who.Role == System
-	return t
+// writing turns a request that has just begun into an actor's transaction.
+func (s RequestScope) writing(who Actor) RequestScope {
+	s.writes = &writes{who: who}
+	s.identities.contested = map[protocol.Ref][]protocol.Head{}
+	s.identities.byMachine = who.Role == System
+	return s.with(ruleWrites)
 }
 
-func (t *establishedTx) Get(ref protocol.Ref) (protocol.Record, error) { return t.established.Get(ref) }
-func (t *establishedTx) Peek(ref protocol.Ref) (protocol.Record, error) {
-	return t.established.Peek(ref)
-}
-func (t *establishedTx) Heads(ref protocol.Ref) ([]protocol.Rev, error) {
-	return t.established.Heads(ref)
-}
-
-func (t *establishedTx) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
-	if t.scansCreated {
-		return t.withCreated(q, t.established.Scan(q))
+func (s RequestScope) putEstablished(d protocol.Draft) (protocol.Rev, error) {
+	if !s.has(ruleWrites) {
+		return s.putStored(d)
 	}
-	return t.established.Scan(q)
-}
-
-func (t *establishedTx) Put(d protocol.Draft) (protocol.Rev, error) {
-	if err := t.checkBasis(d.Ref); err != nil {
+	if err := s.checkBasis(d.Ref); err != nil {
 		return protocol.Rev{}, err
 	}
-	t.written = append(t.written, d.Ref)
-	d.Parents = t.parentsOf(&d)
-	if !t.established.governs(d.Ref.Kind) {
-		return t.Tx.Put(d)
+	s.writes.written = append(s.writes.written, d.Ref)
+	d.Parents = s.parentsOf(&d)
+	if !s.governs(d.Ref.Kind) {
+		return s.putStored(d)
 	}
-	subject, err := t.subjectOf(&d)
+	subject, err := s.subjectOf(&d)
 	if err != nil {
 		return protocol.Rev{}, err
 	}
 	if subject == "" {
-		return t.Tx.Put(d)
+		return s.putStored(d)
 	}
-	authority, err := t.authority(PeopleConcerned(d.Ref, subject))
+	authority, err := s.authority(PeopleConcerned(d.Ref, subject))
 	if err != nil {
 		return protocol.Rev{}, err
 	}
-	rev, err := t.Tx.Put(d)
+	rev, err := s.putStored(d)
 	if err != nil {
 		return rev, err
 	}
 	if d.Ref.Kind == KindResident {
-		delete(t.established.residents, d.Ref.ID)
+		delete(s.identities.residents, d.Ref.ID)
 	}
-	return rev, t.state(d.Ref, rev, authority)
+	return rev, s.state(d.Ref, rev, authority)
 }
 
-func (t *establishedTx) subjectOf(d *protocol.Draft) (ID, error) {
+func (s RequestScope) subjectOf(d *protocol.Draft) (ID, error) {
 	if d.Subject != "" {
 		return d.Subject, nil
 	}
-	rec, err := t.Tx.Get(d.Ref)
+	rec, err := s.getStored(d.Ref)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return "", nil
 	}
@@ -90,11 +75,11 @@ func (t *establishedTx) subjectOf(d *protocol.Draft) (ID, error) {
 	return rec.Head().Subject, nil
 }
 
-func (t *establishedTx) authority(records []ID) (Authority, error) {
-	if t.homes == nil {
-		t.homes = map[ID]protocol.Site{}
+func (s RequestScope) authority(records []ID) (Authority, error) {
+	if s.writes.homes == nil {
+		s.writes.homes = map[ID]protocol.Site{}
 	}
-	return authorityOver(&people{Reader: unnoted{t.established}}, t.Site(), t.who, records, t.homes)
+	return authorityOver(s.only(peeking|ruleIdentity).withLinks(nil), s.Site(), s.writes.who, records, s.writes.homes)
 }
 
 // AuthorityOver is the authority with which an actor at a site writes about some people.
@@ -165,12 +150,11 @@ func provenFor(r protocol.Reader, who Actor, person ID) (bool, error) {
 	return err == nil, err
 }
 
-func (t *establishedTx) state(ref protocol.Ref, rev protocol.Rev, authority Authority) error {
-	e := t.established
-	if t.Site() == protocol.County && authority == AuthorityHome {
+func (s RequestScope) state(ref protocol.Ref, rev protocol.Rev, authority Authority) error {
+	if s.Site() == protocol.County && authority == AuthorityHome {
 		return nil
 	}
-	v, err := e.revision(ref, rev)
+	v, err := s.revision(ref, rev)
 	if errors.Is(err, protocol.ErrNotFound) { // a rehearsal
 		return nil
 	}
@@ -181,33 +165,33 @@ func (t *establishedTx) state(ref protocol.Ref, rev protocol.Rev, authority Auth
 	// A station that does not hold the record yet would have its instrument forget the person when it arrives.
 	enrolment := ref.Kind == kindTrait && authority == AuthorityPerson
 	if outside != (v.authority == AuthorityOutside) || enrolment || v.cleaned {
-		if v, err = t.restate(v, authority); err != nil {
+		if v, err = s.restate(v, authority); err != nil {
 			return err
 		}
 	}
-	if identityRules[ref.Kind].secret && !v.counts && t.who.Role == Resident {
+	if identityRules[ref.Kind].secret && !v.counts && s.writes.who.Role == Resident {
 		return protocol.Refuse("not-home", "您的档案在别的卫生站。在这里设密码、录指纹或人脸，请先刷身份证登录").Offer("/identity/signin")
 	}
 	return nil
 }
 
-func (t *establishedTx) restate(v *judged, authority Authority) (*judged, error) {
+func (s RequestScope) restate(v *judged, authority Authority) (*judged, error) {
 	stated := Provenance{Authority: authority}
-	l, err := t.established.lineage(ResidentRef(v.Subject))
+	l, err := s.lineage(ResidentRef(v.Subject))
 	if err != nil {
 		return nil, err
 	}
 	if authority == AuthorityHome && len(l.revisions) > 0 {
 		stated.Registration = l.revisions[0].Rev.ID()
 	}
-	if err := putProvenance(t, &v.Head, stated); err != nil {
+	if err := putProvenance(&Deed{RequestScope: s.beneath(ruleRetractions)}, &v.Head, stated); err != nil {
 		return nil, err
 	}
-	return t.established.revision(v.Ref, v.Rev)
+	return s.revision(v.Ref, v.Rev)
 }
 
-func (e *established) revision(ref protocol.Ref, rev protocol.Rev) (*judged, error) {
-	l, err := e.lineage(ref)
+func (s RequestScope) revision(ref protocol.Ref, rev protocol.Rev) (*judged, error) {
+	l, err := s.lineage(ref)
 	if err != nil {
 		return nil, err
 	}
@@ -218,16 +202,16 @@ func (e *established) revision(ref protocol.Ref, rev protocol.Rev) (*judged, err
 	return l.revisions[at], nil
 }
 
-func putProvenance(tx protocol.Tx, of *protocol.Head, p Provenance) error {
-	p.Target, p.At = of.Ref, tx.Now()
-	_, err := Write(tx, protocol.Draft{Ref: provenanceRef(of.Rev), Subject: of.Subject, Scopes: of.Scopes}, &p)
-	clear(establishedOf(tx).residents)
+func putProvenance(d *Deed, of *protocol.Head, p Provenance) error {
+	p.Target, p.At = of.Ref, d.Now()
+	_, err := Write(d, protocol.Draft{Ref: provenanceRef(of.Rev), Subject: of.Subject, Scopes: of.Scopes}, &p)
+	clear(identitiesOf(d).identities.residents)
 	return err
 }
 
 // StateAuthority records the county's verdict on a revision, so that every station reads it alike.
 func StateAuthority(d *Deed, of *protocol.Head, authority Authority) error {
-	stated, err := establishedOf(d).provenance(of)
+	stated, err := identitiesOf(d).provenance(of)
 	if err != nil {
 		return err
 	}
@@ -239,15 +223,15 @@ func StateAuthority(d *Deed, of *protocol.Head, authority Authority) error {
 
 // correction is the established value of a record whose stored heads say something else, or nil. A consent is left
 // alone while a visit rests on it.
-func (e *established) correction(ref protocol.Ref) (protocol.Value, error) {
-	l, err := e.lineage(ref)
+func (s RequestScope) correction(ref protocol.Ref) (protocol.Value, error) {
+	l, err := s.lineage(ref)
 	if err != nil {
 		return nil, err
 	}
 	if !l.disputed() {
 		return nil, nil
 	}
-	visits, err := l.visitConsents(e.Now())
+	visits, err := l.visitConsents(s.nowStored())
 	if err != nil {
 		return nil, err
 	}
@@ -262,7 +246,7 @@ func (e *established) correction(ref protocol.Ref) (protocol.Value, error) {
 		}
 		heads = append(heads, void)
 	}
-	stored, err := e.Reader.Get(ref)
+	stored, err := s.getStored(ref)
 	if err != nil {
 		return nil, err
 	}
@@ -278,14 +262,14 @@ func (e *established) correction(ref protocol.Ref) (protocol.Value, error) {
 
 // NeedsCorrection reports whether CorrectIdentity would write.
 func NeedsCorrection(r protocol.Reader, ref protocol.Ref) (bool, error) {
-	value, err := establishedOf(r).correction(ref)
+	value, err := identitiesOf(r).correction(ref)
 	return value != nil, err
 }
 
 // CorrectIdentity writes the established value over all heads of a record. Indexes and feed followers then agree
 // with the engine.
 func CorrectIdentity(d *Deed, ref protocol.Ref) error {
-	e := establishedOf(d)
+	e := identitiesOf(d)
 	value, err := e.correction(ref)
 	if err != nil {
 		return err
@@ -296,7 +280,7 @@ func CorrectIdentity(d *Deed, ref protocol.Ref) error {
 	if _, err := d.Put(protocol.Draft{Ref: ref, Value: value}); err != nil {
 		return err
 	}
-	stored, err := e.Reader.Get(ref)
+	stored, err := e.getStored(ref)
 	if err != nil {
 		return err
 	}

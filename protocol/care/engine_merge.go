@@ -51,23 +51,23 @@ func (k Kind) Settle(heads []protocol.Head) (protocol.Value, bool) {
 	return value, settled
 }
 
-// established wraps a store's reader so that identities count as established and concurrent edits read as merged.
-func (e *Engine) established(r protocol.Reader) protocol.Reader {
-	r = Established(r)
-	inner := establishedOf(r)
-	inner.kinds, inner.engine = e.kinds, e
-	return r
+// kind is nil outside an Engine, where concurrent edits do not read as merged.
+func (s RequestScope) kind(kind protocol.Kind) *Kind {
+	if s.engine == nil {
+		return nil
+	}
+	return s.engine.kinds[kind]
 }
 
 // merged gives a record with several heads as the county's resolver will write it, so that no page or action waits for
 // that. If edits are contested, each head has its own side of them and all the rest. Custody goes by its fence instead.
-func (e *established) merged(rec protocol.Record) (protocol.Record, error) {
-	k := e.kinds[rec.Ref.Kind]
+func (s RequestScope) merged(rec protocol.Record) (protocol.Record, error) {
+	k := s.kind(rec.Ref.Kind)
 	otherPerson := func(h protocol.Head) bool { return h.Subject != rec.Head().Subject }
 	if k == nil || k.Custody || slices.ContainsFunc(rec.Heads, otherPerson) {
 		return rec, nil
 	}
-	values, err := e.rebase(k, &rec)
+	values, err := s.rebase(k, &rec)
 	if err != nil {
 		return protocol.Record{}, fmt.Errorf("merge a %s: %w", k.Kind, err)
 	}
@@ -75,7 +75,7 @@ func (e *established) merged(rec protocol.Record) (protocol.Record, error) {
 	value, settled := k.Settle(rec.Heads)
 	if !settled {
 		if values != nil || k.hasEditForm || k.decidedWhole() {
-			e.noteContest(&rec)
+			s.noteContest(&rec)
 		}
 		return rec, nil
 	}
@@ -88,11 +88,11 @@ func (e *established) merged(rec protocol.Record) (protocol.Record, error) {
 	return rec, nil
 }
 
-func (e *established) rebase(k *Kind, rec *protocol.Record) ([]protocol.Value, error) {
+func (s RequestScope) rebase(k *Kind, rec *protocol.Record) ([]protocol.Value, error) {
 	if !k.MergesByField() {
 		return nil, nil
 	}
-	history, err := e.history(rec.Ref)
+	history, err := s.history(rec.Ref)
 	if err != nil {
 		return nil, err
 	}
@@ -113,29 +113,29 @@ func withValues(heads []protocol.Head, values []protocol.Value) []protocol.Head 
 
 // noteContest remembers, for parentsOf, heads that an action has read and that no rule settles. A machine's write
 // replaces what it computed before, but never a station's side of a money record.
-func (e *established) noteContest(rec *protocol.Record) {
-	if e.contested == nil {
+func (s RequestScope) noteContest(rec *protocol.Record) {
+	if s.identities.contested == nil {
 		return
 	}
-	k := e.kinds[rec.Ref.Kind]
+	k := s.kind(rec.Ref.Kind)
 	byStation := slices.ContainsFunc(rec.Heads, func(h protocol.Head) bool { return h.Site != protocol.County })
-	if stationsMoney := byStation && k.isMoney(); e.byMachine && !stationsMoney {
+	if stationsMoney := byStation && k.isMoney(); s.identities.byMachine && !stationsMoney {
 		return
 	}
 	if _, settled := k.Settle(rec.Heads); !settled {
-		e.contested[rec.Ref] = rec.Heads
+		s.identities.contested[rec.Ref] = rec.Heads
 	}
 }
 
 // parentsOf keeps a contest open when somebody edits another field of the record: they saw one side of it only.
 // No edit ends that of a record which is decided whole.
-func (t *establishedTx) parentsOf(d *protocol.Draft) []protocol.Rev {
-	heads := t.established.contested[d.Ref]
-	delete(t.established.contested, d.Ref)
+func (s RequestScope) parentsOf(d *protocol.Draft) []protocol.Rev {
+	heads := s.identities.contested[d.Ref]
+	delete(s.identities.contested, d.Ref)
 	if d.Parents != nil || heads == nil {
 		return d.Parents
 	}
-	if !t.established.kinds[d.Ref.Kind].decidedWhole() && !merge.LeavesContested(heads, d.Value) {
+	if !s.kind(d.Ref.Kind).decidedWhole() && !merge.LeavesContested(heads, d.Value) {
 		return nil
 	}
 	return []protocol.Rev{heads[0].Rev}

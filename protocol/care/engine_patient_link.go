@@ -3,6 +3,7 @@ package care
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"iter"
 	"slices"
 	"time"
@@ -33,40 +34,43 @@ var SameKind = Kind{Record: Same{}, KindSpec: protocol.KindSpec{Kind: KindSame, 
 	{Name: "all", Time: "at"}, {Name: "person", Fields: []string{"person"}, Time: "at"}, {Name: "other", Fields: []string{"other"}, Time: "at"}}},
 	Decider: Doctor}
 
-// people answers for who is one person, during one look or deed.
-type people struct {
-	protocol.Reader
-	indexes map[protocol.Kind][]protocol.Index
+// links is the state of the stage that makes linked records one person.
+type links struct {
+	indexes map[protocol.Kind][]protocol.Index // nil: scans by person are not merged
 	known   map[ID][]ID
 	linked  map[ID]bool // every record that has a link; nil until all links were read
 	listAt  int         // the size of known at which to try that again
-	roster  []Service   // of an action; see LastSignOfLife
-	engine  *Engine     // of a reaction; see Derivation.differs
 }
 
-// deedPeople is the same for a transaction.
-type deedPeople struct {
-	protocol.Tx
-	*people
+// withLinks adds that stage. It reads the links anew, so it finds those that the transaction has written so far.
+func (s RequestScope) withLinks(indexes map[protocol.Kind][]protocol.Index) RequestScope {
+	s = s.fork()
+	s.links = &links{indexes: indexes}
+	return s.with(ruleLinks)
 }
 
-// The transaction's own, where both have a method.
-func (d deedPeople) Get(ref protocol.Ref) (protocol.Record, error)           { return d.people.Get(ref) }
-func (d deedPeople) Heads(ref protocol.Ref) ([]protocol.Rev, error)          { return d.Tx.Heads(ref) }
-func (d deedPeople) History(ref protocol.Ref) ([]protocol.Head, error)       { return d.Tx.History(ref) }
-func (d deedPeople) Now() time.Time                                          { return d.Tx.Now() }
-func (d deedPeople) Site() protocol.Site                                     { return d.Tx.Site() }
-func (d deedPeople) PersonID(kind, number string) protocol.ID                { return d.Tx.PersonID(kind, number) }
-func (d deedPeople) Clock() protocol.ClockState                              { return d.Tx.Clock() }
-func (d deedPeople) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] { return d.people.Scan(q) }
-func (d deedPeople) AllAbout(person ID) ([]protocol.Head, error)             { return d.people.AllAbout(person) }
+// resolvesLinks is false for a reader straight from the store. A narrowed scope leaves links to what it narrows.
+func (s RequestScope) resolvesLinks() bool { return s.has(ruleLinks) || s.narrowed() }
 
-// AllAbout implements protocol.Reader for all names of a person.
-func (p *people) AllAbout(person ID) (out []protocol.Head, err error) {
-	all, err := p.names(person)
+// linked adds the identity and link rules to a scope that lacks them.
+func (s RequestScope) linked() RequestScope {
+	if s.resolvesLinks() {
+		return s
+	}
+	if !s.has(ruleIdentity) {
+		s = s.another()
+	}
+	return s.withLinks(nil)
+}
+
+func (s RequestScope) allAboutLinked(person ID) (out []protocol.Head, err error) {
+	if !s.has(ruleLinks) {
+		return s.allAboutStored(person)
+	}
+	all, err := s.names(person)
 	for i := 0; i < len(all) && err == nil; i++ {
 		var some []protocol.Head
-		some, err = p.Reader.AllAbout(all[i])
+		some, err = s.allAboutStored(all[i])
 		out = append(out, some...)
 	}
 	return out, err
@@ -74,56 +78,56 @@ func (p *people) AllAbout(person ID) (out []protocol.Head, err error) {
 
 // names lists the records of the person of a record, the main one first. Sites that link while apart can leave a chain
 // or a cycle, so it follows links in both directions.
-func (p *people) names(id ID) ([]ID, error) {
-	if err := p.listLinked(); err != nil {
+func (s RequestScope) names(id ID) ([]ID, error) {
+	if err := s.listLinked(); err != nil {
 		return nil, err
 	}
-	if p.linked != nil && !p.linked[id] {
+	if s.links.linked != nil && !s.links.linked[id] {
 		return []ID{id}, nil
 	}
-	if all, there := p.known[id]; there {
+	if all, there := s.links.known[id]; there {
 		return all, nil
 	}
 	all, second := []ID{id}, map[ID]int{}
 	for i := 0; i < len(all); i++ {
 		for _, index := range []string{"other", "person"} {
-			links, err := All[Same](p.Reader, protocol.Query{Kind: KindSame, Index: index, Match: []string{string(all[i])}})
+			found, err := All[Same](s.beneath(ruleLinks), protocol.Query{Kind: KindSame, Index: index, Match: []string{string(all[i])}})
 			if err != nil {
 				return nil, err
 			}
-			for _, link := range links {
-				if s := link.Value; s.On && (s.Person == all[i] || s.Other == all[i]) {
-					second[s.Other] = 1
-					all = appendNew(appendNew(all, s.Person), s.Other)
+			for _, link := range found {
+				if same := link.Value; same.On && (same.Person == all[i] || same.Other == all[i]) {
+					second[same.Other] = 1
+					all = appendNew(appendNew(all, same.Person), same.Other)
 				}
 			}
 		}
 	}
 	slices.SortFunc(all, func(a, b ID) int { return cmp.Or(second[a]-second[b], cmp.Compare(a, b)) })
-	if p.known == nil {
-		p.known = map[ID][]ID{}
+	if s.links.known == nil {
+		s.links.known = map[ID][]ID{}
 	}
 	for _, each := range all {
-		p.known[each] = slices.Clip(all)
+		s.links.known[each] = slices.Clip(all)
 	}
-	return p.known[id], nil
+	return s.links.known[id], nil
 }
 
 // listLinked reads all links once they are no more than the people asked about so far, each of whom costs two scans.
 // It tries at the first person, at the 16th and at each fourfold, so a page about a few people opens no foreign link.
-func (p *people) listLinked() error {
-	if p.linked != nil || len(p.known) < p.listAt {
+func (s RequestScope) listLinked() error {
+	if s.links.linked != nil || len(s.links.known) < s.links.listAt {
 		return nil
 	}
-	p.listAt = max(16, 4*len(p.known))
-	q := protocol.Query{Kind: KindSame, Index: "all", Shut: len(p.known) == 0}
-	links, more, err := First[Same](p.Reader, q, len(p.known))
+	s.links.listAt = max(16, 4*len(s.links.known))
+	q := protocol.Query{Kind: KindSame, Index: "all", Shut: len(s.links.known) == 0}
+	found, more, err := First[Same](s.beneath(ruleLinks), q, len(s.links.known))
 	if more || err != nil {
 		return err
 	}
-	p.linked = map[ID]bool{}
-	for _, link := range links {
-		p.linked[link.Value.Person], p.linked[link.Value.Other] = true, true
+	s.links.linked = map[ID]bool{}
+	for _, link := range found {
+		s.links.linked[link.Value.Person], s.links.linked[link.Value.Other] = true, true
 	}
 	return nil
 }
@@ -135,25 +139,20 @@ func appendNew[T comparable](ids []T, id T) []T {
 	return append(ids, id)
 }
 
-// linkAware is a reader that knows which records are linked.
-type linkAware interface{ names(ID) ([]ID, error) }
-
-// linksOf finds the engine's reader behind r. It is nil for a reader straight from the store.
-func linksOf(r protocol.Reader) linkAware {
-	switch run := r.(type) {
-	case *Look:
-		r = run.Reader
-	case *Deed:
-		r = run.Tx
-	}
-	aware, _ := r.(linkAware)
-	return aware
+// Linked gives a store's reader the rules by which linked records are one person, as in actions and views. Reactions and
+// chores read through it.
+func (e *Engine) Linked(r protocol.Reader) protocol.Reader {
+	s := e.begin(r)
+	s.links = &links{indexes: e.indexes}
+	return s.with(ruleLinks | ofReaction)
 }
 
-// Linked wraps a store's reader as actions and views have it, with linked records as one person. Reactions and chores
-// read through it.
-func (e *Engine) Linked(r protocol.Reader) protocol.Reader {
-	return &people{Reader: e.established(r), indexes: e.indexes, engine: e}
+// reactingEngine is nil unless the reader is from Engine.Linked.
+func reactingEngine(r protocol.Reader) *Engine {
+	if s := scopeOf(r); s.is(ofReaction) {
+		return s.engine
+	}
+	return nil
 }
 
 // Names lists the linked records of a person, the main one first. It works on any reader.
@@ -161,10 +160,11 @@ func Names(r protocol.Reader, id ID) ([]ID, error) {
 	if id == "" {
 		return []ID{id}, nil
 	}
-	if aware := linksOf(r); aware != nil {
-		return aware.names(id)
+	s := scopeOf(r)
+	if s.has(filtered) {
+		return Names(s.store, id)
 	}
-	return (&people{Reader: Established(r)}).names(id)
+	return s.beneath(ruleClearance).linked().names(id)
 }
 
 // SamePerson reports whether two IDs name one record, or linked ones. Use it in place of == on a person's ID.
@@ -178,20 +178,27 @@ func SamePerson(r protocol.Reader, a, b ID) (bool, error) {
 
 // ReadLinked reads a record whose ID derives from the person's, under each of their linked records that has one.
 func ReadLinked[T any](r protocol.Reader, person ID, ref func(ID) protocol.Ref) ([]Found[T], error) {
+	records, err := linkedRecords(r, person, ref)
+	if err != nil {
+		return nil, err
+	}
+	return concatDecoded[T](nil, records)
+}
+
+func linkedRecords(r protocol.Reader, person ID, ref func(ID) protocol.Ref) (out []protocol.Record, _ error) {
 	all, err := Names(r, person)
 	if err != nil {
 		return nil, err
 	}
-	var out []Found[T]
 	for _, id := range all {
-		v, rec, err := Read[T](r, ref(id))
+		rec, err := r.Get(ref(id))
 		if errors.Is(err, protocol.ErrNotFound) {
 			continue
 		}
 		if err != nil {
-			return nil, err
+			return nil, fmt.Errorf("read %s: %w", ref(id).Kind, err)
 		}
-		out = append(out, Found[T]{Record: rec, Value: v})
+		out = append(out, rec)
 	}
 	return out, nil
 }
@@ -205,29 +212,31 @@ func Main(r protocol.Reader, id ID) (ID, error) {
 	return all[0], nil
 }
 
-// Scan implements protocol.Reader: where an index begins with the person, what is kept under their
-// other names is found too, in the order of the index.
-func (p *people) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
+// scanLinked also finds what is kept under a person's other names, where an index begins with the person.
+func (s RequestScope) scanLinked(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	if !s.has(ruleLinks) {
+		return s.scanUnretracted(q)
+	}
 	if q.Kind == KindResident && len(q.Match) > 0 {
-		return p.scanResidents(q)
+		return s.scanResidents(q)
 	}
-	at := slices.IndexFunc(p.indexes[q.Kind], func(x protocol.Index) bool { return x.Name == q.Index && len(x.Fields) > 0 && x.Fields[0] == "person" })
-	if at < 0 || q.Kind == KindSame || len(q.Match) == 0 {
-		return p.Reader.Scan(q)
+	byPerson := func(x protocol.Index) bool { return x.Name == q.Index && len(x.Fields) > 0 && x.Fields[0] == "person" }
+	if q.Kind == KindSame || len(q.Match) == 0 || !slices.ContainsFunc(s.links.indexes[q.Kind], byPerson) {
+		return s.scanUnretracted(q)
 	}
-	names, err := p.names(ID(q.Match[0]))
+	names, err := s.names(ID(q.Match[0]))
 	if err == nil && len(names) == 1 {
-		return p.Reader.Scan(q)
+		return s.scanUnretracted(q)
 	}
 	if err != nil {
 		return func(yield func(protocol.Record, error) bool) { yield(protocol.Record{}, err) }
 	}
-	return p.merge(q, names)
+	return s.mergeScans(q, names)
 }
 
-// merge interleaves the scans of a person's names. It reads one record ahead in each, so a caller that stops early does
+// mergeScans interleaves the scans of a person's names. It reads one record ahead in each, so a caller that stops early does
 // not pay for the whole history.
-func (p *people) merge(q protocol.Query, names []ID) iter.Seq2[protocol.Record, error] {
+func (s RequestScope) mergeScans(q protocol.Query, names []ID) iter.Seq2[protocol.Record, error] {
 	type cursor struct {
 		next func() (protocol.Record, error, bool)
 		rec  protocol.Record
@@ -245,7 +254,7 @@ func (p *people) merge(q protocol.Query, names []ID) iter.Seq2[protocol.Record, 
 		for _, name := range names {
 			one := q
 			one.Match = append([]string{string(name)}, q.Match[1:]...)
-			next, stop := iter.Pull2(p.Reader.Scan(one))
+			next, stop := iter.Pull2(s.scanUnretracted(one))
 			defer stop()
 			c := &cursor{next: next}
 			c.rec, c.err, c.ok = next()

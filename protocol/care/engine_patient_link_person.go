@@ -17,7 +17,7 @@ const kindStoredResident protocol.Kind = "resident/stored"
 
 // StoredPerson reads one record without what linked records add. Whoever rewrites a resident starts from it.
 func StoredPerson(r protocol.Reader, id ID) (Person, protocol.Record, error) {
-	if linksOf(r) == nil {
+	if !scopeOf(r).resolvesLinks() {
 		return Read[Person](Established(r), ResidentRef(id))
 	}
 	return Read[Person](r, protocol.Ref{Kind: kindStoredResident, ID: id})
@@ -51,27 +51,27 @@ func StoredRecords(r protocol.Reader, person ID) (out []Found[Person], err error
 
 // PersonOf reads a resident with what linked records add, also from a reader straight from the store, as connectors have.
 func PersonOf(r protocol.Reader, id ID) (Person, error) {
-	if linksOf(r) == nil {
-		r = &people{Reader: Established(r)}
-	}
-	p, _, err := Read[Person](r, ResidentRef(id))
+	p, _, err := Read[Person](scopeOf(r).linked(), ResidentRef(id))
 	return p, err
 }
 
-// Get implements protocol.Reader. A resident in conflict is given as stored, for whoever resolves it.
-func (p *people) Get(ref protocol.Ref) (protocol.Record, error) {
-	if ref.Kind == kindStoredResident {
-		return p.Reader.Get(ResidentRef(ref.ID))
+// getLinked gives a resident in conflict as stored, for whoever resolves it.
+func (s RequestScope) getLinked(ref protocol.Ref) (protocol.Record, error) {
+	if !s.has(ruleLinks) {
+		return s.getUnretracted(ref)
 	}
-	rec, err := p.Reader.Get(ref)
+	if ref.Kind == kindStoredResident {
+		return s.getUnretracted(ResidentRef(ref.ID))
+	}
+	rec, err := s.getUnretracted(ref)
 	if err != nil || ref.Kind != KindResident || rec.Conflicted() {
 		return rec, err
 	}
-	all, err := p.names(ref.ID)
+	all, err := s.names(ref.ID)
 	if err != nil || len(all) == 1 {
 		return rec, err
 	}
-	person, err := p.combined(ref.ID)
+	person, err := s.combined(ref.ID)
 	if err != nil {
 		return protocol.Record{}, err
 	}
@@ -81,8 +81,8 @@ func (p *people) Get(ref protocol.Ref) (protocol.Record, error) {
 }
 
 // combined is the person of linked records. A card beats what was typed, and otherwise the main record comes first.
-func (p *people) combined(id ID) (Person, error) {
-	records, err := StoredRecords(p, id)
+func (s RequestScope) combined(id ID) (Person, error) {
+	records, err := StoredRecords(s.beneath(ruleClearance), id)
 	if err != nil {
 		return Person{}, err
 	}
@@ -110,13 +110,13 @@ func (p *people) combined(id ID) (Person, error) {
 		if d.Card && records[0].Value.SeenOnCard() {
 			continue
 		}
-		current, err := d.Current(p.Reader, records)
+		current, err := d.Current(s.beneath(ruleLinks), records)
 		if err != nil {
 			return Person{}, err
 		}
 		switch d.Name {
 		case DetailWishes:
-			return out, p.combineWishes(&out, current) // the last detail, since it depends on the phone number
+			return out, s.combineWishes(&out, current) // the last detail, since it depends on the phone number
 		case "home": // a card starts a record wherever it is first shown
 			slices.SortStableFunc(current, func(a, b Found[Person]) int {
 				return cmp.Or(b.Value.Moved.Compare(a.Value.Moved), a.Value.Registered.Compare(b.Value.Registered))
@@ -129,11 +129,11 @@ func (p *people) combined(id ID) (Person, error) {
 }
 
 // combineWishes turns SMS on as one record would: with a number and consent, unless the person turned them off.
-func (p *people) combineWishes(out *Person, records []Found[Person]) error {
+func (s RequestScope) combineWishes(out *Person, records []Found[Person]) error {
 	out.Notices, out.Muted = NoticeWishes{}, false
 	for i := range records {
 		each := &records[i].Value
-		own, _, err := recordedConsent(p.Reader, records[i].Ref.ID, ConsentNotice)
+		own, _, err := recordedConsent(s.beneath(ruleLinks), records[i].Ref.ID, ConsentNotice)
 		if err != nil {
 			return err
 		}
@@ -143,7 +143,7 @@ func (p *people) combineWishes(out *Person, records []Found[Person]) error {
 		out.Notices.Lectures = out.Notices.Lectures || each.Notices.Lectures
 		out.Notices.Plain = out.Notices.Plain || each.Notices.Plain
 	}
-	consent, asked, err := ConsentOf(p, records[0].Ref.ID, ConsentNotice)
+	consent, asked, err := ConsentOf(s.beneath(ruleClearance), records[0].Ref.ID, ConsentNotice)
 	if asked {
 		out.Notices.SMS = consent.Given
 	}
@@ -153,22 +153,22 @@ func (p *people) combineWishes(out *Person, records []Found[Person]) error {
 
 // scanResidents finds a person once, as their main record, by what any of their records holds. A phone number or home
 // that is no longer theirs does not find them.
-func (p *people) scanResidents(q protocol.Query) iter.Seq2[protocol.Record, error] {
+func (s RequestScope) scanResidents(q protocol.Query) iter.Seq2[protocol.Record, error] {
 	return func(yield func(protocol.Record, error) bool) {
 		listed := map[ID]bool{}
-		for rec, err := range p.Reader.Scan(q) {
+		for rec, err := range s.scanUnretracted(q) {
 			var all []ID
 			if err == nil {
-				all, err = p.names(rec.Ref.ID)
+				all, err = s.names(rec.Ref.ID)
 			}
 			if err == nil && len(all) > 1 && q.IndexOnly {
-				if _, err = p.Reader.Heads(rec.Ref); errors.Is(err, protocol.ErrNotFound) {
+				if _, err = s.headsUnretracted(rec.Ref); errors.Is(err, protocol.ErrNotFound) {
 					continue
 				}
 			}
 			if err == nil && len(all) > 1 {
 				matches := false
-				if rec, matches, err = p.asMain(&q, rec, all[0]); err == nil && (!matches || listed[all[0]]) {
+				if rec, matches, err = s.asMain(&q, rec, all[0]); err == nil && (!matches || listed[all[0]]) {
 					continue
 				}
 				listed[all[0]] = true
@@ -180,8 +180,8 @@ func (p *people) scanResidents(q protocol.Query) iter.Seq2[protocol.Record, erro
 	}
 }
 
-func (p *people) asMain(q *protocol.Query, found protocol.Record, main ID) (protocol.Record, bool, error) {
-	person, err := p.combined(found.Ref.ID)
+func (s RequestScope) asMain(q *protocol.Query, found protocol.Record, main ID) (protocol.Record, bool, error) {
+	person, err := s.combined(found.Ref.ID)
 	if err != nil {
 		return found, false, err
 	}
@@ -189,7 +189,7 @@ func (p *people) asMain(q *protocol.Query, found protocol.Record, main ID) (prot
 	if at >= 0 && Details[at].Value(&person) != q.Match[0] {
 		return found, false, nil
 	}
-	rec, err := p.Get(ResidentRef(main))
+	rec, err := s.getLinked(ResidentRef(main))
 	if errors.Is(err, protocol.ErrNotFound) { // it has not reached this site yet
 		return found, true, nil
 	}

@@ -222,7 +222,7 @@ func tellOperator(ctx context.Context, s protocol.Store, name func(now time.Time
 	order := protocol.Order{Actor: Machine("reactions"), Action: "engine.park", Purpose: ForOperations, Lane: protocol.Administrative}
 	_, err := s.Do(ctx, order, func(tx protocol.Tx) error {
 		t.Reason, t.For, t.Site = "reaction", Operator, tx.Site()
-		return t.Open(&Deed{Tx: tx, Actor: order.Actor}, name(tx.Now()))
+		return t.Open(NewDeed(tx, order.Actor), name(tx.Now()))
 	})
 	return err
 }

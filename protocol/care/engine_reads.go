@@ -51,12 +51,12 @@ func (r *Reads) ValidFor() time.Duration { return r.validFor }
 // RepaintAt has a live page run its view again at a time at which the clock alone changes what it shows. It does nothing
 // in an action, so a rule that actions and views share can call it.
 func RepaintAt(r protocol.Reader, at time.Time) {
-	l, ok := r.(*Look)
-	if !ok || l.reads == nil {
+	s := scopeOf(r)
+	if !s.is(ofView) || s.live == nil {
 		return
 	}
-	if left := at.Sub(l.Now()); left > 0 && left < l.reads.validFor {
-		l.reads.validFor = left
+	if left := at.Sub(s.Now()); left > 0 && left < s.live.reads.validFor {
+		s.live.reads.validFor = left
 	}
 }
 
@@ -139,11 +139,11 @@ func (r *Reads) noteScan(q *protocol.Query) {
 	}
 }
 
-// recorded wraps a view's reader if its context asks for that. subject is whom the input names.
-func (e *Engine) recorded(ctx context.Context, rd protocol.Reader, who protocol.Actor, subject ID) protocol.Reader {
+// liveReads is nil unless the view's context asks for its Reads. subject is whom the input names.
+func (e *Engine) liveReads(ctx context.Context, rd protocol.Reader, who protocol.Actor, subject ID) *liveReads {
 	reads, ok := ctx.Value(readsKey{}).(*Reads)
 	if !ok {
-		return rd
+		return nil
 	}
 	*reads = Reads{
 		Basis:    reads.Basis,
@@ -160,56 +160,53 @@ func (e *Engine) recorded(ctx context.Context, rd protocol.Reader, who protocol.
 	if subject != "" {
 		reads.people[subject] = false
 	}
-	return &recorder{Reader: rd, reads: reads, subjects: map[ID]ID{}, onePerson: subject != ""}
+	return &liveReads{reads: reads, subjects: map[ID]ID{}, onePerson: subject != ""}
 }
 
-type recorder struct {
-	protocol.Reader
+// liveReads fills a view's Reads. If it is nil, it notes no read by name.
+type liveReads struct {
 	reads     *Reads
 	subjects  map[ID]ID // of the minted records that were read
 	onePerson bool
 }
 
-func (r *recorder) Get(ref protocol.Ref) (protocol.Record, error) {
-	r.reads.refs[refHash(ref)] = true
-	rec, err := r.Reader.Get(ref)
-	r.noteSubject(&rec)
-	r.reads.Basis.note(ref, &rec)
-	return rec, err
+func (r *liveReads) noteRef(ref protocol.Ref) {
+	if r != nil {
+		r.reads.refs[refHash(ref)] = true
+	}
 }
 
-func (r *recorder) Heads(ref protocol.Ref) ([]protocol.Rev, error) {
-	r.reads.refs[refHash(ref)] = true
-	return r.Reader.Heads(ref)
+func (r *liveReads) noteGet(ref protocol.Ref, rec *protocol.Record) {
+	if r != nil {
+		r.noteFound(ref, subjectOf(rec))
+		r.reads.Basis.note(ref, rec)
+	}
 }
 
-func (r *recorder) History(ref protocol.Ref) ([]protocol.Head, error) {
-	r.reads.refs[refHash(ref)] = true
-	return r.Reader.History(ref)
-}
-
-func (r *recorder) AllAbout(person ID) ([]protocol.Head, error) {
-	if person != "" {
+func (r *liveReads) noteAllAbout(person ID) {
+	if r != nil && person != "" {
 		r.reads.people[person] = true
 	}
-	return r.Reader.AllAbout(person)
 }
 
-func (r *recorder) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
-	owner := r.owner(&q)
+func (r *liveReads) noteQuery(q *protocol.Query) {
+	owner := r.owner(q)
 	if _, known := r.reads.people[owner]; !known && owner != "" {
 		r.reads.people[owner] = false
 	}
 	r.reads.kinds[q.Kind] = r.reads.kinds[q.Kind] || owner == "" && !r.onePerson
-	r.reads.noteScan(&q)
+	r.reads.noteScan(q)
+}
+
+func (r *liveReads) noteScan(q protocol.Query, rows iter.Seq2[protocol.Record, error]) iter.Seq2[protocol.Record, error] {
+	r.noteQuery(&q)
 	return func(yield func(protocol.Record, error) bool) {
-		for rec, err := range r.Reader.Scan(q) {
+		for rec, err := range rows {
 			if err == nil && !q.Shut {
 				r.reads.Basis.note(rec.Ref, &rec)
 			}
 			if err == nil {
-				r.noteSubject(&rec)
-				r.reads.refs[refHash(rec.Ref)] = true
+				r.noteFound(rec.Ref, subjectOf(&rec))
 			}
 			if !yield(rec, err) {
 				return
@@ -218,16 +215,24 @@ func (r *recorder) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 	}
 }
 
-// noteSubject keeps the subject of a record whose ID was minted from a position. A plain ID such as a terminal's
+func subjectOf(rec *protocol.Record) ID {
+	if len(rec.Heads) == 0 {
+		return ""
+	}
+	return rec.Head().Subject
+}
+
+// noteFound keeps the subject of a record whose ID was minted from a position. A plain ID such as a terminal's
 // also names things of other people.
-func (r *recorder) noteSubject(rec *protocol.Record) {
-	if len(rec.Heads) > 0 && rec.Head().Subject != "" && strings.Count(string(rec.Ref.ID), ".") >= 3 {
-		r.subjects[rec.Ref.ID] = rec.Head().Subject
+func (r *liveReads) noteFound(ref protocol.Ref, subject ID) {
+	r.noteRef(ref)
+	if subject != "" && strings.Count(string(ref.ID), ".") >= 3 {
+		r.subjects[ref.ID] = subject
 	}
 }
 
 // owner is the one person whose records a query can find: it matches on the person, or on one of their records.
-func (r *recorder) owner(q *protocol.Query) ID {
+func (r *liveReads) owner(q *protocol.Query) ID {
 	for _, index := range r.reads.indexes[q.Kind] {
 		if at := slices.Index(index.Fields, "person"); index.Name == q.Index && at >= 0 && at < len(q.Match) {
 			return ID(q.Match[at])

@@ -11,14 +11,14 @@ import (
 )
 
 // reconcileWrites runs the Immediate derivations whose sources an action has written.
-func (e *Engine) reconcileWrites(tx *establishedTx, who Actor) error {
+func (e *Engine) reconcileWrites(tx RequestScope, who Actor) error {
 	for i := range e.derivations {
 		v := &e.derivations[i]
 		if !v.Immediate {
 			continue
 		}
 		var writes []protocol.Write
-		for _, ref := range tx.written {
+		for _, ref := range tx.writes.written {
 			if !v.reads(ref.Kind) {
 				continue
 			}
@@ -31,17 +31,16 @@ func (e *Engine) reconcileWrites(tx *establishedTx, who Actor) error {
 			}
 			writes = append(writes, rec.Head().Write)
 		}
-		var r protocol.Reader = tx
-		if tx.scansCreated = v.tasks != nil; tx.scansCreated {
-			r = e.oneEach(tx) // a task may be under a linked record
+		r := tx
+		if tx.writes.scansCreated = v.tasks != nil; tx.writes.scansCreated {
+			r = tx.withLinks(e.indexes) // a task may be under a linked record
 		}
 		sources, err := v.sourcesOf(r, writes)
 		if err != nil {
 			return err
 		}
 		for _, in := range sources {
-			filter := e.actionFilter(tx, who, &v.Action, nil)
-			d := &Deed{Tx: e.oneEach(filteredTx{tx, filter}), Actor: who, engine: e}
+			d := &Deed{RequestScope: tx.forAction(&v.Action, who, nil).with(ofAction), Actor: who}
 			if err := v.Reconcile(d, in.source()); err != nil {
 				return err
 			}
@@ -85,16 +84,16 @@ func (v *Derivation) react(r protocol.Reader, c protocol.Change) (out []Request,
 // differs rehearses a run, so that one without effect costs no Change. A refusal counts, to put it on record. So does
 // every run for a reader that is not from Engine.Linked.
 func (v *Derivation) differs(r protocol.Reader, q Request) (bool, error) {
-	linked, ok := r.(*people)
-	if !ok || linked.engine == nil {
+	e := reactingEngine(r)
+	if e == nil {
 		return true, nil
 	}
-	tx := &stage{Reader: establishedOf(linked).Reader, trying: map[protocol.Ref]protocol.Record{}}
-	err := linked.engine.attempt(&v.Action, tx, q.Actor, v.Action.read(q.Input))
+	tried := newRehearsal()
+	err := e.attempt(&v.Action, scopeOf(r).rehearsing(tried), q.Actor, v.Action.read(q.Input))
 	if IsRefusal(err) {
 		return true, nil
 	}
-	return len(tx.trying) > 0, err
+	return len(tried.trying) > 0, err
 }
 
 // sourcesOf lists, each once, the sources that some writes concern. r must not hide withdrawn records.

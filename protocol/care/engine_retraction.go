@@ -24,40 +24,63 @@ func hiddenKinds(roster []Service) map[protocol.Kind]*Retractable {
 	return kinds
 }
 
-// retractionFilter hides withdrawn records from one request. History and AllAbout are the audit trail, and hide
-// nothing. The access rule must read past the filter, or it would take a hidden record for one that does not exist.
-type retractionFilter struct {
-	protocol.Reader
-	kinds    map[protocol.Kind]*Retractable // nil: nothing is hidden
-	clinical bool                           // it also hides from reads by name
-	view     bool
-	money    bool // the purpose is payment
-	named    []ID
-	missed   protocol.Ref // a hidden record that the input names, if it was the last one read
+// hiding is which withdrawn records a request does not see.
+type hiding struct {
+	any      bool // those of the kinds in Engine.retractable, from scans
+	byName   bool // also from reads by name
+	workflow bool // also those of the mode RetractWorkflow
 }
 
-// withoutRetracted makes a request's filter. A person's rights and the system's housekeeping concern all that is held.
-func (e *Engine) withoutRetracted(r protocol.Reader, who Actor, p protocol.Purpose, view bool, named []ID) *retractionFilter {
-	f := &retractionFilter{Reader: r, clinical: p == ForCare || p == ForPrint, view: view, money: p == ForPayment, named: named}
-	if housekeeping := !view && who.Role == System && p == ForOperations; p != ForRights && !housekeeping {
-		f.kinds = e.retractable
+var hidingOfViews = hiding{any: true, byName: true, workflow: true}
+
+// hidingFor hides nothing for a person's rights or the system's housekeeping, which concern all that is held.
+func hidingFor(who Actor, p protocol.Purpose, view bool) hiding {
+	if housekeeping := !view && who.Role == System && p == ForOperations; p == ForRights || housekeeping {
+		return hiding{}
 	}
-	return f
+	return hiding{any: true, byName: p == ForCare || p == ForPrint, workflow: view && p != ForPayment}
 }
 
-// actionFilter makes an action's filter. Closing a task is no housekeeping: its rule must find the same records in the
-// county as within a clinician's action, or a withdrawal at another site would end nothing.
-func (e *Engine) actionFilter(r protocol.Reader, who Actor, a *Action, named []ID) *retractionFilter {
-	f := e.withoutRetracted(r, who, a.Purpose, false, named)
-	if a.Name == CloseTaskAction {
-		f.kinds = e.retractable
+// hiding of an action. Closing a task is no housekeeping: its rule must find the same records in the county as within a
+// clinician's action, or a withdrawal at another site would end nothing.
+func (a *Action) hiding(who Actor) hiding {
+	h := hidingFor(who, a.Purpose, false)
+	h.any = h.any || a.Name == CloseTaskAction
+	return h
+}
+
+// retractions is the state of the stage that hides withdrawn records. The access rule must read without that stage, or
+// it would take a hidden record for one that does not exist.
+type retractions struct {
+	hiding
+	named  []ID         // by the input
+	missed protocol.Ref // a hidden record that the input names, if it was the last one read
+}
+
+func (s RequestScope) withRetractions(h hiding, named []ID) RequestScope {
+	s = s.fork()
+	s.retractions = &retractions{hiding: h, named: named}
+	return s.with(ruleRetractions)
+}
+
+// retractable is nil for a kind of which the scope hides nothing.
+func (s RequestScope) retractable(kind protocol.Kind) *Retractable {
+	if !s.has(ruleRetractions) || !s.retractions.any {
+		return nil
 	}
-	return f
+	return s.engine.retractable[kind]
 }
 
-// hides looks a record up through r. workflow says whether this read hides records of the mode RetractWorkflow too.
-func (f *retractionFilter) hides(r protocol.Reader, ref protocol.Ref, workflow bool) (bool, error) {
-	k := f.kinds[ref.Kind]
+// hides reports whether a record is withdrawn. workflow says whether this read hides the mode RetractWorkflow too.
+func (s RequestScope) hides(ref protocol.Ref, workflow bool) (bool, error) {
+	if k := s.retractable(ref.Kind); k != nil {
+		return k.hides(s.beneath(ruleRetractions), ref, workflow)
+	}
+	return false, nil
+}
+
+// hides looks the retraction up through r. k may be nil.
+func (k *Retractable) hides(r protocol.Reader, ref protocol.Ref, workflow bool) (bool, error) {
 	if k == nil || k.Mode == RetractWorkflow && !workflow || !ref.ID.Valid() {
 		return false, nil
 	}
@@ -72,50 +95,49 @@ func (f *retractionFilter) hides(r protocol.Reader, ref protocol.Ref, workflow b
 	return !stays, err
 }
 
-// lookUp gives ErrNotFound for a hidden record.
-func (f *retractionFilter) lookUp(ref protocol.Ref) error {
-	f.missed = protocol.Ref{}
-	if !f.clinical {
+// needUnretracted gives ErrNotFound for a hidden record.
+func (s RequestScope) needUnretracted(ref protocol.Ref) error {
+	if !s.has(ruleRetractions) || !s.retractions.byName {
 		return nil
 	}
-	named := slices.Contains(f.named, ref.ID)
-	hidden, err := f.hides(f.Reader, ref, f.view && named)
+	s.retractions.missed = protocol.Ref{}
+	named := slices.Contains(s.retractions.named, ref.ID)
+	hidden, err := s.hides(ref, s.retractions.workflow && named)
 	if !hidden || err != nil {
 		return err
 	}
 	if named {
-		f.missed = ref
+		s.retractions.missed = ref
 	}
 	return fmt.Errorf("%s is entered in error: %w", ref.Kind, protocol.ErrNotFound)
 }
 
-func (f *retractionFilter) Get(ref protocol.Ref) (protocol.Record, error) {
-	if err := f.lookUp(ref); err != nil {
+func (s RequestScope) getUnretracted(ref protocol.Ref) (protocol.Record, error) {
+	if err := s.needUnretracted(ref); err != nil {
 		return protocol.Record{}, err
 	}
-	return f.Reader.Get(ref)
+	return s.getEstablished(ref)
 }
 
-func (f *retractionFilter) Heads(ref protocol.Ref) ([]protocol.Rev, error) {
-	if err := f.lookUp(ref); err != nil {
+func (s RequestScope) headsUnretracted(ref protocol.Ref) ([]protocol.Rev, error) {
+	if err := s.needUnretracted(ref); err != nil {
 		return nil, err
 	}
-	return f.Reader.Heads(ref)
+	return s.headsEstablished(ref)
 }
 
-// Scan reads on behind a Limit for each record that it left out.
-func (f *retractionFilter) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
-	if f.kinds[q.Kind] == nil {
-		return f.Reader.Scan(q)
+// scanUnretracted reads on behind a Limit for each record that it left out.
+func (s RequestScope) scanUnretracted(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	if s.retractable(q.Kind) == nil {
+		return s.scanCreated(q)
 	}
-	workflow := f.view && !f.money
 	return func(yield func(protocol.Record, error) bool) {
 		for q := q; ; {
 			next, seen, skipped := q, 0, 0
-			for rec, err := range f.Reader.Scan(q) {
+			for rec, err := range s.scanCreated(q) {
 				hidden := false
 				if err == nil {
-					hidden, err = f.hides(unnoted{f.Reader}, rec.Ref, workflow)
+					hidden, err = s.with(peeking).hides(rec.Ref, s.retractions.workflow)
 				}
 				seen, next.After = seen+1, protocol.IndexKey{Time: rec.Indexed, ID: rec.Ref.ID}
 				if hidden && err == nil {
@@ -133,7 +155,7 @@ func (f *retractionFilter) Scan(q protocol.Query) iter.Seq2[protocol.Record, err
 }
 
 // explain replaces a service's "not found" by the reason, when the request failed on a withdrawn record that it named.
-func (f *retractionFilter) explain(who Actor, err error) error {
+func (f *retractions) explain(who Actor, err error) error {
 	if f.missed.ID == "" || !IsRefusal(err) && !errors.Is(err, protocol.ErrNotFound) {
 		return err
 	}
@@ -147,25 +169,14 @@ func enteredInError() *protocol.Refusal {
 	return protocol.Refuse("entered-in-error", "这条记录录入有误，已经作废")
 }
 
-// filteredTx is a transaction under a retractionFilter.
-type filteredTx struct {
-	protocol.Tx
-	filter *retractionFilter
-}
-
-func (t filteredTx) Get(ref protocol.Ref) (protocol.Record, error)  { return t.filter.Get(ref) }
-func (t filteredTx) Heads(ref protocol.Ref) ([]protocol.Rev, error) { return t.filter.Heads(ref) }
-
-func (t filteredTx) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] { return t.filter.Scan(q) }
-
-// Put refuses to write a hidden record, since nobody would ever see what was saved.
-func (t filteredTx) Put(d protocol.Draft) (protocol.Rev, error) {
-	hidden, err := t.filter.hides(t.Tx, d.Ref, false)
+// putUnretracted refuses to write a hidden record, since nobody would ever see what was saved.
+func (s RequestScope) putUnretracted(d protocol.Draft) (protocol.Rev, error) {
+	hidden, err := s.hides(d.Ref, false)
 	if err != nil {
 		return protocol.Rev{}, err
 	}
-	if hidden && t.filter.clinical {
+	if hidden && s.retractions.byName {
 		return protocol.Rev{}, enteredInError()
 	}
-	return t.Tx.Put(d)
+	return s.putEstablished(d)
 }

@@ -8,9 +8,16 @@ import (
 	"xiangyi/protocol"
 )
 
+func (s RequestScope) scanCreated(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	if !s.scansCreated() {
+		return s.scanEstablished(q)
+	}
+	return s.withCreated(q, s.scanEstablished(q))
+}
+
 // withCreated follows a scan with the action's own records that match it, which no index has before the commit.
 // It compares string fields only, and applies neither the query's order nor its range to them.
-func (t *establishedTx) withCreated(q protocol.Query, stored iter.Seq2[protocol.Record, error]) iter.Seq2[protocol.Record, error] {
+func (s RequestScope) withCreated(q protocol.Query, stored iter.Seq2[protocol.Record, error]) iter.Seq2[protocol.Record, error] {
 	return func(yield func(protocol.Record, error) bool) {
 		listed := map[protocol.Ref]bool{}
 		for rec, err := range stored {
@@ -19,12 +26,12 @@ func (t *establishedTx) withCreated(q protocol.Query, stored iter.Seq2[protocol.
 			}
 			listed[rec.Ref] = true
 		}
-		for _, ref := range t.written {
+		for _, ref := range s.writes.written {
 			if ref.Kind != q.Kind || listed[ref] {
 				continue
 			}
 			listed[ref] = true
-			record, rec, err := Read[any](t, ref)
+			record, rec, err := Read[any](s.only(ruleIdentity), ref)
 			if errors.Is(err, protocol.ErrNotFound) { // an outsider's revision, which does not count
 				continue
 			}
@@ -32,12 +39,14 @@ func (t *establishedTx) withCreated(q protocol.Query, stored iter.Seq2[protocol.
 				yield(rec, err)
 				return
 			}
-			if t.established.kinds[q.Kind].matches(&q, record) && !yield(rec, nil) {
+			if s.kind(q.Kind).matches(&q, record) && !yield(rec, nil) {
 				return
 			}
 		}
 	}
 }
+
+func (s RequestScope) scansCreated() bool { return s.has(ruleWrites) && s.writes.scansCreated }
 
 func (k *Kind) matches(q *protocol.Query, record any) bool {
 	has := func(field, want string) bool { return textAt(record, field) == want }

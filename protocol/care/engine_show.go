@@ -56,16 +56,14 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 	if s, ok := in.(Subjected); ok {
 		order.Subject = s.Subject()
 	}
-	look := Look{Actor: r.Actor, subject: order.Subject, roster: e.roster, engine: e}
-	look.reads, _ = ctx.Value(readsKey{}).(*Reads)
+	var look *Look
 	err = e.store.View(ctx, func(rd protocol.Reader) error {
-		stored := e.established(e.recorded(ctx, rd, r.Actor, order.Subject))
-		named := namedIDs(nil, reflect.ValueOf(in))
-		filter := e.withoutRetracted(stored, r.Actor, v.Purpose, true, named)
-		all := &people{Reader: filter, indexes: e.indexes}
-		look.store = rd
-		look.Reader, look.guard = all, e.policy.guard(&people{Reader: stored, indexes: e.indexes}, r.Actor, v.Name, v.Purpose)
-		err := v.admits(look.Reader, r.Actor)
+		s, named := e.begin(rd), namedIDs(nil, reflect.ValueOf(in))
+		s.live = e.liveReads(ctx, rd, r.Actor, order.Subject)
+		look = s.forView(&v, r.Actor, named)
+		look.subject = order.Subject
+		all := look.beneath(ruleClearance)
+		err := v.admits(all, r.Actor)
 		if err == nil && !allowed(v.Roles, Visitor) {
 			err = look.guard.limitReach(v.Name, named)
 		}
@@ -78,9 +76,9 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 		if err != nil {
 			return err
 		}
-		look.Reader = v.clear(look.Reader, r.Actor, look.guard)
-		if out.body, err = v.run(&look, in); err != nil {
-			return filter.explain(r.Actor, err)
+		look.applyClearance(&v)
+		if out.body, err = v.run(look, in); err != nil {
+			return look.retractions.explain(r.Actor, err)
 		}
 		if look.download != nil {
 			if _, onlyDownloads := out.body.(File); !onlyDownloads { // such a view's name says so already
@@ -88,7 +86,7 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 			}
 			out.body = *look.download
 		}
-		return e.complete(ctx, &out, &v, &look, all)
+		return e.complete(ctx, &out, &v, look)
 	})
 	if refusal, ok := protocol.AsRefusal(err); ok {
 		return sight{}, errors.Join(err, e.note(ctx, order, protocol.Refused, refusal.Code))
@@ -108,14 +106,23 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 	return out, nil
 }
 
+// forView makes the Look of a request that has just begun. Its clearance is applied once the viewer is admitted.
+func (s RequestScope) forView(v *View, who protocol.Actor, named []ID) *Look {
+	e := s.engine
+	s = s.withRetractions(hidingFor(who, v.Purpose, true), named).withLinks(e.indexes)
+	l := NewLook(s.withGuard(e.policy.guard(s.without(ruleRetractions), who, v.Name, v.Purpose)), who)
+	l.roster = e.roster
+	return l
+}
+
 // complete counts the people whom a view has shown, adds the patient banner, and tells the host what it needs for the page.
-func (e *Engine) complete(ctx context.Context, out *sight, v *View, look *Look, all *people) (err error) {
+func (e *Engine) complete(ctx context.Context, out *sight, v *View, look *Look) (err error) {
 	if v.Personal {
 		out.body, err = e.today.count(look.store, look, out.body, v.NeverBulk)
 		if err != nil {
 			return err
 		}
-		out.head, err = look.guardedHead(all)
+		out.head, err = look.guardedHead()
 		if err != nil {
 			return err
 		}
@@ -123,7 +130,7 @@ func (e *Engine) complete(ctx context.Context, out *sight, v *View, look *Look, 
 	if err := look.reportLimit(ctx); err != nil {
 		return err
 	}
-	return look.reportOwn(ctx, all)
+	return look.reportOwn(ctx)
 }
 
 // admits checks the viewer, before anything that they sent.

@@ -17,26 +17,33 @@ const (
 // Search is List for a newest-first list across people. In the county it can end before the page is full: before is then
 // the To of the next page's query. At most one of next and before is set.
 func Search[T any](l *Look, q protocol.Query, size int, after string) (rows []Found[T], next string, before time.Time, err error) {
-	if l.Site() != protocol.County || l.guard == nil {
-		rows, next, err = List[T](l, q, size, after)
-		return rows, next, before, err
-	}
-	window := &searchWindow{Reader: l.Reader}
-	rows, next, err = List[T](guarded{Reader: window, guard: l.guard}, q, size, after)
+	r, window := l.searching()
+	rows, next, err = List[T](r, q, size, after)
 	return rows, next, window.before, err
+}
+
+func (l *Look) searching() (protocol.Reader, *searchWindow) {
+	s, window := l.fork(), &searchWindow{}
+	if l.Site() == protocol.County {
+		s.window = window
+	}
+	return s, window
 }
 
 // searchWindow ends a scan beneath the access rule. It never ends among the records of one instant.
 type searchWindow struct {
-	protocol.Reader
 	before time.Time // set if older records were left
 }
 
-func (w *searchWindow) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
+// bound leaves the rows as they are if w is nil.
+func (w *searchWindow) bound(rows iter.Seq2[protocol.Record, error]) iter.Seq2[protocol.Record, error] {
+	if w == nil {
+		return rows
+	}
 	return func(yield func(protocol.Record, error) bool) {
 		var last time.Time
 		records, people := 0, map[ID]bool{}
-		for rec, err := range w.Reader.Scan(q) {
+		for rec, err := range rows {
 			if err != nil {
 				yield(rec, err)
 				return

@@ -15,8 +15,8 @@ var unseenHeads = MigrationNamed("conflict.unseen-heads")
 // only the newest head, yet name all heads as parents. Such an edit counts as concurrent with the other heads. The
 // action decide is exempt, because its page shows them all.
 func RestoreUnseen(d *Deed, stored *protocol.Record, decide protocol.ActionName) error {
-	e := establishedOf(d)
-	k := e.kinds[stored.Ref.Kind]
+	e := identitiesOf(d)
+	k := e.kind(stored.Ref.Kind)
 	if k == nil || k.Custody || k.Merge == nil && !k.MergesByField() {
 		return nil
 	}
@@ -57,10 +57,10 @@ func RestoreUnseen(d *Deed, stored *protocol.Record, decide protocol.ActionName)
 // historyAsSeen leaves each such edit only its first parent, and lists the parents that they had. A revision does not
 // say which program wrote it, so up to its station's upgrade its content tells. What the county has built on is not
 // judged again.
-func (e *established) historyAsSeen(k *Kind, rec *protocol.Record, decide protocol.ActionName) (
+func (s RequestScope) historyAsSeen(k *Kind, rec *protocol.Record, decide protocol.ActionName) (
 	seen []protocol.Head, overwritten []protocol.Rev, _ error,
 ) {
-	history, err := e.history(rec.Ref)
+	history, err := s.history(rec.Ref)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -73,7 +73,7 @@ func (e *established) historyAsSeen(k *Kind, rec *protocol.Record, decide protoc
 			}
 			continue
 		}
-		blind, err := e.sawOneParent(k, history, &h, decide)
+		blind, err := s.sawOneParent(k, history, &h, decide)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -85,22 +85,22 @@ func (e *established) historyAsSeen(k *Kind, rec *protocol.Record, decide protoc
 	return seen, overwritten, nil
 }
 
-func (e *established) sawOneParent(k *Kind, history []protocol.Head, h *protocol.Head, decide protocol.ActionName) (bool, error) {
+func (s RequestScope) sawOneParent(k *Kind, history []protocol.Head, h *protocol.Head, decide protocol.ActionName) (bool, error) {
 	if len(h.Parents) < 2 {
 		return false, nil
 	}
-	upgraded, err := unseenHeads.precedes(e.store, h)
+	upgraded, err := unseenHeads.precedes(s.store, h)
 	if err != nil {
 		return false, err
 	}
 	if upgraded {
 		return false, nil
 	}
-	change, err := changeOf(e.store, h)
+	change, err := changeOf(s.store, h)
 	if err != nil {
 		return false, err
 	}
-	shown, err := e.readAt(history, h.Parents)
+	shown, err := s.readAt(history, h.Parents)
 	if err != nil {
 		return false, err
 	}
@@ -120,12 +120,13 @@ func (e *established) sawOneParent(k *Kind, history []protocol.Head, h *protocol
 }
 
 // readAt reads a record as if its history ended with some revisions. It has no heads if none of them counts.
-func (e *established) readAt(history []protocol.Head, tips []protocol.Rev) (protocol.Record, error) {
-	then := established{Reader: e.Reader, store: e.store, kinds: e.kinds, assumed: merge.Ancestry(history, tips...)}
+func (s RequestScope) readAt(history []protocol.Head, tips []protocol.Rev) (protocol.Record, error) {
+	assumed, then := merge.Ancestry(history, tips...), s.fork()
+	then.identities = &identities{assumed: assumed}
 	rec := protocol.Record{Ref: history[0].Ref}
-	for _, h := range slices.Backward(then.assumed) {
+	for _, h := range slices.Backward(assumed) {
 		isChild := func(c protocol.Head) bool { return slices.Contains(c.Parents, h.Rev) }
-		if slices.Contains(tips, h.Rev) && len(h.Value) > 0 && !slices.ContainsFunc(then.assumed, isChild) {
+		if slices.Contains(tips, h.Rev) && len(h.Value) > 0 && !slices.ContainsFunc(assumed, isChild) {
 			rec.Heads = append(rec.Heads, h)
 		}
 	}

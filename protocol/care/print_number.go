@@ -52,7 +52,7 @@ func VisitsNumbered(l *Look, typed string) (notes []ID, _ error) {
 		return nil, nil
 	}
 	q := protocol.Query{Kind: registry.numbered, Index: "all", From: day, To: day.AddDate(0, 0, 1), Shut: true}
-	for rec, err := range Every(innermost(l), q) {
+	for rec, err := range Every(unchecked(l), q) {
 		if errors.Is(err, protocol.ErrNoIndex) { // a roster without notes
 			break
 		}
@@ -62,7 +62,7 @@ func VisitsNumbered(l *Look, typed string) (notes []ID, _ error) {
 		if NumberDigits(VisitNumber(rec.Ref.ID, day)) != digits {
 			continue
 		}
-		withdrawn, err := Retracted(innermost(l), rec.Ref)
+		withdrawn, err := Retracted(unchecked(l), rec.Ref)
 		if err != nil {
 			return nil, err
 		}
@@ -89,7 +89,7 @@ func patientsNumbered(r protocol.Reader, typed string) (out []Found[Person], _ e
 		return nil, err
 	}
 	for _, id := range notes {
-		note, err := innermost(l).Get(protocol.Ref{Kind: registry.numbered, ID: id})
+		note, err := unchecked(l).Get(protocol.Ref{Kind: registry.numbered, ID: id})
 		if err != nil {
 			return nil, err
 		}
@@ -109,6 +109,6 @@ func patientsNumbered(r protocol.Reader, typed string) (out []Found[Person], _ e
 // VisitTime is when a visit took place, or zero if its note is not here. It needs no access to the note, since a
 // pharmacist or cashier prints the visit's number.
 func VisitTime(r protocol.Reader, note ID) (time.Time, error) {
-	n, err := ReadOrNone[projection.Recorded](innermost(r), protocol.Ref{Kind: registry.numbered, ID: note})
+	n, err := ReadOrNone[projection.Recorded](unchecked(r), protocol.Ref{Kind: registry.numbered, ID: note})
 	return n.At, err
 }

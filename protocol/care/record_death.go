@@ -24,11 +24,7 @@ func (SignOfLife) IsContribution() {}
 
 // LastSignOfLife is the latest SignOfLife of any service.
 func LastSignOfLife(d *Deed, person ID) (question string, at time.Time, err error) {
-	tx, ok := d.Tx.(interface{ services() []Service })
-	if !ok {
-		return "", at, nil
-	}
-	for _, sign := range Contributions[SignOfLife](tx.services()) {
+	for _, sign := range Contributions[SignOfLife](d.Roster()) {
 		last, err := sign.Last(d, person)
 		if err != nil {
 			return "", at, err
@@ -39,8 +35,6 @@ func LastSignOfLife(d *Deed, person ID) (question string, at time.Time, err erro
 	}
 	return question, at, nil
 }
-
-func (p *people) services() []Service { return p.roster }
 
 // NeedLiving refuses to book, prescribe or dispense for somebody whose death or move out of the county is recorded.
 func NeedLiving(r protocol.Reader, person ID) error {

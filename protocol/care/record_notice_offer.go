@@ -60,9 +60,5 @@ func (l *Look) smsOffer(person ID, back string) (*SMSOffer, error) {
 	if len(sources) == 0 || l.Actor.Role != Resident {
 		return nil, nil
 	}
-	records := l.Reader
-	if l.guard != nil {
-		records = l.guard.records
-	}
-	return sources[0](records, person, back)
+	return sources[0](l.ruleRecords(), person, back)
 }

@@ -68,9 +68,7 @@ func (n *Notice) RightLapsed(r protocol.Reader) (bool, error) {
 	if !n.Relayed() || n.Phone != "" {
 		return false, nil
 	}
-	if linksOf(r) == nil {
-		r = &people{Reader: Established(r)}
-	}
+	r = scopeOf(r).linked()
 	original, err := ReadOrNone[Notice](r, n.About)
 	if err != nil || original.Errand == "" {
 		return false, err
@@ -152,8 +150,8 @@ func followNotices(r protocol.Reader, c protocol.Change) ([]Request, error) {
 
 // indexesWards is false for a roster without the service that keeps relations.
 func indexesWards(r protocol.Reader) bool {
-	linked, ok := r.(*people)
-	return ok && slices.ContainsFunc(linked.indexes[KindRelation], func(x protocol.Index) bool { return x.Name == "ward" })
+	e := reactingEngine(r)
+	return e != nil && slices.ContainsFunc(e.indexes[KindRelation], func(x protocol.Index) bool { return x.Name == "ward" })
 }
 
 func relayNoticeAction() Action {

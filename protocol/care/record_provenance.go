@@ -86,8 +86,8 @@ const (
 // UrgentStations lists where an urgent task about a person must arrive: their home first, then each station with an
 // undecided change, or that registered them within HomeDecidesWithin and has had no answer.
 func UrgentStations(r protocol.Reader, person ID) ([]protocol.Site, error) {
-	e := establishedOf(r)
-	all := &people{Reader: e}
+	e := identitiesOf(r)
+	all := e.withLinks(nil)
 	records, err := all.names(person)
 	if err != nil {
 		return nil, err
@@ -114,11 +114,11 @@ func UrgentStations(r protocol.Reader, person ID) ([]protocol.Site, error) {
 	return sites, nil
 }
 
-func (e *established) visitedStations(record ID) (sites []protocol.Site, _ error) {
-	if !e.inForce() {
+func (s RequestScope) visitedStations(record ID) (sites []protocol.Site, _ error) {
+	if !s.inForce() {
 		return nil, nil
 	}
-	changes, err := IdentityChangesOf(e.Reader, record)
+	changes, err := IdentityChangesOf(s.beneath(ruleIdentity), record)
 	if err != nil && !errors.Is(err, protocol.ErrNoIndex) {
 		return nil, err
 	}
@@ -130,7 +130,7 @@ func (e *established) visitedStations(record ID) (sites []protocol.Site, _ error
 			sites = append(sites, c.Value.Station)
 		}
 	}
-	l, err := e.lineage(ResidentRef(record))
+	l, err := s.lineage(ResidentRef(record))
 	if err != nil {
 		return nil, err
 	}
@@ -139,7 +139,7 @@ func (e *established) visitedStations(record ID) (sites []protocol.Site, _ error
 		if at := v.stated.At; !at.IsZero() && at.Before(written) { // an HLC stays ahead after a clock was corrected
 			written = at
 		}
-		recent := e.Now().Sub(written) < HomeDecidesWithin
+		recent := s.nowStored().Sub(written) < HomeDecidesWithin
 		if v.authority == AuthorityOutside && recent && written.After(answered[v.Site]) {
 			sites = append(sites, v.Site)
 		}

@@ -33,5 +33,7 @@ func (tt TaskType) SidesFor(d *Deed, id ID, t Task) ([]CrossingSide, error) {
 	if tt.Sides == nil {
 		return nil, nil
 	}
-	return tt.Sides(&Look{Reader: d, Actor: d.Actor, roster: d.Roster()}, id, t)
+	l := NewLook(d, d.Actor)
+	l.roster = d.Roster()
+	return tt.Sides(l, id, t)
 }

@@ -64,11 +64,11 @@ var closeTasksReaction = Reaction{
 	Place:  InCounty,
 	Unread: true,
 	Do: func(r protocol.Reader, c protocol.Change) ([]Request, error) {
-		linked, ok := r.(*people)
-		if !ok || linked.engine == nil {
+		e := reactingEngine(r)
+		if e == nil {
 			return nil, errors.New("task rules need a reader from Engine.Linked")
 		}
-		return linked.engine.taskCloser.react(r, c)
+		return e.taskCloser.react(r, c)
 	},
 }
 
@@ -158,7 +158,7 @@ func (rules *taskRules) result(r protocol.Reader, hidden map[protocol.Kind]*Retr
 	}
 	endsWithRecord := !alarm && !t.Now && !tt.OutlivesWithdrawal
 	if endsWithRecord && r.Site() == protocol.County { // a station may not know that the record was acted on
-		withdrawn, err := (&retractionFilter{kinds: hidden}).hides(r, t.About, true)
+		withdrawn, err := hidden[t.About.Kind].hides(r, t.About, true)
 		if err != nil {
 			return "", err
 		}
@@ -225,11 +225,8 @@ func ReviewTask(d *Deed, id ID) error { return d.engine.taskCloser.Reconcile(d, 
 
 // RosterOf gives a TaskRule the services of the engine that evaluates it. r must be the reader that the rule was given.
 func RosterOf(r protocol.Reader) []Service {
-	if d, ok := r.(*Deed); ok {
-		return d.Roster()
-	}
-	if linked, ok := r.(*people); ok && linked.engine != nil {
-		return linked.engine.roster
+	if s := scopeOf(r); s.is(ofAction|ofReaction) && s.engine != nil {
+		return s.engine.roster
 	}
 	return nil
 }

@@ -11,17 +11,11 @@ import (
 	"xiangyi/protocol/care/internal/summary"
 )
 
-// SummaryReader reads unmasked. Where nothing can be Derived, as in the county's actions, it still keeps what it has
-// read: for one summary or, in a view, for the whole page.
-type SummaryReader struct {
-	protocol.Reader
-	known summaryCache // nil within Derived, which must see every use of an input
-}
-
 // summaryCache holds lists by their recordsKey or adapterKey.
 type summaryCache map[any]any
 
-type recordsKey[T any] struct {
+type recordsKey struct {
+	list   reflect.Type
 	kind   protocol.Kind
 	person ID
 }
@@ -32,40 +26,47 @@ type adapterKey struct {
 	facts   string
 }
 
-// NewSummaryReader wraps a reader. Within a view, all such readers share what they have read.
-func NewSummaryReader(r protocol.Reader) SummaryReader {
-	if s, ok := Unmasked(r).(SummaryReader); ok {
-		return s
+// NewSummaryReader reads unmasked. Where nothing can be Derived, as in the county's actions, it still keeps the lists
+// that it has read: for one summary or, in a view, for the whole page.
+func NewSummaryReader(r protocol.Reader) protocol.Reader {
+	s := scopeOf(r)
+	if s.has(ofView | summarising) {
+		return s.Unmasked().with(summarising)
 	}
-	l := lookOf(r)
-	if l == nil {
-		return SummaryReader{Unmasked(r), summaryCache{}}
-	}
-	if l.summaries == nil {
-		l.summaries = summaryCache{}
-	}
-	return SummaryReader{Unmasked(r), l.summaries}
+	return s.Unmasked().withNewSummaries()
 }
 
-func (s SummaryReader) names(id ID) ([]ID, error) { return Names(s.Reader, id) }
+func (s RequestScope) withNewSummaries() RequestScope {
+	s = s.fork()
+	s.summaries = summaryCache{}
+	return s.with(summarising)
+}
+
+// summariesOf is nil for a reader that keeps no lists, and within Derived, which must see every use of an input.
+func summariesOf(r protocol.Reader) summaryCache {
+	if s := scopeOf(r); s.has(summarising) && !s.has(withoutProtected) {
+		return s.summaries
+	}
+	return nil
+}
 
 func readOnce[T any](r protocol.Reader, key any, read func() ([]T, error)) ([]T, error) {
-	s, _ := r.(SummaryReader)
-	if list, ok := s.known[key].([]T); ok {
+	known := summariesOf(r)
+	if list, ok := known[key].([]T); ok {
 		return list, nil
 	}
 	list, err := read()
 	if err != nil {
 		return nil, err
 	}
-	if s.known != nil {
-		s.known[key] = list
+	if known != nil {
+		known[key] = list
 	}
 	return list, nil
 }
 
-// Adapt gives an adapter's statements of some facts. The caller must not change them.
-func (s SummaryReader) Adapt(a *StatementAdapter, person ID, facts []summary.Fact) ([]summary.Statement, error) {
+// Statements gives the adapter's statements of some facts, unmasked. The caller must not change them.
+func (a *StatementAdapter) Statements(r protocol.Reader, person ID, facts []summary.Fact) ([]summary.Statement, error) {
 	key := adapterKey{adapter: a, person: person}
 	var wanted []summary.Fact
 	for _, fact := range a.Facts {
@@ -74,8 +75,8 @@ func (s SummaryReader) Adapt(a *StatementAdapter, person ID, facts []summary.Fac
 		}
 	}
 	size := func(list []summary.Statement) int { return cap(list) * summary.StatementBytes }
-	return readOnce(s, key, func() ([]summary.Statement, error) {
-		return Derived(s, key, size, func(r protocol.Reader) ([]summary.Statement, error) { return a.Read(r, person, wanted) })
+	return readOnce(r, key, func() ([]summary.Statement, error) {
+		return Derived(r, key, size, func(r protocol.Reader) ([]summary.Statement, error) { return a.Read(r, person, wanted) })
 	})
 }
 
@@ -84,72 +85,114 @@ const personIndex = "person"
 // RecordsOf lists a person's records of a kind, without their Level. The caller must change neither the list nor its
 // values. They come in the order of the index "person", or in no order while an upgrade builds that index.
 func RecordsOf[T any](r protocol.Reader, kind protocol.Kind, person ID) ([]Found[T], error) {
-	key := recordsKey[T]{kind, person}
+	key := recordsKey{reflect.TypeFor[T](), kind, person}
 	return readOnce(r, key, func() ([]Found[T], error) {
-		if all, reused := reuse(r, key.recipe()); reused {
-			return all.([]Found[T]), nil
-		}
-		all, err := key.appendFrom(nil, r, time.Time{})
-		if errors.Is(err, protocol.ErrNoIndex) {
-			return unindexedRecordsOf[T](r, kind, person)
-		}
-		return all, err
+		all, err := key.all(r, foundList[T](nil))
+		list, _ := all.(foundList[T])
+		return list, err
 	})
 }
 
 // RecordsSince is RecordsOf from an index time on. The list is the caller's own, but lists within its values are not.
 // It suits a kind that the patient summary reads anyway, since it may read the earlier records too.
 func RecordsSince[T any](r protocol.Reader, kind protocol.Kind, person ID, from time.Time) ([]Found[T], error) {
-	key := recordsKey[T]{kind, person}
-	if all, reused := reuse(r, key.recipe()); reused {
-		_, later := splitAt(all.([]Found[T]), from)
-		return slices.Clone(later), nil
-	}
-	return key.appendFrom(nil, r, from)
+	later, err := recordsKey{reflect.TypeFor[T](), kind, person}.since(r, foundList[T](nil), from)
+	list, _ := later.(foundList[T])
+	return slices.Clone(list), err
 }
 
-func splitAt[T any](list []Found[T], at time.Time) (before, from []Found[T]) {
-	n := len(list)
-	for n > 0 && !list[n-1].Indexed.Before(at) {
+// recordList is a []Found[T] for code that compiles once. No method changes the list.
+type recordList interface {
+	concat([]protocol.Record) (recordList, error)
+	splitAt(time.Time) (before, from recordList)
+	bytes() int
+}
+
+type foundList[T any] []Found[T]
+
+func (l foundList[T]) concat(records []protocol.Record) (recordList, error) {
+	list, err := concatDecoded(l, records)
+	return foundList[T](list), err
+}
+
+func (l foundList[T]) splitAt(at time.Time) (before, from recordList) {
+	n := len(l)
+	for n > 0 && !l[n-1].Indexed.Before(at) {
 		n--
 	}
-	return list[:n], list[n:]
+	return l[:n], l[n:]
 }
 
-func (k recordsKey[T]) recipe() *recipe {
-	extend := func(r protocol.Reader, kept []Found[T], from time.Time) (any, int, error) {
-		list, err := k.appendFrom(slices.Clip(kept), r, from)
-		if len(list) == 0 {
-			list = nil
-		}
-		bytes := cap(list) * int(reflect.TypeFor[Found[T]]().Size()+reflect.TypeFor[protocol.Head]().Size())
-		for i := range list {
-			bytes += 2 * len(list[i].Head().Value) // as stored, and decoded
-		}
-		return slices.Clip(list), bytes, err
+func (l foundList[T]) bytes() int {
+	n := cap(l) * int(reflect.TypeFor[Found[T]]().Size()+reflect.TypeFor[protocol.Head]().Size())
+	for i := range l {
+		n += 2 * len(l[i].Head().Value) // as stored, and decoded
 	}
-	return &recipe{
-		key:     k,
-		compute: func(r protocol.Reader) (any, int, error) { return extend(r, nil, time.Time{}) },
-		lists:   k.kind,
-		update: func(r protocol.Reader, stale any, from time.Time) (any, int, error) {
-			kept, _ := splitAt(stale.([]Found[T]), from)
-			return extend(r, kept, from)
-		},
-	}
+	return n
 }
 
-func (k recordsKey[T]) appendFrom(list []Found[T], r protocol.Reader, from time.Time) ([]Found[T], error) {
-	for rec, err := range Every(r, protocol.Query{Kind: k.kind, Index: personIndex, Match: []string{string(k.person)}, From: from}) {
-		if err != nil {
-			return nil, fmt.Errorf("scan %s: %w", k.kind, err)
-		}
-		list = append(list, Found[T]{Record: withoutLevel(rec)})
-		if err := protocol.Decode(rec.Head().Value, &list[len(list)-1].Value); err != nil {
+// concatDecoded makes a new list without spare capacity, or nil for an empty one.
+func concatDecoded[T any](first []Found[T], records []protocol.Record) ([]Found[T], error) {
+	if len(first)+len(records) == 0 {
+		return nil, nil
+	}
+	list := make([]Found[T], len(first)+len(records))
+	added := list[copy(list, first):]
+	for i := range records {
+		added[i].Record = records[i]
+		if err := protocol.Decode(records[i].Head().Value, &added[i].Value); err != nil {
 			return nil, err
 		}
 	}
 	return list, nil
+}
+
+func (k recordsKey) all(r protocol.Reader, empty recordList) (recordList, error) {
+	if all, reused := reuse(r, k.recipe(empty)); reused {
+		return all.(recordList), nil
+	}
+	all, err := k.extend(r, empty, time.Time{})
+	if errors.Is(err, protocol.ErrNoIndex) {
+		return k.unindexed(r, empty)
+	}
+	return all, err
+}
+
+func (k recordsKey) since(r protocol.Reader, empty recordList, from time.Time) (recordList, error) {
+	if all, reused := reuse(r, k.recipe(empty)); reused {
+		_, later := all.(recordList).splitAt(from)
+		return later, nil
+	}
+	return k.extend(r, empty, from)
+}
+
+func (k recordsKey) recipe(empty recordList) *recipe {
+	update := func(r protocol.Reader, stale any, from time.Time) (any, int, error) {
+		kept, _ := stale.(recordList).splitAt(from)
+		list, err := k.extend(r, kept, from)
+		if err != nil {
+			return nil, 0, err
+		}
+		return list, list.bytes(), nil
+	}
+	return &recipe{
+		key:     k,
+		compute: func(r protocol.Reader) (any, int, error) { return update(r, empty, time.Time{}) },
+		lists:   k.kind,
+		update:  update,
+	}
+}
+
+// extend adds the records from an index time on.
+func (k recordsKey) extend(r protocol.Reader, list recordList, from time.Time) (recordList, error) {
+	var records []protocol.Record
+	for rec, err := range Every(r, protocol.Query{Kind: k.kind, Index: personIndex, Match: []string{string(k.person)}, From: from}) {
+		if err != nil {
+			return nil, fmt.Errorf("scan %s: %w", k.kind, err)
+		}
+		records = append(records, withoutLevel(rec))
+	}
+	return list.concat(records)
 }
 
 // withoutLevel drops the one thing that changes without a write.
@@ -161,29 +204,30 @@ func withoutLevel(rec protocol.Record) protocol.Record {
 	return rec
 }
 
-func unindexedRecordsOf[T any](r protocol.Reader, kind protocol.Kind, person ID) (out []Found[T], _ error) {
-	revisions, err := r.AllAbout(person)
+func (k recordsKey) unindexed(r protocol.Reader, empty recordList) (recordList, error) {
+	revisions, err := r.AllAbout(k.person)
 	if err != nil {
 		return nil, err
 	}
+	var records []protocol.Record
 	seen := map[ID]bool{}
 	for _, h := range revisions {
-		if h.Ref.Kind != kind || seen[h.Ref.ID] {
+		if h.Ref.Kind != k.kind || seen[h.Ref.ID] {
 			continue
 		}
 		seen[h.Ref.ID] = true
-		v, rec, err := Read[T](r, h.Ref)
+		rec, err := r.Get(h.Ref)
 		if errors.Is(err, protocol.ErrNotFound) {
 			continue
 		}
 		if err != nil {
-			return nil, err
+			return nil, fmt.Errorf("read %s: %w", k.kind, err)
 		}
 		if moved := rec.Head().Subject != h.Subject; !moved {
-			out = append(out, Found[T]{Record: withoutLevel(rec), Value: v})
+			records = append(records, withoutLevel(rec))
 		}
 	}
-	return out, nil
+	return empty.concat(records)
 }
 
 // KindStatement is the kind of the patient summary's stored statements. They are append-only, so sites never conflict.

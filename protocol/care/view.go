@@ -55,19 +55,14 @@ func Show[In, Out any](v View, run func(l *Look, in In) (Out, error)) View {
 
 // Look is one run of a view: the records, who looks, and what they saw.
 type Look struct {
-	protocol.Reader
+	RequestScope
 	Actor protocol.Actor
 
-	store     protocol.Reader // as the store gave it; only for Section and Rehearse
-	engine    *Engine
-	reads     *Reads // of a live page; else nil
 	roster    []Service
-	summaries summaryCache
 	purpose   protocol.Purpose // logged instead of the view's, if set
 	subject   protocol.ID
 	count     uint32
 	emergency protocol.ID // the opening that it rests on, in place of a consent
-	guard     *guard      // nil: the access rule does not apply
 	choosing  bool        // the subject stands in a list (Offers)
 
 	people   map[ID]bool // who was shown, where it is known
@@ -76,6 +71,13 @@ type Look struct {
 
 	download *File
 	wards    []protocol.Order // audit entries for what ForWards read
+}
+
+// NewLook is for code that calls a part of a view outside Engine.Show. It adds no rule to those of r.
+func NewLook(r protocol.Reader, who protocol.Actor) *Look {
+	s := scopeOf(r).fork()
+	s.actor, s.summaries = who, summaryCache{}
+	return &Look{RequestScope: s.with(ofView), Actor: who}
 }
 
 // Download has the view answer with a file instead of its page. The audit records that under the view's name with

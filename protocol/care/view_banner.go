@@ -33,7 +33,11 @@ func RecordsMissing(r protocol.Reader) bool {
 	if r.Site() == protocol.County {
 		return false
 	}
-	store := establishedOf(r).store
+	scope := identitiesOf(r)
+	if scope.computing.noteUnstamped() {
+		return true
+	}
+	store := scope.store
 	if s, tells := store.(interface{ RecordsMissing() bool }); tells && s.RecordsMissing() {
 		return true
 	}
@@ -58,12 +62,13 @@ func (l *Look) Subject() ID {
 	return l.subject
 }
 
-// head of the page that this look is for; nil when it is about nobody, or its reader is no clinician. all reads what the view may not:
+// head of the page that this look is for; nil when it is about nobody, or its reader is no clinician. It reads what the view may not:
 // a page about consents shows no notes, and still warns.
-func (l *Look) head(all protocol.Reader) (Banner, error) {
+func (l *Look) head() (Banner, error) {
 	if l.Subject() == "" || !allowed(CareTeam, l.Actor.Role) {
 		return nil, nil
 	}
+	all := l.beneath(ruleClearance)
 	p, err := ReadOrNone[Person](all, ResidentRef(l.subject))
 	if err != nil || p.Name == "" {
 		return nil, err
@@ -75,7 +80,7 @@ func (l *Look) head(all protocol.Reader) (Banner, error) {
 	if out.Shut {
 		return extendHead(l, nil, out)
 	}
-	asks := Look{Reader: all, Actor: l.Actor, guard: l.guard}
+	asks := Look{RequestScope: l.without(ruleClearance), Actor: l.Actor}
 	may, err := asks.MayShow(l.subject, ConsentHealth)
 	if err != nil {
 		return nil, err
@@ -85,5 +90,5 @@ func (l *Look) head(all protocol.Reader) (Banner, error) {
 		return extendHead(l, nil, out)
 	}
 	l.emergency = cmp.Or(l.emergency, asks.emergency)
-	return extendHead(l, SummaryReader{all, NewSummaryReader(l).known}, out)
+	return extendHead(l, all.with(summarising), out)
 }

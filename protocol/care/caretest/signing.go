@@ -24,7 +24,7 @@ func (s *Site) ApplySignature(roster []care.Service, who protocol.Actor, ref pro
 			if err != nil {
 				return err
 			}
-			return k.Signs[0].Then(&care.Deed{Tx: tx, Actor: who}, rec.Head())
+			return k.Signs[0].Then(care.NewDeed(tx, who), rec.Head())
 		})
 		return err
 	}

@@ -17,7 +17,7 @@ func HeldStatements(r protocol.Reader, person care.ID, facts ...summary.Fact) (o
 		if adapter.Held == "" {
 			continue
 		}
-		found, err := reader.Adapt(adapter, person, facts)
+		found, err := adapter.Statements(reader, person, facts)
 		if err != nil {
 			return nil, fmt.Errorf("read held items: %w", err)
 		}

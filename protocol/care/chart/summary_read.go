@@ -86,7 +86,7 @@ type summaryKey struct {
 	held   bool
 }
 
-func buildSummary(r care.SummaryReader, key summaryKey, facts []summary.Fact) (summary.Summary, error) {
+func buildSummary(r protocol.Reader, key summaryKey, facts []summary.Fact) (summary.Summary, error) {
 	stored, err := storedStatements(r, key.person, facts)
 	if err != nil {
 		return summary.Summary{}, fmt.Errorf("read statements: %w", err)
@@ -96,7 +96,7 @@ func buildSummary(r care.SummaryReader, key summaryKey, facts []summary.Fact) (s
 		if adapter.Held != "" {
 			continue
 		}
-		more, err := r.Adapt(adapter, key.person, facts)
+		more, err := adapter.Statements(r, key.person, facts)
 		if err != nil {
 			return summary.Summary{}, fmt.Errorf("read the patient summary: %w", err)
 		}

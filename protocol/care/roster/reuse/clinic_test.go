@@ -228,7 +228,7 @@ func (d *desk) sign(rx protocol.Ref, who care.Actor) error {
 		if err != nil {
 			return err
 		}
-		return signing.Then(&care.Deed{Tx: tx, Actor: who}, rec.Head())
+		return signing.Then(care.NewDeed(tx, who), rec.Head())
 	})
 	return err
 }

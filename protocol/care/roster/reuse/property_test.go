@@ -230,7 +230,7 @@ func (r *trial) stopMedicine(person care.ID) {
 			return nil
 		}
 		stop := s.Medicines[r.random.IntN(len(s.Medicines))].Decide(summary.Stopped, "不良反应")
-		_, err = chart.RecordStatement(&care.Deed{Tx: tx, Actor: caretest.Staff("cd01", care.CountyDoctor)}, stop)
+		_, err = chart.RecordStatement(care.NewDeed(tx, caretest.Staff("cd01", care.CountyDoctor)), stop)
 		return err
 	})
 }

@@ -32,7 +32,7 @@ func TestCopiesOfADiskGiveDifferentBookingNumbers(t *testing.T) {
 		var got string
 		for _, inc := range []protocol.Incarnation{before, before, after} {
 			_, err := disk.Do(t.Context(), protocol.Order{Action: "appointment.book"}, func(tx protocol.Tx) error {
-				d := &care.Deed{Tx: started{tx, inc}}
+				d := care.NewDeed(started{tx, inc}, care.Actor{})
 				n, err := nextNumber(d)
 				if err != nil {
 					return err

@@ -34,7 +34,7 @@ func expectSides(t *testing.T, c *county, reason string) {
 	c.office.Look(func(r protocol.Reader) error {
 		tt := care.TaskTypesOf([]care.Service{Service()})[reason]
 		task := must(tt.List(r, ""))[0]
-		if sides := must(tt.Sides(&care.Look{Reader: r}, task.Ref.ID, task.Value)); len(sides) != 2 || sides[0].Site == sides[1].Site {
+		if sides := must(tt.Sides(care.NewLook(r, care.Actor{}), task.Ref.ID, task.Value)); len(sides) != 2 || sides[0].Site == sides[1].Site {
 			t.Errorf("sides %+v, want one of each site", sides)
 		}
 		return nil

@@ -37,7 +37,7 @@ func (c Collision) Report(ctx context.Context, s protocol.Store, actor protocol.
 	}
 	order := protocol.Order{Actor: actor, Action: "collision.report", Purpose: care.ForOperations, Lane: protocol.Clinical}
 	_, err = s.Do(ctx, order, func(tx protocol.Tx) error {
-		d := &care.Deed{Tx: tx, Actor: actor}
+		d := care.NewDeed(tx, actor)
 		for _, id := range choices {
 			if err := care.DecideTask(d, id, "separated"); err != nil {
 				return err

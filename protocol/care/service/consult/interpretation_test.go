@@ -44,7 +44,7 @@ func (f *fixture) applySignature(who care.Actor, ref protocol.Ref) (refused prot
 		if err != nil {
 			return err
 		}
-		return sense.Then(&care.Deed{Tx: tx, Actor: who}, rec.Head())
+		return sense.Then(care.NewDeed(tx, who), rec.Head())
 	})
 	if refusal, ok := protocol.AsRefusal(err); ok {
 		return refusal.Code

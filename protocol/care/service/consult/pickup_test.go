@@ -107,7 +107,7 @@ func TestWalkInAndTakeoverInBrowser(t *testing.T) {
 		if len(open) != 1 || !open[0].Value.Now {
 			t.Fatalf("tasks %v, want one urgent", open)
 		}
-		sides, err := twice.Sides(&care.Look{Reader: reader}, open[0].Ref.ID, open[0].Value)
+		sides, err := twice.Sides(care.NewLook(reader, care.Actor{}), open[0].Ref.ID, open[0].Value)
 		if len(sides) != 2 || !strings.Contains(sides[1].What, "amlodipine") {
 			t.Errorf("sides %+v", sides)
 		}

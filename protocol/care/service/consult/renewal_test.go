@@ -178,7 +178,7 @@ func (r *renewal) sign(at *caretest.Site, who care.Actor, as string) error {
 		if err != nil {
 			return err
 		}
-		return sense.Then(&care.Deed{Tx: tx, Actor: who}, rec.Head())
+		return sense.Then(care.NewDeed(tx, who), rec.Head())
 	})
 	r.Settle()
 	return err

@@ -125,7 +125,7 @@ func (c *clinic) approve(rx protocol.Ref) {
 		for _, k := range care.AllKinds(services()) {
 			for _, s := range k.Signs {
 				if k.Kind == rx.Kind && s.As == prescription.AsReviewer && err == nil {
-					err = s.Then(&care.Deed{Tx: tx, Actor: pharmacist}, rec.Head())
+					err = s.Then(care.NewDeed(tx, pharmacist), rec.Head())
 				}
 			}
 		}

@@ -124,7 +124,7 @@ func TestTheHomeFigureLeavesOutVoidedAndMovedReadings(t *testing.T) {
 	s.station.Do(doctor, "exam.entered-in-error", Withdraw{wrong, "袖带没有绑好"})
 	s.station.Do(doctor, "exam.move", Move{misfiled, uncle, "量的是别人"})
 	s.station.Look(func(r protocol.Reader) error {
-		n, err := countReadingsToday(&care.Look{Reader: r, Actor: doctor}, 10)
+		n, err := countReadingsToday(care.NewLook(r, doctor), 10)
 		if n != 1 {
 			t.Errorf("%d readings today, want 1", n)
 		}

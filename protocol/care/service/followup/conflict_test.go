@@ -97,7 +97,7 @@ func TestALaterEditKeepsANotesOtherSideAndItsLabel(t *testing.T) {
 		page := caretest.Show[conflict.OnePage](f.station, doctor, "conflict.one", form{"id": open[0].Ref.ID})
 		f.wantText(fmt.Sprint(page), "县中心 Dr Li", "Qingshan", "五天", "多喝水")
 		f.station.Look(func(r protocol.Reader) error {
-			l := &care.Look{Reader: f.station.Engine.Linked(r), Actor: doctor}
+			l := care.NewLook(f.station.Engine.Linked(r), doctor)
 			sides, err := care.TaskTypesOf(services)["conflict"].Sides(l, open[0].Ref.ID, open[0].Value)
 			if err != nil {
 				return err
@@ -108,7 +108,7 @@ func TestALaterEditKeepsANotesOtherSideAndItsLabel(t *testing.T) {
 				t.Fatalf("old station %v: no side is the county's: %v", oldStation, sides)
 			}
 			f.wantText(sides[at].What, "过敏史||data · 磺胺过敏")
-			allergies, err := chart.UnmaskedAllergies(l.Reader, services, "Chen")
+			allergies, err := chart.UnmaskedAllergies(f.station.Engine.Linked(r), services, "Chen")
 			f.wantText(fmt.Sprint(allergies), "磺胺")
 			return err
 		})

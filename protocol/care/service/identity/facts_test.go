@@ -29,7 +29,7 @@ func readAt[T any](s *caretest.Site, ref protocol.Ref) (out T) {
 func runAs(t *testing.T, s *caretest.Site, who care.Actor, run func(*care.Deed) error) {
 	t.Helper()
 	order := protocol.Order{Actor: who, Action: "test.run", Purpose: care.ForCare}
-	_, err := s.Model.Do(t.Context(), order, func(tx protocol.Tx) error { return run(&care.Deed{Tx: tx, Actor: who}) })
+	_, err := s.Model.Do(t.Context(), order, func(tx protocol.Tx) error { return run(care.NewDeed(tx, who)) })
 	if err != nil {
 		t.Fatal(err)
 	}

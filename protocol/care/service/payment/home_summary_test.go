@@ -28,7 +28,7 @@ func TestFinancesHomeSumsTakingsAndCash(t *testing.T) {
 	}
 	got := ""
 	f.county.Look(func(r protocol.Reader) error {
-		figures, err := keyFigures(&care.Look{Reader: r})
+		figures, err := keyFigures(care.NewLook(r, care.Actor{}))
 		for _, item := range figures.Items {
 			got += fmt.Sprintf("%s %s; ", item.Label, item.Value)
 		}
@@ -41,7 +41,7 @@ func TestFinancesHomeSumsTakingsAndCash(t *testing.T) {
 
 func (f *monthFixture) home() (items []parts.KeyFigure) {
 	f.county.Look(func(r protocol.Reader) error {
-		figures, err := keyFigures(&care.Look{Reader: r})
+		figures, err := keyFigures(care.NewLook(r, care.Actor{}))
 		items = figures.Items
 		return err
 	})
@@ -100,7 +100,7 @@ func TestFinancesOwnTillIsLabelledAsSuch(t *testing.T) {
 	f.v01.Do(doctor, "payment.tender", TenderInput{Order: order, Shown: 1000, Paid: "cash"})
 	f.Settle()
 	f.county.Look(func(r protocol.Reader) error {
-		counts, err := workCounts(&care.Look{Reader: r, Actor: officer})
+		counts, err := workCounts(care.NewLook(r, officer))
 		if got := counts[0]; got.Label != "本人未日结笔数" || got.Count != 0 {
 			t.Errorf("got %+v", got)
 		}

@@ -14,7 +14,7 @@ import (
 
 func (f *monthFixture) homeTakings() (item parts.KeyFigure) {
 	f.county.Look(func(r protocol.Reader) error {
-		figures, err := keyFigures(&care.Look{Reader: r})
+		figures, err := keyFigures(care.NewLook(r, care.Actor{}))
 		if err == nil {
 			item = figures.Items[0]
 		}

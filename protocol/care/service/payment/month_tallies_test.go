@@ -54,7 +54,7 @@ func TestClaimsReadNoPaymentAndNoDayTotal(t *testing.T) {
 		f.count()
 		f.county.Look(func(r protocol.Reader) error {
 			counting := &countingReader{Reader: r}
-			_, err := claimsPage(&care.Look{Reader: counting}, periodInput{})
+			_, err := claimsPage(care.NewLook(counting, care.Actor{}), periodInput{})
 			if counting.scanned != 2 {
 				t.Errorf("on day %d the page scans %d records", day, counting.scanned)
 			}

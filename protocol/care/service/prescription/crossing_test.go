@@ -100,7 +100,7 @@ func (a apart) expectContact(want string) {
 	a.V01.Look(func(r protocol.Reader) error {
 		tasks, err := ContactType.List(r, "v01")
 		for _, task := range tasks {
-			sides, err := ContactType.Sides(&care.Look{Reader: r, Actor: Doctor}, task.Ref.ID, task.Value)
+			sides, err := ContactType.Sides(care.NewLook(r, Doctor), task.Ref.ID, task.Value)
 			if err != nil || !task.Value.Now || len(sides) == 0 {
 				return fmt.Errorf("task %+v has the sides %v: %w", task.Value, sides, err)
 			}

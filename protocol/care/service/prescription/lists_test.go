@@ -53,7 +53,7 @@ func TestAnOldCourseStaysOnTheInjectionList(t *testing.T) {
 		v.V01.Seed(Ref(id), Granny, &written)
 	}
 	v.V01.Look(func(r protocol.Reader) error {
-		found, err := administration.MayNeedTreatment(&care.Look{Reader: r})
+		found, err := administration.MayNeedTreatment(care.NewLook(r, care.Actor{}))
 		if len(found) != 1 || found[0].Ref.ID != "injected" {
 			t.Errorf("it examines %+v", found)
 		}

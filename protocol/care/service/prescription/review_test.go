@@ -155,7 +155,7 @@ func TestTwoPharmacistsWhoDisagreeHoldTheMedicineBack(t *testing.T) {
 	}
 	v.V01.Refused("not-ready", Herself, Choose, Wanted{id, "v01"})
 	v.County.Look(func(r protocol.Reader) error {
-		counts, err := Waits(&care.Look{Reader: r, Actor: Doctor})
+		counts, err := Waits(care.NewLook(r, Doctor))
 		if counts[0].Count != 1 {
 			t.Errorf("the prescriber has %+v", counts)
 		}
@@ -211,7 +211,7 @@ func TestAPharmacistSeesWhoseTurnItIs(t *testing.T) {
 	}
 	waiting := func(who protocol.Actor) (n int) {
 		v.County.Look(func(r protocol.Reader) error {
-			counts, err := Waits(&care.Look{Reader: r, Actor: who})
+			counts, err := Waits(care.NewLook(r, who))
 			n = counts[0].Count
 			return err
 		})

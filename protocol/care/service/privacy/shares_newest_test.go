@@ -51,7 +51,7 @@ func TestTheNewestDisclosuresAreCompleteWithoutReadingTheMonth(t *testing.T) {
 		w.County().Seed(protocol.Ref{Kind: billing.KindPayment, ID: care.ID(fmt.Sprint("P", n))}, "", &p)
 	}
 	w.County().Look(func(r protocol.Reader) error {
-		found, err := newestShares(&care.Look{Reader: r}, services, month, 10)
+		found, err := newestShares(care.NewLook(r, care.Actor{}), services, month, 10)
 		if len(found.shares) < 10 || !found.more || read > last/3 {
 			t.Errorf("%d disclosures after %d reads, more %t", len(found.shares), read, found.more)
 		}
@@ -64,7 +64,7 @@ func TestTheNewestDisclosuresAreCompleteWithoutReadingTheMonth(t *testing.T) {
 	})
 	w.County().Look(func(r protocol.Reader) error {
 		want := last
-		for s, err := range eachShare(&care.Look{Reader: r}, services, month) {
+		for s, err := range eachShare(care.NewLook(r, care.Actor{}), services, month) {
 			if err != nil {
 				return err
 			}

@@ -156,9 +156,7 @@ func footerOf(copy *Print) string {
 // interpretations are the sections for a copy's signed interpretations. Specially protected ones are left out: the
 // printer reads as the system, whoever collects the paper.
 func interpretations(l *care.Look, p *Print) (out [][2]string, err error) {
-	unprotected := *l
-	unprotected.Reader = care.WithoutProtected(l)
-	all, err := addenda(&unprotected, p.Report, p.Version)
+	all, err := addenda(l.WithoutProtected(), p.Report, p.Version)
 	for _, source := range all {
 		for _, a := range source.Signed {
 			title := "医生的解读"

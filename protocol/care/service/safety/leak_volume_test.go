@@ -33,7 +33,7 @@ func (w wholeCounty) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 func TestLeakPageCountsAWholeCounty(t *testing.T) {
 	caretest.New(t, staff(), people(0), Service(nobody)).County().Look(func(r protocol.Reader) error {
 		var page LeakPage
-		err := page.reached(&care.Look{Reader: wholeCounty{r}, Actor: sure}, &leakInput{Matter: "m1", Query: list.Query{Page: 2}}, &Leak{})
+		err := page.reached(care.NewLook(wholeCounty{r}, sure), &leakInput{Matter: "m1", Query: list.Query{Page: 2}}, &Leak{})
 		if err != nil {
 			return err
 		}

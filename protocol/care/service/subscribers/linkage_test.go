@@ -59,7 +59,7 @@ func TestStoredGrantOfBothGoesToTheOfficerAndEntitlementNeedsADuty(t *testing.T)
 			t.Errorf("on the basis %s the rows say %s and %s, want %s", basis, subscriber, client, state)
 		}
 		c.Look(func(r protocol.Reader) error {
-			counts, err := grantsToReview(&care.Look{Reader: r, Actor: security})
+			counts, err := grantsToReview(care.NewLook(r, security))
 			if len(counts) != toReview {
 				t.Errorf("the officer is shown %+v", counts)
 			}

@@ -145,7 +145,7 @@ func (c *clinic) prescribeFor(place care.ID, note protocol.Ref, dosage chart.Dos
 		for _, k := range care.AllKinds(services()) {
 			for _, sign := range k.Signs {
 				if k.Kind == rx.Kind && sign.As == prescription.AsReviewer {
-					return sign.Then(&care.Deed{Tx: tx, Actor: pharmacist}, rec.Head())
+					return sign.Then(care.NewDeed(tx, pharmacist), rec.Head())
 				}
 			}
 		}

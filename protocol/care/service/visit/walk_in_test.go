@@ -313,7 +313,7 @@ func (c *clinic) approveFirst(wanted func(care.Found[prescription.Prescription])
 		if err := review.Allows(tx, who, head); err != nil {
 			return err
 		}
-		return review.Then(&care.Deed{Tx: tx, Actor: who}, head)
+		return review.Then(care.NewDeed(tx, who), head)
 	})
 	c.must(err)
 	c.Settle()

@@ -65,7 +65,7 @@ func (w *villages) expectHeld(person care.ID, want bool) {
 func (w *villages) checkIn(node *caretest.Site) {
 	order := protocol.Order{Actor: townDoctor, Action: "test.check-in", Purpose: care.ForIdentity, Lane: protocol.Clinical}
 	_, err := node.Model.Do(w.t.Context(), order, func(tx protocol.Tx) error {
-		return care.OpenChartOnCheckIn(&care.Deed{Tx: tx, Actor: townDoctor}, w.person)
+		return care.OpenChartOnCheckIn(care.NewDeed(tx, townDoctor), w.person)
 	})
 	w.must(err)
 }

@@ -31,7 +31,7 @@ func collectedCourse(t *testing.T) (v *Village, id, note, sale care.ID) {
 func homeWork(v *Village, who care.Actor) (words []string) {
 	roster := []care.Service{prescription.Service(nil, nil)}
 	v.V01.Look(func(r protocol.Reader) error {
-		l := &care.Look{Reader: r, Actor: who}
+		l := care.NewLook(r, who)
 		for _, queue := range care.Contributions[care.HomeQueue](roster) {
 			if queue.Role != who.Role {
 				continue

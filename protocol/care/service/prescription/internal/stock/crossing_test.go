@@ -27,7 +27,7 @@ func wantSides(v *Village, reason string, want ...string) {
 		if len(open) != 1 {
 			v.T.Fatalf("%d tasks at the desk: %v", len(open), err)
 		}
-		sides, err := tt.Sides(&care.Look{Reader: r, Actor: Doctor}, open[0].Ref.ID, open[0].Value)
+		sides, err := tt.Sides(care.NewLook(r, Doctor), open[0].Ref.ID, open[0].Value)
 		if len(sides) != len(want) {
 			v.T.Fatalf("sides %+v: %v", sides, err)
 		}
