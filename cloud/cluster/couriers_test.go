@@ -15,6 +15,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/attachment"
 	"xiangyi/protocol/care/service/media"
 	reports "xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/seal"
@@ -64,8 +65,8 @@ func TestANodeWithoutItsDiskFetchesEveryPhoto(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			taken := media.Media{Site: "v01", Blob: care.Blob{Ref: m.Ref().String()}, State: media.Held, At: time.Now().AddDate(-n, 0, 0)}
-			kind, record := media.Kind, any(taken)
+			taken := attachment.Media{Site: "v01", Blob: care.Blob{Ref: m.Ref().String()}, State: attachment.Held, At: time.Now().AddDate(-n, 0, 0)}
+			kind, record := attachment.KindMedia, any(taken)
 			if n == 3 {
 				kind, record = reports.KindImages, reports.ImageSet{State: reports.ImagesReady, Images: []string{taken.Blob.Ref}, At: taken.At}
 			}

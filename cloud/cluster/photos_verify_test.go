@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/media"
+	"xiangyi/protocol/care/records/attachment"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
 	"xiangyi/replication/scrub"
@@ -24,9 +24,9 @@ func TestTheScrubIsOfferedEveryPageOfPhotosAndRecordings(t *testing.T) {
 		_, err := c.ledger.Do(t.Context(), protocol.Order{Action: "test.seed"}, func(tx protocol.Tx) error {
 			for n := i; n < i+20; n++ {
 				id := care.ID(fmt.Sprint("m", n))
-				m := media.Media{State: media.Held, At: c.now().Add(-time.Duration(n) * time.Hour)}
+				m := attachment.Media{State: attachment.Held, At: c.now().Add(-time.Duration(n) * time.Hour)}
 				m.Blob.Ref = blobs.Ref(seal.Sum([]byte(id))).String()
-				if _, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: media.Kind, ID: id}}, &m); err != nil {
+				if _, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: attachment.KindMedia, ID: id}}, &m); err != nil {
 					return err
 				}
 			}

@@ -11,6 +11,7 @@ import (
 
 	"xiangyi/cloud/cluster/internal/backup"
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/records/attachment"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/care/service/media"
@@ -116,7 +117,7 @@ func blobRefs(value []byte) iter.Seq[string] {
 // taken for a ref only if its blob is here.
 func arrivesLater(kind protocol.Kind) bool {
 	switch kind {
-	case media.Kind, media.KindUpload, reports.KindImages, consult.KindCallSegment, fleet.KindRelease, "lecture", "lecture-draft":
+	case attachment.KindMedia, media.KindUpload, reports.KindImages, consult.KindCallSegment, fleet.KindRelease, "lecture", "lecture-draft":
 		return true
 	}
 	return false

@@ -20,10 +20,10 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attachment"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/media"
 	"xiangyi/protocol/care/service/privacy"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
@@ -266,7 +266,7 @@ func TestBlobsLeaveNodesAndBackupsOnlyWhenNoRecordNamesThem(t *testing.T) {
 	c.put(care.KindResident, "other", care.Person{Name: otherKind.String(), Registered: c.now()})
 	late, err := blobs.MakeManifest("image/jpeg", []byte("arrives after its record"))
 	c.must(err)
-	c.put(media.Kind, "late", media.Media{Person: "late", Blob: care.Blob{Ref: late.Ref().String()}, At: c.now(), State: media.Waiting})
+	c.put(attachment.KindMedia, "late", attachment.Media{Person: "late", Blob: care.Blob{Ref: late.Ref().String()}, At: c.now(), State: attachment.Waiting})
 	c.must(freeAll(t.Context(), c.node(disk)))
 	store("arrives after its record")
 	c.must(disk.Round(t.Context(), 0))

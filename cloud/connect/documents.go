@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/care/service/delivery"
 )
 
@@ -135,7 +136,7 @@ func (l *Loop) reconcile(ctx context.Context, w *work) (done bool, err error) {
 		if err != nil {
 			return err
 		}
-		earlierSignature := upgrade.disclosure && w.Ref.Kind == disclosure.KindSignature
+		earlierSignature := upgrade.disclosure && w.Ref.Kind == attestation.KindSignature
 		if !upgrade.comparison && !earlierSignature {
 			due, err = l.outdated(r, w.class, w.cause, upgrade)
 		}
@@ -198,7 +199,7 @@ func (l *Loop) outdated(r protocol.Reader, class *parts.DocumentClass, cause *pr
 			return nil, err
 		}
 		reinstated := c.Last() != nil && c.Last().Digest == care.DigestWithdrawn
-		sameContent := others && f.Ref.ID != named || cause.Ref.Kind == disclosure.KindSignature
+		sameContent := others && f.Ref.ID != named || cause.Ref.Kind == attestation.KindSignature
 		ruleChanged := (c.Withdrawn || reinstated) && !editsResident(cause)
 		unasked := c.Restated && sameContent || ruleOnly && !ruleChanged && !c.WrongNumber
 		if unasked || upgrade.leavesToOperator(class, &c) {

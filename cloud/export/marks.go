@@ -7,8 +7,8 @@ import (
 	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attachment"
 	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/media"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/report"
 )
@@ -66,7 +66,7 @@ func (e *exporter) protectedBySource(h *protocol.Head) (bool, error) {
 		return e.locked(report.Ref(field("report")))
 	case consult.KindCall:
 		return resource.CaseLocked(e.Snapshot, field("case"))
-	case media.Kind:
+	case attachment.KindMedia:
 		return e.sentInLockedCase(h)
 	}
 	if care.IsDocument(h.Ref.Kind) {

@@ -11,8 +11,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attachment"
 	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/media"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/host/call"
 	"xiangyi/replication/blobs"
@@ -50,13 +50,13 @@ func newMediaLine(h *protocol.Head, m marks, file, mediaType string) *mediaLine 
 
 func (e *exporter) writeMedia(h *protocol.Head, m marks) error {
 	switch h.Ref.Kind {
-	case media.Kind:
-		var photo media.Media
+	case attachment.KindMedia:
+		var photo attachment.Media
 		if err := protocol.Decode(h.Value, &photo); err != nil {
 			return err
 		}
 		absent := notCopied
-		if photo.State != media.Held {
+		if photo.State != attachment.Held {
 			absent = notUploaded
 		}
 		return e.writeBlob(newMediaLine(h, m, blobFile(photo.Blob), photo.Blob.Type), photo.Blob.Ref, absent)

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/care/service/signature"
 )
 
@@ -63,10 +64,10 @@ func (e *exporter) writeRevocations() (err error) {
 }
 
 func (e *exporter) writeSignature(h *protocol.Head) error {
-	if h.Ref.Kind != signature.KindSignature {
+	if h.Ref.Kind != attestation.KindSignature {
 		return nil
 	}
-	var s signature.Signature
+	var s attestation.Signature
 	if err := protocol.Decode(h.Value, &s); err != nil {
 		return err
 	}
@@ -77,7 +78,7 @@ func (e *exporter) writeSignature(h *protocol.Head) error {
 	if err != nil {
 		return err
 	}
-	files, err := s.Files(e.Snapshot, signed.Value, &e.signed.issuer)
+	files, err := signature.FilesOf(e.Snapshot, &s, signed.Value, &e.signed.issuer)
 	if care.IsRefusal(err) {
 		return e.writeMissing(Missing{Record: h.Ref.String(), Reason: noCertificate})
 	}
@@ -102,7 +103,7 @@ func (e *exporter) writeSignature(h *protocol.Head) error {
 	})
 }
 
-func (e *exporter) signedRevision(s *signature.Signature) (*protocol.Head, marks, error) {
+func (e *exporter) signedRevision(s *attestation.Signature) (*protocol.Head, marks, error) {
 	ref, err := protocol.ParseRef(s.Record)
 	if err != nil {
 		return nil, marks{}, err

@@ -13,7 +13,6 @@ import (
 	"xiangyi/cloud/mobile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
 )
 
 func (c *county) phoneOf(r resident) (number string) {
@@ -41,7 +40,7 @@ func TestCodeIsStoredOnlyInItsOwnRecord(t *testing.T) {
 		for _, w := range item.Change.Writes {
 			text := string(w.Value)
 			holds := strings.Contains(text, `"`+code+`"`) || strings.Contains(text, " "+code)
-			if holds && (w.Ref.Kind != identity.KindPhoneCode || len(w.AllScopes()) > 0) {
+			if holds && (w.Ref.Kind != care.KindPhoneCode || len(w.AllScopes()) > 0) {
 				t.Errorf("the code is in a %s with scopes %v", w.Ref.Kind, w.AllScopes())
 			}
 		}

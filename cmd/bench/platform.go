@@ -13,7 +13,7 @@ import (
 	"xiangyi/cmd/sandbox/peer/region"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/records/attestation"
 )
 
 // platformUpload measures a first upload from a ledger on disk to a platform that answers in 200 ms, beside one with
@@ -66,7 +66,7 @@ func signedVisit(tx protocol.Tx, patient, visit int) error {
 	if err != nil {
 		return err
 	}
-	draft := protocol.Draft{Ref: protocol.Ref{Kind: disclosure.KindSignature, ID: tx.NewID()}, Subject: note.Head().Subject}
+	draft := protocol.Draft{Ref: protocol.Ref{Kind: attestation.KindSignature, ID: tx.NewID()}, Subject: note.Head().Subject}
 	_, err = care.Write(tx, draft, map[string]any{
 		"record":   ref.String(),
 		"revision": note.Head().String(),

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/internal/projection"
 )
 
 // inOffice refuses staff whose account was closed, or who lost their role, after they had signed in. A session lasts twelve hours, and
@@ -22,7 +21,7 @@ func inOffice(r protocol.Reader, who protocol.Actor) error {
 		return err
 	}
 	for _, h := range rec.Heads { // of several the strictest counts
-		var s projection.StaffStatus
+		var s StaffMember
 		if err := protocol.Decode(h.Value, &s); err != nil {
 			return err
 		}

@@ -15,6 +15,12 @@ func (k Kind) WithEdits(rules MergeRules) Kind {
 	return k
 }
 
+// WithMergeHistory gives the kind with that rule.
+func (k Kind) WithMergeHistory(rule func(protocol.Reader, *protocol.Record) (protocol.Value, error)) Kind {
+	k.MergeHistory = rule
+	return k
+}
+
 // MergesByField reports whether concurrent edits of different fields are combined. Signed content and money never are.
 func (k Kind) MergesByField() bool {
 	switch {
@@ -34,10 +40,7 @@ func (k *Kind) decidedWhole() bool {
 	if k.isMoney() {
 		return true
 	}
-	_, byHistory := k.Record.(interface {
-		MergeHistory(protocol.Reader, *protocol.Record) (protocol.Value, error)
-	})
-	return !k.MergesByField() && !k.hasEditForm && !byHistory && !IsIdentityRecord(k.Kind)
+	return !k.MergesByField() && !k.hasEditForm && k.MergeHistory == nil && !IsIdentityRecord(k.Kind)
 }
 
 // Settle makes one value of heads as the engine reads them, or reports that a person must decide. Of heads that say the

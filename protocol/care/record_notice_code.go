@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/internal/projection"
 )
 
 // CodeMask stands for a one-time code in a notice's text. A notice replicates with its resident and is part of their
@@ -34,7 +33,7 @@ func (n *Notice) SMSText(r protocol.Reader) (string, error) {
 		return "", err
 	}
 	for _, h := range slices.Backward(history) {
-		var drawn projection.OneTimeCode
+		var drawn PhoneCode
 		if err := protocol.Decode(h.Value, &drawn); err != nil {
 			return "", err
 		}

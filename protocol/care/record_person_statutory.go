@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/internal/projection"
 )
 
 // Occupations are the groups (人群分类) of the national 传染病报告卡, which the outpatient register uses too.
@@ -52,7 +51,7 @@ func DepartmentLabel(r protocol.Reader, doctor ID) (string, error) {
 	if member.Department == "" {
 		return "全科", nil
 	}
-	department, err := ReadOrNone[projection.Department](r, protocol.Ref{Kind: "department", ID: member.Department})
+	department, err := ReadOrNone[Department](r, DepartmentRef(member.Department))
 	if err != nil {
 		return "", fmt.Errorf("read the department: %w", err)
 	}

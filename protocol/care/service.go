@@ -48,6 +48,9 @@ type Kind struct {
 	Edits MergeRules
 	// Merge settles what two heads contest, alike in either order, or says that a person must decide. Nil: always a person.
 	Merge func(a, b protocol.Value) (protocol.Value, bool)
+	// MergeHistory merges heads that need their common ancestor, such as a running total. The county's resolver tries it
+	// first. A nil value leaves the heads to Merge or the Decider.
+	MergeHistory func(protocol.Reader, *protocol.Record) (protocol.Value, error)
 	// Decider is the role that gets the task when Merge cannot.
 	Decider Role
 	// Stands marks what says how something is, not what happened: a PIN is needed as long as it is used, however

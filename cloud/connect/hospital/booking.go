@@ -48,7 +48,7 @@ func (h *Hospital) booking(r protocol.Reader, it connect.Item) (connect.Letter, 
 	if err != nil || !said {
 		return nil, err
 	}
-	dep, _, err := care.Read[appointment.Department](r, appointment.DepartmentRef(a.Department))
+	dep, _, err := care.Read[care.Department](r, care.DepartmentRef(a.Department))
 	if err != nil || !dep.Hospital {
 		return nil, err
 	}
@@ -149,7 +149,7 @@ func holding(r protocol.Reader, ref protocol.Ref) (bool, error) {
 }
 
 // srm writes the message.
-func (h *Hospital) srm(r protocol.Reader, b *booking, dep *appointment.Department) (*hl7.Message, error) {
+func (h *Hospital) srm(r protocol.Reader, b *booking, dep *care.Department) (*hl7.Message, error) {
 	a := &b.visit
 	patient, err := readPID(r, a.Person)
 	if err != nil {

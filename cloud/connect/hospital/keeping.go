@@ -28,7 +28,7 @@ func (h *Hospital) keeping(r protocol.Reader, it connect.Item) (connect.Letter, 
 	if err != nil || s.State != appointment.SlotBlocking || h.line.receiver(profile.Bookings).RequestOnly() {
 		return nil, err
 	}
-	dep, _, err := care.Read[appointment.Department](r, appointment.DepartmentRef(s.Department))
+	dep, _, err := care.Read[care.Department](r, care.DepartmentRef(s.Department))
 	if err != nil {
 		return nil, err
 	}

@@ -177,7 +177,7 @@ func unknownDoctor() error {
 }
 
 func knownResources(r protocol.Reader, o appointment.SlotOffer) error {
-	dep, err := care.ReadOrNone[appointment.Department](r, appointment.DepartmentRef(o.Department))
+	dep, err := care.ReadOrNone[care.Department](r, care.DepartmentRef(o.Department))
 	if err != nil || !dep.Hospital {
 		return cmp.Or(err, unknownDepartment())
 	}

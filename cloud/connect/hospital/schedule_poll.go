@@ -41,9 +41,9 @@ func PollSchedule(ctx context.Context, c Config) {
 
 func (h *Hospital) poll(ctx context.Context) error {
 	defer h.Close()
-	var departments []care.Found[appointment.Department]
+	var departments []care.Found[care.Department]
 	err := connect.View(ctx, h.Store, h.Engine, func(r protocol.Reader) (err error) {
-		departments, err = care.All[appointment.Department](r, protocol.Query{Kind: appointment.KindDepartment, Index: "all"})
+		departments, err = care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
 		return err
 	})
 	for _, dep := range departments {

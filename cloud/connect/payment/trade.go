@@ -114,7 +114,7 @@ func (c *channel) orderOf(ctx context.Context, p *billing.Payment) (provider.Ord
 			if err == nil && token.Token == "" {
 				return &provider.Refusal{Code: "mandate-ended"}
 			}
-			given, codeErr := care.ReadOrNone[service.Instruction](r, ref(service.KindInstruction, p.Number))
+			given, codeErr := care.ReadOrNone[billing.PayInstruction](r, ref(billing.KindPayInstruction, p.Number))
 			o.Token, o.SMSCode = token.Token, given.Code
 			return errors.Join(err, codeErr)
 		}

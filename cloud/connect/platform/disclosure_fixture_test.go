@@ -17,7 +17,7 @@ import (
 	"xiangyi/cmd/sandbox/peer/region"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/records/datarequest"
 	"xiangyi/protocol/codec/hl7"
 )
 
@@ -156,7 +156,7 @@ func (f fixture) consent(person care.ID, given bool) {
 }
 
 func (f fixture) erase() {
-	f.put(privacy.KindRequest, "q1", &privacy.Request{Person: "p1", About: privacy.Erase, State: privacy.Granted, Answered: visitTime})
+	f.put(datarequest.KindRequest, "q1", &datarequest.Request{Person: "p1", About: datarequest.Erase, State: datarequest.Granted, Answered: visitTime})
 }
 
 // relabel writes a record again under another class, as a doctor's mark or release does.

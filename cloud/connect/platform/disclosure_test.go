@@ -58,7 +58,7 @@ var samples = map[string]sample{
 	"referral message": {"REF", protocol.Ref{Kind: referral.KindLetter, ID: "ref1"}, referTo},
 	"order":            {typ: "OMG", write: func(f fixture) { orderTest(f) }},
 	"booking": {typ: "SRM", write: func(f fixture) {
-		f.Seed(appointment.DepartmentRef("c1-03"), "", &appointment.Department{Name: "内科", Hospital: true})
+		f.Seed(care.DepartmentRef("c1-03"), "", &care.Department{Name: "内科", Hospital: true})
 		f.put(appointment.KindAppointment, "a1", &appointment.Appointment{Person: "p1", State: appointment.Booked, Department: "c1-03"})
 	}},
 }

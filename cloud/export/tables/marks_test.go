@@ -12,7 +12,7 @@ import (
 	"xiangyi/cloud/export/tables/tablestest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/followup"
 	"xiangyi/protocol/care/service/report"
@@ -73,7 +73,7 @@ func viewsGiveWhatCounts(t *testing.T, load tablestest.Database) {
 }
 
 func (c *county) sign(person care.ID, note protocol.Ref) {
-	c.County().Seed(protocol.Ref{Kind: disclosure.KindSignature, ID: note.ID}, person, form{"record": note.String(), "at": c.Now()})
+	c.County().Seed(protocol.Ref{Kind: attestation.KindSignature, ID: note.ID}, person, form{"record": note.String(), "at": c.Now()})
 }
 
 // seedMeasurements stores a report, a vital sign and a follow-up, each beside one that does not count.

@@ -10,7 +10,6 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
 )
 
 func TestEarlierVersionsStayAsTheyWere(t *testing.T) {
@@ -53,7 +52,7 @@ func TestVisitIsWithheldWhileItsProtectionIsOnItsWay(t *testing.T) {
 		announcement, err = r.Get(disclosure.AnnouncementRef(note))
 		return err
 	})
-	c.county.Seed(announcement.Ref, person, new(care.DecodeOrZero[record.Protection](announcement.Head().Value)))
+	c.county.Seed(announcement.Ref, person, new(care.DecodeOrZero[chart.NoteProtection](announcement.Head().Value)))
 
 	c.search(c.client, 0, "Condition?code=L30.9")
 	c.search(c.client, 1, "MedicationRequest") // the fixture's own

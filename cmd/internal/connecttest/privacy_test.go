@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/datarequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/identity"
@@ -149,7 +150,7 @@ func (f *fixture) testConsent() {
 	byConsent := f.approve(f.register("by-consent", "", "diseases"), care.Ground(care.ConsentNotice))
 	f.search(byConsent, 0, "Condition")
 	f.withdraws(f.demo, "Condition?code=J02.9", func() {
-		ask := privacy.Asking{Person: person, About: privacy.Erase, Words: "都删掉"}
+		ask := privacy.Asking{Person: person, About: datarequest.Erase, Words: "都删掉"}
 		request := f.do(f.station, caretest.Resident(person), "privacy.ask", ask)
 		f.do(f.station, villageDoctor, "privacy.answer", privacy.Reply{Request: request, Granted: true, Answer: "只依法保存"})
 	})

@@ -2,8 +2,8 @@ package sample
 
 import (
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/screening"
-	"xiangyi/protocol/care/service/triage"
 )
 
 // denyDanger answers no to the open questions of a resident's danger screens.
@@ -27,7 +27,7 @@ func (h *history) minorComplaint(p *resident) {
 func (h *history) triage(at *site, who care.Actor, text string) care.ID {
 	id := h.do(at, who, "triage.describe", form{"text": text})
 	for h.err == nil {
-		question := read[triage.Assessment](h, at, triage.KindAssessment, id).Pending.Question
+		question := read[riskassessment.Assessment](h, at, riskassessment.KindAssessment, id).Pending.Question
 		if question == "" {
 			break
 		}

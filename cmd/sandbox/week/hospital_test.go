@@ -128,7 +128,7 @@ func (a *after) visit(r protocol.Reader, id care.ID) (due, taken bool, err error
 	if err != nil {
 		return false, false, err
 	}
-	dep, _, err := care.Read[appointment.Department](r, appointment.DepartmentRef(v.Department))
+	dep, _, err := care.Read[care.Department](r, care.DepartmentRef(v.Department))
 	if err != nil || !dep.Hospital || !v.Holding() {
 		return false, false, err
 	}

@@ -7,7 +7,6 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -46,9 +45,6 @@ func (v *Invoice) AwaitsInsurance() bool {
 	return last.Open() || last.Cause == CauseSuperseded
 }
 
-// KindPayInstruction holds a resident's decision about a payment until the county acts on it.
-const KindPayInstruction protocol.Kind = "pay-instruction"
-
 // The decisions about a claim.
 const (
 	ClaimConfirmed = "confirm"
@@ -71,7 +67,7 @@ func (v *Invoice) readDecision(r protocol.Reader) error {
 	if last == nil || last.State == PaymentPaid {
 		return nil
 	}
-	given, err := care.ReadOrNone[projection.PayInstruction](r, protocol.Ref{Kind: KindPayInstruction, ID: last.Number})
+	given, err := care.ReadOrNone[PayInstruction](r, protocol.Ref{Kind: KindPayInstruction, ID: last.Number})
 	v.decisions = map[care.ID]string{last.Number: given.Code}
 	return err
 }

@@ -32,6 +32,22 @@ type Till struct {
 	Takings Takings       `json:"takings,omitzero"` // of those sales, less the returns
 	Posted  Balance       `json:"posted,omitzero"`  // see Invoice.Post
 	Rest    protocol.Rest `json:",unknown"`
+
+	// A till forks when its site goes on from an older disk image, and the drawer then holds the cash of both branches.
+	Joined []care.ID `json:"joined,omitempty"` // the other branches' shifts, which end with this one
+	Closed []care.ID `json:"closed,omitempty"` // entries of these shifts that another branch has closed
+}
+
+// TillKind declares tills. The payment service adds the rule that merges a forked one.
+var TillKind = care.Kind{
+	Record: Till{},
+	KindSpec: protocol.KindSpec{
+		Kind:      KindTill,
+		Class:     protocol.ClassInternal,
+		Retention: protocol.RetainClinical,
+		Indexes:   []protocol.Index{{Name: "open", Time: "since"}},
+	},
+	Decider: care.Finance,
 }
 
 // TillRef names a cashier's till.

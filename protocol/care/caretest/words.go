@@ -56,7 +56,11 @@ func chineseIn(t testing.TB, dir fs.FS, except []string) (out []string) {
 		if slices.Contains(except, name) {
 			continue
 		}
-		f, err := parser.ParseFile(token.NewFileSet(), name, nil, 0)
+		source, err := fs.ReadFile(dir, name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		f, err := parser.ParseFile(token.NewFileSet(), name, source, 0)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -2,7 +2,6 @@ package chart
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -22,36 +21,22 @@ func MatchMedicines(r protocol.Reader, text string) ([]care.Found[Medicine], err
 	if err != nil {
 		return nil, err
 	}
-	type names struct { // all that most entries need to be decoded for
-		Generic   string             `json:"generic"`
-		Trade     string             `json:"trade"`
-		Strength  string             `json:"strength"`
-		Form      string             `json:"form"`
-		Withdrawn *MedicineWithdrawn `json:"withdrawn"`
-	}
-	all, err := care.All[names](r, protocol.Query{Kind: KindMedicine, Index: "all"})
+	all, err := care.All[Medicine](r, protocol.Query{Kind: KindMedicine, Index: "all"})
 	if err != nil {
 		return nil, err
 	}
 	query, matches := drugsearch.Parse(text), map[care.ID]drugsearch.Match{}
 	wantsPlaster := slices.Contains([]string{"膏药", "gaoyao"}, pinyin.Normal(text))
-	all = slices.DeleteFunc(all, func(f care.Found[names]) bool {
+	all = slices.DeleteFunc(all, func(f care.Found[Medicine]) bool {
 		// 膏 alone may be an ointment or a syrup, and the form alone a transdermal patch.
 		const patch = "65" // CV08.50.002
 		plaster := wantsPlaster && f.Value.Form == patch && strings.Contains(f.Value.Generic, "膏")
 		product := drugsearch.Product{Generic: f.Value.Generic, Trade: f.Value.Trade, Strength: f.Value.Strength}
 		matches[f.Ref.ID] = query.Match(product, plaster || slices.Contains(indexed, f.Ref.ID))
-		return !matches[f.Ref.ID].Found() || !(&Medicine{Withdrawn: f.Value.Withdrawn}).Usable(r.Now())
+		return !matches[f.Ref.ID].Found() || !f.Value.Usable(r.Now())
 	})
-	slices.SortFunc(all, func(a, b care.Found[names]) int {
+	slices.SortFunc(all, func(a, b care.Found[Medicine]) int {
 		return cmp.Or(matches[a.Ref.ID].Compare(matches[b.Ref.ID]), cmp.Compare(a.Ref.ID, b.Ref.ID))
 	})
-	found := make([]care.Found[Medicine], min(len(all), mostMedicines))
-	for i := range found {
-		found[i].Record = all[i].Record
-		if err := protocol.Decode(all[i].Head().Value, &found[i].Value); err != nil {
-			return nil, fmt.Errorf("read a medicine: %w", err)
-		}
-	}
-	return found, nil
+	return all[:min(len(all), mostMedicines)], nil
 }

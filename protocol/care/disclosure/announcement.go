@@ -3,7 +3,6 @@ package disclosure
 import (
 	"errors"
 	"slices"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -13,12 +12,7 @@ import (
 // AnnouncementRef names the record by which a station says that it has protected a note. The protected revision leaves
 // the station behind the note's earlier ones, whereas this record has no such parent and takes the urgent lane.
 func AnnouncementRef(note care.ID) protocol.Ref {
-	return protocol.Ref{Kind: "note-protection", ID: "ahead-" + note}
-}
-
-// announcement is the part of the record service's Protection that is read here.
-type announcement struct {
-	At time.Time `json:"at"` // of the protected revision, by its HLC
+	return protocol.Ref{Kind: chart.KindNoteProtection, ID: "ahead-" + note}
 }
 
 // ProtectionAnnounced reports whether the protection of a note, or of the note that a prescription or report belongs to,
@@ -31,7 +25,7 @@ func ProtectionAnnounced(r protocol.Reader, ref protocol.Ref) (bool, error) {
 	if note == "" || !AnnouncementRef(note).ID.Valid() {
 		return false, nil
 	}
-	announced, err := care.ReadOrNone[announcement](r, AnnouncementRef(note))
+	announced, err := care.ReadOrNone[chart.NoteProtection](r, AnnouncementRef(note))
 	if err != nil {
 		return false, err
 	}

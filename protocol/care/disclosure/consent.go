@@ -8,25 +8,14 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/datarequest"
 )
 
 // careConsents count under every legal basis once they are withdrawn.
 var careConsents = []care.ConsentPurpose{care.ConsentBasic, care.ConsentHealth}
 
-const kindRequest protocol.Kind = "data-request"
-
-// request is the part of the privacy service's record that tells an erasure.
-type request struct {
-	About    string    `json:"about"`
-	State    string    `json:"state"`
-	Answered time.Time `json:"answered"`
-}
-
-// erasureGranted means that what the law keeps is limited to storage (PIPL art. 47).
-func (q *request) erasureGranted() bool { return q.About == "erase" && q.State == "granted" }
-
 // ResidentKinds are the kinds that Restricts reads.
-var ResidentKinds = []protocol.Kind{care.KindConsent, care.KindSame, kindRequest}
+var ResidentKinds = []protocol.Kind{care.KindConsent, care.KindSame, datarequest.KindRequest}
 
 // Restricts reports whether a write can change what may be sent of its subject, and whether it can withhold it.
 func Restricts(w *protocol.Write) (affects, withholds bool) {
@@ -35,9 +24,9 @@ func Restricts(w *protocol.Write) (affects, withholds bool) {
 		var c care.Consent
 		affects = protocol.Decode(w.Value, &c) != nil || slices.Contains(careConsents, c.Purpose)
 		return affects, affects && !c.Given
-	case kindRequest:
-		var q request
-		affects = protocol.Decode(w.Value, &q) != nil || q.erasureGranted()
+	case datarequest.KindRequest:
+		var q datarequest.Request
+		affects = protocol.Decode(w.Value, &q) != nil || q.ErasureGranted()
 	case care.KindSame:
 		affects = true
 	}
@@ -56,12 +45,12 @@ func objectionSince(r protocol.Reader, person care.ID, since time.Time) (parts.W
 		return "", err
 	}
 	for _, id := range linked {
-		found, err := care.All[request](r, protocol.Query{Kind: kindRequest, Index: "person", Match: []string{string(id)}})
+		found, err := care.All[datarequest.Request](r, protocol.Query{Kind: datarequest.KindRequest, Index: "person", Match: []string{string(id)}})
 		if err != nil {
 			return "", err
 		}
 		for i := range found {
-			if q := &found[i].Value; q.erasureGranted() && !q.Answered.Before(since) {
+			if q := &found[i].Value; q.ErasureGranted() && !q.Answered.Before(since) {
 				return Erased, nil
 			}
 		}

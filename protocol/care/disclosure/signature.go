@@ -9,17 +9,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/codec/cda"
 )
-
-// KindSignature is the kind of the signature service's records.
-const KindSignature protocol.Kind = "signature"
-
-type signature struct {
-	Revision string `json:"revision"`
-	Signer   string `json:"signer"`
-	Name     string `json:"name"`
-}
 
 // Signer is who first signed this content of a record; zero if nobody has. Protecting and releasing a note write new
 // revisions of the same content, which keep its signature.
@@ -32,7 +24,7 @@ func Signer(r protocol.Reader, ref protocol.Ref, content protocol.Value) (cda.Pe
 }
 
 func signerIn(r protocol.Reader, ref protocol.Ref, history []protocol.Head, content protocol.Value) (cda.Person, error) {
-	found, err := care.All[signature](r, protocol.Query{Kind: KindSignature, Index: "record", Match: []string{ref.String()}})
+	found, err := care.All[attestation.Signature](r, protocol.Query{Kind: attestation.KindSignature, Index: "record", Match: []string{ref.String()}})
 	if err != nil {
 		return cda.Person{}, err
 	}
@@ -40,7 +32,7 @@ func signerIn(r protocol.Reader, ref protocol.Ref, history []protocol.Head, cont
 		s := &found[i].Value
 		covers := func(h protocol.Head) bool { return h.String() == s.Revision && bytes.Equal(h.Value, content) }
 		if slices.ContainsFunc(history, covers) {
-			return cda.Person{ID: s.Signer, Name: s.Name}, nil
+			return cda.Person{ID: string(s.Signer), Name: s.Name}, nil
 		}
 	}
 	return cda.Person{}, nil
@@ -48,7 +40,7 @@ func signerIn(r protocol.Reader, ref protocol.Ref, history []protocol.Head, cont
 
 // SignedNote names the note that a write signs; it is empty for any other write.
 func SignedNote(w *protocol.Write) care.ID {
-	if w.Ref.Kind != KindSignature {
+	if w.Ref.Kind != attestation.KindSignature {
 		return ""
 	}
 	record, _ := w.Value.Text("record") // an erased signature has none

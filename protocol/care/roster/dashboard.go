@@ -3,12 +3,12 @@ package roster
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/care/service/advice"
 	"xiangyi/protocol/care/service/alarm"
@@ -17,43 +17,43 @@ import (
 	"xiangyi/protocol/care/service/dashboard"
 	"xiangyi/protocol/care/service/equipment"
 	"xiangyi/protocol/care/service/feedback"
+	"xiangyi/protocol/care/service/lecture"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/safety"
-	"xiangyi/protocol/care/service/triage"
 )
 
 // DashboardSources says what the services' records count for. docs/reference/dashboard.md states the same definitions.
 func DashboardSources() dashboard.Sources {
 	return dashboard.Sources{
-		triage.KindAssessment:       dashboard.FromLatest(triageFact),
-		appointment.KindAppointment: dashboard.FromHistory(appointmentFact),
-		billing.KindPayment:         dashboard.FromLatest(paymentFact),
-		consult.KindCase:            dashboard.FromLatest(caseFact),
-		report.KindRead:             dashboard.FromHistory(reportReadFact),
-		report.KindPrint:            dashboard.FromLatest(reportPrintFact),
-		advice.KindInquiry:          dashboard.FromLatest(adviceFact),
-		order.KindRequest:           dashboard.FromLatest(orderFact),
-		"lecture-score":             dashboard.FromHistory(lectureFact),
-		feedback.KindSurvey:         dashboard.FromLatest(ratingFact),
-		safety.KindMatter:           dashboard.FromLatest(complaintFact),
-		prescription.KindReview:     dashboard.FromHistory(reviewFact),
-		chart.KindVisitNote:         dashboard.FromHistory(visitFact),
-		reception.KindArrival:       dashboard.FromHistory(arrivalFact),
-		billing.KindSale:            dashboard.FromLatest(saleFact),
-		referral.KindProgress:       dashboard.FromHistory(referralFact),
-		equipment.KindRepair:        dashboard.FromLatest(repairFact),
-		care.KindTask:               alarmSource(care.TaskTypesOf(Services())),
-		alarm.KindOutcome:           dashboard.FromLatest(alarmOutcomeFact),
-		screening.KindScreening:     dashboard.FromLatest(screeningFact),
+		riskassessment.KindAssessment: dashboard.FromLatest(triageFact),
+		appointment.KindAppointment:   dashboard.FromHistory(appointmentFact),
+		billing.KindPayment:           dashboard.FromLatest(paymentFact),
+		consult.KindCase:              dashboard.FromLatest(caseFact),
+		report.KindRead:               dashboard.FromHistory(reportReadFact),
+		report.KindPrint:              dashboard.FromLatest(reportPrintFact),
+		advice.KindInquiry:            dashboard.FromLatest(adviceFact),
+		order.KindRequest:             dashboard.FromLatest(orderFact),
+		lecture.KindScore:             dashboard.FromHistory(lectureFact),
+		feedback.KindSurvey:           dashboard.FromLatest(ratingFact),
+		safety.KindMatter:             dashboard.FromLatest(complaintFact),
+		prescription.KindReview:       dashboard.FromHistory(reviewFact),
+		chart.KindVisitNote:           dashboard.FromHistory(visitFact),
+		reception.KindArrival:         dashboard.FromHistory(arrivalFact),
+		billing.KindSale:              dashboard.FromLatest(saleFact),
+		referral.KindProgress:         dashboard.FromHistory(referralFact),
+		equipment.KindRepair:          dashboard.FromLatest(repairFact),
+		care.KindTask:                 alarmSource(care.TaskTypesOf(Services())),
+		alarm.KindOutcome:             dashboard.FromLatest(alarmOutcomeFact),
+		screening.KindScreening:       dashboard.FromLatest(screeningFact),
 	}
 }
 
 type fact = dashboard.Fact
 
-func triageFact(a *triage.Assessment) fact {
+func triageFact(a *riskassessment.Assessment) fact {
 	return fact{Topic: dashboard.Triage, At: a.At, Success: a.Pending.Question == ""}
 }
 
@@ -158,14 +158,7 @@ func orderFact(r *order.ServiceRequest) fact {
 	return f
 }
 
-// lectureScore is the part of a lecture's score that tells a viewing.
-type lectureScore struct {
-	Metric string    `json:"metric"`
-	Value  int       `json:"value"`
-	At     time.Time `json:"at"`
-}
-
-func lectureFact(history []lectureScore) fact {
+func lectureFact(history []lecture.Score) fact {
 	if history[0].Metric != "completion" {
 		return fact{}
 	}

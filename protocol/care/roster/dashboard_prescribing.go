@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/care/service/dashboard"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
@@ -33,7 +34,7 @@ const (
 // DashboardAggregator counts the county's records and what its visits prescribed.
 func DashboardAggregator(county protocol.Store) *dashboard.Aggregator {
 	prescribing := &dashboard.Prescribing{
-		Kinds:     append([]protocol.Kind{chart.KindVisitNote, disclosure.KindSignature}, prescription.ReadingKinds...),
+		Kinds:     append([]protocol.Kind{chart.KindVisitNote, attestation.KindSignature}, prescription.ReadingKinds...),
 		Of:        prescribed,
 		StoppedBy: stoppedBy,
 	}
@@ -62,7 +63,7 @@ func stoppedBy(r protocol.Reader, test protocol.Ref) (out []protocol.Ref, _ erro
 
 // prescribed counts a visit under the first of its notes that is signed or has a prescription, and is not withdrawn.
 func prescribed(r protocol.Reader, changed protocol.Ref) (out dashboard.Prescribed, err error) {
-	if changed.Kind == disclosure.KindSignature {
+	if changed.Kind == attestation.KindSignature {
 		if changed, err = signedNote(r, changed); err != nil || changed.ID == "" {
 			return out, err
 		}
@@ -126,7 +127,7 @@ func noteCounts(r protocol.Reader, note protocol.Ref, prescribes bool) (bool, er
 	if prescribes {
 		return true, nil
 	}
-	return care.Any(r, protocol.Query{Kind: disclosure.KindSignature, Index: "record", Match: []string{note.String()}})
+	return care.Any(r, protocol.Query{Kind: attestation.KindSignature, Index: "record", Match: []string{note.String()}})
 }
 
 func addPrescriptions(r protocol.Reader, out *dashboard.Prescribed, issued []prescription.Prescription) error {

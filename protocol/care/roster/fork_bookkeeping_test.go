@@ -3,7 +3,6 @@ package roster_test
 import (
 	"bytes"
 	"fmt"
-	"reflect"
 	"testing"
 	"time"
 
@@ -29,8 +28,7 @@ func TestRecordsCreatedTwiceMergeUnlessTheyAreEvents(t *testing.T) {
 	w := caretest.New(t, bare, conflict.Service([]care.Service{bare}))
 	sites := []*caretest.Site{w.County(), w.Station("v01")}
 	forks := forksOf(t, 2, func(k care.Kind) bool {
-		_, ownMerge := reflect.TypeOf(k.Record).MethodByName("MergeHistory")
-		ruled := k.Custody || ownMerge || k.Merge != nil && !k.MergesByField()
+		ruled := k.Custody || k.MergeHistory != nil || k.Merge != nil && !k.MergesByField()
 		return hasTopLevelField(k, "at") && !ruled && !care.IsIdentityRecord(k.Kind)
 	})
 	for _, f := range forks {

@@ -13,7 +13,7 @@ func stationRollout() care.Service {
 }
 
 func departmentShares(r protocol.Reader) (out []onboarding.Department, err error) {
-	departments, err := care.All[appointment.Department](r, protocol.Query{Kind: appointment.KindDepartment, Index: "all"})
+	departments, err := care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
 	if err != nil {
 		return nil, err
 	}

@@ -3,7 +3,6 @@ package roster
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/report"
@@ -23,7 +22,7 @@ func orders() care.Service {
 			return order.Result(result), err
 		},
 		Department: func(r protocol.Reader, id care.ID) (string, error) {
-			d, err := care.ReadOrNone[appointment.Department](r, appointment.DepartmentRef(id))
+			d, err := care.ReadOrNone[care.Department](r, care.DepartmentRef(id))
 			return d.Name, err
 		},
 	})

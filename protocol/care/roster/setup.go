@@ -4,6 +4,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/advice"
+	"xiangyi/protocol/care/service/lecture"
 	"xiangyi/protocol/care/service/medicine"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/setup"
@@ -11,7 +13,7 @@ import (
 
 func firstRun() care.Service { return Checklist(nil) }
 
-// Checklist connects the set-up checklist to the payment and medicine services, and to a node.
+// Checklist connects the set-up checklist to the services whose records it counts, and to a node.
 func Checklist(installation func(protocol.Reader) (setup.Installation, error)) care.Service {
 	codeTypes := map[protocol.Kind]payment.CodeType{
 		care.KindOrganisation: payment.CodeInstitution,
@@ -28,5 +30,11 @@ func Checklist(installation func(protocol.Reader) (setup.Installation, error)) c
 			return code != "", err
 		},
 	}
-	return setup.New(setup.Sources{Insurance: insurance, BuiltInLeaflet: medicine.BuiltInLeaflet, Installation: installation})
+	return setup.New(setup.Sources{
+		Insurance:        insurance,
+		BuiltInLeaflet:   medicine.BuiltInLeaflet,
+		ReviewedLectures: lecture.CountReviewed,
+		ReviewedArticles: advice.CountReviewed,
+		Installation:     installation,
+	})
 }

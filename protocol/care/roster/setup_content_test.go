@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/wayfinding"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/advice"
 	"xiangyi/protocol/care/service/lecture"
@@ -34,7 +35,7 @@ func TestChecklistCountsOnlyTheCountysOwnContent(t *testing.T) {
 	seed(chart.KindMedicine, "gone", &chart.Medicine{Withdrawn: &chart.MedicineWithdrawn{}})
 	seed(care.KindOrganisation, "c1", &care.Organisation{Name: "示范县人民医院"})
 	seed(care.KindOrganisation, "v01", &care.Organisation{Site: "v01"})
-	seed(triage.KindRoute, "c1.cashier", &triage.Route{Note: "带医保卡"})
+	seed(wayfinding.KindRoute, "c1.cashier", &wayfinding.Route{Note: "带医保卡"})
 	seed(advice.KindArticle, "gone", &advice.Published{Withdrawn: "过时", At: w.Now()})
 	seed("order-offering", "gone", &order.Offering{Rules: order.Rules{Stopped: true}})
 

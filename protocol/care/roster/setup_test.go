@@ -66,7 +66,7 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 			{Type: payment.CodeStaff, Own: "d1", Code: "D990101000001"},
 			{Type: payment.CodeMedicine, Own: "x1", Code: "T000100001"},
 		}}},
-		{ref(appointment.KindDepartment), "", &appointment.Department{}},
+		{ref(care.KindDepartment), "", &care.Department{}},
 		{ref(appointment.KindSession), "", &appointment.Session{From: w.Now()}},
 		{ref(care.KindItem), "", &care.Item{State: care.ItemOnline}},
 		{ref(payment.KindClaim), "x1", object{"settled": w.Now()}},

@@ -8,9 +8,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/attachment"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/media"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/subscribers"
 )
@@ -79,7 +79,7 @@ func communication(v *view, e *consult.Entry) Object {
 		"encounter", v.reference("Encounter", consult.KindCase, e.Case),
 		"sent", e.At,
 		"sender", v.participant(e.By, e.Role),
-		"payload", List{Object{"contentString", v.redact(e.Text)}, Object{"contentAttachment", attachment(v, e)}},
+		"payload", List{Object{"contentString", v.redact(e.Text)}, Object{"contentAttachment", attachmentOf(v, e)}},
 	}
 }
 
@@ -92,12 +92,12 @@ func sharedRecord(v *view, ref protocol.Ref) Object {
 	return nil
 }
 
-func attachment(v *view, e *consult.Entry) Object {
+func attachmentOf(v *view, e *consult.Entry) Object {
 	if e.Media == "" {
 		return nil
 	}
-	ref := protocol.Ref{Kind: media.Kind, ID: e.Media}
-	m := current[media.Media](v, ref)
+	ref := protocol.Ref{Kind: attachment.KindMedia, ID: e.Media}
+	m := current[attachment.Media](v, ref)
 	if !v.granted(subscribers.GrantRecordings) || m.Fault != nil || v.isLocked(ref) || v.caseLocked(e.Case) {
 		return masked
 	}

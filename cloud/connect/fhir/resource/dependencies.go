@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/prescription"
@@ -22,7 +23,7 @@ func IsInput(kind protocol.Kind) bool {
 
 var inputKinds = append([]protocol.Kind{
 	record.KindProblemStatus, consult.KindInvitation, consult.KindOpinion, consult.KindInterpretation,
-	consult.KindCallConsent, disclosure.KindSignature,
+	consult.KindCallConsent, attestation.KindSignature,
 }, prescription.ReadingKinds...)
 
 // Affected names the resources that a write changes without being their record or a companion: those of one type and
@@ -33,7 +34,7 @@ func Affected(w *protocol.Write) (typ string, of protocol.Ref) {
 	switch w.Ref.Kind {
 	case record.KindProblemStatus:
 		return "Condition", namedBy(w, "note", chart.KindVisitNote)
-	case disclosure.KindSignature:
+	case attestation.KindSignature:
 		if note := disclosure.SignedNote(w); note != "" {
 			return "Composition", chart.VisitRef(note)
 		}

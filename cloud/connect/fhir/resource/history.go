@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
 )
@@ -19,7 +19,7 @@ import (
 // statusKinds decide a resource's status or quantity without being among its Version.Revs.
 var statusKinds = []protocol.Kind{
 	chart.KindSkinTest, chart.KindMedicationStatement, prescription.KindOffline, prescription.KindHandout,
-	billing.KindSale, record.KindProblemStatus, disclosure.KindSignature, care.KindRetraction, care.KindSame,
+	billing.KindSale, record.KindProblemStatus, attestation.KindSignature, care.KindRetraction, care.KindSame,
 }
 
 // HasHistory reports whether a type's superseded versions can be rendered as they were. Those that show the patient

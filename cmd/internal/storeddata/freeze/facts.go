@@ -11,8 +11,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/care/service/record"
-	"xiangyi/protocol/care/service/signature"
 )
 
 // lastNotes is how many of the station's newest notes a manifest lists. The sample's last visits are ordinary ones.
@@ -24,7 +24,7 @@ func addFacts(facts *storeddata.Facts, changes []protocol.Change) error {
 	if err != nil {
 		return err
 	}
-	signatures, err := created[signature.Signature](changes, signature.KindSignature)
+	signatures, err := created[attestation.Signature](changes, attestation.KindSignature)
 	if err != nil {
 		return err
 	}
@@ -39,7 +39,7 @@ func addFacts(facts *storeddata.Facts, changes []protocol.Change) error {
 			facts.Warnings = append(facts.Warnings, warning)
 		}
 		note := chart.VisitRef(n.id).String()
-		if slices.ContainsFunc(signatures, func(s stored[signature.Signature]) bool { return s.value.Record == note }) {
+		if slices.ContainsFunc(signatures, func(s stored[attestation.Signature]) bool { return s.value.Record == note }) {
 			facts.Signatures = append(facts.Signatures, storeddata.Signatures{Record: note, Valid: 1})
 		}
 	}

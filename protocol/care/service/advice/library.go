@@ -169,3 +169,14 @@ func history(r protocol.Reader, id string) (out []Published, err error) {
 	slices.Reverse(out)
 	return out, nil
 }
+
+// CountReviewed counts the articles that are not withdrawn. A starter article is stored only once it is reviewed.
+func CountReviewed(r protocol.Reader) (n int, _ error) {
+	found, err := care.All[Published](r, protocol.Query{Kind: KindArticle, Index: "all"})
+	for i := range found {
+		if found[i].Value.Withdrawn == "" {
+			n++
+		}
+	}
+	return n, err
+}

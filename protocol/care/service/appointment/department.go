@@ -8,29 +8,8 @@ import (
 	"xiangyi/protocol/care/billing"
 )
 
-// KindDepartment is the kind of departments that people book at.
-const KindDepartment protocol.Kind = "department"
-
-// Department is one department of one organisation. ID: organisation "-" code
-// ("c1-03.04").
-type Department struct {
-	Org      care.ID       `json:"org"`
-	Code     string        `json:"code"` // 医疗机构诊疗科目名录: "03.04"
-	Name     string        `json:"name"` // zh-CN
-	Route    string        `json:"route,omitempty"`
-	Form     care.ID       `json:"form,omitempty"`    // what to ask before the visit
-	Charge   string        `json:"charge,omitempty"`  // the code of what visits cost here; none: by the doctor's title
-	Hospital bool          `json:"hospital,omitzero"` // the organisation's own system must keep each slot for us first
-	Prompt   bool          `json:"prompt,omitzero"`   // a request for a free slot is accepted without a person
-	Closed   bool          `json:"closed,omitzero"`   // not offered any more
-	Rest     protocol.Rest `json:",unknown"`
-}
-
 // DepartmentID is the identifier of a department.
 func DepartmentID(org care.ID, code string) care.ID { return org + "-" + care.ID(code) }
-
-// DepartmentRef names a department.
-func DepartmentRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindDepartment, ID: id} }
 
 // DepartmentInput adds a department or changes it.
 type DepartmentInput struct {
@@ -86,13 +65,13 @@ var setDepartment = care.Do(care.Action{
 			return err
 		}
 	}
-	dep := Department{Org: in.Org, Code: in.Code, Name: in.Name, Route: in.Route, Form: in.Form, Charge: charge,
+	dep := care.Department{Org: in.Org, Code: in.Code, Name: in.Name, Route: in.Route, Form: in.Form, Charge: charge,
 		Hospital: in.Hospital, Prompt: in.Prompt, Closed: in.Closed}
-	_, err := care.Write(d, protocol.Draft{Ref: DepartmentRef(DepartmentID(in.Org, in.Code)), Scopes: catalogue}, &dep)
+	_, err := care.Write(d, protocol.Draft{Ref: care.DepartmentRef(DepartmentID(in.Org, in.Code)), Scopes: catalogue}, &dep)
 	return err
 })
 
-func readDepartment(r protocol.Reader, id care.ID) (Department, error) {
-	dep, _, err := find[Department](r, DepartmentRef(id), "no-department", "没有找到这个科室，请重新选择", "/appointment/departments")
+func readDepartment(r protocol.Reader, id care.ID) (care.Department, error) {
+	dep, _, err := find[care.Department](r, care.DepartmentRef(id), "no-department", "没有找到这个科室，请重新选择", "/appointment/departments")
 	return dep, err
 }

@@ -6,8 +6,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -24,16 +24,13 @@ func encounterPath(l *care.Look, person care.ID) (string, error) {
 	return path, err
 }
 
-// kindTriage belongs to the triage service.
-const kindTriage protocol.Kind = "triage"
-
 // triageDays is how long before a booking a complaint counts as its reason.
 const triageDays = 7
 
 // triageWords are the patient's last complaint that may have led to a booking, without the generated suggestions.
 func triageWords(l *care.Look, a *Appointment) (out screen.Summary, _ error) {
 	timelines := care.Contributions[chart.TimelineSource](l.Roster())
-	at := slices.IndexFunc(timelines, func(t chart.TimelineSource) bool { return t.Kind == kindTriage })
+	at := slices.IndexFunc(timelines, func(t chart.TimelineSource) bool { return t.Kind == riskassessment.KindAssessment })
 	if at < 0 {
 		return out, nil
 	}
@@ -41,8 +38,8 @@ func triageWords(l *care.Look, a *Appointment) (out screen.Summary, _ error) {
 	if !shown {
 		return out, err
 	}
-	last, _, err := care.First[projection.TriageAssessment](l, protocol.Query{ // earlier ones are in the chart
-		Kind: kindTriage, Index: "person", Match: []string{string(a.Person)},
+	last, _, err := care.First[riskassessment.Assessment](l, protocol.Query{ // earlier ones are in the chart
+		Kind: riskassessment.KindAssessment, Index: "person", Match: []string{string(a.Person)},
 		From: a.At.AddDate(0, 0, -triageDays), To: a.End, Latest: true,
 	}, 1)
 	if len(last) == 0 {

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/triage"
 )
@@ -39,8 +40,8 @@ func TestTheCalledPatientLeadsToTheVisitWithTheirOwnWords(t *testing.T) {
 		c.office.Seed(care.ConsentRef(me.ID, care.ConsentHealth), me.ID, &care.Consent{Person: me.ID, Purpose: care.ConsentHealth, Given: given})
 	}
 	consent(true)
-	said := triage.Assessment{Person: me.ID, By: me.ID, At: c.Now(), Complaint: words}
-	c.office.Seed(protocol.Ref{Kind: triage.KindAssessment, ID: "t1"}, me.ID, &said)
+	said := riskassessment.Assessment{Person: me.ID, By: me.ID, At: c.Now(), Complaint: words}
+	c.office.Seed(protocol.Ref{Kind: riskassessment.KindAssessment, ID: "t1"}, me.ID, &said)
 	id := c.office.Do(me, "appointment.book", Booking{Slot: slotAt(session, "0830")}).About.ID
 	c.At(hours(8, 20))
 	c.office.Do(me, "appointment.checkin", ByAppointment{id})

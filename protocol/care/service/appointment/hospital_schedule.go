@@ -221,7 +221,7 @@ func (p *Published) addPlaces(d *care.Deed, foreign string, count int) error {
 }
 
 // session finds or begins the doctor's half day, and widens it to hold the slot.
-func (p *Published) session(d *care.Deed, id care.ID, dep *Department) (Session, error) {
+func (p *Published) session(d *care.Deed, id care.ID, dep *care.Department) (Session, error) {
 	s, there, err := storedSession(d, id)
 	switch {
 	case err != nil:

@@ -18,7 +18,7 @@ func kinds() []care.Kind {
 	return []care.Kind{
 		slot,
 		numbers,
-		kind(KindDepartment, Department{}, public, operational, nil, by("all", ""), by("org", "", "org")),
+		care.DepartmentKind,
 		kind(KindTemplate, Template{}, public, operational, nil, by("all", "")).
 			WithEdits(care.MergeRules{Together: [][]string{{"from", "to", "minutes", "places"}, {"org", "department"}}}),
 		kind(kindPatterns, doctorPatterns{}, public, operational, nil, by("all", "")).

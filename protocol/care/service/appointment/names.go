@@ -18,7 +18,7 @@ type names struct {
 // shows its identifier rather than nothing.
 func lookUp(r protocol.Reader, org, department, doctor care.ID) (names, error) {
 	o, orgErr := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(org))
-	dep, departmentErr := care.ReadOrNone[Department](r, DepartmentRef(department))
+	dep, departmentErr := care.ReadOrNone[care.Department](r, care.DepartmentRef(department))
 	doc, doctorErr := care.ReadOrNone[care.StaffMember](r, care.StaffRef(doctor))
 	return names{
 		Org:        cmp.Or(o.Name, string(org)),

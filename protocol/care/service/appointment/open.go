@@ -61,7 +61,7 @@ var open = care.Do(care.Action{
 })
 
 // session makes the session that is to be opened, and checks that it may be.
-func (in OpenInput) session(d *care.Deed, dep *Department) (Session, care.ID, error) {
+func (in OpenInput) session(d *care.Deed, dep *care.Department) (Session, care.ID, error) {
 	from, err := onDay(in.Date, in.From)
 	if err != nil {
 		return Session{}, "", err

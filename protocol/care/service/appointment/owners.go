@@ -7,17 +7,15 @@ import (
 
 // Whose each kind's records are: see care.Owned.
 
-func (d *Department) BelongsTo(care.ID) care.Owner { return care.Owner{Place: d.Org} }
-
 func (t *Template) BelongsTo(care.ID) care.Owner { return care.Owner{Place: t.Org} }
 
 func (h *Holiday) BelongsTo(care.ID) care.Owner { return care.Owner{Place: h.Org} }
 
 func (v *doctorLeave) BelongsTo(care.ID) care.Owner { return care.Owner{Staff: v.Doctor} }
 
-func (a *Allotment) BelongsTo(care.ID) care.Owner { return care.With(DepartmentRef(a.Department)) }
+func (a *Allotment) BelongsTo(care.ID) care.Owner { return care.With(care.DepartmentRef(a.Department)) }
 
-func (p *Published) BelongsTo(care.ID) care.Owner { return care.With(DepartmentRef(p.Department)) }
+func (p *Published) BelongsTo(care.ID) care.Owner { return care.With(care.DepartmentRef(p.Department)) }
 
 func (s *Session) BelongsTo(care.ID) care.Owner { return care.Owner{Place: s.Org, InCare: true} }
 

@@ -88,7 +88,7 @@ func writeSlot(d *care.Deed, id care.ID, s *Slot) error {
 
 // newSlot makes the slot of a session at a time. A hospital that sells by its
 // own system has to confirm it first.
-func newSlot(s *Session, session care.ID, start time.Time, dep *Department) Slot {
+func newSlot(s *Session, session care.ID, start time.Time, dep *care.Department) Slot {
 	s.Turns++
 	state := SlotFree
 	if dep.Hospital {

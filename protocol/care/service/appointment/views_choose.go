@@ -74,7 +74,7 @@ var chooseDepartment = care.Show(care.View{
 })
 
 func departmentRows(r protocol.Reader, w way) ([]DepartmentRow, error) {
-	all, err := care.All[Department](r, protocol.Query{Kind: KindDepartment, Index: "all"})
+	all, err := care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +88,7 @@ func departmentRows(r protocol.Reader, w way) ([]DepartmentRow, error) {
 			next[s.Value.Department] = s.Value.From
 		}
 	}
-	slices.SortFunc(all, func(a, b care.Found[Department]) int {
+	slices.SortFunc(all, func(a, b care.Found[care.Department]) int {
 		return cmp.Or(cmp.Compare(a.Value.Code, b.Value.Code), cmp.Compare(a.Value.Org, b.Value.Org))
 	})
 	var out []DepartmentRow

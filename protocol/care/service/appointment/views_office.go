@@ -114,7 +114,7 @@ func reaches(r protocol.Reader, campus care.ID) bool {
 
 // departmentOptions are the open departments within the user's reach, without those of one organisation.
 func departmentOptions(r protocol.Reader, not care.ID) ([]screen.Option, error) {
-	all, err := care.All[Department](r, protocol.Query{Kind: KindDepartment, Index: "all"})
+	all, err := care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
 	var out []screen.Option
 	for _, d := range all {
 		n, err := lookUp(r, d.Value.Org, d.Ref.ID, "")

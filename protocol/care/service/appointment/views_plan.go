@@ -109,7 +109,7 @@ var allotmentPage = care.Show(care.View{
 	here := "/appointment/allotments"
 	row := func(f care.Found[Allotment]) (list.Values, error) {
 		a := &f.Value
-		dep, _, err := optional[Department](l, DepartmentRef(a.Department))
+		dep, _, err := optional[care.Department](l, care.DepartmentRef(a.Department))
 		if err != nil {
 			return list.Values{}, err
 		}
@@ -157,7 +157,7 @@ var setupPage = care.Show(care.View{
 		titles[f.Ref.ID] = f.Value.Title
 		choice = append(choice, screen.Option{Value: string(f.Ref.ID), Label: f.Value.Title})
 	}
-	row := func(f care.Found[Department]) (list.Values, error) {
+	row := func(f care.Found[care.Department]) (list.Values, error) {
 		d := &f.Value
 		n, err := lookUp(l, d.Org, f.Ref.ID, "")
 		return list.Row("", []screen.Cell{
@@ -169,7 +169,7 @@ var setupPage = care.Show(care.View{
 	out.Table, err = list.List[list.Values]{
 		Title: "科室设置", Path: here,
 		Columns: list.Positional([]string{"代码", "科室", "院区", "位置", "就诊前问答", "挂号收费", "号源", "申请", "状态"}),
-		Rows:    list.Mapped(care.Each[Department](l, protocol.Query{Kind: KindDepartment, Index: "all"}), row),
+		Rows:    list.Mapped(care.Each[care.Department](l, protocol.Query{Kind: care.KindDepartment, Index: "all"}), row),
 	}.Show(l, in)
 	if err != nil {
 		return out, err

@@ -91,12 +91,6 @@ func mark(ref protocol.Ref, heads []protocol.Rev) string {
 	return d.String()[:24]
 }
 
-// historyMerger is a Kind.Record whose heads can be merged only against their common ancestor, such as a running total.
-// A nil value leaves the heads to the kind's rule or decider.
-type historyMerger interface {
-	MergeHistory(protocol.Reader, *protocol.Record) (protocol.Value, error)
-}
-
 func resolve(rules map[protocol.Kind]care.Kind) care.Action {
 	return care.Do(care.Action{
 		Name: "conflict.resolve", Title: "合并两处的修改", Roles: []care.Role{care.System},
@@ -122,8 +116,8 @@ func resolve(rules map[protocol.Kind]care.Kind) care.Action {
 		if rule.Custody && rec.Custodian().Custodian != d.Site() {
 			return nil // not ours to write: its custodian's next revision ends it, or the service does
 		}
-		if merger, ok := rule.Record.(historyMerger); ok {
-			v, err := merger.MergeHistory(d, &rec)
+		if rule.MergeHistory != nil {
+			v, err := rule.MergeHistory(d, &rec)
 			if err != nil {
 				return err
 			}

@@ -8,7 +8,6 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/projection"
 )
 
 // Duty is a doctor's workbench settings. ID: the doctor.
@@ -116,7 +115,7 @@ func eligibleDoctor(r protocol.Reader, id care.ID) (p Practitioner, err error) {
 		return p, protocol.Refuse("not-approved", "这位医生没有有效的网上诊疗授权")
 	}
 	if p.Department != "" {
-		department, err := care.ReadOrNone[projection.Department](r, protocol.Ref{Kind: "department", ID: p.Department})
+		department, err := care.ReadOrNone[care.Department](r, care.DepartmentRef(p.Department))
 		if err != nil {
 			return p, err
 		}

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/attachment"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/care/service/media"
 	"xiangyi/protocol/care/service/triage"
@@ -31,7 +32,7 @@ func TestAnotherPersonsFileIsVoidedInTheAskersChart(t *testing.T) {
 				}
 				f.denyAll(id)
 				f.county.Look(func(r protocol.Reader) error {
-					files, err := care.All[media.Media](r, protocol.Query{Kind: media.Kind, Index: "all"})
+					files, err := care.All[attachment.Media](r, protocol.Query{Kind: attachment.KindMedia, Index: "all"})
 					if len(files) != 1 || (files[0].Value.Fault != nil) != void {
 						t.Errorf("the files are %+v", files)
 					}
@@ -73,7 +74,7 @@ func TestAnotherPersonsFileIsVoidedThoughTheQuestionsAreNotFinished(t *testing.T
 				if s, err := care.ReadOrNone[screening.Screening](r, screening.Ref(id)); (s.Urgency == "emergency") != (name == "emergency") {
 					t.Errorf("the urgency is %s: %v", s.Urgency, err)
 				}
-				if files, err := care.All[media.Media](r, protocol.Query{Kind: media.Kind, Index: "all"}); len(files) != 1 || files[0].Value.Fault == nil {
+				if files, err := care.All[attachment.Media](r, protocol.Query{Kind: attachment.KindMedia, Index: "all"}); len(files) != 1 || files[0].Value.Fault == nil {
 					t.Errorf("the files are %+v: %v", files, err)
 				}
 				errands, err := media.Errands(r, "v01")

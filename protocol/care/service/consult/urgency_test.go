@@ -25,7 +25,7 @@ func (f *fixture) channels() map[string]func(care.Actor, string) care.Answer {
 	f.county.Seed(appointment.FormRef("free"), "", &appointment.Form{
 		Questions: []appointment.Question{{ID: "more", Text: "还有什么要说的", Type: appointment.Text}},
 	})
-	f.county.Seed(protocol.Ref{Kind: appointment.KindDepartment, ID: "c1-02"}, "", form{"org": "c1", "code": "02", "form": "free"})
+	f.county.Seed(protocol.Ref{Kind: care.KindDepartment, ID: "c1-02"}, "", form{"org": "c1", "code": "02", "form": "free"})
 	f.Settle()
 	f.station.Cut()
 	return map[string]func(care.Actor, string) care.Answer{

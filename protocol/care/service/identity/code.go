@@ -11,18 +11,6 @@ import (
 	"xiangyi/protocol/codec/idnumber"
 )
 
-// PhoneCode is the newest one-time code that was asked for with a telephone's number. ID: made of the number, which
-// stands nowhere in it. A number that nobody here has is written down like any other, so that no screen tells the two apart.
-type PhoneCode struct {
-	People   []care.ID     `json:"people,omitempty"` // who has that number; nobody: no message was sent
-	Terminal care.ID       `json:"terminal"`         // the one screen on which the code counts
-	Code     string        `json:"code"`
-	Wrong    int           `json:"wrong,omitzero"`
-	Asked    []time.Time   `json:"asked"` // of the last day, the newest last
-	At       time.Time     `json:"at"`    // of the last step
-	Rest     protocol.Rest `json:",unknown"`
-}
-
 // CodeScreen says for whose code a screen waits. ID: the terminal, which waits for one at a time.
 type CodeScreen struct {
 	Phone care.ID       `json:"phone"` // the PhoneCode
@@ -40,14 +28,11 @@ const (
 	wrongPerCode = 5
 )
 
-// sent is when the code was drawn.
-func (c *PhoneCode) sent() time.Time { return c.Asked[len(c.Asked)-1] }
-
 // codeReason distinguishes the notices of one PhoneCode.
 func codeReason(sent time.Time) string { return "code-" + strconv.FormatInt(sent.Unix(), 36) }
 
 func codeRef(r protocol.Reader, phone idnumber.Phone) protocol.Ref {
-	return protocol.Ref{Kind: KindPhoneCode, ID: r.PersonID("phone", string(phone))}
+	return protocol.Ref{Kind: care.KindPhoneCode, ID: r.PersonID("phone", string(phone))}
 }
 
 func codeScreenRef(terminal care.ID) protocol.Ref {
@@ -77,10 +62,10 @@ func askCode() care.Action {
 			return protocol.Refuse("no-messenger", "本县还没有开通短信验证码。请换一种方式登录，或请村医帮忙").Offer("/identity/signin")
 		}
 		ref := codeRef(d, phone)
-		if same, was, err := codeAt(d, d.Actor.Terminal); err == nil && same == ref && d.Now().Sub(was.sent()) < codePause {
+		if same, was, err := codeAt(d, d.Actor.Terminal); err == nil && same == ref && d.Now().Sub(was.Sent()) < codePause {
 			return nil // pressed twice: one message, which is on its way
 		}
-		c, err := care.ReadOrNone[PhoneCode](d, ref)
+		c, err := care.ReadOrNone[care.PhoneCode](d, ref)
 		if err != nil {
 			return err
 		}
@@ -115,9 +100,9 @@ func since(all []time.Time, now time.Time, span time.Duration) []time.Time {
 }
 
 // mayAsk holds the limits, which are those of numbers that nobody has, too.
-func mayAsk(d *care.Deed, c *PhoneCode, s *CodeScreen) error {
+func mayAsk(d *care.Deed, c *care.PhoneCode, s *CodeScreen) error {
 	if len(c.Asked) > 0 {
-		if left := codePause - d.Now().Sub(c.sent()); left > 0 {
+		if left := codePause - d.Now().Sub(c.Sent()); left > 0 {
 			return protocol.Refuse("code-wait", "刚给这个号码发过验证码，请 %d 秒后再试", int(left.Seconds())+1).OnField("phone")
 		}
 	}

@@ -46,7 +46,7 @@ func ByCode(ctx context.Context, door Door, terminal care.ID, code string, who c
 	switch {
 	case err != nil:
 		return Session{}, nil, err
-	case answer.About.Kind == KindPhoneCode:
+	case answer.About.Kind == care.KindPhoneCode:
 		return Session{}, nil, wrong
 	case answer.About.Kind != care.KindSignIn:
 		kin, err := look[[]Kin](ctx, door, host("door", terminal), "identity.code-people", AtTerminal{terminal})

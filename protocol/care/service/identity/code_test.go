@@ -248,7 +248,7 @@ func TestNoCodeStandsInAChange(t *testing.T) {
 			}
 		}
 	}
-	if len(held) != 1 || !held[KindPhoneCode] {
+	if len(held) != 1 || !held[care.KindPhoneCode] {
 		t.Errorf("the code stands in %v", held)
 	}
 }

@@ -55,23 +55,23 @@ func tryCode() care.Action {
 }
 
 // codeAt finds the code for which a screen waits, if it still counts.
-func codeAt(r protocol.Reader, terminal care.ID) (protocol.Ref, PhoneCode, error) {
+func codeAt(r protocol.Reader, terminal care.ID) (protocol.Ref, care.PhoneCode, error) {
 	over := protocol.Refuse("code-over", "验证码已经失效，请重新获取").Offer("/identity/signin/sms")
 	s, err := care.ReadOrNone[CodeScreen](r, codeScreenRef(terminal))
 	if err != nil || s.Phone == "" {
-		return protocol.Ref{}, PhoneCode{}, orElse(err, over)
+		return protocol.Ref{}, care.PhoneCode{}, orElse(err, over)
 	}
-	ref := protocol.Ref{Kind: KindPhoneCode, ID: s.Phone}
-	c, _, err := care.Read[PhoneCode](r, ref)
+	ref := protocol.Ref{Kind: care.KindPhoneCode, ID: s.Phone}
+	c, _, err := care.Read[care.PhoneCode](r, ref)
 	if err != nil {
 		return ref, c, err
 	}
-	if age := r.Now().Sub(c.sent()); c.Terminal != terminal || c.Wrong >= wrongPerCode || age < 0 || age >= codeFor {
+	if age := r.Now().Sub(c.Sent()); c.Terminal != terminal || c.Wrong >= wrongPerCode || age < 0 || age >= codeFor {
 		return ref, c, over
 	}
 	for _, who := range c.People {
 		in, err := care.ReadOrNone[care.SignIn](r, care.SignInRef(who))
-		if err != nil || in.At.After(c.sent()) {
+		if err != nil || in.At.After(c.Sent()) {
 			return ref, c, orElse(err, over)
 		}
 	}

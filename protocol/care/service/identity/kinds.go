@@ -17,7 +17,6 @@ const (
 	KindSenses     protocol.Kind = "senses"        // what a terminal can know people by
 	KindTrait      protocol.Kind = "trait"         // the place of a finger or a face in an instrument
 	KindPortrait   protocol.Kind = "portrait"      // the photo of an identity card
-	KindPhoneCode  protocol.Kind = "phone-code"    // a one-time code that was sent to a telephone
 	KindCodeScreen protocol.Kind = "code-screen"   // for whose code a terminal waits
 	KindOffer      protocol.Kind = "sign-in-offer" // what the county can do for who signs in
 
@@ -50,7 +49,7 @@ func kinds() []care.Kind {
 		{Record: Trait{}, Stands: true, KindSpec: plain(KindTrait, protocol.ClassSensitive, protocol.RetainOperational,
 			byField("terminal", "terminal", "at"), byField("person", "person", "at")), Merge: merge.Latest("at")},
 		{Record: Portrait{}, KindSpec: plain(KindPortrait, protocol.ClassSensitive, protocol.RetainClinical), Merge: merge.Latest("at")},
-		{Record: PhoneCode{}, KindSpec: plain(KindPhoneCode, protocol.ClassSensitive, protocol.RetainOperational), Merge: merge.Latest("at")},
+		care.PhoneCodeKind,
 		{Record: CodeScreen{}, KindSpec: plain(KindCodeScreen, protocol.ClassInternal, protocol.RetainOperational), Merge: merge.Latest("at")},
 		{Record: Offer{}, KindSpec: plain(KindOffer, protocol.ClassPublic, protocol.RetainOperational), Merge: merge.Latest("at")},
 		{Record: Presence{}, KindSpec: plain(KindPresence, protocol.ClassInternal, protocol.RetainClinical), Merge: merge.Latest("at")},

@@ -17,8 +17,6 @@ func (*KioskSession) BelongsTo(care.ID) care.Owner { return care.Owner{InCare: t
 
 func (b *Bell) BelongsTo(care.ID) care.Owner { return care.Owner{Site: b.Site, InCare: true} }
 
-func (*PhoneCode) BelongsTo(care.ID) care.Owner { return care.Owner{InCare: true} }
-
 func (*CodeScreen) BelongsTo(care.ID) care.Owner { return care.Owner{InCare: true} }
 
 func (*PhoneLink) BelongsTo(care.ID) care.Owner { return care.Owner{InCare: true} }

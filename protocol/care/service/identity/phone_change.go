@@ -17,22 +17,22 @@ const myPhonePath = "/identity/me/phone"
 // numberCodeRef names the PhoneCode with which a resident confirms a new number. There is one a resident, so the
 // limits of codes count for the resident, whichever numbers they try.
 func numberCodeRef(r protocol.Reader, person care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindPhoneCode, ID: r.PersonID("new-number", string(person))}
+	return protocol.Ref{Kind: care.KindPhoneCode, ID: r.PersonID("new-number", string(person))}
 }
 
 // newNumber is a resident's latest request for a new number.
 type newNumber struct {
-	PhoneCode
+	care.PhoneCode
 	phone string // to which the code went; empty once the code no longer counts
 }
 
 func readNewNumber(r protocol.Reader, person, terminal care.ID) (newNumber, error) {
 	ref := numberCodeRef(r, person)
-	c, err := care.ReadOrNone[PhoneCode](r, ref)
-	if err != nil || !c.usableIn(terminal, r.Now()) {
+	c, err := care.ReadOrNone[care.PhoneCode](r, ref)
+	if err != nil || !codeUsableIn(&c, terminal, r.Now()) {
 		return newNumber{PhoneCode: c}, err
 	}
-	sent, err := care.ReadOrNone[care.Notice](r, care.NoticeRef(ref, codeReason(c.sent())))
+	sent, err := care.ReadOrNone[care.Notice](r, care.NoticeRef(ref, codeReason(c.Sent())))
 	return newNumber{c, sent.Phone}, err
 }
 
@@ -49,14 +49,14 @@ func askNewNumber(d *care.Deed, person care.ID, phone string) error {
 	if err != nil {
 		return err
 	}
-	if was.phone == phone && d.Now().Sub(was.sent()) < codePause {
+	if was.phone == phone && d.Now().Sub(was.Sent()) < codePause {
 		return nil // a double tap sends one message
 	}
 	c := was.PhoneCode
 	if c.Asked = since(c.Asked, d.Now(), 24*time.Hour); len(c.Asked) >= codesADay {
 		return protocol.Refuse("code-many", "今天要验证码的次数太多了，请带上手机找村医登记号码").OnField("phone")
 	}
-	if len(c.Asked) > 0 && d.Now().Sub(c.sent()) < codePause {
+	if len(c.Asked) > 0 && d.Now().Sub(c.Sent()) < codePause {
 		return protocol.Refuse("code-wait", "刚发过验证码，请过一分钟再试").OnField("phone")
 	}
 	c.People, c.Terminal, c.Code = []care.ID{person}, d.Actor.Terminal, numberCode(d, person, phone)

@@ -20,22 +20,22 @@ type PhoneChallenge struct {
 }
 
 // read finds the number's code record. It is apart from the kiosks', which stations write offline.
-func (in *PhoneChallenge) read(r protocol.Reader) (idnumber.Phone, protocol.Ref, PhoneCode, error) {
+func (in *PhoneChallenge) read(r protocol.Reader) (idnumber.Phone, protocol.Ref, care.PhoneCode, error) {
 	phone, err := idnumber.ParsePhone(compact(in.Phone))
 	if err != nil {
-		return "", protocol.Ref{}, PhoneCode{}, protocol.Refuse("phone-form", "手机号应该是 1 开头的 11 位数字").OnField("phone")
+		return "", protocol.Ref{}, care.PhoneCode{}, protocol.Refuse("phone-form", "手机号应该是 1 开头的 11 位数字").OnField("phone")
 	}
-	ref := protocol.Ref{Kind: KindPhoneCode, ID: r.PersonID("mobile", string(phone))}
-	c, err := care.ReadOrNone[PhoneCode](r, ref)
+	ref := protocol.Ref{Kind: care.KindPhoneCode, ID: r.PersonID("mobile", string(phone))}
+	c, err := care.ReadOrNone[care.PhoneCode](r, ref)
 	return phone, ref, c, err
 }
 
-// usableIn reports whether the code still counts in a browser.
-func (c *PhoneCode) usableIn(browser care.ID, now time.Time) bool {
+// codeUsableIn reports whether the code still counts in a browser.
+func codeUsableIn(c *care.PhoneCode, browser care.ID, now time.Time) bool {
 	if c.Code == "" || c.Terminal != browser || c.Wrong >= wrongPerCode {
 		return false
 	}
-	age := now.Sub(c.sent())
+	age := now.Sub(c.Sent())
 	return age >= 0 && age < codeFor
 }
 
@@ -49,7 +49,7 @@ func askPhoneCode() care.Action {
 		if county, err := offered(d); err != nil || !county.SMS {
 			return orElse(err, protocol.Refuse("no-messenger", "本县还没有开通短信验证码，请用密码登录"))
 		}
-		if c.usableIn(in.Browser, d.Now()) && d.Now().Sub(c.sent()) < codePause {
+		if codeUsableIn(&c, in.Browser, d.Now()) && d.Now().Sub(c.Sent()) < codePause {
 			return nil // a double tap sends one message
 		}
 		if c.Asked = since(c.Asked, d.Now(), 24*time.Hour); len(c.Asked) >= codesADay {
@@ -80,7 +80,7 @@ func askPhoneCode() care.Action {
 func tryPhoneCode() care.Action {
 	return care.Do(phoneAction("identity.try-phone-code", "短信验证码登录"), func(d *care.Deed, in PhoneChallenge) error {
 		phone, ref, c, err := in.read(d)
-		if err != nil || !c.usableIn(in.Browser, d.Now()) {
+		if err != nil || !codeUsableIn(&c, in.Browser, d.Now()) {
 			return orElse(err, protocol.Refuse("code-over", "验证码已经失效，请重新获取").Offer("/identity/signin"))
 		}
 		people, err := answering(d, phone)

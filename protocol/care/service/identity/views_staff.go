@@ -9,7 +9,6 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -171,7 +170,7 @@ func (in staffInput) fields(r protocol.Reader) ([]screen.Field, error) {
 func departmentField(r protocol.Reader, current care.ID) (screen.Field, error) {
 	f := screen.Field{Name: "department", Label: "科室", Type: "select", Value: string(current), Optional: true, Width: 20}
 	f.Hint, f.Options = "出诊的医生要选。科室由排班员在“科室设置”里建立", []screen.Option{{Label: "请选择"}}
-	found, err := care.All[projection.Department](r, protocol.Query{Kind: "department", Index: "all"})
+	found, err := care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
 	for _, d := range found {
 		place, err := placeName(r, d.Value.Org)
 		if err != nil {

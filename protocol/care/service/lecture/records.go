@@ -14,7 +14,7 @@ const (
 	kindLecture    protocol.Kind = "lecture"
 	kindCaptions   protocol.Kind = "lecture-captions"
 	kindDraft      protocol.Kind = "lecture-draft"
-	kindScore      protocol.Kind = "lecture-score"
+	KindScore      protocol.Kind = "lecture-score"
 	kindPost       protocol.Kind = "lecture-post"
 	kindComment    protocol.Kind = "lecture-comment"
 	kindPreference protocol.Kind = "lecture-preference"
@@ -123,7 +123,7 @@ func kinds() []care.Kind {
 		kind(kindLecture, Lecture{}, protocol.ClassPublic, state, by("segment", "state", "content.video.segments[]")),
 		kind(kindCaptions, captionTrack{}, protocol.ClassPublic),
 		kind(kindDraft, draft{}, protocol.ClassInternal, state, by("all")),
-		kind(kindScore, score{}, protocol.ClassInternal, by("metric", "edition", "metric")),
+		kind(KindScore, Score{}, protocol.ClassInternal, by("metric", "edition", "metric")),
 		kind(kindComment, comment{}, protocol.ClassPublic, by("lecture", "lecture", "state")),
 		posts, preferences,
 	}
@@ -165,3 +165,14 @@ func findPublished(r protocol.Reader, id care.ID) (Lecture, error) {
 }
 
 func publishedQuery() protocol.Query { return latest(kindLecture, "state", published) }
+
+// CountReviewed counts the published lectures, without the samples, which have no reviewer.
+func CountReviewed(r protocol.Reader) (n int, _ error) {
+	found, err := care.All[Lecture](r, publishedQuery())
+	for i := range found {
+		if found[i].Value.Reviewer != "" {
+			n++
+		}
+	}
+	return n, err
+}

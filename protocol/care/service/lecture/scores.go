@@ -10,8 +10,8 @@ import (
 	"xiangyi/protocol/care"
 )
 
-// score is one viewing, quiz answer or rating. It names no viewer; its ID is a keyed hash that counts each once a site.
-type score struct {
+// Score is one viewing, quiz answer or rating. It names no viewer; its ID is a keyed hash that counts each once a site.
+type Score struct {
 	Edition string        `json:"edition"`
 	Lecture care.ID       `json:"lecture"`
 	Metric  string        `json:"metric"`
@@ -39,7 +39,7 @@ const scoreWindow = 200
 
 func (m metric) mean(r protocol.Reader, id care.ID, lec *Lecture) (mean float64, n int, err error) {
 	// A moving mean.
-	found, _, err := care.First[score](r, latest(kindScore, "metric", edition(id, lec.Version), m.name), scoreWindow)
+	found, _, err := care.First[Score](r, latest(KindScore, "metric", edition(id, lec.Version), m.name), scoreWindow)
 	sum, length := 0, time.Duration(lec.Content.Video.Seconds)*time.Second
 	for i := range found {
 		s := &found[i].Value
@@ -77,15 +77,15 @@ func scoring(name protocol.ActionName, title string, m metric, grade grader) car
 		if !ok {
 			return protocol.Refuse("answer-unknown", "请按屏幕上的一个按钮")
 		}
-		s := score{Edition: edition(in.Lecture, lec.Version), Lecture: in.Lecture, Metric: m.name, Value: value, At: d.Now()}
+		s := Score{Edition: edition(in.Lecture, lec.Version), Lecture: in.Lecture, Metric: m.name, Value: value, At: d.Now()}
 		viewer := cmp.Or(string(d.Actor.ID), "visitor:"+in.Seed)
-		id := d.PersonID(string(kindScore), fmt.Sprintf("%s/%s/%s/%d/%s", d.Site(), s.Edition, m.name, question, viewer))
-		old, err := care.ReadOrNone[score](d, ref(kindScore, id))
+		id := d.PersonID(string(KindScore), fmt.Sprintf("%s/%s/%s/%d/%s", d.Site(), s.Edition, m.name, question, viewer))
+		old, err := care.ReadOrNone[Score](d, ref(KindScore, id))
 		// The first answer, the fullest viewing and the last rating count.
 		if err != nil || old.Metric != "" && (m == quizScore || m == completion && old.Value >= value) {
 			return err
 		}
-		return put(d, kindScore, id, &s, protocol.SiteScope(d.Site()))
+		return put(d, KindScore, id, &s, protocol.SiteScope(d.Site()))
 	})
 }
 
@@ -156,7 +156,7 @@ func evaluate() care.Reaction {
 		if len(c.Writes) == 0 {
 			return nil, nil
 		}
-		var s score
+		var s Score
 		if err := protocol.Decode(c.Writes[0].Value, &s); err != nil {
 			return nil, err
 		}

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attachment"
 )
 
 // Names of the actions that hosts run or follow.
@@ -17,10 +18,10 @@ const (
 // Taken is the input of media.add. The host keeps the form's file and fills in
 // Photo.
 type Taken struct {
-	Person care.ID   `json:"person"`
-	Sort   Sort      `json:"sort"`
-	Words  string    `json:"words,omitempty"`
-	Photo  care.Blob `json:"photo"`
+	Person care.ID         `json:"person"`
+	Sort   attachment.Sort `json:"sort"`
+	Words  string          `json:"words,omitempty"`
+	Photo  care.Blob       `json:"photo"`
 }
 
 // Subject is whose photo it is.
@@ -56,14 +57,14 @@ func add() care.Action {
 			return protocol.Refuse("no-such-person", "没有找到这位居民，请先登记").OnField("person").Offer("/identity/register")
 		}
 		id := d.NewID()
-		_, err = care.Write(d, protocol.Draft{Ref: Ref(id), Subject: in.Person}, &Media{
+		_, err = care.Write(d, protocol.Draft{Ref: attachment.Ref(id), Subject: in.Person}, &attachment.Media{
 			Person: in.Person, Site: d.Site(), Sort: in.Sort, Words: strings.TrimSpace(in.Words), Blob: in.Photo,
-			By: d.Actor.ID, At: d.Now(), State: Waiting,
+			By: d.Actor.ID, At: d.Now(), State: attachment.Waiting,
 		})
 		if err != nil {
 			return err
 		}
-		return (&Upload{Ref: in.Photo.Ref, Site: d.Site(), State: Waiting, At: d.Now()}).write(d, id, in.Person)
+		return (&Upload{Ref: in.Photo.Ref, Site: d.Site(), State: attachment.Waiting, At: d.Now()}).write(d, id, in.Person)
 	})
 }
 
@@ -79,14 +80,14 @@ func hold() care.Action {
 		Purpose: care.ForOperations, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in Which) error {
 		m, _, err := find(d, in.Media)
-		if err != nil || m.State == Held {
+		if err != nil || m.State == attachment.Held {
 			return err
 		}
-		m.State, m.HeldAt = Held, d.Now()
-		if _, err = care.Write(d, protocol.Draft{Ref: Ref(in.Media)}, &m); err != nil {
+		m.State, m.HeldAt = attachment.Held, d.Now()
+		if _, err = care.Write(d, protocol.Draft{Ref: attachment.Ref(in.Media)}, &m); err != nil {
 			return err
 		}
-		return (&Upload{Ref: m.Blob.Ref, Site: m.Site, State: Held, At: m.At}).write(d, in.Media, m.Person)
+		return (&Upload{Ref: m.Blob.Ref, Site: m.Site, State: attachment.Held, At: m.At}).write(d, in.Media, m.Person)
 	})
 }
 
@@ -124,19 +125,19 @@ func void(d *care.Deed, in Withdraw) error {
 	if m.Fault != nil {
 		return protocol.Refuse("already-error", "这张照片已经作废").Offer("/media/item/" + string(in.Media))
 	}
-	m.Fault = &Fault{Reason: strings.TrimSpace(in.Reason), By: d.Actor.ID, At: d.Now()}
-	_, err = care.Write(d, protocol.Draft{Ref: Ref(in.Media)}, &m)
+	m.Fault = &attachment.Fault{Reason: strings.TrimSpace(in.Reason), By: d.Actor.ID, At: d.Now()}
+	_, err = care.Write(d, protocol.Draft{Ref: attachment.Ref(in.Media)}, &m)
 	return err
 }
 
 // find reads a photo's record, and what of it to go by.
-func find(r protocol.Reader, id care.ID) (Media, protocol.Record, error) {
-	rec, err := r.Get(Ref(id))
+func find(r protocol.Reader, id care.ID) (attachment.Media, protocol.Record, error) {
+	rec, err := r.Get(attachment.Ref(id))
 	if errors.Is(err, protocol.ErrNotFound) {
-		return Media{}, rec, protocol.Refuse("not-found", "没有找到这张照片")
+		return attachment.Media{}, rec, protocol.Refuse("not-found", "没有找到这张照片")
 	}
 	if err != nil {
-		return Media{}, rec, err
+		return attachment.Media{}, rec, err
 	}
 	m, err := current(&rec)
 	return m, rec, err

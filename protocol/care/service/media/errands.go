@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attachment"
 )
 
 // Errand is a blob that has to travel.
@@ -28,7 +29,7 @@ func Errands(r protocol.Reader, site protocol.Site) ([]Errand, error) {
 	var out []Errand
 	if site != "" {
 		// The next run takes the rest.
-		waiting, _, err := care.First[Upload](r, protocol.Query{Kind: KindUpload, Index: "site", Match: []string{string(site), string(Waiting)}}, mostErrands)
+		waiting, _, err := care.First[Upload](r, protocol.Query{Kind: KindUpload, Index: "site", Match: []string{string(site), string(attachment.Waiting)}}, mostErrands)
 		if err != nil {
 			return nil, err
 		}
@@ -38,7 +39,7 @@ func Errands(r protocol.Reader, site protocol.Site) ([]Errand, error) {
 	}
 	held, _, err := kept(r, protocol.Query{From: r.Now().Add(-lately)})
 	for _, m := range held {
-		shown := m.Fault == nil || m.Sort == attachment // an enquiry about somebody else still shows its voided files
+		shown := m.Fault == nil || m.Sort == attachment.Attached // an enquiry about somebody else still shows its voided files
 		if m.Site != site && shown {
 			out = append(out, Errand{m.Blob.Ref, false})
 		}
@@ -49,7 +50,7 @@ func Errands(r protocol.Reader, site protocol.Site) ([]Errand, error) {
 // Again lists the photos that a station took and the county held before it came back from a
 // backup. Which of them are to be sent again is the caller's to know.
 func Again(r protocol.Reader, site protocol.Site) (refs []string, err error) {
-	for f, err := range care.Each[Upload](r, protocol.Query{Kind: KindUpload, Index: "site", Match: []string{string(site), string(Held)}}) {
+	for f, err := range care.Each[Upload](r, protocol.Query{Kind: KindUpload, Index: "site", Match: []string{string(site), string(attachment.Held)}}) {
 		if err != nil {
 			return nil, err
 		}
@@ -60,7 +61,7 @@ func Again(r protocol.Reader, site protocol.Site) (refs []string, err error) {
 
 // Uploaded lists the blobs of all photos that a station took, whether or not the county holds them.
 func Uploaded(r protocol.Reader, site protocol.Site) (refs []string, err error) {
-	for _, state := range []State{Waiting, Held} {
+	for _, state := range []attachment.State{attachment.Waiting, attachment.Held} {
 		for f, err := range care.Each[Upload](r, protocol.Query{Kind: KindUpload, Index: "site", Match: []string{string(site), string(state)}}) {
 			if err != nil {
 				return nil, err
@@ -83,15 +84,15 @@ func Older(r protocol.Reader, before time.Time) (out []Errand, next time.Time, e
 }
 
 // HeldBefore lists the records of the photos that Older lists.
-func HeldBefore(r protocol.Reader, before time.Time) (out []Media, next time.Time, err error) {
+func HeldBefore(r protocol.Reader, before time.Time) (out []attachment.Media, next time.Time, err error) {
 	return kept(r, protocol.Query{To: before})
 }
 
 // kept reads the newest photos of a span that the county holds. Where there are
 // more, next is just behind the last one: others may be of the same moment.
-func kept(r protocol.Reader, span protocol.Query) (out []Media, next time.Time, err error) {
-	span.Kind, span.Index, span.Match, span.Latest = Kind, "state", []string{string(Held)}, true
-	found, more, err := care.First[Media](r, span, mostErrands)
+func kept(r protocol.Reader, span protocol.Query) (out []attachment.Media, next time.Time, err error) {
+	span.Kind, span.Index, span.Match, span.Latest = attachment.KindMedia, "state", []string{string(attachment.Held)}, true
+	found, more, err := care.First[attachment.Media](r, span, mostErrands)
 	for _, f := range found {
 		out = append(out, f.Value)
 	}
@@ -107,7 +108,7 @@ func kept(r protocol.Reader, span protocol.Query) (out []Media, next time.Time, 
 // those that it took, and for reading also those of people whom it looks after.
 // None: the station has nothing to ask.
 func Carries(r protocol.Reader, site protocol.Site, ref string, reading bool) ([]care.ID, error) {
-	found, err := care.All[Media](r, protocol.Query{Kind: Kind, Index: "ref", Match: []string{ref}})
+	found, err := care.All[attachment.Media](r, protocol.Query{Kind: attachment.KindMedia, Index: "ref", Match: []string{ref}})
 	if err != nil {
 		return nil, err
 	}

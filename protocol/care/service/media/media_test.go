@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/attachment"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -209,7 +210,7 @@ func TestHeldAndWithdrawnAtOnceAreBoth(t *testing.T) {
 	s.Settle()
 	for _, site := range []*caretest.Site{s.station, s.County()} {
 		err := site.Model.View(t.Context(), func(r protocol.Reader) error {
-			rec, err := r.Get(Ref(id))
+			rec, err := r.Get(attachment.Ref(id))
 			if err != nil {
 				return err
 			}
@@ -218,10 +219,10 @@ func TestHeldAndWithdrawnAtOnceAreBoth(t *testing.T) {
 				t.Error("the photo of somebody else is shown again")
 			}
 			if len(rec.Heads) == 2 {
-				v, ok := merge(rec.Heads[0].Value, rec.Heads[1].Value)
-				back, _ := merge(rec.Heads[1].Value, rec.Heads[0].Value)
-				var both Media
-				if derr := protocol.Decode(v, &both); derr != nil || !ok || !bytes.Equal(v, back) || both.State != Held || both.Fault == nil {
+				v, ok := attachment.MergeMedia(rec.Heads[0].Value, rec.Heads[1].Value)
+				back, _ := attachment.MergeMedia(rec.Heads[1].Value, rec.Heads[0].Value)
+				var both attachment.Media
+				if derr := protocol.Decode(v, &both); derr != nil || !ok || !bytes.Equal(v, back) || both.State != attachment.Held || both.Fault == nil {
 					t.Errorf("merged to %+v, %t, %v", both, ok, derr)
 				}
 			}

@@ -4,6 +4,4 @@ import "xiangyi/protocol/care"
 
 // Whose each kind's records are: see care.Owned.
 
-func (m *Media) BelongsTo(care.ID) care.Owner { return care.Owner{Site: m.Site, Author: m.By} }
-
 func (u *Upload) BelongsTo(care.ID) care.Owner { return care.Owner{Site: u.Site} }

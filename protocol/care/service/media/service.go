@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/records/attachment"
 )
 
 //go:embed screens words
@@ -26,7 +27,7 @@ func pages() []care.Page {
 	const office care.Channels = "desk,portal"
 	return []care.Page{
 		{Path: "/media/person/{person}", Channels: office, View: "media.person", Template: "media/person", Title: "临床照片"},
-		{Path: "/media/item/{media}", Channels: office, View: "media.item", Template: "media/item", Title: "照片详情", Live: []protocol.Kind{Kind}},
+		{Path: "/media/item/{media}", Channels: office, View: "media.item", Template: "media/item", Title: "照片详情", Live: []protocol.Kind{attachment.KindMedia}},
 		{Path: "/media/picture/{media}", Channels: office, View: "media.picture", Title: "照片"}, // the bytes themselves
 	}
 }

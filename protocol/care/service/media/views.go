@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attachment"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -56,15 +57,15 @@ func ofPerson() care.View {
 			Sort:  screen.Field{Name: "sort", Label: "照片类型", Type: "select"},
 			Words: screen.Field{Name: "words", Label: "说明", Hint: "部位、大小，或单子上的要点", Type: "text", MaxLength: mostWords, Optional: true},
 		}
-		for _, s := range sorts {
+		for _, s := range attachment.Sorts {
 			out.Sort.Options = append(out.Sort.Options, screen.Option{Value: string(s.Code), Label: s.Label})
 		}
 		var err error
 		if out.Name, err = nameOf(l, in.Person); err != nil {
 			return out, err
 		}
-		q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(in.Person)}, To: in.Before, Latest: true}
-		found, next, err := care.List[Media](l, q, rowsAPage, in.After)
+		q := protocol.Query{Kind: attachment.KindMedia, Index: "person", Match: []string{string(in.Person)}, To: in.Before, Latest: true}
+		found, next, err := care.List[attachment.Media](l, q, rowsAPage, in.After)
 		if err != nil {
 			return out, err
 		}
@@ -76,7 +77,7 @@ func ofPerson() care.View {
 			if err != nil {
 				return out, err
 			}
-			if m.Sort == attachment {
+			if m.Sort == attachment.Attached {
 				continue
 			}
 			out.Rows = append(out.Rows, Row{Href: "/media/item/" + string(found[i].Ref.ID), Sort: m.Sort.Label(), Words: m.Words, Site: care.SiteLabel(l, m.Site),
@@ -89,8 +90,8 @@ func ofPerson() care.View {
 
 // bytesMark says where a photo's bytes are: what is not known to be held is
 // never called sent.
-func bytesMark(m *Media) screen.Mark {
-	if m.State == Held {
+func bytesMark(m *attachment.Media) screen.Mark {
+	if m.State == attachment.Held {
 		return screen.Mark{Kind: screen.Good, Text: "县中心已存好照片"}
 	}
 	return screen.Mark{Kind: screen.Calm, Text: "照片在站里，等待上传"}
@@ -105,7 +106,7 @@ type ItemPage struct {
 	Bytes   screen.Mark
 	Receipt screen.Receipt
 	Alt     string
-	Fault   *Fault
+	Fault   *attachment.Fault
 	FaultBy string // name
 	Reason  screen.Field
 }
@@ -159,9 +160,9 @@ func picture() care.View {
 
 // mayLook reads a photo's record for somebody who treats the person, and puts it
 // on record.
-func mayLook(l *care.Look, id care.ID) (Media, protocol.Record, error) {
+func mayLook(l *care.Look, id care.ID) (attachment.Media, protocol.Record, error) {
 	m, rec, err := find(l, id)
-	if m.Sort == attachment {
+	if m.Sort == attachment.Attached {
 		err = protocol.Refuse("not-found", "没有找到这张照片")
 	}
 	if err == nil {

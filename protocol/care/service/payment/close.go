@@ -39,7 +39,7 @@ type Count struct {
 
 func (b Books) closeTill(d *care.Deed, in Count) error {
 	at := billing.TillRef(d.Site(), d.Actor.ID)
-	t, err := care.ReadOrNone[joinedTill](d, at)
+	t, err := care.ReadOrNone[billing.Till](d, at)
 	switch {
 	case err != nil:
 		return err
@@ -90,9 +90,9 @@ func (b Books) closeTill(d *care.Deed, in Count) error {
 
 // readShift gives a till's revenue by payer, and its entries, newest first and with refunds negative. It reads nothing
 // from before the last close.
-func readShift(r protocol.Reader, t *joinedTill) (payers billing.Balance, entries []billing.Payment, err error) {
+func readShift(r protocol.Reader, t *billing.Till) (payers billing.Balance, entries []billing.Payment, err error) {
 	payers = t.Posted
-	err = t.eachEntry(r, func(at protocol.Ref, entry *billing.Payment) error {
+	err = eachEntry(r, t, func(at protocol.Ref, entry *billing.Payment) error {
 		if at.Kind == billing.KindRefund {
 			entry.Fen = -entry.Fen
 		}

@@ -39,13 +39,13 @@ func TestCashTakenOnAForkedTillKeepsTheOtherBranch(t *testing.T) {
 	f.Advance(time.Second)
 	f.v01.Do(doctor, "payment.cash", Cash{Order: order, Shown: 1000})
 
-	var merged joinedTill
+	var merged billing.Till
 	f.v01.Look(func(r protocol.Reader) error {
 		rec, err := r.Get(at)
 		if err != nil {
 			return err
 		}
-		v, err := merged.MergeHistory(r, &rec)
+		v, err := mergeTills(r, &rec)
 		if v == nil {
 			return err
 		}

@@ -171,7 +171,7 @@ func (b Books) selfPay(d *care.Deed, in Confirmation) error {
 }
 
 func instructed(r protocol.Reader, p *billing.Payment, what string) (bool, error) {
-	given, err := care.ReadOrNone[Instruction](r, ref(KindInstruction, p.Number))
+	given, err := care.ReadOrNone[billing.PayInstruction](r, ref(billing.KindPayInstruction, p.Number))
 	return given.Code == what, err
 }
 

@@ -83,7 +83,7 @@ func mandatesOf(r protocol.Reader, person care.ID, method billing.PayMethod) (ou
 		if m.Method != method {
 			continue
 		}
-		ending, err := care.Exists(r, ref(KindInstruction, m.Number))
+		ending, err := care.Exists(r, ref(billing.KindPayInstruction, m.Number))
 		if err != nil {
 			return nil, err
 		}

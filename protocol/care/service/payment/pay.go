@@ -150,11 +150,11 @@ func (b Books) giveCode(d *care.Deed, in Code) error {
 }
 
 func instruct(d *care.Deed, target, person care.ID, code string) error {
-	at := ref(KindInstruction, target)
+	at := ref(billing.KindPayInstruction, target)
 	if given, err := care.Exists(d, at); given || err != nil {
 		return err
 	}
-	return put(d, at, person, &Instruction{Person: person, Code: code, At: d.Now()})
+	return put(d, at, person, &billing.PayInstruction{Person: person, Code: code, At: d.Now()})
 }
 
 // Numbered names a payment, mandate or daily close.

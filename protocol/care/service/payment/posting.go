@@ -22,7 +22,7 @@ func (b Books) postings(r protocol.Reader, c protocol.Change) (out []care.Reques
 	var seen []care.ID
 	for i := range c.Writes {
 		at := c.Writes[i].Ref
-		if at.Kind == KindInstruction {
+		if at.Kind == billing.KindPayInstruction {
 			at.Kind = billing.KindPayment
 		}
 		if at.Kind != billing.KindPayment && at.Kind != billing.KindRefund {

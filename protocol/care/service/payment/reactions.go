@@ -36,7 +36,7 @@ func (b Books) react(r protocol.Reader, c protocol.Change) (out []care.Request, 
 			}
 		}
 		switch {
-		case at.Kind == KindInstruction:
+		case at.Kind == billing.KindPayInstruction:
 			add(actApply, Numbered{at.ID})
 		case at.Kind == KindClose:
 			add(actCheckClose, Numbered{at.ID})

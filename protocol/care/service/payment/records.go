@@ -2,7 +2,6 @@ package payment
 
 import (
 	"errors"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -14,7 +13,6 @@ const (
 	KindSettings    protocol.Kind = "pay-settings"
 	KindMandate     protocol.Kind = "pay-mandate"
 	KindToken       protocol.Kind = "pay-token"
-	KindInstruction protocol.Kind = billing.KindPayInstruction
 	KindStatement   protocol.Kind = "pay-statement"
 	KindDifference  protocol.Kind = "pay-difference"
 	KindClose       protocol.Kind = "till-close"
@@ -37,15 +35,6 @@ type Settings struct {
 // SettingsRef names the only Settings.
 var SettingsRef = protocol.Ref{Kind: KindSettings, ID: "county"}
 
-// Instruction carries a resident's word about a payment or mandate to the county, which alone changes those: the
-// bank's one-time code, a decision about insurance, or the wish to end a mandate. ID: that of the payment or mandate.
-type Instruction struct {
-	Person care.ID       `json:"person"`
-	Code   string        `json:"code,omitempty"`
-	At     time.Time     `json:"at"`
-	Rest   protocol.Rest `json:",unknown"`
-}
-
 func kinds() []care.Kind {
 	by := func(name, time string, fields ...string) protocol.Index {
 		return protocol.Index{Name: name, Fields: fields, Time: time}
@@ -63,13 +52,13 @@ func kinds() []care.Kind {
 		kind(billing.KindOrder, billing.Order{}, personal, all, by("number", "", "number"), by("review", "review")),
 		kind(billing.KindPayment, billing.Payment{}, personal, person, order, active, settled, shift, method),
 		kind(billing.KindRefund, billing.Refund{}, personal, order, active, settled, shift),
-		kind(billing.KindTill, joinedTill{}, internal, by("open", "since")),
+		billing.TillKind.WithMergeHistory(mergeTills),
 		kind(KindClose, Close{}, personal, all, by("cashier", "at", "site", "by")),
 		kind(billing.KindDebt, billing.Debt{}, personal, by("open", "at", "site", "open")),
 		kind(KindSettings, Settings{}, protocol.ClassPublic),
 		kind(KindMandate, Mandate{}, personal, person, active, method),
 		kind(KindToken, Token{}, protocol.ClassSensitive),
-		kind(KindInstruction, Instruction{}, personal),
+		billing.PayInstructionKind,
 		kind(KindStatement, Statement{}, internal, by("all", "day"), by("again", "day", "method", "again")),
 		kind(kindDayTotal, dayTotal{}, internal),
 		kind(kindMonthEntry, monthEntry{}, internal, by("keys", "at", "keys[]")),

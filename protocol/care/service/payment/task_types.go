@@ -21,7 +21,7 @@ const (
 // None follows a move: the money is in the drawer of the station that took it.
 func (b Books) taskTypes(roster []care.Service) care.TaskTypeList {
 	// Any other change of a price reaches the tasks through the order, which the county then revises.
-	reads := []protocol.Kind{billing.KindOrder, billing.KindPayment, billing.KindRefund, billing.KindSale, KindInstruction}
+	reads := []protocol.Kind{billing.KindOrder, billing.KindPayment, billing.KindRefund, billing.KindSale, billing.KindPayInstruction}
 	for _, source := range b {
 		reads = append(reads, source.Kind)
 	}

@@ -11,17 +11,9 @@ import (
 	"xiangyi/protocol/care/billing"
 )
 
-// joinedTill is a till that may have been merged. A till forks when its site goes on from an older disk image, and the
-// drawer then holds the cash of both branches.
-type joinedTill struct {
-	billing.Till
-	Joined []care.ID `json:"joined,omitempty"` // the other branches' shifts, which end with this one
-	Closed []care.ID `json:"closed,omitempty"` // entries of these shifts that another branch has closed
-}
-
-// MergeHistory adds up what every branch has entered and no branch has closed. It declines if the payments do not
+// mergeTills adds up what every branch has entered and no branch has closed. It declines if the payments do not
 // confirm the sum.
-func (joinedTill) MergeHistory(r protocol.Reader, rec *protocol.Record) (protocol.Value, error) {
+func mergeTills(r protocol.Reader, rec *protocol.Record) (protocol.Value, error) {
 	history, err := r.History(rec.Ref)
 	if err != nil {
 		return nil, fmt.Errorf("read a forked till: %w", err)
@@ -38,7 +30,7 @@ func (joinedTill) MergeHistory(r protocol.Reader, rec *protocol.Record) (protoco
 	for _, rev := range rec.Revs() {
 		open[rev] = true
 	}
-	var sum joinedTill
+	var sum billing.Till
 	closedChanges := map[protocol.Position]bool{}
 	for _, h := range slices.Backward(history) {
 		t := tills[h.Rev]
@@ -54,10 +46,10 @@ func (joinedTill) MergeHistory(r protocol.Reader, rec *protocol.Record) (protoco
 			}
 		}
 		if isMerge := h.Site == protocol.County && len(h.Parents) > 1; counts && !isMerge {
-			sum.addEntry(tills[basis], t)
+			addEntry(&sum, tills[basis], t)
 		}
 	}
-	if err := sum.excludeClosed(r, closedChanges); err != nil {
+	if err := excludeClosed(r, &sum, closedChanges); err != nil {
 		return nil, err
 	}
 	_, entries, err := readShift(r, &sum)
@@ -75,8 +67,8 @@ func (joinedTill) MergeHistory(r protocol.Reader, rec *protocol.Record) (protoco
 }
 
 // excludeClosed lists the entries that these Changes created.
-func (t *joinedTill) excludeClosed(r protocol.Reader, changes map[protocol.Position]bool) error {
-	return t.eachEntry(r, func(at protocol.Ref, _ *billing.Payment) error {
+func excludeClosed(r protocol.Reader, t *billing.Till, changes map[protocol.Position]bool) error {
+	return eachEntry(r, t, func(at protocol.Ref, _ *billing.Payment) error {
 		history, err := r.History(at)
 		if err != nil {
 			return fmt.Errorf("read an entry of a forked till: %w", err)
@@ -89,7 +81,7 @@ func (t *joinedTill) excludeClosed(r protocol.Reader, changes map[protocol.Posit
 }
 
 // eachEntry visits the refunds and payments that the next close covers. They share the fields that count in a till.
-func (t *joinedTill) eachEntry(r protocol.Reader, visit func(protocol.Ref, *billing.Payment) error) error {
+func eachEntry(r protocol.Reader, t *billing.Till, visit func(protocol.Ref, *billing.Payment) error) error {
 	if t.Shift == "" {
 		return nil
 	}
@@ -111,7 +103,7 @@ func (t *joinedTill) eachEntry(r protocol.Reader, visit func(protocol.Ref, *bill
 }
 
 // addEntry adds the difference between two revisions. They come newest first.
-func (t *joinedTill) addEntry(before, after billing.Till) {
+func addEntry(t *billing.Till, before, after billing.Till) {
 	t.Shift, t.Since = cmp.Or(t.Shift, after.Shift), cmp.Or(after.Since, t.Since)
 	if after.Shift != "" && after.Shift != t.Shift && !slices.Contains(t.Joined, after.Shift) {
 		t.Joined = append(t.Joined, after.Shift)

@@ -49,13 +49,13 @@ func TestAForkedTillCountsEachOpenPaymentOnce(t *testing.T) {
 				}
 				parents = append(parents, []protocol.Rev{c.Rev(0)})
 			}
-			var got joinedTill
+			var got billing.Till
 			f.v01.Look(func(r protocol.Reader) error {
 				rec, err := r.Get(at)
 				if err != nil {
 					return err
 				}
-				v, err := got.MergeHistory(r, &rec)
+				v, err := mergeTills(r, &rec)
 				if v == nil {
 					return err
 				}

@@ -61,7 +61,7 @@ type TillPage struct {
 }
 
 func tillPage(l *care.Look, in list.Query) (TillPage, error) {
-	t, err := care.ReadOrNone[joinedTill](l, billing.TillRef(l.Site(), l.Actor.ID))
+	t, err := care.ReadOrNone[billing.Till](l, billing.TillRef(l.Site(), l.Actor.ID))
 	if err != nil {
 		return TillPage{}, err
 	}

@@ -297,7 +297,7 @@ func (p *OrderPage) addLinks(l *care.Look, v *billing.Invoice) {
 
 func attemptOf(r protocol.Reader, p *billing.Payment) (*Attempt, error) {
 	out := &Attempt{Payment: *p, Name: methodNames[p.Method], OwnShare: p.OwnShare()}
-	given, err := care.Exists(r, ref(KindInstruction, p.Number))
+	given, err := care.Exists(r, ref(billing.KindPayInstruction, p.Number))
 	if err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/paper"
+	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
 	"xiangyi/protocol/internal/merge"
 )
@@ -36,7 +37,7 @@ func kinds(k *safety.Checker) []care.Kind {
 	// Reviews and rights settle by their MergeHistory. A person decides between two edits of a prescription.
 	return []care.Kind{
 		{Record: Prescription{}, KindSpec: spec(Kind, person, by, all, route), Decider: care.Doctor, Signs: signer{k}.signings()},
-		{Record: Review{}, Edits: care.MergeRules{Whole: true},
+		{Record: Review{}, MergeHistory: rx.MergeReviews, Edits: care.MergeRules{Whole: true},
 			KindSpec: spec(KindReview, person, protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"}, protocol.Index{Name: "by", Fields: []string{"by", "state"}, Time: "at"}, all, reviewer), Decider: care.Pharmacist},
 		{Record: Stop{}, KindSpec: spec(KindStop), Merge: merge.Earliest("at"), Decider: care.Doctor},
 		{Record: Choice{}, KindSpec: spec(KindChoice), Merge: lastWord, Decider: care.Doctor},
@@ -45,6 +46,7 @@ func kinds(k *safety.Checker) []care.Kind {
 			KindSpec: spec(KindHandout, person, all, by, medicine), Decider: care.Pharmacist},
 		{Record: Print{}, KindSpec: protocol.KindSpec{Kind: KindPrint, Class: protocol.ClassPersonal, Retention: protocol.RetainOperational}, Merge: paper.MorePrints, Decider: care.Doctor},
 		{Record: Right{}, KindSpec: protocol.KindSpec{Kind: KindRight, Class: protocol.ClassInternal, Retention: protocol.RetainClinical, Custody: true,
-			Indexes: []protocol.Index{{Name: "holder", Fields: []string{"holder", "used"}, Time: "until"}}}, Decider: care.Pharmacist},
+			Indexes: []protocol.Index{{Name: "holder", Fields: []string{"holder", "used"}, Time: "until"}}},
+			MergeHistory: rx.MergeRights, Decider: care.Pharmacist},
 	}
 }

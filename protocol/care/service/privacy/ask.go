@@ -6,13 +6,14 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/datarequest"
 )
 
 // Asking is the input of privacy.ask.
 type Asking struct {
-	Person care.ID `json:"person"`
-	About  About   `json:"about"`
-	Words  string  `json:"words"`
+	Person care.ID           `json:"person"`
+	About  datarequest.About `json:"about"`
+	Words  string            `json:"words"`
 }
 
 // Subject implements care.Subjected.
@@ -22,7 +23,7 @@ func (in Asking) Subject() protocol.ID { return in.Person }
 func (in Asking) Check() error {
 	n := utf8.RuneCountInString(strings.TrimSpace(in.Words))
 	switch {
-	case labelOf(in.About) == "" || in.About == Leave:
+	case labelOf(in.About) == "" || in.About == datarequest.Leave:
 		return protocol.Refuse("no-such-request", "请先选择要办什么").Offer("/privacy/mine")
 	case n < 2:
 		return protocol.Refuse("words-missing", "请写清楚您的请求").OnField("words")
@@ -36,7 +37,7 @@ var dailyRequests = care.Quota{
 	Most:  10,
 	Words: "24 小时内最多提 %d 个请求，请明天再提，或请村医代办",
 	Next:  "/privacy/mine",
-	Used:  care.Daily(KindRequest),
+	Used:  care.Daily(datarequest.KindRequest),
 }
 
 // ask writes down what somebody asks for. A doctor does it for who cannot write, and
@@ -46,24 +47,24 @@ func (k kept) ask() care.Action {
 		Name: "privacy.ask", Title: "提出个人信息请求", Roles: care.Roles(care.Resident, care.Doctor),
 		Purpose: care.ForRights, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in Asking) error {
-		if in.About == Deceased && d.Actor.Role == care.Resident {
+		if in.About == datarequest.Deceased && d.Actor.Role == care.Resident {
 			return protocol.Refuse("deceased-at-desk", "替去世的家人办理，要看身份证和关系证明，请到村医桌前").OnField("words")
 		}
 		if _, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person)); err != nil {
 			return notHere(err)
 		}
-		open, err := care.All[Request](d, protocol.Query{Kind: KindRequest, Index: "person", Match: []string{string(in.Person)}})
+		open, err := care.All[datarequest.Request](d, protocol.Query{Kind: datarequest.KindRequest, Index: "person", Match: []string{string(in.Person)}})
 		for _, f := range open {
-			if f.Value.State == Open && f.Value.About == in.About && f.Value.Words == in.Words {
+			if f.Value.State == datarequest.Open && f.Value.About == in.About && f.Value.Words == in.Words {
 				return protocol.Refuse("asked-already", "这个请求已经提过，正在办").Offer("/privacy/mine")
 			}
 		}
 		if err != nil {
 			return err
 		}
-		q := Request{Person: in.Person, About: in.About, Words: in.Words, Site: d.Site(), Asked: d.Now(), By: d.Actor.ID,
-			Due: answerBy(d.Now()), State: Open}
-		if in.About == Erase {
+		q := datarequest.Request{Person: in.Person, About: in.About, Words: in.Words, Site: d.Site(), Asked: d.Now(), By: d.Actor.ID,
+			Due: answerBy(d.Now()), State: datarequest.Open}
+		if in.About == datarequest.Erase {
 			until, err := k.until(d, in.Person)
 			if err != nil {
 				return err
@@ -75,8 +76,8 @@ func (k kept) ask() care.Action {
 }
 
 // write puts a request where its person, its station and the county see it.
-func write(d *care.Deed, id care.ID, q *Request) error {
-	_, err := care.Write(d, protocol.Draft{Ref: requestRef(id), Subject: q.Person, Scopes: []protocol.Scope{protocol.SiteScope(q.Site)}}, q)
+func write(d *care.Deed, id care.ID, q *datarequest.Request) error {
+	_, err := care.Write(d, protocol.Draft{Ref: datarequest.Ref(id), Subject: q.Person, Scopes: []protocol.Scope{protocol.SiteScope(q.Site)}}, q)
 	return err
 }
 
@@ -105,33 +106,33 @@ func answer() care.Action {
 		Name: "privacy.answer", Title: "答复个人信息请求", Roles: care.Roles(care.Doctor, care.Supervisor),
 		Purpose: care.ForRights, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in Reply) error {
-		q, _, err := care.Read[Request](d, requestRef(in.Request))
+		q, _, err := care.Read[datarequest.Request](d, datarequest.Ref(in.Request))
 		if err == nil && !mayAnswer(d, d.Actor, &q) {
 			err = protocol.ErrNotFound
 		}
 		if err != nil {
 			return notHere(err)
 		}
-		if q.State != Open {
+		if q.State != datarequest.Open {
 			return protocol.Refuse("answered", "这个请求已经答复过").Offer("/privacy/requests")
 		}
-		q.State, q.Answer = Denied, in.Answer
+		q.State, q.Answer = datarequest.Denied, in.Answer
 		if in.Granted {
-			q.State = Granted
+			q.State = datarequest.Granted
 		}
 		return closeRequest(d, in.Request, &q)
 	})
 }
 
 // closeRequest stores a request's outcome and tells the resident.
-func closeRequest(d *care.Deed, id care.ID, q *Request) error {
+func closeRequest(d *care.Deed, id care.ID, q *datarequest.Request) error {
 	q.Answered, q.Answerer = d.Now(), d.Actor.ID
 	if err := write(d, id, q); err != nil {
 		return err
 	}
-	if q.About == Deceased {
+	if q.About == datarequest.Deceased {
 		return nil
 	}
-	return care.Notify(d, care.Notice{Person: q.Person, About: requestRef(id), Reason: "answered",
+	return care.Notify(d, care.Notice{Person: q.Person, About: datarequest.Ref(id), Reason: "answered",
 		Text: "您对个人信息提出的请求有了答复，请到村卫生站的自助机查看。", Path: "/privacy/mine"})
 }

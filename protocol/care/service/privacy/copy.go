@@ -10,6 +10,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/helddoc"
+	"xiangyi/protocol/care/records/attachment"
+	"xiangyi/protocol/care/records/datarequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -75,7 +77,7 @@ func (k inventory) collect(l *care.Look, person care.ID, contentOf contentFunc) 
 		}
 	}
 	out, n := Copy{Format: "xiangyi/copy/1", Person: person, Made: l.Now(), Site: l.Site()}, 0
-	if found[kindMedia], out.Files, err = sortMedia(found[kindMedia], staff); err != nil {
+	if found[attachment.KindMedia], out.Files, err = sortMedia(found[attachment.KindMedia], staff); err != nil {
 		return Copy{}, err
 	}
 	for _, kind := range k.kept {
@@ -240,7 +242,7 @@ func (k inventory) contents(l *care.Look, person care.ID) (CopyPage, error) {
 	}
 	out.Archive = out.File + "/zip" // also without files, since the host may hold drafts
 	if l.Actor.Role == care.Resident {
-		out.Next = &screen.Button{Label: labelOf(GiveCopy), Icon: "file-text", Href: "/privacy/ask/" + string(GiveCopy)}
+		out.Next = &screen.Button{Label: labelOf(datarequest.GiveCopy), Icon: "file-text", Href: "/privacy/ask/" + string(datarequest.GiveCopy)}
 	} else {
 		out.Note = staffCopyNote()
 	}

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attachment"
 )
 
 // FileView is the view of the copy as JSON. Hosts also make the archive from it, with the files that it lists.
@@ -18,28 +19,15 @@ type Attachment struct {
 	Blob   care.Blob `json:"blob"`
 }
 
-// kindMedia files every photo and voice message of a resident, whichever service took it.
-const kindMedia protocol.Kind = "media"
-
-// mediaRecord is what a copy needs of one.
-type mediaRecord struct {
-	Sort  string    `json:"sort"`
-	Blob  care.Blob `json:"blob"`
-	Fault *struct{} `json:"fault"` // entered in error: it may show somebody else
-}
-
-// attached reports whether another service filed it, as for a complaint or a consultation.
-func (m *mediaRecord) attached() bool { return m.Sort == "attachment" }
-
 // sortMedia lists the files of a copy's media records, and gives the records that stay in it. Staff get no attachment,
 // since the record does not say whether it came with a complaint.
 func sortMedia(records []protocol.Record, staff bool) (keep []protocol.Record, files []Attachment, err error) {
 	for _, rec := range records {
-		var m mediaRecord
+		var m attachment.Media
 		if err := protocol.Decode(rec.Head().Value, &m); err != nil {
 			return nil, nil, err
 		}
-		if staff && m.attached() {
+		if staff && m.Sort == attachment.Attached {
 			continue
 		}
 		keep = append(keep, rec)

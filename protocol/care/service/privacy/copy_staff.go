@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/datarequest"
 )
 
 // Staff make a copy only at the resident's request, one for each request, and the resident sees who made it.
@@ -55,26 +56,26 @@ func notRequested() error {
 }
 
 // copyRequest finds the open request on which staff may make a copy: the resident's, or a relative's after their death.
-func copyRequest(r protocol.Reader, person care.ID) (care.Found[Request], error) {
+func copyRequest(r protocol.Reader, person care.ID) (care.Found[datarequest.Request], error) {
 	if err := needConsents(r, person); err != nil {
-		return care.Found[Request]{}, err
+		return care.Found[datarequest.Request]{}, err
 	}
 	dead, err := care.Deceased(r, person)
 	if err != nil {
-		return care.Found[Request]{}, err
+		return care.Found[datarequest.Request]{}, err
 	}
-	recent, err := care.All[Request](r, protocol.Query{
-		Kind: KindRequest, Index: "person", Match: []string{string(person)}, From: r.Now().Add(-copyRequestFor),
+	recent, err := care.All[datarequest.Request](r, protocol.Query{
+		Kind: datarequest.KindRequest, Index: "person", Match: []string{string(person)}, From: r.Now().Add(-copyRequestFor),
 	})
 	if err != nil {
-		return care.Found[Request]{}, err
+		return care.Found[datarequest.Request]{}, err
 	}
 	for _, f := range recent {
-		if f.Value.State == Open && (f.Value.About == GiveCopy || f.Value.About == Deceased && dead) {
+		if f.Value.State == datarequest.Open && (f.Value.About == datarequest.GiveCopy || f.Value.About == datarequest.Deceased && dead) {
 			return f, nil
 		}
 	}
-	return care.Found[Request]{}, notRequested()
+	return care.Found[datarequest.Request]{}, notRequested()
 }
 
 // makeCopy answers a request for a copy, and lets its author download the files.
@@ -99,10 +100,10 @@ func makeCopy() care.Action {
 		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: in.Person}, &made); err != nil {
 			return err
 		}
-		if asked.Value.About == Deceased {
+		if asked.Value.About == datarequest.Deceased {
 			return nil // it may ask for more, and is answered by hand
 		}
-		asked.Value.State = Granted
+		asked.Value.State = datarequest.Granted
 		return closeRequest(d, asked.Ref.ID, &asked.Value)
 	})
 }

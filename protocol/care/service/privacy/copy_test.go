@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/datarequest"
 	"xiangyi/protocol/care/service/audit"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/exam"
@@ -19,7 +20,7 @@ import (
 type fields = map[string]any
 
 func askForCopy(s *caretest.Site, who protocol.Actor) {
-	s.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: privacy.GiveCopy, Words: "转到外地看病"})
+	s.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: datarequest.GiveCopy, Words: "转到外地看病"})
 }
 
 func hasPart(c *privacy.Copy, kind protocol.Kind) bool {
@@ -212,7 +213,7 @@ func TestHostsLearnOfAnErasure(t *testing.T) {
 	erased := func(s *caretest.Site) bool {
 		return !caretest.Show[time.Time](s, care.Machine("drafts"), care.ErasedView, care.AboutPerson{Person: who.ID}).IsZero()
 	}
-	v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: privacy.Erase, Words: "请删掉住址"})
+	v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: datarequest.Erase, Words: "请删掉住址"})
 	if erased(v01) {
 		t.Error("a request erases before it is granted")
 	}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/datarequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/identity"
@@ -94,7 +95,7 @@ func TestWhatServedSomebodyIsDestroyedAfterThreeYears(t *testing.T) {
 		})
 		return n
 	}
-	id := v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: privacy.Correct, Words: "住址写错了"}).About.ID
+	id := v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: datarequest.Correct, Words: "住址写错了"}).About.ID
 	v01.Do(doctor, "privacy.answer", privacy.Reply{Request: id, Granted: true, Answer: "已经改正"}) // and a notice of it
 	w.Settle()
 	short, long := about(county, true), about(county, false)

@@ -5,24 +5,25 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/datarequest"
 )
 
 // closures makes a closed account an ending, until the resident consents again.
-var closures = care.EndingSource{Kinds: []protocol.Kind{KindRequest, care.KindConsent}, Of: closure}
+var closures = care.EndingSource{Kinds: []protocol.Kind{datarequest.KindRequest, care.KindConsent}, Of: closure}
 
 func closure(r protocol.Reader, person care.ID) (care.Ending, error) {
 	names, err := care.Names(r, person)
 	if err != nil {
 		return care.Ending{}, err
 	}
-	var last *care.Found[Request]
+	var last *care.Found[datarequest.Request]
 	for _, name := range names {
-		all, err := care.All[Request](r, protocol.Query{Kind: KindRequest, Index: "person", Match: []string{string(name)}})
+		all, err := care.All[datarequest.Request](r, protocol.Query{Kind: datarequest.KindRequest, Index: "person", Match: []string{string(name)}})
 		if err != nil {
 			return care.Ending{}, err
 		}
 		for i := range all {
-			if q := &all[i].Value; q.About == Leave && q.State == Granted && (last == nil || all[i].Head().HLC > last.Head().HLC) {
+			if q := &all[i].Value; q.About == datarequest.Leave && q.State == datarequest.Granted && (last == nil || all[i].Head().HLC > last.Head().HLC) {
 				last = &all[i]
 			}
 		}

@@ -7,19 +7,20 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/datarequest"
 )
 
 // erasedView implements care.ErasedView.
 func erasedView() care.View {
 	v := care.View{Name: care.ErasedView, Roles: []care.Role{care.System}, Purpose: care.ForRights}
 	return care.Show(v, func(l *care.Look, in care.AboutPerson) (last time.Time, _ error) {
-		q := protocol.Query{Kind: KindRequest, Index: "person", Match: []string{string(in.Person)}}
-		requests, err := care.All[Request](l, q)
+		q := protocol.Query{Kind: datarequest.KindRequest, Index: "person", Match: []string{string(in.Person)}}
+		requests, err := care.All[datarequest.Request](l, q)
 		if err != nil {
 			return last, err
 		}
 		for _, f := range requests {
-			if r := &f.Value; r.State == Granted && (r.About == Leave || r.About == Erase) && r.Answered.After(last) {
+			if r := &f.Value; r.State == datarequest.Granted && (r.About == datarequest.Leave || r.About == datarequest.Erase) && r.Answered.After(last) {
 				last = r.Answered
 			}
 		}

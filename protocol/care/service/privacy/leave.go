@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/datarequest"
 )
 
 // Leaving is the input of privacy.leave.
@@ -41,8 +42,8 @@ func (k kept) leave() care.Action {
 		if err != nil {
 			return err
 		}
-		return write(d, d.NewID(), &Request{Person: in.Person, About: Leave, Site: d.Site(), Asked: d.Now(), By: d.Actor.ID, Due: d.Now(),
-			State: Granted, Kept: until.Year(), Answered: d.Now(), Answerer: d.Actor.ID})
+		return write(d, d.NewID(), &datarequest.Request{Person: in.Person, About: datarequest.Leave, Site: d.Site(), Asked: d.Now(), By: d.Actor.ID, Due: d.Now(),
+			State: datarequest.Granted, Kept: until.Year(), Answered: d.Now(), Answerer: d.Actor.ID})
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/datarequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/appointment"
@@ -104,10 +105,10 @@ func TestAPersonTakesAWholeCopyWithoutSecrets(t *testing.T) {
 
 func TestARequestIsAnsweredInTimeOrASupervisorHears(t *testing.T) {
 	w, v01, who := village(t) // a Monday morning
-	v01.Refused("words-missing", who, "privacy.ask", privacy.Asking{Person: who.ID, About: privacy.Correct})
-	v01.Refused("deceased-at-desk", who, "privacy.ask", privacy.Asking{Person: who.ID, About: privacy.Deceased, Words: "我是女儿"})
-	id := v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: privacy.Correct, Words: "住址写错了"}).About.ID
-	v01.Refused("asked-already", who, "privacy.ask", privacy.Asking{Person: who.ID, About: privacy.Correct, Words: "住址写错了"})
+	v01.Refused("words-missing", who, "privacy.ask", privacy.Asking{Person: who.ID, About: datarequest.Correct})
+	v01.Refused("deceased-at-desk", who, "privacy.ask", privacy.Asking{Person: who.ID, About: datarequest.Deceased, Words: "我是女儿"})
+	id := v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: datarequest.Correct, Words: "住址写错了"}).About.ID
+	v01.Refused("asked-already", who, "privacy.ask", privacy.Asking{Person: who.ID, About: datarequest.Correct, Words: "住址写错了"})
 	mine := caretest.Show[privacy.MinePage](v01, who, "privacy.mine", nil)
 	if len(mine.Asked) != 1 || mine.Asked[0].Due != "2030-01-28" { // three weeks without their weekends
 		t.Errorf("%+v", mine.Asked)
@@ -146,8 +147,8 @@ func TestARequestIsAnsweredInTimeOrASupervisorHears(t *testing.T) {
 // after asking.
 func TestWhoAsksForDeletionIsToldWhatTheLawKeeps(t *testing.T) {
 	_, v01, who := village(t)
-	page := caretest.Show[privacy.AskPage](v01, who, "privacy.ask-form", map[string]any{"about": privacy.Erase})
-	v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: privacy.Erase, Words: "都删掉"})
+	page := caretest.Show[privacy.AskPage](v01, who, "privacy.ask-form", map[string]any{"about": datarequest.Erase})
+	v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: datarequest.Erase, Words: "都删掉"})
 	mine := caretest.Show[privacy.MinePage](v01, who, "privacy.mine", nil)
 	if page.Kept != 2045 || mine.Asked[0].Kept != 2045 {
 		t.Errorf("told %d before and %d after, want 2045", page.Kept, mine.Asked[0].Kept)
@@ -186,7 +187,7 @@ func TestNoNumberOfACardIsKeptWhole(t *testing.T) {
 	const bank, insured = "6222000000000000004", "A12345678"
 	text := "退费请退到 6222 0000 0000 0000 004，医保卡号 " + insured
 	v01.Do(who, "safety.complain", safety.Grievance{Title: "收费有疑问", Words: text})
-	v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: privacy.Correct, Words: text + " 或 " + bank})
+	v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: datarequest.Correct, Words: text + " 或 " + bank})
 	w.Settle()
 	found := 0
 	for _, s := range []*caretest.Site{v01, w.County()} {

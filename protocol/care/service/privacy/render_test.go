@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/datarequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/privacy"
@@ -16,12 +17,12 @@ import (
 // Every page as its view fills it, with something on it, in both languages.
 func TestEveryPageRendersInBothLanguages(t *testing.T) {
 	w, v01, who := village(t)
-	id := v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: privacy.Erase, Words: "all"}).About.ID
+	id := v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: datarequest.Erase, Words: "all"}).About.ID
 	w.Settle()
 	settle(t, w.County(), 10, func(int) string { return "1962-03-04" })
 	extract := project(w, privacy.Wish{Sort: "readings", From: "2030-05-01", To: "2030-05-31", Years: 5, Places: "station", Least: 5})
 	w.County().Do(guard, "privacy.approve-extract", privacy.Taking{Extract: extract})
-	v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: privacy.GiveCopy, Words: "referral"})
+	v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: datarequest.GiveCopy, Words: "referral"})
 	v01.Do(doctor, "privacy.make-copy", care.AboutPerson{Person: who.ID})
 	services := roster.Services()
 	set := caretest.Templates(t, roster.Screens(services)...)

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/datarequest"
 )
 
 //go:embed screens words
@@ -28,14 +29,9 @@ func Service(roster []care.Service) care.Service {
 	return s
 }
 
-// KindRequest is the kind of what people asked about their data.
-const KindRequest protocol.Kind = "data-request"
-
 func kinds() []care.Kind {
 	return []care.Kind{
-		{Record: Request{}, KindSpec: protocol.KindSpec{Kind: KindRequest, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical, Indexes: []protocol.Index{
-			{Name: "person", Fields: []string{"person"}, Time: "asked"}, {Name: "state", Fields: []string{"state"}, Time: "due"}}},
-			Merge: further, Decider: care.Supervisor},
+		datarequest.RequestKind,
 		{Record: care.Officer{}, KindSpec: protocol.KindSpec{Kind: care.KindOfficer, Class: protocol.ClassPublic, Retention: protocol.RetainAudit}, Decider: care.Supervisor},
 		{Record: Tables{}, KindSpec: protocol.KindSpec{Kind: KindTables, Class: protocol.ClassInternal, Retention: protocol.RetainAudit}, Decider: care.Security},
 		{Record: Extract{}, KindSpec: protocol.KindSpec{Kind: KindExtract, Class: protocol.ClassInternal, Retention: protocol.RetainAudit,
@@ -51,7 +47,7 @@ func kinds() []care.Kind {
 
 func pages() []care.Page {
 	const office care.Channels = "desk,portal"
-	live := []protocol.Kind{KindRequest}
+	live := []protocol.Kind{datarequest.KindRequest}
 	return []care.Page{
 		{Path: "/privacy", Channels: "kiosk", View: "privacy.notice", Template: "privacy/notice", Title: "您的信息怎么用",
 			Entry: &care.Entry{Icon: "shield-check", Label: "您的信息怎么用", Detail: "谁在用、用多久、您能做什么", Order: 96, Roles: []care.Role{care.Visitor, care.Resident}}},

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/datarequest"
 )
 
 var taskTypes = care.TaskTypeList{
@@ -14,7 +15,7 @@ var taskTypes = care.TaskTypeList{
 		For:       []care.Role{care.Supervisor},
 		Paths:     []string{"/privacy/requests/{id}"},
 		Within:    24 * time.Hour,
-		OpenWhile: care.RuleOfAbout(KindRequest, requestResult),
+		OpenWhile: care.RuleOfAbout(datarequest.KindRequest, requestResult),
 	},
 	{
 		Reason:   "partner",
@@ -33,7 +34,7 @@ var taskTypes = care.TaskTypeList{
 	},
 }
 
-func requestResult(_ care.ID, _ care.Task, q *Request) string {
+func requestResult(_ care.ID, _ care.Task, q *datarequest.Request) string {
 	if q.Answered.IsZero() {
 		return ""
 	}

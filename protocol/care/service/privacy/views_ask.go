@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/datarequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -34,8 +35,8 @@ type AskPage struct {
 func (p AskPage) PageTitle() string { return p.Title }
 
 type askInput struct {
-	Person care.ID `json:"person,omitempty"` // at the desk
-	About  About   `json:"about"`
+	Person care.ID           `json:"person,omitempty"` // at the desk
+	About  datarequest.About `json:"about"`
 }
 
 // Subject implements care.Subjected.
@@ -56,14 +57,14 @@ func (k kept) askForm() care.View {
 			a := abouts[at]
 			out := AskPage{Title: a.Label, Action: "/do/privacy.ask", Submit: screen.Button{Label: "提交请求", Icon: "send", Look: screen.Primary},
 				Hidden: []screen.Hidden{{Name: "person", Value: string(person)}, {Name: "next", Value: next}}}
-			if a.Code == Erase || a.Code == Leave {
+			if a.Code == datarequest.Erase || a.Code == datarequest.Leave {
 				until, err := k.until(l, person)
 				if err != nil {
 					return out, notHere(err)
 				}
 				out.Kept = until.Year()
 			}
-			if a.Code == Leave {
+			if a.Code == datarequest.Leave {
 				out.Action, out.Submit = "/do/privacy.leave", screen.Button{Label: "现在注销", Icon: "log-out", Look: screen.Danger}
 				out.Sure = &screen.Choices{Name: "sure", Legend: "请确认", Many: true, Options: []screen.Option{{Value: "true", Label: "我知道了，要注销"}}}
 				return out, nil
@@ -83,7 +84,7 @@ var answerers = care.Roles(care.Doctor, care.Supervisor)
 func requests() care.View {
 	return care.Show(care.View{Name: "privacy.requests", Roles: answerers, Purpose: care.ForRights, Personal: true},
 		func(l *care.Look, in list.Query) (RequestsPage, error) {
-			waiting, answered := requestList(l, Open), requestList(l, Granted, Denied)
+			waiting, answered := requestList(l, datarequest.Open), requestList(l, datarequest.Granted, datarequest.Denied)
 			waiting.Title, waiting.Empty, waiting.Hint = "等待答复", "没有等待答复的请求", "居民在自助机上提出，或您在居民资料页代为登记"
 			answered.Name, answered.Title, answered.Empty, answered.Hint = "done", "已经答复", "尚未答复过", "答复过的请求会列在这里"
 			t, err := list.ShowAll(l, in, waiting.Show, answered.Show)
@@ -91,11 +92,11 @@ func requests() care.View {
 		})
 }
 
-func requestList(l *care.Look, states ...State) list.List[care.Found[Request]] {
-	type row = care.Found[Request]
+func requestList(l *care.Look, states ...datarequest.State) list.List[care.Found[datarequest.Request]] {
+	type row = care.Found[datarequest.Request]
 	var parts []iter.Seq2[row, error]
 	for _, s := range states {
-		q := protocol.Query{Kind: KindRequest, Index: "state", Match: []string{string(s)}, Latest: s != Open}
+		q := protocol.Query{Kind: datarequest.KindRequest, Index: "state", Match: []string{string(s)}, Latest: s != datarequest.Open}
 		parts = append(parts, list.From(l, q, func(r row) (row, bool) { return r, mayAnswer(l, l.Actor, &r.Value) }))
 	}
 	return list.List[row]{
@@ -106,7 +107,7 @@ func requestList(l *care.Look, states ...State) list.List[care.Found[Request]] {
 			{Label: "请求类型", Value: func(r *row) any { return list.Word(labelOf(r.Value.About)) }},
 			{Label: "站点", Value: func(r *row) any { return list.Word(care.SiteLabel(l, r.Value.Site)) }},
 			{Label: "状态", Value: func(r *row) any {
-				if r.Value.State == Open && r.Value.Due.Before(l.Now()) {
+				if r.Value.State == datarequest.Open && r.Value.Due.Before(l.Now()) {
 					return screen.Mark{Kind: screen.Bad, Text: "已超过期限"}
 				}
 				return marks[r.Value.State]
@@ -119,7 +120,7 @@ func requestList(l *care.Look, states ...State) list.List[care.Found[Request]] {
 }
 
 // mayAnswer: a doctor answers at their own station, a supervisor for all.
-func mayAnswer(r protocol.Reader, a protocol.Actor, q *Request) bool {
+func mayAnswer(r protocol.Reader, a protocol.Actor, q *datarequest.Request) bool {
 	return a.Role == care.Supervisor || q.Site == r.Site()
 }
 
@@ -137,7 +138,7 @@ type RequestPage struct {
 func requestPage() care.View {
 	return care.Show(care.View{Name: "privacy.request", Roles: answerers, Purpose: care.ForRights, Personal: true},
 		func(l *care.Look, in oneRequest) (RequestPage, error) {
-			q, _, err := care.Read[Request](l, requestRef(in.Request))
+			q, _, err := care.Read[datarequest.Request](l, datarequest.Ref(in.Request))
 			if err == nil && !mayAnswer(l, l.Actor, &q) {
 				err = protocol.ErrNotFound
 			}
@@ -150,7 +151,7 @@ func requestPage() care.View {
 			}
 			l.Saw(q.Person, 1)
 			mark := marks[q.State]
-			out := RequestPage{ID: in.Request, Open: q.State == Open, Kept: q.Kept, Person: q.Person,
+			out := RequestPage{ID: in.Request, Open: q.State == datarequest.Open, Kept: q.Kept, Person: q.Person,
 				Answer: screen.Field{Name: "answer", Label: "答复", Hint: "本人会看到。没有同意的，要写明原因", Type: "textarea", MaxLength: 500},
 				Granted: screen.Choices{Name: "granted", Legend: "办理结果", Required: true, Options: []screen.Option{
 					{Value: "true", Label: "照办了"}, {Value: "false", Label: "不能照办，原因写在答复里"}}},

@@ -3,6 +3,7 @@ package privacy
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/datarequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -80,8 +81,8 @@ type Asked struct {
 	Kept         int
 }
 
-var marks = map[State]screen.Mark{
-	Open: {Kind: screen.Calm, Text: "正在办"}, Granted: {Kind: screen.Good, Text: "已办好"}, Denied: {Kind: screen.Info, Text: "没有同意"},
+var marks = map[datarequest.State]screen.Mark{
+	datarequest.Open: {Kind: screen.Calm, Text: "正在办"}, datarequest.Granted: {Kind: screen.Good, Text: "已办好"}, datarequest.Denied: {Kind: screen.Info, Text: "没有同意"},
 }
 
 func mine() care.View {
@@ -93,12 +94,12 @@ func mine() care.View {
 				{Label: "谁看过我的资料", Icon: "eye", Href: "/identity/me/looks"},
 			}}}
 			for _, a := range abouts {
-				if a.Code != Deceased && a.Code != GiveCopy { // that one is on the page of the copy
+				if a.Code != datarequest.Deceased && a.Code != datarequest.GiveCopy { // that one is on the page of the copy
 					out.Tiles.Items = append(out.Tiles.Items, screen.Tile{Label: a.Label, Icon: a.Icon, Href: "/privacy/ask/" + string(a.Code)})
 				}
 			}
 			person := care.Self(l.Actor)
-			found, err := care.All[Request](l, protocol.Query{Kind: KindRequest, Index: "person", Match: []string{string(person)}, Latest: true})
+			found, err := care.All[datarequest.Request](l, protocol.Query{Kind: datarequest.KindRequest, Index: "person", Match: []string{string(person)}, Latest: true})
 			l.Saw(person, len(found))
 			for _, f := range found {
 				q := &f.Value

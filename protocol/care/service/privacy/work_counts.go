@@ -3,6 +3,7 @@ package privacy
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/datarequest"
 )
 
 // openRequests counts the unanswered requests for the supervisor, who may answer all of them.
@@ -10,7 +11,7 @@ func openRequests(l *care.Look) ([]care.Count, error) {
 	if l.Actor.Role != care.Supervisor {
 		return nil, nil
 	}
-	n, err := care.Tally(l, protocol.Query{Kind: KindRequest, Index: "state", Match: []string{string(Open)}})
+	n, err := care.Tally(l, protocol.Query{Kind: datarequest.KindRequest, Index: "state", Match: []string{string(datarequest.Open)}})
 	return []care.Count{{Label: "个人信息请求", Icon: "shield-check", Path: "/privacy/requests", Count: n}}, err
 }
 

@@ -2,7 +2,6 @@ package record
 
 import (
 	"strings"
-	"time"
 	"unicode/utf8"
 
 	"xiangyi/protocol"
@@ -10,28 +9,11 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/clinical"
-	"xiangyi/protocol/internal/merge"
 )
-
-// KindProtection is the kind of clinicians' decisions on whether a note is specially protected. They are append-only.
-const KindProtection protocol.Kind = "note-protection"
-
-// Protection is one such decision. One without a Note only announces a protection: see withAnnouncement.
-type Protection struct {
-	Note      care.ID       `json:"note"`
-	Protected bool          `json:"protected"`
-	Why       string        `json:"why"`
-	By        care.ID       `json:"by"`
-	At        time.Time     `json:"at"`
-	Rest      protocol.Rest `json:",unknown"`
-}
 
 // withProtection adds the review of specially protected notes to the service.
 func withProtection(s care.Service) care.Service {
-	s.Kinds = append(s.Kinds, care.Kind{Record: Protection{}, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
-		Kind: KindProtection, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{{Name: "note", Fields: []string{"note"}, Time: "at"}, {Name: "all", Time: "at"}},
-	}, Merge: merge.Latest("at")}) // only an announcement is written twice
+	s.Kinds = append(s.Kinds, chart.NoteProtectionKind) // only an announcement is written twice
 	s.Actions = append(s.Actions,
 		decideProtection("record.protect", "设为特别保护", true), decideProtection("record.release", "解除特别保护", false))
 	s.Views = append(s.Views, protectionView(), withheldView())
@@ -77,7 +59,7 @@ func decideProtection(name protocol.ActionName, title string, protect bool) care
 		if rec.Conflicted() || head.Rev.String() != in.Revision {
 			return protocol.Refuse("note-changed", "这份病历有新的修改，请重新查看后再决定").Offer(protectionPath + string(in.Note))
 		}
-		decision := Protection{Note: in.Note, Protected: protect, By: d.Actor.ID, At: d.Now()}
+		decision := chart.NoteProtection{Note: in.Note, Protected: protect, By: d.Actor.ID, At: d.Now()}
 		draft := protocol.Draft{Ref: rec.Ref, Value: head.Value, Class: protocol.ClassSensitive}
 		if !protect {
 			draft.Class, decision.Why = protocol.ClassHealth, strings.TrimSpace(in.Why)
@@ -89,7 +71,7 @@ func decideProtection(name protocol.ActionName, title string, protect bool) care
 		if err != nil {
 			return err
 		}
-		return decision.save(d, n.Person)
+		return saveProtection(d, decision, n.Person)
 	})
 }
 
@@ -107,8 +89,8 @@ func mayRelease(head *protocol.Head, n *Note, why string) error {
 
 func (w *Words) protectedByCode() bool { return len(clinical.ProtectedTerms(w.Code, true)) > 0 }
 
-func (p Protection) save(d *care.Deed, person care.ID) error {
-	ref := protocol.Ref{Kind: KindProtection, ID: d.NewID()}
+func saveProtection(d *care.Deed, p chart.NoteProtection, person care.ID) error {
+	ref := protocol.Ref{Kind: chart.KindNoteProtection, ID: d.NewID()}
 	_, err := care.Write(d, protocol.Draft{Ref: ref, Subject: person}, &p)
 	return err
 }
@@ -131,7 +113,7 @@ func saveNote(d *care.Deed, id care.ID, n *Note, marked bool) error {
 		return err
 	}
 	if marked {
-		return Protection{Note: id, Protected: true, By: d.Actor.ID, At: d.Now()}.save(d, n.Person)
+		return saveProtection(d, chart.NoteProtection{Note: id, Protected: true, By: d.Actor.ID, At: d.Now()}, n.Person)
 	}
 	rec, err := d.Get(draft.Ref)
 	if err != nil || !care.Protected(rec.Head()) || n.protectedByCode() || d.Site() == protocol.County {

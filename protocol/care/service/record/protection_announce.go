@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
 )
 
@@ -36,7 +37,7 @@ func withAnnouncement(s care.Service) care.Service {
 		Place:   care.AtStation,
 	}, func(d *care.Deed, in announcementInput) error {
 		draft := protocol.Draft{Ref: disclosure.AnnouncementRef(in.Note), Subject: in.Person}
-		_, err := care.Write(d, draft, &Protection{Protected: true, At: in.At})
+		_, err := care.Write(d, draft, &chart.NoteProtection{Protected: true, At: in.At})
 		return err
 	}))
 	return s

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 var taskTypes = care.TaskTypeList{
@@ -37,7 +38,7 @@ var taskTypes = care.TaskTypeList{
 		Paths:      []string{protectionPath + "{id}"},
 		Within:     3 * 24 * time.Hour,
 		OpensChart: true,
-		OpenWhile:  care.TaskRule{Reads: []protocol.Kind{KindProtection}, Result: protectionResult},
+		OpenWhile:  care.TaskRule{Reads: []protocol.Kind{chart.KindNoteProtection}, Result: protectionResult},
 	},
 	{
 		Reason:    "note-review",
@@ -71,7 +72,7 @@ func allergyReviewResult(_ care.ID, _ care.Task, v *AllergyReview) string {
 
 // protectionResult counts only a decision that was made since the task opened, as a later edit can need a new one.
 func protectionResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	decisions, err := care.All[Protection](r, protocol.Query{Kind: KindProtection, Index: "note", Match: []string{string(t.About.ID)}})
+	decisions, err := care.All[chart.NoteProtection](r, protocol.Query{Kind: chart.KindNoteProtection, Index: "note", Match: []string{string(t.About.ID)}})
 	if err != nil {
 		return "", err
 	}

@@ -86,8 +86,8 @@ func withheldMark(head *protocol.Head) *screen.Mark {
 	return &screen.Mark{Kind: screen.Warn, Text: "特别保护，暂不上传"}
 }
 
-func decisionList(r protocol.Reader, path, index string, match ...string) list.List[care.Found[Protection]] {
-	type row = care.Found[Protection]
+func decisionList(r protocol.Reader, path, index string, match ...string) list.List[care.Found[chart.NoteProtection]] {
+	type row = care.Found[chart.NoteProtection]
 	outcome := func(f *row) any {
 		c := screen.Cell{Text: "解除特别保护", Note: string(f.Value.Note)}
 		if f.Value.Protected {
@@ -101,7 +101,7 @@ func decisionList(r protocol.Reader, path, index string, match ...string) list.L
 		Path:    path,
 		History: true,
 		Keep:    func(f *row) bool { return f.Value.Note != "" },
-		Rows:    care.Each[Protection](r, protocol.Query{Kind: KindProtection, Index: index, Match: match, Latest: true}),
+		Rows:    care.Each[chart.NoteProtection](r, protocol.Query{Kind: chart.KindNoteProtection, Index: index, Match: match, Latest: true}),
 		Columns: []list.Column[row]{
 			{Label: "时间", Value: func(f *row) any { return f.Value.At }},
 			{Label: "医生", Value: func(f *row) any { return care.StaffLabel(r, f.Value.By) }},
@@ -188,8 +188,8 @@ func withheldNotes(l *care.Look, before int64) (found []care.Found[chart.Visit],
 }
 
 func withheldRow(l *care.Look, n *care.Found[chart.Visit]) (list.Values, error) {
-	q := protocol.Query{Kind: KindProtection, Index: "note", Match: []string{string(n.Ref.ID)}, Latest: true}
-	last, _, err := care.One[Protection](l, q)
+	q := protocol.Query{Kind: chart.KindNoteProtection, Index: "note", Match: []string{string(n.Ref.ID)}, Latest: true}
+	last, _, err := care.One[chart.NoteProtection](l, q)
 	mark := screen.Mark{Kind: screen.Warn, Text: "自动标记，待复核"}
 	if last.Value.Protected {
 		mark = screen.Mark{Kind: screen.Calm, Text: "医生已确认保护"}

@@ -38,7 +38,7 @@ func unstaffedDepartments(r protocol.Reader) (map[care.ID][]care.ID, error) {
 			staffed[s.Value.Department] = true
 		}
 	}
-	departments, err := care.All[department](r, protocol.Query{Kind: kindDepartment, Index: "all"})
+	departments, err := care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
 	if err != nil {
 		return nil, fmt.Errorf("list the departments: %w", err)
 	}

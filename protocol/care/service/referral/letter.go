@@ -74,24 +74,15 @@ func (v Letter) header() []care.Line {
 	}
 }
 
-// kindDepartment belongs to the appointment service.
-const kindDepartment protocol.Kind = "department"
-
-type department struct {
-	Org    care.ID `json:"org"`
-	Name   string  `json:"name"`
-	Closed bool    `json:"closed"`
-}
-
 // atInstitution puts an organisation's name before that of a doctor or department.
 func atInstitution(r protocol.Reader, org care.ID, name string) (string, error) {
 	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(org))
 	return o.Name + " " + name, err
 }
 
-func openDepartment(r protocol.Reader, id care.ID) (to department, err error) {
+func openDepartment(r protocol.Reader, id care.ID) (to care.Department, err error) {
 	if id.Valid() {
-		to, err = care.ReadOrNone[department](r, protocol.Ref{Kind: kindDepartment, ID: id})
+		to, err = care.ReadOrNone[care.Department](r, care.DepartmentRef(id))
 	}
 	if err == nil && (to.Org == "" || to.Closed) {
 		err = protocol.Refuse("no-department", "请选择接收科室").OnField("department")
@@ -236,7 +227,7 @@ func (ports Ports) formView() care.View {
 			o, originErr = ports.Pending(l, in.Person)
 		}
 		to := screen.Field{Name: "department", Label: "接收科室", Type: "select", Options: []screen.Option{{Label: "请选择"}}}
-		found, err := care.All[department](l, protocol.Query{Kind: kindDepartment, Index: "all"})
+		found, err := care.All[care.Department](l, protocol.Query{Kind: care.KindDepartment, Index: "all"})
 		for _, f := range found {
 			name, err := atInstitution(l, f.Value.Org, f.Value.Name)
 			if err != nil {

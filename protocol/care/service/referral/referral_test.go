@@ -50,7 +50,7 @@ func setUp(t *testing.T) *fixture {
 	}
 	start, end := f.Now().Add(48*time.Hour), f.Now().Add(49*time.Hour)
 	for id, department := range map[care.ID]care.ID{"a": "c1-03", "b": "c1-03", "c": "c1-04"} {
-		f.county.Seed(protocol.Ref{Kind: appointment.KindDepartment, ID: department}, "", &appointment.Department{Org: "c1"})
+		f.county.Seed(care.DepartmentRef(department), "", &care.Department{Org: "c1"})
 		f.county.Seed(appointment.SessionRef(id), "", &appointment.Session{
 			Doctor: "d1", Org: "c1", Department: department, From: start, To: end, State: appointment.SessionOpen,
 			Date: start.In(care.Zone).Format(time.DateOnly),

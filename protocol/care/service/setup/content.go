@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/wayfinding"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
 )
@@ -42,15 +43,15 @@ func (count counter) complete(r protocol.Reader) (bool, error) {
 
 type contents []content
 
-func allContents(builtInLeaflet func(chart.Leaflet) bool) contents {
+func allContents(from Sources) contents {
 	return contents{
-		{count: reviewedLectures, step: step{
+		{count: countedBy(from.ReviewedLectures), step: step{
 			title: "健康讲座视频",
 			how:   "批量上传本县认可的专业讲座，由另一人审核发布；内置示例不计",
 			who:   "县乡医生、质控督导",
 			path:  "/lecture/folder",
 		}},
-		{count: packageInserts(builtInLeaflet), step: step{
+		{count: packageInserts(from.BuiltInLeaflet), step: step{
 			title: "药品说明书",
 			how:   "按说明书导入每种药的禁忌和患者用药说明，由另一名药师启用；仍用内置说明的不计，饮片不需要",
 			who:   "药师",
@@ -63,7 +64,7 @@ func allContents(builtInLeaflet func(chart.Leaflet) bool) contents {
 			who:   "排班员",
 			path:  "/triage/routes",
 		}},
-		{count: reviewedArticles, step: step{
+		{count: countedBy(from.ReviewedArticles), step: step{
 			title: "健康咨询文章",
 			how:   "导入本县的文章，或在“健康知识库”里审核内置文章；未经审核的不计",
 			who:   "县乡医生、药师",
@@ -110,36 +111,24 @@ func countMatching[T any](q protocol.Query, match func(T) bool) counter {
 	}
 }
 
-// The fields that are read from other services' records.
-type (
-	lectureReview struct {
-		Reviewer string `json:"reviewer"` // empty for a sample
-	}
-	articleState struct {
-		Withdrawn string `json:"withdrawn"`
-	}
-	offeringState struct {
-		Stopped bool `json:"stopped"`
-	}
-	route struct {
-		Route string `json:"route"`
-	}
+type offeringState struct {
+	Stopped bool `json:"stopped"`
+}
+
+var offerings = countMatching(
+	protocol.Query{Kind: "order-offering", Index: "all"},
+	func(o offeringState) bool { return !o.Stopped },
 )
 
-var (
-	reviewedLectures = countMatching(
-		protocol.Query{Kind: "lecture", Index: "state", Match: []string{"published"}},
-		func(l lectureReview) bool { return l.Reviewer != "" },
-	)
-	reviewedArticles = countMatching(
-		protocol.Query{Kind: "advice-article", Index: "all"}, // a starter article is stored only once it is reviewed
-		func(a articleState) bool { return a.Withdrawn == "" },
-	)
-	offerings = countMatching(
-		protocol.Query{Kind: "order-offering", Index: "all"},
-		func(o offeringState) bool { return !o.Stopped },
-	)
-)
+// countedBy takes the count from the service that owns the content.
+func countedBy(count func(protocol.Reader) (int, error)) counter {
+	return func(r protocol.Reader) (s supply, err error) {
+		if count != nil {
+			s.have, err = count(r)
+		}
+		return s, err
+	}
+}
 
 // packageInserts leaves out herbs, which have none.
 func packageInserts(builtIn func(chart.Leaflet) bool) counter {
@@ -169,7 +158,7 @@ func directions(r protocol.Reader) (s supply, _ error) {
 			return false, nil
 		}
 		for _, stage := range stagesWithAPlace {
-			way, err := care.ReadOrNone[route](r, protocol.Ref{Kind: "care-route", ID: id + "." + care.ID(stage)})
+			way, err := care.ReadOrNone[wayfinding.Route](r, wayfinding.RouteRef(id, stage))
 			if err != nil {
 				return false, err
 			}

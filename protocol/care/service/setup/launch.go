@@ -18,24 +18,26 @@ type prerequisite struct {
 	items []care.ID
 }
 
-var prerequisites = []prerequisite{
-	{"发布门诊排班", indexed("session", "all"), []care.ID{"appointment"}},
-	{"设置村站固定份额", indexed("slot-allotment", "all"), []care.ID{"appointment"}},
-	{"登记并批准医院为合作方", approved(care.Hospital), []care.ID{"report"}},
-	{"用本县病例评估导诊，并填写路线指引", nil, []care.ID{"triage"}},
-	{"指定财务人员", staffed(care.Finance), []care.ID{"payment"}},
-	{"配置支付渠道，否则只能收现金", nil, []care.ID{"payment"}},
-	{"为至少一名医生登记网上诊疗授权", onlineDoctor, []care.ID{"consult", "interpretation", "prescription", "teleconsult"}},
-	{"录入问诊和解读的价格，否则免费", nil, []care.ID{"consult", "interpretation"}},
-	{"核准首张签名证书", indexed("signing-key", "state", "good"), []care.ID{"interpretation", "prescription", "teleconsult"}},
-	{"建立药品目录", indexed(chart.KindMedicine, "all"), []care.ID{"prescription"}},
-	{"指定药师", staffed(care.Pharmacist), []care.ID{"prescription"}},
-	{"审核可以续方的病种", nil, []care.ID{"prescription"}},
-	{"审核并发布健康咨询文章", reviewedArticles.complete, []care.ID{"advice"}},
-	{"录入检查体检目录", offerings.complete, []care.ID{"order", "exam"}},
-	{"登记会诊协议", indexed("consult-agreement", "all"), []care.ID{"teleconsult"}},
-	{"为卫生站的终端开通视频会诊", exists(care.KindTerminal, hasVideo), []care.ID{"teleconsult"}},
-	{"发布健康讲座", reviewedLectures.complete, []care.ID{"lecture"}},
+func prerequisitesOf(from Sources) []prerequisite {
+	return []prerequisite{
+		{"发布门诊排班", indexed("session", "all"), []care.ID{"appointment"}},
+		{"设置村站固定份额", indexed("slot-allotment", "all"), []care.ID{"appointment"}},
+		{"登记并批准医院为合作方", approved(care.Hospital), []care.ID{"report"}},
+		{"用本县病例评估导诊，并填写路线指引", nil, []care.ID{"triage"}},
+		{"指定财务人员", staffed(care.Finance), []care.ID{"payment"}},
+		{"配置支付渠道，否则只能收现金", nil, []care.ID{"payment"}},
+		{"为至少一名医生登记网上诊疗授权", onlineDoctor, []care.ID{"consult", "interpretation", "prescription", "teleconsult"}},
+		{"录入问诊和解读的价格，否则免费", nil, []care.ID{"consult", "interpretation"}},
+		{"核准首张签名证书", indexed("signing-key", "state", "good"), []care.ID{"interpretation", "prescription", "teleconsult"}},
+		{"建立药品目录", indexed(chart.KindMedicine, "all"), []care.ID{"prescription"}},
+		{"指定药师", staffed(care.Pharmacist), []care.ID{"prescription"}},
+		{"审核可以续方的病种", nil, []care.ID{"prescription"}},
+		{"审核并发布健康咨询文章", countedBy(from.ReviewedArticles).complete, []care.ID{"advice"}},
+		{"录入检查体检目录", offerings.complete, []care.ID{"order", "exam"}},
+		{"登记会诊协议", indexed("consult-agreement", "all"), []care.ID{"teleconsult"}},
+		{"为卫生站的终端开通视频会诊", exists(care.KindTerminal, hasVideo), []care.ID{"teleconsult"}},
+		{"发布健康讲座", countedBy(from.ReviewedLectures).complete, []care.ID{"lecture"}},
+	}
 }
 
 func hasVideo(t care.Terminal) bool {
@@ -80,7 +82,8 @@ var itemStates = map[care.ItemState]string{
 	care.ItemDraft: "待系统管理员提交", care.ItemReview: "待质控督导审核", care.ItemOnline: "已上线", care.ItemOffline: "已下线",
 }
 
-func launch() care.View {
+func launch(from Sources) care.View {
+	prerequisites := prerequisitesOf(from)
 	return care.Show(care.View{
 		Name:    "setup.launch",
 		Roles:   []care.Role{care.Operator, care.Supervisor},
@@ -92,7 +95,7 @@ func launch() care.View {
 			return page, err
 		}
 		slices.SortStableFunc(items, func(a, b care.Found[care.Item]) int { return a.Value.Order - b.Value.Order })
-		missing, confirm, err := unmet(l)
+		missing, confirm, err := unmet(l, prerequisites)
 		if err != nil {
 			return page, err
 		}
@@ -117,7 +120,7 @@ func launch() care.View {
 	})
 }
 
-func unmet(r protocol.Reader) (missing, confirm map[care.ID][]string, err error) {
+func unmet(r protocol.Reader, prerequisites []prerequisite) (missing, confirm map[care.ID][]string, err error) {
 	missing, confirm = map[care.ID][]string{}, map[care.ID][]string{}
 	for i, p := range prerequisites {
 		list := confirm

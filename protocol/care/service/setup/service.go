@@ -22,6 +22,9 @@ type Sources struct {
 	Insurance      Insurance
 	BuiltInLeaflet func(chart.Leaflet) bool // nil: no medicine counts as having a package insert
 
+	ReviewedLectures func(protocol.Reader) (int, error) // nil: none
+	ReviewedArticles func(protocol.Reader) (int, error) // nil: none
+
 	Installation func(protocol.Reader) (Installation, error) // nil: this is no node
 }
 
@@ -43,7 +46,7 @@ func New(from Sources) care.Service {
 		Name:        "setup",
 		Title:       "开通向导",
 		Screens:     screens,
-		Views:       []care.View{checklist(from), launch()},
+		Views:       []care.View{checklist(from), launch(from)},
 		Contributes: []care.Contribution{care.WorkCounts{Count: remaining}},
 		Pages: []care.Page{{
 			Path: path, Channels: "portal", View: "setup.checklist", Template: "setup/checklist", Title: "开通向导",
@@ -75,7 +78,7 @@ type Progress struct {
 type sequence []step
 
 func checklist(from Sources) care.View {
-	content, later := allContents(from.BuiltInLeaflet), laterSteps(from.Insurance)
+	content, later := allContents(from), laterSteps(from.Insurance)
 	return care.Show(care.View{
 		Name:    "setup.checklist",
 		Roles:   []care.Role{care.Operator, care.Security, care.Supervisor, care.Scheduler, care.Pharmacist},

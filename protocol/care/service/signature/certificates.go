@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/seal"
 )
 
@@ -50,8 +51,8 @@ func publishCertificate() care.Action {
 // errNoCertificate passes with the next sync: a patient's records can arrive before the catalogue has caught up.
 var errNoCertificate = errors.New("this site does not hold the signature's certificate")
 
-// certificate gives the signer's certificate in PEM. The signed text has its digest, so no other one verifies.
-func (s *Signature) certificate(r protocol.Reader) (string, error) {
+// certificateOfSignature gives the signer's certificate in PEM. The signed text has its digest, so no other one verifies.
+func certificateOfSignature(r protocol.Reader, s *attestation.Signature) (string, error) {
 	if s.CertificateID == "" {
 		return s.Certificate, nil
 	}

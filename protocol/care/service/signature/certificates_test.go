@@ -10,19 +10,20 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/seal"
 )
 
 // signNote has the doctor sign a new revision of the note at the station.
-func (s *scene) signNote(text, password string) (care.ID, Signature) {
+func (s *scene) signNote(text, password string) (care.ID, attestation.Signature) {
 	s.t.Helper()
 	s.v01.Do(care.Machine("clerk"), "identity.note", words{text})
 	ref := s.v01.Do(doctor, Sign, s.form(s.page(s.v01, doctor), password)).About
 	s.settle()
-	var stored Signature
+	var stored attestation.Signature
 	s.county.Look(func(r protocol.Reader) (err error) {
-		stored, _, err = care.Read[Signature](r, ref)
+		stored, _, err = care.Read[attestation.Signature](r, ref)
 		return err
 	})
 	return ref.ID, stored
@@ -77,7 +78,7 @@ func TestASignatureWhoseCertificateIsMissingStopsDispensing(t *testing.T) {
 	s.certified(doctor, "kuaile2026")
 	id, stored := s.signNote("血压正常", "kuaile2026")
 	stored.CertificateID = "absent"
-	s.county.Seed(protocol.Ref{Kind: KindSignature, ID: id}, granny, &stored)
+	s.county.Seed(protocol.Ref{Kind: attestation.KindSignature, ID: id}, granny, &stored)
 	if v := s.page(s.county, doctor).Rows[0].Verdict; v.Kind != screen.Bad || v.Text != "签名无法核验" {
 		t.Errorf("the signature is %+v", v)
 	}

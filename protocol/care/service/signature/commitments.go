@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/projection"
+	"xiangyi/protocol/care/records/attestation"
 )
 
 // Each note costs a look for its signature, so only a departure of the last month is followed, and a quarter of notes before it.
@@ -24,7 +25,7 @@ var unsignedNotes = care.Commitments{
 		if n.By == "" || err != nil {
 			return nil, err
 		}
-		signed, err := care.Tally(r, protocol.Query{Kind: KindSignature, Index: "record", Match: []string{chart.VisitRef(id).String()}})
+		signed, err := care.Tally(r, protocol.Query{Kind: attestation.KindSignature, Index: "record", Match: []string{chart.VisitRef(id).String()}})
 		if signed > 0 || err != nil {
 			return nil, err
 		}

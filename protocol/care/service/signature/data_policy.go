@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/attestation"
 )
 
 //go:embed fields.txt
@@ -25,7 +26,7 @@ var accessExceptions = []care.Exception{
 		Name:   "author",
 		Waives: care.WaiveConsent,
 		Roles:  care.Clinicians,
-		Kinds:  []protocol.Kind{chart.KindVisitNote, KindSignature, care.KindResident},
+		Kinds:  []protocol.Kind{chart.KindVisitNote, attestation.KindSignature, care.KindResident},
 		For:    []protocol.ActionName{Sign, "signature.record"},
 	},
 }

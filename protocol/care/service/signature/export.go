@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/seal"
 )
 
@@ -19,7 +20,7 @@ type signatureInput struct {
 // file gives one signature with all that a stranger needs to check it, and how.
 func (t desk) file() care.View {
 	return care.Show(care.View{Name: "signature.file", Roles: care.Signers, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in signatureInput) (care.File, error) {
-		s, _, err := care.Read[Signature](l, protocol.Ref{Kind: KindSignature, ID: in.Signature})
+		s, _, err := care.Read[attestation.Signature](l, protocol.Ref{Kind: attestation.KindSignature, ID: in.Signature})
 		if errors.Is(err, protocol.ErrNotFound) {
 			err = protocol.Refuse("no-such-record", "没有这条记录")
 		}
@@ -43,7 +44,7 @@ func (t desk) file() care.View {
 		if err != nil {
 			return care.File{}, err
 		}
-		data, err := s.export(l, contentOf(history, s.Revision), &by)
+		data, err := exportSignature(l, &s, contentOf(history, s.Revision), &by)
 		return care.File{Name: "signature-" + string(in.Signature) + ".zip", Type: "application/zip", Data: data}, err
 	})
 }
@@ -53,8 +54,8 @@ func (t desk) file() care.View {
 //go:embed howto.txt
 var howTo string
 
-func (s *Signature) export(r protocol.Reader, content protocol.Value, by *Issuer) ([]byte, error) {
-	files, err := s.Files(r, content, by)
+func exportSignature(r protocol.Reader, s *attestation.Signature, content protocol.Value, by *Issuer) ([]byte, error) {
+	files, err := FilesOf(r, s, content, by)
 	if err != nil {
 		return nil, err
 	}
@@ -77,10 +78,10 @@ func (s *Signature) export(r protocol.Reader, content protocol.Value, by *Issuer
 	return out.Bytes(), err
 }
 
-// Files gives the signed bytes, the signature, its certificates and the county's time stamp, under the names that
+// FilesOf gives the signed bytes, the signature, its certificates and the county's time stamp, under the names that
 // howto.txt uses. content is the value of the signed revision. It refuses if the signer's certificate is not here.
-func (s *Signature) Files(r protocol.Reader, content protocol.Value, by *Issuer) ([]care.File, error) {
-	certificate, err := s.certificate(r)
+func FilesOf(r protocol.Reader, s *attestation.Signature, content protocol.Value, by *Issuer) ([]care.File, error) {
+	certificate, err := certificateOfSignature(r, s)
 	if errors.Is(err, errNoCertificate) {
 		return nil, protocol.Refuse("certificate-missing", "本站尚未收到签名人的证书，请同步后再试")
 	}
@@ -91,7 +92,7 @@ func (s *Signature) Files(r protocol.Reader, content protocol.Value, by *Issuer)
 	if err != nil {
 		return nil, err
 	}
-	document, err := s.text(content, cert)
+	document, err := signedText(s, content, cert)
 	if err != nil {
 		return nil, err
 	}
@@ -113,7 +114,7 @@ func (s *Signature) Files(r protocol.Reader, content protocol.Value, by *Issuer)
 	if s.Time == nil {
 		return files, nil
 	}
-	text, err := s.Time.text(s.Signature)
+	text, err := stampedText(s.Time, s.Signature)
 	if err != nil {
 		return nil, err
 	}

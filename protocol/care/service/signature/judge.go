@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/seal"
 )
@@ -26,9 +27,9 @@ func unsure(why string) Verdict {
 // skew is how far a station's clock may be ahead of the county's without a word about it.
 const skew = 5 * time.Minute
 
-// judge checks a signature as of when it was made. content is that of the revision.
-func (s *Signature) judge(r protocol.Reader, content protocol.Value, by *Issuer) (Verdict, error) {
-	certificate, err := s.certificate(r)
+// judgeSignature checks a signature as of when it was made. content is that of the revision.
+func judgeSignature(r protocol.Reader, s *attestation.Signature, content protocol.Value, by *Issuer) (Verdict, error) {
+	certificate, err := certificateOfSignature(r, s)
 	if errors.Is(err, errNoCertificate) {
 		return Verdict{screen.Mark{Kind: screen.Bad, Text: "签名无法核验"}, "本站尚未收到签名人的证书，请同步后再试"}, nil
 	}
@@ -39,7 +40,7 @@ func (s *Signature) judge(r protocol.Reader, content protocol.Value, by *Issuer)
 	if err != nil {
 		return bad("证书读不出来"), nil
 	}
-	text, err := s.text(content, cert)
+	text, err := signedText(s, content, cert)
 	if err != nil {
 		return Verdict{}, err
 	}
@@ -57,12 +58,12 @@ func (s *Signature) judge(r protocol.Reader, content protocol.Value, by *Issuer)
 	if cert.GoodAt(s.At) != nil {
 		return bad("签名时证书不在有效期内"), nil
 	}
-	return s.judgeTime(cert, by, roots)
+	return judgeTime(s, cert, by, roots)
 }
 
 // judgeTime asks whether the certificate still counted. The place's own clock says when it was
 // signed; only the county's time proves that it was not later.
-func (s *Signature) judgeTime(cert seal.Certificate, by *Issuer, roots []seal.Certificate) (Verdict, error) {
+func judgeTime(s *attestation.Signature, cert seal.Certificate, by *Issuer, roots []seal.Certificate) (Verdict, error) {
 	ended := func(at time.Time) (bool, error) { return by.ended(cert, at, roots) }
 	switch before, err := ended(s.At); {
 	case err != nil:
@@ -71,7 +72,7 @@ func (s *Signature) judgeTime(cert seal.Certificate, by *Issuer, roots []seal.Ce
 		return bad("签名时证书已经停用"), nil
 	case s.Time == nil:
 		return Verdict{screen.Mark{Kind: screen.Calm, Text: "已签名"}, "县里收到后会加盖时间"}, nil
-	case !s.Time.holds(s.Signature, roots):
+	case !stampHolds(s.Time, s.Signature, roots):
 		return bad("县里加盖的时间被改动过"), nil
 	case s.At.After(s.Time.At.Add(skew)):
 		return unsure("签名的时间比县里收到的还晚，站点当时的时钟不准"), nil
@@ -86,9 +87,9 @@ func (s *Signature) judgeTime(cert seal.Certificate, by *Issuer, roots []seal.Ce
 	return Verdict{screen.Mark{Kind: screen.Good, Text: "签名有效"}, ""}, nil
 }
 
-// holds reports whether the county gave this time to this signature.
-func (t *Time) holds(signature []byte, roots []seal.Certificate) bool {
-	text, err := t.text(signature)
+// stampHolds reports whether the county gave this time to this signature.
+func stampHolds(t *attestation.Time, signature []byte, roots []seal.Certificate) bool {
+	text, err := stampedText(t, signature)
 	if err != nil {
 		return false
 	}
@@ -100,14 +101,14 @@ func (t *Time) holds(signature []byte, roots []seal.Certificate) bool {
 	return false
 }
 
-func (t *Time) text(signature []byte) ([]byte, error) {
+func stampedText(t *attestation.Time, signature []byte) ([]byte, error) {
 	return protocol.Encode(&Stamped{timeFormat, seal.Sum(signature).String(), t.At})
 }
 
 // NewTime is the county's word that a signature is there now.
-func NewTime(key *seal.PrivateKey, signature []byte, now time.Time) (Time, error) {
-	t := Time{At: now.UTC().Truncate(time.Millisecond)}
-	text, err := t.text(signature)
+func NewTime(key *seal.PrivateKey, signature []byte, now time.Time) (attestation.Time, error) {
+	t := attestation.Time{At: now.UTC().Truncate(time.Millisecond)}
+	text, err := stampedText(&t, signature)
 	if err == nil {
 		t.Signature, err = key.SignSame(text)
 	}

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/seal"
 )
 
@@ -19,7 +20,7 @@ type copies struct {
 
 // copyIfUnpublished has a new signature hold its certificate if this site has no record of it to name. That is so for
 // a certificate from release 0.6 or earlier, until unpublishedCertificates has run and its records have arrived.
-func (s *Signature) copyIfUnpublished(r protocol.Reader, certificate string) error {
+func copyIfUnpublished(r protocol.Reader, s *attestation.Signature, certificate string) error {
 	published, err := care.Exists(r, certificateRef(s.CertificateID))
 	if err != nil {
 		return err

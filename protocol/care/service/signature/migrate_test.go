@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attestation"
 )
 
 func TestSignaturesHoldACertificateThatIsNotPublishedYet(t *testing.T) {
@@ -55,14 +56,14 @@ func TestAStoredSignatureVerifiesByItsOwnCopy(t *testing.T) {
 		t.Fatal(err)
 	}
 	var stored struct {
-		Content   jsontext.Value `json:"content"`
-		Signature Signature      `json:"signature"`
-		Issuer    Issuer         `json:"issuer"`
+		Content   jsontext.Value        `json:"content"`
+		Signature attestation.Signature `json:"signature"`
+		Issuer    Issuer                `json:"issuer"`
 	}
 	if err := json.Unmarshal(raw, &stored); err != nil {
 		t.Fatal(err)
 	}
-	v, err := stored.Signature.judge(nil, protocol.Value(stored.Content), &stored.Issuer)
+	v, err := judgeSignature(nil, &stored.Signature, protocol.Value(stored.Content), &stored.Issuer)
 	if err != nil {
 		t.Fatal(err)
 	}

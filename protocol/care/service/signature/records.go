@@ -8,14 +8,14 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attestation"
 )
 
 // Kinds of this service.
 const (
-	KindKey       protocol.Kind = "signing-key"
-	KindTries     protocol.Kind = "signing-tries" // wrong passwords of a key at one site
-	KindSignature protocol.Kind = "signature"
-	KindIssuer    protocol.Kind = "signing-authority"
+	KindKey    protocol.Kind = "signing-key"
+	KindTries  protocol.Kind = "signing-tries" // wrong passwords of a key at one site
+	KindIssuer protocol.Kind = "signing-authority"
 )
 
 // State is how far a key is.
@@ -50,28 +50,6 @@ type Tries struct {
 	Wrong int           `json:"wrong"`
 	Last  time.Time     `json:"last"`
 	Rest  protocol.Rest `json:",unknown"`
-}
-
-// Signature is one signature under one revision of a record.
-type Signature struct {
-	Record        string        `json:"record"`   // kind/id
-	Revision      string        `json:"revision"` // of the record
-	As            string        `json:"as"`       // care.Signing
-	Signer        care.ID       `json:"signer"`
-	Name          string        `json:"name"`
-	At            time.Time     `json:"at"`                      // by the clock of the place
-	CertificateID care.ID       `json:"certificateId,omitempty"` // of the signer's Certificate record
-	Certificate   string        `json:"certificate,omitempty"`   // PEM, in a signature without CertificateID
-	Signature     []byte        `json:"signature"`               // SM2 with SM3, DER
-	Untimed       string        `json:"untimed,omitempty"`
-	Time          *Time         `json:"time,omitempty"`
-	Rest          protocol.Rest `json:",unknown"`
-}
-
-// Time is the county's word that a signature was there at a time.
-type Time struct {
-	At        time.Time `json:"at"`
-	Signature []byte    `json:"signature"` // over the canonical text of Stamped
 }
 
 // Document is what a signature covers: its canonical text.
@@ -134,9 +112,7 @@ func kinds() []care.Kind {
 			protocol.Index{Name: "state", Fields: []string{"state"}, Time: "asked"}), Merge: mergeKeys, Decider: care.Security},
 		{Record: Tries{}, Edits: care.MergeRules{Whole: true},
 			KindSpec: spec(KindTries, protocol.ClassInternal), Decider: care.Security},
-		{Record: Signature{}, Edits: care.MergeRules{Whole: true},
-			KindSpec: spec(KindSignature, protocol.ClassHealth, protocol.Index{Name: "record", Fields: []string{"record"}, Time: "at"},
-				protocol.Index{Name: "untimed", Fields: []string{"untimed"}, Time: "at"}), Decider: care.Doctor},
+		attestation.SignatureKind,
 		{Record: Challenge{}, Edits: care.MergeRules{Whole: true},
 			KindSpec: spec(KindChallenge, protocol.ClassInternal), Decider: care.Security},
 		{Record: Certificate{}, Edits: care.MergeRules{Whole: true}, Decider: care.Security,

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/seal"
 )
 
@@ -120,8 +121,8 @@ func (g Registrar) issues(r protocol.Reader, authority seal.Authority) (due []ca
 
 // stamps puts a patient's signatures into one Change: a doctor signs note and prescription together.
 func (g Registrar) stamps(r protocol.Reader, due []care.Request) ([]care.Request, error) {
-	oldest := protocol.Query{Kind: KindSignature, Index: "untimed", Match: []string{"yes"}}
-	found, _, err := care.First[Signature](r, oldest, maxStamps) // the next run takes the rest
+	oldest := protocol.Query{Kind: attestation.KindSignature, Index: "untimed", Match: []string{"yes"}}
+	found, _, err := care.First[attestation.Signature](r, oldest, maxStamps) // the next run takes the rest
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attestation"
 )
 
 //go:embed screens words
@@ -34,7 +35,7 @@ func pages() []care.Page {
 		{Path: "/signature/keys", Channels: "portal", View: "signature.keys", Template: "signature/keys", Title: "签名证书", Live: []protocol.Kind{KindKey},
 			Entry: &care.Entry{Group: care.MenuSystem, Icon: "pencil", Label: "签名证书", Order: 86}},
 		{Path: "/signature/key/{id}", Channels: "portal", View: "signature.key", Template: "signature/key", Title: "签名证书", Back: "/signature/keys"},
-		{Path: "/signature/of/{kind}/{id}", Channels: office, View: "signature.record", Template: "signature/record", Title: "电子签名", Live: []protocol.Kind{KindSignature}},
+		{Path: "/signature/of/{kind}/{id}", Channels: office, View: "signature.record", Template: "signature/record", Title: "电子签名", Live: []protocol.Kind{attestation.KindSignature}},
 		{Path: "/signature/file/{signature}", Channels: office, View: "signature.file", Title: "签名文件"},
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/seal"
 )
 
@@ -146,13 +147,13 @@ func readable(r protocol.Reader, who care.ID, ref protocol.Ref, need func(care.I
 
 func signedBy(r protocol.Reader, head protocol.Head, as string, who care.ID) (bool, error) {
 	found, err := signatures(r, head.Ref)
-	return slices.ContainsFunc(found, func(f care.Found[Signature]) bool {
+	return slices.ContainsFunc(found, func(f care.Found[attestation.Signature]) bool {
 		return f.Value.Revision == head.String() && f.Value.As == as && f.Value.Signer == who
 	}), err
 }
 
-func signatures(r protocol.Reader, ref protocol.Ref) ([]care.Found[Signature], error) {
-	return care.All[Signature](r, protocol.Query{Kind: KindSignature, Index: "record", Match: []string{ref.String()}})
+func signatures(r protocol.Reader, ref protocol.Ref) ([]care.Found[attestation.Signature], error) {
+	return care.All[attestation.Signature](r, protocol.Query{Kind: attestation.KindSignature, Index: "record", Match: []string{ref.String()}})
 }
 
 // pen is a key that its holder opened.
@@ -224,19 +225,19 @@ func (p *pen) put(d *care.Deed, head protocol.Head, as string) error {
 	if err != nil {
 		return err
 	}
-	s := Signature{Record: head.Ref.String(), Revision: head.String(), As: as, Signer: d.Actor.ID, Name: signer.Name,
+	s := attestation.Signature{Record: head.Ref.String(), Revision: head.String(), As: as, Signer: d.Actor.ID, Name: signer.Name,
 		At: d.Now().UTC().Truncate(time.Millisecond), CertificateID: certificateID(p.cert), Untimed: "yes"}
-	if err := s.copyIfUnpublished(d, p.text); err != nil {
+	if err := copyIfUnpublished(d, &s, p.text); err != nil {
 		return err
 	}
-	text, err := s.text(head.Value, p.cert)
+	text, err := signedText(&s, head.Value, p.cert)
 	if err != nil {
 		return err
 	}
 	if s.Signature, err = p.private.SignSame(text); err != nil {
 		return err
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindSignature, ID: d.NewID()}, Subject: head.Subject, Class: max(head.Class, protocol.ClassPersonal)}, &s); err != nil {
+	if _, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: attestation.KindSignature, ID: d.NewID()}, Subject: head.Subject, Class: max(head.Class, protocol.ClassPersonal)}, &s); err != nil {
 		return err
 	}
 	return p.resetTries(d)
@@ -251,8 +252,8 @@ func (p *pen) resetTries(d *care.Deed) error {
 	return err
 }
 
-// text is what the signature covers.
-func (s *Signature) text(content protocol.Value, cert seal.Certificate) ([]byte, error) {
+// signedText is what the signature covers.
+func signedText(s *attestation.Signature, content protocol.Value, cert seal.Certificate) ([]byte, error) {
 	return protocol.Encode(&Document{Format: documentFormat, Record: s.Record, Revision: s.Revision, Content: jsontext.Value(content),
 		As: s.As, Signer: s.Signer, Name: s.Name, Certificate: cert.Digest().String(), At: s.At})
 }
@@ -294,9 +295,9 @@ func count() care.Reaction {
 
 // Timed is the input of signature.stamp.
 type Timed struct {
-	Signature care.ID `json:"signature"`
-	Time      Time    `json:"time"`
-	More      []Timed `json:"more,omitempty"` // further signatures about the same patient
+	Signature care.ID          `json:"signature"`
+	Time      attestation.Time `json:"time"`
+	More      []Timed          `json:"more,omitempty"` // further signatures about the same patient
 }
 
 // stamp is the leader's: the county saw the signature at a time.
@@ -304,8 +305,8 @@ func stamp() care.Action {
 	return care.Do(act(Stamp, "加盖县里的时间", care.InCounty, care.System), func(d *care.Deed, in Timed) error {
 		stamped := false
 		for _, one := range append([]Timed{in}, in.More...) {
-			ref := protocol.Ref{Kind: KindSignature, ID: one.Signature}
-			s, _, err := care.Read[Signature](d, ref)
+			ref := protocol.Ref{Kind: attestation.KindSignature, ID: one.Signature}
+			s, _, err := care.Read[attestation.Signature](d, ref)
 			if err != nil {
 				return err
 			}

@@ -18,6 +18,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/seal"
 )
 
@@ -208,8 +209,8 @@ func TestABacklogOfSignaturesIsStampedInBatches(t *testing.T) {
 	s := newScene(t)
 	const backlog = 2*maxStamps + 1
 	for i := range backlog {
-		ref := protocol.Ref{Kind: KindSignature, ID: care.ID(strconv.Itoa(i))}
-		s.county.Seed(ref, "", &Signature{At: s.Now(), Signature: []byte{byte(i)}, Untimed: "yes"})
+		ref := protocol.Ref{Kind: attestation.KindSignature, ID: care.ID(strconv.Itoa(i))}
+		s.county.Seed(ref, "", &attestation.Signature{At: s.Now(), Signature: []byte{byte(i)}, Untimed: "yes"})
 	}
 	for _, want := range []int{maxStamps, maxStamps, 1, 0} {
 		var due []care.Request
@@ -226,10 +227,12 @@ func TestABacklogOfSignaturesIsStampedInBatches(t *testing.T) {
 
 func TestAPatientsSignaturesAreStampedInOneChange(t *testing.T) {
 	s := newScene(t)
-	ref := func(i int) protocol.Ref { return protocol.Ref{Kind: KindSignature, ID: care.ID(strconv.Itoa(i))} }
+	ref := func(i int) protocol.Ref {
+		return protocol.Ref{Kind: attestation.KindSignature, ID: care.ID(strconv.Itoa(i))}
+	}
 	patients := []care.ID{"p1", "p2", "p1", "p1"}
 	for i, patient := range patients {
-		s.county.Seed(ref(i), patient, &Signature{At: s.Now(), Signature: []byte{byte(i)}, Untimed: "yes"})
+		s.county.Seed(ref(i), patient, &attestation.Signature{At: s.Now(), Signature: []byte{byte(i)}, Untimed: "yes"})
 	}
 	before := s.county.Model.Last()
 	s.settle()
@@ -243,8 +246,8 @@ func TestAPatientsSignaturesAreStampedInOneChange(t *testing.T) {
 		}
 		roots, err := by.roots()
 		for i := range patients {
-			got, _ := care.ReadOrNone[Signature](r, ref(i))
-			if got.Time == nil || !got.Time.holds(got.Signature, roots) {
+			got, _ := care.ReadOrNone[attestation.Signature](r, ref(i))
+			if got.Time == nil || !stampHolds(got.Time, got.Signature, roots) {
 				t.Errorf("signature %d has no valid time", i)
 			}
 		}
@@ -350,7 +353,7 @@ func TestWhatWasSignedWithAStolenKeyIsNotBelieved(t *testing.T) {
 	}
 	by := issuer(s)
 	by.Revocations = revoked(s, id, signed.Add(-time.Minute))
-	if v := judged(s, func(*Signature) {}, &by); v.Text != "签名无效" {
+	if v := judged(s, func(*attestation.Signature) {}, &by); v.Text != "签名无效" {
 		t.Errorf("signed after the loss: %+v", v)
 	}
 }
@@ -383,7 +386,7 @@ func revoked(s *scene, id care.ID, since time.Time) string {
 }
 
 // judged changes the note's one signature and gives the verdict.
-func judged(s *scene, change func(*Signature), by *Issuer) (v Verdict) {
+func judged(s *scene, change func(*attestation.Signature), by *Issuer) (v Verdict) {
 	s.t.Helper()
 	s.county.Look(func(r protocol.Reader) error {
 		found, err := signatures(r, note)
@@ -395,7 +398,7 @@ func judged(s *scene, change func(*Signature), by *Issuer) (v Verdict) {
 			return err
 		}
 		change(&found[0].Value)
-		v, err = found[0].Value.judge(r, rec.Head().Value, by)
+		v, err = judgeSignature(r, &found[0].Value, rec.Head().Value, by)
 		return err
 	})
 	return v
@@ -410,19 +413,19 @@ func TestNothingOfASignatureCanBeChanged(t *testing.T) {
 	stranger := newScene(t)
 	foreign := issuer(stranger)
 	for name, c := range map[string]struct {
-		change func(*Signature)
+		change func(*attestation.Signature)
 		by     *Issuer
 		want   string
 	}{
-		"as it is":             {func(*Signature) {}, &by, "签名有效"},
-		"another name":         {func(s *Signature) { s.Name = "吴示范" }, &by, "签名无效"},
-		"another sense":        {func(s *Signature) { s.As = "written" }, &by, "签名无效"},
-		"another time":         {func(s *Signature) { s.At = s.At.Add(time.Second) }, &by, "签名无效"},
-		"another version":      {func(s *Signature) { s.Revision = "v01.1.1.1~0" }, &by, "签名无效"},
-		"one bit":              {func(s *Signature) { s.Signature[20] ^= 1 }, &by, "签名无效"},
-		"the county's time":    {func(s *Signature) { s.Time.At = s.Time.At.Add(time.Second) }, &by, "签名无效"},
-		"another county":       {func(*Signature) {}, &foreign, "签名无效"},
-		"a broken certificate": {func(s *Signature) { s.CertificateID, s.Certificate = "", "x" }, &by, "签名无效"},
+		"as it is":             {func(*attestation.Signature) {}, &by, "签名有效"},
+		"another name":         {func(s *attestation.Signature) { s.Name = "吴示范" }, &by, "签名无效"},
+		"another sense":        {func(s *attestation.Signature) { s.As = "written" }, &by, "签名无效"},
+		"another time":         {func(s *attestation.Signature) { s.At = s.At.Add(time.Second) }, &by, "签名无效"},
+		"another version":      {func(s *attestation.Signature) { s.Revision = "v01.1.1.1~0" }, &by, "签名无效"},
+		"one bit":              {func(s *attestation.Signature) { s.Signature[20] ^= 1 }, &by, "签名无效"},
+		"the county's time":    {func(s *attestation.Signature) { s.Time.At = s.Time.At.Add(time.Second) }, &by, "签名无效"},
+		"another county":       {func(*attestation.Signature) {}, &foreign, "签名无效"},
+		"a broken certificate": {func(s *attestation.Signature) { s.CertificateID, s.Certificate = "", "x" }, &by, "签名无效"},
 	} {
 		if v := judged(s, c.change, c.by); v.Text != c.want {
 			t.Errorf("%s: %+v, want %s", name, v, c.want)
@@ -552,20 +555,20 @@ func TestTheCountysKeyOfBeforeCertifiesNobody(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		forged := Signature{At: now, Certificate: string(cert.MarshalPEM())}
+		forged := attestation.Signature{At: now, Certificate: string(cert.MarshalPEM())}
 		content := protocol.Value(`{"text":"假的"}`)
-		text, err := forged.text(content, cert)
+		text, err := signedText(&forged, content, cert)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if forged.Signature, err = his.Sign(rand.Reader, text); err != nil {
 			t.Fatal(err)
 		}
-		if v, err := forged.judge(nil, content, &by); err != nil || v.Text != want {
+		if v, err := judgeSignature(nil, &forged, content, &by); err != nil || v.Text != want {
 			t.Errorf("a doctor of his own is %+v, %v, want %s", v, err, want)
 		}
 		stamp, err := NewTime(authority, forged.Signature, now)
-		if err != nil || stamp.holds(forged.Signature, roots) != (authority == s.registrar.Key) {
+		if err != nil || stampHolds(&stamp, forged.Signature, roots) != (authority == s.registrar.Key) {
 			t.Errorf("his time counts: %v", err)
 		}
 	}

@@ -5,13 +5,14 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/care/screen"
 )
 
 // Exists reports whether a revision has a signature, for work lists. It does not verify it.
 func Exists(r protocol.Reader, head *protocol.Head) (bool, error) {
 	found, err := signatures(r, head.Ref)
-	return slices.ContainsFunc(found, func(f care.Found[Signature]) bool { return f.Value.Revision == head.String() }), err
+	return slices.ContainsFunc(found, func(f care.Found[attestation.Signature]) bool { return f.Value.Revision == head.String() }), err
 }
 
 // needValid is workqueue.Signer.NeedValid.
@@ -34,7 +35,7 @@ func needValid(r protocol.Reader, ref protocol.Ref, revision string) error {
 		if v, judged := best[s.As]; s.Revision != revision || judged && v.Kind != screen.Bad {
 			continue
 		}
-		if best[s.As], err = s.judge(r, contentOf(history, revision), &by); err != nil {
+		if best[s.As], err = judgeSignature(r, s, contentOf(history, revision), &by); err != nil {
 			return err
 		}
 	}

@@ -126,7 +126,7 @@ func (t desk) rows(l *care.Look, head protocol.Head) ([]Row, error) {
 	var out []Row
 	for i := range found {
 		s := &found[i].Value
-		v, err := s.judge(l, contentOf(history, s.Revision), &by)
+		v, err := judgeSignature(l, s, contentOf(history, s.Revision), &by)
 		if err != nil {
 			return nil, err
 		}

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
 	rules "xiangyi/protocol/triage"
@@ -66,13 +67,13 @@ func (s service) confirm(d *care.Deed, in Answer) error {
 		return err
 	}
 	switch {
-	case answerLabels[in.Value] == "" || in.Question == "":
+	case riskassessment.AnswerLabels[in.Value] == "" || in.Question == "":
 		return unknownChoice()
 	case sc.Urgency == rules.Emergency:
 		return s.namePatient(d, &sc, in)
 	case in.Choice == screening.ChoiceRefiled:
 		return withdraw(d, &sc, in.ID)
-	case sc.About.Kind == KindAssessment:
+	case sc.About.Kind == riskassessment.KindAssessment:
 		a, err := find(d, sc.About.ID)
 		if err != nil {
 			return err

@@ -6,32 +6,29 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/projection"
+	"xiangyi/protocol/care/records/riskassessment"
 	rules "xiangyi/protocol/triage"
 )
 
-// kindDepartment belongs to the appointment service.
-const kindDepartment protocol.Kind = "department"
-
 const maxOffered = 3
 
-func readDepartment(r protocol.Reader, id care.ID) (projection.Department, error) {
+func readDepartment(r protocol.Reader, id care.ID) (care.Department, error) {
 	if !id.Valid() {
-		return projection.Department{}, nil
+		return care.Department{}, nil
 	}
-	return care.ReadOrNone[projection.Department](r, protocol.Ref{Kind: kindDepartment, ID: id})
+	return care.ReadOrNone[care.Department](r, care.DepartmentRef(id))
 }
 
 // localDepartments maps suggested codes to this county's open departments. Where a specialty is missing its parent or
 // a subspecialty stands in. Each code gets one department before any gets a second.
-func localDepartments(r protocol.Reader, codes []string) ([]care.Found[projection.Department], error) {
-	open, err := care.All[projection.Department](r, protocol.Query{Kind: kindDepartment, Index: "all"})
-	open = slices.DeleteFunc(open, func(f care.Found[projection.Department]) bool {
+func localDepartments(r protocol.Reader, codes []string) ([]care.Found[care.Department], error) {
+	open, err := care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
+	open = slices.DeleteFunc(open, func(f care.Found[care.Department]) bool {
 		return f.Value.Closed || f.Value.Code == rules.EmergencyDepartment
 	})
-	var out []care.Found[projection.Department]
+	var out []care.Found[care.Department]
 	take := func(fits func(string) bool) bool {
-		i := slices.IndexFunc(open, func(f care.Found[projection.Department]) bool { return fits(f.Value.Code) })
+		i := slices.IndexFunc(open, func(f care.Found[care.Department]) bool { return fits(f.Value.Code) })
 		if i >= 0 {
 			out = append(out, open[i])
 			open = slices.Delete(open, i, i+1)
@@ -65,6 +62,6 @@ func choose(d *care.Deed, in Choice) error {
 		return unknownChoice()
 	}
 	a.Department = in.Department
-	_, err = care.Write(d, protocol.Draft{Ref: assessmentRef(in.ID)}, &a)
+	_, err = care.Write(d, protocol.Draft{Ref: riskassessment.Ref(in.ID)}, &a)
 	return err
 }

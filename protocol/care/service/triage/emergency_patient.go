@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/screening"
 )
 
@@ -45,7 +46,7 @@ func (s service) namePatient(d *care.Deed, sc *screening.Screening, in Answer) e
 	if err := sc.SavePatient(d, in.ID); err != nil {
 		return err
 	}
-	if sc.About.Kind == KindAssessment {
+	if sc.About.Kind == riskassessment.KindAssessment {
 		if err := s.nameAssessedPatient(d, sc); err != nil {
 			return err
 		}
@@ -66,11 +67,11 @@ func (s service) nameAssessedPatient(d *care.Deed, sc *screening.Screening) erro
 	if err != nil {
 		return err
 	}
-	a.setAnswers(sc.Complaint)
+	a.SetAnswers(sc.Complaint)
 	if _, err := care.Write(d, protocol.Draft{Ref: sc.About, Subject: a.Person}, &a); err != nil {
 		return err
 	}
-	other, err := a.aboutAnother(d)
+	other, err := a.AboutAnother(d)
 	if err != nil {
 		return err
 	}

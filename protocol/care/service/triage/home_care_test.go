@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/service/triage"
 	rules "xiangyi/protocol/triage"
 )
@@ -28,7 +29,7 @@ func TestHomeCareFitsTheGroup(t *testing.T) {
 		described := v.Do(anna, "triage.describe", in{"text": c.text})
 		v.tap(described.Asks, "other", c.group)
 		p := v.finish(described.About.ID)
-		if !slices.ContainsFunc(p.Cards, func(card triage.Card) bool { return strings.Contains(card.Advice.ZH, c.want) }) {
+		if !slices.ContainsFunc(p.Cards, func(card riskassessment.Card) bool { return strings.Contains(card.Advice.ZH, c.want) }) {
 			t.Errorf("%s, %s: %+v lacks %s", c.text, c.group, p.Cards, c.want)
 		}
 	}

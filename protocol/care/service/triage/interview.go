@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/screening"
 	rules "xiangyi/protocol/triage"
 )
@@ -67,7 +68,7 @@ func (s service) describe(d *care.Deed, in Description) error {
 }
 
 func (s service) addDescription(d *care.Deed, in Description) (err error) {
-	a := Assessment{Person: care.Self(d.Actor), By: d.Actor.ID, At: d.Now(), SelfCheck: in.SelfCheck}
+	a := riskassessment.Assessment{Person: care.Self(d.Actor), By: d.Actor.ID, At: d.Now(), SelfCheck: in.SelfCheck}
 	if in.ID == "" {
 		in.ID, err = d.NewID(), begin(d, &a)
 	} else if a, err = resume(d, in.ID); err == nil && a.SelfCheck != "" {
@@ -82,32 +83,32 @@ func (s service) addDescription(d *care.Deed, in Description) (err error) {
 	if in.Symptom != "" && !slices.Contains(a.Symptoms, in.Symptom) {
 		a.Symptoms = append(a.Symptoms, in.Symptom)
 	}
-	c := a.complaint()
+	c := a.AsComplaint()
 	c.Changed()
-	a.setAnswers(c)
+	a.SetAnswers(c)
 	return s.save(d, in.ID, &a)
 }
 
 // begin admits a new assessment, which inherits the person's last choice about the use of their records.
-func begin(d *care.Deed, a *Assessment) error {
+func begin(d *care.Deed, a *riskassessment.Assessment) error {
 	if err := care.NeedItem(d, Item); err != nil {
 		return err
 	}
 	if err := care.NeedConsent(d, d.Actor, a.Person, care.ConsentHealth); err != nil {
 		return err
 	}
-	earlier, _, err := care.First[Assessment](d, recent(a.Person, time.Time{}), maxDaily) // enough to check the quota
+	earlier, _, err := care.First[riskassessment.Assessment](d, recent(a.Person, time.Time{}), maxDaily) // enough to check the quota
 	if len(earlier) == maxDaily && d.Now().Sub(earlier[maxDaily-1].Value.At) < validity {
 		return protocol.Refuse("too-many", "一天最多导诊 20 次，请直接找村医")
 	}
-	if i := slices.IndexFunc(earlier, func(f care.Found[Assessment]) bool { return f.Value.By == a.By }); i >= 0 {
+	if i := slices.IndexFunc(earlier, func(f care.Found[riskassessment.Assessment]) bool { return f.Value.By == a.By }); i >= 0 {
 		a.NoRecords = earlier[i].Value.NoRecords
 	}
 	return err
 }
 
 // resume reads an assessment that may still change. An emergency is final.
-func resume(d *care.Deed, id care.ID) (Assessment, error) {
+func resume(d *care.Deed, id care.ID) (riskassessment.Assessment, error) {
 	a, err := findOwn(d, d.Actor, id)
 	switch {
 	case err != nil:
@@ -170,12 +171,12 @@ func (in Answer) apply(d *care.Deed, person care.ID, about protocol.Ref, c *scre
 	return nil
 }
 
-func (s service) record(d *care.Deed, a *Assessment, in Answer) error {
-	c := a.complaint()
-	if err := in.apply(d, a.Person, assessmentRef(in.ID), &c, a.Pending.shared()); err != nil {
+func (s service) record(d *care.Deed, a *riskassessment.Assessment, in Answer) error {
+	c := a.AsComplaint()
+	if err := in.apply(d, a.Person, riskassessment.Ref(in.ID), &c, a.Pending.Shared()); err != nil {
 		return err
 	}
-	a.setAnswers(c)
+	a.SetAnswers(c)
 	return s.save(d, in.ID, a)
 }
 

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
@@ -64,7 +65,7 @@ func TestAnotherPersonsTriageIsNotTheAskers(t *testing.T) {
 
 func TestAReleasedCarePathOfAnotherPersonEnds(t *testing.T) {
 	v := newVillage(t)
-	v.Seed(protocol.Ref{Kind: triage.KindAssessment, ID: "old"}, anna.ID, in{
+	v.Seed(protocol.Ref{Kind: riskassessment.KindAssessment, ID: "old"}, anna.ID, in{
 		"person": anna.ID, "by": anna.ID, "at": v.world.Now(), "complaint": grandsonsCough, "urgency": "routine",
 		"department": "c2-02", "answers": []in{{"question": "who:child", "value": "yes"}},
 	})

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/screen"
 	rules "xiangyi/protocol/triage"
 )
@@ -27,12 +28,12 @@ func taskID(id care.ID, emergency bool) care.ID {
 }
 
 // alert opens a task for this site's clinicians. An emergency also stops ordinary booking.
-func (s service) alert(d *care.Deed, id care.ID, a *Assessment) error {
+func (s service) alert(d *care.Deed, id care.ID, a *riskassessment.Assessment) error {
 	task := care.Task{
 		Reason: taskReason,
 		For:    care.Doctor,
 		Site:   d.Site(),
-		About:  assessmentRef(id),
+		About:  riskassessment.Ref(id),
 		Person: a.Person,
 		Path:   staffPath + string(a.Person),
 		Now:    a.Urgency == rules.Emergency,
@@ -49,13 +50,13 @@ func (s service) alert(d *care.Deed, id care.ID, a *Assessment) error {
 		if err := s.holdBooking(d, a); err != nil {
 			return err
 		}
-		return task.RaiseAlarm(d, taskID(id, true), a.Flag, a.complaint().Account())
+		return task.RaiseAlarm(d, taskID(id, true), a.Flag, a.AsComplaint().Account())
 	}
 	return openCallBack(d, taskID(id, false), task)
 }
 
-func (s service) holdBooking(d *care.Deed, a *Assessment) error {
-	other, err := a.aboutAnother(d)
+func (s service) holdBooking(d *care.Deed, a *riskassessment.Assessment) error {
+	other, err := a.AboutAnother(d)
 	if err != nil {
 		return err
 	}
@@ -70,7 +71,7 @@ func (s service) holdBooking(d *care.Deed, a *Assessment) error {
 	return nil
 }
 
-func (s service) releaseBooking(d *care.Deed, a *Assessment, finding string) error {
+func (s service) releaseBooking(d *care.Deed, a *riskassessment.Assessment, finding string) error {
 	for _, hold := range care.Contributions[parts.BookingHold](s.others) {
 		if err := hold.Clear(d, a.Person, a.Alerted, finding); err != nil {
 			return err
@@ -119,7 +120,7 @@ func (s service) review(d *care.Deed, in Review) error {
 	if err != nil {
 		return err
 	}
-	task, err := a.task(d, in.ID)
+	task, err := assessmentTask(d, &a, in.ID)
 	if err != nil {
 		return err
 	}
@@ -138,13 +139,13 @@ func (s service) review(d *care.Deed, in Review) error {
 	return s.releaseBooking(d, &a, in.Finding)
 }
 
-func (a *Assessment) task(r protocol.Reader, id care.ID) (care.Task, error) {
+func assessmentTask(r protocol.Reader, a *riskassessment.Assessment, id care.ID) (care.Task, error) {
 	return care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: taskID(id, a.Urgency == rules.Emergency)})
 }
 
 // StaffEntry is an assessment as a clinician sees it.
 type StaffEntry struct {
-	Assessment
+	riskassessment.Assessment
 	ID      care.ID
 	Task    care.Task
 	Finding screen.Field
@@ -162,7 +163,7 @@ func staffPage(l *care.Look, in care.AboutPerson) (out []StaffEntry, err error) 
 		ids = append(ids, tasks[i].Value.About.ID)
 	}
 	// Older ones matter only with an open alert.
-	latest, _, err := care.First[Assessment](l, recent(in.Person, time.Time{}), maxDaily)
+	latest, _, err := care.First[riskassessment.Assessment](l, recent(in.Person, time.Time{}), maxDaily)
 	for i := range latest {
 		if id := latest[i].Ref.ID; !slices.Contains(ids, id) {
 			ids = append(ids, id)
@@ -173,10 +174,10 @@ func staffPage(l *care.Look, in care.AboutPerson) (out []StaffEntry, err error) 
 		if e.Assessment, err = find(l, e.ID); err != nil {
 			return nil, err
 		}
-		if e.Other, err = e.aboutAnother(l); err != nil {
+		if e.Other, err = e.AboutAnother(l); err != nil {
 			return nil, err
 		}
-		e.Task, err = e.task(l, e.ID)
+		e.Task, err = assessmentTask(l, &e.Assessment, e.ID)
 		if !e.Other || e.Task.State != "" {
 			out = append(out, e)
 		}

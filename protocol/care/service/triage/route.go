@@ -13,17 +13,7 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
-// KindRoute is the kind of directions within a hospital. ID: organisation "." stage.
-const KindRoute = wayfinding.KindRoute
-
 const maxRouteText = 200 // characters
-
-// Route says how to reach the place of a stage, and how to prepare.
-type Route struct {
-	Route string        `json:"route,omitempty"`
-	Note  string        `json:"note,omitempty"` // empty: the stage's default
-	Rest  protocol.Rest `json:",unknown"`
-}
 
 // stage describes a stage of the care path.
 type stage struct {
@@ -70,13 +60,13 @@ func (in RouteInput) Check() error {
 	return nil
 }
 
-func (in RouteInput) read(r protocol.Reader) (route Route, org care.Organisation, err error) {
+func (in RouteInput) read(r protocol.Reader) (route wayfinding.Route, org care.Organisation, err error) {
 	org, err = care.ReadOrNone[care.Organisation](r, care.OrganisationRef(in.Org))
 	if err == nil && (org.Name == "" || !stageOf(in.Stage).hasPlace()) {
 		err = protocol.Refuse("not-found", "没有这个机构或环节").Offer("/triage/routes")
 	}
 	if err == nil {
-		route, err = care.ReadOrNone[Route](r, wayfinding.RouteRef(in.Org, in.Stage))
+		route, err = care.ReadOrNone[wayfinding.Route](r, wayfinding.RouteRef(in.Org, in.Stage))
 	}
 	return route, org, err
 }
@@ -101,7 +91,7 @@ func routesPage(l *care.Look, _ struct{}) (out []screen.Summary, err error) {
 		}
 		summary, org := screen.Summary{Title: orgs[i].Value.Name}, orgs[i].Ref.ID
 		for _, s := range stages {
-			route, err := care.ReadOrNone[Route](l, wayfinding.RouteRef(org, s.id))
+			route, err := care.ReadOrNone[wayfinding.Route](l, wayfinding.RouteRef(org, s.id))
 			if err != nil {
 				return nil, err
 			}

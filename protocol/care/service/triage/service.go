@@ -8,7 +8,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/wayfinding"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/screening"
 )
 
@@ -40,7 +42,7 @@ func WithVoice(others []care.Service, media Media) care.Service {
 			editForms,
 			chartTimeline,
 			reviewTask,
-			screening.Enquiry{Kind: KindAssessment, Resubmit: s.resubmit, Files: voiceFiles, Unconfirmed: true},
+			screening.Enquiry{Kind: riskassessment.KindAssessment, Resubmit: s.resubmit, Files: voiceFiles, Unconfirmed: true},
 			care.AfterRetraction(screening.EndToday),
 			screening.DangerScreen{AddressView: addressView.Name},
 			care.ChartLink{Label: "导诊记录", Icon: "clipboard-list", Path: staffPath},
@@ -50,14 +52,8 @@ func WithVoice(others []care.Service, media Media) care.Service {
 
 func kinds() []care.Kind {
 	return []care.Kind{
-		{Record: Assessment{}, Edits: care.MergeRules{Whole: true},
-			Decider: care.Doctor, KindSpec: protocol.KindSpec{
-				Kind: KindAssessment, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-				Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
-			}},
-		{Record: Route{}, Decider: care.Scheduler, Stands: true, KindSpec: protocol.KindSpec{
-			Kind: KindRoute, Class: protocol.ClassPublic, Retention: protocol.RetainOperational,
-		}},
+		riskassessment.AssessmentKind,
+		wayfinding.RouteKind,
 	}
 }
 
@@ -162,5 +158,5 @@ func pages() []care.Page {
 }
 
 var editForms = care.EditForms{
-	{Action: "triage.set-route", Kind: KindRoute},
+	{Action: "triage.set-route", Kind: wayfinding.KindRoute},
 }

@@ -34,7 +34,7 @@ func (s Step) Row() parts.Pending { return parts.Pending{CareStep: s.CareStep} }
 
 // withGuidance adds the route and the preparation notes.
 func withGuidance(r protocol.Reader, step parts.CareStep) (Step, error) {
-	out, route := Step{CareStep: step}, Route{}
+	out, route := Step{CareStep: step}, wayfinding.Route{}
 	if step.Address != "" {
 		out.Route = []string{step.Address}
 		return out, nil
@@ -43,7 +43,7 @@ func withGuidance(r protocol.Reader, step parts.CareStep) (Step, error) {
 		org, orgErr := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(step.Org))
 		directions, directionsErr := wayfinding.To(r, step)
 		var err error
-		route, err = care.ReadOrNone[Route](r, wayfinding.RouteRef(step.Org, step.Stage))
+		route, err = care.ReadOrNone[wayfinding.Route](r, wayfinding.RouteRef(step.Org, step.Stage))
 		if err := errors.Join(orgErr, directionsErr, err); err != nil {
 			return out, err
 		}
@@ -76,7 +76,7 @@ func (s service) pathPage(l *care.Look, in caseInput) (PathPage, error) {
 	if err != nil {
 		return PathPage{}, err
 	}
-	other, err := a.aboutAnother(l)
+	other, err := a.AboutAnother(l)
 	if err != nil {
 		return PathPage{}, err
 	}
@@ -96,7 +96,7 @@ func (s service) pathPage(l *care.Look, in caseInput) (PathPage, error) {
 		return e.Department != "" && e.Department != a.Department || e.At.After(a.At.AddDate(0, 0, stepDays))
 	})
 	out := PathPage{ID: in.ID, Department: clinic.Name, Verdict: a.Verdict()}
-	if out.Today, err = a.today(l, in.ID); err != nil {
+	if out.Today, err = assessedToday(l, &a, in.ID); err != nil {
 		return out, err
 	}
 	for _, st := range stages {

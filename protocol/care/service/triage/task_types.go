@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/riskassessment"
 )
 
 // reviewTask is an alarm for an emergency, and a call-back for a description that was not understood.
@@ -24,7 +25,7 @@ var reviewTask = care.TaskType{
 	FollowsMove: true,
 	Outcomes:    care.CallBackOutcomes,
 	ClosedBy:    []protocol.ActionName{"triage.review"},
-	OpenWhile:   care.TaskRule{Reads: []protocol.Kind{KindAssessment}, Result: callBackResult},
+	OpenWhile:   care.TaskRule{Reads: []protocol.Kind{riskassessment.KindAssessment}, Result: callBackResult},
 }
 
 // callBackResult ends a call-back whose place another task has taken: the same assessment's alarm, or a newer call-back

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/screen"
 	rules "xiangyi/protocol/triage"
 )
@@ -35,13 +36,13 @@ func (p HistoryPage) Shown(size int) HistoryPage {
 
 func minePage(l *care.Look, in pageInput) (HistoryPage, error) {
 	out := HistoryPage{page: in.Page}
-	found, err := care.All[Assessment](l, recent(care.Self(l.Actor), time.Time{}))
+	found, err := care.All[riskassessment.Assessment](l, recent(care.Self(l.Actor), time.Time{}))
 	if err != nil {
 		return out, err
 	}
 	for i := range found {
 		a, id := &found[i].Value, string(found[i].Ref.ID)
-		err := a.openTo(l, l.Actor)
+		err := a.OpenTo(l, l.Actor)
 		if _, refused := protocol.AsRefusal(err); refused {
 			continue
 		} else if err != nil {
@@ -50,9 +51,9 @@ func minePage(l *care.Look, in pageInput) (HistoryPage, error) {
 		verdict := a.Verdict()
 		row := HistoryRow{Advice: screen.Mark{Kind: verdict.Kind, Text: verdict.Title}, At: a.At, Href: casePath + id}
 		if !care.Locked(&found[i].Record) {
-			row.Complaint = a.headline()
+			row.Complaint = headlineOf(a)
 		}
-		if row.Other, err = a.aboutAnother(l); err != nil {
+		if row.Other, err = a.AboutAnother(l); err != nil {
 			return out, err
 		}
 		if a.Department != "" && !row.Other {
@@ -67,8 +68,8 @@ func minePage(l *care.Look, in pageInput) (HistoryPage, error) {
 // headlineRunes is how much of a typed complaint fits a row of the kiosk. The assessment's page has all of it.
 const headlineRunes = 16
 
-// headline names the complaint where others may see the screen: never self-harm or a specially protected condition.
-func (a *Assessment) headline() rules.Text {
+// headlineOf names the complaint where others may see the screen: never self-harm or a specially protected condition.
+func headlineOf(a *riskassessment.Assessment) rules.Text {
 	var zh, en []string
 	if a.Complaint != "" {
 		zh, en = append(zh, a.Complaint), append(en, a.Complaint)

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
 	rules "xiangyi/protocol/triage"
@@ -18,39 +19,13 @@ const (
 	carePathPath = "/triage/path/"
 )
 
-var answerLabels = map[rules.Answer]string{rules.Yes: "有，是的", rules.No: "没有，不是", rules.Unsure: "说不准"}
-
-// Label is the answer in words.
-func (r Reply) Label() string { return answerLabels[r.Value] }
-
-// Verdict says what to do.
-func (a Assessment) Verdict() screen.Notice {
-	switch {
-	case a.Flag == "RF12":
-		return screen.Notice{Kind: screen.Bad, Title: "请现在就找人陪着", Text: "可以打心理援助热线 12356。有危险马上打 120。"}
-	case a.Urgency == rules.Emergency:
-		return screen.Notice{Kind: screen.Bad, Title: "可能是急症，马上打 120", Text: "不要等预约，不要自己开车。请身边的人帮忙。"}
-	case a.Pending.Question != "":
-		return screen.Notice{Kind: screen.Calm, Title: "还没有答完"}
-	case a.Urgency == rules.Urgent:
-		return screen.Notice{Kind: screen.Warn, Title: "请今天就看医生", Text: "不要等改天的号。加重时打 120。"}
-	case a.Voice != "":
-		return screen.Notice{Kind: screen.Info, Title: "录音已经留给医生", Text: "机器听不懂录音，要等医生来听。等不及请直接找村医，加重时打 120。"}
-	case a.Urgency != rules.SelfCare:
-		return screen.Notice{Kind: screen.Info, Title: "建议这几天看门诊", Text: "等待期间如果加重，请马上找医生。"}
-	case a.SelfCheck != "":
-		return screen.Notice{Kind: screen.Good, Title: "这次查到的风险不多", Text: "自查不能排除疾病，不舒服请看医生。"}
-	}
-	return screen.Notice{Kind: screen.Good, Title: "可以先在家调养", Text: "病了三天还不见好、加重或不放心，请看村医。"}
-}
-
 type caseInput struct {
 	ID care.ID `json:"id"`
 }
 
 // AssessmentPage is the open question, or the result.
 type AssessmentPage struct {
-	Assessment
+	riskassessment.Assessment
 	ID      care.ID
 	Ideal   rules.Text // the best specialty, which the county may lack
 	Prompt  *screening.Prompt
@@ -83,9 +58,9 @@ func assessmentPage(l *care.Look, in caseInput) (AssessmentPage, error) {
 		return p, nil
 	}
 	if n := len(a.Answers); n > 0 {
-		p.addButton("改上一题", "answer", "question", a.Answers[n-1].shared().Step())
+		p.addButton("改上一题", "answer", "question", a.Answers[n-1].Shared().Step())
 	}
-	if p.Today, err = a.today(l, in.ID); err != nil {
+	if p.Today, err = assessedToday(l, &a, in.ID); err != nil {
 		return p, err
 	}
 	described := a.SelfCheck == "" && a.Voice == ""
@@ -96,10 +71,10 @@ func assessmentPage(l *care.Look, in caseInput) (AssessmentPage, error) {
 		err = p.offerAnswers(l)
 		return p, err
 	}
-	if p.OtherPatient, err = screening.OtherPatient(l, a.Person, assessmentRef(in.ID)); err != nil {
+	if p.OtherPatient, err = screening.OtherPatient(l, a.Person, riskassessment.Ref(in.ID)); err != nil {
 		return p, err
 	}
-	if claimsRelativesComplaint(l.Actor, a.complaint()) {
+	if claimsRelativesComplaint(l.Actor, a.AsComplaint()) {
 		p.addButton(notMeLabel, "answer", "question", screening.WhoQuestion)
 	}
 	if p.OtherPatient == "" && described {
@@ -113,12 +88,12 @@ func assessmentPage(l *care.Look, in caseInput) (AssessmentPage, error) {
 	return p, err
 }
 
-// today gives the places for an urgent result, also of one that has no screening.
-func (a *Assessment) today(l *care.Look, id care.ID) (*screening.Guidance, error) {
+// assessedToday gives the places for an urgent result, also of one that has no screening.
+func assessedToday(l *care.Look, a *riskassessment.Assessment, id care.ID) (*screening.Guidance, error) {
 	if a.Urgency != rules.Urgent {
 		return nil, nil
 	}
-	if g, err := screening.GuidanceFor(l, assessmentRef(id)); g != nil || err != nil {
+	if g, err := screening.GuidanceFor(l, riskassessment.Ref(id)); g != nil || err != nil {
 		return g, err
 	}
 	places, err := screening.PlacesToday(l, a.Person)
@@ -138,8 +113,8 @@ func (p *AssessmentPage) offerAnswers(l *care.Look) error {
 	if err != nil {
 		return err
 	}
-	sc.Complaint = p.complaint() // a self-check has no screening
-	p.Prompt, err = sc.Prompt(l, screeningID(p.ID), p.Pending.shared(), "/do/triage.answer", p.fields()...)
+	sc.Complaint = p.AsComplaint() // a self-check has no screening
+	p.Prompt, err = sc.Prompt(l, screeningID(p.ID), p.Pending.Shared(), "/do/triage.answer", p.fields()...)
 	return err
 }
 

@@ -12,7 +12,7 @@ import (
 func visitorAssessment(l *care.Look, said screening.AnonymousComplaint) (*AssessmentPage, error) {
 	c, r, err := said.Assess()
 	p := &AssessmentPage{}
-	if p.keep(c, r); r.Urgency == rules.Emergency { // no refusal may hide it
+	if keepVerdict(&p.Assessment, c, r); r.Urgency == rules.Emergency { // no refusal may hide it
 		return p, nil
 	}
 	if err != nil {
@@ -27,7 +27,7 @@ func visitorAssessment(l *care.Look, said screening.AnonymousComplaint) (*Assess
 	if err := care.NeedItem(l, Item); err != nil {
 		return nil, err
 	}
-	if p.Prompt = c.AnonymousPrompt(p.Pending.shared(), r); p.Prompt != nil {
+	if p.Prompt = c.AnonymousPrompt(p.Pending.Shared(), r); p.Prompt != nil {
 		return p, nil
 	}
 	if p.Today, err = screening.AnonymousGuidance(l, c, r); err != nil {

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/riskassessment"
 )
 
 // Media connects triage to the service that keeps recordings.
@@ -32,7 +33,7 @@ func (s service) leaveVoice(d *care.Deed, in voiceMessage) (err error) {
 	if s.media.Attach == nil {
 		return unknownChoice()
 	}
-	a := Assessment{Person: care.Self(d.Actor), By: d.Actor.ID, At: d.Now()}
+	a := riskassessment.Assessment{Person: care.Self(d.Actor), By: d.Actor.ID, At: d.Now()}
 	if err := begin(d, &a); err != nil {
 		return err
 	}

@@ -6,8 +6,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/riskassessment"
 	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/triage"
 )
 
 func TestAPatientCalledFromACountyQueueIsPresent(t *testing.T) {
@@ -16,8 +16,8 @@ func TestAPatientCalledFromACountyQueueIsPresent(t *testing.T) {
 		Person: "p1", Session: "s1", Doctor: ecgReader.ID, State: appointment.Booked, At: c.Now(), Start: c.Now(), End: c.Now().Add(day),
 	}
 	c.County().Seed(appointment.AppointmentRef("a1"), "p1", &booking)
-	said := triage.Assessment{Person: "p1", By: "p1", At: c.Now(), Complaint: "头晕三天"}
-	c.County().Seed(protocol.Ref{Kind: triage.KindAssessment, ID: "t1"}, "p1", &said)
+	said := riskassessment.Assessment{Person: "p1", By: "p1", At: c.Now(), Complaint: "头晕三天"}
+	c.County().Seed(protocol.Ref{Kind: riskassessment.KindAssessment, ID: "t1"}, "p1", &said)
 	present := regexp.MustCompile(`name="rx.where"[^>]*value="here"[^>]*checked`)
 	if present.MatchString(c.get(care.Portal, ecgReader, "/visit/new/p1")) {
 		t.Error("a patient who is only booked counts as present")

@@ -11,7 +11,6 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/referral"
@@ -36,7 +35,7 @@ func handoverClinic(t *testing.T) *clinic {
 	county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县医院", Code: "12990101000000019T"})
 	county.Seed(care.ItemRef("teleconsult"), "", &care.Item{State: care.ItemOnline})
 	county.Seed(care.TerminalRef("t1"), "", &care.Terminal{Site: "v01", Capabilities: care.Capabilities})
-	county.Seed(protocol.Ref{Kind: appointment.KindDepartment, ID: "c1-03"}, "", &appointment.Department{Org: "c1", Name: "内科"})
+	county.Seed(protocol.Ref{Kind: care.KindDepartment, ID: "c1-03"}, "", &care.Department{Org: "c1", Name: "内科"})
 	for _, who := range []care.Actor{expert, centre} {
 		staff := care.StaffMember{Name: "曾内科", Roles: care.Roles(who.Role), Organisation: "c1", Department: "c1-03", Title: "231", Since: 2001}
 		county.Seed(care.StaffRef(who.ID), "", &staff)

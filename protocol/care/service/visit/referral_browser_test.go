@@ -6,14 +6,14 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/host/web/webtest"
 )
 
 func TestAnUrgentReferralClosesATypedCriticalValueInBrowser(t *testing.T) {
 	d := openDesk(t, webtest.Browser(t, 1366, 768), false, false)
-	department := protocol.Ref{Kind: appointment.KindDepartment, ID: "c1-03"}
-	d.station.Seed(department, "", &appointment.Department{Org: "c1", Name: "内科"})
+	department := protocol.Ref{Kind: care.KindDepartment, ID: "c1-03"}
+	d.station.Seed(department, "", &care.Department{Org: "c1", Name: "内科"})
 	d.station.Cut()
 	d.open("/exam/enter/p1")
 	d.typeIn("#f-systolic", "185/110")

@@ -47,8 +47,8 @@ func signedBeforeMerge(c *Case) bool {
 	return movedTwice && awaitsReview && c.Review.Revision != c.Rec.Head().String()
 }
 
-// MergeHistory lets the county's resolver store what every reader derives, so that nobody has to decide.
-func (Review) MergeHistory(r protocol.Reader, rec *protocol.Record) (protocol.Value, error) {
+// MergeReviews lets the county's resolver store what every reader derives, so that nobody has to decide.
+func MergeReviews(r protocol.Reader, rec *protocol.Record) (protocol.Value, error) {
 	c, err := Read(r, rec.Ref.ID)
 	if err != nil {
 		return nil, err

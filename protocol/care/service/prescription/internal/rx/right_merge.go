@@ -23,8 +23,8 @@ func withoutSecondGrant(rec protocol.Record) protocol.Record {
 	return rec
 }
 
-// MergeHistory lets the county's resolver settle the rights of two approvals.
-func (Right) MergeHistory(_ protocol.Reader, rec *protocol.Record) (protocol.Value, error) {
+// MergeRights lets the county's resolver settle the rights of two approvals.
+func MergeRights(_ protocol.Reader, rec *protocol.Record) (protocol.Value, error) {
 	if left := withoutSecondGrant(custody.Standing(rec)); !left.Conflicted() {
 		return left.Head().Value, nil
 	}

@@ -28,8 +28,8 @@ func readStock(r protocol.Reader, ref protocol.Ref) (Stock, error) {
 	return stockOf(r, &rec)
 }
 
-// MergeHistory gives the conflict service the merged balance.
-func (Stock) MergeHistory(r protocol.Reader, rec *protocol.Record) (protocol.Value, error) {
+// mergeStock gives the conflict service the merged balance.
+func mergeStock(r protocol.Reader, rec *protocol.Record) (protocol.Value, error) {
 	s, err := stockOf(r, rec)
 	if err != nil {
 		return nil, err

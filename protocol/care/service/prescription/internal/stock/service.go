@@ -32,7 +32,7 @@ func AddTo(s care.Service) care.Service {
 			},
 		}})
 	s.Kinds = append(s.Kinds,
-		forms.WholeKind(KindStock, Stock{}, protocol.ClassInternal, forms.IndexBy("place", "place")),
+		forms.WholeKind(KindStock, Stock{}, protocol.ClassInternal, forms.IndexBy("place", "place")).WithMergeHistory(mergeStock),
 		forms.WholeKind(KindReceipt, Receipt{}, protocol.ClassInternal, forms.IndexBy("place", "place"), forms.IndexBy("code", "place", "codes[]"),
 			forms.IndexBy("product", "place", "products[]"), forms.IndexBy("batch", "place", "medicine", "batch")),
 		forms.WholeKind(KindTrace, Trace{}, protocol.ClassInternal, forms.IndexBy("code", "place", "codes[]")))
