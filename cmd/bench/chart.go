@@ -12,7 +12,6 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/report"
 )
 
@@ -98,7 +97,7 @@ func writeHistoryDay(tx protocol.Tx, person care.ID, daysAgo int) (err error) {
 	if daysAgo%28 != 0 {
 		return err
 	}
-	note := put(record.Kind, &record.Note{Person: person, Site: "v01", By: "v11", At: at, Words: record.Words{
+	note := put(chart.KindVisitNote, &chart.Note{Person: person, Site: "v01", By: "v11", At: at, NoteText: chart.NoteText{
 		Complaint: "复诊配药", Illness: strings.Repeat("规律服药，无头晕胸闷。", 8), Allergies: "青霉素", Findings: "心肺未见异常",
 		Diagnosis: "原发性高血压；2型糖尿病", Code: "I10,E11.9", Plan: "按时服药，四周后复诊",
 	}})

@@ -17,7 +17,6 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -183,7 +182,7 @@ func (c *salesCounter) sell(ctx context.Context) error {
 // writeSentVisit stores a prescription that the demo's policy lets an offline station dispense. It leaves out the
 // signature, whose key derivation would take most of the time.
 func writeSentVisit(tx protocol.Tx, id, person care.ID) error {
-	note := record.Note{Person: person, Site: "v01", By: cashier.ID, At: tx.Now(), Words: record.Words{
+	note := chart.Note{Person: person, Site: "v01", By: cashier.ID, At: tx.Now(), NoteText: chart.NoteText{
 		Complaint: "复诊配药", Allergies: "无", Diagnosis: "原发性高血压", Code: "I10",
 	}}
 	if _, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef(id), Subject: person}, &note); err != nil {

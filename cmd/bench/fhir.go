@@ -24,7 +24,6 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/seal"
 )
 
@@ -140,7 +139,7 @@ func fhirVisit(tx protocol.Tx, n, visit int) (note protocol.Ref, err error) {
 		write(care.ResidentRef(person), &care.Person{Name: "王样例", Sex: "2", Birth: "1950-03-07", Home: "v01"})
 	}
 	note = chart.VisitRef(tx.NewID())
-	write(note, &record.Note{Person: person, Site: "v01", By: "v11", At: at, Words: record.Words{
+	write(note, &chart.Note{Person: person, Site: "v01", By: "v11", At: at, NoteText: chart.NoteText{
 		Complaint: "头晕三天", Illness: "三天前劳累后头晕，休息后缓解，无恶心呕吐。", Allergies: "无", Findings: "神志清，心律齐。",
 		Diagnosis: "高血压", Code: []string{"I10", "E11.9", "J06.9", "K29.7"}[n%4], Plan: "低盐饮食，按时服药，两周后复查。",
 	}})

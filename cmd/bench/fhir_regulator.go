@@ -16,7 +16,6 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/subscribers"
 	"xiangyi/protocol/enrol"
 )
@@ -131,7 +130,7 @@ func (r *run) fillMonth(store protocol.Store, p *regulator.Pusher, b *subscriber
 		_, err = store.Do(r.ctx, order, func(tx protocol.Tx) (err error) {
 			for i := from; i < from+perChange && err == nil; i++ {
 				person, at := care.ID(fmt.Sprint("p", i%5000)), first.Add(30*24*time.Hour/time.Duration(n)*time.Duration(i))
-				note := record.Note{Person: person, Site: "v01", By: "v11", At: at, Words: record.Words{Diagnosis: "高血压", Code: "I10"}}
+				note := chart.Note{Person: person, Site: "v01", By: "v11", At: at, NoteText: chart.NoteText{Diagnosis: "高血压", Code: "I10"}}
 				_, err = care.Write(tx, protocol.Draft{Ref: chart.VisitRef(tx.NewID()), Subject: person}, &note)
 			}
 			return err

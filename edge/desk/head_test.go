@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/host/web/webtest"
 )
 
@@ -20,8 +20,8 @@ func (r *room) noted(person care.ID, allergies string, at time.Time) {
 		if _, err := care.Write(tx, protocol.Draft{Ref: care.ConsentRef(person, care.ConsentHealth), Subject: person}, &yes); err != nil {
 			return err
 		}
-		_, err := care.Write(tx, protocol.Draft{Ref: record.Ref(tx.NewID()), Subject: person},
-			&record.Note{Person: person, Site: "v01", By: "vd01", At: at, Words: record.Words{Complaint: "咳嗽", Allergies: allergies, Diagnosis: "感冒", Plan: "多喝水"}})
+		_, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef(tx.NewID()), Subject: person},
+			&chart.Note{Person: person, Site: "v01", By: "vd01", At: at, NoteText: chart.NoteText{Complaint: "咳嗽", Allergies: allergies, Diagnosis: "感冒", Plan: "多喝水"}})
 		return err
 	})
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/printing"
 	"xiangyi/protocol/care/service/record"
@@ -37,9 +38,9 @@ func TestReadingIsPrintedUnlessWithdrawn(t *testing.T) {
 func TestVisitSlipPutsTheInstructionFirst(t *testing.T) {
 	v := open(t)
 	v.run()
-	note := record.Note{Person: granny, By: "d1", Site: "v01", At: time.Now()}
+	note := chart.Note{Person: granny, By: "d1", Site: "v01", At: time.Now()}
 	note.Plan, note.Diagnosis = "少吃盐\n两周后复诊", "高血压"
-	v.write("record.write", record.Ref("n1"), granny, &note)
+	v.write("record.write", chart.VisitRef("n1"), granny, &note)
 	asked := v.write(record.ActPrint, protocol.Ref{Kind: record.KindPrint, ID: "n1"}, granny, &care.AboutPerson{Person: granny})
 	v.until(printing.JobID(asked.Position, printing.Slip), printing.Printed)
 	slip := v.paper.Slips()[0].Text

@@ -15,6 +15,12 @@ func (k Kind) WithEdits(rules MergeRules) Kind {
 	return k
 }
 
+// WithSigns gives the kind with those signings.
+func (k Kind) WithSigns(signs ...Signing) Kind {
+	k.Signs = signs
+	return k
+}
+
 // WithMergeHistory gives the kind with that rule.
 func (k Kind) WithMergeHistory(rule func(protocol.Reader, *protocol.Record) (protocol.Value, error)) Kind {
 	k.MergeHistory = rule

@@ -49,7 +49,7 @@ func newVisit(t *testing.T) *clinic {
 }
 
 func (c *clinic) diagnose(code string) {
-	note := chart.Visit{Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(), Diagnosis: "2型糖尿病", Code: code}
+	note := chart.Note{Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(), NoteText: chart.NoteText{Diagnosis: "2型糖尿病", Code: code}}
 	c.station.Seed(chart.VisitRef(c.sale.Sale.Visit), note.Person, &note)
 }
 

@@ -108,11 +108,11 @@ func herbUse(item billing.ChargeItem, bill []billing.ChargeItem) provider.HerbUs
 }
 
 // visitOf gives the zero value for a note that is missing or was entered in error.
-func visitOf(r protocol.Reader, id care.ID) (chart.Visit, error) {
+func visitOf(r protocol.Reader, id care.ID) (chart.Note, error) {
 	if id == "" {
-		return chart.Visit{}, nil
+		return chart.Note{}, nil
 	}
-	return care.ReadOrNone[chart.Visit](r, chart.VisitRef(id))
+	return care.ReadOrNone[chart.Note](r, chart.VisitRef(id))
 }
 
 func institutionOf(r protocol.Reader, id care.ID) (code, name string, err error) {
@@ -141,7 +141,7 @@ func practitionerOf(r protocol.Reader, id care.ID) (code, name string, err error
 
 // diagnosesOf pairs a note's codes with its names. If they do not pair up, each code gets the whole text,
 // unless that names a protected condition, which may be one that is not billed.
-func diagnosesOf(note *chart.Visit) (out []provider.Diagnosis) {
+func diagnosesOf(note *chart.Note) (out []provider.Diagnosis) {
 	coded := slices.DeleteFunc(diagnosis.Split(note.Diagnosis, note.Code), func(e diagnosis.Entry) bool { return e.Code == "" })
 	paired := !slices.ContainsFunc(coded, func(e diagnosis.Entry) bool { return !mayName(e.Name, e.Code) })
 	for _, e := range coded {

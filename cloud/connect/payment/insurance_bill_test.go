@@ -23,7 +23,7 @@ func TestUncodedProtectedDiagnosisIsNotSent(t *testing.T) {
 		{"高血压；梅毒", "I10", "[{I10 高血压}]"},
 		{"高血压；梅毒", "I10 A53.9", "[{I10 高血压} {A53.9 梅毒}]"},
 	} {
-		if got := fmt.Sprint(diagnosesOf(&chart.Visit{Diagnosis: c.text, Code: c.codes})); got != c.want {
+		if got := fmt.Sprint(diagnosesOf(&chart.Note{NoteText: chart.NoteText{Diagnosis: c.text, Code: c.codes}})); got != c.want {
 			t.Errorf("%s as %s: got %s, want %s", c.text, c.codes, got, c.want)
 		}
 	}

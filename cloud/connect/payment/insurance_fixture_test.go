@@ -83,7 +83,7 @@ func counter() care.Service {
 		if _, err := care.Write(d, protocol.Draft{Ref: billing.SaleRef(id), Subject: sale.Person}, sale); err != nil || sale.Of != "" {
 			return err
 		}
-		note := chart.Visit{Person: sale.Person, Site: "v01", By: villageDoctor.ID, At: d.Now(), Diagnosis: "2型糖尿病；高血压", Code: "E11.9 I10"}
+		note := chart.Note{Person: sale.Person, Site: "v01", By: villageDoctor.ID, At: d.Now(), NoteText: chart.NoteText{Diagnosis: "2型糖尿病；高血压", Code: "E11.9 I10"}}
 		if _, err := care.Write(d, protocol.Draft{Ref: chart.VisitRef(id), Subject: sale.Person}, &note); err != nil {
 			return err
 		}

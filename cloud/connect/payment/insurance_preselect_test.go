@@ -22,7 +22,7 @@ func newRefill(t *testing.T, code string, pickup protocol.Site) *clinic {
 	c.sale.Sale.Order = care.OrderID(ref(refillKind, "visit1"))
 	c.county.Seed(billing.SaleRef("visit1"), c.patient.ID, &c.sale.Sale)
 	c.county.Seed(ref(refillKind, "visit1"), c.patient.ID, &struct{}{})
-	note := chart.Visit{Person: c.patient.ID, Site: protocol.County, By: villageDoctor.ID, At: c.World.Now(), Diagnosis: "高血压", Code: code}
+	note := chart.Note{Person: c.patient.ID, Site: protocol.County, By: villageDoctor.ID, At: c.World.Now(), NoteText: chart.NoteText{Diagnosis: "高血压", Code: code}}
 	c.county.Seed(chart.VisitRef("visit1"), note.Person, &note)
 	c.Settle()
 	return c
@@ -177,9 +177,9 @@ func TestADiagnosisInErrorSupportsNoCover(t *testing.T) {
 		{diabetes, "急性上呼吸道感染", 3480},
 	} {
 		c := newVisit(t)
-		note := chart.Visit{
+		note := chart.Note{
 			Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(),
-			Diagnosis: "2型糖尿病；急性上呼吸道感染", Code: "E11.9,J06.9",
+			NoteText: chart.NoteText{Diagnosis: "2型糖尿病；急性上呼吸道感染", Code: "E11.9,J06.9"},
 		}
 		c.station.Cut()
 		c.station.Seed(chart.VisitRef(c.sale.Sale.Visit), note.Person, &note)

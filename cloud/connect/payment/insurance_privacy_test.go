@@ -129,7 +129,7 @@ func TestClaimCarriesAProtectedDiagnosisOnlyIfItRestsOnIt(t *testing.T) {
 			sale := &c.sale.Sale
 			sale.Authorised = true
 			c.sell(c.sale)
-			note := chart.Visit{Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(), Diagnosis: tc.text, Code: tc.codes}
+			note := chart.Note{Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(), NoteText: chart.NoteText{Diagnosis: tc.text, Code: tc.codes}}
 			c.station.Seed(chart.VisitRef(sale.Visit), note.Person, &note)
 			if tc.cover != "" {
 				terms := billing.ClaimTerms{Person: c.patient.ID, Cover: billing.ChronicCover{Code: "M00100", Name: tc.cover}}

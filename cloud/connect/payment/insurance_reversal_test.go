@@ -56,7 +56,7 @@ func TestDiagnosisCorrectedAfterSettlementGoesToFinance(t *testing.T) {
 	c := newClinic(t)
 	c.sellAuthorised()
 	visit := chart.VisitRef(c.bill().Visit)
-	note, err := read[chart.Visit](t.Context(), c.claims.Config, visit)
+	note, err := read[chart.Note](t.Context(), c.claims.Config, visit)
 	must(t, err)
 	note.Code = "E11.9"
 	c.county.Seed(visit, note.Person, &note)

@@ -236,7 +236,7 @@ func (u *uploader) commonFields(r protocol.Reader, s *billing.Sale) (out nhsa.Sa
 		return out, err
 	}
 	// A cashier may have made the sale. Its hand-out has the same ID, and names its author as a note does.
-	handout, err := care.ReadOrNone[chart.Visit](r, ref("hand-out", u.upload.Sale))
+	handout, err := care.ReadOrNone[chart.Note](r, ref("hand-out", u.upload.Sale))
 	if err != nil {
 		return out, err
 	}
@@ -247,7 +247,7 @@ func (u *uploader) commonFields(r protocol.Reader, s *billing.Sale) (out nhsa.Sa
 	if s.Visit == "" {
 		written = protocol.Ref{Kind: "prescription", ID: s.Prescription} // it names its author as a note does
 	}
-	note, err := care.ReadStored[chart.Visit](r, written) // a sale keeps its prescriber when the note is withdrawn
+	note, err := care.ReadStored[chart.Note](r, written) // a sale keeps its prescriber when the note is withdrawn
 	if err != nil {
 		return out, err
 	}

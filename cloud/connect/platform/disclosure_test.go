@@ -16,12 +16,12 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/followup"
 	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/care/service/report"
 )
@@ -46,8 +46,8 @@ func orderTest(f fixture, remarks ...string) {
 
 var samples = map[string]sample{
 	"person":       {typ: "person", write: func(fixture) {}},
-	"note":         {"C0002", record.Ref("n1"), func(f fixture) { f.note("n1", "p1", "休息") }},
-	"prescription": {"C0004", record.Ref("n1"), func(f fixture) { f.note("n1", "p1", "休息"); f.prescribe() }},
+	"note":         {"C0002", chart.VisitRef("n1"), func(f fixture) { f.note("n1", "p1", "休息") }},
+	"prescription": {"C0004", chart.VisitRef("n1"), func(f fixture) { f.note("n1", "p1", "休息"); f.prescribe() }},
 	"report":       {"C0007", protocol.Ref{Kind: report.KindReport, ID: "lab"}, func(f fixture) { f.report(report.Lab, report.Final) }},
 	"checkup": {
 		"HSDC00.01", protocol.Ref{Kind: report.KindReport, ID: care.ID(report.Exam)}, func(f fixture) { f.report(report.Exam, report.Final) },
@@ -189,7 +189,7 @@ func (f fixture) checkHoldings(to recipient, s sample, document bool, why string
 	if held && document {
 		f.t.Errorf("the receiver holds it after the %s", why)
 	}
-	if objections[why].lift == nil || why == "protection" && s.label.Kind != record.Kind { // only a note can be released
+	if objections[why].lift == nil || why == "protection" && s.label.Kind != chart.KindVisitNote { // only a note can be released
 		return
 	}
 	stop() // another leader finds what was withheld
@@ -260,7 +260,7 @@ func TestNoteLeavesOnlyAsSigned(t *testing.T) {
 		})
 		f.run(recipients["platform.Platform"].join(f, x))
 		for i, want := range []string{"", "C0002"} {
-			f.put(record.Kind, "n1", &record.Note{Person: "p1", By: "d01", At: visitTime, Words: record.Words{Plan: fmt.Sprint(i)}})
+			f.put(chart.KindVisitNote, "n1", &chart.Note{Person: "p1", By: "d01", At: visitTime, NoteText: chart.NoteText{Plan: fmt.Sprint(i)}})
 			f.expect(&x.peer, "p1", want)
 			f.totals("1 0 0 1 0 0 0 0 0 0")
 			page := fmt.Sprint(caretest.Show[delivery.OpenPage](f.Site, operator, "delivery.open", struct{}{}).Table.Rows)

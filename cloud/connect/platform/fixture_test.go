@@ -21,7 +21,6 @@ import (
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/followup"
 	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/care/service/report"
 )
@@ -78,8 +77,8 @@ func (f fixture) put(kind protocol.Kind, id care.ID, v any) {
 }
 
 func (f fixture) note(id, person care.ID, plan string) {
-	f.Seed(protocol.Ref{Kind: record.Kind, ID: id}, person, &record.Note{Person: person, By: "d01", At: visitTime,
-		Words: record.Words{Complaint: "咳嗽", Illness: "三天", Allergies: "无", Diagnosis: "感冒", Code: "J06.9", Plan: plan}})
+	f.Seed(protocol.Ref{Kind: chart.KindVisitNote, ID: id}, person, &chart.Note{Person: person, By: "d01", At: visitTime,
+		NoteText: chart.NoteText{Complaint: "咳嗽", Illness: "三天", Allergies: "无", Diagnosis: "感冒", Code: "J06.9", Plan: plan}})
 	f.sign(id)
 }
 

@@ -12,7 +12,7 @@ import (
 	"xiangyi/cloud/connect/platform"
 	"xiangyi/cmd/sandbox/peer/region"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/chart"
 )
 
 const crowd, visits = 60, 3
@@ -47,7 +47,7 @@ func (f fixture) expectAll(p *region.Platform) {
 	for i := range crowd {
 		person := care.ID(fmt.Sprint("q", i))
 		f.expect(p, string(person), "C0002 C0002 C0002")
-		for _, d := range f.receipts(record.Kind, "note-"+person+"-0") {
+		for _, d := range f.receipts(chart.KindVisitNote, "note-"+person+"-0") {
 			if d.State != care.DeliveryAcknowledged {
 				f.t.Errorf("%s: %+v", person, d)
 			}

@@ -59,7 +59,7 @@ func (f fixture) dispenseAndReturn() {
 }
 
 func (f fixture) diagnose(text, code string) {
-	f.put(record.Kind, "n1", &record.Note{Person: "p1", By: "d01", At: visitTime, Words: record.Words{Diagnosis: text, Code: code}})
+	f.put(chart.KindVisitNote, "n1", &chart.Note{Person: "p1", By: "d01", At: visitTime, NoteText: chart.NoteText{Diagnosis: text, Code: code}})
 	f.sign("n1")
 }
 
@@ -67,8 +67,8 @@ func (f fixture) diagnose(text, code string) {
 func (f fixture) label(class protocol.Class, text, code string) {
 	order := protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations}
 	_, err := f.Model.Do(f.t.Context(), order, func(tx protocol.Tx) error {
-		note := record.Note{Person: "p1", By: "d01", At: visitTime, Words: record.Words{Diagnosis: text, Code: code}}
-		_, err := care.Write(tx, protocol.Draft{Ref: record.Ref("n1"), Subject: "p1", Class: class}, &note)
+		note := chart.Note{Person: "p1", By: "d01", At: visitTime, NoteText: chart.NoteText{Diagnosis: text, Code: code}}
+		_, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef("n1"), Subject: "p1", Class: class}, &note)
 		return err
 	})
 	if err != nil {
@@ -90,7 +90,7 @@ func (f fixture) holds(p *region.Platform, texts ...string) []byte {
 }
 
 func (f fixture) resendParked() {
-	for _, d := range append(f.receipts(record.Kind, "n1"), f.receipts(prescription.KindReview, "rx1")...) {
+	for _, d := range append(f.receipts(chart.KindVisitNote, "n1"), f.receipts(prescription.KindReview, "rx1")...) {
 		if rev, _ := protocol.ParseRev(d.Source); d.State == care.DeliveryParked {
 			f.Do(operator, delivery.Retry, delivery.Which{ID: care.DeliveryRef(d.To, rev).ID})
 		}
@@ -247,7 +247,7 @@ func TestUpgradeCorrectsNothingUnasked(t *testing.T) {
 			var p region.Platform
 			f.diagnose("急性支气管炎；高血压", "J20.9,I10")
 			f.order(penicillin)
-			f.sentByRelease04(&p, record.Ref("n1"), reviewRef)
+			f.sentByRelease04(&p, chart.VisitRef("n1"), reviewRef)
 			change(f)
 			f.upgrade()
 			f.join("a", &p, visitDocuments)

@@ -9,8 +9,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/correction"
-	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/cda"
@@ -30,7 +30,7 @@ func TestRecordsEnteredInErrorAreRetracted(t *testing.T) {
 		write func(fixture)
 		typ   cda.Type
 	}{
-		"note": {record.Kind, "n1", func(f fixture) { f.note("n1", "p1", "休息") }, cda.Outpatient},
+		"note": {chart.KindVisitNote, "n1", func(f fixture) { f.note("n1", "p1", "休息") }, cda.Outpatient},
 		"report": {
 			report.KindReport, "lab", func(f fixture) { f.report(report.Lab, report.Final) }, cda.LabReport,
 		},
@@ -51,7 +51,7 @@ func TestRecordsEnteredInErrorAreRetracted(t *testing.T) {
 	inBubble(t, "before it was sent", func(f fixture) {
 		var p region.Platform
 		f.note("n1", "p1", "休息")
-		f.withdraw(record.Kind, "n1")
+		f.withdraw(chart.KindVisitNote, "n1")
 		f.join("a", &p, platform.Mapping{Standard: platform.WST790})
 		time.Sleep(time.Minute)
 		f.expect(&p, "p1", "")

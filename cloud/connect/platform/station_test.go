@@ -7,7 +7,7 @@ import (
 	"xiangyi/cloud/connect/platform"
 	"xiangyi/cmd/sandbox/peer/region"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/codec/hip"
 )
 
@@ -21,8 +21,8 @@ func TestUploadsNameAStationWithTwoNumbers(t *testing.T) {
 		person := resident("13800000000")
 		person.Home = "v03"
 		f.put(care.KindResident, "p1", person)
-		f.put(record.Kind, "n1", &record.Note{Person: "p1", Site: "v03", By: "d01", At: visitTime,
-			Words: record.Words{Complaint: "咳嗽", Illness: "三天", Allergies: "无", Diagnosis: "感冒", Code: "J06.9", Plan: "多喝水"}})
+		f.put(chart.KindVisitNote, "n1", &chart.Note{Person: "p1", Site: "v03", By: "d01", At: visitTime,
+			NoteText: chart.NoteText{Complaint: "咳嗽", Illness: "三天", Allergies: "无", Diagnosis: "感冒", Code: "J06.9", Plan: "多喝水"}})
 		f.sign("n1")
 		var registration, document string
 		for _, m := range province.Filed() {

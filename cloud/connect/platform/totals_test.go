@@ -18,7 +18,6 @@ import (
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/report"
 )
 
@@ -82,7 +81,7 @@ func TestTotalsCountWithdrawalsOfRecordsEnteredInError(t *testing.T) {
 		f.report(report.Lab, report.Final)
 		f.totals("2 2 0 0 0 0 0 0 0 0")
 		p.Set(region.Refusing, "")
-		f.withdraw(record.Kind, "n1")
+		f.withdraw(chart.KindVisitNote, "n1")
 		f.withdraw(report.KindReport, "lab")
 		f.totals("2 0 2 0 0 0 0 0 0 0")
 		open := fmt.Sprint(caretest.Show[delivery.OpenPage](f.Site, operator, "delivery.open", nil).Table.Rows)
@@ -150,7 +149,7 @@ func TestOperatorPreviewsAndSendsCorrections(t *testing.T) {
 		f.diagnose("急性支气管炎；高血压", "J20.9,I10")
 		f.note("n2", "p1", "休息")
 		f.order(penicillin)
-		f.sentByRelease04(&p, record.Ref("n1"), record.Ref("n2"), reviewRef)
+		f.sentByRelease04(&p, chart.VisitRef("n1"), chart.VisitRef("n2"), reviewRef)
 		f.skinTest("t1", chart.SkinPositive)
 		f.upgrade()
 		f.register("note", "prescription")

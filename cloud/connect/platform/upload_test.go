@@ -17,6 +17,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/dossier"
 	"xiangyi/protocol/care/service/prescription"
@@ -139,7 +140,7 @@ func TestReplacementsFollowWhatThePlatformHolds(t *testing.T) {
 		p.Set(region.None, "")
 		f.note("n1", "p1", "复诊")
 		f.put(prescription.KindStop, "rx1", &prescription.Stop{Person: "p1", At: visitTime})
-		for _, d := range append(f.receipts(record.Kind, "n1"), f.receipts(prescription.KindReview, "rx1")...) {
+		for _, d := range append(f.receipts(chart.KindVisitNote, "n1"), f.receipts(prescription.KindReview, "rx1")...) {
 			if rev, _ := protocol.ParseRev(d.Source); d.State == care.DeliveryParked {
 				f.Do(operator, delivery.Retry, delivery.Which{ID: care.DeliveryRef(d.To, rev).ID})
 			}
@@ -173,7 +174,7 @@ func TestCorrectionBesideAProtectionStaysInTheCounty(t *testing.T) {
 		order := protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations}
 		for _, class := range []protocol.Class{protocol.ClassSensitive, protocol.ClassHealth} {
 			_, err := f.Model.Do(f.t.Context(), order, func(tx protocol.Tx) error {
-				history, err := tx.History(record.Ref("n1"))
+				history, err := tx.History(chart.VisitRef("n1"))
 				if err != nil {
 					return err
 				}
@@ -205,8 +206,8 @@ func TestMappingSettings(t *testing.T) {
 		time.Sleep(time.Minute)
 		last := p.Filed()[len(p.Filed())-4:] // the last is a query that it does not understand
 		if last[0].Service != "ProviderInfoUpdate" || !bytes.Contains(last[1].Document, []byte("J06.900")) ||
-			last[2].Copies != 1 || last[2].Replaces != "" || !strings.Contains(fmt.Sprint(f.receipts(record.Kind, "n1")), "in-doubt") {
-			f.t.Errorf("filed %s, %d copies; receipts %v", last[0].Service, last[2].Copies, f.receipts(record.Kind, "n1"))
+			last[2].Copies != 1 || last[2].Replaces != "" || !strings.Contains(fmt.Sprint(f.receipts(chart.KindVisitNote, "n1")), "in-doubt") {
+			f.t.Errorf("filed %s, %d copies; receipts %v", last[0].Service, last[2].Copies, f.receipts(chart.KindVisitNote, "n1"))
 		}
 	})
 	inBubble(t, "own template", func(f fixture) {

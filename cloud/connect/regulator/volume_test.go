@@ -21,7 +21,6 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/subscribers"
 	"xiangyi/protocol/enrol"
 )
@@ -35,7 +34,7 @@ func plant(t *testing.T, c *caretest.Site, name, code string, n int, first time.
 	for from := 0; from < n; from += 50 {
 		if _, err := c.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
 			for i := from; i < min(n, from+50); i++ {
-				note := record.Note{Person: "p1", Site: "v01", By: "d01", At: first.Add(time.Duration(i) * step), Words: record.Words{Code: code}}
+				note := chart.Note{Person: "p1", Site: "v01", By: "d01", At: first.Add(time.Duration(i) * step), NoteText: chart.NoteText{Code: code}}
 				if _, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef(care.ID(fmt.Sprint(name, i))), Subject: "p1"}, &note); err != nil {
 					return err
 				}

@@ -9,9 +9,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/record"
 )
 
 const notFound = `<acknowledgement typeCode="AE"/><queryResponseCode code="NF"/>`
@@ -110,8 +110,8 @@ func TestOrdersAndTheirCancellation(t *testing.T) {
 func TestDocumentIsLookedUpBeforeItIsRepeated(t *testing.T) {
 	f := setUp(t)
 	_, documents := Connectors(f.config, f.to, "")
-	ref := protocol.Ref{Kind: record.Kind, ID: "n1"}
-	f.Seed(ref, f.person, &record.Note{Person: f.person, By: "d01", At: now})
+	ref := protocol.Ref{Kind: chart.KindVisitNote, ID: "n1"}
+	f.Seed(ref, f.person, &chart.Note{Person: f.person, By: "d01", At: now})
 	f.SignNote(ref.ID)
 	l, reply := f.letter(documents, ref), notFound
 	for _, want := range []int{1, 0} {

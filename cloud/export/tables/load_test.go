@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/cloud/export/tables/tablestest"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/chart"
 )
 
 var hardTexts = []string{
@@ -40,19 +40,19 @@ func loadsExactText(t *testing.T, load tablestest.Database, inHex string) {
 	early := time.Date(2026, 3, 1, 7, 30, 0, 0, care.Zone) // still February in UTC
 	var want []string
 	for i, text := range append(hardTexts, "前\x00后") {
-		note := record.Note{Person: person, Site: "v01", By: doctor.ID, At: early.Add(time.Duration(i) * time.Second)}
+		note := chart.Note{Person: person, Site: "v01", By: doctor.ID, At: early.Add(time.Duration(i) * time.Second)}
 		note.Illness = text
-		c.station.Seed(record.Ref(care.ID(fmt.Sprint("n", i))), person, &note)
+		c.station.Seed(chart.VisitRef(care.ID(fmt.Sprint("n", i))), person, &note)
 		want = append(want, hex.EncodeToString([]byte(strings.ReplaceAll(text, "\x00", "␀"))))
 	}
 	c.Settle()
 	wantRows(t, load(t, c.export()), map[string]string{
 		"SELECT " + fmt.Sprintf(inHex, "illness") + " FROM visits_all ORDER BY visited_at": strings.Join(want, "\n"),
 
-		"SELECT DISTINCT day, past, corrected_at FROM visits_all":                          "2026-03-01|NULL|NULL",
-		"SELECT count(*) FROM visits_all WHERE past = '' OR protected":                     "0",
-		"SELECT name, birth_date, died_on FROM residents":                                  "何示福|1950-03-07|NULL",
-		"SELECT DISTINCT pack_price_fen, kilogram_price_fen FROM medicines":                "520|NULL",
-		"SELECT count(*) FROM audit_log WHERE record_kind = '" + string(record.Kind) + "'": fmt.Sprint(len(want)),
+		"SELECT DISTINCT day, past, corrected_at FROM visits_all":                                  "2026-03-01|NULL|NULL",
+		"SELECT count(*) FROM visits_all WHERE past = '' OR protected":                             "0",
+		"SELECT name, birth_date, died_on FROM residents":                                          "何示福|1950-03-07|NULL",
+		"SELECT DISTINCT pack_price_fen, kilogram_price_fen FROM medicines":                        "520|NULL",
+		"SELECT count(*) FROM audit_log WHERE record_kind = '" + string(chart.KindVisitNote) + "'": fmt.Sprint(len(want)),
 	})
 }

@@ -13,9 +13,9 @@ import (
 	"xiangyi/protocol/care/service/record"
 )
 
-type note = charted[record.Note]
+type note = charted[chart.Note]
 
-var notes = chartRecords[record.Note](record.Kind)
+var notes = chartRecords[chart.Note](chart.KindVisitNote)
 
 type visitNote struct {
 	note
@@ -36,7 +36,7 @@ var visits = table[visitNote]{
 		var sections []cell
 		for _, s := range chart.NoteSections {
 			meaning := "A section of the note, WS 445 " + s.Element.Code + ": " + strings.ToLower(s.LOINC.Label) + "."
-			sections = append(sections, text(s.Name, *s.Text(n.Text()), meaning))
+			sections = append(sections, text(s.Name, *s.Text(&n.NoteText), meaning))
 		}
 		return r.clinical(slices.Concat([]cell{
 			visitCell(cmp.Or(n.Continues, r.id)),
@@ -88,7 +88,7 @@ func (s *snapshot) visitOf(note care.ID) (visit care.ID, protected bool, err err
 	if note == "" {
 		return "", false, nil
 	}
-	n, rec, err := care.Read[record.Note](s.all, record.Ref(note))
+	n, rec, err := care.Read[chart.Note](s.all, chart.VisitRef(note))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return note, false, nil
 	}

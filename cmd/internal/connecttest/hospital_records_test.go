@@ -14,6 +14,7 @@ import (
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/record"
 )
@@ -48,7 +49,7 @@ func (c *county) file(h *hospital.Hospital) (stop func()) {
 // filed lists what the hospital said of a note.
 func (c *county) filed(note care.ID) (out []care.Delivery) {
 	c.Look(func(r protocol.Reader) (err error) {
-		out, err = care.Deliveries(r, record.Ref(note))
+		out, err = care.Deliveries(r, chart.VisitRef(note))
 		return err
 	})
 	return out
@@ -94,7 +95,7 @@ func TestADoctorsNoteStandsInTheHospitalsRecordsOnce(t *testing.T) {
 		t.Errorf("after the correction the hospital has %+v", docs)
 	}
 	c.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(record.Ref(note))
+		rec, err := r.Get(chart.VisitRef(note))
 		if err != nil {
 			return err
 		}
@@ -132,7 +133,7 @@ func TestNotesWaitForAHospitalThatTakesNoDocumentsYet(t *testing.T) {
 	defer rs.Close()
 	var letter connect.Letter
 	c.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(record.Ref(note))
+		rec, err := r.Get(chart.VisitRef(note))
 		if err == nil {
 			letter, err = rs.Letter(r, connect.Item{Rev: rec.Head().Rev, Ref: rec.Ref, Subject: rec.Head().Subject})
 		}

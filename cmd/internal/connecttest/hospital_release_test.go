@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/record"
 )
 
@@ -13,10 +14,10 @@ func TestWronglyLockedNoteIsDeliveredAfterRelease(t *testing.T) {
 	c := newCounty(t)
 	h, person, now := open(t, c, nil), c.person(0), c.world.Now()
 	// An older station labels this note by the substring 性病.
-	note := record.Note{Person: person, Site: protocol.County, By: physician.ID, At: now, Words: hospitalWords("腰椎退行性病变")}
+	note := chart.Note{Person: person, Site: protocol.County, By: physician.ID, At: now, NoteText: chart.NoteText(hospitalWords("腰椎退行性病变"))}
 	order := protocol.Order{Actor: physician, Action: "record.write", Purpose: care.ForCare}
 	locked, err := c.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: record.Ref("n1"), Subject: person, Class: protocol.ClassSensitive}, &note)
+		_, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef("n1"), Subject: person, Class: protocol.ClassSensitive}, &note)
 		return err
 	})
 	if err != nil {

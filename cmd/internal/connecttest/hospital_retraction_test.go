@@ -4,15 +4,15 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/correction"
-	"xiangyi/protocol/care/service/record"
 )
 
 func TestNoteEnteredInErrorIsCancelledAtTheHospital(t *testing.T) {
 	c := newCounty(t)
 	h := open(t, c, nil)
 	withdraw := func(note care.ID) {
-		c.Do(physician, correction.Withdraw, correction.Input{Target: correction.Target{Kind: record.Kind, ID: note}, Reason: "duplicate"})
+		c.Do(physician, correction.Withdraw, correction.Input{Target: correction.Target{Kind: chart.KindVisitNote, ID: note}, Reason: "duplicate"})
 	}
 	withdraw(c.write("胃炎")) // before the connector runs, so it never leaves
 	note := c.write("胸痛")

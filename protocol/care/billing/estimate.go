@@ -67,7 +67,7 @@ type Estimate struct {
 // AskEstimateOf has the county ask the insurer about a sale on a visit's bill, before it is made. For a form that
 // proposed the sale's lines, see EstimateRequest.Proposal.
 func AskEstimateOf(d *care.Deed, s *Sale, proposal uint32) error {
-	note, err := care.ReadOrNone[chart.Visit](d, chart.VisitRef(s.Visit))
+	note, err := care.ReadOrNone[chart.Note](d, chart.VisitRef(s.Visit))
 	if err != nil {
 		return err
 	}

@@ -217,7 +217,7 @@ func addToBills(d *care.Deed, id care.ID, s *Sale) error {
 	if s.OnBill() {
 		bills = slices.Compact(append(bills, care.OrderSource(s.Order).ID))
 	} else if s.Of == "" {
-		visit, err := care.ReadOrNone[chart.Visit](d, chart.VisitRef(s.Visit))
+		visit, err := care.ReadOrNone[chart.Note](d, chart.VisitRef(s.Visit))
 		if err != nil {
 			return err
 		}

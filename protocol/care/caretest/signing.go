@@ -36,7 +36,7 @@ func (s *Site) ApplySignature(roster []care.Service, who protocol.Actor, ref pro
 func (s *Site) SignNote(id care.ID) {
 	order := protocol.Order{Actor: care.Machine("test"), Action: "test.sign", Purpose: care.ForCare, Lane: protocol.Clinical}
 	_, err := s.Model.Do(context.Background(), order, func(tx protocol.Tx) error {
-		note, rec, err := care.Read[chart.Visit](tx, chart.VisitRef(id))
+		note, rec, err := care.Read[chart.Note](tx, chart.VisitRef(id))
 		if err != nil {
 			return err
 		}

@@ -12,19 +12,6 @@ import (
 	"xiangyi/protocol/clinical"
 )
 
-// Visit is what others read of a note.
-type Visit struct {
-	Person    care.ID       `json:"person"`
-	Site      protocol.Site `json:"site"`
-	By        care.ID       `json:"by"`
-	At        time.Time     `json:"at"`
-	Diagnosis string        `json:"diagnosis"`
-	Code      string        `json:"code,omitempty"`   // ICD-10
-	Onset     string        `json:"onset,omitempty"`  // yyyy-mm-dd
-	Changed   time.Time     `json:"changed,omitzero"` // of the last correction
-	Rest      protocol.Rest `json:",unknown"`
-}
-
 // DiagnosisErrors is the Contribution of the service that keeps a doctor's marks on a note's diagnoses.
 type DiagnosisErrors func(r protocol.Reader, note care.ID) ([]int, error)
 

@@ -5,16 +5,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/clinical"
 )
-
-// Note is a visit's note, as other services read it.
-type Note struct {
-	projection.NoteHeader
-	NoteText
-}
 
 // NoteText is what a doctor writes in a visit note. Each text has a row in NoteSections.
 type NoteText struct {

@@ -5,7 +5,7 @@ import (
 	"xiangyi/protocol/care"
 )
 
-// KindVisitNote is the kind of a doctor's notes of visits. The record service owns them; who prescribes reads what such a note decided.
+// KindVisitNote is the kind of a doctor's notes of visits. The record service writes them.
 const KindVisitNote protocol.Kind = "visit-note"
 
 // VisitRef names a note.

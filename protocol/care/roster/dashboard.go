@@ -92,7 +92,7 @@ func arrivalFact(history []reception.Arrival) fact {
 }
 
 // visitFact counts a note once, however often it is corrected.
-func visitFact(history []chart.Visit) fact {
+func visitFact(history []chart.Note) fact {
 	return fact{Topic: dashboard.Visit, Site: history[0].Site, At: history[0].At, Success: true}
 }
 

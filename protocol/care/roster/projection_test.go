@@ -19,11 +19,8 @@ import (
 
 // projections gives the kinds from which each partial type is read.
 var projections = map[reflect.Type][]protocol.Kind{
-	reflect.TypeFor[chart.Note]():                    {chart.KindVisitNote},
-	reflect.TypeFor[chart.Visit]():                   {chart.KindVisitNote},
 	reflect.TypeFor[projection.Recorded]():           {chart.KindVisitNote, chart.KindSkinTest},
 	reflect.TypeFor[projection.Revised]():            {chart.KindVisitNote},
-	reflect.TypeFor[projection.NoteHeader]():         {chart.KindVisitNote},
 	reflect.TypeFor[projection.OfNote]():             {chart.KindPrescription},
 	reflect.TypeFor[projection.Prescription]():       {chart.KindPrescription},
 	reflect.TypeFor[projection.PrescriptionLine]():   nil, // compared as part of Prescription

@@ -45,7 +45,7 @@ func (w *specialWorld) dispensed(id care.ID, name string, ofPrescription, ofNote
 	person := w.resident.ID
 	plant(w.t, w.v01, func(tx protocol.Tx) error {
 		note := protocol.Draft{Ref: chart.VisitRef(id), Subject: person, Class: ofNote}
-		if _, err := care.Write(tx, note, &chart.Visit{Person: person, At: tx.Now(), Diagnosis: "复诊"}); err != nil {
+		if _, err := care.Write(tx, note, &chart.Note{Person: person, At: tx.Now(), NoteText: chart.NoteText{Diagnosis: "复诊"}}); err != nil {
 			return err
 		}
 		draft := protocol.Draft{Ref: prescription.Ref(id), Subject: person, Class: ofPrescription}

@@ -18,7 +18,6 @@ import (
 	"xiangyi/protocol/care/service/feedback"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/printing"
-	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/safety"
 )
@@ -50,7 +49,7 @@ func annas(t *testing.T, s *caretest.Site) {
 				Category: report.Lab, Issued: now, Reviewer: "d1", Status: report.Final, Items: []report.Item{{Code: "x", Name: "x", Value: "1"}}}},
 			{Kind: feedback.KindSurvey, ID: "f1"}: &feedback.Survey{Person: anna, Site: "v01", Doctor: "d1", At: now},
 			chart.MedicationStatementRef("t1"):    &chart.MedicationStatement{Person: anna, Dosage: chart.Dosage{Medicine: "m1", Dose: "1", Often: "qd"}, Name: "x", From: "2020-01-01", Until: "2199-12-31", Times: []string{"08:00"}, At: now, Since: now},
-			record.Ref("v1"):                      &record.Note{Person: anna, Site: "v01", By: "d1", At: now, Words: record.Words{Plan: "x"}},
+			chart.VisitRef("v1"):                  &chart.Note{Person: anna, Site: "v01", By: "d1", At: now, NoteText: chart.NoteText{Plan: "x"}},
 			prescription.Ref("rx1"):               &prescription.Prescription{Person: anna, Site: "v01", By: "d1", At: now, Diagnosis: "x"},
 			report.PrintRef("r1.v01.1"): &report.Print{Report: "r1", Version: 1, Person: anna, Site: "v01", Copy: 1, Medium: report.AsFile,
 				Asked: now, State: report.PrintWaiting},

@@ -38,7 +38,7 @@ func (v *view) encounterOf(note care.ID) Object {
 	return v.reference("Encounter", chart.KindVisitNote, note)
 }
 
-func visitEncounter(v *view, n *record.Note) Object {
+func visitEncounter(v *view, n *chart.Note) Object {
 	if v.online(v.Record) {
 		return nil
 	}
@@ -49,7 +49,7 @@ func visitEncounter(v *view, n *record.Note) Object {
 	return encounter(v, "finished", "AMB", typ, n.By, "period", Object{"start", n.At}, "serviceProvider", v.station(n.Site))
 }
 
-func composition(v *view, n *record.Note) Object {
+func composition(v *view, n *chart.Note) Object {
 	var sections List
 	add := func(title, text string, code Object) {
 		if text = strings.TrimSpace(v.text(text)); text != "" {
@@ -59,7 +59,7 @@ func composition(v *view, n *record.Note) Object {
 		}
 	}
 	for _, s := range chart.NoteSections {
-		add(s.Label, *s.Text(n.Text()), concept(loinc, s.LOINC.Code, ""))
+		add(s.Label, *s.Text(&n.NoteText), concept(loinc, s.LOINC.Code, ""))
 	}
 	add("更正原因", n.Why, nil)
 	return Object{
@@ -75,7 +75,7 @@ func composition(v *view, n *record.Note) Object {
 	}
 }
 
-func noteStatus(v *view, n *record.Note) string {
+func noteStatus(v *view, n *chart.Note) string {
 	signer, err := disclosure.Signer(v.statusReader(v.Reader), chart.VisitRef(v.Record), v.value)
 	v.fail(err)
 	switch {
@@ -87,11 +87,11 @@ func noteStatus(v *view, n *record.Note) string {
 	return "final"
 }
 
-func diagnoses(n *record.Note) int { return len(diagnosis.Split(n.Diagnosis, n.Code)) }
+func diagnoses(n *chart.Note) int { return len(diagnosis.Split(n.Diagnosis, n.Code)) }
 
 var enteredInError = concept(terminology+"condition-ver-status", "entered-in-error", "")
 
-func visitCondition(v *view, n *record.Note) Object {
+func visitCondition(v *view, n *chart.Note) Object {
 	all, err := record.Diagnoses(v.statusReader(v.Reader), v.Record, n)
 	if v.fail(err); v.Part >= len(all) {
 		return nil

@@ -12,7 +12,6 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/attestation"
-	"xiangyi/protocol/care/service/record"
 )
 
 // lastNotes is how many of the station's newest notes a manifest lists. The sample's last visits are ordinary ones.
@@ -20,7 +19,7 @@ const lastNotes = 2
 
 // addFacts reads the frozen station's notes, allergies, signatures and debts from some Changes.
 func addFacts(facts *storeddata.Facts, changes []protocol.Change) error {
-	notes, err := created[record.Note](changes, chart.KindVisitNote)
+	notes, err := created[chart.Note](changes, chart.KindVisitNote)
 	if err != nil {
 		return err
 	}

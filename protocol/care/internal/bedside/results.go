@@ -87,7 +87,7 @@ var ResultTask = care.TaskType{
 
 // ReturnResult opens a ResultTask, unless the visit's doctor has entered the result.
 func ReturnResult(d *care.Deed, task, note care.ID, result protocol.Ref) error {
-	visit, _, err := care.Read[chart.Visit](d, chart.VisitRef(note))
+	visit, _, err := care.Read[chart.Note](d, chart.VisitRef(note))
 	if err != nil {
 		return err
 	}

@@ -43,12 +43,12 @@ func notesSince(person care.ID, from time.Time) protocol.Query {
 }
 
 // findVisit reads the named note, or else the latest of the last 12 hours. Without one it gives an empty note of now.
-func findVisit(l *care.Look, person, note care.ID) (visit care.Found[chart.NoteText], _ error) {
+func findVisit(l *care.Look, person, note care.ID) (visit care.Found[chart.Note], _ error) {
 	q := notesSince(person, time.Time{})
 	if q.Latest = true; note == "" {
 		q.From = l.Now().Add(-12 * time.Hour)
 	}
-	for f, err := range care.Each[chart.NoteText](care.WithoutProtected(l), q) {
+	for f, err := range care.Each[chart.Note](care.WithoutProtected(l), q) {
 		if err != nil {
 			return visit, fmt.Errorf("read the visit: %w", err)
 		}
@@ -81,7 +81,7 @@ func treatmentText(l *care.Look, person care.ID, since time.Time) (string, error
 func dayOf(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
 
 // pastHistory leaves out the present illness: the visit's diagnoses, and the others of its day that are not chronic.
-func pastHistory(s summary.Summary, visit *care.Found[chart.NoteText]) string {
+func pastHistory(s summary.Summary, visit *care.Found[chart.Note]) string {
 	chronic, _ := s.Problems()
 	var earlier []summary.Entry
 	for _, e := range s.Conditions {
@@ -131,7 +131,7 @@ func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request,
 	}
 	n := &visit.Value
 	in.Illness = join(n.Complaint, n.Illness, n.Findings, n.Results)
-	if in.Diagnosis, err = Diagnosis(l, person, visit.Ref.ID, n); err != nil {
+	if in.Diagnosis, err = Diagnosis(l, person, visit.Ref.ID, &n.NoteText); err != nil {
 		return in, err
 	}
 	episode := visit.Indexed.AddDate(0, 0, -treatmentDays)

@@ -30,14 +30,6 @@ type OfPrescription struct {
 	Prescription protocol.ID `json:"prescription"`
 }
 
-// NoteHeader is a visit's note without its text. chart.Note has both.
-type NoteHeader struct {
-	Person protocol.ID   `json:"person"`
-	Site   protocol.Site `json:"site"`
-	By     protocol.ID   `json:"by"`
-	At     time.Time     `json:"at"`
-}
-
 // Prescription has its medicines only by name.
 type Prescription struct {
 	Note  protocol.ID        `json:"note"`

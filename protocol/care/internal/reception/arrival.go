@@ -72,7 +72,7 @@ func (a *Arrival) Seen(r protocol.Reader) (bool, error) {
 		return false, nil
 	}
 	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(a.Person)}, From: a.Claimed}
-	notes, err := care.All[chart.Visit](r, q)
+	notes, err := care.All[chart.Note](r, q)
 	if err != nil {
 		return false, err
 	}

@@ -89,9 +89,13 @@ type Supply struct {
 
 // Visit is a note whose items are being listed.
 type Visit struct {
-	chart.Visit
-	Note care.ID
-	To   care.ID // empty while the right patient is unknown
+	Note      care.ID
+	Person    care.ID
+	Site      protocol.Site
+	By        care.ID
+	At        time.Time
+	Diagnosis string
+	To        care.ID // empty while the right patient is unknown
 
 	others []time.Time // the patient's other visits of the day
 }
@@ -101,12 +105,12 @@ const visitSpan = time.Hour
 
 // Read reads a visit that has not been withdrawn.
 func Read(r protocol.Reader, note, to care.ID) (*Visit, error) {
-	visit, _, err := care.Read[chart.Visit](care.Unmasked(r), chart.VisitRef(note))
+	visit, _, err := care.Read[chart.Note](care.Unmasked(r), chart.VisitRef(note))
 	if err != nil {
 		return nil, err
 	}
-	v := &Visit{Visit: visit, Note: note, To: to}
-	sameDay, err := care.All[chart.Visit](care.Unmasked(r), v.Day(chart.KindVisitNote))
+	v := &Visit{Note: note, Person: visit.Person, Site: visit.Site, By: visit.By, At: visit.At, Diagnosis: visit.Diagnosis, To: to}
+	sameDay, err := care.All[chart.Note](care.Unmasked(r), v.Day(chart.KindVisitNote))
 	for _, f := range sameDay {
 		if f.Ref.ID != note {
 			v.others = append(v.others, f.Value.At)

@@ -34,13 +34,13 @@ func (s service) visitedAlarms(r protocol.Reader, clinician, person care.ID) ([]
 		if !closable || !s.types.Rings(t) || t.TakenBy != clinician {
 			continue
 		}
-		visits, err := care.All[chart.Visit](r, protocol.Query{
+		visits, err := care.All[chart.Note](r, protocol.Query{
 			Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}, From: t.LastRaised(),
 		})
 		if err != nil {
 			return nil, err
 		}
-		answers := func(v care.Found[chart.Visit]) bool {
+		answers := func(v care.Found[chart.Note]) bool {
 			return v.Value.By == clinician && v.Value.At.After(t.LastRaised())
 		}
 		if slices.ContainsFunc(visits, answers) {

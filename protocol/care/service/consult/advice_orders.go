@@ -286,11 +286,11 @@ func (c *Case) tellHomeStation(d *care.Deed, source protocol.Ref, words string) 
 // adviceResult waits for a later visit at the task's station.
 func adviceResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(t.Person)}, From: t.Opened}
-	visits, err := care.All[chart.Visit](r, q)
+	visits, err := care.All[chart.Note](r, q)
 	if err != nil {
 		return "", err
 	}
-	if slices.ContainsFunc(visits, func(v care.Found[chart.Visit]) bool { return v.Value.Site == t.Site }) {
+	if slices.ContainsFunc(visits, func(v care.Found[chart.Note]) bool { return v.Value.Site == t.Site }) {
 		return "followed-up", nil
 	}
 	return "", nil

@@ -10,7 +10,6 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/host/web/webtest"
 )
 
@@ -66,8 +65,8 @@ func TestAllergyThatTheChartLacksIsAWarning(t *testing.T) {
 		{"无", "", false},
 	} {
 		f := setUp(t)
-		f.station.Seed(chart.VisitRef("n1"), patient.ID, &record.Note{
-			Person: patient.ID, At: f.Now(), Words: record.Words{Allergies: c.charted, Diagnosis: "高血压"},
+		f.station.Seed(chart.VisitRef("n1"), patient.ID, &chart.Note{
+			Person: patient.ID, At: f.Now(), NoteText: chart.NoteText{Allergies: c.charted, Diagnosis: "高血压"},
 		})
 		f.Settle()
 		id := f.pay(f.ask(form{"allergies": c.reported}))

@@ -56,7 +56,7 @@ func (c *Case) writeNote(d *care.Deed, notes Chart, text NoteText) error {
 	if err := write(d, c.ID, c.Person, text); err != nil {
 		return err
 	}
-	filed, err := care.ReadOrNone[chart.Visit](care.Unmasked(d), chart.VisitRef(c.ID)) // filing codes an uncoded diagnosis
+	filed, err := care.ReadOrNone[chart.Note](care.Unmasked(d), chart.VisitRef(c.ID)) // filing codes an uncoded diagnosis
 	if err != nil {
 		return err
 	}

@@ -27,9 +27,9 @@ func TestEverySectionOfAnOnlineNoteIsAskedForAndFiled(t *testing.T) {
 	}
 	f.do(f.county, verified(doctor), "consult.close", in)
 	f.county.Look(func(r protocol.Reader) error {
-		note, _, err := care.Read[chart.NoteText](r, chart.VisitRef(id))
+		note, _, err := care.Read[chart.Note](r, chart.VisitRef(id))
 		for _, s := range chart.NoteSections {
-			if got := *s.Text(&note); !s.Diagnoses && got != markers[s.Name] {
+			if got := *s.Text(&note.NoteText); !s.Diagnoses && got != markers[s.Name] {
 				t.Errorf("%s is filed as %q", s.Name, got)
 			}
 		}

@@ -312,7 +312,7 @@ func TestAdviceOnlyConsultationTakesFourClicksInBrowser(t *testing.T) {
 	f.expect(id, consult.Closed, consult.Completed)
 	f.expectSigned(chart.VisitRef(id))
 	f.county.Look(func(r protocol.Reader) error {
-		note, _, err := care.Read[chart.NoteText](r, chart.VisitRef(id))
+		note, _, err := care.Read[chart.Note](r, chart.VisitRef(id))
 		if note.Complaint != "家里做菜口味重，常吃咸菜 半年" || !strings.Contains(note.Illness, question) || note.Plan != advice || note.Findings != "网上问诊，未做体格检查" {
 			t.Errorf("the note is %+v", note)
 		}

@@ -89,7 +89,7 @@ func (c *Case) decisionPanels(l *care.Look) (out []*Panel, _ error) {
 		if !isDecision {
 			continue
 		}
-		note, err := care.ReadOrNone[NoteText](l, chart.VisitRef(care.ID(id)))
+		note, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(care.ID(id)))
 		if err != nil && !isRefusal(err) {
 			return nil, err
 		}

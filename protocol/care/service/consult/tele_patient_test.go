@@ -73,7 +73,7 @@ func TestDecisionsNoteHasTheComplaintAndACodeAndThePatientReadsItsAdvice(t *test
 	id := f.do(f.station, villageDoctor, "consult.follow-on", f.decision("plan"))
 	f.must(f.signAt(f.station, villageDoctor, consult.KindDecision, id))
 	f.station.Look(func(r protocol.Reader) error {
-		note, _, err := care.Read[chart.NoteText](r, chart.VisitRef(id))
+		note, _, err := care.Read[chart.Note](r, chart.VisitRef(id))
 		if note.Complaint != "晨起头晕一个月" || !strings.HasPrefix(note.Code, "I10") {
 			t.Errorf("the note is %+v", note)
 		}

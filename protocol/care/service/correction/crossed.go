@@ -24,13 +24,13 @@ func crossedSections(t *care.Retraction, history []protocol.Head) (out []crossed
 	if t.About.Kind != chart.KindVisitNote || !t.Refiled || at < 0 {
 		return nil, nil
 	}
-	var moved chart.NoteText
+	var moved chart.Note
 	if err := protocol.Decode(history[at].Value, &moved); err != nil {
 		return nil, fmt.Errorf("read a moved note: %w", err)
 	}
 	known := []protocol.Rev{history[at].Rev} // to whoever moved it, or replaced by a later correction
 	for _, h := range slices.Backward(history) {
-		var text chart.NoteText
+		var text chart.Note
 		if err := protocol.Decode(h.Value, &text); err != nil {
 			return nil, fmt.Errorf("read a moved note: %w", err)
 		}
@@ -40,8 +40,8 @@ func crossedSections(t *care.Retraction, history []protocol.Head) (out []crossed
 		crossed := !slices.Contains(known, h.Rev)
 		known = append(known, h.Parents...)
 		for _, s := range chart.NoteSections {
-			if crossed && *s.Text(&text) != *s.Text(&moved) {
-				out = append(out, crossedSection{s, *s.Text(&text)})
+			if crossed && *s.Text(&text.NoteText) != *s.Text(&moved.NoteText) {
+				out = append(out, crossedSection{s, *s.Text(&text.NoteText)})
 			}
 		}
 	}
@@ -69,7 +69,7 @@ func askAboutCrossed(d *care.Deed, t *care.Retraction) error {
 	if err != nil {
 		return err
 	}
-	visit := care.DecodeOrZero[chart.Visit](history[0].Value)
+	visit := care.DecodeOrZero[chart.Note](history[0].Value)
 	cause := care.ID("corrected")
 	urgent := slices.ContainsFunc(crossed, func(s crossedSection) bool { return s.Name == "findings" })
 	if urgent {

@@ -8,10 +8,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/correction"
 	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/care/service/report"
 )
@@ -46,7 +46,7 @@ func TestCaseIsWithdrawnWithAllThatCameOfIt(t *testing.T) {
 		ID: "k1", Type: consult.Question, Person: "p1", Site: "v01", By: "p1", Doctor: countyDoctor.ID, Organisation: "c1",
 		State: consult.Active, At: now, Queued: now, Accepted: now,
 	})
-	c.county.Seed(record.Ref("k1"), "p1", &record.Note{Person: "p1", By: countyDoctor.ID, At: now, Words: words("胃炎", "无")})
+	c.county.Seed(chart.VisitRef("k1"), "p1", &chart.Note{Person: "p1", By: countyDoctor.ID, At: now, NoteText: chart.NoteText(words("胃炎", "无"))})
 	c.county.Seed(protocol.Ref{Kind: consult.KindDecision, ID: "d1"}, "p1", form{"person": "p1", "case": "k1", "at": now})
 	c.county.Seed(order.Ref("o1"), "p1", &order.ServiceRequest{
 		ID: "o1", Person: "p1", Site: "v01", At: now, Start: tomorrow, Decision: "d1", Status: order.Requested,

@@ -115,9 +115,9 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 	},
 	"report.reconcile-results": {
 		before: func(c *visitAtTwoSites) {
-			n := read[record.Note](c.station, c.visit)
+			n := read[chart.Note](c.station, c.visit)
 			n.Results = "eGFR 81"
-			c.station.Do(doctor, "record.correct", record.Correction{Note: c.visit.ID, Words: n.Words, Why: "补记"})
+			c.station.Do(doctor, "record.correct", record.Correction{Note: c.visit.ID, Words: record.Words(n.NoteText), Why: "补记"})
 			c.Settle()
 		},
 		write: func(c *visitAtTwoSites) {
@@ -203,7 +203,7 @@ func storeAllergyLists(c *visitAtTwoSites) {
 	for person := range names {
 		list := record.Allergies{Person: person}
 		c.station.Look(func(r protocol.Reader) error {
-			notes, err := care.All[record.Note](r, protocol.Query{Kind: record.Kind, Index: "person", Match: []string{string(person)}})
+			notes, err := care.All[chart.Note](r, protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}})
 			for _, n := range notes {
 				if n.Value.Person == person {
 					list.Said = append(list.Said, record.Said{Words: n.Value.Allergies, At: n.Value.At})
@@ -218,8 +218,8 @@ func storeAllergyLists(c *visitAtTwoSites) {
 
 // concurrentNote adds to the list as release 0.4 does, which also copies from linked records.
 func concurrentNote(c *visitAtTwoSites) {
-	n := record.Note{Person: "p1", Site: "v02", By: colleague.ID, At: c.Now(), Words: words("咽炎", "磺胺过敏")}
-	c.other.Seed(record.Ref("second"), "p1", &n)
+	n := chart.Note{Person: "p1", Site: "v02", By: colleague.ID, At: c.Now(), NoteText: chart.NoteText(words("咽炎", "磺胺过敏"))}
+	c.other.Seed(chart.VisitRef("second"), "p1", &n)
 	summary := read[record.Allergies](c.other, summaryRef("p1"))
 	summary.Said = append([]record.Said{{Words: n.Allergies, At: n.At}}, summary.Said...)
 	if c.linked {

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/correction"
 	"xiangyi/protocol/care/service/record"
 )
@@ -225,9 +226,9 @@ func TestAllergyWithoutItsSourceStays(t *testing.T) {
 }
 
 // reviseElsewhere corrects the note as a program does that reconciles nothing.
-func (c *visitAtTwoSites) reviseElsewhere(edit func(*record.Note)) {
+func (c *visitAtTwoSites) reviseElsewhere(edit func(*chart.Note)) {
 	c.Advance(time.Minute)
-	n := read[record.Note](c.other, c.visit)
+	n := read[chart.Note](c.other, c.visit)
 	n.Changed = c.Now()
 	edit(&n)
 	c.other.Seed(c.visit, "p1", &n)
@@ -237,15 +238,15 @@ func (c *visitAtTwoSites) reviseElsewhere(edit func(*record.Note)) {
 func TestAllergyThatCrossesARefileReachesTheRightPatient(t *testing.T) {
 	c := newVisitAtTwoSites(t, services(), false)
 	c.withdraw("p2")
-	c.reviseElsewhere(func(n *record.Note) { n.Allergies = "碘过敏" })
+	c.reviseElsewhere(func(n *chart.Note) { n.Allergies = "碘过敏" })
 	shows(t, c.allergies(c.station, "p2"), "碘过敏")
 }
 
 func TestCountyRevisesVitalSignsAndLeavesTheAlarmToAClinician(t *testing.T) {
 	c := newVisitAtTwoSites(t, services(), false)
-	c.reviseElsewhere(func(n *record.Note) { n.Findings = "脉搏 180 次/分" })
-	c.reviseElsewhere(func(n *record.Note) { n.Findings = "脉搏 80 次/分" })
-	c.reviseElsewhere(func(n *record.Note) { n.Findings = "脉搏正常" })
+	c.reviseElsewhere(func(n *chart.Note) { n.Findings = "脉搏 180 次/分" })
+	c.reviseElsewhere(func(n *chart.Note) { n.Findings = "脉搏 80 次/分" })
+	c.reviseElsewhere(func(n *chart.Note) { n.Findings = "脉搏正常" })
 	shows(t, pulses(c, c.station), "p1:80")
 	shows(t, taskWords(c.station, care.Doctor), "alarm:", "review-reading:")
 }

@@ -173,7 +173,7 @@ func TestAMovedNoteHasTheRightPatientsHistory(t *testing.T) {
 	in.To = "p1"
 	c.station.Refused("same-person", doctor, correction.Withdraw, in)
 	in.To, in.Answers.A0 = "p2", "remove:青霉素过敏"
-	moved := read[record.Note](c.station, c.station.Do(doctor, correction.Withdraw, in).About)
+	moved := read[chart.Note](c.station, c.station.Do(doctor, correction.Withdraw, in).About)
 	shows(t, moved.Allergies+moved.Past, "头孢过敏；青霉素过敏", "痛风", "!磺胺", "!胆囊")
 	shows(t, c.chart(c.station, "p2"), "2型糖尿病", "青霉素", "氨氯地平", "!磺胺", "!请核实是不是")
 }
@@ -186,7 +186,7 @@ func TestADenialFromTheWrongChartIsNotMoved(t *testing.T) {
 		}
 		in := wrong(c.note("p1", "胃炎", "无"))
 		in.To = "p2"
-		if got := read[record.Note](c.station, c.station.Do(doctor, correction.Withdraw, in).About).Allergies; got != want {
+		if got := read[chart.Note](c.station, c.station.Do(doctor, correction.Withdraw, in).About).Allergies; got != want {
 			t.Errorf("prefilled %t: the allergy history is %q, want %q", prefilled, got, want)
 		}
 	}
@@ -390,8 +390,8 @@ func TestNewServiceObeys(t *testing.T) {
 func TestScanFillsItsLimitBehindWithdrawnRecords(t *testing.T) {
 	probe := care.Show(care.View{Name: "probe.latest", Roles: care.Clinicians, Purpose: care.ForCare},
 		func(l *care.Look, _ struct{}) (out []string, err error) {
-			q := protocol.Query{Kind: record.Kind, Index: "person", Match: []string{"p1"}, Latest: true, Limit: 2}
-			found, err := caretest.Collect[record.Note](l, q)
+			q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{"p1"}, Latest: true, Limit: 2}
+			found, err := caretest.Collect[chart.Note](l, q)
 			for _, f := range found {
 				out = append(out, f.Value.Diagnosis)
 			}

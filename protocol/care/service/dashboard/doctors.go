@@ -27,7 +27,7 @@ var visitTopics = []Topic{Visit, withAntibiotic, withInjection, withInfusion, wi
 func (u *update) recountDoctor(id care.ID, p *Prescribed, visit *entry) error {
 	var next entry
 	if visit.Tally.Topic == Visit {
-		note, err := care.ReadOrNone[chart.Visit](u.tx, chart.VisitRef(id))
+		note, err := care.ReadOrNone[chart.Note](u.tx, chart.VisitRef(id))
 		if err != nil {
 			return err
 		}

@@ -124,7 +124,7 @@ func asks() care.Reaction {
 		if c.Site != r.Site() || len(c.Writes) == 0 {
 			return nil, nil
 		}
-		note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(c.About().ID)) // an online case shares its note's ID
+		note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(c.About().ID)) // an online case shares its note's ID
 		if err != nil {
 			return nil, err
 		}

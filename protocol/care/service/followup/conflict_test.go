@@ -76,9 +76,9 @@ func TestALaterEditKeepsANotesOtherSideAndItsLabel(t *testing.T) {
 			correct(f.County(), portal)
 			correct(f.station, desk)
 			f.conflicts()
-			var note record.Note
+			var note chart.Note
 			f.station.Look(func(r protocol.Reader) (err error) {
-				note, _, err = care.Read[record.Note](r, chart.VisitRef(id))
+				note, _, err = care.Read[chart.Note](r, chart.VisitRef(id))
 				return err
 			})
 			note.Illness = "五天"

@@ -34,7 +34,7 @@ func TestReviewListsWhatASiteWroteBeforeItHeardOfTheSeparation(t *testing.T) {
 			kind := plain(chart.KindVisitNote, protocol.ClassHealth, protocol.RetainClinical)
 			w := caretest.New(t, placesOf(), Service(), care.Service{
 				Name:        "notes",
-				Kinds:       []care.Kind{{Record: chart.Visit{}, KindSpec: kind}},
+				Kinds:       []care.Kind{{Record: chart.Note{}, KindSpec: kind}},
 				Contributes: []care.Contribution{chart.TimelineSource{Kind: chart.KindVisitNote}},
 			})
 			v01 := w.Station("v01")
@@ -47,7 +47,7 @@ func TestReviewListsWhatASiteWroteBeforeItHeardOfTheSeparation(t *testing.T) {
 			w.Settle()
 			write := func(id care.ID) {
 				w.Advance(time.Hour)
-				writer.Seed(chart.VisitRef(id), pair.Person, &chart.Visit{Person: pair.Person})
+				writer.Seed(chart.VisitRef(id), pair.Person, &chart.Note{Person: pair.Person})
 				w.Advance(time.Hour)
 			}
 			write("before-the-link")

@@ -12,7 +12,7 @@ import (
 
 func notesAlone() care.Service {
 	return care.Service{Name: "notes", Title: "病历", Kinds: []care.Kind{{
-		Record:   chart.Visit{},
+		Record:   chart.Note{},
 		KindSpec: plain(chart.KindVisitNote, protocol.ClassHealth, protocol.RetainClinical),
 	}}}
 }
@@ -23,7 +23,7 @@ func TestRemovingANumberAfterAVisitOpensATask(t *testing.T) {
 		v01 := w.Station("v01")
 		id := registered(v01, byNumber(ownNumber, ""))
 		if visits > 0 {
-			v01.Seed(chart.VisitRef("note"), id, &chart.Visit{Person: id})
+			v01.Seed(chart.VisitRef("note"), id, &chart.Note{Person: id})
 		}
 		w.Advance(time.Hour)
 		correctAt(v01, id, func(in *Correction) { in.NoDocument = true })
@@ -47,7 +47,7 @@ func TestAWrongNumberWithoutAHomeStationGoesToSupervisors(t *testing.T) {
 	for _, home := range []protocol.Site{"", protocol.County} {
 		id := "p-" + care.ID(home)
 		county.Seed(care.ResidentRef(id), id, &care.Person{Name: "王样例", Home: home, WrongNumber: true})
-		county.Seed(chart.VisitRef("note-"+id), id, &chart.Visit{Person: id})
+		county.Seed(chart.VisitRef("note-"+id), id, &chart.Note{Person: id})
 		county.Do(care.Machine("identity"), "identity.vacate", &care.AboutPerson{Person: id})
 	}
 	runAs(t, county, caretest.Staff("q01", care.Supervisor), func(d *care.Deed) error {

@@ -53,7 +53,7 @@ type Card struct {
 
 // standing lists the card's diseases that still hold for a note which now suggests these. One that the doctor took
 // from a suggestion goes when the diagnosis is corrected; one that they added goes only with the note.
-func (c *Card) standing(note *chart.Visit, suggested []disease) (out []string) {
+func (c *Card) standing(note *chart.Note, suggested []disease) (out []string) {
 	if note.Diagnosis == "" {
 		return nil
 	}
@@ -117,7 +117,7 @@ type report struct {
 	site      protocol.Site
 	doctor    care.ID
 	diagnosed time.Time
-	note      chart.Visit
+	note      chart.Note
 	suggested []disease // by the note as it stands, without those that an earlier card covers
 	diseases  []disease // to report: the card's that still hold, and the suggestions that nobody has answered
 	card      Card
@@ -130,11 +130,11 @@ type report struct {
 }
 
 // diagnosisOf reads the diseases that a note suggests. A withdrawn note has no diagnosis, but keeps its code.
-func diagnosisOf(r protocol.Reader, id care.ID) (v chart.Visit, changed time.Time, found []disease, err error) {
+func diagnosisOf(r protocol.Reader, id care.ID) (v chart.Note, changed time.Time, found []disease, err error) {
 	if gone, err := care.Retracted(r, chart.VisitRef(id)); gone || err != nil {
 		return v, changed, nil, err
 	}
-	v, rec, err := care.Read[chart.Visit](r, chart.VisitRef(id))
+	v, rec, err := care.Read[chart.Note](r, chart.VisitRef(id))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return v, changed, nil, nil
 	}

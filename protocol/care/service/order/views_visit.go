@@ -12,7 +12,7 @@ import (
 // OfVisit lists a patient's requisitions for the page of a visit. An order names no visit, so these are the ones of the
 // visit's day. It is nil if there are none, or the viewer may not read them.
 func OfVisit(l *care.Look, note care.ID) (*screen.Table, error) {
-	visit, _, err := care.Read[chart.Visit](l, chart.VisitRef(note))
+	visit, _, err := care.Read[chart.Note](l, chart.VisitRef(note))
 	if err != nil {
 		return nil, err
 	}

@@ -71,7 +71,7 @@ func checkClaim(r protocol.Reader, draft billing.ClaimDraft) (out billing.ClaimF
 // claimIncomplete reports that the connector would refuse an order's claim without asking the insurer. It is false
 // while the visit's note is not at this site.
 func claimIncomplete(r protocol.Reader, v *billing.Invoice) (bool, error) {
-	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
 	if err != nil || note.By == "" {
 		return false, err
 	}

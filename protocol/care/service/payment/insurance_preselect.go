@@ -84,7 +84,7 @@ func proposedCover(
 	if v.Visit == "" || keepsShares {
 		return general, nil
 	}
-	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
 	if err != nil {
 		return general, err
 	}
@@ -120,7 +120,7 @@ func coverHolds(r protocol.Reader, roster []care.Service, v *billing.Invoice, te
 	if terms.Cover.Code == "" || v.Visit == "" {
 		return terms.Person != "" && !terms.Dropped, nil
 	}
-	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
 	if err != nil {
 		return false, err
 	}
@@ -179,7 +179,7 @@ func (b Books) BridgeNeedsCovers(r protocol.Reader, roster []care.Service, p *bi
 	if v.Visit == "" {
 		return false, nil
 	}
-	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
 	if err != nil {
 		return false, err
 	}

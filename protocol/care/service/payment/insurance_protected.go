@@ -38,7 +38,7 @@ func claimsProtected(l *care.Look, v *billing.Invoice) (bool, error) {
 		return false, nil
 	}
 	r := care.Unmasked(l)
-	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
 	if err != nil {
 		return false, unlessRefused(err)
 	}

@@ -55,7 +55,7 @@ func (c *Claim) diagnosisCorrected(d *care.Deed) (bool, error) {
 	if c.Note == "" {
 		return false, nil
 	}
-	note, _, err := care.Read[chart.Visit](d, chart.VisitRef(c.Note))
+	note, _, err := care.Read[chart.Note](d, chart.VisitRef(c.Note))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}

@@ -57,7 +57,7 @@ func openReviews(r protocol.Reader, v *billing.Invoice) (out []care.ID, _ error)
 // another village's counter have none, so their sales go to the patient's own station.
 func reviewSite(r protocol.Reader, v *billing.Invoice) (protocol.Site, error) {
 	r = care.Unmasked(r) // it gives only a site
-	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
 	if err != nil {
 		return "", err
 	}
@@ -128,7 +128,7 @@ func wantedReview(r protocol.Reader, roster []care.Service, v *billing.Invoice, 
 	if site == "" || !v.Insured || !v.Settlement.Direct {
 		return "", nil
 	}
-	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
 	if err != nil {
 		return "", err
 	}

@@ -87,7 +87,7 @@ func claimRefusal(l *care.Look, v *billing.Invoice) (string, error) {
 		return "", err
 	}
 	if last.Detail == unmappedDiagnosisWords && filter.allows("") {
-		note, err := care.ReadOrNone[chart.Visit](l, chart.VisitRef(v.Visit))
+		note, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(v.Visit))
 		if err != nil {
 			return "", err
 		}

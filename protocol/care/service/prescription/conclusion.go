@@ -45,11 +45,11 @@ func (in *conclusionInput) changesNote(d *care.Deed, id care.ID) (bool, error) {
 	if _, err := draftFrom(d, id); err != nil {
 		return false, err
 	}
-	note, rec, err := care.Read[chart.NoteText](d, chart.VisitRef(id))
+	note, rec, err := care.Read[chart.Note](d, chart.VisitRef(id))
 	if err != nil {
 		return false, err
 	}
-	if !in.applyTo(&note) {
+	if !in.applyTo(&note.NoteText) {
 		return false, nil
 	}
 	if rec.Head().String() != in.NoteRevision {
@@ -106,7 +106,7 @@ func (in *composeInput) otherDrafts(d *care.Deed) (ids []care.ID, _ error) {
 
 // takeDiagnosis gives a draft that is saved again the diagnosis that its note has now.
 func takeDiagnosis(r protocol.Reader, p *Prescription) error {
-	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(p.Note))
+	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(p.Note))
 	if note.Diagnosis != "" {
 		p.Diagnosis, p.Code = note.Diagnosis, note.Code
 	}

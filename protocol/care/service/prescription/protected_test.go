@@ -21,7 +21,7 @@ func TestPrescriptionFromAMarkedNoteIsProtected(t *testing.T) {
 	order := protocol.Order{Actor: Doctor, Action: "record.write", Purpose: care.ForCare}
 	_, err := v.V01.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
 		draft := protocol.Draft{Ref: chart.VisitRef("marked"), Subject: Granny, Class: protocol.ClassSensitive}
-		_, err := care.Write(tx, draft, &chart.Visit{Person: Granny, Site: "v01", By: Doctor.ID, At: tx.Now(), Diagnosis: "血友病"})
+		_, err := care.Write(tx, draft, &chart.Note{Person: Granny, Site: "v01", By: Doctor.ID, At: tx.Now(), NoteText: chart.NoteText{Diagnosis: "血友病"}})
 		return err
 	})
 	if err != nil {

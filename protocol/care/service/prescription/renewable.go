@@ -104,7 +104,7 @@ func (o *offers) addPrescription(c *rx.Case) error {
 
 // updateDiagnosis gives a source the diagnoses that its note has now, without those that are marked as entered in error.
 func (o *offers) updateDiagnosis(source *rx.Case, person, note care.ID) error {
-	visit, err := care.ReadOrNone[chart.Visit](care.WithoutProtected(o.r), chart.VisitRef(note))
+	visit, err := care.ReadOrNone[chart.Note](care.WithoutProtected(o.r), chart.VisitRef(note))
 	if err := forms.UnlessRefusal(err); err != nil {
 		return err
 	}

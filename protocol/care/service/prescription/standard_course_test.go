@@ -74,7 +74,7 @@ func TestAStandardCourseNeedsNoTypedReason(t *testing.T) {
 			v.County.Seed(chart.MedicineRef(entry.Medicine), "", &m)
 			v.Settle()
 			entry.Medicine = care.ID(m.Generic)
-			note := v.V01.Do(Doctor, "people.note", chart.Visit{Person: Granny, Diagnosis: "示例", Code: test.code}).About.ID
+			note := v.V01.Do(Doctor, "people.note", chart.Note{Person: Granny, NoteText: chart.NoteText{Diagnosis: "示例", Code: test.code}}).About.ID
 			order := Order{Line1: entry, Terms: Terms{Where: Here, Asked: true, Valid: 1, Why: test.why, Urgent: test.urgent}}
 			id := v.V01.Do(Doctor, "prescription.compose", ComposeInput{Note: note, Order: order}).About.ID
 			if test.want == Draft {

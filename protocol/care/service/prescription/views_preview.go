@@ -184,22 +184,18 @@ func (in *previewInput) saved(l *care.Look) (rx.Case, error) {
 	if in.Note == "" {
 		return c, nil
 	}
-	note, err := care.ReadOrNone[chart.Visit](l, chart.VisitRef(in.Note))
+	note, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(in.Note))
 	if err != nil {
 		return c, err
 	}
 	if note.Person != in.Person {
 		return c, nil
 	}
-	text, err := care.ReadOrNone[chart.NoteText](l, chart.VisitRef(in.Note))
-	if err != nil {
-		return c, err
-	}
 	if c.Note = in.Note; in.Diagnosis == "" {
 		c.Diagnosis, c.Code = note.Diagnosis, note.Code
 	}
 	if in.Plan == "" {
-		in.Plan = text.Plan
+		in.Plan = note.Plan
 	}
 	if in.Prescription == "" {
 		return c, nil

@@ -137,7 +137,7 @@ func (p *SheetPage) patientRows(l *care.Look, c *rx.Case) (rows []PatientRow, _ 
 const collectorLabel = "代取药人"
 
 func complaintOf(l *care.Look, c *rx.Case) ([]care.ToldLine, error) {
-	note, err := care.ReadOrNone[chart.NoteText](l, chart.VisitRef(c.Note))
+	note, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(c.Note))
 	if note.Complaint == "" {
 		return nil, err
 	}
@@ -181,7 +181,7 @@ func (p *SheetPage) eGFR(*care.Look, *rx.Case) (out []care.ToldLine, _ error) {
 }
 
 func latestResults(l *care.Look, c *rx.Case) ([]care.ToldLine, error) {
-	note, err := care.ReadOrNone[chart.NoteText](l, chart.VisitRef(c.Note))
+	note, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(c.Note))
 	if note.Results == "" {
 		return nil, err
 	}

@@ -58,9 +58,9 @@ func (f *OrderForm) omitChargedFee(l *care.Look, person, note care.ID) (err erro
 	if f.Treatments.Charged || l.Site() == protocol.County {
 		return nil
 	}
-	visit := chart.Visit{Person: person, Site: l.Site(), At: l.Now()}
+	visit := chart.Note{Person: person, Site: l.Site(), At: l.Now()}
 	if note != "" {
-		if visit, err = care.ReadOrNone[chart.Visit](l, chart.VisitRef(note)); err != nil {
+		if visit, err = care.ReadOrNone[chart.Note](l, chart.VisitRef(note)); err != nil {
 			return err
 		}
 	}

@@ -15,7 +15,7 @@ import (
 
 // draftFrom is a prescription without lines, from the doctor's own note and with its diagnosis.
 func draftFrom(d *care.Deed, note care.ID) (p Prescription, _ error) {
-	v, _, err := care.Read[chart.Visit](d, chart.VisitRef(note))
+	v, _, err := care.Read[chart.Note](d, chart.VisitRef(note))
 	if errors.Is(err, protocol.ErrNotFound) || !note.Valid() {
 		return p, protocol.Refuse("no-note", "请先写好病历，再开处方")
 	}

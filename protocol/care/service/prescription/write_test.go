@@ -40,7 +40,7 @@ func TestItComesFromTheDoctorsOwnNoteWithItsDiagnosis(t *testing.T) {
 	v.V01.Refused("not-author", Colleague, ActCompose, from(note))
 	v.V01.Refused("role", care.Machine("helper"), ActCompose, from(note))
 	v.V01.Refused("no-note", Doctor, ActCompose, from("n9"))
-	empty := v.V01.Do(Doctor, "people.note", chart.Visit{Person: Granny}).About.ID
+	empty := v.V01.Do(Doctor, "people.note", chart.Note{Person: Granny}).About.ID
 	v.V01.Refused("no-diagnosis", Doctor, ActCompose, from(empty))
 	id := v.Prescribe(note, Metformin())
 	v.V01.Look(func(r protocol.Reader) error {

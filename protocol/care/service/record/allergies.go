@@ -15,10 +15,10 @@ type Said struct {
 	At    time.Time `json:"at"`
 }
 
-func (n *Note) said() Said { return Said{n.Allergies, later(n.At, n.Changed)} }
+func saidIn(n *chart.Note) Said { return Said{n.Allergies, later(n.At, n.Changed)} }
 
-func notesOf(r protocol.Reader, person care.ID) ([]care.Found[Note], error) {
-	return care.All[Note](r, protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}})
+func notesOf(r protocol.Reader, person care.ID) ([]care.Found[chart.Note], error) {
+	return care.All[chart.Note](r, protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}})
 }
 
 // allergies is the summary's allergies in the form of chart.Allergies.

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/visitmove"
 	"xiangyi/protocol/care/screen"
@@ -157,8 +158,8 @@ func (v *AllergyReview) refutedAmong(items []ReviewedAllergy, at time.Time) (out
 }
 
 // said is a note's allergy history without what was refuted.
-func (all allergyReviews) said(n *Note) Said {
-	s := n.said()
+func (all allergyReviews) said(n *chart.Note) Said {
+	s := saidIn(n)
 	s.Words = prose.WithoutAllergens(s.Words, all.refuted(s.At))
 	return s
 }
@@ -277,7 +278,7 @@ func (v *AllergyReview) rows(items []ReviewedAllergy) (out []ProblemRow) {
 
 // copiedHistory warns on a note that repeats an allergy or past illness of a withdrawn one, unless a doctor confirmed it.
 // forResident is the title in plain words.
-func copiedHistory(r protocol.Reader, n *Note) (warning *screen.Notice, forResident string, err error) {
+func copiedHistory(r protocol.Reader, n *chart.Note) (warning *screen.Notice, forResident string, err error) {
 	reviews, err := allergyReviewsOf(r, n.Person)
 	if err != nil {
 		return nil, "", err
@@ -300,7 +301,7 @@ func copiedHistory(r protocol.Reader, n *Note) (warning *screen.Notice, forResid
 	return nil, "", nil
 }
 
-func (v *AllergyReview) copied(n *Note, items []ReviewedAllergy, stated []string) *screen.Notice {
+func (v *AllergyReview) copied(n *chart.Note, items []ReviewedAllergy, stated []string) *screen.Notice {
 	var copied []string
 	for _, item := range items {
 		anew := item.Decision == AllergyRemove && n.At.After(item.At)

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 )
@@ -60,7 +61,7 @@ func TestATickIsReadByItsCodeUntilItsClauseIsCorrected(t *testing.T) {
 	in := writeInput{Written: cough(), AllergyAnswer: AllergyAnswer{AllergyPresent, []string{"penicillins"}}}
 	in.Allergies = ""
 	id := v01.Do(doctor, "record.write", in).About.ID
-	stored := func() (n Note) {
+	stored := func() (n chart.Note) {
 		v01.Look(func(r protocol.Reader) (err error) {
 			n, _, err = find(r, id)
 			return err
@@ -69,13 +70,13 @@ func TestATickIsReadByItsCodeUntilItsClauseIsCorrected(t *testing.T) {
 	}
 	n := stored()
 	n.Allergies, n.Ticked[0].Name = "旧名称", "旧名称" // which the drug tables do not know
-	v01.Seed(Ref(id), n.Person, &n)
+	v01.Seed(chart.VisitRef(id), n.Person, &n)
 	for _, c := range []struct {
 		history string
 		want    []string
 	}{{"旧名称", []string{"penicillins"}}, {"无", nil}} {
 		n.Allergies = c.history
-		v01.Do(doctor, "record.correct", Correction{Note: id, Words: n.Words, Why: "核实后更正"})
+		v01.Do(doctor, "record.correct", Correction{Note: id, Words: Words(n.NoteText), Why: "核实后更正"})
 		if got := assertedCodes(v01, n.Person); !slices.Equal(got, c.want) || len(stored().Ticked) != len(c.want) {
 			t.Errorf("%s: the allergies are %q, and the ticks %v", c.history, got, stored().Ticked)
 		}

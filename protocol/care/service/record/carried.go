@@ -38,7 +38,7 @@ func allergyText(s *summary.Summary) string {
 }
 
 // markCarried lists what a new note only repeats of the summary.
-func (n *Note) markCarried(d *care.Deed) error {
+func markCarried(d *care.Deed, n *chart.Note) error {
 	s, err := chart.ShownSummary(d, n.Person, summary.Allergy, summary.Condition)
 	if err != nil {
 		return err
@@ -100,8 +100,8 @@ func carriedHistory(r protocol.Reader, person care.ID) (out Words, _ error) {
 
 // pastText is the past history as the doctors last worded it. It looks no further back than a protected note.
 func pastText(r protocol.Reader, person care.ID) (string, error) {
-	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true}
-	notes, _, err := care.First[Note](r, q, lastNotes) // each note carries the field forward
+	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}, Latest: true}
+	notes, _, err := care.First[chart.Note](r, q, lastNotes) // each note carries the field forward
 	if err != nil {
 		return "", err
 	}

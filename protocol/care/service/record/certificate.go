@@ -30,7 +30,7 @@ type certificateInput struct {
 	RestDays int  `json:"restDays,omitzero"`
 }
 
-func (in certificateInput) applyTo(n *Note, now time.Time) error {
+func (in certificateInput) applyTo(n *chart.Note, now time.Time) error {
 	if !in.Certify {
 		return nil
 	}
@@ -43,19 +43,19 @@ func (in certificateInput) applyTo(n *Note, now time.Time) error {
 
 func dayText(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
 
-// restText counts the day of the visit as the first.
-func (n *Note) restText() string {
+// restTextOf counts the day of the visit as the first.
+func restTextOf(n *chart.Note) string {
 	return fmt.Sprintf("建议休息 %d 天（%s 至 %s）", n.RestDays, dayText(n.At), dayText(n.At.AddDate(0, 0, n.RestDays-1)))
 }
 
 // certificateLines state on the note, and under its signature, what was issued.
-func (n *Note) certificateLines() []care.Line {
+func certificateLines(n *chart.Note) []care.Line {
 	if n.Certified.IsZero() {
 		return nil
 	}
 	text := fmt.Sprintf("%s 开具", dayText(n.Certified))
 	if n.RestDays > 0 {
-		text += "，" + n.restText()
+		text += "，" + restTextOf(n)
 	}
 	return []care.Line{{Label: certificateLabel, Value: text}}
 }
@@ -117,17 +117,17 @@ func (p *NotePage) addCertificate(l *care.Look) error {
 	}
 	c.Issued, c.Lines = dayText(n.Certified), []care.Line{{Label: "诊断", Value: n.Diagnosis}}
 	if n.RestDays > 0 {
-		c.Lines = append(c.Lines, care.Line{Label: "医生建议", Value: n.restText()})
+		c.Lines = append(c.Lines, care.Line{Label: "医生建议", Value: restTextOf(&n)})
 	}
 	return nil
 }
 
-func (c *certificate) addForm(n *Note) {
+func (c *certificate) addForm(n *chart.Note) {
 	c.Hidden = []screen.Hidden{
 		{Name: "certify", Value: "true"}, {Name: "why", Value: "开具诊断证明"}, {Name: "first", Value: strconv.FormatBool(n.First)},
 	}
 	for _, s := range chart.NoteSections {
-		c.Hidden = append(c.Hidden, screen.Hidden{Name: s.Name, Value: *s.Text(n.Text())})
+		c.Hidden = append(c.Hidden, screen.Hidden{Name: s.Name, Value: *s.Text(&n.NoteText)})
 	}
 	c.Days = screen.Field{
 		Name: "restDays", Label: "建议休息天数", Hint: "从就诊当天算起；只证明诊断的不填",

@@ -17,18 +17,18 @@ var chartParts = []care.Contribution{
 	care.PatientSummary(outwardSummary),
 	chart.PanelItems{Panel: chart.PanelProblems, Items: problems},
 	care.SignOfLife{Last: lastNoted, Question: "这位居民 %s 还有门诊病历。请核对姓名和日期；确实无误，请勾选后再登记"},
-	chart.Timeline(chart.TimelineSource{Label: "门诊病历", Icon: "clipboard-list", Kind: Kind}, timelineItem),
+	chart.Timeline(chart.TimelineSource{Label: "门诊病历", Icon: "clipboard-list", Kind: chart.KindVisitNote}, timelineItem),
 }
 
 func lastNoted(r protocol.Reader, person care.ID) (time.Time, error) {
-	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true, Shut: true}
+	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}, Latest: true, Shut: true}
 	for rec, err := range care.Every(r, q) {
 		return rec.Indexed, err
 	}
 	return time.Time{}, nil
 }
 
-func timelineItem(r protocol.Reader, id care.ID, n *Note) (chart.Item, error) {
+func timelineItem(r protocol.Reader, id care.ID, n *chart.Note) (chart.Item, error) {
 	doctor, err := doctorName(r, n.By)
 	if err != nil {
 		return chart.Item{}, err
@@ -40,7 +40,7 @@ func timelineItem(r protocol.Reader, id care.ID, n *Note) (chart.Item, error) {
 		Path:     "/record/note/" + string(id),
 		Recorded: n.Diagnosis != "",
 	}
-	if mark := n.timeMark(r.Now()); mark != nil {
+	if mark := timeMarkOf(n, r.Now()); mark != nil {
 		return item.Marked(*mark), nil
 	}
 	states, err := problemStatesOf(r, id, n)
@@ -81,7 +81,7 @@ func problems(r protocol.Reader, person care.ID) (out []chart.Item, _ error) {
 }
 
 func sourcePath(person care.ID, source protocol.Ref) string {
-	if source.Kind == Kind {
+	if source.Kind == chart.KindVisitNote {
 		return "/record/note/" + string(source.ID)
 	}
 	return summaryPath(person)

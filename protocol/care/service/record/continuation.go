@@ -6,17 +6,18 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // notesOfDay lists the patient's notes on the day of a note, oldest first.
-func notesOfDay(r protocol.Reader, n *Note) ([]care.Found[Note], error) {
+func notesOfDay(r protocol.Reader, n *chart.Note) ([]care.Found[chart.Note], error) {
 	from := care.StartOfDay(n.At)
-	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(n.Person)}, From: from, To: from.AddDate(0, 0, 1)}
-	return care.All[Note](r, q)
+	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(n.Person)}, From: from, To: from.AddDate(0, 0, 1)}
+	return care.All[chart.Note](r, q)
 }
 
 // sameDayVisit is the first note of the patient's latest visit at a new note's site and day; empty if there was none.
-func sameDayVisit(r protocol.Reader, n *Note) (visit care.ID, _ error) {
+func sameDayVisit(r protocol.Reader, n *chart.Note) (visit care.ID, _ error) {
 	notes, err := notesOfDay(care.Unmasked(r), n) // for their IDs only
 	for _, f := range notes {
 		if f.Value.Site == n.Site {
@@ -28,7 +29,7 @@ func sameDayVisit(r protocol.Reader, n *Note) (visit care.ID, _ error) {
 
 // NotesOfVisit gives the first note of the visit that a note belongs to, and then those that continue it.
 func NotesOfVisit(r protocol.Reader, note care.ID) ([]care.ID, error) {
-	n, err := care.ReadOrNone[Note](r, Ref(note))
+	n, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(note))
 	if err != nil {
 		return nil, err
 	}

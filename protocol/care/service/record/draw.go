@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // Quality of notes. Each week a share of every doctor's notes is drawn, a doctor of another place judges them by a short list,
@@ -105,7 +106,7 @@ func chores(r protocol.Reader) ([]care.Request, error) {
 // drawLots is for each doctor of a week whose were not drawn yet.
 func drawLots(r protocol.Reader, monday time.Time) (out []Lots, err error) {
 	wrote, drawable, lowest := map[care.ID]int{}, map[care.ID]int{}, map[care.ID][]lot{}
-	for f, err := range care.Each[Note](r, protocol.Query{Kind: Kind, Index: "all", From: monday, To: monday.Add(week)}) {
+	for f, err := range care.Each[chart.Note](r, protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: monday, To: monday.Add(week)}) {
 		if err != nil {
 			return nil, err
 		}
@@ -148,7 +149,7 @@ func draw() care.Action {
 		}
 		_, err := care.Write(d, protocol.Draft{Ref: drawRef(in.Week, in.By)}, &Draw{By: in.By, Week: in.Week, Notes: in.Notes, Drawn: len(in.Drawn), At: d.Now()})
 		for i := 0; i < len(in.Drawn) && err == nil; i++ {
-			var n Note
+			var n chart.Note
 			if n, _, err = find(d, in.Drawn[i]); err == nil {
 				err = put(d, in.Drawn[i], &Review{By: n.By, Site: n.Site, Person: n.Person, At: d.Now(), State: Drawn})
 			}

@@ -28,7 +28,7 @@ type withdrawal struct {
 func newWithdrawal(roster []care.Service, of *care.Retracting) *withdrawal {
 	w := &withdrawal{Retracting: of, roster: roster, person: of.Record.Head().Subject, at: recordedAt(of.Record)}
 	for _, rec := range append([]protocol.Record{*of.Record}, of.Dependants...) {
-		if rec.Ref.Kind == Kind {
+		if rec.Ref.Kind == chart.KindVisitNote {
 			w.note, w.at = &rec, recordedAt(&rec)
 		}
 	}
@@ -65,7 +65,7 @@ func (w *withdrawal) independent(rec *protocol.Record) bool {
 	switch rec.Ref.Kind {
 	case KindAllergies:
 		return false
-	case Kind, KindAllergyReview:
+	case chart.KindVisitNote, KindAllergyReview:
 		return recordedAt(rec).Before(w.at)
 	}
 	return !w.includes(rec)
@@ -259,7 +259,7 @@ func (w *withdrawal) refile(d *care.Deed, v *AllergyReview) error {
 	if moved.Person == "" {
 		return nil
 	}
-	observed, err := w.allergens(d, func(rec *protocol.Record) bool { return w.includes(rec) && rec.Ref.Kind != Kind })
+	observed, err := w.allergens(d, func(rec *protocol.Record) bool { return w.includes(rec) && rec.Ref.Kind != chart.KindVisitNote })
 	if err != nil {
 		return err
 	}

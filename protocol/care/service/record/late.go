@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // end is until when somebody has to do something about a review; zero when nobody has to.
@@ -30,7 +31,7 @@ func lateReviews(r protocol.Reader) (out []care.Request, err error) {
 			if !r.Now().After(found[i].Value.end()) {
 				continue
 			}
-			if gone, err := care.Retracted(r, Ref(note)); err != nil {
+			if gone, err := care.Retracted(r, chart.VisitRef(note)); err != nil {
 				return nil, err
 			} else if gone {
 				continue

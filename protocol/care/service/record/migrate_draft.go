@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/screen"
 )
@@ -98,7 +99,7 @@ func draftPage(l *care.Look, in draftInput) (p DraftPage, err error) {
 func (p DraftPage) Frame(c *screen.Chrome) { c.Back = "/identity/person/" + string(p.Person) }
 
 // adoptMoved drops from a draft's review the allergies that the saved note now states.
-func adoptMoved(d *care.Deed, draft care.ID, n *Note) error {
+func adoptMoved(d *care.Deed, draft care.ID, n *chart.Note) error {
 	v, err := care.ReadOrNone[AllergyReview](d, allergyReviewRef(draft))
 	if err != nil {
 		return err

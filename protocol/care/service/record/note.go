@@ -9,13 +9,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/normal"
 )
-
-// Kind is the kind of notes.
-const Kind = chart.KindVisitNote
 
 // Words is what a doctor writes. chart.NoteSections describes its texts.
 type Words chart.NoteText
@@ -23,31 +19,8 @@ type Words chart.NoteText
 // Text is the words as the kit's table of sections reads them.
 func (w *Words) Text() *chart.NoteText { return (*chart.NoteText)(w) }
 
-// Note is one visit's. The history of the record has what it said before.
-type Note struct {
-	Person care.ID       `json:"person"`
-	Site   protocol.Site `json:"site"`
-	By     care.ID       `json:"by"`
-	At     time.Time     `json:"at"` // of the visit
-	Words
-	// ClockSuspect says that the site's clock was wrong when At was set, and that the author has not checked At since.
-	ClockSuspect bool `json:"clockSuspect,omitzero"`
-	// Reading is the ID of the vital signs of a note that was saved from a Draft. Others have the note's ID.
-	Reading care.ID `json:"reading,omitempty"`
-	// Continues is the note of the same day's visit, if this one only adopts an opinion or summary.
-	Continues care.ID `json:"continues,omitempty"`
-	// Ticked are the allergens of Allergies that the doctor chose from the form's list.
-	Ticked []summary.TickedAllergen `json:"allergens,omitempty"`
-	// Carried lists the allergies and past illnesses that the note only repeats from the patient summary.
-	Carried []string `json:"carried,omitempty"`
-
-	Certified time.Time `json:"certified,omitzero"` // when its diagnosis certificate was last issued
-	RestDays  int       `json:"restDays,omitzero"`  // that the certificate suggests
-
-	Changed time.Time     `json:"changed,omitzero"` // of the last correction
-	Why     string        `json:"why,omitempty"`    // of it
-	Rest    protocol.Rest `json:",unknown"`
-}
+// wordsOf is the note's own text, so that a change of it changes the note.
+func wordsOf(n *chart.Note) *Words { return (*Words)(&n.NoteText) }
 
 const mostWords = 2000
 
@@ -82,7 +55,7 @@ func badOnset() error {
 }
 
 // checkOnset refuses a day of onset after the visit.
-func (n *Note) checkOnset() error {
+func checkOnset(n *chart.Note) error {
 	if n.Onset > n.At.In(care.Zone).Format(time.DateOnly) {
 		return badOnset()
 	}
@@ -100,39 +73,25 @@ func (w Words) trimmed() Words {
 	return w
 }
 
-// Ref names a note.
-func Ref(id care.ID) protocol.Ref { return protocol.Ref{Kind: Kind, ID: id} }
-
 func kinds() []care.Kind {
 	return append([]care.Kind{{
 		Record: Allergies{}, Stands: true, Edits: allergyEdits, Merge: mergeAllergies, Decider: care.Doctor,
 		KindSpec: protocol.KindSpec{Kind: KindAllergies, Class: protocol.ClassHealth, Retention: protocol.RetainClinical},
-	}, {
-		Record: Note{},
-		KindSpec: protocol.KindSpec{Kind: Kind, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-			Indexes: []protocol.Index{
-				{Name: "person", Fields: []string{"person"}, Time: "at"},
-				{Name: "by", Fields: []string{"by"}, Time: "at"},
-				{Name: "all", Time: "at"},
-			}},
-		Merge:   mergeNotes,
-		Decider: care.Doctor,
-		Signs:   []care.Signing{{As: "author", Title: "病历签名", Roles: care.Clinicians, Lines: lines}},
-	}, printKind}, drawing()...)
+	}, chart.VisitNoteKind.WithSigns(care.Signing{As: "author", Title: "病历签名", Roles: care.Clinicians, Lines: lines}), printKind}, drawing()...)
 }
 
 // lines are all that a signature covers.
 func lines(v protocol.Value) ([]care.Line, error) {
-	var n Note
+	var n chart.Note
 	if err := protocol.Decode(v, &n); err != nil {
 		return nil, err
 	}
 	out := []care.Line{{Label: "就诊时间", Value: n.At.In(care.Zone).Format("2006-01-02 15:04")}, {Label: "医生", Value: string(n.By)}}
-	return slices.Concat(out, n.Text().Lines(), n.certificateLines()), nil
+	return slices.Concat(out, n.Lines(), certificateLines(&n)), nil
 }
 
-func find(r protocol.Reader, id care.ID) (Note, protocol.Record, error) {
-	n, rec, err := care.Read[Note](r, Ref(id))
+func find(r protocol.Reader, id care.ID) (chart.Note, protocol.Record, error) {
+	n, rec, err := care.Read[chart.Note](r, chart.VisitRef(id))
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("not-found", "没有找到这份病历")
 	}

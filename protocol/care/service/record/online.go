@@ -10,12 +10,12 @@ import (
 
 // File writes the actor's note of an encounter that another service conducted, under that encounter's ID.
 func File(d *care.Deed, id, person care.ID, words Words) error {
-	return fileNote(d, id, Note{Person: person, Words: words}, false)
+	return fileNote(d, id, chart.Note{Person: person, NoteText: chart.NoteText(words)}, false)
 }
 
 // FileFollowOn is File for a note that adopts an opinion. It continues the patient's visit of the day, if there was one.
 func FileFollowOn(d *care.Deed, id, person care.ID, words Words) (err error) {
-	n := Note{Person: person, Site: d.Site(), At: d.Now(), Words: words}
+	n := chart.Note{Person: person, Site: d.Site(), At: d.Now(), NoteText: chart.NoteText(words)}
 	if n.Continues, err = sameDayVisit(d, &n); err != nil {
 		return err
 	}
@@ -24,19 +24,19 @@ func FileFollowOn(d *care.Deed, id, person care.ID, words Words) (err error) {
 
 // FileProtected is File for a note that is marked as specially protected, whatever its words.
 func FileProtected(d *care.Deed, id, person care.ID, words Words) error {
-	return fileNote(d, id, Note{Person: person, Words: words}, true)
+	return fileNote(d, id, chart.Note{Person: person, NoteText: chart.NoteText(words)}, true)
 }
 
-func fileNote(d *care.Deed, id care.ID, n Note, marked bool) error {
-	written, err := care.Exists(d, Ref(id))
+func fileNote(d *care.Deed, id care.ID, n chart.Note, marked bool) error {
+	written, err := care.Exists(d, chart.VisitRef(id))
 	if written {
 		return protocol.Refuse("note-written", "这次就诊已经有病历，要改请用“更正”").Offer("/record/note/" + string(id))
 	}
-	if err := cmp.Or(err, n.Words.Check()); err != nil {
+	if err := cmp.Or(err, wordsOf(&n).Check()); err != nil {
 		return err
 	}
-	n.Site, n.By, n.At, n.Words = d.Site(), d.Actor.ID, d.Now(), n.Words.trimmed()
-	if err := n.checkOnset(); err != nil {
+	n.Site, n.By, n.At, n.NoteText = d.Site(), d.Actor.ID, d.Now(), chart.NoteText(wordsOf(&n).trimmed())
+	if err := checkOnset(&n); err != nil {
 		return err
 	}
 	if n.Code == "" { // coded as on the visit page
@@ -45,14 +45,14 @@ func fileNote(d *care.Deed, id care.ID, n Note, marked bool) error {
 		}
 	}
 	n.ClockSuspect = clockIsOff(d)
-	if err := n.markCarried(d); err != nil {
+	if err := markCarried(d, &n); err != nil {
 		return err
 	}
 	if marked {
 		return saveNote(d, id, &n, true)
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: Ref(id), Subject: n.Person}, &n); err != nil {
+	if _, err := care.Write(d, protocol.Draft{Ref: chart.VisitRef(id), Subject: n.Person}, &n); err != nil {
 		return err
 	}
-	return chart.RecordRecheck(d, n.Person, Ref(id), n.Plan)
+	return chart.RecordRecheck(d, n.Person, chart.VisitRef(id), n.Plan)
 }

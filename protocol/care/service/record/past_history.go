@@ -10,7 +10,7 @@ import (
 )
 
 // past is a note's past history without what it can only have copied from a withdrawn note.
-func (all allergyReviews) past(n *Note) string {
+func (all allergyReviews) past(n *chart.Note) string {
 	var refuted []string
 	for _, v := range all {
 		refuted = append(refuted, v.refutedAmong(v.Past, later(n.At, n.Changed))...)

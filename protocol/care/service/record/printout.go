@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
 )
 
@@ -19,9 +20,9 @@ type Printout struct {
 	Corrected    string // when; empty: never
 }
 
-func printout(r *care.Look, id care.ID, n *Note) (out Printout, err error) {
+func printout(r *care.Look, id care.ID, n *chart.Note) (out Printout, err error) {
 	const minute = "2006-01-02 15:04"
-	out.Sections = append(n.Text().Lines(), n.certificateLines()...)
+	out.Sections = append(n.Lines(), certificateLines(n)...)
 	marks, err := problemMarksOf(r, n.Person)
 	if err != nil {
 		return out, err
@@ -57,14 +58,14 @@ func printout(r *care.Look, id care.ID, n *Note) (out Printout, err error) {
 		}
 	}
 	when := "就诊时间"
-	if n.hasDoubtfulTime(r.Now()) {
+	if hasDoubtfulTime(n, r.Now()) {
 		when = doubtfulTime
 	}
 	out.Marks, out.Age = header.Marks(), header.Age
 	for _, fact := range header.Facts([][2]string{
 		{"出生日期", header.Patient.BirthText()}, {"职业", header.Patient.Occupation},
 		{"家长", parent.Name}, {"住址", header.Patient.Address},
-		{when, n.At.In(care.Zone).Format(minute)}, {"科别", department}, {"初复诊", n.visitType()},
+		{when, n.At.In(care.Zone).Format(minute)}, {"科别", department}, {"初复诊", wordsOf(n).visitType()},
 	}...) {
 		out.Header = append(out.Header, care.Line{Label: fact[0], Value: fact[1]})
 	}
@@ -80,7 +81,7 @@ func organisationOf(r protocol.Reader, site protocol.Site, employer care.ID) (st
 	return hospital.Name, err
 }
 
-func paperHeader(l *care.Look, id care.ID, n *Note) (parts.PaperHeader, error) {
+func paperHeader(l *care.Look, id care.ID, n *chart.Note) (parts.PaperHeader, error) {
 	header, err := parts.ReadPaperHeader(l, n.Person, id, n.At)
 	if err != nil {
 		return header, err

@@ -76,8 +76,8 @@ func markProblem(d *care.Deed, in problemInput) error {
 	if err := care.NeedOpening(d, d.Actor, care.StrictestHead(&rec)); err != nil {
 		return err
 	}
-	listed := slices.ContainsFunc(n.problems(), func(e diagnosis.Entry) bool { return e.Name == in.Diagnosis })
-	listed = listed || len(n.problems()) > 1 && slices.Contains(diagnosis.Statements(n.Diagnosis), in.Diagnosis) // a whole list
+	listed := slices.ContainsFunc(problemsIn(&n), func(e diagnosis.Entry) bool { return e.Name == in.Diagnosis })
+	listed = listed || len(problemsIn(&n)) > 1 && slices.Contains(diagnosis.Statements(n.Diagnosis), in.Diagnosis) // a whole list
 	if !listed || care.CodedLabel(problemStatuses, in.Status) == "" {
 		return protocol.Refuse("no-problem", "没有这个诊断或状态，请重新打开病历").Offer("/record/note/" + string(in.Note))
 	}
@@ -88,7 +88,7 @@ func markProblem(d *care.Deed, in problemInput) error {
 	return err
 }
 
-func (n *Note) problems() []diagnosis.Entry {
+func problemsIn(n *chart.Note) []diagnosis.Entry {
 	all := prose.Diagnoses(n.Diagnosis, n.Code)
 	return slices.DeleteFunc(all, func(e diagnosis.Entry) bool { return summary.ContactOnly(e.Code) })
 }
@@ -105,7 +105,7 @@ func problemMarksOf(r protocol.Reader, person care.ID) (problemMarks, error) {
 }
 
 // of finds the latest mark on a diagnosis, or on the list that it stands in.
-func (m problemMarks) of(r protocol.Reader, id care.ID, n *Note, name string) *care.Found[ProblemStatus] {
+func (m problemMarks) of(r protocol.Reader, id care.ID, n *chart.Note, name string) *care.Found[ProblemStatus] {
 	for i := range m {
 		if m[i].Value.Note != id || name == "" {
 			continue
@@ -131,7 +131,7 @@ func (m problemMarks) status(r protocol.Reader, note care.ID, name string) strin
 }
 
 // divide gives a note's diagnosis without what is marked as entered in error, and the names of what is.
-func (m problemMarks) divide(r protocol.Reader, id care.ID, n *Note) (standing, inError string) {
+func (m problemMarks) divide(r protocol.Reader, id care.ID, n *chart.Note) (standing, inError string) {
 	var kept, marked []string
 	for _, d := range prose.Diagnoses(n.Diagnosis, n.Code) {
 		if mark := m.of(r, id, n, d.Name); mark != nil && mark.Value.Status == problemInError {

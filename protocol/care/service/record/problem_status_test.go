@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
@@ -124,7 +125,7 @@ func TestNoteIsNotDeliveredWhileItsErrorMarkWaits(t *testing.T) {
 	id := noteWith(w, v01, twoDiagnoses)
 	acknowledge := func(receipt care.ID) {
 		w.Advance(time.Second)
-		d := care.Delivery{Source: protectionOf(v01, id).Revision, About: Ref(id), State: care.DeliveryAcknowledged, At: w.Now()}
+		d := care.Delivery{Source: protectionOf(v01, id).Revision, About: chart.VisitRef(id), State: care.DeliveryAcknowledged, At: w.Now()}
 		v01.Seed(protocol.Ref{Kind: care.KindDelivery, ID: receipt}, granny, &d)
 	}
 	check := func(want protocol.Level) {

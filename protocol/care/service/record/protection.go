@@ -75,11 +75,11 @@ func decideProtection(name protocol.ActionName, title string, protect bool) care
 	})
 }
 
-func mayRelease(head *protocol.Head, n *Note, why string) error {
+func mayRelease(head *protocol.Head, n *chart.Note, why string) error {
 	switch length := utf8.RuneCountInString(why); {
 	case !care.Protected(head):
 		return protocol.Refuse("not-protected", "这份病历未设特别保护")
-	case n.protectedByCode():
+	case wordsOf(n).protectedByCode():
 		return protocol.Refuse("protected-code", "诊断代码属于特别保护的疾病，不能解除。代码有误请先更正病历")
 	case length < 2 || length > 200:
 		return protocol.Refuse("why-missing", "请用 2 到 200 个字写明解除原因").OnField("why")
@@ -97,12 +97,12 @@ func saveProtection(d *care.Deed, p chart.NoteProtection, person care.ID) error 
 
 // saveNote writes a note, protected if the doctor marked it. If only its wording locks it, the station's doctor is
 // asked to confirm that. The county opens no such task, because it would show the patient to every county doctor.
-func saveNote(d *care.Deed, id care.ID, n *Note, marked bool) error {
-	if err := n.checkOnset(); err != nil {
+func saveNote(d *care.Deed, id care.ID, n *chart.Note, marked bool) error {
+	if err := checkOnset(n); err != nil {
 		return err
 	}
 	n.Ticked = prose.StandingTicks(n.Allergies, n.Ticked)
-	draft := protocol.Draft{Ref: Ref(id), Subject: n.Person}
+	draft := protocol.Draft{Ref: chart.VisitRef(id), Subject: n.Person}
 	if marked {
 		draft.Class = protocol.ClassSensitive
 	}
@@ -116,7 +116,7 @@ func saveNote(d *care.Deed, id care.ID, n *Note, marked bool) error {
 		return saveProtection(d, chart.NoteProtection{Note: id, Protected: true, By: d.Actor.ID, At: d.Now()}, n.Person)
 	}
 	rec, err := d.Get(draft.Ref)
-	if err != nil || !care.Protected(rec.Head()) || n.protectedByCode() || d.Site() == protocol.County {
+	if err != nil || !care.Protected(rec.Head()) || wordsOf(n).protectedByCode() || d.Site() == protocol.County {
 		return err
 	}
 	return care.Task{

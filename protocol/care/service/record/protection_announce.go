@@ -45,7 +45,7 @@ func withAnnouncement(s care.Service) care.Service {
 
 func announcementsOf(r protocol.Reader, c protocol.Change) (requests []care.Request, _ error) {
 	for _, w := range c.Writes {
-		protectsLater := w.Ref.Kind == Kind && w.Class == protocol.ClassSensitive && len(w.Parents) > 0
+		protectsLater := w.Ref.Kind == chart.KindVisitNote && w.Class == protocol.ClassSensitive && len(w.Parents) > 0
 		if !protectsLater || c.Site != r.Site() {
 			continue
 		}

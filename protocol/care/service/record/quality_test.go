@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
@@ -72,7 +73,7 @@ func (w busyWeek) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 				id, note = w.late[n-20_000], `{"by":"late"}`
 			}
 			head := protocol.Head{Write: protocol.Write{Value: []byte(note)}}
-			if !yield(protocol.Record{Ref: protocol.Ref{Kind: Kind, ID: id}, Heads: []protocol.Head{head}}, nil) {
+			if !yield(protocol.Record{Ref: protocol.Ref{Kind: chart.KindVisitNote, ID: id}, Heads: []protocol.Head{head}}, nil) {
 				return
 			}
 		}

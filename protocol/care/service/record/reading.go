@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/clinical/diagnosis"
 )
 
@@ -16,7 +17,7 @@ type Diagnosis struct {
 }
 
 // Diagnoses reads a visit's diagnoses. They change with the note and with each ProblemStatus that names it.
-func Diagnoses(r protocol.Reader, id care.ID, n *Note) (out []Diagnosis, _ error) {
+func Diagnoses(r protocol.Reader, id care.ID, n *chart.Note) (out []Diagnosis, _ error) {
 	marks, err := problemMarksOf(r, n.Person)
 	if err != nil {
 		return nil, err
@@ -29,7 +30,7 @@ func Diagnoses(r protocol.Reader, id care.ID, n *Note) (out []Diagnosis, _ error
 
 // codesInError is a chart.DiagnosisErrors.
 func codesInError(r protocol.Reader, id care.ID) (positions []int, _ error) {
-	n, err := care.ReadOrNone[Note](r, Ref(id))
+	n, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(id))
 	if err != nil {
 		return nil, err
 	}
@@ -43,8 +44,8 @@ func codesInError(r protocol.Reader, id care.ID) (positions []int, _ error) {
 }
 
 // inError goes by the statement that has the name. If no single statement has it, all of them must be in error.
-func (m problemMarks) inError(r protocol.Reader, id care.ID, n *Note, name string) bool {
-	if slices.ContainsFunc(n.problems(), func(e diagnosis.Entry) bool { return e.Name == name }) {
+func (m problemMarks) inError(r protocol.Reader, id care.ID, n *chart.Note, name string) bool {
+	if slices.ContainsFunc(problemsIn(n), func(e diagnosis.Entry) bool { return e.Name == name }) {
 		mark := m.of(r, id, n, name)
 		return mark != nil && mark.Value.Status == problemInError
 	}

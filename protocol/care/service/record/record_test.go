@@ -35,7 +35,7 @@ func people() care.Service {
 	})
 	return care.Service{Name: "people", Kinds: []care.Kind{kind(care.KindResident), kind(care.KindStaff), kind(care.KindConsent), kind(care.KindRelation), kind(care.KindOrganisation)}, Actions: []care.Action{refuse,
 		care.Do(care.Action{Name: "people.older-note", Roles: []care.Role{care.System}, Purpose: care.ForCare}, func(d *care.Deed, _ struct{}) error {
-			_, err := care.Write(d, protocol.Draft{Ref: Ref(d.NewID()), Subject: granny}, &Note{Person: granny, By: "vd02", At: d.Now(), Words: Words{Allergies: "青霉素"}})
+			_, err := care.Write(d, protocol.Draft{Ref: chart.VisitRef(d.NewID()), Subject: granny}, &chart.Note{Person: granny, By: "vd02", At: d.Now(), NoteText: chart.NoteText{Allergies: "青霉素"}})
 			return err
 		}),
 		care.Do(care.Action{Name: "people.settle", Roles: []care.Role{care.System}, Purpose: care.ForIdentity}, func(d *care.Deed, _ struct{}) error {
@@ -160,6 +160,7 @@ func TestAVillagerReadsWhatTheDoctorAdvised(t *testing.T) {
 }
 
 func TestEveryPageIsThereInBothLanguages(t *testing.T) {
+	caretest.HasEnglish(t, screens, chart.RetractedText)
 	caretest.SoundScreens(t, screens, os.DirFS("."), "watched.go", "allergies.go", "shared.go",
 		"无", "患者未到场，未行体格检查。代取药人：") // stored as the note's text
 	_, v01 := village(t)

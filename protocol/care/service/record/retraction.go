@@ -1,7 +1,6 @@
 package record
 
 import (
-	"bytes"
 	"errors"
 	"slices"
 
@@ -40,31 +39,26 @@ func withRetraction(s care.Service) care.Service {
 		Path: draftPath + "{draft}", Channels: "desk,portal", Title: "病历草稿", View: "record.draft", Template: "record/draft",
 	})
 	s.Contributes = append([]care.Contribution{care.Retractable{
-		Kind: Kind, Label: "门诊病历", Parts: []protocol.Kind{KindReview, "visit-survey"}, RefilePath: "/visit/note/",
+		Kind: chart.KindVisitNote, Label: "门诊病历", Parts: []protocol.Kind{KindReview, "visit-survey"}, RefilePath: "/visit/note/",
 		DependsOn: "consult-case", Cancel: retractNote,
 	}, factReview, notePart, factPart}, s.Contributes...)
 	return s
 }
 
-// Retracted reports whether this is the revision that a withdrawal wrote. Every other one has a diagnosis.
-func (n *Note) Retracted() bool { return n.Diagnosis == "" && n.Why == retractedText }
-
-const retractedText = "录入有误，已作废"
-
 // retractNote also replaces the note's text, which is how Note.Retracted and mergeNotes know a withdrawal. The code
 // stays, since FHIR retracts one Condition for each.
 func retractNote(d *care.Deed, w *care.Retracting) error {
-	var n Note
+	var n chart.Note
 	if err := protocol.Decode(w.Record.Head().Value, &n); err != nil {
 		return err
 	}
-	n.Words = Words{Complaint: retractedText, Illness: retractedText, Allergies: "不详", Code: n.Code, Plan: "这份病历写错了，请不要照着做"}
-	n.Ticked, n.Changed, n.Why = nil, d.Now(), retractedText
+	n.NoteText = chart.NoteText{Complaint: chart.RetractedText, Illness: chart.RetractedText, Allergies: "不详", Code: n.Code, Plan: "这份病历写错了，请不要照着做"}
+	n.Ticked, n.Changed, n.Why = nil, d.Now(), chart.RetractedText
 	_, err := care.Write(d, protocol.Draft{Ref: w.Record.Ref, Subject: n.Person}, &n)
 	return err
 }
 
-var allergySources = []protocol.Kind{Kind, KindAllergyReview, chart.KindSkinTest}
+var allergySources = []protocol.Kind{chart.KindVisitNote, KindAllergyReview, chart.KindSkinTest}
 
 // allergyUpkeep follows each change to the sources of a person's allergies.
 var allergyUpkeep = care.Derivation{
@@ -99,7 +93,7 @@ func reviewCrossedCorrections(d *care.Deed, person care.ID) error {
 
 // addCrossed also warns on the right patient's chart, if the note was refiled.
 func (v *AllergyReview) addCrossed(d *care.Deed) error {
-	t, err := care.ReadOrNone[care.Retraction](d, care.RetractionRef(Ref(v.Note)))
+	t, err := care.ReadOrNone[care.Retraction](d, care.RetractionRef(chart.VisitRef(v.Note)))
 	if err != nil {
 		return err
 	}
@@ -140,7 +134,7 @@ func crossedAllergens(r protocol.Reader, t *care.Retraction) ([]string, error) {
 	var ancestors []protocol.Rev
 	var seen, crossed []string
 	for _, h := range slices.Backward(history) {
-		var n Note
+		var n chart.Note
 		if err := protocol.Decode(h.Value, &n); err != nil {
 			return nil, err
 		}
@@ -151,18 +145,4 @@ func crossedAllergens(r protocol.Reader, t *care.Retraction) ([]string, error) {
 		}
 	}
 	return slices.DeleteFunc(crossed, func(a string) bool { return prose.ContainsWording(seen, a) }), nil
-}
-
-// mergeNotes lets a withdrawal stand over a correction. Two corrections are the doctor's to settle.
-func mergeNotes(a, b protocol.Value) (protocol.Value, bool) {
-	if bytes.Compare(a, b) > 0 {
-		a, b = b, a
-	}
-	for _, v := range []protocol.Value{a, b} {
-		var n Note
-		if protocol.Decode(v, &n) == nil && n.Retracted() {
-			return v, true
-		}
-	}
-	return nil, false
 }

@@ -14,7 +14,7 @@ import (
 )
 
 func documentAt(r protocol.Reader, history []protocol.Head, nth int, hospital care.ID) (out parts.CurrentDocument, err error) {
-	at, n := &history[nth], Note{}
+	at, n := &history[nth], chart.Note{}
 	if err = protocol.Decode(at.Value, &n); err != nil {
 		return out, err
 	}
@@ -30,7 +30,7 @@ func documentAt(r protocol.Reader, history []protocol.Head, nth int, hospital ca
 	out.Restated = slices.ContainsFunc(diagnoses, func(d Diagnosis) bool { return d.InError || d.Name != n.Diagnosis })
 	out.Document, err = parts.SharedDocument(r, n.Person, n.By, station, hospital)
 	out.Type, out.ID, out.Version, out.Set, out.VisitID = cda.Outpatient, DocumentID(at.Rev), nth+1, string(at.Ref.ID), string(at.Ref.ID)
-	out.Visit, out.Written, out.Sections = n.At.In(care.Zone), later(n.At, n.Changed).In(care.Zone), n.sections(diagnoses)
+	out.Visit, out.Written, out.Sections = n.At.In(care.Zone), later(n.At, n.Changed).In(care.Zone), wordsOf(&n).sections(diagnoses)
 	if n.Retracted() {
 		out.Withhold(parts.WithheldCancelled, parts.NotShared)
 	}
@@ -39,7 +39,7 @@ func documentAt(r protocol.Reader, history []protocol.Head, nth int, hospital ca
 
 // Documents are the notes as hospitals and platforms hold them.
 var Documents = parts.DocumentClass{
-	Name: "note", Kind: Kind, Current: currentDocument,
+	Name: "note", Kind: chart.KindVisitNote, Current: currentDocument,
 	Affected: func(w *protocol.Write) (care.ID, bool) {
 		if w.Ref.Kind != KindProblemStatus {
 			return disclosure.SignedNote(w), false
@@ -50,14 +50,14 @@ var Documents = parts.DocumentClass{
 }
 
 func currentDocument(r protocol.Reader, id, hospital care.ID) (out parts.CurrentDocument, err error) {
-	history, err := r.History(Ref(id))
+	history, err := r.History(chart.VisitRef(id))
 	if err != nil {
 		return out, err
 	}
 	if out, err = documentAt(r, history, len(history)-1, hospital); err != nil {
 		return out, err
 	}
-	out.Reviewer, err = disclosure.Signer(r, Ref(id), out.Head.Value)
+	out.Reviewer, err = disclosure.Signer(r, chart.VisitRef(id), out.Head.Value)
 	return out, err
 }
 

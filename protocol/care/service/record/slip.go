@@ -3,6 +3,7 @@ package record
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
 )
@@ -76,14 +77,14 @@ var slipFile = care.Show(care.View{
 })
 
 // printable refuses a protected note, since slips are left in printers.
-func printable(r protocol.Reader, id care.ID) (Note, error) {
+func printable(r protocol.Reader, id care.ID) (chart.Note, error) {
 	n, rec, err := find(r, id)
 	if err != nil {
 		return n, err
 	}
 	protected, err := care.IsProtected(r, rec.Head())
 	if protected {
-		return Note{}, protocol.Refuse("special", "这份病历不能在自助机上打印，请找村医")
+		return chart.Note{}, protocol.Refuse("special", "这份病历不能在自助机上打印，请找村医")
 	}
 	return n, err
 }

@@ -15,7 +15,7 @@ import (
 // noteAdapter reads notes, skin tests and the reviews of withdrawn notes as statements of the patient summary.
 var noteAdapter = care.StatementAdapter{
 	Facts:     []summary.Fact{summary.Allergy, summary.Condition, summary.Pregnancy},
-	Kinds:     []protocol.Kind{Kind, KindAllergyReview, KindProblemStatus, chart.KindSkinTest, KindAllergies},
+	Kinds:     []protocol.Kind{chart.KindVisitNote, KindAllergyReview, KindProblemStatus, chart.KindSkinTest, KindAllergies},
 	Read:      noteStatements,
 	Allergies: allergiesNamed,
 }
@@ -57,13 +57,13 @@ func (o origin) sign(s summary.Statement, position int) summary.Statement {
 
 // noteVersion is one head of a note. Each of two concurrent corrections counts until a doctor has chosen.
 type noteVersion struct {
-	*Note
+	*chart.Note
 	origin
 }
 
 // noteVersions lists a person's notes that were not withdrawn, oldest first. Callers must not change them.
 func noteVersions(r protocol.Reader, person care.ID) (out []noteVersion, _ error) {
-	notes, err := care.RecordsOf[Note](r, Kind, person)
+	notes, err := care.RecordsOf[chart.Note](r, chart.KindVisitNote, person)
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +72,7 @@ func noteVersions(r protocol.Reader, person care.ID) (out []noteVersion, _ error
 		for _, h := range notes[i].Heads {
 			n := &notes[i].Value
 			if notes[i].Conflicted() {
-				n = new(Note)
+				n = new(chart.Note)
 				if err := protocol.Decode(h.Value, n); err != nil {
 					return nil, err
 				}
@@ -132,7 +132,7 @@ func readNarratives(r protocol.Reader, person care.ID) (out []chart.Narrative, _
 	}
 	for _, n := range slices.Backward(notes) {
 		out = append(out, chart.Narrative{
-			Text:      strings.Join(append(n.narrative(), reviews.past(n.Note)), "。"),
+			Text:      strings.Join(append(wordsOf(n.Note).narrative(), reviews.past(n.Note)), "。"),
 			Allergies: n.Allergies,
 			Source:    care.FactSource{Ref: n.ref, At: n.At, Protected: n.protected},
 		})

@@ -61,8 +61,8 @@ func skinAllergy(t *chart.SkinTest) string { return t.Name + "过敏（皮试阳
 func allergiesNamed(w *protocol.Write) (out []summary.Statement) {
 	var histories []string
 	switch w.Ref.Kind {
-	case Kind:
-		n := care.DecodeOrZero[Note](w.Value)
+	case chart.KindVisitNote:
+		n := care.DecodeOrZero[chart.Note](w.Value)
 		return prose.WithTicks(prose.StatedAllergies(n.Allergies), n.Allergies, n.Ticked)
 	case KindAllergyReview:
 		histories = wordsExcept(care.DecodeOrZero[AllergyReview](w.Value).Items, AllergyRemove)
@@ -129,7 +129,7 @@ func (all allergyReviews) mentionedAllergies(r protocol.Reader, person care.ID) 
 		open = slices.DeleteFunc(open, func(s summary.Statement) bool {
 			return prose.Answers(n.Allergies, strings.Fields(s.Code)) && !prose.Asserts(n.Allergies, s.Code)
 		})
-		for _, section := range append(n.narrative(), n.Diagnosis) {
+		for _, section := range append(wordsOf(n.Note).narrative(), n.Diagnosis) {
 			for i, s := range read(texts{section, n.Allergies}) {
 				open = append(open, n.sign(s, i))
 			}

@@ -36,7 +36,9 @@ func conditionsIn(written diagnosis.Entry) (out []summary.Statement) {
 	return out
 }
 
-func (n *Note) written() diagnosis.Entry { return diagnosis.Entry{Name: n.Diagnosis, Code: n.Code} }
+func noteWritten(n *chart.Note) diagnosis.Entry {
+	return diagnosis.Entry{Name: n.Diagnosis, Code: n.Code}
+}
 
 func conditionStatements(r protocol.Reader, person care.ID) (out []summary.Statement, _ error) {
 	notes, err := noteVersions(r, person)
@@ -54,7 +56,7 @@ func conditionStatements(r protocol.Reader, person care.ID) (out []summary.State
 	out = make([]summary.Statement, 0, 2*len(notes))
 	diagnosed, past := memoize(conditionsIn), memoize(prose.PastConditions)
 	for _, n := range notes {
-		diagnoses := diagnosed(n.written())
+		diagnoses := diagnosed(noteWritten(n.Note))
 		for i, s := range past(reviews.past(n.Note)) {
 			s.Copy = slices.Contains(n.Carried, wordingOf(&s))
 			out = append(out, n.sign(s, len(diagnoses)+i))
@@ -143,8 +145,8 @@ func pregnancyStatements(r protocol.Reader, person care.ID) ([]summary.Statement
 // The statement has a Passage if no diagnosis supports it.
 func (n noteVersion) pregnancy(conditions *summary.Summary, past string) summary.Statement {
 	var codes, names []string
-	narrative := strings.Join(append(n.narrative(), past), "。")
-	for _, s := range conditionsIn(n.written()) {
+	narrative := strings.Join(append(wordsOf(n.Note).narrative(), past), "。")
+	for _, s := range conditionsIn(noteWritten(n.Note)) {
 		if n.statusIn(conditions, s) == problemActive {
 			codes, names = append(codes, s.Code), append(names, s.Name)
 		} else if prose.Pregnancy(s.Code, s.Name, "", n.At).Status == summary.Active {

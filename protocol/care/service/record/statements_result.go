@@ -18,12 +18,12 @@ const absentFindings = "患者未到场，未行体格检查。代取药人："
 var (
 	resultAdapter = care.StatementAdapter{
 		Facts: []summary.Fact{summary.Result},
-		Kinds: []protocol.Kind{Kind},
+		Kinds: []protocol.Kind{chart.KindVisitNote},
 		Read:  proposedResults,
 	}
 	recheckAdapter = care.StatementAdapter{
 		Facts: []summary.Fact{summary.Recheck},
-		Kinds: []protocol.Kind{Kind},
+		Kinds: []protocol.Kind{chart.KindVisitNote},
 		Read:  examinations,
 	}
 )
@@ -43,7 +43,7 @@ func proposedResults(r protocol.Reader, person care.ID, _ []summary.Fact) (out [
 	for _, n := range notes {
 		day := n.At.In(care.Zone)
 		for _, section := range chart.NoteSections {
-			text := *section.Text(n.Text())
+			text := *section.Text(&n.NoteText)
 			if copied := texts[text] && section.Name != "results"; copied || section.Safety == chart.NotRead {
 				continue
 			}

@@ -219,7 +219,7 @@ func decideFact(d *care.Deed, in decisionInput) error {
 	}
 	if e.Fact == summary.Allergy && in.Status == summary.Active && e.Holds() {
 		s.Detail, s.Replaces = e.Detail, []care.ID{e.ID} // the other wordings go on counting, with their own protection
-		if e.Stored || e.Source.Kind == Kind {
+		if e.Stored || e.Source.Kind == chart.KindVisitNote {
 			s.Source = e.Source // if that was the wrong patient's, its withdrawal asks about the allergy
 		}
 	}

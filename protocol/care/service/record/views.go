@@ -37,7 +37,7 @@ func ofPerson() care.View {
 		Name: "record.person", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Consent: care.ConsentHealth,
 	}, func(l *care.Look, in personInput) (PersonPage, error) {
 		out := PersonPage{Person: in.Person}
-		found, err := care.All[Note](l, protocol.Query{Kind: Kind, Index: "person", Match: []string{string(in.Person)}, Latest: true})
+		found, err := care.All[chart.Note](l, protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(in.Person)}, Latest: true})
 		if err != nil {
 			return out, err
 		}
@@ -46,9 +46,9 @@ func ofPerson() care.View {
 		if err != nil {
 			return out, err
 		}
-		type row = care.Found[Note]
+		type row = care.Found[chart.Note]
 		visited := func(n *row) any {
-			return screen.Cell{Text: screen.Stamp(n.Value.At), Href: "/record/note/" + string(n.Ref.ID), Mark: n.Value.timeMark(l.Now())}
+			return screen.Cell{Text: screen.Stamp(n.Value.At), Href: "/record/note/" + string(n.Ref.ID), Mark: timeMarkOf(&n.Value, l.Now())}
 		}
 		diagnosis := func(n *row) any {
 			return screen.Cell{Text: n.Value.Diagnosis, Recorded: true, Mark: withheldMark(n.Head())}
@@ -240,9 +240,9 @@ func notePage(l *care.Look, in noteInput) (NotePage, error) {
 	}
 	out.Facts.Rows = append(out.Facts.Rows, allergyRows(n.Allergies)...)
 	out.sameStation = l.Actor.Role == care.Doctor && l.Site() != protocol.County && n.Site == l.Site()
-	out.DoubtfulTime = n.hasDoubtfulTime(l.Now())
+	out.DoubtfulTime = hasDoubtfulTime(&n, l.Now())
 	if n.By == l.Actor.ID {
-		out.Fields = append(fields(&n.Words), screen.Field{Name: "why", Label: "为什么要改", MaxLength: 200})
+		out.Fields = append(fields(wordsOf(&n)), screen.Field{Name: "why", Label: "为什么要改", MaxLength: 200})
 		if out.DoubtfulTime {
 			out.Fields = append([]screen.Field{visitTimeField}, out.Fields...)
 		}
@@ -274,13 +274,13 @@ func notePage(l *care.Look, in noteInput) (NotePage, error) {
 }
 
 // history adds what stood there before, the newest first.
-func (p *NotePage) history(l *care.Look, rec *protocol.Record, current *Note) error {
+func (p *NotePage) history(l *care.Look, rec *protocol.Record, current *chart.Note) error {
 	all, err := l.History(rec.Ref)
 	if p.HistoryClosed = needsOpening(err); p.HistoryClosed {
 		return nil
 	}
 	for i := 0; i < len(all) && err == nil; i++ {
-		var n Note
+		var n chart.Note
 		if bytes.Equal(all[i].Value, rec.Head().Value) {
 			continue
 		}
@@ -288,7 +288,7 @@ func (p *NotePage) history(l *care.Look, rec *protocol.Record, current *Note) er
 			return err
 		}
 		if len(p.Before) == 0 {
-			p.DroppedCodes = current.droppedCodes(&n.Words)
+			p.DroppedCodes = wordsOf(current).droppedCodes(wordsOf(&n))
 		}
 		var s screen.Summary
 		s, err = noteTable(l, &n, later(n.At, n.Changed))
@@ -305,12 +305,12 @@ func later(a, b time.Time) time.Time {
 }
 
 // noteTable is a note as it stands, with when it was written so.
-func noteTable(r protocol.Reader, n *Note, at time.Time) (screen.Summary, error) {
+func noteTable(r protocol.Reader, n *chart.Note, at time.Time) (screen.Summary, error) {
 	who, err := doctorName(r, n.By)
-	when := screen.SummaryRow{Key: "时间", Value: screen.Stamp(at), Mark: &screen.Mark{Kind: screen.Info, Text: n.visitType()}}
+	when := screen.SummaryRow{Key: "时间", Value: screen.Stamp(at), Mark: &screen.Mark{Kind: screen.Info, Text: wordsOf(n).visitType()}}
 	out := screen.Summary{Rows: []screen.SummaryRow{when, {Key: "医生", Value: who}}}
-	out.Rows = append(out.Rows, n.rows()...)
-	for _, line := range n.certificateLines() {
+	out.Rows = append(out.Rows, wordsOf(n).rows()...)
+	for _, line := range certificateLines(n) {
 		out.Rows = append(out.Rows, screen.SummaryRow{Key: line.Label, Value: line.Value, Recorded: true})
 	}
 	return out, err

@@ -24,15 +24,15 @@ type problemState struct {
 func (s problemState) inError() bool   { return s.marked || s.status == problemInError }
 func (s problemState) disagrees() bool { return s.marked != (s.status == problemInError) }
 
-func (m problemMarks) state(r protocol.Reader, s *summary.Summary, id care.ID, n *Note, d diagnosis.Entry) problemState {
-	p := problemState{d, origin{ref: Ref(id)}.statusIn(s, prose.Condition(d)), m.inError(r, id, n, d.Name)}
+func (m problemMarks) state(r protocol.Reader, s *summary.Summary, id care.ID, n *chart.Note, d diagnosis.Entry) problemState {
+	p := problemState{d, origin{ref: chart.VisitRef(id)}.statusIn(s, prose.Condition(d)), m.inError(r, id, n, d.Name)}
 	if p.marked && p.status == problemResolved { // the cure of a real episode says nothing about this note
 		p.status = problemInError
 	}
 	return p
 }
 
-func problemStatesOf(r protocol.Reader, id care.ID, n *Note) (out []problemState, _ error) {
+func problemStatesOf(r protocol.Reader, id care.ID, n *chart.Note) (out []problemState, _ error) {
 	conditions, err := chart.SummaryOf(r, n.Person, summary.Condition)
 	if err != nil {
 		return nil, err
@@ -41,7 +41,7 @@ func problemStatesOf(r protocol.Reader, id care.ID, n *Note) (out []problemState
 	if err != nil {
 		return nil, err
 	}
-	for _, d := range n.problems() {
+	for _, d := range problemsIn(n) {
 		if _, known := conditions.Find(summary.Condition, prose.Condition(d).Key); known { // not so in a masked note
 			out = append(out, marks.state(r, &conditions, id, n, d))
 		}
@@ -56,7 +56,7 @@ type ProblemRow struct {
 	Buttons      []screen.Button
 }
 
-func problemRows(r protocol.Reader, id care.ID, n *Note) (out []ProblemRow, _ error) {
+func problemRows(r protocol.Reader, id care.ID, n *chart.Note) (out []ProblemRow, _ error) {
 	states, err := problemStatesOf(r, id, n)
 	for _, p := range states {
 		row := ProblemRow{Name: p.Name, Status: care.CodedLabel(problemStatuses, p.status)}
@@ -115,7 +115,7 @@ func disagreeingNotesOf(l *care.Look, person care.ID, s *summary.Summary) (out d
 		Columns: []screen.Column{{Label: "诊断"}, {Label: "就诊时间"}, {Label: "状态"}, {Label: "操作", Hidden: true}},
 	}
 	for _, n := range slices.Backward(notes) {
-		for _, d := range n.problems() {
+		for _, d := range problemsIn(n.Note) {
 			at, ok := decided[prose.Condition(d).Key]
 			if !ok {
 				continue

@@ -39,7 +39,7 @@ func protectionView() care.View {
 	}, func(l *care.Look, in protectionPageInput) (out ProtectionPage, err error) {
 		n, rec, err := find(l, in.Note)
 		if out.Closed = needsOpening(err); out.Closed {
-			if rec, err = l.Glance(Ref(in.Note)); err == nil {
+			if rec, err = l.Glance(chart.VisitRef(in.Note)); err == nil {
 				err = protocol.Decode(rec.Head().Value, &n)
 			}
 		}
@@ -56,7 +56,7 @@ func protectionView() care.View {
 		if out.Closed {
 			return out, nil
 		}
-		out.Why.Label, out.Terms = "解除原因", strings.Join(care.SpecialTerms(Kind, head.Value), ", ")
+		out.Why.Label, out.Terms = "解除原因", strings.Join(care.SpecialTerms(chart.KindVisitNote, head.Value), ", ")
 		if out.Facts, err = noteTable(l, &n, n.At); err != nil {
 			return out, err
 		}
@@ -142,7 +142,7 @@ func withheldView() care.View {
 			Empty:   "这段时间没有暂不上传的病历",
 			Path:    withheldPath,
 			Columns: list.Positional([]string{"就诊时间", "医生", "复核结论"}),
-			Rows:    list.Mapped(list.Of(found), func(f care.Found[chart.Visit]) (list.Values, error) { return withheldRow(l, &f) }),
+			Rows:    list.Mapped(list.Of(found), func(f care.Found[chart.Note]) (list.Values, error) { return withheldRow(l, &f) }),
 			History: true,
 		}
 		if in.Before > 0 {
@@ -165,14 +165,14 @@ func withheldView() care.View {
 
 // withheldNotes finds the protected ones among the latest notes before a time, which may be 0. If it leaves notes unread,
 // older is the time to continue with. In the county a clinician finds only their own.
-func withheldNotes(l *care.Look, before int64) (found []care.Found[chart.Visit], older int64, _ error) {
-	q := protocol.Query{Kind: Kind, Index: "all", Latest: true}
+func withheldNotes(l *care.Look, before int64) (found []care.Found[chart.Note], older int64, _ error) {
+	q := protocol.Query{Kind: chart.KindVisitNote, Index: "all", Latest: true}
 	if before > 0 {
 		q.To = time.Unix(before, 0)
 	}
 	seesAll := l.Site() != protocol.County || l.Actor.Role == care.Supervisor
 	read, second := 0, int64(0)
-	for f, err := range care.Each[chart.Visit](l, q) {
+	for f, err := range care.Each[chart.Note](l, q) {
 		if err != nil {
 			return nil, 0, err
 		}
@@ -187,7 +187,7 @@ func withheldNotes(l *care.Look, before int64) (found []care.Found[chart.Visit],
 	return found, 0, nil
 }
 
-func withheldRow(l *care.Look, n *care.Found[chart.Visit]) (list.Values, error) {
+func withheldRow(l *care.Look, n *care.Found[chart.Note]) (list.Values, error) {
 	q := protocol.Query{Kind: chart.KindNoteProtection, Index: "note", Match: []string{string(n.Ref.ID)}, Latest: true}
 	last, _, err := care.One[chart.NoteProtection](l, q)
 	mark := screen.Mark{Kind: screen.Warn, Text: "自动标记，待复核"}

@@ -132,11 +132,11 @@ func (p *JudgePage) show(l *care.Look, note care.ID) error {
 	}
 	l.Offers(n.Person) // the page must not open with their name
 	p.Note = note
-	p.Facts.Rows = []screen.SummaryRow{{Key: "病人", Value: sexes[person.Sex]}, {Key: "初复诊", Value: n.visitType()}}
+	p.Facts.Rows = []screen.SummaryRow{{Key: "病人", Value: sexes[person.Sex]}, {Key: "初复诊", Value: wordsOf(&n).visitType()}}
 	if age := person.Age(n.At); age >= 0 {
 		p.Facts.Rows = append(p.Facts.Rows, screen.SummaryRow{Key: "年龄", Value: fmt.Sprint(age)})
 	}
-	p.Facts.Rows = append(p.Facts.Rows, n.rows()...)
+	p.Facts.Rows = append(p.Facts.Rows, wordsOf(&n).rows()...)
 	return nil
 }
 

@@ -164,7 +164,7 @@ func factRows(r *care.Look, person care.ID, entries []summary.Entry) (rows []scr
 			status.Text = "既往史"
 		}
 		recorded := screen.Cell{Text: e.At.In(care.Zone).Format(time.DateOnly)}
-		if e.Source.Kind == Kind {
+		if e.Source.Kind == chart.KindVisitNote {
 			recorded.Href = sourcePath(person, e.Source)
 		}
 		if e.By != "" && !e.Reported() {

@@ -83,19 +83,19 @@ func amend(d *care.Deed, id care.ID, why string, change func(*chart.NoteText)) e
 	if rec.Conflicted() { // a new revision would discard the other site's
 		return protocol.Refuse("changed", conflictWords)
 	}
-	before := n.Words
-	change(n.Text())
+	before := Words(n.NoteText)
+	change(&n.NoteText)
 	n.Why, n.Changed = why, d.Now()
 	if len([]rune(n.Plan)) > mostWords {
 		return protocol.Refuse("words-long", "医嘱将超过 2000 字，请先更正病历").Offer("/record/note/" + string(id))
 	}
-	for _, no := range care.Refusals(n.Words.Check()) {
+	for _, no := range care.Refusals(wordsOf(&n).Check()) {
 		if slices.Contains([]string{"diagnosis", "code", "plan"}, no.Field) { // the order form has no other section
 			return no
 		}
 	}
-	n.Words = n.trimmed()
-	if err := n.recode(d, &before); err != nil {
+	n.NoteText = chart.NoteText(wordsOf(&n).trimmed())
+	if err := wordsOf(&n).recode(d, &before); err != nil {
 		return err
 	}
 	if n.Diagnosis != before.Diagnosis {
@@ -103,7 +103,7 @@ func amend(d *care.Deed, id care.ID, why string, change func(*chart.NoteText)) e
 		if err != nil {
 			return err
 		}
-		n.Text().AddCodes(index)
+		n.AddCodes(index)
 	}
 	return saveNote(d, id, &n, false)
 }
@@ -199,7 +199,7 @@ func NoteWarning(l *care.Look, id care.ID) (*screen.Notice, error) {
 
 const conflictWords = "这份病历在两处都改过，这里只显示其中一份。请到县平台的「记录冲突」里选定"
 
-func warningOn(r protocol.Reader, rec *protocol.Record, n *Note) (*screen.Notice, error) {
+func warningOn(r protocol.Reader, rec *protocol.Record, n *chart.Note) (*screen.Notice, error) {
 	if rec.Conflicted() {
 		return &screen.Notice{Kind: screen.Warn, Title: conflictWords}, nil
 	}

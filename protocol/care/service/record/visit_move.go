@@ -14,10 +14,10 @@ import (
 	"xiangyi/protocol/care/internal/visitmove"
 )
 
-var notePart = visitmove.Part{Kind: Kind, Stage: visitmove.StageNote, Items: noteItems, Move: moveNote}
+var notePart = visitmove.Part{Kind: chart.KindVisitNote, Stage: visitmove.StageNote, Items: noteItems, Move: moveNote}
 
 func noteItems(_ protocol.Reader, v *visitmove.Visit) ([]visitmove.Item, error) {
-	return []visitmove.Item{{Ref: Ref(v.Note), Label: "门诊病历", Text: v.Diagnosis}}, nil
+	return []visitmove.Item{{Ref: chart.VisitRef(v.Note), Label: "门诊病历", Text: v.Diagnosis}}, nil
 }
 
 // moveNote writes the right patient's note, unsigned, with the original's author and time. It demands no section that
@@ -27,11 +27,11 @@ func moveNote(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		return nil
 	}
 	w := newWithdrawal(d.Roster(), m.Withdrawal)
-	var old Note
+	var old chart.Note
 	if err := protocol.Decode(w.Record.Head().Value, &old); err != nil {
 		return err
 	}
-	n := Note{Person: m.Person, Site: old.Site, By: old.By, At: old.At, Words: old.Words, ClockSuspect: old.ClockSuspect}
+	n := chart.Note{Person: m.Person, Site: old.Site, By: old.By, At: old.At, NoteText: old.NoteText, ClockSuspect: old.ClockSuspect}
 	n.Ticked = old.Ticked
 	n.Plan = noteplan.Add(noteplan.Typed(old.Plan), m.Plan...)
 	if err := w.carryHistory(d, &n); err != nil {
@@ -42,19 +42,19 @@ func moveNote(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		return err
 	}
 	refill := strings.HasPrefix(n.Findings, absentFindings) || strings.Contains(n.Complaint, "复诊")
-	if n.First, err = n.hasNewIllness(d, index, refill); err != nil {
+	if n.First, err = hasNewIllness(d, &n, index, refill); err != nil {
 		return err
 	}
-	if err := n.markCarried(d); err != nil {
+	if err := markCarried(d, &n); err != nil {
 		return err
 	}
-	marked := care.Locked(w.Record) && !n.protectedByCode()
+	marked := care.Locked(w.Record) && !wordsOf(&n).protectedByCode()
 	return saveNote(d.As(old.By, d.Now()), m.ID(d), &n, marked)
 }
 
 // carryHistory replaces what the form had carried over from the wrong chart by the right patient's history. What the
 // doctor added at the visit goes with the note, unless they have kept it for the person on the chart.
-func (w *withdrawal) carryHistory(d *care.Deed, n *Note) error {
+func (w *withdrawal) carryHistory(d *care.Deed, n *chart.Note) error {
 	review, err := w.answered(d)
 	if err != nil {
 		return err

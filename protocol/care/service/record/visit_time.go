@@ -21,23 +21,23 @@ var visitTimeField = screen.Field{Name: "at", Label: "实际就诊时间", Type:
 func clockIsOff(r protocol.Reader) bool { return r.Clock().Suspect && r.Clock().Error > time.Minute }
 
 // hasDoubtfulTime also covers a note from a clock that nothing had found wrong yet.
-func (n *Note) hasDoubtfulTime(now time.Time) bool {
+func hasDoubtfulTime(n *chart.Note, now time.Time) bool {
 	return n.ClockSuspect || chart.FutureDated(n.At, now)
 }
 
-func (n *Note) timeMark(now time.Time) *screen.Mark {
-	if !n.hasDoubtfulTime(now) {
+func timeMarkOf(n *chart.Note, now time.Time) *screen.Mark {
+	if !hasDoubtfulTime(n, now) {
 		return nil
 	}
 	return &screen.Mark{Kind: screen.Warn, Text: doubtfulTime}
 }
 
-// redate sets the time of the visit, if one is given. The note's history keeps the earlier one.
-func (n *Note) redate(at, now time.Time) error {
+// redateNote sets the time of the visit, if one is given. The note's history keeps the earlier one.
+func redateNote(n *chart.Note, at, now time.Time) error {
 	switch {
 	case at.IsZero():
 		return nil
-	case !n.hasDoubtfulTime(now):
+	case !hasDoubtfulTime(n, now):
 		return protocol.Refuse("time-not-doubtful", "这份病历的就诊时间没有疑问，不能更改").OnField("at")
 	case at.After(now):
 		return protocol.Refuse("time-future", "就诊时间不能晚于现在").OnField("at")
@@ -49,7 +49,7 @@ func (n *Note) redate(at, now time.Time) error {
 }
 
 // futureDatedLast reorders a list that is sorted newest first.
-func futureDatedLast(notes []care.Found[Note], now time.Time) {
+func futureDatedLast(notes []care.Found[chart.Note], now time.Time) {
 	n := 0
 	for n < len(notes) && chart.FutureDated(notes[n].Value.At, now) {
 		n++

@@ -50,7 +50,7 @@ func TestANoteFromAWrongClockIsMarkedUntilItsAuthorRedatesIt(t *testing.T) {
 		v01.Do(doctor, "record.correct", redating(id, morning.Add(time.Hour)))
 		v01.Look(func(r protocol.Reader) error {
 			n, _, err := find(r, id)
-			if !n.At.Equal(morning.Add(time.Hour)) || n.hasDoubtfulTime(r.Now()) {
+			if !n.At.Equal(morning.Add(time.Hour)) || hasDoubtfulTime(&n, r.Now()) {
 				t.Errorf("after redating: %v, marked %v", n.At, n.ClockSuspect)
 			}
 			return err

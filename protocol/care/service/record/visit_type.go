@@ -48,7 +48,7 @@ func (in *writeInput) takeVisitType() error {
 }
 
 // complete fills in what the doctor left open: the diagnoses' codes, and whether it is a first visit.
-func (in writeInput) complete(d *care.Deed, n *Note) (err error) {
+func (in writeInput) complete(d *care.Deed, n *chart.Note) (err error) {
 	if in.VisitType == "" {
 		return nil
 	}
@@ -56,14 +56,14 @@ func (in writeInput) complete(d *care.Deed, n *Note) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := n.checkCodes(d); err != nil {
+	if err := wordsOf(n).checkCodes(d); err != nil {
 		return err
 	}
-	n.Text().AddCodes(index)
+	n.AddCodes(index)
 	if in.VisitType != visitAuto || n.First {
 		return nil
 	}
-	n.First, err = n.hasNewIllness(d, index, in.Collector != "" || strings.Contains(n.Complaint, "复诊"))
+	n.First, err = hasNewIllness(d, n, index, in.Collector != "" || strings.Contains(n.Complaint, "复诊"))
 	return err
 }
 
@@ -81,7 +81,7 @@ func codedDiagnoses(index *diagnosis.Index, text, code string) (out []diagnosis.
 
 // hasNewIllness reports a diagnosis that no earlier note of its episode has. At a refill, a chronic one is known even
 // if it was made elsewhere.
-func (n *Note) hasNewIllness(r protocol.Reader, index *diagnosis.Index, refill bool) (bool, error) {
+func hasNewIllness(r protocol.Reader, n *chart.Note, index *diagnosis.Index, refill bool) (bool, error) {
 	lastSeen, err := illnessesOf(r, index, n.Person)
 	isNew := func(e diagnosis.Entry) bool {
 		last, course := lastSeen[diagnosis.Illness(e)], diagnosis.CourseOf(e)
@@ -100,8 +100,8 @@ func illnessesOf(r protocol.Reader, index *diagnosis.Index, person care.ID) (map
 	if !consented {
 		return nil, err
 	}
-	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true}
-	notes, err := care.All[noteDiagnosis](r, q)
+	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}, Latest: true}
+	notes, err := care.All[chart.Note](r, q)
 	if errors.Is(err, protocol.ErrNoIndex) { // it is being built, and the visit can be written meanwhile
 		return nil, nil
 	}
@@ -118,11 +118,4 @@ func illnessesOf(r protocol.Reader, index *diagnosis.Index, person care.ID) (map
 		}
 	}
 	return lastSeen, nil
-}
-
-// noteDiagnosis is what is read of each of a patient's notes. It has no Rest, which would copy the text.
-type noteDiagnosis struct {
-	At        time.Time `json:"at"`
-	Diagnosis string    `json:"diagnosis"`
-	Code      string    `json:"code"`
 }

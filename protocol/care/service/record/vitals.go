@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // revisableVitals are Vitals that follow a note's correction and refile.
@@ -22,7 +23,7 @@ type revisableVitals interface {
 func typedVitals(vitals Vitals) care.Derivation {
 	return care.Derivation{
 		Kind:            "observation",
-		Source:          Kind,
+		Source:          chart.KindVisitNote,
 		Immediate:       true,
 		IgnoresIdentity: true,
 		Action:          reconcileAction("record.reconcile-vitals", "按病历更新体征"),
@@ -31,7 +32,7 @@ func typedVitals(vitals Vitals) care.Derivation {
 }
 
 func reconcileVitals(d *care.Deed, note care.ID, vitals Vitals) error {
-	n, rec, err := care.Read[Note](d, Ref(note))
+	n, rec, err := care.Read[chart.Note](d, chart.VisitRef(note))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return retractVitals(d, note, vitals)
 	}
@@ -48,25 +49,25 @@ func reconcileVitals(d *care.Deed, note care.ID, vitals Vitals) error {
 
 // retractVitals voids or moves the vital signs of a note, if it is withdrawn.
 func retractVitals(d *care.Deed, note care.ID, vitals Vitals) error {
-	t, err := care.ReadOrNone[care.Retraction](d, care.RetractionRef(Ref(note)))
+	t, err := care.ReadOrNone[care.Retraction](d, care.RetractionRef(chart.VisitRef(note)))
 	if err != nil {
 		return err
 	}
-	history, err := d.History(Ref(note))
+	history, err := d.History(chart.VisitRef(note))
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return fmt.Errorf("read a withdrawn note: %w", err)
 	}
 	if t.Person == "" || len(history) == 0 {
 		return nil
 	}
-	var n Note
+	var n chart.Note
 	if err := protocol.Decode(history[0].Value, &n); err != nil {
 		return err
 	}
 	reading := cmp.Or(n.Reading, note)
 	revisable, ok := vitals.(revisableVitals)
 	if !ok || !t.Refiled {
-		return vitals.Void(d, reading, retractedText)
+		return vitals.Void(d, reading, chart.RetractedText)
 	}
 	to, err := refiledTo(d, t.About)
 	if err != nil {
@@ -75,7 +76,7 @@ func retractVitals(d *care.Deed, note care.ID, vitals Vitals) error {
 	if to.person == "" {
 		return nil // the right patient is out of this site's scope, and the county has her
 	}
-	return revisable.Refile(d, reading, to.reading, to.person, retractedText)
+	return revisable.Refile(d, reading, to.reading, to.person, chart.RetractedText)
 }
 
 // correctWithVitals refuses a correction that the vital signs could not follow.

@@ -62,7 +62,7 @@ func (in writeInput) save(d *care.Deed, id care.ID) error {
 	if !there {
 		return protocol.Refuse("no-such-person", "没有找到这位居民，请先登记").Offer("/identity/register")
 	}
-	n := Note{Person: in.Person, Site: d.Site(), By: d.Actor.ID, At: d.Now(), Words: in.trimmed()}
+	n := chart.Note{Person: in.Person, Site: d.Site(), By: d.Actor.ID, At: d.Now(), NoteText: chart.NoteText(in.trimmed())}
 	n.Ticked, n.ClockSuspect = in.ticked(), clockIsOff(d)
 	var draft Draft
 	if in.Draft != "" {
@@ -82,7 +82,7 @@ func (in writeInput) save(d *care.Deed, id care.ID) error {
 	if err := in.complete(d, &n); err != nil {
 		return err
 	}
-	if err := n.markCarried(d); err != nil {
+	if err := markCarried(d, &n); err != nil {
 		return err
 	}
 	if err = saveNote(d, id, &n, in.Protected || draft.Protected); err != nil {
@@ -151,17 +151,17 @@ func (in correctInput) save(d *care.Deed) error {
 			return err
 		}
 	}
-	if err := n.redate(in.At, d.Now()); err != nil {
+	if err := redateNote(&n, in.At, d.Now()); err != nil {
 		return err
 	}
 	if err := in.applyTo(&n, d.Now()); err != nil {
 		return err
 	}
 	words := in.trimmed()
-	if err := words.recode(d, &n.Words); err != nil {
+	if err := words.recode(d, wordsOf(&n)); err != nil {
 		return err
 	}
-	n.Words, n.Why, n.Changed = words, strings.TrimSpace(in.Why), d.Now()
+	n.NoteText, n.Why, n.Changed = chart.NoteText(words), strings.TrimSpace(in.Why), d.Now()
 	n.Ticked = append(n.Ticked, in.ticked()...)
 	return saveNote(d, in.Note, &n, false)
 }

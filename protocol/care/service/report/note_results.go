@@ -69,7 +69,7 @@ func followNoteResults(d *care.Deed, id care.ID) error {
 	if withdrawn { // its reports are withdrawn with it
 		return nil
 	}
-	visit, note, err := care.Read[chart.Visit](care.Unmasked(d), ref)
+	visit, note, err := care.Read[chart.Note](care.Unmasked(d), ref)
 	if isNotFound(err) {
 		return nil
 	}
@@ -95,13 +95,13 @@ func followNoteResults(d *care.Deed, id care.ID) error {
 // resultsIn lists the results that any of a note's revisions states.
 func resultsIn(revisions []protocol.Head, at time.Time) (out []summary.Statement, _ error) {
 	for i := range revisions {
-		var text chart.NoteText
+		var text chart.Note
 		if err := protocol.Decode(revisions[i].Value, &text); err != nil {
 			return nil, fmt.Errorf("read a note's results: %w", err)
 		}
 		for _, section := range chart.NoteSections {
 			if section.Safety != chart.NotRead {
-				out = append(out, prose.Results(*section.Text(&text), at.In(care.Zone))...)
+				out = append(out, prose.Results(*section.Text(&text.NoteText), at.In(care.Zone))...)
 			}
 		}
 	}
@@ -110,7 +110,7 @@ func resultsIn(revisions []protocol.Head, at time.Time) (out []summary.Statement
 
 // withdrawUnstated compares values, not revisions, so it also holds for a moved note, and for a confirmation that crossed
 // the correction. The report's other values are proposed again.
-func withdrawUnstated(d *care.Deed, note protocol.Ref, visit *chart.Visit, stated []summary.Statement) error {
+func withdrawUnstated(d *care.Deed, note protocol.Ref, visit *chart.Note, stated []summary.Statement) error {
 	history, err := care.Unmasked(d).History(note)
 	if err != nil {
 		return err
@@ -165,7 +165,7 @@ func hasCriticalProposal(r protocol.Reader, person care.ID, note protocol.Ref) (
 }
 
 // askAboutCritical opens a further task if an answer was withdrawn, or the note was corrected after an outcome.
-func askAboutCritical(d *care.Deed, note protocol.Ref, visit *chart.Visit, written time.Time) error {
+func askAboutCritical(d *care.Deed, note protocol.Ref, visit *chart.Note, written time.Time) error {
 	d.ScanOwnWrites()
 	critical, err := hasCriticalProposal(d, visit.Person, note)
 	if err != nil {
@@ -189,7 +189,7 @@ func askAboutCritical(d *care.Deed, note protocol.Ref, visit *chart.Visit, writt
 	}
 }
 
-func criticalProposal(note protocol.Ref, visit *chart.Visit) care.Task {
+func criticalProposal(note protocol.Ref, visit *chart.Note) care.Task {
 	t := care.Task{
 		For:    care.Doctor,
 		Site:   visit.Site,
@@ -225,7 +225,7 @@ func criticalProposalResult(r protocol.Reader, _ care.ID, t care.Task) (string, 
 
 // statesNoResult reads the note itself, since the summary of a rehearsed move still has the text that the move replaces.
 func statesNoResult(r protocol.Reader, ref protocol.Ref) (bool, error) {
-	visit, note, err := care.Read[chart.Visit](care.Unmasked(r), ref)
+	visit, note, err := care.Read[chart.Note](care.Unmasked(r), ref)
 	if isNotFound(err) {
 		return false, nil
 	}

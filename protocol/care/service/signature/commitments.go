@@ -6,7 +6,6 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/records/attestation"
 )
 
@@ -21,7 +20,7 @@ const (
 var unsignedNotes = care.Commitments{
 	Kind: chart.KindVisitNote, Label: "未签名的病历", Roles: care.Clinicians, OfStaff: recentNotes,
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		n, err := care.ReadOrNone[projection.NoteHeader](r, chart.VisitRef(id))
+		n, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(id))
 		if n.By == "" || err != nil {
 			return nil, err
 		}
@@ -34,7 +33,7 @@ var unsignedNotes = care.Commitments{
 	},
 }
 
-func settlementOf(n *projection.NoteHeader, e care.Ending) (s care.Settlement) {
+func settlementOf(n *chart.Note, e care.Ending) (s care.Settlement) {
 	if e.OfPatient() {
 		return s
 	}
@@ -57,7 +56,7 @@ func recentNotes(r protocol.Reader, e care.Ending) (ids []care.ID, err error) {
 		return nil, err
 	}
 	for after := ""; ; {
-		found, next, err := care.List[projection.NoteHeader](r, q, notesAtOnce, after)
+		found, next, err := care.List[chart.Note](r, q, notesAtOnce, after)
 		for i := range found {
 			if found[i].Value.By == e.Subject {
 				ids = append(ids, found[i].Ref.ID)

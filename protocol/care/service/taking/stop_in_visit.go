@@ -39,7 +39,7 @@ func stateInNote(d *care.Deed, note care.ID, stop *summary.Statement, protected 
 	if !note.Valid() || protected || stop.Status != summary.Stopped {
 		return nil
 	}
-	visit, err := care.ReadOrNone[chart.Visit](d, chart.VisitRef(note))
+	visit, err := care.ReadOrNone[chart.Note](d, chart.VisitRef(note))
 	if err != nil {
 		return err
 	}

@@ -125,7 +125,7 @@ func TestRecordsCountUnlessSwitchedOff(t *testing.T) {
 	v := newVillage(t)
 	y, m, d := v.world.Now().In(care.Zone).Date()
 	v.world.At(time.Date(y, m, d+1, 7, 0, 0, 0, care.Zone)) // still the day before in UTC
-	v.Seed(chart.VisitRef("n1"), anna.ID, chart.Visit{Person: anna.ID, At: v.world.Now(), Diagnosis: "2型糖尿病"})
+	v.Seed(chart.VisitRef("n1"), anna.ID, chart.Note{Person: anna.ID, At: v.world.Now(), NoteText: chart.NoteText{Diagnosis: "2型糖尿病"}})
 	v.Seed(protocol.Ref{Kind: exam.KindObservation, ID: "o1"}, anna.ID, &exam.Observation{
 		Person: anna.ID, ObservedAt: v.world.Now(), Status: exam.Final, Quality: exam.OK,
 		Values: []exam.Value{{Code: "8310-5", Value: "39.2", Quality: exam.OK}},

@@ -11,7 +11,6 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/signature"
@@ -30,7 +29,7 @@ func (c *clinic) orderFormOf(note care.ID) string {
 func (c *clinic) expectDiagnosis(note care.ID, want string) {
 	c.t.Helper()
 	c.station.Look(func(r protocol.Reader) error {
-		n, _, err := care.Read[record.Note](r, record.Ref(note))
+		n, _, err := care.Read[chart.Note](r, chart.VisitRef(note))
 		c.must(err)
 		all, err := care.All[prescription.Prescription](r, protocol.Query{Kind: prescription.Kind, Index: "person", Match: []string{"p1"}})
 		c.must(err)

@@ -232,9 +232,9 @@ func TestTheCoverThatMatchesTheDiagnosisIsPreselectedInBrowser(t *testing.T) {
 	d.follow(signButton)
 	note := care.ID(d.text(`[name=note]`))
 	d.pharmacistApproves(note)
-	var visit chart.Visit
+	var visit chart.Note
 	d.station.Look(func(r protocol.Reader) (err error) {
-		visit, _, err = care.Read[chart.Visit](r, chart.VisitRef(note))
+		visit, _, err = care.Read[chart.Note](r, chart.VisitRef(note))
 		return err
 	})
 	visit.Code = "I10"

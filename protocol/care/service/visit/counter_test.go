@@ -13,7 +13,6 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
 )
 
 func TestADayHasOneVisitFeeInEitherOrderOfPayment(t *testing.T) {
@@ -97,8 +96,8 @@ func TestASuspectedReactionStopsTheCourseAndRecordsTheAllergy(t *testing.T) {
 		if a := c.facts("p1").Summary.Allergies; len(a) != 1 || a[0].Detail != "给药时出现反应，全身皮疹" || a[0].Reported() {
 			t.Errorf("the allergies are %+v", a)
 		}
-		c.County().Seed(protocol.Ref{Kind: chart.KindVisitNote, ID: "county-note"}, "p1", &record.Note{
-			Person: "p1", At: c.Now(), Site: protocol.County, Words: record.Words{Allergies: "海鲜"},
+		c.County().Seed(protocol.Ref{Kind: chart.KindVisitNote, ID: "county-note"}, "p1", &chart.Note{
+			Person: "p1", At: c.Now(), Site: protocol.County, NoteText: chart.NoteText{Allergies: "海鲜"},
 		})
 		c.sees(doctor, "/taking/person/p1", "暂无在用药品记录", "!氯化钠")
 		page := c.get(care.Desk, doctor, "/prescription/checkout/"+string(id))

@@ -72,29 +72,16 @@ type Arrival struct {
 	At     time.Time
 }
 
-// encounter is what the register reads of a note.
-type encounter struct {
-	Site      protocol.Site `json:"site"`
-	By        care.ID       `json:"by"`
-	At        time.Time     `json:"at"`
-	First     bool          `json:"first,omitzero"`
-	Complaint string        `json:"complaint"`
-	Onset     string        `json:"onset,omitempty"`
-	Diagnosis string        `json:"diagnosis"`
-	Code      string        `json:"code,omitempty"`
-	Rest      protocol.Rest `json:",unknown"`
-}
-
 // entries lists this station's visits of a period, oldest first. Withdrawn notes are left out by the engine.
 func (ports Ports) entries(l *care.Look, from, to time.Time) (out []Entry, _ error) {
-	notes, err := care.All[encounter](l, protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: from, To: to})
+	notes, err := care.All[chart.Note](l, protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: from, To: to})
 	if err != nil {
 		return nil, err
 	}
 	return ports.entriesOf(l, notes)
 }
 
-func (ports Ports) entriesOf(l *care.Look, notes []care.Found[encounter]) (out []Entry, err error) {
+func (ports Ports) entriesOf(l *care.Look, notes []care.Found[chart.Note]) (out []Entry, err error) {
 	for i := 0; i < len(notes) && err == nil; i++ {
 		if notes[i].Value.Site == l.Site() {
 			var e Entry
@@ -105,7 +92,7 @@ func (ports Ports) entriesOf(l *care.Look, notes []care.Found[encounter]) (out [
 	return out, err
 }
 
-func (ports Ports) entry(l *care.Look, note *care.Found[encounter]) (Entry, error) {
+func (ports Ports) entry(l *care.Look, note *care.Found[chart.Note]) (Entry, error) {
 	n := &note.Value
 	e := Entry{Note: note.Ref.ID, Person: note.Head().Subject, At: n.At, First: n.First}
 	if err := e.identify(l); err != nil {
@@ -206,13 +193,13 @@ const maxSharedVisits = 60
 
 // addVisits puts today's visits around those who wait. In a team, only the author's own work stands before the queue.
 func (ports Ports) addVisits(l *care.Look, t *screen.Table, team bool) error {
-	notes, err := care.All[encounter](l, care.QueryToday(l, chart.KindVisitNote, "all"))
+	notes, err := care.All[chart.Note](l, care.QueryToday(l, chart.KindVisitNote, "all"))
 	if err != nil {
 		return err
 	}
-	notes = slices.DeleteFunc(notes, func(n care.Found[encounter]) bool { return n.Value.Site != l.Site() })
+	notes = slices.DeleteFunc(notes, func(n care.Found[chart.Note]) bool { return n.Value.Site != l.Site() })
 	if team && len(notes) > maxSharedVisits {
-		notes = slices.DeleteFunc(notes, func(n care.Found[encounter]) bool { return n.Value.By != l.Actor.ID })
+		notes = slices.DeleteFunc(notes, func(n care.Found[chart.Note]) bool { return n.Value.By != l.Actor.ID })
 		t.Caption = "今天就诊较多，同事已接诊的患者请看门诊日志"
 	}
 	seen, err := ports.entriesOf(l, notes)
@@ -282,7 +269,7 @@ func (ports Ports) unpaid(l *care.Look, e *Entry) (_ string, err error) {
 
 // countUncharged counts protected visits too, since it names none. It cannot read those without health consent.
 func (ports Ports) countUncharged(l *care.Look) (n int, _ error) {
-	notes, err := care.All[encounter](l, care.QueryToday(l, chart.KindVisitNote, "all"))
+	notes, err := care.All[chart.Note](l, care.QueryToday(l, chart.KindVisitNote, "all"))
 	if err != nil {
 		return 0, err
 	}

@@ -15,16 +15,17 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/record"
 )
 
 // savedNote submits the visit page's note, with these fields in place of its own, and reads it back.
-func (c *clinic) savedNote(fields string) (n record.Note) {
+func (c *clinic) savedNote(fields string) (n chart.Note) {
 	c.t.Helper()
 	id, err := c.write(fields + "&visitType=auto")
 	c.must(err)
 	c.station.Look(func(r protocol.Reader) (err error) {
-		n, _, err = care.Read[record.Note](r, record.Ref(id))
+		n, _, err = care.Read[chart.Note](r, chart.VisitRef(id))
 		return err
 	})
 	return n
@@ -104,7 +105,7 @@ func TestSavingAddsCodesAndKeepsTheDoctorsOwn(t *testing.T) {
 		}
 	}
 	if n := c.savedNote("diagnosis=牙痛&visitType="); n.Code != "" || n.First {
-		t.Errorf("a released client's note is changed: %+v", n.Words)
+		t.Errorf("a released client's note is changed: %+v", n.NoteText)
 	}
 	if found := c.firstSuggestion("肺炎？"); found != nil {
 		t.Errorf("a doubted diagnosis is offered as %v", found)
@@ -176,7 +177,7 @@ func TestCodesFollowACorrectedDiagnosis(t *testing.T) {
 		c.must(err)
 		c.correctDiagnosis(id, row.typed, row.typedCode)
 		c.station.Look(func(r protocol.Reader) error {
-			n, _, err := care.Read[record.Note](r, record.Ref(id))
+			n, _, err := care.Read[chart.Note](r, chart.VisitRef(id))
 			if got := n.Diagnosis + " " + n.Code; got != row.want {
 				t.Errorf("%v is saved as %q", row, got)
 			}

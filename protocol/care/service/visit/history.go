@@ -117,15 +117,11 @@ func historyItem(l *care.Look, source *chart.TimelineSource, rec *protocol.Recor
 	if rec.Ref.Kind != chart.KindVisitNote {
 		return HistoryItem{Item: item}, nil
 	}
-	var note chart.NoteText
+	var note chart.Note
 	if err := protocol.Decode(rec.Head().Value, &note); err != nil {
 		return HistoryItem{}, err
 	}
-	var visit chart.Visit
-	if err := protocol.Decode(rec.Head().Value, &visit); err != nil {
-		return HistoryItem{}, err
-	}
-	conditions, err := chart.SummaryOf(l, visit.Person, summary.Condition)
+	conditions, err := chart.SummaryOf(l, note.Person, summary.Condition)
 	if err != nil {
 		return HistoryItem{}, err
 	}
@@ -136,7 +132,7 @@ func historyItem(l *care.Look, source *chart.TimelineSource, rec *protocol.Recor
 		"plan": {chart.WithoutRecheck(noteplan.Typed(note.Plan))},
 	}
 	out := HistoryItem{Item: item, Values: values.Encode()}
-	if visit.Site == protocol.County {
+	if note.Site == protocol.County {
 		out.Advice = note.Plan
 	}
 	return out, nil

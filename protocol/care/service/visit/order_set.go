@@ -227,9 +227,9 @@ func (ports Ports) saveSet() care.Action {
 
 // setFrom takes no dose from a child's prescription, and so no formula.
 func (ports Ports) setFrom(d *care.Deed, note care.ID) (set OrderSet, err error) {
-	var v chart.Visit
+	var v chart.Note
 	if note.Valid() {
-		if v, err = care.ReadOrNone[chart.Visit](d, chart.VisitRef(note)); err != nil {
+		if v, err = care.ReadOrNone[chart.Note](d, chart.VisitRef(note)); err != nil {
 			return set, err
 		}
 	}

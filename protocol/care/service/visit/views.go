@@ -368,11 +368,11 @@ func (ports Ports) review() care.View {
 		if p.Author != "" {
 			return p, nil
 		}
-		note, rec, err := care.Read[chart.NoteText](l, chart.VisitRef(in.Note))
+		note, rec, err := care.Read[chart.Note](l, chart.VisitRef(in.Note))
 		if err != nil {
 			return p, err
 		}
-		p.Uncoded, p.Conclusion = note.Code == "", &conclusion{rec.Head().String(), note}
+		p.Uncoded, p.Conclusion = note.Code == "", &conclusion{rec.Head().String(), note.NoteText}
 		if err := p.addCall(l); err != nil {
 			return p, err
 		}
@@ -383,7 +383,7 @@ func (ports Ports) review() care.View {
 
 // otherAuthor names who wrote a note. It is empty for the viewer's own.
 func otherAuthor(l *care.Look, note care.ID) (string, error) {
-	v, err := care.ReadOrNone[chart.Visit](l, chart.VisitRef(note))
+	v, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(note))
 	if err != nil {
 		return "", err
 	}

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/service/correction"
 	"xiangyi/protocol/care/service/exam"
@@ -21,8 +22,8 @@ const vitalsAlarm = "测量值达到危急范围"
 func (c *clinic) correctedFindings(note care.ID, from, to string) record.Correction {
 	in := record.Correction{Note: note, Why: "输错了"}
 	c.station.Look(func(r protocol.Reader) error {
-		n, _, err := care.Read[record.Note](r, record.Ref(note))
-		in.Words = n.Words
+		n, _, err := care.Read[chart.Note](r, chart.VisitRef(note))
+		in.Words = record.Words(n.NoteText)
 		return err
 	})
 	in.Findings = strings.Replace(in.Findings, from, to, 1)
@@ -82,7 +83,7 @@ func TestRefileMovesVitalSignsAndTheirAlarm(t *testing.T) {
 		if inCounty {
 			site, who = c.County(), inspector
 		}
-		refile := correction.Input{Target: correction.Target{Kind: record.Kind, ID: note}, To: "p2"}
+		refile := correction.Input{Target: correction.Target{Kind: chart.KindVisitNote, ID: note}, To: "p2"}
 		moved := site.Do(who, correction.Withdraw, refile).About.ID
 		c.Settle()
 		shows(t, c.get(care.Desk, doctor, "/"), vitalsAlarm)
@@ -98,7 +99,7 @@ func TestRefileWithoutConsentLosesNoReading(t *testing.T) {
 	c.station.Register("p2", care.Person{Name: "李样例", Sex: "2", Birth: "1957-06-01"}, care.ConsentBasic)
 	note, err := c.write("vitals.systolic=214/128")
 	c.must(err)
-	refile := correction.Input{Target: correction.Target{Kind: record.Kind, ID: note}, To: "p2"}
+	refile := correction.Input{Target: correction.Target{Kind: chart.KindVisitNote, ID: note}, To: "p2"}
 	c.station.Refused("refile-no-consent", doctor, correction.Withdraw, refile)
 	shows(t, c.get(care.Desk, doctor, "/"), vitalsAlarm)
 	c.station.Do(doctor, "exam.entered-in-error", map[string]any{"observation": note, "reason": "写错了人"})

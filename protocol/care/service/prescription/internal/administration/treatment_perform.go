@@ -189,9 +189,9 @@ func lastUnits(s *billing.NetSale, code string, units int) (out []billing.BillLi
 }
 
 // localVisit refuses a visit that was withdrawn, or took place elsewhere.
-func localVisit(r protocol.Reader, note care.ID) (visit chart.Visit, err error) {
+func localVisit(r protocol.Reader, note care.ID) (visit chart.Note, err error) {
 	if note.Valid() {
-		if visit, err = care.ReadOrNone[chart.Visit](r, chart.VisitRef(note)); err != nil {
+		if visit, err = care.ReadOrNone[chart.Note](r, chart.VisitRef(note)); err != nil {
 			return visit, err
 		}
 	}

@@ -145,7 +145,7 @@ func listOrders(l *care.Look, to *worklist) error {
 	if err != nil {
 		return err
 	}
-	found, err := care.All[chart.Visit](care.Unmasked(l), q) // both kinds have its person, site and time
+	found, err := care.All[chart.Note](care.Unmasked(l), q) // both kinds have its person, site and time
 	for i := 0; i < len(found) && err == nil; i++ {
 		if found[i].Value.Site == l.Site() {
 			err = listOrdersOf(l, &found[i].Value, found[i].Ref.ID, to)
@@ -154,7 +154,7 @@ func listOrders(l *care.Look, to *worklist) error {
 	return err
 }
 
-func listOrdersOf(l *care.Look, visit *chart.Visit, note care.ID, to *worklist) error {
+func listOrdersOf(l *care.Look, visit *chart.Note, note care.ID, to *worklist) error {
 	outcomes, err := recordableOutcomes(l, note)
 	if !slices.Contains(outcomes, outcomeDone) {
 		return err

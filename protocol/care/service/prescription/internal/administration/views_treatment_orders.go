@@ -100,7 +100,7 @@ func orderCards(l *care.Look, note care.ID) (out []orderCard, _ error) {
 // recordableOutcomes has none for a withdrawn visit or without health consent, and lacks outcomeDone once the patient
 // has died or left.
 func recordableOutcomes(r protocol.Reader, note care.ID) ([]string, error) {
-	visit, err := care.ReadOrNone[chart.Visit](care.Unmasked(r), chart.VisitRef(note))
+	visit, err := care.ReadOrNone[chart.Note](care.Unmasked(r), chart.VisitRef(note))
 	if visit.Person == "" {
 		return nil, err
 	}

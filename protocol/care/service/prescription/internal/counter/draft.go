@@ -20,7 +20,7 @@ const maxExtras = 10
 // draft is what can be charged and handed out now. The visit, the counter and dispensing before review each make one.
 type draft struct {
 	note    care.ID // empty away from the visit's station, where a prescription's own order takes its price
-	visit   chart.Visit
+	visit   chart.Note
 	place   stock.Pharmacy
 	account *billing.VisitAccount
 	prices  []billing.Price
@@ -56,7 +56,7 @@ func openDraft(r Session, note care.ID) (b *draft, err error) {
 	if !note.Valid() || r.Site() == protocol.County {
 		return b, nil
 	}
-	if b.visit, err = care.ReadOrNone[chart.Visit](care.Unmasked(r), chart.VisitRef(note)); err != nil {
+	if b.visit, err = care.ReadOrNone[chart.Note](care.Unmasked(r), chart.VisitRef(note)); err != nil {
 		return nil, err
 	}
 	if b.visit.Site != r.Site() {
@@ -273,7 +273,7 @@ func (b *draft) addFee(r protocol.Reader) error {
 
 // FeeCharged reports whether the station has charged the patient a visit fee for the day of a visit. It goes by the
 // visits' days, so that it does not matter when, or in which order, they are paid.
-func FeeCharged(r protocol.Reader, visit *chart.Visit) (bool, error) {
+func FeeCharged(r protocol.Reader, visit *chart.Note) (bool, error) {
 	r = care.Unmasked(r) // it names no medicine
 	q := protocol.Query{Kind: billing.KindSale, Index: "person", Match: []string{string(visit.Person)}}
 	q.From = care.StartOfDay(visit.At)
@@ -286,7 +286,7 @@ func FeeCharged(r protocol.Reader, visit *chart.Visit) (bool, error) {
 		if s.Of != "" || s.Site != visit.Site || s.Paid == billing.SoldFree || !slices.ContainsFunc(s.Lines, isVisitFee) {
 			continue
 		}
-		other, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(s.Visit))
+		other, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(s.Visit))
 		if err := forms.UnlessRefusal(err); err != nil {
 			return false, err
 		}

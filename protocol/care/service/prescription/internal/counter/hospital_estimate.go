@@ -54,7 +54,7 @@ func (p *Checkout) addOwnEstimate(l *care.Look, b *draft, in *quote.Input) error
 	if b.estimateKey() == "" {
 		return nil
 	}
-	visit, err := care.ReadOrNone[chart.Visit](care.Unmasked(l), chart.VisitRef(b.next.note))
+	visit, err := care.ReadOrNone[chart.Note](care.Unmasked(l), chart.VisitRef(b.next.note))
 	if err != nil {
 		return forms.UnlessRefusal(err)
 	}

@@ -129,7 +129,7 @@ func TestAnotherStationLearnsThatTheNoteWasCorrected(t *testing.T) {
 	}
 	before := revised()
 	v.Advance(time.Minute)
-	v.V01.Seed(chart.VisitRef(note), Granny, &chart.Visit{Person: Granny, By: Doctor.ID, Diagnosis: "1型糖尿病", Code: "E10.9"})
+	v.V01.Seed(chart.VisitRef(note), Granny, &chart.Note{Person: Granny, By: Doctor.ID, NoteText: chart.NoteText{Diagnosis: "1型糖尿病", Code: "E10.9"}})
 	v.Settle()
 	if before || !revised() {
 		t.Errorf("the page warns before the correction: %t, and after it: %t", before, revised())

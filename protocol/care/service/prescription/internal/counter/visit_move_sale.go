@@ -81,7 +81,7 @@ func repeatsVisitFee(r protocol.Reader, s *billing.NetSale) (bool, error) {
 	if s.Paid == billing.SoldFree || !slices.ContainsFunc(s.Lines, isVisitFee) {
 		return false, nil
 	}
-	visit, _, err := care.Read[chart.Visit](care.Unmasked(r), chart.VisitRef(s.Visit))
+	visit, _, err := care.Read[chart.Note](care.Unmasked(r), chart.VisitRef(s.Visit))
 	if err != nil {
 		return false, err
 	}

@@ -16,7 +16,7 @@ func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []Pr
 	if visit, err = visitBehind(r, changed); visit == "" || err != nil {
 		return "", nil, err
 	}
-	note, err := care.ReadOrNone[chart.Visit](r, protocol.Ref{Kind: chart.KindVisitNote, ID: visit})
+	note, err := care.ReadOrNone[chart.Note](r, protocol.Ref{Kind: chart.KindVisitNote, ID: visit})
 	if note.Person == "" || err != nil {
 		return "", nil, err
 	}

@@ -56,9 +56,9 @@ func RevisedBasis(r protocol.Reader, c *Case) (words string, _ error) {
 		return "", err
 	}
 	differ := func(a, b string) bool { return !slices.Equal(strings.Fields(a), strings.Fields(b)) }
-	var before chart.NoteText
+	var before chart.Note
 	for i, h := range history {
-		var text chart.NoteText
+		var text chart.Note
 		if err := protocol.Decode(h.Value, &text); err != nil {
 			return "", err
 		}

@@ -141,7 +141,7 @@ func Save(d *care.Deed, id care.ID, p *Prescription) error {
 // OfNote lists the prescriptions that were written from a visit note, newest first.
 func OfNote(r protocol.Reader, person, note care.ID) (out []Case, err error) {
 	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true}
-	visit, err := care.ReadOrNone[chart.Visit](care.Unmasked(r), chart.VisitRef(note))
+	visit, err := care.ReadOrNone[chart.Note](care.Unmasked(r), chart.VisitRef(note))
 	if _, unreadable := protocol.AsRefusal(err); err != nil && !unreadable {
 		return nil, err
 	}

@@ -67,7 +67,7 @@ func ChangedOrder(at *caretest.Site, id care.ID, lines ...prescription.Entry) Co
 
 // NoteAt has a doctor write a note of diabetes.
 func NoteAt(at *caretest.Site, who protocol.Actor, person care.ID) care.ID {
-	return at.Do(who, "people.note", chart.Visit{Person: person, Diagnosis: "2型糖尿病", Code: "E11.9"}).About.ID
+	return at.Do(who, "people.note", chart.Note{Person: person, NoteText: chart.NoteText{Diagnosis: "2型糖尿病", Code: "E11.9"}}).About.ID
 }
 
 // Prescribe has Doctor save a prescription from a note at V01, face to face.

@@ -86,7 +86,7 @@ func Herbalist(t *testing.T) (*Village, HerbOrder) {
 		v.County.Do(caretest.Staff("y02", care.Pharmacist), "medicine.accept", medicine.Reviewed{Drafts: []string{string(id) + "/1"}})
 	}
 	v.Settle()
-	note := v.V01.Do(Doctor, "people.note", chart.Visit{Person: Granny, Diagnosis: "消化不良", Code: "K30"}).About.ID
+	note := v.V01.Do(Doctor, "people.note", chart.Note{Person: Granny, NoteText: chart.NoteText{Diagnosis: "消化不良", Code: "K30"}}).About.ID
 	in := HerbOrder{Note: note, Terms: FaceToFace}
 	in.Formula = rx.Formula{Doses: 7, Portions: 2, Decoction: "水煎", Use: "内服", Pattern: "脾虚证"}
 	return v, in
@@ -108,7 +108,7 @@ func (v *Village) Risperidone() care.ID {
 	v.opens(v.V01, Doctor)
 	v.opens(v.County, Pharmacist)
 	v.Settle()
-	note := v.V01.Do(Doctor, "people.note", chart.Visit{Person: Granny, Diagnosis: "精神分裂症", Code: "F20.9"}).About.ID
+	note := v.V01.Do(Doctor, "people.note", chart.Note{Person: Granny, NoteText: chart.NoteText{Diagnosis: "精神分裂症", Code: "F20.9"}}).About.ID
 	id := v.Prescribe(note, OralLine("risperidone", "1", "qd", 7))
 	v.V01.Do(Doctor, "people.sign", SignInput{id, prescription.AsPrescriber})
 	v.Settle()

@@ -76,7 +76,7 @@ func people(k *care.Kind) care.Service {
 				p.Lines[0].Dose = "5"
 				return rx.Save(d, in.Prescription, &p)
 			}),
-			care.Do(act("people.note", care.Clinicians...), func(d *care.Deed, v chart.Visit) error {
+			care.Do(act("people.note", care.Clinicians...), func(d *care.Deed, v chart.Note) error {
 				v.By, v.At, v.Site = d.Actor.ID, d.Now(), d.Site()
 				_, err := care.Write(d, protocol.Draft{Ref: chart.VisitRef(d.NewID()), Subject: v.Person}, &v)
 				return err

@@ -64,7 +64,7 @@ func TestSignedPrescriptionsInteractUntilTheyExpire(t *testing.T) {
 
 func TestProtectedPrescriptionIsCheckedButNotNamed(t *testing.T) {
 	v := NewWard(t)
-	note := v.V01.Do(Doctor, "people.note", chart.Visit{Person: Granny, Diagnosis: "双相情感障碍", Code: "F31.9"}).About.ID
+	note := v.V01.Do(Doctor, "people.note", chart.Note{Person: Granny, NoteText: chart.NoteText{Diagnosis: "双相情感障碍", Code: "F31.9"}}).About.ID
 	id := v.Prescribe(note, OralLine("lithium", "200", "qd", 3))
 	v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: prescription.AsPrescriber})
 	got := v.Page(v.Draft(Granny, "ibuprofen")).Rows[0].Said[0]
@@ -128,7 +128,7 @@ func TestNothingIsPrescribedForTheDeceased(t *testing.T) {
 	v := NewWard(t)
 	ready, sent, draft := v.Reviewed(), v.Signed(v.V01), v.Draft(Granny, "ampicillin")
 	v.V01.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: ready, Place: "v01"})
-	note := v.V01.Do(Doctor, "people.note", chart.Visit{Person: Granny, Diagnosis: "高血压"}).About.ID
+	note := v.V01.Do(Doctor, "people.note", chart.Note{Person: Granny, NoteText: chart.NoteText{Diagnosis: "高血压"}}).About.ID
 	v.V01.Seed(care.ResidentRef(Granny), Granny, &care.Person{Name: "石大妹", Home: "v01", Died: "2030-01-07"})
 	v.Settle()
 	v.V01.Refused("deceased", Doctor, ActCompose, NewOrder(v.V01, note, FaceToFace, Metformin()))

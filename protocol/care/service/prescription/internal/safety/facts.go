@@ -51,7 +51,7 @@ func ownNote(r protocol.Reader, c *rx.Case) (n chart.Narrative, _ error) {
 	if !c.Note.Valid() {
 		return n, nil
 	}
-	text, rec, err := care.Read[chart.NoteText](r, chart.VisitRef(c.Note))
+	text, rec, err := care.Read[chart.Note](r, chart.VisitRef(c.Note))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return n, nil
 	}
@@ -60,7 +60,7 @@ func ownNote(r protocol.Reader, c *rx.Case) (n chart.Narrative, _ error) {
 	}
 	for _, section := range chart.NoteSections {
 		if section.Safety == chart.ReadAsNarrative {
-			n.Text += *section.Text(&text) + "。"
+			n.Text += *section.Text(&text.NoteText) + "。"
 		}
 	}
 	n.Source, err = care.SourceOf(r, &rec)
