@@ -7,7 +7,10 @@ import (
 	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/attachment"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/report"
@@ -58,12 +61,12 @@ func (e *exporter) protectedBySource(h *protocol.Head) (bool, error) {
 		return care.ID(text)
 	}
 	switch h.Ref.Kind {
-	case prescription.Kind:
+	case chart.KindPrescription:
 		return prescription.Withheld(e.Snapshot, h.Ref.ID)
-	case prescription.KindHandout:
+	case medicationdispense.KindHandout:
 		return prescription.Withheld(e.Snapshot, field("prescription"))
 	case report.KindImages:
-		return e.locked(report.Ref(field("report")))
+		return e.locked(diagnosticreport.Ref(field("report")))
 	case consult.KindCall:
 		return resource.CaseLocked(e.Snapshot, field("case"))
 	case attachment.KindMedia:

@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/attachment"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/host/call"
@@ -111,16 +112,16 @@ func (e *exporter) writeMediaFile(line *mediaLine, content io.Reader) error {
 
 // writeAttachments runs for every revision of a report, since a corrected version has its own PDF.
 func (e *exporter) writeAttachments(h *protocol.Head, m marks) error {
-	if h.Ref.Kind != report.KindReport {
+	if h.Ref.Kind != diagnosticreport.KindReport {
 		return nil
 	}
-	var r report.Report
+	var r diagnosticreport.Report
 	if err := protocol.Decode(h.Value, &r); err != nil {
 		return err
 	}
 	for _, a := range r.Attachments() {
 		line := newMediaLine(h, m, mediaFile(a.Digest, "application/pdf"), "application/pdf")
-		pdf, err := a.Read(e.Snapshot, h.Ref.ID, r.Person)
+		pdf, err := report.ReadAttachment(e.Snapshot, a, h.Ref.ID, r.Person)
 		if err != nil {
 			return err
 		}

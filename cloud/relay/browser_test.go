@@ -23,6 +23,7 @@ import (
 	"xiangyi/cloud/relay"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/consult"
@@ -276,7 +277,7 @@ func TestPhoneAndDeskJoinAThirdPartyAndReconnect(t *testing.T) {
 	desk := browser{t, webtest.Window(t, mobile.tab, 1280, 900)}
 	f := setUp(t, relay.Config{})
 	english := func(c *screen.Chrome) { c.Lang = "en" }
-	f.dial(f.consent(doctor, caseID, consult.ByVoice))
+	f.dial(f.consent(doctor, caseID, consultation.ByVoice))
 	f.enter(mobile, f.serve(care.Phone, patient, f.from(protocol.County), english), "phone", webtest.Limits{})
 	f.enter(desk, f.serve(care.Desk, villageDoctor, f.from("v01"), nil), "desk", webtest.Limits{})
 	const hearsBoth = `(await stats('inbound-rtp')).filter((s) => s.totalAudioEnergy > 0).length === 2`
@@ -287,7 +288,7 @@ func TestPhoneAndDeskJoinAThirdPartyAndReconnect(t *testing.T) {
 	}
 	mobile.number(`(window.old = pc, skew = 15000, pc.close())`)
 	mobile.await(`pc !== old && ` + hearsBoth)
-	f.seedCase(caseID, consult.Closed)
+	f.seedCase(caseID, consultation.Closed)
 	mobile.shows("ended")
 	desk.shows("ended")
 	eventually(t, "a stream for the new connection", func() bool {

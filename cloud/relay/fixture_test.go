@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/host/call"
@@ -47,7 +48,7 @@ func setUp(t *testing.T, c relay.Config) *fixture {
 	for _, who := range []care.Actor{doctor, villageDoctor} {
 		f.county.Seed(care.StaffRef(who.ID), "", &care.StaffMember{Name: "Dr " + string(who.ID), Roles: []care.Role{who.Role}})
 	}
-	f.seedCase(caseID, consult.Active)
+	f.seedCase(caseID, consultation.Active)
 	c.Listen, c.Engine, c.Now, c.Log = "127.0.0.1:0", f.county.Engine, time.Now, slog.New(slog.NewTextHandler(t.Output(), nil))
 	store, err := blobs.Open(blobs.Options{
 		Dir: f.dir, Keys: seal.Derived(seal.Secrets{Site: [32]byte{1}}), Rand: rand.Reader, Now: time.Now, Log: c.Log, Keeps: true,
@@ -67,9 +68,9 @@ func setUp(t *testing.T, c relay.Config) *fixture {
 	return f
 }
 
-func (f *fixture) seedCase(id care.ID, state consult.State) {
-	f.county.Seed(consult.Ref(id), patient.ID, &consult.Case{
-		ID: id, Type: consult.Question, Mode: consult.ByVideo, Person: patient.ID, Site: "v01", Terms: "1", Doctor: doctor.ID,
+func (f *fixture) seedCase(id care.ID, state consultation.State) {
+	f.county.Seed(consultation.Ref(id), patient.ID, &consultation.Case{
+		ID: id, Type: consultation.Question, Mode: consultation.ByVideo, Person: patient.ID, Site: "v01", Terms: "1", Doctor: doctor.ID,
 		State: state, At: f.Now(), Queued: f.Now(), Accepted: f.Now(), Answered: f.Now(),
 	})
 	f.Settle()
@@ -80,7 +81,7 @@ func (f *fixture) from(site protocol.Site) call.Transport {
 }
 
 // consent agrees to the recording where the user works.
-func (f *fixture) consent(who care.Actor, id care.ID, mode consult.Mode) (call.Transport, call.Request) {
+func (f *fixture) consent(who care.Actor, id care.ID, mode consultation.Mode) (call.Transport, call.Request) {
 	at, transport := f.station, f.from("v01")
 	if who.Role == care.CountyDoctor {
 		at, transport = f.county, f.from(protocol.County)
@@ -97,7 +98,7 @@ func (f *fixture) dial(transport call.Transport, q call.Request) *relaytest.Clie
 }
 
 func (f *fixture) join(who care.Actor) *relaytest.Client {
-	return f.dial(f.consent(who, caseID, consult.ByVideo))
+	return f.dial(f.consent(who, caseID, consultation.ByVideo))
 }
 
 func (f *fixture) segments() (out []consult.CallSegment) {

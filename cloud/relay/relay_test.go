@@ -18,6 +18,7 @@ import (
 	"xiangyi/cloud/relay"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/host/call"
 )
@@ -32,7 +33,7 @@ func expectProblem(t *testing.T, reply call.Reply, want call.Problem) {
 func TestRecordsOnlyWhatWasAgreedAndEncryptsIt(t *testing.T) {
 	t.Parallel()
 	f := setUp(t, relay.Config{Segment: 100 * time.Millisecond})
-	transport, voiceOnly := f.consent(patient, caseID, consult.ByVoice)
+	transport, voiceOnly := f.consent(patient, caseID, consultation.ByVoice)
 	a := f.dial(transport, voiceOnly) // the client sends video regardless
 	eventually(t, "talking alone", func() bool { return a.AudioSent.Load() > 25 })
 	if len(f.segments()) > 0 {
@@ -40,7 +41,7 @@ func TestRecordsOnlyWhatWasAgreedAndEncryptsIt(t *testing.T) {
 	}
 	b := f.join(doctor)
 	eventually(t, "audio both ways", func() bool { return a.Audio.Load() > 5 && b.Audio.Load() > 5 })
-	f.seedCase(caseID, consult.Closed)
+	f.seedCase(caseID, consultation.Closed)
 	expectProblem(t, a.Heartbeat(t.Context()), call.Ended)
 	expectProblem(t, b.Heartbeat(t.Context()), call.Ended)
 	f.relay.Close()
@@ -73,7 +74,7 @@ func TestAdmissionAndLimits(t *testing.T) {
 	t.Parallel()
 	f := setUp(t, relay.Config{Options: relay.Options{MaxCalls: 1}})
 	f.station.Cut()
-	transport, q := f.consent(patient, caseID, consult.ByVideo)
+	transport, q := f.consent(patient, caseID, consultation.ByVideo)
 	expectProblem(t, f.dial(transport, q).Reply, call.Unreachable)
 	f.station.Restore()
 	f.Settle()
@@ -86,8 +87,8 @@ func TestAdmissionAndLimits(t *testing.T) {
 	}
 	eventually(t, "six parties", func() bool { return len(first.Heartbeat(t.Context()).Peers) == call.MaxParties-1 })
 	expectProblem(t, f.join(doctor).Reply, call.Busy)
-	f.seedCase("case2", consult.Active)
-	expectProblem(t, f.dial(f.consent(doctor, "case2", consult.ByVoice)).Reply, call.Busy)
+	f.seedCase("case2", consultation.Active)
+	expectProblem(t, f.dial(f.consent(doctor, "case2", consultation.ByVoice)).Reply, call.Busy)
 	eventually(t, "a second browser", func() bool { return f.dial(transport, q).Reply.Problem == "" })
 	expectProblem(t, first.Heartbeat(t.Context()), call.Replaced)
 	q.Offer = strings.Repeat("\nm=audio ", 5)
@@ -127,7 +128,7 @@ func TestTURNReachesOnlyTheMediaServer(t *testing.T) {
 	certified := httptest.NewTLSServer(nil)
 	defer certified.Close()
 	f := setUp(t, relay.Config{Options: relay.Options{ListenTLS: "127.0.0.1:0"}, TLS: certified.TLS})
-	transport, q := f.consent(patient, caseID, consult.ByVoice)
+	transport, q := f.consent(patient, caseID, consultation.ByVoice)
 	reply := f.dial(transport, q).Reply
 	allocate := func(url, password string) (net.PacketConn, error) {
 		socket := listenUDP(t, "127.0.0.1")

@@ -12,6 +12,7 @@ import (
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/host/call"
 )
@@ -108,14 +109,14 @@ func startCall(ctx context.Context, station *cell.Station, person care.ID) (pair
 		care.ConsentRef(person, care.ConsentHealth): care.Consent{
 			Person: person, Purpose: care.ConsentHealth, Version: now.Format(time.DateOnly), Given: true, At: now,
 		},
-		consult.Ref(person): consult.Case{
-			ID: person, Type: consult.Question, Mode: consult.ByVideo, Person: person, Site: station.Site,
-			State: consult.Active, At: now, Answered: now,
+		consultation.Ref(person): consultation.Case{
+			ID: person, Type: consultation.Question, Mode: consultation.ByVideo, Person: person, Site: station.Site,
+			State: consultation.Active, At: now, Answered: now,
 		},
 	}
 	for _, who := range parties {
 		ref := protocol.Ref{Kind: consult.KindCallConsent, ID: who.ID}
-		records[ref] = consult.CallConsent{Case: person, By: who.ID, Role: who.Role, Mode: consult.ByVideo, At: now}
+		records[ref] = consult.CallConsent{Case: person, By: who.ID, Role: who.Role, Mode: consultation.ByVideo, At: now}
 	}
 	frame, err := station.Journal(1, func(_ int, c *protocol.Change) error {
 		c.Action, c.Subject = "consult.call-join", person

@@ -10,9 +10,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // patientChart times the chart of a patient with ten years of records, over HTTP from a station process. It includes
@@ -78,20 +77,20 @@ func writeHistoryDay(tx protocol.Tx, person care.ID, daysAgo int) (err error) {
 		err = cmp.Or(err, writeErr)
 		return ref
 	}
-	value := func(code, unit string, n int) exam.Value {
-		return exam.Value{Code: code, Unit: unit, Value: protocol.Decimal(fmt.Sprint(n + daysAgo%3)), Quality: exam.OK}
+	value := func(code, unit string, n int) observation.Value {
+		return observation.Value{Code: code, Unit: unit, Value: protocol.Decimal(fmt.Sprint(n + daysAgo%3)), Quality: observation.OK}
 	}
-	put(exam.KindObservation, &exam.Observation{
-		Person: person, Site: "v01", ObservedAt: at, Received: at, Status: exam.Final, Quality: exam.OK,
-		Values: []exam.Value{
+	put(observation.KindObservation, &observation.Observation{
+		Person: person, Site: "v01", ObservedAt: at, Received: at, Status: observation.Final, Quality: observation.OK,
+		Values: []observation.Value{
 			value("8480-6", "mm[Hg]", 135), value("8462-4", "mm[Hg]", 82), value("8867-4", "/min", 70),
 			value("14743-9", "mmol/L", 6), value("29463-7", "kg", 60),
 		},
 	})
 	if daysAgo%91 == 0 {
-		put(report.KindReport, &report.Report{Person: person, Content: report.Content{
-			Title: "电解质", Version: 1, Issued: at, Reviewer: "r1", Status: report.Final, Category: report.Lab,
-			Items: []report.Item{{Code: "2823-3", Name: "钾", Value: "4.1", Unit: "mmol/L", Range: "3.5-5.3"}},
+		put(diagnosticreport.KindReport, &diagnosticreport.Report{Person: person, Content: diagnosticreport.Content{
+			Title: "电解质", Version: 1, Issued: at, Reviewer: "r1", Status: diagnosticreport.Final, Category: diagnosticreport.Lab,
+			Items: []diagnosticreport.Item{{Code: "2823-3", Name: "钾", Value: "4.1", Unit: "mmol/L", Range: "3.5-5.3"}},
 		}})
 	}
 	if daysAgo%28 != 0 {
@@ -101,12 +100,12 @@ func writeHistoryDay(tx protocol.Tx, person care.ID, daysAgo int) (err error) {
 		Complaint: "复诊配药", Illness: strings.Repeat("规律服药，无头晕胸闷。", 8), Allergies: "青霉素", Findings: "心肺未见异常",
 		Diagnosis: "原发性高血压；2型糖尿病", Code: "I10,E11.9", Plan: "按时服药，四周后复诊",
 	}})
-	p := prescription.Prescription{Person: person, Site: "v01", By: "v11", At: at, Note: note.ID}
+	p := chart.Prescription{Person: person, Site: "v01", By: "v11", At: at, Note: note.ID}
 	for i, name := range []string{"苯磺酸氨氯地平片", "盐酸二甲双胍片", "阿托伐他汀钙片"} {
 		dosage := chart.Dosage{Medicine: care.ID(fmt.Sprint("m", i)), Dose: "1", Route: "1", Often: "qd", Days: 28}
-		p.Lines = append(p.Lines, prescription.Line{Dosage: dosage, Name: name})
+		p.Lines = append(p.Lines, chart.PrescriptionLine{Dosage: dosage, Name: name})
 	}
-	rx, until := put(prescription.Kind, &p), at.AddDate(0, 0, 27).Format(time.DateOnly)
+	rx, until := put(chart.KindPrescription, &p), at.AddDate(0, 0, 27).Format(time.DateOnly)
 	for _, l := range p.Lines {
 		put(chart.KindMedicationStatement, &chart.MedicationStatement{Person: person, Dosage: l.Dosage, Name: l.Name, At: at, Until: until, Because: rx})
 	}

@@ -15,6 +15,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/seal"
@@ -125,7 +127,7 @@ func (b *box) fillSales(ctx context.Context, days, perDay int) error {
 		}
 		daysAgo.Add(-1)
 		if day%5 == 0 {
-			lot := prescription.Lot{Batch: fmt.Sprint("B", day), Expires: now().AddDate(2, 0, 0).Format(time.DateOnly), Packs: 5 * perDay}
+			lot := medicationdispense.Lot{Batch: fmt.Sprint("B", day), Expires: now().AddDate(2, 0, 0).Format(time.DateOnly), Packs: 5 * perDay}
 			if err := c.receive(ctx, lot); err != nil {
 				return err
 			}
@@ -146,7 +148,7 @@ type salesCounter struct {
 	sales    int
 }
 
-func (c *salesCounter) receive(ctx context.Context, lot prescription.Lot) error {
+func (c *salesCounter) receive(ctx context.Context, lot medicationdispense.Lot) error {
 	for _, id := range counterMedicines {
 		if err := act(ctx, c.engine, cashier, "prescription.stock-in", prescription.StockIn{Place: "v01", Medicine: id, Lot: lot}); err != nil {
 			return err
@@ -188,15 +190,15 @@ func writeSentVisit(tx protocol.Tx, id, person care.ID) error {
 	if _, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef(id), Subject: person}, &note); err != nil {
 		return err
 	}
-	p := prescription.Prescription{Person: person, Site: "v01", By: cashier.ID, At: tx.Now(), Note: id}
+	p := chart.Prescription{Person: person, Site: "v01", By: cashier.ID, At: tx.Now(), Note: id}
 	p.Diagnosis, p.Code = note.Diagnosis, note.Code
-	p.Terms = prescription.Terms{Where: prescription.Here, Asked: true, Expects: "no", Valid: 1}
+	p.PrescriptionTerms = chart.PrescriptionTerms{Where: prescription.Here, Asked: true, Expects: "no", Valid: 1}
 	for _, medicine := range counterMedicines {
 		m, _, err := chart.FindMedicine(tx, medicine)
 		if err != nil {
 			return err
 		}
-		p.Lines = append(p.Lines, prescription.Line{
+		p.Lines = append(p.Lines, chart.PrescriptionLine{
 			Dosage:   chart.Dosage{Medicine: medicine, Dose: m.Each, Route: "1", Often: "qd", Days: 1},
 			Name:     m.Generic,
 			Strength: m.Strength,
@@ -205,17 +207,17 @@ func writeSentVisit(tx protocol.Tx, id, person care.ID) error {
 			Fen:      m.Fen,
 		})
 	}
-	rev, err := care.Write(tx, protocol.Draft{Ref: prescription.Ref(id), Subject: person}, &p)
+	rev, err := care.Write(tx, protocol.Draft{Ref: chart.PrescriptionRef(id), Subject: person}, &p)
 	if err != nil {
 		return err
 	}
-	_, err = care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: prescription.KindReview, ID: id}, Subject: person},
-		&prescription.Review{
+	_, err = care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: medicationrequest.KindReview, ID: id}, Subject: person},
+		&medicationrequest.Review{
 			Person:   person,
 			By:       cashier.ID,
 			Site:     "v01",
 			Revision: rev.String(),
-			State:    prescription.Sent,
+			State:    medicationrequest.Sent,
 			Signed:   tx.Now(),
 			At:       tx.Now(),
 			Until:    p.Until(),

@@ -22,8 +22,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/seal"
 )
 
@@ -143,11 +143,11 @@ func fhirVisit(tx protocol.Tx, n, visit int) (note protocol.Ref, err error) {
 		Complaint: "头晕三天", Illness: "三天前劳累后头晕，休息后缓解，无恶心呕吐。", Allergies: "无", Findings: "神志清，心律齐。",
 		Diagnosis: "高血压", Code: []string{"I10", "E11.9", "J06.9", "K29.7"}[n%4], Plan: "低盐饮食，按时服药，两周后复查。",
 	}})
-	write(exam.Ref(tx.NewID()), &exam.Observation{
-		Person: person, Site: "v01", Code: "85354-9", ObservedAt: at, Status: exam.Final, Values: []exam.Value{
-			{Code: "8480-6", Value: "148", Unit: "mm[Hg]", Quality: exam.OK, Flag: exam.High},
-			{Code: "8462-4", Value: "88", Unit: "mm[Hg]", Quality: exam.OK, Flag: exam.Normal},
-			{Code: "8867-4", Value: "72", Unit: "/min", Quality: exam.OK, Flag: exam.Normal},
+	write(observation.Ref(tx.NewID()), &observation.Observation{
+		Person: person, Site: "v01", Code: "85354-9", ObservedAt: at, Status: observation.Final, Values: []observation.Value{
+			{Code: "8480-6", Value: "148", Unit: "mm[Hg]", Quality: observation.OK, Flag: observation.High},
+			{Code: "8462-4", Value: "88", Unit: "mm[Hg]", Quality: observation.OK, Flag: observation.Normal},
+			{Code: "8867-4", Value: "72", Unit: "/min", Quality: observation.OK, Flag: observation.Normal},
 		},
 	})
 	return note, err

@@ -9,6 +9,7 @@ import (
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/frame"
@@ -25,7 +26,7 @@ type inserts struct {
 func postgresInserts(keys seal.Keyring, frames [][]cell.Packed) (*inserts, error) {
 	kinds := exam.Service().Kinds
 	in := &inserts{
-		spec:      kinds[slices.IndexFunc(kinds, func(k care.Kind) bool { return k.Kind == exam.KindObservation })].KindSpec,
+		spec:      kinds[slices.IndexFunc(kinds, func(k care.Kind) bool { return k.Kind == observation.KindObservation })].KindSpec,
 		arguments: make([][][]any, len(frames)),
 	}
 	for client := range frames {

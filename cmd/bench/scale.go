@@ -10,7 +10,7 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // scaleStation is a station of one size, and its samples by metric.
@@ -108,12 +108,12 @@ func (s *scaleStation) fillReadings(r *run, n int) error {
 }
 
 func writePressure(tx protocol.Tx, person care.ID, at time.Time, offset int) error {
-	value := func(code string, base int) exam.Value {
-		return exam.Value{Code: code, Unit: "mm[Hg]", Value: protocol.Decimal(fmt.Sprint(base + offset)), Quality: exam.OK}
+	value := func(code string, base int) observation.Value {
+		return observation.Value{Code: code, Unit: "mm[Hg]", Value: protocol.Decimal(fmt.Sprint(base + offset)), Quality: observation.OK}
 	}
-	_, err := care.Write(tx, protocol.Draft{Ref: exam.Ref(tx.NewID()), Subject: person}, &exam.Observation{
-		Person: person, Site: site, Code: "85354-9", ObservedAt: at, Received: at, Status: exam.Final, Quality: exam.OK,
-		Values: []exam.Value{value("8480-6", 110), value("8462-4", 65)},
+	_, err := care.Write(tx, protocol.Draft{Ref: observation.Ref(tx.NewID()), Subject: person}, &observation.Observation{
+		Person: person, Site: site, Code: "85354-9", ObservedAt: at, Received: at, Status: observation.Final, Quality: observation.OK,
+		Values: []observation.Value{value("8480-6", 110), value("8462-4", 65)},
 	})
 	return err
 }

@@ -26,6 +26,7 @@ import (
 	"xiangyi/edge/shut"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/host/safe"
@@ -150,7 +151,7 @@ func (b *box) measures(seq, systolic string) {
 }
 
 // recorded reads the readings of a station that does not run.
-func (b *box) recorded() (all []exam.Observation) {
+func (b *box) recorded() (all []observation.Observation) {
 	b.Helper()
 	db, err := store.Open(store.Options{CoreOptions: store.CoreOptions{Dir: filepath.Join(b.at.Dir, "store"), Site: "v01", Keys: seal.Derived(b.secret),
 		Rand: rand.Reader, Kinds: care.Kinds(roster.Services()), Small: true, Log: slog.New(slog.DiscardHandler)}, Now: time.Now})

@@ -18,6 +18,7 @@ import (
 	"xiangyi/cloud/connect/hospital"
 	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/hl7"
@@ -37,9 +38,9 @@ type hl7Result struct {
 }
 
 type hl7Step struct {
-	Action protocol.ActionName `json:"action"`
-	Input  json.RawMessage     `json:"input"`
-	Alerts []report.Alert      `json:"alerts,omitempty"`
+	Action protocol.ActionName      `json:"action"`
+	Input  json.RawMessage          `json:"input"`
+	Alerts []diagnosticreport.Alert `json:"alerts,omitempty"`
 }
 
 // hl7Refused counts messages. It is a finding, so xyctl exits with 1.
@@ -152,8 +153,8 @@ func describeHL7(r hospital.Reading) hl7Result {
 	for _, s := range r.Steps {
 		input, _ := protocol.Encode(s.Input) // Check has refused what cannot be encoded
 		step := hl7Step{Action: s.Action, Input: json.RawMessage(input)}
-		if incoming, ok := s.Input.(*report.Incoming); ok {
-			if step.Alerts = incoming.Alerts(); incoming.Reviewer == "" {
+		if incoming, ok := s.Input.(*diagnosticreport.Incoming); ok {
+			if step.Alerts = report.AlertsOf(incoming); incoming.Reviewer == "" {
 				out.Notes = append(out.Notes, "report "+incoming.Number+" does not count as reviewed: the resident would not see it")
 			}
 		}

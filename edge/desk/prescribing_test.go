@@ -7,7 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/codec/pinyin"
 	"xiangyi/protocol/host/web/webtest"
 )
@@ -22,9 +22,9 @@ func (r *room) toddler() {
 		if _, err := care.Write(tx, protocol.Draft{Ref: care.ResidentRef("p1"), Subject: "p1"}, &child); err != nil {
 			return err
 		}
-		weight := exam.Observation{Person: "p1", Site: "v01", ObservedAt: now, Status: exam.Final,
-			Values: []exam.Value{{Code: "29463-7", Value: "11", Unit: "kg", Quality: exam.OK}}}
-		ref := protocol.Ref{Kind: exam.KindObservation, ID: tx.NewID()}
+		weight := observation.Observation{Person: "p1", Site: "v01", ObservedAt: now, Status: observation.Final,
+			Values: []observation.Value{{Code: "29463-7", Value: "11", Unit: "kg", Quality: observation.OK}}}
+		ref := protocol.Ref{Kind: observation.KindObservation, ID: tx.NewID()}
 		if _, err := care.Write(tx, protocol.Draft{Ref: ref, Subject: "p1"}, &weight); err != nil {
 			return err
 		}

@@ -11,6 +11,7 @@ import (
 	"xiangyi/devices"
 	"xiangyi/devices/profile"
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/codec/normal"
 )
@@ -93,7 +94,7 @@ func mappedReading(m profile.Measure, v any, unit string) exam.Reading {
 	}
 	if ok && r.Unit == m.Unit {
 		one := profile.Profile{Measures: []profile.Measure{m}}
-		r.Quality = exam.Quality(one.Judge([]devices.Reading{{Code: m.Code, Value: n, Unit: m.Unit}})[0].Quality)
+		r.Quality = observation.Quality(one.Judge([]devices.Reading{{Code: m.Code, Value: n, Unit: m.Unit}})[0].Quality)
 	}
 	return r
 }

@@ -15,6 +15,7 @@ import (
 	"xiangyi/devices/registry"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/seal"
@@ -168,7 +169,7 @@ func examReading(r devices.Reading) exam.Reading {
 		Value:      protocol.Decimal(r.Value),
 		Unit:       r.Unit,
 		Absent:     string(r.Absent),
-		Quality:    exam.Quality(r.Quality),
+		Quality:    observation.Quality(r.Quality),
 		Comparator: clinical.Comparator(r.Comparator),
 	}
 }

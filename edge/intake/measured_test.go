@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/exam"
 )
 
@@ -57,7 +58,7 @@ func newWard(t *testing.T) *ward {
 
 func (w *ward) press() {
 	w.t.Helper()
-	w.site.Do(protocol.Actor{ID: "p-1", Role: care.Resident, Method: care.ByCard, Terminal: "kiosk-1"}, "exam.start", exam.Start{Person: "p-1", What: exam.Pressure})
+	w.site.Do(protocol.Actor{ID: "p-1", Role: care.Resident, Method: care.ByCard, Terminal: "kiosk-1"}, "exam.start", exam.Start{Person: "p-1", What: observation.Pressure})
 	w.Advance(50 * time.Second)
 }
 
@@ -100,7 +101,7 @@ func TestAMeasurementAtAPortIsBoundOrHeldAsOneThatIsPublished(t *testing.T) {
 	w.press()
 	m, ahead := w.measured(2, "131"), time.Minute
 	m.Offset = &ahead // it has a clock
-	w.want(m, exam.KindObservation)
+	w.want(m, observation.KindObservation)
 	w.want(m)                                   // the same once more
 	w.want(w.measured(3, "118"), exam.KindHeld) // the next person's
 	elsewhere := w.measured(4, "118")
@@ -127,13 +128,13 @@ func TestWhatTheInstrumentDoubtsIsNotForgotten(t *testing.T) {
 	m := w.measured(1, "128")
 	m.Readings[0].Quality = devices.Demo
 	before := w.site.Last()
-	w.want(m, exam.KindObservation)
+	w.want(m, observation.KindObservation)
 	items, err := w.site.Next(t.Context(), before, 1, protocol.AllValues)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var o exam.Observation
-	if err := protocol.Decode(items[0].Change.Writes[0].Value, &o); err != nil || o.Values[0].Quality != exam.Demo {
+	var o observation.Observation
+	if err := protocol.Decode(items[0].Change.Writes[0].Value, &o); err != nil || o.Values[0].Quality != observation.Demo {
 		t.Errorf("values %+v, %v", o.Values, err)
 	}
 }

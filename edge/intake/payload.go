@@ -11,6 +11,7 @@ import (
 	"xiangyi/edge/broker"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/clinical"
 )
@@ -112,12 +113,12 @@ func readingOf(entry any) exam.Reading {
 	field := func(name string) string { return textOf(lookup(entry, name)) }
 	r := exam.Reading{
 		Code: cmp.Or(field("code"), "?"), Unit: field("unit"), Absent: field("absent"),
-		Quality: exam.Quality(strings.ToLower(field("quality"))),
+		Quality: observation.Quality(strings.ToLower(field("quality"))),
 	}
 	if q, ok := clinical.ParseQuantity(field("comparator")+"0", ""); ok {
 		r.Comparator = q.Comparator
 	} else {
-		r.Quality = cmp.Or(r.Quality, exam.Questionable)
+		r.Quality = cmp.Or(r.Quality, observation.Questionable)
 	}
 	setValue(&r, lookup(entry, "value"))
 	return r

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/exam"
 )
 
@@ -182,7 +183,7 @@ func (q *queue) turn(n int) {
 	m := &measurement{patient: patientID(n), systolic: 110 + 10*q.rand.IntN(11) + n}
 	who := protocol.Actor{ID: m.patient, Role: care.Resident, Method: care.ByCard, Terminal: q.terminals[q.name]}
 	q.noteAnswer()
-	m.turn, m.started = q.do(who, "exam.start", exam.Start{Person: m.patient, What: exam.Pressure}).About.ID, q.now()
+	m.turn, m.started = q.do(who, "exam.start", exam.Start{Person: m.patient, What: observation.Pressure}).About.ID, q.now()
 	q.note("%s starts", m.patient)
 	q.turnUsed = false
 	q.wait(1, 10)
@@ -302,16 +303,16 @@ func (q *queue) arrived(m *measurement, markedDuplicate bool) {
 
 // recorded returns the filed and held readings by systolic value, and those whose Change wrote an urgent task. A held
 // reading that was confirmed counts as filed.
-func (q *queue) recorded(after protocol.Cursor) (records map[string][]exam.Observation, alarmed map[string]bool) {
+func (q *queue) recorded(after protocol.Cursor) (records map[string][]observation.Observation, alarmed map[string]bool) {
 	items, err := q.store.Next(q.t.Context(), after, 1000, protocol.AllValues)
 	q.must(err)
-	records, alarmed = map[string][]exam.Observation{}, map[string]bool{}
+	records, alarmed = map[string][]observation.Observation{}, map[string]bool{}
 	for _, item := range items {
 		var held exam.Held
 		var task care.Task
 		for _, w := range item.Change.Writes {
 			switch {
-			case w.Ref.Kind == exam.KindObservation:
+			case w.Ref.Kind == observation.KindObservation:
 				q.must(protocol.Decode(w.Value, &held.Reading))
 			case w.Ref.Kind == exam.KindHeld && item.Change.Action == exam.Record:
 				q.must(protocol.Decode(w.Value, &held))

@@ -4,13 +4,13 @@ import (
 	"context"
 	"slices"
 
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/report"
 )
 
 const (
-	pressurePath    = "/exam/measure/" + string(exam.Pressure)
+	pressurePath    = "/exam/measure/" + string(observation.Pressure)
 	printReportPath = "/do/" + string(report.Asked)
 )
 

@@ -3,7 +3,10 @@ package printing
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationrequest"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/order"
@@ -74,7 +77,7 @@ func reportOrder(c *protocol.Change) (printing.Order, error) {
 
 // collectOrder is the slip with which a medicine is collected where the person chose.
 func collectOrder(c *protocol.Change) (printing.Order, error) {
-	return printing.Order{What: printing.Slip, About: prescription.Ref(c.About().ID)}, nil
+	return printing.Order{What: printing.Slip, About: chart.PrescriptionRef(c.About().ID)}, nil
 }
 
 // prescriptionOrder is about the prescription. An infusion sheet or label is about the record that counts it.
@@ -83,7 +86,7 @@ func prescriptionOrder(c *protocol.Change) (printing.Order, error) {
 	if err := protocol.Decode(c.Writes[0].Value, &p); err != nil {
 		return printing.Order{}, err
 	}
-	o := printing.Order{What: PaperOf(c.Action, p.On), About: prescription.Ref(p.Prescription), Copy: p.Copy()}
+	o := printing.Order{What: PaperOf(c.Action, p.On), About: chart.PrescriptionRef(p.Prescription), Copy: p.Copy()}
 	if p.On == prescription.OnInfusionSheet || p.On == prescription.OnLabels {
 		o.About = c.About()
 	}
@@ -106,7 +109,7 @@ func referralOrder(c *protocol.Change) (printing.Order, error) {
 func preparationOrder(c *protocol.Change) (printing.Order, error) {
 	var p order.Print
 	err := protocol.Decode(c.Writes[0].Value, &p)
-	return printing.Order{What: printing.Slip, About: order.Ref(p.Order), Copy: p.Copy}, err
+	return printing.Order{What: printing.Slip, About: servicerequest.Ref(p.Order), Copy: p.Copy}, err
 }
 
 func medicationListOrder(c *protocol.Change) (printing.Order, error) {
@@ -123,7 +126,7 @@ func needsNoJob(c *protocol.Change) (bool, error) {
 	var target parts.BrowserPrint
 	switch c.Action {
 	case prescription.Choose:
-		var choice prescription.Choice
+		var choice medicationrequest.Choice
 		err := protocol.Decode(c.Writes[0].Value, &choice)
 		return choice.Total > 0, err
 	case prescription.Ask, payment.ActPrint, referral.ActPrint, report.Asked, order.ActPrint:

@@ -8,6 +8,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/prescriptiontest"
 	"xiangyi/protocol/care/service/printing"
@@ -18,15 +20,15 @@ import (
 const collectCode = "0123456789ABCDEF"
 
 // prescribed puts a reviewed prescription on the station's disk.
-func (v *village) prescribed(more ...prescription.Line) {
+func (v *village) prescribed(more ...chart.PrescriptionLine) {
 	v.Helper()
 	now := time.UnixMilli(v.now.Load())
-	p := prescription.Prescription{Person: granny, Site: "v01", By: "d1", At: now, Age: "77 岁", Diagnosis: "高血压", Lines: []prescription.Line{
+	p := chart.Prescription{Person: granny, Site: "v01", By: "d1", At: now, Age: "77 岁", Diagnosis: "高血压", Lines: []chart.PrescriptionLine{
 		{Dosage: chart.Dosage{Medicine: "amlodipine-5", Dose: "5", Route: "1", Often: "qd", Days: 7}, Name: "苯磺酸氨氯地平片", Strength: "5mg", Unit: "mg", Packs: 1, Fen: 520}}}
 	p.Lines = append(p.Lines, more...)
-	c := v.write("prescription.compose", prescription.Ref("rx1"), granny, &p)
-	v.write("signature.sign", protocol.Ref{Kind: prescription.KindReview, ID: "rx1"}, granny, &prescription.Review{Person: granny, By: "d1", Site: "v01", Revision: c.Rev(0).String(),
-		State: prescription.Good, Signed: now, At: now, Reviewer: "y1", Until: p.Until(), Code: collectCode})
+	c := v.write("prescription.compose", chart.PrescriptionRef("rx1"), granny, &p)
+	v.write("signature.sign", protocol.Ref{Kind: medicationrequest.KindReview, ID: "rx1"}, granny, &medicationrequest.Review{Person: granny, By: "d1", Site: "v01", Revision: c.Rev(0).String(),
+		State: medicationrequest.Good, Signed: now, At: now, Reviewer: "y1", Until: p.Until(), Code: collectCode})
 	v.write("signature.sign", protocol.Ref{Kind: prescription.KindRight, ID: collectCode}, "", &prescription.Right{Term: custody.Term{Holder: "v01", Cutoff: p.Until()}, Prescription: "rx1", Until: p.Until(), Used: "no"})
 	v.write("people", care.OrganisationRef("v01"), "", &care.Organisation{Name: "清溪村卫生站", Site: "v01"})
 }
@@ -36,7 +38,7 @@ func TestAPrescriptionComesOutOnASlipAndOnAPage(t *testing.T) {
 	v := open(t)
 	v.prescribed()
 	v.run()
-	chosen := v.write(prescription.Choose, protocol.Ref{Kind: prescription.KindChoice, ID: "rx1"}, granny, &prescription.Choice{Person: granny, Place: "v01", Site: "v01", Code: collectCode})
+	chosen := v.write(prescription.Choose, protocol.Ref{Kind: chart.KindPharmacyChoice, ID: "rx1"}, granny, &medicationrequest.Choice{Person: granny, Place: "v01", Site: "v01", Code: collectCode})
 	v.until(printing.JobID(chosen.Position, printing.Slip), printing.Printed)
 	slips := v.paper.Slips()
 	if len(slips) != 1 {
@@ -80,10 +82,10 @@ func TestBagLabelsComeOutAsSlipsAndTheInfusionSheetAsAPage(t *testing.T) {
 	v := open(t)
 	now := time.UnixMilli(v.now.Load())
 	dosage := chart.Dosage{Medicine: "saline", Dose: "250", Route: "404", Often: "bid", Days: 1}
-	v.prescribed(prescription.Line{Dosage: dosage, Name: "氯化钠注射液", Strength: "250ml", Unit: "ml", Packs: 2, Group: 1, Rate: 40})
-	v.write("prescription.hand-out", protocol.Ref{Kind: prescription.KindHandout, ID: "h1"}, granny, &prescription.Handout{
+	v.prescribed(chart.PrescriptionLine{Dosage: dosage, Name: "氯化钠注射液", Strength: "250ml", Unit: "ml", Packs: 2, Group: 1, Rate: 40})
+	v.write("prescription.hand-out", protocol.Ref{Kind: medicationdispense.KindHandout, ID: "h1"}, granny, &medicationdispense.Handout{
 		Person: granny, Prescription: "rx1", Code: collectCode, Place: "v01", Site: "v01", At: now,
-		Lines: []prescription.Given{{Medicine: "amlodipine-5", Packs: 1}, {Medicine: "saline", Packs: 2}},
+		Lines: []medicationdispense.Given{{Medicine: "amlodipine-5", Packs: 1}, {Medicine: "saline", Packs: 2}},
 	})
 	v.write("prescription.hand-out", protocol.Ref{Kind: prescription.KindRight, ID: collectCode}, "", &prescription.Right{
 		Term: custody.Term{Holder: "v01"}, Prescription: "rx1", Used: "yes", Handout: "h1",

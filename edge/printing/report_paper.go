@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/referral"
@@ -19,7 +20,7 @@ import (
 func (p *Printing) reportPaper(ctx context.Context, j *job) ([]byte, error) {
 	view, name := report.File, "print"
 	switch j.About.Kind {
-	case prescription.Kind:
+	case chart.KindPrescription:
 		view, name = prescription.File, "prescription"
 	case referral.KindLetter:
 		view, name = referral.File, "referral"

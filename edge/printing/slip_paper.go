@@ -8,7 +8,9 @@ import (
 	"xiangyi/devices/printer/escpos"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/order"
@@ -56,12 +58,12 @@ func (p *Printing) slipPaper(ctx context.Context, j *job) ([]byte, error) {
 	}
 	var slip parts.Slip
 	err := p.Store.View(ctx, func(r protocol.Reader) (err error) {
-		if j.About.Kind == prescription.Kind {
+		if j.About.Kind == chart.KindPrescription {
 			slip, err = prescription.SlipOf(r, j.About.ID)
 			slip.QR = p.Address + slip.QR
 			return err
 		}
-		if j.About.Kind == order.KindRequest {
+		if j.About.Kind == servicerequest.KindRequest {
 			slip, err = order.SlipOf(r, j.About.ID)
 			return err
 		}

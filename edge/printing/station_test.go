@@ -17,6 +17,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/medicine"
@@ -127,13 +128,13 @@ func (v *village) book(id care.ID) care.ID {
 // lab puts a reviewed report on the station's disk.
 func (v *village) lab() {
 	v.Helper()
-	r := report.Report{Person: granny, Code: "ABCDEFGH12345678", Digest: "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"}
-	r.Content = report.Content{
-		Source: "c1", Number: "L-7", Version: 1, Category: report.Lab, Title: "血常规", Issued: time.Date(2030, 1, 6, 15, 0, 0, 0, care.Zone),
-		Issuer: "云岭县人民医院", Reviewer: "D009", ReviewerName: "何审", Status: report.Final, Conclusion: "轻度贫血，请复查",
-		Items: []report.Item{{Code: "718-7", Name: "血红蛋白", Value: "103", Unit: "g/L", Range: "115-150", Flag: report.Low}},
+	r := diagnosticreport.Report{Person: granny, Code: "ABCDEFGH12345678", Digest: "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"}
+	r.Content = diagnosticreport.Content{
+		Source: "c1", Number: "L-7", Version: 1, Category: diagnosticreport.Lab, Title: "血常规", Issued: time.Date(2030, 1, 6, 15, 0, 0, 0, care.Zone),
+		Issuer: "云岭县人民医院", Reviewer: "D009", ReviewerName: "何审", Status: diagnosticreport.Final, Conclusion: "轻度贫血，请复查",
+		Items: []diagnosticreport.Item{{Code: "718-7", Name: "血红蛋白", Value: "103", Unit: "g/L", Range: "115-150", Flag: diagnosticreport.Low}},
 	}
-	v.write("report.receive", report.Ref("c1.L-7"), granny, &r)
+	v.write("report.receive", diagnosticreport.Ref("c1.L-7"), granny, &r)
 }
 
 // print asks for the report on paper, as the kiosk does.

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/codec/normal"
 	"xiangyi/protocol/seal"
 )
@@ -109,6 +108,6 @@ func patientsNumbered(r protocol.Reader, typed string) (out []Found[Person], _ e
 // VisitTime is when a visit took place, or zero if its note is not here. It needs no access to the note, since a
 // pharmacist or cashier prints the visit's number.
 func VisitTime(r protocol.Reader, note ID) (time.Time, error) {
-	n, err := ReadOrNone[projection.Recorded](unchecked(r), protocol.Ref{Kind: registry.numbered, ID: note})
+	n, err := ReadOrNone[Recorded](unchecked(r), protocol.Ref{Kind: registry.numbered, ID: note})
 	return n.At, err
 }

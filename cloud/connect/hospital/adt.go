@@ -7,9 +7,10 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/consult"
 	people "xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 	typed "xiangyi/protocol/codec/normal"
 )
@@ -67,7 +68,7 @@ func readADT(m *hl7.Message, event string) (out []deed, err error) {
 }
 
 func patientKey(pid *hl7.Segment) (people.PatientKey, error) {
-	var who report.Incoming
+	var who diagnosticreport.Incoming
 	if err := (&group{pid: pid}).whose(&who); err != nil {
 		return people.PatientKey{}, err
 	}
@@ -123,8 +124,8 @@ func notices(m *hl7.Message, event string) ([]deed, error) {
 	patient, unidentified := patientKey(pid)
 	at := firstTime(code(m.First("EVN"), 2), code(msh, 7))
 	var all []consult.NumberedDocument
-	add := func(number string, facts []consult.HospitalFact, record *consult.AllergyRecord) {
-		doc := consult.HospitalDocument{Person: patient.Person, Type: consult.HospitalNotice, At: at, Changed: at}
+	add := func(number string, facts []documentreference.HospitalFact, record *documentreference.AllergyRecord) {
+		doc := documentreference.HospitalDocument{Person: patient.Person, Type: consult.HospitalNotice, At: at, Changed: at}
 		doc.Facts, doc.Allergy, doc.Withdrawn = facts, record, true
 		all = append(all, consult.NumberedDocument{Number: number, Content: doc})
 	}

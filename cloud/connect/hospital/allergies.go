@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/codec/hl7"
 )
@@ -18,7 +19,7 @@ func allergyEnded(s *hl7.Segment) bool {
 }
 
 // allergyOf reads an AL1 or IAM that has not ended.
-func allergyOf(s *hl7.Segment) []consult.HospitalFact {
+func allergyOf(s *hl7.Segment) []documentreference.HospitalFact {
 	_, name := coded(s, 3)
 	if name == "" || allergyEnded(s) {
 		return nil
@@ -27,14 +28,14 @@ func allergyOf(s *hl7.Segment) []consult.HospitalFact {
 	if code(s, 4) == "SV" {
 		reaction = strings.TrimPrefix(reaction+"，严重过敏反应", "，")
 	}
-	return []consult.HospitalFact{{Fact: "allergy", Name: strings.TrimSuffix(name+"（"+reaction+"）", "（）")}}
+	return []documentreference.HospitalFact{{Fact: "allergy", Name: strings.TrimSuffix(name+"（"+reaction+"）", "（）")}}
 }
 
 // allergyNotice is what one ADT message says of one allergy record. Without facts, the record has ended.
 type allergyNotice struct {
 	number string
-	record *consult.AllergyRecord // nil without IAM-7
-	facts  []consult.HospitalFact
+	record *documentreference.AllergyRecord // nil without IAM-7
+	facts  []documentreference.HospitalFact
 }
 
 // allergyNotices files rows by IAM-7, or else by the allergen's text, since a code such as "other" stands for several.
@@ -49,7 +50,7 @@ func allergyNotices(m *hl7.Message) (out []allergyNotice) {
 		if id := lines(s.Text(7)); s.Name == "IAM" && id != "" {
 			authority := cmp.Or(lines(s.At(7, 1, 2, 1)), lines(s.At(7, 1, 3, 1)), m.First("MSH").Text(4))
 			row.number = "allergy-record " + authority + "^" + id
-			row.record = &consult.AllergyRecord{Allergen: allergen, Additional: code(s, 6) == "A"}
+			row.record = &documentreference.AllergyRecord{Allergen: allergen, Additional: code(s, 6) == "A"}
 		}
 		i := slices.IndexFunc(out, func(n allergyNotice) bool { return n.number == row.number })
 		if i < 0 {

@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/seal"
 )
 
@@ -105,13 +105,13 @@ func TestStoredAllergyNoticeIsFoundByALaterMessage(t *testing.T) {
 			id = care.ID(seal.Sum([]byte("\x00" + number)).String()[:24])
 			return nil
 		})
-		var stored consult.HospitalDocument
+		var stored documentreference.HospitalDocument
 		err := protocol.Decode([]byte(`{"person":"`+person+`","type":"notice","issuer":"","at":"2032-08-01T12:00:00+08:00",
 			"changed":"2032-08-01T12:00:00+08:00","withdrawn":true,"facts":[{"fact":"allergy","name":"青霉素"}]}`), &stored)
 		if err != nil {
 			t.Fatal(err)
 		}
-		v.County().Seed(protocol.Ref{Kind: consult.KindHospitalDocument, ID: id}, person, &stored)
+		v.County().Seed(protocol.Ref{Kind: documentreference.KindHospitalDocument, ID: id}, person, &stored)
 		v.Settle()
 		if got := v.allergies(); got != "青霉素" {
 			t.Fatalf("stored: %q", got)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 )
@@ -43,7 +44,7 @@ func isPDF(data []byte) bool {
 }
 
 // attach keeps the PDFs of an ED item, and writes into its value what became of them.
-func (o *order) attach(item *report.Item, value hl7.Field) (out []report.Attachment) {
+func (o *order) attach(item *diagnosticreport.Item, value hl7.Field) (out []diagnosticreport.Attachment) {
 	var said []string
 	for _, r := range value {
 		switch data := encapsulated(r); {

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/delivery"
 	orders "xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/codec/hl7"
@@ -72,7 +73,7 @@ func (h *Hospital) refund(r protocol.Reader, it connect.Item) (connect.Letter, e
 // because billing staff may not see medicines or tests.
 func (h *Hospital) dft(r protocol.Reader, it connect.Item, invoice *billing.Invoice, p posting) (connect.Letter, error) {
 	if invoice.About.Kind == orders.KindApplication { // several tests are posted under the first, which names their group
-		invoice.About = orders.Ref(invoice.About.ID)
+		invoice.About = servicerequest.Ref(invoice.About.ID)
 	}
 	patient, patientErr := readPID(r, invoice.Person)
 	filler, err := fillerNumber(r, invoice.About)
@@ -80,8 +81,8 @@ func (h *Hospital) dft(r protocol.Reader, it connect.Item, invoice *billing.Invo
 		return nil, err
 	}
 	placer := string(invoice.About.ID)
-	if invoice.About.Kind == orders.KindRequest {
-		order, _, err := care.Read[orders.ServiceRequest](r, invoice.About)
+	if invoice.About.Kind == servicerequest.KindRequest {
+		order, _, err := care.Read[servicerequest.ServiceRequest](r, invoice.About)
 		if err != nil {
 			return nil, err
 		}

@@ -10,6 +10,7 @@ import (
 	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
@@ -87,7 +88,7 @@ func entryOf(r *Received) traffic.Entry {
 
 // residentOf is the registered resident whom a message's only PID names, if any.
 func residentOf(r protocol.Reader, m *hl7.Message) (care.ID, error) {
-	var named report.Incoming
+	var named diagnosticreport.Incoming
 	if m == nil || len(m.All("PID")) != 1 || (&group{pid: m.First("PID")}).whose(&named) != nil {
 		return "", nil
 	}

@@ -18,9 +18,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/host/web/webtest"
@@ -72,11 +72,11 @@ func (l *consoleLink) logged(in delivery.MessageInput) delivery.Message {
 	return caretest.Show[delivery.MessagePage](l.County(), engineer, "delivery.message", in).Message
 }
 
-func (l *consoleLink) replay(in delivery.MessageInput) (delivery.Outcome, report.HeldState) {
+func (l *consoleLink) replay(in delivery.MessageInput) (delivery.Outcome, diagnosticreport.HeldState) {
 	l.county.Do(engineer, delivery.Replay, in)
 	mustSucceed(l.t, l.console.replayMarked(l.ctx))
 	m := l.logged(in)
-	return m.Outcome, stored[report.Held](l.County(), report.HeldRef(m.Held[0])).State
+	return m.Outcome, stored[diagnosticreport.Held](l.County(), diagnosticreport.HeldRef(m.Held[0])).State
 }
 
 func TestConsoleReplaysAfterAMappingChange(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/report"
@@ -122,9 +123,9 @@ func (c *county) visit(id care.ID) (out appointment.Appointment) {
 }
 
 // reports lists the person's reports.
-func (c *county) reports(person care.ID) (out []report.Report) {
+func (c *county) reports(person care.ID) (out []diagnosticreport.Report) {
 	c.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[report.Report](r, protocol.Query{Kind: report.KindReport, Index: "person", Match: []string{string(person)}})
+		all, err := caretest.Collect[diagnosticreport.Report](r, protocol.Query{Kind: diagnosticreport.KindReport, Index: "person", Match: []string{string(person)}})
 		for _, f := range all {
 			out = append(out, f.Value)
 		}

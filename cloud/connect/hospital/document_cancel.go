@@ -8,8 +8,8 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/codec/cda"
 	"xiangyi/protocol/codec/hl7"
@@ -34,7 +34,7 @@ func (rs Records) cancelMisfiled(r protocol.Reader, it connect.Item, queued *car
 	}
 	sent = slices.DeleteFunc(sent, func(d care.Delivery) bool { return d.Source != queued.Retracts })
 	typ := cda.Outpatient
-	if it.Ref.Kind == prescription.KindReview {
+	if it.Ref.Kind == medicationrequest.KindReview {
 		typ = cda.Prescription
 	}
 	return rs.cancelCopies(r, it, sent, typ, application, queued.At)

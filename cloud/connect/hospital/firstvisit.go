@@ -9,8 +9,9 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/hl7"
 )
@@ -55,12 +56,12 @@ func (in *Inbox) firstVisitDocument(ctx context.Context, m *hl7.Message, event s
 	if _, diagnostic := reportDocuments[code(txa, 2)]; diagnostic {
 		return in.reportDocument(ctx, m, event)
 	}
-	var patient report.Incoming
+	var patient diagnosticreport.Incoming
 	from, err := in.issuer(ctx, m)
 	if err := cmp.Or(err, (&group{pid: pid}).whose(&patient)); err != nil {
 		return nil, err
 	}
-	doc := consult.HospitalDocument{
+	doc := documentreference.HospitalDocument{
 		Person:    patient.Person,
 		Type:      firstVisitType(txa),
 		Issuer:    from.name,
@@ -90,11 +91,11 @@ func (in *Inbox) firstVisitDocument(ctx context.Context, m *hl7.Message, event s
 		return deeds, nil
 	}
 	f := wrong(hl7.DataType, "OBX", 5, "病历的文字已收下，附件没有保存；请把附件的内容作为文字发送")
-	return append(deeds, refusal(m, &report.Incoming{Content: report.Content{Issuer: from.name, Title: "MDM"}}, f)), f
+	return append(deeds, refusal(m, &diagnosticreport.Incoming{Content: diagnosticreport.Content{Issuer: from.name, Title: "MDM"}}, f)), f
 }
 
 // readDocumentBody takes the text from OBX and NTE, and the diagnosis from DG1 or its WS 363 data elements.
-func readDocumentBody(m *hl7.Message, doc *consult.HospitalDocument, now time.Time) {
+func readDocumentBody(m *hl7.Message, doc *documentreference.HospitalDocument, now time.Time) {
 	body := []string{""}
 	if doc.Facts = diagnosesOf(m, doc.Type == consult.OutpatientRecord); doc.Type == consult.DischargeSummary {
 		issued := slices.MinFunc([]time.Time{doc.At, now}, time.Time.Compare)
@@ -139,7 +140,7 @@ var provisional = regexp.MustCompile(`入院|初步|门.?急.?诊|术前|鉴别`
 
 // diagnosesOf reads DG1 and the WS 363 data elements, in which a name precedes its code. Of a stay, it leaves out
 // those on admission.
-func diagnosesOf(m *hl7.Message, outpatient bool) (out []consult.HospitalFact) {
+func diagnosesOf(m *hl7.Message, outpatient bool) (out []documentreference.HospitalFact) {
 	named, skipped := -2, false // the segment that last gave a single name, and whether it was left out
 	for i := range m.Segments {
 		s := &m.Segments[i]
@@ -164,7 +165,7 @@ func diagnosesOf(m *hl7.Message, outpatient bool) (out []consult.HospitalFact) {
 		}
 		admitting := code(s, 6) == "A" || provisional.MatchString(stage)
 		if skipped = status == "D" || status == "W" || admitting && !outpatient; !skipped {
-			out = append(out, consult.HospitalFact{Fact: "condition", Name: name, Code: strings.Join(codes, ",")})
+			out = append(out, documentreference.HospitalFact{Fact: "condition", Name: name, Code: strings.Join(codes, ",")})
 		}
 	}
 	return out

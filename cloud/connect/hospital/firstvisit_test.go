@@ -9,8 +9,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/consult"
 )
 
 // documentVillage has the whole roster and one resident. filed lists her valid documents at the station.
@@ -26,8 +26,8 @@ func documentVillage(t *testing.T) (v *village, filed func() []string) {
 	}}
 	return v, func() (out []string) {
 		v.station.Look(func(r protocol.Reader) error {
-			q := protocol.Query{Kind: consult.KindHospitalDocument, Index: "person", Match: []string{string(id)}}
-			found, err := caretest.Collect[consult.HospitalDocument](r, q)
+			q := protocol.Query{Kind: documentreference.KindHospitalDocument, Index: "person", Match: []string{string(id)}}
+			found, err := caretest.Collect[documentreference.HospitalDocument](r, q)
 			for _, f := range found {
 				if d := f.Value; !d.Withdrawn {
 					out = append(out, strings.Join([]string{d.Type, d.Code, d.Diagnosis, d.Text}, " "))

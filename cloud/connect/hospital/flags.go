@@ -4,23 +4,24 @@ import (
 	"cmp"
 	"strings"
 
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/hl7"
 )
 
 // flags reads OBX-8 (table 0078), and the words and arrows that laboratories use instead.
-var flags = map[string]report.Flag{
-	"N": report.Normal, "正常": report.Normal, "NORMAL": report.Normal,
-	"NEG": report.Normal, "ND": report.Normal, "NR": report.Normal, "阴性": report.Normal,
-	"L": report.Low, "LU": report.Low, "↓": report.Low, "低": report.Low, "偏低": report.Low, "LOW": report.Low,
-	"H": report.High, "HU": report.High, "↑": report.High, "高": report.High, "偏高": report.High, "HIGH": report.High,
-	"LL": report.VeryLow, "↓↓": report.VeryLow, "CL": report.VeryLow, "PL": report.VeryLow,
-	"HH": report.VeryHigh, "↑↑": report.VeryHigh, "CH": report.VeryHigh, "PH": report.VeryHigh,
-	"AA": report.VeryUnlike, "危": report.VeryUnlike, "危急": report.VeryUnlike, "危急值": report.VeryUnlike,
-	"H!": report.VeryHigh, "危急高": report.VeryHigh, "危高": report.VeryHigh, "极高": report.VeryHigh, "↑↑↑": report.VeryHigh,
-	"L!": report.VeryLow, "危急低": report.VeryLow, "危低": report.VeryLow, "极低": report.VeryLow, "↓↓↓": report.VeryLow,
-	"CRIT": report.VeryUnlike, "CRITICAL": report.VeryUnlike, "PANIC": report.VeryUnlike,
+var flags = map[string]diagnosticreport.Flag{
+	"N": diagnosticreport.Normal, "正常": diagnosticreport.Normal, "NORMAL": diagnosticreport.Normal,
+	"NEG": diagnosticreport.Normal, "ND": diagnosticreport.Normal, "NR": diagnosticreport.Normal, "阴性": diagnosticreport.Normal,
+	"L": diagnosticreport.Low, "LU": diagnosticreport.Low, "↓": diagnosticreport.Low, "低": diagnosticreport.Low, "偏低": diagnosticreport.Low, "LOW": diagnosticreport.Low,
+	"H": diagnosticreport.High, "HU": diagnosticreport.High, "↑": diagnosticreport.High, "高": diagnosticreport.High, "偏高": diagnosticreport.High, "HIGH": diagnosticreport.High,
+	"LL": diagnosticreport.VeryLow, "↓↓": diagnosticreport.VeryLow, "CL": diagnosticreport.VeryLow, "PL": diagnosticreport.VeryLow,
+	"HH": diagnosticreport.VeryHigh, "↑↑": diagnosticreport.VeryHigh, "CH": diagnosticreport.VeryHigh, "PH": diagnosticreport.VeryHigh,
+	"AA": diagnosticreport.VeryUnlike, "危": diagnosticreport.VeryUnlike, "危急": diagnosticreport.VeryUnlike, "危急值": diagnosticreport.VeryUnlike,
+	"H!": diagnosticreport.VeryHigh, "危急高": diagnosticreport.VeryHigh, "危高": diagnosticreport.VeryHigh, "极高": diagnosticreport.VeryHigh, "↑↑↑": diagnosticreport.VeryHigh,
+	"L!": diagnosticreport.VeryLow, "危急低": diagnosticreport.VeryLow, "危低": diagnosticreport.VeryLow, "极低": diagnosticreport.VeryLow, "↓↓↓": diagnosticreport.VeryLow,
+	"CRIT": diagnosticreport.VeryUnlike, "CRITICAL": diagnosticreport.VeryUnlike, "PANIC": diagnosticreport.VeryUnlike,
 	// Off the instrument's scale, or changed since the last result: neither says anything about the range.
 	"<": "", ">": "", "U": "", "D": "", "B": "", "W": "", "NULL": "",
 	"-": "", "S": "", "VS": "", "敏感": "",
@@ -34,14 +35,14 @@ var susceptibilities = map[string]string{
 
 // interpret applies OBX-8 to an item. The most severe repeat counts, and an unknown flag is abnormal. It reports
 // whether the item is a susceptibility test, whose result then leads its value.
-func interpret(item *report.Item, field hl7.Field) bool {
+func interpret(item *diagnosticreport.Item, field hl7.Field) bool {
 	var all []clinical.Assessment
 	var susceptibility string
 	for _, r := range field {
 		said := strings.ToUpper(clinical.FoldText(lines(cmp.Or(r.Text(1), r.Text(2)))))
 		for flag := range strings.FieldsFuncSeq(said, func(r rune) bool { return strings.ContainsRune(" ,;，", r) }) {
 			if f, known := flags[flag]; !known || f != "" {
-				all = append(all, clinical.Assessment(cmp.Or(f, report.Abnormal)))
+				all = append(all, clinical.Assessment(cmp.Or(f, diagnosticreport.Abnormal)))
 			}
 			if q, ok := clinical.ParseQuantity(item.Value, ""); ok && q.Comparator == "" && (flag == "<" || flag == ">") {
 				item.Value = flag + item.Value
@@ -49,7 +50,7 @@ func interpret(item *report.Item, field hl7.Field) bool {
 			susceptibility = cmp.Or(susceptibilities[flag], susceptibility)
 		}
 	}
-	item.Flag = report.Flag(clinical.Worst(all...))
+	item.Flag = diagnosticreport.Flag(clinical.Worst(all...))
 	own := susceptibilities[item.Value]
 	switch {
 	case own != "" && (own == susceptibility || own == item.Value):
@@ -59,7 +60,7 @@ func interpret(item *report.Item, field hl7.Field) bool {
 	case inhibition(item):
 		item.Value = strings.TrimSpace(susceptibility + " " + item.Value)
 	default:
-		item.Flag = report.Flag(clinical.Worst(clinical.Assessment(item.Flag), clinical.Abnormal))
+		item.Flag = diagnosticreport.Flag(clinical.Worst(clinical.Assessment(item.Flag), clinical.Abnormal))
 		return false
 	}
 	return true
@@ -67,7 +68,7 @@ func interpret(item *report.Item, field hl7.Field) bool {
 
 // inhibition reports whether a value can be an inhibitory concentration or zone. Elsewhere R and I are local flags,
 // such as reactive, rerun or icteric.
-func inhibition(item *report.Item) bool {
+func inhibition(item *diagnosticreport.Item) bool {
 	unit, known := clinical.ParseUnit(item.Unit)
 	_, _, hasInterval := clinical.LabInterval(item.Range, clinical.Patient{})
 	return clinical.LabPositive(item.Value) == clinical.Unknown && (unit == "mg/L" || unit == "mm" || !known && !hasInterval)
@@ -89,7 +90,7 @@ func (g *group) organism(l *line, order []*group) string {
 			if id := o.obx.Text(4); id != sub && id != isolate && id != isolate+".1" || parent != "" && o.obx.Text(3) != parent {
 				continue
 			}
-			item := report.Item{Value: valueOf(o.obx)}
+			item := diagnosticreport.Item{Value: valueOf(o.obx)}
 			_, isNumber := clinical.ParseQuantity(item.Value, "")
 			if item.Value != "" && !isNumber && susceptibilities[item.Value] == "" && !interpret(&item, o.obx.Field(8)) {
 				return item.Value

@@ -11,6 +11,7 @@ import (
 	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
@@ -133,7 +134,7 @@ func (in *Inbox) run(ctx context.Context, m *hl7.Message, deeds []deed, message 
 		if !errors.As(err, &f) {
 			return err
 		}
-		if r, ok := d.input.(*report.Incoming); ok {
+		if r, ok := d.input.(*diagnosticreport.Incoming); ok {
 			deeds = slices.Insert(deeds, n+1, refusal(m, r, f))
 		} else if d.name != report.NoteRefusal && first == nil {
 			deeds = append(deeds, wholeRefusal(m, f)...)

@@ -12,8 +12,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/appointment"
-	orders "xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/seal"
@@ -68,7 +68,7 @@ func (h *Hospital) Wants(c *protocol.Change) (out []int) {
 		case appointment.KindAppointment:
 			var a appointment.Appointment
 			wanted = protocol.Decode(w.Value, &a) == nil && trigger(a.State) != ""
-		case orders.KindRequest:
+		case servicerequest.KindRequest:
 			wanted = transmitsOrder(w)
 		case appointment.KindSlot:
 			var s appointment.Slot
@@ -90,7 +90,7 @@ func (h *Hospital) Letter(r protocol.Reader, it connect.Item) (connect.Letter, e
 	switch it.Ref.Kind {
 	case appointment.KindSlot:
 		return h.keeping(r, it)
-	case orders.KindRequest:
+	case servicerequest.KindRequest:
 		return h.orderLetter(r, it)
 	case billing.KindPayment:
 		return h.charge(r, it)

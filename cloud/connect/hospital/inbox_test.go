@@ -18,6 +18,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/gb18030"
@@ -59,17 +60,17 @@ func TestAReportOfEitherCharsetIsFiledWithTheRightChinese(t *testing.T) {
 				t.Fatalf("%d reports", len(all))
 			}
 			r := all[0]
-			if r.Title != "血细胞分析" || r.Issuer != "示范县人民医院" || r.Source != "c1" || r.Number != "L30010701" || r.Category != report.Lab ||
-				r.Status != report.Final || r.Reviewer != "r01" || r.ReviewerName != "沈审核" || r.Comment != "血红蛋白：标本轻度溶血" {
+			if r.Title != "血细胞分析" || r.Issuer != "示范县人民医院" || r.Source != "c1" || r.Number != "L30010701" || r.Category != diagnosticreport.Lab ||
+				r.Status != diagnosticreport.Final || r.Reviewer != "r01" || r.ReviewerName != "沈审核" || r.Comment != "血红蛋白：标本轻度溶血" {
 				t.Errorf("filed %+v", r.Content)
 			}
 			if want := time.Date(2030, 1, 7, 9, 55, 0, 0, care.Zone); !r.Issued.Equal(want) {
 				t.Errorf("issued %v", r.Issued)
 			}
-			want := []report.Item{
-				{Code: "718-7", Name: "血红蛋白", Value: "128", Unit: "g/L", Range: "115-150", Flag: report.Normal, Status: report.Final},
-				{Code: "6690-2", Name: "白细胞", Value: "6.10", Unit: "10^9/L", Range: "3.5-9.5", Status: report.Final},
-				{Code: "URO", Name: "尿胆原", Value: "阴性（-）瓅", Status: report.Final},
+			want := []diagnosticreport.Item{
+				{Code: "718-7", Name: "血红蛋白", Value: "128", Unit: "g/L", Range: "115-150", Flag: diagnosticreport.Normal, Status: diagnosticreport.Final},
+				{Code: "6690-2", Name: "白细胞", Value: "6.10", Unit: "10^9/L", Range: "3.5-9.5", Status: diagnosticreport.Final},
+				{Code: "URO", Name: "尿胆原", Value: "阴性（-）瓅", Status: diagnosticreport.Final},
 			}
 			if fmt.Sprint(r.Items) != fmt.Sprint(want) {
 				t.Errorf("items %+v", r.Items)
@@ -91,7 +92,7 @@ func TestARepeatHasNoSecondEffectAndAReusedControlIdIsAnotherMessage(t *testing.
 	if got := said(l.ask([]byte(blood("7", "UNICODE UTF-8", "F", "129")))); got != "AA 7" {
 		t.Fatalf("answered %s", got)
 	}
-	if r := c.reports(c.person); len(r) != 1 || r[0].Status != report.Final || r[0].Items[0].Value != "129" {
+	if r := c.reports(c.person); len(r) != 1 || r[0].Status != diagnosticreport.Final || r[0].Items[0].Value != "129" {
 		t.Errorf("the final report was taken for a repeat: %+v", r)
 	}
 }
@@ -106,7 +107,7 @@ func TestAReportOfNobodyHereIsTakenAndHeld(t *testing.T) {
 	c.Look(func(r protocol.Reader) error {
 		held, err := caretest.Collect[struct {
 			Rest protocol.Rest `json:",unknown"`
-		}](r, protocol.Query{Kind: report.KindHeld, Index: "state", Match: []string{"waiting"}})
+		}](r, protocol.Query{Kind: diagnosticreport.KindHeld, Index: "state", Match: []string{"waiting"}})
 		if err == nil && len(held) != 1 {
 			t.Errorf("%d held reports", len(held))
 		}
@@ -248,7 +249,7 @@ func TestSeveralPanelsAreOneReportAndSeveralReportsAreSeveral(t *testing.T) {
 			}
 			var got []string
 			for _, d := range deeds {
-				r := d.input.(*report.Incoming)
+				r := d.input.(*diagnosticreport.Incoming)
 				var items []string
 				for _, i := range r.Items {
 					items = append(items, i.Code+" "+string(i.Status))

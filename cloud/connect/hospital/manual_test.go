@@ -12,10 +12,10 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/delivery"
-	orders "xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/codec/hl7"
@@ -42,12 +42,12 @@ func (l *link) refer(id, to care.ID, state referral.State) {
 }
 
 func (l *link) prescribe(id care.ID) {
-	p := prescription.Prescription{Person: l.county.person, Site: "county", By: "d02", At: l.Now(), Diagnosis: "2型糖尿病",
-		Lines: []prescription.Line{{Name: "盐酸二甲双胍片", Strength: "0.5g", Unit: "g", Packs: 1, Fen: 380,
+	p := chart.Prescription{Person: l.county.person, Site: "county", By: "d02", At: l.Now(), Diagnosis: "2型糖尿病",
+		Lines: []chart.PrescriptionLine{{Name: "盐酸二甲双胍片", Strength: "0.5g", Unit: "g", Packs: 1, Fen: 380,
 			Dosage: chart.Dosage{Medicine: "metformin-500", Dose: "0.5", Route: "1", Often: "bid", Days: 7}}}}
-	l.seed(prescription.Kind, id, &p)
-	l.seed(prescription.KindReview, id, &prescription.Review{Person: p.Person, By: p.By, Site: p.Site, State: prescription.Good,
-		Revision: l.head(prescription.Ref(id)), At: p.At, Until: p.Until(), Reviewer: "y01", Code: "0123456789ABCDEF"})
+	l.seed(chart.KindPrescription, id, &p)
+	l.seed(medicationrequest.KindReview, id, &medicationrequest.Review{Person: p.Person, By: p.By, Site: p.Site, State: medicationrequest.Good,
+		Revision: l.head(chart.PrescriptionRef(id)), At: p.At, Until: p.Until(), Reviewer: "y01", Code: "0123456789ABCDEF"})
 }
 
 func (l *link) head(ref protocol.Ref) (rev string) {
@@ -71,9 +71,9 @@ func (l *link) placeOrders() {
 		person, err = care.PersonOf(r, l.county.person)
 		return err
 	})
-	for _, category := range []orders.Category{orders.Laboratory, orders.Imaging} {
+	for _, category := range []servicerequest.Category{servicerequest.Laboratory, servicerequest.Imaging} {
 		for _, control := range []string{controlNew, controlCancel} {
-			var s orders.ServiceRequest
+			var s servicerequest.ServiceRequest
 			s.Person, s.Number, s.Doctor, s.Department = l.county.person, "XY0123456789ABCDEF", "d02", cardio
 			s.Category, s.Code, s.Name, s.LOINC, s.Items = category, "2823-3", "血钾", true, []string{"钾"}
 			s.Changed, s.Start = l.Now(), l.Now()
@@ -217,7 +217,7 @@ func TestHospitalHearsOnlyWhatConcernsIt(t *testing.T) {
 func TestCancellationKeepsTheNumberOfAnOlderRelease(t *testing.T) {
 	l := newLink(t)
 	l.prescribe("rx1")
-	review := protocol.Ref{Kind: prescription.KindReview, ID: "rx1"}
+	review := protocol.Ref{Kind: medicationrequest.KindReview, ID: "rx1"}
 	l.county.Do(machine, delivery.Record, delivery.Mark{
 		To: string(care.HospitalRecords), Source: l.head(review), About: review, State: care.DeliveryAcknowledged,
 	})

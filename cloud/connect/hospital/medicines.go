@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/codec/hl7"
 )
 
@@ -70,7 +70,7 @@ func seenBefore(m *hl7.Message, index int, name string) bool {
 }
 
 // medicinesOf words the pharmacy orders of a discharge summary, but for inpatient ones. Their days count from issued.
-func medicinesOf(m *hl7.Message, issued time.Time) (out []consult.HospitalFact) {
+func medicinesOf(m *hl7.Message, issued time.Time) (out []documentreference.HospitalFact) {
 	for _, o := range pharmacyOrders(m) {
 		if code(o.orc, 29) == "I" {
 			continue
@@ -80,7 +80,7 @@ func medicinesOf(m *hl7.Message, issued time.Time) (out []consult.HospitalFact) 
 			field = 1
 		}
 		_, name := coded(o.drug, field)
-		fact := consult.HospitalFact{Fact: "medicine", Name: name}
+		fact := documentreference.HospitalFact{Fact: "medicine", Name: name}
 		fact.Stop = slices.Contains(endedOrders, code(o.orc, 1)) || slices.Contains(endedOrders, code(o.orc, 5))
 		if d := readDirections(o.segments, issued); fact.Stop || len(d.unread) > 0 {
 			fact.Sentence = d.whole(name)
@@ -90,7 +90,7 @@ func medicinesOf(m *hl7.Message, issued time.Time) (out []consult.HospitalFact) 
 		out = append(out, fact)
 	}
 	// A medicine that is ordered anew is changed, not stopped.
-	return slices.DeleteFunc(slices.Clone(out), func(f consult.HospitalFact) bool {
-		return f.Stop && slices.ContainsFunc(out, func(g consult.HospitalFact) bool { return !g.Stop && g.Name == f.Name })
+	return slices.DeleteFunc(slices.Clone(out), func(f documentreference.HospitalFact) bool {
+		return f.Stop && slices.ContainsFunc(out, func(g documentreference.HospitalFact) bool { return !g.Stop && g.Name == f.Name })
 	})
 }

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 )
 
@@ -68,7 +68,7 @@ var clinicalSegments = []string{"AL1", "IAM", "OBX", "RXE", "RXO", "RXA"}
 // segmentsRead lists the clinical segments whose content a deed has.
 func (d deed) segmentsRead() []string {
 	switch in := d.input.(type) {
-	case *report.Incoming:
+	case *diagnosticreport.Incoming:
 		return []string{"OBX"}
 	case *consult.IncomingDocument:
 		switch {

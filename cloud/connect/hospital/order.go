@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/records/servicerequest"
 	orders "xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/codec/hl7"
 )
@@ -29,7 +30,7 @@ const (
 type orderMessage struct {
 	h       *Hospital
 	rev     protocol.Rev
-	request orders.ServiceRequest
+	request servicerequest.ServiceRequest
 	control string
 	group   string // ORC-4: the first placer number of several tests that were ordered together
 	message *hl7.Message
@@ -37,28 +38,28 @@ type orderMessage struct {
 }
 
 func transmitsOrder(w *protocol.Write) bool {
-	var s orders.ServiceRequest
+	var s servicerequest.ServiceRequest
 	return protocol.Decode(w.Value, &s) == nil && s.Transmit
 }
 
 func (h *Hospital) orderLetter(r protocol.Reader, it connect.Item) (connect.Letter, error) {
 	history, readErr := r.History(it.Ref)
-	s, _, err := care.Read[orders.ServiceRequest](r, it.Ref)
+	s, _, err := care.Read[servicerequest.ServiceRequest](r, it.Ref)
 	at := slices.IndexFunc(history, func(h protocol.Head) bool { return h.Rev == it.Rev })
 	if err := cmp.Or(readErr, err); err != nil || at < 0 {
 		return nil, cmp.Or(err, protocol.ErrNotFound)
 	}
-	var then orders.ServiceRequest
+	var then servicerequest.ServiceRequest
 	if err := protocol.Decode(history[at].Value, &then); err != nil {
 		return nil, err
 	}
 	o := &orderMessage{h: h, rev: it.Rev, request: s, control: controlNew}
-	wanted := s.Accepted.IsZero() && (s.Status == orders.Active || s.Status == orders.Cancelling)
-	if then.Status == orders.Cancelling {
-		o.control, wanted = controlCancel, s.Status == orders.Cancelling || s.Status == orders.Cancelled
+	wanted := s.Accepted.IsZero() && (s.Status == servicerequest.Active || s.Status == servicerequest.Cancelling)
+	if then.Status == servicerequest.Cancelling {
+		o.control, wanted = controlCancel, s.Status == servicerequest.Cancelling || s.Status == servicerequest.Cancelled
 	}
 	if control := holdControl(history[:at], &then); control != "" {
-		o.control, wanted = control, s.Status == orders.Active
+		o.control, wanted = control, s.Status == servicerequest.Active
 	}
 	if !wanted && !it.Sent {
 		return nil, nil
@@ -76,12 +77,12 @@ func (h *Hospital) orderLetter(r protocol.Reader, it connect.Item) (connect.Lett
 }
 
 // holdControl is empty unless a revision holds or releases an order that was active before.
-func holdControl(earlier []protocol.Head, then *orders.ServiceRequest) string {
+func holdControl(earlier []protocol.Head, then *servicerequest.ServiceRequest) string {
 	active := func(h protocol.Head) bool {
-		return care.DecodeOrZero[orders.ServiceRequest](h.Value).Status == orders.Active
+		return care.DecodeOrZero[servicerequest.ServiceRequest](h.Value).Status == servicerequest.Active
 	}
 	switch {
-	case then.Status != orders.Active || !slices.ContainsFunc(earlier, active):
+	case then.Status != servicerequest.Active || !slices.ContainsFunc(earlier, active):
 		return ""
 	case then.OnHold():
 		return controlHold
@@ -90,14 +91,14 @@ func holdControl(earlier []protocol.Head, then *orders.ServiceRequest) string {
 }
 
 // serviceSections gives OBR-24 (table 0074).
-var serviceSections = map[orders.Category]string{
-	orders.Laboratory: "LAB", orders.ECG: "EC", orders.Ultrasound: "RUS", orders.Imaging: "RAD", orders.Checkup: "PHY",
+var serviceSections = map[servicerequest.Category]string{
+	servicerequest.Laboratory: "LAB", servicerequest.ECG: "EC", servicerequest.Ultrasound: "RUS", servicerequest.Imaging: "RAD", servicerequest.Checkup: "PHY",
 }
 
 func (o *orderMessage) compose(person *care.Person, doctor string) {
 	s := &o.request
 	kind, event, system := "OMG", "O19", "L"
-	if s.Category == orders.Laboratory {
+	if s.Category == servicerequest.Laboratory {
 		kind, event = "OML", "O21"
 	}
 	if s.LOINC {
@@ -221,7 +222,7 @@ func (o *orderMessage) Ask(ctx context.Context) (connect.Answer, bool, error) {
 	case m.First("ORC") == nil && o.request.Accepted.IsZero() && o.control == controlCancel:
 		o.event = orders.EventCancelled
 		return connect.Answer{}, true, nil
-	case m.First("ORC") == nil && o.request.Accepted.IsZero() && o.request.Status == orders.Active:
+	case m.First("ORC") == nil && o.request.Accepted.IsZero() && o.request.Status == servicerequest.Active:
 		return connect.Answer{}, false, nil
 	case event == orders.EventCollected, event == orders.EventCancelled, event == orders.EventAccepted && o.control == controlNew:
 		o.event = event

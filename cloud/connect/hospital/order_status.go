@@ -9,8 +9,9 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/servicerequest"
 	orders "xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 )
 
@@ -54,7 +55,7 @@ func (g *group) placer() string {
 }
 
 // namesPatient reports whether every identifier that a message gives is that of the order's patient.
-func namesPatient(r protocol.Reader, s *orders.ServiceRequest, named *report.Incoming) (bool, error) {
+func namesPatient(r protocol.Reader, s *servicerequest.ServiceRequest, named *diagnosticreport.Incoming) (bool, error) {
 	records, err := care.StoredRecords(r, s.Person)
 	if err != nil {
 		return false, err
@@ -101,7 +102,7 @@ func (in *Inbox) orderStatus(ctx context.Context, m *hl7.Message) (out []deed, e
 				}
 				continue
 			}
-			var named report.Incoming
+			var named diagnosticreport.Incoming
 			_ = g.whose(&named) // a status message need not identify the patient
 			event, filler := orderEvent(g.orc), g.number()
 			if fits, err := namesPatient(r, s, &named); err != nil {
@@ -133,8 +134,8 @@ func (in *Inbox) compareWithOrders(ctx context.Context, o *order) (out []deed, e
 				return err
 			}
 			fits, err := namesPatient(r, s, &o.report)
-			if o.report.OtherOrder = o.report.OtherOrder || !fits; s.Category == orders.Checkup {
-				o.report.Category = report.Exam
+			if o.report.OtherOrder = o.report.OtherOrder || !fits; s.Category == servicerequest.Checkup {
+				o.report.Category = diagnosticreport.Exam
 			}
 			if fits && code(g.obr, 25) == "I" {
 				out = append(out, deed{name: orders.ActEvent, input: eventInput(s.ID, orders.EventCollected, g.number())})

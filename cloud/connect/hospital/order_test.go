@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	orders "xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 func TestManualShowsTheOrderThatIsSent(t *testing.T) {
@@ -17,9 +17,9 @@ func TestManualShowsTheOrderThatIsSent(t *testing.T) {
 	}
 	now := time.Date(2030, 1, 14, 1, 0, 0, 0, time.UTC)
 	o := orderMessage{h: New(Config{Now: func() time.Time { return now }}), control: controlNew}
-	o.request = orders.ServiceRequest{Person: "p1", Number: "XY4H5RPZ069S80PKC9", Changed: now, Start: now.AddDate(0, 0, 3)}
-	o.request.Test = orders.Test{
-		Category: orders.Laboratory, Code: "14771-0", LOINC: true, Name: "空腹血糖", Doctor: "d01", Department: "c1-03",
+	o.request = servicerequest.ServiceRequest{Person: "p1", Number: "XY4H5RPZ069S80PKC9", Changed: now, Start: now.AddDate(0, 0, 3)}
+	o.request.Test = servicerequest.Test{
+		Category: servicerequest.Laboratory, Code: "14771-0", LOINC: true, Name: "空腹血糖", Doctor: "d01", Department: "c1-03",
 	}
 	o.compose(&care.Person{Name: "王示例", Sex: "1", Birth: "1960-01-01"}, "曾示例")
 	raw, err := o.message.Encode()

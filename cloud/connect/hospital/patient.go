@@ -5,14 +5,14 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/codec/idnumber"
 )
 
 // whose reads who the report is about: our own identifier, the resident
 // identity number, or both.
-func (g *group) whose(out *report.Incoming) error {
+func (g *group) whose(out *diagnosticreport.Incoming) error {
 	var other care.Document
 	for _, id := range g.pid.Field(3) {
 		number, kind := strings.TrimSpace(id.Text(1)), id.Text(5)
@@ -72,8 +72,8 @@ func plain(s string) string {
 }
 
 // patientOf reads birth date and sex, by which a report is assessed while nobody is found for it.
-func patientOf(pid *hl7.Segment) report.Patient {
-	out := report.Patient{Sex: map[string]string{"M": "1", "1": "1", "男": "1", "F": "2", "2": "2", "女": "2"}[code(pid, 8)]}
+func patientOf(pid *hl7.Segment) diagnosticreport.Patient {
+	out := diagnosticreport.Patient{Sex: map[string]string{"M": "1", "1": "1", "男": "1", "F": "2", "2": "2", "女": "2"}[code(pid, 8)]}
 	if born, precision, err := hl7.ParseTime(code(pid, 7), care.Zone); err == nil && precision >= hl7.Day {
 		out.Birth = born.Format(time.DateOnly)
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"xiangyi/cloud/connect/hospital/profile"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/hl7"
@@ -56,8 +57,8 @@ type journalFunc func(Received) error
 
 func (f journalFunc) Record(_ context.Context, r Received) error { return f(r) }
 
-func (l *link) filed(number string) report.Report {
-	return stored[report.Report](l.station, report.Ref(report.ReportID("c1", number)))
+func (l *link) filed(number string) diagnosticreport.Report {
+	return stored[diagnosticreport.Report](l.station, diagnosticreport.Ref(report.ReportID("c1", number)))
 }
 
 func TestRefusedMessageIsReplayedUnderAChangedProfile(t *testing.T) {
@@ -80,12 +81,12 @@ func TestRefusedMessageIsReplayedUnderAChangedProfile(t *testing.T) {
 	l.Settle()
 	r := l.filed("JY301")
 	l.is("report", strings.Join([]string{r.Reviewer, r.ReviewerName, r.Items[0].Code, r.Items[0].Unit}, " "), "0312 审样例 2823-3 mmol/L")
-	checked := Check(t.Context(), raw, l.inbox.Profiles, l.Now()).Steps[0].Input.(*report.Incoming)
-	l.is("alert", checked.Alerts()[0].Level, report.AlertCritical)
+	checked := Check(t.Context(), raw, l.inbox.Profiles, l.Now()).Steps[0].Input.(*diagnosticreport.Incoming)
+	l.is("alert", report.AlertsOf(checked)[0].Level, diagnosticreport.AlertCritical)
 
 	save("[") // the previous profiles stay
 	l.send("AA", strings.Replace(string(raw), "JY301", "JY302", 1)+"OBX|2|NM|NA||140\r")
-	l.is("status", l.filed("JY302").Status, report.Final)
+	l.is("status", l.filed("JY302").Status, diagnosticreport.Final)
 	l.is("reviewer, if one result has none", l.filed("JY302").Reviewer, "")
 }
 
@@ -98,13 +99,13 @@ func TestStatusCanCountAsReview(t *testing.T) {
 func TestDiagnosticDocumentIsFiledAsAReport(t *testing.T) {
 	l := newLink(t)
 	l.send("AA", l.example("MDM^T02", "|AU", "|IP", "090000", "080000"))
-	l.is("unsigned", l.filed("CT77").Status, report.Preliminary)
+	l.is("unsigned", l.filed("CT77").Status, diagnosticreport.Preliminary)
 	l.send("AA", l.example("MDM^T02"))
-	l.is("signed", l.filed("CT77").Status, report.Final)
+	l.is("signed", l.filed("CT77").Status, diagnosticreport.Final)
 	l.reads(l.filed("CT77").Conclusion, "脑出血")
 	l.send("AA", l.example("MDM^T02", "T02", "T10", "CT77|", "CT78|CT77", "090000", "090100"))
-	l.is("replaced", l.filed("CT77").Status, report.Cancelled)
-	l.is("replacement", l.filed("CT78").Status, report.Corrected)
+	l.is("replaced", l.filed("CT77").Status, diagnosticreport.Cancelled)
+	l.is("replacement", l.filed("CT78").Status, diagnosticreport.Corrected)
 	l.send("AA", l.example("MDM^T02", "T02", "T11", "CT77", "CT78", "090000", "090200", "OBX", "ZBX"))
-	l.is("withdrawn", l.filed("CT78").Status, report.Cancelled)
+	l.is("withdrawn", l.filed("CT78").Status, diagnosticreport.Cancelled)
 }

@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/record"
 )
 
@@ -15,14 +15,14 @@ func (l *link) visitWithSkinTest() (note care.ID, words record.Words) {
 	l.county.StateReason(countyDoctor, l.county.person)
 	note = l.county.Do(countyDoctor, "record.write", record.Written{Person: l.county.person, Words: words}).About.ID
 	l.county.SignNote(note)
-	p := prescription.Prescription{Person: l.county.person, Site: "county", By: "d02", Note: note, At: l.Now(), Diagnosis: "急性支气管炎",
-		Lines: []prescription.Line{
+	p := chart.Prescription{Person: l.county.person, Site: "county", By: "d02", Note: note, At: l.Now(), Diagnosis: "急性支气管炎",
+		Lines: []chart.PrescriptionLine{
 			{Name: "注射用青霉素钠", Unit: "万单位", Test: "before", Packs: 6, Dosage: chart.Dosage{Medicine: "pen", Dose: "80", Route: "403", Often: "bid", Days: 3}},
 			{Name: "对乙酰氨基酚片", Unit: "g", Packs: 2, Dosage: chart.Dosage{Medicine: "par", Dose: "0.5", Route: "1", Often: "tid", Days: 4}},
 		}}
-	l.seed(prescription.Kind, "rx9", &p)
-	l.seed(prescription.KindReview, "rx9", &prescription.Review{Person: p.Person, By: p.By, Site: p.Site, State: prescription.Good,
-		Revision: l.head(prescription.Ref("rx9")), At: p.At, Until: p.Until(), Reviewer: "y01", Code: "0123456789ABCDEF"})
+	l.seed(chart.KindPrescription, "rx9", &p)
+	l.seed(medicationrequest.KindReview, "rx9", &medicationrequest.Review{Person: p.Person, By: p.By, Site: p.Site, State: medicationrequest.Good,
+		Revision: l.head(chart.PrescriptionRef("rx9")), At: p.At, Until: p.Until(), Reviewer: "y01", Code: "0123456789ABCDEF"})
 	return note, words
 }
 

@@ -7,12 +7,13 @@ import (
 	"errors"
 	"strings"
 
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 )
 
 // refusal is the action that shows staff a report which the hospital is told to send again.
-func refusal(m *hl7.Message, r *report.Incoming, f *fault) deed {
+func refusal(m *hl7.Message, r *diagnosticreport.Incoming, f *fault) deed {
 	kind, event := m.Type()
 	message := strings.Trim(kind+"^"+event+" "+m.ControlID(), "^ ")
 	return deed{name: report.NoteRefusal, input: report.NewRefusal(*r, message, f.Text)}
@@ -31,7 +32,7 @@ func wholeRefusal(m *hl7.Message, f *fault) (out []deed) {
 		}
 	}
 	if len(out) == 0 {
-		out = append(out, refusal(m, &report.Incoming{Content: report.Content{Issuer: from.name, Title: kind}}, f))
+		out = append(out, refusal(m, &diagnosticreport.Incoming{Content: diagnosticreport.Content{Issuer: from.name, Title: kind}}, f))
 	}
 	return out
 }

@@ -9,6 +9,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 )
@@ -50,7 +51,7 @@ func noOrder() error { return wrong(hl7.SegmentSequence, "OBR", 0, "缺少报告
 // order is the panels of one patient under one report number. It is read to its end even if err refuses it.
 type order struct {
 	groups    []*group
-	report    report.Incoming
+	report    diagnosticreport.Incoming
 	files     [][]byte
 	fileBytes int
 	tests     int // of susceptibility, so far
@@ -72,7 +73,7 @@ func readOrders(m *hl7.Message, from sender) (out []*order) {
 		known[k].groups = append(known[k].groups, g)
 	}
 	for _, o := range out {
-		var panels []report.Incoming
+		var panels []diagnosticreport.Incoming
 		for _, g := range o.groups {
 			panels = append(panels, o.panel(g, m, from))
 		}
@@ -118,8 +119,8 @@ func (in *Inbox) issuer(ctx context.Context, m *hl7.Message) (sender, error) {
 }
 
 // panel maps one group.
-func (o *order) panel(g *group, m *hl7.Message, from sender) report.Incoming {
-	out := report.Incoming{Name: nameOf(g.pid), Patient: patientOf(g.pid)}
+func (o *order) panel(g *group, m *hl7.Message, from sender) diagnosticreport.Incoming {
+	out := diagnosticreport.Incoming{Name: nameOf(g.pid), Patient: patientOf(g.pid)}
 	if g.obr == nil {
 		o.fail(noOrder())
 	}
@@ -148,7 +149,7 @@ func (o *order) panel(g *group, m *hl7.Message, from sender) report.Incoming {
 	}
 	p.Specimen, p.Attachments = cmp.Or(text(g.spm.Field(4)), text(g.obr.Field(15))), files
 	p.Sent, _, _ = hl7.ParseTime(code(m.First("MSH"), 7), care.Zone) // state has refused a malformed one
-	out.Panels = []report.Panel{p}
+	out.Panels = []diagnosticreport.Panel{p}
 	return out
 }
 
@@ -159,7 +160,7 @@ func (g *group) wrong(code hl7.ErrorCode, field int, text string) *fault {
 }
 
 // state reads how far the report is done and when. It reads on after a fault, because limits by age need the time.
-func (g *group) state(m *hl7.Message, c *report.Content) (first error) {
+func (g *group) state(m *hl7.Message, c *diagnosticreport.Content) (first error) {
 	status, ok := reportStates[code(g.obr, 25)]
 	if !ok {
 		first = g.wrong(hl7.TableValueNotFound, 25, "报告状态 OBR-25 缺少或不认识，应为 F、P、C、X 之一")

@@ -5,65 +5,65 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/codec/hl7"
 )
 
 // reportStates reads OBR-25 (table 0123).
-var reportStates = map[string]report.Status{
-	"F": report.Final, "C": report.Corrected, "X": report.Cancelled, "P": report.Preliminary,
-	"A": report.Preliminary, "R": report.Preliminary, "S": report.Preliminary, "I": report.Preliminary, "O": report.Preliminary,
-	"M": report.Preliminary, // corrected, not final
+var reportStates = map[string]diagnosticreport.Status{
+	"F": diagnosticreport.Final, "C": diagnosticreport.Corrected, "X": diagnosticreport.Cancelled, "P": diagnosticreport.Preliminary,
+	"A": diagnosticreport.Preliminary, "R": diagnosticreport.Preliminary, "S": diagnosticreport.Preliminary, "I": diagnosticreport.Preliminary, "O": diagnosticreport.Preliminary,
+	"M": diagnosticreport.Preliminary, // corrected, not final
 }
 
 // itemStates reads OBX-11 (table 0085). What is not there is the report's.
-var itemStates = map[string]report.Status{
-	"": "", "F": report.Final, "U": report.Final, "V": report.Final, "A": report.Amended, "C": report.Corrected,
-	"P": report.Preliminary, "R": report.Preliminary, "S": report.Preliminary, "I": report.Preliminary, "O": report.Preliminary, "B": report.Preliminary,
-	"D": report.Cancelled, "X": report.Cancelled, "W": report.Cancelled, "N": report.Cancelled,
+var itemStates = map[string]diagnosticreport.Status{
+	"": "", "F": diagnosticreport.Final, "U": diagnosticreport.Final, "V": diagnosticreport.Final, "A": diagnosticreport.Amended, "C": diagnosticreport.Corrected,
+	"P": diagnosticreport.Preliminary, "R": diagnosticreport.Preliminary, "S": diagnosticreport.Preliminary, "I": diagnosticreport.Preliminary, "O": diagnosticreport.Preliminary, "B": diagnosticreport.Preliminary,
+	"D": diagnosticreport.Cancelled, "X": diagnosticreport.Cancelled, "W": diagnosticreport.Cancelled, "N": diagnosticreport.Cancelled,
 }
 
 // categories reads OBR-24 (table 0074) where it is not the laboratory.
-var categories = map[string]report.Category{
-	"RAD": report.Imaging, "RX": report.Imaging, "RUS": report.Imaging, "CUS": report.Imaging, "VUS": report.Imaging, "OUS": report.Imaging,
-	"CT": report.Imaging, "NMR": report.Imaging, "NMS": report.Imaging, "XRC": report.Imaging, "IMG": report.Imaging, "US": report.Imaging,
-	"MR": report.Imaging, "MRI": report.Imaging, "EC": report.Imaging, "EN": report.Imaging, "CTH": report.Imaging,
-	"PE": report.Exam, "TJ": report.Exam, "PHY": report.Exam,
+var categories = map[string]diagnosticreport.Category{
+	"RAD": diagnosticreport.Imaging, "RX": diagnosticreport.Imaging, "RUS": diagnosticreport.Imaging, "CUS": diagnosticreport.Imaging, "VUS": diagnosticreport.Imaging, "OUS": diagnosticreport.Imaging,
+	"CT": diagnosticreport.Imaging, "NMR": diagnosticreport.Imaging, "NMS": diagnosticreport.Imaging, "XRC": diagnosticreport.Imaging, "IMG": diagnosticreport.Imaging, "US": diagnosticreport.Imaging,
+	"MR": diagnosticreport.Imaging, "MRI": diagnosticreport.Imaging, "EC": diagnosticreport.Imaging, "EN": diagnosticreport.Imaging, "CTH": diagnosticreport.Imaging,
+	"PE": diagnosticreport.Exam, "TJ": diagnosticreport.Exam, "PHY": diagnosticreport.Exam,
 }
 
-func categoryOf(section string) report.Category {
+func categoryOf(section string) diagnosticreport.Category {
 	if c, ok := categories[section]; ok {
 		return c
 	}
-	return report.Lab
+	return diagnosticreport.Lab
 }
 
 // content reads the lines of a panel and returns its attachments. Paragraphs of findings become its conclusion;
 // everything else is an item.
-func (o *order) content(g *group, c *report.Content) (files []report.Attachment) {
+func (o *order) content(g *group, c *diagnosticreport.Content) (files []diagnosticreport.Attachment) {
 	comments := []string{lines(g.notes...)}
 	var findings []string
 	heading := ""
 	for i := range g.lines {
 		l := &g.lines[i]
 		item, kind := o.item(g, l), code(l.obx, 2)
-		if c.Status == report.Final && slices.Contains([]string{"C", "D", "W"}, code(l.obx, 11)) {
-			c.Status = report.Corrected
+		if c.Status == diagnosticreport.Final && slices.Contains([]string{"C", "D", "W"}, code(l.obx, 11)) {
+			c.Status = diagnosticreport.Corrected
 		}
 		if note := lines(l.notes...); note != "" && i < len(g.lines)-1 {
 			comments = append(comments, item.Name+"："+note)
 		} else { // behind the last item, where many put what they say of the whole report
 			comments = append(comments, note)
 		}
-		narrative := (kind == "TX" || kind == "FT") && (c.Category == report.Imaging || l.obx.Field(3) == nil) ||
-			len(item.Value) > longText || c.Category == report.Exam && isCheckupSummary(kind, item.Name)
+		narrative := (kind == "TX" || kind == "FT") && (c.Category == diagnosticreport.Imaging || l.obx.Field(3) == nil) ||
+			len(item.Value) > longText || c.Category == diagnosticreport.Exam && isCheckupSummary(kind, item.Name)
 		switch {
-		case item.Status == report.Cancelled:
+		case item.Status == diagnosticreport.Cancelled:
 			item.Value = ""
 		case kind == "ED":
 			files = append(files, o.attach(&item, l.obx.Field(5))...)
 		case narrative:
-			if item.Status == report.Preliminary {
+			if item.Status == diagnosticreport.Preliminary {
 				item.Value += "（初步结果）"
 			}
 			if item.Name != heading { // many send a line of text to each OBX
@@ -86,13 +86,13 @@ const longText = 200
 // maxTests bounds the searches for organisms in one order; a report with more items is refused anyway.
 const maxTests = 200
 
-func (o *order) item(g *group, l *line) report.Item {
+func (o *order) item(g *group, l *line) diagnosticreport.Item {
 	fail := func(code hl7.ErrorCode, field int, text string) {
 		f := wrong(code, "OBX", field, text)
 		f.Nth = l.nth
 		o.fail(f)
 	}
-	out := report.Item{Value: valueOf(l.obx), Unit: unitOf(l.obx.Field(6).Repeat(1)), Range: lines(text(l.obx.Field(7)))}
+	out := diagnosticreport.Item{Value: valueOf(l.obx), Unit: unitOf(l.obx.Field(6).Repeat(1)), Range: lines(text(l.obx.Field(7)))}
 	if out.Code, out.Name = coded(l.obx, 3); out.Code == "" {
 		// Text and documents speak for themselves; a number without a name does not.
 		out.Name = map[string]string{"TX": "报告内容", "FT": "报告内容", "ED": "附件"}[code(l.obx, 2)]

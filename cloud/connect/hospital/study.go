@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/codec/hl7"
 )
 
@@ -17,14 +17,14 @@ func namesStudy(obx *hl7.Segment) bool {
 }
 
 // study reads where a panel's images are. A malformed reference never refuses the report: its page says so instead.
-func (g *group) study(category report.Category) report.Study {
+func (g *group) study(category diagnosticreport.Category) diagnosticreport.Study {
 	// DICOM allows 64 bytes. What is cut here stays too long to match anything.
 	bounded := func(s string) string { return strings.ToValidUTF8(s[:min(len(s), 80)], "") }
-	s := report.Study{
+	s := diagnosticreport.Study{
 		UID:       bounded(cmp.Or(lines(g.zds.Text(1)), lines(g.ipc.Text(3)), g.studyUID)),
 		Accession: bounded(lines(g.ipc.Text(1))),
 	}
-	if s.Accession == "" && (category == report.Imaging || s.UID != "") { // laboratories use OBR-18 otherwise
+	if s.Accession == "" && (category == diagnosticreport.Imaging || s.UID != "") { // laboratories use OBR-18 otherwise
 		s.Accession = bounded(lines(g.obr.Text(18)))
 	}
 	if !s.Named() {

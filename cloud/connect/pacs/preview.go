@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/picture"
 )
@@ -20,7 +21,7 @@ const (
 )
 
 // previews gives JPEGs of the patient's study, and how many images it has.
-func (c *Client) previews(ctx context.Context, s report.Study, p *patient) (images [][]byte, total int, err error) {
+func (c *Client) previews(ctx context.Context, s diagnosticreport.Study, p *patient) (images [][]byte, total int, err error) {
 	studies, err := c.find(ctx, s, p)
 	if err != nil {
 		return nil, 0, err

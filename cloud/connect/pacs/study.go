@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"unicode/utf8"
 
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/report"
 )
 
@@ -58,7 +59,7 @@ func (c *Client) byUID(ctx context.Context, uid string, p *patient) ([]dataset, 
 }
 
 // find falls back to the accession number, because a modality may replace the UID that the RIS assigned.
-func (c *Client) find(ctx context.Context, s report.Study, p *patient) (out []dataset, err error) {
+func (c *Client) find(ctx context.Context, s diagnosticreport.Study, p *patient) (out []dataset, err error) {
 	if validUID(s.UID) {
 		if out, err = c.byUID(ctx, s.UID, p); err != nil || len(out) > 0 || !validAccession(s.Accession) {
 			return out, err

@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	service "xiangyi/protocol/care/service/payment"
 )
 
@@ -235,23 +236,19 @@ func (u *uploader) commonFields(r protocol.Reader, s *billing.Sale) (out nhsa.Sa
 	if u.caller.Institution, u.caller.InstitutionName, err = institutionOf(r, place); err != nil {
 		return out, err
 	}
-	// A cashier may have made the sale. Its hand-out has the same ID, and names its author as a note does.
-	handout, err := care.ReadOrNone[chart.Note](r, ref("hand-out", u.upload.Sale))
+	// A cashier may have made the sale. Its hand-out has the same ID.
+	handout, err := care.ReadOrNone[medicationdispense.Handout](r, medicationdispense.HandoutRef(u.upload.Sale))
 	if err != nil {
 		return out, err
 	}
 	if out.DispenserNumber, out.Dispenser, err = practitionerOf(r, cmp.Or(handout.By, s.By)); err != nil {
 		return out, err
 	}
-	written := chart.VisitRef(s.Visit)
-	if s.Visit == "" {
-		written = protocol.Ref{Kind: "prescription", ID: s.Prescription} // it names its author as a note does
-	}
-	note, err := care.ReadStored[chart.Note](r, written) // a sale keeps its prescriber when the note is withdrawn
+	prescriber, err := prescriberOf(r, s.Visit, s.Prescription)
 	if err != nil {
 		return out, err
 	}
-	if _, out.Prescriber, err = practitionerOf(r, note.By); err != nil || u.upload.Payment == "" {
+	if _, out.Prescriber, err = practitionerOf(r, prescriber); err != nil || u.upload.Payment == "" {
 		return out, err
 	}
 	p, err := care.ReadOrNone[billing.Payment](r, ref(billing.KindPayment, u.upload.Payment))
@@ -301,4 +298,15 @@ func partsOf(common nhsa.Sale, line *billing.BillLine, oneCodeEach bool) (out []
 		}
 	}
 	return out
+}
+
+// prescriberOf is the author of a sale's note, or of its prescription if it has no visit. A sale keeps its prescriber
+// when that record is withdrawn.
+func prescriberOf(r protocol.Reader, visit, prescription care.ID) (care.ID, error) {
+	if visit == "" {
+		p, err := care.ReadStored[chart.Prescription](r, chart.PrescriptionRef(prescription))
+		return p.By, err
+	}
+	note, err := care.ReadStored[chart.Note](r, chart.VisitRef(visit))
+	return note.By, err
 }

@@ -17,13 +17,13 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/referral"
-	"xiangyi/protocol/care/service/report"
 )
 
 // sample is one kind of record that a recipient can get.
@@ -39,18 +39,18 @@ func referTo(f fixture) {
 }
 
 func orderTest(f fixture, remarks ...string) {
-	s := order.ServiceRequest{Person: "p1", Status: order.Active, Transmit: true, Concerns: remarks, Assessment: strings.Join(remarks, "；")}
+	s := servicerequest.ServiceRequest{Person: "p1", Status: servicerequest.Active, Transmit: true, Concerns: remarks, Assessment: strings.Join(remarks, "；")}
 	s.Org = "c1"
-	f.put(order.KindRequest, "o1", &s)
+	f.put(servicerequest.KindRequest, "o1", &s)
 }
 
 var samples = map[string]sample{
 	"person":       {typ: "person", write: func(fixture) {}},
 	"note":         {"C0002", chart.VisitRef("n1"), func(f fixture) { f.note("n1", "p1", "休息") }},
 	"prescription": {"C0004", chart.VisitRef("n1"), func(f fixture) { f.note("n1", "p1", "休息"); f.prescribe() }},
-	"report":       {"C0007", protocol.Ref{Kind: report.KindReport, ID: "lab"}, func(f fixture) { f.report(report.Lab, report.Final) }},
+	"report":       {"C0007", protocol.Ref{Kind: diagnosticreport.KindReport, ID: "lab"}, func(f fixture) { f.report(diagnosticreport.Lab, diagnosticreport.Final) }},
 	"checkup": {
-		"HSDC00.01", protocol.Ref{Kind: report.KindReport, ID: care.ID(report.Exam)}, func(f fixture) { f.report(report.Exam, report.Final) },
+		"HSDC00.01", protocol.Ref{Kind: diagnosticreport.KindReport, ID: care.ID(diagnosticreport.Exam)}, func(f fixture) { f.report(diagnosticreport.Exam, diagnosticreport.Final) },
 	},
 	"consultation":     {"C0045", protocol.Ref{Kind: consult.KindOpinion, ID: "case1"}, fixture.consultation},
 	"referral":         {"HSDC00.05", protocol.Ref{Kind: referral.KindLetter, ID: "ref1"}, referTo},

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/exam"
@@ -83,7 +84,7 @@ func (p *Platform) sentAs(r protocol.Reader, v *delivery.Comparison) (care.SentI
 // takes tells check-ups from other reports, and gives a hospital only the referrals that are addressed to it.
 func (p *Platform) takes(v *delivery.Comparison) (bool, error) {
 	switch kind := v.Head.Ref.Kind; {
-	case kind == report.KindReport:
+	case kind == diagnosticreport.KindReport:
 		return p.Mapping.sends(disclosure.ClassName(&report.Documents, v.Type)), nil
 	case kind == referral.KindProgress && p.As != "" && p.Organisation != "":
 		to, err := v.Head.Value.Text("organisation")

@@ -18,11 +18,12 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/referral"
-	"xiangyi/protocol/care/service/report"
 )
 
 var visitTime = time.Date(2030, 1, 7, 9, 0, 0, 0, care.Zone)
@@ -123,45 +124,45 @@ func resident(phone string) *care.Person {
 
 func (f fixture) prescribe() {
 	f.Seed(chart.MedicineRef("m1"), "", &chart.Medicine{Form: "01"})
-	f.put(prescription.Kind, "rx1", &prescription.Prescription{Person: "p1", By: "d01", Note: "n1", At: visitTime,
-		Diagnosis: "2型糖尿病", Code: "E11.9", Lines: []prescription.Line{{Name: "盐酸二甲双胍片", Strength: "0.5g", Unit: "g",
+	f.put(chart.KindPrescription, "rx1", &chart.Prescription{Person: "p1", By: "d01", Note: "n1", At: visitTime,
+		Diagnosis: "2型糖尿病", Code: "E11.9", Lines: []chart.PrescriptionLine{{Name: "盐酸二甲双胍片", Strength: "0.5g", Unit: "g",
 			Packs: 1, PerPack: 20, Piece: "片", Fen: 380, Dosage: chart.Dosage{Medicine: "m1", Dose: "0.5", Often: "bid", Route: "1", Days: 7}}}})
 	f.review()
 }
 
 func (f fixture) review() {
-	review := prescription.Review{Person: "p1", Reviewer: "y01", At: visitTime, Code: "0123456789ABCDEF"}
+	review := medicationrequest.Review{Person: "p1", Reviewer: "y01", At: visitTime, Code: "0123456789ABCDEF"}
 	f.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(protocol.Ref{Kind: prescription.Kind, ID: "rx1"})
+		rec, err := r.Get(protocol.Ref{Kind: chart.KindPrescription, ID: "rx1"})
 		review.Revision = rec.Head().String()
 		return err
 	})
-	for _, review.State = range []prescription.State{prescription.Sent, prescription.Good} {
-		f.put(prescription.KindReview, "rx1", &review)
+	for _, review.State = range []medicationrequest.State{medicationrequest.Sent, medicationrequest.Good} {
+		f.put(medicationrequest.KindReview, "rx1", &review)
 	}
 }
 
-func (f fixture) report(category report.Category, status report.Status) {
-	c := report.Content{Source: "c1", Number: "R-01", Category: category, Title: "血脂", Issued: visitTime,
+func (f fixture) report(category diagnosticreport.Category, status diagnosticreport.Status) {
+	c := diagnosticreport.Content{Source: "c1", Number: "R-01", Category: category, Title: "血脂", Issued: visitTime,
 		Issuer: "示范县人民医院", Reviewer: "J07", ReviewerName: "邬示例", Status: status, Conclusion: "建议复查",
-		Items: []report.Item{{Code: "TG", Name: "甘油三酯", Value: "2.90", Unit: "mmol/L", Range: "0.4-1.7", Flag: report.High}}}
-	if category == report.Imaging {
+		Items: []diagnosticreport.Item{{Code: "TG", Name: "甘油三酯", Value: "2.90", Unit: "mmol/L", Range: "0.4-1.7", Flag: diagnosticreport.High}}}
+	if category == diagnosticreport.Imaging {
 		c.Title, c.Items = "胸部正位片", nil
 	}
-	f.put(report.KindReport, care.ID(category), &report.Report{Person: "p1", Content: c, Received: visitTime})
+	f.put(diagnosticreport.KindReport, care.ID(category), &diagnosticreport.Report{Person: "p1", Content: c, Received: visitTime})
 }
 
 func (f fixture) consultation() {
-	c := consult.Case{ID: "case1", Person: "p1", By: "d01", Type: consult.Teleconsult, Organisation: "c1", At: visitTime, Accepted: visitTime}
-	f.put(consult.KindCase, c.ID, &c)
+	c := consultation.Case{ID: "case1", Person: "p1", By: "d01", Type: consultation.Teleconsult, Organisation: "c1", At: visitTime, Accepted: visitTime}
+	f.put(consultation.KindCase, c.ID, &c)
 	v := consult.Invitation{Inviting: "青石村卫生站", Invited: "示范县人民医院"}
 	v.Illness, v.Diagnosis, v.Purpose, v.Treatment = "头晕一周", "高血压", "调整用药", "已服降压药"
 	f.put(consult.KindInvitation, c.ID, &v)
 	f.put(consult.KindOpinion, c.ID, &consult.Opinion{Person: "p1", By: "d01", At: visitTime, OpinionText: consult.OpinionText{Plan: "限盐 <5 g"}})
 	c.Signed = visitTime
-	f.put(consult.KindCase, c.ID, &c)
-	c.State = consult.Closed
-	f.put(consult.KindCase, c.ID, &c)
+	f.put(consultation.KindCase, c.ID, &c)
+	c.State = consultation.Closed
+	f.put(consultation.KindCase, c.ID, &c)
 }
 
 func (f fixture) refer(states ...referral.State) {

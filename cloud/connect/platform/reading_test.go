@@ -17,6 +17,8 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
@@ -24,21 +26,21 @@ import (
 
 var (
 	visitDocuments = platform.Mapping{Standard: platform.WST790, Send: []string{"note", "prescription"}}
-	reviewRef      = protocol.Ref{Kind: prescription.KindReview, ID: "rx1"}
+	reviewRef      = protocol.Ref{Kind: medicationrequest.KindReview, ID: "rx1"}
 
-	penicillin = prescription.Line{Name: "注射用青霉素钠", Strength: "80万单位", Unit: "万单位", Test: "before", Packs: 6, PerPack: 1,
+	penicillin = chart.PrescriptionLine{Name: "注射用青霉素钠", Strength: "80万单位", Unit: "万单位", Test: "before", Packs: 6, PerPack: 1,
 		Piece: "支", Fen: 100, Dosage: chart.Dosage{Medicine: "pen", Dose: "80", Often: "bid", Route: "403", Days: 3}}
-	paracetamol = prescription.Line{Name: "对乙酰氨基酚片", Strength: "0.5g", Unit: "g", Packs: 2, PerPack: 6, Piece: "片", Fen: 300,
+	paracetamol = chart.PrescriptionLine{Name: "对乙酰氨基酚片", Strength: "0.5g", Unit: "g", Packs: 2, PerPack: 6, Piece: "片", Fen: 300,
 		Dosage: chart.Dosage{Medicine: "par", Dose: "0.5", Often: "tid", Route: "1", Days: 4}}
-	poria = prescription.Line{Name: "茯苓", Strength: "饮片", Unit: "g", Herb: true, Packs: 60, Fen: 5,
+	poria = chart.PrescriptionLine{Name: "茯苓", Strength: "饮片", Unit: "g", Herb: true, Packs: 60, Fen: 5,
 		Dosage: chart.Dosage{Medicine: "poria", Dose: "12", Often: "qd", Route: "1", Days: 5}}
 )
 
-func (f fixture) order(lines ...prescription.Line) {
+func (f fixture) order(lines ...chart.PrescriptionLine) {
 	for _, l := range lines {
 		f.Seed(chart.MedicineRef(l.Medicine), "", &chart.Medicine{Form: "01"})
 	}
-	f.put(prescription.Kind, "rx1", &prescription.Prescription{Person: "p1", By: "d01", Note: "n1", At: visitTime,
+	f.put(chart.KindPrescription, "rx1", &chart.Prescription{Person: "p1", By: "d01", Note: "n1", At: visitTime,
 		Diagnosis: "急性支气管炎；高血压", Code: "J20.9,I10", Lines: lines})
 	f.review()
 }
@@ -49,8 +51,8 @@ func (f fixture) skinTest(id care.ID, result string) {
 
 // dispenseAndReturn hands out the second of two lines, and takes two tablets back.
 func (f fixture) dispenseAndReturn() {
-	f.put(prescription.KindHandout, "h1", &prescription.Handout{Person: "p1", Prescription: "rx1", At: visitTime,
-		Lines: []prescription.Given{{Medicine: "pen"}, {Medicine: "par", Packs: 2}}})
+	f.put(medicationdispense.KindHandout, "h1", &medicationdispense.Handout{Person: "p1", Prescription: "rx1", At: visitTime,
+		Lines: []medicationdispense.Given{{Medicine: "pen"}, {Medicine: "par", Packs: 2}}})
 	f.put(prescription.KindOffline, "rx1", &prescription.OfflineIssue{Handout: "h1"})
 	sale := billing.Sale{Person: "p1", Prescription: "rx1", At: visitTime, Lines: []billing.BillLine{{Key: "h1.1", Quantity: 2}}}
 	f.put(billing.KindSale, "h1", &sale)
@@ -90,7 +92,7 @@ func (f fixture) holds(p *region.Platform, texts ...string) []byte {
 }
 
 func (f fixture) resendParked() {
-	for _, d := range append(f.receipts(chart.KindVisitNote, "n1"), f.receipts(prescription.KindReview, "rx1")...) {
+	for _, d := range append(f.receipts(chart.KindVisitNote, "n1"), f.receipts(medicationrequest.KindReview, "rx1")...) {
 		if rev, _ := protocol.ParseRev(d.Source); d.State == care.DeliveryParked {
 			f.Do(operator, delivery.Retry, delivery.Which{ID: care.DeliveryRef(d.To, rev).ID})
 		}
@@ -120,7 +122,7 @@ func TestPrescriptionFollowsItsLines(t *testing.T) {
 	inBubble(t, "a draft is cancelled", func(f fixture) {
 		var p region.Platform
 		f.join("a", &p, visitDocuments)
-		f.put(prescription.Kind, "rx1", &prescription.Prescription{Person: "p1", By: "d01", Note: "n1", At: visitTime})
+		f.put(chart.KindPrescription, "rx1", &chart.Prescription{Person: "p1", By: "d01", Note: "n1", At: visitTime})
 		f.put(prescription.KindStop, "rx1", &prescription.Stop{Person: "p1", By: "d01", At: visitTime})
 		time.Sleep(time.Minute) // for all retries
 		f.expect(&p, "p1", "")

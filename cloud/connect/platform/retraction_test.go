@@ -10,9 +10,9 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/correction"
 	"xiangyi/protocol/care/service/referral"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/cda"
 )
 
@@ -32,7 +32,7 @@ func TestRecordsEnteredInErrorAreRetracted(t *testing.T) {
 	}{
 		"note": {chart.KindVisitNote, "n1", func(f fixture) { f.note("n1", "p1", "休息") }, cda.Outpatient},
 		"report": {
-			report.KindReport, "lab", func(f fixture) { f.report(report.Lab, report.Final) }, cda.LabReport,
+			diagnosticreport.KindReport, "lab", func(f fixture) { f.report(diagnosticreport.Lab, diagnosticreport.Final) }, cda.LabReport,
 		},
 		"prescription": {"prescription", "rx1", fixture.prescribe, cda.Prescription},
 		"consultation": {"consult-case", "case1", fixture.consultation, cda.Consultation},

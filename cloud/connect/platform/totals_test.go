@@ -15,10 +15,11 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/report"
 )
 
 const visitDay = "2030-01-07"
@@ -78,11 +79,11 @@ func TestTotalsCountWithdrawalsOfRecordsEnteredInError(t *testing.T) {
 		f.register("note", "report")
 		f.join("a", &p, platform.Mapping{Standard: platform.WST790})
 		f.note("n1", "p1", "休息")
-		f.report(report.Lab, report.Final)
+		f.report(diagnosticreport.Lab, diagnosticreport.Final)
 		f.totals("2 2 0 0 0 0 0 0 0 0")
 		p.Set(region.Refusing, "")
 		f.withdraw(chart.KindVisitNote, "n1")
-		f.withdraw(report.KindReport, "lab")
+		f.withdraw(diagnosticreport.KindReport, "lab")
 		f.totals("2 0 2 0 0 0 0 0 0 0")
 		open := fmt.Sprint(caretest.Show[delivery.OpenPage](f.Site, operator, "delivery.open", nil).Table.Rows)
 		if n := strings.Count(open, "/delivery/system/platform.a?control="); n != 2 {
@@ -115,8 +116,8 @@ func TestTotalsAddUp(t *testing.T) {
 			f.t.Errorf("the month has the rows %v and the totals %v", month.Rows, month.Controls.Totals)
 		}
 		f.skinTest("t1", chart.SkinPositive)
-		f.put(prescription.Kind, "rx2", &prescription.Prescription{Person: "p1", By: "d01", At: visitTime})
-		f.put(prescription.KindReview, "rx2", &prescription.Review{Person: "p1", State: prescription.Sent, At: visitTime})
+		f.put(chart.KindPrescription, "rx2", &chart.Prescription{Person: "p1", By: "d01", At: visitTime})
+		f.put(medicationrequest.KindReview, "rx2", &medicationrequest.Review{Person: "p1", State: medicationrequest.Sent, At: visitTime})
 		p.Set(region.Refusing, "")
 		f.note("n3", "p1", "休息")
 		f.label(protocol.ClassSensitive, "二期梅毒", "A51.4")

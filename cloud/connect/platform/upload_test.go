@@ -18,12 +18,13 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/dossier"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/referral"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hip"
 )
 
@@ -56,15 +57,15 @@ func TestEveryMessageMatchesItsExample(t *testing.T) {
 		f.put(care.KindSame, "p2", &care.Same{Person: "p1", Other: "p2", On: true, At: visitTime})
 		f.note("n1", "p1", "多喝水")
 		f.prescribe()
-		for _, c := range []report.Category{report.Lab, report.Imaging, report.Exam} {
-			f.report(c, report.Preliminary)
-			f.report(c, report.Final)
+		for _, c := range []diagnosticreport.Category{diagnosticreport.Lab, diagnosticreport.Imaging, diagnosticreport.Exam} {
+			f.report(c, diagnosticreport.Preliminary)
+			f.report(c, diagnosticreport.Final)
 		}
 		f.consultation()
 		f.refer(referral.Sent, referral.Accepted, referral.Returned)
 		f.followUp("")
 		f.followUp("录错了人")
-		f.report(report.Lab, report.Cancelled)
+		f.report(diagnosticreport.Lab, diagnosticreport.Cancelled)
 		f.put(prescription.KindStop, "rx1", &prescription.Stop{Person: "p1", At: visitTime, Why: "剂量有误"})
 		f.note("n1", "p1", "三天后复诊")
 
@@ -140,7 +141,7 @@ func TestReplacementsFollowWhatThePlatformHolds(t *testing.T) {
 		p.Set(region.None, "")
 		f.note("n1", "p1", "复诊")
 		f.put(prescription.KindStop, "rx1", &prescription.Stop{Person: "p1", At: visitTime})
-		for _, d := range append(f.receipts(chart.KindVisitNote, "n1"), f.receipts(prescription.KindReview, "rx1")...) {
+		for _, d := range append(f.receipts(chart.KindVisitNote, "n1"), f.receipts(medicationrequest.KindReview, "rx1")...) {
 			if rev, _ := protocol.ParseRev(d.Source); d.State == care.DeliveryParked {
 				f.Do(operator, delivery.Retry, delivery.Which{ID: care.DeliveryRef(d.To, rev).ID})
 			}

@@ -15,8 +15,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/codec/soap"
 )
 
@@ -81,9 +81,9 @@ func (f *fixture) bookAndOrder() (revs []protocol.Rev) {
 	f.receive("成功", f.example("SourceAndScheduleInfoAdd", `"31"`, `"c1-03"`))
 	slot := read[appointment.Published](f, appointment.PublishedRef("PB77-203001140830")).Slots[0]
 	visit := f.Do(caretest.Resident(f.person), "appointment.request", appointment.RequestInput{Slot: slot}).About
-	s := order.ServiceRequest{ID: "o1", Person: f.person, Number: "XY0001", Start: now, Changed: now, Transmit: true}
-	s.Org, s.Doctor, s.Category, s.Code, s.Name, s.Status = "c1", "d01", order.Laboratory, "X01", "示例项目", order.Active
-	test := protocol.Ref{Kind: order.KindRequest, ID: s.ID}
+	s := servicerequest.ServiceRequest{ID: "o1", Person: f.person, Number: "XY0001", Start: now, Changed: now, Transmit: true}
+	s.Org, s.Doctor, s.Category, s.Code, s.Name, s.Status = "c1", "d01", servicerequest.Laboratory, "X01", "示例项目", servicerequest.Active
+	test := protocol.Ref{Kind: servicerequest.KindRequest, ID: s.ID}
 	f.Seed(test, f.person, &s)
 	for _, ref := range []protocol.Ref{visit, test} {
 		f.Look(func(r protocol.Reader) error {

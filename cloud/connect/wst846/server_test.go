@@ -10,7 +10,8 @@ import (
 	"xiangyi/cloud/connect/internal/exampletest"
 	"xiangyi/cloud/connect/internal/soapcall"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/markup"
@@ -22,31 +23,31 @@ func TestIncomingReports(t *testing.T) {
 	gbk, _ := gb18030.Encode(f.example("C0007", "UTF-8", "GBK"))
 	response, _ := soap.Open(f.receive("成功", f.register(string(gbk))))
 	exampletest.Check(t, "Acknowledgement", []byte(response.Find("return").Text()))
-	only := func(number string) (out report.Report) {
-		for _, r := range recordsOf[report.Report](f, report.KindReport) {
+	only := func(number string) (out diagnosticreport.Report) {
+		for _, r := range recordsOf[diagnosticreport.Report](f, diagnosticreport.KindReport) {
 			if r.Value.Number == number {
 				out = r.Value
 			}
 		}
 		return out
 	}
-	want := report.Item{Code: "TG", Name: "甘油三酯", Value: "2.9000", Unit: "mmol/L", Range: "0.4-1.7", Flag: report.Abnormal}
+	want := diagnosticreport.Item{Code: "TG", Name: "甘油三酯", Value: "2.9000", Unit: "mmol/L", Range: "0.4-1.7", Flag: diagnosticreport.Abnormal}
 	if r := only("R-01"); len(r.Items) != 1 || r.Items[0] != want || r.Reviewer != "J07" || !strings.Contains(r.Conclusion, "建议复查") {
 		t.Fatalf("report %+v", r.Content)
 	}
 	critical := []string{"R-01", "R-02", ">TG<", ">K<", "甘油三酯", "钾", "2.9000", "7.2000", "0.4-1.7", "3.5-5.3",
 		`displayName="异常"`, "", `code="2"`, `code="1"`}
 	f.receive("成功", f.register(f.example("C0007", critical...)))
-	if r := only("R-02"); len(r.Critical) != 1 || r.Items[0].Flag == report.Normal {
+	if r := only("R-02"); len(r.Critical) != 1 || r.Items[0].Flag == diagnosticreport.Normal {
 		t.Errorf("potassium 7.2 with a bare result code: %+v", r)
 	}
 	f.receive("成功", f.register(f.example("C0006", "R-01", "R-03", "<text/>", "<text>左肺<content>未见</content>结节</text>")))
-	if r := only("R-03"); r.Category != report.Imaging || !strings.Contains(r.Conclusion, "左肺 未见 结节") {
+	if r := only("R-03"); r.Category != diagnosticreport.Imaging || !strings.Contains(r.Conclusion, "左肺 未见 结节") {
 		t.Errorf("imaging report %+v", r.Content)
 	}
 	f.receive("成功", strings.Replace(f.register(f.example("C0007", "20300107090000", "20300107093000")),
 		"<statusCode/>", `<statusCode code="nullified"/>`, 1))
-	if r := only("R-01"); r.Status != report.Cancelled {
+	if r := only("R-01"); r.Status != diagnosticreport.Cancelled {
 		t.Errorf("a nullified report is %s", r.Status)
 	}
 	f.receive("不一致", f.register(f.example("C0007", identityNumber, "990101195003070025")))
@@ -61,12 +62,12 @@ func TestReportKeepsItsPDFAndDocumentRefusesIt(t *testing.T) {
 		base64.StdEncoding.EncodeToString([]byte(pdf)) + `</value></observationMedia></entry></section></component>` + end
 	f := setUp(t)
 	f.receive("成功", f.register(f.example("C0007", end, media)))
-	reports := recordsOf[report.Report](f, report.KindReport)
+	reports := recordsOf[diagnosticreport.Report](f, diagnosticreport.KindReport)
 	if len(reports) != 1 || len(reports[0].Value.Attachments()) != 1 {
 		t.Fatalf("reports %+v", reports)
 	}
 	f.Look(func(r protocol.Reader) error {
-		got, err := reports[0].Value.Attachments()[0].Read(r, reports[0].Ref.ID, reports[0].Value.Person)
+		got, err := report.ReadAttachment(r, reports[0].Value.Attachments()[0], reports[0].Ref.ID, reports[0].Value.Person)
 		if string(got) != pdf {
 			t.Errorf("the attachment is %q", got)
 		}
@@ -74,7 +75,7 @@ func TestReportKeepsItsPDFAndDocumentRefusesIt(t *testing.T) {
 	})
 
 	f.receive("附件没有保存", f.register(f.example("C0002", "20300107", "20300101", end, media)))
-	if all := recordsOf[consult.HospitalDocument](f, consult.KindHospitalDocument); len(all) != 1 {
+	if all := recordsOf[documentreference.HospitalDocument](f, documentreference.KindHospitalDocument); len(all) != 1 {
 		t.Errorf("documents %+v", all)
 	}
 }
@@ -82,7 +83,7 @@ func TestReportKeepsItsPDFAndDocumentRefusesIt(t *testing.T) {
 func TestIncomingPatientsAndRecords(t *testing.T) {
 	f := setUp(t)
 	f.receive("成功", f.register(f.example("C0002", "20300107", "20300101")))
-	if all := recordsOf[consult.HospitalDocument](f, consult.KindHospitalDocument); len(all) != 1 || all[0].Value.Code != "J06.9" {
+	if all := recordsOf[documentreference.HospitalDocument](f, documentreference.KindHospitalDocument); len(all) != 1 || all[0].Value.Code != "J06.9" {
 		t.Errorf("documents %+v", all)
 	}
 	for name, want := range map[string]string{

@@ -10,8 +10,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/order"
 )
 
 const notFound = `<acknowledgement typeCode="AE"/><queryResponseCode code="NF"/>`
@@ -82,27 +82,27 @@ func TestBookingOnTheHospitalsSchedule(t *testing.T) {
 func TestOrdersAndTheirCancellation(t *testing.T) {
 	f := setUp(t)
 	bookings, _ := Connectors(f.config, f.to, "")
-	for service, category := range map[string]order.Category{"ExamAppInfo": order.Laboratory, "CheckAppInfo": order.ECG} {
-		s := order.ServiceRequest{ID: care.ID(category), Person: f.person, Number: "XY0001", Start: now, Changed: now, Transmit: true}
-		s.Org, s.Doctor, s.Category, s.Code, s.Name, s.Status = "c1", "d01", category, "X01", "示例项目", order.Active
-		ref := protocol.Ref{Kind: order.KindRequest, ID: s.ID}
+	for service, category := range map[string]servicerequest.Category{"ExamAppInfo": servicerequest.Laboratory, "CheckAppInfo": servicerequest.ECG} {
+		s := servicerequest.ServiceRequest{ID: care.ID(category), Person: f.person, Number: "XY0001", Start: now, Changed: now, Transmit: true}
+		s.Org, s.Doctor, s.Category, s.Code, s.Name, s.Status = "c1", "d01", category, "X01", "示例项目", servicerequest.Active
+		ref := protocol.Ref{Kind: servicerequest.KindRequest, ID: s.ID}
 		f.Seed(ref, f.person, &s)
 		f.deliver(f.letter(bookings, ref))
 		f.checkSent(service + "Add")
-		s = read[order.ServiceRequest](f, ref)
-		s.Status = order.Cancelling
+		s = read[servicerequest.ServiceRequest](f, ref)
+		s.Status = servicerequest.Cancelling
 		f.Seed(ref, f.person, &s)
 		f.deliver(f.letter(bookings, ref))
 		f.checkSent(service + "Update")
-		if s = read[order.ServiceRequest](f, ref); s.Accepted.IsZero() || s.Status != order.Cancelled {
+		if s = read[servicerequest.ServiceRequest](f, ref); s.Accepted.IsZero() || s.Status != servicerequest.Cancelled {
 			t.Errorf("%s: accepted %v, %s", service, s.Accepted, s.Status)
 		}
 	}
-	s := order.ServiceRequest{ID: "o3", Person: f.person, Number: "XY0002", Status: order.Active}
-	ref := protocol.Ref{Kind: order.KindRequest, ID: s.ID}
+	s := servicerequest.ServiceRequest{ID: "o3", Person: f.person, Number: "XY0002", Status: servicerequest.Active}
+	ref := protocol.Ref{Kind: servicerequest.KindRequest, ID: s.ID}
 	f.Seed(ref, f.person, &s)
 	f.receive("成功", f.example("ExamStatusInfoUpdate"))
-	if got := read[order.ServiceRequest](f, ref).Status; got != order.Collected {
+	if got := read[servicerequest.ServiceRequest](f, ref).Status; got != servicerequest.Collected {
 		t.Errorf("after SE02 the order is %s", got)
 	}
 }

@@ -13,9 +13,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/attestation"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/report"
 )
 
 func TestSQLiteViewsGiveWhatCounts(t *testing.T) { viewsGiveWhatCounts(t, tablestest.SQLite) }
@@ -78,15 +78,15 @@ func (c *county) sign(person care.ID, note protocol.Ref) {
 
 // seedMeasurements stores a report, a vital sign and a follow-up, each beside one that does not count.
 func (c *county) seedMeasurements(person care.ID) {
-	for id, status := range map[care.ID]report.Status{"r1": report.Final, "r2": report.Cancelled} {
-		items := []report.Item{{Code: "GLU", Name: "血糖", Value: "10.5"}, {Code: "TNI", Name: "肌钙蛋白", Value: "<0.01"}}
-		c.County().Seed(report.Ref(id), person, &report.Report{
-			Person: person, Content: report.Content{Issued: c.Now(), Status: status, Items: items},
+	for id, status := range map[care.ID]diagnosticreport.Status{"r1": diagnosticreport.Final, "r2": diagnosticreport.Cancelled} {
+		items := []diagnosticreport.Item{{Code: "GLU", Name: "血糖", Value: "10.5"}, {Code: "TNI", Name: "肌钙蛋白", Value: "<0.01"}}
+		c.County().Seed(diagnosticreport.Ref(id), person, &diagnosticreport.Report{
+			Person: person, Content: diagnosticreport.Content{Issued: c.Now(), Status: status, Items: items},
 		})
 	}
-	for id, status := range map[care.ID]exam.Status{"o1": exam.Final, "o2": exam.EnteredInError} {
-		values := []exam.Value{{Code: "8480-6", Value: "150", Quality: exam.OK}, {Code: "8462-4", Value: "9", Quality: exam.Invalid}}
-		c.County().Seed(exam.Ref(id), person, &exam.Observation{Person: person, ObservedAt: c.Now(), Status: status, Values: values})
+	for id, status := range map[care.ID]observation.Status{"o1": observation.Final, "o2": observation.EnteredInError} {
+		values := []observation.Value{{Code: "8480-6", Value: "150", Quality: observation.OK}, {Code: "8462-4", Value: "9", Quality: observation.Invalid}}
+		c.County().Seed(observation.Ref(id), person, &observation.Observation{Person: person, ObservedAt: c.Now(), Status: status, Values: values})
 	}
 	for id, voided := range map[care.ID]string{"f1": "", "f2": "录错了人"} {
 		v := followup.Visit{Voided: voided, At: c.Now()}

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription"
 )
 
@@ -15,9 +17,9 @@ type prescribed struct {
 	lines  []prescription.LineReading
 }
 
-var prescribedRows = expand(chartRecords[prescription.Prescription](prescription.Kind), readPrescription)
+var prescribedRows = expand(chartRecords[chart.Prescription](chart.KindPrescription), readPrescription)
 
-func readPrescription(s *snapshot, r *charted[prescription.Prescription]) (_ []prescribed, err error) {
+func readPrescription(s *snapshot, r *charted[chart.Prescription]) (_ []prescribed, err error) {
 	p := prescribed{subject: r.subject}
 	p.Case, p.lines, err = prescription.ReadLines(s.current, r.id)
 	if err != nil {
@@ -72,7 +74,7 @@ var prescriptions = table[prescribed]{
 			instant("signed_at", p.Review.Signed, "The prescriber's signature."),
 			text("reviewer_id", p.Review.Reviewer, "The pharmacist, in staff."),
 			instant("cancelled_at", p.Stop.At, "When it was cancelled."),
-			integer("price_fen", p.Fee(), "The price as prescribed. Revenue is in bill_lines."),
+			integer("price_fen", prescription.FeeOf(&p.Prescription), "The price as prescribed. Revenue is in bill_lines."),
 		)...)
 	},
 }
@@ -94,7 +96,7 @@ var prescriptionLines = table[prescribedLine]{
 			text("line_state", l.State, "As in FHIR: draft, active, on-hold, stopped or cancelled."),
 			text("state_reason", l.Reason.Code, "Why it is on hold or stopped."),
 			integer("ordered_pieces", l.Ordered.Pieces, "The prescribed quantity."),
-			integer("price_fen", l.Fee(), "The price of that quantity."),
+			integer("price_fen", prescription.LineFee(&l.PrescriptionLine), "The price of that quantity."),
 		})...)
 	},
 }
@@ -114,7 +116,7 @@ func lineCells(position int, l *prescription.LineReading) []cell {
 }
 
 type handedLine struct {
-	part[charted[prescription.Handout], prescription.LineReading]
+	part[charted[medicationdispense.Handout], prescription.LineReading]
 	batch string
 	place care.ID
 }
@@ -124,7 +126,7 @@ var handOuts = table[handedLine]{
 	key:     "hand_out_id, position",
 	meaning: "One row for each medicine of each dispensing. One that was taken back as a dispensing error is in error.",
 	filter:  notInError,
-	rows:    expand(chartRecords[prescription.Handout](prescription.KindHandout), readHandout),
+	rows:    expand(chartRecords[medicationdispense.Handout](medicationdispense.KindHandout), readHandout),
 	cells: func(r *handedLine) []cell {
 		h := &r.of.value
 		return r.of.clinical(append([]cell{
@@ -140,7 +142,7 @@ var handOuts = table[handedLine]{
 	},
 }
 
-func readHandout(s *snapshot, r *charted[prescription.Handout]) (out []handedLine, _ error) {
+func readHandout(s *snapshot, r *charted[medicationdispense.Handout]) (out []handedLine, _ error) {
 	h := &r.value
 	lines, err := prescription.ReadHandout(s.current, r.id, h)
 	if err != nil {

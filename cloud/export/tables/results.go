@@ -5,14 +5,14 @@ import (
 	"regexp"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/observation"
 )
 
-type filedReport = charted[report.Report]
+type filedReport = charted[diagnosticreport.Report]
 
-var filedReports = expand(chartRecords[report.Report](report.KindReport), func(_ *snapshot, r *filedReport) ([]filedReport, error) {
-	r.inError = r.inError || r.value.Status == report.Cancelled
+var filedReports = expand(chartRecords[diagnosticreport.Report](diagnosticreport.KindReport), func(_ *snapshot, r *filedReport) ([]filedReport, error) {
+	r.inError = r.inError || r.value.Status == diagnosticreport.Cancelled
 	return []filedReport{*r}, nil
 })
 
@@ -44,15 +44,15 @@ var reports = table[filedReport]{
 
 var plainNumber = regexp.MustCompile(`^-?\d+(\.\d+)?$`)
 
-var results = table[part[filedReport, report.Item]]{
+var results = table[part[filedReport, diagnosticreport.Item]]{
 	name:    "results",
 	key:     "report_id, position",
 	meaning: "One row for each item of a report.",
 	filter:  notInError,
-	rows:    parts(filedReports, func(r *filedReport) []report.Item { return r.value.Items }),
-	cells: func(r *part[filedReport, report.Item]) []cell {
+	rows:    parts(filedReports, func(r *filedReport) []diagnosticreport.Item { return r.value.Items }),
+	cells: func(r *part[filedReport, diagnosticreport.Item]) []cell {
 		item, about := &r.value, r.of.subject
-		about.inError = about.inError || item.Status == report.Cancelled
+		about.inError = about.inError || item.Status == diagnosticreport.Cancelled
 		return about.clinical(
 			text("report_id", r.of.id, "In reports."),
 			integer("position", r.position, "Its place in the report, from 1."),
@@ -71,15 +71,15 @@ var results = table[part[filedReport, report.Item]]{
 	},
 }
 
-type observation = charted[exam.Observation]
+type chartedObservation = charted[observation.Observation]
 
-var vitalSigns = table[part[observation, exam.Value]]{
+var vitalSigns = table[part[chartedObservation, observation.Value]]{
 	name:    "vital_signs",
 	key:     "observation_id, position",
 	meaning: "One row for each value of a measurement. A blood pressure has a row for systolic and one for diastolic.",
-	filter:  notInError + " AND quality = '" + string(exam.OK) + "'",
-	rows:    parts(chartRecords[exam.Observation](exam.KindObservation), func(o *observation) []exam.Value { return o.value.Values }),
-	cells: func(r *part[observation, exam.Value]) []cell {
+	filter:  notInError + " AND quality = '" + string(observation.OK) + "'",
+	rows:    parts(chartRecords[observation.Observation](observation.KindObservation), func(o *chartedObservation) []observation.Value { return o.value.Values }),
+	cells: func(r *part[chartedObservation, observation.Value]) []cell {
 		o, v, about := &r.of.value, &r.value, r.of.subject
 		about.inError = about.inError || !o.Counts()
 		return about.clinical(

@@ -13,7 +13,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/frame"
 	"xiangyi/replication/link"
@@ -159,12 +159,12 @@ func (s *Station) check(c *protocol.Change) error {
 	c.Action, c.Subject = "exam.enter", person
 	var drawn [480]byte
 	_, _ = rand.Read(drawn[:]) // does not fail
-	value, err := protocol.Encode(exam.Observation{Person: person, Site: s.Site, Method: "typed", Code: "85354-9", ObservedAt: now, Received: now, TimeRule: "station", Quality: "ok", Status: "final",
-		Values: []exam.Value{{Code: "8480-6", Value: "128", Unit: "mm[Hg]", Quality: "ok"}, {Code: "8462-4", Value: "82", Unit: "mm[Hg]", Quality: "ok", Doubt: base64.StdEncoding.EncodeToString(drawn[:])}}})
+	value, err := protocol.Encode(observation.Observation{Person: person, Site: s.Site, Method: "typed", Code: "85354-9", ObservedAt: now, Received: now, TimeRule: "station", Quality: "ok", Status: "final",
+		Values: []observation.Value{{Code: "8480-6", Value: "128", Unit: "mm[Hg]", Quality: "ok"}, {Code: "8462-4", Value: "82", Unit: "mm[Hg]", Quality: "ok", Doubt: base64.StdEncoding.EncodeToString(drawn[:])}}})
 	if err != nil {
 		return err
 	}
-	c.Writes = []protocol.Write{{Ref: protocol.Ref{Kind: exam.KindObservation, ID: c.Rev(0).ID()}, Subject: person,
+	c.Writes = []protocol.Write{{Ref: protocol.Ref{Kind: observation.KindObservation, ID: c.Rev(0).ID()}, Subject: person,
 		Class: protocol.ClassHealth, Retention: protocol.RetainClinical, Value: value}}
 	if s.Padding > 0 {
 		random := make([]byte, s.Padding)

@@ -9,7 +9,8 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 )
 
 func TestEarlierVersionsStayAsTheyWere(t *testing.T) {
@@ -44,7 +45,7 @@ func TestVisitIsWithheldWhileItsProtectionIsOnItsWay(t *testing.T) {
 	person := c.resident("outage")
 	note := c.note(person, "皮炎", "L30.9")
 	handout := c.prescribe(caretest.Resident(person), note)
-	order := read[prescription.Handout](c.fixture, protocol.Ref{Kind: prescription.KindHandout, ID: handout}).Prescription
+	order := read[medicationdispense.Handout](c.fixture, protocol.Ref{Kind: medicationdispense.KindHandout, ID: handout}).Prescription
 	c.station.Cut()
 	c.protect(note)
 	var announcement protocol.Record
@@ -60,7 +61,7 @@ func TestVisitIsWithheldWhileItsProtectionIsOnItsWay(t *testing.T) {
 	rows := c.regulatorRows()
 	c.contains(rows["records"]+rows["prescriptions"], "!"+string(note), "!"+string(order))
 	c.county.Look(func(r protocol.Reader) error {
-		for _, ref := range []protocol.Ref{chart.VisitRef(note), {Kind: prescription.KindReview, ID: order}} {
+		for _, ref := range []protocol.Ref{chart.VisitRef(note), {Kind: medicationrequest.KindReview, ID: order}} {
 			d, err := disclosure.Decide(r, disclosure.Recipient{ID: care.Platform}, disclosure.Record{Ref: ref, Subject: person})
 			if err != nil || d.Reason != "protected" {
 				t.Errorf("%s: %+v, %v", ref.Kind, d, err)

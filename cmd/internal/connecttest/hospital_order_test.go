@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/catalogue"
 	"xiangyi/protocol/care/service/order"
@@ -66,17 +67,17 @@ func (c *orderCounty) must(err error) {
 	}
 }
 
-func (c *orderCounty) get(id care.ID) (s order.ServiceRequest) {
+func (c *orderCounty) get(id care.ID) (s servicerequest.ServiceRequest) {
 	c.world.Settle()
 	c.Look(func(r protocol.Reader) (err error) {
-		s, _, err = care.Read[order.ServiceRequest](r, order.Ref(id))
+		s, _, err = care.Read[servicerequest.ServiceRequest](r, servicerequest.Ref(id))
 		return err
 	})
 	return s
 }
 
 // place orders for a new resident.
-func (c *orderCounty) place(offering string) order.ServiceRequest {
+func (c *orderCounty) place(offering string) servicerequest.ServiceRequest {
 	c.people++
 	who := c.Register(care.ID(fmt.Sprint("p", c.people)), care.Person{Name: "王示例", Sex: "1", Birth: "1960-01-01"}, care.ConsentHealth)
 	id := c.Do(who, "order.start", map[string]any{"person": who.ID, "offering": offering}).About.ID
@@ -87,7 +88,7 @@ func (c *orderCounty) place(offering string) order.ServiceRequest {
 	return c.get(id)
 }
 
-func (c *orderCounty) withdraw(s order.ServiceRequest) {
+func (c *orderCounty) withdraw(s servicerequest.ServiceRequest) {
 	c.Do(caretest.Resident(s.Person), "order.cancel", order.ByID{ID: s.ID})
 	c.world.Settle()
 }
@@ -99,7 +100,7 @@ func (c *orderCounty) transmit(id care.ID, ask bool) {
 	defer h.Close()
 	var letter connect.Letter
 	c.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(order.Ref(id))
+		rec, err := r.Get(servicerequest.Ref(id))
 		if err != nil || len(h.Wants(&protocol.Change{Writes: []protocol.Write{rec.Head().Write}})) != 1 {
 			return fmt.Errorf("nothing to transmit: %v", err)
 		}
@@ -129,19 +130,19 @@ func TestOrdersGoToTheHospitalAndBack(t *testing.T) {
 		arrives(h.Sample(s.Number))
 		sampled := c.get(s.ID)
 		arrives(h.Complete(s.Number))
-		if s = c.get(s.ID); accepted.Filler == "" || sampled.Status != order.Collected || s.Status != order.Completed {
+		if s = c.get(s.ID); accepted.Filler == "" || sampled.Status != servicerequest.Collected || s.Status != servicerequest.Completed {
 			t.Fatalf("%s: filler %q, then %s, then %s", offering, accepted.Filler, sampled.Status, s.Status)
 		}
 		sheet := caretest.Show[report.Sheet](c.Site, caretest.Resident(s.Person), "report.read", map[string]any{"report": s.Reports[0]})
-		if sectioned := len(sheet.Sections) > 1 && sheet.Conclusion != ""; sectioned != (s.Category == order.Checkup) {
+		if sectioned := len(sheet.Sections) > 1 && sheet.Conclusion != ""; sectioned != (s.Category == servicerequest.Checkup) {
 			t.Errorf("%s: %+v", offering, sheet)
 		}
-		if g := sheet.Gallery; (g != nil && g.Studies[0].Accession == hospital.AccessionPrefix+string(s.Person)) != (s.Category == order.Ultrasound) {
+		if g := sheet.Gallery; (g != nil && g.Studies[0].Accession == hospital.AccessionPrefix+string(s.Person)) != (s.Category == servicerequest.Ultrasound) {
 			t.Errorf("%s: images %+v", offering, g)
 		}
 		c.transmit(dropped.ID, false)
 		c.withdraw(dropped)
-		if c.transmit(dropped.ID, i == 1); c.get(dropped.ID).Status != order.Cancelled || h.Orders()[2*i+1].Status != "CA" {
+		if c.transmit(dropped.ID, i == 1); c.get(dropped.ID).Status != servicerequest.Cancelled || h.Orders()[2*i+1].Status != "CA" {
 			t.Errorf("%s is not cancelled on both sides", offering)
 		}
 	}
@@ -158,9 +159,9 @@ func TestTheHospitalHearsOfAHoldAndItsRelease(t *testing.T) {
 	for _, step := range []struct{ assessment, status string }{{"", "HD"}, {"确有必要", "SC"}} {
 		s := c.get(id)
 		s.Concerns, s.Assessment, s.Transmit = []string{"申请后登记了妊娠，须重新核实"}, step.assessment, true
-		c.Seed(order.Ref(id), s.Person, &s)
+		c.Seed(servicerequest.Ref(id), s.Person, &s)
 		c.transmit(id, false)
-		if got := h.Orders()[0].Status; got != step.status || c.get(id).Status != order.Active {
+		if got := h.Orders()[0].Status; got != step.status || c.get(id).Status != servicerequest.Active {
 			t.Errorf("the hospital has %s, want %s; the county has %s", got, step.status, c.get(id).Status)
 		}
 	}
@@ -181,14 +182,14 @@ func fillerMessage(kind, body, placer string) []byte {
 
 func TestOnlyAnExplicitAnswerCancelsAnOrder(t *testing.T) {
 	c := newOrderCounty(t)
-	for answer, want := range map[cannedAnswer]order.Status{
-		"MSA|AA\rORC|CR|#":      order.Cancelled,
-		"MSA|AA":                order.Cancelling,
-		"MSA|CA":                order.Cancelling,
-		"MSA|AA\rORC|CR|other":  order.Cancelling,
-		"MSA|AA\rORC|UC|#":      order.Cancelling,
-		"MSA|AE\rERR|||204":     order.Cancelling,
-		"MSA|AE\rORC|UC|#|||IP": order.Collected,
+	for answer, want := range map[cannedAnswer]servicerequest.Status{
+		"MSA|AA\rORC|CR|#":      servicerequest.Cancelled,
+		"MSA|AA":                servicerequest.Cancelling,
+		"MSA|CA":                servicerequest.Cancelling,
+		"MSA|AA\rORC|CR|other":  servicerequest.Cancelling,
+		"MSA|AA\rORC|UC|#":      servicerequest.Cancelling,
+		"MSA|AE\rERR|||204":     servicerequest.Cancelling,
+		"MSA|AE\rORC|UC|#|||IP": servicerequest.Collected,
 	} {
 		s := c.place("c1.14771-0")
 		c.config.Transport = cannedAnswer("MSA|AA")
@@ -201,7 +202,7 @@ func TestOnlyAnExplicitAnswerCancelsAnOrder(t *testing.T) {
 	}
 	s := c.place("c1.14771-0")
 	c.config.Transport = cannedAnswer("MSA|AA\rORC|UA|#")
-	if c.transmit(s.ID, false); c.get(s.ID).Status != order.Cancelled {
+	if c.transmit(s.ID, false); c.get(s.ID).Status != servicerequest.Cancelled {
 		t.Error("a refused order stands")
 	}
 }
@@ -221,19 +222,19 @@ func TestUnclearOrderMessagesReachAPerson(t *testing.T) {
 	const obr, final = "|R@|GLU^血糖|||||||||||||||||||||", "F|||||||r1\rOBX|1|NM|GLU^血糖||5.0|mmol/L|3.9-6.1|N|||F"
 	for _, m := range []struct {
 		kind, body string
-		want       order.Status
+		want       servicerequest.Status
 		task       bool
 	}{
-		{"ORM^O01", "ORC|SC|#^XIANGYI|||ip", order.Collected, false},
-		{"OML^O21", own + "ORC|OC|#", order.Cancelled, true},
-		{"OML^O21", own + "ORC|SC|#|||ZZ", order.Active, true},
-		{"OML^O21", other + "ORC|SC|#|||IP", order.Active, true},
-		{"OML^O21", own + "ORC|SC|XY404|||IP", order.Active, true},
-		{"ORU^R01", own + "OBR|1|#" + obr + "I", order.Collected, false},
-		{"ORU^R01", own + "OBR|1|#" + obr + "O", order.Active, false},
-		{"ORU^R01", own + "ORC|RE|#\rOBR|1|" + obr + final, order.Completed, false},
-		{"ORU^R01", own + "OBR|1|404" + obr + final, order.Active, true},
-		{"ORU^R01", other + "OBR|1|#" + obr + final, order.Active, true},
+		{"ORM^O01", "ORC|SC|#^XIANGYI|||ip", servicerequest.Collected, false},
+		{"OML^O21", own + "ORC|OC|#", servicerequest.Cancelled, true},
+		{"OML^O21", own + "ORC|SC|#|||ZZ", servicerequest.Active, true},
+		{"OML^O21", other + "ORC|SC|#|||IP", servicerequest.Active, true},
+		{"OML^O21", own + "ORC|SC|XY404|||IP", servicerequest.Active, true},
+		{"ORU^R01", own + "OBR|1|#" + obr + "I", servicerequest.Collected, false},
+		{"ORU^R01", own + "OBR|1|#" + obr + "O", servicerequest.Active, false},
+		{"ORU^R01", own + "ORC|RE|#\rOBR|1|" + obr + final, servicerequest.Completed, false},
+		{"ORU^R01", own + "OBR|1|404" + obr + final, servicerequest.Active, true},
+		{"ORU^R01", other + "OBR|1|#" + obr + final, servicerequest.Active, true},
 	} {
 		s, before := c.place("c1.14771-0"), tasks()
 		c.inbox.Hear(t.Context(), fillerMessage(m.kind, strings.ReplaceAll(m.body, "@", string(s.Person)), s.Number))

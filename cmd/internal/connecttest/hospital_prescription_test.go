@@ -8,18 +8,18 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/records/medicationrequest"
 )
 
 // prescribe writes a prescription that a pharmacist reviewed, or one that nobody has.
-func (c *county) prescribe(id care.ID, diagnosis string, state prescription.State) {
+func (c *county) prescribe(id care.ID, diagnosis string, state medicationrequest.State) {
 	c.t.Helper()
 	whom := c.person(0)
 	put := func(ref protocol.Ref, record any) protocol.Change {
 		order := protocol.Order{Actor: physician, Action: "signature.sign", Purpose: care.ForCare, Lane: protocol.Clinical}
 		change, err := c.Model.Do(c.t.Context(), order, func(tx protocol.Tx) error {
 			draft := protocol.Draft{Ref: ref, Subject: whom}
-			if diagnosis == "艾滋病" && ref.Kind == prescription.Kind {
+			if diagnosis == "艾滋病" && ref.Kind == chart.KindPrescription {
 				draft.Class = protocol.ClassSensitive
 			}
 			_, err := care.Write(tx, draft, record)
@@ -31,10 +31,10 @@ func (c *county) prescribe(id care.ID, diagnosis string, state prescription.Stat
 		return change
 	}
 	now := c.world.Now()
-	p := prescription.Prescription{Person: whom, Site: "county", By: physician.ID, At: now, Diagnosis: diagnosis, Lines: []prescription.Line{
+	p := chart.Prescription{Person: whom, Site: "county", By: physician.ID, At: now, Diagnosis: diagnosis, Lines: []chart.PrescriptionLine{
 		{Dosage: chart.Dosage{Medicine: "metformin-500", Dose: "0.5", Route: "1", Often: "bid", Days: 7}, Name: "盐酸二甲双胍片", Strength: "0.5g", Unit: "g", Packs: 1, Fen: 380}}}
-	signed := put(prescription.Ref(id), &p)
-	put(protocol.Ref{Kind: prescription.KindReview, ID: id}, &prescription.Review{Person: p.Person, By: p.By, Site: p.Site, Revision: signed.Rev(0).String(), State: state, Signed: now, At: now, Until: p.Until(),
+	signed := put(chart.PrescriptionRef(id), &p)
+	put(protocol.Ref{Kind: medicationrequest.KindReview, ID: id}, &medicationrequest.Review{Person: p.Person, By: p.By, Site: p.Site, Revision: signed.Rev(0).String(), State: state, Signed: now, At: now, Until: p.Until(),
 		Reviewer: "y01", Code: "0123456789ABCDEF"})
 }
 
@@ -42,9 +42,9 @@ func (c *county) prescribe(id care.ID, diagnosis string, state prescription.Stat
 func TestAReviewedPrescriptionStandsInTheHospitalsRecords(t *testing.T) {
 	c := newCounty(t)
 	h := open(t, c, nil)
-	c.prescribe("rx1", "2型糖尿病", prescription.Sent)
-	c.prescribe("rx2", "艾滋病", prescription.Good)
-	c.prescribe("rx3", "2型糖尿病", prescription.Good)
+	c.prescribe("rx1", "2型糖尿病", medicationrequest.Sent)
+	c.prescribe("rx2", "艾滋病", medicationrequest.Good)
+	c.prescribe("rx3", "2型糖尿病", medicationrequest.Good)
 	defer c.file(h)()
 	c.until("the prescription is filed", func() bool { return len(h.Documents()) > 0 })
 	docs := h.Documents()

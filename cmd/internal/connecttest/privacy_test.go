@@ -13,11 +13,12 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/records/datarequest"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/privacy"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/subscribers"
@@ -169,7 +170,7 @@ func TestProtectingAConsultationLeavesOtherRecordingsAlone(t *testing.T) {
 		f.county.Seed(protocol.Ref{Kind: kind, ID: id}, person, v)
 	}
 	recorded := func(id care.ID) {
-		seed(consult.KindCase, id, &consult.Case{Person: person, At: f.Now()})
+		seed(consultation.KindCase, id, &consultation.Case{Person: person, At: f.Now()})
 		seed(consult.KindCallConsent, "consent-"+id, &consult.CallConsent{Case: id, By: countyDoctor.ID, At: f.Now()})
 		segment := consult.CallSegment{Call: "call-" + id, Consent: "consent-" + id, Start: f.Now(), Blob: blob}
 		seed(consult.KindCallSegment, segment.ID(), &segment)
@@ -202,8 +203,8 @@ func TestUnlabelledPrescriptionOfAProtectedMedicineIsNotServed(t *testing.T) {
 	person := f.resident("unlabelled")
 	handout := f.prescribe(caretest.Resident(person), f.note(person, "皮炎", "L30.9"))
 	f.search(f.demo, 2, "MedicationRequest")
-	ref := prescription.Ref(read[prescription.Handout](f, protocol.Ref{Kind: prescription.KindHandout, ID: handout}).Prescription)
-	p := read[prescription.Prescription](f, ref)
+	ref := chart.PrescriptionRef(read[medicationdispense.Handout](f, protocol.Ref{Kind: medicationdispense.KindHandout, ID: handout}).Prescription)
+	p := read[chart.Prescription](f, ref)
 	p.Lines[0].Name = "依非韦伦片"
 	f.county.Seed(ref, person, &p) // stores no label
 	f.search(f.demo, 1, "MedicationRequest")

@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/correction"
 	"xiangyi/protocol/care/service/exam"
@@ -110,7 +111,7 @@ func TestCorrectionToProtectedDiagnosisRemovesOnlyThatVisit(t *testing.T) {
 	note := c.note(person, "皮炎", "L30.9")
 	gone := c.prescribe(caretest.Resident(person), note)
 	idOf := func(handout care.ID) string {
-		return string(read[prescription.Handout](c.fixture, protocol.Ref{Kind: prescription.KindHandout, ID: handout}).Prescription)
+		return string(read[medicationdispense.Handout](c.fixture, protocol.Ref{Kind: medicationdispense.KindHandout, ID: handout}).Prescription)
 	}
 	keptID, goneID := idOf(kept), idOf(gone)
 	c.sync()

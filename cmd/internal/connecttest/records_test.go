@@ -8,6 +8,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/exam"
@@ -15,7 +19,6 @@ import (
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/safety"
 )
 
@@ -77,10 +80,10 @@ func (f *fixture) writeRecords() {
 		f.do(f.county, supervisor, "safety.report", in)
 	}
 	document := care.Document{Type: "01", Number: card.Number}
-	lab := f.do(f.county, care.Machine("hospital"), "report.receive", report.Incoming{Document: document, Name: card.Name, Content: report.Content{
-		Source: "c1", Number: "L-1", Version: 1, Category: report.Lab, Service: "UA", Title: "尿常规", Issued: f.Now(), Collected: f.Now(),
-		Issuer: "示例县医院", Reviewer: "r1", Status: report.Final, Conclusion: "未见异常",
-		Items: []report.Item{{Code: "PH", Name: "酸碱度", Value: "6.0", Range: "4.5-8.0"}, {Code: "PRO", Name: "蛋白", Value: "阴性"}},
+	lab := f.do(f.county, care.Machine("hospital"), "report.receive", diagnosticreport.Incoming{Document: document, Name: card.Name, Content: diagnosticreport.Content{
+		Source: "c1", Number: "L-1", Version: 1, Category: diagnosticreport.Lab, Service: "UA", Title: "尿常规", Issued: f.Now(), Collected: f.Now(),
+		Issuer: "示例县医院", Reviewer: "r1", Status: diagnosticreport.Final, Conclusion: "未见异常",
+		Items: []diagnosticreport.Item{{Code: "PH", Name: "酸碱度", Value: "6.0", Range: "4.5-8.0"}, {Code: "PRO", Name: "蛋白", Value: "阴性"}},
 	}})
 	f.consult(patient, lab)
 	measure(exam.Entry{Temperature: "36.5", SugarOffScale: "HI"}) // before it, the consultation would be an emergency
@@ -98,7 +101,7 @@ func (f *fixture) prescribe(patient care.Actor, note care.ID) (handout care.ID) 
 // signAndReview makes a prescription ready for collection at the station.
 func (f *fixture) signAndReview(patient care.Actor, id care.ID) (code string) {
 	kinds := care.AllKinds(roster.Services())
-	kind := kinds[slices.IndexFunc(kinds, func(k care.Kind) bool { return k.Kind == prescription.Kind })]
+	kind := kinds[slices.IndexFunc(kinds, func(k care.Kind) bool { return k.Kind == chart.KindPrescription })]
 	sign := func(at *caretest.Site, who care.Actor, as string) {
 		k := kind
 		k.Signs = k.Signs[slices.IndexFunc(k.Signs, func(s care.Signing) bool { return string(s.As) == as }):]
@@ -108,7 +111,7 @@ func (f *fixture) signAndReview(patient care.Actor, id care.ID) (code string) {
 	sign(f.station, villageDoctor, string(prescription.AsPrescriber))
 	sign(f.county, pharmacist, string(prescription.AsReviewer))
 	f.do(f.station, patient, prescription.Choose, form{"prescription": id, "place": "v01"})
-	return read[prescription.Review](f, protocol.Ref{Kind: prescription.KindReview, ID: id}).Code
+	return read[medicationrequest.Review](f, protocol.Ref{Kind: medicationrequest.KindReview, ID: id}).Code
 }
 
 func (f *fixture) consult(patient care.Actor, lab care.ID) {
@@ -125,7 +128,7 @@ func (f *fixture) consult(patient care.Actor, lab care.ID) {
 		"person": patient.ID, "doctor": countyDoctor.ID, "agreed": true, "mode": "voice", "reports": []care.ID{lab},
 	})
 	f.do(f.county, verified, "consult.accept", form{"case": call})
-	consent := f.do(f.county, countyDoctor, "consult.call-join", consult.CallJoin{Case: call, Mode: consult.ByVoice, Agreed: true})
+	consent := f.do(f.county, countyDoctor, "consult.call-join", consult.CallJoin{Case: call, Mode: consultation.ByVoice, Agreed: true})
 	for seq := range 2 {
 		f.do(f.county, relay, consult.SaveSegment, consult.CallSegment{
 			Call: "call1", Consent: consent, Start: f.Now(), Seq: seq, Last: seq == 1, Blob: blob,

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/correction"
 	"xiangyi/protocol/care/service/identity"
@@ -47,7 +48,7 @@ func (f *fixture) testSummary() (seen string) {
 	f.do(f.county, supervisor, correction.Withdraw, form{"kind": chart.KindMedicationStatement, "id": outside, "reason": "wrong-patient"})
 	changed(`"DELETE","url":"MedicationStatement/`, "!地高辛")
 
-	doc := consult.IncomingDocument{Source: "c1", Number: "D1", Name: "李namesake", Content: consult.HospitalDocument{
+	doc := consult.IncomingDocument{Source: "c1", Number: "D1", Name: "李namesake", Content: documentreference.HospitalDocument{
 		Person: other, Type: consult.DischargeSummary, At: f.Now(), Text: "过敏史：布洛芬。出院带药：华法林 3mg qd",
 	}}
 	f.do(f.county, care.Machine("hospital"), consult.ReceiveDocument, doc)

@@ -17,6 +17,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/exam"
@@ -141,7 +142,7 @@ func (v *Village) open(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := v.do(ctx, care.Machine("intake"), "exam.instrument", exam.Instrument{Device: v.device, Model: v.make, Terminal: v.terminal}, ""); err != nil {
+	if err := v.do(ctx, care.Machine("intake"), "exam.instrument", observation.Instrument{Device: v.device, Model: v.make, Terminal: v.terminal}, ""); err != nil {
 		return err
 	}
 	return v.openClinics(ctx)
@@ -244,7 +245,7 @@ func (v *Village) number(mean, spread float64) protocol.Decimal {
 }
 
 func (v *Village) measure(ctx context.Context, who care.Actor) error {
-	if err := v.do(ctx, who, "exam.start", exam.Start{Person: who.ID, What: exam.Pressure}, v.word()); err != nil {
+	if err := v.do(ctx, who, "exam.start", exam.Start{Person: who.ID, What: observation.Pressure}, v.word()); err != nil {
 		return err
 	}
 	v.pass(2 * time.Minute)

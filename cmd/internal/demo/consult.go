@@ -6,8 +6,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/dossier"
 )
 
@@ -25,7 +25,7 @@ func consultations(staff []Person) (out []care.Request) {
 	}
 	operator := protocol.Actor{ID: "o01", Role: care.Operator, Method: care.ByPassword}
 	supervisor := protocol.Actor{ID: "q01", Role: care.Supervisor, Method: care.ByPassword}
-	for _, t := range []consult.Type{consult.Question, consult.Interpretation} {
+	for _, t := range []consultation.Type{consultation.Question, consultation.Interpretation} {
 		add(operator, "catalogue.submit", t, catalogue.Named{ID: care.ID(t)})
 		add(supervisor, "catalogue.online", t, catalogue.Named{ID: care.ID(t)})
 	}

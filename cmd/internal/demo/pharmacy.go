@@ -6,8 +6,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/privacy"
 )
@@ -42,7 +43,7 @@ func pharmacies(now time.Time) []care.Request {
 		who := protocol.Actor{ID: id, Role: role, Method: care.ByPassword}
 		out = append(out, care.Request{Actor: who, Name: name, Input: raw, Key: fmt.Sprintf("demo:%s:%v", name, key)})
 	}
-	item := catalogue.Named{ID: care.ID(consult.Renewal)}
+	item := catalogue.Named{ID: care.ID(consultation.Renewal)}
 	add("o01", care.Operator, "catalogue.submit", item.ID, item)
 	add("q01", care.Supervisor, "catalogue.online", item.ID, item)
 	add("q01", care.Supervisor, "prescription.courier", courier.ID(), courier)
@@ -55,7 +56,7 @@ func pharmacies(now time.Time) []care.Request {
 		add("o01", care.Operator, "catalogue.price", p.Code, p)
 	}
 	for i, s := range sampleStock {
-		lot := prescription.Lot{Batch: s.batch, Expires: now.AddDate(0, 0, s.days).Format(time.DateOnly), Packs: s.packs}
+		lot := medicationdispense.Lot{Batch: s.batch, Expires: now.AddDate(0, 0, s.days).Format(time.DateOnly), Packs: s.packs}
 		add("y01", care.Pharmacist, "prescription.stock-in", i, prescription.StockIn{Place: s.place, Medicine: s.medicine, Lot: lot})
 	}
 	return append(out, scannedDelivery(now))

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/catalogue"
 	"xiangyi/protocol/care/service/consult"
 )
@@ -19,7 +20,7 @@ func teleconsultations() (out []care.Request) {
 		out = append(out, care.Request{Actor: who, Name: name, Input: raw, Key: fmt.Sprintf("demo:teleconsult:%d", len(out))})
 	}
 	supervisor := protocol.Actor{ID: "q01", Role: care.Supervisor, Method: care.ByPassword}
-	item := catalogue.Named{ID: care.ID(consult.Teleconsult)}
+	item := catalogue.Named{ID: care.ID(consultation.Teleconsult)}
 	add(protocol.Actor{ID: "o01", Role: care.Operator, Method: care.ByPassword}, "catalogue.submit", item)
 	add(supervisor, "catalogue.online", item)
 	for _, station := range []care.ID{"v01", "v02"} {

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/catalogue"
 	"xiangyi/protocol/care/service/prescription"
 )
@@ -41,7 +42,7 @@ func stationPriceLists() (out []care.Request) {
 // scannedDelivery gives the first station ten packs with the traceability codes 89900010000000010000 to
 // 89900010000000100000.
 func scannedDelivery(now time.Time) care.Request {
-	lot := prescription.Lot{Batch: "T2601", Expires: now.AddDate(1, 0, 0).Format(time.DateOnly)}
+	lot := medicationdispense.Lot{Batch: "T2601", Expires: now.AddDate(1, 0, 0).Format(time.DateOnly)}
 	delivery := prescription.StockDelivery{
 		StockIn: prescription.StockIn{Place: "v01", Medicine: "ambroxol-30", Lot: lot},
 		Made:    now.AddDate(0, -18, 0).Format(time.DateOnly), Supplier: "示例医药公司", Cost: "9.20",

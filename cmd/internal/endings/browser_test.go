@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/ending"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
@@ -62,6 +62,6 @@ func TestPagesInABrowser(t *testing.T) {
 		portal.Check("reassign", "结束问诊并退费", "Close and refund")
 		portal.Fill("doctor", "d01")
 		portal.Press(`[action="/do/consult.reassign"] button`)
-		c.want("the new doctor", read[consult.Case](c.hq, question.Kind, question.ID).Doctor, care.ID("d01"))
+		c.want("the new doctor", read[consultation.Case](c.hq, question.Kind, question.ID).Doctor, care.ID("d01"))
 	}
 }

@@ -11,6 +11,9 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/identity"
@@ -185,7 +188,7 @@ func (c *county) order(at *place, p care.Actor) protocol.Ref {
 	}
 	now := c.Now()
 	c.do(at, p, "order.submit", form{"id": id, "start": time.Date(now.Year(), now.Month(), now.Day()+3, 8, 0, 0, 0, care.Zone)})
-	return order.Ref(id)
+	return servicerequest.Ref(id)
 }
 
 func (c *county) ask(at *place, p care.Actor, doctor care.ID) protocol.Ref {
@@ -202,7 +205,7 @@ func (c *county) draft(at *place, p care.Actor) protocol.Ref {
 		"diagnosis": "过敏性鼻炎", "code": "J30.4", "plan": "戴口罩。",
 	})
 	id := c.do(at, at.doctor, "prescription.compose", caretest.NewOrder(note, nil, at.Row(caretest.Daily("loratadine-10", "10", 6))))
-	return prescription.Ref(id)
+	return chart.PrescriptionRef(id)
 }
 
 // prescribe also has it reviewed, if the uplink allows.
@@ -210,7 +213,7 @@ func (c *county) prescribe(at *place, p care.Actor) protocol.Ref {
 	c.t.Helper()
 	ref := c.draft(at, p)
 	c.sign(at, at.doctor, ref, prescription.AsPrescriber)
-	if c.Settle(); !c.refused && read[prescription.Review](c.hq, prescription.KindReview, ref.ID).State == prescription.Sent {
+	if c.Settle(); !c.refused && read[medicationrequest.Review](c.hq, medicationrequest.KindReview, ref.ID).State == medicationrequest.Sent {
 		c.sign(c.hq, pharmacist, ref, prescription.AsReviewer)
 		c.Settle()
 	}
@@ -291,7 +294,7 @@ func (c *county) suspend(staff care.ID, suspend bool) {
 func (c *county) confirmCancellations() {
 	c.t.Helper()
 	c.Settle()
-	for _, s := range all[order.ServiceRequest](c.hq, order.KindRequest, "org", "c1", string(order.Cancelling)) {
+	for _, s := range all[servicerequest.ServiceRequest](c.hq, servicerequest.KindRequest, "org", "c1", string(servicerequest.Cancelling)) {
 		if !s.Value.Transmit && s.Value.Interfaced {
 			c.t.Errorf("the hospital is not told of the cancellation of %s", s.Ref.ID)
 		}

@@ -11,11 +11,13 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/ending"
 	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/referral"
@@ -58,8 +60,8 @@ func TestAPatientsEndingCancelsAndRefundsEverything(t *testing.T) {
 				c.want("booking", a.State, appointment.Cancelled)
 				c.want("slot", read[appointment.Slot](at, appointment.KindSlot, a.Slot).State, appointment.SlotFree)
 				c.want("neighbour's booking", booking(at, kept).State, appointment.Booked)
-				c.want("order", read[order.ServiceRequest](at, checkup.Kind, checkup.ID).Status, order.Cancelled)
-				c.want("case", read[consult.Case](at, question.Kind, question.ID).Outcome, consult.Cancelled)
+				c.want("order", read[servicerequest.ServiceRequest](at, checkup.Kind, checkup.ID).Status, servicerequest.Cancelled)
+				c.want("case", read[consultation.Case](at, question.Kind, question.ID).Outcome, consultation.Cancelled)
 				c.want("prescription stopped", stopped(at, rx), true)
 				c.want("referral", read[referral.Progress](at, letter.Kind, letter.ID).State, referral.Withdrawn)
 				c.want("cash to return", len(tasks(at, care.Doctor, "cash-refund")), 3)
@@ -146,11 +148,11 @@ func TestADepartureStopsSalesAndHandsWorkOver(t *testing.T) {
 	caretest.Show[any](c.hq.Site, supervisor, "consult.reassign-form", form{"case": question.ID})
 	c.do(c.hq, supervisor, "consult.reassign", form{"case": question.ID, "doctor": "d02"})
 	c.hq.Refused("doctor-present", supervisor, "consult.reassign", form{"case": question.ID, "close": true})
-	if read[consult.Case](c.hq, asked.Kind, asked.ID).State != consult.Closed {
+	if read[consultation.Case](c.hq, asked.Kind, asked.ID).State != consultation.Closed {
 		c.do(c.hq, supervisor, "consult.reassign", form{"case": asked.ID, "close": true})
 	}
 	c.Settle()
-	c.want("successor", read[consult.Case](c.v01, question.Kind, question.ID).Doctor, care.ID("d02"))
+	c.want("successor", read[consultation.Case](c.v01, question.Kind, question.ID).Doctor, care.ID("d02"))
 	c.want("the reassigned case", c.invoice(question).State(), billing.OrderPaid)
 	c.want("the closed case", c.invoice(asked).State(), billing.OrderRefunding)
 	c.want("supervisor's tasks", len(tasks(c.hq, care.Supervisor, ending.TaskReason)), 0)
@@ -247,7 +249,7 @@ func TestAnUrgentTaskIsNeverCancelled(t *testing.T) {
 func TestMedicineDispensedOfflineAfterTheEndingStaysCharged(t *testing.T) {
 	c := newCounty(t, services)
 	p := c.register(c.v01, "林示甲")
-	lot := prescription.Lot{Batch: "S01", Expires: c.day(365), Packs: 10}
+	lot := medicationdispense.Lot{Batch: "S01", Expires: c.day(365), Packs: 10}
 	c.do(c.v01, c.v01.doctor, "prescription.stock-in", prescription.StockIn{Place: "v01", Medicine: "loratadine-10", Lot: lot})
 	rx := c.prescribe(c.v01, p)
 	c.do(c.v01, p, prescription.Choose, form{"prescription": rx.ID, "place": "v01"})
@@ -256,12 +258,12 @@ func TestMedicineDispensedOfflineAfterTheEndingStaysCharged(t *testing.T) {
 	c.end(c.hq, p, care.EndedByMove)
 	c.Settle()
 	c.want("stopped in the county", stopped(c.hq, rx), true)
-	code := read[prescription.Review](c.v01, prescription.KindReview, rx.ID).Code
+	code := read[medicationrequest.Review](c.v01, medicationrequest.KindReview, rx.ID).Code
 	slip := prescription.Slip{Code: code, Paid: "cash", Batch: []string{"S01"}, Packs: []string{"1"}}
 	c.do(c.v01, c.v01.doctor, "prescription.hand-out", c.v01.AtCounter(c.v01.doctor, slip))
 	c.v01.Restore()
 	c.Settle()
-	bill := c.invoice(billing.BillRef(read[prescription.Prescription](c.v01, rx.Kind, rx.ID).Note))
+	bill := c.invoice(billing.BillRef(read[chart.Prescription](c.v01, rx.Kind, rx.ID).Note))
 	c.want("the visit's bill", bill.State(), billing.OrderPaid)
 	c.want("it holds the medicine", slices.ContainsFunc(bill.Items, func(item billing.ChargeItem) bool {
 		return strings.Contains(item.Name, "氯雷他定")

@@ -10,10 +10,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/referral"
 )
 
@@ -147,11 +147,11 @@ func isOpen(at *place, m made) bool {
 	case appointment.KindAppointment:
 		a := booking(at, m.Ref)
 		return a.Live() || a.State == appointment.Displaced
-	case order.KindRequest:
-		return read[order.ServiceRequest](at, m.Kind, m.ID).Status != order.Cancelled
-	case consult.KindCase:
-		return read[consult.Case](at, m.Kind, m.ID).State != consult.Closed
-	case prescription.Kind:
+	case servicerequest.KindRequest:
+		return read[servicerequest.ServiceRequest](at, m.Kind, m.ID).Status != servicerequest.Cancelled
+	case consultation.KindCase:
+		return read[consultation.Case](at, m.Kind, m.ID).State != consultation.Closed
+	case chart.KindPrescription:
 		return !stopped(at, m.Ref)
 	}
 	return read[referral.Progress](at, m.Kind, m.ID).State == referral.Sent

@@ -30,7 +30,7 @@ var hlcTimes = map[string]int{
 	"protocol/care/disclosure/announcement.go":            1,
 	"protocol/care/service/record/protection_announce.go": 1,
 	"edge/printing/follow.go":                             1,
-	"protocol/care/service/consult/migrate.go":            1,
+	"protocol/care/records/documentreference/migrate.go":  1,
 	"protocol/care/service/correction/visit_items.go":     1,
 	"protocol/care/migrate_takeovers.go":                  1,
 	"protocol/care/engine_identity_lineage.go":            5,

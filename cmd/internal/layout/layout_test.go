@@ -148,6 +148,10 @@ func rules() []rule {
 			"protocol opens no files: only protocol/host may, and caretest, which checks a service's source files"},
 		{pure, names("os/exec", "net", "net/http", "crypto/rand", "syscall", "io/ioutil"),
 			"protocol does no I/O and draws no randomness: hosts hand in time, randomness and bytes (only protocol/host may)"},
+		{from("protocol/care/records"), ours("protocol/care/service", "protocol/care/roster", "protocol/care/disclosure"),
+			"a package of record types lies below everything that reads them"},
+		{names("protocol/care", "protocol/care/chart", "protocol/care/screening", "protocol/care/billing", "protocol/care/parts"),
+			ours("protocol/care/records"), "the packages of record types lie above the layers of protocol/care"},
 		{from("replication"), ours("protocol/care", "edge", "cloud", "devices", "cmd"), "replication knows records, never what is in them"},
 		{from("replication"), names("net/http"), "replication has no pages"},
 		{from("devices"), func(p string) bool {

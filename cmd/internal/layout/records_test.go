@@ -34,7 +34,7 @@ func TestARecordIsReadThroughItsType(t *testing.T) {
 		}
 		for _, read := range untypedReads(f) {
 			if needed[f.path] = true; mayReadUntyped[f.path] == "" {
-				t.Errorf("%s: use the owner's type, or one of protocol/care/internal/projection", f.set.Position(read.Pos()))
+				t.Errorf("%s: use the kind's own record type", f.set.Position(read.Pos()))
 			}
 		}
 	}

@@ -28,12 +28,13 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
 )
@@ -179,20 +180,20 @@ func (c *county) seedRecords() {
 	}
 	for number, diagnosis := range map[string]string{"1": "原发性高血压", "2": secretDisease} {
 		c.do(c.centre, care.Machine("hospital"), consult.ReceiveDocument, consult.IncomingDocument{
-			Source: "c1", Number: number, Name: c.mother.card.Name, Content: consult.HospitalDocument{
+			Source: "c1", Number: number, Name: c.mother.card.Name, Content: documentreference.HospitalDocument{
 				Person: her, Type: consult.DischargeSummary, Issuer: "示范县人民医院", At: c.Now().AddDate(0, -2, 0), Diagnosis: diagnosis,
 			},
 		})
 	}
 	for id, title := range map[care.ID]string{"r1": "血常规", "r2": secretDisease + "病毒载量"} {
-		value, err := protocol.Encode(&report.Report{
+		value, err := protocol.Encode(&diagnosticreport.Report{
 			Person: her, Received: c.Now(), Code: "0123456789ABCDEF", Digest: strings.Repeat("0", 64),
-			Content: report.Content{
-				Source: "c1", Number: string(id), Version: 1, Category: report.Lab, Title: title, Issued: c.Now(), Reviewer: "审核员",
-				Status: report.Final, Items: []report.Item{{Code: "HGB", Name: "血红蛋白", Value: "108", Unit: "g/L", Range: "115-150"}},
+			Content: diagnosticreport.Content{
+				Source: "c1", Number: string(id), Version: 1, Category: diagnosticreport.Lab, Title: title, Issued: c.Now(), Reviewer: "审核员",
+				Status: diagnosticreport.Final, Items: []diagnosticreport.Item{{Code: "HGB", Name: "血红蛋白", Value: "108", Unit: "g/L", Range: "115-150"}},
 			},
 		})
-		draft := protocol.Draft{Ref: report.Ref(id), Subject: her, Value: value}
+		draft := protocol.Draft{Ref: diagnosticreport.Ref(id), Subject: her, Value: value}
 		if id == "r2" {
 			draft.Class = protocol.ClassSensitive
 		}

@@ -23,6 +23,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/codec/picture"
@@ -326,9 +327,9 @@ func TestUploadOnTheDeskAndInThePortal(t *testing.T) {
 	const id = "case1"
 	villageDoctor := caretest.Staff("vd1", care.Doctor)
 	c.centre.Seed(care.StaffRef(villageDoctor.ID), "", &care.StaffMember{Name: "林村医", Roles: []care.Role{care.Doctor}})
-	c.centre.Seed(consult.Ref(id), c.mother.ID, &consult.Case{
-		ID: id, Type: consult.Question, Person: c.mother.ID, Site: "v01", Terms: "1", Doctor: doctor.ID,
-		State: consult.Active, At: c.Now(), Queued: c.Now(), Accepted: c.Now(), Answered: c.Now(),
+	c.centre.Seed(consultation.Ref(id), c.mother.ID, &consultation.Case{
+		ID: id, Type: consultation.Question, Person: c.mother.ID, Site: "v01", Terms: "1", Doctor: doctor.ID,
+		State: consultation.Active, At: c.Now(), Queued: c.Now(), Accepted: c.Now(), Answered: c.Now(),
 	})
 	c.Settle()
 	sites := c.pages()

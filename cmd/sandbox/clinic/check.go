@@ -180,9 +180,9 @@ func (r *run) testStops(test *event, v *visit, rx *request) bool {
 	if test.visit.patient != v.patient {
 		return false
 	}
-	var paper prescription.Prescription
+	var paper chart.Prescription
 	var reading chart.SkinTest
-	r.read(r.doctorOf(v).site, prescription.Ref(care.ID(rx.id)), &paper)
+	r.read(r.doctorOf(v).site, chart.PrescriptionRef(care.ID(rx.id)), &paper)
 	r.read(test.user.site, test.change.About(), &reading)
 	return test.get("prescription") == rx.id || !reading.At.Before(paper.At)
 }

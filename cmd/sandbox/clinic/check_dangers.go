@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // The reasons of the tasks that stand for the model's dangers and unfinished patients.
@@ -28,7 +28,7 @@ var dangerTasks = []string{allergyTask, callBackTask, recallTask, stoppedBatchTa
 func taskRef(id string) protocol.Ref { return protocol.Ref{Kind: care.KindTask, ID: care.ID(id)} }
 
 func observationRef(id string) protocol.Ref {
-	return protocol.Ref{Kind: exam.KindObservation, ID: care.ID(id)}
+	return protocol.Ref{Kind: observation.KindObservation, ID: care.ID(id)}
 }
 
 // checkStep runs after every step, once the connected sites have synced.

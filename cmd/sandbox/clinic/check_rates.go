@@ -7,20 +7,21 @@ import (
 	"strconv"
 	"strings"
 
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/records/medicationrequest"
 )
 
 // countIssue follows whether a prescription is signed. Its writes come in the order in which the action made them.
 func countIssue(e *event) {
 	for _, w := range e.change.Writes {
 		switch w.Ref.Kind {
-		case prescription.Kind:
+		case chart.KindPrescription:
 			e.visit.prescription(string(w.Ref.ID)).issued = false
-		case prescription.KindReview:
-			var review struct{ State prescription.State }
+		case medicationrequest.KindReview:
+			var review struct{ State medicationrequest.State }
 			stands := json.Unmarshal(w.Value, &review) == nil
-			stands = stands && (review.State == prescription.Sent || review.State == prescription.Good)
+			stands = stands && (review.State == medicationrequest.Sent || review.State == medicationrequest.Good)
 			rx := e.visit.prescription(string(w.Ref.ID))
 			rx.issued, rx.justMoved = stands, false
 		}

@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/chart"
 )
 
 // supply is how much of a prescription the model has seen cross a counter.
@@ -154,7 +154,7 @@ func (r *run) checkQueue(v *visit, rx *request, state string) {
 		queued = queued || link.attr("href") == "/prescription/checkout/"+rx.id
 	}
 	approved := strings.HasPrefix(state, "已审核") || strings.HasPrefix(state, "用药有变")
-	unchosen := approved && !r.holds(doctor.site, prescription.KindChoice, rx.id)
+	unchosen := approved && !r.holds(doctor.site, chart.KindPharmacyChoice, rx.id)
 	must := unchosen || state == "待发余药"
 	may := must || state == "部分已发药" || state == "已发药，未经药师审核"
 	if queued && !may || must && !queued {

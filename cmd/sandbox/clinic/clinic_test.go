@@ -137,10 +137,10 @@ const lateSeed = 1
 type boxedTx struct{ protocol.Tx }
 
 func (tx boxedTx) Put(d protocol.Draft) (protocol.Rev, error) {
-	if d.Ref.Kind != prescription.Kind {
+	if d.Ref.Kind != chart.KindPrescription {
 		return tx.Tx.Put(d)
 	}
-	var p prescription.Prescription
+	var p chart.Prescription
 	if err := protocol.Decode(d.Value, &p); err != nil {
 		return protocol.Rev{}, err
 	}

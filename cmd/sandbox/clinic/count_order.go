@@ -7,7 +7,8 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 )
 
 // storedLine is what the model takes from a stored prescription. It has no quantity.
@@ -23,7 +24,7 @@ type storedLine struct {
 // countOrder books the prescriptions that a form wrote, at the prices that its site has.
 func (r *run) countOrder(e *event) {
 	for _, w := range e.change.Writes {
-		if w.Ref.Kind != prescription.Kind {
+		if w.Ref.Kind != chart.KindPrescription {
 			continue
 		}
 		var stored struct{ Lines []storedLine }
@@ -66,7 +67,7 @@ func (r *run) checkStoredAsTyped(e *event, l line, s storedLine) {
 // countSignatures checks each prescription that a form signed. A signature shows in the prescription's review.
 func (r *run) countSignatures(e *event) {
 	for _, w := range e.change.Writes {
-		if w.Ref.Kind == prescription.KindReview {
+		if w.Ref.Kind == medicationrequest.KindReview {
 			rx := e.visit.prescription(string(w.Ref.ID))
 			rx.reviewed = e.user.Role == care.Pharmacist
 			r.checkSigned(e, rx)

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/records/medicationdispense"
 )
 
 // returnable reads the 可退 of a field's row: packs and loose pieces, or 剂.
@@ -210,7 +210,7 @@ func (m *model) applyGrants() {
 // countTakeBack books a hand-over that is undone as a whole. A parcel that came back does not return to the shelf.
 func (r *run) countTakeBack(e *event) {
 	for _, w := range e.change.Writes {
-		if w.Ref.Kind != prescription.KindHandout { // a parcel that was refunded in full comes back without a slip
+		if w.Ref.Kind != medicationdispense.KindHandout { // a parcel that was refunded in full comes back without a slip
 			continue
 		}
 		sold := e.visit.sale(string(w.Ref.ID))

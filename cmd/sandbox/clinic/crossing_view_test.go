@@ -11,8 +11,9 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/prescriptiontest"
 )
 
@@ -128,7 +129,7 @@ func (st *stage) readRecord(r protocol.Reader, o *outcome, ref protocol.Ref) {
 	if withdrawn {
 		return
 	}
-	if ref.Kind == prescription.Kind {
+	if ref.Kind == chart.KindPrescription {
 		st.readPrescription(r, o, ref.ID)
 	}
 	fields, listed := shownFields[ref.Kind]
@@ -152,11 +153,11 @@ func (st *stage) readPrescription(r protocol.Reader, o *outcome, id care.ID) {
 	c, err := prescriptiontest.Read(r, id)
 	must(st.t, err)
 	parts := []any{"prescription", c.State}
-	if c.State == prescription.Stopped {
+	if c.State == medicationrequest.Stopped {
 		o.note(parts...)
 		return
 	}
-	if c.State == prescription.Handed {
+	if c.State == medicationrequest.Handed {
 		parts = append(parts, "review", c.Review.State)
 	}
 	for _, l := range c.Lines {
@@ -175,7 +176,7 @@ func (st *stage) readShelf(s *site, o *outcome) {
 	must(st.t, err)
 	raw, err := json.Marshal(shown)
 	must(st.t, err)
-	var shelf struct{ Lots []prescription.Lot }
+	var shelf struct{ Lots []medicationdispense.Lot }
 	must(st.t, json.Unmarshal(raw, &shelf))
 	for _, l := range shelf.Lots {
 		if l.Packs != 0 {

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription"
 )
 
@@ -293,7 +294,7 @@ func (r *run) file(c *protocol.Change) {
 				v.orders, r.owners[refs.Order] = append(v.orders, refs.Order), v
 			}
 		}
-		if w.Ref.Kind == prescription.Kind && v.prescription(id) == nil {
+		if w.Ref.Kind == chart.KindPrescription && v.prescription(id) == nil {
 			v.prescriptions = append(v.prescriptions, &request{id: id, doses: map[string]bool{}})
 		}
 		if w.Ref.Kind == prescription.KindStop {

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // dangerModel is what can harm a patient, as told by what people did. It reads no task and no rule of the product.
@@ -213,7 +213,7 @@ func (r *run) countDecision(e *event) {
 		r.read(e.user.site, taskRef(e.get("task")), &list)
 		r.countContact(e.get("handout"), func(s *batchStop) bool { return listsBatch(&list, string(list.Organisation), s) })
 	case "exam.attend":
-		var observation exam.Observation
+		var observation observation.Observation
 		r.read(e.user.site, observationRef(e.get("observation")), &observation)
 		for _, c := range r.readings {
 			if c.patient.id == observation.Person && c.answer == nil {

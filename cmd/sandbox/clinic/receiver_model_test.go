@@ -10,6 +10,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription"
 )
 
@@ -56,7 +58,7 @@ type paper struct {
 }
 
 type review struct {
-	State    prescription.State
+	State    medicationrequest.State
 	Revision string
 }
 
@@ -64,7 +66,7 @@ func (p *paper) signed() bool { return len(p.reviews) > 0 }
 
 func (p *paper) passed() bool {
 	for _, r := range p.reviews {
-		if r != (review{prescription.Good, p.revision}) {
+		if r != (review{medicationrequest.Good, p.revision}) {
 			return false
 		}
 	}
@@ -107,12 +109,12 @@ func (x *expectation) followPapers(c *protocol.Change) {
 	for n, w := range c.Writes {
 		id := string(w.Ref.ID)
 		switch w.Ref.Kind {
-		case prescription.Kind:
+		case chart.KindPrescription:
 			if x.papers[id] == nil {
 				x.papers[id] = &paper{written: x.now, reviews: map[protocol.Rev]review{}}
 			}
 			x.papers[id].revision = c.Rev(n).String()
-		case prescription.KindReview:
+		case medicationrequest.KindReview:
 			var r review
 			x.stop(json.Unmarshal(w.Value, &r))
 			for _, parent := range w.Parents {

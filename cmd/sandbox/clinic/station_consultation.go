@@ -7,7 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // Ask has a patient put a question to a county doctor at the kiosk, and pay the village doctor for it. It returns the
@@ -23,14 +23,14 @@ func (s *Station) Ask(ctx context.Context, p Patient, doctor care.ID) (care.ID, 
 	if err != nil {
 		return "", err
 	}
-	c, err := readAt[consult.Case](ctx, s, consult.Ref(id))
+	c, err := readAt[consultation.Case](ctx, s, consultation.Ref(id))
 	if err != nil {
 		return "", err
 	}
 	if c.Fen == 0 {
 		return id, nil
 	}
-	_, err = s.do(ctx, s.Doctor, "payment.cash", input{"order": care.OrderID(consult.Ref(id)), "shown": c.Fen})
+	_, err = s.do(ctx, s.Doctor, "payment.cash", input{"order": care.OrderID(consultation.Ref(id)), "shown": c.Fen})
 	return id, err
 }
 

@@ -11,7 +11,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 )
 
 // maxPresses bounds the forms of one stage of an encounter. More means that a page keeps asking for the same step.
@@ -110,11 +111,11 @@ func (e *Encounter) sign(ctx context.Context) error {
 		if e.Prescription == "" {
 			return nil
 		}
-		review, err := readAt[prescription.Review](ctx, e.station, e.reviewRef())
+		review, err := readAt[medicationrequest.Review](ctx, e.station, e.reviewRef())
 		if err != nil {
 			return err
 		}
-		if review.State == prescription.Sent {
+		if review.State == medicationrequest.Sent {
 			return nil
 		}
 	}
@@ -122,13 +123,13 @@ func (e *Encounter) sign(ctx context.Context) error {
 }
 
 func (e *Encounter) reviewRef() protocol.Ref {
-	return protocol.Ref{Kind: prescription.KindReview, ID: e.Prescription}
+	return protocol.Ref{Kind: medicationrequest.KindReview, ID: e.Prescription}
 }
 
 // prescriptionIn finds the prescription among the records that a form signs.
 func prescriptionIn(f *form) care.ID {
 	for _, record := range append(f.values()["also"], f.get("kind")+" "+f.get("id")) {
-		if parts := strings.Fields(record); len(parts) > 1 && parts[0] == string(prescription.Kind) {
+		if parts := strings.Fields(record); len(parts) > 1 && parts[0] == string(chart.KindPrescription) {
 			return care.ID(parts[1])
 		}
 	}
@@ -158,8 +159,8 @@ func (e *Encounter) reviewed(r protocol.Reader) (bool, error) {
 	if e.Prescription == "" {
 		return true, nil
 	}
-	review, err := care.ReadOrNone[prescription.Review](r, e.reviewRef())
-	return review.State == prescription.Good, err
+	review, err := care.ReadOrNone[medicationrequest.Review](r, e.reviewRef())
+	return review.State == medicationrequest.Good, err
 }
 
 // checkOut presses what the visit page asks for until the sale is made, and reports whether it includes an infusion.

@@ -10,7 +10,7 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/chart"
 )
 
 func notePath(id string) string { return "/visit/note/" + id }
@@ -34,7 +34,7 @@ func (d *day) writeNote(person string, v plannedVisit) (note, rx string) {
 	}
 	rx = path.Base(desk.Sees(notePath(note)).Link(sheetPath("")))
 	if !d.offline {
-		d.Sign(pharmacist, prescription.Kind, rx)
+		d.Sign(pharmacist, chart.KindPrescription, rx)
 	}
 	return note, rx
 }

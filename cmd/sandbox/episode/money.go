@@ -9,11 +9,11 @@ import (
 	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // feePath is the order page of a case.
-func feePath(id string) string { return billing.OrderPath(care.OrderID(consult.Ref(care.ID(id)))) }
+func feePath(id string) string { return billing.OrderPath(care.OrderID(consultation.Ref(care.ID(id)))) }
 
 // pay has the villager pay an order with WeChat Pay, and expects the providers to keep the amount. They confirm by a
 // link on the phone, and by a QR code at the kiosk.

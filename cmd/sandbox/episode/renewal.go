@@ -10,7 +10,7 @@ import (
 	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/chart"
 )
 
 const (
@@ -28,7 +28,7 @@ func sheetPath(rx string) string  { return "/prescription/sheet/" + rx }
 func placesPath(rx string) string { return "/prescription/places/" + rx }
 
 func medicineFeePath(rx string) string {
-	return billing.OrderPath(care.OrderID(prescription.Ref(care.ID(rx))))
+	return billing.OrderPath(care.OrderID(chart.PrescriptionRef(care.ID(rx))))
 }
 
 // discharge has the hospital send the villager's discharge summary, which diagnoses hypertension.
@@ -91,8 +91,8 @@ func (r *renewal) prescribeLongTerm(edit, medicine, dose string) (rx string) {
 	order := onceDaily(medicine, dose, "84")
 	order["rx.why"] = "慢性病稳定，长期用药"
 	rx = r.compose(internist, r.id, edit, order)
-	r.Sign(internist, prescription.Kind, rx)
-	r.Sign(internist, prescription.Kind, rx)
+	r.Sign(internist, chart.KindPrescription, rx)
+	r.Sign(internist, chart.KindPrescription, rx)
 	return rx
 }
 
@@ -119,7 +119,7 @@ func (r *renewal) correct() string {
 	r.As(pharmacist).Do(sheetPath(r.rx), "prescription.return", fields{"why": objection})
 	r.As(internist).Sees(sheetPath(r.rx), objection)
 	r.prescribeLongTerm(r.rx, "苯磺酸氨氯地平片", "5")
-	r.Sign(pharmacist, prescription.Kind, r.rx)
+	r.Sign(pharmacist, chart.KindPrescription, r.rx)
 	r.As(kiosk).Sees("/prescription/read/"+r.rx, "请选取药地点", "20.40")
 	return "10 mg became 5 mg; doctor and pharmacist signed the new text"
 }
@@ -147,7 +147,7 @@ func (r *renewal) collect() string {
 func (r *renewal) deliver() string {
 	rx := r.prescribeLongTerm("", "缬沙坦胶囊", "80")
 	r.As(internist).Do("/consult/conclude/"+r.id, "consult.close", nil)
-	r.Sign(pharmacist, prescription.Kind, rx)
+	r.Sign(pharmacist, chart.KindPrescription, rx)
 	r.As(kiosk).Sees(placesPath(rx), "药不够", "上次查询时有药")
 	delivery := r.As(phone).Follow(placesPath(rx), "送药上门")
 	r.As(phone).Do(delivery, "prescription.deliver", fields{"address": "石坝镇青石村一组8号"})
@@ -181,12 +181,12 @@ func (e *episode) dispenseOffline() string {
 		"complaint": "皮肤痒", "illness": "两天", "allergies": "无", "findings": "风团", "diagnosis": "荨麻疹", "plan": "服药三天",
 	}).ID()
 	rx := e.compose(villageDoctor, note, "", onceDaily("氯雷他定片", "10", "3"))
-	e.Sign(villageDoctor, prescription.Kind, rx)
+	e.Sign(villageDoctor, chart.KindPrescription, rx)
 	rx = desk.Do("/prescription/offline/"+rx, "prescription.hand-out-offline", fields{"paid": "cash"}).ID()
 	e.As(kiosk).Sees("/prescription/read/"+rx, "未经药师审核")
 	e.Restore()
 	e.As(pharmacist).Sees("/prescription/queue", "未经药师审核")
-	e.Sign(pharmacist, prescription.Kind, rx)
+	e.Sign(pharmacist, chart.KindPrescription, rx)
 	desk.Sees(sheetPath(rx), "补审通过")
 	e.As("finance").Sees(billing.OrderPath(care.OrderID(billing.BillRef(care.ID(note)))), "缴费成功")
 	return "labelled as not yet reviewed until the pharmacist signed"

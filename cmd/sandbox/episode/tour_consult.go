@@ -3,7 +3,7 @@ package episode
 import (
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/cmd/sandbox/stand"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/chart"
 )
 
 const internistName = "曾内科"
@@ -65,7 +65,7 @@ func (j *journey) renew() string {
 	r := renewal{episode: j.episode, id: j.openCase("consult.renew", renewalFields(j.form("consult.renew", "")))}
 	r.assess("5")
 	j.As(internist).Do("/consult/conclude/"+r.id, "consult.close", nil)
-	j.Sign(pharmacist, prescription.Kind, r.rx)
+	j.Sign(pharmacist, chart.KindPrescription, r.rx)
 	j.sees()
 	j.clickTo("/prescription/read/" + r.rx)
 	j.sees("请选取药地点")

@@ -16,6 +16,7 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/report"
 )
 
@@ -28,20 +29,20 @@ type savedReport struct {
 // saveReports saves one report at a node and at a station. The station has no document certificate when it starts, as
 // after an upgrade.
 func saveReports(t *testing.T) []savedReport {
-	incoming := report.Incoming{
+	incoming := diagnosticreport.Incoming{
 		Name:     granny.Name,
 		Document: care.Document{Type: care.DocumentCard, Number: granny.Number},
-		Content: report.Content{
+		Content: diagnosticreport.Content{
 			Source:   "c1",
 			Number:   "R-1",
 			Version:  1,
-			Category: report.Lab,
+			Category: diagnosticreport.Lab,
 			Title:    "血糖",
 			Issued:   time.Now().Add(-time.Hour),
 			Issuer:   "示范县人民医院",
 			Reviewer: "j01",
-			Status:   report.Final,
-			Items:    []report.Item{{Code: "GLU", Name: "葡萄糖", Value: "5.1", Unit: "mmol/L", Range: "3.9-6.1"}},
+			Status:   diagnosticreport.Final,
+			Items:    []diagnosticreport.Item{{Code: "GLU", Name: "葡萄糖", Value: "5.1", Unit: "mmol/L", Range: "3.9-6.1"}},
 		},
 	}
 	input, err := protocol.Encode(&incoming)

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/referral"
 )
@@ -33,9 +34,9 @@ func (h *history) requestRenewal(p *resident) {
 // openCase requests online care and pays for it, which puts the case in the doctor's queue.
 func (h *history) openCase(p *resident, action protocol.ActionName, in form) care.ID {
 	in["person"], in["agreed"] = p.ID, true
-	ref := consult.Ref(h.do(p.home.site, p.Actor, action, in))
+	ref := consultation.Ref(h.do(p.home.site, p.Actor, action, in))
 	h.denyDanger(p.home.site, p.Actor)
-	h.pay(p, ref, read[consult.Case](h, p.home.site, ref.Kind, ref.ID).Fen)
+	h.pay(p, ref, read[consultation.Case](h, p.home.site, ref.Kind, ref.ID).Fen)
 	return ref.ID
 }
 

@@ -10,6 +10,7 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription"
 )
 
@@ -106,7 +107,7 @@ func (d *costDay) openClinic(title string, s *station, longTerm *resident, login
 
 // stockDatedLots receives what is sold first, with the production date that the insurer requires.
 func (d *costDay) stockDatedLots(s *station) {
-	lot := prescription.Lot{Batch: "C0101", Expires: d.now.AddDate(0, 9, 0).Format(time.DateOnly), Packs: 100}
+	lot := medicationdispense.Lot{Batch: "C0101", Expires: d.now.AddDate(0, 9, 0).Format(time.DateOnly), Packs: 100}
 	for _, medicine := range coughCase.drugs {
 		d.do(s.site, s.doctor, "prescription.stock-in", prescription.StockDelivery{
 			StockIn:        prescription.StockIn{Place: care.ID(s.name), Medicine: medicine.id, Lot: lot},

@@ -11,6 +11,7 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/prescription"
 )
@@ -185,7 +186,7 @@ func (h *history) restock(s *station, c clinicalCase) {
 		if h.usablePacks(stocks, d.id) >= reorderPacks {
 			continue
 		}
-		lot := prescription.Lot{
+		lot := medicationdispense.Lot{
 			Batch:   h.now.Format("D060102"),
 			Expires: h.now.AddDate(3, 0, 0).Format(time.DateOnly),
 			Packs:   deliveredPacks,

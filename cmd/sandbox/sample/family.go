@@ -3,7 +3,7 @@ package sample
 import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/identity"
 )
 
@@ -19,11 +19,11 @@ func (h *history) entrustDaughter() {
 	})
 	h.sync(h.stations...)
 	daughter.For, daughter.Method, daughter.Terminal = mother.ID, care.BySMS, care.PhoneTerminal
-	ref := consult.Ref(h.do(h.county.site, daughter, "consult.ask", form{
+	ref := consultation.Ref(h.do(h.county.site, daughter, "consult.ask", form{
 		"person": mother.ID, "doctor": staff("county2").ID, "agreed": true, "allergies": mother.allergies,
 		"text": "我是她女儿，在外地。想给妈妈买个血压计，上臂式和手腕式哪种好？",
 	}))
 	h.denyDanger(h.county.site, daughter)
 	h.sync(mother.home)
-	h.pay(mother, ref, read[consult.Case](h, h.county.site, ref.Kind, ref.ID).Fen)
+	h.pay(mother, ref, read[consultation.Case](h, h.county.site, ref.Kind, ref.ID).Fen)
 }

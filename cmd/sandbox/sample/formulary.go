@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/medicine"
 	"xiangyi/protocol/care/service/medicine/starter"
 	"xiangyi/protocol/care/service/payment"
@@ -131,7 +132,7 @@ func (h *history) allowOffline(products []care.ID) {
 func (h *history) stockTwoBatches(s *station, products []care.ID) {
 	stocked := find[prescription.Stock](h, s.site, prescription.KindStock, "place", string(s.name))
 	date := func(months int) string { return h.end.AddDate(0, months, 0).Format(time.DateOnly) }
-	lots := []prescription.Lot{{Batch: "S0201", Expires: date(8), Packs: 1}, {Batch: "S0202", Expires: date(20), Packs: 30}}
+	lots := []medicationdispense.Lot{{Batch: "S0201", Expires: date(8), Packs: 1}, {Batch: "S0202", Expires: date(20), Packs: 30}}
 	for _, id := range products {
 		if slices.ContainsFunc(stocked, func(f care.Found[prescription.Stock]) bool { return f.Value.Medicine == id }) {
 			continue

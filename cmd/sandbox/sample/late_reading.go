@@ -4,13 +4,14 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/exam"
 )
 
 // holdLateReading leaves the first station's doctor a blood pressure that arrived 25 minutes late, in a resident's turn.
 func (h *history) holdLateReading() {
 	p := h.residents[0]
-	turn := h.do(p.home.site, p.Actor, "exam.start", exam.Start{Person: p.ID, What: exam.Pressure})
+	turn := h.do(p.home.site, p.Actor, "exam.start", exam.Start{Person: p.ID, What: observation.Pressure})
 	h.do(p.home.site, care.Machine("intake"), exam.Record, exam.Message{
 		Device:     "bp-01",
 		Terminal:   p.Terminal,

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription"
 )
 
@@ -28,7 +29,7 @@ func (h *history) planLowStock() {
 			c.drugs[0].id = found.Ref.ID
 			return err
 		})
-		lot := prescription.Lot{Batch: batch, Expires: h.end.AddDate(1, 0, 0).Format(time.DateOnly), Packs: 4}
+		lot := medicationdispense.Lot{Batch: batch, Expires: h.end.AddDate(1, 0, 0).Format(time.DateOnly), Packs: 4}
 		h.do(s.site, s.doctor, "prescription.stock-in", prescription.StockIn{Place: care.ID(s.name), Medicine: c.drugs[0].id, Lot: lot})
 	})
 	for i, ago := range []int{26, 19, 12} {

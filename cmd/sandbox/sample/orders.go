@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/report"
 )
@@ -28,12 +30,12 @@ func (h *history) placeOrder(p *resident, offering string) (id care.ID, slot tim
 	}
 	h.do(at, p.Actor, "order.submit", form{"id": id, "start": slot})
 	h.sync(p.home)
-	if read[order.ServiceRequest](h, at, order.KindRequest, id).Status == order.InReview { // they take a diabetes medicine
+	if read[servicerequest.ServiceRequest](h, at, servicerequest.KindRequest, id).Status == servicerequest.InReview { // they take a diabetes medicine
 		h.do(h.county.site, internist, "order.assess", form{"id": id, "text": "当天抽血后再吃早饭和降糖药。"})
 		h.sign(h.county.site, internist, signed{order.KindApplication, id, "countersigner"})
 		h.sync(p.home)
 	}
-	h.pay(p, order.Ref(id), read[order.ServiceRequest](h, at, order.KindRequest, id).Fen)
+	h.pay(p, servicerequest.Ref(id), read[servicerequest.ServiceRequest](h, at, servicerequest.KindRequest, id).Fen)
 	return id, slot
 }
 
@@ -41,26 +43,26 @@ func (h *history) completedOrder(p *resident, offering string) {
 	id, slot := h.placeOrder(p, offering)
 	county := h.county.site
 	h.do(county, hospital, order.ActEvent, form{"id": id, "event": order.EventAccepted})
-	if len(read[order.ServiceRequest](h, county, order.KindRequest, id).Concerns) == 0 { // otherwise it is signed
+	if len(read[servicerequest.ServiceRequest](h, county, servicerequest.KindRequest, id).Concerns) == 0 { // otherwise it is signed
 		h.after(20, 180, func() { h.sign(county, internist, signed{order.KindApplication, id, "countersigner"}) })
 	}
 	h.at(slot, func() { h.do(county, hospital, order.ActEvent, form{"id": id, "event": order.EventCollected}) })
 	h.at(slot.Add(5*time.Hour), func() {
-		request := read[order.ServiceRequest](h, county, order.KindRequest, id)
-		category, items := report.Exam, h.bloodResults(p)
+		request := read[servicerequest.ServiceRequest](h, county, servicerequest.KindRequest, id)
+		category, items := diagnosticreport.Exam, h.bloodResults(p)
 		if offering == glucoseTest {
-			category, items = report.Lab, items[:1]
+			category, items = diagnosticreport.Lab, items[:1]
 		}
 		h.receiveReport(p, category, request.Name, request.Number, items)
 	})
 }
 
 func (h *history) laboratoryReport(p *resident) care.ID {
-	return h.receiveReport(p, report.Lab, "慢性病复查", "", h.bloodResults(p))
+	return h.receiveReport(p, diagnosticreport.Lab, "慢性病复查", "", h.bloodResults(p))
 }
 
-func (h *history) bloodResults(p *resident) []report.Item {
-	return []report.Item{
+func (h *history) bloodResults(p *resident) []diagnosticreport.Item {
+	return []diagnosticreport.Item{
 		{Code: "GLU", Name: "空腹血糖", Value: string(h.around(p.glucose, 0.6, 1)), Unit: "mmol/L", Range: "3.9-6.1"},
 		{Code: "HGB", Name: "血红蛋白", Value: string(h.around(140, 9, 0)), Unit: "g/L", Range: "115-175"},
 		{Code: "ALT", Name: "丙氨酸氨基转移酶", Value: string(h.around(24, 14, 0)), Unit: "U/L", Range: "7-40"},
@@ -70,20 +72,20 @@ func (h *history) bloodResults(p *resident) []report.Item {
 }
 
 // receiveReport files a report, which the patient reads on the next day.
-func (h *history) receiveReport(p *resident, category report.Category, title, placer string, items []report.Item) care.ID {
+func (h *history) receiveReport(p *resident, category diagnosticreport.Category, title, placer string, items []diagnosticreport.Item) care.ID {
 	h.reports++
-	in := report.Incoming{Person: p.ID, Name: p.name, Content: report.Content{
+	in := diagnosticreport.Incoming{Person: p.ID, Name: p.name, Content: diagnosticreport.Content{
 		Source:   "c1",
 		Issuer:   read[care.Organisation](h, h.county.site, care.KindOrganisation, "c1").Name,
 		Number:   fmt.Sprintf("S%06d", h.reports),
 		Category: category,
 		Title:    title,
 		Issued:   h.now,
-		Status:   report.Final,
+		Status:   diagnosticreport.Final,
 		Reviewer: "简检验",
 		Items:    items,
 	}}
-	in.Panels = []report.Panel{in.AsPanel()}
+	in.Panels = []diagnosticreport.Panel{in.AsPanel()}
 	in.Panels[0].Order = placer
 	h.do(h.county.site, hospital, report.Receive, in)
 	id := report.ReportID("c1", in.Number)

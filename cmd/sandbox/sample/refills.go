@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/visit"
 )
@@ -30,7 +31,7 @@ func (h *history) refill(p *resident) {
 	keys := h.renewable(p)
 	note := h.writeNote(p, chronicCase(p))
 	rx := h.compose(p, form{"renew": keys})
-	h.sign(p.home.site, p.home.doctor, note, signed{prescription.Kind, rx, prescription.AsPrescriber})
+	h.sign(p.home.site, p.home.doctor, note, signed{chart.KindPrescription, rx, prescription.AsPrescriber})
 	h.sync(p.home)
 }
 

@@ -11,6 +11,7 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/catalogue"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/payment"
@@ -61,7 +62,7 @@ func WriteTownship(ctx context.Context, c *county.County, visits int, listed []i
 	h.prepareSignIn()
 	village, cough := h.stations[1], acuteCases[0]
 	for _, s := range []*station{village, h.node} {
-		lot := prescription.Lot{Batch: "S0301", Expires: h.end.AddDate(2, 0, 0).Format(time.DateOnly), Packs: visits}
+		lot := medicationdispense.Lot{Batch: "S0301", Expires: h.end.AddDate(2, 0, 0).Format(time.DateOnly), Packs: visits}
 		h.do(s.site, s.doctor, "prescription.stock-in", prescription.StockIn{Place: care.ID(s.name), Medicine: cough.drugs[0].id, Lot: lot})
 	}
 	for n := range visits {

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription"
 )
 
@@ -69,7 +70,7 @@ func (h *history) treatments(among []*resident) []func() {
 func (h *history) stockTreatmentRoom() {
 	s := h.stations[0]
 	for _, id := range []care.ID{"penicillin-g", "saline-250"} {
-		lot := prescription.Lot{Batch: batch, Expires: h.end.AddDate(1, 0, 0).Format(time.DateOnly), Packs: 120}
+		lot := medicationdispense.Lot{Batch: batch, Expires: h.end.AddDate(1, 0, 0).Format(time.DateOnly), Packs: 120}
 		h.do(s.site, s.doctor, "prescription.stock-in", prescription.StockIn{Place: care.ID(s.name), Medicine: id, Lot: lot})
 	}
 }
@@ -83,7 +84,7 @@ func (h *history) infusion(p *resident, result string) care.ID {
 		"1": form{"medicine": h.label(at, "saline-250"), "dose": protocol.Decimal("250")},
 		"2": form{"medicine": h.label(at, "penicillin-g"), "dose": protocol.Decimal("1.92")},
 	}})
-	h.sign(at, doctor, signed{prescription.Kind, rx, prescription.AsPrescriber})
+	h.sign(at, doctor, signed{chart.KindPrescription, rx, prescription.AsPrescriber})
 	h.review(p, rx)
 	if result != "" {
 		h.do(at, doctor, "prescription.skin-test", form{"prescription": rx, "medicine": "penicillin-g", "result": result, "batch": batch})
@@ -98,7 +99,7 @@ func (h *history) herbalFormula(p *resident) {
 		"herbs":   "党参 15g，白术 10g，茯苓 12g，甘草 6g，陈皮 6g，法半夏 9g，砂仁 6g 后下",
 		"pattern": "胃痞，脾胃气虚证", "principle": "健脾和胃", "doses": 7, "portions": 2, "decoction": "水煎", "use": "内服",
 	}})
-	h.sign(p.home.site, p.home.doctor, signed{prescription.Kind, rx, prescription.AsPrescriber})
+	h.sign(p.home.site, p.home.doctor, signed{chart.KindPrescription, rx, prescription.AsPrescriber})
 	h.review(p, rx)
 	h.do(p.home.site, p.home.doctor, "visit.save-set", form{"note": p.lastNote, "name": "健脾和胃方"})
 }

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/prescription"
 )
@@ -39,7 +40,7 @@ func checkVisitors(t *testing.T, h *history) {
 		note := "/visit/note/" + string(p.lastNote)
 		open("/", note, "/prescription/sheet/"+string(rx))
 		h.sync(host)
-		h.sign(h.county.site, pharmacist, signed{prescription.Kind, rx, prescription.AsReviewer})
+		h.sign(h.county.site, pharmacist, signed{chart.KindPrescription, rx, prescription.AsReviewer})
 		h.sync(host)
 		open("/", note)
 		h.checkout(&p, p.lastNote)

@@ -10,6 +10,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription"
 )
 
@@ -81,7 +83,7 @@ func (h *history) stockShelves(stations ...*station) {
 	}
 	for _, s := range stations {
 		for _, d := range drugs {
-			lot := prescription.Lot{Batch: batch, Expires: h.end.AddDate(1, 0, 0).Format(time.DateOnly), Packs: 30 + 6*d.days}
+			lot := medicationdispense.Lot{Batch: batch, Expires: h.end.AddDate(1, 0, 0).Format(time.DateOnly), Packs: 30 + 6*d.days}
 			h.do(s.site, s.doctor, "prescription.stock-in", prescription.StockDelivery{
 				StockIn:        prescription.StockIn{Place: care.ID(s.name), Medicine: d.id, Lot: lot},
 				Cost:           h.costOf(s, d.id),
@@ -102,7 +104,7 @@ func (h *history) treat(p *resident, c clinicalCase) {
 	}
 	h.after(3, 25, func() {
 		if c.drugs[0].days < chronicDays && h.chance(12) {
-			seen := read[prescription.Review](h, h.county.site, prescription.KindReview, rx).Revision
+			seen := read[medicationrequest.Review](h, h.county.site, medicationrequest.KindReview, rx).Revision
 			h.do(h.county.site, pharmacist, "prescription.return", form{
 				"prescription": rx, "revision": seen, "why": "请核实家中是否还有同类药，避免重复用药。",
 			})
@@ -155,9 +157,9 @@ func (h *history) visit(p *resident, c clinicalCase) (rx care.ID) {
 		}
 	}
 	rx = h.compose(p, order)
-	h.sign(at, doctor, note, signed{prescription.Kind, rx, prescription.AsPrescriber})
-	if read[prescription.Review](h, at, prescription.KindReview, rx).State == prescription.Second {
-		h.sign(at, doctor, signed{prescription.Kind, rx, prescription.AsOver})
+	h.sign(at, doctor, note, signed{chart.KindPrescription, rx, prescription.AsPrescriber})
+	if read[medicationrequest.Review](h, at, medicationrequest.KindReview, rx).State == medicationrequest.Second {
+		h.sign(at, doctor, signed{chart.KindPrescription, rx, prescription.AsOver})
 	}
 	return rx
 }
@@ -179,7 +181,7 @@ func (h *history) label(at *site, id care.ID) string {
 
 // review passes a prescription, which the patient will collect in the village.
 func (h *history) review(p *resident, rx care.ID) {
-	h.sign(h.county.site, pharmacist, signed{prescription.Kind, rx, prescription.AsReviewer})
+	h.sign(h.county.site, pharmacist, signed{chart.KindPrescription, rx, prescription.AsReviewer})
 	h.sync(p.home)
 	h.do(p.home.site, p.Actor, prescription.Choose, form{"prescription": rx, "place": p.home.name})
 }

@@ -11,6 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/report"
@@ -155,10 +156,10 @@ func (w *world) liveADay() {
 // reports come from the hospital while the line is there.
 func (w *world) reports() {
 	for i, c := range []identity.Card{villagers[0], villagers[0], villagers[1], villagers[4], stranger} { // the last two nobody knows yet
-		in := report.Incoming{Name: c.Name, Document: care.Document{Type: "01", Number: c.Number}, Critical: i == 2, Station: site,
-			Content: report.Content{Source: "c1", Number: fmt.Sprintf("R-%d", i), Version: 1, Category: report.Lab, Title: "血糖", Issued: time.Now().Add(time.Duration(i-4) * time.Hour),
-				Issuer: "示例县人民医院", Reviewer: "j01", ReviewerName: "甘审核", Status: report.Final,
-				Items: []report.Item{{Code: "GLU", Name: "葡萄糖", Value: "12.1", Unit: "mmol/L", Range: "3.9-6.1", Flag: report.High}}}}
+		in := diagnosticreport.Incoming{Name: c.Name, Document: care.Document{Type: "01", Number: c.Number}, Critical: i == 2, Station: site,
+			Content: diagnosticreport.Content{Source: "c1", Number: fmt.Sprintf("R-%d", i), Version: 1, Category: diagnosticreport.Lab, Title: "血糖", Issued: time.Now().Add(time.Duration(i-4) * time.Hour),
+				Issuer: "示例县人民医院", Reviewer: "j01", ReviewerName: "甘审核", Status: diagnosticreport.Final,
+				Items: []diagnosticreport.Item{{Code: "GLU", Name: "葡萄糖", Value: "12.1", Unit: "mmol/L", Range: "3.9-6.1", Flag: diagnosticreport.High}}}}
 		w.must(w.office, report.Receive, in, in.Key())
 	}
 }

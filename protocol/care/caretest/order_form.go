@@ -7,7 +7,6 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/projection"
 )
 
 // MedicineLabel is the longest text by which the order form names a medicine. It holds the ID, so it also finds a seeded
@@ -48,7 +47,7 @@ func NewOrder(note care.ID, fields map[string]any, rows ...map[string]any) map[s
 func (s *Site) ChangedOrder(id care.ID, fields map[string]any, rows ...map[string]any) (in map[string]any) {
 	s.world.t.Helper()
 	s.Look(func(r protocol.Reader) error {
-		p, rec, err := care.Read[projection.OfNote](r, protocol.Ref{Kind: "prescription", ID: id})
+		p, rec, err := care.Read[chart.Prescription](r, chart.PrescriptionRef(id))
 		if err != nil {
 			return err
 		}

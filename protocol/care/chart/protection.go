@@ -3,14 +3,13 @@ package chart
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/clinical"
 )
 
 // fromMarkedNote reports whether a record derives from a note that is protected although no term in it says why.
 // A prescription copies the diagnosis, and would otherwise disclose what the doctor marked.
 func fromMarkedNote(r protocol.Reader, v protocol.Value) (bool, error) {
-	var source projection.OfNote
+	var source care.OfNote
 	if protocol.Decode(v, &source) != nil || !source.Note.Valid() {
 		return false, nil
 	}
@@ -21,7 +20,7 @@ func fromMarkedNote(r protocol.Reader, v protocol.Value) (bool, error) {
 // revealingPrescription reports whether a prescription is protected without a stored label: it follows a note that was
 // marked later, or it has a medicine that points to a protected disease.
 func revealingPrescription(r protocol.Reader, v protocol.Value) (bool, error) {
-	var p projection.Prescription
+	var p Prescription
 	if err := protocol.Decode(v, &p); err != nil {
 		return false, err
 	}

@@ -13,8 +13,8 @@ import (
 	"xiangyi/protocol/care/service/signature"
 )
 
-// consultation connects the consult service to those that keep the patient's record.
-func consultation() care.Service {
+// consultations connects the consult service to those that keep the patient's record.
+func consultations() care.Service {
 	chart := consult.Chart{
 		Attach:    media.Attach,
 		Attached:  media.Attached,

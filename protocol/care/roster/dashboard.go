@@ -8,18 +8,18 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/records/riskassessment"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/care/service/advice"
 	"xiangyi/protocol/care/service/alarm"
 	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/dashboard"
 	"xiangyi/protocol/care/service/equipment"
 	"xiangyi/protocol/care/service/feedback"
 	"xiangyi/protocol/care/service/lecture"
-	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/safety"
@@ -31,15 +31,15 @@ func DashboardSources() dashboard.Sources {
 		riskassessment.KindAssessment: dashboard.FromLatest(triageFact),
 		appointment.KindAppointment:   dashboard.FromHistory(appointmentFact),
 		billing.KindPayment:           dashboard.FromLatest(paymentFact),
-		consult.KindCase:              dashboard.FromLatest(caseFact),
+		consultation.KindCase:         dashboard.FromLatest(caseFact),
 		report.KindRead:               dashboard.FromHistory(reportReadFact),
 		report.KindPrint:              dashboard.FromLatest(reportPrintFact),
 		advice.KindInquiry:            dashboard.FromLatest(adviceFact),
-		order.KindRequest:             dashboard.FromLatest(orderFact),
+		servicerequest.KindRequest:    dashboard.FromLatest(orderFact),
 		lecture.KindScore:             dashboard.FromHistory(lectureFact),
 		feedback.KindSurvey:           dashboard.FromLatest(ratingFact),
 		safety.KindMatter:             dashboard.FromLatest(complaintFact),
-		prescription.KindReview:       dashboard.FromHistory(reviewFact),
+		medicationrequest.KindReview:  dashboard.FromHistory(reviewFact),
 		chart.KindVisitNote:           dashboard.FromHistory(visitFact),
 		reception.KindArrival:         dashboard.FromHistory(arrivalFact),
 		billing.KindSale:              dashboard.FromLatest(saleFact),
@@ -118,17 +118,17 @@ func paymentFact(p *billing.Payment) fact {
 	return fact{Topic: dashboard.Payment, Site: p.Site, At: p.At, Success: paid, Open: !paid && p.State != billing.PaymentClosed}
 }
 
-var caseTopics = map[consult.Type]dashboard.Topic{
-	consult.Question:       dashboard.Question,
-	consult.Interpretation: dashboard.Interpretation,
-	consult.Renewal:        dashboard.Renewal,
-	consult.Teleconsult:    dashboard.Teleconsult,
+var caseTopics = map[consultation.Type]dashboard.Topic{
+	consultation.Question:       dashboard.Question,
+	consultation.Interpretation: dashboard.Interpretation,
+	consultation.Renewal:        dashboard.Renewal,
+	consultation.Teleconsult:    dashboard.Teleconsult,
 }
 
-func caseFact(c *consult.Case) fact {
+func caseFact(c *consultation.Case) fact {
 	return fact{
 		Topic: cmp.Or(caseTopics[c.Type], dashboard.Unreadable), Site: c.Site, At: c.At,
-		Open: c.State != consult.Closed, Success: c.Outcome == consult.Completed || c.Outcome == consult.Referred,
+		Open: c.State != consultation.Closed, Success: c.Outcome == consultation.Completed || c.Outcome == consultation.Referred,
 		WaitFrom: c.Queued, WaitTo: c.Accepted,
 	}
 }
@@ -147,12 +147,12 @@ func adviceFact(q *advice.Inquiry) fact {
 }
 
 // orderFact waits from sampling to the report.
-func orderFact(r *order.ServiceRequest) fact {
-	f := fact{Topic: dashboard.Order, Site: r.Site, At: r.At, Open: r.Status != order.Cancelled}
-	if r.Category == order.Checkup {
+func orderFact(r *servicerequest.ServiceRequest) fact {
+	f := fact{Topic: dashboard.Order, Site: r.Site, At: r.At, Open: r.Status != servicerequest.Cancelled}
+	if r.Category == servicerequest.Checkup {
 		f.Topic = dashboard.Checkup
 	}
-	if r.Status == order.Completed {
+	if r.Status == servicerequest.Completed {
 		f.Open, f.Success, f.WaitFrom, f.WaitTo = false, true, r.Collected, r.Changed
 	}
 	return f
@@ -184,15 +184,15 @@ func complaintFact(m *safety.Matter) fact {
 }
 
 // reviewFact goes by the first decision, so that correcting a returned prescription does not raise the pass rate.
-func reviewFact(history []prescription.Review) (f fact) {
+func reviewFact(history []medicationrequest.Review) (f fact) {
 	for i := range history {
 		switch r := &history[i]; r.State {
-		case prescription.Sent:
+		case medicationrequest.Sent:
 			f = fact{Topic: dashboard.Prescription, Site: r.Site, At: cmp.Or(r.Signed, r.At), Open: true, WaitFrom: r.At}
-		case prescription.Good, prescription.Returned:
+		case medicationrequest.Good, medicationrequest.Returned:
 			return fact{
 				Topic: dashboard.Prescription, Site: r.Site, At: cmp.Or(f.At, r.Signed, r.At),
-				Success: r.State == prescription.Good, WaitFrom: cmp.Or(f.WaitFrom, r.Signed), WaitTo: r.At,
+				Success: r.State == medicationrequest.Good, WaitFrom: cmp.Or(f.WaitFrom, r.Signed), WaitTo: r.At,
 			}
 		}
 	}

@@ -54,9 +54,9 @@ func stoppedBy(r protocol.Reader, test protocol.Ref) (out []protocol.Ref, _ erro
 	if _, others := prescription.Affected(&head.Write); !others {
 		return nil, nil
 	}
-	ids, err := care.IDs(r, protocol.Query{Kind: prescription.Kind, Index: "person", Match: []string{string(head.Subject)}})
+	ids, err := care.IDs(r, protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(head.Subject)}})
 	for _, id := range ids {
-		out = append(out, prescription.Ref(id))
+		out = append(out, chart.PrescriptionRef(id))
 	}
 	return out, err
 }
@@ -130,7 +130,7 @@ func noteCounts(r protocol.Reader, note protocol.Ref, prescribes bool) (bool, er
 	return care.Any(r, protocol.Query{Kind: attestation.KindSignature, Index: "record", Match: []string{note.String()}})
 }
 
-func addPrescriptions(r protocol.Reader, out *dashboard.Prescribed, issued []prescription.Prescription) error {
+func addPrescriptions(r protocol.Reader, out *dashboard.Prescribed, issued []chart.Prescription) error {
 	for i := range issued {
 		if issued[i].Formula != nil {
 			continue
@@ -148,7 +148,7 @@ func addPrescriptions(r protocol.Reader, out *dashboard.Prescribed, issued []pre
 	return nil
 }
 
-func addLine(r protocol.Reader, out *dashboard.Prescribed, line *prescription.Line) error {
+func addLine(r protocol.Reader, out *dashboard.Prescribed, line *chart.PrescriptionLine) error {
 	injected := strings.HasPrefix(line.Route, injectionRoutes)
 	if !injected && !slices.Contains(enteralRoutes, line.Route) {
 		return nil

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/exam"
@@ -39,8 +40,8 @@ func emergency(t *testing.T) (w *caretest.World, v01 *caretest.Site, whom care.I
 	w.Settle()
 	whom = v01.Do(reader, "identity.card", identity.Card{Name: "张桂兰", Number: "990101195203091226", Sex: "2"}).About.ID
 	plant(t, v01, func(tx protocol.Tx) error {
-		return write(tx, protocol.Ref{Kind: exam.KindObservation, ID: "o1"}, whom, &exam.Observation{Person: whom, Site: "v01", Status: exam.Final,
-			ObservedAt: tx.Now(), Received: tx.Now(), Values: []exam.Value{{Code: "8867-4", Value: "72", Unit: "/min", Quality: exam.OK}}})
+		return write(tx, protocol.Ref{Kind: observation.KindObservation, ID: "o1"}, whom, &observation.Observation{Person: whom, Site: "v01", Status: observation.Final,
+			ObservedAt: tx.Now(), Received: tx.Now(), Values: []observation.Value{{Code: "8867-4", Value: "72", Unit: "/min", Quality: observation.OK}}})
 	})
 	w.Settle()
 	v01.Cut()

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/followup"
 	"xiangyi/protocol/care/service/identity"
@@ -68,7 +69,7 @@ func fileFollowUpReadings(d *care.Deed, visit care.ID, v *followup.Visit) error 
 	}
 	e.Pulse, e.Temperature = unlessSame(v.Pulse, known.Pulse), unlessSame(v.Temperature, known.Temperature)
 	if e.Sugar = unlessSame(v.Glucose, known.Glucose); e.Sugar != "" {
-		e.Meal = exam.Fasting
+		e.Meal = observation.Fasting
 	}
 	return cmp.Or(exam.Transcribe(d, visit+".v", e, unlessSame(v.Weight, known.Weight)), exam.Transcribe(d, visit+".g", other, ""))
 }

@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/catalogue"
@@ -149,11 +150,11 @@ var linkSteps = []linkStep{
 		return linkForm{"person": p, "name": []string{"缬沙坦", "二甲双胍"}[n%2], "dose": 80, "often": "bid", "outside": true}
 	})},
 	{report.Receive, care.System, false, func(w *linkWorld, _ *caretest.Site, p care.ID, n int) any {
-		item := report.Item{Code: "6690-2", Name: "白细胞", Value: fmt.Sprint(4 + n%5), Unit: "10*9/L", Range: "3.5-9.5"}
-		return report.Incoming{Person: p, Name: linkCard.Name, Content: report.Content{
-			Source: "c1", Number: fmt.Sprint("JY", n), Version: 1, Category: report.Lab, Service: "58410-2", Title: "血细胞分析",
-			Collected: w.Now(), Issued: w.Now(), Issuer: "县医院", Reviewer: "0312", ReviewerName: "沈审", Status: report.Final,
-			Items: []report.Item{item},
+		item := diagnosticreport.Item{Code: "6690-2", Name: "白细胞", Value: fmt.Sprint(4 + n%5), Unit: "10*9/L", Range: "3.5-9.5"}
+		return diagnosticreport.Incoming{Person: p, Name: linkCard.Name, Content: diagnosticreport.Content{
+			Source: "c1", Number: fmt.Sprint("JY", n), Version: 1, Category: diagnosticreport.Lab, Service: "58410-2", Title: "血细胞分析",
+			Collected: w.Now(), Issued: w.Now(), Issuer: "县医院", Reviewer: "0312", ReviewerName: "沈审", Status: diagnosticreport.Final,
+			Items: []diagnosticreport.Item{item},
 		}}
 	}},
 	{"appointment.book", care.Doctor, true, func(w *linkWorld, s *caretest.Site, p care.ID, n int) any {

@@ -25,7 +25,6 @@ import (
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/codec/table"
 )
@@ -292,7 +291,7 @@ func shownCells(columns []screen.Column, row screen.Row) map[string]string {
 
 func TestARejectedUploadLinksToItsRecord(t *testing.T) {
 	county := caretest.New(t, roster.Services()...).County()
-	kinds := []protocol.Kind{chart.KindVisitNote, prescription.Kind, referral.KindLetter, appointment.KindAppointment, "service-request"}
+	kinds := []protocol.Kind{chart.KindVisitNote, chart.KindPrescription, referral.KindLetter, appointment.KindAppointment, "service-request"}
 	for _, kind := range kinds {
 		parked := care.Delivery{To: "hospital", State: care.DeliveryParked, About: protocol.Ref{Kind: kind, ID: "x1"}, At: time.Unix(1e9, 0)}
 		county.Seed(protocol.Ref{Kind: care.KindDelivery, ID: care.ID(kind)}, "", &parked)

@@ -3,6 +3,7 @@ package roster
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/report"
@@ -11,7 +12,7 @@ import (
 // orders connects the order service to reports, departments and teleconsultations.
 func orders() care.Service {
 	return order.Service(order.Ports{
-		ReportKind:   report.KindReport,
+		ReportKind:   diagnosticreport.KindReport,
 		HandledKind:  report.KindHandled,
 		ReviewReason: report.TaskReview,
 		Review:       report.ReviewForOrder,

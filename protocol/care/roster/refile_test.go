@@ -10,7 +10,6 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/prescription"
 )
 
 // visitFields are the JSON names under which a record holds the ID of a note or prescription.
@@ -37,7 +36,7 @@ func refersToVisit(t reflect.Type, name string, health bool, within ...reflect.T
 }
 
 func withdrawnWithVisit(services []care.Service) (kinds []protocol.Kind) {
-	visit := []protocol.Kind{chart.KindVisitNote, prescription.Kind}
+	visit := []protocol.Kind{chart.KindVisitNote, chart.KindPrescription}
 	for _, k := range care.Retractables(services) {
 		if slices.Contains(visit, k.Kind) || slices.Contains(visit, k.DependsOn) {
 			kinds = append(append(kinds, k.Kind), k.Parts...)

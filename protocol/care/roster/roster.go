@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/advice"
 	"xiangyi/protocol/care/service/alarm"
 	"xiangyi/protocol/care/service/appointment"
@@ -73,12 +74,12 @@ func independent() []care.Service {
 		notifiable.Service(),
 		report.Service(),
 		recheck.Service(),
-		consultation(),
+		consultations(),
 		referrals(),
 		followUps(),
 		homevisit.Service(homevisit.Ports{
 			AlarmReasons: []string{exam.TaskAlarm, followup.TaskReferral},
-			FiledKinds:   []protocol.Kind{exam.KindObservation, followup.KindVisit},
+			FiledKinds:   []protocol.Kind{observation.KindObservation, followup.KindVisit},
 			ConsentText:  identity.FormAsked,
 		}),
 		orders(),

@@ -8,11 +8,11 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/wayfinding"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/advice"
 	"xiangyi/protocol/care/service/lecture"
 	"xiangyi/protocol/care/service/medicine/starter"
-	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/setup"
 	"xiangyi/protocol/care/service/triage"
 )
@@ -37,7 +37,7 @@ func TestChecklistCountsOnlyTheCountysOwnContent(t *testing.T) {
 	seed(care.KindOrganisation, "v01", &care.Organisation{Site: "v01"})
 	seed(wayfinding.KindRoute, "c1.cashier", &wayfinding.Route{Note: "带医保卡"})
 	seed(advice.KindArticle, "gone", &advice.Published{Withdrawn: "过时", At: w.Now()})
-	seed("order-offering", "gone", &order.Offering{Rules: order.Rules{Stopped: true}})
+	seed("order-offering", "gone", &servicerequest.Offering{Rules: servicerequest.Rules{Stopped: true}})
 
 	contents := []struct {
 		role          care.Role
@@ -55,7 +55,7 @@ func TestChecklistCountsOnlyTheCountysOwnContent(t *testing.T) {
 			}
 		}},
 		{care.Pharmacist, "/advice/upload", "0", "1", func() { seed(advice.KindArticle, "a1", &advice.Published{At: w.Now()}) }},
-		{care.Supervisor, "/order/catalogue", "0", "1", func() { seed("order-offering", "o1", &order.Offering{}) }},
+		{care.Supervisor, "/order/catalogue", "0", "1", func() { seed("order-offering", "o1", &servicerequest.Offering{}) }},
 	}
 	for i, c := range contents {
 		expect := func(count string, mark screen.Kind, missing int) {

@@ -10,11 +10,11 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/advice"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/triage"
 )
@@ -48,8 +48,8 @@ func (w *specialWorld) dispensed(id care.ID, name string, ofPrescription, ofNote
 		if _, err := care.Write(tx, note, &chart.Note{Person: person, At: tx.Now(), NoteText: chart.NoteText{Diagnosis: "复诊"}}); err != nil {
 			return err
 		}
-		draft := protocol.Draft{Ref: prescription.Ref(id), Subject: person, Class: ofPrescription}
-		if _, err := care.Write(tx, draft, &prescription.Prescription{Person: person, Note: id, At: tx.Now()}); err != nil {
+		draft := protocol.Draft{Ref: chart.PrescriptionRef(id), Subject: person, Class: ofPrescription}
+		if _, err := care.Write(tx, draft, &chart.Prescription{Person: person, Note: id, At: tx.Now()}); err != nil {
 			return err
 		}
 		return write(tx, chart.MedicationStatementRef(id), person, &chart.MedicationStatement{
@@ -229,11 +229,11 @@ func TestAComplaintIsReadAsWrittenByItsHandler(t *testing.T) {
 
 func TestASavedProtectedReportNeedsAnOpening(t *testing.T) {
 	w := newSpecialWorld(t)
-	w.County().Do(care.Machine("hospital"), report.Receive, report.Incoming{
-		Person: w.resident.ID, Name: "石大妹", Content: report.Content{
-			Source: "c1", Number: "1", Version: 1, Category: report.Lab, Title: "传染病筛查", Issued: w.Now(),
-			Issuer: "示范县医院", Reviewer: "d77", Status: report.Final,
-			Items: []report.Item{{Code: "x", Name: "抗-HIV", Value: "阴性"}},
+	w.County().Do(care.Machine("hospital"), report.Receive, diagnosticreport.Incoming{
+		Person: w.resident.ID, Name: "石大妹", Content: diagnosticreport.Content{
+			Source: "c1", Number: "1", Version: 1, Category: diagnosticreport.Lab, Title: "传染病筛查", Issued: w.Now(),
+			Issuer: "示范县医院", Reviewer: "d77", Status: diagnosticreport.Final,
+			Items: []diagnosticreport.Item{{Code: "x", Name: "抗-HIV", Value: "阴性"}},
 		},
 	})
 	w.Settle()
@@ -265,7 +265,7 @@ func TestAMedicineThatRevealsAConditionIsProtected(t *testing.T) {
 	person := byPerson{w.resident.ID}
 	w.dispensed("amlodipine", "苯磺酸氨氯地平片", 0, 0)
 	w.dispensed("efavirenz", "依非韦伦片", 0, 0) // under the diagnosis 复诊
-	w.v01.Seed(prescription.Ref("older"), w.resident.ID, &map[string]any{
+	w.v01.Seed(chart.PrescriptionRef("older"), w.resident.ID, &map[string]any{
 		"person": w.resident.ID, "at": w.Now(), "diagnosis": "失眠", "lines": []map[string]any{{"name": "奥氮平片"}},
 	})
 	w.v01.Do(w.resident, "triage.describe", map[string]any{"text": "这两天没吃异烟肼，膝盖疼"})

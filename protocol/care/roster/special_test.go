@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/privacy"
@@ -29,9 +30,9 @@ func TestASpecialDiseaseOpensToWhoSaysWhy(t *testing.T) {
 	}
 	w.Settle()
 	paper := func(number, title, item string) {
-		county.Do(care.Machine("hospital"), report.Receive, report.Incoming{Person: whom, Name: "张桂兰", Content: report.Content{
-			Source: "c1", Number: number, Version: 1, Category: report.Lab, Title: title, Issued: w.Now(), Issuer: "示范县医院", Reviewer: "d77", Status: report.Final,
-			Items: []report.Item{{Code: "x", Name: item, Value: "阴性"}}}})
+		county.Do(care.Machine("hospital"), report.Receive, diagnosticreport.Incoming{Person: whom, Name: "张桂兰", Content: diagnosticreport.Content{
+			Source: "c1", Number: number, Version: 1, Category: diagnosticreport.Lab, Title: title, Issued: w.Now(), Issuer: "示范县医院", Reviewer: "d77", Status: diagnosticreport.Final,
+			Items: []diagnosticreport.Item{{Code: "x", Name: item, Value: "阴性"}}}})
 	}
 	paper("1", "血常规", "白细胞")
 	paper("2", "传染病筛查", "抗-HIV")
@@ -78,7 +79,7 @@ func TestWhatIsASpecialDisease(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return care.Special(report.KindReport, v)
+		return care.Special(diagnosticreport.KindReport, v)
 	}
 	for _, text := range []string{"梅毒螺旋体抗体", "抗-HIV（1+2）", "诊断：A15.0", "B20", "F32.1 复诊", "肺结核复查", "RPR 试验"} {
 		if !says(text) {

@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/catalogue"
 	"xiangyi/protocol/care/service/exam"
@@ -62,20 +63,20 @@ func (w *dangerWorld) openAt(site *caretest.Site, reason string) (open []care.Fo
 	return open
 }
 
-func (w *dangerWorld) receivePotassium(name string, version int64, item report.Item) {
+func (w *dangerWorld) receivePotassium(name string, version int64, item diagnosticreport.Item) {
 	item.Code, item.Name, item.Unit = "2823-3", "钾", "mmol/L"
-	w.County().Do(care.Machine("hospital"), report.Receive, report.Incoming{
+	w.County().Do(care.Machine("hospital"), report.Receive, diagnosticreport.Incoming{
 		Person:  "p1",
 		Name:    name,
 		Station: "v01",
-		Content: report.Content{
-			Source: "c1", Number: "K1", Version: version, Category: report.Lab, Title: "生化", Issued: w.Now(),
-			Issuer: "示范县医院", Reviewer: "r1", Status: report.Final, Items: []report.Item{item},
+		Content: diagnosticreport.Content{
+			Source: "c1", Number: "K1", Version: version, Category: diagnosticreport.Lab, Title: "生化", Issued: w.Now(),
+			Issuer: "示范县医院", Reviewer: "r1", Status: diagnosticreport.Final, Items: []diagnosticreport.Item{item},
 		},
 	})
 }
 
-var criticalPotassium = report.Item{Value: "6.8", Flag: report.VeryHigh}
+var criticalPotassium = diagnosticreport.Item{Value: "6.8", Flag: diagnosticreport.VeryHigh}
 
 // remedy removes a danger, or decides on it.
 type remedy func(*dangerWorld)
@@ -136,7 +137,7 @@ var alarmDangers = map[string]struct {
 		remedies: map[string]remedy{
 			"handled": submit("report.handle", "report", dangerForm{"version": 1, "note": "已通知本人来复查", "outcome": "已联系本人，已安排就诊"}),
 			"corrected": func(w *dangerWorld) {
-				w.receivePotassium("石大妹", 2, report.Item{Value: "4.2", Flag: report.Normal})
+				w.receivePotassium("石大妹", 2, diagnosticreport.Item{Value: "4.2", Flag: diagnosticreport.Normal})
 				w.station.Restore()
 				w.Settle()
 				if open := w.openAt(w.at, "critical"); len(open) != 1 || open[0].Ref.ID == w.task.Ref.ID {

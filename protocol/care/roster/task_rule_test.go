@@ -11,8 +11,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/consult"
 )
 
 // eachTaskType gives each type a visit note as its record, since that can be withdrawn.
@@ -91,14 +91,14 @@ func TestAWithdrawalAtAnotherSiteClosesEachRoutineTask(t *testing.T) {
 
 func TestACancellationAtAnotherSiteClosesNeitherAnAlarmNorHistory(t *testing.T) {
 	cancel := func(w *ruleWorld, raised time.Time) {
-		w.County().Seed(consult.Ref("case"), "p1", &consult.Case{ID: "case", Person: "p1", State: consult.Queued})
-		w.open(care.Task{Reason: "teleconsult", For: care.Scheduler, About: consult.Ref("case"), Now: true, Raised: raised})
+		w.County().Seed(consultation.Ref("case"), "p1", &consultation.Case{ID: "case", Person: "p1", State: consultation.Queued})
+		w.open(care.Task{Reason: "teleconsult", For: care.Scheduler, About: consultation.Ref("case"), Now: true, Raised: raised})
 		w.expect("")
-		w.station.Seed(protocol.Ref{Kind: consult.KindStop, ID: "case"}, "p1", &consult.Stop{Outcome: consult.Cancelled})
+		w.station.Seed(protocol.Ref{Kind: consultation.KindStop, ID: "case"}, "p1", &consultation.Stop{Outcome: consultation.Cancelled})
 	}
 	w := newRuleWorld(t)
 	cancel(w, time.Time{})
-	w.expect(string(consult.Cancelled))
+	w.expect(string(consultation.Cancelled))
 
 	w = newRuleWorld(t)
 	cancel(w, w.Now())

@@ -5,6 +5,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/identity"
@@ -131,7 +132,7 @@ func visitProgress(l *care.Look, person, note care.ID) (p visit.Progress, _ erro
 		Fen:       v.State.Fen,
 		Next:      v.State.Next,
 		ForAuthor: v.State.ForAuthor(),
-		Waiting:   v.Progress.State == prescription.Sent,
+		Waiting:   v.Progress.State == medicationrequest.Sent,
 		Due:       v.Due,
 		VisitFee:  v.VisitFee,
 		Dispenses: v.Dispenses,

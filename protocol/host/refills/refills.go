@@ -12,6 +12,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/signature"
 	"xiangyi/protocol/host/web"
@@ -93,7 +94,7 @@ func tickedRows(r *http.Request) (rows []row, _ error) {
 func (h host) sign(r *http.Request, row row) error {
 	action, _ := h.Engine.Action(signature.Sign)
 	input, err := action.FromForm(url.Values{
-		"kind":          {string(prescription.Kind)},
+		"kind":          {string(chart.KindPrescription)},
 		"id":            {row.id},
 		"revision":      {row.revision},
 		"as":            {prescription.AsReviewer},

@@ -18,7 +18,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/followup"
 	"xiangyi/protocol/care/service/homevisit"
 	"xiangyi/protocol/host/round"
@@ -167,7 +167,7 @@ func (p *phone) reconnectWithTwoCuts() {
 func (c *county) expectTenHomes(visited map[int]time.Time) {
 	for n, at := range visited {
 		visits := recordsOf[followup.Visit](c.station, followup.KindVisit, personID(n))
-		readings := recordsOf[exam.Observation](c.station, exam.KindObservation, personID(n))
+		readings := recordsOf[observation.Observation](c.station, observation.KindObservation, personID(n))
 		if len(visits) != 2 || len(readings) != 2 {
 			c.t.Fatalf("resident %d has %d visits and %d readings", n, len(visits), len(readings))
 		}
@@ -351,7 +351,7 @@ func TestHeldEntryInABrowser(t *testing.T) {
 	p.open("/homevisit/held/" + string(held[1].Ref.ID))
 	p.enter("[name=why]", "entered twice")
 	webtest.Follow(t, p.tab, "document.querySelector('[action=\"/do/homevisit.discard\"] button').click()")
-	readings := recordsOf[exam.Observation](c.County(), exam.KindObservation, personID(0))
+	readings := recordsOf[observation.Observation](c.County(), observation.KindObservation, personID(0))
 	if open := recordsOf[care.Task](c.County(), care.KindTask, personID(0), "open"); len(readings) != 1 || len(open) != 2 {
 		t.Errorf("%d readings, and %d tasks besides each entry's alarm", len(readings), len(open)-2)
 	}

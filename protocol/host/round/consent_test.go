@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/homevisit"
 	"xiangyi/protocol/host/web/webtest"
 )
@@ -106,7 +106,7 @@ func TestConsentAtTheDoorIsFiledBeforeADangerousReading(t *testing.T) {
 	p.says("达到危急范围")
 	p.save()
 	p.sendUntil("filed", 3)
-	readings := recordsOf[exam.Observation](c.County(), exam.KindObservation, "p01")
+	readings := recordsOf[observation.Observation](c.County(), observation.KindObservation, "p01")
 	if len(readings) != 1 || !c.consented(care.ConsentBasic) || !c.consented(care.ConsentHealth) {
 		t.Errorf("%d readings, or a consent is missing", len(readings))
 	}

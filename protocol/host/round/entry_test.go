@@ -19,7 +19,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/homevisit"
 	"xiangyi/protocol/host/round"
 	"xiangyi/protocol/seal"
@@ -145,7 +145,7 @@ func TestAnEntryIsFiledOrHeldOnceWithOneAlarm(t *testing.T) {
 			if late := e.send(); first != c.receipt || repeated != first || late != first {
 				t.Fatalf("receipts %q, %q and %q, want %q", first, repeated, late, c.receipt)
 			}
-			readings := recordsOf[exam.Observation](w.County(), exam.KindObservation, "p01")
+			readings := recordsOf[observation.Observation](w.County(), observation.KindObservation, "p01")
 			held := recordsOf[homevisit.Held](w.County(), homevisit.KindHeld, "p01")
 			if len(readings)+len(held) != 1 || len(held) == 1 != (first == "held") {
 				t.Fatalf("%d readings and %d held entries", len(readings), len(held))
@@ -224,7 +224,7 @@ func TestAWithdrawalShutsAnEntryOutOrAsksToVoidIt(t *testing.T) {
 			if len(held) != 1 || held[0].Value.Outcome != c.outcome || strings.Contains(fmt.Sprint(held[0].Value), care.Withheld) {
 				t.Fatalf("held entries: %+v", held)
 			}
-			readings, alarms := recordsOf[exam.Observation](w.County(), exam.KindObservation, "p01"), alarmsOf(w.County(), "p01")
+			readings, alarms := recordsOf[observation.Observation](w.County(), observation.KindObservation, "p01"), alarmsOf(w.County(), "p01")
 			tasks := w.openTasks("home-visit-held")
 			if len(readings) != c.readings || len(tasks) != c.readings || len(alarms) != c.alarms {
 				t.Fatalf("%d readings, %d tasks and %d alarms", len(readings), len(tasks), len(alarms))
@@ -262,7 +262,7 @@ func TestATokenCoversOnlyItsResidentAndForms(t *testing.T) {
 	if got := e.send(); got != "filed" {
 		t.Fatal(got)
 	}
-	if other := recordsOf[exam.Observation](c.County(), exam.KindObservation, "p02"); len(other) > 0 {
+	if other := recordsOf[observation.Observation](c.County(), observation.KindObservation, "p02"); len(other) > 0 {
 		t.Error("the entry chose its patient")
 	}
 	e.contents["values"].(url.Values).Set("text", strings.Repeat("x", 100<<10))

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/followup"
 	"xiangyi/protocol/care/service/homevisit"
 	"xiangyi/protocol/host/web/webtest"
@@ -114,7 +114,7 @@ func TestAnEntryInErrorIsWithdrawnAndCorrected(t *testing.T) {
 	p.save()
 	p.sendUntil("withdrawn", 1)
 	p.sendUntil("filed", 1)
-	readings := recordsOf[exam.Observation](p.County(), exam.KindObservation, personID(0))
+	readings := recordsOf[observation.Observation](p.County(), observation.KindObservation, personID(0))
 	if len(readings) != 2 || strings.Contains(fmt.Sprint(readings[1].Value), "183") || !readings[1].Value.ObservedAt.Equal(visited) {
 		t.Errorf("the readings are %+v", readings)
 	}
@@ -230,7 +230,7 @@ func TestAReadingInTwoTabsIsSentOnce(t *testing.T) {
 	p.sendUntil("filed", 3)
 	for n, want := range []int{4, 6} {
 		values := 0
-		for _, o := range recordsOf[exam.Observation](c.County(), exam.KindObservation, personID(n)) {
+		for _, o := range recordsOf[observation.Observation](c.County(), observation.KindObservation, personID(n)) {
 			values += len(o.Value.Values)
 		}
 		if values != want {

@@ -9,9 +9,10 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/attachment"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/subscribers"
 )
 
@@ -30,16 +31,16 @@ func (r *Renderer) Content(version *Version) (*Content, error) {
 	return v.content, v.err
 }
 
-var caseStatuses = map[consult.State]string{
-	consult.Unpaid: "planned", consult.Queued: "arrived", consult.Active: "in-progress", consult.Closed: "finished",
+var caseStatuses = map[consultation.State]string{
+	consultation.Unpaid: "planned", consultation.Queued: "arrived", consultation.Active: "in-progress", consultation.Closed: "finished",
 }
 
-func onlineEncounter(v *view, c *consult.Case) Object {
-	if stop := companion[consult.Stop](v, 0); stop.Outcome != "" && c.State != consult.Closed {
-		c.State, c.Outcome, c.Closed = consult.Closed, stop.Outcome, stop.At
+func onlineEncounter(v *view, c *consultation.Case) Object {
+	if stop := companion[consultation.Stop](v, 0); stop.Outcome != "" && c.State != consultation.Closed {
+		c.State, c.Outcome, c.Closed = consultation.Closed, stop.Outcome, stop.At
 	}
 	status := cmp.Or(caseStatuses[c.State], "unknown")
-	if c.State == consult.Closed && c.Accepted.IsZero() {
+	if c.State == consultation.Closed && c.Accepted.IsZero() {
 		status = "cancelled"
 	}
 	return encounter(v, status, "VR", string(c.Type), c.Doctor,
@@ -76,14 +77,14 @@ func communication(v *view, e *consult.Entry) Object {
 		"subject", v.subject(),
 		"about", List{sharedRecord(v, e.About)},
 		"topic", Object{"text", e.Label},
-		"encounter", v.reference("Encounter", consult.KindCase, e.Case),
+		"encounter", v.reference("Encounter", consultation.KindCase, e.Case),
 		"sent", e.At,
 		"sender", v.participant(e.By, e.Role),
 		"payload", List{Object{"contentString", v.redact(e.Text)}, Object{"contentAttachment", attachmentOf(v, e)}},
 	}
 }
 
-var sharedTypes = map[protocol.Kind]string{report.KindReport: "DiagnosticReport", exam.KindObservation: "Observation"}
+var sharedTypes = map[protocol.Kind]string{diagnosticreport.KindReport: "DiagnosticReport", observation.KindObservation: "Observation"}
 
 func sharedRecord(v *view, ref protocol.Ref) Object {
 	if typ := sharedTypes[ref.Kind]; typ != "" && !v.isLocked(ref) {
@@ -160,7 +161,7 @@ func recording(v *view, s *consult.CallSegment) Object {
 		"identifier", List{identifier("call", v.IDs.Of("", consult.KindCall, s.Call, 0).String())},
 		"status", "completed",
 		"subject", v.subject(),
-		"encounter", v.reference("Encounter", consult.KindCase, consent.Case),
+		"encounter", v.reference("Encounter", consultation.KindCase, consent.Case),
 		"createdDateTime", s.Start,
 		"operator", When(signers(&staff) > 0, v.clinician(consent.By)),
 		"content", Object{"contentType", "video/webm", "url", v.link()},

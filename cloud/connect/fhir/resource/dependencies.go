@@ -9,11 +9,12 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/records/attestation"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
-	"xiangyi/protocol/care/service/report"
 )
 
 // IsInput reports whether Affected, SummaryChanges or the index reads a kind, other than as one of Sources.
@@ -39,14 +40,14 @@ func Affected(w *protocol.Write) (typ string, of protocol.Ref) {
 			return "Composition", chart.VisitRef(note)
 		}
 	case billing.KindSale:
-		if sold := namedBy(w, "of", prescription.KindHandout); sold.ID != "" {
+		if sold := namedBy(w, "of", medicationdispense.KindHandout); sold.ID != "" {
 			return "MedicationDispense", sold
 		}
 	case chart.KindSkinTest, chart.KindMedicationStatement, care.KindRetraction:
 		if id, others := prescription.Affected(w); others {
 			return "MedicationRequest", of
 		} else if id != "" {
-			return "MedicationRequest", prescription.Ref(id)
+			return "MedicationRequest", chart.PrescriptionRef(id)
 		}
 	}
 	return "", of
@@ -66,21 +67,21 @@ func LockedCase(w *protocol.Write) (note protocol.Ref, locked bool) {
 // Parents are the records whose protection changes a write's resources. Most kinds have none.
 func Parents(w *protocol.Write) (parents []protocol.Ref) {
 	switch w.Ref.Kind {
-	case prescription.Kind:
+	case chart.KindPrescription:
 		parents = append(parents, namedBy(w, "note", chart.KindVisitNote))
-	case prescription.KindHandout:
-		parents = append(parents, namedBy(w, "prescription", prescription.Kind))
+	case medicationdispense.KindHandout:
+		parents = append(parents, namedBy(w, "prescription", chart.KindPrescription))
 	case consult.KindEntry:
 		parents = append(parents, namedBy(w, "case", chart.KindVisitNote))
 		var e consult.Entry
 		if protocol.Decode(w.Value, &e) == nil && sharedTypes[e.About.Kind] != "" {
 			parents = append(parents, e.About)
 		}
-	case order.KindRequest:
-		var q order.ServiceRequest
+	case servicerequest.KindRequest:
+		var q servicerequest.ServiceRequest
 		_ = protocol.Decode(w.Value, &q) // rendering reports an unreadable record
 		for _, id := range q.Reports {
-			parents = append(parents, protocol.Ref{Kind: report.KindReport, ID: id})
+			parents = append(parents, protocol.Ref{Kind: diagnosticreport.KindReport, ID: id})
 		}
 	}
 	return parents

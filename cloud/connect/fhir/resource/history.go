@@ -12,13 +12,14 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/attestation"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
 )
 
 // statusKinds decide a resource's status or quantity without being among its Version.Revs.
 var statusKinds = []protocol.Kind{
-	chart.KindSkinTest, chart.KindMedicationStatement, prescription.KindOffline, prescription.KindHandout,
+	chart.KindSkinTest, chart.KindMedicationStatement, prescription.KindOffline, medicationdispense.KindHandout,
 	billing.KindSale, record.KindProblemStatus, attestation.KindSignature, care.KindRetraction, care.KindSame,
 }
 

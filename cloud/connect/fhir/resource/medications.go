@@ -7,16 +7,18 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/subscribers"
 )
 
-func prescribedLines(p *prescription.Prescription) int { return len(p.Lines) }
-func dispensedLines(h *prescription.Handout) int       { return len(h.Lines) }
+func prescribedLines(p *chart.Prescription) int        { return len(p.Lines) }
+func dispensedLines(h *medicationdispense.Handout) int { return len(h.Lines) }
 
 // medicationRequest is one line of a prescription that has been signed.
-func medicationRequest(v *view, p *prescription.Prescription) Object {
-	review, stop := companion[prescription.Review](v, 0), companion[prescription.Stop](v, 1)
+func medicationRequest(v *view, p *chart.Prescription) Object {
+	review, stop := companion[medicationrequest.Review](v, 0), companion[prescription.Stop](v, 1)
 	if v.Part >= len(p.Lines) || review.State == "" || v.withholds(v.Record) {
 		return nil
 	}
@@ -24,7 +26,7 @@ func medicationRequest(v *view, p *prescription.Prescription) Object {
 	if v.fail(err); err != nil {
 		return nil
 	}
-	reviewed := review.State == prescription.Good || review.State == prescription.Returned
+	reviewed := review.State == medicationrequest.Good || review.State == medicationrequest.Returned
 	line, drugs, drug := &lines[v.Part], v.granted(subscribers.GrantDrugs), masked
 	if drugs {
 		drug = concept(local+"CodeSystem/medicine", string(line.Medicine), line.Name+" "+line.Strength)
@@ -45,7 +47,7 @@ func medicationRequest(v *view, p *prescription.Prescription) Object {
 		"encounter", v.encounterOf(p.Note),
 		"authoredOn", p.At,
 		"requester", v.clinician(p.By),
-		"groupIdentifier", identifier("prescription", v.IDs.Of("", prescription.Kind, v.Record, 0).String()),
+		"groupIdentifier", identifier("prescription", v.IDs.Of("", chart.KindPrescription, v.Record, 0).String()),
 		"dosageInstruction", List{When(drugs, dosage(v, line))},
 		"dispenseRequest", Object{"validityPeriod", period(p.At, review.Until), "quantity", When(drugs, amount(line, line.Ordered))},
 	}
@@ -95,7 +97,7 @@ func dosage(v *view, line *prescription.LineReading) Object {
 }
 
 // medicationDispense tells a client no patient, place or prescription: each would lead from the drug to its prescriber.
-func medicationDispense(v *view, h *prescription.Handout) Object {
+func medicationDispense(v *view, h *medicationdispense.Handout) Object {
 	if v.Part >= len(h.Lines) || h.Lines[v.Part].Packs == 0 {
 		return nil
 	}
@@ -125,6 +127,6 @@ func medicationDispense(v *view, h *prescription.Handout) Object {
 	return append(out,
 		"subject", v.subject(),
 		"performer", List{Object{"actor", v.clinician(h.By)}, Object{"actor", v.institution(h.Place)}},
-		"authorizingPrescription", List{v.partReference("MedicationRequest", prescription.Kind, h.Prescription, v.Part)},
+		"authorizingPrescription", List{v.partReference("MedicationRequest", chart.KindPrescription, h.Prescription, v.Part)},
 		"whenHandedOver", h.At)
 }

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/records/observation"
 )
 
 const (
@@ -21,12 +21,12 @@ var loincCode = regexp.MustCompile(`^\d{1,6}-\d$`)
 // profileCodes are the general codes that the vital signs profiles want beside a specific one.
 var profileCodes = map[string]string{"8331-1": "8310-5", "8328-7": "8310-5", "8333-7": "8310-5", "8332-9": "8310-5"}
 
-func isPressure(m exam.Value) bool {
+func isPressure(m observation.Value) bool {
 	return m.Code == systolic || m.Code == diastolic || m.Code == meanPressure
 }
 
 // split gives each value its own Observation, except that the blood pressures share one.
-func split(values []exam.Value) (groups [][]exam.Value) {
+func split(values []observation.Value) (groups [][]observation.Value) {
 	pressure := -1
 	for i, m := range values {
 		if isPressure(m) && pressure >= 0 {
@@ -41,11 +41,11 @@ func split(values []exam.Value) (groups [][]exam.Value) {
 	return groups
 }
 
-func readings(o *exam.Observation) int { return len(split(o.Values)) }
+func readings(o *observation.Observation) int { return len(split(o.Values)) }
 
 var clockSuspect = extension("clock-suspect", "valueBoolean", true)
 
-func vitalSign(v *view, o *exam.Observation) Object {
+func vitalSign(v *view, o *observation.Observation) Object {
 	groups := split(o.Values)
 	if v.Part >= len(groups) {
 		return nil
@@ -54,7 +54,7 @@ func vitalSign(v *view, o *exam.Observation) Object {
 	if group[0].Code == glucose {
 		category = "laboratory"
 	}
-	wrong := o.Status == exam.EnteredInError || o.Quality == exam.Demo
+	wrong := o.Status == observation.EnteredInError || o.Quality == observation.Demo
 	out := Object{
 		"extension", List{
 			When(o.ClockSuspect, clockSuspect),
@@ -69,8 +69,8 @@ func vitalSign(v *view, o *exam.Observation) Object {
 		return append(out, measurement(&group[0])...)
 	}
 	for _, code := range []string{systolic, diastolic} { // the profile requires both
-		if !slices.ContainsFunc(group, func(m exam.Value) bool { return m.Code == code }) {
-			group = append(group, exam.Value{Code: code})
+		if !slices.ContainsFunc(group, func(m observation.Value) bool { return m.Code == code }) {
+			group = append(group, observation.Value{Code: code})
 		}
 	}
 	components := make(List, len(group))
@@ -81,13 +81,13 @@ func vitalSign(v *view, o *exam.Observation) Object {
 }
 
 // measurement gives no quantity for what the station could not accept, and says why a value is in doubt.
-func measurement(m *exam.Value) Object {
+func measurement(m *observation.Value) Object {
 	code := Object{"text", m.Code}
 	if loincCode.MatchString(m.Code) {
 		code = Object{"coding", List{coding(loinc, m.Code), coding(loinc, profileCodes[m.Code])}}
 	}
 	out := Object{"code", code, "interpretation", List{interpretation(string(m.Flag), m.Doubt)}}
-	if m.Value == "" || m.Unit == "" || m.Quality == exam.Invalid || m.Doubt == "unknown-unit" {
+	if m.Value == "" || m.Unit == "" || m.Quality == observation.Invalid || m.Doubt == "unknown-unit" {
 		why := cmp.Or(m.Absent, m.Doubt) + " " + string(m.Comparator)
 		return append(out, "dataAbsentReason", concept(terminology+"data-absent-reason", "error", why))
 	}

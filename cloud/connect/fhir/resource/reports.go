@@ -7,20 +7,20 @@ import (
 	"strconv"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
-var requestStatuses = map[order.Status]string{
-	order.Requested: "draft", order.InReview: "draft", order.Unpaid: "draft",
-	order.Active: "active", order.Cancelling: "active", order.Collected: "active",
-	order.Completed: "completed", order.Cancelled: "revoked",
+var requestStatuses = map[servicerequest.Status]string{
+	servicerequest.Requested: "draft", servicerequest.InReview: "draft", servicerequest.Unpaid: "draft",
+	servicerequest.Active: "active", servicerequest.Cancelling: "active", servicerequest.Collected: "active",
+	servicerequest.Completed: "completed", servicerequest.Cancelled: "revoked",
 }
 
 // serviceRequest withholds an order whose report is locked, since the test's name tells as much.
-func serviceRequest(v *view, q *order.ServiceRequest) Object {
+func serviceRequest(v *view, q *servicerequest.ServiceRequest) Object {
 	for _, id := range q.Reports {
-		if v.isLocked(protocol.Ref{Kind: report.KindReport, ID: id}) {
+		if v.isLocked(protocol.Ref{Kind: diagnosticreport.KindReport, ID: id}) {
 			return nil
 		}
 	}
@@ -42,8 +42,8 @@ func serviceRequest(v *view, q *order.ServiceRequest) Object {
 var decimal = regexp.MustCompile(`^-?(0|[1-9]\d{0,9})(\.\d{1,8})?$`)
 
 // diagnosticReport serves reviewed reports only. Their results are contained Observations.
-func diagnosticReport(v *view, r *report.Report) Object {
-	if r.Reviewer == "" || !slices.Contains([]report.Status{report.Final, report.Amended, report.Corrected}, r.Status) {
+func diagnosticReport(v *view, r *diagnosticreport.Report) Object {
+	if r.Reviewer == "" || !slices.Contains([]diagnosticreport.Status{diagnosticreport.Final, diagnosticreport.Amended, diagnosticreport.Corrected}, r.Status) {
 		return nil
 	}
 	var contained, results List
@@ -53,7 +53,7 @@ func diagnosticReport(v *view, r *report.Report) Object {
 			"resourceType", "Observation", "id", id, "status", string(status),
 			"code", concept(local+"CodeSystem/hospital-test", item.Code, item.Name),
 		}
-		if status != report.Preliminary && status != report.Cancelled {
+		if status != diagnosticreport.Preliminary && status != diagnosticreport.Cancelled {
 			o = append(o, result(v, &item)...)
 		}
 		contained, results = append(contained, o), append(results, Object{"reference", "#" + id})
@@ -71,7 +71,7 @@ func diagnosticReport(v *view, r *report.Report) Object {
 	}
 }
 
-func result(v *view, item *report.Item) Object {
+func result(v *view, item *diagnosticreport.Item) Object {
 	out := Object{
 		"interpretation", List{interpretation(string(item.Flag), "")},
 		"referenceRange", List{Object{"text", item.Range}},

@@ -7,8 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/records/documentreference"
 )
 
 // The types that show the patient summary as it is now. A resource is one allergen or product of one resident record.
@@ -26,8 +25,8 @@ func SummaryChanges(w *protocol.Write) map[string][]string {
 	if stated && field("fact") == "medicine" || w.Ref.Kind == chart.KindMedicationStatement {
 		out[medicineType] = []string{field("name")}
 	}
-	revised := len(w.Parents) > 0 && (w.Ref.Kind == prescription.Kind || allergySource)
-	if revised || slices.Contains([]protocol.Kind{care.KindRetraction, care.KindSame, consult.KindHospitalDocument}, w.Ref.Kind) {
+	revised := len(w.Parents) > 0 && (w.Ref.Kind == chart.KindPrescription || allergySource)
+	if revised || slices.Contains([]protocol.Kind{care.KindRetraction, care.KindSame, documentreference.KindHospitalDocument}, w.Ref.Kind) {
 		return map[string][]string{allergyType: out[allergyType], medicineType: out[medicineType]}
 	}
 	return out

@@ -8,13 +8,16 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
+	"xiangyi/protocol/care/records/observation"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/feedback"
 	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/safety"
 	"xiangyi/protocol/care/service/subscribers"
 	"xiangyi/protocol/seal"
@@ -126,7 +129,7 @@ type Companion struct {
 var (
 	licences    = []Companion{{care.KindDossier, "organisation."}}
 	credentials = []Companion{{care.KindDossier, "staff."}}
-	reviewSteps = []Companion{{Kind: prescription.KindReview}, {Kind: prescription.KindStop}}
+	reviewSteps = []Companion{{Kind: medicationrequest.KindReview}, {Kind: prescription.KindStop}}
 )
 
 // Sources lists them. The index rebuilds itself when a row changes; raise its format when only a Parts
@@ -141,15 +144,15 @@ var Sources = withRetractions([]Source{
 	{"Condition", chart.KindVisitNote, "at", count(diagnoses), nil, from(visitCondition)},
 	{"Encounter", followup.KindVisit, "date", nil, nil, from(followUpEncounter)},
 	{"Condition", followup.KindEnrolment, "at", nil, nil, from(chronicCondition)},
-	{"MedicationRequest", prescription.Kind, "at", count(prescribedLines), reviewSteps, from(medicationRequest)},
-	{"MedicationDispense", prescription.KindHandout, "at", count(dispensedLines), nil, from(medicationDispense)},
+	{"MedicationRequest", chart.KindPrescription, "at", count(prescribedLines), reviewSteps, from(medicationRequest)},
+	{"MedicationDispense", medicationdispense.KindHandout, "at", count(dispensedLines), nil, from(medicationDispense)},
 	{"QuestionnaireResponse", feedback.KindSurvey, "", nil, nil, from(satisfaction)},
 	{"Task", safety.KindMatter, "at", matters(safety.Complaint), nil, from(complaint)},
 	{"AdverseEvent", safety.KindMatter, "", matters(safety.Adverse), nil, from(adverseEvent)},
-	{"Observation", exam.KindObservation, "observedAt", count(readings), nil, from(vitalSign)},
-	{"ServiceRequest", order.KindRequest, "at", nil, nil, from(serviceRequest)},
-	{"DiagnosticReport", report.KindReport, "issued", nil, nil, from(diagnosticReport)},
-	{"Encounter", consult.KindCase, "at", nil, []Companion{{Kind: consult.KindStop}}, from(onlineEncounter)},
+	{"Observation", observation.KindObservation, "observedAt", count(readings), nil, from(vitalSign)},
+	{"ServiceRequest", servicerequest.KindRequest, "at", nil, nil, from(serviceRequest)},
+	{"DiagnosticReport", diagnosticreport.KindReport, "issued", nil, nil, from(diagnosticReport)},
+	{"Encounter", consultation.KindCase, "at", nil, []Companion{{Kind: consultation.KindStop}}, from(onlineEncounter)},
 	{"Communication", consult.KindEntry, "at", nil, nil, from(communication)},
 	{"Media", consult.KindCallSegment, "start", nil, nil, from(recording)},
 	{Type: allergyType, render: fromSummary("allergy", allergyIntolerance)},

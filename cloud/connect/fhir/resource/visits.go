@@ -8,7 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/followup"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/clinical/diagnosis"
@@ -26,14 +26,14 @@ func encounter(v *view, status, class, typ string, by care.ID, rest ...any) Obje
 
 // online reports whether a note concludes an online consultation, whose ID and Encounter it then shares.
 func (v *view) online(note care.ID) bool {
-	_, err := v.Reader.Heads(consult.Ref(note))
+	_, err := v.Reader.Heads(consultation.Ref(note))
 	v.fail(err)
 	return err == nil
 }
 
 func (v *view) encounterOf(note care.ID) Object {
 	if v.online(note) {
-		return v.reference("Encounter", consult.KindCase, note)
+		return v.reference("Encounter", consultation.KindCase, note)
 	}
 	return v.reference("Encounter", chart.KindVisitNote, note)
 }

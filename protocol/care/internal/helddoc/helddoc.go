@@ -5,12 +5,8 @@ package helddoc
 import (
 	"time"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
-
-// Kind is that of held reports.
-const Kind protocol.Kind = "report-held"
 
 // Document is the part of a held report that stands for a document.
 type Document struct {
@@ -18,15 +14,6 @@ type Document struct {
 	Digest    string `json:"digest"`             // keyed; equal for messages that say the same
 	Protected bool   `json:"protected,omitzero"` // it names a specially protected condition
 }
-
-// Entry is what other services read of a held report.
-type Entry struct {
-	State    string    `json:"state"`
-	Document *Document `json:"document"`
-}
-
-// Waiting reports whether nobody has filed or returned it.
-func (e *Entry) Waiting() bool { return e.State == "waiting" }
 
 // Path is the page on which a held report is filed or returned.
 func Path(id care.ID) string { return "/report/held/" + string(id) }

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -52,10 +53,10 @@ func DeskOf(r protocol.Reader) (desk Desk, _ error) {
 		desk.Cashier = desk.Cashier || worksBesideDoctor(&s.Value, care.Cashier)
 		desk.Pharmacist = desk.Pharmacist || worksBesideDoctor(&s.Value, care.Pharmacist)
 	}
-	instruments, err := allBy[instrument](r, "instrument", "site", string(r.Site()))
+	instruments, err := allBy[observation.Instrument](r, observation.KindInstrument, "site", string(r.Site()))
 	last := min(doctors, MaxRooms)
 	for room := 1; room <= MaxRooms; room++ {
-		if slices.ContainsFunc(instruments, func(i care.Found[instrument]) bool { return i.Value.Terminal == Terminal(room) }) {
+		if slices.ContainsFunc(instruments, func(i care.Found[observation.Instrument]) bool { return i.Value.Terminal == Terminal(room) }) {
 			desk.Monitors, last = append(desk.Monitors, room), max(last, room)
 		}
 	}
@@ -78,11 +79,6 @@ func HasCashier(r protocol.Reader, site protocol.Site) (bool, error) {
 
 func worksBesideDoctor(s *care.StaffMember, role care.Role) bool {
 	return !s.Suspended && slices.Contains(s.Roles, role) && !slices.Contains(s.Roles, care.Doctor)
-}
-
-type instrument struct {
-	Terminal care.ID       `json:"terminal"`
-	Rest     protocol.Rest `json:",unknown"`
 }
 
 func allBy[T any](r protocol.Reader, kind protocol.Kind, index, match string) ([]care.Found[T], error) {

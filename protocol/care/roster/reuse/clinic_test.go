@@ -213,7 +213,7 @@ func (d *desk) signingForm(note care.ID) (form string, rx protocol.Ref) {
 			form += "&" + h.Name + "=" + h.Value
 		}
 	}
-	return form, protocol.Ref{Kind: prescription.Kind, ID: page.Orders.(*prescription.OrderForm).ID}
+	return form, protocol.Ref{Kind: chart.KindPrescription, ID: page.Orders.(*prescription.OrderForm).ID}
 }
 
 // sign stores the effect of a signature under a prescription, without a certificate.
@@ -267,7 +267,7 @@ func (d *desk) refill(person care.ID, prescribed []product) (note care.ID, err e
 	}
 	var rx care.Found[struct{}]
 	d.must(d.store.View(d.t.Context(), func(r protocol.Reader) (err error) {
-		rx, _, err = care.One[struct{}](r, protocol.Query{Kind: prescription.Kind, Index: "person", Match: []string{string(person)}, Latest: true})
+		rx, _, err = care.One[struct{}](r, protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, Latest: true})
 		return err
 	}))
 	for _, who := range []care.Actor{doctor, pharmacist} {

@@ -10,6 +10,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/signature"
@@ -37,10 +39,10 @@ func (f *fixture) signForm(who care.Actor, id care.ID) string {
 	return form.Encode()
 }
 
-func (f *fixture) wantState(id care.ID, want prescription.State) {
+func (f *fixture) wantState(id care.ID, want medicationrequest.State) {
 	f.t.Helper()
 	f.county.Look(func(r protocol.Reader) error {
-		review, _, err := care.Read[prescription.Review](r, protocol.Ref{Kind: prescription.KindReview, ID: id})
+		review, _, err := care.Read[medicationrequest.Review](r, protocol.Ref{Kind: medicationrequest.KindReview, ID: id})
 		if review.State != want {
 			f.t.Errorf("the prescription is %s, want %s", review.State, want)
 		}
@@ -69,13 +71,13 @@ func TestReviewTakesOneKeyAndThePassword(t *testing.T) {
 	u.types("wrong-key-2030")
 	u.finish()
 	u.shows("签名密码")
-	f.wantState(five, prescription.Sent)
+	f.wantState(five, medicationrequest.Sent)
 
 	u.Open(sheetPath(five))
 	u.types(password)
 	u.ignores("a repeated key", func() { u.key("F2", true) })
 	u.finish()
-	f.wantState(five, prescription.Good)
+	f.wantState(five, medicationrequest.Good)
 	u.isAt(sheetPath(second))
 	u.shows("上一项已办理")
 
@@ -85,17 +87,17 @@ func TestReviewTakesOneKeyAndThePassword(t *testing.T) {
 		u.key("F2", true)
 		u.key("F2", false) // released and pressed again at once
 	})
-	f.wantState(second, prescription.Sent)
+	f.wantState(second, medicationrequest.Sent)
 
 	time.Sleep(quiet)
 	u.key("F4", false)
 	u.Await("document.activeElement.name === 'why'")
 	u.types("Dose too low\r")
 	u.Await(fmt.Sprintf("location.pathname === %q && document.activeElement.type === 'password'", sheetPath(third)))
-	f.wantState(second, prescription.Returned)
+	f.wantState(second, medicationrequest.Returned)
 	u.types(password)
 	u.finish()
-	f.wantState(third, prescription.Good)
+	f.wantState(third, medicationrequest.Good)
 	u.Check("empty", "暂无待审核处方", "")
 }
 
@@ -137,9 +139,9 @@ func TestAPrescriptionThatChangesWhileShownCannotBeFinished(t *testing.T) {
 	}
 
 	f.station.Do(doctor, "prescription.compose", f.station.ChangedOrder(id, nil, f.station.Row(caretest.Daily("loratadine", "10", 5))))
-	var written prescription.Prescription
+	var written chart.Prescription
 	f.station.Look(func(r protocol.Reader) (err error) {
-		written, _, err = care.Read[prescription.Prescription](r, prescription.Ref(id))
+		written, _, err = care.Read[chart.Prescription](r, chart.PrescriptionRef(id))
 		return err
 	})
 	f.signVisit(written.Note)
@@ -166,7 +168,7 @@ func TestReviewInEnglishOnAPhoneAndWithoutScript(t *testing.T) {
 	u.holds("document.querySelector('main [type=password]').value = %q", password)
 	u.holds("document.querySelector('.queue-finish button').click()")
 	u.Await(fmt.Sprintf("location.pathname === %q", sheetPath(second)))
-	f.wantState(first, prescription.Good)
+	f.wantState(first, medicationrequest.Good)
 }
 
 func TestKeyDoesNotPassASeriousAlert(t *testing.T) {
@@ -182,7 +184,7 @@ func TestKeyDoesNotPassASeriousAlert(t *testing.T) {
 	u.Press("a.queue-finish")
 	u.holds("document.querySelector('main [type=password]').value = %q", password)
 	u.Press(`[action="/do/signature.sign"] button`)
-	f.wantState(serious, prescription.Good)
+	f.wantState(serious, medicationrequest.Good)
 	u.isAt(sheetPath(next))
 }
 
@@ -198,5 +200,5 @@ func TestQueueFormIsRefusedForAnAlertThatAroseLater(t *testing.T) {
 	f.note("p1", "allergies=青霉素")
 	_, err := f.submit(f.county, pharmacist, signature.Sign, form+"&queue=true")
 	wantRefusal(t, err, "serious-alert")
-	f.wantState(id, prescription.Sent)
+	f.wantState(id, medicationrequest.Sent)
 }

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription"
@@ -82,11 +83,11 @@ func TestOnlyAnUnchangedRefillWithoutAlertIsListedAndSigned(t *testing.T) {
 		err := f.signInList(id)
 		if c.listed {
 			f.must(err)
-			f.wantState(id, prescription.Good)
+			f.wantState(id, medicationrequest.Good)
 			continue
 		}
 		wantRefusal(t, err, "review-singly")
-		f.wantState(id, prescription.Sent)
+		f.wantState(id, medicationrequest.Sent)
 	}
 }
 
@@ -164,7 +165,7 @@ func TestOnePasswordSignsTheListAndNamesWhatChanged(t *testing.T) {
 		f.Settle()
 	}
 	u.Check("wrong", "签名密码有误", "")
-	f.wantState(ids[0], prescription.Sent)
+	f.wantState(ids[0], medicationrequest.Sent)
 
 	f.Advance(time.Minute)
 	f.note("p2", "allergies=氨氯地平")
@@ -174,12 +175,12 @@ func TestOnePasswordSignsTheListAndNamesWhatChanged(t *testing.T) {
 	if !u.Has("[name=refill]") || u.Has("[name=refill]:checked") {
 		t.Error("the row that was unticked is gone, or ticked again")
 	}
-	for i, want := range []prescription.State{prescription.Good, prescription.Sent, prescription.Good, prescription.Sent} {
+	for i, want := range []medicationrequest.State{medicationrequest.Good, medicationrequest.Sent, medicationrequest.Good, medicationrequest.Sent} {
 		f.wantState(ids[i], want)
 	}
 	f.publish()
 	for _, id := range []care.ID{ids[0], ids[2]} {
-		page := caretest.Show[signature.RecordPage](f.county, pharmacist, "signature.record", map[string]any{"kind": prescription.Kind, "id": id})
+		page := caretest.Show[signature.RecordPage](f.county, pharmacist, "signature.record", map[string]any{"kind": chart.KindPrescription, "id": id})
 		if len(page.Rows) != 2 || page.Rows[0].Verdict.Kind != screen.Good || page.Rows[1].Verdict.Kind != screen.Good {
 			t.Errorf("the signatures are %+v", page.Rows)
 		}

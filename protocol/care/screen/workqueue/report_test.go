@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/host/web"
@@ -22,16 +23,16 @@ const (
 func reportPath(id care.ID) string { return "/report/staff/" + string(id) }
 
 // receive files an imaging report with a conclusion, or a laboratory report with items.
-func (f *fixture) receive(person care.ID, conclusion string, items ...report.Item) care.ID {
+func (f *fixture) receive(person care.ID, conclusion string, items ...diagnosticreport.Item) care.ID {
 	f.Advance(time.Minute)
-	content := report.Content{
-		Source: "c1", Number: string(person), Version: 1, Category: report.Imaging, Title: "CT", Issued: f.Now(),
-		Issuer: "示范县医院", Reviewer: "r1", Status: report.Final, Conclusion: conclusion, Items: items,
+	content := diagnosticreport.Content{
+		Source: "c1", Number: string(person), Version: 1, Category: diagnosticreport.Imaging, Title: "CT", Issued: f.Now(),
+		Issuer: "示范县医院", Reviewer: "r1", Status: diagnosticreport.Final, Conclusion: conclusion, Items: items,
 	}
 	if len(items) > 0 {
-		content.Category, content.Title = report.Lab, "K"
+		content.Category, content.Title = diagnosticreport.Lab, "K"
 	}
-	in := report.Incoming{Person: person, Name: patientNames[person], Content: content}
+	in := diagnosticreport.Incoming{Person: person, Name: patientNames[person], Content: content}
 	id := f.county.Do(care.Machine("hospital"), report.Receive, in).About.ID
 	f.Settle()
 	return id
@@ -40,7 +41,7 @@ func (f *fixture) receive(person care.ID, conclusion string, items ...report.Ite
 func TestReportsComeByUrgencyAndTheKeyPassesOnlyRoutineOnes(t *testing.T) {
 	tab, f := browser(t), setUp(t)
 	routine, later, serious := f.receive("p1", routineFinding), f.receive("p4", routineFinding), f.receive("p2", seriousFinding)
-	potassium := report.Item{Code: "2823-3", Name: "K", Value: "6.8", Unit: "mmol/L", Range: "3.5-5.3", Flag: report.VeryHigh}
+	potassium := diagnosticreport.Item{Code: "2823-3", Name: "K", Value: "6.8", Unit: "mmol/L", Range: "3.5-5.3", Flag: diagnosticreport.VeryHigh}
 	critical := f.receive("p3", "", potassium)
 
 	var order []string
@@ -104,7 +105,7 @@ func TestTheMenuCountsTheReportsInTheQueue(t *testing.T) {
 		}
 	}
 	routine := f.receive("p1", routineFinding)
-	potassium := report.Item{Code: "2823-3", Name: "K", Value: "6.8", Unit: "mmol/L", Range: "3.5-5.3", Flag: report.VeryHigh}
+	potassium := diagnosticreport.Item{Code: "2823-3", Name: "K", Value: "6.8", Unit: "mmol/L", Range: "3.5-5.3", Flag: diagnosticreport.VeryHigh}
 	f.receive("p3", "", potassium)
 	expectCount(2)
 	_, err := f.submit(f.station, doctor, "report.handle", fmt.Sprintf("report=%s&version=1&note=Seen", routine))

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/signature"
 )
@@ -44,9 +45,9 @@ func TestReviewAndHandoutRefuseARevokedCertificate(t *testing.T) {
 
 	handOut := func(id care.ID) error {
 		f.station.Do(doctor, prescription.Choose, prescription.Wanted{Prescription: id, Place: "v01"})
-		var review prescription.Review
+		var review medicationrequest.Review
 		f.station.Look(func(r protocol.Reader) (err error) {
-			review, _, err = care.Read[prescription.Review](r, protocol.Ref{Kind: prescription.KindReview, ID: id})
+			review, _, err = care.Read[medicationrequest.Review](r, protocol.Ref{Kind: medicationrequest.KindReview, ID: id})
 			return err
 		})
 		slip := map[string]any{"code": review.Code, "batch": []string{"A"}, "packs": []string{"1"}, "paid": "cash"}
@@ -66,14 +67,14 @@ func TestCrossedReviewsOfAWithdrawnVisitLeaveNoConflict(t *testing.T) {
 	_, err := f.submit(f.county, pharmacist, signature.Sign, f.signForm(pharmacist, id))
 	f.must(err)
 	f.station.Do(doctor, "prescription.compose", f.station.ChangedOrder(id, nil, f.station.Row(caretest.Daily("loratadine", "10", 5))))
-	var written prescription.Prescription
+	var written chart.Prescription
 	f.station.Look(func(r protocol.Reader) (err error) {
-		written, _, err = care.Read[prescription.Prescription](r, protocol.Ref{Kind: prescription.Kind, ID: id})
+		written, _, err = care.Read[chart.Prescription](r, protocol.Ref{Kind: chart.KindPrescription, ID: id})
 		return err
 	})
 	_, err = f.submit(f.station, doctor, "correction.withdraw", "reason=wrong-patient&kind="+string(chart.KindVisitNote)+"&id="+string(written.Note))
 	f.must(err)
 	f.station.Restore()
 	f.Settle()
-	f.wantState(id, prescription.Draft)
+	f.wantState(id, medicationrequest.Draft)
 }

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/outcome"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 const (
@@ -127,14 +128,10 @@ func (s service) describe(r protocol.Reader, item *care.AlarmItem) (err error) {
 
 // nameIssuer says where the patient of a report's alarm was tested, since they are often not at the station.
 func nameIssuer(r protocol.Reader, item *care.AlarmItem) error {
-	if item.Task.About.Kind != "report" {
+	if item.Task.About.Kind != diagnosticreport.KindReport {
 		return nil
 	}
-	type issued struct {
-		Issuer string        `json:"issuer"`
-		Rest   protocol.Rest `json:",unknown"`
-	}
-	report, rec, err := care.Read[issued](r, item.Task.About)
+	report, rec, err := care.Read[diagnosticreport.Report](r, item.Task.About)
 	if errors.Is(err, protocol.ErrNotFound) { // an alarm may overtake its report
 		return nil
 	}

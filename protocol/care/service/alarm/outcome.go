@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/projection"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // KindOutcome is the kind of the records that say whether an alarm was real. ID: its task.
@@ -68,11 +68,11 @@ func (s service) closed(r protocol.Reader, c protocol.Change) ([]care.Request, e
 
 // typedByCloser reports whether the alarm is about a reading that its closer typed in, which needs no verdict.
 func typedByCloser(r protocol.Reader, t care.Task) (bool, error) {
-	if t.About.Kind != "observation" {
+	if t.About.Kind != observation.KindObservation {
 		return false, nil
 	}
-	o, err := care.ReadOrNone[projection.Observation](r, t.About)
-	return o.By == t.By && o.Method != "instrument", err
+	o, err := care.ReadOrNone[observation.Observation](r, t.About)
+	return o.By == t.By && o.Method != observation.ByInstrument, err
 }
 
 func awaitOutcome(d *care.Deed, in taskInput) error {

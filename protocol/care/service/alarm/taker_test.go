@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/report"
@@ -18,13 +19,13 @@ import (
 )
 
 func (f *fixture) criticalResult(version int64) {
-	f.county.Do(care.Machine("hospital"), report.Receive, report.Incoming{
+	f.county.Do(care.Machine("hospital"), report.Receive, diagnosticreport.Incoming{
 		Person: anna.ID,
 		Name:   "Ms anna",
-		Content: report.Content{
-			Source: "c1", Number: "1", Version: version, Category: report.Lab, Title: "电解质", Issued: f.Now(),
-			Issuer: "县医院", Reviewer: "d77", Status: report.Final,
-			Items: []report.Item{{Code: "2823-3", Name: "钾", Value: "7.1", Unit: "mmol/L", Flag: "HH"}},
+		Content: diagnosticreport.Content{
+			Source: "c1", Number: "1", Version: version, Category: diagnosticreport.Lab, Title: "电解质", Issued: f.Now(),
+			Issuer: "县医院", Reviewer: "d77", Status: diagnosticreport.Final,
+			Items: []diagnosticreport.Item{{Code: "2823-3", Name: "钾", Value: "7.1", Unit: "mmol/L", Flag: "HH"}},
 		},
 	})
 	f.Settle()

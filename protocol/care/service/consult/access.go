@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // followUpPeriod is how long after a case its participants keep access to the patient's record.
@@ -19,23 +20,23 @@ var (
 	system       = []care.Role{care.System}
 )
 
-// admits refuses outsiders. A village doctor assists in the cases that their station holds.
-func (c *Case) admits(r protocol.Reader, who care.Actor) error {
+// admitsActor refuses outsiders. A village doctor assists in the cases that their station holds.
+func admitsActor(r protocol.Reader, c *consultation.Case, who care.Actor) error {
 	switch {
-	case who.Role == care.Resident && !c.rules().StaffOnly:
-		if private, err := c.privateFrom(r, who); !private || err != nil {
+	case who.Role == care.Resident && !rulesOf(c).StaffOnly:
+		if private, err := c.PrivateFrom(r, who); !private || err != nil {
 			return err
 		}
 	case who.Role == care.Doctor && r.Site() != protocol.County,
 		who.Role == care.Supervisor,
-		who.Role != care.Resident && c.includes(who.ID):
+		who.Role != care.Resident && c.Includes(who.ID):
 		return nil
 	}
 	return protocol.Refuse("not-participant", "您没有参加这次问诊")
 }
 
 // joinCase loads a case for an action of any participant.
-func joinCase(d *care.Deed, id care.ID) (*Case, error) {
+func joinCase(d *care.Deed, id care.ID) (*consultation.Case, error) {
 	c, err := Load(d, id)
 	if err != nil {
 		return nil, err
@@ -43,11 +44,11 @@ func joinCase(d *care.Deed, id care.ID) (*Case, error) {
 	if err := d.Own(c.Person); err != nil {
 		return nil, err
 	}
-	return c, c.admits(d, d.Actor)
+	return c, admitsActor(d, c, d.Actor)
 }
 
 // doctorsCase loads a case, in one of some states, for its responsible doctor.
-func doctorsCase(r protocol.Reader, who care.Actor, id care.ID, states ...State) (*Case, error) {
+func doctorsCase(r protocol.Reader, who care.Actor, id care.ID, states ...consultation.State) (*consultation.Case, error) {
 	c, err := Load(r, id)
 	if err != nil {
 		return nil, err
@@ -55,11 +56,11 @@ func doctorsCase(r protocol.Reader, who care.Actor, id care.ID, states ...State)
 	if c.Doctor != who.ID {
 		return nil, protocol.Refuse("not-responsible", "只有接诊医生本人可以办理")
 	}
-	return c, c.needState(states...)
+	return c, c.NeedState(states...)
 }
 
 // viewCase loads a case for a participant or a supervisor, checks consent and records the access.
-func viewCase(l *care.Look, id care.ID) (*Case, error) {
+func viewCase(l *care.Look, id care.ID) (*consultation.Case, error) {
 	c, err := Load(l, id)
 	if err != nil {
 		return nil, err
@@ -67,7 +68,7 @@ func viewCase(l *care.Look, id care.ID) (*Case, error) {
 	if err := l.Own(c.Person); err != nil {
 		return nil, err
 	}
-	if err := c.admits(l, l.Actor); err != nil {
+	if err := admitsActor(l, c, l.Actor); err != nil {
 		return nil, err
 	}
 	l.Saw(c.Person, 1)
@@ -81,9 +82,9 @@ func cares(r protocol.Reader, who care.Actor, person care.ID) (bool, error) {
 		return false, err
 	}
 	cases, err := casesOf(r, person)
-	return slices.ContainsFunc(cases, func(c *Case) bool {
+	return slices.ContainsFunc(cases, func(c *consultation.Case) bool {
 		recent := !c.Accepted.IsZero() && r.Now().Before(c.Closed.Add(followUpPeriod))
-		ownInvitation := visitor && c.Type == Teleconsult
-		return c.includes(who.ID) && !ownInvitation && (c.State != Closed || recent)
+		ownInvitation := visitor && c.Type == consultation.Teleconsult
+		return c.Includes(who.ID) && !ownInvitation && (c.State != consultation.Closed || recent)
 	}), err
 }

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // defaultTimeout applies to payment, acceptance and the first reply. It runs from when the county learns of the
@@ -17,54 +18,54 @@ const defaultTimeout = 24 * time.Hour
 // concludeWithin runs from the first reply. It frees the patient and the fee if the doctor never returns.
 const concludeWithin = 14 * 24 * time.Hour
 
-// expire closes an overdue case. One with a visit note was served, and waits for its doctor.
-func (c *Case) expire(d *care.Deed) error {
+// expireCase closes an overdue case. One with a visit note was served, and waits for its doctor.
+func expireCase(d *care.Deed, c *consultation.Case) error {
 	noted, err := care.Exists(d, chart.VisitRef(c.ID))
 	if err != nil {
 		return err
 	}
 	if !noted {
-		return c.finish(d, Expired, "")
+		return finishCase(d, c, consultation.Expired, "")
 	}
 	c.Due = time.Time{}
-	return c.save(d)
+	return saveCase(d, c)
 }
 
-func (c *Case) deadline(now time.Time) time.Time {
-	return now.Add(cmp.Or(c.rules().Timeout, defaultTimeout))
+func deadlineOf(c *consultation.Case, now time.Time) time.Time {
+	return now.Add(cmp.Or(rulesOf(c).Timeout, defaultTimeout))
 }
 
 // advanceAction applies what happened outside the case record: a Stop, a payment, a void, a refund or a timeout.
 // It is idempotent.
 func advanceAction() care.Action {
 	return care.Do(careAction("consult.advance", "更新问诊状态", care.InCounty, system), func(d *care.Deed, in ByCase) error {
-		stored, err := care.ReadOrNone[Case](d, Ref(in.Case))
-		if err != nil || stored.ID == "" || stored.State == Closed {
+		stored, err := care.ReadOrNone[consultation.Case](d, consultation.Ref(in.Case))
+		if err != nil || stored.ID == "" || stored.State == consultation.Closed {
 			return err
 		}
 		c, paid, refunded := &stored, false, false
-		prepaid := c.State == Queued && c.Fen > 0 && c.Accepted.IsZero()
-		if err = c.applyStop(d); err == nil && (c.State == Unpaid || prepaid) {
-			paid, refunded, err = c.paid(d)
+		prepaid := c.State == consultation.Queued && c.Fen > 0 && c.Accepted.IsZero()
+		if err = applyStop(d, c); err == nil && (c.State == consultation.Unpaid || prepaid) {
+			paid, refunded, err = isPaid(d, c)
 		}
 		switch {
 		case err != nil:
 			return err
-		case c.State == Closed:
-			return c.finish(d, c.Outcome, "")
+		case c.State == consultation.Closed:
+			return finishCase(d, c, c.Outcome, "")
 		case prepaid && refunded:
-			return c.finish(d, Cancelled, "费用已全额退回")
+			return finishCase(d, c, consultation.Cancelled, "费用已全额退回")
 		case prepaid && !paid:
-			c.State, c.Queued, c.Due = Unpaid, time.Time{}, c.deadline(d.Now())
-			return c.record(d, "收费已撤销，缴费后重新排队", "")
-		case c.State == Unpaid && paid:
-			c.State, c.Queued, c.Due = Queued, d.Now(), c.deadline(d.Now())
-			return c.record(d, "已缴费，开始排队", "")
-		case c.Due.IsZero() && c.State != Active:
-			c.Due = c.deadline(d.Now())
-			return c.save(d)
+			c.State, c.Queued, c.Due = consultation.Unpaid, time.Time{}, deadlineOf(c, d.Now())
+			return recordEvent(d, c, "收费已撤销，缴费后重新排队", "")
+		case c.State == consultation.Unpaid && paid:
+			c.State, c.Queued, c.Due = consultation.Queued, d.Now(), deadlineOf(c, d.Now())
+			return recordEvent(d, c, "已缴费，开始排队", "")
+		case c.Due.IsZero() && c.State != consultation.Active:
+			c.Due = deadlineOf(c, d.Now())
+			return saveCase(d, c)
 		case !c.Due.IsZero() && !d.Now().Before(c.Due):
-			return c.expire(d)
+			return expireCase(d, c)
 		}
 		return nil
 	})
@@ -83,7 +84,7 @@ func followChanges(r protocol.Reader, change protocol.Change) (out []care.Reques
 		if err != nil {
 			return nil, err
 		}
-		if about.Kind != KindCase || about.ID == seen {
+		if about.Kind != consultation.KindCase || about.ID == seen {
 			continue
 		}
 		q, err := systemRequest("consult.advance", about.ID)
@@ -98,8 +99,8 @@ func followChanges(r protocol.Reader, change protocol.Change) (out []care.Reques
 // trigger names the record that a write may advance.
 func trigger(r protocol.Reader, w *protocol.Write) (about protocol.Ref, err error) {
 	switch {
-	case w.Ref.Kind == KindStop, w.Ref.Kind == KindCase && len(w.Parents) == 0:
-		about = Ref(w.Ref.ID)
+	case w.Ref.Kind == consultation.KindStop, w.Ref.Kind == consultation.KindCase && len(w.Parents) == 0:
+		about = consultation.Ref(w.Ref.ID)
 	case w.Ref.Kind == billing.KindOrder:
 		about = care.OrderSource(w.Ref.ID)
 	case w.Ref.Kind == billing.KindPayment:
@@ -115,7 +116,7 @@ func overdueCases(r protocol.Reader) (out []care.Request, err error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	for rec, err := range care.Every(r, protocol.Query{Kind: KindCase, Index: "due", To: r.Now(), Shut: true}) {
+	for rec, err := range care.Every(r, protocol.Query{Kind: consultation.KindCase, Index: "due", To: r.Now(), Shut: true}) {
 		if err != nil {
 			return nil, err
 		}

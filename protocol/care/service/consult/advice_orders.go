@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/noteplan"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/clinical"
 )
 
@@ -59,7 +60,7 @@ func medicinesInUse(r protocol.Reader, person care.ID) (summary.Summary, error) 
 	return chart.ShownSummary(care.WithoutProtected(r), person, summary.Medicine)
 }
 
-func (c *Case) ordersForm(r protocol.Reader, prefix string) (*ordersForm, error) {
+func ordersFormOf(r protocol.Reader, c *consultation.Case, prefix string) (*ordersForm, error) {
 	patient, err := care.ReadOrNone[care.Person](r, care.ResidentRef(c.Person))
 	if err != nil {
 		return nil, err
@@ -106,12 +107,12 @@ func namesOf(r protocol.Reader, s *summary.Statement) ([]string, error) {
 }
 
 // decidedInCase reports whether the case's doctor made a statement during the case.
-func (c *Case) decidedInCase(s *summary.Statement) bool {
+func decidedInCase(c *consultation.Case, s *summary.Statement) bool {
 	return s.Stored && s.By == c.Doctor && !s.At.Before(c.Accepted)
 }
 
 // stops reads the answer about the medicines in use. No words of the doctor's are read as a decision.
-func (o adviceOrders) stops(d *care.Deed, c *Case, prefix string) (out []summary.Statement, _ error) {
+func (o adviceOrders) stops(d *care.Deed, c *consultation.Case, prefix string) (out []summary.Statement, _ error) {
 	field, ticked := prefix+useField, 0
 	for _, use := range o.Use {
 		if use.Decision == useStop {
@@ -159,7 +160,7 @@ func unansweredMedicines(field string) error {
 func stopLine(s *summary.Statement) string { return fmt.Sprintf("停用%s", s.Title()) + "。" }
 
 // writeAdvice files the note with its orders in its plan, so that the signature covers them.
-func (c *Case) writeAdvice(d *care.Deed, records Chart, in closeInput) error {
+func writeAdvice(d *care.Deed, c *consultation.Case, records Chart, in closeInput) error {
 	stops, err := in.stops(d, c, "")
 	if err != nil {
 		return err
@@ -173,16 +174,16 @@ func (c *Case) writeAdvice(d *care.Deed, records Chart, in closeInput) error {
 	if err := in.Recheck.AddTo(&in.Plan, d); err != nil {
 		return err
 	}
-	if err := c.writeNote(d, records, in.NoteText); err != nil {
+	if err := writeNote(d, c, records, in.NoteText); err != nil {
 		return err
 	}
-	return c.fileOrders(d, chart.VisitRef(c.ID), stops, in.Station)
+	return fileOrders(d, c, chart.VisitRef(c.ID), stops, in.Station)
 }
 
-// terminate ends a case for care in person. It has no note, so its orders go into the reason that the patient reads.
-func (c *Case) terminate(d *care.Deed, in terminateInput) error {
-	if c.State != Active || c.rules().StaffOnly {
-		return c.finish(d, Referred, in.Text)
+// terminateCase ends a case for care in person. It has no note, so its orders go into the reason that the patient reads.
+func terminateCase(d *care.Deed, c *consultation.Case, in terminateInput) error {
+	if c.State != consultation.Active || rulesOf(c).StaffOnly {
+		return finishCase(d, c, consultation.Referred, in.Text)
 	}
 	stops, err := in.Orders.stops(d, c, terminatePrefix)
 	if in.Cause == causeEmergency && isRefusal(err) { // an alarm is never refused
@@ -197,17 +198,17 @@ func (c *Case) terminate(d *care.Deed, in terminateInput) error {
 	for i := range stops {
 		in.Text += "\n" + stopLine(&stops[i])
 	}
-	if err := c.finish(d, Referred, in.Text); err != nil {
+	if err := finishCase(d, c, consultation.Referred, in.Text); err != nil {
 		return err
 	}
-	if err := c.fileOrders(d, Ref(c.ID), stops, in.Orders.Station); err != nil {
+	if err := fileOrders(d, c, consultation.Ref(c.ID), stops, in.Orders.Station); err != nil {
 		return err
 	}
-	return c.tellOfEarlierDecisions(d, Ref(c.ID))
+	return tellOfEarlierDecisions(d, c, consultation.Ref(c.ID))
 }
 
 // fileOrders takes as source the record that words them: the note, or the case.
-func (c *Case) fileOrders(d *care.Deed, source protocol.Ref, stops []summary.Statement, station bool) error {
+func fileOrders(d *care.Deed, c *consultation.Case, source protocol.Ref, stops []summary.Statement, station bool) error {
 	for _, s := range stops {
 		s.Source = source
 		if _, err := chart.RecordStatement(d, s); err != nil {
@@ -216,18 +217,18 @@ func (c *Case) fileOrders(d *care.Deed, source protocol.Ref, stops []summary.Sta
 	}
 	switch {
 	case station && len(stops) > 0:
-		return c.tellHomeStation(d, source, stationBoth)
+		return tellHomeStation(d, c, source, stationBoth)
 	case station:
-		return c.tellHomeStation(d, source, stationToSee)
+		return tellHomeStation(d, c, source, stationToSee)
 	case len(stops) > 0:
-		return c.tellHomeStation(d, source, stationChanged)
+		return tellHomeStation(d, c, source, stationChanged)
 	}
 	return nil
 }
 
 // tellOfEarlierDecisions covers what the doctor decided before ending the case: in a renewal's note, or on the
 // medication list.
-func (c *Case) tellOfEarlierDecisions(d *care.Deed, source protocol.Ref) error {
+func tellOfEarlierDecisions(d *care.Deed, c *consultation.Case, source protocol.Ref) error {
 	err := care.NeedConsent(d, d.Actor, c.Person, care.ConsentHealth)
 	if isRefusal(err) { // the case ends all the same
 		return nil
@@ -240,8 +241,8 @@ func (c *Case) tellOfEarlierDecisions(d *care.Deed, source protocol.Ref) error {
 		return err
 	}
 	for _, e := range s.Entries() {
-		if slices.ContainsFunc(e.Current, func(s *summary.Statement) bool { return c.decidedInCase(s) && e.Changes(s) }) {
-			return c.tellHomeStation(d, source, stationChanged)
+		if slices.ContainsFunc(e.Current, func(s *summary.Statement) bool { return decidedInCase(c, s) && e.Changes(s) }) {
+			return tellHomeStation(d, c, source, stationChanged)
 		}
 	}
 	return nil
@@ -261,7 +262,7 @@ var adviceTask = care.TaskType{
 }
 
 // tellHomeStation opens at most one task for a case.
-func (c *Case) tellHomeStation(d *care.Deed, source protocol.Ref, words string) error {
+func tellHomeStation(d *care.Deed, c *consultation.Case, source protocol.Ref, words string) error {
 	patient, err := care.ReadOrNone[care.Person](d, care.ResidentRef(c.Person))
 	if err != nil {
 		return err

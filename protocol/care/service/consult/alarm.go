@@ -7,30 +7,31 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screening"
 )
 
 const alarmPeriod = 24 * time.Hour // for which an unhandled alarm blocks new cases
 
 // raiseAlarm calls the village doctor where the patient is or lives, or else the county's doctors.
-func (c *Case) raiseAlarm(d *care.Deed, flag, text string) error {
+func raiseAlarm(d *care.Deed, c *consultation.Case, flag, text string) error {
 	task := care.Task{
-		Reason: care.AlarmReason, About: Ref(c.ID), Person: c.Person,
+		Reason: care.AlarmReason, About: consultation.Ref(c.ID), Person: c.Person,
 		Words: "网上问诊提示可能有急症，请马上联系本人并记录处理结果。", Path: "/consult/alarm/" + string(c.ID),
 	}
 	return task.RaiseAlarm(d, d.NewID(), flag, text)
 }
 
 // stopForEmergency ends the case for what the patient wrote.
-func (c *Case) stopForEmergency(d *care.Deed, flag, text string) error {
-	if err := c.stop(d, RedFlag, flag); err != nil {
+func stopForEmergency(d *care.Deed, c *consultation.Case, flag, text string) error {
+	if err := stopCase(d, c, consultation.RedFlag, flag); err != nil {
 		return err
 	}
-	return c.raiseAlarm(d, flag, text)
+	return raiseAlarm(d, c, flag, text)
 }
 
-// alarms lists the open tasks of the case's alarms: its own, or the joint task that they went into.
-func (c *Case) alarms(r protocol.Reader) (out []care.Found[care.Task], _ error) {
+// alarmsOf lists the open tasks of the case's alarms: its own, or the joint task that they went into.
+func alarmsOf(r protocol.Reader, c *consultation.Case) (out []care.Found[care.Task], _ error) {
 	open, err := care.OpenAlarms(r, c.Person)
 	if err != nil || len(open) == 0 {
 		return nil, err
@@ -40,7 +41,7 @@ func (c *Case) alarms(r protocol.Reader) (out []care.Found[care.Task], _ error) 
 		joinedIt := func(own care.Found[care.Task]) bool {
 			return own.Value.Joined() && !own.Value.Opened.Before(t.Value.Opened)
 		}
-		if t.Value.About == Ref(c.ID) || isJoint(t) && slices.ContainsFunc(raised, joinedIt) {
+		if t.Value.About == consultation.Ref(c.ID) || isJoint(t) && slices.ContainsFunc(raised, joinedIt) {
 			out = append(out, t)
 		}
 	}
@@ -92,7 +93,7 @@ func alarmHandledAction() care.Action {
 		if err != nil {
 			return err
 		}
-		alarms, err := c.alarms(d)
+		alarms, err := alarmsOf(d, c)
 		unseen := protocol.Refuse("new-alarm", "还有您没看到的急症提示，请先看过再处理")
 		switch {
 		case err != nil:
@@ -109,6 +110,6 @@ func alarmHandledAction() care.Action {
 				return err
 			}
 		}
-		return c.post(d, Entry{Event: true, Label: "急症提示已处理", Text: in.Text})
+		return postEntry(d, c, Entry{Event: true, Label: "急症提示已处理", Text: in.Text})
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screening"
 )
 
@@ -16,7 +17,7 @@ import (
 // leaves the summary when its case turns out to be about somebody else.
 var allergyAdapter = care.StatementAdapter{
 	Facts:     []summary.Fact{summary.Allergy},
-	Kinds:     []protocol.Kind{KindEntry, KindCase, screening.KindScreening},
+	Kinds:     []protocol.Kind{KindEntry, consultation.KindCase, screening.KindScreening},
 	Read:      allergyStatements,
 	Allergies: allergiesInEntry,
 }
@@ -151,11 +152,11 @@ func settledBy(history string, s *summary.Statement) bool {
 // opensCaseOfAnother reports whether the case of a first message was withdrawn, or may be about somebody else. The
 // complaint decides while nobody has said who is ill, as in an emergency, which is not asked.
 func (e *Entry) opensCaseOfAnother(r protocol.Reader) (bool, error) {
-	withdrawn, err := care.Retracted(r, Ref(e.Case))
+	withdrawn, err := care.Retracted(r, consultation.Ref(e.Case))
 	if err != nil {
 		return false, err
 	}
-	present, err := care.Exists(r, Ref(e.Case)) // a withdrawal hides it beforehand, to ask about what would be lost
+	present, err := care.Exists(r, consultation.Ref(e.Case)) // a withdrawal hides it beforehand, to ask about what would be lost
 	if err != nil {
 		return false, err
 	}
@@ -167,7 +168,7 @@ func (e *Entry) opensCaseOfAnother(r protocol.Reader) (bool, error) {
 		return false, err
 	}
 	for i := range screenings {
-		if s := &screenings[i].Value; s.About == Ref(e.Case) && slices.ContainsFunc(s.Complaint.Answers, saysWho) {
+		if s := &screenings[i].Value; s.About == consultation.Ref(e.Case) && slices.ContainsFunc(s.Complaint.Answers, saysWho) {
 			return s.Complaint.AboutAnother(r, e.Person, s.At)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -83,30 +84,30 @@ func awaitsAllergyAnswer(items []TimelineItem) (awaits bool) {
 }
 
 func askAllergies(d *care.Deed, in ByCase) error {
-	c, err := doctorsCase(d, d.Actor, in.Case, Active)
+	c, err := doctorsCase(d, d.Actor, in.Case, consultation.Active)
 	if err != nil {
 		return err
 	}
-	if c.rules().StaffOnly {
-		return c.needType(Question)
+	if rulesOf(c).StaffOnly {
+		return c.NeedType(consultation.Question)
 	}
-	if err := c.maySend(d); err != nil {
+	if err := maySend(d, c); err != nil {
 		return err
 	}
-	entries, err := c.entries(d)
+	entries, err := entriesOf(d, c)
 	if err != nil {
 		return err
 	}
 	if pressedTwice := len(entries) > 0 && entries[len(entries)-1].Value.Text == allergyQuestion; pressedTwice {
 		return nil
 	}
-	if err := c.announceReply(d, false); err != nil {
+	if err := announceReply(d, c, false); err != nil {
 		return err
 	}
-	if err := c.post(d, Entry{Text: allergyQuestion}); err != nil {
+	if err := postEntry(d, c, Entry{Text: allergyQuestion}); err != nil {
 		return err
 	}
-	return c.markAnswered(d)
+	return markAnswered(d, c)
 }
 
 type allergyAnswer struct {
@@ -175,20 +176,20 @@ func answerAllergies(d *care.Deed, in allergyAnswer) error {
 		return err
 	}
 	answer := Entry{Label: labelAllergies, Text: in.history(), Ticked: in.tickedDrugs(), Past: true}
-	u, err := c.assess(d, Entry{Text: in.Other, Past: true})
+	u, err := assessUrgency(d, c, Entry{Text: in.Other, Past: true})
 	if err != nil {
 		return err
 	}
 	if u.Flag == "" {
-		if err := c.mayAppend(d); err != nil {
+		if err := mayAppend(d, c); err != nil {
 			return err
 		}
 	}
-	if err := c.post(d, answer); err != nil {
+	if err := postEntry(d, c, answer); err != nil {
 		return err
 	}
 	if u.Flag != "" {
-		return c.stopForEmergency(d, u.Flag, in.Other)
+		return stopForEmergency(d, c, u.Flag, in.Other)
 	}
 	return u.store(d, c)
 }

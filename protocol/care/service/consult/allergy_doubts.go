@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/clinical"
 )
 
@@ -33,8 +34,8 @@ func doubtKey(s *summary.Statement) string {
 
 func doubtField(s *summary.Statement) string { return "doubt." + doubtKey(s) + ".allergic" }
 
-func (c *Case) allergyDoubts(l *care.Look) (out []allergyDoubt, _ error) {
-	a, err := c.allergies(l, l)
+func allergyDoubtsOf(l *care.Look, c *consultation.Case) (out []allergyDoubt, _ error) {
+	a, err := allergiesOf(l, c, l)
 	if err != nil {
 		return nil, err
 	}
@@ -46,8 +47,8 @@ func (c *Case) allergyDoubts(l *care.Look) (out []allergyDoubt, _ error) {
 
 // addTo writes the answers into a note's history, where the prescription checks find them. It refuses an
 // open question, also one that a message raised after the form was shown.
-func (in doubtAnswers) addTo(history *string, d *care.Deed, c *Case) error {
-	a, err := c.allergiesFor(d.Actor, d, d)
+func (in doubtAnswers) addTo(history *string, d *care.Deed, c *consultation.Case) error {
+	a, err := allergiesFor(c, d.Actor, d, d)
 	if err != nil {
 		return err
 	}

@@ -11,9 +11,9 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
-	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/referral"
 )
 
@@ -116,7 +116,7 @@ func TestTheCardsAnswerWarnsAtOnceOffline(t *testing.T) {
 			before := f.page(f.station, patient, id).AllergyAsked
 			answer["case"] = id
 			f.station.Do(patient, "consult.answer-allergies", answer)
-			if p := f.page(f.station, patient, id); !before || p.AllergyAsked || p.State != consult.Active {
+			if p := f.page(f.station, patient, id); !before || p.AllergyAsked || p.State != consultation.Active {
 				t.Errorf("asked before: %t, after: %t; the case is %s", before, p.AllergyAsked, p.State)
 			}
 			f.expectAllergies(f.station, patient.ID, want)
@@ -152,13 +152,13 @@ func TestAPresentDangerOnTheCardStopsTheCase(t *testing.T) {
 	f := setUp(t)
 	id := f.active()
 	f.do(f.station, patient, "consult.answer-allergies", form{"case": id, "text": "头孢，现在喘不上气"})
-	f.expect(id, consult.Closed, consult.RedFlag)
+	f.expect(id, consultation.Closed, consultation.RedFlag)
 }
 
 func TestAWithdrawnCaseLeavesItsAllergyToTheReview(t *testing.T) {
 	f := setUp(t)
 	id := f.ask(form{"allergies": "青霉素"})
-	f.do(f.county, supervisor, "correction.withdraw", form{"kind": consult.KindCase, "id": id, "reason": "wrong-patient"})
+	f.do(f.county, supervisor, "correction.withdraw", form{"kind": consultation.KindCase, "id": id, "reason": "wrong-patient"})
 	f.expectTexts(f.summary().Allergies, "青霉素", "allergy-review", "!consult-entry")
 }
 
@@ -240,7 +240,7 @@ func TestAnAllergyInAStoppedCaseReachesTheWarningAndTheReferral(t *testing.T) {
 		f.do(f.county, doctor, "consult.send", form{"case": id, "text": "有没有药物过敏"})
 		asked := f.station.Do(patient, "consult.send", form{"case": id, "text": "庆大霉素，打了喘不上气"}).Asks
 		f.do(f.station, patient, "triage.confirm", form{"id": asked, "question": "now:RF03", "value": "yes"})
-		if p := f.page(f.county, doctor, id); p.Outcome != consult.RedFlag || p.UnchartedAllergy != "庆大霉素" {
+		if p := f.page(f.county, doctor, id); p.Outcome != consultation.RedFlag || p.UnchartedAllergy != "庆大霉素" {
 			t.Errorf("the outcome is %q and the warning %q", p.Outcome, p.UnchartedAllergy)
 		}
 		proposed := map[string]string{}

@@ -4,10 +4,11 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // caseFee is the hospital's published price. Without one, or while payment is switched off, nothing is charged.
-func caseFee(r protocol.Reader, hospital care.ID, t Type, mode Mode) (code string, fen care.Fen, err error) {
+func caseFee(r protocol.Reader, hospital care.ID, t consultation.Type, mode consultation.Mode) (code string, fen care.Fen, err error) {
 	base := caseTypes()[t].Price
 	if open, err := care.ItemOpen(r, billing.PaymentItem); !open || base == "" {
 		return "", 0, err
@@ -23,33 +24,33 @@ func caseFee(r protocol.Reader, hospital care.ID, t Type, mode Mode) (code strin
 
 // caseCharge ignores a Stop: only the county knows whether it came before the doctor finished, and so owes a refund.
 func caseCharge(r protocol.Reader, id care.ID) (billing.Charge, error) {
-	c, _, err := care.Read[Case](r, Ref(id))
+	c, _, err := care.Read[consultation.Case](r, consultation.Ref(id))
 	if err != nil {
 		return billing.Charge{}, err
 	}
 	var errand care.Errand // the fee of a case that the patient opened is as private as the case
-	if c.By != c.Person && !c.rules().StaffOnly {
+	if c.By != c.Person && !rulesOf(&c).StaffOnly {
 		errand = care.ErrandConsult
 	}
-	stopped, err := care.Exists(r, stopRef(id))
+	stopped, err := care.Exists(r, consultation.StopRef(id))
 	return billing.Charge{
-		About:     Ref(id),
+		About:     consultation.Ref(id),
 		Person:    c.Person,
 		Payee:     c.Organisation,
 		Title:     "网上诊查费",
 		Path:      c.Path(),
 		Errand:    errand,
-		Items:     []billing.ChargeItem{{Code: c.Code, Name: c.rules().Title, Quantity: 1, Fen: c.Fen}},
+		Items:     []billing.ChargeItem{{Code: c.Code, Name: rulesOf(&c).Title, Quantity: 1, Fen: c.Fen}},
 		At:        c.At,
 		Sites:     []protocol.Site{c.Site},
-		Cancelled: c.State == Closed && c.Outcome != Completed,
-		Closed:    c.Outcome != Completed && (c.State == Closed || stopped), // a served case stays payable
-		Delivered: c.Outcome == Completed,
+		Cancelled: c.State == consultation.Closed && c.Outcome != consultation.Completed,
+		Closed:    c.Outcome != consultation.Completed && (c.State == consultation.Closed || stopped), // a served case stays payable
+		Delivered: c.Outcome == consultation.Completed,
 	}, err
 }
 
-// paid reports whether nothing is due, and whether finance staff have refunded the whole fee.
-func (c *Case) paid(r protocol.Reader) (paid, refunded bool, _ error) {
+// isPaid reports whether nothing is due, and whether finance staff have refunded the whole fee.
+func isPaid(r protocol.Reader, c *consultation.Case) (paid, refunded bool, _ error) {
 	charge, err := caseCharge(r, c.ID)
 	if err != nil {
 		return false, false, err
@@ -61,7 +62,7 @@ func (c *Case) paid(r protocol.Reader) (paid, refunded bool, _ error) {
 func unpaidCases(r protocol.Reader, person care.ID) (ids []care.ID, err error) {
 	cases, err := casesOf(r, person)
 	for _, c := range cases {
-		if c.State == Unpaid {
+		if c.State == consultation.Unpaid {
 			ids = append(ids, c.ID)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/payment"
@@ -16,9 +17,9 @@ import (
 // voidCash has the village doctor take back the cash entry of a question.
 func (f *fixture) voidCash(id care.ID) {
 	f.t.Helper()
-	in := payment.CashBack{Order: care.OrderID(consult.Ref(id)), Shown: questionFee, Void: true}
+	in := payment.CashBack{Order: care.OrderID(consultation.Ref(id)), Shown: questionFee, Void: true}
 	f.station.Look(func(r protocol.Reader) error {
-		v, err := billing.ReadInvoice(r, billing.Charge{About: consult.Ref(id)})
+		v, err := billing.ReadInvoice(r, billing.Charge{About: consultation.Ref(id)})
 		if err == nil {
 			in.Payment = v.Payments[0].Number
 		}
@@ -31,10 +32,10 @@ func TestVoidedCashTakesACaseOutOfTheQueue(t *testing.T) {
 	f := setUp(t)
 	id := f.pay(f.ask(nil))
 	f.voidCash(id)
-	f.expect(id, consult.Unpaid, "")
+	f.expect(id, consultation.Unpaid, "")
 	f.county.StateReason(doctor, patient.ID)
 	f.county.Refused("case-unpaid", verified(doctor), "consult.accept", form{"case": id})
-	f.expect(f.pay(id), consult.Queued, "")
+	f.expect(f.pay(id), consultation.Queued, "")
 }
 
 func TestCompletedCaseWithVoidedCashStaysDue(t *testing.T) {
@@ -45,7 +46,7 @@ func TestCompletedCaseWithVoidedCashStaysDue(t *testing.T) {
 	listed := func(want string) {
 		t.Helper()
 		f.county.Look(func(r protocol.Reader) error {
-			number := billing.PaymentNumber(r, "", care.OrderID(consult.Ref(id)))
+			number := billing.PaymentNumber(r, "", care.OrderID(consultation.Ref(id)))
 			d, err := care.ReadOrNone[payment.Difference](r, payment.DifferenceRef(payment.Underpaid, number))
 			if d.State != want {
 				t.Errorf("the underpayment is %q, want %q", d.State, want)
@@ -69,21 +70,21 @@ func TestSignedInterpretationIsNotHandedOver(t *testing.T) {
 }
 
 func TestOnlyAFullRefundCancelsAQueuedCase(t *testing.T) {
-	for amount, want := range map[string]consult.Outcome{"8": consult.Cancelled, "3": consult.Expired} {
+	for amount, want := range map[string]consultation.Outcome{"8": consultation.Cancelled, "3": consultation.Expired} {
 		f, finance := setUp(t), caretest.Staff("f1", care.Finance)
 		id := f.pay(f.ask(nil))
-		order := care.OrderID(consult.Ref(id))
+		order := care.OrderID(consultation.Ref(id))
 		if page := caretest.Show[payment.OrderPage](f.county, finance, "payment.order", form{"order": order}); page.RefundNote == "" {
 			t.Error("the refund form does not say what becomes of the case")
 		}
 		f.do(f.county, finance, "payment.refund", payment.Waiver{Order: order, Shown: questionFee, Amount: amount, Reason: "患者取消"})
-		if want == consult.Expired {
-			f.expect(id, consult.Queued, "")
+		if want == consultation.Expired {
+			f.expect(id, consultation.Queued, "")
 			f.Advance(25 * time.Hour)
 			f.Chores()
 			f.Settle()
 		}
-		f.expect(id, consult.Closed, want)
+		f.expect(id, consultation.Closed, want)
 		f.do(f.station, villageDoctor, "payment.return-cash", payment.CashBack{Order: order, Shown: questionFee, Payment: f.invoice(id).Payments[0].Number})
 		if v := f.invoice(id); len(v.Refunds) != 1 || v.Refunds[0].Fen != questionFee || v.SurplusAt("v01") != 0 {
 			t.Errorf("refunded %+v, and %d more is owed", v.Refunds, v.SurplusAt("v01"))
@@ -94,7 +95,7 @@ func TestOnlyAFullRefundCancelsAQueuedCase(t *testing.T) {
 func (f *fixture) invoice(id care.ID) (v *billing.Invoice) {
 	f.t.Helper()
 	f.county.Look(func(r protocol.Reader) (err error) {
-		v, err = payment.BooksOf(roster.Services()).Invoice(r, care.OrderID(consult.Ref(id)))
+		v, err = payment.BooksOf(roster.Services()).Invoice(r, care.OrderID(consultation.Ref(id)))
 		return err
 	})
 	return v
@@ -103,7 +104,7 @@ func (f *fixture) invoice(id care.ID) (v *billing.Invoice) {
 func TestFeeOfAWithdrawnCompletedCaseGoesToFinance(t *testing.T) {
 	f := setUp(t)
 	id := f.active()
-	order := care.OrderID(consult.Ref(id))
+	order := care.OrderID(consultation.Ref(id))
 	listed := func(want string) {
 		t.Helper()
 		f.county.Look(func(r protocol.Reader) error {
@@ -117,7 +118,7 @@ func TestFeeOfAWithdrawnCompletedCaseGoesToFinance(t *testing.T) {
 	}
 	f.do(f.county, doctor, "consult.close", conclusion(id))
 	listed("")
-	f.do(f.county, supervisor, "correction.withdraw", form{"kind": consult.KindCase, "id": id, "reason": "wrong-patient"})
+	f.do(f.county, supervisor, "correction.withdraw", form{"kind": consultation.KindCase, "id": id, "reason": "wrong-patient"})
 	listed("open")
 	refund := payment.Waiver{Order: order, Shown: questionFee, Amount: "8", Reason: "记错了患者"}
 	f.do(f.county, caretest.Staff("f1", care.Finance), "payment.refund", refund)

@@ -15,6 +15,6 @@ func callDiscloseAction() care.Action {
 		if err != nil {
 			return err
 		}
-		return c.post(d, Entry{Event: true, Label: "调阅通话录音录像", Text: in.Text})
+		return postEntry(d, c, Entry{Event: true, Label: "调阅通话录音录像", Text: in.Text})
 	})
 }

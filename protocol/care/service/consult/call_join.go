@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -36,13 +37,13 @@ const (
 
 // CallConsent is one participant's agreement to be recorded. The relay admits nobody without one.
 type CallConsent struct {
-	Case  care.ID       `json:"case"`
-	By    care.ID       `json:"by"`
-	Role  care.Role     `json:"role"`
-	Mode  Mode          `json:"mode"`
-	Terms string        `json:"terms"`
-	At    time.Time     `json:"at"`
-	Rest  protocol.Rest `json:",unknown"`
+	Case  care.ID           `json:"case"`
+	By    care.ID           `json:"by"`
+	Role  care.Role         `json:"role"`
+	Mode  consultation.Mode `json:"mode"`
+	Terms string            `json:"terms"`
+	At    time.Time         `json:"at"`
+	Rest  protocol.Rest     `json:",unknown"`
 }
 
 func callConsentRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindCallConsent, ID: id} }
@@ -66,19 +67,19 @@ func callPart() care.Service {
 	}
 }
 
-// callMode is the richest mode that the case allows: the one paid for, or video among clinicians.
-func (c *Case) callMode() Mode {
-	if c.rules().StaffOnly {
-		return ByVideo
+// callModeOf is the richest mode that the case allows: the one paid for, or video among clinicians.
+func callModeOf(c *consultation.Case) consultation.Mode {
+	if rulesOf(c).StaffOnly {
+		return consultation.ByVideo
 	}
 	return c.Mode
 }
 
-func (c *Case) mayCall(r protocol.Reader, who care.Actor, mode Mode) error {
-	if err := cmp.Or(care.NeedConsent(r, who, c.Person, care.ConsentHealth), c.needState(Active)); err != nil {
+func mayCall(r protocol.Reader, c *consultation.Case, who care.Actor, mode consultation.Mode) error {
+	if err := cmp.Or(care.NeedConsent(r, who, c.Person, care.ConsentHealth), c.NeedState(consultation.Active)); err != nil {
 		return err
 	}
-	if mode != ByVoice && mode != ByVideo || mode != c.callMode() && c.callMode() != ByVideo {
+	if mode != consultation.ByVoice && mode != consultation.ByVideo || mode != callModeOf(c) && callModeOf(c) != consultation.ByVideo {
 		return protocol.Refuse("call-mode", "这次问诊不包含这种通话，请发消息").Offer(c.Path())
 	}
 	return nil
@@ -86,9 +87,9 @@ func (c *Case) mayCall(r protocol.Reader, who care.Actor, mode Mode) error {
 
 // CallJoin is the input of consult.call-join.
 type CallJoin struct {
-	Case   care.ID `json:"case"`
-	Mode   Mode    `json:"mode"`
-	Agreed bool    `json:"agreed,omitzero"` // to the recording
+	Case   care.ID           `json:"case"`
+	Mode   consultation.Mode `json:"mode"`
+	Agreed bool              `json:"agreed,omitzero"` // to the recording
 }
 
 func callJoinAction() care.Action {
@@ -99,29 +100,29 @@ func callJoinAction() care.Action {
 		if err != nil {
 			return err
 		}
-		if err := cmp.Or(c.mayCall(d, d.Actor, in.Mode), c.checkCallConsent(d, in.Agreed)); err != nil {
+		if err := cmp.Or(mayCall(d, c, d.Actor, in.Mode), checkCallConsent(d, c, in.Agreed)); err != nil {
 			return err
 		}
-		if err := c.needPatientToSpeak(d); err != nil {
+		if err := needPatientToSpeak(d, c); err != nil {
 			return err
 		}
 		consent := CallConsent{Case: c.ID, By: d.Actor.ID, Role: d.Actor.Role, Mode: in.Mode, Terms: callTermsVersion, At: d.Now()}
 		if _, err := care.Write(d, protocol.Draft{Ref: callConsentRef(d.NewID()), Subject: c.Person}, &consent); err != nil {
 			return err
 		}
-		if err := c.post(d, Entry{Event: true, Label: "已同意录制，请求通话"}); err != nil || d.Actor.ID != c.Doctor {
+		if err := postEntry(d, c, Entry{Event: true, Label: "已同意录制，请求通话"}); err != nil || d.Actor.ID != c.Doctor {
 			return err
 		}
 		period := strconv.FormatInt(d.Now().Truncate(callWait).Unix(), 36)
-		return c.notify(d, "call-"+period, "医生请您通话，请打开“网上问诊”。")
+		return notifyOfCase(d, c, "call-"+period, "医生请您通话，请打开“网上问诊”。")
 	})
 }
 
-func (c *Case) checkCallConsent(d *care.Deed, agreed bool) error {
+func checkCallConsent(d *care.Deed, c *consultation.Case, agreed bool) error {
 	if !agreed {
 		return protocol.Refuse("recording-not-agreed", "同意录制以后才能通话，也可以改发消息").Offer(c.Path())
 	}
-	earlier, err := care.All[CallConsent](d, c.query(KindCallConsent))
+	earlier, err := care.All[CallConsent](d, c.PartsQuery(KindCallConsent))
 	joins := 0
 	for _, e := range earlier {
 		if e.Value.By == d.Actor.ID {
@@ -134,11 +135,11 @@ func (c *Case) checkCallConsent(d *care.Deed, agreed bool) error {
 	if err != nil || d.Actor.Role != care.Resident {
 		return err
 	}
-	return c.checkConsent(d)
+	return checkConsent(d, c)
 }
 
 type callPage struct {
-	Case    *Case
+	Case    *consultation.Case
 	Consent care.ID
 	Video   bool
 }
@@ -152,7 +153,7 @@ func callNoticeView() care.View {
 		if err != nil {
 			return callPage{}, err
 		}
-		return callPage{Case: c, Video: c.callMode() == ByVideo}, c.mayCall(l, l.Actor, ByVoice)
+		return callPage{Case: c, Video: callModeOf(c) == consultation.ByVideo}, mayCall(l, c, l.Actor, consultation.ByVoice)
 	})
 }
 
@@ -186,20 +187,20 @@ func callAdmission(l *care.Look, id care.ID) (none CallAdmission, err error) {
 		return none, err
 	}
 	site := record.Head().Rev.Site
-	if err := cmp.Or(c.mayCall(l, l.Actor, consent.Mode), c.admitsFrom(l, site)); err != nil {
+	if err := cmp.Or(mayCall(l, c, l.Actor, consent.Mode), admitsFrom(l, c, site)); err != nil {
 		return none, err
 	}
 	if l.Now().Sub(consent.At) > callValidity {
 		return none, protocol.Refuse("call-expired", "通话时间已到，请重新进入").Offer(c.Path())
 	}
 	staff, err := care.ReadOrNone[care.StaffMember](l, care.StaffRef(consent.By))
-	return CallAdmission{Case: c.ID, Site: site, Name: staff.Name, Video: consent.Mode == ByVideo}, err
+	return CallAdmission{Case: c.ID, Site: site, Name: staff.Name, Video: consent.Mode == consultation.ByVideo}, err
 }
 
 // admitsFrom is admits for somebody who may be at another site. That station must hold the case.
-func (c *Case) admitsFrom(l *care.Look, site protocol.Site) error {
+func admitsFrom(l *care.Look, c *consultation.Case, site protocol.Site) error {
 	if site == l.Site() {
-		return c.admits(l, l.Actor)
+		return admitsActor(l, c, l.Actor)
 	}
 	f, err := care.FollowOf(l, site, c.Person)
 	f = f.WithoutTownship()
@@ -212,7 +213,7 @@ func (c *Case) admitsFrom(l *care.Look, site protocol.Site) error {
 	case l.Actor.Role == care.Doctor:
 		return nil
 	}
-	return c.admits(l, l.Actor)
+	return admitsActor(l, c, l.Actor)
 }
 
 // callAdmissionView runs every few seconds of a call. It shows no patient data, so only its refusals are audited.
@@ -234,20 +235,20 @@ func callRoomView() care.View {
 	})
 }
 
-func callPanel(l *care.Look, c *Case) (*Panel, error) {
+func callPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
 	path := "/consult/call/" + string(c.ID)
-	if c.State != Active || c.callMode() == ByText || !l.MayOpen(path) {
+	if c.State != consultation.Active || callModeOf(c) == consultation.ByText || !l.MayOpen(path) {
 		return nil, nil
 	}
-	return &Panel{Title: modeNames[c.callMode()], Links: []Link{{Label: "进入通话", Icon: "phone-call", Path: path}}}, nil
+	return &Panel{Title: modeNames[callModeOf(c)], Links: []Link{{Label: "进入通话", Icon: "phone-call", Path: path}}}, nil
 }
 
 // markCalling shows that somebody asked for a call in the last minutes, unless the viewer did too.
 func (row *CaseRow) markCalling(l *care.Look) error {
-	if row.State != Active || row.callMode() == ByText || !slices.Contains(participants, l.Actor.Role) {
+	if row.State != consultation.Active || callModeOf(row.Case) == consultation.ByText || !slices.Contains(participants, l.Actor.Role) {
 		return nil
 	}
-	q := row.query(KindCallConsent)
+	q := row.PartsQuery(KindCallConsent)
 	q.From = l.Now().Add(-callWait)
 	recent, err := care.All[CallConsent](l, q)
 	own := func(f care.Found[CallConsent]) bool { return f.Value.By == l.Actor.ID }

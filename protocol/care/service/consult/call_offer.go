@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // OfferCalls is the action with which the leader publishes its CallSettings.
@@ -50,14 +51,14 @@ func callOfferAction() care.Action {
 }
 
 // offeredModes lists the modes in which a resident can request a type of case.
-func offeredModes(r protocol.Reader, t Type) ([]Mode, error) {
-	if calls, err := callsOffered(r); !calls || t == Question {
-		return []Mode{ByText}, err
+func offeredModes(r protocol.Reader, t consultation.Type) ([]consultation.Mode, error) {
+	if calls, err := callsOffered(r); !calls || t == consultation.Question {
+		return []consultation.Mode{consultation.ByText}, err
 	}
-	return []Mode{ByText, ByVoice, ByVideo}, nil
+	return []consultation.Mode{consultation.ByText, consultation.ByVoice, consultation.ByVideo}, nil
 }
 
-func (c *Case) checkMode(r protocol.Reader) error {
+func checkMode(r protocol.Reader, c *consultation.Case) error {
 	modes, err := offeredModes(r, c.Type)
 	if err == nil && !slices.Contains(modes, c.Mode) {
 		return protocol.Refuse("mode-off", "这种问诊没有开通语音和视频，请选“文字和照片”").OnField("mode")

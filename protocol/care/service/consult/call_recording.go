@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -72,10 +73,10 @@ func callSegmentAction() care.Action {
 		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: c.Person}, &in); err != nil {
 			return err
 		}
-		if c.State == Active { // recording needs two parties, so the doctor's stream is a reply
+		if c.State == consultation.Active { // recording needs two parties, so the doctor's stream is a reply
 			byParty := *d
 			byParty.Actor = care.Actor{ID: consent.By}
-			if err := c.markAnswered(&byParty); err != nil {
+			if err := markAnswered(&byParty, c); err != nil {
 				return err
 			}
 		}
@@ -86,7 +87,7 @@ func callSegmentAction() care.Action {
 		if _, err := care.Write(d, protocol.Draft{Ref: callRef(in.Call), Subject: c.Person}, &call); err != nil {
 			return err
 		}
-		return c.post(d, Entry{Event: true, Label: "通话录音录像", Path: "/consult/recording/" + string(in.Call)})
+		return postEntry(d, c, Entry{Event: true, Label: "通话录音录像", Path: "/consult/recording/" + string(in.Call)})
 	})
 }
 
@@ -108,7 +109,7 @@ func RecordedBlobs(r protocol.Reader, since time.Time) (refs []RecordedBlob, nex
 	return refs, next, more && next.After(since), err
 }
 
-func callReviewRef(c *Case, reviewer care.ID) protocol.Ref {
+func callReviewRef(c *consultation.Case, reviewer care.ID) protocol.Ref {
 	return protocol.Ref{Kind: KindCallReview, ID: c.ID + "." + reviewer}
 }
 
@@ -125,7 +126,7 @@ func callReviewAction() care.Action {
 		if _, err := care.Write(d, protocol.Draft{Ref: callReviewRef(c, d.Actor.ID), Subject: c.Person}, &reason); err != nil {
 			return err
 		}
-		return c.post(d, Entry{Event: true, Label: "调阅通话录音录像", Text: in.Text})
+		return postEntry(d, c, Entry{Event: true, Label: "调阅通话录音录像", Text: in.Text})
 	})
 }
 
@@ -137,7 +138,7 @@ type ByCall struct {
 // CallRecording is a call as a reviewer sees it.
 type CallRecording struct {
 	ID      care.ID
-	Case    *Case
+	Case    *consultation.Case
 	At      time.Time
 	Opened  bool // the viewer gave a reason; without one there are no Streams
 	Streams []CallStream
@@ -173,7 +174,7 @@ func callRecordingView() care.View {
 		if p.Case, err = viewCase(l, call.Case); err != nil {
 			return p, err
 		}
-		if err := p.Case.needOpeningOfMedia(l, l.Actor); err != nil {
+		if err := needOpeningOfMedia(l, p.Case, l.Actor); err != nil {
 			return p, err
 		}
 		reason, err := care.ReadOrNone[care.Reason](l, callReviewRef(p.Case, l.Actor.ID))

@@ -10,31 +10,32 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/consult"
 )
 
 // callCase is an accepted case in a mode.
-func (f *fixture) callCase(mode consult.Mode) care.ID {
+func (f *fixture) callCase(mode consultation.Mode) care.ID {
 	c := f.load(f.county, f.active())
 	c.Mode = mode
-	f.county.Seed(consult.Ref(c.ID), c.Person, c)
+	f.county.Seed(consultation.Ref(c.ID), c.Person, c)
 	f.Settle()
 	return c.ID
 }
 
 func voiceCall(id care.ID) consult.CallJoin {
-	return consult.CallJoin{Case: id, Mode: consult.ByVoice, Agreed: true}
+	return consult.CallJoin{Case: id, Mode: consultation.ByVoice, Agreed: true}
 }
 
 func TestCallRules(t *testing.T) {
 	f := setUp(t)
-	id, other := f.callCase(consult.ByVoice), f.pay(f.ask(form{"doctor": colleague.ID}))
+	id, other := f.callCase(consultation.ByVoice), f.pay(f.ask(form{"doctor": colleague.ID}))
 	for code, try := range map[protocol.Code]struct {
 		who care.Actor
 		in  consult.CallJoin
 	}{
-		"recording-not-agreed": {patient, consult.CallJoin{Case: id, Mode: consult.ByVoice}},
-		"call-mode":            {patient, consult.CallJoin{Case: id, Mode: consult.ByVideo, Agreed: true}},
+		"recording-not-agreed": {patient, consult.CallJoin{Case: id, Mode: consultation.ByVoice}},
+		"call-mode":            {patient, consult.CallJoin{Case: id, Mode: consultation.ByVideo, Agreed: true}},
 		"not-accepted":         {patient, voiceCall(other)},
 		"not-participant":      {colleague, voiceCall(id)},
 		"not-yours":            {caretest.Resident("ben"), voiceCall(id)},
@@ -65,7 +66,7 @@ func TestCallRules(t *testing.T) {
 
 func TestOnlyReviewersWithAReasonOpenRecordings(t *testing.T) {
 	f := setUp(t)
-	id, call := f.callCase(consult.ByVoice), consult.ByCall{Call: "call1"}
+	id, call := f.callCase(consultation.ByVoice), consult.ByCall{Call: "call1"}
 	segment := consult.CallSegment{Call: call.Call, Stream: 1, Start: f.Now(), Blob: photo}
 	f.county.Refused("not-found", care.Machine("calls"), consult.SaveSegment, segment)
 	segment.Consent = f.do(f.county, doctor, "consult.call-join", voiceCall(id))
@@ -106,7 +107,7 @@ func TestRecordingsAreDestroyedAfterThreeYears(t *testing.T) {
 	f.county.Seed(care.ResidentRef(patient.ID), patient.ID, &care.Person{
 		Name: "anna", Birth: "1955-03-07", Vouched: villageDoctor.ID, Home: "v01", Registered: f.Now().AddDate(-1, 0, 0),
 	})
-	consent := f.do(f.county, doctor, "consult.call-join", voiceCall(f.callCase(consult.ByVoice)))
+	consent := f.do(f.county, doctor, "consult.call-join", voiceCall(f.callCase(consultation.ByVoice)))
 	f.do(f.county, care.Machine("calls"), consult.SaveSegment, consult.CallSegment{Call: "call1", Consent: consent, Blob: photo})
 	recorded := f.Now()
 	for _, step := range []struct{ days, want int }{{-1, 1}, {31, 0}} {
@@ -125,12 +126,12 @@ func TestRecordingsAreDestroyedAfterThreeYears(t *testing.T) {
 func TestCallsAreSoldOnlyWithARelay(t *testing.T) {
 	f := setUp(t)
 	f.labReport(1, "lab1")
-	interpret := func(mode consult.Mode) form { return request(form{"reports": []string{"r1"}, "mode": mode}) }
+	interpret := func(mode consultation.Mode) form { return request(form{"reports": []string{"r1"}, "mode": mode}) }
 	check := func(want bool) {
 		t.Helper()
 		for _, at := range []*caretest.Site{f.station, f.county} {
 			page := fmt.Sprint(caretest.Show[any](at, patient, "consult.interpret-form", form{"doctor": doctor.ID}))
-			for _, mode := range []consult.Mode{consult.ByVoice, consult.ByVideo} {
+			for _, mode := range []consultation.Mode{consultation.ByVoice, consultation.ByVideo} {
 				if strings.Contains(page, string(mode)) != want {
 					t.Errorf("%s should be offered: %t; the form is %s", mode, want, page)
 				}
@@ -144,9 +145,9 @@ func TestCallsAreSoldOnlyWithARelay(t *testing.T) {
 	check(false)
 	f.do(f.county, care.Machine("calls"), consult.OfferCalls, consult.CallOffer{Relay: true})
 	check(true)
-	id := f.do(f.station, patient, "consult.interpret", interpret(consult.ByVideo))
+	id := f.do(f.station, patient, "consult.interpret", interpret(consultation.ByVideo))
 	f.do(f.station, patient, "consult.cancel", form{"case": id})
 	f.do(f.county, care.Machine("calls"), consult.OfferCalls, consult.CallOffer{})
 	check(false)
-	f.expect(f.ask(form{"mode": consult.ByVideo, "text": "喝了农药"}), consult.Closed, consult.RedFlag)
+	f.expect(f.ask(form{"mode": consultation.ByVideo, "text": "喝了农药"}), consultation.Closed, consultation.RedFlag)
 }

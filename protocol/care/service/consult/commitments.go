@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -25,15 +26,15 @@ func endings() care.Service {
 			Title: "改派问诊",
 		}},
 		Contributes: []care.Contribution{care.Commitments{
-			Kind: KindCase, Label: "网上问诊", Roles: countyDoctor,
-			OfPatient: care.Indexed(KindCase, "person"), OfStaff: openCasesOfDoctor, Open: openCase,
+			Kind: consultation.KindCase, Label: "网上问诊", Roles: countyDoctor,
+			OfPatient: care.Indexed(consultation.KindCase, "person"), OfStaff: openCasesOfDoctor, Open: openCase,
 		}},
 	}
 }
 
 func openCasesOfDoctor(r protocol.Reader, e care.Ending) (ids []care.ID, err error) {
-	for _, state := range []State{Unpaid, Queued, Active} {
-		more, err := care.Indexed(KindCase, "doctor", string(state))(r, e)
+	for _, state := range []consultation.State{consultation.Unpaid, consultation.Queued, consultation.Active} {
+		more, err := care.Indexed(consultation.KindCase, "doctor", string(state))(r, e)
 		if err != nil {
 			return nil, err
 		}
@@ -47,30 +48,30 @@ func openCase(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 	if isRefusal(err) {
 		return nil, nil
 	}
-	if err != nil || c.State == Closed {
+	if err != nil || c.State == consultation.Closed {
 		return nil, err
 	}
-	served, err := c.served(r)
-	finish := func(outcome Outcome, e care.Ending) care.Settlement {
-		return care.Settlement{Cancel: func(d *care.Deed) error { return c.finish(d, outcome, e.Cause.Label()) }}
+	served, err := isServed(r, c)
+	finish := func(outcome consultation.Outcome, e care.Ending) care.Settlement {
+		return care.Settlement{Cancel: func(d *care.Deed) error { return finishCase(d, c, outcome, e.Cause.Label()) }}
 	}
 	return &care.Commitment{Person: c.Person, Staff: c.Doctor, Path: c.Path(), Settle: func(e care.Ending) care.Settlement {
 		switch {
 		case e.OfPatient():
-			return finish(Cancelled, e)
-		case c.State == Unpaid:
-			return finish(Declined, e)
+			return finish(consultation.Cancelled, e)
+		case c.State == consultation.Unpaid:
+			return finish(consultation.Declined, e)
 		}
 		s := care.Settlement{To: care.Supervisor, Path: reassignPath + string(id), Words: "问诊的接诊医生已离岗，请改派或结束"}
 		if !served {
-			s.Announce = c.announceDeparture
+			s.Announce = func(d *care.Deed) error { return announceDeparture(d, c) }
 		}
 		return s
 	}}, err
 }
 
-// served reports whether the doctor has given an opinion that nobody else can continue.
-func (c *Case) served(r protocol.Reader) (bool, error) {
+// isServed reports whether the doctor has given an opinion that nobody else can continue.
+func isServed(r protocol.Reader, c *consultation.Case) (bool, error) {
 	if !c.Signed.IsZero() {
 		return true, nil
 	}
@@ -81,19 +82,19 @@ func (c *Case) served(r protocol.Reader) (bool, error) {
 	return len(notes) > 0, err
 }
 
-func (c *Case) announceDeparture(d *care.Deed) error {
-	if err := c.record(d, "医生不再接诊，医院正在安排别的医生", ""); err != nil {
+func announceDeparture(d *care.Deed, c *consultation.Case) error {
+	if err := recordEvent(d, c, "医生不再接诊，医院正在安排别的医生", ""); err != nil {
 		return err
 	}
-	return c.notify(d, "doctor-left", "您有一条新的通知，请到村卫生站的自助机看“我的通知”，或者问村医。")
+	return notifyOfCase(d, c, "doctor-left", "您有一条新的通知，请到村卫生站的自助机看“我的通知”，或者问村医。")
 }
 
 // orphanedCase loads an open case whose doctor has left.
-func orphanedCase(r protocol.Reader, id care.ID) (c *Case, served bool, err error) {
+func orphanedCase(r protocol.Reader, id care.ID) (c *consultation.Case, served bool, err error) {
 	if c, err = Load(r, id); err != nil {
 		return nil, false, err
 	}
-	if err := c.needState(Queued, Active); err != nil {
+	if err := c.NeedState(consultation.Queued, consultation.Active); err != nil {
 		return nil, false, err
 	}
 	var e care.Ending
@@ -106,7 +107,7 @@ func orphanedCase(r protocol.Reader, id care.ID) (c *Case, served bool, err erro
 	if e.Cause == "" {
 		return nil, false, protocol.Refuse("doctor-present", "接诊医生在岗，不用改派").Offer(c.Path())
 	}
-	served, err = c.served(r)
+	served, err = isServed(r, c)
 	return c, served, err
 }
 
@@ -123,22 +124,22 @@ func reassign(d *care.Deed, in reassignInput) error {
 	case err != nil:
 		return err
 	case in.Close && served:
-		return c.finish(d, Completed, "")
+		return finishCase(d, c, consultation.Completed, "")
 	case in.Close:
-		return c.finish(d, Declined, care.EndedByDeparture.Label())
+		return finishCase(d, c, consultation.Declined, care.EndedByDeparture.Label())
 	case served:
 		return protocol.Refuse("note-written", "原医生已写病历或已签名，只能结束这次问诊")
 	}
-	if c.State == Active && !slices.Contains(c.Members, c.Doctor) {
+	if c.State == consultation.Active && !slices.Contains(c.Members, c.Doctor) {
 		c.Members = append(c.Members, c.Doctor)
 	}
-	if err := c.assign(d, in.Doctor); err != nil {
+	if err := assignDoctor(d, c, in.Doctor); err != nil {
 		return err
 	}
-	if err := c.record(d, "已转交另一位医生", ""); err != nil {
+	if err := recordEvent(d, c, "已转交另一位医生", ""); err != nil {
 		return err
 	}
-	return c.notify(d, "reassigned."+string(in.Doctor), "您的问诊已转给另一位医生，不用再缴费。")
+	return notifyOfCase(d, c, "reassigned."+string(in.Doctor), "您的问诊已转给另一位医生，不用再缴费。")
 }
 
 type reassignPage struct {
@@ -155,7 +156,7 @@ func reassignForm(l *care.Look, in ByCase) (p reassignPage, err error) {
 	c := p.Case
 	l.Saw(c.Person, 1)
 	p.Facts.Rows = []screen.SummaryRow{
-		{Key: "事项", Value: c.rules().Title},
+		{Key: "事项", Value: rulesOf(c).Title},
 		{Key: "离岗人员", Value: care.StaffLabel(l, c.Doctor)},
 		{Key: "时间", Value: screen.Stamp(c.At)},
 	}

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/noteplan"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // NoteText is the content of a visit note.
@@ -29,15 +30,15 @@ const (
 )
 
 // writeNote files the case's visit note. Only a revisit may diagnose (R-10, R-11).
-func (c *Case) writeNote(d *care.Deed, notes Chart, text NoteText) error {
+func writeNote(d *care.Deed, c *consultation.Case, notes Chart, text NoteText) error {
 	_, err := eligibleDoctor(d, c.Doctor)
-	if err := cmp.Or(err, c.check(d, c.rules().MayNote)); err != nil {
+	if err := cmp.Or(err, checkRule(d, c, rulesOf(c).MayNote)); err != nil {
 		return err
 	}
-	if err := c.needPresence(d); err != nil {
+	if err := needPresence(d, c); err != nil {
 		return err
 	}
-	if !c.rules().Diagnoses {
+	if !rulesOf(c).Diagnoses {
 		if text.Diagnosis != "" || text.Code != "" {
 			return protocol.Refuse("advice-only", "网上咨询不能下诊断。需要诊断请转线下，或请居民申请复诊")
 		}
@@ -45,7 +46,7 @@ func (c *Case) writeNote(d *care.Deed, notes Chart, text NoteText) error {
 	}
 	text.Findings = cmp.Or(text.Findings, noteplan.NotExamined)
 	text.First = false // a first visit is never online
-	protected, err := c.hasProtectedAttachment(d)
+	protected, err := hasProtectedAttachment(d, c)
 	if err != nil {
 		return err
 	}
@@ -60,11 +61,11 @@ func (c *Case) writeNote(d *care.Deed, notes Chart, text NoteText) error {
 	if err != nil {
 		return err
 	}
-	return c.checkDiagnosis(d, filed.Code)
+	return checkDiagnosis(d, c, filed.Code)
 }
 
-func (c *Case) hasProtectedAttachment(r protocol.Reader) (bool, error) {
-	entries, err := c.entries(r)
+func hasProtectedAttachment(r protocol.Reader, c *consultation.Case) (bool, error) {
+	entries, err := entriesOf(r, c)
 	if err != nil {
 		return false, err
 	}
@@ -97,7 +98,7 @@ type noteInput[Order any] struct {
 func noteAction[Order any](chart Chart, place func(d *care.Deed, note care.ID, order Order) error) care.Action {
 	a := careAction("consult.note", "写病历", care.InCounty, countyDoctor)
 	return care.Do(a, func(d *care.Deed, in noteInput[Order]) error {
-		c, err := doctorsCase(d, d.Actor, in.Case, Active)
+		c, err := doctorsCase(d, d.Actor, in.Case, consultation.Active)
 		if err != nil {
 			return err
 		}
@@ -110,13 +111,13 @@ func noteAction[Order any](chart Chart, place func(d *care.Deed, note care.ID, o
 		if err := in.Recheck.AddTo(&in.Plan, d); err != nil {
 			return err
 		}
-		if err := c.writeNote(d, chart, in.NoteText); err != nil {
+		if err := writeNote(d, c, chart, in.NoteText); err != nil {
 			return err
 		}
 		if err := place(d, c.ID, in.Order); err != nil {
 			return err
 		}
-		return c.markAnswered(d)
+		return markAnswered(d, c)
 	})
 }
 
@@ -156,8 +157,8 @@ type closeInput struct {
 	Recheck  chart.RecheckInput `json:"recheck,omitzero"`
 }
 
-func (c *Case) mayCloseByKey(r protocol.Reader) error {
-	alarms, err := c.alarms(r)
+func mayCloseByKey(r protocol.Reader, c *consultation.Case) error {
+	alarms, err := alarmsOf(r, c)
 	if err != nil {
 		return fmt.Errorf("read alarms: %w", err)
 	}
@@ -176,37 +177,37 @@ func closeAction(chart Chart) care.Action {
 }
 
 func (records Chart) close(d *care.Deed, in closeInput, sign signer) error {
-	c, err := doctorsCase(d, d.Actor, in.Case, Active)
+	c, err := doctorsCase(d, d.Actor, in.Case, consultation.Active)
 	if err != nil {
 		return err
 	}
 	if in.Queue {
-		if err := c.mayCloseByKey(d); err != nil {
+		if err := mayCloseByKey(d, c); err != nil {
 			return err
 		}
 	}
-	if err := c.needAllShown(d, in.Shown); err != nil {
+	if err := needAllShown(d, c, in.Shown); err != nil {
 		return err
 	}
-	if sign != nil && c.Type == Interpretation && c.Signed.IsZero() {
+	if sign != nil && c.Type == consultation.Interpretation && c.Signed.IsZero() {
 		if c, err = records.signExplanation(d, &in, sign); err != nil {
 			return err
 		}
 	}
 	noted, err := care.Exists(d, chart.VisitRef(c.ID))
-	if err := cmp.Or(err, c.check(d, c.rules().MayComplete)); err != nil {
+	if err := cmp.Or(err, checkRule(d, c, rulesOf(c).MayComplete)); err != nil {
 		return err
 	}
-	if err := c.needPresence(d); err != nil {
+	if err := needPresence(d, c); err != nil {
 		return err
 	}
-	if !c.rules().StaffOnly && (!noted || in.NoteText != NoteText{}) {
-		if err := c.writeAdvice(d, records, in); err != nil {
+	if !rulesOf(c).StaffOnly && (!noted || in.NoteText != NoteText{}) {
+		if err := writeAdvice(d, c, records, in); err != nil {
 			return err
 		}
 	}
-	if !c.rules().StaffOnly {
-		if err := c.tellOfEarlierDecisions(d, chart.VisitRef(c.ID)); err != nil {
+	if !rulesOf(c).StaffOnly {
+		if err := tellOfEarlierDecisions(d, c, chart.VisitRef(c.ID)); err != nil {
 			return err
 		}
 	}
@@ -215,7 +216,7 @@ func (records Chart) close(d *care.Deed, in closeInput, sign signer) error {
 			return err
 		}
 	}
-	return c.finish(d, Completed, "")
+	return finishCase(d, c, consultation.Completed, "")
 }
 
 // terminationCauses are the grounds for ending online care (R-12).
@@ -237,52 +238,52 @@ type terminateInput struct {
 func terminateAction() care.Action {
 	a := careAction("consult.terminate", "终止并转线下", care.InCounty, countyDoctor)
 	return care.Do(a, func(d *care.Deed, in terminateInput) error {
-		c, err := doctorsCase(d, d.Actor, in.Case, Queued, Active)
+		c, err := doctorsCase(d, d.Actor, in.Case, consultation.Queued, consultation.Active)
 		if err != nil {
 			return err
 		}
 		if !slices.ContainsFunc(terminationCauses, func(known care.Coded) bool { return known.Code == in.Cause }) {
 			return protocol.Refuse("cause-missing", "请选择终止的原因").OnField("cause")
 		}
-		other, err := c.aboutAnother(d)
+		other, err := isAboutAnother(d, c)
 		if err != nil {
 			return err
 		}
-		if other && c.State == Queued {
+		if other && c.State == consultation.Queued {
 			if in.Cause != causeEmergency {
-				return c.otherPatientRefusal()
+				return c.OtherPatientRefusal()
 			}
 			in.Text = otherPatientWords + "\n" + in.Text // an alarm is never refused
 		}
 		c.Cause = in.Cause
-		if err := c.terminate(d, in); err != nil || in.Cause != causeEmergency {
+		if err := terminateCase(d, c, in); err != nil || in.Cause != causeEmergency {
 			return err
 		}
-		return c.raiseAlarm(d, "", in.Text)
+		return raiseAlarm(d, c, "", in.Text)
 	})
 }
 
-var outcomes = map[Outcome]struct{ label, notice string }{
-	Completed: {"问诊已完成", "您的问诊已完成，请在自助机或手机上查看医生的意见。"},
-	Referred:  {"已终止，请到医院看", "医生请您到医院当面看，请尽快在自助机或手机上查看。"},
-	Declined:  {"医生已退诊", "医生不能接这次问诊，已缴的费用会退回。"},
-	Expired:   {"已超时关闭", "您的问诊已超时关闭，已缴的费用会退回。"},
-	Cancelled: {label: "问诊已取消"},
-	RedFlag:   {label: "可能是急症，问诊已停止"},
+var outcomes = map[consultation.Outcome]struct{ label, notice string }{
+	consultation.Completed: {"问诊已完成", "您的问诊已完成，请在自助机或手机上查看医生的意见。"},
+	consultation.Referred:  {"已终止，请到医院看", "医生请您到医院当面看，请尽快在自助机或手机上查看。"},
+	consultation.Declined:  {"医生已退诊", "医生不能接这次问诊，已缴的费用会退回。"},
+	consultation.Expired:   {"已超时关闭", "您的问诊已超时关闭，已缴的费用会退回。"},
+	consultation.Cancelled: {label: "问诊已取消"},
+	consultation.RedFlag:   {label: "可能是急症，问诊已停止"},
 }
 
-// finish closes the case in the county. The payment service refunds every outcome but Completed.
-func (c *Case) finish(d *care.Deed, outcome Outcome, text string) error {
-	c.State, c.Outcome, c.Closed, c.Due = Closed, outcome, d.Now(), time.Time{}
-	if err := c.record(d, outcomes[outcome].label, text); err != nil {
+// finishCase closes the case in the county. The payment service refunds every outcome but Completed.
+func finishCase(d *care.Deed, c *consultation.Case, outcome consultation.Outcome, text string) error {
+	c.State, c.Outcome, c.Closed, c.Due = consultation.Closed, outcome, d.Now(), time.Time{}
+	if err := recordEvent(d, c, outcomes[outcome].label, text); err != nil {
 		return err
 	}
 	if notice := outcomes[outcome].notice; notice != "" {
-		if err := c.notify(d, "closed", notice); err != nil {
+		if err := notifyOfCase(d, c, "closed", notice); err != nil {
 			return err
 		}
 	}
-	if then := c.rules().OnClose; then != nil {
+	if then := rulesOf(c).OnClose; then != nil {
 		return then(d, c)
 	}
 	return nil

@@ -11,11 +11,14 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/exam"
 )
 
 func TestScreensAreTranslated(t *testing.T) {
+	caretest.SoundScreens(t, consult.Service(consult.Chart{}).Screens, os.DirFS("../../records/consultation"))
+	caretest.SoundScreens(t, consult.Service(consult.Chart{}).Screens, os.DirFS("../../records/documentreference"))
 	caretest.SoundScreens(t, consult.Service(consult.Chart{}).Screens, os.DirFS("."), "screening.go", "hospital_facts.go",
 		// What the allergy card writes into the chart, and the words by which messages are read.
 		"青霉素", "头孢", "磺胺", "链霉素", "解热镇痛药", "海鲜", "某种药物或食物", "皮疹", "面部肿胀", "呼吸困难", "休克",
@@ -23,9 +26,9 @@ func TestScreensAreTranslated(t *testing.T) {
 }
 
 func (f *fixture) reading(id, person care.ID, alarms ...string) care.ID {
-	f.station.Seed(exam.Ref(id), person, &exam.Observation{
-		Person: person, Site: "v01", Device: "bp-1", Status: exam.Final, ObservedAt: f.Now(), Alarms: alarms, Code: "8867-4",
-		Values: []exam.Value{{Code: "8867-4", Value: "72", Unit: "/min", Quality: exam.OK}},
+	f.station.Seed(observation.Ref(id), person, &observation.Observation{
+		Person: person, Site: "v01", Device: "bp-1", Status: observation.Final, ObservedAt: f.Now(), Alarms: alarms, Code: "8867-4",
+		Values: []observation.Value{{Code: "8867-4", Value: "72", Unit: "/min", Quality: observation.OK}},
 	})
 	return id
 }
@@ -62,7 +65,7 @@ func TestQuestionWrittenOffline(t *testing.T) {
 	f.station.Restore()
 	f.Settle()
 	f.Chores()
-	f.expect(id, consult.Queued, "")
+	f.expect(id, consultation.Queued, "")
 	f.expectReceipt(id, 0, "县里已收到，未读")
 	items := f.page(f.county, doctor, f.accept(id)).Items
 	if items[1].Excerpt.Device != "bp-1" || items[2].Absent == "" || items[3].Text != "晚上咳得多" {
@@ -78,7 +81,7 @@ func TestQuestionWrittenOffline(t *testing.T) {
 
 	f.do(f.county, doctor, "consult.send", form{"case": id, "text": "胸痛就打 120"})
 	f.do(f.county, doctor, "consult.close", conclusion(id))
-	f.expect(id, consult.Closed, consult.Completed)
+	f.expect(id, consultation.Closed, consultation.Completed)
 	p := f.page(f.station, patient, id)
 	if p.Advice != "多喝水" || !offers(p, "/feedback/visit/") || p.Pay.Paid != questionFee || len(p.ToRead) != 2 { // reply and advice
 		t.Errorf("the patient sees %+v", p)
@@ -92,31 +95,31 @@ func TestUnfinishedCasesAreRefunded(t *testing.T) {
 	wait := func(f *fixture, _ care.ID) { f.Advance(25 * time.Hour); f.Chores() }
 	for name, tc := range map[string]struct {
 		end  func(*fixture, care.ID)
-		want consult.Outcome
+		want consultation.Outcome
 	}{
-		"not accepted": {wait, consult.Expired},
-		"not answered": {func(f *fixture, id care.ID) { wait(f, f.accept(id)) }, consult.Expired},
+		"not accepted": {wait, consultation.Expired},
+		"not answered": {func(f *fixture, id care.ID) { wait(f, f.accept(id)) }, consultation.Expired},
 		"declined": {func(f *fixture, id care.ID) {
 			f.do(f.county, doctor, "consult.decline", form{"case": id, "text": "请问皮肤科"})
-		}, consult.Declined},
+		}, consultation.Declined},
 		"referred": {func(f *fixture, id care.ID) {
 			f.do(f.county, doctor, "consult.terminate", form{"case": f.accept(id), "cause": "changed", "text": "请来拍片"})
 			if p := f.page(f.station, patient, id); p.Reason != "请来拍片" || !offers(p, "/appointment") {
 				f.t.Errorf("reason %q, next %v", p.Reason, p.Next)
 			}
-		}, consult.Referred},
+		}, consultation.Referred},
 		"cancelled offline while accepted": {func(f *fixture, id care.ID) {
 			f.station.Cut()
 			f.do(f.station, patient, "consult.cancel", form{"case": f.accept(id)})
 			f.station.Restore()
 			f.Settle()
-		}, consult.Cancelled},
+		}, consultation.Cancelled},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := setUp(t)
 			id := f.pay(f.ask(nil))
 			tc.end(f, id)
-			f.expect(id, consult.Closed, tc.want)
+			f.expect(id, consultation.Closed, tc.want)
 			if pay := f.page(f.station, patient, id).Pay; pay.State != billing.OrderRefunding {
 				t.Errorf("order is %+v", pay)
 			}
@@ -131,14 +134,14 @@ func TestUnpaidAndAbandonedCasesExpire(t *testing.T) {
 	f.do(f.county, doctor, "consult.send", form{"case": answered, "text": "有痰吗"})
 	f.Advance(25 * time.Hour)
 	f.Chores()
-	f.expect(unpaid, consult.Closed, consult.Expired)
-	f.expect(answered, consult.Active, "")
+	f.expect(unpaid, consultation.Closed, consultation.Expired)
+	f.expect(answered, consultation.Active, "")
 	noted := f.accept(f.pay(f.do(f.station, f.register("ben", "1960-01-01"), "consult.ask", request(form{"person": "ben"}))))
 	f.do(f.county, doctor, "consult.note", conclusion(noted))
 	f.Advance(15 * 24 * time.Hour)
 	f.Chores()
-	f.expect(answered, consult.Closed, consult.Expired)
-	f.expect(noted, consult.Active, "")
+	f.expect(answered, consultation.Closed, consultation.Expired)
+	f.expect(noted, consultation.Active, "")
 }
 
 func TestLateMessageReachesTheDoctor(t *testing.T) {
@@ -151,7 +154,7 @@ func TestLateMessageReachesTheDoctor(t *testing.T) {
 	f.do(f.county, doctor, "consult.close", conclusion(id))
 	f.station.Restore()
 	f.Settle()
-	f.expect(id, consult.Closed, consult.Completed)
+	f.expect(id, consultation.Closed, consultation.Completed)
 	if f.openTasks(f.county, id) != 1 || f.workbench(doctor).Closed[0].Unread != 1 {
 		t.Fatal("the doctor is not told of the late message")
 	}
@@ -189,8 +192,8 @@ func TestRedFlagStopsTheCase(t *testing.T) {
 			f.station.Refused("red-flag", patient, "consult.ask", request(nil))
 			f.do(f.station, villageDoctor, "consult.alarm-handled", form{"case": id, "text": "已上门"})
 			f.station.Restore()
-			f.expect(f.ask(form{"text": "没有胸痛，只是咳嗽", "history": "心梗"}), consult.Unpaid, "")
-			f.expect(id, consult.Closed, consult.RedFlag)
+			f.expect(f.ask(form{"text": "没有胸痛，只是咳嗽", "history": "心梗"}), consultation.Unpaid, "")
+			f.expect(id, consultation.Closed, consultation.RedFlag)
 		})
 	}
 }
@@ -206,7 +209,7 @@ func TestHandOverNeedsANewAcceptance(t *testing.T) {
 		t.Error("the first doctor no longer takes part")
 	}
 	f.do(f.county, colleague, "consult.close", conclusion(id))
-	f.expect(id, consult.Closed, consult.Completed)
+	f.expect(id, consultation.Closed, consultation.Completed)
 }
 
 func TestQueueIsOrderedByUrgencyThenWait(t *testing.T) {

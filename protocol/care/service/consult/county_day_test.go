@@ -9,6 +9,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/referral"
@@ -109,8 +111,8 @@ func TestATestOrderedFromACaseReportsToItsDoctorInBrowser(t *testing.T) {
 	online.active()
 	for _, f := range []*fixture{online, setUpTele(t).accepted().fixture} {
 		f.county.Seed(care.ItemRef(order.TestItem), "", &care.Item{State: care.ItemOnline})
-		f.county.Seed(protocol.Ref{Kind: order.KindOffering, ID: "c1.ecg"}, "",
-			&order.Offering{Test: order.Test{Org: "c1", Code: "ECG", Name: "ECG", Category: order.ECG, Doctor: colleague.ID}})
+		f.county.Seed(protocol.Ref{Kind: servicerequest.KindOffering, ID: "c1.ecg"}, "",
+			&servicerequest.Offering{Test: servicerequest.Test{Org: "c1", Code: "ECG", Name: "ECG", Category: servicerequest.ECG, Doctor: colleague.ID}})
 		f.county.Seed(protocol.Ref{Kind: order.KindSchedule, ID: "c1.ecg"}, "",
 			&order.Schedule{Weekdays: []string{"1"}, Times: []string{"08:00"}, Capacity: 1})
 		portal := f.serve(browser, f.county, care.Portal, doctor)
@@ -125,13 +127,13 @@ func TestATestOrderedFromACaseReportsToItsDoctorInBrowser(t *testing.T) {
 		}
 		f.Settle()
 		sheet := portal.run("return location.pathname")
-		in := report.Incoming{Person: patient.ID, Name: "anna", Content: report.Content{
-			Source: "c1", Issuer: "Hospital", Number: "9", Category: report.Exam, Service: "ECG", Title: "ECG",
-			Issued: f.Now(), Status: report.Final, Reviewer: "r1", Items: []report.Item{{Code: "HR", Name: "HR", Value: "70"}},
+		in := diagnosticreport.Incoming{Person: patient.ID, Name: "anna", Content: diagnosticreport.Content{
+			Source: "c1", Issuer: "Hospital", Number: "9", Category: diagnosticreport.Exam, Service: "ECG", Title: "ECG",
+			Issued: f.Now(), Status: diagnosticreport.Final, Reviewer: "r1", Items: []diagnosticreport.Item{{Code: "HR", Name: "HR", Value: "70"}},
 		}}
-		in.Panels = []report.Panel{in.AsPanel()}
+		in.Panels = []diagnosticreport.Panel{in.AsPanel()}
 		f.county.Look(func(r protocol.Reader) error {
-			s, _, err := care.Read[order.ServiceRequest](r, order.Ref(care.ID(strings.TrimPrefix(sheet, "/order/sheet/"))))
+			s, _, err := care.Read[servicerequest.ServiceRequest](r, servicerequest.Ref(care.ID(strings.TrimPrefix(sheet, "/order/sheet/"))))
 			in.Panels[0].Order = s.Number
 			return err
 		})

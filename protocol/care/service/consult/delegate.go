@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // A relative whom the patient has entrusted opens cases for them, and takes part in those cases only. What the patient
@@ -31,15 +32,6 @@ func delegation() care.Service {
 	}
 }
 
-// privateFrom reports whether who is a delegate who did not open the case.
-func (c *Case) privateFrom(r protocol.Reader, who care.Actor) (bool, error) {
-	if delegate, err := care.IsDelegate(r, who); !delegate || err != nil {
-		return false, err
-	}
-	opened, err := care.SamePerson(r, c.By, who.ID)
-	return !opened, err
-}
-
 // privateFile reports whether an entry has a photo or voice message that who must not get as a delegate. Files cannot be
 // screened, so a delegate gets only their own.
 func (e *Entry) privateFile(r protocol.Reader, who care.Actor) (bool, error) {
@@ -58,18 +50,18 @@ func (e *Entry) privateFile(r protocol.Reader, who care.Actor) (bool, error) {
 }
 
 // needsWrittenReply reports whether who is a county doctor whose voice message would not reach the delegate who asked.
-func (c *Case) needsWrittenReply(r protocol.Reader, who care.Actor) (bool, error) {
+func needsWrittenReply(r protocol.Reader, c *consultation.Case, who care.Actor) (bool, error) {
 	if who.Role != care.CountyDoctor {
 		return false, nil
 	}
-	return c.delegated(r)
+	return isDelegated(r, c)
 }
 
-func (c *Case) mayPostVoice(d *care.Deed, voice care.Blob) error {
+func mayPostVoice(d *care.Deed, c *consultation.Case, voice care.Blob) error {
 	if voice.Ref == "" {
 		return nil
 	}
-	written, err := c.needsWrittenReply(d, d.Actor)
+	written, err := needsWrittenReply(d, c, d.Actor)
 	if err != nil {
 		return err
 	}
@@ -79,7 +71,7 @@ func (c *Case) mayPostVoice(d *care.Deed, voice care.Blob) error {
 	return nil
 }
 
-func withoutPrivate(r protocol.Reader, cases []*Case) (out []*Case, err error) {
+func withoutPrivate(r protocol.Reader, cases []*consultation.Case) (out []*consultation.Case, err error) {
 	var who care.Actor
 	switch r := r.(type) {
 	case *care.Look:
@@ -88,7 +80,7 @@ func withoutPrivate(r protocol.Reader, cases []*Case) (out []*Case, err error) {
 		who = r.Actor
 	}
 	for _, c := range cases {
-		private, err := c.privateFrom(r, who)
+		private, err := c.PrivateFrom(r, who)
 		if err != nil {
 			return nil, err
 		}
@@ -126,11 +118,11 @@ const (
 	presenceConfirmed          // they have since written or joined a call under their own sign-in, or the doctor has seen them
 )
 
-func (c *Case) presence(r protocol.Reader) (presence, error) {
+func presenceOf(r protocol.Reader, c *consultation.Case) (presence, error) {
 	if c.By == c.Person {
 		return presenceConfirmed, nil
 	}
-	entries, err := c.entries(r)
+	entries, err := entriesOf(r, c)
 	if err != nil {
 		return presenceNotAsked, err
 	}
@@ -146,19 +138,19 @@ func (c *Case) presence(r protocol.Reader) (presence, error) {
 	return presenceNotAsked, err
 }
 
-func (c *Case) awaitsPatient(r protocol.Reader) (bool, error) {
-	p, err := c.presence(r)
+func awaitsPatient(r protocol.Reader, c *consultation.Case) (bool, error) {
+	p, err := presenceOf(r, c)
 	return p == presenceAwaited, err
 }
 
 // speaksPastPatient reports whether a county doctor's words would reach only the delegate of a patient who has
 // specially protected records. Hints and speech cannot be screened.
-func (c *Case) speaksPastPatient(r protocol.Reader, who care.Actor) (bool, error) {
-	delegated, err := c.needsWrittenReply(r, who)
+func speaksPastPatient(r protocol.Reader, c *consultation.Case, who care.Actor) (bool, error) {
+	delegated, err := needsWrittenReply(r, c, who)
 	if !delegated || err != nil {
 		return false, err
 	}
-	p, err := c.presence(r)
+	p, err := presenceOf(r, c)
 	if p == presenceConfirmed || err != nil {
 		return false, err
 	}
@@ -166,8 +158,8 @@ func (c *Case) speaksPastPatient(r protocol.Reader, who care.Actor) (bool, error
 }
 
 // needPatientToSpeak guards a doctor's message, call or advice.
-func (c *Case) needPatientToSpeak(d *care.Deed) error {
-	past, err := c.speaksPastPatient(d, d.Actor)
+func needPatientToSpeak(d *care.Deed, c *consultation.Case) error {
+	past, err := speaksPastPatient(d, c, d.Actor)
 	if err != nil {
 		return err
 	}
@@ -178,15 +170,15 @@ func (c *Case) needPatientToSpeak(d *care.Deed) error {
 }
 
 // needPresence keeps the doctor from writing the note, and so from prescribing, and from completing the case.
-func (c *Case) needPresence(d *care.Deed) error {
-	awaits, err := c.awaitsPatient(d)
+func needPresence(d *care.Deed, c *consultation.Case) error {
+	awaits, err := awaitsPatient(d, c)
 	if err != nil {
 		return err
 	}
 	if awaits {
 		return protocol.Refuse("patient-absent", "已要求患者本人在场，尚未确认。请先确认本人在场，或终止并转线下").Offer(c.Path())
 	}
-	return c.needPatientToSpeak(d)
+	return needPatientToSpeak(d, c)
 }
 
 type presenceInput struct {
@@ -197,26 +189,26 @@ type presenceInput struct {
 func presenceAction() care.Action {
 	a := careAction("consult.presence", "要求或确认本人在场", care.InCounty, countyDoctor)
 	return care.Do(a, func(d *care.Deed, in presenceInput) error {
-		c, err := doctorsCase(d, d.Actor, in.Case, Active)
+		c, err := doctorsCase(d, d.Actor, in.Case, consultation.Active)
 		if err != nil {
 			return err
 		}
-		if c.By == c.Person || c.rules().StaffOnly {
+		if c.By == c.Person || rulesOf(c).StaffOnly {
 			return protocol.Refuse("not-delegated", "这次问诊不是家人代办的").Offer(c.Path())
 		}
-		if awaits, err := c.awaitsPatient(d); awaits != in.Seen || err != nil {
+		if awaits, err := awaitsPatient(d, c); awaits != in.Seen || err != nil {
 			return err // a second press, or the patient answered meanwhile
 		}
 		if in.Seen {
-			return c.post(d, Entry{Event: true, Label: labelPresenceSeen})
+			return postEntry(d, c, Entry{Event: true, Label: labelPresenceSeen})
 		}
-		if err := c.post(d, Entry{Event: true, Label: labelPresenceAsked}); err != nil {
+		if err := postEntry(d, c, Entry{Event: true, Label: labelPresenceAsked}); err != nil {
 			return err
 		}
-		if err := c.notify(d, "presence-"+d.Now().In(care.Zone).Format("021504"), "医生请您本人参加问诊，请在自助机或手机上查看。"); err != nil {
+		if err := notifyOfCase(d, c, "presence-"+d.Now().In(care.Zone).Format("021504"), "医生请您本人参加问诊，请在自助机或手机上查看。"); err != nil {
 			return err
 		}
-		return c.markAnswered(d)
+		return markAnswered(d, c)
 	})
 }
 
@@ -225,10 +217,10 @@ type announceInput struct {
 	Notice care.ID `json:"notice,omitempty"` // of the emergency, which the patient got; empty: the case is new
 }
 
-// delegated reports whether a relative opened the case who may still run errands for the patient. A guardian counts
+// isDelegated reports whether a relative opened the case who may still run errands for the patient. A guardian counts
 // only in an emergency.
-func (c *Case) delegated(r protocol.Reader) (bool, error) {
-	if c.By == c.Person || c.rules().StaffOnly {
+func isDelegated(r protocol.Reader, c *consultation.Case) (bool, error) {
+	if c.By == c.Person || rulesOf(c).StaffOnly {
 		return false, nil
 	}
 	if err := care.MayActFor(r, c.By, c.Person, care.ErrandConsult); err != nil {
@@ -250,25 +242,25 @@ func followDelegatedCases(r protocol.Reader, change protocol.Change) ([]care.Req
 		var in announceInput
 		switch {
 		case len(w.Parents) > 0 || change.Action == "consult.announce":
-		case w.Ref.Kind == KindCase && change.Actor.For != "":
+		case w.Ref.Kind == consultation.KindCase && change.Actor.For != "":
 			in.Case = w.Ref.ID
 		case w.Ref.Kind == care.KindNotice:
 			n, err := care.ReadOrNone[care.Notice](r, w.Ref)
 			if err != nil {
 				return nil, err
 			}
-			if n.About.Kind == KindCase && n.Reason == "closed" {
+			if n.About.Kind == consultation.KindCase && n.Reason == "closed" {
 				in = announceInput{n.About.ID, w.Ref.ID}
 			}
 		}
 		if in.Case == "" {
 			continue
 		}
-		c, err := care.ReadOrNone[Case](r, Ref(in.Case))
+		c, err := care.ReadOrNone[consultation.Case](r, consultation.Ref(in.Case))
 		if err != nil {
 			return nil, err
 		}
-		delegated, err := c.delegated(r)
+		delegated, err := isDelegated(r, &c)
 		if err != nil {
 			return nil, err
 		}
@@ -290,11 +282,11 @@ func announceAction() care.Action {
 			return err
 		}
 		if in.Notice != "" {
-			return c.alertRelative(d, in.Notice)
+			return alertRelative(d, c, in.Notice)
 		}
 		return care.Notify(d, care.Notice{
 			Person: c.Person,
-			About:  Ref(c.ID),
+			About:  consultation.Ref(c.ID),
 			Reason: "by-relative",
 			Text:   "有家人替您发起了问诊或续药。不是您本人的意思，请到村卫生站或自助机取消代办。",
 			Path:   c.Path(),
@@ -304,7 +296,7 @@ func announceAction() care.Action {
 }
 
 // alertRelative goes out like an alarm: ahead of other messages, and also to somebody who wants no routine SMS.
-func (c *Case) alertRelative(d *care.Deed, notice care.ID) error {
+func alertRelative(d *care.Deed, c *consultation.Case, notice care.ID) error {
 	relative, err := care.PersonOf(d, c.By)
 	if err != nil {
 		return err

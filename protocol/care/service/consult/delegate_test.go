@@ -10,9 +10,11 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/prescription"
 )
 
 // son registers a relative and entrusts errands to him for a day.
@@ -87,11 +89,11 @@ func TestADoctorCallsARelativeOnlyWithAPatientWhoHasProtectedRecords(t *testing.
 	f.do(f.county, care.Machine("relay"), consult.OfferCalls, form{"relay": true})
 	son := f.son(care.ErrandConsult)
 	in := f.basedOn("consult-document/" + f.document)
-	in["mode"] = consult.ByVoice
+	in["mode"] = consultation.ByVoice
 	id := f.accept(f.pay(f.do(f.county, son, "consult.renew", in)))
-	join := form{"case": id, "mode": consult.ByVoice, "agreed": true}
+	join := form{"case": id, "mode": consultation.ByVoice, "agreed": true}
 	f.do(f.county, doctor, "consult.call-join", join)
-	f.hospitalSends("2", consult.HospitalDocument{Person: patient.ID, Diagnosis: "精神分裂症", Code: "F20"})
+	f.hospitalSends("2", documentreference.HospitalDocument{Person: patient.ID, Diagnosis: "精神分裂症", Code: "F20"})
 	f.county.Refused("patient-needed", doctor, "consult.call-join", join)
 	f.do(f.county, son, "consult.call-join", join)
 	f.county.Refused("patient-needed", doctor, "consult.call-join", join)
@@ -101,7 +103,7 @@ func TestADoctorCallsARelativeOnlyWithAPatientWhoHasProtectedRecords(t *testing.
 
 func TestADoctorAdvisesARelativeOnlyWithAPatientWhoHasProtectedRecords(t *testing.T) {
 	f := newRenewal(t, renewalDocumented)
-	f.hospitalSends("2", consult.HospitalDocument{Person: patient.ID, Diagnosis: "精神分裂症", Code: "F20"})
+	f.hospitalSends("2", documentreference.HospitalDocument{Person: patient.ID, Diagnosis: "精神分裂症", Code: "F20"})
 	id := f.accept(f.pay(f.do(f.county, f.son(care.ErrandConsult), "consult.ask", request(nil))))
 	f.county.Refused("patient-needed", doctor, "consult.note", conclusion(id))
 	f.county.Refused("patient-needed", doctor, "consult.close", conclusion(id))
@@ -139,7 +141,7 @@ func TestPatientsOwnCaseStaysPrivate(t *testing.T) {
 	f := setUp(t)
 	son, own := f.son(care.ErrandConsult, care.ErrandResults), f.ask(form{"photo": photo})
 	f.county.ShowRefused("not-participant", son, "consult.case", form{"case": own})
-	f.county.ShowRefused("not-asked", son, "payment.order", form{"order": care.OrderID(consult.Ref(own))})
+	f.county.ShowRefused("not-asked", son, "payment.order", form{"order": care.OrderID(consultation.Ref(own))})
 	f.county.Refused("not-participant", son, "consult.send", form{"case": own, "text": "x"})
 	f.county.Refused("not-participant", son, "consult.cancel", form{"case": own})
 	for _, e := range f.page(f.county, patient, own).Items {
@@ -159,7 +161,7 @@ func TestPatientsOwnCaseStaysPrivate(t *testing.T) {
 func TestDelegateNeverMeetsProtectedRecords(t *testing.T) {
 	r := newRenewal(t, renewalDocumented)
 	son := r.son(care.ErrandConsult, care.ErrandResults)
-	secret := r.hospitalSends("2", consult.HospitalDocument{Person: patient.ID, Diagnosis: "艾滋病", Code: "B20"})
+	secret := r.hospitalSends("2", documentreference.HospitalDocument{Person: patient.ID, Diagnosis: "艾滋病", Code: "B20"})
 	at := form{"doctor": doctor.ID}
 	if hers := r.shown(patient, "consult.renew-form", at); !strings.Contains(hers, string(secret)) {
 		t.Fatalf("she is not offered her own document: %s", hers)
@@ -197,13 +199,13 @@ func TestDelegateReadsNoNoticeOfWhatIsHidden(t *testing.T) {
 	if !mentions(patient, paid) || mentions(son, paid) {
 		t.Errorf("want her receipts for her alone: he reads %s", r.shown(son, "appointment.notices", nil))
 	}
-	var p prescription.Prescription
+	var p chart.Prescription
 	r.county.Look(func(rd protocol.Reader) (err error) {
-		p, _, err = care.Read[prescription.Prescription](rd, prescription.Ref(r.rx))
+		p, _, err = care.Read[chart.Prescription](rd, chart.PrescriptionRef(r.rx))
 		return err
 	})
 	p.Lines[0].Name = "依非韦伦片"
-	r.county.Seed(prescription.Ref(r.rx), patient.ID, &p)
+	r.county.Seed(chart.PrescriptionRef(r.rx), patient.ID, &p)
 	if !mentions(patient, "/prescription") || mentions(son, "/prescription") {
 		t.Errorf("want the protected prescription for her alone: he reads %s", r.shown(son, "appointment.notices", nil))
 	}
@@ -245,7 +247,7 @@ func TestAnEmergencyEndingIsTextedToWhoeverAsked(t *testing.T) {
 			r.do(r.county, doctor, "consult.terminate", form{"case": id, "cause": cause, "text": "请来医院"})
 			r.Settle()
 			r.county.Look(func(reader protocol.Reader) error {
-				n, err := care.ReadOrNone[care.Notice](reader, care.NoticeRef(consult.Ref(id), "closed.relative"))
+				n, err := care.ReadOrNone[care.Notice](reader, care.NoticeRef(consultation.Ref(id), "closed.relative"))
 				if n.SMS != urgent || strings.Contains(n.Text, "马上去医院") != urgent {
 					t.Errorf("%s, %s: he gets %+v", errand, cause, n)
 				}

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // Duty is a doctor's workbench settings. ID: the doctor.
@@ -159,7 +160,7 @@ func availableAmong(r protocol.Reader, q protocol.Query) (out []Practitioner, er
 		}
 	}
 	slices.SortFunc(out, func(a, b Practitioner) int {
-		return cmp.Or(trueFirst(a.Status == dutyOn, b.Status == dutyOn), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(consultation.TrueFirst(a.Status == dutyOn, b.Status == dutyOn), cmp.Compare(a.ID, b.ID))
 	})
 	return out, nil
 }
@@ -190,14 +191,4 @@ func renewingFor(r protocol.Reader, person care.ID, doctors []Practitioner) ([]P
 func isRefusal(err error) bool {
 	_, refused := protocol.AsRefusal(err)
 	return refused
-}
-
-func trueFirst(a, b bool) int {
-	switch {
-	case a == b:
-		return 0
-	case a:
-		return -1
-	}
-	return 1
 }

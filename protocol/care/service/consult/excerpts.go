@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // Kinds of other services that can be attached.
@@ -43,20 +44,13 @@ func (chart Chart) excerpt(r protocol.Reader, ref protocol.Ref) (*parts.Excerpt,
 	return source(r, &rec)
 }
 
-// concerns reports whether a person is the case's patient. Attachments are checked on every read, because a merge of
-// two residents' records can be undone.
-func (c *Case) concerns(r protocol.Reader, person care.ID) (bool, error) {
-	names, err := care.Names(r, c.Person)
-	return slices.Contains(names, person), err
-}
-
 // ownExcerpt is excerpt, but nil for another person's record.
-func (c *Case) ownExcerpt(r protocol.Reader, chart Chart, ref protocol.Ref) (*parts.Excerpt, error) {
+func ownExcerpt(r protocol.Reader, c *consultation.Case, chart Chart, ref protocol.Ref) (*parts.Excerpt, error) {
 	x, err := chart.excerpt(r, ref)
 	if x == nil || err != nil {
 		return nil, err
 	}
-	if own, err := c.concerns(r, x.Person); !own {
+	if own, err := c.Concerns(r, x.Person); !own {
 		return nil, err
 	}
 	return x, nil
@@ -78,19 +72,19 @@ func (chart Chart) recent(r protocol.Reader, kind protocol.Kind, person care.ID,
 	return out, err
 }
 
-// attach checks the records chosen in a form field and gives their entries for open. A dangerous result makes the
+// attachRecords checks the records chosen in a form field and gives their entries for open. A dangerous result makes the
 // case urgent; a recent reading that met an emergency rule is a red flag until a clinician has handled it.
-func (c *Case) attach(d *care.Deed, chart Chart, kind protocol.Kind, field string, ids []care.ID) (out []Entry, err error) {
+func attachRecords(d *care.Deed, c *consultation.Case, chart Chart, kind protocol.Kind, field string, ids []care.ID) (out []Entry, err error) {
 	if len(ids) > maxAttached {
 		return nil, protocol.Refuse("too-many-attached", "一次最多选 10 项").OnField(field)
 	}
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
-		x, err := c.ownExcerpt(d, chart, protocol.Ref{Kind: kind, ID: id})
+		x, err := ownExcerpt(d, c, chart, protocol.Ref{Kind: kind, ID: id})
 		if err != nil {
 			return nil, err
 		}
 		if x == nil && kind == readingKind {
-			if x, err = c.ownExcerpt(d, chart, protocol.Ref{Kind: homeKind, ID: id}); err != nil {
+			if x, err = ownExcerpt(d, c, chart, protocol.Ref{Kind: homeKind, ID: id}); err != nil {
 				return nil, err
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/consult"
 )
 
@@ -15,7 +16,7 @@ func TestUndoneMergeHidesTheOtherPersonsAttachments(t *testing.T) {
 	f := setUp(t)
 	ben := f.register("ben", "1960-01-01")
 	f.labReport(1, "lab1")
-	f.county.Seed(protocol.Ref{Kind: consult.KindHospitalDocument, ID: "h1"}, patient.ID, &consult.HospitalDocument{
+	f.county.Seed(protocol.Ref{Kind: documentreference.KindHospitalDocument, ID: "h1"}, patient.ID, &documentreference.HospitalDocument{
 		Person: patient.ID, Type: consult.OutpatientRecord, At: f.Now(), Diagnosis: "Gout",
 	})
 	merge := func(on bool) {
@@ -78,12 +79,12 @@ func TestSeparationAsksDoctorsToReviewCasesOfTheLink(t *testing.T) {
 
 func TestEachWithdrawnDocumentAsksForAReviewOfItsRenewal(t *testing.T) {
 	r := newRenewal(t, renewalAccepted)
-	second := r.hospitalSends("2", consult.HospitalDocument{Person: patient.ID, Diagnosis: "Diabetes"})
+	second := r.hospitalSends("2", documentreference.HospitalDocument{Person: patient.ID, Diagnosis: "Diabetes"})
 	r.do(r.county, patient, "consult.add-evidence", form{"case": r.id, "documents": []care.ID{"consult-document/" + second}})
 	r.advance(renewalSigned)
 	withdraw := func(number string, want bool) {
 		t.Helper()
-		r.hospitalSends(number, consult.HospitalDocument{Person: patient.ID, Withdrawn: true})
+		r.hospitalSends(number, documentreference.HospitalDocument{Person: patient.ID, Withdrawn: true})
 		if got := r.page(r.county, doctor, r.id).ToReview; got != want {
 			t.Fatalf("after the withdrawal of %s, the case is to be reviewed: %t", number, got)
 		}

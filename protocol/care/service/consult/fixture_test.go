@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/consult"
 )
@@ -91,7 +92,7 @@ func (f *fixture) ask(changes form) care.ID {
 // pay has the village doctor take the fee in cash.
 func (f *fixture) pay(id care.ID) care.ID {
 	f.t.Helper()
-	f.do(f.station, villageDoctor, "payment.cash", form{"order": care.OrderID(consult.Ref(id)), "shown": f.load(f.station, id).Fen})
+	f.do(f.station, villageDoctor, "payment.cash", form{"order": care.OrderID(consultation.Ref(id)), "shown": f.load(f.station, id).Fen})
 	return id
 }
 
@@ -113,7 +114,7 @@ func conclusion(id care.ID) form {
 	return form{"case": id, "complaint": "咳嗽三天", "illness": "受凉后咳嗽", "allergies": "无", "plan": "多喝水"}
 }
 
-func (f *fixture) load(at *caretest.Site, id care.ID) (c *consult.Case) {
+func (f *fixture) load(at *caretest.Site, id care.ID) (c *consultation.Case) {
 	f.t.Helper()
 	at.Look(func(r protocol.Reader) (err error) {
 		c, err = consult.Load(r, id)
@@ -128,7 +129,7 @@ func (f *fixture) page(at *caretest.Site, who care.Actor, id care.ID) consult.Ca
 }
 
 // expect checks a case at both sites.
-func (f *fixture) expect(id care.ID, state consult.State, outcome consult.Outcome) {
+func (f *fixture) expect(id care.ID, state consultation.State, outcome consultation.Outcome) {
 	f.t.Helper()
 	for _, at := range []*caretest.Site{f.county, f.station} {
 		if c := f.load(at, id); c.State != state || c.Outcome != outcome {

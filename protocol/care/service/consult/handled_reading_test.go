@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/exam"
 )
@@ -55,7 +56,7 @@ func TestHandledCriticalReadingRaisesNoSecondAlarm(t *testing.T) {
 			if tc.handled {
 				f.station.Do(villageDoctor, "exam.attend", exam.Attend{Observation: reading, Note: "已复测，加药"})
 			}
-			f.county.Seed(protocol.Ref{Kind: consult.KindHospitalDocument, ID: "h1"}, patient.ID, &consult.HospitalDocument{
+			f.county.Seed(protocol.Ref{Kind: documentreference.KindHospitalDocument, ID: "h1"}, patient.ID, &documentreference.HospitalDocument{
 				Person: patient.ID, Type: consult.OutpatientRecord, At: f.Now(), Diagnosis: "高血压",
 			})
 			f.Settle()

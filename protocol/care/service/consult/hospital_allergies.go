@@ -6,16 +6,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/seal"
 )
-
-// AllergyRecord marks a notice that is one of the hospital's allergy records, filed under the hospital's identifier.
-type AllergyRecord struct {
-	Allergen string `json:"allergen,omitempty"`
-	// Additional: it was added as new although the allergen had been reported without an identifier, so that report
-	// is another record. In the input it says only that the record is added as new.
-	Additional bool `json:"additional,omitzero"`
-}
 
 // AllergenNumber is the number of the notice for an allergen that is reported without an identifier.
 func AllergenNumber(allergen string) string { return "allergy " + allergen }
@@ -27,7 +20,7 @@ func noticeNumber(r protocol.Reader, person care.ID, number string) string {
 
 // fileAllergyRecord files one record. When it stops asserting an allergen, a report without an identifier ends too,
 // unless it may stand for another record.
-func fileAllergyRecord(d *care.Deed, source, number string, doc HospitalDocument) error {
+func fileAllergyRecord(d *care.Deed, source, number string, doc documentreference.HospitalDocument) error {
 	ref := documentRef(source, number)
 	old, err := readDocument(d, ref)
 	if err != nil {
@@ -55,11 +48,11 @@ func fileAllergyRecord(d *care.Deed, source, number string, doc HospitalDocument
 	if !reported || record.Additional || endedBefore || stillAsserts {
 		return nil
 	}
-	found, err := care.RecordsOf[HospitalDocument](d, KindHospitalDocument, doc.Person)
+	found, err := care.RecordsOf[documentreference.HospitalDocument](d, documentreference.KindHospitalDocument, doc.Person)
 	if err != nil {
 		return err
 	}
-	asserts := func(f care.Found[HospitalDocument]) bool {
+	asserts := func(f care.Found[documentreference.HospitalDocument]) bool {
 		return f.Ref != ref && f.Value.Allergy != nil && f.Value.Allergy.Allergen == allergen && len(f.Value.Facts) > 0
 	}
 	if slices.ContainsFunc(found, asserts) {

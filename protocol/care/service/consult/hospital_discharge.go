@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/internal/discharge"
 	"xiangyi/protocol/care/internal/handover"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/documentreference"
 )
 
 // dischargeTask has the village doctor go through the medicines of a discharge summary that the hospital's system sent.
@@ -23,20 +24,20 @@ var dischargeTask = care.TaskType{
 	Within:        24 * time.Hour, // a task that is opened before a weekend has until Monday
 	FollowsMove:   true,
 	ClosesAtDeath: true,
-	OpenWhile:     care.TaskRule{Reads: handover.DecisionKinds(KindHospitalDocument, care.KindRetraction), Result: dischargeResult},
+	OpenWhile:     care.TaskRule{Reads: handover.DecisionKinds(documentreference.KindHospitalDocument, care.KindRetraction), Result: dischargeResult},
 }
 
 // dischargePrefix and the document's ID begin a task's ID. The task is about the resident, since an urgent task about the
 // document would keep anybody from withdrawing one that was filed in error.
 const dischargePrefix = "discharge-"
 
-// tellStation opens a task for the medicines that the document's previous version, if any, did not have.
-func (doc *HospitalDocument) tellStation(d *care.Deed, ref protocol.Ref, previous *HospitalDocument) error {
+// tellStationOfDocument opens a task for the medicines that the document's previous version, if any, did not have.
+func tellStationOfDocument(d *care.Deed, doc *documentreference.HospitalDocument, ref protocol.Ref, previous *documentreference.HospitalDocument) error {
 	patient, err := care.ReadOrNone[care.Person](d, care.ResidentRef(doc.Person))
 	if err != nil {
 		return err
 	}
-	news := slices.DeleteFunc(slices.Clone(doc.Facts), func(f HospitalFact) bool {
+	news := slices.DeleteFunc(slices.Clone(doc.Facts), func(f documentreference.HospitalFact) bool {
 		return f.Fact != summary.Medicine || slices.Contains(previous.Facts, f)
 	})
 	if len(news) == 0 || doc.Withdrawn || patient.Home == "" || patient.Died != "" {
@@ -47,7 +48,7 @@ func (doc *HospitalDocument) tellStation(d *care.Deed, ref protocol.Ref, previou
 		id = summary.DerivedID(id, doc.Received.UTC().Format(time.RFC3339Nano))
 	}
 	return dischargeTask.Open(d, id, care.Task{
-		Now:    slices.ContainsFunc(news, func(f HospitalFact) bool { return discharge.HighAlert(f.Name) }),
+		Now:    slices.ContainsFunc(news, func(f documentreference.HospitalFact) bool { return discharge.HighAlert(f.Name) }),
 		Due:    care.AfterWorkdays(d.Now().In(care.Zone), 1),
 		Site:   patient.Home,
 		About:  care.ResidentRef(doc.Person),
@@ -60,7 +61,7 @@ func (doc *HospitalDocument) tellStation(d *care.Deed, ref protocol.Ref, previou
 // dischargeResult waits until none of the document's reports differs from what a clinician has ordered.
 func dischargeResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 	number, _, _ := strings.Cut(strings.TrimPrefix(string(id), dischargePrefix), ".")
-	document := protocol.Ref{Kind: KindHospitalDocument, ID: care.ID(number)}
+	document := protocol.Ref{Kind: documentreference.KindHospitalDocument, ID: care.ID(number)}
 	retracted, err := care.Retracted(r, document)
 	if err != nil {
 		return "", err

@@ -15,6 +15,7 @@ import (
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/sig"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/normal"
 )
@@ -26,28 +27,16 @@ const HospitalNotice = "notice"
 const maxFacts = 100
 const maxDischargeDays = 180 // an older summary says little of what is taken now
 
-// HospitalFact is a diagnosis, an allergy or a discharge medicine in the hospital's words.
-type HospitalFact struct {
-	Fact   summary.Fact `json:"fact"`
-	Name   string       `json:"name"`
-	Code   string       `json:"code,omitempty"`   // ICD-10
-	Detail string       `json:"detail,omitempty"` // a medicine's directions, or its dose once Dosage has the rest
-	Dosage chart.Dosage `json:"dosage,omitzero"`  // as far as it was certain on receipt
-	Stop   bool         `json:"stop,omitzero"`    // of a medicine
-
-	Sentence string `json:"sentence,omitempty"` // the prose that names it, or a coded order that was not read whole
-	LongTerm bool   `json:"longTerm,omitzero"`  // the directions say so
-	Allergen bool   `json:"allergen,omitzero"`  // a medicine that the prose names only as an allergen
-}
-
 // readFacts adds the facts of the document's prose, and matches its medicines with the catalogue. A form feed ends a section.
-func (d *HospitalDocument) readFacts(r protocol.Reader) error {
+func readFacts(r protocol.Reader, d *documentreference.HospitalDocument) error {
 	outdated := d.At.AddDate(0, 0, maxDischargeDays).Before(r.Now())
-	leftOut := func(f HospitalFact) bool { return normal.Blank(f.Name) || outdated && f.Fact == summary.Medicine }
-	d.addCodedIngredients()
+	leftOut := func(f documentreference.HospitalFact) bool {
+		return normal.Blank(f.Name) || outdated && f.Fact == summary.Medicine
+	}
+	addCodedIngredients(d)
 	d.Facts = slices.DeleteFunc(d.Facts, leftOut)
 	coded := len(d.Facts)
-	d.addProse(discharge.Read(d.Text))
+	addProse(d, discharge.Read(d.Text))
 	d.Facts = slices.DeleteFunc(d.Facts, leftOut)
 	d.Text = strings.ReplaceAll(d.Text, "\f", "\n")
 	if len(d.Facts) > maxFacts {
@@ -55,38 +44,38 @@ func (d *HospitalDocument) readFacts(r protocol.Reader) error {
 	}
 	sent := slices.Clone(d.Facts)
 	for i := range d.Facts {
-		if err := d.Facts[i].match(r); err != nil {
+		if err := matchProduct(r, &d.Facts[i]); err != nil {
 			return err
 		}
 	}
-	d.voidContradictedOrders(sent, coded)
+	d.VoidContradictedOrders(sent, coded)
 	return nil
 }
 
 // addCodedIngredients adds the known medicines within an order's name that the checks would not know as a whole.
-func (d *HospitalDocument) addCodedIngredients() {
+func addCodedIngredients(d *documentreference.HospitalDocument) {
 	for _, f := range d.Facts {
 		if f.Fact != summary.Medicine || clinical.Drugs().Lookup(bareName(f.Name)) != nil {
 			continue
 		}
 		for _, m := range discharge.Read(f.Name).Medicines {
-			d.Facts = append(d.Facts, HospitalFact{Fact: f.Fact, Name: m.Name, Sentence: f.passage(), Stop: f.Stop})
+			d.Facts = append(d.Facts, documentreference.HospitalFact{Fact: f.Fact, Name: m.Name, Sentence: f.Passage(), Stop: f.Stop})
 		}
 	}
 }
 
-func (d *HospitalDocument) addProse(read discharge.Reading) {
+func addProse(d *documentreference.HospitalDocument, read discharge.Reading) {
 	for _, names := range read.Diagnoses {
-		d.Facts = append(d.Facts, HospitalFact{Fact: summary.Condition, Name: names})
+		d.Facts = append(d.Facts, documentreference.HospitalFact{Fact: summary.Condition, Name: names})
 	}
 	for _, a := range read.Allergies {
-		d.Facts = append(d.Facts, HospitalFact{Fact: summary.Allergy, Name: a.Name, Sentence: a.Sentence})
+		d.Facts = append(d.Facts, documentreference.HospitalFact{Fact: summary.Allergy, Name: a.Name, Sentence: a.Sentence})
 	}
 	if d.Type != DischargeSummary {
 		return
 	}
 	for _, m := range read.Medicines {
-		d.Facts = append(d.Facts, HospitalFact{
+		d.Facts = append(d.Facts, documentreference.HospitalFact{
 			Fact:     summary.Medicine,
 			Name:     m.Name,
 			Detail:   m.Directions,
@@ -101,8 +90,8 @@ var afterName = regexp.MustCompile(`(.)(?:\(|` + sig.Amount + `(?:[^\p{Han}]|$))
 // bareName leaves out a strength or remark, with which the checks would not know a name.
 func bareName(name string) string { return afterName.ReplaceAllString(normal.Text(name), "$1") }
 
-// match takes a product only by its full name and strength. Without a strength, the dose must be the mass of one piece.
-func (f *HospitalFact) match(r protocol.Reader) error {
+// matchProduct takes a product only by its full name and strength. Without a strength, the dose must be the mass of one piece.
+func matchProduct(r protocol.Reader, f *documentreference.HospitalFact) error {
 	name, bare := normal.Text(f.Name), bareName(f.Name)
 	unread := f.Sentence != "" && f.Detail == ""
 	lost := func(s clinical.Substance) bool { return !slices.Contains(clinical.Drugs().Lookup(bare), s.Code) }
@@ -137,20 +126,12 @@ func (f *HospitalFact) match(r protocol.Reader) error {
 	return nil
 }
 
-// passage is the hospital's words for a medicine, unless they were coded and read whole.
-func (f *HospitalFact) passage() string {
-	if f.Sentence != "" || f.Dosage.Dose != "" {
-		return f.Sentence
-	}
-	return strings.TrimSpace(f.Name + " " + f.Detail)
-}
-
 var hospitalAdapter = care.StatementAdapter{
 	Facts: []summary.Fact{summary.Allergy, summary.Condition, summary.Medicine},
-	Kinds: []protocol.Kind{KindHospitalDocument},
+	Kinds: []protocol.Kind{documentreference.KindHospitalDocument},
 	Read:  hospitalStatements,
 	Allergies: func(w *protocol.Write) (out []summary.Statement) {
-		for _, f := range care.DecodeOrZero[HospitalDocument](w.Value).Facts {
+		for _, f := range care.DecodeOrZero[documentreference.HospitalDocument](w.Value).Facts {
 			if f.Fact == summary.Allergy {
 				out = append(out, prose.StatedAllergies(f.Name)...)
 			}
@@ -160,12 +141,12 @@ var hospitalAdapter = care.StatementAdapter{
 }
 
 func hospitalStatements(r protocol.Reader, person care.ID, wanted []summary.Fact) (out []summary.Statement, _ error) {
-	found, err := care.RecordsOf[HospitalDocument](r, KindHospitalDocument, person)
+	found, err := care.RecordsOf[documentreference.HospitalDocument](r, documentreference.KindHospitalDocument, person)
 	if err != nil {
 		return nil, err
 	}
 	for i := range found {
-		doc, ref := found[i].Value.migrated(&found[i].Record), found[i].Ref
+		doc, ref := found[i].Value.Migrated(&found[i].Record), found[i].Ref
 		retracted, err := care.Retracted(r, ref) // a reaction's reader does not hide it
 		if err != nil {
 			return nil, err
@@ -173,21 +154,21 @@ func hospitalStatements(r protocol.Reader, person care.ID, wanted []summary.Fact
 		if retracted {
 			continue
 		}
-		if out, err = doc.appendStatements(out, r, ref, care.Locked(&found[i].Record), wanted); err != nil {
+		if out, err = appendStatements(doc, out, r, ref, care.Locked(&found[i].Record), wanted); err != nil {
 			return nil, err
 		}
 	}
 	return out, nil
 }
 
-func (d *HospitalDocument) appendStatements(
+func appendStatements(d *documentreference.HospitalDocument,
 	out []summary.Statement, r protocol.Reader, source protocol.Ref, protected bool, wanted []summary.Fact,
 ) ([]summary.Statement, error) {
 	for _, f := range d.Facts {
-		if d.cancelled() || !slices.Contains(wanted, f.Fact) {
+		if isCancellation(d) || !slices.Contains(wanted, f.Fact) {
 			continue
 		}
-		read, err := f.statements(r, d.At)
+		read, err := factStatements(r, &f, d.At)
 		if err != nil {
 			return nil, err
 		}
@@ -202,7 +183,7 @@ func (d *HospitalDocument) appendStatements(
 			s.ID = summary.DerivedID(source.ID, parts...)
 			s.Person, s.Source, s.At, s.Position = d.Person, source, d.At, len(out)
 			if f.Fact == summary.Medicine {
-				s.At = d.medicinesAt()
+				s.At = d.MedicinesAt()
 			}
 			s.Reporter, s.Protected = summary.ByHospital, protected
 			out = append(out, s)
@@ -211,49 +192,16 @@ func (d *HospitalDocument) appendStatements(
 	return out, nil
 }
 
-// medicinesAt puts a document's medicines after whatever was recorded on its day before it arrived, since it may have
-// only a date.
-func (d *HospitalDocument) medicinesAt() time.Time {
-	year, month, day := d.At.In(care.Zone).Date()
-	endOfDay := time.Date(year, month, day, 23, 59, 59, 0, care.Zone)
-	switch {
-	case d.Received.After(endOfDay):
-		return endOfDay
-	case d.Received.After(d.At):
-		return d.Received
-	}
-	return d.At
+func isCancellation(d *documentreference.HospitalDocument) bool {
+	return d.Withdrawn && d.Type != HospitalNotice
 }
-
-func (d *HospitalDocument) cancelled() bool { return d.Withdrawn && d.Type != HospitalNotice }
 
 var deniedFact = regexp.MustCompile(`(?i)^(?:排除|除外|否认|未见|未发现|no |nk[dfm]?a\b)|已(?:排除|除外)|[(（]排除|ruled out`)
 
-// medicine gives an order only for directions that were read. Any other medicine is a name with its passage.
-func (f *HospitalFact) medicine(r protocol.Reader, at time.Time) (summary.Statement, error) {
-	// A stored course may have a length without a dose, and ends all the same.
-	taking := chart.MedicationStatement{Name: f.Name, Dosage: chart.Dosage{Route: f.Dosage.Route, Days: f.Dosage.Days}}
-	if f.Dosage.Dose != "" {
-		taking.Dosage, taking.Amount = f.Dosage, f.Detail
-	}
-	s, err := chart.MedicineUse(r, &taking)
-	s.Passage, s.Mention, s.OpenEnded = f.passage(), true, s.Order.LongTerm && !f.LongTerm
-	if f.Allergen { // it only questions a medicine in use
-		s.Status = summary.Unknown
-	}
-	if f.Stop {
-		s.Status = summary.Stopped
-	}
-	if taking.Days > 0 {
-		s.Until = at.In(care.Zone).AddDate(0, 0, taking.Days).Format(time.DateOnly)
-	}
-	return s, err
-}
-
-func (f *HospitalFact) statements(r protocol.Reader, at time.Time) (out []summary.Statement, _ error) {
+func factStatements(r protocol.Reader, f *documentreference.HospitalFact, at time.Time) (out []summary.Statement, _ error) {
 	switch f.Fact {
 	case summary.Medicine:
-		s, err := f.medicine(r, at)
+		s, err := f.Medicine(r, at)
 		return []summary.Statement{s}, err
 	case summary.Allergy:
 		out = prose.StatedAllergies(f.Name)

@@ -13,6 +13,8 @@ import (
 	"xiangyi/protocol/care/internal/helddoc"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/seal"
 )
 
@@ -46,8 +48,8 @@ func (m *hospitalMessage) hold(d *care.Deed, person care.ID, in *IncomingDocumen
 		if err != nil {
 			return err
 		}
-		q.Document.Protected = q.Document.Protected || care.Special(KindHospitalDocument, v)
-		q.Dangers = append(q.Dangers, doc.dangers()...)
+		q.Document.Protected = q.Document.Protected || care.Special(documentreference.KindHospitalDocument, v)
+		q.Dangers = append(q.Dangers, dangersOf(doc)...)
 		said = fmt.Appendf(said, "%q %v %q %t", m.Documents[i].Number, doc.Facts, doc.Text, doc.Withdrawn)
 	}
 	content, err := protocol.Encode(m)
@@ -72,9 +74,9 @@ func (m *hospitalMessage) alreadyFiled(r protocol.Reader, person care.ID) (bool,
 	return m.Replaces == "", nil
 }
 
-// dangers lists the severe allergies, high-alert medicines and critical values.
-func (d *HospitalDocument) dangers() (out []string) {
-	if d.cancelled() {
+// dangersOf lists the severe allergies, high-alert medicines and critical values.
+func dangersOf(d *documentreference.HospitalDocument) (out []string) {
+	if isCancellation(d) {
 		return nil
 	}
 	severe := func(s summary.Statement) bool { return s.Severe }
@@ -110,20 +112,12 @@ var heldFiler = helddoc.Filer{
 	},
 }
 
-// StatesAllergy reports whether a coded fact is an allergy, and no denial such as NKDA.
-func (d *HospitalDocument) StatesAllergy() bool {
-	holds := func(s summary.Statement) bool { return s.Holds() }
-	return slices.ContainsFunc(d.Facts, func(f HospitalFact) bool {
-		return f.Fact == summary.Allergy && slices.ContainsFunc(prose.StatedAllergies(f.Name), holds)
-	})
-}
-
 var factHeadings = map[summary.Fact]string{summary.Allergy: "过敏：", summary.Condition: "诊断：", summary.Medicine: "用药："}
 
 func heldLines(content string) (out []helddoc.Line, _ error) {
 	m, err := decodeMessage(content)
 	for _, n := range m.Documents {
-		if doc := &n.Content; doc.cancelled() || doc.Type == HospitalNotice && len(doc.Facts) == 0 {
+		if doc := &n.Content; isCancellation(doc) || doc.Type == HospitalNotice && len(doc.Facts) == 0 {
 			out = append(out, helddoc.Line{Label: "医院撤回了以前发来的记录"})
 			continue
 		}
@@ -143,19 +137,19 @@ func heldLines(content string) (out []helddoc.Line, _ error) {
 
 var heldAdapter = care.StatementAdapter{
 	Facts: hospitalAdapter.Facts,
-	Kinds: []protocol.Kind{helddoc.Kind},
+	Kinds: []protocol.Kind{diagnosticreport.KindHeld},
 	Read:  heldStatements,
 	Held:  summary.ByHospital,
 }
 
 func heldStatements(r protocol.Reader, person care.ID, wanted []summary.Fact) (out []summary.Statement, _ error) {
-	found, err := care.RecordsOf[helddoc.Entry](r, helddoc.Kind, person)
+	found, err := care.RecordsOf[diagnosticreport.Held](r, diagnosticreport.KindHeld, person)
 	if err != nil {
 		return nil, err
 	}
 	for i := range found {
 		entry := &found[i].Value
-		if !entry.Waiting() || entry.Document == nil {
+		if entry.State != diagnosticreport.Waiting || entry.Document == nil {
 			continue
 		}
 		m, err := decodeMessage(entry.Document.Content)
@@ -163,7 +157,7 @@ func heldStatements(r protocol.Reader, person care.ID, wanted []summary.Fact) (o
 			return nil, err
 		}
 		for _, n := range m.Documents {
-			if out, err = n.Content.appendStatements(out, r, found[i].Ref, entry.Document.Protected, wanted); err != nil {
+			if out, err = appendStatements(&n.Content, out, r, found[i].Ref, entry.Document.Protected, wanted); err != nil {
 				return nil, err
 			}
 		}

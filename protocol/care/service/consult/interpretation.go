@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // Explanation is a doctor's interpretation of a case's reports: a draft until Case.Signed, and fixed from then on.
@@ -35,7 +36,7 @@ func explanationRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindInt
 func interpretationType() caseType {
 	return caseType{
 		Title: "报告解读", Price: "interpret", Request: "/consult/interpret", Panel: explanationPanel,
-		MayComplete: func(_ protocol.Reader, c *Case) error {
+		MayComplete: func(_ protocol.Reader, c *consultation.Case) error {
 			if c.Signed.IsZero() {
 				return protocol.Refuse("not-signed", "请先写好解读意见并签名").Offer("/consult/explain/" + string(c.ID))
 			}
@@ -57,7 +58,7 @@ func interpretations(chart Chart) care.Service {
 		Contributes: []care.Contribution{parts.ReportAddenda(reportAddenda)},
 		Pages: []care.Page{{
 			Path: "/consult/interpret/{doctor}", Channels: "kiosk", View: "consult.interpret-form",
-			Template: "consult/interpret", Title: "报告解读", Back: "/consult/doctors/" + string(Interpretation),
+			Template: "consult/interpret", Title: "报告解读", Back: "/consult/doctors/" + string(consultation.Interpretation),
 			NamesPatient: true, Restart: "/consult",
 		}, {
 			Path: "/consult/explain/{case}", Channels: "portal", View: "consult.explain-form",
@@ -78,15 +79,15 @@ func (in Interpret) Check() error { return limitText("text", in.Text) }
 
 func interpretAction(chart Chart) care.Action {
 	return care.Do(requestAction("consult.interpret", "报告解读"), func(d *care.Deed, in Interpret) error {
-		c := in.draft(Interpretation)
-		entries, err := c.attach(d, chart, reportKind, "reports", in.Reports)
+		c := in.draft(consultation.Interpretation)
+		entries, err := attachRecords(d, c, chart, reportKind, "reports", in.Reports)
 		if len(in.Reports) == 0 {
 			err = protocol.Refuse("no-report", "请选择要解读的报告").OnField("reports")
 		}
-		if err := c.unlessEmergency(d, in.Text, err); err != nil {
+		if err := unlessEmergency(d, c, in.Text, err); err != nil {
 			return err
 		}
-		return c.open(d, append(entries, Entry{Label: labelComplaint, Text: in.Text})...)
+		return startCase(d, c, append(entries, Entry{Label: labelComplaint, Text: in.Text})...)
 	})
 }
 
@@ -95,24 +96,24 @@ func reportChanged() error {
 }
 
 // toExplain loads an unsigned interpretation case for its doctor, with its reports as they stand.
-func (chart Chart) toExplain(r protocol.Reader, who care.Actor, id care.ID) (c *Case, reports []*parts.Excerpt, err error) {
-	if c, err = doctorsCase(r, who, id, Active); err != nil {
+func (chart Chart) toExplain(r protocol.Reader, who care.Actor, id care.ID) (c *consultation.Case, reports []*parts.Excerpt, err error) {
+	if c, err = doctorsCase(r, who, id, consultation.Active); err != nil {
 		return nil, nil, err
 	}
 	if !c.Signed.IsZero() {
 		return nil, nil, protocol.Refuse("already-signed", "解读已经签名，不能再改；要补充请发消息").Offer(c.Path())
 	}
-	entries, err := c.entries(r)
+	entries, err := entriesOf(r, c)
 	for _, e := range entries {
 		if e.Value.About.Kind == reportKind {
-			x, err := c.ownExcerpt(r, chart, e.Value.About)
+			x, err := ownExcerpt(r, c, chart, e.Value.About)
 			if x == nil {
 				return nil, nil, cmp.Or(err, reportChanged())
 			}
 			reports = append(reports, x)
 		}
 	}
-	return c, reports, cmp.Or(err, c.needType(Interpretation))
+	return c, reports, cmp.Or(err, c.NeedType(consultation.Interpretation))
 }
 
 func versionsOf(reports []*parts.Excerpt) (out []ReportVersion) {
@@ -165,7 +166,7 @@ func (chart Chart) explain(d *care.Deed, in explainInput) error {
 }
 
 // signExplanation signs the note's advice as the interpretation, and returns the case as the signature leaves it.
-func (chart Chart) signExplanation(d *care.Deed, in *closeInput, sign signer) (*Case, error) {
+func (chart Chart) signExplanation(d *care.Deed, in *closeInput, sign signer) (*consultation.Case, error) {
 	if err := needText("plan", in.Plan); err != nil {
 		return nil, err
 	}
@@ -208,8 +209,8 @@ func fileExplanation(d *care.Deed, head *protocol.Head) error {
 		return err
 	}
 	c.Signed, c.Answered, c.Due = d.Now(), cmp.Or(c.Answered, d.Now()), time.Time{}
-	if err := c.record(d, "解读已签名，已存入报告", ""); err != nil {
+	if err := recordEvent(d, c, "解读已签名，已存入报告", ""); err != nil {
 		return err
 	}
-	return c.notify(d, "explained", replyNotice)
+	return notifyOfCase(d, c, "explained", replyNotice)
 }

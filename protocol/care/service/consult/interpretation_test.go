@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/report"
@@ -15,12 +16,12 @@ import (
 
 // labReport writes a version of the patient's report r1. Without a reviewer it is not released.
 func (f *fixture) labReport(version int64, reviewer string) {
-	f.county.Seed(report.Ref("r1"), patient.ID, &report.Report{
+	f.county.Seed(diagnosticreport.Ref("r1"), patient.ID, &diagnosticreport.Report{
 		Person: patient.ID, Received: f.Now(), Code: "0123456789ABCDEF", Digest: strings.Repeat("0", 64),
-		Content: report.Content{
-			Source: "c1", Number: "1", Version: version, Category: report.Lab, Title: "Blood count", Issued: f.Now(),
-			Reviewer: reviewer, Status: report.Final,
-			Items: []report.Item{{Code: "HGB", Name: "HGB", Value: "108", Unit: "g/L", Range: "115-150"}},
+		Content: diagnosticreport.Content{
+			Source: "c1", Number: "1", Version: version, Category: diagnosticreport.Lab, Title: "Blood count", Issued: f.Now(),
+			Reviewer: reviewer, Status: diagnosticreport.Final,
+			Items: []diagnosticreport.Item{{Code: "HGB", Name: "HGB", Value: "108", Unit: "g/L", Range: "115-150"}},
 		},
 	})
 	f.Settle()

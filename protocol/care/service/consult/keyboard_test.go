@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/report"
@@ -103,11 +104,11 @@ func TestBookPayAndReadByKeyboardAndSpeech(t *testing.T) {
 	for name, display := range map[string]pagetest.Display{"portrait": pagetest.ElderKiosk(), "landscape": pagetest.WideElderKiosk()} {
 		t.Run(name, func(t *testing.T) {
 			r := newRegular(t)
-			r.county.Do(care.Machine("hospital"), report.Receive, report.Incoming{
-				Person: patient.ID, Name: string(patient.ID), Content: report.Content{
-					Source: "c1", Issuer: "示范县人民医院", Number: "k1", Category: report.Exam, Service: "GLU", Title: "空腹血糖",
-					Issued: r.Now(), Status: report.Final, Reviewer: "r1",
-					Items: []report.Item{{Code: "GLU", Name: "葡萄糖", Value: "6.8", Unit: "mmol/L", Range: "3.9-6.1"}},
+			r.county.Do(care.Machine("hospital"), report.Receive, diagnosticreport.Incoming{
+				Person: patient.ID, Name: string(patient.ID), Content: diagnosticreport.Content{
+					Source: "c1", Issuer: "示范县人民医院", Number: "k1", Category: diagnosticreport.Exam, Service: "GLU", Title: "空腹血糖",
+					Issued: r.Now(), Status: diagnosticreport.Final, Reviewer: "r1",
+					Items: []diagnosticreport.Item{{Code: "GLU", Name: "葡萄糖", Value: "6.8", Unit: "mmol/L", Range: "3.9-6.1"}},
 				},
 			})
 			r.Settle()

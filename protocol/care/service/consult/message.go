@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // Message is the input of consult.send.
@@ -37,62 +38,62 @@ func sendAction(chart Chart) care.Action {
 		if err != nil {
 			return err
 		}
-		u, err := c.assess(d, Entry{Text: in.Text})
+		u, err := assessUrgency(d, c, Entry{Text: in.Text})
 		if err != nil {
 			return err
 		}
-		if err := c.maySend(d); err != nil && u.Flag == "" {
+		if err := maySend(d, c); err != nil && u.Flag == "" {
 			return err
 		}
 		if in.As != "" && (messageLabels[in.As] == "" || d.Actor.ID != c.Doctor) {
 			return protocol.Refuse("message-kind", "只有接诊医生能把消息标为提问或医嘱")
 		}
-		if err := c.mayPostVoice(d, in.Voice); err != nil {
+		if err := mayPostVoice(d, c, in.Voice); err != nil {
 			return err
 		}
-		if err := c.needPatientToSpeak(d); err != nil && u.Flag == "" {
+		if err := needPatientToSpeak(d, c); err != nil && u.Flag == "" {
 			return err
 		}
-		if err := c.announceReply(d, in.As != ""); err != nil {
+		if err := announceReply(d, c, in.As != ""); err != nil {
 			return err
 		}
-		if err := c.post(d, Entry{Label: messageLabels[in.As], Text: in.Text}); err != nil {
+		if err := postEntry(d, c, Entry{Label: messageLabels[in.As], Text: in.Text}); err != nil {
 			return err
 		}
 		for _, blob := range []care.Blob{in.Photo, in.Voice} {
-			if err := c.postFile(d, chart, Entry{}, blob); err != nil {
+			if err := postFile(d, c, chart, Entry{}, blob); err != nil {
 				return err
 			}
 		}
 		if u.Flag != "" {
-			return c.stopForEmergency(d, u.Flag, in.Text)
+			return stopForEmergency(d, c, u.Flag, in.Text)
 		}
 		if err := u.store(d, c); err != nil {
 			return err
 		}
-		return c.markAnswered(d)
+		return markAnswered(d, c)
 	})
 }
 
-func (c *Case) maySend(d *care.Deed) error {
-	states := []State{Unpaid, Queued, Active}
+func maySend(d *care.Deed, c *consultation.Case) error {
+	states := []consultation.State{consultation.Unpaid, consultation.Queued, consultation.Active}
 	if d.Actor.Role == care.CountyDoctor {
 		if _, err := eligibleDoctor(d, d.Actor.ID); err != nil {
 			return err
 		}
-		states = []State{Active}
+		states = []consultation.State{consultation.Active}
 	}
-	if err := c.needState(states...); err != nil {
+	if err := c.NeedState(states...); err != nil {
 		return err
 	}
-	return c.mayAppend(d)
+	return mayAppend(d, c)
 }
 
-func (c *Case) mayAppend(d *care.Deed) error {
+func mayAppend(d *care.Deed, c *consultation.Case) error {
 	if err := care.NeedConsent(d, d.Actor, c.Person, care.ConsentHealth); err != nil {
 		return err
 	}
-	n, err := care.Tally(d, c.query(KindEntry))
+	n, err := care.Tally(d, c.PartsQuery(KindEntry))
 	if n >= maxMessages {
 		return protocol.Refuse("too-many-messages", "一次问诊最多 500 条消息，请结束后重新发起")
 	}
@@ -100,18 +101,18 @@ func (c *Case) mayAppend(d *care.Deed) error {
 }
 
 // markAnswered notes the responsible doctor's first reply.
-func (c *Case) markAnswered(d *care.Deed) error {
+func markAnswered(d *care.Deed, c *consultation.Case) error {
 	if d.Actor.ID != c.Doctor || d.Site() != protocol.County || !c.Answered.IsZero() {
 		return nil
 	}
 	c.Answered, c.Due = d.Now(), time.Time{}
-	if !c.rules().StaffOnly {
+	if !rulesOf(c).StaffOnly {
 		c.Due = d.Now().Add(concludeWithin)
 	}
-	if err := c.save(d); err != nil {
+	if err := saveCase(d, c); err != nil {
 		return err
 	}
-	return c.notify(d, "answered", replyNotice)
+	return notifyOfCase(d, c, "answered", replyNotice)
 }
 
 const replyNotice = "医生回复了您，请在自助机或手机上查看。"
@@ -121,7 +122,7 @@ const replyBurst = 10 * time.Minute
 
 // announceReply tells the patient of the message that a doctor is about to post. Its wording cannot show whether it asks
 // something of them, so every message counts. One that is marked as a question or advice always has its own notice.
-func (c *Case) announceReply(d *care.Deed, marked bool) error {
+func announceReply(d *care.Deed, c *consultation.Case, marked bool) error {
 	responsible := d.Actor.ID == c.Doctor
 	if !responsible && d.Actor.Role != care.CountyDoctor {
 		return nil
@@ -129,11 +130,11 @@ func (c *Case) announceReply(d *care.Deed, marked bool) error {
 	if firstReply := responsible && c.Answered.IsZero() && d.Site() == protocol.County; firstReply {
 		return nil // see markAnswered
 	}
-	entries, err := c.entries(d)
+	entries, err := entriesOf(d, c)
 	if err != nil {
 		return err
 	}
-	receipts, err := c.receipts(d)
+	receipts, err := receiptsOf(d, c)
 	if err != nil {
 		return err
 	}
@@ -145,5 +146,5 @@ func (c *Case) announceReply(d *care.Deed, marked bool) error {
 			return nil
 		}
 	}
-	return c.notify(d, "answered-"+d.Now().In(care.Zone).Format("0102150405"), replyNotice)
+	return notifyOfCase(d, c, "answered-"+d.Now().In(care.Zone).Format("0102150405"), replyNotice)
 }

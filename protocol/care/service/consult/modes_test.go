@@ -7,13 +7,14 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/consult"
 )
 
-var allModes = []consult.Mode{consult.ByText, consult.ByVoice, consult.ByVideo}
+var allModes = []consultation.Mode{consultation.ByText, consultation.ByVoice, consultation.ByVideo}
 
 // meet has each party write, and in a call also join and be recorded.
-func (f *fixture) meet(id care.ID, mode consult.Mode, parties ...care.Actor) {
+func (f *fixture) meet(id care.ID, mode consultation.Mode, parties ...care.Actor) {
 	f.t.Helper()
 	for i, who := range parties {
 		at := f.station
@@ -21,18 +22,18 @@ func (f *fixture) meet(id care.ID, mode consult.Mode, parties ...care.Actor) {
 			at = f.county
 		}
 		f.do(at, who, "consult.send", form{"case": id, "text": "好的"})
-		if mode == consult.ByText {
+		if mode == consultation.ByText {
 			continue
 		}
 		consent := f.do(at, who, "consult.call-join", consult.CallJoin{Case: id, Mode: mode, Agreed: true})
 		got := caretest.Show[consult.CallAdmission](f.county, who, consult.AdmitToCall, consult.CallTicket{Consent: consent})
-		if got.Case != id || got.Video != (mode == consult.ByVideo) {
+		if got.Case != id || got.Video != (mode == consultation.ByVideo) {
 			f.t.Errorf("%s is admitted as %+v", who.Role, got)
 		}
 		f.do(f.county, care.Machine("calls"), consult.SaveSegment,
 			consult.CallSegment{Call: "call1", Stream: i + 1, Consent: consent, Start: f.Now(), Blob: photo, Last: true})
 	}
-	if mode == consult.ByText {
+	if mode == consultation.ByText {
 		return
 	}
 	f.do(f.county, supervisor, "consult.call-review", form{"case": id, "text": "抽查"})
@@ -67,7 +68,7 @@ func TestTeleconsultReachesASignedOpinionInEveryMode(t *testing.T) {
 			f.must(f.step(verified(doctor), "accept"), f.step(verified(colleague), "attend"))
 			f.meet(f.id, mode, villageDoctor, doctor, colleague)
 			f.must(f.opine(doctor, nil))
-			f.must(f.signOpinion(doctor)).expect(f.id, consult.Closed, consult.Completed)
+			f.must(f.signOpinion(doctor)).expect(f.id, consultation.Closed, consultation.Completed)
 		})
 	}
 }
@@ -81,7 +82,7 @@ func TestDoctorsAreDescribedAndFilteredByDepartment(t *testing.T) {
 	})
 	f.Settle()
 	for subject, want := range map[string][]string{"": {"Hypertension", "Asthma"}, "03": {"Hypertension"}, "07": {"Asthma"}, "12": nil} {
-		p := caretest.Show[consult.DoctorsPage](f.station, patient, "consult.doctors", form{"type": consult.Question, "subject": subject})
+		p := caretest.Show[consult.DoctorsPage](f.station, patient, "consult.doctors", form{"type": consultation.Question, "subject": subject})
 		var got []string
 		for _, d := range p.Doctors {
 			if got = append(got, d.Expertise); d.Specialty == "" || d.Title == "" || d.Since == 0 {

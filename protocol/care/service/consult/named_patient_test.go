@@ -5,8 +5,8 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screening"
-	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/triage"
 )
 
@@ -76,7 +76,7 @@ func TestACarerIsNotAskedAgainWhatTriageAsked(t *testing.T) {
 		{son, "咳嗽三天", "我妈的朋友咳嗽三天", screening.WhoQuestion},
 		{son, "咳嗽三天", "我妈好了，我咳嗽三天", screening.WhoQuestion},
 		{neighbour, "咳嗽三天", "我妈咳嗽三天", screening.WhoQuestion},
-		{son, "咳嗽三天", "我妈咳嗽三天，现在胸痛，喘不上气", string(consult.RedFlag)},
+		{son, "咳嗽三天", "我妈咳嗽三天，现在胸痛，喘不上气", string(consultation.RedFlag)},
 	} {
 		f := setUp(t)
 		mother := f.register("mother", "1930-01-01")

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screening"
 )
 
@@ -17,14 +18,14 @@ func cancelForOtherPatient(d *care.Deed, id care.ID) error {
 	if err != nil {
 		return err
 	}
-	if c.State != Unpaid && c.State != Queued {
+	if c.State != consultation.Unpaid && c.State != consultation.Queued {
 		return nil
 	}
-	return c.stop(d, Cancelled, causeOtherPatient)
+	return stopCase(d, c, consultation.Cancelled, causeOtherPatient)
 }
 
 func caseFiles(r protocol.Reader, id care.ID) (files []protocol.Ref, _ error) {
-	entries, err := (&Case{ID: id}).entries(r)
+	entries, err := entriesOf(r, (&consultation.Case{ID: id}))
 	for i := range entries {
 		if media := entries[i].Value.Media; media != "" {
 			files = append(files, protocol.Ref{Kind: "media", ID: media})
@@ -47,10 +48,10 @@ func (chart Chart) resubmit(r protocol.Reader, id, patient care.ID) (screening.R
 	if err != nil {
 		return screening.Resubmission{}, err
 	}
-	if c.Type != Question || !c.Accepted.IsZero() {
+	if c.Type != consultation.Question || !c.Accepted.IsZero() {
 		return screening.Resubmission{}, protocol.Refuse("wrong-type", "请先取消这次问诊，换了就诊人再办").Offer(c.Path())
 	}
-	entries, err := c.entries(r)
+	entries, err := entriesOf(r, c)
 	if err != nil {
 		return screening.Resubmission{}, err
 	}
@@ -85,7 +86,7 @@ func (chart Chart) resubmit(r protocol.Reader, id, patient care.ID) (screening.R
 
 func (p *CasePage) addOtherPatient(l *care.Look) (err error) {
 	if p.Cause == causeOtherPatient && p.Viewer == care.Resident {
-		p.OtherPatient, err = screening.OtherPatient(l, p.Person, Ref(p.ID))
+		p.OtherPatient, err = screening.OtherPatient(l, p.Person, consultation.Ref(p.ID))
 	}
 	return err
 }

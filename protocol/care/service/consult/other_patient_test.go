@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
@@ -32,7 +33,7 @@ func TestAQuestionAboutSomebodyUnregisteredIsCancelled(t *testing.T) {
 		f.station.Do(patient, "triage.confirm", form{"id": asked.Asks, "question": open, "value": "no"})
 	}
 	p := caretest.Show[consult.CasePage](f.station, patient, "consult.case", form{"case": asked.About.ID})
-	if p.Outcome != consult.Cancelled || p.OtherPatient != asked.Asks {
+	if p.Outcome != consultation.Cancelled || p.OtherPatient != asked.Asks {
 		t.Errorf("the case is %s, and offers relatives for %q", p.Outcome, p.OtherPatient)
 	}
 	chrome := screen.Chrome{Patient: &screen.PatientLine{Name: "asker"}}
@@ -60,10 +61,10 @@ func TestAQuestionMovesWithoutTheAskersHistory(t *testing.T) {
 	}
 	moved := f.do(f.station, forWard, again.Action, again.Input)
 	f.do(f.station, patient, "triage.confirm", refiled(asked.Asks))
-	if c := f.load(f.county, moved); c.Person != ward.ID || c.State != consult.Unpaid {
+	if c := f.load(f.county, moved); c.Person != ward.ID || c.State != consultation.Unpaid {
 		t.Errorf("the ward's case is %+v", c)
 	}
-	if c := f.load(f.county, asked.About.ID); c.Outcome != consult.Cancelled {
+	if c := f.load(f.county, asked.About.ID); c.Outcome != consultation.Cancelled {
 		t.Errorf("the asker's case is %+v", c)
 	}
 }
@@ -88,7 +89,7 @@ func TestAPaidQuestionAboutSomebodyElseIsRefunded(t *testing.T) {
 			id := f.pay(asked.About.ID)
 			end(f, asked.Asks)
 			f.county.Look(func(r protocol.Reader) error {
-				v, err := billing.InvoiceOf(r, roster.Services(), care.OrderID(consult.Ref(id)))
+				v, err := billing.InvoiceOf(r, roster.Services(), care.OrderID(consultation.Ref(id)))
 				if err == nil && (v.Refunding == 0 || v.Paid > 0) {
 					t.Errorf("paid %d, refunding %d", v.Paid, v.Refunding)
 				}
@@ -103,7 +104,7 @@ func TestAnAcceptedQuestionIsNotWithdrawn(t *testing.T) {
 	asked := f.station.Do(patient, "consult.ask", request(nil))
 	id := f.accept(f.pay(asked.About.ID))
 	f.station.Refused("wrong-type", patient, "triage.confirm", refiled(asked.Asks))
-	f.expect(id, consult.Active, "")
+	f.expect(id, consultation.Active, "")
 }
 
 // A carer's text need not mention the person who is ill.
@@ -160,7 +161,7 @@ func TestAnotherPersonsEmergencyLeavesTheAskersConsultationsOpen(t *testing.T) {
 			if f.openTasks(f.station, asked.About.ID) == 0 {
 				t.Error("no alarm rings")
 			}
-			f.expect(f.ask(form{"text": "膝盖痛了半年"}), consult.Unpaid, "")
+			f.expect(f.ask(form{"text": "膝盖痛了半年"}), consultation.Unpaid, "")
 			f.ask(form{"text": "胸痛，喘不上气"})
 			f.station.Refused("red-flag", patient, "consult.ask", request(form{"doctor": colleague.ID}))
 		})

@@ -4,10 +4,6 @@ import "xiangyi/protocol/care"
 
 // Whose each kind's records are: see care.Owned.
 
-func (c *Case) BelongsTo(care.ID) care.Owner {
-	return care.Owner{Place: c.Organisation, Site: c.Site, Author: c.By}
-}
-
 func (i *Invitation) BelongsTo(care.ID) care.Owner {
 	return care.Owner{Place: i.Station, Site: i.Site}
 }

@@ -4,11 +4,12 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screening"
 )
 
 // listKinds change what a list of cases shows.
-var listKinds = []protocol.Kind{KindCase, KindEntry, KindStop, KindReceipt, screening.KindScreening}
+var listKinds = []protocol.Kind{consultation.KindCase, KindEntry, consultation.KindStop, KindReceipt, screening.KindScreening}
 
 func casePages(chart Chart) care.Service {
 	public := []care.Role{care.Visitor, care.Resident}
@@ -20,7 +21,7 @@ func casePages(chart Chart) care.Service {
 		Pages: []care.Page{{
 			Path: "/consult", Channels: "kiosk", View: "consult.start", Template: "consult/start", Title: "网上问医生",
 			Entry: &care.Entry{
-				Icon: "message-circle", Label: "网上问医生", Detail: "图文问诊、报告解读", Order: 80, Roles: public, Item: string(Question),
+				Icon: "message-circle", Label: "网上问医生", Detail: "图文问诊、报告解读", Order: 80, Roles: public, Item: string(consultation.Question),
 			},
 		}, {
 			Path: "/consult/mine", Channels: "kiosk", View: "consult.mine", Template: "consult/mine", Title: "我的问诊",
@@ -45,7 +46,7 @@ func staffPages() care.Service {
 	return care.Service{
 		Views: []care.View{workbenchView(), listView(), personView(), alarmView()},
 		Contributes: []care.Contribution{
-			care.WorkCounts{Count: queueCount, Live: []protocol.Kind{KindCase}},
+			care.WorkCounts{Count: queueCount, Live: []protocol.Kind{consultation.KindCase}},
 			care.HomeQueue{Role: care.CountyDoctor, Replaces: []string{workbenchPath, "/consult/centre"}, Rows: homeRows},
 			care.ChartLink{Label: "问诊记录", Icon: "message-circle", Path: "/consult/person/"},
 		},

@@ -8,13 +8,15 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/documentreference"
 )
 
 // hasProtectedRecords looks at a person's notes, reports and hospital documents, and at the conditions and medicines of
 // their summary.
 func hasProtectedRecords(r protocol.Reader, person care.ID) (bool, error) {
 	r = care.Unmasked(r)
-	for _, kind := range []protocol.Kind{chart.KindVisitNote, reportKind, KindHospitalDocument} {
+	for _, kind := range []protocol.Kind{chart.KindVisitNote, reportKind, documentreference.KindHospitalDocument} {
 		for rec, err := range care.Every(r, protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}}) {
 			if err != nil {
 				return false, err
@@ -31,9 +33,9 @@ func hasProtectedRecords(r protocol.Reader, person care.ID) (bool, error) {
 
 // needOpeningOfMedia refuses the photos and recordings of a case with a protected document to whoever has not opened
 // that. They cannot be screened, so they are protected and released with it.
-func (c *Case) needOpeningOfMedia(r protocol.Reader, who care.Actor) error {
+func needOpeningOfMedia(r protocol.Reader, c *consultation.Case, who care.Actor) error {
 	for _, kind := range []protocol.Kind{chart.KindVisitNote, KindInvitation, KindOpinion, KindInterpretation} {
-		rec, err := care.Unmasked(r).Get(c.part(kind))
+		rec, err := care.Unmasked(r).Get(c.PartRef(kind))
 		if errors.Is(err, protocol.ErrNotFound) {
 			continue
 		}
@@ -47,8 +49,8 @@ func (c *Case) needOpeningOfMedia(r protocol.Reader, who care.Actor) error {
 	return nil
 }
 
-// file gives an entry's photo or voice message, and whether the county has its bytes.
-func (c *Case) file(r protocol.Reader, who care.Actor, chart Chart, e *Entry) (_ care.Blob, held bool, _ error) {
+// fileOf gives an entry's photo or voice message, and whether the county has its bytes.
+func fileOf(r protocol.Reader, c *consultation.Case, who care.Actor, chart Chart, e *Entry) (_ care.Blob, held bool, _ error) {
 	private, err := e.privateFile(r, who)
 	if err != nil {
 		return care.Blob{}, false, err
@@ -57,7 +59,7 @@ func (c *Case) file(r protocol.Reader, who care.Actor, chart Chart, e *Entry) (_
 		return care.Blob{}, false, protocol.Refuse("patient-only", "这份照片或录音只有本人能看")
 	}
 	if e.Label != labelConsentPaper { // the minutes show it to every participant
-		if err := c.needOpeningOfMedia(r, who); err != nil {
+		if err := needOpeningOfMedia(r, c, who); err != nil {
 			return care.Blob{}, false, err
 		}
 	}

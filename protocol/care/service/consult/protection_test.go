@@ -6,12 +6,13 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/consult"
 )
 
 func TestPhotosAndRecordingsAreProtectedWithTheirNote(t *testing.T) {
 	f := setUp(t)
-	id, call := f.callCase(consult.ByVoice), consult.ByCall{Call: "call1"}
+	id, call := f.callCase(consultation.ByVoice), consult.ByCall{Call: "call1"}
 	f.do(f.station, patient, "consult.send", form{"case": id, "photo": photo})
 	consent := f.do(f.county, doctor, "consult.call-join", voiceCall(id))
 	f.do(f.county, care.Machine("calls"), consult.SaveSegment, consult.CallSegment{Call: call.Call, Consent: consent, Blob: photo})

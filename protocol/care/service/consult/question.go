@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
 )
@@ -17,14 +18,14 @@ func questionType() caseType {
 }
 
 func questions(chart Chart) care.Service {
-	enquiry := screening.Enquiry{Kind: KindCase, Resubmit: chart.resubmit, Cancel: cancelForOtherPatient, Files: caseFiles}
+	enquiry := screening.Enquiry{Kind: consultation.KindCase, Resubmit: chart.resubmit, Cancel: cancelForOtherPatient, Files: caseFiles}
 	return care.Service{
 		Actions:     []care.Action{askAction(chart)},
 		Contributes: []care.Contribution{onEmergency, enquiry},
 		Views:       []care.View{askView(chart)},
 		Pages: []care.Page{{
 			Path: "/consult/ask/{doctor}", Channels: "kiosk", View: "consult.ask-form", Template: "consult/ask",
-			Title: "图文问诊", Back: "/consult/doctors/" + string(Question), NamesPatient: true, Restart: care.SamePage,
+			Title: "图文问诊", Back: "/consult/doctors/" + string(consultation.Question), NamesPatient: true, Restart: care.SamePage,
 		}},
 	}
 }
@@ -65,7 +66,7 @@ func (in Ask) Check() error {
 
 func askAction(chart Chart) care.Action {
 	return care.Do(requestAction("consult.ask", "图文问诊"), func(d *care.Deed, in Ask) error {
-		c := in.draft(Question)
+		c := in.draft(consultation.Question)
 		// An emergency named in the history may be past or present: the doctor sees the case first and decides.
 		c.Urgent = in.Worsening || screening.RedFlag(in.History) != "" || screening.RedFlag(in.Taking) != ""
 		entries := []Entry{
@@ -76,17 +77,17 @@ func askAction(chart Chart) care.Action {
 			{Label: labelAllergies, Text: in.Allergies, Past: true},
 			{Label: labelWorsening, Event: in.Worsening},
 		}
-		readings, err := c.attach(d, chart, readingKind, "readings", in.Readings)
-		if err := c.unlessEmergency(d, in.Text, err); err != nil {
+		readings, err := attachRecords(d, c, chart, readingKind, "readings", in.Readings)
+		if err := unlessEmergency(d, c, in.Text, err); err != nil {
 			return err
 		}
-		if err := c.open(d, append(entries, readings...)...); err != nil {
+		if err := startCase(d, c, append(entries, readings...)...); err != nil {
 			return err
 		}
-		if err := c.postFile(d, chart, Entry{}, in.Voice); err != nil {
+		if err := postFile(d, c, chart, Entry{}, in.Voice); err != nil {
 			return err
 		}
-		return c.postFile(d, chart, Entry{}, in.Photo)
+		return postFile(d, c, chart, Entry{}, in.Photo)
 	})
 }
 
@@ -95,7 +96,7 @@ type askPage struct {
 	Text     screen.Field
 	Details  []screen.Field
 	Readings []*parts.Excerpt
-	Open     *Case // with this doctor; the form then adds to it
+	Open     *consultation.Case // with this doctor; the form then adds to it
 }
 
 const (
@@ -105,7 +106,7 @@ const (
 
 func askView(chart Chart) care.View {
 	return care.Show(careView("consult.ask-form", care.Everywhere, resident), func(l *care.Look, in requestInput) (p askPage, err error) {
-		if p.RequestForm, err = requestForm(l, Question, in); err != nil {
+		if p.RequestForm, err = requestForm(l, consultation.Question, in); err != nil {
 			return p, err
 		}
 		p.Text = screen.Field{Name: "text", Label: labelComplaint, Hint: "不方便打字，可以在下面录音", Type: "textarea"}
@@ -116,7 +117,7 @@ func askView(chart Chart) care.View {
 		if err != nil {
 			return p, err
 		}
-		if p.Open = openWith(cases, Question, p.Doctor); p.Open != nil {
+		if p.Open = openWith(cases, consultation.Question, p.Doctor); p.Open != nil {
 			return p, nil
 		}
 		p.Details = []screen.Field{
@@ -162,12 +163,4 @@ func recentReadings(r protocol.Reader, chart Chart, person care.ID) (out []*part
 		}
 	}
 	return out, nil
-}
-
-// needType refuses a case of another type.
-func (c *Case) needType(t Type) error {
-	if c.Type != t {
-		return protocol.Refuse("wrong-type", "这种问诊不能办理这一项").Offer(c.Path())
-	}
-	return nil
 }

@@ -7,11 +7,14 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // openWith finds the case that forbids a second one of its type with the same doctor; nil if there is none.
-func openWith(cases []*Case, t Type, doctor care.ID) *Case {
-	at := slices.IndexFunc(cases, func(c *Case) bool { return c.State != Closed && c.Type == t && c.Doctor == doctor })
+func openWith(cases []*consultation.Case, t consultation.Type, doctor care.ID) *consultation.Case {
+	at := slices.IndexFunc(cases, func(c *consultation.Case) bool {
+		return c.State != consultation.Closed && c.Type == t && c.Doctor == doctor
+	})
 	if at < 0 {
 		return nil
 	}
@@ -19,19 +22,19 @@ func openWith(cases []*Case, t Type, doctor care.ID) *Case {
 }
 
 // showOpen marks the doctor of an open case. A question's form then adds to that case, and the other types lead to it.
-func (card *DoctorCard) showOpen(c *Case) {
+func (card *DoctorCard) showOpen(c *consultation.Case) {
 	if c == nil {
 		return
 	}
 	card.Status = "正在问这位医生"
-	if c.Type != Question {
+	if c.Type != consultation.Question {
 		card.Href = c.Path()
 	}
 }
 
 // takingLine is the note's sentence on the medicines that a request names. It marks those that have ended, and
 // keeps them, since the patient may still take them.
-func (c *Case) takingLine(l *care.Look, said string, byRelative bool) (string, error) {
+func takingLine(l *care.Look, c *consultation.Case, said string, byRelative bool) (string, error) {
 	s, err := chart.ShownSummary(l, c.Person, summary.Medicine)
 	if err != nil {
 		return "", err

@@ -5,14 +5,14 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 func TestQueueKeyDoesNotCloseACaseWithAnOpenAlarm(t *testing.T) {
 	f := setUp(t)
 	id := f.active()
 	alarm := care.Task{
-		Reason: care.AlarmReason, For: care.Doctor, Site: "v01", Person: patient.ID, About: consult.Ref(id),
+		Reason: care.AlarmReason, For: care.Doctor, Site: "v01", Person: patient.ID, About: consultation.Ref(id),
 		Now: true, State: "open", Opened: f.Now(), Raised: f.Now(),
 	}
 	f.county.Seed(protocol.Ref{Kind: care.KindTask, ID: "alarm"}, patient.ID, &alarm)
@@ -23,5 +23,5 @@ func TestQueueKeyDoesNotCloseACaseWithAnOpenAlarm(t *testing.T) {
 	alarm.State = "done"
 	f.county.Seed(protocol.Ref{Kind: care.KindTask, ID: "alarm"}, patient.ID, &alarm)
 	f.do(f.county, doctor, "consult.close", byKey)
-	f.expect(id, consult.Closed, consult.Completed)
+	f.expect(id, consultation.Closed, consultation.Completed)
 }

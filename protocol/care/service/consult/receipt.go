@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // Receipt says that a participant had some messages on screen or, from the system, that they reached the county.
@@ -31,7 +32,7 @@ func readAction() care.Action {
 		if err != nil {
 			return err
 		}
-		unread, err := c.unread(d, d.Actor)
+		unread, err := unreadOf(d, c, d.Actor)
 		if err != nil {
 			return err
 		}
@@ -44,13 +45,13 @@ func readAction() care.Action {
 		if len(read) == 0 {
 			return nil
 		}
-		return c.acknowledge(d, read)
+		return acknowledgeEntries(d, c, read)
 	})
 }
 
-// receipts gives each entry's read receipts.
-func (c *Case) receipts(r protocol.Reader) (map[care.ID][]*Receipt, error) {
-	found, err := care.All[Receipt](r, c.query(KindReceipt))
+// receiptsOf gives each entry's read receipts.
+func receiptsOf(r protocol.Reader, c *consultation.Case) (map[care.ID][]*Receipt, error) {
+	found, err := care.All[Receipt](r, c.PartsQuery(KindReceipt))
 	out := map[care.ID][]*Receipt{}
 	for i := range found {
 		for _, id := range found[i].Value.Entries {
@@ -62,21 +63,21 @@ func (c *Case) receipts(r protocol.Reader) (map[care.ID][]*Receipt, error) {
 
 // isUnread counts messages and, for a resident, the event with which a doctor's advice arrives. A renewal's result is
 // its prescription, which has a reminder of its own.
-func (c *Case) isUnread(e *Entry, who care.Actor, receipts []*Receipt) bool {
-	advice := e.Label == outcomes[Completed].label && who.Role == care.Resident && (c.Type == Question || c.Type == Interpretation)
+func isUnread(c *consultation.Case, e *Entry, who care.Actor, receipts []*Receipt) bool {
+	advice := e.Label == outcomes[consultation.Completed].label && who.Role == care.Resident && (c.Type == consultation.Question || c.Type == consultation.Interpretation)
 	return (!e.Event || advice) && e.By != who.ID && !slices.ContainsFunc(receipts, func(r *Receipt) bool { return r.By == who.ID })
 }
 
-// unread lists the messages of others that somebody has not read, less the files that they cannot open as a delegate.
-func (c *Case) unread(r protocol.Reader, who care.Actor) (out []care.Found[Entry], _ error) {
-	entries, err := c.entries(r)
+// unreadOf lists the messages of others that somebody has not read, less the files that they cannot open as a delegate.
+func unreadOf(r protocol.Reader, c *consultation.Case, who care.Actor) (out []care.Found[Entry], _ error) {
+	entries, err := entriesOf(r, c)
 	if err != nil {
 		return nil, err
 	}
-	if !slices.ContainsFunc(entries, func(e care.Found[Entry]) bool { return c.isUnread(&e.Value, who, nil) }) {
+	if !slices.ContainsFunc(entries, func(e care.Found[Entry]) bool { return isUnread(c, &e.Value, who, nil) }) {
 		return nil, nil
 	}
-	receipts, err := c.receipts(r)
+	receipts, err := receiptsOf(r, c)
 	if err != nil {
 		return nil, err
 	}
@@ -85,14 +86,14 @@ func (c *Case) unread(r protocol.Reader, who care.Actor) (out []care.Found[Entry
 		if err != nil {
 			return nil, err
 		}
-		if !private && c.isUnread(&e.Value, who, receipts[e.Ref.ID]) {
+		if !private && isUnread(c, &e.Value, who, receipts[e.Ref.ID]) {
 			out = append(out, e)
 		}
 	}
 	return out, nil
 }
 
-func (c *Case) acknowledge(d *care.Deed, entries []care.ID) error {
+func acknowledgeEntries(d *care.Deed, c *consultation.Case, entries []care.ID) error {
 	draft := protocol.Draft{Ref: protocol.Ref{Kind: KindReceipt, ID: d.NewID()}, Subject: c.Person}
 	_, err := care.Write(d, draft, &Receipt{Case: c.ID, By: d.Actor.ID, Role: d.Actor.Role, Entries: entries, At: d.Now()})
 	return err
@@ -128,11 +129,11 @@ func deliverAction() care.Action {
 		if err != nil || len(in.Entries) == 0 {
 			return err
 		}
-		if err := c.acknowledge(d, in.Entries); err != nil || c.Outcome != Completed {
+		if err := acknowledgeEntries(d, c, in.Entries); err != nil || c.Outcome != consultation.Completed {
 			return err
 		}
 		return care.Task{
-			Reason: "consult-late", For: care.CountyDoctor, Site: protocol.County, About: Ref(c.ID),
+			Reason: "consult-late", For: care.CountyDoctor, Site: protocol.County, About: consultation.Ref(c.ID),
 			Words: "问诊结束后又收到留言，请接诊医生查看。", Path: c.Path(), Staff: c.Doctor, Organisation: c.Organisation,
 		}.Open(d, lateTask(in.Entries[0]))
 	})

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // referPeriod is how long a doctor who ended a case without accepting it can still write its referral.
@@ -15,23 +16,19 @@ const referPeriod = 24 * time.Hour
 
 func mayStillRefer(r protocol.Reader, who care.Actor, person care.ID) (bool, error) {
 	cases, err := casesOf(r, person)
-	return slices.ContainsFunc(cases, func(c *Case) bool {
-		return c.Outcome == Referred && c.Doctor == who.ID && r.Now().Sub(c.Closed) < referPeriod
+	return slices.ContainsFunc(cases, func(c *consultation.Case) bool {
+		return c.Outcome == consultation.Referred && c.Doctor == who.ID && r.Now().Sub(c.Closed) < referPeriod
 	}), err
 }
 
-func (c *Case) referPath() string {
-	return "/referral/new/" + string(c.Person) + "?case=" + string(c.ID)
-}
-
-func (c *Case) mayRefer(r protocol.Reader, who care.Actor) error {
-	switch err := c.admits(r, who); {
+func mayRefer(r protocol.Reader, c *consultation.Case, who care.Actor) error {
+	switch err := admitsActor(r, c, who); {
 	case err != nil:
 		return err
-	case c.State != Closed:
+	case c.State != consultation.Closed:
 		return protocol.Refuse("case-open", "请先结束问诊或会诊，再开转诊单").Offer(c.Path())
-	case c.Type == Teleconsult:
-		return c.needInviter(r, who)
+	case c.Type == consultation.Teleconsult:
+		return needInviter(r, c, who)
 	}
 	return nil
 }
@@ -47,28 +44,28 @@ type ReferralDraft struct {
 func DraftReferral(r protocol.Reader, who care.Actor, id care.ID) (out ReferralDraft, err error) {
 	c, err := Load(r, id)
 	if err == nil {
-		err = c.mayRefer(r, who)
+		err = mayRefer(r, c, who)
 	}
 	if err != nil {
 		return out, err
 	}
-	v, readErr := care.ReadOrNone[Invitation](r, c.part(KindInvitation))
+	v, readErr := care.ReadOrNone[Invitation](r, c.PartRef(KindInvitation))
 	out = ReferralDraft{
 		Person: c.Person, Diagnosis: v.Diagnosis, Illness: v.Illness, Treatment: v.Treatment,
-		Urgent: c.Urgent || c.Outcome == RedFlag || c.Cause == causeEmergency,
+		Urgent: c.Urgent || c.Outcome == consultation.RedFlag || c.Cause == causeEmergency,
 	}
-	if c.Type == Teleconsult && !c.Signed.IsZero() {
-		o, _, err := care.Read[Opinion](r, c.part(KindOpinion))
+	if c.Type == consultation.Teleconsult && !c.Signed.IsZero() {
+		o, _, err := care.Read[Opinion](r, c.PartRef(KindOpinion))
 		out.Diagnosis, out.Reason = o.Diagnosis, o.Plan
 		return out, cmp.Or(readErr, err)
 	}
-	entries, err := c.entries(r)
+	entries, err := entriesOf(r, c)
 	for _, e := range entries {
 		switch {
 		case care.NeedOpening(r, who, e.Head()) != nil:
 		case e.Value.Label == labelComplaint, out.Urgent && e.Value.Role == care.Resident && e.Value.Label == "":
 			out.Illness = strings.TrimSpace(out.Illness + "\n" + e.Value.Text)
-		case e.Value.Label == outcomes[Referred].label:
+		case e.Value.Label == outcomes[consultation.Referred].label:
 			out.Reason = e.Value.Text
 		}
 	}
@@ -83,15 +80,15 @@ func LinkReferral(d *care.Deed, id care.ID, path string) error {
 	if err != nil {
 		return err
 	}
-	return c.followedUp(d, Entry{Label: labelReferred, Path: path})
+	return followedUp(d, c, Entry{Label: labelReferred, Path: path})
 }
 
 // referPanel offers a referral on a closed case. A signed opinion has its own button.
-func referPanel(l *care.Look, c *Case) (*Panel, error) {
-	if !l.MayOpen(c.referPath()) || c.mayRefer(l, l.Actor) != nil || c.Type == Teleconsult && c.Outcome == Completed {
+func referPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
+	if !l.MayOpen(c.ReferPath()) || mayRefer(l, c, l.Actor) != nil || c.Type == consultation.Teleconsult && c.Outcome == consultation.Completed {
 		return nil, nil
 	}
 	return &Panel{
-		Title: "转诊", Hint: "签名后发给接收医院，由对方预约并通知居民。", Links: []Link{{"开转诊单", "hospital", c.referPath()}},
+		Title: "转诊", Hint: "签名后发给接收医院，由对方预约并通知居民。", Links: []Link{{"开转诊单", "hospital", c.ReferPath()}},
 	}, nil
 }

@@ -1,6 +1,9 @@
 package consult
 
-import "xiangyi/protocol/care"
+import (
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
+)
 
 // serviceParts lists the features that Service merges.
 func serviceParts(chart Chart) []care.Service {
@@ -14,12 +17,12 @@ func serviceParts(chart Chart) []care.Service {
 	}
 }
 
-func caseTypes() map[Type]caseType {
-	types := map[Type]caseType{}
-	types[Teleconsult] = teleconsultType()
-	types[Question] = questionType()
-	types[Renewal] = renewalType()
-	types[Interpretation] = interpretationType()
+func caseTypes() map[consultation.Type]caseType {
+	types := map[consultation.Type]caseType{}
+	types[consultation.Teleconsult] = teleconsultType()
+	types[consultation.Question] = questionType()
+	types[consultation.Renewal] = renewalType()
+	types[consultation.Interpretation] = interpretationType()
 	return types
 }
 

@@ -8,7 +8,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/projection"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/documentreference"
 )
 
 func renewalType() caseType {
@@ -21,8 +22,8 @@ func renewalType() caseType {
 func renewals(chart Chart) care.Service {
 	return care.Service{
 		Kinds: []care.Kind{
-			healthKind(KindEligibility, Eligibility{}),
-			healthKind(KindHospitalDocument, HospitalDocument{}, indexBy("person", "person")),
+			consultation.EligibilityKind,
+			documentreference.HospitalDocumentKind,
 		},
 		Actions: []care.Action{renewAction(chart), addEvidenceAction(chart), eligibilityAction(chart), receiveDocumentAction()},
 		Views:   []care.View{renewalStartView(chart), renewView(chart), evidenceView(chart), sentView()},
@@ -30,12 +31,12 @@ func renewals(chart Chart) care.Service {
 			Path: "/consult/renewal", Channels: "kiosk", View: "consult.renewal", Template: "consult/renewal", Title: "复诊续方",
 			NamesPatient: true, Restart: care.SamePage,
 			Entry: &care.Entry{
-				Icon: "pill", Label: "复诊续方", Detail: "慢性病复诊、续开常用药", Order: 81, Item: string(Renewal),
+				Icon: "pill", Label: "复诊续方", Detail: "慢性病复诊、续开常用药", Order: 81, Item: string(consultation.Renewal),
 				Roles: []care.Role{care.Visitor, care.Resident},
 			},
 		}, {
 			Path: "/consult/renew/{doctor}", Channels: "kiosk", View: "consult.renew-form", Template: "consult/renew",
-			Title: "复诊续方", Back: "/consult/doctors/" + string(Renewal), NamesPatient: true, Restart: "/consult/renewal",
+			Title: "复诊续方", Back: "/consult/doctors/" + string(consultation.Renewal), NamesPatient: true, Restart: "/consult/renewal",
 		}, {
 			Path: "/consult/sent/{case}", Channels: "kiosk", View: "consult.sent", Template: "consult/sent", Title: "网上问诊",
 		}, {
@@ -81,12 +82,12 @@ func (in Renew) Check() error {
 
 func renewAction(chart Chart) care.Action {
 	return care.Do(requestAction("consult.renew", "复诊续方"), func(d *care.Deed, in Renew) error {
-		c := in.draft(Renewal)
-		readings, badReading := c.attach(d, chart, readingKind, "readings", in.Readings)
+		c := in.draft(consultation.Renewal)
+		readings, badReading := attachRecords(d, c, chart, readingKind, "readings", in.Readings)
 		documents, err := in.entries(d, c.Person)
 		medicines, badMedicine := medicinesEntry(d, c.Person, in.Medicines)
 		if badMedicine == nil {
-			badMedicine = c.needNoRepeat(d, medicines.medicineNames())
+			badMedicine = needNoRepeat(d, c, medicines.medicineNames())
 		}
 		_, badPlace := d.Heads(care.OrganisationRef(in.Place))
 		if c.Pickup = in.Place; in.Place == "" || in.Place == chooseLater {
@@ -95,7 +96,7 @@ func renewAction(chart Chart) care.Action {
 			badPlace = protocol.Refuse("no-place", "没有这个取药地点，请重新选").OnField("place")
 		}
 		c.Urgent = c.Urgent || in.Feeling == "unwell"
-		if err := c.unlessEmergency(d, in.Text, cmp.Or(badMedicine, err, badReading, badPlace)); err != nil && c.Cause == "" {
+		if err := unlessEmergency(d, c, in.Text, cmp.Or(badMedicine, err, badReading, badPlace)); err != nil && c.Cause == "" {
 			return err // but a missing document never hides an emergency
 		}
 		entries := slices.Concat([]Entry{
@@ -105,7 +106,7 @@ func renewAction(chart Chart) care.Action {
 			{Label: feelings[in.Feeling], Event: in.Feeling != ""},
 			{Label: labelAllergies, Text: in.Allergies, Past: true},
 		}, documents, readings)
-		if err := c.open(d, entries...); err != nil {
+		if err := startCase(d, c, entries...); err != nil {
 			return err
 		}
 		return in.postFiles(d, chart, c)
@@ -129,44 +130,44 @@ func nearPlaces(r protocol.Reader, person, doctor, usual care.ID) ([]care.Found[
 	}), err
 }
 
-func renewalPanel(l *care.Look, c *Case) (*Panel, error) {
-	decision, err := care.ReadOrNone[Eligibility](l, eligibilityRef(c.ID))
+func renewalPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
+	decision, err := care.ReadOrNone[consultation.Eligibility](l, consultation.EligibilityRef(c.ID))
 	if err != nil {
 		return nil, err
 	}
 	p := &Panel{Title: "复诊和处方", Links: []Link{{"首诊资料", "file-text", "/consult/evidence/" + string(c.ID)}}}
-	responsible := l.Actor.ID == c.Doctor && c.State == Active
+	responsible := l.Actor.ID == c.Doctor && c.State == consultation.Active
 	_, noNote := l.Heads(chart.VisitRef(c.ID))
-	switch eligible := decision.allows(c); {
+	switch eligible := decision.Allows(c); {
 	case !eligible && responsible:
 		p.Links[0].Label = "判断是否符合复诊条件"
-	case !eligible && c.State != Closed:
+	case !eligible && c.State != consultation.Closed:
 		p.Hint = "医生看过首诊资料，确认符合复诊条件后才能开药。"
 	case responsible && noNote != nil:
 		p.Links = append(p.Links, Link{"写病历，开处方", "pencil", "/consult/conclude/" + string(c.ID)})
 	case responsible:
 		p.Links = append(p.Links, Link{"签名或开处方", "pill", "/visit/note/" + string(c.ID)})
 	}
-	repeat, err := c.repeatWarning(l)
+	repeat, err := repeatWarning(l, c)
 	if err != nil {
 		return nil, err
 	}
 	if repeat != "" {
 		p.Warning, p.Hint = repeatMark, repeat
 	}
-	stopped, err := c.asksForStopped(l)
+	stopped, err := asksForStopped(l, c)
 	if err != nil {
 		return nil, err
 	}
 	if stopped {
 		p.Warning = "要续的药里，有的已经停用"
 	}
-	return p, c.linkPrescriptions(l, p)
+	return p, linkPrescriptions(l, c, p)
 }
 
 // linkPrescriptions leads to the case's prescriptions. A patient sees one once the doctor has sent it for review.
-func (c *Case) linkPrescriptions(l *care.Look, p *Panel) error {
-	found, err := care.All[projection.OfNote](l, protocol.Query{Kind: "prescription", Index: "person", Match: []string{string(c.Person)}, Latest: true})
+func linkPrescriptions(l *care.Look, c *consultation.Case, p *Panel) error {
+	found, err := care.All[chart.Prescription](l, protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(c.Person)}, Latest: true})
 	for _, f := range found {
 		if f.Value.Note != c.ID {
 			continue

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/consult"
 )
 
@@ -40,7 +41,7 @@ func TestAnOnlineRenewalIsNoReturnVisit(t *testing.T) {
 func TestDiabetesWithoutATypeCanBeRenewed(t *testing.T) {
 	for code, want := range map[string][]string{"I10,E14.9": {"I10", "E14"}, "E11.9": {"E11"}} {
 		r := newRenewal(t, renewalDocumented)
-		r.document = r.hospitalSends("2", consult.HospitalDocument{Person: patient.ID, Diagnosis: "糖尿病", Code: code})
+		r.document = r.hospitalSends("2", documentreference.HospitalDocument{Person: patient.ID, Diagnosis: "糖尿病", Code: code})
 		r.advance(renewalAccepted)
 		page := caretest.Show[consult.EvidencePage](r.county, doctor, "consult.evidence", consult.ByCase{Case: r.id})
 		var ticked []string

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // labelDays heads the entry whose text is the number of days that a renewal asks for.
@@ -21,8 +22,8 @@ func daysEntry(days int) Entry {
 }
 
 // wantedDays is zero if the request leaves the days as they were.
-func (c *Case) wantedDays(r protocol.Reader) (int, error) {
-	entries, err := c.entries(r)
+func wantedDays(r protocol.Reader, c *consultation.Case) (int, error) {
+	entries, err := entriesOf(r, c)
 	if err != nil {
 		return 0, err
 	}
@@ -52,13 +53,13 @@ func (m UsualMedicine) DaysIf(days int) int {
 	return min(m.Days, days)
 }
 
-// orderForm is the doctor's order form, filled in as the request asks.
-func (c *Case) orderForm(l *care.Look, chart Chart) (any, error) {
-	wanted, err := c.wantedMedicines(l)
+// renewalOrderForm is the doctor's order form, filled in as the request asks.
+func renewalOrderForm(l *care.Look, c *consultation.Case, chart Chart) (any, error) {
+	wanted, err := wantedMedicines(l, c)
 	if err != nil {
 		return nil, err
 	}
-	days, err := c.wantedDays(l)
+	days, err := wantedDays(l, c)
 	if err != nil {
 		return nil, err
 	}

@@ -5,17 +5,14 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"time"
 	"unicode"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/codec/normal"
 	"xiangyi/protocol/seal"
 )
-
-// KindHospitalDocument is the kind of medical records that the hospital sent. ID: a digest of sender and number.
-const KindHospitalDocument protocol.Kind = "consult-document"
 
 // ReceiveDocument is the action that files one.
 const ReceiveDocument protocol.ActionName = "consult.receive-document"
@@ -38,39 +35,22 @@ func documentTitle(code string) string { return care.CodedLabel(documentTypes, c
 
 const maxDocumentLength = 12000 // characters
 
-// HospitalDocument is a record of a face-to-face encounter.
-type HospitalDocument struct {
-	Person    care.ID        `json:"person"`
-	Type      string         `json:"type"`
-	Issuer    string         `json:"issuer"`
-	At        time.Time      `json:"at"`
-	Changed   time.Time      `json:"changed"`           // orders the versions of one number
-	Received  time.Time      `json:"received,omitzero"` // when its facts first arrived
-	Diagnosis string         `json:"diagnosis,omitempty"`
-	Code      string         `json:"code,omitempty"`
-	Text      string         `json:"text,omitempty"`
-	Withdrawn bool           `json:"withdrawn,omitzero"` // or replaced; final
-	Facts     []HospitalFact `json:"facts,omitempty"`
-	Allergy   *AllergyRecord `json:"allergy,omitempty"` // of a notice
-	Rest      protocol.Rest  `json:",unknown"`
-}
-
 // IncomingDocument is the input of ReceiveDocument. Content.Person, IDNumber or both name the patient.
 type IncomingDocument struct {
-	Source   string           `json:"source"`
-	Number   string           `json:"number"`
-	Replaces string           `json:"replaces,omitempty"`
-	IDNumber string           `json:"idNumber,omitempty"`
-	Name     string           `json:"name"`
-	Content  HospitalDocument `json:"content"`
+	Source   string                             `json:"source"`
+	Number   string                             `json:"number"`
+	Replaces string                             `json:"replaces,omitempty"`
+	IDNumber string                             `json:"idNumber,omitempty"`
+	Name     string                             `json:"name"`
+	Content  documentreference.HospitalDocument `json:"content"`
 
 	Further []NumberedDocument `json:"further,omitempty"` // the message's other notices
 }
 
 // NumberedDocument is a document with the hospital's number.
 type NumberedDocument struct {
-	Number  string           `json:"number"`
-	Content HospitalDocument `json:"content"`
+	Number  string                             `json:"number"`
+	Content documentreference.HospitalDocument `json:"content"`
 }
 
 // CodePatientUnknown refuses a document whose identifiers name no one resident.
@@ -131,8 +111,8 @@ func receiveDocumentAction() care.Action {
 		for i := range m.Documents {
 			doc := &m.Documents[i].Content
 			doc.Person = person
-			doc.limitTimes(d.Now())
-			if err := doc.readFacts(d); err != nil {
+			doc.LimitTimes(d.Now())
+			if err := readFacts(d, doc); err != nil {
 				return err
 			}
 		}
@@ -165,36 +145,27 @@ func (m *hospitalMessage) file(d *care.Deed, person care.ID) error {
 	if m.Replaces == "" || m.Replaces == m.Documents[0].Number {
 		return nil
 	}
-	return fileDocument(d, m.Source, m.Replaces, HospitalDocument{Person: person, Withdrawn: true})
-}
-
-// limitTimes keeps a wrong clock at the hospital from outranking its later messages. Those state whole seconds.
-func (d *HospitalDocument) limitTimes(arrival time.Time) {
-	for _, t := range []*time.Time{&d.At, &d.Changed} {
-		if t.After(arrival) {
-			*t = arrival.Truncate(time.Second)
-		}
-	}
+	return fileDocument(d, m.Source, m.Replaces, documentreference.HospitalDocument{Person: person, Withdrawn: true})
 }
 
 func documentRef(source, number string) protocol.Ref {
-	return protocol.Ref{Kind: KindHospitalDocument, ID: care.ID(seal.Sum([]byte(source + "\x00" + number)).String()[:24])}
+	return protocol.Ref{Kind: documentreference.KindHospitalDocument, ID: care.ID(seal.Sum([]byte(source + "\x00" + number)).String()[:24])}
 }
 
 // readDocument gives an empty document if there is none.
-func readDocument(r protocol.Reader, ref protocol.Ref) (HospitalDocument, error) {
-	doc, stored, err := care.Read[HospitalDocument](r, ref)
+func readDocument(r protocol.Reader, ref protocol.Ref) (documentreference.HospitalDocument, error) {
+	doc, stored, err := care.Read[documentreference.HospitalDocument](r, ref)
 	if errors.Is(err, protocol.ErrNotFound) {
-		return HospitalDocument{}, nil
+		return documentreference.HospitalDocument{}, nil
 	}
 	if err != nil {
 		return doc, err
 	}
-	return *doc.migrated(&stored), nil
+	return *doc.Migrated(&stored), nil
 }
 
 // fileDocument keeps the newest version. A withdrawal counts even if it overtakes its document.
-func fileDocument(d *care.Deed, source, number string, doc HospitalDocument) error {
+func fileDocument(d *care.Deed, source, number string, doc documentreference.HospitalDocument) error {
 	ref := documentRef(source, number)
 	old, err := readDocument(d, ref)
 	switch {
@@ -202,9 +173,9 @@ func fileDocument(d *care.Deed, source, number string, doc HospitalDocument) err
 		return err
 	case old.Person != "" && old.Person != doc.Person:
 		return protocol.Refuse("other-patient", "这个病历编号属于另一位居民，请先作废，再用新编号发送")
-	case old.cancelled(), !doc.cancelled() && doc.Changed.Before(old.Changed):
+	case isCancellation(&old), !isCancellation(&doc) && doc.Changed.Before(old.Changed):
 		return nil
-	case doc.cancelled() && old.Person != "":
+	case isCancellation(&doc) && old.Person != "":
 		doc = old
 		doc.Withdrawn = true
 	}
@@ -214,8 +185,8 @@ func fileDocument(d *care.Deed, source, number string, doc HospitalDocument) err
 	if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: doc.Person}, &doc); err != nil {
 		return err
 	}
-	if doc.cancelled() {
+	if isCancellation(&doc) {
 		return flagCitingCases(d, doc.Person, ref)
 	}
-	return doc.tellStation(d, ref, &old)
+	return tellStationOfDocument(d, &doc, ref, &old)
 }

@@ -5,12 +5,12 @@ import (
 	_ "embed"
 	"slices"
 	"strings"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/clinical"
 )
 
@@ -29,46 +29,29 @@ var renewalConditions, noteCodes = func() (out []care.Coded, codes map[string]st
 	return out, codes
 }()
 
-// KindEligibility is the kind of Eligibility. ID: the case. The prescription service reads it.
-const KindEligibility protocol.Kind = "consult-eligibility"
-
-// Eligibility is the doctor's decision whether a case is a revisit (R-11). Its basis is an event in the timeline.
-type Eligibility struct {
-	Conditions []string      `json:"conditions,omitempty"` // ICD-10 categories; none: not eligible
-	Entries    []care.ID     `json:"entries,omitempty"`    // the documents relied on
-	By         care.ID       `json:"by"`
-	At         time.Time     `json:"at"`
-	Rest       protocol.Rest `json:",unknown"`
-}
-
-func eligibilityRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindEligibility, ID: id} }
-
-// allows is false after a hand-over: the new doctor decides for themself.
-func (e *Eligibility) allows(c *Case) bool { return len(e.Conditions) > 0 && e.By == c.Doctor }
-
 func listedConditions(codes []string) []care.Coded {
 	return slices.DeleteFunc(slices.Clone(renewalConditions), func(c care.Coded) bool { return !slices.Contains(codes, c.Code) })
 }
 
-func eligibleConditions(r protocol.Reader, c *Case) ([]care.Coded, error) {
-	e, err := care.ReadOrNone[Eligibility](r, eligibilityRef(c.ID))
-	if err == nil && !e.allows(c) {
+func eligibleConditions(r protocol.Reader, c *consultation.Case) ([]care.Coded, error) {
+	e, err := care.ReadOrNone[consultation.Eligibility](r, consultation.EligibilityRef(c.ID))
+	if err == nil && !e.Allows(c) {
 		err = protocol.Refuse("eligibility-missing", "请先看首诊资料，判断是否符合复诊条件").Offer("/consult/evidence/" + string(c.ID))
 	}
 	return listedConditions(e.Conditions), err
 }
 
-func needEligible(r protocol.Reader, c *Case) error {
+func needEligible(r protocol.Reader, c *consultation.Case) error {
 	_, err := eligibleConditions(r, c)
 	return err
 }
 
 // confirmedDiagnosis is what the doctor chose in the decision.
-func (c *Case) confirmedDiagnosis(r protocol.Reader) (diagnosis, code string, err error) {
-	if c.rules().Conditions == nil {
+func confirmedDiagnosis(r protocol.Reader, c *consultation.Case) (diagnosis, code string, err error) {
+	if rulesOf(c).Conditions == nil {
 		return "", "", nil
 	}
-	conditions, err := c.rules().Conditions(r, c)
+	conditions, err := rulesOf(c).Conditions(r, c)
 	var names, codes []string
 	for _, condition := range conditions {
 		names, codes = append(names, condition.Label), append(codes, noteCodes[condition.Code])
@@ -77,14 +60,14 @@ func (c *Case) confirmedDiagnosis(r protocol.Reader) (diagnosis, code string, er
 }
 
 // proposedDiagnosis is confirmedDiagnosis, led by a condition that the requested medicines treat.
-func (c *Case) proposedDiagnosis(r protocol.Reader) (diagnosis, code string, err error) {
-	if diagnosis, code, err = c.confirmedDiagnosis(r); err != nil {
+func proposedDiagnosis(r protocol.Reader, c *consultation.Case) (diagnosis, code string, err error) {
+	if diagnosis, code, err = confirmedDiagnosis(r, c); err != nil {
 		return "", "", err
 	}
 	if code == "" {
 		return diagnosis, code, nil
 	}
-	wanted, err := c.wantedMedicines(r)
+	wanted, err := wantedMedicines(r, c)
 	if err != nil {
 		return "", "", err
 	}
@@ -101,8 +84,8 @@ func (c *Case) proposedDiagnosis(r protocol.Reader) (diagnosis, code string, err
 }
 
 // checkDiagnosis refuses a note that diagnoses anything else (R-10).
-func (c *Case) checkDiagnosis(r protocol.Reader, code string) error {
-	_, allowed, err := c.confirmedDiagnosis(r)
+func checkDiagnosis(r protocol.Reader, c *consultation.Case, code string) error {
+	_, allowed, err := confirmedDiagnosis(r, c)
 	codes, _ := clinical.ParseICD10(code)
 	other := func(code string) bool { return !slices.Contains(strings.Fields(allowed), noteCodes[code[:3]]) }
 	if err == nil && allowed != "" && (len(codes) == 0 || slices.ContainsFunc(codes, other)) {
@@ -119,8 +102,8 @@ type eligibilityInput struct {
 }
 
 // checkBasis requires listed conditions, and documents that the doctor can have read.
-func (in *eligibilityInput) checkBasis(d *care.Deed, chart Chart, c *Case) error {
-	exhibits, err := c.exhibits(d, d.Actor, chart)
+func (in *eligibilityInput) checkBasis(d *care.Deed, chart Chart, c *consultation.Case) error {
+	exhibits, err := exhibitsOf(d, c, d.Actor, chart)
 	unreadable := func(id care.ID) bool {
 		return !slices.ContainsFunc(exhibits, func(x Exhibit) bool { return x.Entry == id && x.Absent == "" })
 	}
@@ -141,29 +124,29 @@ func (in *eligibilityInput) checkBasis(d *care.Deed, chart Chart, c *Case) error
 func eligibilityAction(chart Chart) care.Action {
 	a := careAction("consult.eligibility", "判断是否符合复诊条件", care.InCounty, countyDoctor)
 	return care.Do(a, func(d *care.Deed, in eligibilityInput) error {
-		c, err := doctorsCase(d, d.Actor, in.Case, Active)
+		c, err := doctorsCase(d, d.Actor, in.Case, consultation.Active)
 		if err != nil {
 			return err
 		}
 		_, err = eligibleDoctor(d, c.Doctor)
-		err = cmp.Or(err, c.needType(Renewal), care.NeedConsent(d, d.Actor, c.Person, care.ConsentHealth))
-		decision := Eligibility{By: d.Actor.ID, At: d.Now()}
+		err = cmp.Or(err, c.NeedType(consultation.Renewal), care.NeedConsent(d, d.Actor, c.Person, care.ConsentHealth))
+		decision := consultation.Eligibility{By: d.Actor.ID, At: d.Now()}
 		if in.Eligible != "no" {
 			decision.Conditions, decision.Entries, err = in.Conditions, in.Entries, cmp.Or(err, in.checkBasis(d, chart, c))
 		}
 		if err == nil {
-			_, err = care.Write(d, protocol.Draft{Ref: eligibilityRef(c.ID), Subject: c.Person}, &decision)
+			_, err = care.Write(d, protocol.Draft{Ref: consultation.EligibilityRef(c.ID), Subject: c.Person}, &decision)
 		}
 		if err != nil {
 			return err
 		}
-		if !decision.allows(c) {
+		if !decision.Allows(c) {
 			c.Cause = "unsuitable"
-			return c.finish(d, Referred, in.Text)
+			return finishCase(d, c, consultation.Referred, in.Text)
 		}
-		if err := c.post(d, Entry{Event: true, Label: "符合复诊条件", Text: in.Text}); err != nil {
+		if err := postEntry(d, c, Entry{Event: true, Label: "符合复诊条件", Text: in.Text}); err != nil {
 			return err
 		}
-		return c.markAnswered(d)
+		return markAnswered(d, c)
 	})
 }

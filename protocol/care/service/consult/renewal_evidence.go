@@ -9,12 +9,13 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/documentreference"
 )
 
 // firstVisit is visitDocument without the diagnoses that a doctor has marked as entered in error.
-func firstVisit(r protocol.Reader, ref protocol.Ref) (*HospitalDocument, error) {
+func firstVisit(r protocol.Reader, ref protocol.Ref) (*documentreference.HospitalDocument, error) {
 	doc, err := visitDocument(r, ref)
 	if err != nil {
 		return nil, err
@@ -26,31 +27,20 @@ func firstVisit(r protocol.Reader, ref protocol.Ref) (*HospitalDocument, error) 
 	if err != nil {
 		return nil, err
 	}
-	return doc.standing(&conditions, ref), nil
-}
-
-// standing is nil if no diagnosis of a note is left.
-func (d *HospitalDocument) standing(conditions *summary.Summary, ref protocol.Ref) *HospitalDocument {
-	if d == nil || ref.Kind != chart.KindVisitNote {
-		return d
-	}
-	if d.Diagnosis, d.Code = prose.StandingDiagnoses(conditions, ref.ID, d.Diagnosis, d.Code); d.Diagnosis == "" {
-		return nil
-	}
-	return d
+	return doc.Standing(&conditions, ref), nil
 }
 
 // visitDocument reads a hospital document, or a visit note in the same shape. It is nil unless the record can prove
 // a first visit, which a withdrawn document and the note of an online case cannot.
-func visitDocument(r protocol.Reader, ref protocol.Ref) (*HospitalDocument, error) {
-	if ref.Kind == KindHospitalDocument {
-		doc, err := care.ReadOrNone[HospitalDocument](r, ref)
+func visitDocument(r protocol.Reader, ref protocol.Ref) (*documentreference.HospitalDocument, error) {
+	if ref.Kind == documentreference.KindHospitalDocument {
+		doc, err := care.ReadOrNone[documentreference.HospitalDocument](r, ref)
 		if err != nil || doc.Person == "" || doc.Withdrawn {
 			return nil, err
 		}
 		return &doc, nil
 	}
-	if online, err := care.Exists(r, Ref(ref.ID)); online || err != nil || ref.Kind != chart.KindVisitNote {
+	if online, err := care.Exists(r, consultation.Ref(ref.ID)); online || err != nil || ref.Kind != chart.KindVisitNote {
 		return nil, err
 	}
 	n, err := care.ReadOrNone[chart.Note](r, ref)
@@ -58,7 +48,7 @@ func visitDocument(r protocol.Reader, ref protocol.Ref) (*HospitalDocument, erro
 		return nil, err
 	}
 	parts := slices.DeleteFunc([]string{n.Complaint, n.Illness, n.Findings, n.Results, n.Plan}, func(s string) bool { return s == "" })
-	doc := &HospitalDocument{
+	doc := &documentreference.HospitalDocument{
 		Person: n.Person, Type: OutpatientRecord, At: n.At, Diagnosis: n.Diagnosis, Code: n.Code, Text: strings.Join(parts, "\n"),
 	}
 	doc.Issuer, err = staffName(r, n.By)
@@ -89,7 +79,7 @@ func (in Evidence) entries(r protocol.Reader, person care.ID) (out []Entry, err 
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(in.Documents))) {
 		kind, id, _ := strings.Cut(name, "/")
 		ref := protocol.Ref{Kind: protocol.Kind(kind), ID: care.ID(id)}
-		var doc *HospitalDocument
+		var doc *documentreference.HospitalDocument
 		if ref.ID.Valid() {
 			if doc, err = firstVisit(r, ref); err != nil {
 				return nil, err
@@ -103,11 +93,11 @@ func (in Evidence) entries(r protocol.Reader, person care.ID) (out []Entry, err 
 	return out, nil
 }
 
-func (in Evidence) postFiles(d *care.Deed, chart Chart, c *Case) error {
-	if err := c.postFile(d, chart, Entry{Label: documentTitle(in.PhotoType)}, in.Photo); err != nil {
+func (in Evidence) postFiles(d *care.Deed, chart Chart, c *consultation.Case) error {
+	if err := postFile(d, c, chart, Entry{Label: documentTitle(in.PhotoType)}, in.Photo); err != nil {
 		return err
 	}
-	return c.postFile(d, chart, Entry{}, in.Voice)
+	return postFile(d, c, chart, Entry{}, in.Voice)
 }
 
 type addEvidenceInput struct {
@@ -127,24 +117,24 @@ func addEvidenceAction(chart Chart) care.Action {
 		if err != nil {
 			return err
 		}
-		u, err := c.assess(d, Entry{Text: in.Text})
+		u, err := assessUrgency(d, c, Entry{Text: in.Text})
 		if err != nil {
 			return err
 		}
 		if u.Flag != "" {
-			if err := c.post(d, Entry{Text: in.Text}); err != nil {
+			if err := postEntry(d, c, Entry{Text: in.Text}); err != nil {
 				return err
 			}
 			if err := in.postFiles(d, chart, c); err != nil {
 				return err
 			}
-			return c.stopForEmergency(d, u.Flag, in.Text)
+			return stopForEmergency(d, c, u.Flag, in.Text)
 		}
 		entries, err := in.entries(d, c.Person)
 		entries = append(entries, Entry{Text: in.Text})
-		err = cmp.Or(c.needType(Renewal), c.maySend(d), err)
+		err = cmp.Or(c.NeedType(consultation.Renewal), maySend(d, c), err)
 		for i := 0; i < len(entries) && err == nil; i++ {
-			err = c.post(d, entries[i])
+			err = postEntry(d, c, entries[i])
 		}
 		if err != nil {
 			return err
@@ -162,27 +152,27 @@ type Exhibit struct {
 	Number   int
 	Title    string
 	About    protocol.Ref
-	Document *HospitalDocument // nil for a photo
-	Absent   string            // why it cannot be read
-	Unlock   string            // where a protected one is opened
+	Document *documentreference.HospitalDocument // nil for a photo
+	Absent   string                              // why it cannot be read
+	Unlock   string                              // where a protected one is opened
 }
 
-// exhibits lists the attached documents, and every photo: patients send further pages as messages.
-func (c *Case) exhibits(r protocol.Reader, who care.Actor, records Chart) (out []Exhibit, err error) {
-	entries, err := c.entries(r)
+// exhibitsOf lists the attached documents, and every photo: patients send further pages as messages.
+func exhibitsOf(r protocol.Reader, c *consultation.Case, who care.Actor, records Chart) (out []Exhibit, err error) {
+	entries, err := entriesOf(r, c)
 	for i := 0; i < len(entries) && err == nil; i++ {
 		e := &entries[i].Value
 		x := Exhibit{Entry: entries[i].Ref.ID, Number: len(out) + 1, Title: cmp.Or(e.Label, "照片"), About: e.About}
 		switch {
 		case e.Media != "" && !e.Voice:
 			var held bool
-			if _, held, err = c.file(r, who, records, e); !held && r.Site() == protocol.County {
+			if _, held, err = fileOf(r, c, who, records, e); !held && r.Site() == protocol.County {
 				x.Absent = "照片或录音还在从卫生站上传"
 			}
-		case !e.Event && (e.About.Kind == KindHospitalDocument || e.About.Kind == chart.KindVisitNote):
+		case !e.Event && (e.About.Kind == documentreference.KindHospitalDocument || e.About.Kind == chart.KindVisitNote):
 			own := false
 			if x.Document, err = firstVisit(r, e.About); x.Document != nil && err == nil {
-				own, err = c.concerns(r, x.Document.Person)
+				own, err = c.Concerns(r, x.Document.Person)
 			}
 			if !own {
 				x.Document, x.Absent = nil, withdrawnRecord

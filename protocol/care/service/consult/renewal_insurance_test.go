@@ -17,6 +17,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/payment"
@@ -112,7 +113,7 @@ func TestAnOnlineRenewalIsSettledByInsuranceAtTheKiosk(t *testing.T) {
 	r.advance(renewalReviewed)
 	r.do(r.station, patient, prescription.Choose, form{"prescription": r.rx, "place": "v01"})
 
-	order := care.OrderID(prescription.Ref(r.rx))
+	order := care.OrderID(chart.PrescriptionRef(r.rx))
 	page := func() payment.OrderPage {
 		return caretest.Show[payment.OrderPage](r.station, patient, "payment.order", form{"order": order})
 	}

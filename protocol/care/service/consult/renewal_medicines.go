@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care/internal/handover"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 const (
@@ -110,11 +111,11 @@ func medicinesEntry(r protocol.Reader, person care.ID, ticked []care.ID) (Entry,
 }
 
 // asksForStopped tells staff that a medicine has left the list since an open renewal asked for it.
-func (c *Case) asksForStopped(l *care.Look) (bool, error) {
-	if c.State == Closed || l.Actor.Role == care.Resident {
+func asksForStopped(l *care.Look, c *consultation.Case) (bool, error) {
+	if c.State == consultation.Closed || l.Actor.Role == care.Resident {
 		return false, nil
 	}
-	wanted, err := c.ticked(l)
+	wanted, err := tickedMedicines(l, c)
 	if err != nil {
 		return false, err
 	}
@@ -136,8 +137,8 @@ var mayDecline = regexp.MustCompile(strings.TrimSpace(declineCueText))
 
 // wantedMedicines are the entries of the medication list that the request asks for and that have not been stopped since:
 // the ticked ones, or without any, those that its text names.
-func (c *Case) wantedMedicines(r protocol.Reader) (out []chart.MedicationStatement, _ error) {
-	entries, err := c.entries(r)
+func wantedMedicines(r protocol.Reader, c *consultation.Case) (out []chart.MedicationStatement, _ error) {
+	entries, err := entriesOf(r, c)
 	if err != nil {
 		return nil, err
 	}

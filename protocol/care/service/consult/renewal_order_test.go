@@ -15,7 +15,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/signature"
 	"xiangyi/protocol/care/service/visit"
@@ -73,10 +74,10 @@ func (r *renewal) refill(more ...chart.MedicationStatement) form {
 	r.must(r.sign(r.station, villageDoctor, prescription.AsPrescriber))
 	r.must(r.sign(r.station, villageDoctor, prescription.AsOver))
 	r.Advance(27 * 24 * time.Hour)
-	summary := consult.HospitalDocument{Person: patient.ID, Diagnosis: "原发性高血压", Code: "I10"}
+	summary := documentreference.HospitalDocument{Person: patient.ID, Diagnosis: "原发性高血压", Code: "I10"}
 	in := r.basedOn("consult-document/" + r.hospitalSends("2", summary))
 	var ticked []care.ID
-	usual := chart.MedicationStatement{Name: "苯磺酸氨氯地平片", Because: prescription.Ref(r.rx)}
+	usual := chart.MedicationStatement{Name: "苯磺酸氨氯地平片", Because: chart.PrescriptionRef(r.rx)}
 	usual.Dosage = chart.Dosage{Medicine: "amlodipine", Dose: "5", Route: "1", Often: "qd", Days: 30}
 	for i, t := range append(more, usual) {
 		t.Person, t.At, t.Until = patient.ID, r.Now().AddDate(0, 0, -27), r.Now().AddDate(0, 0, 2).Format(time.DateOnly)
@@ -88,10 +89,10 @@ func (r *renewal) refill(more ...chart.MedicationStatement) form {
 	return in
 }
 
-func (r *renewal) prescriptionsOfCase() (out []care.Found[prescription.Prescription]) {
+func (r *renewal) prescriptionsOfCase() (out []care.Found[chart.Prescription]) {
 	r.county.Look(func(reader protocol.Reader) error {
-		all, err := care.All[prescription.Prescription](reader, protocol.Query{Kind: prescription.Kind, Index: "all"})
-		out = slices.DeleteFunc(all, func(f care.Found[prescription.Prescription]) bool { return f.Value.Note != r.id })
+		all, err := care.All[chart.Prescription](reader, protocol.Query{Kind: chart.KindPrescription, Index: "all"})
+		out = slices.DeleteFunc(all, func(f care.Found[chart.Prescription]) bool { return f.Value.Note != r.id })
 		return err
 	})
 	return out
@@ -128,7 +129,7 @@ func TestOnlineRenewalTakesSevenClicksInBrowser(t *testing.T) {
 	if clicks > 7 {
 		t.Errorf("%d clicks", clicks)
 	}
-	r.expect(r.id, consult.Closed, consult.Completed)
+	r.expect(r.id, consultation.Closed, consultation.Completed)
 	written := r.prescriptionsOfCase()
 	if len(written) != 1 {
 		t.Fatalf("%d prescriptions", len(written))

@@ -5,7 +5,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/projection"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 )
 
 // chooseLater is the Renew.Place of a patient who picks the place, or a delivery, once the prescription is ready.
@@ -33,13 +34,13 @@ func proposedDoctor(doctors []DoctorCard) care.ID {
 func usualPlace(r protocol.Reader, person care.ID) (care.ID, error) {
 	const searched = 20
 	recent, _, err := care.First[struct{}](care.WithoutProtected(r), protocol.Query{ // an older one is no habit
-		Kind: "prescription", Index: "person", Match: []string{string(person)}, Latest: true,
+		Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, Latest: true,
 	}, searched)
 	if err != nil {
 		return "", err
 	}
 	for _, f := range recent {
-		choice, err := care.ReadOrNone[projection.PharmacyChoice](r, protocol.Ref{Kind: "drug-choice", ID: f.Ref.ID})
+		choice, err := care.ReadOrNone[medicationrequest.Choice](r, medicationrequest.ChoiceRef(f.Ref.ID))
 		switch {
 		case err != nil:
 			return "", err

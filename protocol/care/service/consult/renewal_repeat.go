@@ -7,7 +7,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/projection"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/medicationrequest"
 )
 
 // These checks read the patient's renewals whoever opened them, and so say nothing of their content but which of
@@ -41,8 +43,8 @@ func (m medicineNames) mayOverlap(other medicineNames) bool {
 	return m == nil || other == nil || m.overlap(other)
 }
 
-func (c *Case) ticked(r protocol.Reader) (out medicineNames, err error) {
-	entries, err := c.entries(r)
+func tickedMedicines(r protocol.Reader, c *consultation.Case) (out medicineNames, err error) {
+	entries, err := entriesOf(r, c)
 	for i := range entries {
 		out = append(out, entries[i].Value.medicineNames()...)
 	}
@@ -50,21 +52,21 @@ func (c *Case) ticked(r protocol.Reader) (out medicineNames, err error) {
 }
 
 // otherRenewals lists the patient's renewals that are open.
-func (c *Case) otherRenewals(r protocol.Reader) ([]*Case, error) {
+func otherRenewals(r protocol.Reader, c *consultation.Case) ([]*consultation.Case, error) {
 	cases, err := findCases(r, protocol.Query{Index: "person", Match: []string{string(c.Person)}, Latest: true})
-	return slices.DeleteFunc(cases, func(other *Case) bool {
-		return other.ID == c.ID || other.Type != Renewal || other.State == Closed
+	return slices.DeleteFunc(cases, func(other *consultation.Case) bool {
+		return other.ID == c.ID || other.Type != consultation.Renewal || other.State == consultation.Closed
 	}), err
 }
 
 // needNoRepeat refuses a medicine that an open renewal already asks for.
-func (c *Case) needNoRepeat(d *care.Deed, wanted medicineNames) error {
-	others, err := c.otherRenewals(d)
+func needNoRepeat(d *care.Deed, c *consultation.Case, wanted medicineNames) error {
+	others, err := otherRenewals(d, c)
 	if err != nil {
 		return err
 	}
 	for _, other := range others {
-		asked, err := other.ticked(d)
+		asked, err := tickedMedicines(d, other)
 		if err != nil {
 			return err
 		}
@@ -78,19 +80,19 @@ func (c *Case) needNoRepeat(d *care.Deed, wanted medicineNames) error {
 
 // repeatWarning covers what needNoRepeat cannot decide: requests in free words, requests that were made apart, and
 // recent prescriptions, which a patient may have reason to repeat.
-func (c *Case) repeatWarning(l *care.Look) (string, error) {
+func repeatWarning(l *care.Look, c *consultation.Case) (string, error) {
 	words := repeatForDoctor
 	if l.Actor.Role == care.Resident {
 		words = repeatForPatient
 	}
-	if c.State == Closed || c.State == Active && l.Actor.Role == care.Resident {
+	if c.State == consultation.Closed || c.State == consultation.Active && l.Actor.Role == care.Resident {
 		return "", nil
 	}
-	wanted, err := c.ticked(l)
+	wanted, err := tickedMedicines(l, c)
 	if err != nil {
 		return "", err
 	}
-	rivals, err := c.rivals(l)
+	rivals, err := rivalRenewals(l, c)
 	if err != nil {
 		return "", err
 	}
@@ -100,18 +102,18 @@ func (c *Case) repeatWarning(l *care.Look) (string, error) {
 	return "", nil
 }
 
-// rivals lists the medicines of the patient's recent prescriptions and other open renewals.
-func (c *Case) rivals(l *care.Look) ([]medicineNames, error) {
-	rivals, err := c.prescribedSince(l, c.At.Add(-repeatWindow))
+// rivalRenewals lists the medicines of the patient's recent prescriptions and other open renewals.
+func rivalRenewals(l *care.Look, c *consultation.Case) ([]medicineNames, error) {
+	rivals, err := prescribedSince(l, c, c.At.Add(-repeatWindow))
 	if err != nil {
 		return nil, err
 	}
-	others, err := c.otherRenewals(l)
+	others, err := otherRenewals(l, c)
 	if err != nil {
 		return nil, err
 	}
 	for _, other := range others {
-		asked, err := other.ticked(l)
+		asked, err := tickedMedicines(l, other)
 		if err != nil {
 			return nil, err
 		}
@@ -121,8 +123,8 @@ func (c *Case) rivals(l *care.Look) ([]medicineNames, error) {
 }
 
 // prescribedSince lists the medicines of the signed, uncancelled prescriptions of other visits.
-func (c *Case) prescribedSince(l *care.Look, since time.Time) (out []medicineNames, err error) {
-	found, err := care.All[projection.Prescription](l, protocol.Query{Kind: "prescription", Index: "person", Match: []string{string(c.Person)}, From: since})
+func prescribedSince(l *care.Look, c *consultation.Case, since time.Time) (out []medicineNames, err error) {
+	found, err := care.All[chart.Prescription](l, protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(c.Person)}, From: since})
 	if err != nil {
 		return nil, err
 	}
@@ -146,7 +148,7 @@ func (c *Case) prescribedSince(l *care.Look, since time.Time) (out []medicineNam
 	return out, nil
 }
 
-func reviewState(r protocol.Reader, prescription care.ID) (string, error) {
-	review, err := care.ReadOrNone[projection.PrescriptionReview](r, protocol.Ref{Kind: "drug-review", ID: prescription})
+func reviewState(r protocol.Reader, prescription care.ID) (medicationrequest.State, error) {
+	review, err := care.ReadOrNone[medicationrequest.Review](r, medicationrequest.ReviewRef(prescription))
 	return review.State, err
 }

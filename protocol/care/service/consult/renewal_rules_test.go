@@ -7,7 +7,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/prescription"
 )
 
@@ -54,7 +55,7 @@ var renewalRules = []struct {
 		return r.try(patient, "consult.renew", r.basedOn("visit-note/"+r.id))
 	}},
 	{"R-11 withdrawn document", renewalAccepted, "no-document", func(r *renewal) error {
-		r.hospitalSends("1", consult.HospitalDocument{Person: patient.ID, Withdrawn: true})
+		r.hospitalSends("1", documentreference.HospitalDocument{Person: patient.ID, Withdrawn: true})
 		return r.decide(nil)
 	}},
 	{"R-11 no basis", renewalAccepted, "text-missing", func(r *renewal) error { return r.decide(form{"text": " "}) }},
@@ -77,7 +78,7 @@ var renewalRules = []struct {
 	{"R-21 unsigned", renewalDrafted, "not-waiting", func(r *renewal) error { return r.thenReview(nil) }},
 	{"R-21 collected before review", renewalSigned, "not-ready", (*renewal).choose},
 	{"R-21 paid before review", renewalSigned, "order-closed", func(r *renewal) error {
-		_, err := r.station.Try(villageDoctor, "payment.cash", form{"order": care.OrderID(prescription.Ref(r.rx)), "shown": 500})
+		_, err := r.station.Try(villageDoctor, "payment.cash", form{"order": care.OrderID(chart.PrescriptionRef(r.rx)), "shown": 500})
 		return err
 	}},
 	{"R-22 own review", renewalSigned, "own-prescription", func(r *renewal) error {

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/consult"
 )
 
@@ -43,11 +44,11 @@ func TestARenewalListsOnlyDepartmentsForThePatient(t *testing.T) {
 		f.county.Seed(care.StaffRef("d9"), "", &care.StaffMember{
 			Name: "Dr d9", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1", Department: "x",
 		})
-		f.county.Seed(care.ItemRef(string(consult.Renewal)), "", &care.Item{State: care.ItemOnline})
+		f.county.Seed(care.ItemRef(string(consultation.Renewal)), "", &care.Item{State: care.ItemOnline})
 		f.papers("d9")
 		who := f.station.Register("p9", care.Person{Name: "p9", Sex: tc.sex, Birth: tc.birth}, care.ConsentBasic, care.ConsentHealth)
 		f.Settle()
-		in := form{"type": consult.Renewal, "subject": tc.subject}
+		in := form{"type": consultation.Renewal, "subject": tc.subject}
 		if page := caretest.Show[consult.DoctorsPage](f.station, who, "consult.doctors", in); (len(page.Doctors) == 1) != tc.listed {
 			t.Errorf("%+v: %+v", tc, page.Doctors)
 		}

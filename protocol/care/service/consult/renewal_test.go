@@ -10,6 +10,9 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/documentreference"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/prescription"
@@ -54,12 +57,12 @@ func newRenewal(t *testing.T, stage int) *renewal {
 	}
 	r.county.Seed(care.UseRef(renewalCourier.ID()), "", &care.Use{Terms: []care.Term{{Since: r.Now(), Until: "2099-01-01"}}})
 	r.do(r.county, supervisor, "prescription.courier", renewalCourier)
-	r.document = r.hospitalSends("1", consult.HospitalDocument{Person: patient.ID, Diagnosis: "Hypertension"})
+	r.document = r.hospitalSends("1", documentreference.HospitalDocument{Person: patient.ID, Diagnosis: "Hypertension"})
 	r.advance(stage)
 	return r
 }
 
-func (r *renewal) hospitalSends(number string, doc consult.HospitalDocument) care.ID {
+func (r *renewal) hospitalSends(number string, doc documentreference.HospitalDocument) care.ID {
 	doc.Type, doc.Issuer, doc.At = consult.DischargeSummary, "County Hospital", r.Now().AddDate(0, -2, 0)
 	in := consult.IncomingDocument{Source: "c1", Number: number, Name: string(doc.Person), Content: doc}
 	return r.do(r.county, care.Machine("hospital"), consult.ReceiveDocument, in)
@@ -154,7 +157,7 @@ func (r *renewal) deliver() error {
 
 func (r *renewal) slip() (in form) {
 	r.county.Look(func(reader protocol.Reader) error {
-		review, _, err := care.Read[prescription.Review](reader, protocol.Ref{Kind: prescription.KindReview, ID: r.rx})
+		review, _, err := care.Read[medicationrequest.Review](reader, protocol.Ref{Kind: medicationrequest.KindReview, ID: r.rx})
 		in = form{"code": review.Code, "batch": []string{"A"}, "packs": []string{"1"}, "paid": "free", "waybill": "YZ1234"}
 		return err
 	})
@@ -168,10 +171,10 @@ func (r *renewal) handOut() error {
 // sign applies the rules and effects of a signature on the prescription. The sandbox episode signs with real keys.
 func (r *renewal) sign(at *caretest.Site, who care.Actor, as string) error {
 	kinds := care.AllKinds(roster.Services())
-	senses := kinds[slices.IndexFunc(kinds, func(k care.Kind) bool { return k.Kind == prescription.Kind })].Signs
+	senses := kinds[slices.IndexFunc(kinds, func(k care.Kind) bool { return k.Kind == chart.KindPrescription })].Signs
 	sense := senses[slices.IndexFunc(senses, func(s care.Signing) bool { return s.As == as })]
 	_, err := at.Model.Do(r.t.Context(), protocol.Order{Actor: who, Action: "test.sign", Purpose: care.ForCare}, func(tx protocol.Tx) error {
-		rec, err := tx.Get(prescription.Ref(r.rx))
+		rec, err := tx.Get(chart.PrescriptionRef(r.rx))
 		if err == nil {
 			err = sense.Allows(tx, who, rec.Head())
 		}
@@ -234,18 +237,18 @@ func TestRenewalIsRequestedOfflineAndDispensed(t *testing.T) {
 	r.station.Cut()
 	r.do(r.station, patient, prescription.Choose, form{"prescription": r.rx, "place": "v01"})
 	r.do(r.station, villageDoctor, "prescription.hand-out", r.station.AtCounter(villageDoctor, r.slip()))
-	r.expect(r.id, consult.Closed, consult.Completed)
+	r.expect(r.id, consultation.Closed, consultation.Completed)
 }
 
 func TestIneligibleRenewalIsRefundedWithItsPrescription(t *testing.T) {
 	r := newRenewal(t, renewalReviewed)
 	r.must(r.choose())
-	r.do(r.station, villageDoctor, "payment.cash", form{"order": care.OrderID(prescription.Ref(r.rx)), "shown": 500})
+	r.do(r.station, villageDoctor, "payment.cash", form{"order": care.OrderID(chart.PrescriptionRef(r.rx)), "shown": 500})
 	r.must(r.decide(form{"eligible": "no"}))
-	r.expect(r.id, consult.Closed, consult.Referred)
+	r.expect(r.id, consultation.Closed, consultation.Referred)
 	r.county.Refused("stopped", dispenser, "prescription.hand-out", r.slip())
-	r.expectRefund(consult.Ref(r.id), 1000)
-	r.expectRefund(prescription.Ref(r.rx), 500)
+	r.expectRefund(consultation.Ref(r.id), 1000)
+	r.expectRefund(chart.PrescriptionRef(r.rx), 500)
 }
 
 func TestRenewalRedFlagNeedsNoDocument(t *testing.T) {
@@ -255,12 +258,12 @@ func TestRenewalRedFlagNeedsNoDocument(t *testing.T) {
 	r.do(r.station, patient, "consult.add-evidence", form{"case": r.id, "text": "现在胸口疼得厉害"})
 	r.station.Refused("visit-aborted", villageDoctor, "prescription.hand-out", r.slip())
 	r.station.Restore()
-	r.expect(r.do(r.station, patient, "consult.renew", request(form{"text": "喘不上气"})), consult.Closed, consult.RedFlag)
+	r.expect(r.do(r.station, patient, "consult.renew", request(form{"text": "喘不上气"})), consultation.Closed, consultation.RedFlag)
 }
 
 func TestProtectedDocumentStaysLocked(t *testing.T) {
 	r := newRenewal(t, renewalDocumented)
-	r.document = r.hospitalSends("2", consult.HospitalDocument{Person: patient.ID, Diagnosis: "艾滋病"})
+	r.document = r.hospitalSends("2", documentreference.HospitalDocument{Person: patient.ID, Diagnosis: "艾滋病"})
 	r.advance(renewalAccepted)
 	if x := r.exhibits()[0]; x.Document != nil || x.Unlock == "" {
 		t.Errorf("the doctor sees %+v", x)

@@ -9,9 +9,11 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/documentreference"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -28,7 +30,7 @@ func renewalStartView(chart Chart) care.View {
 	v := careView("consult.renewal", care.Everywhere, resident)
 	return care.Show(v, func(l *care.Look, in typedInput) (p renewalStart, err error) {
 		p.Conditions = renewalConditions
-		if err := care.NeedItem(l, string(Renewal)); err != nil {
+		if err := care.NeedItem(l, string(consultation.Renewal)); err != nil {
 			return p, err
 		}
 		cases, err := casesOf(l, care.Self(l.Actor))
@@ -36,19 +38,21 @@ func renewalStartView(chart Chart) care.View {
 			return p, err
 		}
 		l.Saw(care.Self(l.Actor), len(cases))
-		open := slices.DeleteFunc(slices.Clone(cases), func(c *Case) bool { return c.Type != Renewal || c.State == Closed })
+		open := slices.DeleteFunc(slices.Clone(cases), func(c *consultation.Case) bool {
+			return c.Type != consultation.Renewal || c.State == consultation.Closed
+		})
 		if len(open) > 0 { // a case can stay open after its medicines were collected
 			collected, err := collectedNotes(care.Unmasked(l), care.Self(l.Actor), open[len(open)-1].At)
 			if err != nil {
 				return p, err
 			}
-			open = slices.DeleteFunc(open, func(c *Case) bool { return slices.Contains(collected, c.ID) })
+			open = slices.DeleteFunc(open, func(c *consultation.Case) bool { return slices.Contains(collected, c.ID) })
 		}
 		if len(open) > 0 {
 			p.Open, err = caseRows(l, open)
 			return p, err
 		}
-		if p.DoctorsPage, err = doctorsPage(l, doctorsInput{Type: Renewal}); err != nil {
+		if p.DoctorsPage, err = doctorsPage(l, doctorsInput{Type: consultation.Renewal}); err != nil {
 			return p, err
 		}
 		if doctor := proposedDoctor(p.Doctors); doctor != "" {
@@ -60,12 +64,12 @@ func renewalStartView(chart Chart) care.View {
 
 // collectedNotes lists the visits whose medicines were handed out since a time, and not taken back.
 func collectedNotes(r protocol.Reader, person care.ID, since time.Time) (notes []care.ID, _ error) {
-	handouts, err := care.All[projection.Handout](r, protocol.Query{Kind: "hand-out", Index: "person", Match: []string{string(person)}, From: since})
+	handouts, err := care.All[medicationdispense.Handout](r, protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(person)}, From: since})
 	if err != nil {
 		return nil, err
 	}
 	for _, h := range handouts {
-		prescribed, err := care.ReadOrNone[projection.OfNote](r, protocol.Ref{Kind: "prescription", ID: h.Value.Prescription})
+		prescribed, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(h.Value.Prescription))
 		if err != nil {
 			return nil, err
 		}
@@ -87,13 +91,13 @@ type evidenceForm struct {
 // candidate is an unprotected document among the options.
 type candidate struct {
 	option int
-	*HospitalDocument
+	*documentreference.HospitalDocument
 }
 
 // preselect ticks the documents that name a condition which may be renewed online, or else the newest one. It reports
 // whether it ticked any. The doctor still decides whether they prove a first visit.
 func (f *evidenceForm) preselect() bool {
-	chosen := slices.DeleteFunc(slices.Clone(f.candidates), func(c candidate) bool { return !c.namesListedCondition() })
+	chosen := slices.DeleteFunc(slices.Clone(f.candidates), func(c candidate) bool { return !namesListedCondition(c.HospitalDocument) })
 	if len(chosen) == 0 && len(f.candidates) > 0 {
 		chosen = []candidate{slices.MaxFunc(f.candidates, func(a, b candidate) int { return a.At.Compare(b.At) })}
 	}
@@ -103,17 +107,13 @@ func (f *evidenceForm) preselect() bool {
 	return len(chosen) > 0
 }
 
-func (d *HospitalDocument) names(condition care.Coded) bool {
-	return strings.Contains(d.Code, condition.Code) || strings.Contains(d.Diagnosis, condition.Label)
-}
-
-func (d *HospitalDocument) namesListedCondition() bool {
-	return slices.ContainsFunc(renewalConditions, d.names)
+func namesListedCondition(d *documentreference.HospitalDocument) bool {
+	return slices.ContainsFunc(renewalConditions, d.Names)
 }
 
 // Proves reports whether the exhibit is a readable document that names a condition which may be renewed online.
 func (x Exhibit) Proves() bool {
-	return x.Absent == "" && x.Document != nil && x.Document.namesListedCondition()
+	return x.Absent == "" && x.Document != nil && namesListedCondition(x.Document)
 }
 
 const (
@@ -135,7 +135,7 @@ func offerEvidence(l *care.Look, person care.ID, attached []Exhibit) (*evidenceF
 	if err != nil {
 		return nil, err
 	}
-	for _, kind := range []protocol.Kind{KindHospitalDocument, chart.KindVisitNote} {
+	for _, kind := range []protocol.Kind{documentreference.KindHospitalDocument, chart.KindVisitNote} {
 		found, _, err := care.First[struct{}](l, protocol.Query{ // only recent ones are offered
 			Kind: kind, Index: "person", Match: []string{string(person)}, Latest: true,
 		}, documentsSearched)
@@ -149,7 +149,7 @@ func offerEvidence(l *care.Look, person care.ID, attached []Exhibit) (*evidenceF
 			if err != nil && !isRefusal(err) {
 				return nil, err
 			}
-			doc = doc.standing(&conditions, ref)
+			doc = doc.Standing(&conditions, ref)
 			if doc == nil || seen[doc.Type+doc.Diagnosis] || slices.ContainsFunc(attached, func(x Exhibit) bool { return x.About == ref }) {
 				continue
 			}
@@ -185,7 +185,7 @@ func renewView(chart Chart) care.View {
 }
 
 func renewForm(l *care.Look, chart Chart, in requestInput) (p renewPage, err error) {
-	if p.RequestForm, err = requestForm(l, Renewal, in); err != nil {
+	if p.RequestForm, err = requestForm(l, consultation.Renewal, in); err != nil {
 		return p, err
 	}
 	p.Text = screen.Field{Name: "text", Label: labelRenewal, Type: "textarea"}
@@ -193,7 +193,7 @@ func renewForm(l *care.Look, chart Chart, in requestInput) (p renewPage, err err
 	if p.Medicines, err = usualMedicines(l, p.Person); err != nil {
 		return p, err
 	}
-	rivals, err := (&Case{Person: p.Person, At: l.Now()}).rivals(l)
+	rivals, err := rivalRenewals(l, (&consultation.Case{Person: p.Person, At: l.Now()}))
 	if err != nil {
 		return p, err
 	}
@@ -237,7 +237,7 @@ func (p *EvidencePage) offerDecision() {
 	conditions := screen.Choices{Name: "conditions", Legend: "复诊病种", Hint: "病种表未经临床审定", Many: true}
 	var named []string
 	for _, condition := range renewalConditions {
-		ticked := slices.ContainsFunc(p.Exhibits, func(x Exhibit) bool { return x.Proves() && x.Document.names(condition) })
+		ticked := slices.ContainsFunc(p.Exhibits, func(x Exhibit) bool { return x.Proves() && x.Document.Names(condition) })
 		if ticked {
 			named = append(named, condition.Label)
 		}
@@ -257,13 +257,13 @@ func evidenceView(chart Chart) care.View {
 		if p.Case = c; err != nil {
 			return p, err
 		}
-		decision, readErr := care.ReadOrNone[Eligibility](l, eligibilityRef(c.ID))
-		p.Exhibits, err = c.exhibits(l, l.Actor, chart)
+		decision, readErr := care.ReadOrNone[consultation.Eligibility](l, consultation.EligibilityRef(c.ID))
+		p.Exhibits, err = exhibitsOf(l, c, l.Actor, chart)
 		p.Confirmed = listedConditions(decision.Conditions)
-		if err := cmp.Or(c.needType(Renewal), readErr, err); err != nil || c.State == Closed {
+		if err := cmp.Or(c.NeedType(consultation.Renewal), readErr, err); err != nil || c.State == consultation.Closed {
 			return p, err
 		}
-		if l.Actor.ID == c.Doctor && c.State == Active {
+		if l.Actor.ID == c.Doctor && c.State == consultation.Active {
 			p.offerDecision()
 		}
 		if p.Decide != nil || l.Actor.Role == care.Resident || l.Actor.Role == care.Doctor {

@@ -11,9 +11,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
@@ -75,7 +75,7 @@ func TestPrescriptionPageLeadsWithMedicinesInBrowser(t *testing.T) {
 		b.Open(path)
 		check("unpaid", "去缴费", "Pay")
 
-		r.do(r.station, villageDoctor, "payment.cash", form{"order": care.OrderID(prescription.Ref(r.rx)), "shown": 500})
+		r.do(r.station, villageDoctor, "payment.cash", form{"order": care.OrderID(chart.PrescriptionRef(r.rx)), "shown": 500})
 		r.Settle()
 		if d.Channel == care.Kiosk {
 			r.station.Cut()

@@ -7,46 +7,48 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/projection"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/documentreference"
 )
 
 func retractions() care.Service {
 	return care.Service{Actions: []care.Action{reviewedAction()}, Contributes: []care.Contribution{
 		care.Retractable{
-			Kind: KindCase, Label: "问诊记录", Mode: care.RetractWorkflow, Cancel: retractCase,
+			Kind: consultation.KindCase, Label: "问诊记录", Mode: care.RetractWorkflow, Cancel: retractCase,
 			Parts: []protocol.Kind{KindInvitation, KindOpinion},
 			ActedOn: func(r protocol.Reader, id care.ID) (bool, error) { // an alarm, which a clinician must be able to close
 				tasks, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(id)}})
 				return slices.ContainsFunc(tasks, func(f care.Found[care.Task]) bool { return f.Value.Now && f.Value.State == "open" }), err
 			},
 		},
-		care.Retractable{Kind: KindInterpretation, Label: "报告解读", DependsOn: KindCase},
-		care.Retractable{Kind: KindDecision, Label: "会诊后的处理", DependsOn: KindCase, DependsBy: "case"},
-		care.Retractable{Kind: KindHospitalDocument, Label: "既往就诊资料"},
+		care.Retractable{Kind: KindInterpretation, Label: "报告解读", DependsOn: consultation.KindCase},
+		care.Retractable{Kind: KindDecision, Label: "会诊后的处理", DependsOn: consultation.KindCase, DependsBy: "case"},
+		care.Retractable{Kind: documentreference.KindHospitalDocument, Label: "既往就诊资料"},
 		care.AfterRetraction(flagCases),
 	}}
 }
 
 func retractCase(d *care.Deed, w *care.Retracting) error {
 	c, err := Load(d, w.Record.Ref.ID)
-	if err != nil || c.State == Closed {
+	if err != nil || c.State == consultation.Closed {
 		return err
 	}
-	return c.stop(d, Cancelled, "")
+	return stopCase(d, c, consultation.Cancelled, "")
 }
 
 // flagCases follows a retraction. A withdrawn case gets a revision, for the connectors to retract its document.
 func flagCases(d *care.Deed, t *care.Retraction) error {
-	if t.About.Kind != KindCase {
+	if t.About.Kind != consultation.KindCase {
 		return flagCitingCases(d, t.Person, t.About)
 	}
-	found, err := care.All[Case](d, protocol.Query{Kind: KindCase, Index: "person", Match: []string{string(t.Person)}})
+	found, err := care.All[consultation.Case](d, protocol.Query{Kind: consultation.KindCase, Index: "person", Match: []string{string(t.Person)}})
 	if err != nil {
 		return err
 	}
 	for i := range found {
 		if found[i].Ref == t.About {
-			return found[i].Value.save(d)
+			return saveCase(d, &found[i].Value)
 		}
 	}
 	return nil
@@ -62,14 +64,14 @@ func flagCitingCases(d *care.Deed, person care.ID, withdrawn protocol.Ref) error
 		if c.Accepted.IsZero() {
 			continue // nobody has read it, and the page marks the attachment
 		}
-		entries, err := c.entries(d)
+		entries, err := entriesOf(d, c)
 		if err != nil {
 			return err
 		}
 		if !slices.ContainsFunc(entries, func(e care.Found[Entry]) bool { return e.Value.About == withdrawn }) {
 			continue
 		}
-		if err := c.askForReview(d, "一次问诊所附的资料录入有误，已经作废。请核对当时的意见，需要时联系居民"); err != nil {
+		if err := askForReview(d, c, "一次问诊所附的资料录入有误，已经作废。请核对当时的意见，需要时联系居民"); err != nil {
 			return err
 		}
 	}
@@ -79,7 +81,7 @@ func flagCitingCases(d *care.Deed, person care.ID, withdrawn protocol.Ref) error
 const taskRetracted = "retracted-evidence"
 
 // askForReview gives the case's doctor a task, unless one is open.
-func (c *Case) askForReview(d *care.Deed, words string) error {
+func askForReview(d *care.Deed, c *consultation.Case, words string) error {
 	id, _, err := reviewTask(d, c.ID)
 	if err != nil {
 		return err
@@ -87,7 +89,7 @@ func (c *Case) askForReview(d *care.Deed, words string) error {
 	return care.Task{
 		Reason:       taskRetracted,
 		For:          care.CountyDoctor,
-		About:        Ref(c.ID),
+		About:        consultation.Ref(c.ID),
 		Person:       c.Person,
 		Path:         c.Path(),
 		Words:        words,
@@ -162,7 +164,7 @@ func (p *CasePage) addOutdated(l *care.Look) error {
 // outdated reports whether a report is no longer the version that was interpreted.
 func (e *Explanation) outdated(r protocol.Reader) (bool, error) {
 	for _, v := range e.Reports {
-		now, err := care.ReadOrNone[projection.Report](care.Unmasked(r), protocol.Ref{Kind: reportKind, ID: v.ID})
+		now, err := care.ReadOrNone[diagnosticreport.Report](care.Unmasked(r), diagnosticreport.Ref(v.ID))
 		if err != nil && !isRefusal(err) {
 			return false, err
 		}

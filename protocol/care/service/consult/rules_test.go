@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/consult"
 )
 
@@ -33,7 +34,7 @@ func TestIneligibleDoctorsAreRefused(t *testing.T) {
 		t.Run(tc.rule, func(t *testing.T) {
 			f := setUp(t)
 			listed := func() bool {
-				p := caretest.Show[consult.DoctorsPage](f.station, patient, "consult.doctors", form{"type": consult.Question})
+				p := caretest.Show[consult.DoctorsPage](f.station, patient, "consult.doctors", form{"type": consultation.Question})
 				return len(p.Doctors) > 0 && p.Doctors[0].Name == "Dr d1"
 			}
 			id, before := f.pay(f.ask(nil)), listed()

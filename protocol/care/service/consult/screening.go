@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/triage"
 )
@@ -33,8 +34,8 @@ type urgency struct {
 	alarming  []string // the texts that are emergencies
 }
 
-// assess asks the urgency engine about what the patient wrote. Staff name emergencies in order to warn of them.
-func (c *Case) assess(d *care.Deed, entries ...Entry) (u urgency, _ error) {
+// assessUrgency asks the urgency engine about what the patient wrote. Staff name emergencies in order to warn of them.
+func assessUrgency(d *care.Deed, c *consultation.Case, entries ...Entry) (u urgency, _ error) {
 	for i := 0; i < len(entries) && d.Actor.Role == care.Resident; i++ {
 		complaint := entries[i].complaint()
 		if strings.TrimSpace(complaint.Text) == "" {
@@ -56,14 +57,14 @@ func (c *Case) assess(d *care.Deed, entries ...Entry) (u urgency, _ error) {
 		}
 	}
 	u.complaint.AskDose = d.Actor.Role == care.Resident && slices.ContainsFunc(entries, func(e Entry) bool {
-		return e.Text != u.complaint.Text && c.needsDoseQuestion(d, &e)
+		return e.Text != u.complaint.Text && needsDoseQuestion(d, c, &e)
 	})
 	return u, nil
 }
 
 // needsDoseQuestion reports whether the resident may have told of a dose in a field of a request. If the chart cannot be
 // read, its medicines count as typed, so the question is asked.
-func (c *Case) needsDoseQuestion(r protocol.Reader, e *Entry) bool {
+func needsDoseQuestion(r protocol.Reader, c *consultation.Case, e *Entry) bool {
 	text := e.Text
 	if e.Label == labelTaking && text != "" {
 		if prefilled, err := usualMedicines(r, c.Person); err == nil {
@@ -74,33 +75,33 @@ func (c *Case) needsDoseQuestion(r protocol.Reader, e *Entry) bool {
 }
 
 // store keeps the screening beside the case.
-func (u *urgency) store(d *care.Deed, c *Case) (err error) {
+func (u *urgency) store(d *care.Deed, c *consultation.Case) (err error) {
 	if u.complaint.Screen && u.Urgency == "" { // a request without text
 		if u.Result, err = screening.Assess(d, c.Person, &u.complaint); err != nil {
 			return err
 		}
 		if u.Flag != "" {
-			return c.stopForEmergency(d, u.Flag, "")
+			return stopForEmergency(d, c, u.Flag, "")
 		}
 	}
-	return screening.Screen(d, c.Person, u.complaint, u.Result, Ref(c.ID), c.onwardPath())
+	return screening.Screen(d, c.Person, u.complaint, u.Result, consultation.Ref(c.ID), c.OnwardPath())
 }
 
 // unlessEmergency drops the error in a request whose complaint is an emergency, which no mistake in a form may hide.
-func (c *Case) unlessEmergency(d *care.Deed, text string, err error) error {
+func unlessEmergency(d *care.Deed, c *consultation.Case, text string, err error) error {
 	if err == nil {
 		return nil
 	}
-	if u, failed := c.assess(d, Entry{Label: labelComplaint, Text: text}); failed == nil && u.Flag != "" {
+	if u, failed := assessUrgency(d, c, Entry{Label: labelComplaint, Text: text}); failed == nil && u.Flag != "" {
 		return nil
 	}
 	return err
 }
 
-var onEmergency = screening.OnEmergency{Kind: KindCase, Raise: func(d *care.Deed, id care.ID, flag, text string) error {
+var onEmergency = screening.OnEmergency{Kind: consultation.KindCase, Raise: func(d *care.Deed, id care.ID, flag, text string) error {
 	c, err := Load(d, id)
 	if err != nil {
 		return err
 	}
-	return c.stopForEmergency(d, flag, text)
+	return stopForEmergency(d, c, flag, text)
 }}

@@ -3,10 +3,10 @@ package consult
 import (
 	"errors"
 	"slices"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/seal"
 )
 
@@ -89,19 +89,15 @@ func endedLink(r protocol.Reader, ref protocol.Ref, rev protocol.Rev) (link care
 }
 
 // casesDuring lists the accepted cases of two residents that had not ended when they were linked.
-func casesDuring(r protocol.Reader, link *care.Same) (out []*Case, _ error) {
+func casesDuring(r protocol.Reader, link *care.Same) (out []*consultation.Case, _ error) {
 	for _, person := range []care.ID{link.Person, link.Other} {
 		cases, err := casesOf(r, person)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, slices.DeleteFunc(cases, func(c *Case) bool { return !c.activeSince(link.At) })...)
+		out = append(out, slices.DeleteFunc(cases, func(c *consultation.Case) bool { return !c.ActiveSince(link.At) })...)
 	}
 	return out, nil
-}
-
-func (c *Case) activeSince(t time.Time) bool {
-	return !c.Accepted.IsZero() && (c.State != Closed || !c.Closed.Before(t))
 }
 
 func flagSeparatedAction() care.Action {
@@ -110,21 +106,21 @@ func flagSeparatedAction() care.Action {
 		if err != nil {
 			return err
 		}
-		misattached, err := c.hasOthersRecord(d)
+		misattached, err := hasOthersRecord(d, c)
 		if err != nil {
 			return err
 		}
 		if misattached {
-			if err := c.post(d, Entry{Event: true, Label: labelMisattached}); err != nil {
+			if err := postEntry(d, c, Entry{Event: true, Label: labelMisattached}); err != nil {
 				return err
 			}
 		}
-		return c.askForReview(d, "问诊时这位居民的档案和别人的关联在一起，现已拆分。请核对当时的意见和病历，需要时更正并联系居民")
+		return askForReview(d, c, "问诊时这位居民的档案和别人的关联在一起，现已拆分。请核对当时的意见和病历，需要时更正并联系居民")
 	})
 }
 
-func (c *Case) hasOthersRecord(r protocol.Reader) (bool, error) {
-	entries, err := c.entries(r)
+func hasOthersRecord(r protocol.Reader, c *consultation.Case) (bool, error) {
+	entries, err := entriesOf(r, c)
 	if err != nil {
 		return false, err
 	}
@@ -140,7 +136,7 @@ func (c *Case) hasOthersRecord(r protocol.Reader) (bool, error) {
 		if err != nil {
 			return false, err
 		}
-		own, err := c.concerns(r, rec.Head().Subject)
+		own, err := c.Concerns(r, rec.Head().Subject)
 		if err != nil {
 			return false, err
 		}
@@ -158,7 +154,7 @@ func (p *CasePage) withholdMisattached() {
 		return
 	}
 	p.Outdated = true
-	if p.Type != Interpretation || p.Viewer != care.Resident {
+	if p.Type != consultation.Interpretation || p.Viewer != care.Resident {
 		return
 	}
 	p.Advice = ""

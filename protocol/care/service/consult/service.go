@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 //go:embed screens words
@@ -13,9 +14,7 @@ var screens embed.FS
 
 // Kinds of records.
 const (
-	KindCase           protocol.Kind = "consult-case"
 	KindEntry          protocol.Kind = "consult-entry"
-	KindStop           protocol.Kind = "consult-stop"
 	KindReceipt        protocol.Kind = "consult-receipt"
 	KindInterpretation protocol.Kind = "consult-interpretation"
 	KindDuty           protocol.Kind = "consult-duty"
@@ -62,7 +61,7 @@ func core(chart Chart) care.Service {
 			{Name: "consult-deliver", Place: care.InCounty, Unread: true, Do: followEntries},
 		},
 		Chores:      overdueCases,
-		Contributes: []care.Contribution{editForms, taskTypes, chartTimeline, care.Cares(cares), billing.Billable{Kind: KindCase, Charge: caseCharge, Recent: unpaidCases}},
+		Contributes: []care.Contribution{editForms, taskTypes, chartTimeline, care.Cares(cares), billing.Billable{Kind: consultation.KindCase, Charge: caseCharge, Recent: unpaidCases}},
 	}
 	s.Contributes = append(s.Contributes, care.TaskCloser{Action: "consult.alarm-handled", Reasons: []string{care.AlarmReason}})
 	s.Contributes = append(s.Contributes, doubtReader, heldFiler)
@@ -81,16 +80,11 @@ func indexBy(name string, fields ...string) protocol.Index {
 }
 
 func coreKinds() []care.Kind {
-	stop := healthKind(KindStop, Stop{})
-	stop.Merge = mergeStops
 	return []care.Kind{
-		healthKind(KindCase, Case{}, indexBy("person", "person"), indexBy("doctor", "doctor", "state"),
-			indexBy("member", "members[]"), indexBy("member-state", "members[]", "state"),
-			indexBy("type", "type", "state"), indexBy("site", "site", "state"), indexBy("all"),
-			protocol.Index{Name: "due", Time: "due"}),
+		consultation.CaseKind,
 		healthKind(KindEntry, Entry{}, indexBy("case", "case"), indexBy("person", "person")),
 		healthKind(KindReceipt, Receipt{}, indexBy("case", "case")),
-		stop,
+		consultation.StopKind,
 		{Record: Duty{}, Stands: true, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
 			Kind: KindDuty, Class: protocol.ClassInternal, Retention: protocol.RetainOperational,
 		}},

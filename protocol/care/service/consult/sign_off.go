@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -34,11 +35,11 @@ func WithSigning[Password comparable](
 }
 
 // needAllShown keeps a case open whose conversation is longer than the page that ends it has shown.
-func (c *Case) needAllShown(r protocol.Reader, shown int) error {
+func needAllShown(r protocol.Reader, c *consultation.Case, shown int) error {
 	if shown == 0 {
 		return nil
 	}
-	entries, err := c.entries(r)
+	entries, err := entriesOf(r, c)
 	if err != nil {
 		return err
 	}
@@ -64,8 +65,8 @@ func (signOff) Password() screen.Field {
 
 // addSignOff offers the form in an advice-only case. A doctor without a certificate is led to the note's own page.
 func (p *CasePage) addSignOff(l *care.Look, records Chart) error {
-	conducts := l.Site() == protocol.County && l.Actor.ID == p.Doctor && p.State == Active
-	if !conducts || p.rules().StaffOnly || p.rules().Diagnoses || records.SigningLock == nil {
+	conducts := l.Site() == protocol.County && l.Actor.ID == p.Doctor && p.State == consultation.Active
+	if !conducts || rulesOf(p.CaseRow.Case).StaffOnly || rulesOf(p.CaseRow.Case).Diagnoses || records.SigningLock == nil {
 		return nil
 	}
 	noted, err := care.Exists(l, chart.VisitRef(p.ID))
@@ -79,8 +80,8 @@ func (p *CasePage) addSignOff(l *care.Look, records Chart) error {
 	if noted || lock == "" {
 		return nil
 	}
-	form := &signOff{Lock: lock, Interprets: p.Type == Interpretation && p.Signed.IsZero()}
-	text, err := p.draftNote(l, records, p.Items)
+	form := &signOff{Lock: lock, Interprets: p.Type == consultation.Interpretation && p.Signed.IsZero()}
+	text, err := draftNote(l, p.CaseRow.Case, records, p.Items)
 	if err == nil && form.Interprets {
 		var reports []*parts.Excerpt
 		_, reports, err = records.toExplain(l, l.Actor, p.ID)
@@ -92,7 +93,7 @@ func (p *CasePage) addSignOff(l *care.Look, records Chart) error {
 	if err != nil {
 		return err
 	}
-	if form.Orders, err = p.ordersForm(l, ""); err != nil {
+	if form.Orders, err = ordersFormOf(l, p.CaseRow.Case, ""); err != nil {
 		return err
 	}
 	for _, f := range noteFields(text, false) {

@@ -17,9 +17,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/signature"
 	"xiangyi/protocol/host/web/webtest"
 )
@@ -81,7 +82,7 @@ func TestNoteStartsFromTheQuestionAndTheAdviceSent(t *testing.T) {
 		}
 	}
 	f.do(f.county, doctor, "consult.close", in)
-	f.expect(id, consult.Closed, consult.Completed)
+	f.expect(id, consultation.Closed, consultation.Completed)
 	f.expectSigned(chart.VisitRef(id))
 }
 
@@ -95,7 +96,7 @@ func TestAMessageThatThePageHasNotShownKeepsTheCaseOpen(t *testing.T) {
 	f.county.Refused("message-arrived", doctor, "consult.close", in)
 	in["shown"] = shown()
 	f.do(f.county, doctor, "consult.close", in)
-	f.expect(id, consult.Closed, consult.Completed)
+	f.expect(id, consultation.Closed, consultation.Completed)
 }
 
 func TestWrongPasswordsLeaveTheCaseOpenAndLockTheKey(t *testing.T) {
@@ -110,7 +111,7 @@ func TestWrongPasswordsLeaveTheCaseOpenAndLockTheKey(t *testing.T) {
 		f.Settle()
 	}
 	f.county.Refused("password-locked", doctor, "consult.close", right)
-	f.expect(id, consult.Active, "")
+	f.expect(id, consultation.Active, "")
 	if advice := f.page(f.county, patient, id).Advice; advice != "" {
 		t.Errorf("the patient reads an unsigned note: %s", advice)
 	}
@@ -138,7 +139,7 @@ func TestNoteOnAProtectedReportIsProtected(t *testing.T) {
 		f.labReport(1, "lab1")
 		order := protocol.Order{Actor: care.Machine("setup"), Action: "test.seed", Purpose: care.ForOperations}
 		_, err := f.county.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
-			rec, err := tx.Get(report.Ref("r1"))
+			rec, err := tx.Get(diagnosticreport.Ref("r1"))
 			if err != nil {
 				return err
 			}
@@ -172,7 +173,7 @@ func TestOneSignatureInterpretsAndEndsTheCase(t *testing.T) {
 	f.county.Refused("text-missing", doctor, "consult.close", f.offeredNote(id, nil))
 	f.county.Refused("report-changed", doctor, "consult.close", f.offeredNote(id, form{"plan": "复查", "versions": "9."}))
 	f.do(f.county, doctor, "consult.close", f.offeredNote(id, form{"plan": "一个月后复查"}))
-	f.expect(id, consult.Closed, consult.Completed)
+	f.expect(id, consultation.Closed, consultation.Completed)
 	f.expectSigned(chart.VisitRef(id), protocol.Ref{Kind: consult.KindInterpretation, ID: id})
 	if p := f.page(f.station, patient, id); p.Signed.IsZero() || !offers(p, "/feedback/visit/") {
 		t.Errorf("the patient's page: %+v", p)
@@ -308,8 +309,8 @@ func TestAdviceOnlyConsultationTakesFourClicksInBrowser(t *testing.T) {
 	}
 	portal.says("上一项已办理")
 	portal.inspect("advice-next")
-	f.expect(next, consult.Queued, "")
-	f.expect(id, consult.Closed, consult.Completed)
+	f.expect(next, consultation.Queued, "")
+	f.expect(id, consultation.Closed, consultation.Completed)
 	f.expectSigned(chart.VisitRef(id))
 	f.county.Look(func(r protocol.Reader) error {
 		note, _, err := care.Read[chart.Note](r, chart.VisitRef(id))

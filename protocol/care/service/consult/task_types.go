@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/handover"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 var taskTypes = care.TaskTypeList{
@@ -38,7 +39,7 @@ var taskTypes = care.TaskTypeList{
 		FollowsMove:   true,
 		ClosesAtDeath: true,
 		OpenWhile: care.TaskRule{
-			Reads:  handover.DecisionKinds(KindCase, KindStop, KindSchedule, KindEntry),
+			Reads:  handover.DecisionKinds(consultation.KindCase, consultation.KindStop, KindSchedule, KindEntry),
 			Result: teleResult,
 		},
 	},
@@ -55,7 +56,7 @@ func lateResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	receipts, err := c.receipts(r)
+	receipts, err := receiptsOf(r, c)
 	if err != nil {
 		return "", err
 	}
@@ -73,33 +74,33 @@ func teleResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if id == c.resultTask() {
-		return c.followUpResult(r)
+	if id == c.ResultTask() {
+		return followUpResult(r, c)
 	}
-	if c.State == Closed {
+	if c.State == consultation.Closed {
 		return string(c.Outcome), nil
 	}
-	s, _, err := care.Read[Schedule](r, c.part(KindSchedule))
+	s, _, err := care.Read[Schedule](r, c.PartRef(KindSchedule))
 	if err != nil {
 		return "", err
 	}
 	for earlier := range s.Version {
-		if id == c.scheduleTask(earlier) {
+		if id == c.ScheduleTask(earlier) {
 			return "scheduled", nil
 		}
 	}
 	return "", nil
 }
 
-func (c *Case) followUpResult(r protocol.Reader) (string, error) {
-	entries, err := c.entries(r)
+func followUpResult(r protocol.Reader, c *consultation.Case) (string, error) {
+	entries, err := entriesOf(r, c)
 	if err != nil {
 		return "", err
 	}
 	if !slices.ContainsFunc(entries, func(e care.Found[Entry]) bool { return e.Value.isFollowUp() }) {
 		return "", nil
 	}
-	awaits, err := c.awaitsAdoption(r, care.RosterOf(r))
+	awaits, err := awaitsAdoption(r, c, care.RosterOf(r))
 	if err != nil {
 		return "", err
 	}

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/handover"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen/workqueue"
 )
 
@@ -31,8 +32,8 @@ func teleconsultType() caseType {
 	return caseType{
 		Title: "基层医院会诊", StaffOnly: true, Timeout: scheduleHorizon + 24*time.Hour,
 		Panel: telePanel, OnClose: teleClosed, MayAccept: needCaseAgreement,
-		MayNote: func(protocol.Reader, *Case) error { return protocol.Refuse("not-inviter", inviterDecides) },
-		MayComplete: func(_ protocol.Reader, c *Case) error { // the signature completes it
+		MayNote: func(protocol.Reader, *consultation.Case) error { return protocol.Refuse("not-inviter", inviterDecides) },
+		MayComplete: func(_ protocol.Reader, c *consultation.Case) error { // the signature completes it
 			return protocol.Refuse("not-signed", "会诊意见还没有签名").Offer("/consult/opinion/" + string(c.ID))
 		},
 	}
@@ -67,7 +68,7 @@ func teleconsults(chart Chart) care.Service {
 		Pages: telePages(),
 		Contributes: []care.Contribution{
 			care.ChartLink{Label: "申请会诊", Icon: "users", Path: "/consult/invite/", Offered: OffersTeleconsult},
-			care.WorkCounts{Count: teleCount, Live: []protocol.Kind{KindCase}, HomeOnly: true},
+			care.WorkCounts{Count: teleCount, Live: []protocol.Kind{consultation.KindCase}, HomeOnly: true},
 			care.Cares(mayStillRefer),
 			chart.Documents(),
 			handover.Source{Pending: pendingOpinions, Find: findOpinion},
@@ -84,7 +85,7 @@ func telePages() []care.Page {
 	agreements.Entry = &care.Entry{Group: care.MenuOperations, Icon: "file-text", Label: "会诊协议", Order: 48}
 	centre := page("centre", both, "consult.centre", "centre", "基层医院会诊")
 	centre.Entry = &care.Entry{Group: care.MenuClinical, Icon: "users", Label: "会诊中心", Order: 16, Roles: centreStaff}
-	centre.Live = []protocol.Kind{KindCase, KindStop}
+	centre.Live = []protocol.Kind{consultation.KindCase, consultation.KindStop}
 	return []care.Page{
 		agreements, centre,
 		page("invite/{person}", both, "consult.invite-form", "invite", "申请会诊"),
@@ -115,38 +116,32 @@ func labelled(pairs ...string) (out []care.Line) {
 	return out
 }
 
-// part names a record that has the case's ID.
-func (c *Case) part(kind protocol.Kind) protocol.Ref { return protocol.Ref{Kind: kind, ID: c.ID} }
-
 // invitationOf reads a case's request whatever its protection. A view may show only its non-clinical fields.
-func invitationOf(r protocol.Reader, c *Case) (Invitation, error) {
-	if err := c.needType(Teleconsult); err != nil {
+func invitationOf(r protocol.Reader, c *consultation.Case) (Invitation, error) {
+	if err := c.NeedType(consultation.Teleconsult); err != nil {
 		return Invitation{}, err
 	}
-	v, _, err := care.Read[Invitation](care.Unmasked(r), c.part(KindInvitation))
+	v, _, err := care.Read[Invitation](care.Unmasked(r), c.PartRef(KindInvitation))
 	return v, err
 }
 
 // tellStation opens a task for the inviting station's doctors.
-func (c *Case) tellStation(d *care.Deed, task care.ID, path, words string) error {
+func tellStation(d *care.Deed, c *consultation.Case, task care.ID, path, words string) error {
 	v, err := invitationOf(d, c)
 	if err != nil {
 		return err
 	}
 	return care.Task{
-		Reason: "teleconsult", For: care.Doctor, Site: v.Site, About: Ref(c.ID), Person: c.Person, Path: path, Words: words,
+		Reason: "teleconsult", For: care.Doctor, Site: v.Site, About: consultation.Ref(c.ID), Person: c.Person, Path: path, Words: words,
 	}.Open(d, task)
 }
 
-func (c *Case) resultTask() care.ID { return c.ID + ".result" }
-func (c *Case) minutesPath() string { return "/consult/minutes/" + string(c.ID) }
-
-func teleClosed(d *care.Deed, c *Case) error {
+func teleClosed(d *care.Deed, c *consultation.Case) error {
 	switch c.Outcome {
-	case Cancelled:
+	case consultation.Cancelled:
 		return nil
-	case Completed:
-		return c.tellStation(d, c.resultTask(), c.Path(), "会诊意见已签名，请决定后续处理")
+	case consultation.Completed:
+		return tellStation(d, c, c.ResultTask(), c.Path(), "会诊意见已签名，请决定后续处理")
 	}
-	return c.tellStation(d, c.resultTask(), c.minutesPath(), "会诊未完成，请查看原因并另作安排")
+	return tellStation(d, c, c.ResultTask(), c.MinutesPath(), "会诊未完成，请查看原因并另作安排")
 }

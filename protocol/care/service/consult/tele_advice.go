@@ -8,9 +8,10 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
+	"xiangyi/protocol/care/records/consultation"
 )
 
-func (o *Opinion) advice(c *Case) handover.Advice {
+func (o *Opinion) advice(c *consultation.Case) handover.Advice {
 	action := "plan"
 	if slices.ContainsFunc(o.Lines, func(l handover.Line) bool { return l.Action == handover.Start }) {
 		action = "prescribe"
@@ -29,14 +30,14 @@ func (o *Opinion) advice(c *Case) handover.Advice {
 func pendingOpinions(l *care.Look, person care.ID) (out []handover.Advice, _ error) {
 	cases, err := casesOf(l, person)
 	for _, c := range cases {
-		if c.Type != Teleconsult || l.Now().Sub(c.Signed) > handover.PendingFor || c.needInviter(l, l.Actor) != nil {
+		if c.Type != consultation.Teleconsult || l.Now().Sub(c.Signed) > handover.PendingFor || needInviter(l, c, l.Actor) != nil {
 			continue
 		}
-		decided, err := c.standsDecided(l)
+		decided, err := standsDecided(l, c)
 		if err != nil {
 			return nil, err
 		}
-		o, rec, err := care.Read[Opinion](care.Unmasked(l), c.part(KindOpinion))
+		o, rec, err := care.Read[Opinion](care.Unmasked(l), c.PartRef(KindOpinion))
 		if err != nil {
 			return nil, err
 		}
@@ -50,8 +51,8 @@ func pendingOpinions(l *care.Look, person care.ID) (out []handover.Advice, _ err
 func findOpinion(r protocol.Reader, person, id care.ID) (handover.Advice, error) {
 	cases, err := casesOf(r, person)
 	for _, c := range cases {
-		if c.ID == id && c.Type == Teleconsult && !c.Signed.IsZero() {
-			o, _, err := care.Read[Opinion](care.Unmasked(r), c.part(KindOpinion))
+		if c.ID == id && c.Type == consultation.Teleconsult && !c.Signed.IsZero() {
+			o, _, err := care.Read[Opinion](care.Unmasked(r), c.PartRef(KindOpinion))
 			return o.advice(c), err
 		}
 	}
@@ -59,8 +60,8 @@ func findOpinion(r protocol.Reader, person, id care.ID) (handover.Advice, error)
 }
 
 // standsDecided is decided, without the decisions whose note was withdrawn.
-func (c *Case) standsDecided(r protocol.Reader) (stands bool, _ error) {
-	entries, err := c.entries(r)
+func standsDecided(r protocol.Reader, c *consultation.Case) (stands bool, _ error) {
+	entries, err := entriesOf(r, c)
 	for _, e := range entries {
 		withdrawn := false
 		if note, noted := strings.CutPrefix(e.Value.Path, decisionPath); noted {
@@ -74,11 +75,11 @@ func (c *Case) standsDecided(r protocol.Reader) (stands bool, _ error) {
 }
 
 // awaitsAdoption reports whether the signed opinion has a line that the station has neither adopted nor declined.
-func (c *Case) awaitsAdoption(r protocol.Reader, roster []care.Service) (bool, error) {
+func awaitsAdoption(r protocol.Reader, c *consultation.Case, roster []care.Service) (bool, error) {
 	if c.Signed.IsZero() {
 		return false, nil
 	}
-	entries, err := c.entries(r)
+	entries, err := entriesOf(r, c)
 	if err != nil {
 		return false, err
 	}
@@ -96,7 +97,7 @@ func (c *Case) awaitsAdoption(r protocol.Reader, roster []care.Service) (bool, e
 	if dead || withdrawn {
 		return false, nil
 	}
-	o, _, err := care.Read[Opinion](care.Unmasked(r), c.part(KindOpinion))
+	o, _, err := care.Read[Opinion](care.Unmasked(r), c.PartRef(KindOpinion))
 	if err != nil {
 		return false, err
 	}
@@ -104,21 +105,21 @@ func (c *Case) awaitsAdoption(r protocol.Reader, roster []care.Service) (bool, e
 	return a.HasOpenLines(r, roster, c.Person)
 }
 
-// mayDecline reports whether the station has decided on the opinion, and left some of its lines open.
-func (c *Case) mayDecline(r protocol.Reader, roster []care.Service) (bool, error) {
-	decided, err := c.decided(r)
+// mayDeclineOpinion reports whether the station has decided on the opinion, and left some of its lines open.
+func mayDeclineOpinion(r protocol.Reader, c *consultation.Case, roster []care.Service) (bool, error) {
+	decided, err := isDecided(r, c)
 	if err != nil {
 		return false, err
 	}
 	if !decided {
 		return false, nil
 	}
-	return c.awaitsAdoption(r, roster)
+	return awaitsAdoption(r, c, roster)
 }
 
 // addAdoption offers the village doctor to adopt the opinion. Once they have decided, it says what became of each line.
-func (p *Panel) addAdoption(l *care.Look, c *Case) error {
-	o, _, err := care.Read[Opinion](l, c.part(KindOpinion))
+func (p *Panel) addAdoption(l *care.Look, c *consultation.Case) error {
+	o, _, err := care.Read[Opinion](l, c.PartRef(KindOpinion))
 	if isRefusal(err) {
 		return nil
 	}
@@ -130,20 +131,20 @@ func (p *Panel) addAdoption(l *care.Look, c *Case) error {
 	if err != nil {
 		return err
 	}
-	decided, err := c.decided(l)
+	decided, err := isDecided(l, c)
 	if decided {
 		p.Lines = append(p.Lines, adoption...)
 	}
 	open := slices.ContainsFunc(adoption, func(l care.Line) bool { return l.Label == string(handover.Open) })
-	if (open || !decided) && c.needInviter(l, l.Actor) == nil {
+	if (open || !decided) && needInviter(l, c, l.Actor) == nil {
 		p.offerLink(l, "核对并采纳", "check", a.Path)
 	}
 	if err != nil {
 		return err
 	}
-	declinable, err := c.mayDecline(l, l.Roster())
-	if declinable && c.needInviter(l, l.Actor) == nil {
-		p.offerLink(l, labelDeclined, "clipboard-check", c.minutesPath())
+	declinable, err := mayDeclineOpinion(l, c, l.Roster())
+	if declinable && needInviter(l, c, l.Actor) == nil {
+		p.offerLink(l, labelDeclined, "clipboard-check", c.MinutesPath())
 	}
 	return err
 }

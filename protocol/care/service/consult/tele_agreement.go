@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -84,7 +85,7 @@ func needAgreement(r protocol.Reader, station, hospital care.ID) (a Agreement, e
 }
 
 // needCaseAgreement repeats the check in the county: an offline station may not know that the agreement ended.
-func needCaseAgreement(r protocol.Reader, c *Case) error {
+func needCaseAgreement(r protocol.Reader, c *consultation.Case) error {
 	v, err := invitationOf(r, c)
 	if err == nil {
 		_, err = needAgreement(r, v.Station, c.Organisation)
@@ -97,13 +98,13 @@ func invitingStation(r protocol.Reader, doctor care.ID) (id care.ID, o care.Orga
 	if id, err = care.WorkplaceOf(r, doctor); err == nil {
 		o, err = institution(r, id)
 	}
-	if err := cmp.Or(err, care.NeedItem(r, string(Teleconsult))); err != nil {
+	if err := cmp.Or(err, care.NeedItem(r, string(consultation.Teleconsult))); err != nil {
 		return id, o, err
 	}
-	item, readErr := care.ReadOrNone[care.Item](r, care.ItemRef(string(Teleconsult)))
+	item, readErr := care.ReadOrNone[care.Item](r, care.ItemRef(string(consultation.Teleconsult)))
 	terminals, err := care.All[care.Terminal](r, protocol.Query{Kind: care.KindTerminal, Index: "site", Match: []string{string(o.Site)}})
 	if err = cmp.Or(readErr, err); err == nil && !slices.ContainsFunc(terminals, func(t care.Found[care.Terminal]) bool {
-		return t.Value.Offers(string(Teleconsult), &item)
+		return t.Value.Offers(string(consultation.Teleconsult), &item)
 	}) {
 		err = protocol.Refuse("not-enabled", "本站的终端没有开通会诊功能，请联系县里的运维人员")
 	}

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -24,14 +25,14 @@ type CentrePage struct {
 }
 
 // centrePath is the viewer's page of a teleconsultation, or empty if it does not concern them.
-func centrePath(l *care.Look, c *Case, employer care.ID) (string, error) {
+func centrePath(l *care.Look, c *consultation.Case, employer care.ID) (string, error) {
 	if l.Actor.Role == care.Scheduler && employer == c.Organisation {
 		return "/consult/schedule/" + string(c.ID), nil
 	}
-	if c.admits(l, l.Actor) == nil {
+	if admitsActor(l, c, l.Actor) == nil {
 		return c.Path(), nil
 	}
-	s, err := care.ReadOrNone[Schedule](l, c.part(KindSchedule))
+	s, err := care.ReadOrNone[Schedule](l, c.PartRef(KindSchedule))
 	if slices.Contains(s.Experts, l.Actor.ID) {
 		return "/consult/attend/" + string(c.ID), err
 	}
@@ -40,7 +41,7 @@ func centrePath(l *care.Look, c *Case, employer care.ID) (string, error) {
 
 // listedTeleconsult is an open teleconsultation that concerns the viewer.
 type listedTeleconsult struct {
-	*Case
+	*consultation.Case
 	path string
 }
 
@@ -49,8 +50,8 @@ func centreCases(l *care.Look) (out []listedTeleconsult, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, state := range []State{Queued, Active} {
-		cases, err := findCases(l, protocol.Query{Index: "type", Match: []string{string(Teleconsult), string(state)}})
+	for _, state := range []consultation.State{consultation.Queued, consultation.Active} {
+		cases, err := findCases(l, protocol.Query{Index: "type", Match: []string{string(consultation.Teleconsult), string(state)}})
 		if err != nil {
 			return nil, err
 		}
@@ -59,7 +60,7 @@ func centreCases(l *care.Look) (out []listedTeleconsult, _ error) {
 			if err != nil {
 				return nil, err
 			}
-			if path != "" && c.State != Closed {
+			if path != "" && c.State != consultation.Closed {
 				out = append(out, listedTeleconsult{c, path})
 			}
 		}
@@ -69,7 +70,7 @@ func centreCases(l *care.Look) (out []listedTeleconsult, _ error) {
 
 func centreRow(l *care.Look, c listedTeleconsult) (row CentreRow, err error) {
 	v, readErr := invitationOf(l, c.Case)
-	s, scheduleErr := care.ReadOrNone[Schedule](l, c.part(KindSchedule))
+	s, scheduleErr := care.ReadOrNone[Schedule](l, c.PartRef(KindSchedule))
 	row.CaseRow, err = caseRow(l, c.Case)
 	row.Station, row.Start, row.Href = v.Inviting, s.Start, c.path
 	return row, cmp.Or(readErr, scheduleErr, err)
@@ -87,7 +88,9 @@ func centreRows(l *care.Look) (out []CentreRow, _ error) {
 		}
 		out = append(out, row)
 	}
-	slices.SortStableFunc(out, func(a, b CentreRow) int { return cmp.Or(trueFirst(a.Urgent, b.Urgent), a.Start.Compare(b.Start)) })
+	slices.SortStableFunc(out, func(a, b CentreRow) int {
+		return cmp.Or(consultation.TrueFirst(a.Urgent, b.Urgent), a.Start.Compare(b.Start))
+	})
 	return out, nil
 }
 
@@ -129,7 +132,7 @@ func teleCount(l *care.Look) ([]care.Count, error) {
 }
 
 type centreForm struct {
-	Case    *Case
+	Case    *consultation.Case
 	Panels  []*Panel
 	Fields  []screen.Field
 	Experts screen.Choices

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/noteplan"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -60,7 +61,7 @@ func (in FollowOn) lines() []care.Line {
 }
 
 // needInviter admits the qualified doctors of the inviting station.
-func (c *Case) needInviter(r protocol.Reader, who care.Actor) error {
+func needInviter(r protocol.Reader, c *consultation.Case, who care.Actor) error {
 	v, readErr := invitationOf(r, c)
 	employer, err := care.WorkplaceOf(r, who.ID)
 	if err := cmp.Or(readErr, err); err != nil {
@@ -72,19 +73,12 @@ func (c *Case) needInviter(r protocol.Reader, who care.Actor) error {
 	return care.Qualified(r, who.ID, employer, r.Now())
 }
 
-func (c *Case) needOpinion() error {
-	if c.Signed.IsZero() {
-		return protocol.Refuse("not-signed", "会诊意见还没有签名").Offer(c.Path())
-	}
-	return nil
-}
-
-func advisedCase(r protocol.Reader, who care.Actor, id care.ID) (*Case, error) {
+func advisedCase(r protocol.Reader, who care.Actor, id care.ID) (*consultation.Case, error) {
 	c, err := Load(r, id)
 	if err != nil {
 		return nil, err
 	}
-	return c, cmp.Or(c.needInviter(r, who), c.needOpinion(), care.NeedLiving(r, c.Person))
+	return c, cmp.Or(needInviter(r, c, who), c.NeedOpinion(), care.NeedLiving(r, c.Person))
 }
 
 type followOnInput[Order any] struct {
@@ -106,7 +100,7 @@ func followOnAction[Order any](chart Chart, place func(d *care.Deed, note care.I
 		}
 		id := d.NewID()
 		decision := &Decision{FollowOn: in.FollowOn, Person: c.Person, By: d.Actor.ID, Site: d.Site(), At: d.Now()}
-		if err := c.writeDerived(d, protocol.Ref{Kind: KindDecision, ID: id}, KindOpinion, decision); err != nil {
+		if err := writeDerived(d, c, protocol.Ref{Kind: KindDecision, ID: id}, KindOpinion, decision); err != nil {
 			return err
 		}
 		if !in.Ordering {
@@ -152,16 +146,16 @@ func (records Chart) fileDecision(d *care.Deed, head *protocol.Head) error {
 			return err
 		}
 	}
-	return c.followedUp(d, Entry{Label: care.WordOf(followOns, v.Action), Path: decisionPath + string(head.Ref.ID)})
+	return followedUp(d, c, Entry{Label: care.WordOf(followOns, v.Action), Path: decisionPath + string(head.Ref.ID)})
 }
 
 // writeDecisionNote completes what the order form gave of the note, if anything, from the decision and the request.
-func (chart Chart) writeDecisionNote(d *care.Deed, c *Case, id care.ID, v *FollowOn, text NoteText) error {
+func (chart Chart) writeDecisionNote(d *care.Deed, c *consultation.Case, id care.ID, v *FollowOn, text NoteText) error {
 	request, err := invitationOf(d, c)
 	if err != nil {
 		return err
 	}
-	expert, err := c.expert(d)
+	expert, err := leadExpert(d, c)
 	if err != nil {
 		return err
 	}
@@ -172,24 +166,15 @@ func (chart Chart) writeDecisionNote(d *care.Deed, c *Case, id care.ID, v *Follo
 }
 
 // followedUp links a follow-on from the timeline.
-func (c *Case) followedUp(d *care.Deed, e Entry) error {
+func followedUp(d *care.Deed, c *consultation.Case, e Entry) error {
 	e.Event = true
-	if err := c.post(d, e); err != nil {
+	if err := postEntry(d, c, e); err != nil {
 		return err
 	}
-	if c.Type == Teleconsult && !c.Signed.IsZero() && e.isDecision() {
-		return c.announceOpinion(d)
+	if c.Type == consultation.Teleconsult && !c.Signed.IsZero() && e.isDecision() {
+		return announceOpinion(d, c)
 	}
 	return nil
-}
-
-// needNoDecision refuses unless the case ended with nothing to sign: without an opinion, or the patient has died.
-func (c *Case) needNoDecision(r protocol.Reader) error {
-	dead, err := care.Deceased(r, c.Person)
-	if err == nil && (c.State != Closed || c.Outcome == Completed && !dead) {
-		err = protocol.Refuse("decision-needed", "请在收到会诊意见后选择处理方式并签名").Offer(c.Path())
-	}
-	return err
 }
 
 // acknowledgeAction records what follows a case without an opinion, or why an opinion's open lines are not adopted.
@@ -200,20 +185,20 @@ func acknowledgeAction() care.Action {
 		if err != nil {
 			return err
 		}
-		if err := c.needInviter(d, d.Actor); err != nil {
+		if err := needInviter(d, c, d.Actor); err != nil {
 			return err
 		}
-		declines, err := c.mayDecline(d, d.Roster())
+		declines, err := mayDeclineOpinion(d, c, d.Roster())
 		if err != nil {
 			return err
 		}
 		if declines {
-			return c.followedUp(d, Entry{Label: labelDeclined, Text: in.Text})
+			return followedUp(d, c, Entry{Label: labelDeclined, Text: in.Text})
 		}
-		if err := c.needNoDecision(d); err != nil {
+		if err := c.NeedNoDecision(d); err != nil {
 			return err
 		}
-		return c.followedUp(d, Entry{Label: labelArranged, Text: in.Text})
+		return followedUp(d, c, Entry{Label: labelArranged, Text: in.Text})
 	})
 }
 
@@ -237,7 +222,7 @@ func followOnView(notes Chart) care.View {
 				return p, err
 			}
 		}
-		o, _, err := care.Read[Opinion](l, p.Case.part(KindOpinion))
+		o, _, err := care.Read[Opinion](l, p.Case.PartRef(KindOpinion))
 		action := selectField("action", "处理方式", followOns...)
 		plan := screen.Field{Name: "plan", Label: "治疗意见和医嘱", Type: "textarea", Hint: "写明检查项目、地点和期限；居民会看到"}
 		if action.Value = in.Action; in.Action != "examine" {
@@ -266,8 +251,8 @@ func followOnView(notes Chart) care.View {
 }
 
 // decisionSigned reads the timeline, to which the signature adds the decision.
-func (c *Case) decisionSigned(r protocol.Reader, id care.ID) (bool, error) {
-	entries, err := c.entries(r)
+func decisionSigned(r protocol.Reader, c *consultation.Case, id care.ID) (bool, error) {
+	entries, err := entriesOf(r, c)
 	return slices.ContainsFunc(entries, func(e care.Found[Entry]) bool { return e.Value.Path == decisionPath+string(id) }), err
 }
 
@@ -295,8 +280,8 @@ func decisionView() care.View {
 		panel := &Panel{Title: care.WordOf(followOns, v.Action), Lines: v.lines()[1:], Hint: "尚未签名，还没有生效"}
 		p.Panels = []*Panel{panel}
 		panel.offerSignature(l, ref)
-		panel.offerLink(l, "会诊记录", "file-text", p.Case.minutesPath())
-		signed, err := p.Case.decisionSigned(l, ref.ID)
+		panel.offerLink(l, "会诊记录", "file-text", p.Case.MinutesPath())
+		signed, err := decisionSigned(l, p.Case, ref.ID)
 		if err != nil {
 			return p, err
 		}
@@ -316,7 +301,7 @@ func decisionView() care.View {
 		case v.Action == "examine":
 			panel.offerLink(l, "开检查单", "flask-conical", "/order/person/"+person+"?decision="+string(ref.ID))
 			panel.offerLink(l, "手工录入读数", "pencil", "/exam/enter/"+person)
-			panel.offerLink(l, "转医院检查", "hospital", p.Case.referPath())
+			panel.offerLink(l, "转医院检查", "hospital", p.Case.ReferPath())
 		default:
 			panel.offerLink(l, "正在用的药", "pill", "/taking/person/"+person)
 		}

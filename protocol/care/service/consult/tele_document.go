@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/codec/cda"
 	"xiangyi/protocol/seal"
 )
@@ -19,12 +20,12 @@ func minutesFileView(chart Chart) care.View {
 	return care.Show(v, func(l *care.Look, in ByCase) (f care.File, err error) {
 		c, err := viewCase(l, in.Case)
 		if err == nil {
-			err = cmp.Or(c.needType(Teleconsult), c.needOpinion())
+			err = cmp.Or(c.NeedType(consultation.Teleconsult), c.NeedOpinion())
 		}
 		if err != nil {
 			return f, err
 		}
-		doc, err := c.minutesDocument(l, chart)
+		doc, err := minutesDocument(l, c, chart)
 		if err != nil {
 			return f, err
 		}
@@ -38,22 +39,22 @@ func minutesFileView(chart Chart) care.View {
 
 // Documents are the consultation records as platforms hold them.
 func (chart Chart) Documents() parts.DocumentClass {
-	return disclosure.Class("consultation", KindCase, chart.SharedAt, reportKind)
+	return disclosure.Class("consultation", consultation.KindCase, chart.SharedAt, reportKind)
 }
 
 // SharedAt gives the consultation record for a revision of a teleconsultation whose opinion is signed.
 func (chart Chart) SharedAt(r protocol.Reader, at *protocol.Head, _ care.ID) ([]cda.Document, error) {
-	var c Case
-	if err := protocol.Decode(at.Value, &c); err != nil || cmp.Or(c.needType(Teleconsult), c.needOpinion()) != nil {
+	var c consultation.Case
+	if err := protocol.Decode(at.Value, &c); err != nil || cmp.Or(c.NeedType(consultation.Teleconsult), c.NeedOpinion()) != nil {
 		return nil, err
 	}
-	d, err := c.minutesDocument(r, chart)
+	d, err := minutesDocument(r, &c, chart)
 	return []cda.Document{d}, err
 }
 
 // attachedResults lists the reports and readings of a case, without those that are specially protected.
-func (c *Case) attachedResults(r protocol.Reader, chart Chart) (lines []string, err error) {
-	entries, err := c.entries(r)
+func attachedResults(r protocol.Reader, c *consultation.Case, chart Chart) (lines []string, err error) {
+	entries, err := entriesOf(r, c)
 	for _, e := range entries {
 		about := e.Value.About
 		if !attachable(about.Kind) || care.Locked(&e.Record) {
@@ -65,7 +66,7 @@ func (c *Case) attachedResults(r protocol.Reader, chart Chart) (lines []string, 
 		}
 		var x *parts.Excerpt
 		if err == nil && !care.Locked(&rec) {
-			x, err = c.ownExcerpt(r, chart, about)
+			x, err = ownExcerpt(r, c, chart, about)
 		}
 		if err != nil {
 			return nil, err
@@ -77,9 +78,9 @@ func (c *Case) attachedResults(r protocol.Reader, chart Chart) (lines []string, 
 	return lines, err
 }
 
-func (c *Case) minutesDocument(l protocol.Reader, chart Chart) (doc cda.Document, err error) {
-	v, _, readErr := care.Read[Invitation](l, c.part(KindInvitation))
-	o, rec, err := care.Read[Opinion](l, c.part(KindOpinion))
+func minutesDocument(l protocol.Reader, c *consultation.Case, chart Chart) (doc cda.Document, err error) {
+	v, _, readErr := care.Read[Invitation](l, c.PartRef(KindInvitation))
+	o, rec, err := care.Read[Opinion](l, c.PartRef(KindOpinion))
 	if err := cmp.Or(readErr, err); err != nil {
 		return doc, err
 	}
@@ -95,7 +96,7 @@ func (c *Case) minutesDocument(l protocol.Reader, chart Chart) (doc cda.Document
 		{Role: "会诊申请医疗机构", Organisation: v.Inviting, At: c.At},
 		{Role: "会诊所在机构", Organisation: v.Invited, At: c.Signed},
 	}
-	results, err := c.attachedResults(l, chart)
+	results, err := attachedResults(l, c, chart)
 	doc.Sections = minutesSections(&v, &o, strings.Join(results, "\n"))
 	return doc, cmp.Or(readErr, err)
 }

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/handover"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
 )
@@ -72,13 +73,13 @@ type Invite struct {
 	care.AboutPerson
 	Dossier
 	WrittenConsent
-	Hospital care.ID   `json:"organisation"`
-	Mode     Mode      `json:"mode,omitempty"`
-	Urgent   bool      `json:"urgent,omitzero"`
-	Paper    care.Blob `json:"paper,omitzero"` // the signed consent form
-	Photo    care.Blob `json:"photo,omitzero"`
-	Reports  []care.ID `json:"reports,omitempty"`
-	Readings []care.ID `json:"readings,omitempty"`
+	Hospital care.ID           `json:"organisation"`
+	Mode     consultation.Mode `json:"mode,omitempty"`
+	Urgent   bool              `json:"urgent,omitzero"`
+	Paper    care.Blob         `json:"paper,omitzero"` // the signed consent form
+	Photo    care.Blob         `json:"photo,omitzero"`
+	Reports  []care.ID         `json:"reports,omitempty"`
+	Readings []care.ID         `json:"readings,omitempty"`
 }
 
 // penStrokes is what sign.js sends: points separated by spaces, strokes by semicolons.
@@ -139,7 +140,7 @@ func (in *Invite) invitation(d *care.Deed) (*Invitation, error) {
 func needNoOpenInvitation(r protocol.Reader, person, hospital care.ID) error {
 	cases, err := casesOf(r, person)
 	for _, c := range cases {
-		if c.Type == Teleconsult && c.State != Closed && c.Organisation == hospital {
+		if c.Type == consultation.Teleconsult && c.State != consultation.Closed && c.Organisation == hospital {
 			return protocol.Refuse("case-open", "这位居民在该院已有未结束的会诊，请在其中补充").Offer(c.Path())
 		}
 	}
@@ -154,28 +155,28 @@ func inviteAction(chart Chart) care.Action {
 		if err != nil {
 			return err
 		}
-		c := &Case{
-			Type: Teleconsult, Mode: in.Mode, Person: in.Person, Terms: teleTerms,
+		c := &consultation.Case{
+			Type: consultation.Teleconsult, Mode: in.Mode, Person: in.Person, Terms: teleTerms,
 			Organisation: in.Hospital, Members: []care.ID{d.Actor.ID}, Urgent: in.Urgent,
 		}
-		reports, reportErr := c.attach(d, chart, reportKind, "reports", in.Reports)
-		readings, err := c.attach(d, chart, readingKind, "readings", in.Readings)
+		reports, reportErr := attachRecords(d, c, chart, reportKind, "reports", in.Reports)
+		readings, err := attachRecords(d, c, chart, readingKind, "readings", in.Readings)
 		if err := cmp.Or(reportErr, err); err != nil {
 			return err
 		}
 		// A doctor is with the patient already, so a red flag raises the priority instead of stopping the case.
 		c.Urgent, c.Cause = c.Urgent || c.Cause != "" || screening.RedFlag(in.Illness) != "", ""
-		if err := c.open(d, slices.Concat([]Entry{{Event: true, Label: "已取得书面同意，申请会诊"}}, reports, readings)...); err != nil {
+		if err := startCase(d, c, slices.Concat([]Entry{{Event: true, Label: "已取得书面同意，申请会诊"}}, reports, readings)...); err != nil {
 			return err
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: c.part(KindInvitation), Subject: c.Person}, v)
+		_, err = care.Write(d, protocol.Draft{Ref: c.PartRef(KindInvitation), Subject: c.Person}, v)
 		task := care.Task{
-			Reason: "teleconsult", For: care.Scheduler, Site: protocol.County, About: Ref(c.ID), Person: c.Person,
+			Reason: "teleconsult", For: care.Scheduler, Site: protocol.County, About: consultation.Ref(c.ID), Person: c.Person,
 			Path: "/consult/schedule/" + string(c.ID), Words: "有会诊申请，请安排专家和时间", Now: c.Urgent,
 			Organisation: c.Organisation,
 		}
-		return cmp.Or(err, c.postFile(d, chart, Entry{Label: labelConsentPaper}, in.Paper),
-			c.postFile(d, chart, Entry{}, in.Photo), task.Open(d, c.scheduleTask(0)))
+		return cmp.Or(err, postFile(d, c, chart, Entry{Label: labelConsentPaper}, in.Paper),
+			postFile(d, c, chart, Entry{}, in.Photo), task.Open(d, c.ScheduleTask(0)))
 	})
 }
 
@@ -185,12 +186,12 @@ func withdrawInvitationAction() care.Action {
 	return care.Do(a, func(d *care.Deed, in Explained) error {
 		c, err := Load(d, in.Case)
 		if err == nil {
-			err = cmp.Or(c.needInviter(d, d.Actor), c.needState(Queued, Active))
+			err = cmp.Or(needInviter(d, c, d.Actor), c.NeedState(consultation.Queued, consultation.Active))
 		}
 		if err != nil {
 			return err
 		}
-		return cmp.Or(c.stop(d, Cancelled, ""), c.post(d, Entry{Event: true, Label: "停止会诊", Text: in.Text}))
+		return cmp.Or(stopCase(d, c, consultation.Cancelled, ""), postEntry(d, c, Entry{Event: true, Label: "停止会诊", Text: in.Text}))
 	})
 }
 
@@ -206,9 +207,9 @@ type invitePage struct {
 // Frame leads back to the patient's chart.
 func (p invitePage) Frame(c *screen.Chrome) { c.Back = "/identity/person/" + string(p.Person) }
 
-func teleModeField(chosen Mode) screen.Field {
+func teleModeField(chosen consultation.Mode) screen.Field {
 	f := screen.Field{Name: "mode", Label: "会诊方式", Type: "select", Value: string(chosen)}
-	for _, m := range []Mode{ByText, ByVoice, ByVideo} {
+	for _, m := range []consultation.Mode{consultation.ByText, consultation.ByVoice, consultation.ByVideo} {
 		f.Options = append(f.Options, screen.Option{Value: string(m), Label: modeNames[m]})
 	}
 	return f
@@ -269,7 +270,7 @@ func inviteView(chart Chart) care.View {
 			{Name: "diagnosis", Label: "已有诊断", Value: held.Diagnosis},
 			{Name: "treatment", Label: "已做的治疗", Value: held.Treatment, Type: "textarea", Hint: "用药、剂量和效果；没有写“无”"},
 			{Name: "department", Label: "拟请科室", Optional: true},
-			teleModeField(ByText),
+			teleModeField(consultation.ByText),
 			{Name: "urgent", Label: "紧急程度", Type: "select", Options: []screen.Option{
 				{Value: "false", Label: "普通会诊"}, {Value: "true", Label: "急会诊"},
 			}},

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -21,7 +22,7 @@ func (p *Panel) offerSignature(l *care.Look, ref protocol.Ref) {
 	p.offerLink(l, "电子签名", "pencil", "/signature/of/"+string(ref.Kind)+"/"+string(ref.ID))
 }
 
-func casePanels(l *care.Look, c *Case, sources ...panelSource) (out []*Panel, err error) {
+func casePanels(l *care.Look, c *consultation.Case, sources ...panelSource) (out []*Panel, err error) {
 	for _, source := range sources {
 		if source == nil {
 			continue
@@ -48,12 +49,12 @@ func recordPanel[T interface{ lines() []care.Line }](l *care.Look, title string,
 	return p, err
 }
 
-func dossierPanel(l *care.Look, c *Case) (*Panel, error) {
-	return recordPanel[Invitation](l, "会诊申请", c.part(KindInvitation))
+func dossierPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
+	return recordPanel[Invitation](l, "会诊申请", c.PartRef(KindInvitation))
 }
 
-func opinionPanel(l *care.Look, c *Case) (*Panel, error) {
-	p, err := recordPanel[Opinion](l, "会诊意见", c.part(KindOpinion))
+func opinionPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
+	p, err := recordPanel[Opinion](l, "会诊意见", c.PartRef(KindOpinion))
 	p.Hint = cmp.Or(p.Hint, inviterDecides)
 	return p, err
 }
@@ -73,9 +74,9 @@ func (s *Schedule) when() string {
 	return screen.Stamp(s.Start)
 }
 
-func arrangementPanel(l *care.Look, c *Case) (*Panel, error) {
+func arrangementPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
 	v, readErr := invitationOf(l, c)
-	s, scheduleErr := care.ReadOrNone[Schedule](l, c.part(KindSchedule))
+	s, scheduleErr := care.ReadOrNone[Schedule](l, c.PartRef(KindSchedule))
 	row, rowErr := caseRow(l, c)
 	members, err := staffNames(l, c.Members...)
 	p := &Panel{Title: "会诊安排", Lines: labelled("居民", row.Patient, "邀请方", v.Inviting, "受邀方", v.Invited,
@@ -87,36 +88,36 @@ func arrangementPanel(l *care.Look, c *Case) (*Panel, error) {
 }
 
 // telePanel shows the dossier on the case page until there is a signed opinion.
-func telePanel(l *care.Look, c *Case) (*Panel, error) {
+func telePanel(l *care.Look, c *consultation.Case) (*Panel, error) {
 	if !c.Signed.IsZero() {
 		return followOnPanel(l, c)
 	}
 	p, readErr := dossierPanel(l, c)
-	s, err := care.ReadOrNone[Schedule](l, c.part(KindSchedule))
+	s, err := care.ReadOrNone[Schedule](l, c.PartRef(KindSchedule))
 	p.Lines = append(labelled("会诊时间", s.when()), p.Lines...)
-	if c.Urgent && c.State != Closed {
+	if c.Urgent && c.State != consultation.Closed {
 		p.Hint = cmp.Or(p.Hint, "危及生命时不要等会诊，请就地抢救并打 120。")
 	}
-	p.offerLink(l, "会诊记录", "file-text", c.minutesPath())
+	p.offerLink(l, "会诊记录", "file-text", c.MinutesPath())
 	return p, cmp.Or(readErr, err)
 }
 
-func followOnPanel(l *care.Look, c *Case) (*Panel, error) {
+func followOnPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
 	p, readErr := opinionPanel(l, c)
 	if err := p.addAdoption(l, c); err != nil {
 		return p, err
 	}
-	if c.needInviter(l, l.Actor) == nil {
+	if needInviter(l, c, l.Actor) == nil {
 		for _, f := range followOns {
 			p.offerLink(l, f.Label, "clipboard-check", "/consult/follow-on/"+string(c.ID)+"/"+f.Code)
 		}
-		p.offerLink(l, "开转诊单", "hospital", c.referPath())
+		p.offerLink(l, "开转诊单", "hospital", c.ReferPath())
 	}
-	p.offerLink(l, "会诊记录", "file-text", c.minutesPath())
-	decisions, err := care.All[Decision](l, c.query(KindDecision))
+	p.offerLink(l, "会诊记录", "file-text", c.MinutesPath())
+	decisions, err := care.All[Decision](l, c.PartsQuery(KindDecision))
 	if n := len(decisions) - 1; n >= 0 && decisions[n].Value.By == l.Actor.ID {
 		var signed bool
-		if signed, err = c.decisionSigned(l, decisions[n].Ref.ID); !signed {
+		if signed, err = decisionSigned(l, c, decisions[n].Ref.ID); !signed {
 			p.offerLink(l, "待签名的处理", "pencil", decisionPath+string(decisions[n].Ref.ID))
 		}
 	}
@@ -143,14 +144,14 @@ func minutesView() care.View {
 		if p.Panels, err = casePanels(l, c, arrangementPanel, dossierPanel, resultPanel); err != nil {
 			return p, err
 		}
-		v, _, readErr := care.Read[Invitation](l, c.part(KindInvitation))
+		v, _, readErr := care.Read[Invitation](l, c.PartRef(KindInvitation))
 		if isRefusal(readErr) { // it is protected, and its panel offers the opening
 			readErr = nil
 		}
 		if p.Signer, p.Relation = v.Signer, care.WordOf(consentRelations, v.Relation); v.Hand != "" {
 			p.Strokes = strings.Split(v.Hand, ";")
 		}
-		entries, err := c.entries(l)
+		entries, err := entriesOf(l, c)
 		for _, e := range entries {
 			if e.Value.Label == labelConsentPaper {
 				p.Paper = e.Ref.ID
@@ -159,14 +160,14 @@ func minutesView() care.View {
 		if err != nil {
 			return p, err
 		}
-		declinable, err := c.mayDecline(l, l.Roster())
+		declinable, err := mayDeclineOpinion(l, c, l.Roster())
 		switch {
-		case c.needInviter(l, l.Actor) != nil:
+		case needInviter(l, c, l.Actor) != nil:
 		case declinable:
 			p.Acknowledge = &screen.Field{Name: "text", Label: "不采纳其余用药意见的理由"}
-		case c.State != Closed:
+		case c.State != consultation.Closed:
 			p.Withdraw = &screen.Field{Name: "text", Label: "停止的原因"}
-		case c.needNoDecision(l) == nil:
+		case c.NeedNoDecision(l) == nil:
 			p.Acknowledge = &screen.Field{Name: "text", Label: "后续安排"}
 		}
 		return p, cmp.Or(readErr, err)
@@ -174,16 +175,16 @@ func minutesView() care.View {
 }
 
 // resultPanel is the signed opinion, or why there is none.
-func resultPanel(l *care.Look, c *Case) (*Panel, error) {
+func resultPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
 	if !c.Signed.IsZero() {
 		p, err := opinionPanel(l, c)
 		p.Lines = append(p.Lines, labelled("签名时间", screen.Stamp(c.Signed))...)
-		p.offerSignature(l, c.part(KindOpinion))
-		p.offerLink(l, "下载共享文档（C0045）", "file-text", c.minutesPath()+"/file")
+		p.offerSignature(l, c.PartRef(KindOpinion))
+		p.offerLink(l, "下载共享文档（C0045）", "file-text", c.MinutesPath()+"/file")
 		return p, err
 	}
 	p := &Panel{Title: cmp.Or(outcomes[c.Outcome].label, "会诊意见还没有签名")}
-	entries, err := c.entries(l)
+	entries, err := entriesOf(l, c)
 	for _, e := range entries {
 		if e.Value.Label == p.Title {
 			p.Lines = labelled("原因和建议", e.Value.Text)

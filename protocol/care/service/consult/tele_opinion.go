@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
 	"xiangyi/protocol/care/internal/noteplan"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -57,18 +58,18 @@ func (in opinionInput[Order]) Check() error {
 }
 
 // leadsCase loads an active teleconsultation for its lead expert, with its clinical photos.
-func leadsCase(r protocol.Reader, who care.Actor, id care.ID) (c *Case, photos []care.ID, err error) {
-	if c, err = doctorsCase(r, who, id, Active); err != nil {
+func leadsCase(r protocol.Reader, who care.Actor, id care.ID) (c *consultation.Case, photos []care.ID, err error) {
+	if c, err = doctorsCase(r, who, id, consultation.Active); err != nil {
 		return nil, nil, err
 	}
-	entries, readErr := c.entries(r)
+	entries, readErr := entriesOf(r, c)
 	for i := range entries {
 		if e := &entries[i].Value; e.Media != "" && !e.Voice && e.Label != labelConsentPaper {
 			photos = append(photos, e.Media)
 		}
 	}
 	_, err = eligibleDoctor(r, who.ID)
-	return c, photos, cmp.Or(readErr, c.needType(Teleconsult), err)
+	return c, photos, cmp.Or(readErr, c.NeedType(consultation.Teleconsult), err)
 }
 
 func (chart Chart) checkImages(r protocol.Reader, quality string, photos []care.ID) error {
@@ -86,8 +87,8 @@ func (chart Chart) checkImages(r protocol.Reader, quality string, photos []care.
 }
 
 // writeDerived writes a record that is specially protected if its source is.
-func (c *Case) writeDerived(d *care.Deed, ref protocol.Ref, source protocol.Kind, record any) error {
-	rec, err := d.Get(c.part(source))
+func writeDerived(d *care.Deed, c *consultation.Case, ref protocol.Ref, source protocol.Kind, record any) error {
+	rec, err := d.Get(c.PartRef(source))
 	if err != nil {
 		return err
 	}
@@ -122,7 +123,7 @@ func opinionAction[Order any](chart Chart) care.Action {
 		if err := needText("medication", o.Medication); err != nil {
 			return err
 		}
-		return c.writeDerived(d, c.part(KindOpinion), KindInvitation, o)
+		return writeDerived(d, c, c.PartRef(KindOpinion), KindInvitation, o)
 	})
 }
 
@@ -153,7 +154,7 @@ func fileOpinion(d *care.Deed, head *protocol.Head) error {
 		return err
 	}
 	c.Signed, c.Answered = d.Now(), cmp.Or(c.Answered, d.Now())
-	return c.finish(d, Completed, "")
+	return finishCase(d, c, consultation.Completed, "")
 }
 
 // signedForm writes a record and leads to its signature.
@@ -178,11 +179,11 @@ func opinionView() care.View {
 		if err != nil {
 			return p, err
 		}
-		o, err := care.ReadOrNone[Opinion](l, c.part(KindOpinion))
+		o, err := care.ReadOrNone[Opinion](l, c.PartRef(KindOpinion))
 		if err != nil {
 			return p, err
 		}
-		request, _, err := care.Read[Invitation](l, c.part(KindInvitation))
+		request, _, err := care.Read[Invitation](l, c.PartRef(KindInvitation))
 		if err != nil && !isRefusal(err) {
 			return p, err
 		}

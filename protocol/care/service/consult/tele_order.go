@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/handover"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -13,7 +14,7 @@ import (
 func MayOrder(r protocol.Reader, who care.Actor, decision, person care.ID) error {
 	v, readErr := care.ReadOrNone[Decision](r, protocol.Ref{Kind: KindDecision, ID: decision})
 	theirs, linkErr := care.SamePerson(r, v.Person, person)
-	signed, err := (&Case{ID: v.Case}).decisionSigned(r, decision)
+	signed, err := decisionSigned(r, (&consultation.Case{ID: v.Case}), decision)
 	if err = cmp.Or(readErr, linkErr, err); err == nil && (!signed || v.Action != "examine" || v.By != who.ID || !theirs) {
 		err = protocol.Refuse("decision-needed", "请在收到会诊意见后选择处理方式并签名")
 	}
@@ -25,7 +26,7 @@ func (p *signedForm) addOrderForm(l *care.Look, chart Chart, allergies string, a
 	if chart.VisitOrderForm == nil {
 		return nil
 	}
-	request, _, err := care.Read[Invitation](l, p.Case.part(KindInvitation)) // unlike invitationOf, it keeps protection
+	request, _, err := care.Read[Invitation](l, p.Case.PartRef(KindInvitation)) // unlike invitationOf, it keeps protection
 	if err != nil && !isRefusal(err) {
 		return err
 	}
@@ -65,5 +66,5 @@ func LinkOrder(d *care.Deed, decision care.ID, path string) error {
 	if err != nil {
 		return err
 	}
-	return c.followedUp(d, Entry{Label: labelOrdered, Path: path})
+	return followedUp(d, c, Entry{Label: labelOrdered, Path: path})
 }

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/order"
 )
@@ -13,8 +14,8 @@ import (
 func TestExamineFurtherCreatesAnOrder(t *testing.T) {
 	f := setUpTele(t).advised()
 	f.county.Seed(care.ItemRef(order.TestItem), "", &care.Item{State: care.ItemOnline})
-	f.county.Seed(protocol.Ref{Kind: order.KindOffering, ID: "c1.ecg"}, "",
-		&order.Offering{Test: order.Test{Org: "c1", Code: "ECG", Category: order.ECG, Doctor: doctor.ID}})
+	f.county.Seed(protocol.Ref{Kind: servicerequest.KindOffering, ID: "c1.ecg"}, "",
+		&servicerequest.Offering{Test: servicerequest.Test{Org: "c1", Code: "ECG", Category: servicerequest.ECG, Doctor: doctor.ID}})
 	f.county.Seed(protocol.Ref{Kind: order.KindSchedule, ID: "c1.ecg"}, "",
 		&order.Schedule{Weekdays: []string{"1"}, Times: []string{"08:00"}, Capacity: 1})
 	decision := f.do(f.station, villageDoctor, "consult.follow-on", f.decision("examine"))

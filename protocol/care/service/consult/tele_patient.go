@@ -7,20 +7,19 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
 // The patient reads an expert's opinion only once the village doctor has decided on it, so that they do not act
 // on advice that their doctor has not adopted.
 
-func (c *Case) advicePath() string { return "/consult/advice/" + string(c.ID) }
-
-// decided reports whether a teleconsultation's opinion was followed by a signed decision or referral.
-func (c *Case) decided(r protocol.Reader) (bool, error) {
-	if c.Type != Teleconsult || c.Signed.IsZero() {
+// isDecided reports whether a teleconsultation's opinion was followed by a signed decision or referral.
+func isDecided(r protocol.Reader, c *consultation.Case) (bool, error) {
+	if c.Type != consultation.Teleconsult || c.Signed.IsZero() {
 		return false, nil
 	}
-	entries, err := c.entries(r)
+	entries, err := entriesOf(r, c)
 	return slices.ContainsFunc(entries, func(e care.Found[Entry]) bool { return e.Value.isDecision() }), err
 }
 
@@ -29,13 +28,13 @@ func (e *Entry) isDecision() bool {
 }
 
 // announceOpinion tells the patient, once. The text may go out by SMS, so it names neither expert nor department.
-func (c *Case) announceOpinion(d *care.Deed) error {
+func announceOpinion(d *care.Deed, c *consultation.Case) error {
 	return care.Notify(d, care.Notice{
 		Person: c.Person,
-		About:  Ref(c.ID),
+		About:  consultation.Ref(c.ID),
 		Reason: "advised",
 		Text:   "您的会诊有结果了，请在自助机或手机上查看。",
-		Path:   c.advicePath(),
+		Path:   c.AdvicePath(),
 	})
 }
 
@@ -55,7 +54,7 @@ func adviceView() care.View {
 		if err := l.Own(c.Person); err != nil {
 			return p, err
 		}
-		private, err := c.privateFrom(l, l.Actor)
+		private, err := c.PrivateFrom(l, l.Actor)
 		if err != nil {
 			return p, err
 		}
@@ -66,24 +65,24 @@ func adviceView() care.View {
 		if err := l.NeedConsent(c.Person, care.ConsentHealth); err != nil {
 			return p, err
 		}
-		decided, err := c.decided(l)
+		decided, err := isDecided(l, c)
 		if err != nil {
 			return p, err
 		}
 		if !decided {
 			return p, protocol.Refuse("decision-needed", "村医看过专家的意见后，您就能在这里看").Offer("/consult/mine")
 		}
-		if p.Panels, err = c.decisionPanels(l); err != nil {
+		if p.Panels, err = decisionPanels(l, c); err != nil {
 			return p, err
 		}
-		panel, err := c.advicePanel(l)
+		panel, err := advicePanel(l, c)
 		return advicePage{append(p.Panels, panel)}, err
 	})
 }
 
 // decisionPanels give the village doctor's advice from the note of each signed decision, newest first.
-func (c *Case) decisionPanels(l *care.Look) (out []*Panel, _ error) {
-	entries, err := c.entries(l)
+func decisionPanels(l *care.Look, c *consultation.Case) (out []*Panel, _ error) {
+	entries, err := entriesOf(l, c)
 	for _, e := range slices.Backward(entries) {
 		id, isDecision := strings.CutPrefix(e.Value.Path, decisionPath)
 		if !isDecision {
@@ -100,12 +99,12 @@ func (c *Case) decisionPanels(l *care.Look) (out []*Panel, _ error) {
 	return out, err
 }
 
-func (c *Case) advicePanel(l *care.Look) (*Panel, error) {
-	o, _, err := care.Read[Opinion](l, c.part(KindOpinion))
+func advicePanel(l *care.Look, c *consultation.Case) (*Panel, error) {
+	o, _, err := care.Read[Opinion](l, c.PartRef(KindOpinion))
 	if err != nil {
 		return nil, err
 	}
-	expert, err := c.expert(l)
+	expert, err := leadExpert(l, c)
 	if err != nil {
 		return nil, err
 	}
@@ -121,8 +120,8 @@ func (c *Case) advicePanel(l *care.Look) (*Panel, error) {
 	return p, err
 }
 
-// expert names the lead expert and their hospital.
-func (c *Case) expert(r protocol.Reader) (string, error) {
+// leadExpert names the lead expert and their hospital.
+func leadExpert(r protocol.Reader, c *consultation.Case) (string, error) {
 	request, err := invitationOf(r, c)
 	if err != nil {
 		return "", err

@@ -10,8 +10,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/codec/pinyin"
 	"xiangyi/protocol/host/web/webtest"
@@ -19,7 +19,7 @@ import (
 
 func (f *tele) told() (told bool) {
 	f.station.Look(func(r protocol.Reader) (err error) {
-		told, err = care.Exists(r, care.NoticeRef(consult.Ref(f.id), "advised"))
+		told, err = care.Exists(r, care.NoticeRef(consultation.Ref(f.id), "advised"))
 		return err
 	})
 	return told
@@ -191,7 +191,7 @@ func TestPrescribingAfterATeleconsultTakesOneFormAndOnePasswordInBrowser(t *test
 	if len(written) != 1 || !strings.HasPrefix(written[0].Value.Code, "I10") {
 		t.Fatalf("prescribed %+v", written)
 	}
-	f.expectSigned(chart.VisitRef(note), protocol.Ref{Kind: consult.KindDecision, ID: note}, prescription.Ref(written[0].Ref.ID))
+	f.expectSigned(chart.VisitRef(note), protocol.Ref{Kind: consult.KindDecision, ID: note}, chart.PrescriptionRef(written[0].Ref.ID))
 }
 
 func TestChangingThePlanAfterATeleconsultStopsAMedicineInBrowser(t *testing.T) {

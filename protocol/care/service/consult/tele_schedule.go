@@ -2,13 +2,13 @@ package consult
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -25,38 +25,33 @@ const (
 	scheduleSlack = 15 * time.Minute
 )
 
-// scheduleTask is the centre's task for version 0, and the station's notice of each later version.
-func (c *Case) scheduleTask(version int) care.ID {
-	return care.ID(fmt.Sprintf("%s.schedule%d", c.ID, version))
-}
-
 // centreCase loads a teleconsultation for staff of the invited hospital.
-func centreCase(r protocol.Reader, who care.Actor, id care.ID) (c *Case, s Schedule, err error) {
+func centreCase(r protocol.Reader, who care.Actor, id care.ID) (c *consultation.Case, s Schedule, err error) {
 	if c, err = Load(r, id); err != nil {
 		return nil, s, err
 	}
 	employer, err := care.WorkplaceOf(r, who.ID)
-	if err := cmp.Or(err, c.needType(Teleconsult)); err != nil {
+	if err := cmp.Or(err, c.NeedType(consultation.Teleconsult)); err != nil {
 		return nil, s, err
 	}
 	if employer != c.Organisation {
 		return nil, s, protocol.Refuse("other-hospital", "这次会诊邀请的是另一家医院")
 	}
-	s, err = care.ReadOrNone[Schedule](r, c.part(KindSchedule))
-	return c, s, cmp.Or(err, c.needState(Queued, Active))
+	s, err = care.ReadOrNone[Schedule](r, c.PartRef(KindSchedule))
+	return c, s, cmp.Or(err, c.NeedState(consultation.Queued, consultation.Active))
 }
 
 type scheduleInput struct {
-	Case    care.ID   `json:"case"`
-	Doctor  care.ID   `json:"doctor"`
-	Experts []care.ID `json:"experts,omitempty"`
-	Start   time.Time `json:"start"`
-	Mode    Mode      `json:"mode,omitempty"`
-	Text    string    `json:"text,omitempty"` // why an arrangement changes
+	Case    care.ID           `json:"case"`
+	Doctor  care.ID           `json:"doctor"`
+	Experts []care.ID         `json:"experts,omitempty"`
+	Start   time.Time         `json:"start"`
+	Mode    consultation.Mode `json:"mode,omitempty"`
+	Text    string            `json:"text,omitempty"` // why an arrangement changes
 }
 
 // check returns the experts' names.
-func (in *scheduleInput) check(r protocol.Reader, c *Case, before *Schedule) (names []string, err error) {
+func (in *scheduleInput) check(r protocol.Reader, c *consultation.Case, before *Schedule) (names []string, err error) {
 	unchanged := before.Version > 0 && in.Start.Equal(before.Start)
 	switch wait := in.Start.Sub(r.Now()); {
 	case !unchanged && (wait < -scheduleSlack || wait > scheduleHorizon):
@@ -93,7 +88,7 @@ func scheduleAction() care.Action {
 		in.Mode = cmp.Or(in.Mode, c.Mode)
 		names, err := in.check(d, c, &s)
 		if err == nil && in.Doctor != c.Doctor {
-			err = c.assign(d, in.Doctor)
+			err = assignDoctor(d, c, in.Doctor)
 		}
 		if err := cmp.Or(err, needCaseAgreement(d, c), care.NeedLiving(d, c.Person),
 			care.NeedConsent(d, d.Actor, c.Person, care.ConsentHealth)); err != nil {
@@ -101,14 +96,14 @@ func scheduleAction() care.Action {
 		}
 		c.Members = slices.DeleteFunc(c.Members, func(id care.ID) bool { return id != c.By && !slices.Contains(in.Experts, id) })
 		if c.Mode = in.Mode; c.Answered.IsZero() {
-			c.Due = c.deadline(d.Now())
+			c.Due = deadlineOf(c, d.Now())
 		}
-		if err := c.record(d, "会诊中心已安排", screen.Stamp(in.Start)+" "+strings.Join(names, " ")+"\n"+in.Text); err != nil {
+		if err := recordEvent(d, c, "会诊中心已安排", screen.Stamp(in.Start)+" "+strings.Join(names, " ")+"\n"+in.Text); err != nil {
 			return err
 		}
 		s.Start, s.Experts, s.Version = in.Start, in.Experts, s.Version+1
-		_, err = care.Write(d, protocol.Draft{Ref: c.part(KindSchedule), Subject: c.Person}, &s)
-		return cmp.Or(err, c.tellStation(d, c.scheduleTask(s.Version), c.Path(), "会诊已安排，请查看时间并通知居民"))
+		_, err = care.Write(d, protocol.Draft{Ref: c.PartRef(KindSchedule), Subject: c.Person}, &s)
+		return cmp.Or(err, tellStation(d, c, c.ScheduleTask(s.Version), c.Path(), "会诊已安排，请查看时间并通知居民"))
 	})
 }
 
@@ -116,16 +111,16 @@ func rejectAction() care.Action {
 	return care.Do(careAction("consult.reject", "退回会诊申请", care.InCounty, centreStaff), func(d *care.Deed, in Explained) error {
 		c, _, err := centreCase(d, d.Actor, in.Case)
 		if err == nil {
-			err = c.needState(Queued)
+			err = c.NeedState(consultation.Queued)
 		}
 		if err != nil {
 			return err
 		}
-		return c.finish(d, Declined, in.Text)
+		return finishCase(d, c, consultation.Declined, in.Text)
 	})
 }
 
-func invitedCase(r protocol.Reader, who care.Actor, id care.ID) (*Case, Schedule, error) {
+func invitedCase(r protocol.Reader, who care.Actor, id care.ID) (*consultation.Case, Schedule, error) {
 	c, s, err := centreCase(r, who, id)
 	if err == nil && !slices.Contains(s.Experts, who.ID) {
 		err = protocol.Refuse("not-participant", "您没有参加这次问诊")
@@ -138,13 +133,13 @@ func attendAction() care.Action {
 	a.Assured = care.Anew // R-03
 	return care.Do(a, func(d *care.Deed, in ByCase) error {
 		c, _, err := invitedCase(d, d.Actor, in.Case)
-		if err != nil || c.includes(d.Actor.ID) {
+		if err != nil || c.Includes(d.Actor.ID) {
 			return err
 		}
 		if _, err := eligibleDoctor(d, d.Actor.ID); err != nil {
 			return err
 		}
 		c.Members = append(c.Members, d.Actor.ID)
-		return c.record(d, "专家已实名认证并参加会诊", "")
+		return recordEvent(d, c, "专家已实名认证并参加会诊", "")
 	})
 }

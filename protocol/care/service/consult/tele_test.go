@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/referral"
@@ -158,7 +159,7 @@ func TestTeleconsultFromOfflineRequestToDecision(t *testing.T) {
 	if p := f.page(f.station, villageDoctor, f.id).Panels; p[len(p)-1].Title != "会诊申请" {
 		t.Error("the station sees an unsigned opinion")
 	}
-	f.must(f.signOpinion(doctor)).expect(f.id, consult.Closed, consult.Completed)
+	f.must(f.signOpinion(doctor)).expect(f.id, consultation.Closed, consultation.Completed)
 	f.station.Cut()
 	f.expectTasks(1)
 	f.station.Seed(chart.MedicineRef("amlodipine"), "", &chart.Medicine{Generic: "amlodipine", Unit: "mg", Each: "5", Pack: 7})
@@ -197,14 +198,14 @@ func TestBothSidesHoldTheSameRecord(t *testing.T) {
 }
 
 func TestUnfinishedTeleconsultReachesTheStation(t *testing.T) {
-	for outcome, end := range map[consult.Outcome]func(*tele){
-		consult.Declined: func(f *tele) { f.must(f.step(centre, "reject", form{"text": "本院没有该专科"})) },
-		consult.Expired:  func(f *tele) { f.Advance(9 * 24 * time.Hour); f.Chores(); f.Settle() },
-		consult.Referred: func(f *tele) { f.must(f.step(doctor, "terminate", form{"cause": "changed", "text": "请来院"})) },
+	for outcome, end := range map[consultation.Outcome]func(*tele){
+		consultation.Declined: func(f *tele) { f.must(f.step(centre, "reject", form{"text": "本院没有该专科"})) },
+		consultation.Expired:  func(f *tele) { f.Advance(9 * 24 * time.Hour); f.Chores(); f.Settle() },
+		consultation.Referred: func(f *tele) { f.must(f.step(doctor, "terminate", form{"cause": "changed", "text": "请来院"})) },
 	} {
 		f := setUpTele(t).scheduled()
 		end(f)
-		f.expect(f.id, consult.Closed, outcome)
+		f.expect(f.id, consultation.Closed, outcome)
 		f.expectTasks(1)
 		f.station.Cut()
 		f.must(f.step(villageDoctor, "acknowledge", form{"text": "已联系市医院"})).expectTasks(0)
@@ -217,7 +218,7 @@ func TestWithdrawnConsentStopsAnAcceptedTeleconsult(t *testing.T) {
 	f.must(f.step(villageDoctor, "withdraw-invitation", form{"text": "患者撤回同意"}))
 	f.station.Restore()
 	f.Settle()
-	f.expect(f.id, consult.Closed, consult.Cancelled)
+	f.expect(f.id, consultation.Closed, consultation.Cancelled)
 	if f.expectTasks(0); f.signOpinion(doctor) == nil {
 		t.Error("the opinion was still signed")
 	}
@@ -225,7 +226,7 @@ func TestWithdrawnConsentStopsAnAcceptedTeleconsult(t *testing.T) {
 
 func TestReassignmentMovesAccess(t *testing.T) {
 	f := setUpTele(t).drafted()
-	f.must(f.schedule(form{"doctor": colleague.ID, "text": "临时手术"})).expect(f.id, consult.Queued, "")
+	f.must(f.schedule(form{"doctor": colleague.ID, "text": "临时手术"})).expect(f.id, consultation.Queued, "")
 	f.expectTasks(1)
 	f.county.ShowRefused("no-tie", doctor, "consult.case", form{"case": f.id})
 	if f.must(f.step(verified(colleague), "accept")).signOpinion(colleague) == nil {
@@ -236,7 +237,7 @@ func TestReassignmentMovesAccess(t *testing.T) {
 func TestRedFlagMakesATeleconsultUrgent(t *testing.T) {
 	f := setUpTele(t)
 	f.must(f.invite(form{"illness": "现在胸口疼得厉害", "hand": "", "paper": photo}))
-	if c := f.load(f.county, f.id); !c.Urgent || c.State != consult.Queued {
+	if c := f.load(f.county, f.id); !c.Urgent || c.State != consultation.Queued {
 		t.Errorf("case: %+v", c)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // Entry is a message or event in a case's timeline. It is never changed.
@@ -38,8 +39,8 @@ const (
 	maxMessages   = 500  // entries in a case beyond which messages are refused
 )
 
-// post appends an entry by the actor. A message without content is left out.
-func (c *Case) post(d *care.Deed, e Entry) error {
+// postEntry appends an entry by the actor. A message without content is left out.
+func postEntry(d *care.Deed, c *consultation.Case, e Entry) error {
 	if !e.Event && invisible(e.Text) && e.Media == "" && e.About.ID == "" {
 		return nil
 	}
@@ -55,7 +56,7 @@ func (c *Case) post(d *care.Deed, e Entry) error {
 }
 
 // postFile appends e with a form's photo or voice message, if the form had one.
-func (c *Case) postFile(d *care.Deed, chart Chart, e Entry, blob care.Blob) (err error) {
+func postFile(d *care.Deed, c *consultation.Case, chart Chart, e Entry, blob care.Blob) (err error) {
 	if blob.Ref == "" {
 		return nil
 	}
@@ -63,26 +64,22 @@ func (c *Case) postFile(d *care.Deed, chart Chart, e Entry, blob care.Blob) (err
 		return err
 	}
 	e.Voice = strings.HasPrefix(blob.Type, "audio/")
-	return c.post(d, e)
+	return postEntry(d, c, e)
 }
 
-// record saves a change of the case, and the event that explains it.
-func (c *Case) record(d *care.Deed, label, text string) error {
-	if err := c.save(d); err != nil {
+// recordEvent saves a change of the case, and the event that explains it.
+func recordEvent(d *care.Deed, c *consultation.Case, label, text string) error {
+	if err := saveCase(d, c); err != nil {
 		return err
 	}
-	return c.post(d, Entry{Event: true, Label: label, Text: text})
+	return postEntry(d, c, Entry{Event: true, Label: label, Text: text})
 }
 
 func entryRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindEntry, ID: id} }
 
-func (c *Case) query(kind protocol.Kind) protocol.Query {
-	return protocol.Query{Kind: kind, Index: "case", Match: []string{string(c.ID)}}
-}
-
-// entries lists the timeline by hybrid clock, so that a reply follows its question even if site clocks differ.
-func (c *Case) entries(r protocol.Reader) ([]care.Found[Entry], error) {
-	found, err := care.All[Entry](r, c.query(KindEntry))
+// entriesOf lists the timeline by hybrid clock, so that a reply follows its question even if site clocks differ.
+func entriesOf(r protocol.Reader, c *consultation.Case) ([]care.Found[Entry], error) {
+	found, err := care.All[Entry](r, c.PartsQuery(KindEntry))
 	slices.SortStableFunc(found, inTimelineOrder)
 	return found, err
 }
@@ -107,12 +104,12 @@ func needText(field, text string) error {
 	return limitText(field, text)
 }
 
-// notify tells the patient, once for each reason. The text is fixed, since it may go out by SMS.
-func (c *Case) notify(d *care.Deed, reason, text string) error {
-	if c.rules().StaffOnly {
+// notifyOfCase tells the patient, once for each reason. The text is fixed, since it may go out by SMS.
+func notifyOfCase(d *care.Deed, c *consultation.Case, reason, text string) error {
+	if rulesOf(c).StaffOnly {
 		return nil
 	}
-	return care.Notify(d, care.Notice{Person: c.Person, About: Ref(c.ID), Reason: reason, Text: text, Path: c.Path()})
+	return care.Notify(d, care.Notice{Person: c.Person, About: consultation.Ref(c.ID), Reason: reason, Text: text, Path: c.Path()})
 }
 
 // invisible reports whether a text shows nothing. Unlike in a form field, 无 or ? is content in a conversation.

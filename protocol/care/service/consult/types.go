@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // caseType is what one Type adds to the common path. Only Title is required.
@@ -16,13 +17,13 @@ type caseType struct {
 	Diagnoses bool          // the visit note may state a diagnosis, subject to MayNote
 	Timeout   time.Duration // in the queue, and again for the first reply; zero: defaultTimeout
 
-	MayAccept   func(r protocol.Reader, c *Case) error
-	MayNote     func(r protocol.Reader, c *Case) error
-	MayComplete func(r protocol.Reader, c *Case) error
-	OnClose     func(d *care.Deed, c *Case) error // in the county, with any outcome
+	MayAccept   func(r protocol.Reader, c *consultation.Case) error
+	MayNote     func(r protocol.Reader, c *consultation.Case) error
+	MayComplete func(r protocol.Reader, c *consultation.Case) error
+	OnClose     func(d *care.Deed, c *consultation.Case) error // in the county, with any outcome
 	Panel       panelSource
 
-	Conditions func(r protocol.Reader, c *Case) ([]care.Coded, error) // all that the note may diagnose
+	Conditions func(r protocol.Reader, c *consultation.Case) ([]care.Coded, error) // all that the note may diagnose
 }
 
 // Panel is a section of the case page. Forms have their own pages, to which it links.
@@ -39,12 +40,12 @@ type Panel struct {
 type Link struct{ Label, Icon, Path string }
 
 // panelSource returns nil if it has nothing for this viewer.
-type panelSource func(l *care.Look, c *Case) (*Panel, error)
+type panelSource func(l *care.Look, c *consultation.Case) (*Panel, error)
 
-func (c *Case) rules() caseType { return caseTypes()[c.Type] }
+func rulesOf(c *consultation.Case) caseType { return caseTypes()[c.Type] }
 
-// check runs an optional rule of the case's type.
-func (c *Case) check(r protocol.Reader, rule func(protocol.Reader, *Case) error) error {
+// checkRule runs an optional rule of the case's type.
+func checkRule(r protocol.Reader, c *consultation.Case, rule func(protocol.Reader, *consultation.Case) error) error {
 	if rule == nil {
 		return nil
 	}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/clinical"
@@ -20,12 +21,12 @@ type caseAllergies struct {
 	summary  summary.Summary // with protected statements, so only for comparing
 }
 
-func (c *Case) allergies(l *care.Look, messages protocol.Reader) (caseAllergies, error) {
-	return c.allergiesFor(l.Actor, l, messages)
+func allergiesOf(l *care.Look, c *consultation.Case, messages protocol.Reader) (caseAllergies, error) {
+	return allergiesFor(c, l.Actor, l, messages)
 }
 
-func (c *Case) allergiesFor(who care.Actor, r, messages protocol.Reader) (a caseAllergies, err error) {
-	if a.messages, err = c.entries(messages); err != nil {
+func allergiesFor(c *consultation.Case, who care.Actor, r, messages protocol.Reader) (a caseAllergies, err error) {
+	if a.messages, err = entriesOf(messages, c); err != nil {
 		return a, err
 	}
 	a.messages = slices.DeleteFunc(a.messages, func(e care.Found[Entry]) bool {
@@ -76,38 +77,33 @@ func (a *caseAllergies) doubtful() []summary.Statement {
 	})
 }
 
-// inCare reports whether the case is open, or has sent the patient on without a note.
-func (c *Case) inCare() bool {
-	return c.State != Closed || c.Outcome == RedFlag || c.Outcome == Referred
-}
-
 func (p *CasePage) addAllergies(l *care.Look) (err error) {
-	p.AllergyAsked = p.Viewer == care.Resident && p.State == Active && awaitsAllergyAnswer(p.Items)
+	p.AllergyAsked = p.Viewer == care.Resident && p.State == consultation.Active && awaitsAllergyAnswer(p.Items)
 	if p.Record == nil {
 		return nil
 	}
 	if p.Prompts, err = chart.SummaryPrompts(l, p.Person, p.Path()); err != nil {
 		return err
 	}
-	if !p.inCare() {
+	if !p.InCare() {
 		return nil
 	}
-	a, err := p.allergies(l, l)
+	a, err := allergiesOf(l, p.CaseRow.Case, l)
 	if err != nil {
 		return err
 	}
 	p.UnchartedAllergy = a.unconfirmed()
-	other, err := screening.OtherPatient(l, p.Person, Ref(p.ID))
+	other, err := screening.OtherPatient(l, p.Person, consultation.Ref(p.ID))
 	if err != nil {
 		return err
 	}
 	for _, s := range a.doubtful() {
-		p.Prompts = append(p.Prompts, p.doubtPrompt(&s, other != ""))
+		p.Prompts = append(p.Prompts, doubtPrompt(p.CaseRow.Case, &s, other != ""))
 	}
 	return nil
 }
 
-func (c *Case) doubtPrompt(s *summary.Statement, otherPatient bool) screen.Prompt {
+func doubtPrompt(c *consultation.Case, s *summary.Statement, otherPatient bool) screen.Prompt {
 	prompt := screen.Prompt{
 		Question: "请核实是否过敏：%s",
 		Subject:  allergyWords(s),
@@ -131,10 +127,10 @@ func ReportedAllergy(l *care.Look, id care.ID) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if !c.inCare() {
+	if !c.InCare() {
 		return "", nil
 	}
-	a, err := c.allergies(l, care.WithoutProtected(l))
+	a, err := allergiesOf(l, c, care.WithoutProtected(l))
 	if err != nil {
 		return "", err
 	}

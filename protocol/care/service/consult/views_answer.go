@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/triage"
@@ -13,7 +14,7 @@ import (
 
 // lastAnswer is when a doctor last answered the patient; zero if none has. Declining a case is no answer.
 func (p *CasePage) lastAnswer() time.Time {
-	if p.Outcome == Completed || p.Outcome == Referred {
+	if p.Outcome == consultation.Completed || p.Outcome == consultation.Referred {
 		return p.Closed
 	}
 	times := []time.Time{p.Answered, p.Signed}
@@ -28,10 +29,10 @@ func (p *CasePage) lastAnswer() time.Time {
 // addVerdict shows the urgency engine's guidance. It gives way to a doctor's later answer, unless an open question may
 // still end in an emergency.
 func (p *CasePage) addVerdict(l *care.Look) (err error) {
-	if p.Today, err = screening.GuidanceFor(l, Ref(p.ID)); err != nil || p.Today == nil {
+	if p.Today, err = screening.GuidanceFor(l, consultation.Ref(p.ID)); err != nil || p.Today == nil {
 		return err
 	}
-	all, err := p.allScreenings(l)
+	all, err := allScreenings(l, p.CaseRow.Case)
 	at := slices.IndexFunc(all, func(s screeningPane) bool { return p.Today.Ordinary || s.Urgency == triage.Urgent })
 	if at < 0 {
 		return err

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screen/workqueue"
 	"xiangyi/protocol/care/screening"
@@ -63,7 +64,7 @@ func (p CasePage) Frame(c *screen.Chrome) {
 	c.Title = cmp.Or(p.Title, c.Title)
 	switch p.Viewer {
 	case care.Resident:
-		if c.Back = "/consult/mine"; p.State == Active {
+		if c.Back = "/consult/mine"; p.State == consultation.Active {
 			c.Rest = replyWait
 		}
 		if p.OtherPatient != "" { // the asker is not the patient
@@ -95,13 +96,13 @@ func caseView(chart Chart) care.View {
 		if p.CaseRow, err = caseRow(l, c); err != nil {
 			return p, err
 		}
-		if p.Items, err = c.timeline(l, chart); err != nil {
+		if p.Items, err = timelineOf(l, c, chart); err != nil {
 			return p, err
 		}
 		p.Viewer, p.Pane = l.Actor.Role, workbenchPane(l, c)
 		requester := p.Viewer == care.Resident || p.Viewer == care.Doctor
-		p.MayCancel = requester && (c.State == Unpaid || c.State == Queued)
-		if p.MayCancel || c.State == Active && p.Viewer != care.Supervisor {
+		p.MayCancel = requester && (c.State == consultation.Unpaid || c.State == consultation.Queued)
+		if p.MayCancel || c.State == consultation.Active && p.Viewer != care.Supervisor {
 			p.Compose = &screen.Field{Name: "text", Label: "写消息", Type: "textarea"}
 		}
 		for _, step := range []func(*care.Look) error{
@@ -129,8 +130,8 @@ func caseView(chart Chart) care.View {
 }
 
 func (p *CasePage) addAlarm(l *care.Look) error {
-	alarms, err := p.alarms(l)
-	grave := p.Outcome == RedFlag || p.Cause == causeEmergency
+	alarms, err := alarmsOf(l, p.CaseRow.Case)
+	grave := p.Outcome == consultation.RedFlag || p.Cause == causeEmergency
 	p.Emergency = len(alarms) > 0 || grave && l.Now().Sub(p.Closed) < alarmPeriod
 	if path := "/consult/alarm/" + string(p.ID); len(alarms) > 0 && l.MayOpen(path) {
 		p.Next = append(p.Next, Link{"处理急症提示", "bell-ring", path})
@@ -153,7 +154,7 @@ func (p *CasePage) addPayment(l *care.Look) error {
 }
 
 func (p *CasePage) addPanels(l *care.Look) (err error) {
-	p.Panels, err = casePanels(l, p.Case, append(commonPanels(), p.rules().Panel)...)
+	p.Panels, err = casePanels(l, p.Case, append(commonPanels(), rulesOf(p.CaseRow.Case).Panel)...)
 	return err
 }
 
@@ -181,11 +182,11 @@ func (p *CasePage) addOutcome(l *care.Look) error {
 		return nil
 	}
 	switch p.Outcome {
-	case Referred:
+	case consultation.Referred:
 		offer("预约挂号", "calendar-plus", "/appointment")
-	case Declined, Expired:
+	case consultation.Declined, consultation.Expired:
 		offer("另选一位医生", "users", "/consult/doctors/"+string(p.Type))
-	case Completed:
+	case consultation.Completed:
 		asked, err := care.Exists(l, protocol.Ref{Kind: "visit-survey", ID: p.ID})
 		if asked {
 			offer("评价看病", "star", "/feedback/visit/"+string(p.ID))
@@ -265,7 +266,7 @@ func (d *Duty) quickPhrases() []string {
 }
 
 func (p *CasePage) addTools(l *care.Look) error {
-	if p.Viewer != care.CountyDoctor || l.Actor.ID != p.Doctor || p.State == Closed {
+	if p.Viewer != care.CountyDoctor || l.Actor.ID != p.Doctor || p.State == consultation.Closed {
 		return nil
 	}
 	duty, readErr := dutyOf(l, p.Doctor)
@@ -274,15 +275,15 @@ func (p *CasePage) addTools(l *care.Look) error {
 		Colleague: screen.Field{Name: "doctor", Label: "转交给", Type: "select", Options: []screen.Option{{Label: "请选择"}}},
 		Causes:    screen.Choices{Name: "cause", Legend: "请选择终止的原因"},
 	}
-	if p.Type == Teleconsult {
+	if p.Type == consultation.Teleconsult {
 		p.Tools.Phrases = duty.Phrases // the defaults address a resident
 	}
-	if p.State == Queued {
+	if p.State == consultation.Queued {
 		again := screen.AskAgain(string(p.Doctor), "consult.accept", l.Now())
 		p.Tools.Accept, p.Tools.PasswordOnly = &again, l.Actor.Assurance < care.TwoFactors
 	}
-	if p.State == Active && !p.rules().StaffOnly {
-		orders, err := p.ordersForm(l, terminatePrefix)
+	if p.State == consultation.Active && !rulesOf(p.CaseRow.Case).StaffOnly {
+		orders, err := ordersFormOf(l, p.CaseRow.Case, terminatePrefix)
 		if err != nil {
 			return err
 		}
@@ -301,7 +302,7 @@ func (p *CasePage) addTools(l *care.Look) error {
 }
 
 func (p *CasePage) addSMS(l *care.Look) (err error) {
-	if p.State == Queued || p.State == Active && p.Answered.IsZero() {
+	if p.State == consultation.Queued || p.State == consultation.Active && p.Answered.IsZero() {
 		p.SMS, err = l.PromiseSMS(p.Path())
 	}
 	return err

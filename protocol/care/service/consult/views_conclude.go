@@ -12,13 +12,14 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screen/workqueue"
 	"xiangyi/protocol/triage"
 )
 
 // caseForm is embedded in the page of a form that belongs to a case.
-type caseForm struct{ Case *Case }
+type caseForm struct{ Case *consultation.Case }
 
 // Frame leads back to the case.
 func (f caseForm) Frame(c *screen.Chrome) { c.Back = f.Case.Path() }
@@ -52,14 +53,14 @@ func ClosingOf(l *care.Look, note care.ID) (*Closing, error) {
 	if l.Site() != protocol.County || l.Actor.Role != care.CountyDoctor {
 		return nil, nil
 	}
-	c, err := doctorsCase(l, l.Actor, note, Active)
+	c, err := doctorsCase(l, l.Actor, note, consultation.Active)
 	if isRefusal(err) {
 		return nil, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	alarms, err := c.alarms(l)
+	alarms, err := alarmsOf(l, c)
 	if err != nil {
 		return nil, err
 	}
@@ -75,44 +76,44 @@ func concludeView(records Chart) care.View {
 		if _, err = viewCase(l, in.Case); err != nil {
 			return p, err
 		}
-		c, err := doctorsCase(l, l.Actor, in.Case, Active)
+		c, err := doctorsCase(l, l.Actor, in.Case, consultation.Active)
 		if p.Case = c; err != nil {
 			return p, err
 		}
-		alarms, err := c.alarms(l)
+		alarms, err := alarmsOf(l, c)
 		if err != nil {
 			return p, err
 		}
 		p.Alarmed, p.Pane = len(alarms) > 0, workbenchPane(l, c)
-		if _, err = l.Heads(chart.VisitRef(c.ID)); c.rules().StaffOnly || err == nil {
-			return p, c.check(l, c.rules().MayComplete)
+		if _, err = l.Heads(chart.VisitRef(c.ID)); rulesOf(c).StaffOnly || err == nil {
+			return p, checkRule(l, c, rulesOf(c).MayComplete)
 		} else if !errors.Is(err, protocol.ErrNotFound) {
 			return p, err
 		}
-		p.KeepOpen = c.rules().Diagnoses
-		items, err := c.timeline(l, records)
+		p.KeepOpen = rulesOf(c).Diagnoses
+		items, err := timelineOf(l, c, records)
 		if err != nil {
 			return p, err
 		}
-		text, err := c.draftNote(l, records, items)
+		text, err := draftNote(l, c, records, items)
 		if err != nil {
 			return p, err
 		}
 		p.Fields = noteFields(text, p.KeepOpen)
-		if err := c.check(l, c.rules().MayNote); err != nil {
+		if err := checkRule(l, c, rulesOf(c).MayNote); err != nil {
 			return p, err
 		}
 		if !p.KeepOpen {
-			p.Advice, err = c.ordersForm(l, "")
+			p.Advice, err = ordersFormOf(l, c, "")
 			return p, err
 		}
 		if records.OrderForm == nil {
 			return p, nil
 		}
-		if p.Doubts, err = c.allergyDoubts(l); err != nil {
+		if p.Doubts, err = allergyDoubtsOf(l, c); err != nil {
 			return p, err
 		}
-		p.Orders, err = c.orderForm(l, records)
+		p.Orders, err = renewalOrderForm(l, c, records)
 		return p, err
 	})
 }
@@ -125,7 +126,7 @@ func reportedBy(relative bool) string {
 }
 
 // draftNote copies what the patient and the doctor wrote, for the doctor to edit.
-func (c *Case) draftNote(l *care.Look, chart Chart, items []TimelineItem) (NoteText, error) {
+func draftNote(l *care.Look, c *consultation.Case, chart Chart, items []TimelineItem) (NoteText, error) {
 	said := map[string]string{}
 	var results, illness, advice, asked []string
 	names, err := care.Names(l, c.Person)
@@ -152,7 +153,7 @@ func (c *Case) draftNote(l *care.Look, chart Chart, items []TimelineItem) (NoteT
 		}
 	}
 	if said[labelTaking] != "" {
-		line, err := c.takingLine(l, said[labelTaking], !slices.Contains(names, c.By))
+		line, err := takingLine(l, c, said[labelTaking], !slices.Contains(names, c.By))
 		if err != nil {
 			return NoteText{}, err
 		}
@@ -169,19 +170,19 @@ func (c *Case) draftNote(l *care.Look, chart Chart, items []TimelineItem) (NoteT
 		Results:   strings.Join(results, "\n"),
 		Plan:      strings.Join(advice, "\n"),
 	}
-	err = c.addDefaults(l, chart, &text)
+	err = addDefaults(l, c, chart, &text)
 	if err != nil {
 		return text, err
 	}
-	reported, err := c.allergies(l, l)
+	reported, err := allergiesOf(l, c, l)
 	if err != nil {
 		return text, err
 	}
 	text.Allergies = reported.history(text.Allergies)
-	if text.Diagnosis, text.Code, err = c.proposedDiagnosis(l); err != nil {
+	if text.Diagnosis, text.Code, err = proposedDiagnosis(l, c); err != nil {
 		return text, err
 	}
-	if c.Type != Interpretation {
+	if c.Type != consultation.Interpretation {
 		return text, nil
 	}
 	e, err := care.ReadOrNone[Explanation](l, explanationRef(c.ID))
@@ -197,14 +198,14 @@ const notAsked = "不详"
 const renewalAdvice = "按处方用药，不要自行停药或改量。药用完前复诊，有不舒服随时就诊。"
 
 // addDefaults fills in what the request does not say. An allergy history that nobody has given is unknown, not negative.
-func (c *Case) addDefaults(l *care.Look, chart Chart, text *NoteText) (err error) {
+func addDefaults(l *care.Look, c *consultation.Case, chart Chart, text *NoteText) (err error) {
 	var known NoteText
 	if chart.History != nil {
 		if known, err = chart.History(l, c.Person); err != nil {
 			return err
 		}
 	}
-	if text.Past, err = c.pastHistory(l, known.Past, text.Past); err != nil {
+	if text.Past, err = pastHistoryOf(l, c, known.Past, text.Past); err != nil {
 		return err
 	}
 	// Allergies come from the summary, which has the doctor's decisions. The resident's 没有 stands only if it has none.
@@ -214,20 +215,20 @@ func (c *Case) addDefaults(l *care.Look, chart Chart, text *NoteText) (err error
 	if known.Allergies != notAsked {
 		text.Allergies = cmp.Or(text.Allergies, known.Allergies)
 	}
-	if c.Type == Renewal { // a prescriber must ask about allergies
+	if c.Type == consultation.Renewal { // a prescriber must ask about allergies
 		text.Plan = cmp.Or(text.Plan, renewalAdvice)
 		return nil
 	}
 	text.Allergies = cmp.Or(text.Allergies, notAsked)
-	if c.Type == Interpretation {
+	if c.Type == consultation.Interpretation {
 		text.Complaint, text.Illness = cmp.Or(text.Complaint, "报告解读"), cmp.Or(text.Illness, "申请解读所附报告。")
 	}
 	return nil
 }
 
-// pastHistory adds the resident's answer to the chart's. It leaves out any medicines in use that the answer lists,
+// pastHistoryOf adds the resident's answer to the chart's. It leaves out any medicines in use that the answer lists,
 // which the summary would take for illnesses.
-func (c *Case) pastHistory(r protocol.Reader, charted, answer string) (string, error) {
+func pastHistoryOf(r protocol.Reader, c *consultation.Case, charted, answer string) (string, error) {
 	if answer == "" {
 		return charted, nil
 	}
@@ -266,7 +267,7 @@ func noteFields(t NoteText, diagnoses bool) (out []screen.Field) {
 }
 
 type alarmPage struct {
-	Case  *Case
+	Case  *consultation.Case
 	Said  []Entry
 	Open  bool
 	Text  screen.Field
@@ -285,7 +286,7 @@ func alarmView() care.View {
 			return p, err
 		}
 		l.Saw(p.Case.Person, 1)
-		alarms, err := p.Case.alarms(l)
+		alarms, err := alarmsOf(l, p.Case)
 		if p.Seen = seenAlarms(alarms); slices.ContainsFunc(alarms, isJoint) {
 			p.Joint = care.AlarmPath(p.Case.Person)
 		}
@@ -296,12 +297,12 @@ func alarmView() care.View {
 		if may, err := l.MayShow(p.Case.Person, care.ConsentHealth); !may {
 			return p, err
 		}
-		screenings, err := p.Case.allScreenings(l)
+		screenings, err := allScreenings(l, p.Case)
 		if err != nil {
 			return p, err
 		}
 		p.Screenings, p.WhoIsIll = urgentAndLatest(screenings), whoIsIll(screenings)
-		entries, err := p.Case.entries(l)
+		entries, err := entriesOf(l, p.Case)
 		for _, e := range entries {
 			if e.Value.Text != "" && (e.Value.Role == care.Resident || e.Value.Event) {
 				p.Said = append(p.Said, e.Value)

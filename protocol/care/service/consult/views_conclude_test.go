@@ -7,16 +7,17 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screening"
 )
 
 func TestARenewalCarriesOverOnlyAnAnsweredAllergyHistory(t *testing.T) {
 	for charted, want := range map[string]string{"": "", notAsked: "", "无": "无", "青霉素": "青霉素"} {
 		chart := Chart{History: func(*care.Look, care.ID) (NoteText, error) { return NoteText{Allergies: charted}, nil }}
-		var c Case
+		var c consultation.Case
 		var text NoteText
-		c.Type = Renewal
-		if err := c.addDefaults(nil, chart, &text); err != nil {
+		c.Type = consultation.Renewal
+		if err := addDefaults(nil, &c, chart, &text); err != nil {
 			t.Fatal(err)
 		}
 		if text.Allergies != want {

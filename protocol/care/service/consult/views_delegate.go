@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // kinships are the codes of GB/T 4761 that a relation can hold.
@@ -12,8 +13,8 @@ var kinships = []care.Coded{
 	{Code: "51", Label: "父亲"}, {Code: "52", Label: "母亲"}, {Code: "97", Label: "其他亲属"}, {Code: "99", Label: "邻居或朋友"},
 }
 
-// relative names who wrote for the patient; both results are empty for the patient.
-func (c *Case) relative(l *care.Look, by care.ID) (name, kinship string, err error) {
+// relativeOf names who wrote for the patient; both results are empty for the patient.
+func relativeOf(l *care.Look, c *consultation.Case, by care.ID) (name, kinship string, err error) {
 	if self, err := care.SamePerson(l, by, c.Person); self || err != nil {
 		return "", "", err
 	}
@@ -35,26 +36,26 @@ type relativePane struct {
 }
 
 func (p *CasePage) addRelative(l *care.Look) (err error) {
-	if p.rules().StaffOnly {
+	if rulesOf(p.CaseRow.Case).StaffOnly {
 		return nil
 	}
-	pane := relativePane{MayAsk: l.Actor.ID == p.Doctor && p.State == Active}
-	if pane.Name, pane.Kinship, err = p.relative(l, p.By); pane.Kinship == "" || err != nil {
+	pane := relativePane{MayAsk: l.Actor.ID == p.Doctor && p.State == consultation.Active}
+	if pane.Name, pane.Kinship, err = relativeOf(l, p.CaseRow.Case, p.By); pane.Kinship == "" || err != nil {
 		return err
 	}
 	if pane.IsPatient, err = care.SamePerson(l, l.Actor.ID, p.Person); err != nil {
 		return err
 	}
-	if pane.WrittenReply, err = p.needsWrittenReply(l, l.Actor); err != nil {
+	if pane.WrittenReply, err = needsWrittenReply(l, p.CaseRow.Case, l.Actor); err != nil {
 		return err
 	}
 	if pane.MayAsk {
-		if pane.NeedsPatient, err = p.speaksPastPatient(l, l.Actor); err != nil {
+		if pane.NeedsPatient, err = speaksPastPatient(l, p.CaseRow.Case, l.Actor); err != nil {
 			return err
 		}
 	}
-	if p.State == Active {
-		pane.Awaited, err = p.awaitsPatient(l)
+	if p.State == consultation.Active {
+		pane.Awaited, err = awaitsPatient(l, p.CaseRow.Case)
 	}
 	p.Relative = &pane
 	return err

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -19,7 +20,7 @@ type interpretPage struct {
 func interpretView(chart Chart) care.View {
 	v := careView("consult.interpret-form", care.Everywhere, resident)
 	return care.Show(v, func(l *care.Look, in requestInput) (p interpretPage, err error) {
-		if p.RequestForm, err = requestForm(l, Interpretation, in); err != nil {
+		if p.RequestForm, err = requestForm(l, consultation.Interpretation, in); err != nil {
 			return p, err
 		}
 		reports, err := chart.recent(l, reportKind, p.Person, maxAttached)
@@ -69,11 +70,11 @@ func explainView(chart Chart) care.View {
 
 const explanationTitle = "医生的解读"
 
-func explanationPanel(l *care.Look, c *Case) (*Panel, error) {
+func explanationPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
 	p := &Panel{Title: explanationTitle}
 	e, _, err := care.Read[Explanation](l, explanationRef(c.ID))
 	switch {
-	case c.Signed.IsZero() && (c.State != Active || l.Actor.ID != c.Doctor):
+	case c.Signed.IsZero() && (c.State != consultation.Active || l.Actor.ID != c.Doctor):
 		return nil, nil
 	case isRefusal(err):
 		p.Hint = "内容受特别保护"
@@ -105,7 +106,7 @@ func reportAddenda(l *care.Look, report care.ID, version int64) (out parts.Adden
 		return out, err
 	}
 	for _, e := range found {
-		c, readErr := care.ReadOrNone[Case](l, Ref(e.Ref.ID))
+		c, readErr := care.ReadOrNone[consultation.Case](l, consultation.Ref(e.Ref.ID))
 		doctor, err := staffName(l, e.Value.By)
 		if err := errors.Join(readErr, err); err != nil {
 			return out, err
@@ -121,9 +122,9 @@ func reportAddenda(l *care.Look, report care.ID, version int64) (out parts.Adden
 	if out.Interpreted() {
 		return out, nil
 	}
-	open, err := care.ItemOpen(l, string(Interpretation))
-	if open && l.Actor.Role == care.Resident && l.MayOpen("/consult/doctors/"+string(Interpretation)) {
-		out.Request = "/consult/doctors/" + string(Interpretation) + "?report=" + string(report)
+	open, err := care.ItemOpen(l, string(consultation.Interpretation))
+	if open && l.Actor.Role == care.Resident && l.MayOpen("/consult/doctors/"+string(consultation.Interpretation)) {
+		out.Request = "/consult/doctors/" + string(consultation.Interpretation) + "?report=" + string(report)
 	}
 	return out, err
 }

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screen/workqueue"
 )
@@ -32,7 +33,7 @@ func (p CasePage) QueuePane() *workqueue.Pane { return p.Pane }
 func (p concludePage) QueuePane() *workqueue.Pane { return p.Pane }
 
 // workbenchPane is nil for a viewer who has no workbench.
-func workbenchPane(l *care.Look, c *Case) *workqueue.Pane {
+func workbenchPane(l *care.Look, c *consultation.Case) *workqueue.Pane {
 	if l.Actor.Role != care.CountyDoctor || l.Site() != protocol.County {
 		return nil
 	}
@@ -55,10 +56,10 @@ func (row *CaseRow) queueItem() workqueue.Item {
 		Waited: row.Waited,
 		Skip:   row.Href == "",
 	}
-	if row.State != Queued {
+	if row.State != consultation.Queued {
 		item.At = row.At
 	}
-	if row.Urgent && row.State != Closed {
+	if row.Urgent && row.State != consultation.Closed {
 		item.Marks = append(item.Marks, screen.Mark{Kind: screen.Bad, Text: "优先处理"})
 	}
 	if row.Rating != "" {
@@ -74,7 +75,7 @@ func (row *CaseRow) queueItem() workqueue.Item {
 // homeRows are the doctor's open cases, and the teleconsultations to which they are invited.
 func homeRows(l *care.Look) (out []care.Task, _ error) {
 	var w Workbench
-	if err := w.addCases(l, caseRows, Queued, Active); err != nil {
+	if err := w.addCases(l, caseRows, consultation.Queued, consultation.Active); err != nil {
 		return nil, err
 	}
 	invited, err := centreRows(l)
@@ -82,12 +83,12 @@ func homeRows(l *care.Look) (out []care.Task, _ error) {
 		w.Active = append(w.Active, invited[i].CaseRow)
 	}
 	for _, c := range slices.Concat(w.Queue, w.Active) {
-		t := care.Task{About: Ref(c.ID), Person: c.Person, Site: c.Site, Opened: cmp.Or(c.Queued, c.At)}
+		t := care.Task{About: consultation.Ref(c.ID), Person: c.Person, Site: c.Site, Opened: cmp.Or(c.Queued, c.At)}
 		t.Words, t.Subject, t.Path = c.Title, cmp.Or(c.Rating, c.Status.Text), cmp.Or(c.Href, c.Path())
 		t.Now = c.Urgent || c.Rating != ""
 		if !c.Answered.IsZero() && c.Unread > 0 {
 			t.Subject = "未读消息"
-		} else if !c.Answered.IsZero() && c.Type == Question { // other types still need a signature
+		} else if !c.Answered.IsZero() && c.Type == consultation.Question { // other types still need a signature
 			t.Reason = care.AwaitsPatient
 		}
 		out = append(out, t)

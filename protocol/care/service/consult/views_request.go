@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/triage"
@@ -34,12 +35,12 @@ func startView() care.View {
 		l.Saw(care.Self(l.Actor), len(todo))
 		todo = slices.DeleteFunc(todo, func(t care.ToDo) bool { return t.Label == renewalPending || t.Label == replyPending })
 		for _, offer := range []struct {
-			of         Type
+			of         consultation.Type
 			icon, note string
 		}{
-			{Question, "message-circle", "用文字和照片问医生"},
-			{Interpretation, "file-text", "请医生讲解报告"},
-			{Renewal, "pill", "慢性病复诊、续开常用药"},
+			{consultation.Question, "message-circle", "用文字和照片问医生"},
+			{consultation.Interpretation, "file-text", "请医生讲解报告"},
+			{consultation.Renewal, "pill", "慢性病复诊、续开常用药"},
 		} {
 			open, err := care.ItemOpen(l, string(offer.of))
 			if err != nil {
@@ -65,22 +66,22 @@ const renewalPending, replyPending = "续方正在办", "等医生回复"
 func caseToDos(r protocol.Reader, person care.ID) (out []care.ToDo, err error) {
 	cases, err := casesOf(r, person)
 	for _, c := range cases {
-		if c.rules().StaffOnly || c.State == Closed && r.Now().Sub(c.Closed) > followUpPeriod {
+		if rulesOf(c).StaffOnly || c.State == consultation.Closed && r.Now().Sub(c.Closed) > followUpPeriod {
 			continue
 		}
-		paid := c.State != Unpaid
+		paid := c.State != consultation.Unpaid
 		if !paid { // the county may not have heard of the payment yet
-			if paid, _, err = c.paid(r); err != nil {
+			if paid, _, err = isPaid(r, c); err != nil {
 				return nil, err
 			}
 		}
-		unread, err := c.unread(r, care.Actor{ID: c.By, Role: care.Resident, For: c.Person})
-		sentElsewhere, sinceEnd := c.Outcome == Referred || c.Outcome == Declined, r.Now().Sub(c.Closed)
+		unread, err := unreadOf(r, c, care.Actor{ID: c.By, Role: care.Resident, For: c.Person})
+		sentElsewhere, sinceEnd := c.Outcome == consultation.Referred || c.Outcome == consultation.Declined, r.Now().Sub(c.Closed)
 		switch {
 		case err != nil:
 			return nil, err
 		case !paid:
-			out = append(out, care.ToDo{Label: "问诊还没有缴费", Icon: "wallet", Path: c.Path(), Due: c.Due, Subject: c.rules().Title, Fen: c.Fen})
+			out = append(out, care.ToDo{Label: "问诊还没有缴费", Icon: "wallet", Path: c.Path(), Due: c.Due, Subject: rulesOf(c).Title, Fen: c.Fen})
 		case c.Cause == causeEmergency && sinceEnd < alarmPeriod: // its Due puts it before what can wait
 			out = append(out, care.ToDo{Label: "医生请您马上去医院", Icon: "triangle-alert", Path: c.Path(), Due: c.Closed, Urgent: true})
 		case sentElsewhere && sinceEnd < endingShown:
@@ -91,15 +92,15 @@ func caseToDos(r protocol.Reader, person care.ID) (out []care.ToDo, err error) {
 				return nil, err
 			}
 			out = append(out, care.ToDo{Label: "看医生的回复", Icon: "message-circle", Path: c.Path(), Subject: doctor, Reply: true})
-		case c.Type == Renewal && c.State != Closed:
-			served, err := c.served(r)
+		case c.Type == consultation.Renewal && c.State != consultation.Closed:
+			served, err := isServed(r, c)
 			if err != nil {
 				return nil, err
 			}
 			if !served { // afterwards the prescription has its own step
 				out = append(out, care.ToDo{Label: renewalPending, Icon: "pill", Path: c.Path(), Subject: "点开看进度"})
 			}
-		case c.State != Closed && c.Answered.IsZero():
+		case c.State != consultation.Closed && c.Answered.IsZero():
 			out = append(out, care.ToDo{Label: replyPending, Icon: "hourglass", Path: c.Path(), Subject: "回复会显示在这里"})
 		}
 	}
@@ -133,7 +134,7 @@ func mineView() care.View {
 			return nil
 		})
 		slices.SortStableFunc(rows, func(a, b CaseRow) int {
-			return cmp.Or(trueFirst(a.State != Closed, b.State != Closed), b.At.Compare(a.At))
+			return cmp.Or(consultation.TrueFirst(a.State != consultation.Closed, b.State != consultation.Closed), b.At.Compare(a.At))
 		})
 		return minePage{Rows: rows, page: in.Page}, err
 	})
@@ -155,19 +156,19 @@ func patientRows(l *care.Look) ([]CaseRow, error) {
 	}
 	others, err := screening.AboutOthers(l, care.Self(l.Actor))
 	for i := range rows {
-		rows[i].AboutAnother = others[Ref(rows[i].ID)]
+		rows[i].AboutAnother = others[consultation.Ref(rows[i].ID)]
 	}
 	return rows, err
 }
 
 // shownToPatient leaves out the teleconsultations on which the village doctor has not decided.
-func shownToPatient(r protocol.Reader, cases []*Case) (out []*Case, _ error) {
+func shownToPatient(r protocol.Reader, cases []*consultation.Case) (out []*consultation.Case, _ error) {
 	for _, c := range cases {
-		decided, err := c.decided(r)
+		decided, err := isDecided(r, c)
 		if err != nil {
 			return nil, err
 		}
-		if decided || !c.rules().StaffOnly {
+		if decided || !rulesOf(c).StaffOnly {
 			out = append(out, c)
 		}
 	}
@@ -187,10 +188,10 @@ func (p minePage) Shown(size int) minePage {
 }
 
 type doctorsInput struct {
-	Type    Type   `json:"type"`
-	Subject string `json:"subject,omitempty"`
-	Report  string `json:"report,omitempty"` // passed on to the request form
-	Page    int    `json:"page,omitzero"`
+	Type    consultation.Type `json:"type"`
+	Subject string            `json:"subject,omitempty"`
+	Report  string            `json:"report,omitempty"` // passed on to the request form
+	Page    int               `json:"page,omitzero"`
 }
 
 // link adds the filter, the report and a page number to a path.
@@ -226,9 +227,9 @@ type DoctorCard struct {
 	subject string
 }
 
-func doctorCard(r protocol.Reader, p *Practitioner, t Type) (DoctorCard, error) {
+func doctorCard(r protocol.Reader, p *Practitioner, t consultation.Type) (DoctorCard, error) {
 	hospital, readErr := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(p.Organisation))
-	_, fen, err := caseFee(r, p.Organisation, t, ByText)
+	_, fen, err := caseFee(r, p.Organisation, t, consultation.ByText)
 	return DoctorCard{
 		Name: p.Name, Title: care.TitleWord(p.Title), Specialty: p.Specialty, Expertise: p.Expertise, Since: p.Since,
 		Hospital: hospital.Name, Status: dutyNames[p.Status], Fen: fen, id: p.ID, subject: p.Subject,
@@ -256,8 +257,8 @@ func doctorsPage(l *care.Look, in doctorsInput) (p DoctorsPage, err error) {
 	if err != nil {
 		return p, err
 	}
-	last := slices.IndexFunc(cases, func(c *Case) bool { return c.Type == in.Type && c.Outcome == Completed })
-	if in.Type == Renewal {
+	last := slices.IndexFunc(cases, func(c *consultation.Case) bool { return c.Type == in.Type && c.Outcome == consultation.Completed })
+	if in.Type == consultation.Renewal {
 		if doctors, err = renewingFor(l, care.Self(l.Actor), doctors); err != nil {
 			return p, err
 		}
@@ -282,7 +283,7 @@ func doctorsPage(l *care.Look, in doctorsInput) (p DoctorsPage, err error) {
 			p.Doctors = append(p.Doctors, card)
 		}
 	}
-	slices.SortStableFunc(p.Doctors, func(a, b DoctorCard) int { return trueFirst(a.Last, b.Last) })
+	slices.SortStableFunc(p.Doctors, func(a, b DoctorCard) int { return consultation.TrueFirst(a.Last, b.Last) })
 	p.in = in
 	return p, nil
 }
@@ -314,7 +315,7 @@ func (in typedInput) emergency() bool {
 
 // RequestForm is the dot of the template "consult/modes", which has the fields of Opening.
 type RequestForm struct {
-	Type           Type
+	Type           consultation.Type
 	Person, Doctor care.ID
 	Card           DoctorCard
 	Modes          []ModeFee
@@ -323,13 +324,13 @@ type RequestForm struct {
 
 // ModeFee is a mode on offer.
 type ModeFee struct {
-	Mode  Mode
+	Mode  consultation.Mode
 	Label string
 	Fen   care.Fen
 }
 
 // requestForm checks consent and prepares the viewer's request to a doctor.
-func requestForm(l *care.Look, t Type, in requestInput) (f RequestForm, err error) {
+func requestForm(l *care.Look, t consultation.Type, in requestInput) (f RequestForm, err error) {
 	f.Type, f.Person, f.Doctor, f.Emergency = t, care.Self(l.Actor), care.ID(in.Doctor), in.emergency()
 	l.Saw(f.Person, 1)
 	p, err := eligibleDoctor(l, f.Doctor) // one who went off duty refuses the request, and the form keeps its text

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/triage"
 )
@@ -48,26 +49,26 @@ func (s screeningPane) Negative() bool {
 func (screeningPane) Answer(r screening.Reply) string { return answerWords[r.Value] }
 
 // allScreenings lists the case's screenings, newest first.
-func (c *Case) allScreenings(r protocol.Reader) (out []screeningPane, _ error) {
+func allScreenings(r protocol.Reader, c *consultation.Case) (out []screeningPane, _ error) {
 	q := protocol.Query{Kind: screening.KindScreening, Index: "person", Match: []string{string(c.Person)}, Latest: true}
 	all, err := care.All[screening.Screening](r, q)
 	if isRefusal(err) { // a worklist keeps the case of somebody who withdrew consent, without clinical content
 		return nil, nil
 	}
 	for i := range all {
-		if all[i].Value.About == Ref(c.ID) {
+		if all[i].Value.About == consultation.Ref(c.ID) {
 			out = append(out, screeningPane{all[i].Value})
 		}
 	}
 	return out, err
 }
 
-// screenings lists the case's screenings, newest first, for a clinician who takes part in it.
-func (c *Case) screenings(l *care.Look) ([]screeningPane, error) {
-	if !slices.Contains(care.Clinicians, l.Actor.Role) || c.rules().StaffOnly || c.admits(l, l.Actor) != nil {
+// screeningsOf lists the case's screenings, newest first, for a clinician who takes part in it.
+func screeningsOf(l *care.Look, c *consultation.Case) ([]screeningPane, error) {
+	if !slices.Contains(care.Clinicians, l.Actor.Role) || rulesOf(c).StaffOnly || admitsActor(l, c, l.Actor) != nil {
 		return nil, nil
 	}
-	return c.allScreenings(l)
+	return allScreenings(l, c)
 }
 
 // urgentAndLatest picks the screenings that a page shows.
@@ -97,10 +98,10 @@ func whoIsIll(all []screeningPane) triage.Text {
 
 // markRating rates an open case. An open question comes before "today", since it may still end in an emergency.
 func (row *CaseRow) markRating(l *care.Look) error {
-	if row.State == Closed {
+	if row.State == consultation.Closed {
 		return nil
 	}
-	screenings, err := row.screenings(l)
+	screenings, err := screeningsOf(l, row.Case)
 	for i := 0; i < len(screenings) && row.Rating != ratedUnconfirmed; i++ {
 		row.Rating = cmp.Or(screenings[i].Rating(), row.Rating)
 	}
@@ -108,7 +109,7 @@ func (row *CaseRow) markRating(l *care.Look) error {
 }
 
 func (p *CasePage) addScreenings(l *care.Look) error {
-	all, err := p.screenings(l)
+	all, err := screeningsOf(l, p.CaseRow.Case)
 	p.Screenings, p.WhoIsIll = urgentAndLatest(all), whoIsIll(all)
 	return err
 }

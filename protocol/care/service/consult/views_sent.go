@@ -4,15 +4,8 @@ import (
 	"slices"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 )
-
-// onwardPath is the page that follows the danger questions.
-func (c *Case) onwardPath() string {
-	if c.State == Unpaid {
-		return "/consult/sent/" + string(c.ID)
-	}
-	return c.Path()
-}
 
 type redirect struct{ Path string }
 
@@ -36,7 +29,7 @@ func sentView() care.View {
 		if warns || p.Pay == nil || p.Pay.Due == 0 {
 			return redirect{c.Path()}, nil
 		}
-		return redirect{"/payment/for/" + string(KindCase) + "/" + string(c.ID)}, nil
+		return redirect{"/payment/for/" + string(consultation.KindCase) + "/" + string(c.ID)}, nil
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -27,28 +28,28 @@ type TimelineItem struct {
 	Change  string // its position in the journal, for reviewers
 }
 
-func (c *Case) timeline(l *care.Look, chart Chart) (out []TimelineItem, err error) {
-	entries, readErr := c.entries(l)
-	receipts, err := c.receipts(l)
+func timelineOf(l *care.Look, c *consultation.Case, chart Chart) (out []TimelineItem, err error) {
+	entries, readErr := entriesOf(l, c)
+	receipts, err := receiptsOf(l, c)
 	if err := cmp.Or(readErr, err); err != nil {
 		return nil, err
 	}
 	for _, e := range entries {
 		item := TimelineItem{Entry: e.Value, ID: e.Ref.ID, Mine: e.Value.By == l.Actor.ID}
 		inRequest := e.Value.By == c.By && e.Head().Position == entries[0].Head().Position
-		item.Pinned = inRequest && l.Actor.Role == care.CountyDoctor && !(item.Event && c.rules().StaffOnly)
+		item.Pinned = inRequest && l.Actor.Role == care.CountyDoctor && !(item.Event && rulesOf(c).StaffOnly)
 		if item.Role != care.Resident && item.Role != care.System {
 			if item.Author, err = staffName(l, item.By); err != nil {
 				return nil, err
 			}
 		}
 		if item.Role == care.Resident {
-			if item.Author, item.Kinship, err = c.relative(l, item.By); err != nil {
+			if item.Author, item.Kinship, err = relativeOf(l, c, item.By); err != nil {
 				return nil, err
 			}
 		}
 		if !item.Event && (item.Mine || l.Actor.Role == care.Supervisor) {
-			item.Receipt = c.receiptMark(l, e.Head().Level, item.Role, receipts[item.ID])
+			item.Receipt = receiptMark(l, c, e.Head().Level, item.Role, receipts[item.ID])
 		}
 		err := care.NeedOpening(l, l.Actor, e.Head())
 		if err == nil {
@@ -68,7 +69,7 @@ func (c *Case) timeline(l *care.Look, chart Chart) (out []TimelineItem, err erro
 		if l.Actor.Role == care.Supervisor {
 			item.Change = e.Head().Position.String()
 		} else {
-			item.Unread = (item.Absent == "" || item.Absent == withdrawnRecord) && c.isUnread(&item.Entry, l.Actor, receipts[item.ID])
+			item.Unread = (item.Absent == "" || item.Absent == withdrawnRecord) && isUnread(c, &item.Entry, l.Actor, receipts[item.ID])
 		}
 		out = append(out, item)
 	}
@@ -78,9 +79,9 @@ func (c *Case) timeline(l *care.Look, chart Chart) (out []TimelineItem, err erro
 const withdrawnRecord = "这份资料已作废或正在更正"
 
 // resolve looks up the entry's file or attached record.
-func (item *TimelineItem) resolve(l *care.Look, c *Case, chart Chart) (err error) {
+func (item *TimelineItem) resolve(l *care.Look, c *consultation.Case, chart Chart) (err error) {
 	if item.Media != "" {
-		_, held, err := c.file(l, l.Actor, chart, &item.Entry)
+		_, held, err := fileOf(l, c, l.Actor, chart, &item.Entry)
 		if !held && l.Site() == protocol.County {
 			item.Absent = "照片或录音还在从卫生站上传"
 		}
@@ -92,7 +93,7 @@ func (item *TimelineItem) resolve(l *care.Look, c *Case, chart Chart) (err error
 	if !attachable(item.About.Kind) {
 		return nil
 	}
-	switch item.Excerpt, err = c.ownExcerpt(l, chart, item.About); {
+	switch item.Excerpt, err = ownExcerpt(l, c, chart, item.About); {
 	case item.Excerpt == nil:
 		item.Absent = withdrawnRecord
 	case l.Actor.Role == care.Resident:
@@ -106,11 +107,11 @@ func (item *TimelineItem) resolve(l *care.Look, c *Case, chart Chart) (err error
 var notSentYet = screen.Mark{Kind: screen.Calm, Text: "已存在本站，还没送到"}
 
 // receiptMark counts a message as read only by the side that it is for, not by an assisting village doctor.
-func (c *Case) receiptMark(r protocol.Reader, level protocol.Level, from care.Role, receipts []*Receipt) *screen.Mark {
+func receiptMark(r protocol.Reader, c *consultation.Case, level protocol.Level, from care.Role, receipts []*Receipt) *screen.Mark {
 	for _, receipt := range receipts {
 		switch {
 		case receipt.Role == care.System:
-		case c.rules().StaffOnly, from == care.CountyDoctor && receipt.Role == care.Resident:
+		case rulesOf(c).StaffOnly, from == care.CountyDoctor && receipt.Role == care.Resident:
 			return &screen.Mark{Kind: screen.Good, Text: "对方已读", Icon: "check-check"}
 		case from != care.CountyDoctor && receipt.Role == care.CountyDoctor:
 			return &screen.Mark{Kind: screen.Good, Text: "医生已读", Icon: "check-check"}
@@ -122,7 +123,7 @@ func (c *Case) receiptMark(r protocol.Reader, level protocol.Level, from care.Ro
 	if level == protocol.SavedHere && r.Site() != protocol.County {
 		return &notSentYet
 	}
-	if c.State == Unpaid { // no doctor can read it yet, as the case's status says
+	if c.State == consultation.Unpaid { // no doctor can read it yet, as the case's status says
 		return nil
 	}
 	if from == care.CountyDoctor {
@@ -153,7 +154,7 @@ func fileView(chart Chart) care.View {
 		if err != nil {
 			return blob, err
 		}
-		blob, _, err = c.file(l, l.Actor, chart, &e)
+		blob, _, err = fileOf(l, c, l.Actor, chart, &e)
 		return blob, err
 	})
 }

@@ -8,12 +8,13 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
 // CaseRow is a case in a list, or the heading of its page.
 type CaseRow struct {
-	*Case
+	*consultation.Case
 	Title, ModeName, Patient, DoctorName string
 
 	Status screen.Mark
@@ -28,29 +29,29 @@ type CaseRow struct {
 	Ward         care.ID // the patient, if the viewer must switch to them to open it
 }
 
-func caseRow(l *care.Look, c *Case) (row CaseRow, err error) {
-	row = CaseRow{Case: c, Title: c.rules().Title, ModeName: modeNames[c.Mode]}
-	row.Local = l.Site() != protocol.County && c.Due.IsZero() && (c.State == Unpaid || c.State == Queued)
+func caseRow(l *care.Look, c *consultation.Case) (row CaseRow, err error) {
+	row = CaseRow{Case: c, Title: rulesOf(c).Title, ModeName: modeNames[c.Mode]}
+	row.Local = l.Site() != protocol.County && c.Due.IsZero() && (c.State == consultation.Unpaid || c.State == consultation.Queued)
 	paid := false
-	if c.State == Unpaid {
-		if paid, _, err = c.paid(l); err != nil {
+	if c.State == consultation.Unpaid {
+		if paid, _, err = isPaid(l, c); err != nil {
 			return row, err
 		}
 	}
-	row.Status = c.status(row.Local, paid)
+	row.Status = statusMark(c, row.Local, paid)
 	if err := row.markCalling(l); err != nil {
 		return row, err
 	}
 	if err := row.markRating(l); err != nil {
 		return row, err
 	}
-	if c.State == Queued {
+	if c.State == consultation.Queued {
 		row.Waited = l.Now().Sub(c.Queued).Truncate(time.Minute)
 	}
-	if c.admits(l, l.Actor) == nil {
+	if admitsActor(l, c, l.Actor) == nil {
 		row.Href = c.Path()
-	} else if l.Actor.Role == care.Resident && c.Type == Teleconsult {
-		row.Href = c.advicePath()
+	} else if l.Actor.Role == care.Resident && c.Type == consultation.Teleconsult {
+		row.Href = c.AdvicePath()
 	}
 	patient, readErr := care.ReadOrNone[care.Person](l, care.ResidentRef(c.Person))
 	row.Patient = patient.Name
@@ -58,19 +59,19 @@ func caseRow(l *care.Look, c *Case) (row CaseRow, err error) {
 	return row, cmp.Or(readErr, err)
 }
 
-func (c *Case) status(local, paid bool) screen.Mark {
+func statusMark(c *consultation.Case, local, paid bool) screen.Mark {
 	switch {
-	case c.Outcome == Completed:
+	case c.Outcome == consultation.Completed:
 		return screen.Mark{Kind: screen.Good, Text: outcomes[c.Outcome].label}
-	case c.State == Closed:
+	case c.State == consultation.Closed:
 		return screen.Mark{Kind: screen.Warn, Text: outcomes[c.Outcome].label}
-	case c.State == Unpaid && !paid:
+	case c.State == consultation.Unpaid && !paid:
 		return screen.Mark{Kind: screen.Warn, Text: "缴费后医生才能看到"}
-	case local || c.State == Unpaid:
+	case local || c.State == consultation.Unpaid:
 		return screen.Mark{Kind: screen.Calm, Text: "等待送到县里"}
 	case c.Doctor == "":
 		return screen.Mark{Kind: screen.Calm, Text: "等待会诊中心安排"}
-	case c.State == Queued:
+	case c.State == consultation.Queued:
 		return screen.Mark{Kind: screen.Calm, Text: "等待医生接诊"}
 	case c.Answered.IsZero():
 		return screen.Mark{Kind: screen.Info, Text: "医生已经接诊"}
@@ -78,14 +79,14 @@ func (c *Case) status(local, paid bool) screen.Mark {
 	return screen.Mark{Kind: screen.Good, Text: "医生已回复"}
 }
 
-func caseRows(l *care.Look, cases []*Case) (out []CaseRow, err error) {
+func caseRows(l *care.Look, cases []*consultation.Case) (out []CaseRow, err error) {
 	for _, c := range cases {
 		row, err := caseRow(l, c)
-		if err == nil && (l.Actor.Role == care.Resident && !c.rules().StaffOnly || c.includes(l.Actor.ID)) {
+		if err == nil && (l.Actor.Role == care.Resident && !rulesOf(c).StaffOnly || c.Includes(l.Actor.ID)) {
 			var unread []care.Found[Entry]
-			unread, err = c.unread(l, l.Actor)
+			unread, err = unreadOf(l, c, l.Actor)
 			row.Unread = len(unread)
-			row.UnreadVoice = c.State != Closed && slices.ContainsFunc(unread, isResidentsVoice)
+			row.UnreadVoice = c.State != consultation.Closed && slices.ContainsFunc(unread, isResidentsVoice)
 		}
 		if err != nil {
 			return nil, err
@@ -99,7 +100,7 @@ func isResidentsVoice(e care.Found[Entry]) bool {
 	return e.Value.Voice && e.Value.Role == care.Resident
 }
 
-func listedRows(l *care.Look, cases []*Case) ([]CaseRow, error) {
+func listedRows(l *care.Look, cases []*consultation.Case) ([]CaseRow, error) {
 	for _, c := range cases {
 		l.Listed(c.Person)
 	}
@@ -116,26 +117,26 @@ type Workbench struct {
 
 const closedOnWorkbench = 10
 
-func workbenchCases(r protocol.Reader, doctor care.ID, state State) ([]*Case, error) {
-	if state != Closed {
+func workbenchCases(r protocol.Reader, doctor care.ID, state consultation.State) ([]*consultation.Case, error) {
+	if state != consultation.Closed {
 		return findCases(r, doctorQuery(doctor, state))
 	}
-	found, _, err := care.First[Case](r, doctorQuery(doctor, state), closedOnWorkbench) // the rest are in the charts
+	found, _, err := care.First[consultation.Case](r, doctorQuery(doctor, state), closedOnWorkbench) // the rest are in the charts
 	if err != nil {
 		return nil, err
 	}
 	return withStops(r, found)
 }
 
-func doctorQuery(doctor care.ID, state State) protocol.Query {
-	return protocol.Query{Kind: KindCase, Index: "doctor", Match: []string{string(doctor), string(state)}, Latest: true}
+func doctorQuery(doctor care.ID, state consultation.State) protocol.Query {
+	return protocol.Query{Kind: consultation.KindCase, Index: "doctor", Match: []string{string(doctor), string(state)}, Latest: true}
 }
 
 func workbenchView() care.View {
 	v := careView("consult.workbench", care.InCounty, countyDoctor)
 	return care.Show(v, func(l *care.Look, _ struct{}) (w Workbench, err error) {
 		me := l.Actor.ID
-		if err := w.addCases(l, listedRows, Queued, Active, Closed); err != nil {
+		if err := w.addCases(l, listedRows, consultation.Queued, consultation.Active, consultation.Closed); err != nil {
 			return w, err
 		}
 		_, err = eligibleDoctor(l, me)
@@ -156,15 +157,15 @@ func workbenchView() care.View {
 	})
 }
 
-func (w *Workbench) addCases(l *care.Look, rowsOf func(*care.Look, []*Case) ([]CaseRow, error), states ...State) error {
+func (w *Workbench) addCases(l *care.Look, rowsOf func(*care.Look, []*consultation.Case) ([]CaseRow, error), states ...consultation.State) error {
 	me := l.Actor.ID
-	var cases []*Case
+	var cases []*consultation.Case
 	for _, state := range states {
 		found, err := workbenchCases(l, me, state)
 		if err != nil {
 			return err
 		}
-		cases = append(cases, slices.DeleteFunc(found, func(c *Case) bool { return c.State == Closed && c.Accepted.IsZero() })...)
+		cases = append(cases, slices.DeleteFunc(found, func(c *consultation.Case) bool { return c.State == consultation.Closed && c.Accepted.IsZero() })...)
 	}
 	joined, err := joinedCases(l, me)
 	if err != nil {
@@ -174,9 +175,9 @@ func (w *Workbench) addCases(l *care.Look, rowsOf func(*care.Look, []*Case) ([]C
 	rows, err := rowsOf(l, cases)
 	for _, row := range rows {
 		switch {
-		case row.State == Closed:
+		case row.State == consultation.Closed:
 			w.Closed = append(w.Closed, row)
-		case row.State == Queued && row.Doctor == me:
+		case row.State == consultation.Queued && row.Doctor == me:
 			w.Queue = append(w.Queue, row)
 		default:
 			w.Active = append(w.Active, row)
@@ -184,21 +185,23 @@ func (w *Workbench) addCases(l *care.Look, rowsOf func(*care.Look, []*Case) ([]C
 	}
 	priority := func(a, b CaseRow) int {
 		return cmp.Or(
-			trueFirst(a.Urgent || a.Rating != "", b.Urgent || b.Rating != ""),
-			trueFirst(a.UnreadVoice, b.UnreadVoice),
+			consultation.TrueFirst(a.Urgent || a.Rating != "", b.Urgent || b.Rating != ""),
+			consultation.TrueFirst(a.UnreadVoice, b.UnreadVoice),
 			a.Queued.Compare(b.Queued),
 		)
 	}
 	slices.SortStableFunc(w.Queue, priority)
-	slices.SortStableFunc(w.Active, func(a, b CaseRow) int { return cmp.Or(trueFirst(a.Unread > 0, b.Unread > 0), priority(a, b)) })
+	slices.SortStableFunc(w.Active, func(a, b CaseRow) int {
+		return cmp.Or(consultation.TrueFirst(a.Unread > 0, b.Unread > 0), priority(a, b))
+	})
 	return err
 }
 
 // joinedCases lists the open cases in which a doctor takes part without being responsible, newest first.
-func joinedCases(r protocol.Reader, doctor care.ID) (out []*Case, _ error) {
-	anyState := protocol.Query{Kind: KindCase, Index: "member", Match: []string{string(doctor)}}
-	for _, state := range []State{Unpaid, Queued, Active} {
-		inState := protocol.Query{Kind: KindCase, Index: "member-state", Match: []string{string(doctor), string(state)}}
+func joinedCases(r protocol.Reader, doctor care.ID) (out []*consultation.Case, _ error) {
+	anyState := protocol.Query{Kind: consultation.KindCase, Index: "member", Match: []string{string(doctor)}}
+	for _, state := range []consultation.State{consultation.Unpaid, consultation.Queued, consultation.Active} {
+		inState := protocol.Query{Kind: consultation.KindCase, Index: "member-state", Match: []string{string(doctor), string(state)}}
 		q, err := care.IndexedOr(r, inState, anyState)
 		if err != nil {
 			return nil, err
@@ -207,9 +210,9 @@ func joinedCases(r protocol.Reader, doctor care.ID) (out []*Case, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, slices.DeleteFunc(cases, func(c *Case) bool { return c.State != state || c.Doctor == doctor })...)
+		out = append(out, slices.DeleteFunc(cases, func(c *consultation.Case) bool { return c.State != state || c.Doctor == doctor })...)
 	}
-	slices.SortFunc(out, func(a, b *Case) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(b.ID, a.ID)) })
+	slices.SortFunc(out, func(a, b *consultation.Case) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(b.ID, a.ID)) })
 	return out, nil
 }
 
@@ -217,7 +220,7 @@ func queueCount(l *care.Look) ([]care.Count, error) {
 	if l.Actor.Role != care.CountyDoctor || l.Site() != protocol.County {
 		return nil, nil
 	}
-	n, err := care.Tally(l, doctorQuery(l.Actor.ID, Queued))
+	n, err := care.Tally(l, doctorQuery(l.Actor.ID, consultation.Queued))
 	if n == 0 {
 		return nil, err
 	}
@@ -244,8 +247,8 @@ func listView() care.View {
 		if l.Actor.Role == care.Doctor && l.Site() == protocol.County {
 			q.Index, q.Match = "member", []string{string(l.Actor.ID)}
 		}
-		q.Kind = KindCase
-		found, next, err := care.List[Case](l, q, listLength, in.After)
+		q.Kind = consultation.KindCase
+		found, next, err := care.List[consultation.Case](l, q, listLength, in.After)
 		if err != nil {
 			return p, err
 		}

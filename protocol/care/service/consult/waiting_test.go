@@ -108,13 +108,13 @@ func TestHomeLeadsWithMedicineAndNeverNamesAProtectedOne(t *testing.T) {
 
 	// The same prescription, with a medicine that points to a protected disease.
 	const protected = "依非韦伦片"
-	var p prescription.Prescription
+	var p chart.Prescription
 	r.station.Look(func(rd protocol.Reader) (err error) {
-		p, _, err = care.Read[prescription.Prescription](rd, prescription.Ref(r.rx))
+		p, _, err = care.Read[chart.Prescription](rd, chart.PrescriptionRef(r.rx))
 		return err
 	})
 	p.Lines[0].Name = protected
-	r.station.Seed(prescription.Ref(r.rx), patient.ID, &p)
+	r.station.Seed(chart.PrescriptionRef(r.rx), patient.ID, &p)
 	r.takes("t3", protected, 28, 9)
 	for page, shown := range map[string]string{
 		"home":          fmt.Sprint(r.waiting(patient)),

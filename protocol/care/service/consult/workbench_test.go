@@ -6,24 +6,24 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 func TestAnOldOpenCaseStaysOnAMembersWorkbench(t *testing.T) {
 	f := setUp(t)
 	for n := range 1001 {
-		c := consult.Case{
+		c := consultation.Case{
 			ID:      care.ID(fmt.Sprint("c", n)),
-			Type:    consult.Teleconsult,
+			Type:    consultation.Teleconsult,
 			Person:  care.ID(fmt.Sprint("p", n)),
 			At:      f.Now().Add(time.Duration(n-2000) * time.Hour),
 			Members: []care.ID{doctor.ID},
-			State:   consult.Closed,
+			State:   consultation.Closed,
 		}
 		if n == 0 {
-			c.State, c.Person = consult.Active, patient.ID
+			c.State, c.Person = consultation.Active, patient.ID
 		}
-		f.county.Seed(consult.Ref(c.ID), c.Person, &c)
+		f.county.Seed(consultation.Ref(c.ID), c.Person, &c)
 	}
 	if w := f.workbench(doctor); len(w.Active) != 1 || w.Active[0].ID != "c0" {
 		t.Errorf("the workbench has %d active cases, want the oldest alone", len(w.Active))

@@ -14,6 +14,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/correction"
 	"xiangyi/protocol/care/service/exam"
@@ -139,19 +141,19 @@ func (c *clinic) approve(rx protocol.Ref) {
 
 func (c *clinic) handOut(rx protocol.Ref) {
 	c.t.Helper()
-	code := read[prescription.Review](c.station, protocol.Ref{Kind: prescription.KindReview, ID: rx.ID}).Code
+	code := read[medicationrequest.Review](c.station, protocol.Ref{Kind: medicationrequest.KindReview, ID: rx.ID}).Code
 	c.station.Do(doctor, "prescription.hand-out", c.station.AtCounter(doctor, prescription.Slip{Code: code, Paid: "cash", Batch: []string{"B1"}, Packs: []string{"1"}}))
 }
 
-func (c *clinic) glucose(person care.ID, number string, version int64, value string, flag report.Flag) report.Incoming {
-	return report.Incoming{Person: person, Name: names[person], Content: report.Content{
-		Source: "c1", Number: number, Version: version, Category: report.Lab, Title: "血糖", Issued: c.Now(), Issuer: "示范县医院",
-		Reviewer: "r1", Status: report.Final,
-		Items: []report.Item{{Code: "GLU", Name: "葡萄糖", Value: value, Unit: "mmol/L", Range: "3.9-6.1", Flag: flag}},
+func (c *clinic) glucose(person care.ID, number string, version int64, value string, flag diagnosticreport.Flag) diagnosticreport.Incoming {
+	return diagnosticreport.Incoming{Person: person, Name: names[person], Content: diagnosticreport.Content{
+		Source: "c1", Number: number, Version: version, Category: diagnosticreport.Lab, Title: "血糖", Issued: c.Now(), Issuer: "示范县医院",
+		Reviewer: "r1", Status: diagnosticreport.Final,
+		Items: []diagnosticreport.Item{{Code: "GLU", Name: "葡萄糖", Value: value, Unit: "mmol/L", Range: "3.9-6.1", Flag: flag}},
 	}}
 }
 
-func (c *clinic) receive(in report.Incoming) protocol.Ref {
+func (c *clinic) receive(in diagnosticreport.Incoming) protocol.Ref {
 	c.t.Helper()
 	ref := c.county.Do(care.Machine("hospital"), report.Receive, in).About
 	c.Settle()

@@ -7,9 +7,10 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/referral"
-	"xiangyi/protocol/care/service/report"
 )
 
 type sources = map[string]func(*story) protocol.Ref
@@ -144,7 +145,7 @@ var factCases = map[string]factCase{
 		sources: sources{
 			"hospital": func(s *story) protocol.Ref {
 				in := s.glucose("p1", "kidney", 1, "", "")
-				in.Title, in.Items = "生化", []report.Item{{Code: "EGFR", Name: "eGFR", Value: "24", Unit: "mL/min/1.73m2"}}
+				in.Title, in.Items = "生化", []diagnosticreport.Item{{Code: "EGFR", Name: "eGFR", Value: "24", Unit: "mL/min/1.73m2"}}
 				return s.receive(in)
 			},
 			"paper": func(s *story) protocol.Ref {
@@ -190,7 +191,7 @@ func inNote(changes form) func(*story) protocol.Ref {
 func discharged(text string) func(*story) protocol.Ref {
 	return func(s *story) protocol.Ref {
 		defer s.Settle()
-		doc := consult.HospitalDocument{Person: "p1", Type: consult.DischargeSummary, At: s.Now(), Text: text}
+		doc := documentreference.HospitalDocument{Person: "p1", Type: consult.DischargeSummary, At: s.Now(), Text: text}
 		in := consult.IncomingDocument{Source: "c1", Number: "D1", Name: names["p1"], Content: doc}
 		return s.county.Do(care.Machine("hospital"), consult.ReceiveDocument, in).About
 	}

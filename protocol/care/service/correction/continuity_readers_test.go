@@ -12,10 +12,11 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/referral"
-	"xiangyi/protocol/care/service/report"
 )
 
 // readers give what a page shows or a check concludes. Those that write come last.
@@ -149,7 +150,7 @@ func (s *story) orderXray() string {
 	year, month, day := s.Now().In(care.Zone).Date()
 	s.station.Do(resident, "order.submit", form{"id": applied.ID, "start": time.Date(year, month, day+3, 9, 0, 0, 0, care.Zone)})
 	s.Settle()
-	return strings.Join(read[order.ServiceRequest](s.station, order.Ref(applied.ID)).Concerns, "\n")
+	return strings.Join(read[servicerequest.ServiceRequest](s.station, servicerequest.Ref(applied.ID)).Concerns, "\n")
 }
 
 func (s *story) urgentTasksAbout(ref protocol.Ref) (text string) {
@@ -168,6 +169,6 @@ func (s *story) measure() string {
 // grade receives a haemoglobin that is critical only in pregnancy.
 func (s *story) grade() string {
 	in := s.glucose("p1", "graded", 1, "", "")
-	in.Title, in.Items = "血常规", []report.Item{{Code: "718-7", Name: "血红蛋白", Value: "65", Unit: "g/L"}}
+	in.Title, in.Items = "血常规", []diagnosticreport.Item{{Code: "718-7", Name: "血红蛋白", Value: "65", Unit: "g/L"}}
 	return s.urgentTasksAbout(s.receive(in))
 }

@@ -10,12 +10,12 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/medicationrequest"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/referral"
-	"xiangyi/protocol/care/service/report"
 )
 
 // derivedCase says how to try one care.Derivation.
@@ -64,20 +64,20 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 	"prescription.recheck-sheet": {
 		write: func(c *visitAtTwoSites) {
 			ref := func(kind protocol.Kind) protocol.Ref { return protocol.Ref{Kind: kind, ID: "waiting"} }
-			rx := read[prescription.Prescription](c.other, c.rx)
+			rx := read[chart.Prescription](c.other, c.rx)
 			rx.Note = "another"
-			c.other.Seed(ref(prescription.Kind), "p1", &rx)
-			review := prescription.Review{Person: "p1", State: prescription.Good, At: c.Now()}
-			review.Revision = revisionOf(c.other, ref(prescription.Kind))
-			c.other.Seed(ref(prescription.KindReview), "p1", &review)
+			c.other.Seed(ref(chart.KindPrescription), "p1", &rx)
+			review := medicationrequest.Review{Person: "p1", State: medicationrequest.Good, At: c.Now()}
+			review.Revision = revisionOf(c.other, ref(chart.KindPrescription))
+			c.other.Seed(ref(medicationrequest.KindReview), "p1", &review)
 			stop := summary.Statement{Person: "p1", Fact: summary.Medicine, Key: "amlodipine/1", Status: summary.Stopped}
 			stop.Source, stop.At = c.visit, c.Now()
 			c.other.Seed(ref(care.KindStatement), "p1", &stop)
-			choice := prescription.Choice{Person: "p1", Site: "v02", Sheet: &prescription.Sheet{Recheck: true}}
-			c.other.Seed(ref(prescription.KindChoice), "p1", &choice)
+			choice := medicationrequest.Choice{Person: "p1", Site: "v02", Sheet: &medicationrequest.Sheet{Recheck: true}}
+			c.other.Seed(ref(chart.KindPharmacyChoice), "p1", &choice)
 		},
 		state: func(_ *visitAtTwoSites, at *caretest.Site) string {
-			return fmt.Sprint(read[prescription.Choice](at, protocol.Ref{Kind: prescription.KindChoice, ID: "waiting"}).Sheet.Recheck)
+			return fmt.Sprint(read[medicationrequest.Choice](at, protocol.Ref{Kind: chart.KindPharmacyChoice, ID: "waiting"}).Sheet.Recheck)
 		},
 		want:      map[string]string{"withdrawn": "false", "refiled": "false"},
 		otherwise: "true",
@@ -85,9 +85,9 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 	},
 	"record.reconcile-vitals": {
 		write: func(c *visitAtTwoSites) {
-			o := read[exam.Observation](c.other, exam.Ref(c.visit.ID))
+			o := read[observation.Observation](c.other, observation.Ref(c.visit.ID))
 			o.Terminal = "other"
-			c.other.Seed(exam.Ref(c.visit.ID), "p1", &o)
+			c.other.Seed(observation.Ref(c.visit.ID), "p1", &o)
 		},
 		state:     pulses,
 		want:      map[string]string{"corrected": "p1:68", "withdrawn": "", "refiled": "p2:88"},
@@ -97,13 +97,13 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 	},
 	"report.reconcile-protection": {
 		write: func(c *visitAtTwoSites) {
-			r := report.Report{Person: "p1", Note: c.visit.ID}
-			r.Title, r.Version, r.Status, r.Issued = "血常规", 1, report.Final, c.Now()
-			c.other.Seed(report.Ref("entered"), "p1", &r)
+			r := diagnosticreport.Report{Person: "p1", Note: c.visit.ID}
+			r.Title, r.Version, r.Status, r.Issued = "血常规", 1, diagnosticreport.Final, c.Now()
+			c.other.Seed(diagnosticreport.Ref("entered"), "p1", &r)
 		},
 		state: func(_ *visitAtTwoSites, at *caretest.Site) (state string) {
 			at.Look(func(r protocol.Reader) error {
-				history, err := r.History(report.Ref("entered"))
+				history, err := r.History(diagnosticreport.Ref("entered"))
 				state = fmt.Sprint(care.Protected(&history[len(history)-1]))
 				return err
 			})
@@ -121,13 +121,13 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 			c.Settle()
 		},
 		write: func(c *visitAtTwoSites) {
-			r := report.Report{Person: "p1", Note: c.visit.ID}
-			r.Source, r.Version, r.Status, r.Issued = "(paper)", 1, report.Preliminary, c.Now()
-			r.Items = []report.Item{{Code: "98979-8", Name: "eGFR", Value: "81"}}
-			c.other.Seed(report.Ref("confirmed"), "p1", &r)
+			r := diagnosticreport.Report{Person: "p1", Note: c.visit.ID}
+			r.Source, r.Version, r.Status, r.Issued = "(paper)", 1, diagnosticreport.Preliminary, c.Now()
+			r.Items = []diagnosticreport.Item{{Code: "98979-8", Name: "eGFR", Value: "81"}}
+			c.other.Seed(diagnosticreport.Ref("confirmed"), "p1", &r)
 		},
 		state: func(_ *visitAtTwoSites, at *caretest.Site) string {
-			return fmt.Sprint(read[care.Retraction](at, care.RetractionRef(report.Ref("confirmed"))).Reason == "病历已更正")
+			return fmt.Sprint(read[care.Retraction](at, care.RetractionRef(diagnosticreport.Ref("confirmed"))).Reason == "病历已更正")
 		},
 		want:      map[string]string{"corrected": "true"},
 		otherwise: "false",
@@ -241,7 +241,7 @@ func summaries(_ *visitAtTwoSites, at *caretest.Site) string {
 func pulses(_ *visitAtTwoSites, at *caretest.Site) string {
 	var out []string
 	at.Look(func(r protocol.Reader) error {
-		all, err := care.All[exam.Observation](r, protocol.Query{Kind: exam.KindObservation, Index: "all"})
+		all, err := care.All[observation.Observation](r, protocol.Query{Kind: observation.KindObservation, Index: "all"})
 		for i := range all {
 			if o := &all[i].Value; o.Counts() {
 				out = append(out, fmt.Sprintf("%s:%s", o.Person, o.Values[0].Value))

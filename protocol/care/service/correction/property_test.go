@@ -14,12 +14,13 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/alarm"
 	"xiangyi/protocol/care/service/correction"
 	"xiangyi/protocol/care/service/dashboard"
 	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/report"
 )
@@ -35,13 +36,13 @@ func (c *clinic) nthNote(n int) protocol.Ref {
 // writers make the n-th record of a history through the services' actions. Other kinds are made up from their type.
 var writers = map[protocol.Kind]func(c *clinic, n int) protocol.Ref{
 	chart.KindVisitNote: (*clinic).nthNote,
-	prescription.Kind: func(c *clinic, n int) protocol.Ref { // goes with its note
+	chart.KindPrescription: func(c *clinic, n int) protocol.Ref { // goes with its note
 		note := c.nthNote(n)
 		c.prescribe(note, []string{"amlodipine", "loratadine"}[n%2])
 		return note
 	},
-	report.KindReport: func(c *clinic, n int) protocol.Ref {
-		flag := []report.Flag{report.High, report.VeryHigh}[n%2]
+	diagnosticreport.KindReport: func(c *clinic, n int) protocol.Ref {
+		flag := []diagnosticreport.Flag{diagnosticreport.High, diagnosticreport.VeryHigh}[n%2]
 		in := c.glucose("p1", fmt.Sprint(n), 1, fmt.Sprint(10+n), flag)
 		return c.county.Do(care.Machine("hospital"), report.Receive, in).About
 	},
@@ -52,7 +53,7 @@ var writers = map[protocol.Kind]func(c *clinic, n int) protocol.Ref{
 		status := []chart.PregnancyStatus{chart.PregnancyNo, chart.PregnancyBreastfeeding}[n%2]
 		return c.station.Do(doctor, "identity.pregnancy", form{"person": "p1", "status": status, "until": "2030-03-01"}).About
 	},
-	exam.KindObservation: func(c *clinic, n int) protocol.Ref {
+	observation.KindObservation: func(c *clinic, n int) protocol.Ref {
 		entry := exam.Entry{Person: "p1", Technique: "counted", Pulse: protocol.Decimal(fmt.Sprint(60 + n))}
 		return c.station.Do(doctor, "exam.enter", entry).About
 	},
@@ -157,8 +158,8 @@ func (c *clinic) answerTasks() {
 			for _, item := range slices.Concat(review.Items, review.Past) {
 				c.station.Do(doctor, "record.review-allergy", record.AllergyDecision{Note: about.ID, Words: item.Words, Decision: "remove"})
 			}
-		case report.KindHeld:
-			if read[report.Held](c.county, about).State == report.Waiting {
+		case diagnosticreport.KindHeld:
+			if read[diagnosticreport.Held](c.county, about).State == diagnosticreport.Waiting {
 				c.county.Do(countyDoctor, "report.return", form{"held": about.ID, "reason": "已通知医院"})
 			}
 		}
@@ -203,10 +204,10 @@ func difference(got, want string) string {
 // history has one wrong record of each given kind, among right ones.
 func history(seed uint64, kinds []protocol.Kind) (steps []step) {
 	random := rand.New(rand.NewPCG(seed, 36))
-	common := []protocol.Kind{chart.KindVisitNote, report.KindReport, chart.KindMedicationStatement, care.KindPregnancy, exam.KindObservation}
+	common := []protocol.Kind{chart.KindVisitNote, diagnosticreport.KindReport, chart.KindMedicationStatement, care.KindPregnancy, observation.KindObservation}
 	for _, kind := range kinds {
 		steps = append(steps, step{kind: kind, wrong: true})
-		if writers[kind] == nil || kind == prescription.Kind {
+		if writers[kind] == nil || kind == chart.KindPrescription {
 			kind = common[random.IntN(len(common))]
 		}
 		steps = append(steps, step{kind: kind})
@@ -262,7 +263,7 @@ func compareHistories(t *testing.T, steps []step) {
 	w.right, w.withdrawn = w.with.play(steps, true)
 	w.twins, _ = w.without.play(steps, false)
 	// The home page's count of today's readings includes those that their list shows as voided.
-	voidedReading := slices.ContainsFunc(w.withdrawn, func(ref protocol.Ref) bool { return ref.Kind == exam.KindObservation })
+	voidedReading := slices.ContainsFunc(w.withdrawn, func(ref protocol.Ref) bool { return ref.Kind == observation.KindObservation })
 	for _, s := range services() {
 		for _, v := range s.Views {
 			statistics := s.Name == "dashboard" || s.Name == "today" && !voidedReading
@@ -288,7 +289,7 @@ func compareHistories(t *testing.T, steps []step) {
 // marked recognises the marked entry of a withdrawn record, and the timeline's filter for those. A reading has its own.
 func (w *twins) marked(text string) bool {
 	own := func(ref protocol.Ref) bool {
-		return ref.Kind == exam.KindObservation && strings.Contains(text, string(ref.ID))
+		return ref.Kind == observation.KindObservation && strings.Contains(text, string(ref.ID))
 	}
 	filter := strings.Contains(text, string(care.KindRetraction)) && strings.Contains(text, "已作废")
 	return filter || strings.Contains(text, "/correction/record/") || slices.ContainsFunc(w.withdrawn, own)
@@ -323,7 +324,7 @@ func (w *twins) compare(v *care.View, who care.Actor, at, twin *caretest.Site) {
 	}
 	for _, ref := range w.withdrawn { // by its ID it is refused, or unknown
 		got := page(at, ref.ID)
-		if !strings.HasPrefix(got, "refused") && ref.Kind != exam.KindObservation && v.Name != "record.allergy-review" {
+		if !strings.HasPrefix(got, "refused") && ref.Kind != observation.KindObservation && v.Name != "record.allergy-review" {
 			same(ref.ID, got, page(twin, ref.ID))
 		}
 	}

@@ -8,6 +8,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/correction"
 	"xiangyi/protocol/care/service/report"
@@ -19,16 +21,16 @@ func (c *clinic) reads(person care.ID, ref protocol.Ref) string {
 
 func (c *clinic) filed(number string) protocol.Ref {
 	ref := protocol.Ref{Kind: report.KindFiling, ID: report.ReportID("c1", number)}
-	return report.Ref(read[report.Filing](c.county, ref).Report)
+	return diagnosticreport.Ref(read[report.Filing](c.county, ref).Report)
 }
 
 func TestHospitalMovesAReport(t *testing.T) {
 	for _, how := range []string{"checked", "cancelled", "returned"} {
 		t.Run(how, func(t *testing.T) {
 			c := newClinic(t)
-			first := c.receive(c.glucose("p1", "7", 1, "15.2", report.High))
+			first := c.receive(c.glucose("p1", "7", 1, "15.2", diagnosticreport.High))
 			shows(t, c.reads("p1", first), "15.2")
-			c.receive(c.glucose("p2", "7", 2, "15.2", report.High))
+			c.receive(c.glucose("p2", "7", 2, "15.2", diagnosticreport.High))
 			shows(t, c.reads("p1", first), "refused: disputed")
 			shows(t, c.page(c.station, caretest.Resident("p1"), "report.mine", form{}, nil), "!血糖")
 			shows(t, c.chart(c.station, "p1"), "可能是别人的")
@@ -46,16 +48,16 @@ func TestHospitalMovesAReport(t *testing.T) {
 				c.county.Do(countyDoctor, "report.attach", attach)
 				c.Settle()
 			case "cancelled":
-				gone := c.glucose("p1", "7", 3, "15.2", report.High)
-				gone.Status = report.Cancelled
+				gone := c.glucose("p1", "7", 3, "15.2", diagnosticreport.High)
+				gone.Status = diagnosticreport.Cancelled
 				c.receive(gone)
-				c.receive(c.glucose("p2", "7", 2, "15.2", report.High))
+				c.receive(c.glucose("p2", "7", 2, "15.2", diagnosticreport.High))
 			}
 			shows(t, c.reads("p1", first), "!15.2")
 			shows(t, c.reads("p2", c.filed("7")), "15.2")
-			c.receive(c.glucose("p2", "7", 4, "14.1", report.High))
+			c.receive(c.glucose("p2", "7", 4, "14.1", diagnosticreport.High))
 			shows(t, c.reads("p2", c.filed("7")), "14.1")
-			if read[report.Report](c.county, first).Person != "p1" {
+			if read[diagnosticreport.Report](c.county, first).Person != "p1" {
 				t.Error("a record changed its patient")
 			}
 		})
@@ -65,9 +67,9 @@ func TestHospitalMovesAReport(t *testing.T) {
 func TestCriticalReportIsRefiledOfflineWithItsAlertAndFile(t *testing.T) {
 	c := newClinic(t)
 	pdf := bytes.Repeat([]byte("%PDF"), 100)
-	paper := c.glucose("p1", "8", 1, "33.0", report.VeryHigh)
-	paper.Panels = []report.Panel{{Key: "GLU", Title: "血糖", Items: 1, Issued: c.Now(), Status: report.Final, Reviewer: "r1"}}
-	paper.Panels[0].Attachments = []report.Attachment{report.NewAttachment(paper.Items[0], pdf)}
+	paper := c.glucose("p1", "8", 1, "33.0", diagnosticreport.VeryHigh)
+	paper.Panels = []diagnosticreport.Panel{{Key: "GLU", Title: "血糖", Items: 1, Issued: c.Now(), Status: diagnosticreport.Final, Reviewer: "r1"}}
+	paper.Panels[0].Attachments = []diagnosticreport.Attachment{report.NewAttachment(paper.Items[0], pdf)}
 	first := c.receive(paper)
 	c.county.Do(care.Machine("hospital"), report.StoreChunk, report.Chunks(first.ID, pdf)[0])
 	c.Settle()
@@ -81,22 +83,22 @@ func TestCriticalReportIsRefiledOfflineWithItsAlertAndFile(t *testing.T) {
 	c.station.Restore()
 	c.Settle()
 	file := caretest.Show[care.File](c.station, doctor, report.AttachmentView, form{"report": moved.ID})
-	if !bytes.Equal(file.Data, pdf) || read[report.Report](c.county, first).Status != report.Cancelled {
+	if !bytes.Equal(file.Data, pdf) || read[diagnosticreport.Report](c.county, first).Status != diagnosticreport.Cancelled {
 		t.Error("the file did not follow, or released stations still show the first report")
 	}
 }
 
 func TestWithdrawnReportAndItsLateVersionReachAPerson(t *testing.T) {
 	c := newClinic(t)
-	first := c.receive(c.glucose("p1", "9", 1, "5.0", report.Normal))
+	first := c.receive(c.glucose("p1", "9", 1, "5.0", diagnosticreport.Normal))
 	c.station.Cut()
 	c.station.Do(doctor, correction.Withdraw, wrong(first))
 	shows(t, taskWords(c.station, care.Doctor), "请核对是谁的")
-	c.receive(c.glucose("p1", "9", 2, "33.0", report.VeryHigh))
+	c.receive(c.glucose("p1", "9", 2, "33.0", diagnosticreport.VeryHigh))
 	c.station.Restore()
 	c.Settle()
 	shows(t, taskWords(c.county, care.CountyDoctor), "带危急值")
-	c.receive(c.glucose("p1", "9", 5, "6.0", report.Normal))
+	c.receive(c.glucose("p1", "9", 5, "6.0", diagnosticreport.Normal))
 	shows(t, c.page(c.county, countyDoctor, "report.held", form{}, nil), "c1.9.1.v01", "c1.9.2.county", "c1.9.5")
 	shows(t, c.chart(c.county, "p1"), "!血糖")
 	c.station.Do(doctor, "report.attach", form{"held": "c1.9.1.v01", "person": "p2"})
@@ -106,12 +108,12 @@ func TestWithdrawnReportAndItsLateVersionReachAPerson(t *testing.T) {
 
 func TestSignedInterpretationBesideANewerReportWarns(t *testing.T) {
 	c := newClinic(t)
-	ref := c.receive(c.glucose("p1", "10", 1, "5.0", report.Normal))
+	ref := c.receive(c.glucose("p1", "10", 1, "5.0", diagnosticreport.Normal))
 	c.Advance(time.Minute)
 	now := c.Now()
-	c.county.Seed(consult.Ref("k1"), "p1", &consult.Case{
-		ID: "k1", Type: consult.Interpretation, Person: "p1", Site: "v01", By: "p1", Doctor: countyDoctor.ID, Organisation: "c1",
-		State: consult.Closed, Outcome: consult.Completed, At: now, Queued: now, Accepted: now, Signed: now, Closed: now,
+	c.county.Seed(consultation.Ref("k1"), "p1", &consultation.Case{
+		ID: "k1", Type: consultation.Interpretation, Person: "p1", Site: "v01", By: "p1", Doctor: countyDoctor.ID, Organisation: "c1",
+		State: consultation.Closed, Outcome: consultation.Completed, At: now, Queued: now, Accepted: now, Signed: now, Closed: now,
 	})
 	c.county.Seed(protocol.Ref{Kind: consult.KindEntry, ID: "e1"}, "p1", &consult.Entry{
 		Case: "k1", Person: "p1", By: "p1", Role: care.Resident, About: ref, At: now,
@@ -127,7 +129,7 @@ func TestSignedInterpretationBesideANewerReportWarns(t *testing.T) {
 		t.Error("warns although nothing changed")
 	}
 	c.Advance(time.Hour)
-	c.receive(c.glucose("p1", "10", 2, "13.5", report.High))
+	c.receive(c.glucose("p1", "10", 2, "13.5", diagnosticreport.High))
 	shows(t, c.page(c.station, patient, "consult.case", in, nil), "血糖正常", "13.5", "解读以后报告有更正")
 	if !outdated() {
 		t.Error("no warning on the page")

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/dashboard"
 	"xiangyi/protocol/care/service/prescription"
@@ -33,14 +34,14 @@ func (f *fixture) sign(note care.ID) {
 }
 
 func (f *fixture) issue(visit, id care.ID, written []object) {
-	f.put(prescription.Kind, id, object{"person": "p1", "note": visit, "at": f.Now(), "lines": written})
+	f.put(chart.KindPrescription, id, object{"person": "p1", "note": visit, "at": f.Now(), "lines": written})
 	var signed string
 	f.station.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(prescription.Ref(id))
+		rec, err := r.Get(chart.PrescriptionRef(id))
 		signed = rec.Head().String()
 		return err
 	})
-	f.put(prescription.KindReview, id, object{"person": "p1", "state": "sent", "revision": signed, "at": f.Now()})
+	f.put(medicationrequest.KindReview, id, object{"person": "p1", "state": "sent", "revision": signed, "at": f.Now()})
 }
 
 func (f *fixture) ordinaryVisits() {
@@ -152,8 +153,8 @@ func TestAMalformedPrescriptionDoesNotStopTheCount(t *testing.T) {
 	aggregator := roster.DashboardAggregator(f.county.Model)
 	read := aggregator.Prescribing.Of
 	aggregator.Prescribing.Of = func(r protocol.Reader, changed protocol.Ref) (dashboard.Prescribed, error) {
-		if changed == prescription.Ref("a") {
-			return dashboard.Prescribed{}, protocol.Decode(protocol.Value(`{"note":7}`), new(prescription.Prescription))
+		if changed == chart.PrescriptionRef("a") {
+			return dashboard.Prescribed{}, protocol.Decode(protocol.Value(`{"note":7}`), new(chart.Prescription))
 		}
 		return read(r, changed)
 	}

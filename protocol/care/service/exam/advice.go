@@ -1,6 +1,9 @@
 package exam
 
-import "xiangyi/protocol/care"
+import (
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
+)
 
 // Advice is what a result means, in plain words. The texts are this project's
 // own and are not clinician-reviewed.
@@ -63,15 +66,15 @@ const (
 )
 
 // adviseFor replaces the general advice where it does not suit the person.
-func (r *Result) adviseFor(p *care.Person, o *Observation) {
+func (r *Result) adviseFor(p *care.Person, o *observation.Observation) {
 	age := p.Age(o.ObservedAt)
-	child, abnormal := age >= 0 && age < adultAge, o.Flag == High || o.Flag == Low
+	child, abnormal := age >= 0 && age < adultAge, o.Flag == observation.High || o.Flag == observation.Low
 	switch {
 	case r.Alarm != nil:
 		if age == 0 {
 			r.Alarm.Lines = []string{"请抱好宝宝，不要自己喂药。", "不吃奶、叫不醒、抽搐，请立即打 120。"}
 		}
-	case o.needsPregnancy(p):
+	case needsPregnancy(o, p):
 		r.Advice = possiblePregnancyAdvice
 	case p.Notices.Plain && r.judged(o):
 		r.Advice = noted
@@ -81,7 +84,7 @@ func (r *Result) adviseFor(p *care.Person, o *Observation) {
 		r.Advice = childAdvice
 	case child && r.Mark.Text == notAssessed:
 		r.Advice = unjudged
-	case o.Meal != "" && r.Advice.Title == high[Sugar].Title:
+	case o.Meal != "" && r.Advice.Title == high[observation.Sugar].Title:
 		r.Advice.Lines = r.Advice.Lines[1:] // the first asks about the last meal
 	}
 }
@@ -103,28 +106,28 @@ var doubtful = Advice{
 
 // high and low are for values outside of what is usual that nobody must look
 // at this minute.
-var high = map[What]Advice{
-	Pressure: {
+var high = map[observation.What]Advice{
+	observation.Pressure: {
 		Title:  "血压偏高",
 		Lines:  []string{"请坐着安静休息 5 分钟，再测一次。", "一次偏高不等于高血压；不同日子三次偏高，请找医生。", "少吃盐，不抽烟，少喝酒；在吃降压药的人不要自己加药停药。"},
 		Source: sourcePressure, Review: reviewDue,
 	},
-	Pulse: {
+	observation.Pulse: {
 		Title:  "脉搏偏快",
 		Lines:  []string{"刚走完路、喝完茶或着急时会快，请休息 10 分钟再测。", "休息后还快，请给村医看。"},
 		Source: sourceNursing, Review: reviewDue,
 	},
-	Temperature: {
+	observation.Temperature: {
 		Title:  "体温偏高",
 		Lines:  []string{"请多喝水、多休息，4 小时后再量一次。", "发热超过 3 天，或有皮疹、气喘、脖子发硬，请马上找医生。"},
 		Source: sourceNursing, Review: reviewDue,
 	},
-	Breath: {
+	observation.Breath: {
 		Title:  "呼吸偏快",
 		Lines:  []string{"请坐着休息 10 分钟再数一次。", "休息后还快，或觉得气不够用，请给村医看。"},
 		Source: sourceNursing, Review: reviewDue,
 	},
-	Sugar: {
+	observation.Sugar: {
 		Title:  "血糖偏高",
 		Lines:  []string{"饭后会高一些，请告诉村医您什么时候吃的饭。", "请约村医复查空腹血糖，不要自己加药。"},
 		Source: sourceCare, Review: reviewDue,
@@ -138,46 +141,46 @@ var onTarget = Advice{
 	Source: sourceCare, Review: reviewDue,
 }
 
-var aboveTarget = map[What]Advice{
-	Pressure: {
+var aboveTarget = map[observation.What]Advice{
+	observation.Pressure: {
 		Title:  "再测还高，请这几天找村医",
 		Lines:  []string{"先坐着休息 5 分钟再测。找村医时带上在吃的药，不要自己加药停药。", "头痛、胸痛、胸闷、看不清，请马上找医生。"},
 		Source: sourcePressure, Review: reviewDue,
 	},
-	Sugar: {
+	observation.Sugar: {
 		Title:  "请这几天找村医",
 		Lines:  []string{"找村医时带上在用的药，不要自己加药停药。", "很口渴、恶心呕吐、没有精神，请马上找医生。"},
 		Source: sourceCare, Review: reviewDue,
 	},
 }
 
-var low = map[What]Advice{
-	Pressure: {
+var low = map[observation.What]Advice{
+	observation.Pressure: {
 		Title:  "血压偏低",
 		Lines:  []string{"没有不舒服，可以先休息再测一次。", "头晕、眼前发黑的人请先坐下或躺下，并给村医看。"},
 		Source: sourcePressure, Review: reviewDue,
 	},
-	Pulse: {
+	observation.Pulse: {
 		Title:  "脉搏偏慢",
 		Lines:  []string{"经常干活锻炼的人会慢一些。", "头晕、胸闷，或在吃心脏病药的人，请给村医看。"},
 		Source: sourceNursing, Review: reviewDue,
 	},
-	Temperature: {
+	observation.Temperature: {
 		Title:  "体温偏低",
 		Lines:  []string{"请把体温计夹紧，再量一次。", "还是偏低又没有精神，请给村医看。"},
 		Source: sourceNursing, Review: reviewDue,
 	},
-	Oxygen: {
+	observation.Oxygen: {
 		Title:  "血氧偏低",
 		Lines:  []string{"手冷、涂了指甲油会测低，请把手搓热再测一次。", "还是偏低，或觉得气不够用，请给村医看。"},
 		Source: sourceOxygen, Review: reviewDue,
 	},
-	Breath: {
+	observation.Breath: {
 		Title:  "呼吸偏慢",
 		Lines:  []string{"睡着或很放松时会慢，请清醒时再数一次。", "叫不醒、没有精神，请马上找医生。"},
 		Source: sourceNursing, Review: reviewDue,
 	},
-	Sugar: {
+	observation.Sugar: {
 		Title:  "血糖偏低",
 		Lines:  []string{"出汗、手抖、心慌的人请马上吃糖或喝糖水，并找村医。", "在打胰岛素、吃降糖药的人请告诉村医。"},
 		Source: sourceCare, Review: reviewDue,

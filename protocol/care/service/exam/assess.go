@@ -1,12 +1,12 @@
 package exam
 
 import (
-	"math"
 	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/clinical"
 )
 
@@ -16,38 +16,38 @@ const RuleSet = "vitals/2026-11"
 
 // vitalOf names the limits for a code. It is empty for what is only recorded, such as weight.
 func vitalOf(code string) clinical.Vital {
-	if measures[code].What == Temperature {
+	if observation.Measures[code].What == observation.Temperature {
 		return clinical.VitalTemperature
 	}
 	return vitals[code]
 }
 
 var vitals = map[string]clinical.Vital{
-	codeSystolic: clinical.VitalSystolic, codeDiastolic: clinical.VitalDiastolic, codePulse: clinical.VitalPulse,
-	codeBreath: clinical.VitalRespiration, codeOxygen: clinical.VitalOxygen, codeSugar: clinical.VitalGlucose,
+	observation.CodeSystolic: clinical.VitalSystolic, observation.CodeDiastolic: clinical.VitalDiastolic, observation.CodePulse: clinical.VitalPulse,
+	observation.CodeBreath: clinical.VitalRespiration, observation.CodeOxygen: clinical.VitalOxygen, observation.CodeSugar: clinical.VitalGlucose,
 }
 
-// assess interprets the values for a person, who is nil when unknown. It runs again when the reading gets another
+// assessObservation interprets the values for a person, who is nil when unknown. It runs again when the reading gets another
 // person or a question is answered.
-func (o *Observation) assess(p *care.Person) {
+func assessObservation(o *observation.Observation, p *care.Person) {
 	o.Flag, o.Alarms, o.Rules, o.Quality = "", nil, clinical.VitalLimitsVersion, ""
 	for i := range o.Values {
 		v := &o.Values[i]
-		if o.Quality == "" || v.Quality.rank() < o.Quality.rank() {
+		if o.Quality == "" || v.Quality.Rank() < o.Quality.Rank() {
 			o.Quality = v.Quality
 		}
-		rule := v.assess(o.patient(p, v.Code))
-		if rule == "" && o.withheldPregnancy {
-			rule = v.alarmIfPregnant(o.patient(p, v.Code))
+		rule := assessValue(v, gradedPatient(o, p, v.Code))
+		if rule == "" && o.WithheldPregnancy {
+			rule = alarmIfPregnant(v, gradedPatient(o, p, v.Code))
 		}
 		if rule != "" && !slices.Contains(o.Alarms, rule) {
 			o.Alarms = append(o.Alarms, rule)
 		}
-		if v.Flag.rank() > o.Flag.rank() {
+		if v.Flag.Rank() > o.Flag.Rank() {
 			o.Flag = v.Flag
 		}
 	}
-	if o.Flag == Normal && o.hasUnchecked() {
+	if o.Flag == observation.Normal && hasUnchecked(o) {
 		o.Flag = ""
 	}
 	slices.Sort(o.Alarms)
@@ -57,12 +57,12 @@ func (o *Observation) assess(p *care.Person) {
 // Critical reports whether a reading meets an alarm limit for an unknown person.
 func (r Reading) Critical() bool {
 	v := valueOf(r)
-	v.assess(clinical.Patient{})
+	assessValue(&v, clinical.Patient{})
 	return v.Flag.Alarming()
 }
 
-// patient gathers what the limits for a code depend on.
-func (o *Observation) patient(p *care.Person, code string) clinical.Patient {
+// gradedPatient gathers what the limits for a code depend on.
+func gradedPatient(o *observation.Observation, p *care.Person, code string) clinical.Patient {
 	out := clinical.Patient{Fasting: fastingStates[o.Meal]}
 	if p != nil {
 		out.Age, out.Sex = clinical.AgeAt(p.Birth, o.ObservedAt.In(care.Zone)), clinical.ParseSex(p.Sex)
@@ -70,7 +70,7 @@ func (o *Observation) patient(p *care.Person, code string) clinical.Patient {
 	switch {
 	case o.Pregnancy == chart.PregnancyYes:
 		out.Pregnant = clinical.Yes
-	case o.Pregnancy == chart.PregnancyBreastfeeding && measures[code].What == Pressure:
+	case o.Pregnancy == chart.PregnancyBreastfeeding && observation.Measures[code].What == observation.Pressure:
 		out.Pregnant = clinical.Yes // the referral rule for blood pressure covers both
 	case o.Pregnancy != chart.PregnancyUnknown:
 		out.Pregnant = clinical.No
@@ -78,28 +78,28 @@ func (o *Observation) patient(p *care.Person, code string) clinical.Patient {
 	return out
 }
 
-// assess sets the flag and range, and returns the red-flag rule of a critical value.
-func (v *Value) assess(p clinical.Patient) (rule string) {
+// assessValue sets the flag and range, and returns the red-flag rule of a critical value.
+func assessValue(v *observation.Value, p clinical.Patient) (rule string) {
 	v.Flag, v.Range = "", nil
 	if v.Doubt == "unknown-unit" {
-		v.assumeUnitIfCritical(p)
+		assumeUnitIfCritical(v, p)
 	}
-	if !v.kept() {
+	if !v.Kept() {
 		return ""
 	}
-	r := clinical.AssessVital(vitalOf(v.Code), v.quantity(), p)
-	v.Flag = Flag(r.Assessment)
+	r := clinical.AssessVital(vitalOf(v.Code), v.Quantity(), p)
+	v.Flag = observation.Flag(r.Assessment)
 	if r.Low != "" {
-		v.Range = &Range{protocol.Decimal(r.Low), protocol.Decimal(r.High)}
+		v.Range = &observation.Range{protocol.Decimal(r.Low), protocol.Decimal(r.High)}
 	}
 	return r.Rule
 }
 
 // alarmIfPregnant applies the critical limits of pregnancy, under a rule whose words do not mention it.
-func (v *Value) alarmIfPregnant(p clinical.Patient) (rule string) {
+func alarmIfPregnant(v *observation.Value, p clinical.Patient) (rule string) {
 	p.Pregnant = clinical.Yes
 	pregnant := *v
-	if rule = pregnant.assess(p); rule != "" {
+	if rule = assessValue(&pregnant, p); rule != "" {
 		pregnant.Range = v.Range
 		*v = pregnant
 	}
@@ -111,34 +111,24 @@ func (v *Value) alarmIfPregnant(p clinical.Patient) (rule string) {
 
 // assumeUnitIfCritical reads a number without a usable unit in the customary one, if it is then both plausible and
 // critical. A guess can raise an alarm but never an all-clear.
-func (v *Value) assumeUnitIfCritical(p clinical.Patient) {
+func assumeUnitIfCritical(v *observation.Value, p clinical.Patient) {
 	if v.Raw == nil {
 		return
 	}
-	guess := valueOf(Reading{Code: v.Code, Value: v.Raw.Value, Unit: measures[v.Code].Unit})
+	guess := valueOf(Reading{Code: v.Code, Value: v.Raw.Value, Unit: observation.Measures[v.Code].Unit})
 	guess.Comparator = v.Comparator
-	if guess.Quality == OK && clinical.AssessVital(vitalOf(v.Code), guess.quantity(), p).Assessment.IsCritical() {
+	if guess.Quality == observation.OK && clinical.AssessVital(vitalOf(v.Code), guess.Quantity(), p).Assessment.IsCritical() {
 		v.Value, v.Unit, v.Doubt = guess.Value, guess.Unit, "assumed-unit"
 	}
 }
 
-// quantity is a kept value as the limits take it. HI and LO lie beyond every limit on their side.
-func (v *Value) quantity() clinical.Quantity {
-	q := clinical.Quantity{Comparator: v.Comparator, Unit: clinical.Unit(measures[v.Code].Unit)}
-	q.Value, _ = v.Value.Float()
-	if v.offScale() && v.above() {
-		q.Value = math.MaxFloat64
-	}
-	return q
-}
+// isUnassessed reports whether a usable vital sign got no verdict.
+func isUnassessed(v observation.Value) bool { return v.Kept() && v.Flag == "" && vitalOf(v.Code) != "" }
 
-// unassessed reports whether a usable vital sign got no verdict.
-func (v Value) unassessed() bool { return v.kept() && v.Flag == "" && vitalOf(v.Code) != "" }
-
-// uninterpreted reports whether the instrument sent a result that could not be used. A value that the instrument
+// isUninterpreted reports whether the instrument sent a result that could not be used. A value that the instrument
 // itself marks as absent, invalid or a demonstration is understood.
-func (v Value) uninterpreted() bool {
-	if v.kept() || slices.Contains(derivedCodes, v.Code) {
+func isUninterpreted(v observation.Value) bool {
+	if v.Kept() || slices.Contains(derivedCodes, v.Code) {
 		return false
 	}
 	return v.Absent == "out-of-range" || v.Doubt != "absent" && v.Doubt != "instrument"
@@ -147,16 +137,18 @@ func (v Value) uninterpreted() bool {
 // derivedCodes are body mass index and perfusion index, which instruments add routinely and nobody needs to review.
 var derivedCodes = []string{"39156-5", "61006-3"}
 
-// incomplete reports whether anything stands in the way of calling the whole observation normal.
-func (o *Observation) incomplete() bool { return o.halfPressure() || o.hasUnchecked() }
+// isIncomplete reports whether anything stands in the way of calling the whole observation normal.
+func isIncomplete(o *observation.Observation) bool { return isHalfPressure(o) || hasUnchecked(o) }
 
-func (o *Observation) hasUnchecked() bool {
-	return slices.ContainsFunc(o.Values, Value.unassessed) || slices.ContainsFunc(o.Values, Value.uninterpreted)
+func hasUnchecked(o *observation.Observation) bool {
+	return slices.ContainsFunc(o.Values, isUnassessed) || slices.ContainsFunc(o.Values, isUninterpreted)
 }
 
-func (o *Observation) halfPressure() bool {
-	return (valueFor(o, []string{codeSystolic}) == nil) != (valueFor(o, []string{codeDiastolic}) == nil)
+func isHalfPressure(o *observation.Observation) bool {
+	return (valueFor(o, []string{observation.CodeSystolic}) == nil) != (valueFor(o, []string{observation.CodeDiastolic}) == nil)
 }
 
-// has reports whether the observation holds a usable value of a thing.
-func (o *Observation) has(w What) bool { return valueFor(o, w.Codes()) != nil }
+// hasValue reports whether the observation holds a usable value of a thing.
+func hasValue(o *observation.Observation, w observation.What) bool {
+	return valueFor(o, w.Codes()) != nil
+}

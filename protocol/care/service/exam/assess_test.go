@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -31,7 +32,9 @@ func (s *scene) isOpen(id care.ID) bool {
 	return there(s.station, taskRef(id)) && task(s.station, id).State == "open"
 }
 
-func sugarOf(v protocol.Decimal) Reading { return Reading{Code: codeSugar, Value: v, Unit: "mmol/L"} }
+func sugarOf(v protocol.Decimal) Reading {
+	return Reading{Code: observation.CodeSugar, Value: v, Unit: "mmol/L"}
+}
 
 func TestHighPressureAsksAboutPregnancy(t *testing.T) {
 	for status, alarms := range map[chart.PregnancyStatus]bool{
@@ -70,9 +73,9 @@ func TestGlucoseAsksAboutTheLastMeal(t *testing.T) {
 	s.station.Cut()
 	for _, c := range []struct {
 		value         protocol.Decimal
-		meal          Meal
+		meal          observation.Meal
 		before, after string
-	}{{"10.9", Fasting, "偏高", "偏高"}, {"7.2", Fasting, "未评估", "偏高"}, {"7.2", Fed, "未评估", "正常"}} {
+	}{{"10.9", observation.Fasting, "偏高", "偏高"}, {"7.2", observation.Fasting, "未评估", "偏高"}, {"7.2", observation.Fed, "未评估", "正常"}} {
 		id := s.took(grandma, sugarOf(c.value))
 		before := s.result(grandma, id)
 		s.station.Do(resident(grandma), "exam.answer", Answer{Observation: id, Meal: c.meal})
@@ -86,24 +89,24 @@ func TestGlucoseAsksAboutTheLastMeal(t *testing.T) {
 func TestExtremeValuesAlarm(t *testing.T) {
 	s := newScene(t)
 	for _, readings := range [][]Reading{
-		{{Code: codeBreath, Value: "84", Unit: "/min"}}, {sugarOf("36")}, {{Code: codeSugar, Value: "9", Unit: "mg/dL"}},
-		{{Code: codeSugar, Comparator: ">"}}, {{Code: codeSugar, Comparator: "<"}}, {warmthOf("24")},
+		{{Code: observation.CodeBreath, Value: "84", Unit: "/min"}}, {sugarOf("36")}, {{Code: observation.CodeSugar, Value: "9", Unit: "mg/dL"}},
+		{{Code: observation.CodeSugar, Comparator: ">"}}, {{Code: observation.CodeSugar, Comparator: "<"}}, {warmthOf("24")},
 		pressure("125", "205", "0"),
 	} {
 		for _, who := range []care.ID{baby, grandma} {
 			id := s.took(who, readings...)
 			if r := s.result(who, id); r.Alarm == nil || r.Alarm.Title == "" || r.Figure == "" || !s.isOpen(alarmTask(id)) ||
-				observation(s.station, id).Quality != Questionable {
+				observationAt(s.station, id).Quality != observation.Questionable {
 				t.Errorf("%+v: %+v", readings, r)
 			}
 		}
 	}
-	for entry, want := range map[Entry]Quality{
-		{Breath: "84"}: Questionable, {Breath: "84", Confirmed: true}: OK, {SugarOffScale: "LO"}: Questionable,
+	for entry, want := range map[Entry]observation.Quality{
+		{Breath: "84"}: observation.Questionable, {Breath: "84", Confirmed: true}: observation.OK, {SugarOffScale: "LO"}: observation.Questionable,
 	} {
 		entry.Person, entry.Technique = baby, "counted"
 		id := s.station.Do(doctor, "exam.enter", entry).About.ID
-		if o := observation(s.station, id); o.Quality != want || !s.isOpen(alarmTask(id)) {
+		if o := observationAt(s.station, id); o.Quality != want || !s.isOpen(alarmTask(id)) {
 			t.Errorf("typed %+v: %+v", entry, o)
 		}
 	}
@@ -112,12 +115,12 @@ func TestExtremeValuesAlarm(t *testing.T) {
 func TestANormalValueHidesNothingUnassessed(t *testing.T) {
 	s := newScene(t)
 	for other, who := range map[Reading]care.ID{
-		{Code: codePulse, Value: "140", Unit: "/min"}:      baby,
-		{Code: codePulse, Text: "E3"}:                      grandma,
-		{Code: codePulse, Value: "999", Unit: "/min"}:      grandma,
-		{Code: codeSugar, Value: "5", Unit: "?"}:           grandma,
-		{Code: "2823-3", Value: "6.9", Unit: "mmol/L"}:     grandma,
-		{Code: codeSystolic, Value: "120", Unit: "mm[Hg]"}: grandma,
+		{Code: observation.CodePulse, Value: "140", Unit: "/min"}:      baby,
+		{Code: observation.CodePulse, Text: "E3"}:                      grandma,
+		{Code: observation.CodePulse, Value: "999", Unit: "/min"}:      grandma,
+		{Code: observation.CodeSugar, Value: "5", Unit: "?"}:           grandma,
+		{Code: "2823-3", Value: "6.9", Unit: "mmol/L"}:                 grandma,
+		{Code: observation.CodeSystolic, Value: "120", Unit: "mm[Hg]"}: grandma,
 	} {
 		id := s.took(who, warmthOf("36.6"), other)
 		if r := s.result(who, id); r.Mark.Text != notAssessed || r.Advice.Title == fine.Title {
@@ -143,7 +146,7 @@ func TestAnInfantGetsNoAdultAdvice(t *testing.T) {
 
 func TestAStoredReadingIsHeldAndCanKeepItsTime(t *testing.T) {
 	s := newScene(t)
-	s.start(grandma, Pressure)
+	s.start(grandma, observation.Pressure)
 	m := s.message(pressure("171", "103", "70")...)
 	m.DeviceTime = s.Now().Add(-17 * time.Hour)
 	held := s.send(m)
@@ -151,19 +154,19 @@ func TestAStoredReadingIsHeldAndCanKeepItsTime(t *testing.T) {
 		t.Fatalf("became a %s", held.Kind)
 	}
 	s.station.Do(doctor, "exam.assign", assignForm{Reading: held.ID, Person: uncle, UseDeviceTime: true})
-	if o := observation(s.station, held.ID); !o.ObservedAt.Equal(m.DeviceTime) {
+	if o := observationAt(s.station, held.ID); !o.ObservedAt.Equal(m.DeviceTime) {
 		t.Errorf("recorded at %v", o.ObservedAt)
 	}
 }
 
 func TestTheSameMessageInTheNextTurnIsHeldOnce(t *testing.T) {
 	s := newScene(t)
-	s.start(grandma, Temperature)
+	s.start(grandma, observation.Temperature)
 	m := s.message(warmthOf("36.5"))
 	m.Boot = 0
 	m.Earlier = s.send(m)
 	s.Advance(time.Minute)
-	s.start(uncle, Temperature)
+	s.start(uncle, observation.Temperature)
 	m.Received = s.Now()
 	if got := s.station.Do(intake, Record, m).About; got.Kind != KindHeld {
 		t.Errorf("became a %s", got.Kind)
@@ -202,10 +205,10 @@ func TestTheTrendFollowsTimeArrivalAndSeverity(t *testing.T) {
 	s.Advance(5 * 24 * time.Hour)
 	var last care.ID
 	for _, systolic := range []protocol.Decimal{"185", "188", "192"} { // at one instant
-		last = s.start(grandma, Pressure)
+		last = s.start(grandma, observation.Pressure)
 		s.measure(pressure(systolic, "118", "70")...)
 	}
-	h := caretest.Show[History](s.station, resident(grandma), "exam.history", whatInput{What: Pressure})
+	h := caretest.Show[History](s.station, resident(grandma), "exam.history", whatInput{What: observation.Pressure})
 	if got := figuresOf(h); !slices.Equal(got, []string{"130", "185", "188", "192"}) {
 		t.Errorf("order: %v", got)
 	}
@@ -228,9 +231,9 @@ func TestTheTrendFollowsTimeArrivalAndSeverity(t *testing.T) {
 func TestPagesThatAdviseRestAllowForIt(t *testing.T) {
 	s := newScene(t)
 	for _, page := range []interface{ Frame(*screen.Chrome) }{
-		Instructions{What: Pressure},
+		Instructions{What: observation.Pressure},
 		s.result(grandma, s.took(grandma, pressure("150", "95", "70")...)),
-		caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{s.start(grandma, Pressure)}),
+		caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{s.start(grandma, observation.Pressure)}),
 	} {
 		var c screen.Chrome
 		if page.Frame(&c); c.Rest < 5*time.Minute {

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -25,7 +26,7 @@ func glucoseFields() []screen.Field {
 
 func fileGlucose(d *care.Deed, reading, person care.ID, g bedside.Glucose) error {
 	e := VisitVitals{Sugar: g.Sugar}.entry(person)
-	e.Meal, e.SugarOffScale = Meal(g.Meal), strings.ToUpper(strings.TrimSpace(g.OffScale))
+	e.Meal, e.SugarOffScale = observation.Meal(g.Meal), strings.ToUpper(strings.TrimSpace(g.OffScale))
 	if len(e.readings()) == 0 {
 		return protocol.Refuse("no-value", "血糖请填数值，或者 HI、LO").OnField("sugar")
 	}
@@ -36,8 +37,8 @@ func fileGlucose(d *care.Deed, reading, person care.ID, g bedside.Glucose) error
 }
 
 func readGlucose(r protocol.Reader, reading care.ID) (screen.Cell, error) {
-	o, err := care.ReadOrNone[Observation](r, Ref(reading))
-	v := o.value(codeSugar)
+	o, err := care.ReadOrNone[observation.Observation](r, observation.Ref(reading))
+	v := o.Value(observation.CodeSugar)
 	if v == nil || !o.Counts() {
 		return screen.Cell{}, err
 	}
@@ -45,13 +46,13 @@ func readGlucose(r protocol.Reader, reading care.ID) (screen.Cell, error) {
 }
 
 func latestGlucose(r protocol.Reader, person care.ID) (*chart.Item, error) {
-	readings, err := decodedReadings{}.recent(r, person, Sugar, time.Time{}, 1)
+	readings, err := decodedReadings{}.recent(r, person, observation.Sugar, time.Time{}, 1)
 	if len(readings) == 0 {
 		return nil, err
 	}
-	item := vitalItem(person, Sugar, readings)
+	item := vitalItem(person, observation.Sugar, readings)
 	for _, meal := range mealOptions {
-		if meal.Value != "" && Meal(meal.Value) == readings[0].Obs.Meal {
+		if meal.Value != "" && observation.Meal(meal.Value) == readings[0].Obs.Meal {
 			item.Detail = meal.Label
 		}
 	}

@@ -7,11 +7,12 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/observation"
 )
 
 var chartVitals = chart.PanelItems{Panel: chart.PanelVitals, Items: vitalItems}
 
-var chartTimeline = chart.TimelineSource{Label: "测量记录", Icon: "heart-pulse", Kind: KindObservation, Item: timelineItem}
+var chartTimeline = chart.TimelineSource{Label: "测量记录", Icon: "heart-pulse", Kind: observation.KindObservation, Item: timelineItem}
 
 func timelineItem(_ protocol.Reader, rec *protocol.Record) (chart.Item, error) {
 	o, err := current(rec)
@@ -20,7 +21,7 @@ func timelineItem(_ protocol.Reader, rec *protocol.Record) (chart.Item, error) {
 	}
 	item := chart.Item{At: o.ObservedAt, Title: "生命体征", Path: "/exam/reading/" + string(rec.Ref.ID)}
 	for _, w := range Whats() { // critical values stand alone
-		if flag, _, _ := o.summary(w); flag.Alarming() {
+		if flag, _, _ := summaryOf(&o, w); flag.Alarming() {
 			figure, unit := figureOf(&o, w)
 			item.Terms = append(item.Terms, "·", w.Name(), figure, unit)
 		}
@@ -70,11 +71,11 @@ func (d decodedReadings) of(rec *protocol.Record) (*past, error) {
 }
 
 // recent lists the last usable readings, oldest first. Unlike series, it includes linked patient records.
-func (d decodedReadings) recent(r protocol.Reader, person care.ID, w What, since time.Time, limit int) ([]*past, error) {
+func (d decodedReadings) recent(r protocol.Reader, person care.ID, w observation.What, since time.Time, limit int) ([]*past, error) {
 	var out []*past
 	for _, code := range w.Codes() {
 		q := protocol.Query{
-			Kind:   KindObservation,
+			Kind:   observation.KindObservation,
 			Index:  "code",
 			Match:  []string{string(person), code},
 			From:   since,
@@ -104,7 +105,7 @@ func (d decodedReadings) recent(r protocol.Reader, person care.ID, w What, since
 	return out[max(0, len(out)-limit):], nil
 }
 
-func vitalItem(person care.ID, w What, readings []*past) chart.Item {
+func vitalItem(person care.ID, w observation.What, readings []*past) chart.Item {
 	last := &readings[len(readings)-1].Obs
 	figure, unit := figureOf(last, w)
 	item := chart.Item{
@@ -113,10 +114,10 @@ func vitalItem(person care.ID, w What, readings []*past) chart.Item {
 	for i := range readings {
 		o := &readings[i].Obs
 		v := valueFor(o, w.Codes())
-		if n, ok := v.Value.Float(); ok && v.Code != codeDiastolic {
+		if n, ok := v.Value.Float(); ok && v.Code != observation.CodeDiastolic {
 			item.Trend = append(item.Trend, chart.TrendPoint{At: o.ObservedAt, Value: n})
 		}
 	}
-	flag, quality, _ := last.summary(w)
+	flag, quality, _ := summaryOf(last, w)
 	return item.Marked(markOf(w, flag, quality))
 }

@@ -27,7 +27,7 @@ var reportChestPain = care.Do(care.Action{
 	}
 	task := care.AlarmAbout(o.Person, "测量值危急，居民又报告胸痛或胸闷，请马上查看患者。")
 	task.Subject = care.SignOf(ruleChestPain)
-	if sign := o.sign(); sign != "" {
+	if sign := criticalSign(&o); sign != "" {
 		task.Subject += " · " + sign
 	}
 	return task.RaiseAlarm(d, d.NewID(), ruleChestPain, task.Subject)

@@ -4,26 +4,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-)
-
-// TimeRule says how the time of an observation was chosen.
-type TimeRule string
-
-// The rules, in the order in which they are tried.
-const (
-	// The instrument's time, mended by the offset that its messages confirmed.
-	// Only so can a reading be older than its arrival: an instrument that kept
-	// it while it had no connection.
-	TimeCorrected TimeRule = "corrected"
-	// The instrument's time, which agrees with the station's within closeEnough.
-	TimeOfDevice TimeRule = "device"
-	// The time of arrival: the instrument's time is far off, and no known offset explains it.
-	// The reading may be an old one, of anybody: it is held.
-	TimeUnsure TimeRule = "unsure"
-	// The time of arrival: the instrument has no clock, or a wrong one.
-	TimeReceived TimeRule = "received"
-	// A person said when.
-	TimeStated TimeRule = "stated"
+	"xiangyi/protocol/care/records/observation"
 )
 
 const (
@@ -34,27 +15,27 @@ const (
 
 // observedAt chooses when a reading was taken. offset is the station's clock
 // minus the instrument's, nil when the host does not know it.
-func observedAt(deviceTime, received time.Time, offset *int64, clock protocol.ClockState) (at time.Time, rule TimeRule, offsetMS int64) {
+func observedAt(deviceTime, received time.Time, offset *int64, clock protocol.ClockState) (at time.Time, rule observation.TimeRule, offsetMS int64) {
 	if deviceTime.IsZero() {
-		return received, TimeReceived, 0
+		return received, observation.TimeReceived, 0
 	}
 	seen := received.Sub(deviceTime)
 	if clock.Suspect {
-		return received, TimeReceived, seen.Milliseconds()
+		return received, observation.TimeReceived, seen.Milliseconds()
 	}
 	if offset != nil {
 		mended := deviceTime.Add(time.Duration(*offset) * time.Millisecond)
 		if late := received.Sub(mended); late >= -ahead && late <= tooOld {
-			return earlier(mended, received), TimeCorrected, *offset
+			return earlier(mended, received), observation.TimeCorrected, *offset
 		}
 	}
 	if seen.Abs() <= closeEnough {
-		return earlier(deviceTime, received), TimeOfDevice, seen.Milliseconds()
+		return earlier(deviceTime, received), observation.TimeOfDevice, seen.Milliseconds()
 	}
 	if offset != nil {
-		return received, TimeUnsure, seen.Milliseconds()
+		return received, observation.TimeUnsure, seen.Milliseconds()
 	}
-	return received, TimeReceived, seen.Milliseconds()
+	return received, observation.TimeReceived, seen.Milliseconds()
 }
 
 // earlier keeps a reading from being taken after it arrived.
@@ -79,16 +60,16 @@ func (m Message) mayBeStored(received time.Time) bool {
 
 // predates says why a reading may be older than a turn that began at started, or returns "". It decides for every
 // transport. The offset also counts while the station doubts its own clock, since the turn is timed by that clock too.
-func (m Message) predates(started time.Time, o *Observation) (why string) {
+func (m Message) predates(started time.Time, o *observation.Observation) (why string) {
 	taken := o.Received
 	switch {
-	case o.TimeRule == TimeUnsure:
+	case o.TimeRule == observation.TimeUnsure:
 		return heldUnsure
 	case m.DeviceTime.IsZero():
 		if m.Resent && !m.namesSession() {
 			return heldResent
 		}
-	case m.OffsetMS != nil && o.TimeRule != TimeOfDevice:
+	case m.OffsetMS != nil && o.TimeRule != observation.TimeOfDevice:
 		taken = earlier(taken, m.DeviceTime.Add(time.Duration(*m.OffsetMS)*time.Millisecond+ahead))
 	case !m.Live:
 		taken = earlier(taken, m.DeviceTime.Add(ahead))
@@ -99,13 +80,13 @@ func (m Message) predates(started time.Time, o *Observation) (why string) {
 	return ""
 }
 
-// backdated reports whether a reading is dated well before it arrived. It was late, or the clock was set back.
-func (o *Observation) backdated() bool {
-	return o.TimeRule == TimeCorrected && o.Received.Sub(o.ObservedAt) > closeEnough
+// isBackdated reports whether a reading is dated well before it arrived. It was late, or the clock was set back.
+func isBackdated(o *observation.Observation) bool {
+	return o.TimeRule == observation.TimeCorrected && o.Received.Sub(o.ObservedAt) > closeEnough
 }
 
 // deviceTimeUsable reports whether a doctor may choose the instrument's time for a held reading.
-func (o *Observation) deviceTimeUsable() bool {
+func deviceTimeUsable(o *observation.Observation) bool {
 	age := o.Received.Sub(o.DeviceTime)
-	return o.TimeRule == TimeUnsure && age > 0 && age <= tooOld
+	return o.TimeRule == observation.TimeUnsure && age > 0 && age <= tooOld
 }

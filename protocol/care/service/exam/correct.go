@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // Withdraw is the input of exam.entered-in-error.
@@ -75,7 +76,7 @@ func move() care.Action {
 			return err
 		}
 		id := d.NewID()
-		if err := was.moveAs(d, id, in); err != nil {
+		if err := moveObservation(d, &was, id, in); err != nil {
 			return err
 		}
 		if err := tell(d, was.Person, in.Observation, "withdrawn", "您的一条测量记录有误，已经作废。"); err != nil {
@@ -85,15 +86,15 @@ func move() care.Action {
 	})
 }
 
-func (o *Observation) moveAs(d *care.Deed, id care.ID, in Move) error {
+func moveObservation(d *care.Deed, o *observation.Observation, id care.ID, in Move) error {
 	moved := *o
 	moved.Person, moved.MovedFrom, moved.By = in.Person, in.Observation, d.Actor.ID
 	moved.Pregnancy = chart.PregnancyUnknown // it was the other person's
-	if o.Method != ByHand {                  // so was the kiosk's answer, while staff ask whom they measure
+	if o.Method != observation.ByHand {      // so was the kiosk's answer, while staff ask whom they measure
 		moved.Meal = ""
 	}
 	moved.Corrected, moved.CorrectedBy = time.Time{}, ""
-	moved.Values = append([]Value(nil), o.Values...)
+	moved.Values = append([]observation.Value(nil), o.Values...)
 	if err := file(d, id, &moved); err != nil {
 		return err
 	}
@@ -101,7 +102,7 @@ func (o *Observation) moveAs(d *care.Deed, id care.ID, in Move) error {
 }
 
 // counting reads an observation that was not withdrawn.
-func counting(r protocol.Reader, id care.ID) (Observation, error) {
+func counting(r protocol.Reader, id care.ID) (observation.Observation, error) {
 	o, _, err := find(r, id)
 	if err == nil && !o.Counts() {
 		err = protocol.Refuse("already-error", "这条读数已经作废").Offer("/exam/reading/" + string(id))
@@ -110,32 +111,32 @@ func counting(r protocol.Reader, id care.ID) (Observation, error) {
 }
 
 // find reads an observation by the head to go by.
-func find(r protocol.Reader, id care.ID) (Observation, protocol.Record, error) {
-	return findRef(r, Ref(id))
+func find(r protocol.Reader, id care.ID) (observation.Observation, protocol.Record, error) {
+	return findRef(r, observation.Ref(id))
 }
 
-func findRef(r protocol.Reader, ref protocol.Ref) (Observation, protocol.Record, error) {
+func findRef(r protocol.Reader, ref protocol.Ref) (observation.Observation, protocol.Record, error) {
 	rec, err := r.Get(ref)
 	if errors.Is(err, protocol.ErrNotFound) {
-		return Observation{}, rec, protocol.Refuse("no-reading", "没有找到这条读数").Offer("/exam")
+		return observation.Observation{}, rec, protocol.Refuse("no-reading", "没有找到这条读数").Offer("/exam")
 	}
 	if err != nil {
-		return Observation{}, rec, err
+		return observation.Observation{}, rec, err
 	}
 	o, err := current(&rec)
 	return o, rec, err
 }
 
 // spoil marks an observation as entered in error.
-func spoil(d *care.Deed, id care.ID, o *Observation, reason string, movedTo care.ID) error {
-	o.Status, o.MovedTo = EnteredInError, movedTo
-	o.Fault = &Fault{Reason: strings.TrimSpace(reason), By: d.Actor.ID, At: d.Now()}
-	o.noteCorrection(d)
-	_, err := care.Write(d, protocol.Draft{Ref: Ref(id)}, o)
+func spoil(d *care.Deed, id care.ID, o *observation.Observation, reason string, movedTo care.ID) error {
+	o.Status, o.MovedTo = observation.EnteredInError, movedTo
+	o.Fault = &observation.Fault{Reason: strings.TrimSpace(reason), By: d.Actor.ID, At: d.Now()}
+	noteCorrection(d, o)
+	_, err := care.Write(d, protocol.Draft{Ref: observation.Ref(id)}, o)
 	return err
 }
 
-func (o *Observation) noteCorrection(d *care.Deed) {
+func noteCorrection(d *care.Deed, o *observation.Observation) {
 	o.Corrected, o.CorrectedBy = d.Now(), d.Actor.ID
 	if d.Actor.Role == care.System {
 		o.CorrectedBy = ""
@@ -143,12 +144,12 @@ func (o *Observation) noteCorrection(d *care.Deed) {
 }
 
 // tell leaves a message to somebody whom this site knows. It names no value.
-func tell(d *care.Deed, person, observation care.ID, reason, text string) error {
+func tell(d *care.Deed, person, reading care.ID, reason, text string) error {
 	there, err := care.Exists(d, care.ResidentRef(person))
 	if err != nil || !there {
 		return err
 	}
 	return care.Notify(d, care.Notice{
-		Person: person, About: Ref(observation), Reason: reason, Text: text, Path: "/exam/mine",
+		Person: person, About: observation.Ref(reading), Reason: reason, Text: text, Path: "/exam/mine",
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 )
 
 func TestTheDoctorSaysWhoseAHeldReadingIs(t *testing.T) {
@@ -25,10 +26,10 @@ func TestTheDoctorSaysWhoseAHeldReadingIs(t *testing.T) {
 		t.Fatalf("found %+v", page.People.Options)
 	}
 	got := s.station.Do(doctor, "exam.assign", Assign{held, grandma}).About
-	if got != Ref(held) {
+	if got != observation.Ref(held) {
 		t.Errorf("became %v", got)
 	}
-	o := observation(s.station, held)
+	o := observationAt(s.station, held)
 	if o.Person != grandma || o.FirstFor != grandma || o.By != doctor.ID || !o.Flag.Alarming() {
 		t.Errorf("%+v", o)
 	}
@@ -52,7 +53,7 @@ func TestAHeldReadingMayBeNobodys(t *testing.T) {
 	if n := len(caretest.Show[HeldList](s.station, doctor, "exam.unassigned", nil).Rows); n != 0 || task(s.station, assignTask(held)).State != "done" {
 		t.Errorf("%d still wait", n)
 	}
-	if there(s.station, Ref(held)) {
+	if there(s.station, observation.Ref(held)) {
 		t.Error("it became somebody's")
 	}
 }
@@ -97,7 +98,7 @@ func TestAWithdrawnReadingNoLongerCountsButStays(t *testing.T) {
 	s.station.Refused("no-reason", doctor, "exam.entered-in-error", Withdraw{Observation: wrong})
 	s.station.Refused("role", resident(grandma), "exam.entered-in-error", Withdraw{wrong, "不是我"})
 	s.station.Do(doctor, "exam.entered-in-error", Withdraw{wrong, "袖带没有绑好"})
-	page := caretest.Show[History](s.station, resident(grandma), "exam.history", whatInput{What: Pressure})
+	page := caretest.Show[History](s.station, resident(grandma), "exam.history", whatInput{What: observation.Pressure})
 	if page.Average != "130/80" || page.Over != 1 {
 		t.Errorf("average %s over %d", page.Average, page.Over)
 	}
@@ -111,7 +112,7 @@ func TestAWithdrawnReadingNoLongerCountsButStays(t *testing.T) {
 	if task(s.station, alarmTask(wrong)).State != "done" {
 		t.Error("the alarm still rings")
 	}
-	if !there(s.station, care.NoticeRef(Ref(wrong), "withdrawn")) {
+	if !there(s.station, care.NoticeRef(observation.Ref(wrong), "withdrawn")) {
 		t.Error("nobody told the person")
 	}
 	s.station.Refused("already-error", doctor, "exam.entered-in-error", Withdraw{wrong, "再来一次"})
@@ -147,11 +148,11 @@ func TestAReadingMovesToTheRightPersonAndBothTracesStay(t *testing.T) {
 	right := s.station.Do(doctor, "exam.move", Move{wrong, uncle, "借用了别人的登录"}).About.ID
 	s.Settle()
 	for _, site := range []*caretest.Site{s.station, s.other, s.County()} {
-		was, now := observation(site, wrong), observation(site, right)
-		if was.Status != EnteredInError || was.MovedTo != right || was.Person != grandma {
+		was, now := observationAt(site, wrong), observationAt(site, right)
+		if was.Status != observation.EnteredInError || was.MovedTo != right || was.Person != grandma {
 			t.Errorf("the old one: %+v", was)
 		}
-		if now.Status != Final || now.MovedFrom != wrong || now.Person != uncle || now.FirstFor != grandma || now.By != doctor.ID {
+		if now.Status != observation.Final || now.MovedFrom != wrong || now.Person != uncle || now.FirstFor != grandma || now.By != doctor.ID {
 			t.Errorf("the new one: %+v", now)
 		}
 		if !now.ObservedAt.Equal(was.ObservedAt) || now.Values[0].Value != "188" {
@@ -161,7 +162,7 @@ func TestAReadingMovesToTheRightPersonAndBothTracesStay(t *testing.T) {
 	if task(s.station, alarmTask(wrong)).State != "done" || task(s.station, alarmTask(right)).Person != uncle {
 		t.Error("the alarm did not move")
 	}
-	if !there(s.County(), care.NoticeRef(Ref(wrong), "withdrawn")) || !there(s.County(), care.NoticeRef(Ref(right), "moved")) {
+	if !there(s.County(), care.NoticeRef(observation.Ref(wrong), "withdrawn")) || !there(s.County(), care.NoticeRef(observation.Ref(right), "moved")) {
 		t.Error("somebody was not told")
 	}
 	s.station.ShowRefused("not-yours", resident(grandma), "exam.result", observationInput{right})
@@ -184,16 +185,16 @@ func TestTwoPlacesWithdrawTheSameReading(t *testing.T) {
 	s.Settle()
 	var heads []protocol.Head
 	s.County().Look(func(r protocol.Reader) error {
-		rec, err := r.Get(Ref(id))
+		rec, err := r.Get(observation.Ref(id))
 		heads = rec.Heads
 		return err
 	})
 	if len(heads) != 2 {
 		t.Fatalf("%d heads", len(heads))
 	}
-	ab, ok1 := mergeObservations(heads[0].Value, heads[1].Value)
-	ba, ok2 := mergeObservations(heads[1].Value, heads[0].Value)
-	var merged Observation
+	ab, ok1 := observation.MergeObservations(heads[0].Value, heads[1].Value)
+	ba, ok2 := observation.MergeObservations(heads[1].Value, heads[0].Value)
+	var merged observation.Observation
 	if !ok1 || !ok2 || !bytes.Equal(ab, ba) || protocol.Decode(ab, &merged) != nil || merged.MovedTo == "" {
 		t.Errorf("merged %s %v, %s %v", ab, ok1, ba, ok2)
 	}
@@ -201,22 +202,22 @@ func TestTwoPlacesWithdrawTheSameReading(t *testing.T) {
 
 func TestTheMergeRuleLetsWithdrawalWin(t *testing.T) {
 	at := time.Date(2030, 1, 7, 9, 0, 0, 0, time.UTC)
-	plain := Observation{Person: grandma, Status: Final}
-	odd := Observation{Person: uncle, Status: Final}
-	early := Observation{Person: grandma, Status: EnteredInError, Fault: &Fault{"a", "d1", at}}
-	late := Observation{Person: grandma, Status: EnteredInError, Fault: &Fault{"b", "d2", at.Add(time.Second)}}
+	plain := observation.Observation{Person: grandma, Status: observation.Final}
+	odd := observation.Observation{Person: uncle, Status: observation.Final}
+	early := observation.Observation{Person: grandma, Status: observation.EnteredInError, Fault: &observation.Fault{"a", "d1", at}}
+	late := observation.Observation{Person: grandma, Status: observation.EnteredInError, Fault: &observation.Fault{"b", "d2", at.Add(time.Second)}}
 	moved, elsewhere := late, late
 	moved.MovedTo, elsewhere.MovedTo = "x", "y"
 	for name, c := range map[string]struct {
-		a, b Observation
-		want *Observation
+		a, b observation.Observation
+		want *observation.Observation
 	}{
 		"withdrawn here": {plain, late, &late}, "the earlier reason": {early, late, &early}, "a move": {early, moved, &moved},
 		"two moves": {moved, elsewhere, nil}, "two readings": {plain, odd, nil}, "the same": {plain, plain, &plain},
 	} {
 		a, b := encoded(t, c.a), encoded(t, c.b)
-		ab, ok1 := mergeObservations(a, b)
-		ba, ok2 := mergeObservations(b, a)
+		ab, ok1 := observation.MergeObservations(a, b)
+		ba, ok2 := observation.MergeObservations(b, a)
 		if ok1 != ok2 || ok1 != (c.want != nil) || !bytes.Equal(ab, ba) {
 			t.Errorf("%s: %s %v, %s %v", name, ab, ok1, ba, ok2)
 		} else if c.want != nil && !bytes.Equal(ab, encoded(t, *c.want)) {
@@ -225,7 +226,7 @@ func TestTheMergeRuleLetsWithdrawalWin(t *testing.T) {
 	}
 }
 
-func encoded(t *testing.T, o Observation) protocol.Value {
+func encoded(t *testing.T, o observation.Observation) protocol.Value {
 	t.Helper()
 	v, err := protocol.Encode(&o)
 	if err != nil {
@@ -238,8 +239,8 @@ func TestADoctorTypesAReadingIn(t *testing.T) {
 	s := newScene(t)
 	good := Entry{Person: uncle, Systolic: "150", Diastolic: "95", Temperature: "36.60", Technique: "auscultation", At: s.Now().Add(-time.Hour)}
 	id := s.station.Do(doctor, "exam.enter", good).About.ID
-	o := observation(s.station, id)
-	if o.Method != ByHand || o.By != doctor.ID || o.Technique != "auscultation" || o.TimeRule != TimeStated || o.Values[2].Value != "36.60" || o.Flag != High {
+	o := observationAt(s.station, id)
+	if o.Method != observation.ByHand || o.By != doctor.ID || o.Technique != "auscultation" || o.TimeRule != observation.TimeStated || o.Values[2].Value != "36.60" || o.Flag != observation.High {
 		t.Errorf("%+v", o)
 	}
 	for code, wrong := range map[protocol.Code]func(*Entry){

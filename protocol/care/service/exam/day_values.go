@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // DayValues are a person's latest values of one day, for filling in a form.
@@ -17,8 +18,8 @@ type DayValues struct {
 
 // ValuesOfDay leaves out withdrawn readings, and doubtful values unless they are critical.
 func ValuesOfDay(r protocol.Reader, person care.ID, start time.Time) (out DayValues, err error) {
-	found, err := care.All[Observation](r, protocol.Query{
-		Kind: KindObservation, Index: "person", Match: []string{string(person)}, From: start, To: start.AddDate(0, 0, 1),
+	found, err := care.All[observation.Observation](r, protocol.Query{
+		Kind: observation.KindObservation, Index: "person", Match: []string{string(person)}, From: start, To: start.AddDate(0, 0, 1),
 	})
 	for i := range found {
 		o, err := current(&found[i].Record)
@@ -32,25 +33,25 @@ func ValuesOfDay(r protocol.Reader, person care.ID, start time.Time) (out DayVal
 	return out, err
 }
 
-func (d *DayValues) update(o *Observation) {
-	o.Values = slices.DeleteFunc(o.Values, func(v Value) bool {
-		exact := v.Comparator == "" && v.Quality == OK
-		return !v.kept() || !exact && !o.Flag.Alarming()
+func (d *DayValues) update(o *observation.Observation) {
+	o.Values = slices.DeleteFunc(o.Values, func(v observation.Value) bool {
+		exact := v.Comparator == "" && v.Quality == observation.OK
+		return !v.Kept() || !exact && !o.Flag.Alarming()
 	})
-	if high, low := o.value(codeSystolic), o.value(codeDiastolic); high != nil && low != nil {
+	if high, low := o.Value(observation.CodeSystolic), o.Value(observation.CodeDiastolic); high != nil && low != nil {
 		d.Systolic, d.Diastolic = high.Value, low.Value
 	}
-	fields := map[What]*protocol.Decimal{
-		Pulse: &d.Pulse, Temperature: &d.Temperature, Weight: &d.Weight, Height: &d.Height, Sugar: &d.OtherGlucose,
+	fields := map[observation.What]*protocol.Decimal{
+		observation.Pulse: &d.Pulse, observation.Temperature: &d.Temperature, observation.Weight: &d.Weight, observation.Height: &d.Height, observation.Sugar: &d.OtherGlucose,
 	}
-	if o.Meal == Fasting {
-		fields[Sugar] = &d.FastingGlucose
+	if o.Meal == observation.Fasting {
+		fields[observation.Sugar] = &d.FastingGlucose
 	}
 	for _, v := range o.Values {
-		switch field := fields[measures[v.Code].What]; {
-		case v.Code == codeSugar && v.offScale() && v.above():
+		switch field := fields[observation.Measures[v.Code].What]; {
+		case v.Code == observation.CodeSugar && v.OffScale() && v.Above():
 			d.GlucoseOffScale = "HI"
-		case v.Code == codeSugar && v.offScale():
+		case v.Code == observation.CodeSugar && v.OffScale():
 			d.GlucoseOffScale = "LO"
 		case field != nil:
 			*field = v.Value

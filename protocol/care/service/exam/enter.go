@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bodyweight"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/clinical"
 )
 
@@ -26,7 +27,7 @@ type Entry struct {
 	At          time.Time        `json:"at,omitzero"` // zero is now
 
 	SugarOffScale string                `json:"sugarOffScale,omitempty"` // HI or LO, in place of Sugar
-	Meal          Meal                  `json:"meal,omitempty"`
+	Meal          observation.Meal      `json:"meal,omitempty"`
 	Pregnancy     chart.PregnancyStatus `json:"pregnancy,omitempty"` // empty: as recorded for the person
 	Confirmed     bool                  `json:"confirmed,omitzero"`  // extreme values were checked, and are not questionable
 
@@ -80,14 +81,14 @@ func (e Entry) Check() error {
 		return protocol.Refuse("half-pressure", "高压和低压请一起填写").OnField(missing(e.Systolic == "", "systolic", "diastolic"))
 	}
 	for _, r := range readings {
-		if v := valueOf(r.Reading); v.Quality == Invalid {
+		if v := valueOf(r.Reading); v.Quality == observation.Invalid {
 			return protocol.Refuse("implausible", "这个数不可能，请检查有没有写错").OnField(r.field)
 		}
 	}
 	systolic, _ := e.Systolic.Float()
 	if diastolic, given := e.Diastolic.Float(); given && diastolic >= systolic {
 		for _, r := range readings { // 13/86 lacks a digit; it is not swapped
-			if (r.field == "systolic" || r.field == "diastolic") && valueOf(r.Reading).Quality != OK {
+			if (r.field == "systolic" || r.field == "diastolic") && valueOf(r.Reading).Quality != observation.OK {
 				return protocol.Refuse("implausible", "这个数不可能，请检查有没有写错").OnField(r.field)
 			}
 		}
@@ -111,13 +112,13 @@ type typed struct {
 func (e Entry) readings() []typed {
 	var out []typed
 	for _, r := range []typed{
-		{Reading{Code: codeSystolic, Value: e.Systolic, Unit: "mm[Hg]"}, "systolic"},
-		{Reading{Code: codeDiastolic, Value: e.Diastolic, Unit: "mm[Hg]"}, "diastolic"},
-		{Reading{Code: codePulse, Value: e.Pulse, Unit: "/min"}, "pulse"},
-		{Reading{Code: codeBreath, Value: e.Breath, Unit: "/min"}, "breath"},
+		{Reading{Code: observation.CodeSystolic, Value: e.Systolic, Unit: "mm[Hg]"}, "systolic"},
+		{Reading{Code: observation.CodeDiastolic, Value: e.Diastolic, Unit: "mm[Hg]"}, "diastolic"},
+		{Reading{Code: observation.CodePulse, Value: e.Pulse, Unit: "/min"}, "pulse"},
+		{Reading{Code: observation.CodeBreath, Value: e.Breath, Unit: "/min"}, "breath"},
 		{Reading{Code: "8328-7", Value: e.Temperature, Unit: "Cel"}, "temperature"},
-		{Reading{Code: codeOxygen, Value: e.Oxygen, Unit: "%"}, "oxygen"},
-		{Reading{Code: codeSugar, Value: e.Sugar, Unit: "mmol/L", Comparator: offScaleWords[e.SugarOffScale]}, "sugar"},
+		{Reading{Code: observation.CodeOxygen, Value: e.Oxygen, Unit: "%"}, "oxygen"},
+		{Reading{Code: observation.CodeSugar, Value: e.Sugar, Unit: "mmol/L", Comparator: offScaleWords[e.SugarOffScale]}, "sugar"},
 		{Reading{Code: loincBodyWeight, Value: e.Weight, Unit: "kg"}, "weight"},
 	} {
 		if r.Value != "" || r.Comparator != "" {
@@ -127,12 +128,12 @@ func (e Entry) readings() []typed {
 	return out
 }
 
-func (e Entry) values() []Value {
-	var out []Value
+func (e Entry) values() []observation.Value {
+	var out []observation.Value
 	for _, r := range e.readings() {
 		v := valueOf(r.Reading)
 		if e.Confirmed && v.Doubt == "extreme" {
-			v.Quality, v.Doubt = OK, ""
+			v.Quality, v.Doubt = observation.OK, ""
 		}
 		out = append(out, v)
 	}
@@ -148,16 +149,16 @@ func enter() care.Action {
 			return err
 		}
 		now := d.Now()
-		o := Observation{
-			Person: e.Person, Site: d.Site(), Terminal: d.Actor.Terminal, Method: ByHand, Technique: e.Technique,
-			By: d.Actor.ID, ObservedAt: now, Received: now, TimeRule: TimeReceived, Status: Final,
+		o := observation.Observation{
+			Person: e.Person, Site: d.Site(), Terminal: d.Actor.Terminal, Method: observation.ByHand, Technique: e.Technique,
+			By: d.Actor.ID, ObservedAt: now, Received: now, TimeRule: observation.TimeReceived, Status: observation.Final,
 			ClockSuspect: d.Clock().Suspect, Values: e.values(), Meal: e.Meal, Pregnancy: e.Pregnancy,
 		}
 		if !e.At.IsZero() {
 			if e.At.After(now) || now.Sub(e.At) > tooOld {
 				return protocol.Refuse("bad-time", "测量时间不能晚于现在，也不能早于 30 天前").OnField("at")
 			}
-			o.ObservedAt, o.TimeRule = e.At, TimeStated
+			o.ObservedAt, o.TimeRule = e.At, observation.TimeStated
 		}
 		cross(o.Values)
 		contested, err := care.ContestedName(d, e.Person)

@@ -12,7 +12,7 @@ func Excerpt(r protocol.Reader, rec *protocol.Record) (*parts.Excerpt, error) {
 		return nil, err
 	}
 	out := &parts.Excerpt{Ref: rec.Ref, Person: o.Person, Device: o.Device, StaffPath: "/exam/reading/" + string(rec.Ref.ID)}
-	if out.Told, err = o.told(r); err != nil {
+	if out.Told, err = toldOf(r, &o); err != nil {
 		return nil, err
 	}
 	if rec.Ref.Kind == kindHome {

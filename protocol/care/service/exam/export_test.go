@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // SharedAlarmScene is for the browser test, whose driver imports this package: an offline station that holds three
@@ -19,7 +20,7 @@ func SharedAlarmScene(t *testing.T) (
 	s.holdLater(warmthOf("26.4"))
 	s.holdLater(warmthOf("31.4"))
 	s.Advance(time.Hour)
-	s.start(uncle, Temperature)
+	s.start(uncle, observation.Temperature)
 	late := s.message(warmthOf("34.2"))
 	late.DeviceTime, late.OffsetMS = s.Now().Add(-25*time.Minute), new(int64)
 	s.send(late)
@@ -31,7 +32,7 @@ func ListScene(t *testing.T) (_ *caretest.World, _ *caretest.Site, _ []care.Serv
 	s := newScene(t)
 	s.station.Cut()
 	measure = func(systolic protocol.Decimal) {
-		s.start(grandma, Pressure)
+		s.start(grandma, observation.Pressure)
 		s.measure(pressure(systolic, "80", "70")...)
 	}
 	return s.World, s.station, []care.Service{village(), Service()}, measure

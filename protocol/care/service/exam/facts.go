@@ -6,17 +6,18 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
 func isNotFound(err error) bool { return errors.Is(err, protocol.ErrNotFound) }
 
-var timeRules = map[TimeRule]string{
-	TimeCorrected: "仪器时间，已按钟差修正",
-	TimeOfDevice:  "仪器时间",
-	TimeUnsure:    "接收时间（与设备时间不符）",
-	TimeReceived:  "收到时间（仪器的钟不准或没有钟）",
-	TimeStated:    "录入人填写",
+var timeRules = map[observation.TimeRule]string{
+	observation.TimeCorrected: "仪器时间，已按钟差修正",
+	observation.TimeOfDevice:  "仪器时间",
+	observation.TimeUnsure:    "接收时间（与设备时间不符）",
+	observation.TimeReceived:  "收到时间（仪器的钟不准或没有钟）",
+	observation.TimeStated:    "录入人填写",
 }
 
 var doubts = map[string]string{
@@ -36,7 +37,7 @@ var doubts = map[string]string{
 }
 
 // facts is where an observation came from.
-func facts(o *Observation) []screen.SummaryRow {
+func facts(o *observation.Observation) []screen.SummaryRow {
 	var out []screen.SummaryRow
 	row := func(key, value string) {
 		if value != "" {
@@ -45,14 +46,14 @@ func facts(o *Observation) []screen.SummaryRow {
 	}
 	row("站点", string(o.Site))
 	row("终端", string(o.Terminal))
-	if o.Method == ByHand {
+	if o.Method == observation.ByHand {
 		row("来源", "手工录入")
 		row("测量方式", techniqueLabel(o.Technique))
 	} else {
 		row("仪器", string(o.Device))
 		row("型号", o.Model)
 	}
-	if o.Method == ByHand && o.TimeRule == TimeReceived {
+	if o.Method == observation.ByHand && o.TimeRule == observation.TimeReceived {
 		row("时间依据", "录入时的时间")
 	} else {
 		row("时间依据", timeRules[o.TimeRule])
@@ -72,7 +73,7 @@ func facts(o *Observation) []screen.SummaryRow {
 
 // lines say what a doctor confirms with a signature.
 func lines(v protocol.Value) ([]care.Line, error) {
-	var o Observation
+	var o observation.Observation
 	if err := protocol.Decode(v, &o); err != nil {
 		return nil, err
 	}
@@ -90,7 +91,7 @@ func lines(v protocol.Value) ([]care.Line, error) {
 }
 
 // rawRows lists what was converted, and what could not be used and why.
-func rawRows(o *Observation) []RawRow {
+func rawRows(o *observation.Observation) []RawRow {
 	var out []RawRow
 	for i := range o.Values {
 		v := &o.Values[i]
@@ -106,7 +107,7 @@ func rawRows(o *Observation) []RawRow {
 	return out
 }
 
-func namedFacts(r protocol.Reader, o *Observation) []screen.SummaryRow {
+func namedFacts(r protocol.Reader, o *observation.Observation) []screen.SummaryRow {
 	rows := facts(o)
 	for i, row := range rows {
 		rows[i].Value = care.Line{Label: row.Key, Value: row.Value}.Display(r)

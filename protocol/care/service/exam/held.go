@@ -8,23 +8,24 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // Held is a reading of nobody: it waits at the station for the doctor to say
 // whose it is. ID: minted; the observation that it becomes has the same.
 type Held struct {
-	Site    protocol.Site `json:"site"`
-	State   HeldState     `json:"state"`
-	Why     string        `json:"why"` // why it was not filed
-	Reading Observation   `json:"reading"`
-	Turns   []care.ID     `json:"turns,omitempty"` // the sessions that it may answer, the latest first
-	Done    time.Time     `json:"done,omitzero"`
-	By      care.ID       `json:"by,omitempty"`
-	Reason  string        `json:"reason,omitempty"`  // why it was discarded
-	Problem string        `json:"problem,omitempty"` // with Excerpt: see Unreadable
-	Excerpt string        `json:"excerpt,omitempty"`
-	Name    string        `json:"name,omitempty"` // under which the patient was registered here, if it is contested
-	Rest    protocol.Rest `json:",unknown"`
+	Site    protocol.Site           `json:"site"`
+	State   HeldState               `json:"state"`
+	Why     string                  `json:"why"` // why it was not filed
+	Reading observation.Observation `json:"reading"`
+	Turns   []care.ID               `json:"turns,omitempty"` // the sessions that it may answer, the latest first
+	Done    time.Time               `json:"done,omitzero"`
+	By      care.ID                 `json:"by,omitempty"`
+	Reason  string                  `json:"reason,omitempty"`  // why it was discarded
+	Problem string                  `json:"problem,omitempty"` // with Excerpt: see Unreadable
+	Excerpt string                  `json:"excerpt,omitempty"`
+	Name    string                  `json:"name,omitempty"` // under which the patient was registered here, if it is contested
+	Rest    protocol.Rest           `json:",unknown"`
 }
 
 // HeldState is how far a held reading has come.
@@ -100,11 +101,11 @@ func assign() care.Action {
 			return protocol.Refuse("no-values", "这条消息里没有可用的读数，请重测或手工录入")
 		}
 		o := h.Reading
-		if in.UseDeviceTime && o.deviceTimeUsable() {
-			o.ObservedAt, o.TimeRule = o.DeviceTime, TimeOfDevice
+		if in.UseDeviceTime && deviceTimeUsable(&o) {
+			o.ObservedAt, o.TimeRule = o.DeviceTime, observation.TimeOfDevice
 		}
-		if in.UseArrivalTime && o.backdated() {
-			o.ObservedAt, o.TimeRule = o.Received, TimeReceived
+		if in.UseArrivalTime && isBackdated(&o) {
+			o.ObservedAt, o.TimeRule = o.Received, observation.TimeReceived
 		}
 		o.Person, o.By = in.Person, d.Actor.ID
 		return h.fileAs(d, in.Reading, &o)
@@ -112,7 +113,7 @@ func assign() care.Action {
 }
 
 // fileAs files a held reading as o, which names the person, and notes which of their turns it answers.
-func (h *Held) fileAs(d *care.Deed, id care.ID, o *Observation) (err error) {
+func (h *Held) fileAs(d *care.Deed, id care.ID, o *observation.Observation) (err error) {
 	o.Values = slices.Clone(o.Values) // the held copy keeps its assessment
 	if err := file(d, id, o); err != nil {
 		return err

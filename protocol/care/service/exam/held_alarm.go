@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // The held critical readings of one device share a task. It has the ID of one that still waits, by which it is
@@ -26,12 +27,12 @@ const (
 	maxListed = protocol.MaxWrites/2 - 2
 )
 
-// sign is the critical values of an observation, for its alarm: "血压 205/125 mmHg".
-func (o *Observation) sign() string {
-	pressure, _, _ := o.summary(Pressure)
-	critical := Observation{Values: slices.DeleteFunc(slices.Clone(o.Values), func(v Value) bool {
-		partOfPair := v.Code == codeSystolic || v.Code == codeDiastolic
-		return !v.Flag.Alarming() && !(partOfPair && v.kept() && pressure.Alarming())
+// criticalSign is the critical values of an observation, for its alarm: "血压 205/125 mmHg".
+func criticalSign(o *observation.Observation) string {
+	pressure, _, _ := summaryOf(o, observation.Pressure)
+	critical := observation.Observation{Values: slices.DeleteFunc(slices.Clone(o.Values), func(v observation.Value) bool {
+		partOfPair := v.Code == observation.CodeSystolic || v.Code == observation.CodeDiastolic
+		return !v.Flag.Alarming() && !(partOfPair && v.Kept() && pressure.Alarming())
 	})}
 	var parts []string
 	for _, f := range brief(&critical) {
@@ -101,7 +102,7 @@ func ringHeld(d *care.Deed, t care.Task, h *Held) error {
 		}
 		t.About = shared.About
 	}
-	signs := append([]string{o.sign()}, strings.Split(shared.Subject, signSeparator)...)
+	signs := append([]string{criticalSign(o)}, strings.Split(shared.Subject, signSeparator)...)
 	return t.Ring(d, assignTask(t.About.ID), joinSigns(signs))
 }
 
@@ -114,10 +115,10 @@ func repeatsAlarm(r protocol.Reader, id care.ID, h *Held) (bool, error) {
 		From:   o.Received.Add(-sameAlarmFor),
 		Latest: true,
 	}, maxCompared)
-	sign := o.sign()
+	sign := criticalSign(o)
 	return slices.ContainsFunc(recent, func(f care.Found[Held]) bool {
 		sameSource := f.Value.Reading.Device == o.Device && f.Value.Name == h.Name
-		return f.Ref.ID != id && sameSource && f.Value.Reading.sign() == sign
+		return f.Ref.ID != id && sameSource && criticalSign(&f.Value.Reading) == sign
 	}), err
 }
 
@@ -142,7 +143,7 @@ func keepTaken(d *care.Deed, h *Held, id care.ID) error {
 	if err != nil {
 		return err
 	}
-	sameEvidence := t.Untaken() && t.Subject == h.Reading.sign()
+	sameEvidence := t.Untaken() && t.Subject == criticalSign(&h.Reading)
 	switch {
 	case !sameEvidence:
 		return nil
@@ -179,7 +180,7 @@ func narrowAlarm(d *care.Deed, h *Held, done ...care.ID) error {
 			return err
 		}
 		if !hasTask || f.Ref == t.About {
-			left, signs = append(left, f.Ref.ID), append(signs, f.Value.Reading.sign())
+			left, signs = append(left, f.Ref.ID), append(signs, criticalSign(&f.Value.Reading))
 		}
 	}
 	if t.State == "" || len(left) == 0 {

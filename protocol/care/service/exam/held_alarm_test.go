@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 )
 
 func (s *scene) heldTasks(want int) (tasks []care.Found[care.Task]) {
@@ -93,16 +94,16 @@ func TestOnlyListedCriticalReadingsAreDiscardedTogether(t *testing.T) {
 func TestALateReadingLeavesTheTurnOpenAndTheDoctorChoosesItsTime(t *testing.T) {
 	for _, useArrival := range []bool{false, true} {
 		s := newScene(t)
-		turn := s.start(grandma, Pressure)
+		turn := s.start(grandma, observation.Pressure)
 		late := s.message(pressure("114", "74", "70")...)
 		late.DeviceTime, late.OffsetMS = s.Now().Add(-25*time.Minute), new(int64)
 		held := s.send(late)
-		if got := s.measure(pressure("196", "118", "70")...); got != Ref(turn) {
+		if got := s.measure(pressure("196", "118", "70")...); got != observation.Ref(turn) {
 			t.Fatalf("her own reading became %v", got)
 		}
 		s.station.Do(doctor, "exam.assign", assignForm{Reading: held.ID, Person: uncle, UseArrivalTime: useArrival})
 		want := map[bool]time.Time{false: late.DeviceTime, true: late.Received}[useArrival]
-		if got := observation(s.station, held.ID).ObservedAt; !got.Equal(want) {
+		if got := observationAt(s.station, held.ID).ObservedAt; !got.Equal(want) {
 			t.Errorf("dated %v, want %v", got, want)
 		}
 	}
@@ -111,7 +112,7 @@ func TestALateReadingLeavesTheTurnOpenAndTheDoctorChoosesItsTime(t *testing.T) {
 func TestALateReadingIsHeldWhileTheStationDoubtsItsClock(t *testing.T) {
 	s := newScene(t)
 	s.station.SetClock(protocol.ClockState{Suspect: true})
-	s.start(grandma, Pressure)
+	s.start(grandma, observation.Pressure)
 	late := s.message(pressure("114", "74", "70")...)
 	late.DeviceTime, late.OffsetMS = s.Now().Add(-time.Minute), new(int64)
 	if got := s.send(late); got.Kind != KindHeld {
@@ -134,7 +135,7 @@ func TestAssigningATakenAlarmDoesNotRingAgain(t *testing.T) {
 }
 
 func TestAResidentWithoutATemperatureIsWarnedOfHypothermia(t *testing.T) {
-	for what, want := range map[What]bool{Temperature: true, Pressure: false} {
+	for what, want := range map[observation.What]bool{observation.Temperature: true, observation.Pressure: false} {
 		s := newScene(t)
 		page := caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{s.start(grandma, what)})
 		if got := page.NoResult() != nil; got != want {

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 )
 
 const (
@@ -25,7 +26,7 @@ func (s *Session) recent(at time.Time) bool { return at.Before(s.Until.Add(recen
 
 // owedTurns lists other people's turns before s that asked for a reading such as o and got none, the latest first. An
 // old turn is left out once the device has caught up: it has answered a later turn, or sent something else.
-func owedTurns(r protocol.Reader, s *Session, o *Observation) (owed []care.Found[Session], _ error) {
+func owedTurns(r protocol.Reader, s *Session, o *observation.Observation) (owed []care.Found[Session], _ error) {
 	caughtUp := false
 	for next, n := s.Previous, 0; next != "" && n < maxTurnsBack; n++ {
 		id := next
@@ -64,7 +65,7 @@ func owedTurns(r protocol.Reader, s *Session, o *Observation) (owed []care.Found
 
 // answer is the ID of the turn's observation: one that was filed at once, or held first. It is empty if there is none.
 func (s *Session) answer(r protocol.Reader, id care.ID) (care.ID, error) {
-	filed, err := care.Exists(r, Ref(id))
+	filed, err := care.Exists(r, observation.Ref(id))
 	if err != nil {
 		return "", err
 	}
@@ -85,7 +86,7 @@ func (s *Session) answer(r protocol.Reader, id care.ID) (care.ID, error) {
 
 // sentSince reports whether a reading of o's device was held after some time. One that may itself be late does not
 // count: the device may still be a reading behind.
-func sentSince(r protocol.Reader, o *Observation, since time.Time) (bool, error) {
+func sentSince(r protocol.Reader, o *observation.Observation, since time.Time) (bool, error) {
 	for _, state := range []HeldState{Waiting, Assigned, Discarded} {
 		found, err := heldSince(r, o.Site, state, since)
 		if err != nil {
@@ -167,7 +168,7 @@ func (h *Held) candidates(r protocol.Reader) (people []care.ID, _ error) {
 func (h *Held) assess(r protocol.Reader) error {
 	sent := h.Reading
 	sent.Values = slices.Clone(sent.Values)
-	h.Reading.assess(nil)
+	assessObservation(&h.Reading, nil)
 	people, err := h.candidates(r)
 	if err != nil {
 		return err
@@ -182,26 +183,11 @@ func (h *Held) assess(r protocol.Reader) error {
 		}
 		theirs := sent
 		theirs.Person, theirs.Values = person, slices.Clone(sent.Values)
-		if err := theirs.notePregnancy(r, p); err != nil {
+		if err := notePregnancy(r, &theirs, p); err != nil {
 			return err
 		}
-		theirs.assess(p)
-		h.Reading.addCritical(&theirs)
+		assessObservation(&theirs, p)
+		h.Reading.AddCritical(&theirs)
 	}
 	return nil
-}
-
-// addCritical takes over the critical values of another assessment of the same message. It keeps neither that
-// person's ranges nor their pregnancy.
-func (o *Observation) addCritical(other *Observation) {
-	for i, v := range other.Values {
-		if !v.Flag.Alarming() || o.Values[i].Flag.Alarming() {
-			continue
-		}
-		v.Range = o.Values[i].Range
-		o.Values[i] = v
-		if !o.Flag.Alarming() {
-			o.Flag = v.Flag
-		}
-	}
 }

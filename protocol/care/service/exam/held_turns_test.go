@@ -8,20 +8,21 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // skip is a turn in which nothing arrives.
-func (s *scene) skip(who care.ID, what What) {
+func (s *scene) skip(who care.ID, what observation.What) {
 	s.start(who, what)
 	s.Advance(time.Minute)
 }
 
 func TestUntimedReadingAfterAnEmptyTurn(t *testing.T) {
-	skipped := func(s *scene) { s.skip(uncle, Pressure) }
+	skipped := func(s *scene) { s.skip(uncle, observation.Pressure) }
 	arrives := func(s *scene) protocol.Ref { s.Advance(time.Second); return s.measure(pressure("120", "80", "70")...) }
 	between := func(s *scene) protocol.Ref { skipped(s); s.Advance(SessionLasts); return arrives(s) }
-	retried := func(s *scene) { skipped(s); s.start(uncle, Pressure); arrives(s) }
-	behind := func(s *scene) { skipped(s); s.start(baby, Pressure); arrives(s) }
+	retried := func(s *scene) { skipped(s); s.start(uncle, observation.Pressure); arrives(s) }
+	behind := func(s *scene) { skipped(s); s.start(baby, observation.Pressure); arrives(s) }
 	for _, c := range []struct {
 		name   string
 		before func(*scene)
@@ -31,8 +32,8 @@ func TestUntimedReadingAfterAnEmptyTurn(t *testing.T) {
 		{"another's empty turn", skipped, nil, true},
 		{"another's empty turn an hour ago", func(s *scene) { skipped(s); s.Advance(time.Hour) }, nil, true},
 		{"another device's turn between", func(s *scene) { skipped(s); s.took(baby, warmthOf("36.6")) }, nil, true},
-		{"her own empty turn", func(s *scene) { s.skip(grandma, Pressure) }, nil, false},
-		{"an empty turn at another device", func(s *scene) { s.skip(uncle, Temperature) }, nil, false},
+		{"her own empty turn", func(s *scene) { s.skip(grandma, observation.Pressure) }, nil, false},
+		{"an empty turn at another device", func(s *scene) { s.skip(uncle, observation.Temperature) }, nil, false},
 		{"an answered turn since", retried, nil, true},
 		{"an answered turn since, an hour ago", func(s *scene) { retried(s); s.Advance(time.Hour) }, nil, false},
 		{"a device that is one reading behind", behind, nil, true},
@@ -48,7 +49,7 @@ func TestUntimedReadingAfterAnEmptyTurn(t *testing.T) {
 	} {
 		s := newScene(t)
 		c.before(s)
-		session := s.start(grandma, Pressure)
+		session := s.start(grandma, observation.Pressure)
 		filed := false
 		for range 3 {
 			s.Advance(time.Second)
@@ -56,7 +57,7 @@ func TestUntimedReadingAfterAnEmptyTurn(t *testing.T) {
 			if c.change != nil {
 				c.change(&m, session)
 			}
-			filed = s.send(m) == Ref(session) || filed
+			filed = s.send(m) == observation.Ref(session) || filed
 		}
 		if filed == c.held {
 			t.Errorf("%s: filed is %t", c.name, filed)
@@ -66,9 +67,9 @@ func TestUntimedReadingAfterAnEmptyTurn(t *testing.T) {
 
 func TestResidentConfirmsADoubtedReading(t *testing.T) {
 	s := newScene(t)
-	earlier := s.start(uncle, Pressure)
+	earlier := s.start(uncle, observation.Pressure)
 	s.Advance(time.Minute)
-	session := s.start(grandma, Pressure)
+	session := s.start(grandma, observation.Pressure)
 	page := func() Wait { return caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{session}) }
 	his := s.measure(pressure("120", "80", "70")...)
 	s.Advance(time.Minute)
@@ -95,7 +96,7 @@ func TestResidentConfirmsADoubtedReading(t *testing.T) {
 	}
 	s.station.Refused("no-session", resident(grandma), Confirm, Confirmation{session, his.ID})
 
-	session = s.start(grandma, Pressure)
+	session = s.start(grandma, observation.Pressure)
 	unconfirmed := s.measure(pressure("130", "80", "70")...)
 	s.Advance(SessionLasts)
 	if w := page(); w.Offer != nil || w.Unsure() == nil {
@@ -106,8 +107,8 @@ func TestResidentConfirmsADoubtedReading(t *testing.T) {
 
 func TestASkippedMeasurementCostsOnePress(t *testing.T) {
 	s := newScene(t)
-	s.skip(uncle, Pressure)
-	session := s.start(grandma, Pressure)
+	s.skip(uncle, observation.Pressure)
+	session := s.start(grandma, observation.Pressure)
 	held := s.measure(pressure("130", "80", "70")...)
 	if caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{session}).Offer == nil {
 		t.Error("the kiosk does not say that a reading came")
@@ -131,16 +132,16 @@ func TestHeldReadingIsAssessedForThePeopleOfItsTurns(t *testing.T) {
 		turns func(*scene)
 		rings bool
 	}{
-		{"an infant's turn for something else", func(s *scene) { s.start(baby, Temperature) }, true},
-		{"an infant's turn after an empty one", func(s *scene) { s.skip(uncle, Pulse); s.start(baby, Pulse) }, true},
-		{"an infant's empty turn before", func(s *scene) { s.skip(baby, Pulse); s.start(uncle, Pulse) }, true},
-		{"an infant's turn that just ran out", func(s *scene) { s.skip(baby, Pulse); s.Advance(SessionLasts) }, true},
-		{"an infant's turn an hour ago", func(s *scene) { s.skip(baby, Pulse); s.Advance(time.Hour) }, false},
-		{"an adult's turn", func(s *scene) { s.start(uncle, Temperature) }, false},
+		{"an infant's turn for something else", func(s *scene) { s.start(baby, observation.Temperature) }, true},
+		{"an infant's turn after an empty one", func(s *scene) { s.skip(uncle, observation.Pulse); s.start(baby, observation.Pulse) }, true},
+		{"an infant's empty turn before", func(s *scene) { s.skip(baby, observation.Pulse); s.start(uncle, observation.Pulse) }, true},
+		{"an infant's turn that just ran out", func(s *scene) { s.skip(baby, observation.Pulse); s.Advance(SessionLasts) }, true},
+		{"an infant's turn an hour ago", func(s *scene) { s.skip(baby, observation.Pulse); s.Advance(time.Hour) }, false},
+		{"an adult's turn", func(s *scene) { s.start(uncle, observation.Temperature) }, false},
 	} {
 		s := newScene(t)
 		c.turns(s)
-		held := s.measure(Reading{Code: codePulse, Value: "70", Unit: "/min"})
+		held := s.measure(Reading{Code: observation.CodePulse, Value: "70", Unit: "/min"})
 		if held.Kind != KindHeld {
 			t.Errorf("%s: the reading was filed", c.name)
 			continue
@@ -153,7 +154,7 @@ func TestHeldReadingIsAssessedForThePeopleOfItsTurns(t *testing.T) {
 
 func TestChestPainAfterACriticalReadingTakesOneTap(t *testing.T) {
 	s := newScene(t)
-	id := s.start(grandma, Pressure)
+	id := s.start(grandma, observation.Pressure)
 	s.measure(pressure("205", "125", "80")...)
 	in := observationInput{Observation: id}
 	page := caretest.Show[Result](s.station, resident(grandma), "exam.urgent", in)

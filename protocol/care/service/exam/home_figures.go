@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // measuredToday is a figure on the staff home page.
@@ -14,16 +15,16 @@ var measuredToday = parts.HomeFigureOf("今日测量", "heart-pulse", "/exam", c
 
 // countReadingsToday leaves out voided readings, and opens none.
 func countReadingsToday(l *care.Look, limit int) (int, error) {
-	voided, err := care.IDs(l, care.QueryToday(l, KindObservation, "voided"))
+	voided, err := care.IDs(l, care.QueryToday(l, observation.KindObservation, "voided"))
 	if errors.Is(err, protocol.ErrNoIndex) { // an upgrade is still building it
 		err = nil
 	}
 	if err != nil {
 		return 0, err
 	}
-	q := care.QueryToday(l, KindObservation, "all")
+	q := care.QueryToday(l, observation.KindObservation, "all")
 	if l.Actor.Role == care.Doctor {
-		q = care.QueryToday(l, KindObservation, "site", string(l.Site()))
+		q = care.QueryToday(l, observation.KindObservation, "site", string(l.Site()))
 	}
 	q.Shut = true
 	n := 0

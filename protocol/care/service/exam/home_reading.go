@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // kindHome holds what residents measure and type in themselves. It is a kind of its own so that no reader of
@@ -18,7 +19,7 @@ const (
 )
 
 var homeKind = care.Kind{
-	Record: Observation{}, Merge: mergeObservations, Decider: care.Doctor,
+	Record: observation.Observation{}, Merge: observation.MergeObservations, Decider: care.Doctor,
 	KindSpec: protocol.KindSpec{
 		Kind: kindHome, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
 		Indexes: []protocol.Index{
@@ -37,7 +38,7 @@ type homeEntry struct {
 	Diastolic     protocol.Decimal      `json:"diastolic,omitempty"`
 	Sugar         protocol.Decimal      `json:"sugar,omitempty"`
 	SugarOffScale string                `json:"sugarOffScale,omitempty"`
-	Meal          Meal                  `json:"meal,omitempty"`
+	Meal          observation.Meal      `json:"meal,omitempty"`
 	Pregnancy     chart.PregnancyStatus `json:"pregnancy,omitempty"`
 }
 
@@ -51,8 +52,8 @@ func (in homeEntry) entry() Entry {
 // Check also refuses what no home device displays: a glucose of 65 is 6.5 without its point.
 func (in homeEntry) Check() error {
 	for _, r := range in.entry().readings() {
-		if r.Value != "" && valueOf(r.Reading).Quality != OK {
-			m := measures[r.Code]
+		if r.Value != "" && valueOf(r.Reading).Quality != observation.OK {
+			m := observation.Measures[r.Code]
 			return protocol.Refuse("implausible", "请填 %s 到 %s 之间的数。仪器上真是这个数，请马上找医生", m.Least, m.Most).OnField(r.field)
 		}
 	}
@@ -70,18 +71,18 @@ var reportHome = care.Do(care.Action{
 	if err != nil {
 		return err
 	}
-	o := Observation{
-		Person: in.Person, Site: d.Site(), Method: "self-reported", Status: Final,
-		ObservedAt: d.Now(), Received: d.Now(), TimeRule: TimeReceived, Values: in.entry().values(), Meal: in.Meal,
+	o := observation.Observation{
+		Person: in.Person, Site: d.Site(), Method: "self-reported", Status: observation.Final,
+		ObservedAt: d.Now(), Received: d.Now(), TimeRule: observation.TimeReceived, Values: in.entry().values(), Meal: in.Meal,
 	}
-	if err := o.notePregnancy(d, p); err != nil {
+	if err := notePregnancy(d, &o, p); err != nil {
 		return err
 	}
 	if o.Pregnancy == chart.PregnancyUnknown || o.Pregnancy == chart.PregnancyNo { // an answer cannot relax the limits
 		o.Pregnancy = cmp.Or(in.Pregnancy, o.Pregnancy)
 	}
 	cross(o.Values)
-	o.assess(p)
+	assessObservation(&o, p)
 	if err := admitHome(d, p, &o); err != nil {
 		return err
 	}
@@ -93,18 +94,18 @@ var reportHome = care.Do(care.Action{
 		return nil
 	}
 	task := care.AlarmAbout(o.Person, "居民自测值达到危急范围，请马上联系本人并记录处理结果。")
-	task.Subject = selfReported + " · " + o.sign()
+	task.Subject = selfReported + " · " + criticalSign(&o)
 	return task.RaiseAlarm(d, alarmTask(id), ruleOf(&o), task.Subject)
 })
 
 // admitHome asks for what the verdict depends on, and applies the quota. A critical value waits for neither.
-func admitHome(d *care.Deed, p *care.Person, o *Observation) error {
+func admitHome(d *care.Deed, p *care.Person, o *observation.Observation) error {
 	switch {
 	case o.Flag.Alarming():
 		return nil
-	case o.needsPregnancy(p):
+	case needsPregnancy(o, p):
 		return protocol.Refuse("no-pregnancy", "请选一项。怀孕、可能怀孕或在喂奶时，这样的血压要马上看医生").OnField("pregnancy")
-	case o.needsMeal():
+	case needsMeal(o):
 		return protocol.Refuse("no-meal", "请选是不是空腹").OnField("meal")
 	}
 	return homeQuota.Check(d, o.Person)
@@ -124,7 +125,7 @@ var withdrawHome = care.Do(care.Action{
 	if err := d.Own(o.Person); err != nil {
 		return err
 	}
-	o.Status, o.Fault = EnteredInError, cmp.Or(o.Fault, &Fault{By: d.Actor.ID, At: d.Now()})
+	o.Status, o.Fault = observation.EnteredInError, cmp.Or(o.Fault, &observation.Fault{By: d.Actor.ID, At: d.Now()})
 	if _, err := care.Write(d, protocol.Draft{Ref: homeRef(in.Observation)}, &o); err != nil {
 		return err
 	}
@@ -136,7 +137,7 @@ var withdrawHome = care.Do(care.Action{
 	if task.State != "open" {
 		return nil
 	}
-	task.Subject = selfReported + " · " + o.sign() + " · " + withdrawnByResident
+	task.Subject = selfReported + " · " + criticalSign(&o) + " · " + withdrawnByResident
 	_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: task.Person, Scopes: task.StationScopes()}, &task)
 	return err
 })

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/exam"
@@ -112,7 +113,7 @@ func TestCriticalHomeReadingPassesTheQuotaAndIsNoMeasurement(t *testing.T) {
 		})
 	}
 	sites.Station.Look(func(r protocol.Reader) error {
-		n, err := care.Tally(r, protocol.Query{Kind: exam.KindObservation, Index: "all"})
+		n, err := care.Tally(r, protocol.Query{Kind: observation.KindObservation, Index: "all"})
 		if n != 0 {
 			t.Errorf("%d measurements", n)
 		}

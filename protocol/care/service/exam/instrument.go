@@ -6,20 +6,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 )
-
-// Instrument is what a device said of itself when it was switched on. The menu
-// offers only what an instrument at the terminal can measure.
-type Instrument struct {
-	Site     protocol.Site `json:"site"`
-	Device   care.ID       `json:"device"`
-	Terminal care.ID       `json:"terminal,omitempty"`
-	Model    string        `json:"model,omitempty"`
-	Serial   string        `json:"serial,omitempty"`
-	Firmware string        `json:"fw,omitempty"`
-	Codes    []string      `json:"codes,omitempty"` // LOINC
-	Rest     protocol.Rest `json:",unknown"`
-}
 
 // Birth is the input of exam.instrument.
 type Birth struct {
@@ -44,7 +32,7 @@ func (b Birth) Check() error {
 }
 
 func instrumentRef(site protocol.Site, device care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindInstrument, ID: care.ID(site) + "." + device}
+	return protocol.Ref{Kind: observation.KindInstrument, ID: care.ID(site) + "." + device}
 }
 
 // instrument writes only when something changed: an instrument announces
@@ -55,8 +43,8 @@ func instrument() care.Action {
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.AtStation,
 	}, func(d *care.Deed, b Birth) error {
 		ref := instrumentRef(d.Site(), b.Device)
-		now := Instrument{Site: d.Site(), Device: b.Device, Terminal: b.Terminal, Model: b.Model, Serial: b.Serial, Firmware: b.Firmware, Codes: b.Codes}
-		was, _, err := care.Read[Instrument](d, ref)
+		now := observation.Instrument{Site: d.Site(), Device: b.Device, Terminal: b.Terminal, Model: b.Model, Serial: b.Serial, Firmware: b.Firmware, Codes: b.Codes}
+		was, _, err := care.Read[observation.Instrument](d, ref)
 		if b.Configured {
 			now.Model, now.Serial, now.Firmware, now.Codes = was.Model, was.Serial, was.Firmware, was.Codes
 		}
@@ -64,7 +52,7 @@ func instrument() care.Action {
 		case errors.Is(err, protocol.ErrNotFound):
 		case err != nil:
 			return err
-		case was.same(&now):
+		case was.Same(&now):
 			return nil
 		default:
 			now.Rest = was.Rest
@@ -74,33 +62,29 @@ func instrument() care.Action {
 	})
 }
 
-func (i *Instrument) same(o *Instrument) bool {
-	return i.Terminal == o.Terminal && i.Model == o.Model && i.Serial == o.Serial && i.Firmware == o.Firmware && slices.Equal(i.Codes, o.Codes)
-}
-
 // vitalSigns are offered where nobody knows what can be measured: at a station without instruments, and for an
 // instrument that has not said what it measures.
-var vitalSigns = []What{Pressure, Temperature, Pulse, Breath}
+var vitalSigns = []observation.What{observation.Pressure, observation.Temperature, observation.Pulse, observation.Breath}
 
 // offered lists what can be measured at a terminal.
-func offered(r protocol.Reader, terminal care.ID) ([]What, error) {
-	found, err := care.All[Instrument](r, protocol.Query{Kind: KindInstrument, Index: "site", Match: []string{string(r.Site())}})
+func offered(r protocol.Reader, terminal care.ID) ([]observation.What, error) {
+	found, err := care.All[observation.Instrument](r, protocol.Query{Kind: observation.KindInstrument, Index: "site", Match: []string{string(r.Site())}})
 	if err != nil {
 		return nil, err
 	}
 	if len(found) == 0 {
 		return slices.Clone(vitalSigns), nil
 	}
-	var out []What
+	var out []observation.What
 	for _, w := range Whats() {
-		if slices.ContainsFunc(found, func(f care.Found[Instrument]) bool { return f.Value.serves(terminal, w) }) {
+		if slices.ContainsFunc(found, func(f care.Found[observation.Instrument]) bool { return instrumentServes(&f.Value, terminal, w) }) {
 			out = append(out, w)
 		}
 	}
 	return out, nil
 }
 
-func (i *Instrument) serves(terminal care.ID, w What) bool {
+func instrumentServes(i *observation.Instrument, terminal care.ID, w observation.What) bool {
 	if i.Terminal != "" && terminal != "" && i.Terminal != terminal {
 		return false
 	}

@@ -8,12 +8,13 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 )
 
 func TestDigitsAreKeptAsTheyCame(t *testing.T) {
 	s := newScene(t)
 	id := s.took(grandma, warmthOf("36.60"))
-	v := observation(s.station, id).Values[0]
+	v := observationAt(s.station, id).Values[0]
 	if v.Value != "36.60" || v.Figure() != "36.60" || v.Raw != nil {
 		t.Errorf("kept %+v", v)
 	}
@@ -28,18 +29,18 @@ func TestForeignUnitsAreConvertedAndTheOriginalStays(t *testing.T) {
 		shown, keptAs string
 		originalStays bool
 	}{
-		{codeSystolic, "16.0", "kPa", "120.0099", "120", "mm[Hg]", true},
-		{codeDiastolic, "10.7", "kPa", "80.2566", "80", "mm[Hg]", true},
-		{codeBody, "97.9", "[degF]", "36.6111", "36.6", "Cel", true},
-		{codeBody, "104", "°F", "40", "40.0", "Cel", true},
-		{codeSugar, "100", "mg/dL", "5.5507", "5.6", "mmol/L", true},
+		{observation.CodeSystolic, "16.0", "kPa", "120.0099", "120", "mm[Hg]", true},
+		{observation.CodeDiastolic, "10.7", "kPa", "80.2566", "80", "mm[Hg]", true},
+		{observation.CodeBody, "97.9", "[degF]", "36.6111", "36.6", "Cel", true},
+		{observation.CodeBody, "104", "°F", "40", "40.0", "Cel", true},
+		{observation.CodeSugar, "100", "mg/dL", "5.5507", "5.6", "mmol/L", true},
 		{"29463-7", "150", "[lb_av]", "68.0389", "68.0", "kg", true},
-		{codeSystolic, "120", "mmHg", "120", "120", "mm[Hg]", true},
-		{codePulse, "74", "{beat}/min", "74", "74", "/min", true},
-		{codePulse, "74", "/min", "74", "74", "/min", false},
+		{observation.CodeSystolic, "120", "mmHg", "120", "120", "mm[Hg]", true},
+		{observation.CodePulse, "74", "{beat}/min", "74", "74", "/min", true},
+		{observation.CodePulse, "74", "/min", "74", "74", "/min", false},
 	} {
 		v := valueOf(Reading{Code: c.code, Value: c.value, Unit: c.unit})
-		if v.Value != c.kept || v.Unit != c.keptAs || v.Figure() != c.shown || v.Quality != OK {
+		if v.Value != c.kept || v.Unit != c.keptAs || v.Figure() != c.shown || v.Quality != observation.OK {
 			t.Errorf("%s %s %s: kept %s %s, shown %s, %s", c.code, c.value, c.unit, v.Value, v.Unit, v.Figure(), v.Quality)
 		}
 		if stays := v.Raw != nil && v.Raw.Value == c.value && v.Raw.Unit == c.unit; stays != c.originalStays {
@@ -51,16 +52,16 @@ func TestForeignUnitsAreConvertedAndTheOriginalStays(t *testing.T) {
 func TestWhatIsNotUnderstoodIsKeptAndIsNoVital(t *testing.T) {
 	for _, r := range []Reading{
 		{Code: "61006-3", Value: "2.1", Unit: "%"},
-		{Code: codeBody, Value: "310", Unit: "K"},
-		{Code: codePulse, Value: "74"},
+		{Code: observation.CodeBody, Value: "310", Unit: "K"},
+		{Code: observation.CodePulse, Value: "74"},
 	} {
 		v := valueOf(r)
-		if v.Quality != Questionable || v.Value != "" || v.Raw == nil || v.Raw.Value != r.Value || v.kept() {
+		if v.Quality != observation.Questionable || v.Value != "" || v.Raw == nil || v.Raw.Value != r.Value || v.Kept() {
 			t.Errorf("%+v became %+v", r, v)
 		}
 	}
 	for _, n := range []protocol.Decimal{"1e9", "1e999999999", "12345678901", "1.12345678"} {
-		if v := valueOf(Reading{Code: codePulse, Value: n, Unit: "/min"}); v.Quality != Invalid || v.Value != "" {
+		if v := valueOf(Reading{Code: observation.CodePulse, Value: n, Unit: "/min"}); v.Quality != observation.Invalid || v.Value != "" {
 			t.Errorf("%s became %+v", n, v)
 		}
 	}
@@ -68,18 +69,18 @@ func TestWhatIsNotUnderstoodIsKeptAndIsNoVital(t *testing.T) {
 
 func TestImpossibleValuesAreKeptAndLeftOut(t *testing.T) {
 	for code, edges := range map[string][2]protocol.Decimal{
-		codeSystolic: {"40", "300"}, codeDiastolic: {"20", "220"}, codePulse: {"20", "300"},
-		codeBreath: {"3", "80"}, codeBody: {"25", "45"}, codeOxygen: {"35", "100"},
+		observation.CodeSystolic: {"40", "300"}, observation.CodeDiastolic: {"20", "220"}, observation.CodePulse: {"20", "300"},
+		observation.CodeBreath: {"3", "80"}, observation.CodeBody: {"25", "45"}, observation.CodeOxygen: {"35", "100"},
 	} {
-		unit := measures[code].Unit
+		unit := observation.Measures[code].Unit
 		for _, in := range edges {
-			if v := valueOf(Reading{Code: code, Value: in, Unit: unit}); v.Quality != OK {
+			if v := valueOf(Reading{Code: code, Value: in, Unit: unit}); v.Quality != observation.OK {
 				t.Errorf("%s %s is possible but %s", code, in, v.Quality)
 			}
 		}
 		outer := extremes[vitalOf(code)]
 		for _, out := range []protocol.Decimal{below(protocol.Decimal(outer[0])), protocol.Decimal(outer[1] + ".1")} {
-			if v := valueOf(Reading{Code: code, Value: out, Unit: unit}); v.Quality != Invalid || v.Value != out {
+			if v := valueOf(Reading{Code: code, Value: out, Unit: unit}); v.Quality != observation.Invalid || v.Value != out {
 				t.Errorf("%s %s is impossible but became %+v", code, out, v)
 			}
 		}
@@ -88,7 +89,7 @@ func TestImpossibleValuesAreKeptAndLeftOut(t *testing.T) {
 	s.took(grandma, pressure("130", "80", "70")...)
 	s.took(grandma, pressure("430", "80", "70")...)
 	s.took(grandma, pressure("140", "90", "70")...)
-	page := caretest.Show[History](s.station, resident(grandma), "exam.history", whatInput{What: Pressure})
+	page := caretest.Show[History](s.station, resident(grandma), "exam.history", whatInput{What: observation.Pressure})
 	if page.Average != "135/83" {
 		t.Errorf("average %s", page.Average)
 	}
@@ -105,7 +106,7 @@ func TestDoubtfulValuesAreDrawnButNotAveraged(t *testing.T) {
 	s := newScene(t)
 	first := s.took(grandma, pressure("130", "80", "70")...)
 	s.took(grandma, pressure("139", "132", "70")...)
-	page := caretest.Show[History](s.station, resident(grandma), "exam.history", whatInput{What: Pressure})
+	page := caretest.Show[History](s.station, resident(grandma), "exam.history", whatInput{What: observation.Pressure})
 	if page.Average != "130/80" || page.Over != 1 || !slices.Equal(figuresOf(page), []string{"130", "139"}) || page.Trend.Series[0].Points[1].Mark == nil {
 		t.Errorf("%+v", page)
 	}
@@ -116,8 +117,8 @@ func TestDoubtfulValuesAreDrawnButNotAveraged(t *testing.T) {
 }
 
 func below(d protocol.Decimal) protocol.Decimal {
-	x, _ := read(d)
-	return decimal((x - whole/10).rational(), 1)
+	x, _ := observation.Read(d)
+	return decimal((x - observation.Whole/10).Rational(), 1)
 }
 
 func figuresOf(h History) []string {
@@ -129,8 +130,8 @@ func figuresOf(h History) []string {
 }
 
 func TestValuesAreHeldAgainstEachOther(t *testing.T) {
-	judge := func(readings ...Reading) (out []Quality) {
-		var values []Value
+	judge := func(readings ...Reading) (out []observation.Quality) {
+		var values []observation.Value
 		for _, r := range readings {
 			values = append(values, valueOf(r))
 		}
@@ -140,18 +141,18 @@ func TestValuesAreHeldAgainstEachOther(t *testing.T) {
 		}
 		return out
 	}
-	mean := Reading{Code: codeMean, Value: "75", Unit: "mm[Hg]"}
+	mean := Reading{Code: observation.CodeMean, Value: "75", Unit: "mm[Hg]"}
 	for name, c := range map[string]struct {
-		got, want []Quality
+		got, want []observation.Quality
 	}{
-		"as it should be":   {judge(pressure("120", "80", "70")...), []Quality{OK, OK, OK}},
-		"ten apart":         {judge(pressure("90", "80", "70")...), []Quality{OK, OK, OK}},
-		"less than ten":     {judge(pressure("89", "80", "70")...), []Quality{Questionable, Questionable, OK}},
-		"equal":             {judge(pressure("80", "80", "70")...), []Quality{Invalid, Invalid, OK}},
-		"turned round":      {judge(pressure("80", "120", "70")...), []Quality{Invalid, Invalid, OK}},
-		"mean below":        {judge(append(pressure("120", "80", "70")[:2:2], mean)...), []Quality{OK, OK, Questionable}},
-		"two pulses differ": {judge(append(pressure("120", "80", "70"), Reading{Code: codePulse, Value: "101", Unit: "/min"})...), []Quality{OK, OK, Questionable, Questionable}},
-		"two pulses agree":  {judge(append(pressure("120", "80", "70"), Reading{Code: codePulse, Value: "100", Unit: "/min"})...), []Quality{OK, OK, OK, OK}},
+		"as it should be":   {judge(pressure("120", "80", "70")...), []observation.Quality{observation.OK, observation.OK, observation.OK}},
+		"ten apart":         {judge(pressure("90", "80", "70")...), []observation.Quality{observation.OK, observation.OK, observation.OK}},
+		"less than ten":     {judge(pressure("89", "80", "70")...), []observation.Quality{observation.Questionable, observation.Questionable, observation.OK}},
+		"equal":             {judge(pressure("80", "80", "70")...), []observation.Quality{observation.Invalid, observation.Invalid, observation.OK}},
+		"turned round":      {judge(pressure("80", "120", "70")...), []observation.Quality{observation.Invalid, observation.Invalid, observation.OK}},
+		"mean below":        {judge(append(pressure("120", "80", "70")[:2:2], mean)...), []observation.Quality{observation.OK, observation.OK, observation.Questionable}},
+		"two pulses differ": {judge(append(pressure("120", "80", "70"), Reading{Code: observation.CodePulse, Value: "101", Unit: "/min"})...), []observation.Quality{observation.OK, observation.OK, observation.Questionable, observation.Questionable}},
+		"two pulses agree":  {judge(append(pressure("120", "80", "70"), Reading{Code: observation.CodePulse, Value: "100", Unit: "/min"})...), []observation.Quality{observation.OK, observation.OK, observation.OK, observation.OK}},
 	} {
 		if !slices.Equal(c.got, c.want) {
 			t.Errorf("%s: %v, want %v", name, c.got, c.want)
@@ -169,32 +170,32 @@ func TestRedFlagsAtTheirEdges(t *testing.T) {
 		who   *care.Person
 		code  string
 		value protocol.Decimal
-		flag  Flag
+		flag  observation.Flag
 		alarm string
 	}{
-		{old, codeSystolic, "179", High, ""}, {old, codeSystolic, "180", VeryHigh, "RF13"},
-		{old, codeDiastolic, "109", High, ""}, {old, codeDiastolic, "110", VeryHigh, "RF13"},
-		{old, codeSystolic, "90", Normal, ""}, {old, codeSystolic, "89", VeryLow, "RF15"},
-		{old, codeSystolic, "139", Normal, ""}, {old, codeSystolic, "139.9", Normal, ""}, {old, codeSystolic, "140", High, ""},
-		{old, codeDiastolic, "59", Low, ""}, {old, codeDiastolic, "90", High, ""},
-		{old, codePulse, "50", Low, ""}, {old, codePulse, "49", VeryLow, "RF15"},
-		{old, codePulse, "120", High, ""}, {old, codePulse, "121", VeryHigh, "RF15"},
-		{old, codeBreath, "10", Low, ""}, {old, codeBreath, "9", VeryLow, "RF15"},
-		{old, codeBreath, "30", High, ""}, {old, codeBreath, "31", VeryHigh, "RF15"},
-		{old, codeBody, "37.2", Normal, ""}, {old, codeBody, "37.3", High, ""},
-		{old, codeBody, "39.4", High, ""}, {old, codeBody, "39.5", VeryHigh, "RF15"},
-		{old, codeBody, "35", Low, ""}, {old, codeBody, "34.9", VeryLow, "RF15"}, {old, "8333-7", "39.5", VeryHigh, "RF15"},
-		{old, codeOxygen, "90", Low, ""}, {old, codeOxygen, "89", VeryLow, "RF03"}, {old, codeOxygen, "95", Normal, ""},
-		{old, codeSugar, "3.9", VeryLow, "RF14"}, {old, codeSugar, "4.0", Normal, ""}, {old, codeSugar, "16.7", VeryHigh, "RF14"}, {old, codeSugar, "16.6", High, ""},
-		{kid, codeSystolic, "85", "", ""}, {kid, codePulse, "130", "", ""}, {kid, codePulse, "181", VeryHigh, "RF15"}, {kid, codePulse, "59", VeryLow, "RF15"},
-		{kid, codeBreath, "28", "", ""}, {kid, codeBreath, "61", VeryHigh, "RF15"}, {kid, codeOxygen, "91", VeryLow, "RF03"}, {kid, codeOxygen, "92", Low, ""},
-		{teen, codePulse, "121", VeryHigh, "RF15"},
-		{infant, codeBody, "37.9", High, ""}, {infant, codeBody, "38.0", VeryHigh, "RF09"}, {kid, codeBody, "38.0", High, ""},
-		{nil, codeSystolic, "180", VeryHigh, "RF13"}, {&care.Person{}, codePulse, "49", VeryLow, "RF15"},
+		{old, observation.CodeSystolic, "179", observation.High, ""}, {old, observation.CodeSystolic, "180", observation.VeryHigh, "RF13"},
+		{old, observation.CodeDiastolic, "109", observation.High, ""}, {old, observation.CodeDiastolic, "110", observation.VeryHigh, "RF13"},
+		{old, observation.CodeSystolic, "90", observation.Normal, ""}, {old, observation.CodeSystolic, "89", observation.VeryLow, "RF15"},
+		{old, observation.CodeSystolic, "139", observation.Normal, ""}, {old, observation.CodeSystolic, "139.9", observation.Normal, ""}, {old, observation.CodeSystolic, "140", observation.High, ""},
+		{old, observation.CodeDiastolic, "59", observation.Low, ""}, {old, observation.CodeDiastolic, "90", observation.High, ""},
+		{old, observation.CodePulse, "50", observation.Low, ""}, {old, observation.CodePulse, "49", observation.VeryLow, "RF15"},
+		{old, observation.CodePulse, "120", observation.High, ""}, {old, observation.CodePulse, "121", observation.VeryHigh, "RF15"},
+		{old, observation.CodeBreath, "10", observation.Low, ""}, {old, observation.CodeBreath, "9", observation.VeryLow, "RF15"},
+		{old, observation.CodeBreath, "30", observation.High, ""}, {old, observation.CodeBreath, "31", observation.VeryHigh, "RF15"},
+		{old, observation.CodeBody, "37.2", observation.Normal, ""}, {old, observation.CodeBody, "37.3", observation.High, ""},
+		{old, observation.CodeBody, "39.4", observation.High, ""}, {old, observation.CodeBody, "39.5", observation.VeryHigh, "RF15"},
+		{old, observation.CodeBody, "35", observation.Low, ""}, {old, observation.CodeBody, "34.9", observation.VeryLow, "RF15"}, {old, "8333-7", "39.5", observation.VeryHigh, "RF15"},
+		{old, observation.CodeOxygen, "90", observation.Low, ""}, {old, observation.CodeOxygen, "89", observation.VeryLow, "RF03"}, {old, observation.CodeOxygen, "95", observation.Normal, ""},
+		{old, observation.CodeSugar, "3.9", observation.VeryLow, "RF14"}, {old, observation.CodeSugar, "4.0", observation.Normal, ""}, {old, observation.CodeSugar, "16.7", observation.VeryHigh, "RF14"}, {old, observation.CodeSugar, "16.6", observation.High, ""},
+		{kid, observation.CodeSystolic, "85", "", ""}, {kid, observation.CodePulse, "130", "", ""}, {kid, observation.CodePulse, "181", observation.VeryHigh, "RF15"}, {kid, observation.CodePulse, "59", observation.VeryLow, "RF15"},
+		{kid, observation.CodeBreath, "28", "", ""}, {kid, observation.CodeBreath, "61", observation.VeryHigh, "RF15"}, {kid, observation.CodeOxygen, "91", observation.VeryLow, "RF03"}, {kid, observation.CodeOxygen, "92", observation.Low, ""},
+		{teen, observation.CodePulse, "121", observation.VeryHigh, "RF15"},
+		{infant, observation.CodeBody, "37.9", observation.High, ""}, {infant, observation.CodeBody, "38.0", observation.VeryHigh, "RF09"}, {kid, observation.CodeBody, "38.0", observation.High, ""},
+		{nil, observation.CodeSystolic, "180", observation.VeryHigh, "RF13"}, {&care.Person{}, observation.CodePulse, "49", observation.VeryLow, "RF15"},
 		{old, "29463-7", "61.5", "", ""},
 	} {
-		o := Observation{ObservedAt: at, Values: []Value{valueOf(Reading{Code: c.code, Value: c.value, Unit: measures[c.code].Unit})}}
-		o.assess(c.who)
+		o := observation.Observation{ObservedAt: at, Values: []observation.Value{valueOf(Reading{Code: c.code, Value: c.value, Unit: observation.Measures[c.code].Unit})}}
+		assessObservation(&o, c.who)
 		alarm := ""
 		if len(o.Alarms) > 0 {
 			alarm = o.Alarms[0]
@@ -208,8 +209,8 @@ func TestRedFlagsAtTheirEdges(t *testing.T) {
 func TestAnAlarmingValueIsNeverDropped(t *testing.T) {
 	s := newScene(t)
 	id := s.took(grandma, pressure("186", "180", "44")...) // hardly believable, and maybe true
-	o := observation(s.station, id)
-	if !o.Flag.Alarming() || o.Values[0].Quality != Questionable || !slices.Equal(o.Alarms, []string{"RF13", "RF15"}) {
+	o := observationAt(s.station, id)
+	if !o.Flag.Alarming() || o.Values[0].Quality != observation.Questionable || !slices.Equal(o.Alarms, []string{"RF13", "RF15"}) {
 		t.Errorf("%+v", o)
 	}
 	r := caretest.Show[Result](s.station, resident(grandma), "exam.urgent", observationInput{id})
@@ -223,24 +224,24 @@ func TestAnAlarmingValueIsNeverDropped(t *testing.T) {
 
 func TestADemonstrationIsNobodysReading(t *testing.T) {
 	s := newScene(t)
-	id := s.took(grandma, Reading{Code: codePulse, Value: "200", Unit: "/min", Quality: Demo})
-	o := observation(s.station, id)
-	if o.Flag != "" || o.Quality != Demo || there(s.station, taskRef(alarmTask(id))) {
+	id := s.took(grandma, Reading{Code: observation.CodePulse, Value: "200", Unit: "/min", Quality: observation.Demo})
+	o := observationAt(s.station, id)
+	if o.Flag != "" || o.Quality != observation.Demo || there(s.station, taskRef(alarmTask(id))) {
 		t.Errorf("%+v", o)
 	}
-	if page := caretest.Show[History](s.station, resident(grandma), "exam.history", whatInput{What: Pulse}); page.Trend != nil || page.Average != "" {
+	if page := caretest.Show[History](s.station, resident(grandma), "exam.history", whatInput{What: observation.Pulse}); page.Trend != nil || page.Average != "" {
 		t.Errorf("drawn: %+v", page)
 	}
 }
 
 func TestAnInstrumentThatMeasuredNothingSaysSo(t *testing.T) {
 	s := newScene(t)
-	id := s.took(grandma, Reading{Code: codeSystolic, Absent: "sensor-off"}, Reading{Code: codeDiastolic})
+	id := s.took(grandma, Reading{Code: observation.CodeSystolic, Absent: "sensor-off"}, Reading{Code: observation.CodeDiastolic})
 	r := caretest.Show[Result](s.station, resident(grandma), "exam.result", observationInput{id})
 	if r.Name != "" || r.Advice.Title != failed.Title || r.Figures[0].Figure != "—" {
 		t.Errorf("the page says %+v", r)
 	}
-	if v := observation(s.station, id).Values; v[0].Absent != "sensor-off" || v[1].Absent != "not-measured" {
+	if v := observationAt(s.station, id).Values; v[0].Absent != "sensor-off" || v[1].Absent != "not-measured" {
 		t.Errorf("kept %+v", v)
 	}
 }
@@ -253,19 +254,19 @@ func TestWhenAReadingWasTaken(t *testing.T) {
 		offset *int64
 		clock  protocol.ClockState
 		at     time.Time
-		rule   TimeRule
+		rule   observation.TimeRule
 	}{
-		"no clock":                           {time.Time{}, nil, protocol.ClockState{}, now, TimeReceived},
-		"agrees":                             {now.Add(-time.Minute), nil, protocol.ClockState{}, now.Add(-time.Minute), TimeOfDevice},
-		"two minutes off":                    {now.Add(-2 * time.Minute), nil, protocol.ClockState{}, now.Add(-2 * time.Minute), TimeOfDevice},
-		"more":                               {now.Add(-2*time.Minute - time.Second), nil, protocol.ClockState{}, now, TimeReceived},
-		"a little ahead":                     {now.Add(time.Minute), nil, protocol.ClockState{}, now, TimeOfDevice},
-		"known to be slow":                   {now.Add(-109 * time.Second), ms(109 * time.Second), protocol.ClockState{}, now, TimeCorrected},
-		"kept for an hour, known to be slow": {now.Add(-62 * time.Minute), ms(2 * time.Minute), protocol.ClockState{}, now.Add(-time.Hour), TimeCorrected},
-		"mended into the future":             {now, ms(time.Hour), protocol.ClockState{}, now, TimeOfDevice},
-		"kept for too long":                  {now.Add(-31 * 24 * time.Hour), ms(0), protocol.ClockState{}, now, TimeUnsure},
-		"mended to tomorrow":                 {now.Add(time.Hour), ms(23 * time.Hour), protocol.ClockState{}, now, TimeUnsure},
-		"the station's own is in doubt":      {now.Add(-time.Minute), ms(0), protocol.ClockState{Suspect: true}, now, TimeReceived},
+		"no clock":                           {time.Time{}, nil, protocol.ClockState{}, now, observation.TimeReceived},
+		"agrees":                             {now.Add(-time.Minute), nil, protocol.ClockState{}, now.Add(-time.Minute), observation.TimeOfDevice},
+		"two minutes off":                    {now.Add(-2 * time.Minute), nil, protocol.ClockState{}, now.Add(-2 * time.Minute), observation.TimeOfDevice},
+		"more":                               {now.Add(-2*time.Minute - time.Second), nil, protocol.ClockState{}, now, observation.TimeReceived},
+		"a little ahead":                     {now.Add(time.Minute), nil, protocol.ClockState{}, now, observation.TimeOfDevice},
+		"known to be slow":                   {now.Add(-109 * time.Second), ms(109 * time.Second), protocol.ClockState{}, now, observation.TimeCorrected},
+		"kept for an hour, known to be slow": {now.Add(-62 * time.Minute), ms(2 * time.Minute), protocol.ClockState{}, now.Add(-time.Hour), observation.TimeCorrected},
+		"mended into the future":             {now, ms(time.Hour), protocol.ClockState{}, now, observation.TimeOfDevice},
+		"kept for too long":                  {now.Add(-31 * 24 * time.Hour), ms(0), protocol.ClockState{}, now, observation.TimeUnsure},
+		"mended to tomorrow":                 {now.Add(time.Hour), ms(23 * time.Hour), protocol.ClockState{}, now, observation.TimeUnsure},
+		"the station's own is in doubt":      {now.Add(-time.Minute), ms(0), protocol.ClockState{Suspect: true}, now, observation.TimeReceived},
 	} {
 		at, rule, _ := observedAt(c.device, now, c.offset, c.clock)
 		if !at.Equal(c.at) || rule != c.rule {

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/clinical"
 )
 
@@ -17,16 +18,16 @@ type latestValue struct {
 }
 
 func latestValues(r protocol.Reader, person care.ID, since time.Time) (map[clinical.Vital]latestValue, error) {
-	found, err := care.All[Observation](r, protocol.Query{
-		Kind: KindObservation, Index: "person", Match: []string{string(person)}, From: since, Latest: true,
+	found, err := care.All[observation.Observation](r, protocol.Query{
+		Kind: observation.KindObservation, Index: "person", Match: []string{string(person)}, From: since, Latest: true,
 	})
 	out := map[clinical.Vital]latestValue{}
 	for i := range found {
 		o := &found[i].Value
 		for _, v := range o.Values {
 			sign := vitalOf(v.Code)
-			if _, newer := out[sign]; !newer && sign != "" && o.Counts() && v.kept() {
-				out[sign] = latestValue{v.quantity(), found[i].Ref.ID, o.ObservedAt, o.Flag.Alarming()}
+			if _, newer := out[sign]; !newer && sign != "" && o.Counts() && v.Kept() {
+				out[sign] = latestValue{v.Quantity(), found[i].Ref.ID, o.ObservedAt, o.Flag.Alarming()}
 			}
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/offlineform"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // offlineSigns are the fields of exam.enter that a home visit has.
@@ -15,11 +16,11 @@ var offlineSigns = []struct {
 	field, code string
 	reading     offlineform.Reading
 }{
-	{"systolic", codeSystolic, offlineform.Pressure},
-	{"diastolic", codeDiastolic, offlineform.Pressure},
-	{"pulse", codePulse, offlineform.Pulse},
+	{"systolic", observation.CodeSystolic, offlineform.Pressure},
+	{"diastolic", observation.CodeDiastolic, offlineform.Pressure},
+	{"pulse", observation.CodePulse, offlineform.Pulse},
 	{"weight", loincBodyWeight, offlineform.Weight},
-	{"sugar", codeSugar, offlineform.Glucose},
+	{"sugar", observation.CodeSugar, offlineform.Glucose},
 }
 
 func offlineForm() offlineform.Form {
@@ -28,12 +29,12 @@ func offlineForm() offlineform.Form {
 		c := offlineform.Control{Field: numberField(s.field, s.code), Reading: s.reading}
 		bounds, widened := extremes[vitalOf(s.code)]
 		if !widened {
-			bounds = [2]string{measures[s.code].Least, measures[s.code].Most}
+			bounds = [2]string{observation.Measures[s.code].Least, observation.Measures[s.code].Most}
 		}
 		c.Low, _ = protocol.Decimal(bounds[0]).Float()
 		c.High, _ = protocol.Decimal(bounds[1]).Float()
 		c.Optional = true
-		if s.code == codeSystolic {
+		if s.code == observation.CodeSystolic {
 			c.Above = "diastolic"
 		}
 		controls = append(controls, c)
@@ -64,10 +65,10 @@ func offlineLimits(r protocol.Reader, person care.ID) (*offlineform.Fit, error) 
 	if err != nil && !care.IsRefusal(err) { // before health consent, the limits go by age alone
 		return nil, err
 	}
-	o := Observation{ObservedAt: r.Now(), Pregnancy: pregnancy.Status}
+	o := observation.Observation{ObservedAt: r.Now(), Pregnancy: pregnancy.Status}
 	limits := []offlineform.Limit{{Field: "sugarOffScale", Codes: []string{"HI", "LO"}, Rule: offlineform.RuleGlucose}}
 	for _, s := range offlineSigns {
-		limits = append(limits, offlineform.VitalLimits(s.field, vitalOf(s.code), o.patient(p, s.code))...)
+		limits = append(limits, offlineform.VitalLimits(s.field, vitalOf(s.code), gradedPatient(&o, p, s.code))...)
 	}
 	return &offlineform.Fit{Limits: limits}, nil
 }

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -19,13 +20,13 @@ func outward(r protocol.Reader, person care.ID) ([]care.Told, error) {
 			continue
 		}
 		var t care.Told
-		t, err = o.told(r)
+		t, err = toldOf(r, o)
 		out = append(out, t)
 	}
 	return out, err
 }
 
-func (o *Observation) told(r protocol.Reader) (_ care.Told, err error) {
+func toldOf(r protocol.Reader, o *observation.Observation) (_ care.Told, err error) {
 	t := care.Told{At: o.ObservedAt, Title: "测量"}
 	if o.Technique == techniqueTold {
 		t.Title = techniqueLabel(o.Technique)

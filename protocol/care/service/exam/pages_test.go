@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -29,12 +30,12 @@ func TestThePagesSayWhatHappened(t *testing.T) {
 		s.Advance(24 * time.Hour)
 	}
 	held := s.measure(pressure("120", "80", "70")...).ID
-	open := s.start(grandma, Pressure)
+	open := s.start(grandma, observation.Pressure)
 	waiting := caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{open})
 	s.Advance(time.Minute)
 	alarming := s.took(grandma, pressure("186", "112", "96")...)
 	fever := s.took(grandma, warmthOf("38.20"))
-	fine := s.took(grandma, append(pressure("128", "78", "72"), Reading{Code: codeBody, Value: "97.9", Unit: "[degF]"})...)
+	fine := s.took(grandma, append(pressure("128", "78", "72"), Reading{Code: observation.CodeBody, Value: "97.9", Unit: "[degF]"})...)
 	wrong := s.took(grandma, pressure("160", "90", "70")...)
 	right := s.station.Do(doctor, "exam.move", Move{wrong, uncle, "看错了人"}).About.ID
 	gran := resident(grandma)
@@ -50,7 +51,7 @@ func TestThePagesSayWhatHappened(t *testing.T) {
 		zh, en         []string
 	}{
 		{"exam/menu", "-1", caretest.Show[Menu](s.station, gran, "exam.menu", nil), []string{"血压和脉搏", "我的测量记录"}, []string{"Blood pressure and pulse"}},
-		{"exam/measure", "-1", caretest.Show[Instructions](s.station, gran, "exam.instructions", whatInput{What: Pressure}), []string{"休息 5 分钟", `name="person" value="p-grandma"`, "/exam/wait/{about}"}, []string{"Start measuring"}},
+		{"exam/measure", "-1", caretest.Show[Instructions](s.station, gran, "exam.instructions", whatInput{What: observation.Pressure}), []string{"休息 5 分钟", `name="person" value="p-grandma"`, "/exam/wait/{about}"}, []string{"Start measuring"}},
 		{"exam/wait", "-open", waiting, []string{"正在等仪器的读数", `id="live"`}, []string{"Waiting for the device"}},
 		{"exam/wait", "-done", caretest.Show[Wait](s.station, gran, Waits, sessionInput{fine}), []string{"您的血压是", ">128/78</b>", "在正常范围"}, []string{"Blood pressure:", "in the normal range"}},
 		{"exam/result", "-fine", see(fine), []string{"128/78", "36.6 ℃", "已存好"}, []string{"in the normal range"}},
@@ -58,7 +59,7 @@ func TestThePagesSayWhatHappened(t *testing.T) {
 		{"exam/urgent", "-1", see(alarming), []string{"血压太高，请马上找医生", "请坐下", "120"}, []string{"call 120 at once"}},
 		{"exam/result", "-gone", see(wrong), []string{"这条记录已作废"}, []string{"This record was withdrawn"}},
 		{"exam/mine", "-1", caretest.Show[Mine](s.station, gran, "exam.mine", nil), []string{"128/78", "36.6"}, []string{"Temperature"}},
-		{"exam/history", "-1", caretest.Show[History](s.station, gran, "exam.history", whatInput{What: Pressure}), []string{"最近 5 次平均", "186", "最近一次的说明", `href="/exam/result/`}, []string{"Average of the last 5", "About the newest one"}},
+		{"exam/history", "-1", caretest.Show[History](s.station, gran, "exam.history", whatInput{What: observation.Pressure}), []string{"最近 5 次平均", "186", "最近一次的说明", `href="/exam/result/`}, []string{"Average of the last 5", "About the newest one"}},
 		{"exam/readings", "-desk", caretest.Show[Readings](s.station, doctor, "exam.readings", nil), []string{"石大妹", "1 条读数没有对上人", "待处理危急值", "已作废"}, []string{"Readings without a person: 1"}},
 		{"exam/person", "-1", caretest.Show[PersonPage](s.station, doctor, "exam.person", personInput{Person: grandma}), []string{"体征录入", "最近几次平均"}, []string{"Enter vital signs"}},
 		{"exam/enter", "-1", caretest.Show[EnterPage](s.station, doctor, "exam.entering", personInput{Person: grandma}), []string{"收缩压", `name="systolic"`}, []string{"Systolic"}},
@@ -84,7 +85,7 @@ func TestTheMenuOffersWhatStandsAtTheTerminal(t *testing.T) {
 	if got := labels(); !slices.Equal(got, []string{"血压和脉搏", "体温", "脉搏", "呼吸", "我的测量记录"}) {
 		t.Errorf("before any instrument spoke: %v", got)
 	}
-	birth := Birth{Device: "bp-01", Terminal: "kiosk-1", Model: "RBP-9000", Codes: []string{codeSystolic, codeDiastolic, codePulse}}
+	birth := Birth{Device: "bp-01", Terminal: "kiosk-1", Model: "RBP-9000", Codes: []string{observation.CodeSystolic, observation.CodeDiastolic, observation.CodePulse}}
 	s.station.Do(intake, "exam.instrument", birth)
 	s.station.Do(intake, "exam.instrument", Birth{Device: "ox-01", Terminal: "kiosk-2", Codes: []string{codeOximetry}})
 	if got := labels(); !slices.Equal(got, []string{"血压和脉搏", "脉搏", "我的测量记录"}) {
@@ -113,7 +114,7 @@ func TestAMeterDoesNotDisplaceAMonitorThatNeverDescribedItself(t *testing.T) {
 	if !offers("血压和脉搏") || !offers("血氧") {
 		t.Error("one of the two instruments is not offered")
 	}
-	s.station.Do(intake, "exam.instrument", Birth{Device: "bp-01", Terminal: "kiosk-1", Codes: []string{codeSystolic}})
+	s.station.Do(intake, "exam.instrument", Birth{Device: "bp-01", Terminal: "kiosk-1", Codes: []string{observation.CodeSystolic}})
 	s.station.Do(intake, "exam.instrument", configured) // the next start
 	if !offers("血压和脉搏") || offers("体温") {
 		t.Error("the monitor's own description was lost")
@@ -162,7 +163,7 @@ func TestTheListGoesBackPageByPage(t *testing.T) {
 func TestAPersonsPagesContinueInsideOneInstant(t *testing.T) {
 	s := newScene(t)
 	for i := range personRows + 5 {
-		s.start(grandma, Pressure)
+		s.start(grandma, observation.Pressure)
 		s.measure(pressure("130", "80", "70")...)
 		if i != 4 { // its reading and the next one share a moment
 			s.Advance(time.Hour)
@@ -181,7 +182,7 @@ func TestAPersonsPagesContinueInsideOneInstant(t *testing.T) {
 
 func TestAWaitThatRanOutSaysSo(t *testing.T) {
 	s := newScene(t)
-	id := s.start(grandma, Temperature)
+	id := s.start(grandma, observation.Temperature)
 	s.Advance(SessionLasts + time.Second)
 	w := caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{id})
 	if w.Open || w.Result != nil || w.Again != "/exam/measure/temperature" {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -87,7 +88,7 @@ func (w Wait) Unsure() *screen.Notice {
 // NoResult is advice for a thermometer that reports nothing. One that streams takes a very cold person for the empty
 // room, and does not measure again until the person has stepped away.
 func (w Wait) NoResult() *screen.Notice {
-	if w.What != Temperature || w.Result != nil {
+	if w.What != observation.Temperature || w.Result != nil {
 		return nil
 	}
 	return &screen.Notice{
@@ -136,8 +137,8 @@ func (p AssignPage) PageTitle() string {
 }
 
 // restTimes are how long the instructions or the advice ask a resident to wait. The kiosk stays signed in meanwhile.
-var restTimes = map[What]time.Duration{
-	Pressure: 5 * time.Minute, Pulse: 10 * time.Minute, Breath: 10 * time.Minute, Temperature: 10 * time.Minute,
+var restTimes = map[observation.What]time.Duration{
+	observation.Pressure: 5 * time.Minute, observation.Pulse: 10 * time.Minute, observation.Breath: 10 * time.Minute, observation.Temperature: 10 * time.Minute,
 }
 
 // Frame allows for the rest before measuring.
@@ -155,7 +156,7 @@ func (w Wait) Frame(c *screen.Chrome) {
 // Frame allows for the rest before measuring again.
 func (r Result) Frame(c *screen.Chrome) {
 	if r.Advice.Title == doubtful.Title {
-		c.Rest = restTimes[Pressure]
+		c.Rest = restTimes[observation.Pressure]
 	} else if r.Mark.Kind == screen.Warn {
 		c.Rest = restTimes[r.What]
 	}

@@ -7,25 +7,17 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/clinical"
 )
 
-// Meal is the fasting state at a glucose measurement. Empty is unknown.
-type Meal string
-
-// The states.
-const (
-	Fasting Meal = "fasting" // no food for eight hours
-	Fed     Meal = "fed"
-)
-
-var fastingStates = map[Meal]clinical.Tristate{Fasting: clinical.Yes, Fed: clinical.No}
+var fastingStates = map[observation.Meal]clinical.Tristate{observation.Fasting: clinical.Yes, observation.Fed: clinical.No}
 
 var (
 	mealOptions = []screen.Option{
-		{Value: string(Fasting), Label: "空腹，8 小时没吃东西"},
-		{Value: string(Fed), Label: "8 小时内吃过东西"},
+		{Value: string(observation.Fasting), Label: "空腹，8 小时没吃东西"},
+		{Value: string(observation.Fed), Label: "8 小时内吃过东西"},
 	}
 	pregnancyOptions = []screen.Option{
 		{Value: string(chart.PregnancyYes), Label: "正怀着孕"},
@@ -55,41 +47,41 @@ type Question struct {
 }
 
 // needsPregnancy reports whether pregnancy is possible, unknown, and would make the blood pressure critical.
-func (o *Observation) needsPregnancy(p *care.Person) bool {
+func needsPregnancy(o *observation.Observation, p *care.Person) bool {
 	if p == nil || o.Pregnancy != chart.PregnancyUnknown || !p.MayBePregnant(o.ObservedAt) {
 		return false
 	}
-	return slices.ContainsFunc(o.Values, func(v Value) bool {
-		return v.assess(clinical.Patient{Pregnant: clinical.Yes}) == rulePregnancy
+	return slices.ContainsFunc(o.Values, func(v observation.Value) bool {
+		return assessValue(&v, clinical.Patient{Pregnant: clinical.Yes}) == rulePregnancy
 	})
 }
 
 // needsMeal reports whether a glucose is above the fasting range and the last meal is unknown.
-func (o *Observation) needsMeal() bool {
-	v := valueFor(o, Sugar.Codes())
-	return o.Meal == "" && v != nil && (v.Flag == "" || v.Flag == High)
+func needsMeal(o *observation.Observation) bool {
+	v := valueFor(o, observation.Sugar.Codes())
+	return o.Meal == "" && v != nil && (v.Flag == "" || v.Flag == observation.High)
 }
 
-func (o *Observation) questions(p *care.Person, now time.Time) (out []Question) {
+func questionsOf(o *observation.Observation, p *care.Person, now time.Time) (out []Question) {
 	if !o.Counts() || now.Sub(o.Received) > answerWindow {
 		return nil
 	}
-	if o.needsPregnancy(p) {
+	if needsPregnancy(o, p) {
 		out = append(out, Question{"现在怀孕或者在喂奶吗？", "怀孕或喂奶时，这样的血压要马上看医生。", "pregnancy", pregnancyOptions})
 	}
-	if o.needsMeal() {
+	if needsMeal(o) {
 		out = append(out, Question{"上一顿饭是什么时候吃的？", "空腹和饭后，血糖的标准不一样。", "meal", mealOptions})
 	}
 	return out
 }
 
 // notePregnancy copies the person's status into an observation whose limits can depend on it.
-func (o *Observation) notePregnancy(r protocol.Reader, p *care.Person) error {
-	if !o.has(Pressure) && !o.has(Sugar) && !o.has(Oxygen) {
+func notePregnancy(r protocol.Reader, o *observation.Observation, p *care.Person) error {
+	if !hasValue(o, observation.Pressure) && !hasValue(o, observation.Sugar) && !hasValue(o, observation.Oxygen) {
 		return nil
 	}
 	status, withheld, err := chart.PregnancyForGrading(r, o.Person)
-	o.withheldPregnancy = withheld
+	o.WithheldPregnancy = withheld
 	matters := status != chart.PregnancyNo || p != nil && p.MayBePregnant(o.ObservedAt)
 	if matters && o.Pregnancy == chart.PregnancyUnknown {
 		o.Pregnancy = status
@@ -101,7 +93,7 @@ func (o *Observation) notePregnancy(r protocol.Reader, p *care.Person) error {
 type Answer struct {
 	Observation care.ID               `json:"observation"`
 	Pregnancy   chart.PregnancyStatus `json:"pregnancy,omitempty"`
-	Meal        Meal                  `json:"meal,omitempty"`
+	Meal        observation.Meal      `json:"meal,omitempty"`
 }
 
 // Check refuses answers that no form offers.
@@ -129,7 +121,7 @@ func answer() care.Action {
 		if in.Meal != "" {
 			o.Meal = in.Meal
 		}
-		if err := o.notePregnancy(d, nil); err != nil { // a pregnancy recorded meanwhile outranks the answer
+		if err := notePregnancy(d, &o, nil); err != nil { // a pregnancy recorded meanwhile outranks the answer
 			return err
 		}
 		news := in.Pregnancy != "" && o.Pregnancy == chart.PregnancyUnknown
@@ -147,7 +139,7 @@ func answer() care.Action {
 }
 
 // answerable reads the observation, and refuses unless the actor may answer and the questions are open.
-func answerable(d *care.Deed, in Answer) (Observation, error) {
+func answerable(d *care.Deed, in Answer) (observation.Observation, error) {
 	o, _, err := find(d, in.Observation)
 	if err != nil {
 		return o, err
@@ -162,8 +154,8 @@ func answerable(d *care.Deed, in Answer) (Observation, error) {
 	if err != nil {
 		return o, err
 	}
-	if len(o.questions(p, d.Now())) == 0 || in.Pregnancy == "" && in.Meal == "" ||
-		in.Pregnancy != "" && !o.needsPregnancy(p) || in.Meal != "" && !o.needsMeal() {
+	if len(questionsOf(&o, p, d.Now())) == 0 || in.Pregnancy == "" && in.Meal == "" ||
+		in.Pregnancy != "" && !needsPregnancy(&o, p) || in.Meal != "" && !needsMeal(&o) {
 		return o, protocol.Refuse("not-asked", "这个问题已经不用回答了").Offer("/exam")
 	}
 	return o, nil

@@ -1,7 +1,6 @@
 package exam
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -10,12 +9,13 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // quotation is one sign of an observation.
 type quotation struct {
 	*past
-	what What
+	what observation.What
 }
 
 // TodaysReadings words the day's latest vital signs for a visit note, and any earlier critical ones, oldest first.
@@ -28,7 +28,7 @@ func TodaysReadings(r protocol.Reader, person care.ID) (string, error) {
 	var sentences []string
 	var last string
 	for _, q := range all {
-		from, err := q.Obs.origin(r)
+		from, err := originOf(r, &q.Obs)
 		if err != nil {
 			return "", err
 		}
@@ -53,7 +53,7 @@ func TodaysOrigins(r protocol.Reader, person care.ID) (out []care.Told, _ error)
 		return nil, err
 	}
 	for _, q := range all {
-		from, err := q.Obs.origin(r)
+		from, err := originOf(r, &q.Obs)
 		if err != nil {
 			return nil, err
 		}
@@ -76,7 +76,7 @@ func todaysQuotations(r protocol.Reader, person care.ID) (out []quotation, _ err
 			return nil, err
 		}
 		for i, p := range readings {
-			if flag, _, _ := p.Obs.summary(w); flag.Alarming() || i == len(readings)-1 {
+			if flag, _, _ := summaryOf(&p.Obs, w); flag.Alarming() || i == len(readings)-1 {
 				out = append(out, quotation{p, w})
 			}
 		}
@@ -94,29 +94,16 @@ func (q quotation) words(person care.ID) string {
 	return text
 }
 
-// origin gives when, where and, as the zh-CN title, how an observation was made.
-func (o *Observation) origin(r protocol.Reader) (out care.Told, err error) {
+// originOf gives when, where and, as the zh-CN title, how an observation was made.
+func originOf(r protocol.Reader, o *observation.Observation) (out care.Told, err error) {
 	out = care.Told{At: o.ObservedAt, Title: "仪器测得"}
 	if o.Technique == techniqueTold { // the place is unknown
 		out.Title = techniqueLabel(o.Technique)
 		return out, nil
 	}
-	if o.Method == ByHand {
+	if o.Method == observation.ByHand {
 		out.Title = "手工录入"
 	}
-	out.Where, err = o.placeName(r)
+	out.Where, err = o.PlaceName(r)
 	return out, err
-}
-
-// placeName is the station of an observation or, in the county, the workplace of whoever typed it in.
-func (o *Observation) placeName(r protocol.Reader) (string, error) {
-	if o.Site != protocol.County {
-		return care.PlaceName(r, o.Site)
-	}
-	workplace, err := care.WorkplaceOf(r, o.By)
-	if err != nil {
-		return "", err
-	}
-	place, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(workplace))
-	return cmp.Or(place.Name, "县平台"), err
 }

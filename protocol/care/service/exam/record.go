@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/seal"
 )
 
@@ -89,7 +90,7 @@ func record() care.Action {
 			case err != nil:
 				return err
 			case last.IsZero(), why == "" && id == m.Session && session.Started.After(last): // new, or the answer to a new command
-			case (why == "" || why == heldResent) && !o.identified() && session.Started.After(last):
+			case (why == "" || why == heldResent) && !o.Identified() && session.Started.After(last):
 				why = heldRepeat // a retransmission, or the next person has the same values
 			default:
 				return ErrRepeat
@@ -126,23 +127,23 @@ func record() care.Action {
 }
 
 // observe turns a message into an observation of nobody yet.
-func observe(d *care.Deed, m Message) Observation {
+func observe(d *care.Deed, m Message) observation.Observation {
 	now := d.Now()
 	received := m.Received
 	if received.IsZero() || received.After(now) {
 		received = now
 	}
 	clock := d.Clock()
-	o := Observation{
+	o := observation.Observation{
 		Site: d.Site(), Terminal: m.Terminal, Device: m.Device, Model: m.Model, Boot: m.Boot, Seq: m.Seq,
-		Method: ByInstrument, Status: Final, Received: received, DeviceTime: m.DeviceTime, ClockSuspect: clock.Suspect,
+		Method: observation.ByInstrument, Status: observation.Final, Received: received, DeviceTime: m.DeviceTime, ClockSuspect: clock.Suspect,
 	}
 	o.ObservedAt, o.TimeRule, o.OffsetMS = observedAt(m.DeviceTime, received, m.OffsetMS, clock)
-	if o.TimeRule == TimeReceived && m.mayBeStored(received) {
-		o.TimeRule = TimeUnsure
+	if o.TimeRule == observation.TimeReceived && m.mayBeStored(received) {
+		o.TimeRule = observation.TimeUnsure
 	}
 	if m.ClockJumped && !m.DeviceTime.IsZero() {
-		o.ObservedAt, o.TimeRule = received, TimeUnsure
+		o.ObservedAt, o.TimeRule = received, observation.TimeUnsure
 	}
 	for _, r := range m.Readings {
 		o.Values = append(o.Values, valueOf(r))
@@ -154,7 +155,7 @@ func observe(d *care.Deed, m Message) Observation {
 // file puts an observation into somebody's record, and calls the doctor when
 // it is alarming. It reads but never builds on other records: an urgent Change
 // waits for nothing.
-func file(d *care.Deed, id care.ID, o *Observation) error {
+func file(d *care.Deed, id care.ID, o *observation.Observation) error {
 	if o.FirstFor == "" {
 		o.FirstFor = o.Person
 	}
@@ -162,15 +163,15 @@ func file(d *care.Deed, id care.ID, o *Observation) error {
 	if err != nil {
 		return err
 	}
-	if err := o.notePregnancy(d, p); err != nil {
+	if err := notePregnancy(d, o, p); err != nil {
 		return err
 	}
-	o.assess(p)
-	if _, err := care.Write(d, protocol.Draft{Ref: Ref(id), Subject: o.Person}, o); err != nil {
+	assessObservation(o, p)
+	if _, err := care.Write(d, protocol.Draft{Ref: observation.Ref(id), Subject: o.Person}, o); err != nil {
 		return err
 	}
-	t := care.Task{For: care.Doctor, Site: d.Site(), About: Ref(id), Person: o.Person, Path: "/exam/reading/" + string(id)}
-	if o.Method == ByInstrument || d.Site() == protocol.County {
+	t := care.Task{For: care.Doctor, Site: d.Site(), About: observation.Ref(id), Person: o.Person, Path: "/exam/reading/" + string(id)}
+	if o.Method == observation.ByInstrument || d.Site() == protocol.County {
 		t.Site = o.Site // where the person is, even if somebody in the county revises the reading
 	}
 	if byVillageDoctor := t.Site == protocol.County && d.Actor.Role == care.Doctor; byVillageDoctor && p != nil && p.Home != "" {
@@ -180,15 +181,15 @@ func file(d *care.Deed, id care.ID, o *Observation) error {
 		t.Reason, t.Words, t.Now = TaskAlarm, "测量值达到危急范围，请立即查看患者", true
 		return ringFiled(d, t, o)
 	}
-	if t.Reason, t.Words = TaskReview, o.reviewReason(p); t.Words == "" {
+	if t.Reason, t.Words = TaskReview, reviewReasonOf(o, p); t.Words == "" {
 		return nil
 	}
 	return t.Open(d, reviewTask(id), protocol.SiteScope(t.Site))
 }
 
 // ringFiled rings for a critical observation, and again if an answer has made another of its values critical.
-func ringFiled(d *care.Deed, t care.Task, o *Observation) error {
-	id, sign := alarmTask(t.About.ID), o.sign()
+func ringFiled(d *care.Deed, t care.Task, o *observation.Observation) error {
+	id, sign := alarmTask(t.About.ID), criticalSign(o)
 	was, err := care.ReadOrNone[care.Task](d, taskRef(id))
 	if err != nil {
 		return err

@@ -9,25 +9,26 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 )
 
 func TestAReadingBelongsToWhoPressedStart(t *testing.T) {
 	s := newScene(t)
-	id := s.start(grandma, Pressure)
+	id := s.start(grandma, observation.Pressure)
 	wait := caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{id})
 	if !wait.Open || wait.Result != nil {
 		t.Fatalf("before the reading: %+v", wait)
 	}
 	s.Advance(50 * time.Second)
-	if got := s.measure(pressure("128", "82", "74")...); got != Ref(id) {
+	if got := s.measure(pressure("128", "82", "74")...); got != observation.Ref(id) {
 		t.Fatalf("filed as %v", got)
 	}
 	wait = caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{id})
 	if wait.Result == nil || wait.Result.Figure != "128/82" || wait.Result.Verdict != "在正常范围" {
 		t.Fatalf("the page says %+v", wait.Result)
 	}
-	o := observation(s.station, id)
-	if o.Person != grandma || o.FirstFor != grandma || o.Code != codePressure || o.Flag != Normal || o.Quality != OK || o.Site != "v01" {
+	o := observationAt(s.station, id)
+	if o.Person != grandma || o.FirstFor != grandma || o.Code != codePressure || o.Flag != observation.Normal || o.Quality != observation.OK || o.Site != "v01" {
 		t.Errorf("stored %+v", o)
 	}
 	s.Settle()
@@ -40,7 +41,7 @@ func TestAReadingBelongsToWhoPressedStart(t *testing.T) {
 func TestAReadingLeavesFirstAndWaitsForNothing(t *testing.T) {
 	s := newScene(t)
 	s.station.Cut()
-	id := s.start(grandma, Pressure) // its Change waits in a later lane
+	id := s.start(grandma, observation.Pressure) // its Change waits in a later lane
 	s.measure(pressure("190", "112", "88")...)
 	items, err := s.station.Next(context.Background(), s.station.Last()-1, 1, protocol.AllValues)
 	if err != nil {
@@ -50,7 +51,7 @@ func TestAReadingLeavesFirstAndWaitsForNothing(t *testing.T) {
 	if c.Lane != protocol.Urgent || len(c.Deps) != 0 || c.Subject != grandma {
 		t.Errorf("lane %d, deps %v, subject %q", c.Lane, c.Deps, c.Subject)
 	}
-	if c.About() != Ref(id) {
+	if c.About() != observation.Ref(id) {
 		t.Errorf("the Change is about %v", c.About())
 	}
 	for _, w := range c.Writes {
@@ -63,9 +64,9 @@ func TestAReadingLeavesFirstAndWaitsForNothing(t *testing.T) {
 func TestTheTurnLastsThreeMinutes(t *testing.T) {
 	for after, filed := range map[time.Duration]bool{SessionLasts: true, SessionLasts + time.Millisecond: false} {
 		s := newScene(t)
-		s.start(grandma, Pressure)
+		s.start(grandma, observation.Pressure)
 		s.Advance(after)
-		if got := s.measure(pressure("128", "82", "74")...); (got.Kind == KindObservation) != filed {
+		if got := s.measure(pressure("128", "82", "74")...); (got.Kind == observation.KindObservation) != filed {
 			t.Errorf("%v after the start it became a %s", after, got.Kind)
 		}
 	}
@@ -73,7 +74,7 @@ func TestTheTurnLastsThreeMinutes(t *testing.T) {
 
 func TestOneTurnHasOneReading(t *testing.T) {
 	s := newScene(t)
-	s.start(grandma, Pressure)
+	s.start(grandma, observation.Pressure)
 	s.measure(pressure("128", "82", "74")...)
 	if got := s.measure(pressure("118", "72", "70")...); got.Kind != KindHeld {
 		t.Errorf("the next person's reading became a %s", got.Kind)
@@ -82,34 +83,34 @@ func TestOneTurnHasOneReading(t *testing.T) {
 
 func TestWhatAMonitorTellsAllTheTimeDoesNotTakeTheTurnOfThePressure(t *testing.T) {
 	s := newScene(t)
-	s.station.Do(intake, "exam.instrument", Birth{Device: "bp-01", Terminal: "kiosk-1", Codes: []string{codeSystolic, codeDiastolic, codeOxygen}})
-	s.start(grandma, Pressure)
-	if got := s.measure(Reading{Code: codeOxygen, Value: "97", Unit: "%"}); got.Kind != KindHeld {
+	s.station.Do(intake, "exam.instrument", Birth{Device: "bp-01", Terminal: "kiosk-1", Codes: []string{observation.CodeSystolic, observation.CodeDiastolic, observation.CodeOxygen}})
+	s.start(grandma, observation.Pressure)
+	if got := s.measure(Reading{Code: observation.CodeOxygen, Value: "97", Unit: "%"}); got.Kind != KindHeld {
 		t.Errorf("the oxygen became a %s", got.Kind)
 	}
-	if got := s.measure(pressure("128", "82", "74")...); got.Kind != KindObservation {
+	if got := s.measure(pressure("128", "82", "74")...); got.Kind != observation.KindObservation {
 		t.Errorf("her pressure: %s", got.Kind)
 	}
 }
 
 func TestTheNextPersonTakesTheTurn(t *testing.T) {
 	s := newScene(t)
-	first := s.start(grandma, Pressure)
+	first := s.start(grandma, observation.Pressure)
 	s.Advance(20 * time.Second)
-	second := s.start(uncle, Pressure)
+	second := s.start(uncle, observation.Pressure)
 	m := s.message(pressure("128", "82", "74")...)
 	m.DeviceTime = s.Now()
-	if got := s.send(m); got != Ref(second) {
+	if got := s.send(m); got != observation.Ref(second) {
 		t.Errorf("filed as %v", got)
 	}
-	if there(s.station, Ref(first)) {
+	if there(s.station, observation.Ref(first)) {
 		t.Error("the first person got a reading too")
 	}
 }
 
 func TestWhoLeavesGivesUpTheTurn(t *testing.T) {
 	s := newScene(t)
-	s.start(grandma, Pressure)
+	s.start(grandma, observation.Pressure)
 	s.Advance(time.Second)
 	s.station.Do(care.Machine("kiosk"), "exam.stop", Stop{Terminal: "kiosk-1"})
 	s.Advance(time.Second)
@@ -121,14 +122,14 @@ func TestWhoLeavesGivesUpTheTurn(t *testing.T) {
 
 func TestAReadingFromElsewhereOrBeforeIsNotTheirs(t *testing.T) {
 	s := newScene(t)
-	s.start(grandma, Pressure)
+	s.start(grandma, observation.Pressure)
 	elsewhere := s.message(pressure("128", "82", "74")...)
 	elsewhere.Terminal = "kiosk-2"
 	if got := s.send(elsewhere); got.Kind != KindHeld {
 		t.Errorf("from another terminal: %s", got.Kind)
 	}
 	named := s.message(pressure("128", "82", "74")...)
-	named.Session, named.Terminal = s.start(grandma, Pressure), "kiosk-2"
+	named.Session, named.Terminal = s.start(grandma, observation.Pressure), "kiosk-2"
 	if got := s.send(named); got.Kind != KindHeld {
 		t.Errorf("from another terminal under her session: %s", got.Kind)
 	}
@@ -142,14 +143,14 @@ func TestAReadingFromElsewhereOrBeforeIsNotTheirs(t *testing.T) {
 	if got := s.send(kept); got.Kind != KindHeld {
 		t.Errorf("taken a month before the start: %s", got.Kind)
 	}
-	if got := s.measure(pressure("128", "82", "74")...); got.Kind != KindObservation {
+	if got := s.measure(pressure("128", "82", "74")...); got.Kind != observation.KindObservation {
 		t.Errorf("their own: %s", got.Kind)
 	}
 }
 
 func TestARepeatedMessageIsOneReading(t *testing.T) {
 	s := newScene(t)
-	s.start(grandma, Pressure)
+	s.start(grandma, observation.Pressure)
 	m := s.message(pressure("128", "82", "74")...)
 	first := s.send(m)
 	if again := s.send(m); again != first {
@@ -188,7 +189,7 @@ func TestWhatNoInstrumentSendsIsRefused(t *testing.T) {
 		{Device: "bp-01"},
 		{Device: "bp-01", Readings: many},
 		{Device: "bp-01", Readings: []Reading{{Value: "1", Unit: "/min"}}},
-		{Device: "bp-01", Readings: []Reading{{Code: codePulse, Value: "1", Unit: strings.Repeat("x", maxText+1)}}},
+		{Device: "bp-01", Readings: []Reading{{Code: observation.CodePulse, Value: "1", Unit: strings.Repeat("x", maxText+1)}}},
 	} {
 		s.station.Refused("bad-reading", intake, Record, m)
 	}
@@ -198,7 +199,7 @@ func TestWhatNoInstrumentSendsIsRefused(t *testing.T) {
 
 func TestAReadingAfterConsentWasWithdrawnIsHeld(t *testing.T) {
 	s := newScene(t)
-	s.start(grandma, Pressure)
+	s.start(grandma, observation.Pressure)
 	s.station.Do(care.Machine("clerk"), "village.agree", wish{grandma, false})
 	if got := s.measure(pressure("128", "82", "74")...); got.Kind != KindHeld {
 		t.Errorf("became a %s", got.Kind)
@@ -210,7 +211,7 @@ func TestNobodyMeasuresInAnothersName(t *testing.T) {
 	s := newScene(t)
 	s.station.Refused("not-yours", resident(uncle), "exam.start", Start{Person: grandma})
 	s.station.Refused("role", protocol.Actor{Role: care.Visitor, Terminal: "kiosk-1"}, "exam.start", Start{Person: grandma})
-	open := s.start(grandma, Pressure)
+	open := s.start(grandma, observation.Pressure)
 	s.station.ShowRefused("not-yours", resident(uncle), Waits, sessionInput{open})
 	s.station.Refused("not-yours", resident(uncle), "exam.stop", Stop{Session: open})
 	id := s.took(grandma, pressure("128", "82", "74")...)
@@ -228,7 +229,7 @@ func TestSevenDaysWithoutALine(t *testing.T) {
 		ids = append(ids, s.took(grandma, pressure("150", "95", "80")...))
 		s.Advance(23 * time.Hour)
 	}
-	page := caretest.Show[History](s.station, resident(grandma), "exam.history", whatInput{What: Pressure})
+	page := caretest.Show[History](s.station, resident(grandma), "exam.history", whatInput{What: observation.Pressure})
 	if page.Over != 7 || page.Average != "150/95" {
 		t.Errorf("at the station: %+v", page)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // ErrRepeat ends exam.record, without a Change, for a Message with Earlier set that is already on record.
@@ -15,30 +16,16 @@ var ErrRepeat = errors.New("exam: repeated message")
 // maxRepeatScan bounds each search for an earlier copy of a message. A copy that is missed is recorded twice.
 const maxRepeatScan = 200
 
-// repeatWindow is how long an identical message without a device time counts as a retransmission.
-func (o *Observation) repeatWindow() time.Duration {
-	switch {
-	case o.Boot != 0:
-		return 24 * time.Hour
-	case o.Seq != 0:
-		return 10 * time.Minute
-	}
-	return time.Minute
-}
-
-// identified reports whether a message carries something that changes when the device restarts.
-func (o *Observation) identified() bool { return o.Boot != 0 || !o.DeviceTime.IsZero() }
-
-// repeats reports whether o is the same message as an earlier one.
-func (o *Observation) repeats(earlier *Observation) bool {
+// repeatsEarlier reports whether o is the same message as an earlier one.
+func repeatsEarlier(o *observation.Observation, earlier *observation.Observation) bool {
 	return o.Device == earlier.Device && o.Boot == earlier.Boot && o.Seq == earlier.Seq &&
 		o.DeviceTime.Equal(earlier.DeviceTime) &&
-		(!o.DeviceTime.IsZero() || o.Received.Sub(earlier.Received).Abs() <= o.repeatWindow()) &&
-		slices.EqualFunc(o.Values, earlier.Values, func(a, b Value) bool { return a.sent() == b.sent() })
+		(!o.DeviceTime.IsZero() || o.Received.Sub(earlier.Received).Abs() <= o.RepeatWindow()) &&
+		slices.EqualFunc(o.Values, earlier.Values, func(a, b observation.Value) bool { return asSent(&a) == asSent(&b) })
 }
 
-// sent is the value as the instrument gave it.
-func (v *Value) sent() Reading {
+// asSent is the value as the instrument gave it.
+func asSent(v *observation.Value) Reading {
 	r := Reading{Code: v.Code, Comparator: v.Comparator, Value: v.Value, Unit: v.Unit, Text: v.Text, Absent: v.Absent}
 	if v.Raw != nil {
 		r.Value, r.Unit = v.Raw.Value, v.Raw.Unit
@@ -47,9 +34,9 @@ func (v *Value) sent() Reading {
 }
 
 // lastCopy returns when the same message last arrived, or zero if it is new. first is the record made under its number.
-func lastCopy(r protocol.Reader, o *Observation, first protocol.Ref) (last time.Time, err error) {
-	see := func(earlier *Observation) {
-		if o.repeats(earlier) && earlier.Received.After(last) {
+func lastCopy(r protocol.Reader, o *observation.Observation, first protocol.Ref) (last time.Time, err error) {
+	see := func(earlier *observation.Observation) {
+		if repeatsEarlier(o, earlier) && earlier.Received.After(last) {
 			last = earlier.Received
 		}
 	}
@@ -57,14 +44,14 @@ func lastCopy(r protocol.Reader, o *Observation, first protocol.Ref) (last time.
 	if first.Kind == KindHeld {
 		original, err = care.ReadOrNone[Held](r, first)
 	} else {
-		original.Reading, err = care.ReadOrNone[Observation](r, Ref(first.ID))
+		original.Reading, err = care.ReadOrNone[observation.Observation](r, observation.Ref(first.ID))
 	}
-	if see(&original.Reading); err != nil || o.identified() && !last.IsZero() {
+	if see(&original.Reading); err != nil || o.Identified() && !last.IsZero() {
 		return last, err
 	}
 	q := protocol.Query{Latest: true}
 	if o.DeviceTime.IsZero() {
-		q.From = o.Received.Add(-o.repeatWindow())
+		q.From = o.Received.Add(-o.RepeatWindow())
 	}
 	for _, state := range []HeldState{Waiting, Discarded} {
 		q.Kind, q.Index, q.Match = KindHeld, "state", []string{string(o.Site), string(state)}

@@ -6,16 +6,16 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/clinical"
 )
 
 // Result is one observation as people see it.
 type Result struct {
 	ID        care.ID
-	What      What   // of the finding that matters most
-	Name      string // zh-CN: 血压
-	Figure    string // 128/82
+	What      observation.What // of the finding that matters most
+	Name      string           // zh-CN: 血压
+	Figure    string           // 128/82
 	Unit      string
 	Verdict   string // zh-CN, ends the sentence "您的血压是 128/82，…"; empty when nothing was measured
 	Mark      screen.Mark
@@ -53,43 +53,43 @@ type Alarm struct {
 }
 
 // verdicts end the sentence of a result.
-var verdicts = map[Flag]string{
-	Normal: "在正常范围", Low: "比正常低", High: "比正常高", VeryLow: "太低了", VeryHigh: "太高了", "": "请给村医看一下",
+var verdicts = map[observation.Flag]string{
+	observation.Normal: "在正常范围", observation.Low: "比正常低", observation.High: "比正常高", observation.VeryLow: "太低了", observation.VeryHigh: "太高了", "": "请给村医看一下",
 }
 
 const notAssessed = "未评估"
 
-func mark(v *Value) *screen.Mark {
+func mark(v *observation.Value) *screen.Mark {
 	switch {
-	case v.Quality == Demo:
+	case v.Quality == observation.Demo:
 		return &screen.Mark{Kind: screen.Info, Text: "演示数据"}
-	case v.Quality == Invalid:
+	case v.Quality == observation.Invalid:
 		return &screen.Mark{Kind: screen.Warn, Text: "无效"}
 	case v.Flag.Alarming():
 		return &screen.Mark{Kind: screen.Bad, Text: alarmWord(v.Flag)}
-	case v.Quality == Questionable:
+	case v.Quality == observation.Questionable:
 		return &screen.Mark{Kind: screen.Warn, Text: "存疑"}
-	case v.Flag == Low:
+	case v.Flag == observation.Low:
 		return &screen.Mark{Kind: screen.Warn, Text: "偏低"}
-	case v.Flag == High:
+	case v.Flag == observation.High:
 		return &screen.Mark{Kind: screen.Warn, Text: "偏高"}
-	case v.Flag == Normal:
+	case v.Flag == observation.Normal:
 		return &screen.Mark{Kind: screen.Good, Text: "正常"}
-	case v.unassessed():
+	case isUnassessed(*v):
 		return &screen.Mark{Kind: screen.Info, Text: notAssessed}
 	}
 	return nil
 }
 
-func alarmWord(f Flag) string {
-	if f == VeryLow {
+func alarmWord(f observation.Flag) string {
+	if f == observation.VeryLow {
 		return "过低，危急"
 	}
 	return "过高，危急"
 }
 
 // figures lists the values in the order of the menu.
-func figures(o *Observation) []Figure {
+func figures(o *observation.Observation) []Figure {
 	var out []Figure
 	for i := range o.Values {
 		v := &o.Values[i]
@@ -106,15 +106,15 @@ func figures(o *Observation) []Figure {
 }
 
 // brief is figures for one line: a blood pressure is one figure.
-func brief(o *Observation) []Figure {
+func brief(o *observation.Observation) []Figure {
 	all := figures(o)
-	figure, unit := figureOf(o, Pressure)
+	figure, unit := figureOf(o, observation.Pressure)
 	if !strings.Contains(figure, "/") {
 		return all
 	}
-	out := []Figure{{Name: Pressure.Name(), Figure: figure, Unit: unit}}
+	out := []Figure{{Name: observation.Pressure.Name(), Figure: figure, Unit: unit}}
 	for i := range o.Values {
-		if code := o.Values[i].Code; code != codeSystolic && code != codeDiastolic {
+		if code := o.Values[i].Code; code != observation.CodeSystolic && code != observation.CodeDiastolic {
 			out = append(out, all[i])
 		}
 	}
@@ -123,51 +123,45 @@ func brief(o *Observation) []Figure {
 
 // leading picks what the sentence is about: the worst finding, and among equals
 // the first of the menu. ok is false when nothing can be believed.
-func leading(o *Observation) (w What, flag Flag, quality Quality, ok bool) {
+func leading(o *observation.Observation) (w observation.What, flag observation.Flag, quality observation.Quality, ok bool) {
 	for _, one := range Whats() {
-		f, q, found := o.summary(one)
-		if found && (!ok || !one.recordedOnly() && f.severity() > flag.severity()) {
+		f, q, found := summaryOf(o, one)
+		if found && (!ok || !one.RecordedOnly() && f.Severity() > flag.Severity()) {
 			w, flag, quality, ok = one, f, q, true
 		}
 	}
-	if flag == Normal && o.incomplete() {
+	if flag == observation.Normal && isIncomplete(o) {
 		flag = ""
 	}
 	return w, flag, quality, ok
 }
 
-// summary is the worst flag and quality among a thing's usable values. A questionable value is never normal.
-func (o *Observation) summary(w What) (flag Flag, quality Quality, found bool) {
-	quality = OK
+// summaryOf is the worst flag and quality among a thing's usable values. A questionable value is never normal.
+func summaryOf(o *observation.Observation, w observation.What) (flag observation.Flag, quality observation.Quality, found bool) {
+	quality = observation.OK
 	for i := range o.Values {
 		v := &o.Values[i]
-		if measures[v.Code].What != w || v.Code == codeMean || !v.kept() {
+		if observation.Measures[v.Code].What != w || v.Code == observation.CodeMean || !v.Kept() {
 			continue
 		}
-		if !found || v.Flag.severity() > flag.severity() {
+		if !found || v.Flag.Severity() > flag.Severity() {
 			flag, found = v.Flag, true
 		}
-		if v.Quality.rank() > quality.rank() {
+		if v.Quality.Rank() > quality.Rank() {
 			quality = v.Quality
 		}
 	}
-	if flag == Normal && (quality != OK || w == Pressure && o.halfPressure()) {
+	if flag == observation.Normal && (quality != observation.OK || w == observation.Pressure && isHalfPressure(o)) {
 		flag = ""
 	}
 	return flag, quality, found
 }
 
-// severity puts "not assessed" between normal and abnormal.
-func (f Flag) severity() int { return clinical.Assessment(f).Severity() }
-
-// recordedOnly reports whether a thing has no limits.
-func (w What) recordedOnly() bool { return w == Weight || w == Height }
-
 // figureOf is a thing's value in one text: 128/82.
-func figureOf(o *Observation, w What) (figure, unit string) {
+func figureOf(o *observation.Observation, w observation.What) (figure, unit string) {
 	for _, code := range w.Codes() {
-		v := o.value(code)
-		if v == nil || !v.kept() {
+		v := o.Value(code)
+		if v == nil || !v.Kept() {
 			continue
 		}
 		if figure != "" {
@@ -180,7 +174,7 @@ func figureOf(o *Observation, w What) (figure, unit string) {
 }
 
 // result tells an observation. level is the receipt of the head that it is in.
-func result(id care.ID, o *Observation, level protocol.Level) Result {
+func result(id care.ID, o *observation.Observation, level protocol.Level) Result {
 	r := Result{
 		ID: id, Path: "/exam/result/" + string(id), At: o.ObservedAt, Device: string(o.Device), Figures: figures(o),
 		Receipt: screen.Receipt{Level: screen.Level(level) + 1}, Again: "/exam", Withdrawn: !o.Counts(),
@@ -193,11 +187,11 @@ func result(id care.ID, o *Observation, level protocol.Level) Result {
 	r.What, r.Name, r.Verdict = w, w.Name(), verdicts[flag]
 	r.Figure, r.Unit = figureOf(o, w)
 	for i, v := range o.Values {
-		if measures[v.Code].What != w {
+		if observation.Measures[v.Code].What != w {
 			r.Others = append(r.Others, r.Figures[i])
 		}
 	}
-	if w == Sugar {
+	if w == observation.Sugar {
 		r.Meal = labelOf(mealOptions, o.Meal)
 	}
 	r.Again = "/exam/measure/" + string(w)
@@ -213,13 +207,13 @@ func result(id care.ID, o *Observation, level protocol.Level) Result {
 }
 
 // judged reports whether the advice is the machine's opinion of a person, and not how to measure again.
-func (r *Result) judged(o *Observation) bool {
+func (r *Result) judged(o *observation.Observation) bool {
 	_, flag, quality, ok := leading(o)
-	return ok && quality != Questionable && (flag == High || flag == Low || flag == Normal)
+	return ok && quality != observation.Questionable && (flag == observation.High || flag == observation.Low || flag == observation.Normal)
 }
 
 // overallMark sums an observation up for a list.
-func overallMark(o *Observation) screen.Mark {
+func overallMark(o *observation.Observation) screen.Mark {
 	w, flag, quality, ok := leading(o)
 	if !ok {
 		quality = o.Quality
@@ -227,36 +221,36 @@ func overallMark(o *Observation) screen.Mark {
 	return markOf(w, flag, quality)
 }
 
-func markOf(w What, flag Flag, quality Quality) screen.Mark {
-	if m := mark(&Value{Flag: flag, Quality: quality}); m != nil {
+func markOf(w observation.What, flag observation.Flag, quality observation.Quality) screen.Mark {
+	if m := mark(&observation.Value{Flag: flag, Quality: quality}); m != nil {
 		return *m
 	}
-	if !w.recordedOnly() {
+	if !w.RecordedOnly() {
 		return screen.Mark{Kind: screen.Info, Text: notAssessed}
 	}
 	return screen.Mark{Kind: screen.Info, Text: "已记录"}
 }
 
-func adviceFor(o *Observation, w What, flag Flag, quality Quality) Advice {
+func adviceFor(o *observation.Observation, w observation.What, flag observation.Flag, quality observation.Quality) Advice {
 	switch {
 	case flag.Alarming():
 		return urgent[ruleOf(o)]
-	case quality == Questionable:
+	case quality == observation.Questionable:
 		return doubtful
-	case flag == High:
+	case flag == observation.High:
 		return high[w]
-	case flag == Low:
+	case flag == observation.Low:
 		return low[w]
-	case flag == Normal:
+	case flag == observation.Normal:
 		return fine
-	case w.recordedOnly():
+	case w.RecordedOnly():
 		return noted
 	}
 	return unassessedAdvice
 }
 
 // ruleOf picks the alarm to speak of: a known danger before the general one.
-func ruleOf(o *Observation) string {
+func ruleOf(o *observation.Observation) string {
 	for _, rule := range o.Alarms {
 		if rule != "RF15" {
 			return rule
@@ -265,7 +259,7 @@ func ruleOf(o *Observation) string {
 	return "RF15"
 }
 
-func alarm(id care.ID, o *Observation) *Alarm {
+func alarm(id care.ID, o *observation.Observation) *Alarm {
 	return &Alarm{
 		Advice:    urgent[ruleOf(o)],
 		ChestPain: chestPainButton(id),

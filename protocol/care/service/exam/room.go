@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // Rooms lets a station's queue and visit page use the instruments of its rooms.
@@ -12,8 +13,8 @@ type Rooms struct{}
 
 // Critical reports whether a person has a critical reading of today.
 func (Rooms) Critical(r protocol.Reader, person care.ID) (bool, error) {
-	found, err := care.All[Observation](r, care.QueryToday(r, KindObservation, "person", string(person)))
-	critical := func(o care.Found[Observation]) bool { return o.Value.Counts() && o.Value.Flag.Alarming() }
+	found, err := care.All[observation.Observation](r, care.QueryToday(r, observation.KindObservation, "person", string(person)))
+	critical := func(o care.Found[observation.Observation]) bool { return o.Value.Counts() && o.Value.Flag.Alarming() }
 	return slices.ContainsFunc(found, critical), err
 }
 
@@ -70,7 +71,7 @@ func currentTurn(r protocol.Reader, terminal care.ID) (care.ID, Session, error) 
 }
 
 func unanswered(r protocol.Reader, session care.ID) (care.ID, error) {
-	answered, err := care.Exists(r, Ref(session))
+	answered, err := care.Exists(r, observation.Ref(session))
 	if answered {
 		return "", err
 	}

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
 )
@@ -42,9 +43,9 @@ func pages() []care.Page {
 		Icon: "heart-pulse", Label: "测量身体指标", Detail: "血压、脉搏、体温", Order: 30,
 		Roles: []care.Role{care.Visitor, care.Resident}, Item: "measure",
 	}
-	readings := []protocol.Kind{KindObservation, KindHeld, screen.LiveReceipts}
+	readings := []protocol.Kind{observation.KindObservation, KindHeld, screen.LiveReceipts}
 	receipts := []protocol.Kind{screen.LiveReceipts}
-	waiting := []protocol.Kind{KindObservation, KindHeld, care.KindTask, screen.LiveReceipts}
+	waiting := []protocol.Kind{observation.KindObservation, KindHeld, care.KindTask, screen.LiveReceipts}
 	staff := &care.Entry{Group: care.MenuClinical, Icon: "heart-pulse", Label: "体征监测", Order: 30}
 	held := &care.Entry{Group: care.MenuClinical, Icon: "heart-pulse", Label: "待匹配读数", Order: 31, Roles: care.Roles(care.Nurse)}
 	return []care.Page{

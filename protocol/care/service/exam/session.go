@@ -8,21 +8,22 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // Session is somebody's turn at the instruments of a terminal: from 开始测量
 // until one reading came, it ran out, they left, or the next person started.
 type Session struct {
-	Person   care.ID       `json:"person"`
-	Site     protocol.Site `json:"site"`
-	Terminal care.ID       `json:"terminal"`
-	Device   care.ID       `json:"device,omitempty"` // only this one; empty: any that stands there
-	What     What          `json:"what,omitempty"`
-	Started  time.Time     `json:"started"`
-	Until    time.Time     `json:"until"`
-	Ended    time.Time     `json:"ended,omitzero"`
-	Previous care.ID       `json:"previous,omitempty"` // the session before it at the terminal, if one is known
-	Rest     protocol.Rest `json:",unknown"`
+	Person   care.ID          `json:"person"`
+	Site     protocol.Site    `json:"site"`
+	Terminal care.ID          `json:"terminal"`
+	Device   care.ID          `json:"device,omitempty"` // only this one; empty: any that stands there
+	What     observation.What `json:"what,omitempty"`
+	Started  time.Time        `json:"started"`
+	Until    time.Time        `json:"until"`
+	Ended    time.Time        `json:"ended,omitzero"`
+	Previous care.ID          `json:"previous,omitempty"` // the session before it at the terminal, if one is known
+	Rest     protocol.Rest    `json:",unknown"`
 }
 
 // turn is the record that names the session whose turn it is at a terminal. It
@@ -44,10 +45,10 @@ func turnRef(site protocol.Site, terminal care.ID) protocol.Ref {
 
 // Start is the input of exam.start.
 type Start struct {
-	Person   care.ID `json:"person"`
-	What     What    `json:"what,omitempty"`
-	Terminal care.ID `json:"terminal,omitempty"` // staff only: where to measure; empty is where they stand
-	Device   care.ID `json:"device,omitempty"`
+	Person   care.ID          `json:"person"`
+	What     observation.What `json:"what,omitempty"`
+	Terminal care.ID          `json:"terminal,omitempty"` // staff only: where to measure; empty is where they stand
+	Device   care.ID          `json:"device,omitempty"`
 }
 
 // Subject is who is measured.
@@ -159,7 +160,7 @@ func (m Message) namesSession() bool { return m.Session != "" && m.Session != "-
 
 // bind finds the session that a message answers; else it says why it must be
 // held. A reading is never given to somebody by guess.
-func bind(d *care.Deed, m Message, o *Observation) (s Session, id care.ID, why string, err error) {
+func bind(d *care.Deed, m Message, o *observation.Observation) (s Session, id care.ID, why string, err error) {
 	if id = m.Session; !m.namesSession() {
 		t, _, err := care.Read[turn](d, turnRef(d.Site(), m.Terminal))
 		if errors.Is(err, protocol.ErrNotFound) {
@@ -185,12 +186,12 @@ func bind(d *care.Deed, m Message, o *Observation) (s Session, id care.ID, why s
 
 // askedFor reports whether a message has the kind of reading that the turn is for. Any other may be somebody else's,
 // even if the message names the session. A turn that names no kind takes any.
-func (s *Session) askedFor(o *Observation) bool {
+func (s *Session) askedFor(o *observation.Observation) bool {
 	codes := s.What.Codes()
-	return len(codes) == 0 || slices.ContainsFunc(o.Values, func(v Value) bool { return slices.Contains(codes, v.Code) })
+	return len(codes) == 0 || slices.ContainsFunc(o.Values, func(v observation.Value) bool { return slices.Contains(codes, v.Code) })
 }
 
-func unfit(d *care.Deed, s *Session, id care.ID, m Message, o *Observation) (string, error) {
+func unfit(d *care.Deed, s *Session, id care.ID, m Message, o *observation.Observation) (string, error) {
 	answer, err := s.answer(d, id)
 	if err != nil {
 		return "", err

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/clinical"
 )
@@ -24,12 +25,12 @@ func TestATreatedPatientsReadingIsHeldAgainstTheirTarget(t *testing.T) {
 	}
 	s, pages := newScene(t, parts.ControlTargets(targets)), caretest.PagesOf(t, Service())
 	sugar := func(value protocol.Decimal) []Reading {
-		return []Reading{{Code: codeSugar, Value: value, Unit: "mmol/L"}}
+		return []Reading{{Code: observation.CodeSugar, Value: value, Unit: "mmol/L"}}
 	}
 	for name, c := range map[string]struct {
 		who      care.ID
 		readings []Reading
-		meal     Meal
+		meal     observation.Meal
 		want     []string // ! marks what must be absent
 	}{
 		"above":         {grandma, pressure("156", "94", "76"), "", []string{"高于您的目标", "低于 150/90", "请这几天找村医", "!不等于高血压"}},
@@ -38,9 +39,9 @@ func TestATreatedPatientsReadingIsHeldAgainstTheirTarget(t *testing.T) {
 		"low diastolic": {grandma, pressure("146", "54", "76"), "", []string{"!您的目标"}},
 		"alarm":         {grandma, pressure("186", "112", "76"), "", []string{"血压太高，请马上找医生", "!您的目标"}},
 		"untreated":     {uncle, pressure("156", "94", "76"), "", []string{"不等于高血压", "!您的目标"}},
-		"fasting above": {grandma, sugar("8.2"), Fasting, []string{"高于您的目标", "低于 7"}},
-		"fasting":       {grandma, sugar("6.5"), Fasting, []string{"在您的目标内"}},
-		"after a meal":  {grandma, sugar("8.2"), Fed, []string{"!您的目标"}},
+		"fasting above": {grandma, sugar("8.2"), observation.Fasting, []string{"高于您的目标", "低于 7"}},
+		"fasting":       {grandma, sugar("6.5"), observation.Fasting, []string{"在您的目标内"}},
+		"after a meal":  {grandma, sugar("8.2"), observation.Fed, []string{"!您的目标"}},
 		"meal unknown":  {grandma, sugar("8.2"), "", []string{"上一顿饭", "!您的目标"}},
 	} {
 		id := s.took(c.who, c.readings...)
@@ -68,20 +69,20 @@ func TestTheListAndTheChartUseTheTarget(t *testing.T) {
 		return map[clinical.Vital]float64{clinical.VitalGlucose: 7}, nil
 	}
 	s, her := newScene(t, parts.ControlTargets(targets)), resident(grandma)
-	id := s.took(grandma, Reading{Code: codeSugar, Value: "6.6", Unit: "mmol/L"})
-	s.station.Do(her, "exam.answer", Answer{Observation: id, Meal: Fasting})
+	id := s.took(grandma, Reading{Code: observation.CodeSugar, Value: "6.6", Unit: "mmol/L"})
+	s.station.Do(her, "exam.answer", Answer{Observation: id, Meal: observation.Fasting})
 	if got := caretest.Show[Mine](s.station, her, "exam.mine", nil).Latest[0].Mark.Text; got != "在目标内" {
 		t.Errorf("the list marks it %s", got)
 	}
-	if got := caretest.Show[History](s.station, her, "exam.history", whatInput{What: Sugar}).Target; got != "7" {
+	if got := caretest.Show[History](s.station, her, "exam.history", whatInput{What: observation.Sugar}).Target; got != "7" {
 		t.Errorf("the chart names the target %q", got)
 	}
 }
 
 func TestNothingIsMeasuredWithoutItsDevice(t *testing.T) {
 	s, her, pages := newScene(t), resident(grandma), caretest.PagesOf(t, Service())
-	s.station.Do(intake, "exam.instrument", Birth{Device: "bp-01", Codes: []string{codeSystolic, codeDiastolic}})
-	for what, want := range map[What]bool{Pressure: true, Sugar: false} {
+	s.station.Do(intake, "exam.instrument", Birth{Device: "bp-01", Codes: []string{observation.CodeSystolic, observation.CodeDiastolic}})
+	for what, want := range map[observation.What]bool{observation.Pressure: true, observation.Sugar: false} {
 		if again := caretest.Show[History](s.station, her, "exam.history", whatInput{What: what}).Again; (again != "") != want {
 			t.Errorf("%s: 再测一次 leads to %q", what, again)
 		}
@@ -99,12 +100,12 @@ func TestTrendMarksFollowTheTarget(t *testing.T) {
 	s, her := newScene(t, parts.ControlTargets(targets)), resident(grandma)
 	for i, c := range []struct {
 		value protocol.Decimal
-		meal  Meal
+		meal  observation.Meal
 		mark  string
-	}{{"6.6", Fasting, ""}, {"7.0", Fasting, "偏高"}, {"9.9", Fed, ""}, {"10", Fed, "偏高"}, {"2.5", Fed, "过低，危急"}} {
+	}{{"6.6", observation.Fasting, ""}, {"7.0", observation.Fasting, "偏高"}, {"9.9", observation.Fed, ""}, {"10", observation.Fed, "偏高"}, {"2.5", observation.Fed, "过低，危急"}} {
 		s.Advance(time.Hour)
 		s.station.Do(doctor, "exam.enter", Entry{Person: grandma, Technique: "own-device", Sugar: c.value, Meal: c.meal})
-		point := caretest.Show[History](s.station, her, "exam.history", whatInput{What: Sugar}).Trend.Series[0].Points[i]
+		point := caretest.Show[History](s.station, her, "exam.history", whatInput{What: observation.Sugar}).Trend.Series[0].Points[i]
 		if got := cmp.Or(point.Mark, &screen.Mark{}).Text; got != c.mark {
 			t.Errorf("%+v is marked %q", c, got)
 		}

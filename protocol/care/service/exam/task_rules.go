@@ -3,6 +3,7 @@ package exam
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // wordsMismatch tells apart the review task whose reason is in a note, and not in the reading.
@@ -19,7 +20,7 @@ func alarmResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 	if stands || o.CorrectedBy == "" {
 		return "", nil
 	}
-	return string(EnteredInError), nil
+	return string(observation.EnteredInError), nil
 }
 
 // reviewResult ends the review of a reading that was withdrawn, or whose question a revision has settled.
@@ -29,7 +30,7 @@ func reviewResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 		return "", err
 	}
 	if !o.Counts() {
-		return string(EnteredInError), nil
+		return string(observation.EnteredInError), nil
 	}
 	corrected := o.Corrected.After(t.Opened)
 	revised := len(rec.Head().Parents) > 0 && !rec.Conflicted()
@@ -41,10 +42,10 @@ func reviewResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 		return "", err
 	}
 	switch {
-	case !o.Flag.Alarming() && o.reviewReason(&p) != "":
+	case !o.Flag.Alarming() && reviewReasonOf(&o, &p) != "":
 		return "", nil
 	case corrected:
-		return string(EnteredInError), nil
+		return string(observation.EnteredInError), nil
 	}
 	return "answered", nil
 }

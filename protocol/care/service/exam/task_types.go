@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 )
 
 var taskTypes = care.TaskTypeList{
@@ -17,7 +18,7 @@ var taskTypes = care.TaskTypeList{
 		OpensChart:  true,
 		FollowsMove: true,
 
-		OpenWhile:              care.TaskRule{Reads: []protocol.Kind{KindObservation}, Result: alarmResult, EndsAlarms: true},
+		OpenWhile:              care.TaskRule{Reads: []protocol.Kind{observation.KindObservation}, Result: alarmResult, EndsAlarms: true},
 		ClosedBy:               []protocol.ActionName{"exam.attend"},
 		ClosedByUrgentReferral: true,
 	},
@@ -40,7 +41,7 @@ var taskTypes = care.TaskTypeList{
 		Within:      24 * time.Hour,
 		OpensChart:  true,
 		FollowsMove: true,
-		OpenWhile:   care.TaskRule{Reads: []protocol.Kind{KindObservation}, Result: reviewResult},
+		OpenWhile:   care.TaskRule{Reads: []protocol.Kind{observation.KindObservation}, Result: reviewResult},
 		ClosedBy:    []protocol.ActionName{"exam.attend"},
 	},
 }

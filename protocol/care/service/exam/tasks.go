@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // Reasons of the tasks that the service opens.
@@ -20,14 +21,14 @@ func assignTask(reading care.ID) care.ID    { return "assign-" + reading }
 
 func reviewTask(observation care.ID) care.ID { return "review-" + observation }
 
-// reviewReason says why a doctor must look at a reading that raised no alarm, or is empty.
-func (o *Observation) reviewReason(p *care.Person) string {
+// reviewReasonOf says why a doctor must look at a reading that raised no alarm, or is empty.
+func reviewReasonOf(o *observation.Observation, p *care.Person) string {
 	switch {
-	case o.needsPregnancy(p):
+	case needsPregnancy(o, p):
 		return "血压偏高，孕产状态不明，请核实是否妊娠或哺乳"
-	case slices.ContainsFunc(o.Values, Value.uninterpreted):
+	case slices.ContainsFunc(o.Values, isUninterpreted):
 		return "读数中有无法解析或不可能的数值，请复核"
-	case o.By == "" && o.incomplete(): // staff have seen what they typed or assigned
+	case o.By == "" && isIncomplete(o): // staff have seen what they typed or assigned
 		return "读数中有系统未评估的项目，请复核"
 	}
 	return ""

@@ -6,15 +6,16 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // Transcribe files values that a doctor typed into another service's form. It opens no task: that service validates
 // the values and acts on critical ones.
 func Transcribe(d *care.Deed, id care.ID, e Entry, weight protocol.Decimal) error {
-	o := Observation{
+	o := observation.Observation{
 		Person: e.Person, FirstFor: e.Person, Site: d.Site(), Terminal: d.Actor.Terminal, By: d.Actor.ID,
-		Method: ByHand, Technique: e.Technique, ObservedAt: e.At, Received: d.Now(), TimeRule: TimeStated,
-		Status: Final, Values: e.values(), Meal: e.Meal,
+		Method: observation.ByHand, Technique: e.Technique, ObservedAt: e.At, Received: d.Now(), TimeRule: observation.TimeStated,
+		Status: observation.Final, Values: e.values(), Meal: e.Meal,
 	}
 	if weight != "" {
 		o.Values = append(o.Values, valueOf(Reading{Code: loincBodyWeight, Value: weight, Unit: "kg"}))
@@ -23,38 +24,38 @@ func Transcribe(d *care.Deed, id care.ID, e Entry, weight protocol.Decimal) erro
 		return nil
 	}
 	cross(o.Values)
-	return o.writeAssessed(d, id)
+	return writeAssessed(d, &o, id)
 }
 
-func (o *Observation) writeAssessed(d *care.Deed, id care.ID) error {
+func writeAssessed(d *care.Deed, o *observation.Observation, id care.ID) error {
 	p, err := personOf(d, o.Person)
 	if err != nil {
 		return err
 	}
-	if err := o.notePregnancy(d, p); err != nil {
+	if err := notePregnancy(d, o, p); err != nil {
 		return err
 	}
-	o.assess(p)
-	_, err = care.Write(d, protocol.Draft{Ref: Ref(id), Subject: o.Person}, o)
+	assessObservation(o, p)
+	_, err = care.Write(d, protocol.Draft{Ref: observation.Ref(id), Subject: o.Person}, o)
 	return err
 }
 
 // VoidTranscribed marks what Transcribe filed, if anything, as entered in error.
 func VoidTranscribed(d *care.Deed, id care.ID, reason string) error {
-	o, err := care.ReadOrNone[Observation](d, Ref(id))
+	o, err := care.ReadOrNone[observation.Observation](d, observation.Ref(id))
 	if err != nil || !o.Counts() {
 		return err
 	}
-	o.Status, o.Fault = EnteredInError, &Fault{Reason: reason, By: d.Actor.ID, At: d.Now()}
-	_, err = care.Write(d, protocol.Draft{Ref: Ref(id)}, &o)
+	o.Status, o.Fault = observation.EnteredInError, &observation.Fault{Reason: reason, By: d.Actor.ID, At: d.Now()}
+	_, err = care.Write(d, protocol.Draft{Ref: observation.Ref(id)}, &o)
 	return err
 }
 
 // MarkFasting says that a day's glucose of this value, whose meal was unknown, was taken fasting. found is false if
 // there is none.
 func MarkFasting(d *care.Deed, person care.ID, start time.Time, glucose protocol.Decimal) (found bool, _ error) {
-	all, err := care.All[Observation](d, protocol.Query{
-		Kind: KindObservation, Index: "person", Match: []string{string(person)}, From: start, To: start.AddDate(0, 0, 1),
+	all, err := care.All[observation.Observation](d, protocol.Query{
+		Kind: observation.KindObservation, Index: "person", Match: []string{string(person)}, From: start, To: start.AddDate(0, 0, 1),
 	})
 	if err != nil {
 		return false, err
@@ -62,11 +63,11 @@ func MarkFasting(d *care.Deed, person care.ID, start time.Time, glucose protocol
 	for _, f := range slices.Backward(all) {
 		o := &f.Value
 		unmarked := o.Meal == "" && o.Counts() && !f.Conflicted()
-		if v := o.value(codeSugar); v == nil || v.Value != glucose || !unmarked {
+		if v := o.Value(observation.CodeSugar); v == nil || v.Value != glucose || !unmarked {
 			continue
 		}
-		o.Meal = Fasting
-		return true, o.writeAssessed(d, f.Ref.ID)
+		o.Meal = observation.Fasting
+		return true, writeAssessed(d, o, f.Ref.ID)
 	}
 	return false, nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -18,13 +19,13 @@ const trendEnough = 7
 // past is an observation of a scan, decoded by the head to go by.
 type past struct {
 	ID  care.ID
-	Obs Observation
+	Obs observation.Observation
 	Rec protocol.Record
 }
 
 // scan reads the first n observations of a query.
 func scan(r protocol.Reader, q protocol.Query, n int) (out []past, _ error) {
-	q.Kind = KindObservation
+	q.Kind = observation.KindObservation
 	found, _, err := care.First[struct{}](r, q, n) // the caller asks for the newest n
 	for _, f := range found {
 		o, err := current(&f.Record)
@@ -38,11 +39,11 @@ func scan(r protocol.Reader, q protocol.Query, n int) (out []past, _ error) {
 
 // series lists a person's latest readings of a thing that count, oldest first:
 // those before a time, or all when it is zero.
-func series(r protocol.Reader, person care.ID, w What, before time.Time) ([]past, error) {
-	return seriesIn(r, KindObservation, person, w, before)
+func series(r protocol.Reader, person care.ID, w observation.What, before time.Time) ([]past, error) {
+	return seriesIn(r, observation.KindObservation, person, w, before)
 }
 
-func seriesIn(r protocol.Reader, kind protocol.Kind, person care.ID, w What, before time.Time) ([]past, error) {
+func seriesIn(r protocol.Reader, kind protocol.Kind, person care.ID, w observation.What, before time.Time) ([]past, error) {
 	records, err := care.Names(r, person)
 	if err != nil {
 		return nil, err
@@ -67,7 +68,7 @@ func seriesIn(r protocol.Reader, kind protocol.Kind, person care.ID, w What, bef
 				seen[rec.Ref.ID] = true
 				out = append(out, past{rec.Ref.ID, o, rec})
 			}
-			if v := valueFor(&o, []string{code}); v != nil && v.Quality == OK {
+			if v := valueFor(&o, []string{code}); v != nil && v.Quality == observation.OK {
 				good++
 			}
 			if good == trendEnough {
@@ -81,12 +82,12 @@ func seriesIn(r protocol.Reader, kind protocol.Kind, person care.ID, w What, bef
 
 // seriesOf picks a thing's readings that count from a list of the newest first,
 // which holds all that a person had measured.
-func seriesOf(all []past, w What) []past {
+func seriesOf(all []past, w observation.What) []past {
 	var picked []*past
 	codes := w.Codes()
 	for i := range all {
 		p := &all[i]
-		if p.Obs.Counts() && slices.ContainsFunc(codes, func(code string) bool { return p.Obs.value(code) != nil }) {
+		if p.Obs.Counts() && slices.ContainsFunc(codes, func(code string) bool { return p.Obs.Value(code) != nil }) {
 			picked = append(picked, p)
 		}
 	}
@@ -104,11 +105,11 @@ func sortedCopy(list []*past, compare func(a, b *past) int) []past {
 }
 
 // enough says that a thing's latest readings leave a chart and an average nothing to look for.
-func enough(latest []past, w What) bool {
+func enough(latest []past, w observation.What) bool {
 	for _, code := range w.Codes() {
 		good := 0
 		for i := range latest {
-			if v := valueFor(&latest[i].Obs, []string{code}); v != nil && v.Quality == OK {
+			if v := valueFor(&latest[i].Obs, []string{code}); v != nil && v.Quality == observation.OK {
 				good++
 			}
 		}
@@ -133,14 +134,14 @@ func newestFirst(list []past) []past {
 func compareTime(a, b past) int { return comparePast(&a, &b) }
 
 func comparePast(a, b *past) int {
-	return cmp.Or(a.Obs.sortTime().Compare(b.Obs.sortTime()), a.Obs.Received.Compare(b.Obs.Received),
+	return cmp.Or(sortTimeOf(&a.Obs).Compare(sortTimeOf(&b.Obs)), a.Obs.Received.Compare(b.Obs.Received),
 		cmp.Compare(a.Rec.Head().HLC, b.Rec.Head().HLC))
 }
 
-// sortTime is the arrival of a reading that was sent at once: device clocks count whole seconds, and their estimated
+// sortTimeOf is the arrival of a reading that was sent at once: device clocks count whole seconds, and their estimated
 // offset varies from one heartbeat to the next.
-func (o *Observation) sortTime() time.Time {
-	if o.Method == ByInstrument && o.Received.Sub(o.ObservedAt) <= ahead {
+func sortTimeOf(o *observation.Observation) time.Time {
+	if o.Method == observation.ByInstrument && o.Received.Sub(o.ObservedAt) <= ahead {
 		return o.Received
 	}
 	return o.ObservedAt
@@ -148,18 +149,18 @@ func (o *Observation) sortTime() time.Time {
 
 // trendOf draws a thing. Pressure has two lines, everything else one; what is
 // invalid, a demonstration or withdrawn is not drawn.
-func trendOf(w What, readings []past) screen.Trend {
+func trendOf(w observation.What, readings []past) screen.Trend {
 	t := screen.Trend{ID: "trend-" + string(w), Title: w.Name()}
 	lines := [][]string{w.Codes()}
-	if w == Pressure {
-		lines = [][]string{{codeSystolic}, {codeDiastolic}}
+	if w == observation.Pressure {
+		lines = [][]string{{observation.CodeSystolic}, {observation.CodeDiastolic}}
 	}
 	for _, codes := range lines {
-		s := screen.Series{Name: measures[codes[0]].Name}
-		var usual *Range
+		s := screen.Series{Name: observation.Measures[codes[0]].Name}
+		var usual *observation.Range
 		for i := range readings {
 			v := valueFor(&readings[i].Obs, codes)
-			if v == nil || v.offScale() {
+			if v == nil || v.OffScale() {
 				continue
 			}
 			x, _ := v.Value.Float()
@@ -176,16 +177,16 @@ func trendOf(w What, readings []past) screen.Trend {
 	return t
 }
 
-func valueFor(o *Observation, codes []string) *Value {
+func valueFor(o *observation.Observation, codes []string) *observation.Value {
 	for _, code := range codes {
-		if v := o.value(code); v != nil && v.kept() {
+		if v := o.Value(code); v != nil && v.Kept() {
 			return v
 		}
 	}
 	return nil
 }
 
-func bandOf(code string, usual *Range) []screen.Band {
+func bandOf(code string, usual *observation.Range) []screen.Band {
 	if usual == nil {
 		return nil
 	}
@@ -198,33 +199,33 @@ func bandOf(code string, usual *Range) []screen.Band {
 	if !named {
 		label = "正常范围"
 	}
-	return []screen.Band{{Label: label, Low: low, High: high, Series: measures[code].Name}}
+	return []screen.Band{{Label: label, Low: low, High: high, Series: observation.Measures[code].Name}}
 }
 
 // bandLabels tells the two stripes of a blood pressure apart.
-var bandLabels = map[string]string{codeSystolic: "高压正常范围", codeDiastolic: "低压正常范围"}
+var bandLabels = map[string]string{observation.CodeSystolic: "高压正常范围", observation.CodeDiastolic: "低压正常范围"}
 
 // pressureMarks say which of the two figures a mark is about, since they share
 // a line of the table.
-var pressureMarks = map[string]map[Flag]string{
-	codeSystolic:  {Low: "高压偏低", High: "高压偏高", VeryLow: "高压过低，危急", VeryHigh: "高压过高，危急"},
-	codeDiastolic: {Low: "低压偏低", High: "低压偏高", VeryLow: "低压过低，危急", VeryHigh: "低压过高，危急"},
+var pressureMarks = map[string]map[observation.Flag]string{
+	observation.CodeSystolic:  {observation.Low: "高压偏低", observation.High: "高压偏高", observation.VeryLow: "高压过低，危急", observation.VeryHigh: "高压过高，危急"},
+	observation.CodeDiastolic: {observation.Low: "低压偏低", observation.High: "低压偏高", observation.VeryLow: "低压过低，危急", observation.VeryHigh: "低压过高，危急"},
 }
 
 // drawnMark is the mark of a point; a usual value has none.
-func drawnMark(w What, v *Value) *screen.Mark {
+func drawnMark(w observation.What, v *observation.Value) *screen.Mark {
 	m := mark(v)
 	if m == nil || m.Kind == screen.Good {
 		return nil
 	}
-	if text := pressureMarks[v.Code][v.Flag]; w == Pressure && text != "" {
+	if text := pressureMarks[v.Code][v.Flag]; w == observation.Pressure && text != "" {
 		m.Text = text
 	}
 	return m
 }
 
 // trendsFor draws what a person's reading belongs to, up to that reading.
-func trendsFor(l *care.Look, upTo past, w What) ([]screen.Trend, error) {
+func trendsFor(l *care.Look, upTo past, w observation.What) ([]screen.Trend, error) {
 	readings, err := series(l, upTo.Obs.Person, w, upTo.Obs.ObservedAt.Add(ahead+time.Second))
 	readings = slices.DeleteFunc(readings, func(p past) bool { return compareTime(p, upTo) > 0 })
 	if err != nil || len(readings) < 2 {
@@ -240,19 +241,19 @@ const averageOver = trendEnough
 // Average is the mean of the last seven readings of a thing, as people read
 // it, and how many went in. Only values of good quality count: what is
 // questionable, invalid, a demonstration or withdrawn never does.
-func average(w What, readings []past) (figure string, n int) {
+func average(w observation.What, readings []past) (figure string, n int) {
 	lines := [][]string{w.Codes()}
-	if w == Pressure {
-		lines = [][]string{{codeSystolic}, {codeDiastolic}}
+	if w == observation.Pressure {
+		lines = [][]string{{observation.CodeSystolic}, {observation.CodeDiastolic}}
 	}
 	for _, codes := range lines {
-		sum, count := number(0), 0
+		sum, count := observation.Number(0), 0
 		for i := len(readings) - 1; i >= 0 && count < averageOver; i-- {
 			v := valueFor(&readings[i].Obs, codes)
-			if v == nil || v.Quality != OK {
+			if v == nil || v.Quality != observation.OK {
 				continue
 			}
-			x, _ := read(v.Value)
+			x, _ := observation.Read(v.Value)
 			sum += x
 			count++
 		}
@@ -262,7 +263,7 @@ func average(w What, readings []past) (figure string, n int) {
 		if figure != "" {
 			figure += "/"
 		}
-		figure += fixed(big.NewRat(int64(sum), int64(whole)*int64(count)), measures[codes[0]].Round)
+		figure += observation.Fixed(big.NewRat(int64(sum), int64(observation.Whole)*int64(count)), observation.Measures[codes[0]].Round)
 		n = count
 	}
 	return figure, n

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -71,10 +72,10 @@ func heldRow(id care.ID, h *Held) HeldRow {
 		Why: heldWhy[h.Why], Figures: brief(&h.Reading), Mark: overallMark(&h.Reading), Href: heldPath(id),
 		Name: h.Name, Problem: h.Problem, Excerpt: h.Excerpt,
 	}
-	if h.Reading.TimeRule == TimeUnsure {
+	if h.Reading.TimeRule == observation.TimeUnsure {
 		row.DeviceTime = h.Reading.DeviceTime
 	}
-	if h.Reading.backdated() {
+	if isBackdated(&h.Reading) {
 		row.Received = h.Reading.Received
 	}
 	return row
@@ -210,14 +211,14 @@ func candidateChoices(l *care.Look, h *Held) (screen.Choices, error) {
 
 // timeChoices asks whether a reading is old or the device's clock is wrong, where either may be so. An old
 // reading raises no alarm, so for a critical one the doctor has to choose.
-func timeChoices(o *Observation, critical bool) screen.Choices {
+func timeChoices(o *observation.Observation, critical bool) screen.Choices {
 	old := screen.Option{Label: "以前测的，按仪器时间记录", Checked: !critical}
 	fresh := screen.Option{Label: "仪器的钟不准，按收到时间记录"}
 	var name string
 	switch {
-	case o.deviceTimeUsable():
+	case deviceTimeUsable(o):
 		name, old.Value, fresh.Value = "useDeviceTime", "true", "false"
-	case o.backdated():
+	case isBackdated(o):
 		name, old.Value, fresh.Value = "useArrivalTime", "false", "true"
 	default:
 		return screen.Choices{}

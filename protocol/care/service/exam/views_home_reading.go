@@ -8,15 +8,16 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
-var homeTitles = map[What]string{Pressure: "自测血压", Sugar: "自测血糖"}
+var homeTitles = map[observation.What]string{observation.Pressure: "自测血压", observation.Sugar: "自测血糖"}
 
 // homePage is the form for a home reading with the latest ones, or one result.
 type homePage struct {
 	Person  care.ID
-	What    What
+	What    observation.What
 	Fields  []screen.Field
 	Most    int
 	Trends  []screen.Trend
@@ -39,10 +40,10 @@ func homeForm(l *care.Look, in whatInput) (homePage, error) {
 	if err != nil {
 		return out, err
 	}
-	out.Fields = []screen.Field{numberField("systolic", codeSystolic), numberField("diastolic", codeDiastolic)}
-	if in.What == Sugar {
+	out.Fields = []screen.Field{numberField("systolic", observation.CodeSystolic), numberField("diastolic", observation.CodeDiastolic)}
+	if in.What == observation.Sugar {
 		out.Fields = []screen.Field{
-			numberField("sugar", codeSugar),
+			numberField("sugar", observation.CodeSugar),
 			optionalSelect("meal", "测血糖时是否空腹", mealOptions),
 			optionalSelect("sugarOffScale", "仪器没出数字，只显示", offScaleOptions),
 		}
@@ -63,7 +64,7 @@ func homeForm(l *care.Look, in whatInput) (homePage, error) {
 }
 
 // homeSeries gives the latest home readings and, if there are any, their trend, which is apart from the measured one.
-func homeSeries(l *care.Look, person care.ID, w What) ([]past, []screen.Trend, error) {
+func homeSeries(l *care.Look, person care.ID, w observation.What) ([]past, []screen.Trend, error) {
 	readings, err := seriesIn(l, kindHome, person, w, time.Time{})
 	if err != nil {
 		return nil, nil, err
@@ -78,7 +79,7 @@ func homeSeries(l *care.Look, person care.ID, w What) ([]past, []screen.Trend, e
 
 // latestAtHome gives the last self-reported pressure and glucose. Each leads to its trend.
 func latestAtHome(l *care.Look, person care.ID) (out []Latest, err error) {
-	for _, w := range []What{Pressure, Sugar} {
+	for _, w := range []observation.What{observation.Pressure, observation.Sugar} {
 		readings, err := seriesIn(l, kindHome, person, w, time.Time{})
 		if err != nil {
 			return nil, err
@@ -113,7 +114,7 @@ func homeResult(l *care.Look, in observationInput) (homePage, error) {
 
 // homeTimeline keeps a withdrawn critical value, since it explains an alarm.
 var homeTimeline = chart.Timeline(chart.TimelineSource{Label: selfReported, Icon: "heart-pulse", Kind: kindHome},
-	func(_ protocol.Reader, id care.ID, o *Observation) (chart.Item, error) {
+	func(_ protocol.Reader, id care.ID, o *observation.Observation) (chart.Item, error) {
 		if !o.Counts() && !o.Flag.Alarming() {
 			return chart.Item{}, nil
 		}

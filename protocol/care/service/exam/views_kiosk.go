@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -38,8 +39,8 @@ func menu() care.View {
 		})
 }
 
-func tileLabel(w What) string {
-	if w == Pressure {
+func tileLabel(w observation.What) string {
+	if w == observation.Pressure {
 		return "血压和脉搏"
 	}
 	return w.Name()
@@ -47,7 +48,7 @@ func tileLabel(w What) string {
 
 // Instructions is the page before a measurement.
 type Instructions struct {
-	What   What
+	What   observation.What
 	Person care.ID
 	Name   string
 	Steps  []Picture
@@ -61,50 +62,50 @@ func (i Instructions) PageTitle() string { return i.Name }
 // Picture is one step: a sign and a sentence.
 type Picture struct{ Icon, Text string }
 
-var pictures = map[What][]Picture{
-	Pressure: {
+var pictures = map[observation.What][]Picture{
+	observation.Pressure: {
 		{"clock", "先坐着休息 5 分钟，不说话，不跷腿"},
 		{"hand-heart", "袖带绑在光着的上臂，和心口一样高"},
 		{"check", "点“开始测量”，再按仪器上的开始键"},
 	},
-	Pulse: {
+	observation.Pulse: {
 		{"clock", "先坐着休息 5 分钟"},
 		{"hand-heart", "手指伸进夹子，手放平，不要动"},
 		{"check", "点“开始测量”，等数字停下来"},
 	},
-	Temperature: {
+	observation.Temperature: {
 		{"clock", "刚喝过热水或出过汗，请等 10 分钟"},
 		{"thermometer", "体温计夹在腋下，夹紧，胳膊不动"},
 		{"check", "点“开始测量”，听到响声再拿出来"},
 	},
-	Oxygen: {
+	observation.Oxygen: {
 		{"hand-heart", "把手搓热，擦掉指甲油"},
 		{"droplet", "手指伸进夹子，手放平，不要动"},
 		{"check", "点“开始测量”，等数字停下来"},
 	},
-	Breath: {
+	observation.Breath: {
 		{"clock", "先坐着休息 5 分钟"},
 		{"wind", "自然呼吸，不要说话"},
 		{"check", "点“开始测量”，坐着等一分钟"},
 	},
-	Sugar: {
+	observation.Sugar: {
 		{"droplet", "洗手擦干，请村医帮忙采血"},
 		{"clock", "记住上一顿饭是什么时候吃的"},
 		{"check", "点“开始测量”，把试纸插进仪器"},
 	},
-	Weight: {
+	observation.Weight: {
 		{"weight", "脱鞋，拿出口袋里的东西"},
 		{"check", "点“开始测量”，站上去不要动"},
 	},
-	Height: {
+	observation.Height: {
 		{"weight", "脱鞋，站直，脚跟靠墙"},
 		{"check", "点“开始测量”，眼睛看前面"},
 	},
 }
 
 type whatInput struct {
-	What What `json:"what"`
-	Page int  `json:"page,omitzero"`
+	What observation.What `json:"what"`
+	Page int              `json:"page,omitzero"`
 }
 
 func (in whatInput) Check() error {
@@ -128,11 +129,11 @@ func instructions() care.View {
 // paints it again when the session's observation arrives.
 type Wait struct {
 	Session care.ID
-	What    What
+	What    observation.What
 	Path    string
 	Again   string
-	Open    bool  // still waiting
-	Held    *Flag // of a reading that came, but may be the previous person's
+	Open    bool              // still waiting
+	Held    *observation.Flag // of a reading that came, but may be the previous person's
 	Offer   *Offer
 	Until   time.Time
 	Result  *Result

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -40,13 +41,13 @@ func resultFor(l *care.Look, id care.ID) (Result, error) {
 }
 
 // interpret is result with the person's own questions, advice and target.
-func interpret(l *care.Look, id care.ID, o *Observation, level protocol.Level) (Result, error) {
+func interpret(l *care.Look, id care.ID, o *observation.Observation, level protocol.Level) (Result, error) {
 	r := result(id, o, level)
 	p, err := personOf(l, o.Person)
 	if err != nil {
 		return r, err
 	}
-	r.Questions = o.questions(p, l.Now())
+	r.Questions = questionsOf(o, p, l.Now())
 	if p == nil {
 		return r, nil
 	}
@@ -60,7 +61,7 @@ func interpret(l *care.Look, id care.ID, o *Observation, level protocol.Level) (
 }
 
 // byTarget is the result of the newest reading, or zero unless the patient's target for w judges it.
-func byTarget(l *care.Look, w What, readings []past) (Result, error) {
+func byTarget(l *care.Look, w observation.What, readings []past) (Result, error) {
 	newest := &readings[len(readings)-1]
 	r, err := interpret(l, newest.ID, &newest.Obs, protocol.SavedHere)
 	if r.What != w || r.Target == "" {
@@ -85,7 +86,7 @@ type Mine struct {
 
 // Latest is one line of Mine.
 type Latest struct {
-	What               What
+	What               observation.What
 	Name, Figure, Unit string
 	Icon               string
 	At                 time.Time
@@ -135,14 +136,14 @@ func mine() care.View {
 }
 
 // latest is the newest reading of a thing that can be believed.
-func latest(w What, readings []past) (Latest, bool) {
+func latest(w observation.What, readings []past) (Latest, bool) {
 	for i := len(readings) - 1; i >= 0; i-- {
 		o := &readings[i].Obs
 		figure, unit := figureOf(o, w)
 		if figure == "" {
 			continue
 		}
-		flag, quality, _ := o.summary(w)
+		flag, quality, _ := summaryOf(o, w)
 		return Latest{w, w.Name(), figure, unit, w.Icon(), o.ObservedAt, markOf(w, flag, quality), "/exam/mine/" + string(w)}, true
 	}
 	return Latest{}, false
@@ -150,7 +151,7 @@ func latest(w What, readings []past) (Latest, bool) {
 
 // History is one thing over time.
 type History struct {
-	What    What
+	What    observation.What
 	Name    string
 	Trend   *screen.Trend // nil without readings
 	Average string

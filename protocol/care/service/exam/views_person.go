@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -65,10 +66,10 @@ func personPage() care.View {
 				out.Trends = append(out.Trends, trendOf(w, list))
 			}
 			if figure, n := average(w, list); n > 1 {
-				out.Means = append(out.Means, Figure{Name: w.Name(), Figure: figure, Unit: measures[w.Codes()[0]].Shown})
+				out.Means = append(out.Means, Figure{Name: w.Name(), Figure: figure, Unit: observation.Measures[w.Codes()[0]].Shown})
 			}
 		}
-		for _, w := range []What{Pressure, Sugar} {
+		for _, w := range []observation.What{observation.Pressure, observation.Sugar} {
 			_, trends, err := homeSeries(l, in.Person, w)
 			if err != nil {
 				return out, err
@@ -116,8 +117,8 @@ func enterPage() care.View {
 		out := EnterPage{
 			Person: in.Person, Name: p.Name, Technique: technique, Nurse: l.Actor.Role == care.Nurse,
 			Fields: []screen.Field{
-				field("systolic", codeSystolic), field("diastolic", codeDiastolic), field("pulse", codePulse), field("breath", codeBreath),
-				field("temperature", "8328-7"), field("oxygen", codeOxygen), field("weight", loincBodyWeight), field("sugar", codeSugar),
+				field("systolic", observation.CodeSystolic), field("diastolic", observation.CodeDiastolic), field("pulse", observation.CodePulse), field("breath", observation.CodeBreath),
+				field("temperature", "8328-7"), field("oxygen", observation.CodeOxygen), field("weight", loincBodyWeight), field("sugar", observation.CodeSugar),
 			},
 			At: screen.Field{Name: "at", Label: "测量时间", Hint: "不填就是现在", Type: "datetime-local", Optional: true},
 			Confirm: screen.Choices{Name: "confirmed", Legend: "极端数值", Many: true, Options: []screen.Option{
@@ -147,7 +148,7 @@ func enterPage() care.View {
 var offScaleOptions = []screen.Option{{Value: "HI", Label: "HI"}, {Value: "LO", Label: "LO"}}
 
 func numberField(name, code string) screen.Field {
-	m := measures[code]
+	m := observation.Measures[code]
 	return screen.Field{Name: name, Label: m.Name, Unit: m.Shown, Type: "number", Width: 8, MaxLength: 12}
 }
 

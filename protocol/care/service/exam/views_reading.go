@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -16,7 +17,7 @@ type ReadingPage struct {
 	Result  Result
 	Facts   []screen.SummaryRow
 	Raw     []RawRow
-	Fault   *Fault
+	Fault   *observation.Fault
 	FaultBy string // name
 	MovedTo care.ID
 	From    care.ID
@@ -45,7 +46,7 @@ type RawRow struct{ Name, Raw, Unit, Kept, Doubt string }
 type Trace struct {
 	At     time.Time
 	Site   protocol.Site
-	Status Status
+	Status observation.Status
 	Place  string // name of Site
 }
 
@@ -88,7 +89,7 @@ func rings(l *care.Look, id care.ID) (bool, error) {
 }
 
 // fill reads what stands beside an observation.
-func (p *ReadingPage) fill(l *care.Look, o *Observation, rec *protocol.Record, q string) error {
+func (p *ReadingPage) fill(l *care.Look, o *observation.Observation, rec *protocol.Record, q string) error {
 	var err error
 	if p.Result, err = resultFor(l, p.ID); err != nil {
 		return err
@@ -144,7 +145,7 @@ func traces(l *care.Look, ref protocol.Ref) ([]Trace, error) {
 	revs, err := l.History(ref)
 	var out []Trace
 	for i := range revs {
-		var o Observation
+		var o observation.Observation
 		if err := protocol.Decode(revs[i].Value, &o); err != nil {
 			return nil, err
 		}

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -20,7 +21,7 @@ type Row struct {
 	At        time.Time
 	Figures   []Figure
 	Mark      screen.Mark
-	By        Method
+	By        observation.Method
 	Device    string
 	Receipt   screen.Receipt
 	Withdrawn bool
@@ -92,7 +93,7 @@ func (r *Readings) addRecent(l *care.Look, in list.Recent) (err error) {
 		}
 		recent.Filters = []screen.Field{r.Filter()}
 	}
-	q, known := protocol.Query{Kind: KindObservation, Index: "all", Latest: true}, map[care.ID]who{}
+	q, known := protocol.Query{Kind: observation.KindObservation, Index: "all", Latest: true}, map[care.ID]who{}
 	if r.Site != "" {
 		q.Index, q.Match = "site", []string{string(r.Site)}
 	}
@@ -125,7 +126,7 @@ var readingColumns = []list.Column[Row]{
 		return r.Mark
 	}},
 	{Label: "来源", Value: func(r *Row) any {
-		if r.By == ByHand {
+		if r.By == observation.ByHand {
 			return screen.Cell{Text: r.Place, Note: "手工录入"}
 		}
 		return screen.Cell{Text: r.Place, Note: r.Device}
@@ -135,7 +136,7 @@ var readingColumns = []list.Column[Row]{
 
 // pageOf reads one page of observations, as care.List does.
 func pageOf(r protocol.Reader, q protocol.Query, size int, after string) (page []past, next string, err error) {
-	q.Kind = KindObservation
+	q.Kind = observation.KindObservation
 	found, next, err := care.List[struct{}](r, q, size, after)
 	page = make([]past, 0, len(found))
 	for i := range found {

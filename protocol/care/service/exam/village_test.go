@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // The village of these tests: two stations, three residents, a doctor. Its
@@ -104,7 +105,7 @@ func newScene(t *testing.T, fromOthers ...care.Contribution) *scene {
 }
 
 // start presses 开始测量 for somebody.
-func (s *scene) start(who care.ID, what What) care.ID {
+func (s *scene) start(who care.ID, what observation.What) care.ID {
 	s.t.Helper()
 	return s.station.Do(resident(who), "exam.start", Start{Person: who, What: what}).About.ID
 }
@@ -133,32 +134,34 @@ func (s *scene) send(m Message) protocol.Ref {
 // pressure is one inflation.
 func pressure(sys, dia, pulse protocol.Decimal) []Reading {
 	return []Reading{
-		{Code: codeSystolic, Value: sys, Unit: "mm[Hg]"}, {Code: codeDiastolic, Value: dia, Unit: "mm[Hg]"},
-		{Code: codePulse, Value: pulse, Unit: "/min"},
+		{Code: observation.CodeSystolic, Value: sys, Unit: "mm[Hg]"}, {Code: observation.CodeDiastolic, Value: dia, Unit: "mm[Hg]"},
+		{Code: observation.CodePulse, Value: pulse, Unit: "/min"},
 	}
 }
 
-func warmthOf(v protocol.Decimal) Reading { return Reading{Code: codeBody, Value: v, Unit: "Cel"} }
+func warmthOf(v protocol.Decimal) Reading {
+	return Reading{Code: observation.CodeBody, Value: v, Unit: "Cel"}
+}
 
 // took is a whole visit to the kiosk: press, measure, and wait an hour.
 func (s *scene) took(who care.ID, readings ...Reading) care.ID {
 	s.t.Helper()
-	var what What // of the first reading; empty if the kiosk has no button for it
-	for _, w := range []What{Pressure, Pulse, Temperature, Oxygen, Breath, Sugar, Weight, Height} {
+	var what observation.What // of the first reading; empty if the kiosk has no button for it
+	for _, w := range []observation.What{observation.Pressure, observation.Pulse, observation.Temperature, observation.Oxygen, observation.Breath, observation.Sugar, observation.Weight, observation.Height} {
 		if slices.Contains(w.Codes(), valueOf(readings[0]).Code) {
 			what = w
 		}
 	}
 	id := s.start(who, what)
-	if got := s.measure(readings...); got != Ref(id) {
+	if got := s.measure(readings...); got != observation.Ref(id) {
 		s.t.Fatalf("the reading became %v, want the session's", got)
 	}
 	s.Advance(time.Hour)
 	return id
 }
 
-func observation(s *caretest.Site, id care.ID) Observation {
-	var o Observation
+func observationAt(s *caretest.Site, id care.ID) observation.Observation {
+	var o observation.Observation
 	s.Look(func(r protocol.Reader) error {
 		var err error
 		o, _, err = find(r, id)

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/bodyweight"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -23,13 +24,13 @@ type VisitVitals struct {
 	Oxygen      protocol.Decimal `json:"oxygen,omitempty"`
 	Weight      protocol.Decimal `json:"weight,omitempty" form:"kg"`
 	Sugar       protocol.Decimal `json:"sugar,omitempty"` // mmol/L, capillary
-	Meal        Meal             `json:"meal,omitempty"`
+	Meal        observation.Meal `json:"meal,omitempty"`
 
 	WeightConfirmed protocol.Decimal `json:"weightConfirmed,omitempty" form:"kg"` // see care.NeedsConfirmation
 }
 
 // mealWords follow a glucose in the note.
-var mealWords = map[Meal]string{Fasting: "空腹", Fed: "非空腹"}
+var mealWords = map[observation.Meal]string{observation.Fasting: "空腹", observation.Fed: "非空腹"}
 
 // VisitFields are the inputs of VisitVitals, named with a prefix.
 func VisitFields(prefix string) (out []screen.Field) {
@@ -40,7 +41,7 @@ func VisitFields(prefix string) (out []screen.Field) {
 		out = append(out, screen.Field{Name: prefix + f[0], Label: f[1], Hint: f[2], Type: "number", Optional: true})
 	}
 	return append(out, screen.Field{Name: prefix + "meal", Label: "进食", Type: "select", Optional: true, Options: []screen.Option{
-		{Label: "不详"}, {Value: string(Fasting), Label: mealWords[Fasting]}, {Value: string(Fed), Label: mealWords[Fed]},
+		{Label: "不详"}, {Value: string(observation.Fasting), Label: mealWords[observation.Fasting]}, {Value: string(observation.Fed), Label: mealWords[observation.Fed]},
 	}})
 }
 
@@ -82,17 +83,17 @@ func (v VisitVitals) Text() string {
 }
 
 // values refuses every impossible value, each at its field.
-func (v VisitVitals) values(person care.ID) ([]Value, error) {
+func (v VisitVitals) values(person care.ID) ([]observation.Value, error) {
 	e := v.entry(person)
 	readings := e.readings()
 	var errs []error
 	if len(readings) > 0 {
 		errs = append(errs, e.Check())
 	}
-	var values []Value
+	var values []observation.Value
 	for _, r := range readings {
 		value := valueOf(r.Reading)
-		if values = append(values, value); value.Quality == Invalid {
+		if values = append(values, value); value.Quality == observation.Invalid {
 			errs = append(errs, protocol.Refuse("implausible", "这个数不可能，请检查有没有写错").OnField(r.field))
 		}
 	}
@@ -115,11 +116,11 @@ func (v VisitVitals) File(d *care.Deed, note, person care.ID) error {
 }
 
 // fileTyped stores values that were measured just now, and sends an alarm ahead of other changes.
-func fileTyped(d *care.Deed, id care.ID, e Entry, values []Value) error {
+func fileTyped(d *care.Deed, id care.ID, e Entry, values []observation.Value) error {
 	cross(values)
-	o := Observation{
-		Person: e.Person, Site: d.Site(), Terminal: d.Actor.Terminal, Method: ByHand, Technique: e.Technique,
-		By: d.Actor.ID, ObservedAt: d.Now(), Received: d.Now(), TimeRule: TimeReceived, Status: Final,
+	o := observation.Observation{
+		Person: e.Person, Site: d.Site(), Terminal: d.Actor.Terminal, Method: observation.ByHand, Technique: e.Technique,
+		By: d.Actor.ID, ObservedAt: d.Now(), Received: d.Now(), TimeRule: observation.TimeReceived, Status: observation.Final,
 		ClockSuspect: d.Clock().Suspect, Values: values, Meal: e.Meal,
 	}
 	contested, err := care.ContestedName(d, e.Person)
@@ -140,7 +141,7 @@ func fileTyped(d *care.Deed, id care.ID, e Entry, values []Value) error {
 
 // Void withdraws what File stored for a note, if anything.
 func (VisitVitals) Void(d *care.Deed, note care.ID, reason string) error {
-	o, err := care.ReadOrNone[Observation](d, Ref(note))
+	o, err := care.ReadOrNone[observation.Observation](d, observation.Ref(note))
 	if err != nil || o.Person == "" || !o.Counts() {
 		return err
 	}
@@ -152,10 +153,10 @@ const maxMeasuredPeople = 500
 
 // MeasuredToday lists this station's usable readings of the day, the first of each person, oldest first. It goes back
 // only as far as the latest 500 people were measured.
-func MeasuredToday(r protocol.Reader) ([]Observation, error) {
-	q := care.QueryToday(r, KindObservation, "site", string(r.Site()))
+func MeasuredToday(r protocol.Reader) ([]observation.Observation, error) {
+	q := care.QueryToday(r, observation.KindObservation, "site", string(r.Site()))
 	q.Latest = true
-	first := map[care.ID]Observation{}
+	first := map[care.ID]observation.Observation{}
 	for rec, err := range care.Every(r, q) {
 		if err != nil {
 			return nil, fmt.Errorf("list today's readings: %w", err)
@@ -172,7 +173,7 @@ func MeasuredToday(r protocol.Reader) ([]Observation, error) {
 		}
 		first[o.Person] = o
 	}
-	return slices.SortedFunc(maps.Values(first), func(a, b Observation) int {
+	return slices.SortedFunc(maps.Values(first), func(a, b observation.Observation) int {
 		return cmp.Or(a.ObservedAt.Compare(b.ObservedAt), cmp.Compare(a.Person, b.Person))
 	}), nil
 }

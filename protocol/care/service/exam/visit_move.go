@@ -6,20 +6,21 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/visitmove"
+	"xiangyi/protocol/care/records/observation"
 )
 
-var visitPart = visitmove.Part{Kind: KindObservation, Stage: visitmove.StageFacts, Items: readingItems, Move: moveReading}
+var visitPart = visitmove.Part{Kind: observation.KindObservation, Stage: visitmove.StageFacts, Items: readingItems, Move: moveReading}
 
 // readingItems lists the note's own vital signs, and the other readings of the day.
 func readingItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ error) {
-	typed, err := care.ReadOrNone[Observation](r, Ref(v.Note))
+	typed, err := care.ReadOrNone[observation.Observation](r, observation.Ref(v.Note))
 	if err != nil {
 		return nil, err
 	}
 	if typed.Counts() {
-		out = append(out, visitmove.Item{Ref: Ref(v.Note), Label: "生命体征", Text: typed.figures()})
+		out = append(out, visitmove.Item{Ref: observation.Ref(v.Note), Label: "生命体征", Text: figuresText(&typed)})
 	}
-	for rec, err := range care.Every(r, v.Day(KindObservation)) {
+	for rec, err := range care.Every(r, v.Day(observation.KindObservation)) {
 		if err != nil {
 			return nil, err
 		}
@@ -33,7 +34,7 @@ func readingItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, 
 		out = append(out, visitmove.Item{
 			Ref:    rec.Ref,
 			Label:  "测量记录",
-			Text:   o.figures(),
+			Text:   figuresText(&o),
 			Link:   visitmove.Unlinked,
 			Likely: v.During(o.By, o.ObservedAt),
 		})
@@ -41,8 +42,8 @@ func readingItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, 
 	return out, nil
 }
 
-// figures gives the time and the values with their units, which need no translation.
-func (o *Observation) figures() string {
+// figuresText gives the time and the values with their units, which need no translation.
+func figuresText(o *observation.Observation) string {
 	parts := []string{o.ObservedAt.In(care.Zone).Format("15:04")}
 	for _, w := range Whats() {
 		if figure, unit := figureOf(o, w); figure != "" {

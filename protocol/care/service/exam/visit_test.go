@@ -7,27 +7,28 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/observation"
 )
 
 func TestMeasuredTodayListsTheFirstReadingOfTheLatestPeople(t *testing.T) {
 	s := newScene(t)
 	readings := 0
-	measure := func(person care.ID, status Status) time.Time {
+	measure := func(person care.ID, status observation.Status) time.Time {
 		s.Advance(time.Second)
 		readings++
-		o := Observation{Person: person, Site: "v01", ObservedAt: s.Now(), Received: s.Now(), Status: status}
-		s.station.Seed(Ref(care.ID(fmt.Sprint("reading", readings))), person, &o)
+		o := observation.Observation{Person: person, Site: "v01", ObservedAt: s.Now(), Received: s.Now(), Status: status}
+		s.station.Seed(observation.Ref(care.ID(fmt.Sprint("reading", readings))), person, &o)
 		return o.ObservedAt
 	}
-	measure("too-early", Final)
+	measure("too-early", observation.Final)
 	for n := range maxMeasuredPeople - 1 {
-		measure(care.ID(fmt.Sprint("person", n)), Final)
+		measure(care.ID(fmt.Sprint("person", n)), observation.Final)
 	}
-	measure(grandma, EnteredInError)
-	first := measure(grandma, Final)
-	measure(grandma, Final)
+	measure(grandma, observation.EnteredInError)
+	first := measure(grandma, observation.Final)
+	measure(grandma, observation.Final)
 
-	var list []Observation
+	var list []observation.Observation
 	s.station.Look(func(r protocol.Reader) (err error) {
 		list, err = MeasuredToday(r)
 		return err

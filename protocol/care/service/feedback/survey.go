@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
 )
 
 // KindSurvey is the kind of what people said of visits.
@@ -151,14 +152,14 @@ func asksAboutExpert() care.Reaction {
 			if ref.Kind != care.KindNotice || !advised {
 				continue
 			}
-			visit, err := care.ReadOrNone[Visit](r, protocol.Ref{Kind: "consult-case", ID: care.ID(id)})
+			online, err := care.ReadOrNone[consultation.Case](r, consultation.Ref(care.ID(id)))
 			if err != nil {
 				return nil, err
 			}
-			if visit.Person == "" {
+			if online.Person == "" {
 				continue
 			}
-			visit.Note, visit.Site = care.ID(id), protocol.County
+			visit := Visit{Note: care.ID(id), Person: online.Person, Site: protocol.County, Doctor: online.Doctor, At: online.At}
 			raw, err := protocol.Encode(&visit)
 			return []care.Request{{Actor: care.Machine("feedback"), Name: "feedback.open", Input: raw}}, err
 		}

@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/followup"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/codec/table"
@@ -153,7 +153,7 @@ func TestFormTakesOnlyTodaysReadings(t *testing.T) {
 	f.wantText(filled(true), "[height=160 ]")
 	f.visit(id, 0, "systolic=131/81 randomGlucose=5.5")
 	f.station.Look(func(r protocol.Reader) error {
-		n, err := care.Tally(r, protocol.Query{Kind: exam.KindObservation, Index: "all"})
+		n, err := care.Tally(r, protocol.Query{Kind: observation.KindObservation, Index: "all"})
 		if n != 2 {
 			t.Errorf("%d observations, want yesterday's typed one and today's once", n)
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -18,7 +19,7 @@ var proposedAdvice = map[string]string{
 // advisable reports a yes that calls for an instruction and is no contraindication. A bleeding risk is that only for a
 // blood sample.
 func (a *Application) advisable(q Answer) bool {
-	return q.Reply == "yes" && (q.Question == askFasting || q.Question == askBleeding && a.Category == Laboratory)
+	return q.Reply == "yes" && (q.Question == askFasting || q.Question == askBleeding && a.Category == servicerequest.Laboratory)
 }
 
 // acceptAdvice gives the advice that an order keeps, or "".

@@ -8,22 +8,23 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 // Application is the form behind the ServiceRequest of the same ID. Only the site that began it writes it, and not
 // after submission, so the countersignature stays valid.
 type Application struct {
 	Person care.ID `json:"person"`
-	Test
-	More     []Test        `json:"more,omitempty"` // ordered with it; on submission each gets a copy of the form
-	Answers  []Answer      `json:"answers,omitempty"`
-	Charted  []string      `json:"charted,omitempty"` // questions that the medication list answered, and nobody was asked
-	Start    time.Time     `json:"start,omitzero"`    // set on submission
-	Decision care.ID       `json:"decision,omitempty"`
-	By       care.ID       `json:"by"`
-	Site     protocol.Site `json:"site"`
-	At       time.Time     `json:"at"`
-	Rest     protocol.Rest `json:",unknown"`
+	servicerequest.Test
+	More     []servicerequest.Test `json:"more,omitempty"` // ordered with it; on submission each gets a copy of the form
+	Answers  []Answer              `json:"answers,omitempty"`
+	Charted  []string              `json:"charted,omitempty"` // questions that the medication list answered, and nobody was asked
+	Start    time.Time             `json:"start,omitzero"`    // set on submission
+	Decision care.ID               `json:"decision,omitempty"`
+	By       care.ID               `json:"by"`
+	Site     protocol.Site         `json:"site"`
+	At       time.Time             `json:"at"`
+	Rest     protocol.Rest         `json:",unknown"`
 }
 
 // Answer is a suitability question with its reply, which is empty until it is given.
@@ -105,7 +106,7 @@ func admitted(d *care.Deed, offering, person care.ID) (*screening, error) {
 		return nil, err
 	}
 	s, err := screenFor(d, o, person, "")
-	return s, cmp.Or(err, care.NeedItem(d, o.Category.item()), care.NeedLiving(d, person), s.admit(d, d.Actor))
+	return s, cmp.Or(err, care.NeedItem(d, catalogueItem(o.Category)), care.NeedLiving(d, person), s.admit(d, d.Actor))
 }
 
 func (p Ports) start(d *care.Deed, in startInput) error {
@@ -125,14 +126,14 @@ func (p Ports) start(d *care.Deed, in startInput) error {
 	if len(chosen) > maxTests {
 		return protocol.Refuse("too-many", "一次最多选 %d 项", maxTests).Offer(list)
 	}
-	var tests []Test
+	var tests []servicerequest.Test
 	known := map[string]string{} // the questions that apply, each with the chart's reply or none
 	for _, id := range chosen {
 		s, err := admitted(d, id, in.Person)
 		if err != nil {
 			return err
 		}
-		if slices.ContainsFunc(tests, func(t Test) bool { return t.Code == s.Code || !t.sharesSlot(&s.Test) }) {
+		if slices.ContainsFunc(tests, func(t servicerequest.Test) bool { return t.Code == s.Code || !t.SharesSlot(&s.Test) }) {
 			return protocol.Refuse("not-together", "这几项不能一起约，请分开申请").Offer(list)
 		}
 		tests = append(tests, s.Test)
@@ -222,19 +223,19 @@ func answer(d *care.Deed, in answerInput) error {
 		return put(d, ref(KindApplication, in.ID), a.Person, a.Site, a)
 	}
 	s, err := a.freeze(d, in.ID, d.Now())
-	s.Status, s.Cause, s.Due = Cancelled, causeEmergency, time.Time{}
-	if err := cmp.Or(err, s.write(d)); err != nil {
+	s.Status, s.Cause, s.Due = servicerequest.Cancelled, causeEmergency, time.Time{}
+	if err := cmp.Or(err, writeRequest(d, s)); err != nil {
 		return err
 	}
-	return s.task(taskEmergency).RaiseAlarm(d, s.taskID(taskEmergency), "", "")
+	return taskOf(s, taskEmergency).RaiseAlarm(d, taskIDOf(s, taskEmergency), "", "")
 }
 
 // freeze closes the form and returns its ServiceRequest, not yet written.
-func (a *Application) freeze(d *care.Deed, id care.ID, start time.Time) (*ServiceRequest, error) {
+func (a *Application) freeze(d *care.Deed, id care.ID, start time.Time) (*servicerequest.ServiceRequest, error) {
 	a.Start = start
-	return &ServiceRequest{
+	return &servicerequest.ServiceRequest{
 		ID: id, Person: a.Person, Number: string(billing.PaymentNumber(d, NumberPrefix, id)), Test: a.Test, Start: start,
-		By: a.By, Site: a.Site, At: d.Now(), Decision: a.Decision, Status: Requested, Changed: d.Now(), Due: d.Now(),
+		By: a.By, Site: a.Site, At: d.Now(), Decision: a.Decision, Status: servicerequest.Requested, Changed: d.Now(), Due: d.Now(),
 	}, put(d, ref(KindApplication, id), a.Person, a.Site, a)
 }
 
@@ -249,7 +250,7 @@ func (p Ports) submit(d *care.Deed, in submitInput) error {
 	}
 	ids := []care.ID{in.ID}
 	for i, t := range a.tests() {
-		if _, err := admitted(d, t.offeringID(), a.Person); err != nil {
+		if _, err := admitted(d, offeringIDOf(&t), a.Person); err != nil {
 			return err
 		}
 		if i > 0 {
@@ -280,7 +281,7 @@ func (p Ports) submit(d *care.Deed, in submitInput) error {
 		if len(ids) > 1 {
 			s.Requisition, s.Share, s.Fen = ids, s.Fen, 0
 		}
-		if err := s.write(d); err != nil {
+		if err := writeRequest(d, s); err != nil {
 			return err
 		}
 	}
@@ -292,7 +293,9 @@ func (p Ports) submit(d *care.Deed, in submitInput) error {
 	if d.Site() != protocol.County {
 		return nil
 	}
-	return each(d, ids, func(s *ServiceRequest) error { return s.update(d, func() error { return s.place(d, a) }) })
+	return each(d, ids, func(s *servicerequest.ServiceRequest) error {
+		return updateRequest(d, s, func() error { return placeRequest(d, s, a) })
+	})
 }
 
 // Withdrawal asks the county to cancel the ServiceRequest of the same ID.
@@ -312,19 +315,19 @@ type cancelInput struct {
 }
 
 func withdraw(d *care.Deed, in cancelInput) error {
-	return each(d, append(in.Also, in.ID), func(s *ServiceRequest) error { return s.withdraw(d) })
+	return each(d, append(in.Also, in.ID), func(s *servicerequest.ServiceRequest) error { return withdrawRequest(d, s) })
 }
 
-// withdraw needs no consent: somebody who has revoked it must still get their money back.
-func (s *ServiceRequest) withdraw(d *care.Deed) error {
+// withdrawRequest needs no consent: somebody who has revoked it must still get their money back.
+func withdrawRequest(d *care.Deed, s *servicerequest.ServiceRequest) error {
 	switch err := d.Own(s.Person); {
 	case err != nil:
 		return err
-	case !s.mayWithdraw(d.Actor):
-		return protocol.Refuse("not-requester", "只能取消自己开的检查单").Offer(s.path())
-	case s.delivered():
-		return protocol.Refuse("already-sampled", noRefund).Offer(s.path())
-	case !s.cancellable():
+	case !mayWithdraw(s, d.Actor):
+		return protocol.Refuse("not-requester", "只能取消自己开的检查单").Offer(requestPath(s))
+	case s.Delivered():
+		return protocol.Refuse("already-sampled", noRefund).Offer(requestPath(s))
+	case !s.Cancellable():
 		return nil
 	}
 	return put(d, ref(KindWithdrawal, s.ID), s.Person, d.Site(), &Withdrawal{Person: s.Person, By: d.Actor.ID})

@@ -7,10 +7,11 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
@@ -71,14 +72,14 @@ func TestInABrowser(t *testing.T) {
 }
 
 func (f *fixture) residentJourney(b *browser) {
-	f.report(anna, "old", "", "5.2", report.Final, f.Now().AddDate(-1, 0, 0))
+	f.report(anna, "old", "", "5.2", diagnosticreport.Final, f.Now().AddDate(-1, 0, 0))
 	b.Open("/order")
 	b.Check("tests", "尿液分析", "Urinalysis")
 	b.Press("main a.tile")
 	id := b.book(unchecked)
 	b.Press("[href*='cancel=']")
 	b.do("cancel")
-	f.expect(id, order.Cancelled)
+	f.expect(id, servicerequest.Cancelled)
 	b.Open("/checkup")
 	b.Press("[href*='choose=population']")
 	b.Press("[href*='=adult']")
@@ -90,7 +91,7 @@ func (f *fixture) residentJourney(b *browser) {
 	b.Await(`!!document.querySelector("[href^='/payment/order/']")`)
 	b.Check("unpaid", "280.00", "280.00")
 	f.must(f.pay(id))
-	f.report(anna, "new", f.get(id).Number, "6.5", report.Final, f.Now())
+	f.report(anna, "new", f.get(id).Number, "6.5", diagnosticreport.Final, f.Now())
 	b.Open("/order/mine")
 	b.Check("mine", "医院已出报告", "Report issued")
 	b.Press("[href$='" + string(id) + "']")
@@ -109,10 +110,10 @@ func (f *fixture) staffJourney(first webtest.Tab) {
 	f.must(f.pay(id))
 	d.Channel = care.Portal
 	b = f.serve(first, d, doctor)
-	b.Open("/order/match/" + string(f.report(bo, "r", "404", "5.0", report.Final, f.Now())))
+	b.Open("/order/match/" + string(f.report(bo, "r", "404", "5.0", diagnosticreport.Final, f.Now())))
 	b.Check("match", "", "404")
 	b.Press("main td button")
-	f.expect(id, order.Completed)
+	f.expect(id, servicerequest.Completed)
 	f.order(f.station, anna, xray, "pregnancy=unknown")
 	b.Open("/order/work")
 	b.Check("work", "", "Chest X-ray")
@@ -130,7 +131,7 @@ func (f *fixture) staffJourney(first webtest.Tab) {
 	b.Fill("items", "Height")
 	b.do("set-offering")
 	b.Check("catalogue", "", "12.50")
-	if o := read[order.Offering](f.county, order.KindOffering, "c1.s1"); o.Type != "school" || len(o.Questions) != 1 {
+	if o := read[servicerequest.Offering](f.county, servicerequest.KindOffering, "c1.s1"); o.Type != "school" || len(o.Questions) != 1 {
 		b.T.Errorf("the refused form lost input: %+v", o)
 	}
 	b.Press("[href='/order/schedule/c1/ecg']")

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/order"
 )
 
@@ -12,8 +13,8 @@ func TestDeclinedBookingWarnsBeforeTheHospitalAnswers(t *testing.T) {
 	f := setUp(t)
 	id := f.booked(bo, glucose)
 	f.county.Do(doctor, "order.decline", form{"id": id, "text": "不宜空腹"})
-	f.expect(id, order.Cancelling)
-	notice := read[care.Notice](f.station, care.KindNotice, care.NoticeRef(order.Ref(id), "declined").ID)
+	f.expect(id, servicerequest.Cancelling)
+	notice := read[care.Notice](f.station, care.KindNotice, care.NoticeRef(servicerequest.Ref(id), "declined").ID)
 	for _, text := range []string{notice.Text, f.sheet(id).Notice.Text} {
 		if !strings.Contains(text, "不要去做") {
 			t.Errorf("the resident reads %q", text)
@@ -27,7 +28,7 @@ func TestSamplingAfterARefundIsRaisedDespiteAnEarlierTask(t *testing.T) {
 	f.event(id, order.EventUnknown)
 	f.county.Do(doctor, "order.follow-up", form{"id": id, "text": "已电话核实"})
 	f.station.Do(bo, "order.cancel", form{"id": id})
-	f.expect(id, order.Cancelling)
+	f.expect(id, servicerequest.Cancelling)
 	f.event(id, order.EventCancelled)
 	f.event(id, order.EventCollected)
 	f.event(id, order.EventCollected)

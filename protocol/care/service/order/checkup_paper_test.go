@@ -7,15 +7,16 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/report"
 )
 
 func TestPrintedCheckupHasLastYearsValues(t *testing.T) {
 	f := setUp(t)
-	f.report(bo, "last-year", "", "5.2", report.Final, f.Now().AddDate(-1, 0, 0))
-	f.report(bo, "protected", "", "梅毒抗体阳性", report.Final, f.Now().AddDate(-1, 1, 0))
-	f.report(bo, "last-week", "", "5.9", report.Final, f.Now().AddDate(0, 0, -7))
-	id := f.report(bo, "now", "", "5.5", report.Final, f.Now())
+	f.report(bo, "last-year", "", "5.2", diagnosticreport.Final, f.Now().AddDate(-1, 0, 0))
+	f.report(bo, "protected", "", "梅毒抗体阳性", diagnosticreport.Final, f.Now().AddDate(-1, 1, 0))
+	f.report(bo, "last-week", "", "5.9", diagnosticreport.Final, f.Now().AddDate(0, 0, -7))
+	id := f.report(bo, "now", "", "5.5", diagnosticreport.Final, f.Now())
 	printed := f.station.Do(bo, report.Asked, form{"report": id}).About.ID
 	for _, who := range []care.Actor{bo, care.Machine("printing")} {
 		p := caretest.Show[report.Paper](f.station, who, report.File, form{"print": printed})

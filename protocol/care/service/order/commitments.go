@@ -3,29 +3,31 @@ package order
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 // commitments leaves an order that is sampled or cancelling to its timers, which open tasks for the hospital's doctors.
 var commitments = care.Commitments{
-	Kind: KindRequest, Also: []protocol.Kind{KindApplication}, Label: "检查申请", Roles: countyDoctor,
-	OfPatient: care.Indexed(KindRequest, "person"), OfStaff: care.Indexed(KindRequest, "doctor", "true"),
+	Kind: servicerequest.KindRequest, Also: []protocol.Kind{KindApplication}, Label: "检查申请", Roles: countyDoctor,
+	OfPatient: care.Indexed(servicerequest.KindRequest, "person"), OfStaff: care.Indexed(servicerequest.KindRequest, "doctor", "true"),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		s, err := care.ReadOrNone[ServiceRequest](r, Ref(id))
-		if !s.cancellable() && !s.Unsigned || err != nil {
+		s, err := care.ReadOrNone[servicerequest.ServiceRequest](r, servicerequest.Ref(id))
+		if !s.Cancellable() && !s.Unsigned || err != nil {
 			return nil, err
 		}
-		return &care.Commitment{Person: s.Person, Staff: s.Doctor, Path: s.path(), Settle: s.settlement}, nil
+		settle := func(e care.Ending) care.Settlement { return settlementOf(&s, e) }
+		return &care.Commitment{Person: s.Person, Staff: s.Doctor, Path: requestPath(&s), Settle: settle}, nil
 	},
 }
 
-func (s *ServiceRequest) settlement(e care.Ending) (out care.Settlement) {
+func settlementOf(s *servicerequest.ServiceRequest, e care.Ending) (out care.Settlement) {
 	switch {
-	case e.OfPatient() && s.cancellable():
+	case e.OfPatient() && s.Cancellable():
 		out.Cancel = func(d *care.Deed) error {
-			return s.update(d, func() error { return s.cancel(d, causeEnded) })
+			return updateRequest(d, s, func() error { return cancelRequest(d, s, causeEnded) })
 		}
 	case !e.OfPatient() && s.Unsigned:
-		out.To, out.Path, out.Words = care.CountyDoctor, s.path(), "检查申请的责任医师已离岗，请本院其他医生审签"
+		out.To, out.Path, out.Words = care.CountyDoctor, requestPath(s), "检查申请的责任医师已离岗，请本院其他医生审签"
 	}
 	return out
 }

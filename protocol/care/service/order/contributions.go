@@ -10,67 +10,68 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 func contributions() []care.Contribution {
-	timeline := chart.TimelineSource{Label: "检查申请", Icon: "flask-conical", Kind: KindRequest}
+	timeline := chart.TimelineSource{Label: "检查申请", Icon: "flask-conical", Kind: servicerequest.KindRequest}
 	return []care.Contribution{
-		billing.Billable{Kind: KindRequest, Charge: charge, Recent: unpaid},
+		billing.Billable{Kind: servicerequest.KindRequest, Charge: charge, Recent: unpaid},
 		billing.Billable{Kind: KindApplication, Charge: charge, Recent: unpaid},
 		stepsBy(nextStep),
 		parts.Bookings(stepsBy(bookedStep)),
 		commitments,
 		care.Cares(cares),
-		care.WorkCounts{Count: unsignedCount, Live: []protocol.Kind{KindRequest}},
+		care.WorkCounts{Count: unsignedCount, Live: []protocol.Kind{servicerequest.KindRequest}},
 		care.WorkCounts{Count: reconcileCount, HomeOnly: true},
 		care.ChartLink{Label: "检查申请", Icon: "flask-conical", Path: personPath},
 		chart.PanelItems{Panel: chart.PanelDue, Items: chartDue},
-		chart.Timeline(timeline, func(_ protocol.Reader, _ care.ID, s *ServiceRequest) (chart.Item, error) {
-			return s.chartItem(s.At), nil
+		chart.Timeline(timeline, func(_ protocol.Reader, _ care.ID, s *servicerequest.ServiceRequest) (chart.Item, error) {
+			return chartItem(s, s.At), nil
 		}),
 	}
 }
 
-// charge prices the whole requisition. One of several tests is billed under its form.
-func (s *ServiceRequest) charge(r protocol.Reader) (billing.Charge, error) {
+// chargeOf prices the whole requisition. One of several tests is billed under its form.
+func chargeOf(r protocol.Reader, s *servicerequest.ServiceRequest) (billing.Charge, error) {
 	c := billing.Charge{
-		About:  Ref(s.ID),
+		About:  servicerequest.Ref(s.ID),
 		Person: s.Person,
 		Payee:  s.Org,
 		Title:  "检查检验费",
-		Path:   s.path(),
+		Path:   requestPath(s),
 		Errand: care.ErrandBooking,
 		At:     s.Start,
 		Until:  s.Start,
 		Sites:  []protocol.Site{s.Site},
 	}
-	if s.Category == Checkup {
+	if s.Category == servicerequest.Checkup {
 		c.Title = "体检费"
 	}
-	members, err := s.members(r)
+	members, err := membersOf(r, s)
 	if err != nil {
 		return c, err
 	}
-	c.Cancelled = leading(members).Status == Cancelled
+	c.Cancelled = leading(members).Status == servicerequest.Cancelled
 	for _, m := range members {
-		if m.Status != Cancelled || c.Cancelled {
-			c.Items = append(c.Items, billing.ChargeItem{Code: m.Code, Name: m.Name, Quantity: 1, Fen: m.price()})
+		if m.Status != servicerequest.Cancelled || c.Cancelled {
+			c.Items = append(c.Items, billing.ChargeItem{Code: m.Code, Name: m.Name, Quantity: 1, Fen: m.Price()})
 		}
-		c.Closed = c.Closed || m.is(Requested, InReview, Cancelling)
-		c.Delivered = c.Delivered || m.delivered()
+		c.Closed = c.Closed || m.Is(servicerequest.Requested, servicerequest.InReview, servicerequest.Cancelling)
+		c.Delivered = c.Delivered || m.Delivered()
 	}
 	if len(members) > 1 {
-		c.About = ref(KindApplication, s.ids()[0])
+		c.About = ref(KindApplication, s.Ids()[0])
 		// Dropping a test reverses an insurance settlement. What then falls due for the released rest must not lapse.
-		if leading(members).is(Active, Collected, Completed) {
+		if leading(members).Is(servicerequest.Active, servicerequest.Collected, servicerequest.Completed) {
 			c.Until = time.Time{}
 		}
 	}
 	return c, nil
 }
 
-func (s *ServiceRequest) invoice(r protocol.Reader) (*billing.Invoice, error) {
-	c, err := s.charge(r)
+func invoiceOf(r protocol.Reader, s *servicerequest.ServiceRequest) (*billing.Invoice, error) {
+	c, err := chargeOf(r, s)
 	if err != nil {
 		return nil, err
 	}
@@ -78,25 +79,25 @@ func (s *ServiceRequest) invoice(r protocol.Reader) (*billing.Invoice, error) {
 }
 
 func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
-	s, _, err := care.Read[ServiceRequest](r, Ref(id))
+	s, _, err := care.Read[servicerequest.ServiceRequest](r, servicerequest.Ref(id))
 	if err != nil {
 		return billing.Charge{}, err
 	}
-	if err := s.showWithdrawal(r); err != nil {
+	if err := showWithdrawal(r, &s); err != nil {
 		return billing.Charge{}, err
 	}
-	return s.charge(r)
+	return chargeOf(r, &s)
 }
 
 // recent lists a person's orders whose slot may be ahead, or at most a month ago.
-func recent(r protocol.Reader, person care.ID) ([]care.Found[ServiceRequest], error) {
-	return care.All[ServiceRequest](r, personSince(KindRequest, person, r.Now().AddDate(0, -1, -horizonDays)))
+func recent(r protocol.Reader, person care.ID) ([]care.Found[servicerequest.ServiceRequest], error) {
+	return care.All[servicerequest.ServiceRequest](r, personSince(servicerequest.KindRequest, person, r.Now().AddDate(0, -1, -horizonDays)))
 }
 
 func unpaid(r protocol.Reader, person care.ID) (ids []care.ID, err error) {
 	all, err := recent(r, person)
 	for _, f := range all {
-		if f.Value.is(Unpaid, Active) {
+		if f.Value.Is(servicerequest.Unpaid, servicerequest.Active) {
 			ids = append(ids, f.Ref.ID)
 		}
 	}
@@ -104,26 +105,26 @@ func unpaid(r protocol.Reader, person care.ID) (ids []care.ID, err error) {
 }
 
 // showWithdrawal displays an order as cancelling while its withdrawal is on the way to the county.
-func (s *ServiceRequest) showWithdrawal(r protocol.Reader) error {
-	if !s.cancellable() {
+func showWithdrawal(r protocol.Reader, s *servicerequest.ServiceRequest) error {
+	if !s.Cancellable() {
 		return nil
 	}
 	gone, err := withdrawn(r, s.ID)
 	if gone {
-		s.Status = Cancelling
+		s.Status = servicerequest.Cancelling
 	}
 	return err
 }
 
-func (s *ServiceRequest) chartItem(at time.Time) chart.Item {
-	return chart.Item{At: at, Title: cmp.Or(s.Name, "检查申请"), Status: s.Mark().Text, Path: s.path()}
+func chartItem(s *servicerequest.ServiceRequest, at time.Time) chart.Item {
+	return chart.Item{At: at, Title: cmp.Or(s.Name, "检查申请"), Status: s.Mark().Text, Path: requestPath(s)}
 }
 
 func chartDue(r protocol.Reader, person care.ID) (out []chart.Item, err error) {
 	all, err := recent(r, person)
 	for _, f := range all {
-		if f.Value.cancellable() {
-			out = append(out, f.Value.chartItem(f.Value.Start))
+		if f.Value.Cancellable() {
+			out = append(out, chartItem(&f.Value, f.Value.Start))
 		}
 	}
 	return out, err
@@ -137,9 +138,9 @@ func cares(r protocol.Reader, who care.Actor, person care.ID) (bool, error) {
 	}
 	me, readErr := staffMember(r, who.ID)
 	all, err := ordersOf(r, person)
-	return slices.ContainsFunc(all, func(f care.Found[ServiceRequest]) bool {
+	return slices.ContainsFunc(all, func(f care.Found[servicerequest.ServiceRequest]) bool {
 		s := &f.Value
-		current := s.Unsigned || s.is(Unpaid, Active, Cancelling) || r.Now().Sub(s.Changed) < 7*day
+		current := s.Unsigned || s.Is(servicerequest.Unpaid, servicerequest.Active, servicerequest.Cancelling) || r.Now().Sub(s.Changed) < 7*day
 		named := slices.Contains([]care.ID{s.Doctor, s.Requester, s.Signer}, who.ID)
 		inDepartment := s.Department == me.Department // a township centre may have none
 		return current && s.Org == me.Organisation && (named || inDepartment)
@@ -150,7 +151,7 @@ func unsignedCount(l *care.Look) ([]care.Count, error) {
 	if l.Actor.Role != care.CountyDoctor {
 		return nil, nil
 	}
-	n, err := care.Tally(l, protocol.Query{Kind: KindRequest, Index: "doctor", Match: []string{string(l.Actor.ID), "true"}})
+	n, err := care.Tally(l, protocol.Query{Kind: servicerequest.KindRequest, Index: "doctor", Match: []string{string(l.Actor.ID), "true"}})
 	if n == 0 {
 		return nil, err
 	}

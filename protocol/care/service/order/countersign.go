@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -19,7 +20,7 @@ type NoteInput struct {
 func (in NoteInput) Check() error { return needText("text", in.Text, maxText) }
 
 // managed loads an order of the hospital where who works.
-func managed(r protocol.Reader, who care.Actor, id care.ID) (*ServiceRequest, error) {
+func managed(r protocol.Reader, who care.Actor, id care.ID) (*servicerequest.ServiceRequest, error) {
 	s, err := load(r, id)
 	if err != nil {
 		return s, err
@@ -70,10 +71,10 @@ func signable(r protocol.Reader, who care.Actor, id care.ID) (ids []care.ID, err
 	if err != nil {
 		return nil, err
 	}
-	if err := s.needSecondDoctor(who); err != nil {
+	if err := needSecondDoctor(s, who); err != nil {
 		return nil, err
 	}
-	err = each(r, s.ids(), func(m *ServiceRequest) error {
+	err = each(r, s.Ids(), func(m *servicerequest.ServiceRequest) error {
 		if m.Unsigned {
 			ids = append(ids, m.ID)
 		}
@@ -88,19 +89,17 @@ func signable(r protocol.Reader, who care.Actor, id care.ID) (ids []care.ID, err
 	return ids, care.Qualified(r, who.ID, s.Org, r.Now())
 }
 
-func (s *ServiceRequest) needsAssessment() bool { return len(s.Concerns) > 0 && s.Assessment == "" }
-
 func maySign(r protocol.Reader, who care.Actor, head *protocol.Head) error {
 	ids, err := signable(r, who, head.Ref.ID)
 	if err != nil {
 		return err
 	}
-	return each(r, ids, func(s *ServiceRequest) error {
+	return each(r, ids, func(s *servicerequest.ServiceRequest) error {
 		switch {
-		case s.ids()[0] != head.Ref.ID: // only the first form lists every test
+		case s.Ids()[0] != head.Ref.ID: // only the first form lists every test
 			return wrongStatus()
-		case s.needsAssessment():
-			return protocol.Refuse("not-assessed", "请先核实适用性提示，写明意见后再签名").Offer(s.path())
+		case s.NeedsAssessment():
+			return protocol.Refuse("not-assessed", "请先核实适用性提示，写明意见后再签名").Offer(requestPath(s))
 		}
 		return nil
 	})
@@ -111,10 +110,10 @@ func countersign(d *care.Deed, head *protocol.Head) error {
 	if err != nil {
 		return err
 	}
-	return each(d, ids, func(s *ServiceRequest) error {
-		return s.update(d, func() error {
-			if s.Unsigned, s.Signer, s.Signed = false, d.Actor.ID, d.Now(); s.Status == InReview {
-				s.Status = Unpaid
+	return each(d, ids, func(s *servicerequest.ServiceRequest) error {
+		return updateRequest(d, s, func() error {
+			if s.Unsigned, s.Signer, s.Signed = false, d.Actor.ID, d.Now(); s.Status == servicerequest.InReview {
+				s.Status = servicerequest.Unpaid
 			}
 			return nil
 		})
@@ -122,15 +121,15 @@ func countersign(d *care.Deed, head *protocol.Head) error {
 }
 
 func assess(d *care.Deed, in NoteInput) error {
-	if s, err := managed(d, d.Actor, in.ID); err == nil && s.held() {
-		return s.resume(d, in.Text)
+	if s, err := managed(d, d.Actor, in.ID); err == nil && s.Held() {
+		return resumeRequest(d, s, in.Text)
 	}
 	ids, err := signable(d, d.Actor, in.ID)
 	if err != nil {
 		return err
 	}
-	return each(d, ids, func(s *ServiceRequest) error {
-		return s.update(d, func() error { s.Assessment = in.Text; return nil })
+	return each(d, ids, func(s *servicerequest.ServiceRequest) error {
+		return updateRequest(d, s, func() error { s.Assessment = in.Text; return nil })
 	})
 }
 
@@ -138,20 +137,20 @@ func decline(d *care.Deed, in NoteInput) error {
 	s, err := managed(d, d.Actor, in.ID)
 	if err != nil {
 		return err
-	} else if !s.cancellable() {
+	} else if !s.Cancellable() {
 		return wrongStatus()
 	}
-	return s.update(d, func() error { s.Reason = in.Text; return s.cancel(d, causeDeclined) })
+	return updateRequest(d, s, func() error { s.Reason = in.Text; return cancelRequest(d, s, causeDeclined) })
 }
 
 // manualEvents lists what staff may record in place of the hospital's system.
-func (s *ServiceRequest) manualEvents() (out []care.Coded) {
-	if s.unconfirmed() {
+func manualEvents(s *servicerequest.ServiceRequest) (out []care.Coded) {
+	if s.Unconfirmed() {
 		out = coded(string(EventAccepted), "登记医院已接收")
-	} else if s.Status == Cancelling {
+	} else if s.Status == servicerequest.Cancelling {
 		out = coded(string(EventCancelled), "确认未采样，取消并退费")
 	}
-	if s.is(Active, Cancelling) {
+	if s.Is(servicerequest.Active, servicerequest.Cancelling) {
 		out = append(out, coded(string(EventCollected), "登记已采样或已检查")...)
 	}
 	return out
@@ -161,16 +160,16 @@ func recordEvent(d *care.Deed, in EventInput) error {
 	s, err := managed(d, d.Actor, in.ID)
 	if err != nil {
 		return err
-	} else if care.CodedLabel(s.manualEvents(), string(in.Event)) == "" {
+	} else if care.CodedLabel(manualEvents(s), string(in.Event)) == "" {
 		return wrongStatus()
 	}
-	return s.update(d, func() error { return s.apply(d, in.Event) })
+	return updateRequest(d, s, func() error { return applyEvent(d, s, in.Event) })
 }
 
 // followUps lists the open tasks that who closes with a note. The others close when the order moves on.
-func (s *ServiceRequest) followUps(r protocol.Reader, who care.Actor) ([]care.Found[care.Task], error) {
+func followUps(r protocol.Reader, s *servicerequest.ServiceRequest, who care.Actor) ([]care.Found[care.Task], error) {
 	all, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(s.ID)}})
-	byRule := []care.ID{s.taskID(taskReview), s.taskID(taskColleague), s.taskID(taskHold), s.taskID(taskCancelling)}
+	byRule := []care.ID{taskIDOf(s, taskReview), taskIDOf(s, taskColleague), taskIDOf(s, taskHold), taskIDOf(s, taskCancelling)}
 	return slices.DeleteFunc(all, func(f care.Found[care.Task]) bool {
 		t := &f.Value
 		automatic := slices.Contains(byRule, f.Ref.ID)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/order"
 )
@@ -20,7 +21,7 @@ func TestTheWorklistAndTheCatalogueAreSearched(t *testing.T) {
 	if len(all.Rows) != 2 || len(found.Rows) != 1 {
 		t.Errorf("a name finds %d of %d orders", len(found.Rows), len(all.Rows))
 	}
-	if export := work(form{"status": order.Completed}).Controls.Export; !strings.Contains(export, "status="+string(order.Completed)) {
+	if export := work(form{"status": servicerequest.Completed}).Controls.Export; !strings.Contains(export, "status="+string(servicerequest.Completed)) {
 		t.Errorf("the export %s has lost the tab", export)
 	}
 	offered := func(search string) int {

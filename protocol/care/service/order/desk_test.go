@@ -10,8 +10,9 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/today"
@@ -55,8 +56,8 @@ func TestWhoeverTakesMoneySeesADoctorsUnpaidOrder(t *testing.T) {
 
 func TestAFeeFromAPhoneIsAmongTheDebtsOnly(t *testing.T) {
 	f := setUp(t)
-	f.county.Seed(consult.Ref("case"), bo.ID, &consult.Case{
-		ID: "case", Type: consult.Question, Person: bo.ID, By: bo.ID, Site: protocol.County, State: consult.Unpaid, Fen: 1000, At: f.Now(),
+	f.county.Seed(consultation.Ref("case"), bo.ID, &consultation.Case{
+		ID: "case", Type: consultation.Question, Person: bo.ID, By: bo.ID, Site: protocol.County, State: consultation.Unpaid, Fen: 1000, At: f.Now(),
 	})
 	f.expectFees(village, 0, 1)
 }
@@ -65,8 +66,8 @@ func TestATreatingDoctorsAdviceReplacesTheReview(t *testing.T) {
 	for _, row := range []struct {
 		who      care.Actor
 		confirms bool
-		want     order.Status
-	}{{village, true, order.Unpaid}, {village, false, order.InReview}, {bo, true, order.InReview}} {
+		want     servicerequest.Status
+	}{{village, true, servicerequest.Unpaid}, {village, false, servicerequest.InReview}, {bo, true, servicerequest.InReview}} {
 		f := setUp(t)
 		f.station.Seed(chart.MedicationStatementRef("t1"), bo.ID, &chart.MedicationStatement{Person: bo.ID, Name: "盐酸二甲双胍片", From: "2020-01-01", Until: "2099-01-01"})
 		id := f.fillForBo(row.who)
@@ -85,7 +86,7 @@ func TestATreatingDoctorsAdviceReplacesTheReview(t *testing.T) {
 		for _, test := range f.get(id).Requisition {
 			f.expect(test, row.want)
 		}
-		if row.want == order.InReview {
+		if row.want == servicerequest.InReview {
 			advice = ""
 		} else {
 			f.expectTasks(f.county, id)
@@ -101,7 +102,7 @@ func TestAdviceLeavesOtherConcernsToTheReview(t *testing.T) {
 	id := f.fillForBo(village)
 	f.station.Do(village, "order.answer", form{"id": id, "question": "fasting", "reply": "unknown"})
 	f.station.Do(village, "order.submit", form{"id": id, "start": f.slot, "advice": "早上先不吃药"})
-	f.expect(id, order.InReview)
+	f.expect(id, servicerequest.InReview)
 }
 
 func TestAnUnpaidOrderIsOneToDoWithItsFee(t *testing.T) {
@@ -118,9 +119,9 @@ func TestBackLeadsFromAnOrderToItsOpenConsultation(t *testing.T) {
 	f := setUp(t)
 	f.bookBoWith(doctor)
 	id := f.orderForBo(doctor, glucose)
-	for state, want := range map[consult.State]string{consult.Active: "/consult/case/case", consult.Closed: "/order/person/bo"} {
-		f.county.Seed(consult.Ref("case"), bo.ID, &consult.Case{
-			ID: "case", Type: consult.Question, Person: bo.ID, Doctor: doctor.ID, State: state, At: f.Now(),
+	for state, want := range map[consultation.State]string{consultation.Active: "/consult/case/case", consultation.Closed: "/order/person/bo"} {
+		f.county.Seed(consultation.Ref("case"), bo.ID, &consultation.Case{
+			ID: "case", Type: consultation.Question, Person: bo.ID, Doctor: doctor.ID, State: state, At: f.Now(),
 		})
 		var frame screen.Chrome
 		caretest.Show[order.Sheet](f.county, doctor, "order.sheet", form{"id": id}).Frame(&frame)

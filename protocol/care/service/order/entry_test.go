@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/order"
 )
 
@@ -12,7 +13,7 @@ func TestAnEnteredResultCompletesATownshipsOrder(t *testing.T) {
 	f := setUp(t)
 	offering, schedule := order.SampleOfferings()[0], order.SampleSchedules()[0]
 	offering.Org, offering.Doctor = "c2", township.ID
-	schedule.Org, schedule.Category, schedule.Interfaced = "c2", order.Laboratory, false
+	schedule.Org, schedule.Category, schedule.Interfaced = "c2", servicerequest.Laboratory, false
 	f.county.Do(supervisor, "order.set-offering", offering)
 	f.county.Do(supervisor, "order.set-schedule", schedule)
 	f.Settle()
@@ -29,10 +30,10 @@ func TestAnEnteredResultCompletesATownshipsOrder(t *testing.T) {
 	refused(doctor)
 	caretest.Show[any](f.county, township, "report.entry-form", form{"order": id})
 	report := f.county.Do(township, "report.enter", result).About.ID
-	f.expect(id, order.Completed)
+	f.expect(id, servicerequest.Completed)
 	f.expectTasks(f.county, report)
 	refused(township)
 	f.county.Do(township, "report.enter", form{"report": report, "version": 1, "item": form{"hgb": form{"value": "140"}}})
 	f.county.Do(township, "correction.withdraw", form{"kind": "report", "id": report, "reason": "not-done"})
-	f.expect(id, order.Collected)
+	f.expect(id, servicerequest.Collected)
 }

@@ -10,6 +10,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/catalogue"
 	"xiangyi/protocol/care/service/order"
@@ -97,12 +99,12 @@ func (f *fixture) order(at *caretest.Site, who care.Actor, offering string, repl
 	return id
 }
 
-func (f *fixture) get(id care.ID) order.ServiceRequest {
+func (f *fixture) get(id care.ID) servicerequest.ServiceRequest {
 	f.Settle()
-	return read[order.ServiceRequest](f.station, order.KindRequest, id)
+	return read[servicerequest.ServiceRequest](f.station, servicerequest.KindRequest, id)
 }
 
-func (f *fixture) expect(id care.ID, want order.Status) {
+func (f *fixture) expect(id care.ID, want servicerequest.Status) {
 	f.t.Helper()
 	if s := f.get(id); s.Status != want {
 		f.t.Fatalf("status %q (%s %v), want %q", s.Status, s.Cause, s.Concerns, want)
@@ -111,7 +113,7 @@ func (f *fixture) expect(id care.ID, want order.Status) {
 
 func (f *fixture) pay(id care.ID) error {
 	defer f.Settle()
-	_, err := f.station.Try(village, "payment.cash", form{"order": care.OrderID(order.Ref(id)), "shown": f.get(id).Fen})
+	_, err := f.station.Try(village, "payment.cash", form{"order": care.OrderID(servicerequest.Ref(id)), "shown": f.get(id).Fen})
 	return err
 }
 
@@ -164,19 +166,19 @@ func (f *fixture) expectTasks(at *caretest.Site, id care.ID, want ...string) {
 }
 
 // report files a check-up report of two panels.
-func (f *fixture) report(who care.Actor, number, placer, value string, status report.Status, at time.Time) care.ID {
-	panel := func(title string, item report.Item) report.Incoming {
-		in := report.Incoming{Person: who.ID, Name: "Sample " + string(who.ID), Content: report.Content{
-			Source: "c1", Issuer: "Hospital", Number: number, Category: report.Exam, Service: item.Code, Title: title,
-			Issued: at, Status: status, Reviewer: "r1", Items: []report.Item{item},
+func (f *fixture) report(who care.Actor, number, placer, value string, status diagnosticreport.Status, at time.Time) care.ID {
+	panel := func(title string, item diagnosticreport.Item) diagnosticreport.Incoming {
+		in := diagnosticreport.Incoming{Person: who.ID, Name: "Sample " + string(who.ID), Content: diagnosticreport.Content{
+			Source: "c1", Issuer: "Hospital", Number: number, Category: diagnosticreport.Exam, Service: item.Code, Title: title,
+			Issued: at, Status: status, Reviewer: "r1", Items: []diagnosticreport.Item{item},
 		}}
-		in.Panels = []report.Panel{in.AsPanel()}
+		in.Panels = []diagnosticreport.Panel{in.AsPanel()}
 		in.Panels[0].Order = placer
 		return in
 	}
 	f.county.Do(hospital, report.Receive, report.Join(
-		panel("Sugar", report.Item{Code: "GLU", Name: "Glucose", Value: value, Unit: "mmol/L", Range: "3.9-6.1"}),
-		panel("Liver", report.Item{Code: "ALT", Name: "ALT", Value: "22", Unit: "U/L", Range: "7-40"})))
+		panel("Sugar", diagnosticreport.Item{Code: "GLU", Name: "Glucose", Value: value, Unit: "mmol/L", Range: "3.9-6.1"}),
+		panel("Liver", diagnosticreport.Item{Code: "ALT", Name: "ALT", Value: "22", Unit: "U/L", Range: "7-40"})))
 	f.Settle()
 	return report.ReportID("c1", number)
 }

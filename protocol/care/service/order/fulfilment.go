@@ -3,11 +3,11 @@ package order
 import (
 	"cmp"
 	"errors"
-	"slices"
 	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/codec/normal"
 )
 
@@ -36,7 +36,7 @@ func plainNumber(number string) string { return strings.ToUpper(normal.Text(numb
 func OwnNumber(number string) bool { return strings.HasPrefix(plainNumber(number), NumberPrefix) }
 
 // ByNumber finds an order by its placer order number, or returns nil.
-func ByNumber(r protocol.Reader, number string) (*ServiceRequest, error) {
+func ByNumber(r protocol.Reader, number string) (*servicerequest.ServiceRequest, error) {
 	if !OwnNumber(number) {
 		return nil, nil
 	}
@@ -49,43 +49,37 @@ func ByNumber(r protocol.Reader, number string) (*ServiceRequest, error) {
 	return load(r, found[0].Ref.ID)
 }
 
-// IsFor reports whether the order is a person's, under any of their linked records.
-func (s *ServiceRequest) IsFor(r protocol.Reader, person care.ID) (bool, error) {
-	names, err := care.Names(r, s.Person)
-	return person == s.Person || slices.Contains(names, person), err
-}
-
 func hospitalEvent(d *care.Deed, in EventInput) error {
 	s, err := load(d, in.ID)
 	if err != nil {
 		return err
 	}
-	return s.update(d, func() error {
+	return updateRequest(d, s, func() error {
 		s.Filler = cmp.Or(s.Filler, in.Filler)
-		return s.apply(d, in.Event)
+		return applyEvent(d, s, in.Event)
 	})
 }
 
-// apply never moves an order backwards. What contradicts its status goes to a person.
-func (s *ServiceRequest) apply(d *care.Deed, e Event) (err error) {
+// applyEvent never moves an order backwards. What contradicts its status goes to a person.
+func applyEvent(d *care.Deed, s *servicerequest.ServiceRequest, e Event) (err error) {
 	switch {
 	case e == EventAccepted:
 		s.Accepted = cmp.Or(s.Accepted, d.Now())
-	case e == EventCollected && s.is(Active, Cancelling):
-		if s.Cause == causeDeclined || s.held() {
-			err = s.raiseUnexpected(d)
+	case e == EventCollected && s.Is(servicerequest.Active, servicerequest.Cancelling):
+		if s.Cause == causeDeclined || s.Held() {
+			err = raiseUnexpected(d, s)
 		}
-		s.Status, s.Collected, s.Cause = Collected, d.Now(), ""
-	case e == EventCancelled && s.is(Active, Cancelling):
-		if s.Status == Active && d.Actor.Role == care.System {
-			err = s.openTask(d, taskRefused)
+		s.Status, s.Collected, s.Cause = servicerequest.Collected, d.Now(), ""
+	case e == EventCancelled && s.Is(servicerequest.Active, servicerequest.Cancelling):
+		if s.Status == servicerequest.Active && d.Actor.Role == care.System {
+			err = openTask(d, s, taskRefused)
 		}
-		return cmp.Or(err, s.end(d, causeHospital))
-	case e == EventNotCancelled && s.Status == Cancelling:
-		return s.openTask(d, taskCancelling)
-	case (e == EventCollected || e == EventNotCancelled) && s.delivered(), e == EventCancelled && s.Status == Cancelled:
+		return cmp.Or(err, endRequest(d, s, causeHospital))
+	case e == EventNotCancelled && s.Status == servicerequest.Cancelling:
+		return openTask(d, s, taskCancelling)
+	case (e == EventCollected || e == EventNotCancelled) && s.Delivered(), e == EventCancelled && s.Status == servicerequest.Cancelled:
 	default:
-		return s.raiseUnexpected(d)
+		return raiseUnexpected(d, s)
 	}
 	return err
 }

@@ -6,37 +6,26 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 const (
-	concernPregnant      = "档案记载正在妊娠"
-	concernPregnantSince = "申请后登记了妊娠，须重新核实"
+	concernPregnant = "档案记载正在妊娠"
 
 	// The resident's texts do not name the pregnancy, since relatives share phones.
 	heldAdvice    = "医生要再核实您申请的检查，请先不要去做，等候通知。"
 	resumedAdvice = "医生已核实您申请的检查。请在自助机或手机上查看医生的嘱咐和下一步。"
 )
 
-func (s *ServiceRequest) upcoming() bool { return s.is(InReview, Unpaid, Active) }
-
-// held reports whether the order waits for a doctor to assess a pregnancy that was recorded after its screening.
-// It keeps its status, since it may be signed, paid and with the hospital already.
-func (s *ServiceRequest) held() bool {
-	return s.upcoming() && s.Assessment == "" && slices.Contains(s.Concerns, concernPregnantSince)
-}
-
-// OnHold reports whether the hospital must not perform the order for now.
-func (s *ServiceRequest) OnHold() bool { return s.held() }
-
 // holdIfPregnant discards an earlier assessment, which was made without knowledge of the pregnancy.
-func (s *ServiceRequest) holdIfPregnant(r protocol.Reader, a *Application) error {
-	known := slices.Contains(s.Concerns, concernPregnant) || slices.Contains(s.Concerns, concernPregnantSince)
-	if known || !s.upcoming() || !s.radiates() && a.reply(askPregnancy) == "" {
+func holdIfPregnant(r protocol.Reader, s *servicerequest.ServiceRequest, a *Application) error {
+	known := slices.Contains(s.Concerns, concernPregnant) || slices.Contains(s.Concerns, servicerequest.ConcernPregnantSince)
+	if known || !s.Upcoming() || !usesRadiation(&s.Test) && a.reply(askPregnancy) == "" {
 		return nil
 	}
 	p, err := chart.PregnancyOf(r, s.Person)
 	if p.Status == chart.PregnancyYes {
-		s.Concerns, s.Assessment = append(s.Concerns, concernPregnantSince), ""
+		s.Concerns, s.Assessment = append(s.Concerns, servicerequest.ConcernPregnantSince), ""
 	}
 	return err
 }
@@ -51,7 +40,7 @@ func ordersToRescreen(r protocol.Reader, person care.ID) (ids []care.ID, _ error
 		return nil, err
 	}
 	for _, f := range all {
-		if f.Value.upcoming() {
+		if f.Value.Upcoming() {
 			ids = append(ids, f.Ref.ID)
 		}
 	}
@@ -65,15 +54,15 @@ func ordersToRescreen(r protocol.Reader, person care.ID) (ids []care.ID, _ error
 	return ids, err
 }
 
-func (s *ServiceRequest) resume(d *care.Deed, assessment string) error {
-	if err := s.needSecondDoctor(d.Actor); err != nil {
+func resumeRequest(d *care.Deed, s *servicerequest.ServiceRequest, assessment string) error {
+	if err := needSecondDoctor(s, d.Actor); err != nil {
 		return err
 	}
 	if err := care.Qualified(d, d.Actor.ID, s.Org, d.Now()); err != nil {
 		return err
 	}
-	return s.update(d, func() error {
+	return updateRequest(d, s, func() error {
 		s.Assessment = assessment
-		return s.tell(d, "resumed", resumedAdvice)
+		return tellPatient(d, s, "resumed", resumedAdvice)
 	})
 }

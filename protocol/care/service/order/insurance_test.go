@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/payment"
 )
@@ -113,7 +114,7 @@ func TestInsuredRestIsClaimedAgain(t *testing.T) {
 			if got, want := f.invoice(first).ByPayer(), (billing.Balance{Charged: 800, Fund: 640, Online: 160}); got != want {
 				t.Errorf("balance %+v, want %+v", got, want)
 			}
-			f.expect(first, order.Active)
+			f.expect(first, servicerequest.Active)
 			f.expectClaimOffered(first, false)
 			f.station.Refused("already-paid", anna, "payment.start", payment.Start{Order: bill(first), Method: billing.PayInsurance})
 		})

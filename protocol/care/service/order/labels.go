@@ -2,6 +2,7 @@ package order
 
 import (
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -23,49 +24,27 @@ var (
 	weekdays = coded("1", "星期一", "2", "星期二", "3", "星期三", "4", "星期四", "5", "星期五", "6", "星期六", "0", "星期日")
 )
 
-var statusMarks = map[Status]screen.Mark{
-	Requested:  {Kind: screen.Calm, Text: "已申请，时间还没确认"},
-	InReview:   {Kind: screen.Calm, Text: "等医生审核"},
-	Unpaid:     {Kind: screen.Info, Text: "待缴费"},
-	Active:     {Kind: screen.Good, Text: "已约好"},
-	Cancelling: {Kind: screen.Calm, Text: "正在取消"},
-	Collected:  {Kind: screen.Calm, Text: "已检查，等报告"},
-	Completed:  {Kind: screen.Good, Text: "医院已出报告"},
-	Cancelled:  {Kind: screen.Warn, Text: "已取消"},
-}
-
-// Mark is the status in words.
-func (s *ServiceRequest) Mark() screen.Mark {
-	if s.held() {
-		return statusMarks[InReview]
-	}
-	if s.unconfirmed() {
-		return screen.Mark{Kind: screen.Calm, Text: "等医院接收"}
-	}
-	return statusMarks[s.Status]
-}
-
 const (
 	noRefund      = "已经采样或开始检查，不能取消和退费"
 	awaitHospital = "等这里显示医院已接收，再去医院。"
 	droppedAdvice = "您申请的检查里有一项不做了，这一项已缴的费用会退回。其余项目请在自助机或手机上查看。"
 )
 
-var statusAdvice = map[Status]string{
-	Requested:  "申请已保存。要等县里确认时间和收费，确认前请不要去医院。",
-	InReview:   "时间先给您留着。医生看过能不能做，再在这里缴费。",
-	Unpaid:     "时间先给您留着，缴费后才发给医院。断网时可以向村医交现金。",
-	Active:     "请带身份证，按时到医院。采样或检查前可以取消，全额退费。",
-	Cancelling: "医院确认还没有采样或检查后，已缴的费用会退回。",
-	Collected:  noRefund,
-	Completed:  "医生核对后，报告就能在这里看。",
+var statusAdvice = map[servicerequest.Status]string{
+	servicerequest.Requested:  "申请已保存。要等县里确认时间和收费，确认前请不要去医院。",
+	servicerequest.InReview:   "时间先给您留着。医生看过能不能做，再在这里缴费。",
+	servicerequest.Unpaid:     "时间先给您留着，缴费后才发给医院。断网时可以向村医交现金。",
+	servicerequest.Active:     "请带身份证，按时到医院。采样或检查前可以取消，全额退费。",
+	servicerequest.Cancelling: "医院确认还没有采样或检查后，已缴的费用会退回。",
+	servicerequest.Collected:  noRefund,
+	servicerequest.Completed:  "医生核对后，报告就能在这里看。",
 }
 
 // freeAdvice replaces statusAdvice for an order that costs nothing.
-var freeAdvice = map[Status]string{
-	Requested: "申请已保存。要等县里确认时间，确认前请不要去医院。",
-	InReview:  "时间先给您留着。医生看过能不能做，结果在这里看。",
-	Active:    "请带身份证，按时到医院。不能去请提前取消。",
+var freeAdvice = map[servicerequest.Status]string{
+	servicerequest.Requested: "申请已保存。要等县里确认时间，确认前请不要去医院。",
+	servicerequest.InReview:  "时间先给您留着。医生看过能不能做，结果在这里看。",
+	servicerequest.Active:    "请带身份证，按时到医院。不能去请提前取消。",
 }
 
 // Causes of a cancellation.
@@ -93,38 +72,31 @@ var causeAdvice = map[string]string{
 	causeEmergency: "不要等检查。请马上打 120，或者找村医。",
 }
 
-// notice tells the resident how the order stands and what to do.
-func (s *ServiceRequest) notice() screen.Notice {
+// noticeOf tells the resident how the order stands and what to do.
+func noticeOf(s *servicerequest.ServiceRequest) screen.Notice {
 	mark := s.Mark()
 	n := screen.Notice{Kind: mark.Kind, Title: mark.Text, Text: statusAdvice[s.Status]}
 	switch {
-	case s.held():
+	case s.Held():
 		n.Kind, n.Text = screen.Warn, heldAdvice
-	case s.unconfirmed():
+	case s.Unconfirmed():
 		n.Text = awaitHospital
 	case s.Cause == causeEmergency:
 		n = screen.Notice{Kind: screen.Bad, Title: "可能是急症", Text: causeAdvice[s.Cause]}
-	case s.Status == Cancelling && s.Cause == causeDeclined:
+	case s.Status == servicerequest.Cancelling && s.Cause == causeDeclined:
 		n.Kind, n.Text = screen.Warn, "医生没有同意这次检查，请不要去做。医院确认后，已缴的费用会退回。"
-	case s.Status == Cancelled:
+	case s.Status == servicerequest.Cancelled:
 		n.Text = causeAdvice[s.Cause]
 	}
 	return n
 }
 
-// item is the catalogue item that switches the category on.
-func (c Category) item() string {
-	if c == Checkup {
+// catalogueItem is the catalogue item that switches the category on.
+func catalogueItem(c servicerequest.Category) string {
+	if c == servicerequest.Checkup {
 		return CheckupItem
 	}
 	return TestItem
 }
 
-func (c Category) home() string {
-	if c == Checkup {
-		return "/checkup"
-	}
-	return "/order"
-}
-
-func (c Category) label() string { return care.WordOf(categories, string(c)) }
+func categoryLabel(c servicerequest.Category) string { return care.WordOf(categories, string(c)) }

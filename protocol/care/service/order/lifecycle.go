@@ -10,72 +10,69 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
-func load(r protocol.Reader, id care.ID) (*ServiceRequest, error) {
-	s, err := care.ReadOrNone[ServiceRequest](r, Ref(id))
+func load(r protocol.Reader, id care.ID) (*servicerequest.ServiceRequest, error) {
+	s, err := care.ReadOrNone[servicerequest.ServiceRequest](r, servicerequest.Ref(id))
 	if err == nil && s.Person == "" {
 		err = notFound()
 	}
 	return &s, err
 }
 
-func find(r protocol.Reader, index string, match ...string) ([]care.Found[ServiceRequest], error) {
-	q := protocol.Query{Kind: KindRequest, Index: index, Match: match, Latest: true}
-	return care.All[ServiceRequest](r, q)
+func find(r protocol.Reader, index string, match ...string) ([]care.Found[servicerequest.ServiceRequest], error) {
+	q := protocol.Query{Kind: servicerequest.KindRequest, Index: index, Match: match, Latest: true}
+	return care.All[servicerequest.ServiceRequest](r, q)
 }
 
 func personSince(kind protocol.Kind, person care.ID, since time.Time) protocol.Query {
 	return protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}, From: since}
 }
 
-func ordersOf(r protocol.Reader, person care.ID) ([]care.Found[ServiceRequest], error) {
+func ordersOf(r protocol.Reader, person care.ID) ([]care.Found[servicerequest.ServiceRequest], error) {
 	return find(r, "person", string(person))
 }
 
-func (s *ServiceRequest) is(statuses ...Status) bool { return slices.Contains(statuses, s.Status) }
-func (s *ServiceRequest) cancellable() bool          { return s.is(Requested, InReview, Unpaid, Active) }
-func (s *ServiceRequest) delivered() bool            { return s.is(Collected, Completed) }
-func (s *ServiceRequest) unconfirmed() bool {
-	return s.Status == Active && s.Interfaced && s.Accepted.IsZero()
+func requestPath(s *servicerequest.ServiceRequest) string { return sheetPath + string(s.ID) }
+func writeRequest(d *care.Deed, s *servicerequest.ServiceRequest) error {
+	return put(d, servicerequest.Ref(s.ID), s.Person, s.Site, s)
 }
-func (s *ServiceRequest) path() string             { return sheetPath + string(s.ID) }
-func (s *ServiceRequest) write(d *care.Deed) error { return put(d, Ref(s.ID), s.Person, s.Site, s) }
 
-// update applies a change in the county, then all that follows from it, and writes the order if it differs.
-func (s *ServiceRequest) update(d *care.Deed, change func() error) error {
+// updateRequest applies a change in the county, then all that follows from it, and writes the order if it differs.
+func updateRequest(d *care.Deed, s *servicerequest.ServiceRequest, change func() error) error {
 	s.Transmit = false
-	was, wasHeld := s.Status, s.held()
+	was, wasHeld := s.Status, s.Held()
 	before, err := protocol.Encode(s)
 	if err := cmp.Or(err, change()); err != nil {
 		return err
 	}
-	if err := s.proceed(d); err != nil {
+	if err := advanceRequest(d, s); err != nil {
 		return err
 	}
 	if s.Status != was {
-		s.Changed, s.Transmit = d.Now(), s.Interfaced && s.is(Active, Cancelling)
-	} else if s.held() != wasHeld {
-		s.Transmit = s.Interfaced && s.Status == Active
+		s.Changed, s.Transmit = d.Now(), s.Interfaced && s.Is(servicerequest.Active, servicerequest.Cancelling)
+	} else if s.Held() != wasHeld {
+		s.Transmit = s.Interfaced && s.Status == servicerequest.Active
 	}
-	if err := cmp.Or(s.notify(d), s.runTimers(d)); err != nil {
+	if err := cmp.Or(notifyPatient(d, s), runTimers(d, s)); err != nil {
 		return err
 	}
 	after, err := protocol.Encode(s)
 	if err != nil || bytes.Equal(before, after) {
 		return err
 	}
-	return s.write(d)
+	return writeRequest(d, s)
 }
 
-// place screens a request against the county's records, which may know more than the station did, and takes its slot.
-func (s *ServiceRequest) place(d *care.Deed, a *Application) error {
-	if s.Status != Requested || d.Clock().Frozen { // after a restore, the slot counts may be behind
+// placeRequest screens a request against the county's records, which may know more than the station did, and takes its slot.
+func placeRequest(d *care.Deed, s *servicerequest.ServiceRequest, a *Application) error {
+	if s.Status != servicerequest.Requested || d.Clock().Frozen { // after a restore, the slot counts may be behind
 		return nil
 	}
-	o, err := offered(d, s.offeringID())
+	o, err := offered(d, offeringIDOf(&s.Test))
 	if _, refused := protocol.AsRefusal(err); refused {
-		return s.end(d, causeStopped)
+		return endRequest(d, s, causeStopped)
 	}
 	screened, screenErr := screenFor(d, o, s.Person, s.ID)
 	gone, readErr := withdrawn(d, s.ID)
@@ -85,44 +82,44 @@ func (s *ServiceRequest) place(d *care.Deed, a *Application) error {
 	for _, other := range screened.earlier {
 		if gone, err := withdrawn(d, other.Ref.ID); err != nil {
 			return err
-		} else if !gone && other.Value.upcoming() {
-			return s.end(d, causeDuplicate)
+		} else if !gone && other.Value.Upcoming() {
+			return endRequest(d, s, causeDuplicate)
 		}
 	}
-	if taken, err := s.takeSlot(d); err != nil {
+	if taken, err := takeSlot(d, s); err != nil {
 		return err
 	} else if !taken {
-		return s.end(d, causeNoSlot)
+		return endRequest(d, s, causeNoSlot)
 	}
-	s.Status, s.Unsigned, s.Concerns = Unpaid, true, screened.concerns(a, s.Advice != "")
+	s.Status, s.Unsigned, s.Concerns = servicerequest.Unpaid, true, screened.concerns(a, s.Advice != "")
 	doctor, err := staffMember(d, s.Doctor)
 	if !practisesAt(&doctor, s.Org) {
 		s.Concerns = append(s.Concerns, "责任医师已不在岗")
 	}
 	if o.SignFirst || len(s.Concerns) > 0 {
-		s.Status = InReview
+		s.Status = servicerequest.InReview
 	}
 	return err
 }
 
-// proceed applies a withdrawal, the deadline and payment.
-func (s *ServiceRequest) proceed(d *care.Deed) error {
+// advanceRequest applies a withdrawal, the deadline and payment.
+func advanceRequest(d *care.Deed, s *servicerequest.ServiceRequest) error {
 	switch gone, err := withdrawn(d, s.ID); {
 	case err != nil:
 		return err
-	case gone && s.delivered():
-		return s.tell(d, "sampled", "您的检查已经开始，不能取消和退费。")
-	case gone && s.cancellable():
-		return s.cancel(d, causeWithdrawn)
-	case s.is(InReview, Unpaid) && !d.Now().Before(s.Start):
-		if s.Status == InReview || s.held() {
-			err = s.openTask(d, taskUnreviewed)
+	case gone && s.Delivered():
+		return tellPatient(d, s, "sampled", "您的检查已经开始，不能取消和退费。")
+	case gone && s.Cancellable():
+		return cancelRequest(d, s, causeWithdrawn)
+	case s.Is(servicerequest.InReview, servicerequest.Unpaid) && !d.Now().Before(s.Start):
+		if s.Status == servicerequest.InReview || s.Held() {
+			err = openTask(d, s, taskUnreviewed)
 		}
-		return cmp.Or(err, s.end(d, causeExpired))
-	case s.Status != Unpaid, s.held():
+		return cmp.Or(err, endRequest(d, s, causeExpired))
+	case s.Status != servicerequest.Unpaid, s.Held():
 		return nil
 	}
-	invoice, err := s.invoice(d)
+	invoice, err := invoiceOf(d, s)
 	if err != nil {
 		return err
 	}
@@ -131,39 +128,39 @@ func (s *ServiceRequest) proceed(d *care.Deed) error {
 		return err
 	}
 	if !prepay || invoice.Due == 0 {
-		s.Status = Active
+		s.Status = servicerequest.Active
 	}
 	return nil
 }
 
-// cancel waits for the hospital if a sample may have been taken that the county has not heard of. Without an
+// cancelRequest waits for the hospital if a sample may have been taken that the county has not heard of. Without an
 // interface that is possible from the day of the slot, and staff confirm it.
-func (s *ServiceRequest) cancel(d *care.Deed, cause string) error {
-	if s.Status == Active && (s.Interfaced || dateOf(d.Now()) >= dateOf(s.Start)) {
-		s.Status, s.Cause = Cancelling, cause
+func cancelRequest(d *care.Deed, s *servicerequest.ServiceRequest, cause string) error {
+	if s.Status == servicerequest.Active && (s.Interfaced || dateOf(d.Now()) >= dateOf(s.Start)) {
+		s.Status, s.Cause = servicerequest.Cancelling, cause
 		return nil
 	}
-	return s.end(d, cause)
+	return endRequest(d, s, cause)
 }
 
-// end cancels for good. The payment service then refunds.
-func (s *ServiceRequest) end(d *care.Deed, cause string) error {
-	if s.Status != Requested {
-		if err := s.releaseSlot(d); err != nil {
+// endRequest cancels for good. The payment service then refunds.
+func endRequest(d *care.Deed, s *servicerequest.ServiceRequest, cause string) error {
+	if s.Status != servicerequest.Requested {
+		if err := releaseSlot(d, s); err != nil {
 			return err
 		}
 	}
-	s.Status, s.Cause, s.Unsigned = Cancelled, cmp.Or(s.Cause, cause), false
-	return s.announceCancellation(d)
+	s.Status, s.Cause, s.Unsigned = servicerequest.Cancelled, cmp.Or(s.Cause, cause), false
+	return announceCancellation(d, s)
 }
 
 func advance(d *care.Deed, in ByID) error {
 	s, readErr := load(d, in.ID)
 	a, err := application(d, in.ID)
-	if err := cmp.Or(readErr, err); err != nil || s.Status == Cancelled {
+	if err := cmp.Or(readErr, err); err != nil || s.Status == servicerequest.Cancelled {
 		return err
 	}
-	return s.update(d, func() error { return cmp.Or(s.place(d, a), s.holdIfPregnant(d, a)) })
+	return updateRequest(d, s, func() error { return cmp.Or(placeRequest(d, s, a), holdIfPregnant(d, s, a)) })
 }
 
 func systemRequest(name protocol.ActionName, id care.ID) (care.Request, error) {
@@ -179,22 +176,22 @@ func (p Ports) react(r protocol.Reader, c protocol.Change) (out []care.Request, 
 	}
 	advancePaid := func(order care.ID) {
 		source := care.OrderSource(order)
-		if source.Kind != KindRequest && source.Kind != KindApplication {
+		if source.Kind != servicerequest.KindRequest && source.Kind != KindApplication {
 			return
 		}
-		s, failed := care.ReadOrNone[ServiceRequest](r, Ref(source.ID))
+		s, failed := care.ReadOrNone[servicerequest.ServiceRequest](r, servicerequest.Ref(source.ID))
 		err = errors.Join(err, failed)
-		for _, id := range s.ids() {
+		for _, id := range s.Ids() {
 			add(actAdvance, cmp.Or(id, source.ID))
 		}
 	}
 	for i := range c.Writes {
 		switch at := c.Writes[i].Ref; {
-		case at.Kind == KindWithdrawal, at.Kind == KindRequest && c.Site != protocol.County:
+		case at.Kind == KindWithdrawal, at.Kind == servicerequest.KindRequest && c.Site != protocol.County:
 			add(actAdvance, at.ID)
-		case at.Kind == KindRequest: // the rest of its requisition may have waited for it
-			s, failed := care.ReadOrNone[ServiceRequest](r, at)
-			if err = errors.Join(err, failed); s.Status == Cancelled {
+		case at.Kind == servicerequest.KindRequest: // the rest of its requisition may have waited for it
+			s, failed := care.ReadOrNone[servicerequest.ServiceRequest](r, at)
+			if err = errors.Join(err, failed); s.Status == servicerequest.Cancelled {
 				for _, id := range s.Requisition {
 					add(actAdvance, id)
 				}
@@ -232,7 +229,7 @@ func due(r protocol.Reader) (out []care.Request, err error) {
 	if r.Site() != protocol.County || r.Clock().Frozen {
 		return nil, nil
 	}
-	for rec, err := range care.Every(r, protocol.Query{Kind: KindRequest, Index: "due", To: r.Now(), Shut: true}) {
+	for rec, err := range care.Every(r, protocol.Query{Kind: servicerequest.KindRequest, Index: "due", To: r.Now(), Shut: true}) {
 		q, failed := systemRequest(actAdvance, rec.Ref.ID)
 		if err := cmp.Or(err, failed); err != nil {
 			return nil, err

@@ -10,20 +10,21 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
 // stepsBy lists a person's requisitions that are ahead or done, each as describe gives it.
-func stepsBy(describe func(protocol.Reader, []*ServiceRequest) (parts.CareStep, error)) parts.CareSteps {
+func stepsBy(describe func(protocol.Reader, []*servicerequest.ServiceRequest) (parts.CareStep, error)) parts.CareSteps {
 	return func(r protocol.Reader, person care.ID, since time.Time) (out []parts.CareStep, err error) {
-		all, err := care.All[ServiceRequest](r, personSince(KindRequest, person, since))
+		all, err := care.All[servicerequest.ServiceRequest](r, personSince(servicerequest.KindRequest, person, since))
 		if err != nil {
 			return nil, err
 		}
 		orders, err := requisitions(r, all)
 		for _, members := range orders {
 			s := leading(members)
-			if s.is(Cancelled, Cancelling) || !s.delivered() && dateOf(r.Now()) > dateOf(s.Start) {
+			if s.Is(servicerequest.Cancelled, servicerequest.Cancelling) || !s.Delivered() && dateOf(r.Now()) > dateOf(s.Start) {
 				continue
 			}
 			step, err := describe(r, members)
@@ -37,37 +38,37 @@ func stepsBy(describe func(protocol.Reader, []*ServiceRequest) (parts.CareStep, 
 }
 
 // bookedStep says what, where and when. It reads no payment, so that any booking page can look for clashes.
-func bookedStep(_ protocol.Reader, members []*ServiceRequest) (parts.CareStep, error) {
+func bookedStep(_ protocol.Reader, members []*servicerequest.ServiceRequest) (parts.CareStep, error) {
 	s, tests := leading(members), ahead(members)
 	step := parts.CareStep{
-		ToDo:  care.ToDo{Label: "按时去做检查", Icon: "flask-conical", Path: s.path(), Due: s.Start},
-		Stage: parts.StageImaging, Done: s.delivered(), At: s.Start, About: Ref(s.ID), Org: s.Org,
+		ToDo:  care.ToDo{Label: "按时去做检查", Icon: "flask-conical", Path: requestPath(s), Due: s.Start},
+		Stage: parts.StageImaging, Done: s.Delivered(), At: s.Start, About: servicerequest.Ref(s.ID), Org: s.Org,
 	}
 	step.Subject, step.Booked = care.Nameable(s.Name), true
 	if len(tests) > 1 && step.Subject != "" {
 		step.Count = len(tests)
 	}
-	if s.Category == Laboratory || s.Category == Checkup {
+	if s.Category == servicerequest.Laboratory || s.Category == servicerequest.Checkup {
 		step.Stage = parts.StageLaboratory
 	}
-	if s.is(Requested, InReview, Unpaid) || s.unconfirmed() || s.held() {
+	if s.Is(servicerequest.Requested, servicerequest.InReview, servicerequest.Unpaid) || s.Unconfirmed() || s.Held() {
 		step.Label = "检查还没约好"
 	}
 	return step, nil
 }
 
 // nextStep is a requisition's ending: the doctor's instruction, what its status asks for, and the preparation.
-func nextStep(r protocol.Reader, members []*ServiceRequest) (parts.CareStep, error) {
+func nextStep(r protocol.Reader, members []*servicerequest.ServiceRequest) (parts.CareStep, error) {
 	step, err := bookedStep(r, members)
 	if err != nil {
 		return step, err
 	}
-	status, err := leading(members).billedNotice(r)
+	status, err := billedNotice(r, leading(members))
 	if err != nil {
 		return step, err
 	}
-	if awaitsPayment := status.Text == statusAdvice[Unpaid]; awaitsPayment {
-		c, err := leading(members).charge(r)
+	if awaitsPayment := status.Text == statusAdvice[servicerequest.Unpaid]; awaitsPayment {
+		c, err := chargeOf(r, leading(members))
 		if err != nil {
 			return step, err
 		}
@@ -84,7 +85,7 @@ func nextStep(r protocol.Reader, members []*ServiceRequest) (parts.CareStep, err
 }
 
 // instruction joins what doctors wrote on ordering or approving the tests that are ahead. An unsigned draft is left out.
-func instruction(members []*ServiceRequest) string {
+func instruction(members []*servicerequest.ServiceRequest) string {
 	var texts []string
 	add := func(text string) {
 		if text != "" && !slices.Contains(texts, text) {
@@ -92,11 +93,11 @@ func instruction(members []*ServiceRequest) string {
 		}
 	}
 	for _, m := range members {
-		if !m.cancellable() {
+		if !m.Cancellable() {
 			continue
 		}
 		add(m.Advice)
-		if approved := !m.Signed.IsZero() || slices.Contains(m.Concerns, concernPregnantSince); approved {
+		if approved := !m.Signed.IsZero() || slices.Contains(m.Concerns, servicerequest.ConcernPregnantSince); approved {
 			add(m.Assessment)
 		}
 	}
@@ -104,19 +105,19 @@ func instruction(members []*ServiceRequest) string {
 }
 
 // billedNotice is notice, but asks for no money that is not owed.
-func (s *ServiceRequest) billedNotice(r protocol.Reader) (screen.Notice, error) {
-	n := s.notice()
-	if s.held() || !s.is(Requested, InReview, Unpaid, Active) || s.unconfirmed() {
+func billedNotice(r protocol.Reader, s *servicerequest.ServiceRequest) (screen.Notice, error) {
+	n := noticeOf(s)
+	if s.Held() || !s.Is(servicerequest.Requested, servicerequest.InReview, servicerequest.Unpaid, servicerequest.Active) || s.Unconfirmed() {
 		return n, nil
 	}
-	c, err := s.charge(r)
+	c, err := chargeOf(r, s)
 	if err != nil {
 		return n, err
 	}
 	if c.Total() == 0 {
 		n.Text = cmp.Or(freeAdvice[s.Status], n.Text)
 	}
-	if s.Status != Unpaid {
+	if s.Status != servicerequest.Unpaid {
 		return n, nil
 	}
 	invoice, err := billing.ReadInvoice(r, c)

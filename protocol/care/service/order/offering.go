@@ -10,43 +10,22 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/codec/normal"
 )
 
-// Offering is an entry of a hospital's allow-list: a test or a check-up package. ID: OfferingID.
-type Offering struct {
-	Test
-	Rules
-	Reviewer care.ID       `json:"reviewer,omitempty"` // the doctor who approved this version
-	Rest     protocol.Rest `json:",unknown"`
-}
-
-// Rules say what an offering is for and who may order it.
-type Rules struct {
-	Description string   `json:"description"`
-	Population  string   `json:"population,omitempty"` // of a package
-	Type        string   `json:"type,omitempty"`       // of a package
-	Sex         string   `json:"sex,omitempty"`
-	MinAge      int      `json:"minAge,omitzero"`
-	MaxAge      int      `json:"maxAge,omitzero"`   // zero: no limit
-	Interval    int      `json:"interval,omitzero"` // days within which a repeat needs a doctor's approval
-	Questions   []string `json:"questions,omitempty"`
-	SignFirst   bool     `json:"signFirst,omitzero"` // every order is countersigned before payment
-	Stopped     bool     `json:"stopped,omitzero"`
-}
-
 // OfferingInput is the input of order.set-offering.
 type OfferingInput struct {
-	Org         care.ID  `json:"org"`
-	Code        string   `json:"code" form:"code"`
-	LOINC       bool     `json:"loinc,omitzero"`
-	Name        string   `json:"name"`
-	Category    Category `json:"category"`
-	Items       string   `json:"items,omitempty"` // one a line
-	Preparation string   `json:"preparation"`
-	Price       string   `json:"price"` // yuan
-	Doctor      care.ID  `json:"doctor"`
-	Rules
+	Org         care.ID                 `json:"org"`
+	Code        string                  `json:"code" form:"code"`
+	LOINC       bool                    `json:"loinc,omitzero"`
+	Name        string                  `json:"name"`
+	Category    servicerequest.Category `json:"category"`
+	Items       string                  `json:"items,omitempty"` // one a line
+	Preparation string                  `json:"preparation"`
+	Price       string                  `json:"price"` // yuan
+	Doctor      care.ID                 `json:"doctor"`
+	servicerequest.Rules
 	Replace bool `json:"replace,omitzero"`
 	Approve bool `json:"approve,omitzero"`
 }
@@ -62,14 +41,14 @@ const (
 // OfferingID names an offering.
 func OfferingID(org care.ID, code string) care.ID { return org + "." + care.ID(strings.ToLower(code)) }
 
-func (t *Test) offeringID() care.ID { return OfferingID(t.Org, t.Code) }
+func offeringIDOf(t *servicerequest.Test) care.ID { return OfferingID(t.Org, t.Code) }
 
-func offerings(r protocol.Reader) ([]care.Found[Offering], error) {
-	all, err := care.All[Offering](r, protocol.Query{Kind: KindOffering, Index: "all"})
-	rank := func(c Category) int {
+func offerings(r protocol.Reader) ([]care.Found[servicerequest.Offering], error) {
+	all, err := care.All[servicerequest.Offering](r, protocol.Query{Kind: servicerequest.KindOffering, Index: "all"})
+	rank := func(c servicerequest.Category) int {
 		return slices.IndexFunc(categories, func(e care.Coded) bool { return e.Code == string(c) })
 	}
-	slices.SortFunc(all, func(a, b care.Found[Offering]) int {
+	slices.SortFunc(all, func(a, b care.Found[servicerequest.Offering]) int {
 		x, y := &a.Value, &b.Value
 		return cmp.Or(rank(x.Category)-rank(y.Category), cmp.Compare(x.Fen, y.Fen), cmp.Compare(a.Ref.ID, b.Ref.ID))
 	})
@@ -77,10 +56,10 @@ func offerings(r protocol.Reader) ([]care.Found[Offering], error) {
 }
 
 // offered refuses what is not on the allow-list.
-func offered(r protocol.Reader, id care.ID) (*Offering, error) {
-	o, err := care.ReadOrNone[Offering](r, ref(KindOffering, id))
+func offered(r protocol.Reader, id care.ID) (*servicerequest.Offering, error) {
+	o, err := care.ReadOrNone[servicerequest.Offering](r, ref(servicerequest.KindOffering, id))
 	if err == nil && (o.Code == "" || o.Stopped) {
-		err = protocol.Refuse("not-offered", "医院没有开放这个项目，请选别的或问村医").Offer(o.Category.home())
+		err = protocol.Refuse("not-offered", "医院没有开放这个项目，请选别的或问村医").Offer(o.Category.Home())
 	}
 	return &o, err
 }
@@ -148,7 +127,7 @@ func (in OfferingInput) Check() error {
 
 func (in OfferingInput) checkPackage() error {
 	items := in.items()
-	if in.Category != Checkup && len(items) == 0 {
+	if in.Category != servicerequest.Checkup && len(items) == 0 {
 		return nil
 	}
 	tooLong := func(item string) bool { return utf8.RuneCountInString(item) > maxName }
@@ -182,9 +161,9 @@ func practisesAt(m *care.StaffMember, org care.ID) bool {
 }
 
 func setOffering(d *care.Deed, in OfferingInput) error {
-	at := ref(KindOffering, OfferingID(in.Org, in.Code))
-	o, readErr := care.ReadOrNone[Offering](d, at)
-	n, countErr := care.Tally(d, protocol.Query{Kind: KindOffering, Index: "all"})
+	at := ref(servicerequest.KindOffering, OfferingID(in.Org, in.Code))
+	o, readErr := care.ReadOrNone[servicerequest.Offering](d, at)
+	n, countErr := care.Tally(d, protocol.Query{Kind: servicerequest.KindOffering, Index: "all"})
 	doctor, err := staffMember(d, in.Doctor)
 	switch err = cmp.Or(readErr, countErr, err, needStaffOf(d, d.Actor, in.Org)); {
 	case err != nil:
@@ -197,7 +176,7 @@ func setOffering(d *care.Deed, in OfferingInput) error {
 		return protocol.Refuse("too-many", "全县最多 %d 个项目和套餐", maxOfferings)
 	}
 	fen, _ := care.ParseYuan(in.Price)
-	o.Test = Test{
+	o.Test = servicerequest.Test{
 		Org: in.Org, Code: in.Code, LOINC: in.LOINC, Name: in.Name, Category: in.Category, Items: in.items(),
 		Preparation: in.Preparation, Fen: fen, Doctor: in.Doctor, Department: doctor.Department,
 	}

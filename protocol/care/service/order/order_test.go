@@ -13,6 +13,8 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/report"
@@ -20,6 +22,7 @@ import (
 )
 
 func TestScreens(t *testing.T) {
+	caretest.SoundScreens(t, order.Service(order.Ports{}).Screens, os.DirFS("../../records/servicerequest"))
 	caretest.SoundScreens(t, order.Service(order.Ports{}).Screens, os.DirFS("."), "patterns.go")
 }
 
@@ -39,14 +42,14 @@ func TestOfflineOrderToResult(t *testing.T) {
 		t.Error("took money for an unconfirmed slot")
 	}
 	f.station.Restore()
-	f.expect(id, order.Unpaid)
+	f.expect(id, servicerequest.Unpaid)
 	f.station.Cut()
 	f.must(f.pay(id))
 	if text := f.sheet(id).Notice.Title; text != "等医院接收" {
 		t.Errorf("paid offline, the page says %s", text)
 	}
 	f.station.Restore()
-	f.expect(id, order.Active)
+	f.expect(id, servicerequest.Active)
 	toDo := func() []triage.Step {
 		return caretest.Show[triage.ToDoPage](f.station, anna, "triage.todo", form{}).Steps
 	}
@@ -58,16 +61,16 @@ func TestOfflineOrderToResult(t *testing.T) {
 		t.Error("sampling did not tick the step")
 	}
 	for _, step := range []struct {
-		report report.Status
-		order  order.Status
+		report diagnosticreport.Status
+		order  servicerequest.Status
 		links  int
-	}{{report.Preliminary, order.Collected, 0}, {report.Final, order.Completed, 1}, {report.Cancelled, order.Collected, 1}} {
+	}{{diagnosticreport.Preliminary, servicerequest.Collected, 0}, {diagnosticreport.Final, servicerequest.Completed, 1}, {diagnosticreport.Cancelled, servicerequest.Collected, 1}} {
 		f.report(anna, "r1", f.get(id).Number, "5.0", step.report, f.Now())
 		if f.expect(id, step.order); len(f.sheet(id).Buttons) != step.links {
 			t.Errorf("%s report: links %+v", step.report, f.sheet(id).Buttons)
 		}
 	}
-	f.expect(f.order(f.station, anna, glucose), order.InReview) // repeated too soon
+	f.expect(f.order(f.station, anna, glucose), servicerequest.InReview) // repeated too soon
 }
 
 func TestSlotIsNeverSoldTwice(t *testing.T) {
@@ -86,16 +89,16 @@ func TestSlotIsNeverSoldTwice(t *testing.T) {
 	again := form{"id": f.apply(f.county, anna, glucose), "start": f.slot}
 	f.county.Refused("slot-taken", anna, "order.submit", again)
 	f.station.Do(bo, "order.cancel", form{"id": first})
-	f.expect(first, order.Cancelled)
+	f.expect(first, servicerequest.Cancelled)
 	f.county.Model.SetClock(protocol.ClockState{Frozen: true})
 	id := f.county.Do(anna, "order.submit", again).About.ID
 	f.county.Refused("not-editable", anna, "order.submit", again)
-	f.expect(id, order.Requested)
+	f.expect(id, servicerequest.Requested)
 	f.county.Model.SetClock(protocol.ClockState{})
 	f.wait(time.Minute)
-	f.expect(id, order.Unpaid)
+	f.expect(id, servicerequest.Unpaid)
 	f.wait(72 * time.Hour)
-	f.expect(id, order.Cancelled)
+	f.expect(id, servicerequest.Cancelled)
 }
 
 func TestRefundUntilSampling(t *testing.T) {
@@ -106,7 +109,7 @@ func TestRefundUntilSampling(t *testing.T) {
 	f.station.Do(anna, "order.cancel", form{"id": early})
 	f.station.Do(bo, "order.cancel", form{"id": late})
 	f.station.Restore()
-	if f.expect(early, order.Cancelling); f.sheet(early).Pay.State != billing.OrderPaid {
+	if f.expect(early, servicerequest.Cancelling); f.sheet(early).Pay.State != billing.OrderPaid {
 		t.Error("refunded before the hospital agreed")
 	}
 	f.event(early, order.EventCancelled)
@@ -122,7 +125,7 @@ func TestConcernsReachADoctorBeforePayment(t *testing.T) {
 	f := setUp(t)
 	review := func(id care.ID, concern string) {
 		t.Helper()
-		if f.expect(id, order.InReview); !strings.Contains(strings.Join(f.get(id).Concerns, " "), concern) {
+		if f.expect(id, servicerequest.InReview); !strings.Contains(strings.Join(f.get(id).Concerns, " "), concern) {
 			t.Errorf("concerns %v lack %s", f.get(id).Concerns, concern)
 		}
 		if f.expectTasks(f.county, id, "review"); f.pay(id) == nil || f.sign(doctor, id) == nil {
@@ -133,7 +136,7 @@ func TestConcernsReachADoctorBeforePayment(t *testing.T) {
 		id := f.order(f.station, anna, job, reply) // the package has an X-ray
 		review(id, "问卷")
 		f.county.Do(doctor, "order.decline", form{"id": id, "text": "请到门诊"})
-		f.expect(id, order.Cancelled)
+		f.expect(id, servicerequest.Cancelled)
 		f.expectTasks(f.county, id)
 	}
 	f.station.Cut()
@@ -147,8 +150,8 @@ func TestConcernsReachADoctorBeforePayment(t *testing.T) {
 		t.Error("another hospital signed")
 	}
 	f.must(f.sign(doctor, id))
-	f.expect(id, order.Unpaid)
-	f.expect(f.order(f.station, bo, xray), order.InReview) // the hospital wants to sign first
+	f.expect(id, servicerequest.Unpaid)
+	f.expect(f.order(f.station, bo, xray), servicerequest.InReview) // the hospital wants to sign first
 	f.register(bo, "1", "")
 	review(f.order(f.station, bo, glucose), "不详")
 }
@@ -187,7 +190,7 @@ func TestRefusals(t *testing.T) {
 	f.county.Do(doctor, "order.set-offering", in)
 	id = f.order(f.station, bo, job)
 	f.station.Restore()
-	f.expect(id, order.Cancelled)
+	f.expect(id, servicerequest.Cancelled)
 }
 
 func TestPackageFilters(t *testing.T) {
@@ -208,8 +211,8 @@ func TestPackageFilters(t *testing.T) {
 
 func TestCheckupWithoutAnInterface(t *testing.T) {
 	f := setUp(t)
-	f.report(bo, "last-year", "", "5.2", report.Final, f.Now().AddDate(-1, 0, 0))
-	f.report(bo, "last-week", "", "7.0", report.Final, f.Now().AddDate(0, 0, -7))
+	f.report(bo, "last-year", "", "5.2", diagnosticreport.Final, f.Now().AddDate(-1, 0, 0))
+	f.report(bo, "last-week", "", "7.0", diagnosticreport.Final, f.Now().AddDate(0, 0, -7))
 	id := f.order(f.county, bo, elder)
 	guide := func() bool { return read[care.Notice](f.county, care.KindNotice, id+".guide").SMS }
 	if f.wait(25 * time.Hour); guide() {
@@ -224,14 +227,14 @@ func TestCheckupWithoutAnInterface(t *testing.T) {
 	f.county.Do(township, "order.record", form{"id": id, "event": order.EventCollected})
 	f.wait(8 * 24 * time.Hour)
 	f.expectTasks(f.county, id, "no-result")
-	wrong := f.report(anna, "wrong", f.get(id).Number, "5.0", report.Final, f.Now())
+	wrong := f.report(anna, "wrong", f.get(id).Number, "5.0", diagnosticreport.Final, f.Now())
 	f.expectTasks(f.county, wrong, "match")
 	f.county.Refused("other-person", township, "order.link", form{"id": id, "report": wrong})
-	own := f.report(bo, "now", "", "6.5", report.Final, f.Now())
+	own := f.report(bo, "now", "", "6.5", diagnosticreport.Final, f.Now())
 	f.expectTasks(f.county, own, "match")
-	f.expect(id, order.Collected)
+	f.expect(id, servicerequest.Collected)
 	f.county.Do(township, "order.link", form{"id": id, "report": own})
-	f.expect(id, order.Completed)
+	f.expect(id, servicerequest.Completed)
 	f.expectTasks(f.county, own)
 	s := caretest.Show[report.Sheet](f.station, bo, "report.read", form{"report": own}).Sections
 	if len(s) != 2 || s[0].Lines[0].Last != "5.2 mmol/L" || s[0].Lines[0].Change != "比去年高" || s[0].Lines[0].Mark == nil {
@@ -245,7 +248,7 @@ func TestDenyingAChartedDiabetesMedicineNeedsADoctor(t *testing.T) {
 		f.station.Seed(chart.MedicationStatementRef("t1"), bo.ID, &chart.MedicationStatement{Person: bo.ID, Name: name, From: "2020-01-01", Until: "2099-01-01"})
 		id := f.order(f.station, bo, glucose)
 		f.Settle()
-		if got := f.get(id); (got.Status == order.InReview) != reviewed {
+		if got := f.get(id); (got.Status == servicerequest.InReview) != reviewed {
 			t.Errorf("with %s the order is %s: %v", name, got.Status, got.Concerns)
 		}
 	}
@@ -262,7 +265,7 @@ func TestTheChartAnswersAboutDiabetesMedicine(t *testing.T) {
 	// 都没有 on a page that still listed the question.
 	f.station.Do(bo, "order.answer", form{"id": id, "question": "emergency", "reply": "no", "denied": []string{"fasting"}})
 	f.station.Do(bo, "order.submit", form{"id": id, "start": f.slot})
-	if got := f.get(id); got.Status != order.InReview || !slices.Equal(got.Concerns, []string{"档案里在用降糖药"}) {
+	if got := f.get(id); got.Status != servicerequest.InReview || !slices.Equal(got.Concerns, []string{"档案里在用降糖药"}) {
 		t.Errorf("the order is %s: %v", got.Status, got.Concerns)
 	}
 	answers := caretest.Show[order.Sheet](f.station, village, "order.sheet", form{"id": id}).Answers

@@ -8,15 +8,9 @@ import (
 
 // Whose each kind's records are: see care.Owned.
 
-func (s *ServiceRequest) BelongsTo(care.ID) care.Owner {
-	return care.Owner{Place: s.Org, Site: s.Site, Author: s.By}
-}
-
 func (a *Application) BelongsTo(care.ID) care.Owner {
 	return care.Owner{Place: a.Org, Site: a.Site, Author: a.By}
 }
-
-func (o *Offering) BelongsTo(care.ID) care.Owner { return care.Owner{Place: o.Org} }
 
 func (*Schedule) BelongsTo(id care.ID) care.Owner { return care.Owner{Place: campusOf(id)} }
 

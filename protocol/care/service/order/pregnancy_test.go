@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/order"
 )
 
@@ -39,7 +40,7 @@ func TestLaterPregnancyHoldsASignedBooking(t *testing.T) {
 	f := setUp(t)
 	id, blood := f.bookedXray(), f.booked(anna, glucose)
 	told := func(reason string) bool {
-		return read[care.Notice](f.county, care.KindNotice, care.NoticeRef(order.Ref(id), reason).ID).SMS
+		return read[care.Notice](f.county, care.KindNotice, care.NoticeRef(servicerequest.Ref(id), reason).ID).SMS
 	}
 	f.recordPregnancy(chart.PregnancyBreastfeeding)
 	f.expectTasks(f.county, id)
@@ -71,14 +72,14 @@ func TestHeldOrderIsNotReleasedByPayment(t *testing.T) {
 	f := setUp(t)
 	id := f.order(f.station, anna, xray)
 	f.must(f.sign(doctor, id))
-	f.expect(id, order.Unpaid)
+	f.expect(id, servicerequest.Unpaid)
 	f.station.Cut()
 	f.recordPregnancy(chart.PregnancyYes)
 	f.must(f.pay(id))
 	f.station.Restore()
-	f.expect(id, order.Unpaid)
+	f.expect(id, servicerequest.Unpaid)
 	f.county.Do(doctor, "order.decline", form{"id": id, "text": "孕期不宜"})
-	f.expect(id, order.Cancelled)
+	f.expect(id, servicerequest.Cancelled)
 	f.expectTasks(f.county, id)
 }
 

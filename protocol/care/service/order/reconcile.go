@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -41,7 +42,7 @@ func untoldHospitals(r protocol.Reader, log care.ID) (out []care.ID, err error) 
 	}
 	for _, place := range places {
 		org := care.ID(place.Code)
-		scheduled := func(c care.Coded) bool { return exists(scheduleRef(org, Category(c.Code))) }
+		scheduled := func(c care.Coded) bool { return exists(scheduleRef(org, servicerequest.Category(c.Code))) }
 		if slices.ContainsFunc(categories, scheduled) && !exists(ref(care.KindTask, reconcileID(org, log))) {
 			out = append(out, org)
 		}
@@ -125,7 +126,7 @@ func reconcilePage(l *care.Look, _ struct{}) (p Office, err error) {
 		return p, err
 	}
 	if l.Actor.Role == care.CountyDoctor {
-		p.Buttons = []screen.Button{{Label: "检查申请审签", Href: workPath + "?status=" + string(Active)}}
+		p.Buttons = []screen.Button{{Label: "检查申请审签", Href: workPath + "?status=" + string(servicerequest.Active)}}
 	}
 	p.Notice = &screen.Notice{Kind: screen.Warn, Title: "县中心已从备份恢复", Text: reconcileSteps}
 	if l.Clock().Frozen {

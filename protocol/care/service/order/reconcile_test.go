@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/today"
@@ -49,7 +50,7 @@ func TestRestoreAsksEachHospitalToReconcile(t *testing.T) {
 	done := form{"org": "c1", "log": protocol.LogName(2)}
 	f.county.Refused("stations-awaited", doctor, "order.reconcile", done)
 	f.county.Do(anna, "order.cancel", form{"id": id})
-	f.expect(id, order.Cancelled)
+	f.expect(id, servicerequest.Cancelled)
 	if slot := read[order.Slot](f.county, order.KindSlot, "c1.laboratory-203001170900"); slot.Taken != 1 {
 		t.Errorf("a count that stations may yet return was changed to %d", slot.Taken)
 	}

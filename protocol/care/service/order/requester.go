@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 // mayOrder refuses a county doctor who does not treat the patient. An order gives a care relationship, so neither a
@@ -35,28 +36,28 @@ func mayOrder(r protocol.Reader, roster []care.Service, who care.Actor, person c
 }
 
 // mayWithdraw keeps a county doctor to their own orders. They decline the others, with a reason.
-func (s *ServiceRequest) mayWithdraw(who care.Actor) bool {
+func mayWithdraw(s *servicerequest.ServiceRequest, who care.Actor) bool {
 	return slices.Contains(stationUsers, who.Role) || who.Role == care.CountyDoctor && who.ID == s.Requester
 }
 
-func (s *ServiceRequest) needSecondDoctor(who care.Actor) error {
+func needSecondDoctor(s *servicerequest.ServiceRequest, who care.Actor) error {
 	if who.ID == s.By {
-		return protocol.Refuse("own-order", "自己开的检查单要由别的医生审签").Offer(s.path())
+		return protocol.Refuse("own-order", "自己开的检查单要由别的医生审签").Offer(requestPath(s))
 	}
 	return nil
 }
 
 // askRequester opens a task for the doctor who placed the order, if one did.
-func (s *ServiceRequest) askRequester(d *care.Deed, t topic) error {
+func askRequester(d *care.Deed, s *servicerequest.ServiceRequest, t topic) error {
 	if s.Requester == "" {
-		return s.askStationDoctor(d, t)
+		return askStationDoctor(d, s, t)
 	}
-	task := s.task(t)
+	task := taskOf(s, t)
 	task.Staff = s.Requester
-	return task.Open(d, s.taskID(t))
+	return task.Open(d, taskIDOf(s, t))
 }
 
-func (s *ServiceRequest) askStationDoctor(d *care.Deed, t topic) error {
+func askStationDoctor(d *care.Deed, s *servicerequest.ServiceRequest, t topic) error {
 	by, err := staffMember(d, s.By)
 	if err != nil {
 		return err
@@ -65,7 +66,7 @@ func (s *ServiceRequest) askStationDoctor(d *care.Deed, t topic) error {
 		return nil
 	}
 	t.role = care.Doctor
-	task := s.task(t)
+	task := taskOf(s, t)
 	task.Staff, task.Site = s.By, s.Site
 	if s.Site == protocol.County { // they ordered in the portal
 		if task.Site, err = care.StationOf(d, s.By); err != nil {
@@ -76,18 +77,18 @@ func (s *ServiceRequest) askStationDoctor(d *care.Deed, t topic) error {
 	if task.Site != "" {
 		scopes = append(scopes, protocol.SiteScope(task.Site))
 	}
-	return task.Open(d, s.taskID(t), scopes...)
+	return task.Open(d, taskIDOf(s, t), scopes...)
 }
 
 // announceResult opens a task for each version of a report that is final or critical, or that follows a final one.
-func (s *ServiceRequest) announceResult(d *care.Deed, report care.ID, result Result) error {
+func announceResult(d *care.Deed, s *servicerequest.ServiceRequest, report care.ID, result Result) error {
 	t := taskResult
 	if result.Critical {
 		t = taskCritical
-	} else if !result.Final && s.Status != Completed {
+	} else if !result.Final && s.Status != servicerequest.Completed {
 		return nil
 	}
-	return s.askRequester(d, t.ofVersion(report, result.Version))
+	return askRequester(d, s, t.ofVersion(report, result.Version))
 }
 
 // ofVersion gives each version of a report a task of its own.
@@ -97,7 +98,7 @@ func (t topic) ofVersion(report care.ID, version int64) topic {
 }
 
 // announceCancellation is silent if the requester cancelled the order themselves, or the patient's care has ended.
-func (s *ServiceRequest) announceCancellation(d *care.Deed) error {
+func announceCancellation(d *care.Deed, s *servicerequest.ServiceRequest) error {
 	w, err := care.ReadOrNone[Withdrawal](d, ref(KindWithdrawal, s.ID))
 	if err != nil {
 		return err
@@ -105,5 +106,5 @@ func (s *ServiceRequest) announceCancellation(d *care.Deed) error {
 	if w.By == s.By || s.Cause == causeEnded {
 		return nil
 	}
-	return s.askRequester(d, taskDropped)
+	return askRequester(d, s, taskDropped)
 }

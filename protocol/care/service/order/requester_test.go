@@ -9,6 +9,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/order"
@@ -79,7 +81,7 @@ func TestNobodyCountersignsTheirOwnOrder(t *testing.T) {
 	}
 	f.county.Refused("own-order", doctor, "order.assess", form{"id": id, "text": "fine"})
 	f.must(f.sign(colleague, id))
-	f.expect(id, order.Unpaid)
+	f.expect(id, servicerequest.Unpaid)
 	if read[care.Task](f.county, care.KindTask, "order-colleague-"+id).State != "done" {
 		t.Error("the task outlasts the signature")
 	}
@@ -90,7 +92,7 @@ func TestTheRequesterHearsWhatBecameOfAnOrder(t *testing.T) {
 	f.bookBoWith(township)
 	id := f.orderForBo(township, glucose)
 	f.county.Do(township, "order.cancel", form{"id": id})
-	f.expect(id, order.Cancelled)
+	f.expect(id, servicerequest.Cancelled)
 	f.expectAsked(township, id, "")
 	id = f.orderForBo(township, glucose)
 	f.station.Do(bo, "order.cancel", form{"id": id})
@@ -105,8 +107,8 @@ func TestTheRequesterHearsWhatBecameOfAnOrder(t *testing.T) {
 	f.expectAsked(township, id, "没有采样记录")
 	for _, step := range []struct {
 		value, want string
-		status      report.Status
-	}{{"5.0", "报告已出", report.Final}, {"1.5", "危急值", report.Corrected}} {
+		status      diagnosticreport.Status
+	}{{"5.0", "报告已出", diagnosticreport.Final}, {"1.5", "危急值", diagnosticreport.Corrected}} {
 		f.Advance(time.Hour)
 		result := f.report(bo, "r", f.get(id).Number, step.value, step.status, f.Now())
 		f.expectAsked(township, id, step.want)
@@ -139,7 +141,7 @@ func TestAVillageDoctorOrdersSeveralTestsAndHearsOfThem(t *testing.T) {
 	f.event(id, order.EventCollected)
 	f.wait(8 * 24 * time.Hour)
 	f.expectAsked(village, id, "仍无正式报告")
-	f.report(bo, "r", f.get(id).Number, "6.4", report.Final, f.Now())
+	f.report(bo, "r", f.get(id).Number, "6.4", diagnosticreport.Final, f.Now())
 	f.expectAsked(village, id, "报告已出")
 	if n := caretest.Show[int](f.station, village, "today.count", nil); n != 1 {
 		t.Errorf("the doctor has %d tasks, want 1", n)
@@ -155,7 +157,7 @@ func TestAVillageDoctorOrdersSeveralTestsAndHearsOfThem(t *testing.T) {
 func TestTheStaffListMarksAbnormalReports(t *testing.T) {
 	for value, want := range map[string]bool{"6.4": true, "5.0": false} {
 		f := setUp(t)
-		f.report(bo, "r", "", value, report.Final, f.Now())
+		f.report(bo, "r", "", value, diagnosticreport.Final, f.Now())
 		marks := caretest.Show[report.Desk](f.station, village, "report.desk", nil).Rows[0].Marks
 		if slices.Contains(marks, screen.Mark{Kind: screen.Warn, Text: "有异常项"}) != want {
 			t.Errorf("a glucose of %s has the marks %v", value, marks)
@@ -193,7 +195,7 @@ func TestACountyDoctorOrdersInABrowser(t *testing.T) {
 			t.Error("the requester is offered the countersignature")
 		}
 		f.must(f.pay(id))
-		f.report(bo, "r", f.get(id).Number, "5.0", report.Final, f.Now())
+		f.report(bo, "r", f.get(id).Number, "5.0", diagnosticreport.Final, f.Now())
 		b.Open("/")
 		b.Press("main [href^='/order/sheet/']")
 		b.Check("result", "报告已出", "updated report")

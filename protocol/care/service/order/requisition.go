@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 // A requisition is the tests that were ordered on one form. They share the answers, one place in a slot, the
@@ -14,25 +15,12 @@ import (
 // maxTests keeps a requisition and its tasks within one Change.
 const maxTests = 8
 
-// sharesSlot reports whether one visit can do both tests.
-func (t *Test) sharesSlot(other *Test) bool {
-	return t.Org == other.Org && t.Category == other.Category && t.Category != Checkup
+func (a *Application) tests() []servicerequest.Test {
+	return append([]servicerequest.Test{a.Test}, a.More...)
 }
-
-func (a *Application) tests() []Test { return append([]Test{a.Test}, a.More...) }
-
-// ids names the requests of the requisition. The first is also the ID of the form.
-func (s *ServiceRequest) ids() []care.ID {
-	if len(s.Requisition) == 0 {
-		return []care.ID{s.ID}
-	}
-	return s.Requisition
-}
-
-func (s *ServiceRequest) price() care.Fen { return s.Fen + s.Share }
 
 // each loads the named requests one after another, so that each sees what was written for those before it.
-func each(r protocol.Reader, ids []care.ID, do func(*ServiceRequest) error) error {
+func each(r protocol.Reader, ids []care.ID, do func(*servicerequest.ServiceRequest) error) error {
 	for _, id := range ids {
 		s, err := load(r, id)
 		if err != nil {
@@ -45,40 +33,40 @@ func each(r protocol.Reader, ids []care.ID, do func(*ServiceRequest) error) erro
 	return nil
 }
 
-// members reads the requisition, with s as it stands in memory. A withdrawal shows on the others.
-func (s *ServiceRequest) members(r protocol.Reader) (out []*ServiceRequest, err error) {
+// membersOf reads the requisition, with s as it stands in memory. A withdrawal shows on the others.
+func membersOf(r protocol.Reader, s *servicerequest.ServiceRequest) (out []*servicerequest.ServiceRequest, err error) {
 	if len(s.Requisition) == 0 {
-		return []*ServiceRequest{s}, nil
+		return []*servicerequest.ServiceRequest{s}, nil
 	}
-	err = each(r, s.Requisition, func(m *ServiceRequest) error {
+	err = each(r, s.Requisition, func(m *servicerequest.ServiceRequest) error {
 		if m.ID == s.ID {
 			out = append(out, s)
 			return nil
 		}
 		out = append(out, m)
-		return m.showWithdrawal(r)
+		return showWithdrawal(r, m)
 	})
 	return out, err
 }
 
 // progress orders the statuses by which of them speaks for a requisition.
-var progress = []Status{Requested, InReview, Unpaid, Active, Collected, Completed, Cancelling, Cancelled}
+var progress = []servicerequest.Status{servicerequest.Requested, servicerequest.InReview, servicerequest.Unpaid, servicerequest.Active, servicerequest.Collected, servicerequest.Completed, servicerequest.Cancelling, servicerequest.Cancelled}
 
 // leading is the request that speaks for a requisition: the least advanced of those that go ahead.
-func leading(members []*ServiceRequest) *ServiceRequest {
-	rank := func(s *ServiceRequest) int {
-		if s.held() || s.unconfirmed() {
-			return slices.Index(progress, Unpaid) // not booked yet
+func leading(members []*servicerequest.ServiceRequest) *servicerequest.ServiceRequest {
+	rank := func(s *servicerequest.ServiceRequest) int {
+		if s.Held() || s.Unconfirmed() {
+			return slices.Index(progress, servicerequest.Unpaid) // not booked yet
 		}
 		return slices.Index(progress, s.Status)
 	}
-	return slices.MinFunc(members, func(a, b *ServiceRequest) int { return rank(a) - rank(b) })
+	return slices.MinFunc(members, func(a, b *servicerequest.ServiceRequest) int { return rank(a) - rank(b) })
 }
 
 // ahead lists the tests that are still to be done.
-func ahead(members []*ServiceRequest) (out []Test) {
+func ahead(members []*servicerequest.ServiceRequest) (out []servicerequest.Test) {
 	for _, m := range members {
-		if m.cancellable() {
+		if m.Cancellable() {
 			out = append(out, m.Test)
 		}
 	}
@@ -86,9 +74,9 @@ func ahead(members []*ServiceRequest) (out []Test) {
 }
 
 // preparation has each different note of the tests on a line.
-func preparation(tests []Test) string {
+func preparation(tests []servicerequest.Test) string {
 	// One test's 不用空腹 must not be read as holding for the whole form.
-	fasting := slices.ContainsFunc(tests, func(t Test) bool {
+	fasting := slices.ContainsFunc(tests, func(t servicerequest.Test) bool {
 		return fastingWord.MatchString(noFasting.ReplaceAllString(t.Preparation, ""))
 	})
 	var notes []string
@@ -109,16 +97,16 @@ func preparation(tests []Test) string {
 }
 
 // requisitions groups a person's requests, with their withdrawals shown.
-func requisitions(r protocol.Reader, all []care.Found[ServiceRequest]) (out [][]*ServiceRequest, err error) {
+func requisitions(r protocol.Reader, all []care.Found[servicerequest.ServiceRequest]) (out [][]*servicerequest.ServiceRequest, err error) {
 	for i := range all {
 		s := &all[i].Value
-		if s.ID != s.ids()[0] {
+		if s.ID != s.Ids()[0] {
 			continue
 		}
-		if err := s.showWithdrawal(r); err != nil {
+		if err := showWithdrawal(r, s); err != nil {
 			return nil, err
 		}
-		members, err := s.members(r)
+		members, err := membersOf(r, s)
 		if err != nil {
 			return nil, err
 		}

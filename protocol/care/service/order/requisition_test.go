@@ -11,9 +11,10 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/report"
 )
 
 const liver, blood = "c1.24325-3", "c1.58410-2" // 55 and 20 yuan; glucose costs 8
@@ -25,7 +26,7 @@ func (f *fixture) orderBoth(at *caretest.Site, fasting string) (first, second ca
 	at.Do(anna, "order.answer", form{"id": id, "question": "emergency", "reply": "no"})
 	at.Do(anna, "order.answer", form{"id": id, "question": "fasting", "reply": fasting})
 	at.Do(anna, "order.submit", form{"id": id, "start": f.slot})
-	return id, read[order.ServiceRequest](at, order.KindRequest, id).Requisition[1]
+	return id, read[servicerequest.ServiceRequest](at, servicerequest.KindRequest, id).Requisition[1]
 }
 
 func bill(id care.ID) care.ID { return care.OrderID(protocol.Ref{Kind: order.KindApplication, ID: id}) }
@@ -67,7 +68,7 @@ func (f *fixture) expectNotices(ids []care.ID, want ...string) {
 	var got []string
 	for _, reason := range []string{"payable", "ordered", "dropped-" + string(ids[0]), "dropped-" + string(ids[1]), "order-cancelled"} {
 		for _, id := range ids {
-			if at := care.NoticeRef(order.Ref(id), reason); read[care.Notice](f.county, at.Kind, at.ID).Text != "" {
+			if at := care.NoticeRef(servicerequest.Ref(id), reason); read[care.Notice](f.county, at.Kind, at.ID).Text != "" {
 				got = append(got, strings.Split(reason, "-")[0])
 			}
 		}
@@ -107,7 +108,7 @@ func TestTwoTestsShareSlotPaymentAndSignature(t *testing.T) {
 		f.payCash(first, 6300)
 		f.event(first, order.EventAccepted)
 		f.expectNotices([]care.ID{first, second}, "payable")
-		payable := care.NoticeRef(order.Ref(first), "payable")
+		payable := care.NoticeRef(servicerequest.Ref(first), "payable")
 		if text := read[care.Notice](f.county, payable.Kind, payable.ID).Text; !strings.Contains(text, "还要缴 63.00 元") {
 			t.Errorf("the resident is told %q", text)
 		}
@@ -120,9 +121,9 @@ func TestTwoTestsShareSlotPaymentAndSignature(t *testing.T) {
 			t.Error("one signature does not cover both")
 		}
 
-		f.report(anna, "r", f.get(second).Number, "5.0", report.Final, f.Now())
-		f.expect(first, order.Active)
-		f.expect(second, order.Completed)
+		f.report(anna, "r", f.get(second).Number, "5.0", diagnosticreport.Final, f.Now())
+		f.expect(first, servicerequest.Active)
+		f.expect(second, servicerequest.Completed)
 		sheet := f.sheet(second)
 		if rows := sheet.Facts.Rows; rows[0].Mark.Text != "已约好" || rows[1].Mark.Text != "医院已出报告" || rows[4].Value != "63.00" {
 			t.Errorf("with one result of two the page has %+v", rows)
@@ -164,8 +165,8 @@ func TestWholeOrderEndsAsOne(t *testing.T) {
 			first, second := f.orderBoth(f.county, "no")
 			f.Settle()
 			end(f, first, second)
-			f.expect(first, order.Cancelled)
-			f.expect(second, order.Cancelled)
+			f.expect(first, servicerequest.Cancelled)
+			f.expect(second, servicerequest.Cancelled)
 			f.expectPlaces(0)
 			f.expectNotices([]care.ID{first, second}, "payable", "order")
 		})
@@ -175,7 +176,7 @@ func TestWholeOrderEndsAsOne(t *testing.T) {
 func TestDoctorDeclinesOneTestAndSignsTheOther(t *testing.T) {
 	f := setUp(t)
 	first, second := f.orderBoth(f.station, "unknown")
-	f.expect(second, order.InReview)
+	f.expect(second, servicerequest.InReview)
 	f.county.Do(doctor, "order.decline", form{"id": first, "text": "上周刚查过"})
 	if f.invoice(first).Payable() || f.sign(doctor, first) == nil {
 		t.Error("it can be paid or signed before the assessment")
@@ -187,7 +188,7 @@ func TestDoctorDeclinesOneTestAndSignsTheOther(t *testing.T) {
 	}
 	f.expectMoney(first, 5500, 0, 0)
 	f.payCash(first, 5500)
-	f.expect(second, order.Active)
+	f.expect(second, servicerequest.Active)
 	f.expectPlaces(1)
 }
 

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/feetype"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 // Result is what an order needs to know of a report.
@@ -30,8 +31,6 @@ type matching struct {
 	unclear bool // a person must look
 }
 
-func (s *ServiceRequest) awaitsResult() bool { return s.is(Active, Cancelling, Collected) }
-
 // matches goes by placer order number and patient only. A report without one of our numbers is the hospital's own,
 // unless the patient is waiting for a result.
 func (p Ports) matches(r protocol.Reader, report care.ID) (m matching, err error) {
@@ -41,7 +40,7 @@ func (p Ports) matches(r protocol.Reader, report care.ID) (m matching, err error
 	own, err := ordersOf(r, m.Person)
 	waiting := false
 	for _, f := range own {
-		if waiting = waiting || f.Value.awaitsResult(); slices.Contains(f.Value.Reports, report) {
+		if waiting = waiting || f.Value.AwaitsResult(); slices.Contains(f.Value.Reports, report) {
 			m.orders = append(m.orders, f.Ref.ID)
 		}
 	}
@@ -87,30 +86,30 @@ func (p Ports) attach(d *care.Deed, id, report care.ID) error {
 	if err != nil {
 		return err
 	}
-	return s.update(d, func() error {
+	return updateRequest(d, s, func() error {
 		if !slices.Contains(s.Reports, report) {
 			s.Reports = append(s.Reports, report)
 		}
-		sampled, status := s.delivered(), Collected
+		sampled, status := s.Delivered(), servicerequest.Collected
 		for _, id := range s.Reports {
 			result, err := p.Result(d, id, s.Number)
 			if err != nil {
 				return err
 			}
 			if id == report {
-				if err := s.announceResult(d, id, result); err != nil {
+				if err := announceResult(d, s, id, result); err != nil {
 					return err
 				}
 			}
 			if sampled = sampled || result.Sampled; result.Final {
-				status = Completed
+				status = servicerequest.Completed
 			}
 		}
 		if !sampled {
 			return nil
 		}
-		err := s.apply(d, EventCollected)
-		if s.delivered() {
+		err := applyEvent(d, s, EventCollected)
+		if s.Delivered() {
 			s.Status = status
 		}
 		return err
@@ -143,9 +142,6 @@ func (p Ports) link(d *care.Deed, in LinkInput) error {
 	return care.DecideTask(d, matchTask(in.Report), "matched")
 }
 
-// takesEntry reports whether staff enter the result, because no hospital system sends it.
-func (s *ServiceRequest) takesEntry() bool { return s.Status == Collected && !s.Interfaced }
-
 // findTest implements bedside.Requester.
 func (p Ports) findTest(r protocol.Reader, who care.Actor, t bedside.Target) (*bedside.Test, error) {
 	if t.Order == "" {
@@ -155,14 +151,14 @@ func (p Ports) findTest(r protocol.Reader, who care.Actor, t bedside.Target) (*b
 	if err != nil {
 		return nil, err
 	}
-	if !s.takesEntry() || r.Site() != protocol.County || who.Role != care.CountyDoctor {
-		return nil, protocol.Refuse("changed", "这张申请单现在不能录入结果").Offer(s.path())
+	if !s.TakesEntry() || r.Site() != protocol.County || who.Role != care.CountyDoctor {
+		return nil, protocol.Refuse("changed", "这张申请单现在不能录入结果").Offer(requestPath(s))
 	}
-	category := cmp.Or(map[Category]string{Laboratory: "lab", Checkup: "exam"}[s.Category], "imaging")
+	category := cmp.Or(map[servicerequest.Category]string{servicerequest.Laboratory: "lab", servicerequest.Checkup: "exam"}[s.Category], "imaging")
 	// An offering states no type. The proposed one only chooses which items the form shows unfolded.
 	return &bedside.Test{
 		Person: s.Person, Organisation: s.Org, Name: s.Name, Type: feetype.Propose(s.Name, "").Code,
-		Category: category, Collected: s.Collected, Back: s.path(),
+		Category: category, Collected: s.Collected, Back: requestPath(s),
 		Fulfil: func(d *care.Deed, report care.ID) error { return p.attach(d, s.ID, report) },
 	}, nil
 }

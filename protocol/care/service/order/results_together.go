@@ -1,19 +1,19 @@
 package order
 
 import (
-	"cmp"
 	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
 // fillResults shows a clinician all the reports of a requisition, those of s first. It returns the tasks that the page
 // lets them close: those of s, and the routine result tasks of the other tests whose reports it shows.
-func (ports Ports) fillResults(l *care.Look, p *Sheet, s *ServiceRequest, members []*ServiceRequest) ([]care.Found[care.Task], error) {
-	tasks, err := s.followUps(l, l.Actor)
+func (ports Ports) fillResults(l *care.Look, p *Sheet, s *servicerequest.ServiceRequest, members []*servicerequest.ServiceRequest) ([]care.Found[care.Task], error) {
+	tasks, err := followUps(l, s, l.Actor)
 	if err != nil {
 		return nil, err
 	}
@@ -22,9 +22,9 @@ func (ports Ports) fillResults(l *care.Look, p *Sheet, s *ServiceRequest, member
 		return tasks, nil
 	}
 	p.Results = screen.Table{Caption: "本单的报告", Columns: []screen.Column{{Label: "报告"}, {Label: "结果"}}}
-	others := slices.DeleteFunc(slices.Clone(members), func(m *ServiceRequest) bool { return m == s })
+	others := slices.DeleteFunc(slices.Clone(members), func(m *servicerequest.ServiceRequest) bool { return m == s })
 	shown := map[care.ID]bool{} // one report can answer several tests
-	for _, m := range append([]*ServiceRequest{s}, others...) {
+	for _, m := range append([]*servicerequest.ServiceRequest{s}, others...) {
 		for _, id := range m.Reports {
 			if shown[id] {
 				continue
@@ -42,7 +42,7 @@ func (ports Ports) fillResults(l *care.Look, p *Sheet, s *ServiceRequest, member
 		if m == s || len(m.Reports) == 0 || unseen {
 			continue
 		}
-		routine, err := m.routineResults(l, l.Actor)
+		routine, err := routineResults(l, m, l.Actor)
 		if err != nil {
 			return nil, err
 		}
@@ -52,27 +52,15 @@ func (ports Ports) fillResults(l *care.Look, p *Sheet, s *ServiceRequest, member
 }
 
 // routineResults lists the open tasks about who's own results. A critical value is answered on its test's page.
-func (s *ServiceRequest) routineResults(r protocol.Reader, who care.Actor) ([]care.Found[care.Task], error) {
-	tasks, err := s.followUps(r, who)
+func routineResults(r protocol.Reader, s *servicerequest.ServiceRequest, who care.Actor) ([]care.Found[care.Task], error) {
+	tasks, err := followUps(r, s, who)
 	return slices.DeleteFunc(tasks, func(t care.Found[care.Task]) bool {
 		return t.Value.Words != taskResult.words || t.Value.Staff != who.ID
 	}), err
 }
 
-// taskRows gives a label and the words of each task. Another test's task is labelled with that test.
-func (s *ServiceRequest) taskRows(tasks []care.Found[care.Task]) (rows []string) {
-	for _, t := range tasks {
-		label := "待核实"
-		if t.Value.About.ID != s.ID {
-			label = cmp.Or(t.Value.Subject, label)
-		}
-		rows = append(rows, label, t.Value.Words)
-	}
-	return rows
-}
-
-func (p *Sheet) offerFollowUp(s *ServiceRequest, tasks []care.Found[care.Task], own bool) {
-	next := s.path()
+func (p *Sheet) offerFollowUp(s *servicerequest.ServiceRequest, tasks []care.Found[care.Task], own bool) {
+	next := requestPath(s)
 	if own { // their access may end with the task
 		next = "/"
 	}
@@ -98,16 +86,16 @@ func (ports Ports) followUp(d *care.Deed, in followUpInput) error {
 	if err != nil {
 		return err
 	}
-	tasks, err := s.followUps(d, d.Actor)
+	tasks, err := followUps(d, s, d.Actor)
 	if err != nil {
 		return err
 	}
 	if len(in.Tasks) > 0 {
-		err := each(d, s.Requisition, func(m *ServiceRequest) error {
+		err := each(d, s.Requisition, func(m *servicerequest.ServiceRequest) error {
 			if m.ID == s.ID {
 				return nil
 			}
-			routine, err := m.routineResults(d, d.Actor)
+			routine, err := routineResults(d, m, d.Actor)
 			tasks = append(tasks, routine...)
 			return err
 		})
@@ -139,8 +127,8 @@ func (ports Ports) reviewReport(d *care.Deed, report care.ID, decided []care.Fou
 		return err
 	}
 	announced := func(t care.Found[care.Task]) bool {
-		s := ServiceRequest{ID: t.Value.About.ID}
-		return t.Ref.ID == s.taskID(taskResult.ofVersion(report, result.Version))
+		s := servicerequest.ServiceRequest{ID: t.Value.About.ID}
+		return t.Ref.ID == taskIDOf(&s, taskResult.ofVersion(report, result.Version))
 	}
 	if !slices.ContainsFunc(decided, announced) {
 		return nil

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/report"
@@ -53,8 +54,8 @@ func (f *fixture) followUp(page order.Sheet) {
 func TestOnePageShowsAndClosesTheResultsOfARequisition(t *testing.T) {
 	f := setUp(t)
 	first, second := f.orderTwoForBo()
-	f.report(bo, "a", f.get(first).Number, "6.4", report.Final, f.Now())
-	own := f.report(bo, "b", f.get(second).Number, "5.0", report.Final, f.Now())
+	f.report(bo, "a", f.get(first).Number, "6.4", diagnosticreport.Final, f.Now())
+	own := f.report(bo, "b", f.get(second).Number, "5.0", diagnosticreport.Final, f.Now())
 	page := f.staffSheet(second)
 	for _, b := range page.Buttons {
 		if b.Look == screen.Primary && b.Href != "/report/staff/"+string(own) {
@@ -76,17 +77,17 @@ func TestOnePageShowsAndClosesTheResultsOfARequisition(t *testing.T) {
 func TestAFollowUpLeavesLaterAndCriticalResultsOpen(t *testing.T) {
 	f := setUp(t)
 	first, second := f.orderTwoForBo()
-	f.report(bo, "a", f.get(first).Number, "5.0", report.Final, f.Now())
+	f.report(bo, "a", f.get(first).Number, "5.0", diagnosticreport.Final, f.Now())
 	early := f.staffSheet(first)
 	f.Advance(time.Hour)
-	f.report(bo, "a", f.get(first).Number, "6.4", report.Corrected, f.Now())
-	f.report(bo, "b", f.get(second).Number, "5.0", report.Final, f.Now())
+	f.report(bo, "a", f.get(first).Number, "6.4", diagnosticreport.Corrected, f.Now())
+	f.report(bo, "b", f.get(second).Number, "5.0", diagnosticreport.Final, f.Now())
 	f.followUp(early)
 	f.expectAsked(village, first, "报告已出")
 	f.expectAsked(village, second, "报告已出")
 
 	f.Advance(time.Hour)
-	f.report(bo, "b", f.get(second).Number, "1.5", report.Corrected, f.Now())
+	f.report(bo, "b", f.get(second).Number, "1.5", diagnosticreport.Corrected, f.Now())
 	f.followUp(f.staffSheet(first))
 	f.expectAsked(village, first, "")
 	f.expectAsked(village, second, "危急值")
@@ -97,7 +98,7 @@ func TestAFollowUpLeavesLaterAndCriticalResultsOpen(t *testing.T) {
 func TestAReportOfSeveralTestsIsShownOnce(t *testing.T) {
 	f := setUp(t)
 	first, second := f.orderTwoForBo()
-	both := f.report(bo, "a", f.get(first).Number, "5.0", report.Final, f.Now())
+	both := f.report(bo, "a", f.get(first).Number, "5.0", diagnosticreport.Final, f.Now())
 	f.county.Do(doctor, "order.link", form{"id": second, "report": both})
 	f.Settle()
 	page := f.staffSheet(first)
@@ -128,18 +129,18 @@ func (f *fixture) handle(who care.Actor, id care.ID) {
 func TestAFollowUpAlsoReviewsTheReportsThatItShowed(t *testing.T) {
 	f := setUp(t)
 	first, second := f.orderTwoForBo()
-	a := f.report(bo, "a", f.get(first).Number, "见说明", report.Final, f.Now())
-	b := f.report(bo, "b", f.get(second).Number, "见说明", report.Final, f.Now())
+	a := f.report(bo, "a", f.get(first).Number, "见说明", diagnosticreport.Final, f.Now())
+	b := f.report(bo, "b", f.get(second).Number, "见说明", diagnosticreport.Final, f.Now())
 	f.expectReview(a, true)
 	page := f.staffSheet(first)
 	f.Advance(time.Hour)
-	f.report(bo, "b", f.get(second).Number, "另见说明", report.Corrected, f.Now())
+	f.report(bo, "b", f.get(second).Number, "另见说明", diagnosticreport.Corrected, f.Now())
 	f.followUp(page)
 	f.expectReview(a, false)
 	f.expectReview(b, true)
 
 	f.Advance(time.Hour)
-	f.report(bo, "b", f.get(second).Number, "1.5", report.Corrected, f.Now())
+	f.report(bo, "b", f.get(second).Number, "1.5", diagnosticreport.Corrected, f.Now())
 	f.followUp(f.staffSheet(second))
 	f.expectReview(b, true) // a critical value
 }
@@ -148,8 +149,8 @@ func TestHandlingAReportEndsTheRequestersTask(t *testing.T) {
 	for value, words := range map[string]string{"见说明": "报告已出", "1.5": "危急值"} {
 		f := setUp(t)
 		first, second := f.orderTwoForBo()
-		a := f.report(bo, "a", f.get(first).Number, value, report.Final, f.Now())
-		b := f.report(bo, "b", f.get(second).Number, value, report.Final, f.Now())
+		a := f.report(bo, "a", f.get(first).Number, value, diagnosticreport.Final, f.Now())
+		b := f.report(bo, "b", f.get(second).Number, value, diagnosticreport.Final, f.Now())
 		f.handle(village, a)
 		f.expectAsked(village, first, "")
 		f.expectAsked(village, second, words)
@@ -167,8 +168,8 @@ func TestResultsOfARequisitionInABrowser(t *testing.T) {
 	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
 		f := setUp(t)
 		first, second := f.orderTwoForBo()
-		f.report(bo, "a", f.get(first).Number, "6.4", report.Final, f.Now())
-		f.report(bo, "b", f.get(second).Number, "5.0", report.Final, f.Now())
+		f.report(bo, "a", f.get(first).Number, "6.4", diagnosticreport.Final, f.Now())
+		f.report(bo, "b", f.get(second).Number, "5.0", diagnosticreport.Final, f.Now())
 		b := f.serve(tab, pagetest.On(care.Desk, lang), village)
 		b.Open("/order/sheet/" + string(second))
 		b.Check("results", "6.4 mmol/L", "6.4 mmol/L")

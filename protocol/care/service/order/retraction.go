@@ -5,21 +5,22 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 var retractable = care.Retractable{
-	Kind: KindRequest, Label: "检查申请", Mode: care.RetractWorkflow, Parts: []protocol.Kind{KindApplication},
+	Kind: servicerequest.KindRequest, Label: "检查申请", Mode: care.RetractWorkflow, Parts: []protocol.Kind{KindApplication},
 	DependsOn: "consult-decision", DependsBy: "decision", Cancel: retract,
 	ActedOn: func(r protocol.Reader, id care.ID) (bool, error) { // or may yet be: the hospital has it
-		s, err := care.ReadOrNone[ServiceRequest](r, Ref(id))
-		return s.delivered() || s.is(Active, Cancelling), err
+		s, err := care.ReadOrNone[servicerequest.ServiceRequest](r, servicerequest.Ref(id))
+		return s.Delivered() || s.Is(servicerequest.Active, servicerequest.Cancelling), err
 	},
 }
 
 // retract cancels as the resident would.
 func retract(d *care.Deed, w *care.Retracting) error {
 	s, err := load(d, w.Record.Ref.ID)
-	if err != nil || !s.cancellable() {
+	if err != nil || !s.Cancellable() {
 		return err
 	}
 	return put(d, ref(KindWithdrawal, s.ID), s.Person, d.Site(), &Withdrawal{Person: s.Person})
@@ -39,15 +40,15 @@ func (p Ports) reopen(d *care.Deed, t *care.Retraction) error {
 		if !slices.Contains(s.Reports, t.About.ID) {
 			continue
 		}
-		err := s.update(d, func() error {
+		err := updateRequest(d, s, func() error {
 			s.Reports = slices.DeleteFunc(s.Reports, func(id care.ID) bool { return id == t.About.ID })
 			for _, id := range s.Reports {
 				if result, err := p.Result(d, id, s.Number); result.Final || err != nil {
 					return err
 				}
 			}
-			if s.Status == Completed {
-				s.Status = Collected
+			if s.Status == servicerequest.Completed {
+				s.Status = servicerequest.Collected
 			}
 			return nil
 		})

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 // Schedule is the quota that a hospital sets aside for one category. ID: organisation.category.
@@ -29,13 +30,13 @@ type Slot struct {
 
 // ScheduleInput is the input of order.set-schedule. Times and Closed are lists separated by commas or spaces.
 type ScheduleInput struct {
-	Org        care.ID  `json:"org"`
-	Category   Category `json:"category"`
-	Weekdays   []string `json:"weekdays,omitempty"`
-	Times      string   `json:"times"`
-	Closed     string   `json:"closed,omitempty"`
-	Capacity   int      `json:"capacity"`
-	Interfaced bool     `json:"interfaced,omitzero"`
+	Org        care.ID                 `json:"org"`
+	Category   servicerequest.Category `json:"category"`
+	Weekdays   []string                `json:"weekdays,omitempty"`
+	Times      string                  `json:"times"`
+	Closed     string                  `json:"closed,omitempty"`
+	Capacity   int                     `json:"capacity"`
+	Interfaced bool                    `json:"interfaced,omitzero"`
 }
 
 const (
@@ -44,9 +45,11 @@ const (
 	maxListed   = 48 // times, and closed days, of a schedule
 )
 
-func scheduleRef(org care.ID, c Category) protocol.Ref { return ref(KindSchedule, org+"."+care.ID(c)) }
+func scheduleRef(org care.ID, c servicerequest.Category) protocol.Ref {
+	return ref(KindSchedule, org+"."+care.ID(c))
+}
 
-func (t *Test) slotRef(start time.Time) protocol.Ref {
+func slotRefOf(t *servicerequest.Test, start time.Time) protocol.Ref {
 	return ref(KindSlot, scheduleRef(t.Org, t.Category).ID+care.ID(start.In(care.Zone).Format("-200601021504")))
 }
 
@@ -95,11 +98,11 @@ func (s *Schedule) startsOn(t time.Time) (out []time.Time) {
 }
 
 // freeSlots lists what this site knows to be free. It begins tomorrow, which leaves time to prepare.
-func freeSlots(r protocol.Reader, t *Test) (out []time.Time, err error) {
+func freeSlots(r protocol.Reader, t *servicerequest.Test) (out []time.Time, err error) {
 	s, err := care.ReadOrNone[Schedule](r, scheduleRef(t.Org, t.Category))
 	for n := 1; n <= horizonDays; n++ {
 		for _, start := range s.startsOn(r.Now().AddDate(0, 0, n)) {
-			slot, err := care.ReadOrNone[Slot](r, t.slotRef(start))
+			slot, err := care.ReadOrNone[Slot](r, slotRefOf(t, start))
 			if err != nil {
 				return nil, err
 			}
@@ -112,39 +115,39 @@ func freeSlots(r protocol.Reader, t *Test) (out []time.Time, err error) {
 }
 
 // slotShared reports whether another test of the requisition holds the place, also one that is being withdrawn.
-func (s *ServiceRequest) slotShared(r protocol.Reader) (shared bool, err error) {
-	err = each(r, s.Requisition, func(m *ServiceRequest) error {
-		shared = shared || m.ID != s.ID && !m.is(Requested, Cancelled)
+func slotShared(r protocol.Reader, s *servicerequest.ServiceRequest) (shared bool, err error) {
+	err = each(r, s.Requisition, func(m *servicerequest.ServiceRequest) error {
+		shared = shared || m.ID != s.ID && !m.Is(servicerequest.Requested, servicerequest.Cancelled)
 		return nil
 	})
 	return shared, err
 }
 
-func (s *ServiceRequest) takeSlot(d *care.Deed) (bool, error) {
+func takeSlot(d *care.Deed, s *servicerequest.ServiceRequest) (bool, error) {
 	schedule, readErr := care.ReadOrNone[Schedule](d, scheduleRef(s.Org, s.Category))
 	s.Interfaced = schedule.Interfaced
-	if shared, err := s.slotShared(d); shared || err != nil {
+	if shared, err := slotShared(d, s); shared || err != nil {
 		return shared, cmp.Or(readErr, err)
 	}
-	slot, err := care.ReadOrNone[Slot](d, s.slotRef(s.Start))
+	slot, err := care.ReadOrNone[Slot](d, slotRefOf(&s.Test, s.Start))
 	listed := slices.ContainsFunc(schedule.startsOn(s.Start), s.Start.Equal)
 	if err := cmp.Or(readErr, err); err != nil || !listed || !s.Start.After(d.Now()) || slot.Taken >= schedule.Capacity {
 		return false, err
 	}
 	slot.Taken++
-	return true, publish(d, s.slotRef(s.Start), &slot)
+	return true, publish(d, slotRefOf(&s.Test, s.Start), &slot)
 }
 
 // releaseSlot leaves the place taken while a restored county awaits its stations: they may return a later count,
 // with which this one would conflict.
-func (s *ServiceRequest) releaseSlot(d *care.Deed) error {
-	if shared, err := s.slotShared(d); shared || err != nil {
+func releaseSlot(d *care.Deed, s *servicerequest.ServiceRequest) error {
+	if shared, err := slotShared(d, s); shared || err != nil {
 		return err
 	}
-	slot, err := care.ReadOrNone[Slot](d, s.slotRef(s.Start))
+	slot, err := care.ReadOrNone[Slot](d, slotRefOf(&s.Test, s.Start))
 	if err != nil || slot.Taken == 0 || d.Clock().Frozen {
 		return err
 	}
 	slot.Taken--
-	return publish(d, s.slotRef(s.Start), &slot)
+	return publish(d, slotRefOf(&s.Test, s.Start), &slot)
 }

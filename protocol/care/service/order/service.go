@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 //go:embed screens words
@@ -14,7 +15,6 @@ var screens embed.FS
 
 // Kinds of records, beside KindRequest.
 const (
-	KindOffering    protocol.Kind = "order-offering"
 	KindSchedule    protocol.Kind = "order-schedule"
 	KindSlot        protocol.Kind = "order-slot"
 	KindApplication protocol.Kind = "order-application"
@@ -106,12 +106,9 @@ func kinds() []care.Kind {
 		Lines: signedLines, May: maySign, Then: countersign,
 	}}
 	return []care.Kind{
-		health(KindRequest, ServiceRequest{}, by("person"), by("number"), by("org", "status"), by("unsigned", "org"),
-			by("doctor", "unsigned"), by("site", "status"), protocol.Index{Name: "due", Time: "due"}).
-			WithEdits(care.MergeRules{Whole: true}),
+		servicerequest.RequestKind,
 		form, withdrawal, health(KindPrint, Print{}),
-		setting(KindOffering, Offering{}, protocol.Index{Name: "all"}).
-			WithEdits(care.MergeRules{Together: [][]string{{"code", "loinc"}, {"minAge", "maxAge"}}}),
+		servicerequest.OfferingKind,
 		setting(KindSchedule, Schedule{}),
 		setting(KindSlot, Slot{}).WithEdits(care.MergeRules{Whole: true}),
 	}
@@ -202,7 +199,7 @@ func pages() []care.Page {
 		Path: "/order/mine", Channels: "kiosk", View: "order.mine", Template: "order/mine", Title: "我的检查和体检",
 	}, {
 		Path: sheetPath + "{id}", Channels: "kiosk,desk,portal", View: "order.sheet", Template: "order/sheet",
-		Title: "检查申请单", Live: []protocol.Kind{KindRequest, billing.KindPayment, billing.KindRefund}, NamesPatient: true,
+		Title: "检查申请单", Live: []protocol.Kind{servicerequest.KindRequest, billing.KindPayment, billing.KindRefund}, NamesPatient: true,
 	}, {
 		Path: personPath + "{person}", Channels: "desk,portal", View: "order.person", Template: "order/office", Title: "检查申请",
 	}, {
@@ -226,6 +223,6 @@ func pages() []care.Page {
 }
 
 var editForms = care.EditForms{
-	{Action: "order.set-offering", Kind: KindOffering},
+	{Action: "order.set-offering", Kind: servicerequest.KindOffering},
 	{Action: "order.set-schedule", Kind: KindSchedule},
 }

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/wayfinding"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -50,7 +51,7 @@ func printNotice(d *care.Deed, in printInput) error {
 
 func printButtons(who care.Actor, id care.ID) []screen.Button {
 	if who.Role == care.Resident {
-		next := "/printing/" + string(KindRequest) + "/" + string(id)
+		next := "/printing/" + string(servicerequest.KindRequest) + "/" + string(id)
 		return []screen.Button{post("打印注意事项", "print", next, "id", string(id))}
 	}
 	field := screen.Hidden{Name: "id", Value: string(id)}
@@ -84,7 +85,7 @@ func browserFile() care.View {
 		if err != nil {
 			return none, err
 		}
-		slip.Copy, err = parts.CopyNumber(l, Ref(s.ID), true, last.Copy)
+		slip.Copy, err = parts.CopyNumber(l, servicerequest.Ref(s.ID), true, last.Copy)
 		return slip, err
 	})
 }
@@ -99,19 +100,19 @@ func SlipOf(r protocol.Reader, id care.ID) (parts.Slip, error) {
 	if err != nil {
 		return parts.Slip{}, err
 	}
-	if err := s.showWithdrawal(r); err != nil {
+	if err := showWithdrawal(r, s); err != nil {
 		return parts.Slip{}, err
 	}
-	members, err := s.members(r)
+	members, err := membersOf(r, s)
 	if err != nil {
 		return parts.Slip{}, err
 	}
 	s = leading(members)
-	facts, err := s.facts(r, members)
+	facts, err := requestFacts(r, s, members)
 	if err != nil {
 		return parts.Slip{}, err
 	}
-	status, err := s.billedNotice(r)
+	status, err := billedNotice(r, s)
 	if err != nil {
 		return parts.Slip{}, err
 	}
@@ -119,7 +120,7 @@ func SlipOf(r protocol.Reader, id care.ID) (parts.Slip, error) {
 	if err != nil {
 		return parts.Slip{}, err
 	}
-	invoice, err := s.invoice(r)
+	invoice, err := invoiceOf(r, s)
 	if err != nil {
 		return parts.Slip{}, err
 	}

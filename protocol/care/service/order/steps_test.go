@@ -8,9 +8,9 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
@@ -34,7 +34,7 @@ func TestOfferingPageStartsFromTheRecord(t *testing.T) {
 	}
 	f.station.Restore()
 	f.Settle()
-	f.report(anna, "r", f.get(f.booked(anna, glucose)).Number, "5.0", report.Final, f.Now())
+	f.report(anna, "r", f.get(f.booked(anna, glucose)).Number, "5.0", diagnosticreport.Final, f.Now())
 	if p := page(anna); p.Open != "" || !p.Last.Equal(f.slot) {
 		t.Errorf("after the report: open %q, last %v", p.Open, p.Last)
 	}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/clinical"
 )
 
@@ -39,33 +40,33 @@ var replies = coded("no", "没有||reply", "yes", "有||reply", "unknown", "不�
 
 // screening is what the record says about a person's suitability for an offering.
 type screening struct {
-	*Offering
+	*servicerequest.Offering
 	age       int
 	sex       string
 	pregnant  bool
 	medicines []clinical.Substance // taken now
 	questions []string
-	earlier   []care.Found[ServiceRequest] // of the same test, not cancelled
-	forms     []care.Found[Application]    // of the last week, submitted or not
+	earlier   []care.Found[servicerequest.ServiceRequest] // of the same test, not cancelled
+	forms     []care.Found[Application]                   // of the last week, submitted or not
 }
 
 // screenFor reads the record, without the order self.
-func screenFor(r protocol.Reader, o *Offering, person, self care.ID) (*screening, error) {
+func screenFor(r protocol.Reader, o *servicerequest.Offering, person, self care.ID) (*screening, error) {
 	p, personErr := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
 	pregnancy, pregnancyErr := chart.PregnancyOf(r, person)
 	all, err := ordersOf(r, person)
 	s := &screening{Offering: o, age: p.Age(r.Now()), sex: p.Sex, pregnant: pregnancy.Status == chart.PregnancyYes}
 	var formsErr error
 	s.forms, formsErr = care.All[Application](r, personSince(KindApplication, person, r.Now().Add(-7*day)))
-	s.earlier = slices.DeleteFunc(all, func(f care.Found[ServiceRequest]) bool {
+	s.earlier = slices.DeleteFunc(all, func(f care.Found[servicerequest.ServiceRequest]) bool {
 		v := &f.Value
 		same := v.Name == o.Name || v.Code == o.Code && (v.Org == o.Org || v.LOINC && o.LOINC)
-		return !same || v.ID == self || v.Status == Cancelled || v.Status == Cancelling
+		return !same || v.ID == self || v.Status == servicerequest.Cancelled || v.Status == servicerequest.Cancelling
 	})
 	for _, q := range questions {
 		ask := q.Code == askEmergency || slices.Contains(o.Questions, q.Code)
 		if q.Code == askPregnancy {
-			ask = (ask || o.radiates()) && (s.pregnant || p.MayBePregnant(r.Now()))
+			ask = (ask || usesRadiation(&o.Test)) && (s.pregnant || p.MayBePregnant(r.Now()))
 		}
 		if ask {
 			s.questions = append(s.questions, q.Code)
@@ -88,8 +89,8 @@ func (s *screening) chartAffirms(question string) bool {
 		question == askBleeding && anticoagulants.Contains(s.medicines...)
 }
 
-func (t *Test) radiates() bool {
-	return t.Category == Imaging || mentions(radiation, t.Name) || mentions(radiation, t.Items...)
+func usesRadiation(t *servicerequest.Test) bool {
+	return t.Category == servicerequest.Imaging || mentions(radiation, t.Name) || mentions(radiation, t.Items...)
 }
 
 func (s *screening) sexKnown() bool { return s.sex == "1" || s.sex == "2" }
@@ -102,17 +103,17 @@ func (s *screening) excluded() bool {
 // admit refuses a second open order, and a resident outside the limits. A doctor's order goes to review instead.
 func (s *screening) admit(r protocol.Reader, who care.Actor) error {
 	for _, f := range s.earlier {
-		if !f.Value.cancellable() {
+		if !f.Value.Cancellable() {
 			continue
 		}
 		if gone, err := withdrawn(r, f.Ref.ID); err != nil {
 			return err
 		} else if !gone {
-			return protocol.Refuse("already-ordered", causeAdvice[causeDuplicate]).Offer(f.Value.path())
+			return protocol.Refuse("already-ordered", causeAdvice[causeDuplicate]).Offer(requestPath(&f.Value))
 		}
 	}
 	if who.Role == care.Resident && s.excluded() {
-		return protocol.Refuse("not-eligible", "按年龄或性别，这个项目不能自己申请，请找村医").Offer(s.Category.home())
+		return protocol.Refuse("not-eligible", "按年龄或性别，这个项目不能自己申请，请找村医").Offer(s.Category.Home())
 	}
 	return nil
 }
@@ -140,7 +141,7 @@ func (s *screening) concerns(a *Application, advised bool) (out []string) {
 	add(s.pregnant && slices.Contains(s.questions, askPregnancy), concernPregnant)
 	add(s.excluded(), "年龄或性别不在适用范围")
 	add(s.age < 0 && s.MinAge+s.MaxAge > 0 || s.Sex != "" && !s.sexKnown(), "年龄或性别不详")
-	add(slices.ContainsFunc(s.earlier, func(f care.Found[ServiceRequest]) bool {
+	add(slices.ContainsFunc(s.earlier, func(f care.Found[servicerequest.ServiceRequest]) bool {
 		return !f.Value.Collected.IsZero() && a.Start.Sub(f.Value.Collected) < time.Duration(s.Interval)*day
 	}), "距上次检查不足规定间隔")
 	return out

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 func (p Ports) taskType() care.TaskType {
@@ -19,7 +20,7 @@ func (p Ports) taskType() care.TaskType {
 		Within:      24 * time.Hour,
 		OpensChart:  true,
 		FollowsMove: true,
-		OpenWhile:   care.TaskRule{Reads: []protocol.Kind{KindRequest, p.ReportKind, p.HandledKind}, Result: p.taskResult},
+		OpenWhile:   care.TaskRule{Reads: []protocol.Kind{servicerequest.KindRequest, p.ReportKind, p.HandledKind}, Result: p.taskResult},
 		ClosedBy:    []protocol.ActionName{"order.follow-up", "order.link", "order.reconcile"},
 	}
 }
@@ -31,7 +32,7 @@ func (p Ports) reviewCloser() care.TaskCloser {
 // handledByAddressee reports whether a task announces a result that its doctor has dealt with on the report's page.
 // A colleague's decision leaves it open, since the requester has yet to learn the result.
 func (p Ports) handledByAddressee(r protocol.Reader, id care.ID, t care.Task) (bool, error) {
-	if t.About.Kind != KindRequest || t.Staff == "" {
+	if t.About.Kind != servicerequest.KindRequest || t.Staff == "" {
 		return false, nil
 	}
 	s, err := load(r, t.About.ID)
@@ -43,7 +44,7 @@ func (p Ports) handledByAddressee(r protocol.Reader, id care.ID, t care.Task) (b
 		if err != nil {
 			return false, err
 		}
-		if id == s.taskID(taskResult.ofVersion(report, result.Version)) {
+		if id == taskIDOf(s, taskResult.ofVersion(report, result.Version)) {
 			return result.HandledBy == t.Staff, nil
 		}
 	}
@@ -72,12 +73,12 @@ func (p Ports) taskResult(r protocol.Reader, id care.ID, t care.Task) (string, e
 		if m.Person != "" && !m.unclear {
 			return "matched", nil
 		}
-	case KindRequest:
+	case servicerequest.KindRequest:
 		s, err := load(r, t.About.ID)
 		if err != nil {
 			return "", err
 		}
-		if slices.ContainsFunc(s.timers(r.Now()), func(w timer) bool { return s.taskID(w.topic) == id && !w.applies }) {
+		if slices.ContainsFunc(timersOf(s, r.Now()), func(w timer) bool { return taskIDOf(s, w.topic) == id && !w.applies }) {
 			return string(s.Status), nil
 		}
 	}

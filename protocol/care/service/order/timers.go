@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 // topic is a reason for a task about an order. Each opens once.
@@ -40,10 +41,12 @@ var (
 
 const hospitalTimeout = time.Hour
 
-func (s *ServiceRequest) taskID(t topic) care.ID { return "order-" + t.name + "-" + s.ID }
+func taskIDOf(s *servicerequest.ServiceRequest, t topic) care.ID {
+	return "order-" + t.name + "-" + s.ID
+}
 
-func (s *ServiceRequest) task(t topic) care.Task {
-	task := care.Task{Reason: "order", For: t.role, About: Ref(s.ID), Person: s.Person, Words: t.words, Path: s.path()}
+func taskOf(s *servicerequest.ServiceRequest, t topic) care.Task {
+	task := care.Task{Reason: "order", For: t.role, About: servicerequest.Ref(s.ID), Person: s.Person, Words: t.words, Path: requestPath(s)}
 	task.Subject = s.Name
 	if t.role == care.CountyDoctor {
 		task.Department, task.Organisation = s.Department, s.Org
@@ -62,21 +65,21 @@ func (s *ServiceRequest) task(t topic) care.Task {
 	return task
 }
 
-func (s *ServiceRequest) openTask(d *care.Deed, t topic) error {
+func openTask(d *care.Deed, s *servicerequest.ServiceRequest, t topic) error {
 	if t == taskOverdue {
-		return s.askStationDoctor(d, t)
+		return askStationDoctor(d, s, t)
 	}
-	return s.task(t).Open(d, s.taskID(t))
+	return taskOf(s, t).Open(d, taskIDOf(s, t))
 }
 
 // raiseUnexpected opens a further task once the earlier ones are closed, since those were about other events.
-func (s *ServiceRequest) raiseUnexpected(d *care.Deed) error {
+func raiseUnexpected(d *care.Deed, s *servicerequest.ServiceRequest) error {
 	for t, n := taskUnexpected, 2; ; n++ {
-		earlier, err := care.ReadOrNone[care.Task](d, ref(care.KindTask, s.taskID(t)))
+		earlier, err := care.ReadOrNone[care.Task](d, ref(care.KindTask, taskIDOf(s, t)))
 		if err != nil {
 			return err
 		} else if earlier.State != "done" {
-			return s.openTask(d, t)
+			return openTask(d, s, t)
 		}
 		t.name = taskUnexpected.name + care.ID(strconv.Itoa(n))
 	}
@@ -89,26 +92,26 @@ type timer struct {
 	from    time.Time
 }
 
-func (s *ServiceRequest) timers(now time.Time) []timer {
+func timersOf(s *servicerequest.ServiceRequest, now time.Time) []timer {
 	answerBy := s.Changed
 	if s.Interfaced {
 		answerBy = answerBy.Add(hospitalTimeout)
 	}
 	return []timer{
-		{taskReview, s.Status == InReview, s.Changed},
-		{taskColleague, s.Unsigned && s.By == s.Doctor && s.Status != InReview, s.At},
-		{taskHold, s.held(), now},
+		{taskReview, s.Status == servicerequest.InReview, s.Changed},
+		{taskColleague, s.Unsigned && s.By == s.Doctor && s.Status != servicerequest.InReview, s.At},
+		{taskHold, s.Held(), now},
 		{taskUnsigned, s.Unsigned, s.At.Add(day)},
-		{taskUnconfirmed, s.unconfirmed(), answerBy},
-		{taskCancelling, s.Status == Cancelling, answerBy},
-		{taskMissed, s.Status == Active, s.Start.Add(day)},
-		{taskNoResult, s.Status == Collected, s.Collected.Add(7 * day)},
-		{taskOverdue, s.Status == Collected && s.Requester == "" && s.By != s.Person, s.Collected.Add(7 * day)},
+		{taskUnconfirmed, s.Unconfirmed(), answerBy},
+		{taskCancelling, s.Status == servicerequest.Cancelling, answerBy},
+		{taskMissed, s.Status == servicerequest.Active, s.Start.Add(day)},
+		{taskNoResult, s.Status == servicerequest.Collected, s.Collected.Add(7 * day)},
+		{taskOverdue, s.Status == servicerequest.Collected && s.Requester == "" && s.By != s.Person, s.Collected.Add(7 * day)},
 	}
 }
 
 // runTimers opens the tasks that are due, sends the guide, and sets Due.
-func (s *ServiceRequest) runTimers(d *care.Deed) (err error) {
+func runTimers(d *care.Deed, s *servicerequest.ServiceRequest) (err error) {
 	s.Due = time.Time{}
 	reached := func(at time.Time) bool {
 		if at.After(d.Now()) && (s.Due.IsZero() || at.Before(s.Due)) {
@@ -116,69 +119,69 @@ func (s *ServiceRequest) runTimers(d *care.Deed) (err error) {
 		}
 		return !at.After(d.Now())
 	}
-	if s.Status == Requested {
+	if s.Status == servicerequest.Requested {
 		s.Due = s.At
-	} else if s.is(InReview, Unpaid) {
+	} else if s.Is(servicerequest.InReview, servicerequest.Unpaid) {
 		s.Due = s.Start
 	}
-	for _, w := range s.timers(d.Now()) {
+	for _, w := range timersOf(s, d.Now()) {
 		if w.applies && reached(w.from) {
-			err = cmp.Or(err, s.openTask(d, w.topic))
+			err = cmp.Or(err, openTask(d, s, w.topic))
 		}
 	}
 	year, month, date := s.Start.In(care.Zone).Date()
 	eve := time.Date(year, month, date-1, 10, 0, 0, 0, care.Zone)
-	if s.Status == Active && !s.unconfirmed() && !s.held() && d.Now().Before(s.Start) && reached(eve) {
-		err = cmp.Or(err, s.sendGuide(d))
+	if s.Status == servicerequest.Active && !s.Unconfirmed() && !s.Held() && d.Now().Before(s.Start) && reached(eve) {
+		err = cmp.Or(err, sendGuide(d, s))
 	}
 	return err
 }
 
-func (s *ServiceRequest) sendGuide(d *care.Deed) error {
+func sendGuide(d *care.Deed, s *servicerequest.ServiceRequest) error {
 	text := "您预约的检查快到了。请带身份证，提前在自助机或手机上看注意事项。"
-	if s.Category == Checkup {
+	if s.Category == servicerequest.Checkup {
 		text = "体检指南：前一天清淡饮食、不喝酒，要求空腹的晚10点后不进食；带身份证，穿宽松衣服，不戴首饰。详情请在自助机或手机上查看。"
 	}
-	return s.tell(d, "guide", text)
+	return tellPatient(d, s, "guide", text)
 }
 
-func (s *ServiceRequest) tell(d *care.Deed, reason, text string) error {
-	n := care.Notice{Person: s.Person, About: Ref(s.ids()[0]), Reason: reason, Text: text, Path: s.path()}
-	if s.cancellable() {
+func tellPatient(d *care.Deed, s *servicerequest.ServiceRequest, reason, text string) error {
+	n := care.Notice{Person: s.Person, About: servicerequest.Ref(s.Ids()[0]), Reason: reason, Text: text, Path: requestPath(s)}
+	if s.Cancellable() {
 		n.Stale = s.Start
 	}
 	return care.Notify(d, n)
 }
 
-func (s *ServiceRequest) tellPayable(d *care.Deed) error {
-	v, err := s.invoice(d)
+func tellPayable(d *care.Deed, s *servicerequest.ServiceRequest) error {
+	v, err := invoiceOf(d, s)
 	if err != nil {
 		return err
 	}
-	return s.tell(d, "payable", fmt.Sprintf("您的检查申请已留好时间，还要缴 %s 元，请在自助机或手机上缴费。", v.Due.Yuan()))
+	return tellPatient(d, s, "payable", fmt.Sprintf("您的检查申请已留好时间，还要缴 %s 元，请在自助机或手机上缴费。", v.Due.Yuan()))
 }
 
-// notify sends each status's notice once for a requisition, when all its tests have reached that status.
-func (s *ServiceRequest) notify(d *care.Deed) error {
-	members, err := s.members(d)
+// notifyPatient sends each status's notice once for a requisition, when all its tests have reached that status.
+func notifyPatient(d *care.Deed, s *servicerequest.ServiceRequest) error {
+	members, err := membersOf(d, s)
 	if err != nil {
 		return err
 	}
-	dropped := s.Status == Cancelled || s.Cause == causeDeclined
+	dropped := s.Status == servicerequest.Cancelled || s.Cause == causeDeclined
 	endsAll := slices.Contains([]string{causeNoSlot, causeExpired, causeEnded}, s.Cause)
 	switch rest := leading(members); {
-	case dropped && !endsAll && !rest.is(Cancelling, Cancelled):
-		return s.tell(d, "dropped-"+string(s.ID), droppedAdvice)
-	case s.held():
-		return s.tell(d, "held", heldAdvice)
-	case s.Status == Cancelling && s.Cause == causeDeclined: // the hospital may not answer before the slot
-		return s.tell(d, "declined", "医生没有同意您约的检查，请不要去做。原因请在自助机或手机上查看。")
-	case s.Status == Cancelled:
-		return s.tell(d, "order-cancelled", "您的检查申请已取消，已缴的费用会退回。原因请在自助机或手机上查看。")
-	case rest.Status == Unpaid:
-		return s.tellPayable(d)
-	case rest.Status == Active && !rest.unconfirmed() && !rest.held():
-		return s.tell(d, "ordered", "您的检查已约好，请在自助机或手机上查看时间和注意事项。")
+	case dropped && !endsAll && !rest.Is(servicerequest.Cancelling, servicerequest.Cancelled):
+		return tellPatient(d, s, "dropped-"+string(s.ID), droppedAdvice)
+	case s.Held():
+		return tellPatient(d, s, "held", heldAdvice)
+	case s.Status == servicerequest.Cancelling && s.Cause == causeDeclined: // the hospital may not answer before the slot
+		return tellPatient(d, s, "declined", "医生没有同意您约的检查，请不要去做。原因请在自助机或手机上查看。")
+	case s.Status == servicerequest.Cancelled:
+		return tellPatient(d, s, "order-cancelled", "您的检查申请已取消，已缴的费用会退回。原因请在自助机或手机上查看。")
+	case rest.Status == servicerequest.Unpaid:
+		return tellPayable(d, s)
+	case rest.Status == servicerequest.Active && !rest.Unconfirmed() && !rest.Held():
+		return tellPatient(d, s, "ordered", "您的检查已约好，请在自助机或手机上查看时间和注意事项。")
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -30,7 +31,7 @@ type browseInput struct {
 type filter struct {
 	name, label, value string
 	options            []care.Coded
-	admits             func(o *Offering, value string) bool
+	admits             func(o *servicerequest.Offering, value string) bool
 }
 
 // Browse is a list of tests or packages, or of one filter's options.
@@ -62,17 +63,17 @@ func (b Browse) Shown(size int) (out screen.Tiles) {
 }
 
 func testList(l *care.Look, in browseInput) (Browse, error) {
-	return browse(l, in, Laboratory,
-		filter{"category", "按类别选", in.Category, categories, func(o *Offering, v string) bool { return string(o.Category) == v }})
+	return browse(l, in, servicerequest.Laboratory,
+		filter{"category", "按类别选", in.Category, categories, func(o *servicerequest.Offering, v string) bool { return string(o.Category) == v }})
 }
 
 var priceLimits = coded("0", "免费", "200", "200 元以内", "500", "500 元以内", "1000", "1000 元以内")
 
 func packageList(l *care.Look, in browseInput) (Browse, error) {
-	return browse(l, in, Checkup,
-		filter{"population", "按人群选", in.Population, populations, func(o *Offering, v string) bool { return o.Population == v }},
-		filter{"type", "按类型选", in.Type, packageTypes, func(o *Offering, v string) bool { return o.Type == v }},
-		filter{"price", "按价格选", in.Price, priceLimits, func(o *Offering, v string) bool {
+	return browse(l, in, servicerequest.Checkup,
+		filter{"population", "按人群选", in.Population, populations, func(o *servicerequest.Offering, v string) bool { return o.Population == v }},
+		filter{"type", "按类型选", in.Type, packageTypes, func(o *servicerequest.Offering, v string) bool { return o.Type == v }},
+		filter{"price", "按价格选", in.Price, priceLimits, func(o *servicerequest.Offering, v string) bool {
 			limit, ok := care.ParseYuan(v)
 			return ok && o.Fen <= limit
 		}})
@@ -90,15 +91,17 @@ func hospitals(r protocol.Reader) (out []care.Coded, err error) {
 }
 
 // browse lists the offerings of the function that category c belongs to.
-func browse(l *care.Look, in browseInput, c Category, filters ...filter) (Browse, error) {
-	b := Browse{path: c.home(), query: url.Values{}, page: in.Page}
+func browse(l *care.Look, in browseInput, c servicerequest.Category, filters ...filter) (Browse, error) {
+	b := Browse{path: c.Home(), query: url.Values{}, page: in.Page}
 	places, readErr := hospitals(l)
 	all, err := offerings(l)
 	if err := cmp.Or(readErr, err); err != nil {
 		return b, err
 	}
-	all = slices.DeleteFunc(all, func(f care.Found[Offering]) bool { return f.Value.Stopped || f.Value.Category.item() != c.item() })
-	filters = append(filters, filter{"place", "按地点选", in.Place, places, func(o *Offering, v string) bool { return string(o.Org) == v }})
+	all = slices.DeleteFunc(all, func(f care.Found[servicerequest.Offering]) bool {
+		return f.Value.Stopped || catalogueItem(f.Value.Category) != catalogueItem(c)
+	})
+	filters = append(filters, filter{"place", "按地点选", in.Place, places, func(o *servicerequest.Offering, v string) bool { return string(o.Org) == v }})
 	for _, f := range filters {
 		if f.value != "" {
 			b.query.Set(f.name, f.value)
@@ -115,7 +118,7 @@ func browse(l *care.Look, in browseInput, c Category, filters ...filter) (Browse
 		button := screen.Button{Label: f.label, Href: b.with("choose", f.name)}
 		if f.value != "" {
 			button.Label, button.Icon = cmp.Or(care.CodedLabel(f.options, f.value), f.label), "check"
-			all = slices.DeleteFunc(all, func(o care.Found[Offering]) bool { return !f.admits(&o.Value, f.value) })
+			all = slices.DeleteFunc(all, func(o care.Found[servicerequest.Offering]) bool { return !f.admits(&o.Value, f.value) })
 		}
 		b.Filters = append(b.Filters, button)
 	}
@@ -123,7 +126,7 @@ func browse(l *care.Look, in browseInput, c Category, filters ...filter) (Browse
 	if err != nil {
 		return b, err
 	}
-	slices.SortStableFunc(all, func(x, y care.Found[Offering]) int { return done[y.Ref.ID].Compare(done[x.Ref.ID]) })
+	slices.SortStableFunc(all, func(x, y care.Found[servicerequest.Offering]) int { return done[y.Ref.ID].Compare(done[x.Ref.ID]) })
 	for _, f := range all {
 		b.prices = append(b.prices, f.Value.Fen)
 		note := care.CodedLabel(places, string(f.Value.Org))
@@ -132,19 +135,19 @@ func browse(l *care.Look, in browseInput, c Category, filters ...filter) (Browse
 			b.Tiles[len(b.Tiles)-1].Icon = "history"
 		}
 	}
-	if c != Checkup {
+	if c != servicerequest.Checkup {
 		b.tick(l, all, splitAt(in.Ticked, ","))
 	}
 	b.Links = []screen.Button{{Label: "我的检查和体检", Href: "/order/mine"}, {Label: "处方和用药提醒", Href: "/prescription"}}
-	if c == Checkup {
+	if c == servicerequest.Checkup {
 		b.Links[1] = screen.Button{Label: "体检报告", Href: "/report?category=exam"}
 	}
 	return b, nil
 }
 
 // tick makes each tile add its test to the order, or take it off. The choice travels in the address, across pages.
-func (b *Browse) tick(l *care.Look, all []care.Found[Offering], ticked []string) {
-	var tests []Test
+func (b *Browse) tick(l *care.Look, all []care.Found[servicerequest.Offering], ticked []string) {
+	var tests []servicerequest.Test
 	for _, f := range all {
 		if slices.Contains(ticked, string(f.Ref.ID)) {
 			tests, b.Total = append(tests, f.Value.Test), b.Total+f.Value.Fen
@@ -160,7 +163,7 @@ func (b *Browse) tick(l *care.Look, all []care.Found[Offering], ticked []string)
 		if at := slices.Index(ticked, string(f.Ref.ID)); at >= 0 {
 			tile.Icon, tile.Note, tile.Main = "circle-check", "已选，再按一下取消", true
 			next = slices.Delete(slices.Clone(ticked), at, at+1)
-		} else if len(tests) > 0 && !tests[0].sharesSlot(&f.Value.Test) {
+		} else if len(tests) > 0 && !tests[0].SharesSlot(&f.Value.Test) {
 			tile.Note, tile.Closed = "", "不在一处做，请另外约"
 		}
 		tile.Href = b.with("ticked", strings.Join(next, ","))
@@ -188,17 +191,17 @@ func doneBefore(l *care.Look) (map[care.ID]time.Time, error) {
 	l.Saw(l.Actor.ID, len(all))
 	last := map[care.ID]time.Time{}
 	for i := range all {
-		if s := &all[i].Value; s.delivered() && care.Nameable(s.Name) != "" && s.Start.After(last[s.offeringID()]) {
-			last[s.offeringID()] = s.Start
+		if s := &all[i].Value; s.Delivered() && care.Nameable(s.Name) != "" && s.Start.After(last[offeringIDOf(&s.Test)]) {
+			last[offeringIDOf(&s.Test)] = s.Start
 		}
 	}
 	return last, err
 }
 
-func (b *Browse) listOptions(f filter, all []care.Found[Offering]) {
+func (b *Browse) listOptions(f filter, all []care.Found[servicerequest.Offering]) {
 	b.Tiles = []screen.Tile{{Label: "不限", Href: b.with(f.name, "")}}
 	for _, option := range f.options {
-		if slices.ContainsFunc(all, func(o care.Found[Offering]) bool { return f.admits(&o.Value, option.Code) }) {
+		if slices.ContainsFunc(all, func(o care.Found[servicerequest.Offering]) bool { return f.admits(&o.Value, option.Code) }) {
 			b.Tiles = append(b.Tiles, screen.Tile{Label: option.Label, Href: b.with(f.name, option.Code)})
 		}
 	}
@@ -216,7 +219,7 @@ func summaryOf(pairs ...string) (out screen.Summary) {
 }
 
 // facts has a row for each test, and their total.
-func facts(r protocol.Reader, tests []Test, start time.Time) (screen.Summary, error) {
+func facts(r protocol.Reader, tests []servicerequest.Test, start time.Time) (screen.Summary, error) {
 	org, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(tests[0].Org))
 	var rows []string
 	var total care.Fen
@@ -235,17 +238,17 @@ func post(label, action, next string, fields ...string) screen.Button {
 	return b
 }
 
-func startButton(label string, person, decision care.ID, tests ...Test) screen.Button {
-	fields := []string{"person", string(person), "offering", string(tests[0].offeringID()), "decision", string(decision)}
+func startButton(label string, person, decision care.ID, tests ...servicerequest.Test) screen.Button {
+	fields := []string{"person", string(person), "offering", string(offeringIDOf(&tests[0])), "decision", string(decision)}
 	for _, t := range tests[1:] {
-		fields = append(fields, "more", string(t.offeringID()))
+		fields = append(fields, "more", string(offeringIDOf(&t)))
 	}
 	return post(label, "start", sheetPath+"{about}", fields...)
 }
 
 // OfferingPage describes one test or package.
 type OfferingPage struct {
-	*Offering
+	*servicerequest.Offering
 	Hospital       care.Organisation
 	DepartmentName string
 	Tags           []string
@@ -260,17 +263,6 @@ type offeringInput struct {
 	Ticked string  `json:"ticked,omitempty"` // the list's choice, for the way back
 }
 
-// picture names a drawing of ui/picture.
-func (c Category) picture() string {
-	switch c {
-	case Laboratory:
-		return "sample"
-	case Checkup:
-		return "checkup"
-	}
-	return "hospital"
-}
-
 // fillHistory says what a resident's own record knows of the offering, within the limits of doneBefore.
 func (p *OfferingPage) fillHistory(l *care.Look, id care.ID) error {
 	if l.Actor.Role != care.Resident || care.Self(l.Actor) != l.Actor.ID || care.Nameable(p.Name) == "" {
@@ -283,15 +275,15 @@ func (p *OfferingPage) fillHistory(l *care.Look, id care.ID) error {
 	l.Saw(l.Actor.ID, len(all))
 	for i := range all {
 		s := &all[i].Value
-		if s.offeringID() != id {
+		if offeringIDOf(&s.Test) != id {
 			continue
 		}
-		if err := s.showWithdrawal(l); err != nil {
+		if err := showWithdrawal(l, s); err != nil {
 			return err
 		}
-		if s.cancellable() {
-			p.Open = s.path()
-		} else if s.delivered() && s.Start.After(p.Last) {
+		if s.Cancellable() {
+			p.Open = requestPath(s)
+		} else if s.Delivered() && s.Start.After(p.Last) {
 			p.Last = s.Start
 		}
 	}
@@ -299,7 +291,7 @@ func (p *OfferingPage) fillHistory(l *care.Look, id care.ID) error {
 }
 
 // Picture names the drawing beside the preparation.
-func (p OfferingPage) Picture() string { return p.Category.picture() }
+func (p OfferingPage) Picture() string { return p.Category.Picture() }
 
 // Notes are the paragraphs of the preparation.
 func (p OfferingPage) Notes() []string { return splitAt(p.Preparation, "\n") }
@@ -308,14 +300,14 @@ func (p OfferingPage) Notes() []string { return splitAt(p.Preparation, "\n") }
 func (p OfferingPage) PageTitle() string { return p.Name }
 
 // Frame leads back to the list.
-func (p OfferingPage) Frame(f *screen.Chrome) { f.Back = p.Category.home() + tickedQuery(p.ticked) }
+func (p OfferingPage) Frame(f *screen.Chrome) { f.Back = p.Category.Home() + tickedQuery(p.ticked) }
 
 func (ports Ports) offeringPage(l *care.Look, in offeringInput) (p OfferingPage, err error) {
 	p.ticked = in.Ticked
 	if p.Offering, err = offered(l, in.ID); err != nil {
 		return p, err
 	}
-	if p.Category == Checkup {
+	if p.Category == servicerequest.Checkup {
 		p.Tags = []string{care.WordOf(populations, p.Population), care.WordOf(packageTypes, p.Type)}
 	}
 	p.Start = startButton("预约这一项", care.Self(l.Actor), "", p.Test)
@@ -345,7 +337,7 @@ func myOrders(l *care.Look, in pageInput) (screen.Pick, error) {
 	orders, err := requisitions(l, all)
 	for _, members := range orders {
 		s := leading(members)
-		tile := screen.Tile{Label: cmp.Or(s.Name, "检查申请"), Note: s.Mark().Text, Href: s.path()}
+		tile := screen.Tile{Label: cmp.Or(s.Name, "检查申请"), Note: s.Mark().Text, Href: requestPath(s)}
 		if len(members) > 1 {
 			tile.Count = len(members)
 		}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -23,7 +24,7 @@ func cataloguePage(l *care.Look, in list.Query) (p Office, err error) {
 		}
 		hours := table(place.Label, "", "项目类别", "时段", "每时段名额", "操作")
 		for _, c := range categories {
-			s, readErr := care.ReadOrNone[Schedule](l, scheduleRef(org, Category(c.Code)))
+			s, readErr := care.ReadOrNone[Schedule](l, scheduleRef(org, servicerequest.Category(c.Code)))
 			err = cmp.Or(err, readErr)
 			hours.Rows = append(hours.Rows, screen.Row{Cells: []screen.Cell{
 				{Text: c.Label}, {Text: strings.Join(s.Times, " ")}, {Text: strconv.Itoa(s.Capacity)},
@@ -38,7 +39,7 @@ func cataloguePage(l *care.Look, in list.Query) (p Office, err error) {
 			if o := &f.Value; o.Org == org {
 				name := screen.Cell{Text: o.Name, Href: edit + "?code=" + o.Code}
 				rows = append(rows, list.Values{Cells: []any{
-					name, o.Code, list.Word(place.Label), list.Word(o.Category.label()), o.Fen, o.mark(),
+					name, o.Code, list.Word(place.Label), list.Word(categoryLabel(o.Category)), o.Fen, o.Mark(),
 				}})
 			}
 		}
@@ -52,16 +53,6 @@ func cataloguePage(l *care.Look, in list.Query) (p Office, err error) {
 	}.Show(l, in)
 	p.Tables = append(p.Tables, offered)
 	return p, err
-}
-
-func (o *Offering) mark() *screen.Mark {
-	switch {
-	case o.Stopped:
-		return &screen.Mark{Kind: screen.Calm, Text: "已停用"}
-	case o.Reviewer == "":
-		return &screen.Mark{Kind: screen.Warn, Text: "说明未经医生审定"}
-	}
-	return &screen.Mark{Kind: screen.Good, Text: "医生已审定"}
 }
 
 func options(list []care.Coded, checked ...string) (out []screen.Option) {
@@ -84,9 +75,9 @@ func numberField(name, label string, value int) screen.Field {
 }
 
 type editInput struct {
-	Org      care.ID  `json:"org"`
-	Category Category `json:"category,omitempty"`
-	Code     string   `json:"code,omitempty"`
+	Org      care.ID                 `json:"org"`
+	Category servicerequest.Category `json:"category,omitempty"`
+	Code     string                  `json:"code,omitempty"`
 }
 
 func doctorsOf(r protocol.Reader, org care.ID) (out []care.Coded, err error) {
@@ -100,9 +91,9 @@ func doctorsOf(r protocol.Reader, org care.ID) (out []care.Coded, err error) {
 }
 
 func offeringForm(l *care.Look, in editInput) (Office, error) {
-	o, readErr := care.ReadOrNone[Offering](l, ref(KindOffering, OfferingID(in.Org, in.Code)))
+	o, readErr := care.ReadOrNone[servicerequest.Offering](l, ref(servicerequest.KindOffering, OfferingID(in.Org, in.Code)))
 	doctors, err := doctorsOf(l, in.Org)
-	category, price := cmp.Or(o.Category, in.Category, Laboratory), ""
+	category, price := cmp.Or(o.Category, in.Category, servicerequest.Laboratory), ""
 	hidden := []string{"org", string(in.Org), "category", string(category)}
 	var f Form
 	if o.Code == "" {
@@ -117,7 +108,7 @@ func offeringForm(l *care.Look, in editInput) (Office, error) {
 		selectField("doctor", "责任医师", string(o.Doctor), append(coded("", "请选择"), doctors...)),
 		screen.Field{Name: "description", Label: "项目说明", Value: o.Description, Type: "textarea", MaxLength: maxText},
 		screen.Field{Name: "preparation", Label: "注意事项", Value: o.Preparation, Type: "textarea", MaxLength: maxText})
-	if category == Checkup {
+	if category == servicerequest.Checkup {
 		f.Fields = append(f.Fields,
 			screen.Field{Name: "items", Label: "包含项目", Hint: "每行写一项", Value: strings.Join(o.Items, "\n"), Type: "textarea"},
 			selectField("population", "适用人群", o.Population, populations), selectField("type", "体检类型", o.Type, packageTypes))
@@ -135,7 +126,7 @@ func offeringForm(l *care.Look, in editInput) (Office, error) {
 		Options: options(questions[1:], o.Questions...),
 	}}
 	f.Submit = post("保存", "set-offering", cataloguePath, hidden...)
-	return Office{Facts: summaryOf("项目类别", category.label(), "项目编码", o.Code), Forms: []Form{f}},
+	return Office{Facts: summaryOf("项目类别", categoryLabel(category), "项目编码", o.Code), Forms: []Form{f}},
 		cmp.Or(needStaffOf(l, l.Actor, in.Org), needCode("category", categories, string(category)), readErr, err)
 }
 
@@ -154,6 +145,6 @@ func scheduleForm(l *care.Look, in editInput) (Office, error) {
 		Choices: []screen.Choices{{Name: "weekdays", Legend: "每周开放日", Many: true, Options: options(weekdays, s.Weekdays...)}},
 		Submit:  post("保存", "set-schedule", cataloguePath, "org", string(in.Org), "category", string(in.Category)),
 	}
-	return Office{Facts: summaryOf("项目类别", in.Category.label()), Forms: []Form{f}},
+	return Office{Facts: summaryOf("项目类别", categoryLabel(in.Category)), Forms: []Form{f}},
 		cmp.Or(needStaffOf(l, l.Actor, in.Org), needCode("category", categories, string(in.Category)), err)
 }

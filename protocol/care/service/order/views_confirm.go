@@ -7,6 +7,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -23,30 +25,23 @@ func (p *Sheet) confirm(l *care.Look, a *Application, id care.ID, start time.Tim
 		return err
 	}
 	p.Facts, err = facts(l, a.tests(), start)
-	p.start, p.change = start, map[string]string{factTime: path + "?page=1", factTest: a.Category.home()}
+	p.start, p.change = start, map[string]string{factTime: path + "?page=1", factTest: a.Category.Home()}
 	return err
-}
-
-// consultation is what an order's page needs of an online consultation.
-type consultation struct {
-	Doctor care.ID       `json:"doctor"`
-	State  string        `json:"state"`
-	Rest   protocol.Rest `json:",unknown"`
 }
 
 // returnToConsultation leads a county doctor from their submitted order back to the patient's consultation that they
 // still have to conclude.
-func (p *Sheet) returnToConsultation(l *care.Look, s *ServiceRequest) error {
+func (p *Sheet) returnToConsultation(l *care.Look, s *servicerequest.ServiceRequest) error {
 	if s.Requester != l.Actor.ID || l.Site() != protocol.County {
 		return nil
 	}
-	q := protocol.Query{Kind: "consult-case", Index: "person", Match: []string{string(s.Person)}}
-	cases, err := care.All[consultation](l, q)
+	q := protocol.Query{Kind: consultation.KindCase, Index: "person", Match: []string{string(s.Person)}}
+	cases, err := care.All[consultation.Case](l, q)
 	if errors.Is(err, protocol.ErrNoIndex) { // the roster has no consultations
 		return nil
 	}
 	for _, c := range cases {
-		if c.Value.Doctor == l.Actor.ID && c.Value.State == "active" {
+		if c.Value.Doctor == l.Actor.ID && c.Value.State == consultation.Active {
 			p.back = "/consult/case/" + string(c.Ref.ID)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -92,7 +93,7 @@ func (ports Ports) sheet(l *care.Look, in sheetInput) (p Sheet, err error) {
 	if !l.MayOpen(p.back) {
 		p.back = "/"
 	}
-	p.Picture, p.staff = a.Category.picture(), l.Actor.Role != care.Resident
+	p.Picture, p.staff = a.Category.Picture(), l.Actor.Role != care.Resident
 	if l.Saw(a.Person, 1); a.Start.IsZero() {
 		err = p.fillForm(l, a, in)
 		return p, err
@@ -101,10 +102,10 @@ func (ports Ports) sheet(l *care.Look, in sheetInput) (p Sheet, err error) {
 	if err != nil {
 		return p, err
 	}
-	if err := s.showWithdrawal(l); err != nil {
+	if err := showWithdrawal(l, s); err != nil {
 		return p, err
 	}
-	members, err := s.members(l)
+	members, err := membersOf(l, s)
 	if err != nil {
 		return p, err
 	}
@@ -117,7 +118,7 @@ func (ports Ports) sheet(l *care.Look, in sheetInput) (p Sheet, err error) {
 			err = cmp.Or(err, ports.linkReports(l, &p, m))
 		}
 	}
-	if s.mayWithdraw(l.Actor) {
+	if mayWithdraw(s, l.Actor) {
 		p.offerActions(l, s, members, a, in.Cancel)
 	}
 	if l.Actor.Role != care.Resident {
@@ -141,7 +142,7 @@ func (a *Application) restart(l *care.Look) []screen.Button {
 func (p *Sheet) fillForm(l *care.Look, a *Application, in sheetInput) error {
 	id, path := string(in.ID), sheetPath+string(in.ID)
 	if l.Actor.Role == care.Resident {
-		p.back = a.Category.home()
+		p.back = a.Category.Home()
 	}
 	if !a.editable(l, l.Actor) {
 		p.Notice = &screen.Notice{Kind: screen.Info, Title: "这张申请单没有提交"}
@@ -191,8 +192,8 @@ func (p *Sheet) fillForm(l *care.Look, a *Application, in sheetInput) error {
 	return p.confirm(l, a, in.ID, start)
 }
 
-func (p *Sheet) fillProgress(l *care.Look, s *ServiceRequest, members []*ServiceRequest) (err error) {
-	notice, err := s.billedNotice(l)
+func (p *Sheet) fillProgress(l *care.Look, s *servicerequest.ServiceRequest, members []*servicerequest.ServiceRequest) (err error) {
+	notice, err := billedNotice(l, s)
 	if err != nil {
 		return err
 	}
@@ -200,8 +201,8 @@ func (p *Sheet) fillProgress(l *care.Look, s *ServiceRequest, members []*Service
 		p.Emergency = true
 		return nil
 	}
-	if s.Status == InReview || s.held() || s.unconfirmed() {
-		if p.SMS, err = l.PromiseSMS(s.path()); err != nil {
+	if s.Status == servicerequest.InReview || s.Held() || s.Unconfirmed() {
+		if p.SMS, err = l.PromiseSMS(requestPath(s)); err != nil {
 			return err
 		}
 	}
@@ -210,14 +211,14 @@ func (p *Sheet) fillProgress(l *care.Look, s *ServiceRequest, members []*Service
 	if p.Instruction != "" {
 		p.Reason = p.Instruction
 	}
-	c, err := s.charge(l)
+	c, err := chargeOf(l, s)
 	if err != nil {
 		return err
 	}
-	if p.Facts, err = s.facts(l, members); err != nil {
+	if p.Facts, err = requestFacts(l, s, members); err != nil {
 		return err
 	}
-	if p.Pay, err = billing.PayPromptFor(l, c); p.Pay == nil && s.Status == Active && c.Total() > 0 {
+	if p.Pay, err = billing.PayPromptFor(l, c); p.Pay == nil && s.Status == servicerequest.Active && c.Total() > 0 {
 		p.Facts.Rows = append(p.Facts.Rows, screen.SummaryRow{Key: "缴费", Value: "检查当天到医院窗口交"})
 	}
 	if p.Pay == nil {
@@ -226,18 +227,18 @@ func (p *Sheet) fillProgress(l *care.Look, s *ServiceRequest, members []*Service
 	return p.noteInsurance(l, c)
 }
 
-// facts says how each test stands where they differ. A cancelled one costs nothing while others go ahead.
-func (s *ServiceRequest) facts(r protocol.Reader, members []*ServiceRequest) (screen.Summary, error) {
-	var tests []Test
+// requestFacts says how each test stands where they differ. A cancelled one costs nothing while others go ahead.
+func requestFacts(r protocol.Reader, s *servicerequest.ServiceRequest, members []*servicerequest.ServiceRequest) (screen.Summary, error) {
+	var tests []servicerequest.Test
 	for _, m := range members {
 		t := m.Test
-		if t.Fen = m.price(); m.Status == Cancelled && leading(members).Status != Cancelled {
+		if t.Fen = m.Price(); m.Status == servicerequest.Cancelled && leading(members).Status != servicerequest.Cancelled {
 			t.Fen = 0
 		}
 		tests = append(tests, t)
 	}
 	out, err := facts(r, tests, s.Start)
-	differ := slices.ContainsFunc(members, func(m *ServiceRequest) bool { return m.Mark() != s.Mark() })
+	differ := slices.ContainsFunc(members, func(m *servicerequest.ServiceRequest) bool { return m.Mark() != s.Mark() })
 	for i, m := range members {
 		if differ && m.Name != "" {
 			out.Rows[i].Mark = new(m.Mark())
@@ -250,7 +251,7 @@ func (s *ServiceRequest) facts(r protocol.Reader, members []*ServiceRequest) (sc
 	return out, err
 }
 
-func (ports Ports) linkReports(l *care.Look, p *Sheet, s *ServiceRequest) error {
+func (ports Ports) linkReports(l *care.Look, p *Sheet, s *servicerequest.ServiceRequest) error {
 	for _, id := range s.Reports {
 		path := "/report/staff/" + string(id)
 		if l.Actor.Role == care.Resident {
@@ -260,7 +261,7 @@ func (ports Ports) linkReports(l *care.Look, p *Sheet, s *ServiceRequest) error 
 			} else if !result.Released {
 				continue
 			}
-			if path = "/report/" + string(id); s.Status == Completed {
+			if path = "/report/" + string(id); s.Status == servicerequest.Completed {
 				p.Notice.Text = ""
 			}
 		}
@@ -275,45 +276,45 @@ func (ports Ports) linkReports(l *care.Look, p *Sheet, s *ServiceRequest) error 
 	return nil
 }
 
-func (p *Sheet) offerActions(l *care.Look, s *ServiceRequest, members []*ServiceRequest, a *Application, confirming bool) {
+func (p *Sheet) offerActions(l *care.Look, s *servicerequest.ServiceRequest, members []*servicerequest.ServiceRequest, a *Application, confirming bool) {
 	switch {
-	case s.cancellable() && confirming:
-		cancel := post("取消检查申请", "cancel", s.path(), "id", string(s.ID))
+	case s.Cancellable() && confirming:
+		cancel := post("取消检查申请", "cancel", requestPath(s), "id", string(s.ID))
 		cancel.Look = screen.Danger
 		for _, m := range members {
-			if m.cancellable() && m != s {
+			if m.Cancellable() && m != s {
 				cancel.Fields = append(cancel.Fields, screen.Hidden{Name: "also", Value: string(m.ID)})
 			}
-			if m.cancellable() && len(ahead(members)) > 1 {
+			if m.Cancellable() && len(ahead(members)) > 1 {
 				cancel.Label = "全部取消"
-				p.Parts = append(p.Parts, post(m.Name, "cancel", s.path(), "id", string(m.ID)))
+				p.Parts = append(p.Parts, post(m.Name, "cancel", requestPath(s), "id", string(m.ID)))
 			}
 		}
-		p.Notice = &screen.Notice{Kind: screen.Warn, Title: "确定不做这项检查了？", Text: statusAdvice[Cancelling]}
+		p.Notice = &screen.Notice{Kind: screen.Warn, Title: "确定不做这项检查了？", Text: statusAdvice[servicerequest.Cancelling]}
 		if p.insured && len(p.Parts) > 0 {
 			p.Notice.Text = insuredCancelAdvice
 		}
-		p.Buttons, p.Pay, p.Preparation = []screen.Button{cancel, {Label: "先不取消", Href: s.path()}}, nil, ""
-	case s.cancellable():
+		p.Buttons, p.Pay, p.Preparation = []screen.Button{cancel, {Label: "先不取消", Href: requestPath(s)}}, nil, ""
+	case s.Cancellable():
 		if l.Site() != protocol.County && slices.Contains(stationUsers, l.Actor.Role) {
 			p.Buttons = append(p.Buttons, printButtons(l.Actor, s.ID)...)
 		}
-		p.Buttons = append(p.Buttons, screen.Button{Label: "取消检查申请", Href: s.path() + "?cancel=true"})
-	case s.Status == Cancelled && slices.Contains([]string{causeWithdrawn, causeNoSlot, causeExpired}, s.Cause):
+		p.Buttons = append(p.Buttons, screen.Button{Label: "取消检查申请", Href: requestPath(s) + "?cancel=true"})
+	case s.Status == servicerequest.Cancelled && slices.Contains([]string{causeWithdrawn, causeNoSlot, causeExpired}, s.Cause):
 		p.Buttons = append(p.Buttons, a.restart(l)...)
 	}
 }
 
-func (ports Ports) fillReview(l *care.Look, p *Sheet, s *ServiceRequest, members []*ServiceRequest, a *Application) error {
+func (ports Ports) fillReview(l *care.Look, p *Sheet, s *servicerequest.ServiceRequest, members []*servicerequest.ServiceRequest, a *Application) error {
 	doctor, doctorErr := staffMember(l, s.Doctor)
 	signer, signerErr := staffMember(l, cmp.Or(s.Signer, s.Doctor))
 	tasks, err := ports.fillResults(l, p, s, members)
-	rows := s.taskRows(tasks)
+	rows := s.TaskRows(tasks)
 	for _, m := range members {
 		label := "适用性提示"
 		if m != s {
 			label = cmp.Or(m.Name, "检查申请")
-			p.Buttons = append(p.Buttons, screen.Button{Label: label, Icon: "flask-conical", Href: m.path()})
+			p.Buttons = append(p.Buttons, screen.Button{Label: label, Icon: "flask-conical", Href: requestPath(m)})
 		}
 		for _, concern := range m.Concerns {
 			rows = append(rows, label, concern)
@@ -337,7 +338,7 @@ func (ports Ports) fillReview(l *care.Look, p *Sheet, s *ServiceRequest, members
 	p.Review.Rows = summaryOf(rows...).Rows
 	if l.Actor.Role != care.Doctor && l.Actor.ID != s.Requester { // these pass the advice on to the patient
 		p.Preparation = ""
-		if s.Status != Cancelled {
+		if s.Status != servicerequest.Cancelled {
 			p.Notice.Text = ""
 		}
 	}
@@ -353,23 +354,23 @@ func (ports Ports) fillReview(l *care.Look, p *Sheet, s *ServiceRequest, members
 	return cmp.Or(doctorErr, signerErr, err)
 }
 
-func (p *Sheet) addNoteForm(s *ServiceRequest, action, label, submit, next string) {
+func (p *Sheet) addNoteForm(s *servicerequest.ServiceRequest, action, label, submit, next string) {
 	p.Forms = append(p.Forms, Form{
 		Submit: post(submit, action, next, "id", string(s.ID)),
 		Fields: []screen.Field{{Name: "text", Apart: action, Label: label, MaxLength: maxText}},
 	})
 }
 
-func (s *ServiceRequest) signPath() string {
-	return "/signature/of/" + string(KindApplication) + "/" + string(s.ids()[0])
+func signPathOf(s *servicerequest.ServiceRequest) string {
+	return "/signature/of/" + string(KindApplication) + "/" + string(s.Ids()[0])
 }
 
-func (p *Sheet) offerReview(s *ServiceRequest, members []*ServiceRequest, own bool) {
+func (p *Sheet) offerReview(s *servicerequest.ServiceRequest, members []*servicerequest.ServiceRequest, own bool) {
 	var events []screen.Button
-	for _, e := range s.manualEvents() {
-		events = append(events, post(e.Label, "record", s.path(), "id", string(s.ID), "event", e.Code))
+	for _, e := range manualEvents(s) {
+		events = append(events, post(e.Label, "record", requestPath(s), "id", string(s.ID), "event", e.Code))
 	}
-	if s.takesEntry() {
+	if s.TakesEntry() {
 		events = append(events, screen.Button{Label: "录入检查结果", Href: bedside.EntryPath + "?order=" + string(s.ID)})
 	}
 	if own { // a colleague approves or declines it
@@ -377,18 +378,18 @@ func (p *Sheet) offerReview(s *ServiceRequest, members []*ServiceRequest, own bo
 		return
 	}
 	p.back = workPath
-	unassessed := func(m *ServiceRequest) bool { return m.Unsigned && m.needsAssessment() }
+	unassessed := func(m *servicerequest.ServiceRequest) bool { return m.Unsigned && m.NeedsAssessment() }
 	if s.Unsigned && slices.ContainsFunc(members, unassessed) {
-		p.addNoteForm(s, "assess", "核实意见和嘱咐（居民会看到）", "同意，去签名", s.signPath())
-	} else if s.held() {
-		p.addNoteForm(s, "assess", "核实意见和嘱咐（居民会看到）", "同意继续检查", s.path())
+		p.addNoteForm(s, "assess", "核实意见和嘱咐（居民会看到）", "同意，去签名", signPathOf(s))
+	} else if s.Held() {
+		p.addNoteForm(s, "assess", "核实意见和嘱咐（居民会看到）", "同意继续检查", requestPath(s))
 	} else if s.Unsigned {
-		p.Buttons = append(p.Buttons, screen.Button{Label: "同意，去签名", Href: s.signPath(), Look: screen.Primary})
+		p.Buttons = append(p.Buttons, screen.Button{Label: "同意，去签名", Href: signPathOf(s), Look: screen.Primary})
 	}
 	p.Buttons = append(p.Buttons, events...)
-	if s.cancellable() && len(ahead(members)) > 1 {
-		p.addNoteForm(s, "decline", "退回原因和建议（居民会看到）", "只退回这一项", s.path())
-	} else if s.cancellable() {
+	if s.Cancellable() && len(ahead(members)) > 1 {
+		p.addNoteForm(s, "decline", "退回原因和建议（居民会看到）", "只退回这一项", requestPath(s))
+	} else if s.Cancellable() {
 		p.addNoteForm(s, "decline", "退回原因和建议（居民会看到）", "退回检查申请", workPath)
 	}
 }

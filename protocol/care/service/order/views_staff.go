@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -39,23 +40,23 @@ func table(caption, empty string, columns ...string) screen.Table {
 
 var orderLabels = []string{"检查项目", "居民", "预约时间", "申请单号", "状态"}
 
-func orderCells(l *care.Look, s *ServiceRequest) ([]screen.Cell, error) {
+func orderCells(l *care.Look, s *servicerequest.ServiceRequest) ([]screen.Cell, error) {
 	patient, err := care.ReadOrNone[care.Person](l, care.ResidentRef(s.Person))
 	if err != nil {
 		return nil, err
 	}
-	if err := s.showWithdrawal(l); err != nil {
+	if err := showWithdrawal(l, s); err != nil {
 		return nil, err
 	}
 	mark := s.Mark()
 	return []screen.Cell{
-		{Text: cmp.Or(l.Listable(s.Name), "检查申请"), Href: s.path()}, {Text: patient.Name}, {Text: screen.Stamp(s.Start)},
+		{Text: cmp.Or(l.Listable(s.Name), "检查申请"), Href: requestPath(s)}, {Text: patient.Name}, {Text: screen.Stamp(s.Start)},
 		{Text: s.Number}, {Mark: &mark},
 	}, nil
 }
 
 // orderTable shows one patient's orders beside a form.
-func orderTable(l *care.Look, all []care.Found[ServiceRequest]) (screen.Table, error) {
+func orderTable(l *care.Look, all []care.Found[servicerequest.ServiceRequest]) (screen.Table, error) {
 	t := table("检查申请", "没有检查申请", orderLabels...)
 	for _, f := range all {
 		cells, err := orderCells(l, &f.Value)
@@ -69,16 +70,16 @@ func orderTable(l *care.Look, all []care.Found[ServiceRequest]) (screen.Table, e
 
 type workInput struct {
 	list.Query
-	Status Status `json:"status,omitempty"` // empty: unsigned
+	Status servicerequest.Status `json:"status,omitempty"` // empty: unsigned
 }
 
 type workRow struct {
-	request ServiceRequest
+	request servicerequest.ServiceRequest
 	cells   []screen.Cell
 }
 
-var workTabs = coded("", "待审签", string(Active), "待执行", string(Cancelling), "正在取消",
-	string(Collected), "已检查，等报告", string(Completed), "医院已出报告")
+var workTabs = coded("", "待审签", string(servicerequest.Active), "待执行", string(servicerequest.Cancelling), "正在取消",
+	string(servicerequest.Collected), "已检查，等报告", string(servicerequest.Completed), "医院已出报告")
 
 func workList(l *care.Look, in workInput) (p Office, err error) {
 	me, err := staffMember(l, l.Actor.ID)
@@ -99,7 +100,7 @@ func workList(l *care.Look, in workInput) (p Office, err error) {
 	work := list.List[workRow]{
 		Title: care.CodedLabel(workTabs, string(in.Status)), Empty: "没有检查申请", Path: workPath,
 		Filters: []screen.Field{{Name: "status", Value: string(in.Status)}},
-		History: in.Status == Completed,
+		History: in.Status == servicerequest.Completed,
 		Person:  func(r *workRow) care.ID { return r.request.Person },
 		Fill: func(r *workRow) (err error) {
 			r.cells, err = orderCells(l, &r.request)
@@ -109,7 +110,7 @@ func workList(l *care.Look, in workInput) (p Office, err error) {
 	for i, label := range orderLabels {
 		work.Columns = append(work.Columns, list.Column[workRow]{Label: label, Value: func(r *workRow) any { return r.cells[i] }})
 	}
-	work.Rows, err = workRows(l, protocol.Query{Kind: KindRequest, Index: index, Match: match, Latest: true}, in.Status)
+	work.Rows, err = workRows(l, protocol.Query{Kind: servicerequest.KindRequest, Index: index, Match: match, Latest: true}, in.Status)
 	if err != nil {
 		return p, err
 	}
@@ -118,16 +119,18 @@ func workList(l *care.Look, in workInput) (p Office, err error) {
 }
 
 // workRows reads open orders whole, to sort them, and finished ones only as far as the page reaches.
-func workRows(l *care.Look, q protocol.Query, status Status) (iter.Seq2[workRow, error], error) {
-	if status == Completed {
-		return list.From(l, q, func(f care.Found[ServiceRequest]) (workRow, bool) { return workRow{request: f.Value}, true }), nil
+func workRows(l *care.Look, q protocol.Query, status servicerequest.Status) (iter.Seq2[workRow, error], error) {
+	if status == servicerequest.Completed {
+		return list.From(l, q, func(f care.Found[servicerequest.ServiceRequest]) (workRow, bool) {
+			return workRow{request: f.Value}, true
+		}), nil
 	}
-	all, err := care.All[ServiceRequest](l, q)
+	all, err := care.All[servicerequest.ServiceRequest](l, q)
 	rows := make([]workRow, len(all))
 	for i := range all {
 		rows[i].request = all[i].Value
 	}
-	first := map[Status]int{InReview: -1}
+	first := map[servicerequest.Status]int{servicerequest.InReview: -1}
 	slices.SortStableFunc(rows, func(a, b workRow) int {
 		return cmp.Or(first[a.request.Status]-first[b.request.Status], a.request.Start.Compare(b.request.Start))
 	})
@@ -191,13 +194,13 @@ func (p *Office) addOfferings(l *care.Look, in personInput) error {
 }
 
 // bySlot groups the offered tests that can share a requisition.
-func bySlot(all []care.Found[Offering]) (groups [][]Test) {
+func bySlot(all []care.Found[servicerequest.Offering]) (groups [][]servicerequest.Test) {
 	for i := range all {
 		o := &all[i].Value
 		if o.Stopped {
 			continue
 		}
-		at := slices.IndexFunc(groups, func(g []Test) bool { return g[0].sharesSlot(&o.Test) })
+		at := slices.IndexFunc(groups, func(g []servicerequest.Test) bool { return g[0].SharesSlot(&o.Test) })
 		if at < 0 {
 			at, groups = len(groups), append(groups, nil)
 		}
@@ -206,16 +209,16 @@ func bySlot(all []care.Found[Offering]) (groups [][]Test) {
 	return groups
 }
 
-func requisitionForm(tests []Test, hospital string, in personInput) Form {
+func requisitionForm(tests []servicerequest.Test, hospital string, in personInput) Form {
 	boxes := screen.Choices{
 		Name:   "more",
-		Apart:  string(tests[0].offeringID()),
+		Apart:  string(offeringIDOf(&tests[0])),
 		Legend: care.CodedLabel(categories, string(tests[0].Category)),
 		Hint:   hospital,
 		Many:   true,
 	}
 	for _, t := range tests {
-		boxes.Options = append(boxes.Options, screen.Option{Value: string(t.offeringID()), Label: t.Name, Note: "¥" + t.Fen.Yuan()})
+		boxes.Options = append(boxes.Options, screen.Option{Value: string(offeringIDOf(&t)), Label: t.Name, Note: "¥" + t.Fen.Yuan()})
 	}
 	return Form{
 		Choices: []screen.Choices{boxes},
@@ -238,11 +241,13 @@ func (ports Ports) matchPage(l *care.Look, in ByID) (p Office, err error) {
 		{Label: "看报告", Href: "/report/staff/" + report}, post("不属于任何申请单", "link", workPath, "report", report),
 	}
 	all, readErr := ordersOf(l, result.Person)
-	all = slices.DeleteFunc(all, func(f care.Found[ServiceRequest]) bool { return !f.Value.awaitsResult() && !f.Value.delivered() })
+	all = slices.DeleteFunc(all, func(f care.Found[servicerequest.ServiceRequest]) bool {
+		return !f.Value.AwaitsResult() && !f.Value.Delivered()
+	})
 	t, err := orderTable(l, all)
 	t.Columns = append(t.Columns, screen.Column{Label: "操作"})
 	for i := range t.Rows {
-		b := post("是这张申请单的报告", "link", all[i].Value.path(), "report", report, "id", string(all[i].Ref.ID))
+		b := post("是这张申请单的报告", "link", requestPath(&all[i].Value), "report", report, "id", string(all[i].Ref.ID))
 		t.Rows[i].Cells = append(t.Rows[i].Cells, screen.Cell{Buttons: []screen.Button{b}})
 	}
 	p.Tables = []screen.Table{t}

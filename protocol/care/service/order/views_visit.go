@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -23,9 +24,9 @@ func OfVisit(l *care.Look, note care.ID) (*screen.Table, error) {
 	if !consented {
 		return nil, nil
 	}
-	q := personSince(KindRequest, visit.Person, care.StartOfDay(visit.At))
+	q := personSince(servicerequest.KindRequest, visit.Person, care.StartOfDay(visit.At))
 	q.To = q.From.AddDate(0, 0, 1)
-	found, err := care.All[ServiceRequest](l, q)
+	found, err := care.All[servicerequest.ServiceRequest](l, q)
 	if err != nil {
 		return nil, err
 	}
@@ -48,18 +49,18 @@ func OfVisit(l *care.Look, note care.ID) (*screen.Table, error) {
 }
 
 // visitRows has a row for each test. The requisition is paid as a whole, so its fee stands in the first.
-func visitRows(l *care.Look, members []*ServiceRequest) (rows []screen.Row, _ error) {
-	fee, err := leading(members).feeCell(l)
+func visitRows(l *care.Look, members []*servicerequest.ServiceRequest) (rows []screen.Row, _ error) {
+	fee, err := feeCell(l, leading(members))
 	if err != nil {
 		return nil, err
 	}
 	for _, m := range members {
-		status, err := m.billedNotice(l) // knows of a payment that the county has yet to hear of
+		status, err := billedNotice(l, m) // knows of a payment that the county has yet to hear of
 		if err != nil {
 			return nil, err
 		}
 		rows = append(rows, screen.Row{Cells: []screen.Cell{
-			{Text: cmp.Or(care.Nameable(m.Name), "检查申请"), Href: m.path()},
+			{Text: cmp.Or(care.Nameable(m.Name), "检查申请"), Href: requestPath(m)},
 			{Text: screen.Stamp(m.Start)},
 			{Mark: &screen.Mark{Kind: status.Kind, Text: status.Title}},
 			fee,
@@ -70,8 +71,8 @@ func visitRows(l *care.Look, members []*ServiceRequest) (rows []screen.Row, _ er
 }
 
 // feeCell gives the requisition's price, and leads to its payment or says why that is not taken here.
-func (s *ServiceRequest) feeCell(l *care.Look) (screen.Cell, error) {
-	c, err := s.charge(l)
+func feeCell(l *care.Look, s *servicerequest.ServiceRequest) (screen.Cell, error) {
+	c, err := chargeOf(l, s)
 	if err != nil {
 		return screen.Cell{}, err
 	}
@@ -92,9 +93,9 @@ func (s *ServiceRequest) feeCell(l *care.Look) (screen.Cell, error) {
 		cell.Note, cell.Href = "已缴费", pay.Href
 	case c.Cancelled, c.Total() == 0:
 		return screen.Cell{}, nil
-	case s.is(Requested, InReview):
+	case s.Is(servicerequest.Requested, servicerequest.InReview):
 		cell.Note = "县里确认后才能收费"
-	case s.Status == Active:
+	case s.Status == servicerequest.Active:
 		cell.Note = "检查当天到医院窗口交"
 	}
 	return cell, nil

@@ -3,12 +3,12 @@ package payment
 import (
 	"errors"
 	"slices"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/records/servicerequest"
 )
 
 const (
@@ -85,7 +85,7 @@ func (b Books) testFeeRows(l *care.Look) (rows []care.Task, _ error) {
 		return nil, nil
 	}
 	for _, v := range orders {
-		placed, err := care.ReadOrNone[testRequest](care.Unmasked(l), ref(testKind, v.About.ID))
+		placed, err := care.ReadOrNone[servicerequest.ServiceRequest](care.Unmasked(l), servicerequest.Ref(v.About.ID))
 		if err != nil {
 			return nil, err
 		}
@@ -105,11 +105,4 @@ func (b Books) testFeeRows(l *care.Look) (rows []care.Task, _ error) {
 		}
 	}
 	return rows, nil
-}
-
-// testRequest is what the desk needs of a ServiceRequest.
-type testRequest struct {
-	By   care.ID       `json:"by"`
-	At   time.Time     `json:"at"`
-	Rest protocol.Rest `json:",unknown"`
 }

@@ -10,7 +10,6 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -92,7 +91,7 @@ func hospitalReports(l *care.Look, person care.ID, others []handover.Advice) (ha
 	if latest.IsZero() {
 		return a, err
 	}
-	document, err := care.ReadOrNone[projection.HospitalDocument](l, latest)
+	document, err := care.ReadOrNone[care.Narrative](l, latest)
 	a.Original = document.Text
 	return a, forms.UnlessRefusal(err)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
 )
 
@@ -44,7 +45,7 @@ func (o *Order) resolveAdopted(d *care.Deed, person care.ID) ([]decision, error)
 
 // markCourses marks the lines that fill an advised course, unless the doctor has prolonged them. old are the lines that
 // the order replaces.
-func (o *Order) markCourses(d *care.Deed, p *Prescription, old []Line) error {
+func (o *Order) markCourses(d *care.Deed, p *chart.Prescription, old []chart.PrescriptionLine) error {
 	opinion, err := o.adoptedOpinion(d, p.Person)
 	for i := range p.Lines {
 		l := &p.Lines[i]
@@ -52,7 +53,9 @@ func (o *Order) markCourses(d *care.Deed, p *Prescription, old []Line) error {
 			course := a.Action == handover.Start && !a.Order.LongTerm
 			return course && a.Order.Medicine == l.Medicine && l.Days <= a.Order.Days
 		}
-		marked := func(was Line) bool { return was.Course && was.Medicine == l.Medicine && l.Days <= was.Days }
+		marked := func(was chart.PrescriptionLine) bool {
+			return was.Course && was.Medicine == l.Medicine && l.Days <= was.Days
+		}
 		l.Course = slices.ContainsFunc(opinion.Lines, advises) || slices.ContainsFunc(old, marked)
 	}
 	return err

@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -42,7 +43,7 @@ func (o *Order) advisedRow(n int) (Entry, string) {
 }
 
 // advisedLines reads the rows that are complete. listed are those whose medicine is in the catalogue.
-func (o *Order) advisedLines(r protocol.Reader) (listed []Line, all []summary.Statement, _ error) {
+func (o *Order) advisedLines(r protocol.Reader) (listed []chart.PrescriptionLine, all []summary.Statement, _ error) {
 	var errs []error
 	for n := range maxAdvised {
 		e, prefix := o.advisedRow(n)
@@ -51,7 +52,7 @@ func (o *Order) advisedLines(r protocol.Reader) (listed []Line, all []summary.St
 		}
 		openEnded := e.Days == 0 && !rx.SingleDose(e.Often)
 		e.Days = cmp.Or(e.Days, usualLongDays)
-		var p Prescription
+		var p chart.Prescription
 		var t chart.MedicationStatement
 		err := addEntry(r, &p, e, nil)
 		if err == nil {
@@ -131,9 +132,9 @@ func (in Entry) outside(r protocol.Reader, unchosen error) (t chart.MedicationSt
 func (o Order) Advise(d *care.Deed, person care.ID) (lines []handover.Line, reason string, _ error) {
 	decided, decisionsErr := o.resolve(d, d.Actor, person)
 	_, started, rowsErr := o.advisedLines(d)
-	terms := Terms{Where: Here, Valid: 1, Why: o.Why} // only the reason applies
+	terms := chart.PrescriptionTerms{Where: Here, Valid: 1, Why: o.Why} // only the reason applies
 	weightErr := o.checkWeight(d, person, o.Weight, "")
-	if err := care.JoinRefusals(decisionsErr, rowsErr, Settled{Terms: terms}.Check(), weightErr); err != nil {
+	if err := care.JoinRefusals(decisionsErr, rowsErr, Settled{PrescriptionTerms: terms}.Check(), weightErr); err != nil {
 		return nil, "", care.InField(forms.OrderField, err)
 	}
 	for _, c := range decided {
@@ -180,7 +181,7 @@ func supplyAt(r protocol.Reader, p stock.Pharmacy, o summary.Order) (has, known 
 		return false, true, nil
 	}
 	lots, tracked, err := p.Lots(r, o.Medicine)
-	return slices.ContainsFunc(lots, func(l rx.Lot) bool { return stock.Outlasts(l, r.Now(), o.Days) }), tracked, err
+	return slices.ContainsFunc(lots, func(l medicationdispense.Lot) bool { return stock.Outlasts(l, r.Now(), o.Days) }), tracked, err
 }
 
 func hospitalsWith(r protocol.Reader, o summary.Order) (string, error) {
@@ -204,8 +205,8 @@ func hospitalsWith(r protocol.Reader, o summary.Order) (string, error) {
 // AdviceForm is the order form with which the county writes the lines of a handover.
 func AdviceForm(l *care.Look, person care.ID, draft []handover.Line) (*OrderForm, error) {
 	f := &OrderForm{Remote: true, Advises: true}
-	current := rx.Case{Prescription: Prescription{Person: person}}
-	if err := f.fill(l, &current, &rx.Case{Prescription: Prescription{Formula: newFormula()}}); err != nil {
+	current := rx.Case{Prescription: chart.Prescription{Person: person}}
+	if err := f.fill(l, &current, &rx.Case{Prescription: chart.Prescription{Formula: newFormula()}}); err != nil {
 		return nil, err
 	}
 	f.Fields = pickFields(slices.Concat(f.Fields, f.RareFields), forms.OrderField+"why", forms.OrderField+"weight")
@@ -227,7 +228,7 @@ func AdviceForm(l *care.Look, person care.ID, draft []handover.Line) (*OrderForm
 
 // fillRows gives the form n rows, which start with some lines of advice.
 func (f *OrderForm) fillRows(r protocol.Reader, advised []handover.Line, n int) error {
-	var lines []Line
+	var lines []chart.PrescriptionLine
 	for _, a := range advised {
 		line, err := lineOfOrder(r, a.Order)
 		if err != nil {
@@ -275,8 +276,8 @@ func (in *previewInput) advised(l *care.Look, c *rx.Case, out *orderPreview) err
 
 // SignedOrders is handover.Orders.Signed.
 func SignedOrders(r protocol.Reader, person care.ID, since time.Time) (out []summary.Statement, _ error) {
-	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, From: since}
-	found, err := care.All[Prescription](care.WithoutProtected(r), q)
+	q := protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, From: since}
+	found, err := care.All[chart.Prescription](care.WithoutProtected(r), q)
 	for _, f := range found {
 		c := &rx.Case{Prescription: f.Value, ID: f.Ref.ID, Rec: f.Record}
 		if err := rx.LoadState(r, c); err != nil {

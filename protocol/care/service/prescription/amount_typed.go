@@ -21,7 +21,7 @@ const quantityField = "quantity"
 const maxTypedQuantity = 9999
 
 // countedQuantity gives the line's quantity in a single unit: pieces if it splits a pack, and otherwise packs.
-func countedQuantity(l *Line, m *chart.Medicine) (n int, unit string) {
+func countedQuantity(l *chart.PrescriptionLine, m *chart.Medicine) (n int, unit string) {
 	if l.Pieces > 0 {
 		return l.Pieces, m.Piece
 	}
@@ -29,7 +29,7 @@ func countedQuantity(l *Line, m *chart.Medicine) (n int, unit string) {
 }
 
 // typedQuantity is what the box has for a saved line. It is empty if the quantity is to follow a changed dose.
-func typedQuantity(l *Line, m *chart.Medicine) string {
+func typedQuantity(l *chart.PrescriptionLine, m *chart.Medicine) string {
 	if l.Packs == 0 || followsDose(l, m) {
 		return ""
 	}
@@ -39,7 +39,7 @@ func typedQuantity(l *Line, m *chart.Medicine) string {
 
 // readQuantity reads 6片 or 1盒 as pieces. A bare number is in the unit that the box shows, which is that of the
 // computed quantity.
-func readQuantity(l *Line, m *chart.Medicine, text string) (pieces int, _ error) {
+func readQuantity(l *chart.PrescriptionLine, m *chart.Medicine, text string) (pieces int, _ error) {
 	computed := rx.ComputedLine(m, l.Dosage)
 	_, unit := countedQuantity(&computed, m)
 	n, named := sig.Quantity(text)
@@ -59,7 +59,7 @@ func readQuantity(l *Line, m *chart.Medicine, text string) (pieces int, _ error)
 }
 
 // setQuantity gives the line exactly the typed quantity, or says why it cannot be signed.
-func setQuantity(l *Line, m *chart.Medicine, text string) error {
+func setQuantity(l *chart.PrescriptionLine, m *chart.Medicine, text string) error {
 	pieces, err := readQuantity(l, m, text)
 	if err != nil {
 		return err
@@ -79,19 +79,19 @@ func setQuantity(l *Line, m *chart.Medicine, text string) error {
 }
 
 // exceedsCourse allows the rest of the last pack, except where SplitPack would cut that off.
-func exceedsCourse(l *Line, m *chart.Medicine) bool {
+func exceedsCourse(l *chart.PrescriptionLine, m *chart.Medicine) bool {
 	needs, known := rx.PacksFor(m, &l.Dosage)
 	if !known {
 		return false
 	}
-	b, cut := rx.LineBalance{Line: *l, Entry: *m}, *l
+	b, cut := rx.LineBalance{PrescriptionLine: *l, Entry: *m}, *l
 	if l.Pieces == 0 {
 		rx.SplitPack(&cut, m, true)
 	}
 	return l.Packs > needs || cut.Pieces != l.Pieces || cmp.Or(l.Pieces, rx.PackedPieces(l)) > b.StatutoryLimit()
 }
 
-func tooMuch(l *Line, m *chart.Medicine) *protocol.Refusal {
+func tooMuch(l *chart.PrescriptionLine, m *chart.Medicine) *protocol.Refusal {
 	computed := rx.ComputedLine(m, l.Dosage)
 	n, unit := countedQuantity(&computed, m)
 	course := quote.CoursePieces(m, &l.Dosage)
@@ -103,7 +103,7 @@ func tooMuch(l *Line, m *chart.Medicine) *protocol.Refusal {
 }
 
 // addShortQuantities remarks on each line whose quantity runs out before its course ends. The doctor may mean that.
-func (p *orderPreview) addShortQuantities(r protocol.Reader, lines []Line) error {
+func (p *orderPreview) addShortQuantities(r protocol.Reader, lines []chart.PrescriptionLine) error {
 	for _, l := range lines {
 		m, _, err := chart.FindMedicine(r, l.Medicine)
 		if err != nil {
@@ -118,7 +118,7 @@ func (p *orderPreview) addShortQuantities(r protocol.Reader, lines []Line) error
 }
 
 // followsDose reports whether the line has the quantity that its dosage gives when no number of packs is typed.
-func followsDose(l *Line, m *chart.Medicine) bool {
+func followsDose(l *chart.PrescriptionLine, m *chart.Medicine) bool {
 	computed := rx.ComputedLine(m, l.Dosage)
 	unsplitVials := l.Pieces == 0 && rx.GivenByStaff(l) // a stored line can have whole packs of vials
 	return computed.Packs == l.Packs && (computed.Pieces == l.Pieces || unsplitVials)

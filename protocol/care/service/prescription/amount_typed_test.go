@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	. "xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
+	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
 )
 
@@ -93,7 +94,7 @@ func TestARenewalKeepsATypedPartOfAPack(t *testing.T) {
 	key, form := offered.Renew[0].Key, v.OrderOf(v.Note(), "")
 	form.Set("rx.renew", key)
 	shown := AnswerOf[LineQuote](v, "people.quote", EntryOf[QuoteInput](offered.Quotes[key]))
-	if l := v.CaseOf(v.MustSubmit("prescription.compose", form)).Lines[0]; l.Pieces != 6 || shown.Fen != l.Fee() {
+	if l := v.CaseOf(v.MustSubmit("prescription.compose", form)).Lines[0]; l.Pieces != 6 || shown.Fen != rx.LineFee(&l) {
 		t.Errorf("the renewal is %+v, and was quoted at %d", l, shown.Fen)
 	}
 }

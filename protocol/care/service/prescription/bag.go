@@ -77,7 +77,7 @@ func (b *Bag) checkRate() error {
 }
 
 // addBag adds a bag's lines as one group. old are the lines that the order replaces.
-func addBag(r protocol.Reader, p *Prescription, b *Bag, group int, old []Line) error {
+func addBag(r protocol.Reader, p *chart.Prescription, b *Bag, group int, old []chart.PrescriptionLine) error {
 	errs := []error{b.checkRate()}
 	for i, l := range b.lines() {
 		if !l.filled() {
@@ -103,11 +103,11 @@ func addBag(r protocol.Reader, p *Prescription, b *Bag, group int, old []Line) e
 }
 
 // freeGroup is the first group number that no line uses, so that nothing joins a bag by accident.
-func (o *Order) freeGroup(p *Prescription) int {
+func (o *Order) freeGroup(p *chart.Prescription) int {
 	entries := o.entries()
 	for group := 1; group < rx.MaxLines; group++ {
 		typed := slices.ContainsFunc(entries[:], func(e Entry) bool { return !e.blank() && e.Group == group })
-		added := slices.ContainsFunc(p.Lines, func(l Line) bool { return l.Group == group })
+		added := slices.ContainsFunc(p.Lines, func(l chart.PrescriptionLine) bool { return l.Group == group })
 		if !typed && !added {
 			return group
 		}
@@ -115,7 +115,7 @@ func (o *Order) freeGroup(p *Prescription) int {
 	return rx.MaxLines
 }
 
-func (o *Order) addBags(r protocol.Reader, p *Prescription, old []Line) error {
+func (o *Order) addBags(r protocol.Reader, p *chart.Prescription, old []chart.PrescriptionLine) error {
 	var errs []error
 	for i, b := range o.bags() {
 		if !b.empty() {
@@ -127,14 +127,14 @@ func (o *Order) addBags(r protocol.Reader, p *Prescription, old []Line) error {
 
 // splitBags sorts saved lines into the form's bags and single rows. A group that fits no bag stays in the rows, with
 // its group number.
-func splitBags(lines []Line) (single []Line, bags [][]Line) {
-	p := Prescription{Lines: lines}
+func splitBags(lines []chart.PrescriptionLine) (single []chart.PrescriptionLine, bags [][]chart.PrescriptionLine) {
+	p := chart.Prescription{Lines: lines}
 	for i := range lines {
 		together := rx.GroupOf(&p, i)
 		if together[0] != i {
 			continue
 		}
-		var group []Line
+		var group []chart.PrescriptionLine
 		for _, j := range together {
 			group = append(group, lines[j])
 		}

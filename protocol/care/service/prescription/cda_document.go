@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/paper"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/status"
@@ -20,14 +21,14 @@ import (
 
 // Documents are the reviewed prescriptions as hospitals and platforms hold them.
 var Documents = parts.DocumentClass{
-	Name: "prescription", Kind: KindReview, Stop: KindStop, Current: currentDocument,
+	Name: "prescription", Kind: medicationrequest.KindReview, Stop: KindStop, Current: currentDocument,
 	Affected: func(w *protocol.Write) (care.ID, bool) {
 		switch w.Ref.Kind {
 		case chart.KindVisitNote: // a correction or a doctor's mark can protect it, or release it
 			return "", len(w.Parents) > 0
 		case care.KindSame: // a positive skin test counts for all linked records
 			return "", true
-		case Kind, KindReview: // until it is reviewed nobody holds it
+		case chart.KindPrescription, medicationrequest.KindReview: // until it is reviewed nobody holds it
 			return "", false
 		}
 		return rx.Affected(w)
@@ -42,7 +43,7 @@ func currentDocument(r protocol.Reader, id, hospital care.ID) (out parts.Current
 	if out.Document, err = sharedDocument(r, &c, lines, hospital); err != nil {
 		return out, err
 	}
-	review, err := r.Get(rx.ReviewRef(id))
+	review, err := r.Get(medicationrequest.ReviewRef(id))
 	if err != nil {
 		return out, err
 	}
@@ -55,11 +56,11 @@ func currentDocument(r protocol.Reader, id, hospital care.ID) (out parts.Current
 	switch {
 	case inError:
 		out.Withhold(parts.WithheldCancelled, parts.NotShared)
-	case c.State == Stopped:
+	case c.State == medicationrequest.Stopped:
 		out.Withhold(parts.WithheldCancelled, "医生作废处方") // the reason may be specially protected
 	case locked:
 		out.Withhold(parts.WithheldProtected, parts.NotShared)
-	case c.Review.State != Good || c.State == Draft:
+	case c.Review.State != medicationrequest.Good || c.State == medicationrequest.Draft:
 		out.Withhold(parts.WithheldUnreviewed, parts.NotShared)
 	case !slices.ContainsFunc(lines, stillOrdered):
 		out.Withhold(parts.WithheldCancelled, status.StopAllergic.Reason().Label)
@@ -117,12 +118,12 @@ func documentSections(r protocol.Reader, c *rx.Case, lines []LineReading) ([]cda
 			diagnoses.Entries = append(diagnoses.Entries, cda.Entry{Code: "DE05.01.024.00", Name: "诊断代码", Value: cda.Value{Table: cda.ICD10, Code: d.Code, Text: d.Name}})
 		}
 	}
-	taken, fee := cda.Section{Code: "10160-0", Name: "HISTORY OF MEDICATION USE"}, c.Fee()
+	taken, fee := cda.Section{Code: "10160-0", Name: "HISTORY OF MEDICATION USE"}, rx.FeeOf(&c.Prescription)
 	var outcomes []cda.Entry
 	for i, l := range lines {
 		outcomes = append(outcomes, lineOutcome(&l)...)
 		if !stillOrdered(l) {
-			fee -= c.Lines[i].Fee()
+			fee -= rx.LineFee(&c.Lines[i])
 			continue
 		}
 		l.Piece = cmp.Or(l.Piece, l.Ordered.Unit) // without it, the words have no unit
@@ -140,7 +141,7 @@ func documentSections(r protocol.Reader, c *rx.Case, lines []LineReading) ([]cda
 		if l.Unmeasured {
 			dose = ""
 		}
-		taken.Entries = append(taken.Entries, cda.Entry{Code: "DE08.50.022.00", Name: "药物名称", Value: cda.Value{Text: paper.LineInWords(&l.Line)}, Under: []cda.Entry{cda.Text("DE08.50.043.00", "药物规格", l.Strength), total},
+		taken.Entries = append(taken.Entries, cda.Entry{Code: "DE08.50.022.00", Name: "药物名称", Value: cda.Value{Text: paper.LineInWords(&l.PrescriptionLine)}, Under: []cda.Entry{cda.Text("DE08.50.043.00", "药物规格", l.Strength), total},
 			Drug: &cda.Drug{Name: l.Name, Route: cda.Value{Table: cda.RouteTable, Code: l.Route, Text: cda.RouteTable.Display(l.Route)}, Form: cda.Value{Table: cda.FormTable, Code: m.Form, Text: cda.FormTable.Display(m.Form)},
 				Times: times, Per: per, Dose: dose, DoseMin: string(l.DoseMin), Unit: l.Unit, Often: cda.Value{Code: often.Code, Text: often.Label}}})
 	}

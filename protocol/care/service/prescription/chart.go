@@ -11,7 +11,7 @@ import (
 )
 
 var (
-	chartTimeline  = chart.TimelineSource{Label: "处方", Icon: "pill", Kind: Kind, Item: timelineItem}
+	chartTimeline  = chart.TimelineSource{Label: "处方", Icon: "pill", Kind: chart.KindPrescription, Item: timelineItem}
 	chartMedicines = chart.PanelItems{Panel: chart.PanelMedicines, Items: pendingMedicines}
 )
 
@@ -41,10 +41,10 @@ func timelineItem(r protocol.Reader, rec *protocol.Record) (chart.Item, error) {
 
 // pendingMedicines are signed but not handed out, and so not yet on the medication list.
 func pendingMedicines(r protocol.Reader, person care.ID) (out []chart.Item, err error) {
-	patient := rx.Case{Prescription: Prescription{Person: person}}
+	patient := rx.Case{Prescription: chart.Prescription{Person: person}}
 	pending, err := safety.PendingCases(care.Unmasked(r), &patient)
 	for _, c := range pending {
-		locked, err := care.LockedRef(r, rx.Ref(c.ID))
+		locked, err := care.LockedRef(r, chart.PrescriptionRef(c.ID))
 		if err != nil {
 			return nil, err
 		}

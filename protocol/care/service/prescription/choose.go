@@ -7,6 +7,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -54,7 +57,7 @@ func choosePlace(d *care.Deed, in Wanted, why string, total care.Fen) error {
 	if err := care.NeedLiving(d, c.Person); err != nil {
 		return err
 	}
-	want := Choice{Person: c.Person, Place: in.Place, Site: rx.SiteOf(&place), By: d.Actor.ID, At: d.Now(), Code: c.Review.Code}
+	want := medicationrequest.Choice{Person: c.Person, Place: in.Place, Site: rx.SiteOf(&place), By: d.Actor.ID, At: d.Now(), Code: c.Review.Code}
 	before, err := rx.ReadChoice(d, c.ID)
 	if err != nil {
 		return err
@@ -98,7 +101,7 @@ func pass() care.Action {
 	a := forms.ClinicalAction("prescription.pass", "把发药权转到取药地点", care.System)
 	a.Lane = protocol.Administrative
 	return care.Do(a, func(d *care.Deed, in forms.Coded) error {
-		c, _, err := care.Read[Choice](d, rx.ChoiceRef(in.Prescription))
+		c, _, err := care.Read[medicationrequest.Choice](d, medicationrequest.ChoiceRef(in.Prescription))
 		if err != nil {
 			return err
 		}
@@ -114,13 +117,13 @@ func pass() care.Action {
 func follows() care.Reaction {
 	on := []protocol.ActionName{Choose, rx.ActDeliver, counter.ActCheckout}
 	return care.Reaction{Name: "prescription-chosen", Place: care.Everywhere, On: on, Do: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
-		at := slices.IndexFunc(c.Writes, func(w protocol.Write) bool { return w.Ref.Kind == KindChoice })
-		handedOut := slices.ContainsFunc(c.Writes, func(w protocol.Write) bool { return w.Ref.Kind == KindHandout })
+		at := slices.IndexFunc(c.Writes, func(w protocol.Write) bool { return w.Ref.Kind == chart.KindPharmacyChoice })
+		handedOut := slices.ContainsFunc(c.Writes, func(w protocol.Write) bool { return w.Ref.Kind == medicationdispense.KindHandout })
 		if at < 0 || handedOut {
 			return nil, nil
 		}
 		id := c.Writes[at].Ref.ID // even if the chooser passed the right on, since it may have been taken over by then
-		want, err := care.ReadOrNone[Choice](r, rx.ChoiceRef(id))
+		want, err := care.ReadOrNone[medicationrequest.Choice](r, medicationrequest.ChoiceRef(id))
 		if err != nil {
 			return nil, err
 		}

@@ -29,7 +29,7 @@ type Order struct {
 
 	Herbal     OrderedFormula    `json:"herbal,omitzero"`
 	Treatments OrderedTreatments `json:"treatment,omitzero"`
-	Terms
+	chart.PrescriptionTerms
 	weightConfirmation
 	decisionsInput
 	adviceInput
@@ -56,7 +56,7 @@ type savedDraft struct {
 }
 
 // write drafts a prescription from the note, or replaces the saved one. It returns what that said before.
-func (s savedDraft) write(d *care.Deed, note care.ID, fill func(*Prescription) error) (Prescription, error) {
+func (s savedDraft) write(d *care.Deed, note care.ID, fill func(*chart.Prescription) error) (chart.Prescription, error) {
 	if s.id == "" {
 		before, err := draftFrom(d, note)
 		if err != nil {
@@ -75,7 +75,7 @@ func (s savedDraft) write(d *care.Deed, note care.ID, fill func(*Prescription) e
 	if rec.Head().String() != s.revision {
 		return before, protocol.Refuse("changed", "处方刚刚在别处改过，请核对后再保存")
 	}
-	return before, change(d, s.id, func(p *Prescription) error {
+	return before, change(d, s.id, func(p *chart.Prescription) error {
 		if err := takeDiagnosis(d, p); err != nil {
 			return err
 		}
@@ -93,13 +93,13 @@ func (o *Order) place(d *care.Deed, note care.ID, medicines savedDraft) error {
 	}
 	weightErr := o.checkWeightAt(d, note, medicines.id)
 	decisionsErr := o.stateDecisions(d, note)
-	var before Prescription
+	var before chart.Prescription
 	var medicinesErr, formulaErr error
 	if o.Herbal.wanted() {
-		before, formulaErr = o.Herbal.write(d, note, o.Terms)
+		before, formulaErr = o.Herbal.write(d, note, o.PrescriptionTerms)
 	}
 	if o.hasMedicines() || medicines.id != "" {
-		before, medicinesErr = medicines.write(d, note, func(p *Prescription) error { return o.apply(d, p) })
+		before, medicinesErr = medicines.write(d, note, func(p *chart.Prescription) error { return o.apply(d, p) })
 	}
 	treatmentsErr := care.InField(administration.TreatmentField, administration.Save(d, &o.Treatments, note))
 	if err := care.JoinRefusals(decisionsErr, medicinesErr, formulaErr, treatmentsErr, weightErr); err != nil {
@@ -166,15 +166,15 @@ func (o *Order) hasMedicines() bool {
 }
 
 // apply replaces lines and terms. It reports every field that is wrong.
-func (o *Order) apply(d *care.Deed, p *Prescription) error {
+func (o *Order) apply(d *care.Deed, p *chart.Prescription) error {
 	old := p.Lines
 	lines := o.replaceLines(d, d.Actor, p)
 	if err := o.markCourses(d, p, old); err != nil {
 		return err
 	}
-	terms := Settled{Terms: o.Terms}.Check()
+	terms := Settled{PrescriptionTerms: o.PrescriptionTerms}.Check()
 	if terms == nil {
-		terms = setTerms(d, p, &o.Terms)
+		terms = setTerms(d, p, &o.PrescriptionTerms)
 	}
 	if err := care.JoinRefusals(lines, terms); err != nil {
 		return err
@@ -189,7 +189,7 @@ func (o *Order) apply(d *care.Deed, p *Prescription) error {
 }
 
 // replaceLines keeps each line that can be read, and reports the errors of the others.
-func (o *Order) replaceLines(r protocol.Reader, who care.Actor, p *Prescription) error {
+func (o *Order) replaceLines(r protocol.Reader, who care.Actor, p *chart.Prescription) error {
 	old := p.Lines
 	p.Lines = nil
 	errs := []error{o.renew(r, who, p)}
@@ -202,13 +202,13 @@ func (o *Order) replaceLines(r protocol.Reader, who care.Actor, p *Prescription)
 }
 
 // addEntry adds a line whose medicine is a label. old are the lines that the order replaces.
-func addEntry(r protocol.Reader, p *Prescription, e Entry, old []Line) error {
+func addEntry(r protocol.Reader, p *chart.Prescription, e Entry, old []chart.PrescriptionLine) error {
 	id, err := forms.MedicineNamed(r, string(e.Medicine))
 	if err = care.JoinRefusals(err, e.errors()); err != nil {
 		return err
 	}
 	e.Medicine = id
-	at := slices.IndexFunc(old, func(l Line) bool { return l.Medicine == id })
+	at := slices.IndexFunc(old, func(l chart.PrescriptionLine) bool { return l.Medicine == id })
 	if at >= 0 && (old[at].Days > rx.UsualDays || e.Days <= rx.UsualDays) { // an extended short course is no renewal
 		e.from = old[at].From
 	}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/noteplan"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
@@ -80,7 +81,7 @@ func (in *composeInput) placeWithConclusion(d *care.Deed) error {
 		return err
 	}
 	for _, id := range drafts {
-		if err := change(d, id, func(p *Prescription) error { return takeDiagnosis(d, p) }); err != nil {
+		if err := change(d, id, func(p *chart.Prescription) error { return takeDiagnosis(d, p) }); err != nil {
 			return err
 		}
 	}
@@ -97,7 +98,7 @@ func (in *composeInput) otherDrafts(d *care.Deed) (ids []care.ID, _ error) {
 	for i := range cases {
 		c := &cases[i]
 		inForm := c.ID == in.Prescription || c.ID == in.Order.Herbal.Prescription
-		if c.State == Draft && !inForm {
+		if c.State == medicationrequest.Draft && !inForm {
 			ids = append(ids, c.ID)
 		}
 	}
@@ -105,7 +106,7 @@ func (in *composeInput) otherDrafts(d *care.Deed) (ids []care.ID, _ error) {
 }
 
 // takeDiagnosis gives a draft that is saved again the diagnosis that its note has now.
-func takeDiagnosis(r protocol.Reader, p *Prescription) error {
+func takeDiagnosis(r protocol.Reader, p *chart.Prescription) error {
 	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(p.Note))
 	if note.Diagnosis != "" {
 		p.Diagnosis, p.Code = note.Diagnosis, note.Code

@@ -7,6 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -66,7 +68,7 @@ func readCrossing(r protocol.Reader, c *rx.Case) (x crossing, err error) {
 	if x.given, err = rx.SettleReview(r, c); err != nil {
 		return x, err
 	}
-	history, err := care.Unmasked(r).History(rx.Ref(c.ID))
+	history, err := care.Unmasked(r).History(chart.PrescriptionRef(c.ID))
 	x.revisions = map[string]*protocol.Head{}
 	for i := range history {
 		x.revisions[history[i].String()] = &history[i]
@@ -112,7 +114,7 @@ func followHandouts(d *care.Deed, c *rx.Case) error {
 		}
 	}
 	// A Stop ends remainder and doses.
-	returned := c.Review.State == Returned
+	returned := c.Review.State == medicationrequest.Returned
 	if x.edit != nil || x.twice() || returned && !rx.IssuedOffline(&c.Offline) {
 		if err := rx.Cancel(d, c, crossedWhy); err != nil {
 			return err
@@ -126,19 +128,19 @@ func followHandouts(d *care.Deed, c *rx.Case) error {
 
 // storeReview writes the settled review for the indexes, unless it is stored already.
 func storeReview(d *care.Deed, c *rx.Case) error {
-	stored, _, err := care.Read[Review](d, rx.ReviewRef(c.ID))
+	stored, _, err := care.Read[medicationrequest.Review](d, medicationrequest.ReviewRef(c.ID))
 	if err != nil {
 		return err
 	}
 	if stored.State != c.Review.State || stored.Revision != c.Review.Revision || stored.Code != c.Review.Code {
-		_, err = care.Write(d, protocol.Draft{Ref: rx.ReviewRef(c.ID)}, &c.Review)
+		_, err = care.Write(d, protocol.Draft{Ref: medicationrequest.ReviewRef(c.ID)}, &c.Review)
 	}
 	return err
 }
 
 // contactPatient opens the prescription's one urgent task. A later hand-out opens it again if it was done.
 func contactPatient(d *care.Deed, c *rx.Case, twice bool) error {
-	t := care.Task{Site: c.Site, About: rx.Ref(c.ID), Person: c.Person, Now: true, Path: paths.Sheet(c.ID), Words: contactWords}
+	t := care.Task{Site: c.Site, About: chart.PrescriptionRef(c.ID), Person: c.Person, Now: true, Path: paths.Sheet(c.ID), Words: contactWords}
 	if c.Site == protocol.County {
 		t.For = care.CountyDoctor
 	}
@@ -176,14 +178,14 @@ func contactPatient(d *care.Deed, c *rx.Case, twice bool) error {
 		return nil
 	}
 	return care.Notify(d, care.Notice{
-		Person: c.Person, About: rx.Ref(c.ID), Reason: "objected", Path: paths.Resident(c.ID),
+		Person: c.Person, About: chart.PrescriptionRef(c.ID), Reason: "objected", Path: paths.Resident(c.ID),
 		Text: "您在卫生站取的药需要再核实，请马上联系村医。",
 	})
 }
 
 // endReason prefers the pharmacist's reason to that of the cancellation which followed from it.
 func endReason(c *rx.Case) string {
-	if c.Review.State == Returned && c.Stop.Why == crossedWhy {
+	if c.Review.State == medicationrequest.Returned && c.Stop.Why == crossedWhy {
 		return c.Review.Why
 	}
 	return cmp.Or(c.Stop.Why, c.Review.Why)

@@ -6,7 +6,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/sides"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
@@ -54,8 +57,8 @@ func contactSides(l *care.Look, _ care.ID, t care.Task) (out []care.CrossingSide
 }
 
 // revisionSide names a revision's medicines and doses, without those of which none was given.
-func revisionSide(h *protocol.Head, did string, given []rx.Given) (care.CrossingSide, error) {
-	var p Prescription
+func revisionSide(h *protocol.Head, did string, given []medicationdispense.Given) (care.CrossingSide, error) {
+	var p chart.Prescription
 	err := protocol.Decode(h.Value, &p)
 	var words []string
 	for i, l := range p.Lines {
@@ -68,7 +71,7 @@ func revisionSide(h *protocol.Head, did string, given []rx.Given) (care.Crossing
 
 // objectionSides gives the return and the cancellation, each with the site that first wrote it.
 func objectionSides(r protocol.Reader, c *rx.Case) (out []care.CrossingSide, _ error) {
-	if c.Review.State == Returned {
+	if c.Review.State == medicationrequest.Returned {
 		h, err := rx.FirstWritten(r, c.ID, &c.Review)
 		if err != nil {
 			return nil, err

@@ -10,6 +10,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/conflict"
 	. "xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -111,7 +114,7 @@ func (a apart) expectContact(want string) {
 		}
 		return err
 	})
-	told := a.Has(a.V01, care.NoticeRef(rx.Ref(a.id), "objected"))
+	told := a.Has(a.V01, care.NoticeRef(chart.PrescriptionRef(a.id), "objected"))
 	if !slices.Equal(got, strings.Fields(want)) || told != (want != "") {
 		a.T.Errorf("the sides are %q, want %q; the patient is told: %t", got, want, told)
 	}
@@ -124,28 +127,28 @@ func TestCrossedReviewsSettleByRule(t *testing.T) {
 	const returned, edited = "v01发药0.5 county退回处方肾功能不全", "v01发药0.5 county修改处方0.25"
 	for _, tc := range []struct {
 		station, county string
-		state, review   State
+		state, review   medicationrequest.State
 		dose            protocol.Decimal
 		sides           string
 	}{
-		{"approve", "approve", Good, Good, "0.5", ""},
-		{"return", "return", Returned, Returned, "0.5", ""},
-		{"approve", "return", Returned, Returned, "0.5", ""},
-		{"return", "approve", Returned, Returned, "0.5", ""},
-		{"edit", "approve", Draft, Draft, "0.25", ""},
-		{"edit sign", "approve", Sent, Sent, "0.25", ""},
-		{"edit sign", "return", Sent, Sent, "0.25", ""},
-		{"edit sign approve", "return", Good, Good, "0.25", ""},
-		{"edit sign give-first", "approve choose=c1", Handed, Sent, "0.25", ""},
-		{"edit sign give-first", "return", Handed, Sent, "0.25", ""},
-		{"edit sign approve give", "approve", Handed, Good, "0.25", ""},
-		{"approve give", "approve", Handed, Good, "0.5", ""},
-		{"approve give", "return", Handed, Returned, "0.5", returned},
-		{"approve give", "cancel", Handed, Good, "0.5", "v01发药0.5 county作废处方写错了"},
-		{"approve give", "edit", Handed, Good, "0.5", edited},
-		{"approve give", "edit sign approve choose=c1", Handed, Good, "0.5", edited},
-		{"give-first", "return", Handed, Returned, "0.5", returned},
-		{"give-first", "edit sign approve", Handed, Sent, "0.5", edited},
+		{"approve", "approve", medicationrequest.Good, medicationrequest.Good, "0.5", ""},
+		{"return", "return", medicationrequest.Returned, medicationrequest.Returned, "0.5", ""},
+		{"approve", "return", medicationrequest.Returned, medicationrequest.Returned, "0.5", ""},
+		{"return", "approve", medicationrequest.Returned, medicationrequest.Returned, "0.5", ""},
+		{"edit", "approve", medicationrequest.Draft, medicationrequest.Draft, "0.25", ""},
+		{"edit sign", "approve", medicationrequest.Sent, medicationrequest.Sent, "0.25", ""},
+		{"edit sign", "return", medicationrequest.Sent, medicationrequest.Sent, "0.25", ""},
+		{"edit sign approve", "return", medicationrequest.Good, medicationrequest.Good, "0.25", ""},
+		{"edit sign give-first", "approve choose=c1", medicationrequest.Handed, medicationrequest.Sent, "0.25", ""},
+		{"edit sign give-first", "return", medicationrequest.Handed, medicationrequest.Sent, "0.25", ""},
+		{"edit sign approve give", "approve", medicationrequest.Handed, medicationrequest.Good, "0.25", ""},
+		{"approve give", "approve", medicationrequest.Handed, medicationrequest.Good, "0.5", ""},
+		{"approve give", "return", medicationrequest.Handed, medicationrequest.Returned, "0.5", returned},
+		{"approve give", "cancel", medicationrequest.Handed, medicationrequest.Good, "0.5", "v01发药0.5 county作废处方写错了"},
+		{"approve give", "edit", medicationrequest.Handed, medicationrequest.Good, "0.5", edited},
+		{"approve give", "edit sign approve choose=c1", medicationrequest.Handed, medicationrequest.Good, "0.5", edited},
+		{"give-first", "return", medicationrequest.Handed, medicationrequest.Returned, "0.5", returned},
+		{"give-first", "edit sign approve", medicationrequest.Handed, medicationrequest.Sent, "0.5", edited},
 	} {
 		cross(t, tc.station, tc.county, func(t *testing.T, a apart) {
 			for _, at := range []*caretest.Site{a.V01, a.County} {
@@ -154,30 +157,30 @@ func TestCrossedReviewsSettleByRule(t *testing.T) {
 					t.Errorf("%s g is %s, its review %s", c.Lines[0].Dose, c.State, c.Review.State)
 				}
 				at.Look(func(r protocol.Reader) error {
-					stored, rec, err := care.Read[Review](r, rx.ReviewRef(a.id))
+					stored, rec, err := care.Read[medicationrequest.Review](r, medicationrequest.ReviewRef(a.id))
 					if rec.Conflicted() || stored.State != tc.review || stored.Code != c.Review.Code {
 						t.Errorf("stored with %d heads: %+v", len(rec.Heads), stored)
 					}
 					// The stored review and stop say so too, for whoever reads them without the right.
-					readsRight := !c.Stop.At.IsZero() || stored.State == Good && stored.Revision == c.Rec.Head().String()
-					if c.State == Handed && !readsRight && !rx.IssuedOffline(&c.Offline) {
+					readsRight := !c.Stop.At.IsZero() || stored.State == medicationrequest.Good && stored.Revision == c.Rec.Head().String()
+					if c.State == medicationrequest.Handed && !readsRight && !rx.IssuedOffline(&c.Offline) {
 						t.Error("its stored steps would reopen it")
 					}
 					return err
 				})
-				if tc.state == Handed {
+				if tc.state == medicationrequest.Handed {
 					at.Refused("handed", Doctor, "prescription.settle", InPerson(a.id))
 				}
 			}
 			a.expectContact(tc.sides)
-			if tc.state == Handed && tc.review == Sent {
+			if tc.state == medicationrequest.Handed && tc.review == medicationrequest.Sent {
 				a.ExpectTasks(care.Pharmacist, "offline-review", 1)
 			}
-			if tc.review == Sent {
+			if tc.review == medicationrequest.Sent {
 				a.play(a.County, "approve")
 				a.ExpectTasks(care.Pharmacist, "offline-review", 0)
 			}
-			if tc.state == Sent || tc.state == Good {
+			if tc.state == medicationrequest.Sent || tc.state == medicationrequest.Good {
 				a.play(a.V01, "give")
 			}
 		})
@@ -242,7 +245,7 @@ func TestPrescriptionEditedAtTwoSitesIsUnsigned(t *testing.T) {
 		a.V01.Look(func(r protocol.Reader) error {
 			open, err := care.All[care.Task](r, care.OpenTasksOf(care.Doctor, "v01"))
 			for _, f := range open {
-				if f.Value.About == Ref(a.id) && f.Value.Reason == "conflict" {
+				if f.Value.About == chart.PrescriptionRef(a.id) && f.Value.Reason == "conflict" {
 					task = f.Ref.ID
 				}
 			}
@@ -279,7 +282,7 @@ func TestSecondHandoutReopensTheContactTask(t *testing.T) {
 	contacted := Contact{Reason: forms.Reason{Prescription: a.id, Why: "已电话告知"}, Continue: true}
 	a.V01.Do(Doctor, "prescription.contacted", contacted)
 	a.ExpectTasks(care.Doctor, "prescription", 0)
-	a.V02.Seed(rx.HandoutRef("late"), Granny, &Handout{Person: Granny, Prescription: a.id, Code: code, Site: "v02", At: a.Now()})
+	a.V02.Seed(medicationdispense.HandoutRef("late"), Granny, &medicationdispense.Handout{Person: Granny, Prescription: a.id, Code: code, Site: "v02", At: a.Now()})
 	a.Settle()
 	a.expectContact("v01发药0.5 v02发药0.25")
 	a.V01.Do(Doctor, "prescription.contacted", contacted)

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/visitmove"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -44,8 +45,8 @@ var kindLabels = map[protocol.Kind]care.KindLabel{
 
 // How a record names the prescription whose protection it inherits.
 var (
-	byField  = care.Source{Kind: rx.Kind, Field: "prescription"}
-	bySameID = care.Source{Kind: rx.Kind, SameID: true}
+	byField  = care.Source{Kind: chart.KindPrescription, Field: "prescription"}
+	bySameID = care.Source{Kind: chart.KindPrescription, SameID: true}
 )
 
 var protections = map[protocol.Kind]care.Protection{
@@ -118,7 +119,7 @@ var accessExceptions = []care.Exception{
 	{
 		Name:   "draft",
 		Waives: care.WaiveOpening,
-		Kinds:  []protocol.Kind{"prescription", KindReview},
+		Kinds:  []protocol.Kind{"prescription", medicationrequest.KindReview},
 		For:    []protocol.ActionName{"prescription.compose", "prescription.settle"},
 	},
 	// A pharmacist reviews every prescription, and whoever dispenses may hold the dispensing sheet alone.

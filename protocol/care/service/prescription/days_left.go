@@ -70,7 +70,7 @@ func addUpSupplies(r protocol.Reader, current *summary.Statement) (until string,
 	until = rx.DayOf(current.At.AddDate(0, 0, -1))
 	for i := range plans {
 		t := &plans[i].Value
-		if t.Because.Kind != Kind || t.Ended != "" && t.Ended != rx.PlanRenewed || rx.LastDayOf(t) <= until {
+		if t.Because.Kind != chart.KindPrescription || t.Ended != "" && t.Ended != rx.PlanRenewed || rx.LastDayOf(t) <= until {
 			continue
 		}
 		h, err := handedOutFor(r, plans[i].Ref)
@@ -137,7 +137,7 @@ func handedOutFor(r protocol.Reader, plan protocol.Ref) (handedOut, error) {
 // daysHandedOut is the whole course where that cannot be told: for a formula, a medicine taken as needed, or a
 // prescription that this site does not hold.
 func daysHandedOut(r protocol.Reader, plan care.ID, t *chart.MedicationStatement) (int, error) {
-	p, _, err := care.Read[Prescription](care.Unmasked(r), t.Because)
+	p, _, err := care.Read[chart.Prescription](care.Unmasked(r), t.Because)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return rx.DaysHeld(t), nil
 	}
@@ -158,7 +158,7 @@ func daysHandedOut(r protocol.Reader, plan care.ID, t *chart.MedicationStatement
 	if held := rx.DaysHeld(t); held > t.Days {
 		return held * kept / max(line.Handed, 1), nil
 	}
-	for kept < line.Prescribed() && days > 0 && line.ForDoses(rx.DivideUp(rx.DoseCount(&line.Line)*days, t.Days)) > kept {
+	for kept < line.Prescribed() && days > 0 && line.ForDoses(rx.DivideUp(chart.DoseCount(&line.PrescriptionLine)*days, t.Days)) > kept {
 		days--
 	}
 	return days, nil

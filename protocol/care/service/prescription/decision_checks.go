@@ -20,7 +20,7 @@ type rosterChecker struct {
 }
 
 // assume makes a course's facts what they will be once a note's decisions are stored.
-func assume(r protocol.Reader, course *chart.Course, visit *Prescription, decided []decision) error {
+func assume(r protocol.Reader, course *chart.Course, visit *chart.Prescription, decided []decision) error {
 	if len(decided) == 0 {
 		return nil
 	}
@@ -43,14 +43,14 @@ func assume(r protocol.Reader, course *chart.Course, visit *Prescription, decide
 
 // adjustmentAlerts lists the serious alerts of the nth decision's new dose. No pharmacist reviews it, and later checks take
 // it as established. A reduction draws only those that the old dose did not.
-func adjustmentAlerts(r protocol.Reader, k *safety.Checker, visit Prescription, decided []decision, n int) (out []rx.Said, _ error) {
+func adjustmentAlerts(r protocol.Reader, k *safety.Checker, visit chart.Prescription, decided []decision, n int) (out []rx.Said, _ error) {
 	change := &decided[n]
 	if k.Judge == nil || !change.adjusts() || change.Order.Medicine == "" {
 		return nil, nil
 	}
 	c := rx.Case{Prescription: visit}
 	if id := change.was.Prescription; id != "" && c.Weight == "" { // a child is often weighed only for the prescription
-		p, err := care.ReadOrNone[Prescription](care.Unmasked(r), rx.Ref(id))
+		p, err := care.ReadOrNone[chart.Prescription](care.Unmasked(r), chart.PrescriptionRef(id))
 		if err != nil {
 			return nil, err
 		}
@@ -63,7 +63,7 @@ func adjustmentAlerts(r protocol.Reader, k *safety.Checker, visit Prescription, 
 		if err != nil {
 			return nil, err
 		}
-		c.Lines = []Line{line}
+		c.Lines = []chart.PrescriptionLine{line}
 		course, err := k.Course(care.Unmasked(r), &c)
 		if err != nil {
 			return nil, err
@@ -108,7 +108,7 @@ func (c *decision) reduces() bool {
 
 // needAccepted asks for a tick beside the reason. A reason such as 血压偏低 is often typed before any alert shows, and
 // must not pass 25 mg for 2.5 mg.
-func needAccepted(d *care.Deed, k *safety.Checker, visit Prescription, decided []decision, rows map[string]useInput) error {
+func needAccepted(d *care.Deed, k *safety.Checker, visit chart.Prescription, decided []decision, rows map[string]useInput) error {
 	for n, c := range decided {
 		if !c.adjusts() {
 			continue
@@ -127,7 +127,7 @@ func needAccepted(d *care.Deed, k *safety.Checker, visit Prescription, decided [
 	return nil
 }
 
-func checkAdjustment(d *care.Deed, k *safety.Checker, visit Prescription, decided []decision, n int, accepted bool) error {
+func checkAdjustment(d *care.Deed, k *safety.Checker, visit chart.Prescription, decided []decision, n int, accepted bool) error {
 	for _, inUse := range care.Contributions[dosechange.InUse](d.Roster()) {
 		if err := inUse.Check(d, &decided[n].Statement, accepted); err != nil {
 			return err
@@ -141,11 +141,11 @@ func checkAdjustment(d *care.Deed, k *safety.Checker, visit Prescription, decide
 
 // checkListedDose is dosechange.AsPrescribed.
 func (k rosterChecker) checkListedDose(d *care.Deed, s *summary.Statement, was summary.Order) error {
-	visit := Prescription{Person: s.Person, By: d.Actor.ID, At: d.Now()}
+	visit := chart.Prescription{Person: s.Person, By: d.Actor.ID, At: d.Now()}
 	return needNoAlert(d, k.Checker, visit, []decision{{Statement: *s, was: was}}, 0)
 }
 
-func needNoAlert(r protocol.Reader, k *safety.Checker, visit Prescription, decided []decision, n int) error {
+func needNoAlert(r protocol.Reader, k *safety.Checker, visit chart.Prescription, decided []decision, n int) error {
 	alerts, err := adjustmentAlerts(r, k, visit, decided, n)
 	if len(alerts) == 0 {
 		return err

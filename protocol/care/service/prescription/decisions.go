@@ -155,7 +155,7 @@ func contradiction(name string) error {
 
 // adjustable leaves out a formula and a dose without a unit. Injections follow their prescription, so they need a new one.
 func adjustable(o summary.Order) bool {
-	line := Line{Dosage: chart.DosageOf(o)}
+	line := chart.PrescriptionLine{Dosage: chart.DosageOf(o)}
 	return o.Unit != "" && (o.LongTerm || !rx.GivenByStaff(&line))
 }
 
@@ -245,7 +245,7 @@ func (o *Order) stateDecisions(d *care.Deed, note care.ID) error {
 	if err != nil {
 		return err
 	}
-	visit.Terms = o.Terms
+	visit.PrescriptionTerms = o.PrescriptionTerms
 	decided, err := o.resolveAdopted(d, visit.Person)
 	if err != nil {
 		return err

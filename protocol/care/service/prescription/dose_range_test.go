@@ -48,7 +48,7 @@ func TestChecksAndSupplyUseTheUpperEndAndEveryDose(t *testing.T) {
 }
 
 func TestWeeklyDosesKeepTheirWeekdays(t *testing.T) {
-	l := Line{Dosage: chart.Dosage{Often: TypedChoice("often", "每周三次", "")}}
+	l := chart.PrescriptionLine{Dosage: chart.Dosage{Often: TypedChoice("often", "每周三次", "")}}
 	for i, days := range []float64{2, 2, 3, 2} {
 		if got := rx.GapAfter(&l, i+1); got.Hours() != 24*days {
 			t.Errorf("dose %d is followed after %v", i+1, got)

@@ -29,7 +29,7 @@ func isDose(text string) bool {
 }
 
 // setDose converts a dose that was typed in words, so that quantities and checks see it in the medicine's own unit.
-func setDose(l *Line, m *chart.Medicine, text string) error {
+func setDose(l *chart.PrescriptionLine, m *chart.Medicine, text string) error {
 	if text != "" {
 		l.Unmeasured, l.DoseMin = sig.Unmeasured(text), ""
 	}
@@ -63,7 +63,7 @@ func setDose(l *Line, m *chart.Medicine, text string) error {
 
 // checkRange allows a range only where the patient chooses the dose. The record of an injection has no amount of its
 // own, and the upper end of a diluent would understate the concentration.
-func checkRange(l *Line, m *chart.Medicine) error {
+func checkRange(l *chart.PrescriptionLine, m *chart.Medicine) error {
 	low, _ := l.DoseMin.Float()
 	high, _ := l.Dose.Float()
 	switch {
@@ -86,7 +86,7 @@ func looksLikeGrams(m *chart.Medicine, dose protocol.Decimal) bool {
 }
 
 // limitUnmeasured keeps 适量 from justifying any quantity. It allows what the usual dose takes, or a few packs.
-func limitUnmeasured(l *Line, m *chart.Medicine) error {
+func limitUnmeasured(l *chart.PrescriptionLine, m *chart.Medicine) error {
 	const fewPacks = 3
 	if !l.Unmeasured {
 		return nil
@@ -123,16 +123,16 @@ func typedChoice(list, text, was string) string {
 }
 
 // adjustedLine gives a medicine in use another dose, typed as a number or in words.
-func adjustedLine(r protocol.Reader, e *summary.Entry, dose protocol.Decimal, text string) (Line, error) {
+func adjustedLine(r protocol.Reader, e *summary.Entry, dose protocol.Decimal, text string) (chart.PrescriptionLine, error) {
 	m, _, err := chart.FindMedicine(r, e.Order.Medicine)
 	if err != nil {
-		return Line{}, err
+		return chart.PrescriptionLine{}, err
 	}
 	if text != "" && !m.SameStrength(e.Order.Strength, e.Order.Unit) { // its pieces are not those that the patient has
 		m = chart.Medicine{Usual: e.Order.Dose}
 	}
 	m.Unit = e.Order.Unit
-	line := Line{Dosage: chart.DosageOf(e.Order), Name: e.Name}
+	line := chart.PrescriptionLine{Dosage: chart.DosageOf(e.Order), Name: e.Name}
 	line.Dose, line.DoseMin, line.Unmeasured = dose, "", false
 	err = setDose(&line, &m, text)
 	return line, err

@@ -6,6 +6,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationadministration"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -16,18 +19,18 @@ const draftDays = 90
 // commitments writes a Stop and never the right, which only its custodian may. If that station dispensed meanwhile,
 // the late hand-out opens the doctor's urgent task, as after any cancellation.
 var commitments = care.Commitments{
-	Kind: Kind, Also: []protocol.Kind{KindReview}, Label: "处方", Roles: care.Clinicians,
-	OfPatient: care.Indexed(Kind, "person"),
+	Kind: chart.KindPrescription, Also: []protocol.Kind{medicationrequest.KindReview}, Label: "处方", Roles: care.Clinicians,
+	OfPatient: care.Indexed(chart.KindPrescription, "person"),
 	OfStaff: func(r protocol.Reader, e care.Ending) ([]care.ID, error) {
 		from := r.Now().AddDate(0, 0, -draftDays)
-		return care.IDs(r, protocol.Query{Kind: Kind, Index: "by", Match: []string{string(e.Subject)}, From: from})
+		return care.IDs(r, protocol.Query{Kind: chart.KindPrescription, Index: "by", Match: []string{string(e.Subject)}, From: from})
 	},
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		c, err := rx.Read(r, id)
 		if _, missing := protocol.AsRefusal(err); missing {
 			return nil, nil
 		}
-		if c.State == Stopped || c.State == Handed || c.State == rx.Void || err != nil { // an expired one is refunded anyway
+		if c.State == medicationrequest.Stopped || c.State == medicationrequest.Handed || c.State == medicationrequest.Void || err != nil { // an expired one is refunded anyway
 			return nil, err
 		}
 		current := r.Now().Before(c.Until())
@@ -41,7 +44,7 @@ var commitments = care.Commitments{
 // settlementOf keeps what a departed doctor had fully signed. Nobody else can sign the rest. An offline station
 // still lets them sign after the departure, with a certificate that the county has revoked.
 func settlementOf(c *rx.Case, e care.Ending, current bool) (s care.Settlement) {
-	unfinished := slices.Contains([]State{Draft, Second, Returned}, c.State)
+	unfinished := slices.Contains([]medicationrequest.State{medicationrequest.Draft, medicationrequest.Second, medicationrequest.Returned}, c.State)
 	signedLate := c.Review.Signed.After(e.At) || c.Review.Again.After(e.At)
 	if !e.OfPatient() && !unfinished && !signedLate {
 		return s
@@ -92,7 +95,7 @@ func givenAfterEnding(kind protocol.Kind, label string) care.Commitments {
 	}
 	open := func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		g, err := care.ReadOrNone[given](r, protocol.Ref{Kind: kind, ID: id})
-		if g.Person == "" || g.Outcome == rx.DoseOmitted {
+		if g.Person == "" || g.Outcome == medicationadministration.DoseOmitted {
 			return nil, err
 		}
 		cancelled, err := care.Exists(r, rx.StopRef(g.Prescription))

@@ -55,7 +55,7 @@ func (in Entry) Check() error {
 	return in.checkInjection()
 }
 
-func addLine(r protocol.Reader, p *Prescription, in *Entry) error {
+func addLine(r protocol.Reader, p *chart.Prescription, in *Entry) error {
 	m, err := rx.UsableMedicine(r, in.Medicine)
 	if err != nil {
 		return err
@@ -66,7 +66,7 @@ func addLine(r protocol.Reader, p *Prescription, in *Entry) error {
 		return err
 	case m.Herb() || p.Formula != nil:
 		return herbsApart().OnField("medicine")
-	case slices.ContainsFunc(p.Lines, func(l Line) bool { return l.Medicine == in.Medicine }):
+	case slices.ContainsFunc(p.Lines, func(l chart.PrescriptionLine) bool { return l.Medicine == in.Medicine }):
 		return protocol.Refuse("line-twice", "处方上已经有这种药，要改请先删去那一行").OnField("medicine")
 	case len(p.Lines) >= rx.MaxLines:
 		return safety.TooManyLines()
@@ -79,7 +79,7 @@ func addLine(r protocol.Reader, p *Prescription, in *Entry) error {
 }
 
 // lineOfEntry is what an entry says of a medicine as it is listed today.
-func lineOfEntry(in *Entry, m *chart.Medicine) (Line, error) {
+func lineOfEntry(in *Entry, m *chart.Medicine) (chart.PrescriptionLine, error) {
 	dosage, _ := in.Choose()
 	if rx.SingleDose(dosage.Often) {
 		dosage.Days = 1
@@ -110,7 +110,7 @@ func lineOfEntry(in *Entry, m *chart.Medicine) (Line, error) {
 }
 
 // setQuantity takes the typed quantity, or a renewed line's packs unless the course needs fewer, or else what it needs.
-func (in *Entry) setQuantity(l *Line, m *chart.Medicine) error {
+func (in *Entry) setQuantity(l *chart.PrescriptionLine, m *chart.Medicine) error {
 	if in.packs == 0 && strings.TrimSpace(in.Quantity) != "" {
 		return setQuantity(l, m, in.Quantity)
 	}

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
 )
@@ -17,10 +18,10 @@ const usualLongDays = safety.UsualLongDays
 func excessOf(r protocol.Reader, c *rx.Case, found []chart.Finding) (out []care.SigningReason, _ error) {
 	for i := range c.Lines {
 		l := &c.Lines[i]
-		if l.Days <= safety.UsualLimit(&c.Prescription.Terms) || safety.IsStandardCourse(&c.Prescription, *l) {
+		if l.Days <= safety.UsualLimit(&c.Prescription.PrescriptionTerms) || safety.IsStandardCourse(&c.Prescription, *l) {
 			continue
 		}
-		long := care.Sentence{Words: "用药 %d 天，超过 %d 天", Args: []any{l.Days, safety.UsualLimit(&c.Prescription.Terms)}}
+		long := care.Sentence{Words: "用药 %d 天，超过 %d 天", Args: []any{l.Days, safety.UsualLimit(&c.Prescription.PrescriptionTerms)}}
 		if c.Formula != nil { // all herbs have the same length
 			out = append(out, care.SigningReason{About: "中药饮片", Sentence: long})
 			break
@@ -53,7 +54,7 @@ func (k signer) excessToSign(r protocol.Reader, signed *protocol.Head) ([]care.S
 	if err != nil {
 		return nil, err
 	}
-	if c.State != Draft && c.State != Second {
+	if c.State != medicationrequest.Draft && c.State != medicationrequest.Second {
 		return nil, nil
 	}
 	found, err := k.OwnFindings(r, &c)
@@ -64,7 +65,7 @@ func (k signer) excessToSign(r protocol.Reader, signed *protocol.Head) ([]care.S
 	if err != nil {
 		return nil, err
 	}
-	if c.State == Second && len(excess) == 0 { // the excess has gone since the first signature
+	if c.State == medicationrequest.Second && len(excess) == 0 { // the excess has gone since the first signature
 		excess = append(excess, care.SigningReason{Sentence: care.Sentence{Words: "开方签名时处方超量或有用药警示"}})
 	}
 	return excess, nil
@@ -72,7 +73,7 @@ func (k signer) excessToSign(r protocol.Reader, signed *protocol.Head) ([]care.S
 
 // explainRefills states the reason for the doctor if only refills and standard courses are long. The law wants one on
 // the prescription.
-func explainRefills(r protocol.Reader, p *Prescription) error {
+func explainRefills(r protocol.Reader, p *chart.Prescription) error {
 	if safety.HasOwnReason(p) || !safety.OverLimits(p, nil) {
 		return nil
 	}
@@ -89,7 +90,7 @@ func explainRefills(r protocol.Reader, p *Prescription) error {
 		if err != nil {
 			return err
 		}
-		if !refill && p.Lines[i].Days > safety.UsualLimit(&p.Terms) {
+		if !refill && p.Lines[i].Days > safety.UsualLimit(&p.PrescriptionTerms) {
 			p.Why = safety.StandardCourseReason
 		}
 	}

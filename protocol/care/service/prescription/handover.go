@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/townshipnode"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/stock"
@@ -107,7 +108,7 @@ func awaitedInPortal(r protocol.Reader, place care.ID) (out []care.ID, _ error) 
 	return out, err
 }
 
-func collectsInPortal(c *Choice, place care.ID) bool {
+func collectsInPortal(c *medicationrequest.Choice, place care.ID) bool {
 	return c.Place == place && c.Site == protocol.County && c.Shipment == ""
 }
 
@@ -175,7 +176,7 @@ func handOverRight(d *care.Deed, in handoverPart, node protocol.Site) error {
 		return err
 	}
 	choice, err := rx.ReadChoice(d, c.ID)
-	if c.State != rx.Good || !collectsInPortal(&choice, in.Place) {
+	if c.State != medicationrequest.Good || !collectsInPortal(&choice, in.Place) {
 		return err
 	}
 	right, rec, err := rx.RightOf(d, choice.Code)

@@ -39,7 +39,7 @@ type OrderedFormula struct {
 	Prescription care.ID `json:"prescription,omitempty"` // that is replaced; empty: a new one
 	Revision     string  `json:"revision,omitempty"`     // that the doctor saw
 	Herbs        string  `json:"herbs,omitempty"`        // each name with its grams in one 剂
-	rx.Formula
+	chart.HerbalFormula
 }
 
 // wanted is also true for a pattern or a number of 剂 without herbs, which is a mistake and must not be dropped.
@@ -47,7 +47,7 @@ func (o *OrderedFormula) wanted() bool {
 	return strings.TrimSpace(o.Herbs+o.Pattern) != "" || o.Doses != 0 || o.Prescription != ""
 }
 
-func (o *OrderedFormula) check(terms Terms) error {
+func (o *OrderedFormula) check(terms chart.PrescriptionTerms) error {
 	for _, f := range [][2]string{{"pattern", o.Pattern}, {"principle", o.Principle}, {"advice", o.Advice}} {
 		if len([]rune(f[1])) > mostHeed {
 			return forms.TooLong(f[0], mostHeed)
@@ -67,11 +67,11 @@ func (o *OrderedFormula) check(terms Terms) error {
 	case herbalRoutes[o.Use] == "":
 		return protocol.Refuse("use-missing", "请选择内服或外用").OnField("use")
 	}
-	return Settled{Terms: terms}.Check()
+	return Settled{PrescriptionTerms: terms}.Check()
 }
 
 // write drafts a whole formula, and returns what its prescription said before.
-func (o *OrderedFormula) write(d *care.Deed, note care.ID, terms Terms) (before Prescription, _ error) {
+func (o *OrderedFormula) write(d *care.Deed, note care.ID, terms chart.PrescriptionTerms) (before chart.Prescription, _ error) {
 	if o.Prescription != "" && strings.TrimSpace(o.Herbs) == "" {
 		no := protocol.Refuse("herbs-count", "已保存的饮片方不能清空。不再需要的，请在这张处方的“打印或作废”里作废")
 		return before, no.OnField(herbalField + "herbs")
@@ -81,9 +81,9 @@ func (o *OrderedFormula) write(d *care.Deed, note care.ID, terms Terms) (before 
 	}
 	err := o.check(terms)
 	if err == nil {
-		before, err = savedDraft{o.Prescription, o.Revision}.write(d, note, func(p *Prescription) error { return o.apply(d, p, &terms) })
+		before, err = savedDraft{o.Prescription, o.Revision}.write(d, note, func(p *chart.Prescription) error { return o.apply(d, p, &terms) })
 	}
-	own := herbalFields(&rx.Case{Prescription: Prescription{Formula: &o.Formula}})
+	own := herbalFields(&rx.Case{Prescription: chart.Prescription{Formula: &o.HerbalFormula}})
 	for _, no := range care.Refusals(err) {
 		if slices.ContainsFunc(own, func(f screen.Field) bool { return f.Name == no.Field }) {
 			no.Field = herbalField + no.Field
@@ -96,11 +96,11 @@ func herbsApart() *protocol.Refusal {
 	return protocol.Refuse("herbs-apart", "中药饮片要单独开一张处方，请在接诊页的“中药”里开") // R-28
 }
 
-func (o *OrderedFormula) apply(d *care.Deed, p *Prescription, terms *Terms) (err error) {
+func (o *OrderedFormula) apply(d *care.Deed, p *chart.Prescription, terms *chart.PrescriptionTerms) (err error) {
 	if o.Prescription != "" && p.Formula == nil {
 		return herbsApart()
 	}
-	f := o.Formula
+	f := o.HerbalFormula
 	f.Pattern, f.Principle, f.Advice = strings.TrimSpace(f.Pattern), strings.TrimSpace(f.Principle), strings.TrimSpace(f.Advice)
 	p.Formula = &f
 	if p.Lines, err = readHerbs(d, &f, o.Herbs); err != nil {
@@ -116,7 +116,7 @@ func (o *OrderedFormula) apply(d *care.Deed, p *Prescription, terms *Terms) (err
 }
 
 // readHerbs never guesses: all of the text must be herbs, each by its whole name in the catalogue.
-func readHerbs(r protocol.Reader, f *rx.Formula, text string) (lines []Line, err error) {
+func readHerbs(r protocol.Reader, f *chart.HerbalFormula, text string) (lines []chart.PrescriptionLine, err error) {
 	refuse := func(code protocol.Code, words string, args ...any) error {
 		return protocol.Refuse(code, words, args...).OnField("herbs")
 	}
@@ -147,7 +147,7 @@ func readHerbs(r protocol.Reader, f *rx.Formula, text string) (lines []Line, err
 			return nil, refuse("grams-wrong", "%s每剂的用量要大于 0，最多 500 克", w.name)
 		case !boilingOf(f) && slices.ContainsFunc(w.handling, boiledFirst): // else aconite would pass as made safe
 			return nil, refuse("handling-impossible", "%s写了先煎，但这张处方不经煎煮。请改煎煮法，或去掉先煎", w.name)
-		case slices.ContainsFunc(lines, func(l Line) bool { return l.Medicine == named[0].Ref.ID }):
+		case slices.ContainsFunc(lines, func(l chart.PrescriptionLine) bool { return l.Medicine == named[0].Ref.ID }):
 			return nil, refuse("line-twice", "%s写了两次", w.name)
 		default:
 			lines = append(lines, herbLine(f, &named[0], protocol.Decimal(dose), w.remark()))
@@ -162,7 +162,7 @@ func readHerbs(r protocol.Reader, f *rx.Formula, text string) (lines []Line, err
 	return lines, nil
 }
 
-func boilingOf(f *rx.Formula) bool { return slices.Contains(boilings, f.Decoction) }
+func boilingOf(f *chart.HerbalFormula) bool { return slices.Contains(boilings, f.Decoction) }
 
 // herbsNamed finds the entries of a name or, if there are none, those of another name for the same herb: 北芪 is 黄芪.
 func herbsNamed(herbs []care.Found[chart.Medicine], name string) (out []care.Found[chart.Medicine]) {
@@ -179,7 +179,7 @@ func herbsNamed(herbs []care.Found[chart.Medicine], name string) (out []care.Fou
 	return out
 }
 
-func herbLine(f *rx.Formula, herb *care.Found[chart.Medicine], grams protocol.Decimal, prepare string) Line {
+func herbLine(f *chart.HerbalFormula, herb *care.Found[chart.Medicine], grams protocol.Decimal, prepare string) chart.PrescriptionLine {
 	dosage := chart.Dosage{Medicine: herb.Ref.ID, Dose: grams, Route: herbalRoutes[f.Use], Often: "qd", Days: f.Doses}
 	l := rx.NewLine(&herb.Value, dosage)
 	l.Herb, l.Prepare = true, prepare

@@ -10,6 +10,8 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/medicine"
 	. "xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
@@ -66,7 +68,7 @@ func TestTheLongestFormulaIsDispensedFromStockInOneChange(t *testing.T) {
 			Generic: name, Form: chart.FormHerb, Unit: "g", Piece: "g", Each: "1", Pack: 1, Fen: 5, Often: "qd", Routes: []string{"1"},
 		})
 		v.Settle()
-		v.V01.Do(Doctor, "prescription.stock-in", StockIn{Place: "v01", Medicine: id, Lot: Lot{Batch: "B1", Expires: rx.DayOf(v.Now().AddDate(1, 0, 0)), Packs: 500}})
+		v.V01.Do(Doctor, "prescription.stock-in", StockIn{Place: "v01", Medicine: id, Lot: medicationdispense.Lot{Batch: "B1", Expires: rx.DayOf(v.Now().AddDate(1, 0, 0)), Packs: 500}})
 		in.Herbs += name + " 3g "
 	}
 	id := v.V01.Do(Doctor, ActCompose, in.Form()).About.ID
@@ -123,7 +125,7 @@ func TestIncompatibleHerbsNeedAReasonAndASecondSignature(t *testing.T) {
 		v.V01.Refused("reason-missing", Doctor, "people.sign", SignInput{ID: id, As: AsPrescriber})
 		in.Why = "病情需要"
 		id = v.V01.Do(Doctor, ActCompose, in.Form()).About.ID
-		if v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: AsPrescriber}); v.State(v.V01, id) != Second {
+		if v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: AsPrescriber}); v.State(v.V01, id) != medicationrequest.Second {
 			t.Errorf("%s needs no second signature", herbs)
 		}
 	}
@@ -144,8 +146,8 @@ func TestACountedHerbIsWeighedAndPricedByTheKilogram(t *testing.T) {
 	id := v.V01.Do(Doctor, ActCompose, in.Form()).About.ID
 	v.V01.Look(func(r protocol.Reader) error {
 		p, _, err := rx.Find(r, id)
-		if l := p.Lines[0]; l.Dose != "9" || l.Prepare != "3片，后下5分钟" || p.Fee() != 101 { // 63 g at 1.6 fen
-			t.Errorf("%+v costs %d", l, p.Fee())
+		if l := p.Lines[0]; l.Dose != "9" || l.Prepare != "3片，后下5分钟" || rx.FeeOf(&p) != 101 { // 63 g at 1.6 fen
+			t.Errorf("%+v costs %d", l, rx.FeeOf(&p))
 		}
 		return err
 	})

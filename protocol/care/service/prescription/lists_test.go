@@ -9,6 +9,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	. "xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/appraisal"
@@ -21,11 +23,11 @@ import (
 func TestAPharmacistsDispensingsAreCountedBehindTheCountysOthers(t *testing.T) {
 	v := NewVillage(t)
 	for n := range 103 {
-		h := Handout{Person: Granny, Site: "v01", By: Doctor.ID, At: v.Now()}
+		h := medicationdispense.Handout{Person: Granny, Site: "v01", By: Doctor.ID, At: v.Now()}
 		if n < 2 {
 			h.Site, h.By = protocol.County, Pharmacist.ID
 		}
-		v.County.Seed(rx.HandoutRef(care.ID(fmt.Sprint("h", n))), Granny, &h)
+		v.County.Seed(medicationdispense.HandoutRef(care.ID(fmt.Sprint("h", n))), Granny, &h)
 		v.Advance(time.Second)
 	}
 	done := caretest.Show[counter.CounterPage](v.County, Pharmacist, "prescription.counter", nil).Done
@@ -49,8 +51,8 @@ func TestClosedFindingsArePaged(t *testing.T) {
 func TestAnOldCourseStaysOnTheInjectionList(t *testing.T) {
 	v := NewVillage(t)
 	for id, route := range map[care.ID]string{"injected": "403", "oral": "1"} {
-		written := Prescription{Person: Granny, At: v.Now().AddDate(0, 0, -rx.MaxDays), Lines: []Line{{Dosage: chart.Dosage{Route: route}}}}
-		v.V01.Seed(Ref(id), Granny, &written)
+		written := chart.Prescription{Person: Granny, At: v.Now().AddDate(0, 0, -rx.MaxDays), Lines: []chart.PrescriptionLine{{Dosage: chart.Dosage{Route: route}}}}
+		v.V01.Seed(chart.PrescriptionRef(id), Granny, &written)
 	}
 	v.V01.Look(func(r protocol.Reader) error {
 		found, err := administration.MayNeedTreatment(care.NewLook(r, care.Actor{}))
@@ -65,16 +67,16 @@ func TestAFullQueueShowsTheOldestAndSaysThatMoreWait(t *testing.T) {
 	v := NewVillage(t)
 	for n := range 205 {
 		id := care.ID(fmt.Sprintf("rx%03d", n))
-		v.County.Seed(Ref(id), Granny, &Prescription{Person: Granny, At: v.Now()})
-		review := Review{State: Sent, At: v.Now()}
+		v.County.Seed(chart.PrescriptionRef(id), Granny, &chart.Prescription{Person: Granny, At: v.Now()})
+		review := medicationrequest.Review{State: medicationrequest.Sent, At: v.Now()}
 		v.County.Look(func(r protocol.Reader) error {
-			rec, err := r.Get(Ref(id))
+			rec, err := r.Get(chart.PrescriptionRef(id))
 			if n >= 3 { // the first were changed after their signature
 				review.Revision = rec.Head().String()
 			}
 			return err
 		})
-		v.County.Seed(rx.ReviewRef(id), Granny, &review)
+		v.County.Seed(medicationrequest.ReviewRef(id), Granny, &review)
 		v.Advance(time.Second)
 	}
 	queue := caretest.Show[QueuePage](v.County, Pharmacist, "prescription.queue", nil)
@@ -101,8 +103,8 @@ func TestAVisitorsPrescriptionsAreListedBehindWithheldOnes(t *testing.T) {
 		Bases: []care.FollowBasis{{Type: care.FollowVisit, Until: until}},
 	})
 	for n := range 50 + 2 {
-		v.V02.Seed(Ref(care.ID(fmt.Sprint("here", n))), visitor, &Prescription{Person: visitor, At: v.Now()})
-		v.V01.Seed(Ref(care.ID(fmt.Sprint("home", n))), visitor, &Prescription{Person: visitor, At: v.Now()})
+		v.V02.Seed(chart.PrescriptionRef(care.ID(fmt.Sprint("here", n))), visitor, &chart.Prescription{Person: visitor, At: v.Now()})
+		v.V01.Seed(chart.PrescriptionRef(care.ID(fmt.Sprint("home", n))), visitor, &chart.Prescription{Person: visitor, At: v.Now()})
 		v.Advance(time.Second)
 	}
 	v.Settle()
@@ -165,7 +167,7 @@ func TestAReturnedPrescriptionSaysSo(t *testing.T) {
 			t.Errorf("the sheet says %s and the list %s, want %s", sheet.Mark.Text, listed.Text, staff)
 		}
 		v.V01.Look(func(r protocol.Reader) error {
-			rec, err := r.Get(Ref(id))
+			rec, err := r.Get(chart.PrescriptionRef(id))
 			if err != nil {
 				return err
 			}

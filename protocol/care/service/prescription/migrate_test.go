@@ -9,6 +9,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/paper"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
@@ -26,11 +28,11 @@ func TestOldInstructionsKeepOnlyTheDoctorsWords(t *testing.T) {
 		`"often":"qd","asNeeded":true,"pieces":6,"piece":"片","heed":"必要时才用；拆零发药，共 6 片"`: "",
 	} {
 		lines := `{"lines":[{"dose":20,"unit":"mg","days":7,` + fields + `}]}`
-		var p rx.Prescription
+		var p chart.Prescription
 		if err := protocol.Decode(protocol.Value(lines), &p); err != nil {
 			t.Fatal(err)
 		}
-		var choice rx.Choice
+		var choice medicationrequest.Choice
 		if err := protocol.Decode(protocol.Value(`{"sheet":`+lines+`}`), &choice); err != nil {
 			t.Fatal(err)
 		}
@@ -45,9 +47,9 @@ func TestAnOldLineGetsItsUnitsAndStaysAsSigned(t *testing.T) {
 	stored := jsontext.Value(`{"person":"p-granny","site":"v01","by":"vd01","note":"n1","at":"2030-01-07T08:00:00+08:00",` +
 		`"age":"71 岁","diagnosis":"2型糖尿病","lines":[{"medicine":"metformin","dose":0.5,"route":"1","often":"tid","days":7,` +
 		`"name":"盐酸二甲双胍片","strength":"0.5g","unit":"g","packs":2,"fen":380}]}`)
-	v.V01.Seed(rx.Ref("old"), Granny, &stored)
+	v.V01.Seed(chart.PrescriptionRef("old"), Granny, &stored)
 	c := v.CaseOf("old")
-	if l := c.Lines[0]; l.PerPack != 20 || l.Piece != "片" || rx.QuantityWords(&l) != "2 盒" || l.Fee() != care.Fen(760) {
+	if l := c.Lines[0]; l.PerPack != 20 || l.Piece != "片" || rx.QuantityWords(&l) != "2 盒" || rx.LineFee(&l) != care.Fen(760) {
 		t.Errorf("the line is %+v", l)
 	}
 	signed, err := paper.SignedLines(c.Rec.Head().Value)

@@ -6,6 +6,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -25,7 +27,7 @@ func contactTask(id care.ID) protocol.Ref {
 
 // askLateReview keeps a task open for the pharmacists until one decides, however long ago the prescription expired.
 func askLateReview(d *care.Deed, c *rx.Case) error {
-	task := care.Task{Reason: offlineReviewReason, For: care.Pharmacist, Site: protocol.County, About: rx.Ref(c.ID),
+	task := care.Task{Reason: offlineReviewReason, For: care.Pharmacist, Site: protocol.County, About: chart.PrescriptionRef(c.ID),
 		Person: c.Person, Path: paths.Sheet(c.ID), Words: "村医在审核前先发了药，请补审处方"}
 	return task.Open(d, offlineReviewReason+"-"+c.Offline.Handout)
 }
@@ -202,7 +204,7 @@ func (p *SheetPage) showFollowUp(l *care.Look, c *rx.Case) error {
 	if l.Actor.Role == care.Doctor && l.Site() != protocol.County {
 		p.Papers = []screen.Button{paper.PrintButton(c.ID)}
 	}
-	h, err := care.ReadOrNone[Handout](l, protocol.Ref{Kind: KindHandout, ID: c.Offline.Handout})
+	h, err := care.ReadOrNone[medicationdispense.Handout](l, protocol.Ref{Kind: medicationdispense.KindHandout, ID: c.Offline.Handout})
 	p.addFact("审核前先发药", screen.Stamp(h.At), false)
 	p.addFact("核实情况", h.Verified, true)
 	return err

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -42,7 +43,7 @@ func decidableMedicines(r protocol.Reader, person care.ID) (s summary.Summary, u
 
 // addWaitingInjections adds those of signed prescriptions. The summary has a medicine only from its hand-out.
 func addWaitingInjections(r protocol.Reader, person care.ID, s *summary.Summary, ungiven map[string]int) error {
-	waiting, err := safety.PendingCases(r, &rx.Case{Prescription: Prescription{Person: person}})
+	waiting, err := safety.PendingCases(r, &rx.Case{Prescription: chart.Prescription{Person: person}})
 	if err != nil {
 		return err
 	}
@@ -66,13 +67,15 @@ func addWaitingInjections(r protocol.Reader, person care.ID, s *summary.Summary,
 			alone := summary.Build([]summary.Statement{order}, s.Today)
 			e := alone.Entries()[0]
 			e.Statement = order
-			s.Medicines, ungiven[e.Key] = append(s.Medicines, e), rx.DoseCount(&Line{Dosage: chart.DosageOf(order.Order)})
+			s.Medicines, ungiven[e.Key] = append(s.Medicines, e), chart.DoseCount(&chart.PrescriptionLine{Dosage: chart.DosageOf(order.Order)})
 		}
 	}
 	return nil
 }
 
-func signedAndWaiting(c *rx.Case) bool { return c.State == Sent || c.State == Good }
+func signedAndWaiting(c *rx.Case) bool {
+	return c.State == medicationrequest.Sent || c.State == medicationrequest.Good
+}
 
 // injectionOrders lists the injections that nothing has stopped, without the solvents that carry them.
 func injectionOrders(r protocol.Reader, c *rx.Case) (out []summary.Statement, _ error) {
@@ -133,7 +136,7 @@ func cancelEmptied(d *care.Deed, decided []decision) error {
 
 // ungivenDoses is zero for a solvent that has a medicine in its bag, since stopping that ends the bag.
 func ungivenDoses(r protocol.Reader, order *summary.Statement) (int, error) {
-	line := Line{Dosage: chart.DosageOf(order.Order)}
+	line := chart.PrescriptionLine{Dosage: chart.DosageOf(order.Order)}
 	if order.Order.Prescription == "" || !rx.GivenByStaff(&line) || rx.CourseOver(&line, order.At, r.Now()) {
 		return 0, nil
 	}
@@ -148,7 +151,7 @@ func ungivenDoses(r protocol.Reader, order *summary.Statement) (int, error) {
 	for _, g := range regimens {
 		carrier := order.Solvent() && len(g.Lines) > 1
 		if g.Has(line.Medicine) && g.Running(&c, r.Now()) && !carrier {
-			return rx.DoseCount(&g.Lines[0]) - len(g.Doses), nil
+			return chart.DoseCount(&g.Lines[0]) - len(g.Doses), nil
 		}
 	}
 	return 0, nil

@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/medicine"
 	"xiangyi/protocol/care/service/medicine/starter"
 	. "xiangyi/protocol/care/service/prescription"
@@ -133,10 +134,10 @@ func (l *ordinaryLine) dose(m *chart.Medicine) (protocol.Decimal, bool) {
 	return "", false
 }
 
-func (b *ordinaryBench) line(row *ordinaryRow, l *ordinaryLine) (Line, bool) {
+func (b *ordinaryBench) line(row *ordinaryRow, l *ordinaryLine) (chart.PrescriptionLine, bool) {
 	id := b.product(l.Product, l.Strength)
 	if id == "" {
-		return Line{}, false
+		return chart.PrescriptionLine{}, false
 	}
 	m := b.entry(id)
 	dose, ok := l.dose(&m)
@@ -169,24 +170,24 @@ func sameSubstances(a, b string) bool {
 }
 
 // renew makes a line the ticked renewal of a signed one.
-func (b *ordinaryBench) renew(c *rx.Case, l *Line) chart.Dosage {
+func (b *ordinaryBench) renew(c *rx.Case, l *chart.PrescriptionLine) chart.Dosage {
 	earlier, was := c.Prescription, *l
 	was.Days = lastSupplyDays
-	earlier.Lines, l.From = []Line{was}, c.Person+"-"+l.Medicine
-	b.County.Seed(Ref(l.From), c.Person, &earlier)
-	review := Review{Person: c.Person, State: Good}
+	earlier.Lines, l.From = []chart.PrescriptionLine{was}, c.Person+"-"+l.Medicine
+	b.County.Seed(chart.PrescriptionRef(l.From), c.Person, &earlier)
+	review := medicationrequest.Review{Person: c.Person, State: medicationrequest.Good}
 	b.County.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(Ref(l.From))
+		rec, err := r.Get(chart.PrescriptionRef(l.From))
 		review.Revision = rec.Head().String()
 		return err
 	})
-	b.County.Seed(rx.ReviewRef(l.From), c.Person, &review)
+	b.County.Seed(medicationrequest.ReviewRef(l.From), c.Person, &review)
 	return was.Dosage
 }
 
 // interruptions lists what would ask for a reason or refuse. listed is false if a product is not in the starter formulary.
 func (b *ordinaryBench) interruptions(row *ordinaryRow) (causes []string, listed bool) {
-	c := rx.Case{Prescription: Prescription{Person: care.ID(fmt.Sprint("p-", row.ID)), At: b.Now(), Diagnosis: row.Diagnosis, Code: row.ICD10}}
+	c := rx.Case{Prescription: chart.Prescription{Person: care.ID(fmt.Sprint("p-", row.ID)), At: b.Now(), Diagnosis: row.Diagnosis, Code: row.ICD10}}
 	who := care.Person{Name: "示例", Sex: "1", Birth: b.Now().AddDate(0, -int(row.AgeYears*12), -7).Format("2006-01-02")}
 	if clinical.ParseSex(row.Sex) == clinical.Female || strings.EqualFold(row.Sex, "f") {
 		who.Sex = "2"

@@ -30,7 +30,7 @@ func pregnancyChoices(r protocol.Reader, c *rx.Case) (*screen.Choices, error) {
 
 // recordPregnancy keeps the doctor's answer on the person. It ends a recorded pregnancy only where the prescription
 // itself said "pregnant" before: otherwise the form may be older than the record.
-func recordPregnancy(d *care.Deed, before *Prescription, expects string) error {
+func recordPregnancy(d *care.Deed, before *chart.Prescription, expects string) error {
 	answer := safety.PregnancyAnswers[expects]
 	fact, err := chart.PregnancyOf(d, before.Person)
 	if err != nil {

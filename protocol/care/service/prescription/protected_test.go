@@ -27,7 +27,7 @@ func TestPrescriptionFromAMarkedNoteIsProtected(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ref := Ref(v.Prescribe("marked", Metformin()))
+	ref := chart.PrescriptionRef(v.Prescribe("marked", Metformin()))
 	v.V01.Look(func(r protocol.Reader) error {
 		rec, err := r.Get(ref)
 		if err == nil && !care.Protected(rec.Head()) {

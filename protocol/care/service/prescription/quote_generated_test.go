@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	. "xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -141,7 +142,7 @@ func (g *generatedVisit) stockMedicines(n int) {
 	for i, l := range g.lines {
 		first := 1 + r.IntN(3)
 		for batch, packs := range []int{first, generatedPacks - first} {
-			in := StockDelivery{StockIn: StockIn{Place: "v01", Medicine: l.id, Lot: Lot{Batch: "B" + strconv.Itoa(batch), Expires: rx.DayOf(g.Now().AddDate(1+batch, 0, 0)), Packs: packs}}}
+			in := StockDelivery{StockIn: StockIn{Place: "v01", Medicine: l.id, Lot: medicationdispense.Lot{Batch: "B" + strconv.Itoa(batch), Expires: rx.DayOf(g.Now().AddDate(1+batch, 0, 0)), Packs: packs}}}
 			for range min(packs, 3) {
 				code := fmt.Sprintf("89900%d%d%09d0000", n, i, len(l.codes))
 				l.codes, in.Codes = append(l.codes, code), in.Codes+code+"\n"

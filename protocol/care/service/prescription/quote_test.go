@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationdispense"
 	. "xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
@@ -112,7 +113,7 @@ func TestAnotherStationProposesASplitPack(t *testing.T) {
 
 func TestLoosePiecesFillASplitLine(t *testing.T) {
 	v := Clinic(t)
-	lot := Lot{Batch: "A", Expires: rx.DayOf(v.Now().AddDate(1, 0, 0)), Packs: 1}
+	lot := medicationdispense.Lot{Batch: "A", Expires: rx.DayOf(v.Now().AddDate(1, 0, 0)), Packs: 1}
 	v.V01.Do(Doctor, "prescription.stock-in", StockIn{Place: "v01", Medicine: "vitamin-c", Lot: lot})
 	note, _ := v.Approved(OralLine("vitamin-c", "0.1", "tid", 2))
 	v.V01.Do(Doctor, counter.ActCheckout, Pay(note, "cash"))

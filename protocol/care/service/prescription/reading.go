@@ -6,6 +6,8 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
 	"xiangyi/protocol/care/service/prescription/internal/stock"
@@ -29,7 +31,7 @@ func Affected(w *protocol.Write) (id care.ID, others bool) {
 // Withheld reports whether special protection keeps a prescription and its dispensing out of every export. That includes
 // a visit that was corrected to a protected diagnosis after signing. It is false if the prescription is not there.
 func Withheld(r protocol.Reader, id care.ID) (bool, error) {
-	announced, err := disclosure.ProtectionAnnounced(care.Unmasked(r), rx.Ref(id))
+	announced, err := disclosure.ProtectionAnnounced(care.Unmasked(r), chart.PrescriptionRef(id))
 	if err != nil {
 		return false, err
 	}
@@ -65,19 +67,19 @@ func FindPharmacy(r protocol.Reader, organisation care.ID) (Pharmacy, error) {
 }
 
 // ReadRevision reads the lines of given revisions of a prescription and its steps. All else is as it is now.
-func ReadRevision(r protocol.Reader, id care.ID, p *Prescription, review *Review, stop *Stop) ([]LineReading, error) {
+func ReadRevision(r protocol.Reader, id care.ID, p *chart.Prescription, review *medicationrequest.Review, stop *Stop) ([]LineReading, error) {
 	return rx.ReadRevision(r, id, p, review, stop)
 }
 
 // ReadHandout gives Dispensed, Returned and Net of one hand-out, line by line. One that was taken back has none.
-func ReadHandout(r protocol.Reader, id care.ID, h *Handout) ([]LineReading, error) {
+func ReadHandout(r protocol.Reader, id care.ID, h *medicationdispense.Handout) ([]LineReading, error) {
 	return rx.ReadHandout(r, id, h)
 }
 
 // Issued returns the visit that a changed record belongs to, and the visit's prescriptions that count as prescribing:
 // those handed out, and those signed and neither cancelled nor sent back. A line that was stopped before any of it
 // went out is left out, as is a prescription of only such lines. The visit is empty for an unrelated record.
-func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []Prescription, err error) {
+func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []chart.Prescription, err error) {
 	return rx.Issued(r, changed)
 }
 

@@ -3,6 +3,10 @@ package prescription
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -34,10 +38,10 @@ func reconcile() care.Action {
 			return err
 		case rx.Unreviewed(&c):
 			return askLateReview(d, &c)
-		case visit.Aborted() && c.State != Stopped && c.State != Handed:
+		case visit.Aborted() && c.State != medicationrequest.Stopped && c.State != medicationrequest.Handed:
 			stop := Stop{Person: c.Person, By: d.Actor.ID, At: d.Now(), Why: rx.VisitAborted}
 			_, err = care.Write(d, protocol.Draft{Ref: rx.StopRef(c.ID), Subject: c.Person}, &stop)
-		case c.State == Good && len(in.Stocked)+len(in.Short) > 0:
+		case c.State == medicationrequest.Good && len(in.Stocked)+len(in.Short) > 0:
 			err = counter.PublishSupply(d, &c, counter.Supply{Stocked: in.Stocked, Short: in.Short})
 		}
 		return err
@@ -66,8 +70,8 @@ func reconciler() care.Reaction {
 
 func toReconcile(r protocol.Reader, written protocol.Ref) (out []reconcileInput, err error) {
 	switch written.Kind {
-	case KindHandout:
-		h, err := care.ReadOrNone[Handout](r, written)
+	case medicationdispense.KindHandout:
+		h, err := care.ReadOrNone[medicationdispense.Handout](r, written)
 		if err != nil {
 			return nil, err
 		}
@@ -76,7 +80,7 @@ func toReconcile(r protocol.Reader, written protocol.Ref) (out []reconcileInput,
 			out = append(out, reconcileInput{Prescription: right.Prescription})
 		}
 		return out, err
-	case rx.KindOnlineVisit:
+	case consultation.KindCase:
 		visit, err := rx.OnlineVisitOf(r, written.ID)
 		if err != nil || !visit.Aborted() {
 			return nil, err
@@ -86,10 +90,10 @@ func toReconcile(r protocol.Reader, written protocol.Ref) (out []reconcileInput,
 			out = append(out, reconcileInput{Prescription: cases[i].ID})
 		}
 		return out, err
-	case KindReview, KindChoice, KindStop, KindOffline:
+	case medicationrequest.KindReview, chart.KindPharmacyChoice, KindStop, KindOffline:
 		c, err := rx.Read(r, written.ID)
 		var s counter.Supply
-		if err == nil && c.State == Good {
+		if err == nil && c.State == medicationrequest.Good {
 			s, err = counter.SurveySupply(r, &c)
 		}
 		if c.Offline.Handout != "" || len(s.Stocked)+len(s.Short) > 0 {

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen/workqueue"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
@@ -35,14 +36,14 @@ func signedInList(k *safety.Checker) workqueue.SignedKind {
 		_, err = needUnchangedRefill(r, k, &c)
 		return err
 	}
-	return workqueue.SignedKind{Kind: Kind, Path: RefillsPath, MayFinish: mayFinish}
+	return workqueue.SignedKind{Kind: chart.KindPrescription, Path: RefillsPath, MayFinish: mayFinish}
 }
 
 const codeReviewSingly protocol.Code = "review-singly"
 
 // needUnchangedRefill refuses, with the reason, a prescription that a pharmacist has to open.
 func needUnchangedRefill(r protocol.Reader, k *safety.Checker, c *rx.Case) (out unchangedRefill, _ error) {
-	if c.State != Sent {
+	if c.State != medicationrequest.Sent {
 		return out, protocol.Refuse(codeReviewSingly, "已不在待审核队列中")
 	}
 	if err := needRoutine(r, c); err != nil {
@@ -101,8 +102,8 @@ func needRoutine(r protocol.Reader, c *rx.Case) error {
 // lastWithSameMedicine finds the patient's latest other signed prescription with any of c's medicines, or nil. An older
 // one must not count: the treatment may have changed in between.
 func lastWithSameMedicine(r protocol.Reader, c *rx.Case) (*rx.Case, error) {
-	found, err := care.All[rx.Prescription](r, protocol.Query{
-		Kind:   Kind,
+	found, err := care.All[chart.Prescription](r, protocol.Query{
+		Kind:   chart.KindPrescription,
 		Index:  "person",
 		Match:  []string{string(c.Person)},
 		From:   r.Now().AddDate(0, 0, -refillWithinDays),
@@ -111,7 +112,7 @@ func lastWithSameMedicine(r protocol.Reader, c *rx.Case) (*rx.Case, error) {
 	if err != nil {
 		return nil, err
 	}
-	prescribedNow := func(l rx.Line) bool { return rx.LineIndex(&c.Prescription, l.Medicine) >= 0 }
+	prescribedNow := func(l chart.PrescriptionLine) bool { return rx.LineIndex(&c.Prescription, l.Medicine) >= 0 }
 	for i := range found {
 		if found[i].Ref.ID == c.ID || !slices.ContainsFunc(found[i].Value.Lines, prescribedNow) {
 			continue
@@ -120,7 +121,7 @@ func lastWithSameMedicine(r protocol.Reader, c *rx.Case) (*rx.Case, error) {
 		if err != nil {
 			return nil, err
 		}
-		if other.State != Draft {
+		if other.State != medicationrequest.Draft {
 			return &other, nil
 		}
 	}
@@ -129,7 +130,7 @@ func lastWithSameMedicine(r protocol.Reader, c *rx.Case) (*rx.Case, error) {
 
 // needSameAs refuses unless a pharmacist approved the same treatment for the same diagnosis, and its supply is running out.
 func needSameAs(r protocol.Reader, c, earlier *rx.Case) error {
-	if earlier == nil || earlier.Review.State != Good || !safety.SignedAndStanding(earlier) {
+	if earlier == nil || earlier.Review.State != medicationrequest.Good || !safety.SignedAndStanding(earlier) {
 		return protocol.Refuse(codeReviewSingly, "没有可对照的已审核处方")
 	}
 	changed := protocol.Refuse(codeReviewSingly, "诊断、药品或用法用量与上次不同")
@@ -150,7 +151,7 @@ func needSameAs(r protocol.Reader, c, earlier *rx.Case) error {
 }
 
 // repeatsLine allows only a shorter supply to differ.
-func repeatsLine(l, was *rx.Line) bool {
+func repeatsLine(l, was *chart.PrescriptionLine) bool {
 	dosage := l.Dosage
 	dosage.Days = was.Days
 	sameUse := dosage == was.Dosage && l.Unit == was.Unit && l.Strength == was.Strength && l.Heed == was.Heed

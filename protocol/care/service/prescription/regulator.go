@@ -6,12 +6,15 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/paper"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
 // states are the values of the review's column in the regulator's table, which is a documented format.
-var states = map[State]string{Second: "等再次签名", Sent: "等审核", Returned: "已退回", Good: "已审核", Draft: "改动后未签名"}
+var states = map[medicationrequest.State]string{medicationrequest.Second: "等再次签名", medicationrequest.Sent: "等审核", medicationrequest.Returned: "已退回", medicationrequest.Good: "已审核", medicationrequest.Draft: "改动后未签名"}
 
 // watched tells the regulator who wrote and reviewed each prescription, and when. It names no medicine, and used names no
 // doctor: together they would rank doctors by what they prescribe, which the rules forbid.
@@ -19,7 +22,7 @@ func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 	written := care.Account{Name: "prescriptions", Columns: []string{
 		"处方编号", "站点", "医生工号", "签名时间", "审核药师工号", "审核时间", "状态", "作废时间", "流转记录", "开具项数", "停用项数", "实发项数",
 	}}
-	for f, err := range care.Each[Review](r, protocol.Query{Kind: KindReview, Index: "all", From: from, To: to}) {
+	for f, err := range care.Each[medicationrequest.Review](r, protocol.Query{Kind: medicationrequest.KindReview, Index: "all", From: from, To: to}) {
 		if err != nil {
 			return nil, err
 		}
@@ -47,7 +50,7 @@ func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 			return nil, err
 		}
 		reviewed := ""
-		if v.State == Good || v.State == Returned {
+		if v.State == medicationrequest.Good || v.State == medicationrequest.Returned {
 			reviewed = care.AccountTime(v.At)
 		}
 		row := []string{string(id), string(v.Site), string(v.By), care.AccountTime(v.Signed), string(v.Reviewer), reviewed, states[v.State], care.AccountTime(s.At), trace}
@@ -83,7 +86,7 @@ func onwardPath(r protocol.Reader, id care.ID) (string, error) {
 func used(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 	columns := []string{"药品编号", "通用名", "规格", "发药次数", "盒数", "单位", "最小单位数量", "最小单位"}
 	out := care.Account{Name: "medication", Columns: columns, Summed: []int{3, 4, 6}}
-	for f, err := range care.Each[Handout](care.Unmasked(r), protocol.Query{Kind: KindHandout, Index: "all", From: from, To: to}) {
+	for f, err := range care.Each[medicationdispense.Handout](care.Unmasked(r), protocol.Query{Kind: medicationdispense.KindHandout, Index: "all", From: from, To: to}) {
 		if err != nil {
 			return nil, err
 		}
@@ -106,7 +109,7 @@ func used(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 // outward is what a doctor of another county reads: what counted, and how it is taken.
 func outward(r protocol.Reader, person care.ID) ([]care.Told, error) {
 	// A summary has the newest only.
-	found, _, err := care.First[Prescription](r, protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true}, care.ToldMost)
+	found, _, err := care.First[chart.Prescription](r, protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, Latest: true}, care.ToldMost)
 	var out []care.Told
 	for i := 0; i < len(found) && err == nil; i++ {
 		c := rx.Case{ID: found[i].Ref.ID, Prescription: found[i].Value, Rec: found[i].Record}
@@ -114,11 +117,11 @@ func outward(r protocol.Reader, person care.ID) ([]care.Told, error) {
 		if locked, err = rx.Withheld(r, c.ID); locked || err != nil {
 			continue
 		}
-		if err = rx.LoadState(r, &c); err != nil || c.Review.State != Good && !rx.IssuedOffline(&c.Offline) || !c.Stop.At.IsZero() {
+		if err = rx.LoadState(r, &c); err != nil || c.Review.State != medicationrequest.Good && !rx.IssuedOffline(&c.Offline) || !c.Stop.At.IsZero() {
 			continue
 		}
 		t := care.Told{At: c.At, Title: "处方", Words: c.Diagnosis}
-		if c.Review.State != Good {
+		if c.Review.State != medicationrequest.Good {
 			t.Title = rx.ReviewFacts(&c).Code().Mark().Text
 		}
 		for n := range c.Lines {

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/status"
 )
@@ -30,7 +31,7 @@ func lineCounts(r protocol.Reader, id care.ID) ([]string, error) {
 }
 
 // usedRows has a row for each line of a hand-out of which anything is left after returns.
-func usedRows(r protocol.Reader, id care.ID, h *Handout) (rows [][]string, _ error) {
+func usedRows(r protocol.Reader, id care.ID, h *medicationdispense.Handout) (rows [][]string, _ error) {
 	lines, err := rx.ReadHandout(r, id, h)
 	if err != nil {
 		return nil, err
@@ -45,7 +46,7 @@ func usedRows(r protocol.Reader, id care.ID, h *Handout) (rows [][]string, _ err
 		}
 		packs := strconv.FormatFloat(float64(l.Net.Pieces)/float64(l.PerPack), 'f', -1, 64)
 		rows = append(rows, []string{
-			string(l.Medicine), m.Generic, m.Strength, "1", packs, rx.ProductOf(&l.Line).Unit, strconv.Itoa(l.Net.Pieces), l.Piece,
+			string(l.Medicine), m.Generic, m.Strength, "1", packs, rx.ProductOf(&l.PrescriptionLine).Unit, strconv.Itoa(l.Net.Pieces), l.Piece,
 		})
 	}
 	return rows, nil

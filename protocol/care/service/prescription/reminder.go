@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -14,7 +15,9 @@ import (
 
 // offerReminder offers reminders once nothing is left to pay, if a medicine has times of day.
 func (p *ReadPage) offerReminder(l *care.Look, c *rx.Case) error {
-	scheduled := func(line Line) bool { return (&chart.MedicationStatement{Dosage: line.Dosage}).DoseTimes(0) != nil }
+	scheduled := func(line chart.PrescriptionLine) bool {
+		return (&chart.MedicationStatement{Dosage: line.Dosage}).DoseTimes(0) != nil
+	}
 	if p.Due > 0 || !slices.ContainsFunc(c.Lines, scheduled) {
 		return nil
 	}
@@ -47,7 +50,7 @@ func (p *ReadPage) offerReminder(l *care.Look, c *rx.Case) error {
 // list follows later stops and changes of dose.
 func dosesButton(l *care.Look, c *rx.Case) *screen.Button {
 	b := listButton(l)
-	if b == nil || c.State != Handed || c.Formula != nil || l.Site() == protocol.County {
+	if b == nil || c.State != medicationrequest.Handed || c.Formula != nil || l.Site() == protocol.County {
 		return nil
 	}
 	b.Label, b.Icon = "打印用法用量", "printer"

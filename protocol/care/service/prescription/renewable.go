@@ -35,13 +35,13 @@ func renewableLines(r protocol.Reader, person care.ID) (_ []Renewable, err error
 	if o.shown, err = formMedicines(r, person); err != nil {
 		return nil, err
 	}
-	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true}
+	q := protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, Latest: true}
 	q.From = r.Now().AddDate(0, 0, -renewalDays)
 	if o.supplies, err = chart.MedicationSince(care.Unmasked(r), person, q.From); err != nil {
 		return nil, err
 	}
 	slices.Reverse(o.supplies)
-	found, err := care.All[Prescription](r, q)
+	found, err := care.All[chart.Prescription](r, q)
 	if err != nil {
 		return nil, err
 	}
@@ -144,7 +144,7 @@ func (o *offers) takenLongTerm(product care.ID) bool {
 }
 
 // addLine offers a line as it was signed, unless the summary has learnt something else of its medicine since.
-func (o *offers) addLine(c *rx.Case, l *Line, stopped bool) error {
+func (o *offers) addLine(c *rx.Case, l *chart.PrescriptionLine, stopped bool) error {
 	equal, contrary, err := rx.StatementsOf(o.r, c, &o.all, l)
 	if err != nil {
 		return err
@@ -184,9 +184,9 @@ func (o *offers) addInUse(e *summary.Entry) error {
 			continue
 		}
 		o.seen[s.Order.Medicine] = true
-		l := Line{Dosage: chart.DosageOf(s.Order), Strength: s.Order.Strength, Unit: s.Order.Unit}
+		l := chart.PrescriptionLine{Dosage: chart.DosageOf(s.Order), Strength: s.Order.Strength, Unit: s.Order.Unit}
 		if s.Order.Prescription != "" { // its dose is in the unit that the catalogue had then
-			p, err := care.ReadOrNone[Prescription](care.Unmasked(o.r), rx.Ref(s.Order.Prescription))
+			p, err := care.ReadOrNone[chart.Prescription](care.Unmasked(o.r), chart.PrescriptionRef(s.Order.Prescription))
 			if err != nil {
 				return err
 			}
@@ -255,7 +255,7 @@ func (r *Renewable) continues(o summary.Order) bool {
 }
 
 // lineOfOrder prescribes an order. One that was only recorded gets the usual route, and four weeks.
-func lineOfOrder(r protocol.Reader, o summary.Order) (Line, error) {
+func lineOfOrder(r protocol.Reader, o summary.Order) (chart.PrescriptionLine, error) {
 	m, _, err := chart.FindMedicine(r, o.Medicine)
 	l := rx.NewLine(&m, chart.DosageOf(o))
 	l.Days = min(cmp.Or(l.Days, usualLongDays), rx.MaxDays)

@@ -10,6 +10,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
@@ -54,7 +56,7 @@ func renewalRequested(r protocol.Reader, person care.ID) (bool, error) {
 		return false, nil
 	}
 	cases, err := care.IDs(r, protocol.Query{
-		Kind: rx.KindOnlineVisit, Index: "person", Match: []string{string(person)}, From: r.Now().AddDate(0, 0, -renewalDays),
+		Kind: consultation.KindCase, Index: "person", Match: []string{string(person)}, From: r.Now().AddDate(0, 0, -renewalDays),
 	})
 	if err != nil {
 		return false, err
@@ -75,7 +77,7 @@ func repeatWarning(c *rx.Case, now time.Time, requested bool) string {
 	switch {
 	case safety.AwaitsHandout(c):
 		return "已开未取"
-	case c.State == Handed && c.At.AddDate(0, 0, 3).After(now):
+	case c.State == medicationrequest.Handed && c.At.AddDate(0, 0, 3).After(now):
 		return "近 3 天已开"
 	case requested:
 		return "有网上续方在办"
@@ -113,7 +115,7 @@ func (o *Order) applyToRenewals(r protocol.Reader, person care.ID, decided []dec
 }
 
 // renew adds the ticked lines at today's prices. Lines that shared a bag share one again, at the same rate.
-func (o *Order) renew(r protocol.Reader, who care.Actor, p *Prescription) error {
+func (o *Order) renew(r protocol.Reader, who care.Actor, p *chart.Prescription) error {
 	if len(o.Renew) == 0 {
 		return nil
 	}
@@ -137,7 +139,7 @@ func (o *Order) renew(r protocol.Reader, who care.Actor, p *Prescription) error 
 			return protocol.Refuse("not-renewable", "勾选的药品已有变动，请核对后重新勾选").OnField("renew")
 		}
 		was := &offered[at]
-		e := Entry{Dosage: was.Dosage, Heed: rx.OwnInstructions(&was.Row.Line), from: was.Source.ID, Rate: was.Rate, SkinTest: was.Test == rx.TestBefore}
+		e := Entry{Dosage: was.Dosage, Heed: rx.OwnInstructions(&was.Row.PrescriptionLine), from: was.Source.ID, Rate: was.Rate, SkinTest: was.Test == rx.TestBefore}
 		if bag := was.Bag(); bag != "" {
 			groups[bag] = cmp.Or(groups[bag], o.freeGroup(p))
 			e.Group = groups[bag]
@@ -153,7 +155,7 @@ func (o *Order) renew(r protocol.Reader, who care.Actor, p *Prescription) error 
 			e.Quantity = was.typedPieces(&m)
 		}
 		extended := was.Days <= rx.UsualDays && e.Days > rx.UsualDays
-		standard := safety.IsStandardCourse(&Prescription{Code: p.Code, Terms: o.Terms}, Line{Name: was.Name, Dosage: e.Dosage})
+		standard := safety.IsStandardCourse(&chart.Prescription{Code: p.Code, PrescriptionTerms: o.PrescriptionTerms}, chart.PrescriptionLine{Name: was.Name, Dosage: e.Dosage})
 		if extended && !standard && o.Why == safety.LongTermReason {
 			return protocol.Refuse("reason-missing", "%s上次是短期用药，延长疗程请另写原因", was.Name).OnField("why")
 		}
@@ -188,7 +190,7 @@ func (r *Renewable) typedPieces(m *chart.Medicine) string {
 	if r.Pieces == 0 {
 		return ""
 	}
-	again, text := rx.NewLine(m, r.Dosage), typedQuantity(&r.Row.Line, m)
+	again, text := rx.NewLine(m, r.Dosage), typedQuantity(&r.Row.PrescriptionLine, m)
 	if setQuantity(&again, m, text) != nil {
 		return ""
 	}

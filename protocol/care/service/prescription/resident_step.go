@@ -8,7 +8,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
@@ -26,7 +28,7 @@ type residentStep struct {
 	code   status.Code
 	pickup status.Pickup
 
-	choice   Choice // zero until a place is chosen for this review
+	choice   medicationrequest.Choice // zero until a place is chosen for this review
 	order    care.ID
 	shipment *care.Found[rx.Shipment]
 }
@@ -41,7 +43,7 @@ func readResidentStep(r protocol.Reader, c *rx.Case) (s residentStep, err error)
 	if s.choice, err = rx.ReadChoice(r, c.ID); err != nil {
 		return s, err
 	}
-	if c.State == Good && s.code != status.Changed {
+	if c.State == medicationrequest.Good && s.code != status.Changed {
 		if err := s.addPickup(r, c); err != nil {
 			return s, err
 		}
@@ -69,14 +71,14 @@ func (s *residentStep) addPickup(r protocol.Reader, c *rx.Case) (err error) {
 	shipped := s.choice.Shipment != ""
 	failed := shipped && (s.shipment == nil || !rx.ParcelOpen(&s.shipment.Value))
 	if s.choice.Code != c.Review.Code || failed {
-		s.choice = Choice{}
+		s.choice = medicationrequest.Choice{}
 		return nil
 	}
 	right, err := rx.KnownRight(r, c)
 	if err != nil {
 		return err
 	}
-	rec, err := r.Get(rx.ChoiceRef(c.ID))
+	rec, err := r.Get(medicationrequest.ChoiceRef(c.ID))
 	if err != nil {
 		return err
 	}
@@ -94,7 +96,7 @@ func (s *residentStep) addPickup(r protocol.Reader, c *rx.Case) (err error) {
 }
 
 // chosenWhileSilent reports that the county has not heard from the chosen station since before the choice.
-func chosenWhileSilent(r protocol.Reader, choice *Choice) (bool, error) {
+func chosenWhileSilent(r protocol.Reader, choice *medicationrequest.Choice) (bool, error) {
 	if r.Site() != protocol.County || choice.Site == protocol.County {
 		return false, nil
 	}
@@ -117,7 +119,7 @@ func unbilledFees(r protocol.Reader, c *rx.Case) (care.Fen, error) {
 }
 
 // amountDue gives a prescription's order and what can be paid on it now.
-func amountDue(r protocol.Reader, c *rx.Case, choice *Choice) (care.ID, care.Fen, error) {
+func amountDue(r protocol.Reader, c *rx.Case, choice *medicationrequest.Choice) (care.ID, care.Fen, error) {
 	v, err := counter.PickupOrder(r, c, choice)
 	if err != nil {
 		return "", 0, err
@@ -160,15 +162,15 @@ func (s *residentStep) number() string {
 
 // card is the step on the resident's home page. It stays open until the remainder is out or the parcel has arrived.
 func (s *residentStep) card(c *rx.Case) parts.CareStep {
-	step := parts.CareStep{Stage: parts.StagePharmacy, Done: c.State == Handed, At: c.At, About: rx.Ref(c.ID)}
+	step := parts.CareStep{Stage: parts.StagePharmacy, Done: c.State == medicationrequest.Handed, At: c.At, About: chart.PrescriptionRef(c.ID)}
 	step.Path, step.Due = paths.Resident(c.ID), c.Until().Add(-time.Minute)
 	step.Label, step.Icon, step.Code, step.Fen, step.Org = s.Title, "pill", s.number(), s.pickup.Medicines, s.choice.Place
 	switch {
 	case s.code.ToDo() != "":
 		step.Label, step.Done, step.Due = s.code.ToDo(), false, time.Time{}
-	case c.State == Handed && s.shipment != nil:
+	case c.State == medicationrequest.Handed && s.shipment != nil:
 		step.Icon, step.Done = "send", !rx.ParcelOpen(&s.shipment.Value)
-	case c.State == Good && s.Action != nil:
+	case c.State == medicationrequest.Good && s.Action != nil:
 		step.Icon = s.Action.Icon
 	}
 	if s.shipment != nil && step.Org != "" {
@@ -179,8 +181,8 @@ func (s *residentStep) card(c *rx.Case) parts.CareStep {
 
 // careSteps gives a card for each prescription that can be collected, has been, or is awaited from the county.
 func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []parts.CareStep, err error) {
-	found, err := care.All[Prescription](r, protocol.Query{
-		Kind: Kind, Index: "person", Match: []string{string(person)}, From: since,
+	found, err := care.All[chart.Prescription](r, protocol.Query{
+		Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, From: since,
 	})
 	for i := range found {
 		c := rx.Case{ID: found[i].Ref.ID, Prescription: found[i].Value, Rec: found[i].Record}
@@ -190,8 +192,8 @@ func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []parts.
 		if err := rx.LoadState(r, &c); err != nil {
 			return nil, err
 		}
-		awaited := c.State == Sent && c.Site == protocol.County // its patient waits at home for the review
-		if c.State != Good && c.State != Handed && !awaited {
+		awaited := c.State == medicationrequest.Sent && c.Site == protocol.County // its patient waits at home for the review
+		if c.State != medicationrequest.Good && c.State != medicationrequest.Handed && !awaited {
 			continue
 		}
 		next, err := readResidentStep(r, &c)
@@ -201,7 +203,7 @@ func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []parts.
 		step := next.card(&c)
 		named := c
 		if next.code.AwaitsDoses() {
-			named.Lines = slices.DeleteFunc(slices.Clone(c.Lines), func(l Line) bool { return !rx.Injected(l.Route) })
+			named.Lines = slices.DeleteFunc(slices.Clone(c.Lines), func(l chart.PrescriptionLine) bool { return !rx.Injected(l.Route) })
 			if step.Due, err = administration.NextDose(care.Unmasked(r), &c); err != nil { // it gives only a time
 				return nil, err
 			}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
 	. "xiangyi/protocol/care/service/prescription"
@@ -191,7 +192,7 @@ func TestNobodyIsSentToAnEmptyShelf(t *testing.T) {
 	v.V01.Do(Herself, Choose, Wanted{second, "v02"})
 	v.Settle()
 	page := caretest.Show[ReadPage](v.V01, Herself, "prescription.read", forms.PrescriptionInput{Prescription: second})
-	if !page.Short || !v.Has(v.V01, care.NoticeRef(Ref(second), "short-v02")) {
+	if !page.Short || !v.Has(v.V01, care.NoticeRef(chart.PrescriptionRef(second), "short-v02")) {
 		t.Error("she is not warned that the other village ran out")
 	}
 	v.V01.Do(Doctor, "prescription.cancel", forms.Reason{Prescription: first, Why: "不用了"})

@@ -4,6 +4,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/appraisal"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -11,7 +12,7 @@ import (
 
 // A prescription is withdrawn with its note. The right patient gets a new one: see visit_move.go.
 var retractable = care.Retractable{
-	Kind: Kind, Label: "处方", Mode: care.RetractWorkflow, Parts: []protocol.Kind{KindReview, appraisal.KindAppraisal},
+	Kind: chart.KindPrescription, Label: "处方", Mode: care.RetractWorkflow, Parts: []protocol.Kind{medicationrequest.KindReview, appraisal.KindAppraisal},
 	DependsOn: chart.KindVisitNote, DependsBy: "note", Cancel: retract, ActedOn: actedOn,
 }
 
@@ -24,8 +25,8 @@ func actedOn(r protocol.Reader, id care.ID) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	if c.State == Handed || c.Stop.Moved {
-		return c.State == Handed, nil
+	if c.State == medicationrequest.Handed || c.Stop.Moved {
+		return c.State == medicationrequest.Handed, nil
 	}
 	doses, err := administration.ReadDoses(r, &c)
 	return len(doses) > 0, err
@@ -39,7 +40,7 @@ func retract(d *care.Deed, w *care.Retracting) error {
 	if err != nil {
 		return err
 	}
-	if err := rx.Cancel(d, &c, withdrawnWhy); err != nil || c.State != Handed {
+	if err := rx.Cancel(d, &c, withdrawnWhy); err != nil || c.State != medicationrequest.Handed {
 		return err
 	}
 	return contactPatient(d, &c, false)
@@ -48,14 +49,14 @@ func retract(d *care.Deed, w *care.Retracting) error {
 // tellWithdrawn takes back the notice that the medicine is ready. The county does so, since it may have approved the
 // prescription while the station that withdrew it was offline.
 func tellWithdrawn(d *care.Deed, t *care.Retraction) error {
-	if t.About.Kind != Kind {
+	if t.About.Kind != chart.KindPrescription {
 		return nil
 	}
 	if told, err := care.Exists(d, care.NoticeRef(t.About, "ready")); !told || err != nil {
 		return err
 	}
 	c, err := rx.Read(d, t.About.ID)
-	if err != nil || c.State == Handed || !d.Now().Before(c.Until()) { // the doctor calls who has the medicine
+	if err != nil || c.State == medicationrequest.Handed || !d.Now().Before(c.Until()) { // the doctor calls who has the medicine
 		return err
 	}
 	return care.Notify(d, care.Notice{

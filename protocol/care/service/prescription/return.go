@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -31,6 +32,6 @@ func giveBack() care.Action {
 			return protocol.Refuse("changed", "医生刚刚修改了这张处方，请重新审核")
 		}
 		c.Review.Reviewer, c.Review.Why = d.Actor.ID, strings.TrimSpace(in.Why)
-		return rx.WriteReview(d, &c, Returned)
+		return rx.WriteReview(d, &c, medicationrequest.Returned)
 	})
 }

@@ -8,11 +8,12 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	. "xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
 )
 
@@ -39,7 +40,7 @@ func TestItCountsWhenAPharmacistHasSignedIt(t *testing.T) {
 	}
 	v.County.Do(Pharmacist, "people.sign", SignInput{ID: id, As: AsReviewer})
 	v.Settle()
-	if s := v.State(v.V01, id); s != Good {
+	if s := v.State(v.V01, id); s != medicationrequest.Good {
 		t.Errorf("the station has it as %q", s)
 	}
 	v.County.Refused("not-waiting", Pharmacist, "people.sign", SignInput{ID: id, As: AsReviewer})
@@ -95,15 +96,15 @@ func TestAChangeVoidsTheSignatures(t *testing.T) {
 	id := v.Signed(v.V01)
 	v.Settle()
 	v.V01.Cut()
-	v.V01.Do(Doctor, "prescription.settle", Settled{Prescription: id, Terms: Terms{Where: Here, Asked: true, Valid: 2}})
-	if s := v.State(v.V01, id); s != Draft {
+	v.V01.Do(Doctor, "prescription.settle", Settled{Prescription: id, PrescriptionTerms: chart.PrescriptionTerms{Where: Here, Asked: true, Valid: 2}})
+	if s := v.State(v.V01, id); s != medicationrequest.Draft {
 		t.Errorf("changed, it is %q", s)
 	}
 	v.County.Do(Pharmacist, "people.sign", SignInput{ID: id, As: AsReviewer})
 	v.V01.Restore()
 	v.Settle()
 	for _, at := range []*caretest.Site{v.V01, v.County} {
-		if s := v.State(at, id); s != Draft {
+		if s := v.State(at, id); s != medicationrequest.Draft {
 			t.Errorf("a pharmacist signed what no longer stands, and it is %q", s)
 		}
 	}
@@ -111,7 +112,7 @@ func TestAChangeVoidsTheSignatures(t *testing.T) {
 	v.V01.Do(Herself, Choose, Wanted{good, "v01"})
 	v.County.Do(care.Machine("resolver"), "people.alter", forms.PrescriptionInput{Prescription: good})
 	v.Settle()
-	if s := v.State(v.V01, good); s != Draft {
+	if s := v.State(v.V01, good); s != medicationrequest.Draft {
 		t.Errorf("altered after both signatures, it is %q", s)
 	}
 	v.V01.Refused("not-ready", Doctor, "prescription.hand-out", v.Slip(good))
@@ -131,7 +132,7 @@ func TestACancellationCountsWhateverAPharmacistSignedMeanwhile(t *testing.T) {
 	v.V01.Restore()
 	v.Settle()
 	for _, at := range []*caretest.Site{v.V01, v.County} {
-		if s := v.State(at, id); s != Stopped {
+		if s := v.State(at, id); s != medicationrequest.Stopped {
 			t.Errorf("taken back, it is %q", s)
 		}
 	}
@@ -149,7 +150,7 @@ func TestTwoPharmacistsWhoDisagreeHoldTheMedicineBack(t *testing.T) {
 	v.V01.Restore()
 	v.Settle()
 	for _, at := range []*caretest.Site{v.V01, v.County} {
-		if s := v.State(at, id); s != Returned {
+		if s := v.State(at, id); s != medicationrequest.Returned {
 			t.Errorf("it is %q", s)
 		}
 	}
@@ -167,21 +168,21 @@ func TestTwoPharmacistsWhoDisagreeHoldTheMedicineBack(t *testing.T) {
 func TestItIsVoidAfterItsLastDay(t *testing.T) {
 	v := NewVillage(t)
 	one := v.Reviewed()
-	three := v.PrescribeOn(Terms{Where: Here, Asked: true, Valid: 3}, v.Note(), OralLine("amlodipine", "5", "qd", 7))
+	three := v.PrescribeOn(chart.PrescriptionTerms{Where: Here, Asked: true, Valid: 3}, v.Note(), OralLine("amlodipine", "5", "qd", 7))
 	v.V01.Do(Doctor, "people.sign", SignInput{ID: three, As: AsPrescriber})
 	unsigned := v.DraftAt(v.V01, Doctor, Granny, OralLine("metformin", "0.5", "bid", 7))
 	v.Settle()
 	v.At(time.Date(2030, 1, 7, 23, 59, 0, 0, care.Zone))
-	if s := v.State(v.V01, one); s != Good {
+	if s := v.State(v.V01, one); s != medicationrequest.Good {
 		t.Errorf("on its day it is %q", s)
 	}
 	v.At(time.Date(2030, 1, 8, 0, 0, 0, 0, care.Zone))
-	if s := v.State(v.V01, one); s != rx.Void {
+	if s := v.State(v.V01, one); s != medicationrequest.Void {
 		t.Errorf("a day later it is %q", s)
 	}
 	v.V01.Refused("day-over", Doctor, "people.sign", SignInput{ID: unsigned, As: AsPrescriber})
 	v.At(time.Date(2030, 1, 9, 23, 0, 0, 0, care.Zone))
-	if s := v.State(v.V01, three); s != Sent {
+	if s := v.State(v.V01, three); s != medicationrequest.Sent {
 		t.Errorf("on its third day it is %q", s)
 	}
 	v.At(time.Date(2030, 1, 10, 0, 0, 0, 0, care.Zone))

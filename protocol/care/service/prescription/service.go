@@ -8,6 +8,9 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/dosechange"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationadministration"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/appraisal"
@@ -32,7 +35,7 @@ func Service(judge chart.CheckMedicines, roster []care.Service) care.Service {
 		Kinds:   kinds(k),
 		Pages:   pages(),
 		Waits:   waits,
-		Moves:   []protocol.Kind{KindReview},
+		Moves:   []protocol.Kind{medicationrequest.KindReview},
 		Cares:   cares,
 		Tell:    outward,
 		Watched: watched,
@@ -49,7 +52,7 @@ func Service(judge chart.CheckMedicines, roster []care.Service) care.Service {
 			stock.LocalStops,
 			editForms, taskTypes, retractable, care.AfterRetraction(tellWithdrawn), chartTimeline, chartMedicines,
 			parts.CareSteps(careSteps), care.RegulatorData(used), commitments, shipments, uncollectedMedicines,
-			givenAfterEnding(KindHandout, "发药"), givenAfterEnding(rx.KindDose, "给药记录"),
+			givenAfterEnding(medicationdispense.KindHandout, "发药"), givenAfterEnding(medicationadministration.KindDose, "给药记录"),
 			care.HomeQueue{Role: care.Pharmacist, Replaces: []string{queuePath}, Rows: reviewRows(k)},
 			care.HomeQueue{Role: care.Pharmacist, Rows: counter.HomeRows},
 			care.WaitingWork{Role: care.Pharmacist, Query: awaitingReview, May: mayBeReviewer},
@@ -81,13 +84,13 @@ func WithStockReport(s care.Service, unsynced stock.SyncWarnings) care.Service {
 
 func pages() []care.Page {
 	const office care.Channels = "desk,portal"
-	moves := []protocol.Kind{KindReview, KindStop, KindRight, KindOffline, rx.KindShipment, counter.KindSupply, KindChoice, KindHandout}
+	moves := []protocol.Kind{medicationrequest.KindReview, KindStop, KindRight, KindOffline, rx.KindShipment, counter.KindSupply, chart.KindPharmacyChoice, medicationdispense.KindHandout}
 	return []care.Page{
 		{Path: "/prescription", Channels: office, View: "prescription.written", Template: "prescription/list", Title: "已开处方", Live: moves,
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "pill", Label: "处方", Order: 44}},
 		{Path: "/prescription/person/{person}", Channels: office, View: "prescription.person", Template: "prescription/list", Title: "患者处方", Live: moves},
 		{Path: "/prescription/sheet/{prescription}", Channels: office, View: "prescription.sheet", Template: "prescription/sheet", Title: "处方详情",
-			Live: []protocol.Kind{KindReview, screen.LivePrintJobs, screen.LiveReceipts}},
+			Live: []protocol.Kind{medicationrequest.KindReview, screen.LivePrintJobs, screen.LiveReceipts}},
 		{Path: "/prescription/options", Channels: office, View: "prescription.options", Title: "药品"},
 		{Path: "/prescription/preview", Channels: office, View: "prescription.preview", Template: "prescription/preview", Title: "用药提示"},
 		{Path: queuePath, Channels: office, View: "prescription.queue", Template: "prescription/queue", Title: "待审核处方", Live: append(moves, care.KindTask),

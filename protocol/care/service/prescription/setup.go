@@ -4,14 +4,12 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/shipping"
 	"xiangyi/protocol/care/service/prescription/internal/stock"
 )
 
 // The inputs and records with which a county's stock, couriers and offline rules are set up.
 type (
-	Lot           = rx.Lot
 	StockIn       = stock.StockIn
 	StockDelivery = stock.StockDelivery
 	Stock         = stock.Stock

@@ -6,6 +6,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/paper"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -61,7 +63,7 @@ func (k signer) mayPrescribe(r protocol.Reader, who care.Actor, signed *protocol
 		return rx.NotPrescriber()
 	case rx.DispensedUnsigned(&c): // no alert can undo the hand-out; the medication list raises them
 		return needQualified(r, who)
-	case c.State != Draft && c.State != Returned:
+	case c.State != medicationrequest.Draft && c.State != medicationrequest.Returned:
 		return rx.WhyUnchangeable(&c)
 	case c.Rec.Conflicted():
 		return editedAtTwoSites()
@@ -102,8 +104,8 @@ func (k signer) afterPrescriberSigns(d *care.Deed, signed *protocol.Head) error 
 		return err
 	}
 	if rx.DispensedUnsigned(&c) {
-		c.Review = Review{Person: c.Person, By: c.By, Site: c.Site, Revision: signed.String(), Signed: d.Now(), Until: c.Until()}
-		return rx.WriteReview(d, &c, Sent)
+		c.Review = medicationrequest.Review{Person: c.Person, By: c.By, Site: c.Site, Revision: signed.String(), Signed: d.Now(), Until: c.Until()}
+		return rx.WriteReview(d, &c, medicationrequest.Sent)
 	}
 	found, err := k.NeedSignable(d, &c)
 	if err != nil {
@@ -113,7 +115,7 @@ func (k signer) afterPrescriberSigns(d *care.Deed, signed *protocol.Head) error 
 	if err != nil {
 		return err
 	}
-	c.Review = Review{
+	c.Review = medicationrequest.Review{
 		Person: c.Person, By: c.By, Site: c.Site, Revision: signed.String(), Signed: d.Now(), Until: c.Until(),
 		Why: c.Review.Why, Quoted: slices.ContainsFunc(found, safety.QuotesReaction), Rest: c.Review.Rest,
 		Crossed: c.Review.Crossed,
@@ -122,9 +124,9 @@ func (k signer) afterPrescriberSigns(d *care.Deed, signed *protocol.Head) error 
 		return err
 	}
 	if len(excess) > 0 {
-		return rx.WriteReview(d, &c, Second)
+		return rx.WriteReview(d, &c, medicationrequest.Second)
 	}
-	return rx.WriteReview(d, &c, Sent)
+	return rx.WriteReview(d, &c, medicationrequest.Sent)
 }
 
 func (k signer) maySignAgain(r protocol.Reader, who care.Actor, signed *protocol.Head) error {
@@ -135,9 +137,9 @@ func (k signer) maySignAgain(r protocol.Reader, who care.Actor, signed *protocol
 	switch {
 	case c.By != who.ID:
 		return rx.NotPrescriber()
-	case c.State == Returned:
+	case c.State == medicationrequest.Returned:
 		return protocol.Refuse("no-second", "药师退回了这张处方，请修改后再签名").Offer(paths.Sheet(c.ID))
-	case c.State != Second:
+	case c.State != medicationrequest.Second:
 		return protocol.Refuse("no-second", "这张处方现在不用再次签名")
 	}
 	return care.NeedLiving(r, c.Person)
@@ -149,7 +151,7 @@ func signedAgain(d *care.Deed, signed *protocol.Head) error {
 		return err
 	}
 	c.Review.Again = d.Now()
-	return rx.WriteReview(d, &c, Sent)
+	return rx.WriteReview(d, &c, medicationrequest.Sent)
 }
 
 // mayReview refuses who prescribed it themself, or is no pharmacist by their papers.
@@ -182,7 +184,7 @@ func reviewable(r protocol.Reader, c *rx.Case, who care.Actor) error {
 	switch {
 	case c.By == who.ID:
 		return protocol.Refuse("own-prescription", "自己开的处方要由别人审核")
-	case c.State != Sent && !rx.Unreviewed(c):
+	case c.State != medicationrequest.Sent && !rx.Unreviewed(c):
 		return protocol.Refuse("not-waiting", "这张处方现在不用审核：还没有签名、改过了，或已经处理")
 	}
 	if err := needReviewerTitle(r, who); err != nil {
@@ -212,7 +214,7 @@ func (k signer) afterReviewerSigns(d *care.Deed, signed *protocol.Head) error {
 	}
 	c.Review.Reviewer, c.Review.Why, c.Review.Alerts = d.Actor.ID, "", safety.AlertKeys(c.ID, found)
 	c.Review.Code = care.PaperCode(seal.Sum([]byte("xiangyi/prescription/1\x00"), []byte(signed.String()), signed.Value))
-	if err := rx.WriteReview(d, &c, Good); err != nil {
+	if err := rx.WriteReview(d, &c, medicationrequest.Good); err != nil {
 		return err
 	}
 	if err := rx.GrantRight(d, &c); err != nil || rx.IssuedOffline(&c.Offline) {
@@ -220,7 +222,7 @@ func (k signer) afterReviewerSigns(d *care.Deed, signed *protocol.Head) error {
 	}
 	return care.Notify(d, care.Notice{
 		Person: c.Person,
-		About:  rx.Ref(c.ID),
+		About:  chart.PrescriptionRef(c.ID),
 		Reason: "ready",
 		Text:   "医生给您开的药已经审核好，可以在自助机上选择到哪里取。",
 		Path:   "/prescription/read/" + string(c.ID),

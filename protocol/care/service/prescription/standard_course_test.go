@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	. "xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -48,17 +49,17 @@ func TestAStandardCourseNeedsNoTypedReason(t *testing.T) {
 		medicine           care.ID
 		days               int
 		urgent             bool
-		want               State // Draft: signing asks for a reason
+		want               medicationrequest.State // Draft: signing asks for a reason
 	}{
-		"four weeks for hypertension":     {code: "I10", days: 28, want: Sent},
-		"beside the reason for a renewal": {code: "I10", days: 28, why: safety.LongTermReason, want: Sent},
-		"with the doctor's own reason":    {code: "I10", days: 28, why: "外出务工", want: Second},
-		"longer than usual":               {code: "I10", days: 31, why: safety.StandardCourseReason, want: Draft},
-		"another diagnosis":               {code: "J06.9", days: 28, want: Draft},
-		"no code":                         {days: 28, want: Draft},
-		"another medicine":                {code: "I10", days: 28, medicine: "loratadine", want: Draft},
-		"an emergency":                    {code: "I10", days: 28, urgent: true, want: Draft},
-		"with a serious alert":            {code: "I10", days: 28, allergy: "氨氯地平", want: Draft},
+		"four weeks for hypertension":     {code: "I10", days: 28, want: medicationrequest.Sent},
+		"beside the reason for a renewal": {code: "I10", days: 28, why: safety.LongTermReason, want: medicationrequest.Sent},
+		"with the doctor's own reason":    {code: "I10", days: 28, why: "外出务工", want: medicationrequest.Second},
+		"longer than usual":               {code: "I10", days: 31, why: safety.StandardCourseReason, want: medicationrequest.Draft},
+		"another diagnosis":               {code: "J06.9", days: 28, want: medicationrequest.Draft},
+		"no code":                         {days: 28, want: medicationrequest.Draft},
+		"another medicine":                {code: "I10", days: 28, medicine: "loratadine", want: medicationrequest.Draft},
+		"an emergency":                    {code: "I10", days: 28, urgent: true, want: medicationrequest.Draft},
+		"with a serious alert":            {code: "I10", days: 28, allergy: "氨氯地平", want: medicationrequest.Draft},
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := NewWard(t)
@@ -75,9 +76,9 @@ func TestAStandardCourseNeedsNoTypedReason(t *testing.T) {
 			v.Settle()
 			entry.Medicine = care.ID(m.Generic)
 			note := v.V01.Do(Doctor, "people.note", chart.Note{Person: Granny, NoteText: chart.NoteText{Diagnosis: "示例", Code: test.code}}).About.ID
-			order := Order{Line1: entry, Terms: Terms{Where: Here, Asked: true, Valid: 1, Why: test.why, Urgent: test.urgent}}
+			order := Order{Line1: entry, PrescriptionTerms: chart.PrescriptionTerms{Where: Here, Asked: true, Valid: 1, Why: test.why, Urgent: test.urgent}}
 			id := v.V01.Do(Doctor, "prescription.compose", ComposeInput{Note: note, Order: order}).About.ID
-			if test.want == Draft {
+			if test.want == medicationrequest.Draft {
 				v.V01.Refused("reason-missing", Doctor, "people.sign", SignInput{ID: id, As: AsPrescriber})
 				return
 			}
@@ -96,8 +97,8 @@ func TestInsulinForDiabetesIsAStandardCourseAlsoWhenRenewed(t *testing.T) {
 		days int
 		want bool
 	}{{"E11.9", "", 28, true}, {"E10.9", "earlier", 30, true}, {"E11.9", "earlier", 56, false}, {"I10", "earlier", 28, false}} {
-		l := Line{Name: "甘精胰岛素注射液", From: tt.from, Dosage: chart.Dosage{Route: "401", Days: tt.days}}
-		if safety.IsStandardCourse(&Prescription{Code: tt.code}, l) != tt.want {
+		l := chart.PrescriptionLine{Name: "甘精胰岛素注射液", From: tt.from, Dosage: chart.Dosage{Route: "401", Days: tt.days}}
+		if safety.IsStandardCourse(&chart.Prescription{Code: tt.code}, l) != tt.want {
 			t.Errorf("%+v", tt)
 		}
 	}
@@ -145,8 +146,8 @@ func TestAListedPatentMedicineIsAStandardCourseForItsDisease(t *testing.T) {
 		{"复方丹参滴丸", "I10", 28, false},
 		{"板蓝根颗粒", "I25.1", 14, false},
 	} {
-		l := Line{Name: tt.name, Dosage: chart.Dosage{Route: "1", Days: tt.days}}
-		if safety.IsStandardCourse(&Prescription{Code: tt.code}, l) != tt.want {
+		l := chart.PrescriptionLine{Name: tt.name, Dosage: chart.Dosage{Route: "1", Days: tt.days}}
+		if safety.IsStandardCourse(&chart.Prescription{Code: tt.code}, l) != tt.want {
 			t.Errorf("%+v", tt)
 		}
 	}

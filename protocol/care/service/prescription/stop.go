@@ -6,6 +6,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -37,7 +40,7 @@ func stop() care.Action {
 			return err
 		case c.By != d.Actor.ID:
 			return rx.NotPrescriber()
-		case c.State == Stopped || c.State == Handed:
+		case c.State == medicationrequest.Stopped || c.State == medicationrequest.Handed:
 			return rx.WhyUnchangeable(&c)
 		}
 		return rx.Cancel(d, &c, in.why())
@@ -111,21 +114,21 @@ func cancelledUntold(r protocol.Reader, written protocol.Ref) (care.ID, error) {
 
 // contested names the prescription of a written record, if followHandouts may have something to do.
 func contested(r protocol.Reader, written protocol.Ref) (_ care.ID, err error) {
-	h := Handout{Prescription: written.ID}
+	h := medicationdispense.Handout{Prescription: written.ID}
 	switch written.Kind {
-	case KindHandout:
-		if h, err = care.ReadOrNone[Handout](r, written); err != nil {
+	case medicationdispense.KindHandout:
+		if h, err = care.ReadOrNone[medicationdispense.Handout](r, written); err != nil {
 			return "", err
 		}
-	case Kind, KindReview, KindStop, KindChoice:
+	case chart.KindPrescription, medicationrequest.KindReview, KindStop, chart.KindPharmacyChoice:
 	default:
 		return "", nil
 	}
 	c, err := rx.Read(r, h.Prescription)
-	objected := c.Review.State == Returned || !c.Stop.At.IsZero()
-	cleared := c.Review.Code != "" || c.State == Handed
+	objected := c.Review.State == medicationrequest.Returned || !c.Stop.At.IsZero()
+	cleared := c.Review.Code != "" || c.State == medicationrequest.Handed
 	otherApproval := h.Code != "" && h.Code != c.Review.Code
-	bothWays := written.Kind == KindHandout && c.Review.Code != "" && rx.IssuedOffline(&c.Offline)
+	bothWays := written.Kind == medicationdispense.KindHandout && c.Review.Code != "" && rx.IssuedOffline(&c.Offline)
 	if c.Review.Crossed || objected && cleared || otherApproval || bothWays {
 		return c.ID, err
 	}
@@ -154,7 +157,7 @@ func carry() care.Action {
 // shareStop sends a cancellation to the stations that could dispense. One that has only the sheet gets no
 // reviews, so a prescription is also cancelled if the approval on that sheet is superseded.
 func shareStop(d *care.Deed, c *rx.Case) error {
-	choice, err := care.ReadOrNone[Choice](d, rx.ChoiceRef(c.ID))
+	choice, err := care.ReadOrNone[medicationrequest.Choice](d, medicationrequest.ChoiceRef(c.ID))
 	if err != nil {
 		return err
 	}

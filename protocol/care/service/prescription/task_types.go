@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/appraisal"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -23,7 +24,7 @@ var taskTypes = care.TaskTypeList{
 		Paths:      []string{paths.Sheet("{id}")},
 		Within:     24 * time.Hour,
 		OpensChart: true,
-		OpenWhile:  care.TaskRule{Reads: []protocol.Kind{KindReview, KindOffline, care.KindConsent}, Result: offlineReviewResult},
+		OpenWhile:  care.TaskRule{Reads: []protocol.Kind{medicationrequest.KindReview, KindOffline, care.KindConsent}, Result: offlineReviewResult},
 	},
 	{
 		Reason:     "bill-withdrawn",

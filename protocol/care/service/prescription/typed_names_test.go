@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/medicine"
 	"xiangyi/protocol/care/service/medicine/starter"
 	. "xiangyi/protocol/care/service/prescription"
@@ -209,7 +210,7 @@ func TestSearchPreselectsTheStockedProductUnlessAnotherIsNamed(t *testing.T) {
 	if got := first("头孢克洛"); got != "头孢克洛片 0.25g" {
 		t.Fatalf("without stock, the first is %s", got)
 	}
-	lot := Lot{Batch: "B1", Expires: v.Now().AddDate(1, 0, 0).Format("2006-01-02"), Packs: 5}
+	lot := medicationdispense.Lot{Batch: "B1", Expires: v.Now().AddDate(1, 0, 0).Format("2006-01-02"), Packs: 5}
 	v.V01.Do(Doctor, "prescription.stock-in", StockDelivery{StockIn: StockIn{Place: "v01", Medicine: "b", Lot: lot}})
 	for typed, want := range map[string]string{"头孢克洛": "头孢克洛胶囊 0.25g", "头孢克洛片": "头孢克洛片 0.25g"} {
 		if got := first(typed); got != want {

@@ -8,13 +8,14 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/internal/uncollected"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
 )
 
 var uncollectedMedicines = uncollected.Source{Of: func(r protocol.Reader, person care.ID) (out []uncollected.Medicine, _ error) {
-	cases, err := safety.PendingCases(r, &rx.Case{Prescription: Prescription{Person: person}})
+	cases, err := safety.PendingCases(r, &rx.Case{Prescription: chart.Prescription{Person: person}})
 	if err != nil {
 		return nil, forms.UnlessRefusal(err) // a delegate may read the list, and no prescription
 	}
@@ -30,7 +31,7 @@ var uncollectedMedicines = uncollected.Source{Of: func(r protocol.Reader, person
 
 // uncollectedLines leaves out what a skin test, a stop or a change of dose has overruled.
 func uncollectedLines(r protocol.Reader, c *rx.Case) (out []uncollected.Medicine, _ error) {
-	locked, err := care.LockedRef(r, rx.Ref(c.ID))
+	locked, err := care.LockedRef(r, chart.PrescriptionRef(c.ID))
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +41,7 @@ func uncollectedLines(r protocol.Reader, c *rx.Case) (out []uncollected.Medicine
 	if c.Formula != nil {
 		name, amount := rx.FormulaEntry(c.Lines)
 		order := summary.Order{Amount: amount, Route: c.Lines[0].Route, Often: c.Lines[0].Often}
-		return []uncollected.Medicine{{Title: name, Order: order, Approved: c.State == Good}}, nil
+		return []uncollected.Medicine{{Title: name, Order: order, Approved: c.State == medicationrequest.Good}}, nil
 	}
 	holds, err := rx.ReadHolds(r, c)
 	if err != nil {
@@ -61,7 +62,7 @@ func uncollectedLines(r protocol.Reader, c *rx.Case) (out []uncollected.Medicine
 			return nil, err
 		}
 		title := strings.TrimSpace(l.Name + " " + l.Strength)
-		out = append(out, uncollected.Medicine{Title: title, Order: use.Order, Approved: c.State == Good})
+		out = append(out, uncollected.Medicine{Title: title, Order: use.Order, Approved: c.State == medicationrequest.Good})
 	}
 	return out, nil
 }

@@ -5,7 +5,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -23,7 +25,7 @@ func (in personInput) Subject() care.ID { return in.Person }
 func ofPerson() care.View {
 	return care.Show(care.View{Name: "prescription.person", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Consent: care.ConsentHealth},
 		func(l *care.Look, in personInput) (forms.ListPage, error) {
-			q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(in.Person)}}
+			q := protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(in.Person)}}
 			own := prescriptions(l, "处方", "/prescription/person/"+string(in.Person), q)
 			own.Person = nil // the audit names the patient
 			t, err := own.Show(l, in.Query)
@@ -45,15 +47,15 @@ const returnedPath = "/prescription?returned=true"
 
 // returnedTo finds the reviews that went back to the viewer.
 func returnedTo(l *care.Look) protocol.Query {
-	match := []string{string(l.Actor.ID), string(Returned)}
-	return protocol.Query{Kind: KindReview, Index: "by", Match: match, From: l.Now().AddDate(0, 0, -rx.MaxValidDays)}
+	match := []string{string(l.Actor.ID), string(medicationrequest.Returned)}
+	return protocol.Query{Kind: medicationrequest.KindReview, Index: "by", Match: match, From: l.Now().AddDate(0, 0, -rx.MaxValidDays)}
 }
 
 // written is what the looker prescribed.
 func written() care.View {
 	return care.Show(care.View{Name: "prescription.written", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Shared: true},
 		func(l *care.Look, in writtenInput) (forms.ListPage, error) {
-			shown := prescriptions(l, "已开处方", "/prescription", protocol.Query{Kind: Kind, Index: "by", Match: []string{string(l.Actor.ID)}})
+			shown := prescriptions(l, "已开处方", "/prescription", protocol.Query{Kind: chart.KindPrescription, Index: "by", Match: []string{string(l.Actor.ID)}})
 			shown.Hint = "请在居民档案中选择“门诊接诊”开具处方"
 			if in.Returned {
 				shown = prescriptions(l, "药师退回的处方", "/prescription", returnedTo(l))
@@ -73,7 +75,7 @@ func reviewedByViewer() care.View {
 		Personal: true, Shared: true,
 	}
 	return care.Show(v, func(l *care.Look, in struct{ list.Query }) (forms.ListPage, error) {
-		q := protocol.Query{Kind: KindReview, Index: "reviewer", Match: []string{string(l.Actor.ID)}}
+		q := protocol.Query{Kind: medicationrequest.KindReview, Index: "reviewer", Match: []string{string(l.Actor.ID)}}
 		q.From = l.Now().AddDate(0, 0, -rx.MaxValidDays-1)
 		t, err := prescriptions(l, "近 4 天本人审核的处方", reviewedPath, q).Show(l, in.Query)
 		return forms.ListPage{Back: queuePath, Table: t}, err
@@ -101,7 +103,7 @@ func prescriptions(l *care.Look, title, path string, q protocol.Query) list.List
 		}
 		state, err := rx.StatusOf(l, &c)
 		standing := screen.Cell{Mark: new(state.Mark()), NoteRecorded: true}
-		if c.State == Returned && c.By == l.Actor.ID {
+		if c.State == medicationrequest.Returned && c.By == l.Actor.ID {
 			standing.Note = c.Review.Why
 			standing.Buttons = []screen.Button{{Label: "修改处方", Href: formPath(&c.Prescription, c.ID)}}
 		}
@@ -118,7 +120,7 @@ func prescriptions(l *care.Look, title, path string, q protocol.Query) list.List
 func waits(l *care.Look) ([]care.Count, error) {
 	switch l.Actor.Role {
 	case care.Pharmacist:
-		n, err := care.Tally(l, protocol.Query{Kind: KindReview, Index: "state", Match: []string{string(Sent)}, From: l.Now().AddDate(0, 0, -rx.MaxValidDays)})
+		n, err := care.Tally(l, protocol.Query{Kind: medicationrequest.KindReview, Index: "state", Match: []string{string(medicationrequest.Sent)}, From: l.Now().AddDate(0, 0, -rx.MaxValidDays)})
 		return []care.Count{{Label: "待审核处方", Icon: "pill", Path: "/prescription/queue", Count: n}}, err
 	case care.Doctor, care.CountyDoctor:
 		n, err := care.Tally(l, returnedTo(l))
@@ -132,7 +134,7 @@ func cares(r protocol.Reader, who protocol.Actor, person care.ID) (bool, error) 
 	if who.Role != care.Pharmacist {
 		return false, nil
 	}
-	q := protocol.Query{Kind: KindReview, Index: "person", Match: []string{string(person)}, From: r.Now().AddDate(0, 0, -rx.MaxValidDays-1), Shut: true}
+	q := protocol.Query{Kind: medicationrequest.KindReview, Index: "person", Match: []string{string(person)}, From: r.Now().AddDate(0, 0, -rx.MaxValidDays-1), Shut: true}
 	for rec, err := range care.Every(r, q) {
 		if err != nil {
 			return false, err

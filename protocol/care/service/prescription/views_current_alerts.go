@@ -35,7 +35,7 @@ func (c *currentMedicines) addAlert(l *care.Look, person care.ID, s *summary.Sum
 		return nil
 	}
 	finding := chart.Finding{Grade: a.Grade, Words: a.Words, Args: a.Args, Basis: a.Basis, Statements: a.Statements}
-	said, err := safety.AlertOf(l, &rx.Case{Prescription: Prescription{Person: person}}, &finding, false)
+	said, err := safety.AlertOf(l, &rx.Case{Prescription: chart.Prescription{Person: person}}, &finding, false)
 	if err != nil {
 		return err
 	}

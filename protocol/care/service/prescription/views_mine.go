@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
@@ -53,8 +54,8 @@ func mine() care.View {
 		func(l *care.Look, in pageInput) (MinePage, error) {
 			me := care.Self(l.Actor)
 			out := MinePage{page: in.Page}
-			q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(me)}, Latest: true}
-			for f, err := range care.Each[Prescription](l, q) {
+			q := protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(me)}, Latest: true}
+			for f, err := range care.Each[chart.Prescription](l, q) {
 				if err != nil {
 					return out, err
 				}
@@ -74,7 +75,7 @@ func (p *MinePage) addRow(l *care.Look, c *rx.Case) (err error) {
 	if err := rx.LoadState(l, c); err != nil {
 		return err
 	}
-	if c.State == Draft || c.State == Returned || c.State == Second {
+	if c.State == medicationrequest.Draft || c.State == medicationrequest.Returned || c.State == medicationrequest.Second {
 		return nil // the doctor is still at it
 	}
 	row := MineRow{At: c.At, Href: paths.Resident(c.ID)}
@@ -94,11 +95,11 @@ func listedState(l *care.Look, c *rx.Case) (screen.Mark, error) {
 	}
 	mark := screen.Mark{Kind: step.Kind, Text: step.Title}
 	recent := l.Now().Before(c.At.AddDate(0, 0, rx.RemainderDays+rx.MaxValidDays)) // older ones say it on their own page
-	if c.State == Good || mark.Kind == screen.Bad || !recent {
+	if c.State == medicationrequest.Good || mark.Kind == screen.Bad || !recent {
 		return mark, nil
 	}
 	visit, err := residentState(l, c)
-	if visit != nil && (c.State == Handed || visit.Plain == status.SkinTestDue.ToDo()) {
+	if visit != nil && (c.State == medicationrequest.Handed || visit.Plain == status.SkinTestDue.ToDo()) {
 		mark = screen.Mark{Kind: visit.Mark.Kind, Text: visit.Plain}
 	}
 	return mark, err
@@ -131,7 +132,7 @@ type ReadPage struct {
 	HandedFee string // of Rows[i].Handed
 
 	Visit    *VisitState // nil: nothing else is open
-	Formula  *rx.Formula
+	Formula  *chart.HerbalFormula
 	Shipment care.ID
 	Address  string         // of Place, or of the delivery
 	Reminder *screen.Notice // it was added, and nothing keeps it from arriving
@@ -157,7 +158,7 @@ func readMine() care.View {
 				return out, err
 			}
 			l.Saw(c.Person, 1)
-			if c.State == Draft || c.State == Returned || c.State == Second {
+			if c.State == medicationrequest.Draft || c.State == medicationrequest.Returned || c.State == medicationrequest.Second {
 				return out, protocol.Refuse("not-ready", "医生还没有写好这张处方，请稍后再看").Offer("/prescription")
 			}
 			step, err := readResidentStep(l, &c)
@@ -167,12 +168,12 @@ func readMine() care.View {
 			if step.code.InUse() && listButton(l) == nil { // its reminders are on the medication list
 				step.Action = nil
 			}
-			out = ReadPage{ID: c.ID, State: step.Notice, Fee: c.Fee().Yuan(), Last: c.Until().AddDate(0, 0, -1), Choose: c.State == Good}
+			out = ReadPage{ID: c.ID, State: step.Notice, Fee: rx.FeeOf(&c.Prescription).Yuan(), Last: c.Until().AddDate(0, 0, -1), Choose: c.State == medicationrequest.Good}
 			out.Formula, out.Doses = c.Formula, dosesButton(l, &c)
 			if out.NextDose, err = administration.NextDose(care.Unmasked(l), &c); err != nil {
 				return out, err
 			}
-			if c.State == Sent || c.State == Good || c.State == Handed {
+			if c.State == medicationrequest.Sent || c.State == medicationrequest.Good || c.State == medicationrequest.Handed {
 				if out.Instruction, err = rx.Instruction(l, &c); err != nil {
 					return out, err
 				}
@@ -189,18 +190,18 @@ func readMine() care.View {
 			if out.Visit, err = residentState(l, &c); err != nil {
 				return out, err
 			}
-			if out.Visit != nil && out.Visit.Order != "" && c.State == Handed {
+			if out.Visit != nil && out.Visit.Order != "" && c.State == medicationrequest.Handed {
 				out.Pay = nil
 			}
 			switch c.State {
-			case Good:
+			case medicationrequest.Good:
 				err = out.collect(l, &c, &step)
-			case Sent:
+			case medicationrequest.Sent:
 				out.SMS, err = l.PromiseSMS(paths.Resident(c.ID))
 			}
 			if s := step.shipment; s != nil {
 				out.Place, out.Paper, out.Slip, out.Shipment = "", nil, nil, s.Ref.ID
-				if c.State != Good || rx.ParcelOpen(&s.Value) {
+				if c.State != medicationrequest.Good || rx.ParcelOpen(&s.Value) {
 					out.Address = s.Value.Address
 				}
 			}
@@ -362,7 +363,7 @@ func placesView(k *safety.Checker) care.View {
 				if err := counter.ShowAvailability(l, &c, stock.Pharmacy{ID: all[i].Ref.ID, Site: rx.SiteOf(o)}, &out.All[len(out.All)-1]); err != nil {
 					return out, err
 				}
-				if err := rx.CloseIfHeld(l, &c, &Choice{Site: rx.SiteOf(o)}, &out.All[len(out.All)-1]); err != nil {
+				if err := rx.CloseIfHeld(l, &c, &medicationrequest.Choice{Site: rx.SiteOf(o)}, &out.All[len(out.All)-1]); err != nil {
 					return out, err
 				}
 			}

@@ -3,6 +3,7 @@ package prescription
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -11,9 +12,9 @@ import (
 // overruledRows are the viewer's signed prescriptions that could still go out with a medicine that has since been
 // stopped or adjusted.
 func overruledRows(l *care.Look) (out []care.Task, _ error) {
-	for _, state := range []rx.State{Sent, Good} {
-		reviews, err := care.All[rx.Review](care.Unmasked(l), protocol.Query{
-			Kind:  KindReview,
+	for _, state := range []medicationrequest.State{medicationrequest.Sent, medicationrequest.Good} {
+		reviews, err := care.All[medicationrequest.Review](care.Unmasked(l), protocol.Query{
+			Kind:  medicationrequest.KindReview,
 			Index: "by",
 			Match: []string{string(l.Actor.ID), string(state)},
 			From:  l.Now().AddDate(0, 0, -rx.MaxValidDays),

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -52,11 +53,11 @@ func check() care.View {
 		l.Saw(c.Person, 1)
 		out.Facts = screen.Summary{Title: "请和纸上对照", Rows: []screen.SummaryRow{{Key: "日期", Value: rx.DayOf(c.At)}, {Key: "几种药", Value: strconv.Itoa(len(c.Lines))}, {Key: "有效期到", Value: rx.DayOf(c.Until().AddDate(0, 0, -1))}}}
 		switch {
-		case c.Review.Code != code || c.State == Stopped:
+		case c.Review.Code != code || c.State == medicationrequest.Stopped:
 			return say(screen.Bad, "处方是真的，但已经作废", "不能再用它取药。")
-		case c.State == Handed:
+		case c.State == medicationrequest.Handed:
 			return say(screen.Info, "处方是真的，药已经取走", "取药码只能用一次。")
-		case c.State == rx.Void:
+		case c.State == medicationrequest.Void:
 			return say(screen.Warn, "处方是真的，但已过有效期", "不能再用它取药。")
 		}
 		return say(screen.Good, "这张处方是真的，还可以取药", "请对照下面的信息，一样才没有被改过。")

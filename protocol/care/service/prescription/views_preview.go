@@ -120,7 +120,7 @@ func (in *previewInput) drafts(l *care.Look, out *orderPreview) (medicines, form
 	if medicines, err = in.saved(l); err != nil {
 		return medicines, formula, err
 	}
-	medicines.Terms = in.Order.Terms
+	medicines.PrescriptionTerms = in.Order.PrescriptionTerms
 	medicines.Weight = cmp.Or(medicines.Weight, in.Weight)
 	medicines.By = l.Actor.ID
 	in.assumeRates()
@@ -146,8 +146,8 @@ func (in *previewInput) drafts(l *care.Look, out *orderPreview) (medicines, form
 		return medicines, formula, nil
 	}
 	herbal.Doses = min(max(herbal.Doses, 1), mostDoses)
-	formula.Formula, formula.Terms = &herbal.Formula, in.Order.Terms
-	formula.Lines, err = readHerbs(l, &herbal.Formula, herbal.Herbs)
+	formula.Formula, formula.PrescriptionTerms = &herbal.HerbalFormula, in.Order.PrescriptionTerms
+	formula.Lines, err = readHerbs(l, &herbal.HerbalFormula, herbal.Herbs)
 	return medicines, formula, forms.UnlessRefusal(err)
 }
 
@@ -170,7 +170,7 @@ func (p *orderPreview) addWrongQuantities(err error) {
 
 // saved gives the visit's diagnosis, and the lines that the order replaces. Records of another patient do not count.
 func (in *previewInput) saved(l *care.Look) (rx.Case, error) {
-	c := rx.Case{Prescription: Prescription{Person: in.Person, At: l.Now(), Diagnosis: in.Diagnosis, Code: in.Code}}
+	c := rx.Case{Prescription: chart.Prescription{Person: in.Person, At: l.Now(), Diagnosis: in.Diagnosis, Code: in.Code}}
 	if in.Diagnosis != "" { // saving will code it
 		index, err := chart.DiagnosisIndex(l, l.Roster())
 		if err != nil {

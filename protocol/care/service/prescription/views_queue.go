@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screen/workqueue"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -140,7 +141,7 @@ func waitingRow(l *care.Look, c *rx.Case) (row Waiting, err error) {
 
 func awaitingReview(r protocol.Reader) protocol.Query {
 	oldest := r.Now().AddDate(0, 0, -rx.MaxValidDays-1)
-	return protocol.Query{Kind: KindReview, Index: "state", Match: []string{string(Sent)}, From: oldest}
+	return protocol.Query{Kind: medicationrequest.KindReview, Index: "state", Match: []string{string(medicationrequest.Sent)}, From: oldest}
 }
 
 // mayBeReviewer leaves out the prescriber and assistant pharmacists.
@@ -148,7 +149,7 @@ func mayBeReviewer(r protocol.Reader, row protocol.Ref, staff *care.Found[care.S
 	if staff.Value.IsAssistantPharmacist() {
 		return false, nil
 	}
-	written, err := care.ReadOrNone[rx.Prescription](r, rx.Ref(row.ID))
+	written, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(row.ID))
 	return written.By != staff.Ref.ID, err
 }
 
@@ -173,7 +174,7 @@ func sent(l *care.Look, beside bool) (out []rx.Case, _ error) {
 			if err != nil {
 				return nil, err
 			}
-			if c.State == Sent || rx.Unreviewed(&c) {
+			if c.State == medicationrequest.Sent || rx.Unreviewed(&c) {
 				out = append(out, c)
 			}
 			if screen.QueueFull(out) || beside && len(out) > besideRows {
@@ -186,7 +187,7 @@ func sent(l *care.Look, beside bool) (out []rx.Case, _ error) {
 
 // toReview names the prescription of a Review, or of a task to review it. It is empty for any other task.
 func toReview(rec *protocol.Record) (care.ID, error) {
-	if rec.Ref.Kind == KindReview {
+	if rec.Ref.Kind == medicationrequest.KindReview {
 		return rec.Ref.ID, nil
 	}
 	var task care.Task
@@ -202,7 +203,7 @@ func toReview(rec *protocol.Record) (care.ID, error) {
 // glance reads a prescription for a list.
 func glance(l *care.Look, id care.ID) (c rx.Case, err error) {
 	c.ID = id
-	if c.Rec, err = l.Glance(rx.Ref(id)); err != nil {
+	if c.Rec, err = l.Glance(chart.PrescriptionRef(id)); err != nil {
 		return c, err
 	}
 	if err := protocol.Decode(c.Rec.Head().Value, &c.Prescription); err != nil {
@@ -213,7 +214,7 @@ func glance(l *care.Look, id care.ID) (c rx.Case, err error) {
 }
 
 func homeRow(c *rx.Case, words, path string) care.Task {
-	return care.Task{About: rx.Ref(c.ID), Person: c.Person, Site: c.Site, Words: words, Path: path, Opened: c.Review.At}
+	return care.Task{About: chart.PrescriptionRef(c.ID), Person: c.Person, Site: c.Site, Words: words, Path: path, Opened: c.Review.At}
 }
 
 func reviewRows(k *safety.Checker) func(*care.Look) ([]care.Task, error) {
@@ -261,7 +262,7 @@ func returnedRows(l *care.Look) (out []care.Task, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		if c.State == Returned {
+		if c.State == medicationrequest.Returned {
 			row := homeRow(&c, "药师退回的处方", formPath(&c.Prescription, id))
 			row.Subject = c.Review.Why
 			out = append(out, row)

@@ -113,7 +113,7 @@ func QuoteView(name protocol.ActionName) care.View {
 }
 
 // line is the line that saving the typed values would write.
-func (in *quoteInput) line(id care.ID, m chart.Medicine) (Line, error) {
+func (in *quoteInput) line(id care.ID, m chart.Medicine) (chart.PrescriptionLine, error) {
 	e := Entry{packs: max(in.Packs, 0), Quantity: in.Quantity, Group: in.Group, DoseText: in.DoseText, Heed: in.Heed}
 	e.Dosage = chart.Dosage{Medicine: id, Dose: in.Dose, Route: routeCode(in.Route), Often: in.Often, Days: min(in.Days, rx.MaxDays)}
 	e.SkinTest = in.SkinTest
@@ -174,7 +174,7 @@ func (in *quoteInput) quote(r counter.Session) (q lineQuote, _ error) {
 	if err != nil {
 		return q, err
 	}
-	q.Packs, q.Fen = line.Packs, line.Fee()
+	q.Packs, q.Fen = line.Packs, rx.LineFee(&line)
 	if line.Pieces > 0 {
 		q.Split = rx.QuantityWords(&line)
 	}
@@ -204,15 +204,15 @@ func (in *quoteInput) quoteFormula(r protocol.Reader) (q lineQuote, _ error) {
 			return q, err
 		}
 		short := text != "" && stock < l.Packs
-		q.Herbs = append(q.Herbs, quotedHerb{rx.HerbName(l.Name), l.Dose, l.Prepare, text, short, l.Fee()})
+		q.Herbs = append(q.Herbs, quotedHerb{rx.HerbName(l.Name), l.Dose, l.Prepare, text, short, rx.LineFee(&l)})
 	}
-	if q.Fen = (&Prescription{Lines: lines}).Fee(); len(lines) > 0 && lines[0].Days == in.Days {
+	if q.Fen = rx.FeeOf((&chart.Prescription{Lines: lines})); len(lines) > 0 && lines[0].Days == in.Days {
 		q.Packs = in.Days
 	}
 	return q, nil
 }
 
-func (in *quoteInput) herbs(r protocol.Reader) ([]Line, error) {
+func (in *quoteInput) herbs(r protocol.Reader) ([]chart.PrescriptionLine, error) {
 	if len([]rune(in.Herbs)) > maxHerbText {
 		return nil, nil
 	}

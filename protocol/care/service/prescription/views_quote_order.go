@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -99,7 +100,7 @@ func (in *quoteInput) quoteOrder(l *care.Look) (out orderQuote, err error) {
 
 // addMedicines adds the lines that can be priced, with their doses and skin tests.
 func (in *quoteInput) addMedicines(r protocol.Reader, order *quote.Input) (unpriced bool, _ error) {
-	var lines []Line
+	var lines []chart.PrescriptionLine
 	for i, typed := range entriesOf[quoteInput](in.Lines) {
 		line, err := typed.pricedLine(r)
 		if _, refused := protocol.AsRefusal(err); refused {
@@ -129,23 +130,23 @@ func (in *quoteInput) addMedicines(r protocol.Reader, order *quote.Input) (unpri
 		return false, err
 	}
 	for i := range b.Lines {
-		order.Medicines = append(order.Medicines, quote.Medicine{Product: *rx.ProductOf(&b.Lines[i].Line), Proposed: b.Lines[i].Prescribed()})
+		order.Medicines = append(order.Medicines, quote.Medicine{Product: *rx.ProductOf(&b.Lines[i].PrescriptionLine), Proposed: b.Lines[i].Prescribed()})
 	}
 	order.Groups = counter.DoseGroups(b, "")
 	return unpriced, nil
 }
 
-func (in *quoteInput) pricedLine(r protocol.Reader) (Line, error) {
+func (in *quoteInput) pricedLine(r protocol.Reader) (chart.PrescriptionLine, error) {
 	if in == nil {
-		return Line{}, protocol.Refuse("dose-missing", "请写每次用多少")
+		return chart.PrescriptionLine{}, protocol.Refuse("dose-missing", "请写每次用多少")
 	}
 	id, err := forms.MedicineNamed(r, in.Medicine)
 	if err != nil {
-		return Line{}, err
+		return chart.PrescriptionLine{}, err
 	}
 	m, err := rx.UsableMedicine(r, id)
 	if err != nil {
-		return Line{}, err
+		return chart.PrescriptionLine{}, err
 	}
 	return in.line(id, m)
 }

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screen/workqueue"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -207,7 +208,7 @@ func (p *RefillsPage) addOutcome(l *care.Look, k *safety.Checker, id care.ID) er
 	if err != nil {
 		return fmt.Errorf("read prescription: %w", err)
 	}
-	if c.Review.State == Good && c.Review.Reviewer == l.Actor.ID {
+	if c.Review.State == medicationrequest.Good && c.Review.Reviewer == l.Actor.ID {
 		p.Signed++
 		return nil
 	}

@@ -22,8 +22,8 @@ import (
 // line, and lengthen only a long-term one. The checks of a long supply apply as if the doctor had typed them.
 func RenewalFormForDays(l *care.Look, person care.ID, wanted []chart.MedicationStatement, days int) (*OrderForm, error) {
 	f := &OrderForm{Remote: true}
-	current := rx.Case{Prescription: Prescription{Person: person, Terms: rx.OnlineTerms}}
-	if err := f.fill(l, &current, &rx.Case{Prescription: Prescription{Formula: newFormula()}}); err != nil {
+	current := rx.Case{Prescription: chart.Prescription{Person: person, PrescriptionTerms: rx.OnlineTerms}}
+	if err := f.fill(l, &current, &rx.Case{Prescription: chart.Prescription{Formula: newFormula()}}); err != nil {
 		return nil, err
 	}
 	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(person))
@@ -45,7 +45,7 @@ func RenewalFormForDays(l *care.Look, person care.ID, wanted []chart.MedicationS
 		return nil, err
 	}
 	changed := f.fillDays(wanted, supply)
-	var lines []Line
+	var lines []chart.PrescriptionLine
 	for i := range wanted {
 		t := &wanted[i]
 		at := slices.IndexFunc(f.Renew, func(r Renewable) bool { return r.Medicine == t.Medicine })
@@ -64,7 +64,7 @@ func RenewalFormForDays(l *care.Look, person care.ID, wanted []chart.MedicationS
 			f.Current.Declined = append(f.Current.Declined, rx.Said{Kind: screen.Warn, Words: words, Args: []any{t.Name}})
 			continue
 		}
-		line := Line{Dosage: t.Dosage, Name: t.Name}
+		line := chart.PrescriptionLine{Dosage: t.Dosage, Name: t.Name}
 		if at >= 0 {
 			line.Dosage = f.Renew[at].Dosage
 			f.Current.withdraw(&f.Renew[at])
@@ -171,7 +171,7 @@ func addQuotes(r protocol.Reader, f *OrderForm) error {
 			groups[bag] = cmp.Or(groups[bag], firstRenewedGroup+i)
 		}
 		dosage := was.Dosage
-		dosage.Route = rx.RouteChoice(&was.Row.Line)
+		dosage.Route = rx.RouteChoice(&was.Row.PrescriptionLine)
 		p, err := Propose(r, dosage, was.Unit, groups[was.Bag()], 0)
 		if err != nil {
 			return err

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screen/workqueue"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -64,7 +65,7 @@ func signedInQueue(k *safety.Checker) workqueue.SignedKind {
 		}
 		return nil
 	}
-	return workqueue.SignedKind{Kind: Kind, Path: queuePath, MayFinish: mayFinish}
+	return workqueue.SignedKind{Kind: chart.KindPrescription, Path: queuePath, MayFinish: mayFinish}
 }
 
 func (p *SheetPage) addReview(l *care.Look, c *rx.Case, found []chart.Finding) (err error) {
@@ -97,7 +98,7 @@ func signatureForm(l *care.Look, c *rx.Case) (workqueue.SignatureForm, error) {
 	if len(signers) == 0 {
 		return workqueue.SignatureForm{}, nil
 	}
-	return signers[0].Form(l, rx.Ref(c.ID))
+	return signers[0].Form(l, chart.PrescriptionRef(c.ID))
 }
 
 // PatientRow is a fact that a reviewer needs beside the patient banner.
@@ -236,7 +237,7 @@ func (f *OrderForm) Returned() []screen.Notice { return f.returned }
 
 func (f *OrderForm) addReturned(edited ...*rx.Case) {
 	for _, c := range edited {
-		if c.State == Returned {
+		if c.State == medicationrequest.Returned {
 			f.returned = append(f.returned, *status.Rejected.Advice(c.Review.Why))
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paper"
@@ -49,7 +50,7 @@ type SheetPage struct {
 	RuleSet   []rx.Said      // whose rules were applied
 	Known     []safety.FactRow
 
-	Formula   *rx.Formula
+	Formula   *chart.HerbalFormula
 	Treatment string // the page of its skin tests and doses; empty: it has none
 
 	Review *ReviewPage // for a pharmacist who did not write it
@@ -84,7 +85,7 @@ func sheetOf(l *care.Look, k *safety.Checker, in forms.PrescriptionInput) (Sheet
 		return SheetPage{}, err
 	}
 	l.Saw(c.Person, 1)
-	page := SheetPage{ID: c.ID, Person: c.Person, Fee: c.Fee().Yuan(), Why: screen.Field{Name: "why", Apart: "-end", Label: "原因", MaxLength: 200}, Back: "/prescription"}
+	page := SheetPage{ID: c.ID, Person: c.Person, Fee: rx.FeeOf(&c.Prescription).Yuan(), Why: screen.Field{Name: "why", Apart: "-end", Label: "原因", MaxLength: 200}, Back: "/prescription"}
 	level, err := care.LevelOf(l, &c.Rec)
 	if err != nil {
 		return page, err
@@ -97,7 +98,7 @@ func sheetOf(l *care.Look, k *safety.Checker, in forms.PrescriptionInput) (Sheet
 	if err != nil {
 		return page, err
 	}
-	if c.State == Stopped { // nothing is left to warn of
+	if c.State == medicationrequest.Stopped { // nothing is left to warn of
 		found = nil
 	}
 	if err := page.lines(l, &c, found); err != nil {
@@ -170,7 +171,7 @@ func (p *SheetPage) addHeader(l *care.Look, c *rx.Case) (err error) {
 
 // showDaysLeft tells prescriber and reviewer how long the last supply of each medicine lasts.
 func (p *SheetPage) showDaysLeft(l *care.Look, c *rx.Case) error {
-	if !slices.Contains([]State{Draft, Second, Sent, Returned, Good}, c.State) {
+	if !slices.Contains([]medicationrequest.State{medicationrequest.Draft, medicationrequest.Second, medicationrequest.Sent, medicationrequest.Returned, medicationrequest.Good}, c.State) {
 		return nil
 	}
 	consented, err := l.MayShow(c.Person, care.ConsentHealth)
@@ -195,29 +196,29 @@ func (p *SheetPage) showDaysLeft(l *care.Look, c *rx.Case) error {
 // offers are what the looker can do now.
 func (p *SheetPage) offers(l *care.Look, c *rx.Case) {
 	atDesk := l.Actor.Role == care.Doctor && l.Site() != protocol.County
-	if atDesk && c.State == Good {
+	if atDesk && c.State == medicationrequest.Good {
 		p.Collect = "/prescription/places/" + string(c.ID)
 	}
-	if l.Actor.Role == care.Pharmacist && l.Site() == protocol.County && c.State == Good {
+	if l.Actor.Role == care.Pharmacist && l.Site() == protocol.County && c.State == medicationrequest.Good {
 		p.Collect = "/prescription/counter?code=" + c.Review.Code
 	}
-	if atDesk && (c.State == Good || c.State == Handed) {
+	if atDesk && (c.State == medicationrequest.Good || c.State == medicationrequest.Handed) {
 		p.Papers = []screen.Button{paper.PrintButton(c.ID)}
 	}
 	switch {
 	case c.By == l.Actor.ID:
-		p.Cancel = c.State != Stopped && c.State != Handed
-		open := c.State == Draft || c.State == Returned
-		if open || c.State == Sent || c.State == Second {
+		p.Cancel = c.State != medicationrequest.Stopped && c.State != medicationrequest.Handed
+		open := c.State == medicationrequest.Draft || c.State == medicationrequest.Returned
+		if open || c.State == medicationrequest.Sent || c.State == medicationrequest.Second {
 			p.Edit = edit(c)
 		}
 		switch {
 		case open && len(c.Lines) > 0, rx.DispensedUnsigned(c):
 			p.Sign = "核对并签名"
-		case c.State == Second:
+		case c.State == medicationrequest.Second:
 			p.Sign = "再次签名"
 		}
-	case l.Actor.Role == care.Pharmacist && (c.State == Sent || rx.Unreviewed(c)) && needReviewerTitle(l, l.Actor) == nil:
+	case l.Actor.Role == care.Pharmacist && (c.State == medicationrequest.Sent || rx.Unreviewed(c)) && needReviewerTitle(l, l.Actor) == nil:
 		p.Sign, p.Return = "审核通过并签名", true
 	}
 }
@@ -255,7 +256,7 @@ func headerRows(r protocol.Reader, c *rx.Case) (screen.Summary, error) {
 	if c.Where == Online {
 		rows = append(rows, screen.SummaryRow{Key: "接诊方式", Value: "线上接诊"})
 	}
-	if c.State != Draft {
+	if c.State != medicationrequest.Draft {
 		rows = append(rows, screen.SummaryRow{Key: "有效期到", Value: c.Until().AddDate(0, 0, -1).Format(time.DateOnly)})
 	}
 	rows = append(rows, screen.SummaryRow{Key: "超量或特殊用药的原因", Value: c.Why, Recorded: true})
@@ -316,7 +317,7 @@ func edit(c *rx.Case) *Edit {
 		Asked:  screen.Choices{Name: "asked", Legend: "过敏史", Many: true, Options: []screen.Option{{Value: "true", Label: "今天问过了", Checked: c.Asked}}},
 		Urgent: screen.Choices{Name: "urgent", Legend: "急诊", Many: true, Options: []screen.Option{{Value: "true", Label: "急诊处方，一般不超过 3 天", Checked: c.Urgent}}},
 		Valid:  screen.Field{Name: "valid", Label: "处方有效期", Hint: "一般当天，最多 3 天", Type: "select", Value: strconv.Itoa(max(c.Valid, 1)), Options: []screen.Option{{Value: "1", Label: "当天"}, {Value: "2", Label: "2 天"}, {Value: "3", Label: "3 天"}}},
-		More: []screen.Field{text("why", "超量或特殊用药的原因", "疗程超过 7 天（急诊 3 天）或有严重用药警示时必填", c.Terms.Why),
+		More: []screen.Field{text("why", "超量或特殊用药的原因", "疗程超过 7 天（急诊 3 天）或有严重用药警示时必填", c.PrescriptionTerms.Why),
 			text("guardian", "陪同的监护人", "未满 6 岁患儿线上就诊时必填", c.Guardian), text("with", "陪同的儿科医生", "填写工号；未满 6 岁患儿线上就诊时必填", string(c.With))}}
 	out.More = slices.Insert(out.More, 0, screen.Field{
 		Name: "weight", Label: "体重（kg）", Hint: "用于核对儿童剂量；留空则取最近一次测量值", Type: "number",

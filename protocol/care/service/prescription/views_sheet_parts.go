@@ -6,8 +6,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/reception"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -18,11 +20,11 @@ import (
 )
 
 // forResident says the hold in plain words.
-func forResident(h rx.Hold, state State) []rx.Said {
+func forResident(h rx.Hold, state medicationrequest.State) []rx.Said {
 	switch {
 	case h == rx.HoldPositive:
 		return []rx.Said{{Kind: screen.Bad, Words: "皮试显示过敏，这组药不能用"}}
-	case h == rx.HoldUntested && (state == Sent || state == Good):
+	case h == rx.HoldUntested && (state == medicationrequest.Sent || state == medicationrequest.Good):
 		return []rx.Said{{Kind: screen.Warn, Words: "要先找医生做皮试，才能取这种药"}}
 	}
 	return nil
@@ -30,7 +32,7 @@ func forResident(h rx.Hold, state State) []rx.Said {
 
 // offerOffline adds to the sheet the way to dispense offline, or why the policy does not cover it.
 func offerOffline(l *care.Look, k *safety.Checker, c *rx.Case, p *SheetPage) error {
-	if c.State != Sent || c.By != l.Actor.ID || l.Actor.Role != care.Doctor || l.Site() == protocol.County {
+	if c.State != medicationrequest.Sent || c.By != l.Actor.ID || l.Actor.Role != care.Doctor || l.Site() == protocol.County {
 		return nil
 	}
 	unsent, err := signatureUnsent(l, c)
@@ -63,7 +65,7 @@ func offerOffline(l *care.Look, k *safety.Checker, c *rx.Case, p *SheetPage) err
 
 // signatureUnsent reports whether the county has yet to confirm the signature.
 func signatureUnsent(r protocol.Reader, c *rx.Case) (bool, error) {
-	rec, err := r.Get(rx.ReviewRef(c.ID))
+	rec, err := r.Get(medicationrequest.ReviewRef(c.ID))
 	if err != nil {
 		return false, err
 	}
@@ -72,7 +74,7 @@ func signatureUnsent(r protocol.Reader, c *rx.Case) (bool, error) {
 
 // addPrinting offers the browser's printer once the prescription is valid, and gives the state of the station's latest job.
 func (p *SheetPage) addPrinting(l *care.Look, c *rx.Case) (err error) {
-	valid := c.State == Good || c.State == Handed
+	valid := c.State == medicationrequest.Good || c.State == medicationrequest.Handed
 	if !valid || p.Return { // the reviewer decides first
 		return nil
 	}
@@ -82,7 +84,7 @@ func (p *SheetPage) addPrinting(l *care.Look, c *rx.Case) (err error) {
 		screen.BrowserPrintButton("本机打印 A5", string(Ask), path+"/a5", fields...),
 		screen.BrowserPrintButton("本机打印 A4", string(Ask), path+"/a4", fields...),
 	}
-	p.Printed, err = parts.PrintStatusOf(l, rx.Ref(p.ID))
+	p.Printed, err = parts.PrintStatusOf(l, chart.PrescriptionRef(p.ID))
 	return err
 }
 
@@ -113,7 +115,7 @@ func (p *SheetPage) showSupply(l *care.Look, c *rx.Case) error {
 		p.addFact("配送进度", care.WordOf(rx.ShipmentStates, s.Value.State), false)
 		p.Papers = append(p.Papers, screen.Button{Label: "配送进度", Icon: "send", Href: "/prescription/shipment/" + string(s.Ref.ID)})
 	}
-	if err != nil || c.State == Handed || c.State == Stopped || c.State == rx.Void {
+	if err != nil || c.State == medicationrequest.Handed || c.State == medicationrequest.Stopped || c.State == medicationrequest.Void {
 		return err
 	}
 	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(c.Person))
@@ -146,7 +148,7 @@ func (p *SheetPage) showHolds(r protocol.Reader, c *rx.Case) error {
 	for i, hold := range holds {
 		if hold == rx.HoldPositive {
 			p.Rows[i].Said = append(p.Rows[i].Said, rx.Said{Kind: screen.Bad, Words: hold.Words()})
-		} else if hold == rx.HoldUntested && c.State != Handed {
+		} else if hold == rx.HoldUntested && c.State != medicationrequest.Handed {
 			p.Rows[i].Said = append(p.Rows[i].Said, rx.Said{Kind: screen.Warn, Words: hold.Words()})
 		}
 		if l := &c.Lines[i]; hold != rx.NoHold || l.Test != "" || rx.GivenByStaff(l) {

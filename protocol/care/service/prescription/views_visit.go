@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -55,7 +56,7 @@ type FormStart struct {
 }
 
 // formPath opens the visit's order form on this prescription.
-func formPath(p *Prescription, id care.ID) string {
+func formPath(p *chart.Prescription, id care.ID) string {
 	return "/visit/note/" + string(p.Note) + "?open=true&edit=" + string(id)
 }
 
@@ -71,7 +72,7 @@ func (f *OrderForm) Records() (out []protocol.Ref) {
 	for i := range f.Saved {
 		sheet := &f.Saved[i]
 		if herbal := sheet.Formula != nil; sheet.Sign != "" && !listed[herbal] {
-			out, listed[herbal] = append(out, rx.Ref(sheet.ID)), true
+			out, listed[herbal] = append(out, chart.PrescriptionRef(sheet.ID)), true
 		}
 	}
 	return out
@@ -89,14 +90,14 @@ func FormFrom(l *care.Look, judge chart.CheckMedicines, person, note care.ID, st
 		return nil, err
 	}
 	f := &OrderForm{}
-	current := rx.Case{Prescription: Prescription{Person: person, Note: note}}
+	current := rx.Case{Prescription: chart.Prescription{Person: person, Note: note}}
 	switch {
 	case visit.Type != "":
-		current.Terms, f.Remote = rx.OnlineTerms, true
+		current.PrescriptionTerms, f.Remote = rx.OnlineTerms, true
 	case l.Site() != protocol.County:
 		current.Where = Here
 	}
-	formula := rx.Case{Prescription: Prescription{Formula: newFormula()}}
+	formula := rx.Case{Prescription: chart.Prescription{Formula: newFormula()}}
 	if note != "" {
 		if err := f.addSaved(l, &safety.Checker{Judge: judge, Roster: l.Roster()}, start.Edit, &current, &formula); err != nil {
 			return nil, err
@@ -118,7 +119,7 @@ func (f *OrderForm) fill(l *care.Look, current, formula *rx.Case) error {
 		f.Renew, err = renewableLines(l, person)
 		f.Renew = slices.DeleteFunc(f.Renew, func(r Renewable) bool {
 			return note != "" && r.Source.Note == note ||
-				slices.ContainsFunc(current.Lines, func(l Line) bool { return l.Medicine == r.Medicine })
+				slices.ContainsFunc(current.Lines, func(l chart.PrescriptionLine) bool { return l.Medicine == r.Medicine })
 		})
 	}
 	if err != nil {
@@ -154,7 +155,7 @@ func (f *OrderForm) fill(l *care.Look, current, formula *rx.Case) error {
 		return err
 	}
 	if current.ID == "" && formula.ID != "" { // the two drafts share the form's terms
-		current.Terms = formula.Terms
+		current.PrescriptionTerms = formula.PrescriptionTerms
 	}
 	current.Why = cmp.Or(current.Why, formula.Why)
 	f.Checked = consented && !f.Closed
@@ -168,7 +169,7 @@ func (f *OrderForm) addSaved(l *care.Look, k *safety.Checker, wanted care.ID, cu
 	if err != nil {
 		return err
 	}
-	defaults := current.Terms
+	defaults := current.PrescriptionTerms
 	for _, c := range cases {
 		sheet, err := sheetOf(l, k, forms.PrescriptionInput{Prescription: c.ID})
 		if err != nil {
@@ -178,7 +179,7 @@ func (f *OrderForm) addSaved(l *care.Look, k *safety.Checker, wanted care.ID, cu
 		if c.Formula != nil {
 			target = formula
 		}
-		unsigned := sheet.Sign != "" || c.State == Draft // a draft without lines cannot be signed yet
+		unsigned := sheet.Sign != "" || c.State == medicationrequest.Draft // a draft without lines cannot be signed yet
 		if sheet.Edit != nil && (c.ID == wanted || unsigned && target.ID == "") {
 			*target = c
 			target.Where = cmp.Or(c.Where, defaults.Where)
@@ -192,7 +193,7 @@ func (f *OrderForm) addSaved(l *care.Look, k *safety.Checker, wanted care.ID, cu
 		if len(f.Saved) > 0 {
 			sheet.RuleSet = nil // the first prescription says whose rules they are
 		}
-		if c.State == Sent && sheet.Receipt.Level > screen.SavedHere {
+		if c.State == medicationrequest.Sent && sheet.Receipt.Level > screen.SavedHere {
 			sheet.Next = nil // it would repeat the status
 		}
 		if sheet.Sign == "" { // the banner goes on saying it
@@ -208,7 +209,7 @@ func (f *OrderForm) addSaved(l *care.Look, k *safety.Checker, wanted care.ID, cu
 	return nil
 }
 
-func (f *OrderForm) addLines(r protocol.Reader, lines []Line) error {
+func (f *OrderForm) addLines(r protocol.Reader, lines []chart.PrescriptionLine) error {
 	single, bags := splitBags(lines)
 	f.Remote = f.Remote && len(bags) == 0 // a bag that is already ordered stays in the form
 	for i := range f.Lines {
@@ -218,7 +219,7 @@ func (f *OrderForm) addLines(r protocol.Reader, lines []Line) error {
 		}
 		f.Lines[i] = prefixed(forms.OrderField+strconv.Itoa(i+1)+".", fields)
 	}
-	bags = append(bags, make([][]Line, maxBags)...)
+	bags = append(bags, make([][]chart.PrescriptionLine, maxBags)...)
 	for i := range f.Bags {
 		if err := f.Bags[i].fill(r, forms.OrderField+bagPrefix(i), bags[i]); err != nil {
 			return err
@@ -227,7 +228,7 @@ func (f *OrderForm) addLines(r protocol.Reader, lines []Line) error {
 	return nil
 }
 
-func (f *BagForm) fill(r protocol.Reader, prefix string, lines []Line) error {
+func (f *BagForm) fill(r protocol.Reader, prefix string, lines []chart.PrescriptionLine) error {
 	for i := range f.Lines {
 		fields, err := rowFields(r, lines, i)
 		if err != nil {
@@ -247,8 +248,8 @@ func (f *BagForm) fill(r protocol.Reader, prefix string, lines []Line) error {
 }
 
 // rowFields are the fields of lines[i], or of a blank row if there are fewer lines.
-func rowFields(r protocol.Reader, lines []Line, i int) ([]screen.Field, error) {
-	name, line := screen.Field{Name: "medicine", Label: "药品"}, Line{}
+func rowFields(r protocol.Reader, lines []chart.PrescriptionLine, i int) ([]screen.Field, error) {
+	name, line := screen.Field{Name: "medicine", Label: "药品"}, chart.PrescriptionLine{}
 	quantity := screen.Field{Name: quantityField, Label: "数量", Type: "number", Optional: true}
 	tick := screen.Field{Name: "skinTest", Label: "先做皮试", Type: "checkbox", Optional: true}
 	if i < len(lines) {

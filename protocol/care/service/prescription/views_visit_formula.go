@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -32,10 +33,12 @@ func (f *OrderForm) addFormula(c *rx.Case) {
 	}
 }
 
-func newFormula() *rx.Formula { return &rx.Formula{Portions: 2, Decoction: "水煎", Use: "内服"} }
+func newFormula() *chart.HerbalFormula {
+	return &chart.HerbalFormula{Portions: 2, Decoction: "水煎", Use: "内服"}
+}
 
 // herbsText writes a formula's lines so that readHerbs reads them back.
-func herbsText(lines []Line) string {
+func herbsText(lines []chart.PrescriptionLine) string {
 	var herbs []string
 	for _, l := range lines {
 		herbs = append(herbs, strings.TrimSuffix(rx.HerbName(l.Name)+" "+string(l.Dose)+"g（"+l.Prepare+"）", "（）"))

@@ -4,6 +4,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -23,7 +24,7 @@ func (s FormStart) copyCancelled(l *care.Look, current, formula *rx.Case) error 
 	if c.Formula != nil {
 		target = formula
 	}
-	if c.Note != current.Note || c.State != Stopped || target.ID != "" {
+	if c.Note != current.Note || c.State != medicationrequest.Stopped || target.ID != "" {
 		return nil
 	}
 	if target.Lines, err = administration.WithoutPositive(l, &c); err != nil {
@@ -31,7 +32,7 @@ func (s FormStart) copyCancelled(l *care.Look, current, formula *rx.Case) error 
 	}
 	target.Formula = c.Formula
 	if current.ID == "" {
-		current.Terms = c.Terms
+		current.PrescriptionTerms = c.PrescriptionTerms
 	}
 	if !safety.HasOwnReason(&current.Prescription) { // a stock reason covers renewed lines, and these are typed
 		current.Why = ""
@@ -48,7 +49,7 @@ func (p *SheetPage) offerRewrite(l *care.Look, c *rx.Case) {
 	if l.Site() != protocol.County {
 		p.Back = visit
 	}
-	if c.State != Handed && p.Edit == nil {
+	if c.State != medicationrequest.Handed && p.Edit == nil {
 		p.Rewrite = visit + "?open=true&copy=" + string(c.ID)
 	}
 }

@@ -11,6 +11,8 @@ import (
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/internal/visitmove"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
@@ -21,7 +23,7 @@ import (
 // prescriptionPart writes a visit's prescriptions anew for the right patient, with the hand-outs that she got.
 func prescriptionPart(k *safety.Checker) visitmove.Part {
 	return visitmove.Part{
-		Kind:  Kind,
+		Kind:  chart.KindPrescription,
 		Stage: visitmove.StageOrder,
 		Items: prescriptionItems,
 		Move:  movePrescription,
@@ -41,7 +43,7 @@ func prescriptionItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.I
 		if err != nil {
 			return nil, err
 		}
-		if ended := withdrawn || c.State == Stopped || c.State == rx.Void; ended && c.State != Handed {
+		if ended := withdrawn || c.State == medicationrequest.Stopped || c.State == medicationrequest.Void; ended && c.State != medicationrequest.Handed {
 			continue
 		}
 		var names []string
@@ -49,7 +51,7 @@ func prescriptionItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.I
 			names = append(names, c.Lines[i].Name+" "+rx.DoseWords(&c.Lines[i], nil))
 		}
 		item := visitmove.Item{Ref: c.Rec.Ref, Label: "处方", Text: strings.Join(names, " · "), Link: visitmove.Optional, Writes: 1}
-		if c.State == Handed {
+		if c.State == medicationrequest.Handed {
 			if err := describeSupply(r, &c, &item); err != nil {
 				return nil, err
 			}
@@ -81,7 +83,9 @@ func describeSupply(r protocol.Reader, c *rx.Case, item *visitmove.Item) error {
 		item.Label = "已退药的处方"
 		return nil
 	}
-	elsewhere := func(h care.Found[Handout]) bool { return h.Value.Site != r.Site() || h.Value.Shipment != "" }
+	elsewhere := func(h care.Found[medicationdispense.Handout]) bool {
+		return h.Value.Site != r.Site() || h.Value.Shipment != ""
+	}
 	item.Supply = &visitmove.Supply{Returnable: len(doses) == 0 && !slices.ContainsFunc(given, elsewhere)}
 	return nil
 }
@@ -95,7 +99,7 @@ func movePrescription(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 	if err != nil {
 		return err
 	}
-	if c.State == Handed && len(given) == 0 {
+	if c.State == medicationrequest.Handed && len(given) == 0 {
 		return protocol.Refuse("handout-missing", "这张处方的发药记录还没有传到这里，请联网后再试")
 	}
 	follows := len(given) > 0 && m.Holder != visitmove.HeldByChart && m.Holder != visitmove.HeldByNobody
@@ -129,7 +133,7 @@ func movePrescription(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 }
 
 // prescribeAgain copies a prescription without what was true only of the wrong chart.
-func prescribeAgain(r protocol.Reader, m *visitmove.Move, c *rx.Case) (Prescription, error) {
+func prescribeAgain(r protocol.Reader, m *visitmove.Move, c *rx.Case) (chart.Prescription, error) {
 	p := c.Prescription
 	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(m.Person))
 	if err != nil {
@@ -154,7 +158,7 @@ func prescribeAgain(r protocol.Reader, m *visitmove.Move, c *rx.Case) (Prescript
 
 // moveDispensed gives the right patient a prescription that is already handed out, and still has to be signed and
 // reviewed. Its lines overrule only the visit's own decisions, since the prescriber never saw her others.
-func moveDispensed(d *care.Deed, m *visitmove.Move, c *rx.Case, given []care.Found[Handout]) error {
+func moveDispensed(d *care.Deed, m *visitmove.Move, c *rx.Case, given []care.Found[medicationdispense.Handout]) error {
 	p, err := prescribeAgain(d, m, c)
 	if err != nil {
 		return err
@@ -173,7 +177,7 @@ func moveDispensed(d *care.Deed, m *visitmove.Move, c *rx.Case, given []care.Fou
 		p.Lines[i].Overrules = strings.Join(slices.DeleteFunc(strings.Fields(p.Lines[i].Overrules), unseen), " ")
 	}
 	id := m.NewID(d, c.ID)
-	revision, err := care.Write(d, protocol.Draft{Ref: rx.Ref(id), Subject: m.Person}, &p)
+	revision, err := care.Write(d, protocol.Draft{Ref: chart.PrescriptionRef(id), Subject: m.Person}, &p)
 	if err != nil {
 		return err
 	}
@@ -184,7 +188,7 @@ func moveDispensed(d *care.Deed, m *visitmove.Move, c *rx.Case, given []care.Fou
 	if err := counter.MoveHandouts(d, m, given, p.Lines); err != nil {
 		return err
 	}
-	if objected := !c.Stop.At.IsZero() && c.Stop.Why != withdrawnWhy || c.Review.State == Returned; objected {
+	if objected := !c.Stop.At.IsZero() && c.Stop.Why != withdrawnWhy || c.Review.State == medicationrequest.Returned; objected {
 		if err := carryObjection(d, id, endReason(c)); err != nil {
 			return err
 		}
@@ -214,12 +218,12 @@ func carryObjection(d *care.Deed, id care.ID, why string) error {
 
 func movedAlerts(after protocol.Reader, k *safety.Checker, m *visitmove.Move) (out []visitmove.Alert, _ error) {
 	for _, s := range m.Steps {
-		if s.About.Kind != Kind || !s.Moves || k.Judge == nil {
+		if s.About.Kind != chart.KindPrescription || !s.Moves || k.Judge == nil {
 			continue
 		}
-		c := rx.Case{ID: m.NewID(after, s.About.ID), State: Draft}
+		c := rx.Case{ID: m.NewID(after, s.About.ID), State: medicationrequest.Draft}
 		var err error
-		c.Prescription, c.Rec, err = care.Read[Prescription](after, rx.Ref(c.ID))
+		c.Prescription, c.Rec, err = care.Read[chart.Prescription](after, chart.PrescriptionRef(c.ID))
 		if errors.Is(err, protocol.ErrNotFound) { // a later step writes it
 			out = append(out, visitmove.Alert{Kind: screen.Warn, Sentence: care.Sentence{Words: "有处方要在转移后才能核对，请在签名前查看提示"}})
 			continue

@@ -3,6 +3,8 @@ package prescription
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/status"
@@ -10,17 +12,17 @@ import (
 
 // Progress is how far the prescriptions of one visit have come.
 type Progress struct {
-	State State // of the one that is furthest behind; empty: there is none, or all are cancelled
+	State medicationrequest.State // of the one that is furthest behind; empty: there is none, or all are cancelled
 	Mark  screen.Mark
 
-	Lines []Line // of those that are neither cancelled nor protected
-	Herbs int    // how many of Lines, at their end, are of a herbal formula
+	Lines []chart.PrescriptionLine // of those that are neither cancelled nor protected
+	Herbs int                      // how many of Lines, at their end, are of a herbal formula
 
-	Signed []Line // those of Lines that the prescriber signed and no pharmacist returned, unless brought back in full
+	Signed []chart.PrescriptionLine // those of Lines that the prescriber signed and no pharmacist returned, unless brought back in full
 }
 
 // behind orders the states by how much is still to be done.
-var behind = map[State]int{rx.Void: 1, Handed: 2, Sent: 3, Good: 4, Second: 5, Draft: 6, Returned: 7}
+var behind = map[medicationrequest.State]int{medicationrequest.Void: 1, medicationrequest.Handed: 2, medicationrequest.Sent: 3, medicationrequest.Good: 4, medicationrequest.Second: 5, medicationrequest.Draft: 6, medicationrequest.Returned: 7}
 
 // ProgressOf reads a visit's prescriptions. The caller checks consent before it shows their lines.
 func ProgressOf(r protocol.Reader, person, note care.ID) (p Progress, _ error) {
@@ -36,21 +38,21 @@ func ProgressOf(r protocol.Reader, person, note care.ID) (p Progress, _ error) {
 }
 
 func progressOf(r protocol.Reader, cases []rx.Case, orders []status.Order) (p Progress, _ error) {
-	var herbs []Line
+	var herbs []chart.PrescriptionLine
 	for i := range cases {
 		c := &cases[i]
 		if behind[c.State] > behind[p.State] {
 			p.State, p.Mark = c.State, orders[i].Code().Mark()
 		}
-		locked, err := care.LockedRef(r, rx.Ref(c.ID))
+		locked, err := care.LockedRef(r, chart.PrescriptionRef(c.ID))
 		if err != nil {
 			return p, err
 		}
-		if locked || c.State == Stopped {
+		if locked || c.State == medicationrequest.Stopped {
 			continue
 		}
 		for j := range c.Lines {
-			if c.State != Draft && c.State != Returned && !orders[i].BroughtBack(j) {
+			if c.State != medicationrequest.Draft && c.State != medicationrequest.Returned && !orders[i].BroughtBack(j) {
 				p.Signed = append(p.Signed, c.Lines[j])
 			}
 		}
@@ -80,11 +82,11 @@ func FormulaOf(r protocol.Reader, person, note care.ID) (*SavedFormula, error) {
 		return nil, err
 	}
 	for _, c := range cases {
-		locked, err := care.LockedRef(r, rx.Ref(c.ID))
+		locked, err := care.LockedRef(r, chart.PrescriptionRef(c.ID))
 		if err != nil {
 			return nil, err
 		}
-		if f := c.Formula; f != nil && !locked && c.State != Stopped {
+		if f := c.Formula; f != nil && !locked && c.State != medicationrequest.Stopped {
 			return &SavedFormula{herbsText(c.Lines), f.Doses, f.Portions, f.Decoction, f.Use}, nil
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
@@ -120,7 +121,7 @@ func loadVisit(l *care.Look, judge chart.CheckMedicines, person, note care.ID) (
 	v.due, v.Fees, v.Estimate = open.Next, open.FeesNow, open.Estimate
 	v.visitFee, v.uncharged = open.VisitFee, open.FeesNow > 0
 	for i := range v.cases {
-		if open.Next > 0 && !v.Orders[i].Away && !slices.Contains([]State{Handed, Stopped, rx.Void}, v.cases[i].State) {
+		if open.Next > 0 && !v.Orders[i].Away && !slices.Contains([]medicationrequest.State{medicationrequest.Handed, medicationrequest.Stopped, medicationrequest.Void}, v.cases[i].State) {
 			v.uncharged = true
 		}
 		v.Orders[i].MayIssue = slices.Contains(open.Ready, v.cases[i].ID)
@@ -150,7 +151,7 @@ func readOrders(r protocol.Reader, cases []rx.Case) (out []status.Order, _ error
 func moneySteps(r protocol.Reader, account *billing.VisitAccount, cases []rx.Case) ([]billing.MoneyStep, error) {
 	steps := []billing.MoneyStep{account.Step()}
 	for i := range cases {
-		if !slices.Contains([]State{Handed, Stopped, rx.Void}, cases[i].State) {
+		if !slices.Contains([]medicationrequest.State{medicationrequest.Handed, medicationrequest.Stopped, medicationrequest.Void}, cases[i].State) {
 			continue
 		}
 		order, err := counter.OwnOrder(r, cases[i].ID)

@@ -35,7 +35,7 @@ func (o *Order) checkWeightAt(d *care.Deed, note, draft care.ID) error {
 	if err != nil {
 		return forms.UnlessRefusal(err) // the parts that use the weight report it
 	}
-	var saved Prescription
+	var saved chart.Prescription
 	if draft = cmp.Or(draft, o.Herbal.Prescription); draft != "" {
 		if saved, _, err = rx.Find(d, draft); err != nil {
 			return err

@@ -8,13 +8,14 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
 )
 
 // draftFrom is a prescription without lines, from the doctor's own note and with its diagnosis.
-func draftFrom(d *care.Deed, note care.ID) (p Prescription, _ error) {
+func draftFrom(d *care.Deed, note care.ID) (p chart.Prescription, _ error) {
 	v, _, err := care.Read[chart.Note](d, chart.VisitRef(note))
 	if errors.Is(err, protocol.ErrNotFound) || !note.Valid() {
 		return p, protocol.Refuse("no-note", "请先写好病历，再开处方")
@@ -36,13 +37,13 @@ func draftFrom(d *care.Deed, note care.ID) (p Prescription, _ error) {
 	if err != nil {
 		return p, err
 	}
-	p = Prescription{Person: v.Person, Site: d.Site(), By: d.Actor.ID, Note: note, At: d.Now(), Age: parts.AgeText(who.Birth, d.Now()), Diagnosis: v.Diagnosis, Code: v.Code}
+	p = chart.Prescription{Person: v.Person, Site: d.Site(), By: d.Actor.ID, Note: note, At: d.Now(), Age: parts.AgeText(who.Birth, d.Now()), Diagnosis: v.Diagnosis, Code: v.Code}
 	online, err := rx.CheckOnlineVisit(d, &p)
 	if err != nil {
 		return p, err
 	}
 	if online {
-		p.Terms = rx.OnlineTerms
+		p.PrescriptionTerms = rx.OnlineTerms
 	}
 	return p, nil
 }
@@ -50,7 +51,7 @@ func draftFrom(d *care.Deed, note care.ID) (p Prescription, _ error) {
 // Settled is the input of prescription.settle, which the signing page posts when a term is missing.
 type Settled struct {
 	Prescription care.ID `json:"prescription"`
-	Terms
+	chart.PrescriptionTerms
 	weightConfirmation
 }
 
@@ -75,13 +76,13 @@ func (in Settled) Check() error {
 
 func settle() care.Action {
 	return care.Do(forms.ClinicalAction("prescription.settle", "写明处方的有效期和说明", care.Clinicians...), func(d *care.Deed, in Settled) error {
-		var before Prescription
-		err := change(d, in.Prescription, func(p *Prescription) error {
+		var before chart.Prescription
+		err := change(d, in.Prescription, func(p *chart.Prescription) error {
 			before = *p
 			if err := in.checkWeight(d, p.Person, in.Weight, p.Weight); err != nil {
 				return err
 			}
-			return setTerms(d, p, &in.Terms)
+			return setTerms(d, p, &in.PrescriptionTerms)
 		})
 		if err != nil {
 			return err
@@ -90,22 +91,22 @@ func settle() care.Action {
 	})
 }
 
-func setTerms(r protocol.Reader, p *Prescription, t *Terms) error {
-	p.Terms = *t
+func setTerms(r protocol.Reader, p *chart.Prescription, t *chart.PrescriptionTerms) error {
+	p.PrescriptionTerms = *t
 	p.Why, p.Guardian = strings.TrimSpace(t.Why), strings.TrimSpace(t.Guardian)
 	_, err := rx.CheckOnlineVisit(r, p)
 	return err
 }
 
 // change writes another revision, which nobody has signed: whatever signature was there is void (R-30). Its day is today.
-func change(d *care.Deed, id care.ID, how func(*Prescription) error) error {
+func change(d *care.Deed, id care.ID, how func(*chart.Prescription) error) error {
 	c, err := rx.Read(d, id)
 	switch {
 	case err != nil:
 		return err
 	case c.By != d.Actor.ID:
 		return rx.NotPrescriber()
-	case c.State == Good || c.State == Stopped || c.State == rx.Void || c.State == Handed:
+	case c.State == medicationrequest.Good || c.State == medicationrequest.Stopped || c.State == medicationrequest.Void || c.State == medicationrequest.Handed:
 		return rx.WhyUnchangeable(&c)
 	case c.Rec.Conflicted():
 		return editedAtTwoSites()
@@ -117,10 +118,10 @@ func change(d *care.Deed, id care.ID, how func(*Prescription) error) error {
 		return err
 	}
 	c.At = d.Now()
-	if err := rx.Save(d, id, &c.Prescription); err != nil || c.Review.State == "" || c.Review.State == Draft {
+	if err := rx.Save(d, id, &c.Prescription); err != nil || c.Review.State == "" || c.Review.State == medicationrequest.Draft {
 		return err
 	}
-	return rx.WriteReview(d, &c, Draft)
+	return rx.WriteReview(d, &c, medicationrequest.Draft)
 }
 
 func editedAtTwoSites() error {

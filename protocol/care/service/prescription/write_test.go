@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	. "xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
@@ -109,22 +110,22 @@ func TestNothingIsSignedThatLawWantsOtherwise(t *testing.T) {
 		code  protocol.Code
 		who   care.ID
 		lines []Entry
-		terms Terms
+		terms chart.PrescriptionTerms
 	}{
-		{"no-lines", Granny, nil, Terms{Where: Here, Asked: true, Valid: 1}},
-		{"allergies-unasked", Granny, []Entry{OralLine("metformin", "0.5", "bid", 7)}, Terms{Where: Here, Valid: 1}},                                        // R-30
-		{"online", Granny, []Entry{OralLine("estazolam", "1", "hs", 3)}, Terms{Where: Online, Asked: true, Valid: 1}},                                       // R-24
-		{"special-paper", Granny, []Entry{OralLine("morphine", "5", "bid", 3)}, Terms{Where: Here, Asked: true, Valid: 1}},                                  // R-24
-		{"guardian-missing", Boy, []Entry{OralLine("loratadine", "2.5", "qd", 3)}, Terms{Where: Online, Asked: true, Valid: 1}},                             // R-25
-		{"children-doctor", Boy, []Entry{OralLine("loratadine", "2.5", "qd", 3)}, Terms{Where: Online, Asked: true, Valid: 1, Guardian: "石父"}},              // R-25
-		{"children-doctor", Boy, []Entry{OralLine("loratadine", "2.5", "qd", 3)}, Terms{Where: Online, Asked: true, Valid: 1, Guardian: "石父", With: "y01"}}, // a pharmacist is none
-		{"reason-missing", Granny, []Entry{OralLine("loratadine", "10", "qd", 8)}, Terms{Where: Here, Asked: true, Valid: 1}},                               // R-27
-		{"reason-missing", Granny, []Entry{OralLine("metformin", "0.5", "bid", 4)}, Terms{Where: Here, Asked: true, Valid: 1, Urgent: true}},                // R-27
-		{"reason-missing", Granny, []Entry{WithTest(OralLine("amoxicillin", "0.5", "tid", 5), "negative")}, Terms{Where: Here, Asked: true, Valid: 1}},      // R-31: she is allergic
-		{"", Granny, []Entry{OralLine("metformin", "0.5", "bid", 7)}, Terms{Where: Here, Asked: true, Valid: 1}},
-		{"", Granny, []Entry{OralLine("estazolam", "1", "hs", 7)}, Terms{Where: Here, Asked: true, Valid: 1}},
-		{"", Boy, []Entry{OralLine("loratadine", "2.5", "qd", 3)}, Terms{Where: Here, Asked: true, Valid: 1}},
-		{"", Boy, []Entry{OralLine("loratadine", "2.5", "qd", 3)}, Terms{Where: Online, Asked: true, Valid: 1, Guardian: "石父", With: Paediatric.ID}},
+		{"no-lines", Granny, nil, chart.PrescriptionTerms{Where: Here, Asked: true, Valid: 1}},
+		{"allergies-unasked", Granny, []Entry{OralLine("metformin", "0.5", "bid", 7)}, chart.PrescriptionTerms{Where: Here, Valid: 1}},                                        // R-30
+		{"online", Granny, []Entry{OralLine("estazolam", "1", "hs", 3)}, chart.PrescriptionTerms{Where: Online, Asked: true, Valid: 1}},                                       // R-24
+		{"special-paper", Granny, []Entry{OralLine("morphine", "5", "bid", 3)}, chart.PrescriptionTerms{Where: Here, Asked: true, Valid: 1}},                                  // R-24
+		{"guardian-missing", Boy, []Entry{OralLine("loratadine", "2.5", "qd", 3)}, chart.PrescriptionTerms{Where: Online, Asked: true, Valid: 1}},                             // R-25
+		{"children-doctor", Boy, []Entry{OralLine("loratadine", "2.5", "qd", 3)}, chart.PrescriptionTerms{Where: Online, Asked: true, Valid: 1, Guardian: "石父"}},              // R-25
+		{"children-doctor", Boy, []Entry{OralLine("loratadine", "2.5", "qd", 3)}, chart.PrescriptionTerms{Where: Online, Asked: true, Valid: 1, Guardian: "石父", With: "y01"}}, // a pharmacist is none
+		{"reason-missing", Granny, []Entry{OralLine("loratadine", "10", "qd", 8)}, chart.PrescriptionTerms{Where: Here, Asked: true, Valid: 1}},                               // R-27
+		{"reason-missing", Granny, []Entry{OralLine("metformin", "0.5", "bid", 4)}, chart.PrescriptionTerms{Where: Here, Asked: true, Valid: 1, Urgent: true}},                // R-27
+		{"reason-missing", Granny, []Entry{WithTest(OralLine("amoxicillin", "0.5", "tid", 5), "negative")}, chart.PrescriptionTerms{Where: Here, Asked: true, Valid: 1}},      // R-31: she is allergic
+		{"", Granny, []Entry{OralLine("metformin", "0.5", "bid", 7)}, chart.PrescriptionTerms{Where: Here, Asked: true, Valid: 1}},
+		{"", Granny, []Entry{OralLine("estazolam", "1", "hs", 7)}, chart.PrescriptionTerms{Where: Here, Asked: true, Valid: 1}},
+		{"", Boy, []Entry{OralLine("loratadine", "2.5", "qd", 3)}, chart.PrescriptionTerms{Where: Here, Asked: true, Valid: 1}},
+		{"", Boy, []Entry{OralLine("loratadine", "2.5", "qd", 3)}, chart.PrescriptionTerms{Where: Online, Asked: true, Valid: 1, Guardian: "石父", With: Paediatric.ID}},
 	} {
 		// The form itself refuses what is incomplete. The rest is refused at the signature.
 		saved, err := v.V01.Try(Doctor, ActCompose, NewOrder(v.V01, NoteAt(v.V01, Doctor, c.who), c.terms, c.lines...))
@@ -139,7 +140,7 @@ func TestNothingIsSignedThatLawWantsOtherwise(t *testing.T) {
 	long := FaceToFace
 	long.Valid = 4
 	v.V01.Refused("valid-wrong", Doctor, ActCompose, NewOrder(v.V01, v.Note(), long, Metformin())) // R-29
-	v.V01.Refused("valid-wrong", Doctor, "prescription.settle", Settled{Prescription: v.Prescribe(v.Note(), Metformin()), Terms: long})
+	v.V01.Refused("valid-wrong", Doctor, "prescription.settle", Settled{Prescription: v.Prescribe(v.Note(), Metformin()), PrescriptionTerms: long})
 }
 
 // The order form saves only complete prescriptions, but a stored draft can lack its lines or its terms.
@@ -157,7 +158,7 @@ func TestAnIncompleteDraftOpensInTheOrderFormAndIsNotSigned(t *testing.T) {
 			stored := jsontext.Value(fmt.Sprintf(
 				`{"person":%q,"site":"v01","by":%q,"note":%q,"at":%q,"age":"71 岁","diagnosis":"2型糖尿病"%s}`,
 				Granny, Doctor.ID, note, v.Now().Format(time.RFC3339), tc.stored))
-			v.V01.Seed(Ref("half"), Granny, &stored)
+			v.V01.Seed(chart.PrescriptionRef("half"), Granny, &stored)
 			v.V01.Refused(code, Doctor, "people.sign", SignInput{ID: "half", As: AsPrescriber})
 
 			form := orderForm(v, Granny, note)
@@ -177,14 +178,14 @@ func TestWhatGoesOverALimitIsSignedTwice(t *testing.T) {
 	v := NewVillage(t)
 	id := v.PrescribeOn(Because("慢性病，病情稳定"), v.Note(), OralLine("metformin", "0.5", "bid", 28))
 	v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: AsPrescriber})
-	if s := v.State(v.V01, id); s != Second {
+	if s := v.State(v.V01, id); s != medicationrequest.Second {
 		t.Errorf("after one signature it is %q", s)
 	}
 	v.Settle()
 	v.County.Refused("not-waiting", Pharmacist, "people.sign", SignInput{ID: id, As: AsReviewer})
 	v.V01.Refused("not-prescriber", Colleague, "people.sign", SignInput{ID: id, As: AsOver})
 	v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: AsOver})
-	if s := v.State(v.V01, id); s != Sent {
+	if s := v.State(v.V01, id); s != medicationrequest.Sent {
 		t.Errorf("after the second it is %q", s)
 	}
 	v.V01.Refused("no-second", Doctor, "people.sign", SignInput{ID: id, As: AsOver})

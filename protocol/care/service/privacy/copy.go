@@ -9,9 +9,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/helddoc"
 	"xiangyi/protocol/care/records/attachment"
 	"xiangyi/protocol/care/records/datarequest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -66,7 +66,7 @@ func (k inventory) collect(l *care.Look, person care.ID, contentOf contentFunc) 
 	}
 	staff := l.Actor.Role != care.Resident
 	found, err := k.of(l, person, func(kind protocol.Kind) bool {
-		return kind != helddoc.Kind && (!staff || forStaff(kind)) // a held report may be somebody else's
+		return kind != diagnosticreport.KindHeld && (!staff || forStaff(kind)) // a held report may be somebody else's
 	})
 	if err != nil {
 		return Copy{}, err

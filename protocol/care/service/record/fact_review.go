@@ -8,7 +8,6 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/internal/visitmove"
@@ -37,7 +36,7 @@ func newWithdrawal(roster []care.Service, of *care.Retracting) *withdrawal {
 
 // recordedAt is a record's field "at" or, for a kind without one, when it was stored.
 func recordedAt(rec *protocol.Record) time.Time {
-	var v projection.Recorded
+	var v care.Recorded
 	if protocol.Decode(rec.Head().Value, &v) != nil || v.At.IsZero() {
 		return care.DateOf(rec.Head())
 	}

@@ -8,7 +8,6 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/clinical"
 )
@@ -131,7 +130,7 @@ func withoutSource(r protocol.Reader, person care.ID, said []Said) ([]Said, erro
 			return nil, fmt.Errorf("read a source of allergies: %w", err)
 		}
 		for _, h := range history {
-			var v projection.Revised
+			var v care.Revised
 			if err := protocol.Decode(h.Value, &v); err != nil {
 				return nil, err
 			}

@@ -8,23 +8,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/clinical"
-)
-
-// Alert is a reason why a doctor must read a report.
-type Alert struct {
-	Level AlertLevel `json:"level"`
-	Text  string     `json:"text"` // the value or phrase; for AlertUnassessed a fingerprint of what was not assessed
-}
-
-// AlertLevel says how soon.
-type AlertLevel int
-
-// The levels, least urgent first.
-const (
-	AlertUnassessed AlertLevel = iota + 1 // narrative, attachments or values that the program cannot judge
-	AlertSerious                          // such as a suspected tumour
-	AlertCritical
 )
 
 // TaskReview is the reason of the task for a report that needs a doctor's reading but is no emergency.
@@ -33,7 +18,7 @@ const TaskReview = "report-review"
 // maxAlerts bounds what is stored with a version. The most urgent are kept.
 const maxAlerts = 40
 
-func highest(alerts []Alert) (level AlertLevel) {
+func highest(alerts []diagnosticreport.Alert) (level diagnosticreport.AlertLevel) {
 	for _, a := range alerts {
 		level = max(level, a.Level)
 	}
@@ -41,72 +26,72 @@ func highest(alerts []Alert) (level AlertLevel) {
 }
 
 // alertTexts lists the values and phrases for people to read.
-func alertTexts(alerts []Alert) (out []string) {
+func alertTexts(alerts []diagnosticreport.Alert) (out []string) {
 	for _, a := range alerts {
-		if a.Level > AlertUnassessed {
+		if a.Level > diagnosticreport.AlertUnassessed {
 			out = append(out, a.Text)
 		}
 	}
 	return out
 }
 
-func tidyAlerts(all []Alert) (out []Alert) {
-	slices.SortStableFunc(all, func(a, b Alert) int { return int(b.Level - a.Level) })
+func tidyAlerts(all []diagnosticreport.Alert) (out []diagnosticreport.Alert) {
+	slices.SortStableFunc(all, func(a, b diagnosticreport.Alert) int { return int(b.Level - a.Level) })
 	for _, a := range all {
-		if a.Text = clip(a.Text, maxLine); len(out) < maxAlerts && !slices.Contains(out, a) {
+		if a.Text = clip(a.Text, diagnosticreport.MaxLine); len(out) < maxAlerts && !slices.Contains(out, a) {
 			out = append(out, a)
 		}
 	}
 	return out
 }
 
-// Alerts lists why a doctor must read the report. Danger counts whether or not the hospital has finished or reviewed it.
-func (in *Incoming) Alerts() []Alert {
-	if in.Status == Cancelled {
+// AlertsOf lists why a doctor must read the report. Danger counts whether or not the hospital has finished or reviewed it.
+func AlertsOf(in *diagnosticreport.Incoming) []diagnosticreport.Alert {
+	if in.Status == diagnosticreport.Cancelled {
 		return nil
 	}
-	out := append(in.narrativeAlerts(), in.kidneyFailureAlerts()...)
-	commentLevel, unassessed := AlertCritical, in.Conclusion
+	out := append(narrativeAlerts(in), kidneyFailureAlerts(in)...)
+	commentLevel, unassessed := diagnosticreport.AlertCritical, in.Conclusion
 	all := results(&in.Content, in.Panels, in.Patient)
 	for _, r := range all {
 		switch {
-		case r.Status == Cancelled:
+		case r.Status == diagnosticreport.Cancelled:
 			continue
 		case r.assessment.IsCritical():
-			out = append(out, Alert{AlertCritical, strings.TrimSpace(r.Name + " " + r.Value + " " + unitWords(r.Unit))})
-		case r.told() && r.needsReading():
+			out = append(out, diagnosticreport.Alert{diagnosticreport.AlertCritical, strings.TrimSpace(r.Name + " " + r.Value + " " + unitWords(r.Unit))})
+		case r.Told() && r.needsReading():
 			unassessed += r.Name + r.Value
 		}
 	}
 	if len(all) > 0 && tally(all).Normal == len(all) {
-		commentLevel = AlertSerious // beside normal values it is often a stock text on what the test is for
+		commentLevel = diagnosticreport.AlertSerious // beside normal values it is often a stock text on what the test is for
 	}
 	out = append(out, findings("", in.Comment, commentLevel)...)
-	if in.Critical && highest(out) < AlertCritical {
-		out = append(out, Alert{AlertCritical, in.Title})
+	if in.Critical && highest(out) < diagnosticreport.AlertCritical {
+		out = append(out, diagnosticreport.Alert{diagnosticreport.AlertCritical, in.Title})
 	}
-	if (unassessed != "" || len(all) == 0) && in.Status.issued() {
-		out = append(out, Alert{AlertUnassessed, fingerprint(unassessed, attachments(in.Panels))})
+	if (unassessed != "" || len(all) == 0) && in.Status.Issued() {
+		out = append(out, diagnosticreport.Alert{diagnosticreport.AlertUnassessed, fingerprint(unassessed, diagnosticreport.Attachments(in.Panels))})
 	}
 	return tidyAlerts(out)
 }
 
 // narrativeAlerts grades each panel's text by its own kind of examination.
-func (in *Incoming) narrativeAlerts() (out []Alert) {
+func narrativeAlerts(in *diagnosticreport.Incoming) (out []diagnosticreport.Alert) {
 	rest := in.Conclusion
 	for _, s := range split(&in.Content, in.Panels) {
-		if s.Status == Cancelled {
+		if s.Status == diagnosticreport.Cancelled {
 			continue
 		}
-		out = append(out, findings(s.Title, s.Conclusion, AlertCritical)...)
+		out = append(out, findings(s.Title, s.Conclusion, diagnosticreport.AlertCritical)...)
 		rest = strings.Replace(rest, s.Conclusion, "", 1)
 		for _, item := range s.items {
-			if item.Status != Cancelled {
-				out = append(out, findings(s.Title+" "+item.Name, item.Value, AlertCritical)...)
+			if item.Status != diagnosticreport.Cancelled {
+				out = append(out, findings(s.Title+" "+item.Name, item.Value, diagnosticreport.AlertCritical)...)
 			}
 		}
 	}
-	return append(out, findings("", rest, AlertCritical)...) // text that no panel accounts for
+	return append(out, findings("", rest, diagnosticreport.AlertCritical)...) // text that no panel accounts for
 }
 
 // needsReading reports a result that was not assessed, or free text of which only the hospital's flag is understood.
@@ -116,9 +101,9 @@ func (r *result) needsReading() bool {
 		r.assessment.IsAbnormal() && !isNumber && clinical.LabPositive(r.Value) == clinical.Unknown
 }
 
-func findings(title, text string, emergency AlertLevel) (out []Alert) {
+func findings(title, text string, emergency diagnosticreport.AlertLevel) (out []diagnosticreport.Alert) {
 	for _, f := range clinical.ExaminationFindings(title, text) {
-		a := Alert{AlertSerious, f.Text}
+		a := diagnosticreport.Alert{diagnosticreport.AlertSerious, f.Text}
 		if f.Emergency {
 			a.Level = emergency
 		}
@@ -128,30 +113,30 @@ func findings(title, text string, emergency AlertLevel) (out []Alert) {
 }
 
 // ownAlerts are those of a version's content, without any that it inherited.
-func (r *Report) ownAlerts() []Alert {
-	in := Incoming{Content: r.Content, Panels: r.Panels, Patient: r.Patient, Critical: slices.Contains(r.Critical, "*")}
-	return in.Alerts()
+func ownAlerts(r *diagnosticreport.Report) []diagnosticreport.Alert {
+	in := diagnosticreport.Incoming{Content: r.Content, Panels: r.Panels, Patient: r.Patient, Critical: slices.Contains(r.Critical, "*")}
+	return AlertsOf(&in)
 }
 
-// alerts also covers a report that was stored with nothing but the codes of its critical items.
-func (r *Report) alerts() []Alert {
+// reportAlerts also covers a report that was stored with nothing but the codes of its critical items.
+func reportAlerts(r *diagnosticreport.Report) []diagnosticreport.Alert {
 	if len(r.Alerts) == 0 && len(r.Critical) > 0 {
-		return r.ownAlerts()
+		return ownAlerts(r)
 	}
 	return r.Alerts
 }
 
 // onlyAttached reports a version with a PDF, and with no conclusion or value that could have raised an alarm.
-func (r *Report) onlyAttached() bool {
+func onlyAttached(r *diagnosticreport.Report) bool {
 	counted := tally(results(&r.Content, r.Panels, r.Patient))
 	return len(r.Attachments()) > 0 && r.Conclusion == "" && counted.Normal+counted.Abnormal == 0
 }
 
 // pending is the level at which a version still waits for a doctor, or 0.
-func pending(rd protocol.Reader, id care.ID, r *Report) (AlertLevel, error) {
+func pending(rd protocol.Reader, id care.ID, r *diagnosticreport.Report) (diagnosticreport.AlertLevel, error) {
 	level := highest(r.Alerts)
 	if len(r.Critical) > 0 {
-		level = AlertCritical
+		level = diagnosticreport.AlertCritical
 	}
 	if level == 0 {
 		return 0, nil
@@ -162,28 +147,28 @@ func pending(rd protocol.Reader, id care.ID, r *Report) (AlertLevel, error) {
 	return level, nil
 }
 
-// inherit carries the doctor's work over from the version before. What was handled does not alert again; what was not
+// inheritAlerts carries the doctor's work over from the version before. What was handled does not alert again; what was not
 // stays open, unless the hospital has corrected or cancelled it.
-func (r *Report) inherit(was *Report, handled, revised bool) {
+func inheritAlerts(r *diagnosticreport.Report, was *diagnosticreport.Report, handled, revised bool) {
 	r.Settled, r.SettledIn = was.Settled, was.SettledIn
 	if handled {
-		r.Settled, r.SettledIn = slices.Concat(was.alerts(), was.Settled), was.Version
+		r.Settled, r.SettledIn = slices.Concat(reportAlerts(was), was.Settled), was.Version
 	}
 	current := slices.Clone(r.Alerts)
-	r.Settled = slices.DeleteFunc(slices.Clone(r.Settled), func(a Alert) bool { return !slices.Contains(current, a) })
-	r.Alerts = slices.DeleteFunc(r.Alerts, func(a Alert) bool { return slices.Contains(r.Settled, a) })
+	r.Settled = slices.DeleteFunc(slices.Clone(r.Settled), func(a diagnosticreport.Alert) bool { return !slices.Contains(current, a) })
+	r.Alerts = slices.DeleteFunc(r.Alerts, func(a diagnosticreport.Alert) bool { return slices.Contains(r.Settled, a) })
 	if len(r.Settled) == 0 {
 		r.SettledIn = 0
 	}
-	if highest(r.Alerts) < AlertCritical {
+	if highest(r.Alerts) < diagnosticreport.AlertCritical {
 		r.Critical = nil
 	}
-	if handled || r.Status == Cancelled {
+	if handled || r.Status == diagnosticreport.Cancelled {
 		return
 	}
-	own := was.ownAlerts()
-	for _, a := range was.alerts() {
-		if a.Level > AlertUnassessed && (!revised || !slices.Contains(own, a)) {
+	own := ownAlerts(was)
+	for _, a := range reportAlerts(was) {
+		if a.Level > diagnosticreport.AlertUnassessed && (!revised || !slices.Contains(own, a)) {
 			r.Alerts = append(r.Alerts, a)
 		}
 	}
@@ -215,11 +200,11 @@ func siteScopes(sites ...protocol.Site) (out []protocol.Scope) {
 
 // alert opens the task of a version for the person's doctor. It names no value. The task counts as waiting since the
 // given time, so that further versions do not put off its escalation to the county.
-func alert(d *care.Deed, id care.ID, r *Report, since time.Time) error {
+func alert(d *care.Deed, id care.ID, r *diagnosticreport.Report, since time.Time) error {
 	level := highest(r.Alerts)
-	ofVisit := r.entered() && r.Note != ""
+	ofVisit := r.Entered() && r.Note != ""
 	if level == 0 && ofVisit {
-		return bedside.ReturnResult(d, reviewTask(id, r.Version), r.Note, Ref(id))
+		return bedside.ReturnResult(d, reviewTask(id, r.Version), r.Note, diagnosticreport.Ref(id))
 	}
 	home, err := homeOf(d, r.Person)
 	if level == 0 || err != nil {
@@ -230,24 +215,24 @@ func alert(d *care.Deed, id care.ID, r *Report, since time.Time) error {
 	}
 	ref := taskRef(reviewTask(id, r.Version))
 	t := care.Task{
-		Reason: TaskReview, For: care.Doctor, Site: home, About: Ref(id), Person: r.Person,
+		Reason: TaskReview, For: care.Doctor, Site: home, About: diagnosticreport.Ref(id), Person: r.Person,
 		Path: "/report/staff/" + string(id), Opened: since, State: "open",
 	}
 	switch {
-	case level == AlertUnassessed && r.onlyAttached():
+	case level == diagnosticreport.AlertUnassessed && onlyAttached(r):
 		t.Words = "有一份报告的结果只在附件里，系统未读取，不能排除危急值，请今天查看"
 		y, m, day := since.In(care.Zone).Date()
 		t.Due = time.Date(y, m, day+1, 0, 0, 0, 0, care.Zone)
-	case level == AlertUnassessed:
+	case level == diagnosticreport.AlertUnassessed:
 		t.Words = "有一份报告含系统未评估的内容，请查看"
-	case level == AlertSerious:
+	case level == diagnosticreport.AlertSerious:
 		t.Words = "有一份报告提示重要异常，请尽快查看并联系病人"
 	case len(r.Critical) > 0:
 		t.Words = "有一份报告带危急值，请马上联系病人，处理后病人才能看到报告"
 	default:
 		t.Words = "有一份报告带危急值，请马上查看并联系病人"
 	}
-	if level == AlertCritical {
+	if level == diagnosticreport.AlertCritical {
 		ref, t.Reason, t.Now = taskRef(criticalTask(id, r.Version)), TaskCritical, true
 		t.Alarm = care.TaskAlarm{At: d.Now(), Since: since}
 	}

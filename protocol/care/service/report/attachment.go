@@ -6,17 +6,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/seal"
 )
-
-// Attachment is a PDF that came with a report. Its bytes are records (Chunk), so they are sealed, replicated, backed
-// up and erased with the rest of the person's data.
-type Attachment struct {
-	Code   string `json:"code"` // of the item that stands for it
-	Name   string `json:"name"`
-	Size   int    `json:"size"`
-	Digest string `json:"digest"` // SM3, hex
-}
 
 const (
 	// MaxAttachmentBytes bounds the PDFs of one report in one message. They share the station's line with its other
@@ -26,27 +18,15 @@ const (
 )
 
 // NewAttachment describes the PDF of an item.
-func NewAttachment(item Item, pdf []byte) Attachment {
-	return Attachment{Code: item.Code, Name: item.Name, Size: len(pdf), Digest: seal.Sum(pdf).String()}
+func NewAttachment(item diagnosticreport.Item, pdf []byte) diagnosticreport.Attachment {
+	return diagnosticreport.Attachment{Code: item.Code, Name: item.Name, Size: len(pdf), Digest: seal.Sum(pdf).String()}
 }
 
-func (a Attachment) chunks() int { return (a.Size + chunkBytes - 1) / chunkBytes }
+func chunkCount(a diagnosticreport.Attachment) int { return (a.Size + chunkBytes - 1) / chunkBytes }
 
-func attachments(panels []Panel) (out []Attachment) {
-	for _, p := range panels {
-		if p.Status != Cancelled {
-			out = append(out, p.Attachments...)
-		}
-	}
-	return out
-}
-
-// Attachments lists the PDFs of this version.
-func (r *Report) Attachments() []Attachment { return attachments(r.Panels) }
-
-// Read joins the PDF of a person's report. It gives nil until all of it has arrived.
-func (a Attachment) Read(r protocol.Reader, report, person care.ID) (pdf []byte, _ error) {
-	for n := range a.chunks() {
+// ReadAttachment joins the PDF of a person's report. It gives nil until all of it has arrived.
+func ReadAttachment(r protocol.Reader, a diagnosticreport.Attachment, report, person care.ID) (pdf []byte, _ error) {
+	for n := range chunkCount(a) {
 		c, err := care.ReadOrNone[Chunk](r, chunkRef(report, person, a.Digest, n))
 		if err != nil {
 			return nil, err
@@ -108,13 +88,13 @@ func storeChunk() care.Action {
 		if err != nil {
 			return err
 		}
-		all, err := versions(d, Ref(filing.Report))
+		all, err := versions(d, diagnosticreport.Ref(filing.Report))
 		if err != nil && !isNotFound(err) {
 			return err
 		}
 		var person care.ID
 		for i := range all {
-			if slices.ContainsFunc(attachments(all[i].Panels), func(a Attachment) bool { return a.Digest == in.Digest }) {
+			if slices.ContainsFunc(diagnosticreport.Attachments(all[i].Panels), func(a diagnosticreport.Attachment) bool { return a.Digest == in.Digest }) {
 				person, in.Report = all[i].Person, filing.Report
 			}
 		}
@@ -132,12 +112,12 @@ func attachedFiles() care.Reaction {
 	do := func(rd protocol.Reader, c protocol.Change) ([]care.Request, error) {
 		var copies []ChunkInput
 		for _, w := range c.Writes {
-			var r Report
-			if w.Ref.Kind != KindReport || protocol.Decode(w.Value, &r) != nil {
+			var r diagnosticreport.Report
+			if w.Ref.Kind != diagnosticreport.KindReport || protocol.Decode(w.Value, &r) != nil {
 				continue
 			}
-			for _, a := range attachments(r.Panels) {
-				for n := range a.chunks() {
+			for _, a := range diagnosticreport.Attachments(r.Panels) {
+				for n := range chunkCount(a) {
 					first := ReportID(r.Source, r.Number)
 					held, err := earlierChunk(rd, first, a.Digest, n)
 					if err != nil {
@@ -163,8 +143,8 @@ func earlierChunk(rd protocol.Reader, first care.ID, digest string, n int) (Chun
 	}
 	filing, err := filingOf(rd, first)
 	for i := 0; i < len(filing.Earlier) && len(c.Data) == 0 && err == nil; i++ {
-		var was Report
-		if was, err = care.ReadOrNone[Report](rd, Ref(filing.Earlier[i])); err == nil {
+		var was diagnosticreport.Report
+		if was, err = care.ReadOrNone[diagnosticreport.Report](rd, diagnosticreport.Ref(filing.Earlier[i])); err == nil {
 			c, err = care.ReadOrNone[Chunk](rd, chunkRef(filing.Earlier[i], was.Person, digest, n))
 		}
 	}
@@ -177,10 +157,10 @@ type AttachmentRow struct {
 	Href string // empty until all of it has arrived here
 }
 
-func attachmentRows(rd protocol.Reader, id care.ID, r *Report) (out []AttachmentRow, err error) {
-	for i, a := range attachments(r.Panels) {
+func attachmentRows(rd protocol.Reader, id care.ID, r *diagnosticreport.Report) (out []AttachmentRow, err error) {
+	for i, a := range diagnosticreport.Attachments(r.Panels) {
 		whole := true
-		for n := 0; n < a.chunks() && whole; n++ {
+		for n := 0; n < chunkCount(a) && whole; n++ {
 			_, err := rd.Heads(chunkRef(id, r.Person, a.Digest, n))
 			if whole = err == nil; !whole && !isNotFound(err) {
 				return nil, err
@@ -205,7 +185,7 @@ type AttachmentInput struct {
 }
 
 // forViewer reads the version that the viewer sees on the report's page.
-func forViewer(l *care.Look, id care.ID) (r Report, err error) {
+func forViewer(l *care.Look, id care.ID) (r diagnosticreport.Report, err error) {
 	if l.Actor.Role == care.Resident {
 		r, _, _, err = visible(l, l.Actor, id)
 	} else {
@@ -223,12 +203,12 @@ func attachmentFile() care.View {
 		if err != nil {
 			return file, err
 		}
-		all := attachments(r.Panels)
+		all := diagnosticreport.Attachments(r.Panels)
 		if in.N < 0 || in.N >= len(all) {
 			return file, noReport()
 		}
 		file = care.File{Name: fmt.Sprintf("report-%s-%d.pdf", r.Code, in.N+1), Type: "application/pdf"}
-		if file.Data, err = all[in.N].Read(l, in.Report, r.Person); err != nil {
+		if file.Data, err = ReadAttachment(l, all[in.N], in.Report, r.Person); err != nil {
 			return care.File{}, err
 		}
 		if file.Data == nil {

@@ -7,14 +7,15 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
-var chartTimeline = chart.TimelineSource{Label: "检查报告", Icon: "file-text", Kind: KindReport, Item: timelineItem}
+var chartTimeline = chart.TimelineSource{Label: "检查报告", Icon: "file-text", Kind: diagnosticreport.KindReport, Item: timelineItem}
 
 func timelineItem(rd protocol.Reader, rec *protocol.Record) (chart.Item, error) {
 	r, err := newest(rec)
 	item := chart.Item{At: r.Issued, Title: cmp.Or(r.Title, "检查报告"), Path: "/report/staff/" + string(rec.Ref.ID)}
-	item.DateOnly = r.transcribed()
+	item.DateOnly = isTranscribed(&r.Content)
 	if err != nil || care.Locked(rec) {
 		return item, err
 	}
@@ -24,11 +25,11 @@ func timelineItem(rd protocol.Reader, rec *protocol.Record) (chart.Item, error) 
 			item = marked
 		}
 	}
-	if err != nil || r.Status == Cancelled {
+	if err != nil || r.Status == diagnosticreport.Cancelled {
 		return item, err
 	}
-	err = r.loadPatient(rd)
-	all := lines(r.results(), nil, true)
+	err = r.LoadPatient(rd)
+	all := lines(measuredResults(&r), nil, true)
 	least := chart.LevelWarning
 	for _, l := range all {
 		if l.Mark != nil { // the critical ones alone while they are open
@@ -38,11 +39,11 @@ func timelineItem(rd protocol.Reader, rec *protocol.Record) (chart.Item, error) 
 	var findings []string
 	for _, l := range all {
 		notable := l.Mark != nil && item.Marked(*l.Mark).Level >= least
-		if notable || r.transcribed() && item.Level == chart.LevelPlain {
+		if notable || isTranscribed(&r.Content) && item.Level == chart.LevelPlain {
 			findings = append(findings, strings.TrimSpace(l.Name+" "+l.Value+" "+l.Unit))
 		}
 	}
-	abnormal := len(findings) > 0 && r.reviewed() || r.transcribed() && tally(r.results()).Abnormal > 0
+	abnormal := len(findings) > 0 && r.Reviewed() || isTranscribed(&r.Content) && tally(measuredResults(&r)).Abnormal > 0
 	if abnormal && item.Level == chart.LevelPlain {
 		item.Status, item.Level = "有需关注项", chart.LevelWarning
 	}

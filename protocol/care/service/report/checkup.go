@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // ResultTable is the lines of a report, or of one section of a check-up.
@@ -26,8 +27,8 @@ func (s Sheet) Tables() []ResultTable {
 var yearlyChanges = map[string]string{"比上次低": "比去年低", "和上次一样": "和去年一样", "比上次高": "比去年高"}
 
 // checkupSections sets each section of a check-up beside last year's values.
-func checkupSections(id care.ID, r *Report, past []pastItem, staff bool) (out []ResultTable) {
-	if r.Category != Exam {
+func checkupSections(id care.ID, r *diagnosticreport.Report, past []pastItem, staff bool) (out []ResultTable) {
+	if r.Category != diagnosticreport.Exam {
 		return nil
 	}
 	for _, s := range split(&r.Content, r.Panels) {
@@ -45,10 +46,10 @@ func checkupSections(id care.ID, r *Report, past []pastItem, staff bool) (out []
 
 // lastYear lists the results of last year's check-up, then that year's others, for the items that it lacks.
 func (s *section) lastYear(past []pastItem) []pastItem {
-	year := s.taken().In(care.Zone).Year() - 1
-	earlier := slices.DeleteFunc(slices.Clone(past), func(p pastItem) bool { return p.in.taken().In(care.Zone).Year() != year })
+	year := s.Taken().In(care.Zone).Year() - 1
+	earlier := slices.DeleteFunc(slices.Clone(past), func(p pastItem) bool { return p.in.Taken().In(care.Zone).Year() != year })
 	rank := func(p pastItem) int {
-		if p.report.Category != Exam {
+		if p.report.Category != diagnosticreport.Exam {
 			return 2
 		} else if p.in.Key != s.Key { // blood and urine panels may share an item code
 			return 1
@@ -61,8 +62,8 @@ func (s *section) lastYear(past []pastItem) []pastItem {
 
 // printablePast lists the results that a check-up's paper may quote. The print queue can read protected reports, so
 // they are left out here.
-func printablePast(l *care.Look, r *Report) ([]pastItem, error) {
-	if r.Category != Exam {
+func printablePast(l *care.Look, r *diagnosticreport.Report) ([]pastItem, error) {
+	if r.Category != diagnosticreport.Exam {
 		return nil, nil
 	}
 	all, err := theirs(care.Unmasked(l), r.Person, depth)
@@ -74,7 +75,7 @@ func printablePast(l *care.Look, r *Report) ([]pastItem, error) {
 // printedValue is the earlier value of a result, with its own unit.
 func printedValue(r *result, earlier []pastItem) string {
 	at := slices.IndexFunc(earlier, func(p pastItem) bool { return p.Code == r.Code })
-	if at < 0 || !r.told() || r.susceptibility != "" {
+	if at < 0 || !r.Told() || r.susceptibility != "" {
 		return ""
 	}
 	return strings.TrimSpace(earlier[at].Value + " " + paperUnit(earlier[at].Unit))

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // TaskCritical is the reason of the task that a critical value opens.
@@ -39,13 +40,13 @@ func handledRef(id care.ID, version int64) protocol.Ref {
 
 // criticals lists the final results that keep a report from its person until a doctor has handled them. A report that
 // the hospital calls critical as a whole names itself.
-func criticals(in *Incoming) []string {
-	if !in.Status.issued() {
+func criticals(in *diagnosticreport.Incoming) []string {
+	if !in.Status.Issued() {
 		return nil
 	}
 	var out []string
 	for _, r := range results(&in.Content, in.Panels, in.Patient) {
-		if r.told() && r.assessment.IsCritical() {
+		if r.Told() && r.assessment.IsCritical() {
 			out = append(out, r.Code)
 		}
 	}
@@ -93,18 +94,18 @@ func handle() care.Action {
 		if done {
 			return protocol.Refuse("already-handled", "这份报告的危急值已经有人处理了").Offer("/report/staff/" + string(in.Report))
 		}
-		serious := len(r.Critical) > 0 || highest(r.Alerts) >= AlertSerious
+		serious := len(r.Critical) > 0 || highest(r.Alerts) >= diagnosticreport.AlertSerious
 		if in.Queue && serious {
 			return protocol.Refuse("serious-alert", "这份报告有危急值或重要异常，不能用快捷键处理。请核对后点击按钮")
 		}
-		if critical := len(r.Critical) > 0 || highest(r.Alerts) == AlertCritical; critical {
+		if critical := len(r.Critical) > 0 || highest(r.Alerts) == diagnosticreport.AlertCritical; critical {
 			return recordContact(d, &r, in.Handle)
 		}
 		return markHandled(d, in.Report, &r, in.Note)
 	})
 }
 
-func markHandled(d *care.Deed, id care.ID, r *Report, note string) error {
+func markHandled(d *care.Deed, id care.ID, r *diagnosticreport.Report, note string) error {
 	h := Handled{Report: id, Version: r.Version, By: d.Actor.ID, At: d.Now(), Note: strings.TrimSpace(note)}
 	if _, err := care.Write(d, protocol.Draft{Ref: handledRef(id, r.Version), Subject: r.Person}, &h); err != nil {
 		return err
@@ -114,7 +115,7 @@ func markHandled(d *care.Deed, id care.ID, r *Report, note string) error {
 			return err
 		}
 	}
-	if !r.reviewed() {
+	if !r.Reviewed() {
 		return nil
 	}
 	return announce(d, id, r)

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -46,7 +47,7 @@ func attemptsAt(rd protocol.Reader, id care.ID, version int64) (out []Handled, _
 	}
 }
 
-func recordContact(d *care.Deed, r *Report, in Handle) error {
+func recordContact(d *care.Deed, r *diagnosticreport.Report, in Handle) error {
 	if !slices.Contains(contactOutcomes, in.Outcome) {
 		return protocol.Refuse("outcome-missing", "请选择处理结果").OnField("outcome")
 	}

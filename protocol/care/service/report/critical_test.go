@@ -9,17 +9,18 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
-func potassium(value string, flag Flag) Item {
-	return Item{Code: "2823-3", Name: "钾", Value: value, Unit: "mmol/L", Range: "3.5-5.3", Flag: flag}
+func potassium(value string, flag diagnosticreport.Flag) diagnosticreport.Item {
+	return diagnosticreport.Item{Code: "2823-3", Name: "钾", Value: value, Unit: "mmol/L", Range: "3.5-5.3", Flag: flag}
 }
 
 const reached = "已联系本人，已安排就诊"
 
 func TestAFailedCallIsRecordedAndKeepsTheAlarm(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("K1", 1, Final, "d77", potassium("6.8", VeryHigh)))
+	id := s.receive(s.blood("K1", 1, diagnosticreport.Final, "d77", potassium("6.8", diagnosticreport.VeryHigh)))
 	s.station.Refused("outcome-missing", doctor, "report.handle", Handle{id, 1, "电话未接通", ""})
 	s.station.Do(doctor, "report.handle", Handle{id, 1, "电话未接通", NotReached})
 	s.station.Do(doctor, "report.handle", Handle{id, 1, "家里没有人", NotReached})
@@ -39,8 +40,8 @@ func TestAFailedCallIsRecordedAndKeepsTheAlarm(t *testing.T) {
 
 func TestACriticalValueGoesToADoctorFirst(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("K1", 1, Final, "d77", potassium("6.8", VeryHigh)))
-	if n := len(s.list(grandma)); n != 0 || there(s.station, care.NoticeRef(Ref(id), "ready-1")) {
+	id := s.receive(s.blood("K1", 1, diagnosticreport.Final, "d77", potassium("6.8", diagnosticreport.VeryHigh)))
+	if n := len(s.list(grandma)); n != 0 || there(s.station, care.NoticeRef(diagnosticreport.Ref(id), "ready-1")) {
 		t.Fatalf("the person sees %d before a doctor does", n)
 	}
 	s.station.ShowRefused("not-ready", resident(grandma), "report.read", reportInput{id})
@@ -56,7 +57,7 @@ func TestACriticalValueGoesToADoctorFirst(t *testing.T) {
 	s.station.Refused("role", resident(grandma), "report.handle", Handle{id, 1, "我自己看", reached})
 	s.station.Do(doctor, "report.handle", Handle{id, 1, "已打电话，马上来抽血复查", reached})
 	s.station.Refused("already-handled", doctor, "report.handle", Handle{id, 1, "再处理", reached})
-	if len(s.list(grandma)) != 1 || !there(s.station, care.NoticeRef(Ref(id), "ready-1")) || task(s.station, criticalTask(id, 1)).State != "done" {
+	if len(s.list(grandma)) != 1 || !there(s.station, care.NoticeRef(diagnosticreport.Ref(id), "ready-1")) || task(s.station, criticalTask(id, 1)).State != "done" {
 		t.Error("the person does not see it after the doctor dealt with it")
 	}
 	s.Settle()
@@ -68,37 +69,37 @@ func TestACriticalValueGoesToADoctorFirst(t *testing.T) {
 
 func TestWhatIsCritical(t *testing.T) {
 	for name, c := range map[string]struct {
-		item Item
+		item diagnosticreport.Item
 		all  bool
 		want int
 	}{
-		"flag HH":                    {Item{Code: "x", Name: "x", Value: "1", Flag: VeryHigh}, false, 1},
-		"flag LL":                    {Item{Code: "x", Name: "x", Value: "1", Flag: VeryLow}, false, 1},
-		"flag AA":                    {Item{Code: "x", Name: "x", Value: "阳性", Flag: VeryUnlike}, false, 1},
-		"flag H":                     {Item{Code: "x", Name: "x", Value: "1", Flag: High}, false, 0},
-		"the hospital says so":       {Item{Code: "x", Name: "x", Value: "1"}, true, 1},
-		"potassium beyond":           {potassium("6.3", High), false, 1},
-		"potassium at the limit":     {potassium("6.2", High), false, 0},
-		"potassium far below":        {potassium("2.7", Low), false, 1},
-		"potassium in another unit":  {Item{Code: "2823-3", Name: "钾", Value: "26", Unit: "mg/dL"}, false, 0},
-		"platelets as labs write it": {Item{Code: "777-3", Name: "血小板", Value: "29", Unit: "10^9/L"}, false, 1},
+		"flag HH":                    {diagnosticreport.Item{Code: "x", Name: "x", Value: "1", Flag: diagnosticreport.VeryHigh}, false, 1},
+		"flag LL":                    {diagnosticreport.Item{Code: "x", Name: "x", Value: "1", Flag: diagnosticreport.VeryLow}, false, 1},
+		"flag AA":                    {diagnosticreport.Item{Code: "x", Name: "x", Value: "阳性", Flag: diagnosticreport.VeryUnlike}, false, 1},
+		"flag H":                     {diagnosticreport.Item{Code: "x", Name: "x", Value: "1", Flag: diagnosticreport.High}, false, 0},
+		"the hospital says so":       {diagnosticreport.Item{Code: "x", Name: "x", Value: "1"}, true, 1},
+		"potassium beyond":           {potassium("6.3", diagnosticreport.High), false, 1},
+		"potassium at the limit":     {potassium("6.2", diagnosticreport.High), false, 0},
+		"potassium far below":        {potassium("2.7", diagnosticreport.Low), false, 1},
+		"potassium in another unit":  {diagnosticreport.Item{Code: "2823-3", Name: "钾", Value: "26", Unit: "mg/dL"}, false, 0},
+		"platelets as labs write it": {diagnosticreport.Item{Code: "777-3", Name: "血小板", Value: "29", Unit: "10^9/L"}, false, 1},
 		"no number":                  {potassium("溶血", ""), false, 0},
-		"not out yet":                {Item{Code: "x", Name: "x", Value: "1", Flag: VeryHigh, Status: Preliminary}, false, 0},
+		"not out yet":                {diagnosticreport.Item{Code: "x", Name: "x", Value: "1", Flag: diagnosticreport.VeryHigh, Status: diagnosticreport.Preliminary}, false, 0},
 	} {
-		in := Incoming{Content: Content{Status: Final, Items: []Item{c.item}}, Critical: c.all}
+		in := diagnosticreport.Incoming{Content: diagnosticreport.Content{Status: diagnosticreport.Final, Items: []diagnosticreport.Item{c.item}}, Critical: c.all}
 		if got := criticals(&in); len(got) != c.want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
-	if got := criticals(&Incoming{Content: Content{Status: Preliminary, Items: []Item{potassium("9", VeryHigh)}}}); got != nil {
+	if got := criticals(&diagnosticreport.Incoming{Content: diagnosticreport.Content{Status: diagnosticreport.Preliminary, Items: []diagnosticreport.Item{potassium("9", diagnosticreport.VeryHigh)}}}); got != nil {
 		t.Errorf("preliminary: %v", got)
 	}
 }
 
 func TestANewVersionAsksForItself(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("K1", 1, Final, "d77", potassium("6.8", VeryHigh)))
-	s.receive(s.blood("K1", 2, Corrected, "d77", potassium("4.1", Normal)))
+	id := s.receive(s.blood("K1", 1, diagnosticreport.Final, "d77", potassium("6.8", diagnosticreport.VeryHigh)))
+	s.receive(s.blood("K1", 2, diagnosticreport.Corrected, "d77", potassium("4.1", diagnosticreport.Normal)))
 	if got := task(s.County(), criticalTask(id, 1)); got.State != "done" || got.Result != "superseded" {
 		t.Errorf("the first task is %+v", got)
 	}
@@ -110,7 +111,7 @@ func TestANewVersionAsksForItself(t *testing.T) {
 
 func TestALifeInDangerWaitsForNoForm(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("K1", 1, Final, "d77", potassium("6.8", VeryHigh)))
+	id := s.receive(s.blood("K1", 1, diagnosticreport.Final, "d77", potassium("6.8", diagnosticreport.VeryHigh)))
 	s.station.Do(care.Machine("clerk"), "village.agree", wish{grandma, false})
 	caretest.Show[StaffSheet](s.station, doctor, "report.staff", reportInput{id})
 	s.station.Do(doctor, "report.handle", Handle{id, 1, "已联系家属", reached})
@@ -125,11 +126,11 @@ func TestAReportWaitsForItsPersonToBeRegistered(t *testing.T) {
 	s := newScene(t)
 	var stranger care.ID
 	s.County().Look(func(r protocol.Reader) error { stranger = r.PersonID("01", strangerNumber); return nil })
-	in := s.blood("L1", 1, Final, "d77")
+	in := s.blood("L1", 1, diagnosticreport.Final, "d77")
 	in.Person, in.Document, in.Name = "", care.Document{Type: "01", Number: strangerNumber}, "舒 生"
 	s.receive(in)
 	later := in
-	later.Version, later.Status = 2, Corrected
+	later.Version, later.Status = 2, diagnosticreport.Corrected
 	s.receive(later)
 	list := caretest.Show[HeldList](s.County(), countyDoctor, "report.held", nil).Rows
 	if len(list) != 2 || list[0].Why != heldWhy[heldUnknown] || list[0].Number == strangerNumber {
@@ -156,7 +157,7 @@ func TestAReportWaitsForItsPersonToBeRegistered(t *testing.T) {
 
 func TestAnotherNameIsHeldForAPersonToDecide(t *testing.T) {
 	s := newScene(t)
-	in := s.blood("L1", 1, Final, "d77")
+	in := s.blood("L1", 1, diagnosticreport.Final, "d77")
 	in.Name = "石大梅"
 	in.Station = "v01"
 	s.receive(in)
@@ -176,7 +177,7 @@ func TestAnotherNameIsHeldForAPersonToDecide(t *testing.T) {
 		t.Error("it did not become hers")
 	}
 	s.Settle()
-	next := s.blood("L1", 2, Final, "d77")
+	next := s.blood("L1", 2, diagnosticreport.Final, "d77")
 	next.Person, next.Name = uncle, "田老根"
 	s.receive(next)
 	other := caretest.Show[HeldList](s.County(), countyDoctor, "report.held", nil).Rows
@@ -202,7 +203,7 @@ func TestNamesThatTwoSystemsWrite(t *testing.T) {
 
 func TestTheMergeRuleOfReports(t *testing.T) {
 	make := func(person care.ID, version int64, digest string) protocol.Value {
-		v, err := protocol.Encode(&Report{Person: person, Content: Content{Version: version}, Digest: digest})
+		v, err := protocol.Encode(&diagnosticreport.Report{Person: person, Content: diagnosticreport.Content{Version: version}, Digest: digest})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -213,8 +214,8 @@ func TestTheMergeRuleOfReports(t *testing.T) {
 		"the higher version": {one, two, two}, "another person": {one, make(uncle, 2, "b"), nil},
 		"the same version with other content": {one, make(grandma, 1, "x"), nil}, "the same": {one, one, one},
 	} {
-		ab, ok1 := mergeReports(c.a, c.b)
-		ba, ok2 := mergeReports(c.b, c.a)
+		ab, ok1 := diagnosticreport.MergeReports(c.a, c.b)
+		ba, ok2 := diagnosticreport.MergeReports(c.b, c.a)
 		if ok1 != ok2 || ok1 != (c.want != nil) || !bytes.Equal(ab, ba) || ok1 && !bytes.Equal(ab, c.want) {
 			t.Errorf("%s: %s %v, %s %v", name, ab, ok1, ba, ok2)
 		}
@@ -234,12 +235,12 @@ func TestAUnitIsWrittenForPeople(t *testing.T) {
 
 func TestAReportThatIsOnlyAPDFIsDueTheSameDay(t *testing.T) {
 	s := newScene(t)
-	pdf := Item{Code: "pdf", Name: "报告单", Value: AttachedPDF}
-	for number, items := range map[string][]Item{"alone": {pdf}, "beside-values": {pdf, potassium("4.0", Normal)}} {
-		in := s.blood(number, 1, Final, "d77", items...)
-		in.Panels = []Panel{{
-			Key: "chemistry", Title: in.Title, Status: Final, Reviewer: "d77", Issued: in.Issued, Items: len(items),
-			Attachments: []Attachment{NewAttachment(pdf, []byte("%PDF-1.4 %%EOF"))},
+	pdf := diagnosticreport.Item{Code: "pdf", Name: "报告单", Value: AttachedPDF}
+	for number, items := range map[string][]diagnosticreport.Item{"alone": {pdf}, "beside-values": {pdf, potassium("4.0", diagnosticreport.Normal)}} {
+		in := s.blood(number, 1, diagnosticreport.Final, "d77", items...)
+		in.Panels = []diagnosticreport.Panel{{
+			Key: "chemistry", Title: in.Title, Status: diagnosticreport.Final, Reviewer: "d77", Issued: in.Issued, Items: len(items),
+			Attachments: []diagnosticreport.Attachment{NewAttachment(pdf, []byte("%PDF-1.4 %%EOF"))},
 		}}
 		got := task(s.station, reviewTask(s.receive(in), 1))
 		y, m, d := s.Now().In(care.Zone).Date()

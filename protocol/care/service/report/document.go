@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -36,16 +37,16 @@ const (
 )
 
 // document adds a column of last year's values if past has any.
-func document(person *care.Person, r *Report, copy *Print, past []pastItem) Paper {
+func document(person *care.Person, r *diagnosticreport.Report, copy *Print, past []pastItem) Paper {
 	p := Paper{
 		Title: titleOf(r), Organisation: r.Issuer, Number: r.Number,
 		Facts: factsOf(person, r), Footer: footerOf(copy), Code: care.ShowPaperCode(r.Code), QR: verifyPath(r.Code),
 		QRLines:  []string{"扫码或在村卫生站输入验证码，核对真伪", "验证码 " + care.ShowPaperCode(r.Code), "摘要 " + onPaper(eights(r.Digest))},
 		FileName: "report-" + care.ShowPaperCode(r.Code) + ".pdf", Created: copy.Asked,
 	}
-	patient := cmp.Or(r.Patient, Patient{Birth: person.Birth, Sex: person.Sex})
+	patient := cmp.Or(r.Patient, diagnosticreport.Patient{Birth: person.Birth, Sex: person.Sex})
 	all := results(&r.Content, r.Panels, patient)
-	all = slices.DeleteFunc(all, func(x result) bool { return r.leftBlank(x.Item) })
+	all = slices.DeleteFunc(all, func(x result) bool { return r.LeftBlank(x.Item) })
 	if len(all) > 0 {
 		p.Columns = []Column{{Label: "项目", Width: 3}, {Label: "结果", Width: 2, Right: true}, {Label: "提示", Width: 1.2, Flag: true}, {Label: "单位", Width: 1.5}, {Label: "参考范围", Width: 2}}
 	}
@@ -53,10 +54,10 @@ func document(person *care.Person, r *Report, copy *Print, past []pastItem) Pape
 	for _, s := range split(&r.Content, r.Panels) {
 		earlier := s.lastYear(past)
 		for i, result := range s.results(patient, len(r.Panels) > 1) {
-			if r.leftBlank(result.Item) {
+			if r.LeftBlank(result.Item) {
 				continue
 			}
-			if i == 0 && r.Category == Exam && len(r.Panels) > 1 {
+			if i == 0 && r.Category == diagnosticreport.Exam && len(r.Panels) > 1 {
 				p.Rows = append(p.Rows, []string{"【" + s.Title + "】", "", "", "", ""})
 			}
 			if value := printedValue(&result, earlier); value != "" {
@@ -72,7 +73,7 @@ func document(person *care.Person, r *Report, copy *Print, past []pastItem) Pape
 		}
 	}
 	sections := [][2]string{
-		{"结论", r.Conclusion}, {"备注", r.Comment}, {"未填结果", r.unmeasuredText()}, {"未评估的内容", caveats(r, all)},
+		{"结论", r.Conclusion}, {"备注", r.Comment}, {"未填结果", r.UnmeasuredText()}, {"未评估的内容", caveats(r, all)},
 	}
 	for _, s := range sections {
 		if s[1] != "" {
@@ -86,14 +87,14 @@ func document(person *care.Person, r *Report, copy *Print, past []pastItem) Pape
 	return p
 }
 
-func titleOf(r *Report) string {
-	if r.Status.changed() {
+func titleOf(r *diagnosticreport.Report) string {
+	if r.Status.Changed() {
 		return r.Title + "（已更正）"
 	}
 	return r.Title
 }
 
-func factsOf(person *care.Person, r *Report) [][2]string {
+func factsOf(person *care.Person, r *diagnosticreport.Report) [][2]string {
 	facts := [][2]string{{"姓名", person.Name}, {"性别", care.SexWord(person.Sex)}}
 	if age := person.Age(r.Issued); age >= 0 {
 		facts = append(facts, [2]string{"年龄", strconv.Itoa(age) + "岁"})
@@ -110,7 +111,7 @@ func factsOf(person *care.Person, r *Report) [][2]string {
 			facts = append(facts, [2]string{f.label, f.at.In(care.Zone).Format("2006-01-02 15:04")})
 		}
 	}
-	if r.entered() {
+	if r.Entered() {
 		return append(facts, [2]string{"报告人", r.ReviewerName})
 	}
 	return append(facts, [2]string{"审核", strings.TrimSpace(r.ReviewerName + " " + r.Reviewer)})
@@ -118,31 +119,31 @@ func factsOf(person *care.Person, r *Report) [][2]string {
 
 func rowOf(r *result) []string {
 	switch {
-	case r.Status == Cancelled:
+	case r.Status == diagnosticreport.Cancelled:
 		return []string{r.Name, "已取消", "", "", ""}
-	case !r.told():
+	case !r.Told():
 		return []string{r.Name, "尚未出结果", "", "", ""}
 	}
-	return []string{r.Name, r.Value, cmp.Or(r.susceptibility, flagWords[Flag(r.assessment)]), paperUnit(r.Unit), r.Range}
+	return []string{r.Name, r.Value, cmp.Or(r.susceptibility, flagWords[diagnosticreport.Flag(r.assessment)]), paperUnit(r.Unit), r.Range}
 }
 
 // caveats says what a reader of the paper must not take for normal.
-func caveats(r *Report, all []result) (text string) {
+func caveats(r *diagnosticreport.Report, all []result) (text string) {
 	if n := tally(all).NotAssessed; n > 0 {
 		text += fmt.Sprintf("有 %d 项系统未评估，不代表正常，请医生查看。", n)
 	}
 	if r.Conclusion != "" {
 		text += "文字结论系统未评估，请医生查看。"
 	}
-	if len(attachments(r.Panels)) > 0 {
+	if len(diagnosticreport.Attachments(r.Panels)) > 0 {
 		text += "本页不含医院的报告原件（PDF），可用手机查看，或请村医打印。"
 	}
 	return text
 }
 
 // flagWords says a flag in words; what is as it should be stays empty.
-var flagWords = map[Flag]string{
-	"": "未评估", Low: "偏低 ↓", High: "偏高 ↑", VeryLow: "危急 ↓↓", VeryHigh: "危急 ↑↑", Abnormal: "异常", VeryUnlike: "危急",
+var flagWords = map[diagnosticreport.Flag]string{
+	"": "未评估", diagnosticreport.Low: "偏低 ↓", diagnosticreport.High: "偏高 ↑", diagnosticreport.VeryLow: "危急 ↓↓", diagnosticreport.VeryHigh: "危急 ↑↑", diagnosticreport.Abnormal: "异常", diagnosticreport.VeryUnlike: "危急",
 }
 
 func footerOf(copy *Print) string {

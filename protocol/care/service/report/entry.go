@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/feetype"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -18,31 +19,22 @@ const (
 )
 
 // photoItem stands for the photo among the results. It counts as not assessed.
-var photoItem = Item{Code: "photo", Name: "结果照片", Value: "见照片"}
+var photoItem = diagnosticreport.Item{Code: "photo", Name: "结果照片", Value: "见照片"}
 
-// entry marks a report that staff entered for a test of their own.
-type entry struct {
-	Site   protocol.Site `json:"site"`
-	Doctor care.ID       `json:"doctor,omitempty"` // of the visit
-	Photo  care.ID       `json:"photo,omitempty"`
-}
-
-func (r *Report) entered() bool { return r.Entry.Site != "" }
-
-// origin says in zh-CN how a report came in, unless a hospital sent it, and who did the test, if that is known.
-func (r *Report) origin() (how, issuer string) {
+// originOf says in zh-CN how a report came in, unless a hospital sent it, and who did the test, if that is known.
+func originOf(r *diagnosticreport.Report) (how, issuer string) {
 	switch {
-	case r.transcribed():
+	case isTranscribed(&r.Content):
 		return paperLabel, ""
-	case r.entered():
+	case r.Entered():
 		return enteredLabel, r.Issuer
 	}
 	return "", r.Issuer
 }
 
 // withdrawnMark names the hospital only if the report was its own.
-func (r *Report) withdrawnMark() screen.Mark {
-	if r.transcribed() || r.entered() {
+func withdrawnMark(r *diagnosticreport.Report) screen.Mark {
+	if isTranscribed(&r.Content) || r.Entered() {
 		return screen.Mark{Kind: screen.Warn, Text: "已作废||result"}
 	}
 	return screen.Mark{Kind: screen.Warn, Text: "医院已撤回"}
@@ -71,7 +63,7 @@ type entryInput struct {
 
 // entryBase is what the form starts from: a stored report, or version 0 of a new one.
 type entryBase struct {
-	Report
+	diagnosticreport.Report
 	record protocol.Record
 	test   bedside.Test
 }
@@ -89,7 +81,7 @@ func (t entryTarget) load(rd protocol.Reader, roster []care.Service, who care.Ac
 	if b.Report, b.record, err = readEntered(rd, t.Report); err != nil {
 		return b, err
 	}
-	may, err := b.mayRevise(rd, who, t.Report)
+	may, err := mayRevise(rd, &b.Report, who, t.Report)
 	if err != nil {
 		return b, err
 	}
@@ -101,23 +93,23 @@ func (t entryTarget) load(rd protocol.Reader, roster []care.Service, who care.Ac
 
 func newEntry(rd protocol.Reader, test *bedside.Test, note care.ID) (entryBase, error) {
 	place, err := care.ReadOrNone[care.Organisation](rd, care.OrganisationRef(test.Organisation))
-	r := Report{Person: test.Person, Note: note, Entry: entry{Site: rd.Site(), Doctor: test.Doctor}}
+	r := diagnosticreport.Report{Person: test.Person, Note: note, Entry: diagnosticreport.Entry{Site: rd.Site(), Doctor: test.Doctor}}
 	r.Source, r.Issuer = string(test.Organisation), place.Name
-	r.Category, r.Service, r.Title, r.Collected = cmp.Or(Category(test.Category), Lab), test.Type, test.Name, test.Collected
+	r.Category, r.Service, r.Title, r.Collected = cmp.Or(diagnosticreport.Category(test.Category), diagnosticreport.Lab), test.Type, test.Name, test.Collected
 	if test.Type == feetype.ECG {
-		r.Category = Imaging
+		r.Category = diagnosticreport.Imaging
 	}
 	return entryBase{Report: r, test: *test}, err
 }
 
-func readEntered(rd protocol.Reader, id care.ID) (r Report, rec protocol.Record, err error) {
+func readEntered(rd protocol.Reader, id care.ID) (r diagnosticreport.Report, rec protocol.Record, err error) {
 	if id.Valid() {
-		r, rec, err = care.Read[Report](rd, Ref(id))
+		r, rec, err = care.Read[diagnosticreport.Report](rd, diagnosticreport.Ref(id))
 	}
 	if err != nil && !isNotFound(err) {
 		return r, rec, err
 	}
-	if !r.entered() {
+	if !r.Entered() {
 		return r, rec, noReport()
 	}
 	r, err = newest(&rec)
@@ -126,12 +118,12 @@ func readEntered(rd protocol.Reader, id care.ID) (r Report, rec protocol.Record,
 
 // mayRevise admits the station that did the test until it asks for a reading, and from then on the county, so that two
 // sites never write the same version.
-func (r *Report) mayRevise(rd protocol.Reader, who care.Actor, id care.ID) (bool, error) {
+func mayRevise(rd protocol.Reader, r *diagnosticreport.Report, who care.Actor, id care.ID) (bool, error) {
 	asked, err := openReading(rd, id)
 	if rd.Site() != protocol.County {
-		return r.Entry.Site == rd.Site() && asked == nil && r.Status != Amended, err
+		return r.Entry.Site == rd.Site() && asked == nil && r.Status != diagnosticreport.Amended, err
 	}
-	own := r.Attached == who.ID && (r.Entry.Site == protocol.County || r.Status == Amended)
+	own := r.Attached == who.ID && (r.Entry.Site == protocol.County || r.Status == diagnosticreport.Amended)
 	return who.Role == care.CountyDoctor && (asked != nil || own), err
 }
 
@@ -147,11 +139,11 @@ func enter(d *care.Deed, in entryInput) error {
 	if err != nil {
 		return err
 	}
-	if highest(r.Alerts) == AlertCritical {
+	if highest(r.Alerts) == diagnosticreport.AlertCritical {
 		d.Hurry()
 	}
 	if was.Version > 0 {
-		return replace(d, r, &was.Report, &was.record, r.Status == Corrected)
+		return replace(d, r, &was.Report, &was.record, r.Status == diagnosticreport.Corrected)
 	}
 	id := ReportID(r.Source, r.Number)
 	if err := write(d, id, r, d.Now()); err != nil {
@@ -160,8 +152,8 @@ func enter(d *care.Deed, in entryInput) error {
 	return was.test.Fulfil(d, id)
 }
 
-func (in *entryInput) nextVersion(d *care.Deed, r Report) (_ *Report, err error) {
-	if r.Patient, err = patientOf(d, r.Person, Patient{}); err != nil {
+func (in *entryInput) nextVersion(d *care.Deed, r diagnosticreport.Report) (_ *diagnosticreport.Report, err error) {
+	if r.Patient, err = patientOf(d, r.Person, diagnosticreport.Patient{}); err != nil {
 		return nil, err
 	}
 	if r.Items, err = in.items(&r); err != nil {
@@ -177,28 +169,28 @@ func (in *entryInput) nextVersion(d *care.Deed, r Report) (_ *Report, err error)
 	}
 	switch {
 	case r.Version == 0:
-		r.Status, r.Number = Final, string(d.NewID())
+		r.Status, r.Number = diagnosticreport.Final, string(d.NewID())
 	case r.Entry.Site == d.Site():
-		r.Status = Corrected
+		r.Status = diagnosticreport.Corrected
 	default: // the county's reading
-		r.Status = Amended
+		r.Status = diagnosticreport.Amended
 	}
 	switch r.Conclusion = strings.TrimSpace(in.Conclusion); {
 	case len([]rune(r.Conclusion)) > maxConclusion:
 		return nil, protocol.Refuse("too-long", "这一项最多 %d 个字", maxConclusion).OnField("conclusion")
-	case r.Conclusion == "" && r.Status == Amended:
+	case r.Conclusion == "" && r.Status == diagnosticreport.Amended:
 		return nil, protocol.Refuse("no-result", "请填写判读结论").OnField("conclusion")
 	case r.Conclusion == "" && len(r.Items) == 0:
 		return nil, protocol.Refuse("no-result", "请填写结果，或拍下结果单")
 	}
 	r.Version, r.Issued = r.Version+1, d.Now()
 	r.Reviewer, r.ReviewerName = string(d.Actor.ID), care.StaffLabel(d, d.Actor.ID)
-	next, err := build(d, &Incoming{Content: r.Content, Patient: r.Patient}, r.Person, d.Actor.ID)
+	next, err := build(d, &diagnosticreport.Incoming{Content: r.Content, Patient: r.Patient}, r.Person, d.Actor.ID)
 	if err != nil {
 		return nil, err
 	}
 	if next.Entry, next.Note = r.Entry, r.Note; r.Note != "" { // the visit's doctor reads every result anyway
-		next.Alerts = slices.DeleteFunc(next.Alerts, func(a Alert) bool { return a.Level == AlertUnassessed })
+		next.Alerts = slices.DeleteFunc(next.Alerts, func(a diagnosticreport.Alert) bool { return a.Level == diagnosticreport.AlertUnassessed })
 	}
 	return next, nil
 }

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/clinical"
 )
@@ -23,7 +24,7 @@ type entryItem struct {
 }
 
 // entryItems gives every form all blood tests, so that no value has to go in the conclusion.
-func (r *Report) entryItems() (out []entryItem) {
+func entryItems(r *diagnosticreport.Report) (out []entryItem) {
 	for i := range clinical.Analytes() {
 		a := &clinical.Analytes()[i]
 		if inPanel := slices.Contains(a.Forms, r.Service); inPanel || a.InBlood() {
@@ -36,14 +37,14 @@ func (r *Report) entryItems() (out []entryItem) {
 func (t entryItem) prefix() string { return "item." + t.Field }
 
 // in finds the item among those of a report. It is zero if they lack it.
-func (t entryItem) in(saved []Item) Item {
-	if i := slices.IndexFunc(saved, func(i Item) bool { return i.Code == t.LOINC }); i >= 0 {
+func (t entryItem) in(saved []diagnosticreport.Item) diagnosticreport.Item {
+	if i := slices.IndexFunc(saved, func(i diagnosticreport.Item) bool { return i.Code == t.LOINC }); i >= 0 {
 		return saved[i]
 	}
-	return Item{}
+	return diagnosticreport.Item{}
 }
 
-func (t entryItem) row(saved []Item) analyteRow {
+func (t entryItem) row(saved []diagnosticreport.Item) analyteRow {
 	was := t.in(saved)
 	row := analyteRow{
 		Value: screen.Field{Name: t.prefix() + ".value", Label: t.Label, Unit: t.Units[0], Value: was.Value, Optional: true},
@@ -61,8 +62,8 @@ func (t entryItem) row(saved []Item) analyteRow {
 }
 
 // read checks a number as a result from paper is checked, and adds the flag that other systems read.
-func (t entryItem) read(typed entryValue, confirmed bool, p clinical.Patient) (Item, error) {
-	i := Item{Code: t.LOINC, Name: t.Label, Unit: unit(t.Units[0]), Value: strings.TrimSpace(clinical.FoldText(typed.Value))}
+func (t entryItem) read(typed entryValue, confirmed bool, p clinical.Patient) (diagnosticreport.Item, error) {
+	i := diagnosticreport.Item{Code: t.LOINC, Name: t.Label, Unit: unit(t.Units[0]), Value: strings.TrimSpace(clinical.FoldText(typed.Value))}
 	if i.Value == "" {
 		return i, nil
 	}
@@ -78,7 +79,7 @@ func (t entryItem) read(typed entryValue, confirmed bool, p clinical.Patient) (I
 		p.Pregnant = cmp.Or(p.Pregnant, clinical.No)
 		i.Range = t.rangeFor(p)
 	}
-	i.Flag = Flag(clinical.LabResult{Code: i.Code, Name: i.Name, Value: i.Value, Unit: i.Unit, Range: i.Range}.Assess(p))
+	i.Flag = diagnosticreport.Flag(clinical.LabResult{Code: i.Code, Name: i.Name, Value: i.Value, Unit: i.Unit, Range: i.Range}.Assess(p))
 	return i, nil
 }
 
@@ -94,11 +95,11 @@ func (t entryItem) rangeFor(p clinical.Patient) string {
 }
 
 // items keeps the empty items of a partly filled panel, so that the report does not read as all normal.
-func (in *entryInput) items(r *Report) (out []Item, wrong error) {
+func (in *entryInput) items(r *diagnosticreport.Report) (out []diagnosticreport.Item, wrong error) {
 	patient, unknown, typed := r.Patient, maps.Clone(in.Items), false
-	patient.withheldPregnancy = false // the stored ranges would disclose it
-	for _, t := range r.entryItems() {
-		item, err := t.read(in.Items[t.Field], in.Checked, patient.at(r.Collected))
+	patient.WithheldPregnancy = false // the stored ranges would disclose it
+	for _, t := range entryItems(r) {
+		item, err := t.read(in.Items[t.Field], in.Checked, patient.At(r.Collected))
 		wrong = care.JoinRefusals(wrong, err)
 		if t.inPanel || item.Value != "" {
 			out, typed = append(out, item), typed || item.Value != ""
@@ -115,7 +116,7 @@ func (in *entryInput) items(r *Report) (out []Item, wrong error) {
 }
 
 // checkConclusion refuses a value that only the conclusion has, since nothing would assess it.
-func checkConclusion(conclusion string, items []Item) (wrong error) {
+func checkConclusion(conclusion string, items []diagnosticreport.Item) (wrong error) {
 	for _, named := range prose.NamedValues(conclusion) {
 		stated, _ := clinical.ParseQuantity(named.Text, "")
 		entered := func(a *clinical.Analyte) bool {

@@ -7,7 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
-	"xiangyi/protocol/care/internal/feetype"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -19,11 +19,7 @@ var readingTask = care.TaskType{
 	Paths:      []string{revisePath + "{report}"},
 	Within:     30 * time.Minute,
 	OpensChart: true,
-	OpenWhile:  care.TaskRule{Reads: []protocol.Kind{KindReport}, Result: readingResult},
-}
-
-func (r *Report) mayAskCounty(site protocol.Site) bool {
-	return r.Service == feetype.ECG && r.Entry.Photo != "" && r.Entry.Site == site && site != protocol.County
+	OpenWhile:  care.TaskRule{Reads: []protocol.Kind{diagnosticreport.KindReport}, Result: readingResult},
 }
 
 func askCounty(d *care.Deed, in reportInput) error {
@@ -31,11 +27,11 @@ func askCounty(d *care.Deed, in reportInput) error {
 	if err != nil {
 		return err
 	}
-	if !r.mayAskCounty(d.Site()) {
+	if !r.MayAskCounty(d.Site()) {
 		return protocol.Refuse("no-tracing", "只有本站做的、带照片的心电图才能申请判读")
 	}
 	return readingTask.Open(d, readingID(in.Report, r.Version), care.Task{
-		About: Ref(in.Report), Person: r.Person, Words: "基层申请判读一份心电图", Path: revisePath + string(in.Report),
+		About: diagnosticreport.Ref(in.Report), Person: r.Person, Words: "基层申请判读一份心电图", Path: revisePath + string(in.Report),
 		Site: d.Site(), Subject: care.StaffLabel(d, d.Actor.ID),
 		Organisation: care.ID(protocol.County), // every county doctor: Site alone would route it to the township's
 	})
@@ -53,7 +49,7 @@ func openReading(rd protocol.Reader, id care.ID) (*care.Found[care.Task], error)
 }
 
 // addRequest tells the county's reader who asks and why, and keeps the station's conclusion out of their own.
-func (p *entryPage) addRequest(l *care.Look, r *Report) error {
+func (p *entryPage) addRequest(l *care.Look, r *diagnosticreport.Report) error {
 	add := func(key, value string) {
 		if value != "" {
 			p.Request.Rows = append(p.Request.Rows, screen.SummaryRow{Key: key, Value: value, Recorded: true})
@@ -83,14 +79,14 @@ func readingID(report care.ID, version int64) care.ID { return "ecg-" + versione
 // readingResult ends a request once the county has written a later version than the one that it was made for.
 func readingResult(rd protocol.Reader, task care.ID, t care.Task) (string, error) {
 	r, _, err := readEntered(rd, t.About.ID)
-	if r.Status != Amended || task == readingID(t.About.ID, r.Version) {
+	if r.Status != diagnosticreport.Amended || task == readingID(t.About.ID, r.Version) {
 		return "", err
 	}
 	return "answered", err
 }
 
 // entryActions says how far a reading has come, and offers what the viewer may do with an entered report.
-func entryActions(l *care.Look, id care.ID, r *Report) (c screen.Cell, _ error) {
+func entryActions(l *care.Look, id care.ID, r *diagnosticreport.Report) (c screen.Cell, _ error) {
 	asked, err := openReading(l, id)
 	if err != nil {
 		return c, err
@@ -104,14 +100,14 @@ func entryActions(l *care.Look, id care.ID, r *Report) (c screen.Cell, _ error) 
 		if !held || asked.Head().Level == protocol.SavedHere {
 			c.Mark = &screen.Mark{Kind: screen.Warn, Text: "判读申请尚未发出"}
 		}
-	} else if r.Status == Amended {
+	} else if r.Status == diagnosticreport.Amended {
 		c.Mark, c.Note = &screen.Mark{Kind: screen.Info, Text: "县医院已判读"}, r.ReviewerName
 	}
-	if asked == nil && r.mayAskCounty(l.Site()) {
-		fields := []screen.Hidden{{Name: "report", Value: string(id)}, {Name: "next", Value: r.backFromEntry(l, id)}}
+	if asked == nil && r.MayAskCounty(l.Site()) {
+		fields := []screen.Hidden{{Name: "report", Value: string(id)}, {Name: "next", Value: backFromEntry(l, r, id)}}
 		c.Buttons = []screen.Button{{Label: "请县医院判读", Action: "/do/report.ask-county", Fields: fields}}
 	}
-	may, err := r.mayRevise(l, l.Actor, id)
+	may, err := mayRevise(l, r, l.Actor, id)
 	if may {
 		c.Buttons = append(c.Buttons, screen.Button{Label: "更正结果", Look: screen.Quiet, Href: revisePath + string(id)})
 	}

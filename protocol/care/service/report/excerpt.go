@@ -12,11 +12,11 @@ func Excerpt(rd protocol.Reader, rec *protocol.Record) (*parts.Excerpt, error) {
 	if err != nil || sight != Open {
 		return nil, err
 	}
-	if err := r.loadPatient(rd); err != nil {
+	if err := r.LoadPatient(rd); err != nil {
 		return nil, err
 	}
 	return &parts.Excerpt{
-		Told: r.summary(), Ref: rec.Ref, Person: r.Person, Version: r.Version,
+		Told: reportSummary(&r), Ref: rec.Ref, Person: r.Person, Version: r.Version,
 		Path: "/report/" + string(rec.Ref.ID), StaffPath: "/report/staff/" + string(rec.Ref.ID),
 	}, nil
 }

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // Sight is what may be shown of a report.
@@ -18,14 +19,11 @@ const (
 	Withdrawn              // that the hospital took it back
 )
 
-// reviewed reports whether the hospital let the version go.
-func (r *Report) reviewed() bool { return r.Status.issued() && r.Reviewer != "" }
-
 // newest decodes the head of the highest version.
-func newest(rec *protocol.Record) (Report, error) {
-	var out Report
+func newest(rec *protocol.Record) (diagnosticreport.Report, error) {
+	var out diagnosticreport.Report
 	for i := range rec.Heads {
-		var r Report
+		var r diagnosticreport.Report
 		if err := protocol.Decode(rec.Heads[i].Value, &r); err != nil {
 			return out, err
 		}
@@ -38,8 +36,8 @@ func newest(rec *protocol.Record) (Report, error) {
 
 // released reports whether people may see a version: it is final, reviewed, and
 // a doctor dealt with its critical values.
-func released(rd protocol.Reader, id care.ID, r *Report) (bool, error) {
-	if !r.reviewed() || r.disputed() {
+func released(rd protocol.Reader, id care.ID, r *diagnosticreport.Report) (bool, error) {
+	if !r.Reviewed() || r.Disputed() {
 		return false, nil
 	}
 	if len(r.Critical) == 0 {
@@ -49,7 +47,7 @@ func released(rd protocol.Reader, id care.ID, r *Report) (bool, error) {
 }
 
 // look gives the version that people may see of a report, and how.
-func look(rd protocol.Reader, rec *protocol.Record) (Report, Sight, error) {
+func look(rd protocol.Reader, rec *protocol.Record) (diagnosticreport.Report, Sight, error) {
 	r, err := newest(rec)
 	if err != nil {
 		return r, Hidden, err
@@ -58,7 +56,7 @@ func look(rd protocol.Reader, rec *protocol.Record) (Report, Sight, error) {
 	if err != nil || ok {
 		return r, Open, err
 	}
-	if r.Version == 0 || r.disputed() {
+	if r.Version == 0 || r.Disputed() {
 		return r, Hidden, nil
 	}
 	earlier, err := versions(rd, rec.Ref)
@@ -73,7 +71,7 @@ func look(rd protocol.Reader, rec *protocol.Record) (Report, Sight, error) {
 		if err != nil {
 			return r, Hidden, err
 		}
-		if ok && r.Status == Cancelled {
+		if ok && r.Status == diagnosticreport.Cancelled {
 			return r, Withdrawn, nil
 		}
 		if ok {
@@ -85,44 +83,44 @@ func look(rd protocol.Reader, rec *protocol.Record) (Report, Sight, error) {
 
 // versions lists every version that is here, newest first. Of two revisions
 // with one version the later counts, as it does for Get.
-func versions(rd protocol.Reader, ref protocol.Ref) ([]Report, error) {
+func versions(rd protocol.Reader, ref protocol.Ref) ([]diagnosticreport.Report, error) {
 	revs, err := rd.History(ref)
 	if err != nil {
 		return nil, err
 	}
-	var out []Report
+	var out []diagnosticreport.Report
 	for _, rev := range slices.Backward(revs) {
-		var r Report
+		var r diagnosticreport.Report
 		if err := protocol.Decode(rev.Value, &r); err != nil {
 			return nil, err
 		}
 		out = append(out, r)
 	}
-	slices.SortStableFunc(out, func(a, b Report) int { return int(min(max(b.Version-a.Version, -1), 1)) })
-	return slices.CompactFunc(out, func(a, b Report) bool { return a.Version == b.Version && a.Digest == b.Digest }), nil
+	slices.SortStableFunc(out, func(a, b diagnosticreport.Report) int { return int(min(max(b.Version-a.Version, -1), 1)) })
+	return slices.CompactFunc(out, func(a, b diagnosticreport.Report) bool { return a.Version == b.Version && a.Digest == b.Digest }), nil
 }
 
 // version finds one version of a report.
-func version(rd protocol.Reader, id care.ID, number int64) (Report, error) {
-	all, err := versions(rd, Ref(id))
+func version(rd protocol.Reader, id care.ID, number int64) (diagnosticreport.Report, error) {
+	all, err := versions(rd, diagnosticreport.Ref(id))
 	if err != nil {
-		return Report{}, err
+		return diagnosticreport.Report{}, err
 	}
-	i := slices.IndexFunc(all, func(r Report) bool { return r.Version == number })
+	i := slices.IndexFunc(all, func(r diagnosticreport.Report) bool { return r.Version == number })
 	if i < 0 {
-		return Report{}, protocol.ErrNotFound
+		return diagnosticreport.Report{}, protocol.ErrNotFound
 	}
 	return all[i], nil
 }
 
 // visible reads a report that somebody asked for by name: theirs, and open.
-func visible(rd protocol.Reader, a protocol.Actor, id care.ID) (Report, Sight, protocol.Record, error) {
-	rec, err := rd.Get(Ref(id))
+func visible(rd protocol.Reader, a protocol.Actor, id care.ID) (diagnosticreport.Report, Sight, protocol.Record, error) {
+	rec, err := rd.Get(diagnosticreport.Ref(id))
 	if isNotFound(err) {
-		return Report{}, Hidden, rec, noReport()
+		return diagnosticreport.Report{}, Hidden, rec, noReport()
 	}
 	if err != nil {
-		return Report{}, Hidden, rec, err
+		return diagnosticreport.Report{}, Hidden, rec, err
 	}
 	r, sight, err := look(rd, &rec)
 	if err != nil {
@@ -134,7 +132,7 @@ func visible(rd protocol.Reader, a protocol.Actor, id care.ID) (Report, Sight, p
 	if err != nil {
 		return r, sight, rec, err
 	}
-	if r.disputed() {
+	if r.Disputed() {
 		return r, sight, rec, protocol.Refuse("disputed", "这份报告可能不是您的，医生正在向医院核实").Offer("/report")
 	}
 	if sight == Hidden {

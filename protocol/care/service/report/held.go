@@ -4,44 +4,12 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/helddoc"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/codec/mask"
-)
-
-// Held is one version of a report that could not be filed. ID: that of
-// the report and the version.
-type Held struct {
-	State   HeldState     `json:"state"`
-	Why     string        `json:"why"`
-	Wanted  care.ID       `json:"wanted,omitempty"` // who it is for, once they are registered
-	Held    time.Time     `json:"held"`
-	Paper   Incoming      `json:"report"`
-	Done    time.Time     `json:"done,omitzero"`
-	By      care.ID       `json:"by,omitempty"`
-	Reason  string        `json:"reason,omitempty"` // why it was sent back
-	Alerts  []Alert       `json:"alerts,omitempty"`
-	Person  care.ID       `json:"person,omitempty"`  // the one resident whom its identifiers name
-	Problem string        `json:"problem,omitempty"` // why the message was refused
-	Message string        `json:"message,omitempty"` // its type and control id
-	Rest    protocol.Rest `json:",unknown"`
-
-	Disputed care.ID `json:"disputed,omitempty"` // the filed report that it gives to another patient
-
-	Document *helddoc.Document `json:"document,omitempty"` // in place of a report; Paper then only describes it
-}
-
-// HeldState is how far a held report has come.
-type HeldState string
-
-// The states.
-const (
-	Waiting  HeldState = "waiting"
-	Attached HeldState = "attached"
-	Returned HeldState = "returned" // nobody's here; staff told the hospital by telephone
 )
 
 // heldWithdrawn is why a report is held that a doctor took out of a patient's record.
@@ -50,26 +18,23 @@ const heldWithdrawn = "withdrawn"
 // TaskMatch is the reason of the task that a held report opens.
 const TaskMatch = "match"
 
-// HeldRef names a held report.
-func HeldRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindHeld, ID: id} }
-
 func matchTask(held care.ID) care.ID { return "match-" + held }
 
 // homeTask is the village doctor's copy of an urgent matching task.
 func homeTask(held care.ID) care.ID { return "home-" + held }
 
 // hold keeps a report for staff. Different content under one number and version gets an entry each.
-func hold(d *care.Deed, in Incoming, why string) error {
-	said := func(in *Incoming) string {
+func hold(d *care.Deed, in diagnosticreport.Incoming, why string) error {
+	said := func(in *diagnosticreport.Incoming) string {
 		return fingerprint(in.Name, in.Person, in.Document.Number, in.Title, in.Reviewer, in.Items,
-			mask.Cards(in.Conclusion), mask.Cards(in.Comment), attachments(in.Panels))
+			mask.Cards(in.Conclusion), mask.Cards(in.Comment), diagnosticreport.Attachments(in.Panels))
 	}
 	first := versioned(ReportID(in.Source, in.Number), in.Version)
 	for id, n := first, int64(2); ; id, n = versioned(first, n), n+1 {
-		other, _, err := care.Read[Held](d, HeldRef(id))
+		other, _, err := care.Read[diagnosticreport.Held](d, diagnosticreport.HeldRef(id))
 		if isNotFound(err) {
-			h := Held{Why: why, Paper: in}
-			return h.open(d, id)
+			h := diagnosticreport.Held{Why: why, Paper: in}
+			return openHeld(d, &h, id)
 		}
 		if err != nil || said(&other.Paper) == said(&in) {
 			return err
@@ -77,8 +42,8 @@ func hold(d *care.Deed, in Incoming, why string) error {
 	}
 }
 
-// identify finds whom the paper names, and assesses it for them.
-func (h *Held) identify(d *care.Deed) error {
+// identifyHeld finds whom the paper names, and assesses it for them.
+func identifyHeld(d *care.Deed, h *diagnosticreport.Held) error {
 	in := &h.Paper
 	if h.Wanted = in.Person; in.Document.Number != "" {
 		var err error
@@ -100,34 +65,34 @@ func (h *Held) identify(d *care.Deed) error {
 			}
 		}
 	}
-	h.Alerts = tidyAlerts(append(h.Alerts, in.Alerts()...))
+	h.Alerts = tidyAlerts(append(h.Alerts, AlertsOf(in)...))
 	return nil
 }
 
-// open stores the entry and its task, unless it exists. A critical value makes the task urgent, and also reaches the
+// openHeld stores the entry and its task, unless it exists. A critical value makes the task urgent, and also reaches the
 // village doctor where it names one resident. also names further stations that may match it.
-func (h *Held) open(d *care.Deed, id care.ID, also ...protocol.Site) error {
-	there, err := care.Exists(d, HeldRef(id))
+func openHeld(d *care.Deed, h *diagnosticreport.Held, id care.ID, also ...protocol.Site) error {
+	there, err := care.Exists(d, diagnosticreport.HeldRef(id))
 	if there || err != nil {
 		return err
 	}
-	if err := h.identify(d); err != nil {
+	if err := identifyHeld(d, h); err != nil {
 		return err
 	}
-	return h.store(d, id, also...)
+	return storeHeld(d, h, id, also...)
 }
 
-func (h *Held) store(d *care.Deed, id care.ID, also ...protocol.Site) (err error) {
-	if err := h.dispute(d, id); err != nil {
+func storeHeld(d *care.Deed, h *diagnosticreport.Held, id care.ID, also ...protocol.Site) (err error) {
+	if err := disputeFiled(d, h, id); err != nil {
 		return err
 	}
-	h.State, h.Held = Waiting, d.Now()
+	h.State, h.Held = diagnosticreport.Waiting, d.Now()
 	if _, err := protocol.Encode(h); err != nil {
 		return tooLong()
 	}
 	t := care.Task{
-		Reason: TaskMatch, For: care.CountyDoctor, Site: h.Paper.Station, About: HeldRef(id), Person: h.Person,
-		Words: h.taskWords(), Path: helddoc.Path(id), Now: highest(h.Alerts) == AlertCritical,
+		Reason: TaskMatch, For: care.CountyDoctor, Site: h.Paper.Station, About: diagnosticreport.HeldRef(id), Person: h.Person,
+		Words: heldTaskWords(h), Path: helddoc.Path(id), Now: highest(h.Alerts) == diagnosticreport.AlertCritical,
 	}
 	var home protocol.Site
 	if t.Site != "" {
@@ -138,7 +103,7 @@ func (h *Held) store(d *care.Deed, id care.ID, also ...protocol.Site) (err error
 		}
 	}
 	scopes := siteScopes(append(also, d.Site(), t.Site, home)...)
-	if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(id), Subject: h.Person, Scopes: scopes}, h); err != nil {
+	if _, err := care.Write(d, protocol.Draft{Ref: diagnosticreport.HeldRef(id), Subject: h.Person, Scopes: scopes}, h); err != nil {
 		return err
 	}
 	if err := t.Open(d, matchTask(id), scopes...); err != nil || home == "" {
@@ -148,8 +113,8 @@ func (h *Held) store(d *care.Deed, id care.ID, also ...protocol.Site) (err error
 	return t.Open(d, homeTask(id), scopes...)
 }
 
-func (h *Held) taskWords() string {
-	switch critical := highest(h.Alerts) == AlertCritical; {
+func heldTaskWords(h *diagnosticreport.Held) string {
+	switch critical := highest(h.Alerts) == diagnosticreport.AlertCritical; {
 	case critical && h.Document != nil:
 		return "医院发来的资料姓名不符，内有严重过敏、危急值或高警示药品，请马上核对"
 	case h.Document != nil:
@@ -219,7 +184,7 @@ func attach() care.Action {
 			}
 			if same && h.Why == heldUnknown && !sameName(p.Name, h.Paper.Name) { // from now on it counts in their checks
 				h.Why, h.Person = heldName, in.Person
-				_, err := care.Write(d, protocol.Draft{Ref: HeldRef(in.Held), Subject: in.Person}, &h)
+				_, err := care.Write(d, protocol.Draft{Ref: diagnosticreport.HeldRef(in.Held), Subject: in.Person}, &h)
 				return err
 			}
 			if h.Why == heldOrder || !same || !sameName(p.Name, h.Paper.Name) {
@@ -230,15 +195,15 @@ func attach() care.Action {
 	})
 }
 
-func settle(d *care.Deed, in attachInput, h *Held, by care.ID) error {
+func settle(d *care.Deed, in attachInput, h *diagnosticreport.Held, by care.ID) error {
 	if h.Why == heldRefused {
 		return protocol.Refuse("refused-message", "被拒收的消息不能归档，请医院改正后重发")
 	}
 	if h.Document != nil {
-		return h.fileDocument(d, in)
+		return fileHeldDocument(d, h, in)
 	}
 	if h.Disputed != "" && d.Site() != protocol.County {
-		if _, err := d.History(Ref(h.Disputed)); isNotFound(err) {
+		if _, err := d.History(diagnosticreport.Ref(h.Disputed)); isNotFound(err) {
 			return protocol.Refuse("other-station", "这份报告现在在别的卫生站的居民名下，请在县里的工作台办理")
 		}
 	}
@@ -260,20 +225,20 @@ func settle(d *care.Deed, in attachInput, h *Held, by care.ID) error {
 	case heldDiffers:
 		if h.Why != heldDiffers && len(paper.Panels) > 0 { // whose it is is settled; which version holds is asked next
 			h.Why, h.Person = heldDiffers, in.Person
-			_, err := care.Write(d, protocol.Draft{Ref: HeldRef(in.Held), Subject: in.Person}, h)
+			_, err := care.Write(d, protocol.Draft{Ref: diagnosticreport.HeldRef(in.Held), Subject: in.Person}, h)
 			return err
 		}
 		return protocol.Refuse("version-differs", "同一版本的报告内容不同，请先向医院核实")
 	}
-	return h.end(d, in.Held, Attached)
+	return endHeld(d, h, in.Held, diagnosticreport.Attached)
 }
 
-func (h *Held) end(d *care.Deed, id care.ID, state HeldState) error {
+func endHeld(d *care.Deed, h *diagnosticreport.Held, id care.ID, state diagnosticreport.HeldState) error {
 	h.State, h.Done, h.By = state, d.Now(), d.Actor.ID
-	if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(id)}, h); err != nil {
+	if _, err := care.Write(d, protocol.Draft{Ref: diagnosticreport.HeldRef(id)}, h); err != nil {
 		return err
 	}
-	return h.endDispute(d, id)
+	return endDispute(d, h, id)
 }
 
 // Return is the input of report.return.
@@ -295,16 +260,16 @@ func giveBack() care.Action {
 			return err
 		}
 		h.Reason = strings.TrimSpace(in.Reason)
-		return h.end(d, in.Held, Returned)
+		return endHeld(d, &h, in.Held, diagnosticreport.Returned)
 	})
 }
 
-func waiting(d *care.Deed, id care.ID) (Held, error) {
-	h, _, err := care.Read[Held](d, HeldRef(id))
+func waiting(d *care.Deed, id care.ID) (diagnosticreport.Held, error) {
+	h, _, err := care.Read[diagnosticreport.Held](d, diagnosticreport.HeldRef(id))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return h, protocol.Refuse("no-report", "没有找到这份报告").Offer("/report/held")
 	}
-	if err == nil && h.State != Waiting {
+	if err == nil && h.State != diagnosticreport.Waiting {
 		err = protocol.Refuse("already-matched", "这份报告已经处理过了").Offer("/report/held")
 	}
 	return h, err
@@ -319,11 +284,11 @@ func arrivals() care.Reaction {
 			if w.Ref.Kind != care.KindResident {
 				continue
 			}
-			found, err := care.All[Held](r, protocol.Query{Kind: KindHeld, Index: "wanted", Match: []string{string(w.Ref.ID), string(Waiting)}})
+			found, err := care.All[diagnosticreport.Held](r, protocol.Query{Kind: diagnosticreport.KindHeld, Index: "wanted", Match: []string{string(w.Ref.ID), string(diagnosticreport.Waiting)}})
 			if err != nil {
 				return nil, err
 			}
-			slices.SortStableFunc(found, func(a, b care.Found[Held]) int {
+			slices.SortStableFunc(found, func(a, b care.Found[diagnosticreport.Held]) int {
 				return int(min(max(a.Value.Paper.Version-b.Value.Paper.Version, -1), 1))
 			})
 			for _, f := range found {

@@ -7,32 +7,33 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/helddoc"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // holdDocument is the helddoc.Holder. The task is the village doctor's, who knows the resident. A hospital repeats a
 // patient's allergies in each message of a stay, so a repeat of the last entry adds nothing while that waits.
 func holdDocument(d *care.Deed, in helddoc.Request) error {
-	earlier, err := care.RecordsOf[Held](d, KindHeld, in.Person)
+	earlier, err := care.RecordsOf[diagnosticreport.Held](d, diagnosticreport.KindHeld, in.Person)
 	if err != nil {
 		return err
 	}
 	if n := len(earlier); n > 0 {
 		last := &earlier[n-1].Value
-		if last.State == Waiting && last.Document != nil && last.Document.Digest == in.Document.Digest {
+		if last.State == diagnosticreport.Waiting && last.Document != nil && last.Document.Digest == in.Document.Digest {
 			return nil
 		}
 	}
-	h := Held{Why: heldName, Wanted: in.Person, Person: in.Person, Document: &in.Document}
-	h.Paper.Name, h.Paper.Document = clip(in.Name, maxLine), care.Document{Number: in.IDNumber}
+	h := diagnosticreport.Held{Why: heldName, Wanted: in.Person, Person: in.Person, Document: &in.Document}
+	h.Paper.Name, h.Paper.Document = clip(in.Name, diagnosticreport.MaxLine), care.Document{Number: in.IDNumber}
 	h.Paper.Title, h.Paper.Issuer, h.Paper.Issued = in.Title, in.Issuer, in.At
 	if h.Paper.Station, err = homeOf(d, in.Person); err != nil {
 		return err
 	}
 	for _, words := range in.Dangers {
-		h.Alerts = append(h.Alerts, Alert{Level: AlertCritical, Text: words})
+		h.Alerts = append(h.Alerts, diagnosticreport.Alert{Level: diagnosticreport.AlertCritical, Text: words})
 	}
 	h.Alerts = tidyAlerts(h.Alerts)
-	return h.store(d, care.ID("document-"+in.Document.Digest+"."+strconv.Itoa(len(earlier))))
+	return storeHeld(d, &h, care.ID("document-"+in.Document.Digest+"."+strconv.Itoa(len(earlier))))
 }
 
 func documentFiler(roster []care.Service) (helddoc.Filer, error) {
@@ -43,7 +44,7 @@ func documentFiler(roster []care.Service) (helddoc.Filer, error) {
 	return filers[0], nil
 }
 
-func (h *Held) fileDocument(d *care.Deed, in attachInput) error {
+func fileHeldDocument(d *care.Deed, h *diagnosticreport.Held, in attachInput) error {
 	filer, err := documentFiler(d.Roster())
 	if err != nil {
 		return err
@@ -51,11 +52,11 @@ func (h *Held) fileDocument(d *care.Deed, in attachInput) error {
 	if err := filer.File(d, h.Document.Content, in.Person); err != nil {
 		return err
 	}
-	return h.end(d, in.Held, Attached)
+	return endHeld(d, h, in.Held, diagnosticreport.Attached)
 }
 
 // discloseDocument follows the rule of disclose.
-func (p *MatchPage) discloseDocument(l *care.Look, h *Held) error {
+func (p *MatchPage) discloseDocument(l *care.Look, h *diagnosticreport.Held) error {
 	if h.Document.Protected {
 		return nil
 	}

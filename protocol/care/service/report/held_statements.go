@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/helddoc"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/clinical"
 )
 
@@ -14,22 +15,22 @@ import (
 // or be a test, so it only raises its task.
 var heldAdapter = care.StatementAdapter{
 	Facts: []summary.Fact{summary.Result},
-	Kinds: []protocol.Kind{KindHeld},
+	Kinds: []protocol.Kind{diagnosticreport.KindHeld},
 	Read:  heldStatements,
 	Held:  summary.ByHospital,
 }
 
 func heldStatements(rd protocol.Reader, person care.ID, _ []summary.Fact) (out []summary.Statement, _ error) {
-	found, err := care.RecordsOf[Held](rd, KindHeld, person)
+	found, err := care.RecordsOf[diagnosticreport.Held](rd, diagnosticreport.KindHeld, person)
 	if err != nil {
 		return nil, err
 	}
 	for i := range found {
 		h := &found[i].Value
-		if h.State != Waiting || h.Why == heldRefused || h.Document != nil || h.Paper.Status == Cancelled {
+		if h.State != diagnosticreport.Waiting || h.Why == heldRefused || h.Document != nil || h.Paper.Status == diagnosticreport.Cancelled {
 			continue
 		}
-		more, err := h.results(rd, found[i].Ref)
+		more, err := heldResults(rd, h, found[i].Ref)
 		if err != nil {
 			return nil, err
 		}
@@ -38,22 +39,22 @@ func heldStatements(rd protocol.Reader, person care.ID, _ []summary.Fact) (out [
 	return out, nil
 }
 
-func (h *Held) results(rd protocol.Reader, ref protocol.Ref) (out []summary.Statement, _ error) {
+func heldResults(rd protocol.Reader, h *diagnosticreport.Held, ref protocol.Ref) (out []summary.Statement, _ error) {
 	who, err := care.ReadOrNone[care.Person](rd, care.ResidentRef(h.Person))
 	if err != nil {
 		return nil, err
 	}
-	protected, err := h.protected()
+	protected, err := heldIsProtected(h)
 	if err != nil {
 		return nil, err
 	}
-	r := h.report()
+	r := h.Report()
 	for _, s := range split(&r.Content, r.Panels) {
-		if s.Status == Cancelled {
+		if s.Status == diagnosticreport.Cancelled {
 			continue
 		}
-		s.items = slices.DeleteFunc(s.items, func(i Item) bool { return i.Status == Cancelled || i.Value == "" })
-		m := measurer{Patient{Birth: who.Birth, Sex: who.Sex}, map[clinical.LabResult]string{}, map[string]string{}}
+		s.items = slices.DeleteFunc(s.items, func(i diagnosticreport.Item) bool { return i.Status == diagnosticreport.Cancelled || i.Value == "" })
+		m := measurer{diagnosticreport.Patient{Birth: who.Birth, Sex: who.Sex}, map[clinical.LabResult]string{}, map[string]string{}}
 		out = append(out, m.results(&specimen{s, &r, ref, protected})...)
 	}
 	for i := range out {

@@ -7,26 +7,15 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/seal"
 )
 
-// Study names a panel's images in the hospital's PACS.
-type Study struct {
-	UID        string   `json:"studyUID,omitempty"`
-	Accession  string   `json:"accession,omitempty"`
-	PatientIDs []string `json:"patientIDs,omitempty"` // the hospital's own numbers of the patient
-}
-
-// Named reports whether there is a study to look for.
-func (s Study) Named() bool { return s.key() != "" }
-
-func (s Study) key() string { return cmp.Or(s.UID, s.Accession) }
-
 // studies lists the distinct studies of the panels that are not cancelled.
-func studies(panels []Panel) (out []Study) {
+func studies(panels []diagnosticreport.Panel) (out []diagnosticreport.Study) {
 	for _, p := range panels {
-		listed := slices.ContainsFunc(out, func(s Study) bool { return s.key() == p.Study.key() })
-		if p.Study.Named() && p.Status != Cancelled && !listed {
+		listed := slices.ContainsFunc(out, func(s diagnosticreport.Study) bool { return s.Key() == p.Study.Key() })
+		if p.Study.Named() && p.Status != diagnosticreport.Cancelled && !listed {
 			out = append(out, p.Study)
 		}
 	}
@@ -65,18 +54,18 @@ const (
 
 // ImageSet holds the previews of one study for the newest version of a report. It is also the job of fetching them.
 type ImageSet struct {
-	Report  care.ID       `json:"report"`
-	Version int64         `json:"version"`
-	Person  care.ID       `json:"person"`
-	Study   Study         `json:"study"`
-	State   ImageState    `json:"state"`
-	Images  []string      `json:"previews,omitempty"`  // refs of JPEG blobs
-	Total   int           `json:"imageCount,omitzero"` // frames in the PACS
-	Pending bool          `json:"fetching,omitzero"`
-	Asked   time.Time     `json:"asked"`
-	Due     time.Time     `json:"due"`
-	At      time.Time     `json:"at"` // of the last attempt
-	Rest    protocol.Rest `json:",unknown"`
+	Report  care.ID                `json:"report"`
+	Version int64                  `json:"version"`
+	Person  care.ID                `json:"person"`
+	Study   diagnosticreport.Study `json:"study"`
+	State   ImageState             `json:"state"`
+	Images  []string               `json:"previews,omitempty"`  // refs of JPEG blobs
+	Total   int                    `json:"imageCount,omitzero"` // frames in the PACS
+	Pending bool                   `json:"fetching,omitzero"`
+	Asked   time.Time              `json:"asked"`
+	Due     time.Time              `json:"due"`
+	At      time.Time              `json:"at"` // of the last attempt
+	Rest    protocol.Rest          `json:",unknown"`
 }
 
 var imagesKind = care.Kind{
@@ -103,11 +92,11 @@ func mergeImageSets(a, b protocol.Value) (protocol.Value, bool) {
 	case -1:
 		return b, true
 	}
-	return lesser(a, b), true
+	return diagnosticreport.Lesser(a, b), true
 }
 
-func imagesRef(report care.ID, s Study) protocol.Ref {
-	return protocol.Ref{Kind: KindImages, ID: care.ID(seal.Sum([]byte(report), []byte{0}, []byte(s.key())).String()[:32])}
+func imagesRef(report care.ID, s diagnosticreport.Study) protocol.Ref {
+	return protocol.Ref{Kind: KindImages, ID: care.ID(seal.Sum([]byte(report), []byte{0}, []byte(s.Key())).String()[:32])}
 }
 
 func (s *ImageSet) write(d *care.Deed) error {
@@ -119,14 +108,14 @@ func mismatchTask(report care.ID, version int64) care.ID {
 	return "images-" + care.ID(fingerprint(report, version))
 }
 
-func (r *Report) fetchedStudies() []Study {
+func fetchedStudies(r *diagnosticreport.Report) []diagnosticreport.Study {
 	all := studies(r.Panels)
 	return all[:min(len(all), maxStudies)]
 }
 
 // queueImages starts afresh for each version, because a correction may mean that the images were the wrong ones.
-func queueImages(d *care.Deed, id care.ID, r *Report) error {
-	for _, study := range r.fetchedStudies() {
+func queueImages(d *care.Deed, id care.ID, r *diagnosticreport.Report) error {
+	for _, study := range fetchedStudies(r) {
 		s := ImageSet{Report: id, Version: r.Version, Person: r.Person, Study: study, State: ImagesQueued}
 		s.Pending, s.Asked, s.Due, s.At = true, d.Now(), d.Now(), d.Now()
 		if err := s.write(d); err != nil {
@@ -137,9 +126,9 @@ func queueImages(d *care.Deed, id care.ID, r *Report) error {
 }
 
 // withdrawImages empties the sets of the studies that the new version no longer names.
-func withdrawImages(d *care.Deed, id care.ID, r, was *Report) error {
-	for _, study := range was.fetchedStudies() {
-		if slices.ContainsFunc(r.fetchedStudies(), func(s Study) bool { return s.key() == study.key() }) {
+func withdrawImages(d *care.Deed, id care.ID, r, was *diagnosticreport.Report) error {
+	for _, study := range fetchedStudies(was) {
+		if slices.ContainsFunc(fetchedStudies(r), func(s diagnosticreport.Study) bool { return s.Key() == study.Key() }) {
 			continue
 		}
 		s := ImageSet{Report: id, Version: r.Version, Person: r.Person, Study: study, State: imagesWithdrawn}
@@ -201,7 +190,7 @@ func storeImages() care.Action {
 			return err
 		}
 		task := care.Task{
-			Reason: "report-images", For: care.Doctor, Site: p.Home, About: Ref(s.Report), Person: s.Person,
+			Reason: "report-images", For: care.Doctor, Site: p.Home, About: diagnosticreport.Ref(s.Report), Person: s.Person,
 			Words: "一份报告的影像与患者身份对不上。请向医院核实报告和影像，再重新调取。", Path: "/report/staff/" + string(s.Report),
 		}
 		if p.Home == "" {
@@ -216,13 +205,13 @@ func refetchImages() care.Action {
 		Name: "report.refetch-images", Title: "重新调取影像", Roles: care.Clinicians,
 		Purpose: care.ForCare, Lane: protocol.Clinical,
 	}, func(d *care.Deed, in Opening) error {
-		r, _, err := care.Read[Report](d, Ref(in.Report))
+		r, _, err := care.Read[diagnosticreport.Report](d, diagnosticreport.Ref(in.Report))
 		if isNotFound(err) {
 			return noReport()
 		} else if err != nil {
 			return err
 		}
-		for _, study := range r.fetchedStudies() {
+		for _, study := range fetchedStudies(&r) {
 			s, _, err := care.Read[ImageSet](d, imagesRef(in.Report, study))
 			if err != nil {
 				return err

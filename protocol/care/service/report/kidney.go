@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/clinical"
 )
 
@@ -19,9 +20,9 @@ const (
 )
 
 // kidneyFailureAlerts reports an eGFR, stated or estimated, of kidney failure. It is no critical value of the laboratory's.
-func (in *Incoming) kidneyFailureAlerts() []Alert {
-	if egfr, _, found := in.lowestEGFR(); found && egfr < failingEGFR {
-		return []Alert{{AlertSerious, fmt.Sprintf("eGFR %d", int(egfr))}}
+func kidneyFailureAlerts(in *diagnosticreport.Incoming) []diagnosticreport.Alert {
+	if egfr, _, found := lowestEGFR(in); found && egfr < failingEGFR {
+		return []diagnosticreport.Alert{{diagnosticreport.AlertSerious, fmt.Sprintf("eGFR %d", int(egfr))}}
 	}
 	return nil
 }
@@ -29,8 +30,8 @@ func (in *Incoming) kidneyFailureAlerts() []Alert {
 // kidneyInjuryAlerts reports an eGFR that has halved, unless it is one of kidney failure. The alert rests on another
 // report too, so a correction of this one leaves it open for the doctor. It does not state the earlier value, which a
 // reader of this report may not be allowed to see.
-func kidneyInjuryAlerts(d *care.Deed, in *Incoming, person care.ID) ([]Alert, error) {
-	egfr, at, found := in.lowestEGFR()
+func kidneyInjuryAlerts(d *care.Deed, in *diagnosticreport.Incoming, person care.ID) ([]diagnosticreport.Alert, error) {
+	egfr, at, found := lowestEGFR(in)
 	if !found || egfr < failingEGFR {
 		return nil, nil
 	}
@@ -39,17 +40,17 @@ func kidneyInjuryAlerts(d *care.Deed, in *Incoming, person care.ID) ([]Alert, er
 		return nil, err
 	}
 	before := s.Result(summary.EGFR)
-	otherReport := before.Source != Ref(ReportID(in.Source, in.Number))
+	otherReport := before.Source != diagnosticreport.Ref(ReportID(in.Source, in.Number))
 	isBaseline := before.Holds() && otherReport && !before.At.After(at) && at.Sub(before.At) <= baselineAge
 	if isBaseline && egfr < injuryShare*before.Sample.Value {
-		return []Alert{{AlertSerious, fmt.Sprintf("eGFR %d (↓ > 50%%)", int(egfr))}}, nil
+		return []diagnosticreport.Alert{{diagnosticreport.AlertSerious, fmt.Sprintf("eGFR %d (↓ > 50%%)", int(egfr))}}, nil
 	}
 	return nil, nil
 }
 
 // lowestEGFR also estimates one from each creatinine.
-func (in *Incoming) lowestEGFR() (lowest float64, at time.Time, found bool) {
-	if in.Status == Cancelled {
+func lowestEGFR(in *diagnosticreport.Incoming) (lowest float64, at time.Time, found bool) {
+	if in.Status == diagnosticreport.Cancelled {
 		return 0, at, false
 	}
 	for _, s := range split(&in.Content, in.Panels) {
@@ -57,11 +58,11 @@ func (in *Incoming) lowestEGFR() (lowest float64, at time.Time, found bool) {
 			which, value, readable := s.labResult(&item).Measure()
 			if readable && which == clinical.MeasureCreatinine {
 				which = clinical.MeasureEGFR
-				value, readable = clinical.EstimateGFR(value, in.Patient.at(s.taken()))
+				value, readable = clinical.EstimateGFR(value, in.Patient.At(s.Taken()))
 			}
-			counts := readable && which == clinical.MeasureEGFR && item.Status != Cancelled && s.Status != Cancelled
+			counts := readable && which == clinical.MeasureEGFR && item.Status != diagnosticreport.Cancelled && s.Status != diagnosticreport.Cancelled
 			if counts && (!found || value < lowest) {
-				lowest, at, found = value, s.taken(), true
+				lowest, at, found = value, s.Taken(), true
 			}
 		}
 	}

@@ -1,18 +1,22 @@
 package report
 
-import "testing"
+import (
+	"testing"
+
+	"xiangyi/protocol/care/records/diagnosticreport"
+)
 
 func TestCorrectionWithdrawsTheAlertOfKidneyFailure(t *testing.T) {
-	version := func(egfr string) *Report {
-		in := Incoming{Content: Content{Status: Final, Items: []Item{{Name: "eGFR", Value: egfr, Unit: "mL/min/1.73m²"}}}}
-		return &Report{Content: in.Content, Alerts: in.Alerts()}
+	version := func(egfr string) *diagnosticreport.Report {
+		in := diagnosticreport.Incoming{Content: diagnosticreport.Content{Status: diagnosticreport.Final, Items: []diagnosticreport.Item{{Name: "eGFR", Value: egfr, Unit: "mL/min/1.73m²"}}}}
+		return &diagnosticreport.Report{Content: in.Content, Alerts: AlertsOf(&in)}
 	}
 	mistyped, corrected := version("12"), version("120")
-	if highest(mistyped.Alerts) != AlertSerious {
+	if highest(mistyped.Alerts) != diagnosticreport.AlertSerious {
 		t.Errorf("an eGFR of 12 has the alerts %v", mistyped.Alerts)
 	}
-	corrected.inherit(mistyped, false, true)
-	if highest(corrected.Alerts) >= AlertSerious {
+	inheritAlerts(corrected, mistyped, false, true)
+	if highest(corrected.Alerts) >= diagnosticreport.AlertSerious {
 		t.Errorf("the corrected report has the alerts %v", corrected.Alerts)
 	}
 }

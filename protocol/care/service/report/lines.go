@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/clinical"
 )
@@ -47,15 +48,15 @@ func lines(all []result, others []pastItem, staff bool) []Line {
 	var out []Line
 	for i := range all {
 		r := &all[i]
-		l := Line{Code: r.Code, Name: r.Name, Cancelled: r.Status == Cancelled}
-		l.Waiting = !r.told() && !l.Cancelled
-		if r.told() || staff && l.Waiting && r.Value != "" {
+		l := Line{Code: r.Code, Name: r.Name, Cancelled: r.Status == diagnosticreport.Cancelled}
+		l.Waiting = !r.Told() && !l.Cancelled
+		if r.Told() || staff && l.Waiting && r.Value != "" {
 			l.Value, l.Unit, l.Range, l.Mark = r.Value, unitWords(r.Unit), r.Range, r.mark()
 		}
-		at := slices.IndexFunc(others, func(p pastItem) bool { return p.Code == r.Code && p.in.taken().Before(r.at) })
-		if at >= 0 && r.told() && r.susceptibility == "" {
+		at := slices.IndexFunc(others, func(p pastItem) bool { return p.Code == r.Code && p.in.Taken().Before(r.at) })
+		if at >= 0 && r.Told() && r.susceptibility == "" {
 			last := others[at]
-			l.Last, l.LastAt = strings.TrimSpace(last.Value+" "+unitWords(last.Unit)), last.in.taken()
+			l.Last, l.LastAt = strings.TrimSpace(last.Value+" "+unitWords(last.Unit)), last.in.Taken()
 			l.Change = change(&r.Item, last.Item)
 		}
 		out = append(out, l)
@@ -77,18 +78,10 @@ func (l *Line) weight() int {
 	return 1
 }
 
-// exact reads an item's value in the given unit, unless it is words or has a comparator.
-func (i *Item) exact(unit string) (float64, bool) {
-	q, isNumber := clinical.ParseQuantity(i.Value, i.Unit)
-	to, _ := clinical.ParseUnit(unit)
-	q, converted := q.In(to)
-	return q.Value, isNumber && converted && q.Comparator == clinical.Exactly
-}
-
 // change compares two values of the same item.
-func change(now, last *Item) string {
-	a, ok1 := now.exact(now.Unit)
-	b, ok2 := last.exact(now.Unit)
+func change(now, last *diagnosticreport.Item) string {
+	a, ok1 := now.Exact(now.Unit)
+	b, ok2 := last.Exact(now.Unit)
 	if !ok1 || !ok2 {
 		return ""
 	}
@@ -97,9 +90,9 @@ func change(now, last *Item) string {
 
 // pastItem is a result in one of a person's reports.
 type pastItem struct {
-	*Item
+	*diagnosticreport.Item
 	in     *section
-	report *Report
+	report *diagnosticreport.Report
 }
 
 // pastItems lists final results by the time of collection, latest first: a late correction does not make an old
@@ -112,12 +105,12 @@ func pastItems(all []shown) (out []pastItem) {
 		r := &all[n].Report
 		for _, s := range split(&r.Content, r.Panels) {
 			for i := range s.items {
-				if item := &s.items[i]; item.told() && item.Value != "" && item.Value != AttachedPDF && *item != photoItem {
+				if item := &s.items[i]; item.Told() && item.Value != "" && item.Value != AttachedPDF && *item != photoItem {
 					out = append(out, pastItem{item, &s, r})
 				}
 			}
 		}
 	}
-	slices.SortStableFunc(out, func(a, b pastItem) int { return b.in.taken().Compare(a.in.taken()) })
+	slices.SortStableFunc(out, func(a, b pastItem) int { return b.in.Taken().Compare(a.in.Taken()) })
 	return out
 }

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 func TestMeanings(t *testing.T) {
@@ -27,7 +28,7 @@ func TestMeanings(t *testing.T) {
 func TestAConclusionNeedsADoctorByWhatItSays(t *testing.T) {
 	for conclusion, serious := range map[string]bool{"未见明显异常": false, "考虑急性白血病": true} {
 		s := newScene(t)
-		in := s.blood("L1", 1, Final, "d77", Item{Code: "hb", Name: "血红蛋白", Value: "130", Unit: "g/L", Range: "115-150"})
+		in := s.blood("L1", 1, diagnosticreport.Final, "d77", diagnosticreport.Item{Code: "hb", Name: "血红蛋白", Value: "130", Unit: "g/L", Range: "115-150"})
 		in.Conclusion = conclusion
 		sheet := s.read(s.storeUnassessed(in))
 		if sheet.AllNormal || sheet.OnlyWritten == serious {

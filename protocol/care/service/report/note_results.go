@@ -11,13 +11,13 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
-	"xiangyi/protocol/clinical"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // noteResults lets the results that a note states follow it. A correction withdraws what was confirmed from the earlier
 // wording, and a critical value has an urgent task until a doctor answers for it.
 var noteResults = care.Derivation{
-	Kind:            KindReport,
+	Kind:            diagnosticreport.KindReport,
 	Source:          chart.KindVisitNote,
 	By:              "note",
 	Immediate:       true,
@@ -43,7 +43,7 @@ var criticalProposalTask = care.TaskType{
 	FollowsMove: true,
 	Outcomes:    []string{"数值属实，已处理或转诊", "已核实，不是现在的危急值"},
 	OpenWhile: care.TaskRule{
-		Reads:  []protocol.Kind{chart.KindVisitNote, KindReport, care.KindStatement},
+		Reads:  []protocol.Kind{chart.KindVisitNote, diagnosticreport.KindReport, care.KindStatement},
 		Result: criticalProposalResult,
 	},
 }
@@ -122,15 +122,15 @@ func withdrawUnstated(d *care.Deed, note protocol.Ref, visit *chart.Note, stated
 	if len(ever) == 0 {
 		return nil
 	}
-	reports, err := care.RecordsOf[Report](care.Unmasked(d), KindReport, visit.Person)
+	reports, err := care.RecordsOf[diagnosticreport.Report](care.Unmasked(d), diagnosticreport.KindReport, visit.Person)
 	if err != nil {
 		return err
 	}
 	k := replaceable()
 	for i := range reports {
 		r := &reports[i].Value
-		confirmed := r.Note == note.ID && r.transcribed() && r.Status != Cancelled
-		if !confirmed || !slices.ContainsFunc(r.Items, func(item Item) bool { return item.unstated(ever, stated) }) {
+		confirmed := r.Note == note.ID && isTranscribed(&r.Content) && r.Status != diagnosticreport.Cancelled
+		if !confirmed || !slices.ContainsFunc(r.Items, func(item diagnosticreport.Item) bool { return item.Unstated(ever, stated) }) {
 			continue
 		}
 		w := care.Retracting{Retraction: care.Retraction{Reason: "病历已更正", Cause: note}, Record: &reports[i].Record}
@@ -139,21 +139,6 @@ func withdrawUnstated(d *care.Deed, note protocol.Ref, visit *chart.Note, stated
 		}
 	}
 	return nil
-}
-
-// unstated reports whether a note has dropped an item's value, or its test altogether. A value that the doctor changed or
-// added when confirming was never the note's.
-func (i *Item) unstated(ever, now []summary.Statement) bool {
-	at := slices.IndexFunc(clinical.Analytes(), func(a summary.Analyte) bool { return a.LOINC == i.Code })
-	if at < 0 {
-		return false
-	}
-	sameTest := func(s summary.Statement) bool { return s.Key == clinical.Analytes()[at].Key }
-	sameValue := func(s summary.Statement) bool { return sameTest(s) && s.Sample.Text == i.Value }
-	dropped := func(match func(summary.Statement) bool) bool {
-		return slices.ContainsFunc(ever, match) && !slices.ContainsFunc(now, match)
-	}
-	return dropped(sameValue) || dropped(sameTest)
 }
 
 // hasCriticalProposal reports whether a note states a critical value that is neither answered nor outdated by a sample.

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // OrderResult is how far a report answers an order.
@@ -24,7 +25,7 @@ type OrderResult struct {
 // ForOrder judges a report by its panels with a placer order number, or by all if none has it. The result is empty if
 // the report is not here, is from paper, or answers an order of a visit.
 func ForOrder(rd protocol.Reader, id care.ID, number string) (OrderResult, error) {
-	rec, err := rd.Get(Ref(id))
+	rec, err := rd.Get(diagnosticreport.Ref(id))
 	if isNotFound(err) {
 		return OrderResult{}, nil
 	} else if err != nil {
@@ -34,7 +35,7 @@ func ForOrder(rd protocol.Reader, id care.ID, number string) (OrderResult, error
 	if err != nil {
 		return OrderResult{}, err
 	}
-	if r.transcribed() || r.Note != "" {
+	if isTranscribed(&r.Content) || r.Note != "" {
 		return OrderResult{}, nil
 	}
 	handled, err := care.ReadOrNone[Handled](rd, handledRef(id, r.Version))
@@ -43,18 +44,18 @@ func ForOrder(rd protocol.Reader, id care.ID, number string) (OrderResult, error
 	}
 	_, sight, err := look(rd, &rec)
 	out, pending := OrderResult{Person: r.Person, Released: sight != Hidden}, false
-	out.Critical, out.Version = highest(r.alerts()) == AlertCritical, r.Version
+	out.Critical, out.Version = highest(reportAlerts(&r)) == diagnosticreport.AlertCritical, r.Version
 	out.HandledBy = handled.By
 	all := split(&r.Content, r.Panels)
 	own := func(s section) bool { return number != "" && strings.EqualFold(s.Order, number) }
 	named := slices.ContainsFunc(all, own)
 	for _, s := range all {
-		if out.Numbers = append(out.Numbers, s.Order); s.Status == Cancelled || named && !own(s) {
+		if out.Numbers = append(out.Numbers, s.Order); s.Status == diagnosticreport.Cancelled || named && !own(s) {
 			continue
 		}
-		measured := s.Conclusion != "" || slices.ContainsFunc(s.items, func(i Item) bool { return i.Value != "" })
-		out.Sampled = out.Sampled || measured || s.Status.issued()
-		pending = pending || !s.Status.issued() || s.Reviewer == ""
+		measured := s.Conclusion != "" || slices.ContainsFunc(s.items, func(i diagnosticreport.Item) bool { return i.Value != "" })
+		out.Sampled = out.Sampled || measured || s.Status.Issued()
+		pending = pending || !s.Status.Issued() || s.Reviewer == ""
 	}
 	out.Final = out.Sampled && !pending
 	return out, err
@@ -71,7 +72,7 @@ func ReviewForOrder(d *care.Deed, id care.ID, number int64, note string) error {
 	if err != nil {
 		return err
 	}
-	if level != AlertUnassessed || len(r.Attachments()) > 0 || r.Entry.Photo != "" {
+	if level != diagnosticreport.AlertUnassessed || len(r.Attachments()) > 0 || r.Entry.Photo != "" {
 		return nil
 	}
 	return markHandled(d, id, &r, note)

@@ -5,30 +5,31 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
 // outward lists somebody's reports for a doctor of another county: what the hospital stands by, in its newest version.
 func outward(rd protocol.Reader, person care.ID) ([]care.Told, error) {
 	// A summary has the newest only.
-	found, _, err := care.First[Report](rd, protocol.Query{Kind: KindReport, Index: "person", Match: []string{string(person)}, Latest: true}, care.ToldMost)
+	found, _, err := care.First[diagnosticreport.Report](rd, protocol.Query{Kind: diagnosticreport.KindReport, Index: "person", Match: []string{string(person)}, Latest: true}, care.ToldMost)
 	var out []care.Told
 	for i := 0; i < len(found) && err == nil; i++ {
-		var r Report
-		if r, err = newest(&found[i].Record); err != nil || !r.reviewed() || care.Locked(&found[i].Record) {
+		var r diagnosticreport.Report
+		if r, err = newest(&found[i].Record); err != nil || !r.Reviewed() || care.Locked(&found[i].Record) {
 			continue // the last never leaves the county by itself
 		}
-		if err = r.loadPatient(rd); err != nil {
+		if err = r.LoadPatient(rd); err != nil {
 			break
 		}
-		out = append(out, r.summary())
+		out = append(out, reportSummary(&r))
 	}
 	return out, err
 }
 
-func (r *Report) summary() care.Told {
-	t := care.Told{At: r.Issued, Title: r.Title, Where: r.Issuer, Words: r.unmeasuredText() + r.Conclusion}
-	for _, l := range lines(r.results(), nil, false) {
+func reportSummary(r *diagnosticreport.Report) care.Told {
+	t := care.Told{At: r.Issued, Title: r.Title, Where: r.Issuer, Words: r.UnmeasuredText() + r.Conclusion}
+	for _, l := range lines(measuredResults(r), nil, false) {
 		if l.Waiting || l.Cancelled {
 			continue
 		}

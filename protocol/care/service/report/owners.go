@@ -6,6 +6,4 @@ import "xiangyi/protocol/care"
 
 func (p *Print) BelongsTo(care.ID) care.Owner { return care.Owner{Site: p.Site, Author: p.By} }
 
-func (*Held) BelongsTo(care.ID) care.Owner { return care.Owner{InCare: true} }
-
 func (*Filing) BelongsTo(care.ID) care.Owner { return care.Owner{InCare: true} }

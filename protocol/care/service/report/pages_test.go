@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 func TestEveryPageRendersEmpty(t *testing.T) {
@@ -22,19 +23,19 @@ func TestEveryPageRendersEmpty(t *testing.T) {
 // year fills a scene with what a year brings: last year's check, a corrected
 // blood count, an ultrasound, a critical value, a report of somebody unknown.
 func (s *scene) year() (blood, critical, unknown care.ID, code string) {
-	s.receive(s.blood("L0", 1, Final, "d77", Item{Code: "14771-0", Name: "空腹血糖", Value: "5.60", Unit: "mmol/L", Range: "3.9-6.1"}, Item{Code: "1742-6", Name: "丙氨酸氨基转移酶", Value: "30", Unit: "U/L", Range: "7-40"}))
+	s.receive(s.blood("L0", 1, diagnosticreport.Final, "d77", diagnosticreport.Item{Code: "14771-0", Name: "空腹血糖", Value: "5.60", Unit: "mmol/L", Range: "3.9-6.1"}, diagnosticreport.Item{Code: "1742-6", Name: "丙氨酸氨基转移酶", Value: "30", Unit: "U/L", Range: "7-40"}))
 	s.Advance(300 * 24 * time.Hour)
-	picture := s.blood("I1", 1, Final, "d78")
-	picture.Title, picture.Category, picture.Items, picture.Conclusion = "腹部超声", Imaging, nil, "肝胆胰脾未见明显异常。"
+	picture := s.blood("I1", 1, diagnosticreport.Final, "d78")
+	picture.Title, picture.Category, picture.Items, picture.Conclusion = "腹部超声", diagnosticreport.Imaging, nil, "肝胆胰脾未见明显异常。"
 	s.receive(picture)
 	s.Advance(24 * time.Hour)
-	s.receive(s.blood("L1", 1, Final, "d77", Item{Code: "14771-0", Name: "空腹血糖", Value: "7.0", Unit: "mmol/L", Range: "3.9-6.1", Flag: High}))
-	blood = s.receive(s.blood("L1", 2, Corrected, "d77",
-		Item{Code: "1742-6", Name: "丙氨酸氨基转移酶", Value: "28", Unit: "U/L", Range: "7-40", Flag: Normal},
-		Item{Code: "14771-0", Name: "空腹血糖", Value: "7.10", Unit: "mmol/L", Range: "3.9-6.1", Flag: High},
-		Item{Code: "4548-4", Name: "糖化血红蛋白", Status: Preliminary}))
-	critical = s.receive(s.blood("K1", 1, Final, "d77", potassium("6.8", VeryHigh)))
-	in := s.blood("X1", 1, Final, "d77")
+	s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77", diagnosticreport.Item{Code: "14771-0", Name: "空腹血糖", Value: "7.0", Unit: "mmol/L", Range: "3.9-6.1", Flag: diagnosticreport.High}))
+	blood = s.receive(s.blood("L1", 2, diagnosticreport.Corrected, "d77",
+		diagnosticreport.Item{Code: "1742-6", Name: "丙氨酸氨基转移酶", Value: "28", Unit: "U/L", Range: "7-40", Flag: diagnosticreport.Normal},
+		diagnosticreport.Item{Code: "14771-0", Name: "空腹血糖", Value: "7.10", Unit: "mmol/L", Range: "3.9-6.1", Flag: diagnosticreport.High},
+		diagnosticreport.Item{Code: "4548-4", Name: "糖化血红蛋白", Status: diagnosticreport.Preliminary}))
+	critical = s.receive(s.blood("K1", 1, diagnosticreport.Final, "d77", potassium("6.8", diagnosticreport.VeryHigh)))
+	in := s.blood("X1", 1, diagnosticreport.Final, "d77")
 	in.Person, in.Document, in.Name, in.Station = "", care.Document{Type: "01", Number: strangerNumber}, "舒生", "v01"
 	unknown = versioned(s.receive(in), 1)
 	s.County().Look(func(rd protocol.Reader) error {
@@ -71,7 +72,7 @@ func TestThePagesSayWhatHappened(t *testing.T) {
 	}{
 		{"report/mine", "-1", list, []string{"血细胞分析", "未看", "已更正", "1 项要留意", `action="/do/report.open"`, "筛选报告"}, []string{"New", "1 to look at"}},
 		{"report/mine", "-none", Mine{}, []string{"还没有报告"}, []string{"No reports yet"}},
-		{"report/mine", "-filtered", Mine{All: 2, Filter: Filter{Category: Exam}}, []string{"没有符合条件的报告", "只看体检"}, []string{"No report fits"}},
+		{"report/mine", "-filtered", Mine{All: 2, Filter: Filter{Category: diagnosticreport.Exam}}, []string{"没有符合条件的报告", "只看体检"}, []string{"No report fits"}},
 		{"report/filter", "-1", Filters{}, []string{"最近三个月"}, []string{"Lab tests only"}},
 		{"report/read", "-1", fresh, []string{"3 项里有 1 项要留意：空腹血糖", "7.10 mmol/L", "5.60 mmol/L", "比上次高", "尚未出结果", "请咨询医生", `action="/do/report.print"`, `action="/do/report.save"`}, []string{"Of 3 items, 1 to look at", "Please ask a doctor"}},
 		{"report/read", "-again", caretest.Show[Sheet](s.station, gran, "report.read", reportInput{blood}), []string{"已打印 1 份", "再打一份"}, []string{"Copies printed: 1"}},
@@ -119,7 +120,7 @@ func TestNoScreenOffersMoreThanFits(t *testing.T) {
 }
 
 func TestAddressesKeepTheFilter(t *testing.T) {
-	for want, f := range map[string]Filter{"/report": {}, "/report?category=lab&months=3&page=2": {Lab, 3, 0}} {
+	for want, f := range map[string]Filter{"/report": {}, "/report?category=lab&months=3&page=2": {diagnosticreport.Lab, 3, 0}} {
 		page := 1
 		if f != (Filter{}) {
 			page = 2

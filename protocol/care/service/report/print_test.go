@@ -9,13 +9,14 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 func (s *scene) copies(id care.ID) int { return s.read(id).Copies }
 
 func TestACopyIsCountedWhenItIsOnPaper(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("L1", 1, Final, "d77"))
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77"))
 	first := s.station.Do(resident(grandma), "report.print", Want{Report: id}).About.ID
 	page := caretest.Show[Progress](s.station, resident(grandma), "report.printing", printInput{first})
 	if page.State != PrintWaiting || page.Copy != 1 || s.copies(id) != 0 {
@@ -49,7 +50,7 @@ func TestACopyIsCountedWhenItIsOnPaper(t *testing.T) {
 
 func TestASecondCopyAsksForAReason(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("L1", 1, Final, "d77"))
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77"))
 	gran := resident(grandma)
 	first := s.station.Do(gran, "report.print", Want{Report: id}).About.ID
 	if r := s.station.Refused("already-printing", gran, "report.print", Want{Report: id}); r.Next != "/report/print/"+string(first) {
@@ -66,14 +67,14 @@ func TestASecondCopyAsksForAReason(t *testing.T) {
 		t.Errorf("%q %+v", second, paper)
 	}
 	s.station.Do(printer, "report.printed", Printed{Print: second, State: PrintFailed})
-	s.receive(s.blood("L1", 2, Corrected, "d77"))
+	s.receive(s.blood("L1", 2, diagnosticreport.Corrected, "d77"))
 	s.station.Do(gran, "report.print", Want{Report: id}) // a new version needs no reason
 }
 
 func TestTwoStationsNeverGiveOneNumberTwice(t *testing.T) {
 	s := newScene(t)
 	s.other.Do(care.Machine("clerk"), "village.settle", villager{grandma, care.Person{Name: "石大妹"}, true})
-	id := s.receive(s.blood("L1", 1, Final, "d77"))
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77"))
 	s.station.Cut()
 	s.other.Cut()
 	a := s.station.Do(resident(grandma), "report.print", Want{Report: id}).About
@@ -98,7 +99,7 @@ func TestTwoStationsNeverGiveOneNumberTwice(t *testing.T) {
 
 func TestAStuckCopyDoesNotBlockForEver(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("L1", 1, Final, "d77"))
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77"))
 	s.station.Do(resident(grandma), "report.print", Want{Report: id})
 	s.Advance(patience - time.Second)
 	s.station.Refused("already-printing", resident(grandma), "report.print", Want{Report: id})
@@ -108,7 +109,7 @@ func TestAStuckCopyDoesNotBlockForEver(t *testing.T) {
 
 func TestASavedReportIsCountedApartAndTheFileIsTheirsAlone(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("L1", 1, Final, "d77"))
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77"))
 	saved := s.station.Do(resident(grandma), "report.save", Want{Report: id}).About.ID
 	if s.copies(id) != 0 {
 		t.Error("a file counts as paper")
@@ -122,9 +123,9 @@ func TestASavedReportIsCountedApartAndTheFileIsTheirsAlone(t *testing.T) {
 
 func TestThePaperHoldsWhatWasAskedFor(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("L1", 1, Final, "d77", Item{Code: "a", Name: "甲", Value: "1.0", Unit: "g/L", Range: "2-3", Flag: Low}))
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77", diagnosticreport.Item{Code: "a", Name: "甲", Value: "1.0", Unit: "g/L", Range: "2-3", Flag: diagnosticreport.Low}))
 	copy := s.station.Do(resident(grandma), "report.print", Want{Report: id}).About.ID
-	s.receive(s.blood("L1", 2, Corrected, "d77", Item{Code: "a", Name: "甲", Value: "2.5"}))
+	s.receive(s.blood("L1", 2, diagnosticreport.Corrected, "d77", diagnosticreport.Item{Code: "a", Name: "甲", Value: "2.5"}))
 	p := caretest.Show[Paper](s.station, printer, File, printInput{copy})
 	if p.Title != "血细胞分析" || p.Organisation != "清溪县人民医院" || !slices.Equal(p.Rows[0], []string{"甲", "1.0", "偏低 ↓", "g/L", "2-3"}) {
 		t.Errorf("%+v", p)
@@ -150,8 +151,8 @@ func TestAnyoneCanCheckAPaper(t *testing.T) {
 	ask := func(at *caretest.Site, code, digest string) Check {
 		return caretest.Show[Check](at, visitor, "report.verify", Question{code, digest})
 	}
-	id := s.receive(s.blood("L1", 1, Final, "d77"))
-	var r Report
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77"))
+	var r diagnosticreport.Report
 	s.County().Look(func(rd protocol.Reader) (err error) {
 		r, err = version(rd, id, 1)
 		return err
@@ -180,11 +181,11 @@ func TestAnyoneCanCheckAPaper(t *testing.T) {
 	if v := ask(s.other, r.Code, ""); v.Verdict != Unknown || v.Name != "" {
 		t.Errorf("where the report is not: %+v", v)
 	}
-	s.receive(s.blood("L1", 2, Corrected, "d77"))
+	s.receive(s.blood("L1", 2, diagnosticreport.Corrected, "d77"))
 	if v := ask(s.station, r.Code, "").Verdict; v != Superseded {
 		t.Errorf("after a correction: %q", v)
 	}
-	s.receive(s.blood("L1", 3, Cancelled, "d77"))
+	s.receive(s.blood("L1", 3, diagnosticreport.Cancelled, "d77"))
 	if v := ask(s.station, r.Code, "").Verdict; v != TakenBack {
 		t.Errorf("after a withdrawal: %q", v)
 	}
@@ -192,8 +193,8 @@ func TestAnyoneCanCheckAPaper(t *testing.T) {
 
 func TestACodeOfWhatWasNeverReleasedSaysNothing(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("K1", 1, Final, "d77", potassium("6.8", VeryHigh)))
-	var r Report
+	id := s.receive(s.blood("K1", 1, diagnosticreport.Final, "d77", potassium("6.8", diagnosticreport.VeryHigh)))
+	var r diagnosticreport.Report
 	s.County().Look(func(rd protocol.Reader) (err error) {
 		r, err = version(rd, id, 1)
 		return err
@@ -205,15 +206,15 @@ func TestACodeOfWhatWasNeverReleasedSaysNothing(t *testing.T) {
 
 func TestARecordThatWasAlteredIsFound(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("L1", 1, Final, "d77"))
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77"))
 	var code string
 	_, err := s.County().Model.Do(t.Context(), protocol.Order{Action: "tamper"}, func(tx protocol.Tx) error {
-		r, _, err := care.Read[Report](tx, Ref(id))
+		r, _, err := care.Read[diagnosticreport.Report](tx, diagnosticreport.Ref(id))
 		if err != nil {
 			return err
 		}
 		code, r.Items[0].Value = r.Code, "16.10"
-		_, err = care.Write(tx, protocol.Draft{Ref: Ref(id), Subject: grandma}, &r)
+		_, err = care.Write(tx, protocol.Draft{Ref: diagnosticreport.Ref(id), Subject: grandma}, &r)
 		return err
 	})
 	if err != nil {
@@ -226,7 +227,7 @@ func TestARecordThatWasAlteredIsFound(t *testing.T) {
 
 func TestCodesReadBackAsTheyAreShown(t *testing.T) {
 	s := newScene(t)
-	in := s.blood("L1", 1, Final, "d77")
+	in := s.blood("L1", 1, diagnosticreport.Final, "d77")
 	a, err := digest(grandma, &in.Content)
 	if err != nil {
 		t.Fatal(err)

@@ -6,11 +6,12 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // noteProtection gives the reports of a visit the protection of its note, also when that changes afterwards.
 var noteProtection = care.Derivation{
-	Kind:            KindReport,
+	Kind:            diagnosticreport.KindReport,
 	Source:          chart.KindVisitNote,
 	By:              "note",
 	Immediate:       true,
@@ -42,7 +43,7 @@ func followNoteProtection(d *care.Deed, id care.ID) error {
 	if err != nil {
 		return err
 	}
-	reports, err := care.RecordsOf[Report](d, KindReport, note.Head().Subject)
+	reports, err := care.RecordsOf[diagnosticreport.Report](d, diagnosticreport.KindReport, note.Head().Subject)
 	if err != nil {
 		return err
 	}
@@ -51,7 +52,7 @@ func followNoteProtection(d *care.Deed, id care.ID) error {
 			continue
 		}
 		head, class := f.Head(), protocol.ClassHealth
-		if care.Locked(&note) || care.Special(KindReport, head.Value) {
+		if care.Locked(&note) || care.Special(diagnosticreport.KindReport, head.Value) {
 			class = protocol.ClassSensitive
 		}
 		if head.Class == class {

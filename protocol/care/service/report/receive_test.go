@@ -10,11 +10,12 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 func TestAReviewedReportReachesItsPerson(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("L1", 1, Final, "d77"))
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77"))
 	rows := s.list(grandma)
 	if len(rows) != 1 || rows[0].Title != "血细胞分析" || !rows[0].Unread || rows[0].Out != 0 {
 		t.Fatalf("the list shows %+v", rows)
@@ -23,7 +24,7 @@ func TestAReviewedReportReachesItsPerson(t *testing.T) {
 	if len(sheet.Lines) != 1 || sheet.Lines[0].Value != "6.10" || sheet.Lines[0].Range != "3.5-9.5" || sheet.Lines[0].Mark != nil {
 		t.Errorf("the page shows %+v", sheet.Lines)
 	}
-	if !there(s.station, care.NoticeRef(Ref(id), "ready-1")) {
+	if !there(s.station, care.NoticeRef(diagnosticreport.Ref(id), "ready-1")) {
 		t.Error("nobody told her")
 	}
 	if n := len(s.list(uncle)); n != 0 {
@@ -35,7 +36,7 @@ func TestAReviewedReportReachesItsPerson(t *testing.T) {
 
 func TestAnOpenedReportIsNoLongerNew(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("L1", 1, Final, "d77"))
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77"))
 	s.station.Refused("not-yours", resident(uncle), "report.open", Opening{id})
 	s.station.Do(resident(grandma), "report.open", Opening{id})
 	if again := s.station.Do(resident(grandma), "report.open", Opening{id}); again.About.ID != "" {
@@ -44,7 +45,7 @@ func TestAnOpenedReportIsNoLongerNew(t *testing.T) {
 	if s.list(grandma)[0].Unread {
 		t.Error("still new")
 	}
-	s.receive(s.blood("L1", 2, Corrected, "d77"))
+	s.receive(s.blood("L1", 2, diagnosticreport.Corrected, "d77"))
 	if !s.list(grandma)[0].Unread {
 		t.Error("the corrected version is not new")
 	}
@@ -52,19 +53,19 @@ func TestAnOpenedReportIsNoLongerNew(t *testing.T) {
 
 func TestOnlyFinalReviewedReportsAreShown(t *testing.T) {
 	for name, c := range map[string]struct {
-		status   Status
+		status   diagnosticreport.Status
 		reviewer string
 		seen     bool
 	}{
-		"final and reviewed": {Final, "d77", true}, "amended": {Amended, "d77", true}, "corrected": {Corrected, "d77", true},
-		"not reviewed": {Final, "", false}, "preliminary": {Preliminary, "d77", false}, "cancelled before anybody saw it": {Cancelled, "d77", false},
+		"final and reviewed": {diagnosticreport.Final, "d77", true}, "amended": {diagnosticreport.Amended, "d77", true}, "corrected": {diagnosticreport.Corrected, "d77", true},
+		"not reviewed": {diagnosticreport.Final, "", false}, "preliminary": {diagnosticreport.Preliminary, "d77", false}, "cancelled before anybody saw it": {diagnosticreport.Cancelled, "d77", false},
 	} {
 		s := newScene(t)
 		id := s.receive(s.blood("L1", 1, c.status, c.reviewer))
 		if seen := len(s.list(grandma)) == 1; seen != c.seen {
 			t.Errorf("%s: shown %v", name, seen)
 		}
-		if told := there(s.County(), care.NoticeRef(Ref(id), "ready-1")); told != c.seen {
+		if told := there(s.County(), care.NoticeRef(diagnosticreport.Ref(id), "ready-1")); told != c.seen {
 			t.Errorf("%s: told %v", name, told)
 		}
 		if !c.seen {
@@ -79,8 +80,8 @@ func TestOnlyFinalReviewedReportsAreShown(t *testing.T) {
 
 func TestItemsWithoutAResultDoNotShowOne(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("L1", 1, Final, "d77",
-		Item{Code: "a", Name: "甲", Value: "1", Status: Final}, Item{Code: "b", Name: "乙", Value: "666", Flag: VeryHigh, Status: Preliminary}))
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77",
+		diagnosticreport.Item{Code: "a", Name: "甲", Value: "1", Status: diagnosticreport.Final}, diagnosticreport.Item{Code: "b", Name: "乙", Value: "666", Flag: diagnosticreport.VeryHigh, Status: diagnosticreport.Preliminary}))
 	sheet := s.read(id)
 	if !sheet.Lines[1].Waiting || sheet.Lines[1].Value != "" || len(sheet.Out) != 0 {
 		t.Errorf("%+v", sheet.Lines)
@@ -89,9 +90,9 @@ func TestItemsWithoutAResultDoNotShowOne(t *testing.T) {
 
 func TestWhatIsNotAsItShouldBeComesFirst(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("L1", 1, Final, "d77",
-		Item{Code: "a", Name: "甲", Value: "5", Flag: Normal}, Item{Code: "b", Name: "乙", Value: "阳性", Flag: Abnormal},
-		Item{Code: "c", Name: "丙", Value: "9.9", Flag: High}))
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77",
+		diagnosticreport.Item{Code: "a", Name: "甲", Value: "5", Flag: diagnosticreport.Normal}, diagnosticreport.Item{Code: "b", Name: "乙", Value: "阳性", Flag: diagnosticreport.Abnormal},
+		diagnosticreport.Item{Code: "c", Name: "丙", Value: "9.9", Flag: diagnosticreport.High}))
 	sheet := s.read(id)
 	if !slices.Equal(sheet.Out, []string{"乙", "丙"}) || sheet.Lines[0].Name != "乙" || sheet.Lines[2].Name != "甲" {
 		t.Errorf("%v, %+v", sheet.Out, sheet.Lines)
@@ -100,14 +101,14 @@ func TestWhatIsNotAsItShouldBeComesFirst(t *testing.T) {
 
 func TestARepeatedReportIsOne(t *testing.T) {
 	s := newScene(t)
-	in := s.blood("L1", 1, Final, "d77")
+	in := s.blood("L1", 1, diagnosticreport.Final, "d77")
 	id := s.receive(in)
 	s.receive(in)
 	s.County().Do(connector, Receive, in) // under another message number
 	s.Settle()
 	var revisions int
 	s.County().Look(func(r protocol.Reader) error {
-		all, err := r.History(Ref(id))
+		all, err := r.History(diagnosticreport.Ref(id))
 		revisions = len(all)
 		return err
 	})
@@ -118,8 +119,8 @@ func TestARepeatedReportIsOne(t *testing.T) {
 
 func TestACorrectionKeepsWhatWasSaidBefore(t *testing.T) {
 	s := newScene(t)
-	wrong := s.blood("L1", 1, Final, "d77", Item{Code: "a", Name: "甲", Value: "1.0"})
-	right := s.blood("L1", 2, Corrected, "d77", Item{Code: "a", Name: "甲", Value: "2.0"})
+	wrong := s.blood("L1", 1, diagnosticreport.Final, "d77", diagnosticreport.Item{Code: "a", Name: "甲", Value: "1.0"})
+	right := s.blood("L1", 2, diagnosticreport.Corrected, "d77", diagnosticreport.Item{Code: "a", Name: "甲", Value: "2.0"})
 	id := s.receive(wrong)
 	s.receive(right)
 	s.receive(wrong) // comes late once more, under its own number
@@ -137,13 +138,13 @@ func TestACorrectionKeepsWhatWasSaidBefore(t *testing.T) {
 
 func TestWhileTheHospitalCorrectsTheLastReleasedVersionStays(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("L1", 1, Final, "d77", Item{Code: "a", Name: "甲", Value: "1.0"}))
-	s.receive(s.blood("L1", 2, Preliminary, "", Item{Code: "a", Name: "甲", Value: "7.0"}))
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77", diagnosticreport.Item{Code: "a", Name: "甲", Value: "1.0"}))
+	s.receive(s.blood("L1", 2, diagnosticreport.Preliminary, "", diagnosticreport.Item{Code: "a", Name: "甲", Value: "7.0"}))
 	sheet := s.read(id)
 	if sheet.Lines[0].Value != "1.0" || len(sheet.Marks) != 1 || sheet.Marks[0].Text != "医院正在更正" {
 		t.Errorf("%+v", sheet)
 	}
-	s.receive(s.blood("L1", 3, Cancelled, ""))
+	s.receive(s.blood("L1", 3, diagnosticreport.Cancelled, ""))
 	if rows := s.list(grandma); len(rows) != 1 || rows[0].Marks[0].Text != "医院已撤回" {
 		t.Errorf("%+v", rows)
 	}
@@ -151,15 +152,15 @@ func TestWhileTheHospitalCorrectsTheLastReleasedVersionStays(t *testing.T) {
 		t.Errorf("%+v", sheet)
 	}
 	s.station.Refused("withdrawn", resident(grandma), "report.print", Want{Report: id})
-	if !there(s.station, care.NoticeRef(Ref(id), "withdrawn-3")) {
+	if !there(s.station, care.NoticeRef(diagnosticreport.Ref(id), "withdrawn-3")) {
 		t.Error("nobody told her")
 	}
 }
 
 func TestTheSameVersionWithOtherContentIsHeld(t *testing.T) {
 	s := newScene(t)
-	id := s.receive(s.blood("L1", 1, Final, "d77", Item{Code: "a", Name: "甲", Value: "1.0"}))
-	s.County().Do(connector, Receive, s.blood("L1", 1, Final, "d77", Item{Code: "a", Name: "甲", Value: "2.0"}))
+	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77", diagnosticreport.Item{Code: "a", Name: "甲", Value: "1.0"}))
+	s.County().Do(connector, Receive, s.blood("L1", 1, diagnosticreport.Final, "d77", diagnosticreport.Item{Code: "a", Name: "甲", Value: "2.0"}))
 	s.Settle()
 	held := caretest.Show[HeldList](s.County(), countyDoctor, "report.held", nil).Rows
 	if len(held) != 1 || held[0].Why != heldWhy[heldDiffers] || s.read(id).Lines[0].Value != "1.0" {
@@ -170,21 +171,23 @@ func TestTheSameVersionWithOtherContentIsHeld(t *testing.T) {
 
 func TestWhatIsNoReportIsRefused(t *testing.T) {
 	s := newScene(t)
-	for name, spoil := range map[string]func(*Incoming){
-		"no number": func(in *Incoming) { in.Number = "" }, "no title": func(in *Incoming) { in.Title = "" },
-		"no time": func(in *Incoming) { in.Issued = time.Time{} }, "no person": func(in *Incoming) { in.Person = "" },
-		"no name": func(in *Incoming) { in.Name = " " }, "odd state": func(in *Incoming) { in.Status = "F" },
-		"odd kind": func(in *Incoming) { in.Category = "x" }, "empty item": func(in *Incoming) { in.Items = []Item{{}} },
-		"too many": func(in *Incoming) { in.Items = make([]Item, maxItems+1) }, "too long": func(in *Incoming) { in.Conclusion = strings.Repeat("长", maxText) },
+	for name, spoil := range map[string]func(*diagnosticreport.Incoming){
+		"no number": func(in *diagnosticreport.Incoming) { in.Number = "" }, "no title": func(in *diagnosticreport.Incoming) { in.Title = "" },
+		"no time": func(in *diagnosticreport.Incoming) { in.Issued = time.Time{} }, "no person": func(in *diagnosticreport.Incoming) { in.Person = "" },
+		"no name": func(in *diagnosticreport.Incoming) { in.Name = " " }, "odd state": func(in *diagnosticreport.Incoming) { in.Status = "F" },
+		"odd kind": func(in *diagnosticreport.Incoming) { in.Category = "x" }, "empty item": func(in *diagnosticreport.Incoming) { in.Items = []diagnosticreport.Item{{}} },
+		"too many": func(in *diagnosticreport.Incoming) {
+			in.Items = make([]diagnosticreport.Item, diagnosticreport.MaxItems+1)
+		}, "too long": func(in *diagnosticreport.Incoming) { in.Conclusion = strings.Repeat("长", diagnosticreport.MaxText) },
 	} {
-		in := s.blood("L1", 1, Final, "d77")
+		in := s.blood("L1", 1, diagnosticreport.Final, "d77")
 		spoil(&in)
 		if _, err := s.County().Try(connector, Receive, in); !refused(err, "bad-report") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	s.County().Refused("role", doctor, Receive, s.blood("L1", 1, Final, "d77"))
-	s.station.Refused("no-such-action", connector, Receive, s.blood("L1", 1, Final, "d77"))
+	s.County().Refused("role", doctor, Receive, s.blood("L1", 1, diagnosticreport.Final, "d77"))
+	s.station.Refused("no-such-action", connector, Receive, s.blood("L1", 1, diagnosticreport.Final, "d77"))
 }
 
 func refused(err error, code protocol.Code) bool {
@@ -208,10 +211,10 @@ func TestReportsHaveOneNameWhateverTheHospitalNumbers(t *testing.T) {
 
 func TestTheListIsSortedAndNarrowed(t *testing.T) {
 	s := newScene(t)
-	s.receive(s.blood("L1", 1, Final, "d77"))
+	s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77"))
 	s.Advance(200 * 24 * time.Hour)
-	picture := s.blood("I1", 1, Final, "d78")
-	picture.Category, picture.Items, picture.Conclusion = Imaging, nil, "未见异常"
+	picture := s.blood("I1", 1, diagnosticreport.Final, "d78")
+	picture.Category, picture.Items, picture.Conclusion = diagnosticreport.Imaging, nil, "未见异常"
 	s.receive(picture)
 	titles := func(f Filter) (out []string) {
 		for _, r := range caretest.Show[Mine](s.station, resident(grandma), "report.mine", f).Rows {
@@ -223,8 +226,8 @@ func TestTheListIsSortedAndNarrowed(t *testing.T) {
 		filter Filter
 		want   []string
 	}{
-		{Filter{}, []string{"检查", "检验"}}, {Filter{Category: Lab}, []string{"检验"}},
-		{Filter{Months: 3}, []string{"检查"}}, {Filter{Months: 12}, []string{"检查", "检验"}}, {Filter{Category: Exam}, nil},
+		{Filter{}, []string{"检查", "检验"}}, {Filter{Category: diagnosticreport.Lab}, []string{"检验"}},
+		{Filter{Months: 3}, []string{"检查"}}, {Filter{Months: 12}, []string{"检查", "检验"}}, {Filter{Category: diagnosticreport.Exam}, nil},
 	} {
 		if got := titles(c.filter); !slices.Equal(got, c.want) {
 			t.Errorf("%+v shows %v", c.filter, got)
@@ -236,7 +239,7 @@ func TestTheListIsSortedAndNarrowed(t *testing.T) {
 func TestEachValueStandsBesideTheOneBefore(t *testing.T) {
 	s := newScene(t)
 	sugar := func(number, value string) care.ID {
-		id := s.receive(s.blood(number, 1, Final, "d77", Item{Code: "14771-0", Name: "空腹血糖", Value: value, Unit: "mmol/L", Range: "3.9--6.1"}))
+		id := s.receive(s.blood(number, 1, diagnosticreport.Final, "d77", diagnosticreport.Item{Code: "14771-0", Name: "空腹血糖", Value: value, Unit: "mmol/L", Range: "3.9--6.1"}))
 		s.Advance(90 * 24 * time.Hour)
 		return id
 	}
@@ -274,15 +277,17 @@ func TestIntervalsAreReadAsLaboratoriesWriteThem(t *testing.T) {
 func TestATooLongReportIsRefusedWithItsLimit(t *testing.T) {
 	s := newScene(t)
 	long := strings.Repeat("a", 10_000)
-	for want, spoil := range map[string]func(*Incoming){
-		"报告结论太长：有 10000 字节（UTF-8），最多 8000 字节": func(in *Incoming) { in.Conclusion = long },
-		"报告编号太长：有 10000 字节（UTF-8），最多 200 字节":  func(in *Incoming) { in.Number = long },
-		"项目的结果值太长：有 10000 字节（UTF-8），最多 1000 字节": func(in *Incoming) {
-			in.Items = []Item{{Code: "a", Name: "甲", Value: long}}
+	for want, spoil := range map[string]func(*diagnosticreport.Incoming){
+		"报告结论太长：有 10000 字节（UTF-8），最多 8000 字节": func(in *diagnosticreport.Incoming) { in.Conclusion = long },
+		"报告编号太长：有 10000 字节（UTF-8），最多 200 字节":  func(in *diagnosticreport.Incoming) { in.Number = long },
+		"项目的结果值太长：有 10000 字节（UTF-8），最多 1000 字节": func(in *diagnosticreport.Incoming) {
+			in.Items = []diagnosticreport.Item{{Code: "a", Name: "甲", Value: long}}
 		},
-		"报告有 201 个项目，最多 200 个": func(in *Incoming) { in.Items = make([]Item, maxItems+1) },
+		"报告有 201 个项目，最多 200 个": func(in *diagnosticreport.Incoming) {
+			in.Items = make([]diagnosticreport.Item, diagnosticreport.MaxItems+1)
+		},
 	} {
-		in := s.blood("L1", 1, Final, "d77")
+		in := s.blood("L1", 1, diagnosticreport.Final, "d77")
 		spoil(&in)
 		no, ok := protocol.AsRefusal(in.Check())
 		if !ok || !strings.Contains(fmt.Sprintf(no.Words, no.Args...), want) {

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // Reports that were stored without an assessment may hold a danger of which no doctor heard. The county goes through
@@ -22,18 +23,18 @@ type recheckInput struct {
 }
 
 // overlooked returns a report with its alerts, if it was stored without an assessment and is dangerous.
-func overlooked(rd protocol.Reader, rec *protocol.Record) (*Report, error) {
+func overlooked(rd protocol.Reader, rec *protocol.Record) (*diagnosticreport.Report, error) {
 	r, err := newest(rec)
-	if err != nil || r.Patient != (Patient{}) || len(r.Alerts)+len(r.Settled) > 0 || len(r.Critical) > 0 && r.reviewed() {
+	if err != nil || r.Patient != (diagnosticreport.Patient{}) || len(r.Alerts)+len(r.Settled) > 0 || len(r.Critical) > 0 && r.Reviewed() {
 		return nil, err
 	}
 	if done, err := care.Exists(rd, handledRef(rec.Ref.ID, r.Version)); done || err != nil {
 		return nil, err
 	}
-	if err := r.loadPatient(rd); err != nil {
+	if err := r.LoadPatient(rd); err != nil {
 		return nil, err
 	}
-	if r.Alerts = r.ownAlerts(); highest(r.Alerts) < AlertSerious {
+	if r.Alerts = ownAlerts(&r); highest(r.Alerts) < diagnosticreport.AlertSerious {
 		return nil, nil
 	}
 	return &r, nil
@@ -49,7 +50,7 @@ func recheckDue(rd protocol.Reader) ([]care.Request, error) {
 	}
 	for day := at.Done; day <= recheckDays && err == nil; day++ {
 		from := at.At.AddDate(0, 0, -day)
-		q := protocol.Query{Kind: KindReport, Index: "all", From: from, To: from.AddDate(0, 0, 1)}
+		q := protocol.Query{Kind: diagnosticreport.KindReport, Index: "all", From: from, To: from.AddDate(0, 0, 1)}
 		var due []recheckInput
 		empty := true
 		for rec, err := range care.Every(rd, q) {
@@ -84,7 +85,7 @@ func recheck() care.Action {
 			_, err := care.Write(d, protocol.Draft{Ref: recheckCursor}, &at)
 			return err
 		}
-		rec, err := d.Get(Ref(in.Report))
+		rec, err := d.Get(diagnosticreport.Ref(in.Report))
 		if isNotFound(err) {
 			return noReport()
 		}

@@ -3,6 +3,7 @@ package report
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // CloseRefusal is the action that connectors run once they have accepted a message that they had refused.
@@ -20,11 +21,11 @@ func closeRefusal() care.Action {
 		Purpose: care.ForCare, Lane: protocol.Clinical, Place: care.InCounty,
 	}, func(d *care.Deed, in CloseRefusalInput) error {
 		h, err := waiting(d, in.Held)
-		if err != nil || h.Why != heldRefused || highest(h.alerts()) == AlertCritical {
+		if err != nil || h.Why != heldRefused || highest(heldAlerts(&h)) == diagnosticreport.AlertCritical {
 			return err
 		}
-		h.State, h.Done, h.By = Attached, d.Now(), d.Actor.ID
-		_, err = care.Write(d, protocol.Draft{Ref: HeldRef(in.Held)}, &h)
+		h.State, h.Done, h.By = diagnosticreport.Attached, d.Now(), d.Actor.ID
+		_, err = care.Write(d, protocol.Draft{Ref: diagnosticreport.HeldRef(in.Held)}, &h)
 		return err
 	})
 }

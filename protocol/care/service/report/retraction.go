@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/visitmove"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/seal"
 )
 
@@ -24,7 +25,7 @@ func retractable() care.Retractable {
 // replaceable withdraws a report whose values the caller states anew, so that its alarm need not be handled first.
 func replaceable() care.Retractable {
 	return care.Retractable{
-		Kind:       KindReport,
+		Kind:       diagnosticreport.KindReport,
 		Label:      "检查报告",
 		DependsOn:  chart.KindVisitNote,
 		DependsBy:  "note",
@@ -60,7 +61,7 @@ func filingOf(rd protocol.Reader, first care.ID) (Filing, error) {
 }
 
 // fileAnew files a report for another patient than the one who has or had its number.
-func fileAnew(d *care.Deed, r *Report) error {
+func fileAnew(d *care.Deed, r *diagnosticreport.Report) error {
 	first := ReportID(r.Source, r.Number)
 	f, err := filingOf(d, first)
 	if err != nil {
@@ -80,20 +81,15 @@ func fileAnew(d *care.Deed, r *Report) error {
 }
 
 // fileAfterWithdrawal takes a version whose number was withdrawn here. Only a doctor gives it back to the same patient.
-func fileAfterWithdrawal(d *care.Deed, id care.ID, r *Report) (why string, err error) {
-	t, _, err := care.Read[care.Retraction](d, care.RetractionRef(Ref(id)))
-	if err != nil || r.Status == Cancelled {
+func fileAfterWithdrawal(d *care.Deed, id care.ID, r *diagnosticreport.Report) (why string, err error) {
+	t, _, err := care.Read[care.Retraction](d, care.RetractionRef(diagnosticreport.Ref(id)))
+	if err != nil || r.Status == diagnosticreport.Cancelled {
 		return "", err
 	}
 	if same, err := care.SamePerson(d, t.Person, r.Person); err != nil || same && r.Attached == "" {
 		return heldWithdrawn, err
 	}
 	return "", fileAnew(d, r)
-}
-
-// incoming is the report without what was known of its patient.
-func (r *Report) incoming() Incoming {
-	return Incoming{Content: r.Content, Panels: r.Panels, Critical: len(r.Critical) > 0}
 }
 
 // needHandledUnlessKept refuses to drop a critical value that staff entered: somebody has it, and nothing else would say
@@ -104,8 +100,8 @@ func needHandledUnlessKept(d *care.Deed, w *care.Retracting) error {
 	if err != nil {
 		return err
 	}
-	byStaff := was.entered() || was.transcribed()
-	proposedAgain := was.transcribed() && was.Note != "" && w.Cause.ID == ""
+	byStaff := was.Entered() || isTranscribed(&was.Content)
+	proposedAgain := isTranscribed(&was.Content) && was.Note != "" && w.Cause.ID == ""
 	if !byStaff || proposedAgain || w.To != "" {
 		return nil
 	}
@@ -143,12 +139,12 @@ func crossedMove(d *care.Deed, w *care.Retracting) (bool, error) {
 	return !slices.ContainsFunc(moves, func(m *visitmove.Move) bool { return m.Moves(w.Record.Ref) }), nil
 }
 
-func needHandled(rd protocol.Reader, id care.ID, r *Report) error {
+func needHandled(rd protocol.Reader, id care.ID, r *diagnosticreport.Report) error {
 	level, err := pending(rd, id, r)
 	if err != nil {
 		return err
 	}
-	if level == AlertCritical {
+	if level == diagnosticreport.AlertCritical {
 		const words = "这项结果的危急值还没有处理。请先找到患者并记录处理结果，再作废"
 		return protocol.Refuse("urgent-open", words).Offer("/report/staff/" + string(id))
 	}
@@ -162,20 +158,20 @@ func retract(d *care.Deed, w *care.Retracting) error {
 	if err != nil {
 		return err
 	}
-	switch in := was.incoming(); {
-	case was.Status == Cancelled && w.To != "":
+	switch in := was.Incoming(); {
+	case was.Status == diagnosticreport.Cancelled && w.To != "":
 		return protocol.Refuse("not-movable", "医院已经撤回这份报告，不能转给别人")
-	case was.entered() && w.To != "":
+	case was.Entered() && w.To != "":
 		return protocol.Refuse("not-movable", "请作废这份结果，再到正确居民的检查项目里重新录入")
-	case was.entered() && w.Cause.ID == "":
+	case was.Entered() && w.Cause.ID == "":
 		if err := reopenTest(d, w); err != nil {
 			return err
 		}
-	case was.entered(): // its order is withdrawn with the same note
+	case was.Entered(): // its order is withdrawn with the same note
 	case was.Note != "" && w.To != "":
 		return protocol.Refuse("not-movable", "这项结果来自病历，请把那份病历转给正确的居民")
 	case w.To != "":
-		if in.Patient, err = patientOf(d, w.To, Patient{}); err != nil {
+		if in.Patient, err = patientOf(d, w.To, diagnosticreport.Patient{}); err != nil {
 			return err
 		}
 		r, err := build(d, &in, w.To, d.Actor.ID)
@@ -185,7 +181,7 @@ func retract(d *care.Deed, w *care.Retracting) error {
 		if err := fileAnew(d, r); err != nil {
 			return err
 		}
-	case was.Status != Cancelled && !was.transcribed():
+	case was.Status != diagnosticreport.Cancelled && !isTranscribed(&was.Content):
 		if err := holdWithdrawn(d, id, &was, d.Site()); err != nil {
 			return err
 		}
@@ -200,27 +196,27 @@ func cancel(d *care.Deed, w *care.Retracting) error {
 	if err != nil {
 		return err
 	}
-	in := Incoming{Content: was.Content}
-	in.Version, in.Status, in.Items, in.Conclusion, in.Comment = was.Version+1, Cancelled, nil, "", ""
+	in := diagnosticreport.Incoming{Content: was.Content}
+	in.Version, in.Status, in.Items, in.Conclusion, in.Comment = was.Version+1, diagnosticreport.Cancelled, nil, "", ""
 	r, err := build(d, &in, was.Person, d.Actor.ID)
 	if err != nil {
 		return err
 	}
 	r.Alerts, r.Critical, r.Note = nil, nil, was.Note // the note proposes a withdrawn result again
-	if _, err := care.Write(d, protocol.Draft{Ref: Ref(id), Subject: r.Person}, r); err != nil {
+	if _, err := care.Write(d, protocol.Draft{Ref: diagnosticreport.Ref(id), Subject: r.Person}, r); err != nil {
 		return err
 	}
-	if err := withdrawImages(d, id, r, &was); err != nil || !was.reviewed() {
+	if err := withdrawImages(d, id, r, &was); err != nil || !was.Reviewed() {
 		return err
 	}
 	return care.Notify(d, care.Notice{
-		Person: r.Person, About: Ref(id), Reason: "entered-in-error", Text: "您的一份检查报告有误，已经作废。", Path: "/report",
+		Person: r.Person, About: diagnosticreport.Ref(id), Reason: "entered-in-error", Text: "您的一份检查报告有误，已经作废。", Path: "/report",
 	})
 }
 
 // holdWithdrawn gives the task to the doctors of a site.
-func holdWithdrawn(d *care.Deed, id care.ID, r *Report, site protocol.Site) error {
-	h := Held{Why: heldWithdrawn, Paper: r.incoming()}
+func holdWithdrawn(d *care.Deed, id care.ID, r *diagnosticreport.Report, site protocol.Site) error {
+	h := diagnosticreport.Held{Why: heldWithdrawn, Paper: r.Incoming()}
 	if site != protocol.County {
 		h.Paper.Station = site
 	}
@@ -228,12 +224,12 @@ func holdWithdrawn(d *care.Deed, id care.ID, r *Report, site protocol.Site) erro
 	if err != nil {
 		return err
 	}
-	return h.open(d, versioned(id, r.Version)+"."+care.ID(d.Site()), home) // two sites may withdraw it apart
+	return openHeld(d, &h, versioned(id, r.Version)+"."+care.ID(d.Site()), home) // two sites may withdraw it apart
 }
 
 // holdLateVersions holds what the hospital sent while a station withdrew the report offline.
 func holdLateVersions(d *care.Deed, t *care.Retraction) error {
-	if t.About.Kind != KindReport {
+	if t.About.Kind != diagnosticreport.KindReport {
 		return nil
 	}
 	history, err := d.History(t.About)
@@ -244,7 +240,7 @@ func holdLateVersions(d *care.Deed, t *care.Retraction) error {
 	if at < 0 {
 		return nil
 	}
-	var withdrawn Report
+	var withdrawn diagnosticreport.Report
 	if err := protocol.Decode(history[at].Value, &withdrawn); err != nil {
 		return err
 	}
@@ -252,7 +248,9 @@ func holdLateVersions(d *care.Deed, t *care.Retraction) error {
 	if err != nil {
 		return err
 	}
-	if i := slices.IndexFunc(all, func(r Report) bool { return r.Version > withdrawn.Version && r.Status != Cancelled }); i >= 0 {
+	if i := slices.IndexFunc(all, func(r diagnosticreport.Report) bool {
+		return r.Version > withdrawn.Version && r.Status != diagnosticreport.Cancelled
+	}); i >= 0 {
 		if err := holdWithdrawn(d, t.About.ID, &all[i], d.Site()); err != nil {
 			return err
 		}
@@ -260,8 +258,8 @@ func holdLateVersions(d *care.Deed, t *care.Retraction) error {
 	return nil
 }
 
-// dispute hides a filed report from its patient while a held version names somebody else.
-func (h *Held) dispute(d *care.Deed, held care.ID) error {
+// disputeFiled hides a filed report from its patient while a held version names somebody else.
+func disputeFiled(d *care.Deed, h *diagnosticreport.Held, held care.ID) error {
 	if h.Why != heldOther || h.Person == "" {
 		return nil
 	}
@@ -278,7 +276,7 @@ func (h *Held) dispute(d *care.Deed, held care.ID) error {
 }
 
 // endDispute shows the report again, unless it has moved or another version still disputes it.
-func (h *Held) endDispute(d *care.Deed, held care.ID) error {
+func endDispute(d *care.Deed, h *diagnosticreport.Held, held care.ID) error {
 	if h.Disputed == "" {
 		return nil
 	}
@@ -289,8 +287,8 @@ func (h *Held) endDispute(d *care.Deed, held care.ID) error {
 }
 
 // changeDisputes gives nil if the report is not here, or was withdrawn.
-func changeDisputes(d *care.Deed, id care.ID, change func([]care.ID) []care.ID) (*Report, error) {
-	rec, err := d.Get(Ref(id))
+func changeDisputes(d *care.Deed, id care.ID, change func([]care.ID) []care.ID) (*diagnosticreport.Report, error) {
+	rec, err := d.Get(diagnosticreport.Ref(id))
 	if isNotFound(err) {
 		return nil, nil
 	}
@@ -302,19 +300,17 @@ func changeDisputes(d *care.Deed, id care.ID, change func([]care.ID) []care.ID) 
 		return nil, err
 	}
 	r.Disputes = change(r.Disputes)
-	_, err = care.Write(d, protocol.Draft{Ref: Ref(id)}, &r)
+	_, err = care.Write(d, protocol.Draft{Ref: diagnosticreport.Ref(id)}, &r)
 	return &r, err
 }
 
-func (r *Report) disputed() bool { return len(r.Disputes) > 0 && r.Status != Cancelled }
-
 // move withdraws the report from the patient who has its number, once a doctor has checked with the hospital.
-func move(d *care.Deed, paper *Incoming) error {
+func move(d *care.Deed, paper *diagnosticreport.Incoming) error {
 	f, err := filingOf(d, ReportID(paper.Source, paper.Number))
 	if err != nil {
 		return err
 	}
-	rec, err := d.Get(Ref(f.Report))
+	rec, err := d.Get(diagnosticreport.Ref(f.Report))
 	if err != nil {
 		return err
 	}

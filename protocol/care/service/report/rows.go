@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -26,25 +27,14 @@ type Row struct {
 	Receipt    screen.Receipt
 	Href       string
 
-	pending AlertLevel // for staff: what no doctor has handled yet
-	locked  bool       // for staff: opening it needs a reason
+	pending diagnosticreport.AlertLevel // for staff: what no doctor has handled yet
+	locked  bool                        // for staff: opening it needs a reason
 }
 
-var categories = map[Category]string{Lab: "检验", Imaging: "检查", Exam: "体检"}
-
-// Icon is the category's sign.
-func (c Category) Icon() string {
-	switch c {
-	case Lab:
-		return "flask-conical"
-	case Imaging:
-		return "image"
-	}
-	return "clipboard-list"
-}
+var categories = map[diagnosticreport.Category]string{diagnosticreport.Lab: "检验", diagnosticreport.Imaging: "检查", diagnosticreport.Exam: "体检"}
 
 // openRow tells a report that its person may see.
-func openRow(rd protocol.Reader, rec *protocol.Record, r *Report, sight Sight) (Row, error) {
+func openRow(rd protocol.Reader, rec *protocol.Record, r *diagnosticreport.Report, sight Sight) (Row, error) {
 	row := Row{
 		ID: rec.Ref.ID, Person: r.Person, Title: r.Title, Category: categories[r.Category], Issuer: r.Issuer, Issued: r.Issued,
 		Href: "/report/" + string(rec.Ref.ID),
@@ -55,15 +45,15 @@ func openRow(rd protocol.Reader, rec *protocol.Record, r *Report, sight Sight) (
 	}
 	row.Receipt = screen.Receipt{Level: screen.Level(level) + 1}
 	if sight == Withdrawn {
-		row.Marks = []screen.Mark{r.withdrawnMark()}
+		row.Marks = []screen.Mark{withdrawnMark(r)}
 		return row, nil
 	}
-	if err := r.loadPatient(rd); err != nil {
+	if err := r.LoadPatient(rd); err != nil {
 		return row, err
 	}
-	counted := tally(r.results())
+	counted := tally(measuredResults(r))
 	row.Out, row.Written = counted.Abnormal, r.Conclusion != ""
-	row.Unassessed = counted.NotAssessed > 0 || row.Written && highest(r.ownAlerts()) > AlertUnassessed
+	row.Unassessed = counted.NotAssessed > 0 || row.Written && highest(ownAlerts(r)) > diagnosticreport.AlertUnassessed
 	seen, err := care.Exists(rd, readRef(rec.Ref.ID, r.Version))
 	if err != nil {
 		return row, err
@@ -73,9 +63,9 @@ func openRow(rd protocol.Reader, rec *protocol.Record, r *Report, sight Sight) (
 	return row, nil
 }
 
-func marksOf(r *Report, sight Sight) []screen.Mark {
+func marksOf(r *diagnosticreport.Report, sight Sight) []screen.Mark {
 	var out []screen.Mark
-	if r.Status.changed() {
+	if r.Status.Changed() {
 		out = append(out, screen.Mark{Kind: screen.Warn, Text: "已更正"})
 	}
 	if sight == Renewing {
@@ -90,7 +80,7 @@ const depth = 60
 // theirs lists the reports of a person that may be shown, newest first: most of them, or with zero all.
 func theirs(rd protocol.Reader, person care.ID, most int) ([]shown, error) {
 	var out []shown
-	q := protocol.Query{Kind: KindReport, Index: "person", Match: []string{string(person)}, Latest: true}
+	q := protocol.Query{Kind: diagnosticreport.KindReport, Index: "person", Match: []string{string(person)}, Latest: true}
 	for rec, err := range care.Every(rd, q) {
 		if err != nil {
 			return nil, err
@@ -116,7 +106,7 @@ func theirs(rd protocol.Reader, person care.ID, most int) ([]shown, error) {
 // shown is a report that may be shown, and how.
 type shown struct {
 	Record protocol.Record
-	Report Report
+	Report diagnosticreport.Report
 	Sight  Sight
 }
 

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/helddoc"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 //go:embed screens words
@@ -16,7 +17,7 @@ var screens embed.FS
 func Service() care.Service {
 	s := care.Service{
 		Name: "report", Title: "报告查询及打印", Screens: screens, Kinds: append(kinds(), filingKind), Pages: pages(), Tell: outward, Shares: shares,
-		Waits: waits, Moves: []protocol.Kind{KindReport},
+		Waits: waits, Moves: []protocol.Kind{diagnosticreport.KindReport},
 		Contributes: []care.Contribution{
 			taskTypes, chartTimeline, parts.CareSteps(careSteps), retractable(), care.AfterRetraction(holdLateVersions), Documents,
 			visitPart, helddoc.Holder(holdDocument),
@@ -47,7 +48,7 @@ func pages() []care.Page {
 	copies := &care.Entry{Group: care.MenuOperations, Icon: "printer", Label: "打印记录", Order: 45}
 	check := &care.Entry{Group: care.MenuOperations, Icon: "scan-line", Label: "核对纸质报告", Order: 90}
 	moving := []protocol.Kind{KindPrint}
-	coming := []protocol.Kind{KindReport, KindHeld, KindHandled, care.KindTask}
+	coming := []protocol.Kind{diagnosticreport.KindReport, diagnosticreport.KindHeld, KindHandled, care.KindTask}
 	return []care.Page{
 		{Path: "/report", Channels: "kiosk", View: "report.mine", Template: "report/mine", Title: "我的报告", Entry: tile},
 		{Path: "/report/filter", Channels: "kiosk", View: "report.filters", Template: "report/filter", Title: "筛选报告", Back: "/report"},

@@ -9,23 +9,24 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/codec/cda"
 )
 
 // Documents are the reports as platforms hold them.
-var Documents = disclosure.Class("report", KindReport, SharedAt)
+var Documents = disclosure.Class("report", diagnosticreport.KindReport, SharedAt)
 
 // SharedAt gives a reviewed or cancelled revision as WS/T 500.6 or 500.7, and a check-up as WS/T 483.16.
 func SharedAt(rd protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Document, error) {
-	var r Report
-	if err := protocol.Decode(at.Value, &r); err != nil || !r.reviewed() && r.Status != Cancelled {
+	var r diagnosticreport.Report
+	if err := protocol.Decode(at.Value, &r); err != nil || !r.Reviewed() && r.Status != diagnosticreport.Cancelled {
 		return nil, err
 	}
-	if r.transcribed() {
+	if isTranscribed(&r.Content) {
 		return nil, nil
 	}
 	d, err := parts.SharedDocument(rd, r.Person, "", care.ID(r.Source), hospital)
-	if err = cmp.Or(err, r.loadPatient(rd)); err != nil {
+	if err = cmp.Or(err, r.LoadPatient(rd)); err != nil {
 		return nil, err
 	}
 	d.Author = cda.Person{ID: cmp.Or(r.Reviewer, cda.None), Name: cmp.Or(r.ReviewerName, cda.None)}
@@ -35,20 +36,20 @@ func SharedAt(rd protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Do
 	if !r.Collected.IsZero() {
 		entries = append(entries, cda.Text("DE04.50.137.00", "采样或检查时间", r.Collected.In(care.Zone).Format("20060102T150405")))
 	}
-	for _, item := range r.results() {
+	for _, item := range measuredResults(&r) {
 		entries = append(entries, item.sharedEntry())
 	}
 	section, conclusion := "检验报告", cda.Text("DE04.50.130.00", "检验报告结果", r.Conclusion)
 	switch d.Type = cda.LabReport; r.Category {
-	case Imaging:
+	case diagnosticreport.Imaging:
 		d.Type, section, conclusion = cda.ImagingReport, "检查报告", cda.Text("DE04.50.132.00", "检查报告结果-主观提示", r.Conclusion)
-	case Exam:
+	case diagnosticreport.Exam:
 		d.Type, section, conclusion = cda.Checkup, "健康评估", cda.Remark("体检结论", r.Conclusion)
 	}
 	d.AddSection("30954-2", "STUDIES SUMMARY", entries...)
-	remark := cda.Remark("报告备注", r.unmeasuredText()+r.Comment)
+	remark := cda.Remark("报告备注", r.UnmeasuredText()+r.Comment)
 	d.AddSection("", section, conclusion, cda.Text("DE08.10.013.00", "报告机构名称", r.Issuer), remark)
-	if r.Status == Cancelled {
+	if r.Status == diagnosticreport.Cancelled {
 		d.Withdraw(r.Title)
 	}
 	return []cda.Document{d}, nil
@@ -65,7 +66,7 @@ func (r *result) sharedEntry() cda.Entry {
 		verdict.Code, verdict.Text = "1", "正常"
 	}
 	group = append(group, cda.Entry{Code: "DE04.30.017.00", Name: "结果代码", Value: verdict})
-	if !r.told() {
+	if !r.Told() {
 		return cda.Entry{Group: append(group, cda.Remark("结果状态", "未出结果或已取消"))}
 	}
 	value := cda.Text("DE04.30.009.00", "结果", r.Value)

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/clinical"
 )
 
@@ -16,7 +17,7 @@ import (
 // that no doctor has handled, so the results are not for a resident's page.
 var adapter = care.StatementAdapter{
 	Facts: []summary.Fact{summary.Result, summary.Recheck},
-	Kinds: []protocol.Kind{KindReport},
+	Kinds: []protocol.Kind{diagnosticreport.KindReport},
 	Read:  statements,
 }
 
@@ -36,12 +37,12 @@ func statements(rd protocol.Reader, person care.ID, wanted []summary.Fact) (out 
 	if err != nil {
 		return nil, err
 	}
-	m := measurer{Patient{Birth: who.Birth, Sex: who.Sex}, map[clinical.LabResult]string{}, map[string]string{}}
+	m := measurer{diagnosticreport.Patient{Birth: who.Birth, Sex: who.Sex}, map[clinical.LabResult]string{}, map[string]string{}}
 	for i := range all {
 		s := &all[i]
 		out = append(out, m.results(s)...)
-		if !since.IsZero() && !s.taken().Before(since) {
-			out = append(out, summary.Examined(s.ref, s.taken(), m.examined(s)))
+		if !since.IsZero() && !s.Taken().Before(since) {
+			out = append(out, summary.Examined(s.ref, s.Taken(), m.examined(s)))
 		}
 	}
 	return out, nil
@@ -50,14 +51,14 @@ func statements(rd protocol.Reader, person care.ID, wanted []summary.Fact) (out 
 // specimen is a panel that was not cancelled, with the items that have a value.
 type specimen struct {
 	section
-	report    *Report
+	report    *diagnosticreport.Report
 	ref       protocol.Ref
 	protected bool
 }
 
 // specimensOf lists the latest first.
 func specimensOf(rd protocol.Reader, person care.ID) (out []specimen, _ error) {
-	found, err := care.RecordsOf[Report](rd, KindReport, person)
+	found, err := care.RecordsOf[diagnosticreport.Report](rd, diagnosticreport.KindReport, person)
 	if err != nil {
 		return nil, err
 	}
@@ -68,43 +69,29 @@ func specimensOf(rd protocol.Reader, person care.ID) (out []specimen, _ error) {
 				return nil, err
 			}
 		}
-		withdrawn, protected, err := r.noteState(rd)
+		withdrawn, protected, err := r.NoteState(rd)
 		if err != nil {
 			return nil, err
 		}
 		for _, s := range split(&r.Content, r.Panels) {
-			s.items = slices.DeleteFunc(s.items, func(i Item) bool { return i.Status == Cancelled || i.Value == "" })
-			if !withdrawn && r.Status != Cancelled && s.Status != Cancelled {
+			s.items = slices.DeleteFunc(s.items, func(i diagnosticreport.Item) bool { return i.Status == diagnosticreport.Cancelled || i.Value == "" })
+			if !withdrawn && r.Status != diagnosticreport.Cancelled && s.Status != diagnosticreport.Cancelled {
 				out = append(out, specimen{s, &r, f.Ref, protected || care.Locked(&f.Record)})
 			}
 		}
 	}
-	slices.SortStableFunc(out, func(a, b specimen) int { return b.taken().Compare(a.taken()) })
+	slices.SortStableFunc(out, func(a, b specimen) int { return b.Taken().Compare(a.Taken()) })
 	return out, nil
-}
-
-// noteState lets a confirmed proposal follow its note at once. The county withdraws the report itself.
-func (r *Report) noteState(rd protocol.Reader) (withdrawn, protected bool, err error) {
-	if r.Note == "" {
-		return false, false, nil
-	}
-	if withdrawn, err = care.Retracted(rd, chart.VisitRef(r.Note)); err != nil {
-		return false, false, err
-	}
-	if !withdrawn {
-		protected, err = care.LockedRef(rd, chart.VisitRef(r.Note))
-	}
-	return withdrawn, protected, err
 }
 
 // measurer identifies each test once, and converts only an analyte's latest day: every patient banner runs it.
 type measurer struct {
-	patient  Patient
+	patient  diagnosticreport.Patient
 	analytes map[clinical.LabResult]string // by a result without its value
 	latest   map[string]string             // day, by analyte
 }
 
-func (m measurer) identify(s *specimen, i *Item) (analyte string, r clinical.LabResult) {
+func (m measurer) identify(s *specimen, i *diagnosticreport.Item) (analyte string, r clinical.LabResult) {
 	r = clinical.LabResult{Code: i.Code, Name: i.Name, Unit: i.Unit, Range: i.Range, Context: s.Title + " " + s.Specimen}
 	analyte, known := m.analytes[r]
 	if !known {
@@ -118,21 +105,21 @@ func (m measurer) identify(s *specimen, i *Item) (analyte string, r clinical.Lab
 }
 
 func (m measurer) results(s *specimen) (out []summary.Statement) {
-	day := s.taken().In(care.Zone).Format(time.DateOnly)
+	day := s.Taken().In(care.Zone).Format(time.DateOnly)
 	for _, item := range s.items {
 		analyte, result := m.identify(s, &item)
 		if analyte == "" || day < m.latest[analyte] {
 			continue
 		}
-		sample := summary.Sample{Text: item.Value, Unit: unitWords(item.Unit), Day: day, DayOnly: s.report.transcribed()}
+		sample := summary.Sample{Text: item.Value, Unit: unitWords(item.Unit), Day: day, DayOnly: isTranscribed(&s.report.Content)}
 		measure, value, readable := result.Measure()
 		if readable {
-			sample.Value, sample.Patient = value, m.patient.at(s.taken())
+			sample.Value, sample.Patient = value, m.patient.At(s.Taken())
 		}
 		if readable || measure == "" {
 			sample.Graded = s.assess(item, cmp.Or(s.report.Patient, m.patient)).assessment
 		}
-		sample.Origin, sample.Issuer = s.report.origin()
+		sample.Origin, sample.Issuer = originOf(s.report)
 		v := summary.NewResult(analyte, sample)
 		if measure == "" { // only its grade counts
 			if _, isNumber := clinical.ParseQuantity(item.Value, ""); !isNumber && sample.Graded == clinical.NotAssessed {
@@ -142,7 +129,7 @@ func (m measurer) results(s *specimen) (out []summary.Statement) {
 		}
 		m.latest[analyte] = day
 		v.ID = summary.DerivedID(s.ref.ID, s.Key, analyte, item.Value)
-		v.Person, v.Source, v.At, v.Protected = s.report.Person, s.ref, s.taken(), s.protected
+		v.Person, v.Source, v.At, v.Protected = s.report.Person, s.ref, s.Taken(), s.protected
 		out = append(out, v)
 	}
 	return out

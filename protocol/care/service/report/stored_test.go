@@ -9,15 +9,16 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // storeUnassessed writes a report with none of the fields that an assessment adds.
-func (s *scene) storeUnassessed(in Incoming) care.ID {
+func (s *scene) storeUnassessed(in diagnosticreport.Incoming) care.ID {
 	s.t.Helper()
 	id := ReportID(in.Source, in.Number)
 	order := protocol.Order{Actor: connector, Action: Receive, Purpose: care.ForCare, Lane: protocol.Clinical}
 	_, err := s.County().Model.Do(s.t.Context(), order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: Ref(id), Subject: grandma}, &Report{Person: grandma, Content: in.Content})
+		_, err := care.Write(tx, protocol.Draft{Ref: diagnosticreport.Ref(id), Subject: grandma}, &diagnosticreport.Report{Person: grandma, Content: in.Content})
 		return err
 	})
 	if err != nil {
@@ -29,10 +30,10 @@ func (s *scene) storeUnassessed(in Incoming) care.ID {
 
 func TestStoredReportIsAssessedOnScreenAndPaper(t *testing.T) {
 	s := newScene(t)
-	id := s.storeUnassessed(s.blood("L1", 1, Final, "d77",
-		Item{Code: "a", Name: "甲", Value: "45", Range: "男9-50 女7-40"},
-		Item{Code: "b", Name: "乙", Value: "附件未传送，请向医院索取"},
-		Item{Code: "c", Name: "丙", Status: Cancelled}))
+	id := s.storeUnassessed(s.blood("L1", 1, diagnosticreport.Final, "d77",
+		diagnosticreport.Item{Code: "a", Name: "甲", Value: "45", Range: "男9-50 女7-40"},
+		diagnosticreport.Item{Code: "b", Name: "乙", Value: "附件未传送，请向医院索取"},
+		diagnosticreport.Item{Code: "c", Name: "丙", Status: diagnosticreport.Cancelled}))
 	caretest.PagesOf(t, Service()).Says("report/read", "", s.read(id),
 		[]string{"1 项要留意：甲", "有 1 项系统未评估", "已取消"}, []string{"Not assessed"})
 	saved := s.station.Do(resident(grandma), "report.save", Want{Report: id}).About.ID
@@ -46,10 +47,10 @@ func TestStoredReportIsAssessedOnScreenAndPaper(t *testing.T) {
 
 func TestRecentStoredDangerAlertsOnce(t *testing.T) {
 	s := newScene(t)
-	old := s.storeUnassessed(s.blood("old", 1, Final, "d77", potassium(">9", High)))
+	old := s.storeUnassessed(s.blood("old", 1, diagnosticreport.Final, "d77", potassium(">9", diagnosticreport.High)))
 	s.Advance(40 * 24 * time.Hour)
-	missed := s.storeUnassessed(s.blood("missed", 1, Final, "d77", potassium(">9", High)))
-	fine := s.storeUnassessed(s.blood("fine", 1, Final, "d77"))
+	missed := s.storeUnassessed(s.blood("missed", 1, diagnosticreport.Final, "d77", potassium(">9", diagnosticreport.High)))
+	fine := s.storeUnassessed(s.blood("fine", 1, diagnosticreport.Final, "d77"))
 	s.Advance(50 * time.Hour)
 	var due []care.Request
 	for range 6 {
@@ -73,13 +74,13 @@ func TestRecentStoredDangerAlertsOnce(t *testing.T) {
 
 func TestPanelUpdatesAReportStoredWithoutPanels(t *testing.T) {
 	s := newScene(t)
-	joined := s.blood("L1", 1, Final, "d77", Item{Code: "a", Name: "甲", Value: "1"}, Item{Code: "b", Name: "乙", Value: "2"})
+	joined := s.blood("L1", 1, diagnosticreport.Final, "d77", diagnosticreport.Item{Code: "a", Name: "甲", Value: "1"}, diagnosticreport.Item{Code: "b", Name: "乙", Value: "2"})
 	joined.Title = "a、b"
 	id := s.storeUnassessed(joined)
-	for _, item := range []Item{{Code: "b", Name: "乙", Value: "20"}, {Code: "a", Name: "甲", Value: "10"}} {
-		in := s.blood("L1", 2, Corrected, "d77", item)
+	for _, item := range []diagnosticreport.Item{{Code: "b", Name: "乙", Value: "20"}, {Code: "a", Name: "甲", Value: "10"}} {
+		in := s.blood("L1", 2, diagnosticreport.Corrected, "d77", item)
 		in.Service, in.Title = item.Code, item.Code
-		in.Panels = []Panel{in.AsPanel()}
+		in.Panels = []diagnosticreport.Panel{in.AsPanel()}
 		s.County().Do(connector, Receive, in)
 	}
 	s.Settle()
@@ -90,11 +91,11 @@ func TestPanelUpdatesAReportStoredWithoutPanels(t *testing.T) {
 
 func TestFurtherVersionKeepsTheTaskAgeAndFollowsTheResident(t *testing.T) {
 	s := newScene(t)
-	id, opened := s.receive(s.blood("K1", 1, Final, "d77", potassium("6.8", VeryHigh))), s.Now()
+	id, opened := s.receive(s.blood("K1", 1, diagnosticreport.Final, "d77", potassium("6.8", diagnosticreport.VeryHigh))), s.Now()
 	s.Advance(10 * time.Minute)
 	s.other.Do(care.Machine("clerk"), "village.settle", villager{grandma, care.Person{Name: "石大妹", Home: "v02"}, true})
 	s.Settle()
-	s.receive(s.blood("K1", 2, Amended, "d77", potassium("6.8", VeryHigh)))
+	s.receive(s.blood("K1", 2, diagnosticreport.Amended, "d77", potassium("6.8", diagnosticreport.VeryHigh)))
 	if got := task(s.other, criticalTask(id, 2)); got.Site != "v02" || got.State != "open" || got.Opened.After(opened) {
 		t.Errorf("%+v", got)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 var taskTypes = care.TaskTypeList{
@@ -34,7 +35,7 @@ var taskTypes = care.TaskTypeList{
 	{
 		Reason:      TaskMatch,
 		Label:       "报告待匹配",
-		OpenWhile:   care.TaskRule{Reads: []protocol.Kind{KindHeld}, Result: matchResult, EndsAlarms: true},
+		OpenWhile:   care.TaskRule{Reads: []protocol.Kind{diagnosticreport.KindHeld}, Result: matchResult, EndsAlarms: true},
 		For:         care.Clinicians,
 		Paths:       []string{"/report/held/{id}"},
 		Grade:       care.GradeAlarm,
@@ -58,7 +59,7 @@ var taskTypes = care.TaskTypeList{
 
 // currentVersion ends alarms too: a later version inherits what nobody has handled, and a withdrawn result raises its
 // own alarm where it goes.
-var currentVersion = care.TaskRule{Reads: []protocol.Kind{KindReport}, Result: versionResult, EndsAlarms: true}
+var currentVersion = care.TaskRule{Reads: []protocol.Kind{diagnosticreport.KindReport}, Result: versionResult, EndsAlarms: true}
 
 func versionResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 	if _, err := r.Heads(t.About); err != nil {
@@ -94,7 +95,7 @@ func replacedVersions(r protocol.Reader, report protocol.Ref) (out []int64, _ er
 	}
 	versions := map[protocol.Rev]int64{}
 	for i := range history {
-		var v Report
+		var v diagnosticreport.Report
 		if err := protocol.Decode(history[i].Value, &v); err != nil {
 			return nil, err
 		}
@@ -110,11 +111,11 @@ func replacedVersions(r protocol.Reader, report protocol.Ref) (out []int64, _ er
 		}
 	}
 	// A rehearsed withdrawal has its cancelling version, but not in the history.
-	now, _, err := care.Read[Report](care.Unmasked(r), report)
+	now, _, err := care.Read[diagnosticreport.Report](care.Unmasked(r), report)
 	if err != nil && !isNotFound(err) {
 		return nil, err
 	}
-	if now.Status == Cancelled {
+	if now.Status == diagnosticreport.Cancelled {
 		out = append(out, now.Version-1)
 	}
 	return out, nil
@@ -122,8 +123,8 @@ func replacedVersions(r protocol.Reader, report protocol.Ref) (out []int64, _ er
 
 // matchResult waits until the report is filed, which raises its own alarm, or is sent back with a reason.
 func matchResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	h, _, err := care.Read[Held](care.Unmasked(r), t.About)
-	if h.State == Waiting {
+	h, _, err := care.Read[diagnosticreport.Held](care.Unmasked(r), t.About)
+	if h.State == diagnosticreport.Waiting {
 		return "", err
 	}
 	return string(h.State), err

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/clinical"
 )
 
@@ -22,7 +23,7 @@ const (
 	maxPaperText  = 20 // characters of a value or range
 )
 
-func (c *Content) transcribed() bool { return c.Source == paperSource }
+func isTranscribed(c *diagnosticreport.Content) bool { return c.Source == paperSource }
 
 type paperValue struct {
 	Value string `json:"value,omitempty"`
@@ -65,7 +66,7 @@ func fieldOf(a *clinical.Analyte) string {
 	return "other." + a.Key
 }
 
-func (in *paperInput) items() (items []Item, wrong error) {
+func (in *paperInput) items() (items []diagnosticreport.Item, wrong error) {
 	values := map[string]paperValue{
 		"egfr": in.EGFR, "creatinine": in.Creatinine, "potassium": in.Potassium, "alt": in.ALT, "ast": in.AST,
 		"bilirubin": in.Bilirubin, "platelets": in.Platelets,
@@ -79,7 +80,7 @@ func (in *paperInput) items() (items []Item, wrong error) {
 		v.Value, v.Range = strings.TrimSpace(clinical.FoldText(v.Value)), strings.TrimSpace(v.Range)
 		if v.Value+v.Range != "" {
 			wrong = care.JoinRefusals(wrong, v.check(&a, fieldOf(&a)))
-			items = append(items, Item{Code: a.LOINC, Name: a.Label, Value: v.Value, Unit: v.Unit, Range: v.Range})
+			items = append(items, diagnosticreport.Item{Code: a.LOINC, Name: a.Label, Value: v.Value, Unit: v.Unit, Range: v.Range})
 		}
 	}
 	if len(values) > 0 {
@@ -122,7 +123,7 @@ func transcribe(d *care.Deed, in paperInput) error {
 	if err != nil {
 		return err
 	}
-	patient, err := patientOf(d, in.Person, Patient{})
+	patient, err := patientOf(d, in.Person, diagnosticreport.Patient{})
 	if err != nil {
 		return err
 	}
@@ -131,22 +132,22 @@ func transcribe(d *care.Deed, in paperInput) error {
 	if err := care.JoinRefusals(wrongDay, wrongItems); err != nil {
 		return err
 	}
-	r, err := build(d, &Incoming{Patient: patient, Content: Content{
+	r, err := build(d, &diagnosticreport.Incoming{Patient: patient, Content: diagnosticreport.Content{
 		Source:    paperSource,
 		Number:    string(d.NewID()),
 		Version:   1,
-		Category:  Lab,
+		Category:  diagnosticreport.Lab,
 		Title:     paperLabel,
 		Collected: day,
 		Issued:    day,
 		Issuer:    "非医院签发",
-		Status:    Preliminary,
+		Status:    diagnosticreport.Preliminary,
 		Items:     items,
 	}}, in.Person, d.Actor.ID)
 	if err != nil {
 		return err
 	}
-	draft := protocol.Draft{Ref: Ref(ReportID(r.Source, r.Number))}
+	draft := protocol.Draft{Ref: diagnosticreport.Ref(ReportID(r.Source, r.Number))}
 	for _, p := range proposals {
 		if r.Note, r.Person = p.Source.ID, p.Person; p.Protected {
 			draft.Class = protocol.ClassSensitive
@@ -156,7 +157,7 @@ func transcribe(d *care.Deed, in paperInput) error {
 	if _, err := care.Write(d, draft, r); err != nil {
 		return err
 	}
-	if highest(r.Alerts) == AlertCritical {
+	if highest(r.Alerts) == diagnosticreport.AlertCritical {
 		d.Hurry()
 	}
 	if err := alert(d, draft.Ref.ID, r, d.Now()); err != nil {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/seal"
 )
 
@@ -40,12 +41,9 @@ func (s *section) history() []string {
 	return s.Seen
 }
 
-// revises reports whether the hospital says that earlier results no longer hold.
-func (s Status) revises() bool { return s == Corrected || s == Cancelled }
-
 // update applies the panels of a message to a filed report, and returns the whole next version. With force, a doctor
 // has accepted panels that conflict.
-func update(was *Report, in Incoming, force bool) (Incoming, outcome) {
+func update(was *diagnosticreport.Report, in diagnosticreport.Incoming, force bool) (diagnosticreport.Incoming, outcome) {
 	all, result := storedPanels(was), stale
 	taken := map[int]bool{}
 	for _, s := range split(&in.Content, in.Panels) {
@@ -60,15 +58,15 @@ func update(was *Report, in Incoming, force bool) (Incoming, outcome) {
 		case o == conflicting && !force:
 			return in, conflicting
 		case o != stale:
-			if o == conflicting && s.Status == Final {
-				s.Status = Corrected
+			if o == conflicting && s.Status == diagnosticreport.Final {
+				s.Status = diagnosticreport.Corrected
 			}
 			all[at], result = s.over(&all[at]), newer
 		}
 	}
 	dropMoved(all)
 	in.Category, in.Service = was.Category, was.Service
-	in.compose(all)
+	composeIncoming(&in, all)
 	in.Version = max(in.Version, was.Version+1)
 	return in, result
 }
@@ -91,7 +89,7 @@ func counterpart(all []section, taken map[int]bool, s *section, joined bool) int
 			score = 3
 		case old.Collected.Equal(s.Collected):
 			score = 2
-		case s.Status != Final || old.Status != Final, old.Collected.IsZero(), s.Collected.IsZero(), s.agrees(old):
+		case s.Status != diagnosticreport.Final || old.Status != diagnosticreport.Final, old.Collected.IsZero(), s.Collected.IsZero(), s.agrees(old):
 			score = 1
 		}
 		if score > bestScore {
@@ -101,8 +99,8 @@ func counterpart(all []section, taken map[int]bool, s *section, joined bool) int
 	return best
 }
 
-func (s *section) has(item Item) bool {
-	return slices.ContainsFunc(s.items, func(own Item) bool { return own.Code == item.Code })
+func (s *section) has(item diagnosticreport.Item) bool {
+	return slices.ContainsFunc(s.items, func(own diagnosticreport.Item) bool { return own.Code == item.Code })
 }
 
 // against orders two versions of a panel: corrections by message time, others by report time and then by status.
@@ -114,7 +112,7 @@ func (s *section) against(old *section) outcome {
 	switch {
 	case own == seen[len(seen)-1]:
 		return stale
-	case s.Status.revises() && sent > 0 && issued >= 0:
+	case s.Status.Revises() && sent > 0 && issued >= 0:
 		return newer
 	case slices.Contains(seen, own):
 		return stale
@@ -122,23 +120,23 @@ func (s *section) against(old *section) outcome {
 		return newer
 	case sent < 0, sent == 0 && issued < 0:
 		return stale
-	case s.Status.revises(), old.Status == Preliminary, s.Status.issued() && old.Status.issued() && s.agrees(old):
+	case s.Status.Revises(), old.Status == diagnosticreport.Preliminary, s.Status.Issued() && old.Status.Issued() && s.agrees(old):
 		return newer
-	case s.Status == Preliminary && !slices.ContainsFunc(s.items, func(i Item) bool { return i.Value != "" && !old.states(i) }):
+	case s.Status == diagnosticreport.Preliminary && !slices.ContainsFunc(s.items, func(i diagnosticreport.Item) bool { return i.Value != "" && !old.states(i) }):
 		return stale
 	}
 	return conflicting
 }
 
-func (s *section) states(item Item) bool {
-	return slices.ContainsFunc(s.items, func(own Item) bool {
+func (s *section) states(item diagnosticreport.Item) bool {
+	return slices.ContainsFunc(s.items, func(own diagnosticreport.Item) bool {
 		return own.Code == item.Code && own.Value == item.Value && own.Unit == item.Unit
 	})
 }
 
 // agrees reports whether s only adds to old: further items, results that were pending, a reviewer, an addendum.
 func (s *section) agrees(old *section) bool {
-	changed := func(i Item) bool { return i.told() && i.Value != "" && s.has(i) && !s.states(i) }
+	changed := func(i diagnosticreport.Item) bool { return i.Told() && i.Value != "" && s.has(i) && !s.states(i) }
 	return !slices.ContainsFunc(old.items, changed) &&
 		(s.Conclusion == "" || strings.Contains(s.Conclusion, old.Conclusion)) &&
 		(s.Study.UID == "" || old.Study.UID == "" || s.Study.UID == old.Study.UID) &&
@@ -152,32 +150,34 @@ func (s section) over(old *section) section {
 	seen := append(slices.Clone(old.history()), s.fingerprint())
 	s.Seen = seen[max(0, len(seen)-maxSeen):]
 	s.Order = cmp.Or(s.Order, old.Order)
-	if old.Status == Cancelled {
+	if old.Status == diagnosticreport.Cancelled {
 		return s
 	}
 	if !s.Study.Named() {
 		s.Study = old.Study
 	}
 	// A correction may turn a paragraph of the conclusion into an item, or an item into a paragraph.
-	paragraph := func(of *section, i Item) bool { return strings.Contains("\n"+of.Conclusion, "\n"+i.Name+"：") }
-	reworded := s.Status.revises() &&
-		(s.Conclusion != "" || slices.ContainsFunc(s.items, func(i Item) bool { return paragraph(old, i) }))
-	var kept []Item
+	paragraph := func(of *section, i diagnosticreport.Item) bool {
+		return strings.Contains("\n"+of.Conclusion, "\n"+i.Name+"：")
+	}
+	reworded := s.Status.Revises() &&
+		(s.Conclusion != "" || slices.ContainsFunc(s.items, func(i diagnosticreport.Item) bool { return paragraph(old, i) }))
+	var kept []diagnosticreport.Item
 	for _, item := range old.items {
-		if item.Status == "" && old.Status == Preliminary {
-			item.Status = Preliminary
+		if item.Status == "" && old.Status == diagnosticreport.Preliminary {
+			item.Status = diagnosticreport.Preliminary
 		}
 		if !s.has(item) && !paragraph(&s, item) {
 			kept = append(kept, item)
 		}
 	}
 	for _, a := range old.Attachments {
-		if !s.has(Item{Code: a.Code}) {
+		if !s.has(diagnosticreport.Item{Code: a.Code}) {
 			s.Attachments = append(slices.Clip(s.Attachments), a)
 		}
 	}
 	s.items, s.Kept = append(s.items, kept...), len(kept)
-	if old.Status.issued() && !strings.Contains(s.Conclusion, old.Conclusion) && !reworded {
+	if old.Status.Issued() && !strings.Contains(s.Conclusion, old.Conclusion) && !reworded {
 		s.Conclusion = paragraphs([]string{s.Conclusion, earlierWords + strings.TrimPrefix(old.Conclusion, earlierWords)})
 	}
 	return s
@@ -188,9 +188,11 @@ func dropMoved(all []section) {
 	for i := range all {
 		s := &all[i]
 		own := len(s.items) - s.Kept
-		kept := slices.DeleteFunc(s.items[own:], func(item Item) bool {
+		kept := slices.DeleteFunc(s.items[own:], func(item diagnosticreport.Item) bool {
 			return slices.ContainsFunc(all[i+1:], func(other section) bool {
-				same := func(o Item) bool { return o.Code == item.Code && o.Name == item.Name && o.Unit == item.Unit }
+				same := func(o diagnosticreport.Item) bool {
+					return o.Code == item.Code && o.Name == item.Name && o.Unit == item.Unit
+				}
 				return other.Collected.Equal(s.Collected) && !other.Sent.Before(s.Sent) && slices.ContainsFunc(other.items, same)
 			})
 		})

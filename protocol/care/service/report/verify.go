@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/codec/mask"
 )
 
@@ -69,7 +70,7 @@ func verify() care.View {
 }
 
 func check(l *care.Look, out *Check, c *Code, typed string) error {
-	rec, err := l.Get(Ref(c.Report))
+	rec, err := l.Get(diagnosticreport.Ref(c.Report))
 	if isNotFound(err) {
 		return nil
 	}
@@ -90,7 +91,7 @@ func check(l *care.Look, out *Check, c *Code, typed string) error {
 	if err != nil && !isNotFound(err) {
 		return err
 	}
-	out.Name, out.Issuer, out.Issued, out.Items = mask.Name(p.Name), r.Issuer, r.Issued, len(r.results())
+	out.Name, out.Issuer, out.Issued, out.Items = mask.Name(p.Name), r.Issuer, r.Issued, len(measuredResults(&r))
 	out.Digest = eights(c.Digest)
 	l.Saw(r.Person, 1)
 	latest, sight, err := look(l, &rec)

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -64,11 +65,11 @@ func entryForm(l *care.Look, in entryTarget) (p entryPage, _ error) {
 	l.Saw(b.Person, 1)
 	in.Version = b.Version
 	p.Target, p.Title, p.Reading = in, b.Title, b.Entry.Site != l.Site()
-	p.Next = cmp.Or(b.test.Back, b.backFromEntry(l, in.Report))
+	p.Next = cmp.Or(b.test.Back, backFromEntry(l, &b.Report, in.Report))
 	p.Conclusion = screen.Field{
 		Name: "conclusion", Label: "结论", Type: "textarea", Value: b.Conclusion, MaxLength: maxConclusion, Optional: !p.Reading,
 	}
-	for _, t := range b.entryItems() {
+	for _, t := range entryItems(&b.Report) {
 		switch row := t.row(b.Items); {
 		case !t.inPanel:
 			p.Others, p.HasOthers = append(p.Others, row), p.HasOthers || row.Value.Value != ""
@@ -84,11 +85,11 @@ func entryForm(l *care.Look, in entryTarget) (p entryPage, _ error) {
 	if err := p.addRequest(l, &b.Report); err != nil {
 		return p, err
 	}
-	p.Photo, err = b.photo(l, in.Report)
+	p.Photo, err = photoStateOf(l, &b.Report, in.Report)
 	return p, err
 }
 
-func (r *Report) backFromEntry(l *care.Look, id care.ID) string {
+func backFromEntry(l *care.Look, r *diagnosticreport.Report, id care.ID) string {
 	switch {
 	case r.Entry.Site != l.Site(): // the reader's access ends with the task
 		return "/"
@@ -103,7 +104,7 @@ func (r *Report) backFromEntry(l *care.Look, id care.ID) string {
 // photoState has no Href where the bytes are not at hand. Only the county and the station that took it get them.
 type photoState struct{ Href string }
 
-func (r *Report) photo(l *care.Look, id care.ID) (*photoState, error) {
+func photoStateOf(l *care.Look, r *diagnosticreport.Report, id care.ID) (*photoState, error) {
 	if r.Entry.Photo == "" {
 		return nil, nil
 	}
@@ -137,14 +138,14 @@ func visitCell(l *care.Look, id care.ID) (screen.Cell, error) {
 	if c.Text = "检查报告"; l.MayOpen(pathOf(l.Actor, id)) {
 		c.Href = pathOf(l.Actor, id)
 	}
-	c.More = append(c.More, r.resultCells()...)
+	c.More = append(c.More, resultCells(&r)...)
 	return c, err
 }
 
 // resultCells names the items without a result in one line, so that they are neither rows nor taken for normal.
-func (r *Report) resultCells() (out []screen.Cell) {
-	blank := r.unmeasured()
-	for _, line := range lines(r.results(), nil, true) {
+func resultCells(r *diagnosticreport.Report) (out []screen.Cell) {
+	blank := r.Unmeasured()
+	for _, line := range lines(measuredResults(r), nil, true) {
 		cell := screen.Cell{Label: line.Name, Text: strings.TrimSpace(line.Value + " " + line.Unit), Mark: line.Mark}
 		switch {
 		case line.Cancelled:
@@ -153,7 +154,7 @@ func (r *Report) resultCells() (out []screen.Cell) {
 			blank = append(blank, line.Name)
 			continue
 		case line.Waiting:
-			cell.Note = statusWords[Preliminary]
+			cell.Note = statusWords[diagnosticreport.Preliminary]
 		}
 		out = append(out, cell)
 	}
@@ -185,13 +186,13 @@ func orderRow(l *care.Look, id care.ID) (screen.Row, error) {
 		title.More = append(title.More, screen.Cell{Mark: &mark})
 	}
 	var results screen.Cell
-	if r.Status != Cancelled {
-		results.More = r.resultCells()
+	if r.Status != diagnosticreport.Cancelled {
+		results.More = resultCells(&r)
 	}
 	if r.Comment != "" {
 		results.More = append(results.More, screen.Cell{Label: "备注", Text: r.Comment, Recorded: true})
 	}
-	if r.Entry.Photo != "" || slices.ContainsFunc(r.Panels, func(p Panel) bool { return len(p.Attachments) > 0 }) {
+	if r.Entry.Photo != "" || slices.ContainsFunc(r.Panels, func(p diagnosticreport.Panel) bool { return len(p.Attachments) > 0 }) {
 		results.More = append(results.More, screen.Cell{Mark: &screen.Mark{Kind: screen.Warn, Text: "另有附件，请打开报告"}})
 	}
 	return screen.Row{Cells: []screen.Cell{title, results}}, nil

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/helddoc"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -43,15 +44,15 @@ var heldWhy = map[string]string{
 // HeldList is the reports that could not be filed: critical ones first, then the oldest.
 type HeldList struct{ Rows []HeldRow }
 
-func heldHere(l *care.Look) ([]care.Found[Held], error) {
-	return care.All[Held](l, protocol.Query{Kind: KindHeld, Index: "state", Match: []string{string(Waiting)}})
+func heldHere(l *care.Look) ([]care.Found[diagnosticreport.Held], error) {
+	return care.All[diagnosticreport.Held](l, protocol.Query{Kind: diagnosticreport.KindHeld, Index: "state", Match: []string{string(diagnosticreport.Waiting)}})
 }
 
-func heldRow(id care.ID, h *Held) HeldRow {
+func heldRow(id care.ID, h *diagnosticreport.Held) HeldRow {
 	row := HeldRow{
 		ID: id, Name: h.Paper.Name, Number: h.Paper.Document.Masked(), Title: h.Paper.Title, Issuer: h.Paper.Issuer,
 		Issued: h.Paper.Issued, Why: heldWhy[h.Why], Href: helddoc.Path(id), Document: h.Document != nil,
-		Critical: highest(h.alerts()) == AlertCritical, Refused: h.Why == heldRefused, Problem: h.Problem,
+		Critical: highest(heldAlerts(h)) == diagnosticreport.AlertCritical, Refused: h.Why == heldRefused, Problem: h.Problem,
 		Reference: strings.TrimSpace(h.Paper.Number + " " + h.Message),
 	}
 	if row.Issued.IsZero() {
@@ -60,42 +61,38 @@ func heldRow(id care.ID, h *Held) HeldRow {
 	return row
 }
 
-// alerts also covers an entry that was stored without an assessment.
-func (h *Held) alerts() []Alert {
+// heldAlerts also covers an entry that was stored without an assessment.
+func heldAlerts(h *diagnosticreport.Held) []diagnosticreport.Alert {
 	if len(h.Alerts) > 0 || h.Document != nil {
 		return h.Alerts
 	}
-	return h.Paper.Alerts()
+	return AlertsOf(&h.Paper)
 }
 
-func (h *Held) report() Report {
-	return Report{Person: h.Person, Content: h.Paper.Content, Panels: h.Paper.Panels, Patient: h.Paper.Patient}
-}
-
-// protected reports whether the report would be specially protected if it were filed.
-func (h *Held) protected() (bool, error) {
-	probe := h.report() // the alerts of a refused report may name items beyond its excerpt
-	probe.Title += "\n" + strings.Join(alertTexts(h.alerts()), "\n")
+// heldIsProtected reports whether the report would be specially protected if it were filed.
+func heldIsProtected(h *diagnosticreport.Held) (bool, error) {
+	probe := h.Report() // the alerts of a refused report may name items beyond its excerpt
+	probe.Title += "\n" + strings.Join(alertTexts(heldAlerts(h)), "\n")
 	v, err := protocol.Encode(&probe)
 	if err != nil {
 		return false, err
 	}
-	return care.Special(KindReport, v), nil
+	return care.Special(diagnosticreport.KindReport, v), nil
 }
 
 // disclose adds results to the page: critical values for any clinician, the rest only with the person's consent, and
 // nothing of a specially protected disease.
-func (p *MatchPage) disclose(l *care.Look, h *Held) error {
+func (p *MatchPage) disclose(l *care.Look, h *diagnosticreport.Held) error {
 	if h.Document != nil {
 		return p.discloseDocument(l, h)
 	}
-	protected, err := h.protected()
+	protected, err := heldIsProtected(h)
 	if err != nil || protected {
 		return err
 	}
-	r := h.report()
+	r := h.Report()
 	if p.Held.Critical {
-		p.Alerts = alertTexts(h.alerts())
+		p.Alerts = alertTexts(heldAlerts(h))
 	}
 	if h.Person == "" {
 		return nil
@@ -104,7 +101,7 @@ func (p *MatchPage) disclose(l *care.Look, h *Held) error {
 	if _, refused := protocol.AsRefusal(err); refused {
 		return nil
 	}
-	p.Results = Sheet{Lines: lines(r.results(), nil, true), Conclusion: r.Conclusion, Comment: r.Comment}
+	p.Results = Sheet{Lines: lines(measuredResults(&r), nil, true), Conclusion: r.Conclusion, Comment: r.Comment}
 	return err
 }
 
@@ -158,14 +155,14 @@ type matchInput struct {
 func matchPage() care.View {
 	return care.Show(care.View{Name: "report.matching", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true},
 		func(l *care.Look, in matchInput) (MatchPage, error) {
-			h, _, err := care.Read[Held](l, HeldRef(in.Held))
+			h, _, err := care.Read[diagnosticreport.Held](l, diagnosticreport.HeldRef(in.Held))
 			if isNotFound(err) {
 				return MatchPage{}, protocol.Refuse("no-report", "没有找到这份报告").Offer("/report/held")
 			}
 			if err != nil {
 				return MatchPage{}, err
 			}
-			if h.State != Waiting {
+			if h.State != diagnosticreport.Waiting {
 				return MatchPage{}, protocol.Refuse("already-matched", "这份报告已经处理过了").Offer("/report/held")
 			}
 			l.Saw(h.Person, 1)

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -47,15 +48,17 @@ type StudyRow struct {
 }
 
 // gallery is nil for a report that names no study.
-func gallery(l *care.Look, id care.ID, r *Report) (*Gallery, error) {
-	g := &Gallery{Report: id, Corrected: r.Status == Corrected, Staff: l.Actor.Role != care.Resident}
-	g.Withdrawn = slices.ContainsFunc(r.Panels, func(p Panel) bool { return p.Status == Cancelled && p.Study.Named() })
+func gallery(l *care.Look, id care.ID, r *diagnosticreport.Report) (*Gallery, error) {
+	g := &Gallery{Report: id, Corrected: r.Status == diagnosticreport.Corrected, Staff: l.Actor.Role != care.Resident}
+	g.Withdrawn = slices.ContainsFunc(r.Panels, func(p diagnosticreport.Panel) bool { return p.Status == diagnosticreport.Cancelled && p.Study.Named() })
 	for _, study := range studies(r.Panels) {
 		s, err := care.ReadOrNone[ImageSet](l, imagesRef(id, study))
 		if err != nil {
 			return nil, err
 		}
-		panel := slices.IndexFunc(r.Panels, func(p Panel) bool { return p.Status != Cancelled && p.Study.key() == study.key() })
+		panel := slices.IndexFunc(r.Panels, func(p diagnosticreport.Panel) bool {
+			return p.Status != diagnosticreport.Cancelled && p.Study.Key() == study.Key()
+		})
 		row := StudyRow{Title: r.Panels[panel].Title, Accession: study.Accession, Retrying: s.Pending && s.State != ImagesQueued}
 		switch {
 		case s.State != "" && s.Version != r.Version:

@@ -65,14 +65,14 @@ func (c *Course) collect(l *care.Look, all []pastItem, code string) error {
 	series := screen.Series{}
 	all = slices.DeleteFunc(all, func(p pastItem) bool { return p.Code != code })
 	for _, p := range all {
-		if err := p.report.loadPatient(l); err != nil {
+		if err := p.report.LoadPatient(l); err != nil {
 			return err
 		}
 		r := p.in.assess(*p.Item, p.report.Patient)
 		v := Value{At: r.at, Value: r.Value, Unit: unitWords(r.Unit), Range: r.Range, Mark: r.mark()}
 		c.Name, c.Rows = all[0].Name, append(c.Rows, v)
-		if f, ok := p.exact(all[0].Unit); ok {
-			if own, _ := p.exact(p.Unit); own != f {
+		if f, ok := p.Exact(all[0].Unit); ok {
+			if own, _ := p.Exact(p.Unit); own != f {
 				v.Value = strconv.FormatFloat(f, 'f', -1, 64)
 			}
 			series.Points = append(series.Points, screen.Point{At: v.At, Value: f, Text: v.Value, Mark: v.Mark})

@@ -8,14 +8,15 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
 // Filter is what a list of reports is narrowed to.
 type Filter struct {
-	Category Category `json:"category,omitempty"`
-	Months   int      `json:"months,omitzero"` // only so far back; 0 is everything
-	Page     int      `json:"page,omitzero"`
+	Category diagnosticreport.Category `json:"category,omitempty"`
+	Months   int                       `json:"months,omitzero"` // only so far back; 0 is everything
+	Page     int                       `json:"page,omitzero"`
 }
 
 // Check refuses a category that is none.
@@ -79,9 +80,9 @@ var choices = []struct {
 	Filter      Filter
 }{
 	{"全部报告", "inbox", Filter{}},
-	{"只看检验", "flask-conical", Filter{Category: Lab}},
-	{"只看检查", "image", Filter{Category: Imaging}},
-	{"只看体检", "clipboard-list", Filter{Category: Exam}},
+	{"只看检验", "flask-conical", Filter{Category: diagnosticreport.Lab}},
+	{"只看检查", "image", Filter{Category: diagnosticreport.Imaging}},
+	{"只看体检", "clipboard-list", Filter{Category: diagnosticreport.Exam}},
 	{"最近三个月", "calendar-days", Filter{Months: 3}},
 	{"最近一年", "calendar-days", Filter{Months: 12}},
 }

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screen/workqueue"
 )
@@ -71,7 +72,7 @@ func (d *Desk) addReview(l *care.Look) error {
 	}
 	seen := map[care.ID]bool{}
 	for _, row := range slices.Concat(rows, d.Rows) {
-		if row.pending > 0 && row.pending < AlertCritical && !seen[row.ID] {
+		if row.pending > 0 && row.pending < diagnosticreport.AlertCritical && !seen[row.ID] {
 			seen[row.ID] = true
 			d.Review = append(d.Review, row)
 		}

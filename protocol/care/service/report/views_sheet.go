@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -65,7 +66,7 @@ func read() care.View {
 }
 
 // sheet tells a report. Staff also see preliminary values.
-func sheet(rd *care.Look, rec *protocol.Record, r *Report, sight Sight) (Sheet, error) {
+func sheet(rd *care.Look, rec *protocol.Record, r *diagnosticreport.Report, sight Sight) (Sheet, error) {
 	row, err := openRow(rd, rec, r, sight)
 	if err != nil {
 		return Sheet{}, err
@@ -98,7 +99,7 @@ func sheet(rd *care.Look, rec *protocol.Record, r *Report, sight Sight) (Sheet, 
 }
 
 // describe fills in the results and what may be said of them.
-func (s *Sheet) describe(l *care.Look, r *Report, sight Sight) error {
+func (s *Sheet) describe(l *care.Look, r *diagnosticreport.Report, sight Sight) error {
 	others, err := theirs(l, r.Person, depth)
 	if err != nil {
 		return err
@@ -111,8 +112,8 @@ func (s *Sheet) describe(l *care.Look, r *Report, sight Sight) error {
 	if s.Disputed, err = disputed(l, r); err != nil {
 		return err
 	}
-	all := r.results()
-	s.Entered = r.entered()
+	all := measuredResults(r)
+	s.Entered = r.Entered()
 	s.Collected, s.Reviewer = r.Collected, strings.TrimSpace(r.ReviewerName+" "+r.Reviewer)
 	s.Items, s.Tally, s.Conclusion, s.Comment = len(all), tally(all), r.Conclusion, r.Comment
 	past, staff := pastItems(others), l.Actor.Role != care.Resident
@@ -122,13 +123,13 @@ func (s *Sheet) describe(l *care.Look, r *Report, sight Sight) error {
 			s.Out = append(s.Out, line.Name)
 		}
 	}
-	s.Outdated, s.Urgent = sight == Renewing, level == AlertCritical && sight == Open
-	inRange := s.Items > 0 && s.Tally.Normal == s.Items && r.Status.issued() && !s.Outdated && !s.Disputed
-	s.Unmeasured = r.unmeasured()
+	s.Outdated, s.Urgent = sight == Renewing, level == diagnosticreport.AlertCritical && sight == Open
+	inRange := s.Items > 0 && s.Tally.Normal == s.Items && r.Status.Issued() && !s.Outdated && !s.Disputed
+	s.Unmeasured = r.Unmeasured()
 	complete := len(s.Unmeasured) == 0
-	s.AllNormal = inRange && complete && level == 0 && len(r.ownAlerts()) == 0
+	s.AllNormal = inRange && complete && level == 0 && len(ownAlerts(r)) == 0
 	s.PartNormal = inRange && !complete && level == 0 && r.Conclusion == ""
-	s.OnlyWritten = inRange && r.Conclusion != "" && max(level, highest(r.ownAlerts())) <= AlertUnassessed
+	s.OnlyWritten = inRange && r.Conclusion != "" && max(level, highest(ownAlerts(r))) <= diagnosticreport.AlertUnassessed
 	if s.Gallery, err = gallery(l, s.ID, r); err != nil {
 		return err
 	}
@@ -137,18 +138,18 @@ func (s *Sheet) describe(l *care.Look, r *Report, sight Sight) error {
 }
 
 // disputed reports whether a conflicting or refused message for the report waits for staff.
-func disputed(rd protocol.Reader, r *Report) (bool, error) {
+func disputed(rd protocol.Reader, r *diagnosticreport.Report) (bool, error) {
 	records, err := care.Names(rd, r.Person)
 	if err != nil {
 		return false, err
 	}
 	for _, id := range records {
-		q := protocol.Query{Kind: KindHeld, Index: "wanted", Match: []string{string(id), string(Waiting)}}
-		held, err := care.All[Held](rd, q)
+		q := protocol.Query{Kind: diagnosticreport.KindHeld, Index: "wanted", Match: []string{string(id), string(diagnosticreport.Waiting)}}
+		held, err := care.All[diagnosticreport.Held](rd, q)
 		if err != nil {
 			return false, err
 		}
-		if slices.ContainsFunc(held, func(h care.Found[Held]) bool { return h.Value.Paper.Number == r.Number }) {
+		if slices.ContainsFunc(held, func(h care.Found[diagnosticreport.Held]) bool { return h.Value.Paper.Number == r.Number }) {
 			return true, nil
 		}
 	}

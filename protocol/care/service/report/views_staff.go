@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -51,7 +52,7 @@ func desk() care.View {
 				} else {
 					out.Held++
 				}
-				if highest(held[i].Value.Alerts) == AlertCritical {
+				if highest(held[i].Value.Alerts) == diagnosticreport.AlertCritical {
 					out.HeldCritical++
 				}
 			}
@@ -62,7 +63,7 @@ func desk() care.View {
 func (d *Desk) addRecent(l *care.Look, in deskInput) (err error) {
 	recent := list.List[Row]{Title: "最近的报告", Path: queuePath, Empty: d.None().Title, Columns: reportColumns}
 	recent.Person = func(r *Row) care.ID { return r.Person }
-	q := protocol.Query{Kind: KindReport, Index: "all", Latest: true}
+	q := protocol.Query{Kind: diagnosticreport.KindReport, Index: "all", Latest: true}
 	d.Table, d.Rows, err = list.ShowRecent(l, recent, in.Recent, q, func(rec *protocol.Record) (Row, error) {
 		return staffRow(l, rec)
 	})
@@ -84,7 +85,7 @@ var reportColumns = []list.Column[Row]{
 }
 
 // staffRows tells reports in whatever state they are. It names no result.
-func staffRows(l *care.Look, found []care.Found[Report]) (out []Row, _ error) {
+func staffRows(l *care.Look, found []care.Found[diagnosticreport.Report]) (out []Row, _ error) {
 	for i := range found {
 		row, err := staffRow(l, &found[i].Record)
 		if err != nil {
@@ -119,7 +120,7 @@ func staffRow(l *care.Look, rec *protocol.Record) (Row, error) {
 		r.Title = care.NotListed
 	case protected:
 		marks = append(marks, screen.Mark{Kind: screen.Warn, Text: "特别保护"})
-	case r.Status != Cancelled && tally(r.results()).Abnormal > 0:
+	case r.Status != diagnosticreport.Cancelled && tally(measuredResults(&r)).Abnormal > 0:
 		marks = append(marks, screen.Mark{Kind: screen.Warn, Text: "有异常项"})
 	}
 	waits, err := pending(l, rec.Ref.ID, &r)
@@ -132,7 +133,7 @@ func staffRow(l *care.Look, rec *protocol.Record) (Row, error) {
 }
 
 // stateMarks says how far a report is.
-func stateMarks(rd protocol.Reader, id care.ID, r *Report) ([]screen.Mark, error) {
+func stateMarks(rd protocol.Reader, id care.ID, r *diagnosticreport.Report) ([]screen.Mark, error) {
 	ok, err := released(rd, id, r)
 	if err != nil {
 		return nil, err
@@ -142,29 +143,29 @@ func stateMarks(rd protocol.Reader, id care.ID, r *Report) ([]screen.Mark, error
 		return nil, err
 	}
 	var out []screen.Mark
-	if level == AlertCritical {
+	if level == diagnosticreport.AlertCritical {
 		out = append(out, screen.Mark{Kind: screen.Bad, Text: "危急值待处理"})
 	}
 	switch {
-	case r.Status == Cancelled:
-		return []screen.Mark{r.withdrawnMark()}, nil
-	case r.transcribed():
+	case r.Status == diagnosticreport.Cancelled:
+		return []screen.Mark{withdrawnMark(r)}, nil
+	case isTranscribed(&r.Content):
 		out = append(out, screen.Mark{Kind: screen.Calm, Text: "医生转录"})
 	case ok:
 		out = append(out, screen.Mark{Kind: screen.Good, Text: "本人可看"})
-	case !r.reviewed():
+	case !r.Reviewed():
 		out = append(out, screen.Mark{Kind: screen.Calm, Text: "医院未审核"})
 	}
-	if r.disputed() {
+	if r.Disputed() {
 		out = append(out, screen.Mark{Kind: screen.Bad, Text: "可能是别人的，待核实"})
 	}
-	if r.Status.changed() {
+	if r.Status.Changed() {
 		out = append(out, screen.Mark{Kind: screen.Warn, Text: "已更正"})
 	}
 	switch level {
-	case AlertSerious:
+	case diagnosticreport.AlertSerious:
 		out = append(out, screen.Mark{Kind: screen.Bad, Text: "重要异常"})
-	case AlertUnassessed:
+	case diagnosticreport.AlertUnassessed:
 		out = append(out, screen.Mark{Kind: screen.Warn, Text: "待医生查看"})
 	}
 	return out, nil
@@ -182,7 +183,7 @@ func criticalRows(l *care.Look) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	var found []care.Found[Report]
+	var found []care.Found[diagnosticreport.Report]
 	for _, ref := range refs {
 		rec, err := l.Glance(ref)
 		if isNotFound(err) {
@@ -191,7 +192,7 @@ func criticalRows(l *care.Look) ([]Row, error) {
 		if err != nil {
 			return nil, err
 		}
-		found = append(found, care.Found[Report]{Record: rec})
+		found = append(found, care.Found[diagnosticreport.Report]{Record: rec})
 	}
 	return staffRows(l, found)
 }
@@ -208,7 +209,7 @@ func personPage() care.View {
 		Name: "report.person", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Consent: care.ConsentHealth,
 	}, func(l *care.Look, in care.AboutPerson) (PersonPage, error) {
 		out := PersonPage{Person: in.Person}
-		found, err := care.All[Report](l, protocol.Query{Kind: KindReport, Index: "person", Match: []string{string(in.Person)}, Latest: true})
+		found, err := care.All[diagnosticreport.Report](l, protocol.Query{Kind: diagnosticreport.KindReport, Index: "person", Match: []string{string(in.Person)}, Latest: true})
 		if err != nil {
 			return out, err
 		}

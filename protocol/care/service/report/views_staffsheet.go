@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screen/workqueue"
 )
@@ -52,8 +53,8 @@ type VersionRow struct {
 	Code    string
 }
 
-var statusWords = map[Status]string{
-	Preliminary: "初步结果", Final: "正式报告", Amended: "补充", Corrected: "更正", Cancelled: "撤回",
+var statusWords = map[diagnosticreport.Status]string{
+	diagnosticreport.Preliminary: "初步结果", diagnosticreport.Final: "正式报告", diagnosticreport.Amended: "补充", diagnosticreport.Corrected: "更正", diagnosticreport.Cancelled: "撤回",
 }
 
 func staffSheet() care.View {
@@ -68,8 +69,8 @@ func staffSheet() care.View {
 }
 
 // forStaff reads the newest version for a clinician. An unhandled critical value needs no consent.
-func forStaff(l *care.Look, id care.ID) (r Report, rec protocol.Record, err error) {
-	if rec, err = l.Get(Ref(id)); isNotFound(err) {
+func forStaff(l *care.Look, id care.ID) (r diagnosticreport.Report, rec protocol.Record, err error) {
+	if rec, err = l.Get(diagnosticreport.Ref(id)); isNotFound(err) {
 		err = noReport()
 	}
 	if err == nil {
@@ -79,13 +80,13 @@ func forStaff(l *care.Look, id care.ID) (r Report, rec protocol.Record, err erro
 		return r, rec, err
 	}
 	level, err := pending(l, id, &r)
-	if err == nil && level < AlertCritical {
+	if err == nil && level < diagnosticreport.AlertCritical {
 		err = staffNeedConsent(l, r.Person)
 	}
 	return r, rec, err
 }
 
-func tellStaff(l *care.Look, rec *protocol.Record, r *Report) (StaffSheet, error) {
+func tellStaff(l *care.Look, rec *protocol.Record, r *diagnosticreport.Report) (StaffSheet, error) {
 	id := rec.Ref.ID
 	out := StaffSheet{
 		Person: r.Person, Version: r.Version, Code: care.ShowPaperCode(r.Code),
@@ -95,20 +96,20 @@ func tellStaff(l *care.Look, rec *protocol.Record, r *Report) (StaffSheet, error
 	if err != nil {
 		return out, err
 	}
-	out.Critical, out.Review = level == AlertCritical, level > 0 && level < AlertCritical
-	out.Serious = level == AlertSerious
+	out.Critical, out.Review = level == diagnosticreport.AlertCritical, level > 0 && level < diagnosticreport.AlertCritical
+	out.Serious = level == diagnosticreport.AlertSerious
 	out.Pane = &workqueue.Pane{Path: queuePath, Current: "/report/staff/" + string(id)}
-	out.Withheld, out.Alerts = len(r.Critical) > 0, alertTexts(r.alerts())
-	out.WasCritical = out.Withheld || max(highest(r.Alerts), highest(r.Settled)) == AlertCritical
-	if r.transcribed() {
+	out.Withheld, out.Alerts = len(r.Critical) > 0, alertTexts(reportAlerts(r))
+	out.WasCritical = out.Withheld || max(highest(r.Alerts), highest(r.Settled)) == diagnosticreport.AlertCritical
+	if isTranscribed(&r.Content) {
 		out.Transcriber = cmp.Or(care.StaffLabel(l, r.Attached), string(r.Attached))
 		out.SampleDay = r.Collected.In(care.Zone).Format(time.DateOnly)
 	}
-	if r.entered() {
+	if r.Entered() {
 		if out.Actions, err = entryActions(l, id, r); err != nil {
 			return out, err
 		}
-		if out.Photo, err = r.photo(l, id); err != nil {
+		if out.Photo, err = photoStateOf(l, r, id); err != nil {
 			return out, err
 		}
 	}
@@ -146,7 +147,7 @@ func tellStaff(l *care.Look, rec *protocol.Record, r *Report) (StaffSheet, error
 }
 
 func (s *StaffSheet) past(l *care.Look, id care.ID) error {
-	all, err := versions(l, Ref(id))
+	all, err := versions(l, diagnosticreport.Ref(id))
 	if err != nil {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // The village of these tests: two stations, three residents, a doctor. Its
@@ -99,13 +100,13 @@ func newScene(t *testing.T) *scene {
 }
 
 // blood is a blood count of grandma's as the hospital sends it.
-func (s *scene) blood(number string, version int64, status Status, reviewer string, items ...Item) Incoming {
+func (s *scene) blood(number string, version int64, status diagnosticreport.Status, reviewer string, items ...diagnosticreport.Item) diagnosticreport.Incoming {
 	if items == nil {
-		items = []Item{{Code: "6690-2", Name: "白细胞", Value: "6.10", Unit: "10*9/L", Range: "3.5-9.5", Flag: Normal}}
+		items = []diagnosticreport.Item{{Code: "6690-2", Name: "白细胞", Value: "6.10", Unit: "10*9/L", Range: "3.5-9.5", Flag: diagnosticreport.Normal}}
 	}
-	return Incoming{
-		Content: Content{
-			Source: "c1", Number: number, Version: version, Category: Lab, Service: "58410-2", Title: "血细胞分析", Collected: s.Now().Add(-2 * time.Hour),
+	return diagnosticreport.Incoming{
+		Content: diagnosticreport.Content{
+			Source: "c1", Number: number, Version: version, Category: diagnosticreport.Lab, Service: "58410-2", Title: "血细胞分析", Collected: s.Now().Add(-2 * time.Hour),
 			Issued: s.Now(), Issuer: "清溪县人民医院", Reviewer: reviewer, ReviewerName: "沈审", Status: status, Items: items,
 		},
 		Person: grandma, Name: "石大妹",
@@ -113,7 +114,7 @@ func (s *scene) blood(number string, version int64, status Status, reviewer stri
 }
 
 // receive hands a version in, and lets it travel.
-func (s *scene) receive(in Incoming) care.ID {
+func (s *scene) receive(in diagnosticreport.Incoming) care.ID {
 	s.t.Helper()
 	if _, err := s.County().TryKey(connector, Receive, in, in.Key()); err != nil {
 		s.t.Fatalf("receive: %v", err)

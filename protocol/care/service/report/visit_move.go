@@ -7,13 +7,14 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/visitmove"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // visitPart moves the results that staff entered or copied from paper. A hospital's report names its patient itself.
-var visitPart = visitmove.Part{Kind: KindReport, Stage: visitmove.StageFacts, Items: resultItems, Move: moveResult}
+var visitPart = visitmove.Part{Kind: diagnosticreport.KindReport, Stage: visitmove.StageFacts, Items: resultItems, Move: moveResult}
 
 func resultItems(rd protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ error) {
-	found, err := care.RecordsOf[Report](rd, KindReport, v.Person)
+	found, err := care.RecordsOf[diagnosticreport.Report](rd, diagnosticreport.KindReport, v.Person)
 	if err != nil {
 		return nil, err
 	}
@@ -22,12 +23,12 @@ func resultItems(rd protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, 
 		if err != nil {
 			return nil, err
 		}
-		item := visitmove.Item{Ref: found[i].Ref, Label: "检查报告", Text: r.values(), Writes: 10}
-		if r.transcribed() {
+		item := visitmove.Item{Ref: found[i].Ref, Label: "检查报告", Text: valuesText(&r), Writes: 10}
+		if isTranscribed(&r.Content) {
 			item.Label, item.Link = paperLabel, visitmove.Optional
 		}
-		switch copiedToday := r.transcribed() && v.Near(r.Attached, found[i].Head().Site, r.Received); {
-		case r.Status == Cancelled:
+		switch copiedToday := isTranscribed(&r.Content) && v.Near(r.Attached, found[i].Head().Site, r.Received); {
+		case r.Status == diagnosticreport.Cancelled:
 		case r.Note == v.Note:
 			out = append(out, item)
 		case r.Note == "" && copiedToday:
@@ -38,9 +39,9 @@ func resultItems(rd protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, 
 	return out, nil
 }
 
-func (r *Report) values() string {
+func valuesText(r *diagnosticreport.Report) string {
 	var parts []string
-	if !r.transcribed() {
+	if !isTranscribed(&r.Content) {
 		parts = append(parts, r.Title)
 	}
 	for _, i := range r.Items {
@@ -51,7 +52,7 @@ func (r *Report) values() string {
 
 // moveResult grades the values again, by the right patient's age and sex.
 func moveResult(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
-	was, head, err := visitmove.Original[Report](d, s.About)
+	was, head, err := visitmove.Original[diagnosticreport.Report](d, s.About)
 	if err != nil {
 		return err
 	}
@@ -66,14 +67,14 @@ func moveResult(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 	if !s.Moves {
 		return nil
 	}
-	in := Incoming{Content: was.Content, Panels: was.Panels}
-	if in.Patient, err = patientOf(d, m.Person, Patient{}); err != nil {
+	in := diagnosticreport.Incoming{Content: was.Content, Panels: was.Panels}
+	if in.Patient, err = patientOf(d, m.Person, diagnosticreport.Patient{}); err != nil {
 		return err
 	}
 	id := m.NewID(d, s.About.ID)
 	in.Number, in.Version = string(id), 1
-	if in.Status.changed() {
-		in.Status = Final
+	if in.Status.Changed() {
+		in.Status = diagnosticreport.Final
 	}
 	r, err := build(d, &in, m.Person, was.Attached)
 	if err != nil {
@@ -82,24 +83,24 @@ func moveResult(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 	if r.Entry = was.Entry; was.Note != "" {
 		r.Note = m.ID(d)
 	}
-	if highest(r.Alerts) == AlertCritical {
+	if highest(r.Alerts) == diagnosticreport.AlertCritical {
 		d.Hurry()
 	}
-	if r.entered() {
-		r.Alerts = slices.DeleteFunc(r.Alerts, func(a Alert) bool { return a.Level == AlertUnassessed })
-		if err := r.attachPhotoAgain(d); err != nil {
+	if r.Entered() {
+		r.Alerts = slices.DeleteFunc(r.Alerts, func(a diagnosticreport.Alert) bool { return a.Level == diagnosticreport.AlertUnassessed })
+		if err := attachPhotoAgain(d, r); err != nil {
 			return err
 		}
 		return write(d, id, r, d.Now())
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: Ref(id), Subject: m.Person, Class: head.Class}, r); err != nil {
+	if _, err := care.Write(d, protocol.Draft{Ref: diagnosticreport.Ref(id), Subject: m.Person, Class: head.Class}, r); err != nil {
 		return err
 	}
 	return alert(d, id, r, d.Now())
 }
 
 // attachPhotoAgain gives the right patient her own record of the result's photo.
-func (r *Report) attachPhotoAgain(d *care.Deed) error {
+func attachPhotoAgain(d *care.Deed, r *diagnosticreport.Report) error {
 	if r.Entry.Photo == "" {
 		return nil
 	}

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // waits counts the reports in the viewer's queue and, at a station, those that came in the last day.
@@ -27,7 +28,7 @@ func waits(l *care.Look) ([]care.Count, error) {
 	if l.Actor.Role != care.Doctor || l.Site() == protocol.County {
 		return out, nil
 	}
-	q := protocol.Query{Kind: KindReport, Index: "all", From: l.Now().Add(-24 * time.Hour)}
+	q := protocol.Query{Kind: diagnosticreport.KindReport, Index: "all", From: l.Now().Add(-24 * time.Hour)}
 	arrived, err := care.Tally(l, q)
 	return append(out, care.Count{Label: "新到报告", Icon: "file-text", Path: queuePath, Count: arrived, Figure: true}), err
 }

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 // Reasons why a report is held.
@@ -19,7 +20,7 @@ const (
 )
 
 // whose finds the person of a report; why says what speaks against filing it.
-func whose(d *care.Deed, in *Incoming) (person care.ID, why string, err error) {
+func whose(d *care.Deed, in *diagnosticreport.Incoming) (person care.ID, why string, err error) {
 	person = in.Person
 	if in.Document.Number != "" {
 		holder, err := care.HolderOf(d, care.Document{Type: in.Document.Type, Number: in.Document.Number})

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/wayfinding"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -111,13 +112,9 @@ func countMatching[T any](q protocol.Query, match func(T) bool) counter {
 	}
 }
 
-type offeringState struct {
-	Stopped bool `json:"stopped"`
-}
-
 var offerings = countMatching(
-	protocol.Query{Kind: "order-offering", Index: "all"},
-	func(o offeringState) bool { return !o.Stopped },
+	protocol.Query{Kind: servicerequest.KindOffering, Index: "all"},
+	func(o servicerequest.Offering) bool { return !o.Stopped },
 )
 
 // countedBy takes the count from the service that owns the content.

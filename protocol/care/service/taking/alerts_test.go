@@ -9,15 +9,16 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/report"
 )
 
 func (c *clinic) egfr(value string) {
 	c.Advance(day)
-	c.county.Do(care.Machine("hospital"), report.Receive, report.Incoming{Person: "p1", Name: "王样例", Content: report.Content{
-		Source: "c1", Number: value, Version: 1, Category: report.Lab, Title: "生化", Issued: c.Now(), Issuer: "示范县医院",
-		Reviewer: "r1", Status: report.Final, Items: []report.Item{{Code: "GFR", Name: "eGFR", Value: value, Unit: "mL/min/1.73m2"}},
+	c.county.Do(care.Machine("hospital"), report.Receive, diagnosticreport.Incoming{Person: "p1", Name: "王样例", Content: diagnosticreport.Content{
+		Source: "c1", Number: value, Version: 1, Category: diagnosticreport.Lab, Title: "生化", Issued: c.Now(), Issuer: "示范县医院",
+		Reviewer: "r1", Status: diagnosticreport.Final, Items: []diagnosticreport.Item{{Code: "GFR", Name: "eGFR", Value: value, Unit: "mL/min/1.73m2"}},
 	}})
 }
 
@@ -205,7 +206,7 @@ func TestAStationWithOnlyTheSheetAsksAfterANewAlert(t *testing.T) {
 			far := c.farStation()
 			c.home.outside("依那普利片 5mg", 5)
 			code := c.prescribe(c.home.note("高血压", "无"), "enalapril", 5, "")
-			rx := all[prescription.Prescription](c.home, prescription.Kind, "p1")[0].Ref.ID
+			rx := all[chart.Prescription](c.home, chart.KindPrescription, "p1")[0].Ref.ID
 			steps := map[string]func(){
 				"choose":  func() { c.home.do(prescription.Choose, form{"prescription": rx, "place": "v03"}) },
 				"stop":    c.home.stop,

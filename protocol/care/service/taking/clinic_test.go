@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription"
@@ -155,9 +156,9 @@ func (c *clinic) prescribeFor(place care.ID, note protocol.Ref, dosage chart.Dos
 	c.Settle()
 	s.Do(patient, prescription.Choose, form{"prescription": rx.ID, "place": place})
 	c.Settle()
-	var review prescription.Review
+	var review medicationrequest.Review
 	s.Look(func(r protocol.Reader) (err error) {
-		review, err = care.ReadOrNone[prescription.Review](r, protocol.Ref{Kind: prescription.KindReview, ID: rx.ID})
+		review, err = care.ReadOrNone[medicationrequest.Review](r, protocol.Ref{Kind: medicationrequest.KindReview, ID: rx.ID})
 		return err
 	})
 	return review.Code

@@ -8,24 +8,11 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/sides"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationadministration"
+	"xiangyi/protocol/care/records/medicationdispense"
 )
-
-const kindDose protocol.Kind = "drug-dose"
-
-// administration is what this service reads of a dose that staff injected or infused.
-type administration struct {
-	Prescription care.ID       `json:"prescription"`
-	Name         string        `json:"name"` // of all medicines of its group
-	Outcome      string        `json:"outcome"`
-	Started      time.Time     `json:"started"`
-	Verified     bool          `json:"verified"`
-	Reaction     bool          `json:"reaction"`
-	By           care.ID       `json:"by"`
-	Rest         protocol.Rest `json:",unknown"`
-}
 
 // exposure is a supply or dose that went out against another site's stop, or against a fact that raises a serious alert.
 type exposure struct {
@@ -53,14 +40,16 @@ func (k checker) exposures(r protocol.Reader, roster []care.Service, person care
 	if err != nil {
 		return nil, err
 	}
-	doses, err := care.RecordsOf[administration](r, kindDose, person)
+	doses, err := care.RecordsOf[medicationadministration.Administration](r, medicationadministration.KindDose, person)
 	if err != nil {
 		return nil, err
 	}
-	doses = slices.DeleteFunc(slices.Clone(doses), func(f care.Found[administration]) bool {
-		return f.Head().HLC < since || f.Value.Outcome == "omitted"
+	doses = slices.DeleteFunc(slices.Clone(doses), func(f care.Found[medicationadministration.Administration]) bool {
+		return f.Head().HLC < since || f.Value.Outcome == medicationadministration.DoseOmitted
 	})
-	slices.SortFunc(doses, func(a, b care.Found[administration]) int { return b.Value.Started.Compare(a.Value.Started) })
+	slices.SortFunc(doses, func(a, b care.Found[medicationadministration.Administration]) int {
+		return b.Value.Started.Compare(a.Value.Started)
+	})
 	for i := range supplies {
 		x, err := lastUse(r, &supplies[i], doses, since)
 		if err != nil {
@@ -84,9 +73,9 @@ func (k checker) exposures(r protocol.Reader, roster []care.Service, person care
 }
 
 // lastUse begins an exposure with a supply's newest dose, or with the supply. It is nil if neither needs a check.
-func lastUse(r protocol.Reader, f *care.Found[chart.MedicationStatement], doses []care.Found[administration], since protocol.HLC) (*exposure, error) {
+func lastUse(r protocol.Reader, f *care.Found[chart.MedicationStatement], doses []care.Found[medicationadministration.Administration], since protocol.HLC) (*exposure, error) {
 	t := &f.Value
-	dose := slices.IndexFunc(doses, func(d care.Found[administration]) bool {
+	dose := slices.IndexFunc(doses, func(d care.Found[medicationadministration.Administration]) bool {
 		return d.Value.Prescription == t.Because.ID && strings.Contains(d.Value.Name, t.Name)
 	})
 	if dose >= 0 && doses[dose].Value.Reaction { // it caused the stop and the allergy, and the prescriber is told
@@ -132,7 +121,7 @@ func lastUse(r protocol.Reader, f *care.Found[chart.MedicationStatement], doses 
 // handedUnverified reports whether a supply went out without an answer to an alert. Its ID is the hand-out's and the line.
 func handedUnverified(r protocol.Reader, supply care.ID) (bool, error) {
 	id := supply[:max(1, strings.LastIndex(string(supply), "."))]
-	h, err := care.ReadOrNone[projection.Handout](r, protocol.Ref{Kind: "hand-out", ID: id})
+	h, err := care.ReadOrNone[medicationdispense.Handout](r, medicationdispense.HandoutRef(id))
 	return h.Prescription != "" && h.Verified == "", err
 }
 

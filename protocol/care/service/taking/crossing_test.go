@@ -13,9 +13,9 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/stationlevel"
+	"xiangyi/protocol/care/records/medicationadministration"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/codec/pinyin"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
@@ -35,8 +35,8 @@ func TestCrossingOpensOneTaskWithItsSides(t *testing.T) {
 	dose := func(outcome string, verified bool) {
 		c.Advance(time.Minute)
 		doses++
-		rx := all[prescription.Prescription](c.home, prescription.Kind, "p1")[0].Ref.ID
-		c.home.Seed(protocol.Ref{Kind: prescription.KindDose, ID: care.ID(strings.Repeat("d", doses))}, "p1", &prescription.Administration{
+		rx := all[chart.Prescription](c.home, chart.KindPrescription, "p1")[0].Ref.ID
+		c.home.Seed(protocol.Ref{Kind: medicationadministration.KindDose, ID: care.ID(strings.Repeat("d", doses))}, "p1", &medicationadministration.Administration{
 			Person: "p1", Prescription: rx, Name: "布洛芬片", Outcome: outcome, Started: c.Now(), At: c.Now(), By: "vd01",
 			Verified: verified,
 		})

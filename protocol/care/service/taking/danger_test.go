@@ -10,9 +10,9 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/codec/pinyin"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
@@ -36,7 +36,7 @@ func newDanger(t *testing.T) *danger {
 
 func (d *danger) approve() (slip string) {
 	slip = d.prescribe(d.home.note("腰痛", "无"), "ibuprofen", 200, "续方")
-	d.rx = all[prescription.Prescription](d.home, prescription.Kind, "p1")[0].Ref.ID
+	d.rx = all[chart.Prescription](d.home, chart.KindPrescription, "p1")[0].Ref.ID
 	return slip
 }
 
@@ -125,10 +125,10 @@ var dangers = map[string]struct {
 }
 
 func (d *danger) signedWithoutHistory() {
-	ref := protocol.Ref{Kind: prescription.KindReview, ID: d.rx}
-	var review prescription.Review
+	ref := protocol.Ref{Kind: medicationrequest.KindReview, ID: d.rx}
+	var review medicationrequest.Review
 	d.home.Look(func(r protocol.Reader) (err error) {
-		review, _, err = care.Read[prescription.Review](r, ref)
+		review, _, err = care.Read[medicationrequest.Review](r, ref)
 		return err
 	})
 	review.Provisional = []string{"history-unknown[]"}

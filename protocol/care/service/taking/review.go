@@ -13,13 +13,14 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/sides"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationadministration"
 )
 
 const actReview protocol.ActionName = "taking.review"
 
 var summaryKinds = sync.OnceValue(func() []protocol.Kind {
 	kinds := chart.SummaryKinds(summary.Allergy, summary.Condition, summary.Medicine, summary.Pregnancy, summary.Result)
-	return append(kinds, kindDose)
+	return append(kinds, medicationadministration.KindDose)
 })
 
 type reviewInput struct {

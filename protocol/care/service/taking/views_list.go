@@ -7,7 +7,6 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/internal/uncollected"
 	"xiangyi/protocol/care/parts"
@@ -149,7 +148,7 @@ func latestInstruction(r protocol.Reader, s *summary.Summary) (string, error) {
 	if !last.Holds() || last.Order.Prescription == "" {
 		return "", nil
 	}
-	p, err := care.ReadOrNone[projection.Prescription](r, protocol.Ref{Kind: "prescription", ID: last.Order.Prescription})
+	p, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(last.Order.Prescription))
 	if _, refused := protocol.AsRefusal(err); err != nil && !refused {
 		return "", err
 	}

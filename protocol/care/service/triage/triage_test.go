@@ -13,12 +13,12 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/privacy"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/triage"
 	rules "xiangyi/protocol/triage"
 )
@@ -126,9 +126,9 @@ func TestRecordsCountUnlessSwitchedOff(t *testing.T) {
 	y, m, d := v.world.Now().In(care.Zone).Date()
 	v.world.At(time.Date(y, m, d+1, 7, 0, 0, 0, care.Zone)) // still the day before in UTC
 	v.Seed(chart.VisitRef("n1"), anna.ID, chart.Note{Person: anna.ID, At: v.world.Now(), NoteText: chart.NoteText{Diagnosis: "2型糖尿病"}})
-	v.Seed(protocol.Ref{Kind: exam.KindObservation, ID: "o1"}, anna.ID, &exam.Observation{
-		Person: anna.ID, ObservedAt: v.world.Now(), Status: exam.Final, Quality: exam.OK,
-		Values: []exam.Value{{Code: "8310-5", Value: "39.2", Quality: exam.OK}},
+	v.Seed(protocol.Ref{Kind: observation.KindObservation, ID: "o1"}, anna.ID, &observation.Observation{
+		Person: anna.ID, ObservedAt: v.world.Now(), Status: observation.Final, Quality: observation.OK,
+		Values: []observation.Value{{Code: "8310-5", Value: "39.2", Quality: observation.OK}},
 	})
 	if p := v.page(v.describe("脚上擦破了皮")); p.Cards[0].Code != "E14.5" {
 		t.Errorf("with diabetes: %+v", p.Cards)
@@ -217,8 +217,8 @@ func TestCarePathFollowsEvents(t *testing.T) {
 	expect("[booking] [clinic cashier]")
 	v.Do(doctor, "payment.cash", in{"order": care.OrderID(booked), "shown": 1000})
 	expect("[booking cashier] [clinic]")
-	county.Seed(protocol.Ref{Kind: report.KindReport, ID: "r1"}, anna.ID, &report.Report{Person: anna.ID, Content: report.Content{
-		Source: "c1", Version: 1, Status: report.Final, Reviewer: "d01", Issued: v.world.Now(),
+	county.Seed(protocol.Ref{Kind: diagnosticreport.KindReport, ID: "r1"}, anna.ID, &diagnosticreport.Report{Person: anna.ID, Content: diagnosticreport.Content{
+		Source: "c1", Version: 1, Status: diagnosticreport.Final, Reviewer: "d01", Issued: v.world.Now(),
 	}})
 	expect("[booking cashier] [reports clinic]")
 	v.Do(anna, "report.open", in{"report": "r1"})

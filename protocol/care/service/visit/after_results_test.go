@@ -31,7 +31,7 @@ func (c *clinic) expectDiagnosis(note care.ID, want string) {
 	c.station.Look(func(r protocol.Reader) error {
 		n, _, err := care.Read[chart.Note](r, chart.VisitRef(note))
 		c.must(err)
-		all, err := care.All[prescription.Prescription](r, protocol.Query{Kind: prescription.Kind, Index: "person", Match: []string{"p1"}})
+		all, err := care.All[chart.Prescription](r, protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{"p1"}})
 		c.must(err)
 		if p := all[0].Value; n.Diagnosis+" "+n.Code != want || p.Diagnosis+" "+p.Code != want {
 			c.t.Errorf("the note has %s %s and the prescription %s %s, want %s", n.Diagnosis, n.Code, p.Diagnosis, p.Code, want)

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/record"
@@ -176,10 +177,10 @@ func TestTimelineSaysWhatIsAbnormal(t *testing.T) {
 	c := newClinic(t)
 	c.station.Do(doctor, "exam.enter", exam.Entry{Person: "p1", Technique: "counted", Systolic: "116", Diastolic: "73", Sugar: "12"})
 	c.Advance(time.Hour)
-	c.County().Do(care.Machine("hospital"), report.Receive, report.Incoming{Person: "p1", Name: "王样例", Content: report.Content{
-		Source: "c1", Number: "1", Category: report.Lab, Title: "生化", Issuer: "示范县医院",
-		Issued: c.Now(), Reviewer: "r1", Status: report.Final,
-		Items: []report.Item{{Code: "GLU", Name: "空腹血糖", Value: "6.5", Unit: "mmol/L", Range: "3.9-6.1"}},
+	c.County().Do(care.Machine("hospital"), report.Receive, diagnosticreport.Incoming{Person: "p1", Name: "王样例", Content: diagnosticreport.Content{
+		Source: "c1", Number: "1", Category: diagnosticreport.Lab, Title: "生化", Issuer: "示范县医院",
+		Issued: c.Now(), Reviewer: "r1", Status: diagnosticreport.Final,
+		Items: []diagnosticreport.Item{{Code: "GLU", Name: "空腹血糖", Value: "6.5", Unit: "mmol/L", Range: "3.9-6.1"}},
 	}})
 	c.Settle()
 	if rows := c.chart("").Timeline.Rows; len(rows) != 2 || rows[0].Status != "有需关注项" || rows[1].Title != "血糖" {

@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/codec/pinyin"
 )
@@ -55,7 +55,7 @@ func TestAWeeksSupplyIsRenewedEarlyAsAStandardCourse(t *testing.T) {
 			}
 			shows(t, c.visitText(page.Note), "!还不能签名", "!再次签名")
 			c.signVisit(page.Note)
-			if got := c.reviewOf(orderForm(page).ID); got.State != prescription.Sent || !got.Again.IsZero() {
+			if got := c.reviewOf(orderForm(page).ID); got.State != medicationrequest.Sent || !got.Again.IsZero() {
 				t.Errorf("%+v", got)
 			}
 		})

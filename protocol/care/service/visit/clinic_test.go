@@ -18,10 +18,11 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/signature"
 	"xiangyi/protocol/care/service/visit"
@@ -112,13 +113,13 @@ func (c *clinic) longTerm() {
 	rx := c.review("diagnosis=原发性高血压；2型糖尿病；高脂血症&code=I10,E11.9,E78.5&rx.why=病情稳定" +
 		line(1, "苯磺酸氨氯地平片", 5, 28) + line(2, "盐酸二甲双胍片", 500, 28) + line(3, "阿托伐他汀钙片", 20, 28)).Orders.Records()[0]
 	var rec protocol.Record
-	var p prescription.Prescription
+	var p chart.Prescription
 	c.station.Look(func(r protocol.Reader) (err error) {
-		p, rec, err = care.Read[prescription.Prescription](r, rx)
+		p, rec, err = care.Read[chart.Prescription](r, rx)
 		return err
 	})
-	review := prescription.Review{Person: "p1", Revision: rec.Head().String(), State: prescription.Good, At: c.Now()}
-	c.station.Seed(protocol.Ref{Kind: prescription.KindReview, ID: rx.ID}, "p1", &review)
+	review := medicationrequest.Review{Person: "p1", Revision: rec.Head().String(), State: medicationrequest.Good, At: c.Now()}
+	c.station.Seed(protocol.Ref{Kind: medicationrequest.KindReview, ID: rx.ID}, "p1", &review)
 	for _, l := range p.Lines {
 		c.takes(chart.MedicationStatement{Name: l.Name, Dosage: l.Dosage, Because: rx})
 	}
@@ -150,10 +151,10 @@ func (c *clinic) busy() {
 }
 
 func (c *clinic) criticalReport(title string) {
-	c.County().Do(care.Machine("hospital"), report.Receive, report.Incoming{Person: "p1", Name: "王样例", Content: report.Content{
-		Source: "c1", Number: fmt.Sprint(len(title)), Version: 1, Category: report.Lab, Title: title, Issued: c.Now(), Issuer: "示范县医院",
-		Reviewer: "r1", Status: report.Final,
-		Items: []report.Item{{Code: "2823-3", Name: "钾", Value: "6.8", Unit: "mmol/L", Range: "3.5-5.3", Flag: report.VeryHigh}},
+	c.County().Do(care.Machine("hospital"), report.Receive, diagnosticreport.Incoming{Person: "p1", Name: "王样例", Content: diagnosticreport.Content{
+		Source: "c1", Number: fmt.Sprint(len(title)), Version: 1, Category: diagnosticreport.Lab, Title: title, Issued: c.Now(), Issuer: "示范县医院",
+		Reviewer: "r1", Status: diagnosticreport.Final,
+		Items: []diagnosticreport.Item{{Code: "2823-3", Name: "钾", Value: "6.8", Unit: "mmol/L", Range: "3.5-5.3", Flag: diagnosticreport.VeryHigh}},
 	}})
 	c.Settle()
 }

@@ -17,8 +17,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/medicine"
-	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/table"
 	"xiangyi/protocol/codec/table/tabletest"
 	"xiangyi/protocol/host/web/webtest"
@@ -247,7 +247,7 @@ func TestCountyRulesInBrowser(t *testing.T) {
 	shows(t, u.text("main"), "第 1 版，由药师 余样例")
 	u.inspectBoth("rules")
 
-	c.laboratory("1", report.Final, report.Item{Code: "CR", Name: "肌酐", Value: "380", Unit: "umol/L", Range: "41-81"})
+	c.laboratory("1", diagnosticreport.Final, diagnosticreport.Item{Code: "CR", Name: "肌酐", Value: "380", Unit: "umol/L", Range: "41-81"})
 	c.station.Cut()
 	u.sitAt(c, care.Desk, doctor)
 	u.open("/taking/person/p1")

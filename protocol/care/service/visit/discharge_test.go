@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/host/web/webtest"
 )
@@ -19,7 +20,7 @@ const adoptHospital = newVisit + "?adopt=hospital"
 func (c *clinic) receiveSummary(text string) {
 	c.Advance(time.Minute)
 	year, month, day := c.Now().In(care.Zone).Date()
-	doc := consult.HospitalDocument{
+	doc := documentreference.HospitalDocument{
 		Person:  "p1",
 		Type:    consult.DischargeSummary,
 		At:      time.Date(year, month, day, 0, 0, 0, 0, care.Zone),

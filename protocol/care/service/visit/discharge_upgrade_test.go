@@ -9,7 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/summary"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/records/documentreference"
 )
 
 // discharge06 is a document in the form of release 0.6: no time of arrival, no sentences, a stop that was read from
@@ -28,11 +28,11 @@ func TestDischargeStoredByRelease06OpensWhole(t *testing.T) {
 	c := handoverClinic(t)
 	c.dispense("past=无" + line(1, warfarin, 3, 28))
 	c.Advance(time.Hour)
-	var stored consult.HospitalDocument
+	var stored documentreference.HospitalDocument
 	if err := protocol.Decode(fmt.Appendf(nil, discharge06, c.Now().Format(time.RFC3339)), &stored); err != nil {
 		t.Fatal(err)
 	}
-	c.County().Seed(protocol.Ref{Kind: consult.KindHospitalDocument, ID: "h1"}, "p1", &stored)
+	c.County().Seed(protocol.Ref{Kind: documentreference.KindHospitalDocument, ID: "h1"}, "p1", &stored)
 	c.Advance(time.Minute)
 	c.Settle()
 

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/referral"
@@ -268,7 +269,7 @@ func TestARequestProposesNoDiagnosisThatWasEnteredInError(t *testing.T) {
 func TestAHospitalsOwnSummaryIsAdopted(t *testing.T) {
 	c := handoverClinic(t)
 	c.dispense("past=无" + line(1, warfarin, 3, 28))
-	c.County().Do(care.Machine("hospital"), consult.ReceiveDocument, consult.IncomingDocument{Number: "1", Name: "王样例", Content: consult.HospitalDocument{
+	c.County().Do(care.Machine("hospital"), consult.ReceiveDocument, consult.IncomingDocument{Number: "1", Name: "王样例", Content: documentreference.HospitalDocument{
 		Person: "p1", Type: consult.DischargeSummary, At: c.Now(),
 		Text: "出院诊断：冠心病。出院带药：阿司匹林肠溶片 100mg qd；阿莫西林胶囊 250mg tid。停用华法林",
 	}})
@@ -290,7 +291,7 @@ func TestAHospitalsOwnSummaryIsAdopted(t *testing.T) {
 func TestAnAdoptedHistoryIsNoPresentDiagnosis(t *testing.T) {
 	c := handoverClinic(t)
 	c.dispense("past=无" + line(1, warfarin, 3, 28))
-	c.County().Do(care.Machine("hospital"), consult.ReceiveDocument, consult.IncomingDocument{Number: "1", Name: "王样例", Content: consult.HospitalDocument{
+	c.County().Do(care.Machine("hospital"), consult.ReceiveDocument, consult.IncomingDocument{Number: "1", Name: "王样例", Content: documentreference.HospitalDocument{
 		Person: "p1", Type: consult.DischargeSummary, At: c.Now(), Text: "出院诊断：冠心病；胆囊炎病史。出院带药：阿司匹林肠溶片 100mg qd",
 	}})
 	c.Advance(time.Minute)

@@ -9,7 +9,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/care/service/today"
 )
@@ -19,7 +19,7 @@ func TestClinicalAnswersStandBeforeMoneyAndRegistration(t *testing.T) {
 	for _, task := range []care.Task{
 		{Reason: "cash-refund", About: protocol.Ref{Kind: billing.KindOrder, ID: "o1"}},
 		{Reason: "same-person", About: care.ResidentRef("p1")},
-		{Reason: "teleconsult", About: consult.Ref("c1")},
+		{Reason: "teleconsult", About: consultation.Ref("c1")},
 		{Reason: "referral", About: protocol.Ref{Kind: referral.KindProgress, ID: "r1"}},
 	} {
 		task.For, task.Site, task.Person, task.State, task.Opened = care.Doctor, "v01", "p1", "open", c.Now()

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/exam"
@@ -31,7 +32,7 @@ func TestALateReadingAndChestPainInBrowser(t *testing.T) {
 			c.Advance(time.Minute)
 			who := caretest.Resident(person)
 			who.Terminal = "kiosk-1"
-			return who, c.station.Do(who, "exam.start", exam.Start{Person: person, What: exam.Pressure}).About.ID
+			return who, c.station.Do(who, "exam.start", exam.Start{Person: person, What: observation.Pressure}).About.ID
 		}
 		measure := func() care.ID {
 			c.seq++

@@ -10,6 +10,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
 )
@@ -37,7 +39,7 @@ func newCashDesk(t *testing.T) *cashDesk {
 func (c *cashDesk) follow(person, note care.ID) {
 	c.who, c.note, c.bill = caretest.Resident(person), note, care.OrderID(billing.BillRef(note))
 	c.station.Look(func(r protocol.Reader) error {
-		all, err := care.All[prescription.Prescription](r, protocol.Query{Kind: prescription.Kind, Index: "all"})
+		all, err := care.All[chart.Prescription](r, protocol.Query{Kind: chart.KindPrescription, Index: "all"})
 		for _, f := range all {
 			if f.Value.Note == note {
 				c.rx = f.Ref.ID
@@ -51,7 +53,7 @@ func (c *cashDesk) treat(person care.ID) {
 	c.follow(person, c.reviewed("person="+string(person)+"&allergies=无&code=I10"+twoPacks))
 }
 
-func (c *cashDesk) ownOrder() care.ID { return care.OrderID(prescription.Ref(c.rx)) }
+func (c *cashDesk) ownOrder() care.ID { return care.OrderID(chart.PrescriptionRef(c.rx)) }
 
 func (c *cashDesk) payOnline() { c.pay(c.County(), c.bill, billing.PayWeChat, 2040) }
 
@@ -68,9 +70,9 @@ func (c *cashDesk) choose(place care.ID) {
 }
 
 func (c *cashDesk) collectAtCounty(paid string) {
-	var choice prescription.Choice
+	var choice medicationrequest.Choice
 	c.County().Look(func(r protocol.Reader) (err error) {
-		choice, _, err = care.Read[prescription.Choice](r, protocol.Ref{Kind: prescription.KindChoice, ID: c.rx})
+		choice, _, err = care.Read[medicationrequest.Choice](r, protocol.Ref{Kind: chart.KindPharmacyChoice, ID: c.rx})
 		return err
 	})
 	in := values{"code": choice.Code, "batch": []string{"A"}, "packs": []string{"2"}, "paid": paid}

@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/correction"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/codec/pinyin"
@@ -364,7 +365,7 @@ func TestAMoveReopensARecallThatAskedTheWrongPatient(t *testing.T) {
 	task, _ := c.openRecall()
 	var handouts []care.ID
 	c.station.Look(func(r protocol.Reader) (err error) {
-		handouts, err = care.IDs(r, protocol.Query{Kind: prescription.KindHandout, Index: "person", Match: []string{"p1"}})
+		handouts, err = care.IDs(r, protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{"p1"}})
 		return err
 	})
 	_, err := c.submit("prescription.record-recall", fmt.Sprintf("task=%s&handout=%s&outcome=none-left", task, handouts[0]))

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/service/correction"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/referral"
@@ -48,7 +49,7 @@ func (c *clinic) orderXRayForP1() protocol.Ref {
 	}
 	year, month, today := c.Now().In(care.Zone).Date()
 	c.station.Do(doctor, "order.submit", values{"id": applied.ID, "start": time.Date(year, month, today+3, 9, 0, 0, 0, care.Zone)})
-	return order.Ref(applied.ID)
+	return servicerequest.Ref(applied.ID)
 }
 
 // hospitalsView is the state of a referral or test order at the county.
@@ -70,7 +71,7 @@ func TestATickedReferralOrTestOrderEndsAtTheHospital(t *testing.T) {
 		ended string
 	}{
 		"referral":   {(*clinic).referP1, string(referral.Withdrawn)},
-		"test order": {(*clinic).orderXRayForP1, string(order.Cancelled)},
+		"test order": {(*clinic).orderXRayForP1, string(servicerequest.Cancelled)},
 	} {
 		for _, to := range []care.ID{"p2", ""} {
 			for _, ticked := range []bool{true, false} {

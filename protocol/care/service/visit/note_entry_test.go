@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/visit"
 )
@@ -60,14 +61,14 @@ func TestARelativesRefillNamesThemAndHasNoExamination(t *testing.T) {
 
 func TestGlucoseOfAVisitIsJudgedLikeAnyOther(t *testing.T) {
 	c := newClinic(t)
-	read := func(id care.ID) (o exam.Observation) {
+	read := func(id care.ID) (o observation.Observation) {
 		c.station.Look(func(r protocol.Reader) (err error) {
-			o, _, err = care.Read[exam.Observation](r, exam.Ref(id))
+			o, _, err = care.Read[observation.Observation](r, observation.Ref(id))
 			return err
 		})
 		return o
 	}
-	for _, e := range []exam.Entry{{Sugar: "7.4", Meal: exam.Fasting}, {Sugar: "7.4", Meal: exam.Fed}, {Sugar: "2.5"}} {
+	for _, e := range []exam.Entry{{Sugar: "7.4", Meal: observation.Fasting}, {Sugar: "7.4", Meal: observation.Fed}, {Sugar: "2.5"}} {
 		note, err := c.write("vitals.sugar=" + string(e.Sugar) + "&vitals.meal=" + string(e.Meal))
 		c.must(err)
 		e.Person, e.Technique = "p1", "own-device"
@@ -80,7 +81,7 @@ func TestGlucoseOfAVisitIsJudgedLikeAnyOther(t *testing.T) {
 	c.must(err)
 	before := read(note)
 	c.station.Do(doctor, "record.correct", c.correctedFindings(note, "（空腹", "（非空腹"))
-	if after := read(note); after.Meal != exam.Fed || after.Flag == before.Flag {
+	if after := read(note); after.Meal != observation.Fed || after.Flag == before.Flag {
 		t.Errorf("after the correction: %s, flag %v as before", after.Meal, after.Flag)
 	}
 }

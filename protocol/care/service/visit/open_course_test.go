@@ -116,7 +116,7 @@ func TestAPrescriptionFromTheFutureIsMarked(t *testing.T) {
 	c := pharmacyClinic(t)
 	const mark = "开方时间晚于现在"
 	shows(t, c.get(care.Desk, doctor, "/prescription/sheet/"+string(c.sheet(cefalexinLine).ID)), "!"+mark)
-	c.station.Seed(protocol.Ref{Kind: prescription.Kind, ID: "future"}, "p1", &prescription.Prescription{
+	c.station.Seed(protocol.Ref{Kind: chart.KindPrescription, ID: "future"}, "p1", &chart.Prescription{
 		Person: "p1", By: doctor.ID, Site: "v01", Note: "n1", At: c.Now().AddDate(1, 0, 0),
 	})
 	shows(t, c.get(care.Desk, doctor, "/prescription/sheet/future"), mark)

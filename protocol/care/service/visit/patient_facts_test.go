@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/pinyin"
@@ -63,9 +64,9 @@ func serious(p prescription.SheetPage) (out string) {
 	return out
 }
 
-func (c *clinic) laboratory(number string, status report.Status, items ...report.Item) {
-	c.County().Do(care.Machine("hospital"), report.Receive, report.Incoming{Person: "p1", Name: "王样例", Content: report.Content{
-		Source: "c1", Number: number, Version: c.Now().Unix(), Category: report.Lab, Title: "生化", Issued: c.Now(),
+func (c *clinic) laboratory(number string, status diagnosticreport.Status, items ...diagnosticreport.Item) {
+	c.County().Do(care.Machine("hospital"), report.Receive, diagnosticreport.Incoming{Person: "p1", Name: "王样例", Content: diagnosticreport.Content{
+		Source: "c1", Number: number, Version: c.Now().Unix(), Category: diagnosticreport.Lab, Title: "生化", Issued: c.Now(),
 		Issuer: "示范县医院", Reviewer: "r1", Status: status, Items: items,
 	}})
 	c.Settle()
@@ -112,20 +113,20 @@ func TestAlertsRestOnTheLatestResults(t *testing.T) {
 	c := pharmacyClinic(t)
 	metformin := line(1, "盐酸二甲双胍片", 500, 7)
 	shows(t, fmt.Sprint(c.sheet(metformin).Unchecked), "eGFR")
-	c.laboratory("1", report.Final, report.Item{Code: "CR", Name: "肌酐", Value: "4.3", Unit: "mg/dL", Range: "0.5-1.1"})
+	c.laboratory("1", diagnosticreport.Final, diagnosticreport.Item{Code: "CR", Name: "肌酐", Value: "4.3", Unit: "mg/dL", Range: "0.5-1.1"})
 	p := c.sheet(metformin)
 	shows(t, serious(p), "/report/staff/c1.1")
 	shows(t, fmt.Sprint(p.Known), "380 µmol/L", "eGFR")
 
-	normal := report.Item{Code: "CR", Name: "肌酐", Value: "60", Unit: "umol/L", Range: "41-81"}
-	c.laboratory("2", report.Final, normal)
+	normal := diagnosticreport.Item{Code: "CR", Name: "肌酐", Value: "60", Unit: "umol/L", Range: "41-81"}
+	c.laboratory("2", diagnosticreport.Final, normal)
 	if p := c.sheet(metformin); serious(p) != "" || len(p.Unchecked) > 0 {
 		t.Errorf("after a normal result: %s %v", serious(p), p.Unchecked)
 	}
-	c.laboratory("2", report.Cancelled, normal)
+	c.laboratory("2", diagnosticreport.Cancelled, normal)
 	shows(t, serious(c.sheet(metformin)), "/report/staff/c1.1")
 
-	c.laboratory("3", report.Final, report.Item{Code: "CR", Name: "肌酐", Value: "标本不合格"})
+	c.laboratory("3", diagnosticreport.Final, diagnosticreport.Item{Code: "CR", Name: "肌酐", Value: "标本不合格"})
 	if f := c.facts("p1"); f.EGFR.Known() || f.Creatinine.Known() {
 		t.Errorf("an older value stands in for one that cannot be read: %+v", f.EGFR)
 	}
@@ -134,16 +135,16 @@ func TestAlertsRestOnTheLatestResults(t *testing.T) {
 func TestAResultInAnUnknownUnitIsNotChecked(t *testing.T) {
 	c := pharmacyClinic(t)
 	enalapril := line(1, "马来酸依那普利片", 10, 7) // needs no potassium result, but uses one
-	c.laboratory("1", report.Final, report.Item{Code: "K", Name: "钾", Value: "4.1", Unit: "mmol/L"},
-		report.Item{Code: "ALT", Name: "ALT", Value: "4.5", Unit: "µkat/L"})
+	c.laboratory("1", diagnosticreport.Final, diagnosticreport.Item{Code: "K", Name: "钾", Value: "4.1", Unit: "mmol/L"},
+		diagnosticreport.Item{Code: "ALT", Name: "ALT", Value: "4.5", Unit: "µkat/L"})
 	if p := c.sheet(enalapril); len(p.Unchecked) > 0 || c.facts("p1").ALT.Value != 270 {
 		t.Errorf("unchecked %v, ALT %v", p.Unchecked, c.facts("p1").ALT)
 	}
-	c.laboratory("2", report.Final, report.Item{Code: "K", Name: "钾", Value: "61", Unit: "格"})
+	c.laboratory("2", diagnosticreport.Final, diagnosticreport.Item{Code: "K", Name: "钾", Value: "61", Unit: "格"})
 	shows(t, fmt.Sprint(c.sheet(enalapril).Unchecked), "单位无法识别", "/report/staff/c1.2")
 
-	c.laboratory("3", report.Final, report.Item{Code: "CR", Name: "肌酐", Value: "60", Unit: "umol/L"})
-	c.laboratory("4", report.Final, report.Item{Code: "GFR", Name: "eGFR", Value: "见备注"})
+	c.laboratory("3", diagnosticreport.Final, diagnosticreport.Item{Code: "CR", Name: "肌酐", Value: "60", Unit: "umol/L"})
+	c.laboratory("4", diagnosticreport.Final, diagnosticreport.Item{Code: "GFR", Name: "eGFR", Value: "见备注"})
 	if f := c.facts("p1"); f.EGFR.Known() || f.EGFR.Unreadable.At.IsZero() {
 		t.Errorf("an older creatinine stands in for an eGFR that cannot be read: %+v", f.EGFR)
 	}
@@ -228,7 +229,7 @@ func TestAsNeededLineShowsVolumeWeightAndLimit(t *testing.T) {
 	shows(t, c.get(care.Desk, doctor, "/prescription/sheet/"+string(p.ID)),
 		"120 mg (6 ml)", "必要时，最多每天 4 次", "一天不超过 480 mg", "每次 7.5 mg/kg", "每天 30 mg/kg", "未经临床医师或药师审定")
 	c.station.Look(func(r protocol.Reader) error {
-		stored, _, err := care.Read[prescription.Prescription](r, prescription.Ref(p.ID))
+		stored, _, err := care.Read[chart.Prescription](r, chart.PrescriptionRef(p.ID))
 		if l := stored.Lines[0]; l.Often != "qid" || !l.AsNeeded || l.Heed != "发烧时吃" {
 			t.Errorf("the stored line is %+v", l)
 		}

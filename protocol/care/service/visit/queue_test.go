@@ -15,6 +15,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/today"
@@ -96,7 +97,7 @@ func (c *queueTeam) pulse(room, session care.ID, value protocol.Decimal, age tim
 		Readings: []exam.Reading{{Code: "8867-4", Value: value, Unit: "/min"}},
 	}).About
 	c.station.Look(func(r protocol.Reader) error {
-		o, err := care.ReadOrNone[exam.Observation](r, exam.Ref(about.ID))
+		o, err := care.ReadOrNone[observation.Observation](r, observation.Ref(about.ID))
 		person = o.Person
 		return err
 	})

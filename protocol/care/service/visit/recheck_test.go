@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 const twoWeekRecheck = "recheck.after=2w&recheck.what=血压、血钾"
@@ -35,10 +35,10 @@ func TestRecheckIsDueUntilItIsAnswered(t *testing.T) {
 	shows(t, c.get(care.Desk, doctor, chartPath), "/recheck/person/p1", "!复查已到期")
 	c.note(pressure)
 	shows(t, c.doctorsTasks()+c.residentsToDos(), "!复查")
-	c.enteredInError(report.KindReport, paper)
+	c.enteredInError(diagnosticreport.KindReport, paper)
 	shows(t, c.doctorsTasks(), "recheck-due")
 	c.station.Restore()
-	c.laboratory("1", report.Final, report.Item{Code: "K", Name: "钾", Value: "4.1", Unit: "mmol/L"})
+	c.laboratory("1", diagnosticreport.Final, diagnosticreport.Item{Code: "K", Name: "钾", Value: "4.1", Unit: "mmol/L"})
 	shows(t, c.doctorsTasks(), "!recheck-due", "!conflict")
 }
 

@@ -75,16 +75,16 @@ func TestRefileCarriesASkinTestThatWasWithdrawnFirst(t *testing.T) {
 		answer, want string
 		otherVisit   bool
 	}{
-		"the prescription":         {prescription.Kind, "remove", skinAllergy, false},
+		"the prescription":         {chart.KindPrescription, "remove", skinAllergy, false},
 		"the test":                 {chart.KindSkinTest, "remove", skinAllergy, false},
-		"kept for this patient":    {prescription.Kind, "keep", "!" + skinAllergy, false},
-		"another visit is refiled": {prescription.Kind, "remove", "!" + skinAllergy, true},
+		"kept for this patient":    {chart.KindPrescription, "keep", "!" + skinAllergy, false},
+		"another visit is refiled": {chart.KindPrescription, "remove", "!" + skinAllergy, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c, refile, positive := wrongInfusion(t)
 			first := correction.Input{Reason: "wrong-patient", Answers: correction.Answers{A0: tc.answer + ":" + skinAllergy}}
 			first.Kind, first.ID = tc.first, c.station.Do(doctor, "prescription.skin-test", positive).About.ID
-			if tc.first == prescription.Kind {
+			if tc.first == chart.KindPrescription {
 				first.ID = positive.Prescription
 			}
 			c.station.Do(doctor, correction.Withdraw, first)
@@ -120,10 +120,10 @@ func TestRefileReachesASkinTestThatArrivesLater(t *testing.T) {
 }
 
 func TestWithdrawingOnlyThePrescriptionOrTestBlindKeepsTheAllergy(t *testing.T) {
-	for _, kind := range []protocol.Kind{prescription.Kind, chart.KindSkinTest} {
+	for _, kind := range []protocol.Kind{chart.KindPrescription, chart.KindSkinTest} {
 		c, _, positive := wrongInfusion(t)
 		target := correction.Target{Kind: kind, ID: c.station.Do(doctor, "prescription.skin-test", positive).About.ID}
-		if kind == prescription.Kind {
+		if kind == chart.KindPrescription {
 			target.ID = positive.Prescription
 		}
 		c.Settle()
@@ -189,7 +189,7 @@ func TestTheUpgradeAsksAboutASkinTestUnderAWithdrawnPrescription(t *testing.T) {
 	c, _, positive := wrongInfusion(t)
 	c.station.Do(doctor, "prescription.skin-test", positive)
 	c.Settle()
-	rx := prescription.Ref(positive.Prescription)
+	rx := chart.PrescriptionRef(positive.Prescription)
 	c.County().Seed(care.RetractionRef(rx), "p1", &care.Retraction{Person: "p1", About: rx, Site: "v01", At: c.Now()})
 	items := c.UpgradePreview("correction.skin-tests")
 	if len(items) != 1 {

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/signature"
 	"xiangyi/protocol/care/service/visit"
@@ -17,8 +18,8 @@ import (
 // approved is a prescription that has passed review and is not dispensed here.
 func (c *clinic) approved(fields string) {
 	form := c.review(fields).Orders.(*prescription.OrderForm)
-	review := prescription.Review{Person: "p1", Revision: form.Revision, State: prescription.Good, At: c.Now()}
-	c.station.Seed(protocol.Ref{Kind: prescription.KindReview, ID: form.ID}, "p1", &review)
+	review := medicationrequest.Review{Person: "p1", Revision: form.Revision, State: medicationrequest.Good, At: c.Now()}
+	c.station.Seed(protocol.Ref{Kind: medicationrequest.KindReview, ID: form.ID}, "p1", &review)
 	c.Advance(10 * day)
 }
 
@@ -103,9 +104,9 @@ func TestEveryCounterWarnsOfACorrectedNote(t *testing.T) {
 	note := c.reviewed(noAllergy + twoPacks)
 	rx := orderForm(caretest.Show[visit.Page](c.station, doctor, "visit.review", map[string]any{"note": note})).Saved[0].ID
 	c.station.Do(doctor, "prescription.choose", map[string]any{"prescription": rx, "place": "v01"})
-	var review prescription.Review
+	var review medicationrequest.Review
 	c.station.Look(func(r protocol.Reader) (err error) {
-		review, _, err = care.Read[prescription.Review](r, protocol.Ref{Kind: prescription.KindReview, ID: rx})
+		review, _, err = care.Read[medicationrequest.Review](r, protocol.Ref{Kind: medicationrequest.KindReview, ID: rx})
 		return err
 	})
 	counters := []string{"/prescription/counter?code=" + review.Code, "/prescription/checkout/" + string(rx)}

@@ -13,8 +13,9 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/report"
 )
 
@@ -110,12 +111,12 @@ func TestPaperResultIsGradedStaysHereAndCanBeWithdrawn(t *testing.T) {
 	if rows := caretest.Show[report.Mine](c.station, caretest.Resident("p1"), "report.mine", nil).Rows; len(rows) > 0 {
 		t.Errorf("the resident has %v", rows)
 	}
-	c.enteredInError(report.KindReport, id)
+	c.enteredInError(diagnosticreport.KindReport, id)
 	shows(t, serious(c.sheet(metformin)), "!肾功能")
 	c.station.Restore()
 	shows(t, c.doctorsTasks(), "!报告")
 	c.County().Look(func(r protocol.Reader) error {
-		history, err := r.History(report.Ref(id))
+		history, err := r.History(diagnosticreport.Ref(id))
 		for _, h := range history {
 			documents, err := report.SharedAt(r, &h, "c1")
 			if c.must(err); len(documents) > 0 {
@@ -155,7 +156,7 @@ func TestProposedResultRemovesNoCaution(t *testing.T) {
 	better := "results=eGFR 95" + line(1, "盐酸二甲双胍片", 500, 7)
 	shows(t, fmt.Sprint(c.sheet(better).Unchecked), "eGFR")
 	shows(t, fmt.Sprint(c.sheet("results=Cr 2.1"+line(1, "布洛芬混悬液", 200, 3)).Unchecked), "单位有疑问")
-	c.laboratory("1", report.Final, report.Item{Code: "GFR", Name: "eGFR", Value: "24"})
+	c.laboratory("1", diagnosticreport.Final, diagnosticreport.Item{Code: "GFR", Name: "eGFR", Value: "24"})
 	shows(t, serious(c.sheet(better)), "/report/staff/c1.1")
 }
 
@@ -181,7 +182,7 @@ func TestPregnancyInANoteGradesReadingsAndReports(t *testing.T) {
 			stored := c.doctorsTasks()
 			shows(t, stored, "测量值达到危急范围", "报告带危急值")
 			c.station.Look(func(r protocol.Reader) error {
-				for _, ref := range []protocol.Ref{exam.Ref(note), report.Ref("c1.1")} {
+				for _, ref := range []protocol.Ref{observation.Ref(note), diagnosticreport.Ref("c1.1")} {
 					rec, err := r.Get(ref)
 					c.must(err)
 					stored += string(rec.Head().Value)
@@ -199,11 +200,11 @@ func TestPregnancyInANoteGradesReadingsAndReports(t *testing.T) {
 }
 
 // lowHaemoglobin is critical only in pregnancy.
-func (c *clinic) lowHaemoglobin() report.Incoming {
+func (c *clinic) lowHaemoglobin() diagnosticreport.Incoming {
 	c.Settle()
-	return report.Incoming{Person: "p2", Name: "李样例", Content: report.Content{
-		Source: "c1", Number: "1", Category: report.Lab, Title: "血常规", Issued: c.Now(), Issuer: "示范县医院",
-		Status: report.Final, Items: []report.Item{{Code: "718-7", Name: "血红蛋白", Value: "65", Unit: "g/L"}},
+	return diagnosticreport.Incoming{Person: "p2", Name: "李样例", Content: diagnosticreport.Content{
+		Source: "c1", Number: "1", Category: diagnosticreport.Lab, Title: "血常规", Issued: c.Now(), Issuer: "示范县医院",
+		Status: diagnosticreport.Final, Items: []diagnosticreport.Item{{Code: "718-7", Name: "血红蛋白", Value: "65", Unit: "g/L"}},
 	}}
 }
 
@@ -224,8 +225,8 @@ func TestFollowUpReusesTheVisitsGlucose(t *testing.T) {
 		_, err = c.postFields("followup.visit", "mode=clinic&glucose=8.9&date="+c.inDays(0))
 		c.must(err)
 		c.station.Look(func(r protocol.Reader) error {
-			all, err := care.RecordsOf[exam.Observation](r, exam.KindObservation, "p1")
-			if len(all) != 1 || all[0].Value.Meal != exam.Fasting {
+			all, err := care.RecordsOf[observation.Observation](r, observation.KindObservation, "p1")
+			if len(all) != 1 || all[0].Value.Meal != observation.Fasting {
 				t.Errorf("meal %q: %d readings, want one that is fasting", meal, len(all))
 			}
 			return err

@@ -16,6 +16,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
 )
@@ -315,9 +316,9 @@ func TestCashierSeesNoDiagnosis(t *testing.T) {
 		c.sees(c.cashier, "/prescription/sale/"+string(s.ID), "只退费")
 		c.sees(c.cashier, "/payment/person/p1", "20.40")
 		c.sees(c.cashier, "/payment/debts", "王样例")
-		var review prescription.Review
+		var review medicationrequest.Review
 		c.station.Look(func(r protocol.Reader) (err error) {
-			review, err = care.ReadOrNone[prescription.Review](r, protocol.Ref{Kind: prescription.KindReview, ID: s.Prescription})
+			review, err = care.ReadOrNone[medicationrequest.Review](r, protocol.Ref{Kind: medicationrequest.KindReview, ID: s.Prescription})
 			return err
 		})
 		c.scanCashiersViews([]care.ID{"p1", note, s.ID, s.Order, s.Prescription, care.ID(review.Code)}, markers...)

@@ -4,8 +4,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/prescription"
 )
 
 // counterAt sets up the station, another village (v02) or a hospital (c1), and returns its hand-out of prepaid medicines.
@@ -26,9 +27,9 @@ func (c selfPayer) counterAt(place care.ID) (handOut func()) {
 	}})
 	c.Settle()
 	return func() {
-		var choice prescription.Choice
+		var choice medicationrequest.Choice
 		at.Look(func(r protocol.Reader) (err error) {
-			choice, _, err = care.Read[prescription.Choice](r, protocol.Ref{Kind: prescription.KindChoice, ID: c.rx})
+			choice, _, err = care.Read[medicationrequest.Choice](r, protocol.Ref{Kind: chart.KindPharmacyChoice, ID: c.rx})
 			return err
 		})
 		at.Do(who, "prescription.hand-out", at.AtCounter(who, map[string]any{

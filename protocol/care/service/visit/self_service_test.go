@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/payment"
@@ -44,7 +45,7 @@ func newSelfPayer(t *testing.T, fields string) selfPayer {
 func (c selfPayer) latest() care.ID {
 	var ids []care.ID
 	c.station.Look(func(r protocol.Reader) (err error) {
-		ids, err = care.IDs(r, protocol.Query{Kind: prescription.Kind, Index: "all", Latest: true})
+		ids, err = care.IDs(r, protocol.Query{Kind: chart.KindPrescription, Index: "all", Latest: true})
 		return err
 	})
 	return ids[0]
@@ -191,7 +192,7 @@ func TestSelfServiceCrossesTheDesk(t *testing.T) {
 			c.station.Cut()
 			c.ask(c.County())
 			c.Advance(time.Minute)
-			c.pay(c.County(), care.OrderID(prescription.Ref(c.rx)), billing.PayWeChat, c.page(c.County()).Due)
+			c.pay(c.County(), care.OrderID(chart.PrescriptionRef(c.rx)), billing.PayWeChat, c.page(c.County()).Due)
 			c.station.Restore()
 			c.Settle()
 			c.checkOut("cash", "")
@@ -352,7 +353,7 @@ func TestARestrictionOfPrepaidMedicinesIsConfirmedAfterTheHandOut(t *testing.T) 
 
 func confirmRestrictionAfterHandOut(t *testing.T, place care.ID) {
 	c := newSelfPayer(t, "&code=J06.9")
-	order, county := care.OrderID(prescription.Ref(c.rx)), care.Machine("payment")
+	order, county := care.OrderID(chart.PrescriptionRef(c.rx)), care.Machine("payment")
 	handOut := c.counterAt(place)
 	c.station.Do(c.who, prescription.Choose, prescription.Wanted{Prescription: c.rx, Place: place})
 	c.Settle()

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/care/service/report"
@@ -46,9 +47,9 @@ func TestSharedListsKeepTheRowsOfProtectedWork(t *testing.T) {
 func TestTheListOfUnmatchedReportsNamesNoProtectedTest(t *testing.T) {
 	c := newClinic(t)
 	for number, title := range map[string]string{"1": "梅毒螺旋体抗体", "2": "血常规"} {
-		c.County().Do(care.Machine("hospital"), report.Receive, report.Incoming{Person: "p1", Name: "舒生", Content: report.Content{
-			Source: "c1", Number: number, Version: 1, Category: report.Lab, Title: title, Issued: c.Now(), Issuer: "示范县医院",
-			Reviewer: "r1", Status: report.Final, Conclusion: "请复查",
+		c.County().Do(care.Machine("hospital"), report.Receive, diagnosticreport.Incoming{Person: "p1", Name: "舒生", Content: diagnosticreport.Content{
+			Source: "c1", Number: number, Version: 1, Category: diagnosticreport.Lab, Title: title, Issued: c.Now(), Issuer: "示范县医院",
+			Reviewer: "r1", Status: diagnosticreport.Final, Conclusion: "请复查",
 		}})
 	}
 	shows(t, c.get(care.Portal, township, "/report/held"), "舒生", "血常规", care.NotListed, "!梅毒")

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/signature"
@@ -38,9 +39,9 @@ func (c *clinic) pressSign(b *signature.Batch) error {
 	return err
 }
 
-func (c *clinic) reviewOf(id care.ID) (review prescription.Review) {
+func (c *clinic) reviewOf(id care.ID) (review medicationrequest.Review) {
 	c.station.Look(func(r protocol.Reader) (err error) {
-		review, err = care.ReadOrNone[prescription.Review](r, protocol.Ref{Kind: prescription.KindReview, ID: id})
+		review, err = care.ReadOrNone[medicationrequest.Review](r, protocol.Ref{Kind: medicationrequest.KindReview, ID: id})
 		return err
 	})
 	return review
@@ -59,7 +60,7 @@ func TestOnePasswordSignsNoteMedicinesHerbsAndExcess(t *testing.T) {
 	shows(t, fmt.Sprint(batch.Further.Reasons), "盐酸氨溴索片 {用药 %d 天，超过 %d 天 [14 7]}", "十八反")
 	c.must(c.pressSign(batch))
 	for _, ref := range page.Orders.Records() {
-		if review := c.reviewOf(ref.ID); review.State != prescription.Sent || review.Again.IsZero() {
+		if review := c.reviewOf(ref.ID); review.State != medicationrequest.Sent || review.Again.IsZero() {
 			t.Errorf("after one password: %+v", review)
 		}
 	}
@@ -71,7 +72,7 @@ func TestOnePasswordSignsNoteMedicinesHerbsAndExcess(t *testing.T) {
 func TestAnExcessIsNotSignedWithoutItsButton(t *testing.T) {
 	c := orderClinic(t)
 	page := c.review(noAllergy + "&rx.why=行动不便" + line(1, "盐酸氨溴索片", 30, 14))
-	for _, want := range []prescription.State{prescription.Second, prescription.Sent} {
+	for _, want := range []medicationrequest.State{medicationrequest.Second, medicationrequest.Sent} {
 		batch := batchOf(c.visitPage(page.Note))
 		batch.Further.Also = ""
 		c.must(c.pressSign(batch))
@@ -141,7 +142,7 @@ func TestARefillShowsWhatIsLeftAndTakesOneSignature(t *testing.T) {
 	rx := orderForm(page)
 	shows(t, c.get(care.Desk, doctor, "/prescription/sheet/"+string(rx.ID)), "上次的药还够 3 天", "慢性病长期用药，续开原处方")
 	c.signVisit(page.Note)
-	if got, offered := c.reviewOf(rx.ID).State, c.signaturePage(rx.ID).Senses; got != prescription.Sent || len(offered) > 0 {
+	if got, offered := c.reviewOf(rx.ID).State, c.signaturePage(rx.ID).Senses; got != medicationrequest.Sent || len(offered) > 0 {
 		t.Fatalf("state %s, and the page offers %v", got, offered)
 	}
 	second := formOf(batchOf(page).Hidden)
@@ -154,8 +155,8 @@ func TestARefillShowsWhatIsLeftAndTakesOneSignature(t *testing.T) {
 }
 
 // storeDraft stores a draft of p1 without terms, which the order form would not save.
-func (c *clinic) storeDraft(note care.ID, lines ...prescription.Line) care.ID {
-	c.station.Seed(prescription.Ref("half"), "p1", &prescription.Prescription{
+func (c *clinic) storeDraft(note care.ID, lines ...chart.PrescriptionLine) care.ID {
+	c.station.Seed(chart.PrescriptionRef("half"), "p1", &chart.Prescription{
 		Person: "p1", Site: "v01", By: doctor.ID, Note: note, At: c.Now(), Diagnosis: "原发性高血压", Lines: lines,
 	})
 	return "half"
@@ -165,7 +166,7 @@ func TestTheSigningPageAsksForAllThatIsMissing(t *testing.T) {
 	c := orderClinic(t)
 	note, err := c.write(noAllergy)
 	c.must(err)
-	id := c.storeDraft(note, prescription.Line{Dosage: caretest.Daily("amlodipine", "5", 84), Name: "苯磺酸氨氯地平片", Unit: "mg", Packs: 6})
+	id := c.storeDraft(note, chart.PrescriptionLine{Dosage: caretest.Daily("amlodipine", "5", 84), Name: "苯磺酸氨氯地平片", Unit: "mg", Packs: 6})
 	path := "/signature/of/prescription/" + string(id)
 	shows(t, c.get(care.Desk, doctor, path), "请说明本人是不是在面前", `name="where"`, `name="asked"`, `name="why"`, "!不用再次签名")
 	_, err = c.submit("prescription.settle", formOf(c.signaturePage(id).Completion.Hidden).Encode()+"&where=here&asked=true")

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/catalogue"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/host/web/webtest"
@@ -34,7 +35,7 @@ func TestCriticalResultsReachTheChecks(t *testing.T) {
 		c := newClinic(t).addCommonMedicines()
 		order := "allergies=无" + oneDaily(tt.medicine, tt.mg)
 		result := func(number, value string) {
-			c.laboratory(number, report.Final, report.Item{Code: "X", Name: tt.name, Value: value, Unit: tt.unit})
+			c.laboratory(number, diagnosticreport.Final, diagnosticreport.Item{Code: "X", Name: tt.name, Value: value, Unit: tt.unit})
 		}
 		result("1", tt.critical)
 		result("2", "标本不合格")
@@ -51,9 +52,9 @@ func TestCriticalResultsReachTheChecks(t *testing.T) {
 func TestAHeldCriticalResultAlertsAsUnverifiedAndClearsNothing(t *testing.T) {
 	c := newClinic(t).addCommonMedicines()
 	underAnotherName := func(inr string) {
-		c.County().Do(care.Machine("hospital"), report.Receive, report.Incoming{Person: "p1", Name: "王祥例", Content: report.Content{
-			Source: "c1", Number: inr, Version: 1, Category: report.Lab, Title: "凝血", Issued: c.Now(), Issuer: "示范县医院",
-			Reviewer: "r1", Status: report.Final, Items: []report.Item{{Code: "6301-6", Name: "INR", Value: inr}},
+		c.County().Do(care.Machine("hospital"), report.Receive, diagnosticreport.Incoming{Person: "p1", Name: "王祥例", Content: diagnosticreport.Content{
+			Source: "c1", Number: inr, Version: 1, Category: diagnosticreport.Lab, Title: "凝血", Issued: c.Now(), Issuer: "示范县医院",
+			Reviewer: "r1", Status: diagnosticreport.Final, Items: []diagnosticreport.Item{{Code: "6301-6", Name: "INR", Value: inr}},
 		}})
 		c.Settle()
 		c.Advance(day)

@@ -8,7 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/records/medicationrequest"
 )
 
 const (
@@ -65,7 +65,7 @@ func TestAQuotedReactionIsMarkedInTheQueue(t *testing.T) {
 	shows(t, queue(), string(id), "!病历提到疑似过敏")
 	review := c.reviewOf(id)
 	review.Quoted = true
-	c.station.Seed(protocol.Ref{Kind: prescription.KindReview, ID: id}, "p1", &review)
+	c.station.Seed(protocol.Ref{Kind: medicationrequest.KindReview, ID: id}, "p1", &review)
 	c.Settle()
 	shows(t, queue(), "病历提到疑似过敏")
 }

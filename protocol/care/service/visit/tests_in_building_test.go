@@ -21,6 +21,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/seal"
 )
@@ -64,7 +65,7 @@ func (c *clinic) addLaboratory() *clinic {
 }
 
 // enterResult expects a refusal with the code, or none. It returns the patient's newest report.
-func (c *clinic) enterResult(who care.Actor, fields string, want protocol.Code) (id care.ID, r report.Report) {
+func (c *clinic) enterResult(who care.Actor, fields string, want protocol.Code) (id care.ID, r diagnosticreport.Report) {
 	c.t.Helper()
 	site := c.station
 	if who == ecgReader {
@@ -85,9 +86,9 @@ func (c *clinic) enterResult(who care.Actor, fields string, want protocol.Code) 
 	return newestReport(site)
 }
 
-func newestReport(site *caretest.Site) (id care.ID, r report.Report) {
+func newestReport(site *caretest.Site) (id care.ID, r diagnosticreport.Report) {
 	site.Look(func(rd protocol.Reader) error {
-		all, err := care.All[report.Report](rd, protocol.Query{Kind: report.KindReport, Index: "all", Latest: true})
+		all, err := care.All[diagnosticreport.Report](rd, protocol.Query{Kind: diagnosticreport.KindReport, Index: "all", Latest: true})
 		id, r = all[0].Ref.ID, all[0].Value
 		return err
 	})
@@ -171,14 +172,14 @@ func TestAnEnteredResultAlarmsOfflineAndIsCorrectedAndWithdrawn(t *testing.T) {
 	shows(t, c.get(care.Phone, caretest.Resident("p1"), "/report/"+string(id)), "121", "偏低")
 	shows(t, c.get(care.Desk, doctor, chartPath), "血小板", "121")
 	c.County().Look(func(r protocol.Reader) error {
-		rec, err := r.Get(report.Ref(id))
+		rec, err := r.Get(diagnosticreport.Ref(id))
 		c.must(err)
 		documents, err := report.SharedAt(r, rec.Head(), "c1")
 		shows(t, fmt.Sprint(documents), "血小板", "121")
 		return err
 	})
 
-	c.enteredInError(report.KindReport, id)
+	c.enteredInError(diagnosticreport.KindReport, id)
 	c.openResultTasks(id, "")
 	id, _ = c.enterResult(doctor, "item.plt.value=200"+order, "")
 	c.openResultTasks(id, "") // the doctor's own entry needs no further step
@@ -366,7 +367,7 @@ func TestAnImportedTestTakesAResultWhateverItsName(t *testing.T) {
 		shows(t, c.get(care.Phone, caretest.Resident("p1"), "/report/"+string(id)), name, "所见样例")
 		shows(t, c.shown(orders), "所见样例", "!记为已做")
 
-		c.enteredInError(report.KindReport, id)
+		c.enteredInError(diagnosticreport.KindReport, id)
 		shows(t, c.get(care.Desk, doctor, orders), bedside.EntryPath+"?code="+code)
 	}
 }

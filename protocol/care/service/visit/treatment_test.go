@@ -65,11 +65,11 @@ func (c *clinic) signedInfusion(note care.ID, tablets ...care.ID) care.ID {
 	id := c.station.Do(doctor, "prescription.compose", caretest.NewOrder(note, nil, rows...)).About.ID
 	var rec protocol.Record
 	c.station.Look(func(r protocol.Reader) (err error) {
-		rec, err = r.Get(prescription.Ref(id))
+		rec, err = r.Get(chart.PrescriptionRef(id))
 		return err
 	})
 	c.station.Do(doctor, "signature.sign", map[string]any{
-		"kind": prescription.Kind, "id": id, "revision": rec.Head().String(), "as": prescription.AsPrescriber,
+		"kind": chart.KindPrescription, "id": id, "revision": rec.Head().String(), "as": prescription.AsPrescriber,
 		"password": map[string]string{"text": password, "lock": strings.Repeat("01", 16)},
 	})
 	return id

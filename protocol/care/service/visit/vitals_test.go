@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/correction"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/prescription"
@@ -55,7 +56,7 @@ func TestEveryTypedVitalSignFollowsACorrection(t *testing.T) {
 		v := values[field.Name]
 		c.station.Do(doctor, "record.correct", c.correctedFindings(note, v[0], v[1]))
 		c.station.Look(func(r protocol.Reader) error {
-			o, _, err := care.Read[exam.Observation](r, exam.Ref(note))
+			o, _, err := care.Read[observation.Observation](r, observation.Ref(note))
 			var stored string
 			for _, value := range o.Values {
 				stored += "[" + string(value.Value) + "]"

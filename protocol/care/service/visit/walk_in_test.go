@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/visit"
 	"xiangyi/protocol/host/web/webtest"
@@ -294,18 +295,18 @@ func (d *desk) homeAndRegister() {
 
 // pharmacistApproves signs the review of a visit's prescription in the county.
 func (c *clinic) pharmacistApproves(note care.ID) {
-	c.approveFirst(func(f care.Found[prescription.Prescription]) bool { return f.Value.Note == note })
+	c.approveFirst(func(f care.Found[chart.Prescription]) bool { return f.Value.Note == note })
 }
 
-func (c *clinic) approveFirst(wanted func(care.Found[prescription.Prescription]) bool) {
+func (c *clinic) approveFirst(wanted func(care.Found[chart.Prescription]) bool) {
 	c.Settle()
 	who := caretest.Staff("ph01", care.Pharmacist)
 	kinds := care.AllKinds(c.services)
-	signs := kinds[slices.IndexFunc(kinds, func(k care.Kind) bool { return k.Kind == prescription.Kind })].Signs
+	signs := kinds[slices.IndexFunc(kinds, func(k care.Kind) bool { return k.Kind == chart.KindPrescription })].Signs
 	review := signs[slices.IndexFunc(signs, func(s care.Signing) bool { return s.As == prescription.AsReviewer })]
 	order := protocol.Order{Actor: who, Action: "test.sign", Purpose: care.ForCare}
 	_, err := c.County().Model.Do(c.t.Context(), order, func(tx protocol.Tx) error {
-		all, err := care.All[prescription.Prescription](tx, protocol.Query{Kind: prescription.Kind, Index: "all"})
+		all, err := care.All[chart.Prescription](tx, protocol.Query{Kind: chart.KindPrescription, Index: "all"})
 		if err != nil {
 			return err
 		}

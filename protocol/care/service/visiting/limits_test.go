@@ -7,8 +7,9 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 )
 
 func TestActingForAWardOpensNoMoreThanTheSignInProves(t *testing.T) {
@@ -53,8 +54,8 @@ func TestAVisitorsTaskOrCaseOpensNoChartInThePortal(t *testing.T) {
 	county.Seed(protocol.Ref{Kind: care.KindTask, ID: "t1"}, w.person, &care.Task{
 		Reason: "note-protection", For: care.Doctor, Site: "v02", Person: w.person, State: "open", TakenBy: hostDoctor.ID,
 	})
-	county.Seed(consult.Ref("c1"), w.person, &consult.Case{
-		Type: consult.Teleconsult, Person: w.person, Members: []care.ID{hostDoctor.ID}, At: w.Now(),
+	county.Seed(consultation.Ref("c1"), w.person, &consultation.Case{
+		Type: consultation.Teleconsult, Person: w.person, Members: []care.ID{hostDoctor.ID}, At: w.Now(),
 	})
 	opening := form{"person": w.person, "why": "会诊需要"}
 	county.ShowRefused("no-tie", hostDoctor, "record.note", form{"note": w.note})
@@ -124,17 +125,17 @@ func TestTheHomeStationSeesAHandOutElsewhere(t *testing.T) {
 	page, sheet := w.prescribe(w.host, hostDoctor, "苯磺酸氨氯地平片")
 	w.sync()
 	ref := page.Orders.Records()[0]
-	review := prescription.Review{Person: w.person, Site: "v02", State: prescription.Good, Code: "A1"}
+	review := medicationrequest.Review{Person: w.person, Site: "v02", State: medicationrequest.Good, Code: "A1"}
 	w.County().Look(func(r protocol.Reader) error {
 		heads, err := r.Heads(ref)
 		w.must(err)
 		review.Revision = heads[0].String()
 		return nil
 	})
-	w.County().Seed(protocol.Ref{Kind: prescription.KindReview, ID: ref.ID}, w.person, &review)
-	given := prescription.Handout{Person: w.person, Prescription: ref.ID, Code: review.Code, Site: "v02", At: w.Now()}
+	w.County().Seed(protocol.Ref{Kind: medicationrequest.KindReview, ID: ref.ID}, w.person, &review)
+	given := medicationdispense.Handout{Person: w.person, Prescription: ref.ID, Code: review.Code, Site: "v02", At: w.Now()}
 	for _, want := range []string{"已取药", "可以取药"} {
-		w.host.Seed(protocol.Ref{Kind: prescription.KindHandout, ID: "h1"}, w.person, &given)
+		w.host.Seed(protocol.Ref{Kind: medicationdispense.KindHandout, ID: "h1"}, w.person, &given)
 		w.sync()
 		w.shows(w.home, ownDoctor, "prescription.sheet", sheet, want)
 		given.Back = w.Now()

@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/exam"
@@ -164,7 +165,7 @@ func TestReadingsUnderAStrangersNumberAreHeld(t *testing.T) {
 		measure func(w *villages, systolic protocol.Decimal)
 	}
 	turn := func(w *villages) exam.Start {
-		return exam.Start{Person: w.person, What: exam.Pressure, Terminal: "kiosk"}
+		return exam.Start{Person: w.person, What: observation.Pressure, Terminal: "kiosk"}
 	}
 	typed := func(who care.Actor) func(*villages, protocol.Decimal) {
 		return func(w *villages, systolic protocol.Decimal) {

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/identity"
@@ -155,19 +156,19 @@ func TestAPharmacyPassesToItsNodeOnce(t *testing.T) {
 		id := rx["prescription"].(care.ID)
 		var revision string
 		county.Look(func(r protocol.Reader) error {
-			rec, err := r.Get(protocol.Ref{Kind: prescription.Kind, ID: id})
+			rec, err := r.Get(protocol.Ref{Kind: chart.KindPrescription, ID: id})
 			revision = rec.Head().String()
 			return err
 		})
 		county.Do(townPharmacist, signature.Sign, form{
-			"kind": prescription.Kind, "id": id, "revision": revision, "as": prescription.AsReviewer,
+			"kind": chart.KindPrescription, "id": id, "revision": revision, "as": prescription.AsReviewer,
 			"password": form{"text": password, "lock": secret["salt"]},
 		})
 		w.sync()
 		w.home.Do(ownDoctor, prescription.Choose, form{"prescription": id, "place": "c2"})
 		w.sync()
 		county.Look(func(r protocol.Reader) error {
-			choice, _, err := care.Read[prescription.Choice](r, protocol.Ref{Kind: prescription.KindChoice, ID: id})
+			choice, _, err := care.Read[medicationrequest.Choice](r, protocol.Ref{Kind: chart.KindPharmacyChoice, ID: id})
 			slip = form{"code": choice.Code, "batch": []string{"B1"}, "packs": []string{"1"}, "paid": "cash"}
 			return err
 		})

@@ -5,6 +5,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -26,11 +28,11 @@ func (t *Treatment) offerChange(l *care.Look, cases []rx.Case) {
 	form := "/visit/note/" + string(c.Note) + "?open=true"
 	button := &screen.Button{Label: "更换药品", Icon: "pencil", Look: screen.Primary}
 	switch c.State {
-	case rx.Handed, rx.Void:
+	case medicationrequest.Handed, medicationrequest.Void:
 		button.Href = form
-	case rx.Stopped:
+	case medicationrequest.Stopped:
 		button.Href = form + "&copy=" + string(c.ID)
-	case rx.Draft, rx.Returned:
+	case medicationrequest.Draft, medicationrequest.Returned:
 		button.Href = form + "&edit=" + string(c.ID)
 	default:
 		button.Action = "/do/prescription.cancel"
@@ -41,7 +43,7 @@ func (t *Treatment) offerChange(l *care.Look, cases []rx.Case) {
 		}
 	}
 	t.Change = &screen.Notice{Kind: screen.Bad, Title: positiveWords, Action: button}
-	if c.State == rx.Handed || c.State == rx.Void { // nothing of it waits for the decision
+	if c.State == medicationrequest.Handed || c.State == medicationrequest.Void { // nothing of it waits for the decision
 		t.Change.Kind, button.Look = screen.Warn, ""
 	}
 	if button.Action != "" {
@@ -61,7 +63,7 @@ func (t *Treatment) addChange(l *care.Look, c *rx.Case) error {
 
 // WithoutPositive gives a prescription's lines without those that a positive skin test has stopped. A bag goes as a
 // whole, since its solvent was chosen for the tested medicine, and could be signed unnoticed as a drip of its own.
-func WithoutPositive(r protocol.Reader, c *rx.Case) (out []rx.Line, _ error) {
+func WithoutPositive(r protocol.Reader, c *rx.Case) (out []chart.PrescriptionLine, _ error) {
 	holds, err := rx.ReadHolds(r, c)
 	if err != nil {
 		return nil, err

@@ -9,6 +9,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationadministration"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
@@ -44,7 +46,7 @@ func (in DoseEntry) Check() error {
 
 // Regimen is one injection, one infusion group or one other line, with what has happened to it.
 type Regimen struct {
-	Lines     []rx.Line
+	Lines     []chart.PrescriptionLine
 	Hold      rx.Hold
 	Dispensed time.Time        // zero: not all of its lines are in hand
 	ended     bool             // a line was stopped, or too little of it is left and no more can be drawn
@@ -56,7 +58,7 @@ type Regimen struct {
 	unused    care.ID          // the sale on which what a stop has left unused is to be taken back
 	toReturn  care.ID          // that sale, at the site that made it
 	Tests     []care.Found[chart.SkinTest]
-	Doses     []care.Found[rx.Administration]
+	Doses     []care.Found[medicationadministration.Administration]
 }
 
 // ReadRegimens lists what staff inject, and the other lines that have to do with a skin test.
@@ -109,21 +111,21 @@ func ReadRegimens(r protocol.Reader, c *rx.Case) (out []Regimen, err error) {
 
 // add takes a line into the group. more says that it has a remainder.
 func (g *Regimen) add(l *rx.LineBalance, more bool) {
-	g.Lines = append(g.Lines, l.Line)
+	g.Lines = append(g.Lines, l.PrescriptionLine)
 	if l.Handed == 0 {
 		g.Dispensed = time.Time{}
 	}
 	if rx.StopsLine(l.Ended) {
 		g.stopped, g.stoppedBy = true, cmp.Or(g.stoppedBy, l.EndedBy)
 	}
-	short := rx.GivenByStaff(&l.Line) && !l.CoversDose()
+	short := rx.GivenByStaff(&l.PrescriptionLine) && !l.CoversDose()
 	g.spent = g.spent || short && !rx.StopsLine(l.Ended) && l.Returned == 0
 	g.short, g.ended = g.short || short, g.ended || rx.StopsLine(l.Ended) || short && !more
 }
 
 // Has reports whether a medicine is one of the regimen's.
 func (g *Regimen) Has(medicine care.ID) bool {
-	return slices.ContainsFunc(g.Lines, func(l rx.Line) bool { return l.Medicine == medicine })
+	return slices.ContainsFunc(g.Lines, func(l chart.PrescriptionLine) bool { return l.Medicine == medicine })
 }
 
 func (g *Regimen) gather(r protocol.Reader, c *rx.Case) (err error) {
@@ -139,14 +141,14 @@ func (g *Regimen) gather(r protocol.Reader, c *rx.Case) (err error) {
 		return !g.Has(t.Value.Medicine) || t.Value.Prescription != c.ID && !rx.StoppedBy(c, &t.Value)
 	})
 	g.Doses, err = rx.DosesOf(r, c.Person, c.ID, c.At.AddDate(0, 0, -1))
-	g.Doses = slices.DeleteFunc(g.Doses, func(a care.Found[rx.Administration]) bool { return !g.Has(a.Value.Medicine) })
+	g.Doses = slices.DeleteFunc(g.Doses, func(a care.Found[medicationadministration.Administration]) bool { return !g.Has(a.Value.Medicine) })
 	return err
 }
 
 // Next is the lowest number without a record, so that a withdrawn dose can be recorded again; zero when none is left.
 func (g *Regimen) Next() int {
-	for n := 1; n <= rx.DoseCount(&g.Lines[0]) && rx.GivenByStaff(&g.Lines[0]); n++ {
-		if !slices.ContainsFunc(g.Doses, func(a care.Found[rx.Administration]) bool { return a.Value.Number == n }) {
+	for n := 1; n <= chart.DoseCount(&g.Lines[0]) && rx.GivenByStaff(&g.Lines[0]); n++ {
+		if !slices.ContainsFunc(g.Doses, func(a care.Found[medicationadministration.Administration]) bool { return a.Value.Number == n }) {
 			return n
 		}
 	}
@@ -192,7 +194,7 @@ func (g *Regimen) dayUnfinished(now time.Time) bool {
 	often, _ := chart.FrequencyOf(g.Lines[0].Often)
 	given := 0
 	for i := range g.Doses {
-		if a := &g.Doses[i].Value; a.Outcome != rx.DoseOmitted && rx.DayOf(a.Started) == rx.DayOf(now) {
+		if a := &g.Doses[i].Value; a.Outcome != medicationadministration.DoseOmitted && rx.DayOf(a.Started) == rx.DayOf(now) {
 			given++
 		}
 	}
@@ -213,9 +215,9 @@ func (g *Regimen) awaitsTest(c *rx.Case) bool {
 }
 
 // last is the latest dose that entered the patient, or the zero value.
-func (g *Regimen) last() (out rx.Administration) {
+func (g *Regimen) last() (out medicationadministration.Administration) {
 	for i := range g.Doses {
-		if a := g.Doses[i].Value; a.Outcome != rx.DoseOmitted && !a.Started.Before(out.Started) {
+		if a := g.Doses[i].Value; a.Outcome != medicationadministration.DoseOmitted && !a.Started.Before(out.Started) {
 			out = a
 		}
 	}
@@ -247,7 +249,7 @@ func (g *Regimen) testLapsed(at time.Time) bool {
 }
 
 // MayGive refuses a dose that must not be given, and asks for a remark on one that is off schedule.
-func (g *Regimen) MayGive(c *rx.Case, a *rx.Administration) error {
+func (g *Regimen) MayGive(c *rx.Case, a *medicationadministration.Administration) error {
 	last := g.last()
 	switch {
 	case !c.Stop.At.IsZero():
@@ -256,7 +258,7 @@ func (g *Regimen) MayGive(c *rx.Case, a *rx.Administration) error {
 		return rx.HoldRefusal(g.Hold, c.ID, a.Name)
 	case g.ended:
 		return protocol.Refuse("course-ended", "这组药已用完、退药或停用，不能再给药")
-	case c.Review.State == rx.Returned:
+	case c.Review.State == medicationrequest.Returned:
 		return protocol.Refuse("review-failed", "补审未通过，不能再给药，请另开处方")
 	case g.short:
 		return protocol.Refuse("not-drawn", "这一次的药尚未发，请先收费发药")
@@ -289,7 +291,7 @@ func administer(k *safety.Checker) care.Action {
 		if in.Outcome == choiceLateReaction {
 			return g.addLateReaction(d, &c, in)
 		}
-		a := rx.Administration{
+		a := medicationadministration.Administration{
 			Person: c.Person, Prescription: c.ID, Medicine: g.Lines[0].Medicine, Name: namesOf(g.Lines), Number: in.Number,
 			Outcome: in.Outcome, Started: cmp.Or(in.Started, d.Now()), Remark: strings.TrimSpace(in.Remark),
 			By: d.Actor.ID, Site: d.Site(), At: d.Now(),
@@ -307,7 +309,7 @@ func administer(k *safety.Checker) care.Action {
 		case a.Started.After(d.Now().Add(clockTolerance)) || a.Started.Before(g.Dispensed.Add(-clockTolerance)):
 			return protocol.Refuse("started-wrong", "给药时间要在发药以后，且不能晚于现在").OnField("started")
 		}
-		if a.Outcome != rx.DoseOmitted {
+		if a.Outcome != medicationadministration.DoseOmitted {
 			if err := care.NeedLiving(d, c.Person); err != nil {
 				return err
 			}
@@ -315,13 +317,13 @@ func administer(k *safety.Checker) care.Action {
 				return err
 			}
 		}
-		if a.Outcome != rx.DoseOmitted && !a.Reaction { // its allergy may have been recorded first
+		if a.Outcome != medicationadministration.DoseOmitted && !a.Reaction { // its allergy may have been recorded first
 			if err := verifyDose(d, k, &c, g, in.Verified); err != nil {
 				return err
 			}
 		}
 		a.Remark, a.Verified = strings.TrimSpace(a.Remark+" "+in.Verified), in.Verified != ""
-		ref := protocol.Ref{Kind: rx.KindDose, ID: d.NewID()}
+		ref := protocol.Ref{Kind: medicationadministration.KindDose, ID: d.NewID()}
 		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: c.Person}, &a); err != nil {
 			return err
 		}
@@ -335,7 +337,7 @@ func administer(k *safety.Checker) care.Action {
 	})
 }
 
-func namesOf(lines []rx.Line) string {
+func namesOf(lines []chart.PrescriptionLine) string {
 	var names []string
 	for i := range lines {
 		names = append(names, lines[i].Name)

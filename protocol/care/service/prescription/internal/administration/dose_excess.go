@@ -7,7 +7,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/internal/projection"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationadministration"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -27,7 +29,7 @@ var DoseExcessTask = care.TaskType{
 	Within:       3 * 24 * time.Hour,
 	OpensChart:   true,
 	ClosedByHand: true,
-	OpenWhile:    care.TaskRule{Reads: []protocol.Kind{rx.KindDose, rx.KindHandout}, Result: excessCorrected},
+	OpenWhile:    care.TaskRule{Reads: []protocol.Kind{medicationadministration.KindDose, medicationdispense.KindHandout}, Result: excessCorrected},
 }
 
 // excessCorrected ends the task once the wrong record is withdrawn. Only the county has both sites' records.
@@ -67,7 +69,7 @@ func checkDoses() care.Action {
 		return DoseExcessTask.Open(d, "dose-excess-"+c.ID, care.Task{
 			Site:   protocol.County,
 			Person: c.Person,
-			About:  rx.Ref(c.ID),
+			About:  chart.PrescriptionRef(c.ID),
 			Path:   paths.Sheet(c.ID),
 			Words:  "给药记录用掉的药多于发药减去退药的数量。请向给药的医生核实药品来源，并核对库存和退费",
 		})
@@ -110,10 +112,10 @@ func excessDoses() care.Reaction {
 // SuppliedBy is the prescription of the dose, hand-out or return in a Change; empty if it has none.
 func SuppliedBy(c *protocol.Change) (care.ID, error) {
 	for _, w := range c.Writes {
-		if !slices.Contains([]protocol.Kind{rx.KindDose, rx.KindHandout, billing.KindSale}, w.Ref.Kind) {
+		if !slices.Contains([]protocol.Kind{medicationadministration.KindDose, medicationdispense.KindHandout, billing.KindSale}, w.Ref.Kind) {
 			continue
 		}
-		var record projection.OfPrescription
+		var record care.OfPrescription
 		err := protocol.Decode(w.Value, &record)
 		return record.Prescription, err
 	}
@@ -124,7 +126,7 @@ func SuppliedBy(c *protocol.Change) (care.ID, error) {
 func EarliestUse(c *rx.Case) time.Time { return c.At.AddDate(0, 0, -1) }
 
 // ReadDoses lists the doses that were recorded on a prescription.
-func ReadDoses(r protocol.Reader, c *rx.Case) ([]care.Found[rx.Administration], error) {
+func ReadDoses(r protocol.Reader, c *rx.Case) ([]care.Found[medicationadministration.Administration], error) {
 	return rx.DosesOf(r, c.Person, c.ID, EarliestUse(c))
 }
 
@@ -138,13 +140,13 @@ func dosesExceedSupply(r protocol.Reader, c *rx.Case) (bool, error) {
 	if len(doses) == 0 {
 		return false, nil
 	}
-	q := protocol.Query{Kind: rx.KindHandout, Index: "person", Match: []string{string(c.Person)}, From: EarliestUse(c)}
-	handouts, err := care.All[rx.Handout](r, q)
+	q := protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(c.Person)}, From: EarliestUse(c)}
+	handouts, err := care.All[medicationdispense.Handout](r, q)
 	if err != nil {
 		return false, err
 	}
-	twoSites := slices.ContainsFunc(handouts, func(h care.Found[rx.Handout]) bool {
-		elsewhere := func(a care.Found[rx.Administration]) bool { return a.Value.Site != h.Value.Site }
+	twoSites := slices.ContainsFunc(handouts, func(h care.Found[medicationdispense.Handout]) bool {
+		elsewhere := func(a care.Found[medicationadministration.Administration]) bool { return a.Value.Site != h.Value.Site }
 		return h.Value.Prescription == c.ID && slices.ContainsFunc(doses, elsewhere)
 	})
 	if !twoSites {

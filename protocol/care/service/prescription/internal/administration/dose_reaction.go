@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/internal/visitmove"
+	"xiangyi/protocol/care/records/medicationadministration"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
@@ -28,7 +29,7 @@ var doseChoices = []care.Coded{
 	{Code: rx.DoseGiven, Label: "已给药"},
 	{Code: choiceReaction, Label: "中途停止：疑似过敏或不良反应"},
 	{Code: rx.DoseInterrupted, Label: "中途停止：其他原因"},
-	{Code: rx.DoseOmitted, Label: "未给药"},
+	{Code: medicationadministration.DoseOmitted, Label: "未给药"},
 }
 
 // stopForReaction does what a positive skin test does. Nobody can tell which of several medicines in a bag was the
@@ -90,9 +91,9 @@ func allergySources(r protocol.Reader, person care.ID) (out []protocol.Ref, _ er
 }
 
 // doseOpenToReaction is the latest dose that entered the patient. It is nil if there is none, or if it has a reaction.
-func (g *Regimen) doseOpenToReaction(reacted []protocol.Ref) *care.Found[rx.Administration] {
+func (g *Regimen) doseOpenToReaction(reacted []protocol.Ref) *care.Found[medicationadministration.Administration] {
 	last := g.last()
-	i := slices.IndexFunc(g.Doses, func(a care.Found[rx.Administration]) bool { return a.Value.Number == last.Number })
+	i := slices.IndexFunc(g.Doses, func(a care.Found[medicationadministration.Administration]) bool { return a.Value.Number == last.Number })
 	if i < 0 || last.Reaction || slices.Contains(reacted, g.Doses[i].Ref) {
 		return nil
 	}
@@ -111,7 +112,7 @@ func (o *TreatmentOrder) offerLateReaction(l *care.Look, g *Regimen, reacted []p
 		Title:    "补记不良反应",
 		Medicine: g.Lines[0].Medicine,
 		Number:   dose.Value.Number,
-		Of:       rx.DoseCount(&g.Lines[0]),
+		Of:       chart.DoseCount(&g.Lines[0]),
 		Choices: screen.Choices{
 			Name:    "outcome",
 			Legend:  "给药情况",

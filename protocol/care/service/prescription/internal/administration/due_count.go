@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -17,8 +18,8 @@ func dueCount(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	since := l.Now().AddDate(0, 0, -rx.MaxDays-rx.MaxValidDays-1)
-	found, err := care.All[rx.Prescription](l, protocol.Query{
-		Kind: rx.Kind, Index: "route", Match: []string{rx.InjectionRoutes}, From: since,
+	found, err := care.All[chart.Prescription](l, protocol.Query{
+		Kind: chart.KindPrescription, Index: "route", Match: []string{rx.InjectionRoutes}, From: since,
 	})
 	if errors.Is(err, protocol.ErrNoIndex) { // while it is built, only the list of injections has them
 		return nil, nil
@@ -29,7 +30,7 @@ func dueCount(l *care.Look) ([]care.Count, error) {
 	patients := map[care.ID]bool{}
 	for i := range found {
 		p := &found[i].Value
-		injected := slices.ContainsFunc(p.Lines, func(line rx.Line) bool { return rx.GivenByStaff(&line) })
+		injected := slices.ContainsFunc(p.Lines, func(line chart.PrescriptionLine) bool { return rx.GivenByStaff(&line) })
 		if !injected || p.Site != l.Site() {
 			continue
 		}

@@ -8,6 +8,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/records/medicationadministration"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
@@ -19,7 +21,7 @@ var stoppedTask = care.TaskType{
 	Paths:     bedside.ResultTask.Paths,
 	Grade:     care.GradeCallBack,
 	Outcomes:  append([]string{"已查看患者，继续原方案"}, endingOutcomes...),
-	OpenWhile: care.TaskRule{Reads: []protocol.Kind{chart.KindVisitNote, rx.KindReview}, Result: stopAnswered},
+	OpenWhile: care.TaskRule{Reads: []protocol.Kind{chart.KindVisitNote, medicationrequest.KindReview}, Result: stopAnswered},
 }
 
 // endingOutcomes say that the course does not go on.
@@ -27,10 +29,10 @@ var endingOutcomes = []string{"已查看患者，已停药或改药", "已查看
 
 // needCourseEnded refuses those outcomes while the nurse's list still asks for the next dose.
 func needCourseEnded(r protocol.Reader, t care.Task, outcome string) error {
-	if !slices.Contains(endingOutcomes, outcome) || t.About.Kind != rx.KindDose { // a positive test ends its course
+	if !slices.Contains(endingOutcomes, outcome) || t.About.Kind != medicationadministration.KindDose { // a positive test ends its course
 		return nil
 	}
-	dose, err := care.ReadOrNone[rx.Administration](r, t.About)
+	dose, err := care.ReadOrNone[medicationadministration.Administration](r, t.About)
 	if err != nil {
 		return err
 	}
@@ -45,7 +47,7 @@ func needCourseEnded(r protocol.Reader, t care.Task, outcome string) error {
 	if err != nil {
 		return err
 	}
-	isDose := func(a care.Found[rx.Administration]) bool { return a.Ref == t.About }
+	isDose := func(a care.Found[medicationadministration.Administration]) bool { return a.Ref == t.About }
 	runs := func(g Regimen) bool { return slices.ContainsFunc(g.Doses, isDose) && g.Running(&c, r.Now()) }
 	if slices.ContainsFunc(regimens, runs) {
 		return protocol.Refuse("course-running", "这组药还没有停，护士会继续给药。请先在“正在用的药”里停用").
@@ -57,7 +59,7 @@ func needCourseEnded(r protocol.Reader, t care.Task, outcome string) error {
 // resultTask gives the task of a bedside result the rule that needs this service's records.
 func resultTask() care.TaskType {
 	tt := bedside.ResultTask
-	tt.OpenWhile = care.TaskRule{Reads: []protocol.Kind{rx.KindReview}, Result: prescribedSince}
+	tt.OpenWhile = care.TaskRule{Reads: []protocol.Kind{medicationrequest.KindReview}, Result: prescribedSince}
 	return tt
 }
 

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/taskoutcome"
+	"xiangyi/protocol/care/records/medicationadministration"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -28,7 +29,7 @@ func AddTo(k *safety.Checker, s care.Service, papers paperOffer) care.Service {
 			Indexes: append([]protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}}, more...),
 		}}
 	}
-	s.Kinds = append(s.Kinds, kind(chart.KindSkinTest, chart.SkinTest{}), kind(rx.KindDose, rx.Administration{}))
+	s.Kinds = append(s.Kinds, kind(chart.KindSkinTest, chart.SkinTest{}), medicationadministration.AdministrationKind)
 	s.Kinds = append(s.Kinds, kind(KindTreatmentPlan, treatmentPlan{}, protocol.Index{Name: "all", Time: "at"}),
 		kind(KindPerformance, performance{}, protocol.Index{Name: "note", Fields: []string{"note"}, Time: "at"}))
 	s.Actions = append(s.Actions, recordSkinTest(), administer(k), perform(), checkDoses())
@@ -44,15 +45,15 @@ func AddTo(k *safety.Checker, s care.Service, papers paperOffer) care.Service {
 	}, care.Page{
 		Path: "/prescription/injections", Channels: "desk", Title: "皮试和注射输液",
 		View: "prescription.injections", Template: "prescription/list",
-		Live:  []protocol.Kind{chart.KindSkinTest, rx.KindDose, KindTreatmentPlan, KindPerformance},
+		Live:  []protocol.Kind{chart.KindSkinTest, medicationadministration.KindDose, KindTreatmentPlan, KindPerformance},
 		Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "syringe", Label: "注射输液", Order: 45},
 	})
 	s.Contributes = append(s.Contributes, DoseExcessTask, care.HomeQueue{Role: care.Nurse, Rows: nurseRows},
-		care.WorkCounts{Count: dueCount, Live: []protocol.Kind{rx.KindDose}, HomeOnly: true},
+		care.WorkCounts{Count: dueCount, Live: []protocol.Kind{medicationadministration.KindDose}, HomeOnly: true},
 		care.WorkCounts{Count: returnCount, Live: []protocol.Kind{chart.KindSkinTest, billing.KindSale}, HomeOnly: true},
 		care.HomeQueue{Role: care.Pharmacist, Rows: returnRows},
-		care.Retractable{Kind: chart.KindSkinTest, Label: "皮试", AnyClinician: true, DependsOn: rx.Kind, DependsBy: "prescription"},
-		care.Retractable{Kind: rx.KindDose, Label: "给药记录", AnyClinician: true},
+		care.Retractable{Kind: chart.KindSkinTest, Label: "皮试", AnyClinician: true, DependsOn: chart.KindPrescription, DependsBy: "prescription"},
+		care.Retractable{Kind: medicationadministration.KindDose, Label: "给药记录", AnyClinician: true},
 		care.Retractable{Kind: KindTreatmentPlan, Label: "治疗项目", DependsOn: chart.KindVisitNote},
 		care.Retractable{
 			Kind: KindPerformance, Label: "治疗和检查记录", AnyClinician: true,
@@ -62,7 +63,7 @@ func AddTo(k *safety.Checker, s care.Service, papers paperOffer) care.Service {
 		taskoutcome.Check{Reason: stoppedTask.Reason, Verify: needCourseEnded},
 		chart.Timeline(chart.TimelineSource{Label: "治疗和检查", Icon: "clipboard-check", Kind: KindPerformance}, performanceItem),
 		chart.Timeline(chart.TimelineSource{Label: "皮试", Icon: "syringe", Kind: chart.KindSkinTest}, skinTestItem),
-		chart.Timeline(chart.TimelineSource{Label: "给药记录", Icon: "syringe", Kind: rx.KindDose}, doseItem))
+		chart.Timeline(chart.TimelineSource{Label: "给药记录", Icon: "syringe", Kind: medicationadministration.KindDose}, doseItem))
 	s.Contributes = append(s.Contributes, visitParts...)
 	return care.WithDerivation(withReturnTasks(s), allergicPlans)
 }
@@ -72,7 +73,7 @@ func skinTestItem(_ protocol.Reader, _ care.ID, t *chart.SkinTest) (chart.Item, 
 	return item.Marked(skinMark(t.Result)), nil
 }
 
-func doseItem(_ protocol.Reader, _ care.ID, a *rx.Administration) (chart.Item, error) {
+func doseItem(_ protocol.Reader, _ care.ID, a *medicationadministration.Administration) (chart.Item, error) {
 	item := chart.Item{At: a.At, Title: "给药记录", Detail: a.Name, Path: paths.Treatment(a.Prescription)}
 	return item.Marked(doseMark(a.Outcome)), nil
 }

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
@@ -158,7 +159,7 @@ func noSuchLine() error {
 // dispensing sheet, so a prescription that it could dispense is cancelled, as is one with nothing left.
 func stopLine(d *care.Deed, c *rx.Case, medicine care.ID) error {
 	i := rx.LineIndex(&c.Prescription, medicine)
-	if i < 0 || c.State == rx.Handed || c.State == rx.Void {
+	if i < 0 || c.State == medicationrequest.Handed || c.State == medicationrequest.Void {
 		return nil
 	}
 	holds, err := rx.ReadHolds(d, c)

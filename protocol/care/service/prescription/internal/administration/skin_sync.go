@@ -66,7 +66,7 @@ func stopsPlan(r protocol.Reader, test *care.Found[chart.SkinTest], plan *care.F
 	if readNow || slices.ContainsFunc(history, func(h protocol.Head) bool { return h.HLC < test.Head().HLC }) {
 		return true, nil
 	}
-	if plan.Value.Because.Kind != rx.Kind {
+	if plan.Value.Because.Kind != chart.KindPrescription {
 		return false, nil
 	}
 	c, err := rx.Read(r, plan.Value.Because.ID)

@@ -11,6 +11,8 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationadministration"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription"
 	. "xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/appraisal"
@@ -121,7 +123,7 @@ func TestAPositiveTestCancelsWhatAnotherSiteCouldDispense(t *testing.T) {
 	v.Settle()
 	v.County.Do(Pharmacist, ActSkinTest, SkinResult(id, chart.SkinPositive))
 	v.Settle()
-	if a, b := v.State(v.V01, id), v.State(v.V01, other); a != rx.Stopped || b != rx.Stopped {
+	if a, b := v.State(v.V01, id), v.State(v.V01, other); a != medicationrequest.Stopped || b != medicationrequest.Stopped {
 		t.Errorf("the tested prescription is %s and the other one %s", a, b)
 	}
 
@@ -186,7 +188,7 @@ func TestEachDoseIsRecordedOnce(t *testing.T) {
 	}
 	v.Advance(16 * time.Hour)
 	v.V01.Refused("reason-missing", Doctor, action, dose(3, rx.DoseGiven, ""))
-	v.V01.Do(Doctor, action, dose(3, rx.DoseOmitted, "本人未到"))
+	v.V01.Do(Doctor, action, dose(3, medicationadministration.DoseOmitted, "本人未到"))
 	v.Advance(3 * Day)
 	_, err := v.V01.Try(Doctor, action, dose(4, rx.DoseGiven, "补输"))
 	if no, refused := protocol.AsRefusal(err); !refused || no.Code != "skin-test-lapsed" || no.Field != "started" {
@@ -251,7 +253,7 @@ func TestLaterReviewAppliesWhenNoPharmacistAnswers(t *testing.T) {
 	}
 
 	write := func(medicine care.ID, dose protocol.Decimal, where string) care.ID {
-		id := v.PrescribeOn(rx.Terms{Where: where, Asked: true, Valid: 1}, v.Note(), OralLine(medicine, dose, "qd", 3))
+		id := v.PrescribeOn(chart.PrescriptionTerms{Where: where, Asked: true, Valid: 1}, v.Note(), OralLine(medicine, dose, "qd", 3))
 		v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: prescription.AsPrescriber})
 		return id
 	}

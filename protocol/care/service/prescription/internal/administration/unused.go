@@ -8,6 +8,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -48,24 +50,26 @@ func (g *Regimen) saleToReturn(r protocol.Reader, c *rx.Case, b *rx.Balance, gro
 }
 
 // revoked reports whether a prescription was cancelled, or sent back by its reviewer.
-func revoked(c *rx.Case) bool { return !c.Stop.At.IsZero() || c.Review.State == rx.Returned }
+func revoked(c *rx.Case) bool {
+	return !c.Stop.At.IsZero() || c.Review.State == medicationrequest.Returned
+}
 
 // mayBeListed reports whether a prescription has an injection that can still be running, or be listed for its return.
 func mayBeListed(c *rx.Case, now time.Time) bool {
-	return slices.ContainsFunc(c.Lines, func(line rx.Line) bool {
+	return slices.ContainsFunc(c.Lines, func(line chart.PrescriptionLine) bool {
 		return rx.GivenByStaff(&line) && now.Before(c.Until().AddDate(0, 0, line.Days+returnListDays))
 	})
 }
 
 // returnRows has a row for each prescription whose unused doses the station's counter is to take back.
 func returnRows(l *care.Look) ([]care.Task, error) {
-	return unreturned(l, time.Time{}, func(f *care.Found[rx.Prescription]) (bool, error) {
+	return unreturned(l, time.Time{}, func(f *care.Found[chart.Prescription]) (bool, error) {
 		return mayBeListed(&rx.Case{Prescription: f.Value}, l.Now()), nil
 	})
 }
 
 // prescriptionFilter says which prescriptions are worth the reading of their regimens.
-type prescriptionFilter func(*care.Found[rx.Prescription]) (bool, error)
+type prescriptionFilter func(*care.Found[chart.Prescription]) (bool, error)
 
 // unreturned leaves out what was prescribed from a time on, unless that is zero.
 func unreturned(l protocol.Reader, before time.Time, wanted prescriptionFilter) (out []care.Task, _ error) {
@@ -73,8 +77,8 @@ func unreturned(l protocol.Reader, before time.Time, wanted prescriptionFilter) 
 		return nil, nil
 	}
 	r, since := care.Unmasked(l), l.Now().AddDate(0, 0, -rx.MaxDays-rx.MaxValidDays-1)
-	found, err := care.All[rx.Prescription](l, protocol.Query{
-		Kind: rx.Kind, Index: "route", Match: []string{rx.InjectionRoutes}, From: since, To: before,
+	found, err := care.All[chart.Prescription](l, protocol.Query{
+		Kind: chart.KindPrescription, Index: "route", Match: []string{rx.InjectionRoutes}, From: since, To: before,
 	})
 	if errors.Is(err, protocol.ErrNoIndex) { // while it is built, only the list of injections has them
 		return nil, nil

@@ -8,6 +8,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationadministration"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -29,7 +31,7 @@ func returnTask() care.TaskType {
 		Paths:      []string{paths.Sale("{id}")},
 		OpensChart: true,
 		OpenWhile: care.TaskRule{
-			Reads:  append(rx.UseKinds(), billing.KindSale, chart.KindSkinTest, rx.KindHandout, rx.KindDose),
+			Reads:  append(rx.UseKinds(), billing.KindSale, chart.KindSkinTest, medicationdispense.KindHandout, medicationadministration.KindDose),
 			Result: dosesReturned,
 		},
 		OutlivesWithdrawal: true,
@@ -87,7 +89,7 @@ func withReturnTasks(s care.Service) care.Service {
 }
 
 func returnChores(r protocol.Reader) (out []care.Request, _ error) {
-	wanted := func(f *care.Found[rx.Prescription]) (bool, error) {
+	wanted := func(f *care.Found[chart.Prescription]) (bool, error) {
 		if mayBeListed(&rx.Case{Prescription: f.Value}, r.Now()) {
 			return true, nil
 		}
@@ -134,7 +136,7 @@ func askReturn(d *care.Deed, in forms.Coded) error {
 	return returnTask().Open(d, id, care.Task{
 		Site:   d.Site(),
 		Person: c.Person,
-		About:  rx.Ref(c.ID),
+		About:  chart.PrescriptionRef(c.ID),
 		Path:   paths.Sale(sale),
 		Words:  "已停用的注射或输液药品还没有退回。请联系本人退药退费；药已配好或无法退回的，只退费",
 	})

@@ -36,7 +36,7 @@ func (g *Regimen) records(l *care.Look, reacted []protocol.Ref) (screen.Table, e
 			return t, err
 		}
 		add(f.Ref, screen.Cell{Text: screen.Stamp(a.Started)},
-			screen.Cell{Mark: &mark, Text: strconv.Itoa(a.Number) + "/" + strconv.Itoa(rx.DoseCount(&g.Lines[0]))},
+			screen.Cell{Mark: &mark, Text: strconv.Itoa(a.Number) + "/" + strconv.Itoa(chart.DoseCount(&g.Lines[0]))},
 			screen.Cell{Text: name}, screen.Cell{Text: a.Remark, Recorded: true})
 	}
 	return t, nil

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -63,25 +64,25 @@ func nurseRows(l *care.Look) ([]care.Task, error) {
 
 // MayNeedTreatment lists, newest first, the prescriptions that can still be valid, and the older ones with an injection
 // whose course can still be running.
-func MayNeedTreatment(l *care.Look) ([]care.Found[rx.Prescription], error) {
+func MayNeedTreatment(l *care.Look) ([]care.Found[chart.Prescription], error) {
 	validSince := care.StartOfDay(l.Now()).AddDate(0, 0, 1-rx.MaxValidDays)
-	valid, err := care.All[rx.Prescription](l, protocol.Query{Kind: rx.Kind, Index: "all", From: validSince, Latest: true})
+	valid, err := care.All[chart.Prescription](l, protocol.Query{Kind: chart.KindPrescription, Index: "all", From: validSince, Latest: true})
 	if err != nil {
 		return nil, err
 	}
-	older := protocol.Query{Kind: rx.Kind, Index: "all", From: l.Now().AddDate(0, 0, -rx.MaxDays-rx.MaxValidDays-1), To: validSince, Latest: true}
+	older := protocol.Query{Kind: chart.KindPrescription, Index: "all", From: l.Now().AddDate(0, 0, -rx.MaxDays-rx.MaxValidDays-1), To: validSince, Latest: true}
 	injections := older
 	injections.Index, injections.Match = "route", []string{rx.InjectionRoutes}
 	q, err := care.IndexedOr(l, injections, older)
 	if err != nil {
 		return nil, err
 	}
-	courses, err := care.All[rx.Prescription](l, q)
+	courses, err := care.All[chart.Prescription](l, q)
 	return append(valid, courses...), err
 }
 
 func listRegimens(l *care.Look, c *rx.Case, to *worklist) error {
-	locked, err := care.LockedRef(l, rx.Ref(c.ID))
+	locked, err := care.LockedRef(l, chart.PrescriptionRef(c.ID))
 	if err != nil {
 		return err
 	}
@@ -112,15 +113,15 @@ func listRegimens(l *care.Look, c *rx.Case, to *worklist) error {
 			medicines = care.NotListed
 		}
 		if rx.GivenByStaff(&g.Lines[0]) {
-			doses = strconv.Itoa(len(g.Doses)) + "/" + strconv.Itoa(rx.DoseCount(&g.Lines[0]))
+			doses = strconv.Itoa(len(g.Doses)) + "/" + strconv.Itoa(chart.DoseCount(&g.Lines[0]))
 		}
 		who := screen.Cell{Text: name, Href: paths.Treatment(c.ID), Recorded: true}
 		facts := g.facts(l, &whole)
-		task := care.Task{About: rx.Ref(c.ID), Person: whole.Person, Path: who.Href, Words: "待皮试", Opened: whole.At}
+		task := care.Task{About: chart.PrescriptionRef(c.ID), Person: whole.Person, Path: who.Href, Words: "待皮试", Opened: whole.At}
 		if !facts.TestDue {
 			task.Words, task.Opened = "待治疗", rx.LaterOf(g.Dispensed, g.last().Started)
 		}
-		inHand := facts.Due && !facts.Short && whole.Review.State != rx.Returned
+		inHand := facts.Due && !facts.Short && whole.Review.State != medicationrequest.Returned
 		if consented && whole.Site == l.Site() && (facts.TestDue || inHand) {
 			to.due = append(to.due, task)
 		}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/outcome"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -284,7 +285,7 @@ func (o *TreatmentOrder) withholdTest(r protocol.Reader, k *safety.Checker, c *r
 	if i < 0 {
 		return nil
 	}
-	if c.State == rx.Draft || c.State == rx.Second {
+	if c.State == medicationrequest.Draft || c.State == medicationrequest.Second {
 		o.Mark, o.Forms = status.NotDispensed.Mark(), nil
 		return nil
 	}
@@ -312,7 +313,7 @@ func (g *Regimen) forms(l *care.Look, c *rx.Case) (out []TreatmentForm, err erro
 		out = append(out, f)
 	}
 	running := g.Running(c, l.Now())
-	calledOff := c.State == rx.Stopped || c.State == rx.Void || g.stopped
+	calledOff := c.State == medicationrequest.Stopped || c.State == medicationrequest.Void || g.stopped
 	for _, line := range g.Lines {
 		needed, err := rx.NeedsSkinTest(l, &line)
 		if err != nil {
@@ -335,7 +336,7 @@ func (g *Regimen) forms(l *care.Look, c *rx.Case) (out []TreatmentForm, err erro
 	}
 	if g.Next() > 0 && !g.ended && !g.Dispensed.IsZero() && c.Stop.At.IsZero() && l.Actor.Role != care.Pharmacist {
 		outcomes := forms.CodedOptions(doseChoices)[1:]
-		barred := g.left != "" || g.Hold == rx.HoldPositive || c.Review.State == rx.Returned
+		barred := g.left != "" || g.Hold == rx.HoldPositive || c.Review.State == medicationrequest.Returned
 		if g.short || barred { // it can only be omitted
 			outcomes, running = outcomes[len(outcomes)-1:], false
 		}
@@ -349,7 +350,7 @@ func (g *Regimen) forms(l *care.Look, c *rx.Case) (out []TreatmentForm, err erro
 		}
 		add(TreatmentForm{
 			Action: "prescription.administer", Title: "记录给药", Medicine: g.Lines[0].Medicine, Open: running,
-			Number: g.Next(), Of: rx.DoseCount(&g.Lines[0]),
+			Number: g.Next(), Of: chart.DoseCount(&g.Lines[0]),
 			Choices: choices,
 			Fields: []screen.Field{
 				{Name: "started", Label: "给药时间", Hint: "留空为现在", Type: "datetime-local", Optional: true},

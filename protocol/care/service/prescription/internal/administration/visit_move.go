@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/internal/visitmove"
+	"xiangyi/protocol/care/records/medicationadministration"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
@@ -20,7 +21,7 @@ var visitParts = []care.Contribution{
 	visitmove.Part{Kind: KindTreatmentPlan, Stage: visitmove.StageOrder, Items: planItems, Move: movePlan},
 	visitmove.Part{Kind: KindPerformance, Stage: visitmove.StageOrder, Items: performanceItems, Move: movePerformance},
 	visitmove.Part{Kind: chart.KindSkinTest, Stage: visitmove.StageTest, Items: skinTestItems, Move: moveSkinTest},
-	visitmove.Part{Kind: rx.KindDose, Stage: visitmove.StageCare, Items: doseItems, Move: moveDose},
+	visitmove.Part{Kind: medicationadministration.KindDose, Stage: visitmove.StageCare, Items: doseItems, Move: moveDose},
 }
 
 func writeAgain(d *care.Deed, m *visitmove.Move, old protocol.Ref, record any) error {
@@ -121,7 +122,7 @@ func moveSkinTest(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 	if err != nil {
 		return err
 	}
-	if !s.Moves || !m.Moves(rx.Ref(t.Prescription)) || t.Result == chart.SkinPositive && m.KeptAllergy(t.Name) {
+	if !s.Moves || !m.Moves(chart.PrescriptionRef(t.Prescription)) || t.Result == chart.SkinPositive && m.KeptAllergy(t.Name) {
 		return nil
 	}
 	t.Person, t.Prescription = m.Person, m.NewID(d, t.Prescription)
@@ -149,7 +150,7 @@ func doseItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ e
 // moveDose takes the allergy that a reaction recorded along. Without a right patient such a dose stays, since
 // withdrawing it would drop that allergy unasked.
 func moveDose(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
-	dose, _, err := visitmove.Original[rx.Administration](d, s.About)
+	dose, _, err := visitmove.Original[medicationadministration.Administration](d, s.About)
 	if err != nil {
 		return err
 	}
@@ -158,10 +159,10 @@ func moveDose(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		return err
 	}
 	reacted := dose.Reaction || slices.ContainsFunc(allergies, func(a summary.Statement) bool { return a.Source == s.About })
-	if s.Moves && !m.Moves(rx.Ref(dose.Prescription)) || !s.Moves && reacted {
+	if s.Moves && !m.Moves(chart.PrescriptionRef(dose.Prescription)) || !s.Moves && reacted {
 		return protocol.Refuse("not-moved", "这条记录没有转移成功")
 	}
-	if err := m.Withdraw(d, care.Retractable{Kind: rx.KindDose}, s.About.ID); err != nil {
+	if err := m.Withdraw(d, care.Retractable{Kind: medicationadministration.KindDose}, s.About.ID); err != nil {
 		return err
 	}
 	if !s.Moves {

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -22,7 +23,7 @@ func givenAt(l *care.Look, person, note care.ID) (out bedside.Given, _ error) {
 	}
 	var list medicineList
 	for _, c := range slices.Backward(cases) {
-		locked, err := care.LockedRef(r, rx.Ref(c.ID))
+		locked, err := care.LockedRef(r, chart.PrescriptionRef(c.ID))
 		if err != nil {
 			return out, err
 		}
@@ -64,7 +65,7 @@ func (m *medicineList) add(r protocol.Reader, c *rx.Case) error {
 	if err != nil {
 		return err
 	}
-	stands := !slices.Contains([]rx.State{rx.Draft, rx.Second, rx.Returned, rx.Stopped}, c.State)
+	stands := !slices.Contains([]medicationrequest.State{medicationrequest.Draft, medicationrequest.Second, medicationrequest.Returned, medicationrequest.Stopped}, c.State)
 	for i := range c.Lines {
 		if c.Formula != nil && i > 0 {
 			break
@@ -117,7 +118,7 @@ func supplyWords(c *rx.Case, line *rx.LineBalance) string {
 		return "已退药"
 	case line.Returned > 0:
 		return "已发药，部分已退"
-	case rx.GivenByStaff(&line.Line):
+	case rx.GivenByStaff(&line.PrescriptionLine):
 		return "已发药，未记录给药"
 	}
 	return "已发药"

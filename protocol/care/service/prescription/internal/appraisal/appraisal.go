@@ -10,6 +10,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -134,7 +136,7 @@ func drawWeek(r protocol.Reader, monday time.Time) (out []sampleInput, err error
 		return nil, err
 	}
 	signed, open := map[care.ID]int{}, map[care.ID][]care.ID{}
-	for f, err := range care.Each[rx.Prescription](r, protocol.Query{Kind: rx.Kind, Index: "all", From: monday, To: monday.Add(week)}) {
+	for f, err := range care.Each[chart.Prescription](r, protocol.Query{Kind: chart.KindPrescription, Index: "all", From: monday, To: monday.Add(week)}) {
 		if err != nil {
 			return nil, err
 		}
@@ -142,7 +144,7 @@ func drawWeek(r protocol.Reader, monday time.Time) (out []sampleInput, err error
 		if err := rx.LoadState(r, &c); err != nil {
 			return nil, err
 		}
-		if c.Review.State != rx.Good && !rx.IssuedOffline(&c.Offline) || !c.Stop.At.IsZero() {
+		if c.Review.State != medicationrequest.Good && !rx.IssuedOffline(&c.Offline) || !c.Stop.At.IsZero() {
 			continue
 		}
 		signed[c.By]++

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
@@ -24,7 +25,7 @@ type AppraisalsPage struct {
 	Waiting  int
 	Facts    screen.Summary
 	Rows     []rx.Row
-	Formula  *rx.Formula
+	Formula  *chart.HerbalFormula
 	Criteria screen.Choices
 	Words    screen.Field
 

@@ -114,7 +114,7 @@ func (p *pickup) chargedBy(s *billing.NetSale) bool {
 	}
 	for i := range p.portions {
 		part, paid := &p.portions[i], lineByKey(s.Lines, string(rx.TakingID(s.ID, i)))
-		now := rx.ProductOf(&part.LineBalance.Line).Line(part.Handed, part.PiecesOf(&paid))
+		now := rx.ProductOf(&part.LineBalance.PrescriptionLine).Line(part.Handed, part.PiecesOf(&paid))
 		if paid.Key != "" && (now.Code != paid.Code || now.Fen != paid.Fen) {
 			return false
 		}

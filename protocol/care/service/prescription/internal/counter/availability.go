@@ -8,6 +8,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -105,7 +107,7 @@ func reservedStock(r protocol.Reader, p stock.Pharmacy, before care.ID) (map[car
 }
 
 // needStock keeps a resident from choosing an empty shelf. A doctor may, for a part of the prescription.
-func needStock(d *care.Deed, c *rx.Case, want *rx.Choice) error {
+func needStock(d *care.Deed, c *rx.Case, want *medicationrequest.Choice) error {
 	a, err := AvailabilityAt(d, c, stock.Pharmacy{ID: want.Place, Site: want.Site})
 	if a == stock.OutOfStock && d.Actor.Role == care.Resident {
 		return protocol.Refuse("out-of-stock", "那里的药不够，请换个地方，或请村医帮忙").OnField("place")
@@ -145,13 +147,13 @@ func PublishSupply(d *care.Deed, c *rx.Case, s Supply) error {
 		text = rx.ShipmentNews
 	}
 	return care.Notify(d, care.Notice{
-		Person: c.Person, About: rx.Ref(c.ID), Reason: "short-" + string(choice.Place), Path: paths.Resident(c.ID), Text: text,
+		Person: c.Person, About: chart.PrescriptionRef(c.ID), Reason: "short-" + string(choice.Place), Path: paths.Resident(c.ID), Text: text,
 	})
 }
 
 // ChoosePlace records where the patient will collect, and passes the right there if this site holds it.
 // With a pharmacist's reason the county takes it from its holder.
-func ChoosePlace(d *care.Deed, c *rx.Case, want *rx.Choice) error {
+func ChoosePlace(d *care.Deed, c *rx.Case, want *medicationrequest.Choice) error {
 	right, rec, err := rx.RightOf(d, want.Code)
 	if _, missing := protocol.AsRefusal(err); err != nil && !missing {
 		return err

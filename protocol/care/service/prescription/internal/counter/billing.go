@@ -8,13 +8,16 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/stock"
 )
 
 // Billing makes a reviewed prescription payable before or when it is dispensed.
-var Billing = billing.Billable{Kind: rx.Kind, Charge: charge, Recent: recentlyWritten, Affects: billedBy}
+var Billing = billing.Billable{Kind: chart.KindPrescription, Charge: charge, Recent: recentlyWritten, Affects: billedBy}
 
 // Prepaid is the Handout.Paid of medicine that the order had covered already.
 const Prepaid = billing.SoldPrepaid
@@ -28,7 +31,7 @@ func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 		return billing.Charge{}, err
 	}
 	out := billing.Charge{
-		About:  rx.Ref(id),
+		About:  chart.PrescriptionRef(id),
 		Payee:  choice.Place,
 		Title:  "药费",
 		Path:   "/prescription/read/" + string(id),
@@ -42,7 +45,7 @@ func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 			return out, protocol.ErrNotFound
 		}
 		// Another village's station has only the sheet.
-		c.Person, c.At, c.Lines, c.Review.Code, c.State = choice.Person, choice.At, choice.Sheet.Lines, choice.Code, rx.Good
+		c.Person, c.At, c.Lines, c.Review.Code, c.State = choice.Person, choice.At, choice.Sheet.Lines, choice.Code, medicationrequest.Good
 		c.Note, out.Until, out.PatientName = choice.Sheet.Note, choice.Sheet.Until, choice.Sheet.Name
 		c.Stop, err = care.ReadOrNone[rx.Stop](r, rx.StopRef(id))
 	}
@@ -79,7 +82,7 @@ func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 	if out.Review = out.Until; right.Holder != protocol.County || right.Taken != "" {
 		out.Review = out.Until.Add(OfflineGrace)
 	}
-	out.Closed = c.State != rx.Good
+	out.Closed = c.State != medicationrequest.Good
 	out.Cancelled = !c.Stop.At.IsZero() || !r.Now().Before(out.Review)
 	if onlySheet := len(c.Rec.Heads) == 0; out.Closed || onlySheet {
 		return out, nil
@@ -90,7 +93,7 @@ func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 
 // closeIfForCounter takes no payment for what the chosen place has charged on the visit's bill. What a doctor has
 // stopped or changed since the review is paid only at a counter, which asks about it.
-func closeIfForCounter(r protocol.Reader, out *billing.Charge, c *rx.Case, choice *rx.Choice) error {
+func closeIfForCounter(r protocol.Reader, out *billing.Charge, c *rx.Case, choice *medicationrequest.Choice) error {
 	changed, err := rx.ChangedLines(r, c)
 	if err := forms.UnlessRefusal(err); err != nil {
 		return err
@@ -106,7 +109,7 @@ func closeIfForCounter(r protocol.Reader, out *billing.Charge, c *rx.Case, choic
 }
 
 // advanceOrder is the order on which the chosen place has charged a prescription that it has yet to hand out, or "".
-func advanceOrder(r protocol.Reader, note, id care.ID, choice *rx.Choice) (care.ID, error) {
+func advanceOrder(r protocol.Reader, note, id care.ID, choice *medicationrequest.Choice) (care.ID, error) {
 	sales, err := billing.SalesOf(care.Unmasked(r), note)
 	for i := range sales {
 		if s := &sales[i]; s.Advance && s.Prescription == id && s.Place == choice.Place && choice.Shipment == "" {
@@ -117,7 +120,7 @@ func advanceOrder(r protocol.Reader, note, id care.ID, choice *rx.Choice) (care.
 }
 
 // PickupOrder is where a prescription is paid before its hand-out: on its advance's bill, or else on its own order.
-func PickupOrder(r protocol.Reader, c *rx.Case, choice *rx.Choice) (*billing.Invoice, error) {
+func PickupOrder(r protocol.Reader, c *rx.Case, choice *medicationrequest.Choice) (*billing.Invoice, error) {
 	order, err := advanceOrder(r, c.Note, c.ID, choice)
 	if err != nil {
 		return nil, err
@@ -133,9 +136,9 @@ func PickupOrder(r protocol.Reader, c *rx.Case, choice *rx.Choice) (*billing.Inv
 }
 
 // dispensedCharge prices the packs that were handed out.
-func dispensedCharge(r protocol.Reader, c billing.Charge, lines []rx.Line, handout care.ID) (billing.Charge, error) {
+func dispensedCharge(r protocol.Reader, c billing.Charge, lines []chart.PrescriptionLine, handout care.ID) (billing.Charge, error) {
 	c.Delivered, c.Closed, c.Until, c.Items = true, true, time.Time{}, slices.Clone(c.Items)
-	h, err := care.ReadOrNone[rx.Handout](r, protocol.Ref{Kind: rx.KindHandout, ID: handout})
+	h, err := care.ReadOrNone[medicationdispense.Handout](r, protocol.Ref{Kind: medicationdispense.KindHandout, ID: handout})
 	if err != nil || len(h.Lines) != len(lines) {
 		return c, err
 	}
@@ -150,7 +153,7 @@ func dispensedCharge(r protocol.Reader, c billing.Charge, lines []rx.Line, hando
 	for i, given := range h.Lines {
 		whole := lines[i] // a hand-out without a sale has whole packs
 		whole.Packs, whole.Pieces = given.Packs, 0
-		c.Items[i].Quantity, c.Items[i].Pieces, c.Items[i].Fen = given.Packs, 0, whole.Fee()
+		c.Items[i].Quantity, c.Items[i].Pieces, c.Items[i].Fen = given.Packs, 0, rx.LineFee(&whole)
 	}
 	if h.Bill != "" { // any payment on this order is surplus
 		c.Cancelled = true
@@ -175,8 +178,8 @@ func dispensedCharge(r protocol.Reader, c billing.Charge, lines []rx.Line, hando
 }
 
 func recentlyWritten(r protocol.Reader, person care.ID) (ids []care.ID, err error) {
-	found, err := care.All[rx.Review](r, protocol.Query{
-		Kind: rx.KindReview, Index: "person", Match: []string{string(person)}, From: r.Now().AddDate(0, 0, -30),
+	found, err := care.All[medicationrequest.Review](r, protocol.Query{
+		Kind: medicationrequest.KindReview, Index: "person", Match: []string{string(person)}, From: r.Now().AddDate(0, 0, -30),
 	})
 	for i := range found {
 		ids = append(ids, found[i].Ref.ID)
@@ -186,10 +189,10 @@ func recentlyWritten(r protocol.Reader, person care.ID) (ids []care.ID, err erro
 
 func billedBy(r protocol.Reader, ref protocol.Ref) (care.ID, error) {
 	switch ref.Kind {
-	case rx.KindReview, rx.KindStop, rx.KindChoice:
+	case medicationrequest.KindReview, rx.KindStop, chart.KindPharmacyChoice:
 		return ref.ID, nil
-	case rx.KindHandout:
-		h, err := care.ReadOrNone[rx.Handout](r, ref)
+	case medicationdispense.KindHandout:
+		h, err := care.ReadOrNone[medicationdispense.Handout](r, ref)
 		return h.Prescription, err
 	case billing.KindSale:
 		s, err := care.ReadOrNone[billing.Sale](r, ref)

@@ -7,6 +7,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
@@ -63,9 +65,9 @@ func TestAStoredHandOutPaidByPhoneIsDisputedAfterPayingOnline(t *testing.T) {
 		return err
 	})
 	right.Used, right.Handout = "yes", "h1"
-	v.V01.Seed(rx.HandoutRef("h1"), Granny, &rx.Handout{
+	v.V01.Seed(medicationdispense.HandoutRef("h1"), Granny, &medicationdispense.Handout{
 		Person: Granny, Prescription: id, Code: v.Code(id), Place: "v01", Site: "v01", By: Doctor.ID, At: v.Now(),
-		Lines: []rx.Given{{Medicine: "metformin", Batch: "A", Packs: 2}}, Fen: 760, Paid: "telephone",
+		Lines: []medicationdispense.Given{{Medicine: "metformin", Batch: "A", Packs: 2}}, Fen: 760, Paid: "telephone",
 	})
 	v.V01.Seed(stored.Ref, "", &right)
 	v.V01.Restore()
@@ -96,18 +98,18 @@ func TestARelativeDoesNotSeeTheFeeOfAProtectedPrescription(t *testing.T) {
 		t.Errorf("she sees %v", rows)
 	}
 	rows := caretest.Show[payment.MinePage](v.County, son, "payment.mine", nil).Rows
-	if len(rows) != 1 || rows[0].Href != billing.OrderPath(care.OrderID(rx.Ref(ordinary))) {
+	if len(rows) != 1 || rows[0].Href != billing.OrderPath(care.OrderID(chart.PrescriptionRef(ordinary))) {
 		t.Errorf("he sees %v", rows)
 	}
-	v.County.ShowRefused("not-asked", son, "payment.order", map[string]care.ID{"order": care.OrderID(rx.Ref(protected))})
-	v.County.Do(son, "payment.start", payment.Start{Order: care.OrderID(rx.Ref(ordinary)), Shown: 760, Method: billing.PayWeChat})
+	v.County.ShowRefused("not-asked", son, "payment.order", map[string]care.ID{"order": care.OrderID(chart.PrescriptionRef(protected))})
+	v.County.Do(son, "payment.start", payment.Start{Order: care.OrderID(chart.PrescriptionRef(ordinary)), Shown: 760, Method: billing.PayWeChat})
 }
 
 func TestAFailedClaimsTaskClosesWhenThePrescriptionExpires(t *testing.T) {
 	v := Clinic(t)
 	v.County.Seed(payment.SettingsRef, "", &payment.Settings{National: true}) // no partner agreement, so a claim fails
 	id := v.Reviewed()
-	v.V01.Do(Doctor, "payment.await-insurance", payment.Deferral{Order: care.OrderID(rx.Ref(id)), Shown: 380, Authorised: true})
+	v.V01.Do(Doctor, "payment.await-insurance", payment.Deferral{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 380, Authorised: true})
 	v.ExpectTasks(care.Doctor, "insurance", 1)
 	v.Advance(Day)
 	v.Chores()

@@ -11,6 +11,8 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
@@ -52,15 +54,15 @@ func TestCheckoutChoosesChargesAndDispensesOffline(t *testing.T) {
 	v.ExpectShelf("LATE:4+0")
 	v.V01.Restore()
 	expectOrder(v, BillOrder(note), 2810, 0, 0)
-	expectOrder(v, care.OrderID(rx.Ref(id)), 0, 0, 0)
+	expectOrder(v, care.OrderID(chart.PrescriptionRef(id)), 0, 0, 0)
 	v.County.Look(func(r protocol.Reader) error {
-		choice, err := care.ReadOrNone[rx.Choice](r, rx.ChoiceRef(id))
+		choice, err := care.ReadOrNone[medicationrequest.Choice](r, medicationrequest.ChoiceRef(id))
 		if choice.Place != "v01" || choice.By != Doctor.ID {
 			t.Errorf("the choice is %+v", choice)
 		}
 		return err
 	})
-	if v.State(v.County, id) != rx.Handed {
+	if v.State(v.County, id) != medicationrequest.Handed {
 		t.Error("the prescription is not dispensed")
 	}
 }
@@ -231,7 +233,7 @@ func TestSplitPackAndReturnByLine(t *testing.T) {
 	in.Note, in.Pieces = next, []string{"19", "5"}
 	v.V01.Do(Doctor, ActCheckout, in)
 	v.ExpectShelf("A:0+19")
-	lot := stock.StockIn{Place: "v01", Medicine: "metformin", Lot: rx.Lot{Batch: "A", Expires: rx.DayOf(v.Now().AddDate(0, 0, 400)), Packs: 0}}
+	lot := stock.StockIn{Place: "v01", Medicine: "metformin", Lot: medicationdispense.Lot{Batch: "A", Expires: rx.DayOf(v.Now().AddDate(0, 0, 400)), Packs: 0}}
 	v.V01.Do(Doctor, "prescription.stocktake", stock.Recount{Stocktake: stock.Stocktake{StockIn: lot, Counted: "0", Why: "受潮"}, Pieces: 19, CountedPieces: "4"})
 	v.ExpectShelf("A:0+4")
 }
@@ -252,10 +254,10 @@ func TestCheckoutDoesNotChargeWhatIsPaid(t *testing.T) {
 	v := Clinic(t)
 	v.County.Seed(care.ItemRef(billing.PaymentItem), "", &care.Item{State: care.ItemOnline})
 	note, id := v.Visit()
-	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(rx.Ref(id)), Shown: 1360})
+	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 1360})
 	v.V01.Do(Doctor, ActCheckout, Pay(note, "cash"))
 	v.ExpectTill(2360, billing.Takings{Cash: 1000, Online: 1360})
-	expectOrder(v, care.OrderID(rx.Ref(id)), 1360, 0, 0)
+	expectOrder(v, care.OrderID(chart.PrescriptionRef(id)), 1360, 0, 0)
 
 	v.Advance(Day)
 	note, _ = v.Visit() // a wrong hand-out is taken back and made again
@@ -275,7 +277,7 @@ func TestPatientWhoCollectsElsewherePaysOnlyTheFee(t *testing.T) {
 	v.V01.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: id, Place: "v02"})
 	v.V01.Do(Doctor, ActCheckout, Pay(note, "cash"))
 	v.ExpectTill(1000, billing.Takings{Cash: 1000})
-	if v.State(v.V01, id) != rx.Good {
+	if v.State(v.V01, id) != medicationrequest.Good {
 		t.Error("it was dispensed against her choice")
 	}
 }
@@ -284,7 +286,7 @@ func TestTraceabilityCodes(t *testing.T) {
 	v := Clinic(t)
 	code := func(product, serial int) string { return fmt.Sprintf("899000%d%09d0000\n", product, serial) }
 	receive := func(medicine care.ID, batch, codes string) stock.StockDelivery {
-		lot := rx.Lot{Batch: batch, Expires: rx.DayOf(v.Now().AddDate(1, 0, len(batch)))}
+		lot := medicationdispense.Lot{Batch: batch, Expires: rx.DayOf(v.Now().AddDate(1, 0, len(batch)))}
 		return stock.StockDelivery{StockIn: stock.StockIn{Place: "v01", Medicine: medicine, Lot: lot}, Supplier: "示例医药公司", Cost: "3.10", Made: "2029-05-01", Codes: codes}
 	}
 	v.County.Do(Pharmacist, "prescription.stock-in", receive("metformin", "A", code(1, 1)+code(1, 2)))

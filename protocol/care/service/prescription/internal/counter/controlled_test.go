@@ -7,12 +7,12 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
 	. "xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/paper"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
 )
 
@@ -34,7 +34,7 @@ func TestAClassIIPackIsCutToItsCourse(t *testing.T) {
 			t.Errorf("the paper has %v", got)
 		}
 		if prepay {
-			v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(rx.Ref(id)), Shown: 45})
+			v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 45})
 		}
 		in := v.Proposed(note)
 		if in.Packs[0] != "0" || in.Pieces[0] != "3" {
@@ -45,7 +45,7 @@ func TestAClassIIPackIsCutToItsCourse(t *testing.T) {
 		v.V01.Refused("controlled-amount", Doctor, ActCheckout, whole)
 		v.V01.Do(Doctor, ActCheckout, in)
 		if prepay {
-			expectOrder(v, care.OrderID(rx.Ref(id)), 45, 0, 0)
+			expectOrder(v, care.OrderID(chart.PrescriptionRef(id)), 45, 0, 0)
 		} else {
 			v.ExpectTill(1045, billing.Takings{Cash: 1045})
 		}

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -150,7 +151,7 @@ func needOwnStaff(r protocol.Reader, who care.Actor, place care.ID) error {
 
 // CollectedElsewhere reports whether the patient chose another place than a station, or a delivery.
 func CollectedElsewhere(r protocol.Reader, c *rx.Case, site protocol.Site) (bool, error) {
-	if c.State != rx.Good {
+	if c.State != medicationrequest.Good {
 		return false, nil
 	}
 	choice, err := rx.ReadChoice(r, c.ID)
@@ -234,7 +235,7 @@ func counterDraft(r Session, k *safety.Checker, who care.Actor, code string) (*d
 // offlineDraft is for a prescription that the policy allows before its review. If the approval has arrived since its
 // form was opened, it is the ordinary checkout.
 func offlineDraft(r Session, k *safety.Checker, who care.Actor, c *rx.Case) (*draft, error) {
-	if c.State == rx.Good {
+	if c.State == medicationrequest.Good {
 		b, err := visitDraft(r, k, who, c.Note, c.ID)
 		if err != nil {
 			return nil, err

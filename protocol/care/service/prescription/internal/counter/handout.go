@@ -10,6 +10,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
@@ -40,7 +42,7 @@ func (t *pickupSlip) use(d *care.Deed, handout care.ID) error {
 // handout checks what the dispenser entered against the prescription and the stock. It writes nothing.
 func (p *pickup) handout(d *care.Deed, in *Slip, quoted []billing.BillLine) (*stock.Picking, error) {
 	h := new(stock.Picking)
-	h.Handout = rx.Handout{
+	h.Handout = medicationdispense.Handout{
 		Person:       p.choice.Person,
 		Prescription: p.right.Prescription,
 		Code:         p.code,
@@ -65,7 +67,7 @@ func (p *pickup) handout(d *care.Deed, in *Slip, quoted []billing.BillLine) (*st
 		}
 		handed[i] = p.portions[i].PiecesOf(&quoted[i])
 	}
-	if !slices.ContainsFunc(h.Lines, func(g rx.Given) bool { return g.Packs > 0 }) {
+	if !slices.ContainsFunc(h.Lines, func(g medicationdispense.Given) bool { return g.Packs > 0 }) {
 		return nil, protocol.Refuse("nothing-given", "一种药都没有发，取药码还可以用")
 	}
 	if err := p.needWholeGroups(h); err != nil {
@@ -107,7 +109,7 @@ func (p *pickup) needWholeGroups(h *stock.Picking) error {
 }
 
 // supplied gives the lines with the days that a batch has to last, if so many pieces of each go out.
-func (p *pickup) supplied(pieces []int) []rx.Line {
+func (p *pickup) supplied(pieces []int) []chart.PrescriptionLine {
 	lines := slices.Clone(p.sheet.Lines)
 	for i := range lines {
 		lines[i].Days = p.portions[i].DaysWith(pieces[i])
@@ -122,7 +124,7 @@ func (p *pickup) supplied(pieces []int) []rx.Line {
 func addHandoutLine(h *stock.Picking, p *pickup, in *Slip, i int, sold billing.BillLine) error {
 	part := &p.portions[i]
 	pieces := part.PiecesOf(&sold)
-	g := rx.Given{Medicine: part.Medicine, Batch: strings.TrimSpace(in.Batch[i]), Packs: rx.DivideUp(pieces, part.PerPack)}
+	g := medicationdispense.Given{Medicine: part.Medicine, Batch: strings.TrimSpace(in.Batch[i]), Packs: rx.DivideUp(pieces, part.PerPack)}
 	switch unavailable := part.unavailable(h.At); {
 	case pieces > 0 && part.hold != rx.NoHold:
 		return rx.HoldRefusal(part.hold, h.Prescription, part.Name)
@@ -136,20 +138,20 @@ func addHandoutLine(h *stock.Picking, p *pickup, in *Slip, i int, sold billing.B
 		return protocol.Refuse("reason-missing", "比处方少发了，请写明原因").OnField("why")
 	}
 	if sold.Pieces > 0 {
-		h.Split = append(h.Split, rx.Split{Line: i, Pieces: sold.Pieces, PerPack: sold.PerPack})
+		h.Split = append(h.Split, medicationdispense.Split{Line: i, Pieces: sold.Pieces, PerPack: sold.PerPack})
 	}
 	h.Fen, h.Why = h.Fen+sold.Fen, cmp.Or(h.Why, part.withheld)
 	h.Lines, h.Sold = append(h.Lines, g), append(h.Sold, sold)
 	return nil
 }
 
-func writeHandout(d *care.Deed, h *rx.Handout, id care.ID) error {
-	_, err := care.Write(d, protocol.Draft{Ref: rx.HandoutRef(id), Subject: h.Person}, h)
+func writeHandout(d *care.Deed, h *medicationdispense.Handout, id care.ID) error {
+	_, err := care.Write(d, protocol.Draft{Ref: medicationdispense.HandoutRef(id), Subject: h.Person}, h)
 	return err
 }
 
 // addToMedicationList writes down that the person takes from now on what they were given: the next prescription is judged by it, and they can be reminded.
-func addToMedicationList(d *care.Deed, h *rx.Handout, id care.ID, lines []rx.Line) error {
+func addToMedicationList(d *care.Deed, h *medicationdispense.Handout, id care.ID, lines []chart.PrescriptionLine) error {
 	if len(lines) > 0 && lines[0].Herb {
 		return takeFormula(d, h, id, lines)
 	}
@@ -161,7 +163,7 @@ func addToMedicationList(d *care.Deed, h *rx.Handout, id care.ID, lines []rx.Lin
 		if err != nil {
 			return err
 		}
-		t := chart.MedicationStatement{Person: h.Person, Dosage: lines[i].Dosage, Because: rx.Ref(h.Prescription), Replaces: replaced}
+		t := chart.MedicationStatement{Person: h.Person, Dosage: lines[i].Dosage, Because: chart.PrescriptionRef(h.Prescription), Replaces: replaced}
 		if err := addReminders(d, &t); err != nil {
 			return err
 		}
@@ -186,8 +188,8 @@ type pickupSlip struct {
 	code   string
 	right  rx.Right
 	rec    protocol.Record
-	choice rx.Choice
-	sheet  rx.Sheet
+	choice medicationrequest.Choice
+	sheet  medicationrequest.Sheet
 
 	// Of the prescription; empty at a station that has only the sheet.
 	note care.ID
@@ -202,7 +204,7 @@ func readPickupSlip(r protocol.Reader, who protocol.Actor, typed string) (t pick
 	if t.right, t.rec, err = rx.RightOf(r, t.code); err != nil {
 		return t, err
 	}
-	if t.choice, _, err = care.Read[rx.Choice](r, rx.ChoiceRef(t.right.Prescription)); errors.Is(err, protocol.ErrNotFound) {
+	if t.choice, _, err = care.Read[medicationrequest.Choice](r, medicationrequest.ChoiceRef(t.right.Prescription)); errors.Is(err, protocol.ErrNotFound) {
 		return t, protocol.Refuse("not-chosen", "本人尚未选择到哪里取药。请本人在手机或自助机上选，或请村医在处方页代选")
 	}
 	if err != nil {
@@ -256,8 +258,8 @@ func ReadCode(typed string) string {
 
 // takeFormula puts a formula on the medication list as one entry. One for each herb would remind the patient of each,
 // and exceed the writes of a Change.
-func takeFormula(d *care.Deed, h *rx.Handout, id care.ID, lines []rx.Line) error {
-	t := chart.MedicationStatement{Person: h.Person, Dosage: lines[0].Dosage, Because: rx.Ref(h.Prescription)}
+func takeFormula(d *care.Deed, h *medicationdispense.Handout, id care.ID, lines []chart.PrescriptionLine) error {
+	t := chart.MedicationStatement{Person: h.Person, Dosage: lines[0].Dosage, Because: chart.PrescriptionRef(h.Prescription)}
 	t.Medicine, t.Dose = "", ""
 	t.Name, t.Amount = rx.FormulaEntry(lines)
 	if err := addReminders(d, &t); err != nil {

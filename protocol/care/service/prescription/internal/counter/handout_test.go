@@ -9,10 +9,11 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription"
 	. "xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
 )
 
@@ -52,7 +53,7 @@ func TestSheCollectsWhereSheChose(t *testing.T) {
 	v.V01.Refused("used", Doctor, "prescription.hand-out", v.Slip(id))
 	v.V01.Restore()
 	v.Settle()
-	if s := v.State(v.County, id); s != rx.Handed {
+	if s := v.State(v.County, id); s != medicationrequest.Handed {
 		t.Errorf("in the county it is %q", s)
 	}
 	v.V01.Refused("handed", Doctor, "prescription.cancel", forms.Reason{Prescription: id, Why: "不用了"})
@@ -94,7 +95,7 @@ func TestAnotherVillageHandsOutByWhatCameWithTheChoice(t *testing.T) {
 		t.Errorf("the other village sees %+v", page)
 	}
 	v.V02.Look(func(r protocol.Reader) error {
-		if there, err := care.Exists(r, rx.Ref(id)); there || err != nil {
+		if there, err := care.Exists(r, chart.PrescriptionRef(id)); there || err != nil {
 			t.Errorf("it has her prescription itself: %v, %v", there, err)
 		}
 		return nil
@@ -102,7 +103,7 @@ func TestAnotherVillageHandsOutByWhatCameWithTheChoice(t *testing.T) {
 	v.V01.Refused("elsewhere", Doctor, "prescription.hand-out", v.Slip(id))
 	v.V02.Do(Colleague, "prescription.hand-out", v.V02.AtCounter(Colleague, v.Slip(id)))
 	v.Settle()
-	if s := v.State(v.V01, id); s != rx.Handed {
+	if s := v.State(v.V01, id); s != medicationrequest.Handed {
 		t.Errorf("at home it is %q", s)
 	}
 
@@ -131,8 +132,8 @@ func TestWhoeverHandsOutWritesDownWhatAndHowMuch(t *testing.T) {
 	scanned.Code = "http://v01/prescription/check?code=" + v.Code(id)
 	given := v.V01.Do(Doctor, "prescription.hand-out", v.V01.AtCounter(Doctor, scanned)).About.ID
 	v.V01.Look(func(r protocol.Reader) error {
-		h, _, err := care.Read[rx.Handout](r, protocol.Ref{Kind: rx.KindHandout, ID: given})
-		if h.Fen != 380 || h.Lines[0] != (rx.Given{Medicine: "metformin", Batch: "B2601", Packs: 1}) || h.Paid != "cash" {
+		h, _, err := care.Read[medicationdispense.Handout](r, protocol.Ref{Kind: medicationdispense.KindHandout, ID: given})
+		if h.Fen != 380 || h.Lines[0] != (medicationdispense.Given{Medicine: "metformin", Batch: "B2601", Packs: 1}) || h.Paid != "cash" {
 			t.Errorf("on record is %+v", h)
 		}
 		return err
@@ -154,7 +155,7 @@ func TestWhoeverHandsOutWritesDownWhatAndHowMuch(t *testing.T) {
 	v.County.Refused("not-here", Pharmacist, "prescription.take-back", Mistake{given, "拿错了盒"})
 	v.V01.Do(Doctor, "prescription.take-back", Mistake{given, "拿错了盒"})
 	v.V01.Refused("back-already", Doctor, "prescription.take-back", Mistake{given, "拿错了盒"})
-	if s := v.State(v.V01, id); s != rx.Good {
+	if s := v.State(v.V01, id); s != medicationrequest.Good {
 		t.Errorf("taken back, it is %q", s)
 	}
 	takes(0)

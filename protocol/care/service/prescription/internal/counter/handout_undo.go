@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -28,8 +29,8 @@ func takeBack() care.Action {
 	a := forms.ClinicalAction("prescription.take-back", "发药差错退回", rx.CounterRoles...)
 	a.Lane = protocol.Administrative
 	return care.Do(a, func(d *care.Deed, in Mistake) error {
-		ref := protocol.Ref{Kind: rx.KindHandout, ID: in.Handout}
-		h, _, err := care.Read[rx.Handout](d, ref)
+		ref := protocol.Ref{Kind: medicationdispense.KindHandout, ID: in.Handout}
+		h, _, err := care.Read[medicationdispense.Handout](d, ref)
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && h.Site != d.Site() {
 			return protocol.Refuse("not-here", "这次发药不在本站，请到发药的地方收回")
 		}
@@ -52,7 +53,7 @@ func takeBack() care.Action {
 
 // needSoleSale refuses a hand-out that shares its order with another place's. Taking it back would leave the later
 // payment as the surplus, whichever place took it, while a return refunds from the till that sold.
-func needSoleSale(r protocol.Reader, h *rx.Handout, id care.ID) error {
+func needSoleSale(r protocol.Reader, h *medicationdispense.Handout, id care.ID) error {
 	if h.Bill != "" {
 		return nil
 	}
@@ -71,13 +72,13 @@ func needSoleSale(r protocol.Reader, h *rx.Handout, id care.ID) error {
 
 // UndoHandout marks the hand-out as taken back, reverses its sale, ends its medication plan and frees the prescription. It
 // lists what came back.
-func UndoHandout(d *care.Deed, h *rx.Handout, id care.ID, why, planNote string) ([]billing.BillLine, error) {
+func UndoHandout(d *care.Deed, h *medicationdispense.Handout, id care.ID, why, planNote string) ([]billing.BillLine, error) {
 	s, lines, err := toTakeBack(d, h, id)
 	if err != nil {
 		return nil, err
 	}
 	h.Back, h.BackBy, h.Wrong = d.Now(), d.Actor.ID, why
-	if _, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: rx.KindHandout, ID: id}}, h); err != nil {
+	if _, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: medicationdispense.KindHandout, ID: id}}, h); err != nil {
 		return nil, err
 	}
 	if s != nil { // no money moves: what was paid covers the next hand-out
@@ -90,7 +91,7 @@ func UndoHandout(d *care.Deed, h *rx.Handout, id care.ID, why, planNote string) 
 
 func backAlready() error { return protocol.Refuse("back-already", "这次发的药已经收回") }
 
-func releaseRight(d *care.Deed, h *rx.Handout, id care.ID, planNote string) error {
+func releaseRight(d *care.Deed, h *medicationdispense.Handout, id care.ID, planNote string) error {
 	if h.First != "" { // the first hand-out keeps the plan and the right
 		return nil
 	}
@@ -118,7 +119,7 @@ func releaseRight(d *care.Deed, h *rx.Handout, id care.ID, planNote string) erro
 }
 
 // toTakeBack lists all that the patient still has of the hand-out. The sale is nil if the hand-out has none.
-func toTakeBack(r protocol.Reader, h *rx.Handout, id care.ID) (_ *billing.NetSale, lines []billing.BillLine, _ error) {
+func toTakeBack(r protocol.Reader, h *medicationdispense.Handout, id care.ID) (_ *billing.NetSale, lines []billing.BillLine, _ error) {
 	if !h.Back.IsZero() {
 		return nil, nil, backAlready()
 	}

@@ -7,7 +7,6 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/quote"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
 // estimateKey names the draft's billing.EstimateRequest, if it can have one. Away from the visit's station there is no bill,
@@ -20,7 +19,7 @@ func (b *draft) estimateKey() care.ID {
 	if p.note == "" || !p.paysAtCounter() {
 		return ""
 	}
-	return care.OrderID(rx.Ref(p.right.Prescription))
+	return care.OrderID(chart.PrescriptionRef(p.right.Prescription))
 }
 
 func (p *pickup) paysAtCounter() bool { return p.paid == 0 && p.choice.Shipment == "" }

@@ -7,7 +7,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -35,11 +38,11 @@ func needPolicy(r protocol.Reader, k *safety.Checker, who care.Actor, c *rx.Case
 		return protocol.Refuse("offline-off", "县里没有允许断网发药，须待药师审核")
 	case c.By != who.ID || c.Site != r.Site():
 		return protocol.Refuse("not-prescriber", "只有开方医生能在开方的卫生站先发药")
-	case c.State == rx.Returned:
+	case c.State == medicationrequest.Returned:
 		return protocol.Refuse("not-signed", "药师已退回这张处方，请按退回原因修改后重新签名")
-	case c.State == rx.Draft || c.State == rx.Second:
+	case c.State == medicationrequest.Draft || c.State == medicationrequest.Second:
 		return protocol.Refuse("not-signed", "处方未签名")
-	case c.State != rx.Sent:
+	case c.State != medicationrequest.Sent:
 		return rx.WhyUnchangeable(c)
 	case c.Where != rx.Here:
 		return protocol.Refuse("review-first", "线上开的处方一律要先审核")
@@ -104,16 +107,16 @@ func needNeverReturned(r protocol.Reader, c *rx.Case) error {
 	if c.Review.At.IsZero() {
 		return nil
 	}
-	history, err := r.History(rx.ReviewRef(c.ID))
+	history, err := r.History(medicationrequest.ReviewRef(c.ID))
 	if err != nil {
 		return err
 	}
 	for i := range history {
-		var earlier rx.Review
+		var earlier medicationrequest.Review
 		if err := protocol.Decode(history[i].Value, &earlier); err != nil {
 			return err
 		}
-		if earlier.State == rx.Returned {
+		if earlier.State == medicationrequest.Returned {
 			return protocol.Refuse("was-returned", "药师退回过的处方要先审核")
 		}
 	}
@@ -122,7 +125,7 @@ func needNeverReturned(r protocol.Reader, c *rx.Case) error {
 
 // needNoPharmacist refuses a prescription whose signature has the county's receipt, until the policy's wait is over.
 func needNoPharmacist(r protocol.Reader, c *rx.Case, policy *OfflinePolicy) error {
-	rec, err := r.Get(rx.ReviewRef(c.ID))
+	rec, err := r.Get(medicationrequest.ReviewRef(c.ID))
 	if err != nil {
 		return err
 	}
@@ -156,8 +159,8 @@ func withinPolicy(r protocol.Reader, c *rx.Case, policy *OfflinePolicy) error {
 
 // needNoOfflineSupply keeps several prescriptions from adding up to more days than the policy allows.
 func needNoOfflineSupply(r protocol.Reader, c *rx.Case) error {
-	earlier, err := care.All[rx.Handout](r, protocol.Query{
-		Kind: rx.KindHandout, Index: "person", Match: []string{string(c.Person)}, From: r.Now().AddDate(0, 0, -rx.UsualDays),
+	earlier, err := care.All[medicationdispense.Handout](r, protocol.Query{
+		Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(c.Person)}, From: r.Now().AddDate(0, 0, -rx.UsualDays),
 	})
 	for i := range earlier {
 		h := &earlier[i].Value
@@ -169,8 +172,8 @@ func needNoOfflineSupply(r protocol.Reader, c *rx.Case) error {
 			return err
 		}
 		for _, l := range p.Lines {
-			given := slices.ContainsFunc(h.Lines, func(g rx.Given) bool { return g.Medicine == l.Medicine && g.Packs > 0 })
-			again := slices.ContainsFunc(c.Lines, func(own rx.Line) bool { return own.Medicine == l.Medicine })
+			given := slices.ContainsFunc(h.Lines, func(g medicationdispense.Given) bool { return g.Medicine == l.Medicine && g.Packs > 0 })
+			again := slices.ContainsFunc(c.Lines, func(own chart.PrescriptionLine) bool { return own.Medicine == l.Medicine })
 			if given && again && rx.DayOf(r.Now()) < rx.DayOf(h.At.AddDate(0, 0, min(l.Days, cmp.Or(h.Days, l.Days)))) {
 				return protocol.Refuse("offline-repeat", "上次先发的%s尚未用完", l.Name)
 			}
@@ -220,7 +223,7 @@ func checkoutView(k *safety.Checker) care.View {
 		l.Saw(c.Person, 1)
 		var b *draft
 		action := ActCheckout
-		if c.State == rx.Good || c.State == rx.Handed || l.Actor.Role == care.Pharmacist {
+		if c.State == medicationrequest.Good || c.State == medicationrequest.Handed || l.Actor.Role == care.Pharmacist {
 			b, err = visitDraft(l, k, l.Actor, c.Note, c.ID)
 		} else {
 			action = ActHandOutOffline
@@ -244,7 +247,7 @@ func checkoutView(k *safety.Checker) care.View {
 			}
 			return out, nil
 		}
-		if slices.ContainsFunc(c.Lines, func(l rx.Line) bool { return rx.GivenByStaff(&l) }) {
+		if slices.ContainsFunc(c.Lines, func(l chart.PrescriptionLine) bool { return rx.GivenByStaff(&l) }) {
 			out.Treatment = paths.Treatment(c.ID)
 		}
 		out.Doses = &administration.Treatment{Next: paths.Checkout(c.ID)}
@@ -254,7 +257,7 @@ func checkoutView(k *safety.Checker) care.View {
 
 // addHanded keeps the medicines on the page after the payment, when the dispenser fetches them.
 func (p *CounterPage) addHanded(r protocol.Reader, c *rx.Case) (err error) {
-	if c.State != rx.Handed {
+	if c.State != medicationrequest.Handed {
 		return nil
 	}
 	if p.Rows == nil {

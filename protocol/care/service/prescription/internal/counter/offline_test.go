@@ -7,7 +7,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription"
 	. "xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -26,7 +28,7 @@ func outage(v *Village, days int) {
 
 func TestOfflineDispensingRefusals(t *testing.T) {
 	write := func(v *Village, line prescription.Entry, where string, signatures ...string) care.ID {
-		id := v.PrescribeOn(rx.Terms{Where: where, Asked: true, Valid: 1, Why: "需要"}, v.Note(), line)
+		id := v.PrescribeOn(chart.PrescriptionTerms{Where: where, Asked: true, Valid: 1, Why: "需要"}, v.Note(), line)
 		for _, as := range signatures {
 			v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: as})
 		}
@@ -127,7 +129,7 @@ func TestRejectedOfflineDispensingReachesThePatient(t *testing.T) {
 	v.Settle()
 	v.County.Do(Pharmacist, "prescription.return", v.County.ReturnForm(id, "肾功能不全"))
 	v.ExpectStatus(id, "已发药，补审未通过", 0)
-	if !v.Has(v.V01, care.NoticeRef(rx.Ref(id), "objected")) {
+	if !v.Has(v.V01, care.NoticeRef(chart.PrescriptionRef(id), "objected")) {
 		t.Error("the patient is not told")
 	}
 	v.V01.Cut()
@@ -202,7 +204,7 @@ func TestReviewThatArrivesDuringCheckout(t *testing.T) {
 		if no, refused := protocol.AsRefusal(err); refused && no.Code == "amount-changed" {
 			_, err = v.V01.Try(Doctor, ActOffline, v.V01.AtCounter(Doctor, SlipBeforeReview(id)))
 		}
-		if err != nil || v.State(v.V01, id) != rx.Handed {
+		if err != nil || v.State(v.V01, id) != medicationrequest.Handed {
 			t.Errorf("the prescription is %s: %v", v.State(v.V01, id), err)
 		}
 	})

@@ -16,7 +16,6 @@ import (
 	. "xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
 )
 
@@ -29,7 +28,7 @@ func sellElsewhere(v *Village, slip Slip) (id, sale, order care.ID) {
 	slip.Code, slip.Batch, slip.Packs = v.Code(id), []string{"A", "B"}, []string{"2", "1"}
 	sale = v.V02.Do(Colleague, ActHandOut, v.V02.AtCounter(Colleague, slip)).About.ID
 	v.Settle()
-	return id, sale, care.OrderID(rx.Ref(id))
+	return id, sale, care.OrderID(chart.PrescriptionRef(id))
 }
 
 func TestAnotherStationNamesItsDebtorAndFindsTheSale(t *testing.T) {

@@ -10,11 +10,11 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
 	. "xiangyi/protocol/care/service/prescription/internal/counter"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
 )
 
@@ -67,7 +67,7 @@ func TestAStationTakesTheOwnShareOfACountyPrescription(t *testing.T) {
 	v.Settle()
 	v.V01.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: id, Place: "v01"})
 	v.Settle()
-	order := care.OrderID(rx.Ref(id))
+	order := care.OrderID(chart.PrescriptionRef(id))
 	expectInsuranceButtons(t, counterOf(v, v.V01, Doctor, id), "[ask]")
 
 	ask := v.Slip(id)

@@ -13,7 +13,7 @@ import (
 )
 
 // MayShip refuses medicines that may not be sent today.
-func MayShip(r protocol.Reader, k *safety.Checker, lines []rx.Line) error {
+func MayShip(r protocol.Reader, k *safety.Checker, lines []chart.PrescriptionLine) error {
 	course := chart.Course{Posted: true}
 	for i := range lines {
 		course.Lines = append(course.Lines, lines[i].Dosage)

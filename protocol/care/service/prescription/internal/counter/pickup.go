@@ -8,6 +8,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -72,7 +74,7 @@ func pickupAt(r protocol.Reader, c *rx.Case, site protocol.Site) (*pickup, error
 	return &pickup{known: c, pickupSlip: pickupSlip{
 		code:   c.Review.Code,
 		right:  rx.Right{Prescription: c.ID},
-		choice: rx.Choice{Person: c.Person, Place: place, Site: site},
+		choice: medicationrequest.Choice{Person: c.Person, Place: place, Site: site},
 	}}, nil
 }
 
@@ -90,11 +92,11 @@ func (p *pickup) block(err error) error {
 func pickupOf(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, c *rx.Case) (p *pickup, err error) {
 	site := b.place.Site
 	switch {
-	case c.State == rx.Stopped || c.State == rx.Void || len(c.Lines) == 0:
+	case c.State == medicationrequest.Stopped || c.State == medicationrequest.Void || len(c.Lines) == 0:
 		return nil, nil
-	case c.State == rx.Handed && c.Site != site:
+	case c.State == medicationrequest.Handed && c.Site != site:
 		return nil, nil
-	case c.State == rx.Handed:
+	case c.State == medicationrequest.Handed:
 		p, err = RemainderPickup(r, c)
 	default:
 		if p, err = pickupAt(r, c, site); err != nil {
@@ -127,13 +129,13 @@ func pickupOf(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, c 
 // needDispensable applies the rules of the right, or those of dispensing before review.
 func needDispensable(r protocol.Reader, k *safety.Checker, who care.Actor, p *pickup) (err error) {
 	switch c := p.known; c.State {
-	case rx.Good:
+	case medicationrequest.Good:
 		if p.right, p.rec, err = rx.RightOf(r, p.code); err != nil {
 			p.right.Prescription = c.ID
 			return err
 		}
 		return rx.NeedUsableRight(r, &p.right)
-	case rx.Sent:
+	case medicationrequest.Sent:
 		if p.code = ""; who.Role == care.Cashier {
 			return rx.NeedCollectable(c)
 		}
@@ -178,7 +180,7 @@ func (p *pickup) propose(r protocol.Reader, byDay bool) error {
 
 // withholdStopped holds back the injections that a doctor has stopped before their first hand-out.
 func (p *pickup) withholdStopped(r protocol.Reader) error {
-	if p.continues() || !slices.ContainsFunc(p.sheet.Lines, func(l rx.Line) bool { return rx.GivenByStaff(&l) }) {
+	if p.continues() || !slices.ContainsFunc(p.sheet.Lines, func(l chart.PrescriptionLine) bool { return rx.GivenByStaff(&l) }) {
 		return nil
 	}
 	c, err := rx.Read(care.Unmasked(r), p.right.Prescription)
@@ -238,7 +240,7 @@ func (p *pickup) proposeFirst(r protocol.Reader, byDay bool) (err error) {
 		l := &p.balance.Lines[i]
 		most := min(l.BeforeReview(p.days), l.StatutoryLimit())
 		part := portion{LineBalance: l, most: most, proposed: most, enough: min(most, cmp.Or(quote.CoursePieces(&l.Entry, &l.Dosage), most))}
-		if byDay && rx.GivenByStaff(&l.Line) {
+		if byDay && rx.GivenByStaff(&l.PrescriptionLine) {
 			part.proposed, part.enough = min(l.NextDay(), most), min(l.ForDoses(1), most)
 		}
 		p.portions, limited = append(p.portions, part), limited || l.BeforeReview(p.days) < l.Prescribed()
@@ -280,7 +282,7 @@ func (p *portion) awaitsTest() bool { return p.hold == rx.HoldUntested && p.most
 
 // waiting is why the page offers no hand-over; nil if it does.
 func (p *pickup) waiting() *protocol.Refusal {
-	signed := p.known == nil || p.known.State != rx.Draft
+	signed := p.known == nil || p.known.State != medicationrequest.Draft
 	for i := range p.portions {
 		if part := &p.portions[i]; signed && part.awaitsTest() && !p.paysAhead {
 			return rx.HoldRefusal(rx.HoldUntested, p.right.Prescription, part.Name)
@@ -347,7 +349,7 @@ func (p *pickup) quantity(in *Slip, i int) (int, error) {
 		return 0, protocol.Refuse("lines-missing", "每种药都要写批号和数量").OnField("packs")
 	case !piecesOK || pieces >= part.PerPack:
 		return 0, protocol.Refuse("pieces-wrong", "%s：拆零的数量要少于一个包装（%d）", part.Name, part.PerPack).OnField("pieces")
-	case total > part.StatutoryLimit() && total <= rx.PackedPieces(&part.LineBalance.Line):
+	case total > part.StatutoryLimit() && total <= rx.PackedPieces(&part.LineBalance.PrescriptionLine):
 		return 0, protocol.Refuse("controlled-amount", "%s是第二类精神药品，请按疗程拆零发", part.Name).OnField("packs")
 	case p.days > 0 && total > part.most && total <= part.Prescribed():
 		return 0, protocol.Refuse("offline-days", "%s：审核前最多发 %d 天的药；算不出用量的最多 1 个包装", part.Name, p.days).OnField("packs")
@@ -369,7 +371,7 @@ func HomeRows(l *care.Look) (out []care.Task, _ error) {
 	}
 	for _, t := range slips {
 		out = append(out, care.Task{
-			Reason: care.AwaitsPatient, About: rx.Ref(t.right.Prescription), Person: t.choice.Person, Site: t.site,
+			Reason: care.AwaitsPatient, About: chart.PrescriptionRef(t.right.Prescription), Person: t.choice.Person, Site: t.site,
 			Words: "待取药", Path: "/prescription/counter?code=" + t.code, Opened: t.choice.At,
 		})
 	}

@@ -22,7 +22,7 @@ func (b *draft) pricing() *quote.Input {
 	}
 	in.Prepaid = b.next.prepaid()
 	for _, part := range b.next.portions {
-		in.Medicines = append(in.Medicines, quote.Medicine{Product: *rx.ProductOf(&part.LineBalance.Line), Handed: part.Handed, Proposed: part.proposed})
+		in.Medicines = append(in.Medicines, quote.Medicine{Product: *rx.ProductOf(&part.LineBalance.PrescriptionLine), Handed: part.Handed, Proposed: part.proposed})
 	}
 	return in
 }

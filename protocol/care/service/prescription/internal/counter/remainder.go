@@ -7,6 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -33,7 +35,7 @@ func RemainderPickup(r protocol.Reader, c *rx.Case) (*pickup, error) {
 	for i := range rest {
 		l := &b.Lines[i]
 		short := slices.ContainsFunc(rx.GroupOf(&c.Prescription, i), func(j int) bool { return !b.Lines[j].CoversDose() })
-		if rx.GivenByStaff(&l.Line) && !short {
+		if rx.GivenByStaff(&l.PrescriptionLine) && !short {
 			rest[i] = 0
 		}
 		part := portion{LineBalance: l, most: rest[i]}
@@ -41,7 +43,7 @@ func RemainderPickup(r protocol.Reader, c *rx.Case) (*pickup, error) {
 			part.most = min(part.most, max(l.BeforeReview(b.First.Days)-l.Handed, 0))
 		}
 		part.proposed = min(part.most, max(l.WithRemainder(b.First.Days)-l.Handed, 0))
-		if rx.GivenByStaff(&l.Line) {
+		if rx.GivenByStaff(&l.PrescriptionLine) {
 			part.proposed = min(l.NextDay(), part.most)
 		}
 		p.portions, open = append(p.portions, part), open || part.most > 0
@@ -98,23 +100,23 @@ func (p *pickup) forgo(d *care.Deed) error {
 		return protocol.Refuse("no-remainder", "这张处方现在没有待发的余药")
 	}
 	p.balance.First.Forgone = true
-	_, err := care.Write(d, protocol.Draft{Ref: rx.HandoutRef(p.balance.FirstID)}, &p.balance.First)
+	_, err := care.Write(d, protocol.Draft{Ref: medicationdispense.HandoutRef(p.balance.FirstID)}, &p.balance.First)
 	return err
 }
 
 // RemaindersDue lists the first hand-outs whose remainder or next day can be drawn now at this station. q selects
 // hand-outs. The caller shows no medicine.
-func RemaindersDue(l *care.Look, q protocol.Query) (out []rx.Handout, _ error) {
+func RemaindersDue(l *care.Look, q protocol.Query) (out []medicationdispense.Handout, _ error) {
 	if l.Site() == protocol.County || !slices.Contains(checkoutRoles, l.Actor.Role) {
 		return nil, nil
 	}
-	q.Kind, q.From = rx.KindHandout, rx.LaterOf(q.From, l.Now().AddDate(0, 0, -rx.RemainderDays-1))
-	found, err := care.All[rx.Handout](l, q)
+	q.Kind, q.From = medicationdispense.KindHandout, rx.LaterOf(q.From, l.Now().AddDate(0, 0, -rx.RemainderDays-1))
+	found, err := care.All[medicationdispense.Handout](l, q)
 	if err != nil {
 		return nil, err
 	}
 	signedSince := q.From.AddDate(0, 0, -rx.MaxValidDays)
-	courses, err := care.IDs(l, protocol.Query{Kind: rx.Kind, Index: "route", Match: []string{rx.InjectionRoutes}, From: signedSince})
+	courses, err := care.IDs(l, protocol.Query{Kind: chart.KindPrescription, Index: "route", Match: []string{rx.InjectionRoutes}, From: signedSince})
 	if err != nil && !errors.Is(err, protocol.ErrNoIndex) { // while it is built, only the list of injections has them
 		return nil, err
 	}
@@ -131,7 +133,7 @@ func RemaindersDue(l *care.Look, q protocol.Query) (out []rx.Handout, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		if !slices.ContainsFunc(written.Lines, func(line rx.Line) bool { return !rx.CourseOver(&line, h.At, l.Now()) }) {
+		if !slices.ContainsFunc(written.Lines, func(line chart.PrescriptionLine) bool { return !rx.CourseOver(&line, h.At, l.Now()) }) {
 			continue
 		}
 		c := rx.Case{ID: h.Prescription, Prescription: written, Rec: rec}

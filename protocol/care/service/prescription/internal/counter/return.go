@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/stock"
@@ -246,11 +247,11 @@ func partOf(left billing.BillLine, packs, pieces int) billing.BillLine {
 	return left
 }
 
-func handoutOf(r protocol.Reader, s *billing.Sale) (rx.Handout, error) {
+func handoutOf(r protocol.Reader, s *billing.Sale) (medicationdispense.Handout, error) {
 	if s.Handout == "" {
-		return rx.Handout{}, nil
+		return medicationdispense.Handout{}, nil
 	}
-	return care.ReadOrNone[rx.Handout](r, protocol.Ref{Kind: rx.KindHandout, ID: s.Handout})
+	return care.ReadOrNone[medicationdispense.Handout](r, protocol.Ref{Kind: medicationdispense.KindHandout, ID: s.Handout})
 }
 
 // prescribed reports whether a line came from the sale's hand-out.

@@ -18,14 +18,14 @@ import (
 // takenHome reports whether a line is a pen or vial for several subcutaneous doses. Handing it out does not tell how
 // many of them staff will give.
 func takenHome(b *rx.LineBalance) bool {
-	return b.Route == rx.Subcutaneous && b.ForDoses(rx.DoseCount(&b.Line)) < rx.DoseCount(&b.Line)
+	return b.Route == rx.Subcutaneous && b.ForDoses(chart.DoseCount(&b.PrescriptionLine)) < chart.DoseCount(&b.PrescriptionLine)
 }
 
 // DoseGroups lists the doses that staff will give, for their fees.
 func DoseGroups(b *rx.Balance, prescription care.ID) (out []quote.DoseGroup) {
-	var p rx.Prescription
+	var p chart.Prescription
 	for i := range b.Lines {
-		p.Lines = append(p.Lines, b.Lines[i].Line)
+		p.Lines = append(p.Lines, b.Lines[i].PrescriptionLine)
 	}
 	for i := range p.Lines {
 		l, group := &p.Lines[i], rx.GroupOf(&p, i)
@@ -37,7 +37,7 @@ func DoseGroups(b *rx.Balance, prescription care.ID) (out []quote.DoseGroup) {
 			g.Name = string(prescription) + "/" + rx.RouteDrip
 		}
 		for _, j := range group {
-			g.Needs[j] = make([]int, rx.DoseCount(l))
+			g.Needs[j] = make([]int, chart.DoseCount(l))
 			for n := range g.Needs[j] {
 				g.Needs[j][n] = b.Lines[j].ForDoses(n+1) - b.Kept(j)
 			}

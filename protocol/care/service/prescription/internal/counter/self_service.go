@@ -9,6 +9,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -110,14 +112,14 @@ func awaitsFirstPayment(r protocol.Reader, c *rx.Case) (bool, error) {
 		return false, err
 	}
 	begun := slices.ContainsFunc(own.Payments, func(p billing.Payment) bool { return p.State != billing.PaymentClosed })
-	if begun || c.State != rx.Good || !own.Payable() {
+	if begun || c.State != medicationrequest.Good || !own.Payable() {
 		return false, nil
 	}
 	return care.ItemOpen(r, billing.PaymentItem)
 }
 
 // BillJointly sells the advance that a choice asks for. It does nothing at any site but the visit's.
-func BillJointly(d *care.Deed, c *rx.Case, want *rx.Choice) error {
+func BillJointly(d *care.Deed, c *rx.Case, want *medicationrequest.Choice) error {
 	if want.Total == 0 || c.Site != d.Site() || d.Now().Sub(want.At) > RequestValidity {
 		return nil
 	}
@@ -196,12 +198,12 @@ func abandons(r protocol.Reader, c *rx.Case, s *billing.Sale) (bool, error) {
 		if err != nil {
 			return false, err
 		}
-		if away || c.State != rx.Good {
+		if away || c.State != medicationrequest.Good {
 			return true, nil
 		}
 		return changedBeforePayment(r, c, s)
 	}
-	if c.State != rx.Stopped {
+	if c.State != medicationrequest.Stopped {
 		return false, nil
 	}
 	holds, err := rx.ReadHolds(r, c)
@@ -280,7 +282,7 @@ var choiceFollower = care.Reaction{
 		if !affects {
 			return nil, nil
 		}
-		if c.About().Kind != rx.KindChoice || c.Site == r.Site() {
+		if c.About().Kind != chart.KindPharmacyChoice || c.Site == r.Site() {
 			return followRequests(r)
 		}
 		want, err := rx.ReadChoice(r, c.About().ID)

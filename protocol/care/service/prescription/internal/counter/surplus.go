@@ -5,6 +5,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/quote"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -14,7 +15,7 @@ const rateDays = 840
 
 // surplusDays is for how long the pieces handed out of a line outlast its days. It is zero where the days say when to end: for a course,
 // and for a few days at another dose.
-func surplusDays(r protocol.Reader, person care.ID, l *rx.Line, handed int) (int, error) {
+func surplusDays(r protocol.Reader, person care.ID, l *chart.PrescriptionLine, handed int) (int, error) {
 	use, err := chart.MedicineUse(r, &chart.MedicationStatement{Dosage: l.Dosage})
 	if err != nil {
 		return 0, err
@@ -43,7 +44,7 @@ func surplusDays(r protocol.Reader, person care.ID, l *rx.Line, handed int) (int
 }
 
 // piecesHanded counts those of a hand-out's nth line.
-func piecesHanded(h *rx.Handout, n, perPack int) int {
+func piecesHanded(h *medicationdispense.Handout, n, perPack int) int {
 	for _, split := range h.Split {
 		if split.Line == n {
 			return (h.Lines[n].Packs-1)*split.PerPack + split.Pieces

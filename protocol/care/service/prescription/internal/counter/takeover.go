@@ -9,7 +9,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -116,7 +119,7 @@ func (p *CounterPage) addCollectable(l *care.Look, number typedNumber, name stri
 		if err != nil {
 			return err
 		}
-		if !wanted || c.State != rx.Good || c.Review.Code != code {
+		if !wanted || c.State != medicationrequest.Good || c.Review.Code != code {
 			continue
 		}
 		patient, nameErr := forms.PatientName(l, c.Person)
@@ -145,7 +148,7 @@ func (p *CounterPage) addCollectable(l *care.Look, number typedNumber, name stri
 }
 
 // Unclaimed reports that moving a right overrules neither a station nor the patient, and so needs no reason.
-func Unclaimed(right *rx.Right, choice *rx.Choice) bool {
+func Unclaimed(right *rx.Right, choice *medicationrequest.Choice) bool {
 	return right.Holder == protocol.County && choice.Place == ""
 }
 
@@ -232,17 +235,17 @@ func Recount(d *care.Deed, c *rx.Case) error {
 		return err
 	}
 	if err := care.Notify(d, care.Notice{
-		Person: c.Person, About: rx.Ref(c.ID), Reason: dispensedTwice.Reason, Path: paths.Resident(c.ID),
+		Person: c.Person, About: chart.PrescriptionRef(c.ID), Reason: dispensedTwice.Reason, Path: paths.Resident(c.ID),
 		Text: "同一张处方的药您取了两次。请不要重复吃，马上联系村医。",
 	}); err != nil {
 		return err
 	}
 	site, path := cmp.Or(who.Home, c.Site), paths.Sheet(c.ID)
-	if i := slices.IndexFunc(given, func(h care.Found[rx.Handout]) bool { return h.Value.Site == site }); i >= 0 {
+	if i := slices.IndexFunc(given, func(h care.Found[medicationdispense.Handout]) bool { return h.Value.Site == site }); i >= 0 {
 		path = paths.Sale(given[i].Ref.ID) // a site can take back only what it sold
 	}
 	return dispensedTwice.Open(d, "dispensed-twice-"+given[1].Ref.ID, care.Task{
-		Site: site, About: rx.Ref(c.ID), Person: c.Person, Path: path, Now: true,
+		Site: site, About: chart.PrescriptionRef(c.ID), Person: c.Person, Path: path, Now: true,
 		Words: "同一张处方在两处都发了药。请马上联系本人：不要重复服用，多的药退回发药的地方",
 	})
 }

@@ -9,6 +9,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
@@ -89,7 +91,7 @@ func TestAHandoutBehindTheFenceUsesTheRight(t *testing.T) {
 	v.County.Refused("used", Pharmacist, ActHandOut, v.Slip(id))
 	v.V01.Do(Doctor, "prescription.take-back", Mistake{sale, "拿错了"})
 	v.Settle()
-	if got := v.State(v.County, id); got != rx.Good {
+	if got := v.State(v.County, id); got != medicationrequest.Good {
 		t.Errorf("%s after it was taken back", got)
 	}
 }
@@ -149,7 +151,7 @@ func TestAVisitsCheckoutCrossesATakeover(t *testing.T) {
 	v.ExpectMoney(id, 2*1360+1000, 0, 0)
 	v.County.Do(Pharmacist, "prescription.take-back", Mistake{sale, "重复"})
 	v.ExpectTasks(care.Finance, "cash-refund", 1)
-	if got := v.State(v.County, id); got != rx.Handed {
+	if got := v.State(v.County, id); got != medicationrequest.Handed {
 		t.Errorf("%s although one hand-out stands", got)
 	}
 }
@@ -157,7 +159,7 @@ func TestAVisitsCheckoutCrossesATakeover(t *testing.T) {
 func TestCashTakenByTheOldHolderIsRefundedOnce(t *testing.T) {
 	v, id := Payable(t)
 	v.V01.Cut()
-	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(rx.Ref(id)), Shown: 760})
+	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 760})
 	v.Advance(time.Minute)
 	takeOver(v, id, "c1")
 	v.County.Do(Pharmacist, ActHandOut, v.County.AtCounter(Pharmacist, Slip{Code: v.Code(id), Batch: []string{"A"}, Packs: []string{"2"}, Paid: "cash"}))
@@ -218,7 +220,7 @@ func TestAReturnDoesNotRefundTheOtherSalesOnlinePayment(t *testing.T) {
 	sale := v.County.Do(Pharmacist, ActHandOut, v.County.AtCounter(Pharmacist, slip)).About.ID
 	v.V01.Restore()
 	v.Settle()
-	v.County.Do(Pharmacist, "payment.cash", payment.Cash{Order: care.OrderID(rx.Ref(id)), Shown: 760})
+	v.County.Do(Pharmacist, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 760})
 	v.County.Refused("dispensed-twice", Pharmacist, rx.ActReturnSale, SaleReturn{Sale: sale, Packs: []string{"2"}, Why: "重复"})
 }
 
@@ -247,7 +249,7 @@ func TestASiteThatTookItsHandoutBackUnawareRefundsItsOwnCash(t *testing.T) {
 func TestRefundNoticeSaysCashOnlyForCash(t *testing.T) {
 	for paid, want := range map[string]string{"cash": "一笔现金", "qr": "一笔费用"} {
 		v, id := Payable(t)
-		v.V01.Do(Doctor, "payment.tender", payment.TenderInput{Order: care.OrderID(rx.Ref(id)), Shown: 760, Paid: paid})
+		v.V01.Do(Doctor, "payment.tender", payment.TenderInput{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 760, Paid: paid})
 		v.V01.Do(Doctor, "prescription.cancel", forms.Reason{Prescription: id, Why: "开错了"})
 		v.Settle()
 		var texts string
@@ -288,7 +290,7 @@ func TestCashForAHandoutThatWasTakenBackDoesNotPayTheOtherPlacesDebt(t *testing.
 				return err
 			})
 		}
-		order := care.OrderID(rx.Ref(id))
+		order := care.OrderID(chart.PrescriptionRef(id))
 		v.V01.Do(Doctor, "payment.tender", payment.TenderInput{Order: order, Shown: 380, Refund: true, Paid: billing.SoldCash})
 		at.Do(who, "payment.cash", payment.Cash{Order: order, Shown: 380})
 		v.ExpectMoney(id, 380, 380, 0)

@@ -56,7 +56,7 @@ func (p *pickup) addOutstanding(r protocol.Reader, in *quote.Input) error {
 		if part.withheld != "" {
 			pieces[i] = 0
 		}
-		in.Medicines = append(in.Medicines, quote.Medicine{Product: *rx.ProductOf(&part.LineBalance.Line), Handed: part.Handed, Proposed: pieces[i]})
+		in.Medicines = append(in.Medicines, quote.Medicine{Product: *rx.ProductOf(&part.LineBalance.PrescriptionLine), Handed: part.Handed, Proposed: pieces[i]})
 	}
 	tests, err := p.awaitedTests(r, pieces)
 	if err != nil {
@@ -79,7 +79,7 @@ func (p *pickup) addOutstanding(r protocol.Reader, in *quote.Input) error {
 func (p *pickup) awaitedTests(r protocol.Reader, pieces []int) (out []quote.Event, _ error) {
 	for i := range p.portions {
 		part := &p.portions[i]
-		tested, err := rx.NeedsSkinTest(r, &part.LineBalance.Line) // the hold is on the rest of its bag too
+		tested, err := rx.NeedsSkinTest(r, &part.LineBalance.PrescriptionLine) // the hold is on the rest of its bag too
 		if err != nil {
 			return nil, err
 		}

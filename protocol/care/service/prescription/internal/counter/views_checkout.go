@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/quote"
@@ -350,8 +351,8 @@ func (p *Checkout) addMedicines(r protocol.Reader, b *draft) error {
 	p.advance, p.Unpaid = t.advance != nil, b.awaitsPayment(t.advance)
 	p.Days, p.Remainder, p.MostDoses, p.Doses = t.days, t.continues(), t.formulaDoses(), t.formulaDoses()
 	if c := t.known; c != nil {
-		p.Unreviewed, p.Unsigned = c.State == rx.Sent || rx.Unreviewed(c), rx.ReviewFacts(c).Code().By() == status.Author
-		p.Sending = c.State == rx.Sent && !p.AtCounter && r.Now().Sub(c.Review.At) < sendingTime
+		p.Unreviewed, p.Unsigned = c.State == medicationrequest.Sent || rx.Unreviewed(c), rx.ReviewFacts(c).Code().By() == status.Author
+		p.Sending = c.State == medicationrequest.Sent && !p.AtCounter && r.Now().Sub(c.Review.At) < sendingTime
 	}
 	if p.Unsigned && !b.cashier {
 		var err error

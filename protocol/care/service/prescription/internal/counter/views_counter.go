@@ -10,6 +10,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -25,7 +27,7 @@ type CounterPage struct {
 	forms.CounterFields
 	Field   screen.Field // for the code on a slip
 	Code    string
-	Sheet   rx.Sheet
+	Sheet   medicationrequest.Sheet
 	Patient screen.Cell // on the charge page
 	Rows    []rx.Row
 	Fee     string
@@ -181,10 +183,10 @@ func unchosen(l *care.Look) (out []rx.Case, _ error) {
 			return nil, err
 		}
 		mayChoose := c.Site == l.Site() || c.Site == protocol.County && l.Actor.Role == care.Doctor
-		if c.State != rx.Good || !mayChoose || c.Review.Code != string(held[i].Ref.ID) {
+		if c.State != medicationrequest.Good || !mayChoose || c.Review.Code != string(held[i].Ref.ID) {
 			continue
 		}
-		chosen, err := care.Exists(l, rx.ChoiceRef(c.ID))
+		chosen, err := care.Exists(l, medicationrequest.ChoiceRef(c.ID))
 		if err != nil {
 			return nil, err
 		}
@@ -272,7 +274,7 @@ type HandoutInput struct {
 func backForm() care.View {
 	return care.Show(care.View{Name: "prescription.back", Roles: rx.CounterRoles, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in HandoutInput) (BackPage, error) {
 		out := BackPage{Handout: in.Handout, Why: screen.Field{Name: "why", Label: "差错说明", Hint: "收回以后，这张凭条可以重新取药", MaxLength: 200}}
-		h, rec, err := care.Read[rx.Handout](l, protocol.Ref{Kind: rx.KindHandout, ID: in.Handout})
+		h, rec, err := care.Read[medicationdispense.Handout](l, protocol.Ref{Kind: medicationdispense.KindHandout, ID: in.Handout})
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && h.Site != l.Site() {
 			return out, protocol.Refuse("not-here", "这次发药不在本站，请到发药的地方收回")
 		}

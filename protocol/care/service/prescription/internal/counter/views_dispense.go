@@ -6,7 +6,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -49,7 +51,7 @@ func (p *CounterPage) show(l *care.Look, b *draft, action protocol.ActionName, n
 	p.Code, p.Sheet, p.Recheck = t.code, t.sheet, t.check
 	p.Checkout.Alerts = nil // the page lists them all
 	for i := range t.sheet.Lines {
-		p.Rows = append(p.Rows, rx.RowOf(&t.portions[i].Line))
+		p.Rows = append(p.Rows, rx.RowOf(&t.portions[i].PrescriptionLine))
 	}
 	if p.Instruction, err = parts.CountyInstruction(l, t.site, t.note); err != nil {
 		return err
@@ -104,10 +106,10 @@ func (p *CounterPage) addSkinTests(r protocol.Reader, t *pickup) (err error) {
 }
 
 // proposeBatches tries a line's draw, and names the batches that it would take.
-func proposeBatches(r protocol.Reader, p stock.Pharmacy, l *rx.Line, sold billing.BillLine) (batches string, short bool, _ error) {
+func proposeBatches(r protocol.Reader, p stock.Pharmacy, l *chart.PrescriptionLine, sold billing.BillLine) (batches string, short bool, _ error) {
 	h := stock.Picking{Sold: []billing.BillLine{sold}}
-	h.Handout = rx.Handout{Place: p.ID, Site: p.Site, Lines: []rx.Given{{Medicine: l.Medicine, Packs: sold.Quantity + min(sold.Pieces, 1)}}}
-	err := h.Draw(r, []rx.Line{*l}, "")
+	h.Handout = medicationdispense.Handout{Place: p.ID, Site: p.Site, Lines: []medicationdispense.Given{{Medicine: l.Medicine, Packs: sold.Quantity + min(sold.Pieces, 1)}}}
+	err := h.Draw(r, []chart.PrescriptionLine{*l}, "")
 	if _, refused := protocol.AsRefusal(err); refused {
 		return "", true, nil
 	}

@@ -8,24 +8,25 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
 // dispensing is a row of dispensedToday.
 type dispensing struct {
-	care.Found[rx.Handout]
+	care.Found[medicationdispense.Handout]
 	name    string
 	buttons []screen.Button
 }
 
 // dispensedToday lists today's dispensings, newest first: a station's, or in the county the user's own.
 func dispensedToday(l *care.Look, in list.Query) (_ screen.Table, err error) {
-	q, inCounty := care.QueryToday(l, rx.KindHandout, "all"), l.Site() == protocol.County
+	q, inCounty := care.QueryToday(l, medicationdispense.KindHandout, "all"), l.Site() == protocol.County
 	if inCounty {
-		q, err = care.IndexedOr(l, care.QueryToday(l, rx.KindHandout, "by", string(l.Actor.ID)), q)
+		q, err = care.IndexedOr(l, care.QueryToday(l, medicationdispense.KindHandout, "by", string(l.Actor.ID)), q)
 		if err != nil {
 			return screen.Table{}, err
 		}
@@ -42,7 +43,7 @@ func dispensedToday(l *care.Look, in list.Query) (_ screen.Table, err error) {
 		Title:   "今日发药",
 		Path:    "/prescription/counter",
 		History: true,
-		Rows: list.From(l, q, func(f care.Found[rx.Handout]) (dispensing, bool) {
+		Rows: list.From(l, q, func(f care.Found[medicationdispense.Handout]) (dispensing, bool) {
 			return dispensing{Found: f}, f.Value.Site == l.Site() && (!inCounty || f.Value.By == l.Actor.ID)
 		}),
 		Fill:   func(d *dispensing) error { return d.fill(l) },
@@ -69,7 +70,7 @@ func (d *dispensing) fill(l *care.Look) (err error) {
 		return err
 	}
 	if d.name == "" {
-		if c, none := care.ReadOrNone[rx.Choice](l, rx.ChoiceRef(d.Value.Prescription)); none == nil && c.Sheet != nil {
+		if c, none := care.ReadOrNone[medicationrequest.Choice](l, medicationrequest.ChoiceRef(d.Value.Prescription)); none == nil && c.Sheet != nil {
 			d.name = c.Sheet.Name
 		}
 	}
@@ -80,7 +81,7 @@ func (d *dispensing) fill(l *care.Look) (err error) {
 }
 
 // correctionButtons lead to what can still be done about a dispensing that was not taken back.
-func correctionButtons(l *care.Look, h *rx.Handout, id care.ID) (out []screen.Button, _ error) {
+func correctionButtons(l *care.Look, h *medicationdispense.Handout, id care.ID) (out []screen.Button, _ error) {
 	sale, err := billing.ReadSale(care.Unmasked(l), id)
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) { // a stored hand-out may have no sale
 		return nil, err

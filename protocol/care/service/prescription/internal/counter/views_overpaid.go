@@ -6,9 +6,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/quote"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
 // overpaid is what the patient gets back once a checkout is booked with this quote.
@@ -45,7 +45,7 @@ func (b *draft) withEndedOrders(r protocol.Reader) (*billing.VisitAccount, error
 	all := &billing.VisitAccount{Sales: b.account.Sales, Orders: slices.Clone(b.account.Orders)}
 	for i := range b.cases {
 		c := &b.cases[i]
-		if c.State != rx.Stopped && c.State != rx.Void {
+		if c.State != medicationrequest.Stopped && c.State != medicationrequest.Void {
 			continue
 		}
 		v, err := OwnOrder(r, c.ID)

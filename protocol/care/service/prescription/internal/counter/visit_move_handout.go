@@ -10,20 +10,22 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/internal/visitmove"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/stock"
 )
 
 const (
 	planWithdrawn = "录入有误，已作废" // a Taking.Ended which says that the patient never had the medicine
-	MovedWhy      = "写错了人，已转给正确的居民"
 )
 
 // HandoutsOf lists a prescription's hand-outs that were not taken back, oldest first.
-func HandoutsOf(r protocol.Reader, c *rx.Case) ([]care.Found[rx.Handout], error) {
-	all, err := care.All[rx.Handout](r, protocol.Query{Kind: rx.KindHandout, Index: "person", Match: []string{string(c.Person)}})
-	all = slices.DeleteFunc(all, func(h care.Found[rx.Handout]) bool { return h.Value.Prescription != c.ID || !h.Value.Back.IsZero() })
-	slices.SortStableFunc(all, func(a, b care.Found[rx.Handout]) int {
+func HandoutsOf(r protocol.Reader, c *rx.Case) ([]care.Found[medicationdispense.Handout], error) {
+	all, err := care.All[medicationdispense.Handout](r, protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(c.Person)}})
+	all = slices.DeleteFunc(all, func(h care.Found[medicationdispense.Handout]) bool {
+		return h.Value.Prescription != c.ID || !h.Value.Back.IsZero()
+	})
+	slices.SortStableFunc(all, func(a, b care.Found[medicationdispense.Handout]) int {
 		return cmp.Or(cmp.Compare(a.Value.First, b.Value.First), a.Value.At.Compare(b.Value.At))
 	})
 	return all, err
@@ -36,8 +38,8 @@ func derivedID(r protocol.Reader, m *visitmove.Move, first, id care.ID) care.ID 
 
 // MoveHandouts restates hand-outs for the right patient, with the same batches, and marks the originals as taken back.
 // No stock moves. lines are those of her prescription.
-func MoveHandouts(d *care.Deed, m *visitmove.Move, given []care.Found[rx.Handout], lines []rx.Line) error {
-	if slices.ContainsFunc(given[1:], func(h care.Found[rx.Handout]) bool { return h.Value.First == "" }) {
+func MoveHandouts(d *care.Deed, m *visitmove.Move, given []care.Found[medicationdispense.Handout], lines []chart.PrescriptionLine) error {
+	if slices.ContainsFunc(given[1:], func(h care.Found[medicationdispense.Handout]) bool { return h.Value.First == "" }) {
 		return protocol.Refuse("dispensed-twice", "这张处方在两处都发了药，请办退药退费")
 	}
 	first := given[0].Ref.ID
@@ -54,7 +56,7 @@ func MoveHandouts(d *care.Deed, m *visitmove.Move, given []care.Found[rx.Handout
 		if h.First != "" {
 			h.First = m.NewID(d, first)
 		}
-		draft := protocol.Draft{Ref: rx.HandoutRef(derivedID(d, m, first, f.Ref.ID)), Subject: m.Person}
+		draft := protocol.Draft{Ref: medicationdispense.HandoutRef(derivedID(d, m, first, f.Ref.ID)), Subject: m.Person}
 		if h.Site != protocol.County && h.Site != d.Site() { // for that place's recalls
 			draft.Scopes = []protocol.Scope{protocol.SiteScope(h.Site)}
 		}
@@ -67,7 +69,7 @@ func MoveHandouts(d *care.Deed, m *visitmove.Move, given []care.Found[rx.Handout
 			}
 		}
 		old := f.Value
-		old.Back, old.BackBy, old.Wrong = d.Now(), d.Actor.ID, MovedWhy
+		old.Back, old.BackBy, old.Wrong = d.Now(), d.Actor.ID, medicationdispense.MovedWhy
 		if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &old); err != nil {
 			return err
 		}
@@ -77,7 +79,7 @@ func MoveHandouts(d *care.Deed, m *visitmove.Move, given []care.Found[rx.Handout
 
 // listAgain puts a hand-out on the right patient's medication list. It leaves out a line that came back, and one of which
 // she has had a later supply, whose dose is the one that counts. was is the balance of the original.
-func listAgain(d *care.Deed, h *rx.Handout, id care.ID, lines []rx.Line, was *rx.Balance) error {
+func listAgain(d *care.Deed, h *medicationdispense.Handout, id care.ID, lines []chart.PrescriptionLine, was *rx.Balance) error {
 	s, err := chart.SummaryOf(d, h.Person, summary.Medicine)
 	if err != nil {
 		return err
@@ -118,7 +120,7 @@ func listAgain(d *care.Deed, h *rx.Handout, id care.ID, lines []rx.Line, was *rx
 }
 
 // EndWrongPlans takes hand-outs off the list of somebody who never had them. The supplies that they replaced resume.
-func EndWrongPlans(d *care.Deed, given []care.Found[rx.Handout]) error {
+func EndWrongPlans(d *care.Deed, given []care.Found[medicationdispense.Handout]) error {
 	for _, f := range given {
 		for i := 0; i < len(f.Value.Lines) && f.Value.First == ""; i++ {
 			ref := chart.MedicationStatementRef(rx.TakingID(f.Ref.ID, i))
@@ -141,7 +143,7 @@ func EndWrongPlans(d *care.Deed, given []care.Found[rx.Handout]) error {
 }
 
 // TakeBackAll books the real return of hand-outs that this site made, the latest first.
-func TakeBackAll(d *care.Deed, given []care.Found[rx.Handout]) error {
+func TakeBackAll(d *care.Deed, given []care.Found[medicationdispense.Handout]) error {
 	for _, f := range slices.Backward(given) {
 		h := f.Value
 		if err := needSoleSale(d, &h, f.Ref.ID); err != nil {

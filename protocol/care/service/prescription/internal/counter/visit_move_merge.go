@@ -10,16 +10,6 @@ import (
 	"xiangyi/protocol/internal/merge"
 )
 
-// MergeMovedHandouts keeps the earlier mark of a hand-out that two sites moved with its visit. A pharmacist decides any
-// other difference.
-var MergeMovedHandouts = merge.Decoded(func(x, y *rx.Handout) (*rx.Handout, bool) {
-	if y.Back.Before(x.Back) {
-		x, y = y, x
-	}
-	y.Back, y.BackBy = x.Back, x.BackBy
-	return x, x.Wrong == MovedWhy && reflect.DeepEqual(x, y)
-})
-
 func OfflineKind() care.Kind {
 	k := forms.WholeKind(rx.KindOffline, rx.OfflineIssue{}, protocol.ClassHealth)
 	k.Merge = merge.Decoded(mergeIssues)

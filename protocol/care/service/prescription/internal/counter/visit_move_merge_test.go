@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/records/medicationdispense"
 	. "xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -12,17 +13,17 @@ import (
 func TestOnlyTheWritesOfTwoMovesMergeWithoutAPharmacist(t *testing.T) {
 	first := time.Date(2030, 1, 14, 9, 0, 0, 0, time.UTC)
 	second := first.Add(time.Minute)
-	moved := rx.Handout{Back: first, BackBy: "a", Wrong: MovedWhy}
-	handouts, issues := MergeMovedHandouts, OfflineKind().Merge
+	moved := medicationdispense.Handout{Back: first, BackBy: "a", Wrong: medicationdispense.MovedWhy}
+	handouts, issues := medicationdispense.HandoutKind.Merge, OfflineKind().Merge
 	for name, row := range map[string]struct {
 		rule   func(a, b protocol.Value) (protocol.Value, bool)
 		a, b   any
 		merges bool
 	}{
-		"moved twice":          {handouts, moved, rx.Handout{Back: second, BackBy: "b", Wrong: MovedWhy}, true},
-		"moved and taken back": {handouts, moved, rx.Handout{Back: second, BackBy: "b", Wrong: "发错了"}, false},
-		"taken back twice":     {handouts, rx.Handout{Back: first, Wrong: "发错了"}, rx.Handout{Back: second, Wrong: "发错了"}, false},
-		"another amount":       {handouts, moved, rx.Handout{Back: second, Wrong: MovedWhy, Fen: 1}, false},
+		"moved twice":          {handouts, moved, medicationdispense.Handout{Back: second, BackBy: "b", Wrong: medicationdispense.MovedWhy}, true},
+		"moved and taken back": {handouts, moved, medicationdispense.Handout{Back: second, BackBy: "b", Wrong: "发错了"}, false},
+		"taken back twice":     {handouts, medicationdispense.Handout{Back: first, Wrong: "发错了"}, medicationdispense.Handout{Back: second, Wrong: "发错了"}, false},
+		"another amount":       {handouts, moved, medicationdispense.Handout{Back: second, Wrong: medicationdispense.MovedWhy, Fen: 1}, false},
 		"two copies":           {issues, rx.OfflineIssue{Revision: "1", Moved: true}, rx.OfflineIssue{Revision: "2", Moved: true}, true},
 		"ended twice":          {issues, rx.OfflineIssue{Back: first}, rx.OfflineIssue{Back: second}, true},
 		"ended at one site":    {issues, rx.OfflineIssue{Back: first}, rx.OfflineIssue{}, false},

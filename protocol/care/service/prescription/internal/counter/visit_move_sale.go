@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/visitmove"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
@@ -40,10 +41,10 @@ func moveSale(d *care.Deed, m *visitmove.Move, step visitmove.Step) error {
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(old.Returns, func(back billing.Sale) bool { return back.Why == MovedWhy }) {
+	if slices.ContainsFunc(old.Returns, func(back billing.Sale) bool { return back.Why == medicationdispense.MovedWhy }) {
 		return nil // two sites moved the visit
 	}
-	move := billing.SaleMove{From: &old, Why: MovedWhy}
+	move := billing.SaleMove{From: &old, Why: medicationdispense.MovedWhy}
 	for i := range old.Kept {
 		if l := Unreturned(&old, i); l.Quantity+l.Pieces > 0 {
 			move.Reversed = append(move.Reversed, l)
@@ -115,12 +116,12 @@ func saleAgain(r protocol.Reader, m *visitmove.Move, old *billing.NetSale) (s bi
 		s.ID = derivedID(r, m, first, old.ID)
 		pairs[1] = string(s.ID) + "."
 	}
-	prescriptionMoves := m.Moves(rx.Ref(old.Prescription))
+	prescriptionMoves := m.Moves(chart.PrescriptionRef(old.Prescription))
 	switch {
 	case old.Handout != "" && first != "":
 		s.Prescription, s.Handout = m.NewID(r, old.Prescription), s.ID
 		if !old.OnBill() {
-			s.Order = care.OrderID(rx.Ref(s.Prescription))
+			s.Order = care.OrderID(chart.PrescriptionRef(s.Prescription))
 		}
 	case old.Advance && prescriptionMoves:
 		s.Prescription = m.NewID(r, old.Prescription)
@@ -156,7 +157,7 @@ func chargesMedicine(i billing.ChargeItem) bool {
 // movedHandout is the first hand-out that a sale's ID derives from, if the right patient has its copy.
 func movedHandout(r protocol.Reader, m *visitmove.Move, s *billing.NetSale) (care.ID, error) {
 	first := care.ID(strings.TrimSuffix(string(s.ID), feeSaleSuffix))
-	h, err := care.ReadOrNone[rx.Handout](r, rx.HandoutRef(first))
+	h, err := care.ReadOrNone[medicationdispense.Handout](r, medicationdispense.HandoutRef(first))
 	if err != nil {
 		return "", err
 	}
@@ -166,10 +167,10 @@ func movedHandout(r protocol.Reader, m *visitmove.Move, s *billing.NetSale) (car
 	case s.Advance && at > 0: // of a remainder, unless no such hand-out is there
 		first = first[:at]
 	}
-	if h.Person != "" && h.Wrong != MovedWhy {
+	if h.Person != "" && h.Wrong != medicationdispense.MovedWhy {
 		return "", nil
 	}
-	moved, err := care.Exists(r, rx.HandoutRef(m.NewID(r, first)))
+	moved, err := care.Exists(r, medicationdispense.HandoutRef(m.NewID(r, first)))
 	if !moved {
 		return "", err
 	}

@@ -11,6 +11,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationadministration"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -76,7 +78,7 @@ func allergyText(l *care.Look, roster []care.Service, person care.ID) (string, e
 
 // infusionGroups lists all that staff inject, or nothing if none of it is intravenous.
 func infusionGroups(r protocol.Reader, c *rx.Case) (out []infusionGroup, _ error) {
-	if !slices.ContainsFunc(c.Lines, func(l rx.Line) bool { return l.Route == rx.Intravenous }) {
+	if !slices.ContainsFunc(c.Lines, func(l chart.PrescriptionLine) bool { return l.Route == rx.Intravenous }) {
 		return nil, nil
 	}
 	all, err := administration.ReadRegimens(r, c)
@@ -102,7 +104,7 @@ func infusionGroups(r protocol.Reader, c *rx.Case) (out []infusionGroup, _ error
 		inHand := slices.DeleteFunc(slices.Clone(b.Lines), func(l rx.LineBalance) bool { return !g.Has(l.Medicine) })
 		for _, l := range inHand {
 			name := fmt.Sprintf("%s（%s）", l.Name, l.Strength)
-			parts := []string{name, "每次 " + rx.DoseWords(&l.Line, &l.Entry), skinTestWords(c, g.Tests, &l.Line), rx.OwnInstructions(&l.Line)}
+			parts := []string{name, "每次 " + rx.DoseWords(&l.PrescriptionLine, &l.Entry), skinTestWords(c, g.Tests, &l.PrescriptionLine), rx.OwnInstructions(&l.PrescriptionLine)}
 			if g.Hold == rx.HoldUntested && rx.DecisiveTest(c, g.Tests, l.Medicine).Result == "" {
 				parts[2] = "" // a prescriber's claim of a negative test does not lift the hold
 			}
@@ -120,7 +122,7 @@ func infusionGroups(r protocol.Reader, c *rx.Case) (out []infusionGroup, _ error
 // obstacle says why the next dose cannot be given; empty if it can.
 func (g *infusionGroup) obstacle(c *rx.Case, now time.Time) string {
 	// A label is printed ahead of its dose, and a remark waives only the checks of timing.
-	no, refused := protocol.AsRefusal(g.MayGive(c, &rx.Administration{Started: now, Remark: "label"}))
+	no, refused := protocol.AsRefusal(g.MayGive(c, &medicationadministration.Administration{Started: now, Remark: "label"}))
 	switch {
 	case g.Hold != rx.NoHold:
 		return g.Hold.Words()
@@ -137,13 +139,13 @@ func (g *infusionGroup) obstacle(c *rx.Case, now time.Time) string {
 }
 
 // dose is the record of a dose, or the zero value.
-func (g *infusionGroup) dose(number int) rx.Administration {
+func (g *infusionGroup) dose(number int) medicationadministration.Administration {
 	for i := range g.Doses {
 		if g.Doses[i].Value.Number == number {
 			return g.Doses[i].Value
 		}
 	}
-	return rx.Administration{}
+	return medicationadministration.Administration{}
 }
 
 // dosesDue lists today's doses that have no record, as far as their medicines are in hand.
@@ -157,7 +159,7 @@ func (g *infusionGroup) dosesDue(inHand []rx.LineBalance, now time.Time) (number
 	}
 	for i := range g.Doses {
 		// An omission that is entered today can be of an earlier day's dose.
-		if a := &g.Doses[i].Value; a.Outcome != rx.DoseOmitted && rx.DayOf(a.Started) == rx.DayOf(now) {
+		if a := &g.Doses[i].Value; a.Outcome != medicationadministration.DoseOmitted && rx.DayOf(a.Started) == rx.DayOf(now) {
 			left--
 		}
 	}
@@ -165,7 +167,7 @@ func (g *infusionGroup) dosesDue(inHand []rx.LineBalance, now time.Time) (number
 		l.Given += len(numbers)
 		return !l.CoversDose()
 	}
-	for n := 1; n <= rx.DoseCount(&g.Lines[0]) && len(numbers) < left; n++ {
+	for n := 1; n <= chart.DoseCount(&g.Lines[0]) && len(numbers) < left; n++ {
 		if g.dose(n).Outcome == "" && !slices.ContainsFunc(inHand, short) {
 			numbers = append(numbers, n)
 		}
@@ -223,9 +225,9 @@ func (g *infusionGroup) rows(l *care.Look, c *rx.Case) [][]string {
 		order = "【" + g.warning + "】\n" + order
 	}
 	rows := [][]string{{g.name, order, "", "", "", ""}}
-	goesOn := g.Running(c, l.Now()) && c.Review.State != rx.Returned
+	goesOn := g.Running(c, l.Now()) && c.Review.State != medicationrequest.Returned
 	open := g.Hold == rx.NoHold && (goesOn || safety.AwaitsHandout(c))
-	for n := 1; n <= rx.DoseCount(&g.Lines[0]); n++ {
+	for n := 1; n <= chart.DoseCount(&g.Lines[0]); n++ {
 		dose := fmt.Sprintf("%s，第 %d 次", g.name, n)
 		if a := g.dose(n); a.Outcome != "" {
 			dose += "：" + care.WordOf(rx.DoseOutcomes, a.Outcome)

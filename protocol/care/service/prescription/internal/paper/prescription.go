@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -26,7 +27,7 @@ import (
 
 // SignedLines are all that a signature covers.
 func SignedLines(v protocol.Value) ([]care.Line, error) {
-	var p rx.Prescription
+	var p chart.Prescription
 	if err := protocol.Decode(v, &p); err != nil {
 		return nil, err
 	}
@@ -54,7 +55,7 @@ func SignedLines(v protocol.Value) ([]care.Line, error) {
 }
 
 // LineUsage is how a line is taken: 口服，每次 0.5 g，每天 2 次，7 天. With the catalogue entry it also counts the pieces.
-func LineUsage(l *rx.Line, m *chart.Medicine) string {
+func LineUsage(l *chart.PrescriptionLine, m *chart.Medicine) string {
 	if l.Herb {
 		return strings.TrimSuffix(fmt.Sprintf("每剂 %s g，%d 剂，%s", l.Dose, l.Days, l.Prepare), "，")
 	}
@@ -73,17 +74,17 @@ func LineUsage(l *rx.Line, m *chart.Medicine) string {
 }
 
 // formulaUsage is how a formula is taken: 共 7 剂，每天 1 剂，水煎，分 2 次内服.
-func formulaUsage(f *rx.Formula) string {
+func formulaUsage(f *chart.HerbalFormula) string {
 	return fmt.Sprintf("共 %d 剂，每天 1 剂，%s，分 %d 次%s", f.Doses, f.Decoction, f.Portions, f.Use)
 }
 
 // HerbHeed is what a herb's instructions say beyond those of its formula.
-func HerbHeed(f *rx.Formula) string {
+func HerbHeed(f *chart.HerbalFormula) string {
 	return strings.TrimSuffix("中药饮片，全方同用，数量按克计；"+formulaUsage(f)+"；"+f.Advice, "；")
 }
 
 // FormulaParts are the headings and texts that follow a formula's herbs.
-func FormulaParts(f *rx.Formula) [][2]string {
+func FormulaParts(f *chart.HerbalFormula) [][2]string {
 	all := [][2]string{{"用法", formulaUsage(f)}, {"中医病名和证型", f.Pattern}, {"治法", f.Principle}, {"用药嘱托", f.Advice}}
 	return slices.DeleteFunc(all, func(part [2]string) bool { return part[1] == "" })
 }
@@ -109,7 +110,7 @@ func layOutHerbs(c *rx.Case, out *parts.Sheet) {
 }
 
 // skinTestWords is a line's recorded result, or else what the prescriber wrote.
-func skinTestWords(c *rx.Case, all []care.Found[chart.SkinTest], l *rx.Line) string {
+func skinTestWords(c *rx.Case, all []care.Found[chart.SkinTest], l *chart.PrescriptionLine) string {
 	t := rx.DecisiveTest(c, all, l.Medicine)
 	if t.Result == "" {
 		return care.WordOf(rx.SkinTestChoices, l.Test)
@@ -118,7 +119,7 @@ func skinTestWords(c *rx.Case, all []care.Found[chart.SkinTest], l *rx.Line) str
 }
 
 // LineInWords is a line in words.
-func LineInWords(l *rx.Line) string {
+func LineInWords(l *chart.PrescriptionLine) string {
 	quantity := strconv.Itoa(l.Packs) // a line without Piece is signed as a bare number of packs
 	if l.Piece != "" {
 		quantity = rx.QuantityWords(l)
@@ -171,7 +172,7 @@ func layOut(r *care.Look, c *rx.Case, k *safety.Checker) (out parts.Sheet, err e
 		return out, err
 	}
 	signed := "医生 " + doctor + "（电子签名 " + c.Review.Signed.In(care.Zone).Format("2006-01-02 15:04") + "）；"
-	if c.Review.State == rx.Good {
+	if c.Review.State == medicationrequest.Good {
 		signed += "审核药师 " + pharmacist + "（电子签名 " + c.Review.At.In(care.Zone).Format("2006-01-02 15:04") + "）"
 	} else { // dispensed offline: there is no pick-up code
 		review := rx.ReviewFacts(c).Code().Mark().Text
@@ -179,7 +180,7 @@ func layOut(r *care.Look, c *rx.Case, k *safety.Checker) (out parts.Sheet, err e
 		out.Title, out.FileName = "处方笺（"+review+"）", "prescription.pdf"
 		out.Number, out.Code, out.QR, out.QRLines = string(c.ID), "", "", nil
 	}
-	out.Sections = [][2]string{{"药费合计", c.Fee().Yuan() + " 元"}, {"签名", signed}}
+	out.Sections = [][2]string{{"药费合计", rx.FeeOf(&c.Prescription).Yuan() + " 元"}, {"签名", signed}}
 	if err := printHanded(r, c, &out); err != nil {
 		return out, err
 	}
@@ -187,7 +188,7 @@ func layOut(r *care.Look, c *rx.Case, k *safety.Checker) (out parts.Sheet, err e
 	if err != nil {
 		return out, err
 	}
-	if state.Paper() != "" && c.Review.State == rx.Good {
+	if state.Paper() != "" && c.Review.State == medicationrequest.Good {
 		out.QRLines = []string{state.Paper(), "扫码可以核对真伪"}
 	}
 	if c.Why != "" {
@@ -239,7 +240,7 @@ func employerAt(r protocol.Reader, staff care.ID, at time.Time) (employer care.I
 }
 
 // PackSize is empty for a herb and for a pack of one piece.
-func packSize(l *rx.Line) string {
+func packSize(l *chart.PrescriptionLine) string {
 	if l.PerPack <= 1 || l.Piece == "" || l.Herb {
 		return ""
 	}
@@ -276,7 +277,7 @@ func paperRows(r *care.Look, c *rx.Case, k *safety.Checker) (rows [][]string, _ 
 				use += "；" + more
 			}
 		}
-		rows = append(rows, []string{l.Name + " " + l.Strength + packSize(l), use, rx.QuantityWords(l), l.Fee().Yuan()})
+		rows = append(rows, []string{l.Name + " " + l.Strength + packSize(l), use, rx.QuantityWords(l), rx.LineFee(l).Yuan()})
 	}
 	return rows, nil
 }
@@ -300,7 +301,7 @@ func SlipOf(r protocol.Reader, id care.ID) (out parts.Slip, err error) {
 	}
 	if want.Shipment != "" {
 		s, err := rx.FindShipment(r, want.Shipment)
-		facts := append(header.SlipFacts(), [][2]string{{"收件地址", s.Address}, {"配送单位", s.Courier}, {"药费", c.Fee().Yuan() + " 元"}}...)
+		facts := append(header.SlipFacts(), [][2]string{{"收件地址", s.Address}, {"配送单位", s.Courier}, {"药费", rx.FeeOf(&c.Prescription).Yuan() + " 元"}}...)
 		return parts.Slip{Title: "送药上门", Level: "药师已审核", Facts: facts, Notes: []string{"请留意配送员的电话。"}}, err
 	}
 	place, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(want.Place))
@@ -317,7 +318,7 @@ func SlipOf(r protocol.Reader, id care.ID) (out parts.Slip, err error) {
 		Number: "取药码 " + rx.PickupNumber(c.Review.Code),
 		QR:     checkPath(c.Review.Code),
 		Level:  "药师已审核",
-		Facts:  append(header.SlipFacts(), [][2]string{{"取药地点", place.Name}, {"药费", c.Fee().Yuan() + " 元"}}...),
+		Facts:  append(header.SlipFacts(), [][2]string{{"取药地点", place.Name}, {"药费", rx.FeeOf(&c.Prescription).Yuan() + " 元"}}...),
 		Notes:  []string{"最晚" + last.In(care.Zone).Format("1月2日") + "取，当天还能取", "取药时出示本凭条，只能用一次"},
 	}
 	if want.Place == "" {

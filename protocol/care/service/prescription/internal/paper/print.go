@@ -5,7 +5,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -121,7 +123,7 @@ func readForPrint(r protocol.Reader, who care.Actor, id care.ID) (rx.Case, error
 
 // printable refuses paper of what does not count, or not yet.
 func printable(c *rx.Case) error {
-	if c.State == rx.Handed {
+	if c.State == medicationrequest.Handed {
 		return nil
 	}
 	return rx.NeedCollectable(c)
@@ -161,7 +163,7 @@ func BrowserFileView(k *safety.Checker) care.View {
 			return parts.Sheet{}, err
 		}
 		l.Saw(c.Person, 1)
-		copyNumber, err := parts.CopyNumber(l, rx.Ref(c.ID), false, p.Copy())
+		copyNumber, err := parts.CopyNumber(l, chart.PrescriptionRef(c.ID), false, p.Copy())
 		if err != nil {
 			return parts.Sheet{}, err
 		}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -85,7 +86,7 @@ func TestACountyPrescriptionNamesItsPrescribersHospital(t *testing.T) {
 	v.County.Seed(care.OrganisationRef("h9"), "", &care.Organisation{Name: "清溪县中医院"})
 	v.County.Seed(care.StaffRef("d9"), "", &care.StaffMember{Name: "曾内科", Organisation: "h9"})
 	v.Settle()
-	c := rx.Case{Prescription: rx.Prescription{Site: protocol.County, By: "d9", At: v.Now()}}
+	c := rx.Case{Prescription: chart.Prescription{Site: protocol.County, By: "d9", At: v.Now()}}
 	v.Advance(time.Hour)
 	v.County.Seed(care.StaffRef("d9"), "", &care.StaffMember{Name: "曾内科", Organisation: "c1"})
 	v.County.Look(func(r protocol.Reader) error {

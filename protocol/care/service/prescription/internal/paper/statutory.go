@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -84,9 +85,9 @@ func addStatutoryItems(l *care.Look, c *rx.Case, out *parts.Sheet) error {
 }
 
 // firstHandout is the earliest one that was not taken back, or nil.
-func firstHandout(r protocol.Reader, c *rx.Case) (*care.Found[rx.Handout], error) {
-	q := protocol.Query{Kind: rx.KindHandout, Index: "person", Match: []string{string(c.Person)}, From: administration.EarliestUse(c)}
-	all, err := care.All[rx.Handout](r, q)
+func firstHandout(r protocol.Reader, c *rx.Case) (*care.Found[medicationdispense.Handout], error) {
+	q := protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(c.Person)}, From: administration.EarliestUse(c)}
+	all, err := care.All[medicationdispense.Handout](r, q)
 	if err != nil {
 		return nil, err
 	}

@@ -4,16 +4,18 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 )
 
 // ReadChoice is where a prescription is to be collected. It is empty if nobody has chosen.
-func ReadChoice(r protocol.Reader, prescription care.ID) (Choice, error) {
-	choice, err := care.ReadOrNone[Choice](r, ChoiceRef(prescription))
+func ReadChoice(r protocol.Reader, prescription care.ID) (medicationrequest.Choice, error) {
+	choice, err := care.ReadOrNone[medicationrequest.Choice](r, medicationrequest.ChoiceRef(prescription))
 	if err != nil {
 		return choice, err
 	}
@@ -25,15 +27,15 @@ func ReadChoice(r protocol.Reader, prescription care.ID) (Choice, error) {
 // if the patient chose anew while the first was offline.
 func PickupPlace(r protocol.Reader, c *Case) (care.ID, error) {
 	handout := c.Offline.Handout
-	if c.State == Handed && !IssuedOffline(&c.Offline) {
+	if c.State == medicationrequest.Handed && !IssuedOffline(&c.Offline) {
 		right, err := KnownRight(r, c)
 		if err != nil {
 			return "", err
 		}
 		handout = right.Handout
 	}
-	if c.State == Handed && handout != "" {
-		h, err := care.ReadOrNone[Handout](r, protocol.Ref{Kind: KindHandout, ID: handout})
+	if c.State == medicationrequest.Handed && handout != "" {
+		h, err := care.ReadOrNone[medicationdispense.Handout](r, protocol.Ref{Kind: medicationdispense.KindHandout, ID: handout})
 		if err != nil {
 			return "", err
 		}
@@ -45,49 +47,9 @@ func PickupPlace(r protocol.Reader, c *Case) (care.ID, error) {
 	return want.Place, err
 }
 
-// KindChoice is the kind of Choice. ID: the prescription's.
-const KindChoice protocol.Kind = "drug-choice"
-
-// Choice is where the patient wants to collect. It has no default, and can be changed until the hand-out (R-34).
-type Choice struct {
-	Person care.ID       `json:"person"`
-	Place  care.ID       `json:"place"` // an organisation
-	Site   protocol.Site `json:"site"`  // whose records it sees
-	By     care.ID       `json:"by"`
-	At     time.Time     `json:"at"`
-	Code   string        `json:"code"`
-	Sheet  *Sheet        `json:"sheet,omitempty"` // for a station that has nothing else of the person
-	Rest   protocol.Rest `json:",unknown"`
-
-	Total    care.Fen `json:"total,omitzero"`     // of the visit fee and the medicines, if the patient asks for one bill
-	Shipment care.ID  `json:"shipment,omitempty"` // the place is to send it
-	Why      string   `json:"why,omitempty"`      // a pharmacist took the right over
-}
-
-// ChoiceRef names a prescription's Choice.
-func ChoiceRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindChoice, ID: id} }
-
-// Sheet is what somebody needs to hand a prescription out, and no more.
-type Sheet struct {
-	Name      string    `json:"name"`
-	Age       string    `json:"age"`
-	Diagnosis string    `json:"diagnosis"`
-	Doctor    string    `json:"doctor"`
-	Until     time.Time `json:"until"`
-	Lines     []Line    `json:"lines"`
-	Formula   *Formula  `json:"formula,omitempty"`
-	Cleared   bool      `json:"cleared,omitzero"` // no line waits for a skin test
-	Recheck   bool      `json:"recheck,omitzero"` // a serious alert has arisen since the review; see SheetAlerts
-	Note      care.ID   `json:"note,omitempty"`   // without its visit an order cannot be claimed from the insurer
-
-	// The county keeps these in step with the note; see SheetAlerts.
-	Instruction string `json:"instruction,omitempty"`
-	Revised     string `json:"revised,omitempty"` // what RevisedBasis says
-}
-
 // DispensingSheet is what a counter needs of a prescription.
-func DispensingSheet(r protocol.Reader, c *Case) (out Sheet, err error) {
-	out = Sheet{Age: c.Age, Diagnosis: c.Diagnosis, Until: c.Until(), Lines: c.Lines, Formula: c.Formula, Note: c.Note}
+func DispensingSheet(r protocol.Reader, c *Case) (out medicationrequest.Sheet, err error) {
+	out = medicationrequest.Sheet{Age: c.Age, Diagnosis: c.Diagnosis, Until: c.Until(), Lines: c.Lines, Formula: c.Formula, Note: c.Note}
 	holds, err := ReadHolds(r, c)
 	if err != nil {
 		return out, err
@@ -110,20 +72,20 @@ func SiteOf(o *care.Organisation) protocol.Site {
 // NeedCollectable refuses what cannot be collected.
 func NeedCollectable(c *Case) error {
 	switch c.State {
-	case Good:
+	case medicationrequest.Good:
 		return nil
-	case Stopped, Void:
+	case medicationrequest.Stopped, medicationrequest.Void:
 		return WhyUnchangeable(c)
-	case Handed:
+	case medicationrequest.Handed:
 		return protocol.Refuse("used", "这个取药码已经用过，药已经发出")
 	}
 	return protocol.Refuse("not-ready", "药师还没有审核，审核好才能取药") // R-21, R-23
 }
 
 // shareChoice lets another village's station read the choice, with what it needs to hand out: it has nothing else of the person.
-func shareChoice(d *care.Deed, c *Case, want *Choice) ([]protocol.Scope, error) {
+func shareChoice(d *care.Deed, c *Case, want *medicationrequest.Choice) ([]protocol.Scope, error) {
 	var scopes []protocol.Scope
-	before, err := d.Get(ChoiceRef(c.ID))
+	before, err := d.Get(medicationrequest.ChoiceRef(c.ID))
 	if err == nil {
 		scopes = slices.Clone(before.Head().Scopes)
 	} else if !errors.Is(err, protocol.ErrNotFound) {
@@ -136,7 +98,7 @@ func shareChoice(d *care.Deed, c *Case, want *Choice) ([]protocol.Scope, error) 
 	if err != nil {
 		return nil, err
 	}
-	locked, err := care.LockedRef(d, Ref(c.ID))
+	locked, err := care.LockedRef(d, chart.PrescriptionRef(c.ID))
 	if locked {
 		s.Diagnosis = "" // the other station dispenses the lines, and cannot open the person's records
 	}
@@ -163,7 +125,7 @@ func applyRequestedPlace(d *care.Deed, c *Case) (protocol.Site, error) {
 	if err != nil {
 		return "", err
 	}
-	want := Choice{Person: c.Person, Place: visit.Pickup, Site: SiteOf(&place), By: visit.By, At: d.Now(), Code: c.Review.Code}
+	want := medicationrequest.Choice{Person: c.Person, Place: visit.Pickup, Site: SiteOf(&place), By: visit.By, At: d.Now(), Code: c.Review.Code}
 	if err := NeedMovable(d, c, &want, c.Site); err != nil {
 		return c.Site, forms.UnlessRefusal(err)
 	}
@@ -171,11 +133,11 @@ func applyRequestedPlace(d *care.Deed, c *Case) (protocol.Site, error) {
 }
 
 // WriteChoice saves a choice where the chosen place can read it.
-func WriteChoice(d *care.Deed, c *Case, want *Choice) error {
+func WriteChoice(d *care.Deed, c *Case, want *medicationrequest.Choice) error {
 	scopes, err := shareChoice(d, c, want)
 	if err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: ChoiceRef(c.ID), Subject: c.Person, Scopes: scopes}, want)
+	_, err = care.Write(d, protocol.Draft{Ref: medicationrequest.ChoiceRef(c.ID), Subject: c.Person, Scopes: scopes}, want)
 	return err
 }

@@ -16,11 +16,11 @@ func IsClassII(m *chart.Medicine) bool { return m.Controlled().Special == "psych
 func (b *LineBalance) StatutoryLimit() int {
 	course, week := quote.CoursePieces(&b.Entry, &b.Dosage), b.Dosage
 	if course == 0 || !IsClassII(&b.Entry) {
-		return PackedPieces(&b.Line)
+		return PackedPieces(&b.PrescriptionLine)
 	}
 	week.Days = classIIDays
-	if PackedPieces(&b.Line) <= quote.CoursePieces(&b.Entry, &week) {
-		return PackedPieces(&b.Line)
+	if PackedPieces(&b.PrescriptionLine) <= quote.CoursePieces(&b.Entry, &week) {
+		return PackedPieces(&b.PrescriptionLine)
 	}
-	return min(b.Dispensable(course), PackedPieces(&b.Line))
+	return min(b.Dispensable(course), PackedPieces(&b.PrescriptionLine))
 }

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/status"
@@ -46,7 +47,7 @@ func OrdersSkinTest(route, instructions string) bool {
 }
 
 // NeedsSkinTest also asks the catalogue, which may have been corrected since the line was written.
-func NeedsSkinTest(r protocol.Reader, l *Line) (bool, error) {
+func NeedsSkinTest(r protocol.Reader, l *chart.PrescriptionLine) (bool, error) {
 	if l.Test != "" {
 		return l.Test != TestSpared || Injected(l.Route), nil
 	}
@@ -57,7 +58,7 @@ func NeedsSkinTest(r protocol.Reader, l *Line) (bool, error) {
 // ReadHolds gives each line's hold.
 func ReadHolds(r protocol.Reader, c *Case) ([]Hold, error) {
 	out, err := untested(r, c.Lines)
-	if err != nil || !slices.Contains(out, HoldUntested) && !slices.ContainsFunc(c.Lines, func(l Line) bool { return l.Test != "" }) {
+	if err != nil || !slices.Contains(out, HoldUntested) && !slices.ContainsFunc(c.Lines, func(l chart.PrescriptionLine) bool { return l.Test != "" }) {
 		return out, err
 	}
 	all, err := chart.SkinTestsOf(care.Unmasked(r), c.Person)
@@ -92,7 +93,7 @@ func StoppedBy(c *Case, t *chart.SkinTest) bool {
 	return t.Result == chart.SkinPositive && (t.Prescription == c.ID || !t.At.Before(c.At))
 }
 
-func untested(r protocol.Reader, lines []Line) ([]Hold, error) {
+func untested(r protocol.Reader, lines []chart.PrescriptionLine) ([]Hold, error) {
 	out := make([]Hold, len(lines))
 	for i := range lines {
 		needed, err := NeedsSkinTest(r, &lines[i])
@@ -107,7 +108,7 @@ func untested(r protocol.Reader, lines []Line) ([]Hold, error) {
 }
 
 // ShareInGroups gives each line of an infusion group the group's gravest hold.
-func ShareInGroups(lines []Line, holds []Hold) []Hold {
+func ShareInGroups(lines []chart.PrescriptionLine, holds []Hold) []Hold {
 	for i := range lines {
 		for j := range lines {
 			if lines[i].Group != 0 && lines[i].Group == lines[j].Group {
@@ -119,7 +120,7 @@ func ShareInGroups(lines []Line, holds []Hold) []Hold {
 }
 
 // HoldsAt gives the hold of each line at a counter. Another village's station has only the dispensing sheet.
-func HoldsAt(r protocol.Reader, prescription care.ID, lines []Line) ([]Hold, error) {
+func HoldsAt(r protocol.Reader, prescription care.ID, lines []chart.PrescriptionLine) ([]Hold, error) {
 	c, err := Read(care.Unmasked(r), prescription)
 	if _, elsewhere := protocol.AsRefusal(err); !elsewhere {
 		if err != nil {
@@ -128,7 +129,7 @@ func HoldsAt(r protocol.Reader, prescription care.ID, lines []Line) ([]Hold, err
 		c.Lines = lines
 		return ReadHolds(r, &c)
 	}
-	choice, err := care.ReadOrNone[Choice](r, ChoiceRef(prescription))
+	choice, err := care.ReadOrNone[medicationrequest.Choice](r, medicationrequest.ChoiceRef(prescription))
 	if err != nil || choice.Sheet != nil && choice.Sheet.Cleared {
 		return make([]Hold, len(lines)), err
 	}
@@ -149,7 +150,7 @@ func HoldRefusal(h Hold, prescription care.ID, name string) *protocol.Refusal {
 
 // NeedMovable refuses a place that could not enforce a hold: a courier, or a station without the patient's records.
 // After a positive test the right stays where it is.
-func NeedMovable(r protocol.Reader, c *Case, want *Choice, holder protocol.Site) error {
+func NeedMovable(r protocol.Reader, c *Case, want *medicationrequest.Choice, holder protocol.Site) error {
 	holds, err := ReadHolds(r, c)
 	if err != nil {
 		return err
@@ -182,7 +183,7 @@ func hasStoppedLine(r protocol.Reader, id care.ID) (bool, error) {
 }
 
 // CloseIfHeld closes the tile of a place that a skin test rules out.
-func CloseIfHeld(l *care.Look, c *Case, want *Choice, tile *screen.Tile) error {
+func CloseIfHeld(l *care.Look, c *Case, want *medicationrequest.Choice, tile *screen.Tile) error {
 	right, err := KnownRight(l, c)
 	if err != nil {
 		return err

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationrequest"
 )
 
 // HospitalDoubts gives each line its handover.Doubt. A prescription that was written after the hospital's document and
@@ -29,7 +30,7 @@ func HospitalDoubts(r protocol.Reader, c *Case) ([]string, error) {
 		if !e.InDoubt() {
 			continue
 		}
-		if c.State == Handed || !c.At.After(cmp.Or(e.ReportedStop, e.Questioned).At) {
+		if c.State == medicationrequest.Handed || !c.At.After(cmp.Or(e.ReportedStop, e.Questioned).At) {
 			doubts[i] = handover.Doubt(&e)
 		}
 	}

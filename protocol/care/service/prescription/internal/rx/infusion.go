@@ -1,7 +1,6 @@
 package rx
 
 import (
-	"math"
 	"slices"
 
 	"xiangyi/protocol"
@@ -18,7 +17,7 @@ const (
 )
 
 // JoinGroup refuses a line that cannot be given with the rest of its group, and gives the group one rate.
-func JoinGroup(p *Prescription, l *Line) error {
+func JoinGroup(p *chart.Prescription, l *chart.PrescriptionLine) error {
 	for i := range p.Lines {
 		other := &p.Lines[i]
 		switch {
@@ -39,13 +38,13 @@ func JoinGroup(p *Prescription, l *Line) error {
 	return nil
 }
 
-func groupMismatch(other *Line) *protocol.Refusal {
+func groupMismatch(other *chart.PrescriptionLine) *protocol.Refusal {
 	return protocol.Refuse("group-mismatch", "同一组的途径、频次、天数和滴速要与%s一致", other.Name)
 }
 
 // CheckInfusions is asked of the prescriber only: the pharmacist judges intravenous lines that were signed without groups.
-func CheckInfusions(r protocol.Reader, p *Prescription) error {
-	veins := slices.DeleteFunc(slices.Clone(p.Lines), func(l Line) bool { return l.Route != Intravenous })
+func CheckInfusions(r protocol.Reader, p *chart.Prescription) error {
+	veins := slices.DeleteFunc(slices.Clone(p.Lines), func(l chart.PrescriptionLine) bool { return l.Route != Intravenous })
 	for _, l := range veins {
 		m, _, err := chart.FindMedicine(r, l.Medicine)
 		switch {
@@ -61,29 +60,20 @@ func CheckInfusions(r protocol.Reader, p *Prescription) error {
 }
 
 // RouteLabel tells a drip from a push, where the line says which.
-func RouteLabel(l *Line) string {
+func RouteLabel(l *chart.PrescriptionLine) string {
 	if l.Rate > 0 {
 		return "静脉滴注"
 	}
 	return RouteName(l.Route)
 }
 
-// DoseCount is the number of doses in the whole course.
-func DoseCount(l *Line) int {
-	often, _ := chart.FrequencyOf(l.Often)
-	if often.Times == 0 {
-		return 1
-	}
-	return int(math.Ceil(float64(often.Times*l.Days) / float64(often.Days)))
-}
-
 // GivenByStaff leaves out long subcutaneous courses, such as insulin, which patients inject themselves.
-func GivenByStaff(l *Line) bool {
+func GivenByStaff(l *chart.PrescriptionLine) bool {
 	return Injected(l.Route) && (l.Route != Subcutaneous || l.Days <= UsualDays)
 }
 
 // GroupOf lists the lines that are given with line i, itself included, in the prescription's order.
-func GroupOf(p *Prescription, i int) (out []int) {
+func GroupOf(p *chart.Prescription, i int) (out []int) {
 	for j := range p.Lines {
 		if j == i || p.Lines[i].Group != 0 && p.Lines[j].Group == p.Lines[i].Group {
 			out = append(out, j)
@@ -100,7 +90,7 @@ const (
 )
 
 // RouteChoice is the opposite of routeCode.
-func RouteChoice(l *Line) string {
+func RouteChoice(l *chart.PrescriptionLine) string {
 	switch {
 	case l.Route != Intravenous:
 		return l.Route

@@ -8,32 +8,17 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/codec/normal"
 )
 
 // OwnInstructions is what the doctor wrote. A herb's Heed only repeats its Formula.
-func OwnInstructions(l *Line) string {
+func OwnInstructions(l *chart.PrescriptionLine) string {
 	if l.Herb {
 		return ""
 	}
 	return l.Heed
-}
-
-// equivalentDose gives a liquid's dose as a volume if it is written as a mass, and the other way round.
-func (l *Line) equivalentDose() string { return l.FormatDose(l.equivalentOf) }
-
-func (l *Line) equivalentOf(dose protocol.Decimal) string {
-	switch mg, ml := chart.DoseAmounts(dose, l.Unit, l.Strength); {
-	case mg == 0 || ml == 0 || l.Unmeasured:
-		return ""
-	case strings.EqualFold(l.Unit, "ml"):
-		return chart.ShortNumber(mg) + " mg"
-	default:
-		return chart.ShortNumber(ml) + " ml"
-	}
 }
 
 // SingleDose reports whether a frequency is one dose in all, which takes one day whatever the form says.
@@ -42,16 +27,8 @@ func SingleDose(often string) bool {
 	return known && f.Times == 0
 }
 
-// dosesADay is zero for a single dose, and for one that is not taken daily.
-func (l *Line) dosesADay() float64 {
-	if often, _ := chart.FrequencyOf(l.Often); often.Days == 1 {
-		return float64(often.Times)
-	}
-	return 0
-}
-
 // GapAfter is the time from the nth dose, counted from one, to the next. Weekly doses keep their weekdays.
-func GapAfter(l *Line, n int) time.Duration {
+func GapAfter(l *chart.PrescriptionLine, n int) time.Duration {
 	const day = 24 * time.Hour
 	often, _ := chart.FrequencyOf(l.Often)
 	if often.Days > 1 {
@@ -61,12 +38,12 @@ func GapAfter(l *Line, n int) time.Duration {
 }
 
 // DailyLimit is the most that may be taken in a day of a line that is taken when needed.
-func DailyLimit(l *Line) string {
+func DailyLimit(l *chart.PrescriptionLine) string {
 	dose, ok := l.Dose.Float()
 	if !ok || !l.AsNeeded || l.Unmeasured {
 		return ""
 	}
-	return strconv.FormatFloat(math.Round(dose*l.dosesADay()*1e6)/1e6, 'f', -1, 64) + " " + l.Unit
+	return strconv.FormatFloat(math.Round(dose*l.DosesADay()*1e6)/1e6, 'f', -1, 64) + " " + l.Unit
 }
 
 // DoseOfOrder is the single dose, with the pieces that make it: 2.5 mg（半片）.
@@ -91,11 +68,11 @@ const (
 )
 
 // DoseWords is the dose with its unit, and in brackets a liquid's other unit or else the pieces of m, which may be nil.
-func DoseWords(l *Line, m *chart.Medicine) string {
+func DoseWords(l *chart.PrescriptionLine, m *chart.Medicine) string {
 	if l.Unmeasured {
 		return UnmeasuredDose
 	}
-	dose, also := l.DoseRange()+" "+l.Unit, l.equivalentDose()
+	dose, also := l.DoseRange()+" "+l.Unit, l.EquivalentDose()
 	if also == "" && m != nil && m.Unit != m.Piece && m.SameStrength(l.Strength, l.Unit) {
 		also = l.FormatDose(m.Amount)
 	}
@@ -113,6 +90,6 @@ func HerbName(name string) string {
 const formulaPrefix = "中药饮片"
 
 // FormulaEntry is the name and dose of a formula on the medication list.
-func FormulaEntry(herbs []Line) (name, amount string) {
+func FormulaEntry(herbs []chart.PrescriptionLine) (name, amount string) {
 	return fmt.Sprintf("%s（%s等 %d 味）", formulaPrefix, HerbName(herbs[0].Name), len(herbs)), "1 剂"
 }

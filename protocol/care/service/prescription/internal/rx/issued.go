@@ -6,13 +6,14 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/status"
 )
 
 // Issued returns the visit that a changed record belongs to, and the visit's prescriptions that count as prescribing:
 // those handed out, and those signed and neither cancelled nor sent back. A line that was stopped before any of it
 // went out is left out, as is a prescription of only such lines. The visit is empty for an unrelated record.
-func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []Prescription, err error) {
+func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []chart.Prescription, err error) {
 	if visit, err = visitBehind(r, changed); visit == "" || err != nil {
 		return "", nil, err
 	}
@@ -21,8 +22,8 @@ func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []Pr
 		return "", nil, err
 	}
 	since := note.At.AddDate(0, 0, -1) // the clocks of two sites may differ
-	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(note.Person)}, From: since}
-	all, err := care.All[Prescription](r, q)
+	q := protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(note.Person)}, From: since}
+	all, err := care.All[chart.Prescription](r, q)
 	if err != nil {
 		return "", nil, err
 	}
@@ -44,7 +45,7 @@ func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []Pr
 		c.Lines = nil
 		for _, l := range lines {
 			if l.State != status.LineStopped || l.Dispensed.Value > 0 {
-				c.Lines = append(c.Lines, l.Line)
+				c.Lines = append(c.Lines, l.PrescriptionLine)
 			}
 		}
 		if len(c.Lines) > 0 {
@@ -69,12 +70,12 @@ func visitBehind(r protocol.Reader, changed protocol.Ref) (care.ID, error) {
 	if id == "" {
 		return "", nil
 	}
-	p, err := care.ReadOrNone[Prescription](r, Ref(id))
+	p, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(id))
 	return p.Note, err
 }
 
 // Issued reports whether a prescription was handed out, or is signed and neither cancelled nor sent back.
 func (c *Case) Issued() bool {
-	signed := c.Review.State == Sent || c.Review.State == Good
-	return c.State == Handed || signed && c.State != Stopped && c.State != Draft
+	signed := c.Review.State == medicationrequest.Sent || c.Review.State == medicationrequest.Good
+	return c.State == medicationrequest.Handed || signed && c.State != medicationrequest.Stopped && c.State != medicationrequest.Draft
 }

@@ -158,7 +158,7 @@ func CoverReplaced(d *care.Deed, like *chart.MedicationStatement) error {
 		return nil
 	}
 	current := &all[i].Value
-	if current.Ended != "" || current.Because.Kind != Kind || current.Until < DayOf(d.Now()) {
+	if current.Ended != "" || current.Because.Kind != chart.KindPrescription || current.Until < DayOf(d.Now()) {
 		return nil
 	}
 	until := LastDayOf(current)

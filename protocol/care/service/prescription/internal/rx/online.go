@@ -6,62 +6,42 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/clinical"
-)
-
-// Kinds of the consult service. Their records have the ID of the case's visit note.
-const (
-	KindOnlineVisit protocol.Kind = "consult-case"
-	kindVisitStop   protocol.Kind = "consult-stop"
-	kindEligibility protocol.Kind = "consult-eligibility"
 )
 
 // RenewalItem is both the catalogue item and the case type of 复诊续方.
 const RenewalItem = "prescription"
 
 // OnlineTerms are those of a consultation's prescription: review, payment and dispatch rarely fit into one day.
-var OnlineTerms = Terms{Where: Online, Valid: MaxValidDays}
+var OnlineTerms = chart.PrescriptionTerms{Where: Online, Valid: MaxValidDays}
 
 // VisitAborted is the reason given for what an aborted online visit had prescribed.
 const VisitAborted = "网上复诊已经终止，不能凭它开药或发药"
 
-// onlineVisit is what prescribing needs of a consultation. It is empty for a face-to-face visit.
-type onlineVisit struct {
-	Type    string        `json:"type"`
-	Person  care.ID       `json:"person"`
-	Outcome string        `json:"outcome"`
-	Site    protocol.Site `json:"site"`
-	By      care.ID       `json:"by"`
-	Pickup  care.ID       `json:"pickup"`
-}
-
-// Aborted reports whether the visit was broken off.
-func (v onlineVisit) Aborted() bool { return v.Outcome != "" && v.Outcome != "completed" }
-
-// OnlineVisitOf reads the online visit that a note belongs to.
-func OnlineVisitOf(r protocol.Reader, note care.ID) (v onlineVisit, err error) {
+// OnlineVisitOf reads the online visit that a note belongs to, which has its ID. It is empty for a face-to-face visit.
+func OnlineVisitOf(r protocol.Reader, note care.ID) (v consultation.Case, err error) {
 	if note != "" {
-		v, err = care.ReadOrNone[onlineVisit](r, protocol.Ref{Kind: KindOnlineVisit, ID: note})
+		v, err = care.ReadOrNone[consultation.Case](r, consultation.Ref(note))
 	}
 	if err != nil || v.Type == "" || v.Outcome != "" {
 		return v, err
 	}
-	stop, err := care.ReadOrNone[onlineVisit](r, protocol.Ref{Kind: kindVisitStop, ID: note})
+	stop, err := care.ReadOrNone[consultation.Stop](r, consultation.StopRef(note))
 	v.Outcome = stop.Outcome
 	return v, err
 }
 
 // CheckOnlineVisit reports whether the prescription comes from a consultation, and refuses any but a revisit that the
 // doctor found eligible for this diagnosis (R-10, R-11).
-func CheckOnlineVisit(r protocol.Reader, p *Prescription) (online bool, err error) {
+func CheckOnlineVisit(r protocol.Reader, p *chart.Prescription) (online bool, err error) {
 	visit, err := OnlineVisitOf(r, p.Note)
 	if err != nil || visit.Type == "" {
 		return false, err
 	}
-	decision, err := care.ReadOrNone[projection.Eligibility](r, protocol.Ref{Kind: kindEligibility, ID: p.Note})
+	decision, err := care.ReadOrNone[consultation.Eligibility](r, consultation.EligibilityRef(p.Note))
 	codes, _ := clinical.ParseICD10(p.Code)
 	uncovered := func(code string) bool { return !slices.Contains(decision.Conditions, code[:3]) }
 	switch {
@@ -80,7 +60,7 @@ func CheckOnlineVisit(r protocol.Reader, p *Prescription) (online bool, err erro
 
 // CheckRevisit also covers a remote visit outside any case, such as a telephone call. Once the county offers
 // renewals, that needs each diagnosis in the patient summary, made by a clinician on an earlier day.
-func CheckRevisit(r protocol.Reader, p *Prescription) error {
+func CheckRevisit(r protocol.Reader, p *chart.Prescription) error {
 	if online, err := CheckOnlineVisit(r, p); online || err != nil || p.Where != Online {
 		return err
 	}

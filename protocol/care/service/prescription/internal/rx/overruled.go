@@ -9,6 +9,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -21,7 +23,7 @@ const (
 )
 
 // StatementsOf lists what a summary now says of a line's medicine, except for orders that are taken beside the line.
-func StatementsOf(r protocol.Reader, c *Case, s *summary.Summary, l *Line) (equal, contrary []*summary.Statement, _ error) {
+func StatementsOf(r protocol.Reader, c *Case, s *summary.Summary, l *chart.PrescriptionLine) (equal, contrary []*summary.Statement, _ error) {
 	if l.Herb {
 		return nil, nil, nil
 	}
@@ -47,7 +49,7 @@ func StatementsOf(r protocol.Reader, c *Case, s *summary.Summary, l *Line) (equa
 }
 
 // MarkSeen records in each line what it overrules. The prescription's page shows that before it is signed.
-func MarkSeen(r protocol.Reader, p *Prescription, s *summary.Summary) error {
+func MarkSeen(r protocol.Reader, p *chart.Prescription, s *summary.Summary) error {
 	p.Reconciled = true
 	for i := range p.Lines {
 		_, contrary, err := StatementsOf(r, new(Case), s, &p.Lines[i])
@@ -63,32 +65,25 @@ func MarkSeen(r protocol.Reader, p *Prescription, s *summary.Summary) error {
 	return nil
 }
 
-func (l *Line) overruled() (ids []care.ID) {
-	for id := range strings.FieldsSeq(l.Overrules) {
-		ids = append(ids, care.ID(id))
-	}
-	return ids
-}
-
 // PrescriberSaw goes by the dates for a prescription that is not Reconciled. A site holds its own earlier statements.
-func PrescriberSaw(p *Prescription, l *Line, s *summary.Statement) bool {
+func PrescriberSaw(p *chart.Prescription, l *chart.PrescriptionLine, s *summary.Statement) bool {
 	if p.Reconciled {
-		return slices.Contains(l.overruled(), s.ID)
+		return slices.Contains(l.Overruled(), s.ID)
 	}
 	return p.At.After(s.At) && (!s.Stored || s.Site == p.Site)
 }
 
 // ReplacedStatements is the Taking.Replaces of a line. Another village's station has the line, but not its prescription.
-func ReplacedStatements(r protocol.Reader, h *Handout, l *Line) (ids []care.ID, _ error) {
-	p, err := care.ReadOrNone[Prescription](r, Ref(h.Prescription))
+func ReplacedStatements(r protocol.Reader, h *medicationdispense.Handout, l *chart.PrescriptionLine) (ids []care.ID, _ error) {
+	p, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(h.Prescription))
 	if err != nil {
 		return nil, err
 	}
 	if p.Person == "" {
-		return l.overruled(), nil
+		return l.Overruled(), nil
 	}
 	if at := LineIndex(&p, l.Medicine); at >= 0 && p.Reconciled {
-		return p.Lines[at].overruled(), nil
+		return p.Lines[at].Overruled(), nil
 	}
 	s, err := chart.SummaryOf(r, h.Person, summary.Medicine)
 	if err != nil {
@@ -105,7 +100,7 @@ func ReplacedStatements(r protocol.Reader, h *Handout, l *Line) (ids []care.ID, 
 
 // DecisionFindings reports the stops and changes of dose that the lines go against.
 func DecisionFindings(r protocol.Reader, c *Case, s *summary.Summary) (out []chart.Finding, _ error) {
-	if c.State == Stopped || c.State == Void {
+	if c.State == medicationrequest.Stopped || c.State == medicationrequest.Void {
 		return nil, nil
 	}
 	for i := range c.Lines {
@@ -118,7 +113,7 @@ func DecisionFindings(r protocol.Reader, c *Case, s *summary.Summary) (out []cha
 		// A late review must see it too.
 		stands := slices.ContainsFunc(equal, func(o *summary.Statement) bool { return o.Order.Prescription == c.ID })
 		injecting := GivenByStaff(l) && !CourseOver(l, c.Until(), r.Now())
-		if c.State == Handed && !stands && !injecting && !Unreviewed(c) {
+		if c.State == medicationrequest.Handed && !stands && !injecting && !Unreviewed(c) {
 			continue
 		}
 		for _, other := range contrary {
@@ -145,7 +140,7 @@ func ChangedLines(r protocol.Reader, c *Case) ([]bool, error) {
 		}
 		changed[i] = slices.ContainsFunc(contrary, func(other *summary.Statement) bool {
 			f, matters := c.against(r, i, other)
-			laterSupply := c.State == Handed && other.Holds() && !other.Reported() && other.At.After(c.At)
+			laterSupply := c.State == medicationrequest.Handed && other.Holds() && !other.Reported() && other.At.After(c.At)
 			return laterSupply || matters && f.Code == CodeOverruled
 		})
 	}

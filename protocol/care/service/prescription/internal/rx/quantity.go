@@ -32,8 +32,8 @@ const bulkPack = 100
 
 // SplitPack cuts a line of whole packs to its course: for vials that staff give, for a class II psychotropic beyond its
 // statutory supply, and for a short course from a bulk pack unless the doctor typed the number of packs.
-func SplitPack(l *Line, m *chart.Medicine, packsTyped bool) {
-	course, b := quote.CoursePieces(m, &l.Dosage), LineBalance{Line: *l, Entry: *m}
+func SplitPack(l *chart.PrescriptionLine, m *chart.Medicine, packsTyped bool) {
+	course, b := quote.CoursePieces(m, &l.Dosage), LineBalance{PrescriptionLine: *l, Entry: *m}
 	if course == 0 || course >= PackedPieces(l) || !m.Splittable() {
 		return
 	}
@@ -44,7 +44,7 @@ func SplitPack(l *Line, m *chart.Medicine, packsTyped bool) {
 }
 
 // ComputedLine has the quantity that a dosage gives when none is typed.
-func ComputedLine(m *chart.Medicine, d chart.Dosage) Line {
+func ComputedLine(m *chart.Medicine, d chart.Dosage) chart.PrescriptionLine {
 	l := NewLine(m, d)
 	l.Packs, _ = PacksFor(m, &d)
 	SplitPack(&l, m, false)
@@ -52,10 +52,10 @@ func ComputedLine(m *chart.Medicine, d chart.Dosage) Line {
 }
 
 // PackedPieces is the pieces in a line's packs.
-func PackedPieces(l *Line) int { return l.Packs * max(l.PerPack, 1) }
+func PackedPieces(l *chart.PrescriptionLine) int { return l.Packs * max(l.PerPack, 1) }
 
 // ProductOf is a line's medicine at the price and pack size with which it was signed.
-func ProductOf(l *Line) *quote.Product {
+func ProductOf(l *chart.PrescriptionLine) *quote.Product {
 	return &quote.Product{
 		Code:    string(l.Medicine),
 		Name:    l.Name,
@@ -69,12 +69,12 @@ func ProductOf(l *Line) *quote.Product {
 }
 
 // OrderedLine is a line's quantity and price as they are signed.
-func OrderedLine(l *Line) billing.BillLine {
+func OrderedLine(l *chart.PrescriptionLine) billing.BillLine {
 	return ProductOf(l).Line(0, cmp.Or(l.Pieces, PackedPieces(l)))
 }
 
 // QuantityWords is that quantity with its unit, in Chinese.
-func QuantityWords(l *Line) string {
+func QuantityWords(l *chart.PrescriptionLine) string {
 	ordered := OrderedLine(l)
 	return quote.Words(&ordered)
 }
@@ -86,8 +86,8 @@ var SkinTestChoices = []care.Coded{{TestBefore, "用药前做皮试"}, {TestSpar
 func DayOf(at time.Time) string { return at.In(care.Zone).Format(time.DateOnly) }
 
 // NewLine is a line with what the medicine's entry says today.
-func NewLine(m *chart.Medicine, d chart.Dosage) Line {
-	return Line{
+func NewLine(m *chart.Medicine, d chart.Dosage) chart.PrescriptionLine {
+	return chart.PrescriptionLine{
 		Dosage:   d,
 		Name:     m.Generic,
 		Strength: m.Strength,

@@ -7,6 +7,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/status"
 )
 
@@ -20,7 +22,7 @@ type Quantity struct {
 
 // LineReading is what has become of a line. Every export is a format of it. PerPack and Piece are always set.
 type LineReading struct {
-	Line
+	chart.PrescriptionLine
 	State  status.LineState
 	Reason care.Coded // may be empty
 
@@ -29,8 +31,8 @@ type LineReading struct {
 
 // ReadingKinds are the kinds of record that can change a reading. Affected says whose.
 var ReadingKinds = []protocol.Kind{
-	Kind, KindReview, KindStop, chart.KindSkinTest, chart.KindMedicationStatement, care.KindRetraction,
-	KindOffline, KindHandout, billing.KindSale,
+	chart.KindPrescription, medicationrequest.KindReview, KindStop, chart.KindSkinTest, chart.KindMedicationStatement, care.KindRetraction,
+	KindOffline, medicationdispense.KindHandout, billing.KindSale,
 }
 
 // Affected names the prescription whose reading a write can change; empty if there is none. With others, it can also
@@ -38,9 +40,9 @@ var ReadingKinds = []protocol.Kind{
 func Affected(w *protocol.Write) (id care.ID, others bool) {
 	field := func(name string) string { text, _ := w.Value.Text(name); return text }
 	switch w.Ref.Kind {
-	case Kind, KindReview, KindStop, KindOffline:
+	case chart.KindPrescription, medicationrequest.KindReview, KindStop, KindOffline:
 		return w.Ref.ID, false
-	case KindHandout, chart.KindSkinTest:
+	case medicationdispense.KindHandout, chart.KindSkinTest:
 		return care.ID(field("prescription")), field("result") == chart.SkinPositive
 	case billing.KindSale:
 		if field("of") != "" {
@@ -48,7 +50,7 @@ func Affected(w *protocol.Write) (id care.ID, others bool) {
 		}
 	case chart.KindMedicationStatement:
 		var t chart.MedicationStatement
-		if protocol.Decode(w.Value, &t) == nil && t.Because.Kind == Kind && StopsLine(t.Ended) {
+		if protocol.Decode(w.Value, &t) == nil && t.Because.Kind == chart.KindPrescription && StopsLine(t.Ended) {
 			return t.Because.ID, false
 		}
 	case care.KindRetraction:
@@ -62,7 +64,7 @@ func Affected(w *protocol.Write) (id care.ID, others bool) {
 // a visit that was corrected to a protected diagnosis after signing. It is false if the prescription is not there.
 func Withheld(r protocol.Reader, id care.ID) (bool, error) {
 	r = care.Unmasked(r)
-	rec, err := r.Get(Ref(id))
+	rec, err := r.Get(chart.PrescriptionRef(id))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}
@@ -95,7 +97,7 @@ func ReadLines(r protocol.Reader, id care.ID) (Case, []LineReading, error) {
 }
 
 // ReadRevision is ReadLines with earlier revisions of the prescription and its steps. All else is as it is now.
-func ReadRevision(r protocol.Reader, id care.ID, p *Prescription, review *Review, stop *Stop) ([]LineReading, error) {
+func ReadRevision(r protocol.Reader, id care.ID, p *chart.Prescription, review *medicationrequest.Review, stop *Stop) ([]LineReading, error) {
 	c, err := Read(r, id)
 	if err != nil {
 		return nil, err
@@ -124,13 +126,13 @@ func (c *Case) readLines(r protocol.Reader) ([]LineReading, error) {
 }
 
 // ReadHandout gives Dispensed, Returned and Net of one hand-out, line by line. One that was taken back has none.
-func ReadHandout(r protocol.Reader, id care.ID, h *Handout) ([]LineReading, error) {
+func ReadHandout(r protocol.Reader, id care.ID, h *medicationdispense.Handout) ([]LineReading, error) {
 	r = care.Unmasked(r)
-	p, err := care.ReadOrNone[Prescription](r, Ref(h.Prescription))
+	p, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(h.Prescription))
 	if err != nil {
 		return nil, err
 	}
-	lines := make([]Line, len(h.Lines))
+	lines := make([]chart.PrescriptionLine, len(h.Lines))
 	for i, given := range h.Lines {
 		lines[i].Medicine = given.Medicine
 		if at := LineIndex(&p, given.Medicine); at >= 0 {
@@ -152,27 +154,27 @@ func (b *Balance) Readings() (out []LineReading) {
 		if l.Name == "" { // of a hand-out whose prescription is not here
 			l.Name, l.Strength, l.Herb = l.Entry.Generic, l.Entry.Strength, l.Entry.Herb()
 		}
-		written := OrderedLine(&l.Line)
-		ordered := QuantityOf(&l.Line, l.PiecesOf(&written))
+		written := OrderedLine(&l.PrescriptionLine)
+		ordered := QuantityOf(&l.PrescriptionLine, l.PiecesOf(&written))
 		quantity := func(pieces int) Quantity {
 			if pieces == 0 {
 				return Quantity{Unit: ordered.Unit}
 			}
-			return QuantityOf(&l.Line, pieces)
+			return QuantityOf(&l.PrescriptionLine, pieces)
 		}
 		out = append(out, LineReading{
-			Line:      l.Line,
-			Ordered:   ordered,
-			Dispensed: quantity(l.Handed),
-			Returned:  quantity(l.Returned),
-			Net:       quantity(l.Handed - l.Returned),
+			PrescriptionLine: l.PrescriptionLine,
+			Ordered:          ordered,
+			Dispensed:        quantity(l.Handed),
+			Returned:         quantity(l.Returned),
+			Net:              quantity(l.Handed - l.Returned),
 		})
 	}
 	return out
 }
 
 // QuantityOf states some pieces of a line in packs if they fill them.
-func QuantityOf(l *Line, pieces int) Quantity {
+func QuantityOf(l *chart.PrescriptionLine, pieces int) Quantity {
 	if pieces%l.PerPack != 0 {
 		return Quantity{pieces, l.Piece, pieces}
 	}

@@ -7,6 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/quote"
 )
 
@@ -18,7 +20,7 @@ const RemainderDays = 30
 // keeps the right after using it.
 func Remainder(r protocol.Reader, c *Case, b *Balance) ([]int, error) {
 	edited := c.Review.Crossed && (c.Rec.Conflicted() || c.Review.Revision != c.Rec.Head().String())
-	ended := edited || !c.Stop.At.IsZero() || c.Review.State == Returned || b.First.Forgone
+	ended := edited || !c.Stop.At.IsZero() || c.Review.State == medicationrequest.Returned || b.First.Forgone
 	if b.First.Site != c.Site || c.Site == protocol.County || ended {
 		return nil, nil
 	}
@@ -53,10 +55,10 @@ func Remainder(r protocol.Reader, c *Case, b *Balance) ([]int, error) {
 func (b *Balance) remainderOf(l *LineBalance, now time.Time) int {
 	wanted := 0
 	switch {
-	case CourseOver(&l.Line, b.First.At, now):
-	case GivenByStaff(&l.Line) && l.recorded < DoseCount(&l.Line):
-		wanted = l.Dispensable(l.dueFor(l.Given + DoseCount(&l.Line) - l.recorded))
-	case GivenByStaff(&l.Line) || l.Ended == PlanRenewed || !now.Before(care.StartOfDay(b.First.At).AddDate(0, 0, RemainderDays+1)):
+	case CourseOver(&l.PrescriptionLine, b.First.At, now):
+	case GivenByStaff(&l.PrescriptionLine) && l.recorded < chart.DoseCount(&l.PrescriptionLine):
+		wanted = l.Dispensable(l.dueFor(l.Given + chart.DoseCount(&l.PrescriptionLine) - l.recorded))
+	case GivenByStaff(&l.PrescriptionLine) || l.Ended == PlanRenewed || !now.Before(care.StartOfDay(b.First.At).AddDate(0, 0, RemainderDays+1)):
 	case l.BeforeReview(b.First.Days) < l.Prescribed() && l.Handed < cmp.Or(quote.CoursePieces(&l.Entry, &l.Dosage), l.Prescribed()):
 		wanted = l.Prescribed()
 	}
@@ -66,7 +68,7 @@ func (b *Balance) remainderOf(l *LineBalance, now time.Time) int {
 // WithRemainder is what a line is proposed in all under a policy of so many days. A supply that goes out in two parts
 // ends with its course, since the first part has usually opened a pack.
 func (b *LineBalance) WithRemainder(days int) int {
-	if GivenByStaff(&b.Line) || b.Herb || b.Pieces > 0 || b.BeforeReview(days) == b.Prescribed() {
+	if GivenByStaff(&b.PrescriptionLine) || b.Herb || b.Pieces > 0 || b.BeforeReview(days) == b.Prescribed() {
 		return b.Prescribed()
 	}
 	course := b.Dispensable(quote.CoursePieces(&b.Entry, &b.Dosage))
@@ -74,7 +76,7 @@ func (b *LineBalance) WithRemainder(days int) int {
 }
 
 // CourseOver reports whether the days of a line have passed since its first hand-out.
-func CourseOver(l *Line, dispensed, now time.Time) bool {
+func CourseOver(l *chart.PrescriptionLine, dispensed, now time.Time) bool {
 	return !now.Before(care.StartOfDay(dispensed).AddDate(0, 0, l.Days+1))
 }
 

@@ -5,58 +5,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen/workqueue"
 )
-
-// KindReview is the kind of Review. ID: the prescription's.
-const KindReview protocol.Kind = "drug-review"
-
-// State is the stage that a prescription has reached. Actions decide by it; what people are told comes from StatusOf.
-type State string
-
-// The states. The last three are derived from other records and the clock, and never stored.
-const (
-	Draft    State = "draft"    // its writer has yet to sign it
-	Second   State = "second"   // signed, and over a limit: it needs the writer's second signature
-	Sent     State = "sent"     // a pharmacist has yet to look
-	Returned State = "returned" // with a reason
-	Good     State = "good"     // reviewed: it counts
-
-	Stopped State = "stopped" // its writer took it back
-	Void    State = "void"    // its last day is over
-	Handed  State = "handed"  // dispensed, at least in part
-)
-
-// Review records a prescription's signatures and the pharmacist's decision.
-type Review struct {
-	Person   care.ID       `json:"person"`
-	By       care.ID       `json:"by"`       // who prescribed
-	Site     protocol.Site `json:"site"`     // and where
-	Revision string        `json:"revision"` // that was signed: another one nobody has signed
-	State    State         `json:"state"`
-	Signed   time.Time     `json:"signed,omitzero"`
-	Again    time.Time     `json:"again,omitzero"` // the second signature
-	Reviewer care.ID       `json:"reviewer,omitempty"`
-	At       time.Time     `json:"at"` // since when it stands so
-	Until    time.Time     `json:"until"`
-	Why      string        `json:"why,omitempty"`    // it was last returned; approval clears it
-	Code     string        `json:"code,omitempty"`   // on paper
-	Alerts   []string      `json:"alerts,omitempty"` // the serious findings that the pharmacist accepted
-
-	// Provisional lists the findings that the prescriber saw, if the station did not have the patient's history.
-	Provisional []string `json:"provisional,omitempty"`
-
-	// Quoted is whether the check quoted a possible reaction from an unprotected note when the prescriber signed.
-	Quoted bool `json:"quoted,omitzero"`
-
-	// Crossed is set for good once sites have written apart. Readers then go by SettleReview.
-	Crossed bool `json:"crossed,omitzero"`
-
-	Rest protocol.Rest `json:",unknown"`
-}
-
-// ReviewRef names a prescription's Review.
-func ReviewRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindReview, ID: id} }
 
 // KindStop is the kind of Stop. ID: the prescription's. It is apart from the review, so that the two cannot conflict.
 const KindStop protocol.Kind = "drug-stop"
@@ -76,12 +28,12 @@ func StopRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindStop, ID: 
 
 // Case is a prescription with all that is known of it here.
 type Case struct {
-	Prescription
+	chart.Prescription
 	ID     care.ID
 	Rec    protocol.Record
-	Review Review
+	Review medicationrequest.Review
 	Stop   Stop
-	State  State
+	State  medicationrequest.State
 
 	Offline OfflineIssue
 }
@@ -110,19 +62,19 @@ func LoadState(r protocol.Reader, c *Case) (err error) {
 		return err
 	}
 	if c.Stop.Moved { // its right stays used, since another site may hold that
-		c.State = Stopped
+		c.State = medicationrequest.Stopped
 		return nil
 	}
 	if IssuedOffline(&c.Offline) {
-		c.State = Handed
+		c.State = medicationrequest.Handed
 		return nil
 	}
 	c.State = c.Review.State
 	switch {
 	case !c.Stop.At.IsZero():
-		c.State = Stopped
-	case c.State == "", c.Rec.Conflicted(), c.State != Returned && c.Review.Revision != c.Rec.Head().String():
-		c.State = Draft // the signatures are of another revision
+		c.State = medicationrequest.Stopped
+	case c.State == "", c.Rec.Conflicted(), c.State != medicationrequest.Returned && c.Review.Revision != c.Rec.Head().String():
+		c.State = medicationrequest.Draft // the signatures are of another revision
 	}
 	if c.Review.Code != "" {
 		right, err := KnownRight(r, c)
@@ -130,20 +82,20 @@ func LoadState(r protocol.Reader, c *Case) (err error) {
 			return err
 		}
 		if right.Used == "yes" {
-			c.State = Handed
+			c.State = medicationrequest.Handed
 			return nil
 		}
 	}
-	if c.State != Draft && c.State != Returned && c.State != Stopped && !r.Now().Before(c.Until()) {
-		c.State = Void
+	if c.State != medicationrequest.Draft && c.State != medicationrequest.Returned && c.State != medicationrequest.Stopped && !r.Now().Before(c.Until()) {
+		c.State = medicationrequest.Void
 	}
 	return nil
 }
 
 // WriteReview moves the review to a state.
-func WriteReview(d *care.Deed, c *Case, state State) error {
+func WriteReview(d *care.Deed, c *Case, state medicationrequest.State) error {
 	c.Review.State, c.Review.At, c.State = state, d.Now(), state
-	_, err := care.Write(d, protocol.Draft{Ref: ReviewRef(c.ID), Subject: c.Person}, &c.Review)
+	_, err := care.Write(d, protocol.Draft{Ref: medicationrequest.ReviewRef(c.ID), Subject: c.Person}, &c.Review)
 	return err
 }
 
@@ -155,13 +107,13 @@ func NotPrescriber() *protocol.Refusal {
 // WhyUnchangeable says why a prescription cannot be changed or signed any more.
 func WhyUnchangeable(c *Case) error {
 	switch c.State {
-	case Stopped:
+	case medicationrequest.Stopped:
 		return protocol.Refuse("stopped", "这张处方已经作废")
-	case Void:
+	case medicationrequest.Void:
 		return protocol.Refuse("void", "这张处方已过有效期，请另开一张")
-	case Handed:
+	case medicationrequest.Handed:
 		return protocol.Refuse("handed", "药已经发出，不能再改或作废。要停药，请直接联系本人")
-	case Sent, Second:
+	case medicationrequest.Sent, medicationrequest.Second:
 		return protocol.Refuse("signed", "这张处方已经签过名")
 	}
 	return protocol.Refuse("reviewed", "这张处方已经审核通过，要改请先作废，再另开一张")
@@ -186,7 +138,7 @@ func NeedValidSignatures(r protocol.Reader, c *Case) error {
 		return nil
 	}
 	if signers := care.Contributions[workqueue.Signer](host.Roster()); len(signers) > 0 {
-		return signers[0].NeedValid(care.Unmasked(r), Ref(c.ID), c.Review.Revision)
+		return signers[0].NeedValid(care.Unmasked(r), chart.PrescriptionRef(c.ID), c.Review.Revision)
 	}
 	return nil
 }

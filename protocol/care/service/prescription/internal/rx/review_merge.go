@@ -7,15 +7,17 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 )
 
 // precedence ranks the reviews of one revision. Nobody signs a revision twice, so a return of it is final.
-var precedence = map[State]int{Second: 1, Sent: 2, Good: 3, Returned: 4}
+var precedence = map[medicationrequest.State]int{medicationrequest.Second: 1, medicationrequest.Sent: 2, medicationrequest.Good: 3, medicationrequest.Returned: 4}
 
 // loadReview reads the review that counts. It needs c.Offline.
 func loadReview(r protocol.Reader, c *Case) error {
-	c.Review = Review{}
-	rec, err := r.Get(ReviewRef(c.ID))
+	c.Review = medicationrequest.Review{}
+	rec, err := r.Get(medicationrequest.ReviewRef(c.ID))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil
 	}
@@ -26,13 +28,13 @@ func loadReview(r protocol.Reader, c *Case) error {
 		return err
 	}
 	if signedBeforeMerge(c) { // no pharmacist can review that revision, so the prescriber signs again
-		c.Review = Review{}
+		c.Review = medicationrequest.Review{}
 		return nil
 	}
 	forked := c.Review.Crossed || rec.Conflicted() || len(rec.Head().Parents) > 1
 	// A hand-out before review writes no Review, so an edit crosses it without a fork.
 	issued := IssuedOffline(&c.Offline) && c.Offline.Revision != ""
-	edited := issued && (c.Review.State == Draft || c.Review.Revision != c.Offline.Revision)
+	edited := issued && (c.Review.State == medicationrequest.Draft || c.Review.Revision != c.Offline.Revision)
 	if forked || edited {
 		_, err = SettleReview(r, c)
 	}
@@ -43,7 +45,7 @@ func loadReview(r protocol.Reader, c *Case) error {
 // awaits review although the two have since been merged.
 func signedBeforeMerge(c *Case) bool {
 	movedTwice := c.Offline.Moved && c.Offline.Revision == ""
-	awaitsReview := c.Review.State == Sent || c.Review.State == Second
+	awaitsReview := c.Review.State == medicationrequest.Sent || c.Review.State == medicationrequest.Second
 	return movedTwice && awaitsReview && c.Review.Revision != c.Rec.Head().String()
 }
 
@@ -58,18 +60,18 @@ func MergeReviews(r protocol.Reader, rec *protocol.Record) (protocol.Value, erro
 
 // Dispensing is a prescription's first hand-out under one approval, or before review.
 type Dispensing struct {
-	Handout
+	medicationdispense.Handout
 	Revision string // of the prescription
 }
 
 // SettleReview derives c.Review from all that any site has signed or decided, in whatever order it arrived. Only one
 // revision counts: that of the first hand-out that it lists, or else the current one.
 func SettleReview(r protocol.Reader, c *Case) ([]Dispensing, error) {
-	history, err := r.History(ReviewRef(c.ID))
+	history, err := r.History(medicationrequest.ReviewRef(c.ID))
 	if err != nil {
 		return nil, err
 	}
-	reviews := make([]Review, len(history))
+	reviews := make([]medicationrequest.Review, len(history))
 	for i := range history {
 		if err := protocol.Decode(history[i].Value, &reviews[i]); err != nil {
 			return nil, err
@@ -86,7 +88,7 @@ func SettleReview(r protocol.Reader, c *Case) ([]Dispensing, error) {
 		counts.Revision = c.Rec.Head().String()
 	}
 	best := c.Review
-	best.State, best.Code, best.Reviewer, best.Alerts = Draft, "", "", nil
+	best.State, best.Code, best.Reviewer, best.Alerts = medicationrequest.Draft, "", "", nil
 	for _, v := range reviews {
 		signedAgain := v.State == best.State && v.Again.After(best.Again)
 		if v.Revision == counts.Revision && (precedence[v.State] > precedence[best.State] || signedAgain) {
@@ -99,9 +101,9 @@ func SettleReview(r protocol.Reader, c *Case) ([]Dispensing, error) {
 }
 
 // dispensings lists the hand-outs that stand: one before review first, and then by time.
-func dispensings(r protocol.Reader, c *Case, reviews []Review) (out []Dispensing, _ error) {
-	q := protocol.Query{Kind: KindHandout, Index: "person", Match: []string{string(c.Person)}}
-	found, err := care.All[Handout](care.Unmasked(r), q)
+func dispensings(r protocol.Reader, c *Case, reviews []medicationrequest.Review) (out []Dispensing, _ error) {
+	q := protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(c.Person)}}
+	found, err := care.All[medicationdispense.Handout](care.Unmasked(r), q)
 	if _, unreadable := protocol.AsRefusal(err); err != nil && !unreadable {
 		return nil, err
 	}
@@ -110,7 +112,7 @@ func dispensings(r protocol.Reader, c *Case, reviews []Review) (out []Dispensing
 	}
 	for _, f := range found {
 		h := f.Value
-		approval := slices.IndexFunc(reviews, func(v Review) bool { return v.State == Good && v.Code == h.Code })
+		approval := slices.IndexFunc(reviews, func(v medicationrequest.Review) bool { return v.State == medicationrequest.Good && v.Code == h.Code })
 		if IssuedOffline(&c.Offline) && f.Ref.ID == c.Offline.Handout {
 			out[0].Handout = h
 		} else if approval >= 0 && h.First == "" && h.Back.IsZero() {
@@ -121,10 +123,10 @@ func dispensings(r protocol.Reader, c *Case, reviews []Review) (out []Dispensing
 }
 
 // FirstWritten is the revision in which a site signed or decided so, before any merge repeated it.
-func FirstWritten(r protocol.Reader, id care.ID, review *Review) (*protocol.Head, error) {
-	history, err := r.History(ReviewRef(id))
+func FirstWritten(r protocol.Reader, id care.ID, review *medicationrequest.Review) (*protocol.Head, error) {
+	history, err := r.History(medicationrequest.ReviewRef(id))
 	for i := range history {
-		var v Review
+		var v medicationrequest.Review
 		if err := protocol.Decode(history[i].Value, &v); err != nil {
 			return nil, err
 		}

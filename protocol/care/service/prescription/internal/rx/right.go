@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/custody"
 )
@@ -109,8 +110,8 @@ func KnownRight(r protocol.Reader, c *Case) (Right, error) {
 	if c.Review.Code == "" || right.Used == "yes" || r.Site() == protocol.County || right.Holder == r.Site() {
 		return right, nil
 	}
-	given, err := care.All[Handout](r, protocol.Query{
-		Kind:  KindHandout,
+	given, err := care.All[medicationdispense.Handout](r, protocol.Query{
+		Kind:  medicationdispense.KindHandout,
 		Index: "person",
 		Match: []string{string(c.Person)},
 		From:  c.At.AddDate(0, 0, -1), // the other site's clock may differ
@@ -128,20 +129,20 @@ func KnownRight(r protocol.Reader, c *Case) (Right, error) {
 }
 
 // StandingHandouts lists a prescription's first hand-outs that were not taken back. Only a takeover allows several.
-func StandingHandouts(r protocol.Reader, person, id care.ID) ([]care.Found[Handout], error) {
+func StandingHandouts(r protocol.Reader, person, id care.ID) ([]care.Found[medicationdispense.Handout], error) {
 	all, err := firstHandouts(r, person, id)
-	return slices.DeleteFunc(all, func(h care.Found[Handout]) bool { return !h.Value.Back.IsZero() }), err
+	return slices.DeleteFunc(all, func(h care.Found[medicationdispense.Handout]) bool { return !h.Value.Back.IsZero() }), err
 }
 
 // HandedOutAtTwoSites also counts the hand-outs that were taken back.
 func HandedOutAtTwoSites(r protocol.Reader, person, id care.ID) (bool, error) {
 	all, err := firstHandouts(r, person, id)
-	return slices.ContainsFunc(all, func(h care.Found[Handout]) bool { return h.Value.Site != all[0].Value.Site }), err
+	return slices.ContainsFunc(all, func(h care.Found[medicationdispense.Handout]) bool { return h.Value.Site != all[0].Value.Site }), err
 }
 
-func firstHandouts(r protocol.Reader, person, id care.ID) ([]care.Found[Handout], error) {
-	all, err := care.All[Handout](care.Unmasked(r), protocol.Query{Kind: KindHandout, Index: "person", Match: []string{string(person)}})
-	return slices.DeleteFunc(all, func(h care.Found[Handout]) bool {
+func firstHandouts(r protocol.Reader, person, id care.ID) ([]care.Found[medicationdispense.Handout], error) {
+	all, err := care.All[medicationdispense.Handout](care.Unmasked(r), protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(person)}})
+	return slices.DeleteFunc(all, func(h care.Found[medicationdispense.Handout]) bool {
 		return h.Value.Prescription != id || h.Value.First != ""
 	}), err
 }

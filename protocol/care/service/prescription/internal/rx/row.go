@@ -8,12 +8,14 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 )
 
 // HandedOut prices what has gone out of each line, before any return. It is nil if nothing has, or exactly what was signed.
 func HandedOut(r protocol.Reader, c *Case) ([]billing.BillLine, error) {
-	if c.State != Handed && !IssuedOffline(&c.Offline) {
+	if c.State != medicationrequest.Handed && !IssuedOffline(&c.Offline) {
 		return nil, nil
 	}
 	b, err := CaseBalance(r, c)
@@ -27,8 +29,8 @@ func (b *Balance) handedOut() (out []billing.BillLine) {
 	differs := false
 	for i := range b.Lines {
 		l := &b.Lines[i]
-		ordered := OrderedLine(&l.Line)
-		out, differs = append(out, ProductOf(&l.Line).Line(0, l.Handed)), differs || l.Handed != l.PiecesOf(&ordered)
+		ordered := OrderedLine(&l.PrescriptionLine)
+		out, differs = append(out, ProductOf(&l.PrescriptionLine).Line(0, l.Handed)), differs || l.Handed != l.PiecesOf(&ordered)
 	}
 	if arrived := b.First.Person != ""; !arrived || !differs {
 		return nil
@@ -38,7 +40,7 @@ func (b *Balance) handedOut() (out []billing.BillLine) {
 
 // ShowHanded adds returns and a partial hand-over to a page's rows, and sets the price of the latter.
 func ShowHanded(r protocol.Reader, c *Case, rows []Row, fee *string) error {
-	if c.State != Handed {
+	if c.State != medicationrequest.Handed {
 		return nil
 	}
 	b, err := CaseBalance(r, c)
@@ -47,7 +49,7 @@ func ShowHanded(r protocol.Reader, c *Case, rows []Row, fee *string) error {
 	}
 	for i := range b.Lines {
 		if l := &b.Lines[i]; l.Returned > 0 {
-			rows[i].Returned = new(ProductOf(&l.Line).Line(0, l.Returned))
+			rows[i].Returned = new(ProductOf(&l.PrescriptionLine).Line(0, l.Returned))
 		}
 	}
 	handed := b.handedOut()
@@ -75,7 +77,7 @@ func AddDosePerKg(rows []Row, kg float64) {
 			})
 		}
 		r.Kg, r.PerKg = chart.ShortNumber(kg), perKg(1)
-		if n := r.dosesADay(); n > 1 {
+		if n := r.DosesADay(); n > 1 {
 			r.PerKgDay = perKg(n)
 		}
 	}
@@ -123,7 +125,7 @@ type StopOffer struct{ Handle, Name string }
 
 // Row is one line as pages show it. Words of its own are put together by the template, in the page's language.
 type Row struct {
-	Line
+	chart.PrescriptionLine
 	How, Often string // zh-CN
 	Amount     string // a dose in the person's own words, 1 片, where they read it
 	Tested     string
@@ -139,8 +141,8 @@ type Row struct {
 	Equivalent, DailyLimit string // a liquid's dose in its other unit; the most in a day, if taken when needed
 	Kg, PerKg, PerKgDay    string // for a child: the weight, and mg/kg in a dose and in a day
 
-	Lots  []Lot  // in stock, and good for the whole course
-	Batch string // proposed from them
+	Lots  []medicationdispense.Lot // in stock, and good for the whole course
+	Batch string                   // proposed from them
 	Short bool
 }
 
@@ -153,16 +155,16 @@ func (r Row) In(lang screen.Lang) Row {
 }
 
 // RowOf prepares a line for a page.
-func RowOf(l *Line) Row {
+func RowOf(l *chart.PrescriptionLine) Row {
 	row := Row{
-		Line:       *l,
-		How:        RouteLabel(l),
-		Often:      l.FrequencyLabel(),
-		Tested:     care.WordOf(SkinTestChoices, l.Test),
-		Total:      l.Fee().Yuan(),
-		Ordered:    OrderedLine(l),
-		Equivalent: l.equivalentDose(),
-		DailyLimit: DailyLimit(l),
+		PrescriptionLine: *l,
+		How:              RouteLabel(l),
+		Often:            l.FrequencyLabel(),
+		Tested:           care.WordOf(SkinTestChoices, l.Test),
+		Total:            LineFee(l).Yuan(),
+		Ordered:          OrderedLine(l),
+		Equivalent:       l.EquivalentDose(),
+		DailyLimit:       DailyLimit(l),
 	}
 	row.Heed = OwnInstructions(l)
 	return row

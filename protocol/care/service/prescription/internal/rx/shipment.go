@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 )
 
@@ -99,14 +100,14 @@ func AddShipmentStep(d *care.Deed, s *Shipment, id care.ID, state, words string)
 
 // CurrentShipment is the one that is chosen or, whatever was chosen meanwhile, the one that was sent.
 func CurrentShipment(r protocol.Reader, c *Case) (out *care.Found[Shipment], err error) {
-	choice, err := care.ReadOrNone[Choice](r, ChoiceRef(c.ID))
+	choice, err := care.ReadOrNone[medicationrequest.Choice](r, medicationrequest.ChoiceRef(c.ID))
 	all, scanErr := ShipmentsOf(r, c.ID)
 	for i := range all {
 		state := all[i].Value.State
 		if state == ShipDelivered || slices.Contains(UnderWay, state) {
 			return &all[i], err
 		}
-		if all[i].Ref.ID == choice.Shipment && (c.State == Good || state != ShipRequested) {
+		if all[i].Ref.ID == choice.Shipment && (c.State == medicationrequest.Good || state != ShipRequested) {
 			out = &all[i]
 		}
 	}

@@ -6,18 +6,19 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/status"
 )
 
-var stages = map[State]status.Code{
-	Draft:    status.Unsigned,
-	Second:   status.SecondSignature,
-	Sent:     status.InReview,
-	Returned: status.Rejected,
-	Good:     status.Approved,
-	Stopped:  status.Cancelled,
-	Void:     status.Expired,
-	Handed:   status.Dispensed,
+var stages = map[medicationrequest.State]status.Code{
+	medicationrequest.Draft:    status.Unsigned,
+	medicationrequest.Second:   status.SecondSignature,
+	medicationrequest.Sent:     status.InReview,
+	medicationrequest.Returned: status.Rejected,
+	medicationrequest.Good:     status.Approved,
+	medicationrequest.Stopped:  status.Cancelled,
+	medicationrequest.Void:     status.Expired,
+	medicationrequest.Handed:   status.Dispensed,
 }
 
 // ReviewFacts is what a case says without further reads: enough to tell the state of its review.
@@ -48,7 +49,7 @@ func lineFacts(r protocol.Reader, c *Case, b *Balance) (*status.Prescription, er
 			Handed:   l.Handed,
 			Returned: l.Returned,
 			Doses:    l.Given,
-			ByStaff:  GivenByStaff(&l.Line),
+			ByStaff:  GivenByStaff(&l.PrescriptionLine),
 			Untested: hold == HoldUntested,
 		}
 		allergic := slices.ContainsFunc(GroupOf(&c.Prescription, i), func(j int) bool { return b.Lines[j].Ended == PlanAllergic })
@@ -68,7 +69,7 @@ func lineFacts(r protocol.Reader, c *Case, b *Balance) (*status.Prescription, er
 // ReadStatus loads all that decides a prescription's state. That state names no medicine, so the reads are unmasked.
 func ReadStatus(r protocol.Reader, c *Case) (*status.Prescription, error) {
 	r = care.Unmasked(r)
-	if c.State != Good && c.State != Handed {
+	if c.State != medicationrequest.Good && c.State != medicationrequest.Handed {
 		p := ReviewFacts(c)
 		level, err := care.LevelOf(r, &c.Rec)
 		p.Unsent = level == protocol.SavedHere
@@ -82,7 +83,7 @@ func ReadStatus(r protocol.Reader, c *Case) (*status.Prescription, error) {
 	if err != nil {
 		return nil, err
 	}
-	if c.State == Good {
+	if c.State == medicationrequest.Good {
 		changed, err := ChangedLines(r, c)
 		for i := range changed {
 			p.Lines[i].Changed = changed[i]

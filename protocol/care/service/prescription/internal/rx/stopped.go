@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 )
 
@@ -14,8 +15,8 @@ import (
 // signed, or nothing. Such a line is not handed out. After the hand-out, see LineBalance.Ended.
 func StoppedInjections(r protocol.Reader, c *Case) ([]care.ID, error) {
 	stops := make([]care.ID, len(c.Lines))
-	signed := c.State == Sent || c.State == Good || c.State == Handed
-	if !signed || !slices.ContainsFunc(c.Lines, func(l Line) bool { return GivenByStaff(&l) }) {
+	signed := c.State == medicationrequest.Sent || c.State == medicationrequest.Good || c.State == medicationrequest.Handed
+	if !signed || !slices.ContainsFunc(c.Lines, func(l chart.PrescriptionLine) bool { return GivenByStaff(&l) }) {
 		return stops, nil
 	}
 	r = care.Unmasked(r) // it names no medicine

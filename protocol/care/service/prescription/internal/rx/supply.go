@@ -33,7 +33,7 @@ func SupplyRun(plans []care.Found[chart.MedicationStatement], current int) (run 
 	}
 	var supply Supply
 	for _, f := range slices.Backward(plans) {
-		if f.Value.Because.Kind != Kind {
+		if f.Value.Because.Kind != chart.KindPrescription {
 			continue
 		}
 		if supply.lastsFor(&f.Value) < DayOf(f.Value.At) {

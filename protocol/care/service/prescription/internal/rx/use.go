@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationadministration"
 )
 
 // Use is what has become of the medicine that a prescription handed out.
@@ -72,12 +73,10 @@ func ReadUse(r protocol.Reader, c *Case) (u Use, _ error) {
 }
 
 func doseGiven(r protocol.Reader, c *Case) (bool, error) {
-	type dose struct {
-		Prescription care.ID `json:"prescription"`
-		Outcome      string  `json:"outcome"`
+	doses, err := care.RecordsOf[medicationadministration.Administration](care.Unmasked(r), medicationadministration.KindDose, c.Person)
+	given := func(d care.Found[medicationadministration.Administration]) bool {
+		return d.Value.Prescription == c.ID && d.Value.Outcome != medicationadministration.DoseOmitted
 	}
-	doses, err := care.RecordsOf[dose](care.Unmasked(r), KindDose, c.Person)
-	given := func(d care.Found[dose]) bool { return d.Value.Prescription == c.ID && d.Value.Outcome != "omitted" }
 	return slices.ContainsFunc(doses, given), err
 }
 

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/conflict"
 	"xiangyi/protocol/care/service/medicine"
 	"xiangyi/protocol/care/service/payment"
@@ -36,7 +37,7 @@ func Payable(t *testing.T) (*Village, care.ID) {
 	v.Settle()
 	id := v.DraftAt(v.V01, Doctor, Granny, OralLine("metformin", "0.5", "tid", 7))
 	v.V01.Do(Doctor, "people.sign", SignInput{id, prescription.AsPrescriber})
-	v.V01.Refused("order-closed", Doctor, "payment.cash", payment.Cash{Order: care.OrderID(rx.Ref(id)), Shown: 760})
+	v.V01.Refused("order-closed", Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 760})
 	v.Settle()
 	v.County.Do(Pharmacist, "people.sign", SignInput{id, prescription.AsReviewer})
 	v.Settle()
@@ -44,7 +45,7 @@ func Payable(t *testing.T) (*Village, care.ID) {
 }
 
 func (v *Village) Prepay(id care.ID) {
-	start := payment.Start{Order: care.OrderID(rx.Ref(id)), Shown: 760, Method: billing.PayWeChat}
+	start := payment.Start{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 760, Method: billing.PayWeChat}
 	number := v.County.Do(Herself, "payment.start", start).About.ID
 	v.County.Do(care.Machine("payment"), payment.ActResult,
 		payment.Result{Number: number, Method: billing.PayWeChat, State: billing.PaymentPaid, Fen: 760})
@@ -55,7 +56,7 @@ func (v *Village) ExpectMoney(id care.ID, paid, refunds care.Fen, differences in
 	v.T.Helper()
 	v.Settle()
 	v.County.Look(func(r protocol.Reader) error {
-		invoice, err := payment.Books{counter.Billing}.Invoice(r, care.OrderID(rx.Ref(id)))
+		invoice, err := payment.Books{counter.Billing}.Invoice(r, care.OrderID(chart.PrescriptionRef(id)))
 		if err != nil {
 			return err
 		}
@@ -83,7 +84,7 @@ func PrepaidVisit(t *testing.T) (v *Village, note, id care.ID) {
 	v = Clinic(t)
 	v.County.Seed(care.ItemRef(billing.PaymentItem), "", &care.Item{State: care.ItemOnline})
 	note, id = v.Visit()
-	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(rx.Ref(id)), Shown: 1360})
+	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 1360})
 	return v, note, id
 }
 

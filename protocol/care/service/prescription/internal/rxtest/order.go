@@ -22,10 +22,10 @@ type Composed struct {
 }
 
 // FaceToFace are the usual terms: the patient is present, and was asked about allergies.
-var FaceToFace = rx.Terms{Where: rx.Here, Asked: true, Valid: 1}
+var FaceToFace = chart.PrescriptionTerms{Where: rx.Here, Asked: true, Valid: 1}
 
 // Because is FaceToFace with the prescriber's reason.
-func Because(why string) rx.Terms {
+func Because(why string) chart.PrescriptionTerms {
 	terms := FaceToFace
 	terms.Why = why
 	return terms
@@ -33,7 +33,7 @@ func Because(why string) rx.Terms {
 
 // InPerson is the input of prescription.settle, which the signing page posts, with the usual terms.
 func InPerson(id care.ID) prescription.Settled {
-	return prescription.Settled{Prescription: id, Terms: FaceToFace}
+	return prescription.Settled{Prescription: id, PrescriptionTerms: FaceToFace}
 }
 
 // OralLine is a row of the order form. It names its medicine by ID, which NewOrder replaces with a label.
@@ -42,8 +42,8 @@ func OralLine(medicine care.ID, dose protocol.Decimal, often string, days int) p
 }
 
 // NewOrder is the order form of a new prescription.
-func NewOrder(at *caretest.Site, note care.ID, terms rx.Terms, lines ...prescription.Entry) Composed {
-	in := Composed{Note: note, Order: prescription.Order{Terms: terms}}
+func NewOrder(at *caretest.Site, note care.ID, terms chart.PrescriptionTerms, lines ...prescription.Entry) Composed {
+	in := Composed{Note: note, Order: prescription.Order{PrescriptionTerms: terms}}
 	rows := []*prescription.Entry{&in.Order.Line1, &in.Order.Line2, &in.Order.Line3, &in.Order.Line4, &in.Order.Line5}
 	for i, line := range lines {
 		line.Medicine = care.ID(at.MedicineLabel(line.Medicine))
@@ -54,13 +54,13 @@ func NewOrder(at *caretest.Site, note care.ID, terms rx.Terms, lines ...prescrip
 
 // ChangedOrder is the order form of a saved prescription, with its terms and other lines.
 func ChangedOrder(at *caretest.Site, id care.ID, lines ...prescription.Entry) Composed {
-	var saved rx.Prescription
+	var saved chart.Prescription
 	var rec protocol.Record
 	at.Look(func(r protocol.Reader) (err error) {
 		saved, rec, err = rx.Find(r, id)
 		return err
 	})
-	in := NewOrder(at, saved.Note, saved.Terms, lines...)
+	in := NewOrder(at, saved.Note, saved.PrescriptionTerms, lines...)
 	in.Prescription, in.Revision = id, rec.Head().String()
 	return in
 }
@@ -77,7 +77,7 @@ func (v *Village) Prescribe(note care.ID, lines ...prescription.Entry) care.ID {
 }
 
 // PrescribeOn is Prescribe with other terms.
-func (v *Village) PrescribeOn(terms rx.Terms, note care.ID, lines ...prescription.Entry) care.ID {
+func (v *Village) PrescribeOn(terms chart.PrescriptionTerms, note care.ID, lines ...prescription.Entry) care.ID {
 	v.T.Helper()
 	return v.V01.Do(Doctor, ActCompose, NewOrder(v.V01, note, terms, lines...)).About.ID
 }
@@ -101,12 +101,12 @@ func Metformin() prescription.Entry { return OralLine("metformin", "0.5", "bid",
 type HerbOrder struct {
 	Note care.ID
 	prescription.OrderedFormula
-	rx.Terms
+	chart.PrescriptionTerms
 }
 
 // Form is the input of ActCompose.
 func (h HerbOrder) Form() Composed {
-	return Composed{Note: h.Note, Order: prescription.Order{Herbal: h.OrderedFormula, Terms: h.Terms}}
+	return Composed{Note: h.Note, Order: prescription.Order{Herbal: h.OrderedFormula, PrescriptionTerms: h.PrescriptionTerms}}
 }
 
 // ViewOrderForm stands in for the visit page, and shows its prescription.OrderForm.

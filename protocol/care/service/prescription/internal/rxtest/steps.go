@@ -87,8 +87,8 @@ func Herbalist(t *testing.T) (*Village, HerbOrder) {
 	}
 	v.Settle()
 	note := v.V01.Do(Doctor, "people.note", chart.Note{Person: Granny, NoteText: chart.NoteText{Diagnosis: "消化不良", Code: "K30"}}).About.ID
-	in := HerbOrder{Note: note, Terms: FaceToFace}
-	in.Formula = rx.Formula{Doses: 7, Portions: 2, Decoction: "水煎", Use: "内服", Pattern: "脾虚证"}
+	in := HerbOrder{Note: note, PrescriptionTerms: FaceToFace}
+	in.HerbalFormula = chart.HerbalFormula{Doses: 7, Portions: 2, Decoction: "水煎", Use: "内服", Pattern: "脾虚证"}
 	return v, in
 }
 

@@ -7,12 +7,13 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/stock"
 )
 
 func MetforminDelivery(batch, expires string, packs int, codes string) stock.StockDelivery {
-	return stock.StockDelivery{StockIn: stock.StockIn{Place: "v01", Medicine: "metformin", Lot: rx.Lot{Batch: batch, Expires: expires, Packs: packs}}, Codes: codes}
+	return stock.StockDelivery{StockIn: stock.StockIn{Place: "v01", Medicine: "metformin", Lot: medicationdispense.Lot{Batch: batch, Expires: expires, Packs: packs}}, Codes: codes}
 }
 
 func (v *Village) ReviseMetformin(change func(*chart.Medicine)) {
@@ -33,7 +34,7 @@ type LotsInput struct {
 // Stock books in metformin that expires in some days, also of a batch that was delivered before.
 func (v *Village) Stock(at *caretest.Site, who care.Actor, place care.ID, batch string, days, packs int) stock.StockIn {
 	v.T.Helper()
-	in := stock.StockIn{Place: place, Medicine: "metformin", Lot: rx.Lot{Batch: batch, Expires: rx.DayOf(v.Now().AddDate(0, 0, days)), Packs: packs}}
+	in := stock.StockIn{Place: place, Medicine: "metformin", Lot: medicationdispense.Lot{Batch: batch, Expires: rx.DayOf(v.Now().AddDate(0, 0, days)), Packs: packs}}
 	at.Do(who, "prescription.stock-in", stock.StockDelivery{StockIn: in, BatchConfirmed: batch})
 	v.Settle()
 	return in

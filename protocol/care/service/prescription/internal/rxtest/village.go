@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/conflict"
 	"xiangyi/protocol/care/service/medicine"
 	"xiangyi/protocol/care/service/prescription"
@@ -83,7 +84,7 @@ func people(k *care.Kind) care.Service {
 			}),
 			care.Do(act("people.sign", care.Signers...), func(d *care.Deed, in SignInput) error {
 				sense := k.Signs[slices.IndexFunc(k.Signs, func(s care.Signing) bool { return s.As == in.As })]
-				rec, err := d.Get(rx.Ref(in.ID))
+				rec, err := d.Get(chart.PrescriptionRef(in.ID))
 				if err == nil {
 					err = sense.Allows(d, d.Actor, rec.Head())
 				}
@@ -178,7 +179,7 @@ func (v *Village) Reviewed() care.ID {
 	return id
 }
 
-func (v *Village) State(at *caretest.Site, id care.ID) (s rx.State) {
+func (v *Village) State(at *caretest.Site, id care.ID) (s medicationrequest.State) {
 	v.T.Helper()
 	at.Look(func(r protocol.Reader) error {
 		c, err := rx.Read(r, id)

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
@@ -22,7 +23,7 @@ func AcceptedAlerts(r protocol.Reader, order summary.Order, f *chart.Finding) (a
 	if id == "" {
 		return 0, 0, nil
 	}
-	review, rec, err := care.Read[rx.Review](r, rx.ReviewRef(id))
+	review, rec, err := care.Read[medicationrequest.Review](r, medicationrequest.ReviewRef(id))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return 0, 0, nil
 	}
@@ -33,7 +34,7 @@ func AcceptedAlerts(r protocol.Reader, order summary.Order, f *chart.Finding) (a
 		return 0, 0, nil
 	}
 	if len(review.Alerts) > 0 {
-		p, err := care.ReadOrNone[rx.Prescription](r, rx.Ref(id))
+		p, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(id))
 		if err != nil {
 			return 0, 0, fmt.Errorf("read an approved prescription: %w", err)
 		}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
@@ -68,14 +69,14 @@ func (k *Checker) OwnFindings(r protocol.Reader, c *rx.Case) ([]chart.Finding, e
 
 // AwaitsHandout reports whether a prescription is signed, valid and not yet handed out.
 func AwaitsHandout(c *rx.Case) bool {
-	return c.State == rx.Second || c.State == rx.Sent || c.State == rx.Good
+	return c.State == medicationrequest.Second || c.State == medicationrequest.Sent || c.State == medicationrequest.Good
 }
 
 // PendingCases lists the person's other signed, unexpired prescriptions that have not been handed out, and the draft that
 // is signed together with this one.
 func PendingCases(r protocol.Reader, c *rx.Case) (out []rx.Case, err error) {
-	found, err := care.All[rx.Prescription](r, protocol.Query{
-		Kind: rx.Kind, Index: "person", Match: []string{string(c.Person)}, From: r.Now().AddDate(0, 0, -rx.MaxValidDays),
+	found, err := care.All[chart.Prescription](r, protocol.Query{
+		Kind: chart.KindPrescription, Index: "person", Match: []string{string(c.Person)}, From: r.Now().AddDate(0, 0, -rx.MaxValidDays),
 	})
 	for i := 0; i < len(found) && err == nil; i++ {
 		other := rx.Case{Prescription: found[i].Value, ID: found[i].Ref.ID, Rec: found[i].Record}
@@ -88,7 +89,7 @@ func PendingCases(r protocol.Reader, c *rx.Case) (out []rx.Case, err error) {
 
 // signedWith reports whether two drafts are a visit's medicines and its formula.
 func signedWith(c *rx.Case, other *rx.Case) bool {
-	drafts := c.State == rx.Draft && other.State == rx.Draft
+	drafts := c.State == medicationrequest.Draft && other.State == medicationrequest.Draft
 	return drafts && c.Note == other.Note && (c.Formula == nil) != (other.Formula == nil)
 }
 
@@ -160,7 +161,7 @@ func (k *Checker) check(r protocol.Reader, c *rx.Case, course chart.Course, othe
 }
 
 // linesToCome leaves out what a skin test or a doctor has stopped, since nobody will get it.
-func linesToCome(r protocol.Reader, c *rx.Case) (out []rx.Line, _ error) {
+func linesToCome(r protocol.Reader, c *rx.Case) (out []chart.PrescriptionLine, _ error) {
 	holds, err := rx.ReadHolds(r, c)
 	if err != nil {
 		return nil, err
@@ -211,7 +212,7 @@ func formulasTaken(r protocol.Reader, course *chart.Course) (out []rx.Case, err 
 // AllergicTo lists the medicines with a serious allergy alert. No page or paper asks for their skin test, since the test
 // itself can cause anaphylaxis.
 func (k *Checker) AllergicTo(r protocol.Reader, c *rx.Case) (medicines []care.ID, _ error) {
-	if k.Judge == nil || !slices.ContainsFunc(c.Lines, func(l rx.Line) bool { return l.Test == rx.TestBefore }) {
+	if k.Judge == nil || !slices.ContainsFunc(c.Lines, func(l chart.PrescriptionLine) bool { return l.Test == rx.TestBefore }) {
 		return nil, nil
 	}
 	found, err := k.Findings(r, c)

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/internal/sides"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/internal/usealert"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -87,7 +88,7 @@ func (k *Checker) historyResult(r protocol.Reader, _ care.ID, t care.Task) (stri
 		return ended, nil
 	}
 	// An expired prescription may have been handed out at a station that is still offline.
-	if c.State == rx.Stopped && !use.Supplied {
+	if c.State == medicationrequest.Stopped && !use.Supplied {
 		return "药没有发出", nil
 	}
 	unseen, handled, err := k.unseenAlerts(r, &c)
@@ -147,10 +148,10 @@ func (k *Checker) NoteUnknownHistory(d *care.Deed, c *rx.Case) error {
 
 func signedWithoutHistory(r protocol.Reader, c protocol.Change) (out []care.Request, _ error) {
 	for _, w := range c.Writes {
-		if c.Site == protocol.County || w.Ref.Kind != rx.KindReview {
+		if c.Site == protocol.County || w.Ref.Kind != medicationrequest.KindReview {
 			continue
 		}
-		review, err := care.ReadOrNone[rx.Review](r, w.Ref)
+		review, err := care.ReadOrNone[medicationrequest.Review](r, w.Ref)
 		if err != nil {
 			return nil, err
 		}
@@ -171,7 +172,7 @@ func signedWithoutHistory(r protocol.Reader, c protocol.Change) (out []care.Requ
 }
 
 // needsHistoryCheck includes every visitor who is followed without a stated basis: nothing says what that station knew.
-func needsHistoryCheck(r protocol.Reader, v *rx.Review) (bool, error) {
+func needsHistoryCheck(r protocol.Reader, v *medicationrequest.Review) (bool, error) {
 	if len(v.Provisional) > 0 {
 		return true, nil
 	}
@@ -238,7 +239,7 @@ func (k *Checker) checkHistory(d *care.Deed, in forms.Coded) error {
 	if err != nil {
 		return err
 	}
-	if c.State == rx.Stopped {
+	if c.State == medicationrequest.Stopped {
 		return nil
 	}
 	unseen, _, err := k.unseenAlerts(d, &c)
@@ -251,7 +252,7 @@ func (k *Checker) checkHistory(d *care.Deed, in forms.Coded) error {
 	return historyTask.Open(d, HistoryTask(c.ID).ID, care.Task{
 		Site:   c.Site,
 		Person: c.Person,
-		About:  rx.Ref(c.ID),
+		About:  chart.PrescriptionRef(c.ID),
 		Path:   paths.Sheet(c.ID),
 		Now:    slices.ContainsFunc(unseen, isSerious),
 		Words:  "按县里的档案复核，这张处方有新的过敏或用药警示。请打开核对，并联系本人",

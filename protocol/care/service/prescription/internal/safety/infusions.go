@@ -6,10 +6,11 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
-func intravenous(l rx.Line) bool { return l.Route == rx.Intravenous }
+func intravenous(l chart.PrescriptionLine) bool { return l.Route == rx.Intravenous }
 
 // otherInfusions lists the intravenous lines that count towards a day's volume beside those of c. The medication list
 // cannot give them, since it keeps one order for each product.
@@ -33,9 +34,9 @@ func otherInfusions(r protocol.Reader, c *rx.Case, waiting []rx.Case) (out []cha
 }
 
 // runningInfusions lists the lines that were handed out on the person's other infusion prescriptions, and still run.
-func runningInfusions(r protocol.Reader, c *rx.Case) (out []rx.Line, _ error) {
-	found, err := care.All[rx.Prescription](r, protocol.Query{
-		Kind:  rx.Kind,
+func runningInfusions(r protocol.Reader, c *rx.Case) (out []chart.PrescriptionLine, _ error) {
+	found, err := care.All[chart.Prescription](r, protocol.Query{
+		Kind:  chart.KindPrescription,
 		Index: "person",
 		Match: []string{string(c.Person)},
 		From:  r.Now().AddDate(0, 0, -rx.MaxValidDays-rx.MaxDays),
@@ -51,7 +52,7 @@ func runningInfusions(r protocol.Reader, c *rx.Case) (out []rx.Line, _ error) {
 		if err := rx.LoadState(r, &other); err != nil {
 			return nil, err
 		}
-		if other.State != rx.Handed {
+		if other.State != medicationrequest.Handed {
 			continue
 		}
 		lines, err := runningLines(r, &other)
@@ -64,7 +65,7 @@ func runningInfusions(r protocol.Reader, c *rx.Case) (out []rx.Line, _ error) {
 }
 
 // runningLines counts a line's days from the hand-out. One that was stopped or returned counts only on the day of a dose.
-func runningLines(r protocol.Reader, c *rx.Case) (out []rx.Line, _ error) {
+func runningLines(r protocol.Reader, c *rx.Case) (out []chart.PrescriptionLine, _ error) {
 	b, err := rx.CaseBalance(r, c)
 	if err != nil {
 		return nil, err
@@ -76,12 +77,12 @@ func runningLines(r protocol.Reader, c *rx.Case) (out []rx.Line, _ error) {
 	today := rx.DayOf(r.Now())
 	for i := range b.Lines {
 		l := &b.Lines[i]
-		listed := slices.ContainsFunc(toCome, func(o rx.Line) bool { return o.Medicine == l.Medicine })
+		listed := slices.ContainsFunc(toCome, func(o chart.PrescriptionLine) bool { return o.Medicine == l.Medicine })
 		goesOn := listed && !rx.StopsLine(l.Ended) && l.InHand() > 0
 		withinDays := today < rx.DayOf(b.First.At.AddDate(0, 0, max(l.Days, 1)))
 		givenToday := l.Given > 0 && rx.DayOf(l.GivenAt) == today
 		if goesOn && withinDays || givenToday {
-			out = append(out, l.Line)
+			out = append(out, l.PrescriptionLine)
 		}
 	}
 	return out, nil

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/clinical"
 )
@@ -22,7 +23,7 @@ const (
 
 // IsRefill reports whether a line continues a signed long-term line unchanged, for the same condition, within the
 // long-prescription rule.
-func IsRefill(r protocol.Reader, p *rx.Prescription, l *rx.Line) (bool, error) {
+func IsRefill(r protocol.Reader, p *chart.Prescription, l *chart.PrescriptionLine) (bool, error) {
 	if l.From == "" || p.Urgent || rx.Injected(l.Route) {
 		return false, nil
 	}
@@ -58,19 +59,19 @@ func AllowsLongSupply(m *chart.Medicine) bool {
 	return !antimicrobial && m.Controlled().Special == ""
 }
 
-func sameUse(l *rx.Line, was *rx.Line) bool {
+func sameUse(l *chart.PrescriptionLine, was *chart.PrescriptionLine) bool {
 	return was.Dose == l.Dose && was.Unit == l.Unit && was.Route == l.Route && was.FrequencyChoice() == l.FrequencyChoice()
 }
 
 // SignedAndStanding is also true once the prescription has expired or been handed out.
 func SignedAndStanding(c *rx.Case) bool {
-	signed := c.Review.State == rx.Sent || c.Review.State == rx.Good
-	return signed && c.State != rx.Draft && c.Stop.At.IsZero()
+	signed := c.Review.State == medicationrequest.Sent || c.Review.State == medicationrequest.Good
+	return signed && c.State != medicationrequest.Draft && c.Stop.At.IsZero()
 }
 
 // sharesDiagnosis compares ICD-10 categories, and the diagnoses' names for notes without a code.
-func sharesDiagnosis(p *rx.Prescription, other *rx.Prescription) bool {
-	conditions := func(p *rx.Prescription) []string {
+func sharesDiagnosis(p *chart.Prescription, other *chart.Prescription) bool {
+	conditions := func(p *chart.Prescription) []string {
 		out := strings.FieldsFunc(p.Diagnosis, func(r rune) bool { return strings.ContainsRune(";；、", r) })
 		codes, _ := clinical.ParseICD10(p.Code)
 		for _, code := range codes {

@@ -10,7 +10,7 @@ import (
 )
 
 // UsualLimit is for how many days a line needs no reason.
-func UsualLimit(t *rx.Terms) int {
+func UsualLimit(t *chart.PrescriptionTerms) int {
 	if t.Urgent {
 		return rx.UrgentDays
 	}
@@ -18,22 +18,22 @@ func UsualLimit(t *rx.Terms) int {
 }
 
 // OverLimits tells what goes over a limit: it needs a reason. See excess for the second signature.
-func OverLimits(p *rx.Prescription, found []chart.Finding) bool {
-	return slices.ContainsFunc(p.Lines, func(l rx.Line) bool { return l.Days > UsualLimit(&p.Terms) }) ||
+func OverLimits(p *chart.Prescription, found []chart.Finding) bool {
+	return slices.ContainsFunc(p.Lines, func(l chart.PrescriptionLine) bool { return l.Days > UsualLimit(&p.PrescriptionTerms) }) ||
 		slices.ContainsFunc(found, func(f chart.Finding) bool { return f.Grade == chart.GradeNeedsReason })
 }
 
 // ReasonMissing says what needs the reason. The pharmacist reads it too, if a fact arrived after the doctor signed.
-func ReasonMissing(p *rx.Prescription, found []chart.Finding) error {
+func ReasonMissing(p *chart.Prescription, found []chart.Finding) error {
 	if slices.ContainsFunc(found, func(f chart.Finding) bool { return f.Grade == chart.GradeNeedsReason }) {
 		return protocol.Refuse("reason-missing", "有严重的用药提示，须由开方医生写明原因").OnField("why")
 	}
-	return protocol.Refuse("reason-missing", "用药超过 %d 天，请写明原因", UsualLimit(&p.Terms)).OnField("why")
+	return protocol.Refuse("reason-missing", "用药超过 %d 天，请写明原因", UsualLimit(&p.PrescriptionTerms)).OnField("why")
 }
 
 // explainMissingReason is ReasonMissing, which also names the first long line that is neither a refill nor a standard
 // course, and says why.
-func explainMissingReason(r protocol.Reader, p *rx.Prescription, found []chart.Finding) error {
+func explainMissingReason(r protocol.Reader, p *chart.Prescription, found []chart.Finding) error {
 	serious := slices.ContainsFunc(found, func(f chart.Finding) bool { return f.Grade == chart.GradeNeedsReason })
 	if serious || p.Urgent || p.Formula != nil {
 		return ReasonMissing(p, found)
@@ -87,7 +87,7 @@ func (k *Checker) NeedSignable(r protocol.Reader, c *rx.Case) ([]chart.Finding, 
 }
 
 // LacksReason reports whether a prescription needs a reason that it does not have.
-func LacksReason(p *rx.Prescription, found []chart.Finding) bool {
+func LacksReason(p *chart.Prescription, found []chart.Finding) bool {
 	return OverLimits(p, found) && !hasReason(p, found)
 }
 
@@ -104,7 +104,7 @@ func NeedComplete(c *rx.Case) error {
 		return protocol.Refuse("where-missing", "请说明本人是不是在面前").OnField("where")
 	case !c.Asked:
 		return protocol.Refuse("allergies-unasked", "开药前请当面问清过敏史，再打勾").OnField("asked")
-	case slices.ContainsFunc(c.Lines, func(l rx.Line) bool { return l.Days > rx.MaxDays }):
+	case slices.ContainsFunc(c.Lines, func(l chart.PrescriptionLine) bool { return l.Days > rx.MaxDays }):
 		return protocol.Refuse("days-most", "一张处方最多开 12 周的药")
 	}
 	return nil
@@ -141,9 +141,9 @@ func needChildEscort(r protocol.Reader, c *rx.Case) error {
 const LongTermReason = "慢性病长期用药，续开原处方"
 
 // hasReason reports whether the prescription has a reason for all that exceeds a limit.
-func hasReason(p *rx.Prescription, found []chart.Finding) bool {
+func hasReason(p *chart.Prescription, found []chart.Finding) bool {
 	rest := *p
-	rest.Lines = slices.DeleteFunc(slices.Clone(p.Lines), func(l rx.Line) bool {
+	rest.Lines = slices.DeleteFunc(slices.Clone(p.Lines), func(l chart.PrescriptionLine) bool {
 		return l.From != "" || p.Why == StandardCourseReason && IsStandardCourse(p, l)
 	})
 	return HasOwnReason(p) || p.Why != "" && !OverLimits(&rest, found)

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -17,7 +18,7 @@ func (k *Checker) SheetAlerts() care.Derivation {
 	inputs := slices.Concat(chart.SummaryKinds(summary.Facts...), []protocol.Kind{chart.KindVisitNote})
 	slices.Sort(inputs)
 	return care.Derivation{
-		Kind:      rx.KindChoice,
+		Kind:      chart.KindPharmacyChoice,
 		Source:    care.KindResident,
 		Inputs:    slices.Compact(inputs),
 		Action:    forms.ClinicalAction("prescription.recheck-sheet", "异地取药前用药复核"),
@@ -26,7 +27,7 @@ func (k *Checker) SheetAlerts() care.Derivation {
 }
 
 func (k *Checker) recheckSheets(d *care.Deed, person care.ID) error {
-	waiting, err := PendingCases(d, (&rx.Case{Prescription: rx.Prescription{Person: person}}))
+	waiting, err := PendingCases(d, (&rx.Case{Prescription: chart.Prescription{Person: person}}))
 	if err != nil {
 		return err
 	}
@@ -39,11 +40,11 @@ func (k *Checker) recheckSheets(d *care.Deed, person care.ID) error {
 }
 
 func (k *Checker) recheckSheet(d *care.Deed, c *rx.Case) error {
-	choice, err := care.ReadOrNone[rx.Choice](d, rx.ChoiceRef(c.ID))
+	choice, err := care.ReadOrNone[medicationrequest.Choice](d, medicationrequest.ChoiceRef(c.ID))
 	if err != nil {
 		return err
 	}
-	if elsewhere := choice.Sheet != nil && choice.Site != c.Site; !elsewhere || c.State != rx.Good {
+	if elsewhere := choice.Sheet != nil && choice.Site != c.Site; !elsewhere || c.State != medicationrequest.Good {
 		return nil
 	}
 	found, err := k.Findings(d, c)
@@ -64,6 +65,6 @@ func (k *Checker) recheckSheet(d *care.Deed, c *rx.Case) error {
 		return nil
 	}
 	sheet.Recheck, sheet.Revised, sheet.Instruction = alerted, revised, instruction
-	_, err = care.Write(d, protocol.Draft{Ref: rx.ChoiceRef(c.ID)}, &choice)
+	_, err = care.Write(d, protocol.Draft{Ref: medicationrequest.ChoiceRef(c.ID)}, &choice)
 	return err
 }

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"xiangyi/protocol/care/service/prescription/internal/rx"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/clinical"
 )
 
@@ -20,7 +20,7 @@ const insulin = "胰岛素"
 
 // IsStandardCourse reports whether a line, new or renewed, is a usual treatment of the coded diagnosis, and no longer
 // than usual. A prescription with the doctor's own reason has none, since a second signature confirms that reason.
-func IsStandardCourse(p *rx.Prescription, l rx.Line) bool {
+func IsStandardCourse(p *chart.Prescription, l chart.PrescriptionLine) bool {
 	if p.Urgent || HasOwnReason(p) {
 		return false
 	}
@@ -29,7 +29,7 @@ func IsStandardCourse(p *rx.Prescription, l rx.Line) bool {
 }
 
 // standardDays is the longest standard course of a line's medicine for a diagnosis; zero if there is none.
-func standardDays(code string, l *rx.Line) (most int) {
+func standardDays(code string, l *chart.PrescriptionLine) (most int) {
 	codes, _ := clinical.ParseICD10(code)
 	diagnosed := func(text string) bool {
 		icd, _ := clinical.ParseICDRange(text)
@@ -57,6 +57,6 @@ func standardDays(code string, l *rx.Line) (most int) {
 }
 
 // HasOwnReason reports whether the reason is the doctor's own words.
-func HasOwnReason(p *rx.Prescription) bool {
+func HasOwnReason(p *chart.Prescription) bool {
 	return p.Why != "" && p.Why != LongTermReason && p.Why != StandardCourseReason
 }

@@ -3,6 +3,7 @@ package shipping
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
@@ -22,7 +23,7 @@ func AddTo(k *safety.Checker, s care.Service) care.Service {
 		{Path: "/prescription/shipment/{shipment}", Channels: "kiosk,desk,portal", View: "prescription.shipment",
 			Template: "prescription/shipment", Title: "配送进度", Live: []protocol.Kind{rx.KindShipment}},
 		{Path: "/prescription/shipments", Channels: "portal", View: "prescription.shipments", Template: "prescription/list",
-			Title: "药品配送", Live: []protocol.Kind{rx.KindShipment, rx.KindChoice},
+			Title: "药品配送", Live: []protocol.Kind{rx.KindShipment, chart.KindPharmacyChoice},
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "send", Label: "药品配送", Order: 48}},
 	}...)
 	s.Actions = append(s.Actions, setCourier(), deliver(k), track())

@@ -8,6 +8,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationdispense"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -81,7 +83,7 @@ func deliver(k *safety.Checker) care.Action {
 		if err := rx.AddShipmentStep(d, s, id, rx.ShipRequested, ""); err != nil {
 			return err
 		}
-		return counter.ChoosePlace(d, &c, &rx.Choice{
+		return counter.ChoosePlace(d, &c, &medicationrequest.Choice{
 			Person: c.Person, Place: s.Place, Site: protocol.County, By: d.Actor.ID, At: d.Now(), Code: c.Review.Code, Shipment: id,
 		})
 	})
@@ -116,7 +118,7 @@ func track() care.Action {
 		if err != nil || in.State != rx.ShipReturned && in.State != rx.ShipLost {
 			return err
 		}
-		h, _, err := care.Read[rx.Handout](d, protocol.Ref{Kind: rx.KindHandout, ID: s.Handout})
+		h, _, err := care.Read[medicationdispense.Handout](d, protocol.Ref{Kind: medicationdispense.KindHandout, ID: s.Handout})
 		if err != nil {
 			return err
 		}

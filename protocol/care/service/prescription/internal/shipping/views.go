@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -32,7 +33,7 @@ func DeliveryTiles(l *care.Look, k *safety.Checker, c *rx.Case) (out []screen.Ti
 		if tile.Note = open[i].Value.Name; counter.MayShip(l, k, c.Lines) != nil {
 			tile.Closed = "有的药不能邮寄"
 		}
-		if err := rx.CloseIfHeld(l, c, &rx.Choice{Site: p.Site, Shipment: open[i].Ref.ID}, &tile); err != nil {
+		if err := rx.CloseIfHeld(l, c, &medicationrequest.Choice{Site: p.Site, Shipment: open[i].Ref.ID}, &tile); err != nil {
 			return nil, err
 		}
 		out = append(out, tile)
@@ -211,11 +212,11 @@ func openShipments(l *care.Look) (out []openShipment, err error) {
 				continue
 			}
 			c, readErr := rx.Read(care.Unmasked(l), s.Value.Prescription)
-			choice, err := care.ReadOrNone[rx.Choice](l, rx.ChoiceRef(c.ID))
+			choice, err := care.ReadOrNone[medicationrequest.Choice](l, medicationrequest.ChoiceRef(c.ID))
 			if err := cmp.Or(readErr, err); err != nil {
 				return nil, err
 			}
-			if c.State == rx.Good && choice.Shipment == s.Ref.ID {
+			if c.State == medicationrequest.Good && choice.Shipment == s.Ref.ID {
 				out = append(out, openShipment{s.Value, "/prescription/counter?code=" + choice.Code})
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/sides"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -38,7 +39,7 @@ var stoppedBatchGiven = care.TaskType{
 	Outcomes:   care.CallBackOutcomes,
 	Sides:      stoppedBatchSides,
 	OpenWhile: care.TaskRule{
-		Reads:  []protocol.Kind{billing.KindSale, rx.KindHandout, KindMovement},
+		Reads:  []protocol.Kind{billing.KindSale, medicationdispense.KindHandout, KindMovement},
 		About:  crossingsResumed,
 		Result: stoppedBatchResult,
 	},
@@ -60,7 +61,7 @@ func crossingChecker() care.Reaction {
 				continue
 			}
 			due := w.Ref.Kind == KindMovement && c.Action == "prescription.stocktake"
-			if w.Ref.Kind == rx.KindHandout {
+			if w.Ref.Kind == medicationdispense.KindHandout {
 				_, stops, err := stopsOfHandout(r, w.Ref, r.Now())
 				if err != nil {
 					return nil, err
@@ -89,7 +90,7 @@ func checkCrossing() care.Action {
 		if in.Kind == KindMovement {
 			return checkCount(d, in.ID)
 		}
-		h, _, err := care.Read[rx.Handout](d, in)
+		h, _, err := care.Read[medicationdispense.Handout](d, in)
 		if err != nil {
 			return err
 		}
@@ -230,7 +231,7 @@ func recountSides(l *care.Look, id care.ID, t care.Task) ([]care.CrossingSide, e
 // stopsOfHandout describes the county's stops of the batches that a hand-out gave, and names those batches. A station
 // that knew of a stop would have refused.
 func stopsOfHandout(r protocol.Reader, ref protocol.Ref, until time.Time) (given []string, stops []care.CrossingSide, _ error) {
-	h, err := care.ReadOrNone[rx.Handout](r, ref)
+	h, err := care.ReadOrNone[medicationdispense.Handout](r, ref)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -280,7 +281,7 @@ func stoppedBatchResult(r protocol.Reader, _ care.ID, t care.Task) (string, erro
 	if r.Site() != protocol.County {
 		return "", nil
 	}
-	h, _, err := care.Read[rx.Handout](r, t.About)
+	h, _, err := care.Read[medicationdispense.Handout](r, t.About)
 	if err != nil {
 		return "", err
 	}
@@ -309,7 +310,7 @@ func stoppedBatchResult(r protocol.Reader, _ care.ID, t care.Task) (string, erro
 
 func stoppedBatchSides(l *care.Look, _ care.ID, t care.Task) ([]care.CrossingSide, error) {
 	r := care.Unmasked(l)
-	h, rec, err := care.Read[rx.Handout](r, t.About)
+	h, rec, err := care.Read[medicationdispense.Handout](r, t.About)
 	if err != nil {
 		return nil, err
 	}
@@ -318,7 +319,7 @@ func stoppedBatchSides(l *care.Look, _ care.ID, t care.Task) ([]care.CrossingSid
 		return nil, err
 	}
 	out = append(out, care.SideOf(rec.Head(), h.By, h.At, "发药", strings.Join(given, "、")))
-	source := care.FactSource{Ref: protocol.Ref{Kind: rx.Kind, ID: h.Prescription}, At: h.At}
+	source := care.FactSource{Ref: protocol.Ref{Kind: chart.KindPrescription, ID: h.Prescription}, At: h.At}
 	source.Protected, err = care.LockedRef(l, source.Ref)
 	for i := range out { // beside the patient's name, the stop too tells what they take
 		out[i].Source = source

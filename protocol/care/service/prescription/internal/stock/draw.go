@@ -9,18 +9,20 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
 // Picking is a hand-out that is being put together from the shelves.
 type Picking struct {
-	rx.Handout
+	medicationdispense.Handout
 	Sold    []billing.BillLine // one for each line of the prescription, also if nothing is given
 	Shelves map[care.ID]*shelf
 }
 
 // Draw takes each line from the scanned packs, then from the batches that the dispenser named or that expire first.
-func (h *Picking) Draw(r protocol.Reader, lines []rx.Line, codes string) error {
+func (h *Picking) Draw(r protocol.Reader, lines []chart.PrescriptionLine, codes string) error {
 	place := Pharmacy{ID: h.Place, Site: h.Site}
 	scanned, err := place.scanned(r, codes)
 	if err != nil {
@@ -57,7 +59,7 @@ func (h *Picking) Draw(r protocol.Reader, lines []rx.Line, codes string) error {
 		var batches []string
 		for _, l := range sold.Lots {
 			batches = append(batches, l.Batch)
-			h.Drawn = append(h.Drawn, rx.Draw{Medicine: given.Medicine, Lot: rx.Lot{Batch: l.Batch, Expires: l.Expires, Packs: l.Packs}})
+			h.Drawn = append(h.Drawn, medicationdispense.Draw{Medicine: given.Medicine, Lot: medicationdispense.Lot{Batch: l.Batch, Expires: l.Expires, Packs: l.Packs}})
 		}
 		given.Batch = strings.Join(batches, BatchSeparator)
 	}
@@ -68,7 +70,7 @@ func (h *Picking) Draw(r protocol.Reader, lines []rx.Line, codes string) error {
 }
 
 // batchesOf splits a line's batches, which are free text at a place without stock control.
-func batchesOf(line *rx.Given) (out []string) {
+func batchesOf(line *medicationdispense.Given) (out []string) {
 	for batch := range strings.SplitSeq(line.Batch, BatchSeparator) {
 		out = append(out, BatchNumber(batch))
 	}
@@ -80,7 +82,7 @@ func wholePackOnly(name string) error {
 }
 
 // drawLine fills one line, and returns the scanned packs that it did not use.
-func (s *shelf) drawLine(now time.Time, l *rx.Line, named string, sold *billing.BillLine, scanned []pack) (rest []pack, err error) {
+func (s *shelf) drawLine(now time.Time, l *chart.PrescriptionLine, named string, sold *billing.BillLine, scanned []pack) (rest []pack, err error) {
 	packs, pieces, perPack := sold.Quantity, sold.Pieces, s.PackSize(sold.PerPack)
 	for _, p := range scanned {
 		whole, loose := 0, min(pieces, p.Left)
@@ -91,7 +93,7 @@ func (s *shelf) drawLine(now time.Time, l *rx.Line, named string, sold *billing.
 			rest = append(rest, p)
 			continue
 		}
-		if p.Printed.Expires != "" && !Outlasts((rx.Lot{Expires: p.Printed.Expires}), now, l.Days) {
+		if p.Printed.Expires != "" && !Outlasts((medicationdispense.Lot{Expires: p.Printed.Expires}), now, l.Days) {
 			return nil, expiresTooSoon(l.Name).OnField("codes")
 		}
 		batch := cmp.Or(p.Batch, p.Printed.Batch, named)
@@ -126,9 +128,9 @@ func (s *shelf) drawLine(now time.Time, l *rx.Line, named string, sold *billing.
 	return rest, nil
 }
 
-func (s *shelf) short(now time.Time, l *rx.Line, named string) error {
+func (s *shelf) short(now time.Time, l *chart.PrescriptionLine, named string) error {
 	shortDated := func(lot ShelfLot) bool {
-		return !lot.Stopped && lot.Expires >= rx.DayOf(now) && !Outlasts((rx.Lot{Expires: lot.Expires}), now, l.Days)
+		return !lot.Stopped && lot.Expires >= rx.DayOf(now) && !Outlasts((medicationdispense.Lot{Expires: lot.Expires}), now, l.Days)
 	}
 	switch {
 	case named != "":

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/codec/normal"
@@ -19,12 +20,12 @@ import (
 type StockIn struct {
 	Place    care.ID `json:"place"`
 	Medicine care.ID `json:"medicine"`
-	rx.Lot
+	medicationdispense.Lot
 }
 
 // lot reads the batch as printed on the pack, where a month means its last day.
-func (in StockIn) lot(now time.Time) (rx.Lot, error) {
-	l := rx.Lot{Batch: BatchNumber(in.Batch), Packs: in.Packs}
+func (in StockIn) lot(now time.Time) (medicationdispense.Lot, error) {
+	l := medicationdispense.Lot{Batch: BatchNumber(in.Batch), Packs: in.Packs}
 	date, err := normal.Date(in.Expires)
 	if l.Expires = date.String(); len(l.Expires) == len("2006-01") {
 		l.Expires = rx.DayOf(date.Start(care.Zone).AddDate(0, 1, -1))

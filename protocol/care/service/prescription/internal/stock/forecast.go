@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
+	"xiangyi/protocol/care/chart"
 )
 
 // The pages and the guide quote these periods.
@@ -41,7 +41,7 @@ func (p Pharmacy) forecast(r protocol.Reader, s *shelf) (*forecast, error) {
 	f := &forecast{stock: s}
 	var lots []ShelfLot
 	for _, l := range s.Lots {
-		if s.medicine.Usable(r.Now()) && l.Quantity() > 0 && l.unfit(r.Now(), &rx.Line{}, s.PackSize(0)) == nil {
+		if s.medicine.Usable(r.Now()) && l.Quantity() > 0 && l.unfit(r.Now(), &chart.PrescriptionLine{}, s.PackSize(0)) == nil {
 			lots, f.usable = append(lots, l), f.usable+l.Quantity()
 		}
 	}

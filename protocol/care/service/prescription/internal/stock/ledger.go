@@ -9,7 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
+	"xiangyi/protocol/care/records/medicationdispense"
 )
 
 // KindMovement is the kind of the stock ledger's records. They name no patient and are never revised.
@@ -165,7 +165,7 @@ func (p Pharmacy) rebalance(d *care.Deed, medicine care.ID, m *Movement) error {
 		if l.Medicine != medicine {
 			continue
 		}
-		s.Lots = addLots(m.At, s.Lots, rx.Lot{Batch: l.Batch, Expires: l.Expires, Packs: l.Sealed})
+		s.Lots = addLots(m.At, s.Lots, medicationdispense.Lot{Batch: l.Batch, Expires: l.Expires, Packs: l.Sealed})
 		s.Loose = addLoose(m.At, s.Loose, Loose{l.Batch, l.Expires, l.Quantity - l.Sealed*l.PerPack})
 		s.note(m, &l, before)
 	}

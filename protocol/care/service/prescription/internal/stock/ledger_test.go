@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
@@ -226,7 +227,7 @@ func TestTheLedgerReadsWhatReleasedProgramsWrote(t *testing.T) {
 			return err
 		})
 		s.Place, s.Medicine, s.At, s.Why = "v01", "metformin", v.Now(), why
-		s.Lots, s.Loose = []rx.Lot{{Batch: "A", Expires: "2032-01-31", Packs: packs}}, []Loose{{"A", "2032-01-31", pieces}}
+		s.Lots, s.Loose = []medicationdispense.Lot{{Batch: "A", Expires: "2032-01-31", Packs: packs}}, []Loose{{"A", "2032-01-31", pieces}}
 		v.V01.Seed(ref, "", &s)
 	}
 	released(5, 0, "")

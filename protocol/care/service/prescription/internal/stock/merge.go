@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/internal/merge"
 )
@@ -61,17 +62,17 @@ type balanceRevision = merge.Revision[Stock]
 func mergeBalances(heads []*balanceRevision) Stock {
 	out := heads[0].Value
 	out.Lots, out.Loose, out.Notes = nil, nil, nil
-	var batches []rx.Lot
+	var batches []medicationdispense.Lot
 	for _, head := range heads {
 		b := &head.Value
 		out.At, out.Earlier = rx.LaterOf(out.At, b.At), rx.LaterOf(out.Earlier, b.lastUnposted())
 		out.Place = cmp.Or(out.Place, b.Place)
 		out.PerPack, out.PackUnit = cmp.Or(out.PerPack, b.PerPack), cmp.Or(out.PackUnit, b.PackUnit)
 		for _, l := range b.held() {
-			batches = append(batches, rx.Lot{Batch: l.Batch, Expires: l.Expires})
+			batches = append(batches, medicationdispense.Lot{Batch: l.Batch, Expires: l.Expires})
 		}
 		for _, n := range b.Notes {
-			batches = append(batches, rx.Lot{Batch: n.Batch, Expires: n.Expires})
+			batches = append(batches, medicationdispense.Lot{Batch: n.Batch, Expires: n.Expires})
 		}
 	}
 	out.Posted = out.At // or the merge would read as an unposted movement
@@ -127,7 +128,7 @@ func mergeBatch(out *Stock, heads []*balanceRevision, batch, expires string) {
 			n.PackUnit = unit
 		}
 	}
-	out.Lots = addLots(out.At, out.Lots, rx.Lot{Batch: batch, Expires: expires, Packs: b.packs})
+	out.Lots = addLots(out.At, out.Lots, medicationdispense.Lot{Batch: batch, Expires: expires, Packs: b.packs})
 	out.Loose = addLoose(out.At, out.Loose, Loose{batch, expires, b.pieces})
 	if n != (BatchNote{Batch: batch, Expires: expires}) {
 		out.Notes = append(out.Notes, n)

@@ -8,7 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
+	"xiangyi/protocol/care/records/medicationdispense"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
 	. "xiangyi/protocol/care/service/prescription/internal/stock"
 )
@@ -45,7 +45,7 @@ func TestAForkedBalanceIsRightOrAsksForACount(t *testing.T) {
 				book := Stock{
 					Place:    "v01",
 					Medicine: "metformin",
-					Lots:     []rx.Lot{{Batch: "A", Expires: "2032-01-31", Packs: h.packs}},
+					Lots:     []medicationdispense.Lot{{Batch: "A", Expires: "2032-01-31", Packs: h.packs}},
 					Notes:    []BatchNote{{Batch: "A", Expires: "2032-01-31", Stopped: h.stopped}},
 					At:       start.Add(time.Duration(h.second) * time.Second),
 				}
@@ -80,7 +80,7 @@ func TestAForkedBalanceIsRightOrAsksForACount(t *testing.T) {
 			if !tt.count {
 				return
 			}
-			shown := StockIn{"v01", "metformin", rx.Lot{Batch: "A", Expires: "2032-01-31", Packs: tt.packs}}
+			shown := StockIn{"v01", "metformin", medicationdispense.Lot{Batch: "A", Expires: "2032-01-31", Packs: tt.packs}}
 			book(v, v.V01, Doctor, "prescription.stocktake", Stocktake{shown, strconv.Itoa(tt.packs), "清点"})
 			page := caretest.Show[LotsPage](v.V01, Doctor, "prescription.lots", LedgerInput{Medicine: "metformin"})
 			if len(page.Lots) > 0 && page.Lots[0].Forked {

@@ -10,6 +10,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationadministration"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/quote"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/seal"
@@ -44,7 +46,7 @@ func recallType() care.TaskType {
 		Grade:  care.GradeCallBack,
 		OpenWhile: care.TaskRule{
 			Reads: []protocol.Kind{
-				KindRecallOutcome, KindMovement, billing.KindSale, rx.KindHandout, rx.KindDose, care.KindTask,
+				KindRecallOutcome, KindMovement, billing.KindSale, medicationdispense.KindHandout, medicationadministration.KindDose, care.KindTask,
 			},
 			About:  medicinesRecalled,
 			Result: recallResult,
@@ -147,15 +149,15 @@ func readTask(r protocol.Reader, id care.ID) (care.Task, error) {
 
 // handoutsOf lists the place's hand-outs of some batches, newest first. It includes those that were taken back, since
 // an outcome of one stands for the patient's others too.
-func (p Pharmacy) handoutsOf(r protocol.Reader, medicine care.ID, batches ...string) (out []care.Found[rx.Handout], _ error) {
-	all := protocol.Query{Kind: rx.KindHandout, Index: "all", From: r.Now().AddDate(0, 0, -recallDays), Latest: true}
+func (p Pharmacy) handoutsOf(r protocol.Reader, medicine care.ID, batches ...string) (out []care.Found[medicationdispense.Handout], _ error) {
+	all := protocol.Query{Kind: medicationdispense.KindHandout, Index: "all", From: r.Now().AddDate(0, 0, -recallDays), Latest: true}
 	own := all
 	own.Index, own.Match = "medicine", []string{string(p.ID), string(medicine)}
 	q, err := care.IndexedOr(r, own, all)
 	if err != nil {
 		return nil, err
 	}
-	for f, err := range care.Each[rx.Handout](r, q) {
+	for f, err := range care.Each[medicationdispense.Handout](r, q) {
 		if err != nil {
 			return nil, err
 		}
@@ -167,7 +169,7 @@ func (p Pharmacy) handoutsOf(r protocol.Reader, medicine care.ID, batches ...str
 }
 
 // linesOf gives the indexes of the lines that gave some of the batches.
-func linesOf(h *rx.Handout, medicine care.ID, batches ...string) (out []int) {
+func linesOf(h *medicationdispense.Handout, medicine care.ID, batches ...string) (out []int) {
 	wanted := func(batch string) bool { return slices.Contains(batches, batch) }
 	for i := range h.Lines {
 		if l := &h.Lines[i]; l.Medicine == medicine && l.Packs > 0 && slices.ContainsFunc(batchesOf(l), wanted) {
@@ -178,7 +180,7 @@ func linesOf(h *rx.Handout, medicine care.ID, batches ...string) (out []int) {
 }
 
 // patients gives, for each patient who is still to be dealt with, the latest hand-out that they hold.
-func (c *recall) patients(r protocol.Reader) (out []care.Found[rx.Handout], _ error) {
+func (c *recall) patients(r protocol.Reader) (out []care.Found[medicationdispense.Handout], _ error) {
 	if c.Since == 0 {
 		return nil, nil
 	}
@@ -207,12 +209,12 @@ func (c *recall) patients(r protocol.Reader) (out []care.Found[rx.Handout], _ er
 			out = append(out, *f)
 		}
 	}
-	return slices.DeleteFunc(out, func(f care.Found[rx.Handout]) bool { return handled[f.Value.Person] }), nil
+	return slices.DeleteFunc(out, func(f care.Found[medicationdispense.Handout]) bool { return handled[f.Value.Person] }), nil
 }
 
 // handled reports whether a hand-out has an outcome, or a task of its own because it crossed the stop. An outcome that
 // was recorded while the stop stood answers it, also if its site knew only of another stop.
-func (c *recall) handled(r protocol.Reader, f *care.Found[rx.Handout]) (bool, error) {
+func (c *recall) handled(r protocol.Reader, f *care.Found[medicationdispense.Handout]) (bool, error) {
 	ownTask, err := c.hasCrossingTask(r, f)
 	if err != nil {
 		return false, err
@@ -231,7 +233,7 @@ func (c *recall) handled(r protocol.Reader, f *care.Found[rx.Handout]) (bool, er
 
 // hasCrossingTask reports whether a hand-out's own task names this batch, and is open or was closed by a person. The
 // task names only the batches that the county had stopped when it was opened.
-func (c *recall) hasCrossingTask(r protocol.Reader, f *care.Found[rx.Handout]) (bool, error) {
+func (c *recall) hasCrossingTask(r protocol.Reader, f *care.Found[medicationdispense.Handout]) (bool, error) {
 	task, err := readTask(r, crossingPrefix+f.Ref.ID)
 	if err != nil {
 		return false, err
@@ -247,7 +249,7 @@ func (c *recall) hasCrossingTask(r protocol.Reader, f *care.Found[rx.Handout]) (
 
 // held reports whether some of a hand-out was left when the batch was stopped, and is not back. Nobody leaves the list
 // by using the batch up at home afterwards.
-func (c *recall) held(r protocol.Reader, f *care.Found[rx.Handout]) (bool, error) {
+func (c *recall) held(r protocol.Reader, f *care.Found[medicationdispense.Handout]) (bool, error) {
 	h := &f.Value
 	if !h.Back.IsZero() {
 		return false, nil
@@ -277,7 +279,7 @@ func supplyDays(l *rx.LineBalance) int {
 		return rx.MaxDays
 	}
 	needed := quote.CoursePieces(&l.Entry, &l.Dosage)
-	if needed == 0 || rx.GivenByStaff(&l.Line) {
+	if needed == 0 || rx.GivenByStaff(&l.PrescriptionLine) {
 		return l.Days
 	}
 	return max(l.Days, rx.DivideUp(l.Days*l.Handed, needed))
@@ -304,13 +306,13 @@ func medicinesRecalled(r protocol.Reader, written protocol.Ref) ([]care.ID, erro
 			return nil, err
 		}
 		return medicinesGiven(r, s.Of)
-	case rx.KindHandout:
-		h, _, err := care.Read[rx.Handout](r, written)
+	case medicationdispense.KindHandout:
+		h, _, err := care.Read[medicationdispense.Handout](r, written)
 		if h.Back.IsZero() {
 			return nil, err
 		}
 		return medicinesGiven(r, written.ID)
-	case rx.KindDose:
+	case medicationadministration.KindDose:
 		return medicinesInjected(r, written)
 	}
 	if handout, crossing := strings.CutPrefix(string(written.ID), crossingPrefix); crossing {
@@ -320,7 +322,7 @@ func medicinesRecalled(r protocol.Reader, written protocol.Ref) ([]care.ID, erro
 }
 
 func medicinesGiven(r protocol.Reader, handout care.ID) (out []care.ID, _ error) {
-	h, err := care.ReadOrNone[rx.Handout](r, rx.HandoutRef(handout))
+	h, err := care.ReadOrNone[medicationdispense.Handout](r, medicationdispense.HandoutRef(handout))
 	for _, l := range h.Lines {
 		out = append(out, l.Medicine)
 	}
@@ -328,7 +330,7 @@ func medicinesGiven(r protocol.Reader, handout care.ID) (out []care.ID, _ error)
 }
 
 func medicinesInjected(r protocol.Reader, dose protocol.Ref) (out []care.ID, _ error) {
-	a, _, err := care.Read[rx.Administration](r, dose)
+	a, _, err := care.Read[medicationadministration.Administration](r, dose)
 	if err != nil {
 		return nil, err
 	}

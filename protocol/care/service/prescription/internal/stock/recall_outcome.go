@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -97,7 +98,7 @@ func recordRecall() care.Action {
 		if err != nil {
 			return err
 		}
-		i := slices.IndexFunc(patients, func(f care.Found[rx.Handout]) bool { return f.Ref.ID == in.Handout })
+		i := slices.IndexFunc(patients, func(f care.Found[medicationdispense.Handout]) bool { return f.Ref.ID == in.Handout })
 		if i < 0 {
 			return protocol.Refuse("not-listed", "请选择名单上的患者").OnField("handout")
 		}

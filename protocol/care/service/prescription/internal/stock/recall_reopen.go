@@ -7,7 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
+	"xiangyi/protocol/care/records/medicationadministration"
+	"xiangyi/protocol/care/records/medicationdispense"
 )
 
 // A list of patients can grow after the stop, when its task is closed or was never needed. The county then follows the
@@ -20,7 +21,7 @@ func recallsLengthened(r protocol.Reader, w *protocol.Write) (out []followInput,
 		return nil, err
 	}
 	for _, id := range handouts {
-		h, err := care.ReadOrNone[rx.Handout](r, rx.HandoutRef(id))
+		h, err := care.ReadOrNone[medicationdispense.Handout](r, medicationdispense.HandoutRef(id))
 		if err != nil {
 			return nil, err
 		}
@@ -36,10 +37,10 @@ func recallsLengthened(r protocol.Reader, w *protocol.Write) (out []followInput,
 // handoutsToList gives a hand-out that is new, as one that synced late or moved with its visit; one whose own task has
 // ended, since its patient may hold more than the task named; and those behind a withdrawn dose.
 func handoutsToList(r protocol.Reader, w *protocol.Write) ([]care.ID, error) {
-	if w.Ref.Kind == rx.KindHandout && len(w.Parents) == 0 {
+	if w.Ref.Kind == medicationdispense.KindHandout && len(w.Parents) == 0 {
 		return []care.ID{w.Ref.ID}, nil
 	}
-	if withdrawn, ok := care.RetractedRef(w.Ref); ok && withdrawn.Kind == rx.KindDose {
+	if withdrawn, ok := care.RetractedRef(w.Ref); ok && withdrawn.Kind == medicationadministration.KindDose {
 		return handoutsOfDose(r, withdrawn)
 	}
 	if w.Ref.Kind != care.KindTask || !strings.HasPrefix(string(w.Ref.ID), crossingPrefix) {
@@ -53,12 +54,12 @@ func handoutsToList(r protocol.Reader, w *protocol.Write) ([]care.ID, error) {
 }
 
 func handoutsOfDose(r protocol.Reader, ref protocol.Ref) (out []care.ID, _ error) {
-	dose, err := care.ReadOrNone[rx.Administration](r, ref)
+	dose, err := care.ReadOrNone[medicationadministration.Administration](r, ref)
 	if dose.Person == "" {
 		return nil, err
 	}
-	q := protocol.Query{Kind: rx.KindHandout, Index: "person", Match: []string{string(dose.Person)}}
-	handouts, err := care.All[rx.Handout](r, q)
+	q := protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(dose.Person)}}
+	handouts, err := care.All[medicationdispense.Handout](r, q)
 	for i := range handouts {
 		if handouts[i].Value.Prescription == dose.Prescription {
 			out = append(out, handouts[i].Ref.ID)
@@ -68,7 +69,7 @@ func handoutsOfDose(r protocol.Reader, ref protocol.Ref) (out []care.ID, _ error
 }
 
 // recallsOfHandout names the stopped batches that a hand-out gave, or may have given.
-func recallsOfHandout(r protocol.Reader, h *rx.Handout) (out []followInput, _ error) {
+func recallsOfHandout(r protocol.Reader, h *medicationdispense.Handout) (out []followInput, _ error) {
 	for _, line := range h.Lines {
 		s, err := Pharmacy{ID: h.Place, Site: h.Site}.Shelf(r, line.Medicine)
 		if err != nil {

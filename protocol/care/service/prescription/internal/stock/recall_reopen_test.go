@@ -5,6 +5,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationadministration"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
@@ -15,10 +17,10 @@ import (
 func withdrawDose(v *Village) {
 	var doses []care.ID
 	v.V01.Look(func(r protocol.Reader) (err error) {
-		doses, err = care.IDs(r, protocol.Query{Kind: rx.KindDose, Index: "person", Match: []string{string(Granny)}})
+		doses, err = care.IDs(r, protocol.Query{Kind: medicationadministration.KindDose, Index: "person", Match: []string{string(Granny)}})
 		return err
 	})
-	dose := protocol.Ref{Kind: rx.KindDose, ID: doses[0]}
+	dose := protocol.Ref{Kind: medicationadministration.KindDose, ID: doses[0]}
 	v.V01.Seed(care.RetractionRef(dose), Granny, &care.Retraction{Person: Granny, About: dose, At: v.Now()})
 	v.Settle()
 }
@@ -27,7 +29,7 @@ func TestAWithdrawnDosePutsThePatientOnTheList(t *testing.T) {
 	for _, stopFirst := range []bool{false, true} {
 		v := Clinic(t)
 		note, id := v.Injections(1)
-		lot := rx.Lot{Batch: "A", Expires: rx.DayOf(v.Now().AddDate(1, 0, 0)), Packs: 5}
+		lot := medicationdispense.Lot{Batch: "A", Expires: rx.DayOf(v.Now().AddDate(1, 0, 0)), Packs: 5}
 		book(v, v.V01, Doctor, ActStockIn, StockIn{Place: "v01", Medicine: "ampoule", Lot: lot})
 		book(v, v.County, Pharmacist, ActStockIn, StockIn{Place: "c1", Medicine: "ampoule", Lot: lot})
 		v.MustSubmit(counter.ActCheckout, v.FormOf(note))

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -107,7 +108,7 @@ func TestAListEndsWithTheDanger(t *testing.T) {
 
 func TestAProtectedPatientIsListedWithoutAName(t *testing.T) {
 	v := Clinic(t)
-	lot := rx.Lot{Batch: "A", Expires: rx.DayOf(v.Now().AddDate(1, 0, 0)), Packs: 5}
+	lot := medicationdispense.Lot{Batch: "A", Expires: rx.DayOf(v.Now().AddDate(1, 0, 0)), Packs: 5}
 	note := v.CaseOf(v.Risperidone()).Note
 	v.V01.Do(Doctor, "prescription.stock-in", StockIn{Place: "v01", Medicine: "risperidone", Lot: lot})
 	sale := book(v, v.V01, Doctor, counter.ActCheckout, Pay(note, "cash"))

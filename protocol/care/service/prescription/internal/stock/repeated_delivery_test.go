@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
 	. "xiangyi/protocol/care/service/prescription/internal/stock"
@@ -31,7 +32,7 @@ func TestFormAndImportNoticeTheSameRepeats(t *testing.T) {
 	} {
 		batch := "B" + strconv.Itoa(i)
 		in := StockDelivery{Document: c.first}
-		in.StockIn = StockIn{Place: "v01", Medicine: "metformin", Lot: rx.Lot{Batch: batch, Expires: expires, Packs: 10}}
+		in.StockIn = StockIn{Place: "v01", Medicine: "metformin", Lot: medicationdispense.Lot{Batch: batch, Expires: expires, Packs: 10}}
 		v.V01.Do(Doctor, ActStockIn, in)
 
 		row := StockRow{Name: "盐酸二甲双胍片", Batch: batch, Expires: expires, Quantity: strconv.Itoa(c.packs), Document: c.second}

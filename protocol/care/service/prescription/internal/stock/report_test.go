@@ -12,10 +12,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
 	. "xiangyi/protocol/care/service/prescription/internal/stock"
 )
@@ -36,7 +36,7 @@ func priced(batch, expires string, packs int, cost string) StockDelivery {
 
 // recounted changes a batch of metformin at v01 from the packs and pieces that the form showed.
 func recounted(batch, expires string, packs, pieces int, counted, countedPieces string) Recount {
-	lot := StockIn{Place: "v01", Medicine: "metformin", Lot: rx.Lot{Batch: batch, Expires: expires, Packs: packs}}
+	lot := StockIn{Place: "v01", Medicine: "metformin", Lot: medicationdispense.Lot{Batch: batch, Expires: expires, Packs: packs}}
 	return Recount{Stocktake{lot, counted, "盘点"}, pieces, countedPieces}
 }
 
@@ -187,7 +187,7 @@ func TestABatchThatLapsesIsLostInThatMonth(t *testing.T) {
 
 func TestABalanceRevisedWithoutAMovementIsAnAdjustment(t *testing.T) {
 	v := Clinic(t)
-	released := Stock{Place: "v01", Medicine: "metformin", At: v.Now(), Lots: []rx.Lot{{Batch: "A", Expires: "2032-01-31", Packs: 5}}}
+	released := Stock{Place: "v01", Medicine: "metformin", At: v.Now(), Lots: []medicationdispense.Lot{{Batch: "A", Expires: "2032-01-31", Packs: 5}}}
 	v.V01.Seed(StockRef("v01", "metformin", "v01"), "", &released)
 	v.At(firstOf(2030, 2))
 	expectReport(t, v.V01, Doctor, "2030-01", "", "调整 100 未知, 期末 100 未知")
@@ -235,7 +235,7 @@ func TestTransfersAreReportedAtBothEnds(t *testing.T) {
 
 func TestANodeLeavesTheMonthsBeforeItsHandOverToThePortal(t *testing.T) {
 	w := newTownship(t, "t1")
-	shared := Receipt{Place: "t1", Medicine: "metformin", Lot: rx.Lot{Batch: "A", Packs: 1}, At: w.Now()}
+	shared := Receipt{Place: "t1", Medicine: "metformin", Lot: medicationdispense.Lot{Batch: "A", Packs: 1}, At: w.Now()}
 	w.source.Seed(protocol.Ref{Kind: KindReceipt, ID: "shared"}, "", &shared)
 	w.Advance(Day)
 	w.Stock(w.source, storekeeper, "t1", "B", 400, 1)

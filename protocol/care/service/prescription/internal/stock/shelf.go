@@ -10,8 +10,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/quote"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
 // Loose is what is left of the opened packs of one batch.
@@ -23,9 +23,9 @@ type Loose struct {
 
 // addLoose is addLots for loose pieces.
 func addLoose(now time.Time, all []Loose, more ...Loose) []Loose {
-	var lots []rx.Lot
+	var lots []medicationdispense.Lot
 	for _, l := range slices.Concat(all, more) {
-		lots = addLots(now, lots, rx.Lot{Batch: l.Batch, Expires: l.Expires, Packs: l.Pieces})
+		lots = addLots(now, lots, medicationdispense.Lot{Batch: l.Batch, Expires: l.Expires, Packs: l.Pieces})
 	}
 	var out []Loose
 	for _, l := range lots {
@@ -183,11 +183,11 @@ func (s *shelf) StoppedBatches() (out []string) {
 }
 
 // unfit says why a lot cannot fill a line that was written for packs of a size.
-func (l *ShelfLot) unfit(now time.Time, line *rx.Line, perPack int) error {
+func (l *ShelfLot) unfit(now time.Time, line *chart.PrescriptionLine, perPack int) error {
 	switch {
 	case l.Stopped:
 		return BatchStopped(line.Name, l.Batch)
-	case !Outlasts((rx.Lot{Expires: l.Expires}), now, line.Days):
+	case !Outlasts((medicationdispense.Lot{Expires: l.Expires}), now, line.Days):
 		return expiresTooSoon(line.Name).OnField("batch")
 	case l.PerPack != perPack:
 		return protocol.Refuse("pack-size", "%s：这一批的包装数量和处方不同", line.Name).OnField("batch")
@@ -196,7 +196,7 @@ func (l *ShelfLot) unfit(now time.Time, line *rx.Line, perPack int) error {
 }
 
 // Lacks reports whether the batches that can fill a line hold too little for it, after some pieces are set aside.
-func (s *shelf) Lacks(now time.Time, l *rx.Line, reserved int) bool {
+func (s *shelf) Lacks(now time.Time, l *chart.PrescriptionLine, reserved int) bool {
 	perPack, stock := s.PackSize(0), 0
 	for i := range s.Lots {
 		if s.Lots[i].unfit(now, l, perPack) == nil {
@@ -207,7 +207,7 @@ func (s *shelf) Lacks(now time.Time, l *rx.Line, reserved int) bool {
 }
 
 // holdsUnfit reports whether a pack of unknown batch may be one that cannot fill the line.
-func (s *shelf) holdsUnfit(now time.Time, line *rx.Line, perPack int) bool {
+func (s *shelf) holdsUnfit(now time.Time, line *chart.PrescriptionLine, perPack int) bool {
 	return slices.ContainsFunc(s.Lots, func(l ShelfLot) bool { return l.Quantity() > 0 && l.unfit(now, line, perPack) != nil })
 }
 
@@ -216,7 +216,7 @@ func expiresTooSoon(name string) *protocol.Refusal {
 }
 
 // usable lists the indexes of the named batches, or of all that can fill the line.
-func (s *shelf) usable(now time.Time, l *rx.Line, perPack int, named string) (out []int, err error) {
+func (s *shelf) usable(now time.Time, l *chart.PrescriptionLine, perPack int, named string) (out []int, err error) {
 	if named == "" {
 		for i := range s.Lots {
 			if s.Lots[i].unfit(now, l, perPack) == nil {

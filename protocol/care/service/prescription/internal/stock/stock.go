@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/codec/normal"
@@ -20,13 +21,13 @@ const KindStock protocol.Kind = "drug-stock"
 // Stock is the net of what one site has booked for a medicine at a place. A station's shelf is the sum of its own
 // record and the county's, so the two never conflict.
 type Stock struct {
-	Place    care.ID       `json:"place"`
-	Medicine care.ID       `json:"medicine"`
-	Lots     []rx.Lot      `json:"lots"`
-	Loose    []Loose       `json:"loose,omitempty"`
-	Why      string        `json:"why,omitempty"` // of the last movement
-	At       time.Time     `json:"at"`
-	Rest     protocol.Rest `json:",unknown"`
+	Place    care.ID                  `json:"place"`
+	Medicine care.ID                  `json:"medicine"`
+	Lots     []medicationdispense.Lot `json:"lots"`
+	Loose    []Loose                  `json:"loose,omitempty"`
+	Why      string                   `json:"why,omitempty"` // of the last movement
+	At       time.Time                `json:"at"`
+	Rest     protocol.Rest            `json:",unknown"`
 
 	PerPack int         `json:"perPack,omitzero"` // pieces in a pack at the first movement; zero: as the catalogue says
 	Notes   []BatchNote `json:"notes,omitempty"`
@@ -125,17 +126,17 @@ func Employer(r protocol.Reader, staff care.ID) (care.ID, error) {
 }
 
 // addLots nets lots of one batch and expiry, earliest expiry first. A lot leaves the books a year after it expired.
-func addLots(now time.Time, lots []rx.Lot, more ...rx.Lot) []rx.Lot {
+func addLots(now time.Time, lots []medicationdispense.Lot, more ...medicationdispense.Lot) []medicationdispense.Lot {
 	for _, m := range more {
-		if i := slices.IndexFunc(lots, func(l rx.Lot) bool { return l.Batch == m.Batch && l.Expires == m.Expires }); i >= 0 {
+		if i := slices.IndexFunc(lots, func(l medicationdispense.Lot) bool { return l.Batch == m.Batch && l.Expires == m.Expires }); i >= 0 {
 			lots[i].Packs += m.Packs
 		} else {
 			lots = append(lots, m)
 		}
 	}
-	slices.SortStableFunc(lots, func(a, b rx.Lot) int { return cmp.Compare(a.Expires, b.Expires) })
+	slices.SortStableFunc(lots, func(a, b medicationdispense.Lot) int { return cmp.Compare(a.Expires, b.Expires) })
 	oldest := oldestExpiry(now)
-	return slices.DeleteFunc(lots, func(l rx.Lot) bool { return l.Packs == 0 || l.Expires < oldest })
+	return slices.DeleteFunc(lots, func(l medicationdispense.Lot) bool { return l.Packs == 0 || l.Expires < oldest })
 }
 
 func oldestExpiry(now time.Time) string { return rx.DayOf(now.AddDate(-1, 0, 0)) }
@@ -146,7 +147,7 @@ func (p Pharmacy) writers() []protocol.Site {
 }
 
 // Lots is the whole packs that can fill a new line. tracked is false for a medicine that was never booked in there.
-func (p Pharmacy) Lots(r protocol.Reader, medicine care.ID) (lots []rx.Lot, tracked bool, err error) {
+func (p Pharmacy) Lots(r protocol.Reader, medicine care.ID) (lots []medicationdispense.Lot, tracked bool, err error) {
 	s, err := p.Shelf(r, medicine)
 	if err != nil {
 		return nil, false, err
@@ -156,7 +157,7 @@ func (p Pharmacy) Lots(r protocol.Reader, medicine care.ID) (lots []rx.Lot, trac
 			l.Packs += max(l.Pieces, 0) / l.PerPack
 		}
 		if l.Packs > 0 && !l.Stopped && l.PerPack == s.PackSize(0) {
-			lots = append(lots, rx.Lot{Batch: l.Batch, Expires: l.Expires, Packs: l.Packs})
+			lots = append(lots, medicationdispense.Lot{Batch: l.Batch, Expires: l.Expires, Packs: l.Packs})
 		}
 	}
 	return lots, s.Tracked, nil
@@ -166,12 +167,12 @@ func (p Pharmacy) Lots(r protocol.Reader, medicine care.ID) (lots []rx.Lot, trac
 func BatchNumber(typed string) string { return strings.ToUpper(strings.TrimSpace(normal.Text(typed))) }
 
 // Outlasts reports whether the lot is good until the end of a course that starts now.
-func Outlasts(l rx.Lot, now time.Time, days int) bool {
+func Outlasts(l medicationdispense.Lot, now time.Time, days int) bool {
 	return l.Expires >= rx.DayOf(now.AddDate(0, 0, max(days, 1)-1))
 }
 
 // pickLots takes packs for a course, earliest expiry first, and says how many are missing.
-func pickLots(now time.Time, lots []rx.Lot, packs, days int) (picked []rx.Lot, missing int) {
+func pickLots(now time.Time, lots []medicationdispense.Lot, packs, days int) (picked []medicationdispense.Lot, missing int) {
 	for _, l := range lots {
 		if l.Packs = min(l.Packs, packs); l.Packs > 0 && Outlasts(l, now, days) {
 			picked, packs = append(picked, l), packs-l.Packs

@@ -5,9 +5,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
 	. "xiangyi/protocol/care/service/prescription/internal/stock"
 )
@@ -43,9 +43,9 @@ func TestDispensingDrawsBatchesByExpiry(t *testing.T) {
 
 func TestStockEntryIsChecked(t *testing.T) {
 	v := NewVillage(t)
-	in := StockIn{"v01", "metformin", rx.Lot{Batch: "A", Expires: "2032年2月", Packs: 3}}
+	in := StockIn{"v01", "metformin", medicationdispense.Lot{Batch: "A", Expires: "2032年2月", Packs: 3}}
 	v.V01.Do(Doctor, "prescription.stock-in", in)
-	for lot, code := range map[rx.Lot]protocol.Code{
+	for lot, code := range map[medicationdispense.Lot]protocol.Code{
 		{Batch: " ", Expires: "2032-02", Packs: 1}: "batch-missing", {Batch: "A+B", Expires: "2032-02", Packs: 1}: "batch-missing",
 		{Batch: "B", Expires: "2032", Packs: 1}: "expiry-wrong", {Batch: "B", Expires: "2032-02-30", Packs: 1}: "expiry-wrong", {Batch: "B", Expires: "2099-01", Packs: 1}: "expiry-wrong",
 		{Batch: "B", Expires: "2020-01", Packs: 1}: "batch-expired", {Batch: "B", Expires: "2032-02", Packs: -1}: "packs-wrong", {Batch: "a", Expires: "2032-03", Packs: 1}: "expiry-differs",

@@ -12,6 +12,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/codec/drugcode"
 )
@@ -26,7 +28,7 @@ const (
 type Receipt struct {
 	Place    care.ID `json:"place"`
 	Medicine care.ID `json:"medicine"`
-	rx.Lot
+	medicationdispense.Lot
 	Made     string        `json:"made,omitempty"` // yyyy-mm-dd
 	Supplier string        `json:"supplier,omitempty"`
 	Cost     *care.Fen     `json:"cost,omitzero"` // of a pack; nil: not stated
@@ -282,9 +284,9 @@ func (p pack) sellable() error {
 }
 
 // unwanted says why no line could use a scanned pack.
-func (p pack) unwanted(lines []rx.Line) error {
+func (p pack) unwanted(lines []chart.PrescriptionLine) error {
 	switch {
-	case !slices.ContainsFunc(lines, func(l rx.Line) bool { return l.Medicine == p.Medicine }):
+	case !slices.ContainsFunc(lines, func(l chart.PrescriptionLine) bool { return l.Medicine == p.Medicine }):
 		return protocol.Refuse("pack-wrong", "拿错药了：扫到的%s不在处方上", p.Name).OnField("codes")
 	case p.Opened:
 		return protocol.Refuse("pack-opened", "%s：扫到的这一盒已经拆零，不能整盒发", p.Name).OnField("codes")

@@ -8,7 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
+	"xiangyi/protocol/care/records/medicationdispense"
 )
 
 // A transfer is a series of steps. One side writes each, once, together with its own shelf, so either side may be
@@ -42,7 +42,7 @@ type transferStep struct {
 // transferLine is sealed packs of one batch, with what its Receipt says. An order has only Medicine and Packs.
 type transferLine struct {
 	Medicine care.ID `json:"medicine"`
-	rx.Lot
+	medicationdispense.Lot
 	PerPack   int       `json:"perPack,omitzero"`
 	Made      string    `json:"made,omitempty"`
 	Cost      *care.Fen `json:"cost,omitzero"`

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -112,7 +113,7 @@ func (issue *transferStep) pick(r protocol.Reader, p Pharmacy, id care.ID, packs
 		}
 	}
 	drawn := billing.BillLine{Quantity: packs}
-	scanned, err = s.drawLine(r.Now(), &rx.Line{Dosage: chart.Dosage{Medicine: id}, Name: m.Generic}, "", &drawn, scanned)
+	scanned, err = s.drawLine(r.Now(), &chart.PrescriptionLine{Dosage: chart.Dosage{Medicine: id}, Name: m.Generic}, "", &drawn, scanned)
 	if no, refused := protocol.AsRefusal(err); refused {
 		return nil, no.OnField(countField(id))
 	}
@@ -120,7 +121,7 @@ func (issue *transferStep) pick(r protocol.Reader, p Pharmacy, id care.ID, packs
 		return nil, err
 	}
 	for _, lot := range drawn.Lots {
-		l := transferLine{Medicine: id, Lot: rx.Lot{Batch: lot.Batch, Expires: lot.Expires, Packs: lot.Packs}, PerPack: s.PackSize(0)}
+		l := transferLine{Medicine: id, Lot: medicationdispense.Lot{Batch: lot.Batch, Expires: lot.Expires, Packs: lot.Packs}, PerPack: s.PackSize(0)}
 		for i, c := range drawn.Codes {
 			if c.Batch == l.Batch && len(l.Codes) < l.Packs { // a batch may be booked under two dates
 				l.Codes, drawn.Codes[i].Batch = append(l.Codes, c.Code), ""

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -79,7 +80,7 @@ func sendOrder(d *care.Deed, in orderInput) error {
 	transit := supplied(s.Issues[unseen:], d.Now())
 	order := transferStep{Step: stepOrder}
 	for _, id := range slices.Sorted(maps.Keys(wanted)) {
-		order.Lines = append(order.Lines, transferLine{Medicine: id, Lot: rx.Lot{Packs: wanted[id] + transit[id]}})
+		order.Lines = append(order.Lines, transferLine{Medicine: id, Lot: medicationdispense.Lot{Packs: wanted[id] + transit[id]}})
 	}
 	return (&transfer{ID: d.NewID(), From: s.From, To: s.To}).record(d, order)
 }

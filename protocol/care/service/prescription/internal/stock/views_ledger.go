@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -201,7 +202,7 @@ func (out *LotsPage) addBatch(batch string) {
 // ledgerRows works each batch's balance back from the stored one.
 func (out *LotsPage) ledgerRows(l *care.Look, p Pharmacy, s *shelf) iter.Seq2[list.Values, error] {
 	return func(yield func(list.Values, error) bool) {
-		later := map[rx.Lot]int{}
+		later := map[medicationdispense.Lot]int{}
 		// Each round reads further back. The first fills a page.
 		for done, most := 0, 64; ; done, most = most, most*4 {
 			found, err := p.movements(l, s, most)
@@ -215,7 +216,7 @@ func (out *LotsPage) ledgerRows(l *care.Look, p Pharmacy, s *shelf) iter.Seq2[li
 						continue
 					}
 					out.addBatch(line.Batch)
-					lot := rx.Lot{Batch: line.Batch, Expires: line.Expires}
+					lot := medicationdispense.Lot{Batch: line.Batch, Expires: line.Expires}
 					if !yield(movementRow(l, &f, &line, s.quantity(lot.Batch, lot.Expires)-later[lot])) {
 						return
 					}

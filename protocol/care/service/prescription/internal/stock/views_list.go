@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -229,7 +230,7 @@ func (l *ShelfLot) Amount(whole any) any {
 }
 
 func (l *ShelfLot) mark(now time.Time, m *chart.Medicine) *screen.Mark {
-	switch lot := (rx.Lot{Expires: l.Expires}); {
+	switch lot := (medicationdispense.Lot{Expires: l.Expires}); {
 	case !m.Usable(now):
 		return &screen.Mark{Kind: screen.Bad, Text: "已停用或召回"}
 	case l.Stopped:
@@ -268,8 +269,8 @@ func (p Pharmacy) ShowStock(r protocol.Reader, rows []rx.Row) error {
 		for _, l := range picked {
 			batches = append(batches, l.Batch)
 		}
-		row.Batch, row.Short = strings.Join(batches, BatchSeparator), s.Lacks(r.Now(), &row.Line, 0)
-		row.Lots = slices.DeleteFunc(lots, func(l rx.Lot) bool { return !Outlasts(l, r.Now(), row.Days) })
+		row.Batch, row.Short = strings.Join(batches, BatchSeparator), s.Lacks(r.Now(), &row.PrescriptionLine, 0)
+		row.Lots = slices.DeleteFunc(lots, func(l medicationdispense.Lot) bool { return !Outlasts(l, r.Now(), row.Days) })
 	}
 	return nil
 }

@@ -4,7 +4,9 @@ import (
 	"strconv"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -82,7 +84,7 @@ func recallView() care.View {
 }
 
 // recallRow leaves out who got a protected prescription, since the page names the medicine. Its sale asks for an opening.
-func recallRow(l *care.Look, n int, f *care.Found[rx.Handout]) (row list.Values, label string, _ error) {
+func recallRow(l *care.Look, n int, f *care.Found[medicationdispense.Handout]) (row list.Values, label string, _ error) {
 	locked, err := handoutLocked(l, f)
 	if err := forms.UnlessRefusal(err); err != nil {
 		return row, "", err
@@ -104,8 +106,8 @@ func recallRow(l *care.Look, n int, f *care.Found[rx.Handout]) (row list.Values,
 }
 
 // handoutLocked also asks the prescription, which may have been protected later. Another village's station lacks it.
-func handoutLocked(l *care.Look, f *care.Found[rx.Handout]) (bool, error) {
-	ref := rx.Ref(f.Value.Prescription)
+func handoutLocked(l *care.Look, f *care.Found[medicationdispense.Handout]) (bool, error) {
+	ref := chart.PrescriptionRef(f.Value.Prescription)
 	held, err := care.Exists(care.Unmasked(l), ref)
 	if err != nil {
 		return true, err

@@ -8,9 +8,9 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
 const transfersPath = "/prescription/transfers"
@@ -123,7 +123,7 @@ type issueRow struct {
 	Product *chart.Medicine
 	Ordered bool
 	Issued  int
-	Lots    []rx.Lot
+	Lots    []medicationdispense.Lot
 	Field   screen.Field
 }
 
@@ -151,8 +151,8 @@ func showIssue(l *care.Look, in issueInput) (out IssuePage, err error) {
 		}
 		row := issueRow{transferLine: line, Product: &s.medicine, Ordered: i < len(out.Order.Lines), Issued: issued[s.id]}
 		for _, lot := range s.Lots {
-			if s.medicine.Usable(l.Now()) && lot.Packs > 0 && lot.unfit(l.Now(), &rx.Line{}, s.PackSize(0)) == nil {
-				row.Lots = append(row.Lots, rx.Lot{Batch: lot.Batch, Expires: lot.Expires, Packs: lot.Packs})
+			if s.medicine.Usable(l.Now()) && lot.Packs > 0 && lot.unfit(l.Now(), &chart.PrescriptionLine{}, s.PackSize(0)) == nil {
+				row.Lots = append(row.Lots, medicationdispense.Lot{Batch: lot.Batch, Expires: lot.Expires, Packs: lot.Packs})
 			}
 		}
 		row.Field.Name = countField(s.id)

@@ -1,0 +1,37 @@
+package consultation
+
+import (
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// KindEligibility is the kind of Eligibility. ID: the case. The prescription service reads it.
+const KindEligibility protocol.Kind = "consult-eligibility"
+
+// EligibilityKind declares the decisions on a revisit.
+var EligibilityKind = care.Kind{
+	Record: Eligibility{},
+	KindSpec: protocol.KindSpec{
+		Kind:      KindEligibility,
+		Class:     protocol.ClassHealth,
+		Retention: protocol.RetainClinical,
+	},
+	Decider: care.Supervisor,
+}
+
+// Eligibility is the doctor's decision whether a case is a revisit (R-11). Its basis is an event in the timeline.
+type Eligibility struct {
+	Conditions []string      `json:"conditions,omitempty"` // ICD-10 categories; none: not eligible
+	Entries    []care.ID     `json:"entries,omitempty"`    // the documents relied on
+	By         care.ID       `json:"by"`
+	At         time.Time     `json:"at"`
+	Rest       protocol.Rest `json:",unknown"`
+}
+
+// Allows is false after a hand-over: the new doctor decides for themself.
+func (e *Eligibility) Allows(c *Case) bool { return len(e.Conditions) > 0 && e.By == c.Doctor }
+
+// EligibilityRef names the decision on a case.
+func EligibilityRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindEligibility, ID: id} }
