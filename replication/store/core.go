@@ -99,8 +99,9 @@ func OpenCore(o CoreOptions) (*Core, error) {
 		return nil, fmt.Errorf("open records: %w: %w", ErrDisk, err)
 	}
 	c.db, c.stamps = db, stamp.NewLog(stationStamps)
+	c.opened.Bytes = openedBytes
 	if o.Authority && !o.Small {
-		c.recent.spare, c.opened.spare = nodeCacheBytes, nodeCacheBytes
+		c.recent.spare, c.opened.Bytes = nodeCacheBytes, openedBytes+nodeCacheBytes
 		c.stamps = stamp.NewLog(countyStamps)
 	}
 	for _, m := range c.marks {
@@ -136,6 +137,7 @@ func (c *Core) Close() error {
 		return nil
 	}
 	c.users.Wait()
+	protocol.ForgetDecoded()
 	if err := c.db.close(); err != nil {
 		return fmt.Errorf("close records: %w: %w", ErrDisk, err)
 	}

@@ -32,6 +32,7 @@ func (s *batchStamps) rowWritten(key []byte) {
 
 func (s *batchStamps) announce(log *stamp.Log) {
 	if s.all {
+		protocol.ForgetDecoded()
 		log.AnnounceAll()
 		return
 	}
