@@ -64,33 +64,6 @@ const (
 	Delivered Level = 2 // A2: the far side said yes
 )
 
-// Query finds records by a declared index.
-type Query struct {
-	Kind   Kind
-	Index  string
-	Match  []string  // one text for each field of the index; with Prefix the last may be a prefix
-	From   time.Time // inclusive; zero is open
-	To     time.Time // exclusive; zero is open
-	Latest bool      // newest first
-	Limit  int       // 0 is DefaultLimit, and a scan that it cuts is reported as a fault: see care.All and care.List
-	Shut   bool      // heads have their names alone: for who only counts, since most of a scan's cost is opening values
-	Local  bool      // a store may leave out, unread, the records whose ID another station minted
-	After  IndexKey  // only records beyond it, in the order of the scan; zero: from the first
-
-	// IndexOnly, with Shut, lets a store answer from the index without looking any record up. A head then names no
-	// revision, and a record that was destroyed with its person's key may be listed.
-	IndexOnly bool
-}
-
-// DefaultLimit ends a scan whose Query sets no Limit.
-const DefaultLimit = 1000
-
-// IndexKey is a record's place in an index, which is ordered by time and then by ID.
-type IndexKey struct {
-	Time time.Time
-	ID   ID
-}
-
 // Reader is one consistent look at the records. It is valid only inside the
 // function that it was handed to, and must not be used by several goroutines.
 type Reader interface {

@@ -37,12 +37,15 @@ type Service struct {
 	Accounts Accounts                                                     // AuditData
 }
 
-// Kind is what a store interprets of a kind, and how its conflicts end.
+// Kind is what a store interprets of a kind, and how its conflicts end. Make one with Declare.
 type Kind struct {
 	protocol.KindSpec
 	// Record is an empty one of what its records hold. The data ledger has a row for
 	// each of its fields.
 	Record any
+	// Subject is the JSON name of the field that says whom a record is about. Put takes it from there. Empty: nobody,
+	// or whom each Write names.
+	Subject string
 	// Edits are its exceptions to the three-way merge of concurrent edits. A kind with a Merge and no Edits is left to
 	// that rule as a whole.
 	Edits MergeRules
@@ -64,6 +67,9 @@ type Kind struct {
 
 // MergeRules say which fields of a kind belong together, and what identifies the elements of its lists.
 type MergeRules = merge.Rules
+
+// EditedWhole is the Edits of a kind whose record is one statement.
+var EditedWhole = MergeRules{Whole: true}
 
 // Place is where an action or page is offered.
 type Place uint8
