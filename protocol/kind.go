@@ -41,6 +41,9 @@ const KindKind Kind = "kind"
 // following. ID: site + "." + anything; value: Follow.
 const KindFollow Kind = "follow"
 
+// FollowsBySite finds what a station follows.
+var FollowsBySite = Query{Kind: KindFollow, Index: "site"}
+
 // Follow is the content of a KindFollow record: a station follows a scope,
 // until a time if one is given. An ended one has Ended set.
 type Follow struct {

@@ -45,9 +45,12 @@ const (
 // BulkRef names a request.
 func BulkRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindBulk, ID: id} }
 
-// BulkKind describes them to a store.
-var BulkKind = Kind{Record: Bulk{}, KindSpec: protocol.KindSpec{Kind: KindBulk, Class: protocol.ClassInternal, Retention: protocol.RetainAudit, Indexes: []protocol.Index{
-	{Name: "standing", Fields: []string{"by", "state"}, Time: "until"}, {Name: "state", Fields: []string{"state"}, Time: "at"}, {Name: "all", Time: "at"}}}, Decider: Supervisor}
+var (
+	BulkKind        = Declare[Bulk](KindBulk, protocol.ClassInternal, protocol.RetainAudit, Kind{Decider: Supervisor})
+	BulksByStanding = BulkKind.Index(protocol.Index{Name: "standing", Fields: []string{"by", "state"}, Time: "until"})
+	BulksByState    = BulkKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	AllBulks        = BulkKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
 
 // KindBulkLimit is the kind of the one record that says from how many people on a word is needed.
 const KindBulkLimit protocol.Kind = "bulk-limit"
@@ -63,8 +66,8 @@ type BulkLimit struct {
 // BulkLimitRef names it.
 var BulkLimitRef = protocol.Ref{Kind: KindBulkLimit, ID: "county"}
 
-// BulkLimitKind describes it to a store.
-var BulkLimitKind = Kind{Record: BulkLimit{}, KindSpec: protocol.KindSpec{Kind: KindBulkLimit, Class: protocol.ClassInternal, Retention: protocol.RetainAudit}, Decider: Security}
+var BulkLimitKind = Declare[BulkLimit](KindBulkLimit, protocol.ClassInternal, protocol.RetainAudit,
+	Kind{Decider: Security})
 
 // bulkDefault holds where no security officer set another number: a doctor sees some sixty people on a busy day.
 const bulkDefault = 500

@@ -28,13 +28,19 @@ const (
 	KindOpening protocol.Kind = "special-opening"
 )
 
-// TieKind and OpeningKind describe them to a store.
 var (
-	TieKind = Kind{Record: RecordReason{}, KindSpec: protocol.KindSpec{Kind: KindTie, Class: protocol.ClassPersonal, Retention: protocol.RetainAudit,
-		Indexes: []protocol.Index{standingReasons, {Name: "person", Fields: []string{"person"}, Time: "at"}, {Name: "all", Time: "at"}}}, Decider: Supervisor}
-	OpeningKind = Kind{Record: Reason{}, KindSpec: protocol.KindSpec{Kind: KindOpening, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{standingReasons, {Name: "all", Time: "at"}}}, Decider: Supervisor}
-	standingReasons = protocol.Index{Name: "standing", Fields: []string{"person", "by"}, Time: "until"}
+	OpeningKind = Declare[Reason](KindOpening, protocol.ClassPersonal, protocol.RetainClinical,
+		Kind{Decider: Supervisor})
+	OpeningsByStanding = OpeningKind.Index(protocol.Index{Name: "standing", Fields: []string{"person", "by"}, Time: "until"})
+	AllOpenings        = OpeningKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
+var (
+	TieKind = Declare[RecordReason](KindTie, protocol.ClassPersonal, protocol.RetainAudit,
+		Kind{Decider: Supervisor})
+	TiesByStanding = TieKind.Index(protocol.Index{Name: "standing", Fields: []string{"person", "by"}, Time: "until"})
+	TiesByPerson   = TieKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	AllTies        = TieKind.Index(protocol.Index{Name: "all", Time: "at"})
 )
 
 // gaveReason reports whether somebody's reason to see a person counts now.

@@ -40,6 +40,13 @@ type Consent struct {
 	Rest    protocol.Rest  `json:",unknown"`
 }
 
+var (
+	ConsentKind = Declare[Consent](KindConsent, protocol.ClassPersonal, protocol.RetainClinical,
+		Kind{Merge: mergeConsent, Decider: Doctor})
+	ConsentsByPerson = ConsentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	AllConsents      = ConsentKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 // ConsentRef names the record of one person and purpose.
 func ConsentRef(person ID, p ConsentPurpose) protocol.Ref {
 	return protocol.Ref{Kind: KindConsent, ID: person + "." + ID(p)}

@@ -37,16 +37,14 @@ const (
 	Unjustified = "unjustified"
 )
 
-// EmergencyKind describes openings to a store.
-var EmergencyKind = Kind{Record: Emergency{}, KindSpec: protocol.KindSpec{
-	Kind: KindEmergency, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical,
-	Indexes: []protocol.Index{
-		{Name: "standing", Fields: []string{"person", "by"}, Time: "until"},
-		{Name: "by", Fields: []string{"by"}, Time: "at"},
-		{Name: "person", Fields: []string{"person"}, Time: "at"},
-		{Name: "state", Fields: []string{"state"}, Time: "at"},
-	},
-}, Decider: Supervisor}
+var (
+	EmergencyKind = Declare[Emergency](KindEmergency, protocol.ClassPersonal, protocol.RetainClinical,
+		Kind{Decider: Supervisor})
+	EmergenciesByStanding = EmergencyKind.Index(protocol.Index{Name: "standing", Fields: []string{"person", "by"}, Time: "until"})
+	EmergenciesByBy       = EmergencyKind.Index(protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"})
+	EmergenciesByPerson   = EmergencyKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	EmergenciesByState    = EmergencyKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+)
 
 // clocksApart is how far the clock of a site may lag behind the time that it
 // writes; an opening further ahead means that it was set back.

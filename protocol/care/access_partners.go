@@ -65,9 +65,10 @@ func (u *Use) Newest() *Term {
 // UseRef names an entry.
 func UseRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindUse, ID: id} }
 
-// UseKind describes the register to a store.
-var UseKind = Kind{Record: Use{}, KindSpec: protocol.KindSpec{Kind: KindUse, Class: protocol.ClassPublic, Retention: protocol.RetainAudit,
-	Indexes: []protocol.Index{{Name: "all", Time: "at"}}}, Decider: Supervisor}
+var (
+	UseKind = Declare[Use](KindUse, protocol.ClassPublic, protocol.RetainAudit, Kind{Decider: Supervisor})
+	AllUses = UseKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
 
 // Partner is somebody outside who is given people's data by the system itself, or told of them.
 type Partner struct {

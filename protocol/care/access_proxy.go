@@ -47,6 +47,13 @@ type Relation struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+var (
+	RelationKind = Declare[Relation](KindRelation, protocol.ClassPersonal, protocol.RetainClinical,
+		Kind{Merge: mergeRelation, Decider: Doctor})
+	RelationsByGuardian = RelationKind.Index(protocol.Index{Name: "guardian", Fields: []string{"guardian"}})
+	RelationsByWard     = RelationKind.Index(protocol.Index{Name: "ward", Fields: []string{"ward"}})
+)
+
 // RelationRef names it.
 func RelationRef(guardian, ward ID) protocol.Ref {
 	return protocol.Ref{Kind: KindRelation, ID: guardian + "." + ward}

@@ -29,10 +29,12 @@ type Same struct {
 // SameRef names what is known of a record that may be somebody's second.
 func SameRef(other ID) protocol.Ref { return protocol.Ref{Kind: KindSame, ID: other} }
 
-// SameKind describes them to a store.
-var SameKind = Kind{Record: Same{}, KindSpec: protocol.KindSpec{Kind: KindSame, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical, Indexes: []protocol.Index{
-	{Name: "all", Time: "at"}, {Name: "person", Fields: []string{"person"}, Time: "at"}, {Name: "other", Fields: []string{"other"}, Time: "at"}}},
-	Decider: Doctor}
+var (
+	SameKind            = Declare[Same](KindSame, protocol.ClassPersonal, protocol.RetainClinical, Kind{Decider: Doctor})
+	AllSameRecords      = SameKind.Index(protocol.Index{Name: "all", Time: "at"})
+	SameRecordsByPerson = SameKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	SameRecordsByOther  = SameKind.Index(protocol.Index{Name: "other", Fields: []string{"other"}, Time: "at"})
+)
 
 // links is the state of the stage that makes linked records one person.
 type links struct {

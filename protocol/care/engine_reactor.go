@@ -25,6 +25,9 @@ type Progress struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var CursorKind = Declare[Progress](KindCursor, protocol.ClassInternal, protocol.RetainOperational,
+	Kind{Edits: EditedWhole})
+
 // CursorInterval is the time between two saves of a follower's cursor in the county. Each save is a Change.
 const CursorInterval = time.Minute
 
@@ -317,10 +320,9 @@ func (r *Reactor) saveAtShutdown(ctx context.Context, at protocol.Cursor) {
 // BaseKinds are the kinds that the kit itself keeps.
 func BaseKinds() []Kind {
 	kinds := []Kind{
-		{Record: Progress{}, Edits: MergeRules{Whole: true},
-			KindSpec: protocol.KindSpec{Kind: KindCursor, Class: protocol.ClassInternal, Retention: protocol.RetainOperational}},
-		NoticeKind, DeliveryKind, TaskKind, EmergencyKind, SameKind, OutsideKind, UseKind, BulkKind, coverKind, BulkLimitKind, OpeningKind, TieKind,
-		AlarmKind, SupersededKind, VacatedKind,
+		CursorKind.Kind(),
+		NoticeKind.Kind(), DeliveryKind.Kind(), TaskKind.Kind(), EmergencyKind.Kind(), SameKind.Kind(), OutsideKind.Kind(), UseKind.Kind(), BulkKind.Kind(), CoverKind.Kind(), BulkLimitKind.Kind(), OpeningKind.Kind(), TieKind.Kind(),
+		AlarmKind.Kind(), SupersededKind.Kind(), VacatedKind.Kind(),
 	}
 	for _, x := range registry.extensions {
 		kinds = append(kinds, x.Kinds...)

@@ -27,16 +27,7 @@ func Unlisted(kind protocol.Kind, v protocol.Value) string {
 // AllKinds is everything that a store keeps: the kinds of the protocol, of the kit and of
 // a roster, each with the type of its records.
 func AllKinds(roster []Service) []Kind {
-	var out []Kind
-	records := map[protocol.Kind]any{protocol.KindKind: protocol.KindSpec{}, protocol.KindFollow: Follow{}, protocol.KindEnded: protocol.Ended{},
-		protocol.KindHead: protocol.PublishedHead{}, protocol.KindLevel: protocol.LedgerLevel{}, protocol.KindDestroyed: protocol.Destroyed{}}
-	for _, spec := range protocol.BaseKinds() {
-		k := Kind{KindSpec: spec, Record: records[spec.Kind], Edits: MergeRules{Whole: true}}
-		if k.Kind == protocol.KindFollow {
-			k.Merge = MergeFollows
-		}
-		out = append(out, k)
-	}
+	out := protocolKinds()
 	out = append(out, BaseKinds()...)
 	for _, s := range roster {
 		out = append(out, s.Kinds...)

@@ -12,11 +12,10 @@ import (
 // KindAlarm is the kind of reports of a possible emergency. They are append-only. ID: the task that it raised.
 const KindAlarm protocol.Kind = "alarm"
 
-// AlarmKind describes alarms to a store.
-var AlarmKind = Kind{Record: Alarm{}, Decider: Doctor, KindSpec: protocol.KindSpec{
-	Kind: KindAlarm, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-	Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
-}}
+var (
+	AlarmKind      = Declare[Alarm](KindAlarm, protocol.ClassHealth, protocol.RetainClinical, Kind{Decider: Doctor})
+	AlarmsByPerson = AlarmKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
 
 // Alarm is one report of a possible emergency. It keeps what was said, so that many can share one task.
 type Alarm struct {

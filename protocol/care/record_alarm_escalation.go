@@ -29,6 +29,9 @@ type AlarmSettings struct {
 	Rest          protocol.Rest `json:",unknown"`
 }
 
+var AlarmSettingsKind = Declare[AlarmSettings](KindAlarmSettings, protocol.ClassInternal, protocol.RetainOperational,
+	Kind{Decider: Supervisor, Stands: true})
+
 // ReadAlarmSettings fills in the default minutes.
 func ReadAlarmSettings(r protocol.Reader) (AlarmSettings, error) {
 	s, err := ReadOrNone[AlarmSettings](r, AlarmSettingsRef)
@@ -48,6 +51,9 @@ type Escalation struct {
 	Rechecks bool          `json:"rechecks,omitzero"`
 	Rest     protocol.Rest `json:",unknown"`
 }
+
+var EscalationKind = Declare[Escalation](KindEscalation, protocol.ClassInternal, protocol.RetainOperational,
+	Kind{Decider: Supervisor})
 
 // EscalationStep is the messages to one group of phones.
 type EscalationStep struct {

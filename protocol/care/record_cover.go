@@ -24,12 +24,11 @@ type Cover struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
-var coverKind = Kind{Record: Cover{}, Stands: true, Decider: Security, KindSpec: protocol.KindSpec{
-	Kind:      KindCover,
-	Class:     protocol.ClassInternal,
-	Retention: protocol.RetainAudit,
-	Indexes:   []protocol.Index{{Name: "all"}},
-}}
+var (
+	CoverKind = Declare[Cover](KindCover, protocol.ClassInternal, protocol.RetainAudit,
+		Kind{Decider: Security, Stands: true})
+	AllCovers = CoverKind.Index(protocol.Index{Name: "all"})
+)
 
 // InForce reports whether the cover gives anything.
 func (c *Cover) InForce() bool { return c.Whole || len(c.Places) > 0 }

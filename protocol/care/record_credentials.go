@@ -22,6 +22,9 @@ type Dossier struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var DossierKind = Declare[Dossier](KindDossier, protocol.ClassInternal, protocol.RetainClinical,
+	Kind{Decider: Supervisor})
+
 // PaperSort says what a paper proves.
 type PaperSort string
 
@@ -58,6 +61,9 @@ type DossierPolicy struct {
 	At   time.Time     `json:"at"`
 	Rest protocol.Rest `json:",unknown"`
 }
+
+var DossierPolicyKind = Declare[DossierPolicy](KindDossierPolicy, protocol.ClassPublic, protocol.RetainClinical,
+	Kind{Decider: Supervisor})
 
 // StaffDossier and OrganisationDossier name dossiers.
 func StaffDossier(id ID) protocol.Ref {

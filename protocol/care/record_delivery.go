@@ -58,14 +58,11 @@ func DeliveryRef(to string, rev protocol.Rev) protocol.Ref {
 	return protocol.Ref{Kind: KindDelivery, ID: ID(to) + "-" + rev.ID()}
 }
 
-// DeliveryKind describes deliveries to a store.
-var DeliveryKind = Kind{Record: Delivery{}, KindSpec: protocol.KindSpec{
-	Kind: KindDelivery, Class: protocol.ClassInternal, Retention: protocol.RetainOperational,
-	Indexes: []protocol.Index{
-		{Name: "about", Fields: []string{"about.id"}, Time: "at"},
-		{Name: "state", Fields: []string{"to", "state"}, Time: "at"},
-	},
-}}
+var (
+	DeliveryKind      = Declare[Delivery](KindDelivery, protocol.ClassInternal, protocol.RetainOperational, Kind{})
+	DeliveriesByAbout = DeliveryKind.Index(protocol.Index{Name: "about", Fields: []string{"about.id"}, Time: "at"})
+	DeliveriesByState = DeliveryKind.Index(protocol.Index{Name: "state", Fields: []string{"to", "state"}, Time: "at"})
+)
 
 // Deliveries lists what far sides said about a record, oldest first.
 func Deliveries(r protocol.Reader, about protocol.Ref) ([]Delivery, error) {

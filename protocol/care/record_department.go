@@ -6,19 +6,12 @@ import "xiangyi/protocol"
 const KindDepartment protocol.Kind = "department"
 
 // DepartmentKind declares departments.
-var DepartmentKind = Kind{
-	Record: Department{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindDepartment,
-		Class:     protocol.ClassPublic,
-		Retention: protocol.RetainOperational,
-		Indexes: []protocol.Index{
-			{Name: "all"},
-			{Name: "org", Fields: []string{"org"}},
-		},
-	},
-	Decider: Scheduler,
-}
+var (
+	DepartmentKind = Declare[Department](KindDepartment, protocol.ClassPublic, protocol.RetainOperational,
+		Kind{Decider: Scheduler})
+	AllDepartments   = DepartmentKind.Index(protocol.Index{Name: "all"})
+	DepartmentsByOrg = DepartmentKind.Index(protocol.Index{Name: "org", Fields: []string{"org"}})
+)
 
 // Department is one department of one organisation. ID: organisation "-" code
 // ("c1-03.04").

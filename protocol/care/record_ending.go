@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/internal/merge"
 )
 
 // EndingCause is why somebody's open commitments can no longer be kept.
@@ -57,6 +58,9 @@ type MoveOut struct {
 	At     time.Time     `json:"at"`
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var MoveOutKind = Declare[MoveOut](KindMoveOut, protocol.ClassPersonal, protocol.RetainClinical,
+	Kind{Merge: merge.Latest("at"), Decider: Doctor, Stands: true})
 
 // MoveOutRef names a resident's MoveOut.
 func MoveOutRef(person ID) protocol.Ref { return protocol.Ref{Kind: KindMoveOut, ID: person} }

@@ -32,8 +32,9 @@ type Outside struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
-// OutsideKind describes such looks to a store.
-var OutsideKind = Kind{Record: Outside{}, KindSpec: protocol.KindSpec{
-	Kind: KindOutside, Class: protocol.ClassPersonal, Retention: protocol.RetainAudit,
-	Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}, {Name: "all", Time: "at"}},
-}, Decider: Supervisor}
+var (
+	OutsideKind = Declare[Outside](KindOutside, protocol.ClassPersonal, protocol.RetainAudit,
+		Kind{Decider: Supervisor})
+	OutsideRecordsByPerson = OutsideKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	AllOutsideRecords      = OutsideKind.Index(protocol.Index{Name: "all", Time: "at"})
+)

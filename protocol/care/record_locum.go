@@ -29,12 +29,11 @@ type LocumPeriod struct {
 }
 
 // LocumKind describes locums to a store. The record stands for good: it is what refuses a former locum at the station.
-var LocumKind = Kind{Record: Locum{}, Stands: true, Decider: Supervisor, KindSpec: protocol.KindSpec{
-	Kind:      KindLocum,
-	Class:     protocol.ClassInternal,
-	Retention: protocol.RetainAudit,
-	Indexes:   []protocol.Index{{Name: "all"}},
-}}
+var (
+	LocumKind = Declare[Locum](KindLocum, protocol.ClassInternal, protocol.RetainAudit,
+		Kind{Decider: Supervisor, Stands: true})
+	AllLocums = LocumKind.Index(protocol.Index{Name: "all"})
+)
 
 // LocumRef names the record of a doctor at a station.
 func LocumRef(site protocol.Site, doctor ID) protocol.Ref {

@@ -134,8 +134,8 @@ var mergeNotices = merge.Decoded(func(x, y *Notice) (*Notice, bool) {
 
 var noticeEdits = MergeRules{Together: [][]string{{"text", "path"}}}
 
-// NoticeKind describes notices to a store.
-var NoticeKind = Kind{Record: Notice{}, Edits: noticeEdits, Merge: mergeNotices, KindSpec: protocol.KindSpec{
-	Kind: KindNotice, Class: protocol.ClassPersonal, Retention: protocol.RetainOperational,
-	Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
-}}
+var (
+	NoticeKind = Declare[Notice](KindNotice, protocol.ClassPersonal, protocol.RetainOperational,
+		Kind{Edits: noticeEdits, Merge: mergeNotices})
+	NoticesByPerson = NoticeKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)

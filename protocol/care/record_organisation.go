@@ -27,6 +27,14 @@ type Organisation struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+var (
+	OrganisationKind = Declare[Organisation](KindOrganisation, protocol.ClassPublic, protocol.RetainClinical,
+		Kind{Edits: MergeRules{Together: [][]string{{"type", "site"}}}, Decider: Operator})
+	AllOrganisations    = OrganisationKind.Index(protocol.Index{Name: "all"})
+	OrganisationsBySite = OrganisationKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}})
+	OrganisationsByType = OrganisationKind.Index(protocol.Index{Name: "type", Fields: []string{"type"}})
+)
+
 // QueueAlways is the Organisation.Queue of a station that gives queue numbers even if its doctor works alone.
 const QueueAlways = "always"
 

@@ -52,6 +52,22 @@ type Person struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	ResidentKind = Declare[Person](KindResident, protocol.ClassPersonal, protocol.RetainClinical,
+		Kind{Edits: ResidentEdits, Merge: mergePerson, Decider: Doctor})
+	// ResidentsByKeys finds people by the beginning of any way to read their name, folded by codec/pinyin.
+	ResidentsByKeys         = ResidentKind.Index(protocol.Index{Name: "keys", Fields: []string{"keys[]"}, Prefix: true})
+	ResidentsByGiven        = ResidentKind.Index(protocol.Index{Name: "given", Fields: []string{"given[]"}, Prefix: true})
+	ResidentsByHousehold    = ResidentKind.Index(protocol.Index{Name: "household", Fields: []string{"household"}})
+	ResidentsByLast4        = ResidentKind.Index(protocol.Index{Name: "last4", Fields: []string{"last4"}})
+	ResidentsByPhone        = ResidentKind.Index(protocol.Index{Name: "phone", Fields: []string{"phone"}})
+	ResidentsByGroup        = ResidentKind.Index(protocol.Index{Name: "group", Fields: []string{"group"}})
+	ResidentsByRecordNumber = ResidentKind.Index(protocol.Index{Name: "record-number", Fields: []string{"record_number"}})
+	ResidentsByHomeName     = ResidentKind.Index(protocol.Index{Name: "home-name", Fields: []string{"home", "name"}})
+	ResidentsByHome         = ResidentKind.Index(protocol.Index{Name: "home", Fields: []string{"home"}, Time: "registered"})
+	ResidentsByRecent       = ResidentKind.Index(protocol.Index{Name: "recent", Time: "registered"})
+)
+
 // Document identifies a person to the state. Type: CV02.01.101.
 type Document struct {
 	Type   string `json:"type"` // 01 resident identity card
@@ -143,6 +159,16 @@ type StaffMember struct {
 	Changed      time.Time     `json:"changed,omitzero"`
 	Rest         protocol.Rest `json:",unknown"`
 }
+
+// Staff are kept as long as the clinical records that name them.
+var (
+	StaffKind = Declare[StaffMember](KindStaff, protocol.ClassInternal, protocol.RetainClinical,
+		Kind{Edits: staffEdits, Decider: Security})
+	AllStaff            = StaffKind.Index(protocol.Index{Name: "all"})
+	StaffByDepartment   = StaffKind.Index(protocol.Index{Name: "department", Fields: []string{"department"}})
+	StaffByOrganisation = StaffKind.Index(protocol.Index{Name: "organisation", Fields: []string{"organisation"}})
+	StaffByKeys         = StaffKind.Index(protocol.Index{Name: "keys", Fields: []string{"keys[]"}, Prefix: true})
+)
 
 // Lock suspends the account of somebody who still works here.
 func (s *StaffMember) Lock() {

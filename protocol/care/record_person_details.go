@@ -94,10 +94,8 @@ type Superseded struct {
 // SupersededRef names a record's.
 func SupersededRef(record ID) protocol.Ref { return protocol.Ref{Kind: KindSuperseded, ID: record} }
 
-// SupersededKind describes them to a store.
-var SupersededKind = Kind{Record: Superseded{}, Merge: mergeSuperseded, KindSpec: protocol.KindSpec{
-	Kind: KindSuperseded, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical,
-}}
+var SupersededKind = Declare[Superseded](KindSuperseded, protocol.ClassPersonal, protocol.RetainClinical,
+	Kind{Merge: mergeSuperseded})
 
 // mergeSuperseded keeps what either site set aside.
 var mergeSuperseded = merge.Decoded(func(x, y *Superseded) (*Superseded, bool) {

@@ -27,10 +27,7 @@ func VacatedRef(r protocol.Reader, record ID) protocol.Ref {
 	return protocol.Ref{Kind: KindVacated, ID: r.PersonID("vacated", string(record))}
 }
 
-// VacatedKind describes them to a store.
-var VacatedKind = Kind{Record: Vacated{}, Stands: true, KindSpec: protocol.KindSpec{
-	Kind: KindVacated, Class: protocol.ClassPublic, Retention: protocol.RetainClinical,
-}}
+var VacatedKind = Declare[Vacated](KindVacated, protocol.ClassPublic, protocol.RetainClinical, Kind{Stands: true})
 
 // RecordOfDocument is the ID of the record of a document's holder, or the ID that a new one gets. Use it in place of
 // Reader.PersonID. An empty type is the identity card.

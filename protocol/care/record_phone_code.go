@@ -11,15 +11,8 @@ import (
 const KindPhoneCode protocol.Kind = "phone-code"
 
 // PhoneCodeKind declares one-time codes.
-var PhoneCodeKind = Kind{
-	Record: PhoneCode{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindPhoneCode,
-		Class:     protocol.ClassSensitive,
-		Retention: protocol.RetainOperational,
-	},
-	Merge: merge.Latest("at"),
-}
+var PhoneCodeKind = Declare[PhoneCode](KindPhoneCode, protocol.ClassSensitive, protocol.RetainOperational,
+	Kind{Merge: merge.Latest("at")})
 
 // PhoneCode is the newest one-time code that was asked for with a telephone's number. ID: made of the number, which
 // stands nowhere in it. A number that nobody here has is written down like any other, so that no screen tells the two apart.

@@ -21,6 +21,9 @@ type Officer struct {
 	Rest  protocol.Rest `json:",unknown"`
 }
 
+var OfficerKind = Declare[Officer](KindOfficer, protocol.ClassPublic, protocol.RetainAudit,
+	Kind{Decider: Supervisor})
+
 // Check implements Checked.
 func (in Officer) Check() error {
 	if n := len([]rune(strings.TrimSpace(in.Name))); n < 2 || n > 60 {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/internal/merge"
 )
 
 // Kinds that the identity service declares and the engine reads.
@@ -36,6 +37,12 @@ type Provenance struct {
 	At           time.Time     `json:"at"`
 	Rest         protocol.Rest `json:",unknown"`
 }
+
+var (
+	ProvenanceKind = Declare[Provenance](KindProvenance, protocol.ClassPersonal, protocol.RetainClinical,
+		Kind{Merge: merge.Latest("at")})
+	ProvenancesByTarget = ProvenanceKind.Index(protocol.Index{Name: "target", Fields: []string{"target.kind", "authority"}, Time: "at"})
+)
 
 func provenanceRef(rev protocol.Rev) protocol.Ref {
 	return protocol.Ref{Kind: KindProvenance, ID: rev.ID()}
@@ -69,6 +76,13 @@ type IdentityChange struct {
 	Decided   time.Time     `json:"decided,omitzero"`
 	Rest      protocol.Rest `json:",unknown"`
 }
+
+var (
+	IdentityChangeKind = Declare[IdentityChange](KindIdentityChange, protocol.ClassPersonal, protocol.RetainClinical,
+		Kind{Merge: mergeChange})
+	IdentityChangesByPerson = IdentityChangeKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	IdentityChangesByState  = IdentityChangeKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+)
 
 // IdentityChangesOf lists the changes to a person, oldest first.
 func IdentityChangesOf(r protocol.Reader, person ID) ([]Found[IdentityChange], error) {

@@ -31,11 +31,12 @@ type Retraction struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
-// RetractionKind describes retractions to a store.
-var RetractionKind = Kind{Record: Retraction{}, Merge: mergeRetractions, Decider: Supervisor, KindSpec: protocol.KindSpec{
-	Kind: KindRetraction, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-	Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "written"}, {Name: "all", Time: "at"}},
-}}
+var (
+	RetractionKind = Declare[Retraction](KindRetraction, protocol.ClassHealth, protocol.RetainClinical,
+		Kind{Merge: mergeRetractions, Decider: Supervisor})
+	RetractionsByPerson = RetractionKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "written"})
+	AllRetractions      = RetractionKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
 
 // mergeRetractions keeps the earlier of two, with what either site saw happen.
 func mergeRetractions(a, b protocol.Value) (protocol.Value, bool) {

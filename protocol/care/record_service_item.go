@@ -44,6 +44,11 @@ type Item struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	ItemKind = Declare[Item](KindItem, protocol.ClassPublic, protocol.RetainOperational, Kind{Decider: Supervisor})
+	AllItems = ItemKind.Index(protocol.Index{Name: "all"})
+)
+
 // LaunchCheck is the Contribution that refuses to put an item online while the county lacks something that it needs.
 // An item that is online stays so.
 type LaunchCheck func(r protocol.Reader, item Item) error
@@ -136,6 +141,13 @@ type Terminal struct {
 	Retired      bool          `json:"retired,omitzero"`
 	Rest         protocol.Rest `json:",unknown"`
 }
+
+var (
+	TerminalKind = Declare[Terminal](KindTerminal, protocol.ClassInternal, protocol.RetainOperational,
+		Kind{Edits: terminalEdits, Decider: Operator})
+	AllTerminals    = TerminalKind.Index(protocol.Index{Name: "all"})
+	TerminalsBySite = TerminalKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}})
+)
 
 // TerminalRef names a terminal.
 func TerminalRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindTerminal, ID: id} }

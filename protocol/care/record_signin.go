@@ -23,5 +23,8 @@ type SignIn struct {
 	Rest     protocol.Rest   `json:",unknown"`
 }
 
+var SignInKind = Declare[SignIn](KindSignIn, protocol.ClassPersonal, protocol.RetainOperational,
+	Kind{Merge: mergeSignIn})
+
 // SignInRef names the sign-in of a person or a member of staff.
 func SignInRef(holder ID) protocol.Ref { return protocol.Ref{Kind: KindSignIn, ID: holder} }

@@ -6,10 +6,8 @@ import "xiangyi/protocol"
 // writes them, and the identity service shows them to the resident.
 const KindStaffCopy protocol.Kind = "staff-copy"
 
-// StaffCopyKind describes them to a store.
-var StaffCopyKind = Kind{Record: Reason{}, Decider: Supervisor, KindSpec: protocol.KindSpec{
-	Kind:      KindStaffCopy,
-	Class:     protocol.ClassPersonal,
-	Retention: protocol.RetainAudit,
-	Indexes:   []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
-}}
+var (
+	StaffCopyKind = Declare[Reason](KindStaffCopy, protocol.ClassPersonal, protocol.RetainAudit,
+		Kind{Decider: Supervisor})
+	StaffCopiesByPerson = StaffCopyKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)

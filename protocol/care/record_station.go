@@ -43,6 +43,16 @@ type Admission struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+var (
+	AdmissionKind = Declare[Admission](KindAdmission, protocol.ClassInternal, protocol.RetainAudit,
+		Kind{Edits: EditedWhole, Decider: Operator})
+	AllAdmissions        = AdmissionKind.Index(protocol.Index{Name: "all", Time: "at"})
+	AdmissionsByCode     = AdmissionKind.Index(protocol.Index{Name: "code", Fields: []string{"code.name"}})
+	AdmissionsByBox      = AdmissionKind.Index(protocol.Index{Name: "box", Fields: []string{"box"}})
+	AdmissionsByBefore   = AdmissionKind.Index(protocol.Index{Name: "before", Fields: []string{"before[]"}})
+	AdmissionsByStanding = AdmissionKind.Index(protocol.Index{Name: "standing", Fields: []string{"standing"}})
+)
+
 // OpenCode is what is kept of a one-time code.
 type OpenCode struct {
 	enrol.Kept

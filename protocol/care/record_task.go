@@ -66,18 +66,15 @@ type Count struct {
 	Figure bool // a statistic ("今日接诊") rather than waiting work
 }
 
-// TaskKind describes tasks to a store.
-var TaskKind = Kind{Record: Task{}, Merge: mergeTasks, KindSpec: protocol.KindSpec{
-	Kind: KindTask, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-	Indexes: []protocol.Index{
-		{Name: "for", Fields: []string{"for", "state"}, Time: "opened"},
-		{Name: "site", Fields: []string{"for", "site", "state"}, Time: "opened"},
-		{Name: "now", Fields: []string{"for", "now", "state"}, Time: "opened"},
-		{Name: "reason", Fields: []string{"for", "reason", "state"}, Time: "opened"},
-		{Name: "about", Fields: []string{"about.id"}},
-		{Name: "person", Fields: []string{"person", "state"}},
-	},
-}}
+var (
+	TaskKind      = Declare[Task](KindTask, protocol.ClassHealth, protocol.RetainClinical, Kind{Merge: mergeTasks})
+	TasksByFor    = TaskKind.Index(protocol.Index{Name: "for", Fields: []string{"for", "state"}, Time: "opened"})
+	TasksBySite   = TaskKind.Index(protocol.Index{Name: "site", Fields: []string{"for", "site", "state"}, Time: "opened"})
+	TasksByNow    = TaskKind.Index(protocol.Index{Name: "now", Fields: []string{"for", "now", "state"}, Time: "opened"})
+	TasksByReason = TaskKind.Index(protocol.Index{Name: "reason", Fields: []string{"for", "reason", "state"}, Time: "opened"})
+	TasksByAbout  = TaskKind.Index(protocol.Index{Name: "about", Fields: []string{"about.id"}})
+	TasksByPerson = TaskKind.Index(protocol.Index{Name: "person", Fields: []string{"person", "state"}})
+)
 
 // TaskRef names a task.
 func TaskRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindTask, ID: id} }

@@ -19,14 +19,14 @@ func TestTasksAndNoticesWrittenAtBothSites(t *testing.T) {
 		kind       care.Kind
 		a, b, want any // want is nil if a person decides
 	}{
-		"opened twice":    {care.TaskKind, open(early), open(late), open(early)},
-		"opened again":    {care.TaskKind, done(early, "x", 0), open(late), open(late)},
-		"closed later":    {care.TaskKind, open(early), done(late, "x", 0), done(late, "x", 0)},
-		"closed twice":    {care.TaskKind, done(early, "x", 0), done(late, "x", 0), done(early, "x", 0)},
-		"two results":     {care.TaskKind, done(early, "x", 0), done(late, "y", 0), nil},
-		"paid twice":      {care.TaskKind, done(early, "x", 5), done(late, "x", 5), nil},
-		"equal notices":   {care.NoticeKind, care.Notice{At: early, Read: early}, care.Notice{At: late}, care.Notice{At: late, Read: early}},
-		"unequal notices": {care.NoticeKind, care.Notice{At: early, Read: early, Text: "x"}, care.Notice{At: late}, care.Notice{At: late}},
+		"opened twice":    {care.TaskKind.Kind(), open(early), open(late), open(early)},
+		"opened again":    {care.TaskKind.Kind(), done(early, "x", 0), open(late), open(late)},
+		"closed later":    {care.TaskKind.Kind(), open(early), done(late, "x", 0), done(late, "x", 0)},
+		"closed twice":    {care.TaskKind.Kind(), done(early, "x", 0), done(late, "x", 0), done(early, "x", 0)},
+		"two results":     {care.TaskKind.Kind(), done(early, "x", 0), done(late, "y", 0), nil},
+		"paid twice":      {care.TaskKind.Kind(), done(early, "x", 5), done(late, "x", 5), nil},
+		"equal notices":   {care.NoticeKind.Kind(), care.Notice{At: early, Read: early}, care.Notice{At: late}, care.Notice{At: late, Read: early}},
+		"unequal notices": {care.NoticeKind.Kind(), care.Notice{At: early, Read: early, Text: "x"}, care.Notice{At: late}, care.Notice{At: late}},
 	} {
 		heads := make([]protocol.Head, 3)
 		for i, record := range []any{tt.a, tt.b, tt.want} {

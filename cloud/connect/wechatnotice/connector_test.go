@@ -27,7 +27,7 @@ type fixture struct {
 
 // setUp has Anna, who has linked WeChat, and Ben, who has not.
 func setUp(t *testing.T) *fixture {
-	w := caretest.New(t, identity.Service(), care.Service{Name: "notices", Kinds: []care.Kind{care.NoticeKind}})
+	w := caretest.New(t, identity.Service(), care.Service{Name: "notices", Kinds: []care.Kind{care.NoticeKind.Kind()}})
 	sim := &wechattest.Simulator{AppID: "wx1", Secret: "secret"}
 	server := httptest.NewServer(sim)
 	t.Cleanup(server.Close)

@@ -95,6 +95,14 @@ type Order struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+var (
+	OrderKind = care.Declare[Order](KindOrder, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	AllOrders      = OrderKind.Index(protocol.Index{Name: "all", Time: "at"})
+	OrdersByNumber = OrderKind.Index(protocol.Index{Name: "number", Fields: []string{"number"}})
+	OrdersByReview = OrderKind.Index(protocol.Index{Name: "review", Time: "review"})
+)
+
 // PaymentNumber derives a number for receipts and providers. It is keyed, so outsiders cannot guess one.
 func PaymentNumber(r protocol.Reader, prefix string, from care.ID) care.ID {
 	digest := seal.Sum([]byte(prefix), []byte(from))
@@ -183,6 +191,17 @@ type Payment struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	PaymentKind = care.Declare[Payment](KindPayment, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	PaymentsByPerson  = PaymentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	PaymentsByOrder   = PaymentKind.Index(protocol.Index{Name: "order", Fields: []string{"order"}, Time: "at"})
+	PaymentsByActive  = PaymentKind.Index(protocol.Index{Name: "active", Fields: []string{"method", "active"}, Time: "at"})
+	PaymentsBySettled = PaymentKind.Index(protocol.Index{Name: "settled", Fields: []string{"method"}, Time: "settled"})
+	PaymentsByShift   = PaymentKind.Index(protocol.Index{Name: "shift", Fields: []string{"shift"}, Time: "at"})
+	PaymentsByMethod  = PaymentKind.Index(protocol.Index{Name: "method", Fields: []string{"method"}, Time: "at"})
+)
+
 // OwnShare is what an insurance payment leaves to the patient.
 func (p *Payment) OwnShare() care.Fen { return p.Fen - p.Fund - p.Personal - p.Borne }
 
@@ -232,3 +251,12 @@ type Refund struct {
 	Settled time.Time     `json:"settled,omitzero"`
 	Rest    protocol.Rest `json:",unknown"`
 }
+
+var (
+	RefundKind = care.Declare[Refund](KindRefund, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	RefundsByOrder   = RefundKind.Index(protocol.Index{Name: "order", Fields: []string{"order"}, Time: "at"})
+	RefundsByActive  = RefundKind.Index(protocol.Index{Name: "active", Fields: []string{"method", "active"}, Time: "at"})
+	RefundsBySettled = RefundKind.Index(protocol.Index{Name: "settled", Fields: []string{"method"}, Time: "settled"})
+	RefundsByShift   = RefundKind.Index(protocol.Index{Name: "shift", Fields: []string{"shift"}, Time: "at"})
+)

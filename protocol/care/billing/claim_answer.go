@@ -25,6 +25,12 @@ type ClaimAnswer struct {
 	SentAs care.SentIdentity `json:"sentAs,omitzero"` // whose Covers these are
 }
 
+var (
+	ClaimAnswerKind = care.Declare[ClaimAnswer](KindClaimAnswer, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	ClaimAnswersByQueried = ClaimAnswerKind.Index(protocol.Index{Name: "queried", Fields: []string{"person"}, Time: "queried"})
+)
+
 // ClaimAnswerRef names the answer about a payment.
 func ClaimAnswerRef(payment care.ID) protocol.Ref {
 	return protocol.Ref{Kind: KindClaimAnswer, ID: payment}

@@ -32,6 +32,9 @@ type ClaimTerms struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var ClaimTermsKind = care.Declare[ClaimTerms](KindClaimTerms, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.Finance})
+
 // ClaimTermsRef names the terms of an order.
 func ClaimTermsRef(order care.ID) protocol.Ref { return protocol.Ref{Kind: KindClaimTerms, ID: order} }
 

@@ -38,6 +38,9 @@ type EstimateRequest struct {
 	Rest         protocol.Rest `json:",unknown"`
 }
 
+var EstimateKind = care.Declare[EstimateRequest](KindEstimate, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.Finance})
+
 // EstimateState is how far an Estimate has come.
 type EstimateState string
 

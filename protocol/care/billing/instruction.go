@@ -20,12 +20,5 @@ type PayInstruction struct {
 }
 
 // PayInstructionKind declares instructions.
-var PayInstructionKind = care.Kind{
-	Record: PayInstruction{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindPayInstruction,
-		Class:     protocol.ClassPersonal,
-		Retention: protocol.RetainClinical,
-	},
-	Decider: care.Finance,
-}
+var PayInstructionKind = care.Declare[PayInstruction](KindPayInstruction, protocol.ClassPersonal, protocol.RetainClinical,
+	care.Kind{Decider: care.Finance})

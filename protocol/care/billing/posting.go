@@ -23,6 +23,12 @@ type Debt struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var (
+	DebtKind = care.Declare[Debt](KindDebt, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	DebtsByOpen = DebtKind.Index(protocol.Index{Name: "open", Fields: []string{"site", "open"}, Time: "at"})
+)
+
 // unpaidShare is the part of a debt that one cashier's shift left unpaid.
 type unpaidShare struct {
 	By    care.ID  `json:"by"`

@@ -32,6 +32,19 @@ type Price struct {
 	FollowsCounty bool `json:"followsCounty,omitzero"`
 }
 
+// A form's "price" is in yuan.
+var priceEdits = care.MergeRules{
+	Together: [][]string{{"name", "keys"}, {"fen", "price", "unit"}, {"type", "typeStated"}},
+}
+
+var (
+	PriceKind = care.Declare[Price](KindPrice, protocol.ClassPublic, protocol.RetainClinical,
+		care.Kind{Edits: priceEdits, Decider: care.Operator})
+	AllPrices     = PriceKind.Index(protocol.Index{Name: "all"})
+	PricesByPlace = PriceKind.Index(protocol.Index{Name: "place", Fields: []string{"organisation"}})
+	PricesByKeys  = PriceKind.Index(protocol.Index{Name: "keys", Fields: []string{"keys[]"}, Prefix: true})
+)
+
 // PriceRef names a place's price by its code, in whatever case somebody wrote that.
 func PriceRef(organisation care.ID, code string) protocol.Ref {
 	return protocol.Ref{Kind: KindPrice, ID: organisation + "." + care.ID(strings.ToLower(strings.TrimSpace(code)))}

@@ -17,10 +17,10 @@ const CountyListName = "全县村卫生站"
 // KindCountyVisits is the kind of the one CountyVisits. The catalogue service writes it.
 const KindCountyVisits protocol.Kind = "county-visit-prices"
 
-var countyVisitsKind = care.Kind{Record: CountyVisits{}, Edits: care.MergeRules{Whole: true}, Decider: care.Operator,
-	KindSpec: protocol.KindSpec{Kind: KindCountyVisits, Class: protocol.ClassPublic, Retention: protocol.RetainClinical}}
+var CountyVisitsKind = care.Declare[CountyVisits](KindCountyVisits, protocol.ClassPublic, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Operator})
 
-func init() { care.Extend(care.Extension{Kinds: []care.Kind{countyVisitsKind}}) }
+func init() { care.Extend(care.Extension{Kinds: []care.Kind{CountyVisitsKind.Kind()}}) }
 
 // CountyVisitsRef names it.
 var CountyVisitsRef = protocol.Ref{Kind: KindCountyVisits, ID: "county"}

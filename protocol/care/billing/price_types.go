@@ -10,10 +10,10 @@ import (
 // KindConfirmedTypes is the kind of the one ConfirmedTypes. The catalogue service writes it.
 const KindConfirmedTypes protocol.Kind = "confirmed-price-types"
 
-var confirmedTypesKind = care.Kind{Record: ConfirmedTypes{}, Edits: care.MergeRules{Whole: true}, Decider: care.Operator,
-	KindSpec: protocol.KindSpec{Kind: KindConfirmedTypes, Class: protocol.ClassPublic, Retention: protocol.RetainClinical}}
+var ConfirmedTypesKind = care.Declare[ConfirmedTypes](KindConfirmedTypes, protocol.ClassPublic, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Operator})
 
-func init() { care.Extend(care.Extension{Kinds: []care.Kind{confirmedTypesKind}}) }
+func init() { care.Extend(care.Extension{Kinds: []care.Kind{ConfirmedTypesKind.Kind()}}) }
 
 // ConfirmedTypesRef names it.
 var ConfirmedTypesRef = protocol.Ref{Kind: KindConfirmedTypes, ID: "county"}

@@ -140,6 +140,14 @@ type Sale struct {
 	Rest         protocol.Rest `json:",unknown"`
 }
 
+var (
+	SaleKind = care.Declare[Sale](KindSale, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+	AllSales       = SaleKind.Index(protocol.Index{Name: "all", Time: "at"})
+	SalesByPerson  = SaleKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	SalesByAdvance = SaleKind.Index(protocol.Index{Name: "advance", Fields: []string{"advance"}, Time: "at"})
+)
+
 // The values of Sale.Paid.
 const (
 	SoldCash      = "cash"
@@ -225,6 +233,12 @@ type Bill struct {
 	Visit  care.ID       `json:"visit,omitempty"` // set on the Bill of a further order
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var (
+	BillKind = care.Declare[Bill](KindBill, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+	BillsByPerson = BillKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
 
 // BillRef names a visit's bill. Its order is OrderID(BillRef(visit)).
 func BillRef(visit care.ID) protocol.Ref { return protocol.Ref{Kind: KindBill, ID: visit} }

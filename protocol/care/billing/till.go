@@ -39,16 +39,11 @@ type Till struct {
 }
 
 // TillKind declares tills. The payment service adds the rule that merges a forked one.
-var TillKind = care.Kind{
-	Record: Till{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindTill,
-		Class:     protocol.ClassInternal,
-		Retention: protocol.RetainClinical,
-		Indexes:   []protocol.Index{{Name: "open", Time: "since"}},
-	},
-	Decider: care.Finance,
-}
+var (
+	TillKind = care.Declare[Till](KindTill, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	TillsByOpen = TillKind.Index(protocol.Index{Name: "open", Time: "since"})
+)
 
 // TillRef names a cashier's till.
 func TillRef(site protocol.Site, cashier care.ID) protocol.Ref {

@@ -8,7 +8,7 @@ import (
 
 func init() {
 	care.Extend(care.Extension{
-		Kinds:      []care.Kind{PregnancyKind, statementKind},
+		Kinds:      []care.Kind{PregnancyKind.Kind(), StatementKind.Kind()},
 		Statements: adapters,
 		Banner:     readBanner,
 		Inherits:   fromMarkedNote,

@@ -61,6 +61,20 @@ type Medicine struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+// ProductEdits: a product is approved as a whole, so only its forms merge by field. Their "price" is in yuan a pack.
+var ProductEdits = care.MergeRules{
+	Whole:    true,
+	Together: [][]string{{"strength", "unit", "piece", "each", "usual", "most"}, {"pack", "price"}},
+}
+
+var (
+	MedicineKind = care.Declare[Medicine](KindMedicine, protocol.ClassPublic, protocol.RetainClinical,
+		care.Kind{Edits: ProductEdits, Decider: care.Pharmacist})
+	AllMedicines        = MedicineKind.Index(protocol.Index{Name: "all"})
+	MedicinesByKeys     = MedicineKind.Index(protocol.Index{Name: "keys", Fields: []string{"keys[]"}, Prefix: true})
+	MedicinesByRecalled = MedicineKind.Index(protocol.Index{Name: "recalled", Fields: []string{"withdrawn.recall"}, Time: "withdrawn.from"})
+)
+
 // Leaflet is what the person reads, in plain words.
 type Leaflet struct {
 	For  string `json:"for"`  // what it is for

@@ -49,6 +49,14 @@ type MedicationStatement struct {
 	Planned   string    `json:"planned,omitempty"`   // Until, before that statement ended it
 }
 
+var (
+	MedicationStatementKind = care.Declare[MedicationStatement](KindMedicationStatement, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: takingEdits, Merge: mergeTakings, Decider: care.Doctor})
+	MedicationStatementsByPerson   = MedicationStatementKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "until"})
+	MedicationStatementsByTime     = MedicationStatementKind.Index(protocol.Index{Name: "time", Fields: []string{"times[]"}, Time: "until"})
+	MedicationStatementsByMedicine = MedicationStatementKind.Index(protocol.Index{Name: "medicine", Fields: []string{"medicine"}, Time: "until"})
+)
+
 // MedicationStatementRef names it.
 func MedicationStatementRef(id care.ID) protocol.Ref {
 	return protocol.Ref{Kind: KindMedicationStatement, ID: id}

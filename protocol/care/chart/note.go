@@ -41,21 +41,13 @@ func (n *Note) Retracted() bool { return n.Diagnosis == "" && n.Why == Retracted
 func (n *Note) BelongsTo(care.ID) care.Owner { return care.Owner{Site: n.Site, Author: n.By} }
 
 // VisitNoteKind declares notes. The record service adds their signing.
-var VisitNoteKind = care.Kind{
-	Record: Note{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindVisitNote,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "person", Fields: []string{"person"}, Time: "at"},
-			{Name: "by", Fields: []string{"by"}, Time: "at"},
-			{Name: "all", Time: "at"},
-		},
-	},
-	Merge:   mergeNotes,
-	Decider: care.Doctor,
-}
+var (
+	VisitNoteKind = care.Declare[Note](KindVisitNote, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Merge: mergeNotes, Decider: care.Doctor})
+	VisitNotesByPerson = VisitNoteKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	VisitNotesByBy     = VisitNoteKind.Index(protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"})
+	AllVisitNotes      = VisitNoteKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
 
 // mergeNotes lets a withdrawal stand over a correction. Two corrections are the doctor's to settle.
 func mergeNotes(a, b protocol.Value) (protocol.Value, bool) {

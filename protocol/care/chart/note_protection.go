@@ -12,20 +12,12 @@ import (
 const KindNoteProtection protocol.Kind = "note-protection"
 
 // NoteProtectionKind declares the decisions on protecting a note.
-var NoteProtectionKind = care.Kind{
-	Record: NoteProtection{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindNoteProtection,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "note", Fields: []string{"note"}, Time: "at"},
-			{Name: "all", Time: "at"},
-		},
-	},
-	Merge:   merge.Latest("at"),
-	Decider: care.Supervisor,
-}
+var (
+	NoteProtectionKind = care.Declare[NoteProtection](KindNoteProtection, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Merge: merge.Latest("at"), Decider: care.Supervisor})
+	NoteProtectionsByNote = NoteProtectionKind.Index(protocol.Index{Name: "note", Fields: []string{"note"}, Time: "at"})
+	AllNoteProtections    = NoteProtectionKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
 
 // NoteProtection is one such decision. One without a Note only announces a protection; see disclosure.AnnouncementRef.
 type NoteProtection struct {

@@ -8,11 +8,11 @@ import (
 	"xiangyi/protocol/care/internal/summary"
 )
 
-// PregnancyKind describes pregnancy statements to a store.
-var PregnancyKind = care.Kind{Record: Pregnancy{}, Decider: care.Doctor, KindSpec: protocol.KindSpec{
-	Kind: care.KindPregnancy, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-	Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
-}}
+var (
+	PregnancyKind = care.Declare[Pregnancy](care.KindPregnancy, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Doctor})
+	PregnanciesByPerson = PregnancyKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
 
 // PregnancyStatus says whether somebody is pregnant. The zero value is unknown.
 type PregnancyStatus string

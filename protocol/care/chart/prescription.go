@@ -135,18 +135,11 @@ func SameID(kind protocol.Kind, id care.ID) []protocol.Ref {
 }
 
 // PrescriptionKind declares prescriptions. A person decides between two edits. The prescription service adds the signings.
-var PrescriptionKind = care.Kind{
-	Record: Prescription{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindPrescription,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "person", Fields: []string{"person"}, Time: "at"},
-			{Name: "by", Fields: []string{"by"}, Time: "at"},
-			{Name: "all", Time: "at"},
-			{Name: "route", Fields: []string{"lines[].route"}, Time: "at", Prefix: true},
-		},
-	},
-	Decider: care.Doctor,
-}
+var (
+	PrescriptionKind = care.Declare[Prescription](KindPrescription, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Doctor})
+	PrescriptionsByPerson = PrescriptionKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	PrescriptionsByBy     = PrescriptionKind.Index(protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"})
+	AllPrescriptions      = PrescriptionKind.Index(protocol.Index{Name: "all", Time: "at"})
+	PrescriptionsByRoute  = PrescriptionKind.Index(protocol.Index{Name: "route", Fields: []string{"lines[].route"}, Time: "at", Prefix: true})
+)

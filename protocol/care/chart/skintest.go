@@ -32,6 +32,12 @@ type SkinTest struct {
 	Rest         protocol.Rest `json:",unknown"`
 }
 
+var (
+	SkinTestKind = care.Declare[SkinTest](KindSkinTest, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+	SkinTestsByPerson = SkinTestKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
+
 // SkinTestsOf lists a person's skin tests that were not withdrawn, in the order of recording.
 func SkinTestsOf(r protocol.Reader, person care.ID) (out []care.Found[SkinTest], err error) {
 	found, err := care.All[SkinTest](r, protocol.Query{Kind: KindSkinTest, Index: "person", Match: []string{string(person)}})

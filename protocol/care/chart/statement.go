@@ -10,15 +10,12 @@ import (
 	"xiangyi/protocol/care/internal/summary"
 )
 
-var statementKind = care.Kind{Record: summary.Statement{}, Decider: care.Doctor, KindSpec: protocol.KindSpec{
-	Kind:      care.KindStatement,
-	Class:     protocol.ClassHealth,
-	Retention: protocol.RetainClinical,
-	Indexes: []protocol.Index{
-		{Name: "person", Fields: []string{"person"}, Time: "at"},
-		{Name: "until", Fields: []string{"fact", "status"}, Time: "until"},
-	},
-}}
+var (
+	StatementKind = care.Declare[summary.Statement](care.KindStatement, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Doctor})
+	StatementsByPerson = StatementKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	StatementsByUntil  = StatementKind.Index(protocol.Index{Name: "until", Fields: []string{"fact", "status"}, Time: "until"})
+)
 
 // RecordStatement stores a statement by the actor, and returns its ID. Whatever a resident states is a report.
 func RecordStatement(d *care.Deed, s summary.Statement) (care.ID, error) {

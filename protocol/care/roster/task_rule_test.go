@@ -118,10 +118,10 @@ func TestAResultByRuleYieldsInAMerge(t *testing.T) {
 		return v
 	}
 	rule, person := closed("withdrawn", true), closed("followed-up", false)
-	if got, _ := care.TaskKind.Merge(rule, person); string(got) != string(person) {
+	if got, _ := care.TaskKind.Kind().Merge(rule, person); string(got) != string(person) {
 		t.Errorf("the merge keeps %s", got)
 	}
-	if _, merged := care.TaskKind.Merge(rule, closed("returned", true)); !merged {
+	if _, merged := care.TaskKind.Kind().Merge(rule, closed("returned", true)); !merged {
 		t.Error("two results by rule are a conflict")
 	}
 }

@@ -14,15 +14,13 @@ import (
 // KindScreening is the kind of complaints that get the danger screen, or need a doctor today.
 const KindScreening protocol.Kind = "screening"
 
-// ScreeningKind describes screenings to a store.
-var ScreeningKind = care.Kind{Record: Screening{}, Merge: mergeScreenings, Decider: care.Doctor, KindSpec: protocol.KindSpec{
-	Kind: KindScreening, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-	Indexes: []protocol.Index{
-		{Name: "person", Fields: []string{"person"}, Time: "at"},
-		{Name: "outcome", Fields: []string{"person", "state"}, Time: "at"},
-		{Name: "state", Fields: []string{"site", "state"}, Time: "due"},
-	},
-}}
+var (
+	ScreeningKind = care.Declare[Screening](KindScreening, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Merge: mergeScreenings, Decider: care.Doctor})
+	ScreeningsByPerson  = ScreeningKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	ScreeningsByOutcome = ScreeningKind.Index(protocol.Index{Name: "outcome", Fields: []string{"person", "state"}, Time: "at"})
+	ScreeningsByState   = ScreeningKind.Index(protocol.Index{Name: "state", Fields: []string{"site", "state"}, Time: "due"})
+)
 
 // ConfirmWithin is how long a question about a doubtful cue may stay unanswered before a doctor is called.
 const ConfirmWithin = 2 * time.Minute

@@ -25,16 +25,11 @@ type Immunization struct {
 	Rest     protocol.Rest `json:",unknown"`          // keeps unknown fields through a rewrite
 }
 
-var immunizationKind = care.Kind{
-	Record:  Immunization{},
-	Decider: care.Doctor,
-	KindSpec: protocol.KindSpec{
-		Kind:      kindImmunization,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes:   []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
-	},
-}
+var (
+	immunizationKind = care.Declare[Immunization](kindImmunization, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Doctor})
+	immunizationsByPerson = immunizationKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
 
 type recordInput struct {
 	care.AboutPerson        // tells the engine whose consent to check

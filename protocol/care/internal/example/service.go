@@ -24,7 +24,7 @@ func Service() care.Service {
 		Name:    "example",
 		Title:   "预防接种",
 		Screens: screens,
-		Kinds:   []care.Kind{immunizationKind},
+		Kinds:   []care.Kind{immunizationKind.Kind()},
 		Actions: []care.Action{recordAction(), observeAction()},
 		Views:   []care.View{personView(), mineView()},
 		Pages: []care.Page{{

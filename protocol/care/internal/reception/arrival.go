@@ -38,14 +38,13 @@ type Arrival struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
-// Kind declares the record.
-var Kind = care.Kind{Record: Arrival{}, Decider: care.Doctor, KindSpec: protocol.KindSpec{
-	Kind: KindArrival, Class: protocol.ClassPersonal, Retention: protocol.RetainOperational,
-	Indexes: []protocol.Index{
-		{Name: "site", Fields: []string{"site"}, Time: "at"},
-		{Name: "person", Fields: []string{"person", "site"}, Time: "at"},
-	},
-}}
+// ArrivalKind declares the record.
+var (
+	ArrivalKind = care.Declare[Arrival](KindArrival, protocol.ClassPersonal, protocol.RetainOperational,
+		care.Kind{Decider: care.Doctor})
+	ArrivalsBySite   = ArrivalKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}, Time: "at"})
+	ArrivalsByPerson = ArrivalKind.Index(protocol.Index{Name: "person", Fields: []string{"person", "site"}, Time: "at"})
+)
 
 // Today lists this station's arrivals, the earliest first.
 func Today(r protocol.Reader) (out []Arrival, _ error) {

@@ -22,6 +22,12 @@ type Record struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+var (
+	RecordKind = care.Declare[Record](Kind, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Operator})
+	AllRecords = RecordKind.Index(protocol.Index{Name: "all"})
+)
+
 // Ref names a station's Record.
 func Ref(site protocol.Site) protocol.Ref { return protocol.Ref{Kind: Kind, ID: care.ID(site)} }
 

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/internal/merge"
 )
 
 // Kind is the kind of Move. ID: see Move.ID.
@@ -44,6 +45,18 @@ type Move struct {
 	Withdrawal *care.Retracting `json:"-"` // of the note
 	Plan       []string         `json:"-"` // the Item.Plan of the steps that move
 }
+
+var (
+	MoveKind = care.Declare[Move](Kind, protocol.ClassHealth, protocol.RetainClinical, care.Kind{
+		Edits: care.EditedWhole,
+		Merge: merge.Decoded(func(x, y *Move) (*Move, bool) {
+			x.Absorb(y)
+			return x, x.Holder == y.Holder
+		}),
+		Decider: care.Doctor,
+	})
+	MovesByNote = MoveKind.Index(protocol.Index{Name: "note", Fields: []string{"note"}, Time: "at"})
+)
 
 // Step is the work on one item.
 type Step struct {

@@ -8,16 +8,8 @@ import (
 )
 
 // RouteKind declares routes.
-var RouteKind = care.Kind{
-	Record: Route{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindRoute,
-		Class:     protocol.ClassPublic,
-		Retention: protocol.RetainOperational,
-	},
-	Decider: care.Scheduler,
-	Stands:  true,
-}
+var RouteKind = care.Declare[Route](KindRoute, protocol.ClassPublic, protocol.RetainOperational,
+	care.Kind{Decider: care.Scheduler, Stands: true})
 
 // Route says how to reach the place of a stage, and how to prepare.
 type Route struct {

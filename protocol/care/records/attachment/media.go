@@ -14,22 +14,14 @@ import (
 const KindMedia protocol.Kind = "media"
 
 // MediaKind declares photos and voice messages.
-var MediaKind = care.Kind{
-	Record: Media{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindMedia,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "person", Fields: []string{"person"}, Time: "at"},
-			{Name: "state", Fields: []string{"state"}, Time: "at"},
-			{Name: "ref", Fields: []string{"blob.ref"}},
-			{Name: "all", Time: "at"},
-		},
-	},
-	Merge:   MergeMedia,
-	Decider: care.Doctor,
-}
+var (
+	MediaKind = care.Declare[Media](KindMedia, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Merge: MergeMedia, Decider: care.Doctor})
+	MediaByPerson = MediaKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	MediaByState  = MediaKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	MediaByRef    = MediaKind.Index(protocol.Index{Name: "ref", Fields: []string{"blob.ref"}})
+	AllMedia      = MediaKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
 
 // Media is one photo of a resident's record.
 type Media struct {

@@ -13,20 +13,12 @@ import (
 const KindSignature protocol.Kind = "signature"
 
 // SignatureKind declares signatures.
-var SignatureKind = care.Kind{
-	Record: Signature{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindSignature,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "record", Fields: []string{"record"}, Time: "at"},
-			{Name: "untimed", Fields: []string{"untimed"}, Time: "at"},
-		},
-	},
-	Edits:   care.MergeRules{Whole: true},
-	Decider: care.Doctor,
-}
+var (
+	SignatureKind = care.Declare[Signature](KindSignature, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+	SignaturesByRecord  = SignatureKind.Index(protocol.Index{Name: "record", Fields: []string{"record"}, Time: "at"})
+	SignaturesByUntimed = SignatureKind.Index(protocol.Index{Name: "untimed", Fields: []string{"untimed"}, Time: "at"})
+)
 
 // Signature is one signature under one revision of a record.
 type Signature struct {

@@ -16,25 +16,18 @@ import (
 const KindCase protocol.Kind = "consult-case"
 
 // CaseKind declares cases.
-var CaseKind = care.Kind{
-	Record: Case{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindCase,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "person", Fields: []string{"person"}, Time: "at"},
-			{Name: "doctor", Fields: []string{"doctor", "state"}, Time: "at"},
-			{Name: "member", Fields: []string{"members[]"}, Time: "at"},
-			{Name: "member-state", Fields: []string{"members[]", "state"}, Time: "at"},
-			{Name: "type", Fields: []string{"type", "state"}, Time: "at"},
-			{Name: "site", Fields: []string{"site", "state"}, Time: "at"},
-			{Name: "all", Time: "at"},
-			{Name: "due", Time: "due"},
-		},
-	},
-	Decider: care.Supervisor,
-}
+var (
+	CaseKind = care.Declare[Case](KindCase, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	CasesByPerson      = CaseKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	CasesByDoctor      = CaseKind.Index(protocol.Index{Name: "doctor", Fields: []string{"doctor", "state"}, Time: "at"})
+	CasesByMember      = CaseKind.Index(protocol.Index{Name: "member", Fields: []string{"members[]"}, Time: "at"})
+	CasesByMemberState = CaseKind.Index(protocol.Index{Name: "member-state", Fields: []string{"members[]", "state"}, Time: "at"})
+	CasesByType        = CaseKind.Index(protocol.Index{Name: "type", Fields: []string{"type", "state"}, Time: "at"})
+	CasesBySite        = CaseKind.Index(protocol.Index{Name: "site", Fields: []string{"site", "state"}, Time: "at"})
+	AllCases           = CaseKind.Index(protocol.Index{Name: "all", Time: "at"})
+	CasesByDue         = CaseKind.Index(protocol.Index{Name: "due", Time: "due"})
+)
 
 // Case is one consultation. It holds no clinical text, which is in its Entries, so queues and bills can read it.
 // Its visit note and survey have the same ID.

@@ -11,15 +11,8 @@ import (
 const KindEligibility protocol.Kind = "consult-eligibility"
 
 // EligibilityKind declares the decisions on a revisit.
-var EligibilityKind = care.Kind{
-	Record: Eligibility{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindEligibility,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-	},
-	Decider: care.Supervisor,
-}
+var EligibilityKind = care.Declare[Eligibility](KindEligibility, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.Supervisor})
 
 // Eligibility is the doctor's decision whether a case is a revisit. Its basis is an event in the timeline.
 type Eligibility struct {

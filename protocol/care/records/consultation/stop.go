@@ -13,16 +13,8 @@ import (
 const KindStop protocol.Kind = "consult-stop"
 
 // StopKind declares stops.
-var StopKind = care.Kind{
-	Record: Stop{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindStop,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-	},
-	Merge:   mergeStops,
-	Decider: care.Supervisor,
-}
+var StopKind = care.Declare[Stop](KindStop, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Merge: mergeStops, Decider: care.Supervisor})
 
 // Stop ends a case from the requester's side, also offline. If the county closed the case first, that stands.
 // ID: the case.

@@ -14,20 +14,12 @@ import (
 const KindRequest protocol.Kind = "data-request"
 
 // RequestKind declares requests.
-var RequestKind = care.Kind{
-	Record: Request{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindRequest,
-		Class:     protocol.ClassPersonal,
-		Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "person", Fields: []string{"person"}, Time: "asked"},
-			{Name: "state", Fields: []string{"state"}, Time: "due"},
-		},
-	},
-	Merge:   further,
-	Decider: care.Supervisor,
-}
+var (
+	RequestKind = care.Declare[Request](KindRequest, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Merge: further, Decider: care.Supervisor})
+	RequestsByPerson = RequestKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "asked"})
+	RequestsByState  = RequestKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "due"})
+)
 
 // Request is one. ID: a position.
 type Request struct {

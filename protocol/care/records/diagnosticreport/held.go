@@ -12,20 +12,13 @@ import (
 const KindHeld protocol.Kind = "report-held"
 
 // HeldKind declares held reports.
-var HeldKind = care.Kind{
-	Record: Held{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindHeld,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "state", Fields: []string{"state"}, Time: "held"},
-			{Name: "wanted", Fields: []string{"wanted", "state"}, Time: "held"},
-			{Name: "person", Fields: []string{"person"}, Time: "held"},
-		},
-	},
-	Decider: care.CountyDoctor,
-}
+var (
+	HeldKind = care.Declare[Held](KindHeld, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.CountyDoctor})
+	HeldRecordsByState  = HeldKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "held"})
+	HeldRecordsByWanted = HeldKind.Index(protocol.Index{Name: "wanted", Fields: []string{"wanted", "state"}, Time: "held"})
+	HeldRecordsByPerson = HeldKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "held"})
+)
 
 // Held is one version of a report that could not be filed. ID: that of
 // the report and the version.

@@ -18,20 +18,12 @@ import (
 const KindReport protocol.Kind = "report"
 
 // ReportKind declares reports.
-var ReportKind = care.Kind{
-	Record: Report{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindReport,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "person", Fields: []string{"person"}, Time: "issued"},
-			{Name: "all", Time: "issued"},
-		},
-	},
-	Merge:   MergeReports,
-	Decider: care.CountyDoctor,
-}
+var (
+	ReportKind = care.Declare[Report](KindReport, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Merge: MergeReports, Decider: care.CountyDoctor})
+	ReportsByPerson = ReportKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "issued"})
+	AllReports      = ReportKind.Index(protocol.Index{Name: "all", Time: "issued"})
+)
 
 // Report is one report as a hospital issued it, in its newest version. ID: see
 // ReportID. Its history holds the earlier versions.

@@ -20,16 +20,11 @@ import (
 const KindHospitalDocument protocol.Kind = "consult-document"
 
 // HospitalDocumentKind declares hospital documents.
-var HospitalDocumentKind = care.Kind{
-	Record: HospitalDocument{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindHospitalDocument,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes:   []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
-	},
-	Decider: care.Supervisor,
-}
+var (
+	HospitalDocumentKind = care.Declare[HospitalDocument](KindHospitalDocument, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	HospitalDocumentsByPerson = HospitalDocumentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
 
 // HospitalDocument is a record of a face-to-face encounter.
 type HospitalDocument struct {

@@ -38,15 +38,9 @@ func (a *Administration) BelongsTo(care.ID) care.Owner {
 // DoseOmitted is the outcome of a dose that was not given.
 const DoseOmitted = "omitted"
 
-// AdministrationKind declares doses.
-var AdministrationKind = care.Kind{
-	Record: Administration{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindDose,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes:   []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
-	},
-	Edits:   care.MergeRules{Whole: true},
-	Decider: care.Doctor,
-}
+// DoseKind declares doses.
+var (
+	DoseKind = care.Declare[Administration](KindDose, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+	DosesByPerson = DoseKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)

@@ -62,23 +62,14 @@ func (h *Handout) BelongsTo(care.ID) care.Owner {
 func HandoutRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindHandout, ID: id} }
 
 // HandoutKind declares hand-outs.
-var HandoutKind = care.Kind{
-	Record: Handout{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindHandout,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "person", Fields: []string{"person"}, Time: "at"},
-			{Name: "all", Time: "at"},
-			{Name: "by", Fields: []string{"by"}, Time: "at"},
-			{Name: "medicine", Fields: []string{"place", "lines[].medicine"}, Time: "at"},
-		},
-	},
-	Edits:   care.MergeRules{Whole: true},
-	Merge:   mergeMovedHandouts,
-	Decider: care.Pharmacist,
-}
+var (
+	HandoutKind = care.Declare[Handout](KindHandout, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Merge: mergeMovedHandouts, Decider: care.Pharmacist})
+	HandoutsByPerson   = HandoutKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	AllHandouts        = HandoutKind.Index(protocol.Index{Name: "all", Time: "at"})
+	HandoutsByBy       = HandoutKind.Index(protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"})
+	HandoutsByMedicine = HandoutKind.Index(protocol.Index{Name: "medicine", Fields: []string{"place", "lines[].medicine"}, Time: "at"})
+)
 
 // mergeMovedHandouts keeps the earlier mark of a hand-out that two sites moved with its visit. A pharmacist decides any
 // other difference.

@@ -57,17 +57,9 @@ type Sheet struct {
 	Revised     string `json:"revised,omitempty"` // what RevisedBasis says
 }
 
-// ChoiceKind declares choices.
-var ChoiceKind = care.Kind{
-	Record: Choice{},
-	KindSpec: protocol.KindSpec{
-		Kind:      chart.KindPharmacyChoice,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-	},
-	Merge:   lastWord,
-	Decider: care.Doctor,
-}
+// PharmacyChoiceKind declares choices.
+var PharmacyChoiceKind = care.Declare[Choice](chart.KindPharmacyChoice, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Merge: lastWord, Decider: care.Doctor})
 
 // lastWord is for a person who chose a place at two kiosks: what they said last counts. Who may hand out is another record's.
 func lastWord(a, b protocol.Value) (protocol.Value, bool) {

@@ -65,20 +65,12 @@ const (
 )
 
 // ReviewKind declares reviews. The prescription service adds the rule that merges their history.
-var ReviewKind = care.Kind{
-	Record: Review{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindReview,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "person", Fields: []string{"person"}, Time: "at"},
-			{Name: "state", Fields: []string{"state"}, Time: "at"},
-			{Name: "by", Fields: []string{"by", "state"}, Time: "at"},
-			{Name: "all", Time: "at"},
-			{Name: "reviewer", Fields: []string{"reviewer"}, Time: "at"},
-		},
-	},
-	Edits:   care.MergeRules{Whole: true},
-	Decider: care.Pharmacist,
-}
+var (
+	ReviewKind = care.Declare[Review](KindReview, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+	ReviewsByPerson   = ReviewKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	ReviewsByState    = ReviewKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	ReviewsByBy       = ReviewKind.Index(protocol.Index{Name: "by", Fields: []string{"by", "state"}, Time: "at"})
+	AllReviews        = ReviewKind.Index(protocol.Index{Name: "all", Time: "at"})
+	ReviewsByReviewer = ReviewKind.Index(protocol.Index{Name: "reviewer", Fields: []string{"reviewer"}, Time: "at"})
+)

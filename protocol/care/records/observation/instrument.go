@@ -11,16 +11,11 @@ import (
 const KindInstrument protocol.Kind = "instrument"
 
 // InstrumentKind declares instruments.
-var InstrumentKind = care.Kind{
-	Record: Instrument{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindInstrument,
-		Class:     protocol.ClassInternal,
-		Retention: protocol.RetainOperational,
-		Indexes:   []protocol.Index{{Name: "site", Fields: []string{"site"}}},
-	},
-	Decider: care.Operator,
-}
+var (
+	InstrumentKind = care.Declare[Instrument](KindInstrument, protocol.ClassInternal, protocol.RetainOperational,
+		care.Kind{Decider: care.Operator})
+	InstrumentsBySite = InstrumentKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}})
+)
 
 // Instrument is what a device said of itself when it was switched on. The menu
 // offers only what an instrument at the terminal can measure.

@@ -16,23 +16,15 @@ import (
 const KindObservation protocol.Kind = "observation"
 
 // ObservationKind declares readings. The exam service adds their signing.
-var ObservationKind = care.Kind{
-	Record: Observation{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindObservation,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "person", Fields: []string{"person"}, Time: "observedAt"},
-			{Name: "code", Fields: []string{"person", "values[].code"}, Time: "observedAt"},
-			{Name: "site", Fields: []string{"site"}, Time: "observedAt"},
-			{Name: "all", Time: "observedAt"},
-			{Name: "voided", Time: "fault.at"},
-		},
-	},
-	Merge:   MergeObservations,
-	Decider: care.Doctor,
-}
+var (
+	ObservationKind = care.Declare[Observation](KindObservation, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Merge: MergeObservations, Decider: care.Doctor})
+	ObservationsByPerson = ObservationKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "observedAt"})
+	ObservationsByCode   = ObservationKind.Index(protocol.Index{Name: "code", Fields: []string{"person", "values[].code"}, Time: "observedAt"})
+	ObservationsBySite   = ObservationKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}, Time: "observedAt"})
+	AllObservations      = ObservationKind.Index(protocol.Index{Name: "all", Time: "observedAt"})
+	ObservationsByVoided = ObservationKind.Index(protocol.Index{Name: "voided", Time: "fault.at"})
+)
 
 // Observation is one spot check: everything that one message of an instrument,
 // or one entry by a doctor, says about a person. ID: that of the measuring

@@ -16,17 +16,11 @@ import (
 const KindAssessment protocol.Kind = "triage"
 
 // AssessmentKind declares assessments.
-var AssessmentKind = care.Kind{
-	Record: Assessment{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindAssessment,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes:   []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
-	},
-	Edits:   care.MergeRules{Whole: true},
-	Decider: care.Doctor,
-}
+var (
+	AssessmentKind = care.Declare[Assessment](KindAssessment, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+	AssessmentsByPerson = AssessmentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
 
 // Assessment is one complaint or self-check. It keeps the wording that the person saw, since the tables change.
 type Assessment struct {

@@ -10,18 +10,14 @@ import (
 const KindOffering protocol.Kind = "order-offering"
 
 // OfferingKind declares offerings.
-var OfferingKind = care.Kind{
-	Record: Offering{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindOffering,
-		Class:     protocol.ClassInternal,
-		Retention: protocol.RetainOperational,
-		Indexes:   []protocol.Index{{Name: "all"}},
-	},
-	Decider: care.Supervisor,
-	Stands:  true,
-	Edits:   care.MergeRules{Together: [][]string{{"code", "loinc"}, {"minAge", "maxAge"}}},
-}
+var (
+	OfferingKind = care.Declare[Offering](KindOffering, protocol.ClassInternal, protocol.RetainOperational, care.Kind{
+		Edits:   care.MergeRules{Together: [][]string{{"code", "loinc"}, {"minAge", "maxAge"}}},
+		Decider: care.Supervisor,
+		Stands:  true,
+	})
+	AllOfferings = OfferingKind.Index(protocol.Index{Name: "all"})
+)
 
 // Offering is an entry of a hospital's allow-list: a test or a check-up package. ID: OfferingID.
 type Offering struct {

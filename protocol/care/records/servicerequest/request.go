@@ -16,25 +16,17 @@ import (
 const KindRequest protocol.Kind = "service-request"
 
 // RequestKind declares requests.
-var RequestKind = care.Kind{
-	Record: ServiceRequest{},
-	KindSpec: protocol.KindSpec{
-		Kind:      KindRequest,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "person", Fields: []string{"person"}, Time: "at"},
-			{Name: "number", Fields: []string{"number"}, Time: "at"},
-			{Name: "org", Fields: []string{"org", "status"}, Time: "at"},
-			{Name: "unsigned", Fields: []string{"unsigned", "org"}, Time: "at"},
-			{Name: "doctor", Fields: []string{"doctor", "unsigned"}, Time: "at"},
-			{Name: "site", Fields: []string{"site", "status"}, Time: "at"},
-			{Name: "due", Time: "due"},
-		},
-	},
-	Edits:   care.MergeRules{Whole: true},
-	Decider: care.Supervisor,
-}
+var (
+	RequestKind = care.Declare[ServiceRequest](KindRequest, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+	RequestsByPerson   = RequestKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	RequestsByNumber   = RequestKind.Index(protocol.Index{Name: "number", Fields: []string{"number"}, Time: "at"})
+	RequestsByOrg      = RequestKind.Index(protocol.Index{Name: "org", Fields: []string{"org", "status"}, Time: "at"})
+	RequestsByUnsigned = RequestKind.Index(protocol.Index{Name: "unsigned", Fields: []string{"unsigned", "org"}, Time: "at"})
+	RequestsByDoctor   = RequestKind.Index(protocol.Index{Name: "doctor", Fields: []string{"doctor", "unsigned"}, Time: "at"})
+	RequestsBySite     = RequestKind.Index(protocol.Index{Name: "site", Fields: []string{"site", "status"}, Time: "at"})
+	RequestsByDue      = RequestKind.Index(protocol.Index{Name: "due", Time: "due"})
+)
 
 // ServiceRequest is one ordered test or check-up. Any site creates one; only the county changes it.
 type ServiceRequest struct {

@@ -27,6 +27,12 @@ type Draft struct {
 	Rest    protocol.Rest     `json:",unknown"`
 }
 
+var (
+	DraftKind = care.Declare[Draft](KindDraft, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+	DraftsByState = DraftKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+)
+
 // Open reports whether it is being edited or reviewed.
 func (d Draft) Open() bool { return d.State == draftEditing || d.State == draftReview }
 

@@ -47,6 +47,9 @@ type Settings struct {
 	Rest        protocol.Rest `json:",unknown"`
 }
 
+var SettingsKind = care.Declare[Settings](KindSettings, protocol.ClassPublic, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+
 var settingsRef = ref(KindSettings, "county")
 
 // Current reports whether these are the settings on record.
@@ -72,6 +75,14 @@ type Generation struct {
 	By       care.ID       `json:"by,omitempty"`   // who accepted or rejected a suggestion
 	Rest     protocol.Rest `json:",unknown"`
 }
+
+var (
+	GenerationKind = care.Declare[Generation](KindGeneration, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+	GenerationsByPerson = GenerationKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	GenerationsByState  = GenerationKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	AllGenerations      = GenerationKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
 
 func (g *Generation) enabled(s Settings) bool {
 	return g.Doctor == "" && s.Answers || g.Doctor != "" && s.Suggestions

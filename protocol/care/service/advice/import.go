@@ -55,6 +55,9 @@ type ImportResult struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var ImportKind = care.Declare[ImportResult](KindImport, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+
 func importArticles(d *care.Deed, in Import) error {
 	var articles []knowledge.Article
 	if len(in.File) > MaxImportBytes {

@@ -45,6 +45,12 @@ type Inquiry struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+var (
+	InquiryKind = care.Declare[Inquiry](KindInquiry, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+	InquiriesByPerson = InquiryKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
+
 func needText(field, text string, limit int) error {
 	if strings.TrimSpace(text) == "" {
 		return protocol.Refuse("no-text", "这一项必须填写").OnField(field)

@@ -29,6 +29,13 @@ type Published struct {
 	Rest      protocol.Rest     `json:",unknown"`
 }
 
+// Content is approved as a whole, so none of it merges by field.
+var (
+	ArticleKind = care.Declare[Published](KindArticle, protocol.ClassPublic, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+	AllArticles = ArticleKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 func (p *Published) visible() bool { return p != nil && p.Article.ID != "" && p.Withdrawn == "" }
 
 // AIGC is the metadata label of model-written starter text that no editor has changed, or "".
@@ -45,6 +52,9 @@ type Edition struct {
 	Articles int           `json:"articles"`
 	Rest     protocol.Rest `json:",unknown"`
 }
+
+var EditionKind = care.Declare[Edition](KindEdition, protocol.ClassPublic, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
 
 var editionRef = ref(KindEdition, "county")
 

@@ -24,6 +24,9 @@ type Profile struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var ProfileKind = care.Declare[Profile](KindProfile, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Edits: profileEdits, Merge: mergeProfiles, Decider: care.Supervisor, Stands: true})
+
 func union(lists ...[]string) []string {
 	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(lists...))))
 }

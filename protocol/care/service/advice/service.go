@@ -71,27 +71,13 @@ func WithChecks(checks Checks, others []care.Service) care.Service {
 }
 
 func kinds() []care.Kind {
-	kind := func(k protocol.Kind, record any, class protocol.Class, indexes ...protocol.Index) care.Kind {
-		spec := protocol.KindSpec{Kind: k, Class: class, Retention: protocol.RetainClinical, Indexes: indexes}
-		whole := care.MergeRules{Whole: true} // content is approved as a whole
-		return care.Kind{KindSpec: spec, Record: record, Edits: whole, Decider: care.Supervisor}
-	}
-	by := func(field string) protocol.Index {
-		return protocol.Index{Name: field, Fields: []string{field}, Time: "at"}
-	}
-	all := protocol.Index{Name: "all", Time: "at"}
-	profile := kind(KindProfile, Profile{}, protocol.ClassHealth)
-	profile.Stands, profile.Edits, profile.Merge = true, profileEdits, mergeProfiles
-	inquiry := kind(KindInquiry, Inquiry{}, protocol.ClassHealth, by("person"))
-	generation := kind(KindGeneration, Generation{}, protocol.ClassHealth, by("person"), by("state"), all)
-	inquiry.Decider, generation.Decider = care.Doctor, care.Doctor
 	return []care.Kind{
-		kind(KindArticle, Published{}, protocol.ClassPublic, all),
-		kind(KindDraft, Draft{}, protocol.ClassInternal, by("state")),
-		kind(KindEdition, Edition{}, protocol.ClassPublic),
-		kind(KindImport, ImportResult{}, protocol.ClassInternal),
-		kind(KindSettings, Settings{}, protocol.ClassPublic),
-		inquiry, profile, generation,
+		ArticleKind.Kind(),
+		DraftKind.Kind(),
+		EditionKind.Kind(),
+		ImportKind.Kind(),
+		SettingsKind.Kind(),
+		InquiryKind.Kind(), ProfileKind.Kind(), GenerationKind.Kind(),
 	}
 }
 

@@ -15,6 +15,9 @@ type contact struct {
 	Rest  protocol.Rest `json:",unknown"`
 }
 
+var contactKind = care.Declare[contact](kindContact, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Decider: care.Supervisor, Stands: true})
+
 func contactRef(staff care.ID) protocol.Ref { return protocol.Ref{Kind: kindContact, ID: staff} }
 
 // parsePhone gives the digits of one typed mobile number, or a refusal on the field "phone".

@@ -35,6 +35,12 @@ type Outcome struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	OutcomeKind = care.Declare[Outcome](KindOutcome, protocol.ClassInternal, protocol.RetainOperational,
+		care.Kind{Merge: mergeOutcomes, Decider: care.Supervisor})
+	OutcomesByVerdict = OutcomeKind.Index(protocol.Index{Name: "verdict", Fields: []string{"verdict"}, Time: "closed"})
+)
+
 func outcomeRef(task care.ID) protocol.Ref { return protocol.Ref{Kind: KindOutcome, ID: task} }
 
 // closed finds the alarms that a clinician closed here. The call button claims no danger, so it is not rated.

@@ -88,18 +88,12 @@ func Service(others []care.Service) care.Service {
 }
 
 func kinds() []care.Kind {
-	spec := func(kind protocol.Kind, indexes ...protocol.Index) protocol.KindSpec {
-		return protocol.KindSpec{
-			Kind: kind, Class: protocol.ClassInternal, Retention: protocol.RetainOperational, Indexes: indexes,
-		}
-	}
-	byVerdict := protocol.Index{Name: "verdict", Fields: []string{"verdict"}, Time: "closed"}
 	return []care.Kind{
-		{Record: care.AlarmSettings{}, KindSpec: spec(care.KindAlarmSettings), Decider: care.Supervisor, Stands: true},
-		{Record: contact{}, KindSpec: spec(kindContact), Decider: care.Supervisor, Stands: true},
-		{Record: care.Escalation{}, KindSpec: spec(care.KindEscalation), Decider: care.Supervisor},
-		{Record: unheard{}, KindSpec: spec(kindUnheard), Decider: care.Supervisor},
-		{Record: Outcome{}, KindSpec: spec(KindOutcome, byVerdict), Decider: care.Supervisor, Merge: mergeOutcomes},
+		care.AlarmSettingsKind.Kind(),
+		contactKind.Kind(),
+		care.EscalationKind.Kind(),
+		unheardKind.Kind(),
+		OutcomeKind.Kind(),
 	}
 }
 

@@ -25,6 +25,9 @@ type unheard struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var unheardKind = care.Declare[unheard](kindUnheard, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Decider: care.Supervisor})
+
 func unheardRef(escalation protocol.Ref, at protocol.Site) protocol.Ref {
 	return protocol.Ref{Kind: kindUnheard, ID: escalation.ID + "." + care.ID(at)}
 }

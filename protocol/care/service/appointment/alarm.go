@@ -25,6 +25,9 @@ type Alarm struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var AlarmKind = care.Declare[Alarm](KindAlarm, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Merge: mergeAlarm, Decider: care.Scheduler})
+
 // alarmLasts is for how long an alarm keeps somebody from simply booking on.
 const alarmLasts = 24 * time.Hour
 

@@ -22,6 +22,13 @@ type Allotment struct {
 	Rest       protocol.Rest `json:",unknown"`
 }
 
+var (
+	AllotmentKind = care.Declare[Allotment](KindAllotment, protocol.ClassInternal, protocol.RetainOperational,
+		care.Kind{Decider: care.Scheduler})
+	AllAllotments          = AllotmentKind.Index(protocol.Index{Name: "all"})
+	AllotmentsByDepartment = AllotmentKind.Index(protocol.Index{Name: "department", Fields: []string{"department"}})
+)
+
 // AllotInput sets one.
 type AllotInput struct {
 	Department care.ID       `json:"department"`

@@ -59,6 +59,18 @@ type Appointment struct {
 	Rest       protocol.Rest `json:",unknown"`
 }
 
+var (
+	AppointmentKind = care.Declare[Appointment](KindAppointment, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Merge: mergeAppointment, Decider: care.Scheduler})
+	AppointmentsByPerson  = AppointmentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "start"})
+	AppointmentsBySession = AppointmentKind.Index(protocol.Index{Name: "session", Fields: []string{"session"}, Time: "start"})
+	AppointmentsByDoctor  = AppointmentKind.Index(protocol.Index{Name: "doctor", Fields: []string{"doctor"}, Time: "start"})
+	AppointmentsByState   = AppointmentKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "start"})
+	AppointmentsByNumber  = AppointmentKind.Index(protocol.Index{Name: "number", Fields: []string{"number"}})
+	AppointmentsByMade    = AppointmentKind.Index(protocol.Index{Name: "made", Fields: []string{"site", "department"}, Time: "at"})
+	AppointmentsBySite    = AppointmentKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}, Time: "start"})
+)
+
 // AppointmentRef names an appointment.
 func AppointmentRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindAppointment, ID: id} }
 

@@ -24,6 +24,12 @@ type Form struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var (
+	FormKind = care.Declare[Form](KindForm, protocol.ClassPublic, protocol.RetainOperational,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Scheduler})
+	AllForms = FormKind.Index(protocol.Index{Name: "all"})
+)
+
 // QuestionType is how a question is answered.
 type QuestionType string
 

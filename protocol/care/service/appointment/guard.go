@@ -17,6 +17,9 @@ type Claim struct {
 	Rest        protocol.Rest `json:",unknown"`
 }
 
+var GuardKind = care.Declare[Claim](KindGuard, protocol.ClassHealth, protocol.RetainOperational,
+	care.Kind{Merge: mergeClaim, Decider: care.Scheduler})
+
 func guardRef(person, session care.ID) protocol.Ref {
 	return protocol.Ref{Kind: KindGuard, ID: person + "." + session}
 }

@@ -21,6 +21,12 @@ type Holiday struct {
 	Rest  protocol.Rest `json:",unknown"`
 }
 
+var (
+	HolidayKind = care.Declare[Holiday](KindHoliday, protocol.ClassPublic, protocol.RetainOperational,
+		care.Kind{Edits: care.MergeRules{Together: [][]string{{"from", "to"}}}, Decider: care.Scheduler})
+	AllHolidays = HolidayKind.Index(protocol.Index{Name: "all", Time: "from"})
+)
+
 // Covers reports whether an organisation is closed on a date.
 func (h *Holiday) Covers(org care.ID, date string) bool {
 	return !h.Ended && (h.Org == "" || h.Org == org) && h.From <= date && date <= h.To

@@ -25,6 +25,9 @@ type Published struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var PublishedKind = care.Declare[Published](KindPublished, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Scheduler})
+
 // SlotOffer is what the hospital says of an open slot.
 type SlotOffer struct {
 	Schedule   string    `json:"schedule,omitempty"` // the hospital's ID of the session

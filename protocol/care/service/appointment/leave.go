@@ -25,6 +25,12 @@ type doctorLeave struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var (
+	leaveKind = care.Declare[doctorLeave](kindLeave, protocol.ClassInternal, protocol.RetainOperational,
+		care.Kind{Edits: care.MergeRules{Together: [][]string{{"from", "to"}}}, Decider: care.Scheduler})
+	allLeaves = leaveKind.Index(protocol.Index{Name: "all", Time: "to"})
+)
+
 func (v *doctorLeave) covers(doctor care.ID, date string) bool {
 	return !v.Cancelled && v.Doctor == doctor && v.From <= date && date <= v.To
 }

@@ -4,6 +4,8 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/internal/merge"
 )
 
 // statement is what stations of old releases wrote every minute: until when their sales were in. Nothing reads it, but
@@ -13,3 +15,6 @@ type statement struct {
 	At   time.Time     `json:"at"`
 	Rest protocol.Rest `json:",unknown"`
 }
+
+var statementKind = care.Declare[statement](kindStatement, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Merge: merge.Earliest("at"), Decider: care.Scheduler})

@@ -20,6 +20,9 @@ type Counter struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var CounterKind = care.Declare[Counter](KindCounter, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Merge: mergeCounter, Decider: care.Scheduler})
+
 // number is one that is about to be given out.
 type number struct {
 	text    string

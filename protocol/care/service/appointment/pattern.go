@@ -18,6 +18,12 @@ type doctorPatterns struct {
 	Rest        protocol.Rest       `json:",unknown"`
 }
 
+var (
+	patternsKind = care.Declare[doctorPatterns](kindPatterns, protocol.ClassPublic, protocol.RetainOperational,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Scheduler})
+	allPatterns = patternsKind.Index(protocol.Index{Name: "all"})
+)
+
 // pattern is a doctor's week in one department between two dates. See roster.shift for how patterns combine.
 type pattern struct {
 	Department care.ID       `json:"department"`

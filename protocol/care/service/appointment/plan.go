@@ -25,6 +25,9 @@ type Plan struct {
 	Rest  protocol.Rest `json:",unknown"`
 }
 
+var PlanKind = care.Declare[Plan](KindPlan, protocol.ClassPublic, protocol.RetainOperational,
+	care.Kind{Decider: care.Scheduler})
+
 // plan moves the horizon to fourteen days from now. A reaction opens what is
 // missing, one session a Change.
 var plan = care.Do(care.Action{

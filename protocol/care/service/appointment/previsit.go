@@ -27,6 +27,12 @@ type Previsit struct {
 	Rest        protocol.Rest `json:",unknown"`
 }
 
+var PrevisitKind = care.Declare[Previsit](KindPrevisit, protocol.ClassHealth, protocol.RetainClinical, care.Kind{
+	Edits:   care.MergeRules{Keys: map[string][]string{"answers": {"question"}}},
+	Merge:   mergePrevisit,
+	Decider: care.Scheduler,
+})
+
 // Answer is one of them.
 type Answer struct {
 	Question string    `json:"question"`

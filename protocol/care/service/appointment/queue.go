@@ -33,6 +33,9 @@ type Queue struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var QueueKind = care.Declare[Queue](KindQueue, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Merge: mergeQueue, Decider: care.Scheduler})
+
 // Place is one person's place in a queue.
 type Place struct {
 	Appointment care.ID       `json:"appointment"`

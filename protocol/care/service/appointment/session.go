@@ -45,6 +45,15 @@ type Session struct {
 	Rest       protocol.Rest `json:",unknown"`
 }
 
+var (
+	SessionKind = care.Declare[Session](KindSession, protocol.ClassPublic, protocol.RetainOperational,
+		care.Kind{Merge: mergeSession, Decider: care.Scheduler})
+	AllSessions          = SessionKind.Index(protocol.Index{Name: "all", Time: "from"})
+	SessionsByDepartment = SessionKind.Index(protocol.Index{Name: "department", Fields: []string{"department"}, Time: "from"})
+	SessionsByDoctor     = SessionKind.Index(protocol.Index{Name: "doctor", Fields: []string{"doctor"}, Time: "from"})
+	SessionsByOrg        = SessionKind.Index(protocol.Index{Name: "org", Fields: []string{"org"}, Time: "from"})
+)
+
 // SessionID is the identifier of a session.
 func SessionID(doctor care.ID, from time.Time, org care.ID) care.ID {
 	at := from.In(care.Zone)

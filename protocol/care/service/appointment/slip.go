@@ -183,6 +183,9 @@ type Reprint struct {
 	Rest        protocol.Rest `json:",unknown"`
 }
 
+var ReprintKind = care.Declare[Reprint](KindReprint, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Merge: mergeReprint, Decider: care.Scheduler})
+
 // reprint asks for the slip again. Printing follows it; the terminal says which
 // printer.
 var reprint = care.Do(care.Action{

@@ -42,6 +42,13 @@ type Slot struct {
 	Rest        protocol.Rest `json:",unknown"`
 }
 
+var (
+	SlotKind = care.Declare[Slot](KindSlot, protocol.ClassPublic, protocol.RetainOperational,
+		care.Kind{KindSpec: protocol.KindSpec{Custody: true}, Merge: mergeSlot, Decider: care.Scheduler})
+	SlotsBySession = SlotKind.Index(protocol.Index{Name: "session", Fields: []string{"session"}, Time: "start"})
+	SlotsByHolder  = SlotKind.Index(protocol.Index{Name: "holder", Fields: []string{"holder", "state"}, Time: "start"})
+)
+
 // SlotRef names a slot.
 func SlotRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindSlot, ID: id} }
 

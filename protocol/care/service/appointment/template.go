@@ -27,6 +27,14 @@ type Template struct {
 	Rest       protocol.Rest `json:",unknown"`
 }
 
+var (
+	TemplateKind = care.Declare[Template](KindTemplate, protocol.ClassPublic, protocol.RetainOperational, care.Kind{
+		Edits:   care.MergeRules{Together: [][]string{{"from", "to", "minutes", "places"}, {"org", "department"}}},
+		Decider: care.Scheduler,
+	})
+	AllTemplates = TemplateKind.Index(protocol.Index{Name: "all"})
+)
+
 // maxSlots is how many slots a session may have: they are written in one Change.
 const maxSlots = protocol.MaxWrites - 4
 

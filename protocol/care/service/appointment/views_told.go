@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/contact"
+	"xiangyi/protocol/internal/merge"
 )
 
 // kindPhoneCall is the latest call to a person whose appointment cannot be kept. ID: the appointment's. It is a record
@@ -20,6 +21,9 @@ type phoneCall struct {
 	At      time.Time     `json:"at"`
 	Rest    protocol.Rest `json:",unknown"`
 }
+
+var phoneCallKind = care.Declare[phoneCall](kindPhoneCall, protocol.ClassPersonal, protocol.RetainOperational,
+	care.Kind{Merge: merge.Latest("at"), Decider: care.Scheduler})
 
 type phoneCallInput struct {
 	Appointment care.ID `json:"appointment"`

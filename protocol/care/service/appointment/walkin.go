@@ -32,6 +32,13 @@ type Numbers struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	NumbersKind = care.Declare[Numbers](KindNumbers, protocol.ClassPublic, protocol.RetainOperational,
+		care.Kind{KindSpec: protocol.KindSpec{Custody: true}, Merge: mergeNumbers, Decider: care.Scheduler})
+	NumbersBySession = NumbersKind.Index(protocol.Index{Name: "session", Fields: []string{"session"}, Time: "start"})
+	NumbersByHolder  = NumbersKind.Index(protocol.Index{Name: "holder", Fields: []string{"holder"}, Time: "start"})
+)
+
 // NumbersRef names a range.
 func NumbersRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindNumbers, ID: id} }
 

@@ -27,6 +27,13 @@ type Day struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	DayKind = care.Declare[Day](KindDay, protocol.ClassPersonal, protocol.RetainAudit,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+	DaysByPerson = DayKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "on"})
+	DaysByActor  = DayKind.Index(protocol.Index{Name: "actor", Fields: []string{"actors[]"}, Time: "on"})
+)
+
 // Entry is one thing that somebody did, as often as they did it.
 type Entry struct {
 	Actor   care.ID             `json:"actor"`

@@ -41,6 +41,12 @@ type Alert struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+var (
+	AlertKind = care.Declare[Alert](KindAlert, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+	AlertsByState = AlertKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+)
+
 // Watch marks a person.
 type Watch struct {
 	Person care.ID       `json:"person"`
@@ -50,6 +56,9 @@ type Watch struct {
 	At     time.Time     `json:"at"`
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var WatchKind = care.Declare[Watch](KindWatch, protocol.ClassPersonal, protocol.RetainAudit,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
 
 func watchRef(person care.ID) protocol.Ref { return protocol.Ref{Kind: KindWatch, ID: person} }
 

@@ -31,15 +31,12 @@ func Service(services []care.Service) care.Service {
 	}
 }
 
+// Evidence is never combined, so none of these merges by field.
 func kinds() []care.Kind {
-	spec := func(k protocol.Kind, record any, c protocol.Class, by ...protocol.Index) care.Kind {
-		whole := care.MergeRules{Whole: true} // evidence is never combined
-		return care.Kind{Record: record, Edits: whole, KindSpec: protocol.KindSpec{Kind: k, Class: c, Retention: protocol.RetainAudit, Indexes: by}, Decider: care.Supervisor}
-	}
 	return []care.Kind{
-		spec(KindDay, Day{}, protocol.ClassPersonal, protocol.Index{Name: "person", Fields: []string{"person"}, Time: "on"}, protocol.Index{Name: "actor", Fields: []string{"actors[]"}, Time: "on"}),
-		spec(KindAlert, Alert{}, protocol.ClassInternal, protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"}),
-		spec(KindWatch, Watch{}, protocol.ClassPersonal),
+		DayKind.Kind(),
+		AlertKind.Kind(),
+		WatchKind.Kind(),
 	}
 }
 

@@ -17,17 +17,11 @@ const (
 )
 
 func kinds() []care.Kind {
-	spec := func(k protocol.Kind, c protocol.Class, keep protocol.Retention, by ...protocol.Index) protocol.KindSpec {
-		return protocol.KindSpec{Kind: k, Class: c, Retention: keep, Indexes: by}
-	}
 	return []care.Kind{
-		{Record: Neighbour{}, KindSpec: spec(KindNeighbour, protocol.ClassInternal, protocol.RetainAudit, protocol.Index{Name: "all"}), Decider: care.Security},
-		{Record: Ask{}, KindSpec: spec(KindAsk, protocol.ClassPersonal, protocol.RetainAudit, protocol.Index{Name: "all", Time: "at"},
-			protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"}), Merge: mergeAsk, Decider: care.Doctor},
-		{Record: Answer{}, KindSpec: spec(KindAnswer, protocol.ClassHealth, protocol.RetainOperational, protocol.Index{Name: "state", Fields: []string{"state"}, Time: "until"}),
-			Decider: care.Doctor},
-		{Record: Visit{}, KindSpec: spec(KindVisit, protocol.ClassHealth, protocol.RetainClinical, protocol.Index{Name: "all", Time: "at"},
-			protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"}), Decider: care.Doctor},
+		NeighbourKind.Kind(),
+		AskKind.Kind(),
+		AnswerKind.Kind(),
+		VisitKind.Kind(),
 	}
 }
 
@@ -53,6 +47,12 @@ type Neighbour struct {
 
 	Rest protocol.Rest `json:",unknown"`
 }
+
+var (
+	NeighbourKind = care.Declare[Neighbour](KindNeighbour, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Decider: care.Security})
+	AllNeighbours = NeighbourKind.Index(protocol.Index{Name: "all"})
+)
 
 // State is how far a question to another county is.
 type State string
@@ -113,6 +113,13 @@ type Ask struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	AskKind = care.Declare[Ask](KindAsk, protocol.ClassPersonal, protocol.RetainAudit,
+		care.Kind{Merge: mergeAsk, Decider: care.Doctor})
+	AllAsks      = AskKind.Index(protocol.Index{Name: "all", Time: "at"})
+	AsksByPerson = AskKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
+
 // Reply answers a question.
 type Reply struct {
 	Ask  care.ID       `json:"ask"`
@@ -135,6 +142,12 @@ type Answer struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	AnswerKind = care.Declare[Answer](KindAnswer, protocol.ClassHealth, protocol.RetainOperational,
+		care.Kind{Decider: care.Doctor})
+	AnswersByState = AnswerKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "until"})
+)
+
 // Visit is what was found about somebody away from home. ID: that of the question; at home with the county before it.
 type Visit struct {
 	Ask    care.ID        `json:"ask"`
@@ -150,6 +163,13 @@ type Visit struct {
 
 	Rest protocol.Rest `json:",unknown"`
 }
+
+var (
+	VisitKind = care.Declare[Visit](KindVisit, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Doctor})
+	AllVisits      = VisitKind.Index(protocol.Index{Name: "all", Time: "at"})
+	VisitsByPerson = VisitKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
 
 // What the bodies of letters are.
 const (

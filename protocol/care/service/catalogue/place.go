@@ -42,14 +42,7 @@ func (in TerminalInput) Check() error {
 	case !slices.Contains(themes(), in.Theme):
 		return protocol.Refuse("theme-unknown", "请选择界面风格").OnField("theme")
 	}
-	return checkOwner(in.Owner, in.Capabilities)
-}
-
-func checkOwner(owner string, capabilities []string) error {
-	if slices.Contains(capabilities, care.CanConsult) && owner != care.OwnerPrimaryCare {
-		return protocol.Refuse("consult-elsewhere", "会诊只能在基层医疗机构自己的终端上开展").OnField("capabilities")
-	}
-	return nil
+	return care.CheckOwner(in.Owner, in.Capabilities)
 }
 
 func setTerminal() care.Action {

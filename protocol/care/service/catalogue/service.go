@@ -25,20 +25,11 @@ func Service() care.Service {
 }
 
 func kinds() []care.Kind {
-	all := protocol.Index{Name: "all"}
-	bySite := protocol.Index{Name: "site", Fields: []string{"site"}}
 	return []care.Kind{
-		{Record: care.Item{}, KindSpec: protocol.KindSpec{Kind: care.KindItem, Class: protocol.ClassPublic, Retention: protocol.RetainOperational,
-			Indexes: []protocol.Index{all}}, Decider: care.Supervisor},
-		{Record: care.Terminal{}, Edits: terminalEdits,
-			KindSpec: protocol.KindSpec{Kind: care.KindTerminal, Class: protocol.ClassInternal, Retention: protocol.RetainOperational,
-				Indexes: []protocol.Index{all, bySite}}, Decider: care.Operator},
-		{Record: care.Organisation{}, Edits: organisationEdits,
-			KindSpec: protocol.KindSpec{Kind: care.KindOrganisation, Class: protocol.ClassPublic, Retention: protocol.RetainClinical,
-				Indexes: []protocol.Index{all, bySite, {Name: "type", Fields: []string{"type"}}}}, Decider: care.Operator},
-		{Record: billing.Price{}, Edits: priceEdits,
-			KindSpec: protocol.KindSpec{Kind: billing.KindPrice, Class: protocol.ClassPublic, Retention: protocol.RetainClinical,
-				Indexes: []protocol.Index{all, {Name: "place", Fields: []string{"organisation"}}, {Name: "keys", Fields: []string{"keys[]"}, Prefix: true}}}, Decider: care.Operator},
+		care.ItemKind.Kind(),
+		care.TerminalKind.Kind(),
+		care.OrganisationKind.Kind(),
+		billing.PriceKind.Kind(),
 	}
 }
 

@@ -16,7 +16,7 @@ func Service(roster []care.Service) care.Service {
 	s := care.Service{
 		Name: "compliance", Title: "合规审计", Screens: screens, Chores: chores,
 		Contributes: []care.Contribution{taskTypes},
-		Kinds:       []care.Kind{{Record: Audits{}, KindSpec: protocol.KindSpec{Kind: KindAudits, Class: protocol.ClassInternal, Retention: protocol.RetainAudit}, Decider: care.Supervisor}},
+		Kinds:       []care.Kind{AuditsKind.Kind()},
 		Actions:     []care.Action{begin(), file(), due()},
 		Views:       []care.View{page(), report(all)},
 		Pages: []care.Page{{Path: "/compliance", Channels: "portal", View: "compliance.page", Template: "compliance/page", Title: "合规审计", Live: []protocol.Kind{KindAudits},

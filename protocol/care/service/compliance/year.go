@@ -21,6 +21,9 @@ type Audits struct {
 	Rest  protocol.Rest `json:",unknown"`
 }
 
+var AuditsKind = care.Declare[Audits](KindAudits, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Decider: care.Supervisor})
+
 // Audit is one.
 type Audit struct {
 	From    string    `json:"from"` // yyyy-mm-dd, the first day that was looked at

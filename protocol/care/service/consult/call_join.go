@@ -21,6 +21,9 @@ const (
 	KindCallReview  protocol.Kind = "consult-call-review"
 )
 
+var CallReviewKind = care.Declare[care.Reason](KindCallReview, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.Supervisor})
+
 // What the media relay and the web hosts use.
 const (
 	AdmitToCall   protocol.ActionName = "consult.call-admission"
@@ -46,16 +49,20 @@ type CallConsent struct {
 	Rest  protocol.Rest     `json:",unknown"`
 }
 
+var (
+	CallConsentKind = care.Declare[CallConsent](KindCallConsent, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	CallConsentsByCase = CallConsentKind.Index(protocol.Index{Name: "case", Fields: []string{"case"}, Time: "at"})
+)
+
 func callConsentRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindCallConsent, ID: id} }
 
 func callPart() care.Service {
-	segment := healthKind(KindCallSegment, CallSegment{}, indexBy("call", "call"), indexBy("all"))
-	segment.Class, segment.Retention = protocol.ClassSensitive, protocol.RetainProcess
 	const channels = "kiosk,desk,portal"
 	return care.Service{
 		Kinds: []care.Kind{
-			healthKind(KindCallConsent, CallConsent{}, indexBy("case", "case")),
-			healthKind(KindCall, Call{}), segment, healthKind(KindCallReview, care.Reason{}), callSettingsKind(),
+			CallConsentKind.Kind(),
+			CallKind.Kind(), CallSegmentKind.Kind(), CallReviewKind.Kind(), callSettingsKind.Kind(),
 		},
 		Actions: []care.Action{callJoinAction(), callSegmentAction(), callReviewAction(), callOfferAction(), callDiscloseAction()},
 		Views:   []care.View{callNoticeView(), callRoomView(), callAdmissionView(), callRecordingView()},

@@ -22,13 +22,12 @@ type CallOffer struct {
 	Relay bool `json:"relay,omitzero"`
 }
 
-var callSettingsRef = protocol.Ref{Kind: "consult-call-settings", ID: "county"}
+const kindCallSettings protocol.Kind = "consult-call-settings"
 
-func callSettingsKind() care.Kind {
-	return care.Kind{Record: CallSettings{}, Stands: true, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
-		Kind: callSettingsRef.Kind, Class: protocol.ClassInternal, Retention: protocol.RetainOperational,
-	}}
-}
+var callSettingsRef = protocol.Ref{Kind: kindCallSettings, ID: "county"}
+
+var callSettingsKind = care.Declare[CallSettings](kindCallSettings, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Decider: care.Supervisor, Stands: true})
 
 // callsOffered reports whether the county has published that it relays calls.
 func callsOffered(r protocol.Reader) (bool, error) {

@@ -26,6 +26,9 @@ type Call struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var CallKind = care.Declare[Call](KindCall, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.Supervisor})
+
 // CallSegment is some seconds of one participant's stream. Blob.Ref is an SM3 digest of the media, which the journal
 // thus commits to. The media's key derives from it, so destroying the record makes them unreadable.
 type CallSegment struct {
@@ -46,6 +49,13 @@ type CallSegment struct {
 	Height   int64         `json:"height,omitzero"`
 	Rest     protocol.Rest `json:",unknown"`
 }
+
+var (
+	CallSegmentKind = care.Declare[CallSegment](KindCallSegment, protocol.ClassSensitive, protocol.RetainProcess,
+		care.Kind{Decider: care.Supervisor})
+	CallSegmentsByCall = CallSegmentKind.Index(protocol.Index{Name: "call", Fields: []string{"call"}, Time: "at"})
+	AllCallSegments    = CallSegmentKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
 
 // ID names the segment's record.
 func (s *CallSegment) ID() care.ID {

@@ -19,6 +19,9 @@ type Duty struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var DutyKind = care.Declare[Duty](KindDuty, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Decider: care.Supervisor, Stands: true})
+
 // Duty statuses. A doctor who is away still takes requests.
 const (
 	dutyOn   = "on"

@@ -24,6 +24,12 @@ type Explanation struct {
 	Rest    protocol.Rest   `json:",unknown"`
 }
 
+var (
+	InterpretationKind = care.Declare[Explanation](KindInterpretation, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	InterpretationsByReport = InterpretationKind.Index(protocol.Index{Name: "report", Fields: []string{"reports[].id"}, Time: "at"})
+)
+
 // ReportVersion is what an Explanation is about.
 type ReportVersion struct {
 	ID      care.ID `json:"id"`
@@ -46,7 +52,7 @@ func interpretationType() caseType {
 }
 
 func interpretations(chart Chart) care.Service {
-	kind := healthKind(KindInterpretation, Explanation{}, indexBy("report", "reports[].id"))
+	kind := InterpretationKind.Kind()
 	kind.Signs = []care.Signing{{
 		As: "author", Title: "报告解读", Roles: countyDoctor, Page: "/consult/case/",
 		Lines: explanationLines, May: chart.maySignExplanation, Then: fileExplanation,

@@ -20,6 +20,12 @@ type Receipt struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	ReceiptKind = care.Declare[Receipt](KindReceipt, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	ReceiptsByCase = ReceiptKind.Index(protocol.Index{Name: "case", Fields: []string{"case"}, Time: "at"})
+)
+
 type readInput struct {
 	Case    care.ID   `json:"case"`
 	Entries []care.ID `json:"entries"`

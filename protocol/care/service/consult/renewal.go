@@ -22,8 +22,8 @@ func renewalType() caseType {
 func renewals(chart Chart) care.Service {
 	return care.Service{
 		Kinds: []care.Kind{
-			consultation.EligibilityKind,
-			documentreference.HospitalDocumentKind,
+			consultation.EligibilityKind.Kind(),
+			documentreference.HospitalDocumentKind.Kind(),
 		},
 		Actions: []care.Action{renewAction(chart), addEvidenceAction(chart), eligibilityAction(chart), receiveDocumentAction()},
 		Views:   []care.View{renewalStartView(chart), renewView(chart), evidenceView(chart), sentView()},

@@ -68,26 +68,13 @@ func core(chart Chart) care.Service {
 	return care.WithTimedRules(s, dischargeTask)
 }
 
-// healthKind describes a kind that is kept with the medical record.
-func healthKind(kind protocol.Kind, record any, indexes ...protocol.Index) care.Kind {
-	return care.Kind{Record: record, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
-		Kind: kind, Class: protocol.ClassHealth, Retention: protocol.RetainClinical, Indexes: indexes,
-	}}
-}
-
-func indexBy(name string, fields ...string) protocol.Index {
-	return protocol.Index{Name: name, Fields: fields, Time: "at"}
-}
-
 func coreKinds() []care.Kind {
 	return []care.Kind{
-		consultation.CaseKind,
-		healthKind(KindEntry, Entry{}, indexBy("case", "case"), indexBy("person", "person")),
-		healthKind(KindReceipt, Receipt{}, indexBy("case", "case")),
-		consultation.StopKind,
-		{Record: Duty{}, Stands: true, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
-			Kind: KindDuty, Class: protocol.ClassInternal, Retention: protocol.RetainOperational,
-		}},
+		consultation.CaseKind.Kind(),
+		EntryKind.Kind(),
+		ReceiptKind.Kind(),
+		consultation.StopKind.Kind(),
+		DutyKind.Kind(),
 	}
 }
 

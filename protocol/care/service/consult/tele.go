@@ -40,22 +40,20 @@ func teleconsultType() caseType {
 }
 
 func teleconsults(chart Chart) care.Service {
-	opinion := healthKind(KindOpinion, Opinion{})
+	opinion := OpinionKind.Kind()
 	opinion.Signs = []care.Signing{{
 		As: "author", Title: "会诊意见", Roles: countyDoctor, Page: "/consult/case/",
 		Lines: signedLines[Opinion], May: maySignOpinion, Then: fileOpinion,
 		Next: func(care.Actor, *protocol.Head) (string, error) { return workqueue.DonePath(workbenchPath), nil },
 	}}
-	decision := healthKind(KindDecision, Decision{}, indexBy("case", "case"))
+	decision := DecisionKind.Kind()
 	decision.Signs = []care.Signing{{
 		As: "author", Title: "会诊后处理", Roles: invitingDoctor, Page: decisionPath,
 		Lines: signedLines[Decision], May: maySignDecision, Then: chart.fileDecision,
 	}}
-	agreement := healthKind(KindAgreement, Agreement{}, indexBy("all"), indexBy("station", "station"))
-	agreement.Class, agreement.Stands = protocol.ClassInternal, true
 	return care.Service{
 		Kinds: []care.Kind{
-			agreement, healthKind(KindInvitation, Invitation{}), healthKind(KindSchedule, Schedule{}), opinion, decision,
+			AgreementKind.Kind(), InvitationKind.Kind(), ScheduleKind.Kind(), opinion, decision,
 		},
 		Actions: []care.Action{
 			agreementAction(), inviteAction(chart), scheduleAction(), rejectAction(), attendAction(), opinionAction[struct{}](chart),

@@ -28,6 +28,13 @@ type Agreement struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	AgreementKind = care.Declare[Agreement](KindAgreement, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor, Stands: true})
+	AllAgreements       = AgreementKind.Index(protocol.Index{Name: "all", Time: "at"})
+	AgreementsByStation = AgreementKind.Index(protocol.Index{Name: "station", Fields: []string{"station"}, Time: "at"})
+)
+
 // Check implements care.Checked.
 func (in AgreementTerms) Check() error {
 	_, from := time.Parse(time.DateOnly, in.From)

@@ -46,6 +46,12 @@ type Decision struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var (
+	DecisionKind = care.Declare[Decision](KindDecision, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	DecisionsByCase = DecisionKind.Index(protocol.Index{Name: "case", Fields: []string{"case"}, Time: "at"})
+)
+
 // Check implements care.Checked.
 func (in FollowOn) Check() error {
 	if care.CodedLabel(followOns, in.Action) == "" {

@@ -57,6 +57,9 @@ type Invitation struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var InvitationKind = care.Declare[Invitation](KindInvitation, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.Supervisor})
+
 // complaint is the first sentence of the illness, since a request has no chief complaint of its own.
 func (v Dossier) complaint() string {
 	first, _, _ := strings.Cut(strings.Replace(v.Illness, "；", "。", 1), "。")

@@ -34,6 +34,9 @@ type Opinion struct {
 	Rest   protocol.Rest   `json:",unknown"`
 }
 
+var OpinionKind = care.Declare[Opinion](KindOpinion, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.Supervisor})
+
 var imageQualities = []care.Coded{
 	{Code: "adequate", Label: "图像清晰，可作为依据"},
 	{Code: "unused", Label: "本意见不以图像为依据"},

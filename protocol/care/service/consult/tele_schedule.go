@@ -20,6 +20,9 @@ type Schedule struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var ScheduleKind = care.Declare[Schedule](KindSchedule, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.Supervisor})
+
 const (
 	maxExperts    = 4 // besides the lead
 	scheduleSlack = 15 * time.Minute

@@ -34,6 +34,13 @@ type Entry struct {
 	Rest   protocol.Rest            `json:",unknown"`
 }
 
+var (
+	EntryKind = care.Declare[Entry](KindEntry, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	EntriesByCase   = EntryKind.Index(protocol.Index{Name: "case", Fields: []string{"case"}, Time: "at"})
+	EntriesByPerson = EntryKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
+
 const (
 	maxTextLength = 2000 // characters
 	maxMessages   = 500  // entries in a case beyond which messages are refused

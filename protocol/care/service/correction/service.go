@@ -53,7 +53,7 @@ func Service(others []care.Service) care.Service {
 	}
 	const office care.Channels = "desk,portal"
 	return care.Service{
-		Name: "correction", Title: "作废录入有误的记录", Screens: screens, Kinds: []care.Kind{care.RetractionKind, moveKind},
+		Name: "correction", Title: "作废录入有误的记录", Screens: screens, Kinds: []care.Kind{care.RetractionKind.Kind(), visitmove.MoveKind.Kind()},
 		Actions: []care.Action{
 			care.Do(action(Withdraw, "作废录入有误的记录", care.Everywhere, staff), s.withdraw),
 			care.Do(action(Follow, "处理作废记录的关联事项", care.InCounty, system), s.follow),

@@ -11,24 +11,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/visitmove"
-	"xiangyi/protocol/internal/merge"
 )
-
-var moveKind = care.Kind{
-	Record:  visitmove.Move{},
-	Decider: care.Doctor,
-	Edits:   care.MergeRules{Whole: true},
-	Merge: merge.Decoded(func(x, y *visitmove.Move) (*visitmove.Move, bool) {
-		x.Absorb(y)
-		return x, x.Holder == y.Holder
-	}),
-	KindSpec: protocol.KindSpec{
-		Kind:      visitmove.Kind,
-		Class:     protocol.ClassHealth,
-		Retention: protocol.RetainClinical,
-		Indexes:   []protocol.Index{{Name: "note", Fields: []string{"note"}, Time: "at"}},
-	},
-}
 
 // Estimates of writes, by which a visit's items are divided between the doctor's Change and later steps.
 const (

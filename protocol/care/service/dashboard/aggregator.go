@@ -35,6 +35,9 @@ type checkpoint struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var checkpointKind = care.Declare[checkpoint](kindCheckpoint, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+
 var checkpointRef = protocol.Ref{Kind: kindCheckpoint, ID: "county"}
 
 // Aggregator keeps the totals. It reads the county's feed from its beginning, so records count whenever they arrive.

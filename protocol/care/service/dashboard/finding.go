@@ -46,6 +46,13 @@ type finding struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var (
+	findingKind = care.Declare[finding](kindFinding, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Merge: mergeFindings, Decider: care.Supervisor})
+	findingsByMonth = findingKind.Index(protocol.Index{Name: "month", Fields: []string{"month"}, Time: "at"})
+	findingsByState = findingKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "due"})
+)
+
 // mergeFindings joins the county's escalation with an offline station's result. A supervisor chooses between two results.
 var mergeFindings = merge.Decoded(func(x, y *finding) (*finding, bool) {
 	if x.State == stateOpen {

@@ -32,20 +32,16 @@ func Service() care.Service {
 	visitList.Personal = true
 	resolve, oneFinding := action("dashboard.resolve", "完成整改", ownerRoles), view("dashboard.finding", ownerRoles)
 	resolve.Place, oneFinding.Place = care.Everywhere, care.Everywhere
-	findings := kind(kindFinding, finding{},
-		protocol.Index{Name: "month", Fields: []string{"month"}, Time: "at"},
-		protocol.Index{Name: "state", Fields: []string{"state"}, Time: "due"})
-	findings.Merge = mergeFindings
 	return care.Service{
 		Name: "dashboard", Title: "运营看板", Screens: screens, Chores: overdueFindings,
 		Contributes: []care.Contribution{
 			taskTypes, homeSummary(care.Supervisor), homeSummary(care.Director), care.WorkCounts{Count: openFindings},
 		},
 		Kinds: []care.Kind{
-			kind(kindTotal, total{}, protocol.Index{Name: "month", Fields: []string{"month"}}),
-			kind(kindEntry, entry{}),
-			kind(kindCheckpoint, checkpoint{}),
-			findings,
+			totalKind.Kind(),
+			entryKind.Kind(),
+			checkpointKind.Kind(),
+			findingKind.Kind(),
 		},
 		Actions: []care.Action{
 			care.Do(action("dashboard.assign", "下达整改任务", supervisors), assignFinding),
@@ -72,14 +68,6 @@ func Service() care.Service {
 				Title: "整改任务"},
 		},
 	}
-}
-
-// kind has the longest retention of any source: without its entry, a record would be counted again.
-func kind(name protocol.Kind, record any, indexes ...protocol.Index) care.Kind {
-	whole := care.MergeRules{Whole: true} // two counts do not merge by field
-	return care.Kind{Record: record, Edits: whole, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
-		Kind: name, Class: protocol.ClassInternal, Retention: protocol.RetainClinical, Indexes: indexes,
-	}}
 }
 
 func action(name protocol.ActionName, title string, roles []care.Role) care.Action {

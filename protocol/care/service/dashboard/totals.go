@@ -52,6 +52,13 @@ type total struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+// Two counts do not merge by field.
+var (
+	totalKind = care.Declare[total](kindTotal, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+	totalsByMonth = totalKind.Index(protocol.Index{Name: "month", Fields: []string{"month"}})
+)
+
 // totalRef names a total. The empty site is the sum of all.
 func totalRef(month string, site protocol.Site) protocol.Ref {
 	return protocol.Ref{Kind: kindTotal, ID: care.ID(month + "." + string(site))}
@@ -75,6 +82,10 @@ type entry struct {
 	More  []tally       `json:"more,omitempty"` // of a visit's prescribing
 	Rest  protocol.Rest `json:",unknown"`
 }
+
+// An entry has the longest retention of any source: without it, a record would be counted again.
+var entryKind = care.Declare[entry](kindEntry, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
 
 func entryOf(source Source, revisions []protocol.Head, now time.Time) entry {
 	f, err := source(revisions)

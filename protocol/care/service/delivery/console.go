@@ -18,20 +18,11 @@ var integrators = []care.Role{care.Operator, care.Supervisor}
 
 // withConsole adds the integration console to the service.
 func withConsole(s care.Service) care.Service {
-	kind := func(k protocol.Kind, record any, class protocol.Class, indexes ...protocol.Index) care.Kind {
-		return care.Kind{Record: record, KindSpec: protocol.KindSpec{
-			Kind: k, Class: class, Retention: protocol.RetainOperational, Indexes: indexes,
-		}}
-	}
-	by := func(field string) protocol.Index {
-		return protocol.Index{Name: field, Fields: []string{"system", field}, Time: "at"}
-	}
 	s.Kinds = append(s.Kinds,
-		kind(KindMessage, Message{}, protocol.ClassInternal, by("direction"), by("outcome"), by("control"),
-			protocol.Index{Name: "all", Time: "at"}),
-		kind(KindContent, Content{}, protocol.ClassHealth, protocol.Index{Name: "person", Fields: []string{"person"}}),
-		kind(KindQueue, Queue{}, protocol.ClassInternal, protocol.Index{Name: "all"}),
-		kind(KindCorrection, Correction{}, protocol.ClassInternal),
+		MessageKind.Kind(),
+		ContentKind.Kind(),
+		QueueKind.Kind(),
+		CorrectionKind.Kind(),
 	)
 	s.Contributes = append(s.Contributes, care.Mentions(messagesAbout))
 	action := func(name protocol.ActionName, title string, roles ...care.Role) care.Action {

@@ -26,6 +26,9 @@ type Correction struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var CorrectionKind = care.Declare[Correction](KindCorrection, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{})
+
 // Period is from the start of the first day to the end of the last.
 func (c *Correction) Period() (from, to time.Time, err error) {
 	bad := protocol.Refuse("bad-period", "请填写开始日期和不早于它的结束日期")

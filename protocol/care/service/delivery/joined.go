@@ -26,6 +26,8 @@ type Joined struct {
 	Rest      protocol.Rest        `json:",unknown"`
 }
 
+var JoinedKind = care.Declare[Joined](KindJoined, protocol.ClassInternal, protocol.RetainOperational, care.Kind{})
+
 func join() care.Action {
 	return care.Do(care.Action{
 		Name: Join, Title: "登记接通的外部系统", Roles: []care.Role{care.System},

@@ -73,6 +73,15 @@ type Message struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var (
+	MessageKind = care.Declare[Message](KindMessage, protocol.ClassInternal, protocol.RetainOperational,
+		care.Kind{})
+	MessagesByDirection = MessageKind.Index(protocol.Index{Name: "direction", Fields: []string{"system", "direction"}, Time: "at"})
+	MessagesByOutcome   = MessageKind.Index(protocol.Index{Name: "outcome", Fields: []string{"system", "outcome"}, Time: "at"})
+	MessagesByControl   = MessageKind.Index(protocol.Index{Name: "control", Fields: []string{"system", "control"}, Time: "at"})
+	AllMessages         = MessageKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 // Content is a chunk of a message. Only the first has more than Data.
 type Content struct {
 	Data     []byte        `json:"data,omitempty"`
@@ -81,6 +90,11 @@ type Content struct {
 	About    protocol.Ref  `json:"about,omitzero"`
 	Rest     protocol.Rest `json:",unknown"`
 }
+
+var (
+	ContentKind      = care.Declare[Content](KindContent, protocol.ClassHealth, protocol.RetainOperational, care.Kind{})
+	ContentsByPerson = ContentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}})
+)
 
 // LogInput is the input of LogMessage. Chunks after the first are stored before it.
 type LogInput struct {

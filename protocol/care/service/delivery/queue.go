@@ -30,6 +30,11 @@ type Queue struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	QueueKind = care.Declare[Queue](KindQueue, protocol.ClassInternal, protocol.RetainOperational, care.Kind{})
+	AllQueues = QueueKind.Index(protocol.Index{Name: "all"})
+)
+
 func reportQueue(d *care.Deed, in Queue) error {
 	if !in.ID.Valid() || !in.System.Valid() {
 		return incomplete()

@@ -16,7 +16,9 @@ const (
 	sweepPage     = 500 // entries examined in one run of the chores
 )
 
-var sweepRef = protocol.Ref{Kind: "interface-sweep", ID: "county"}
+const kindSweep protocol.Kind = "interface-sweep"
+
+var sweepRef = protocol.Ref{Kind: kindSweep, ID: "county"}
 
 // sweepCursor lets the sweep pass over old entries that must stay.
 type sweepCursor struct {
@@ -24,6 +26,9 @@ type sweepCursor struct {
 	Next time.Time     `json:"next,omitzero"` // when the next round starts, once this one is over
 	Rest protocol.Rest `json:",unknown"`
 }
+
+var sweepKind = care.Declare[sweepCursor](kindSweep, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{})
 
 // sweepInput names entries to destroy, or else moves the cursor.
 type sweepInput struct {
@@ -40,9 +45,7 @@ type sweeper struct {
 func WithRetention(onHold func(r protocol.Reader, person care.ID) (bool, error)) care.Service {
 	s, sweep := Service(), sweeper{onHold}
 	s.Chores = sweep.chores
-	s.Kinds = append(s.Kinds, care.Kind{Record: sweepCursor{}, KindSpec: protocol.KindSpec{
-		Kind: sweepRef.Kind, Class: protocol.ClassInternal, Retention: protocol.RetainOperational,
-	}})
+	s.Kinds = append(s.Kinds, sweepKind.Kind())
 	s.Actions = append(s.Actions, care.Do(care.Action{
 		Name: sweepAction, Title: "销毁满 3 年的接口消息", Roles: []care.Role{care.System},
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,

@@ -14,7 +14,7 @@ var screens embed.FS
 func Service() care.Service {
 	return withConsole(care.Service{
 		Name: "delivery", Title: "接口消息", Screens: screens,
-		Kinds:       []care.Kind{{Record: Joined{}, KindSpec: protocol.KindSpec{Kind: KindJoined, Class: protocol.ClassInternal, Retention: protocol.RetainOperational}}},
+		Kinds:       []care.Kind{JoinedKind.Kind()},
 		Actions:     []care.Action{mark(), retry(), join(), refile()},
 		Reactions:   []care.Reaction{findMisfiled()},
 		Contributes: []care.Contribution{licenceTask, separationTask},

@@ -16,8 +16,8 @@ func Service() care.Service {
 		Name: "dossier", Watched: watched, Title: "资质档案", Screens: screens, Chores: chores,
 		Contributes: []care.Contribution{taskTypes},
 		Kinds: []care.Kind{
-			{Record: care.Dossier{}, KindSpec: protocol.KindSpec{Kind: care.KindDossier, Class: protocol.ClassInternal, Retention: protocol.RetainClinical}, Decider: care.Supervisor},
-			{Record: care.DossierPolicy{}, KindSpec: protocol.KindSpec{Kind: care.KindDossierPolicy, Class: protocol.ClassPublic, Retention: protocol.RetainClinical}, Decider: care.Supervisor},
+			care.DossierKind.Kind(),
+			care.DossierPolicyKind.Kind(),
 		},
 		Actions: []care.Action{add(), end(), require(), remind()},
 		Views:   []care.View{listView(), one()},

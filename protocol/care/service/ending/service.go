@@ -6,7 +6,6 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/internal/merge"
 )
 
 //go:embed screens words
@@ -74,18 +73,8 @@ func Service(roster []care.Service) care.Service {
 }
 
 func kinds() []care.Kind {
-	kind := func(name protocol.Kind, record any, indexes ...protocol.Index) care.Kind {
-		return care.Kind{Record: record, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
-			Kind: name, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical, Indexes: indexes,
-		}}
-	}
-	by := func(field string) protocol.Index {
-		return protocol.Index{Name: field, Fields: []string{field}, Time: "at"}
-	}
-	move, pass := kind(care.KindMoveOut, care.MoveOut{}), kind(kindScan, scan{})
-	move.Merge, move.Decider, move.Stands = merge.Latest("at"), care.Doctor, true
-	pass.Class, pass.Retention, pass.Stands = protocol.ClassInternal, protocol.RetainOperational, true
-	return []care.Kind{move, kind(KindStep, Step{}, by("person"), by("staff"), by("state"), by("cause")), pass}
+	move, pass := care.MoveOutKind.Kind(), scanKind.Kind()
+	return []care.Kind{move, StepKind.Kind(), pass}
 }
 
 func pages() []care.Page {

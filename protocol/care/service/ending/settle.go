@@ -38,6 +38,15 @@ type Step struct {
 	Rest   protocol.Rest    `json:",unknown"`
 }
 
+var (
+	StepKind = care.Declare[Step](KindStep, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	StepsByPerson = StepKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	StepsByStaff  = StepKind.Index(protocol.Index{Name: "staff", Fields: []string{"staff"}, Time: "at"})
+	StepsByState  = StepKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	StepsByCause  = StepKind.Index(protocol.Index{Name: "cause", Fields: []string{"cause"}, Time: "at"})
+)
+
 // TaskReason is the Reason of the tasks that this service opens.
 const TaskReason = "ending"
 

@@ -169,6 +169,9 @@ type scan struct {
 	Rest  protocol.Rest `json:",unknown"`
 }
 
+var scanKind = care.Declare[scan](kindScan, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Decider: care.Supervisor, Stands: true})
+
 var scanRef = protocol.Ref{Kind: kindScan, ID: "residents"}
 
 type scanInput struct {

@@ -49,6 +49,13 @@ type Device struct {
 	Unconfirmed Fault `json:"unconfirmed,omitempty"` // see Said
 }
 
+var (
+	DeviceKind = care.Declare[Device](KindDevice, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Merge: merge.Latest("at"), Decider: care.Operator})
+	DevicesBySite = DeviceKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}})
+	AllDevices    = DeviceKind.Index(protocol.Index{Name: "all"})
+)
+
 // Trouble is a fault that a device has, and the repair that it opened.
 type Trouble struct {
 	Fault  Fault     `json:"fault"`
@@ -85,6 +92,13 @@ type Repair struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var (
+	RepairKind = care.Declare[Repair](KindRepair, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Merge: together, Decider: care.Operator})
+	RepairsByState  = RepairKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "due"})
+	RepairsByClosed = RepairKind.Index(protocol.Index{Name: "closed", Fields: []string{"state"}, Time: "closed"})
+)
+
 // Note is what somebody did or heard.
 type Note struct {
 	At   time.Time `json:"at"`
@@ -100,14 +114,9 @@ func repairRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindRepair, 
 func repairID(device care.ID, n int) care.ID { return device + "." + care.ID(strconv.Itoa(n)) }
 
 func kinds() []care.Kind {
-	internal := func(k protocol.Kind, record any, rule merge.Rule, indexes ...protocol.Index) care.Kind {
-		return care.Kind{Record: record, KindSpec: protocol.KindSpec{Kind: k, Class: protocol.ClassInternal, Retention: protocol.RetainAudit, Indexes: indexes},
-			Merge: rule, Decider: care.Operator}
-	}
 	return []care.Kind{
-		internal(KindDevice, Device{}, merge.Latest("at"), protocol.Index{Name: "site", Fields: []string{"site"}}, protocol.Index{Name: "all"}),
-		internal(KindRepair, Repair{}, together, protocol.Index{Name: "state", Fields: []string{"state"}, Time: "due"},
-			protocol.Index{Name: "closed", Fields: []string{"state"}, Time: "closed"}),
+		DeviceKind.Kind(),
+		RepairKind.Kind(),
 	}
 }
 

@@ -28,6 +28,12 @@ type Held struct {
 	Rest    protocol.Rest           `json:",unknown"`
 }
 
+var (
+	HeldKind = care.Declare[Held](KindHeld, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Doctor})
+	HeldRecordsByState = HeldKind.Index(protocol.Index{Name: "state", Fields: []string{"site", "state"}, Time: "reading.received"})
+)
+
 // HeldState is how far a held reading has come.
 type HeldState string
 

@@ -18,16 +18,12 @@ const (
 	withdrawnByResident = "居民说填错了，请核实"
 )
 
-var homeKind = care.Kind{
-	Record: observation.Observation{}, Merge: observation.MergeObservations, Decider: care.Doctor,
-	KindSpec: protocol.KindSpec{
-		Kind: kindHome, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "person", Fields: []string{"person"}, Time: "observedAt"},
-			{Name: "code", Fields: []string{"person", "values[].code"}, Time: "observedAt"},
-		},
-	},
-}
+var (
+	homeKind = care.Declare[observation.Observation](kindHome, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Merge: observation.MergeObservations, Decider: care.Doctor})
+	homesByPerson = homeKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "observedAt"})
+	homesByCode   = homeKind.Index(protocol.Index{Name: "code", Fields: []string{"person", "values[].code"}, Time: "observedAt"})
+)
 
 var homeQuota = care.Quota{Most: 20, Words: "24 小时内最多记 %d 次，请明天再记", Next: "/exam/mine", Used: care.Daily(kindHome)}
 

@@ -15,31 +15,12 @@ const (
 
 func kinds() []care.Kind {
 	return []care.Kind{
-		observation.ObservationKind.WithSigns(care.Signing{As: "confirmed", Title: "核实", Roles: care.Clinicians, Lines: lines}),
-		{
-			Record: Held{},
-			KindSpec: protocol.KindSpec{
-				Kind: KindHeld, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-				Indexes: []protocol.Index{{Name: "state", Fields: []string{"site", "state"}, Time: "reading.received"}},
-			},
-			Decider: care.Doctor,
-		},
-		{
-			Record: Session{},
-			KindSpec: protocol.KindSpec{
-				Kind: KindSession, Class: protocol.ClassPersonal, Retention: protocol.RetainProcess,
-			},
-			Decider: care.Doctor,
-		},
-		{
-			Record: turn{},
-			KindSpec: protocol.KindSpec{
-				Kind: KindPlace, Class: protocol.ClassInternal, Retention: protocol.RetainOperational,
-			},
-			Decider: care.Operator,
-		},
-		observation.InstrumentKind,
-		homeKind, printKind,
+		observation.ObservationKind.Kind().WithSigns(care.Signing{As: "confirmed", Title: "核实", Roles: care.Clinicians, Lines: lines}),
+		HeldKind.Kind(),
+		SessionKind.Kind(),
+		PlaceKind.Kind(),
+		observation.InstrumentKind.Kind(),
+		homeKind.Kind(), PrintKind.Kind(),
 	}
 }
 

@@ -26,12 +26,18 @@ type Session struct {
 	Rest     protocol.Rest    `json:",unknown"`
 }
 
+var SessionKind = care.Declare[Session](KindSession, protocol.ClassPersonal, protocol.RetainProcess,
+	care.Kind{Decider: care.Doctor})
+
 // turn is the record that names the session whose turn it is at a terminal. It
 // is read by name, so two people can never both have it.
 type turn struct {
 	Session care.ID       `json:"session"`
 	Rest    protocol.Rest `json:",unknown"`
 }
+
+var PlaceKind = care.Declare[turn](KindPlace, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Decider: care.Operator})
 
 // SessionLasts is how long a turn waits for its reading.
 const SessionLasts = 3 * time.Minute

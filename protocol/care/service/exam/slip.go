@@ -20,11 +20,8 @@ type printRequest struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
-var printKind = care.Kind{
-	Record:   printRequest{},
-	Decider:  care.Doctor,
-	KindSpec: protocol.KindSpec{Kind: KindPrint, Class: protocol.ClassHealth, Retention: protocol.RetainOperational},
-}
+var PrintKind = care.Declare[printRequest](KindPrint, protocol.ClassHealth, protocol.RetainOperational,
+	care.Kind{Decider: care.Doctor})
 
 var requestPrint = care.Do(care.Action{
 	Name: ActPrint, Title: "打印测量结果", Roles: care.Roles(care.Resident),

@@ -27,10 +27,12 @@ type comment struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
-var commentKind = care.Kind{Record: comment{}, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
-	Kind: kindComment, Class: protocol.ClassHealth, Retention: protocol.RetainOperational,
-	Indexes: []protocol.Index{{Name: "survey", Fields: []string{"survey"}, Time: "at"}, {Name: "all", Time: "at"}},
-}}
+var (
+	commentKind = care.Declare[comment](kindComment, protocol.ClassHealth, protocol.RetainOperational,
+		care.Kind{Decider: care.Supervisor})
+	commentsBySurvey = commentKind.Index(protocol.Index{Name: "survey", Fields: []string{"survey"}, Time: "at"})
+	allComments      = commentKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
 
 func commentOn(r protocol.Reader, survey care.ID) (comment, error) {
 	q := protocol.Query{Kind: kindComment, Index: "survey", Match: []string{string(survey)}, Latest: true}

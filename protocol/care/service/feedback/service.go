@@ -3,7 +3,6 @@ package feedback
 import (
 	"embed"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
 
@@ -15,10 +14,9 @@ func Service() care.Service {
 	return care.Service{
 		Name: "feedback", Title: "满意度评价", Screens: screens, Reactions: []care.Reaction{asks(), asksAboutExpert()},
 		Contributes: []care.Contribution{care.RegulatorData(watched)},
-		Kinds: []care.Kind{{Record: Survey{}, KindSpec: protocol.KindSpec{Kind: KindSurvey, Class: protocol.ClassPersonal, Retention: protocol.RetainOperational,
-			Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}, {Name: "all", Time: "at"}}}, Decider: care.Supervisor}, commentKind},
-		Actions: []care.Action{open(), answer(), addComment()},
-		Views:   []care.View{mine(), ask(), figures(), comments()},
+		Kinds:       []care.Kind{SurveyKind.Kind(), commentKind.Kind()},
+		Actions:     []care.Action{open(), answer(), addComment()},
+		Views:       []care.View{mine(), ask(), figures(), comments()},
 		Pages: []care.Page{
 			{Path: "/feedback", Channels: "kiosk", View: "feedback.mine", Template: "feedback/mine", Title: "哪一次看病？",
 				Entry: &care.Entry{Icon: "star", Label: "评价看病", Detail: "满意不满意，按三下就好", Order: 94, Roles: []care.Role{care.Visitor, care.Resident}}},

@@ -27,6 +27,13 @@ type Survey struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var (
+	SurveyKind = care.Declare[Survey](KindSurvey, protocol.ClassPersonal, protocol.RetainOperational,
+		care.Kind{Decider: care.Supervisor})
+	SurveysByPerson = SurveyKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	AllSurveys      = SurveyKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 func surveyRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindSurvey, ID: id} }
 
 // Answers are the same three for every question: the best first.

@@ -24,6 +24,12 @@ type Announcement struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	AnnouncementKind = care.Declare[Announcement](KindAnnouncement, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Operator})
+	AllAnnouncements = AnnouncementKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 const (
 	newAdministrator = "administrator"
 	newPackage       = "package"

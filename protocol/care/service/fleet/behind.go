@@ -15,18 +15,6 @@ const actNoteLevel protocol.ActionName = "fleet.note-level"
 
 const reasonBehind = "station-behind"
 
-var levelKind = care.Kind{
-	Record:  stationlevel.Record{},
-	Edits:   care.MergeRules{Whole: true},
-	Decider: care.Operator,
-	KindSpec: protocol.KindSpec{
-		Kind:      stationlevel.Kind,
-		Class:     protocol.ClassInternal,
-		Retention: protocol.RetainAudit,
-		Indexes:   []protocol.Index{{Name: "all"}},
-	},
-}
-
 // behindTask needs no page, so that any program can list it. A doctor who closes it by hand gets no second one.
 var behindTask = care.TaskType{
 	Reason:       reasonBehind,

@@ -26,6 +26,9 @@ type Alerting struct {
 	Rest          protocol.Rest `json:",unknown"`
 }
 
+var AlertingKind = care.Declare[Alerting](KindAlerting, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Operator})
+
 const (
 	defaultMinutes = 120
 	minMinutes     = 5

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/stationlevel"
 	"xiangyi/protocol/internal/merge"
 	"xiangyi/protocol/release"
 	"xiangyi/protocol/seal"
@@ -35,6 +36,13 @@ type Release struct {
 	Approver care.ID         `json:"approver,omitempty"` // the security officer who vouches for it
 	Rest     protocol.Rest   `json:",unknown"`
 }
+
+var (
+	ReleaseKind = care.Declare[Release](KindRelease, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Operator})
+	AllReleases   = ReleaseKind.Index(protocol.Index{Name: "all", Time: "at"})
+	ReleasesByRef = ReleaseKind.Index(protocol.Index{Name: "ref", Fields: []string{"blob.ref"}})
+)
 
 // State is how a rollout stands.
 type State string
@@ -73,6 +81,13 @@ type Rollout struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var (
+	RolloutKind = care.Declare[Rollout](KindRollout, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Operator})
+	AllRollouts     = RolloutKind.Index(protocol.Index{Name: "all", Time: "begun"})
+	RolloutsByState = RolloutKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "begun"})
+)
+
 // Step is how far a station came with the version that it should run.
 type Step string
 
@@ -106,6 +121,12 @@ type Software struct {
 	Rest    protocol.Rest   `json:",unknown"`
 }
 
+var (
+	SoftwareKind = care.Declare[Software](KindSoftware, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Edits: care.EditedWhole, Merge: merge.Latest("at"), Decider: care.Operator})
+	AllSoftwares = SoftwareKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 // upToDate reports whether the station has nothing left to do for a version: it runs that or a newer program, and is
 // not on trial.
 func (s *Software) upToDate(wanted release.Version) bool {
@@ -126,21 +147,17 @@ func releaseRef(v release.Version) protocol.Ref {
 
 func rolloutRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindRollout, ID: id} }
 
+// An update is approved as a whole, so none of these merges by field.
 func kinds() []care.Kind {
-	internal := func(k protocol.Kind, record any, indexes ...protocol.Index) care.Kind {
-		whole := care.MergeRules{Whole: true} // an update is approved as a whole
-		return care.Kind{Record: record, Edits: whole, KindSpec: protocol.KindSpec{Kind: k, Class: protocol.ClassInternal, Retention: protocol.RetainAudit, Indexes: indexes}, Decider: care.Operator}
-	}
-	software := internal(KindSoftware, Software{}, protocol.Index{Name: "all", Time: "at"})
-	software.Merge = merge.Latest("at") // a replacement host reports before it has fetched its predecessor's report
+	// a replacement host reports before it has fetched its predecessor's report
 	return []care.Kind{
-		internal(KindRelease, Release{}, protocol.Index{Name: "all", Time: "at"}, protocol.Index{Name: "ref", Fields: []string{"blob.ref"}}),
-		internal(KindRollout, Rollout{}, protocol.Index{Name: "all", Time: "begun"}, protocol.Index{Name: "state", Fields: []string{"state"}, Time: "begun"}),
-		software,
-		levelKind,
-		internal(KindAlerting, Alerting{}),
-		internal(KindSigner, Signer{}),
-		internal(KindAnnouncement, Announcement{}, protocol.Index{Name: "all", Time: "at"}),
+		ReleaseKind.Kind(),
+		RolloutKind.Kind(),
+		SoftwareKind.Kind(),
+		stationlevel.RecordKind.Kind(),
+		AlertingKind.Kind(),
+		SignerKind.Kind(),
+		AnnouncementKind.Kind(),
 	}
 }
 

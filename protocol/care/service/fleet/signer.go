@@ -25,6 +25,9 @@ type Signer struct {
 	Rest        protocol.Rest `json:",unknown"`
 }
 
+var SignerKind = care.Declare[Signer](KindSigner, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Operator})
+
 // NewSigner is the input of SetSigner.
 type NewSigner struct {
 	Certificate string `json:"certificate"` // PEM

@@ -128,6 +128,14 @@ type Visit struct {
 	Rest     protocol.Rest    `json:",unknown"`
 }
 
+// A visit's classification follows from all of it, so it does not merge by field.
+var (
+	VisitKind = care.Declare[Visit](KindVisit, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+	VisitsByPerson = VisitKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "date"})
+	AllVisits      = VisitKind.Index(protocol.Index{Name: "all", Time: "date"})
+)
+
 // Outcome returns nil if the visit did not cover the condition.
 func (v *Visit) Outcome(condition string) *Outcome {
 	for i := range v.Outcomes {
@@ -146,3 +154,10 @@ type Call struct {
 	At     time.Time     `json:"at"`
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var (
+	CallKind = care.Declare[Call](KindCall, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Doctor})
+	CallsByPerson = CallKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	AllCalls      = CallKind.Index(protocol.Index{Name: "all", Time: "at"})
+)

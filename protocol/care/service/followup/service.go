@@ -47,7 +47,7 @@ func Service(ports Ports) care.Service {
 	return care.Service{
 		Name: "followup", Title: "慢病随访", Screens: screens, Pages: pages(),
 		Contributes: append(append(contributions(), editForms, taskTypes, Documents), ports.retractables()...),
-		Kinds:       []care.Kind{enrolmentKind(), kind(KindVisit, Visit{}, "date"), kind(KindCall, Call{}, "at")},
+		Kinds:       []care.Kind{EnrolmentKind.Kind(), VisitKind.Kind(), CallKind.Kind()},
 		Actions: []care.Action{
 			care.Do(action("followup.enrol", "纳入慢病管理", care.ConsentHealth), enrol),
 			care.Do(action("followup.end", "终止管理", ""), end),
@@ -72,28 +72,26 @@ func Service(ports Ports) care.Service {
 	}
 }
 
-func kind(name protocol.Kind, record any, time string) care.Kind {
-	whole := care.MergeRules{Whole: name == KindVisit} // its classification follows from all of it
-	return care.Kind{Record: record, Edits: whole, Decider: care.Doctor, Stands: name == KindEnrolment, KindSpec: protocol.KindSpec{
-		Kind: name, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: time}, {Name: "all", Time: time}},
-	}}
-}
+// mergeEnrolments takes the earlier day if two sites enrol one patient alike.
+var mergeEnrolments = merge.Decoded(func(x, y *Enrolment) (*Enrolment, bool) {
+	if cmp.Or(cmp.Compare(y.Since, x.Since), y.At.Compare(x.At)) < 0 {
+		x, y = y, x
+	}
+	defaultDay := y.Since == dayOf(y.At) // a day that was typed is the doctor's to compare
+	y.Since, y.By, y.At = x.Since, x.By, x.At
+	return x, defaultDay && reflect.DeepEqual(x, y)
+})
 
-// enrolmentKind takes the earlier day if two sites enrol one patient alike.
-func enrolmentKind() care.Kind {
-	k := kind(KindEnrolment, Enrolment{}, "since")
-	k.Edits.Together = [][]string{{"ended", "endReason"}}
-	k.Merge = merge.Decoded(func(x, y *Enrolment) (*Enrolment, bool) {
-		if cmp.Or(cmp.Compare(y.Since, x.Since), y.At.Compare(x.At)) < 0 {
-			x, y = y, x
-		}
-		defaultDay := y.Since == dayOf(y.At) // a day that was typed is the doctor's to compare
-		y.Since, y.By, y.At = x.Since, x.By, x.At
-		return x, defaultDay && reflect.DeepEqual(x, y)
+var (
+	EnrolmentKind = care.Declare[Enrolment](KindEnrolment, protocol.ClassHealth, protocol.RetainClinical, care.Kind{
+		Edits:   care.MergeRules{Together: [][]string{{"ended", "endReason"}}},
+		Merge:   mergeEnrolments,
+		Decider: care.Doctor,
+		Stands:  true,
 	})
-	return k
-}
+	EnrolmentsByPerson = EnrolmentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "since"})
+	AllEnrolments      = EnrolmentKind.Index(protocol.Index{Name: "all", Time: "since"})
+)
 
 func pages() []care.Page {
 	all := []care.Page{

@@ -37,12 +37,11 @@ type Held struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
-var heldKind = care.Kind{Record: Held{}, Decider: care.Doctor, Edits: care.MergeRules{Whole: true}, KindSpec: protocol.KindSpec{
-	Kind:      KindHeld,
-	Class:     protocol.ClassHealth,
-	Retention: protocol.RetainClinical,
-	Indexes:   []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "received"}},
-}}
+var (
+	HeldKind = care.Declare[Held](KindHeld, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+	HeldRecordsByPerson = HeldKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "received"})
+)
 
 var heldTask = care.TaskType{
 	Reason:     "home-visit-held",

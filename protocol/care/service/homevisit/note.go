@@ -28,12 +28,11 @@ type Note struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
-var noteKind = care.Kind{Record: Note{}, Decider: care.Doctor, KindSpec: protocol.KindSpec{
-	Kind:      KindNote,
-	Class:     protocol.ClassHealth,
-	Retention: protocol.RetainClinical,
-	Indexes:   []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
-}}
+var (
+	NoteKind = care.Declare[Note](KindNote, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Doctor})
+	NotesByPerson = NoteKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
 
 var noteForm = offlineform.Form{
 	Name:   "note",

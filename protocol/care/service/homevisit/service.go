@@ -56,7 +56,7 @@ func Service(ports Ports) care.Service {
 		Name:    "homevisit",
 		Title:   "入户随访",
 		Screens: screens,
-		Kinds:   []care.Kind{noteKind, heldKind},
+		Kinds:   []care.Kind{NoteKind.Kind(), HeldKind.Kind()},
 		Actions: []care.Action{
 			care.Do(action("homevisit.note", "入户备注", care.ConsentHealth), writeNote),
 			care.Do(action("homevisit.absent", "记录入户未遇", care.ConsentHealth), writeAbsence),

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/internal/merge"
 	"xiangyi/protocol/seal"
 )
 
@@ -24,6 +25,9 @@ type Presence struct {
 	At     time.Time           `json:"at"`
 	Rest   protocol.Rest       `json:",unknown"`
 }
+
+var PresenceKind = care.Declare[Presence](KindPresence, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Merge: merge.Latest("at")})
 
 // Here is the input of identity.again: who says to be there, for which deed, and what shows it.
 type Here struct {

@@ -107,15 +107,12 @@ func fromCard(p *care.Person, in Card, number, birth, sex string) {
 		p.Ethnic = in.Ethnic
 	}
 	if in.Address != "" {
-		if !hasOwnAddress(p) {
+		if !care.HasOwnAddress(p) {
 			p.Address = in.Address
 		}
 		p.CardAddress = in.Address
 	}
 }
-
-// hasOwnAddress reports whether somebody gave a present address other than that on their card.
-func hasOwnAddress(p *care.Person) bool { return p.Address != "" && p.Address != p.CardAddress }
 
 // digits keeps the digits of a text: 1952-03-09 and 19520309 are one day.
 func digits(text string) string {

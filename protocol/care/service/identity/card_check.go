@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/internal/merge"
 )
 
 // KindCardCheck is the kind of records of a card that does not fit the record under its number. ID: that record's.
@@ -21,6 +22,9 @@ type CardCheck struct {
 	At     time.Time     `json:"at"`
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var CardCheckKind = care.Declare[CardCheck](KindCardCheck, protocol.ClassPersonal, protocol.RetainAudit,
+	care.Kind{Merge: merge.Latest("at")})
 
 func cardCheckRef(person care.ID) protocol.Ref { return protocol.Ref{Kind: KindCardCheck, ID: person} }
 

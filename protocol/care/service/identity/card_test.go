@@ -180,8 +180,8 @@ func headsOf(t testing.TB, s *caretest.Site, ref protocol.Ref) (out []protocol.H
 
 func mergedPerson(t testing.TB, a, b protocol.Value) (m care.Person) {
 	t.Helper()
-	ab, ok1 := mergePerson(a, b)
-	ba, ok2 := mergePerson(b, a)
+	ab, ok1 := care.ResidentKind.Kind().Merge(a, b)
+	ba, ok2 := care.ResidentKind.Kind().Merge(b, a)
 	if !ok1 || !ok2 || string(ab) != string(ba) {
 		t.Fatalf("merge: %v %v\n%s\n%s", ok1, ok2, ab, ba)
 	}

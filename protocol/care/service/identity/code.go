@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/codec/idnumber"
+	"xiangyi/protocol/internal/merge"
 )
 
 // CodeScreen says for whose code a screen waits. ID: the terminal, which waits for one at a time.
@@ -18,6 +19,9 @@ type CodeScreen struct {
 	At    time.Time     `json:"at"`
 	Rest  protocol.Rest `json:",unknown"`
 }
+
+var CodeScreenKind = care.Declare[CodeScreen](KindCodeScreen, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Merge: merge.Latest("at")})
 
 // Limits of codes: six digits are guessed at one in 200,000 a message.
 const (

@@ -69,7 +69,7 @@ func mayBeSame(p, q *care.Person) bool {
 }
 
 func nameLetters(name string) []rune {
-	return []rune(strings.Join(nameParts(clinical.FoldText(name)), ""))
+	return []rune(strings.Join(care.NameParts(clinical.FoldText(name)), ""))
 }
 
 // nameSound is the likeliest pinyin of a name, as the index holds it.

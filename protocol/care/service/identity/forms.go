@@ -49,6 +49,9 @@ type ConsentForm struct {
 	Rest     protocol.Rest       `json:",unknown"`
 }
 
+var consentFormKind = care.Declare[ConsentForm](care.KindConsentForm, protocol.ClassPublic, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+
 // purposes lists what is asked, in this order, one at a time.
 var purposes = []care.ConsentPurpose{care.ConsentBasic, care.ConsentHealth, care.ConsentNotice}
 

@@ -30,6 +30,12 @@ type Handover struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var (
+	HandoverKind = care.Declare[Handover](KindHandover, protocol.ClassSensitive, protocol.RetainOperational,
+		care.Kind{Merge: mergeHandovers})
+	AllHandovers = HandoverKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 // Paths of a hand-over, and the action that starts one at a kiosk.
 const (
 	HandoverPagePath = "/identity/handover/" // at the kiosk, before the record's ID

@@ -40,6 +40,12 @@ type HospitalUpdate struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var (
+	HospitalUpdateKind = care.Declare[HospitalUpdate](KindHospitalUpdate, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Merge: merge.Latest("at")})
+	HospitalUpdatesByPerson = HospitalUpdateKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
+
 // PatientKey names a patient by the county's ID, a document, or both.
 type PatientKey struct {
 	Person   care.ID       `json:"person,omitempty"`
@@ -71,10 +77,7 @@ func hospitalUpdatesPath(person care.ID) string {
 }
 
 func withHospitalUpdates(s care.Service) care.Service {
-	s.Kinds = append(s.Kinds, care.Kind{
-		Record: HospitalUpdate{}, Merge: merge.Latest("at"),
-		KindSpec: plain(KindHospitalUpdate, protocol.ClassPersonal, protocol.RetainClinical, byField("person", "person", "at")),
-	})
+	s.Kinds = append(s.Kinds, HospitalUpdateKind.Kind())
 	s.Actions = append(s.Actions, receiveHospitalUpdate(), adoptHospitalUpdate(), closeHospitalUpdate())
 	s.Views = append(s.Views, hospitalUpdates())
 	s.Pages = append(s.Pages, care.Page{

@@ -33,6 +33,12 @@ type Invitation struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var (
+	InvitationKind = care.Declare[Invitation](KindInvitation, protocol.ClassPersonal, protocol.RetainOperational,
+		care.Kind{Merge: mergeInvitations})
+	InvitationsByPerson = InvitationKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
+
 const (
 	invitationPath = "/identity/me/invitation/" // before the record's ID
 	invitedPath    = "/identity/invited/"       // on the phone, before the token
@@ -48,8 +54,7 @@ var dailyInvitations = care.Quota{
 }
 
 func withInvitations(s care.Service) care.Service {
-	s.Kinds = append(s.Kinds, care.Kind{Record: Invitation{}, Merge: mergeInvitations,
-		KindSpec: plain(KindInvitation, protocol.ClassPersonal, protocol.RetainOperational, byField("person", "person", "at"))})
+	s.Kinds = append(s.Kinds, InvitationKind.Kind())
 	s.Actions = append(s.Actions, invite(), answerInvitation(), decideInvitation(), tellRelative())
 	s.Views = append(s.Views, invitationView(), invitedView(), familyView())
 	s.Reactions = append(s.Reactions, followRelations())

@@ -56,7 +56,7 @@ func changedDetails(before, after *care.Person) (out []care.Detail) {
 
 // putStored writes one record as it is given, with its search keys.
 func putStored(d *care.Deed, record care.ID, p *care.Person) error {
-	Findable(p)
+	care.Findable(p)
 	_, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef(record), Subject: record}, p)
 	return err
 }

@@ -31,6 +31,9 @@ type locumReceipt struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+var locumReceiptKind = care.Declare[locumReceipt](kindLocumReceipt, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Merge: merge.Latest("at")})
+
 func withLocums(s care.Service) care.Service {
 	action := func(name protocol.ActionName, title string, role care.Role, place care.Place) care.Action {
 		return care.Action{
@@ -43,11 +46,7 @@ func withLocums(s care.Service) care.Service {
 			Assured: 2,
 		}
 	}
-	s.Kinds = append(s.Kinds, care.LocumKind, care.Kind{
-		Record:   locumReceipt{},
-		KindSpec: plain(kindLocumReceipt, protocol.ClassInternal, protocol.RetainAudit),
-		Merge:    merge.Latest("at"),
-	})
+	s.Kinds = append(s.Kinds, care.LocumKind.Kind(), locumReceiptKind.Kind())
 	s.Actions = append(s.Actions,
 		care.Do(action(actGrantLocum, "安排代班", care.Supervisor, care.InCounty), grantLocum),
 		care.Do(action(actEndLocum, "结束代班", care.Supervisor, care.InCounty), endLocum),

@@ -27,6 +27,11 @@ type Lookup struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var (
+	LookupKind = care.Declare[Lookup](KindLookup, protocol.ClassPersonal, protocol.RetainAudit, care.Kind{})
+	AllLookups = LookupKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 // LookupInput is the form.
 type LookupInput struct {
 	Type   string `json:"type,omitempty"`

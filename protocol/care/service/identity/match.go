@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/codec/mask"
+	"xiangyi/protocol/internal/merge"
 )
 
 // KindMatch is the kind of what the county tells a station about a resident elsewhere who resembles one of its own.
@@ -27,6 +28,12 @@ type Match struct {
 	At       time.Time     `json:"at"`
 	Rest     protocol.Rest `json:",unknown"`
 }
+
+var (
+	MatchKind = care.Declare[Match](KindMatch, protocol.ClassPersonal, protocol.RetainOperational,
+		care.Kind{Merge: merge.Latest("at")})
+	MatchesByPerson = MatchKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
 
 func matchRef(r protocol.Reader, in Two) protocol.Ref {
 	return protocol.Ref{Kind: KindMatch, ID: r.PersonID("match", string(in.Person+" "+in.Other))}

@@ -25,15 +25,15 @@ func TestWhatOnlyOnePlaceKnowsIsKeptAndWhatDiffersIsAPersonsToDecide(t *testing.
 	a.Phone, a.Notices = "13800138000", care.NoticeWishes{SMS: true, Lectures: true}
 	b.Household, b.Home, b.Registered, b.Vouched = "A-1", "v02", at.Add(time.Hour), ""
 	b.Notices = care.NoticeWishes{Lectures: true}
-	Findable(&a)
-	Findable(&b)
+	care.Findable(&a)
+	care.Findable(&b)
 	m := mergedPerson(t, value(t, &a), value(t, &b))
 	if m.Phone != a.Phone || m.Household != "A-1" || m.Home != "v01" || !m.Registered.Equal(at) || m.Vouched != "" || m.Notices.SMS || !m.Notices.Lectures {
 		t.Errorf("%+v", m)
 	}
 	b.Phone = "13900139000"
 	for _, pair := range [][2]care.Person{{a, b}, {b, a}} {
-		if _, ok := mergePerson(value(t, &pair[0]), value(t, &pair[1])); ok {
+		if _, ok := care.ResidentKind.Kind().Merge(value(t, &pair[0]), value(t, &pair[1])); ok {
 			t.Error("two telephones became one by rule")
 		}
 	}
@@ -52,8 +52,8 @@ func TestAWithdrawalWinsWhateverTheOrderAndTheClock(t *testing.T) {
 	gave := value(t, &care.Consent{Person: "p", Purpose: "basic", Given: true, At: at.Add(time.Hour)})
 	took := value(t, &care.Consent{Person: "p", Purpose: "basic", At: at})
 	older := value(t, &care.Consent{Person: "p", Purpose: "basic", Given: true, At: at})
-	both(t, mergeConsent, gave, took, took)
-	both(t, mergeConsent, gave, older, gave)
+	both(t, care.ConsentKind.Kind().Merge, gave, took, took)
+	both(t, care.ConsentKind.Kind().Merge, gave, older, gave)
 }
 
 func TestAnEndedRelationStaysEnded(t *testing.T) {
@@ -61,8 +61,8 @@ func TestAnEndedRelationStaysEnded(t *testing.T) {
 	stands := value(t, &care.Relation{Guardian: "g", Ward: "w", At: at.Add(time.Hour)})
 	ended := value(t, &care.Relation{Guardian: "g", Ward: "w", At: at, Ended: at.Add(2 * time.Hour)})
 	later := value(t, &care.Relation{Guardian: "g", Ward: "w", At: at, Ended: at.Add(3 * time.Hour)})
-	both(t, mergeRelation, stands, ended, ended)
-	both(t, mergeRelation, later, ended, ended)
+	both(t, care.RelationKind.Kind().Merge, stands, ended, ended)
+	both(t, care.RelationKind.Kind().Merge, later, ended, ended)
 }
 
 func TestTheLastPasswordAndTheLastClearingCount(t *testing.T) {
@@ -94,8 +94,8 @@ func FuzzMergePersonIsTheSameBothWays(f *testing.F) {
 		if err1 != nil || err2 != nil {
 			return
 		}
-		ab, ok1 := mergePerson(a, b)
-		ba, ok2 := mergePerson(b, a)
+		ab, ok1 := care.ResidentKind.Kind().Merge(a, b)
+		ba, ok2 := care.ResidentKind.Kind().Merge(b, a)
 		if ok1 != ok2 || string(ab) != string(ba) {
 			t.Errorf("%s and %s: %s or %s", a, b, ab, ba)
 		}

@@ -23,7 +23,7 @@ func findUnindexed(r protocol.Reader, s Search) ([]care.Found[care.Person], erro
 	found, err := care.All[care.Person](r, q)
 	matches := func(part string) bool { return care.NameKey(typed) != "" && pinyin.Matches(part, typed) }
 	found = slices.DeleteFunc(found, func(f care.Found[care.Person]) bool {
-		parts := nameParts(f.Value.Name)
+		parts := care.NameParts(f.Value.Name)
 		named := len(parts) > 1 && slices.ContainsFunc(parts[1:], matches)
 		return !s.fits(&f.Value) || !named && !strings.EqualFold(normal.Text(f.Value.Household), typed)
 	})

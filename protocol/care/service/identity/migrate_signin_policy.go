@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/internal/merge"
 )
 
 // kindSignInPolicy is the record in which a county of 0.6 set the day from which staff needed a second factor. It is
@@ -17,3 +18,6 @@ type signInPolicy struct {
 	At     time.Time     `json:"at"`
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var signInPolicyKind = care.Declare[signInPolicy](kindSignInPolicy, protocol.ClassPublic, protocol.RetainAudit,
+	care.Kind{Merge: merge.Latest("at"), Decider: care.Security})

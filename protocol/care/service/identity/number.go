@@ -38,11 +38,6 @@ func checkName(text string) error {
 	return nil
 }
 
-// nameParts splits a name that is written in parts: 买买提·艾力, Anna Li.
-func nameParts(name string) []string {
-	return strings.FieldsFunc(name, func(r rune) bool { return unicode.IsPunct(r) || unicode.IsSpace(r) || r == '∙' })
-}
-
 // sexOf reads what card readers and forms give: a code or the word.
 func sexOf(text string) (string, bool) {
 	for _, s := range care.Sexes {

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/internal/merge"
 )
 
 // Offer is what the county can do for who signs in, beyond cards and passwords. Its leader puts it on record, so that no screen
@@ -16,6 +17,9 @@ type Offer struct {
 	At     time.Time     `json:"at"`
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var OfferKind = care.Declare[Offer](KindOffer, protocol.ClassPublic, protocol.RetainOperational,
+	care.Kind{Merge: merge.Latest("at")})
 
 var offerRef = protocol.Ref{Kind: KindOffer, ID: "county"}
 

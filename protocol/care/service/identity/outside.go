@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/internal/merge"
 )
 
 // OutsideName is what the hospital's provider calls somebody: its own name, and theirs with it, which never changes.
@@ -28,6 +29,12 @@ type OutsideAccount struct {
 	Ended bool          `json:"ended,omitzero"`
 	Rest  protocol.Rest `json:",unknown"`
 }
+
+var (
+	OutsideAccountKind = care.Declare[OutsideAccount](KindOutsideAccount, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Merge: merge.Latest("at")})
+	OutsideAccountsByStaff = OutsideAccountKind.Index(protocol.Index{Name: "staff", Fields: []string{"staff"}, Time: "at"})
+)
 
 func outsideRef(r protocol.Reader, n OutsideName) protocol.Ref {
 	return protocol.Ref{Kind: KindOutsideAccount, ID: r.PersonID("openid "+n.Issuer, n.Subject)}

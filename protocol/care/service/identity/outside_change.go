@@ -12,33 +12,10 @@ import (
 
 // The states of a care.IdentityChange.
 const (
-	changeOpen     = "open"
-	changeAccepted = "accepted"
-	changeRejected = "rejected"
+	changeOpen = "open"
+
 	changeReplaced = "replaced" // its station wrote the detail again
 )
-
-// mergeChange keeps, of two decisions, the one that altered the record.
-func mergeChange(a, b protocol.Value) (protocol.Value, bool) {
-	var x, y care.IdentityChange
-	if protocol.Decode(a, &x) != nil || protocol.Decode(b, &y) != nil {
-		return nil, false
-	}
-	switch {
-	case altersRecord(&x) == altersRecord(&y):
-		return later(a, b, x.Decided, y.Decided), true
-	case altersRecord(&x):
-		return a, true
-	}
-	return b, true
-}
-
-func altersRecord(c *care.IdentityChange) bool {
-	if c.Earlier {
-		return c.State == changeRejected
-	}
-	return c.State == changeAccepted
-}
 
 func undecidedChanges(r protocol.Reader, person care.ID) ([]care.Found[care.IdentityChange], error) {
 	all, err := care.IdentityChangesOf(r, person)

@@ -63,9 +63,9 @@ const maxReviewed = 12
 
 func (in ChangeReview) state(change care.ID) string {
 	if slices.Contains(in.Accept, string(change)) {
-		return changeAccepted
+		return care.ChangeAccepted
 	}
-	return changeRejected
+	return care.ChangeRejected
 }
 
 func reviewChange() care.Action {
@@ -85,7 +85,7 @@ func reviewChange() care.Action {
 		}
 		var altering []care.IdentityChange
 		for i := range shown {
-			if shown[i].Value.State = in.state(shown[i].Ref.ID); altersRecord(&shown[i].Value) {
+			if shown[i].Value.State = in.state(shown[i].Ref.ID); care.AltersRecord(&shown[i].Value) {
 				altering = append(altering, shown[i].Value)
 			}
 		}

@@ -47,7 +47,7 @@ func completeReview() care.Action {
 			}
 		}
 		for _, c := range changes {
-			if !isLink(c) || !altersRecord(&c) {
+			if !isLink(c) || !care.AltersRecord(&c) {
 				continue
 			}
 			if err := applyLink(d, &c, changes); err != nil {
@@ -96,7 +96,7 @@ func applyLink(d *care.Deed, link *care.IdentityChange, decided []care.IdentityC
 	for _, detail := range care.Details {
 		side := link.Person
 		if slices.ContainsFunc(decided, func(o care.IdentityChange) bool {
-			return o.Other == link.Other && o.Detail == detail.Name && o.State == changeAccepted
+			return o.Other == link.Other && o.Detail == detail.Name && o.State == care.ChangeAccepted
 		}) {
 			side = link.Other
 		}

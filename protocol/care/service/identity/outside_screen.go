@@ -5,24 +5,13 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/internal/merge"
 )
 
 // withOutsideChanges adds the county's answer to what other stations write about a resident, and its review.
 func withOutsideChanges(s care.Service) care.Service {
-	byTarget := protocol.Index{Name: "target", Fields: []string{"target.kind", "authority"}, Time: "at"}
 	s.Kinds = append(s.Kinds,
-		care.Kind{
-			Record:   care.Provenance{},
-			Merge:    merge.Latest("at"),
-			KindSpec: plain(care.KindProvenance, protocol.ClassPersonal, protocol.RetainClinical, byTarget),
-		},
-		care.Kind{
-			Record: care.IdentityChange{},
-			Merge:  mergeChange,
-			KindSpec: plain(care.KindIdentityChange, protocol.ClassPersonal, protocol.RetainClinical,
-				byField("person", "person", "at"), byField("state", "state", "at")),
-		})
+		care.ProvenanceKind.Kind(),
+		care.IdentityChangeKind.Kind())
 	s.Actions = append(s.Actions, screenChange(), reviewChange(), completeReview(), askCounty(), listEarlier(), shareUrgent(),
 		checkGuardian())
 	s.Views = append(s.Views, changePage(), changeList())

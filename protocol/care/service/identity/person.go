@@ -2,36 +2,10 @@ package identity
 
 import (
 	"errors"
-	"strings"
-	"unicode/utf8"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/codec/pinyin"
-	"xiangyi/protocol/codec/surname"
 )
-
-// Findable fills in what a person is found by: every way to read the name, the last
-// four of document and telephone.
-func Findable(p *care.Person) {
-	p.Keys = pinyin.Index(p.Name)
-	_, given := surname.Split(p.Name)
-	if p.Given = nil; given != p.Name {
-		p.Given = pinyin.Index(given)
-	}
-	for i, part := range nameParts(p.Name) {
-		if i > 0 {
-			p.Given = append(p.Given, pinyin.Index(part)...)
-		}
-	}
-	p.Last4 = ""
-	if number := strings.TrimRightFunc(p.Document.Number, surname.IsHan); len(number) >= 8 && utf8.ValidString(number[len(number)-4:]) {
-		p.Last4 = number[len(number)-4:]
-	}
-	if n := len(p.Phone); n >= 8 {
-		p.Keys = append(p.Keys, p.Phone[n-4:])
-	}
-}
 
 // resident reads a person; who is unknown here is a refusal that leads to the
 // search.
@@ -115,7 +89,7 @@ func recognise(d *care.Deed, s care.SignIn) error {
 		return err
 	}
 	s.Site = d.Site()
-	s.Shared = atOnce(was, s)
+	s.Shared = care.AtOnce(was, s)
 	if d.Site() != protocol.County {
 		draft.Scopes = []protocol.Scope{protocol.SiteScope(d.Site())}
 	}

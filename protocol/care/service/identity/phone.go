@@ -10,7 +10,6 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/codec/idnumber"
 	"xiangyi/protocol/codec/normal"
-	"xiangyi/protocol/internal/merge"
 )
 
 // Kinds of the phone channel.
@@ -35,10 +34,8 @@ const HandoverLifetime = time.Hour
 // withPhone adds the phone channel's records, actions and pages to the service.
 func withPhone(s care.Service) care.Service {
 	s.Kinds = append(s.Kinds,
-		care.Kind{Record: Handover{}, KindSpec: plain(KindHandover, protocol.ClassSensitive, protocol.RetainOperational,
-			protocol.Index{Name: "all", Time: "at"}), Merge: mergeHandovers},
-		care.Kind{Record: PhoneLink{}, KindSpec: plain(KindPhoneLink, protocol.ClassPersonal, protocol.RetainOperational,
-			byField("person", "person", "at")), Merge: merge.Latest("at")})
+		HandoverKind.Kind(),
+		PhoneLinkKind.Kind())
 	s.Contributes = append(s.Contributes, care.Mentions(phoneLinksOf))
 	s.Actions = append(s.Actions, askPhoneCode(), tryPhoneCode(), linkWeChat(), signInWeChat(), revokePhones(),
 		handOver(), handOverFromApp(), claimHandover(), endHandovers())
@@ -55,8 +52,7 @@ func withPhone(s care.Service) care.Service {
 
 // withAccountSecurity adds what confirms and announces changes to an account, and ends its sessions.
 func withAccountSecurity(s care.Service) care.Service {
-	s.Kinds = append(s.Kinds, care.StaffCopyKind, care.Kind{Record: EndedSession{}, Merge: merge.Latest("at"),
-		KindSpec: plain(KindEndedSession, protocol.ClassInternal, protocol.RetainOperational)})
+	s.Kinds = append(s.Kinds, care.StaffCopyKind.Kind(), EndedSessionKind.Kind())
 	s.Actions = append(s.Actions, confirmPhone(), announce(), endSession())
 	s.Views = append(s.Views, sessionEnded(), wayIn())
 	s.Reactions = append(s.Reactions, announceChanges())

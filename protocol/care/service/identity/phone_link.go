@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/internal/merge"
 )
 
 // PhoneLink lets a WeChat account sign a resident in. An openid proves no identity, so a link is made only after
@@ -18,6 +19,12 @@ type PhoneLink struct {
 	Account string        `json:"wechat,omitempty"`
 	Rest    protocol.Rest `json:",unknown"`
 }
+
+var (
+	PhoneLinkKind = care.Declare[PhoneLink](KindPhoneLink, protocol.ClassPersonal, protocol.RetainOperational,
+		care.Kind{Merge: merge.Latest("at")})
+	PhoneLinksByPerson = PhoneLinkKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
 
 // linkValidity is how long a link lasts before the resident verifies their identity again.
 const linkValidity = 180 * 24 * time.Hour

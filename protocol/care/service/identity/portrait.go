@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/internal/merge"
 )
 
 // Portrait is the photo on somebody's identity card, as the card holds it: WLT, which
@@ -17,6 +18,9 @@ type Portrait struct {
 	At    time.Time     `json:"at"`
 	Rest  protocol.Rest `json:",unknown"`
 }
+
+var PortraitKind = care.Declare[Portrait](KindPortrait, protocol.ClassSensitive, protocol.RetainClinical,
+	care.Kind{Merge: merge.Latest("at")})
 
 func portraitRef(person care.ID) protocol.Ref { return protocol.Ref{Kind: KindPortrait, ID: person} }
 

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/internal/merge"
 )
 
 // Credential is what a password or PIN is checked against. Its name is made of
@@ -24,6 +25,9 @@ type Credential struct {
 	Enrolment EnrolmentCode `json:"enrolment,omitzero"` // counts only while there is no Factor
 }
 
+var CredentialKind = care.Declare[Credential](KindCredential, protocol.ClassSensitive, protocol.RetainOperational,
+	care.Kind{Merge: mergeCredential, Decider: care.Security, Stands: true})
+
 // Attempts counts wrong tries at one site, and remembers the newest code of a second factor. Each site writes its own, so that
 // counts made apart never conflict.
 type Attempts struct {
@@ -39,6 +43,9 @@ type Attempts struct {
 	WrongFactors int           `json:"wrongFactors,omitzero"`
 	Rest         protocol.Rest `json:",unknown"`
 }
+
+var AttemptsKind = care.Declare[Attempts](KindAttempts, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Merge: merge.Latest("last")})
 
 // KioskState is how far an opening of a terminal has come.
 type KioskState string
@@ -61,6 +68,9 @@ type KioskSession struct {
 	At       time.Time     `json:"at"` // of the last step
 	Rest     protocol.Rest `json:",unknown"`
 }
+
+var KioskKind = care.Declare[KioskSession](KindKiosk, protocol.ClassPersonal, protocol.RetainOperational,
+	care.Kind{Merge: merge.Latest("at")})
 
 // BellState is how far a call for the doctor has come.
 type BellState string
@@ -89,6 +99,12 @@ type Bell struct {
 	// Others called here before Person, and had no answer. An empty ID stands for those who were not signed in.
 	Others []care.ID `json:"others,omitempty"`
 }
+
+var (
+	BellKind = care.Declare[Bell](KindBell, protocol.ClassPersonal, protocol.RetainOperational,
+		care.Kind{Merge: merge.Latest("at")})
+	BellsBySite = BellKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}, Time: "rung"})
+)
 
 func staffCredential(login string) protocol.Ref {
 	return protocol.Ref{Kind: KindCredential, ID: care.ID("staff-" + login)}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/internal/merge"
 )
 
 // KindReveal is the kind of the records that say who saw somebody's whole numbers,
@@ -24,6 +25,12 @@ type Reveal struct {
 	At     time.Time     `json:"at"`
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var (
+	RevealKind = care.Declare[Reveal](KindReveal, protocol.ClassPersonal, protocol.RetainAudit,
+		care.Kind{Merge: merge.Latest("at")})
+	RevealsByPerson = RevealKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
 
 // revealFor is how long the numbers stand on the page of who asked for them.
 const revealFor = 2 * time.Minute

@@ -20,7 +20,7 @@ func (in Rights) Check() error {
 	if len(in.Roles) == 0 {
 		return protocol.Refuse("roles-missing", "请至少选择一个身份").OnField("roles")
 	}
-	return checkRoles(in.Roles)
+	return care.CheckRoles(in.Roles)
 }
 
 type rightsInput struct {

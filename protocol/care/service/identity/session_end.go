@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/internal/merge"
 	"xiangyi/protocol/seal"
 )
 
@@ -38,6 +39,9 @@ type EndedSession struct {
 	At   time.Time     `json:"at"`
 	Rest protocol.Rest `json:",unknown"`
 }
+
+var EndedSessionKind = care.Declare[EndedSession](KindEndedSession, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Merge: merge.Latest("at")})
 
 type sessionInput struct {
 	Session string `json:"session"`

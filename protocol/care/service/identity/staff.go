@@ -46,7 +46,7 @@ func (in Enrolment) Check() error {
 	if err := checkTitle(in.Title); err != nil {
 		return err
 	}
-	if err := checkRoles(in.Roles); err != nil {
+	if err := care.CheckRoles(in.Roles); err != nil {
 		return err
 	}
 	if err := checkEnrolmentCode(in.EnrolmentCode); err != nil {
@@ -58,19 +58,6 @@ func (in Enrolment) Check() error {
 // plainID: no dot, so that a staff number is never what a person is called by.
 func plainID(s string) bool {
 	return len(s) >= 2 && len(s) <= 16 && strings.Trim(s, "abcdefghijklmnopqrstuvwxyz0123456789-") == ""
-}
-
-// checkRoles refuses what is no role of staff, and roles that are kept apart.
-func checkRoles[R ~string](roles []R) error {
-	for _, r := range roles {
-		if !slices.Contains(care.Staff, care.Role(r)) {
-			return protocol.Refuse("roles-unknown", "没有这种身份").OnField("roles")
-		}
-		if slices.Contains(care.Apart, care.Role(r)) && len(roles) > 1 {
-			return protocol.Refuse("roles-apart", "系统管理员、安全管理员和审计管理员都不能同时有其他身份（三员分立）").OnField("roles")
-		}
-	}
-	return nil
 }
 
 // enrol enters a member of staff with a first password. The host of a new

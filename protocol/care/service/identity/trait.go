@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/internal/merge"
 )
 
 // Senses is what a terminal can know people by, beside cards and passwords. ID:
@@ -17,6 +18,9 @@ type Senses struct {
 	At      time.Time     `json:"at"`
 	Rest    protocol.Rest `json:",unknown"`
 }
+
+var SensesKind = care.Declare[Senses](KindSenses, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Merge: merge.Latest("at")})
 
 // TraitState is how far an instrument has come with somebody.
 type TraitState string
@@ -42,6 +46,13 @@ type Trait struct {
 	At       time.Time       `json:"at"`
 	Rest     protocol.Rest   `json:",unknown"`
 }
+
+var (
+	TraitKind = care.Declare[Trait](KindTrait, protocol.ClassSensitive, protocol.RetainOperational,
+		care.Kind{Merge: merge.Latest("at"), Stands: true})
+	TraitsByTerminal = TraitKind.Index(protocol.Index{Name: "terminal", Fields: []string{"terminal"}, Time: "at"})
+	TraitsByPerson   = TraitKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
 
 // traitConsents are the ways to be known by one's body, each with its own consent.
 var traitConsents = map[protocol.Method]care.ConsentPurpose{care.ByFinger: care.ConsentFinger, care.ByFace: care.ConsentFace}

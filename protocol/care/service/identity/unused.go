@@ -152,13 +152,3 @@ func unused() care.Action {
 }
 
 func day(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
-
-// atOnce is when one account was last at two stations within half an hour, as two of its sign-ins say: nobody rides that fast
-// every day, so several people share it. The portal is open from everywhere.
-func atOnce(a, b care.SignIn) time.Time {
-	last := slices.MaxFunc([]time.Time{a.Shared.UTC(), b.Shared.UTC()}, time.Time.Compare)
-	if a.Site == b.Site || a.Site == protocol.County || b.Site == protocol.County || a.Site == "" || b.Site == "" || a.At.Sub(b.At).Abs() >= 30*time.Minute {
-		return last
-	}
-	return slices.MaxFunc([]time.Time{last, a.At.UTC(), b.At.UTC()}, time.Time.Compare)
-}

@@ -11,15 +11,13 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/mask"
-	"xiangyi/protocol/internal/merge"
 )
 
 // withLinking adds the review of duplicates, of separations and of cards that do not fit their record.
 func withLinking(s care.Service) care.Service {
 	s.Kinds = append(s.Kinds,
-		care.Kind{Record: Match{}, Merge: merge.Latest("at"),
-			KindSpec: plain(KindMatch, protocol.ClassPersonal, protocol.RetainOperational, byField("person", "person", "at"))},
-		care.Kind{Record: CardCheck{}, Merge: merge.Latest("at"), KindSpec: plain(KindCardCheck, protocol.ClassPersonal, protocol.RetainAudit)},
+		MatchKind.Kind(),
+		CardCheckKind.Kind(),
 	)
 	s.Actions = append(s.Actions, closeSeparation(), reportMatch(), checkCard(), cardAfterDeath(), fileUnderNumber(), vacate())
 	s.Actions = append(s.Actions, reviewLate())

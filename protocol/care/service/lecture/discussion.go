@@ -28,6 +28,13 @@ type residentPost struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	postKind = care.Declare[residentPost](kindPost, protocol.ClassPersonal, protocol.RetainOperational,
+		care.Kind{Edits: care.EditedWhole, Merge: mergePosts, Decider: care.Supervisor})
+	postsByState  = postKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	postsByPerson = postKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
+
 // comment is the moderated public copy of a post, under the same ID.
 type comment struct {
 	Lecture    care.ID       `json:"lecture"`
@@ -40,6 +47,12 @@ type comment struct {
 	At         time.Time     `json:"at"`
 	Rest       protocol.Rest `json:",unknown"`
 }
+
+var (
+	commentKind = care.Declare[comment](kindComment, protocol.ClassPublic, protocol.RetainOperational,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+	commentsByLecture = commentKind.Index(protocol.Index{Name: "lecture", Fields: []string{"lecture", "state"}, Time: "at"})
+)
 
 const (
 	maxPostLength  = 200

@@ -17,6 +17,9 @@ type preference struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var preferenceKind = care.Declare[preference](kindPreference, protocol.ClassPersonal, protocol.RetainOperational,
+	care.Kind{Edits: care.EditedWhole, Merge: mergePreferences, Decider: care.Supervisor, Stands: true})
+
 // mergePreferences lets the opt-out win.
 func mergePreferences(a, b protocol.Value) (protocol.Value, bool) {
 	var p preference

@@ -66,12 +66,23 @@ type Lecture struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+// Content is approved as a whole, so it does not merge by field.
+var (
+	lectureKind = care.Declare[Lecture](kindLecture, protocol.ClassPublic, protocol.RetainOperational,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+	lecturesByState   = lectureKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	lecturesBySegment = lectureKind.Index(protocol.Index{Name: "segment", Fields: []string{"state", "content.video.segments[]"}, Time: "at"})
+)
+
 // captionTrack is a record of its own so that lists need not decode it.
 type captionTrack struct {
 	WebVTT string        `json:"webvtt"`
 	More   []care.ID     `json:"more,omitempty"` // further parts, each a record of this kind
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var captionsKind = care.Declare[captionTrack](kindCaptions, protocol.ClassPublic, protocol.RetainOperational,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
 
 // draft is the working copy of the next version. It stays in the county.
 type draft struct {
@@ -86,6 +97,13 @@ type draft struct {
 
 	MoreCaptions []care.ID `json:"moreCaptions,omitempty"` // see captionTrack.More
 }
+
+var (
+	draftKind = care.Declare[draft](kindDraft, protocol.ClassInternal, protocol.RetainOperational,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+	draftsByState = draftKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	allDrafts     = draftKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
 
 type category struct{ code, label, icon string }
 
@@ -106,26 +124,13 @@ func categoryOf(code string) category {
 }
 
 func kinds() []care.Kind {
-	kind := func(k protocol.Kind, record any, class protocol.Class, indexes ...protocol.Index) care.Kind {
-		whole := care.MergeRules{Whole: true} // content is approved as a whole
-		return care.Kind{Record: record, Edits: whole, Decider: care.Supervisor,
-			KindSpec: protocol.KindSpec{Kind: k, Class: class, Retention: protocol.RetainOperational, Indexes: indexes}}
-	}
-	by := func(name string, fields ...string) protocol.Index {
-		return protocol.Index{Name: name, Fields: fields, Time: "at"}
-	}
-	state := by("state", "state")
-	posts := kind(kindPost, residentPost{}, protocol.ClassPersonal, state, by("person", "person"))
-	posts.Merge = mergePosts
-	preferences := kind(kindPreference, preference{}, protocol.ClassPersonal)
-	preferences.Merge, preferences.Stands = mergePreferences, true
 	return []care.Kind{
-		kind(kindLecture, Lecture{}, protocol.ClassPublic, state, by("segment", "state", "content.video.segments[]")),
-		kind(kindCaptions, captionTrack{}, protocol.ClassPublic),
-		kind(kindDraft, draft{}, protocol.ClassInternal, state, by("all")),
-		kind(KindScore, Score{}, protocol.ClassInternal, by("metric", "edition", "metric")),
-		kind(kindComment, comment{}, protocol.ClassPublic, by("lecture", "lecture", "state")),
-		posts, preferences,
+		lectureKind.Kind(),
+		captionsKind.Kind(),
+		draftKind.Kind(),
+		ScoreKind.Kind(),
+		commentKind.Kind(),
+		postKind.Kind(), preferenceKind.Kind(),
 	}
 }
 

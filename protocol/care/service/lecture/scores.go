@@ -20,6 +20,12 @@ type Score struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	ScoreKind = care.Declare[Score](KindScore, protocol.ClassInternal, protocol.RetainOperational,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+	ScoresByMetric = ScoreKind.Index(protocol.Index{Name: "metric", Fields: []string{"edition", "metric"}, Time: "at"})
+)
+
 // metric is the mean of an edition's latest scores. Below floor, with at least minCount scores, it needs revision.
 type metric struct {
 	name, format string

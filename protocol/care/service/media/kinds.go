@@ -25,6 +25,12 @@ type Upload struct {
 	Rest  protocol.Rest    `json:",unknown"`
 }
 
+var (
+	UploadKind = care.Declare[Upload](KindUpload, protocol.ClassHealth, protocol.RetainOperational,
+		care.Kind{Merge: further, Decider: care.Doctor})
+	UploadsBySite = UploadKind.Index(protocol.Index{Name: "site", Fields: []string{"site", "state"}, Time: "at"})
+)
+
 func uploadRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindUpload, ID: id} }
 
 // write sets how far the bytes have come. It is sealed under the person's key, like
@@ -35,14 +41,7 @@ func (u *Upload) write(d *care.Deed, id, person care.ID) error {
 }
 
 func kinds() []care.Kind {
-	return []care.Kind{attachment.MediaKind, {
-		Record: Upload{},
-		KindSpec: protocol.KindSpec{
-			Kind: KindUpload, Class: protocol.ClassHealth, Retention: protocol.RetainOperational,
-			Indexes: []protocol.Index{{Name: "site", Fields: []string{"site", "state"}, Time: "at"}},
-		},
-		Merge: further, Decider: care.Doctor,
-	}}
+	return []care.Kind{attachment.MediaKind.Kind(), UploadKind.Kind()}
 }
 
 // further takes the upload that has come further.

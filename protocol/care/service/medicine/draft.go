@@ -29,6 +29,12 @@ type Draft struct {
 	Rest     protocol.Rest  `json:",unknown"`
 }
 
+var (
+	DraftKind = care.Declare[Draft](KindDraft, protocol.ClassInternal, protocol.RetainOperational,
+		care.Kind{Edits: chart.ProductEdits, Decider: care.Pharmacist})
+	DraftsByState = DraftKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+)
+
 // What State says.
 const (
 	waiting  = "review"

@@ -39,6 +39,9 @@ type wholeInsert struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var insertKind = care.Declare[wholeInsert](kindInsert, protocol.ClassPublic, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+
 func insertRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: kindInsert, ID: id} }
 
 // insertReading is what an Insert changes.

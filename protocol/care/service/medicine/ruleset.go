@@ -53,6 +53,10 @@ type RuleSet struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+// A rule set is approved as a whole.
+var ruleSetKind = care.Declare[RuleSet](kindRuleSet, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist, Stands: true})
+
 // RuleSetDraft is a version that waits for approval. The rules in force stay unchanged meanwhile.
 type RuleSetDraft struct {
 	Amendments
@@ -63,13 +67,11 @@ type RuleSetDraft struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var ruleSetDraftKind = care.Declare[RuleSetDraft](kindRuleSetDraft, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist, Stands: true})
+
 func ruleSetKinds() []care.Kind {
-	kind := func(k protocol.Kind, record any) care.Kind {
-		spec := protocol.KindSpec{Kind: k, Class: protocol.ClassInternal, Retention: protocol.RetainClinical}
-		whole := care.MergeRules{Whole: true} // it is approved as a whole
-		return care.Kind{KindSpec: spec, Record: record, Edits: whole, Decider: care.Pharmacist, Stands: true}
-	}
-	return []care.Kind{kind(kindRuleSet, RuleSet{}), kind(kindRuleSetDraft, RuleSetDraft{})}
+	return []care.Kind{ruleSetKind.Kind(), ruleSetDraftKind.Kind()}
 }
 
 func ruleSetInForce(r protocol.Reader) (RuleSet, error) {

@@ -14,7 +14,7 @@ var screens embed.FS
 // Service is the county's medicines.
 func Service() care.Service {
 	return care.Service{
-		Name: "medicine", Title: "药品目录", Screens: screens, Kinds: append(append(kinds(), starterKind()), ruleSetKinds()...), Pages: pages(), Waits: waits, Moves: []protocol.Kind{KindDraft},
+		Name: "medicine", Title: "药品目录", Screens: screens, Kinds: append(append(kinds(), starterKind.Kind()), ruleSetKinds()...), Pages: pages(), Waits: waits, Moves: []protocol.Kind{KindDraft},
 		Actions: []care.Action{
 			approveStarter(), importProduct(), importInsert(),
 			enter(), accept(), giveBack(), withdraw(), proposeRules(), approveRules(), discardRules(),
@@ -29,17 +29,10 @@ func Service() care.Service {
 
 func kinds() []care.Kind {
 	return []care.Kind{
-		{Record: chart.Medicine{}, Edits: productEdits,
-			Decider: care.Pharmacist, KindSpec: protocol.KindSpec{Kind: chart.KindMedicine, Class: protocol.ClassPublic, Retention: protocol.RetainClinical,
-				Indexes: []protocol.Index{{Name: "all"}, {Name: "keys", Fields: []string{"keys[]"}, Prefix: true}, {Name: "recalled", Fields: []string{"withdrawn.recall"}, Time: "withdrawn.from"}}}},
-		{Record: Draft{}, Edits: productEdits,
-			Decider: care.Pharmacist, KindSpec: protocol.KindSpec{Kind: KindDraft, Class: protocol.ClassInternal, Retention: protocol.RetainOperational,
-				Indexes: []protocol.Index{{Name: "state", Fields: []string{"state"}, Time: "at"}}}},
-		{Record: wholeInsert{}, Edits: care.MergeRules{Whole: true},
-			Decider: care.Pharmacist, KindSpec: protocol.KindSpec{Kind: kindInsert, Class: protocol.ClassPublic, Retention: protocol.RetainClinical}},
-		{Record: chart.MedicationStatement{}, Edits: takingEdits, Merge: mergeTakings,
-			Decider: care.Doctor, KindSpec: protocol.KindSpec{Kind: chart.KindMedicationStatement, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-				Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "until"}, {Name: "time", Fields: []string{"times[]"}, Time: "until"}, {Name: "medicine", Fields: []string{"medicine"}, Time: "until"}}}},
+		chart.MedicineKind.Kind(),
+		DraftKind.Kind(),
+		insertKind.Kind(),
+		chart.MedicationStatementKind.Kind(),
 	}
 }
 

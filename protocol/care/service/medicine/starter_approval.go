@@ -26,11 +26,8 @@ type StarterApproval struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
-func starterKind() care.Kind {
-	spec := protocol.KindSpec{Kind: kindStarter, Class: protocol.ClassPublic, Retention: protocol.RetainClinical}
-	return care.Kind{KindSpec: spec, Record: StarterApproval{}, Edits: care.MergeRules{Whole: true},
-		Decider: care.Pharmacist, Stands: true}
-}
+var starterKind = care.Declare[StarterApproval](kindStarter, protocol.ClassPublic, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist, Stands: true})
 
 func (a *StarterApproval) has(set *starter.Set) bool {
 	return slices.ContainsFunc(a.Sets, func(s starter.Set) bool { return s.Digest == set.Digest })

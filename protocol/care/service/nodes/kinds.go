@@ -71,6 +71,12 @@ type Node struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	NodeKind = care.Declare[Node](KindNode, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Decider: care.Operator})
+	AllNodes = NodeKind.Index(protocol.Index{Name: "all"})
+)
+
 // Moving reports whether what was wanted has not come about. A machine that was removed and asks to return
 // has gone all the same.
 func (n *Node) Moving() bool {
@@ -89,6 +95,9 @@ type Doors struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var DoorsKind = care.Declare[Doors](KindDoors, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Decider: care.Operator})
+
 // DoorsRef names their one record.
 var DoorsRef = protocol.Ref{Kind: KindDoors, ID: "county"}
 
@@ -96,12 +105,10 @@ func nodeRef(name care.ID) protocol.Ref { return protocol.Ref{Kind: KindNode, ID
 
 func kinds() []care.Kind {
 	return []care.Kind{
-		{Record: Node{}, KindSpec: protocol.KindSpec{Kind: KindNode, Class: protocol.ClassInternal, Retention: protocol.RetainAudit,
-			Indexes: []protocol.Index{{Name: "all"}}}, Decider: care.Operator},
-		{Record: Doors{}, KindSpec: protocol.KindSpec{Kind: KindDoors, Class: protocol.ClassInternal, Retention: protocol.RetainOperational}, Decider: care.Operator},
-		{Record: Token{}, KindSpec: protocol.KindSpec{Kind: KindToken, Class: protocol.ClassInternal, Retention: protocol.RetainAudit,
-			Indexes: []protocol.Index{{Name: "all"}}}, Decider: care.Operator},
-		{Record: Settings{}, KindSpec: protocol.KindSpec{Kind: KindSettings, Class: protocol.ClassInternal, Retention: protocol.RetainAudit}, Decider: care.Operator},
+		NodeKind.Kind(),
+		DoorsKind.Kind(),
+		TokenKind.Kind(),
+		SettingsKind.Kind(),
 	}
 }
 

@@ -23,6 +23,9 @@ type Settings struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var SettingsKind = care.Declare[Settings](KindSettings, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Decider: care.Operator})
+
 // SealedSettings is the input of nodes.configure.
 type SealedSettings struct {
 	Sealed string `json:"sealed"`

@@ -36,6 +36,12 @@ type Token struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	TokenKind = care.Declare[Token](KindToken, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Decider: care.Operator})
+	AllTokens = TokenKind.Index(protocol.Index{Name: "all"})
+)
+
 // WhichToken is the input of nodes.issue-token and nodes.revoke-token.
 type WhichToken struct {
 	ID care.ID `json:"id"`

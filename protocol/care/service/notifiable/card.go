@@ -51,6 +51,13 @@ type Card struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	CardKind = care.Declare[Card](KindCard, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.CountyDoctor})
+	CardsByPerson = CardKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "diagnosed"})
+	AllCards      = CardKind.Index(protocol.Index{Name: "all", Time: "diagnosed"})
+)
+
 // standing lists the card's diseases that still hold for a note which now suggests these. One that the doctor took
 // from a suggestion goes when the diagnosis is corrected; one that they added goes only with the note.
 func (c *Card) standing(note *chart.Note, suggested []disease) (out []string) {
@@ -91,6 +98,9 @@ type Filing struct {
 	At       time.Time     `json:"at"`
 	Rest     protocol.Rest `json:",unknown"`
 }
+
+var FilingKind = care.Declare[Filing](KindFiling, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.CountyDoctor})
 
 const (
 	notACase    = "不属于报告病例"

@@ -23,6 +23,12 @@ type Filer struct {
 	Rest  protocol.Rest `json:",unknown"`
 }
 
+var (
+	FilerKind = care.Declare[Filer](KindFiler, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	AllFilers = FilerKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 const filersPath = "/notifiable/filers"
 
 func filerRef(organisation care.ID) protocol.Ref {

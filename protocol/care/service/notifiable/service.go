@@ -20,11 +20,6 @@ const (
 
 // Service declares everything that the hosts serve.
 func Service() care.Service {
-	kind := func(name protocol.Kind, record any, indexes ...protocol.Index) care.Kind {
-		return care.Kind{Record: record, Decider: care.CountyDoctor, KindSpec: protocol.KindSpec{
-			Kind: name, Class: protocol.ClassHealth, Retention: protocol.RetainClinical, Indexes: indexes,
-		}}
-	}
 	action := func(name protocol.ActionName, title string, place care.Place, roles ...care.Role) care.Action {
 		return care.Action{Name: name, Title: title, Place: place, Roles: roles, Purpose: care.ForCare, Lane: protocol.Clinical}
 	}
@@ -33,8 +28,6 @@ func Service() care.Service {
 	}
 	list := view("notifiable.list")
 	list.Shared = true
-	filer := kind(KindFiler, Filer{}, protocol.Index{Name: "all", Time: "at"})
-	filer.Class, filer.Decider = protocol.ClassInternal, care.Supervisor
 	naming := action("notifiable.name-filer", "指定直报员", care.InCounty, care.Supervisor)
 	naming.Purpose, naming.Lane = care.ForOperations, protocol.Administrative
 	filers := care.View{Name: "notifiable.filers", Roles: naming.Roles, Place: care.InCounty, Purpose: care.ForOperations}
@@ -43,10 +36,9 @@ func Service() care.Service {
 	return care.Service{
 		Name: "notifiable", Title: "传染病报告", Screens: screens,
 		Kinds: []care.Kind{
-			kind(KindCard, Card{}, protocol.Index{Name: "person", Fields: []string{"person"}, Time: "diagnosed"},
-				protocol.Index{Name: "all", Time: "diagnosed"}),
-			kind(KindFiling, Filing{}),
-			filer,
+			CardKind.Kind(),
+			FilingKind.Kind(),
+			FilerKind.Kind(),
 		},
 		Actions: []care.Action{
 			care.Do(action("notifiable.complete", "填写传染病报告卡", care.Everywhere, care.Clinicians...), complete),

@@ -39,6 +39,9 @@ type Part struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var PartKind = care.Declare[Part](KindPart, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Decider: care.Operator})
+
 // Batch is one workbook.
 type Batch struct {
 	Parts     int           `json:"parts"`
@@ -48,6 +51,12 @@ type Batch struct {
 	Decisions []Decision    `json:"decisions,omitempty"`
 	Rest      protocol.Rest `json:",unknown"`
 }
+
+var (
+	BatchKind = care.Declare[Batch](KindBatch, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Decider: care.Operator})
+	AllBatches = BatchKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
 
 // Decision is one role's answer to a batch.
 type Decision struct {
@@ -59,11 +68,7 @@ type Decision struct {
 }
 
 func kinds() []care.Kind {
-	kind := func(k protocol.Kind, record any, indexes ...protocol.Index) care.Kind {
-		spec := protocol.KindSpec{Kind: k, Class: protocol.ClassInternal, Retention: protocol.RetainAudit, Indexes: indexes}
-		return care.Kind{Record: record, KindSpec: spec, Decider: care.Operator}
-	}
-	return []care.Kind{kind(KindBatch, Batch{}, protocol.Index{Name: "all", Time: "at"}), kind(KindPart, Part{})}
+	return []care.Kind{BatchKind.Kind(), PartKind.Kind()}
 }
 
 func batchRef(id string) protocol.Ref { return protocol.Ref{Kind: KindBatch, ID: care.ID(id)} }

@@ -27,6 +27,12 @@ type Application struct {
 	Rest     protocol.Rest         `json:",unknown"`
 }
 
+var (
+	ApplicationKind = care.Declare[Application](KindApplication, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	ApplicationsByPerson = ApplicationKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
+
 // Answer is a suitability question with its reply, which is empty until it is given.
 type Answer struct {
 	Question string `json:"question"`
@@ -304,6 +310,9 @@ type Withdrawal struct {
 	By     care.ID       `json:"by,omitempty"`
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var WithdrawalKind = care.Declare[Withdrawal](KindWithdrawal, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.Supervisor})
 
 func withdrawn(r protocol.Reader, id care.ID) (bool, error) {
 	return care.Exists(r, ref(KindWithdrawal, id))

@@ -21,12 +21,18 @@ type Schedule struct {
 	Rest       protocol.Rest `json:",unknown"`
 }
 
+var ScheduleKind = care.Declare[Schedule](KindSchedule, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Decider: care.Supervisor, Stands: true})
+
 // Slot counts the orders that hold one time of a schedule. Only the county writes it, after reading it by name, so
 // concurrent orders cannot both take the last place.
 type Slot struct {
 	Taken int           `json:"taken"`
 	Rest  protocol.Rest `json:",unknown"`
 }
+
+var SlotKind = care.Declare[Slot](KindSlot, protocol.ClassInternal, protocol.RetainOperational,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
 
 // ScheduleInput is the input of order.set-schedule. Times and Closed are lists separated by commas or spaces.
 type ScheduleInput struct {

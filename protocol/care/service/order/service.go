@@ -87,30 +87,17 @@ func Service(p Ports) care.Service {
 }
 
 func kinds() []care.Kind {
-	health := func(kind protocol.Kind, record any, indexes ...protocol.Index) care.Kind {
-		return care.Kind{Record: record, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
-			Kind: kind, Class: protocol.ClassHealth, Retention: protocol.RetainClinical, Indexes: indexes,
-		}}
-	}
-	setting := func(kind protocol.Kind, record any, indexes ...protocol.Index) care.Kind {
-		k := health(kind, record, indexes...)
-		k.Class, k.Retention, k.Stands = protocol.ClassInternal, protocol.RetainOperational, kind != KindSlot
-		return k
-	}
-	by := func(fields ...string) protocol.Index {
-		return protocol.Index{Name: fields[0], Fields: fields, Time: "at"}
-	}
-	form, withdrawal := health(KindApplication, Application{}, by("person")), health(KindWithdrawal, Withdrawal{})
+	form, withdrawal := ApplicationKind.Kind(), WithdrawalKind.Kind()
 	form.Signs = []care.Signing{{
 		As: "countersigner", Title: "检查申请审签", Roles: countyDoctor, Page: sheetPath,
 		Lines: signedLines, May: maySign, Then: countersign,
 	}}
 	return []care.Kind{
-		servicerequest.RequestKind,
-		form, withdrawal, health(KindPrint, Print{}),
-		servicerequest.OfferingKind,
-		setting(KindSchedule, Schedule{}),
-		setting(KindSlot, Slot{}).WithEdits(care.MergeRules{Whole: true}),
+		servicerequest.RequestKind.Kind(),
+		form, withdrawal, PrintKind.Kind(),
+		servicerequest.OfferingKind.Kind(),
+		ScheduleKind.Kind(),
+		SlotKind.Kind(),
 	}
 }
 

@@ -20,6 +20,9 @@ type Print struct {
 	Rest  protocol.Rest `json:",unknown"`
 }
 
+var PrintKind = care.Declare[Print](KindPrint, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.Supervisor})
+
 // BrowserFile is the view of the notice that a doctor prints in the browser.
 const BrowserFile protocol.ActionName = "order.browser-file"
 

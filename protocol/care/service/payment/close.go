@@ -30,6 +30,13 @@ type Close struct {
 	Rest    protocol.Rest   `json:",unknown"`
 }
 
+var (
+	CloseKind = care.Declare[Close](KindClose, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	AllCloses       = CloseKind.Index(protocol.Index{Name: "all", Time: "at"})
+	ClosesByCashier = CloseKind.Index(protocol.Index{Name: "cashier", Fields: []string{"site", "by"}, Time: "at"})
+)
+
 // Count is the input of payment.close-till.
 type Count struct {
 	Entries int    `json:"entries"` // how many the cashier saw

@@ -76,6 +76,12 @@ type Difference struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	DifferenceKind = care.Declare[Difference](KindDifference, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	DifferencesByState = DifferenceKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+)
+
 // DifferingEntry is a settlement or cancellation on which the insurance platform and the books disagree.
 type DifferingEntry struct {
 	Settlement string  `json:"settlement,omitempty"` // setl_id

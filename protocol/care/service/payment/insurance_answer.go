@@ -16,6 +16,9 @@ type Restriction struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var RestrictionKind = care.Declare[Restriction](KindRestriction, protocol.ClassPublic, protocol.RetainClinical,
+	care.Kind{Decider: care.Finance})
+
 func restrictionRef(code string) protocol.Ref { return ref(KindRestriction, care.ID(digest(code))) }
 
 // maxRestrictions leaves room in a Change for the claim's own writes. Any more are stored with a later answer.

@@ -58,6 +58,13 @@ type Claim struct {
 	Rest         protocol.Rest `json:",unknown"`
 }
 
+var (
+	ClaimKind = care.Declare[Claim](KindClaim, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	ClaimsBySettled   = ClaimKind.Index(protocol.Index{Name: "settled", Time: "settled"})
+	ClaimsByCancelled = ClaimKind.Index(protocol.Index{Name: "cancelled", Time: "cancelled"})
+)
+
 // Settlement is the platform's division of a bill, in fen.
 type Settlement struct {
 	ID           string    `json:"id,omitempty"`

@@ -71,6 +71,9 @@ type Mapping struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var MappingKind = care.Declare[Mapping](KindMapping, protocol.ClassPublic, protocol.RetainClinical,
+	care.Kind{Decider: care.Finance})
+
 // mappingRef hashes the own code, which may be any text. Price lists ignore its case.
 func mappingRef(t CodeType, own string) protocol.Ref {
 	return ref(KindMapping, care.ID(string(t)+"."+care.PaperCode(seal.Sum([]byte(strings.ToLower(own))))))

@@ -30,6 +30,12 @@ type DiagnosisCategory struct {
 	Rest     protocol.Rest      `json:",unknown"`
 }
 
+var (
+	DiagnosesKind = care.Declare[DiagnosisCategory](KindDiagnoses, protocol.ClassPublic, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	AllDiagnoses = DiagnosesKind.Index(protocol.Index{Name: "all"})
+)
+
 // DiagnosisMapping gives a code that doctors write its code in the insurance edition.
 type DiagnosisMapping struct {
 	Own  string `json:"own"`

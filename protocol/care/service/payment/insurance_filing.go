@@ -45,6 +45,12 @@ type Filing struct {
 	Rest     protocol.Rest   `json:",unknown"`
 }
 
+var (
+	FilingKind = care.Declare[Filing](KindFiling, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	FilingsByActive = FilingKind.Index(protocol.Index{Name: "active", Fields: []string{"active"}, Time: "at"})
+)
+
 // Department is what the platform asks about the department of a place, beside the configured code and name.
 type Department struct {
 	Head        string `json:"head"`

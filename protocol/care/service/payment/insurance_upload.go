@@ -25,6 +25,13 @@ type Upload struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	UploadKind = care.Declare[Upload](KindUpload, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	UploadsByActive  = UploadKind.Index(protocol.Index{Name: "active", Fields: []string{"active"}, Time: "at"})
+	UploadsByUndated = UploadKind.Index(protocol.Index{Name: "undated", Fields: []string{"active", "undated"}, Prefix: true})
+)
+
 // UploadRef names the upload of a sale or return.
 func UploadRef(r protocol.Reader, sale care.ID) protocol.Ref {
 	return ref(KindUpload, billing.PaymentNumber(r, "U", sale))

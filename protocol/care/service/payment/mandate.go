@@ -45,11 +45,22 @@ type Mandate struct {
 	Rest   protocol.Rest     `json:",unknown"`
 }
 
+var (
+	MandateKind = care.Declare[Mandate](KindMandate, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	MandatesByPerson = MandateKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	MandatesByActive = MandateKind.Index(protocol.Index{Name: "active", Fields: []string{"method", "active"}, Time: "at"})
+	MandatesByMethod = MandateKind.Index(protocol.Index{Name: "method", Fields: []string{"method"}, Time: "at"})
+)
+
 // Token is the provider's handle for a mandate. It has no subject, so no station receives it. ID: the mandate's.
 type Token struct {
 	Token string        `json:"token,omitempty"`
 	Rest  protocol.Rest `json:",unknown"`
 }
+
+var TokenKind = care.Declare[Token](KindToken, protocol.ClassSensitive, protocol.RetainClinical,
+	care.Kind{Decider: care.Finance})
 
 // MandateValidity is how long a resident has to confirm a mandate.
 const MandateValidity = 30 * time.Minute

@@ -19,6 +19,9 @@ type dayTotal struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var dayTotalKind = care.Declare[dayTotal](kindDayTotal, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Decider: care.Finance})
+
 // Migrate rewinds a checkpoint that release 0.5 moved without counting the tallies.
 func (c *monthCheckpoint) Migrate() {
 	if c.Tallied < c.Cursor {

@@ -43,6 +43,12 @@ type monthEntry struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	monthEntryKind = care.Declare[monthEntry](kindMonthEntry, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	monthEntriesByKeys = monthEntryKind.Index(protocol.Index{Name: "keys", Fields: []string{"keys[]"}, Time: "at"})
+)
+
 // monthTotal sums one site's entries of a month, or of a day. Month then holds the date, also in the lines.
 type monthTotal struct {
 	Month string        `json:"month"`
@@ -50,12 +56,24 @@ type monthTotal struct {
 	Rest  protocol.Rest `json:",unknown"`
 }
 
+var (
+	monthTotalKind = care.Declare[monthTotal](kindMonthTotal, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	monthTotalsByMonth = monthTotalKind.Index(protocol.Index{Name: "month", Fields: []string{"month"}})
+)
+
 // stationSync says that the totals have all that a station recorded before a month. ID: the site.
 type stationSync struct {
 	Before string        `json:"before,omitempty"` // empty: unknown
 	Stale  bool          `json:"stale,omitzero"`   // it lags by more than staleAfter, or has not reported
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var (
+	stationSyncKind = care.Declare[stationSync](kindStationSync, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	allStationSyncs = stationSyncKind.Index(protocol.Index{Name: "all"})
+)
 
 // monthCheckpoint is how far the county's feed is counted.
 type monthCheckpoint struct {
@@ -65,6 +83,9 @@ type monthCheckpoint struct {
 	Behind  bool            `json:"behind,omitzero"`  // the feed had more
 	Rest    protocol.Rest   `json:",unknown"`
 }
+
+var monthCheckpointKind = care.Declare[monthCheckpoint](kindMonthCheckpoint, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Decider: care.Finance})
 
 var monthCheckpointRef = ref(kindMonthCheckpoint, "county")
 

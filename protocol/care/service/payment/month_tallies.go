@@ -55,6 +55,12 @@ type tallyTotal struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	tallyKind = care.Declare[tallyTotal](kindTally, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	talliesByReport = tallyKind.Index(protocol.Index{Name: "report", Fields: []string{"report"}})
+)
+
 func (u *monthUpdate) addTally(t tally) error {
 	at := ref(kindTally, care.ID(fmt.Sprintf("%s.%x", t.Report, crc32.ChecksumIEEE([]byte(t.Row)))))
 	total, err := care.ReadOrNone[tallyTotal](u.tx, at)

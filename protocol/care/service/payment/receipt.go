@@ -21,6 +21,9 @@ type Print struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var PrintKind = care.Declare[Print](KindPrint, protocol.ClassPersonal, protocol.RetainClinical,
+	care.Kind{Decider: care.Finance})
+
 // PrintLine is one line of a printed receipt.
 type PrintLine struct {
 	Label string `json:"label"`

@@ -32,51 +32,43 @@ type Settings struct {
 	Rest     protocol.Rest       `json:",unknown"`
 }
 
+var SettingsKind = care.Declare[Settings](KindSettings, protocol.ClassPublic, protocol.RetainClinical,
+	care.Kind{Decider: care.Finance})
+
 // SettingsRef names the only Settings.
 var SettingsRef = protocol.Ref{Kind: KindSettings, ID: "county"}
 
 func kinds() []care.Kind {
-	by := func(name, time string, fields ...string) protocol.Index {
-		return protocol.Index{Name: name, Fields: fields, Time: time}
-	}
-	kind := func(k protocol.Kind, record any, class protocol.Class, indexes ...protocol.Index) care.Kind {
-		spec := protocol.KindSpec{Kind: k, Class: class, Retention: protocol.RetainClinical, Indexes: indexes}
-		return care.Kind{KindSpec: spec, Record: record, Decider: care.Finance}
-	}
 	const personal, internal = protocol.ClassPersonal, protocol.ClassInternal
-	all, person, order := by("all", "at"), by("person", "at", "person"), by("order", "at", "order")
-	active, settled := by("active", "at", "method", "active"), by("settled", "settled", "method")
-	shift, method := by("shift", "at", "shift"), by("method", "at", "method")
-	undated := protocol.Index{Name: "undated", Fields: []string{"active", "undated"}, Prefix: true}
 	return []care.Kind{
-		kind(billing.KindOrder, billing.Order{}, personal, all, by("number", "", "number"), by("review", "review")),
-		kind(billing.KindPayment, billing.Payment{}, personal, person, order, active, settled, shift, method),
-		kind(billing.KindRefund, billing.Refund{}, personal, order, active, settled, shift),
-		billing.TillKind.WithMergeHistory(mergeTills),
-		kind(KindClose, Close{}, personal, all, by("cashier", "at", "site", "by")),
-		kind(billing.KindDebt, billing.Debt{}, personal, by("open", "at", "site", "open")),
-		kind(KindSettings, Settings{}, protocol.ClassPublic),
-		kind(KindMandate, Mandate{}, personal, person, active, method),
-		kind(KindToken, Token{}, protocol.ClassSensitive),
-		billing.PayInstructionKind,
-		kind(KindStatement, Statement{}, internal, by("all", "day"), by("again", "day", "method", "again")),
-		kind(kindDayTotal, dayTotal{}, internal),
-		kind(kindMonthEntry, monthEntry{}, internal, by("keys", "at", "keys[]")),
-		kind(kindMonthTotal, monthTotal{}, internal, by("month", "", "month")),
-		kind(kindTally, tallyTotal{}, internal, by("report", "", "report")),
-		kind(kindMonthCheckpoint, monthCheckpoint{}, internal),
-		kind(kindStationSync, stationSync{}, internal, by("all", "")),
-		kind(KindDifference, Difference{}, personal, by("state", "at", "state")),
-		kind(KindPrint, Print{}, personal),
-		kind(KindClaim, Claim{}, personal, by("settled", "settled"), by("cancelled", "cancelled")),
-		kind(billing.KindClaimTerms, billing.ClaimTerms{}, protocol.ClassHealth),
-		kind(billing.KindClaimAnswer, billing.ClaimAnswer{}, protocol.ClassHealth, by("queried", "queried", "person")),
-		kind(KindRestriction, Restriction{}, protocol.ClassPublic),
-		kind(KindFiling, Filing{}, internal, by("active", "at", "active")),
-		kind(KindUpload, Upload{}, personal, by("active", "at", "active"), undated),
-		kind(billing.KindEstimate, billing.EstimateRequest{}, protocol.ClassHealth),
-		kind(KindMapping, Mapping{}, protocol.ClassPublic),
-		kind(KindDiagnoses, DiagnosisCategory{}, protocol.ClassPublic, by("all", "")),
+		billing.OrderKind.Kind(),
+		billing.PaymentKind.Kind(),
+		billing.RefundKind.Kind(),
+		billing.TillKind.Kind().WithMergeHistory(mergeTills),
+		CloseKind.Kind(),
+		billing.DebtKind.Kind(),
+		SettingsKind.Kind(),
+		MandateKind.Kind(),
+		TokenKind.Kind(),
+		billing.PayInstructionKind.Kind(),
+		StatementKind.Kind(),
+		dayTotalKind.Kind(),
+		monthEntryKind.Kind(),
+		monthTotalKind.Kind(),
+		tallyKind.Kind(),
+		monthCheckpointKind.Kind(),
+		stationSyncKind.Kind(),
+		DifferenceKind.Kind(),
+		PrintKind.Kind(),
+		ClaimKind.Kind(),
+		billing.ClaimTermsKind.Kind(),
+		billing.ClaimAnswerKind.Kind(),
+		RestrictionKind.Kind(),
+		FilingKind.Kind(),
+		UploadKind.Kind(),
+		billing.EstimateKind.Kind(),
+		MappingKind.Kind(),
+		DiagnosesKind.Kind(),
 	}
 }
 

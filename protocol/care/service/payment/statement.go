@@ -31,6 +31,13 @@ type Statement struct {
 	Rest        protocol.Rest     `json:",unknown"`
 }
 
+var (
+	StatementKind = care.Declare[Statement](KindStatement, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Decider: care.Finance})
+	AllStatements     = StatementKind.Index(protocol.Index{Name: "all", Time: "day"})
+	StatementsByAgain = StatementKind.Index(protocol.Index{Name: "again", Fields: []string{"method", "again"}, Time: "day"})
+)
+
 // StatementRef names a statement; day is yyyy-mm-dd.
 func StatementRef(m billing.PayMethod, day string) protocol.Ref {
 	return ref(KindStatement, care.ID(string(m)+"."+day))

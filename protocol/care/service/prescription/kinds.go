@@ -1,7 +1,6 @@
 package prescription
 
 import (
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationdispense"
@@ -10,23 +9,17 @@ import (
 	"xiangyi/protocol/care/service/prescription/internal/paper"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
-	"xiangyi/protocol/internal/merge"
 )
 
 func kinds(k *safety.Checker) []care.Kind {
-	spec := func(k protocol.Kind) protocol.KindSpec {
-		return protocol.KindSpec{Kind: k, Class: protocol.ClassHealth, Retention: protocol.RetainClinical}
-	}
 	return []care.Kind{
-		chart.PrescriptionKind.WithSigns(signer{k}.signings()...),
-		medicationrequest.ReviewKind.WithMergeHistory(rx.MergeReviews),
-		{Record: Stop{}, KindSpec: spec(KindStop), Merge: merge.Earliest("at"), Decider: care.Doctor},
-		medicationrequest.ChoiceKind,
-		{Record: counter.Reminder{}, KindSpec: spec(counter.KindReminder), Decider: care.Doctor},
-		medicationdispense.HandoutKind,
-		{Record: Print{}, KindSpec: protocol.KindSpec{Kind: KindPrint, Class: protocol.ClassPersonal, Retention: protocol.RetainOperational}, Merge: paper.MorePrints, Decider: care.Doctor},
-		{Record: Right{}, KindSpec: protocol.KindSpec{Kind: KindRight, Class: protocol.ClassInternal, Retention: protocol.RetainClinical, Custody: true,
-			Indexes: []protocol.Index{{Name: "holder", Fields: []string{"holder", "used"}, Time: "until"}}},
-			MergeHistory: rx.MergeRights, Decider: care.Pharmacist},
+		chart.PrescriptionKind.Kind().WithSigns(signer{k}.signings()...),
+		medicationrequest.ReviewKind.Kind().WithMergeHistory(rx.MergeReviews),
+		rx.StopKind.Kind(),
+		medicationrequest.PharmacyChoiceKind.Kind(),
+		counter.ReminderKind.Kind(),
+		medicationdispense.HandoutKind.Kind(),
+		paper.PrintKind.Kind(),
+		rx.RightKind.Kind().WithMergeHistory(rx.MergeRights),
 	}
 }

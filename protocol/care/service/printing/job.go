@@ -95,6 +95,13 @@ type Job struct {
 	Rest     protocol.Rest       `json:",unknown"`
 }
 
+var (
+	LivePrintJobsKind = care.Declare[Job](screen.LivePrintJobs, protocol.ClassHealth, protocol.RetainOperational,
+		care.Kind{Merge: merge, Decider: care.Doctor})
+	LivePrintJobsByAbout = LivePrintJobsKind.Index(protocol.Index{Name: "about", Fields: []string{"about.kind", "about.id"}, Time: "asked"})
+	LivePrintJobsByState = LivePrintJobsKind.Index(protocol.Index{Name: "state", Fields: []string{"site", "state"}, Time: "asked"})
+)
+
 // JobRef names a job.
 func JobRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindJob, ID: id} }
 

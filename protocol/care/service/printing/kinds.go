@@ -8,17 +8,7 @@ import (
 )
 
 func kinds() []care.Kind {
-	return []care.Kind{{
-		Record: Job{},
-		KindSpec: protocol.KindSpec{
-			Kind: KindJob, Class: protocol.ClassHealth, Retention: protocol.RetainOperational,
-			Indexes: []protocol.Index{
-				{Name: "about", Fields: []string{"about.kind", "about.id"}, Time: "asked"},
-				{Name: "state", Fields: []string{"site", "state"}, Time: "asked"},
-			},
-		},
-		Merge: merge, Decider: care.Doctor,
-	}}
+	return []care.Kind{LivePrintJobsKind.Kind()}
 }
 
 // strength orders the states for a merge: what happened to the paper beats what

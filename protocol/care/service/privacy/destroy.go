@@ -43,6 +43,13 @@ type Destruction struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var (
+	DestructionKind = care.Declare[Destruction](KindDestruction, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
+	AllDestructions     = DestructionKind.Index(protocol.Index{Name: "all", Time: "at"})
+	DestructionsByState = DestructionKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+)
+
 func (c *Destruction) names() []care.ID { return append([]care.ID{c.Person}, c.Others...) }
 
 // due is what was there when the second person said yes.

@@ -27,6 +27,12 @@ type Handed struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var (
+	HandedKind = care.Declare[Handed](KindHanded, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Decider: care.Supervisor})
+	AllHandedRecords = HandedKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 // Handing is the input of privacy.hand-over.
 type Handing struct {
 	On     string      `json:"on" form:"day"`

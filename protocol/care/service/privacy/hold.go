@@ -23,6 +23,9 @@ type Hold struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var HoldKind = care.Declare[Hold](KindHold, protocol.ClassPersonal, protocol.RetainAudit,
+	care.Kind{Decider: care.Supervisor})
+
 func holdRef(person care.ID) protocol.Ref { return protocol.Ref{Kind: KindHold, ID: person} }
 
 // Holding is the input of privacy.hold.

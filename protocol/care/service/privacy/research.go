@@ -30,6 +30,12 @@ type Extract struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+var (
+	ExtractKind = care.Declare[Extract](KindExtract, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Decider: care.Supervisor})
+	AllExtracts = ExtractKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 // takenWithin is how long an approval counts.
 const takenWithin = 30 * 24 * time.Hour
 

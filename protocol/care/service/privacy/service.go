@@ -31,17 +31,14 @@ func Service(roster []care.Service) care.Service {
 
 func kinds() []care.Kind {
 	return []care.Kind{
-		datarequest.RequestKind,
-		{Record: care.Officer{}, KindSpec: protocol.KindSpec{Kind: care.KindOfficer, Class: protocol.ClassPublic, Retention: protocol.RetainAudit}, Decider: care.Supervisor},
-		{Record: Tables{}, KindSpec: protocol.KindSpec{Kind: KindTables, Class: protocol.ClassInternal, Retention: protocol.RetainAudit}, Decider: care.Security},
-		{Record: Extract{}, KindSpec: protocol.KindSpec{Kind: KindExtract, Class: protocol.ClassInternal, Retention: protocol.RetainAudit,
-			Indexes: []protocol.Index{{Name: "all", Time: "at"}}}, Decider: care.Supervisor},
-		{Record: Handed{}, KindSpec: protocol.KindSpec{Kind: KindHanded, Class: protocol.ClassInternal, Retention: protocol.RetainAudit, Indexes: []protocol.Index{{Name: "all", Time: "at"}}}, Decider: care.Supervisor},
-		{Record: Hold{}, KindSpec: protocol.KindSpec{Kind: KindHold, Class: protocol.ClassPersonal, Retention: protocol.RetainAudit}, Decider: care.Supervisor},
-		{Record: Sweep{}, KindSpec: protocol.KindSpec{Kind: KindSweep, Class: protocol.ClassInternal, Retention: protocol.RetainAudit}, Decider: care.Security},
-		{Record: Destruction{}, Edits: care.MergeRules{Whole: true},
-			KindSpec: protocol.KindSpec{Kind: KindDestruction, Class: protocol.ClassInternal, Retention: protocol.RetainAudit,
-				Indexes: []protocol.Index{{Name: "all", Time: "at"}, {Name: "state", Fields: []string{"state"}, Time: "at"}}}, Decider: care.Supervisor},
+		datarequest.RequestKind.Kind(),
+		care.OfficerKind.Kind(),
+		TablesKind.Kind(),
+		ExtractKind.Kind(),
+		HandedKind.Kind(),
+		HoldKind.Kind(),
+		SweepKind.Kind(),
+		DestructionKind.Kind(),
 	}
 }
 

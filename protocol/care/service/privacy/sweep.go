@@ -28,6 +28,9 @@ type Sweep struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var SweepKind = care.Declare[Sweep](KindSweep, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Decider: care.Security})
+
 const (
 	betweenSweeps = 30 * 24 * time.Hour
 	// sweptAtOnce is how many people one look goes through: more than one Change can register, who all have one time.

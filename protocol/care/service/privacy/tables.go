@@ -21,6 +21,9 @@ type Tables struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+var TablesKind = care.Declare[Tables](KindTables, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Decider: care.Security})
+
 // Approved is one.
 type Approved struct {
 	Digest string    `json:"digest"` // care.AccessDigest

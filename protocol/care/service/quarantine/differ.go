@@ -21,10 +21,11 @@ type Difference struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
-var differenceKind = care.Kind{Record: Difference{}, KindSpec: protocol.KindSpec{
-	Kind: KindDifference, Class: protocol.ClassInternal, Retention: protocol.RetainAudit,
-	Indexes: []protocol.Index{{Name: "all", Time: "at"}},
-}}
+var (
+	DifferenceKind = care.Declare[Difference](KindDifference, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{})
+	AllDifferences = DifferenceKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
 
 // Found is the input of quarantine.differ.
 type Found struct {

@@ -62,10 +62,10 @@ func Ref(p protocol.Position) protocol.Ref {
 	return protocol.Ref{Kind: KindParked, ID: protocol.Rev{Position: p}.ID()}
 }
 
-var parkedKind = care.Kind{Record: Parked{}, KindSpec: protocol.KindSpec{
-	Kind: KindParked, Class: protocol.ClassInternal, Retention: protocol.RetainAudit,
-	Indexes: []protocol.Index{{Name: "state", Fields: []string{"state"}, Time: "since"}},
-}}
+var (
+	ParkedKind           = care.Declare[Parked](KindParked, protocol.ClassInternal, protocol.RetainAudit, care.Kind{})
+	ParkedRecordsByState = ParkedKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "since"})
+)
 
 // Note is the input of quarantine.note: how an entry stands in the ledger.
 type Note struct {

@@ -14,7 +14,7 @@ var screens embed.FS
 func Service() care.Service {
 	return care.Service{
 		Name: "quarantine", Title: "同步异常", Screens: screens,
-		Kinds:       []care.Kind{parkedKind, differenceKind},
+		Kinds:       []care.Kind{ParkedKind.Kind(), DifferenceKind.Kind()},
 		Actions:     []care.Action{note(), again(), aside(), differ()},
 		Views:       []care.View{open(), one()},
 		Contributes: []care.Contribution{care.WorkCounts{Count: stuckCount}},

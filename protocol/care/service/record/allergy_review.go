@@ -31,6 +31,17 @@ type AllergyReview struct {
 	Rest      protocol.Rest     `json:",unknown"`
 }
 
+var (
+	AllergyReviewKind = care.Declare[AllergyReview](KindAllergyReview, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{
+			Edits:   care.MergeRules{Keys: map[string][]string{"items": {"words"}, "illnesses": {"words"}}},
+			Merge:   mergeAllergyReviews,
+			Decider: care.Doctor,
+			Stands:  true,
+		})
+	AllergyReviewsByPerson = AllergyReviewKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
+
 // ReviewedAllergy is one of them.
 type ReviewedAllergy struct {
 	Words    string    `json:"words"`

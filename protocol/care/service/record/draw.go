@@ -40,12 +40,16 @@ type Draw struct {
 	Rest  protocol.Rest `json:",unknown"`
 }
 
+var (
+	DrawKind = care.Declare[Draw](KindDraw, protocol.ClassInternal, protocol.RetainOperational,
+		care.Kind{Decider: care.Supervisor})
+	AllDraws = DrawKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 func drawing() []care.Kind {
-	all := protocol.Index{Name: "all", Time: "at"}
 	return []care.Kind{
-		{Record: Draw{}, KindSpec: protocol.KindSpec{Kind: KindDraw, Class: protocol.ClassInternal, Retention: protocol.RetainOperational, Indexes: []protocol.Index{all}}, Decider: care.Supervisor},
-		{Record: Review{}, KindSpec: protocol.KindSpec{Kind: KindReview, Class: protocol.ClassHealth, Retention: protocol.RetainOperational, Indexes: []protocol.Index{
-			all, {Name: "state", Fields: []string{"state"}, Time: "at"}, {Name: "by", Fields: []string{"by"}, Time: "at"}}}, Decider: care.Supervisor},
+		DrawKind.Kind(),
+		ReviewKind.Kind(),
 	}
 }
 

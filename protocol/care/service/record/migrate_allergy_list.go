@@ -22,6 +22,9 @@ type Allergies struct {
 	Rest   protocol.Rest  `json:",unknown"`
 }
 
+var AllergiesKind = care.Declare[Allergies](KindAllergies, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Edits: allergyEdits, Merge: mergeAllergies, Decider: care.Doctor, Stands: true})
+
 func allergiesRef(person care.ID) protocol.Ref { return protocol.Ref{Kind: KindAllergies, ID: person} }
 
 // add takes what was said, wherever and in whatever order it comes.

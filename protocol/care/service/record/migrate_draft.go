@@ -29,6 +29,9 @@ type Draft struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var DraftKind = care.Declare[Draft](KindDraft, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.Doctor})
+
 const draftPath = "/record/draft/"
 
 func draftRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindDraft, ID: id} }

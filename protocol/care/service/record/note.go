@@ -74,10 +74,7 @@ func (w Words) trimmed() Words {
 }
 
 func kinds() []care.Kind {
-	return append([]care.Kind{{
-		Record: Allergies{}, Stands: true, Edits: allergyEdits, Merge: mergeAllergies, Decider: care.Doctor,
-		KindSpec: protocol.KindSpec{Kind: KindAllergies, Class: protocol.ClassHealth, Retention: protocol.RetainClinical},
-	}, chart.VisitNoteKind.WithSigns(care.Signing{As: "author", Title: "病历签名", Roles: care.Clinicians, Lines: lines}), printKind}, drawing()...)
+	return append([]care.Kind{AllergiesKind.Kind(), chart.VisitNoteKind.Kind().WithSigns(care.Signing{As: "author", Title: "病历签名", Roles: care.Clinicians, Lines: lines}), PrintKind.Kind()}, drawing()...)
 }
 
 // lines are all that a signature covers.

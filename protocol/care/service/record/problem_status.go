@@ -27,6 +27,12 @@ type ProblemStatus struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var (
+	ProblemStatusKind = care.Declare[ProblemStatus](KindProblemStatus, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Doctor})
+	ProblemStatusesByPerson = ProblemStatusKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
+
 const (
 	problemActive   = "active"
 	problemResolved = "resolved"
@@ -42,10 +48,7 @@ var problemStatuses = []care.Coded{
 }
 
 func withProblemStatus(s care.Service) care.Service {
-	s.Kinds = append(s.Kinds, care.Kind{Record: ProblemStatus{}, Decider: care.Doctor, KindSpec: protocol.KindSpec{
-		Kind: KindProblemStatus, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
-	}})
+	s.Kinds = append(s.Kinds, ProblemStatusKind.Kind())
 	s.Actions = append(s.Actions, care.Do(care.Action{
 		Name: "record.mark-problem", Title: "更新问题状态", Roles: care.Clinicians, Purpose: care.ForCare,
 		Lane: protocol.Clinical,

@@ -119,7 +119,7 @@ func TestANotesMarkOutlastsTheCureOfARealEpisode(t *testing.T) {
 }
 
 func TestNoteIsNotDeliveredWhileItsErrorMarkWaits(t *testing.T) {
-	w := caretest.New(t, people(), Service(), care.Service{Name: "receipts", Kinds: []care.Kind{care.DeliveryKind}})
+	w := caretest.New(t, people(), Service(), care.Service{Name: "receipts", Kinds: []care.Kind{care.DeliveryKind.Kind()}})
 	v01 := w.Station("v01")
 	v01.Do(care.Machine("setup"), "people.settle", nil)
 	id := noteWith(w, v01, twoDiagnoses)

@@ -13,7 +13,7 @@ import (
 
 // withProtection adds the review of specially protected notes to the service.
 func withProtection(s care.Service) care.Service {
-	s.Kinds = append(s.Kinds, chart.NoteProtectionKind) // only an announcement is written twice
+	s.Kinds = append(s.Kinds, chart.NoteProtectionKind.Kind()) // only an announcement is written twice
 	s.Actions = append(s.Actions,
 		decideProtection("record.protect", "设为特别保护", true), decideProtection("record.release", "解除特别保护", false))
 	s.Views = append(s.Views, protectionView(), withheldView())

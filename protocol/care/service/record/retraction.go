@@ -12,15 +12,7 @@ import (
 
 // withRetraction lets notes be withdrawn and moved.
 func withRetraction(s care.Service) care.Service {
-	kind := func(kind protocol.Kind, record any, indexes ...protocol.Index) care.Kind {
-		return care.Kind{Record: record, Decider: care.Doctor, KindSpec: protocol.KindSpec{
-			Kind: kind, Class: protocol.ClassHealth, Retention: protocol.RetainClinical, Indexes: indexes,
-		}}
-	}
-	review := kind(KindAllergyReview, AllergyReview{}, protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
-	review.Merge, review.Stands = mergeAllergyReviews, true
-	review.Edits.Keys = map[string][]string{"items": {"words"}, "illnesses": {"words"}}
-	s.Kinds = append(s.Kinds, review, kind(KindDraft, Draft{}))
+	s.Kinds = append(s.Kinds, AllergyReviewKind.Kind(), DraftKind.Kind())
 
 	action := func(name protocol.ActionName, title string) care.Action {
 		return care.Action{Name: name, Title: title, Roles: care.Clinicians, Purpose: care.ForCare, Lane: protocol.Clinical}

@@ -35,6 +35,14 @@ type Review struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+var (
+	ReviewKind = care.Declare[Review](KindReview, protocol.ClassHealth, protocol.RetainOperational,
+		care.Kind{Decider: care.Supervisor})
+	AllReviews     = ReviewKind.Index(protocol.Index{Name: "all", Time: "at"})
+	ReviewsByState = ReviewKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	ReviewsByBy    = ReviewKind.Index(protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"})
+)
+
 // point is one thing that a good note has.
 type point struct{ name, asks string }
 

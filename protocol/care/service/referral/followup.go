@@ -23,6 +23,12 @@ type Remark struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	RemarkKind = care.Declare[Remark](KindRemark, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	RemarksByReferral = RemarkKind.Index(protocol.Index{Name: "referral", Fields: []string{"referral"}, Time: "at"})
+)
+
 const maxRemarks = 100
 
 func (p *Progress) remarks() protocol.Query {

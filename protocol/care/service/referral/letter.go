@@ -42,6 +42,12 @@ type Letter struct {
 	Rest         protocol.Rest `json:",unknown"`
 }
 
+var (
+	LetterKind = care.Declare[Letter](KindLetter, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	LettersByPerson = LetterKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
+
 var urgencies = map[bool]string{false: "普通转诊", true: "紧急转诊"}
 
 func (in Request) fields() []screen.Field {

@@ -28,6 +28,9 @@ type Print struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+var PrintKind = care.Declare[Print](KindPrint, protocol.ClassHealth, protocol.RetainOperational,
+	care.Kind{Decider: care.Supervisor})
+
 type printInput struct {
 	ByReferral
 	parts.BrowserPrint

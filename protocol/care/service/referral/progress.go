@@ -61,6 +61,19 @@ type Progress struct {
 	local bool // the county has not acknowledged it
 }
 
+var (
+	ProgressKind = care.Declare[Progress](KindProgress, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	ProgressesByPerson       = ProgressKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	ProgressesByState        = ProgressKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	ProgressesByOrganisation = ProgressKind.Index(protocol.Index{Name: "organisation", Fields: []string{"organisation", "state"}, Time: "at"})
+	ProgressesByDepartment   = ProgressKind.Index(protocol.Index{Name: "department", Fields: []string{"department", "state"}, Time: "at"})
+	ProgressesBySite         = ProgressKind.Index(protocol.Index{Name: "site", Fields: []string{"site", "state"}, Time: "at"})
+	ProgressesByBy           = ProgressKind.Index(protocol.Index{Name: "by", Fields: []string{"by", "state"}, Time: "at"})
+	ProgressesByDue          = ProgressKind.Index(protocol.Index{Name: "due", Time: "due"})
+	AllProgresses            = ProgressKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 func (v Letter) draft(id care.ID) *Progress {
 	return &Progress{
 		ID: id, Person: v.Person, By: v.By, Site: v.Site, Organisation: v.Organisation, Department: v.Department,

@@ -138,6 +138,9 @@ type Summary struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var SummaryKind = care.Declare[Summary](KindSummary, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.Supervisor})
+
 func (in Findings) fields() []screen.Field {
 	return []screen.Field{
 		{Name: "day", Label: "实际就诊日期", Value: in.Day, Type: "date"},

@@ -97,15 +97,7 @@ func Service(ports Ports) care.Service {
 }
 
 func (ports Ports) kinds() []care.Kind {
-	kind := func(kind protocol.Kind, record any, indexes ...protocol.Index) care.Kind {
-		return care.Kind{Record: record, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
-			Kind: kind, Class: protocol.ClassHealth, Retention: protocol.RetainClinical, Indexes: indexes,
-		}}
-	}
-	by := func(fields ...string) protocol.Index {
-		return protocol.Index{Name: fields[0], Fields: fields, Time: "at"}
-	}
-	letter, summary := kind(KindLetter, Letter{}, by("person")), kind(KindSummary, Summary{})
+	letter, summary := LetterKind.Kind(), SummaryKind.Kind()
 	letter.Signs = []care.Signing{{
 		As: "author", Title: "转诊单", Roles: care.Clinicians, Page: sheetPath,
 		Lines: signedLines[Letter], May: maySend, Then: ports.send, Next: afterLetter,
@@ -115,13 +107,9 @@ func (ports Ports) kinds() []care.Kind {
 		Lines: signedLines[Summary], May: maySignSummary, Then: ports.returnPatient,
 		Next: func(care.Actor, *protocol.Head) (string, error) { return "/referral/list", nil },
 	}}
-	printed := kind(KindPrint, Print{})
-	printed.Retention = protocol.RetainOperational
 	return []care.Kind{
-		letter, summary, printed, kind(KindRemark, Remark{}, by("referral")),
-		kind(KindProgress, Progress{}, by("person"), by("state"), by("organisation", "state"), by("department", "state"),
-			by("site", "state"), by("by", "state"), protocol.Index{Name: "due", Time: "due"},
-			protocol.Index{Name: "all", Time: "at"}),
+		letter, summary, PrintKind.Kind(), RemarkKind.Kind(),
+		ProgressKind.Kind(),
 	}
 }
 

@@ -45,6 +45,9 @@ type Chunk struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var ChunkKind = care.Declare[Chunk](KindChunk, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Merge: mergeFirst, Decider: care.CountyDoctor})
+
 // chunkRef names a chunk in a person's record or, without a person, one of a held report.
 func chunkRef(report, person care.ID, digest string, n int) protocol.Ref {
 	name := seal.Sum([]byte(report), []byte{0}, []byte(person), []byte{0}, []byte(digest)).String()[:32]

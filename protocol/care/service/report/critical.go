@@ -24,6 +24,9 @@ type Handled struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var HandledKind = care.Declare[Handled](KindHandled, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Merge: mergeFirst, Decider: care.Doctor})
+
 // handledLines say what a doctor signs who dealt with a critical value.
 func handledLines(v protocol.Value) ([]care.Line, error) {
 	var h Handled

@@ -68,17 +68,13 @@ type ImageSet struct {
 	Rest    protocol.Rest          `json:",unknown"`
 }
 
-var imagesKind = care.Kind{
-	Record: ImageSet{}, Merge: mergeImageSets, Decider: care.CountyDoctor,
-	KindSpec: protocol.KindSpec{
-		Kind: KindImages, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-		Indexes: []protocol.Index{
-			{Name: "due", Fields: []string{"fetching"}, Time: "due"},
-			{Name: "state", Fields: []string{"state"}, Time: "at"},
-			{Name: "blob", Fields: []string{"previews[]"}},
-		},
-	},
-}
+var (
+	ImagesKind = care.Declare[ImageSet](KindImages, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Merge: mergeImageSets, Decider: care.CountyDoctor})
+	ImagesByDue   = ImagesKind.Index(protocol.Index{Name: "due", Fields: []string{"fetching"}, Time: "due"})
+	ImagesByState = ImagesKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	ImagesByBlob  = ImagesKind.Index(protocol.Index{Name: "blob", Fields: []string{"previews[]"}})
+)
 
 // mergeImageSets prefers the county's latest word, so that a request made offline cannot bring back withdrawn images.
 func mergeImageSets(a, b protocol.Value) (protocol.Value, bool) {

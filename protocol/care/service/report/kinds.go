@@ -17,24 +17,16 @@ const (
 )
 
 func kinds() []care.Kind {
-	spec := func(k protocol.Kind, c protocol.Class, by ...protocol.Index) protocol.KindSpec {
-		return protocol.KindSpec{Kind: k, Class: c, Retention: protocol.RetainClinical, Indexes: by}
-	}
 	return []care.Kind{
-		diagnosticreport.ReportKind,
-		diagnosticreport.HeldKind,
-		{Record: Handled{}, KindSpec: spec(KindHandled, protocol.ClassHealth), Merge: mergeFirst, Decider: care.Doctor,
-			Signs: []care.Signing{{As: "advised", Title: "处理意见", Roles: care.Clinicians, Lines: handledLines}}},
-		{Record: Read{}, KindSpec: spec(KindRead, protocol.ClassPersonal), Merge: mergeFirst, Decider: care.Doctor},
-		{Record: Code{}, KindSpec: spec(KindCode, protocol.ClassPersonal), Merge: mergeFirst, Decider: care.CountyDoctor},
-		{Record: Chunk{}, KindSpec: spec(KindChunk, protocol.ClassHealth), Merge: mergeFirst, Decider: care.CountyDoctor},
-		imagesKind,
-		{Record: Print{}, KindSpec: spec(KindPrint, protocol.ClassPersonal,
-			protocol.Index{Name: "report", Fields: []string{"report"}, Time: "asked"},
-			protocol.Index{Name: "all", Time: "asked"}),
-			Decider: care.Supervisor},
-		{Record: count{}, Edits: care.MergeRules{Whole: true},
-			KindSpec: spec(KindCount, protocol.ClassPersonal), Decider: care.Supervisor},
+		diagnosticreport.ReportKind.Kind(),
+		diagnosticreport.HeldKind.Kind(),
+		HandledKind.Kind().WithSigns(care.Signing{As: "advised", Title: "处理意见", Roles: care.Clinicians, Lines: handledLines}),
+		ReadKind.Kind(),
+		CodeKind.Kind(),
+		ChunkKind.Kind(),
+		ImagesKind.Kind(),
+		PrintKind.Kind(),
+		CountKind.Kind(),
 	}
 }
 

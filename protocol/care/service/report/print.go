@@ -32,6 +32,13 @@ type Print struct {
 	Rest     protocol.Rest `json:",unknown"`
 }
 
+var (
+	PrintKind = care.Declare[Print](KindPrint, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	PrintsByReport = PrintKind.Index(protocol.Index{Name: "report", Fields: []string{"report"}, Time: "asked"})
+	AllPrints      = PrintKind.Index(protocol.Index{Name: "all", Time: "asked"})
+)
+
 // Medium is what a copy is made on.
 type Medium string
 
@@ -65,6 +72,9 @@ type count struct {
 	Paper  map[string]int `json:"paper,omitempty"` // copies on paper, by version
 	Rest   protocol.Rest  `json:",unknown"`
 }
+
+var CountKind = care.Declare[count](KindCount, protocol.ClassPersonal, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
 
 func (c *count) addPaper(version int64) {
 	if c.Paper == nil {

@@ -15,6 +15,9 @@ type Read struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var ReadKind = care.Declare[Read](KindRead, protocol.ClassPersonal, protocol.RetainClinical,
+	care.Kind{Merge: mergeFirst, Decider: care.Doctor})
+
 func readRef(id care.ID, version int64) protocol.Ref {
 	return protocol.Ref{Kind: KindRead, ID: versioned(id, version)}
 }

@@ -214,4 +214,7 @@ type Code struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var CodeKind = care.Declare[Code](KindCode, protocol.ClassPersonal, protocol.RetainClinical,
+	care.Kind{Merge: mergeFirst, Decider: care.CountyDoctor})
+
 func codeRef(code string) protocol.Ref { return protocol.Ref{Kind: KindCode, ID: care.ID(code)} }

@@ -45,9 +45,8 @@ type Filing struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
-var filingKind = care.Kind{Record: Filing{}, Decider: care.CountyDoctor, KindSpec: protocol.KindSpec{
-	Kind: KindFiling, Class: protocol.ClassInternal, Retention: protocol.RetainClinical,
-}}
+var FilingKind = care.Declare[Filing](KindFiling, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Decider: care.CountyDoctor})
 
 func filingRef(first care.ID) protocol.Ref { return protocol.Ref{Kind: KindFiling, ID: first} }
 

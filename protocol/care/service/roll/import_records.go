@@ -52,6 +52,13 @@ type Import struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	ImportKind = care.Declare[Import](KindImport, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Merge: merge.Latest("changed")})
+	AllImports  = ImportKind.Index(protocol.Index{Name: "all", Time: "at"})
+	ImportsByBy = ImportKind.Index(protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"})
+)
+
 // BelongsTo implements care.Owned.
 func (v *Import) BelongsTo(care.ID) care.Owner { return care.Owner{Site: v.Site, Author: v.By} }
 
@@ -139,6 +146,13 @@ type ImportedRow struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var (
+	ImportedRowKind = care.Declare[ImportedRow](KindImportedRow, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Doctor})
+	ImportedRowsByPerson = ImportedRowKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	ImportedRowsByImport = ImportedRowKind.Index(protocol.Index{Name: "import", Fields: []string{"import"}, Time: "at"})
+)
+
 // Item is an allergy history, a condition or a medicine in the list's words.
 type Item struct {
 	Fact  summary.Fact `json:"fact"`
@@ -168,25 +182,17 @@ type ImportUse struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var (
+	ImportUseKind = care.Declare[ImportUse](KindImportUse, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Merge: merge.Latest("at")})
+	ImportUsesByPerson = ImportUseKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
+
 func importKinds() []care.Kind {
-	byPerson := protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"}
-	spec := func(kind protocol.Kind, class protocol.Class, indexes ...protocol.Index) protocol.KindSpec {
-		return protocol.KindSpec{Kind: kind, Class: class, Retention: protocol.RetainClinical, Indexes: indexes}
-	}
 	return []care.Kind{
-		{
-			Record: Import{},
-			Merge:  merge.Latest("changed"),
-			KindSpec: spec(KindImport, protocol.ClassInternal,
-				protocol.Index{Name: "all", Time: "at"}, protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"}),
-		},
-		{
-			Record:  ImportedRow{},
-			Decider: care.Doctor,
-			KindSpec: spec(KindImportedRow, protocol.ClassHealth,
-				byPerson, protocol.Index{Name: "import", Fields: []string{"import"}, Time: "at"}),
-		},
-		{Record: ImportUse{}, Merge: merge.Latest("at"), KindSpec: spec(KindImportUse, protocol.ClassHealth, byPerson)},
+		ImportKind.Kind(),
+		ImportedRowKind.Kind(),
+		ImportUseKind.Kind(),
 	}
 }
 

@@ -33,6 +33,12 @@ type Leak struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	LeakKind = care.Declare[Leak](KindLeak, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Decider: care.Security})
+	LeaksByState = LeakKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+)
+
 // Facts are what the law wants told.
 type Facts struct {
 	Data   string `json:"data"`   // which kinds
@@ -62,6 +68,13 @@ type Reached struct {
 	By     care.ID       `json:"by,omitempty"` // who told them, when no message did
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var (
+	ReachedKind = care.Declare[Reached](KindReached, protocol.ClassPersonal, protocol.RetainClinical,
+		care.Kind{Merge: knowsBest, Decider: care.Supervisor})
+	ReachedRecordsByLeak = ReachedKind.Index(protocol.Index{Name: "leak", Fields: []string{"leak", "state"}, Time: "at"})
+	ReachedRecordsByHome = ReachedKind.Index(protocol.Index{Name: "home", Fields: []string{"home", "state"}, Time: "at"})
+)
 
 // Told is how far somebody knows.
 type Told string

@@ -37,6 +37,14 @@ type Matter struct {
 	Rest        protocol.Rest `json:",unknown"`
 }
 
+var (
+	MatterKind = care.Declare[Matter](KindMatter, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	MattersByState  = MatterKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	MattersByPerson = MatterKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	AllMatters      = MatterKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 // Step is one of its steps.
 type Step struct {
 	Name  string    `json:"name"`

@@ -16,13 +16,10 @@ func WithPhotos(looked care.AccessHistory, attach Attach) care.Service {
 	return care.Service{
 		Name: "safety", Title: "质量与安全", Screens: screens, Chores: seen(looked).chores, Accounts: accounts, Watched: watched,
 		Kinds: []care.Kind{
-			{Record: Matter{}, KindSpec: protocol.KindSpec{Kind: KindMatter, Class: protocol.ClassHealth, Retention: protocol.RetainClinical, Indexes: []protocol.Index{
-				{Name: "state", Fields: []string{"state"}, Time: "at"}, {Name: "person", Fields: []string{"person"}, Time: "at"}, {Name: "all", Time: "at"}}}, Decider: care.Supervisor},
-			{Record: Plan{}, KindSpec: protocol.KindSpec{Kind: KindPlan, Class: protocol.ClassInternal, Retention: protocol.RetainClinical, Indexes: []protocol.Index{{Name: "all", Time: "at"}}}, Decider: care.Supervisor},
-			{Record: Leak{}, KindSpec: protocol.KindSpec{Kind: KindLeak, Class: protocol.ClassInternal, Retention: protocol.RetainClinical, Indexes: []protocol.Index{
-				{Name: "state", Fields: []string{"state"}, Time: "at"}}}, Decider: care.Security},
-			{Record: Reached{}, KindSpec: protocol.KindSpec{Kind: KindReached, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical, Indexes: []protocol.Index{
-				{Name: "leak", Fields: []string{"leak", "state"}, Time: "at"}, {Name: "home", Fields: []string{"home", "state"}, Time: "at"}}}, Merge: knowsBest, Decider: care.Supervisor},
+			MatterKind.Kind(),
+			PlanKind.Kind(),
+			LeakKind.Kind(),
+			ReachedKind.Kind(),
 		},
 		Actions: []care.Action{
 			report(), complain(attach), take(), overdue(), check(), plan(), drill(), drillDue(),

@@ -148,6 +148,12 @@ type Plan struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	PlanKind = care.Declare[Plan](KindPlan, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Decider: care.Supervisor})
+	AllPlans = PlanKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 // Drill is one time that a plan was tried.
 type Drill struct {
 	On    string    `json:"on"`

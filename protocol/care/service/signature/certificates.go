@@ -20,6 +20,9 @@ type Certificate struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var CertificateKind = care.Declare[Certificate](KindCertificate, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Security})
+
 func certificateRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindCertificate, ID: id} }
 
 func certificateID(cert seal.Certificate) care.ID { return care.ID(cert.Digest().String()) }

@@ -34,6 +34,9 @@ type Challenge struct {
 	Rest        protocol.Rest       `json:",unknown"`
 }
 
+var ChallengeKind = care.Declare[Challenge](KindChallenge, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Security})
+
 // Attested is the input of Attest.
 type Attested struct {
 	For      protocol.ActionName `json:"for"`

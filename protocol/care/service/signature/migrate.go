@@ -18,6 +18,9 @@ type copies struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var copiesKind = care.Declare[copies](kindCopies, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Security})
+
 // copyIfUnpublished has a new signature hold its certificate if this site has no record of it to name. That is so for
 // a certificate from release 0.6 or earlier, until unpublishedCertificates has run and its records have arrived.
 func copyIfUnpublished(r protocol.Reader, s *attestation.Signature, certificate string) error {

@@ -45,12 +45,23 @@ type Key struct {
 	Rest        protocol.Rest `json:",unknown"`
 }
 
+var (
+	KeyKind = care.Declare[Key](KindKey, protocol.ClassSensitive, protocol.RetainClinical,
+		care.Kind{Merge: mergeKeys, Decider: care.Security})
+	AllKeys      = KeyKind.Index(protocol.Index{Name: "all", Time: "asked"})
+	KeysByHolder = KeyKind.Index(protocol.Index{Name: "holder", Fields: []string{"holder"}, Time: "asked"})
+	KeysByState  = KeyKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "asked"})
+)
+
 // Tries are the wrong passwords since the last right one.
 type Tries struct {
 	Wrong int           `json:"wrong"`
 	Last  time.Time     `json:"last"`
 	Rest  protocol.Rest `json:",unknown"`
 }
+
+var TriesKind = care.Declare[Tries](KindTries, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Security})
 
 // Document is what a signature covers: its canonical text.
 type Document struct {
@@ -88,6 +99,9 @@ type Issuer struct {
 	Rest         protocol.Rest `json:",unknown"`
 }
 
+var IssuerKind = care.Declare[Issuer](KindIssuer, protocol.ClassPublic, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Security})
+
 var issuerRef = protocol.Ref{Kind: KindIssuer, ID: "people"}
 
 // ReadIssuer gives it; a zero one when the county has none yet.
@@ -102,25 +116,15 @@ func ReadIssuer(r protocol.Reader) (Issuer, error) {
 // KeyRef names a signing key.
 func KeyRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindKey, ID: id} }
 
-func spec(k protocol.Kind, c protocol.Class, by ...protocol.Index) protocol.KindSpec {
-	return protocol.KindSpec{Kind: k, Class: c, Retention: protocol.RetainClinical, Indexes: by}
-}
-
 func kinds() []care.Kind {
 	return []care.Kind{
-		{Record: Key{}, KindSpec: spec(KindKey, protocol.ClassSensitive, protocol.Index{Name: "all", Time: "asked"}, protocol.Index{Name: "holder", Fields: []string{"holder"}, Time: "asked"},
-			protocol.Index{Name: "state", Fields: []string{"state"}, Time: "asked"}), Merge: mergeKeys, Decider: care.Security},
-		{Record: Tries{}, Edits: care.MergeRules{Whole: true},
-			KindSpec: spec(KindTries, protocol.ClassInternal), Decider: care.Security},
-		attestation.SignatureKind,
-		{Record: Challenge{}, Edits: care.MergeRules{Whole: true},
-			KindSpec: spec(KindChallenge, protocol.ClassInternal), Decider: care.Security},
-		{Record: Certificate{}, Edits: care.MergeRules{Whole: true}, Decider: care.Security,
-			KindSpec: protocol.KindSpec{Kind: KindCertificate, Class: protocol.ClassInternal, Retention: protocol.RetainAudit}},
-		{Record: copies{}, Edits: care.MergeRules{Whole: true}, Decider: care.Security,
-			KindSpec: protocol.KindSpec{Kind: kindCopies, Class: protocol.ClassInternal, Retention: protocol.RetainAudit}},
-		{Record: Issuer{}, Edits: care.MergeRules{Whole: true},
-			KindSpec: spec(KindIssuer, protocol.ClassPublic), Decider: care.Security},
+		KeyKind.Kind(),
+		TriesKind.Kind(),
+		attestation.SignatureKind.Kind(),
+		ChallengeKind.Kind(),
+		CertificateKind.Kind(),
+		copiesKind.Kind(),
+		IssuerKind.Kind(),
 	}
 }
 

@@ -13,8 +13,7 @@ import (
 func Service() care.Service {
 	return care.Service{
 		Name: "speech", Title: "语音指令", Screens: screens,
-		Kinds: []care.Kind{{Record: Phrase{}, KindSpec: protocol.KindSpec{Kind: KindPhrase, Class: protocol.ClassInternal, Retention: protocol.RetainAudit,
-			Indexes: []protocol.Index{{Name: "state", Fields: []string{"state"}, Time: "at"}}}, Decider: care.Doctor}},
+		Kinds:   []care.Kind{PhraseKind.Kind()},
 		Actions: []care.Action{teach(), forget()},
 		Views:   []care.View{taught(), heard()},
 		Pages: []care.Page{{Path: Path, Channels: "desk", View: "speech.taught", Template: "speech/taught", Title: "方言指令训练", Live: []protocol.Kind{KindPhrase},

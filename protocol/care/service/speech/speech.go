@@ -27,6 +27,12 @@ type Phrase struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var (
+	PhraseKind = care.Declare[Phrase](KindPhrase, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Decider: care.Doctor})
+	PhrasesByState = PhraseKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+)
+
 // SoundSize is the length of a Phrase's sound.
 const SoundSize = 64
 

@@ -24,11 +24,8 @@ type revocation struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
-var revocationKind = care.Kind{
-	Record:   revocation{},
-	KindSpec: protocol.KindSpec{Kind: kindRevocation, Class: protocol.ClassInternal, Retention: protocol.RetainAudit},
-	Decider:  care.Operator,
-}
+var revocationKind = care.Declare[revocation](kindRevocation, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Decider: care.Operator})
 
 // revocationRef names that of a site's present host. One that was set up by hand has no fingerprint.
 func revocationRef(a *care.Admission) protocol.Ref {

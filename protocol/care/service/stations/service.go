@@ -13,7 +13,7 @@ var screens embed.FS
 // Service is who may be a station.
 func Service() care.Service {
 	return care.Service{
-		Name: "stations", Title: "站点管理", Screens: screens, Kinds: []care.Kind{admissionKind, authorityKind, revocationKind, unlockKind},
+		Name: "stations", Title: "站点管理", Screens: screens, Kinds: []care.Kind{care.AdmissionKind.Kind(), AuthorityKind.Kind(), revocationKind.Kind(), unlockKind.Kind()},
 		Actions: []care.Action{invite(), replace(), admit(), renew(), revoke(), revokeAgain(), retire(), clearFollows(), found(),
 			checkIn(), grantUnlock(), refuseUnlock(), allowUnlock(), restoreRevocation()},
 		Views:       []care.View{listView(), one()},
@@ -30,9 +30,5 @@ func Service() care.Service {
 	}
 }
 
-var admissionKind = care.Kind{Record: care.Admission{}, Edits: care.MergeRules{Whole: true},
-	KindSpec: protocol.KindSpec{Kind: care.KindAdmission, Class: protocol.ClassInternal, Retention: protocol.RetainAudit,
-		Indexes: []protocol.Index{{Name: "all", Time: "at"}, {Name: "code", Fields: []string{"code.name"}}, {Name: "box", Fields: []string{"box"}},
-			{Name: "before", Fields: []string{"before[]"}}, {Name: "standing", Fields: []string{"standing"}}}}, Decider: care.Operator}
-
-var authorityKind = care.Kind{Record: Authorities{}, KindSpec: protocol.KindSpec{Kind: KindAuthority, Class: protocol.ClassInternal, Retention: protocol.RetainAudit}, Decider: care.Operator}
+var AuthorityKind = care.Declare[Authorities](KindAuthority, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Decider: care.Operator})

@@ -80,11 +80,8 @@ type allowance struct {
 	Until   time.Time `json:"until"`
 }
 
-var unlockKind = care.Kind{
-	Record:   unlockState{},
-	KindSpec: protocol.KindSpec{Kind: kindUnlock, Class: protocol.ClassInternal, Retention: protocol.RetainAudit},
-	Decider:  care.Operator,
-}
+var unlockKind = care.Declare[unlockState](kindUnlock, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Decider: care.Operator})
 
 func unlockRef(site protocol.Site) protocol.Ref {
 	return protocol.Ref{Kind: kindUnlock, ID: care.ID(site)}

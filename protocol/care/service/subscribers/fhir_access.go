@@ -49,6 +49,12 @@ type Disclosure struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var (
+	DisclosureKind = care.Declare[Disclosure](KindDisclosure, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Decider: care.Security})
+	AllDisclosures = DisclosureKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 // Export is a Bulk Data job: a range of the ledger. Its files are rendered on download.
 type Export struct {
 	ID        care.ID         `json:"id,omitempty"`
@@ -61,6 +67,9 @@ type Export struct {
 	Unsynced  []protocol.Site `json:"unsynced,omitempty"` // at the kick-off
 	Rest      protocol.Rest   `json:",unknown"`
 }
+
+var ExportKind = care.Declare[Export](KindExport, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Decider: care.Security})
 
 // Subscription is a rest-hook subscription and how far it has been delivered.
 type Subscription struct {
@@ -79,6 +88,12 @@ type Subscription struct {
 	Serial   int           `json:"serial"` // of the version that a save replaces
 	Rest     protocol.Rest `json:",unknown"`
 }
+
+var (
+	SubscriptionKind = care.Declare[Subscription](KindSubscription, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Decider: care.Security})
+	SubscriptionsByDeleted = SubscriptionKind.Index(protocol.Index{Name: "deleted", Fields: []string{"deleted"}})
+)
 
 // Status is the FHIR status.
 func (s *Subscription) Status(now time.Time) string {
@@ -104,15 +119,11 @@ func Subscriptions(r protocol.Reader, client string) (out []Subscription, err er
 
 // withFHIR adds FHIR clients to the service.
 func withFHIR(s care.Service) care.Service {
-	kind := func(k protocol.Kind, record any, indexes ...protocol.Index) care.Kind {
-		spec := protocol.KindSpec{Kind: k, Class: protocol.ClassInternal, Retention: protocol.RetainAudit, Indexes: indexes}
-		return care.Kind{Record: record, KindSpec: spec, Decider: care.Security}
-	}
 	s.Kinds = append(s.Kinds,
-		kind(KindClient, Client{}, protocol.Index{Name: "all"}),
-		kind(KindDisclosure, Disclosure{}, protocol.Index{Name: "all", Time: "at"}),
-		kind(KindExport, Export{}),
-		kind(KindSubscription, Subscription{}, protocol.Index{Name: "deleted", Fields: []string{"deleted"}}),
+		ClientKind.Kind(),
+		DisclosureKind.Kind(),
+		ExportKind.Kind(),
+		SubscriptionKind.Kind(),
 	)
 	s.Actions = append(s.Actions, registerClient(), revokeClient(),
 		care.Do(serverAction(Stamp, "记录 FHIR 提交时间"), func(*care.Deed, struct{}) error { return nil }),

@@ -57,6 +57,12 @@ type Client struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var (
+	ClientKind = care.Declare[Client](KindClient, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Decider: care.Security})
+	AllClients = ClientKind.Index(protocol.Index{Name: "all"})
+)
+
 // ClientPartner names a FHIR client in the partner register and the audit log.
 func ClientPartner(name string) care.ID { return "fhir." + care.ID(name) }
 

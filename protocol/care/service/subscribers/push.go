@@ -26,6 +26,12 @@ type Batch struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	BatchKind = care.Declare[Batch](KindBatch, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Decider: care.Security})
+	BatchesBySubscriber = BatchKind.Index(protocol.Index{Name: "subscriber", Fields: []string{"subscriber"}})
+)
+
 // Schedule is the first day that has no Batch yet, and the first that has no final one. ID: the subscriber's name.
 type Schedule struct {
 	Next      string `json:"next"`
@@ -34,17 +40,17 @@ type Schedule struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var ScheduleKind = care.Declare[Schedule](KindSchedule, protocol.ClassInternal, protocol.RetainAudit,
+	care.Kind{Decider: care.Security})
+
 // Named reads a subscriber; the zero one if there is none.
 func Named(r protocol.Reader, name string) (Subscriber, error) {
 	return care.ReadOrNone[Subscriber](r, subscriberRef(name))
 }
 
 func withPush(s care.Service) care.Service {
-	spec := func(k protocol.Kind, indexes ...protocol.Index) protocol.KindSpec {
-		return protocol.KindSpec{Kind: k, Class: protocol.ClassInternal, Retention: protocol.RetainAudit, Indexes: indexes}
-	}
 	s.Kinds = append(s.Kinds,
-		care.Kind{Record: Batch{}, KindSpec: spec(KindBatch, protocol.Index{Name: "subscriber", Fields: []string{"subscriber"}}), Decider: care.Security},
-		care.Kind{Record: Schedule{}, KindSpec: spec(KindSchedule), Decider: care.Security})
+		BatchKind.Kind(),
+		ScheduleKind.Kind())
 	return s
 }

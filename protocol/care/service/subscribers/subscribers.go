@@ -44,6 +44,12 @@ type Subscriber struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	SubscriberKind = care.Declare[Subscriber](KindSubscriber, protocol.ClassInternal, protocol.RetainAudit,
+		care.Kind{Decider: care.Security})
+	AllSubscribers = SubscriberKind.Index(protocol.Index{Name: "all"})
+)
+
 // Classes lists the data classes that it may fetch, sorted.
 func (s *Subscriber) Classes() []string {
 	all := slices.Compact(slices.Sorted(slices.Values(s.Reads)))
@@ -86,8 +92,7 @@ func partners(r protocol.Reader) (out []care.Partner, err error) {
 func Service(roster ...care.Service) care.Service {
 	return withPush(withFHIR(care.Service{
 		Name: "subscribers", Title: "外部订阅", Screens: screens,
-		Kinds: []care.Kind{{Record: Subscriber{}, KindSpec: protocol.KindSpec{Kind: KindSubscriber, Class: protocol.ClassInternal, Retention: protocol.RetainAudit,
-			Indexes: []protocol.Index{{Name: "all"}}}, Decider: care.Security}},
+		Kinds:   []care.Kind{SubscriberKind.Kind()},
 		Actions: []care.Action{admit(), end()},
 		Views:   []care.View{listView(), data(roster)}, Partners: partners,
 		Contributes: []care.Contribution{

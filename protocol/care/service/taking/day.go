@@ -25,6 +25,13 @@ type Day struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var (
+	DayKind = care.Declare[Day](KindDay, protocol.ClassHealth, protocol.RetainOperational,
+		care.Kind{Edits: dayEdits, Merge: mergeDays, Decider: care.Doctor})
+	DaysByPerson = DayKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "day"})
+	DaysByMissed = DayKind.Index(protocol.Index{Name: "missed", Fields: []string{"missed"}, Time: "day"})
+)
+
 // Dose is one time at which something was to be taken.
 type Dose struct {
 	Taking care.ID `json:"taking"`

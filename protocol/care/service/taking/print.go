@@ -24,11 +24,8 @@ type printRequest struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
-var printKind = care.Kind{
-	Record:   printRequest{},
-	Decider:  care.Doctor,
-	KindSpec: protocol.KindSpec{Kind: KindPrint, Class: protocol.ClassHealth, Retention: protocol.RetainOperational},
-}
+var PrintKind = care.Declare[printRequest](KindPrint, protocol.ClassHealth, protocol.RetainOperational,
+	care.Kind{Decider: care.Doctor})
 
 func printRef(r protocol.Reader, person care.ID) protocol.Ref {
 	return protocol.Ref{Kind: KindPrint, ID: person + "." + care.ID(r.Site())}

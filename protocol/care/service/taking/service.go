@@ -98,7 +98,5 @@ var medicationList = care.Derivation{
 
 // kinds: what people take (chart.MedicationStatement) is the medicine service's, whose judge reads it.
 func kinds() []care.Kind {
-	return []care.Kind{printKind, {Record: Day{}, Edits: dayEdits, Merge: mergeDays, Decider: care.Doctor,
-		KindSpec: protocol.KindSpec{Kind: KindDay, Class: protocol.ClassHealth, Retention: protocol.RetainOperational,
-			Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "day"}, {Name: "missed", Fields: []string{"missed"}, Time: "day"}}}}}
+	return []care.Kind{PrintKind.Kind(), DayKind.Kind()}
 }

@@ -52,8 +52,8 @@ func WithVoice(others []care.Service, media Media) care.Service {
 
 func kinds() []care.Kind {
 	return []care.Kind{
-		riskassessment.AssessmentKind,
-		wayfinding.RouteKind,
+		riskassessment.AssessmentKind.Kind(),
+		wayfinding.RouteKind.Kind(),
 	}
 }
 

@@ -44,12 +44,19 @@ type List struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+// A digest covers the list, so it does not merge by field.
+var listKind = care.Declare[List](kindList, protocol.ClassPublic, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor, Stands: true})
+
 type part struct {
 	Digest string        `json:"digest"`
 	Number int           `json:"number"`
 	Text   string        `json:"text"` // lines of a code, a space and a name
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var partKind = care.Declare[part](kindPart, protocol.ClassPublic, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor, Stands: true})
 
 func partRef(digest string, n int) protocol.Ref {
 	return protocol.Ref{Kind: kindPart, ID: care.ID(fmt.Sprintf("%s.%d", digest, n))}
@@ -58,12 +65,7 @@ func partRef(digest string, n int) protocol.Ref {
 func digestOf(text string) string { return seal.Sum([]byte(text)).String()[:24] }
 
 func kinds() []care.Kind {
-	kind := func(k protocol.Kind, record any) care.Kind {
-		spec := protocol.KindSpec{Kind: k, Class: protocol.ClassPublic, Retention: protocol.RetainClinical}
-		whole := care.MergeRules{Whole: true} // a digest covers it
-		return care.Kind{KindSpec: spec, Record: record, Edits: whole, Decider: care.Supervisor, Stands: true}
-	}
-	return []care.Kind{kind(kindList, List{}), kind(kindPart, part{})}
+	return []care.Kind{listKind.Kind(), partKind.Kind()}
 }
 
 func importAction(name protocol.ActionName) care.Action {

@@ -76,13 +76,14 @@ type SharedSet struct {
 
 func (s *OrderSet) empty() bool { return len(s.Lines) == 0 && s.Formula == nil }
 
-func setKind() care.Kind {
-	return care.Kind{Record: OrderSet{}, Edits: care.MergeRules{Together: [][]string{{"lines", "formula"}}},
-		Decider: care.Doctor, Stands: true, KindSpec: protocol.KindSpec{
-			Kind: kindSet, Class: protocol.ClassInternal, Retention: protocol.RetainOperational,
-			Indexes: []protocol.Index{{Name: "doctor", Fields: []string{"doctor", "site"}}},
-		}}
-}
+var (
+	setKind = care.Declare[OrderSet](kindSet, protocol.ClassInternal, protocol.RetainOperational, care.Kind{
+		Edits:   care.MergeRules{Together: [][]string{{"lines", "formula"}}},
+		Decider: care.Doctor,
+		Stands:  true,
+	})
+	setsByDoctor = setKind.Index(protocol.Index{Name: "doctor", Fields: []string{"doctor", "site"}})
+)
 
 func setsOf(r protocol.Reader, doctor care.ID) ([]care.Found[OrderSet], error) {
 	all, err := care.All[OrderSet](r, protocol.Query{Kind: kindSet, Index: "doctor", Match: []string{string(doctor), string(r.Site())}})

@@ -34,7 +34,7 @@ func (ports Ports) queueViews() []care.View {
 	open := view("visit.queue-open", false, care.Resident)
 	room := view("visit.room", true, care.Doctor, care.Nurse)
 	board := view("visit.board", false, care.Roles(care.Reception, care.Visitor)...)
-	ticket.Errand, open.Errand, room.Purpose, board.Reads = care.ErrandBooking, care.ErrandBooking, care.ForCare, care.LabelOf(reception.Kind.Class)
+	ticket.Errand, open.Errand, room.Purpose, board.Reads = care.ErrandBooking, care.ErrandBooking, care.ForCare, care.LabelOf(reception.ArrivalKind.Kind().Class)
 	return []care.View{
 		care.Show(ticket, showTicket), care.Show(room, ports.room), care.Show(board, showBoard),
 		care.Show(view("visit.called", true, care.Doctor), showCalled),

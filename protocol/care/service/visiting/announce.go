@@ -12,15 +12,16 @@ import (
 	"xiangyi/protocol/seal"
 )
 
-var accessKind = care.Kind{Record: care.StationAccess{}, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
-	Kind:      "station-access",
-	Class:     protocol.ClassPersonal,
-	Retention: protocol.RetainAudit,
-	Indexes:   []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
-}}
+const kindAccess protocol.Kind = "station-access"
+
+var (
+	accessKind = care.Declare[care.StationAccess](kindAccess, protocol.ClassPersonal, protocol.RetainAudit,
+		care.Kind{Decider: care.Supervisor})
+	accessesByPerson = accessKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
 
 func accessesOf(r protocol.Reader, person care.ID, limit int) ([]care.Found[care.StationAccess], error) {
-	q := protocol.Query{Kind: accessKind.Kind, Index: "person", Match: []string{string(person)}, Latest: true}
+	q := protocol.Query{Kind: accessKind.Kind().Kind, Index: "person", Match: []string{string(person)}, Latest: true}
 	found, _, err := care.First[care.StationAccess](r, q, limit) // the caller asks for the newest
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil // the kind is new to this store, which has none yet
@@ -152,7 +153,7 @@ func (in followed) id(parts ...any) care.ID {
 
 // log writes the entry, and a notice if the basis rests on a doctor's word alone.
 func (in followed) log(d *care.Deed, b care.FollowBasis) error {
-	ref := protocol.Ref{Kind: accessKind.Kind, ID: in.id(b.Type, b.At.UnixMilli())}
+	ref := protocol.Ref{Kind: accessKind.Kind().Kind, ID: in.id(b.Type, b.At.UnixMilli())}
 	logged, err := care.Exists(d, ref)
 	if err != nil {
 		return err

@@ -26,7 +26,7 @@ func Service() care.Service {
 		Name:    "visiting",
 		Title:   "跨站存档核查",
 		Screens: screens,
-		Kinds:   []care.Kind{accessKind},
+		Kinds:   []care.Kind{accessKind.Kind()},
 		Actions: []care.Action{
 			care.Do(action(actAnnounce, "记录跨站存档", care.System), announce),
 			care.Do(action(actAskReview, "提请核查跨站存档", care.System), askReview),

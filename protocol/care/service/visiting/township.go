@@ -25,12 +25,8 @@ type load struct {
 	Rest  protocol.Rest `json:",unknown"`
 }
 
-var loadKind = care.Kind{
-	Record:   load{},
-	Decider:  care.Operator,
-	Edits:    care.MergeRules{Whole: true},
-	KindSpec: protocol.KindSpec{Kind: townshipnode.KindLoad, Class: protocol.ClassInternal, Retention: protocol.RetainClinical},
-}
+var loadKind = care.Declare[load](townshipnode.KindLoad, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Operator})
 
 type loadInput struct {
 	Site  protocol.Site `json:"site"`
@@ -41,7 +37,7 @@ type loadInput struct {
 func withTownships(s care.Service) care.Service {
 	ready := action(actNodeReady, "卫生院主机就绪", care.System)
 	ready.Place = care.AtStation
-	s.Kinds, s.Chores = append(s.Kinds, loadKind), reportReady
+	s.Kinds, s.Chores = append(s.Kinds, loadKind.Kind()), reportReady
 	s.Actions = append(s.Actions,
 		care.Do(ready, func(d *care.Deed, _ struct{}) error { return saveLoad(d, d.Site(), "") }),
 		care.Do(action(actLoad, "卫生院备存所辖村的档案", care.System), loadVillage),

@@ -21,6 +21,9 @@ type FeePolicy struct {
 	Rest               protocol.Rest `json:",unknown"`
 }
 
+var FeePolicyKind = care.Declare[FeePolicy](KindFeePolicy, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+
 type feePolicyInput struct {
 	InjectionsIncluded bool `json:"injectionsIncluded"`
 }

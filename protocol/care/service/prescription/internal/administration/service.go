@@ -22,16 +22,9 @@ var performers = []care.Role{care.Doctor, care.Nurse}
 
 // AddTo adds treatments, bedside tests, skin tests and doses to the service.
 func AddTo(k *safety.Checker, s care.Service, papers paperOffer) care.Service {
-	kind := func(name protocol.Kind, record any, more ...protocol.Index) care.Kind {
-		whole := care.MergeRules{Whole: true} // each states one act, or its fees
-		return care.Kind{Record: record, Edits: whole, Decider: care.Doctor, KindSpec: protocol.KindSpec{
-			Kind: name, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-			Indexes: append([]protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}}, more...),
-		}}
-	}
-	s.Kinds = append(s.Kinds, kind(chart.KindSkinTest, chart.SkinTest{}), medicationadministration.AdministrationKind)
-	s.Kinds = append(s.Kinds, kind(KindTreatmentPlan, treatmentPlan{}, protocol.Index{Name: "all", Time: "at"}),
-		kind(KindPerformance, performance{}, protocol.Index{Name: "note", Fields: []string{"note"}, Time: "at"}))
+	s.Kinds = append(s.Kinds, chart.SkinTestKind.Kind(), medicationadministration.DoseKind.Kind())
+	s.Kinds = append(s.Kinds, TreatmentPlanKind.Kind(),
+		performanceKind.Kind())
 	s.Actions = append(s.Actions, recordSkinTest(), administer(k), perform(), checkDoses())
 	s.Reactions = append(s.Reactions, excessDoses())
 	s.Views = append(s.Views, treatmentView(k, papers), ordersView(k), injectionList())

@@ -41,6 +41,13 @@ type performance struct {
 	Rest      protocol.Rest `json:",unknown"`
 }
 
+var (
+	performanceKind = care.Declare[performance](bedside.KindPerformance, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+	performancesByPerson = performanceKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	performancesByNote   = performanceKind.Index(protocol.Index{Name: "note", Fields: []string{"note"}, Time: "at"})
+)
+
 func (p *performance) write(d *care.Deed, id care.ID) (err error) {
 	p.By, p.Site, p.At = d.Actor.ID, d.Site(), d.Now()
 	if p.Protected, err = care.LockedRef(d, chart.VisitRef(p.Note)); err != nil {

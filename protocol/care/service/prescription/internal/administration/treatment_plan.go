@@ -39,6 +39,13 @@ type treatmentPlan struct {
 	Rest   protocol.Rest  `json:",unknown"`
 }
 
+var (
+	TreatmentPlanKind = care.Declare[treatmentPlan](KindTreatmentPlan, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+	TreatmentPlansByPerson = TreatmentPlanKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	AllTreatmentPlans      = TreatmentPlanKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 // ServiceOrder is an item of the price list as it was ordered (FHIR ServiceRequest). An item with neither name nor
 // type is only a fee.
 type ServiceOrder struct {

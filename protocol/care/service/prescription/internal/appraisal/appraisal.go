@@ -46,6 +46,12 @@ type Sample struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var (
+	SampleKind = care.Declare[Sample](KindSample, protocol.ClassInternal, protocol.RetainOperational,
+		care.Kind{Decider: care.Supervisor})
+	AllSamples = SampleKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 // The states of an Appraisal.
 const (
 	sampled  = "sampled"
@@ -70,6 +76,14 @@ type Appraisal struct {
 	Answered time.Time     `json:"answered,omitzero"`
 	Rest     protocol.Rest `json:",unknown"`
 }
+
+var (
+	AppraisalKind = care.Declare[Appraisal](KindAppraisal, protocol.ClassHealth, protocol.RetainOperational,
+		care.Kind{Decider: care.Supervisor})
+	AllAppraisals     = AppraisalKind.Index(protocol.Index{Name: "all", Time: "at"})
+	AppraisalsByState = AppraisalKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	AppraisalsByBy    = AppraisalKind.Index(protocol.Index{Name: "by", Fields: []string{"by", "state"}, Time: "at"})
+)
 
 // criteria condense the faults that 医院处方点评管理规范 lists. They are not checked against its text.
 var criteria = []care.Coded{
@@ -277,15 +291,7 @@ func answerAppraisal() care.Action {
 
 // AddTo adds the appraisal to the service.
 func AddTo(s care.Service) care.Service {
-	all := protocol.Index{Name: "all", Time: "at"}
-	s.Kinds = append(s.Kinds, care.Kind{Record: Sample{}, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
-		Kind: KindSample, Class: protocol.ClassInternal, Retention: protocol.RetainOperational, Indexes: []protocol.Index{all},
-	}}, care.Kind{Record: Appraisal{}, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
-		Kind: KindAppraisal, Class: protocol.ClassHealth, Retention: protocol.RetainOperational,
-		Indexes: []protocol.Index{
-			all, {Name: "state", Fields: []string{"state"}, Time: "at"}, {Name: "by", Fields: []string{"by", "state"}, Time: "at"},
-		},
-	}})
+	s.Kinds = append(s.Kinds, SampleKind.Kind(), AppraisalKind.Kind())
 	others := s.Chores
 	s.Chores = func(r protocol.Reader) ([]care.Request, error) {
 		due, err := others(r)

@@ -27,6 +27,9 @@ type Supply struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
+var SupplyKind = care.Declare[Supply](KindSupply, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+
 func supplyRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindSupply, ID: id} }
 
 // AvailabilityAt uses live stock where this site has it, less what other waiting patients will take.

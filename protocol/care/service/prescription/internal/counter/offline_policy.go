@@ -44,6 +44,9 @@ type OfflinePolicy struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var OfflinePolicyKind = care.Declare[OfflinePolicy](KindOfflinePolicy, protocol.ClassInternal, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+
 const (
 	maxOfflineMedicines = 200
 	maxWait             = 240 // minutes

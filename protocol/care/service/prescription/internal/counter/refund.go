@@ -28,6 +28,9 @@ type SaleRefund struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var SaleRefundKind = care.Declare[SaleRefund](KindSaleRefund, protocol.ClassPersonal, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+
 func saleRefundRef(sale care.ID) protocol.Ref { return protocol.Ref{Kind: KindSaleRefund, ID: sale} }
 
 // pendingRefund gives the lines that finance has refunded and the selling site has not booked yet.

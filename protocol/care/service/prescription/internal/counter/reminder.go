@@ -18,6 +18,9 @@ type Reminder struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
+var ReminderKind = care.Declare[Reminder](KindReminder, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Decider: care.Doctor})
+
 // ReminderRef names a prescription's Reminder.
 func ReminderRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindReminder, ID: id} }
 

@@ -5,7 +5,6 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
-	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
 )
@@ -13,14 +12,13 @@ import (
 // AddTo adds checkout, returns and dispensing before review to the service.
 func AddTo(k *safety.Checker, s care.Service) care.Service {
 	s.Kinds = append(s.Kinds,
-		forms.WholeKind(billing.KindBill, billing.Bill{}, protocol.ClassPersonal, forms.IndexBy("person", "person")),
-		forms.WholeKind(billing.KindSale, billing.Sale{}, protocol.ClassHealth, forms.IndexBy("all"), forms.IndexBy("person", "person"),
-			forms.IndexBy("advance", "advance")),
-		forms.WholeKind(KindSaleRefund, SaleRefund{}, protocol.ClassPersonal),
-		forms.WholeKind(KindOfflinePolicy, OfflinePolicy{}, protocol.ClassInternal),
-		forms.WholeKind(administration.KindFeePolicy, administration.FeePolicy{}, protocol.ClassInternal),
+		billing.BillKind.Kind(),
+		billing.SaleKind.Kind(),
+		SaleRefundKind.Kind(),
+		OfflinePolicyKind.Kind(),
+		administration.FeePolicyKind.Kind(),
 		OfflineKind(),
-		forms.WholeKind(KindSupply, Supply{}, protocol.ClassHealth))
+		SupplyKind.Kind())
 	s.Pages = append(s.Pages, counterPages()...)
 	s.Actions = append(s.Actions, checkoutAction(k), handOut(k), handOutOffline(k), takeBack(), returnSale(), applyRefund(),
 		endReturned(), followChoice(), remind(), setOfflinePolicy(), administration.SetFeePolicy())

@@ -1,32 +1,10 @@
 package counter
 
 import (
-	"reflect"
-
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
-	"xiangyi/protocol/internal/merge"
 )
 
 func OfflineKind() care.Kind {
-	k := forms.WholeKind(rx.KindOffline, rx.OfflineIssue{}, protocol.ClassHealth)
-	k.Merge = merge.Decoded(mergeIssues)
-	return k
-}
-
-// mergeIssues settles what two sites wrote when they moved one visit. Each wrote the right patient's prescription under
-// a revision of its own, with the same lines, so neither revision is the one that was dispensed.
-func mergeIssues(x, y *rx.OfflineIssue) (*rx.OfflineIssue, bool) {
-	if x.Moved && x.Revision != y.Revision {
-		x.Revision, y.Revision = "", ""
-	}
-	if y.Back.Before(x.Back) {
-		x, y = y, x
-	}
-	if !x.Back.IsZero() {
-		y.Back = x.Back
-	}
-	return x, reflect.DeepEqual(x, y)
+	return rx.OfflineKind.Kind()
 }

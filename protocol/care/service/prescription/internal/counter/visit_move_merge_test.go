@@ -14,7 +14,7 @@ func TestOnlyTheWritesOfTwoMovesMergeWithoutAPharmacist(t *testing.T) {
 	first := time.Date(2030, 1, 14, 9, 0, 0, 0, time.UTC)
 	second := first.Add(time.Minute)
 	moved := medicationdispense.Handout{Back: first, BackBy: "a", Wrong: medicationdispense.MovedWhy}
-	handouts, issues := medicationdispense.HandoutKind.Merge, OfflineKind().Merge
+	handouts, issues := medicationdispense.HandoutKind.Kind().Merge, OfflineKind().Merge
 	for name, row := range map[string]struct {
 		rule   func(a, b protocol.Value) (protocol.Value, bool)
 		a, b   any

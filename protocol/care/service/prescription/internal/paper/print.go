@@ -28,6 +28,9 @@ type Print struct {
 	Rest         protocol.Rest `json:",unknown"`
 }
 
+var PrintKind = care.Declare[Print](KindPrint, protocol.ClassPersonal, protocol.RetainOperational,
+	care.Kind{Merge: MorePrints, Decider: care.Doctor})
+
 // What it is printed on.
 const (
 	Page   = "page" // A4, or A5 from a browser

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/medicationrequest"
+	"xiangyi/protocol/internal/merge"
 )
 
 // CounterRoles may hand medicine out.
@@ -29,6 +30,9 @@ type OfflineIssue struct {
 	Moved    bool          `json:"moved,omitzero"` // the hand-out came with a moved visit, so it precedes the signature too
 	Rest     protocol.Rest `json:",unknown"`
 }
+
+var OfflineKind = care.Declare[OfflineIssue](KindOffline, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Edits: care.EditedWhole, Merge: merge.Decoded(mergeIssues), Decider: care.Pharmacist})
 
 // OfflineRef names a prescription's OfflineIssue.
 func OfflineRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindOffline, ID: id} }

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen/workqueue"
+	"xiangyi/protocol/internal/merge"
 )
 
 // KindStop is the kind of Stop. ID: the prescription's. It is apart from the review, so that the two cannot conflict.
@@ -22,6 +23,9 @@ type Stop struct {
 	Moved  bool          `json:"moved,omitzero"` // its hand-outs and doses were another patient's, and are now on her chart
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var StopKind = care.Declare[Stop](KindStop, protocol.ClassHealth, protocol.RetainClinical,
+	care.Kind{Merge: merge.Earliest("at"), Decider: care.Doctor})
 
 // StopRef names a prescription's Stop.
 func StopRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindStop, ID: id} }

@@ -29,6 +29,12 @@ type Right struct {
 	Rest         protocol.Rest `json:",unknown"`
 }
 
+var (
+	RightKind = care.Declare[Right](KindRight, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{KindSpec: protocol.KindSpec{Custody: true}, Decider: care.Pharmacist})
+	RightsByHolder = RightKind.Index(protocol.Index{Name: "holder", Fields: []string{"holder", "used"}, Time: "until"})
+)
+
 func rightRef(code string) protocol.Ref { return protocol.Ref{Kind: KindRight, ID: care.ID(code)} }
 
 // GrantRight creates the right to dispense an approved prescription. The prescribing site holds it until a place is

@@ -32,6 +32,14 @@ type Shipment struct {
 	Rest         protocol.Rest  `json:",unknown"`
 }
 
+var (
+	ShipmentKind = care.Declare[Shipment](KindShipment, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+	AllShipments            = ShipmentKind.Index(protocol.Index{Name: "all", Time: "at"})
+	ShipmentsByPrescription = ShipmentKind.Index(protocol.Index{Name: "prescription", Fields: []string{"prescription"}, Time: "at"})
+	ShipmentsByPlace        = ShipmentKind.Index(protocol.Index{Name: "place", Fields: []string{"place", "state"}, Time: "at"})
+)
+
 // ShipmentStep is one entry of the trace.
 type ShipmentStep struct {
 	State string    `json:"state"`

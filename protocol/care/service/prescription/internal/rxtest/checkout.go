@@ -99,7 +99,7 @@ func Clinic(t *testing.T) *Village {
 	public := func(k protocol.Kind, indexes ...protocol.Index) care.Kind {
 		return care.Kind{KindSpec: protocol.KindSpec{Kind: k, Class: protocol.ClassPublic, Retention: protocol.RetainClinical, Indexes: indexes}}
 	}
-	roster[0].Kinds = append(roster[0].Kinds, public(care.KindItem), care.RetractionKind,
+	roster[0].Kinds = append(roster[0].Kinds, public(care.KindItem), care.RetractionKind.Kind(),
 		public(billing.KindPrice, protocol.Index{Name: "place", Fields: []string{"organisation"}}))
 	bill := care.View{Name: "people.bill", Roles: care.Clinicians, Purpose: care.ForCare}
 	roster[0].Views = append(roster[0].Views, care.Show(bill, func(l *care.Look, in NoteOnly) (*counter.Checkout, error) {

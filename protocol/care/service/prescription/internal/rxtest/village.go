@@ -61,7 +61,7 @@ func people(k *care.Kind) care.Service {
 	}
 	return care.Service{Name: "people", Contributes: []care.Contribution{chart.Allergies(allergies)},
 		Kinds: []care.Kind{kind(care.KindResident), kind(care.KindStaff, protocol.Index{Name: "all"}), kind(care.KindConsent), kind(care.KindRelation), kind(chart.KindVisitNote), {KindSpec: protocol.KindSpec{Kind: care.KindOrganisation, Class: protocol.ClassPublic, Retention: protocol.RetainClinical, Indexes: []protocol.Index{{Name: "all"}}}},
-			kind(care.KindDossier), kind(care.KindDossierPolicy), care.NoticeKind, care.TaskKind, care.UseKind},
+			kind(care.KindDossier), kind(care.KindDossierPolicy), care.NoticeKind.Kind(), care.TaskKind.Kind(), care.UseKind.Kind()},
 		Views: []care.View{orderFormView()},
 		Actions: []care.Action{
 			care.Do(act("people.settle", care.System), settles),

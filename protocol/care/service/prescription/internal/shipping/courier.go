@@ -37,6 +37,12 @@ type Courier struct {
 	Rest protocol.Rest `json:",unknown"`
 }
 
+var (
+	CourierKind = care.Declare[Courier](KindCourier, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+	AllCouriers = CourierKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 func setCourier() care.Action {
 	a := forms.AdminAction("prescription.courier", "设置配送单位", care.InCounty, care.Supervisor)
 	return care.Do(a, func(d *care.Deed, in CourierEntry) error {

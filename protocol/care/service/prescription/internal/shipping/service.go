@@ -4,7 +4,6 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
 )
@@ -12,9 +11,8 @@ import (
 // AddTo adds couriers and deliveries to the service.
 func AddTo(k *safety.Checker, s care.Service) care.Service {
 	s.Kinds = append(s.Kinds,
-		forms.WholeKind(KindCourier, Courier{}, protocol.ClassInternal, forms.IndexBy("all")),
-		forms.WholeKind(rx.KindShipment, rx.Shipment{}, protocol.ClassHealth,
-			forms.IndexBy("all"), forms.IndexBy("prescription", "prescription"), forms.IndexBy("place", "place", "state")))
+		CourierKind.Kind(),
+		rx.ShipmentKind.Kind())
 	s.Pages = append(s.Pages, []care.Page{
 		{Path: "/prescription/couriers", Channels: "portal", View: "prescription.couriers", Template: "prescription/couriers",
 			Title: "配送单位", Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "send", Label: "配送单位", Order: 79}},

@@ -60,6 +60,13 @@ type Movement struct {
 	trace   Trace
 }
 
+var (
+	MovementKind = care.Declare[Movement](KindMovement, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+	MovementsByMedicine = MovementKind.Index(protocol.Index{Name: "medicine", Fields: []string{"place", "medicines[]"}, Time: "at"})
+	MovementsByPlace    = MovementKind.Index(protocol.Index{Name: "place", Fields: []string{"place"}, Time: "at"})
+)
+
 // MovementLine is the change of one batch.
 type MovementLine struct {
 	Medicine care.ID  `json:"medicine"`

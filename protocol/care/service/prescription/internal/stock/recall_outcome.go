@@ -27,6 +27,12 @@ type recallOutcome struct {
 	Rest         protocol.Rest `json:",unknown"`
 }
 
+var (
+	RecallOutcomeKind = care.Declare[recallOutcome](KindRecallOutcome, protocol.ClassHealth, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+	RecallOutcomesByPerson = RecallOutcomeKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+)
+
 const outcomeOther = "other"
 
 var recallOutcomes = []care.Coded{

@@ -21,21 +21,11 @@ func ReceiptPath(receipt care.ID) string { return "/prescription/receipt/" + str
 
 // AddTo adds the stock ledger with its pages to the service.
 func AddTo(s care.Service) care.Service {
-	s.Kinds = append(s.Kinds, care.Kind{Record: Movement{}, Edits: care.MergeRules{Whole: true},
-		Decider: care.Pharmacist, KindSpec: protocol.KindSpec{
-			Kind:      KindMovement,
-			Class:     protocol.ClassInternal,
-			Retention: protocol.RetainClinical,
-			Indexes: []protocol.Index{
-				{Name: "medicine", Fields: []string{"place", "medicines[]"}, Time: "at"},
-				{Name: "place", Fields: []string{"place"}, Time: "at"},
-			},
-		}})
+	s.Kinds = append(s.Kinds, MovementKind.Kind())
 	s.Kinds = append(s.Kinds,
-		forms.WholeKind(KindStock, Stock{}, protocol.ClassInternal, forms.IndexBy("place", "place")).WithMergeHistory(mergeStock),
-		forms.WholeKind(KindReceipt, Receipt{}, protocol.ClassInternal, forms.IndexBy("place", "place"), forms.IndexBy("code", "place", "codes[]"),
-			forms.IndexBy("product", "place", "products[]"), forms.IndexBy("batch", "place", "medicine", "batch")),
-		forms.WholeKind(KindTrace, Trace{}, protocol.ClassInternal, forms.IndexBy("code", "place", "codes[]")))
+		StockKind.Kind().WithMergeHistory(mergeStock),
+		ReceiptKind.Kind(),
+		TraceKind.Kind())
 	s.Pages = append(s.Pages, []care.Page{
 		{Path: "/prescription/stock", Channels: "desk,portal", View: "prescription.stock", Template: "prescription/stock",
 			Title: "药品库存", Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "inbox", Label: "药品库存", Order: 47}},
@@ -62,16 +52,9 @@ func AddTo(s care.Service) care.Service {
 }
 
 func addRecalls(s *care.Service) {
-	whole := care.MergeRules{Whole: true}
 	s.Kinds = append(s.Kinds,
-		forms.WholeKind(kindStop, batchStop{}, protocol.ClassInternal,
-			forms.IndexBy("batch", "medicine", "batch"), forms.IndexBy("all")),
-		care.Kind{Record: recallOutcome{}, Edits: whole, Decider: care.Doctor, KindSpec: protocol.KindSpec{
-			Kind:      KindRecallOutcome,
-			Class:     protocol.ClassHealth,
-			Retention: protocol.RetainClinical,
-			Indexes:   []protocol.Index{forms.IndexBy("person", "person")},
-		}})
+		stopKind.Kind(),
+		RecallOutcomeKind.Kind())
 	s.Actions = append(s.Actions, recordRecall(),
 		care.Do(forms.AdminAction(actFollowStop, "同步批号停售", care.InCounty, care.System), followStop))
 	s.Views = append(s.Views, recallView())
@@ -99,9 +82,7 @@ func addTransfers(s *care.Service) {
 		})
 		return v
 	}
-	s.Kinds = append(s.Kinds, forms.WholeKind(kindTransfer, transferStep{}, protocol.ClassInternal,
-		forms.IndexBy("from", "step", "place"), forms.IndexBy("to", "step", "station"),
-		forms.IndexBy("between", "step", "place", "station")))
+	s.Kinds = append(s.Kinds, transferKind.Kind())
 	s.Actions = append(s.Actions,
 		care.Do(action("prescription.send-order", "发送订货单"), sendOrder),
 		care.Do(action("prescription.issue-transfer", "调拨出库"), issueTransfer),

@@ -37,6 +37,12 @@ type Stock struct {
 	PackUnit string `json:"packUnit,omitempty"` // at the first receipt for which the catalogue stated one
 }
 
+var (
+	StockKind = care.Declare[Stock](KindStock, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+	StockByPlace = StockKind.Index(protocol.Index{Name: "place", Fields: []string{"place"}, Time: "at"})
+)
+
 // BatchNote is what one site's movements say of a batch, beside its quantity.
 type BatchNote struct {
 	Batch      string `json:"batch"`

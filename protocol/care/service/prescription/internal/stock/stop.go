@@ -59,6 +59,13 @@ type batchStop struct {
 	Rest       protocol.Rest `json:",unknown"`
 }
 
+var (
+	stopKind = care.Declare[batchStop](kindStop, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+	stopsByBatch = stopKind.Index(protocol.Index{Name: "batch", Fields: []string{"medicine", "batch"}, Time: "at"})
+	allStops     = stopKind.Index(protocol.Index{Name: "all", Time: "at"})
+)
+
 // standingStops lists, oldest first, the stops of unexpired batches that are not lifted. match is a medicine and a
 // batch, or nothing for all.
 func standingStops(r protocol.Reader, match ...string) ([]care.Found[batchStop], error) {

@@ -46,6 +46,15 @@ type Receipt struct {
 	Besides   []care.ID `json:"besides,omitempty"`  // other sites' receipts of the batch, which were known at booking
 }
 
+var (
+	ReceiptKind = care.Declare[Receipt](KindReceipt, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+	ReceiptsByPlace   = ReceiptKind.Index(protocol.Index{Name: "place", Fields: []string{"place"}, Time: "at"})
+	ReceiptsByCode    = ReceiptKind.Index(protocol.Index{Name: "code", Fields: []string{"place", "codes[]"}, Time: "at"})
+	ReceiptsByProduct = ReceiptKind.Index(protocol.Index{Name: "product", Fields: []string{"place", "products[]"}, Time: "at"})
+	ReceiptsByBatch   = ReceiptKind.Index(protocol.Index{Name: "batch", Fields: []string{"place", "medicine", "batch"}, Time: "at"})
+)
+
 // Trace is what one sale or return moved of scanned packs. A Change holds too few writes for a record a pack.
 type Trace struct {
 	Place  care.ID       `json:"place"`
@@ -54,6 +63,12 @@ type Trace struct {
 	At     time.Time     `json:"at"`
 	Rest   protocol.Rest `json:",unknown"`
 }
+
+var (
+	TraceKind = care.Declare[Trace](KindTrace, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+	TracesByCode = TraceKind.Index(protocol.Index{Name: "code", Fields: []string{"place", "codes[]"}, Time: "at"})
+)
 
 // maxCodes is how many packs one receipt, sale or return scans.
 const maxCodes = 200

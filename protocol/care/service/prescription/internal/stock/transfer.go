@@ -39,6 +39,14 @@ type transferStep struct {
 	Rest     protocol.Rest  `json:",unknown"`
 }
 
+var (
+	transferKind = care.Declare[transferStep](kindTransfer, protocol.ClassInternal, protocol.RetainClinical,
+		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+	transfersByFrom    = transferKind.Index(protocol.Index{Name: "from", Fields: []string{"step", "place"}, Time: "at"})
+	transfersByTo      = transferKind.Index(protocol.Index{Name: "to", Fields: []string{"step", "station"}, Time: "at"})
+	transfersByBetween = transferKind.Index(protocol.Index{Name: "between", Fields: []string{"step", "place", "station"}, Time: "at"})
+)
+
 // transferLine is sealed packs of one batch, with what its Receipt says. An order has only Medicine and Packs.
 type transferLine struct {
 	Medicine care.ID `json:"medicine"`

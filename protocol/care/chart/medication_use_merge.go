@@ -1,18 +1,11 @@
-package medicine
+package chart
 
 import (
 	"cmp"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/internal/merge"
 )
-
-// productEdits: a product is approved as a whole, so only its forms merge by field. Their "price" is in yuan a pack.
-var productEdits = care.MergeRules{
-	Whole:    true,
-	Together: [][]string{{"strength", "unit", "piece", "each", "usual", "most"}, {"pack", "price"}},
-}
 
 var takingEdits = care.MergeRules{Together: [][]string{
 	{"medicine", "name", "dose", "doseMin", "amount", "route", "often", "asNeeded", "times", "cycle"},
@@ -21,7 +14,7 @@ var takingEdits = care.MergeRules{Together: [][]string{
 
 // mergeTakings keeps the weightier ending. A statement or a renewal is a record of its own, so the patient summary loses
 // nothing. A stop that only the entry records is left to a doctor if the other site renewed it.
-var mergeTakings = merge.Decoded(func(x, y *chart.MedicationStatement) (*chart.MedicationStatement, bool) {
+var mergeTakings = merge.Decoded(func(x, y *MedicationStatement) (*MedicationStatement, bool) {
 	if cmp.Or(endingWeight(x)-endingWeight(y), x.Since.Compare(y.Since)) < 0 {
 		x, y = y, x
 	}
@@ -29,7 +22,7 @@ var mergeTakings = merge.Decoded(func(x, y *chart.MedicationStatement) (*chart.M
 	return x, !contested
 })
 
-func endingWeight(t *chart.MedicationStatement) int {
+func endingWeight(t *MedicationStatement) int {
 	switch {
 	case t.Stopped():
 		return 4
