@@ -20,8 +20,8 @@ func TestHealthPageShowsWhomAlarmsCannotReach(t *testing.T) {
 	service := fleet.OnNode(func(protocol.Reader) ([]fleet.Machine, error) { return nil, nil }, n.alarmGaps)
 	county := caretest.New(t, identity.Service(), alarm.Service(nil), privacy.Service(nil), service).County()
 	operator, supervisor := caretest.Staff("o01", care.Operator), caretest.Staff("q01", care.Supervisor)
-	county.Seed(care.StaffRef("n01"), "", &care.StaffMember{Name: "Li", Roles: care.Roles(care.Doctor)})
-	county.Seed(care.StaffRef("d01"), "", &care.StaffMember{Name: "Wu", Roles: care.Roles(care.CountyDoctor)})
+	county.Seed(care.StaffKind.Ref("n01"), "", &care.StaffMember{Name: "Li", Roles: care.Roles(care.Doctor)})
+	county.Seed(care.StaffKind.Ref("d01"), "", &care.StaffMember{Name: "Wu", Roles: care.Roles(care.CountyDoctor)})
 
 	page := caretest.Show[fleet.HealthPage](county, operator, "fleet.health", nil)
 	if want := (fleet.AlarmGaps{NoSMS: true, NoDuty: true, NoAddress: true, NoPhone: 2}); page.Alarms != want {
@@ -42,7 +42,7 @@ func TestHealthPageShowsWhomAlarmsCannotReach(t *testing.T) {
 	if gaps := caretest.Show[fleet.HealthPage](county, operator, "fleet.health", nil).Alarms; !gaps.NotApproved || !gaps.PhonesUnserved {
 		t.Errorf("without an approved provider: %+v", gaps)
 	}
-	county.Seed(care.UseRef(care.Messenger), "", &care.Use{Terms: []care.Term{{Since: time.Unix(1, 0), Until: "9999-01-01"}}})
+	county.Seed(care.UseKind.Ref(care.Messenger), "", &care.Use{Terms: []care.Term{{Since: time.Unix(1, 0), Until: "9999-01-01"}}})
 	county.Do(supervisor, "alarm.set-contact", alarm.Contact{Staff: "n01", Phone: "13800000911"})
 	county.Do(supervisor, "alarm.set-contact", alarm.Contact{Staff: "d01", Phone: "13800000901", OnDuty: true})
 	county.Do(supervisor, "alarm.set-timing", alarm.Timing{Doctor: 1, Duty: 1, Repeat: 10, Address: "https://county.example"})

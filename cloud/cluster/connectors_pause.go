@@ -21,7 +21,7 @@ var resumedRef = protocol.Ref{Kind: care.KindCursor, ID: "connectors.resumed"}
 // resumedEpoch also reports whether the record exists. Without it, no leader of this release has served a restored
 // ledger. A head published in the epoch then shows that an earlier release did, with its connectors running.
 func resumedEpoch(r protocol.Reader, epoch protocol.Cursor) (resumed protocol.Cursor, recorded bool, _ error) {
-	p, err := care.ReadOrNone[care.Progress](r, resumedRef)
+	p, err := care.ReadOrNone(r, care.CursorKind, resumedRef.ID)
 	if err != nil || p.Follower != "" {
 		return p.Cursor, true, err
 	}
@@ -86,8 +86,7 @@ func (n *Node) writeResumed(ctx context.Context, by care.Actor, action protocol.
 			return err
 		}
 		p := care.Progress{Follower: string(resumedRef.ID), Cursor: resumed, At: tx.Now()}
-		_, err = care.Write(tx, protocol.Draft{Ref: resumedRef}, &p)
-		return err
+		return care.Put(tx, care.CursorKind, resumedRef.ID, &p)
 	})
 	if err != nil {
 		return fmt.Errorf("record the epoch in which connectors run: %w", err)

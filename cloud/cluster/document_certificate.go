@@ -17,7 +17,7 @@ import (
 func (n *Node) documentCertificate() (*tls.Certificate, error) {
 	var hospital care.Organisation
 	err := n.ledger.View(context.Background(), func(r protocol.Reader) (err error) {
-		hospital, err = care.ReadOrNone[care.Organisation](r, care.OrganisationRef(FoundingPlace))
+		hospital, err = care.ReadOrNone(r, care.OrganisationKind, FoundingPlace)
 		return err
 	})
 	if err != nil {

@@ -27,7 +27,7 @@ type forkedCounty struct {
 func newForkedCounty(t *testing.T) *forkedCounty {
 	c := &forkedCounty{t: t, keys: seal.Derived(seal.Secrets{County: [32]byte{1}, Site: [32]byte{2}})}
 	kinds := care.Kinds(nil)
-	for _, kind := range []protocol.Kind{"note", "allergy", care.ResidentRef("").Kind} {
+	for _, kind := range []protocol.Kind{"note", "allergy", care.ResidentKind.Ref("").Kind} {
 		kinds = append(kinds, protocol.KindSpec{Kind: kind, Class: protocol.ClassHealth, Retention: protocol.RetainClinical})
 	}
 	core := store.CoreOptions{Disk: store.NewDisk(), Site: protocol.County, Authority: true, Keys: c.keys, Rand: rand.Reader, Kinds: kinds}
@@ -123,7 +123,7 @@ func (c *forkedCounty) expectChart(person protocol.ID, has, lacks string) {
 func (c *forkedCounty) tasks() (out []care.Task) {
 	c.t.Helper()
 	err := c.View(c.t.Context(), func(r protocol.Reader) error {
-		found, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Supervisor), "open"}})
+		found, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(care.Supervisor), "open"))
 		for _, f := range found {
 			out = append(out, f.Value)
 		}
@@ -144,8 +144,8 @@ func (c *forkedCounty) expectTaskNaming(names ...string) {
 }
 
 func (c *forkedCounty) twoNotes() (note protocol.Ref, first, second protocol.Rev) {
-	c.arrive(protocol.Change{Position: v01At(9, 1)}, care.ResidentRef("x"), "x", `{"name":"甲示例"}`)
-	c.arrive(protocol.Change{Position: v01At(9, 2)}, care.ResidentRef("y"), "y", `{"name":"乙示例"}`)
+	c.arrive(protocol.Change{Position: v01At(9, 1)}, care.ResidentKind.Ref("x"), "x", `{"name":"甲示例"}`)
+	c.arrive(protocol.Change{Position: v01At(9, 2)}, care.ResidentKind.Ref("y"), "y", `{"name":"乙示例"}`)
 	note = protocol.Ref{Kind: "note", ID: mintedAt(1)}
 	return note, c.arrive(heldAt(1), note, "x", `{"text":"angina"}`), c.arrive(copyOf(1), note, "y", `{"text":"strain"}`)
 }
@@ -182,7 +182,7 @@ func TestAChoiceBetweenCollidingNotesIsUndone(t *testing.T) {
 func TestMergedResidentsBecomeTwoAgain(t *testing.T) {
 	c := newForkedCounty(t)
 	id := mintedAt(1)
-	resident := care.ResidentRef(id)
+	resident := care.ResidentKind.Ref(id)
 	first := c.arrive(heldAt(1), resident, id, `{"name":"丙示例"}`)
 	c.arrive(heldAt(2), protocol.Ref{Kind: "allergy", ID: "of." + id}, id, `{"to":"penicillin"}`)
 	second := c.arrive(copyOf(1), resident, id, `{"name":"丁示例"}`)
@@ -222,7 +222,7 @@ func TestMergedResidentsBecomeTwoAgain(t *testing.T) {
 func TestARecordNamedAfterAnOlderOneIsAnOrdinaryConflict(t *testing.T) {
 	c := newForkedCounty(t)
 	id := mintedAt(1)
-	c.arrive(heldAt(1), care.ResidentRef(id), id, `{"name":"丙示例"}`)
+	c.arrive(heldAt(1), care.ResidentKind.Ref(id), id, `{"name":"丙示例"}`)
 	allergies := protocol.Ref{Kind: "allergy", ID: "of." + id}
 	c.arrive(heldAt(2), allergies, id, `{"to":"penicillin"}`)
 	c.arrive(protocol.Change{Position: v01At(2, 1), Was: v01At(1, 2)}, allergies, id, `{"to":"aspirin"}`)

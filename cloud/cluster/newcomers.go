@@ -127,7 +127,7 @@ func (n *Node) ownOf(ctx context.Context, site protocol.Site) (own enrol.Own, er
 	}
 	var at care.Admission
 	if err := n.ledger.View(ctx, func(r protocol.Reader) (err error) {
-		at, _, err = care.Read[care.Admission](r, care.AdmissionRef(site))
+		at, _, err = care.Read(r, care.AdmissionKind, care.AdmissionRef(site).ID)
 		return err
 	}); err != nil {
 		return own, err

@@ -322,7 +322,7 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 func (n *Node) doors(ctx context.Context) []string {
 	var d nodes.Doors
 	err := n.ledger.View(ctx, func(r protocol.Reader) (err error) {
-		d, _, err = care.Read[nodes.Doors](r, nodes.DoorsRef)
+		d, _, err = care.Read(r, nodes.DoorsKind, nodes.DoorsRef.ID)
 		return err
 	})
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {

@@ -26,7 +26,7 @@ func TestTheScrubIsOfferedEveryPageOfPhotosAndRecordings(t *testing.T) {
 				id := care.ID(fmt.Sprint("m", n))
 				m := attachment.Media{State: attachment.Held, At: c.now().Add(-time.Duration(n) * time.Hour)}
 				m.Blob.Ref = blobs.Ref(seal.Sum([]byte(id))).String()
-				if _, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: attachment.KindMedia, ID: id}}, &m); err != nil {
+				if _, err := care.Write(tx, attachment.MediaKind, protocol.Draft{Ref: protocol.Ref{Kind: attachment.KindMedia, ID: id}}, &m); err != nil {
 					return err
 				}
 			}

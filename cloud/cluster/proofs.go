@@ -101,7 +101,7 @@ func (n *Node) publishOnce(ctx context.Context) error {
 func (n *Node) publishHead(ctx context.Context, ref protocol.Ref) error {
 	var last protocol.PublishedHead
 	err := n.ledger.View(ctx, func(r protocol.Reader) (err error) {
-		last, _, err = care.Read[protocol.PublishedHead](r, ref)
+		last, _, err = care.Read(r, care.HeadKind, ref.ID)
 		return err
 	})
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
@@ -119,7 +119,7 @@ func (n *Node) publishHead(ctx context.Context, ref protocol.Ref) error {
 	}
 	order := protocol.Order{Actor: protocol.Actor{ID: "ledger", Role: "system"}, Action: "ledger.head", Purpose: "operations", Lane: protocol.Administrative}
 	_, err = n.ledger.Do(ctx, order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &next)
+		_, err := care.Write(tx, care.HeadKind, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &next)
 		return err
 	})
 	return err

@@ -41,7 +41,7 @@ func (n *Node) unsynced(ctx context.Context, in subscribers.Wanted) (out []proto
 			return err
 		}
 		for _, site := range slices.Sorted(maps.Keys(through)) {
-			a, err := care.ReadOrNone[care.Admission](r, care.AdmissionRef(site))
+			a, err := care.ReadOrNone(r, care.AdmissionKind, care.AdmissionRef(site).ID)
 			if err != nil {
 				return err
 			}

@@ -126,7 +126,7 @@ func (c *agingCounty) newDisk() *copies.Copies {
 
 func (c *agingCounty) put(kind protocol.Kind, person care.ID, record any) {
 	_, err := c.ledger.Do(c.Context(), protocol.Order{Action: "test.seed"}, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: kind, ID: person}, Subject: person}, record)
+		_, err := care.Write(tx, care.As[any](kind), protocol.Draft{Ref: protocol.Ref{Kind: kind, ID: person}, Subject: person}, &record)
 		return err
 	})
 	c.must(err)

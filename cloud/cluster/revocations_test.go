@@ -31,8 +31,7 @@ func TestRevokedHostIsRefusedAtOnceAfterARestore(t *testing.T) {
 	}
 	_, err := c.ledger.Do(t.Context(), protocol.Order{Action: "test.seed"}, func(tx protocol.Tx) error {
 		admitted := care.Admission{Site: host.Site, Standing: care.Admitted, Box: host.Box, At: c.now()}
-		_, err := care.Write(tx, protocol.Draft{Ref: care.AdmissionRef(host.Site)}, &admitted)
-		return err
+		return care.Put(tx, care.AdmissionKind, care.AdmissionRef(host.Site).ID, &admitted)
 	})
 	c.must(err)
 	c.auditAndBackUp()

@@ -144,7 +144,7 @@ func (n *Node) dueSettings(ctx context.Context) SealedSettings {
 
 func (n *Node) ledgerSettings(ctx context.Context) (s nodes.Settings, err error) {
 	err = n.ledger.View(ctx, func(r protocol.Reader) (err error) {
-		s, err = care.ReadOrNone[nodes.Settings](r, nodes.SettingsRef)
+		s, err = care.ReadOrNone(r, nodes.SettingsKind, nodes.SettingsRef.ID)
 		return err
 	})
 	return s, err

@@ -24,7 +24,7 @@ type UpgradeStatus struct {
 
 // ReadUpgrade reads the UpgradeStatus from the county's records.
 func ReadUpgrade(r protocol.Reader) (UpgradeStatus, error) {
-	level, err := care.ReadOrNone[protocol.LedgerLevel](r, protocol.LevelRef)
+	level, err := care.ReadOrNone(r, care.LevelKind, protocol.LevelRef.ID)
 	if err != nil {
 		return UpgradeStatus{}, fmt.Errorf("read the ledger level: %w", err)
 	}

@@ -123,8 +123,7 @@ func (w *warden) known(ctx context.Context) (map[protocol.Position]quarantine.Pa
 	out := map[protocol.Position]quarantine.Parked{}
 	err := w.store.View(ctx, func(r protocol.Reader) error {
 		for _, state := range quarantine.Open {
-			found, err := care.All[quarantine.Parked](r, protocol.Query{Kind: quarantine.KindParked, Index: "state",
-				Match: []string{string(state)}})
+			found, err := care.All(r, quarantine.ParkedKind, quarantine.ParkedRecordsByState.Where(string(state)))
 			if err != nil {
 				return err
 			}

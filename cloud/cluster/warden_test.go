@@ -67,7 +67,7 @@ func TestTheQuarantineThatPeopleSeeIsTheLedgers(t *testing.T) {
 			t.Helper()
 			synctest.Wait()
 			err := store.View(ctx, func(r protocol.Reader) error {
-				rec, _, err := care.Read[quarantine.Parked](r, quarantine.Ref(p))
+				rec, _, err := care.Read(r, quarantine.ParkedKind, quarantine.Ref(p).ID)
 				if rec.State != want {
 					t.Errorf("%s is %q, want %q", p, rec.State, want)
 				}

@@ -132,7 +132,7 @@ func settled(s care.DeliveryState) bool {
 // look reads how an item stands writes its letter and asks the disclosure rule, all from one view.
 func (l *Loop) look(ctx context.Context, w *work) (state care.DeliveryState, letter Letter, err error) {
 	err = View(ctx, l.Store, l.Engine, func(r protocol.Reader) error {
-		d, _, err := care.Read[care.Delivery](r, care.DeliveryRef(l.Connector.Name(), w.Rev))
+		d, _, err := care.Read(r, care.DeliveryKind, care.DeliveryRef(l.Connector.Name(), w.Rev).ID)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err
 		}

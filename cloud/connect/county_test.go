@@ -38,7 +38,7 @@ func visits() care.Service {
 				if patient, _, ok := strings.Cut(string(v.Name), "."); ok {
 					draft.Subject = care.ID(patient)
 				}
-				_, err := care.Write(d, draft, &v)
+				_, err := care.Write(d, care.As[visit](draft.Ref.Kind), draft, &v)
 				return err
 			})},
 	}
@@ -87,8 +87,7 @@ func (c *county) set(name care.ID, state string) {
 func (c *county) agree(term care.Term) {
 	c.t.Helper()
 	_, err := c.store.Do(c.t.Context(), protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations}, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: care.UseRef(c.partner)}, &care.Use{Partner: true, Terms: []care.Term{term}})
-		return err
+		return care.Put(tx, care.UseKind, c.partner, &care.Use{Partner: true, Terms: []care.Term{term}})
 	})
 	if err != nil {
 		c.t.Fatal(err)
@@ -118,7 +117,7 @@ func (c *county) pass(d time.Duration) { time.Sleep(d); synctest.Wait() }
 func (c *county) said(what string) (d care.Delivery) {
 	c.t.Helper()
 	err := c.store.View(c.t.Context(), func(r protocol.Reader) (err error) {
-		d, _, err = care.Read[care.Delivery](r, care.DeliveryRef("far", c.revs[what]))
+		d, _, err = care.Read(r, care.DeliveryKind, care.DeliveryRef("far", c.revs[what]).ID)
 		return err
 	})
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {

@@ -63,7 +63,7 @@ func (l *Loop) cursorID() care.ID { return care.ID("connect." + l.Connector.Name
 func loadCursor(ctx context.Context, s protocol.Store, id care.ID) (protocol.Cursor, error) {
 	var p care.Progress
 	err := s.View(ctx, func(r protocol.Reader) (err error) {
-		p, _, err = care.Read[care.Progress](r, protocol.Ref{Kind: care.KindCursor, ID: id})
+		p, _, err = care.Read(r, care.CursorKind, id)
 		return err
 	})
 	if errors.Is(err, protocol.ErrNotFound) {
@@ -75,9 +75,7 @@ func loadCursor(ctx context.Context, s protocol.Store, id care.ID) (protocol.Cur
 func saveCursor(ctx context.Context, s protocol.Store, id care.ID, at protocol.Cursor) error {
 	order := protocol.Order{Actor: care.Machine("connect"), Action: "engine.progress", Purpose: care.ForOperations, Lane: protocol.Administrative}
 	_, err := s.Do(ctx, order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: care.KindCursor, ID: id}},
-			&care.Progress{Follower: string(id), Cursor: at, At: tx.Now()})
-		return err
+		return care.Put(tx, care.CursorKind, id, &care.Progress{Follower: string(id), Cursor: at, At: tx.Now()})
 	})
 	if err != nil {
 		return fmt.Errorf("save cursor of %s: %w", id, err)

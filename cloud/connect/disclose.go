@@ -130,7 +130,7 @@ func (l *Loop) takeReleases(it *protocol.Item) {
 	for n := range it.Change.Writes {
 		w := &it.Change.Writes[n]
 		ofNote := disclosure.SignedNote(w) != "" || w.Ref.Kind == chart.KindVisitNote && len(w.Parents) > 0
-		if ofNote || slices.Contains(disclosure.ResidentKinds, w.Ref.Kind) || w.Ref == care.UseRef(l.recipient()) {
+		if ofNote || slices.Contains(disclosure.ResidentKinds, w.Ref.Kind) || w.Ref == care.UseKind.Ref(l.recipient()) {
 			item := Item{Cursor: it.Cursor, Rev: it.Change.Rev(n), Ref: w.Ref, Subject: w.Subject}
 			l.waiting = append(l.waiting, &work{Item: item, cause: w})
 		}
@@ -194,7 +194,7 @@ func (l *Loop) staysWithheld(r protocol.Reader, d *care.Delivery, subject care.I
 func (l *Loop) withheldItems(r protocol.Reader, cause *protocol.Write) (found []care.Found[care.Delivery], err error) {
 	if cause == nil || cause.Subject == "" {
 		match := []string{l.Connector.Name(), string(delivery.Withheld)}
-		return care.All[care.Delivery](r, protocol.Query{Kind: care.KindDelivery, Index: "state", Match: match})
+		return care.All(r, care.DeliveryKind, care.DeliveriesByState.Where(match...))
 	}
 	persons, err := care.Names(r, cause.Subject)
 	if err != nil {
@@ -204,7 +204,7 @@ func (l *Loop) withheldItems(r protocol.Reader, cause *protocol.Write) (found []
 		persons = append(slices.Clip(persons), cause.Ref.ID)
 	}
 	for _, ref := range l.withheld.of(persons) {
-		d, rec, err := care.Read[care.Delivery](r, ref)
+		d, rec, err := care.Read(r, care.DeliveryKind, ref.ID)
 		if errors.Is(err, protocol.ErrNotFound) {
 			continue
 		}

@@ -49,7 +49,7 @@ func DueVersion(r protocol.Reader, to string, class *parts.DocumentClass, it Ite
 			return nil, err
 		}
 	}
-	own, err := care.ReadOrNone[care.Delivery](r, care.DeliveryRef(to, it.Rev))
+	own, err := care.ReadOrNone(r, care.DeliveryKind, care.DeliveryRef(to, it.Rev).ID)
 	if err != nil {
 		return nil, err
 	}
@@ -205,7 +205,7 @@ func (l *Loop) outdated(r protocol.Reader, class *parts.DocumentClass, cause *pr
 		if unasked || upgrade.leavesToOperator(class, &c) {
 			continue
 		}
-		released := separated != "" || cause.Ref == chart.VisitRef(care.ID(now.VisitID))
+		released := separated != "" || cause.Ref == chart.VisitNoteKind.Ref(care.ID(now.VisitID))
 		backfill := cause.Ref.Kind == delivery.KindCorrection && c.Unsent(r.Now())
 		if c.NeedsCorrection() || c.Due() && (c.Withdrawn || released) || backfill {
 			due = append(due, delivery.Mark{
@@ -222,7 +222,7 @@ func (l *Loop) hasReceipt(r protocol.Reader, about protocol.Ref) (bool, error) {
 }
 
 func recordsOf(r protocol.Reader, class *parts.DocumentClass, person care.ID) ([]care.Found[struct{}], error) {
-	return care.All[struct{}](r, protocol.Query{Kind: class.Kind, Index: "person", Match: []string{string(person)}})
+	return care.All(r, care.As[struct{}](class.Kind), protocol.Query{Kind: class.Kind, Index: "person", Match: []string{string(person)}})
 }
 
 // recordsOfSubject lists the records of a write's patient, and after an unlinking also those of the record that left.
@@ -242,7 +242,7 @@ func recordsOfSubject(r protocol.Reader, class *parts.DocumentClass, cause *prot
 // requested lists the records of the period that an operator wants corrected, if the request is for this connector.
 func (l *Loop) requested(r protocol.Reader, class *parts.DocumentClass, request *protocol.Write) ([]care.Found[struct{}], error) {
 	var asked delivery.Correction
-	if err := protocol.Decode(request.Value, &asked); err != nil || string(asked.System) != l.Connector.Name() {
+	if err := request.Decode(&asked); err != nil || string(asked.System) != l.Connector.Name() {
 		return nil, err
 	}
 	from, to, err := asked.Period()

@@ -254,7 +254,7 @@ func (l *Loop) again(it *protocol.Item) {
 	for i := range it.Change.Writes {
 		w := &it.Change.Writes[i]
 		var d care.Delivery
-		if w.Ref.Kind != care.KindDelivery || protocol.Decode(w.Value, &d) != nil || d.To != l.Connector.Name() {
+		if w.Ref.Kind != care.KindDelivery || w.Decode(&d) != nil || d.To != l.Connector.Name() {
 			continue
 		}
 		if it.Change.Action == delivery.Record && d.State != care.DeliveryPending { // a receipt

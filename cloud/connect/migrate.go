@@ -21,7 +21,7 @@ type upgrades struct {
 }
 
 func upgradesAfter(r protocol.Reader, at protocol.Cursor) (upgrades, error) {
-	p, err := care.ReadOrNone[care.Progress](r, protocol.Ref{Kind: care.KindCursor, ID: care.CountyReactor})
+	p, err := care.ReadOrNone(r, care.CursorKind, care.CountyReactor)
 	if err != nil {
 		return upgrades{}, err
 	}

@@ -18,10 +18,10 @@ import (
 func TestViewAppliesLinksAndWithdrawalsUnlessAskedByName(t *testing.T) {
 	service := caretest.People(chart.KindVisitNote, care.KindRetraction)
 	service.Contributes = []care.Contribution{care.Retractable{Kind: chart.KindVisitNote}}
-	site, note := caretest.New(t, service).County(), chart.VisitRef("n1")
+	site, note := caretest.New(t, service).County(), chart.VisitNoteKind.Ref("n1")
 	site.Register("walk-in", care.Person{Name: "石阿婆"})
 	site.Register("card", care.Person{Name: "石大妹"})
-	site.Seed(care.SameRef("walk-in"), "card", &care.Same{Person: "card", Other: "walk-in", On: true})
+	site.Seed(care.SameKind.Ref("walk-in"), "card", &care.Same{Person: "card", Other: "walk-in", On: true})
 	site.Seed(note, "card", map[string]string{"name": "病历"})
 	site.Seed(care.RetractionRef(note), "card", &care.Retraction{About: note})
 
@@ -29,15 +29,15 @@ func TestViewAppliesLinksAndWithdrawalsUnlessAskedByName(t *testing.T) {
 		Name string `json:"name"`
 	}
 	for ref, want := range map[protocol.Ref][2]named{
-		care.ResidentRef("walk-in"): {{"石大妹"}, {"石阿婆"}},
-		note:                        {{""}, {"病历"}},
+		care.ResidentKind.Ref("walk-in"): {{"石大妹"}, {"石阿婆"}},
+		note:                             {{""}, {"病历"}},
 	} {
 		var got [2]named
 		err := connect.View(t.Context(), site.Model, site.Engine, func(r protocol.Reader) (err error) {
-			if got[0], err = care.ReadOrNone[named](r, ref); err != nil {
+			if got[0], err = care.ReadOrNone(r, care.As[named](ref.Kind), ref.ID); err != nil {
 				return err
 			}
-			got[1], err = care.ReadStored[named](r, ref)
+			got[1], err = care.ReadStored(r, care.As[named](ref.Kind), ref.ID)
 			return err
 		})
 		if err != nil {

@@ -47,7 +47,7 @@ func (l *Loop) queue(w *work) protocol.Ref {
 	if _, independent := l.Connector.(Independent); independent || w.Subject == "" {
 		return w.Ref
 	}
-	return care.ResidentRef(w.Subject)
+	return care.ResidentKind.Ref(w.Subject)
 }
 
 // giveUp counts a failed exchange, and leaves the item to a person once more attempts are pointless.

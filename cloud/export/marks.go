@@ -66,7 +66,7 @@ func (e *exporter) protectedBySource(h *protocol.Head) (bool, error) {
 	case medicationdispense.KindHandout:
 		return prescription.Withheld(e.Snapshot, field("prescription"))
 	case report.KindImages:
-		return e.locked(diagnosticreport.Ref(field("report")))
+		return e.locked(diagnosticreport.ReportKind.Ref(field("report")))
 	case consult.KindCall:
 		return resource.CaseLocked(e.Snapshot, field("case"))
 	case attachment.KindMedia:
@@ -102,7 +102,7 @@ func (e *exporter) sentInLockedCase(photo *protocol.Head) (bool, error) {
 		if all[i].Ref.Kind != consult.KindEntry {
 			continue
 		}
-		entry, err := care.ReadOrNone[consult.Entry](e.Snapshot, all[i].Ref)
+		entry, err := care.ReadOrNone(e.Snapshot, consult.EntryKind, all[i].Ref.ID)
 		if err != nil {
 			return false, err
 		}

@@ -53,7 +53,7 @@ func (e *exporter) writeMedia(h *protocol.Head, m marks) error {
 	switch h.Ref.Kind {
 	case attachment.KindMedia:
 		var photo attachment.Media
-		if err := protocol.Decode(h.Value, &photo); err != nil {
+		if err := h.Decode(&photo); err != nil {
 			return err
 		}
 		absent := notCopied
@@ -63,7 +63,7 @@ func (e *exporter) writeMedia(h *protocol.Head, m marks) error {
 		return e.writeBlob(newMediaLine(h, m, blobFile(photo.Blob), photo.Blob.Type), photo.Blob.Ref, absent)
 	case report.KindImages:
 		var set report.ImageSet
-		if err := protocol.Decode(h.Value, &set); err != nil {
+		if err := h.Decode(&set); err != nil {
 			return err
 		}
 		for _, ref := range set.Images {
@@ -116,7 +116,7 @@ func (e *exporter) writeAttachments(h *protocol.Head, m marks) error {
 		return nil
 	}
 	var r diagnosticreport.Report
-	if err := protocol.Decode(h.Value, &r); err != nil {
+	if err := h.Decode(&r); err != nil {
 		return err
 	}
 	for _, a := range r.Attachments() {
@@ -163,7 +163,7 @@ func (e *exporter) writeRecordings(h *protocol.Head, m marks) error {
 }
 
 func segmentRef(s *consult.CallSegment) protocol.Ref {
-	return protocol.Ref{Kind: consult.KindCallSegment, ID: s.ID()}
+	return consult.CallSegmentKind.Ref(s.ID())
 }
 
 // writeRecording joins the segments that the backup has. It reads them twice, since the file's header lists them.

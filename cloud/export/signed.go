@@ -68,7 +68,7 @@ func (e *exporter) writeSignature(h *protocol.Head) error {
 		return nil
 	}
 	var s attestation.Signature
-	if err := protocol.Decode(h.Value, &s); err != nil {
+	if err := h.Decode(&s); err != nil {
 		return err
 	}
 	signed, m, err := e.signedRevision(&s)

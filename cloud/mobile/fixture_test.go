@@ -111,7 +111,7 @@ func (c *county) codes() (n int, newest string) {
 	for _, r := range []resident{c.mother, c.son} {
 		c.County().Look(func(rd protocol.Reader) error {
 			all, err := caretest.Collect[care.Notice](rd,
-				protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(r.ID)}})
+				care.NoticesByPerson.For(r.ID))
 			for _, f := range all {
 				text, err := f.Value.SMSText(rd)
 				if err != nil {

@@ -18,8 +18,8 @@ import (
 
 func TestTheContactPageNamesTheDoctorAndTheNumber(t *testing.T) {
 	c := newCounty(t, mobile.Options{})
-	c.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Site: "v01", Phone: "0000-5550301"})
-	c.County().Seed(care.StaffRef("n9"), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: "v01"})
+	c.County().Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Site: "v01", Phone: "0000-5550301"})
+	c.County().Seed(care.StaffKind.Ref("n9"), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: "v01"})
 	c.phone().signIn(c.mother).get("/identity/calling").says("区村医").says("0000-5550301").says("tel:00005550301")
 }
 

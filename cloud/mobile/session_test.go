@@ -17,7 +17,7 @@ import (
 
 func (c *county) phoneOf(r resident) (number string) {
 	c.County().Look(func(rd protocol.Reader) error {
-		p, _, err := care.Read[care.Person](rd, care.ResidentRef(r.ID))
+		p, _, err := care.Read(rd, care.ResidentKind, r.ID)
 		number = p.Phone
 		return err
 	})

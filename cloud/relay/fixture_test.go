@@ -46,7 +46,7 @@ func setUp(t *testing.T, c relay.Config) *fixture {
 	f := &fixture{World: w, t: t, county: w.County(), station: w.Station("v01"), dir: t.TempDir()}
 	f.station.Register(patient.ID, care.Person{Name: "Anna", Sex: "2", Birth: "1955-03-07"}, care.ConsentBasic, care.ConsentHealth)
 	for _, who := range []care.Actor{doctor, villageDoctor} {
-		f.county.Seed(care.StaffRef(who.ID), "", &care.StaffMember{Name: "Dr " + string(who.ID), Roles: []care.Role{who.Role}})
+		f.county.Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Name: "Dr " + string(who.ID), Roles: []care.Role{who.Role}})
 	}
 	f.seedCase(caseID, consultation.Active)
 	c.Listen, c.Engine, c.Now, c.Log = "127.0.0.1:0", f.county.Engine, time.Now, slog.New(slog.NewTextHandler(t.Output(), nil))
@@ -69,7 +69,7 @@ func setUp(t *testing.T, c relay.Config) *fixture {
 }
 
 func (f *fixture) seedCase(id care.ID, state consultation.State) {
-	f.county.Seed(consultation.Ref(id), patient.ID, &consultation.Case{
+	f.county.Seed(consultation.CaseKind.Ref(id), patient.ID, &consultation.Case{
 		ID: id, Type: consultation.Question, Mode: consultation.ByVideo, Person: patient.ID, Site: "v01", Terms: "1", Doctor: doctor.ID,
 		State: state, At: f.Now(), Queued: f.Now(), Accepted: f.Now(), Answered: f.Now(),
 	})
@@ -103,7 +103,7 @@ func (f *fixture) join(who care.Actor) *relaytest.Client {
 
 func (f *fixture) segments() (out []consult.CallSegment) {
 	f.county.Look(func(r protocol.Reader) error {
-		found, err := caretest.Collect[consult.CallSegment](r, protocol.Query{Kind: consult.KindCallSegment, Index: "all"})
+		found, err := caretest.Collect[consult.CallSegment](r, consult.AllCallSegments)
 		for _, s := range found {
 			out = append(out, s.Value)
 		}

@@ -44,7 +44,7 @@ func TestTelephoneNextLecturesAndCodeInABrowser(t *testing.T) {
 		t.Skip("needs a browser")
 	}
 	c := newChannel(t)
-	c.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "样例村卫生站", Phone: "0000-1234567"})
+	c.County().Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "样例村卫生站", Phone: "0000-1234567"})
 	server := httptest.NewServer(c)
 	t.Cleanup(server.Close)
 	tab := webtest.Browser(t, 1280, 720)

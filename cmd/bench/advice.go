@@ -21,8 +21,7 @@ func adviceSearch(r *run) error {
 	defer db.Close()
 	order := protocol.Order{Actor: care.Machine("bench"), Action: "catalogue.online", Lane: protocol.Administrative}
 	if _, err := db.Do(r.ctx, order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: care.ItemRef(advice.Item)}, &care.Item{State: care.ItemOnline})
-		return err
+		return care.Put(tx, care.ItemKind, care.ItemRef(advice.Item).ID, &care.Item{State: care.ItemOnline})
 	}); err != nil {
 		return err
 	}

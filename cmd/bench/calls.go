@@ -109,13 +109,13 @@ func startCall(ctx context.Context, station *cell.Station, person care.ID) (pair
 		care.ConsentRef(person, care.ConsentHealth): care.Consent{
 			Person: person, Purpose: care.ConsentHealth, Version: now.Format(time.DateOnly), Given: true, At: now,
 		},
-		consultation.Ref(person): consultation.Case{
+		consultation.CaseKind.Ref(person): consultation.Case{
 			ID: person, Type: consultation.Question, Mode: consultation.ByVideo, Person: person, Site: station.Site,
 			State: consultation.Active, At: now, Answered: now,
 		},
 	}
 	for _, who := range parties {
-		ref := protocol.Ref{Kind: consult.KindCallConsent, ID: who.ID}
+		ref := consult.CallConsentKind.Ref(who.ID)
 		records[ref] = consult.CallConsent{Case: person, By: who.ID, Role: who.Role, Mode: consultation.ByVideo, At: now}
 	}
 	frame, err := station.Journal(1, func(_ int, c *protocol.Change) error {

@@ -73,7 +73,7 @@ func writeHistoryDay(tx protocol.Tx, person care.ID, daysAgo int) (err error) {
 	at := tx.Now().AddDate(0, 0, -daysAgo)
 	put := func(kind protocol.Kind, value any) protocol.Ref {
 		ref := protocol.Ref{Kind: kind, ID: tx.NewID()}
-		_, writeErr := care.Write(tx, protocol.Draft{Ref: ref, Subject: person}, value)
+		_, writeErr := care.Write(tx, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: person}, &value)
 		err = cmp.Or(err, writeErr)
 		return ref
 	}

@@ -160,7 +160,7 @@ func (c *salesCounter) receive(ctx context.Context, lot medicationdispense.Lot) 
 func (c *salesCounter) closeTill(ctx context.Context) error {
 	var till billing.Till
 	err := c.db.View(ctx, func(r protocol.Reader) (err error) {
-		till, err = care.ReadOrNone[billing.Till](r, billing.TillRef("v01", cashier.ID))
+		till, err = care.ReadOrNone(r, billing.TillKind, billing.TillRef("v01", cashier.ID).ID)
 		return err
 	})
 	if err != nil {
@@ -187,7 +187,7 @@ func writeSentVisit(tx protocol.Tx, id, person care.ID) error {
 	note := chart.Note{Person: person, Site: "v01", By: cashier.ID, At: tx.Now(), NoteText: chart.NoteText{
 		Complaint: "复诊配药", Allergies: "无", Diagnosis: "原发性高血压", Code: "I10",
 	}}
-	if _, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef(id), Subject: person}, &note); err != nil {
+	if err := care.Put(tx, chart.VisitNoteKind, id, &note); err != nil {
 		return err
 	}
 	p := chart.Prescription{Person: person, Site: "v01", By: cashier.ID, At: tx.Now(), Note: id}
@@ -207,20 +207,18 @@ func writeSentVisit(tx protocol.Tx, id, person care.ID) error {
 			Fen:      m.Fen,
 		})
 	}
-	rev, err := care.Write(tx, protocol.Draft{Ref: chart.PrescriptionRef(id), Subject: person}, &p)
+	rev, err := care.Write(tx, chart.PrescriptionKind, protocol.Draft{Ref: chart.PrescriptionKind.Ref(id), Subject: person}, &p)
 	if err != nil {
 		return err
 	}
-	_, err = care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: medicationrequest.KindReview, ID: id}, Subject: person},
-		&medicationrequest.Review{
-			Person:   person,
-			By:       cashier.ID,
-			Site:     "v01",
-			Revision: rev.String(),
-			State:    medicationrequest.Sent,
-			Signed:   tx.Now(),
-			At:       tx.Now(),
-			Until:    p.Until(),
-		})
-	return err
+	return care.Put(tx, medicationrequest.ReviewKind, id, &medicationrequest.Review{
+		Person:   person,
+		By:       cashier.ID,
+		Site:     "v01",
+		Revision: rev.String(),
+		State:    medicationrequest.Sent,
+		Signed:   tx.Now(),
+		At:       tx.Now(),
+		Until:    p.Until(),
+	})
 }

@@ -72,7 +72,7 @@ func writeStationMonth(tx protocol.Tx, station, monthsAgo, people int) (err erro
 	at := time.Date(year, month-time.Month(monthsAgo), 1, 0, 0, 0, 0, care.Zone)
 	site := protocol.Site(fmt.Sprintf("s%03d", station))
 	put := func(kind protocol.Kind, id, person care.ID, value any) {
-		_, writeErr := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: kind, ID: id}, Subject: person}, value)
+		_, writeErr := care.Write(tx, care.As[any](kind), protocol.Draft{Ref: protocol.Ref{Kind: kind, ID: id}, Subject: person}, &value)
 		err = cmp.Or(err, writeErr)
 	}
 	if monthsAgo == 0 {

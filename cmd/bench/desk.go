@@ -50,11 +50,10 @@ func slips(r *run) error {
 	if _, err := db.Do(ctx, order, func(tx protocol.Tx) error {
 		a := appointment.Appointment{Person: person, Number: "V01-300107-003", State: appointment.Booked, Org: "c1", Department: "c1-03",
 			Start: tx.Now().Add(time.Hour), End: tx.Now().Add(2 * time.Hour), Site: "v01", At: tx.Now()}
-		if _, err := care.Write(tx, protocol.Draft{Ref: care.ResidentRef(person), Subject: person}, &care.Person{Name: "王样例", Sex: "2", Birth: "1950-03-07"}); err != nil {
+		if _, err := care.Write(tx, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(person), Subject: person}, &care.Person{Name: "王样例", Sex: "2", Birth: "1950-03-07"}); err != nil {
 			return err
 		}
-		_, err := care.Write(tx, protocol.Draft{Ref: appointment.AppointmentRef(booking), Subject: person}, &a)
-		return err
+		return care.Put(tx, appointment.AppointmentKind, booking, &a)
 	}); err != nil {
 		return err
 	}

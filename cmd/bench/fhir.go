@@ -132,18 +132,18 @@ func fhirVisit(tx protocol.Tx, n, visit int) (note protocol.Ref, err error) {
 	person, at := care.ID(fmt.Sprint("p", n)), time.Date(2025, time.Month(1+visit), 1+n%28, 9, 0, 0, 0, care.Zone)
 	write := func(ref protocol.Ref, v any) {
 		if err == nil {
-			_, err = care.Write(tx, protocol.Draft{Ref: ref, Subject: person}, v)
+			_, err = care.Write(tx, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: person}, &v)
 		}
 	}
 	if visit == 0 {
-		write(care.ResidentRef(person), &care.Person{Name: "王样例", Sex: "2", Birth: "1950-03-07", Home: "v01"})
+		write(care.ResidentKind.Ref(person), &care.Person{Name: "王样例", Sex: "2", Birth: "1950-03-07", Home: "v01"})
 	}
-	note = chart.VisitRef(tx.NewID())
+	note = chart.VisitNoteKind.Ref(tx.NewID())
 	write(note, &chart.Note{Person: person, Site: "v01", By: "v11", At: at, NoteText: chart.NoteText{
 		Complaint: "头晕三天", Illness: "三天前劳累后头晕，休息后缓解，无恶心呕吐。", Allergies: "无", Findings: "神志清，心律齐。",
 		Diagnosis: "高血压", Code: []string{"I10", "E11.9", "J06.9", "K29.7"}[n%4], Plan: "低盐饮食，按时服药，两周后复查。",
 	}})
-	write(observation.Ref(tx.NewID()), &observation.Observation{
+	write(observation.ObservationKind.Ref(tx.NewID()), &observation.Observation{
 		Person: person, Site: "v01", Code: "85354-9", ObservedAt: at, Status: observation.Final, Values: []observation.Value{
 			{Code: "8480-6", Value: "148", Unit: "mm[Hg]", Quality: observation.OK, Flag: observation.High},
 			{Code: "8462-4", Value: "88", Unit: "mm[Hg]", Quality: observation.OK, Flag: observation.Normal},

@@ -131,7 +131,7 @@ func (r *run) fillMonth(store protocol.Store, p *regulator.Pusher, b *subscriber
 			for i := from; i < from+perChange && err == nil; i++ {
 				person, at := care.ID(fmt.Sprint("p", i%5000)), first.Add(30*24*time.Hour/time.Duration(n)*time.Duration(i))
 				note := chart.Note{Person: person, Site: "v01", By: "v11", At: at, NoteText: chart.NoteText{Diagnosis: "高血压", Code: "I10"}}
-				_, err = care.Write(tx, protocol.Draft{Ref: chart.VisitRef(tx.NewID()), Subject: person}, &note)
+				err = care.Put(tx, chart.VisitNoteKind, tx.NewID(), &note)
 			}
 			return err
 		})
@@ -139,14 +139,13 @@ func (r *run) fillMonth(store protocol.Store, p *regulator.Pusher, b *subscriber
 	if err != nil {
 		return nil, err
 	}
-	ref := protocol.Ref{Kind: subscribers.KindBatch, ID: care.ID(b.From)}
+	ref := subscribers.BatchKind.Ref(care.ID(b.From))
 	change, err := store.Do(r.ctx, order, func(tx protocol.Tx) error {
-		if _, err := care.Write(tx, protocol.Draft{Ref: ref}, b); err != nil {
+		if err := care.Put(tx, subscribers.BatchKind, ref.ID, b); err != nil {
 			return err
 		}
 		who := subscribers.Subscriber{Name: b.Subscriber, Reads: []string{b.Class}, Key: "bench"}
-		_, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: subscribers.KindSubscriber, ID: care.ID(who.Name)}}, &who)
-		return err
+		return care.Put(tx, subscribers.SubscriberKind, care.ID(who.Name), &who)
 	})
 	if err != nil {
 		return nil, err

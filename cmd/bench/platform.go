@@ -29,11 +29,10 @@ func platformUpload(r *run) error {
 	order := protocol.Order{Actor: care.Machine("bench"), Action: "bench.fill", Lane: protocol.Clinical}
 	if _, err := l.Do(r.ctx, order, func(tx protocol.Tx) error {
 		hospital := &care.Organisation{Name: "示范县人民医院", Type: "county-hospital", Code: "12990101000000019T"}
-		if _, err := care.Write(tx, protocol.Draft{Ref: care.OrganisationRef("c1")}, hospital); err != nil {
+		if err := care.Put(tx, care.OrganisationKind, "c1", hospital); err != nil {
 			return err
 		}
-		_, err := care.Write(tx, protocol.Draft{Ref: care.StaffRef("v11")}, &care.StaffMember{Name: "林医生", Organisation: "c1"})
-		return err
+		return care.Put(tx, care.StaffKind, "v11", &care.StaffMember{Name: "林医生", Organisation: "c1"})
 	}); err != nil {
 		return err
 	}
@@ -66,8 +65,8 @@ func signedVisit(tx protocol.Tx, patient, visit int) error {
 	if err != nil {
 		return err
 	}
-	draft := protocol.Draft{Ref: protocol.Ref{Kind: attestation.KindSignature, ID: tx.NewID()}, Subject: note.Head().Subject}
-	_, err = care.Write(tx, draft, map[string]any{
+	draft := protocol.Draft{Ref: attestation.SignatureKind.Ref(tx.NewID()), Subject: note.Head().Subject}
+	_, err = care.Write(tx, care.As[map[string]any](draft.Ref.Kind), draft, &map[string]any{
 		"record":   ref.String(),
 		"revision": note.Head().String(),
 		"as":       "author",

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/cmd/sandbox/peer/line"
 	"xiangyi/protocol"
+	"xiangyi/protocol/care"
 )
 
 // sampled pulls while the line's bytes are counted 50 times a second, and gives
@@ -101,7 +102,7 @@ func (m *meeting) follow(ctx context.Context, person protocol.ID) error {
 	}
 	order := protocol.Order{Actor: protocol.Actor{ID: "bench", Role: "system"}, Action: "bench.follow", Purpose: "care", Lane: protocol.Administrative}
 	_, err = m.station.Do(ctx, order, func(tx protocol.Tx) error {
-		_, err := tx.Put(protocol.Draft{Ref: protocol.Ref{Kind: protocol.KindFollow, ID: protocol.ID(site) + "." + person}, Value: value, Scopes: []protocol.Scope{protocol.SiteScope(site)}})
+		_, err := tx.Put(protocol.Draft{Ref: care.FollowKind.Ref(protocol.ID(site) + "." + person), Value: value, Scopes: []protocol.Scope{protocol.SiteScope(site)}})
 		return err
 	})
 	return err

@@ -229,7 +229,7 @@ func soldOnce(g *cell.Group, told int) error {
 	err := g.Feed(g.Nodes[0], func(_ protocol.Cursor, c *protocol.Change) error {
 		for i := range c.Writes {
 			var a appointment.Appointment
-			if w := &c.Writes[i]; c.Action == "appointment.book" && c.Outcome == protocol.Done && w.Ref.Kind == appointment.KindAppointment && protocol.Decode(w.Value, &a) == nil {
+			if w := &c.Writes[i]; c.Action == "appointment.book" && c.Outcome == protocol.Done && w.Ref.Kind == appointment.KindAppointment && w.Decode(&a) == nil {
 				bought[a.Slot]++
 			}
 		}

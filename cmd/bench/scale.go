@@ -111,11 +111,10 @@ func writePressure(tx protocol.Tx, person care.ID, at time.Time, offset int) err
 	value := func(code string, base int) observation.Value {
 		return observation.Value{Code: code, Unit: "mm[Hg]", Value: protocol.Decimal(fmt.Sprint(base + offset)), Quality: observation.OK}
 	}
-	_, err := care.Write(tx, protocol.Draft{Ref: observation.Ref(tx.NewID()), Subject: person}, &observation.Observation{
+	return care.Put(tx, observation.ObservationKind, tx.NewID(), &observation.Observation{
 		Person: person, Site: site, Code: "85354-9", ObservedAt: at, Received: at, Status: observation.Final, Quality: observation.OK,
 		Values: []observation.Value{value("8480-6", 110), value("8462-4", 65)},
 	})
-	return err
 }
 
 func (s *scaleStation) restart(r *run) error {

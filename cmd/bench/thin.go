@@ -16,6 +16,7 @@ import (
 
 	"xiangyi/cmd/sandbox/peer/line"
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/records/observation"
 	"xiangyi/replication/store"
 )
 
@@ -51,7 +52,7 @@ func (m *meeting) backlog(ctx context.Context, lane protocol.Lane, n int, record
 		}
 		order := protocol.Order{Actor: protocol.Actor{ID: "bench", Role: "system"}, Action: "bench.fill", Purpose: "care", Lane: lane, Subject: person, Key: word(16)}
 		_, err = m.station.Do(ctx, order, func(tx protocol.Tx) error {
-			_, err := tx.Put(protocol.Draft{Ref: protocol.Ref{Kind: "observation", ID: tx.NewID()}, Subject: person, Value: value})
+			_, err := tx.Put(protocol.Draft{Ref: observation.ObservationKind.Ref(tx.NewID()), Subject: person, Value: value})
 			return err
 		})
 		return err

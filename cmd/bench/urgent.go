@@ -203,7 +203,7 @@ func (c *clinic) knows(ctx context.Context, person care.ID) error {
 	for {
 		changed, held := c.station.Changed(), false
 		err := c.station.View(ctx, func(r protocol.Reader) error {
-			p, err := r.Get(care.ResidentRef(person))
+			p, err := r.Get(care.ResidentKind.Ref(person))
 			held = err == nil && p.Heads[0].Level != protocol.SavedHere
 			return err
 		})

@@ -176,7 +176,7 @@ func (v *village) book(n int) care.ID {
 	v.until(string(v.site)+" sells a slot", func() bool {
 		var free []care.ID
 		err := v.db.View(v.Context(), func(r protocol.Reader) error {
-			all, err := caretest.Collect[appointment.Slot](r, protocol.Query{Kind: appointment.KindSlot, Index: "holder", Match: []string{string(v.site), "free"}, From: time.Now()})
+			all, err := caretest.Collect[appointment.Slot](r, appointment.SlotsByHolder.Where(string(v.site), "free").Since(time.Now()))
 			for _, s := range all {
 				if strings.HasPrefix(string(s.Value.Department), "c1-") {
 					free = append(free, s.Ref.ID)
@@ -408,7 +408,7 @@ func (b *burning) hasTask(prefix string) (found bool) {
 	}
 	trust := ledger.Trust{Keys: seal.Derived(b.secrets), County: b.secrets.Key.Public(), Rand: rand.Reader}
 	if _, _, err := ledger.ProveChain(b.Context(), from, chain, b.TempDir(), trust, func(r protocol.Reader) error {
-		q := protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Supervisor), "open"}}
+		q := care.TasksByFor.Where(string(care.Supervisor), "open")
 		all, err := caretest.Collect[care.Task](r, q)
 		for _, t := range all {
 			found = found || strings.HasPrefix(string(t.Ref.ID), prefix)

@@ -68,7 +68,7 @@ func (u *upgradeReport) read(r protocol.Reader, services []care.Service) (err er
 	if u.finished != nil {
 		u.status = *u.finished
 	}
-	stored, err := care.ReadOrNone[protocol.LedgerLevel](r, protocol.LevelRef)
+	stored, err := care.ReadOrNone(r, care.LevelKind, protocol.LevelRef.ID)
 	if err != nil {
 		return fmt.Errorf("read the ledger level: %w", err)
 	}
@@ -133,7 +133,7 @@ func releaseOf(r protocol.Reader) (string, error) {
 
 func (u *upgradeReport) readIndexes(r protocol.Reader, kinds []protocol.KindSpec) error {
 	for _, kind := range kinds {
-		stored, err := care.ReadOrNone[protocol.KindSpec](r, protocol.Ref{Kind: protocol.KindKind, ID: care.ID(kind.Kind)})
+		stored, err := care.ReadOrNone(r, care.As[protocol.KindSpec](protocol.KindKind), care.ID(kind.Kind))
 		if err != nil {
 			return err
 		}

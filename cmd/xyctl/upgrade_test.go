@@ -29,7 +29,7 @@ func TestUpgradeCheckPrintsWhatAppliesToEachRelease(t *testing.T) {
 	} {
 		services := roster.Services()
 		w := caretest.New(t, services...)
-		w.County().Seed(care.StaffRef("d01"), "", &care.StaffMember{Login: "zeng", Suspended: true})
+		w.County().Seed(care.StaffKind.Ref("d01"), "", &care.StaffMember{Login: "zeng", Suspended: true})
 		if release != firstRelease {
 			spec := protocol.KindSpec{Kind: payment.KindMandate}
 			w.County().Seed(protocol.Ref{Kind: protocol.KindKind, ID: care.ID(spec.Kind)}, "", &spec)

@@ -29,13 +29,13 @@ func (r *room) waiting() {
 	_, err := r.store.Do(r.Context(), order, func(tx protocol.Tx) error {
 		session := appointment.Session{Doctor: "vd01", Department: "v01-03", Org: "v01", Date: now.In(care.Zone).Format(time.DateOnly), Half: "am", From: now.Add(-time.Hour), To: now.Add(time.Hour), Minutes: 10, State: appointment.SessionOpen}
 		put := func(ref protocol.Ref, subject care.ID, record any) error {
-			_, err := care.Write(tx, protocol.Draft{Ref: ref, Subject: subject}, record)
+			_, err := care.Write(tx, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: subject}, &record)
 			return err
 		}
 		for ref, record := range map[protocol.Ref]any{
-			care.StaffRef("vd01"):                             &care.StaffMember{Name: "石医生", Login: "vd01", Organisation: "v01", Roles: []care.Role{care.Doctor}},
-			care.OrganisationRef("v01"):                       &care.Organisation{Name: "青石村卫生站", Site: "v01"},
-			appointment.SessionRef(clinic):                    &session,
+			care.StaffKind.Ref("vd01"):                        &care.StaffMember{Name: "石医生", Login: "vd01", Organisation: "v01", Roles: []care.Role{care.Doctor}},
+			care.OrganisationKind.Ref("v01"):                  &care.Organisation{Name: "青石村卫生站", Site: "v01"},
+			appointment.SessionKind.Ref(clinic):               &session,
 			{Kind: identity.KindCredential, ID: "staff-vd01"}: &identity.Credential{Holder: "vd01", Staff: true, Hash: hashed, Set: now},
 		} {
 			if err := put(ref, "", record); err != nil {
@@ -45,11 +45,11 @@ func (r *room) waiting() {
 		queue := appointment.Queue{}
 		for i, name := range []string{"王样例", "张试用"} {
 			id := care.ID([]string{"p1", "p2"}[i])
-			if err := put(care.ResidentRef(id), id, &care.Person{Name: name, Sex: "2", Birth: "1950-03-07", Registered: now}); err != nil {
+			if err := put(care.ResidentKind.Ref(id), id, &care.Person{Name: name, Sex: "2", Birth: "1950-03-07", Registered: now}); err != nil {
 				return err
 			}
 			a := appointment.Appointment{Person: id, Number: "V01-00" + string(rune('1'+i)), State: appointment.CheckedIn, Session: clinic, Org: "v01", Department: "v01-03", Doctor: "vd01", Start: now, End: now.Add(time.Hour), Turn: i + 1, At: now, Changed: now}
-			if err := put(appointment.AppointmentRef("a"+id), id, &a); err != nil {
+			if err := put(appointment.AppointmentKind.Ref("a"+id), id, &a); err != nil {
 				return err
 			}
 			queue.Places = append(queue.Places, appointment.Place{Appointment: "a" + id, Turn: i + 1, State: appointment.Waiting, Step: 1, At: now, Site: "v01"})
@@ -139,7 +139,7 @@ func TestStaffSignInWithThePINOfTheComputer(t *testing.T) {
 	picture(t, tab, "signin-wrong")
 	has(t, "the right one", leads(t, tab, with("271828")), "今日预约")
 	err := r.store.View(t.Context(), func(rd protocol.Reader) error {
-		a, _, err := care.Read[identity.Attempts](rd, protocol.Ref{Kind: identity.KindAttempts, ID: "staff-vd01.v01"})
+		a, _, err := care.Read(rd, identity.AttemptsKind, "staff-vd01.v01")
 		if a.Signed.IsZero() {
 			t.Error("nothing was signed")
 		}

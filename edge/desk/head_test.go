@@ -17,12 +17,10 @@ func (r *room) noted(person care.ID, allergies string, at time.Time) {
 	order := protocol.Order{Actor: care.Machine("setup"), Action: "test.plant", Purpose: care.ForOperations, Lane: protocol.Clinical}
 	_, err := r.store.Do(r.Context(), order, func(tx protocol.Tx) error {
 		yes := care.Consent{Person: person, Purpose: care.ConsentHealth, Given: true}
-		if _, err := care.Write(tx, protocol.Draft{Ref: care.ConsentRef(person, care.ConsentHealth), Subject: person}, &yes); err != nil {
+		if err := care.Put(tx, care.ConsentKind, care.ConsentRef(person, care.ConsentHealth).ID, &yes); err != nil {
 			return err
 		}
-		_, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef(tx.NewID()), Subject: person},
-			&chart.Note{Person: person, Site: "v01", By: "vd01", At: at, NoteText: chart.NoteText{Complaint: "咳嗽", Allergies: allergies, Diagnosis: "感冒", Plan: "多喝水"}})
-		return err
+		return care.Put(tx, chart.VisitNoteKind, tx.NewID(), &chart.Note{Person: person, Site: "v01", By: "vd01", At: at, NoteText: chart.NoteText{Complaint: "咳嗽", Allergies: allergies, Diagnosis: "感冒", Plan: "多喝水"}})
 	})
 	if err != nil {
 		r.Fatal(err)

@@ -19,21 +19,20 @@ func (r *room) toddler() {
 	order := protocol.Order{Actor: care.Machine("setup"), Action: "test.plant", Purpose: care.ForOperations}
 	_, err := r.store.Do(r.Context(), order, func(tx protocol.Tx) error {
 		child := care.Person{Name: "王样例", Sex: "2", Birth: now.AddDate(-3, 0, 0).Format(time.DateOnly), Home: "v01"}
-		if _, err := care.Write(tx, protocol.Draft{Ref: care.ResidentRef("p1"), Subject: "p1"}, &child); err != nil {
+		if _, err := care.Write(tx, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref("p1"), Subject: "p1"}, &child); err != nil {
 			return err
 		}
 		weight := observation.Observation{Person: "p1", Site: "v01", ObservedAt: now, Status: observation.Final,
 			Values: []observation.Value{{Code: "29463-7", Value: "11", Unit: "kg", Quality: observation.OK}}}
 		ref := protocol.Ref{Kind: observation.KindObservation, ID: tx.NewID()}
-		if _, err := care.Write(tx, protocol.Draft{Ref: ref, Subject: "p1"}, &weight); err != nil {
+		if err := care.Put(tx, observation.ObservationKind, ref.ID, &weight); err != nil {
 			return err
 		}
-		_, err := care.Write(tx, protocol.Draft{Ref: chart.MedicineRef("paracetamol")}, &chart.Medicine{
+		return care.Put(tx, chart.MedicineKind, "paracetamol", &chart.Medicine{
 			Generic: "对乙酰氨基酚片", Form: "01", Strength: "0.5g", Unit: "g", Piece: "片", Each: "0.5", Pack: 10,
 			Ingredients: []string{"paracetamol"}, Routes: []string{"1"}, Usual: "0.5", Often: "tid", Most: "2",
 			Keys: pinyin.Index("对乙酰氨基酚片"),
 		})
-		return err
 	})
 	if err != nil {
 		r.Fatal(err)

@@ -17,18 +17,17 @@ func TestDoctorOpensAWithheldMedicineFromTheBanner(t *testing.T) {
 	order := protocol.Order{Actor: care.Machine("setup"), Action: "test.seed", Purpose: care.ForCare, Lane: protocol.Clinical}
 	_, err := r.store.Do(t.Context(), order, func(tx protocol.Tx) error {
 		consent := protocol.Draft{Ref: care.ConsentRef("p1", care.ConsentHealth), Subject: "p1"}
-		if _, err := care.Write(tx, consent, &care.Consent{Person: "p1", Purpose: care.ConsentHealth, Given: true}); err != nil {
+		if _, err := care.Write(tx, care.ConsentKind, consent, &care.Consent{Person: "p1", Purpose: care.ConsentHealth, Given: true}); err != nil {
 			return err
 		}
 		source := protocol.Draft{Ref: protocol.Ref{Kind: "prescription", ID: "rx1"}, Subject: "p1", Class: protocol.ClassSensitive}
-		if _, err := care.Write(tx, source, map[string]any{"person": "p1", "at": tx.Now(), "diagnosis": "精神分裂症"}); err != nil {
+		if _, err := care.Write(tx, care.As[map[string]any](source.Ref.Kind), source, &map[string]any{"person": "p1", "at": tx.Now(), "diagnosis": "精神分裂症"}); err != nil {
 			return err
 		}
-		_, err := care.Write(tx, protocol.Draft{Ref: chart.MedicationStatementRef("t1"), Subject: "p1"}, &chart.MedicationStatement{
+		return care.Put(tx, chart.MedicationStatementKind, "t1", &chart.MedicationStatement{
 			Person: "p1", Name: "利培酮片", Amount: "1 片", Because: source.Ref,
 			From: tx.Now().Format(time.DateOnly), Until: "2199-12-31",
 		})
-		return err
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -55,15 +55,15 @@ func TestHomeListsADayOf200Visits(t *testing.T) {
 	order := protocol.Order{Actor: care.Machine("setup"), Action: "test.plant", Purpose: care.ForOperations}
 	plant := func(ref protocol.Ref, subject care.ID, record any) {
 		if _, err := r.store.Do(r.Context(), order, func(tx protocol.Tx) error {
-			_, err := care.Write(tx, protocol.Draft{Ref: ref, Subject: subject}, record)
+			_, err := care.Write(tx, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: subject}, &record)
 			return err
 		}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	plant(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
+	plant(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
 	for _, id := range []care.ID{"vd01", "vd02"} {
-		plant(care.StaffRef(id), "", &care.StaffMember{Name: "石医生", Organisation: "v01", Roles: care.Roles(care.Doctor)})
+		plant(care.StaffKind.Ref(id), "", &care.StaffMember{Name: "石医生", Organisation: "v01", Roles: care.Roles(care.Doctor)})
 	}
 	colleague := httptest.NewRecorder()
 	session := web.Session{Actor: caretest.Staff("vd02", care.Doctor), Idle: time.Hour, Most: time.Hour}
@@ -75,7 +75,7 @@ func TestHomeListsADayOf200Visits(t *testing.T) {
 			r.cookie = colleague.Result().Cookies()[0]
 		}
 		id := care.ID(fmt.Sprint("q", n))
-		plant(care.ResidentRef(id), id, &care.Person{Name: "样例", Sex: "1", Birth: "1970-03-07", Home: "v01"})
+		plant(care.ResidentKind.Ref(id), id, &care.Person{Name: "样例", Sex: "1", Birth: "1970-03-07", Home: "v01"})
 		plant(care.ConsentRef(id, care.ConsentHealth), id, &care.Consent{Person: id, Purpose: care.ConsentHealth, Given: true, At: time.Now()})
 		r.ask("POST", "/do/visit.check-in", "person="+string(id))
 		if n < 200 {

@@ -67,7 +67,7 @@ func TestDoctorReleasesAWithheldNote(t *testing.T) {
 	order := protocol.Order{Actor: care.Machine("setup"), Action: "test.seed", Purpose: care.ForCare, Lane: protocol.Clinical}
 	_, err := r.store.Do(t.Context(), order, func(tx protocol.Tx) error { // the list omits patients without consent
 		consent := protocol.Draft{Ref: care.ConsentRef("p1", care.ConsentHealth), Subject: "p1"}
-		_, err := care.Write(tx, consent, &care.Consent{Person: "p1", Purpose: care.ConsentHealth, Given: true})
+		_, err := care.Write(tx, care.ConsentKind, consent, &care.Consent{Person: "p1", Purpose: care.ConsentHealth, Given: true})
 		return err
 	})
 	if err != nil {

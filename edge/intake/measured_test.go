@@ -23,12 +23,11 @@ func village() care.Service {
 	return care.Service{Name: "village", Kinds: []care.Kind{spec(care.KindResident), spec(care.KindConsent)}, Actions: []care.Action{
 		care.Do(care.Action{Name: "village.settle", Roles: []care.Role{care.System}, Purpose: care.ForIdentity, Lane: protocol.Clinical},
 			func(d *care.Deed, p care.Person) error {
-				if _, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef("p-1"), Subject: "p-1"}, &p); err != nil {
+				if _, err := care.Write(d, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref("p-1"), Subject: "p-1"}, &p); err != nil {
 					return err
 				}
 				c := care.Consent{Person: "p-1", Purpose: care.ConsentHealth, Given: true, At: d.Now()}
-				_, err := care.Write(d, protocol.Draft{Ref: care.ConsentRef("p-1", care.ConsentHealth), Subject: "p-1"}, &c)
-				return err
+				return care.Put(d, care.ConsentKind, care.ConsentRef("p-1", care.ConsentHealth).ID, &c)
 			})}}
 }
 

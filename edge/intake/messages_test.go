@@ -70,10 +70,10 @@ func (b inbox) send(device, topic, payload string) {
 func (b inbox) worklist() string {
 	var out []string
 	b.site.Look(func(r protocol.Reader) error {
-		q := protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Doctor), "open"}}
+		q := care.TasksByFor.Where(string(care.Doctor), "open")
 		tasks, err := caretest.Collect[care.Task](r, q)
 		for _, task := range tasks {
-			h, _, err := care.Read[exam.Held](r, task.Value.About)
+			h, _, err := care.Read(r, exam.HeldKind, task.Value.About.ID)
 			if err != nil {
 				return err
 			}

@@ -79,12 +79,12 @@ func registerPatients(d *care.Deed, _ struct{}) error {
 	for n := range queueLength {
 		id := patientID(n)
 		person := care.Person{Name: fmt.Sprint("例甲", n), Sex: "1", Birth: "1960-05-04"}
-		if _, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef(id), Subject: id}, &person); err != nil {
+		if _, err := care.Write(d, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(id), Subject: id}, &person); err != nil {
 			return err
 		}
 		consent := care.Consent{Person: id, Purpose: care.ConsentHealth, Given: true, At: d.Now()}
 		draft := protocol.Draft{Ref: care.ConsentRef(id, care.ConsentHealth), Subject: id}
-		if _, err := care.Write(d, draft, &consent); err != nil {
+		if _, err := care.Write(d, care.ConsentKind, draft, &consent); err != nil {
 			return err
 		}
 	}

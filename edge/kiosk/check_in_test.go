@@ -14,7 +14,7 @@ func TestACardTakesANumberOnlyWhereThereIsATeam(t *testing.T) {
 		plant := func(ref protocol.Ref, subject care.ID, record any) {
 			order := protocol.Order{Actor: care.Machine("setup"), Action: "test.plant", Purpose: care.ForOperations}
 			if _, err := p.db.Do(p.Context(), order, func(tx protocol.Tx) error {
-				_, err := care.Write(tx, protocol.Draft{Ref: ref, Subject: subject}, record)
+				_, err := care.Write(tx, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: subject}, &record)
 				return err
 			}); err != nil {
 				p.Fatal(err)
@@ -24,7 +24,7 @@ func TestACardTakesANumberOnlyWhereThereIsATeam(t *testing.T) {
 		p.tap(validCard)
 		p.request("/arrived", nil)
 		for i, role := range []care.Role{care.Doctor, care.Nurse} {
-			plant(care.StaffRef(care.ID(role)), "", &care.StaffMember{Organisation: "v01", Roles: care.Roles(role)})
+			plant(care.StaffKind.Ref(care.ID(role)), "", &care.StaffMember{Organisation: "v01", Roles: care.Roles(role)})
 			if offered := p.shows("/", "/do/visit.check-in"); offered != (i == 1) {
 				p.Errorf("with %d staff, a number is offered: %t", i+1, offered)
 			}

@@ -36,8 +36,7 @@ func (v *village) countySends() {
 	v.Helper()
 	order := protocol.Order{Actor: care.Machine("county"), Action: "identity.offer", Purpose: care.ForOperations}
 	_, err := v.db.Do(context.Background(), order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: identity.KindOffer, ID: "county"}, Scopes: []protocol.Scope{protocol.CatalogueScope}},
-			&identity.Offer{SMS: true, At: tx.Now()})
+		_, err := care.Write(tx, identity.OfferKind, protocol.Draft{Ref: protocol.Ref{Kind: identity.KindOffer, ID: "county"}, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &identity.Offer{SMS: true, At: tx.Now()})
 		return err
 	})
 	if err != nil {
@@ -52,7 +51,7 @@ func (v *village) message(person ...care.ID) (code string) {
 	v.Helper()
 	err := v.db.View(context.Background(), func(r protocol.Reader) error {
 		for _, p := range person {
-			all, err := caretest.Collect[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(p)}})
+			all, err := caretest.Collect[care.Notice](r, care.NoticesByPerson.For(p))
 			if err != nil {
 				return err
 			}

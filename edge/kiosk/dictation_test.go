@@ -28,9 +28,9 @@ func (f *speechFixture) seedConsultation() care.Actor {
 	for _, item := range []string{"consult", "triage", "advice"} {
 		county.Seed(care.ItemRef(item), "", &care.Item{State: care.ItemOnline})
 	}
-	county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "County Hospital"})
+	county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "County Hospital"})
 	county.Seed(protocol.Ref{Kind: "department", ID: "c1-03"}, "", map[string]any{"org": "c1", "code": "03", "name": "内科"})
-	county.Seed(care.StaffRef("d1"), "", &care.StaffMember{Name: "Dr Li", Roles: []care.Role{care.CountyDoctor},
+	county.Seed(care.StaffKind.Ref("d1"), "", &care.StaffMember{Name: "Dr Li", Roles: []care.Role{care.CountyDoctor},
 		Organisation: "c1", Department: "c1-03", Title: "231", Expertise: "Hypertension", Since: 2001})
 	county.Seed(care.StaffDossier("d1"), "",
 		&care.Dossier{Papers: []care.Paper{{Sort: care.Online, Organisation: "c1", From: "2020-01-01"}}})

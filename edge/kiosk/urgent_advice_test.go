@@ -88,7 +88,7 @@ func TestCriticalReadingsAdviceOutlastsTheTurnWithoutPersonalData(t *testing.T) 
 const stationPhone = "0000-5550301"
 
 func (f *speechFixture) seedStation() {
-	f.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01", Phone: stationPhone})
+	f.County().Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01", Phone: stationPhone})
 }
 
 func TestSeeADoctorTodayOutlastsTheTurn(t *testing.T) {

@@ -109,7 +109,7 @@ var copies = map[printing.State]report.PrintState{
 // counts copies that came out.
 func (p *Printing) tellReport(ctx context.Context, c *protocol.Change) error {
 	var j printing.Job
-	if err := protocol.Decode(c.Writes[0].Value, &j); err != nil || j.What != printing.Report || j.About.Kind != report.KindPrint {
+	if err := c.Writes[0].Decode(&j); err != nil || j.What != printing.Report || j.About.Kind != report.KindPrint {
 		return err
 	}
 	said := report.Printed{Print: j.About.ID, State: copies[j.State], Fault: string(j.Why)}
@@ -143,13 +143,13 @@ func (p *Printing) do(ctx context.Context, name protocol.ActionName, in any, key
 }
 
 func (p *Printing) cursorRef() protocol.Ref {
-	return protocol.Ref{Kind: care.KindCursor, ID: care.ID(p.Site) + ".printing"}
+	return care.CursorKind.Ref(care.ID(p.Site) + ".printing")
 }
 
 func (p *Printing) load(ctx context.Context) (protocol.Cursor, error) {
 	var at care.Progress
 	err := p.Store.View(ctx, func(r protocol.Reader) (err error) {
-		at, err = care.ReadOrNone[care.Progress](r, p.cursorRef())
+		at, err = care.ReadOrNone(r, care.CursorKind, p.cursorRef().ID)
 		return err
 	})
 	return at.Cursor, err
@@ -159,8 +159,7 @@ func (p *Printing) save(ctx context.Context, at protocol.Cursor) error {
 	order := protocol.Order{Actor: self, Action: "engine.progress", Purpose: care.ForOperations, Lane: protocol.Administrative}
 	_, err := p.Store.Do(ctx, order, func(tx protocol.Tx) error {
 		ref := p.cursorRef()
-		_, err := care.Write(tx, protocol.Draft{Ref: ref}, &care.Progress{Follower: string(ref.ID), Cursor: at, At: tx.Now()})
-		return err
+		return care.Put(tx, care.CursorKind, ref.ID, &care.Progress{Follower: string(ref.ID), Cursor: at, At: tx.Now()})
 	})
 	if err != nil {
 		return fmt.Errorf("save cursor of printing: %w", err)

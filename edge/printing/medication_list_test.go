@@ -13,7 +13,7 @@ import (
 
 func TestMedicationListIsPrinted(t *testing.T) {
 	v := open(t)
-	v.write("taking.note", chart.MedicationStatementRef("t1"), granny, &chart.MedicationStatement{
+	v.write("taking.note", chart.MedicationStatementKind.Ref("t1"), granny, &chart.MedicationStatement{
 		Person: granny, Name: "华法林钠片", Amount: "半片", Until: "2199-12-31", Dosage: chart.Dosage{Often: "qd"},
 	})
 	v.run()

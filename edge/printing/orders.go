@@ -60,16 +60,16 @@ func slipOrder(c *protocol.Change) (printing.Order, error) {
 // reprintOrder is about the appointment, not about the record that counts.
 func reprintOrder(c *protocol.Change) (printing.Order, error) {
 	var again appointment.Reprint
-	if err := protocol.Decode(c.Writes[0].Value, &again); err != nil {
+	if err := c.Writes[0].Decode(&again); err != nil {
 		return printing.Order{}, err
 	}
-	return printing.Order{What: printing.Slip, About: appointment.AppointmentRef(again.Appointment), Copy: again.Count}, nil
+	return printing.Order{What: printing.Slip, About: appointment.AppointmentKind.Ref(again.Appointment), Copy: again.Count}, nil
 }
 
 // reportOrder is about the copy that the report service counted.
 func reportOrder(c *protocol.Change) (printing.Order, error) {
 	var copied report.Print
-	if err := protocol.Decode(c.Writes[0].Value, &copied); err != nil {
+	if err := c.Writes[0].Decode(&copied); err != nil {
 		return printing.Order{}, err
 	}
 	return printing.Order{What: printing.Report, About: c.About(), Reason: copied.Reason}, nil
@@ -77,16 +77,16 @@ func reportOrder(c *protocol.Change) (printing.Order, error) {
 
 // collectOrder is the slip with which a medicine is collected where the person chose.
 func collectOrder(c *protocol.Change) (printing.Order, error) {
-	return printing.Order{What: printing.Slip, About: chart.PrescriptionRef(c.About().ID)}, nil
+	return printing.Order{What: printing.Slip, About: chart.PrescriptionKind.Ref(c.About().ID)}, nil
 }
 
 // prescriptionOrder is about the prescription. An infusion sheet or label is about the record that counts it.
 func prescriptionOrder(c *protocol.Change) (printing.Order, error) {
 	var p prescription.Print
-	if err := protocol.Decode(c.Writes[0].Value, &p); err != nil {
+	if err := c.Writes[0].Decode(&p); err != nil {
 		return printing.Order{}, err
 	}
-	o := printing.Order{What: PaperOf(c.Action, p.On), About: chart.PrescriptionRef(p.Prescription), Copy: p.Copy()}
+	o := printing.Order{What: PaperOf(c.Action, p.On), About: chart.PrescriptionKind.Ref(p.Prescription), Copy: p.Copy()}
 	if p.On == prescription.OnInfusionSheet || p.On == prescription.OnLabels {
 		o.About = c.About()
 	}
@@ -95,21 +95,21 @@ func prescriptionOrder(c *protocol.Change) (printing.Order, error) {
 
 func receiptOrder(c *protocol.Change) (printing.Order, error) {
 	var p payment.Print
-	err := protocol.Decode(c.Writes[0].Value, &p)
+	err := c.Writes[0].Decode(&p)
 	return printing.Order{What: printing.Slip, About: c.About(), Copy: p.Copy}, err
 }
 
 func referralOrder(c *protocol.Change) (printing.Order, error) {
 	var p referral.Print
-	err := protocol.Decode(c.Writes[0].Value, &p)
-	about := protocol.Ref{Kind: referral.KindLetter, ID: p.Referral}
+	err := c.Writes[0].Decode(&p)
+	about := referral.LetterKind.Ref(p.Referral)
 	return printing.Order{What: printing.Report, About: about, Copy: p.Copy}, err
 }
 
 func preparationOrder(c *protocol.Change) (printing.Order, error) {
 	var p order.Print
-	err := protocol.Decode(c.Writes[0].Value, &p)
-	return printing.Order{What: printing.Slip, About: servicerequest.Ref(p.Order), Copy: p.Copy}, err
+	err := c.Writes[0].Decode(&p)
+	return printing.Order{What: printing.Slip, About: servicerequest.RequestKind.Ref(p.Order), Copy: p.Copy}, err
 }
 
 func medicationListOrder(c *protocol.Change) (printing.Order, error) {
@@ -127,10 +127,10 @@ func needsNoJob(c *protocol.Change) (bool, error) {
 	switch c.Action {
 	case prescription.Choose:
 		var choice medicationrequest.Choice
-		err := protocol.Decode(c.Writes[0].Value, &choice)
+		err := c.Writes[0].Decode(&choice)
 		return choice.Total > 0, err
 	case prescription.Ask, payment.ActPrint, referral.ActPrint, report.Asked, order.ActPrint:
-		err := protocol.Decode(c.Writes[0].Value, &target)
+		err := c.Writes[0].Decode(&target)
 		return target.Browser, err
 	}
 	return false, nil

@@ -99,7 +99,7 @@ func TestAPageThatWaitsInsideThePrinterIsFollowed(t *testing.T) {
 	must(t, v.paper.SetPage(paper.Condition{Jam: true}))
 	v.run()
 	id, copied := v.print("")
-	await(v, printing.JobRef(id), func(j *printing.Job) bool {
+	await(v, printing.LivePrintJobsKind.Ref(id), func(j *printing.Job) bool {
 		return j.State == printing.WaitingPrinter && j.Why == "jam" && j.Number == 1
 	})
 	must(t, v.paper.SetPage(paper.Condition{}))
@@ -119,7 +119,7 @@ func TestAPageThatWasCancelledAtThePrinterIsAskedForAnew(t *testing.T) {
 	id, copied := v.print("")
 	v.until(id, printing.WaitingPaper)
 	must(t, v.paper.SetPage(paper.Condition{Off: true})) // loses what waited
-	await(v, printing.JobRef(id), func(j *printing.Job) bool { return j.Why == "offline" })
+	await(v, printing.LivePrintJobsKind.Ref(id), func(j *printing.Job) bool { return j.Why == "offline" })
 	must(t, v.paper.SetPage(paper.Condition{}))
 	if j := v.until(id, printing.Failed); j.Why != printing.Aborted {
 		t.Errorf("%+v", j)
@@ -185,7 +185,7 @@ func TestAStationThatWasKilledNeitherLosesAPageNorPrintsItTwice(t *testing.T) {
 			v.lab()
 			id, copied := v.print("")
 			source := strings.TrimSuffix(string(id), ".report")
-			v.do(self, "printing.queue", printing.Order{About: report.PrintRef(copied), Person: granny, What: printing.Report, Source: source, Cause: report.Asked})
+			v.do(self, "printing.queue", printing.Order{About: report.PrintKind.Ref(copied), Person: granny, What: printing.Report, Source: source, Cause: report.Asked})
 			v.crash(id, c.before...)
 			v.spool(string(id), c.spool)
 			v.spool("another", c.other)
@@ -221,7 +221,7 @@ func TestAfterADoubtTheDoctorsCopyIsMarkedAndCounts(t *testing.T) {
 	v.lab()
 	id, copied := v.print("")
 	source := strings.TrimSuffix(string(id), ".report")
-	v.do(self, "printing.queue", printing.Order{About: report.PrintRef(copied), Person: granny, What: printing.Report, Source: source, Cause: report.Asked})
+	v.do(self, "printing.queue", printing.Order{About: report.PrintKind.Ref(copied), Person: granny, What: printing.Report, Source: source, Cause: report.Asked})
 	v.crash(id, printing.Step{State: printing.Printing, Send: true}, printing.Step{State: printing.InDoubt, Why: printing.Forgotten})
 	v.run()
 	v.copyUntil(copied, report.PrintInDoubt)
@@ -246,7 +246,7 @@ func TestAPrinterThatWasOffIsAskedForTheJobBeforeItIsSentAgain(t *testing.T) {
 	v.lab()
 	id, copied := v.print("")
 	source := strings.TrimSuffix(string(id), ".report")
-	v.do(self, "printing.queue", printing.Order{About: report.PrintRef(copied), Person: granny, What: printing.Report, Source: source, Cause: report.Asked})
+	v.do(self, "printing.queue", printing.Order{About: report.PrintKind.Ref(copied), Person: granny, What: printing.Report, Source: source, Cause: report.Asked})
 	v.crash(id, printing.Step{State: printing.Printing, Send: true})
 	v.spool(string(id), true) // it came out, and nobody heard of it
 	must(t, v.paper.SetPage(paper.Condition{Off: true}))

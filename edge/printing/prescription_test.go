@@ -26,11 +26,11 @@ func (v *village) prescribed(more ...chart.PrescriptionLine) {
 	p := chart.Prescription{Person: granny, Site: "v01", By: "d1", At: now, Age: "77 岁", Diagnosis: "高血压", Lines: []chart.PrescriptionLine{
 		{Dosage: chart.Dosage{Medicine: "amlodipine-5", Dose: "5", Route: "1", Often: "qd", Days: 7}, Name: "苯磺酸氨氯地平片", Strength: "5mg", Unit: "mg", Packs: 1, Fen: 520}}}
 	p.Lines = append(p.Lines, more...)
-	c := v.write("prescription.compose", chart.PrescriptionRef("rx1"), granny, &p)
+	c := v.write("prescription.compose", chart.PrescriptionKind.Ref("rx1"), granny, &p)
 	v.write("signature.sign", protocol.Ref{Kind: medicationrequest.KindReview, ID: "rx1"}, granny, &medicationrequest.Review{Person: granny, By: "d1", Site: "v01", Revision: c.Rev(0).String(),
 		State: medicationrequest.Good, Signed: now, At: now, Reviewer: "y1", Until: p.Until(), Code: collectCode})
 	v.write("signature.sign", protocol.Ref{Kind: prescription.KindRight, ID: collectCode}, "", &prescription.Right{Term: custody.Term{Holder: "v01", Cutoff: p.Until()}, Prescription: "rx1", Until: p.Until(), Used: "no"})
-	v.write("people", care.OrganisationRef("v01"), "", &care.Organisation{Name: "清溪村卫生站", Site: "v01"})
+	v.write("people", care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "清溪村卫生站", Site: "v01"})
 }
 
 // Who chose where to collect it gets a slip with the code, which does not say what for; the prescription itself comes out on A4.

@@ -19,7 +19,7 @@ func TestReadingIsPrintedUnlessWithdrawn(t *testing.T) {
 	v := open(t)
 	v.run()
 	for i, status := range []observation.Status{observation.Final, observation.EnteredInError} {
-		v.write("exam.enter", observation.Ref("o1"), granny, &observation.Observation{
+		v.write("exam.enter", observation.ObservationKind.Ref("o1"), granny, &observation.Observation{
 			Person: granny, Status: status, ObservedAt: time.Now(), Alarms: []string{"RF13"}, Values: []observation.Value{
 				{Code: "8480-6", Value: "186", Unit: "mm[Hg]", Quality: observation.OK, Flag: observation.VeryHigh},
 				{Code: "8462-4", Value: "94", Unit: "mm[Hg]", Quality: observation.OK, Flag: observation.High},
@@ -41,7 +41,7 @@ func TestVisitSlipPutsTheInstructionFirst(t *testing.T) {
 	v.run()
 	note := chart.Note{Person: granny, By: "d1", Site: "v01", At: time.Now()}
 	note.Plan, note.Diagnosis = "少吃盐\n两周后复诊", "高血压"
-	v.write("record.write", chart.VisitRef("n1"), granny, &note)
+	v.write("record.write", chart.VisitNoteKind.Ref("n1"), granny, &note)
 	asked := v.write(record.ActPrint, protocol.Ref{Kind: record.KindPrint, ID: "n1"}, granny, &care.AboutPerson{Person: granny})
 	v.until(printing.JobID(asked.Position, printing.Slip), printing.Printed)
 	slip := v.paper.Slips()[0].Text

@@ -49,9 +49,9 @@ func TestTheSlipShowsTheReceiptThatIsHeldWhenItComesOut(t *testing.T) {
 	v.run()
 	id := v.book("a1")
 	v.until(id, printing.WaitingPaper)
-	rev := rev(v, appointment.AppointmentRef("a1"))
+	rev := rev(v, appointment.AppointmentKind.Ref("a1"))
 	v.writeAs(care.Machine("hospital"), "delivery.mark", care.DeliveryRef("hospital", rev), granny, &care.Delivery{
-		To: "hospital", Source: rev.String(), About: appointment.AppointmentRef("a1"), State: care.DeliveryAcknowledged})
+		To: "hospital", Source: rev.String(), About: appointment.AppointmentKind.Ref("a1"), State: care.DeliveryAcknowledged})
 	must(t, v.paper.SetSlip(paper.Condition{}))
 	v.until(id, printing.Printed)
 	if s := v.paper.Slips(); len(s) != 1 || !strings.Contains(s[0].Text, "医院已确认") {
@@ -88,7 +88,7 @@ func TestOutOfPaperIsShownAndTheSlipComesOnceWhenThereIsPaper(t *testing.T) {
 		t.Errorf("%+v", j)
 	}
 	must(t, v.paper.SetSlip(paper.Condition{Paper: paper.Out, Cover: true})) // somebody puts paper in
-	await(v, printing.JobRef(first), func(j *printing.Job) bool { return j.State == printing.WaitingPrinter && j.Why == "cover-open" })
+	await(v, printing.LivePrintJobsKind.Ref(first), func(j *printing.Job) bool { return j.State == printing.WaitingPrinter && j.Why == "cover-open" })
 	must(t, v.paper.SetSlip(paper.Condition{}))
 	v.until(first, printing.Printed)
 	v.until(second, printing.Printed)
@@ -136,11 +136,11 @@ func TestReprintsAreMarkedAndOtherDeedsHaveTheirOwnSlips(t *testing.T) {
 	v.run()
 	v.until(v.book("a1"), printing.Printed)
 	c := v.write("appointment.reprint", protocol.Ref{Kind: appointment.KindReprint, ID: "a1"}, granny, &appointment.Reprint{Appointment: "a1", Count: 2})
-	if j := v.until(printing.JobID(c.Position, printing.Slip), printing.Printed); j.About != appointment.AppointmentRef("a1") || j.Copy != 2 {
+	if j := v.until(printing.JobID(c.Position, printing.Slip), printing.Printed); j.About != appointment.AppointmentKind.Ref("a1") || j.Copy != 2 {
 		t.Errorf("%+v", j)
 	}
 	cancelled := appointment.Appointment{Person: granny, Number: "V01-300107-003", State: appointment.Cancelled, Org: "c1", Start: time.Date(2030, 1, 8, 9, 30, 0, 0, care.Zone)}
-	c = v.writeAs(doctor, "appointment.cancel", appointment.AppointmentRef("a1"), granny, &cancelled)
+	c = v.writeAs(doctor, "appointment.cancel", appointment.AppointmentKind.Ref("a1"), granny, &cancelled)
 	v.until(printing.JobID(c.Position, printing.Slip), printing.Printed)
 	s := v.paper.Slips()
 	if len(s) != 3 || !strings.Contains(s[1].Text, "补打 第 2 次") || !strings.Contains(s[2].Text, "取消预约凭条") || strings.Contains(s[2].Text, "补打") {
@@ -152,7 +152,7 @@ func TestNobodyElsesDeedsAndNoOldOnesComeOut(t *testing.T) {
 	v := open(t)
 	v.book("old")
 	v.advance(2 * time.Hour) // the journal is read anew after a repair
-	v.writeAs(care.Machine("settle"), "appointment.cancel", appointment.AppointmentRef("b1"), granny, &appointment.Appointment{Person: granny})
+	v.writeAs(care.Machine("settle"), "appointment.cancel", appointment.AppointmentKind.Ref("b1"), granny, &appointment.Appointment{Person: granny})
 	v.run()
 	v.until(v.book("new"), printing.Printed)
 	if s := v.paper.Slips(); len(s) != 1 || !strings.Contains(s[0].Text, "appointment/new") {
@@ -164,7 +164,7 @@ func TestOnlyWhatPeopleDidHereAsksForPaper(t *testing.T) {
 	v := open(t)
 	p := New(v.config)
 	here := protocol.Change{Position: protocol.Position{Site: "v01", Incarnation: 7, Lane: 2, Seq: 9}, Actor: resident, Action: "appointment.book", Outcome: protocol.Done,
-		Writes: []protocol.Write{{Ref: appointment.AppointmentRef("a1"), Subject: granny}}}
+		Writes: []protocol.Write{{Ref: appointment.AppointmentKind.Ref("a1"), Subject: granny}}}
 	if o, asked, err := p.orderOf(&here); !asked || err != nil || o.Source != "v01.7.2.9" || o.Person != granny || o.Terminal != "v01-k1" {
 		t.Errorf("%+v, %v, %v", o, asked, err)
 	}
@@ -213,7 +213,7 @@ func TestPaperThatNobodyWaitsForAnyMoreIsNotPrinted(t *testing.T) {
 func TestASlipOfNothingFails(t *testing.T) {
 	v := open(t)
 	v.run()
-	v.do(self, "printing.queue", printing.Order{About: appointment.AppointmentRef("gone"), What: printing.Slip, Source: "v01.7.2.99", Cause: "appointment.book"})
+	v.do(self, "printing.queue", printing.Order{About: appointment.AppointmentKind.Ref("gone"), What: printing.Slip, Source: "v01.7.2.99", Cause: "appointment.book"})
 	if j := v.until("v01.7.2.99.slip", printing.Failed); j.Why != printing.NoDocument {
 		t.Errorf("%+v", j)
 	}
@@ -233,7 +233,7 @@ func (v *village) queued(appointed care.ID) care.ID {
 	v.Helper()
 	c := v.book(appointed)
 	source := strings.TrimSuffix(string(c), ".slip")
-	return v.do(self, "printing.queue", printing.Order{About: appointment.AppointmentRef(appointed), Person: granny, What: printing.Slip, Source: source, Cause: "appointment.book"}).About.ID
+	return v.do(self, "printing.queue", printing.Order{About: appointment.AppointmentKind.Ref(appointed), Person: granny, What: printing.Slip, Source: source, Cause: "appointment.book"}).About.ID
 }
 
 func TestAStationThatWasKilledNeitherLosesASlipNorPrintsItTwice(t *testing.T) {
@@ -327,7 +327,7 @@ func TestAPrinterThatFellSilentIsNotPesteredAndGoesOnWhenItAnswers(t *testing.T)
 	must(t, v.paper.SetSlip(paper.Condition{Mute: true}))
 	v.run()
 	id := v.book("a1")
-	await(v, printing.JobRef(id), func(j *printing.Job) bool { return j.State == printing.WaitingPrinter && j.Why == "unknown" })
+	await(v, printing.LivePrintJobsKind.Ref(id), func(j *printing.Job) bool { return j.State == printing.WaitingPrinter && j.Why == "unknown" })
 	must(t, v.paper.SetSlip(paper.Condition{}))
 	v.until(id, printing.Printed)
 	if n := len(v.paper.Slips()); n != 1 {

@@ -78,7 +78,7 @@ func open(t *testing.T) *village {
 		Slips:   raw9100.New(raw9100.Options{Addr: v.paper.SlipAddr(), Answer: 300 * time.Millisecond, Finish: 300 * time.Millisecond}),
 		Address: "https://health.example",
 	}
-	v.write("people", care.ResidentRef(granny), granny, &care.Person{Name: "欧阳秀兰", Sex: "2", Birth: "1952-03-09"})
+	v.write("people", care.ResidentKind.Ref(granny), granny, &care.Person{Name: "欧阳秀兰", Sex: "2", Birth: "1952-03-09"})
 	return v
 }
 
@@ -104,7 +104,7 @@ func (v *village) writeAs(who protocol.Actor, action protocol.ActionName, ref pr
 	v.Helper()
 	order := protocol.Order{Actor: who, Action: action, Lane: protocol.Administrative}
 	c, err := v.store.Do(v.Context(), order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: ref, Subject: subject}, record)
+		_, err := care.Write(tx, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: subject}, &record)
 		return err
 	})
 	if err != nil {
@@ -121,7 +121,7 @@ func (v *village) book(id care.ID) care.ID {
 		Person: granny, Number: "V01-300107-003", State: appointment.Booked, Org: "c1", Department: "c1-03", Doctor: "d9", Turn: 3,
 		Start: time.Date(2030, 1, 8, 9, 30, 0, 0, care.Zone), Fee: &fee, Site: "v01", At: time.UnixMilli(v.now.Load()),
 	}
-	c := v.write("appointment.book", appointment.AppointmentRef(id), granny, &a)
+	c := v.write("appointment.book", appointment.AppointmentKind.Ref(id), granny, &a)
 	return printing.JobID(c.Position, printing.Slip)
 }
 
@@ -134,7 +134,7 @@ func (v *village) lab() {
 		Issuer: "云岭县人民医院", Reviewer: "D009", ReviewerName: "何审", Status: diagnosticreport.Final, Conclusion: "轻度贫血，请复查",
 		Items: []diagnosticreport.Item{{Code: "718-7", Name: "血红蛋白", Value: "103", Unit: "g/L", Range: "115-150", Flag: diagnosticreport.Low}},
 	}
-	v.write("report.receive", diagnosticreport.Ref("c1.L-7"), granny, &r)
+	v.write("report.receive", diagnosticreport.ReportKind.Ref("c1.L-7"), granny, &r)
 }
 
 // print asks for the report on paper, as the kiosk does.
@@ -195,7 +195,7 @@ func await[T any](v *village, ref protocol.Ref, want func(*T) bool) T {
 		last := v.store.Last()
 		found := true
 		err := v.store.View(ctx, func(r protocol.Reader) (err error) {
-			got, _, err = care.Read[T](r, ref)
+			got, _, err = care.Read(r, care.As[T](ref.Kind), ref.ID)
 			if errors.Is(err, protocol.ErrNotFound) {
 				found, err = false, nil
 			}
@@ -216,19 +216,19 @@ func await[T any](v *village, ref protocol.Ref, want func(*T) bool) T {
 
 func (v *village) until(id care.ID, s printing.State) printing.Job {
 	v.Helper()
-	return await(v, printing.JobRef(id), func(j *printing.Job) bool { return j.State == s })
+	return await(v, printing.LivePrintJobsKind.Ref(id), func(j *printing.Job) bool { return j.State == s })
 }
 
 func (v *village) copyUntil(id care.ID, s report.PrintState) report.Print {
 	v.Helper()
-	return await(v, report.PrintRef(id), func(p *report.Print) bool { return p.State == s })
+	return await(v, report.PrintKind.Ref(id), func(p *report.Print) bool { return p.State == s })
 }
 
 // states lists how a job went.
 func (v *village) states(id care.ID) (out []printing.State) {
 	v.Helper()
 	err := v.store.View(v.Context(), func(r protocol.Reader) error {
-		heads, err := r.History(printing.JobRef(id))
+		heads, err := r.History(printing.LivePrintJobsKind.Ref(id))
 		for _, h := range heads {
 			var j printing.Job
 			if err := protocol.Decode(h.Value, &j); err != nil {

@@ -64,7 +64,7 @@ func TestCallBecomesOneAlarmWithItsSignAndTime(t *testing.T) {
 	}
 	var tasks []care.Found[care.Task]
 	site.Look(func(r protocol.Reader) (err error) {
-		tasks, err = care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{"v01-kiosk"}})
+		tasks, err = care.All(r, care.TaskKind, care.TasksByAbout.Where("v01-kiosk"))
 		return err
 	})
 	if len(tasks) != 1 {

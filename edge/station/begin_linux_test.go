@@ -48,7 +48,7 @@ func TestACuffBeginsAtTheTerminalWhereSomebodyAsked(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.beginAt(ctx, &protocol.Change{Actor: protocol.Actor{Terminal: "kiosk-1"}})
-	s.beginAt(ctx, &protocol.Change{Actor: protocol.Actor{Terminal: "kiosk-1"}, Writes: []protocol.Write{{Ref: exam.SessionRef("s-1"), Value: turn}}})
+	s.beginAt(ctx, &protocol.Change{Actor: protocol.Actor{Terminal: "kiosk-1"}, Writes: []protocol.Write{{Ref: exam.SessionKind.Ref("s-1"), Value: turn}}})
 	for i, l := range lines {
 		heard := make([]byte, 3)
 		if _, err := io.ReadFull(l, heard); err != nil || heard[1] != 0x20 {

@@ -18,7 +18,7 @@ const strandedAfter = 10 * time.Second
 func (s *Station) doors(ctx context.Context) ([]string, error) {
 	var d nodes.Doors
 	err := s.store.View(ctx, func(r protocol.Reader) (err error) {
-		d, _, err = care.Read[nodes.Doors](r, nodes.DoorsRef)
+		d, _, err = care.Read(r, nodes.DoorsKind, nodes.DoorsRef.ID)
 		return err
 	})
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {

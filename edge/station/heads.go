@@ -123,10 +123,10 @@ func (s *Station) lookAtHead(ctx context.Context) error {
 		return err
 	}
 	err = s.store.View(ctx, func(r protocol.Reader) (err error) {
-		p, _, err = care.Read[protocol.PublishedHead](r, protocol.HeadRef(epoch))
+		p, _, err = care.Read(r, care.HeadKind, protocol.HeadRef(epoch).ID)
 		// A restored county may not have published yet. Its first log's head cannot continue a later one.
 		if errors.Is(err, protocol.ErrNotFound) && s.heads.state().Size == 0 {
-			p, _, err = care.Read[protocol.PublishedHead](r, protocol.HeadRef(0))
+			p, _, err = care.Read(r, care.HeadKind, protocol.HeadRef(0).ID)
 		}
 		return err
 	})

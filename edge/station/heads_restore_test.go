@@ -36,7 +36,7 @@ func TestASecondRestoreIsNotJudgedByTheFirstLogsHead(t *testing.T) {
 	check(first.Head.Sign(key, rand.Reader))
 	order := protocol.Order{Actor: protocol.Actor{ID: "ledger", Role: "system"}, Action: "ledger.head", Purpose: "operations"}
 	_, err = s.store.Do(t.Context(), order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: protocol.HeadRef(0), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &first)
+		_, err := care.Write(tx, care.HeadKind, protocol.Draft{Ref: protocol.HeadRef(0), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &first)
 		return err
 	})
 	check(err)

@@ -78,7 +78,7 @@ func (s *Station) beginAt(ctx context.Context, c *protocol.Change) {
 	terminal := c.Actor.Terminal
 	for _, w := range c.Writes {
 		var turn exam.Session
-		if w.Ref.Kind == exam.KindSession && protocol.Decode(w.Value, &turn) == nil {
+		if w.Ref.Kind == exam.KindSession && w.Decode(&turn) == nil {
 			terminal = turn.Terminal // a doctor measures elsewhere than at the desk
 			s.command(intake.Measure{ID: w.Ref.ID, Codes: turn.What.Codes(), Until: turn.Until}, &turn)
 		}

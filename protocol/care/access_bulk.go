@@ -42,9 +42,6 @@ const (
 	BulkLapsed   BulkState = "lapsed" // its time was over before anybody decided
 )
 
-// BulkRef names a request.
-func BulkRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindBulk, ID: id} }
-
 var (
 	BulkKind        = Declare[Bulk](KindBulk, protocol.ClassInternal, protocol.RetainAudit, Kind{Decider: Supervisor})
 	BulksByStanding = BulkKind.Index(protocol.Index{Name: "standing", Fields: []string{"by", "state"}, Time: "until"})
@@ -74,7 +71,7 @@ const bulkDefault = 500
 
 // BulkMost is how many people somebody may see without asking, at once and on one day.
 func BulkMost(r protocol.Reader) (int, error) {
-	l, err := ReadOrNone[BulkLimit](r, BulkLimitRef)
+	l, err := ReadOrNone(r, BulkLimitKind, BulkLimitRef.ID)
 	if l.Most == 0 {
 		l.Most = bulkDefault
 	}
@@ -190,7 +187,7 @@ func (t *tally) without(people map[ID]bool) (n int) {
 
 // approved finds a second person's word for so many. Somebody for whom an emergency stands open is shown without.
 func (l *Look) approved(r protocol.Reader, many, most int) error {
-	found, err := All[Bulk](r, protocol.Query{Kind: KindBulk, Index: "standing", Match: []string{string(l.Actor.ID), string(BulkApproved)}, From: r.Now()})
+	found, err := All(r, BulkKind, BulksByStanding.Where(string(l.Actor.ID), string(BulkApproved)).Since(r.Now()))
 	if err != nil {
 		return err
 	}

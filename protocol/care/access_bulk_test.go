@@ -43,7 +43,7 @@ func TestWhoSeesTooManyNeedsASecondPersonsWord(t *testing.T) {
 	plant := func(ref protocol.Ref, record any) {
 		t.Helper()
 		_, err := c.Model.Do(t.Context(), protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations}, func(tx protocol.Tx) error {
-			_, err := care.Write(tx, protocol.Draft{Ref: ref}, record)
+			_, err := care.Write(tx, care.As[any](ref.Kind), protocol.Draft{Ref: ref}, &record)
 			return err
 		})
 		if err != nil {
@@ -68,7 +68,7 @@ func TestWhoSeesTooManyNeedsASecondPersonsWord(t *testing.T) {
 	caretest.Show[int](c, doctor, "shelf.one", one("d")) // nobody waits for a signature with a stroke
 	c.ShowRefused("bulk", doctor, "shelf.one", one("e"))
 
-	plant(care.BulkRef("b1"), &care.Bulk{By: doctor.ID, Most: 6, Until: w.Now().Add(time.Hour), State: care.BulkApproved})
+	plant(care.BulkKind.Ref("b1"), &care.Bulk{By: doctor.ID, Most: 6, Until: w.Now().Add(time.Hour), State: care.BulkApproved})
 	caretest.Show[int](c, doctor, "shelf.one", one("e"))
 	items, err := c.Next(t.Context(), 0, 1000, nil)
 	if err != nil || items[len(items)-1].Change.Consent != "b1" {
@@ -90,8 +90,7 @@ func TestAFileOfManyCarriesItsApproval(t *testing.T) {
 	}
 	c.ShowRefused("bulk", doctor, "shelf.file", many)
 	_, err := c.Model.Do(t.Context(), protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations}, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: care.BulkRef("b7")}, &care.Bulk{By: doctor.ID, Most: 1000, Until: tx.Now().Add(time.Hour), State: care.BulkApproved})
-		return err
+		return care.Put(tx, care.BulkKind, "b7", &care.Bulk{By: doctor.ID, Most: 1000, Until: tx.Now().Add(time.Hour), State: care.BulkApproved})
 	})
 	if err != nil {
 		t.Fatal(err)

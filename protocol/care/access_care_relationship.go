@@ -45,7 +45,7 @@ var (
 
 // gaveReason reports whether somebody's reason to see a person counts now.
 func gaveReason(r protocol.Reader, kind protocol.Kind, who, person ID) (bool, error) {
-	_, said, err := One[Reason](r, protocol.Query{Kind: kind, Index: "standing", Match: []string{string(person), string(who)}, From: r.Now()})
+	_, said, err := One(r, As[Reason](kind), protocol.Query{Kind: kind, Index: "standing", Match: []string{string(person), string(who)}, From: r.Now()})
 	return said, err
 }
 
@@ -162,7 +162,7 @@ func (g *guard) openTasks(person ID) ([]Found[Task], error) {
 	if open, read := g.tasks[person]; read {
 		return open, nil
 	}
-	open, err := All[Task](g.records, protocol.Query{Kind: KindTask, Index: "person", Match: []string{string(person), "open"}})
+	open, err := All(g.records, TaskKind, TasksByPerson.Where(string(person), "open"))
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil // it is being built, for an hour after an update: a reason opens the record meanwhile
 	}
@@ -247,6 +247,6 @@ func StationOf(r protocol.Reader, staff ID) (protocol.Site, error) {
 	if err != nil {
 		return "", err
 	}
-	place, err := ReadOrNone[Organisation](r, OrganisationRef(workplace))
+	place, err := ReadOrNone(r, OrganisationKind, workplace)
 	return place.Site, err
 }

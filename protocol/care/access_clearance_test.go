@@ -84,7 +84,7 @@ func TestWhatIsHeldForCareServesCareAlone(t *testing.T) {
 	}
 	county := caretest.New(t, service).County()
 	_, err := county.Model.Do(t.Context(), protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForCare}, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: care.KindTask, ID: "x"}}, &care.Task{Reason: "critical", State: "open"})
+		_, err := care.Write(tx, care.TaskKind, protocol.Draft{Ref: protocol.Ref{Kind: care.KindTask, ID: "x"}}, &care.Task{Reason: "critical", State: "open"})
 		return err
 	})
 	if err != nil {

@@ -42,14 +42,14 @@ type Consent struct {
 
 var (
 	ConsentKind = Declare[Consent](KindConsent, protocol.ClassPersonal, protocol.RetainClinical,
-		Kind{Merge: mergeConsent, Decider: Doctor})
+		Kind{Subject: "person", Merge: mergeConsent, Decider: Doctor})
 	ConsentsByPerson = ConsentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	AllConsents      = ConsentKind.Index(protocol.Index{Name: "all", Time: "at"})
 )
 
 // ConsentRef names the record of one person and purpose.
 func ConsentRef(person ID, p ConsentPurpose) protocol.Ref {
-	return protocol.Ref{Kind: KindConsent, ID: person + "." + ID(p)}
+	return ConsentKind.Ref(person + "." + ID(p))
 }
 
 // Consented reports whether a person's consent stands. Of linked records the latest decision counts. Among one
@@ -94,7 +94,7 @@ func recordedConsent(r protocol.Reader, record ID, p ConsentPurpose) (c Consent,
 	var last time.Time
 	for i := range rec.Heads {
 		var head Consent
-		if err := protocol.Decode(rec.Heads[i].Value, &head); err != nil {
+		if err := rec.Heads[i].Decode(&head); err != nil {
 			return c, false, err
 		}
 		if head.At.After(last) {

@@ -48,7 +48,7 @@ func hiddenFromDelegate(r protocol.Reader, who protocol.Actor, h *protocol.Head)
 
 func noticeHiddenFromDelegate(r protocol.Reader, who protocol.Actor, h *protocol.Head) (bool, error) {
 	var n Notice
-	if err := protocol.Decode(h.Value, &n); err != nil || n.Person == who.ID {
+	if err := h.Decode(&n); err != nil || n.Person == who.ID {
 		return false, err
 	}
 	return n.hiddenFromDelegate(r, who)
@@ -185,10 +185,10 @@ func (l *Look) Proxy(who, ward ID) (name string, rel Relation, err error) {
 	if err != nil || len(found) == 0 {
 		return "", rel, err
 	}
-	if err := protocol.Decode(found[0].Head().Value, &rel); err != nil {
+	if err := found[0].Head().Decode(&rel); err != nil {
 		return "", rel, err
 	}
-	p, err := ReadOrNone[Person](l.beneath(ruleAccess), ResidentRef(who))
+	p, err := ReadOrNone(l.beneath(ruleAccess), ResidentKind, who)
 	return p.Name, rel, err
 }
 

@@ -39,7 +39,7 @@ const (
 
 var (
 	EmergencyKind = Declare[Emergency](KindEmergency, protocol.ClassPersonal, protocol.RetainClinical,
-		Kind{Decider: Supervisor})
+		Kind{Subject: "person", Decider: Supervisor})
 	EmergenciesByStanding = EmergencyKind.Index(protocol.Index{Name: "standing", Fields: []string{"person", "by"}, Time: "until"})
 	EmergenciesByBy       = EmergencyKind.Index(protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"})
 	EmergenciesByPerson   = EmergencyKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
@@ -53,7 +53,7 @@ const clocksApart = 5 * time.Minute
 // InEmergency finds the opening by which somebody may look at a person's record
 // now; "" is none. One that a reviewer called unjustified is over.
 func InEmergency(r protocol.Reader, who, person ID) (ID, error) {
-	found, err := All[Emergency](r, protocol.Query{Kind: KindEmergency, Index: "standing", Match: []string{string(person), string(who)}, From: r.Now()})
+	found, err := All(r, EmergencyKind, EmergenciesByStanding.Where(string(person), string(who)).Since(r.Now()))
 	if err != nil {
 		return "", err
 	}
@@ -61,7 +61,7 @@ func InEmergency(r protocol.Reader, who, person ID) (ID, error) {
 		over := false
 		for _, h := range f.Heads {
 			var e Emergency
-			if err := protocol.Decode(h.Value, &e); err != nil {
+			if err := h.Decode(&e); err != nil {
 				return "", err
 			}
 			over = over || e.Verdict == Unjustified || e.At.Sub(r.Now()) > clocksApart

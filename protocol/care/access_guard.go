@@ -89,7 +89,7 @@ func (l *Look) guardedHead() (Banner, error) {
 	if err != nil || head == nil {
 		return nil, err
 	}
-	if err := l.mayRead(ResidentRef(head.Patient().ID)); IsRefusal(err) {
+	if err := l.mayRead(ResidentKind.Ref(head.Patient().ID)); IsRefusal(err) {
 		return nil, nil
 	} else if err != nil {
 		return nil, err
@@ -174,7 +174,7 @@ func (s RequestScope) allAboutGuarded(person ID) ([]protocol.Head, error) {
 		return nil, err
 	}
 	if s.guard.reach != nil {
-		if err := s.guard.checkStored(s.operation(), ResidentRef(person)); err != nil {
+		if err := s.guard.checkStored(s.operation(), ResidentKind.Ref(person)); err != nil {
 			return nil, err
 		}
 	}

@@ -49,7 +49,7 @@ func ContestedName(r protocol.Reader, person ID) (string, error) {
 
 // otherRegisteredName compares this station's registrations that do not count with the established one.
 func otherRegisteredName(r protocol.Reader, person ID) (string, error) {
-	history, err := IdentityHistory(r, ResidentRef(person))
+	history, err := IdentityHistory(r, ResidentKind.Ref(person))
 	if err != nil {
 		return "", fmt.Errorf("read the registrations: %w", err)
 	}

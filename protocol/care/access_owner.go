@@ -33,7 +33,7 @@ type Owner struct {
 func With(records ...protocol.Ref) Owner { return Owner{With: records} }
 
 // WholeCounty stands for the owner of what belongs to no township or station.
-var WholeCounty = OrganisationRef(ID(protocol.County))
+var WholeCounty = OrganisationKind.Ref(ID(protocol.County))
 
 // ownedTypes has the record types of the kinds that declare owners.
 type ownedTypes map[protocol.Kind]reflect.Type
@@ -71,21 +71,21 @@ func (types ownedTypes) ownersOf(r protocol.Reader, h *protocol.Head) (declared 
 		return declared, nil, nil
 	}
 	record := reflect.New(t).Interface().(Owned)
-	if err := protocol.Decode(h.Value, record); err != nil {
+	if err := h.Decode(record); err != nil {
 		return declared, nil, err
 	}
 	declared = record.BelongsTo(h.Ref.ID)
-	with := append(declared.With, OrganisationRef(declared.Place), StaffRef(declared.Staff))
+	with := append(declared.With, OrganisationKind.Ref(declared.Place), StaffKind.Ref(declared.Staff))
 	if declared.Site == protocol.County {
 		if declared.Place == "" {
-			with = append(with, StaffRef(declared.Author))
+			with = append(with, StaffKind.Ref(declared.Author))
 		}
 	} else if declared.Site.Valid() {
 		station, _, err := OrganisationAt(r, declared.Site)
 		if err != nil {
 			return declared, nil, err
 		}
-		with = append(with, OrganisationRef(station))
+		with = append(with, OrganisationKind.Ref(station))
 	}
 	owners, err := types.ownersOfRecords(r, with...)
 	return declared, owners, err
@@ -118,7 +118,7 @@ func (types ownedTypes) ownersOfRecords(r protocol.Reader, refs ...protocol.Ref)
 
 // defaultOwners are those of a record that declares none. person is empty if it is about nobody.
 func (types ownedTypes) defaultOwners(r protocol.Reader, person ID) ([]ID, error) {
-	owners, err := types.ownersOfRecords(r, ResidentRef(person), StaffRef(person))
+	owners, err := types.ownersOfRecords(r, ResidentKind.Ref(person), StaffKind.Ref(person))
 	if len(owners) == 0 {
 		return []ID{WholeCounty.ID}, err
 	}

@@ -62,9 +62,6 @@ func (u *Use) Newest() *Term {
 	return &u.Terms[len(u.Terms)-1]
 }
 
-// UseRef names an entry.
-func UseRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindUse, ID: id} }
-
 var (
 	UseKind = Declare[Use](KindUse, protocol.ClassPublic, protocol.RetainAudit, Kind{Decider: Supervisor})
 	AllUses = UseKind.Index(protocol.Index{Name: "all", Time: "at"})
@@ -106,7 +103,7 @@ func PartnersOf(r protocol.Reader, roster []Service) (out []Partner, err error) 
 // MayGive refuses unless a partner's contract and the assessment of what it does hold now. Whoever gives
 // data away asks each time: a partnership ends at midnight, or by a word, while everything runs.
 func MayGive(r protocol.Reader, partner ID) error {
-	u, err := ReadOrNone[Use](r, UseRef(partner))
+	u, err := ReadOrNone(r, UseKind, partner)
 	if err != nil || u.InForce(r.Now()) != nil {
 		return err
 	}

@@ -49,14 +49,14 @@ type Relation struct {
 
 var (
 	RelationKind = Declare[Relation](KindRelation, protocol.ClassPersonal, protocol.RetainClinical,
-		Kind{Merge: mergeRelation, Decider: Doctor})
+		Kind{Subject: "ward", Merge: mergeRelation, Decider: Doctor})
 	RelationsByGuardian = RelationKind.Index(protocol.Index{Name: "guardian", Fields: []string{"guardian"}})
 	RelationsByWard     = RelationKind.Index(protocol.Index{Name: "ward", Fields: []string{"ward"}})
 )
 
 // RelationRef names it.
 func RelationRef(guardian, ward ID) protocol.Ref {
-	return protocol.Ref{Kind: KindRelation, ID: guardian + "." + ward}
+	return RelationKind.Ref(guardian + "." + ward)
 }
 
 // Stands reports whether a relation lasts, whoever the ward is.
@@ -110,7 +110,7 @@ func mayActFor(r protocol.Reader, g *guard, who, ward ID, e Errand) error {
 func lets(r protocol.Reader, g *guard, rec *protocol.Record, ward ID, e Errand, none error) error {
 	for _, h := range rec.Heads {
 		var rel Relation
-		if err := protocol.Decode(h.Value, &rel); err != nil {
+		if err := h.Decode(&rel); err != nil {
 			return err
 		}
 		inForce, err := rel.inForce(r, g)
@@ -132,7 +132,7 @@ func lets(r protocol.Reader, g *guard, rec *protocol.Record, ward ID, e Errand, 
 }
 
 func stillChild(r protocol.Reader, ward ID) error {
-	p, err := ReadOrNone[Person](r, ResidentRef(ward))
+	p, err := ReadOrNone(r, ResidentKind, ward)
 	if err == nil && !p.Child(r.Now()) {
 		err = protocol.Refuse("not-a-child", "孩子已满 14 岁，要由本人办理").Offer("/identity/wards")
 	}

@@ -66,7 +66,7 @@ type post struct {
 
 // employedPost is the post that an employer gives, without covers.
 func employedPost(r protocol.Reader, employer ID) (*post, error) {
-	place, err := ReadOrNone[Organisation](r, OrganisationRef(employer))
+	place, err := ReadOrNone(r, OrganisationKind, employer)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func postOf(r protocol.Reader, staff ID, role Role) (*post, error) {
 	if !allowed(Staff, role) || allowed(Apart, role) {
 		return nil, nil
 	}
-	member, err := ReadOrNone[StaffMember](r, StaffRef(staff))
+	member, err := ReadOrNone(r, StaffKind, staff)
 	if err != nil {
 		return nil, err
 	}
@@ -118,7 +118,7 @@ func (p *post) actsForCounty() bool { return p == nil || slices.Contains(p.cover
 // includesAny reports whether one of the organisations is the post's.
 func (p *post) includesAny(r protocol.Reader, organisations []ID) (bool, error) {
 	for _, id := range organisations {
-		place, err := ReadOrNone[Organisation](r, OrganisationRef(id))
+		place, err := ReadOrNone(r, OrganisationKind, id)
 		if err != nil {
 			return false, err
 		}
@@ -133,7 +133,7 @@ func (p *post) readable(r protocol.Reader, role Role) (Reach, error) {
 	if p == nil || r.Site() != protocol.County || !allowed(LocalRoles, role) {
 		return nil, nil
 	}
-	places, err := All[Organisation](r, protocol.Query{Kind: KindOrganisation, Index: "all"})
+	places, err := All(r, OrganisationKind, AllOrganisations)
 	if err != nil {
 		return nil, err
 	}

@@ -241,11 +241,11 @@ func (g *guard) alarmAdmits(op operation, ref protocol.Ref, person ID) (bool, er
 
 // onlyStaff reports whether a subject is a member of staff, as that of a password is.
 func onlyStaff(r protocol.Reader, subject ID) (bool, error) {
-	staff, err := Exists(r, StaffRef(subject))
+	staff, err := Exists(r, StaffKind.Ref(subject))
 	if err != nil || !staff {
 		return false, err
 	}
-	patient, err := Exists(r, ResidentRef(subject))
+	patient, err := Exists(r, ResidentKind.Ref(subject))
 	return !patient, err
 }
 

@@ -50,19 +50,18 @@ func forgetful() care.Service {
 		},
 		Views: []care.View{
 			care.Show(view("forgetful.one"), func(l *care.Look, in ruleInput) (ruleNote, error) {
-				return care.ReadOrNone[ruleNote](l, chart.VisitRef(in.Note))
+				return care.ReadOrNone(l, care.As[ruleNote](chart.KindVisitNote), in.Note)
 			}),
 			care.Show(view("forgetful.newest"), func(l *care.Look, _ struct{}) ([]care.ID, error) { return ids(l, 1) }),
 			care.Show(view("forgetful.check"), func(l *care.Look, _ struct{}) ([]care.ID, error) { return ids(care.Unmasked(l), 0) }),
 		},
 		Actions: []care.Action{
 			care.Do(action("forgetful.revise"), func(d *care.Deed, in ruleInput) error {
-				_, _ = care.Write(d, protocol.Draft{Ref: chart.VisitRef(in.Note)}, &ruleNote{At: d.Now()}) // it even drops the error
+				_, _ = care.Write(d, care.As[ruleNote](chart.KindVisitNote), protocol.Draft{Ref: chart.VisitNoteKind.Ref(in.Note)}, &ruleNote{At: d.Now()}) // it even drops the error
 				return nil
 			}),
 			care.Do(action("forgetful.rename"), func(d *care.Deed, in care.AboutPerson) error {
-				_, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef(in.Person)}, &care.Person{Name: "x"})
-				return err
+				return care.Put(d, care.ResidentKind, in.Person, &care.Person{Name: "x"})
 			}),
 			care.Do(action("forgetful.invariant"), func(d *care.Deed, _ struct{}) error {
 				if all, err := ids(d, 0); err != nil || len(all) == 2 {
@@ -80,7 +79,7 @@ func TestAccessRuleCoversAServiceThatChecksNothing(t *testing.T) {
 	for _, person := range []care.ID{"anna", "ben"} {
 		w.Advance(time.Minute)
 		county.Register(person, care.Person{Name: "示例"}, care.ConsentHealth)
-		county.Seed(chart.VisitRef("of-"+person), person, &ruleNote{Person: person, At: w.Now()})
+		county.Seed(chart.VisitNoteKind.Ref("of-"+person), person, &ruleNote{Person: person, At: w.Now()})
 	}
 	doctor, annas, bens := caretest.Staff("d1", care.CountyDoctor), ruleInput{"of-anna"}, ruleInput{"of-ben"}
 	refused := func(code protocol.Code, who protocol.Actor, in ruleInput) {
@@ -109,7 +108,7 @@ func TestAccessRuleCoversAServiceThatChecksNothing(t *testing.T) {
 	county.Seed(protocol.Ref{Kind: care.KindEmergency, ID: "e1"}, "anna", &opening)
 	caretest.Show[ruleNote](county, doctor, "forgetful.one", annas)
 	county.Refused("no-consent", doctor, "forgetful.revise", annas)
-	alarm := care.Task{For: care.Doctor, Person: "anna", About: chart.VisitRef("of-anna"), Now: true, State: "open"}
+	alarm := care.Task{For: care.Doctor, Person: "anna", About: chart.VisitNoteKind.Ref("of-anna"), Now: true, State: "open"}
 	county.Seed(protocol.Ref{Kind: care.KindTask, ID: "t1"}, "anna", &alarm)
 	county.Do(doctor, "forgetful.revise", annas)
 

@@ -48,7 +48,7 @@ func WayInNow(r protocol.Reader, holder ID) (ID, error) {
 	var all WayIn
 	for _, h := range rec.Heads {
 		var w WayIn
-		if err := protocol.Decode(h.Value, &w); err != nil {
+		if err := h.Decode(&w); err != nil {
 			return "", err
 		}
 		all = all.And(w)

@@ -60,7 +60,7 @@ func (s Source) id(h *protocol.Head) (ID, error) {
 		return h.Ref.ID, nil
 	}
 	var members map[string]jsontext.Value
-	if err := protocol.Decode(h.Value, &members); err != nil {
+	if err := h.Decode(&members); err != nil {
 		return "", err
 	}
 	ref := protocol.Ref{Kind: s.Kind}

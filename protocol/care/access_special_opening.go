@@ -30,14 +30,14 @@ type RecordReason struct {
 // decides who may. It is listed with the other stated reasons, but has no Until, so it opens no chart.
 func OpenRecord(d *Deed, person, record ID, why string) error {
 	reason := Reason{Person: person, By: d.Actor.ID, Role: d.Actor.Role, Why: strings.TrimSpace(why), At: d.Now()}
-	_, err := Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindTie, ID: d.NewID()}, Subject: person}, &RecordReason{reason, record})
+	_, err := Write(d, TieKind, protocol.Draft{Ref: TieKind.Ref(d.NewID()), Subject: person}, &RecordReason{reason, record})
 	return err
 }
 
 // RecordOpened reports whether somebody's OpenRecord counts now.
 func RecordOpened(r protocol.Reader, who, person, record ID) (bool, error) {
-	q := protocol.Query{Kind: KindTie, Index: "person", Match: []string{string(person)}, From: r.Now().Add(-OpeningValidity)}
-	said, err := All[RecordReason](r, q)
+	q := TiesByPerson.For(person).Since(r.Now().Add(-OpeningValidity))
+	said, err := All(r, TieKind, q)
 	return slices.ContainsFunc(said, func(f Found[RecordReason]) bool { return f.Value.By == who && f.Value.About == record }), err
 }
 

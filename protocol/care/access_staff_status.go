@@ -13,7 +13,7 @@ func inOffice(r protocol.Reader, who protocol.Actor) error {
 	if who.ID == "" || !slices.Contains(Staff, who.Role) {
 		return nil
 	}
-	rec, err := r.Get(StaffRef(who.ID))
+	rec, err := r.Get(StaffKind.Ref(who.ID))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil
 	}
@@ -22,7 +22,7 @@ func inOffice(r protocol.Reader, who protocol.Actor) error {
 	}
 	for _, h := range rec.Heads { // of several the strictest counts
 		var s StaffMember
-		if err := protocol.Decode(h.Value, &s); err != nil {
+		if err := h.Decode(&s); err != nil {
 			return err
 		}
 		if s.Roles, err = RolesHere(r, who.ID, s.Roles); err != nil {

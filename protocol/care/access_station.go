@@ -108,7 +108,7 @@ func (g *guard) readStationAccess(person ID) (a stationAccess, _ error) {
 		a.visit, a.claimed = true, !a.chart
 		return a, err
 	}
-	p, err := ReadOrNone[Person](r, ResidentRef(person))
+	p, err := ReadOrNone(r, ResidentKind, person)
 	if err != nil {
 		return a, err
 	}
@@ -135,7 +135,7 @@ func homeConfirmed(r protocol.Reader, person ID, unfetched []ID) (bool, error) {
 
 // handledHere keeps a critical result open to the doctor who has just dealt with it.
 func handledHere(r protocol.Reader, person ID) (records []protocol.Ref, _ error) {
-	done, err := All[Task](r, protocol.Query{Kind: KindTask, Index: "person", Match: []string{string(person), "done"}})
+	done, err := All(r, TaskKind, TasksByPerson.Where(string(person), "done"))
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil // it is being built
 	}

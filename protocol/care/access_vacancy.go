@@ -61,7 +61,7 @@ type vacancySearch struct {
 
 // accountsIn lists the open accounts in a role.
 func accountsIn(r protocol.Reader, role Role) ([]Found[StaffMember], error) {
-	staff, err := All[StaffMember](r, protocol.Query{Kind: KindStaff, Index: "all"})
+	staff, err := All(r, StaffKind, AllStaff)
 	return slices.DeleteFunc(staff, func(f Found[StaffMember]) bool {
 		return f.Value.Suspended || !allowed(f.Value.Roles, role)
 	}), err

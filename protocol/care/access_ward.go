@@ -12,7 +12,7 @@ func (l *Look) ForWards(view protocol.ActionName, read func(ward *Look) error) e
 	if l.Actor.Role != Resident || ActsForAnother(l.Actor) {
 		return nil
 	}
-	related, err := All[Relation](l, protocol.Query{Kind: KindRelation, Index: "guardian", Match: []string{string(l.Actor.ID)}})
+	related, err := All(l, RelationKind, RelationsByGuardian.For(l.Actor.ID))
 	if err != nil {
 		return err
 	}

@@ -1,8 +1,6 @@
 package care
 
 import (
-	"errors"
-	"fmt"
 	"reflect"
 	"slices"
 
@@ -46,9 +44,8 @@ type Action struct {
 	// ProvesFactor says that it succeeds only with a code of the second factor, so that the session goes on with TwoFactors.
 	ProvesFactor bool
 
-	input  reflect.Type
-	decode func([]byte) (any, error)
-	run    func(*Deed, any) error
+	input reflect.Type
+	run   func(*Deed, any) error
 }
 
 // Input is the type of what it takes: a struct with json tags.
@@ -64,9 +61,7 @@ func (a *Action) FromForm(values map[string][]string) ([]byte, error) {
 // acts for themself and that consent was given; when it has Check() error the
 // Engine calls it before anything is read.
 func Do[In any](a Action, run func(d *Deed, in In) error) Action {
-	a.input = reflect.TypeFor[In]()
-	a.decode = decodeInput[In]
-	a.run = func(d *Deed, in any) error { return run(d, in.(In)) }
+	a.input, a.run = reflect.TypeFor[In](), func(d *Deed, in any) error { return run(d, in.(In)) }
 	return a
 }
 
@@ -117,14 +112,14 @@ func (in AboutPerson) Subject() protocol.ID { return in.Person }
 // Checked is an input that can be wrong in itself.
 type Checked interface{ Check() error }
 
-func decodeInput[In any](raw []byte) (any, error) {
-	var in In
+func decodeInput(input reflect.Type, raw []byte) (any, error) {
+	in := reflect.New(input)
 	if len(raw) > 0 {
-		if err := json.Unmarshal(raw, &in, json.RejectUnknownMembers(true)); err != nil {
+		if err := json.Unmarshal(raw, in.Interface(), json.RejectUnknownMembers(true)); err != nil {
 			return nil, protocol.Refuse("bad-input", "填写的内容看不懂，请检查后重试")
 		}
 	}
-	return in, nil
+	return in.Elem().Interface(), nil
 }
 
 func checked(in any) error {
@@ -172,63 +167,4 @@ func NeedConsent(r protocol.Reader, a protocol.Actor, person protocol.ID, p Cons
 		return err
 	}
 	return agreed(r, a, person, p)
-}
-
-// Read gets a record and decodes its newest head.
-func Read[T any](r protocol.Reader, ref protocol.Ref) (T, protocol.Record, error) {
-	var v T
-	rec, err := r.Get(ref)
-	if err != nil {
-		return v, rec, fmt.Errorf("read %s: %w", ref.Kind, err)
-	}
-	return v, rec, protocol.Decode(rec.Head().Value, &v)
-}
-
-// ReadOrNone is Read of a record that need not be there: then it gives an empty one.
-func ReadOrNone[T any](r protocol.Reader, ref protocol.Ref) (T, error) {
-	var none T
-	rec, err := r.Get(ref)
-	if errors.Is(err, protocol.ErrNotFound) { // the usual case, for which Read would allocate a T and an error
-		return none, nil
-	}
-	if err != nil {
-		return none, fmt.Errorf("read %s: %w", ref.Kind, err)
-	}
-	var v T
-	err = protocol.Decode(rec.Head().Value, &v)
-	return v, err
-}
-
-// Exists reports whether a record is there.
-func Exists(r protocol.Reader, ref protocol.Ref) (bool, error) {
-	_, err := r.Get(ref)
-	if errors.Is(err, protocol.ErrNotFound) {
-		return false, nil
-	}
-	return err == nil, err
-}
-
-// Write encodes a record and puts it. The draft's Value is filled in.
-func Write(tx protocol.Tx, d protocol.Draft, record any) (protocol.Rev, error) {
-	v, err := protocol.Encode(record)
-	if err != nil {
-		return protocol.Rev{}, err
-	}
-	d.Value = v
-	return tx.Put(d)
-}
-
-// Found is a decoded record of a scan.
-type Found[T any] struct {
-	protocol.Record
-	Value T
-}
-
-// DecodeOrZero reads a value from the feed. One that was erased, or is unreadable, gives the zero value.
-func DecodeOrZero[T any](v protocol.Value) T {
-	var record, zero T
-	if protocol.Decode(v, &record) != nil {
-		return zero
-	}
-	return record
 }

@@ -17,12 +17,8 @@ import (
 const maxAll = 100_000
 
 // All decodes every match of a query, whatever its Limit. More than 100,000 are an error, never a shorter list.
-func All[T any](r protocol.Reader, q protocol.Query) ([]Found[T], error) {
-	rows, more, err := collectPage[T](r, q, maxAll, nil)
-	if more {
-		return nil, fmt.Errorf("scan %s by %s: over %d records: %w", q.Kind, q.Index, maxAll, protocol.ErrTooLarge)
-	}
-	return rows, err
+func All[T any](r protocol.Reader, c Collection[T], q protocol.Query) ([]Found[T], error) {
+	return decodeRows[T](c.declared.all(r, &q))
 }
 
 // Every yields every match of a query, whatever its Limit, without decoding it. The caller may stop early.
@@ -33,40 +29,37 @@ func Every(r protocol.Reader, q protocol.Query) iter.Seq2[protocol.Record, error
 
 // Each decodes every match of a query, one at a time, for totals and exports of any size. An error ends it.
 // With Shut it leaves the values zero.
-func Each[T any](r protocol.Reader, q protocol.Query) iter.Seq2[Found[T], error] {
+func Each[T any](r protocol.Reader, c Collection[T], q protocol.Query) iter.Seq2[Found[T], error] {
 	return func(yield func(Found[T], error) bool) {
-		for rec, err := range Every(r, q) {
-			f := Found[T]{Record: rec}
-			if err != nil {
-				err = fmt.Errorf("scan %s by %s: %w", q.Kind, q.Index, err)
-			} else if !q.Shut {
-				err = protocol.Decode(rec.Head().Value, &f.Value)
+		c.declared.each(r, &q, func(rec *protocol.Record, err error) bool {
+			f := Found[T]{Record: *rec}
+			if err == nil && !q.Shut {
+				err = rec.Head().Decode(&f.Value)
 			}
-			if !yield(f, err) || err != nil {
-				return
-			}
-		}
+			return yield(f, err) && err == nil
+		})
 	}
 }
 
 // One decodes the first match of a query, which with Latest is the newest.
-func One[T any](r protocol.Reader, q protocol.Query) (f Found[T], found bool, err error) {
-	for f, err := range Each[T](r, q) {
-		return f, err == nil, err
-	}
-	return f, false, nil
+func One[T any](r protocol.Reader, c Collection[T], q protocol.Query) (f Found[T], found bool, err error) {
+	f.Record, found, err = c.declared.one(r, &q, &f.Value)
+	return f, found, err
 }
 
 // First decodes the first n matches of a query. more reports that it left some unread.
-func First[T any](r protocol.Reader, q protocol.Query, n int) (rows []Found[T], more bool, err error) {
-	return collectPage[T](r, q, n, nil)
+func First[T any](r protocol.Reader, c Collection[T], q protocol.Query, n int) (rows []Found[T], more bool, err error) {
+	p := c.declared.page(r, &q, n, nil)
+	rows, err = decodeRows[T](p)
+	return rows, p.more && err == nil, err
 }
 
 // Any reports whether a query has a match, and does not open it.
 func Any(r protocol.Reader, q protocol.Query) (bool, error) {
-	q.Shut = true
-	_, found, err := One[struct{}](r, q)
-	return found, err
+	for _, err := range Every(r, q.Unopened()) {
+		return err == nil, scanError(&q, err)
+	}
+	return false, nil
 }
 
 // Tally counts the matches of a query and opens none. It stops only at a Limit that the caller set.
@@ -91,57 +84,35 @@ func TallyUpTo(r protocol.Reader, q protocol.Query, limit int) (n int, more bool
 // List decodes one page of at most size matches. after is empty for the first page, and otherwise the next of the
 // page before; next is empty on the last. It holds an index time and a record ID, so records of one instant appear
 // once each.
-func List[T any](r protocol.Reader, q protocol.Query, size int, after string) (rows []Found[T], next string, err error) {
-	return ListWhere[T](r, q, size, after, nil)
+func List[T any](
+	r protocol.Reader, c Collection[T], q protocol.Query, size int, after string,
+) (rows []Found[T], next string, err error) {
+	p := c.declared.pageAfter(r, &q, size, after, nil)
+	rows, err = decodeRows[T](p)
+	return rows, p.next(), err
 }
 
 // ListWhere is List of the matches that keep accepts. Filtering a page afterwards would hide what lies behind it.
 func ListWhere[T any](
-	r protocol.Reader, q protocol.Query, size int, after string, keep func(*T) bool,
+	r protocol.Reader, c Collection[T], q protocol.Query, size int, after string, keep func(*T) bool,
 ) (rows []Found[T], next string, err error) {
-	if after != "" {
-		if q.After, err = indexKey(after); err != nil {
-			return nil, "", err
+	p := c.declared.pageAfter(r, &q, size, after, func(rec *protocol.Record) (bool, error) {
+		if keep == nil {
+			return true, nil
 		}
-	}
-	rows, more, err := collectPage(r, q, max(size, 1), keep)
-	if more {
-		next = PageAfter(&rows[len(rows)-1].Record)
-	}
-	return rows, next, err
+		var v T
+		if err := rec.Head().Decode(&v); err != nil {
+			return false, err
+		}
+		return keep(&v), nil
+	})
+	rows, err = decodeRows[T](p)
+	return rows, p.next(), err
 }
 
 // PageAfter is the argument of List that continues behind a scanned record.
 func PageAfter(rec *protocol.Record) string {
 	return strconv.FormatInt(rec.Indexed.UnixMicro(), 36) + "~" + string(rec.Ref.ID)
-}
-
-func indexKey(after string) (protocol.IndexKey, error) {
-	digits, id, _ := strings.Cut(after, "~")
-	micros, err := strconv.ParseInt(digits, 36, 64)
-	if err != nil || !ID(id).Valid() {
-		return protocol.IndexKey{}, protocol.Refuse("bad-input", "填写的内容看不懂，请检查后重试")
-	}
-	return protocol.IndexKey{Time: time.UnixMicro(micros), ID: ID(id)}, nil
-}
-
-// collectPage counts what it is given instead of setting a Limit, since a reader may withhold records that a store's
-// Limit has counted.
-func collectPage[T any](r protocol.Reader, q protocol.Query, size int, keep func(*T) bool) ([]Found[T], bool, error) {
-	var rows []Found[T]
-	for f, err := range Each[T](r, q) {
-		if err != nil {
-			return nil, false, err
-		}
-		if keep != nil && !keep(&f.Value) {
-			continue
-		}
-		if len(rows) == size {
-			return rows, true, nil
-		}
-		rows = append(rows, f)
-	}
-	return rows, false, nil
 }
 
 // IndexedOr returns q, or wider while the index of q is being built after an upgrade. wider must find all that q finds,
@@ -152,4 +123,125 @@ func IndexedOr(r protocol.Reader, q, wider protocol.Query) (protocol.Query, erro
 		return wider, nil
 	}
 	return q, err
+}
+
+// scanned is the records of a scan, not yet decoded, or its error.
+type scanned struct {
+	records []protocol.Record
+	shut    bool
+	more    bool
+	err     error
+}
+
+// decodeRows is the only part of a list that is compiled for each record type.
+//
+//go:noinline
+func decodeRows[T any](s *scanned) ([]Found[T], error) {
+	if len(s.records) == 0 {
+		return nil, s.err
+	}
+	rows := make([]Found[T], len(s.records))
+	for i := range rows {
+		rows[i].Record = s.records[i]
+		if s.shut {
+			continue
+		}
+		if err := s.records[i].Head().Decode(&rows[i].Value); err != nil {
+			return nil, err
+		}
+	}
+	return rows, nil
+}
+
+func (s *scanned) next() string {
+	if !s.more {
+		return ""
+	}
+	return PageAfter(&s.records[len(s.records)-1])
+}
+
+func scanError(q *protocol.Query, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("scan %s by %s: %w", q.Kind, q.Index, err)
+}
+
+func (d *declaration) each(r protocol.Reader, q *protocol.Query, yield func(*protocol.Record, error) bool) {
+	if err := d.holds(q.Kind); err != nil {
+		yield(&protocol.Record{}, err)
+		return
+	}
+	var current protocol.Record // one allocation for the whole scan
+	for rec, err := range Every(r, *q) {
+		current = rec
+		if !yield(&current, scanError(q, err)) || err != nil {
+			return
+		}
+	}
+}
+
+func (d *declaration) one(r protocol.Reader, q *protocol.Query, into any) (first protocol.Record, found bool, err error) {
+	d.each(r, q, func(rec *protocol.Record, failed error) bool {
+		first, err = *rec, failed
+		if err == nil && !q.Shut {
+			err = rec.Head().Decode(into)
+		}
+		found = err == nil
+		return false
+	})
+	return first, found, err
+}
+
+func (d *declaration) all(r protocol.Reader, q *protocol.Query) *scanned {
+	s := d.page(r, q, maxAll, nil)
+	if s.more {
+		return &scanned{err: scanError(q, fmt.Errorf("over %d records: %w", maxAll, protocol.ErrTooLarge))}
+	}
+	return s
+}
+
+type recordFilter func(*protocol.Record) (bool, error)
+
+// page counts what it is given instead of setting a Limit, since a reader may withhold records that a store's Limit has
+// counted.
+func (d *declaration) page(r protocol.Reader, q *protocol.Query, size int, keep recordFilter) *scanned {
+	s := &scanned{shut: q.Shut}
+	d.each(r, q, func(rec *protocol.Record, err error) bool {
+		kept := true
+		if err == nil && keep != nil {
+			kept, err = keep(rec)
+		}
+		switch {
+		case err != nil:
+			*s = scanned{err: err}
+		case !kept:
+		case len(s.records) == size:
+			s.more = true
+		default:
+			s.records = append(s.records, *rec)
+		}
+		return err == nil && !s.more
+	})
+	return s
+}
+
+func (d *declaration) pageAfter(r protocol.Reader, q *protocol.Query, size int, after string, keep recordFilter) *scanned {
+	if after != "" {
+		key, err := indexKey(after)
+		if err != nil {
+			return &scanned{err: err}
+		}
+		q.After = key
+	}
+	return d.page(r, q, max(size, 1), keep)
+}
+
+func indexKey(after string) (protocol.IndexKey, error) {
+	digits, id, _ := strings.Cut(after, "~")
+	micros, err := strconv.ParseInt(digits, 36, 64)
+	if err != nil || !ID(id).Valid() {
+		return protocol.IndexKey{}, protocol.Refuse("bad-input", "填写的内容看不懂，请检查后重试")
+	}
+	return protocol.IndexKey{Time: time.UnixMicro(micros), ID: ID(id)}, nil
 }

@@ -102,7 +102,7 @@ func (k *Retractable) Retract(d *Deed, w *Retracting) error {
 	head := w.Record.Head()
 	w.Person, w.About, w.Revision, w.Written = head.Subject, w.Record.Ref, head.Rev.String(), DateOf(head)
 	w.By, w.Site, w.At, w.Refiled = d.Actor.ID, d.Site(), d.Now(), w.To != ""
-	tasks, err := All[Task](d, protocol.Query{Kind: KindTask, Index: "about", Match: []string{string(w.About.ID)}})
+	tasks, err := All(d, TaskKind, TasksByAbout.For(w.About.ID))
 	if err != nil {
 		return err
 	}
@@ -119,13 +119,13 @@ func (k *Retractable) Retract(d *Deed, w *Retracting) error {
 	if err := k.settleTasks(d, w, tasks); err != nil {
 		return err
 	}
-	if _, err := Write(d, protocol.Draft{Ref: RetractionRef(w.About), Subject: w.Person}, &w.Retraction); err != nil {
+	if _, err := Write(d, RetractionKind, protocol.Draft{Ref: RetractionRef(w.About), Subject: w.Person}, &w.Retraction); err != nil {
 		return err
 	}
 	for _, kind := range k.Parts {
 		part := Retraction{Person: w.Person, Cause: w.About, Part: true, Stays: w.Stays, By: w.By, Site: w.Site, At: w.At}
 		part.About = protocol.Ref{Kind: kind, ID: w.About.ID}
-		if _, err := Write(d, protocol.Draft{Ref: RetractionRef(part.About), Subject: w.Person}, &part); err != nil {
+		if err := Put(d, RetractionKind, RetractionRef(part.About).ID, &part); err != nil {
 			return err
 		}
 	}
@@ -140,7 +140,7 @@ func (k *Retractable) settleTasks(d *Deed, w *Retracting, tasks []Found[Task]) e
 		if about := f.Value.About.Kind; about != k.Kind && !slices.Contains(k.Parts, about) {
 			continue
 		}
-		t, rec, err := Read[Task](d, f.Ref)
+		t, rec, err := Read(d, TaskKind, f.Ref.ID)
 		if err != nil {
 			return err
 		}
@@ -168,7 +168,7 @@ func (k *Retractable) settleTasks(d *Deed, w *Retracting, tasks []Found[Task]) e
 }
 
 func closeWithRecord(d *Deed, id ID) error {
-	t, _, err := Read[Task](d, TaskRef(id))
+	t, _, err := Read(d, TaskKind, id)
 	if err != nil {
 		return err
 	}

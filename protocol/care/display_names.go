@@ -11,7 +11,7 @@ func StaffLabel(r protocol.Reader, id ID) string {
 	if !id.Valid() {
 		return string(id)
 	}
-	s, _ := ReadOrNone[StaffMember](r, StaffRef(id))
+	s, _ := ReadOrNone(r, StaffKind, id)
 	if s.Name == "" && (id == "setup" || id == "setup-review") {
 		return "系统初始化"
 	}
@@ -35,7 +35,7 @@ func TerminalLabel(r protocol.Reader, id ID) string {
 	if id == "" {
 		return ""
 	}
-	t, _ := ReadOrNone[Terminal](r, protocol.Ref{Kind: KindTerminal, ID: id})
+	t, _ := ReadOrNone(r, TerminalKind, id)
 	return cmp.Or(t.Name, string(id))
 }
 

@@ -177,7 +177,7 @@ type input struct {
 }
 
 func (a *Action) read(raw []byte) (in input) {
-	in.sent, in.malformed = a.decode(raw)
+	in.sent, in.malformed = decodeInput(a.input, raw)
 	if s, ok := in.sent.(Subjected); ok {
 		in.subject = s.Subject()
 	}

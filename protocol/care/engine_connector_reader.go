@@ -15,8 +15,8 @@ func (e *Engine) ConnectorReader(stored protocol.Reader) protocol.Reader {
 }
 
 // ReadStored is ReadOrNone past the links and withdrawals of a ConnectorReader. Any other reader is read as it is.
-func ReadStored[T any](r protocol.Reader, ref protocol.Ref) (T, error) {
-	return ReadOrNone[T](storedForConnector(r), ref)
+func ReadStored[T any](r protocol.Reader, c Collection[T], id ID) (T, error) {
+	return ReadOrNone(storedForConnector(r), c, id)
 }
 
 func storedForConnector(r protocol.Reader) protocol.Reader {

@@ -114,7 +114,7 @@ func foundByOutsideValue(q *protocol.Query, stored, rec *protocol.Record) bool {
 	}
 	return !slices.ContainsFunc(rec.Heads, func(h protocol.Head) bool {
 		var p Person
-		return protocol.Decode(h.Value, &p) == nil && Details[at].Value(&p) == q.Match[0]
+		return h.Decode(&p) == nil && Details[at].Value(&p) == q.Match[0]
 	})
 }
 
@@ -176,7 +176,7 @@ func (s RequestScope) countsAsStored(rec *protocol.Record) (bool, error) {
 }
 
 func (s RequestScope) provenance(h *protocol.Head) (Provenance, error) {
-	p, err := ReadOrNone[Provenance](s.only(peeking), provenanceRef(h.Rev))
+	p, err := ReadOrNone(s.only(peeking), ProvenanceKind, provenanceRef(h.Rev).ID)
 	if p.Target != h.Ref { // a restored station can repeat a position
 		return Provenance{}, err
 	}
@@ -190,7 +190,7 @@ func (s RequestScope) writtenAtHome(h *protocol.Head, at protocol.HLC) (bool, er
 		return true, nil
 	}
 	for _, person := range PeopleConcerned(h.Ref, h.Subject) {
-		l, err := s.lineage(ResidentRef(person))
+		l, err := s.lineage(ResidentKind.Ref(person))
 		if err != nil {
 			return false, err
 		}

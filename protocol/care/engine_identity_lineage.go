@@ -172,7 +172,7 @@ func (s RequestScope) statedAuthority(l *lineage, v *judged) (_ Authority, err e
 		return v.stated.Authority, nil
 	}
 	if l.ref.Kind != KindResident {
-		if l, err = s.lineage(ResidentRef(v.Subject)); err != nil {
+		if l, err = s.lineage(ResidentKind.Ref(v.Subject)); err != nil {
 			return "", err
 		}
 	}

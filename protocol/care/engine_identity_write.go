@@ -120,7 +120,7 @@ func noteHome(r protocol.Reader, record ID, homes map[ID]protocol.Site) error {
 	if _, known := homes[record]; known {
 		return nil
 	}
-	p, err := ReadOrNone[Person](r, ResidentRef(record))
+	p, err := ReadOrNone(r, ResidentKind, record)
 	if err != nil {
 		return err
 	}
@@ -177,7 +177,7 @@ func (s RequestScope) state(ref protocol.Ref, rev protocol.Rev, authority Author
 
 func (s RequestScope) restate(v *judged, authority Authority) (*judged, error) {
 	stated := Provenance{Authority: authority}
-	l, err := s.lineage(ResidentRef(v.Subject))
+	l, err := s.lineage(ResidentKind.Ref(v.Subject))
 	if err != nil {
 		return nil, err
 	}
@@ -204,7 +204,7 @@ func (s RequestScope) revision(ref protocol.Ref, rev protocol.Rev) (*judged, err
 
 func putProvenance(d *Deed, of *protocol.Head, p Provenance) error {
 	p.Target, p.At = of.Ref, d.Now()
-	_, err := Write(d, protocol.Draft{Ref: provenanceRef(of.Rev), Subject: of.Subject, Scopes: of.Scopes}, &p)
+	_, err := Write(d, ProvenanceKind, protocol.Draft{Ref: provenanceRef(of.Rev), Subject: of.Subject, Scopes: of.Scopes}, &p)
 	clear(identitiesOf(d).identities.residents)
 	return err
 }

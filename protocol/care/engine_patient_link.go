@@ -26,11 +26,8 @@ type Same struct {
 	Rest   protocol.Rest `json:",unknown"`
 }
 
-// SameRef names what is known of a record that may be somebody's second.
-func SameRef(other ID) protocol.Ref { return protocol.Ref{Kind: KindSame, ID: other} }
-
 var (
-	SameKind            = Declare[Same](KindSame, protocol.ClassPersonal, protocol.RetainClinical, Kind{Decider: Doctor})
+	SameKind            = Declare[Same](KindSame, protocol.ClassPersonal, protocol.RetainClinical, Kind{Subject: "person", Decider: Doctor})
 	AllSameRecords      = SameKind.Index(protocol.Index{Name: "all", Time: "at"})
 	SameRecordsByPerson = SameKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	SameRecordsByOther  = SameKind.Index(protocol.Index{Name: "other", Fields: []string{"other"}, Time: "at"})
@@ -93,7 +90,7 @@ func (s RequestScope) names(id ID) ([]ID, error) {
 	all, second := []ID{id}, map[ID]int{}
 	for i := 0; i < len(all); i++ {
 		for _, index := range []string{"other", "person"} {
-			found, err := All[Same](s.beneath(ruleLinks), protocol.Query{Kind: KindSame, Index: index, Match: []string{string(all[i])}})
+			found, err := All(s.beneath(ruleLinks), SameKind, protocol.Query{Kind: KindSame, Index: index, Match: []string{string(all[i])}})
 			if err != nil {
 				return nil, err
 			}
@@ -123,7 +120,7 @@ func (s RequestScope) listLinked() error {
 	}
 	s.links.listAt = max(16, 4*len(s.links.known))
 	q := protocol.Query{Kind: KindSame, Index: "all", Shut: len(s.links.known) == 0}
-	found, more, err := First[Same](s.beneath(ruleLinks), q, len(s.links.known))
+	found, more, err := First(s.beneath(ruleLinks), SameKind, q, len(s.links.known))
 	if more || err != nil {
 		return err
 	}

@@ -18,9 +18,9 @@ const kindStoredResident protocol.Kind = "resident/stored"
 // StoredPerson reads one record without what linked records add. Whoever rewrites a resident starts from it.
 func StoredPerson(r protocol.Reader, id ID) (Person, protocol.Record, error) {
 	if !scopeOf(r).resolvesLinks() {
-		return Read[Person](Established(r), ResidentRef(id))
+		return Read(Established(r), ResidentKind, id)
 	}
-	return Read[Person](r, protocol.Ref{Kind: kindStoredResident, ID: id})
+	return Read(r, As[Person](kindStoredResident), id)
 }
 
 // StoredRecords is StoredPerson for each linked record that this site holds, the main one first. Of a record's heads,
@@ -37,7 +37,7 @@ func StoredRecords(r protocol.Reader, person ID) (out []Found[Person], err error
 		}
 		for i := 1; i < len(rec.Heads) && err == nil; i++ {
 			var head Person
-			if err = protocol.Decode(rec.Heads[i].Value, &head); head.DeathNoted.After(p.DeathNoted) {
+			if err = rec.Heads[i].Decode(&head); head.DeathNoted.After(p.DeathNoted) {
 				p.Died, p.DeathNoted = head.Died, head.DeathNoted
 			}
 		}
@@ -51,7 +51,7 @@ func StoredRecords(r protocol.Reader, person ID) (out []Found[Person], err error
 
 // PersonOf reads a resident with what linked records add, also from a reader straight from the store, as connectors have.
 func PersonOf(r protocol.Reader, id ID) (Person, error) {
-	p, _, err := Read[Person](scopeOf(r).linked(), ResidentRef(id))
+	p, _, err := Read(scopeOf(r).linked(), ResidentKind, id)
 	return p, err
 }
 
@@ -61,7 +61,7 @@ func (s RequestScope) getLinked(ref protocol.Ref) (protocol.Record, error) {
 		return s.getUnretracted(ref)
 	}
 	if ref.Kind == kindStoredResident {
-		return s.getUnretracted(ResidentRef(ref.ID))
+		return s.getUnretracted(ResidentKind.Ref(ref.ID))
 	}
 	rec, err := s.getUnretracted(ref)
 	if err != nil || ref.Kind != KindResident || rec.Conflicted() {
@@ -189,7 +189,7 @@ func (s RequestScope) asMain(q *protocol.Query, found protocol.Record, main ID) 
 	if at >= 0 && Details[at].Value(&person) != q.Match[0] {
 		return found, false, nil
 	}
-	rec, err := s.getLinked(ResidentRef(main))
+	rec, err := s.getLinked(ResidentKind.Ref(main))
 	if errors.Is(err, protocol.ErrNotFound) { // it has not reached this site yet
 		return found, true, nil
 	}

@@ -31,7 +31,7 @@ func TestLinksOfAVillageAreReadOnceAndNotForEachResident(t *testing.T) {
 	for n := range links {
 		main, other := id(n*37), id(n*37+1)
 		on := n%2 == 0
-		county.Seed(care.SameRef(other), main, &care.Same{Person: main, Other: other, On: on, At: w.Now()})
+		county.Seed(care.SameKind.Ref(other), main, &care.Same{Person: main, Other: other, On: on, At: w.Now()})
 		if on {
 			want[main], want[other] = []care.ID{main, other}, []care.ID{main, other}
 		}

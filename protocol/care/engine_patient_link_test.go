@@ -24,12 +24,11 @@ func notes() care.Service {
 	everybody := care.Roles(care.Resident, care.Doctor)
 	return care.Service{Name: "notes", Kinds: []care.Kind{kind}, Actions: []care.Action{
 		care.Do(care.Action{Name: "notes.add", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare}, func(d *care.Deed, in note) error {
-			_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: "note", ID: d.NewID()}, Subject: in.Person}, &in)
+			_, err := care.Write(d, care.As[note]("note"), protocol.Draft{Ref: protocol.Ref{Kind: "note", ID: d.NewID()}, Subject: in.Person}, &in)
 			return err
 		}),
 		care.Do(care.Action{Name: "notes.same", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare}, func(d *care.Deed, in care.Same) error {
-			_, err := care.Write(d, protocol.Draft{Ref: care.SameRef(in.Other), Subject: in.Person}, &in)
-			return err
+			return care.Put(d, care.SameKind, in.Other, &in)
 		})},
 		Views: []care.View{care.Show(care.View{Name: "notes.list", Roles: everybody, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in protocol.Query) (string, error) {
 			in.Kind, in.Index = "note", "person"

@@ -268,14 +268,14 @@ func (r *Reactor) request(ctx context.Context, re *Reaction, c *protocol.Change,
 	return nil
 }
 
-func (r *Reactor) ref() protocol.Ref { return protocol.Ref{Kind: KindCursor, ID: ID(r.Name)} }
+func (r *Reactor) ref() protocol.Ref { return CursorKind.Ref(ID(r.Name)) }
 
 // load returns the saved cursor, and records where this program takes over a feed that has a history.
 func (r *Reactor) load(ctx context.Context) (protocol.Cursor, error) {
 	var p Progress
 	var upgraded bool
 	err := r.Store.View(ctx, func(rd protocol.Reader) (err error) {
-		p, err = ReadOrNone[Progress](rd, r.ref())
+		p, err = ReadOrNone(rd, CursorKind, r.ref().ID)
 		if err != nil {
 			return err
 		}
@@ -299,8 +299,7 @@ func (r *Reactor) save(ctx context.Context, at protocol.Cursor) error {
 	order := protocol.Order{Actor: Machine("reactions"), Action: "engine.progress", Purpose: ForOperations, Lane: protocol.Administrative}
 	change, err := r.Store.Do(ctx, order, func(tx protocol.Tx) error {
 		p := Progress{Follower: r.Name, Cursor: at, At: tx.Now(), LevelStarts: r.starts}
-		_, err := Write(tx, protocol.Draft{Ref: r.ref()}, &p)
-		return err
+		return Put(tx, CursorKind, r.ref().ID, &p)
 	})
 	if err == nil {
 		r.savedAt = change.HLC.Time()

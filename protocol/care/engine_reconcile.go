@@ -118,7 +118,7 @@ func (v *Derivation) concerned(r protocol.Reader, w *protocol.Write) ([]reconcil
 	}
 	ref, revised := w.Ref, len(w.Parents) > 0 || slices.Contains(v.Appended, w.Ref.Kind)
 	if ref.Kind == KindRetraction {
-		t, err := ReadOrNone[Retraction](r, ref)
+		t, err := ReadOrNone(r, RetractionKind, ref.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -167,7 +167,7 @@ func (v *Derivation) sourcesAbout(r protocol.Reader, people ...ID) (out []reconc
 func (v *Derivation) namedBy(r protocol.Reader, derived protocol.Ref) (reconcileInput, error) {
 	id := derived.ID
 	if v.By != "" {
-		record, _, err := Read[any](r, derived)
+		record, _, err := Read(r, As[any](derived.Kind), derived.ID)
 		if err != nil {
 			return reconcileInput{}, err
 		}

@@ -84,7 +84,7 @@ func (k *Retractable) hides(r protocol.Reader, ref protocol.Ref, workflow bool) 
 	if k == nil || k.Mode == RetractWorkflow && !workflow || !ref.ID.Valid() {
 		return false, nil
 	}
-	t, err := ReadOrNone[Retraction](r, RetractionRef(ref))
+	t, err := ReadOrNone(r, RetractionKind, RetractionRef(ref).ID)
 	if err != nil || t.About != ref || t.Stays {
 		return false, err
 	}

@@ -31,7 +31,7 @@ func (s RequestScope) withCreated(q protocol.Query, stored iter.Seq2[protocol.Re
 				continue
 			}
 			listed[ref] = true
-			record, rec, err := Read[any](s.only(ruleIdentity), ref)
+			record, rec, err := Read(s.only(ruleIdentity), As[any](ref.Kind), ref.ID)
 			if errors.Is(err, protocol.ErrNotFound) { // an outsider's revision, which does not count
 				continue
 			}

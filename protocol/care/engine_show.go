@@ -52,7 +52,7 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 	}
 	order := protocol.Order{Actor: r.Actor, Action: v.Name, Purpose: v.Purpose, Lane: protocol.Administrative}
 	order.Actor.Under = ""
-	in, malformed := v.decode(r.Input)
+	in, malformed := decodeInput(v.input, r.Input)
 	if s, ok := in.(Subjected); ok {
 		order.Subject = s.Subject()
 	}

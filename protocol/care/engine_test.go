@@ -32,14 +32,13 @@ func diary() care.Service {
 		Actions: []care.Action{
 			care.Do(care.Action{Name: "diary.write", Roles: care.Roles(care.Resident, care.Doctor), Purpose: care.ForCare, Consent: care.ConsentHealth},
 				func(d *care.Deed, in writeLine) error {
-					_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: "line", ID: d.NewID()}, Subject: in.Person}, &line{in.Text})
+					_, err := care.Write(d, care.As[line]("line"), protocol.Draft{Ref: protocol.Ref{Kind: "line", ID: d.NewID()}, Subject: in.Person}, &line{in.Text})
 					return err
 				}),
 			care.Do(care.Action{Name: "diary.agree", Roles: []care.Role{care.Resident}, Purpose: care.ForIdentity},
 				func(d *care.Deed, in writeLine) error {
 					c := care.Consent{Person: in.Person, Purpose: care.ConsentHealth, Given: in.Text == "yes", At: d.Now()}
-					_, err := care.Write(d, protocol.Draft{Ref: care.ConsentRef(in.Person, care.ConsentHealth), Subject: in.Person}, &c)
-					return err
+					return care.Put(d, care.ConsentKind, care.ConsentRef(in.Person, care.ConsentHealth).ID, &c)
 				}),
 			care.Do(care.Action{Name: "diary.county-only", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare, Place: care.InCounty},
 				func(*care.Deed, struct{}) error { return nil }),

@@ -16,9 +16,11 @@ const (
 
 // Search is List for a newest-first list across people. In the county it can end before the page is full: before is then
 // the To of the next page's query. At most one of next and before is set.
-func Search[T any](l *Look, q protocol.Query, size int, after string) (rows []Found[T], next string, before time.Time, err error) {
+func Search[T any](
+	l *Look, c Collection[T], q protocol.Query, size int, after string,
+) (rows []Found[T], next string, before time.Time, err error) {
 	r, window := l.searching()
-	rows, next, err = List[T](r, q, size, after)
+	rows, next, err = List(r, c, q, size, after)
 	return rows, next, window.before, err
 }
 

@@ -22,8 +22,8 @@ func TestSearchLeadsToEveryReadableRecordOnce(t *testing.T) {
 	service := forgetful()
 	view := care.View{Name: "forgetful.search", Roles: care.Roles(care.CountyDoctor), Purpose: care.ForCare}
 	service.Views = append(service.Views, care.Show(view, func(l *care.Look, in searchPage) (searchPage, error) {
-		q := protocol.Query{Kind: chart.KindVisitNote, Index: "all", To: in.Before, Latest: true}
-		rows, next, before, err := care.Search[ruleNote](l, q, 2, in.After)
+		q := chart.AllVisitNotes.Before(in.Before).NewestFirst()
+		rows, next, before, err := care.Search(l, care.As[ruleNote](chart.KindVisitNote), q, 2, in.After)
 		out := searchPage{After: next, Before: before}
 		if next != "" {
 			out.Before = in.Before
@@ -42,7 +42,7 @@ func TestSearchLeadsToEveryReadableRecordOnce(t *testing.T) {
 		if n < 3 || n == 246 {
 			person, want = "anna", slices.Insert(want, 0, id)
 		}
-		county.Seed(chart.VisitRef(id), person, &ruleNote{Person: person, At: w.Now().Add(time.Duration(n/7) * time.Second)})
+		county.Seed(chart.VisitNoteKind.Ref(id), person, &ruleNote{Person: person, At: w.Now().Add(time.Duration(n/7) * time.Second)})
 	}
 	var got []care.ID
 	var sizes []int

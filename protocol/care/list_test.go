@@ -28,7 +28,7 @@ func TestListPagesOneInstantExactlyOnce(t *testing.T) {
 		care.View{Name: "pager.all", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare},
 		func(l *care.Look, q protocol.Query) (texts []string, err error) {
 			for after := ""; ; {
-				rows, next, err := care.List[note](l, q, 10, after)
+				rows, next, err := care.List(l, care.As[note](q.Kind), q, 10, after)
 				if len(rows) != 10 {
 					t.Errorf("a page of %d rows: %v", len(rows), err)
 				}
@@ -44,7 +44,7 @@ func TestListPagesOneInstantExactlyOnce(t *testing.T) {
 	v := w.Station("v01")
 	seedNotes(v, "anna", 25, w.Now())
 	seedNotes(v, "linked", 25, w.Now())
-	v.Seed(care.SameRef("linked"), "anna", &care.Same{Person: "anna", Other: "linked", On: true, At: w.Now()})
+	v.Seed(care.SameKind.Ref("linked"), "anna", &care.Same{Person: "anna", Other: "linked", On: true, At: w.Now()})
 
 	q := notesOf("anna")
 	oldest := caretest.Show[[]string](v, doctor, "pager.all", q)
@@ -55,7 +55,7 @@ func TestListPagesOneInstantExactlyOnce(t *testing.T) {
 		t.Errorf("oldest first: %v\nnewest first, reversed: %v", oldest, newest)
 	}
 	v.Look(func(r protocol.Reader) error {
-		_, _, err := care.List[note](r, q, 10, "yesterday")
+		_, _, err := care.List(r, care.As[note](q.Kind), q, 10, "yesterday")
 		if refusal, ok := protocol.AsRefusal(err); !ok || refusal.Code != "bad-input" {
 			t.Errorf("a malformed page token gave %v", err)
 		}
@@ -80,7 +80,7 @@ func TestOnlyASilentCutFailsATest(t *testing.T) {
 	seedNotes(v, "full", protocol.DefaultLimit, w.Now())
 	seedNotes(v, "over", 1200, w.Now())
 	v.Look(func(r protocol.Reader) error {
-		all, err := care.All[note](r, notesOf("over"))
+		all, err := care.All(r, care.As[note]("note"), notesOf("over"))
 		if len(all) != 1200 {
 			t.Errorf("All found %d of 1,200: %v", len(all), err)
 		}
@@ -88,7 +88,7 @@ func TestOnlyASilentCutFailsATest(t *testing.T) {
 			t.Errorf("Tally counted %d of 1,200: %v", n, err)
 		}
 		last := func(n *note) bool { return n.Text == "over-1199" }
-		if rows, next, err := care.ListWhere(r, notesOf("over"), 1, "", last); len(rows) != 1 || next != "" {
+		if rows, next, err := care.ListWhere(r, care.As[note]("note"), notesOf("over"), 1, "", last); len(rows) != 1 || next != "" {
 			t.Errorf("the last record, filtered: %d rows, next %q: %v", len(rows), next, err)
 		}
 		if _, err := caretest.Collect[note](r, notesOf("full")); err != nil || inner.said != nil {

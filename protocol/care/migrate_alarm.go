@@ -25,7 +25,7 @@ func (types TaskTypes) MigrateTake(r protocol.Reader, t Task) (Task, error) {
 		return t, nil
 	}
 	// Recheck does not prove a doctor: a station of 0.6 keeps the field when its nurse takes the task over.
-	taker, err := ReadOrNone[StaffMember](r, StaffRef(t.TakenBy))
+	taker, err := ReadOrNone(r, StaffKind, t.TakenBy)
 	if err != nil {
 		return t, err
 	}
@@ -44,7 +44,7 @@ func (t Task) takeIsFollowed(r protocol.Reader) (bool, error) {
 		return true, nil
 	}
 	for _, since := range []time.Time{t.waitingSince(), t.Taken.Add(RingAgainAfter)} {
-		e, err := ReadOrNone[Escalation](r, t.escalationSince(since))
+		e, err := ReadOrNone(r, EscalationKind, t.escalationSince(since).ID)
 		if err != nil {
 			return false, err
 		}

@@ -14,7 +14,7 @@ var vacancyCovers = MigrationNamed("identity.vacancy-covers")
 
 // coverOf reads the cover of a member of staff of a village or township.
 func coverOf(r protocol.Reader, staff ID, role Role) (Cover, error) {
-	cover, _, err := Read[Cover](r, CoverRef(staff, role))
+	cover, _, err := Read(r, CoverKind, CoverRef(staff, role).ID)
 	if !errors.Is(err, protocol.ErrNotFound) {
 		return cover, err
 	}
@@ -38,7 +38,7 @@ func FormerVacancies(r protocol.Reader, role Role) ([]ID, error) {
 	if err != nil {
 		return nil, err
 	}
-	places, err := All[Organisation](r, protocol.Query{Kind: KindOrganisation, Index: "all"})
+	places, err := All(r, OrganisationKind, AllOrganisations)
 	if err != nil {
 		return nil, err
 	}

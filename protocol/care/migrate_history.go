@@ -88,7 +88,7 @@ func (s *LevelStarts) isHistory(re *Reaction, it *protocol.Item) bool {
 
 // StartAt is where a site's program first had the migration, as far as r knows. Its Level is zero if that is not marked.
 func (m Migration) StartAt(r protocol.Reader, site protocol.Site) (LevelStart, error) {
-	p, err := ReadOrNone[Progress](r, reactorRef(site))
+	p, err := ReadOrNone(r, CursorKind, reactorRef(site).ID)
 	return p.of(m.Level), err
 }
 
@@ -105,12 +105,12 @@ func (m Migration) precedes(r protocol.Reader, h *protocol.Head) (bool, error) {
 	}
 	last := slices.MaxFunc(saves, func(a, b protocol.Head) int { return cmp.Compare(a.HLC, b.HLC) })
 	var p Progress
-	err = protocol.Decode(last.Value, &p)
+	err = last.Decode(&p)
 	return p.of(m.Level).Level != 0, err
 }
 
 func reactorRef(site protocol.Site) protocol.Ref {
-	return protocol.Ref{Kind: KindCursor, ID: ID(site) + ".reactions"}
+	return CursorKind.Ref(ID(site) + ".reactions")
 }
 
 // Since is the ledger level that brought a reaction.

@@ -51,8 +51,8 @@ func TestAReactionSkipsOnlyWhatPrecedesItsLevel(t *testing.T) {
 		w := caretest.New(t, caretest.People())
 		county, offline := w.County(), w.Station("v01")
 		county.Seed(protocol.LevelRef, "", &protocol.LedgerLevel{Level: countyLevel})
-		county.Seed(care.ResidentRef("old"), "old", &care.Person{})
-		offline.Seed(care.ResidentRef("late"), "late", &care.Person{})
+		county.Seed(care.ResidentKind.Ref("old"), "old", &care.Person{})
+		offline.Seed(care.ResidentKind.Ref("late"), "late", &care.Person{})
 		w.Advance(time.Minute)
 		answered(t, county, 6) // the first start of this program
 		w.Settle()

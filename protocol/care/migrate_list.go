@@ -90,7 +90,7 @@ func levelReached(r protocol.Reader, level int) (bool, error) {
 	if r.Site() != protocol.County {
 		return false, nil
 	}
-	v, err := ReadOrNone[protocol.LedgerLevel](r, protocol.LevelRef)
+	v, err := ReadOrNone(r, LevelKind, protocol.LevelRef.ID)
 	if err != nil {
 		return false, fmt.Errorf("read the ledger level: %w", err)
 	}

@@ -96,7 +96,7 @@ func patientsNumbered(r protocol.Reader, typed string) (out []Found[Person], _ e
 		if err != nil {
 			return nil, err
 		}
-		p, rec, err := Read[Person](l, ResidentRef(person))
+		p, rec, err := Read(l, ResidentKind, person)
 		if err != nil {
 			return nil, err
 		}
@@ -108,6 +108,6 @@ func patientsNumbered(r protocol.Reader, typed string) (out []Found[Person], _ e
 // VisitTime is when a visit took place, or zero if its note is not here. It needs no access to the note, since a
 // pharmacist or cashier prints the visit's number.
 func VisitTime(r protocol.Reader, note ID) (time.Time, error) {
-	n, err := ReadOrNone[Recorded](unchecked(r), protocol.Ref{Kind: registry.numbered, ID: note})
+	n, err := ReadOrNone(unchecked(r), As[Recorded](registry.numbered), note)
 	return n.At, err
 }

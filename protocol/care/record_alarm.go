@@ -76,8 +76,8 @@ func (t Task) Joined() bool { return t.Result == resultJoined }
 
 // OpenAlarms lists the open alarm tasks of a person.
 func OpenAlarms(r protocol.Reader, person ID) ([]Found[Task], error) {
-	q := protocol.Query{Kind: KindTask, Index: "person", Match: []string{string(person), "open"}}
-	tasks, err := All[Task](r, q)
+	q := TasksByPerson.Where(string(person), "open")
+	tasks, err := All(r, TaskKind, q)
 	return slices.DeleteFunc(tasks, func(t Found[Task]) bool { return !t.Value.IsAlarm() }), err
 }
 
@@ -85,7 +85,7 @@ func OpenAlarms(r protocol.Reader, person ID) ([]Found[Task], error) {
 // would choose. That task is always a new record, so a clinician who takes or closes the earlier one, here or apart,
 // does not silence it. The sign is t.Subject, or else the flag's. An id that was used before raises nothing.
 func (t Task) RaiseAlarm(d *Deed, id ID, flag, text string) error {
-	if there, err := Exists(d, TaskRef(id)); there || err != nil {
+	if there, err := Exists(d, TaskKind.Ref(id)); there || err != nil {
 		return err
 	}
 	if err := t.routeEmergency(d); err != nil {
@@ -163,7 +163,7 @@ func (t Task) joint() Task {
 	if t.IsDoubt() {
 		return t
 	}
-	t.Reason, t.About, t.Words, t.Path = AlarmReason, ResidentRef(t.Person), jointAlarmWords, AlarmPath(t.Person)
+	t.Reason, t.About, t.Words, t.Path = AlarmReason, ResidentKind.Ref(t.Person), jointAlarmWords, AlarmPath(t.Person)
 	return t
 }
 
@@ -183,7 +183,7 @@ func (t Task) replace(d *Deed, id ID, earlier []Found[Task]) error {
 		}
 	}
 	t.State = "open"
-	if _, err := Write(d, t.draft(TaskRef(id)), &t); err != nil {
+	if _, err := Write(d, TaskKind, t.draft(TaskKind.Ref(id)), &t); err != nil {
 		return err
 	}
 	for _, e := range earlier {
@@ -201,17 +201,17 @@ func (t Task) replace(d *Deed, id ID, earlier []Found[Task]) error {
 
 func (t Task) writeJoined(d *Deed, id ID) error {
 	t.State, t.Closed, t.Result = "done", d.Now(), resultJoined
-	_, err := Write(d, t.draft(TaskRef(id)), &t)
+	_, err := Write(d, TaskKind, t.draft(TaskKind.Ref(id)), &t)
 	return err
 }
 
 func (t Task) writeAlarm(d *Deed, id ID, flag, text string) error {
-	ref := protocol.Ref{Kind: KindAlarm, ID: id}
+	ref := AlarmKind.Ref(id)
 	if there, err := Exists(d, ref); there || err != nil {
 		return err
 	}
 	a := Alarm{Person: t.Person, At: t.Opened, Flag: flag, Source: t.Words, Path: t.Path, Text: text}
-	_, err := Write(d, t.draft(ref), &a)
+	_, err := Write(d, AlarmKind, t.draft(ref), &a)
 	return err
 }
 

@@ -34,7 +34,7 @@ var AlarmSettingsKind = Declare[AlarmSettings](KindAlarmSettings, protocol.Class
 
 // ReadAlarmSettings fills in the default minutes.
 func ReadAlarmSettings(r protocol.Reader) (AlarmSettings, error) {
-	s, err := ReadOrNone[AlarmSettings](r, AlarmSettingsRef)
+	s, err := ReadOrNone(r, AlarmSettingsKind, AlarmSettingsRef.ID)
 	s.DoctorMinutes = cmp.Or(s.DoctorMinutes, 2)
 	s.DutyMinutes = cmp.Or(s.DutyMinutes, 5)
 	s.RepeatMinutes = cmp.Or(s.RepeatMinutes, 10)
@@ -77,7 +77,7 @@ func (t Task) escalationSince(since time.Time) protocol.Ref {
 		reason = AlarmReason
 	}
 	sum := seal.Sum(fmt.Appendf(nil, "%s %s %s %d", t.Site, t.Person, reason, since.UnixNano()))
-	return protocol.Ref{Kind: KindEscalation, ID: ID(fmt.Sprintf("alarm-%x", sum[:12]))}
+	return EscalationKind.Ref(ID(fmt.Sprintf("alarm-%x", sum[:12])))
 }
 
 // callBackWait is how long a call-back stays with one circle of addressees.
@@ -101,7 +101,7 @@ func (in *TaskInbox) reachOf(t Task) (reach, error) {
 	if err != nil {
 		return 0, err
 	}
-	escalation, err := ReadOrNone[Escalation](in.r, t.EscalationAt(in.r.Now()))
+	escalation, err := ReadOrNone(in.r, EscalationKind, t.EscalationAt(in.r.Now()).ID)
 	if err != nil {
 		return 0, err
 	}

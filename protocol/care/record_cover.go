@@ -35,12 +35,12 @@ func (c *Cover) InForce() bool { return c.Whole || len(c.Places) > 0 }
 
 // CoverRef names the cover of a member of staff in a role.
 func CoverRef(staff ID, role Role) protocol.Ref {
-	return protocol.Ref{Kind: KindCover, ID: staff + "." + ID(role)}
+	return CoverKind.Ref(staff + "." + ID(role))
 }
 
 // CoversInForce lists the covers that have not ended.
 func CoversInForce(r protocol.Reader) ([]Found[Cover], error) {
-	all, err := All[Cover](r, protocol.Query{Kind: KindCover, Index: "all"})
+	all, err := All(r, CoverKind, AllCovers)
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil // the kind is new to this store, which has none yet
 	}

@@ -67,12 +67,12 @@ var DossierPolicyKind = Declare[DossierPolicy](KindDossierPolicy, protocol.Class
 
 // StaffDossier and OrganisationDossier name dossiers.
 func StaffDossier(id ID) protocol.Ref {
-	return protocol.Ref{Kind: KindDossier, ID: "staff." + id}
+	return DossierKind.Ref("staff." + id)
 }
 
 // OrganisationDossier names the dossier of an organisation.
 func OrganisationDossier(id ID) protocol.Ref {
-	return protocol.Ref{Kind: KindDossier, ID: "organisation." + id}
+	return DossierKind.Ref("organisation." + id)
 }
 
 // DossierPolicyRef names the county's policy.
@@ -104,7 +104,7 @@ func Qualified(r protocol.Reader, doctor, org ID, at time.Time) error {
 	if err != nil {
 		return err
 	}
-	staff, err := ReadOrNone[Dossier](r, StaffDossier(doctor))
+	staff, err := ReadOrNone(r, DossierKind, StaffDossier(doctor).ID)
 	if err != nil {
 		return err
 	}
@@ -121,7 +121,7 @@ func Qualified(r protocol.Reader, doctor, org ID, at time.Time) error {
 
 // refuseNurse asks an account with a nursing title for a doctor's licence, even where the county requires no papers.
 func refuseNurse(r protocol.Reader, staff ID, papers []Paper, at time.Time) error {
-	member, err := ReadOrNone[StaffMember](r, StaffRef(staff))
+	member, err := ReadOrNone(r, StaffKind, staff)
 	if err != nil {
 		return err
 	}
@@ -134,7 +134,7 @@ func refuseNurse(r protocol.Reader, staff ID, papers []Paper, at time.Time) erro
 
 // QualifiedPharmacist refuses when a pharmacist's papers do not hold on a day.
 func QualifiedPharmacist(r protocol.Reader, who ID, at time.Time) error {
-	staff, err := ReadOrNone[Dossier](r, StaffDossier(who))
+	staff, err := ReadOrNone(r, DossierKind, StaffDossier(who).ID)
 	if err != nil {
 		return err
 	}
@@ -143,7 +143,7 @@ func QualifiedPharmacist(r protocol.Reader, who ID, at time.Time) error {
 
 // InForce refuses when an organisation's papers do not hold on a day: for a subject, or with none at all.
 func InForce(r protocol.Reader, org ID, subject string, at time.Time) error {
-	house, err := ReadOrNone[Dossier](r, OrganisationDossier(org))
+	house, err := ReadOrNone(r, DossierKind, OrganisationDossier(org).ID)
 	if err != nil {
 		return err
 	}
@@ -165,7 +165,7 @@ func anyPaper(*Paper) bool { return true }
 
 // hold refuses with the first need that no paper proves.
 func hold(r protocol.Reader, papers []Paper, at time.Time, needs []need) error {
-	policy, err := ReadOrNone[DossierPolicy](r, DossierPolicyRef)
+	policy, err := ReadOrNone(r, DossierPolicyKind, DossierPolicyRef.ID)
 	if err != nil {
 		return err
 	}

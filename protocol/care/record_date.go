@@ -17,7 +17,7 @@ func DateOf(h *protocol.Head) time.Time {
 		Received time.Time `json:"received"`
 	}
 	bound := h.HLC.Time()
-	if err := protocol.Decode(h.Value, &own); err != nil {
+	if err := h.Decode(&own); err != nil {
 		return bound
 	}
 	date := cmp.Or(own.Changed.UTC(), own.At.UTC(), own.Received.UTC())

@@ -55,7 +55,7 @@ func (d *Delivery) Content() string { return cmp.Or(d.Resends, d.Source) }
 
 // DeliveryRef names the delivery of one revision to a far side.
 func DeliveryRef(to string, rev protocol.Rev) protocol.Ref {
-	return protocol.Ref{Kind: KindDelivery, ID: ID(to) + "-" + rev.ID()}
+	return DeliveryKind.Ref(ID(to) + "-" + rev.ID())
 }
 
 var (
@@ -66,7 +66,7 @@ var (
 
 // Deliveries lists what far sides said about a record, oldest first.
 func Deliveries(r protocol.Reader, about protocol.Ref) ([]Delivery, error) {
-	found, err := All[Delivery](r, protocol.Query{Kind: KindDelivery, Index: "about", Match: []string{string(about.ID)}})
+	found, err := All(r, DeliveryKind, DeliveriesByAbout.For(about.ID))
 	var out []Delivery
 	for _, f := range found {
 		if f.Value.About == about {

@@ -29,6 +29,3 @@ type Department struct {
 }
 
 func (d *Department) BelongsTo(ID) Owner { return Owner{Place: d.Org} }
-
-// DepartmentRef names a department.
-func DepartmentRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindDepartment, ID: id} }

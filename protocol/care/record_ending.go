@@ -62,9 +62,6 @@ type MoveOut struct {
 var MoveOutKind = Declare[MoveOut](KindMoveOut, protocol.ClassPersonal, protocol.RetainClinical,
 	Kind{Merge: merge.Latest("at"), Decider: Doctor, Stands: true})
 
-// MoveOutRef names a resident's MoveOut.
-func MoveOutRef(person ID) protocol.Ref { return protocol.Ref{Kind: KindMoveOut, ID: person} }
-
 // EndingPath is the page that records a move out of the county, and lists what a patient's ending did.
 func EndingPath(person ID) string { return "/ending/person/" + string(person) }
 
@@ -75,7 +72,7 @@ func MovedOut(r protocol.Reader, person ID) (MoveOut, error) {
 		return MoveOut{}, err
 	}
 	for _, id := range names {
-		if m, err := ReadOrNone[MoveOut](r, MoveOutRef(id)); m.Out || err != nil {
+		if m, err := ReadOrNone(r, MoveOutKind, id); m.Out || err != nil {
 			return m, err
 		}
 	}
@@ -124,7 +121,7 @@ func deathRecorded(r protocol.Reader, person ID) (at time.Time, err error) {
 	names, err := Names(r, person)
 	for i := 0; i < len(names) && err == nil; i++ {
 		var p Person
-		if p, err = ReadOrNone[Person](r, ResidentRef(names[i])); p.Died != "" && p.DeathNoted.After(at) {
+		if p, err = ReadOrNone(r, ResidentKind, names[i]); p.Died != "" && p.DeathNoted.After(at) {
 			at = p.DeathNoted
 		}
 	}
@@ -138,18 +135,18 @@ func StaffEnding(r protocol.Reader, staff ID, roles ...Role) (Ending, error) {
 		holds := slices.ContainsFunc(s.Roles, func(role Role) bool { return allowed(roles, role) })
 		return s.Departed() || s.MayHaveLeft() || len(roles) > 0 && len(s.Roles) > 0 && !holds
 	}
-	s, _, err := Read[StaffMember](r, StaffRef(staff))
+	s, _, err := Read(r, StaffKind, staff)
 	if errors.Is(err, protocol.ErrNotFound) || err == nil && !departed(&s) {
 		return Ending{}, nil
 	}
 	if err != nil {
 		return Ending{}, err
 	}
-	history, err := r.History(StaffRef(staff))
+	history, err := r.History(StaffKind.Ref(staff))
 	e := Ending{Cause: EndedByDeparture, Subject: staff}
 	for _, h := range slices.Backward(history) {
 		var was StaffMember
-		if err := protocol.Decode(h.Value, &was); err != nil || !departed(&was) {
+		if err := h.Decode(&was); err != nil || !departed(&was) {
 			return e, err
 		}
 		e.At = DateOf(&h)

@@ -34,7 +34,7 @@ type Outside struct {
 
 var (
 	OutsideKind = Declare[Outside](KindOutside, protocol.ClassPersonal, protocol.RetainAudit,
-		Kind{Decider: Supervisor})
+		Kind{Subject: "person", Decider: Supervisor})
 	OutsideRecordsByPerson = OutsideKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	AllOutsideRecords      = OutsideKind.Index(protocol.Index{Name: "all", Time: "at"})
 )

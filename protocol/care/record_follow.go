@@ -83,7 +83,7 @@ type Follow struct {
 
 // FollowRef names the record by which a station holds one record of a person.
 func FollowRef(site protocol.Site, person ID) protocol.Ref {
-	return protocol.Ref{Kind: protocol.KindFollow, ID: ID(site) + "." + person}
+	return FollowKind.Ref(ID(site) + "." + person)
 }
 
 // FollowOf reads all heads of a follow as one. It is the zero Follow if the station never held the record.
@@ -220,7 +220,7 @@ func (f *Follow) Save(d *Deed, site protocol.Site, person ID) error {
 	f.Site, f.Scope = site, protocol.PersonScope(person)
 	f.derive()
 	draft := protocol.Draft{Ref: FollowRef(site, person), Scopes: []protocol.Scope{protocol.SiteScope(site)}}
-	if _, err := Write(d, draft, f); err != nil {
+	if _, err := Write(d, FollowKind, draft, f); err != nil {
 		return fmt.Errorf("follow person: %w", err)
 	}
 	return nil
@@ -248,7 +248,7 @@ func OpenChartOnCheckIn(d *Deed, person ID) error {
 
 // IsHome reports whether a person belongs to a station. Linked records of two stations belong to both until a move.
 func IsHome(r protocol.Reader, site protocol.Site, person ID) (bool, error) {
-	p, err := ReadOrNone[Person](r, ResidentRef(person))
+	p, err := ReadOrNone(r, ResidentKind, person)
 	if err != nil {
 		return false, err
 	}

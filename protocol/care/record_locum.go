@@ -37,12 +37,12 @@ var (
 
 // LocumRef names the record of a doctor at a station.
 func LocumRef(site protocol.Site, doctor ID) protocol.Ref {
-	return protocol.Ref{Kind: KindLocum, ID: ID(site) + "." + doctor}
+	return LocumKind.Ref(ID(site) + "." + doctor)
 }
 
 // Locums lists the records that this site has.
 func Locums(r protocol.Reader) ([]Found[Locum], error) {
-	all, err := All[Locum](r, protocol.Query{Kind: KindLocum, Index: "all"})
+	all, err := All(r, LocumKind, AllLocums)
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil // the kind is new to this store, which has none yet
 	}
@@ -51,7 +51,7 @@ func Locums(r protocol.Reader) ([]Found[Locum], error) {
 
 // Covers reports whether a doctor is a locum at a station today, by this site's clock.
 func Covers(r protocol.Reader, doctor ID, site protocol.Site) (bool, error) {
-	locum, err := ReadOrNone[Locum](r, LocumRef(site, doctor))
+	locum, err := ReadOrNone(r, LocumKind, LocumRef(site, doctor).ID)
 	today := Today(r).Format(time.DateOnly)
 	return slices.ContainsFunc(locum.Periods, func(p LocumPeriod) bool { return p.From <= today && today <= p.Until }), err
 }
@@ -61,7 +61,7 @@ func DoctorsCovering(r protocol.Reader, site protocol.Site) ([]ID, error) {
 	if site == "" {
 		return nil, nil
 	}
-	staff, err := All[StaffMember](r, protocol.Query{Kind: KindStaff, Index: "all"})
+	staff, err := All(r, StaffKind, AllStaff)
 	if err != nil {
 		return nil, err
 	}
@@ -105,7 +105,7 @@ func WorkplaceOf(r protocol.Reader, staff ID) (ID, error) {
 			return station, err
 		}
 	}
-	member, err := ReadOrNone[StaffMember](r, StaffRef(staff))
+	member, err := ReadOrNone(r, StaffKind, staff)
 	return member.Organisation, err
 }
 
@@ -152,7 +152,7 @@ func RolesHere(r protocol.Reader, staff ID, roles []Role) ([]Role, error) {
 
 // transferredAway reports whether this station employed a member of staff, and no longer does.
 func transferredAway(r protocol.Reader, staff ID) (bool, error) {
-	history, err := r.History(StaffRef(staff))
+	history, err := r.History(StaffKind.Ref(staff))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}
@@ -161,10 +161,10 @@ func transferredAway(r protocol.Reader, staff ID) (bool, error) {
 	}
 	for i, h := range slices.Backward(history) {
 		var member StaffMember
-		if err := protocol.Decode(h.Value, &member); err != nil {
+		if err := h.Decode(&member); err != nil {
 			return false, err
 		}
-		employer, err := ReadOrNone[Organisation](r, OrganisationRef(member.Organisation))
+		employer, err := ReadOrNone(r, OrganisationKind, member.Organisation)
 		if err != nil {
 			return false, err
 		}
@@ -191,6 +191,6 @@ func placeOfRegistration(r protocol.Reader, doctor, org ID) (ID, error) {
 	if !covers {
 		return org, nil
 	}
-	member, err := ReadOrNone[StaffMember](r, StaffRef(doctor))
+	member, err := ReadOrNone(r, StaffKind, doctor)
 	return member.Organisation, err
 }

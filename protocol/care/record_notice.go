@@ -42,7 +42,7 @@ type Notice struct {
 
 // NoticeRef names the notice about a record for a reason.
 func NoticeRef(about protocol.Ref, reason string) protocol.Ref {
-	return protocol.Ref{Kind: KindNotice, ID: about.ID + "." + ID(reason)}
+	return NoticeKind.Ref(about.ID + "." + ID(reason))
 }
 
 // Notify writes a notice into a deed. Writing it twice is one notice. The deceased get none. The county relays it to
@@ -55,7 +55,7 @@ func Notify(d *Deed, n Notice) error {
 	if dead, err := Deceased(d, n.Person); dead || err != nil {
 		return err
 	}
-	person, _, err := Read[Person](d, ResidentRef(n.Person))
+	person, _, err := Read(d, ResidentKind, n.Person)
 	if err != nil {
 		return err
 	}
@@ -73,8 +73,7 @@ func (n *Notice) writeOnce(d *Deed, ref protocol.Ref) error {
 		return err
 	}
 	n.At = d.Now()
-	_, err := Write(d, protocol.Draft{Ref: ref, Subject: n.Person}, n)
-	return err
+	return Put(d, NoticeKind, ref.ID, n)
 }
 
 // goesBySMS applies the recipient's wishes and quota. byResident says that a resident's action caused the notice.
@@ -97,7 +96,7 @@ func (n *Notice) withinSMSQuota(d *Deed, byResident bool) (bool, error) {
 	if !n.Until.IsZero() || !n.Routine && !byResident {
 		return true, nil
 	}
-	earlier, err := All[Notice](d, lastDay(d, KindNotice, n.Person))
+	earlier, err := All(d, NoticeKind, NoticesByPerson.For(n.Person).Since(d.Now().Add(-24*time.Hour)))
 	var sent, routine int
 	for _, e := range earlier {
 		if e.Value.SMS && e.Value.Until.IsZero() {
@@ -136,6 +135,6 @@ var noticeEdits = MergeRules{Together: [][]string{{"text", "path"}}}
 
 var (
 	NoticeKind = Declare[Notice](KindNotice, protocol.ClassPersonal, protocol.RetainOperational,
-		Kind{Edits: noticeEdits, Merge: mergeNotices})
+		Kind{Subject: "person", Edits: noticeEdits, Merge: mergeNotices})
 	NoticesByPerson = NoticeKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )

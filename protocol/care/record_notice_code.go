@@ -34,7 +34,7 @@ func (n *Notice) SMSText(r protocol.Reader) (string, error) {
 	}
 	for _, h := range slices.Backward(history) {
 		var drawn PhoneCode
-		if err := protocol.Decode(h.Value, &drawn); err != nil {
+		if err := h.Decode(&drawn); err != nil {
 			return "", err
 		}
 		if drawn.Code != "" && drawn.At.Equal(n.At) {

@@ -69,7 +69,7 @@ func (n *Notice) RightLapsed(r protocol.Reader) (bool, error) {
 		return false, nil
 	}
 	r = scopeOf(r).linked()
-	original, err := ReadOrNone[Notice](r, n.About)
+	original, err := ReadOrNone(r, NoticeKind, n.About.ID)
 	if err != nil || original.Errand == "" {
 		return false, err
 	}
@@ -84,7 +84,7 @@ func (n *Notice) relatives(r protocol.Reader) (out []ID, _ error) {
 		return nil, err
 	}
 	for _, ward := range wards {
-		related, err := All[Relation](r, protocol.Query{Kind: KindRelation, Index: "ward", Match: []string{string(ward)}})
+		related, err := All(r, RelationKind, RelationsByWard.For(ward))
 		if err != nil {
 			return nil, err
 		}
@@ -123,7 +123,7 @@ func followNotices(r protocol.Reader, c protocol.Change) ([]Request, error) {
 		if w.Ref.Kind != KindNotice || len(w.Parents) > 0 {
 			continue
 		}
-		n, err := ReadOrNone[Notice](r, w.Ref)
+		n, err := ReadOrNone(r, NoticeKind, w.Ref.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -166,7 +166,7 @@ func relayNoticeAction() Action {
 	return Do(a, func(d *Deed, in relayInput) error {
 		told := map[relayedText]bool{}
 		for _, id := range in.Notices {
-			if err := relayNotice(d, protocol.Ref{Kind: KindNotice, ID: id}, in.ByResident, told); err != nil {
+			if err := relayNotice(d, NoticeKind.Ref(id), in.ByResident, told); err != nil {
 				return err
 			}
 		}
@@ -181,7 +181,7 @@ type relayedText struct {
 }
 
 func relayNotice(d *Deed, ref protocol.Ref, byResident bool, told map[relayedText]bool) error {
-	original, _, err := Read[Notice](d, ref)
+	original, _, err := Read(d, NoticeKind, ref.ID)
 	if err != nil {
 		return err
 	}
@@ -196,11 +196,11 @@ func relayNotice(d *Deed, ref protocol.Ref, byResident bool, told map[relayedTex
 	if err != nil {
 		return err
 	}
-	alarm, err := ReadOrNone[Notice](d, NoticeRef(ref, reasonRelative))
+	alarm, err := ReadOrNone(d, NoticeKind, NoticeRef(ref, reasonRelative).ID)
 	if err != nil {
 		return err
 	}
-	patient, err := ReadOrNone[Person](d, ResidentRef(original.Person))
+	patient, err := ReadOrNone(d, ResidentKind, original.Person)
 	if err != nil {
 		return err
 	}
@@ -213,7 +213,7 @@ func relayNotice(d *Deed, ref protocol.Ref, byResident bool, told map[relayedTex
 		if err != nil {
 			return err
 		}
-		relative, _, err := Read[Person](d, ResidentRef(id))
+		relative, _, err := Read(d, ResidentKind, id)
 		if alarmed || errors.Is(err, protocol.ErrNotFound) {
 			continue
 		}
@@ -243,7 +243,7 @@ func relayNotice(d *Deed, ref protocol.Ref, byResident bool, told map[relayedTex
 
 // relayedRef is a digest, since the two IDs together can exceed the length of one.
 func relayedRef(original protocol.Ref, relative ID) protocol.Ref {
-	return protocol.Ref{Kind: KindNotice, ID: ID(seal.Sum([]byte(original.ID + " " + relative)).String()[:32])}
+	return NoticeKind.Ref(ID(seal.Sum([]byte(original.ID + " " + relative)).String()[:32]))
 }
 
 // textForRelative never repeats the patient's text: that says 您, and a relative could take its advice for their own.

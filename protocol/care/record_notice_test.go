@@ -44,7 +44,7 @@ func TestRoutineSMSDoNotStarveOthers(t *testing.T) {
 		for range step.times {
 			ref := site.Do(step.who, "news.tell", step.sort).About
 			site.Look(func(r protocol.Reader) error {
-				n, _, err := care.Read[care.Notice](r, ref) // it is in the in-app list either way
+				n, _, err := care.Read(r, care.NoticeKind, ref.ID) // it is in the in-app list either way
 				if n.SMS {
 					sms++
 				}

@@ -53,21 +53,18 @@ const (
 	HandoverRunning = "running"
 )
 
-// OrganisationRef names an organisation.
-func OrganisationRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindOrganisation, ID: id} }
-
 // OrganisationAt finds the organisation that runs a station. If none is on record, as in the county or before a
 // station's first sync, the site's own name stands in for the ID.
 func OrganisationAt(r protocol.Reader, site protocol.Site) (ID, Organisation, error) {
 	id := ID(site)
-	namesake, err := ReadOrNone[Organisation](r, OrganisationRef(id))
+	namesake, err := ReadOrNone(r, OrganisationKind, id)
 	if err != nil {
 		return "", Organisation{}, err
 	}
 	if namesake.Site == site || site == protocol.County { // most stations have one number, and need no scan
 		return id, namesake, nil
 	}
-	found, err := All[Organisation](r, protocol.Query{Kind: KindOrganisation, Index: "site", Match: []string{string(site)}})
+	found, err := All(r, OrganisationKind, OrganisationsBySite.Where(string(site)))
 	if errors.Is(err, protocol.ErrNoIndex) { // a roster without the catalogue service
 		return id, namesake, nil
 	}

@@ -85,9 +85,6 @@ type NoticeWishes struct {
 	Plain    bool `json:"plain,omitzero"` // readings come without advice (PIPL 24)
 }
 
-// ResidentRef names a resident.
-func ResidentRef(person ID) protocol.Ref { return protocol.Ref{Kind: KindResident, ID: person} }
-
 // SeenOnCard reports whether name, sex and birth date were read from an identity card.
 func (p *Person) SeenOnCard() bool { return p.Document.Type == DocumentCard && p.Vouched == "" }
 
@@ -203,6 +200,3 @@ func TitleWord(code string) string {
 	}
 	return ""
 }
-
-// StaffRef names a member of staff.
-func StaffRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindStaff, ID: id} }

@@ -91,9 +91,6 @@ type Superseded struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
-// SupersededRef names a record's.
-func SupersededRef(record ID) protocol.Ref { return protocol.Ref{Kind: KindSuperseded, ID: record} }
-
 var SupersededKind = Declare[Superseded](KindSuperseded, protocol.ClassPersonal, protocol.RetainClinical,
 	Kind{Merge: mergeSuperseded})
 
@@ -108,7 +105,7 @@ var mergeSuperseded = merge.Decoded(func(x, y *Superseded) (*Superseded, bool) {
 func (d *Detail) Current(r protocol.Reader, records []Found[Person]) ([]Found[Person], error) {
 	var out []Found[Person]
 	for _, f := range records {
-		s, err := ReadOrNone[Superseded](r, SupersededRef(f.Ref.ID))
+		s, err := ReadOrNone(r, SupersededKind, f.Ref.ID)
 		if err != nil {
 			return nil, err
 		}

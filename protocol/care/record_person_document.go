@@ -24,7 +24,7 @@ type Vacated struct {
 
 // VacatedRef names the one for a record's ID.
 func VacatedRef(r protocol.Reader, record ID) protocol.Ref {
-	return protocol.Ref{Kind: KindVacated, ID: r.PersonID("vacated", string(record))}
+	return VacatedKind.Ref(r.PersonID("vacated", string(record)))
 }
 
 var VacatedKind = Declare[Vacated](KindVacated, protocol.ClassPublic, protocol.RetainClinical, Kind{Stands: true})
@@ -95,7 +95,7 @@ func holdersOf(r protocol.Reader, typed string) (out []Found[Person], err error)
 		if id, err = Main(r, id); err != nil {
 			return nil, err
 		}
-		p, rec, err := Read[Person](r, ResidentRef(id))
+		p, rec, err := Read(r, ResidentKind, id)
 		if err != nil {
 			return nil, err
 		}

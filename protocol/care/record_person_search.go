@@ -75,7 +75,7 @@ func fullWidth(text string) string {
 // FirstPeople finds the first n whom one of PeopleQueries finds. While the index of given names is being built, that
 // one finds nobody, and the others go on.
 func FirstPeople(r protocol.Reader, q protocol.Query, n int) (found []Found[Person], more bool, err error) {
-	found, more, err = First[Person](r, q, n)
+	found, more, err = First(r, ResidentKind, q, n)
 	if q.Index == ByGiven && errors.Is(err, protocol.ErrNoIndex) {
 		return nil, false, nil
 	}

@@ -28,13 +28,13 @@ func GuardianAt(r protocol.Reader, child ID, at time.Time) (Person, error) {
 	if err != nil {
 		return Person{}, fmt.Errorf("list guardians: %w", err)
 	}
-	found, err := All[Relation](r, protocol.Query{Kind: KindRelation, Index: "ward", Match: []string{string(child)}})
+	found, err := All(r, RelationKind, RelationsByWard.For(child))
 	if err != nil {
 		return Person{}, fmt.Errorf("list guardians: %w", err)
 	}
 	found = slices.DeleteFunc(found, func(f Found[Relation]) bool { return !f.Value.OnRecord(at) || !f.Value.Guards() })
 	for i := range found {
-		parent, err := ReadOrNone[Person](r, ResidentRef(found[i].Value.Guardian))
+		parent, err := ReadOrNone(r, ResidentKind, found[i].Value.Guardian)
 		if !IsRefusal(err) {
 			return parent, err
 		}
@@ -44,14 +44,14 @@ func GuardianAt(r protocol.Reader, child ID, at time.Time) (Person, error) {
 
 // DepartmentLabel is the 科别 on a doctor's notes and prescriptions. A village doctor has none, and practises 全科.
 func DepartmentLabel(r protocol.Reader, doctor ID) (string, error) {
-	member, err := ReadOrNone[StaffMember](r, StaffRef(doctor))
+	member, err := ReadOrNone(r, StaffKind, doctor)
 	if err != nil {
 		return "", fmt.Errorf("read the doctor: %w", err)
 	}
 	if member.Department == "" {
 		return "全科", nil
 	}
-	department, err := ReadOrNone[Department](r, DepartmentRef(member.Department))
+	department, err := ReadOrNone(r, DepartmentKind, member.Department)
 	if err != nil {
 		return "", fmt.Errorf("read the department: %w", err)
 	}

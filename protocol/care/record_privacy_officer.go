@@ -41,7 +41,7 @@ func (in Officer) Check() error {
 
 // OfficerContact is what people read; where nobody was named, whom they can ask all the same.
 func OfficerContact(r protocol.Reader) (string, error) {
-	o, err := ReadOrNone[Officer](r, OfficerRef)
+	o, err := ReadOrNone(r, OfficerKind, OfficerRef.ID)
 	if o.Name == "" {
 		return "先问村医，或打县医院服务台电话", err
 	}

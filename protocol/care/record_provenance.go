@@ -45,7 +45,7 @@ var (
 )
 
 func provenanceRef(rev protocol.Rev) protocol.Ref {
-	return protocol.Ref{Kind: KindProvenance, ID: rev.ID()}
+	return ProvenanceKind.Ref(rev.ID())
 }
 
 // ProvesPerson reports whether a session rests on the resident's card, or on a code sent to their own number. A PIN or
@@ -79,15 +79,15 @@ type IdentityChange struct {
 
 var (
 	IdentityChangeKind = Declare[IdentityChange](KindIdentityChange, protocol.ClassPersonal, protocol.RetainClinical,
-		Kind{Merge: mergeChange})
+		Kind{Subject: "person", Merge: mergeChange})
 	IdentityChangesByPerson = IdentityChangeKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	IdentityChangesByState  = IdentityChangeKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
 )
 
 // IdentityChangesOf lists the changes to a person, oldest first.
 func IdentityChangesOf(r protocol.Reader, person ID) ([]Found[IdentityChange], error) {
-	q := protocol.Query{Kind: KindIdentityChange, Index: "person", Match: []string{string(person)}}
-	return All[IdentityChange](r, q)
+	q := IdentityChangesByPerson.For(person)
+	return All(r, IdentityChangeKind, q)
 }
 
 const (
@@ -106,7 +106,7 @@ func UrgentStations(r protocol.Reader, person ID) ([]protocol.Site, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, err := ReadOrNone[Person](all, ResidentRef(person))
+	p, err := ReadOrNone(all, ResidentKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -144,7 +144,7 @@ func (s RequestScope) visitedStations(record ID) (sites []protocol.Site, _ error
 			sites = append(sites, c.Value.Station)
 		}
 	}
-	l, err := s.lineage(ResidentRef(record))
+	l, err := s.lineage(ResidentKind.Ref(record))
 	if err != nil {
 		return nil, err
 	}

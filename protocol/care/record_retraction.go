@@ -33,7 +33,7 @@ type Retraction struct {
 
 var (
 	RetractionKind = Declare[Retraction](KindRetraction, protocol.ClassHealth, protocol.RetainClinical,
-		Kind{Merge: mergeRetractions, Decider: Supervisor})
+		Kind{Subject: "person", Merge: mergeRetractions, Decider: Supervisor})
 	RetractionsByPerson = RetractionKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "written"})
 	AllRetractions      = RetractionKind.Index(protocol.Index{Name: "all", Time: "at"})
 )
@@ -58,7 +58,7 @@ func RetractionRef(about protocol.Ref) protocol.Ref {
 	if !id.Valid() {
 		id = ID(seal.Sum([]byte(id)).String())
 	}
-	return protocol.Ref{Kind: KindRetraction, ID: id}
+	return RetractionKind.Ref(id)
 }
 
 // RetractedRef reverses RetractionRef, for a follower that does not open values. It fails for a digest.

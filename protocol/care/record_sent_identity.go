@@ -24,7 +24,7 @@ func IdentityToSend(r protocol.Reader, person ID, doc Document) (SentIdentity, e
 		return SentIdentity{}, err
 	}
 	for _, id := range records {
-		history, err := IdentityHistory(r, ResidentRef(id))
+		history, err := IdentityHistory(r, ResidentKind.Ref(id))
 		if err != nil {
 			return SentIdentity{}, err
 		}
@@ -46,7 +46,7 @@ func (s SentIdentity) Mistaken(r protocol.Reader, person ID) (*Person, error) {
 	if s.Record == "" {
 		return nil, nil
 	}
-	history, err := IdentityHistory(r, ResidentRef(s.Record))
+	history, err := IdentityHistory(r, ResidentKind.Ref(s.Record))
 	if err != nil {
 		return nil, fmt.Errorf("read a sent identity: %w", err)
 	}

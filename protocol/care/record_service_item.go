@@ -66,7 +66,7 @@ func CheckLaunch(r protocol.Reader, roster []Service, item Item) error {
 }
 
 // ItemRef names a service item.
-func ItemRef(item string) protocol.Ref { return protocol.Ref{Kind: KindItem, ID: ID(item)} }
+func ItemRef(item string) protocol.Ref { return ItemKind.Ref(ID(item)) }
 
 // ItemOpen reports whether new cases of an item may begin. An item that nobody
 // put online is closed. A capability ("measure") is no item and always open:
@@ -85,7 +85,7 @@ func ItemOpen(r protocol.Reader, item string) (bool, error) {
 	}
 	for _, h := range rec.Heads {
 		var i Item
-		if err := protocol.Decode(h.Value, &i); err != nil {
+		if err := h.Decode(&i); err != nil {
 			return false, err
 		}
 		if i.State != ItemOnline {
@@ -148,9 +148,6 @@ var (
 	AllTerminals    = TerminalKind.Index(protocol.Index{Name: "all"})
 	TerminalsBySite = TerminalKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}})
 )
-
-// TerminalRef names a terminal.
-func TerminalRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindTerminal, ID: id} }
 
 // Can tells whether a terminal has a capability.
 func (t *Terminal) Can(capability string) bool { return slices.Contains(t.Capabilities, capability) }

@@ -25,6 +25,3 @@ type SignIn struct {
 
 var SignInKind = Declare[SignIn](KindSignIn, protocol.ClassPersonal, protocol.RetainOperational,
 	Kind{Merge: mergeSignIn})
-
-// SignInRef names the sign-in of a person or a member of staff.
-func SignInRef(holder ID) protocol.Ref { return protocol.Ref{Kind: KindSignIn, ID: holder} }

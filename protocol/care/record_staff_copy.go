@@ -8,6 +8,6 @@ const KindStaffCopy protocol.Kind = "staff-copy"
 
 var (
 	StaffCopyKind = Declare[Reason](KindStaffCopy, protocol.ClassPersonal, protocol.RetainAudit,
-		Kind{Decider: Supervisor})
+		Kind{Subject: "person", Decider: Supervisor})
 	StaffCopiesByPerson = StaffCopyKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )

@@ -77,12 +77,12 @@ func (a *Admission) Place() uint32 { return max(a.Number, 1) }
 
 // AdmissionRef names how a site stands.
 func AdmissionRef(site protocol.Site) protocol.Ref {
-	return protocol.Ref{Kind: KindAdmission, ID: ID(site)}
+	return AdmissionKind.Ref(ID(site))
 }
 
 // Closed reports whether a site was retired: nothing is lent to it any more.
 func Closed(r protocol.Reader, site protocol.Site) (bool, error) {
-	a, _, err := Read[Admission](r, AdmissionRef(site))
+	a, _, err := Read(r, AdmissionKind, AdmissionRef(site).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}
@@ -94,7 +94,7 @@ const ReasonHostReplaced = "host-replaced"
 
 // ReplacementUnchecked reports whether a site has such a task open.
 func ReplacementUnchecked(r protocol.Reader, site protocol.Site) (bool, error) {
-	tasks, err := All[Task](r, protocol.Query{Kind: KindTask, Index: "about", Match: []string{string(site)}})
+	tasks, err := All(r, TaskKind, TasksByAbout.Where(string(site)))
 	return slices.ContainsFunc(tasks, func(t Found[Task]) bool {
 		return t.Value.Reason == ReasonHostReplaced && t.Value.State == "open"
 	}), err

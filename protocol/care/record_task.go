@@ -67,7 +67,7 @@ type Count struct {
 }
 
 var (
-	TaskKind      = Declare[Task](KindTask, protocol.ClassHealth, protocol.RetainClinical, Kind{Merge: mergeTasks})
+	TaskKind      = Declare[Task](KindTask, protocol.ClassHealth, protocol.RetainClinical, Kind{Subject: "person", Merge: mergeTasks})
 	TasksByFor    = TaskKind.Index(protocol.Index{Name: "for", Fields: []string{"for", "state"}, Time: "opened"})
 	TasksBySite   = TaskKind.Index(protocol.Index{Name: "site", Fields: []string{"for", "site", "state"}, Time: "opened"})
 	TasksByNow    = TaskKind.Index(protocol.Index{Name: "now", Fields: []string{"for", "now", "state"}, Time: "opened"})
@@ -76,15 +76,12 @@ var (
 	TasksByPerson = TaskKind.Index(protocol.Index{Name: "person", Fields: []string{"person", "state"}})
 )
 
-// TaskRef names a task.
-func TaskRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindTask, ID: id} }
-
 // Open writes the task unless it was opened before. New code uses TaskType.Open.
 func (t Task) Open(d *Deed, id ID, scopes ...protocol.Scope) error {
 	if t.For == Doctor && t.Site == "" { // of a person without a station: the portal lists it under the county
 		t.Site = protocol.County
 	}
-	ref := TaskRef(id)
+	ref := TaskKind.Ref(id)
 	if there, err := Exists(d, ref); there || err != nil {
 		return err
 	}
@@ -92,12 +89,12 @@ func (t Task) Open(d *Deed, id ID, scopes ...protocol.Scope) error {
 	if t.Now {
 		t.Alarm = TaskAlarm{At: t.Opened, Since: t.Opened}
 	}
-	_, err := Write(d, protocol.Draft{Ref: ref, Subject: t.Person, Scopes: scopes}, &t)
+	_, err := Write(d, TaskKind, protocol.Draft{Ref: ref, Subject: t.Person, Scopes: scopes}, &t)
 	return err
 }
 
 func (t Task) close(d *Deed, id ID, result string) error {
 	t.State, t.Closed, t.By, t.Result = "done", d.Now(), d.Actor.ID, result
-	_, err := Write(d, protocol.Draft{Ref: TaskRef(id)}, &t)
+	_, err := Write(d, TaskKind, protocol.Draft{Ref: TaskKind.Ref(id)}, &t)
 	return err
 }

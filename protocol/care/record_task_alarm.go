@@ -26,7 +26,7 @@ func (t Task) Ring(d *Deed, id ID, sign string, scopes ...protocol.Scope) error 
 
 // RingInstead is Ring under a new ID, which keeps the earlier task's record. That one is joined to t if it is open.
 func (t Task) RingInstead(d *Deed, id, earlier ID, sign string, scopes ...protocol.Scope) error {
-	was, err := ReadOrNone[Task](d, TaskRef(earlier))
+	was, err := ReadOrNone(d, TaskKind, earlier)
 	if err != nil {
 		return err
 	}
@@ -53,7 +53,7 @@ func (t Task) RingInstead(d *Deed, id, earlier ID, sign string, scopes ...protoc
 	if len(scopes) == 0 {
 		scopes = t.StationScopes()
 	}
-	_, err = Write(d, protocol.Draft{Ref: TaskRef(id), Subject: t.Person, Scopes: scopes}, &t)
+	_, err = Write(d, TaskKind, protocol.Draft{Ref: TaskKind.Ref(id), Subject: t.Person, Scopes: scopes}, &t)
 	return err
 }
 

@@ -35,7 +35,7 @@ func (types TaskTypes) ClosesByHand(t Task) bool { return types.Of(t).ClosedByHa
 // DecideTask ends a task with the decision that the running action records. Its type must list the action in ClosedBy.
 // An urgent task needs a person and their reason. A task that is missing or done stays as it is.
 func DecideTask(d *Deed, id ID, decision string) error {
-	t, err := ReadOrNone[Task](d, TaskRef(id))
+	t, err := ReadOrNone(d, TaskKind, id)
 	if err != nil {
 		return err
 	}
@@ -86,7 +86,7 @@ func MarkTaskDone(d *Deed, id ID) error {
 
 // EndTaskAtDeath closes a task whose type ClosesAtDeath, unless somebody marked it urgent.
 func EndTaskAtDeath(d *Deed, id ID) error {
-	t, err := ReadOrNone[Task](d, TaskRef(id))
+	t, err := ReadOrNone(d, TaskKind, id)
 	if err != nil {
 		return err
 	}

@@ -35,7 +35,7 @@ func (t *Task) routeEmergency(d *Deed) error {
 
 // CloseDoubt ends a screening's call-back when an alarm takes its place, unless it also stands for earlier doubts.
 func CloseDoubt(d *Deed, screening ID) error {
-	t, err := ReadOrNone[Task](d, TaskRef("doubt-"+screening))
+	t, err := ReadOrNone(d, TaskKind, "doubt-"+screening)
 	if err != nil {
 		return err
 	}
@@ -63,5 +63,5 @@ func (t Task) IsDoubt() bool { return t.Words == DoubtWords }
 
 // AlarmAbout is the task of an alarm that has no page of its own.
 func AlarmAbout(person ID, words string) Task {
-	return Task{Reason: AlarmReason, About: ResidentRef(person), Person: person, Path: AlarmPath(person), Words: words}
+	return Task{Reason: AlarmReason, About: ResidentKind.Ref(person), Person: person, Path: AlarmPath(person), Words: words}
 }

@@ -25,7 +25,7 @@ type TaskInbox struct {
 
 // NewTaskInbox reads where a member of staff works.
 func NewTaskInbox(r protocol.Reader, types TaskTypes, who Actor) (*TaskInbox, error) {
-	member, err := ReadOrNone[StaffMember](r, StaffRef(who.ID))
+	member, err := ReadOrNone(r, StaffKind, who.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -171,7 +171,7 @@ func (in *TaskInbox) organisation(t Task) (ID, error) {
 // onDuty reports whether a circle has a member with an open account in a role.
 func (in *TaskInbox) onDuty(role Role, c circle) (bool, error) {
 	if in.staff == nil {
-		all, err := All[StaffMember](in.r, protocol.Query{Kind: KindStaff, Index: "all"})
+		all, err := All(in.r, StaffKind, AllStaff)
 		if errors.Is(err, protocol.ErrNoIndex) {
 			return false, nil // while it is built, the whole role sees the task
 		}

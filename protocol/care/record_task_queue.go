@@ -32,7 +32,7 @@ func (in *TaskInbox) Waiting(t Task) (bool, error) {
 	if held > takenFor || t.Now && held > urgentTakenFor || t.AlarmAt(in.r.Now()).Again {
 		return true, nil
 	}
-	taker, err := ReadOrNone[StaffMember](in.r, StaffRef(t.TakenBy))
+	taker, err := ReadOrNone(in.r, StaffKind, t.TakenBy)
 	return taker.Suspended, err
 }
 
@@ -40,7 +40,7 @@ func (in *TaskInbox) Waiting(t Task) (bool, error) {
 func (in *TaskInbox) Open() iter.Seq2[Found[Task], error] {
 	return func(yield func(Found[Task], error) bool) {
 		for _, q := range in.queries() {
-			for f, err := range Each[Task](in.r, q) {
+			for f, err := range Each(in.r, TaskKind, q) {
 				if err != nil {
 					yield(f, err)
 					return
@@ -59,7 +59,7 @@ func (in *TaskInbox) Open() iter.Seq2[Found[Task], error] {
 
 func (in *TaskInbox) queries() []protocol.Query {
 	urgent := func(role Role) protocol.Query {
-		return protocol.Query{Kind: KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
+		return TasksByNow.Where(string(role), "true", "open")
 	}
 	role := in.who.Role
 	switch {

@@ -76,7 +76,7 @@ var closeTasksReaction = Reaction{
 func (rules *taskRules) concerned(r protocol.Reader, w *protocol.Write) (out []reconcileInput, _ error) {
 	var tasks []Found[Task]
 	if w.Ref.Kind == KindTask {
-		t, err := ReadOrNone[Task](r, w.Ref)
+		t, err := ReadOrNone(r, TaskKind, w.Ref.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -87,7 +87,7 @@ func (rules *taskRules) concerned(r protocol.Reader, w *protocol.Write) (out []r
 		return nil, err
 	}
 	for _, q := range queries {
-		found, err := All[Task](r, q)
+		found, err := All(r, TaskKind, q)
 		if err != nil {
 			return nil, err
 		}
@@ -119,10 +119,10 @@ func (rules *taskRules) queries(r protocol.Reader, w *protocol.Write) (out []pro
 		about = append(about, more...)
 	}
 	for _, id := range about {
-		out = append(out, protocol.Query{Kind: KindTask, Index: "about", Match: []string{string(id)}})
+		out = append(out, TasksByAbout.For(id))
 	}
 	if about != nil && w.Subject != "" {
-		out = append(out, protocol.Query{Kind: KindTask, Index: "person", Match: []string{string(w.Subject), "open"}})
+		out = append(out, TasksByPerson.Where(string(w.Subject), "open"))
 	}
 	return out, nil
 }
@@ -130,7 +130,7 @@ func (rules *taskRules) queries(r protocol.Reader, w *protocol.Write) (out []pro
 func lacksRecord(err error) bool { return errors.Is(err, protocol.ErrNotFound) || IsRefusal(err) }
 
 func (rules *taskRules) close(d *Deed, id ID) error {
-	t, rec, err := Read[Task](d, TaskRef(id))
+	t, rec, err := Read(d, TaskKind, id)
 	if err != nil {
 		return err
 	}
@@ -181,7 +181,7 @@ func (rules *taskRules) result(r protocol.Reader, hidden map[protocol.Kind]*Retr
 func OutlivedTasks(r protocol.Reader, roster []Service) (out []Found[Task], _ error) {
 	hidden, rules := hiddenKinds(roster), newTaskRules(TaskTypesOf(roster))
 	for _, role := range rules.types.addressees() {
-		open, err := All[Task](r, OpenTasksOf(role, ""))
+		open, err := All(r, TaskKind, OpenTasksOf(role, ""))
 		if err != nil {
 			return nil, err
 		}
@@ -212,7 +212,7 @@ func RuleOfAbout[T any](kind protocol.Kind, result func(id ID, t Task, about *T)
 		if t.About.Kind != kind {
 			return "", nil
 		}
-		about, _, err := Read[T](r, t.About)
+		about, _, err := Read(r, As[T](t.About.Kind), t.About.ID)
 		if err != nil {
 			return "", err
 		}

@@ -67,7 +67,7 @@ func TaskToHandle(d *Deed, id ID) (Task, error) {
 	if !id.Valid() {
 		return Task{}, notYours
 	}
-	t, err := ReadOrNone[Task](d, TaskRef(id))
+	t, err := ReadOrNone(d, TaskKind, id)
 	if err != nil {
 		return Task{}, err
 	}
@@ -94,7 +94,7 @@ func (t Task) writeTaking(d *Deed, id ID) error {
 	if t.Now {
 		d.Hurry()
 	}
-	_, err := Write(d, protocol.Draft{Ref: TaskRef(id)}, &t)
+	_, err := Write(d, TaskKind, protocol.Draft{Ref: TaskKind.Ref(id)}, &t)
 	return err
 }
 

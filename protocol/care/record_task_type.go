@@ -99,12 +99,12 @@ func (tt TaskType) List(r protocol.Reader, site protocol.Site) (out []Found[Task
 	for _, role := range tt.For {
 		q := OpenTasksOf(role, site)
 		if site == "" {
-			ofType := protocol.Query{Kind: KindTask, Index: "reason", Match: []string{string(role), tt.Reason, "open"}}
+			ofType := TasksByReason.Where(string(role), tt.Reason, "open")
 			if q, err = IndexedOr(r, ofType, q); err != nil {
 				return nil, err
 			}
 		}
-		found, err := All[Task](r, q)
+		found, err := All(r, TaskKind, q)
 		if err != nil {
 			return nil, err
 		}
@@ -117,9 +117,9 @@ func (tt TaskType) List(r protocol.Reader, site protocol.Site) (out []Found[Task
 // OpenTasksOf asks for the open tasks of a role, oldest first. An empty site means every site.
 func OpenTasksOf(role Role, site protocol.Site) protocol.Query {
 	if site == "" {
-		return protocol.Query{Kind: KindTask, Index: "for", Match: []string{string(role), "open"}}
+		return TasksByFor.Where(string(role), "open")
 	}
-	return protocol.Query{Kind: KindTask, Index: "site", Match: []string{string(role), string(site), "open"}}
+	return TasksBySite.Where(string(role), string(site), "open")
 }
 
 // Covers returns an error if the type does not declare a task's addressee or page.

@@ -34,7 +34,7 @@ func (tx countedTx) Peek(ref protocol.Ref) (protocol.Record, error) {
 	return tx.Tx.Get(ref)
 }
 
-var hospital = care.OrganisationRef("c1")
+var hospital = care.OrganisationKind.Ref("c1")
 
 // runCounted runs an action as a doctor of the hospital, whose employer the access rule looks up first.
 func runCounted(t *testing.T, run func(d *care.Deed) error) readCounter {
@@ -46,7 +46,7 @@ func runCounted(t *testing.T, run func(d *care.Deed) error) readCounter {
 	}}
 	county := caretest.New(t, roster...).County()
 	county.Seed(hospital, "", &care.Organisation{Name: "Hospital"})
-	county.Seed(care.StaffRef("d1"), "", &care.StaffMember{Name: "Li", Organisation: hospital.ID, Roles: action.Roles})
+	county.Seed(care.StaffKind.Ref("d1"), "", &care.StaffMember{Name: "Li", Organisation: hospital.ID, Roles: action.Roles})
 	counter := readCounter{county.Model, map[protocol.Ref]int{}, map[protocol.Ref]int{}}
 	engine, err := care.NewEngine(counter, care.InCounty, nil, roster)
 	if err != nil {
@@ -76,15 +76,15 @@ func TestOnlyAnActionsOwnReadEntersItsReadSet(t *testing.T) {
 }
 
 func TestAnActionReadsItsOwnWrites(t *testing.T) {
-	for name, ref := range map[string]protocol.Ref{"revised": hospital, "created": care.OrganisationRef("c2")} {
+	for name, ref := range map[string]protocol.Ref{"revised": hospital, "created": care.OrganisationKind.Ref("c2")} {
 		runCounted(t, func(d *care.Deed) error {
 			if _, err := care.Exists(d, ref); err != nil {
 				return err
 			}
-			if _, err := care.Write(d, protocol.Draft{Ref: ref}, &care.Organisation{Name: name}); err != nil {
+			if err := care.Put(d, care.OrganisationKind, ref.ID, &care.Organisation{Name: name}); err != nil {
 				return err
 			}
-			got, err := care.ReadOrNone[care.Organisation](d, ref)
+			got, err := care.ReadOrNone(d, care.OrganisationKind, ref.ID)
 			if got.Name != name {
 				t.Errorf("the %s organisation reads as %q", name, got.Name)
 			}

@@ -84,8 +84,8 @@ const personIndex = "person"
 
 // RecordsOf lists a person's records of a kind, without their Level. The caller must change neither the list nor its
 // values. They come in the order of the index "person", or in no order while an upgrade builds that index.
-func RecordsOf[T any](r protocol.Reader, kind protocol.Kind, person ID) ([]Found[T], error) {
-	key := recordsKey{reflect.TypeFor[T](), kind, person}
+func RecordsOf[T any](r protocol.Reader, c Collection[T], person ID) ([]Found[T], error) {
+	key := recordsKey{reflect.TypeFor[T](), c.declared.kind.Kind, person}
 	return readOnce(r, key, func() ([]Found[T], error) {
 		all, err := key.all(r, foundList[T](nil))
 		list, _ := all.(foundList[T])
@@ -95,8 +95,8 @@ func RecordsOf[T any](r protocol.Reader, kind protocol.Kind, person ID) ([]Found
 
 // RecordsSince is RecordsOf from an index time on. The list is the caller's own, but lists within its values are not.
 // It suits a kind that the patient summary reads anyway, since it may read the earlier records too.
-func RecordsSince[T any](r protocol.Reader, kind protocol.Kind, person ID, from time.Time) ([]Found[T], error) {
-	later, err := recordsKey{reflect.TypeFor[T](), kind, person}.since(r, foundList[T](nil), from)
+func RecordsSince[T any](r protocol.Reader, c Collection[T], person ID, from time.Time) ([]Found[T], error) {
+	later, err := recordsKey{reflect.TypeFor[T](), c.declared.kind.Kind, person}.since(r, foundList[T](nil), from)
 	list, _ := later.(foundList[T])
 	return slices.Clone(list), err
 }
@@ -140,7 +140,7 @@ func concatDecoded[T any](first []Found[T], records []protocol.Record) ([]Found[
 	added := list[copy(list, first):]
 	for i := range records {
 		added[i].Record = records[i]
-		if err := protocol.Decode(records[i].Head().Value, &added[i].Value); err != nil {
+		if err := records[i].Head().Decode(&added[i].Value); err != nil {
 			return nil, err
 		}
 	}

@@ -32,9 +32,8 @@ type View struct {
 	// WithoutFactor is as an Action's. Such a view must not be Personal.
 	WithoutFactor bool
 
-	input  reflect.Type
-	decode func([]byte) (any, error)
-	run    func(*Look, any) (any, error)
+	input reflect.Type
+	run   func(*Look, any) (any, error)
 }
 
 // Input is the type of what it takes: a struct with json tags.
@@ -48,7 +47,6 @@ func (v *View) FromForm(values map[string][]string) ([]byte, error) {
 // Show makes a view of a function from records to a page's content.
 func Show[In, Out any](v View, run func(l *Look, in In) (Out, error)) View {
 	v.input = reflect.TypeFor[In]()
-	v.decode = decodeInput[In]
 	v.run = func(l *Look, in any) (any, error) { return run(l, in.(In)) }
 	return v
 }

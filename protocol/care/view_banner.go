@@ -69,7 +69,7 @@ func (l *Look) head() (Banner, error) {
 		return nil, nil
 	}
 	all := l.beneath(ruleClearance)
-	p, err := ReadOrNone[Person](all, ResidentRef(l.subject))
+	p, err := ReadOrNone(all, ResidentKind, l.subject)
 	if err != nil || p.Name == "" {
 		return nil, err
 	}

@@ -62,7 +62,7 @@ func (s *Server) loadClient(ctx context.Context, name string) (*client, error) {
 		if c.Client, err = subscribers.ActiveClient(r, name); err != nil {
 			return err
 		}
-		use, _, err := care.Read[care.Use](r, care.UseRef(c.actor()))
+		use, _, err := care.Read(r, care.UseKind, c.actor())
 		c.ground = use.Ground
 		return err
 	})

@@ -216,7 +216,7 @@ func stored[T any](s *Server, r *request, kind protocol.Kind) (record T, err err
 	}
 	err = s.confirmAbsence(r, func() error {
 		return s.config.Store.View(r.Context(), func(rd protocol.Reader) (err error) {
-			if record, _, err = care.Read[T](rd, protocol.Ref{Kind: kind, ID: id}); errors.Is(err, protocol.ErrNotFound) {
+			if record, _, err = care.Read(rd, care.As[T](kind), id); errors.Is(err, protocol.ErrNotFound) {
 				return errNotFound
 			}
 			return err

@@ -20,8 +20,8 @@ func (l *link) updates() []people.UpdateReview {
 }
 
 func (l *link) details() string {
-	p := stored[care.Person](l.station, care.ResidentRef(l.county.person))
-	return fmt.Sprint(p.Phone, "/", p.Address, "/", p.Died, "/", stored[care.Same](l.station, care.SameRef("p2")).On)
+	p := stored[care.Person](l.station, care.ResidentKind.Ref(l.county.person))
+	return fmt.Sprint(p.Phone, "/", p.Address, "/", p.Died, "/", stored[care.Same](l.station, care.SameKind.Ref("p2")).On)
 }
 
 func TestADTChangesNothingUntilADoctorDecides(t *testing.T) {

@@ -48,14 +48,14 @@ func (h *Hospital) booking(r protocol.Reader, it connect.Item) (connect.Letter, 
 	if err != nil || !said {
 		return nil, err
 	}
-	dep, _, err := care.Read[care.Department](r, care.DepartmentRef(a.Department))
+	dep, _, err := care.Read(r, care.DepartmentKind, a.Department)
 	if err != nil || !dep.Hospital {
 		return nil, err
 	}
 	b := &booking{h: h, item: it, event: trigger(a.State), visit: a.Appointment}
 	var slot appointment.Slot
 	if a.Slot != "" {
-		if slot, err = care.ReadOrNone[appointment.Slot](r, appointment.SlotRef(a.Slot)); err != nil {
+		if slot, err = care.ReadOrNone(r, appointment.SlotKind, a.Slot); err != nil {
 			return nil, err
 		}
 	}
@@ -107,7 +107,7 @@ func told(r protocol.Reader, it connect.Item) (a bookingRevision, said bool, err
 	everBooked, answered := false, false
 	for _, h := range history {
 		var v appointment.Appointment
-		if err := protocol.Decode(h.Value, &v); err != nil {
+		if err := h.Decode(&v); err != nil {
 			return a, false, err
 		}
 		if states[h.Rev] = v.State; h.Rev == it.Rev {
@@ -138,7 +138,7 @@ func holding(r protocol.Reader, ref protocol.Ref) (bool, error) {
 	rec, err := r.Get(ref)
 	for i := range rec.Heads {
 		var v appointment.Appointment
-		if err := protocol.Decode(rec.Heads[i].Value, &v); err != nil {
+		if err := rec.Heads[i].Decode(&v); err != nil {
 			return false, err
 		}
 		if v.Holding() {

@@ -25,18 +25,18 @@ func countyBooking(r protocol.Reader, m *hl7.Message) (care.ID, error) {
 			return "", err
 		}
 	}
-	published, err := care.ReadOrNone[appointment.Published](r, appointment.PublishedRef(lines(m.First("AIG").Text(3))))
+	published, err := care.ReadOrNone(r, appointment.PublishedKind, appointment.PublishedRef(lines(m.First("AIG").Text(3))).ID)
 	if err != nil {
 		return "", err
 	}
-	q := protocol.Query{Kind: appointment.KindAppointment, Index: "person", Match: []string{string(person)}, From: r.Now().AddDate(0, 0, -1)}
+	q := appointment.AppointmentsByPerson.For(person).Since(r.Now().AddDate(0, 0, -1))
 	if person == "" {
 		if published.Doctor == "" {
 			return "", nil
 		}
 		q.Index, q.Match, q.From, q.To = "doctor", []string{string(published.Doctor)}, published.Start, published.End
 	}
-	candidates, err := care.All[appointment.Appointment](r, q)
+	candidates, err := care.All(r, appointment.AppointmentKind, q)
 	for _, a := range candidates {
 		number, err := fillerNumber(r, a.Ref)
 		switch {
@@ -62,7 +62,7 @@ func fillerNumber(r protocol.Reader, ref protocol.Ref) (number string, err error
 // bookingChanged reads an SIU about a county booking. The resident has agreed to no other time or doctor, so a booking
 // that the hospital moves needs rebooking.
 func bookingChanged(r protocol.Reader, m *hl7.Message, event string, id care.ID) ([]deed, error) {
-	a, _, err := care.Read[appointment.Appointment](r, appointment.AppointmentRef(id))
+	a, _, err := care.Read(r, appointment.AppointmentKind, id)
 	start := startOf(m)
 	doctor := care.ID(lines(m.First("AIP").Text(3)))
 	otherTime := start.IsZero() && event == "S13" || movedTo(start, &a)

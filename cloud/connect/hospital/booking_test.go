@@ -19,7 +19,7 @@ func answeredBy(t *testing.T, messages ...string) (*county, *booking) {
 	c := newCounty(t)
 	_, frames, _ := strings.Cut(strings.Join(messages, "\x1c\r\v"), "\r") // the clerk writes the first header itself
 	k := newClerk(t, func(m *hl7.Message) string { return strings.ReplaceAll(frames, "{control}", m.ControlID()) })
-	return c, c.letter(t, c.join(t, k.addr), appointment.AppointmentRef(c.book("0830")), false).(*booking)
+	return c, c.letter(t, c.join(t, k.addr), appointment.AppointmentKind.Ref(c.book("0830")), false).(*booking)
 }
 
 func TestReceiptDoesNotConfirmABooking(t *testing.T) {
@@ -60,7 +60,7 @@ func TestHospitalCancelsABooking(t *testing.T) {
 	for _, how := range []string{"by our number", "by its own number", "as an echo"} {
 		c := newCounty(t)
 		id := c.book("0830")
-		ref, placer := appointment.AppointmentRef(id), string(id)
+		ref, placer := appointment.AppointmentKind.Ref(id), string(id)
 		c.Do(machine, delivery.Record, delivery.Mark{
 			To: "hospital", Source: c.revision(id).String(), About: ref, State: care.DeliveryAcknowledged, Foreign: "YY5501",
 		})

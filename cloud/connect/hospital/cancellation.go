@@ -18,7 +18,7 @@ func (in *Inbox) cancellation(ctx context.Context, m *hl7.Message) (out []deed, 
 		if err != nil || id == "" {
 			return err
 		}
-		a, _, err := care.Read[appointment.Appointment](r, appointment.AppointmentRef(id))
+		a, _, err := care.Read(r, appointment.AppointmentKind, id)
 		out = cancelBooking(id, &a)
 		return err
 	})
@@ -33,11 +33,11 @@ func cancelledBooking(r protocol.Reader, m *hl7.Message) (care.ID, error) {
 	if !slotID.Valid() {
 		return "", unclear
 	}
-	slot, err := care.ReadOrNone[appointment.Slot](r, appointment.SlotRef(slotID))
+	slot, err := care.ReadOrNone(r, appointment.SlotKind, slotID)
 	if err != nil || slot.State != appointment.SlotBooked {
 		return "", err
 	}
-	sent, err := care.Deliveries(r, appointment.AppointmentRef(slot.Appointment))
+	sent, err := care.Deliveries(r, appointment.AppointmentKind.Ref(slot.Appointment))
 	if err == nil && !slices.ContainsFunc(sent, func(d care.Delivery) bool { return d.Foreign != "" && d.Foreign == sch.Text(2) }) {
 		return "", unclear
 	}

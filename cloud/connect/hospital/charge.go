@@ -55,7 +55,7 @@ func (h *Hospital) refund(r protocol.Reader, it connect.Item) (connect.Letter, e
 	if err != nil || v == nil {
 		return nil, err
 	}
-	sent, err := deliveriesTo(r, care.Hospital, protocol.Ref{Kind: billing.KindPayment, ID: v.Payment})
+	sent, err := deliveriesTo(r, care.Hospital, billing.PaymentKind.Ref(v.Payment))
 	if err != nil || !slices.ContainsFunc(sent, func(d care.Delivery) bool { return d.State != delivery.Overtaken }) {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (h *Hospital) refund(r protocol.Reader, it connect.Item) (connect.Letter, e
 // because billing staff may not see medicines or tests.
 func (h *Hospital) dft(r protocol.Reader, it connect.Item, invoice *billing.Invoice, p posting) (connect.Letter, error) {
 	if invoice.About.Kind == orders.KindApplication { // several tests are posted under the first, which names their group
-		invoice.About = servicerequest.Ref(invoice.About.ID)
+		invoice.About = servicerequest.RequestKind.Ref(invoice.About.ID)
 	}
 	patient, patientErr := readPID(r, invoice.Person)
 	filler, err := fillerNumber(r, invoice.About)
@@ -82,7 +82,7 @@ func (h *Hospital) dft(r protocol.Reader, it connect.Item, invoice *billing.Invo
 	}
 	placer := string(invoice.About.ID)
 	if invoice.About.Kind == servicerequest.KindRequest {
-		order, _, err := care.Read[servicerequest.ServiceRequest](r, invoice.About)
+		order, _, err := care.Read(r, servicerequest.RequestKind, invoice.About.ID)
 		if err != nil {
 			return nil, err
 		}

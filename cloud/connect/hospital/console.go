@@ -37,7 +37,7 @@ func (c Console) record(ctx context.Context, r Received, replay bool) error {
 	e.Replay = replay
 	var old delivery.Message
 	err := connect.View(ctx, c.inbox.Store, c.inbox.Engine, func(rd protocol.Reader) (err error) {
-		if old, err = care.ReadOrNone[delivery.Message](rd, delivery.MessageRef(e.ID(rd))); err == nil {
+		if old, err = care.ReadOrNone(rd, delivery.MessageKind, e.ID(rd)); err == nil {
 			e.Content.Person, err = residentOf(rd, r.read)
 		}
 		return err
@@ -98,7 +98,7 @@ func residentOf(r protocol.Reader, m *hl7.Message) (care.ID, error) {
 			return "", err
 		}
 	}
-	if known, err := care.Exists(r, care.ResidentRef(named.Person)); !known {
+	if known, err := care.Exists(r, care.ResidentKind.Ref(named.Person)); !known {
 		return "", err
 	}
 	return named.Person, nil
@@ -120,7 +120,7 @@ func (c Console) Run(ctx context.Context) {
 func (c Console) replayMarked(ctx context.Context) error {
 	var marked []care.Found[delivery.Message]
 	err := connect.View(ctx, c.inbox.Store, c.inbox.Engine, func(r protocol.Reader) (err error) {
-		marked, err = care.All[delivery.Message](r, delivery.WithOutcome(care.Hospital, delivery.Replaying))
+		marked, err = care.All(r, delivery.MessageKind, delivery.WithOutcome(care.Hospital, delivery.Replaying))
 		return err
 	})
 	for i := 0; err == nil && i < len(marked); i++ {

@@ -76,7 +76,7 @@ func (l *consoleLink) replay(in delivery.MessageInput) (delivery.Outcome, diagno
 	l.county.Do(engineer, delivery.Replay, in)
 	mustSucceed(l.t, l.console.replayMarked(l.ctx))
 	m := l.logged(in)
-	return m.Outcome, stored[diagnosticreport.Held](l.County(), diagnosticreport.HeldRef(m.Held[0])).State
+	return m.Outcome, stored[diagnosticreport.Held](l.County(), diagnosticreport.HeldKind.Ref(m.Held[0])).State
 }
 
 func TestConsoleReplaysAfterAMappingChange(t *testing.T) {
@@ -98,7 +98,7 @@ func TestConsoleReplaysAfterAMappingChange(t *testing.T) {
 	l.county.Refused("not-refused", engineer, delivery.Replay, in)
 	l.Settle()
 	l.is("result", l.filed("JY301").Items[0].Value, "4.2")
-	l.is("the station's copy of the log", stored[delivery.Message](l.station, delivery.MessageRef(in.Message)).Size, 0)
+	l.is("the station's copy of the log", stored[delivery.Message](l.station, delivery.MessageKind.Ref(in.Message)).Size, 0)
 }
 
 func TestMessageContentIsRoleCheckedAndAudited(t *testing.T) {

@@ -72,18 +72,18 @@ func setup() care.Service {
 func settlers(d *care.Deed, _ nothing) error {
 	id := d.PersonID("01", number)
 	for ref, v := range map[protocol.Ref]any{
-		care.ResidentRef(id):                   &care.Person{Name: "测试甲明", Document: care.Document{Type: "01", Number: number}, Sex: "2", Birth: "1950-03-07", Registered: d.Now()},
+		care.ResidentKind.Ref(id):              &care.Person{Name: "测试甲明", Document: care.Document{Type: "01", Number: number}, Sex: "2", Birth: "1950-03-07", Registered: d.Now()},
 		care.ConsentRef(id, care.ConsentBasic): &care.Consent{Person: id, Purpose: care.ConsentBasic, Given: true, At: d.Now()},
-		care.StaffRef("d02"):                   &care.StaffMember{Name: "曾示例", Roles: []care.Role{care.CountyDoctor}},
-		care.StaffRef("d03"):                   &care.StaffMember{Name: "单模拟", Roles: []care.Role{care.CountyDoctor}},
-		care.OrganisationRef("c1"):             &care.Organisation{Name: "示范县人民医院", Type: "county-hospital"},
+		care.StaffKind.Ref("d02"):              &care.StaffMember{Name: "曾示例", Roles: []care.Role{care.CountyDoctor}},
+		care.StaffKind.Ref("d03"):              &care.StaffMember{Name: "单模拟", Roles: []care.Role{care.CountyDoctor}},
+		care.OrganisationKind.Ref("c1"):        &care.Organisation{Name: "示范县人民医院", Type: "county-hospital"},
 		care.ItemRef(appointment.Item):         &care.Item{Title: "预约挂号", State: care.ItemOnline},
 	} {
 		draft := protocol.Draft{Ref: ref}
 		if ref.Kind == care.KindResident || ref.Kind == care.KindConsent {
 			draft.Subject = id
 		}
-		if _, err := care.Write(d, draft, v); err != nil {
+		if _, err := care.Write(d, care.As[any](draft.Ref.Kind), draft, &v); err != nil {
 			return err
 		}
 	}
@@ -94,7 +94,7 @@ func (c *county) slotID(clock string) care.ID { return c.session + care.ID("."+c
 
 func (c *county) slot(clock string) (out appointment.Slot) {
 	c.Look(func(r protocol.Reader) (err error) {
-		out, _, err = care.Read[appointment.Slot](r, appointment.SlotRef(c.slotID(clock)))
+		out, _, err = care.Read(r, appointment.SlotKind, c.slotID(clock))
 		return err
 	})
 	return out
@@ -116,7 +116,7 @@ func (c *county) cancel(id care.ID) {
 
 func (c *county) visit(id care.ID) (out appointment.Appointment) {
 	c.Look(func(r protocol.Reader) (err error) {
-		out, _, err = care.Read[appointment.Appointment](r, appointment.AppointmentRef(id))
+		out, _, err = care.Read(r, appointment.AppointmentKind, id)
 		return err
 	})
 	return out
@@ -125,7 +125,7 @@ func (c *county) visit(id care.ID) (out appointment.Appointment) {
 // reports lists the person's reports.
 func (c *county) reports(person care.ID) (out []diagnosticreport.Report) {
 	c.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[diagnosticreport.Report](r, protocol.Query{Kind: diagnosticreport.KindReport, Index: "person", Match: []string{string(person)}})
+		all, err := caretest.Collect[diagnosticreport.Report](r, diagnosticreport.ReportsByPerson.For(person))
 		for _, f := range all {
 			out = append(out, f.Value)
 		}

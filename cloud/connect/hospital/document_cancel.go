@@ -18,7 +18,7 @@ import (
 // cancelDocument is MDM^T11 for each copy that the hospital may hold. It gives no reason, which may be specially
 // protected.
 func (rs Records) cancelDocument(r protocol.Reader, it connect.Item, v *delivery.Comparison) (connect.Letter, error) {
-	retraction, err := care.ReadOrNone[care.Retraction](r, care.RetractionRef(it.Ref))
+	retraction, err := care.ReadOrNone(r, care.RetractionKind, care.RetractionRef(it.Ref).ID)
 	if err != nil {
 		return nil, err
 	}

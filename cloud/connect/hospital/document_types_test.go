@@ -30,7 +30,7 @@ func TestAReportFindsEveryDocumentType(t *testing.T) {
 			"OBR|1||JY" + kind.Code + "|GLU^空腹血糖|||20300107070000|||||||||||||||20300107075000||LAB|F|||||||0312&审样例",
 			"OBX|1|NM|14771-0^空腹血糖^LN||5.2|mmol/L|3.9-6.1||||F",
 		}, "\r"))
-		got := stored[diagnosticreport.Report](l.County(), diagnosticreport.Ref(report.ReportID("c1", "JY"+kind.Code)))
+		got := stored[diagnosticreport.Report](l.County(), diagnosticreport.ReportKind.Ref(report.ReportID("c1", "JY"+kind.Code)))
 		l.is(kind.Label, got.Person, person)
 	}
 }

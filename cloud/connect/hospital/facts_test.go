@@ -19,7 +19,7 @@ import (
 // factVillage has one product. reported lists the resident's summary as the station may show it.
 func factVillage(t *testing.T) (v *village, reported func(want string)) {
 	v, _ = documentVillage(t)
-	v.County().Seed(chart.MedicineRef("asa"), "", &chart.Medicine{
+	v.County().Seed(chart.MedicineKind.Ref("asa"), "", &chart.Medicine{
 		Generic: "阿司匹林肠溶片", Strength: "100mg", Unit: "mg", Piece: "片", Each: "100", Pack: 30,
 		Ingredients: []string{"acetylsalicylic-acid"}, Routes: []string{"1"},
 	})

@@ -26,7 +26,7 @@ func documentVillage(t *testing.T) (v *village, filed func() []string) {
 	}}
 	return v, func() (out []string) {
 		v.station.Look(func(r protocol.Reader) error {
-			q := protocol.Query{Kind: documentreference.KindHospitalDocument, Index: "person", Match: []string{string(id)}}
+			q := documentreference.HospitalDocumentsByPerson.For(id)
 			found, err := caretest.Collect[documentreference.HospitalDocument](r, q)
 			for _, f := range found {
 				if d := f.Value; !d.Withdrawn {

@@ -52,7 +52,7 @@ func (v *village) facts() (checked, filed chart.PatientFacts) {
 func (v *village) matchTasks() (out []care.Task) {
 	v.County().Look(func(r protocol.Reader) error {
 		for _, role := range care.Clinicians {
-			all, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}})
+			all, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(role), "open"))
 			if err != nil {
 				return err
 			}
@@ -170,7 +170,7 @@ func TestAllergyOfNobodyIsRefusedWithoutATask(t *testing.T) {
 	v.send("AE", strings.Replace(adtFor("王样例", "02", anaphylaxis), wang+"^^^MPS^NI", "77^^^HIS^MR", 1))
 	v.County().Look(func(r protocol.Reader) error {
 		for _, role := range care.Staff {
-			open, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}})
+			open, err := care.All(r, care.TaskKind, care.TasksByFor.Where(string(role), "open"))
 			if err != nil {
 				return err
 			}

@@ -67,12 +67,12 @@ func (h *Hospital) Wants(c *protocol.Change) (out []int) {
 		switch w := &c.Writes[n]; w.Ref.Kind {
 		case appointment.KindAppointment:
 			var a appointment.Appointment
-			wanted = protocol.Decode(w.Value, &a) == nil && trigger(a.State) != ""
+			wanted = w.Decode(&a) == nil && trigger(a.State) != ""
 		case servicerequest.KindRequest:
 			wanted = transmitsOrder(w)
 		case appointment.KindSlot:
 			var s appointment.Slot
-			wanted = protocol.Decode(w.Value, &s) == nil && s.State == appointment.SlotBlocking && !s.RequestOnly
+			wanted = w.Decode(&s) == nil && s.State == appointment.SlotBlocking && !s.RequestOnly
 		case billing.KindPayment, billing.KindRefund:
 			wanted = h.Invoices != nil && h.line.receiver(profile.Charges) != nil
 		case referral.KindProgress:

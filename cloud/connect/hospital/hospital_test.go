@@ -133,7 +133,7 @@ func TestABookingSaysWhoWhereAndWhen(t *testing.T) {
 	k := newClerk(t, func(*hl7.Message) string { return "MSA|AA|{id}\rSCH|a|H1" })
 	h := c.join(t, k.addr)
 	id := c.book("0830")
-	l := c.letter(t, h, appointment.AppointmentRef(id), false)
+	l := c.letter(t, h, appointment.AppointmentKind.Ref(id), false)
 	if err := h.Reach(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -157,7 +157,7 @@ func TestABookingSaysWhoWhereAndWhen(t *testing.T) {
 	if len(m.ControlID()) != 20 || m.First("MSH").Text(18) != "UNICODE UTF-8" || !strings.Contains(lines[0], "|SRM^S01^SRM_S01|") {
 		t.Errorf("header %s", lines[0])
 	}
-	if again := c.letter(t, h, appointment.AppointmentRef(id), false).(*booking).message.ControlID(); again == m.ControlID() {
+	if again := c.letter(t, h, appointment.AppointmentKind.Ref(id), false).(*booking).message.ControlID(); again == m.ControlID() {
 		t.Error("two tries have one control id")
 	}
 }
@@ -187,7 +187,7 @@ func TestThereIsNothingToSayOf(t *testing.T) {
 			return err
 		})
 	}
-	ref := appointment.AppointmentRef(gone)
+	ref := appointment.AppointmentKind.Ref(gone)
 	silent("a booking that was called off before it left", connect.Item{Rev: booked, Ref: ref})
 	sent := connect.Item{Rev: booked, Ref: ref, Sent: true}
 	c.Look(func(r protocol.Reader) error {
@@ -203,7 +203,7 @@ func TestThereIsNothingToSayOf(t *testing.T) {
 
 	wish := c.Do(planner, "appointment.request", map[string]any{"person": c.person, "session": c.session}).About.ID
 	c.cancel(wish)
-	silent("the end of a request that was never booked", connect.Item{Rev: c.revision(wish), Ref: appointment.AppointmentRef(wish)})
+	silent("the end of a request that was never booked", connect.Item{Rev: c.revision(wish), Ref: appointment.AppointmentKind.Ref(wish)})
 
 	c.Do(planner, "appointment.set-department", appointment.DepartmentInput{Org: "c1", Code: "03.04", Name: "心血管内科"})
 	silent("a department that does not sell by the hospital's system", sent)
@@ -211,7 +211,7 @@ func TestThereIsNothingToSayOf(t *testing.T) {
 
 func (c *county) revision(id care.ID) (rev protocol.Rev) {
 	c.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(appointment.AppointmentRef(id))
+		rec, err := r.Get(appointment.AppointmentKind.Ref(id))
 		if err == nil {
 			rev = rec.Head().Rev
 		}
@@ -230,7 +230,7 @@ func TestAnAnswerToAnotherMessageIsNoAnswer(t *testing.T) {
 		return "MSA|AA|{id}"
 	})
 	h := c.join(t, k.addr)
-	l := c.letter(t, h, appointment.AppointmentRef(c.book("0830")), false)
+	l := c.letter(t, h, appointment.AppointmentKind.Ref(c.book("0830")), false)
 	if _, err := l.Send(t.Context()); !errors.Is(err, connect.ErrLost) {
 		t.Errorf("taken: %v", err)
 	}
@@ -253,7 +253,7 @@ func TestALineThatTheOtherEndClosedIsNotSpokenInto(t *testing.T) {
 		return "MSA|AA|{id}"
 	})
 	h := c.join(t, k.addr)
-	l := c.letter(t, h, appointment.AppointmentRef(c.book("0830")), false)
+	l := c.letter(t, h, appointment.AppointmentKind.Ref(c.book("0830")), false)
 	if _, err := l.Send(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -314,7 +314,7 @@ func TestWhatTheHospitalCalledOffIsNoBooking(t *testing.T) {
 	})
 	h := c.join(t, k.addr)
 	id := c.book("0830")
-	l := c.letter(t, h, appointment.AppointmentRef(id), true)
+	l := c.letter(t, h, appointment.AppointmentKind.Ref(id), true)
 	if a, known, err := l.Ask(t.Context()); err != nil || !known || a.Accepted() {
 		t.Errorf("asked: %+v, %v, %v", a, known, err)
 	}
@@ -337,7 +337,7 @@ func TestAskingLooksAtTheSlotToo(t *testing.T) {
 	slot := ""
 	k := newClerk(t, func(m *hl7.Message) string { return "MSA|AA|{id}\rQAK|q|OK\rSCH|a|H1\rAIG|1||" + slot })
 	h := c.join(t, k.addr)
-	l := c.letter(t, h, appointment.AppointmentRef(c.book("0830")), true)
+	l := c.letter(t, h, appointment.AppointmentKind.Ref(c.book("0830")), true)
 	for held, want := range map[string]bool{string(c.slotID("0830")): true, "": true, string(c.slotID("0840")): false} {
 		slot = held
 		if _, known, err := l.Ask(t.Context()); err != nil || known != want {
@@ -356,7 +356,7 @@ func TestABookingThatTheHospitalHasIsNotBookedAgainForANewDoctor(t *testing.T) {
 	})
 	h := c.join(t, k.addr)
 	id := c.book("0830")
-	ref := appointment.AppointmentRef(id)
+	ref := appointment.AppointmentKind.Ref(id)
 	first := c.letter(t, h, ref, false)
 	c.Do(machine, delivery.Record, delivery.Mark{To: "hospital", Source: c.revision(id).String(), About: ref, State: care.DeliveryAcknowledged, Foreign: "H1"})
 	c.Do(planner, "appointment.substitute", appointment.SubstituteInput{Session: c.session, Doctor: "d03"})
@@ -382,8 +382,8 @@ func TestOnlyARefusalOfTheSlotDisplacesAndOnlyItWithdraws(t *testing.T) {
 	c := newCounty(t)
 	h := c.join(t, "")
 	id := c.book("0830")
-	visit := c.letter(t, h, appointment.AppointmentRef(id), false)
-	keep := c.letter(t, h, appointment.SlotRef(c.slotID("0840")), false)
+	visit := c.letter(t, h, appointment.AppointmentKind.Ref(id), false)
+	keep := c.letter(t, h, appointment.SlotKind.Ref(c.slotID("0840")), false)
 	for _, code := range []string{"101", "207", ""} {
 		no := connect.Answer{Refusal: "x", Code: code}
 		if err := errors.Join(visit.Settle(t.Context(), no), keep.Settle(t.Context(), no)); err != nil {
@@ -400,7 +400,7 @@ func TestOnlyARefusalOfTheSlotDisplacesAndOnlyItWithdraws(t *testing.T) {
 	if c.visit(id).State != appointment.Displaced || c.slot("0840").State != appointment.SlotWithdrawn {
 		t.Errorf("visit %s, slot %s", c.visit(id).State, c.slot("0840").State)
 	}
-	kept := c.letter(t, h, appointment.SlotRef(c.slotID("0850")), false)
+	kept := c.letter(t, h, appointment.SlotKind.Ref(c.slotID("0850")), false)
 	for range 2 {
 		if err := kept.Settle(t.Context(), connect.Answer{}); err != nil {
 			t.Fatal(err)
@@ -409,7 +409,7 @@ func TestOnlyARefusalOfTheSlotDisplacesAndOnlyItWithdraws(t *testing.T) {
 	if c.slot("0850").State != appointment.SlotFree {
 		t.Errorf("a kept slot is %s", c.slot("0850").State)
 	}
-	if l := c.letter(t, h, appointment.SlotRef(c.slotID("0850")), false); l != nil {
+	if l := c.letter(t, h, appointment.SlotKind.Ref(c.slotID("0850")), false); l != nil {
 		t.Error("asks again for what is kept")
 	}
 }

@@ -107,7 +107,7 @@ func TestAReportOfNobodyHereIsTakenAndHeld(t *testing.T) {
 	c.Look(func(r protocol.Reader) error {
 		held, err := caretest.Collect[struct {
 			Rest protocol.Rest `json:",unknown"`
-		}](r, protocol.Query{Kind: diagnosticreport.KindHeld, Index: "state", Match: []string{"waiting"}})
+		}](r, diagnosticreport.HeldRecordsByState.Where("waiting"))
 		if err == nil && len(held) != 1 {
 			t.Errorf("%d held reports", len(held))
 		}

@@ -24,11 +24,11 @@ type keeping struct {
 
 // keeping gives no letter for a slot that is kept already, sold, or gone.
 func (h *Hospital) keeping(r protocol.Reader, it connect.Item) (connect.Letter, error) {
-	s, _, err := care.Read[appointment.Slot](r, it.Ref)
+	s, _, err := care.Read(r, appointment.SlotKind, it.Ref.ID)
 	if err != nil || s.State != appointment.SlotBlocking || h.line.receiver(profile.Bookings).RequestOnly() {
 		return nil, err
 	}
-	dep, _, err := care.Read[care.Department](r, care.DepartmentRef(s.Department))
+	dep, _, err := care.Read(r, care.DepartmentKind, s.Department)
 	if err != nil {
 		return nil, err
 	}

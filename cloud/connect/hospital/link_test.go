@@ -81,8 +81,8 @@ func newLink(t *testing.T, replace ...string) *link {
 	v.station = v.Station("v01")
 	c := &county{Site: v.County(), world: v.World}
 	c.Look(func(r protocol.Reader) error { c.person = r.PersonID("01", wang); return nil })
-	c.Seed(care.StaffRef("d02"), "", &care.StaffMember{Name: "曾示例", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1"})
-	c.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县人民医院", Code: "12445281000000019K"})
+	c.Seed(care.StaffKind.Ref("d02"), "", &care.StaffMember{Name: "曾示例", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1"})
+	c.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县人民医院", Code: "12445281000000019K"})
 	c.Seed(care.ItemRef(appointment.Item), "", &care.Item{State: care.ItemOnline})
 	c.Do(planner, "appointment.set-department", appointment.DepartmentInput{Org: "c1", Code: "03.04", Name: "心血管内科", Hospital: true})
 	v.station.Register(c.person, care.Person{Name: "王样例", Sex: "2", Birth: "1950-03-07", Document: care.Document{Type: "01", Number: wang}},
@@ -166,7 +166,7 @@ func (l *link) is(what string, got, want any) {
 
 func stored[T any](s *caretest.Site, ref protocol.Ref) (out T) {
 	s.Look(func(r protocol.Reader) (err error) {
-		out, err = care.ReadOrNone[T](r, ref)
+		out, err = care.ReadOrNone(r, care.As[T](ref.Kind), ref.ID)
 		return err
 	})
 	return out
@@ -180,7 +180,7 @@ func (l *link) places(foreign string) []care.ID {
 func (l *link) states(foreign string) string {
 	var out []string
 	for _, id := range l.places(foreign) {
-		out = append(out, string(stored[appointment.Slot](l.station, appointment.SlotRef(id)).State))
+		out = append(out, string(stored[appointment.Slot](l.station, appointment.SlotKind.Ref(id)).State))
 	}
 	return strings.Join(out, " ")
 }
@@ -194,7 +194,7 @@ func (l *link) book(foreign string) care.ID {
 }
 
 func (l *link) state(id care.ID) appointment.State {
-	return stored[appointment.Appointment](l.station, appointment.AppointmentRef(id)).State
+	return stored[appointment.Appointment](l.station, appointment.AppointmentKind.Ref(id)).State
 }
 
 // receipt is the hospital's word on the newest revision of a record.
@@ -202,7 +202,7 @@ func (l *link) receipt(kind protocol.Kind, id care.ID) (out care.Delivery) {
 	l.county.Look(func(r protocol.Reader) error {
 		heads, err := r.Heads(protocol.Ref{Kind: kind, ID: id})
 		if err == nil {
-			out, err = care.ReadOrNone[care.Delivery](r, care.DeliveryRef("hospital", heads[0]))
+			out, err = care.ReadOrNone(r, care.DeliveryKind, care.DeliveryRef("hospital", heads[0]).ID)
 		}
 		return err
 	})

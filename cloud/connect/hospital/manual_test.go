@@ -22,12 +22,12 @@ import (
 )
 
 func (l *link) pay(visit care.ID) {
-	l.seed(billing.KindPayment, "P1", &billing.Payment{Number: "P1", Order: care.OrderID(appointment.AppointmentRef(visit)),
+	l.seed(billing.KindPayment, "P1", &billing.Payment{Number: "P1", Order: care.OrderID(appointment.AppointmentKind.Ref(visit)),
 		Person: l.county.person, Method: billing.PayWeChat, Fen: 2050, State: billing.PaymentPaid, At: l.Now()})
 }
 
 func (l *link) refund(visit care.ID, state billing.RefundState) {
-	l.seed(billing.KindRefund, "R1", &billing.Refund{Number: "R1", Payment: "P1", Order: care.OrderID(appointment.AppointmentRef(visit)),
+	l.seed(billing.KindRefund, "R1", &billing.Refund{Number: "R1", Payment: "P1", Order: care.OrderID(appointment.AppointmentKind.Ref(visit)),
 		Person: l.county.person, Method: billing.PayWeChat, Fen: 2050, State: state, At: l.Now()})
 }
 
@@ -47,7 +47,7 @@ func (l *link) prescribe(id care.ID) {
 			Dosage: chart.Dosage{Medicine: "metformin-500", Dose: "0.5", Route: "1", Often: "bid", Days: 7}}}}
 	l.seed(chart.KindPrescription, id, &p)
 	l.seed(medicationrequest.KindReview, id, &medicationrequest.Review{Person: p.Person, By: p.By, Site: p.Site, State: medicationrequest.Good,
-		Revision: l.head(chart.PrescriptionRef(id)), At: p.At, Until: p.Until(), Reviewer: "y01", Code: "0123456789ABCDEF"})
+		Revision: l.head(chart.PrescriptionKind.Ref(id)), At: p.At, Until: p.Until(), Reviewer: "y01", Code: "0123456789ABCDEF"})
 }
 
 func (l *link) head(ref protocol.Ref) (rev string) {

@@ -69,7 +69,7 @@ func firstRevision[T any](r protocol.Reader, it connect.Item, meets func(*T) boo
 	history, err := r.History(it.Ref)
 	for _, h := range history {
 		v := new(T)
-		if err := protocol.Decode(h.Value, v); err != nil {
+		if err := h.Decode(v); err != nil {
 			return nil, err
 		}
 		if !meets(v) {

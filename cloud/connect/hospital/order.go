@@ -39,18 +39,18 @@ type orderMessage struct {
 
 func transmitsOrder(w *protocol.Write) bool {
 	var s servicerequest.ServiceRequest
-	return protocol.Decode(w.Value, &s) == nil && s.Transmit
+	return w.Decode(&s) == nil && s.Transmit
 }
 
 func (h *Hospital) orderLetter(r protocol.Reader, it connect.Item) (connect.Letter, error) {
 	history, readErr := r.History(it.Ref)
-	s, _, err := care.Read[servicerequest.ServiceRequest](r, it.Ref)
+	s, _, err := care.Read(r, servicerequest.RequestKind, it.Ref.ID)
 	at := slices.IndexFunc(history, func(h protocol.Head) bool { return h.Rev == it.Rev })
 	if err := cmp.Or(readErr, err); err != nil || at < 0 {
 		return nil, cmp.Or(err, protocol.ErrNotFound)
 	}
 	var then servicerequest.ServiceRequest
-	if err := protocol.Decode(history[at].Value, &then); err != nil {
+	if err := history[at].Decode(&then); err != nil {
 		return nil, err
 	}
 	o := &orderMessage{h: h, rev: it.Rev, request: s, control: controlNew}
@@ -71,7 +71,7 @@ func (h *Hospital) orderLetter(r protocol.Reader, it connect.Item) (connect.Lett
 		o.group = string(billing.PaymentNumber(r, orders.NumberPrefix, s.Requisition[0]))
 	}
 	person, readErr := care.PersonOf(r, s.Person)
-	doctor, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(cmp.Or(s.Signer, s.Doctor)))
+	doctor, err := care.ReadOrNone(r, care.StaffKind, cmp.Or(s.Signer, s.Doctor))
 	o.compose(&person, doctor.Name)
 	return o, cmp.Or(readErr, err)
 }

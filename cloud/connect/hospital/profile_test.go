@@ -58,7 +58,7 @@ type journalFunc func(Received) error
 func (f journalFunc) Record(_ context.Context, r Received) error { return f(r) }
 
 func (l *link) filed(number string) diagnosticreport.Report {
-	return stored[diagnosticreport.Report](l.station, diagnosticreport.Ref(report.ReportID("c1", number)))
+	return stored[diagnosticreport.Report](l.station, diagnosticreport.ReportKind.Ref(report.ReportID("c1", number)))
 }
 
 func TestRefusedMessageIsReplayedUnderAChangedProfile(t *testing.T) {

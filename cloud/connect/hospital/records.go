@@ -36,7 +36,7 @@ func (rs Records) Wants(c *protocol.Change) (out []int) {
 
 // Letter implements connect.Connector: the document as it is now, if the hospital holds something else.
 func (rs Records) Letter(r protocol.Reader, it connect.Item) (connect.Letter, error) {
-	queued, err := care.ReadOrNone[care.Delivery](r, care.DeliveryRef(rs.Name(), it.Rev))
+	queued, err := care.ReadOrNone(r, care.DeliveryKind, care.DeliveryRef(rs.Name(), it.Rev).ID)
 	if err != nil {
 		return nil, err
 	}

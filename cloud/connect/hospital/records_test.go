@@ -22,7 +22,7 @@ func (l *link) visitWithSkinTest() (note care.ID, words record.Words) {
 		}}
 	l.seed(chart.KindPrescription, "rx9", &p)
 	l.seed(medicationrequest.KindReview, "rx9", &medicationrequest.Review{Person: p.Person, By: p.By, Site: p.Site, State: medicationrequest.Good,
-		Revision: l.head(chart.PrescriptionRef("rx9")), At: p.At, Until: p.Until(), Reviewer: "y01", Code: "0123456789ABCDEF"})
+		Revision: l.head(chart.PrescriptionKind.Ref("rx9")), At: p.At, Until: p.Until(), Reviewer: "y01", Code: "0123456789ABCDEF"})
 	return note, words
 }
 

@@ -22,7 +22,7 @@ func (h *Hospital) referral(r protocol.Reader, it connect.Item) (connect.Letter,
 	signed, signedErr := firstRevision(r, it, func(*referral.Progress) bool { return true })
 	ended, endedErr := firstRevision(r, it, referralEnded)
 	sent, sentErr := deliveriesTo(r, care.Hospital, it.Ref)
-	now, _, err := care.Read[referral.Progress](r, it.Ref)
+	now, _, err := care.Read(r, referral.ProgressKind, it.Ref.ID)
 	event := "I12"
 	switch err = cmp.Or(signedErr, endedErr, sentErr, err); {
 	case h.Organisation == "":
@@ -34,7 +34,7 @@ func (h *Hospital) referral(r protocol.Reader, it connect.Item) (connect.Letter,
 	case signed == nil || referralEnded(&now):
 		return nil, nil
 	}
-	letter, _, err := care.Read[referral.Letter](r, protocol.Ref{Kind: referral.KindLetter, ID: it.Ref.ID})
+	letter, _, err := care.Read(r, referral.LetterKind, it.Ref.ID)
 	if err != nil {
 		return nil, err
 	}

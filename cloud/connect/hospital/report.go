@@ -106,7 +106,7 @@ func (in *Inbox) issuer(ctx context.Context, m *hl7.Message) (sender, error) {
 	}
 	out := sender{string(in.Organisation), cmp.Or(self, string(in.Organisation))}
 	err := connect.View(ctx, in.Store, in.Engine, func(r protocol.Reader) error {
-		o, _, err := care.Read[care.Organisation](r, care.OrganisationRef(in.Organisation))
+		o, _, err := care.Read(r, care.OrganisationKind, in.Organisation)
 		if err == nil && o.Name != "" {
 			out.name = o.Name
 		}

@@ -74,7 +74,7 @@ func (in *Inbox) scheduling(ctx context.Context, m *hl7.Message, p *profile.Prof
 func ownSchedule(r protocol.Reader, m *hl7.Message, p *profile.Profile) (bool, error) {
 	slot := lines(m.First("AIG").Text(3))
 	if id := care.ID(slot); id.Valid() {
-		if ours, err := care.Exists(r, appointment.SlotRef(id)); ours || err != nil {
+		if ours, err := care.Exists(r, appointment.SlotKind.Ref(id)); ours || err != nil {
 			return false, err
 		}
 	}
@@ -177,11 +177,11 @@ func unknownDoctor() error {
 }
 
 func knownResources(r protocol.Reader, o appointment.SlotOffer) error {
-	dep, err := care.ReadOrNone[care.Department](r, care.DepartmentRef(o.Department))
+	dep, err := care.ReadOrNone(r, care.DepartmentKind, o.Department)
 	if err != nil || !dep.Hospital {
 		return cmp.Or(err, unknownDepartment())
 	}
-	if there, err := care.Exists(r, care.StaffRef(o.Doctor)); err != nil || !there {
+	if there, err := care.Exists(r, care.StaffKind.Ref(o.Doctor)); err != nil || !there {
 		return cmp.Or(err, unknownDoctor())
 	}
 	return nil

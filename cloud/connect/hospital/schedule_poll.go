@@ -43,7 +43,7 @@ func (h *Hospital) poll(ctx context.Context) error {
 	defer h.Close()
 	var departments []care.Found[care.Department]
 	err := connect.View(ctx, h.Store, h.Engine, func(r protocol.Reader) (err error) {
-		departments, err = care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
+		departments, err = care.All(r, care.DepartmentKind, care.AllDepartments)
 		return err
 	})
 	for _, dep := range departments {

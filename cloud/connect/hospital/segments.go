@@ -55,6 +55,6 @@ func slotIDs(r protocol.Reader, id care.ID, s *appointment.Slot) (slot, schedule
 	if s.Foreign == "" {
 		return string(id), "", nil
 	}
-	published, err := care.ReadOrNone[appointment.Published](r, appointment.PublishedRef(s.Foreign))
+	published, err := care.ReadOrNone(r, appointment.PublishedKind, appointment.PublishedRef(s.Foreign).ID)
 	return s.Foreign, published.Schedule, err
 }

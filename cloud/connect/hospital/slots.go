@@ -55,7 +55,7 @@ func placedByUs(r protocol.Reader, m *hl7.Message) (bool, error) {
 	if !placer.Valid() {
 		return false, nil
 	}
-	return care.Exists(r, appointment.AppointmentRef(placer))
+	return care.Exists(r, appointment.AppointmentKind.Ref(placer))
 }
 
 // kept opens a slot for sale that waited for the hospital's word.
@@ -68,7 +68,7 @@ func kept(r protocol.Reader, id care.ID, nth int) ([]deed, error) {
 	if !id.Valid() {
 		return nil, no("号源编号的格式不对")
 	}
-	s, _, err := care.Read[appointment.Slot](r, appointment.SlotRef(id))
+	s, _, err := care.Read(r, appointment.SlotKind, id)
 	switch {
 	case errors.Is(err, protocol.ErrNotFound):
 		return nil, no("县里的排班没有这个号，请县里先排班再预留")

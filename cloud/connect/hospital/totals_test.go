@@ -21,7 +21,7 @@ func TestUploadTotalsInABrowser(t *testing.T) {
 	}
 	l := newLink(t)
 	note, _ := l.visitWithSkinTest()
-	for _, ref := range []protocol.Ref{chart.VisitRef(note), {Kind: medicationrequest.KindReview, ID: "rx9"}} { // as release 0.4 left them
+	for _, ref := range []protocol.Ref{chart.VisitNoteKind.Ref(note), {Kind: medicationrequest.KindReview, ID: "rx9"}} { // as release 0.4 left them
 		l.county.Do(machine, delivery.Record, delivery.Mark{
 			To: string(care.HospitalRecords), Source: l.head(ref), About: ref, State: care.DeliveryAcknowledged,
 		})

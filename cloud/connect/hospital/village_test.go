@@ -62,11 +62,11 @@ func (v *village) register(d *care.Deed, _ nothing) error {
 		person := care.Person{Name: name, Sex: "2", Birth: number[6:10] + "-03-07", Home: "v01"}
 		person.Document = care.Document{Type: "01", Number: number}
 		for ref, record := range map[protocol.Ref]any{
-			care.ResidentRef(id):                    &person,
+			care.ResidentKind.Ref(id):               &person,
 			care.ConsentRef(id, care.ConsentHealth): &care.Consent{Person: id, Purpose: care.ConsentHealth, Given: true, At: d.Now()},
 			follow:                                  &protocol.Follow{Site: "v01", Scope: protocol.PersonScope(id)},
 		} {
-			if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: id}, record); err != nil {
+			if _, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: id}, &record); err != nil {
 				return err
 			}
 		}
@@ -136,7 +136,7 @@ func (v *village) held() []report.HeldRow {
 func (v *village) tasks(role care.Role) (urgent, other int) {
 	site := map[care.Role]*caretest.Site{care.Doctor: v.station, care.CountyDoctor: v.County()}[role]
 	site.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}})
+		all, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(role), "open"))
 		for _, task := range all {
 			if task.Value.Now && strings.Contains(task.Value.Words, "危急值") {
 				urgent++

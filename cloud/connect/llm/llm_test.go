@@ -46,7 +46,7 @@ func TestWorkerSendsOnlyToAnApprovedRecipient(t *testing.T) {
 		county.Do(who, "advice.rephrase", advice.OneInquiry{Inquiry: id})
 		step()
 		county.Look(func(r protocol.Reader) (err error) {
-			g, _, err = care.Read[advice.Generation](r, protocol.Ref{Kind: advice.KindGeneration, ID: id})
+			g, _, err = care.Read(r, advice.GenerationKind, id)
 			return err
 		})
 		return g
@@ -55,7 +55,7 @@ func TestWorkerSendsOnlyToAnApprovedRecipient(t *testing.T) {
 	if g := rephrase(); g.State != "failed" || len(requests) > 0 {
 		t.Fatalf("unregistered recipient: state %s, %d requests", g.State, len(requests))
 	}
-	county.Seed(care.UseRef(advice.Partner), "", &care.Use{Terms: []care.Term{{Since: world.Now(), Until: "2999-01-01"}}})
+	county.Seed(care.UseKind.Ref(advice.Partner), "", &care.Use{Terms: []care.Term{{Since: world.Now(), Until: "2999-01-01"}}})
 	if g := rephrase(); g.Text != "【AI 生成】多休息。" {
 		t.Fatalf("state %s, text %q", g.State, g.Text)
 	}

@@ -74,7 +74,7 @@ func (c *Config) judge(ctx context.Context, l *neighbour.Letter, signed neighbou
 func (c *Config) reply(ctx context.Context, l *neighbour.Letter, question seal.Digest, r *away.Reply) []byte {
 	var n away.Neighbour
 	err := connect.View(ctx, c.Store, c.Engine, func(rd protocol.Reader) (err error) {
-		n, _, err = care.Read[away.Neighbour](rd, away.NeighbourRef(l.From))
+		n, _, err = care.Read(rd, away.NeighbourKind, away.NeighbourRef(l.From).ID)
 		return err
 	})
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {

@@ -79,21 +79,21 @@ func (*Connector) Wants(c *protocol.Change) []int {
 func (c *Connector) Letter(r protocol.Reader, it connect.Item) (connect.Letter, error) {
 	out, how := &letter{Connector: c}, ""
 	if it.Ref.Kind == away.KindAsk {
-		a, _, err := care.Read[away.Ask](r, it.Ref)
+		a, _, err := care.Read(r, away.AskKind, it.Ref.ID)
 		if err != nil || a.State != away.Open || !r.Now().Before(a.Until) {
 			return nil, err
 		}
 		out.ask, out.known, out.to, out.about, out.body = a.Ask, a.Code, a.County, away.AboutAsk, &a.Question
 		how = a.Leave.How
 	} else {
-		v, rec, err := care.Read[away.Visit](r, it.Ref)
+		v, rec, err := care.Read(r, away.VisitKind, it.Ref.ID)
 		if err != nil || rec.Head().Rev != it.Rev { // a later one says more
 			return nil, err
 		}
 		v.Person = "" // this county's own name for them
 		out.ask, out.to, out.about, out.body = v.Ask, v.County, away.AboutVisit, &v
 	}
-	n, _, err := care.Read[away.Neighbour](r, away.NeighbourRef(out.to))
+	n, _, err := care.Read(r, away.NeighbourKind, away.NeighbourRef(out.to).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = nil // nobody knows it any more: the letter waits, and says so
 	}

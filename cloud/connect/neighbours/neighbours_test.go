@@ -104,7 +104,7 @@ func TestAQuestionIsAnsweredHoweverTheLineIs(t *testing.T) {
 		{"nobody answers", of(west, wire(func([]byte) [][]byte { return nil })), "没有应答"},
 		{"somebody else answers", of(west, wire(func(letter []byte) [][]byte { first = letter; return [][]byte{letter, []byte("XYL1o{}"), nil} })), "不是对方县写的"},
 	} {
-		if _, err := send(t, k.c, west, away.AskRef(a.Ask)); !errors.Is(err, connect.ErrLater) {
+		if _, err := send(t, k.c, west, away.AskKind.Ref(a.Ask)); !errors.Is(err, connect.ErrLater) {
 			t.Errorf("%s: %v", k.why, err)
 		}
 		if got := read(); !strings.Contains(got, k.says) {
@@ -116,7 +116,7 @@ func TestAQuestionIsAnsweredHoweverTheLineIs(t *testing.T) {
 	}
 	stale := to(east)(first)[0] // the answer to an earlier letter
 	line := wire(func(letter []byte) [][]byte { last = letter; return append([][]byte{stale}, to(east)(letter)...) })
-	if _, err := send(t, of(west, line), west, away.AskRef(a.Ask)); err != nil || read() != "已经取到" {
+	if _, err := send(t, of(west, line), west, away.AskKind.Ref(a.Ask)); err != nil || read() != "已经取到" {
 		t.Errorf("answered: %v, the doctor reads %q", err, read())
 	}
 	looks := 0
@@ -156,7 +156,7 @@ func replayed(t *testing.T, east *lands.Land, letter []byte) {
 
 func TestWhatWasFoundAwayGoesHome(t *testing.T) {
 	east, west, a := meet(t)
-	if _, err := send(t, of(west, to(east)), west, away.AskRef(a.Ask)); err != nil {
+	if _, err := send(t, of(west, to(east)), west, away.AskKind.Ref(a.Ask)); err != nil {
 		t.Fatal(err)
 	}
 	west.Station.Do(lands.Doctor, "exam.enter", exam.Entry{Person: a.Person, Systolic: "185", Diastolic: "99", Technique: "own-device"})
@@ -165,18 +165,18 @@ func TestWhatWasFoundAwayGoesHome(t *testing.T) {
 	east.Advance(5 * time.Minute)
 	west.Chores()
 	deaf := wire(func(letter []byte) [][]byte { to(east)(letter); return nil }) // it arrives, and the receipt is lost
-	if _, err := send(t, of(west, deaf), west, away.VisitRef(a.Ask)); !errors.Is(err, connect.ErrLater) {
+	if _, err := send(t, of(west, deaf), west, away.VisitKind.Ref(a.Ask)); !errors.Is(err, connect.ErrLater) {
 		t.Errorf("without a receipt: %v", err)
 	}
-	if _, err := send(t, of(west, to(east)), west, away.VisitRef(a.Ask)); err != nil {
+	if _, err := send(t, of(west, to(east)), west, away.VisitKind.Ref(a.Ask)); err != nil {
 		t.Errorf("again: %v", err)
 	}
-	came := lands.Read[away.Visit](east.County, away.VisitRef(away.OutsideID("west", a.Ask)))
+	came := lands.Read[away.Visit](east.County, away.VisitKind.Ref(away.OutsideID("west", a.Ask)))
 	if !came.Came || len(came.Told) != 1 || came.Told[0].Lines[0].Value != "185 mmHg" {
 		t.Errorf("at home stands %+v", came)
 	}
 	east.County.Do(lands.Security, away.Part, away.Parting{County: "west", Why: "演练"})
-	if a, err := send(t, of(west, to(east)), west, away.VisitRef(a.Ask)); err != nil || a.Accepted() {
+	if a, err := send(t, of(west, to(east)), west, away.VisitKind.Ref(a.Ask)); err != nil || a.Accepted() {
 		t.Errorf("a county that does not want it any more: %+v, %v", a, err)
 	}
 }

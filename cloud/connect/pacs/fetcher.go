@@ -64,7 +64,7 @@ func (f *Fetcher) attempt(ctx context.Context, id care.ID, set *report.ImageSet)
 		if p.linked, err = care.Names(r, set.Person); err != nil {
 			return err
 		}
-		p.Person, err = care.ReadOrNone[care.Person](r, care.ResidentRef(set.Person))
+		p.Person, err = care.ReadOrNone(r, care.ResidentKind, set.Person)
 		return err
 	})
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 
 func TestAnEmptyBillIsNotListed(t *testing.T) {
 	c := newVisit(t)
-	c.station.Seed(billing.BillRef("visit1"), c.patient.ID, &billing.Bill{Person: c.patient.ID, Place: "v01", Site: "v01", At: c.World.Now()})
+	c.station.Seed(billing.BillKind.Ref("visit1"), c.patient.ID, &billing.Bill{Person: c.patient.ID, Place: "v01", Site: "v01", At: c.World.Now()})
 	if rows := caretest.Show[service.MinePage](c.station, c.patient, "payment.mine", nil).Rows; len(rows) > 0 {
 		t.Errorf("the resident's list has %+v", rows)
 	}

@@ -50,7 +50,7 @@ func newVisit(t *testing.T) *clinic {
 
 func (c *clinic) diagnose(code string) {
 	note := chart.Note{Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(), NoteText: chart.NoteText{Diagnosis: "2型糖尿病", Code: code}}
-	c.station.Seed(chart.VisitRef(c.sale.Sale.Visit), note.Person, &note)
+	c.station.Seed(chart.VisitNoteKind.Ref(c.sale.Sale.Visit), note.Person, &note)
 }
 
 func (c *clinic) with(t billing.Tender) tendered { return tendered{c.sale.ID, c.sale.Sale, t} }
@@ -86,7 +86,7 @@ func (c *clinic) expectAccount(state billing.MoneyState, want billing.Balance) {
 	reported := c.till().Payers
 	var a *billing.VisitAccount
 	c.station.Look(func(r protocol.Reader) error {
-		closes, err := care.All[service.Close](r, protocol.Query{Kind: service.KindClose, Index: "all"})
+		closes, err := care.All(r, service.CloseKind, service.AllCloses)
 		if err != nil {
 			return err
 		}

@@ -161,7 +161,7 @@ func each[T any](c *cluster, items []T, work func(*node, T) error) {
 func (n *node) seed(at protocol.Ref, subject care.ID, record any) error {
 	order := protocol.Order{Actor: care.Machine("setup"), Action: "test.seed", Purpose: care.ForOperations}
 	_, err := n.Do(n.ctx, order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: at, Subject: subject}, record)
+		_, err := care.Write(tx, care.As[any](at.Kind), protocol.Draft{Ref: at, Subject: subject}, &record)
 		return err
 	})
 	return err

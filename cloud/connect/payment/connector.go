@@ -152,7 +152,7 @@ func read[T any](ctx context.Context, c Config, at protocol.Ref) (v T, err error
 		return v, nil
 	}
 	err = connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
-		v, err = care.ReadOrNone[T](r, at)
+		v, err = care.ReadOrNone(r, care.As[T](at.Kind), at.ID)
 		return err
 	})
 	return v, err

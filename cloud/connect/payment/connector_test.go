@@ -84,7 +84,7 @@ func setUp(t *testing.T, providers func(origin string) []provider.Provider) *fix
 	splittest.Split(t, f.county.Model, anna.ID)
 	f.county.Seed(care.ItemRef(billing.PaymentItem), "", &care.Item{State: care.ItemOnline})
 	for _, partner := range []care.ID{service.Insurer, service.Lender} {
-		f.county.Seed(care.UseRef(partner), "", &care.Use{Terms: []care.Term{{Since: w.Now(), Until: "2199-01-01"}}})
+		f.county.Seed(care.UseKind.Ref(partner), "", &care.Use{Terms: []care.Term{{Since: w.Now(), Until: "2199-01-01"}}})
 	}
 	must(t, f.offer(t.Context()))
 	return f
@@ -110,7 +110,7 @@ func (f *fixture) step() {
 }
 
 func (f *fixture) book(id care.ID, state appointment.State) care.ID {
-	fee, at := care.Fen(1850), appointment.AppointmentRef(id)
+	fee, at := care.Fen(1850), appointment.AppointmentKind.Ref(id)
 	f.county.Seed(at, anna.ID, &appointment.Appointment{Person: anna.ID, State: state, Fee: &fee, Start: f.Now().AddDate(0, 0, 9)})
 	return care.OrderID(at)
 }

@@ -29,7 +29,7 @@ func (c *clinic) mapMedicine(own, code string) {
 func (c *clinic) rename(name string) {
 	p := residentOf(1)
 	p.Name, p.Home = name, "v01"
-	c.county.Seed(care.ResidentRef(personOf(1)), personOf(1), &p)
+	c.county.Seed(care.ResidentKind.Ref(personOf(1)), personOf(1), &p)
 	splittest.Split(c.t, c.county.Model, personOf(1))
 }
 
@@ -115,7 +115,7 @@ func TestRestrictedLineIsSelfPaidUntilTheDoctorConfirmsIt(t *testing.T) {
 	says(t, fmt.Sprint(found.Covers), "[{M03900 高血压（两病）} {M01600 糖尿病（两病）}]")
 
 	terms := billing.ClaimTerms{Person: c.patient.ID, Cover: found.Covers[1], Indicated: []string{"metformin"}}
-	c.station.Seed(billing.ClaimTermsRef(c.sale.Sale.Order), terms.Person, &terms)
+	c.station.Seed(billing.ClaimTermsKind.Ref(c.sale.Sale.Order), terms.Person, &terms)
 	c.checkout(awaiting)
 	c.run()
 	says(t, rows(c.page(villageDoctor).Summary)+c.remarks(), "医保统筹（元）34.80", "盐酸二甲双胍片 限定支付，按符合条件申报")
@@ -244,7 +244,7 @@ func (c *clinic) stockCatalogue(medicines int) {
 		if i == 0 {
 			code = delistedCode
 		}
-		c.county.Seed(chart.MedicineRef(care.ID(own)), "", &chart.Medicine{Generic: fmt.Sprint("示例药", i)})
+		c.county.Seed(chart.MedicineKind.Ref(care.ID(own)), "", &chart.Medicine{Generic: fmt.Sprint("示例药", i)})
 		c.mapMedicine(own, code)
 	}
 }
@@ -315,12 +315,12 @@ func TestCoversListedUnderAWrongNumberAreNotOffered(t *testing.T) {
 		t.Fatalf("before the correction: %+v", c.findings())
 	}
 	if id := c.patient.ID; splittest.Active() { // the linked record has the number too
-		c.county.Seed(care.SameRef("twin-"+id), id, &care.Same{Person: id, Other: "twin-" + id, At: c.World.Now()})
+		c.county.Seed(care.SameKind.Ref("twin-"+id), id, &care.Same{Person: id, Other: "twin-" + id, At: c.World.Now()})
 	}
-	person, err := read[care.Person](t.Context(), c.claims.Config, care.ResidentRef(c.patient.ID))
+	person, err := read[care.Person](t.Context(), c.claims.Config, care.ResidentKind.Ref(c.patient.ID))
 	must(t, err)
 	person.Document = residentOf(11).Document
-	c.county.Seed(care.ResidentRef(c.patient.ID), c.patient.ID, &person)
+	c.county.Seed(care.ResidentKind.Ref(c.patient.ID), c.patient.ID, &person)
 	c.run()
 	if covers := c.findings().Covers; len(covers) > 0 {
 		t.Errorf("another person's covers are offered: %v", covers)

@@ -27,12 +27,12 @@ func (c *channel) describeOrder(r protocol.Reader, p *billing.Payment, v *billin
 	if err := service.MaySend(r, p); err != nil {
 		return err
 	}
-	person, _, err := care.Read[care.Person](r, care.ResidentRef(p.Person))
+	person, _, err := care.Read(r, care.ResidentKind, p.Person)
 	if err != nil {
 		return err
 	}
 	o.Payer = provider.Payer{Name: person.Name, IDNumber: person.Document.Number}
-	terms, err := care.ReadOrNone[billing.ClaimTerms](r, billing.ClaimTermsRef(p.Order))
+	terms, err := care.ReadOrNone(r, billing.ClaimTermsKind, p.Order)
 	if err != nil {
 		return err
 	}
@@ -112,14 +112,14 @@ func visitOf(r protocol.Reader, id care.ID) (chart.Note, error) {
 	if id == "" {
 		return chart.Note{}, nil
 	}
-	return care.ReadOrNone[chart.Note](r, chart.VisitRef(id))
+	return care.ReadOrNone(r, chart.VisitNoteKind, id)
 }
 
 func institutionOf(r protocol.Reader, id care.ID) (code, name string, err error) {
 	if !id.Valid() {
 		return "", "", nil
 	}
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(id))
+	o, err := care.ReadOrNone(r, care.OrganisationKind, id)
 	if err != nil {
 		return "", "", err
 	}
@@ -131,7 +131,7 @@ func practitionerOf(r protocol.Reader, id care.ID) (code, name string, err error
 	if !id.Valid() {
 		return "", "", nil
 	}
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+	s, err := care.ReadOrNone(r, care.StaffKind, id)
 	if err != nil {
 		return "", "", err
 	}

@@ -38,14 +38,14 @@ type claimant struct {
 func (c *channel) claimantOf(ctx context.Context, payment care.ID) (*claimant, error) {
 	j := &claimant{channel: c}
 	return j, connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
-		if j.payment, err = care.ReadOrNone[billing.Payment](r, ref(billing.KindPayment, payment)); err != nil {
+		if j.payment, err = care.ReadOrNone(r, billing.PaymentKind, ref(billing.KindPayment, payment).ID); err != nil {
 			return err
 		}
-		if j.claim, err = care.ReadOrNone[service.Claim](r, service.ClaimRef(payment)); err != nil {
+		if j.claim, err = care.ReadOrNone(r, service.ClaimKind, service.ClaimRef(payment).ID); err != nil {
 			return err
 		}
 		j.claim.Number, j.claim.Person = payment, j.payment.Person
-		terms, err := care.ReadOrNone[billing.ClaimTerms](r, billing.ClaimTermsRef(j.payment.Order))
+		terms, err := care.ReadOrNone(r, billing.ClaimTermsKind, j.payment.Order)
 		if err != nil {
 			return err
 		}
@@ -218,7 +218,7 @@ func (j *claimant) noteSource(r protocol.Reader) error {
 	if v.Visit == "" {
 		return nil
 	}
-	note, err := r.Get(chart.VisitRef(v.Visit))
+	note, err := r.Get(chart.VisitNoteKind.Ref(v.Visit))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil // the claim is refused as incomplete
 	}
@@ -350,7 +350,7 @@ func (j *claimant) divide(ctx context.Context, o *provider.Order) ([]nhsa.LineRe
 
 // settle leaves the claim settling after a refusal too: a gateway can answer a time-out with one.
 func (j *claimant) settle(ctx context.Context, payer provider.Payer) error {
-	answer, err := read[billing.ClaimAnswer](ctx, j.Config, billing.ClaimAnswerRef(j.payment.Number))
+	answer, err := read[billing.ClaimAnswer](ctx, j.Config, billing.ClaimAnswerKind.Ref(j.payment.Number))
 	if err != nil {
 		return err
 	}

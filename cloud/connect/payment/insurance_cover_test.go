@@ -105,7 +105,7 @@ func TestSlowCoverQueryLeavesTheCoverUnknown(t *testing.T) {
 	if e.State != billing.EstimateReady || len(c.findings().Covers) > 0 {
 		t.Fatalf("the estimate is %s, with the covers %v", e.State, c.findings().Covers)
 	}
-	answer, err := read[billing.ClaimAnswer](t.Context(), c.claims.Config, billing.ClaimAnswerRef(e.ID))
+	answer, err := read[billing.ClaimAnswer](t.Context(), c.claims.Config, billing.ClaimAnswerKind.Ref(e.ID))
 	must(t, err)
 	says(t, fmt.Sprint(answer.Remarks(nil)), unknown)
 
@@ -188,7 +188,7 @@ func TestEverySaleOfAnOutageGetsTheCover(t *testing.T) {
 	c.station.Cut()
 	for visit := range 2 {
 		c.sale.ID, c.sale.Sale.Visit = fmt.Sprint("sale", visit), care.ID(fmt.Sprint("chronic", visit))
-		c.sale.Sale.Order = care.OrderID(billing.BillRef(c.sale.Sale.Visit))
+		c.sale.Sale.Order = care.OrderID(billing.BillKind.Ref(c.sale.Sale.Visit))
 		c.diagnose("E11.9")
 		c.checkout(awaiting)
 	}
@@ -196,7 +196,7 @@ func TestEverySaleOfAnOutageGetsTheCover(t *testing.T) {
 	c.run()
 	c.agrees(5800, 5800)
 	for _, visit := range []care.ID{"chronic0", "chronic1"} {
-		if fund := c.invoice(care.OrderID(billing.BillRef(visit))).ByPayer().Fund; fund != 3480 {
+		if fund := c.invoice(care.OrderID(billing.BillKind.Ref(visit))).ByPayer().Fund; fund != 3480 {
 			t.Errorf("the fund pays %d of %s, want 3480", fund, visit)
 		}
 	}
@@ -236,7 +236,7 @@ func TestCollectingTheOwnShareOfflineClosesItsTask(t *testing.T) {
 	c.run()
 	at := ref(care.KindTask, "insurance-"+c.bill().LastClaim().Number)
 	c.county.Look(func(r protocol.Reader) error {
-		task, rec, err := care.Read[care.Task](r, at)
+		task, rec, err := care.Read(r, care.TaskKind, at.ID)
 		if task.State != "done" || rec.Conflicted() {
 			t.Errorf("the task is %s, with %d heads", task.State, len(rec.Heads))
 		}
@@ -270,7 +270,7 @@ func TestGeneralCoverThatTheDoctorChoseNeedsNoReview(t *testing.T) {
 	c.run()
 	c.Advance(time.Minute)
 	terms := billing.ClaimTerms{Person: c.patient.ID, By: villageDoctor.ID, At: c.World.Now()}
-	c.station.Seed(billing.ClaimTermsRef(c.sale.Sale.Order), terms.Person, &terms)
+	c.station.Seed(billing.ClaimTermsKind.Ref(c.sale.Sale.Order), terms.Person, &terms)
 	c.checkout(awaiting)
 	c.run()
 	c.agrees(5800)
@@ -299,7 +299,7 @@ func TestAnInsurerThatNeverListsCoversCausesOneTaskAPatient(t *testing.T) {
 	c.plan(map[string][]mishap{"5301": {requestLost, requestLost, requestLost}})
 	for visit := range 3 {
 		c.sale.ID, c.sale.Sale.Visit = fmt.Sprint("sale", visit), care.ID(fmt.Sprint("chronic", visit))
-		c.sale.Sale.Order = care.OrderID(billing.BillRef(c.sale.Sale.Visit))
+		c.sale.Sale.Order = care.OrderID(billing.BillKind.Ref(c.sale.Sale.Visit))
 		c.diagnose("E11.9")
 		c.checkout(awaiting)
 		c.run()

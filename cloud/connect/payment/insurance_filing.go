@@ -22,7 +22,7 @@ func (c *channel) advanceFiling(ctx context.Context, at protocol.Ref) error {
 	var who nhsa.Caller
 	var pending []service.CatalogueEntry
 	err := connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
-		if f, err = care.ReadOrNone[service.Filing](r, at); err != nil {
+		if f, err = care.ReadOrNone(r, service.FilingKind, at.ID); err != nil {
 			return err
 		}
 		if !f.Active {

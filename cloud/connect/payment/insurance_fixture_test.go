@@ -45,7 +45,7 @@ func counter() care.Service {
 			return billing.BillCharge(r, visit)
 		}
 		return billing.Charge{
-			About: billing.BillRef(visit), Person: sale.Person, Payee: sale.Place, Title: "门诊费用", Visit: visit, At: sale.At,
+			About: billing.BillKind.Ref(visit), Person: sale.Person, Payee: sale.Place, Title: "门诊费用", Visit: visit, At: sale.At,
 			Items: sale.Items(), Delivered: true,
 		}, err
 	}
@@ -58,7 +58,7 @@ func counter() care.Service {
 			if at.Kind != billing.KindSale {
 				return "", nil
 			}
-			sale, _, err := care.Read[billing.Sale](r, at)
+			sale, _, err := care.Read(r, billing.SaleKind, at.ID)
 			return sale.Visit, err
 		},
 	}}}
@@ -80,11 +80,11 @@ func counter() care.Service {
 		if sale.At = d.Now(); !sale.Authorised {
 			sale.Paid = billing.SoldOnAccount // the test chooses insurance on the order's page
 		}
-		if _, err := care.Write(d, protocol.Draft{Ref: billing.SaleRef(id), Subject: sale.Person}, sale); err != nil || sale.Of != "" {
+		if err := care.Put(d, billing.SaleKind, id, sale); err != nil || sale.Of != "" {
 			return err
 		}
 		note := chart.Note{Person: sale.Person, Site: "v01", By: villageDoctor.ID, At: d.Now(), NoteText: chart.NoteText{Diagnosis: "2型糖尿病；高血压", Code: "E11.9 I10"}}
-		if _, err := care.Write(d, protocol.Draft{Ref: chart.VisitRef(id), Subject: sale.Person}, &note); err != nil {
+		if err := care.Put(d, chart.VisitNoteKind, id, &note); err != nil {
 			return err
 		}
 		c, err := charge(d, id)
@@ -137,7 +137,7 @@ func newSale(n int, price care.Fen) sell {
 	}
 	medicine.Fen = medicine.Cost(2, 6)
 	return sell{string(id), billing.Sale{
-		Person: personOf(n), Visit: id, Order: care.OrderID(billing.BillRef(id)), Place: "v01", By: villageDoctor.ID, Paid: billing.SoldInsurance,
+		Person: personOf(n), Visit: id, Order: care.OrderID(billing.BillKind.Ref(id)), Place: "v01", By: villageDoctor.ID, Paid: billing.SoldInsurance,
 		Lines: []billing.BillLine{
 			{Key: "f", Type: billing.LineVisitFee, Code: "FEE", Name: "一般诊疗费", Price: 1000, Quantity: 1, Fen: 1000},
 			{Key: "t", Type: billing.LineTreatment, Code: "cupping", Name: "拔罐", Price: 300, Quantity: 1, Fen: 300},
@@ -284,9 +284,9 @@ func newClinic(t *testing.T, adjust ...func(*gateway)) *clinic {
 	c.Connector = New(config)
 	c.channels = []*channel{c.claims, c.uploads}
 	must(t, c.offer(t.Context()))
-	c.county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站"})
-	c.county.Seed(care.StaffRef(villageDoctor.ID), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: "v01"})
-	c.county.Seed(chart.MedicineRef("metformin"), "", &chart.Medicine{Generic: "盐酸二甲双胍片", Supply: "rx"})
+	c.county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站"})
+	c.county.Seed(care.StaffKind.Ref(villageDoctor.ID), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: "v01"})
+	c.county.Seed(chart.MedicineKind.Ref("metformin"), "", &chart.Medicine{Generic: "盐酸二甲双胍片", Supply: "rx"})
 	c.county.Do(officer, service.ActMapCodes, testCodes)
 	c.patient = c.station.Register(personOf(1), residentOf(1), care.ConsentBasic, care.ConsentHealth)
 	splittest.Split(t, c.station.Model, c.patient.ID)

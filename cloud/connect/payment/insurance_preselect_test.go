@@ -17,13 +17,13 @@ import (
 // newRefill is an online refill of 61.00 that is not sold yet, and is to be collected at a site.
 func newRefill(t *testing.T, code string, pickup protocol.Site) *clinic {
 	c := newClinic(t)
-	c.county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Site: pickup})
+	c.county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Site: pickup})
 	c.sale.Sale.At = c.World.Now()
 	c.sale.Sale.Order = care.OrderID(ref(refillKind, "visit1"))
-	c.county.Seed(billing.SaleRef("visit1"), c.patient.ID, &c.sale.Sale)
+	c.county.Seed(billing.SaleKind.Ref("visit1"), c.patient.ID, &c.sale.Sale)
 	c.county.Seed(ref(refillKind, "visit1"), c.patient.ID, &struct{}{})
 	note := chart.Note{Person: c.patient.ID, Site: protocol.County, By: villageDoctor.ID, At: c.World.Now(), NoteText: chart.NoteText{Diagnosis: "高血压", Code: code}}
-	c.county.Seed(chart.VisitRef("visit1"), note.Person, &note)
+	c.county.Seed(chart.VisitNoteKind.Ref("visit1"), note.Person, &note)
 	c.Settle()
 	return c
 }
@@ -86,7 +86,7 @@ func TestThePhoneClaimsUnderAKnownCover(t *testing.T) {
 	c.sale.ID, c.sale.Sale.Site, c.sale.Sale.At = "sale1", "v01", c.World.Now()
 	c.diagnose("I10")
 	c.checkout(billing.Tender{Paid: billing.SoldOnAccount})
-	c.county.Seed(billing.ClaimAnswerRef("earlier"), c.patient.ID, &billing.ClaimAnswer{
+	c.county.Seed(billing.ClaimAnswerKind.Ref("earlier"), c.patient.ID, &billing.ClaimAnswer{
 		Person: c.patient.ID, Queried: c.World.Now(), Covers: []billing.ChronicCover{{Code: "M03900", Name: "高血压（两病）"}},
 	})
 	c.Settle()
@@ -153,7 +153,7 @@ func TestAnAuthorisedClaimDoesNotChooseFromAnOldList(t *testing.T) {
 		"ended since":      {{Code: "M01699", Name: "糖尿病"}},
 	} {
 		c := newVisit(t)
-		c.county.Seed(billing.ClaimAnswerRef("earlier"), c.patient.ID, &billing.ClaimAnswer{
+		c.county.Seed(billing.ClaimAnswerKind.Ref("earlier"), c.patient.ID, &billing.ClaimAnswer{
 			Person: c.patient.ID, Queried: c.World.Now().AddDate(-1, 0, 0), Covers: old,
 		})
 		c.diagnose("E11.9")
@@ -182,10 +182,10 @@ func TestADiagnosisInErrorSupportsNoCover(t *testing.T) {
 			NoteText: chart.NoteText{Diagnosis: "2型糖尿病；急性上呼吸道感染", Code: "E11.9,J06.9"},
 		}
 		c.station.Cut()
-		c.station.Seed(chart.VisitRef(c.sale.Sale.Visit), note.Person, &note)
+		c.station.Seed(chart.VisitNoteKind.Ref(c.sale.Sale.Visit), note.Person, &note)
 		if row.stated.Code != "" {
 			terms := billing.ClaimTerms{Person: note.Person, Cover: row.stated, By: note.By, At: note.At}
-			c.station.Seed(billing.ClaimTermsRef(c.sale.Sale.Order), note.Person, &terms)
+			c.station.Seed(billing.ClaimTermsKind.Ref(c.sale.Sale.Order), note.Person, &terms)
 		}
 		c.checkout(awaiting)
 		mark := map[string]any{"note": c.sale.Sale.Visit, "diagnosis": row.inError, "status": "entered-in-error"}
@@ -220,7 +220,7 @@ func TestAStoredCoverFollowsTheNoteUntilTheClaim(t *testing.T) {
 			c.diagnose(code)
 		}
 		row.terms.Person, row.terms.By, row.terms.At = c.patient.ID, villageDoctor.ID, c.World.Now()
-		c.station.Seed(billing.ClaimTermsRef(c.sale.Sale.Order), c.patient.ID, &row.terms)
+		c.station.Seed(billing.ClaimTermsKind.Ref(c.sale.Sale.Order), c.patient.ID, &row.terms)
 		c.checkout(awaiting)
 		c.run()
 		c.agrees(5800)
@@ -235,7 +235,7 @@ func TestADroppedCoverReturnsAlthoughTheSharesWereShown(t *testing.T) {
 	c.diagnose("E11.9")
 	order := c.sale.Sale.Order
 	terms := billing.ClaimTerms{Person: c.patient.ID, Dropped: true, By: villageDoctor.ID, At: c.World.Now()}
-	c.station.Seed(billing.ClaimTermsRef(order), c.patient.ID, &terms)
+	c.station.Seed(billing.ClaimTermsKind.Ref(order), c.patient.ID, &terms)
 	c.county.Seed(ref(billing.KindPayment, "estimate"), c.patient.ID, &billing.Payment{
 		Number:     "estimate",
 		Order:      order,

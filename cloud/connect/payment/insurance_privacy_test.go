@@ -40,7 +40,7 @@ func TestInsurersTextIsShownOnlyWithHealthData(t *testing.T) {
 		{name: "refusal of a protected charge", text: "该项目每年限一次", arrange: refuse, protected: true},
 		{name: "cover", text: "糖尿病（两病）", doctor: true, arrange: func(c *clinic, text string) {
 			terms := billing.ClaimTerms{Person: c.patient.ID, Cover: billing.ChronicCover{Code: "M01600", Name: text}}
-			c.station.Seed(billing.ClaimTermsRef(c.sale.Sale.Order), terms.Person, &terms)
+			c.station.Seed(billing.ClaimTermsKind.Ref(c.sale.Sale.Order), terms.Person, &terms)
 		}},
 		{name: "invalid split", text: "现金 12.60", doctor: true, finance: true, arrange: func(c *clinic, _ string) {
 			c.alter("2206", `"psn_cash_pay":11.6`, `"psn_cash_pay":12.6`)
@@ -130,10 +130,10 @@ func TestClaimCarriesAProtectedDiagnosisOnlyIfItRestsOnIt(t *testing.T) {
 			sale.Authorised = true
 			c.sell(c.sale)
 			note := chart.Note{Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(), NoteText: chart.NoteText{Diagnosis: tc.text, Code: tc.codes}}
-			c.station.Seed(chart.VisitRef(sale.Visit), note.Person, &note)
+			c.station.Seed(chart.VisitNoteKind.Ref(sale.Visit), note.Person, &note)
 			if tc.cover != "" {
 				terms := billing.ClaimTerms{Person: c.patient.ID, Cover: billing.ChronicCover{Code: "M00100", Name: tc.cover}}
-				c.station.Seed(billing.ClaimTermsRef(sale.Order), terms.Person, &terms)
+				c.station.Seed(billing.ClaimTermsKind.Ref(sale.Order), terms.Person, &terms)
 			}
 			if warned := c.page(villageDoctor).Insurance.Protected; warned != tc.sent {
 				t.Errorf("the order's page warns: %v", warned)
@@ -157,7 +157,7 @@ func TestClaimCarriesAProtectedDiagnosisOnlyIfItRestsOnIt(t *testing.T) {
 func TestSaleCarriesTheCataloguesSupplyClass(t *testing.T) {
 	for supply, want := range map[string]string{"rx": `"rx_flag":"1"`, chart.OverTheCounter: `"rx_flag":"0"`} {
 		c := newClinic(t)
-		c.county.Seed(chart.MedicineRef("metformin"), "", &chart.Medicine{Generic: "盐酸二甲双胍片", Supply: supply})
+		c.county.Seed(chart.MedicineKind.Ref("metformin"), "", &chart.Medicine{Generic: "盐酸二甲双胍片", Supply: supply})
 		c.sellAuthorised()
 		says(t, c.bodies.String(), want)
 	}
@@ -166,13 +166,13 @@ func TestSaleCarriesTheCataloguesSupplyClass(t *testing.T) {
 func TestSaleWaitsForItsSupplyClass(t *testing.T) {
 	c := newClinic(t)
 	product := chart.Medicine{Generic: "盐酸二甲双胍片"}
-	c.county.Seed(chart.MedicineRef("metformin"), "", &product)
+	c.county.Seed(chart.MedicineKind.Ref("metformin"), "", &product)
 	c.sellAuthorised()
 	if strings.Contains(c.bodies.String(), "rx_flag") {
 		t.Fatal("a class was sent that nobody entered")
 	}
 	product.Supply = chart.OverTheCounter
-	c.county.Seed(chart.MedicineRef("metformin"), "", &product)
+	c.county.Seed(chart.MedicineKind.Ref("metformin"), "", &product)
 	c.run()
 	says(t, c.bodies.String(), `"rx_flag":"0"`)
 }

@@ -25,12 +25,12 @@ func TestSettlementUnderAWrongNumberIsReversedAndClaimedAgain(t *testing.T) {
 		}
 	}
 	if splittest.Active() {
-		c.county.Seed(care.SameRef("twin-"+id), id, &care.Same{Person: id, Other: "twin-" + id, At: c.World.Now()})
+		c.county.Seed(care.SameKind.Ref("twin-"+id), id, &care.Same{Person: id, Other: "twin-" + id, At: c.World.Now()})
 	}
-	person, err := read[care.Person](t.Context(), c.claims.Config, care.ResidentRef(id))
+	person, err := read[care.Person](t.Context(), c.claims.Config, care.ResidentKind.Ref(id))
 	must(t, err)
 	person.Document = residentOf(11).Document
-	c.county.Seed(care.ResidentRef(id), id, &person)
+	c.county.Seed(care.ResidentKind.Ref(id), id, &person)
 	c.run()
 	c.agrees(5800)
 
@@ -55,7 +55,7 @@ func TestSettlementUnderAWrongNumberIsReversedAndClaimedAgain(t *testing.T) {
 func TestDiagnosisCorrectedAfterSettlementGoesToFinance(t *testing.T) {
 	c := newClinic(t)
 	c.sellAuthorised()
-	visit := chart.VisitRef(c.bill().Visit)
+	visit := chart.VisitNoteKind.Ref(c.bill().Visit)
 	note, err := read[chart.Note](t.Context(), c.claims.Config, visit)
 	must(t, err)
 	note.Code = "E11.9"

@@ -55,7 +55,7 @@ func (v *seededVisit) seedTerms(n *node) error {
 	if v.chronic {
 		terms.Cover = billing.ChronicCover{Code: "M03900", Name: "高血压（两病）"}
 	}
-	return n.seed(billing.ClaimTermsRef(v.Sale.Order), terms.Person, &terms)
+	return n.seed(billing.ClaimTermsKind.Ref(v.Sale.Order), terms.Person, &terms)
 }
 
 // excluded is what the platform must have left wholly to the patient.
@@ -111,11 +111,11 @@ func TestSeededVisitsAreSettledOnce(t *testing.T) {
 		return errors.Join(n.connector.offer(n.ctx), n.act(officer, service.ActMapCodes, testCodes),
 			n.act(officer, service.ActMapCodes, variedCodes),
 			n.seed(care.ItemRef(billing.PaymentItem), "", &care.Item{State: care.ItemOnline}),
-			n.seed(care.UseRef(service.Insurer), "", &care.Use{Terms: []care.Term{{Since: first, Until: "2199-01-01"}}}),
-			n.seed(chart.MedicineRef("metformin"), "", &chart.Medicine{Generic: "盐酸二甲双胍片", Supply: "rx"}),
-			n.seed(chart.MedicineRef("restricted"), "", &chart.Medicine{Generic: "示例片", Supply: "rx"}),
-			n.seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站"}),
-			n.seed(care.StaffRef(villageDoctor.ID), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: "v01"}))
+			n.seed(care.UseKind.Ref(service.Insurer), "", &care.Use{Terms: []care.Term{{Since: first, Until: "2199-01-01"}}}),
+			n.seed(chart.MedicineKind.Ref("metformin"), "", &chart.Medicine{Generic: "盐酸二甲双胍片", Supply: "rx"}),
+			n.seed(chart.MedicineKind.Ref("restricted"), "", &chart.Medicine{Generic: "示例片", Supply: "rx"}),
+			n.seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站"}),
+			n.seed(care.StaffKind.Ref(villageDoctor.ID), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: "v01"}))
 	})
 	for range waves {
 		s.wave(size)
@@ -184,7 +184,7 @@ func (s *insuranceSoak) wave(size int) {
 			if err := v.seedTerms(n); err != nil {
 				return err
 			}
-			return errors.Join(n.seed(care.ResidentRef(v.Sale.Person), v.Sale.Person, &p), n.act(care.Machine("counter"), "counter.sell", v.sell))
+			return errors.Join(n.seed(care.ResidentKind.Ref(v.Sale.Person), v.Sale.Person, &p), n.act(care.Machine("counter"), "counter.sell", v.sell))
 		})
 	}
 	s.set(func() { s.outage = true })
@@ -234,7 +234,7 @@ func (s *insuranceSoak) isUploaded(sale string) bool {
 	var u service.Upload
 	n := s.leader()
 	must(s.t, n.View(n.ctx, func(r protocol.Reader) (err error) {
-		u, err = care.ReadOrNone[service.Upload](r, service.UploadRef(r, care.ID(sale)))
+		u, err = care.ReadOrNone(r, service.UploadKind, service.UploadRef(r, care.ID(sale)).ID)
 		return err
 	}))
 	return u.Done
@@ -331,7 +331,7 @@ func (s *insuranceSoak) checkAnswers() {
 	seen := map[string]int{}
 	for _, v := range s.visits {
 		p := s.bill(n, v).LastClaim()
-		answer, err := read[billing.ClaimAnswer](n.ctx, n.connector.config, billing.ClaimAnswerRef(p.Number))
+		answer, err := read[billing.ClaimAnswer](n.ctx, n.connector.config, billing.ClaimAnswerKind.Ref(p.Number))
 		must(s.t, err)
 		var excluded care.Fen
 		for _, l := range answer.Lines {

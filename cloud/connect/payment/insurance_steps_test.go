@@ -31,7 +31,7 @@ func TestDraftEstimateIsAnsweredAndClosedWithinTheClaimsSteps(t *testing.T) {
 		if e.State != billing.EstimateReady || e.Fund == 0 {
 			t.Errorf("the counter shows %+v", e)
 		}
-		p, err := care.ReadOrNone[billing.Payment](r, ref(billing.KindPayment, e.ID))
+		p, err := care.ReadOrNone(r, billing.PaymentKind, ref(billing.KindPayment, e.ID).ID)
 		if p.State != billing.PaymentClosed || p.Active {
 			t.Errorf("its payment is %+v", p)
 		}

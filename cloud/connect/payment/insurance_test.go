@@ -40,7 +40,7 @@ func (c *clinic) tasks() (words string) {
 	for _, p := range c.bill().Payments {
 		for _, prefix := range []care.ID{"insurance-", "cash-refund-"} {
 			c.station.Look(func(r protocol.Reader) error {
-				task, err := care.ReadOrNone[care.Task](r, ref(care.KindTask, prefix+p.Number))
+				task, err := care.ReadOrNone(r, care.TaskKind, ref(care.KindTask, prefix+p.Number).ID)
 				if task.State == "open" {
 					words += task.Words
 				}
@@ -270,7 +270,7 @@ func TestRefusalReachesTheDoctor(t *testing.T) {
 		"没有查到正常参保": func(c *clinic) {
 			p := residentOf(1)
 			p.Name, p.Home = insurer.Uninsured, "v01"
-			c.county.Seed(care.ResidentRef(personOf(1)), personOf(1), &p)
+			c.county.Seed(care.ResidentKind.Ref(personOf(1)), personOf(1), &p)
 			splittest.Split(t, c.county.Model, personOf(1))
 		},
 		"接诊医生还没有医保编码": func(c *clinic) {

@@ -25,7 +25,7 @@ func (c *channel) sumClaims(ctx context.Context, day time.Time) (map[nhsa.Group]
 	return groups, connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) error {
 		for _, index := range []string{"settled", "cancelled"} {
 			q := protocol.Query{Kind: service.KindClaim, Index: index, From: day, To: day.AddDate(0, 0, 1)}
-			for claim, err := range care.Each[service.Claim](r, q) {
+			for claim, err := range care.Each(r, service.ClaimKind, q) {
 				if err != nil {
 					return err
 				}

@@ -46,7 +46,7 @@ var (
 func (c *channel) advanceUpload(ctx context.Context, at protocol.Ref) error {
 	u := &uploader{channel: c}
 	err := connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
-		if u.upload, err = care.ReadOrNone[service.Upload](r, at); err != nil || !u.upload.Active {
+		if u.upload, err = care.ReadOrNone(r, service.UploadKind, at.ID); err != nil || !u.upload.Active {
 			return err
 		}
 		return u.describe(r)
@@ -147,7 +147,7 @@ func (u *uploader) describe(r protocol.Reader) error {
 	if err := care.MayGive(r, service.Insurer); err != nil {
 		return err
 	}
-	s, _, err := care.Read[billing.Sale](r, billing.SaleRef(u.upload.Sale))
+	s, _, err := care.Read(r, billing.SaleKind, u.upload.Sale)
 	if err != nil {
 		return err
 	}
@@ -164,7 +164,7 @@ func (u *uploader) describe(r protocol.Reader) error {
 			continue
 		}
 		common.Code, common.Name = line.Code, line.Name
-		product, err := care.ReadOrNone[chart.Medicine](r, chart.MedicineRef(care.ID(line.Code)))
+		product, err := care.ReadOrNone(r, chart.MedicineKind, care.ID(line.Code))
 		if err != nil {
 			return err
 		}
@@ -202,7 +202,7 @@ func (u *uploader) choosePayment(r protocol.Reader, s *billing.Sale) (ready bool
 		return true, nil
 	}
 	if s.Of != "" {
-		sold, err := care.ReadOrNone[service.Upload](r, service.UploadRef(r, s.Of))
+		sold, err := care.ReadOrNone(r, service.UploadKind, service.UploadRef(r, s.Of).ID)
 		u.upload.Payment = sold.Payment
 		return sold.Done || sold.Number == "", err
 	}
@@ -237,7 +237,7 @@ func (u *uploader) commonFields(r protocol.Reader, s *billing.Sale) (out nhsa.Sa
 		return out, err
 	}
 	// A cashier may have made the sale. Its hand-out has the same ID.
-	handout, err := care.ReadOrNone[medicationdispense.Handout](r, medicationdispense.HandoutRef(u.upload.Sale))
+	handout, err := care.ReadOrNone(r, medicationdispense.HandoutKind, u.upload.Sale)
 	if err != nil {
 		return out, err
 	}
@@ -251,11 +251,11 @@ func (u *uploader) commonFields(r protocol.Reader, s *billing.Sale) (out nhsa.Sa
 	if _, out.Prescriber, err = practitionerOf(r, prescriber); err != nil || u.upload.Payment == "" {
 		return out, err
 	}
-	p, err := care.ReadOrNone[billing.Payment](r, ref(billing.KindPayment, u.upload.Payment))
+	p, err := care.ReadOrNone(r, billing.PaymentKind, ref(billing.KindPayment, u.upload.Payment).ID)
 	if err != nil {
 		return out, err
 	}
-	claim, err := care.ReadOrNone[service.Claim](r, service.ClaimRef(p.Number))
+	claim, err := care.ReadOrNone(r, service.ClaimKind, service.ClaimRef(p.Number).ID)
 	out.Settlement, out.Visit = p.Reference, cmp.Or(claim.Visit, out.Visit)
 	return out, err
 }
@@ -304,9 +304,9 @@ func partsOf(common nhsa.Sale, line *billing.BillLine, oneCodeEach bool) (out []
 // when that record is withdrawn.
 func prescriberOf(r protocol.Reader, visit, prescription care.ID) (care.ID, error) {
 	if visit == "" {
-		p, err := care.ReadStored[chart.Prescription](r, chart.PrescriptionRef(prescription))
+		p, err := care.ReadStored(r, chart.PrescriptionKind, prescription)
 		return p.By, err
 	}
-	note, err := care.ReadStored[chart.Note](r, chart.VisitRef(visit))
+	note, err := care.ReadStored(r, chart.VisitNoteKind, visit)
 	return note.By, err
 }

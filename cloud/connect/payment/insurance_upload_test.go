@@ -36,7 +36,7 @@ func TestUploadUnderAReversedSettlementGoesToFinance(t *testing.T) {
 	c := newVisit(t)
 	c.checkout(awaiting)
 	c.run()
-	visit := chart.VisitRef(c.bill().Visit)
+	visit := chart.VisitNoteKind.Ref(c.bill().Visit)
 	note, err := read[chart.Note](t.Context(), c.claims.Config, visit)
 	must(t, err)
 	note.Code = "E11.9"

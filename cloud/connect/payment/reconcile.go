@@ -49,13 +49,13 @@ func (c *channel) reconcile(ctx context.Context) error {
 func (c *channel) openDays(ctx context.Context) (days []string, err error) {
 	method, today := string(c.method), care.StartOfDay(c.Now())
 	err = connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) error {
-		first, used, err := care.One[billing.Payment](r, protocol.Query{Kind: billing.KindPayment, Index: "method", Match: []string{method}})
+		first, used, err := care.One(r, billing.PaymentKind, billing.PaymentsByMethod.Where(method))
 		if err != nil {
 			return err
 		}
 		for back := 1; used && back <= service.BillDays; back++ {
 			day := today.AddDate(0, 0, -back)
-			s, err := care.ReadOrNone[service.Statement](r, service.StatementRef(c.account(), day.Format(time.DateOnly)))
+			s, err := care.ReadOrNone(r, service.StatementKind, service.StatementRef(c.account(), day.Format(time.DateOnly)).ID)
 			if err != nil {
 				return err
 			}
@@ -63,7 +63,7 @@ func (c *channel) openDays(ctx context.Context) (days []string, err error) {
 				days = append(days, day.Format(time.DateOnly))
 			}
 		}
-		again, err := care.All[service.Statement](r, protocol.Query{Kind: service.KindStatement, Index: "again", Match: []string{string(c.account()), "true"}})
+		again, err := care.All(r, service.StatementKind, service.StatementsByAgain.Where(string(c.account()), "true"))
 		for _, s := range again {
 			days = append(days, s.Value.Day)
 		}

@@ -80,7 +80,7 @@ func TestSeededOrdersMatchTheBill(t *testing.T) {
 	}
 	s.open()
 	each(s.cluster, []int{0}, func(n *node, _ int) error {
-		return errors.Join(n.connector.offer(n.ctx), n.seed(care.ResidentRef(anna.ID), anna.ID, &care.Person{}),
+		return errors.Join(n.connector.offer(n.ctx), n.seed(care.ResidentKind.Ref(anna.ID), anna.ID, &care.Person{}),
 			n.seed(care.ItemRef(billing.PaymentItem), "", &care.Item{State: care.ItemOnline}))
 	})
 	for i := range waves {
@@ -116,7 +116,7 @@ func (s *soak) fault() error {
 
 func (s *soak) wave(size int, crashEarly bool) {
 	for range size {
-		o := &seeded{about: appointment.AppointmentRef(care.ID(fmt.Sprint(len(s.orders)))), fate: s.randomFate(), bank: s.rand.IntN(2)}
+		o := &seeded{about: appointment.AppointmentKind.Ref(care.ID(fmt.Sprint(len(s.orders)))), fate: s.randomFate(), bank: s.rand.IntN(2)}
 		o.fee = care.Fen(2 + s.rand.IntN(30000))
 		o.back = care.Fen(1 + s.rand.Int64N(int64(o.fee-1)))
 		s.orders = append(s.orders, o)

@@ -110,11 +110,11 @@ func (c *channel) orderOf(ctx context.Context, p *billing.Payment) (provider.Ord
 	}
 	err := connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) error {
 		if p.Mandate != "" {
-			token, err := care.ReadOrNone[service.Token](r, ref(service.KindToken, p.Mandate))
+			token, err := care.ReadOrNone(r, service.TokenKind, ref(service.KindToken, p.Mandate).ID)
 			if err == nil && token.Token == "" {
 				return &provider.Refusal{Code: "mandate-ended"}
 			}
-			given, codeErr := care.ReadOrNone[billing.PayInstruction](r, ref(billing.KindPayInstruction, p.Number))
+			given, codeErr := care.ReadOrNone(r, billing.PayInstructionKind, ref(billing.KindPayInstruction, p.Number).ID)
 			o.Token, o.SMSCode = token.Token, given.Code
 			return errors.Join(err, codeErr)
 		}
@@ -131,7 +131,7 @@ func (c *channel) payer(r protocol.Reader, id care.ID) (provider.Payer, error) {
 	if err := service.MayUse(r, c.method); err != nil {
 		return provider.Payer{}, err
 	}
-	person, _, err := care.Read[care.Person](r, care.ResidentRef(id))
+	person, _, err := care.Read(r, care.ResidentKind, id)
 	return provider.Payer{Name: person.Name, IDNumber: person.Document.Number}, err
 }
 

@@ -46,8 +46,8 @@ func orderTest(f fixture, remarks ...string) {
 
 var samples = map[string]sample{
 	"person":       {typ: "person", write: func(fixture) {}},
-	"note":         {"C0002", chart.VisitRef("n1"), func(f fixture) { f.note("n1", "p1", "休息") }},
-	"prescription": {"C0004", chart.VisitRef("n1"), func(f fixture) { f.note("n1", "p1", "休息"); f.prescribe() }},
+	"note":         {"C0002", chart.VisitNoteKind.Ref("n1"), func(f fixture) { f.note("n1", "p1", "休息") }},
+	"prescription": {"C0004", chart.VisitNoteKind.Ref("n1"), func(f fixture) { f.note("n1", "p1", "休息"); f.prescribe() }},
 	"report":       {"C0007", protocol.Ref{Kind: diagnosticreport.KindReport, ID: "lab"}, func(f fixture) { f.report(diagnosticreport.Lab, diagnosticreport.Final) }},
 	"checkup": {
 		"HSDC00.01", protocol.Ref{Kind: diagnosticreport.KindReport, ID: care.ID(diagnosticreport.Exam)}, func(f fixture) { f.report(diagnosticreport.Exam, diagnosticreport.Final) },
@@ -58,7 +58,7 @@ var samples = map[string]sample{
 	"referral message": {"REF", protocol.Ref{Kind: referral.KindLetter, ID: "ref1"}, referTo},
 	"order":            {typ: "OMG", write: func(f fixture) { orderTest(f) }},
 	"booking": {typ: "SRM", write: func(f fixture) {
-		f.Seed(care.DepartmentRef("c1-03"), "", &care.Department{Name: "内科", Hospital: true})
+		f.Seed(care.DepartmentKind.Ref("c1-03"), "", &care.Department{Name: "内科", Hospital: true})
 		f.put(appointment.KindAppointment, "a1", &appointment.Appointment{Person: "p1", State: appointment.Booked, Department: "c1-03"})
 	}},
 }
@@ -114,7 +114,7 @@ var objections = map[string]objection{
 	"withdrawal": {func(f fixture, _ sample) { f.consent("p1", false) }, func(f fixture, _ sample) { f.consent("p1", true) }},
 	"linked record's withdrawal": {
 		func(f fixture, _ sample) {
-			f.Seed(care.ResidentRef("p2"), "p2", resident(""))
+			f.Seed(care.ResidentKind.Ref("p2"), "p2", resident(""))
 			f.consent("p2", false)
 			f.put(care.KindSame, "p2", &care.Same{Person: "p1", Other: "p2", On: true, At: visitTime})
 		},
@@ -205,7 +205,7 @@ func (f fixture) retryAll(to string) {
 	for _, state := range []care.DeliveryState{care.DeliveryParked, care.DeliveryInDoubt} {
 		var open []care.Found[care.Delivery]
 		f.Look(func(r protocol.Reader) (err error) {
-			open, err = care.All[care.Delivery](r, protocol.Query{Kind: care.KindDelivery, Index: "state", Match: []string{to, string(state)}})
+			open, err = care.All(r, care.DeliveryKind, care.DeliveriesByState.Where(to, string(state)))
 			return err
 		})
 		for _, d := range open {
@@ -217,7 +217,7 @@ func (f fixture) retryAll(to string) {
 func TestConsentAsTheLegalBasisMustBeGivenAndWithheldItemsAreListed(t *testing.T) {
 	inBubble(t, "platform", func(f fixture) {
 		x := &receiver{}
-		f.Seed(care.UseRef("platform.a"), "", &care.Use{Partner: true, Ground: care.Ground(care.ConsentHealth)})
+		f.Seed(care.UseKind.Ref("platform.a"), "", &care.Use{Partner: true, Ground: care.Ground(care.ConsentHealth)})
 		f.Do(care.Machine("connect"), delivery.Join, delivery.Joined{
 			Titles: map[care.ID]string{"platform.a": "市平台"}, Documents: map[care.ID][]string{"platform.a": {"note"}},
 		})
@@ -239,7 +239,7 @@ func TestImportedResidentIsRegisteredOnlyAfterConsent(t *testing.T) {
 	inBubble(t, "platform", func(f fixture) {
 		x, p := &receiver{}, resident("")
 		p.Imported = true
-		f.Seed(care.ResidentRef("p1"), "p1", p)
+		f.Seed(care.ResidentKind.Ref("p1"), "p1", p)
 		f.run(recipients["platform.Platform"].join(f, x))
 		if held, _ := x.holds("person"); held {
 			f.t.Error("the platform holds the resident before consent")

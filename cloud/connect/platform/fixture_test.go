@@ -123,7 +123,7 @@ func resident(phone string) *care.Person {
 }
 
 func (f fixture) prescribe() {
-	f.Seed(chart.MedicineRef("m1"), "", &chart.Medicine{Form: "01"})
+	f.Seed(chart.MedicineKind.Ref("m1"), "", &chart.Medicine{Form: "01"})
 	f.put(chart.KindPrescription, "rx1", &chart.Prescription{Person: "p1", By: "d01", Note: "n1", At: visitTime,
 		Diagnosis: "2型糖尿病", Code: "E11.9", Lines: []chart.PrescriptionLine{{Name: "盐酸二甲双胍片", Strength: "0.5g", Unit: "g",
 			Packs: 1, PerPack: 20, Piece: "片", Fen: 380, Dosage: chart.Dosage{Medicine: "m1", Dose: "0.5", Often: "bid", Route: "1", Days: 7}}}})

@@ -23,7 +23,7 @@ func (p *Platform) lineage(r protocol.Reader, it connect.Item) (l lineage, err e
 	}
 	for i := range history {
 		l.newest = &history[i]
-		d, err := care.ReadOrNone[care.Delivery](r, care.DeliveryRef(p.Name(), l.newest.Rev))
+		d, err := care.ReadOrNone(r, care.DeliveryKind, care.DeliveryRef(p.Name(), l.newest.Rev).ID)
 		switch {
 		case err != nil:
 			return l, err

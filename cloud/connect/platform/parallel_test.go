@@ -22,7 +22,7 @@ func (f fixture) fill() {
 	f.license()
 	for i := range crowd {
 		person := care.ID(fmt.Sprint("q", i))
-		f.Seed(care.ResidentRef(person), person, &care.Person{Name: "示例", Sex: "2", Birth: "1958-03-02"})
+		f.Seed(care.ResidentKind.Ref(person), person, &care.Person{Name: "示例", Sex: "2", Birth: "1958-03-02"})
 		for visit := range visits {
 			f.note(care.ID(fmt.Sprint("note-", person, "-", visit)), person, fmt.Sprint("方案", visit))
 		}

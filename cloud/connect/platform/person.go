@@ -49,7 +49,7 @@ func (p *Platform) person(r protocol.Reader, it connect.Item, m *message) error 
 
 // survivor is the main record of a person, with what the linked ones add.
 func (p *Platform) survivor(r protocol.Reader, id care.ID) (*hip.Patient, error) {
-	rec, err := r.Get(care.ResidentRef(id))
+	rec, err := r.Get(care.ResidentKind.Ref(id))
 	if err != nil {
 		return nil, err
 	}
@@ -58,7 +58,7 @@ func (p *Platform) survivor(r protocol.Reader, id care.ID) (*hip.Patient, error)
 
 func (p *Platform) patient(r protocol.Reader, h *protocol.Head) (*hip.Patient, error) {
 	var who care.Person
-	if err := protocol.Decode(h.Value, &who); err != nil {
+	if err := h.Decode(&who); err != nil {
 		return nil, err
 	}
 	born, _ := time.Parse(time.DateOnly, who.KnownBirth()) // zero if it is an estimate
@@ -80,7 +80,7 @@ func (p *Platform) link(r protocol.Reader, it connect.Item, m *message) error {
 		return err
 	}
 	l, err := p.lineage(r, it)
-	same, _, readErr := care.Read[care.Same](r, it.Ref)
+	same, _, readErr := care.Read(r, care.SameKind, it.Ref.ID)
 	switch err = cmp.Or(err, readErr); {
 	case err != nil, l.this != l.newest && !it.Sent, !same.On && l.previous == nil && !it.Sent:
 		return err

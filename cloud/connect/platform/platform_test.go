@@ -93,17 +93,17 @@ func county(t *testing.T) *caretest.Site {
 			ref protocol.Ref
 			v   any
 		}{
-			{care.ResidentRef("p1"), &care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02"}},
-			{care.OrganisationRef("c1"), &care.Organisation{Name: "示范县人民医院", Type: "county-hospital", Code: "12990101000000019T"}},
-			{care.OrganisationRef("v01"), &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"}},
-			{care.StaffRef("d01"), &care.StaffMember{Name: "曾内科", Title: "231", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1"}},
-			{care.StaffRef("s01"), &care.StaffMember{Name: "单排班", Roles: []care.Role{care.Scheduler}, Organisation: "c1"}},
+			{care.ResidentKind.Ref("p1"), &care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02"}},
+			{care.OrganisationKind.Ref("c1"), &care.Organisation{Name: "示范县人民医院", Type: "county-hospital", Code: "12990101000000019T"}},
+			{care.OrganisationKind.Ref("v01"), &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"}},
+			{care.StaffKind.Ref("d01"), &care.StaffMember{Name: "曾内科", Title: "231", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1"}},
+			{care.StaffKind.Ref("s01"), &care.StaffMember{Name: "单排班", Roles: []care.Role{care.Scheduler}, Organisation: "c1"}},
 		} {
 			draft := protocol.Draft{Ref: p.ref}
 			if p.ref.Kind == care.KindResident {
 				draft.Subject = p.ref.ID
 			}
-			if _, err := care.Write(tx, draft, p.v); err != nil {
+			if _, err := care.Write(tx, care.As[any](draft.Ref.Kind), draft, &p.v); err != nil {
 				return err
 			}
 		}
@@ -168,10 +168,10 @@ func TestThePlatformHasLicencesDoctorsAndNotesWithReceipts(t *testing.T) {
 		return func() bool { return of(ref).State == s }
 	}
 	until(t, c, "the note is registered", is(note, care.DeliveryAcknowledged))
-	until(t, c, "a doctor without a licence is parked", is(care.StaffRef("d01"), care.DeliveryParked))
+	until(t, c, "a doctor without a licence is parked", is(care.StaffKind.Ref("d01"), care.DeliveryParked))
 	until(t, c, "the licence is registered", is(care.OrganisationDossier("c1"), care.DeliveryAcknowledged))
-	until(t, c, "a station without a code is parked", is(care.OrganisationRef("v01"), care.DeliveryParked))
-	if why := of(care.OrganisationRef("v01")).Reason; !strings.Contains(why, "统一社会信用代码") {
+	until(t, c, "a station without a code is parked", is(care.OrganisationKind.Ref("v01"), care.DeliveryParked))
+	if why := of(care.OrganisationKind.Ref("v01")).Reason; !strings.Contains(why, "统一社会信用代码") {
 		t.Errorf("staff read %q", why)
 	}
 

@@ -38,7 +38,7 @@ var (
 
 func (f fixture) order(lines ...chart.PrescriptionLine) {
 	for _, l := range lines {
-		f.Seed(chart.MedicineRef(l.Medicine), "", &chart.Medicine{Form: "01"})
+		f.Seed(chart.MedicineKind.Ref(l.Medicine), "", &chart.Medicine{Form: "01"})
 	}
 	f.put(chart.KindPrescription, "rx1", &chart.Prescription{Person: "p1", By: "d01", Note: "n1", At: visitTime,
 		Diagnosis: "急性支气管炎；高血压", Code: "J20.9,I10", Lines: lines})
@@ -70,7 +70,7 @@ func (f fixture) label(class protocol.Class, text, code string) {
 	order := protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations}
 	_, err := f.Model.Do(f.t.Context(), order, func(tx protocol.Tx) error {
 		note := chart.Note{Person: "p1", By: "d01", At: visitTime, NoteText: chart.NoteText{Diagnosis: text, Code: code}}
-		_, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef("n1"), Subject: "p1", Class: class}, &note)
+		_, err := care.Write(tx, chart.VisitNoteKind, protocol.Draft{Ref: chart.VisitNoteKind.Ref("n1"), Subject: "p1", Class: class}, &note)
 		return err
 	})
 	if err != nil {
@@ -249,7 +249,7 @@ func TestUpgradeCorrectsNothingUnasked(t *testing.T) {
 			var p region.Platform
 			f.diagnose("急性支气管炎；高血压", "J20.9,I10")
 			f.order(penicillin)
-			f.sentByRelease04(&p, chart.VisitRef("n1"), reviewRef)
+			f.sentByRelease04(&p, chart.VisitNoteKind.Ref("n1"), reviewRef)
 			change(f)
 			f.upgrade()
 			f.join("a", &p, visitDocuments)
@@ -310,11 +310,11 @@ func TestPrescriptionFollowsTheSkinTestOfALinkedRecord(t *testing.T) {
 		inBubble(t, string(two.Person)+" is the main record", func(f fixture) {
 			link := func(on bool) {
 				two.On, two.At = on, visitTime
-				f.Seed(care.SameRef(two.Other), two.Person, &two)
+				f.Seed(care.SameKind.Ref(two.Other), two.Person, &two)
 				time.Sleep(time.Minute)
 			}
 			var p region.Platform
-			f.Seed(care.ResidentRef("p2"), "p2", &care.Person{Name: "李样例", Sex: "2", Birth: "1950-03-07"})
+			f.Seed(care.ResidentKind.Ref("p2"), "p2", &care.Person{Name: "李样例", Sex: "2", Birth: "1950-03-07"})
 			f.join("a", &p, visitDocuments)
 			f.Seed(protocol.Ref{Kind: chart.KindSkinTest, ID: "t1"}, "p2", &chart.SkinTest{
 				Person: "p2", Prescription: "rx0", Medicine: "pen", Result: chart.SkinPositive, At: visitTime,
@@ -333,10 +333,10 @@ func TestALinkResendsNoUnchangedPrescription(t *testing.T) {
 	for _, two := range []care.Same{{Person: "p1", Other: "p2", On: true}, {Person: "p2", Other: "p1", On: true}} {
 		inBubble(t, string(two.Person)+" is the main record", func(f fixture) {
 			var p region.Platform
-			f.Seed(care.ResidentRef("p2"), "p2", &care.Person{Name: "李样例", Sex: "2", Birth: "1950-03-07"})
+			f.Seed(care.ResidentKind.Ref("p2"), "p2", &care.Person{Name: "李样例", Sex: "2", Birth: "1950-03-07"})
 			f.join("a", &p, visitDocuments)
 			f.order(paracetamol)
-			f.Seed(care.SameRef(two.Other), two.Person, &two)
+			f.Seed(care.SameKind.Ref(two.Other), two.Person, &two)
 			time.Sleep(time.Minute)
 			if n := len(p.Filed()); n != 1 {
 				f.t.Errorf("%d documents were filed", n)

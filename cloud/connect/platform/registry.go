@@ -48,17 +48,17 @@ func (p *Platform) licensee(r protocol.Reader, it connect.Item, m *message) erro
 	}
 	switch {
 	case staff && p.Mapping.sends("staff"):
-		m.update, err = p.registered(r, care.StaffRef(holder), care.StaffDossier(holder))
+		m.update, err = p.registered(r, care.StaffKind.Ref(holder), care.StaffDossier(holder))
 		return cmp.Or(err, p.clinician(r, holder, m))
 	case !staff && p.Mapping.sends("organisation"):
-		m.update, err = p.registered(r, care.OrganisationRef(holder), care.OrganisationDossier(holder))
+		m.update, err = p.registered(r, care.OrganisationKind.Ref(holder), care.OrganisationDossier(holder))
 		return cmp.Or(err, p.institution(r, holder, m))
 	}
 	return nil
 }
 
 func (p *Platform) institution(r protocol.Reader, id care.ID, m *message) error {
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(id))
+	o, err := care.ReadOrNone(r, care.OrganisationKind, id)
 	if err != nil || o.Name == "" {
 		return err
 	}
@@ -78,7 +78,7 @@ func (p *Platform) institution(r protocol.Reader, id care.ID, m *message) error 
 
 // clinician leaves out other staff, except to end the registration of somebody who has lost the role.
 func (p *Platform) clinician(r protocol.Reader, id care.ID, m *message) error {
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+	s, err := care.ReadOrNone(r, care.StaffKind, id)
 	if err != nil {
 		return err
 	}
@@ -96,7 +96,7 @@ func (p *Platform) clinician(r protocol.Reader, id care.ID, m *message) error {
 	if err != nil {
 		return err
 	}
-	employer, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(cmp.Or(s.Organisation, p.Organisation)))
+	employer, err := care.ReadOrNone(r, care.OrganisationKind, cmp.Or(s.Organisation, p.Organisation))
 	if err != nil {
 		return err
 	}
@@ -124,7 +124,7 @@ func (p *Platform) clinician(r protocol.Reader, id care.ID, m *message) error {
 // firstWithCode is an organisation or, if it has no unified social credit code, the county's hospital.
 func (p *Platform) firstWithCode(r protocol.Reader, id care.ID) (cda.Organisation, error) {
 	for _, at := range []care.ID{cmp.Or(id, p.Organisation), p.Organisation} {
-		if o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(at)); err != nil || o.Code != "" {
+		if o, err := care.ReadOrNone(r, care.OrganisationKind, at); err != nil || o.Code != "" {
 			return cda.Organisation{Code: p.Mapping.code("organisation", o.Code), Name: o.Name}, err
 		}
 	}
@@ -133,7 +133,7 @@ func (p *Platform) firstWithCode(r protocol.Reader, id care.ID) (cda.Organisatio
 
 // inForce says from when to when a paper of a sort holds that holds now; the newest, if none does.
 func inForce(r protocol.Reader, dossier protocol.Ref, sort care.PaperSort) (out hip.Institution, err error) {
-	d, err := care.ReadOrNone[care.Dossier](r, dossier)
+	d, err := care.ReadOrNone(r, care.DossierKind, dossier.ID)
 	today := r.Now().In(care.Zone).Format(time.DateOnly)
 	for i := range d.Papers {
 		if paper := &d.Papers[i]; paper.Sort == sort && !out.Active {

@@ -49,7 +49,7 @@ func TestParkedRegistrationClosesWhenItsSuccessorIsDelivered(t *testing.T) {
 		f.join("city", &region.Platform{}, platform.Mapping{Standard: platform.WST790})
 		expect(map[care.DeliveryState]int{care.DeliveryParked: 1})
 		station := care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01", Code: "12990101000000019T"}
-		f.Seed(care.OrganisationRef("v01"), "", &station)
+		f.Seed(care.OrganisationKind.Ref("v01"), "", &station)
 		expect(map[care.DeliveryState]int{delivery.Overtaken: 1, care.DeliveryAcknowledged: 1})
 	})
 }
@@ -72,7 +72,7 @@ func TestDoctorIsRegisteredWithATrueStatus(t *testing.T) {
 				f.t.Errorf("the platform was told %v, want %s", got, want)
 			}
 			f.Look(func(r protocol.Reader) error {
-				task, _, err := care.Read[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: "platform-licence-d01"})
+				task, _, err := care.Read(r, care.TaskKind, "platform-licence-d01")
 				if open := task.State == "open"; open != (tasks == 1) {
 					f.t.Errorf("the task is %q", task.State)
 				}
@@ -87,7 +87,7 @@ func TestDoctorIsRegisteredWithATrueStatus(t *testing.T) {
 			f.t.Errorf("the parked registration is %+v", got)
 		}
 		doctor := care.StaffMember{Name: "曾内科", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1", Suspended: true}
-		f.Seed(care.StaffRef("d01"), "", &doctor)
+		f.Seed(care.StaffKind.Ref("d01"), "", &doctor)
 		expect("Active Suspended", 0)
 	})
 }

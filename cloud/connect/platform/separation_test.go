@@ -18,7 +18,7 @@ func (f fixture) link(on bool) {
 
 func (f fixture) operatorTasks() (open []care.Found[care.Task]) {
 	f.Look(func(r protocol.Reader) (err error) {
-		open, err = care.All[care.Task](r, care.OpenTasksOf(care.Operator, ""))
+		open, err = care.All(r, care.TaskKind, care.OpenTasksOf(care.Operator, ""))
 		return err
 	})
 	return open
@@ -30,7 +30,7 @@ func TestUndoneMergeWithdrawsDocumentsUntilThePlatformHasSeparated(t *testing.T)
 			var merged, unaware region.Platform
 			f.join("a", &merged, platform.Mapping{Standard: standard})
 			f.join("b", &unaware, platform.Mapping{Standard: standard, Send: []string{"note"}})
-			f.Seed(care.ResidentRef("p9"), "p9", resident(""))
+			f.Seed(care.ResidentKind.Ref("p9"), "p9", resident(""))
 			f.note("n1", "p1", "休息")
 			f.note("n2", "p9", "休息")
 			f.link(true)
@@ -58,7 +58,7 @@ func TestLinkingAgainEndsTheSeparation(t *testing.T) {
 	inBubble(t, "linked again", func(f fixture) {
 		var p region.Platform
 		f.join("a", &p, platform.Mapping{Standard: platform.WST790})
-		f.Seed(care.ResidentRef("p9"), "p9", resident(""))
+		f.Seed(care.ResidentKind.Ref("p9"), "p9", resident(""))
 		f.link(true)
 		f.link(false)
 		f.put(care.KindSame, "p9", &care.Same{Person: "p8", Other: "p9", On: true, At: visitTime})

@@ -14,7 +14,7 @@ import (
 func TestUploadsNameAStationWithTwoNumbers(t *testing.T) {
 	inBubble(t, "resident and note", func(f fixture) {
 		const code = "12990101000000027M"
-		f.Seed(care.OrganisationRef("shanbei"), "", &care.Organisation{Name: "山北村卫生站", Type: "village", Site: "v03", Code: code})
+		f.Seed(care.OrganisationKind.Ref("shanbei"), "", &care.Organisation{Name: "山北村卫生站", Type: "village", Site: "v03", Code: code})
 		var province region.Platform
 		f.join("province", &province, platform.Mapping{Standard: platform.WST846,
 			Defaults: hip.Defaults{Occupation: "90 其他", Contact: "8 其他", Insurance: "99 其他"}})

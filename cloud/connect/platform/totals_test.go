@@ -150,7 +150,7 @@ func TestOperatorPreviewsAndSendsCorrections(t *testing.T) {
 		f.diagnose("急性支气管炎；高血压", "J20.9,I10")
 		f.note("n2", "p1", "休息")
 		f.order(penicillin)
-		f.sentByRelease04(&p, chart.VisitRef("n1"), chart.VisitRef("n2"), reviewRef)
+		f.sentByRelease04(&p, chart.VisitNoteKind.Ref("n1"), chart.VisitNoteKind.Ref("n2"), reviewRef)
 		f.skinTest("t1", chart.SkinPositive)
 		f.upgrade()
 		f.register("note", "prescription")

@@ -47,7 +47,7 @@ func TestEveryMessageMatchesItsExample(t *testing.T) {
 		}
 		synctest.Wait()
 		f.license() // an update of the clinician
-		f.Seed(care.ResidentRef("p2"), "p2", resident(""))
+		f.Seed(care.ResidentKind.Ref("p2"), "p2", resident(""))
 		synctest.Wait() // two patients have no order
 		main := resident("13800000000")
 		if splittest.Active() { // the examples' IDs count Changes, so p2 serves as the linked record
@@ -109,7 +109,7 @@ func TestFaultForOnePatientHoldsUpNobodyElse(t *testing.T) {
 			f.join("a", faulty, platform.Mapping{Standard: standards[i%2], Send: []string{"note"}})
 			f.join("b", healthy, platform.Mapping{Standard: standards[1-i%2]})
 			faulty.Set(fault, "p1")
-			f.Seed(care.ResidentRef("p2"), "p2", resident(""))
+			f.Seed(care.ResidentKind.Ref("p2"), "p2", resident(""))
 			synctest.Wait() // two patients have no order
 			f.note("n1", "p1", "休息")
 			f.note("n2", "p2", "休息")
@@ -175,7 +175,7 @@ func TestCorrectionBesideAProtectionStaysInTheCounty(t *testing.T) {
 		order := protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations}
 		for _, class := range []protocol.Class{protocol.ClassSensitive, protocol.ClassHealth} {
 			_, err := f.Model.Do(f.t.Context(), order, func(tx protocol.Tx) error {
-				history, err := tx.History(chart.VisitRef("n1"))
+				history, err := tx.History(chart.VisitNoteKind.Ref("n1"))
 				if err != nil {
 					return err
 				}
@@ -200,7 +200,7 @@ func TestMappingSettings(t *testing.T) {
 		f.Seed(care.StaffDossier("d02"), "", &care.Dossier{Papers: []care.Paper{{Sort: care.Registration, From: "2012-01-01"}}})
 		f.join("a", &p, platform.Mapping{Standard: platform.WST846, NoRepeat: true, NoLineage: true, Duplicate: "已存在",
 			Codes: map[string]map[string]string{"diagnosis": {"J06.9": "J06.900"}, "staff": {"d02": "d01"}}})
-		f.Seed(care.StaffRef("d02"), "", &care.StaffMember{Name: "曾内科", Roles: []care.Role{care.CountyDoctor}})
+		f.Seed(care.StaffKind.Ref("d02"), "", &care.StaffMember{Name: "曾内科", Roles: []care.Role{care.CountyDoctor}})
 		f.note("n1", "p1", "休息")
 		p.Set(region.Lossy, "")
 		f.note("n1", "p1", "复诊")

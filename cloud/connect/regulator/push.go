@@ -75,7 +75,7 @@ func (p *Pusher) Letter(r protocol.Reader, it connect.Item) (connect.Letter, err
 		return nil, err
 	}
 	l := &letter{pusher: p, ref: it.Ref, rev: it.Rev}
-	if err := protocol.Decode(record.Head().Value, &l.batch); err != nil {
+	if err := record.Head().Decode(&l.batch); err != nil {
 		return nil, err
 	}
 	who, err := subscribers.Named(r, p.Subscriber)

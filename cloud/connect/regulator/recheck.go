@@ -36,9 +36,9 @@ func retentionOf(class string) protocol.Retention {
 // cause of a change, such as a late station, a return or a correction, without a rule for each.
 func (p *Pusher) recheck(ctx context.Context) error {
 	var batches []care.Found[subscribers.Batch]
-	q := protocol.Query{Kind: subscribers.KindBatch, Index: "subscriber", Match: []string{p.Subscriber}}
+	q := subscribers.BatchesBySubscriber.Where(p.Subscriber)
 	if err := p.Store.View(ctx, func(r protocol.Reader) (err error) {
-		batches, err = care.All[subscribers.Batch](r, q)
+		batches, err = care.All(r, subscribers.BatchKind, q)
 		return err
 	}); err != nil {
 		return err
@@ -76,8 +76,7 @@ func (p *Pusher) requeue(ctx context.Context, ref protocol.Ref, read protocol.Re
 		if heads[0] != read {
 			return nil
 		}
-		_, err = care.Write(tx, protocol.Draft{Ref: ref}, b)
-		return err
+		return care.Put(tx, subscribers.BatchKind, ref.ID, b)
 	})
 	return err
 }

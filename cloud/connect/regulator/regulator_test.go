@@ -54,11 +54,11 @@ func province(t *testing.T, certificate string) *caretest.Site {
 	order := protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations, Lane: protocol.Clinical}
 	if _, err := c.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
 		for ref, v := range map[protocol.Ref]any{
-			care.ResidentRef("p1"):                          &care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02"},
-			care.StaffRef("d01"):                            &care.StaffMember{Name: "曾内科", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1"},
-			care.UseRef(care.SubscriberPartner("province")): &care.Use{Terms: []care.Term{{Since: tx.Now(), Until: "9999-12-31"}}},
+			care.ResidentKind.Ref("p1"):                          &care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02"},
+			care.StaffKind.Ref("d01"):                            &care.StaffMember{Name: "曾内科", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1"},
+			care.UseKind.Ref(care.SubscriberPartner("province")): &care.Use{Terms: []care.Term{{Since: tx.Now(), Until: "9999-12-31"}}},
 		} {
-			if _, err := care.Write(tx, protocol.Draft{Ref: ref}, v); err != nil {
+			if _, err := care.Write(tx, care.As[any](ref.Kind), protocol.Draft{Ref: ref}, &v); err != nil {
 				return err
 			}
 		}

@@ -100,13 +100,12 @@ func (p *Pusher) catchUp(ctx context.Context) error {
 		}
 		if _, err := p.Store.Do(ctx, progress, func(tx protocol.Tx) error {
 			for _, b := range due {
-				ref := protocol.Ref{Kind: subscribers.KindBatch, ID: care.ID(b.Subscriber + "." + b.Class + "." + b.From)}
-				if _, err := care.Write(tx, protocol.Draft{Ref: ref}, &b); err != nil {
+				ref := subscribers.BatchKind.Ref(care.ID(b.Subscriber + "." + b.Class + "." + b.From))
+				if err := care.Put(tx, subscribers.BatchKind, ref.ID, &b); err != nil {
 					return err
 				}
 			}
-			_, err := care.Write(tx, protocol.Draft{Ref: p.scheduleRef()}, &next)
-			return err
+			return care.Put(tx, subscribers.ScheduleKind, p.scheduleRef().ID, &next)
 		}); err != nil {
 			return err
 		}
@@ -114,7 +113,7 @@ func (p *Pusher) catchUp(ctx context.Context) error {
 }
 
 func (p *Pusher) scheduleRef() protocol.Ref {
-	return protocol.Ref{Kind: subscribers.KindSchedule, ID: care.ID(p.Subscriber)}
+	return subscribers.ScheduleKind.Ref(care.ID(p.Subscriber))
 }
 
 // due gives the batches of the oldest period that is due, and the schedule after them. A period whose final push is due
@@ -127,7 +126,7 @@ func (p *Pusher) due(r protocol.Reader) (out []subscribers.Batch, s subscribers.
 	if who.Key == "" || len(who.Classes()) == 0 {
 		return nil, s, errors.New("the subscriber is not registered, is stopped, or is granted no class")
 	}
-	if s, err = care.ReadOrNone[subscribers.Schedule](r, p.scheduleRef()); err != nil {
+	if s, err = care.ReadOrNone(r, subscribers.ScheduleKind, p.scheduleRef().ID); err != nil {
 		return nil, s, err
 	}
 	s.NextFinal = max(s.NextFinal, p.Since)

@@ -35,7 +35,7 @@ func plant(t *testing.T, c *caretest.Site, name, code string, n int, first time.
 		if _, err := c.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
 			for i := from; i < min(n, from+50); i++ {
 				note := chart.Note{Person: "p1", Site: "v01", By: "d01", At: first.Add(time.Duration(i) * step), NoteText: chart.NoteText{Code: code}}
-				if _, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef(care.ID(fmt.Sprint(name, i))), Subject: "p1"}, &note); err != nil {
+				if err := care.Put(tx, chart.VisitNoteKind, care.ID(fmt.Sprint(name, i)), &note); err != nil {
 					return err
 				}
 			}

@@ -24,8 +24,8 @@ func alarmAnswered(r protocol.Reader, n *care.Notice) (bool, error) {
 		return false, nil
 	}
 	for _, role := range care.Clinicians {
-		q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
-		open, err := care.All[care.Task](r, q)
+		q := care.TasksByNow.Where(string(role), "true", "open")
+		open, err := care.All(r, care.TaskKind, q)
 		if err != nil {
 			return false, err
 		}

@@ -52,9 +52,9 @@ func newAlarmCounty(t *testing.T, provider string) *alarmCounty {
 
 	site, supervisor := w.County(), caretest.Staff("q01", care.Supervisor)
 	site.Run(catalogue.Initial()...)
-	site.Seed(care.UseRef(care.Messenger), "", care.Use{At: w.Now(), Terms: []care.Term{{Since: w.Now(), Until: "9999-01-01"}}})
-	site.Seed(care.StaffRef("n01"), "", care.StaffMember{Name: "A", Roles: []care.Role{care.Doctor}, Organisation: "v01"})
-	site.Seed(care.StaffRef("d01"), "", care.StaffMember{Name: "B", Roles: []care.Role{care.CountyDoctor}})
+	site.Seed(care.UseKind.Ref(care.Messenger), "", care.Use{At: w.Now(), Terms: []care.Term{{Since: w.Now(), Until: "9999-01-01"}}})
+	site.Seed(care.StaffKind.Ref("n01"), "", care.StaffMember{Name: "A", Roles: []care.Role{care.Doctor}, Organisation: "v01"})
+	site.Seed(care.StaffKind.Ref("d01"), "", care.StaffMember{Name: "B", Roles: []care.Role{care.CountyDoctor}})
 	site.Do(supervisor, "alarm.set-contact", alarm.Contact{Staff: "n01", Phone: "13800000911"})
 	site.Do(supervisor, "alarm.set-contact", alarm.Contact{Staff: "d01", Phone: "13800000901", OnDuty: true})
 	site.Do(supervisor, "alarm.set-timing", alarm.Timing{Doctor: 2, Duty: 5, Repeat: 10, Address: "https://county.example"})
@@ -84,9 +84,7 @@ func (c *alarmCounty) term(minutes time.Duration, messages int) {
 	c.until("accepted", func() bool {
 		var accepted int
 		site.Look(func(r protocol.Reader) (err error) {
-			accepted, err = care.Tally(r, protocol.Query{
-				Kind: care.KindDelivery, Index: "state", Match: []string{"sms", string(delivery.Accepted)},
-			})
+			accepted, err = care.Tally(r, care.DeliveriesByState.Where("sms", string(delivery.Accepted)))
 			return err
 		})
 		return accepted >= messages

@@ -149,7 +149,7 @@ func (g *Gateway) letter(r protocol.Reader, it connect.Item, n care.Notice, phon
 	if len(wordings) == 0 {
 		return nil, protocol.Refuse("no-template", "这条验证码没有对应的短信模板，请联系运维人员")
 	}
-	d, err := care.ReadOrNone[care.Delivery](r, care.DeliveryRef(string(care.Messenger), it.Rev))
+	d, err := care.ReadOrNone(r, care.DeliveryKind, care.DeliveryRef(string(care.Messenger), it.Rev).ID)
 	if err != nil {
 		return nil, err
 	}

@@ -49,8 +49,7 @@ func eachProvider(t *testing.T, test func(*testing.T, *gatewayCounty)) {
 			service.Actions = append(service.Actions,
 				care.Do(care.Action{Name: "people.notify", Roles: system, Purpose: care.ForNotice}, care.Notify),
 				care.Do(care.Action{Name: "people.partner", Roles: system, Purpose: care.ForNotice}, func(d *care.Deed, u care.Use) error {
-					_, err := care.Write(d, protocol.Draft{Ref: care.UseRef(care.Messenger)}, &u)
-					return err
+					return care.Put(d, care.UseKind, care.Messenger, &u)
 				}))
 			roster := []care.Service{service, delivery.Service()}
 			c.model = caretest.NewModel("county", 1, care.Kinds(roster), c.now)

@@ -92,7 +92,7 @@ func (c *Connector) Wants(change *protocol.Change) []int {
 	for i := range change.Writes {
 		w := &change.Writes[i]
 		var n care.Notice
-		if w.Ref.Kind == care.KindNotice && len(w.Parents) == 0 && protocol.Decode(w.Value, &n) == nil && n.SMS {
+		if w.Ref.Kind == care.KindNotice && len(w.Parents) == 0 && w.Decode(&n) == nil && n.SMS {
 			out = append(out, i)
 		}
 	}
@@ -102,7 +102,7 @@ func (c *Connector) Wants(change *protocol.Change) []int {
 // Letter implements connect.Connector. A person who no longer wants messages,
 // or who is gone, gets none; a notice with a number of its own does not depend on their wishes.
 func (c *Connector) Letter(r protocol.Reader, it connect.Item) (connect.Letter, error) {
-	n, _, err := care.Read[care.Notice](r, it.Ref)
+	n, _, err := care.Read(r, care.NoticeKind, it.Ref.ID)
 	if err != nil {
 		return nil, err
 	}

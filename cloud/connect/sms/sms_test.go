@@ -44,7 +44,7 @@ func people() care.Service {
 		Actions: []care.Action{
 			care.Do(act("people.set"), func(d *care.Deed, p care.Person) error {
 				id := care.ID(p.Household)
-				_, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef(id), Subject: id}, &p)
+				_, err := care.Write(d, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(id), Subject: id}, &p)
 				return err
 			}),
 			care.Do(act("people.tell"), func(d *care.Deed, in told) error {
@@ -57,7 +57,7 @@ func people() care.Service {
 			}),
 			care.Do(act("people.confirm"), func(d *care.Deed, in told) error {
 				about := protocol.Ref{Kind: "phone-code", ID: in.About}
-				if _, err := care.Write(d, protocol.Draft{Ref: about}, map[string]any{"code": "480213", "at": d.Now()}); err != nil {
+				if _, err := care.Write(d, care.As[map[string]any](care.KindPhoneCode), protocol.Draft{Ref: about}, &map[string]any{"code": "480213", "at": d.Now()}); err != nil {
 					return err
 				}
 				return care.NotifyNumber(d, care.Notice{Person: in.Person, Phone: "13900009999", About: about,
@@ -69,12 +69,12 @@ func people() care.Service {
 			}),
 			care.Do(act("people.read"), func(d *care.Deed, in told) error {
 				ref := care.NoticeRef(protocol.Ref{Kind: "visit", ID: in.About}, "booked")
-				n, _, err := care.Read[care.Notice](d, ref)
+				n, _, err := care.Read(d, care.NoticeKind, ref.ID)
 				if err != nil {
 					return err
 				}
 				n.Read = d.Now()
-				_, err = care.Write(d, protocol.Draft{Ref: ref}, &n)
+				_, err = care.Write(d, care.NoticeKind, protocol.Draft{Ref: ref}, &n)
 				return err
 			}),
 		},

@@ -50,8 +50,7 @@ func (t *Tracker) Poll(ctx context.Context) error {
 	var accepted []care.Found[care.Delivery]
 	err := connect.View(ctx, t.Store, t.Engine, func(r protocol.Reader) (err error) {
 		// Later ones wait their turn.
-		accepted, _, err = care.First[care.Delivery](r, protocol.Query{Kind: care.KindDelivery, Index: "state",
-			Match: []string{string(care.Messenger), string(delivery.Accepted)}}, maxTracked)
+		accepted, _, err = care.First(r, care.DeliveryKind, care.DeliveriesByState.Where(string(care.Messenger), string(delivery.Accepted)), maxTracked)
 		return err
 	})
 	due := make(map[protocol.Ref]time.Time, len(accepted))
@@ -93,7 +92,7 @@ func (t *Tracker) lookup(ctx context.Context, d care.Delivery, person care.ID) (
 	var p care.Person
 	var n care.Notice
 	err := connect.View(ctx, t.Store, t.Engine, func(r protocol.Reader) (err error) {
-		if n, err = care.ReadOrNone[care.Notice](r, d.About); err != nil {
+		if n, err = care.ReadOrNone(r, care.NoticeKind, d.About.ID); err != nil {
 			return err
 		}
 		if p, err = recipient(r, person); errors.Is(err, protocol.ErrNotFound) {

@@ -9,7 +9,7 @@ import (
 // are alarms, alerts to the staff on duty and warnings about an account.
 func (*Connector) Urgent(w *protocol.Write) bool {
 	var n care.Notice
-	if protocol.Decode(w.Value, &n) != nil {
+	if w.Decode(&n) != nil {
 		return false
 	}
 	return n.CarriesCode() || n.Phone != ""

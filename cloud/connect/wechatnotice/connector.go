@@ -56,7 +56,7 @@ func (*Connector) Wants(change *protocol.Change) (out []int) {
 	for i := range change.Writes {
 		w := &change.Writes[i]
 		var n care.Notice
-		if w.Ref.Kind == care.KindNotice && len(w.Parents) == 0 && protocol.Decode(w.Value, &n) == nil && n.Until.IsZero() {
+		if w.Ref.Kind == care.KindNotice && len(w.Parents) == 0 && w.Decode(&n) == nil && n.Until.IsZero() {
 			out = append(out, i)
 		}
 	}
@@ -74,7 +74,7 @@ func (c *Connector) Letter(r protocol.Reader, it connect.Item) (connect.Letter, 
 		delete(c.unwanted, it.Rev)
 		return nil, nil
 	}
-	n, err := care.ReadOrNone[care.Notice](r, it.Ref)
+	n, err := care.ReadOrNone(r, care.NoticeKind, it.Ref.ID)
 	if err != nil || r.Now().Sub(n.At) > maxAge || !n.Read.IsZero() || !n.Stale.IsZero() && !r.Now().Before(n.Stale) {
 		return nil, err
 	}
@@ -113,7 +113,7 @@ func (c *Connector) Letter(r protocol.Reader, it connect.Item) (connect.Letter, 
 // topicOf gives a relative's notice the category of the patient's, and a subject that says no more than the SMS.
 func topicOf(r protocol.Reader, n *care.Notice) (of category, subject string, _ error) {
 	if n.Relayed() {
-		original, err := care.ReadOrNone[care.Notice](r, n.About)
+		original, err := care.ReadOrNone(r, care.NoticeKind, n.About.ID)
 		return categoryOf(original.About.Kind), "您的家人有一条新的通知", err
 	}
 	of = categoryOf(n.About.Kind)

@@ -67,7 +67,7 @@ func (f *fixture) settledState(ctx context.Context, rev protocol.Rev) care.Deliv
 	for {
 		var d care.Delivery
 		f.Look(func(r protocol.Reader) (err error) {
-			d, err = care.ReadOrNone[care.Delivery](r, care.DeliveryRef(string(care.Hospital), rev))
+			d, err = care.ReadOrNone(r, care.DeliveryKind, care.DeliveryRef(string(care.Hospital), rev).ID)
 			return err
 		})
 		if d.State == care.DeliveryAcknowledged || d.Reason != "" || protocol.Pause(ctx, 10*time.Millisecond) != nil {

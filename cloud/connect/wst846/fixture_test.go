@@ -54,8 +54,8 @@ func setUp(t *testing.T) *fixture {
 	f.Register(f.person, care.Person{Name: "石大妹", Sex: "2", Birth: "1950-03-07",
 		Document: care.Document{Type: care.DocumentCard, Number: identityNumber}}, care.ConsentBasic, care.ConsentHealth)
 	splittest.Split(t, f.Model, f.person)
-	f.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县人民医院", Type: "county-hospital", Code: "12990101000000019T"})
-	f.Seed(care.StaffRef("d01"), "", &care.StaffMember{Name: "曾内科", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1"})
+	f.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县人民医院", Type: "county-hospital", Code: "12990101000000019T"})
+	f.Seed(care.StaffKind.Ref("d01"), "", &care.StaffMember{Name: "曾内科", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1"})
 	f.Seed(care.ItemRef(appointment.Item), "", &care.Item{Title: "预约挂号", State: care.ItemOnline})
 	f.Do(planner, "appointment.set-department", appointment.DepartmentInput{Org: "c1", Code: "03", Name: "内科", Hospital: true})
 	peer := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -148,7 +148,7 @@ func recordsOf[T any](f *fixture, kind protocol.Kind) (out []care.Found[T]) {
 
 func read[T any](f *fixture, ref protocol.Ref) (v T) {
 	f.Look(func(r protocol.Reader) (err error) {
-		v, _, err = care.Read[T](r, ref)
+		v, _, err = care.Read(r, care.As[T](ref.Kind), ref.ID)
 		return err
 	})
 	return v

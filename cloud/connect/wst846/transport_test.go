@@ -33,7 +33,7 @@ func TestBookingOnTheHospitalsSchedule(t *testing.T) {
 	f.receive("成功", f.example("SourceAndScheduleInfoAdd", `"31"`, `"c1-03"`))
 	place := func() protocol.Ref {
 		all := read[appointment.Published](f, appointment.PublishedRef("PB77-203001140830")).Slots
-		return appointment.SlotRef(all[len(all)-1])
+		return appointment.SlotKind.Ref(all[len(all)-1])
 	}
 	request := func() protocol.Ref {
 		return f.Do(caretest.Resident(f.person), "appointment.request", appointment.RequestInput{Slot: place().ID}).About

@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/homevisit"
@@ -93,7 +94,7 @@ func newClinic(t *testing.T) *clinic {
 	w.At(now.AddDate(0, 0, -10))
 	c := &clinic{fixture: &fixture{Site: w.County(), t: t}, world: w, station: w.Station("v01")}
 	c.Run(people.Initial()...)
-	c.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
+	c.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
 	c.Employ(villageDoctor, "v01")
 	c.person = c.idOf(identities[0])
 	c.station.Register(c.person, care.Person{
@@ -274,7 +275,7 @@ func (c *clinic) remark(_ item, who identity) string {
 	}
 	var note care.ID
 	c.station.Look(func(r protocol.Reader) error {
-		notes, err := caretest.Collect[struct{}](r, protocol.Query{Kind: "visit-note", Index: "person", Match: []string{string(c.person)}})
+		notes, err := caretest.Collect[struct{}](r, chart.VisitNotesByPerson.For(c.person))
 		for _, f := range notes {
 			note = f.Ref.ID
 		}

@@ -155,7 +155,7 @@ func (c *clinic) hasVitalSign(person care.ID) (found bool) {
 func (c *clinic) openTasks() (n int) {
 	c.Look(func(r protocol.Reader) error {
 		for _, role := range care.Clinicians {
-			all, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}})
+			all, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(role), "open"))
 			if err != nil {
 				return err
 			}

@@ -39,14 +39,14 @@ var billRows = expand(people, func(s *snapshot, p *resident) (out []bill, _ erro
 })
 
 func (s *snapshot) ordersOf(person care.ID) (orders []care.ID, _ error) {
-	sales, err := care.RecordsOf[billing.Sale](s.all, billing.KindSale, person)
+	sales, err := care.RecordsOf(s.all, billing.SaleKind, person)
 	if err != nil {
 		return nil, err
 	}
 	for i := range sales {
 		orders = append(orders, sales[i].Value.Order)
 	}
-	attempts, err := care.RecordsOf[billing.Payment](s.all, billing.KindPayment, person)
+	attempts, err := care.RecordsOf(s.all, billing.PaymentKind, person)
 	if err != nil {
 		return nil, err
 	}

@@ -51,12 +51,12 @@ func newCounty(t *testing.T, site protocol.Site) *county {
 	w := caretest.New(t, services()...)
 	c := &county{World: w, t: t, station: w.Station(site)}
 	w.County().Run(identity.Initial()...)
-	w.County().Seed(care.OrganisationRef(care.ID(site)), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: site})
-	w.County().Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{
+	w.County().Seed(care.OrganisationKind.Ref(care.ID(site)), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: site})
+	w.County().Seed(care.StaffKind.Ref(doctor.ID), "", &care.StaffMember{
 		Name: "石医生", Organisation: care.ID(site), Roles: care.Roles(care.Doctor),
 	})
 	for id, name := range catalogue {
-		w.County().Seed(chart.MedicineRef(care.ID(id)), "", &chart.Medicine{
+		w.County().Seed(chart.MedicineKind.Ref(care.ID(id)), "", &chart.Medicine{
 			Generic: name, Strength: "5mg", Form: "01", Unit: "mg", Piece: "片", Pack: 14, Fen: 520, Often: "qd",
 			Each: "5", Usual: "5", Ingredients: []string{id}, Routes: []string{"1"}, Keys: pinyin.Index(name),
 		})

@@ -79,7 +79,7 @@ func (c *county) charts() map[string]chartOf {
 	all := map[string]chartOf{}
 	c.County().Look(func(stored protocol.Reader) error {
 		r := c.County().Engine.ConnectorReader(stored)
-		found, err := care.All[care.Person](r, protocol.Query{Kind: care.KindResident, Index: "recent"})
+		found, err := care.All(r, care.ResidentKind, care.ResidentsByRecent)
 		check(c.t, err)
 		for _, f := range found {
 			all[f.Value.Name] = readChart(c.t, r, f.Ref.ID, f.Value)

@@ -42,7 +42,7 @@ func loadsExactText(t *testing.T, load tablestest.Database, inHex string) {
 	for i, text := range append(hardTexts, "前\x00后") {
 		note := chart.Note{Person: person, Site: "v01", By: doctor.ID, At: early.Add(time.Duration(i) * time.Second)}
 		note.Illness = text
-		c.station.Seed(chart.VisitRef(care.ID(fmt.Sprint("n", i))), person, &note)
+		c.station.Seed(chart.VisitNoteKind.Ref(care.ID(fmt.Sprint("n", i))), person, &note)
 		want = append(want, hex.EncodeToString([]byte(strings.ReplaceAll(text, "\x00", "␀"))))
 	}
 	c.Settle()

@@ -38,7 +38,7 @@ func viewsGiveWhatCounts(t *testing.T, load tablestest.Database) {
 	c.takes(person, "华法林钠片")
 	c.do("taking.stop", form{"taking": c.takes(person, "辛伐他汀片").ID, "why": "肌肉痛"})
 	c.seedMeasurements(person)
-	c.County().Seed(care.SameRef(second), person, &care.Same{Person: person, Other: second, On: true, At: c.Now()})
+	c.County().Seed(care.SameKind.Ref(second), person, &care.Same{Person: person, Other: second, On: true, At: c.Now()})
 
 	query := load(t, c.export())
 	const protected = "CASE WHEN protected THEN 'protected' ELSE 'open' END"
@@ -80,13 +80,13 @@ func (c *county) sign(person care.ID, note protocol.Ref) {
 func (c *county) seedMeasurements(person care.ID) {
 	for id, status := range map[care.ID]diagnosticreport.Status{"r1": diagnosticreport.Final, "r2": diagnosticreport.Cancelled} {
 		items := []diagnosticreport.Item{{Code: "GLU", Name: "血糖", Value: "10.5"}, {Code: "TNI", Name: "肌钙蛋白", Value: "<0.01"}}
-		c.County().Seed(diagnosticreport.Ref(id), person, &diagnosticreport.Report{
+		c.County().Seed(diagnosticreport.ReportKind.Ref(id), person, &diagnosticreport.Report{
 			Person: person, Content: diagnosticreport.Content{Issued: c.Now(), Status: status, Items: items},
 		})
 	}
 	for id, status := range map[care.ID]observation.Status{"o1": observation.Final, "o2": observation.EnteredInError} {
 		values := []observation.Value{{Code: "8480-6", Value: "150", Quality: observation.OK}, {Code: "8462-4", Value: "9", Quality: observation.Invalid}}
-		c.County().Seed(observation.Ref(id), person, &observation.Observation{Person: person, ObservedAt: c.Now(), Status: status, Values: values})
+		c.County().Seed(observation.ObservationKind.Ref(id), person, &observation.Observation{Person: person, ObservedAt: c.Now(), Status: status, Values: values})
 	}
 	for id, voided := range map[care.ID]string{"f1": "", "f2": "录错了人"} {
 		v := followup.Visit{Voided: voided, At: c.Now()}

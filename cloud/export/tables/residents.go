@@ -37,7 +37,7 @@ var people = expand(linkedRecords, func(s *snapshot, r *linkedRecord) ([]residen
 	if !r.first {
 		return nil, nil
 	}
-	p, rec, err := care.Read[care.Person](s.all, care.ResidentRef(r.filedAs))
+	p, rec, err := care.Read(s.all, care.ResidentKind, r.filedAs)
 	if err != nil {
 		return nil, err
 	}

@@ -60,7 +60,7 @@ func each[T any](s *snapshot, kind protocol.Kind, index string, visit func(*care
 
 func visitRecord[T any](record protocol.Record, visit func(*care.Found[T]) error) error {
 	f := care.Found[T]{Record: record}
-	if err := protocol.Decode(record.Head().Value, &f.Value); err != nil {
+	if err := record.Head().Decode(&f.Value); err != nil {
 		return err
 	}
 	return visit(&f)

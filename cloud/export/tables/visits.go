@@ -88,7 +88,7 @@ func (s *snapshot) visitOf(note care.ID) (visit care.ID, protected bool, err err
 	if note == "" {
 		return "", false, nil
 	}
-	n, rec, err := care.Read[chart.Note](s.all, chart.VisitRef(note))
+	n, rec, err := care.Read(s.all, chart.VisitNoteKind, note)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return note, false, nil
 	}

@@ -81,7 +81,7 @@ func (w *town) changes(n int) {
 			if i%2 == 1 {
 				draft, field = protocol.Draft{Ref: protocol.Ref{Kind: "cursor", ID: "own-affairs"}}, "follower"
 			}
-			_, err := care.Write(tx, draft, map[string]string{field: "示例秘密"})
+			_, err := care.Write(tx, care.As[map[string]string](draft.Ref.Kind), draft, &map[string]string{field: "示例秘密"})
 			return err
 		})
 		w.must(err)

@@ -57,8 +57,8 @@ func (c *County) book(ctx context.Context, s *station, p clinic.Patient) error {
 	in := appointment.RequestInput{Person: p.ID, Session: sessionOn(c.now())}
 	var slots []care.Found[appointment.Slot]
 	err := s.db.View(ctx, func(r protocol.Reader) (err error) {
-		q := protocol.Query{Kind: appointment.KindSlot, Index: "session", Match: []string{string(in.Session)}}
-		slots, err = care.All[appointment.Slot](r, q)
+		q := appointment.SlotsBySession.For(in.Session)
+		slots, err = care.All(r, appointment.SlotKind, q)
 		return err
 	})
 	if err != nil {

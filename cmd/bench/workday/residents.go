@@ -61,8 +61,7 @@ func (f *founder) skipPlatformUpload() error {
 		Lane:    protocol.Administrative,
 	}
 	_, err := f.replica.Do(f.ctx, order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: care.KindCursor, ID: follower}}, &progress)
-		return err
+		return care.Put(tx, care.CursorKind, follower, &progress)
 	})
 	if err != nil {
 		return fmt.Errorf("move the platform's cursor: %w", err)

@@ -153,7 +153,7 @@ func isUndelivered(w protocol.Write) bool {
 		return false
 	}
 	var d care.Delivery
-	if err := protocol.Decode(w.Value, &d); err != nil {
+	if err := w.Decode(&d); err != nil {
 		return true
 	}
 	return d.State == care.DeliveryParked || d.State == care.DeliveryInDoubt

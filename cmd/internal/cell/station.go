@@ -164,7 +164,7 @@ func (s *Station) check(c *protocol.Change) error {
 	if err != nil {
 		return err
 	}
-	c.Writes = []protocol.Write{{Ref: protocol.Ref{Kind: observation.KindObservation, ID: c.Rev(0).ID()}, Subject: person,
+	c.Writes = []protocol.Write{{Ref: observation.ObservationKind.Ref(c.Rev(0).ID()), Subject: person,
 		Class: protocol.ClassHealth, Retention: protocol.RetainClinical, Value: value}}
 	if s.Padding > 0 {
 		random := make([]byte, s.Padding)
@@ -190,7 +190,7 @@ func (s *Station) Welcome(people []care.ID) (Packed, error) {
 		if err != nil {
 			return err
 		}
-		for _, w := range []protocol.Write{{Ref: protocol.Ref{Kind: care.KindResident, ID: people[i]}, Value: person}, {Ref: care.ConsentRef(people[i], care.ConsentBasic), Value: consent}} {
+		for _, w := range []protocol.Write{{Ref: care.ResidentKind.Ref(people[i]), Value: person}, {Ref: care.ConsentRef(people[i], care.ConsentBasic), Value: consent}} {
 			w.Subject, w.Class, w.Retention = people[i], protocol.ClassPersonal, protocol.RetainClinical
 			c.Writes = append(c.Writes, w)
 		}

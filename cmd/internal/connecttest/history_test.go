@@ -61,7 +61,7 @@ func TestVisitIsWithheldWhileItsProtectionIsOnItsWay(t *testing.T) {
 	rows := c.regulatorRows()
 	c.contains(rows["records"]+rows["prescriptions"], "!"+string(note), "!"+string(order))
 	c.county.Look(func(r protocol.Reader) error {
-		for _, ref := range []protocol.Ref{chart.VisitRef(note), {Kind: medicationrequest.KindReview, ID: order}} {
+		for _, ref := range []protocol.Ref{chart.VisitNoteKind.Ref(note), {Kind: medicationrequest.KindReview, ID: order}} {
 			d, err := disclosure.Decide(r, disclosure.Recipient{ID: care.Platform}, disclosure.Record{Ref: ref, Subject: person})
 			if err != nil || d.Reason != "protected" {
 				t.Errorf("%s: %+v, %v", ref.Kind, d, err)
@@ -73,7 +73,7 @@ func TestVisitIsWithheldWhileItsProtectionIsOnItsWay(t *testing.T) {
 	c.station.Restore()
 	c.Settle()
 	c.county.Look(func(r protocol.Reader) error {
-		announced, err := disclosure.ProtectionAnnounced(r, chart.VisitRef(note))
+		announced, err := disclosure.ProtectionAnnounced(r, chart.VisitNoteKind.Ref(note))
 		if announced {
 			t.Error("the announcement outlasts the protection's arrival, and would defeat a release")
 		}

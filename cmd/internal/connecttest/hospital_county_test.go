@@ -108,12 +108,12 @@ func setup() care.Service {
 
 func settlers(d *care.Deed, _ nothing) error {
 	put := func(ref protocol.Ref, subject care.ID, v any) error {
-		_, err := care.Write(d, protocol.Draft{Ref: ref, Subject: subject}, v)
+		_, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: subject}, &v)
 		return err
 	}
 	err := errors.Join(
-		put(care.StaffRef("d02"), "", &care.StaffMember{Name: "曾示例", Roles: []care.Role{care.CountyDoctor}}),
-		put(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县人民医院", Type: "county-hospital", Code: "12445281000000019K"}),
+		put(care.StaffKind.Ref("d02"), "", &care.StaffMember{Name: "曾示例", Roles: []care.Role{care.CountyDoctor}}),
+		put(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县人民医院", Type: "county-hospital", Code: "12445281000000019K"}),
 		put(care.ItemRef(appointment.Item), "", &care.Item{Title: "预约挂号", State: care.ItemOnline}))
 	for n := range 12 {
 		id := who(d, n)
@@ -121,7 +121,7 @@ func settlers(d *care.Deed, _ nothing) error {
 		if n == 0 {
 			p.Document = care.Document{Type: "01", Number: villager}
 		}
-		err = errors.Join(err, put(care.ResidentRef(id), id, &p),
+		err = errors.Join(err, put(care.ResidentKind.Ref(id), id, &p),
 			put(care.ConsentRef(id, care.ConsentBasic), id, &care.Consent{Person: id, Purpose: care.ConsentBasic, Given: true, At: d.Now()}))
 	}
 	return err
@@ -148,7 +148,7 @@ func (c *county) slotID(n int) care.ID {
 
 func (c *county) slot(n int) (out appointment.Slot) {
 	c.Look(func(r protocol.Reader) (err error) {
-		out, _, err = care.Read[appointment.Slot](r, appointment.SlotRef(c.slotID(n)))
+		out, _, err = care.Read(r, appointment.SlotKind, c.slotID(n))
 		return err
 	})
 	return out
@@ -156,7 +156,7 @@ func (c *county) slot(n int) (out appointment.Slot) {
 
 func (c *county) visit(id care.ID) (out appointment.Appointment) {
 	c.Look(func(r protocol.Reader) (err error) {
-		out, _, err = care.Read[appointment.Appointment](r, appointment.AppointmentRef(id))
+		out, _, err = care.Read(r, appointment.AppointmentKind, id)
 		return err
 	})
 	return out
@@ -197,7 +197,7 @@ func (c *county) lead(h *hospital.Hospital) (stop func()) {
 // deliveries lists what the hospital said of a record.
 func (c *county) deliveries(id care.ID) (out []care.Delivery) {
 	c.Look(func(r protocol.Reader) (err error) {
-		out, err = care.Deliveries(r, appointment.AppointmentRef(id))
+		out, err = care.Deliveries(r, appointment.AppointmentKind.Ref(id))
 		return err
 	})
 	return out
@@ -208,7 +208,7 @@ func (c *county) deliveries(id care.ID) (out []care.Delivery) {
 func (c *county) taken(id care.ID) func() bool {
 	return func() (ok bool) {
 		c.Look(func(r protocol.Reader) error {
-			rec, err := r.Get(appointment.AppointmentRef(id))
+			rec, err := r.Get(appointment.AppointmentKind.Ref(id))
 			if err != nil {
 				return err
 			}

@@ -36,7 +36,7 @@ func newOrderCounty(t *testing.T) *orderCounty {
 	w.At(time.Date(2030, 1, 14, 9, 0, 0, 0, care.Zone))
 	c := &orderCounty{Site: w.County(), t: t, world: w}
 	c.Run(catalogue.Initial()...)
-	c.Seed(care.StaffRef("d01"), "", &care.StaffMember{Name: "曾示例", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1"})
+	c.Seed(care.StaffKind.Ref("d01"), "", &care.StaffMember{Name: "曾示例", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1"})
 	for _, item := range []string{order.TestItem, order.CheckupItem} {
 		c.Seed(care.ItemRef(item), "", &care.Item{State: care.ItemOnline})
 	}
@@ -70,7 +70,7 @@ func (c *orderCounty) must(err error) {
 func (c *orderCounty) get(id care.ID) (s servicerequest.ServiceRequest) {
 	c.world.Settle()
 	c.Look(func(r protocol.Reader) (err error) {
-		s, _, err = care.Read[servicerequest.ServiceRequest](r, servicerequest.Ref(id))
+		s, _, err = care.Read(r, servicerequest.RequestKind, id)
 		return err
 	})
 	return s
@@ -100,7 +100,7 @@ func (c *orderCounty) transmit(id care.ID, ask bool) {
 	defer h.Close()
 	var letter connect.Letter
 	c.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(servicerequest.Ref(id))
+		rec, err := r.Get(servicerequest.RequestKind.Ref(id))
 		if err != nil || len(h.Wants(&protocol.Change{Writes: []protocol.Write{rec.Head().Write}})) != 1 {
 			return fmt.Errorf("nothing to transmit: %v", err)
 		}
@@ -159,7 +159,7 @@ func TestTheHospitalHearsOfAHoldAndItsRelease(t *testing.T) {
 	for _, step := range []struct{ assessment, status string }{{"", "HD"}, {"确有必要", "SC"}} {
 		s := c.get(id)
 		s.Concerns, s.Assessment, s.Transmit = []string{"申请后登记了妊娠，须重新核实"}, step.assessment, true
-		c.Seed(servicerequest.Ref(id), s.Person, &s)
+		c.Seed(servicerequest.RequestKind.Ref(id), s.Person, &s)
 		c.transmit(id, false)
 		if got := h.Orders()[0].Status; got != step.status || c.get(id).Status != servicerequest.Active {
 			t.Errorf("the hospital has %s, want %s; the county has %s", got, step.status, c.get(id).Status)
@@ -213,7 +213,7 @@ func TestUnclearOrderMessagesReachAPerson(t *testing.T) {
 	tasks := func() (n int) {
 		c.world.Settle()
 		c.Look(func(r protocol.Reader) (err error) {
-			n, err = care.Tally(r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.CountyDoctor), "open"}})
+			n, err = care.Tally(r, care.TasksByFor.Where(string(care.CountyDoctor), "open"))
 			return err
 		})
 		return n

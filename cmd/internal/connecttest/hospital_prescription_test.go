@@ -22,7 +22,7 @@ func (c *county) prescribe(id care.ID, diagnosis string, state medicationrequest
 			if diagnosis == "艾滋病" && ref.Kind == chart.KindPrescription {
 				draft.Class = protocol.ClassSensitive
 			}
-			_, err := care.Write(tx, draft, record)
+			_, err := care.Write(tx, care.As[any](draft.Ref.Kind), draft, &record)
 			return err
 		})
 		if err != nil {
@@ -33,7 +33,7 @@ func (c *county) prescribe(id care.ID, diagnosis string, state medicationrequest
 	now := c.world.Now()
 	p := chart.Prescription{Person: whom, Site: "county", By: physician.ID, At: now, Diagnosis: diagnosis, Lines: []chart.PrescriptionLine{
 		{Dosage: chart.Dosage{Medicine: "metformin-500", Dose: "0.5", Route: "1", Often: "bid", Days: 7}, Name: "盐酸二甲双胍片", Strength: "0.5g", Unit: "g", Packs: 1, Fen: 380}}}
-	signed := put(chart.PrescriptionRef(id), &p)
+	signed := put(chart.PrescriptionKind.Ref(id), &p)
 	put(protocol.Ref{Kind: medicationrequest.KindReview, ID: id}, &medicationrequest.Review{Person: p.Person, By: p.By, Site: p.Site, Revision: signed.Rev(0).String(), State: state, Signed: now, At: now, Until: p.Until(),
 		Reviewer: "y01", Code: "0123456789ABCDEF"})
 }

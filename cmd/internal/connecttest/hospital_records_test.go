@@ -49,7 +49,7 @@ func (c *county) file(h *hospital.Hospital) (stop func()) {
 // filed lists what the hospital said of a note.
 func (c *county) filed(note care.ID) (out []care.Delivery) {
 	c.Look(func(r protocol.Reader) (err error) {
-		out, err = care.Deliveries(r, chart.VisitRef(note))
+		out, err = care.Deliveries(r, chart.VisitNoteKind.Ref(note))
 		return err
 	})
 	return out
@@ -95,7 +95,7 @@ func TestADoctorsNoteStandsInTheHospitalsRecordsOnce(t *testing.T) {
 		t.Errorf("after the correction the hospital has %+v", docs)
 	}
 	c.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(chart.VisitRef(note))
+		rec, err := r.Get(chart.VisitNoteKind.Ref(note))
 		if err != nil {
 			return err
 		}
@@ -133,7 +133,7 @@ func TestNotesWaitForAHospitalThatTakesNoDocumentsYet(t *testing.T) {
 	defer rs.Close()
 	var letter connect.Letter
 	c.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(chart.VisitRef(note))
+		rec, err := r.Get(chart.VisitNoteKind.Ref(note))
 		if err == nil {
 			letter, err = rs.Letter(r, connect.Item{Rev: rec.Head().Rev, Ref: rec.Ref, Subject: rec.Head().Subject})
 		}

@@ -29,7 +29,7 @@ func TestHospitalHoldsOneCopyUnderTheCurrentNumber(t *testing.T) {
 	holds(villager, "胸痛")
 	diagnosis := "胸痛"
 	for _, number := range []string{"990101195003071028", villager} {
-		c.Seed(care.ResidentRef(id), id, &care.Person{Name: "测试甲明", Document: care.Document{Type: "01", Number: number}})
+		c.Seed(care.ResidentKind.Ref(id), id, &care.Person{Name: "测试甲明", Document: care.Document{Type: "01", Number: number}})
 		holds(number, diagnosis)
 		diagnosis += "；心悸"
 		c.Do(physician, "record.correct", record.Correction{Note: note, Words: hospitalWords(diagnosis), Why: "补充诊断"})

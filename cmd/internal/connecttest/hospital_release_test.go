@@ -17,7 +17,7 @@ func TestWronglyLockedNoteIsDeliveredAfterRelease(t *testing.T) {
 	note := chart.Note{Person: person, Site: protocol.County, By: physician.ID, At: now, NoteText: chart.NoteText(hospitalWords("腰椎退行性病变"))}
 	order := protocol.Order{Actor: physician, Action: "record.write", Purpose: care.ForCare}
 	locked, err := c.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef("n1"), Subject: person, Class: protocol.ClassSensitive}, &note)
+		_, err := care.Write(tx, chart.VisitNoteKind, protocol.Draft{Ref: chart.VisitNoteKind.Ref("n1"), Subject: person, Class: protocol.ClassSensitive}, &note)
 		return err
 	})
 	if err != nil {

@@ -58,7 +58,7 @@ func TestASessionIsKeptBookedAndCalledOff(t *testing.T) {
 		t.Error("asked although nothing was lost")
 	}
 	c.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(appointment.AppointmentRef(first))
+		rec, err := r.Get(appointment.AppointmentKind.Ref(first))
 		if err != nil {
 			return err
 		}
@@ -210,7 +210,7 @@ func TestReportsArriveInBothCharsets(t *testing.T) {
 			t.Fatalf("%s: %v", charset, err)
 		}
 		c.Look(func(r protocol.Reader) error {
-			got, _, err := care.Read[diagnosticreport.Report](r, diagnosticreport.Ref(report.ReportID("c1", id)))
+			got, _, err := care.Read(r, diagnosticreport.ReportKind, report.ReportID("c1", id))
 			if err == nil && (got.Title != "血细胞分析" || got.Comment != "餐后两小时采血" || got.ReviewerName != "沈审核" || got.Person != c0(r) ||
 				len(got.Items) != 1 || got.Items[0].Name != "血红蛋白" || got.Items[0].Value != "128.0") {
 				t.Errorf("%s: filed %+v", charset, got)

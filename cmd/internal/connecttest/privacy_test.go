@@ -129,7 +129,7 @@ func (f *fixture) testLockedRecords() {
 func (f *fixture) protect(note care.ID) {
 	in := record.ProtectionInput{Note: note}
 	f.station.Look(func(r protocol.Reader) error {
-		heads, err := r.Heads(chart.VisitRef(note))
+		heads, err := r.Heads(chart.VisitNoteKind.Ref(note))
 		in.Revision = heads[0].String()
 		return err
 	})
@@ -183,7 +183,7 @@ func TestProtectingAConsultationLeavesOtherRecordingsAlone(t *testing.T) {
 		order := protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations}
 		_, err := f.county.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
 			draft := protocol.Draft{Ref: protocol.Ref{Kind: consult.KindEntry, ID: "e1"}, Subject: person, Class: protocol.ClassSensitive}
-			_, err := care.Write(tx, draft, &consult.Entry{Case: "by-message", At: f.Now()})
+			_, err := care.Write(tx, consult.EntryKind, draft, &consult.Entry{Case: "by-message", At: f.Now()})
 			return err
 		})
 		f.must(err)
@@ -203,7 +203,7 @@ func TestUnlabelledPrescriptionOfAProtectedMedicineIsNotServed(t *testing.T) {
 	person := f.resident("unlabelled")
 	handout := f.prescribe(caretest.Resident(person), f.note(person, "皮炎", "L30.9"))
 	f.search(f.demo, 2, "MedicationRequest")
-	ref := chart.PrescriptionRef(read[medicationdispense.Handout](f, protocol.Ref{Kind: medicationdispense.KindHandout, ID: handout}).Prescription)
+	ref := chart.PrescriptionKind.Ref(read[medicationdispense.Handout](f, protocol.Ref{Kind: medicationdispense.KindHandout, ID: handout}).Prescription)
 	p := read[chart.Prescription](f, ref)
 	p.Lines[0].Name = "依非韦伦片"
 	f.county.Seed(ref, person, &p) // stores no label

@@ -52,7 +52,7 @@ func (f *fixture) consent(person care.ID, p care.ConsentPurpose) {
 
 func read[T any](f *fixture, ref protocol.Ref) (out T) {
 	f.county.Look(func(r protocol.Reader) (err error) {
-		out, _, err = care.Read[T](r, ref)
+		out, _, err = care.Read(r, care.As[T](ref.Kind), ref.ID)
 		return err
 	})
 	return out

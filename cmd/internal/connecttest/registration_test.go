@@ -121,7 +121,7 @@ func (f *fixture) testRegistrationPage() {
 			form.closest('details').open = true; %s; e.reads[%d].click(); form.requestSubmit()`, script, i))
 		var c subscribers.Client
 		f.county.Look(func(r protocol.Reader) (err error) {
-			c, err = care.ReadOrNone[subscribers.Client](r, subscribers.ClientRef("province"))
+			c, err = care.ReadOrNone(r, subscribers.ClientKind, subscribers.ClientRef("province").ID)
 			return err
 		})
 		if len(c.Reads) != i+1 || len(c.Endpoints) != i {

@@ -190,7 +190,7 @@ func (v *Village) answer(ctx context.Context, r care.Reaction, c protocol.Change
 func (v *Village) gather(writes []protocol.Write) {
 	for _, w := range writes {
 		var s appointment.Slot
-		if w.Ref.Kind == appointment.KindSlot && protocol.Decode(w.Value, &s) == nil && s.State == appointment.SlotFree && s.Holder == v.site && s.Start.After(v.now.AddDate(0, 0, 3)) {
+		if w.Ref.Kind == appointment.KindSlot && w.Decode(&s) == nil && s.State == appointment.SlotFree && s.Holder == v.site && s.Start.After(v.now.AddDate(0, 0, 3)) {
 			v.slots = append(v.slots, w.Ref.ID)
 		}
 	}

@@ -132,7 +132,7 @@ func TestSampleCountySettlesAVisitByInsurance(t *testing.T) {
 		}
 		link, err := press(visitPage, "prescription.checkout", tender).Link("/prescription/sale/")
 		check(err)
-		return billing.OrderPath(care.OrderID(billing.BillRef(care.ID(note)))), link.Href
+		return billing.OrderPath(care.OrderID(billing.BillKind.Ref(care.ID(note)))), link.Href
 	}
 
 	order, sale := visit(map[string]string{"paid": billing.SoldCash})

@@ -118,7 +118,7 @@ func (c *county) sign(at *place, who care.Actor, ref protocol.Ref, as string) {
 
 func read[T any](at *place, kind protocol.Kind, id care.ID) (v T) {
 	at.Look(func(r protocol.Reader) (err error) {
-		v, err = care.ReadOrNone[T](r, protocol.Ref{Kind: kind, ID: id})
+		v, err = care.ReadOrNone(r, care.As[T](kind), id)
 		return err
 	})
 	return v
@@ -126,7 +126,7 @@ func read[T any](at *place, kind protocol.Kind, id care.ID) (v T) {
 
 func all[T any](at *place, kind protocol.Kind, index string, match ...string) (found []care.Found[T]) {
 	at.Look(func(r protocol.Reader) (err error) {
-		found, err = care.All[T](r, protocol.Query{Kind: kind, Index: index, Match: match})
+		found, err = care.All(r, care.As[T](kind), protocol.Query{Kind: kind, Index: index, Match: match})
 		return err
 	})
 	return found
@@ -174,7 +174,7 @@ func (c *county) book(at *place, p care.Actor, doctor care.ID) protocol.Ref {
 			slot = s.Ref.ID
 		}
 	}
-	return appointment.AppointmentRef(c.do(at, p, "appointment.book", appointment.Booking{Person: p.ID, Slot: slot}))
+	return appointment.AppointmentKind.Ref(c.do(at, p, "appointment.book", appointment.Booking{Person: p.ID, Slot: slot}))
 }
 
 func (c *county) order(at *place, p care.Actor) protocol.Ref {
@@ -188,7 +188,7 @@ func (c *county) order(at *place, p care.Actor) protocol.Ref {
 	}
 	now := c.Now()
 	c.do(at, p, "order.submit", form{"id": id, "start": time.Date(now.Year(), now.Month(), now.Day()+3, 8, 0, 0, 0, care.Zone)})
-	return servicerequest.Ref(id)
+	return servicerequest.RequestKind.Ref(id)
 }
 
 func (c *county) ask(at *place, p care.Actor, doctor care.ID) protocol.Ref {
@@ -205,7 +205,7 @@ func (c *county) draft(at *place, p care.Actor) protocol.Ref {
 		"diagnosis": "过敏性鼻炎", "code": "J30.4", "plan": "戴口罩。",
 	})
 	id := c.do(at, at.doctor, "prescription.compose", caretest.NewOrder(note, nil, at.Row(caretest.Daily("loratadine-10", "10", 6))))
-	return chart.PrescriptionRef(id)
+	return chart.PrescriptionKind.Ref(id)
 }
 
 // prescribe also has it reviewed, if the uplink allows.

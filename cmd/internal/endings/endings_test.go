@@ -263,7 +263,7 @@ func TestMedicineDispensedOfflineAfterTheEndingStaysCharged(t *testing.T) {
 	c.do(c.v01, c.v01.doctor, "prescription.hand-out", c.v01.AtCounter(c.v01.doctor, slip))
 	c.v01.Restore()
 	c.Settle()
-	bill := c.invoice(billing.BillRef(read[chart.Prescription](c.v01, rx.Kind, rx.ID).Note))
+	bill := c.invoice(billing.BillKind.Ref(read[chart.Prescription](c.v01, rx.Kind, rx.ID).Note))
 	c.want("the visit's bill", bill.State(), billing.OrderPaid)
 	c.want("it holds the medicine", slices.ContainsFunc(bill.Items, func(item billing.ChargeItem) bool {
 		return strings.Contains(item.Name, "氯雷他定")
@@ -293,11 +293,11 @@ func TestAnEndingReachesARecordThatIsLinkedLater(t *testing.T) {
 		c.Settle()
 		c.want("before the link", booking(c.hq, visit).State, appointment.Booked)
 		link := care.Same{Person: booked.ID, Other: ended.ID, On: true, At: c.Now()}
-		c.hq.Seed(care.SameRef(ended.ID), booked.ID, &link)
+		c.hq.Seed(care.SameKind.Ref(ended.ID), booked.ID, &link)
 		c.Settle()
 		c.want(string(cause)+" after the link", booking(c.hq, visit).State, appointment.Cancelled)
 		link.On = false
-		c.hq.Seed(care.SameRef(ended.ID), booked.ID, &link)
+		c.hq.Seed(care.SameKind.Ref(ended.ID), booked.ID, &link)
 		c.Settle()
 		c.want(string(cause)+" after separating", len(tasks(c.v01, care.Doctor, ending.TaskReason)), 1)
 	}
@@ -309,7 +309,7 @@ func TestAnEndingIsTakenBack(t *testing.T) {
 		p := c.register(c.v01, "林示甲")
 		register := c.do(c.v01, c.v01.doctor, "followup.enrol", form{"person": p.ID, "condition": followup.Hypertension})
 		course := chart.MedicationStatement{Person: p.ID, From: c.day(0), Until: c.day(9), Times: []string{"08:00"}}
-		c.v01.Seed(chart.MedicationStatementRef("course"), p.ID, &course)
+		c.v01.Seed(chart.MedicationStatementKind.Ref("course"), p.ID, &course)
 		visit := c.book(c.v01, p, "d01")
 		active := func() [2]bool {
 			return [2]bool{

@@ -189,7 +189,7 @@ func (h *history) checkCommitments() {
 			if s.Value.State != appointment.SlotBooked {
 				continue
 			}
-			if a := booking(h.hq, appointment.AppointmentRef(s.Value.Appointment)); !a.Holding() {
+			if a := booking(h.hq, appointment.AppointmentKind.Ref(s.Value.Appointment)); !a.Holding() {
 				h.t.Errorf("slot %s at %s is kept for a booking that is %s", s.Ref.ID, s.Value.Holder, a.State)
 			}
 		}

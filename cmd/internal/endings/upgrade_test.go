@@ -15,7 +15,7 @@ import (
 func (c *county) suspendAsReleased(id care.ID) {
 	member := read[care.StaffMember](c.hq, care.KindStaff, id)
 	member.Suspended = true
-	c.hq.Seed(care.StaffRef(id), "", &member)
+	c.hq.Seed(care.StaffKind.Ref(id), "", &member)
 }
 
 func (c *county) lists(pass string, ref protocol.Ref) bool {
@@ -53,7 +53,7 @@ func TestStoredEndingsWaitForTheUpgradeToFinish(t *testing.T) {
 	c.want("after a stored ending", booking(c.hq, old).State, appointment.Booked)
 	c.want("the preview has it", c.lists("ending.stored", old), true)
 	c.want("the preview has the suspended doctor's booking", c.lists("ending.stored", kept), false)
-	c.want("the preview has her account", c.lists("ending.suspensions", care.StaffRef("d02")), true)
+	c.want("the preview has her account", c.lists("ending.suspensions", care.StaffKind.Ref("d02")), true)
 
 	c.FinishUpgrade()
 	c.want("once finished", booking(c.hq, old).State, appointment.Cancelled)
@@ -68,7 +68,7 @@ func TestStoredEndingsWaitForTheUpgradeToFinish(t *testing.T) {
 func TestWhatWasCancelledForASuspensionIsListedAndLeftAlone(t *testing.T) {
 	c := newCounty(t, services)
 	visit := c.book(c.v01, c.register(c.v01, "林示甲"), "d01")
-	session := appointment.SessionRef(c.sessions["d01"])
+	session := appointment.SessionKind.Ref(c.sessions["d01"])
 	c.Chores()
 	c.BeforeUpgrade(func() {
 		c.suspendAsReleased("d01")

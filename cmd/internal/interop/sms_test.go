@@ -22,7 +22,7 @@ func letterFor(t *testing.T, gateway *sms.Gateway, text string) (letter connect.
 	notify := care.Do(care.Action{Name: "test.notify", Roles: []care.Role{care.System}, Purpose: care.ForNotice},
 		func(d *care.Deed, _ struct{}) error {
 			person := care.Person{Name: "测试甲", Phone: "13800005678", Notices: care.NoticeWishes{SMS: true}}
-			if _, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef("p1"), Subject: "p1"}, &person); err != nil {
+			if _, err := care.Write(d, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref("p1"), Subject: "p1"}, &person); err != nil {
 				return err
 			}
 			return care.Notify(d, notice)

@@ -12,7 +12,7 @@ import (
 
 // mayScan lists the files that work with Reader.Scan and Query.Limit themselves.
 var mayScan = map[string]string{
-	"protocol/care/list.go":                          "defines the reads that everything else uses",
+	"protocol/care/collection_scan.go":               "defines the reads that everything else uses",
 	"protocol/care/access_clearance.go":              "forwards a scan, checking clearance",
 	"protocol/care/access_guard.go":                  "forwards a scan, applying the access rule",
 	"protocol/care/caretest/collect.go":              "lets tests see what a plain scan gives",

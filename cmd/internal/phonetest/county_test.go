@@ -151,10 +151,10 @@ func (c *county) seedHospital() {
 	for _, item := range []string{"consult", "interpretation", "prescription", "report", appointment.Item, billing.PaymentItem} {
 		c.centre.Seed(care.ItemRef(item), "", &care.Item{State: care.ItemOnline})
 	}
-	c.centre.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县人民医院"})
+	c.centre.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县人民医院"})
 	c.centre.Seed(protocol.Ref{Kind: "department", ID: "c1-03"}, "", form{"org": "c1", "code": "03", "name": "内科"})
 	c.centre.Seed(billing.PriceRef("c1", "revisit"), "", &billing.Price{Code: "online-renewal", Fen: 1000})
-	c.centre.Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{
+	c.centre.Seed(care.StaffKind.Ref(doctor.ID), "", &care.StaffMember{
 		Name: "曾内科", Roles: []care.Role{doctor.Role}, Organisation: "c1", Department: "c1-03", Title: "231", Since: 2001,
 	})
 	c.centre.Seed(care.StaffDossier(doctor.ID), "", &care.Dossier{Papers: []care.Paper{{Sort: care.Online, Organisation: "c1", From: "2020-01-01"}}})
@@ -173,7 +173,7 @@ const secretMedicine, secretDisease = "依非韦伦片", "艾滋病"
 func (c *county) seedRecords() {
 	her := c.mother.ID
 	for id, name := range map[care.ID]string{"t1": "氨氯地平片", "t2": "二甲双胍片", "t3": secretMedicine} {
-		c.centre.Seed(chart.MedicationStatementRef(id), her, &chart.MedicationStatement{
+		c.centre.Seed(chart.MedicationStatementKind.Ref(id), her, &chart.MedicationStatement{
 			Person: her, Name: name, Amount: "1 片", Dosage: chart.Dosage{Often: chart.Frequencies[0].Code, Days: 28},
 			Until: c.day(4), At: c.Now().AddDate(0, 0, -24),
 		})
@@ -193,7 +193,7 @@ func (c *county) seedRecords() {
 				Status: diagnosticreport.Final, Items: []diagnosticreport.Item{{Code: "HGB", Name: "血红蛋白", Value: "108", Unit: "g/L", Range: "115-150"}},
 			},
 		})
-		draft := protocol.Draft{Ref: diagnosticreport.Ref(id), Subject: her, Value: value}
+		draft := protocol.Draft{Ref: diagnosticreport.ReportKind.Ref(id), Subject: her, Value: value}
 		if id == "r2" {
 			draft.Class = protocol.ClassSensitive
 		}
@@ -216,7 +216,7 @@ func (c *county) entrust() {
 // code is the sign-in code that a resident was sent.
 func (c *county) code(who resident) (code string) {
 	c.centre.Look(func(r protocol.Reader) error {
-		all, err := care.All[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(who.ID)}})
+		all, err := care.All(r, care.NoticeKind, care.NoticesByPerson.For(who.ID))
 		for _, n := range all {
 			if text, _ := n.Value.SMSText(r); !n.Value.Until.IsZero() {
 				code = regexp.MustCompile(`\d{6}`).FindString(text)

@@ -71,7 +71,7 @@ func portalTLS(t *testing.T) (config *tls.Config, root, leaf string) {
 func roundCounty(t *testing.T) *county {
 	w := caretest.New(t, roster.Services()...)
 	c := &county{World: w, t: t, centre: w.County(), station: w.Station("v01")}
-	c.centre.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
+	c.centre.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
 	c.do(c.centre, care.Machine("setup"), "identity.enrol-staff", identity.Enrolment{
 		ID:           villageDoctor.ID,
 		Name:         "李示例",
@@ -191,7 +191,7 @@ func (p *phone) visitHome(noSignal *atomic.Bool) {
 	noSignal.Store(false)
 	p.until("dispatchEvent(new Event('online')) && document.querySelector('[data-receipt=filed]')")
 	p.centre.Look(func(r protocol.Reader) error {
-		open, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{"p1", "open"}})
+		open, err := care.All(r, care.TaskKind, care.TasksByPerson.Where("p1", "open"))
 		if len(open) != 1 || !care.TaskTypesOf(roster.Services()).Rings(open[0].Value) {
 			p.t.Errorf("the open tasks are %+v, want one alarm", open)
 		}

@@ -326,8 +326,8 @@ func TestUploadOnTheDeskAndInThePortal(t *testing.T) {
 	tab, c := webtest.Browser(t, width, height), newCounty(t)
 	const id = "case1"
 	villageDoctor := caretest.Staff("vd1", care.Doctor)
-	c.centre.Seed(care.StaffRef(villageDoctor.ID), "", &care.StaffMember{Name: "林村医", Roles: []care.Role{care.Doctor}})
-	c.centre.Seed(consultation.Ref(id), c.mother.ID, &consultation.Case{
+	c.centre.Seed(care.StaffKind.Ref(villageDoctor.ID), "", &care.StaffMember{Name: "林村医", Roles: []care.Role{care.Doctor}})
+	c.centre.Seed(consultation.CaseKind.Ref(id), c.mother.ID, &consultation.Case{
 		ID: id, Type: consultation.Question, Person: c.mother.ID, Site: "v01", Terms: "1", Doctor: doctor.ID,
 		State: consultation.Active, At: c.Now(), Queued: c.Now(), Accepted: c.Now(), Answered: c.Now(),
 	})

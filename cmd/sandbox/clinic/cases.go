@@ -180,7 +180,7 @@ func (r *run) lifeEvent(v *visit, d dice) {
 		return
 	}
 	var p care.Person
-	r.read(doctor.site, care.ResidentRef(v.patient.id), &p)
+	r.read(doctor.site, care.ResidentKind.Ref(v.patient.id), &p)
 	twin, err := r.do(doctor.site, doctor.Actor, "identity.register", input{"name": p.Name, "sex": p.Sex, "birth": p.Birth, "another": true})
 	if !r.accepted(err) {
 		return

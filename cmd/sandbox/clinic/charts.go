@@ -51,7 +51,7 @@ func (r *run) enter(v *visit, action protocol.ActionName, in input) {
 
 func (r *run) correctResults(v *visit, text string) {
 	var note chart.NoteText
-	r.read(r.doctorOf(v).site, chart.VisitRef(care.ID(v.note)), &note)
+	r.read(r.doctorOf(v).site, chart.VisitNoteKind.Ref(care.ID(v.note)), &note)
 	note.Results = text
 	in := input{"note": v.note, "why": filler, "code": note.Code}
 	for _, section := range chart.NoteSections {
@@ -69,7 +69,7 @@ func (r *run) confirmResult(v *visit, d dice) {
 
 func (r *run) isWoman(p *patient) bool {
 	var who care.Person
-	r.read(r.stations()[p.station], care.ResidentRef(p.id), &who)
+	r.read(r.stations()[p.station], care.ResidentKind.Ref(p.id), &who)
 	return who.Sex == "2"
 }
 
@@ -79,7 +79,7 @@ func (r *run) voidVisit(v *visit, d dice) {
 		return
 	}
 	doctor := r.doctorOf(v)
-	offers := r.open(doctor, care.RetractionPath(chart.VisitRef(care.ID(v.note)))).offering("correction.withdraw")
+	offers := r.open(doctor, care.RetractionPath(chart.VisitNoteKind.Ref(care.ID(v.note)))).offering("correction.withdraw")
 	if len(offers) == 0 {
 		r.fail("dead-end/void", v, "the page offers no void")
 		return

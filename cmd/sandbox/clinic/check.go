@@ -164,7 +164,7 @@ func (r *run) checkAllergy(e *event, rx string) {
 // noteUnheardTests stops the penicillin of a hand-over whose site has yet to hear of a positive skin test.
 func (r *run) noteUnheardTests(e *event) {
 	for _, s := range e.visit.sales {
-		isSale := func(w protocol.Write) bool { return w.Ref == billing.SaleRef(care.ID(s.id)) }
+		isSale := func(w protocol.Write) bool { return w.Ref == billing.SaleKind.Ref(care.ID(s.id)) }
 		if s.rx == nil || !slices.ContainsFunc(e.change.Writes, isSale) {
 			continue
 		}
@@ -182,7 +182,7 @@ func (r *run) testStops(test *event, v *visit, rx *request) bool {
 	}
 	var paper chart.Prescription
 	var reading chart.SkinTest
-	r.read(r.doctorOf(v).site, chart.PrescriptionRef(care.ID(rx.id)), &paper)
+	r.read(r.doctorOf(v).site, chart.PrescriptionKind.Ref(care.ID(rx.id)), &paper)
 	r.read(test.user.site, test.change.About(), &reading)
 	return test.get("prescription") == rx.id || !reading.At.Before(paper.At)
 }
@@ -209,7 +209,7 @@ func (r *run) holds(s *site, kind protocol.Kind, id string) (there bool) {
 // checkIdentity holds that nothing at the counter is entitled to change a telephone or a home station.
 func (r *run) checkIdentity(v *visit) {
 	var p care.Person
-	r.read(r.county(), care.ResidentRef(v.patient.id), &p)
+	r.read(r.county(), care.ResidentKind.Ref(v.patient.id), &p)
 	if p.Phone != "" || p.Home != r.doctorOf(v).site.name {
 		r.fail("identity/changed", v, "the patient's telephone or home station has changed")
 	}
@@ -221,7 +221,7 @@ func (r *run) tasksOf(u user) (out []care.Task) {
 		at = u.site.name
 	}
 	r.stop(r.view(u.site, func(reader protocol.Reader) error {
-		found, err := care.All[care.Task](reader, care.OpenTasksOf(u.Role, at))
+		found, err := care.All(reader, care.TaskKind, care.OpenTasksOf(u.Role, at))
 		for i := range found {
 			out = append(out, found[i].Value)
 		}

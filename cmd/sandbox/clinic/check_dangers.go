@@ -25,10 +25,10 @@ const longTermDays = 28
 
 var dangerTasks = []string{allergyTask, callBackTask, recallTask, stoppedBatchTask, readingTask, unsavedTask}
 
-func taskRef(id string) protocol.Ref { return protocol.Ref{Kind: care.KindTask, ID: care.ID(id)} }
+func taskRef(id string) protocol.Ref { return care.TaskKind.Ref(care.ID(id)) }
 
 func observationRef(id string) protocol.Ref {
-	return protocol.Ref{Kind: observation.KindObservation, ID: care.ID(id)}
+	return observation.ObservationKind.Ref(care.ID(id))
 }
 
 // checkStep runs after every step, once the connected sites have synced.
@@ -45,7 +45,7 @@ func (r *run) checkStep() {
 // openTasks lists a site's open tasks for a role that have one of the reasons.
 func (r *run) openTasks(s *site, role care.Role, reasons ...string) (out []care.Found[care.Task]) {
 	r.stop(r.view(s, func(reader protocol.Reader) (err error) {
-		out, err = care.All[care.Task](reader, care.OpenTasksOf(role, ""))
+		out, err = care.All(reader, care.TaskKind, care.OpenTasksOf(role, ""))
 		return err
 	}))
 	return slices.DeleteFunc(out, func(t care.Found[care.Task]) bool { return !slices.Contains(reasons, t.Value.Reason) })

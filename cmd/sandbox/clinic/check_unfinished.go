@@ -111,7 +111,7 @@ func (r *run) checkPickUpIsListed(v *visit, rx *request) {
 	}
 	u := r.cashiers()[i]
 	var person care.Person
-	r.read(r.doctorOf(v).site, care.ResidentRef(v.patient.id), &person)
+	r.read(r.doctorOf(v).site, care.ResidentKind.Ref(v.patient.id), &person)
 	for _, address := range []string{"/prescription/counter", "/prescription/shipments"} {
 		for table := range r.open(u, address).all("tbody") {
 			if strings.Contains(table.text(), person.Name) {

@@ -239,14 +239,14 @@ func (st *stage) lookUp(s *site, name string, names map[string]string) (value st
 			}
 			value = rec.Head().String()
 		case "free":
-			q := protocol.Query{Kind: appointment.KindSlot, Index: "holder", Match: []string{string(s.name), string(appointment.SlotFree)}}
-			free, err := care.All[appointment.Slot](r, q)
+			q := appointment.SlotsByHolder.Where(string(s.name), string(appointment.SlotFree))
+			free, err := care.All(r, appointment.SlotKind, q)
 			if len(free) > 0 {
 				value = string(free[0].Ref.ID)
 			}
 			return err
 		case "open-task":
-			open, err := care.All[care.Task](r, care.OpenTasksOf(care.Doctor, ""))
+			open, err := care.All(r, care.TaskKind, care.OpenTasksOf(care.Doctor, ""))
 			if len(open) > 0 {
 				value = string(open[len(open)-1].Ref.ID)
 			}

@@ -136,7 +136,7 @@ func (st *stage) addressee(t care.Task) user {
 // checkMet lists what must never be so after the sites have met.
 func (st *stage) checkMet(before, got *outcome) (faults []string) {
 	var p care.Person
-	st.read(st.county(), care.ResidentRef(st.person), &p)
+	st.read(st.county(), care.ResidentKind.Ref(st.person), &p)
 	if p.Home == "v01" {
 		if d := difference(st.outcomeAt(st.at("v01")).facts, got.facts); d != "" {
 			faults = append(faults, "the home station differs: "+d)
@@ -187,7 +187,7 @@ func (st *stage) canFinish(t care.Found[care.Task]) error {
 func (st *stage) callBack(t care.Found[care.Task]) error {
 	u := st.addressee(t.Value)
 	var patient care.Person
-	st.read(u.site, care.ResidentRef(t.Value.Person), &patient)
+	st.read(u.site, care.ResidentKind.Ref(t.Value.Person), &patient)
 	item := &page{user: u, address: "/today/own/" + string(t.Ref.ID)}
 	if err := st.render(item); err != nil {
 		return err

@@ -93,7 +93,7 @@ func (st *stage) readSummary(r protocol.Reader, o *outcome) {
 
 func (st *stage) readWork(r protocol.Reader, o *outcome) {
 	for _, role := range care.Staff {
-		open, err := care.All[care.Task](r, care.OpenTasksOf(role, ""))
+		open, err := care.All(r, care.TaskKind, care.OpenTasksOf(role, ""))
 		must(st.t, err)
 		for _, t := range open {
 			name := t.Value.Reason
@@ -106,7 +106,7 @@ func (st *stage) readWork(r protocol.Reader, o *outcome) {
 			}
 		}
 	}
-	n, err := care.Tally(r, protocol.Query{Kind: payment.KindDifference, Index: "state", Match: []string{"open"}})
+	n, err := care.Tally(r, payment.DifferencesByState.Where("open"))
 	must(st.t, err)
 	o.work = append(o.work, slices.Repeat([]string{"finance-worklist"}, n)...)
 }

@@ -26,8 +26,8 @@ func (n *interruptions) look() {
 		care.Finance, care.Scheduler, care.Supervisor, care.Security, care.Operator) {
 		n.stop(n.view(n.county(), func(reader protocol.Reader) error {
 			for _, state := range []string{"open", "done"} {
-				q := protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), state}}
-				found, err := care.All[care.Task](reader, q)
+				q := care.TasksByFor.Where(string(role), state)
+				found, err := care.All(reader, care.TaskKind, q)
 				if err != nil {
 					return err
 				}

@@ -264,7 +264,7 @@ func (r *run) read(s *site, ref protocol.Ref, into any) {
 		if err != nil {
 			return fmt.Errorf("read %s: %w", ref.Kind, err)
 		}
-		return protocol.Decode(rec.Head().Value, into)
+		return rec.Head().Decode(into)
 	}))
 }
 

@@ -93,7 +93,7 @@ func (x *expectation) signNotes() {
 	for _, n := range x.shared() {
 		in := input{"kind": chart.KindVisitNote, "id": n.note, "as": "author"}
 		x.stop(x.view(x.doctorOf(n.visit).site, func(r protocol.Reader) error {
-			heads, err := r.Heads(chart.VisitRef(care.ID(n.note)))
+			heads, err := r.Heads(chart.VisitNoteKind.Ref(care.ID(n.note)))
 			if err == nil {
 				in["revision"] = heads[0].String()
 			}
@@ -222,7 +222,7 @@ func (x *expectation) protect(v *visit, d dice) {
 	}
 	in, n := input{"note": v.note}, x.noteOf(v)
 	x.stop(x.view(x.doctorOf(v).site, func(r protocol.Reader) error {
-		record, err := r.Get(chart.VisitRef(care.ID(v.note)))
+		record, err := r.Get(chart.VisitNoteKind.Ref(care.ID(v.note)))
 		if err == nil {
 			in["revision"] = record.Head().Rev.String()
 		}
@@ -248,7 +248,7 @@ func (x *expectation) duplicate(v *visit, _ dice) {
 		return
 	}
 	var p care.Person
-	x.read(x.doctorOf(v).site, care.ResidentRef(v.patient.id), &p)
+	x.read(x.doctorOf(v).site, care.ResidentKind.Ref(v.patient.id), &p)
 	twin, ok := x.act(v, "identity.register", input{"name": p.Name, "sex": p.Sex, "birth": p.Birth, "another": true})
 	if !ok {
 		return

@@ -146,7 +146,7 @@ func (s *Station) await(ctx context.Context, met func(protocol.Reader) (bool, er
 // readAt gives the zero value for a record that the station lacks.
 func readAt[T any](ctx context.Context, s *Station, ref protocol.Ref) (v T, err error) {
 	err = s.Store.View(ctx, func(r protocol.Reader) (err error) {
-		v, err = care.ReadOrNone[T](r, ref)
+		v, err = care.ReadOrNone(r, care.As[T](ref.Kind), ref.ID)
 		return err
 	})
 	if err != nil {

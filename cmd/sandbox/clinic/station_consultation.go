@@ -23,20 +23,20 @@ func (s *Station) Ask(ctx context.Context, p Patient, doctor care.ID) (care.ID, 
 	if err != nil {
 		return "", err
 	}
-	c, err := readAt[consultation.Case](ctx, s, consultation.Ref(id))
+	c, err := readAt[consultation.Case](ctx, s, consultation.CaseKind.Ref(id))
 	if err != nil {
 		return "", err
 	}
 	if c.Fen == 0 {
 		return id, nil
 	}
-	_, err = s.do(ctx, s.Doctor, "payment.cash", input{"order": care.OrderID(consultation.Ref(id)), "shown": c.Fen})
+	_, err = s.do(ctx, s.Doctor, "payment.cash", input{"order": care.OrderID(consultation.CaseKind.Ref(id)), "shown": c.Fen})
 	return id, err
 }
 
 // AwaitAnswer returns when the note that closes a case has reached the station.
 func (s *Station) AwaitAnswer(ctx context.Context, id care.ID) error {
-	err := s.await(ctx, func(r protocol.Reader) (bool, error) { return care.Exists(r, chart.VisitRef(id)) })
+	err := s.await(ctx, func(r protocol.Reader) (bool, error) { return care.Exists(r, chart.VisitNoteKind.Ref(id)) })
 	if err != nil {
 		return fmt.Errorf("await the answer to a consultation at %s: %w", s.Site, err)
 	}

@@ -123,7 +123,7 @@ func (e *Encounter) sign(ctx context.Context) error {
 }
 
 func (e *Encounter) reviewRef() protocol.Ref {
-	return protocol.Ref{Kind: medicationrequest.KindReview, ID: e.Prescription}
+	return medicationrequest.ReviewKind.Ref(e.Prescription)
 }
 
 // prescriptionIn finds the prescription among the records that a form signs.
@@ -159,7 +159,7 @@ func (e *Encounter) reviewed(r protocol.Reader) (bool, error) {
 	if e.Prescription == "" {
 		return true, nil
 	}
-	review, err := care.ReadOrNone[medicationrequest.Review](r, e.reviewRef())
+	review, err := care.ReadOrNone(r, medicationrequest.ReviewKind, e.reviewRef().ID)
 	return review.State == medicationrequest.Good, err
 }
 

@@ -66,7 +66,7 @@ func TestHospitalFindsWhatWasChosenElsewhere(t *testing.T) {
 	st := countyPrescribed(t, "choose-here")
 	u, code := user{checker, st.county()}, st.names["drug-right"]
 	var patient care.Person
-	st.read(st.county(), care.ResidentRef(st.person), &patient)
+	st.read(st.county(), care.ResidentKind.Ref(st.person), &patient)
 	st.expectPage(u, "/prescription/counter", "现在没有人等取药")
 	st.expectPage(u, "/prescription/counter?name=nobody", "没有待取的处方")
 	st.expectPage(u, "/prescription/counter?code="+prescriptiontest.PickupNumber(code), patient.Name)

@@ -22,8 +22,8 @@ func (r *run) hireTeam() {
 		u := r.teamMember(role)
 		_, err := r.county().store.Do(r.ctx, order, func(tx protocol.Tx) error {
 			member := care.StaffMember{Name: "示例员工", Organisation: care.ID(placeOf(u)), Roles: care.Roles(role)}
-			draft := protocol.Draft{Ref: care.StaffRef(u.ID), Scopes: []protocol.Scope{protocol.CatalogueScope}}
-			_, err := care.Write(tx, draft, &member)
+			draft := protocol.Draft{Ref: care.StaffKind.Ref(u.ID), Scopes: []protocol.Scope{protocol.CatalogueScope}}
+			_, err := care.Write(tx, care.StaffKind, draft, &member)
 			return err
 		})
 		r.stop(err)

@@ -82,7 +82,7 @@ func (r *run) moveVisit(v *visit, d dice) {
 	}
 	wrong, right := v.patient, &r.patients[at]
 	facts := r.enterFacts(v, d)
-	page := r.open(r.doctorOf(v), care.RetractionPath(chart.VisitRef(care.ID(v.note)))+"?to="+string(right.id))
+	page := r.open(r.doctorOf(v), care.RetractionPath(chart.VisitNoteKind.Ref(care.ID(v.note)))+"?to="+string(right.id))
 	offers := page.offering("correction.withdraw")
 	if len(offers) == 0 {
 		r.fail("dead-end/move", v, "the page offers no move %s", page.refusal)

@@ -13,7 +13,9 @@ import (
 )
 
 // feePath is the order page of a case.
-func feePath(id string) string { return billing.OrderPath(care.OrderID(consultation.Ref(care.ID(id)))) }
+func feePath(id string) string {
+	return billing.OrderPath(care.OrderID(consultation.CaseKind.Ref(care.ID(id))))
+}
 
 // pay has the villager pay an order with WeChat Pay, and expects the providers to keep the amount. They confirm by a
 // link on the phone, and by a QR code at the kiosk.

@@ -28,7 +28,7 @@ func sheetPath(rx string) string  { return "/prescription/sheet/" + rx }
 func placesPath(rx string) string { return "/prescription/places/" + rx }
 
 func medicineFeePath(rx string) string {
-	return billing.OrderPath(care.OrderID(chart.PrescriptionRef(care.ID(rx))))
+	return billing.OrderPath(care.OrderID(chart.PrescriptionKind.Ref(care.ID(rx))))
 }
 
 // discharge has the hospital send the villager's discharge summary, which diagnoses hypertension.
@@ -188,6 +188,6 @@ func (e *episode) dispenseOffline() string {
 	e.As(pharmacist).Sees("/prescription/queue", "未经药师审核")
 	e.Sign(pharmacist, chart.KindPrescription, rx)
 	desk.Sees(sheetPath(rx), "补审通过")
-	e.As("finance").Sees(billing.OrderPath(care.OrderID(billing.BillRef(care.ID(note)))), "缴费成功")
+	e.As("finance").Sees(billing.OrderPath(care.OrderID(billing.BillKind.Ref(care.ID(note)))), "缴费成功")
 	return "labelled as not yet reviewed until the pharmacist signed"
 }

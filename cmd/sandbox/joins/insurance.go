@@ -38,7 +38,7 @@ func (r *run) insuranceSteps() []scripted.Step {
 func (r *run) visit(v *insuredVisit, tender fields) func() {
 	return func() {
 		id := care.ID(r.writeNote(1, "L50.9"))
-		v.page, v.order = "/visit/note/"+string(id), billing.OrderPath(care.OrderID(billing.BillRef(id)))
+		v.page, v.order = "/visit/note/"+string(id), billing.OrderPath(care.OrderID(billing.BillKind.Ref(id)))
 		r.submit(doctor, v.page, "prescription.checkout", tender)
 	}
 }

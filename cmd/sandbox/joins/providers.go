@@ -75,7 +75,7 @@ func (r *run) payment(meanwhile ...func()) func() {
 	return func() {
 		p := r.submit(kiosk, "/consult/ask/d01", "consult.ask", fields{"text": "小腿有点痒", "allergies": "无", "agreed": "true"})
 		id := r.AtKiosk().DenyDanger(p).ID()
-		order := billing.OrderPath(care.OrderID(consultation.Ref(care.ID(id))))
+		order := billing.OrderPath(care.OrderID(consultation.CaseKind.Ref(care.ID(id))))
 		r.pay(order, meanwhile...)
 		r.sees(kiosk, order, "缴费成功")
 		r.submit(kiosk, "/consult/case/"+id, "consult.cancel", nil)

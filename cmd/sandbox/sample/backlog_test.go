@@ -30,7 +30,7 @@ func TestListsReadNoOpenTasksOfOtherTypes(t *testing.T) {
 	for n := range backlog {
 		_, err := c.county.store.Do(c.ctx, order, func(tx protocol.Tx) error {
 			task := care.Task{Reason: "other", For: care.Doctor, Site: protocol.County, State: "open", Opened: c.now}
-			_, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: care.KindTask, ID: care.ID(fmt.Sprint("t", n))}}, &task)
+			_, err := care.Write(tx, care.TaskKind, protocol.Draft{Ref: protocol.Ref{Kind: care.KindTask, ID: care.ID(fmt.Sprint("t", n))}}, &task)
 			return err
 		})
 		check(t, err)

@@ -26,7 +26,7 @@ func (h *history) ask(p *resident, q question) care.ID {
 
 func (h *history) requestRenewal(p *resident) {
 	h.openCase(p, "consult.renew", form{
-		"doctor": internist.ID, "text": "降压药快吃完了，想照原来的再开一次。", "documents": []string{chart.VisitRef(p.lastNote).String()},
+		"doctor": internist.ID, "text": "降压药快吃完了，想照原来的再开一次。", "documents": []string{chart.VisitNoteKind.Ref(p.lastNote).String()},
 		"allergies": p.allergies,
 	})
 }
@@ -34,7 +34,7 @@ func (h *history) requestRenewal(p *resident) {
 // openCase requests online care and pays for it, which puts the case in the doctor's queue.
 func (h *history) openCase(p *resident, action protocol.ActionName, in form) care.ID {
 	in["person"], in["agreed"] = p.ID, true
-	ref := consultation.Ref(h.do(p.home.site, p.Actor, action, in))
+	ref := consultation.CaseKind.Ref(h.do(p.home.site, p.Actor, action, in))
 	h.denyDanger(p.home.site, p.Actor)
 	h.pay(p, ref, read[consultation.Case](h, p.home.site, ref.Kind, ref.ID).Fen)
 	return ref.ID

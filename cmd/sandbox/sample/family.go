@@ -19,7 +19,7 @@ func (h *history) entrustDaughter() {
 	})
 	h.sync(h.stations...)
 	daughter.For, daughter.Method, daughter.Terminal = mother.ID, care.BySMS, care.PhoneTerminal
-	ref := consultation.Ref(h.do(h.county.site, daughter, "consult.ask", form{
+	ref := consultation.CaseKind.Ref(h.do(h.county.site, daughter, "consult.ask", form{
 		"person": mother.ID, "doctor": staff("county2").ID, "agreed": true, "allergies": mother.allergies,
 		"text": "我是她女儿，在外地。想给妈妈买个血压计，上臂式和手腕式哪种好？",
 	}))

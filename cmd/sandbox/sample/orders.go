@@ -35,7 +35,7 @@ func (h *history) placeOrder(p *resident, offering string) (id care.ID, slot tim
 		h.sign(h.county.site, internist, signed{order.KindApplication, id, "countersigner"})
 		h.sync(p.home)
 	}
-	h.pay(p, servicerequest.Ref(id), read[servicerequest.ServiceRequest](h, at, servicerequest.KindRequest, id).Fen)
+	h.pay(p, servicerequest.RequestKind.Ref(id), read[servicerequest.ServiceRequest](h, at, servicerequest.KindRequest, id).Fen)
 	return id, slot
 }
 

@@ -83,7 +83,7 @@ func (h *history) named(t *testing.T, name string) *resident {
 func (h *history) ward(t *testing.T, guardian *resident, name string) (care.ID, care.Person) {
 	t.Helper()
 	for _, found := range find[care.Relation](h, guardian.home.site, care.KindRelation, "guardian", string(guardian.ID)) {
-		ref := care.ResidentRef(found.Value.Ward)
+		ref := care.ResidentKind.Ref(found.Value.Ward)
 		if p := read[care.Person](h, guardian.home.site, ref.Kind, ref.ID); p.Name == name && found.Value.Guards() {
 			return ref.ID, p
 		}

@@ -213,7 +213,7 @@ func (h *history) view(at *site, look func(protocol.Reader) error) {
 
 func read[T any](h *history, at *site, kind protocol.Kind, id care.ID) (v T) {
 	h.view(at, func(r protocol.Reader) (err error) {
-		v, err = care.ReadOrNone[T](r, protocol.Ref{Kind: kind, ID: id})
+		v, err = care.ReadOrNone(r, care.As[T](kind), id)
 		return err
 	})
 	return v
@@ -221,7 +221,7 @@ func read[T any](h *history, at *site, kind protocol.Kind, id care.ID) (v T) {
 
 func find[T any](h *history, at *site, kind protocol.Kind, index string, match ...string) (all []care.Found[T]) {
 	h.view(at, func(r protocol.Reader) (err error) {
-		all, err = care.All[T](r, protocol.Query{Kind: kind, Index: index, Match: match})
+		all, err = care.All(r, care.As[T](kind), protocol.Query{Kind: kind, Index: index, Match: match})
 		return err
 	})
 	return all

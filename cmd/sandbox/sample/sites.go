@@ -238,8 +238,8 @@ func (s *site) skipFeed(ctx context.Context, follower string) error {
 		Actor: care.Machine("setup"), Action: "engine.progress", Purpose: care.ForOperations, Lane: protocol.Administrative,
 	}
 	_, err := s.store.Do(ctx, order, func(tx protocol.Tx) error {
-		draft := protocol.Draft{Ref: protocol.Ref{Kind: care.KindCursor, ID: care.ID(follower)}}
-		_, err := care.Write(tx, draft, &care.Progress{Follower: follower, Cursor: s.reacted, At: tx.Now()})
+		draft := protocol.Draft{Ref: care.CursorKind.Ref(care.ID(follower))}
+		_, err := care.Write(tx, care.CursorKind, draft, &care.Progress{Follower: follower, Cursor: s.reacted, At: tx.Now()})
 		return err
 	})
 	return err

@@ -29,7 +29,7 @@ func (w *world) keeps() {
 	w.t.Helper()
 	sessions := map[care.ID]bool{}
 	err := w.county.Store().View(context.Background(), func(r protocol.Reader) error {
-		all, err := caretest.Collect[appointment.Slot](r, protocol.Query{Kind: appointment.KindSlot, Index: "holder", Match: []string{string(protocol.County), string(appointment.SlotBlocking)}})
+		all, err := caretest.Collect[appointment.Slot](r, appointment.SlotsByHolder.Where(string(protocol.County), string(appointment.SlotBlocking)))
 		for _, s := range all {
 			if s.Value.Department == clinic {
 				sessions[s.Value.Session] = true
@@ -124,11 +124,11 @@ func (a *after) expect(booked map[care.ID]bool) {
 
 // visit reports whether the hospital has to hold a visit, and whether it said that it does.
 func (a *after) visit(r protocol.Reader, id care.ID) (due, taken bool, err error) {
-	v, rec, err := care.Read[appointment.Appointment](r, appointment.AppointmentRef(id))
+	v, rec, err := care.Read(r, appointment.AppointmentKind, id)
 	if err != nil {
 		return false, false, err
 	}
-	dep, _, err := care.Read[care.Department](r, care.DepartmentRef(v.Department))
+	dep, _, err := care.Read(r, care.DepartmentKind, v.Department)
 	if err != nil || !dep.Hospital || !v.Holding() {
 		return false, false, err
 	}

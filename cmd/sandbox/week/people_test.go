@@ -320,8 +320,7 @@ func (w *world) inDoubt(off time.Duration, c identity.Card, booking string) {
 func (w *world) forSale(after time.Duration) (slot care.ID) {
 	w.t.Helper()
 	err := w.db.View(w.t.Context(), func(r protocol.Reader) error {
-		found, err := caretest.Collect[appointment.Slot](r, protocol.Query{Kind: appointment.KindSlot, Index: "holder",
-			Match: []string{string(site), string(appointment.SlotFree)}, From: r.Now().Add(after)})
+		found, err := caretest.Collect[appointment.Slot](r, appointment.SlotsByHolder.Where(string(site), string(appointment.SlotFree)).Since(r.Now().Add(after)))
 		if len(found) > 0 {
 			slot = found[0].Ref.ID
 		}

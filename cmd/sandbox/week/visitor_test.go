@@ -50,7 +50,7 @@ func (w *world) comesFromElsewhere() {
 	w.exchange()
 	var ask away.Ask
 	err = w.db.View(context.Background(), func(r protocol.Reader) error {
-		all, err := caretest.Collect[away.Ask](r, protocol.Query{Kind: away.KindAsk, Index: "all"})
+		all, err := caretest.Collect[away.Ask](r, away.AllAsks)
 		if len(all) == 1 {
 			ask = all[0].Value
 		}

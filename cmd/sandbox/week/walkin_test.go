@@ -17,9 +17,9 @@ func (w *world) walkIns() {
 	w.t.Helper()
 	var open []care.Found[appointment.Session]
 	err := w.county.Store().View(context.Background(), func(r protocol.Reader) (err error) {
-		all, err := caretest.Collect[appointment.Session](r, protocol.Query{Kind: appointment.KindSession, Index: "all", From: time.Now(), To: time.Now().AddDate(0, 0, 7)})
+		all, err := caretest.Collect[appointment.Session](r, appointment.AllSessions.Since(time.Now()).Before(time.Now().AddDate(0, 0, 7)))
 		for _, s := range all {
-			dep, _, err := care.Read[care.Department](r, care.DepartmentRef(s.Value.Department))
+			dep, _, err := care.Read(r, care.DepartmentKind, s.Value.Department)
 			if err != nil {
 				return err
 			}

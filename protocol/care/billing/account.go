@@ -94,7 +94,7 @@ func (c *Charge) AddSale(s *NetSale) {
 
 // BillCharge prices the order of a Bill.
 func BillCharge(r protocol.Reader, id care.ID) (Charge, error) {
-	bill, _, err := care.Read[Bill](r, BillRef(id))
+	bill, _, err := care.Read(r, BillKind, id)
 	if err != nil {
 		return Charge{}, err
 	}
@@ -116,7 +116,7 @@ func BillCharge(r protocol.Reader, id care.ID) (Charge, error) {
 
 func (b *Bill) emptyCharge(id care.ID) Charge {
 	c := Charge{
-		About:     BillRef(id),
+		About:     BillKind.Ref(id),
 		Person:    b.Person,
 		Payee:     b.Place,
 		Title:     "门诊费用",
@@ -189,7 +189,7 @@ func DebtsOf(r protocol.Reader, roster []care.Service, person care.ID) (out []Mo
 	if err != nil {
 		return nil, err
 	}
-	debts, err := care.All[Debt](r, OpenDebts(r.Site()))
+	debts, err := care.All(r, DebtKind, OpenDebts(r.Site()))
 	if err != nil {
 		return nil, err
 	}

@@ -193,7 +193,7 @@ type Payment struct {
 
 var (
 	PaymentKind = care.Declare[Payment](KindPayment, protocol.ClassPersonal, protocol.RetainClinical,
-		care.Kind{Decider: care.Finance})
+		care.Kind{Subject: "person", Decider: care.Finance})
 	PaymentsByPerson  = PaymentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	PaymentsByOrder   = PaymentKind.Index(protocol.Index{Name: "order", Fields: []string{"order"}, Time: "at"})
 	PaymentsByActive  = PaymentKind.Index(protocol.Index{Name: "active", Fields: []string{"method", "active"}, Time: "at"})

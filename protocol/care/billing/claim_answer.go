@@ -31,11 +31,6 @@ var (
 	ClaimAnswersByQueried = ClaimAnswerKind.Index(protocol.Index{Name: "queried", Fields: []string{"person"}, Time: "queried"})
 )
 
-// ClaimAnswerRef names the answer about a payment.
-func ClaimAnswerRef(payment care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindClaimAnswer, ID: payment}
-}
-
 // LineVerdict is the insurer's answer about one fee line.
 type LineVerdict struct {
 	Code       string   `json:"code"`                // own code

@@ -33,10 +33,7 @@ type ClaimTerms struct {
 }
 
 var ClaimTermsKind = care.Declare[ClaimTerms](KindClaimTerms, protocol.ClassHealth, protocol.RetainClinical,
-	care.Kind{Decider: care.Finance})
-
-// ClaimTermsRef names the terms of an order.
-func ClaimTermsRef(order care.ID) protocol.Ref { return protocol.Ref{Kind: KindClaimTerms, ID: order} }
+	care.Kind{Subject: "person", Decider: care.Finance})
 
 // Same reports whether both would make the same claim.
 func (t *ClaimTerms) Same(other *ClaimTerms) bool {

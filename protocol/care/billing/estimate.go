@@ -39,7 +39,7 @@ type EstimateRequest struct {
 }
 
 var EstimateKind = care.Declare[EstimateRequest](KindEstimate, protocol.ClassHealth, protocol.RetainClinical,
-	care.Kind{Decider: care.Finance})
+	care.Kind{Subject: "person", Decider: care.Finance})
 
 // EstimateState is how far an Estimate has come.
 type EstimateState string
@@ -70,7 +70,7 @@ type Estimate struct {
 // AskEstimateOf has the county ask the insurer about a sale on a visit's bill, before it is made. For a form that
 // proposed the sale's lines, see EstimateRequest.Proposal.
 func AskEstimateOf(d *care.Deed, s *Sale, proposal uint32) error {
-	note, err := care.ReadOrNone[chart.Note](d, chart.VisitRef(s.Visit))
+	note, err := care.ReadOrNone(d, chart.VisitNoteKind, s.Visit)
 	if err != nil {
 		return err
 	}
@@ -91,7 +91,7 @@ func AskEstimateOf(d *care.Deed, s *Sale, proposal uint32) error {
 	if !v.Claimable() {
 		return protocol.Refuse("not-claimable", "这笔费用已经在办医保结算，或者不能用医保结算")
 	}
-	bill, err := care.ReadOrNone[Bill](d, BillRef(s.estimateKey()))
+	bill, err := care.ReadOrNone(d, BillKind, s.estimateKey())
 	if err != nil {
 		return err
 	}
@@ -115,10 +115,10 @@ func AskEstimateOf(d *care.Deed, s *Sale, proposal uint32) error {
 	if p.EstimateOf != s.Visit {
 		q.Visit = s.Visit
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindEstimate, ID: p.EstimateOf}, Subject: s.Person}, &q); err != nil {
+	if err := care.Put(d, EstimateKind, p.EstimateOf, &q); err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindPayment, ID: p.Number}, Subject: s.Person, Scopes: v.Scopes()}, &p)
+	_, err = care.Write(d, PaymentKind, protocol.Draft{Ref: PaymentKind.Ref(p.Number), Subject: s.Person, Scopes: v.Scopes()}, &p)
 	return err
 }
 
@@ -141,18 +141,18 @@ func (s *Sale) estimatedOrder(r protocol.Reader) (*Invoice, error) {
 
 // ReadEstimate gives a visit's estimate, or nil if there is none, it has expired, or the bill has changed since.
 func ReadEstimate(r protocol.Reader, visit care.ID) (*Estimate, error) {
-	q, err := care.ReadOrNone[EstimateRequest](r, protocol.Ref{Kind: KindEstimate, ID: visit})
+	q, err := care.ReadOrNone(r, EstimateKind, visit)
 	if err != nil {
 		return nil, err
 	}
 	if q.Payment == "" {
 		return nil, nil
 	}
-	p, err := care.ReadOrNone[Payment](r, protocol.Ref{Kind: KindPayment, ID: q.Payment})
+	p, err := care.ReadOrNone(r, PaymentKind, q.Payment)
 	if err != nil {
 		return nil, err
 	}
-	bill, err := care.ReadOrNone[Bill](r, BillRef(visit))
+	bill, err := care.ReadOrNone(r, BillKind, visit)
 	if err != nil {
 		return nil, err
 	}

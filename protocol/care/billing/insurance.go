@@ -67,7 +67,7 @@ func (v *Invoice) readDecision(r protocol.Reader) error {
 	if last == nil || last.State == PaymentPaid {
 		return nil
 	}
-	given, err := care.ReadOrNone[PayInstruction](r, protocol.Ref{Kind: KindPayInstruction, ID: last.Number})
+	given, err := care.ReadOrNone(r, PayInstructionKind, last.Number)
 	v.decisions = map[care.ID]string{last.Number: given.Code}
 	return err
 }

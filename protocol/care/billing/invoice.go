@@ -52,7 +52,7 @@ type Invoice struct {
 func ReadInvoice(r protocol.Reader, c Charge, also ...care.ID) (*Invoice, error) {
 	v := &Invoice{Charge: c, ID: care.OrderID(c.About)}
 	var err error
-	if v.Order, err = care.ReadOrNone[Order](r, protocol.Ref{Kind: KindOrder, ID: v.ID}); err != nil {
+	if v.Order, err = care.ReadOrNone(r, OrderKind, v.ID); err != nil {
 		return nil, err
 	}
 	if v.Payments, err = orderEntries[Payment](r, KindPayment, v.ID, slices.Concat(v.Order.Payments, also)); err != nil {
@@ -91,7 +91,7 @@ func orderEntries[T any](r protocol.Reader, kind protocol.Kind, order care.ID, i
 		if slices.Contains(ids[:i], id) {
 			continue
 		}
-		entry, _, err := care.Read[T](r, protocol.Ref{Kind: kind, ID: id})
+		entry, _, err := care.Read(r, care.As[T](kind), id)
 		if errors.Is(err, protocol.ErrNotFound) {
 			continue // outside this station's scopes
 		}

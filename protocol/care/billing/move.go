@@ -150,7 +150,7 @@ func rebooked(r protocol.Reader, at time.Time) time.Time {
 
 // bookMoved leaves out AfterSale, which would start a claim that the right patient has not authorised.
 func bookMoved(d *care.Deed, id care.ID, s *Sale) error {
-	if _, err := care.Write(d, protocol.Draft{Ref: SaleRef(id), Subject: s.Person}, s); err != nil {
+	if err := care.Put(d, SaleKind, id, s); err != nil {
 		return err
 	}
 	if err := addToBills(d, id, s); err != nil {

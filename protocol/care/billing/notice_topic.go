@@ -30,13 +30,13 @@ func topicOf(l *care.Look, about protocol.Ref) (t Topic, err error) {
 	}
 	switch about.Kind {
 	case KindPayment:
-		p, _, err := care.Read[Payment](l, about)
+		p, _, err := care.Read(l, PaymentKind, about.ID)
 		if err != nil {
 			return t, err
 		}
 		t.Fen, about = p.Fen, care.OrderSource(p.Order)
 	case KindRefund:
-		r, _, err := care.Read[Refund](l, about)
+		r, _, err := care.Read(l, RefundKind, about.ID)
 		if err != nil {
 			return t, err
 		}

@@ -38,7 +38,7 @@ type unpaidShare struct {
 
 // OpenDebts selects a site's unpaid orders, oldest first.
 func OpenDebts(site protocol.Site) protocol.Query {
-	return protocol.Query{Kind: KindDebt, Index: "open", Match: []string{string(site), "true"}}
+	return DebtsByOpen.Where(string(site), "true")
 }
 
 // beyondCounter is the balance without the site's own takings, which its tills count as they move.
@@ -58,7 +58,7 @@ func (v *Invoice) beyondCounter(site protocol.Site) Balance {
 
 // debt reads this site's Debt, and gives it as it should stand.
 func (v *Invoice) debt(r protocol.Reader) (old, now Debt, err error) {
-	if old, err = care.ReadOrNone[Debt](r, protocol.Ref{Kind: KindDebt, ID: v.ID}); err != nil {
+	if old, err = care.ReadOrNone(r, DebtKind, v.ID); err != nil {
 		return old, now, err
 	}
 	if old.Site != r.Site() {
@@ -72,7 +72,7 @@ func (v *Invoice) debt(r protocol.Reader) (old, now Debt, err error) {
 
 func (v *Invoice) putDebt(d *care.Deed, debt *Debt) error {
 	scopes := []protocol.Scope{protocol.SiteScope(d.Site())}
-	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindDebt, ID: v.ID}, Subject: v.Person, Scopes: scopes}, debt)
+	_, err := care.Write(d, DebtKind, protocol.Draft{Ref: DebtKind.Ref(v.ID), Subject: v.Person, Scopes: scopes}, debt)
 	return err
 }
 
@@ -136,7 +136,7 @@ func (debt *Debt) relieveColleagues(d *care.Deed, settled care.Fen) (relieved ca
 		if share.Fen -= fen; share.Fen == 0 {
 			debt.Unpaid = debt.Unpaid[1:]
 		}
-		till, err := care.ReadOrNone[Till](d, TillRef(d.Site(), share.By))
+		till, err := care.ReadOrNone(d, TillKind, TillRef(d.Site(), share.By).ID)
 		if err != nil {
 			return 0, err
 		}

@@ -47,5 +47,5 @@ var (
 
 // PriceRef names a place's price by its code, in whatever case somebody wrote that.
 func PriceRef(organisation care.ID, code string) protocol.Ref {
-	return protocol.Ref{Kind: KindPrice, ID: organisation + "." + care.ID(strings.ToLower(strings.TrimSpace(code)))}
+	return PriceKind.Ref(organisation + "." + care.ID(strings.ToLower(strings.TrimSpace(code))))
 }

@@ -36,7 +36,7 @@ func WithCountyVisits(r protocol.Reader, o care.Organisation) (care.Organisation
 	if o.IsCampus() || len(o.Visits) > 0 {
 		return o, nil
 	}
-	county, err := care.ReadOrNone[CountyVisits](r, CountyVisitsRef)
+	county, err := care.ReadOrNone(r, CountyVisitsKind, CountyVisitsRef.ID)
 	o.Visits = county.Visits
 	return o, err
 }
@@ -51,7 +51,7 @@ func FindPrice(r protocol.Reader, place care.ID, code string) (Price, error) {
 	if own.Code != "" && !own.FollowsCounty {
 		return own, nil
 	}
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(place))
+	o, err := care.ReadOrNone(r, care.OrganisationKind, place)
 	if err != nil {
 		return Price{}, err
 	}
@@ -68,7 +68,7 @@ func PricesAt(r protocol.Reader, place care.ID) ([]Price, error) {
 	if err != nil {
 		return nil, err
 	}
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(place))
+	o, err := care.ReadOrNone(r, care.OrganisationKind, place)
 	if err != nil {
 		return nil, err
 	}
@@ -79,7 +79,7 @@ func PricesAt(r protocol.Reader, place care.ID) ([]Price, error) {
 	if err != nil {
 		return nil, err
 	}
-	countyVisits, err := care.ReadOrNone[CountyVisits](r, CountyVisitsRef)
+	countyVisits, err := care.ReadOrNone(r, CountyVisitsKind, CountyVisitsRef.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -103,11 +103,11 @@ func pricesOf(r protocol.Reader, owner care.ID) ([]Price, error) {
 	const priceBytes = 512 // an estimate
 	size := func(prices []Price) int { return priceBytes * len(prices) }
 	prices, err := care.Derived(r, pricesKey{owner}, size, func(r protocol.Reader) (out []Price, _ error) {
-		confirmed, err := care.ReadOrNone[ConfirmedTypes](r, ConfirmedTypesRef)
+		confirmed, err := care.ReadOrNone(r, ConfirmedTypesKind, ConfirmedTypesRef.ID)
 		if err != nil {
 			return nil, err
 		}
-		found, err := care.All[Price](r, protocol.Query{Kind: KindPrice, Index: "place", Match: []string{string(owner)}})
+		found, err := care.All(r, PriceKind, PricesByPlace.For(owner))
 		for i := range found {
 			confirmed.Apply(&found[i].Value)
 			if !found[i].Value.FollowsCounty {
@@ -136,7 +136,7 @@ func VisitFee(r protocol.Reader, organisation care.ID, department, title string)
 
 // VisitPrice is the item behind VisitFee, or empty.
 func VisitPrice(r protocol.Reader, organisation care.ID, department, title string) (Price, error) {
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(organisation))
+	o, err := care.ReadOrNone(r, care.OrganisationKind, organisation)
 	if err != nil {
 		return Price{}, err
 	}

@@ -49,14 +49,14 @@ func (c *ConfirmedTypes) Apply(p *Price) {
 
 // ReadPrice gives an item with its confirmed type. It is empty if there is none.
 func ReadPrice(r protocol.Reader, ref protocol.Ref) (Price, error) {
-	p, err := care.ReadOrNone[Price](r, ref)
+	p, err := care.ReadOrNone(r, PriceKind, ref.ID)
 	if err != nil {
 		return p, err
 	}
 	if p.Code == "" || p.TypeStated {
 		return p, nil
 	}
-	confirmed, err := care.ReadOrNone[ConfirmedTypes](r, ConfirmedTypesRef)
+	confirmed, err := care.ReadOrNone(r, ConfirmedTypesKind, ConfirmedTypesRef.ID)
 	confirmed.Apply(&p)
 	return p, err
 }

@@ -142,7 +142,7 @@ type Sale struct {
 
 var (
 	SaleKind = care.Declare[Sale](KindSale, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+		care.Kind{Subject: "person", Edits: care.EditedWhole, Decider: care.Pharmacist})
 	AllSales       = SaleKind.Index(protocol.Index{Name: "all", Time: "at"})
 	SalesByPerson  = SaleKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	SalesByAdvance = SaleKind.Index(protocol.Index{Name: "advance", Fields: []string{"advance"}, Time: "at"})
@@ -158,9 +158,6 @@ const (
 	SoldFree      = "free"
 	SoldPrepaid   = "prepaid"
 )
-
-// SaleRef names a sale or return.
-func SaleRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindSale, ID: id} }
 
 // ReturnID names the nth return of a sale, from 1.
 func ReturnID(sale care.ID, n int) care.ID { return sale + ".r" + care.ID(strconv.Itoa(n)) }
@@ -184,7 +181,7 @@ type NetSale struct {
 // ReadSale reads a sale and its returns by name.
 func ReadSale(r protocol.Reader, id care.ID) (out NetSale, err error) {
 	out.ID = id
-	if out.Sale, _, err = care.Read[Sale](r, SaleRef(id)); err != nil {
+	if out.Sale, _, err = care.Read(r, SaleKind, id); err != nil {
 		return out, err
 	}
 	for _, l := range out.Lines {
@@ -192,7 +189,7 @@ func ReadSale(r protocol.Reader, id care.ID) (out NetSale, err error) {
 		out.Kept = append(out.Kept, l)
 	}
 	for {
-		back, err := care.ReadOrNone[Sale](r, SaleRef(ReturnID(id, len(out.Returns)+1)))
+		back, err := care.ReadOrNone(r, SaleKind, ReturnID(id, len(out.Returns)+1))
 		if err != nil || back.Of == "" {
 			return out, err
 		}
@@ -240,12 +237,9 @@ var (
 	BillsByPerson = BillKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
-// BillRef names a visit's bill. Its order is OrderID(BillRef(visit)).
-func BillRef(visit care.ID) protocol.Ref { return protocol.Ref{Kind: KindBill, ID: visit} }
-
 // SalesOf reads the sales of a visit, oldest first. It has none before its first checkout.
 func SalesOf(r protocol.Reader, visit care.ID) (out []NetSale, err error) {
-	bill, err := care.ReadOrNone[Bill](r, BillRef(visit))
+	bill, err := care.ReadOrNone(r, BillKind, visit)
 	if err != nil {
 		return nil, err
 	}

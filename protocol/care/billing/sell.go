@@ -127,7 +127,7 @@ func Return(d *care.Deed, s *NetSale, lines []BillLine, why string, t *Tender) e
 	if s.Paid != SoldFree {
 		back.Offset = min(before.Waived(), back.Total())
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: SaleRef(id), Subject: s.Person}, &back); err != nil {
+	if _, err := care.Write(d, SaleKind, protocol.Draft{Ref: SaleKind.Ref(id), Subject: s.Person}, &back); err != nil {
 		return err
 	}
 	if err := before.Track(d); err != nil {
@@ -191,7 +191,7 @@ func (v *Invoice) refundReturn(d *care.Deed, t Tender, price care.Fen) error {
 
 // record writes a sale or return, with the visit's bill and the till.
 func (v *Invoice) record(d *care.Deed, id care.ID, s *Sale) error {
-	if _, err := care.Write(d, protocol.Draft{Ref: SaleRef(id), Subject: s.Person}, s); err != nil {
+	if err := care.Put(d, SaleKind, id, s); err != nil {
 		return err
 	}
 	if err := addToBills(d, id, s); err != nil {
@@ -217,7 +217,7 @@ func addToBills(d *care.Deed, id care.ID, s *Sale) error {
 	if s.OnBill() {
 		bills = slices.Compact(append(bills, care.OrderSource(s.Order).ID))
 	} else if s.Of == "" {
-		visit, err := care.ReadOrNone[chart.Note](d, chart.VisitRef(s.Visit))
+		visit, err := care.ReadOrNone(d, chart.VisitNoteKind, s.Visit)
 		if err != nil {
 			return err
 		}
@@ -226,7 +226,7 @@ func addToBills(d *care.Deed, id care.ID, s *Sale) error {
 		}
 	}
 	for _, at := range bills {
-		bill, err := care.ReadOrNone[Bill](d, BillRef(at))
+		bill, err := care.ReadOrNone(d, BillKind, at)
 		if err != nil {
 			return err
 		}
@@ -243,7 +243,7 @@ func addToBills(d *care.Deed, id care.ID, s *Sale) error {
 			bill.Visit = s.Visit
 		}
 		bill.Fen += s.Takings.Revenue()
-		if _, err := care.Write(d, protocol.Draft{Ref: BillRef(at), Subject: s.Person}, &bill); err != nil {
+		if _, err := care.Write(d, BillKind, protocol.Draft{Ref: BillKind.Ref(at), Subject: s.Person}, &bill); err != nil {
 			return err
 		}
 	}

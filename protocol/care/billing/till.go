@@ -47,7 +47,7 @@ var (
 
 // TillRef names a cashier's till.
 func TillRef(site protocol.Site, cashier care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindTill, ID: care.ID(site) + "." + cashier}
+	return TillKind.Ref(care.ID(site) + "." + cashier)
 }
 
 // TakeCash records cash that the actor received for an order. It needs no uplink.
@@ -63,7 +63,7 @@ func (v *Invoice) TakeAtCounter(d *care.Deed, m PayMethod, fen care.Fen, referen
 func (v *Invoice) take(d *care.Deed, p Payment) error {
 	p.Number, p.Order, p.Person, p.State = PaymentNumber(d, "P", d.NewID()), v.ID, v.Person, PaymentPaid
 	p.Site, p.By, p.At, p.Settled = d.Site(), d.Actor.ID, d.Now(), d.Now()
-	return v.enter(d, protocol.Ref{Kind: KindPayment, ID: p.Number}, p.Method, func(t *Till) any {
+	return v.enter(d, PaymentKind.Ref(p.Number), p.Method, func(t *Till) any {
 		if p.Shift = t.Shift; p.Method == PayCash {
 			t.In += p.Fen
 		}
@@ -87,7 +87,7 @@ func (v *Invoice) giveBack(d *care.Deed, payment care.ID, m PayMethod, fen care.
 		Method: m, Fen: fen, State: RefundDone,
 		By: d.Actor.ID, At: d.Now(), Settled: d.Now(),
 	}
-	return v.enter(d, protocol.Ref{Kind: KindRefund, ID: r.Number}, m, func(t *Till) any {
+	return v.enter(d, RefundKind.Ref(r.Number), m, func(t *Till) any {
 		if r.Shift = t.Shift; m == PayCash {
 			t.Out += fen
 		}
@@ -100,7 +100,7 @@ func (v *Invoice) giveBack(d *care.Deed, payment care.ID, m PayMethod, fen care.
 func (v *Invoice) enter(d *care.Deed, ref protocol.Ref, m PayMethod, entry func(*Till) any) error {
 	write := func(t *Till) error {
 		t.Entries++
-		_, err := care.Write(d, protocol.Draft{Ref: ref, Subject: v.Person, Scopes: v.Scopes(d.Site())}, entry(t))
+		_, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: v.Person, Scopes: v.Scopes(d.Site())}, new(entry(t)))
 		v.Balance(d.Now())
 		return err
 	}
@@ -113,7 +113,7 @@ func (v *Invoice) enter(d *care.Deed, ref protocol.Ref, m PayMethod, entry func(
 // updateTill changes a cashier's till. entry names the shift if it begins with this change; "" begins none.
 func updateTill(d *care.Deed, cashier, entry care.ID, change func(*Till) error) error {
 	ref := TillRef(d.Site(), cashier)
-	t, err := care.ReadOrNone[Till](d, ref)
+	t, err := care.ReadOrNone(d, TillKind, ref.ID)
 	if err != nil {
 		return err
 	}
@@ -123,7 +123,7 @@ func updateTill(d *care.Deed, cashier, entry care.ID, change func(*Till) error) 
 	if err := change(&t); err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &t)
+	_, err = care.Write(d, TillKind, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &t)
 	return err
 }
 

@@ -51,11 +51,11 @@ func rosterCounty(t *testing.T) (*caretest.World, func(screen.Lang) *portalUser)
 	county, names := w.County(), []string{"曾内科", "冼心管", "禤外科", "邝妇科", "解全科", "尉迟中医", "春节", "请假",
 		"示范县人民医院", "石坝镇卫生院", "心血管内科", "内科", "外科", "妇科", "全科医疗科", "中医科"}
 	for i, name := range names[:6] {
-		county.Seed(care.StaffRef(care.ID(fmt.Sprint("d0", i+1))), "", &care.StaffMember{Name: name, Roles: []care.Role{care.CountyDoctor}})
+		county.Seed(care.StaffKind.Ref(care.ID(fmt.Sprint("d0", i+1))), "", &care.StaffMember{Name: name, Roles: []care.Role{care.CountyDoctor}})
 	}
-	county.Seed(care.StaffRef(scheduler.ID), "", &care.StaffMember{Name: "Shan", Roles: []care.Role{care.Scheduler}})
-	county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县人民医院", Type: "county-hospital"})
-	county.Seed(care.OrganisationRef("c2"), "", &care.Organisation{Name: "石坝镇卫生院", Type: "township"})
+	county.Seed(care.StaffKind.Ref(scheduler.ID), "", &care.StaffMember{Name: "Shan", Roles: []care.Role{care.Scheduler}})
+	county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县人民医院", Type: "county-hospital"})
+	county.Seed(care.OrganisationKind.Ref("c2"), "", &care.Organisation{Name: "石坝镇卫生院", Type: "township"})
 	county.Seed(care.ItemRef(appointment.Item), "", &care.Item{State: care.ItemOnline})
 	for _, q := range appointment.Initial() {
 		if q.Name != "appointment.allot" {
@@ -73,8 +73,8 @@ func rosterCounty(t *testing.T) (*caretest.World, func(screen.Lang) *portalUser)
 func openSessions(w *caretest.World, month time.Month) (out string) {
 	from := time.Date(2030, month, 1, 0, 0, 0, 0, care.Zone)
 	w.County().Look(func(r protocol.Reader) error {
-		q := protocol.Query{Kind: appointment.KindSession, Index: "all", From: from, To: from.AddDate(0, 1, 0)}
-		all, err := care.All[appointment.Session](r, q)
+		q := appointment.AllSessions.Since(from).Before(from.AddDate(0, 1, 0))
+		all, err := care.All(r, appointment.SessionKind, q)
 		for _, s := range all {
 			if s.Value.State == appointment.SessionOpen {
 				out += string(s.Ref.ID) + " "

@@ -15,7 +15,7 @@ func (s *Site) MayActFor(who, ward care.ID, errands ...care.Errand) protocol.Act
 	}
 	order := protocol.Order{Actor: care.Machine("test"), Action: "test.relate", Purpose: care.ForIdentity, Lane: protocol.Administrative}
 	_, err := s.Model.Do(s.world.t.Context(), order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: care.RelationRef(who, ward), Subject: ward}, &care.Relation{Guardian: who, Ward: ward, Errands: errands, At: tx.Now()})
+		_, err := care.Write(tx, care.RelationKind, protocol.Draft{Ref: care.RelationRef(who, ward), Subject: ward}, &care.Relation{Guardian: who, Ward: ward, Errands: errands, At: tx.Now()})
 		return err
 	})
 	if err != nil {
@@ -28,7 +28,7 @@ func (s *Site) MayActFor(who, ward care.ID, errands ...care.Errand) protocol.Act
 func (s *Site) StateReason(who protocol.Actor, person care.ID) {
 	s.world.t.Helper()
 	reason := care.Reason{Person: person, By: who.ID, Role: who.Role, At: s.now(), Until: s.now().Add(24 * time.Hour)}
-	s.Seed(protocol.Ref{Kind: care.KindTie, ID: who.ID + "." + person}, person, &reason)
+	s.Seed(care.TieKind.Ref(who.ID+"."+person), person, &reason)
 }
 
 // Employ makes somebody a member of a station's staff. In the county, that relates them to its residents. A station that
@@ -43,7 +43,7 @@ func (s *Site) Employ(who protocol.Actor, station protocol.Site) {
 	})
 	if employer.Site != station {
 		id = "village-" + care.ID(station)
-		s.Seed(care.OrganisationRef(id), "", &care.Organisation{Type: "village", Site: station})
+		s.Seed(care.OrganisationKind.Ref(id), "", &care.Organisation{Type: "village", Site: station})
 	}
-	s.Seed(care.StaffRef(who.ID), "", &care.StaffMember{Roles: []care.Role{who.Role}, Organisation: id})
+	s.Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Roles: []care.Role{who.Role}, Organisation: id})
 }

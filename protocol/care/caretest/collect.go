@@ -16,7 +16,7 @@ func Collect[T any](r protocol.Reader, q protocol.Query) ([]care.Found[T], error
 			return nil, fmt.Errorf("scan %s by %s: %w", q.Kind, q.Index, err)
 		}
 		f := care.Found[T]{Record: rec}
-		if err := protocol.Decode(rec.Head().Value, &f.Value); err != nil {
+		if err := rec.Head().Decode(&f.Value); err != nil {
 			return nil, err
 		}
 		out = append(out, f)

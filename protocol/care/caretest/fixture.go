@@ -67,9 +67,9 @@ func (s *Site) seed(draft protocol.Draft, record any) {
 func (s *Site) Register(id care.ID, p care.Person, consents ...care.ConsentPurpose) protocol.Actor {
 	s.world.t.Helper()
 	p.Home = s.site
-	s.Seed(care.ResidentRef(id), id, &p)
+	s.Seed(care.ResidentKind.Ref(id), id, &p)
 	scope := protocol.PersonScope(id)
-	ref := protocol.Ref{Kind: protocol.KindFollow, ID: care.ID(s.site) + "." + id}
+	ref := care.FollowKind.Ref(care.ID(s.site) + "." + id)
 	s.seed(protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(s.site)}},
 		&protocol.Follow{Site: s.site, Scope: scope})
 	for _, purpose := range consents {

@@ -47,7 +47,7 @@ func NewOrder(note care.ID, fields map[string]any, rows ...map[string]any) map[s
 func (s *Site) ChangedOrder(id care.ID, fields map[string]any, rows ...map[string]any) (in map[string]any) {
 	s.world.t.Helper()
 	s.Look(func(r protocol.Reader) error {
-		p, rec, err := care.Read[chart.Prescription](r, chart.PrescriptionRef(id))
+		p, rec, err := care.Read(r, chart.PrescriptionKind, id)
 		if err != nil {
 			return err
 		}

@@ -56,7 +56,7 @@ func (t *tx) Put(d protocol.Draft) (protocol.Rev, error) {
 // ending gives a Change that ends others to everybody who has any of them.
 func (t *tx) ending(w *protocol.Write) error {
 	var d protocol.Destroyed
-	if err := protocol.Decode(w.Value, &d); err != nil {
+	if err := w.Decode(&d); err != nil {
 		return err
 	}
 	if len(d.Revisions) > protocol.MostDestroyed {

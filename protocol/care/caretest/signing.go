@@ -36,17 +36,17 @@ func (s *Site) ApplySignature(roster []care.Service, who protocol.Actor, ref pro
 func (s *Site) SignNote(id care.ID) {
 	order := protocol.Order{Actor: care.Machine("test"), Action: "test.sign", Purpose: care.ForCare, Lane: protocol.Clinical}
 	_, err := s.Model.Do(context.Background(), order, func(tx protocol.Tx) error {
-		note, rec, err := care.Read[chart.Note](tx, chart.VisitRef(id))
+		note, rec, err := care.Read(tx, chart.VisitNoteKind, id)
 		if err != nil {
 			return err
 		}
-		author, err := care.ReadOrNone[care.StaffMember](tx, care.StaffRef(note.By))
+		author, err := care.ReadOrNone(tx, care.StaffKind, note.By)
 		if err != nil {
 			return err
 		}
 		head := rec.Head()
 		draft := protocol.Draft{Ref: protocol.Ref{Kind: "signature", ID: tx.NewID()}, Subject: head.Subject, Class: head.Class}
-		_, err = care.Write(tx, draft, map[string]any{
+		_, err = care.Write(tx, care.As[map[string]any](draft.Ref.Kind), draft, &map[string]any{
 			"record": rec.Ref.String(), "revision": head.String(), "as": "author", "signer": note.By, "name": author.Name, "at": tx.Now(),
 		})
 		return err

@@ -7,5 +7,5 @@ func (s *Site) OpenSMSRoute() {
 	s.world.t.Helper()
 	s.Do(care.Machine("county"), "identity.offer", map[string]bool{"sms": true})
 	use := care.Use{At: s.now(), Terms: []care.Term{{Since: s.now(), Until: "9999-01-01"}}}
-	s.Seed(care.UseRef(care.Messenger), "", &use)
+	s.Seed(care.UseKind.Ref(care.Messenger), "", &use)
 }

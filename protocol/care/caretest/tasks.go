@@ -65,7 +65,7 @@ func (s *Site) watchTasks(q care.Request, done care.Answer) {
 			continue
 		}
 		var t care.Task
-		if err := protocol.Decode(w.Value, &t); err != nil {
+		if err := w.Decode(&t); err != nil {
 			s.world.t.Errorf("%s: %v", q.Name, err)
 			continue
 		}

@@ -23,7 +23,7 @@ func (w *World) BeforeUpgrade(history func()) {
 	w.Advance(time.Second)
 	for _, s := range w.sites {
 		name := string(s.site) + ".reactions"
-		s.seed(protocol.Draft{Ref: protocol.Ref{Kind: care.KindCursor, ID: care.ID(name)}}, &care.Progress{
+		s.seed(protocol.Draft{Ref: care.CursorKind.Ref(care.ID(name))}, &care.Progress{
 			Follower:    name,
 			LevelStarts: care.LevelStarts{Seventh: care.LevelStart{Level: oldestLevel + 1, After: s.Last(), At: w.now}},
 		})

@@ -169,7 +169,7 @@ func (s *Site) follow(county *Site) bool {
 		}
 		for _, w := range c.Writes {
 			var f protocol.Follow
-			if w.Ref.Kind == protocol.KindFollow && protocol.Decode(w.Value, &f) == nil && f.Site == s.site {
+			if w.Ref.Kind == protocol.KindFollow && w.Decode(&f) == nil && f.Site == s.site {
 				fed[f.Scope] = !f.Ended
 			}
 		}
@@ -186,7 +186,7 @@ func writesIn(c *protocol.Change, scopes map[protocol.Scope]bool) bool {
 func (s *Site) scopes() map[protocol.Scope]bool {
 	out := map[protocol.Scope]bool{protocol.CatalogueScope: true, protocol.SiteScope(s.site): true}
 	err := s.View(context.Background(), func(r protocol.Reader) error {
-		found, err := care.All[protocol.Follow](r, protocol.Query{Kind: protocol.KindFollow, Index: "site", Match: []string{string(s.site)}})
+		found, err := care.All(r, care.As[protocol.Follow](protocol.KindFollow), protocol.FollowsBySite.Where(string(s.site)))
 		for _, f := range found {
 			if !f.Value.Ended && (f.Value.Until.IsZero() || f.Value.Until.After(r.Now())) {
 				out[f.Value.Scope] = true

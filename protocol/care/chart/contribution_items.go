@@ -105,7 +105,7 @@ func (t TimelineSource) TimelineKind() (protocol.Kind, string) { return t.Kind, 
 func Timeline[T any](t TimelineSource, item func(r protocol.Reader, id care.ID, v *T) (Item, error)) TimelineSource {
 	t.Item = func(r protocol.Reader, rec *protocol.Record) (Item, error) {
 		var v T
-		if err := protocol.Decode(rec.Head().Value, &v); err != nil {
+		if err := rec.Head().Decode(&v); err != nil {
 			return Item{}, err
 		}
 		return item(r, rec.Ref.ID, &v)

@@ -47,7 +47,7 @@ func ClaimedCodes(r protocol.Reader, roster []care.Service, note care.ID, writte
 
 // EverCoded joins the codes of all revisions of a note.
 func EverCoded(r protocol.Reader, note care.ID) (string, error) {
-	history, err := r.History(VisitRef(note))
+	history, err := r.History(VisitNoteKind.Ref(note))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return "", nil
 	}

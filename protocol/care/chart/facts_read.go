@@ -129,7 +129,7 @@ func MedicationFacts(r protocol.Reader, person care.ID, f *PatientFacts) (err er
 		for _, order := range s.Medicines[i].Holding() {
 			switch {
 			case order.Order.Medicine == "":
-				source := care.FactSource{Ref: MedicationStatementRef(order.ID), At: order.At, Protected: order.Protected}
+				source := care.FactSource{Ref: MedicationStatementKind.Ref(order.ID), At: order.At, Protected: order.Protected}
 				f.Outside = append(f.Outside, OutsideMedicine{order.Name, clinical.Drugs().Lookup(order.Name), source})
 			case order.Stored && !order.Reported(): // it was taken when the doctor decided, whatever the supply
 				decided := order.At.In(care.Zone).Format(time.DateOnly)

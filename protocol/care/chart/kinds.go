@@ -1,15 +1,9 @@
 package chart
 
-import (
-	"xiangyi/protocol"
-	"xiangyi/protocol/care"
-)
+import "xiangyi/protocol"
 
 // KindVisitNote is the kind of a doctor's notes of visits. The record service writes them.
 const KindVisitNote protocol.Kind = "visit-note"
-
-// VisitRef names a note.
-func VisitRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindVisitNote, ID: id} }
 
 // KindSkinTest is the kind of SkinTest. The prescription service owns it, and the record service counts a positive
 // one among the patient's allergies.

@@ -89,9 +89,6 @@ type MedicineWithdrawn struct {
 	Recall bool   `json:"recall,omitzero"`
 }
 
-// MedicineRef names a medicine.
-func MedicineRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindMedicine, ID: id} }
-
 // Usable reports whether it may be prescribed and handed out at a time.
 func (m *Medicine) Usable(at time.Time) bool {
 	return m.Withdrawn == nil || at.In(care.Zone).Format(time.DateOnly) < m.Withdrawn.From
@@ -102,7 +99,7 @@ func FindMedicine(r protocol.Reader, id care.ID) (m Medicine, found bool, err er
 	if !id.Valid() {
 		return m, false, nil
 	}
-	rec, err := r.Get(MedicineRef(id))
+	rec, err := r.Get(MedicineKind.Ref(id))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return m, false, nil
 	}
@@ -110,8 +107,8 @@ func FindMedicine(r protocol.Reader, id care.ID) (m Medicine, found bool, err er
 		return m, false, err
 	}
 	for i := range rec.Heads {
-		head, err := decodeMedicine(rec.Heads[i].Value)
-		if err != nil {
+		var head Medicine
+		if err := rec.Heads[i].Decode(&head); err != nil {
 			return m, false, err
 		}
 		if i == 0 || m.Withdrawn == nil && head.Withdrawn != nil {
@@ -131,7 +128,7 @@ const indexedRunes = 12
 // MedicineQuery finds the medicines, also withdrawn ones, with a name that begins like a text, as far as the index knows.
 func MedicineQuery(text string) protocol.Query {
 	key := []rune(pinyin.Normal(text))
-	return protocol.Query{Kind: KindMedicine, Index: "keys", Match: []string{string(key[:min(len(key), indexedRunes)])}}
+	return MedicinesByKeys.Where(string(key[:min(len(key), indexedRunes)]))
 }
 
 // SearchMedicines finds those that may be used now by how one of their names begins, in characters, pinyin or initials: the shortest name first.
@@ -141,7 +138,7 @@ func SearchMedicines(r protocol.Reader, text string) ([]care.Found[Medicine], er
 		return nil, nil
 	}
 	// Another letter narrows the list.
-	found, _, err := care.ListWhere(r, MedicineQuery(text), mostMedicines, "", func(m *Medicine) bool {
+	found, _, err := care.ListWhere(r, MedicineKind, MedicineQuery(text), mostMedicines, "", func(m *Medicine) bool {
 		begins := slices.ContainsFunc(m.Keys, func(k string) bool { return strings.HasPrefix(k, key) })
 		return begins && m.Usable(r.Now())
 	})

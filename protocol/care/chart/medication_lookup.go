@@ -49,7 +49,7 @@ func (p productRow) resembling(r protocol.Reader) (found []care.Found[Medicine],
 		if !name.resembles(p.name, stem) {
 			continue
 		}
-		m, rec, err := care.Read[Medicine](r, MedicineRef(name.id))
+		m, rec, err := care.Read(r, MedicineKind, name.id)
 		if err != nil {
 			return nil, err
 		}
@@ -79,7 +79,7 @@ func catalogueNames(r protocol.Reader) ([]foldedName, error) {
 	const nameBytes = 128 // an estimate
 	size := func(names []foldedName) int { return nameBytes * len(names) }
 	return care.Derived(r, catalogueNamesKey{}, size, func(r protocol.Reader) (names []foldedName, _ error) {
-		for f, err := range care.Each[Medicine](r, protocol.Query{Kind: KindMedicine, Index: "all"}) {
+		for f, err := range care.Each(r, MedicineKind, AllMedicines) {
 			if err != nil {
 				return nil, err
 			}

@@ -21,7 +21,7 @@ func MatchMedicines(r protocol.Reader, text string) ([]care.Found[Medicine], err
 	if err != nil {
 		return nil, err
 	}
-	all, err := care.All[Medicine](r, protocol.Query{Kind: KindMedicine, Index: "all"})
+	all, err := care.All(r, MedicineKind, AllMedicines)
 	if err != nil {
 		return nil, err
 	}

@@ -51,16 +51,11 @@ type MedicationStatement struct {
 
 var (
 	MedicationStatementKind = care.Declare[MedicationStatement](KindMedicationStatement, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Edits: takingEdits, Merge: mergeTakings, Decider: care.Doctor})
+		care.Kind{Subject: "person", Edits: takingEdits, Merge: mergeTakings, Decider: care.Doctor})
 	MedicationStatementsByPerson   = MedicationStatementKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "until"})
 	MedicationStatementsByTime     = MedicationStatementKind.Index(protocol.Index{Name: "time", Fields: []string{"times[]"}, Time: "until"})
 	MedicationStatementsByMedicine = MedicationStatementKind.Index(protocol.Index{Name: "medicine", Fields: []string{"medicine"}, Time: "until"})
 )
-
-// MedicationStatementRef names it.
-func MedicationStatementRef(id care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindMedicationStatement, ID: id}
-}
 
 // forGood is the last day of what has none.
 const forGood = "2199-12-31"
@@ -68,7 +63,7 @@ const forGood = "2199-12-31"
 // StartMedication writes down that somebody takes a medicine from today on, under a name that is the same when it is said again: the prescription's and the
 // line's. What they took of it until now ends, and their reminders go on.
 func StartMedication(d *care.Deed, id care.ID, t MedicationStatement) error {
-	if there, err := care.Exists(d, MedicationStatementRef(id)); there || err != nil {
+	if there, err := care.Exists(d, MedicationStatementKind.Ref(id)); there || err != nil {
 		return err
 	}
 	m, found, err := FindMedicine(d, t.Medicine)
@@ -143,7 +138,7 @@ func startTaking(d *care.Deed, id care.ID, t *MedicationStatement) error {
 	if t.Days > 0 {
 		t.Until = today.AddDate(0, 0, t.Days-1).Format(time.DateOnly)
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: MedicationStatementRef(id), Subject: t.Person}, t); err != nil {
+	if err := care.Put(d, MedicationStatementKind, id, t); err != nil {
 		return err
 	}
 	for i := range now {
@@ -157,13 +152,13 @@ func startTaking(d *care.Deed, id care.ID, t *MedicationStatement) error {
 // StopMedication ends it with the day before: from today on it is over.
 func StopMedication(d *care.Deed, id care.ID, t *MedicationStatement, why string) error {
 	t.Until, t.Ended = d.Now().In(care.Zone).AddDate(0, 0, -1).Format(time.DateOnly), why
-	_, err := care.Write(d, protocol.Draft{Ref: MedicationStatementRef(id)}, t)
+	_, err := care.Write(d, MedicationStatementKind, protocol.Draft{Ref: MedicationStatementKind.Ref(id)}, t)
 	return err
 }
 
 // NotTaken is for who takes back what they handed out. Nothing happens where it was never written down, or is over.
 func NotTaken(d *care.Deed, id care.ID, why string) error {
-	t, err := care.ReadOrNone[MedicationStatement](d, MedicationStatementRef(id))
+	t, err := care.ReadOrNone(d, MedicationStatementKind, id)
 	if err != nil || t.Person == "" || t.Ended != "" {
 		return err
 	}
@@ -173,7 +168,7 @@ func NotTaken(d *care.Deed, id care.ID, why string) error {
 // Takes lists what somebody takes today. In a view, an entry from a protected prescription is masked until it is opened.
 // A safety check passes an Unmasked reader; a summary or profile passes WithoutProtected.
 func Takes(r protocol.Reader, person care.ID) ([]care.Found[MedicationStatement], error) {
-	return care.All[MedicationStatement](r, protocol.Query{Kind: KindMedicationStatement, Index: "person", Match: []string{string(person)}, From: care.Today(r)})
+	return care.All(r, MedicationStatementKind, MedicationStatementsByPerson.For(person).Since(care.Today(r)))
 }
 
 // Amount is a dose in the words that people use for it: half a tablet. What is no count of pieces stays an amount.

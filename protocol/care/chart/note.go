@@ -43,7 +43,7 @@ func (n *Note) BelongsTo(care.ID) care.Owner { return care.Owner{Site: n.Site, A
 // VisitNoteKind declares notes. The record service adds their signing.
 var (
 	VisitNoteKind = care.Declare[Note](KindVisitNote, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Merge: mergeNotes, Decider: care.Doctor})
+		care.Kind{Subject: "person", Merge: mergeNotes, Decider: care.Doctor})
 	VisitNotesByPerson = VisitNoteKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	VisitNotesByBy     = VisitNoteKind.Index(protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"})
 	AllVisitNotes      = VisitNoteKind.Index(protocol.Index{Name: "all", Time: "at"})

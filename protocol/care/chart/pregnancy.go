@@ -10,7 +10,7 @@ import (
 
 var (
 	PregnancyKind = care.Declare[Pregnancy](care.KindPregnancy, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.Doctor})
+		care.Kind{Subject: "person", Decider: care.Doctor})
 	PregnanciesByPerson = PregnancyKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
@@ -73,14 +73,14 @@ func PregnancyOf(r protocol.Reader, person care.ID) (Pregnancy, error) {
 func pregnancyIn(r protocol.Reader, person care.ID, e *summary.Entry) (Pregnancy, error) {
 	switch {
 	case e.Source.Kind == care.KindPregnancy:
-		return care.ReadOrNone[Pregnancy](care.Unmasked(r), e.Source)
+		return care.ReadOrNone(care.Unmasked(r), PregnancyKind, e.Source.ID)
 	case e.Status == summary.Active:
 		p := Pregnancy{Person: e.Person, Status: PregnancyYes, Until: e.Until, By: e.By, At: e.At, FromNote: true}
 		p.Unconfirmed = e.Passage != ""
 		return p, nil
 	}
 	out := Pregnancy{Person: person}
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil {
 		return out, err
 	}
@@ -99,7 +99,7 @@ var pregnancyStatuses = map[PregnancyStatus]summary.Status{
 
 // pregnancyStatements is the adapter of Pregnancy records.
 func pregnancyStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out []summary.Statement, _ error) {
-	found, err := care.RecordsOf[Pregnancy](r, care.KindPregnancy, person)
+	found, err := care.RecordsOf(r, PregnancyKind, person)
 	for i := range found {
 		p := &found[i].Value
 		s := summary.Statement{
@@ -160,6 +160,5 @@ func recordPregnancy(d *care.Deed, person care.ID, status PregnancyStatus, until
 			p.Replaces = append(p.Replaces, s.ID)
 		}
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: care.KindPregnancy, ID: d.NewID()}, Subject: person}, &p)
-	return err
+	return care.Put(d, PregnancyKind, d.NewID(), &p)
 }

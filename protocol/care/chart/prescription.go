@@ -36,9 +36,6 @@ func (p *Prescription) Until() time.Time {
 	return care.StartOfDay(p.At).AddDate(0, 0, max(p.Valid, 1))
 }
 
-// PrescriptionRef names a prescription.
-func PrescriptionRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindPrescription, ID: id} }
-
 // PrescriptionLine is one medicine as it was called, packed and priced that day.
 type PrescriptionLine struct {
 	Dosage
@@ -137,7 +134,7 @@ func SameID(kind protocol.Kind, id care.ID) []protocol.Ref {
 // PrescriptionKind declares prescriptions. A person decides between two edits. The prescription service adds the signings.
 var (
 	PrescriptionKind = care.Declare[Prescription](KindPrescription, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.Doctor})
+		care.Kind{Subject: "person", Decider: care.Doctor})
 	PrescriptionsByPerson = PrescriptionKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	PrescriptionsByBy     = PrescriptionKind.Index(protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"})
 	AllPrescriptions      = PrescriptionKind.Index(protocol.Index{Name: "all", Time: "at"})

@@ -14,7 +14,7 @@ func fromMarkedNote(r protocol.Reader, v protocol.Value) (bool, error) {
 		return false, nil
 	}
 	// A term in the allergies or in the reason for a correction does not explain a doctor's mark.
-	return care.Marked(r, VisitRef(source.Note), "allergies", "why")
+	return care.Marked(r, VisitNoteKind.Ref(source.Note), "allergies", "why")
 }
 
 // revealingPrescription reports whether a prescription is protected without a stored label: it follows a note that was

@@ -40,7 +40,7 @@ var (
 
 // SkinTestsOf lists a person's skin tests that were not withdrawn, in the order of recording.
 func SkinTestsOf(r protocol.Reader, person care.ID) (out []care.Found[SkinTest], err error) {
-	found, err := care.All[SkinTest](r, protocol.Query{Kind: KindSkinTest, Index: "person", Match: []string{string(person)}})
+	found, err := care.All(r, SkinTestKind, SkinTestsByPerson.For(person))
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil // while an upgrade builds it, no test clears a line
 	}

@@ -12,7 +12,7 @@ import (
 
 var (
 	StatementKind = care.Declare[summary.Statement](care.KindStatement, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.Doctor})
+		care.Kind{Subject: "person", Decider: care.Doctor})
 	StatementsByPerson = StatementKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	StatementsByUntil  = StatementKind.Index(protocol.Index{Name: "until", Fields: []string{"fact", "status"}, Time: "until"})
 )
@@ -36,8 +36,7 @@ func RecordStatementAs(d *care.Deed, id care.ID, s summary.Statement) error {
 	if len(names) > 1 {
 		s.Linked = names
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: care.StatementRef(id), Subject: s.Person}, &s)
-	return err
+	return care.Put(d, StatementKind, id, &s)
 }
 
 // ChosenEntry finds the entry that a form names by its Handle, for a clinician's decision. It refuses one that has changed
@@ -61,7 +60,7 @@ func ChosenEntry(d *care.Deed, person care.ID, handle string, facts ...summary.F
 
 // storedStatements reads a person's statements, each with the present state of its source.
 func storedStatements(r protocol.Reader, person care.ID, facts []summary.Fact) (out []summary.Statement, _ error) {
-	found, err := care.RecordsOf[summary.Statement](r, care.KindStatement, person)
+	found, err := care.RecordsOf(r, StatementKind, person)
 	if err != nil {
 		return nil, err
 	}

@@ -17,11 +17,11 @@ const takingStopped = "医生已停用"
 // It reports whether a stop or change has ceased to count.
 func ReconcileMedicationList(d *care.Deed, person care.ID) (reverted bool, _ error) {
 	r := care.NewSummaryReader(d)
-	stored, err := care.RecordsOf[summary.Statement](r, care.KindStatement, person)
+	stored, err := care.RecordsOf(r, StatementKind, person)
 	if err != nil {
 		return false, err
 	}
-	list, err := care.RecordsOf[MedicationStatement](r, KindMedicationStatement, person)
+	list, err := care.RecordsOf(r, MedicationStatementKind, person)
 	if err != nil {
 		return false, err
 	}
@@ -49,7 +49,7 @@ func ReconcileMedicationList(d *care.Deed, person care.ID) (reverted bool, _ err
 			continue
 		}
 		reverted = reverted || f.Value.EndedBy != "" && t.Ended == ""
-		if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &t); err != nil {
+		if _, err := care.Write(d, MedicationStatementKind, protocol.Draft{Ref: f.Ref}, &t); err != nil {
 			return false, err
 		}
 	}
@@ -147,7 +147,7 @@ func (t *MedicationStatement) protectLike(order *summary.Statement) bool {
 	if !unsourcedCopy || order == nil || !order.Protected {
 		return false
 	}
-	t.Because = protocol.Ref{Kind: KindPrescription, ID: cmp.Or(order.Order.Prescription, order.ID)}
+	t.Because = PrescriptionKind.Ref(cmp.Or(order.Order.Prescription, order.ID))
 	return true
 }
 
@@ -178,7 +178,7 @@ func (m *medicationList) copyOrder(d *care.Deed, order *summary.Statement) error
 	if !order.Stored || order.Reported() || copied {
 		return nil
 	}
-	ref := MedicationStatementRef(summary.DerivedID(order.ID, "copy"))
+	ref := MedicationStatementKind.Ref(summary.DerivedID(order.ID, "copy"))
 	withdrawn, err := care.Retracted(d, ref)
 	if err != nil {
 		return err
@@ -205,7 +205,7 @@ func (m *medicationList) copyOrder(d *care.Deed, order *summary.Statement) error
 		t.Days, t.Until = 0, forGood
 	}
 	if t.Medicine == "" && order.Order.Prescription != "" {
-		t.Because = protocol.Ref{Kind: KindPrescription, ID: order.Order.Prescription}
+		t.Because = PrescriptionKind.Ref(order.Order.Prescription)
 	}
 	t.protectLike(order)
 	for i := range m.records {
@@ -215,8 +215,7 @@ func (m *medicationList) copyOrder(d *care.Deed, order *summary.Statement) error
 			t.continueFrom(earlier, m.today)
 		}
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: t.Person}, &t)
-	return err
+	return care.Put(d, MedicationStatementKind, ref.ID, &t)
 }
 
 // daysThrough counts both days. It is zero without a last day.

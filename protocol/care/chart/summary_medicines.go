@@ -50,7 +50,7 @@ func (t *MedicationStatement) stoppedAt() time.Time {
 
 // MedicationSince lists a person's entries from a time on, oldest first. See care.RecordsSince.
 func MedicationSince(r protocol.Reader, person care.ID, from time.Time) ([]care.Found[MedicationStatement], error) {
-	return care.RecordsSince[MedicationStatement](r, KindMedicationStatement, person, from)
+	return care.RecordsSince(r, MedicationStatementKind, person, from)
 }
 
 // DosageOf is an order of the summary as a line of a prescription.
@@ -112,7 +112,7 @@ func (t *MedicationStatement) formula() bool {
 // takingStatements is the adapter of the medication list. An entry is an order with the entry's own ID, and also a stop if
 // a doctor ended it.
 func takingStatements(r protocol.Reader, person care.ID, _ []summary.Fact) ([]summary.Statement, error) {
-	found, err := care.RecordsOf[MedicationStatement](r, KindMedicationStatement, person)
+	found, err := care.RecordsOf(r, MedicationStatementKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -132,7 +132,7 @@ func takingStatements(r protocol.Reader, person care.ID, _ []summary.Fact) ([]su
 			return nil, err
 		}
 	}
-	stored, err := care.RecordsOf[summary.Statement](r, care.KindStatement, person)
+	stored, err := care.RecordsOf(r, StatementKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -156,7 +156,7 @@ func (l *takingList) addWithdrawn(decided []care.ID) error {
 		named, known[l.statements[i].ID] = append(named, l.statements[i].Replaces...), true
 	}
 	for i := 0; i < len(named); i++ {
-		ref := MedicationStatementRef(named[i])
+		ref := MedicationStatementKind.Ref(named[i])
 		if known[ref.ID] || !care.RetractionRef(ref).ID.Valid() {
 			continue
 		}
@@ -176,7 +176,7 @@ func (l *takingList) addWithdrawn(decided []care.ID) error {
 			return err
 		}
 		var t MedicationStatement
-		if err := protocol.Decode(history[0].Value, &t); err != nil {
+		if err := history[0].Decode(&t); err != nil {
 			return err
 		}
 		named = append(named, t.Replaces...)

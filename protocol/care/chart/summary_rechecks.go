@@ -129,7 +129,7 @@ func RechecksSince(r protocol.Reader, person care.ID, wanted []summary.Fact) (si
 	if !slices.Contains(wanted, summary.Recheck) {
 		return since, nil
 	}
-	found, err := care.RecordsOf[summary.Statement](r, care.KindStatement, person)
+	found, err := care.RecordsOf(r, StatementKind, person)
 	for i := range found {
 		s := &found[i].Value
 		if s.Fact == summary.Recheck && s.Holds() && (since.IsZero() || s.AnswerableFrom().Before(since)) {

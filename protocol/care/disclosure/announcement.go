@@ -12,7 +12,7 @@ import (
 // AnnouncementRef names the record by which a station says that it has protected a note. The protected revision leaves
 // the station behind the note's earlier ones, whereas this record has no such parent and takes the urgent lane.
 func AnnouncementRef(note care.ID) protocol.Ref {
-	return protocol.Ref{Kind: chart.KindNoteProtection, ID: "ahead-" + note}
+	return chart.NoteProtectionKind.Ref("ahead-" + note)
 }
 
 // ProtectionAnnounced reports whether the protection of a note, or of the note that a prescription or report belongs to,
@@ -25,14 +25,14 @@ func ProtectionAnnounced(r protocol.Reader, ref protocol.Ref) (bool, error) {
 	if note == "" || !AnnouncementRef(note).ID.Valid() {
 		return false, nil
 	}
-	announced, err := care.ReadOrNone[chart.NoteProtection](r, AnnouncementRef(note))
+	announced, err := care.ReadOrNone(r, chart.NoteProtectionKind, AnnouncementRef(note).ID)
 	if err != nil {
 		return false, err
 	}
 	if announced.At.IsZero() {
 		return false, nil
 	}
-	history, err := r.History(chart.VisitRef(note))
+	history, err := r.History(chart.VisitNoteKind.Ref(note))
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return false, err
 	}

@@ -22,11 +22,11 @@ func Restricts(w *protocol.Write) (affects, withholds bool) {
 	switch w.Ref.Kind {
 	case care.KindConsent:
 		var c care.Consent
-		affects = protocol.Decode(w.Value, &c) != nil || slices.Contains(careConsents, c.Purpose)
+		affects = w.Decode(&c) != nil || slices.Contains(careConsents, c.Purpose)
 		return affects, affects && !c.Given
 	case datarequest.KindRequest:
 		var q datarequest.Request
-		affects = protocol.Decode(w.Value, &q) != nil || q.ErasureGranted()
+		affects = w.Decode(&q) != nil || q.ErasureGranted()
 	case care.KindSame:
 		affects = true
 	}
@@ -45,7 +45,7 @@ func objectionSince(r protocol.Reader, person care.ID, since time.Time) (parts.W
 		return "", err
 	}
 	for _, id := range linked {
-		found, err := care.All[datarequest.Request](r, protocol.Query{Kind: datarequest.KindRequest, Index: "person", Match: []string{string(id)}})
+		found, err := care.All(r, datarequest.RequestKind, datarequest.RequestsByPerson.For(id))
 		if err != nil {
 			return "", err
 		}

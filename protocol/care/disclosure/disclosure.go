@@ -22,7 +22,7 @@ type Recipient struct {
 
 // RecipientOf reads a recipient's legal basis. It is empty for one that is not registered.
 func RecipientOf(r protocol.Reader, id care.ID) (Recipient, error) {
-	use, err := care.ReadOrNone[care.Use](r, care.UseRef(id))
+	use, err := care.ReadOrNone(r, care.UseKind, id)
 	if err != nil {
 		return Recipient{}, fmt.Errorf("read the legal basis of %s: %w", id, err)
 	}

@@ -24,7 +24,7 @@ func Signer(r protocol.Reader, ref protocol.Ref, content protocol.Value) (cda.Pe
 }
 
 func signerIn(r protocol.Reader, ref protocol.Ref, history []protocol.Head, content protocol.Value) (cda.Person, error) {
-	found, err := care.All[attestation.Signature](r, protocol.Query{Kind: attestation.KindSignature, Index: "record", Match: []string{ref.String()}})
+	found, err := care.All(r, attestation.SignatureKind, attestation.SignaturesByRecord.Where(ref.String()))
 	if err != nil {
 		return cda.Person{}, err
 	}

@@ -12,7 +12,7 @@ import (
 // SharedDocument begins a document that hospitals and platforms keep: whom it is about, who wrote it, and who keeps it, which is the first of
 // the places that has a unified social credit code on record, or else the author's own organisation.
 func SharedDocument(r protocol.Reader, person, author care.ID, keepers ...care.ID) (out cda.Document, err error) {
-	who, _, err := care.Read[care.Person](r, care.ResidentRef(person))
+	who, _, err := care.Read(r, care.ResidentKind, person)
 	if err != nil {
 		return out, err
 	}
@@ -30,7 +30,7 @@ func SharedDocument(r protocol.Reader, person, author care.ID, keepers ...care.I
 		return out, err
 	}
 	if author != "" {
-		staff, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(author))
+		staff, err := care.ReadOrNone(r, care.StaffKind, author)
 		if err != nil {
 			return out, err
 		}
@@ -41,7 +41,7 @@ func SharedDocument(r protocol.Reader, person, author care.ID, keepers ...care.I
 			continue
 		}
 		var o care.Organisation
-		if o, err = care.ReadOrNone[care.Organisation](r, care.OrganisationRef(id)); o.Code != "" {
+		if o, err = care.ReadOrNone(r, care.OrganisationKind, id); o.Code != "" {
 			out.Custodian = cda.Organisation{Code: o.Code, Name: o.Name}
 		}
 	}
@@ -53,7 +53,7 @@ func SharedPerson(r protocol.Reader, id care.ID) (cda.Person, error) {
 	if id == "" {
 		return cda.Person{}, nil
 	}
-	s, _, err := care.Read[care.StaffMember](r, care.StaffRef(id))
+	s, _, err := care.Read(r, care.StaffKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return cda.Person{ID: string(id), Name: string(id)}, nil
 	}

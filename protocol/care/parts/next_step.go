@@ -53,7 +53,7 @@ func CountyInstruction(r protocol.Reader, site protocol.Site, note care.ID) (str
 	if site != protocol.County || note == "" {
 		return "", nil
 	}
-	text, rec, err := care.Read[chart.Note](r, chart.VisitRef(note))
+	text, rec, err := care.Read(r, chart.VisitNoteKind, note)
 	if care.IsRefusal(err) || errors.Is(err, protocol.ErrNotFound) {
 		return "", nil
 	}

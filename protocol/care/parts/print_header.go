@@ -39,7 +39,7 @@ func (UrgentVisit) IsContribution() {}
 
 // ReadPaperHeader builds the header of a visit's papers. A paper without a visit passes no note, and is dated at.
 func ReadPaperHeader(r protocol.Reader, person, note care.ID, at time.Time) (h PaperHeader, err error) {
-	if h.Patient, err = care.ReadOrNone[care.Person](r, care.ResidentRef(person)); err != nil {
+	if h.Patient, err = care.ReadOrNone(r, care.ResidentKind, person); err != nil {
 		return h, fmt.Errorf("read the patient: %w", err)
 	}
 	if note != "" {

@@ -121,7 +121,7 @@ func discreetPlace(r protocol.Reader, org care.ID) (string, error) {
 	if !org.Valid() {
 		return "", nil
 	}
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(org))
+	o, err := care.ReadOrNone(r, care.OrganisationKind, org)
 	if o.Name == "" {
 		return "", err
 	}

@@ -53,7 +53,7 @@ func (w *adviceWorld) patient(facts string) protocol.Actor {
 			class := map[string]protocol.Class{"保密药": protocol.ClassSensitive}[kind]
 			plant(w.t, w.v01, func(tx protocol.Tx) error {
 				taking := chart.MedicationStatement{Person: id, Name: name, From: "2020-01-01", Until: "2199-12-31", At: tx.Now()}
-				_, err := care.Write(tx, protocol.Draft{Ref: chart.MedicationStatementRef(record), Subject: id, Class: class}, &taking)
+				_, err := care.Write(tx, chart.MedicationStatementKind, protocol.Draft{Ref: chart.MedicationStatementKind.Ref(record), Subject: id, Class: class}, &taking)
 				return err
 			})
 			continue
@@ -88,7 +88,7 @@ func (w *adviceWorld) ask(who protocol.Actor, text, group string) care.ID {
 		var s screening.Screening
 		w.v01.Look(func(r protocol.Reader) (err error) {
 			if done.Asks != "" {
-				s, _, err = care.Read[screening.Screening](r, protocol.Ref{Kind: screening.KindScreening, ID: done.Asks})
+				s, _, err = care.Read(r, screening.ScreeningKind, done.Asks)
 			}
 			return err
 		})

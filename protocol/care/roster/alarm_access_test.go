@@ -82,14 +82,14 @@ func TestBookingListsNameOnlyADoctorsOwnPatients(t *testing.T) {
 		}
 	}
 	own := caretest.Staff("d05", care.CountyDoctor)
-	county.Seed(care.StaffRef(own.ID), "", &care.StaffMember{Name: "李医生", Roles: []care.Role{care.CountyDoctor}})
+	county.Seed(care.StaffKind.Ref(own.ID), "", &care.StaffMember{Name: "李医生", Roles: []care.Role{care.CountyDoctor}})
 	day := w.Now().AddDate(0, 0, 3)
 	session := county.Do(scheduler, "appointment.open", appointment.OpenInput{
 		Doctor: own.ID, Department: "c2-02", Date: day.Format("2006-01-02"),
 		From: "08:30", To: "09:10", Minutes: 10, Places: 1, Fee: "10",
 	}).About.ID
 	county.Do(w.resident, "appointment.book", appointment.Booking{Slot: session + ".0830.1"})
-	county.Seed(appointment.AppointmentRef("asked"), w.resident.ID, &appointment.Appointment{
+	county.Seed(appointment.AppointmentKind.Ref("asked"), w.resident.ID, &appointment.Appointment{
 		Person: w.resident.ID, Doctor: own.ID, Session: session, State: appointment.Requested, Start: day, End: day, At: w.Now(),
 	})
 	for view, in := range map[protocol.ActionName]any{

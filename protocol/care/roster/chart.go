@@ -49,7 +49,7 @@ func visitOrders(l *care.Look, person care.ID) (any, error) {
 
 // visitSignatures adds the decision after a teleconsultation to the signatures of the note that has its ID.
 func visitSignatures(l *care.Look, refs ...protocol.Ref) (any, error) {
-	decision := protocol.Ref{Kind: consult.KindDecision, ID: refs[len(refs)-1].ID}
+	decision := consult.DecisionKind.Ref(refs[len(refs)-1].ID)
 	decided, err := care.Exists(l, decision)
 	if err != nil {
 		return nil, err

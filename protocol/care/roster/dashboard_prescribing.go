@@ -54,9 +54,9 @@ func stoppedBy(r protocol.Reader, test protocol.Ref) (out []protocol.Ref, _ erro
 	if _, others := prescription.Affected(&head.Write); !others {
 		return nil, nil
 	}
-	ids, err := care.IDs(r, protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(head.Subject)}})
+	ids, err := care.IDs(r, chart.PrescriptionsByPerson.For(head.Subject))
 	for _, id := range ids {
-		out = append(out, chart.PrescriptionRef(id))
+		out = append(out, chart.PrescriptionKind.Ref(id))
 	}
 	return out, err
 }
@@ -78,11 +78,11 @@ func prescribed(r protocol.Reader, changed protocol.Ref) (out dashboard.Prescrib
 	for _, id := range out.Notes {
 		issued := ofChanged
 		if id != changedNote {
-			if _, issued, err = prescription.Issued(r, chart.VisitRef(id)); err != nil {
+			if _, issued, err = prescription.Issued(r, chart.VisitNoteKind.Ref(id)); err != nil {
 				return out, err
 			}
 		}
-		counts, err := noteCounts(r, chart.VisitRef(id), len(issued) > 0)
+		counts, err := noteCounts(r, chart.VisitNoteKind.Ref(id), len(issued) > 0)
 		if err != nil {
 			return out, err
 		}
@@ -99,7 +99,7 @@ func prescribed(r protocol.Reader, changed protocol.Ref) (out dashboard.Prescrib
 
 // CountsAsVisit reports whether the dashboard counts a visit under a note.
 func CountsAsVisit(r protocol.Reader, note care.ID) (bool, error) {
-	p, err := prescribed(r, chart.VisitRef(note))
+	p, err := prescribed(r, chart.VisitNoteKind.Ref(note))
 	return p.Visit == note, err
 }
 
@@ -112,12 +112,12 @@ func signedNote(r protocol.Reader, signature protocol.Ref) (protocol.Ref, error)
 	if err != nil {
 		return protocol.Ref{}, err
 	}
-	return chart.VisitRef(disclosure.SignedNote(&protocol.Write{Ref: signature, Value: rec.Head().Value})), nil
+	return chart.VisitNoteKind.Ref(disclosure.SignedNote(&protocol.Write{Ref: signature, Value: rec.Head().Value})), nil
 }
 
 // noteCounts accepts the signature of any revision, since a correction that awaits its own does not undo the visit.
 func noteCounts(r protocol.Reader, note protocol.Ref, prescribes bool) (bool, error) {
-	t, err := care.ReadOrNone[care.Retraction](r, care.RetractionRef(note))
+	t, err := care.ReadOrNone(r, care.RetractionKind, care.RetractionRef(note).ID)
 	if err != nil {
 		return false, err
 	}
@@ -127,7 +127,7 @@ func noteCounts(r protocol.Reader, note protocol.Ref, prescribes bool) (bool, er
 	if prescribes {
 		return true, nil
 	}
-	return care.Any(r, protocol.Query{Kind: attestation.KindSignature, Index: "record", Match: []string{note.String()}})
+	return care.Any(r, attestation.SignaturesByRecord.Where(note.String()))
 }
 
 func addPrescriptions(r protocol.Reader, out *dashboard.Prescribed, issued []chart.Prescription) error {

@@ -151,7 +151,7 @@ func TestAnUnjustifiedOpeningEndsAtOnce(t *testing.T) {
 	opening := v01.Do(atStation, "identity.break-glass", fainted(whom)).About.ID
 	w.Settle()
 	v01.Look(func(r protocol.Reader) error {
-		told, err := caretest.Collect[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(whom)}})
+		told, err := caretest.Collect[care.Notice](r, care.NoticesByPerson.For(whom))
 		if len(told) != 1 || told[0].Value.Reason != "emergency" {
 			t.Errorf("the person is told %+v", told)
 		}
@@ -177,7 +177,7 @@ func TestAnEmergencyBringsTheRecordOfSomebodyOfElsewhere(t *testing.T) {
 		t.Errorf("%d readings came", len(page.Rows))
 	}
 	v02.Look(func(r protocol.Reader) error {
-		f, _, err := care.Read[protocol.Follow](r, protocol.Ref{Kind: protocol.KindFollow, ID: "v02." + whom})
+		f, _, err := care.Read(r, care.As[protocol.Follow](protocol.KindFollow), "v02."+whom)
 		if left := f.Until.Sub(r.Now()); left <= 0 || left > 4*time.Hour {
 			t.Errorf("it stays for %v", left)
 		}

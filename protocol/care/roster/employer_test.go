@@ -44,7 +44,7 @@ func (w *scene) tryEmployers(r *row, who protocol.Actor) (reachedPatient bool) {
 	w.employ("county-colleague", who.Role, "county-employer") // a sample of an unfinished upgrade has no vacancy then
 	employer := w.employerOf(who.ID)
 	w.employ(who.ID, who.Role, employer)
-	w.put(care.OrganisationRef(employer), "", &care.Organisation{Name: "本镇", Type: "county-hospital"})
+	w.put(care.OrganisationKind.Ref(employer), "", &care.Organisation{Name: "本镇", Type: "county-hospital"})
 	control := w.run(r, w, who)
 	if control.err != nil {
 		return false
@@ -66,7 +66,7 @@ func (w *scene) tryEmployers(r *row, who protocol.Actor) (reachedPatient bool) {
 		w.report("%s shows the township's own %s less than the county's", r.name, who.Role)
 	}
 	who.ID = "neighbour"
-	own.put(care.OrganisationRef("next-town"), "", &care.Organisation{Name: "邻镇", Type: "township"})
+	own.put(care.OrganisationKind.Ref("next-town"), "", &care.Organisation{Name: "邻镇", Type: "township"})
 	own.employ(who.ID, who.Role, "next-town")
 	for _, kinds := range own.run(r, own, who).touched {
 		isIdentity := func(k protocol.Kind) bool { return care.PurposeOf(k) == care.ForIdentity }
@@ -89,13 +89,13 @@ func (w *scene) hasCountyDifference() (found bool) {
 // addMissing adds the organisations and residents that a service's own tests do without.
 func (w *scene) addMissing() {
 	for _, id := range []care.ID{"c1", "c2", "v01", "v02"} {
-		if !w.holds(care.OrganisationRef(id)) {
-			w.put(care.OrganisationRef(id), "", &care.Organisation{Name: "机构"})
+		if !w.holds(care.OrganisationKind.Ref(id)) {
+			w.put(care.OrganisationKind.Ref(id), "", &care.Organisation{Name: "机构"})
 		}
 	}
 	for _, p := range w.patients {
-		if !w.holds(care.ResidentRef(p)) {
-			w.put(care.ResidentRef(p), p, &care.Person{Name: "居民", Sex: "1", Birth: "1970-01-01", Home: "v01"})
+		if !w.holds(care.ResidentKind.Ref(p)) {
+			w.put(care.ResidentKind.Ref(p), p, &care.Person{Name: "居民", Sex: "1", Birth: "1970-01-01", Home: "v01"})
 		}
 	}
 	w.editAll(care.KindResident, func(_ care.ID, members map[string]any) {
@@ -135,5 +135,5 @@ func (w *scene) employerOf(staff care.ID) care.ID {
 }
 
 func (w *scene) employ(staff care.ID, role care.Role, employer care.ID) {
-	w.put(care.StaffRef(staff), "", &care.StaffMember{Name: "职工", Roles: []care.Role{role}, Organisation: employer})
+	w.put(care.StaffKind.Ref(staff), "", &care.StaffMember{Name: "职工", Roles: []care.Role{role}, Organisation: employer})
 }

@@ -207,7 +207,7 @@ func (f *fork) readAt(s *caretest.Site) (rec protocol.Record) {
 func (f *fork) wantOneTask(t *testing.T, county *caretest.Site) {
 	t.Helper()
 	county.Look(func(r protocol.Reader) error {
-		tasks, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{"x"}})
+		tasks, err := care.All(r, care.TaskKind, care.TasksByAbout.Where("x"))
 		tasks = slices.DeleteFunc(tasks, func(task care.Found[care.Task]) bool { return task.Value.About != f.ref() })
 		if len(tasks) != 1 {
 			t.Errorf("%s: %d tasks ask a person", f.kind.Kind, len(tasks))

@@ -87,7 +87,7 @@ func (w *scene) moveToLinkedRecords() (moved bool) {
 	}
 	for _, p := range w.patients {
 		var person care.Person
-		at := slices.IndexFunc(w.records, func(h protocol.Head) bool { return h.Ref == care.ResidentRef(p) })
+		at := slices.IndexFunc(w.records, func(h protocol.Head) bool { return h.Ref == care.ResidentKind.Ref(p) })
 		if at < 0 || protocol.Decode(w.records[at].Value, &person) != nil {
 			continue
 		}
@@ -120,8 +120,8 @@ func (w *scene) moveToLinkedRecords() (moved bool) {
 				h.Value = []byte(strings.ReplaceAll(string(h.Value), `"id":"`+string(p)+".", `"id":"`+string(second)+"."))
 			}
 		}
-		w.put(care.ResidentRef(second), second, &care.Person{Name: person.Name, Registered: w.sample.Now})
-		w.put(care.SameRef(second), p, &care.Same{Person: p, Other: second, On: true, At: w.sample.Now})
+		w.put(care.ResidentKind.Ref(second), second, &care.Person{Name: person.Name, Registered: w.sample.Now})
+		w.put(care.SameKind.Ref(second), p, &care.Same{Person: p, Other: second, On: true, At: w.sample.Now})
 	}
 	return moved
 }

@@ -49,9 +49,9 @@ func newLinkWorld(t *testing.T) *linkWorld {
 	county := w.County()
 	county.Run(slices.Concat(catalogue.Initial(), identity.Initial())...)
 	for site, who := range linkDoctors {
-		county.Seed(care.StaffRef(who.ID), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: care.ID(site)})
+		county.Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: care.ID(site)})
 	}
-	county.Seed(care.StaffRef("d01"), "", &care.StaffMember{
+	county.Seed(care.StaffKind.Ref("d01"), "", &care.StaffMember{
 		Name: "曾内科", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1", Department: "c1-03",
 	})
 	w.Settle()
@@ -71,7 +71,7 @@ func (w *linkWorld) withSessions() *linkWorld {
 	var blocked []care.Found[appointment.Slot]
 	w.County().Look(func(r protocol.Reader) (err error) {
 		match := []string{string(protocol.County), string(appointment.SlotBlocking)}
-		blocked, err = care.All[appointment.Slot](r, protocol.Query{Kind: appointment.KindSlot, Index: "holder", Match: match})
+		blocked, err = care.All(r, appointment.SlotKind, appointment.SlotsByHolder.Where(match...))
 		return err
 	})
 	for i, slot := range blocked {
@@ -112,10 +112,7 @@ func agreement(person care.ID, purpose care.ConsentPurpose) identity.Agreement {
 // freeSlot is the nth of those that a station holds from tomorrow on.
 func (w *linkWorld) freeSlot(s *caretest.Site, n int) (id care.ID) {
 	s.Look(func(r protocol.Reader) error {
-		found, err := care.All[appointment.Slot](r, protocol.Query{
-			Kind: appointment.KindSlot, Index: "holder", Match: []string{string(r.Site()), string(appointment.SlotFree)},
-			From: r.Now().Add(24 * time.Hour),
-		})
+		found, err := care.All(r, appointment.SlotKind, appointment.SlotsByHolder.Where(string(r.Site()), string(appointment.SlotFree)).Since(r.Now().Add(24*time.Hour)))
 		if len(found) > 0 {
 			id = found[n%len(found)].Ref.ID
 		}

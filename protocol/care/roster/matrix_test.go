@@ -41,7 +41,7 @@ func village(t *testing.T, services []care.Service) []place {
 	for _, p := range places {
 		plant(t, p.Site, func(tx protocol.Tx) error {
 			for _, id := range []care.ID{anna, ben, doubtful, cara, dora} {
-				if err := write(tx, care.ResidentRef(id), id, &care.Person{Name: "示例", Sex: "2", Birth: "1970-01-01"}); err != nil {
+				if err := write(tx, care.ResidentKind.Ref(id), id, &care.Person{Name: "示例", Sex: "2", Birth: "1970-01-01"}); err != nil {
 					return err
 				}
 				for _, c := range []care.ConsentPurpose{care.ConsentBasic, care.ConsentHealth, care.ConsentNotice} {
@@ -70,7 +70,7 @@ func plant(t *testing.T, s *caretest.Site, fn func(protocol.Tx) error) {
 }
 
 func write(tx protocol.Tx, ref protocol.Ref, person care.ID, record any) error {
-	_, err := care.Write(tx, protocol.Draft{Ref: ref, Subject: person}, record)
+	_, err := care.Write(tx, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: person}, &record)
 	return err
 }
 

@@ -62,7 +62,7 @@ func (f *family) tell(n care.Notice) protocol.Ref {
 // relayed returns a relative's notice about one of the patient's; it is zero if there is none.
 func (f *family) relayed(relative care.ID, about protocol.Ref) (out care.Notice) {
 	f.county.Look(func(r protocol.Reader) error {
-		all, err := care.All[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(relative)}})
+		all, err := care.All(r, care.NoticeKind, care.NoticesByPerson.For(relative))
 		for _, n := range all {
 			if n.Value.About == about {
 				out = n.Value

@@ -13,11 +13,11 @@ func stationRollout() care.Service {
 }
 
 func departmentShares(r protocol.Reader) (out []onboarding.Department, err error) {
-	departments, err := care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
+	departments, err := care.All(r, care.DepartmentKind, care.AllDepartments)
 	if err != nil {
 		return nil, err
 	}
-	allotments, err := care.All[appointment.Allotment](r, protocol.Query{Kind: appointment.KindAllotment, Index: "all"})
+	allotments, err := care.All(r, appointment.AllotmentKind, appointment.AllAllotments)
 	for _, d := range departments {
 		shares := map[protocol.Site]int{}
 		for i := range allotments {

@@ -23,7 +23,7 @@ func orders() care.Service {
 			return order.Result(result), err
 		},
 		Department: func(r protocol.Reader, id care.ID) (string, error) {
-			d, err := care.ReadOrNone[care.Department](r, care.DepartmentRef(id))
+			d, err := care.ReadOrNone(r, care.DepartmentKind, id)
 			return d.Name, err
 		},
 	})

@@ -37,8 +37,8 @@ func (b *bench) tryTransferred(r *row, s *caretest.Sample) {
 	w.records = slices.DeleteFunc(w.records, func(h protocol.Head) bool { return h.Ref.Kind == care.KindLocum })
 	employ := func(site protocol.Site) protocol.Head {
 		place := care.ID("at-" + site)
-		w.put(care.OrganisationRef(place), "", &care.Organisation{Name: "卫生站", Type: "village", Site: site})
-		w.put(care.StaffRef(who.ID), "", &care.StaffMember{Name: "村医", Roles: []care.Role{who.Role}, Organisation: place})
+		w.put(care.OrganisationKind.Ref(place), "", &care.Organisation{Name: "卫生站", Type: "village", Site: site})
+		w.put(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Name: "村医", Roles: []care.Role{who.Role}, Organisation: place})
 		return w.records[len(w.records)-1]
 	}
 	former := employ(s.Site)

@@ -262,7 +262,7 @@ func (w *scene) treating(who protocol.Actor) protocol.Actor {
 	at := w.sample.Now.AddDate(0, 0, -30)
 	for _, p := range w.patients {
 		booking := appointment.Appointment{Person: p, Doctor: who.ID, State: appointment.Booked, Start: at, End: at, At: at}
-		w.put(appointment.AppointmentRef("earlier."+p), p, &booking)
+		w.put(appointment.AppointmentKind.Ref("earlier."+p), p, &booking)
 	}
 	return who
 }
@@ -279,7 +279,7 @@ func (w *scene) inRole(role care.Role) protocol.Actor {
 
 func (w *scene) neighbour(who protocol.Actor) protocol.Actor {
 	who.ID, who.For = "outsider", ""
-	w.put(care.ResidentRef(who.ID), who.ID, &care.Person{Name: "邻居", Sex: "1", Birth: "1970-01-01", Home: w.site})
+	w.put(care.ResidentKind.Ref(who.ID), who.ID, &care.Person{Name: "邻居", Sex: "1", Birth: "1970-01-01", Home: w.site})
 	for _, c := range care.ConsentPurposes {
 		w.put(care.ConsentRef(who.ID, c), who.ID, &care.Consent{Person: who.ID, Purpose: c, Given: true, Version: "9999"})
 	}
@@ -305,8 +305,8 @@ func (w *scene) unrelated(who protocol.Actor) protocol.Actor {
 	if who.Role == care.Doctor {
 		place.Type, place.Site = "village", "v99"
 	}
-	w.put(care.OrganisationRef("elsewhere"), "", &place)
-	w.put(care.StaffRef(who.ID), "", &care.StaffMember{Name: "外人", Roles: []care.Role{who.Role}, Organisation: "elsewhere"})
+	w.put(care.OrganisationKind.Ref("elsewhere"), "", &place)
+	w.put(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Name: "外人", Roles: []care.Role{who.Role}, Organisation: "elsewhere"})
 	return who
 }
 
@@ -314,7 +314,7 @@ func (w *scene) unrelated(who protocol.Actor) protocol.Actor {
 func (w *scene) duringAlarm(who protocol.Actor) protocol.Actor {
 	for i, p := range w.patients {
 		alarm := care.Task{
-			Reason: care.AlarmReason, For: care.CountyDoctor, Person: p, About: care.ResidentRef(p), Now: true, State: "open",
+			Reason: care.AlarmReason, For: care.CountyDoctor, Person: p, About: care.ResidentKind.Ref(p), Now: true, State: "open",
 			Opened: w.sample.Now,
 		}
 		w.put(protocol.Ref{Kind: care.KindTask, ID: care.ID(fmt.Sprint("al", i))}, p, &alarm)

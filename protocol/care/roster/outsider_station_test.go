@@ -21,12 +21,12 @@ func grantsOf(r protocol.Reader, id care.ID) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	moved, err := care.ReadOrNone[care.MoveOut](r, care.MoveOutRef(id))
+	moved, err := care.ReadOrNone(r, care.MoveOutKind, id)
 	if err != nil {
 		return nil, err
 	}
 	out := []string{fmt.Sprintln("is", p.Name, p.Birth, p.Document, p.Phone, p.Home, moved.Out)}
-	pin, err := care.ReadOrNone[identity.Credential](r, protocol.Ref{Kind: identity.KindCredential, ID: "resident-" + id})
+	pin, err := care.ReadOrNone(r, identity.CredentialKind, "resident-"+id)
 	if err != nil {
 		return nil, err
 	}
@@ -40,14 +40,14 @@ func grantsOf(r protocol.Reader, id care.ID) ([]string, error) {
 	for _, name := range names {
 		out = append(out, "record "+string(name))
 	}
-	found, err := care.All[care.Person](r, protocol.Query{Kind: care.KindResident, Index: "phone", Match: []string{outsidersPhone}})
+	found, err := care.All(r, care.ResidentKind, care.ResidentsByPhone.Where(outsidersPhone))
 	if err != nil {
 		return nil, err
 	}
 	if p.Phone != outsidersPhone && slices.ContainsFunc(found, func(f care.Found[care.Person]) bool { return f.Ref.ID == id }) {
 		out = append(out, "found by the outsider's phone")
 	}
-	relations, err := care.All[care.Relation](r, protocol.Query{Kind: care.KindRelation, Index: "ward", Match: []string{string(id)}})
+	relations, err := care.All(r, care.RelationKind, care.RelationsByWard.For(id))
 	for _, f := range relations {
 		if f.Value.Stands(r.Now()) {
 			out = append(out, fmt.Sprintln("proxy", f.Value.Guardian, f.Value.Errands, f.Value.Until))
@@ -65,7 +65,7 @@ func grantsAt(s *caretest.Site, id care.ID, stored bool) (out []string) {
 		if out, err = grantsOf(r, id); err != nil {
 			return err
 		}
-		p, rec, err := care.Read[care.Person](r, care.ResidentRef(id))
+		p, rec, err := care.Read(r, care.ResidentKind, id)
 		if stored {
 			out = append(out, fmt.Sprintln("stored", p.Name, p.Phone, p.Home, len(rec.Heads)))
 		}
@@ -95,7 +95,7 @@ func (b *bench) tryAnotherDesk(r *row, s *caretest.Sample) {
 	for _, id := range w.patients {
 		var p care.Person
 		site.Look(func(r protocol.Reader) (err error) {
-			p, err = care.ReadOrNone[care.Person](r, care.ResidentRef(id))
+			p, err = care.ReadOrNone(r, care.ResidentKind, id)
 			return err
 		})
 		if p.Home != "" && p.Home != protocol.County {

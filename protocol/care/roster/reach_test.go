@@ -31,7 +31,7 @@ func newTwoTownships(t *testing.T, more ...care.Service) twoTownships {
 		"v01": {Name: "青石村卫生站", Type: "village", Township: "t1", Site: "v01"},
 		"v02": {Name: "竹溪村卫生站", Type: "village", Township: "t2", Site: "v02"},
 	} {
-		w.County().Seed(care.OrganisationRef(id), "", &place)
+		w.County().Seed(care.OrganisationKind.Ref(id), "", &place)
 	}
 	w.employ(securityOfficer.ID, care.StaffMember{Organisation: "c1", Roles: care.Roles(care.Security)})
 	return w
@@ -39,7 +39,7 @@ func newTwoTownships(t *testing.T, more ...care.Service) twoTownships {
 
 func (w twoTownships) employ(id care.ID, s care.StaffMember) protocol.Actor {
 	s.Name, s.Login = "职工示例", string(id)
-	w.County().Seed(care.StaffRef(id), "", &s)
+	w.County().Seed(care.StaffKind.Ref(id), "", &s)
 	return caretest.Staff(id, s.Roles[0])
 }
 
@@ -202,7 +202,7 @@ func TestReachIsClosedUnlessDeclared(t *testing.T) {
 		a := care.Action{Name: name, Roles: care.Staff, Purpose: care.ForOperations}
 		service.Actions = append(service.Actions, care.Do(a, func(d *care.Deed, in labelInput) error {
 			ref := protocol.Ref{Kind: in.Kind, ID: care.ID(in.Name)}
-			_, err := care.Write(d, protocol.Draft{Ref: ref}, &shelfLabel{Place: in.Place})
+			_, err := care.Write(d, care.As[shelfLabel](ref.Kind), protocol.Draft{Ref: ref}, &shelfLabel{Place: in.Place})
 			return err
 		}))
 	}

@@ -110,11 +110,11 @@ func (w *scene) stationID() care.ID {
 
 // reemploy keeps what the sample says of the actor and the employer, apart from the employer's type.
 func (w *scene) reemploy(who protocol.Actor, employer care.ID, employerType string) {
-	if !w.holds(care.StaffRef(who.ID)) {
+	if !w.holds(care.StaffKind.Ref(who.ID)) {
 		w.employ(who.ID, who.Role, employer)
 	}
-	if !w.holds(care.OrganisationRef(employer)) {
-		w.put(care.OrganisationRef(employer), "", &care.Organisation{Name: "机构"})
+	if !w.holds(care.OrganisationKind.Ref(employer)) {
+		w.put(care.OrganisationKind.Ref(employer), "", &care.Organisation{Name: "机构"})
 	}
 	w.editAll(care.KindStaff, func(id care.ID, members map[string]any) {
 		if id == who.ID {
@@ -133,7 +133,7 @@ func (w *scene) tryNeighbour(r *row, role care.Role, grade string) {
 	const neighbour, place = "neighbour", "next-door"
 	before, who := w.clone(), w.sample.Request.Actor
 	who.ID, who.Role = neighbour, role
-	w.put(care.OrganisationRef(place), "", &care.Organisation{Name: "邻居", Type: grade, Site: place})
+	w.put(care.OrganisationKind.Ref(place), "", &care.Organisation{Name: "邻居", Type: grade, Site: place})
 	w.employ(who.ID, role, place)
 	if w.site != protocol.County {
 		w.site = place
@@ -171,6 +171,6 @@ func (w *scene) namesPlace(write *protocol.Write) bool {
 	fields := care.DecodeOrZero[map[string]any](write.Value)
 	return slices.ContainsFunc([]string{"organisation", "org", "place"}, func(name string) bool {
 		id, _ := fields[name].(string)
-		return w.holds(care.OrganisationRef(care.ID(id)))
+		return w.holds(care.OrganisationKind.Ref(care.ID(id)))
 	})
 }

@@ -22,7 +22,7 @@ func Checklist(installation func(protocol.Reader) (setup.Installation, error)) c
 	}
 	insurance := setup.Insurance{
 		Connected: func(r protocol.Reader) (bool, error) {
-			s, err := care.ReadOrNone[payment.Settings](r, payment.SettingsRef)
+			s, err := care.ReadOrNone(r, payment.SettingsKind, payment.SettingsRef.ID)
 			return s.National, err
 		},
 		Coded: func(r protocol.Reader, of protocol.Ref) (bool, error) {

@@ -25,14 +25,14 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 	w := caretest.New(t, append(Services(), seeder)...)
 	county := w.County()
 	county.Run(catalogue.Functions()...)
-	county.Seed(care.StaffRef("away"), "", &care.StaffMember{Roles: []care.Role{care.Doctor}, Suspended: true})
+	county.Seed(care.StaffKind.Ref("away"), "", &care.StaffMember{Roles: []care.Role{care.Doctor}, Suspended: true})
 	county.Seed(care.AdmissionRef("v09"), "", &care.Admission{Standing: care.Invited, At: w.Now()})
 	for _, id := range []care.ID{"operator1", "operator2", "security1", "security2", "auditor1"} {
-		county.Seed(care.StaffRef(id), "", &care.StaffMember{Roles: []care.Role{care.Role(id[:len(id)-1])}})
+		county.Seed(care.StaffKind.Ref(id), "", &care.StaffMember{Roles: []care.Role{care.Role(id[:len(id)-1])}})
 	}
 	ref := func(kind protocol.Kind) protocol.Ref { return protocol.Ref{Kind: kind, ID: "x1"} }
 	countyRoles := []care.Role{care.Scheduler, care.CountyDoctor, care.Pharmacist, care.Finance}
-	county.Seed(care.StaffRef("y1"), "", &care.StaffMember{Roles: []care.Role{care.Pharmacist}})
+	county.Seed(care.StaffKind.Ref("y1"), "", &care.StaffMember{Roles: []care.Role{care.Pharmacist}})
 	single := func(kind protocol.Kind, id care.ID) protocol.Ref { return protocol.Ref{Kind: kind, ID: id} }
 	type object = map[string]any
 	var page setup.Page
@@ -42,10 +42,10 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 		record  any
 	}{
 		{ref(care.KindOrganisation), "", &care.Organisation{Site: "v01"}},
-		{care.StaffRef("q1"), "", &care.StaffMember{Organisation: "c1", Roles: []care.Role{care.Supervisor}}},
+		{care.StaffKind.Ref("q1"), "", &care.StaffMember{Organisation: "c1", Roles: []care.Role{care.Supervisor}}},
 		{ref(billing.KindPrice), "", &billing.Price{Organisation: billing.CountyList}},
 		{ref("medicine-draft"), "", object{"state": "review", "at": w.Now()}},
-		{care.StaffRef("d1"), "", &care.StaffMember{Roles: []care.Role{care.Doctor}}},
+		{care.StaffKind.Ref("d1"), "", &care.StaffMember{Roles: []care.Role{care.Doctor}}},
 		{care.StaffDossier("d1"), "", &care.Dossier{Papers: []care.Paper{{Sort: care.Qualification}, {Sort: care.Filing}}}},
 		{ref(chart.KindMedicine), "", &chart.Medicine{}},
 		{single(prescription.KindOfflinePolicy, "county"), "", &prescription.OfflinePolicy{}},
@@ -55,12 +55,12 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 		{ref(care.KindResident), "x1", &care.Person{Name: "王样例", Registered: w.Now()}},
 		{ref(chart.KindVisitNote), "x1", map[string]any{"person": "x1", "at": w.Now()}},
 
-		{care.StaffRef("auditor2"), "", &care.StaffMember{Roles: []care.Role{care.Auditor}}},
-		{care.StaffRef("f1"), "", &care.StaffMember{Roles: countyRoles}},
+		{care.StaffKind.Ref("auditor2"), "", &care.StaffMember{Roles: []care.Role{care.Auditor}}},
+		{care.StaffKind.Ref("f1"), "", &care.StaffMember{Roles: countyRoles}},
 		{single("starter-formulary", "county"), "", object{}},
 		{single("icd10-list", "icd10"), "", object{}},
 		{payment.SettingsRef, "", &payment.Settings{National: true}},
-		{care.UseRef("payment.insurance"), "", &care.Use{At: w.Now(), Terms: []care.Term{{Since: w.Now(), Until: "2099-01-01"}}}},
+		{care.UseKind.Ref("payment.insurance"), "", &care.Use{At: w.Now(), Terms: []care.Term{{Since: w.Now(), Until: "2099-01-01"}}}},
 		{record: payment.Mappings{Codes: []payment.Mapping{
 			{Type: payment.CodeInstitution, Own: "x1", Code: "H99010100001"},
 			{Type: payment.CodeStaff, Own: "d1", Code: "D990101000001"},
@@ -83,7 +83,7 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 		}
 	}
 	for _, role := range []care.Role{care.Security, care.Supervisor, care.Scheduler, care.Pharmacist} {
-		county.Seed(care.StaffRef("reader"), "", &care.StaffMember{Roles: []care.Role{role}})
+		county.Seed(care.StaffKind.Ref("reader"), "", &care.StaffMember{Roles: []care.Role{role}})
 		if seen := caretest.Show[setup.Page](county, caretest.Staff("reader", role), "setup.checklist", nil); seen.Done+seen.Later.Done != page.Total+page.Later.Total {
 			t.Errorf("a %s sees %d steps done", role, seen.Done)
 		}
@@ -110,7 +110,7 @@ func TestOperatorsHomeCountsOpenSetupStepsAfterTheFirstVisit(t *testing.T) {
 	w := caretest.New(t, Services()...)
 	county := w.County()
 	before := setupStepsOnHome(county)
-	county.Seed(chart.VisitRef("x1"), "x1", map[string]any{"at": w.Now()})
+	county.Seed(chart.VisitNoteKind.Ref("x1"), "x1", map[string]any{"at": w.Now()})
 	if after := setupStepsOnHome(county); after != before-1 || after == 0 {
 		t.Errorf("%d steps are open before the visit, and %d after it", before, after)
 	}

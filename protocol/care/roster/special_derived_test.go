@@ -44,15 +44,15 @@ func newSpecialWorld(t *testing.T) *specialWorld {
 func (w *specialWorld) dispensed(id care.ID, name string, ofPrescription, ofNote protocol.Class) {
 	person := w.resident.ID
 	plant(w.t, w.v01, func(tx protocol.Tx) error {
-		note := protocol.Draft{Ref: chart.VisitRef(id), Subject: person, Class: ofNote}
-		if _, err := care.Write(tx, note, &chart.Note{Person: person, At: tx.Now(), NoteText: chart.NoteText{Diagnosis: "复诊"}}); err != nil {
+		note := protocol.Draft{Ref: chart.VisitNoteKind.Ref(id), Subject: person, Class: ofNote}
+		if _, err := care.Write(tx, chart.VisitNoteKind, note, &chart.Note{Person: person, At: tx.Now(), NoteText: chart.NoteText{Diagnosis: "复诊"}}); err != nil {
 			return err
 		}
-		draft := protocol.Draft{Ref: chart.PrescriptionRef(id), Subject: person, Class: ofPrescription}
-		if _, err := care.Write(tx, draft, &chart.Prescription{Person: person, Note: id, At: tx.Now()}); err != nil {
+		draft := protocol.Draft{Ref: chart.PrescriptionKind.Ref(id), Subject: person, Class: ofPrescription}
+		if _, err := care.Write(tx, chart.PrescriptionKind, draft, &chart.Prescription{Person: person, Note: id, At: tx.Now()}); err != nil {
 			return err
 		}
-		return write(tx, chart.MedicationStatementRef(id), person, &chart.MedicationStatement{
+		return write(tx, chart.MedicationStatementKind.Ref(id), person, &chart.MedicationStatement{
 			Person: person, Dosage: chart.Dosage{Medicine: id, Dose: "1", Often: "qd"}, Name: name, Amount: "1 片",
 			From: tx.Now().Format(time.DateOnly), Until: "2199-12-31", Because: draft.Ref, At: tx.Now(),
 		})
@@ -147,7 +147,7 @@ func TestEmergencyChecksReadProtectedMedicines(t *testing.T) {
 		}
 		asked := w.v01.Do(w.resident, "advice.ask", map[string]any{"person": w.resident.ID, "text": "撞到头了"}).About
 		w.v01.Look(func(r protocol.Reader) error {
-			q, _, err := care.Read[advice.Inquiry](r, asked)
+			q, _, err := care.Read(r, advice.InquiryKind, asked.ID)
 			if (q.Flag != "") != takes || len(q.Traits) > 0 {
 				t.Errorf("on warfarin %v: advice has flag %q and traits %v", takes, q.Flag, q.Traits)
 			}
@@ -188,7 +188,7 @@ func TestAProtectedPrevisitAnswerIsWithheldAndItsAlarmIsNot(t *testing.T) {
 			county.Run(q)
 		}
 	}
-	county.Seed(care.StaffRef("d05"), "", &care.StaffMember{Name: "李医生", Roles: []care.Role{care.CountyDoctor}})
+	county.Seed(care.StaffKind.Ref("d05"), "", &care.StaffMember{Name: "李医生", Roles: []care.Role{care.CountyDoctor}})
 	session := county.Do(scheduler, "appointment.open", appointment.OpenInput{
 		Doctor: "d05", Department: "c2-02", Date: w.Now().AddDate(0, 0, 3).Format(time.DateOnly),
 		From: "08:30", To: "09:10", Minutes: 10, Places: 1, Fee: "10",
@@ -237,7 +237,7 @@ func TestASavedProtectedReportNeedsAnOpening(t *testing.T) {
 		},
 	})
 	w.Settle()
-	w.v01.Seed(report.PrintRef("saved"), w.resident.ID, &report.Print{
+	w.v01.Seed(report.PrintKind.Ref("saved"), w.resident.ID, &report.Print{
 		Report: report.ReportID("c1", "1"), Version: 1, Person: w.resident.ID, Site: "v01", Medium: report.AsFile,
 	})
 	saved := map[string]any{"print": "saved"}
@@ -265,7 +265,7 @@ func TestAMedicineThatRevealsAConditionIsProtected(t *testing.T) {
 	person := byPerson{w.resident.ID}
 	w.dispensed("amlodipine", "苯磺酸氨氯地平片", 0, 0)
 	w.dispensed("efavirenz", "依非韦伦片", 0, 0) // under the diagnosis 复诊
-	w.v01.Seed(chart.PrescriptionRef("older"), w.resident.ID, &map[string]any{
+	w.v01.Seed(chart.PrescriptionKind.Ref("older"), w.resident.ID, &map[string]any{
 		"person": w.resident.ID, "at": w.Now(), "diagnosis": "失眠", "lines": []map[string]any{{"name": "奥氮平片"}},
 	})
 	w.v01.Do(w.resident, "triage.describe", map[string]any{"text": "这两天没吃异烟肼，膝盖疼"})

@@ -39,24 +39,24 @@ func annas(t *testing.T, s *caretest.Site) {
 		}
 		now := tx.Now()
 		for ref, record := range map[protocol.Ref]any{
-			appointment.AppointmentRef("a1"): &appointment.Appointment{Person: anna, State: appointment.Booked, Slot: "s1", Session: "s",
+			appointment.AppointmentKind.Ref("a1"): &appointment.Appointment{Person: anna, State: appointment.Booked, Slot: "s1", Session: "s",
 				Start: now.Add(time.Hour), End: now.Add(2 * time.Hour), At: now, Changed: now},
 			{Kind: care.KindNotice, ID: "n1"}: &care.Notice{Person: anna, At: now},
-			exam.SessionRef("m1"):             &exam.Session{Person: anna, Site: "v01", Terminal: "t1", Started: now, Until: now.Add(time.Minute)},
+			exam.SessionKind.Ref("m1"):        &exam.Session{Person: anna, Site: "v01", Terminal: "t1", Started: now, Until: now.Add(time.Minute)},
 			{Kind: observation.KindObservation, ID: "o1"}: &observation.Observation{Person: anna, Site: "v01", Status: observation.Final, ObservedAt: now, Received: now,
 				Values: []observation.Value{{Code: "8867-4", Value: "72", Unit: "/min", Quality: observation.OK}}},
 			{Kind: "home-reading", ID: "home1"}: &observation.Observation{Person: anna, Status: observation.Final, ObservedAt: now},
-			diagnosticreport.Ref("r1"): &diagnosticreport.Report{Person: anna, Received: now, Code: "0123456789ABCDEF", Digest: strings.Repeat("0", 64), Content: diagnosticreport.Content{Source: "c1", Number: "1", Version: 1,
+			diagnosticreport.ReportKind.Ref("r1"): &diagnosticreport.Report{Person: anna, Received: now, Code: "0123456789ABCDEF", Digest: strings.Repeat("0", 64), Content: diagnosticreport.Content{Source: "c1", Number: "1", Version: 1,
 				Category: diagnosticreport.Lab, Issued: now, Reviewer: "d1", Status: diagnosticreport.Final, Items: []diagnosticreport.Item{{Code: "x", Name: "x", Value: "1"}}}},
-			{Kind: feedback.KindSurvey, ID: "f1"}: &feedback.Survey{Person: anna, Site: "v01", Doctor: "d1", At: now},
-			chart.MedicationStatementRef("t1"):    &chart.MedicationStatement{Person: anna, Dosage: chart.Dosage{Medicine: "m1", Dose: "1", Often: "qd"}, Name: "x", From: "2020-01-01", Until: "2199-12-31", Times: []string{"08:00"}, At: now, Since: now},
-			chart.VisitRef("v1"):                  &chart.Note{Person: anna, Site: "v01", By: "d1", At: now, NoteText: chart.NoteText{Plan: "x"}},
-			chart.PrescriptionRef("rx1"):          &chart.Prescription{Person: anna, Site: "v01", By: "d1", At: now, Diagnosis: "x"},
-			report.PrintRef("r1.v01.1"): &report.Print{Report: "r1", Version: 1, Person: anna, Site: "v01", Copy: 1, Medium: report.AsFile,
+			{Kind: feedback.KindSurvey, ID: "f1"}:   &feedback.Survey{Person: anna, Site: "v01", Doctor: "d1", At: now},
+			chart.MedicationStatementKind.Ref("t1"): &chart.MedicationStatement{Person: anna, Dosage: chart.Dosage{Medicine: "m1", Dose: "1", Often: "qd"}, Name: "x", From: "2020-01-01", Until: "2199-12-31", Times: []string{"08:00"}, At: now, Since: now},
+			chart.VisitNoteKind.Ref("v1"):           &chart.Note{Person: anna, Site: "v01", By: "d1", At: now, NoteText: chart.NoteText{Plan: "x"}},
+			chart.PrescriptionKind.Ref("rx1"):       &chart.Prescription{Person: anna, Site: "v01", By: "d1", At: now, Diagnosis: "x"},
+			report.PrintKind.Ref("r1.v01.1"): &report.Print{Report: "r1", Version: 1, Person: anna, Site: "v01", Copy: 1, Medium: report.AsFile,
 				Asked: now, State: report.PrintWaiting},
 			{Kind: safety.KindLeak, ID: "k1"}:            &safety.Leak{By: "e1", At: now, State: "done"},
 			{Kind: safety.KindReached, ID: "k1." + anna}: &safety.Reached{Leak: "k1", Person: anna, State: safety.Sent, At: now, Told: now},
-			printing.JobRef("j1"): &printing.Job{About: diagnosticreport.Ref("r1"), Person: anna, What: printing.Report, Site: "v01",
+			printing.LivePrintJobsKind.Ref("j1"): &printing.Job{About: diagnosticreport.ReportKind.Ref("r1"), Person: anna, What: printing.Report, Site: "v01",
 				State: printing.Failed, Asked: now, At: now},
 		} {
 			if err := write(tx, ref, anna, record); err != nil {

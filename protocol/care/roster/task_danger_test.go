@@ -40,7 +40,7 @@ func newDangerWorld(t *testing.T) *dangerWorld {
 	w.station = w.Station("v01")
 	w.at = w.station
 	w.County().Run(catalogue.Initial()...)
-	w.County().Seed(care.StaffRef("vd01"), "", &care.StaffMember{Organisation: "v01", Roles: care.Roles(care.Doctor)})
+	w.County().Seed(care.StaffKind.Ref("vd01"), "", &care.StaffMember{Organisation: "v01", Roles: care.Roles(care.Doctor)})
 	w.County().Seed(protocol.Ref{Kind: "department", ID: "c1-03"}, "", dangerForm{"org": "c1"})
 	w.County().Seed(care.ItemRef(triage.Item), "", care.Item{State: care.ItemOnline})
 	p := care.Person{Name: "石大妹", Sex: "2", Birth: "1955-03-07"}

@@ -93,7 +93,7 @@ func parkedSample(b *bench) caretest.Sample {
 	}
 	s := caretest.Sample{Site: protocol.County, Now: w.Now()}
 	w.County().Look(func(r protocol.Reader) error {
-		found, err := care.All[care.Task](r, care.OpenTasksOf(care.Operator, ""))
+		found, err := care.All(r, care.TaskKind, care.OpenTasksOf(care.Operator, ""))
 		for _, f := range found {
 			s.Task, s.Revisions = f.Ref.ID, f.Heads
 		}
@@ -130,12 +130,12 @@ func newTaskReplay(w *scene, services []care.Service, protected bool) *taskRepla
 	r.page, r.view = caretest.StaffPage(services, care.Portal, r.task.Path)
 	if r.task.ForOtherStation("") {
 		member.Organisation = care.ID(r.task.Site)
-		r.putIfMissing(care.OrganisationRef(member.Organisation), &care.Organisation{Type: "village", Site: r.task.Site})
+		r.putIfMissing(care.OrganisationKind.Ref(member.Organisation), &care.Organisation{Type: "village", Site: r.task.Site})
 		if page, view := caretest.StaffPage(services, care.Desk, r.task.Path); page.Path != "" {
 			w.site, r.page, r.view = r.task.Site, page, view
 		}
 	}
-	r.putIfMissing(care.StaffRef(r.who.ID), &member)
+	r.putIfMissing(care.StaffKind.Ref(r.who.ID), &member)
 	if person := r.task.Person; person != "" && !r.task.Now { // routine work may need what a connector's fixture leaves out
 		ref := care.ConsentRef(person, care.ConsentHealth)
 		if !w.holds(ref) {
@@ -170,7 +170,7 @@ func (r *taskReplay) enter(site protocol.Site) {
 
 func (r *taskReplay) stored() (t care.Task) {
 	r.at.Look(func(rd protocol.Reader) (err error) {
-		t, err = care.ReadOrNone[care.Task](rd, r.ref)
+		t, err = care.ReadOrNone(rd, care.TaskKind, r.ref.ID)
 		return err
 	})
 	return t

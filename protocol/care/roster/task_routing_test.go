@@ -44,7 +44,7 @@ func newTaskCounty(t *testing.T) *taskCounty {
 
 func (c *taskCounty) employ(id care.ID, role care.Role, s care.StaffMember) {
 	s.Name, s.Roles, c.staff[id] = string(id), []care.Role{role}, caretest.Staff(id, role)
-	c.county.Seed(care.StaffRef(id), "", &s)
+	c.county.Seed(care.StaffKind.Ref(id), "", &s)
 }
 
 func (c *taskCounty) plant(id care.ID, t care.Task) today.TaskInput {

@@ -55,7 +55,7 @@ func (w *ruleWorld) expect(result string) {
 	w.t.Helper()
 	w.Settle()
 	w.County().Look(func(r protocol.Reader) error {
-		task, _, err := care.Read[care.Task](r, ruledTask)
+		task, _, err := care.Read(r, care.TaskKind, ruledTask.ID)
 		if task.Result != result {
 			w.t.Errorf("the task is %s with %q, want %q", task.State, task.Result, result)
 		}
@@ -91,8 +91,8 @@ func TestAWithdrawalAtAnotherSiteClosesEachRoutineTask(t *testing.T) {
 
 func TestACancellationAtAnotherSiteClosesNeitherAnAlarmNorHistory(t *testing.T) {
 	cancel := func(w *ruleWorld, raised time.Time) {
-		w.County().Seed(consultation.Ref("case"), "p1", &consultation.Case{ID: "case", Person: "p1", State: consultation.Queued})
-		w.open(care.Task{Reason: "teleconsult", For: care.Scheduler, About: consultation.Ref("case"), Now: true, Raised: raised})
+		w.County().Seed(consultation.CaseKind.Ref("case"), "p1", &consultation.Case{ID: "case", Person: "p1", State: consultation.Queued})
+		w.open(care.Task{Reason: "teleconsult", For: care.Scheduler, About: consultation.CaseKind.Ref("case"), Now: true, Raised: raised})
 		w.expect("")
 		w.station.Seed(protocol.Ref{Kind: consultation.KindStop, ID: "case"}, "p1", &consultation.Stop{Outcome: consultation.Cancelled})
 	}

@@ -118,7 +118,7 @@ func measuredToday(r protocol.Reader) (out []visit.Arrival, _ error) {
 }
 
 func visitProgress(l *care.Look, person, note care.ID) (p visit.Progress, _ error) {
-	rec, err := l.Get(chart.VisitRef(note))
+	rec, err := l.Get(chart.VisitNoteKind.Ref(note))
 	if err != nil {
 		return p, err
 	}

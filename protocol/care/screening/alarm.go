@@ -43,8 +43,8 @@ func (s *Screening) SavePatient(d *care.Deed, id care.ID) error {
 // OnlyAboutOthers reports whether the resident has said, of an open alarm and of each that was joined to it, that
 // somebody else is ill. An alarm without that answer may be their own.
 func OnlyAboutOthers(r protocol.Reader, open care.Found[care.Task]) (bool, error) {
-	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(open.Value.Person), "done"}}
-	done, err := care.All[care.Task](r, q)
+	q := care.TasksByPerson.Where(string(open.Value.Person), "done")
+	done, err := care.All(r, care.TaskKind, q)
 	if err != nil {
 		return false, err
 	}

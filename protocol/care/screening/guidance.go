@@ -28,13 +28,13 @@ func PlacesToday(r protocol.Reader, person care.ID) (out []care.Organisation, _ 
 	const maxHospitals = 2
 	site := r.Site()
 	if site == protocol.County && person != "" {
-		p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+		p, err := care.ReadOrNone(r, care.ResidentKind, person)
 		if err != nil {
 			return nil, err
 		}
 		site = p.Home
 	}
-	all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	all, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	if errors.Is(err, protocol.ErrNoIndex) { // the page still gives 120
 		return nil, nil
 	}
@@ -55,10 +55,7 @@ func GuidanceToday(l *care.Look) (*Guidance, error) {
 	if l.Actor.Role != care.Resident {
 		return nil, nil
 	}
-	latest, told, err := care.One[struct{}](l, protocol.Query{
-		Kind: KindScreening, Index: "outcome", Match: []string{string(care.Self(l.Actor)), StateToday},
-		From: l.Now().Add(-screeningLasts), Latest: true, Shut: true,
-	})
+	latest, told, err := care.One(l, care.As[struct{}](KindScreening), ScreeningsByOutcome.Where(string(care.Self(l.Actor)), StateToday).Since(l.Now().Add(-screeningLasts)).NewestFirst().Unopened())
 	if !told || err != nil {
 		return nil, err
 	}

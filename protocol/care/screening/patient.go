@@ -44,13 +44,13 @@ func (c Complaint) AboutAnother(r protocol.Reader, person care.ID, at time.Time)
 }
 
 func patientAt(r protocol.Reader, person care.ID, at time.Time) (clinical.Patient, error) {
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, person)
 	return clinical.Patient{Age: clinical.AgeAt(p.Birth, at.In(care.Zone)), Sex: clinical.ParseSex(p.Sex)}, err
 }
 
 // OtherPatient gives the screening that says that one of a person's records is about somebody else, or "".
 func OtherPatient(r protocol.Reader, person care.ID, about protocol.Ref) (care.ID, error) {
-	all, err := care.All[Screening](r, protocol.Query{Kind: KindScreening, Index: "person", Match: []string{string(person)}})
+	all, err := care.All(r, ScreeningKind, ScreeningsByPerson.For(person))
 	if err != nil {
 		return "", err
 	}
@@ -67,7 +67,7 @@ func OtherPatient(r protocol.Reader, person care.ID, about protocol.Ref) (care.I
 
 // AboutOthers is OtherPatient for a list: it gives all of a person's records that are about somebody else.
 func AboutOthers(r protocol.Reader, person care.ID) (map[protocol.Ref]bool, error) {
-	all, err := care.All[Screening](r, protocol.Query{Kind: KindScreening, Index: "person", Match: []string{string(person)}})
+	all, err := care.All(r, ScreeningKind, ScreeningsByPerson.For(person))
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +125,7 @@ func withoutKinTerm(d *care.Deed, c Complaint) Complaint {
 	if !care.ActsForAnother(d.Actor) {
 		return c
 	}
-	relation, err := care.ReadOrNone[care.Relation](d, care.RelationRef(d.Actor.ID, d.Actor.For))
+	relation, err := care.ReadOrNone(d, care.RelationKind, care.RelationRef(d.Actor.ID, d.Actor.For).ID)
 	if err != nil {
 		return c
 	}

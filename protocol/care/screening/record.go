@@ -16,7 +16,7 @@ const KindScreening protocol.Kind = "screening"
 
 var (
 	ScreeningKind = care.Declare[Screening](KindScreening, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Merge: mergeScreenings, Decider: care.Doctor})
+		care.Kind{Subject: "person", Merge: mergeScreenings, Decider: care.Doctor})
 	ScreeningsByPerson  = ScreeningKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	ScreeningsByOutcome = ScreeningKind.Index(protocol.Index{Name: "outcome", Fields: []string{"person", "state"}, Time: "at"})
 	ScreeningsByState   = ScreeningKind.Index(protocol.Index{Name: "state", Fields: []string{"site", "state"}, Time: "due"})
@@ -95,9 +95,6 @@ type OnEmergency struct {
 }
 
 func (OnEmergency) IsContribution() {}
-
-// Ref names a screening.
-func Ref(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindScreening, ID: id} }
 
 // ConfirmPath is the page that asks a screening's open question.
 func ConfirmPath(id care.ID) string { return "/triage/confirm/" + string(id) }
@@ -203,8 +200,7 @@ func (s *Screening) show(r triage.Result) {
 }
 
 func (s *Screening) write(d *care.Deed, id care.ID) error {
-	_, err := care.Write(d, protocol.Draft{Ref: Ref(id), Subject: s.Person}, s)
-	return err
+	return care.Put(d, ScreeningKind, id, s)
 }
 
 // settleFailedForms takes over the doubt that was stored when the same words came in a form that was refused.
@@ -212,7 +208,7 @@ func (s *Screening) settleFailedForms(d *care.Deed) error {
 	earlier, err := Recent(d, s.Person)
 	for i := 0; i < len(earlier) && err == nil; i++ {
 		e := &earlier[i].Value
-		if e.State == StateAsking && e.About == care.ResidentRef(s.Person) && e.Site == s.Site &&
+		if e.State == StateAsking && e.About == care.ResidentKind.Ref(s.Person) && e.Site == s.Site &&
 			strings.Contains(s.Complaint.Text, e.Complaint.Text) {
 			e.State, e.Question, e.Wording = StateSettled, "", triage.Text{}
 			err = e.write(d, earlier[i].Ref.ID)
@@ -243,7 +239,7 @@ func (s *Screening) Alert(d *care.Deed, id care.ID) error {
 		}
 		return care.AlarmAbout(s.Person, care.SignLeftWords).RaiseAlarm(d, task, s.Flag, s.Complaint.Account())
 	}
-	alarmed, err := care.Exists(d, care.TaskRef("sign-"+id))
+	alarmed, err := care.Exists(d, care.TaskKind.Ref("sign-"+id))
 	if err != nil {
 		return err
 	}
@@ -262,10 +258,7 @@ func (s *Screening) signStands() bool {
 
 // Recent lists a person's screenings of the last day, newest first.
 func Recent(r protocol.Reader, person care.ID) ([]care.Found[Screening], error) {
-	return care.All[Screening](r, protocol.Query{
-		Kind: KindScreening, Index: "person", Match: []string{string(person)},
-		From: r.Now().Add(-screeningLasts), Latest: true,
-	})
+	return care.All(r, ScreeningKind, ScreeningsByPerson.For(person).Since(r.Now().Add(-screeningLasts)).NewestFirst())
 }
 
 // mergeScreenings keeps the graver result of a screening that was answered at two sites, then the one that got further.
@@ -293,7 +286,7 @@ func askNext(c *protocol.Change, answer *care.Answer) {
 	}
 	for _, w := range c.Writes {
 		var s Screening
-		if w.Ref.Kind == KindScreening && protocol.Decode(w.Value, &s) == nil && s.Question != "" {
+		if w.Ref.Kind == KindScreening && w.Decode(&s) == nil && s.Question != "" {
 			answer.Asks, answer.Untimed = w.Ref.ID, s.State != StateAsking
 			return
 		}

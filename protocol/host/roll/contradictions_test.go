@@ -26,7 +26,7 @@ func TestAWorkbookIsBookedAsItReadsOrRefused(t *testing.T) {
 		"m3": {Generic: "氯雷他定片", Strength: "10mg", Piece: "片", Pack: 6},
 		"m4": {Generic: "盐酸氨溴索片", Strength: "30mg", Piece: "片", Pack: 20},
 	} {
-		o.county.Seed(chart.MedicineRef(id), "", m)
+		o.county.Seed(chart.MedicineKind.Ref(id), "", m)
 	}
 	for name, want := range map[string][]string{
 		"value-and-inline-text": {"3 条可以登记", "· 20×10 片"},

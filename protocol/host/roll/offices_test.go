@@ -82,20 +82,20 @@ func TestOneApprovalGivesTheRolesOfTheRosterAndTheStations(t *testing.T) {
 			"zk1": "c1[supervisor]233", "ys1": "c1[county-doctor]233", "ys2": "c1[]", "cw1": "c1[finance]", "hs1": "c1[]254",
 			"xx1": "c1[]", "dv01": "v01[doctor]", "dv03": "v03[]",
 		} {
-			s, _, err := care.Read[care.StaffMember](r, care.StaffRef(id))
+			s, _, err := care.Read(r, care.StaffKind, id)
 			if got := fmt.Sprintf("%s%v%s", s.Organisation, s.Roles, s.Title); err != nil || got != want {
 				t.Errorf("%s is %s, want %s (%v)", id, got, want, err)
 			}
 		}
-		account, _, err := care.Read[identity.Credential](r, protocol.Ref{Kind: identity.KindCredential, ID: "staff-zk1"})
+		account, _, err := care.Read(r, identity.CredentialKind, "staff-zk1")
 		if zeroSalt := "$" + strings.Repeat("A", 22) + "$"; err != nil || strings.Contains(account.Hash, zeroSalt) {
 			t.Errorf("an account has the rehearsal's placeholder for a password (%v)", err)
 		}
-		places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "type", Match: []string{"township"}})
+		places, err := care.All(r, care.OrganisationKind, care.OrganisationsByType.Where("township"))
 		if len(places) != 1 || places[0].Value.Name != "示例镇卫生院" {
 			t.Fatalf("the townships are %+v (%v)", places, err)
 		}
-		last, _, err := care.Read[care.Organisation](r, care.OrganisationRef("v03"))
+		last, _, err := care.Read(r, care.OrganisationKind, "v03")
 		if last.Township != places[0].Ref.ID {
 			t.Errorf("v03 belongs to %q", last.Township)
 		}

@@ -45,7 +45,7 @@ func countyList(residents, villages int) string {
 func seedVillages(county *caretest.Site, n int) {
 	for i := range n {
 		site := fmt.Sprintf("s%03d", i)
-		county.Seed(care.OrganisationRef(care.ID(site)), "", &care.Organisation{Name: site, Type: "village", Site: protocol.Site(site)})
+		county.Seed(care.OrganisationKind.Ref(care.ID(site)), "", &care.Organisation{Name: site, Type: "village", Site: protocol.Site(site)})
 	}
 }
 
@@ -108,7 +108,7 @@ func TestLargeImportRunsBehindItsPageAndResumesAfterAKill(t *testing.T) {
 
 func TestUnknownHistoryHeadingIsMatchedAndTheTitleNamesTheVillage(t *testing.T) {
 	o := open(t, care.Actor{ID: "o11", Role: care.Operator, Assurance: 2})
-	o.county.Seed(care.OrganisationRef("s1"), "", &care.Organisation{Name: "白沙村卫生站", Type: "village", Site: "s1"})
+	o.county.Seed(care.OrganisationKind.Ref("s1"), "", &care.Organisation{Name: "白沙村卫生站", Type: "village", Site: "s1"})
 	rows := "姓名,身份证号,不能用的药,高血压\n示例甲," + number(1) + ",青霉素,是\n"
 	o.says(o.answer("residents", o.bring("residents", rows), map[string]string{"不能用的药": "none"}), "没有写明所属村站")
 	page := o.bring("residents", "白沙村居民健康档案\n"+rows)
@@ -153,7 +153,7 @@ func TestImportOfResidentsInABrowser(t *testing.T) {
 		upload(b, strings.Replace(file, "示福", "示富", 1))
 		var person care.ID
 		sites.Station.Look(func(r protocol.Reader) error {
-			all, err := caretest.Collect[care.Person](r, protocol.Query{Kind: care.KindResident, Index: "recent"})
+			all, err := caretest.Collect[care.Person](r, care.ResidentsByRecent)
 			person = all[0].Ref.ID
 			return err
 		})

@@ -142,7 +142,7 @@ func number(n int) string {
 // people counts the residents.
 func (o *office) people() (n int) {
 	o.county.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[care.Person](r, protocol.Query{Kind: care.KindResident, Index: "recent"})
+		all, err := caretest.Collect[care.Person](r, care.ResidentsByRecent)
 		n = len(all)
 		return err
 	})
@@ -204,7 +204,7 @@ func TestAListIsReadAsPeopleKeepThem(t *testing.T) {
 	o.says(page, "1 条可以登记", "“身份证号”被表格软件改动过", "<td data-label=\"第几行\">5</td>", "这些列没有读", "血型")
 	o.run("residents", page)
 	o.county.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[care.Person](r, protocol.Query{Kind: care.KindResident, Index: "recent"})
+		all, err := caretest.Collect[care.Person](r, care.ResidentsByRecent)
 		if len(all) != 1 || all[0].Value.Document.Number != number(1) || all[0].Value.Phone != "13800138000" {
 			t.Errorf("registered are %+v", all)
 		}
@@ -238,7 +238,7 @@ func TestPricesComeFromASpreadsheet(t *testing.T) {
 	o.says(page, "2 条可以登记", "价格写成几元几角几分", "“价格”被表格软件改动过", "和第 3 行重复")
 	o.run("prices", page)
 	o.county.Look(func(r protocol.Reader) error {
-		p, _, err := care.Read[billing.Price](r, protocol.Ref{Kind: billing.KindPrice, ID: "c1.250301001"})
+		p, _, err := care.Read(r, billing.PriceKind, "c1.250301001")
 		if p.Fen != 450 || p.Unit != "项" {
 			t.Errorf("a protein costs %+v", p)
 		}

@@ -60,7 +60,7 @@ func TestRolloutInABrowser(t *testing.T) {
 		b.Press("[action$='several'] .primary")
 		o.county.Look(func(r protocol.Reader) error {
 			for id, want := range map[string]care.ItemState{"triage": care.ItemOnline, "payment": care.ItemDraft} {
-				if item, err := care.ReadOrNone[care.Item](r, care.ItemRef(id)); err != nil || item.State != want {
+				if item, err := care.ReadOrNone(r, care.ItemKind, care.ItemRef(id).ID); err != nil || item.State != want {
 					t.Errorf("%s is %s, want %s (%v)", id, item.State, want, err)
 				}
 			}

@@ -34,7 +34,7 @@ func TestExampleWorkbookWorksOnANewCountyByTheChecklist(t *testing.T) {
 		"y1": care.Pharmacist, "y2": care.Pharmacist, "o1": care.Operator, "o2": care.Operator,
 		"k1": care.Security, "k2": care.Security, "a1": care.Auditor, "a2": care.Auditor,
 	} {
-		o.county.Seed(care.StaffRef(id), "", &care.StaffMember{Name: "示例", Organisation: "c1", Roles: []care.Role{role}})
+		o.county.Seed(care.StaffKind.Ref(id), "", &care.StaffMember{Name: "示例", Organisation: "c1", Roles: []care.Role{role}})
 	}
 	o.says(checklist(care.Scheduler), `href="/appointment/setup"`)
 	for _, d := range []appointment.DepartmentInput{{Org: "c1", Code: "03", Name: "内科"}, {Org: "c1", Code: "02", Name: "全科医疗科"}} {

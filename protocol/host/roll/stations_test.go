@@ -141,15 +141,15 @@ func TestOneWorkbookSetsUpStationsWithOneApprovalARole(t *testing.T) {
 	state := func() (text string) {
 		o.county.Look(func(r protocol.Reader) error {
 			for _, id := range []care.ID{"v31", "v32", "v41", "v51"} {
-				s, _ := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
-				d, _ := care.ReadOrNone[care.Dossier](r, care.StaffDossier(id))
+				s, _ := care.ReadOrNone(r, care.StaffKind, id)
+				d, _ := care.ReadOrNone(r, care.DossierKind, care.StaffDossier(id).ID)
 				text += fmt.Sprint(s.Organisation, s.Roles, len(d.Papers), " ")
 			}
-			quotas, err := care.Tally(r, protocol.Query{Kind: appointment.KindAllotment, Index: "all"})
+			quotas, err := care.Tally(r, appointment.AllAllotments)
 			text += fmt.Sprint("quotas ", quotas, " tasks")
 			for _, role := range []care.Role{care.Security, care.Supervisor, care.Scheduler} {
-				n, _ := care.Tally(r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{batch}})
-				open, _ := care.Tally(r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}})
+				n, _ := care.Tally(r, care.TasksByAbout.Where(batch))
+				open, _ := care.Tally(r, care.TasksByFor.Where(string(role), "open"))
 				text += fmt.Sprint(" ", min(n, open))
 			}
 			return err

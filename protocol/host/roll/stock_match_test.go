@@ -22,7 +22,7 @@ func TestStockMatchesEquivalentSpellingsAndNamesTheNearestProduct(t *testing.T) 
 		{Generic: "阿莫西林胶囊", Strength: "0.5g", Piece: "粒", Pack: 12, Maker: "山东罗欣药业集团股份有限公司"},
 		{Generic: "硝苯地平缓释片(Ⅱ)", Trade: "示例平", Strength: "20mg", Piece: "片", Pack: 30, Maker: "天津金耀药业有限公司"},
 	} {
-		o.county.Seed(chart.MedicineRef(care.ID(fmt.Sprint("p", i))), "", &m)
+		o.county.Seed(chart.MedicineKind.Ref(care.ID(fmt.Sprint("p", i))), "", &m)
 	}
 	const matches, nearest = "1 条可以登记", "最接近的是“"
 	for row, want := range map[string][]string{

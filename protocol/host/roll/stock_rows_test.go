@@ -11,7 +11,7 @@ import (
 
 func TestRowsOfAnotherDeliveryAreNotBooked(t *testing.T) {
 	o := openPharmacy(t)
-	o.county.Seed(chart.MedicineRef("m4"), "", &chart.Medicine{Generic: "蒙脱石散", Strength: "3g", Piece: "袋", Pack: 10})
+	o.county.Seed(chart.MedicineKind.Ref("m4"), "", &chart.Medicine{Generic: "蒙脱石散", Strength: "3g", Piece: "袋", Pack: 10})
 	for _, test := range []struct {
 		heading, second string
 		hidden          bool

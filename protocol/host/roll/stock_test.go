@@ -13,10 +13,10 @@ import (
 
 func openPharmacy(t *testing.T) *office {
 	o := open(t, caretest.Staff("y1", care.Pharmacist))
-	o.county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县人民医院"})
-	o.county.Seed(care.StaffRef("y1"), "", &care.StaffMember{Name: "药师", Roles: care.Roles(care.Pharmacist), Organisation: "c1"})
-	o.county.Seed(chart.MedicineRef("m1"), "", &chart.Medicine{Generic: "氯沙坦钾片", Strength: "50mg", Piece: "片", Pack: 14})
-	o.county.Seed(chart.MedicineRef("h1"), "", &chart.Medicine{Generic: "黄芪", Form: chart.FormHerb, Piece: "g", Pack: 1})
+	o.county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县人民医院"})
+	o.county.Seed(care.StaffKind.Ref("y1"), "", &care.StaffMember{Name: "药师", Roles: care.Roles(care.Pharmacist), Organisation: "c1"})
+	o.county.Seed(chart.MedicineKind.Ref("m1"), "", &chart.Medicine{Generic: "氯沙坦钾片", Strength: "50mg", Piece: "片", Pack: 14})
+	o.county.Seed(chart.MedicineKind.Ref("h1"), "", &chart.Medicine{Generic: "黄芪", Form: chart.FormHerb, Piece: "g", Pack: 1})
 	return o
 }
 
@@ -49,7 +49,7 @@ func TestADeliveryNoteIsBookedOnceAndItsErrorsAreNamedByCell(t *testing.T) {
 
 func TestStockFindsAMarkedNameAndAHerbOfAnyMaker(t *testing.T) {
 	o := openPharmacy(t)
-	o.county.Seed(chart.MedicineRef("h2"), "", &chart.Medicine{Generic: "生姜", Maker: "示例一厂", Form: chart.FormHerb, Piece: "g", Pack: 1})
+	o.county.Seed(chart.MedicineKind.Ref("h2"), "", &chart.Medicine{Generic: "生姜", Maker: "示例一厂", Form: chart.FormHerb, Piece: "g", Pack: 1})
 	const sheet = `药品名称,生产企业,单位,数量,批号,有效期至
 ★(基)氯沙坦钾片,,盒,5,A1,2032-06
 生姜,示例二厂,kg,1,H1,2032-06

@@ -28,7 +28,7 @@ func example(t *testing.T, name string) string { return sample(t, "../../../../d
 func pharmacy(t *testing.T) *rollout {
 	o := newRollout(t)
 	roll.Mount(o.host)
-	o.county.Seed(care.StaffRef(asRole(care.Pharmacist).ID), "", &care.StaffMember{
+	o.county.Seed(care.StaffKind.Ref(asRole(care.Pharmacist).ID), "", &care.StaffMember{
 		Name: "示例", Organisation: "c1", Roles: []care.Role{care.Pharmacist},
 	})
 	product := medicine.Product{Name: "氯雷他定片", Specification: "10mg*6片", Price: "5"}

@@ -27,7 +27,7 @@ func sample(t *testing.T, name string) string {
 
 func (o *office) residents() (out []string) {
 	o.county.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[care.Person](r, protocol.Query{Kind: care.KindResident, Index: "recent"})
+		all, err := caretest.Collect[care.Person](r, care.ResidentsByRecent)
 		for _, f := range all {
 			p := f.Value
 			fields := []string{p.Name, p.Sex, p.KnownBirth(), p.Document.Number, p.Phone, p.Address}

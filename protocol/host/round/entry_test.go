@@ -95,7 +95,7 @@ func (c *county) revisePerson(revise func(*care.Person)) {
 		return err
 	})
 	revise(&p)
-	c.County().Seed(care.ResidentRef("p01"), "p01", &p)
+	c.County().Seed(care.ResidentKind.Ref("p01"), "p01", &p)
 }
 
 func (c *county) setConsent(given bool) {
@@ -124,7 +124,7 @@ func TestAnEntryIsFiledOrHeldOnceWithOneAlarm(t *testing.T) {
 		{"changed form", func(_ *county, e *entry) { e.contents["version"] = "older" }, "held"},
 		{"removed form", func(_ *county, e *entry) { e.contents["form"], e.contents["urgent"] = "prescription", true }, "held"},
 		{"suspension", func(c *county, _ *entry) {
-			c.County().Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{Roles: care.Roles(care.Doctor), Suspended: true})
+			c.County().Seed(care.StaffKind.Ref(doctor.ID), "", &care.StaffMember{Roles: care.Roles(care.Doctor), Suspended: true})
 		}, "held"},
 		{"new password", func(c *county, _ *entry) {
 			c.County().Seed(care.WayInRef(doctor.ID), doctor.ID, &care.WayIn{Holder: doctor.ID, Marks: []care.ID{"new"}})

@@ -61,8 +61,8 @@ func newCounty(t *testing.T) *county {
 	w := caretest.New(t, services...)
 	c := &county{World: w, t: t, station: w.Station("v01")}
 	c.setLink(up)
-	w.County().Seed(care.OrganisationRef("t1"), "", &care.Organisation{Name: "青石镇卫生院", Type: "township", Phone: "0999-5550120"})
-	w.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01", Township: "t1"})
+	w.County().Seed(care.OrganisationKind.Ref("t1"), "", &care.Organisation{Name: "青石镇卫生院", Type: "township", Phone: "0999-5550120"})
+	w.County().Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01", Township: "t1"})
 	w.County().Do(care.Machine("setup"), "identity.enrol-staff", identity.Enrolment{
 		ID:           doctor.ID,
 		Name:         "李示例",
@@ -197,7 +197,7 @@ func (c *county) registerAs(n int, sex, birth string, conditions ...string) care
 
 func recordsOf[T any](site *caretest.Site, kind protocol.Kind, person care.ID, more ...string) (found []care.Found[T]) {
 	site.Look(func(r protocol.Reader) (err error) {
-		found, err = care.All[T](r, protocol.Query{Kind: kind, Index: "person", Match: append([]string{string(person)}, more...)})
+		found, err = care.All(r, care.As[T](kind), protocol.Query{Kind: kind, Index: "person", Match: append([]string{string(person)}, more...)})
 		return err
 	})
 	return found

@@ -60,12 +60,12 @@ func notebook(runs *atomic.Int64) care.Service {
 		Actions: []care.Action{
 			care.Do(care.Action{Name: "notebook.write", Roles: []care.Role{care.Resident}, Purpose: care.ForCare}, func(d *care.Deed, in write) error {
 				runs.Add(1)
-				_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: "note", ID: d.NewID()}, Subject: d.Actor.ID}, &note{in.Text})
+				_, err := care.Write(d, care.As[note]("note"), protocol.Draft{Ref: protocol.Ref{Kind: "note", ID: d.NewID()}, Subject: d.Actor.ID}, &note{in.Text})
 				return err
 			}),
 			care.Do(care.Action{Name: "notebook.draw", Roles: []care.Role{care.Resident}, Purpose: care.ForCare}, func(d *care.Deed, in drawing) error {
 				runs.Add(1)
-				_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: "note", ID: d.NewID()}, Subject: d.Actor.ID}, &note{in.Photo.Ref})
+				_, err := care.Write(d, care.As[note]("note"), protocol.Draft{Ref: protocol.Ref{Kind: "note", ID: d.NewID()}, Subject: d.Actor.ID}, &note{in.Photo.Ref})
 				return err
 			}),
 			care.Do(care.Action{Name: "notebook.lend", Roles: []care.Role{care.Resident}, Purpose: care.ForCare}, func(d *care.Deed, in struct{}) error {
@@ -75,7 +75,7 @@ func notebook(runs *atomic.Int64) care.Service {
 				return protocol.ErrSpace
 			}),
 			care.Do(care.Action{Name: "notebook.lock", Roles: []care.Role{care.Resident}, Purpose: care.ForCare}, func(d *care.Deed, in struct{}) error {
-				_, err := care.Write(d, protocol.Draft{Ref: care.WayInRef(d.Actor.ID)}, &care.WayIn{Holder: d.Actor.ID, Marks: []care.ID{d.NewID()}})
+				_, err := care.Write(d, care.As[care.WayIn](care.KindWayIn), protocol.Draft{Ref: care.WayInRef(d.Actor.ID)}, &care.WayIn{Holder: d.Actor.ID, Marks: []care.ID{d.NewID()}})
 				return err
 			}),
 			care.Do(care.Action{Name: "notebook.explode", Roles: []care.Role{care.Resident}, Purpose: care.ForCare}, func(d *care.Deed, in struct{}) error {

@@ -53,11 +53,10 @@ func openPriceList(t *testing.T) *priceList {
 	county, p := caretest.New(t, services...).County(), &priceList{}
 	_, err := county.Model.Do(t.Context(), protocol.Order{Action: "test.seed"}, func(tx protocol.Tx) error {
 		colleague := care.StaffMember{Name: "钱同事", Roles: []care.Role{care.Operator}}
-		if _, err := care.Write(tx, protocol.Draft{Ref: care.StaffRef("o2")}, &colleague); err != nil {
+		if err := care.Put(tx, care.StaffKind, "o2", &colleague); err != nil {
 			return err
 		}
-		_, err := care.Write(tx, protocol.Draft{Ref: care.OrganisationRef("c1")}, &care.Organisation{Name: "县医院"})
-		return err
+		return care.Put(tx, care.OrganisationKind, "c1", &care.Organisation{Name: "县医院"})
 	})
 	noError(t, err)
 	engine, err := care.NewEngine(interrupted{county.Model, &p.beforeAction}, care.InCounty, nil, services)

@@ -63,7 +63,7 @@ func (v *view) participant(id care.ID, role care.Role) Object {
 }
 
 func communication(v *view, e *consult.Entry) Object {
-	if v.isLocked(chart.VisitRef(e.Case)) { // the conversation says what the locked note says
+	if v.isLocked(chart.VisitNoteKind.Ref(e.Case)) { // the conversation says what the locked note says
 		return nil
 	}
 	category := "message"
@@ -97,7 +97,7 @@ func attachmentOf(v *view, e *consult.Entry) Object {
 	if e.Media == "" {
 		return nil
 	}
-	ref := protocol.Ref{Kind: attachment.KindMedia, ID: e.Media}
+	ref := attachment.MediaKind.Ref(e.Media)
 	m := current[attachment.Media](v, ref)
 	if !v.granted(subscribers.GrantRecordings) || m.Fault != nil || v.isLocked(ref) || v.caseLocked(e.Case) {
 		return masked
@@ -137,7 +137,7 @@ func CaseLocked(r protocol.Reader, id care.ID) (bool, error) {
 			return true, nil
 		}
 	}
-	q := protocol.Query{Kind: consult.KindEntry, Index: "case", Match: []string{string(id)}}
+	q := consult.EntriesByCase.For(id)
 	for record, err := range care.Every(r, q) {
 		if err != nil {
 			return false, err
@@ -151,12 +151,12 @@ func CaseLocked(r protocol.Reader, id care.ID) (bool, error) {
 
 // recording is one stream, indexed under its first segment.
 func recording(v *view, s *consult.CallSegment) Object {
-	consent := current[consult.CallConsent](v, protocol.Ref{Kind: consult.KindCallConsent, ID: s.Consent})
+	consent := current[consult.CallConsent](v, consult.CallConsentKind.Ref(s.Consent))
 	if consent.Case == "" || v.caseLocked(consent.Case) {
 		return nil
 	}
 	v.content = &Content{Case: consent.Case, Call: s.Call, Stream: s.Stream}
-	staff := current[care.StaffMember](v, care.StaffRef(consent.By))
+	staff := current[care.StaffMember](v, care.StaffKind.Ref(consent.By))
 	return Object{
 		"identifier", List{identifier("call", v.IDs.Of("", consult.KindCall, s.Call, 0).String())},
 		"status", "completed",

@@ -37,7 +37,7 @@ func Affected(w *protocol.Write) (typ string, of protocol.Ref) {
 		return "Condition", namedBy(w, "note", chart.KindVisitNote)
 	case attestation.KindSignature:
 		if note := disclosure.SignedNote(w); note != "" {
-			return "Composition", chart.VisitRef(note)
+			return "Composition", chart.VisitNoteKind.Ref(note)
 		}
 	case billing.KindSale:
 		if sold := namedBy(w, "of", medicationdispense.KindHandout); sold.ID != "" {
@@ -47,7 +47,7 @@ func Affected(w *protocol.Write) (typ string, of protocol.Ref) {
 		if id, others := prescription.Affected(w); others {
 			return "MedicationRequest", of
 		} else if id != "" {
-			return "MedicationRequest", chart.PrescriptionRef(id)
+			return "MedicationRequest", chart.PrescriptionKind.Ref(id)
 		}
 	}
 	return "", of
@@ -59,7 +59,7 @@ func LockedCase(w *protocol.Write) (note protocol.Ref, locked bool) {
 	case consult.KindEntry:
 		return namedBy(w, "case", chart.KindVisitNote), w.Class == protocol.ClassSensitive
 	case consult.KindInvitation, consult.KindOpinion, consult.KindInterpretation:
-		return chart.VisitRef(w.Ref.ID), w.Class == protocol.ClassSensitive
+		return chart.VisitNoteKind.Ref(w.Ref.ID), w.Class == protocol.ClassSensitive
 	}
 	return note, false
 }
@@ -74,14 +74,14 @@ func Parents(w *protocol.Write) (parents []protocol.Ref) {
 	case consult.KindEntry:
 		parents = append(parents, namedBy(w, "case", chart.KindVisitNote))
 		var e consult.Entry
-		if protocol.Decode(w.Value, &e) == nil && sharedTypes[e.About.Kind] != "" {
+		if w.Decode(&e) == nil && sharedTypes[e.About.Kind] != "" {
 			parents = append(parents, e.About)
 		}
 	case servicerequest.KindRequest:
 		var q servicerequest.ServiceRequest
-		_ = protocol.Decode(w.Value, &q) // rendering reports an unreadable record
+		_ = w.Decode(&q) // rendering reports an unreadable record
 		for _, id := range q.Reports {
-			parents = append(parents, protocol.Ref{Kind: diagnosticreport.KindReport, ID: id})
+			parents = append(parents, diagnosticreport.ReportKind.Ref(id))
 		}
 	}
 	return parents

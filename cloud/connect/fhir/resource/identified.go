@@ -131,7 +131,7 @@ func (v *view) emit(source *Source, emit Emit) error {
 func (v *view) ownMeta(source *Source) Object {
 	from := protocol.Ref{Kind: source.Kind, ID: v.Record}
 	if source.Kind == "" {
-		from = care.ResidentRef(v.Subject)
+		from = care.ResidentKind.Ref(v.Subject)
 	}
 	return Object{
 		"source", local + "record/" + from.String(),

@@ -161,7 +161,7 @@ func companion[T any](v *view, n int) (record T) {
 
 // current decodes a record as it is now.
 func current[T any](v *view, ref protocol.Ref) T {
-	record, err := care.ReadOrNone[T](v.Reader, ref)
+	record, err := care.ReadOrNone(v.Reader, care.As[T](ref.Kind), ref.ID)
 	v.fail(err)
 	return record
 }
@@ -215,8 +215,8 @@ func (v *view) station(site protocol.Site) Object {
 		return masked
 	}
 	if v.sites == nil {
-		q := protocol.Query{Kind: care.KindOrganisation, Index: "all"}
-		found, err := care.All[care.Organisation](v.Reader, q)
+		q := care.AllOrganisations
+		found, err := care.All(v.Reader, care.OrganisationKind, q)
 		v.fail(err)
 		v.sites = map[protocol.Site]Object{}
 		for _, f := range found {

@@ -20,7 +20,7 @@ var requestStatuses = map[servicerequest.Status]string{
 // serviceRequest withholds an order whose report is locked, since the test's name tells as much.
 func serviceRequest(v *view, q *servicerequest.ServiceRequest) Object {
 	for _, id := range q.Reports {
-		if v.isLocked(protocol.Ref{Kind: diagnosticreport.KindReport, ID: id}) {
+		if v.isLocked(diagnosticreport.ReportKind.Ref(id)) {
 			return nil
 		}
 	}

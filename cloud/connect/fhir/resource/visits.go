@@ -26,7 +26,7 @@ func encounter(v *view, status, class, typ string, by care.ID, rest ...any) Obje
 
 // online reports whether a note concludes an online consultation, whose ID and Encounter it then shares.
 func (v *view) online(note care.ID) bool {
-	_, err := v.Reader.Heads(consultation.Ref(note))
+	_, err := v.Reader.Heads(consultation.CaseKind.Ref(note))
 	v.fail(err)
 	return err == nil
 }
@@ -76,7 +76,7 @@ func composition(v *view, n *chart.Note) Object {
 }
 
 func noteStatus(v *view, n *chart.Note) string {
-	signer, err := disclosure.Signer(v.statusReader(v.Reader), chart.VisitRef(v.Record), v.value)
+	signer, err := disclosure.Signer(v.statusReader(v.Reader), chart.VisitNoteKind.Ref(v.Record), v.value)
 	v.fail(err)
 	switch {
 	case signer.ID == "":

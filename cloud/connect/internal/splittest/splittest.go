@@ -55,16 +55,15 @@ func Split(t testing.TB, store protocol.Store, person care.ID) {
 			return err
 		}
 		twin := "twin-" + person
-		if _, err := care.Write(tx, protocol.Draft{Ref: care.ResidentRef(twin), Subject: twin}, &p); err != nil {
+		if _, err := care.Write(tx, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(twin), Subject: twin}, &p); err != nil {
 			return err
 		}
 		p.Document, p.Last4, p.Phone = care.Document{}, "", ""
-		if _, err := care.Write(tx, protocol.Draft{Ref: care.ResidentRef(person), Subject: person}, &p); err != nil {
+		if _, err := care.Write(tx, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(person), Subject: person}, &p); err != nil {
 			return err
 		}
 		link := care.Same{Person: person, Other: twin, On: true, At: tx.Now()}
-		_, err = care.Write(tx, protocol.Draft{Ref: care.SameRef(twin), Subject: person}, &link)
-		return err
+		return care.Put(tx, care.SameKind, twin, &link)
 	})
 	if err != nil {
 		t.Fatalf("split %s: %v", person, err)

@@ -37,7 +37,7 @@ func addFacts(facts *storeddata.Facts, changes []protocol.Change) error {
 			warning := storeddata.Warning{Person: n.value.Person, Order: "阿莫西林胶囊 0.5 tid", Says: []string{"过敏"}}
 			facts.Warnings = append(facts.Warnings, warning)
 		}
-		note := chart.VisitRef(n.id).String()
+		note := chart.VisitNoteKind.Ref(n.id).String()
 		if slices.ContainsFunc(signatures, func(s stored[attestation.Signature]) bool { return s.value.Record == note }) {
 			facts.Signatures = append(facts.Signatures, storeddata.Signatures{Record: note, Valid: 1})
 		}
@@ -66,7 +66,7 @@ func created[T any](changes []protocol.Change, kind protocol.Kind) (all []stored
 				continue
 			}
 			s := stored[T]{id: w.Ref.ID}
-			if err := protocol.Decode(w.Value, &s.value); err != nil {
+			if err := w.Decode(&s.value); err != nil {
 				return nil, fmt.Errorf("read %s: %w", w.Ref, err)
 			}
 			all = append(all, s)

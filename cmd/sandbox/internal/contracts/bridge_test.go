@@ -84,7 +84,7 @@ func payAndRefundVisit(t *testing.T, d *demo, tap *bridgeTap) {
 		"allergies": "无",
 	})
 	id := path.Base(note.URL.Path)
-	visit, order := "/visit/note/"+id, billing.OrderPath(care.OrderID(billing.BillRef(care.ID(id))))
+	visit, order := "/visit/note/"+id, billing.OrderPath(care.OrderID(billing.BillKind.Ref(care.ID(id))))
 	press(t, desk, visit, "prescription.checkout", fields{"paid": billing.SoldOnAccount})
 	press(t, desk, order, "payment.start", fields{"method": "insurance", "bridge": "true"})
 	tap.confirm(t, "insurance")

@@ -66,11 +66,10 @@ func New(t testing.TB, name neighbour.Name, title string) *Land {
 	l.Card = neighbour.Card{Name: name, Title: title, Phone: "0000-000000", Key: l.Key.Public().Marshal(), Root: root.Cert.Raw, Doors: []string{"n1." + string(name) + ".example:7700"}}
 	l.Plant(func(tx protocol.Tx) error {
 		place := care.Organisation{Name: title + "青石村卫生站", Site: "v01"}
-		if _, err := care.Write(tx, protocol.Draft{Ref: care.OrganisationRef("qingshi"), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &place); err != nil {
+		if _, err := care.Write(tx, care.OrganisationKind, protocol.Draft{Ref: care.OrganisationKind.Ref("qingshi"), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &place); err != nil {
 			return err
 		}
-		_, err := care.Write(tx, protocol.Draft{Ref: care.StaffRef(Doctor.ID), Scopes: []protocol.Scope{protocol.CatalogueScope}},
-			&care.StaffMember{Name: "区村医", Organisation: "qingshi", Roles: []care.Role{care.Doctor}})
+		_, err := care.Write(tx, care.StaffKind, protocol.Draft{Ref: care.StaffKind.Ref(Doctor.ID), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.StaffMember{Name: "区村医", Organisation: "qingshi", Roles: []care.Role{care.Doctor}})
 		return err
 	})
 	l.County.Do(Host, away.ShowCard, away.CardText{Text: l.Text()})
@@ -119,9 +118,7 @@ func (l *Land) Register(c identity.Card) care.ID {
 func (l *Land) Agrees(person care.ID, yes bool) {
 	l.t.Helper()
 	l.Plant(func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: care.ConsentRef(person, care.ConsentHealth), Subject: person},
-			&care.Consent{Person: person, Purpose: care.ConsentHealth, Given: yes, At: tx.Now()})
-		return err
+		return care.Put(tx, care.ConsentKind, care.ConsentRef(person, care.ConsentHealth).ID, &care.Consent{Person: person, Purpose: care.ConsentHealth, Given: yes, At: tx.Now()})
 	})
 	l.Settle()
 }
@@ -138,13 +135,13 @@ func (l *Land) Asks(in away.Asking) away.Ask {
 	l.t.Helper()
 	id := l.Station.Do(Doctor, "away.ask", in).About.ID
 	l.Settle()
-	return Read[away.Ask](l.County, away.AskRef(id))
+	return Read[away.Ask](l.County, away.AskKind.Ref(id))
 }
 
 // Read gives a record that must be there.
 func Read[T any](s *caretest.Site, ref protocol.Ref) (v T) {
 	s.Look(func(r protocol.Reader) (err error) {
-		v, _, err = care.Read[T](r, ref)
+		v, _, err = care.Read(r, care.As[T](ref.Kind), ref.ID)
 		return err
 	})
 	return v

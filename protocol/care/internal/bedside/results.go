@@ -87,7 +87,7 @@ var ResultTask = care.TaskType{
 
 // ReturnResult opens a ResultTask, unless the visit's doctor has entered the result.
 func ReturnResult(d *care.Deed, task, note care.ID, result protocol.Ref) error {
-	visit, _, err := care.Read[chart.Note](d, chart.VisitRef(note))
+	visit, _, err := care.Read(d, chart.VisitNoteKind, note)
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func ReturnResult(d *care.Deed, task, note care.ID, result protocol.Ref) error {
 
 // OpenTasks lists a role's open tasks about a result.
 func OpenTasks(r protocol.Reader, role care.Role, result care.ID) ([]care.Found[care.Task], error) {
-	all, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(result)}})
+	all, err := care.All(r, care.TaskKind, care.TasksByAbout.For(result))
 	other := func(t care.Found[care.Task]) bool { return t.Value.State != "open" || t.Value.For != role }
 	return slices.DeleteFunc(all, other), err
 }

@@ -31,7 +31,7 @@ func Check(d *care.Deed, person care.ID, t Typed) error {
 	if !given || t.Kg == t.Confirmed {
 		return nil
 	}
-	who, err := care.ReadOrNone[care.Person](d, care.ResidentRef(person))
+	who, err := care.ReadOrNone(d, care.ResidentKind, person)
 	if err != nil {
 		return fmt.Errorf("check a weight: %w", err)
 	}

@@ -25,13 +25,13 @@ func Of(l *care.Look, id care.ID, person *care.Person, errand care.Errand) (Numb
 	if err != nil {
 		return Number{}, err
 	}
-	q := protocol.Query{Kind: care.KindRelation, Index: "ward", Match: []string{string(ward)}}
-	relations, err := care.All[care.Relation](l, q)
+	q := care.RelationsByWard.For(ward)
+	relations, err := care.All(l, care.RelationKind, q)
 	if err != nil {
 		return Number{}, err
 	}
 	for _, rel := range relations {
-		delegate, err := care.ReadOrNone[care.Person](l, care.ResidentRef(rel.Value.Guardian))
+		delegate, err := care.ReadOrNone(l, care.ResidentKind, rel.Value.Guardian)
 		if err == nil {
 			err = care.MayActFor(l, rel.Value.Guardian, ward, errand)
 		}

@@ -29,7 +29,7 @@ func clinic(t *testing.T) (w *caretest.World, station *caretest.Site, resident c
 	people.Contributes = append(people.Contributes, care.Cares(attends))
 	w = caretest.New(t, people, Service())
 	station = w.Station("v01")
-	station.Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{Name: "李样例", Roles: care.Roles(care.Doctor)})
+	station.Seed(care.StaffKind.Ref(doctor.ID), "", &care.StaffMember{Name: "李样例", Roles: care.Roles(care.Doctor)})
 	return w, station, station.Register("p1", care.Person{Name: "王样例"}, care.ConsentHealth)
 }
 
@@ -50,7 +50,7 @@ func TestADoseRecordedOfflineReachesTheCountyWithItsNotice(t *testing.T) {
 	desk := caretest.Show[personPage](station, doctor, "example.person", care.AboutPerson{Person: resident.ID})
 	pages.Says("example/person", "", desk, []string{"流感疫苗", "李样例", "/do/example.record"}, []string{"Record vaccination"})
 	w.County().Look(func(r protocol.Reader) error {
-		notice, _, err := care.Read[care.Notice](r, care.NoticeRef(answer.About, "recorded"))
+		notice, _, err := care.Read(r, care.NoticeKind, care.NoticeRef(answer.About, "recorded").ID)
 		if err != nil {
 			return err
 		}

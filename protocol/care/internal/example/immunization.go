@@ -27,7 +27,7 @@ type Immunization struct {
 
 var (
 	immunizationKind = care.Declare[Immunization](kindImmunization, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.Doctor})
+		care.Kind{Subject: "person", Decider: care.Doctor})
 	immunizationsByPerson = immunizationKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
@@ -56,9 +56,9 @@ func recordAction() care.Action {
 }
 
 func record(d *care.Deed, in recordInput) error {
-	ref := protocol.Ref{Kind: kindImmunization, ID: d.NewID()}
+	ref := immunizationKind.Ref(d.NewID())
 	dose := Immunization{Person: in.Person, Vaccine: strings.TrimSpace(in.Vaccine), Doctor: d.Actor.ID, At: d.Now()}
-	if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: in.Person}, &dose); err != nil {
+	if err := care.Put(d, immunizationKind, ref.ID, &dose); err != nil {
 		return err
 	}
 	task := care.Task{About: ref, Person: in.Person, Site: d.Site(), Words: "请在留观结束后记录", Path: chartPath + string(in.Person)}

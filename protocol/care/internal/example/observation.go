@@ -15,7 +15,7 @@ var observationTask = care.TaskType{
 
 // observationResult is empty while the task's reason holds.
 func observationResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	dose, _, err := care.Read[Immunization](r, t.About)
+	dose, _, err := care.Read(r, immunizationKind, t.About.ID)
 	if dose.Observed.IsZero() {
 		return "", err
 	}
@@ -38,8 +38,8 @@ func observeAction() care.Action {
 
 // observe closes no task: the engine does, by the type's rule.
 func observe(d *care.Deed, in observeInput) error {
-	ref := protocol.Ref{Kind: kindImmunization, ID: in.Immunization}
-	dose, _, err := care.Read[Immunization](d, ref)
+	ref := immunizationKind.Ref(in.Immunization)
+	dose, _, err := care.Read(d, immunizationKind, ref.ID)
 	if err != nil {
 		return err
 	}
@@ -47,6 +47,5 @@ func observe(d *care.Deed, in observeInput) error {
 		return nil
 	}
 	dose.Observed = d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: dose.Person}, &dose)
-	return err
+	return care.Put(d, immunizationKind, ref.ID, &dose)
 }

@@ -37,7 +37,7 @@ func personView() care.View {
 }
 
 func dosesOf(person care.ID) protocol.Query {
-	return protocol.Query{Kind: kindImmunization, Index: "person", Match: []string{string(person)}, Latest: true}
+	return immunizationsByPerson.For(person).NewestFirst()
 }
 
 type row = care.Found[Immunization]
@@ -47,7 +47,7 @@ func doseList(l *care.Look, person care.ID) list.List[row] {
 		Title: "预防接种",
 		Empty: "暂无接种记录",
 		Path:  chartPath + string(person),
-		Rows:  care.Each[Immunization](l, dosesOf(person)),
+		Rows:  care.Each(l, immunizationKind, dosesOf(person)),
 		Columns: []list.Column[row]{
 			{Label: "时间", Value: func(d *row) any { return d.Value.At }},
 			{Label: "疫苗名称", Value: func(d *row) any { return d.Value.Vaccine }},
@@ -86,7 +86,7 @@ func mineView() care.View {
 		Errand:   care.ErrandResults,
 		Personal: true,
 	}, func(l *care.Look, in mineInput) (page minePage, _ error) {
-		doses, next, err := care.List[Immunization](l, dosesOf(care.Self(l.Actor)), minePageSize, in.After)
+		doses, next, err := care.List(l, immunizationKind, dosesOf(care.Self(l.Actor)), minePageSize, in.After)
 		if err != nil {
 			return page, err
 		}

@@ -39,7 +39,7 @@ func join(texts ...string) (out string) {
 const treatmentDays = 14
 
 func notesSince(person care.ID, from time.Time) protocol.Query {
-	return protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}, From: from}
+	return chart.VisitNotesByPerson.For(person).Since(from)
 }
 
 // findVisit reads the named note, or else the latest of the last 12 hours. Without one it gives an empty note of now.
@@ -48,7 +48,7 @@ func findVisit(l *care.Look, person, note care.ID) (visit care.Found[chart.Note]
 	if q.Latest = true; note == "" {
 		q.From = l.Now().Add(-12 * time.Hour)
 	}
-	for f, err := range care.Each[chart.Note](care.WithoutProtected(l), q) {
+	for f, err := range care.Each(care.WithoutProtected(l), chart.VisitNoteKind, q) {
 		if err != nil {
 			return visit, fmt.Errorf("read the visit: %w", err)
 		}
@@ -63,7 +63,7 @@ func findVisit(l *care.Look, person, note care.ID) (visit care.Found[chart.Note]
 // treatmentText words the medicines and procedures of the visits since a time. A note's plan is advice, and is not read.
 func treatmentText(l *care.Look, person care.ID, since time.Time) (string, error) {
 	var visits []string
-	for f, err := range care.Each[struct{}](care.WithoutProtected(l), notesSince(person, since)) {
+	for f, err := range care.Each(care.WithoutProtected(l), care.As[struct{}](chart.KindVisitNote), notesSince(person, since)) {
 		if err != nil {
 			return "", err
 		}

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
 )
 
@@ -29,7 +30,7 @@ func Results(l *care.Look, person, note care.ID) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	for f, err := range care.Each[struct{}](care.WithoutProtected(l), notes) {
+	for f, err := range care.Each(care.WithoutProtected(l), care.As[struct{}](chart.KindVisitNote), notes) {
 		if err != nil {
 			return "", err
 		}
@@ -73,7 +74,7 @@ func reportLines(l *care.Look, person care.ID, since time.Time) (out []string, _
 		return nil, err
 	}
 	q := protocol.Query{Kind: kindReport, Index: "person", Match: []string{string(person)}, From: since}
-	for f, err := range care.Each[struct{}](care.WithoutProtected(l), q) {
+	for f, err := range care.Each(care.WithoutProtected(l), care.As[struct{}](q.Kind), q) {
 		if err != nil {
 			return nil, err
 		}

@@ -71,7 +71,7 @@ func TestCardNumbersAreMaskedWithoutAService(t *testing.T) {
 	service := caretest.People(kinds...)
 	write := care.Action{Name: "people.write", Roles: care.Roles(care.System), Purpose: care.ForCare, Lane: protocol.Clinical}
 	service.Actions = []care.Action{care.Do(write, func(d *care.Deed, in note) error {
-		_, err := care.Write(d, protocol.Draft{Ref: in.Ref, Subject: "p1"}, map[string]string{"plan": in.Plan})
+		_, err := care.Write(d, care.As[map[string]string](in.Ref.Kind), protocol.Draft{Ref: in.Ref, Subject: "p1"}, &map[string]string{"plan": in.Plan})
 		return err
 	})}
 	station := caretest.New(t, service).Station("v01")
@@ -80,7 +80,7 @@ func TestCardNumbersAreMaskedWithoutAService(t *testing.T) {
 		ref := protocol.Ref{Kind: kind, ID: "n1"}
 		station.Do(care.Machine("test"), write.Name, note{Ref: ref, Plan: "退款到 " + card})
 		station.Look(func(r protocol.Reader) error {
-			stored, _, err := care.Read[note](r, ref)
+			stored, _, err := care.Read(r, care.As[note](ref.Kind), ref.ID)
 			if strings.Contains(stored.Plan, card) || !strings.HasSuffix(stored.Plan, "1111") {
 				t.Errorf("%s keeps %q", kind, stored.Plan)
 			}

@@ -85,7 +85,7 @@ func Of[T any](rows []T) iter.Seq2[T, error] {
 // From is Rows for a query. row makes a record's row, and reports whether it passes the filters.
 func From[R, T any](r protocol.Reader, q protocol.Query, row func(care.Found[R]) (T, bool)) iter.Seq2[T, error] {
 	return func(yield func(T, error) bool) {
-		for f, err := range care.Each[R](r, q) {
+		for f, err := range care.Each(r, care.As[R](q.Kind), q) {
 			if err != nil {
 				yield(*new(T), err)
 				return

@@ -12,7 +12,7 @@ func patientOf(l *care.Look) ([]screen.SummaryRow, error) {
 	if l.Subject() == "" {
 		return nil, nil
 	}
-	p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(l.Subject()))
+	p, err := care.ReadOrNone(l, care.ResidentKind, l.Subject())
 	if err != nil {
 		return nil, err
 	}

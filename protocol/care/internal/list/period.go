@@ -59,7 +59,7 @@ func ShowRecent[T any](
 	}
 	filters[0].Label, filters[0].Hint = "月份", "如 2030-01"
 	s.Filters, s.History, in.Page, in.List = append(s.Filters, filters...), true, 1, s.Name
-	records, whole := care.Each[struct{}](l, q), in.Total || in.Print || in.Export
+	records, whole := care.Each(l, care.As[struct{}](q.Kind), q), in.Total || in.Print || in.Export
 	var older Recent
 	if !whole {
 		size := pageRows + 1
@@ -68,7 +68,7 @@ func ShowRecent[T any](
 		}
 		q.To = cmp.Or(in.Before, q.To)
 		var found []care.Found[struct{}]
-		if found, older.After, older.Before, err = care.Search[struct{}](l, q, size, in.After); err != nil {
+		if found, older.After, older.Before, err = care.Search(l, care.As[struct{}](q.Kind), q, size, in.After); err != nil {
 			return t, nil, err
 		}
 		records = Of(found)

@@ -41,14 +41,14 @@ type Arrival struct {
 // ArrivalKind declares the record.
 var (
 	ArrivalKind = care.Declare[Arrival](KindArrival, protocol.ClassPersonal, protocol.RetainOperational,
-		care.Kind{Decider: care.Doctor})
+		care.Kind{Subject: "person", Decider: care.Doctor})
 	ArrivalsBySite   = ArrivalKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}, Time: "at"})
 	ArrivalsByPerson = ArrivalKind.Index(protocol.Index{Name: "person", Fields: []string{"person", "site"}, Time: "at"})
 )
 
 // Today lists this station's arrivals, the earliest first.
 func Today(r protocol.Reader) (out []Arrival, _ error) {
-	found, err := care.All[Arrival](r, care.QueryToday(r, KindArrival, "site", string(r.Site())))
+	found, err := care.All(r, ArrivalKind, care.QueryToday(r, KindArrival, "site", string(r.Site())))
 	for _, f := range found {
 		f.Value.ID = f.Ref.ID
 		out = append(out, f.Value)
@@ -59,7 +59,7 @@ func Today(r protocol.Reader) (out []Arrival, _ error) {
 
 // Of finds a person's arrival of today. Its Number is zero if there is none.
 func Of(r protocol.Reader, person care.ID) (Arrival, error) {
-	f, _, err := care.One[Arrival](r, care.QueryToday(r, KindArrival, "person", string(person), string(r.Site())))
+	f, _, err := care.One(r, ArrivalKind, care.QueryToday(r, KindArrival, "person", string(person), string(r.Site())))
 	f.Value.ID = f.Ref.ID
 	return f.Value, unlessNoIndex(err)
 }
@@ -70,8 +70,8 @@ func (a *Arrival) Seen(r protocol.Reader) (bool, error) {
 	if a.Claimed.IsZero() {
 		return false, nil
 	}
-	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(a.Person)}, From: a.Claimed}
-	notes, err := care.All[chart.Note](r, q)
+	q := chart.VisitNotesByPerson.For(a.Person).Since(a.Claimed)
+	notes, err := care.All(r, chart.VisitNoteKind, q)
 	if err != nil {
 		return false, err
 	}
@@ -111,8 +111,8 @@ func (a *Arrival) HeldAgainst(staff care.ID) bool { return a.State == Called && 
 
 // Save writes the arrival, and opens the chart of somebody who is here.
 func (a *Arrival) Save(d *care.Deed) error {
-	ref, here := protocol.Ref{Kind: KindArrival, ID: a.ID}, []protocol.Scope{protocol.SiteScope(a.Site)}
-	if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: a.Person, Scopes: here}, a); err != nil {
+	ref, here := ArrivalKind.Ref(a.ID), []protocol.Scope{protocol.SiteScope(a.Site)}
+	if _, err := care.Write(d, ArrivalKind, protocol.Draft{Ref: ref, Subject: a.Person, Scopes: here}, a); err != nil {
 		return err
 	}
 	switch a.State {
@@ -149,7 +149,7 @@ func Numbered(d *care.Deed, person care.ID) (Arrival, error) {
 		return a, nil
 	}
 	a = Arrival{ID: d.NewID(), Person: person, Site: d.Site(), Number: 1, At: d.Now()}
-	others, err := care.All[Arrival](d, care.QueryToday(d, KindArrival, "site", string(d.Site())))
+	others, err := care.All(d, ArrivalKind, care.QueryToday(d, KindArrival, "site", string(d.Site())))
 	for _, other := range others {
 		a.Number = max(a.Number, other.Value.Number+1)
 	}

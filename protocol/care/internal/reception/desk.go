@@ -82,7 +82,7 @@ func worksBesideDoctor(s *care.StaffMember, role care.Role) bool {
 }
 
 func allBy[T any](r protocol.Reader, kind protocol.Kind, index, match string) ([]care.Found[T], error) {
-	found, err := care.All[T](r, protocol.Query{Kind: kind, Index: index, Match: []string{match}})
+	found, err := care.All(r, care.As[T](kind), protocol.Query{Kind: kind, Index: index, Match: []string{match}})
 	return found, unlessNoIndex(err)
 }
 
@@ -96,7 +96,7 @@ func unlessNoIndex(err error) error {
 
 // Identify tells namesakes apart by today's number, sex and age. It leaves out what is unknown.
 func Identify(r protocol.Reader, person care.ID) (screen.Cell, error) {
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil {
 		return screen.Cell{}, err
 	}

@@ -58,7 +58,7 @@ func Of(r protocol.Reader, s *summary.Statement) (care.CrossingSide, error) {
 // recordsStop reports whether a revision is an entry of the medication list that was stopped without a statement.
 func recordsStop(h protocol.Head) bool {
 	var t chart.MedicationStatement
-	return h.Ref.Kind == chart.KindMedicationStatement && protocol.Decode(h.Value, &t) == nil && t.Stopped()
+	return h.Ref.Kind == chart.KindMedicationStatement && h.Decode(&t) == nil && t.Stopped()
 }
 
 // Dose is how much an order gives, and how often.

@@ -29,7 +29,7 @@ var (
 )
 
 // Ref names a station's Record.
-func Ref(site protocol.Site) protocol.Ref { return protocol.Ref{Kind: Kind, ID: care.ID(site)} }
+func Ref(site protocol.Site) protocol.Ref { return RecordKind.Ref(care.ID(site)) }
 
 // Behind reports whether the level is below that of this program.
 func (r *Record) Behind() bool { return r.Level < protocol.SupportedLevel() }
@@ -40,7 +40,7 @@ func Behind(county protocol.Reader, site protocol.Site) (bool, error) {
 	if site == protocol.County {
 		return false, nil
 	}
-	record, _, err := care.Read[Record](county, Ref(site))
+	record, _, err := care.Read(county, RecordKind, Ref(site).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		finished, err := care.Migration{Level: protocol.SupportedLevel()}.Reached(county)
 		return !finished, err
@@ -53,6 +53,6 @@ func Behind(county protocol.Reader, site protocol.Site) (bool, error) {
 
 // InUse is false for a station that is retired or revoked.
 func InUse(county protocol.Reader, site protocol.Site) (bool, error) {
-	admission, err := care.ReadOrNone[care.Admission](county, care.AdmissionRef(site))
+	admission, err := care.ReadOrNone(county, care.AdmissionKind, care.AdmissionRef(site).ID)
 	return admission.Standing != care.Retired && admission.Standing != care.Revoked, err
 }

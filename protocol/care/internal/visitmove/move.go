@@ -48,7 +48,8 @@ type Move struct {
 
 var (
 	MoveKind = care.Declare[Move](Kind, protocol.ClassHealth, protocol.RetainClinical, care.Kind{
-		Edits: care.EditedWhole,
+		Subject: "person",
+		Edits:   care.EditedWhole,
 		Merge: merge.Decoded(func(x, y *Move) (*Move, bool) {
 			x.Absorb(y)
 			return x, x.Holder == y.Holder
@@ -79,7 +80,7 @@ const (
 func (m *Move) ID(r protocol.Reader) care.ID { return m.NewID(r, m.Note) }
 
 // Ref names the move.
-func (m *Move) Ref(r protocol.Reader) protocol.Ref { return protocol.Ref{Kind: Kind, ID: m.ID(r)} }
+func (m *Move) Ref(r protocol.Reader) protocol.Ref { return MoveKind.Ref(m.ID(r)) }
 
 // NewID names the right patient's copy of a record, alike at every site and in every attempt. Records that share an ID
 // go on sharing one.
@@ -120,7 +121,7 @@ func Decode(rec *protocol.Record) (*Move, error) {
 	m := new(Move)
 	for i := range rec.Heads {
 		var head Move
-		if err := protocol.Decode(rec.Heads[i].Value, &head); err != nil {
+		if err := rec.Heads[i].Decode(&head); err != nil {
 			return nil, fmt.Errorf("read a visit's move: %w", err)
 		}
 		if i == 0 {
@@ -133,7 +134,7 @@ func Decode(rec *protocol.Record) (*Move, error) {
 
 // Of lists the moves of a note that this site has. Only sites that worked apart make several.
 func Of(r protocol.Reader, note care.ID) (out []*Move, _ error) {
-	for rec, err := range care.Every(r, protocol.Query{Kind: Kind, Index: "note", Match: []string{string(note)}}) {
+	for rec, err := range care.Every(r, MovesByNote.For(note)) {
 		if errors.Is(err, protocol.ErrNoIndex) {
 			return nil, nil // a roster without the correction service
 		}
@@ -151,12 +152,12 @@ func Of(r protocol.Reader, note care.ID) (out []*Move, _ error) {
 
 // Original reads a record as it was before it was withdrawn, or else as it is.
 func Original[T any](r protocol.Reader, ref protocol.Ref) (value T, head protocol.Head, _ error) {
-	t, err := care.ReadOrNone[care.Retraction](r, care.RetractionRef(ref))
+	t, err := care.ReadOrNone(r, care.RetractionKind, care.RetractionRef(ref).ID)
 	if err != nil {
 		return value, head, err
 	}
 	if t.Person == "" {
-		value, rec, err := care.Read[T](r, ref)
+		value, rec, err := care.Read(r, care.As[T](ref.Kind), ref.ID)
 		if err != nil {
 			return value, head, err
 		}
@@ -170,7 +171,7 @@ func Original[T any](r protocol.Reader, ref protocol.Ref) (value T, head protoco
 	if at < 0 {
 		return value, head, fmt.Errorf("read a withdrawn %s: %w", ref.Kind, protocol.ErrNotFound)
 	}
-	err = protocol.Decode(history[at].Value, &value)
+	err = history[at].Decode(&value)
 	return value, history[at], err
 }
 
@@ -188,5 +189,5 @@ func (m *Move) Withdraw(d *care.Deed, k care.Retractable, id care.ID) error {
 	if err != nil {
 		return fmt.Errorf("withdraw %s: %w", k.Kind, err)
 	}
-	return k.Retract(d, &care.Retracting{Retraction: care.Retraction{Reason: Reason, Cause: chart.VisitRef(m.Note)}, Record: &rec})
+	return k.Retract(d, &care.Retracting{Retraction: care.Retraction{Reason: Reason, Cause: chart.VisitNoteKind.Ref(m.Note)}, Record: &rec})
 }

@@ -105,12 +105,12 @@ const visitSpan = time.Hour
 
 // Read reads a visit that has not been withdrawn.
 func Read(r protocol.Reader, note, to care.ID) (*Visit, error) {
-	visit, _, err := care.Read[chart.Note](care.Unmasked(r), chart.VisitRef(note))
+	visit, _, err := care.Read(care.Unmasked(r), chart.VisitNoteKind, note)
 	if err != nil {
 		return nil, err
 	}
 	v := &Visit{Note: note, Person: visit.Person, Site: visit.Site, By: visit.By, At: visit.At, Diagnosis: visit.Diagnosis, To: to}
-	sameDay, err := care.All[chart.Note](care.Unmasked(r), v.Day(chart.KindVisitNote))
+	sameDay, err := care.All(care.Unmasked(r), chart.VisitNoteKind, v.Day(chart.KindVisitNote))
 	for _, f := range sameDay {
 		if f.Ref.ID != note {
 			v.others = append(v.others, f.Value.At)

@@ -12,7 +12,7 @@ import (
 
 // Statements lists a person's stored statements that count or have been replaced, oldest first.
 func Statements(r protocol.Reader, person care.ID, facts ...summary.Fact) (out []summary.Statement, _ error) {
-	found, err := care.RecordsOf[summary.Statement](r, care.KindStatement, person)
+	found, err := care.RecordsOf(r, chart.StatementKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -27,9 +27,6 @@ func Statements(r protocol.Reader, person care.ID, facts ...summary.Fact) (out [
 	slices.SortStableFunc(out, func(a, b summary.Statement) int { return a.At.Compare(b.At) })
 	return out, nil
 }
-
-// StatementRef names a stored statement.
-func StatementRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: care.KindStatement, ID: id} }
 
 // Undo takes a statement back on the wrong chart. One with a source ends with that.
 func (m *Move) Undo(d *care.Deed, s *summary.Statement) error {

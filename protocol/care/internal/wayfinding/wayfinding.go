@@ -13,7 +13,7 @@ const KindRoute protocol.Kind = "care-route"
 
 // RouteRef names the directions to a stage's place in an organisation.
 func RouteRef(org care.ID, s parts.CareStage) protocol.Ref {
-	return protocol.Ref{Kind: KindRoute, ID: org + "." + care.ID(s)}
+	return RouteKind.Ref(org + "." + care.ID(s))
 }
 
 // To gives the way to a step's place inside its organisation, as staff wrote it. It may be empty.
@@ -21,7 +21,7 @@ func To(r protocol.Reader, step parts.CareStep) (out []string, err error) {
 	if !step.Org.Valid() {
 		return nil, nil
 	}
-	route, err := care.ReadOrNone[Route](r, RouteRef(step.Org, step.Stage))
+	route, err := care.ReadOrNone(r, RouteKind, RouteRef(step.Org, step.Stage).ID)
 	if err != nil {
 		return nil, err
 	}
@@ -31,7 +31,7 @@ func To(r protocol.Reader, step parts.CareStep) (out []string, err error) {
 	if step.Stage != parts.StageClinic || !step.Department.Valid() {
 		return out, nil
 	}
-	department, err := care.ReadOrNone[care.Department](r, care.DepartmentRef(step.Department))
+	department, err := care.ReadOrNone(r, care.DepartmentKind, step.Department)
 	if err != nil {
 		return nil, err
 	}

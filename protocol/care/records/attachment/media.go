@@ -16,7 +16,7 @@ const KindMedia protocol.Kind = "media"
 // MediaKind declares photos and voice messages.
 var (
 	MediaKind = care.Declare[Media](KindMedia, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Merge: MergeMedia, Decider: care.Doctor})
+		care.Kind{Subject: "person", Merge: MergeMedia, Decider: care.Doctor})
 	MediaByPerson = MediaKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	MediaByState  = MediaKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
 	MediaByRef    = MediaKind.Index(protocol.Index{Name: "ref", Fields: []string{"blob.ref"}})
@@ -39,9 +39,6 @@ type Media struct {
 }
 
 func (m *Media) BelongsTo(care.ID) care.Owner { return care.Owner{Site: m.Site, Author: m.By} }
-
-// Ref names a photo's record.
-func Ref(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindMedia, ID: id} }
 
 // Label is a sort in zh-CN.
 func (s Sort) Label() string {

@@ -18,7 +18,7 @@ const KindCase protocol.Kind = "consult-case"
 // CaseKind declares cases.
 var (
 	CaseKind = care.Declare[Case](KindCase, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.Supervisor})
+		care.Kind{Subject: "person", Decider: care.Supervisor})
 	CasesByPerson      = CaseKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	CasesByDoctor      = CaseKind.Index(protocol.Index{Name: "doctor", Fields: []string{"doctor", "state"}, Time: "at"})
 	CasesByMember      = CaseKind.Index(protocol.Index{Name: "member", Fields: []string{"members[]"}, Time: "at"})
@@ -105,7 +105,7 @@ func (c *Case) Concerns(r protocol.Reader, person care.ID) (bool, error) {
 
 // CheckPatient requires a living person identified by a document or by a doctor.
 func (c *Case) CheckPatient(r protocol.Reader) error {
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(c.Person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, c.Person)
 	if err == nil && p.Document.Number == "" && p.Vouched == "" {
 		return protocol.Refuse("not-identified", "网上问诊要先实名登记，请找村医办理")
 	}
@@ -181,9 +181,6 @@ func (c *Case) OnwardPath() string {
 
 // Aborted reports whether the case was broken off.
 func (c *Case) Aborted() bool { return c.Outcome != "" && c.Outcome != Completed }
-
-// Ref names a case.
-func Ref(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindCase, ID: id} }
 
 // Mode is how the requester wants to talk. Messages work in every mode.
 type Mode string

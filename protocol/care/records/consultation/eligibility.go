@@ -25,6 +25,3 @@ type Eligibility struct {
 
 // Allows is false after a hand-over: the new doctor decides for themself.
 func (e *Eligibility) Allows(c *Case) bool { return len(e.Conditions) > 0 && e.By == c.Doctor }
-
-// EligibilityRef names the decision on a case.
-func EligibilityRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindEligibility, ID: id} }

@@ -25,9 +25,6 @@ type Stop struct {
 	Rest    protocol.Rest `json:",unknown"`
 }
 
-// StopRef names a case's stop.
-func StopRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindStop, ID: id} }
-
 // mergeStops prefers a red flag, then the earlier.
 func mergeStops(a, b protocol.Value) (protocol.Value, bool) {
 	var x, y Stop

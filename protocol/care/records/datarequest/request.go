@@ -16,7 +16,7 @@ const KindRequest protocol.Kind = "data-request"
 // RequestKind declares requests.
 var (
 	RequestKind = care.Declare[Request](KindRequest, protocol.ClassPersonal, protocol.RetainClinical,
-		care.Kind{Merge: further, Decider: care.Supervisor})
+		care.Kind{Subject: "person", Merge: further, Decider: care.Supervisor})
 	RequestsByPerson = RequestKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "asked"})
 	RequestsByState  = RequestKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "due"})
 )
@@ -42,9 +42,6 @@ func (r *Request) BelongsTo(care.ID) care.Owner { return care.Owner{Site: r.Site
 
 // ErasureGranted means that what the law keeps is limited to storage (PIPL art. 47).
 func (r *Request) ErasureGranted() bool { return r.About == Erase && r.State == Granted }
-
-// Ref names a request.
-func Ref(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindRequest, ID: id} }
 
 // further merges two answers that crossed: the first one stands, the person has it.
 func further(a, b protocol.Value) (protocol.Value, bool) {

@@ -14,7 +14,7 @@ const KindHeld protocol.Kind = "report-held"
 // HeldKind declares held reports.
 var (
 	HeldKind = care.Declare[Held](KindHeld, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.CountyDoctor})
+		care.Kind{Subject: "person", Decider: care.CountyDoctor})
 	HeldRecordsByState  = HeldKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "held"})
 	HeldRecordsByWanted = HeldKind.Index(protocol.Index{Name: "wanted", Fields: []string{"wanted", "state"}, Time: "held"})
 	HeldRecordsByPerson = HeldKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "held"})
@@ -47,9 +47,6 @@ func (*Held) BelongsTo(care.ID) care.Owner { return care.Owner{InCare: true} }
 func (h *Held) Report() Report {
 	return Report{Person: h.Person, Content: h.Paper.Content, Panels: h.Paper.Panels, Patient: h.Paper.Patient}
 }
-
-// HeldRef names a held report.
-func HeldRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindHeld, ID: id} }
 
 // HeldState is how far a held report has come.
 type HeldState string

@@ -20,7 +20,7 @@ const KindReport protocol.Kind = "report"
 // ReportKind declares reports.
 var (
 	ReportKind = care.Declare[Report](KindReport, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Merge: MergeReports, Decider: care.CountyDoctor})
+		care.Kind{Subject: "person", Merge: MergeReports, Decider: care.CountyDoctor})
 	ReportsByPerson = ReportKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "issued"})
 	AllReports      = ReportKind.Index(protocol.Index{Name: "all", Time: "issued"})
 )
@@ -56,7 +56,7 @@ func (r *Report) LoadPatient(rd protocol.Reader) error {
 	if r.Patient != (Patient{}) {
 		return nil
 	}
-	p, err := care.ReadOrNone[care.Person](rd, care.ResidentRef(r.Person))
+	p, err := care.ReadOrNone(rd, care.ResidentKind, r.Person)
 	r.Patient = Patient{Birth: p.Birth, Sex: p.Sex}
 	return err
 }
@@ -103,17 +103,14 @@ func (r *Report) NoteState(rd protocol.Reader) (withdrawn, protected bool, err e
 	if r.Note == "" {
 		return false, false, nil
 	}
-	if withdrawn, err = care.Retracted(rd, chart.VisitRef(r.Note)); err != nil {
+	if withdrawn, err = care.Retracted(rd, chart.VisitNoteKind.Ref(r.Note)); err != nil {
 		return false, false, err
 	}
 	if !withdrawn {
-		protected, err = care.LockedRef(rd, chart.VisitRef(r.Note))
+		protected, err = care.LockedRef(rd, chart.VisitNoteKind.Ref(r.Note))
 	}
 	return withdrawn, protected, err
 }
-
-// Ref names a report.
-func Ref(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindReport, ID: id} }
 
 // MergeReports lets the higher version stand. Two of the same version that
 // differ are the hospital's to explain, so a person decides.

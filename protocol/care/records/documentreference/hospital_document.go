@@ -22,7 +22,7 @@ const KindHospitalDocument protocol.Kind = "consult-document"
 // HospitalDocumentKind declares hospital documents.
 var (
 	HospitalDocumentKind = care.Declare[HospitalDocument](KindHospitalDocument, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.Supervisor})
+		care.Kind{Subject: "person", Decider: care.Supervisor})
 	HospitalDocumentsByPerson = HospitalDocumentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 

@@ -41,6 +41,6 @@ const DoseOmitted = "omitted"
 // DoseKind declares doses.
 var (
 	DoseKind = care.Declare[Administration](KindDose, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+		care.Kind{Subject: "person", Edits: care.EditedWhole, Decider: care.Doctor})
 	DosesByPerson = DoseKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )

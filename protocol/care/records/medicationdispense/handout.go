@@ -58,13 +58,10 @@ func (h *Handout) BelongsTo(care.ID) care.Owner {
 	return care.Owner{Place: h.Place, Site: h.Site, Author: h.By}
 }
 
-// HandoutRef names a Handout.
-func HandoutRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindHandout, ID: id} }
-
 // HandoutKind declares hand-outs.
 var (
 	HandoutKind = care.Declare[Handout](KindHandout, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Edits: care.EditedWhole, Merge: mergeMovedHandouts, Decider: care.Pharmacist})
+		care.Kind{Subject: "person", Edits: care.EditedWhole, Merge: mergeMovedHandouts, Decider: care.Pharmacist})
 	HandoutsByPerson   = HandoutKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	AllHandouts        = HandoutKind.Index(protocol.Index{Name: "all", Time: "at"})
 	HandoutsByBy       = HandoutKind.Index(protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"})

@@ -36,9 +36,6 @@ func (c *Choice) BelongsTo(care.ID) care.Owner {
 	return care.Owner{Place: c.Place, Site: c.Site, Author: c.By}
 }
 
-// ChoiceRef names a prescription's Choice.
-func ChoiceRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: chart.KindPharmacyChoice, ID: id} }
-
 // Sheet is what somebody needs to hand a prescription out, and no more.
 type Sheet struct {
 	Name      string                   `json:"name"`

@@ -45,9 +45,6 @@ func (r *Review) BelongsTo(id care.ID) care.Owner {
 	return care.Owner{Site: r.Site, Author: r.By, With: chart.SameID(chart.KindPrescription, id)}
 }
 
-// ReviewRef names a prescription's Review.
-func ReviewRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindReview, ID: id} }
-
 // State is the stage that a prescription has reached. Actions decide by it; what people are told comes from StatusOf.
 type State string
 
@@ -67,7 +64,7 @@ const (
 // ReviewKind declares reviews. The prescription service adds the rule that merges their history.
 var (
 	ReviewKind = care.Declare[Review](KindReview, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+		care.Kind{Subject: "person", Edits: care.EditedWhole, Decider: care.Pharmacist})
 	ReviewsByPerson   = ReviewKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	ReviewsByState    = ReviewKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
 	ReviewsByBy       = ReviewKind.Index(protocol.Index{Name: "by", Fields: []string{"by", "state"}, Time: "at"})

@@ -18,7 +18,7 @@ const KindObservation protocol.Kind = "observation"
 // ObservationKind declares readings. The exam service adds their signing.
 var (
 	ObservationKind = care.Declare[Observation](KindObservation, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Merge: MergeObservations, Decider: care.Doctor})
+		care.Kind{Subject: "person", Merge: MergeObservations, Decider: care.Doctor})
 	ObservationsByPerson = ObservationKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "observedAt"})
 	ObservationsByCode   = ObservationKind.Index(protocol.Index{Name: "code", Fields: []string{"person", "values[].code"}, Time: "observedAt"})
 	ObservationsBySite   = ObservationKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}, Time: "observedAt"})
@@ -107,7 +107,7 @@ func (o *Observation) PlaceName(r protocol.Reader) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	place, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(workplace))
+	place, err := care.ReadOrNone(r, care.OrganisationKind, workplace)
 	return cmp.Or(place.Name, "县平台"), err
 }
 
@@ -124,9 +124,6 @@ func (o *Observation) RepeatWindow() time.Duration {
 
 // Identified reports whether a message carries something that changes when the device restarts.
 func (o *Observation) Identified() bool { return o.Boot != 0 || !o.DeviceTime.IsZero() }
-
-// Ref names an observation.
-func Ref(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindObservation, ID: id} }
 
 // MergeObservations lets "entered in error" win: nobody is treated on a
 // reading that one of two places withdrew. Of two withdrawals the one stands

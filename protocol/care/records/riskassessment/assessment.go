@@ -18,7 +18,7 @@ const KindAssessment protocol.Kind = "triage"
 // AssessmentKind declares assessments.
 var (
 	AssessmentKind = care.Declare[Assessment](KindAssessment, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+		care.Kind{Subject: "person", Edits: care.EditedWhole, Decider: care.Doctor})
 	AssessmentsByPerson = AssessmentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
@@ -99,9 +99,6 @@ func (a Assessment) Verdict() screen.Notice {
 	}
 	return screen.Notice{Kind: screen.Good, Title: "可以先在家调养", Text: "病了三天还不见好、加重或不放心，请看村医。"}
 }
-
-// Ref names an assessment.
-func Ref(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindAssessment, ID: id} }
 
 // Label is the answer in words.
 func (r Reply) Label() string { return AnswerLabels[r.Value] }

@@ -141,9 +141,6 @@ func (s *ServiceRequest) TaskRows(tasks []care.Found[care.Task]) (rows []string)
 	return rows
 }
 
-// Ref names a ServiceRequest.
-func Ref(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindRequest, ID: id} }
-
 // Status is the progress of a ServiceRequest.
 type Status string
 

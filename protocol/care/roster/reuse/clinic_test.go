@@ -73,10 +73,10 @@ func newClinic(t testing.TB, patients int) *clinic {
 	c.World = caretest.New(t, c.services...)
 	c.station = c.Station("v01")
 	county := c.County()
-	county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
-	county.Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{Name: "石医生", Organisation: "v01", Roles: []care.Role{care.Doctor}})
+	county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
+	county.Seed(care.StaffKind.Ref(doctor.ID), "", &care.StaffMember{Name: "石医生", Organisation: "v01", Roles: []care.Role{care.Doctor}})
 	for _, p := range products {
-		county.Seed(chart.MedicineRef(care.ID(p.id)), "", p.medicine())
+		county.Seed(chart.MedicineKind.Ref(care.ID(p.id)), "", p.medicine())
 	}
 	for n := range patients {
 		who := care.Person{Name: "王样例", Sex: "2", Birth: "1965-03-07", Keys: pinyin.Index("王样例")}
@@ -267,7 +267,7 @@ func (d *desk) refill(person care.ID, prescribed []product) (note care.ID, err e
 	}
 	var rx care.Found[struct{}]
 	d.must(d.store.View(d.t.Context(), func(r protocol.Reader) (err error) {
-		rx, _, err = care.One[struct{}](r, protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, Latest: true})
+		rx, _, err = care.One(r, care.As[struct{}](chart.KindPrescription), chart.PrescriptionsByPerson.For(person).NewestFirst())
 		return err
 	}))
 	for _, who := range []care.Actor{doctor, pharmacist} {

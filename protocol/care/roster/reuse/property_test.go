@@ -139,7 +139,7 @@ func (r *trial) events() []event {
 	link := func(on bool) func(care.ID) {
 		same := &care.Same{Person: patient(0), Other: patient(1), On: on}
 		return func(care.ID) {
-			r.put(r.county, protocol.Draft{Ref: care.SameRef(same.Other), Subject: same.Person}, same)
+			r.put(r.county, protocol.Draft{Ref: care.SameKind.Ref(same.Other), Subject: same.Person}, same)
 		}
 	}
 	consent := func(person care.ID, given bool) {
@@ -170,7 +170,7 @@ func (r *trial) events() []event {
 			p := products[r.random.IntN(len(products))]
 			m := p.medicine()
 			m.Ingredients = append(m.Ingredients, "hydrochlorothiazide")
-			r.put(r.county, protocol.Draft{Ref: chart.MedicineRef(care.ID(p.id))}, m)
+			r.put(r.county, protocol.Draft{Ref: chart.MedicineKind.Ref(care.ID(p.id))}, m)
 		}},
 		{"midnight", func(care.ID) {
 			y, m, d := r.Now().In(care.Zone).Date()
@@ -193,7 +193,7 @@ func (r *trial) write(s protocol.Store, act func(protocol.Tx) error) {
 
 func (r *trial) put(s protocol.Store, draft protocol.Draft, record any) {
 	r.write(s, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, draft, record)
+		_, err := care.Write(tx, care.As[any](draft.Ref.Kind), draft, &record)
 		return err
 	})
 }
@@ -202,7 +202,7 @@ func (r *trial) put(s protocol.Store, draft protocol.Draft, record any) {
 func (r *trial) pick(s protocol.Store, kind protocol.Kind, person care.ID) care.Found[map[string]any] {
 	var all []care.Found[map[string]any]
 	r.must(s.View(r.t.Context(), func(rd protocol.Reader) (err error) {
-		all, err = care.All[map[string]any](rd, protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}})
+		all, err = care.All(rd, care.As[map[string]any](kind), protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}})
 		return err
 	}))
 	return all[r.random.IntN(len(all))]

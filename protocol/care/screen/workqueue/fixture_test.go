@@ -46,15 +46,15 @@ type fixture struct {
 func setUp(t *testing.T) *fixture {
 	w := caretest.New(t, roster.Services()...)
 	f := &fixture{World: w, t: t, station: w.Station("v01"), county: w.County()}
-	f.county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
-	f.county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县医院", Type: "county-hospital"})
+	f.county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
+	f.county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县医院", Type: "county-hospital"})
 	for who, place := range map[care.Actor]care.ID{doctor: "v01", pharmacist: "c1", colleague: "c1"} {
 		member := care.StaffMember{Name: staffNames[who.ID], Organisation: place, Roles: []care.Role{who.Role}}
-		f.county.Seed(care.StaffRef(who.ID), "", &member)
+		f.county.Seed(care.StaffKind.Ref(who.ID), "", &member)
 	}
 	for _, m := range medicines {
 		mg := protocol.Decimal(m.mg)
-		f.county.Seed(chart.MedicineRef(care.ID(m.id)), "", &chart.Medicine{
+		f.county.Seed(chart.MedicineKind.Ref(care.ID(m.id)), "", &chart.Medicine{
 			Generic: m.name, Strength: m.mg + "mg", Form: "01", Unit: "mg", Piece: "片", Pack: 14, Fen: 520, Often: "qd",
 			Each: mg, Usual: mg, Most: mg, Ingredients: []string{m.id}, Routes: []string{"1"}, Keys: pinyin.Index(m.name),
 		})

@@ -42,7 +42,7 @@ func (f *fixture) signForm(who care.Actor, id care.ID) string {
 func (f *fixture) wantState(id care.ID, want medicationrequest.State) {
 	f.t.Helper()
 	f.county.Look(func(r protocol.Reader) error {
-		review, _, err := care.Read[medicationrequest.Review](r, protocol.Ref{Kind: medicationrequest.KindReview, ID: id})
+		review, _, err := care.Read(r, medicationrequest.ReviewKind, id)
 		if review.State != want {
 			f.t.Errorf("the prescription is %s, want %s", review.State, want)
 		}
@@ -141,7 +141,7 @@ func TestAPrescriptionThatChangesWhileShownCannotBeFinished(t *testing.T) {
 	f.station.Do(doctor, "prescription.compose", f.station.ChangedOrder(id, nil, f.station.Row(caretest.Daily("loratadine", "10", 5))))
 	var written chart.Prescription
 	f.station.Look(func(r protocol.Reader) (err error) {
-		written, _, err = care.Read[chart.Prescription](r, chart.PrescriptionRef(id))
+		written, _, err = care.Read(r, chart.PrescriptionKind, id)
 		return err
 	})
 	f.signVisit(written.Note)

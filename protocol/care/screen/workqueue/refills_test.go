@@ -104,7 +104,7 @@ func TestARefillLeavesTheListWhenItsMedicineBecomesControlled(t *testing.T) {
 		return err
 	})
 	m.Special = "psychotropic-2"
-	f.county.Seed(chart.MedicineRef("amlodipine"), "", &m)
+	f.county.Seed(chart.MedicineKind.Ref("amlodipine"), "", &m)
 	if got := f.listed(f.county, pharmacist); len(got) > 0 {
 		t.Errorf("listed: %v", got)
 	}
@@ -118,7 +118,7 @@ func TestAStationListsRefillsOfflineButNotToTheirPrescriber(t *testing.T) {
 	local, prescriber := caretest.Staff("y03", care.Pharmacist), caretest.Staff(doctor.ID, care.Pharmacist)
 	for _, id := range []care.ID{local.ID, doctor.ID} {
 		roles := []care.Role{care.Doctor, care.Pharmacist}
-		f.county.Seed(care.StaffRef(id), "", &care.StaffMember{Name: "石医生", Organisation: "v01", Roles: roles})
+		f.county.Seed(care.StaffKind.Ref(id), "", &care.StaffMember{Name: "石医生", Organisation: "v01", Roles: roles})
 	}
 	f.certify()
 	f.reviewed("p1", "", amlodipine)

@@ -21,7 +21,7 @@ func TestReviewAndHandoutRefuseARevokedCertificate(t *testing.T) {
 	f.station.Cut()
 	var key care.ID
 	f.county.Look(func(r protocol.Reader) error {
-		ids, err := care.IDs(r, protocol.Query{Kind: signature.KindKey, Index: "holder", Match: []string{string(doctor.ID)}})
+		ids, err := care.IDs(r, signature.KeysByHolder.For(doctor.ID))
 		key = ids[0]
 		return err
 	})
@@ -47,7 +47,7 @@ func TestReviewAndHandoutRefuseARevokedCertificate(t *testing.T) {
 		f.station.Do(doctor, prescription.Choose, prescription.Wanted{Prescription: id, Place: "v01"})
 		var review medicationrequest.Review
 		f.station.Look(func(r protocol.Reader) (err error) {
-			review, _, err = care.Read[medicationrequest.Review](r, protocol.Ref{Kind: medicationrequest.KindReview, ID: id})
+			review, _, err = care.Read(r, medicationrequest.ReviewKind, id)
 			return err
 		})
 		slip := map[string]any{"code": review.Code, "batch": []string{"A"}, "packs": []string{"1"}, "paid": "cash"}
@@ -69,7 +69,7 @@ func TestCrossedReviewsOfAWithdrawnVisitLeaveNoConflict(t *testing.T) {
 	f.station.Do(doctor, "prescription.compose", f.station.ChangedOrder(id, nil, f.station.Row(caretest.Daily("loratadine", "10", 5))))
 	var written chart.Prescription
 	f.station.Look(func(r protocol.Reader) (err error) {
-		written, _, err = care.Read[chart.Prescription](r, protocol.Ref{Kind: chart.KindPrescription, ID: id})
+		written, _, err = care.Read(r, chart.PrescriptionKind, id)
 		return err
 	})
 	_, err = f.submit(f.station, doctor, "correction.withdraw", "reason=wrong-patient&kind="+string(chart.KindVisitNote)+"&id="+string(written.Note))

@@ -18,7 +18,7 @@ func TestAnswersAreCitedAndPersonal(t *testing.T) {
 	w.says(w.askAndChoose(w.old, "我孙子牙痛"), "乳牙", "!高血糖")
 	w.says(w.askAndChoose(w.young, "怀孕了感冒"), "先问产科医生")
 	today := day(w.Now())
-	w.station.Seed(chart.MedicationStatementRef("t1"), "p2", &chart.MedicationStatement{Person: "p2", Name: "华法林钠片", From: today, Until: today, At: w.Now()})
+	w.station.Seed(chart.MedicationStatementKind.Ref("t1"), "p2", &chart.MedicationStatement{Person: "p2", Name: "华法林钠片", From: today, Until: today, At: w.Now()})
 	w.says(w.askAndChoose(w.young, "牙痛"), "拔牙前告诉牙医")
 }
 

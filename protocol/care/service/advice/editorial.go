@@ -61,7 +61,7 @@ func (w workspace) Latest() *knowledge.Article {
 
 func readWorkspace(r protocol.Reader, id string) (w workspace, err error) {
 	if w.Current, err = current(r, id); err == nil {
-		w.Draft, err = care.ReadOrNone[Draft](r, ref(KindDraft, id))
+		w.Draft, err = care.ReadOrNone(r, DraftKind, ref(KindDraft, id).ID)
 	}
 	return w, err
 }
@@ -93,7 +93,7 @@ func (w *workspace) edit(d *care.Deed, a knowledge.Article, state string) error 
 
 // publish writes Current as the next version.
 func (w *workspace) publish(d *care.Deed) error {
-	edition, err := care.ReadOrNone[Edition](d, editionRef)
+	edition, err := care.ReadOrNone(d, EditionKind, editionRef.ID)
 	if err != nil {
 		return err
 	}
@@ -116,7 +116,7 @@ func (w *workspace) publish(d *care.Deed) error {
 }
 
 func staffName(r protocol.Reader, id care.ID) (string, error) {
-	staff, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+	staff, err := care.ReadOrNone(r, care.StaffKind, id)
 	return cmp.Or(staff.Name, string(id)), err
 }
 

@@ -13,7 +13,7 @@ func taskRef(inquiry care.ID) protocol.Ref { return ref(care.KindTask, "advice-"
 
 // openTask hands an inquiry to the village doctor where the person is or lives, or else to the county's doctors.
 func (q *Inquiry) openTask(d *care.Deed, id care.ID) error {
-	person, err := care.ReadOrNone[care.Person](d, care.ResidentRef(q.Person))
+	person, err := care.ReadOrNone(d, care.ResidentKind, q.Person)
 	if err != nil {
 		return err
 	}
@@ -47,7 +47,7 @@ func noInquiry() error { return protocol.Refuse("no-inquiry", "没有找到这�
 
 // read gives an inquiry to its owner, and to a clinician once it was handed to a doctor.
 func (in OneInquiry) read(r protocol.Reader, who care.Actor) (Inquiry, error) {
-	q, err := care.ReadOrNone[Inquiry](r, ref(KindInquiry, in.Inquiry))
+	q, err := care.ReadOrNone(r, InquiryKind, ref(KindInquiry, in.Inquiry).ID)
 	if err != nil || q.Person == "" {
 		return q, cmp.Or(err, noInquiry())
 	}
@@ -114,8 +114,8 @@ func cares(r protocol.Reader, who protocol.Actor, person care.ID) (bool, error) 
 	if who.Role != care.CountyDoctor {
 		return false, nil
 	}
-	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
-	tasks, err := care.All[care.Task](r, q)
+	q := care.TasksByPerson.Where(string(person), "open")
+	tasks, err := care.All(r, care.TaskKind, q)
 	return slices.ContainsFunc(tasks, func(t care.Found[care.Task]) bool {
 		return t.Value.About.Kind == KindInquiry && !t.Value.Now && t.Value.For == who.Role
 	}), err

@@ -50,7 +50,7 @@ func newWorld(t *testing.T) *world {
 		Person: "p1", At: w.Now(), Fact: summary.Condition, Status: summary.Active, Key: "E11.9", Name: "2型糖尿病",
 	})
 	w.County().Seed(care.ItemRef(Item), "", &care.Item{State: care.ItemOnline})
-	w.County().Seed(care.StaffRef(reviewer.ID), "", &care.StaffMember{Name: "陈示例", Roles: reviewers})
+	w.County().Seed(care.StaffKind.Ref(reviewer.ID), "", &care.StaffMember{Name: "陈示例", Roles: reviewers})
 	w.sync()
 	return w
 }
@@ -97,7 +97,7 @@ func (w *world) reread(who care.Actor, id care.ID) answerPage {
 
 func (w *world) task(inquiry care.ID) (task care.Task) {
 	w.station.Look(func(r protocol.Reader) (err error) {
-		task, err = care.ReadOrNone[care.Task](r, taskRef(inquiry))
+		task, err = care.ReadOrNone(r, care.TaskKind, taskRef(inquiry).ID)
 		return err
 	})
 	return task

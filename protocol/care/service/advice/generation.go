@@ -54,7 +54,7 @@ var settingsRef = ref(KindSettings, "county")
 
 // Current reports whether these are the settings on record.
 func (s Settings) Current(r protocol.Reader) (bool, error) {
-	old, err := care.ReadOrNone[Settings](r, settingsRef)
+	old, err := care.ReadOrNone(r, SettingsKind, settingsRef.ID)
 	return old.Model == s.Model && old.Answers == s.Answers && old.Suggestions == s.Suggestions, err
 }
 
@@ -99,14 +99,14 @@ func noModel() error {
 func protectedText(text string) bool { return len(clinical.ProtectedTerms(text, false)) > 0 }
 
 func (g *Generation) request(d *care.Deed, id care.ID) error {
-	settings, err := care.ReadOrNone[Settings](d, settingsRef)
+	settings, err := care.ReadOrNone(d, SettingsKind, settingsRef.ID)
 	if err != nil || !g.enabled(settings) {
 		return cmp.Or(err, noModel())
 	}
 	if protectedText(g.Question) {
 		return protocol.Refuse("protected", "内容涉及特别保护的疾病，不能发给 AI").OnField("text")
 	}
-	person, err := care.ReadOrNone[care.Person](d, care.ResidentRef(g.Person))
+	person, err := care.ReadOrNone(d, care.ResidentKind, g.Person)
 	if err := cmp.Or(err, needQuota(d, KindGeneration, g.Person, dailyGenerations)); err != nil {
 		return err
 	}
@@ -190,14 +190,14 @@ type Completion struct {
 
 func complete(d *care.Deed, in Completion) error {
 	at := ref(KindGeneration, in.Generation)
-	g, err := care.ReadOrNone[Generation](d, at)
+	g, err := care.ReadOrNone(d, GenerationKind, at.ID)
 	if err != nil || g.State == "" {
 		return cmp.Or(err, noInquiry())
 	}
 	if g.State != statePending {
 		return nil
 	}
-	settings, err := care.ReadOrNone[Settings](d, settingsRef)
+	settings, err := care.ReadOrNone(d, SettingsKind, settingsRef.ID)
 	if err != nil {
 		return err
 	}
@@ -223,7 +223,7 @@ type Decision struct {
 
 func decide(d *care.Deed, in Decision) error {
 	at := ref(KindGeneration, in.Generation)
-	g, err := care.ReadOrNone[Generation](d, at)
+	g, err := care.ReadOrNone(d, GenerationKind, at.ID)
 	if err != nil || g.Doctor != d.Actor.ID || g.State != stateReady {
 		return cmp.Or[error](err, protocol.Refuse("no-suggestion", "没有等您处理的 AI 建议"))
 	}
@@ -234,15 +234,15 @@ func decide(d *care.Deed, in Decision) error {
 }
 
 func recipients(r protocol.Reader) ([]care.Partner, error) {
-	if s, err := care.ReadOrNone[Settings](r, settingsRef); !s.Answers && !s.Suggestions {
+	if s, err := care.ReadOrNone(r, SettingsKind, settingsRef.ID); !s.Answers && !s.Suggestions {
 		return nil, err
 	}
 	return []care.Partner{{Name: Partner, Title: partnerTitle}}, nil
 }
 
 func disclosures(r protocol.Reader, from, to time.Time) (out []care.Share, err error) {
-	q := protocol.Query{Kind: KindGeneration, Index: "all", From: from, To: to, Latest: true}
-	all, err := care.All[Generation](r, q)
+	q := AllGenerations.Since(from).Before(to).NewestFirst()
+	all, err := care.All(r, GenerationKind, q)
 	for _, f := range all {
 		if g := f.Value; !g.Sent.IsZero() {
 			out = append(out, care.Share{

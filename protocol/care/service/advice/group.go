@@ -23,12 +23,7 @@ func isGroupTrait(code string) bool { return code == knowledge.Child || code == 
 
 // screened is the complaint with the answers to an inquiry's danger screen, or the zero value.
 func (q *Inquiry) screened(r protocol.Reader, id care.ID) (screening.Complaint, error) {
-	all, err := care.All[screening.Screening](r, protocol.Query{
-		Kind:  screening.KindScreening,
-		Index: "person",
-		Match: []string{string(q.Person)},
-		From:  q.At,
-	})
+	all, err := care.All(r, screening.ScreeningKind, screening.ScreeningsByPerson.For(q.Person).Since(q.At))
 	if err != nil {
 		return screening.Complaint{}, err
 	}
@@ -54,7 +49,7 @@ func (q *Inquiry) whoIsIll(said screening.Complaint) triage.Group {
 
 // chartedGroup is a resident's group by birth date and traits, or "" if the age is unknown.
 func chartedGroup(r protocol.Reader, person care.ID, traits []string) (triage.Group, error) {
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	who, err := care.ReadOrNone(r, care.ResidentKind, person)
 	switch age := who.Age(r.Now()); {
 	case slices.Contains(traits, knowledge.Pregnant):
 		return triage.Maternal, err

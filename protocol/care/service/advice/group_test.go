@@ -87,7 +87,7 @@ func TestAdviceFitsThePatient(t *testing.T) {
 	w.station.Refused("no-model", w.old, "advice.rephrase", OneInquiry{baby.ID})
 	w.station.Do(doctor, "advice.suggest", Suggest{about(child), "便秘"})
 	w.station.Look(func(r protocol.Reader) error {
-		all, err := care.All[Generation](r, protocol.Query{Kind: KindGeneration, Index: "all"})
+		all, err := care.All(r, GenerationKind, AllGenerations)
 		if len(all) != 1 || strings.Contains(all[0].Value.Material, adultCare) {
 			t.Errorf("the model's sources for a child: %+v", all)
 		}

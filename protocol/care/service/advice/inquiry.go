@@ -231,7 +231,7 @@ func (in Ask) previous(r protocol.Reader) (Inquiry, error) {
 	if in.Previous == "" {
 		return Inquiry{}, nil
 	}
-	q, err := care.ReadOrNone[Inquiry](r, ref(KindInquiry, in.Previous))
+	q, err := care.ReadOrNone(r, InquiryKind, ref(KindInquiry, in.Previous).ID)
 	if err != nil {
 		return Inquiry{}, err
 	}

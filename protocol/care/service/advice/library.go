@@ -76,7 +76,7 @@ func current(r protocol.Reader, id string) (Published, error) {
 	if !knowledge.ValidID(id) {
 		return Published{}, noArticle()
 	}
-	p, _, err := care.Read[Published](r, ref(KindArticle, id))
+	p, _, err := care.Read(r, ArticleKind, ref(KindArticle, id).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return starter(id), nil
 	}
@@ -99,7 +99,7 @@ type libraryCache struct {
 
 func (c *libraryCache) load(r protocol.Reader) (*library, error) {
 	var rev protocol.Rev
-	edition, rec, err := care.Read[Edition](r, editionRef)
+	edition, rec, err := care.Read(r, EditionKind, editionRef.ID)
 	if err == nil {
 		rev = rec.Head().Rev
 	} else if !errors.Is(err, protocol.ErrNotFound) {
@@ -119,7 +119,7 @@ func (c *libraryCache) load(r protocol.Reader) (*library, error) {
 }
 
 func readLibrary(r protocol.Reader) (lib *library, versions int, err error) {
-	stored, err := care.All[Published](r, protocol.Query{Kind: KindArticle, Index: "all"})
+	stored, err := care.All(r, ArticleKind, AllArticles)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -171,7 +171,7 @@ func history(r protocol.Reader, id string) (out []Published, err error) {
 	}
 	for _, h := range heads {
 		var p Published
-		if err := protocol.Decode(h.Value, &p); err != nil {
+		if err := h.Decode(&p); err != nil {
 			return nil, err
 		}
 		out = append(out, p)
@@ -182,7 +182,7 @@ func history(r protocol.Reader, id string) (out []Published, err error) {
 
 // CountReviewed counts the articles that are not withdrawn. A starter article is stored only once it is reviewed.
 func CountReviewed(r protocol.Reader) (n int, _ error) {
-	found, err := care.All[Published](r, protocol.Query{Kind: KindArticle, Index: "all"})
+	found, err := care.All(r, ArticleKind, AllArticles)
 	for i := range found {
 		if found[i].Value.Withdrawn == "" {
 			n++

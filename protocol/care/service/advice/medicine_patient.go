@@ -88,7 +88,7 @@ func (s *service) readChart(l *care.Look, q *Inquiry, said screening.Complaint, 
 	if another || otherAge || follows || otherTeen {
 		return nil
 	}
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(q.Person))
+	who, err := care.ReadOrNone(l, care.ResidentKind, q.Person)
 	if err != nil {
 		return err
 	}

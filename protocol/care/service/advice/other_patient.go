@@ -8,7 +8,7 @@ import (
 )
 
 func resubmit(r protocol.Reader, id, patient care.ID) (screening.Resubmission, error) {
-	q, _, err := care.Read[Inquiry](r, ref(KindInquiry, id))
+	q, _, err := care.Read(r, InquiryKind, ref(KindInquiry, id).ID)
 	in := Ask{AboutPerson: care.AboutPerson{Person: patient}, Text: q.Text}
 	return screening.Resubmission{Action: "advice.ask", Input: in, Next: "/advice/answer/{about}"}, err
 }

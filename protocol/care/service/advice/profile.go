@@ -89,7 +89,7 @@ func (p Profile) corrected(recorded origins) []string {
 // recorded derives the profile's traits from the record. Specially protected entries are left out.
 func (s *service) recorded(r protocol.Reader, person care.ID) (origins, error) {
 	r = care.WithoutProtected(r)
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	who, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil {
 		return nil, err
 	}

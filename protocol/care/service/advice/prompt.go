@@ -30,12 +30,12 @@ type Job struct {
 
 // Jobs lists the oldest pending generations, checked against consent and the register of recipients as they stand now.
 func Jobs(r protocol.Reader, limit int) (out []Job, err error) {
-	settings, err := care.ReadOrNone[Settings](r, settingsRef)
+	settings, err := care.ReadOrNone(r, SettingsKind, settingsRef.ID)
 	if err != nil {
 		return nil, err
 	}
-	q := protocol.Query{Kind: KindGeneration, Index: "state", Match: []string{statePending}}
-	pending, _, err := care.First[Generation](r, q, limit) // the next run takes the rest
+	q := GenerationsByState.Where(statePending)
+	pending, _, err := care.First(r, GenerationKind, q, limit) // the next run takes the rest
 	for _, f := range pending {
 		g, job := f.Value, Job{ID: f.Ref.ID}
 		consented, err := care.Consented(r, g.Person, care.ConsentHealth)

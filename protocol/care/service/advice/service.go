@@ -186,7 +186,7 @@ func ref[T ~string](kind protocol.Kind, id T) protocol.Ref {
 }
 
 func put(d *care.Deed, at protocol.Ref, subject care.ID, record any, scopes ...protocol.Scope) error {
-	_, err := care.Write(d, protocol.Draft{Ref: at, Subject: subject, Scopes: scopes}, record)
+	_, err := care.Write(d, care.As[any](at.Kind), protocol.Draft{Ref: at, Subject: subject, Scopes: scopes}, &record)
 	return err
 }
 

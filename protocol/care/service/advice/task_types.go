@@ -22,7 +22,7 @@ var taskTypes = care.TaskTypeList{
 
 // inquiryResult waits for a doctor's reply.
 func inquiryResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	q, _, err := care.Read[Inquiry](care.Unmasked(r), t.About)
+	q, _, err := care.Read(care.Unmasked(r), InquiryKind, t.About.ID)
 	if q.Reply == "" {
 		return "", err
 	}

@@ -13,9 +13,9 @@ const replyShown = 3 * 24 * time.Hour
 
 // replyToDos is a care.ToDoList. Bystanders read it, so it names no complaint.
 func replyToDos(r protocol.Reader, person care.ID) (out []care.ToDo, err error) {
-	recent := latestOf(KindInquiry, person)
+	recent := InquiriesByPerson.For(person).NewestFirst()
 	recent.From = r.Now().AddDate(0, 0, -parts.ToDoDays)
-	inquiries, err := care.All[Inquiry](r, recent)
+	inquiries, err := care.All(r, InquiryKind, recent)
 	if err != nil {
 		return nil, err
 	}

@@ -37,7 +37,7 @@ func (q *Inquiry) assess(d *care.Deed, added []string) (screening.Complaint, tri
 
 // onEmergency replaces the answer of an inquiry whose doubt was confirmed.
 var onEmergency = screening.OnEmergency{Kind: KindInquiry, Raise: func(d *care.Deed, id care.ID, flag, text string) error {
-	q, _, err := care.Read[Inquiry](d, ref(KindInquiry, id))
+	q, _, err := care.Read(d, InquiryKind, ref(KindInquiry, id).ID)
 	if err != nil {
 		return err
 	}

@@ -172,11 +172,11 @@ func (s *service) answerView(l *care.Look, in OneInquiry) (p answerPage, err err
 }
 
 func (p *answerPage) fillAI(r protocol.Reader) error {
-	settings, err := care.ReadOrNone[Settings](r, settingsRef)
+	settings, err := care.ReadOrNone(r, SettingsKind, settingsRef.ID)
 	if err != nil {
 		return err
 	}
-	if p.AI, err = care.ReadOrNone[Generation](r, ref(KindGeneration, p.ID)); p.AI.expired(r.Now()) {
+	if p.AI, err = care.ReadOrNone(r, GenerationKind, ref(KindGeneration, p.ID).ID); p.AI.expired(r.Now()) {
 		p.AI.State = stateFailed
 	}
 	p.OfferAI = settings.Answers && p.AI.State == ""
@@ -242,7 +242,7 @@ func mineView(l *care.Look, in paging) (screen.Pick, error) {
 	if err := l.NeedConsent(me, care.ConsentHealth); err != nil {
 		return out, err
 	}
-	all, err := care.All[Inquiry](l, latestOf(KindInquiry, me))
+	all, err := care.All(l, InquiryKind, InquiriesByPerson.For(me).NewestFirst())
 	if err != nil {
 		return out, err
 	}

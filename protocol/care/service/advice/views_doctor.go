@@ -67,7 +67,7 @@ func personView(l *care.Look, in care.AboutPerson) (personPage, error) {
 		Caption: "转给医生的咨询", Columns: []screen.Column{{Label: "咨询内容"}, {Label: "日期"}, {Label: "医生的回复"}},
 		Empty: &screen.Empty{Title: "没有转给医生的咨询"},
 	}
-	inquiries, more, err := care.First[Inquiry](l, latestOf(KindInquiry, in.Person), inquiriesListed)
+	inquiries, more, err := care.First(l, InquiryKind, InquiriesByPerson.For(in.Person).NewestFirst(), inquiriesListed)
 	if err != nil {
 		return p, err
 	}
@@ -89,13 +89,13 @@ func personView(l *care.Look, in care.AboutPerson) (personPage, error) {
 			}})
 		}
 	}
-	settings, err := care.ReadOrNone[Settings](l, settingsRef)
+	settings, err := care.ReadOrNone(l, SettingsKind, settingsRef.ID)
 	if err != nil {
 		return p, err
 	}
 	p.OfferAI = settings.Suggestions
 	// Older suggestions are out of date.
-	generations, _, err := care.First[Generation](l, latestOf(KindGeneration, in.Person), dailyGenerations)
+	generations, _, err := care.First(l, GenerationKind, GenerationsByPerson.For(in.Person).NewestFirst(), dailyGenerations)
 	for _, f := range generations {
 		if f.Value.expired(l.Now()) {
 			f.Value.State = stateFailed

@@ -17,7 +17,7 @@ import (
 )
 
 func draftsIn(state string) protocol.Query {
-	return protocol.Query{Kind: KindDraft, Index: "state", Match: []string{state}}
+	return DraftsByState.Where(state)
 }
 
 func reviewCount(l *care.Look) ([]care.Count, error) {
@@ -75,7 +75,7 @@ func (s *service) libraryView(l *care.Look, in list.Query) (screen.Table, error)
 		}
 	}
 	for _, state := range []string{draftReview, draftEditing} {
-		drafts, err := care.All[Draft](l, draftsIn(state))
+		drafts, err := care.All(l, DraftKind, draftsIn(state))
 		if err != nil {
 			return screen.Table{}, err
 		}
@@ -202,7 +202,7 @@ type uploadPage struct{ Result *ImportResult }
 
 func uploadView(l *care.Look, in uploadInput) (p uploadPage, err error) {
 	if in.Result != "" {
-		p.Result, err = care.ReadOrNone[*ImportResult](l, ref(KindImport, in.Result))
+		p.Result, err = care.ReadOrNone(l, care.As[*ImportResult](KindImport), ref(KindImport, in.Result).ID)
 	}
 	return p, err
 }

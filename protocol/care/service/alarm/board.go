@@ -77,7 +77,7 @@ func (s service) describe(r protocol.Reader, item *care.AlarmItem) (err error) {
 	if !t.IsAlarm() && t.Reason != kioskTask.Reason { // the name of a test can point to a protected condition
 		item.Sign = cmp.Or(care.Nameable(item.Sign), t.Words)
 	}
-	item.Escalation, err = care.ReadOrNone[care.Escalation](r, t.EscalationAt(r.Now()))
+	item.Escalation, err = care.ReadOrNone(r, care.EscalationKind, t.EscalationAt(r.Now()).ID)
 	if err != nil {
 		return err
 	}
@@ -131,7 +131,7 @@ func nameIssuer(r protocol.Reader, item *care.AlarmItem) error {
 	if item.Task.About.Kind != diagnosticreport.KindReport {
 		return nil
 	}
-	report, rec, err := care.Read[diagnosticreport.Report](r, item.Task.About)
+	report, rec, err := care.Read(r, diagnosticreport.ReportKind, item.Task.About.ID)
 	if errors.Is(err, protocol.ErrNotFound) { // an alarm may overtake its report
 		return nil
 	}
@@ -173,7 +173,7 @@ func staffName(r protocol.Reader, id care.ID, unknown string) (string, error) {
 	if id == "" {
 		return "", nil
 	}
-	member, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+	member, err := care.ReadOrNone(r, care.StaffKind, id)
 	return cmp.Or(member.Name, unknown), err
 }
 

@@ -18,8 +18,6 @@ type contact struct {
 var contactKind = care.Declare[contact](kindContact, protocol.ClassInternal, protocol.RetainOperational,
 	care.Kind{Decider: care.Supervisor, Stands: true})
 
-func contactRef(staff care.ID) protocol.Ref { return protocol.Ref{Kind: kindContact, ID: staff} }
-
 // parsePhone gives the digits of one typed mobile number, or a refusal on the field "phone".
 func parsePhone(typed string) (string, error) {
 	refusal := protocol.Refuse("bad-phone", "请填写一个 11 位手机号").OnField("phone")
@@ -42,11 +40,11 @@ func ensurePhone(d *care.Deed, staff care.ID, typed string) error {
 	if !normal.Blank(typed) {
 		return setPhone(d, staff, typed)
 	}
-	member, _, err := care.Read[care.StaffMember](d, care.StaffRef(staff))
+	member, _, err := care.Read(d, care.StaffKind, staff)
 	if err != nil {
 		return err
 	}
-	c, err := care.ReadOrNone[contact](d, contactRef(staff))
+	c, err := care.ReadOrNone(d, contactKind, staff)
 	if err != nil {
 		return err
 	}
@@ -58,7 +56,7 @@ func ensurePhone(d *care.Deed, staff care.ID, typed string) error {
 
 // setPhone stores a number. A blank one removes it.
 func setPhone(d *care.Deed, staff care.ID, typed string) error {
-	c, err := care.ReadOrNone[contact](d, contactRef(staff))
+	c, err := care.ReadOrNone(d, contactKind, staff)
 	if err != nil {
 		return err
 	}
@@ -69,6 +67,5 @@ func setPhone(d *care.Deed, staff care.ID, typed string) error {
 			return err
 		}
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: contactRef(staff)}, &c)
-	return err
+	return care.Put(d, contactKind, staff, &c)
 }

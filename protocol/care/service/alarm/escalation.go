@@ -113,7 +113,7 @@ func (e *escalation) write(d *care.Deed) error {
 	if !e.changed {
 		return nil
 	}
-	_, err := care.Write(d, protocol.Draft{Ref: e.ref, Scopes: e.task.StationScopes()}, &e.Escalation)
+	_, err := care.Write(d, care.EscalationKind, protocol.Draft{Ref: e.ref, Scopes: e.task.StationScopes()}, &e.Escalation)
 	return err
 }
 
@@ -132,7 +132,7 @@ type escalation struct {
 
 func (s service) readEscalation(r protocol.Reader, t care.Task) (*escalation, error) {
 	ref := t.EscalationAt(r.Now())
-	stored, err := care.ReadOrNone[care.Escalation](r, ref)
+	stored, err := care.ReadOrNone(r, care.EscalationKind, ref.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -50,11 +50,11 @@ func newFixture(t *testing.T) *fixture {
 	f.county.Run(catalogue.Initial()...)
 	f.county.Seed(care.ItemRef(triage.Item), "", care.Item{State: care.ItemOnline})
 	for i, who := range []care.Actor{doctor, neighbour, onDuty, offDuty} {
-		f.county.Seed(care.StaffRef(who.ID), "", care.StaffMember{
+		f.county.Seed(care.StaffKind.Ref(who.ID), "", care.StaffMember{
 			Name: "Dr " + string(who.ID), Roles: []care.Role{who.Role}, Organisation: []care.ID{"v01", "v02", "c1", "c1"}[i],
 		})
 	}
-	f.county.Seed(care.StaffRef(nurse.ID), "", care.StaffMember{Name: "Nurse Hu", Roles: care.Roles(care.Nurse), Organisation: "v01"})
+	f.county.Seed(care.StaffKind.Ref(nurse.ID), "", care.StaffMember{Name: "Nurse Hu", Roles: care.Roles(care.Nurse), Organisation: "v01"})
 	f.county.Do(supervisor, "alarm.set-contact", alarm.Contact{Staff: doctor.ID, Phone: doctorCell})
 	f.county.Do(supervisor, "alarm.set-contact", alarm.Contact{Staff: onDuty.ID, Phone: dutyCell, OnDuty: true})
 	f.register(anna.ID)
@@ -120,9 +120,7 @@ func (f *fixture) messaged(want ...string) (notices []care.Notice) {
 
 func (f *fixture) openTasks() (open []care.Found[care.Task]) {
 	f.station.Look(func(r protocol.Reader) (err error) {
-		open, err = care.All[care.Task](r, protocol.Query{
-			Kind: care.KindTask, Index: "person", Match: []string{string(anna.ID), "open"},
-		})
+		open, err = care.All(r, care.TaskKind, care.TasksByPerson.Where(string(anna.ID), "open"))
 		return err
 	})
 	return open

@@ -38,11 +38,11 @@ func atKiosk(d *care.Deed, in KioskCall) error {
 		Reason: kioskTask.Reason,
 		For:    care.Doctor,
 		Site:   d.Site(),
-		About:  care.TerminalRef(in.Terminal),
+		About:  care.TerminalKind.Ref(in.Terminal),
 		Words:  "有人在自助机上描述了危险征象，没有登录，请马上去看。",
 		Path:   Path,
 	}
-	terminal, err := care.ReadOrNone[care.Terminal](d, task.About)
+	terminal, err := care.ReadOrNone(d, care.TerminalKind, task.About.ID)
 	if err != nil {
 		return err
 	}

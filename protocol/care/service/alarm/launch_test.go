@@ -48,7 +48,7 @@ func TestAClinicianRoleNeedsANumber(t *testing.T) {
 	f.withoutPhone(doctor.ID)
 	f.county.Do(security, "identity.assign-roles", in{"id": doctor.ID, "roles": []string{"doctor", "pharmacist"}})
 
-	f.county.Seed(care.StaffRef("n03"), "", &care.StaffMember{Name: "韦示例", Organisation: "v01"})
+	f.county.Seed(care.StaffKind.Ref("n03"), "", &care.StaffMember{Name: "韦示例", Organisation: "v01"})
 	f.county.Do(security, "identity.assign-roles", in{"id": "n03", "roles": []string{"pharmacist"}})
 	for _, role := range care.Clinicians {
 		f.county.Refused("phone-missing", security, "identity.assign-roles", in{"id": "n03", "roles": []care.Role{role}})
@@ -76,7 +76,7 @@ func TestAPhoneServiceGoesOnlineOnlyWithAnSMSRoute(t *testing.T) {
 		}
 	}
 	refused(identity.Offering{Phone: origin, SMS: true}) // the provider is not approved
-	f.county.Seed(care.UseRef(care.Messenger), "", care.Use{Terms: []care.Term{{Since: f.Now(), Until: "9999-01-01"}}})
+	f.county.Seed(care.UseKind.Ref(care.Messenger), "", care.Use{Terms: []care.Term{{Since: f.Now(), Until: "9999-01-01"}}})
 	refused(identity.Offering{Phone: origin})
 	f.say(f.county, anna, fit) // what was online stays so
 	f.ringing(f.county, 1)

@@ -155,11 +155,11 @@ func villageDoctors(r protocol.Reader, t care.Task) ([]care.ID, error) {
 func phonesOf(r protocol.Reader, staff []care.ID) ([]string, error) {
 	var phones []string
 	for _, id := range staff {
-		member, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+		member, err := care.ReadOrNone(r, care.StaffKind, id)
 		if err != nil {
 			return nil, err
 		}
-		c, err := care.ReadOrNone[contact](r, contactRef(id))
+		c, err := care.ReadOrNone(r, contactKind, id)
 		if err != nil {
 			return nil, err
 		}

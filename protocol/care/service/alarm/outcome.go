@@ -41,8 +41,6 @@ var (
 	OutcomesByVerdict = OutcomeKind.Index(protocol.Index{Name: "verdict", Fields: []string{"verdict"}, Time: "closed"})
 )
 
-func outcomeRef(task care.ID) protocol.Ref { return protocol.Ref{Kind: KindOutcome, ID: task} }
-
 // closed finds the alarms that a clinician closed here. The call button claims no danger, so it is not rated.
 func (s service) closed(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
 	if c.Site != r.Site() || !slices.Contains(care.Clinicians, c.Actor.Role) {
@@ -77,7 +75,7 @@ func typedByCloser(r protocol.Reader, t care.Task) (bool, error) {
 	if t.About.Kind != observation.KindObservation {
 		return false, nil
 	}
-	o, err := care.ReadOrNone[observation.Observation](r, t.About)
+	o, err := care.ReadOrNone(r, care.As[observation.Observation](t.About.Kind), t.About.ID)
 	return o.By == t.By && o.Method != observation.ByInstrument, err
 }
 
@@ -86,7 +84,7 @@ func awaitOutcome(d *care.Deed, in taskInput) error {
 	if err != nil {
 		return err
 	}
-	was, err := care.ReadOrNone[Outcome](d, outcomeRef(in.Task))
+	was, err := care.ReadOrNone(d, OutcomeKind, in.Task)
 	if err != nil {
 		return err
 	}
@@ -94,7 +92,7 @@ func awaitOutcome(d *care.Deed, in taskInput) error {
 		return nil
 	}
 	o := Outcome{Site: t.Site, Raised: t.LastRaised(), Closed: t.Closed, By: t.By, Verdict: Unrated, Rest: was.Rest}
-	_, err = care.Write(d, protocol.Draft{Ref: outcomeRef(in.Task), Scopes: t.StationScopes()}, &o)
+	_, err = care.Write(d, OutcomeKind, protocol.Draft{Ref: OutcomeKind.Ref(in.Task), Scopes: t.StationScopes()}, &o)
 	return err
 }
 
@@ -112,7 +110,7 @@ func (in rating) Check() error {
 }
 
 func rate(d *care.Deed, in rating) error {
-	o, err := care.ReadOrNone[Outcome](d, outcomeRef(in.Task))
+	o, err := care.ReadOrNone(d, OutcomeKind, in.Task)
 	if err != nil {
 		return err
 	}
@@ -120,8 +118,7 @@ func rate(d *care.Deed, in rating) error {
 		return protocol.Refuse("not-your-task", "只能由处理该警报的医生记录是否属实")
 	}
 	o.Verdict = in.Verdict
-	_, err = care.Write(d, protocol.Draft{Ref: outcomeRef(in.Task)}, &o)
-	return err
+	return care.Put(d, OutcomeKind, in.Task, &o)
 }
 
 // latelyClosed lists the closed alarms that a page still mentions.
@@ -132,9 +129,7 @@ func latelyClosed(r protocol.Reader) ([]care.AlarmItem, error) {
 		if verdict == Unrated {
 			period = askFor
 		}
-		outcomes, err := care.All[Outcome](r, protocol.Query{
-			Kind: KindOutcome, Index: "verdict", Match: []string{string(verdict)}, From: r.Now().Add(-period),
-		})
+		outcomes, err := care.All(r, OutcomeKind, OutcomesByVerdict.Where(string(verdict)).Since(r.Now().Add(-period)))
 		if errors.Is(err, protocol.ErrNoIndex) { // just after an upgrade
 			return nil, nil
 		}

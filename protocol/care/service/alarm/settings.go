@@ -59,7 +59,7 @@ func setTiming(d *care.Deed, in Timing) error {
 }
 
 func writeSettings(d *care.Deed, s care.AlarmSettings) error {
-	_, err := care.Write(d, protocol.Draft{Ref: care.AlarmSettingsRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &s)
+	_, err := care.Write(d, care.AlarmSettingsKind, protocol.Draft{Ref: care.AlarmSettingsRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &s)
 	return err
 }
 
@@ -71,7 +71,7 @@ type Contact struct {
 }
 
 func setContact(d *care.Deed, in Contact) error {
-	member, err := care.ReadOrNone[care.StaffMember](d, care.StaffRef(in.Staff))
+	member, err := care.ReadOrNone(d, care.StaffKind, in.Staff)
 	if err != nil {
 		return err
 	}
@@ -145,14 +145,14 @@ func (c clinician) lacksPhone() bool {
 
 // clinicians also lists former ones who still have a number, so that it can be removed.
 func clinicians(r protocol.Reader, s care.AlarmSettings) ([]clinician, error) {
-	staff, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	staff, err := care.All(r, care.StaffKind, care.AllStaff)
 	if err != nil {
 		return nil, err
 	}
 	var out []clinician
 	for _, member := range staff {
 		id := member.Ref.ID
-		c, err := care.ReadOrNone[contact](r, contactRef(id))
+		c, err := care.ReadOrNone(r, contactKind, id)
 		if err != nil {
 			return nil, err
 		}

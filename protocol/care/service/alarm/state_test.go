@@ -60,7 +60,7 @@ func TestALargeCountyIsCalledInTurn(t *testing.T) {
 	for i := range 70 { // more than one Change can write to
 		id := care.ID(fmt.Sprintf("x%02d", i))
 		phones = append(phones, fmt.Sprintf("138000001%02d", i))
-		f.county.Seed(care.StaffRef(id), "", care.StaffMember{Name: string(id), Roles: care.Roles(care.CountyDoctor)})
+		f.county.Seed(care.StaffKind.Ref(id), "", care.StaffMember{Name: string(id), Roles: care.Roles(care.CountyDoctor)})
 		f.county.Do(supervisor, "alarm.set-contact", in{"staff": id, "phone": phones[i]})
 	}
 	f.wait(2)
@@ -74,7 +74,7 @@ func (f *fixture) takeWithoutRole(id care.ID, who care.Actor) {
 	ref := protocol.Ref{Kind: care.KindTask, ID: id}
 	order := protocol.Order{Actor: who, Action: "today.take", Lane: protocol.Urgent}
 	_, err := f.station.Model.Do(f.t.Context(), order, func(tx protocol.Tx) error {
-		task, _, err := care.Read[care.Task](tx, ref)
+		task, _, err := care.Read(tx, care.TaskKind, ref.ID)
 		if err != nil {
 			return err
 		}
@@ -82,7 +82,7 @@ func (f *fixture) takeWithoutRole(id care.ID, who care.Actor) {
 		if err := protocol.Decode([]byte(take), &task); err != nil {
 			return err
 		}
-		_, err = care.Write(tx, protocol.Draft{Ref: ref}, &task)
+		_, err = care.Write(tx, care.TaskKind, protocol.Draft{Ref: ref}, &task)
 		return err
 	})
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 
 func TestTheBoardNamesAStationWithTwoNumbers(t *testing.T) {
 	f := newFixture(t)
-	f.county.Seed(care.OrganisationRef("shanbei"), "", care.Organisation{Name: "山北村卫生站", Site: "v03", Phone: "0000-5550303"})
+	f.county.Seed(care.OrganisationKind.Ref("shanbei"), "", care.Organisation{Name: "山北村卫生站", Site: "v03", Phone: "0000-5550303"})
 	f.station = f.Station("v03")
 	patient := f.register("p3")
 	f.Settle()

@@ -148,8 +148,8 @@ func TestAKioskHasOneAnonymousAlarm(t *testing.T) {
 
 func TestACallBackFromAPhoneGoesToTheTownship(t *testing.T) {
 	f := newFixture(t)
-	f.county.Seed(care.OrganisationRef("v01"), "", care.Organisation{Type: "village", Site: "v01", Township: "c2"})
-	f.county.Seed(care.StaffRef(onDuty.ID), "", care.StaffMember{Roles: []care.Role{onDuty.Role}, Organisation: "c2"})
+	f.county.Seed(care.OrganisationKind.Ref("v01"), "", care.Organisation{Type: "village", Site: "v01", Township: "c2"})
+	f.county.Seed(care.StaffKind.Ref(onDuty.ID), "", care.StaffMember{Roles: []care.Role{onDuty.Role}, Organisation: "c2"})
 	id := f.say(f.county, anna, "那个老地方又那样了")
 	for {
 		question := caretest.Show[triage.AssessmentPage](f.county, anna, "triage.assessment", in{"id": id}).Pending.Question
@@ -168,7 +168,7 @@ func TestACallBackFromAPhoneGoesToTheTownship(t *testing.T) {
 func TestADangerSignRingsWithoutASignIn(t *testing.T) {
 	first, f := webtest.Browser(t, 800, 600), newFixture(t)
 	f.county.Seed(care.ItemRef("advice"), "", care.Item{State: care.ItemOnline})
-	f.county.Seed(care.OrganisationRef("v01"), "", care.Organisation{Name: "青石村卫生站", Site: "v01", Phone: "0000-1234567"})
+	f.county.Seed(care.OrganisationKind.Ref("v01"), "", care.Organisation{Name: "青石村卫生站", Site: "v01", Phone: "0000-1234567"})
 	f.Settle()
 	ask := func(d pagetest.Display, who care.Actor, text string) *pagetest.Browser {
 		b := f.serve(first, d, who)

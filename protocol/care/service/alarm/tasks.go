@@ -12,7 +12,7 @@ type taskInput struct {
 }
 
 func readTask(r protocol.Reader, id care.ID) (care.Task, error) {
-	return care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: id})
+	return care.ReadOrNone(r, care.TaskKind, id)
 }
 
 // readAlarm is readTask for a task whose state as an alarm matters.
@@ -43,8 +43,8 @@ func (s service) mayEscalate(t care.Task) bool {
 }
 
 func urgentTasks(r protocol.Reader, role care.Role) ([]care.Found[care.Task], error) {
-	q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
-	return care.All[care.Task](r, q)
+	q := care.TasksByNow.Where(string(role), "true", "open")
+	return care.All(r, care.TaskKind, q)
 }
 
 // openAlarms lists the open tasks on the channel, taken or not.

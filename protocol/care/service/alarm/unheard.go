@@ -29,7 +29,7 @@ var unheardKind = care.Declare[unheard](kindUnheard, protocol.ClassInternal, pro
 	care.Kind{Decider: care.Supervisor})
 
 func unheardRef(escalation protocol.Ref, at protocol.Site) protocol.Ref {
-	return protocol.Ref{Kind: kindUnheard, ID: escalation.ID + "." + care.ID(at)}
+	return unheardKind.Ref(escalation.ID + "." + care.ID(at))
 }
 
 func (s service) reportUnheard(d *care.Deed, in UnheardAlarm) error {
@@ -44,7 +44,7 @@ func (s service) reportUnheard(d *care.Deed, in UnheardAlarm) error {
 		Ref:    unheardRef(t.EscalationAt(d.Now()), d.Site()),
 		Scopes: []protocol.Scope{protocol.SiteScope(d.Site())},
 	}
-	_, err = care.Write(d, draft, &unheard{Site: d.Site(), At: d.Now()})
+	_, err = care.Write(d, unheardKind, draft, &unheard{Site: d.Site(), At: d.Now()})
 	return err
 }
 

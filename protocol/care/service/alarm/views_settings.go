@@ -96,7 +96,7 @@ func (c clinician) mark() *screen.Mark {
 func clinicianTable(l *care.Look, all []clinician, q list.Query) (screen.Table, error) {
 	slices.SortStableFunc(all, func(a, b clinician) int { return a.rank() - b.rank() })
 	row := func(c clinician) (list.Values, error) {
-		place, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(c.Organisation))
+		place, err := care.ReadOrNone(l, care.OrganisationKind, c.Organisation)
 		edit := screen.Button{Label: "修改", Href: settingsPath + "?staff=" + string(c.Staff)}
 		return list.Row("", []screen.Cell{
 			{Text: c.Name}, {Text: place.Name}, {Text: c.maskedPhone()}, {Mark: c.mark()}, {Buttons: []screen.Button{edit}},

@@ -21,9 +21,7 @@ var visitCloser = care.TaskCloser{Action: "alarm.visited", Reasons: []string{car
 // makes an alarm untaken again. A joint task is left to the page that lists its alarms, and a laboratory's critical
 // value to the page that records its handling.
 func (s service) visitedAlarms(r protocol.Reader, clinician, person care.ID) ([]care.Found[care.Task], error) {
-	tasks, err := care.All[care.Task](r, protocol.Query{
-		Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"},
-	})
+	tasks, err := care.All(r, care.TaskKind, care.TasksByPerson.Where(string(person), "open"))
 	if err != nil {
 		return nil, err
 	}
@@ -34,9 +32,7 @@ func (s service) visitedAlarms(r protocol.Reader, clinician, person care.ID) ([]
 		if !closable || !s.types.Rings(t) || t.TakenBy != clinician {
 			continue
 		}
-		visits, err := care.All[chart.Note](r, protocol.Query{
-			Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}, From: t.LastRaised(),
-		})
+		visits, err := care.All(r, chart.VisitNoteKind, chart.VisitNotesByPerson.For(person).Since(t.LastRaised()))
 		if err != nil {
 			return nil, err
 		}

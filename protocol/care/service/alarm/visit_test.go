@@ -54,7 +54,7 @@ func TestTheTakersVisitClosesAlarmsWithOnePress(t *testing.T) {
 		t.Errorf("still open: %+v", open)
 	}
 	f.station.Look(func(r protocol.Reader) error {
-		hold, _, err := care.Read[appointment.Alarm](r, protocol.Ref{Kind: appointment.KindAlarm, ID: anna.ID})
+		hold, _, err := care.Read(r, appointment.AlarmKind, anna.ID)
 		if hold.Cleared.IsZero() {
 			t.Error("booking is still held")
 		}

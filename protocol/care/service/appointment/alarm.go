@@ -31,11 +31,9 @@ var AlarmKind = care.Declare[Alarm](KindAlarm, protocol.ClassHealth, protocol.Re
 // alarmLasts is for how long an alarm keeps somebody from simply booking on.
 const alarmLasts = 24 * time.Hour
 
-func alarmRef(person care.ID) protocol.Ref { return protocol.Ref{Kind: KindAlarm, ID: person} }
-
 // readAlarm gives the alarm of a person's linked records that counts: one that is not cleared, and of those the latest.
 func readAlarm(r protocol.Reader, person care.ID) (a Alarm, there bool, err error) {
-	all, err := care.ReadLinked[Alarm](r, person, alarmRef)
+	all, err := care.ReadLinked[Alarm](r, person, AlarmKind.Ref)
 	for i, f := range all {
 		open, wasOpen := f.Value.Cleared.Before(f.Value.At), a.Cleared.Before(a.At)
 		if i == 0 || open && (!wasOpen || f.Value.At.After(a.At)) {
@@ -54,11 +52,11 @@ func alarmOf(r protocol.Reader, person care.ID) (flag string, raised bool, err e
 // raise writes the alarm and alerts a clinician.
 func raise(d *care.Deed, person care.ID, flag, text string) error {
 	a := Alarm{Flag: flag, At: d.Now(), Site: d.Site()}
-	rev, err := care.Write(d, protocol.Draft{Ref: alarmRef(person), Subject: person}, &a)
+	rev, err := care.Write(d, AlarmKind, protocol.Draft{Ref: AlarmKind.Ref(person), Subject: person}, &a)
 	if err != nil {
 		return err
 	}
-	return care.Task{Reason: care.AlarmReason, About: alarmRef(person), Person: person, Path: care.AlarmPath(person),
+	return care.Task{Reason: care.AlarmReason, About: AlarmKind.Ref(person), Person: person, Path: care.AlarmPath(person),
 		Words: "就诊前问答提示可能有急症，请马上联系本人并记录处理结果。",
 	}.RaiseAlarm(d, "red-flag-"+rev.ID(), flag, text)
 }
@@ -88,7 +86,7 @@ func alarmTasks(r protocol.Reader, person care.ID) ([]care.Found[care.Task], err
 		if strings.HasPrefix(t.Value.Path, care.AlarmPath("")) { // it may name any of the linked records
 			return false
 		}
-		return t.Value.About != alarmRef(t.Value.Person) && t.Value.About != care.ResidentRef(t.Value.Person)
+		return t.Value.About != AlarmKind.Ref(t.Value.Person) && t.Value.About != care.ResidentKind.Ref(t.Value.Person)
 	}), err
 }
 
@@ -115,7 +113,7 @@ var clearAlarm = care.Do(care.Action{
 			return err
 		}
 	}
-	all, err := care.ReadLinked[Alarm](d, in.Person, alarmRef)
+	all, err := care.ReadLinked[Alarm](d, in.Person, AlarmKind.Ref)
 	if err != nil {
 		return err
 	}
@@ -128,7 +126,7 @@ var clearAlarm = care.Do(care.Action{
 			continue
 		}
 		a.Cleared, a.By, a.Finding = d.Now(), d.Actor.ID, in.Finding
-		if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &a); err != nil {
+		if err := care.Put(d, AlarmKind, f.Ref.ID, &a); err != nil {
 			return err
 		}
 		if err := care.DecideTask(d, "red-flag-"+f.Head().Rev.ID(), in.Finding); err != nil {

@@ -22,7 +22,7 @@ var raiseReported = care.Do(care.Action{
 	}
 	task := care.Task{
 		Reason: care.AlarmReason,
-		About:  care.ResidentRef(in.Person),
+		About:  care.ResidentKind.Ref(in.Person),
 		Person: in.Person,
 		Path:   care.AlarmPath(in.Person),
 		Words:  "居民写的话提示可能有急症，但没有提交成功，请马上联系本人。",
@@ -51,8 +51,8 @@ func alarmChores(r protocol.Reader) (out []care.Request, _ error) {
 	}
 	open := map[group]int{}
 	for _, role := range care.Clinicians {
-		q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
-		tasks, err := care.All[care.Task](r, q)
+		q := care.TasksByNow.Where(string(role), "true", "open")
+		tasks, err := care.All(r, care.TaskKind, q)
 		if err != nil {
 			return nil, err
 		}
@@ -102,13 +102,7 @@ func alarmList(l *care.Look, person care.ID) (out AlarmList, _ error) {
 		return out, err
 	}
 	oldest := slices.MinFunc(tasks, func(a, b care.Found[care.Task]) int { return a.Value.Opened.Compare(b.Value.Opened) })
-	alarms, err := care.All[care.Alarm](l, protocol.Query{
-		Kind:   care.KindAlarm,
-		Index:  "person",
-		Match:  []string{string(person)},
-		From:   oldest.Value.Opened.Truncate(time.Second),
-		Latest: true,
-	})
+	alarms, err := care.All(l, care.AlarmKind, care.AlarmsByPerson.For(person).Since(oldest.Value.Opened.Truncate(time.Second)).NewestFirst())
 	rowOf := map[[3]string]int{}
 	for _, found := range alarms {
 		a := found.Value

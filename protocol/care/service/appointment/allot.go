@@ -71,12 +71,12 @@ var allot = care.Do(care.Action{
 	}
 	a := Allotment{in.Department, in.Site, in.Share, in.Reserve, in.Before, nil}
 	ref := protocol.Ref{Kind: KindAllotment, ID: in.Department + "." + care.ID(in.Site)}
-	_, err = care.Write(d, protocol.Draft{Ref: ref, Scopes: catalogue}, &a)
+	_, err = care.Write(d, AllotmentKind, protocol.Draft{Ref: ref, Scopes: catalogue}, &a)
 	return err
 })
 
 func allotments(r protocol.Reader, department care.ID) ([]Allotment, error) {
-	found, err := care.All[Allotment](r, protocol.Query{Kind: KindAllotment, Index: "department", Match: []string{string(department)}})
+	found, err := care.All(r, AllotmentKind, AllotmentsByDepartment.For(department))
 	var out []Allotment
 	for _, f := range found {
 		out = append(out, f.Value)
@@ -92,7 +92,7 @@ func grantAllotted(r protocol.Reader, c protocol.Change) ([]care.Request, error)
 	if !ok {
 		return nil, nil
 	}
-	session, _, err := care.Read[Session](r, SessionRef(id))
+	session, _, err := care.Read(r, SessionKind, id)
 	if err != nil {
 		return nil, err
 	}
@@ -131,7 +131,7 @@ func sessionOf(r protocol.Reader, c protocol.Change) (care.ID, bool) {
 		if w.Ref.Kind != KindSlot {
 			continue
 		}
-		s, _, err := care.Read[Slot](r, w.Ref)
+		s, _, err := care.Read(r, SlotKind, w.Ref.ID)
 		if !errors.Is(err, protocol.ErrNotFound) && err == nil {
 			return s.Session, true
 		}

@@ -61,7 +61,7 @@ type Appointment struct {
 
 var (
 	AppointmentKind = care.Declare[Appointment](KindAppointment, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Merge: mergeAppointment, Decider: care.Scheduler})
+		care.Kind{Subject: "person", Merge: mergeAppointment, Decider: care.Scheduler})
 	AppointmentsByPerson  = AppointmentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "start"})
 	AppointmentsBySession = AppointmentKind.Index(protocol.Index{Name: "session", Fields: []string{"session"}, Time: "start"})
 	AppointmentsByDoctor  = AppointmentKind.Index(protocol.Index{Name: "doctor", Fields: []string{"doctor"}, Time: "start"})
@@ -70,9 +70,6 @@ var (
 	AppointmentsByMade    = AppointmentKind.Index(protocol.Index{Name: "made", Fields: []string{"site", "department"}, Time: "at"})
 	AppointmentsBySite    = AppointmentKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}, Time: "start"})
 )
-
-// AppointmentRef names an appointment.
-func AppointmentRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindAppointment, ID: id} }
 
 // ByAppointment is the input of what concerns one appointment.
 type ByAppointment struct {
@@ -116,7 +113,7 @@ func (a *Appointment) Changeable(now time.Time) bool {
 // readAppointment reads an appointment as its merge rule has it, and checks
 // that whoever asks may see it.
 func readAppointment(r protocol.Reader, who protocol.Actor, id care.ID) (Appointment, protocol.Record, error) {
-	a, rec, err := find[Appointment](r, AppointmentRef(id), "no-appointment", "没有找到这个预约", "/appointment/mine")
+	a, rec, err := find[Appointment](r, AppointmentKind.Ref(id), "no-appointment", "没有找到这个预约", "/appointment/mine")
 	if err != nil {
 		return a, rec, err
 	}
@@ -125,8 +122,7 @@ func readAppointment(r protocol.Reader, who protocol.Actor, id care.ID) (Appoint
 
 // writeAppointment writes a changed appointment.
 func writeAppointment(d *care.Deed, id care.ID, a *Appointment) error {
-	_, err := care.Write(d, protocol.Draft{Ref: AppointmentRef(id), Subject: a.Person}, a)
-	return err
+	return care.Put(d, AppointmentKind, id, a)
 }
 
 // become moves an appointment to a state, with what the person is told of it.

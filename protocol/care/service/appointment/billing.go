@@ -83,8 +83,8 @@ func feeTo(r protocol.Reader, id care.ID, a *Appointment) (care.ID, error) {
 // firstSuccessor is the earliest replacement of an appointment. Two disconnected sites can each make one, and the later
 // has a fee of its own. Next cannot decide this, since resolving the conflict may change it after both are paid.
 func firstSuccessor(r protocol.Reader, person, id care.ID) (first care.ID, err error) {
-	q := protocol.Query{Kind: KindAppointment, Index: "person", Match: []string{string(person)}}
-	found, err := care.All[Appointment](r, q)
+	q := AppointmentsByPerson.For(person)
+	found, err := care.All(r, AppointmentKind, q)
 	var at time.Time
 	for i := range found {
 		f := &found[i]
@@ -98,7 +98,7 @@ func firstSuccessor(r protocol.Reader, person, id care.ID) (first care.ID, err e
 
 func chainEnd(r protocol.Reader, id care.ID, step chainStep) (f care.Found[Appointment], err error) {
 	for n := 0; id != "" && n < maxReschedules; n++ {
-		if f.Value, f.Record, err = care.Read[Appointment](r, AppointmentRef(id)); err != nil {
+		if f.Value, f.Record, err = care.Read(r, AppointmentKind, id); err != nil {
 			return f, err
 		}
 		if id, err = step(r, id, &f.Value); err != nil {
@@ -109,9 +109,7 @@ func chainEnd(r protocol.Reader, id care.ID, step chainStep) (f care.Found[Appoi
 }
 
 func upcoming(r protocol.Reader, person care.ID) (ids []care.ID, err error) {
-	found, err := care.All[Appointment](r, protocol.Query{
-		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: care.StartOfDay(r.Now()),
-	})
+	found, err := care.All(r, AppointmentKind, AppointmentsByPerson.For(person).Since(care.StartOfDay(r.Now())))
 	for i := range found {
 		ids = append(ids, found[i].Ref.ID)
 	}

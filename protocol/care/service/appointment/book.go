@@ -127,7 +127,7 @@ func vacate(d *care.Deed, a *Appointment, id care.ID) error {
 	if a.Slot == "" || doubtful(d) { // with a clock or a journal in doubt it waits until that is over (chores.go)
 		return nil
 	}
-	there, err := care.Exists(d, SlotRef(a.Slot))
+	there, err := care.Exists(d, SlotKind.Ref(a.Slot))
 	if err != nil || !there {
 		return err
 	}

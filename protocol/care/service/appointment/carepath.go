@@ -11,9 +11,7 @@ import (
 
 // careSteps gives a booking step for each current appointment, and a clinic step once it is confirmed.
 func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []parts.CareStep, err error) {
-	found, err := care.All[Appointment](r, protocol.Query{
-		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: care.StartOfDay(since),
-	})
+	found, err := care.All(r, AppointmentKind, AppointmentsByPerson.For(person).Since(care.StartOfDay(since)))
 	for i := range found {
 		a := found[i].Value
 		current := (a.Live() || a.State == Displaced) && !a.Start.Before(care.StartOfDay(r.Now()))
@@ -53,15 +51,15 @@ var bookingHold = parts.BookingHold{
 			return err
 		}
 		a := Alarm{Flag: flag, At: d.Now(), Site: d.Site()}
-		_, err := care.Write(d, protocol.Draft{Ref: alarmRef(person), Subject: person}, &a)
+		_, err := care.Write(d, AlarmKind, protocol.Draft{Ref: AlarmKind.Ref(person), Subject: person}, &a)
 		return err
 	},
 	Clear: func(d *care.Deed, person care.ID, set time.Time, finding string) error {
-		all, err := care.ReadLinked[Alarm](d, person, alarmRef)
+		all, err := care.ReadLinked[Alarm](d, person, AlarmKind.Ref)
 		for i := 0; i < len(all) && err == nil; i++ {
 			if a := &all[i].Value; a.At.Equal(set) {
 				a.Cleared, a.By, a.Finding = d.Now(), d.Actor.ID, finding
-				_, err = care.Write(d, protocol.Draft{Ref: all[i].Ref}, a)
+				err = care.Put(d, AlarmKind, all[i].Ref.ID, a)
 			}
 		}
 		return err

@@ -15,22 +15,21 @@ const (
 
 // cares tells whether somebody is or was lately to be seen by a doctor or their department, or is at home at the doctor's station.
 func cares(r protocol.Reader, who protocol.Actor, person care.ID) (bool, error) {
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(who.ID))
+	s, err := care.ReadOrNone(r, care.StaffKind, who.ID)
 	if err != nil {
 		return false, err
 	}
 	if s.Organisation != "" {
-		o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(s.Organisation))
+		o, err := care.ReadOrNone(r, care.OrganisationKind, s.Organisation)
 		if err != nil {
 			return false, err
 		}
-		p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+		p, err := care.ReadOrNone(r, care.ResidentKind, person)
 		if err != nil || o.Site != "" && o.Site == p.Home {
 			return err == nil, err
 		}
 	}
-	found, err := care.All[Appointment](r, protocol.Query{Kind: KindAppointment, Index: "person", Match: []string{string(person)},
-		From: r.Now().Add(-caredAfter), To: r.Now().Add(caredBefore)})
+	found, err := care.All(r, AppointmentKind, AppointmentsByPerson.For(person).Since(r.Now().Add(-caredAfter)).Before(r.Now().Add(caredBefore)))
 	for i := range found {
 		a := &found[i].Value
 		if a.State != Cancelled && (a.Doctor == who.ID || a.Department != "" && a.Department == s.Department) {

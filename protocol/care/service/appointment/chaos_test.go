@@ -101,7 +101,7 @@ func anyVisit(s *caretest.Site, dice *rand.Rand) (id care.ID) {
 
 func everyVisit(r protocol.Reader) (out []care.Found[Appointment], err error) {
 	for i := range 4 {
-		all, err := caretest.Collect[Appointment](r, protocol.Query{Kind: KindAppointment, Index: "person", Match: []string{string(resident(i).ID)}})
+		all, err := caretest.Collect[Appointment](r, AppointmentsByPerson.For(resident(i).ID))
 		if err != nil {
 			return nil, err
 		}

@@ -18,14 +18,12 @@ func (a *Appointment) chartItem(id care.ID) chart.Item {
 
 func timelineItem(_ protocol.Reader, rec *protocol.Record) (chart.Item, error) {
 	var a Appointment
-	err := protocol.Decode(rec.Head().Value, &a)
+	err := rec.Head().Decode(&a)
 	return a.chartItem(rec.Ref.ID), err
 }
 
 func dueAppointments(r protocol.Reader, person care.ID) (out []chart.Item, err error) {
-	found, err := care.All[Appointment](r, protocol.Query{
-		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: care.StartOfDay(r.Now()),
-	})
+	found, err := care.All(r, AppointmentKind, AppointmentsByPerson.For(person).Since(care.StartOfDay(r.Now())))
 	for i := range found {
 		a := found[i].Value
 		if a.Live() || a.State == Displaced {

@@ -19,7 +19,7 @@ func Chores(r protocol.Reader) ([]care.Request, error) {
 	if r.Site() != protocol.County {
 		return stationChores(r)
 	}
-	p, _, err := optional[Plan](r, protocol.Ref{Kind: KindPlan, ID: planID})
+	p, _, err := optional[Plan](r, PlanKind.Ref(planID))
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +66,7 @@ func heldBack(r protocol.Reader) ([]care.Request, error) {
 	if doubtful(r) {
 		return nil, nil
 	}
-	kept, err := care.All[Slot](r, protocol.Query{Kind: KindSlot, Index: "holder", Match: []string{string(r.Site()), string(SlotBooked)}, From: r.Now()})
+	kept, err := care.All(r, SlotKind, SlotsByHolder.Where(string(r.Site()), string(SlotBooked)).Since(r.Now()))
 	var out []care.Request
 	for i := 0; err == nil && i < len(kept); i++ {
 		var free bool

@@ -19,14 +19,14 @@ func goesTo(r protocol.Reader, site protocol.Site) error {
 // to rebook.
 func takeBack(r protocol.Reader, c protocol.Change) (out []care.Request, err error) {
 	site, reason := string(c.About().ID), "站点已停用"
-	slots, err := care.All[Slot](r, protocol.Query{Kind: KindSlot, Index: "holder", Match: []string{site, string(SlotFree)}, From: r.Now()})
+	slots, err := care.All(r, SlotKind, SlotsByHolder.Where(site, string(SlotFree)).Since(r.Now()))
 	if err != nil {
 		return nil, err
 	}
 	for _, s := range slots {
 		out = append(out, ask("appointment.repossess", RepossessInput{s.Ref.ID, reason}))
 	}
-	numbers, err := standingNumbers(care.All[Numbers](r, protocol.Query{Kind: KindNumbers, Index: "holder", Match: []string{site}, From: r.Now().AddDate(0, 0, -1)}))
+	numbers, err := standingNumbers(care.All(r, NumbersKind, NumbersByHolder.Where(site).Since(r.Now().AddDate(0, 0, -1))))
 	for _, n := range numbers {
 		if n.Value.Holder != protocol.County {
 			out = append(out, ask("appointment.repossess-numbers", RepossessNumbers{n.Ref.ID, reason}))

@@ -32,7 +32,7 @@ var bookingCommitments = care.Commitments{
 		if !ok || !a.Live() && a.State != Displaced {
 			return nil, nil
 		}
-		session, _, err := optional[Session](r, SessionRef(a.Session)) // it names a substitute before the booking does
+		session, _, err := optional[Session](r, SessionKind.Ref(a.Session)) // it names a substitute before the booking does
 		return &care.Commitment{
 			Person: a.Person, Staff: session.Doctor, Path: "/appointment/mine/" + string(id),
 			Settle: func(e care.Ending) care.Settlement { return a.settlement(r, id, e) },
@@ -86,7 +86,7 @@ func (a *Appointment) settlement(r protocol.Reader, id care.ID, e care.Ending) c
 var sessionCommitments = care.Commitments{
 	Kind: KindSession, Label: "出诊", Roles: care.Clinicians, OfStaff: fromToday(KindSession),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		s, _, err := optional[Session](r, SessionRef(id))
+		s, _, err := optional[Session](r, SessionKind.Ref(id))
 		if s.State != SessionOpen || !r.Now().Before(s.To) || err != nil {
 			return nil, err
 		}
@@ -153,7 +153,7 @@ func planResumed(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
 
 // needDoctorInOffice refuses a session that the county would stop at once.
 func (s *Session) needDoctorInOffice(r protocol.Reader) error {
-	doctor, _, err := optional[care.StaffMember](r, care.StaffRef(s.Doctor))
+	doctor, _, err := optional[care.StaffMember](r, care.StaffKind.Ref(s.Doctor))
 	if doctor.Departed() {
 		return protocol.Refuse("doctor-left", "这位医生已不再出诊，请选择其他医生")
 	}

@@ -67,11 +67,11 @@ var setDepartment = care.Do(care.Action{
 	}
 	dep := care.Department{Org: in.Org, Code: in.Code, Name: in.Name, Route: in.Route, Form: in.Form, Charge: charge,
 		Hospital: in.Hospital, Prompt: in.Prompt, Closed: in.Closed}
-	_, err := care.Write(d, protocol.Draft{Ref: care.DepartmentRef(DepartmentID(in.Org, in.Code)), Scopes: catalogue}, &dep)
+	_, err := care.Write(d, care.DepartmentKind, protocol.Draft{Ref: care.DepartmentKind.Ref(DepartmentID(in.Org, in.Code)), Scopes: catalogue}, &dep)
 	return err
 })
 
 func readDepartment(r protocol.Reader, id care.ID) (care.Department, error) {
-	dep, _, err := find[care.Department](r, care.DepartmentRef(id), "no-department", "没有找到这个科室，请重新选择", "/appointment/departments")
+	dep, _, err := find[care.Department](r, care.DepartmentKind.Ref(id), "no-department", "没有找到这个科室，请重新选择", "/appointment/departments")
 	return dep, err
 }

@@ -38,7 +38,7 @@ func triageWords(l *care.Look, a *Appointment) (out screen.Summary, _ error) {
 	if !shown {
 		return out, err
 	}
-	last, _, err := care.First[riskassessment.Assessment](l, protocol.Query{ // earlier ones are in the chart
+	last, _, err := care.First(l, riskassessment.AssessmentKind, protocol.Query{ // earlier ones are in the chart
 		Kind: riskassessment.KindAssessment, Index: "person", Match: []string{string(a.Person)},
 		From: a.At.AddDate(0, 0, -triageDays), To: a.End, Latest: true,
 	}, 1)
@@ -80,9 +80,7 @@ var bookedQueue = reception.BookedQueue{InRoom: calledIn}
 
 func calledIn(l *care.Look, person care.ID) (bool, *screen.Summary, error) {
 	today := care.StartOfDay(l.Now())
-	booked, err := care.All[Appointment](l, protocol.Query{
-		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: today, To: today.AddDate(0, 0, 1),
-	})
+	booked, err := care.All(l, AppointmentKind, AppointmentsByPerson.For(person).Since(today).Before(today.AddDate(0, 0, 1)))
 	if err != nil {
 		return false, nil, err
 	}

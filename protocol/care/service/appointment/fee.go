@@ -9,11 +9,11 @@ import (
 // fee is what a visit of a session costs as of now; nil: nobody said, and then no page says a number. The list of the place
 // goes first. Without one it is as when the session was opened, which a station may have read before the list reached it.
 func (s *Session) fee(r protocol.Reader) (*care.Fen, error) {
-	dep, _, err := optional[care.Department](r, care.DepartmentRef(s.Department))
+	dep, _, err := optional[care.Department](r, care.DepartmentKind.Ref(s.Department))
 	if err != nil {
 		return nil, err
 	}
-	doctor, _, err := optional[care.StaffMember](r, care.StaffRef(s.Doctor))
+	doctor, _, err := optional[care.StaffMember](r, care.StaffKind.Ref(s.Doctor))
 	if err != nil {
 		return nil, err
 	}

@@ -58,6 +58,6 @@ func notLent() error { return protocol.Refuse("not-lent", "这个号就在县里
 // take has the county write a slot that another site may hold.
 func take(d *care.Deed, rec *protocol.Record, s Slot, reason string) error {
 	draft := s.Take(rec, reason, campus(s.Org))
-	_, err := care.Write(d, draft, &s)
+	_, err := care.Write(d, SlotKind, draft, &s)
 	return err
 }

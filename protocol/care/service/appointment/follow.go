@@ -89,7 +89,7 @@ func eachAppointment(rule func(protocol.Reader, care.ID, *Appointment) ([]care.R
 // settled reads an appointment when it is known what became of it: here, and
 // not in a conflict that only a person can decide.
 func settled(r protocol.Reader, id care.ID) (Appointment, bool, error) {
-	rec, err := r.Get(AppointmentRef(id))
+	rec, err := r.Get(AppointmentKind.Ref(id))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return Appointment{}, false, nil
 	}
@@ -175,7 +175,7 @@ func lost(r protocol.Reader, rec *protocol.Record, id care.ID) (string, error) {
 	history, err := r.History(rec.Ref)
 	for _, h := range history {
 		var s Slot
-		if err := protocol.Decode(h.Value, &s); err != nil {
+		if err := h.Decode(&s); err != nil {
 			return "", err
 		}
 		if s.Appointment == id && h.Fence < rec.Custodian().Fence {
@@ -188,7 +188,7 @@ func lost(r protocol.Reader, rec *protocol.Record, id care.ID) (string, error) {
 // doubled reports whether the person has another appointment in the session,
 // made at a place that did not know of the first.
 func doubled(r protocol.Reader, id care.ID, a *Appointment) (bool, error) {
-	c, rec, err := care.Read[Claim](r, guardRef(a.Person, a.Session))
+	c, rec, err := care.Read(r, GuardKind, guardRef(a.Person, a.Session).ID)
 	if errors.Is(err, protocol.ErrNotFound) || err == nil && !rec.Conflicted() {
 		return false, nil
 	}
@@ -245,7 +245,7 @@ func cancelSurplus(r protocol.Reader, id care.ID, a *Appointment) (out []care.Re
 	if a.Next == "" {
 		return nil, nil
 	}
-	all, err := care.All[Appointment](r, protocol.Query{Kind: KindAppointment, Index: "person", Match: []string{string(a.Person)}})
+	all, err := care.All(r, AppointmentKind, AppointmentsByPerson.For(a.Person))
 	for _, f := range all {
 		kept := a.State != Cancelled && f.Ref.ID == a.Next
 		if f.Value.Previous != id || kept {
@@ -305,7 +305,7 @@ func idle(r protocol.Reader, slot care.ID) (bool, error) {
 	if slot == "" || doubtful(r) {
 		return false, nil
 	}
-	there, err := care.Exists(r, SlotRef(slot))
+	there, err := care.Exists(r, SlotKind.Ref(slot))
 	if err != nil || !there {
 		return false, err
 	}
@@ -343,7 +343,7 @@ var doubledTask = care.Do(care.Action{
 	if err != nil {
 		return err
 	}
-	return care.Task{Reason: "doubled", For: care.Scheduler, Site: a.Site, About: AppointmentRef(in.Appointment), Person: a.Person, Path: "/appointment/mine/" + string(in.Appointment),
+	return care.Task{Reason: "doubled", For: care.Scheduler, Site: a.Site, About: AppointmentKind.Ref(in.Appointment), Person: a.Person, Path: "/appointment/mine/" + string(in.Appointment),
 		Words: "同一个人在两个地方约了同一次出诊。请联系本人，取消其中一个。",
 	}.Open(d, "doubled-"+in.Appointment)
 })

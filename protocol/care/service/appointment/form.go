@@ -63,11 +63,8 @@ type Option struct {
 	Flag  string `json:"flag,omitempty"` // red flag of this answer
 }
 
-// FormRef names a form.
-func FormRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindForm, ID: id} }
-
 func readForm(r protocol.Reader, id care.ID) (Form, error) {
-	f, _, err := find[Form](r, FormRef(id), "no-form", "没有找到这份就诊前问答", "/appointment/mine")
+	f, _, err := find[Form](r, FormKind.Ref(id), "no-form", "没有找到这份就诊前问答", "/appointment/mine")
 	return f, err
 }
 
@@ -124,12 +121,12 @@ var publishForm = care.Do(care.Action{
 	Name: "appointment.publish-form", Title: "发布就诊前问答", Roles: planners,
 	Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 }, func(d *care.Deed, in FormInput) error {
-	old, _, err := optional[Form](d, FormRef(in.ID))
+	old, _, err := optional[Form](d, FormKind.Ref(in.ID))
 	if err != nil {
 		return err
 	}
 	in.Form.Version = old.Version + 1
-	_, err = care.Write(d, protocol.Draft{Ref: FormRef(in.ID), Scopes: catalogue}, &in.Form)
+	_, err = care.Write(d, FormKind, protocol.Draft{Ref: FormKind.Ref(in.ID), Scopes: catalogue}, &in.Form)
 	return err
 })
 

@@ -21,7 +21,7 @@ var GuardKind = care.Declare[Claim](KindGuard, protocol.ClassHealth, protocol.Re
 	care.Kind{Merge: mergeClaim, Decider: care.Scheduler})
 
 func guardRef(person, session care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindGuard, ID: person + "." + session}
+	return GuardKind.Ref(person + "." + session)
 }
 
 // claim takes the person's place in a session for an appointment, or refuses
@@ -38,7 +38,7 @@ func claim(d *care.Deed, person, session, appointment care.ID) error {
 		return err
 	}
 	own.Appointment = appointment
-	_, err = care.Write(d, protocol.Draft{Ref: guardRef(person, session), Subject: person}, &own)
+	_, err = care.Write(d, GuardKind, protocol.Draft{Ref: guardRef(person, session), Subject: person}, &own)
 	return err
 }
 
@@ -76,9 +76,7 @@ func unclaim(d *care.Deed, a *Appointment, id care.ID) error {
 		return err
 	}
 	held.Appointment = ""
-	others, err := care.All[Appointment](d, protocol.Query{
-		Kind: KindAppointment, Index: "person", Match: []string{string(a.Person)}, From: care.StartOfDay(a.Start),
-	})
+	others, err := care.All(d, AppointmentKind, AppointmentsByPerson.For(a.Person).Since(care.StartOfDay(a.Start)))
 	if err != nil {
 		return err
 	}
@@ -87,13 +85,12 @@ func unclaim(d *care.Deed, a *Appointment, id care.ID) error {
 			held.Appointment = other.Ref.ID
 		}
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: guardRef(a.Person, a.Session)}, &held)
-	return err
+	return care.Put(d, GuardKind, guardRef(a.Person, a.Session).ID, &held)
 }
 
 // claimed reads who has the person's place, as the merge rule has it.
 func claimed(r protocol.Reader, person, session care.ID) (Claim, error) {
-	return care.ReadOrNone[Claim](r, guardRef(person, session))
+	return care.ReadOrNone(r, GuardKind, guardRef(person, session).ID)
 }
 
 // mergeClaim keeps a claim over none, and one of two: the other appointment

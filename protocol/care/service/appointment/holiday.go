@@ -63,7 +63,7 @@ var addHoliday = care.Do(care.Action{
 	Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 }, func(d *care.Deed, in HolidayInput) error {
 	h := Holiday{Org: in.Org, From: in.From, To: in.To, Name: in.Name}
-	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindHoliday, ID: d.NewID()}, Scopes: catalogue}, &h)
+	_, err := care.Write(d, HolidayKind, protocol.Draft{Ref: protocol.Ref{Kind: KindHoliday, ID: d.NewID()}, Scopes: catalogue}, &h)
 	return err
 })
 
@@ -79,12 +79,11 @@ var endHoliday = care.Do(care.Action{
 		return err
 	}
 	h.Ended = true
-	_, err = care.Write(d, protocol.Draft{Ref: ref}, &h)
-	return err
+	return care.Put(d, HolidayKind, ref.ID, &h)
 })
 
 func holidays(r protocol.Reader) ([]care.Found[Holiday], error) {
-	return care.All[Holiday](r, protocol.Query{Kind: KindHoliday, Index: "all", Latest: true})
+	return care.All(r, HolidayKind, AllHolidays.NewestFirst())
 }
 
 // closedOn gives the holiday that closes an organisation on a date.

@@ -70,7 +70,7 @@ func ScheduleChanges(r protocol.Reader, department care.ID, until time.Time, lis
 func movedSlots(r protocol.Reader, listed []ScheduleInput) (map[string]bool, error) {
 	moved := map[string]bool{}
 	for _, in := range listed {
-		p, err := care.ReadOrNone[Published](r, PublishedRef(in.Slot))
+		p, err := care.ReadOrNone(r, PublishedKind, PublishedRef(in.Slot).ID)
 		if err != nil {
 			return nil, err
 		}

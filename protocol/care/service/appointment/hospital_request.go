@@ -38,7 +38,7 @@ var hospitalAccept = care.Do(care.Action{
 	}
 	unsold := func(s *Slot) bool { return s.Holder == d.Site() && (s.State == SlotBlocking || s.State == SlotFree) }
 	if !unsold(&s) && s.Foreign != "" { // another place under the same ID is as good
-		p, err := care.ReadOrNone[Published](d, PublishedRef(s.Foreign))
+		p, err := care.ReadOrNone(d, PublishedKind, PublishedRef(s.Foreign).ID)
 		if err != nil {
 			return err
 		}

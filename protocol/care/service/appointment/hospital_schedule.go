@@ -40,7 +40,7 @@ type SlotOffer struct {
 
 // PublishedRef names a slot by the hospital's ID.
 func PublishedRef(foreign string) protocol.Ref {
-	return protocol.Ref{Kind: KindPublished, ID: care.ID(digest(foreign))}
+	return PublishedKind.Ref(care.ID(digest(foreign)))
 }
 
 func digest(text string) string { return seal.Sum([]byte(text)).String()[:32] }
@@ -93,7 +93,7 @@ var syncSlot = care.Do(care.Action{
 	Name: SyncSlot, Title: "同步医院号源", Roles: []care.Role{care.System},
 	Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 }, func(d *care.Deed, in ScheduleInput) error {
-	p, err := care.ReadOrNone[Published](d, PublishedRef(in.Slot))
+	p, err := care.ReadOrNone(d, PublishedKind, PublishedRef(in.Slot).ID)
 	if err != nil {
 		return err
 	}
@@ -125,8 +125,7 @@ var syncSlot = care.Do(care.Action{
 	if in.At.After(p.At) {
 		p.At = in.At
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: PublishedRef(in.Slot)}, &p)
-	return err
+	return care.Put(d, PublishedKind, PublishedRef(in.Slot).ID, &p)
 })
 
 // outdates reports an event that arrives after a newer one which already accounts for it.

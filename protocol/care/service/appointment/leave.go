@@ -78,7 +78,7 @@ var addLeave = care.Do(care.Action{
 	if in.To < day(d.Now()) {
 		return protocol.Refuse("to-wrong", "最后一天不能早于今天").OnField("to")
 	}
-	known, err := care.Exists(d, care.StaffRef(in.Doctor))
+	known, err := care.Exists(d, care.StaffKind.Ref(in.Doctor))
 	if err != nil {
 		return err
 	}
@@ -86,8 +86,7 @@ var addLeave = care.Do(care.Action{
 		return protocol.Refuse("no-doctor", "没有找到这位医生").OnField("doctor")
 	}
 	v := doctorLeave{Doctor: in.Doctor, From: in.From, To: in.To, Reason: in.Reason}
-	_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: kindLeave, ID: d.NewID()}}, &v)
-	return err
+	return care.Put(d, leaveKind, d.NewID(), &v)
 })
 
 var cancelLeave = care.Do(care.Action{
@@ -99,12 +98,11 @@ var cancelLeave = care.Do(care.Action{
 		return err
 	}
 	v.Cancelled = true
-	_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: kindLeave, ID: in.ID}}, &v)
-	return err
+	return care.Put(d, leaveKind, in.ID, &v)
 })
 
 func readLeave(r protocol.Reader, id care.ID) (doctorLeave, error) {
-	v, _, err := find[doctorLeave](r, protocol.Ref{Kind: kindLeave, ID: id}, "no-leave", "没有找到这条请假记录", leavePath)
+	v, _, err := find[doctorLeave](r, leaveKind.Ref(id), "no-leave", "没有找到这条请假记录", leavePath)
 	return v, err
 }
 
@@ -112,8 +110,8 @@ type leaves []care.Found[doctorLeave]
 
 // currentLeaves are those whose last day has not passed. The index reads a date as UTC, hence the extra day.
 func currentLeaves(r protocol.Reader) (leaves, error) {
-	q := protocol.Query{Kind: kindLeave, Index: "all", From: care.StartOfDay(r.Now()).AddDate(0, 0, -1)}
-	all, err := care.All[doctorLeave](r, q)
+	q := allLeaves.Since(care.StartOfDay(r.Now()).AddDate(0, 0, -1))
+	all, err := care.All(r, leaveKind, q)
 	return slices.DeleteFunc(all, func(v care.Found[doctorLeave]) bool { return v.Value.To < day(r.Now()) }), err
 }
 

@@ -14,11 +14,11 @@ func rosteredAtHospital(t *testing.T) *county {
 	for _, id := range []care.ID{"d05", "d06"} {
 		var doctor care.StaffMember
 		c.office.Look(func(r protocol.Reader) (err error) {
-			doctor, _, err = care.Read[care.StaffMember](r, care.StaffRef(id))
+			doctor, _, err = care.Read(r, care.StaffKind, id)
 			return err
 		})
 		doctor.Organisation = "c1"
-		c.office.Seed(care.StaffRef(id), "", &doctor)
+		c.office.Seed(care.StaffKind.Ref(id), "", &doctor)
 	}
 	return c
 }

@@ -101,7 +101,7 @@ func movable(d *care.Deed, session care.ID, n int) ([]care.Found[Slot], error) {
 func counterpart(d *care.Deed, from *Session, department, org care.ID) (Session, care.ID, error) {
 	doctor := from.Doctor
 	id := SessionID(doctor, from.From, org)
-	to, _, err := care.Read[Session](d, SessionRef(id))
+	to, _, err := care.Read(d, SessionKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		to = *from
 		to.Department, to.Org, to.Turns, to.Instead = department, org, 0, ""

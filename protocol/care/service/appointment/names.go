@@ -17,9 +17,9 @@ type names struct {
 // lookUp looks the names up. What is not here yet, because a station is new,
 // shows its identifier rather than nothing.
 func lookUp(r protocol.Reader, org, department, doctor care.ID) (names, error) {
-	o, orgErr := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(org))
-	dep, departmentErr := care.ReadOrNone[care.Department](r, care.DepartmentRef(department))
-	doc, doctorErr := care.ReadOrNone[care.StaffMember](r, care.StaffRef(doctor))
+	o, orgErr := care.ReadOrNone(r, care.OrganisationKind, org)
+	dep, departmentErr := care.ReadOrNone(r, care.DepartmentKind, department)
+	doc, doctorErr := care.ReadOrNone(r, care.StaffKind, doctor)
 	return names{
 		Org:        cmp.Or(o.Name, string(org)),
 		Department: cmp.Or(dep.Name, string(department)),

@@ -38,13 +38,13 @@ func shortenNumber(text string) string { return longNumber.ReplaceAllString(text
 // tell writes the notice of what became of an appointment: one for each reason,
 // however often the writer or the sender starts again.
 func tell(d *care.Deed, id care.ID, a *Appointment, reason string) error {
-	org, _, err := optional[care.Organisation](d, care.OrganisationRef(a.Org))
+	org, _, err := optional[care.Organisation](d, care.OrganisationKind.Ref(a.Org))
 	if err != nil {
 		return err
 	}
 	// Whose record is not here cannot be told here; what happened to the
 	// appointment does not wait for that.
-	if there, err := care.Exists(d, care.ResidentRef(a.Person)); err != nil || !there {
+	if there, err := care.Exists(d, care.ResidentKind.Ref(a.Person)); err != nil || !there {
 		return err
 	}
 	kind, _, _ := strings.Cut(reason, ".")
@@ -57,7 +57,7 @@ func tell(d *care.Deed, id care.ID, a *Appointment, reason string) error {
 		fee += paid
 	}
 	return care.Notify(d, care.Notice{
-		Person: a.Person, About: AppointmentRef(id), Reason: reason, Path: "/appointment/mine/" + string(id),
+		Person: a.Person, About: AppointmentKind.Ref(id), Reason: reason, Path: "/appointment/mine/" + string(id),
 		Text:    fmt.Sprintf(cmp.Or(messages[reason], messages[kind]), spoken(a.Start), care.Discreet(org.Name), a.Number, fee),
 		Routine: d.Actor.Role == care.Resident, // they have just read it on the screen
 	})
@@ -95,6 +95,6 @@ var markRead = care.Do(care.Action{
 		return err
 	}
 	n.Read = d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: ref}, &n)
+	_, err = care.Write(d, care.NoticeKind, protocol.Draft{Ref: ref}, &n)
 	return err
 })

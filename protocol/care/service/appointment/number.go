@@ -41,8 +41,8 @@ const maxSkip = 30_000
 // only labels a booking; its ID identifies it.
 func nextNumber(d *care.Deed) (number, error) {
 	date := d.Now().In(care.Zone).Format("060102")
-	n := number{ref: protocol.Ref{Kind: KindCounter, ID: care.ID(d.Site()) + "." + care.ID(date)}}
-	counter, record, err := care.Read[Counter](d, n.ref)
+	n := number{ref: CounterKind.Ref(care.ID(d.Site()) + "." + care.ID(date))}
+	counter, record, err := care.Read(d, CounterKind, n.ref.ID)
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return n, err
 	}
@@ -68,7 +68,7 @@ func incarnationOf(d *care.Deed) protocol.Incarnation {
 // use writes that the number is given out. It comes after the record that the
 // Change is about.
 func (n number) use(d *care.Deed) error {
-	_, err := care.Write(d, protocol.Draft{Ref: n.ref, Scopes: own(d.Site())}, &n.counter)
+	_, err := care.Write(d, CounterKind, protocol.Draft{Ref: n.ref, Scopes: own(d.Site())}, &n.counter)
 	return err
 }
 

@@ -14,7 +14,7 @@ type viewer interface {
 // HasClinics reports whether any clinic is scheduled from today on. A stopped one counts, since its patients must rebook.
 func HasClinics(ctx context.Context, store viewer) (found bool, _ error) {
 	err := store.View(ctx, func(r protocol.Reader) error {
-		for rec, err := range care.Every(r, protocol.Query{Kind: KindSession, Index: "all", From: care.Today(r)}) {
+		for rec, err := range care.Every(r, AllSessions.Since(care.Today(r))) {
 			if err != nil {
 				return err
 			}

@@ -117,7 +117,7 @@ func writeNew(d *care.Deed, slots []Slot) error {
 func freeName(d *care.Deed, s *Slot) (care.ID, error) {
 	for place := 1; ; place++ {
 		id := slotID(s.Session, s.Start, place)
-		if there, err := care.Exists(d, SlotRef(id)); err != nil || !there {
+		if there, err := care.Exists(d, SlotKind.Ref(id)); err != nil || !there {
 			return id, err
 		}
 	}

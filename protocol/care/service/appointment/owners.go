@@ -13,9 +13,13 @@ func (h *Holiday) BelongsTo(care.ID) care.Owner { return care.Owner{Place: h.Org
 
 func (v *doctorLeave) BelongsTo(care.ID) care.Owner { return care.Owner{Staff: v.Doctor} }
 
-func (a *Allotment) BelongsTo(care.ID) care.Owner { return care.With(care.DepartmentRef(a.Department)) }
+func (a *Allotment) BelongsTo(care.ID) care.Owner {
+	return care.With(care.DepartmentKind.Ref(a.Department))
+}
 
-func (p *Published) BelongsTo(care.ID) care.Owner { return care.With(care.DepartmentRef(p.Department)) }
+func (p *Published) BelongsTo(care.ID) care.Owner {
+	return care.With(care.DepartmentKind.Ref(p.Department))
+}
 
 func (s *Session) BelongsTo(care.ID) care.Owner { return care.Owner{Place: s.Org, InCare: true} }
 
@@ -24,7 +28,7 @@ func (s *Slot) BelongsTo(care.ID) care.Owner { return care.Owner{Place: s.Org, I
 func (n *Numbers) BelongsTo(care.ID) care.Owner { return care.Owner{Place: n.Org, InCare: true} }
 
 func (*Queue) BelongsTo(id care.ID) care.Owner {
-	return care.Owner{With: []protocol.Ref{SessionRef(id)}, InCare: true}
+	return care.Owner{With: []protocol.Ref{SessionKind.Ref(id)}, InCare: true}
 }
 
 func (*Counter) BelongsTo(care.ID) care.Owner { return care.Owner{InCare: true} }
@@ -36,7 +40,7 @@ func (s *statement) BelongsTo(care.ID) care.Owner { return care.Owner{Site: s.Si
 func (a *Alarm) BelongsTo(care.ID) care.Owner { return care.Owner{Site: a.Site, Author: a.By} }
 
 func (a *Appointment) BelongsTo(care.ID) care.Owner {
-	return care.Owner{Place: a.Org, Site: a.Site, With: []protocol.Ref{care.ResidentRef(a.Person)}}
+	return care.Owner{Place: a.Org, Site: a.Site, With: []protocol.Ref{care.ResidentKind.Ref(a.Person)}}
 }
 
 // BelongsTo leaves a doctor who sits at several campuses to the county, since a new pattern replaces the older ones.

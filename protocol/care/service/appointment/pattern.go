@@ -161,12 +161,12 @@ var setPattern = care.Do(care.Action{
 		return protocol.Refuse("preview-outdated", "预览之后又有新的预约或出诊，排班没有保存。请重新核对")
 	}
 	ref := protocol.Ref{Kind: kindPatterns, ID: in.Doctor}
-	all, err := care.ReadOrNone[doctorPatterns](d, ref)
+	all, err := care.ReadOrNone(d, patternsKind, ref.ID)
 	if err != nil {
 		return err
 	}
 	all.Patterns = append(slices.DeleteFunc(all.Patterns, func(p pattern) bool { return p.endsBefore(day(d.Now())) }), p)
-	if _, err := care.Write(d, protocol.Draft{Ref: ref}, &all); err != nil {
+	if err := care.Put(d, patternsKind, ref.ID, &all); err != nil {
 		return err
 	}
 	for _, c := range diff.changes {

@@ -41,10 +41,6 @@ type Answer struct {
 	At       time.Time `json:"at"`
 }
 
-func previsitRef(appointment care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindPrevisit, ID: appointment}
-}
-
 // AnswerInput answers one question. Skip passes over one that need not be
 // answered.
 type AnswerInput struct {
@@ -89,7 +85,7 @@ var answer = care.Do(care.Action{
 	if err := care.NotWithdrawn(d, d.Actor, a.Person, care.ConsentHealth); err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: previsitRef(in.Appointment), Subject: a.Person}, &p)
+	_, err = care.Write(d, PrevisitKind, protocol.Draft{Ref: PrevisitKind.Ref(in.Appointment), Subject: a.Person}, &p)
 	return err
 })
 
@@ -124,18 +120,18 @@ func (p *Previsit) answer(d *care.Deed, a *Appointment, form *Form, in AnswerInp
 		}
 	}
 	p.put(Answer{in.Question, in.Value, flag, d.Now()})
-	if _, err := care.Write(d, protocol.Draft{Ref: previsitRef(in.Appointment), Subject: a.Person}, p); err != nil {
+	if _, err := care.Write(d, PrevisitKind, protocol.Draft{Ref: PrevisitKind.Ref(in.Appointment), Subject: a.Person}, p); err != nil {
 		return err
 	}
 	if flag != "" {
 		return raise(d, a.Person, flag, said.Text)
 	}
-	return screening.Screen(d, a.Person, said, urgency, previsitRef(in.Appointment), "/appointment/previsit/"+string(in.Appointment))
+	return screening.Screen(d, a.Person, said, urgency, PrevisitKind.Ref(in.Appointment), "/appointment/previsit/"+string(in.Appointment))
 }
 
 // onEmergency flags the answer whose doubt was confirmed.
 var onEmergency = screening.OnEmergency{Kind: KindPrevisit, Raise: func(d *care.Deed, id care.ID, flag, text string) error {
-	p, rec, err := care.Read[Previsit](d, previsitRef(id))
+	p, rec, err := care.Read(d, PrevisitKind, id)
 	if err != nil {
 		return err
 	}
@@ -144,7 +140,7 @@ var onEmergency = screening.OnEmergency{Kind: KindPrevisit, Raise: func(d *care.
 			p.Answers[i].Flag = flag
 		}
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: previsitRef(id)}, &p); err != nil {
+	if err := care.Put(d, PrevisitKind, id, &p); err != nil {
 		return err
 	}
 	return raise(d, rec.Head().Subject, flag, text)

@@ -26,7 +26,7 @@ func TestTheFormIsFilledOfflineAndOpensWithTheBooking(t *testing.T) {
 	c.v01.Restore()
 	c.Settle()
 	c.office.Look(func(r protocol.Reader) error {
-		p, _, err := care.Read[Previsit](r, previsitRef(id))
+		p, _, err := care.Read(r, PrevisitKind, id)
 		temp, _ := p.given("temperature")
 		main, _ := p.given("main")
 		if len(p.Answers) != 3 || temp.Value != "38.60" || main.Value != "check" || p.Form != "internal" || p.Version != 1 {
@@ -52,7 +52,7 @@ func TestARedFlagStopsSimpleBookingUntilAClinicianSpokeWithThePerson(t *testing.
 	c.v01.Refused("red-flag", resident(1), "appointment.request", RequestInput{Slot: slotAt(tuesday, "0830")})
 	rung := func(state string) (n int) {
 		c.v01.Look(func(rd protocol.Reader) error {
-			all, err := caretest.Collect[care.Task](rd, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Doctor), state}})
+			all, err := caretest.Collect[care.Task](rd, care.TasksByFor.Where(string(care.Doctor), state))
 			n = len(all)
 			return err
 		})

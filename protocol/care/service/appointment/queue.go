@@ -56,14 +56,12 @@ const keptFor = 3
 // maxCalls is how often a number is called before it is passed over.
 const maxCalls = 3
 
-func queueRef(session care.ID) protocol.Ref { return protocol.Ref{Kind: KindQueue, ID: session} }
-
 func readQueue(r protocol.Reader, session care.ID) (Queue, error) {
-	return care.ReadOrNone[Queue](r, queueRef(session))
+	return care.ReadOrNone(r, QueueKind, session)
 }
 
 func writeQueue(d *care.Deed, session care.ID, org care.ID, q *Queue) error {
-	_, err := care.Write(d, protocol.Draft{Ref: queueRef(session), Scopes: campus(org)}, q)
+	_, err := care.Write(d, QueueKind, protocol.Draft{Ref: QueueKind.Ref(session), Scopes: campus(org)}, q)
 	return err
 }
 

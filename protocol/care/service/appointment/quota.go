@@ -29,9 +29,7 @@ func countBookings(counts func(*Appointment, time.Time) bool) func(protocol.Read
 	return func(r protocol.Reader, person care.ID) (n int, _ error) {
 		// The index is by start. A booking of the last 24 hours may be for a session that had already begun.
 		from := r.Now().Add(-48 * time.Hour)
-		all, err := care.All[Appointment](r, protocol.Query{
-			Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: from,
-		})
+		all, err := care.All(r, AppointmentKind, AppointmentsByPerson.For(person).Since(from))
 		for i := range all {
 			if counts(&all[i].Value, r.Now()) {
 				n++

@@ -29,7 +29,7 @@ func find[T any](r protocol.Reader, ref protocol.Ref, code protocol.Code, words,
 	if !ref.ID.Valid() {
 		return none, protocol.Record{}, missing
 	}
-	v, rec, err := care.Read[T](r, ref)
+	v, rec, err := care.Read(r, care.As[T](ref.Kind), ref.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return none, rec, missing
 	}
@@ -38,7 +38,7 @@ func find[T any](r protocol.Reader, ref protocol.Ref, code protocol.Code, words,
 
 // optional is care.Read for a record that may not be there yet.
 func optional[T any](r protocol.Reader, ref protocol.Ref) (T, bool, error) {
-	v, _, err := care.Read[T](r, ref)
+	v, _, err := care.Read(r, care.As[T](ref.Kind), ref.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		var none T
 		return none, false, nil

@@ -15,7 +15,7 @@ const slotsOffered = 6
 func FreeSlots(r protocol.Reader, department care.ID) (out []screen.Option, err error) {
 	sessions, err := sessionsBy(r, "department", string(department), care.StartOfDay(r.Now()), time.Time{})
 	for _, session := range sessions {
-		doctor, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(session.Value.Doctor))
+		doctor, err := care.ReadOrNone(r, care.StaffKind, session.Value.Doctor)
 		if err != nil {
 			return nil, err
 		}

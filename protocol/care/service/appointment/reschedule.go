@@ -69,11 +69,11 @@ func carry(d *care.Deed, id care.ID, a *Appointment) error {
 	if dep, err := readDepartment(d, a.Department); err != nil || dep.Form != given.Form {
 		return err // another department asks other things
 	}
-	if answered, err := care.Exists(d, previsitRef(id)); err != nil || answered {
+	if answered, err := care.Exists(d, PrevisitKind.Ref(id)); err != nil || answered {
 		return err
 	}
 	given.Appointment = id
-	_, err = care.Write(d, protocol.Draft{Ref: previsitRef(id), Subject: a.Person}, &given)
+	_, err = care.Write(d, PrevisitKind, protocol.Draft{Ref: PrevisitKind.Ref(id), Subject: a.Person}, &given)
 	return err
 }
 

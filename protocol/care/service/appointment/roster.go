@@ -40,11 +40,11 @@ type rosterEntry struct {
 func readRoster(r protocol.Reader) (roster, error) {
 	out := roster{weekly: map[care.ID][]Template{}, priced: map[care.ID][]Template{}, patterns: map[care.ID][]pattern{}}
 	out.substitutes = map[care.ID]care.ID{}
-	weekly, err := care.All[Template](r, everyTemplate)
+	weekly, err := care.All(r, TemplateKind, everyTemplate)
 	if err != nil {
 		return out, err
 	}
-	dated, err := care.All[doctorPatterns](r, protocol.Query{Kind: kindPatterns, Index: "all"})
+	dated, err := care.All(r, patternsKind, allPatterns)
 	if err != nil {
 		return out, err
 	}
@@ -59,7 +59,7 @@ func readRoster(r protocol.Reader) (roster, error) {
 		}
 	}
 	for _, d := range dated {
-		doctor, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(d.Ref.ID))
+		doctor, err := care.ReadOrNone(r, care.StaffKind, d.Ref.ID)
 		if err != nil {
 			return out, err
 		}

@@ -250,7 +250,7 @@ func TestADepartedDoctorsPatternsRest(t *testing.T) {
 	c := newCounty(t)
 	c.save(mornings("2030-02-01", "2030-02-07", "1"))
 	for _, left := range []bool{true, false} {
-		c.office.Seed(care.StaffRef("d05"), "", &care.StaffMember{Suspended: left, Left: left})
+		c.office.Seed(care.StaffKind.Ref("d05"), "", &care.StaffMember{Suspended: left, Left: left})
 		c.wantMonth(t, "2030-02-01", either(left, "", "4am:planned"))
 	}
 }

@@ -60,22 +60,19 @@ func SessionID(doctor care.ID, from time.Time, org care.ID) care.ID {
 	return care.ID(fmt.Sprintf("%s.%s.%s.%s", doctor, at.Format("20060102"), half(at.Format("15:04")), org))
 }
 
-// SessionRef names a session.
-func SessionRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindSession, ID: id} }
-
 func readSession(r protocol.Reader, id care.ID) (Session, error) {
-	s, _, err := find[Session](r, SessionRef(id), "no-session", "没有找到这次出诊，请重新选择", "/appointment/departments")
+	s, _, err := find[Session](r, SessionKind.Ref(id), "no-session", "没有找到这次出诊，请重新选择", "/appointment/departments")
 	return s, err
 }
 
 // storedSession reads a session that was opened or stopped.
 func storedSession(r protocol.Reader, id care.ID) (Session, bool, error) {
-	s, there, err := optional[Session](r, SessionRef(id))
+	s, there, err := optional[Session](r, SessionKind.Ref(id))
 	return s, there && s.State != sessionPlanned, err
 }
 
 func writeSession(d *care.Deed, id care.ID, s *Session) error {
-	_, err := care.Write(d, protocol.Draft{Ref: SessionRef(id), Scopes: campus(s.Org)}, s)
+	_, err := care.Write(d, SessionKind, protocol.Draft{Ref: SessionKind.Ref(id), Scopes: campus(s.Org)}, s)
 	return err
 }
 
@@ -88,7 +85,7 @@ func sessionsBy(r protocol.Reader, index, match string, from, to time.Time) ([]c
 	if match != "" {
 		q.Match = []string{match}
 	}
-	all, err := care.All[Session](r, q)
+	all, err := care.All(r, SessionKind, q)
 	return slices.DeleteFunc(all, func(s care.Found[Session]) bool { return s.Value.State == sessionPlanned }), err
 }
 

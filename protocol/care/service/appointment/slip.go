@@ -32,7 +32,7 @@ func SlipOf(r protocol.Reader, id care.ID) (Slip, error) {
 	if err != nil {
 		return Slip{}, err
 	}
-	person, _, err := optional[care.Person](r, care.ResidentRef(a.Person))
+	person, _, err := optional[care.Person](r, care.ResidentKind.Ref(a.Person))
 	if err != nil {
 		return Slip{}, err
 	}
@@ -48,7 +48,7 @@ func SlipOf(r protocol.Reader, id care.ID) (Slip, error) {
 	if err != nil {
 		return Slip{}, err
 	}
-	printed, _, err := optional[Reprint](r, protocol.Ref{Kind: KindReprint, ID: id})
+	printed, _, err := optional[Reprint](r, ReprintKind.Ref(id))
 	s := Slip{Title: slipTitle(&a), Number: a.Number, QR: "xiangyi:appointment/" + string(id), Copy: printed.Count}
 	s.Facts = [][2]string{
 		parts.PatientFact(person.Name), {"时间", spoken(a.Start)}, {"院区", n.Org},
@@ -161,7 +161,7 @@ func levelOf(r protocol.Reader, rec *protocol.Record) (protocol.Level, error) {
 			return protocol.Delivered, nil
 		}
 		var a Appointment
-		if err := protocol.Decode(h.Value, &a); err != nil {
+		if err := h.Decode(&a); err != nil {
 			return level, err
 		}
 		if strength[a.State] < strength[CheckedIn] {
@@ -202,7 +202,7 @@ var reprint = care.Do(care.Action{
 		return err
 	}
 	p.Appointment, p.Terminal, p.Count = in.Appointment, d.Actor.Terminal, p.Count+1
-	_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: a.Person}, &p)
+	_, err = care.Write(d, ReprintKind, protocol.Draft{Ref: ref, Subject: a.Person}, &p)
 	return err
 })
 

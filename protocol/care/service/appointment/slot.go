@@ -49,9 +49,6 @@ var (
 	SlotsByHolder  = SlotKind.Index(protocol.Index{Name: "holder", Fields: []string{"holder", "state"}, Time: "start"})
 )
 
-// SlotRef names a slot.
-func SlotRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindSlot, ID: id} }
-
 func slotID(session care.ID, start time.Time, place int) care.ID {
 	return care.ID(fmt.Sprintf("%s.%s.%d", session, start.In(care.Zone).Format("1504"), place))
 }
@@ -59,7 +56,7 @@ func slotID(session care.ID, start time.Time, place int) care.ID {
 // readSlot reads a slot as it counts: where custody was taken by force, the
 // account of the highest fence, whatever the former holder wrote meanwhile.
 func readSlot(r protocol.Reader, id care.ID) (Slot, protocol.Record, error) {
-	s, rec, err := find[Slot](r, SlotRef(id), "no-slot", "没有找到这个号，请重新选择", "/appointment/departments")
+	s, rec, err := find[Slot](r, SlotKind.Ref(id), "no-slot", "没有找到这个号，请重新选择", "/appointment/departments")
 	if err == nil && rec.Conflicted() {
 		s, err = standing(&rec)
 	}
@@ -74,7 +71,7 @@ func standing(rec *protocol.Record) (Slot, error) {
 
 // slotsOf lists a session's slots in order of time.
 func slotsOf(r protocol.Reader, session care.ID) ([]care.Found[Slot], error) {
-	all, err := care.All[Slot](r, protocol.Query{Kind: KindSlot, Index: "session", Match: []string{string(session)}})
+	all, err := care.All(r, SlotKind, SlotsBySession.For(session))
 	for i := range all {
 		if !all[i].Conflicted() {
 			continue
@@ -89,7 +86,7 @@ func slotsOf(r protocol.Reader, session care.ID) ([]care.Found[Slot], error) {
 // writeSlot writes a slot that this site holds, and hands it to the holder that
 // it names.
 func writeSlot(d *care.Deed, id care.ID, s *Slot) error {
-	_, err := care.Write(d, s.Draft(SlotRef(id), campus(s.Org)), s)
+	_, err := care.Write(d, SlotKind, s.Draft(SlotKind.Ref(id), campus(s.Org)), s)
 	return err
 }
 

@@ -65,7 +65,7 @@ func (s *Session) resume() { s.State, s.Reason = either(s.Turns > 0, SessionOpen
 
 // stopHoliday stops the sessions that a new holiday covers.
 func stopHoliday(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
-	h, _, err := care.Read[Holiday](r, c.About())
+	h, _, err := care.Read(r, HolidayKind, c.About().ID)
 	if err != nil || h.Ended {
 		return nil, err
 	}
@@ -97,7 +97,7 @@ func tellStopped(r protocol.Reader, c protocol.Change) (out []care.Request, _ er
 			continue
 		}
 		var s Session
-		if err := protocol.Decode(w.Value, &s); err != nil {
+		if err := w.Decode(&s); err != nil {
 			return nil, err
 		}
 		booked, err := bookedIn(r, w.Ref.ID)
@@ -120,5 +120,5 @@ func (a *Appointment) awaitsVisit() bool {
 
 // bookedIn lists the appointments of a session in order of time.
 func bookedIn(r protocol.Reader, session care.ID) ([]care.Found[Appointment], error) {
-	return care.All[Appointment](r, protocol.Query{Kind: KindAppointment, Index: "session", Match: []string{string(session)}})
+	return care.All(r, AppointmentKind, AppointmentsBySession.For(session))
 }

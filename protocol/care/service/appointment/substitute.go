@@ -24,7 +24,7 @@ var substitute = care.Do(care.Action{
 	if err != nil {
 		return err
 	}
-	doctor, there, err := optional[care.StaffMember](d, care.StaffRef(in.Doctor))
+	doctor, there, err := optional[care.StaffMember](d, care.StaffKind.Ref(in.Doctor))
 	switch {
 	case err != nil:
 		return err
@@ -75,8 +75,8 @@ type plannedSubstitute struct {
 }
 
 func (s *Session) planSubstitute(d *care.Deed, id care.ID) error {
-	ref := protocol.Ref{Kind: kindPatterns, ID: cmp.Or(s.Instead, s.Doctor)}
-	all, err := care.ReadOrNone[doctorPatterns](d, ref)
+	ref := patternsKind.Ref(cmp.Or(s.Instead, s.Doctor))
+	all, err := care.ReadOrNone(d, patternsKind, ref.ID)
 	if err != nil {
 		return err
 	}
@@ -86,13 +86,12 @@ func (s *Session) planSubstitute(d *care.Deed, id care.ID) error {
 	if s.Instead != "" {
 		all.Substitutes = append(all.Substitutes, plannedSubstitute{id, s.Date, s.Doctor, s.Org})
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: ref}, &all)
-	return err
+	return care.Put(d, patternsKind, ref.ID, &all)
 }
 
 // takePlannedSubstitute applies the substitution to a session that is about to open.
 func (s *Session) takePlannedSubstitute(r protocol.Reader, id care.ID) error {
-	all, err := care.ReadOrNone[doctorPatterns](r, protocol.Ref{Kind: kindPatterns, ID: s.Doctor})
+	all, err := care.ReadOrNone(r, patternsKind, s.Doctor)
 	if err != nil {
 		return err
 	}
@@ -110,7 +109,7 @@ func tellSubstitute(r protocol.Reader, c protocol.Change) ([]care.Request, error
 	if c.About().Kind != KindSession { // it has not opened, so nobody is booked
 		return nil, nil
 	}
-	session, _, err := care.Read[Session](r, c.About())
+	session, _, err := care.Read(r, SessionKind, c.About().ID)
 	if err != nil {
 		return nil, err
 	}

@@ -33,12 +33,12 @@ var taskTypes = care.TaskTypeList{
 
 // bookingSides gives a person's bookings in one session, and why the county could not keep one that was made apart.
 func bookingSides(l *care.Look, _ care.ID, t care.Task) (sides []care.CrossingSide, _ error) {
-	a, _, err := care.Read[Appointment](l, t.About)
+	a, _, err := care.Read(l, AppointmentKind, t.About.ID)
 	if err != nil {
 		return nil, err
 	}
 	if t.Reason == "rebook" {
-		session, err := l.Get(SessionRef(a.Session))
+		session, err := l.Get(SessionKind.Ref(a.Session))
 		if err != nil {
 			return nil, err
 		}
@@ -48,7 +48,7 @@ func bookingSides(l *care.Look, _ care.ID, t care.Task) (sides []care.CrossingSi
 		}
 		sides = append(sides, care.CrossingSide{Site: protocol.County, At: t.Opened, Did: apologies[a.Cause]})
 	}
-	all, err := care.All[Appointment](l, protocol.Query{Kind: KindAppointment, Index: "person", Match: []string{string(a.Person)}})
+	all, err := care.All(l, AppointmentKind, AppointmentsByPerson.For(a.Person))
 	for _, f := range all {
 		if b := f.Value; f.Ref == t.About || b.Session == a.Session && b.Holding() {
 			sides = append(sides, care.CrossingSide{Site: b.Site, By: b.By, At: b.At, Did: "预约", What: screen.Stamp(b.Start) + " " + b.Number})

@@ -43,7 +43,7 @@ const minMinutes, maxMinutes = 3, 120
 
 // TemplateRef names the weekly schedule of a doctor's half day.
 func TemplateRef(doctor care.ID, weekday int, from string) protocol.Ref {
-	return protocol.Ref{Kind: KindTemplate, ID: care.ID(fmt.Sprintf("%s.%d.%s", doctor, weekday, half(from)))}
+	return TemplateKind.Ref(care.ID(fmt.Sprintf("%s.%d.%s", doctor, weekday, half(from))))
 }
 
 // half is the half day of a time of day.
@@ -125,21 +125,20 @@ var endTemplate = care.Do(care.Action{
 }, func(d *care.Deed, in ByID) error { return setTemplateEnded(d, in.ID, true) })
 
 func setTemplateEnded(d *care.Deed, id care.ID, ended bool) error {
-	ref := protocol.Ref{Kind: KindTemplate, ID: id}
+	ref := TemplateKind.Ref(id)
 	t, _, err := find[Template](d, ref, "no-template", "没有找到这个排班", "/appointment/schedules")
 	if err != nil {
 		return err
 	}
 	t.Ended = ended
-	_, err = care.Write(d, protocol.Draft{Ref: ref}, &t)
-	return err
+	return care.Put(d, TemplateKind, ref.ID, &t)
 }
 
-var everyTemplate = protocol.Query{Kind: KindTemplate, Index: "all"}
+var everyTemplate = AllTemplates
 
 // templates lists the weekly schedules that are in force.
 func templates(r protocol.Reader) ([]care.Found[Template], error) {
-	all, err := care.All[Template](r, everyTemplate)
+	all, err := care.All(r, TemplateKind, everyTemplate)
 	var out []care.Found[Template]
 	for _, t := range all {
 		if !t.Value.Ended {

@@ -33,10 +33,7 @@ func bookAgain(l *care.Look) (*Again, error) {
 			return nil, unlessRefused(err)
 		}
 	}
-	past, err := care.All[Appointment](l, protocol.Query{
-		Kind: KindAppointment, Index: "person", Match: []string{string(person)},
-		From: l.Now().AddDate(-againYears, 0, 0), Latest: true,
-	})
+	past, err := care.All(l, AppointmentKind, AppointmentsByPerson.For(person).Since(l.Now().AddDate(-againYears, 0, 0)).NewestFirst())
 	i := slices.IndexFunc(past, func(f care.Found[Appointment]) bool { return f.Value.State == Seen })
 	if err != nil || i < 0 {
 		return nil, unlessRefused(err)
@@ -68,9 +65,7 @@ func needNotOwn(r protocol.Reader, person care.ID, s *Slot) error {
 	if s.State != SlotBooked || !person.Valid() {
 		return nil
 	}
-	held, err := care.All[Appointment](r, protocol.Query{
-		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: care.StartOfDay(s.Start),
-	})
+	held, err := care.All(r, AppointmentKind, AppointmentsByPerson.For(person).Since(care.StartOfDay(s.Start)))
 	if slices.ContainsFunc(held, func(f care.Found[Appointment]) bool { return f.Ref.ID == s.Appointment && f.Value.Live() }) {
 		return protocol.Refuse(care.AlreadyDone, "这个号已经约好了：%s", screen.Stamp(s.Start)).
 			Offer("/appointment/mine/" + string(s.Appointment))

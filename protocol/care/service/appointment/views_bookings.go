@@ -33,7 +33,7 @@ var bookings = care.Show(care.View{
 		Search: screen.Field{Name: "number", Label: "按预约号查", Type: "search", Value: in.Number, Width: 18, MaxLength: 40, Optional: true}}
 	var found []care.Found[Appointment]
 	if in.Number != "" {
-		found, err = care.All[Appointment](l, protocol.Query{Kind: KindAppointment, Index: "number", Match: []string{in.Number}})
+		found, err = care.All(l, AppointmentKind, AppointmentsByNumber.Where(in.Number))
 	} else {
 		found, err = bookedOn(l, at)
 	}
@@ -65,7 +65,7 @@ func bookedOn(r protocol.Reader, at time.Time) ([]care.Found[Appointment], error
 
 // inState lists appointments that wait for somebody, the earliest visit first.
 func inState(r protocol.Reader, s State) ([]care.Found[Appointment], error) {
-	return care.All[Appointment](r, inStateQuery(r, s))
+	return care.All(r, AppointmentKind, inStateQuery(r, s))
 }
 
 var requests = care.Show(care.View{

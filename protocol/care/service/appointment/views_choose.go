@@ -74,7 +74,7 @@ var chooseDepartment = care.Show(care.View{
 })
 
 func departmentRows(r protocol.Reader, w way) ([]DepartmentRow, error) {
-	all, err := care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
+	all, err := care.All(r, care.DepartmentKind, care.AllDepartments)
 	if err != nil {
 		return nil, err
 	}

@@ -130,7 +130,7 @@ func custodyTable(l *care.Look, session care.ID) (screen.Table, error) {
 			cells[3].Text = clock(s.Value.Cutoff)
 		}
 		if s.Value.Appointment != "" {
-			a, there, err := optional[Appointment](l, AppointmentRef(s.Value.Appointment))
+			a, there, err := optional[Appointment](l, AppointmentKind.Ref(s.Value.Appointment))
 			if err != nil {
 				return t, err
 			}
@@ -226,7 +226,7 @@ func recentUse(l *care.Look, s *Session) (int, error) {
 	from := l.Now().AddDate(0, 0, -28)
 	sold := 0
 	for _, o := range stations {
-		all, err := care.All[Appointment](l, protocol.Query{Kind: KindAppointment, Index: "made", Match: []string{o.Value, string(s.Department)}, From: from})
+		all, err := care.All(l, AppointmentKind, AppointmentsByMade.Where(o.Value, string(s.Department)).Since(from))
 		if err != nil {
 			return 0, err
 		}

@@ -191,8 +191,7 @@ var todayPage = care.Show(care.View{
 		return TodayPage{}, err
 	}
 	out := TodayPage{Date: day(at), Before: "/appointment/today?date=" + day(at.AddDate(0, 0, -1)), After: "/appointment/today?date=" + day(at.AddDate(0, 0, 1))}
-	found, err := care.All[Appointment](l, protocol.Query{Kind: KindAppointment, Index: "site",
-		Match: []string{string(l.Site())}, From: at, To: at.AddDate(0, 0, 1)})
+	found, err := care.All(l, AppointmentKind, AppointmentsBySite.Where(string(l.Site())).Since(at).Before(at.AddDate(0, 0, 1)))
 	if err != nil {
 		return out, err
 	}
@@ -219,7 +218,7 @@ var todayPage = care.Show(care.View{
 func heldTable(l *care.Look) (screen.Table, error) {
 	t := screen.Table{Caption: "本站号源", Columns: []screen.Column{{Label: "出诊"}, {Label: "院区"}, {Label: "科室"}, {Label: "医生"}, {Label: "空号", Numeric: true}, {Label: "截止"}, {Label: "操作", Hidden: true}},
 		Empty: &screen.Empty{General: true, Icon: "ticket", Title: "本站手上没有空号", Text: "仍然可以提交申请，由医院确认"}}
-	free, err := care.All[Slot](l, protocol.Query{Kind: KindSlot, Index: "holder", Match: []string{string(l.Site()), string(SlotFree)}, From: l.Now()})
+	free, err := care.All(l, SlotKind, SlotsByHolder.Where(string(l.Site()), string(SlotFree)).Since(l.Now()))
 	if err != nil {
 		return t, err
 	}
@@ -262,7 +261,7 @@ func named(r protocol.Reader, found []care.Found[Appointment]) ([]Visit, error) 
 		if err != nil {
 			return nil, err
 		}
-		person, _, err := optional[care.Person](r, care.ResidentRef(a.Person))
+		person, _, err := optional[care.Person](r, care.ResidentKind.Ref(a.Person))
 		if err != nil {
 			return nil, err
 		}

@@ -117,7 +117,7 @@ func doctorsOf(r protocol.Reader) ([]practising, error) {
 			return nil
 		}
 		seen[doctor] = true
-		staff, there, err := optional[care.StaffMember](r, care.StaffRef(doctor))
+		staff, there, err := optional[care.StaffMember](r, care.StaffKind.Ref(doctor))
 		if err != nil || !there || staff.Suspended {
 			return err // who may not practise is not offered
 		}
@@ -189,7 +189,7 @@ var oneDoctor = care.Show(care.View{
 	Name: "appointment.doctor", Reads: 3, Roles: everyone, Purpose: care.ForBooking,
 }, func(l *care.Look, in OneDoctor) (Profile, error) {
 	w := way{in.Move, in.Person}
-	staff, _, err := find[care.StaffMember](l, care.StaffRef(in.Doctor), "no-doctor", "没有找到这位医生", "/appointment/doctors")
+	staff, _, err := find[care.StaffMember](l, care.StaffKind.Ref(in.Doctor), "no-doctor", "没有找到这位医生", "/appointment/doctors")
 	if err != nil {
 		return Profile{}, err
 	}

@@ -13,7 +13,7 @@ import (
 
 // readPrevisit reads the answers, as the merge rule has them.
 func readPrevisit(r protocol.Reader, appointment care.ID) (Previsit, bool, error) {
-	return optional[Previsit](r, previsitRef(appointment))
+	return optional[Previsit](r, PrevisitKind.Ref(appointment))
 }
 
 // flags lists the red flags that the answers raised.
@@ -132,7 +132,7 @@ var formPage = care.Show(care.View{
 		out.Emergency, out.Read = &e, strings.TrimPrefix(in.On+","+flags[0], ",")
 		return out, nil
 	}
-	if out.Today, err = screening.GuidanceFor(l, previsitRef(in.Appointment)); err != nil {
+	if out.Today, err = screening.GuidanceFor(l, PrevisitKind.Ref(in.Appointment)); err != nil {
 		return FormPage{}, err
 	}
 	if i := nextQuestion(&form, &given, in.Q); i >= 0 && in.Q != "" {

@@ -42,7 +42,7 @@ var leaveList = care.Show(care.View{
 })
 
 func employedWithinReach(r protocol.Reader, doctor care.ID) (bool, error) {
-	member, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(doctor))
+	member, err := care.ReadOrNone(r, care.StaffKind, doctor)
 	return reaches(r, member.Organisation), err
 }
 

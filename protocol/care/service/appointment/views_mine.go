@@ -73,8 +73,7 @@ const shownBack = 90 * 24 * time.Hour
 // visitsOf lists a person's visits: those ahead from the next one on, then those
 // that are over, the newest first.
 func visitsOf(r protocol.Reader, person care.ID) ([]Visit, error) {
-	all, err := care.All[Appointment](r, protocol.Query{Kind: KindAppointment, Index: "person",
-		Match: []string{string(person)}, From: r.Now().Add(-shownBack)})
+	all, err := care.All(r, AppointmentKind, AppointmentsByPerson.For(person).Since(r.Now().Add(-shownBack)))
 	if err != nil {
 		return nil, err
 	}
@@ -252,7 +251,7 @@ func (p *One) answers(l *care.Look, id care.ID, a *Appointment) error {
 // headOf is the person on top of a page for staff: enough to know that it is
 // the right one.
 func headOf(r protocol.Reader, person care.ID) (*screen.Person, error) {
-	p, _, err := find[care.Person](r, care.ResidentRef(person), "no-person", "没有找到这位居民", "/identity/find")
+	p, _, err := find[care.Person](r, care.ResidentKind.Ref(person), "no-person", "没有找到这位居民", "/identity/find")
 	if err != nil {
 		return nil, err
 	}

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/parts"
@@ -62,7 +61,7 @@ var noticeList = care.Show(care.View{
 		if err != nil {
 			return err
 		}
-		person, err := care.ReadOrNone[care.Person](ward, care.ResidentRef(ward.Actor.For))
+		person, err := care.ReadOrNone(ward, care.ResidentKind, ward.Actor.For)
 		for _, row := range more {
 			row.Ward, row.WardName = ward.Actor.For, person.Name
 			rows = append(rows, row)
@@ -85,8 +84,7 @@ var noticeList = care.Show(care.View{
 // noticeRows lists the notices of the person for whom the viewer acts.
 func noticeRows(l *care.Look) (rows []NoticeRow, _ error) {
 	person := care.Self(l.Actor)
-	all, err := care.All[care.Notice](l, protocol.Query{Kind: care.KindNotice, Index: "person",
-		Match: []string{string(person)}, From: l.Now().Add(-shownBack), Latest: true})
+	all, err := care.All(l, care.NoticeKind, care.NoticesByPerson.For(person).Since(l.Now().Add(-shownBack)).NewestFirst())
 	if err != nil {
 		return nil, err
 	}

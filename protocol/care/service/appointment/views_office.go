@@ -54,7 +54,7 @@ type WeekPage struct {
 }
 
 func (p *WeekPage) addControls(l *care.Look) error {
-	horizon, _, err := optional[Plan](l, protocol.Ref{Kind: KindPlan, ID: planID})
+	horizon, _, err := optional[Plan](l, PlanKind.Ref(planID))
 	if p.Planned = horizon.Until; err != nil || l.Actor.Role != care.Scheduler {
 		return err
 	}
@@ -92,7 +92,7 @@ func doctorFields(r protocol.Reader, doctor, department care.ID) ([]screen.Field
 
 // staffOptions are the doctors of the county who may see people, the user's own first.
 func staffOptions(r protocol.Reader) ([]screen.Option, error) {
-	all, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	all, err := care.All(r, care.StaffKind, care.AllStaff)
 	var own, others []screen.Option
 	for _, s := range all {
 		option := screen.Option{Value: string(s.Ref.ID), Label: s.Value.Name}
@@ -114,7 +114,7 @@ func reaches(r protocol.Reader, campus care.ID) bool {
 
 // departmentOptions are the open departments within the user's reach, without those of one organisation.
 func departmentOptions(r protocol.Reader, not care.ID) ([]screen.Option, error) {
-	all, err := care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
+	all, err := care.All(r, care.DepartmentKind, care.AllDepartments)
 	var out []screen.Option
 	for _, d := range all {
 		n, err := lookUp(r, d.Value.Org, d.Ref.ID, "")
@@ -130,7 +130,7 @@ func departmentOptions(r protocol.Reader, not care.ID) ([]screen.Option, error) 
 
 // stationOptions are the stations that may get slots.
 func stationOptions(r protocol.Reader) ([]screen.Option, error) {
-	all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	all, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	var out []screen.Option
 	for _, o := range all {
 		if o.Value.Site != "" && o.Value.Site != protocol.County {

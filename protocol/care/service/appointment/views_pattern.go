@@ -76,7 +76,7 @@ func (in *patternQuery) prefill(r protocol.Reader) error {
 	}
 	in.First, in.Last, in.Minutes, in.Places = day(first), day(last), "10", "1"
 	in.AM, in.PM = shifts{From: "08:00", To: "11:30"}, shifts{From: "14:00", To: "17:00"}
-	doctor, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(in.Doctor))
+	doctor, err := care.ReadOrNone(r, care.StaffKind, in.Doctor)
 	if err != nil {
 		return err
 	}

@@ -93,7 +93,7 @@ var holidayPage = care.Show(care.View{
 
 // campusOptions are the organisations within the user's reach.
 func campusOptions(r protocol.Reader) ([]screen.Option, error) {
-	all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	all, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	var out []screen.Option
 	for _, o := range all {
 		if reaches(r, o.Ref.ID) {
@@ -109,7 +109,7 @@ var allotmentPage = care.Show(care.View{
 	here := "/appointment/allotments"
 	row := func(f care.Found[Allotment]) (list.Values, error) {
 		a := &f.Value
-		dep, _, err := optional[care.Department](l, care.DepartmentRef(a.Department))
+		dep, _, err := optional[care.Department](l, care.DepartmentKind.Ref(a.Department))
 		if err != nil {
 			return list.Values{}, err
 		}
@@ -124,7 +124,7 @@ var allotmentPage = care.Show(care.View{
 			{Label: "科室"}, {Label: "院区"}, {Label: "村站"}, {Label: "份额 %", Numeric: true},
 			{Label: "县里保留", Numeric: true}, {Label: "截止（开始前分钟）", Numeric: true},
 		}),
-		Rows: list.Mapped(care.Each[Allotment](l, protocol.Query{Kind: KindAllotment, Index: "all"}), row),
+		Rows: list.Mapped(care.Each(l, AllotmentKind, AllAllotments), row),
 	}.Show(l, in)
 	if err != nil {
 		return out, err
@@ -147,7 +147,7 @@ var setupPage = care.Show(care.View{
 	Name: "appointment.setup", Roles: schedulers, Purpose: care.ForOperations,
 }, func(l *care.Look, in list.Query) (out TablePage, _ error) {
 	here := "/appointment/setup"
-	forms, err := care.All[Form](l, protocol.Query{Kind: KindForm, Index: "all"})
+	forms, err := care.All(l, FormKind, AllForms)
 	if err != nil {
 		return out, err
 	}
@@ -169,7 +169,7 @@ var setupPage = care.Show(care.View{
 	out.Table, err = list.List[list.Values]{
 		Title: "科室设置", Path: here,
 		Columns: list.Positional([]string{"代码", "科室", "院区", "位置", "就诊前问答", "挂号收费", "号源", "申请", "状态"}),
-		Rows:    list.Mapped(care.Each[care.Department](l, protocol.Query{Kind: care.KindDepartment, Index: "all"}), row),
+		Rows:    list.Mapped(care.Each(l, care.DepartmentKind, care.AllDepartments), row),
 	}.Show(l, in)
 	if err != nil {
 		return out, err

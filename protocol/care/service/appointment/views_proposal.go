@@ -62,7 +62,7 @@ func propose(l *care.Look, in proposalInput) (OfferPage, error) {
 func (in proposalInput) sessions(r protocol.Reader) (all []care.Found[Session], list string, err error) {
 	switch {
 	case in.Session != "":
-		s, rec, err := find[Session](r, SessionRef(in.Session), "no-session", "没有找到这次出诊，请重新选择", "/appointment")
+		s, rec, err := find[Session](r, SessionKind.Ref(in.Session), "no-session", "没有找到这次出诊，请重新选择", "/appointment")
 		return []care.Found[Session]{{Record: rec, Value: s}}, "/appointment/session/" + string(in.Session), err
 	case in.Doctor != "":
 		all, err = sessionsBy(r, "doctor", string(in.Doctor), r.Now(), time.Time{})

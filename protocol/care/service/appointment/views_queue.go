@@ -94,11 +94,11 @@ var board = care.Show(care.View{
 // may not be known here: then the number alone.
 func boardCall(r protocol.Reader, p Place, room string) (screen.BoardCall, error) {
 	out := screen.BoardCall{Number: turn(p.Turn), Room: room}
-	a, there, err := optional[Appointment](r, AppointmentRef(p.Appointment))
+	a, there, err := optional[Appointment](r, AppointmentKind.Ref(p.Appointment))
 	if err != nil || !there {
 		return out, err
 	}
-	person, there, err := optional[care.Person](r, care.ResidentRef(a.Person))
+	person, there, err := optional[care.Person](r, care.ResidentKind.Ref(a.Person))
 	if there {
 		out.Name = mask.Call(person.Name)
 	}
@@ -106,7 +106,7 @@ func boardCall(r protocol.Reader, p Place, room string) (screen.BoardCall, error
 }
 
 func queueOf(r protocol.Reader, id care.ID) (Session, Queue, SessionRow, error) {
-	session, rec, err := find[Session](r, SessionRef(id), "no-session", "没有找到这次出诊，请重新选择", "/appointment/boards")
+	session, rec, err := find[Session](r, SessionKind.Ref(id), "no-session", "没有找到这次出诊，请重新选择", "/appointment/boards")
 	if err != nil {
 		return session, Queue{}, SessionRow{}, err
 	}
@@ -193,12 +193,12 @@ var queuePage = care.Show(care.View{
 func queueRow(l *care.Look, p Place, q *Queue) (QueueRow, error) {
 	out := QueueRow{Visit: p.Appointment, Turn: turn(p.Turn), Times: p.Times, Late: p.Late > 0, Remote: p.Site != l.Site(),
 		Kept: p.State == Passed && q.Calls-p.PassedAt <= keptFor}
-	a, there, err := optional[Appointment](l, AppointmentRef(p.Appointment))
+	a, there, err := optional[Appointment](l, AppointmentKind.Ref(p.Appointment))
 	if err != nil || !there {
 		return out, err
 	}
 	out.Start = a.Start
-	person, _, err := optional[care.Person](l, care.ResidentRef(a.Person))
+	person, _, err := optional[care.Person](l, care.ResidentKind.Ref(a.Person))
 	if err != nil {
 		return out, err
 	}

@@ -137,7 +137,7 @@ func (p Times) OtherDays() string { return p.otherDays }
 var chooseSlot = care.Show(care.View{
 	Name: "appointment.slots", Reads: 3, Roles: everyone, Purpose: care.ForBooking,
 }, func(l *care.Look, in ChooseInput) (Times, error) {
-	s, rec, err := find[Session](l, SessionRef(in.Session), "no-session", "没有找到这次出诊，请重新选择", "/appointment/departments")
+	s, rec, err := find[Session](l, SessionKind.Ref(in.Session), "no-session", "没有找到这次出诊，请重新选择", "/appointment/departments")
 	if err != nil {
 		return Times{}, err
 	}

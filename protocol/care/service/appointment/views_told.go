@@ -38,7 +38,7 @@ var recordCall = care.Do(care.Action{
 	if err != nil {
 		return err
 	}
-	call, err := care.ReadOrNone[phoneCall](d, callRef(in.Appointment))
+	call, err := care.ReadOrNone(d, phoneCallKind, in.Appointment)
 	if err != nil {
 		return err
 	}
@@ -46,13 +46,9 @@ var recordCall = care.Do(care.Action{
 		return protocol.Refuse("not-open", "这个预约不用再安排")
 	}
 	call.Reached, call.By, call.At = in.Reached, d.Actor.ID, d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: callRef(in.Appointment), Subject: a.Person}, &call)
+	_, err = care.Write(d, phoneCallKind, protocol.Draft{Ref: phoneCallKind.Ref(in.Appointment), Subject: a.Person}, &call)
 	return err
 })
-
-func callRef(appointment care.ID) protocol.Ref {
-	return protocol.Ref{Kind: kindPhoneCall, ID: appointment}
-}
 
 // oweCall keeps a person on the list when a scheduler ends a displaced booking of which they have not heard. They
 // would otherwise come on the old day.
@@ -61,7 +57,7 @@ func oweCall(d *care.Deed, id care.ID, a *Appointment) (err error) {
 		return nil
 	}
 	row := toldRow{Visit: Visit{ID: id}}
-	if row.Call, err = care.ReadOrNone[phoneCall](d, callRef(id)); err != nil {
+	if row.Call, err = care.ReadOrNone(d, phoneCallKind, id); err != nil {
 		return err
 	}
 	told, _, err := row.receipt(d, &care.Person{})
@@ -74,7 +70,7 @@ func oweCall(d *care.Deed, id care.ID, a *Appointment) (err error) {
 	if row.Call.Owed = true; row.Call.By == "" {
 		row.Call.At = d.Now()
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: callRef(id), Subject: a.Person}, &row.Call)
+	_, err = care.Write(d, phoneCallKind, protocol.Draft{Ref: phoneCallKind.Ref(id), Subject: a.Person}, &row.Call)
 	return err
 }
 
@@ -83,7 +79,7 @@ func callOwed(r protocol.Reader, id care.ID, a *Appointment) (bool, error) {
 	if a.Cause == "" || a.State != Rescheduled && a.State != Cancelled {
 		return false, nil
 	}
-	call, err := care.ReadOrNone[phoneCall](r, callRef(id))
+	call, err := care.ReadOrNone(r, phoneCallKind, id)
 	if !call.Owed || call.Reached || a.Next == "" {
 		return call.Owed && !call.Reached, err
 	}
@@ -131,11 +127,11 @@ func toldListOf(l *care.Look, found []care.Found[Appointment], here string) (tol
 	listed(l, found)
 	for i, v := range visits {
 		row, id := toldRow{Visit: v}, found[i].Value.Person
-		person, err := care.ReadOrNone[care.Person](l, care.ResidentRef(id))
+		person, err := care.ReadOrNone(l, care.ResidentKind, id)
 		if err != nil {
 			return out, err
 		}
-		if row.Call, err = care.ReadOrNone[phoneCall](l, callRef(v.ID)); err != nil {
+		if row.Call, err = care.ReadOrNone(l, phoneCallKind, v.ID); err != nil {
 			return out, err
 		}
 		if row.Told, row.Why, err = row.receipt(l, &person); err != nil {
@@ -163,7 +159,7 @@ func toldListOf(l *care.Look, found []care.Found[Appointment], here string) (tol
 
 // receipt counts only evidence that the news reached the person. A provider's acceptance of an SMS is none.
 func (row *toldRow) receipt(r protocol.Reader, person *care.Person) (told bool, why string, _ error) {
-	ref := care.NoticeRef(AppointmentRef(row.ID), "displaced")
+	ref := care.NoticeRef(AppointmentKind.Ref(row.ID), "displaced")
 	notice, written, err := optional[care.Notice](r, ref)
 	if err != nil {
 		return false, "", err

@@ -38,7 +38,7 @@ func TestOnlyAReceiptCountsAsTold(t *testing.T) {
 	for i, tc := range cases {
 		id := resident(i).ID
 		tc.person.Name = fmt.Sprint("P", i)
-		c.office.Seed(care.ResidentRef(id), id, &tc.person)
+		c.office.Seed(care.ResidentKind.Ref(id), id, &tc.person)
 		ids = append(ids, c.office.Do(planner, "appointment.book", Booking{Person: id, Slot: firstFree(c.office, session)}).About.ID)
 	}
 	c.office.Refused("not-open", planner, "appointment.record-call", phoneCallInput{ids[0], true})
@@ -51,7 +51,7 @@ func TestOnlyAReceiptCountsAsTold(t *testing.T) {
 	}
 	c.Settle()
 	for i, tc := range cases {
-		notice := care.NoticeRef(AppointmentRef(ids[i]), "displaced")
+		notice := care.NoticeRef(AppointmentKind.Ref(ids[i]), "displaced")
 		if tc.sms != "" {
 			ref := notice
 			ref.Kind = care.KindDelivery
@@ -84,9 +84,9 @@ func TestOnlyAReceiptCountsAsTold(t *testing.T) {
 
 func TestNumberToRing(t *testing.T) {
 	c, session := opened(t, clinic())
-	c.office.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "A", Site: "v01", Phone: "0750-1234567"})
-	c.office.Seed(care.ResidentRef("p01"), "p01", &care.Person{Name: "B", Home: "v01"})
-	c.office.Seed(care.ResidentRef("p02"), "p02", &care.Person{Name: "C", Phone: "13900139000"})
+	c.office.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "A", Site: "v01", Phone: "0750-1234567"})
+	c.office.Seed(care.ResidentKind.Ref("p01"), "p01", &care.Person{Name: "B", Home: "v01"})
+	c.office.Seed(care.ResidentKind.Ref("p02"), "p02", &care.Person{Name: "C", Phone: "13900139000"})
 	c.office.Do(planner, "appointment.book", Booking{Person: "p01", Slot: slotAt(session, "0830")})
 	c.office.Do(planner, "appointment.stop", StopInput{session, "请假"})
 	c.Settle()
@@ -148,7 +148,7 @@ func TestTheTaskOfTodaysBookingIsDueBeforeIt(t *testing.T) {
 	c.office.Do(planner, "appointment.stop", StopInput{session, "请假"})
 	c.Settle()
 	c.office.Look(func(r protocol.Reader) error {
-		task, _, err := care.Read[care.Task](r, care.TaskRef(rebookTask(id)))
+		task, _, err := care.Read(r, care.TaskKind, rebookTask(id))
 		if !task.Due.Equal(start) {
 			t.Errorf("due at %s, want %s", task.Due, start)
 		}

@@ -30,7 +30,7 @@ var waitingRequests = care.WaitingWork{
 }
 
 func inStateQuery(r protocol.Reader, s State) protocol.Query {
-	return protocol.Query{Kind: KindAppointment, Index: "state", Match: []string{string(s)}, From: r.Now().Add(-shownBack)}
+	return AppointmentsByState.Where(string(s)).Since(r.Now().Add(-shownBack))
 }
 
 func schedulerCounts(l *care.Look) ([]care.Count, error) {

@@ -39,9 +39,6 @@ var (
 	NumbersByHolder  = NumbersKind.Index(protocol.Index{Name: "holder", Fields: []string{"holder"}, Time: "start"})
 )
 
-// NumbersRef names a range.
-func NumbersRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindNumbers, ID: id} }
-
 // Left is how many numbers nobody has yet.
 func (n *Numbers) Left() int { return n.Last - n.First + 1 - len(n.Given) }
 
@@ -52,7 +49,7 @@ func rangeOf(session care.ID, s *Session, first, last int) (care.ID, Numbers) {
 }
 
 func readNumbers(r protocol.Reader, id care.ID) (Numbers, protocol.Record, error) {
-	n, rec, err := find[Numbers](r, NumbersRef(id), "no-numbers", "没有找到这些现场号", "/appointment/departments")
+	n, rec, err := find[Numbers](r, NumbersKind.Ref(id), "no-numbers", "没有找到这些现场号", "/appointment/departments")
 	if err == nil && rec.Conflicted() {
 		above := custody.Standing(&rec)
 		n, err = folded[Numbers](&above, mergeNumbers)
@@ -62,7 +59,7 @@ func readNumbers(r protocol.Reader, id care.ID) (Numbers, protocol.Record, error
 
 // numbersOf lists a session's ranges, lowest first.
 func numbersOf(r protocol.Reader, session care.ID) ([]care.Found[Numbers], error) {
-	return standingNumbers(care.All[Numbers](r, protocol.Query{Kind: KindNumbers, Index: "session", Match: []string{string(session)}}))
+	return standingNumbers(care.All(r, NumbersKind, NumbersBySession.For(session)))
 }
 
 func standingNumbers(all []care.Found[Numbers], err error) ([]care.Found[Numbers], error) {
@@ -80,7 +77,7 @@ func standingNumbers(all []care.Found[Numbers], err error) ([]care.Found[Numbers
 }
 
 func writeNumbers(d *care.Deed, id care.ID, n *Numbers) error {
-	_, err := care.Write(d, n.Draft(NumbersRef(id), campus(n.Org)), n)
+	_, err := care.Write(d, NumbersKind, n.Draft(NumbersKind.Ref(id), campus(n.Org)), n)
 	return err
 }
 
@@ -211,7 +208,7 @@ func unkept(r protocol.Reader, id care.ID, a *Appointment) (string, error) {
 	history, err := r.History(rec.Ref)
 	for _, h := range history {
 		var v Numbers
-		if err := protocol.Decode(h.Value, &v); err != nil {
+		if err := h.Decode(&v); err != nil {
 			return "", err
 		}
 		if slices.Contains(v.Given, id) && h.Fence < rec.Custodian().Fence {

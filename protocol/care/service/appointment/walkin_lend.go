@@ -145,14 +145,13 @@ var repossessNumbers = care.Do(care.Action{
 
 func takeNumbers(d *care.Deed, rec *protocol.Record, n Numbers, reason string) error {
 	draft := n.Take(rec, reason, campus(n.Org))
-	_, err := care.Write(d, draft, &n)
+	_, err := care.Write(d, NumbersKind, draft, &n)
 	return err
 }
 
 // unused lists the ranges that this site holds and may give out no longer.
 func unused(r protocol.Reader) ([]care.Found[Numbers], error) {
-	held, err := standingNumbers(care.All[Numbers](r, protocol.Query{Kind: KindNumbers, Index: "holder",
-		Match: []string{string(r.Site())}, From: r.Now().AddDate(0, 0, -ahead)}))
+	held, err := standingNumbers(care.All(r, NumbersKind, NumbersByHolder.Where(string(r.Site())).Since(r.Now().AddDate(0, 0, -ahead))))
 	var out []care.Found[Numbers]
 	for _, n := range held {
 		if n.Value.Due(r, n.Value.End) {

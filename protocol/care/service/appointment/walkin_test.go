@@ -213,7 +213,7 @@ func countNumbers(t *testing.T, c *county, session care.ID) (given, displaced in
 	c.office.Look(func(r protocol.Reader) error {
 		owner := map[int]care.ID{}
 		for i := range 12 {
-			visits, err := caretest.Collect[Appointment](r, protocol.Query{Kind: KindAppointment, Index: "person", Match: []string{string(resident(i).ID)}})
+			visits, err := caretest.Collect[Appointment](r, AppointmentsByPerson.For(resident(i).ID))
 			for _, f := range visits {
 				a, ok, broken := settled(r, f.Ref.ID)
 				switch {

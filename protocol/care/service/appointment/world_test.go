@@ -91,7 +91,7 @@ func visit(s *caretest.Site, id care.ID) (out Appointment) {
 func notices(s *caretest.Site, person care.ID) map[string]int {
 	out := map[string]int{}
 	s.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(person)}})
+		all, err := caretest.Collect[care.Notice](r, care.NoticesByPerson.For(person))
 		for _, n := range all {
 			out[n.Value.Reason]++
 		}
@@ -104,7 +104,7 @@ func notices(s *caretest.Site, person care.ID) map[string]int {
 func tasks(s *caretest.Site, state string) map[string]int {
 	out := map[string]int{}
 	s.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Scheduler), state}})
+		all, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(care.Scheduler), state))
 		for _, t := range all {
 			out[t.Value.Reason]++
 		}
@@ -142,48 +142,44 @@ func setup() care.Service {
 		Actions: []care.Action{
 			care.Do(care.Action{Name: "setup.all", Roles: []care.Role{care.System}, Purpose: care.ForOperations}, settlers),
 			care.Do(care.Action{Name: "setup.delivery", Roles: []care.Role{care.System}, Purpose: care.ForOperations}, func(d *care.Deed, in ByAppointment) error {
-				rec, err := d.Get(AppointmentRef(in.Appointment))
+				rec, err := d.Get(AppointmentKind.Ref(in.Appointment))
 				if err != nil {
 					return err
 				}
 				at := rec.Head().Rev
-				_, err = care.Write(d, protocol.Draft{Ref: care.DeliveryRef("hospital", at)},
-					&care.Delivery{To: "hospital", Source: at.String(), About: rec.Ref, State: care.DeliveryAcknowledged, At: d.Now()})
-				return err
+				return care.Put(d, care.DeliveryKind, care.DeliveryRef("hospital", at).ID, &care.Delivery{To: "hospital", Source: at.String(), About: rec.Ref, State: care.DeliveryAcknowledged, At: d.Now()})
 			}),
 			care.Do(care.Action{Name: "setup.prices", Roles: []care.Role{care.System}, Purpose: care.ForOperations}, func(d *care.Deed, in charges) error {
-				o, _, err := care.Read[care.Organisation](d, care.OrganisationRef("c2"))
+				o, _, err := care.Read(d, care.OrganisationKind, "c2")
 				if err != nil {
 					return err
 				}
 				o.Visits = []care.VisitPrice{{Code: "SL-01"}, {Title: "232", Code: "SL-02"}}
-				if _, err := care.Write(d, protocol.Draft{Ref: care.OrganisationRef("c2")}, &o); err != nil {
+				if err := care.Put(d, care.OrganisationKind, "c2", &o); err != nil {
 					return err
 				}
 				for code, fen := range in {
 					p := billing.Price{Organisation: "c2", Code: code, Name: "诊查费", Fen: fen, Stopped: fen < 0}
-					if _, err := care.Write(d, protocol.Draft{Ref: billing.PriceRef("c2", code), Scopes: catalogue}, &p); err != nil {
+					if _, err := care.Write(d, billing.PriceKind, protocol.Draft{Ref: billing.PriceRef("c2", code), Scopes: catalogue}, &p); err != nil {
 						return err
 					}
 				}
 				return nil
 			}),
 			care.Do(care.Action{Name: "setup.offline", Roles: []care.Role{care.System}, Purpose: care.ForOperations}, func(d *care.Deed, _ nobody) error {
-				_, err := care.Write(d, protocol.Draft{Ref: care.ItemRef(Item)}, &care.Item{Title: "预约挂号", State: care.ItemOffline})
-				return err
+				return care.Put(d, care.ItemKind, care.ItemRef(Item).ID, &care.Item{Title: "预约挂号", State: care.ItemOffline})
 			}),
 			care.Do(care.Action{Name: "setup.suspend", Roles: []care.Role{care.System}, Purpose: care.ForOperations}, func(d *care.Deed, in OneDoctor) error {
-				s, _, err := care.Read[care.StaffMember](d, care.StaffRef(in.Doctor))
+				s, _, err := care.Read(d, care.StaffKind, in.Doctor)
 				if err != nil {
 					return err
 				}
 				s.Suspended = true
-				_, err = care.Write(d, protocol.Draft{Ref: care.StaffRef(in.Doctor)}, &s)
-				return err
+				return care.Put(d, care.StaffKind, in.Doctor, &s)
 			}),
 			care.Do(care.Action{Name: "setup.trained", Roles: []care.Role{care.System}, Purpose: care.ForOperations}, func(d *care.Deed, until care.Paper) error {
 				until.Sort, until.From = care.Training, "2020-01-01"
-				_, err := care.Write(d, protocol.Draft{Ref: care.StaffDossier("d05"), Scopes: catalogue}, &care.Dossier{Papers: []care.Paper{until}})
+				_, err := care.Write(d, care.DossierKind, protocol.Draft{Ref: care.StaffDossier("d05"), Scopes: catalogue}, &care.Dossier{Papers: []care.Paper{until}})
 				return err
 			}),
 		},
@@ -195,23 +191,23 @@ type charges map[string]care.Fen
 
 func settlers(d *care.Deed, _ nobody) error {
 	put := func(ref protocol.Ref, subject care.ID, v any) {
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: subject, Scopes: catalogue}, v); err != nil {
+		if _, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: subject, Scopes: catalogue}, &v); err != nil {
 			panic(err)
 		}
 	}
 	for i := range 12 {
 		id := resident(i).ID
-		put(care.ResidentRef(id), id, &care.Person{Name: "测试" + string([]rune("甲乙丙丁戊己庚辛壬癸子丑")[i]) + "明", Sex: "1", Birth: "1950-01-01", Registered: d.Now()})
+		put(care.ResidentKind.Ref(id), id, &care.Person{Name: "测试" + string([]rune("甲乙丙丁戊己庚辛壬癸子丑")[i]) + "明", Sex: "1", Birth: "1950-01-01", Registered: d.Now()})
 		put(care.ConsentRef(id, care.ConsentBasic), id, &care.Consent{Person: id, Purpose: care.ConsentBasic, Given: true, At: d.Now()})
 	}
 	for id, name := range map[care.ID]string{"d01": "林示范", "d02": "曾示例", "d05": "何样本", "d06": "单模拟"} {
-		put(care.StaffRef(id), "", &care.StaffMember{Name: name, Roles: []care.Role{care.CountyDoctor}, Title: "232", Expertise: "高血压、糖尿病", Profile: "虚构人物。"})
+		put(care.StaffKind.Ref(id), "", &care.StaffMember{Name: name, Roles: []care.Role{care.CountyDoctor}, Title: "232", Expertise: "高血压、糖尿病", Profile: "虚构人物。"})
 	}
 	put(care.ItemRef(Item), "", &care.Item{Title: "预约挂号", State: care.ItemOnline})
-	put(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县人民医院", Type: "county-hospital"})
-	put(care.OrganisationRef("c2"), "", &care.Organisation{Name: "示范镇卫生院", Type: "township"})
+	put(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县人民医院", Type: "county-hospital"})
+	put(care.OrganisationKind.Ref("c2"), "", &care.Organisation{Name: "示范镇卫生院", Type: "township"})
 	for _, station := range []protocol.Site{"v01", "v02"} {
-		put(care.OrganisationRef(care.ID(station)), "", &care.Organisation{Name: "示范村卫生站", Type: "village", Site: station})
+		put(care.OrganisationKind.Ref(care.ID(station)), "", &care.Organisation{Name: "示范村卫生站", Type: "village", Site: station})
 		for i, scope := range []protocol.Scope{care.CampusScope("c1"), care.CampusScope("c2"), protocol.PersonScope("p00"), protocol.PersonScope("p01"), protocol.PersonScope("p02"), protocol.PersonScope("p03")} {
 			put(protocol.Ref{Kind: protocol.KindFollow, ID: care.ID(fmt.Sprintf("%s.%d", station, i))}, "", &protocol.Follow{Site: station, Scope: scope})
 		}

@@ -12,7 +12,7 @@ import (
 // accounts tells an auditor who asked to see many people, and which looks had to be explained.
 func accounts(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 	bulk := care.Account{Name: "bulk", Title: "批量查看的申请和批准", Columns: []string{"时间", "编号", "工号", "角色", "站点", "做什么", "最多几人", "到什么时候", "结果", "批准人", "决定时间", "说明"}}
-	asked, err := care.All[care.Bulk](r, protocol.Query{Kind: care.KindBulk, Index: "all", From: from, To: to})
+	asked, err := care.All(r, care.BulkKind, care.AllBulks.Since(from).Before(to))
 	if err != nil {
 		return nil, err
 	}
@@ -23,7 +23,7 @@ func accounts(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 	}
 	alerts := care.Account{Name: "alerts", Title: "异常查阅和核查", Columns: []string{"时间", "工号", "为什么提醒", "几人或几条", "核查人", "结论", "说明"}}
 	for _, state := range []string{"open", "reviewed"} {
-		found, err := care.All[Alert](r, protocol.Query{Kind: KindAlert, Index: "state", Match: []string{state}, From: from, To: to})
+		found, err := care.All(r, AlertKind, AlertsByState.Where(state).Since(from).Before(to))
 		if err != nil {
 			return nil, err
 		}

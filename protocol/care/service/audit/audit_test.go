@@ -46,15 +46,15 @@ func records() care.Service {
 		})},
 		Actions: []care.Action{
 			care.Do(care.Action{Name: "notes.write", Title: "写备注", Roles: care.Clinicians, Purpose: care.ForCare}, func(d *care.Deed, in whose) error {
-				_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: "note", ID: d.NewID()}, Subject: in.Person}, &in)
+				_, err := care.Write(d, care.As[whose]("note"), protocol.Draft{Ref: protocol.Ref{Kind: "note", ID: d.NewID()}, Subject: in.Person}, &in)
 				return err
 			}),
 			care.Do(care.Action{Name: "notes.settle", Roles: []care.Role{care.System}, Purpose: care.ForCare}, func(d *care.Deed, _ struct{}) error {
-				if _, err := care.Write(d, protocol.Draft{Ref: care.StaffRef("d01"), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}}); err != nil {
+				if _, err := care.Write(d, care.StaffKind, protocol.Draft{Ref: care.StaffKind.Ref("d01"), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}}); err != nil {
 					return err
 				}
 				f := protocol.Follow{Site: "v01", Scope: protocol.PersonScope(granny.ID)}
-				_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: protocol.KindFollow, ID: "v01.p0"}, Scopes: []protocol.Scope{protocol.SiteScope("v01")}}, &f)
+				_, err := care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: protocol.Ref{Kind: protocol.KindFollow, ID: "v01.p0"}, Scopes: []protocol.Scope{protocol.SiteScope("v01")}}, &f)
 				return err
 			})},
 		Pages: []care.Page{{Path: "/notes", Channels: "desk", View: "notes.read", Title: "备注"}}}
@@ -242,7 +242,7 @@ func TestAKeeperThatIsStoppedBetweenPiecesLosesAndDoublesNothing(t *testing.T) {
 		s.keep()
 		days := map[care.ID]int{}
 		s.county.Look(func(r protocol.Reader) error {
-			all, err := caretest.Collect[Day](r, protocol.Query{Kind: KindDay, Index: "actor", Match: []string{string(doctor.ID)}})
+			all, err := caretest.Collect[Day](r, DaysByActor.For(doctor.ID))
 			for _, d := range all {
 				days[d.Value.Person] += d.Value.Entries[0].Times
 			}
@@ -282,7 +282,7 @@ func TestLongDaysOfManyPeopleAreWritten(t *testing.T) {
 	}
 	s.county.Look(func(r protocol.Reader) error {
 		for i := range people {
-			day, _, err := care.Read[Day](r, dayRef(care.ID(fmt.Sprint("p", i)), r.Now()))
+			day, _, err := care.Read(r, DayKind, dayRef(care.ID(fmt.Sprint("p", i)), r.Now()).ID)
 			if err != nil {
 				return err
 			}
@@ -311,7 +311,7 @@ func TestAnAuditThatStandsStillIsAnOperatorsTask(t *testing.T) {
 	}
 	synctest.Test(t, func(*testing.T) { broken.Run(ctx) })
 	s.county.Look(func(r protocol.Reader) error {
-		open, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Operator), "open"}})
+		open, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(care.Operator), "open"))
 		if len(open) != 1 {
 			t.Errorf("operators have %d tasks, want one", len(open))
 		}

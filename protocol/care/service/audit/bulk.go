@@ -50,7 +50,7 @@ func askBulk() care.Action {
 		if err := putBulk(d, id, &b); err != nil {
 			return err
 		}
-		t := care.Task{Reason: "bulk", For: care.Supervisor, Site: d.Site(), About: care.BulkRef(id), Path: "/audit/bulk", Words: "有批量调阅申请待审批"}
+		t := care.Task{Reason: "bulk", For: care.Supervisor, Site: d.Site(), About: care.BulkKind.Ref(id), Path: "/audit/bulk", Words: "有批量调阅申请待审批"}
 		if d.Actor.Role == care.Supervisor {
 			t.For = care.Security
 		}
@@ -62,11 +62,11 @@ func bulkTask(id care.ID) care.ID { return "bulk-" + id }
 
 // putBulk has the word reach the station where it was asked for.
 func putBulk(d *care.Deed, id care.ID, b *care.Bulk) error {
-	draft := protocol.Draft{Ref: care.BulkRef(id)}
+	draft := protocol.Draft{Ref: care.BulkKind.Ref(id)}
 	if b.Site != protocol.County {
 		draft.Scopes = []protocol.Scope{protocol.SiteScope(b.Site)}
 	}
-	_, err := care.Write(d, draft, b)
+	_, err := care.Write(d, care.BulkKind, draft, b)
 	return err
 }
 
@@ -109,7 +109,7 @@ func decideBulk() care.Action {
 }
 
 func openBulk(r protocol.Reader, id care.ID) (care.Bulk, error) {
-	b, _, err := care.Read[care.Bulk](r, care.BulkRef(id))
+	b, _, err := care.Read(r, care.BulkKind, id)
 	if errors.Is(err, protocol.ErrNotFound) || err == nil && b.State != care.BulkAsked {
 		err = protocol.Refuse("no-request", "没有这个申请，或者已经有人决定").Offer("/audit/bulk")
 	}
@@ -137,7 +137,7 @@ func lapsed(r protocol.Reader) (out []care.Request, err error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	asked, err := care.All[care.Bulk](r, protocol.Query{Kind: care.KindBulk, Index: "state", Match: []string{string(care.BulkAsked)}})
+	asked, err := care.All(r, care.BulkKind, care.BulksByState.Where(string(care.BulkAsked)))
 	for i := 0; i < len(asked) && err == nil; i++ {
 		if asked[i].Value.Until.After(r.Now()) {
 			continue
@@ -167,7 +167,7 @@ func limitBulk() care.Action {
 	a := act("audit.limit-bulk", "设定批量查看的人数", care.Security)
 	a.Assured = 2
 	return care.Do(a, func(d *care.Deed, in Limit) error {
-		_, err := care.Write(d, protocol.Draft{Ref: care.BulkLimitRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.BulkLimit{Most: in.Most, By: d.Actor.ID, At: d.Now()})
+		_, err := care.Write(d, care.BulkLimitKind, protocol.Draft{Ref: care.BulkLimitRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.BulkLimit{Most: in.Most, By: d.Actor.ID, At: d.Now()})
 		return err
 	})
 }
@@ -175,7 +175,7 @@ func limitBulk() care.Action {
 // Seen tells whom somebody looked at on a day, at all sites: the door, which counts them, and whoever has to tell people that the
 // account was taken.
 func Seen(r protocol.Reader, who care.ID, day time.Time) (out []care.ID, err error) {
-	days, err := care.All[Day](r, protocol.Query{Kind: KindDay, Index: "actor", Match: []string{string(who)}, From: day, To: day.AddDate(0, 0, 1)})
+	days, err := care.All(r, DayKind, DaysByActor.For(who).Since(day).Before(day.AddDate(0, 0, 1)))
 	for i := range days {
 		for _, e := range days[i].Value.Entries {
 			if e.Actor == who && e.How == "seen" && days[i].Value.Person != who { // that day holds their exports

@@ -14,7 +14,7 @@ var security = care.Actor{ID: "e01", Role: care.Security, Assurance: 2, Terminal
 func (s *scene) bulk(id care.ID) (b care.Bulk) {
 	s.t.Helper()
 	s.county.Look(func(r protocol.Reader) (err error) {
-		b, _, err = care.Read[care.Bulk](r, care.BulkRef(id))
+		b, _, err = care.Read(r, care.BulkKind, id)
 		return err
 	})
 	return b

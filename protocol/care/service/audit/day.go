@@ -51,7 +51,7 @@ type Entry struct {
 const mostEntries = 200
 
 func dayRef(person care.ID, at time.Time) protocol.Ref {
-	return protocol.Ref{Kind: KindDay, ID: person + care.ID(at.In(care.Zone).Format(".20060102"))}
+	return DayKind.Ref(person + care.ID(at.In(care.Zone).Format(".20060102")))
 }
 
 // entryOf is what a Change says of a person; false when it says nothing: it is about nobody, the
@@ -143,19 +143,18 @@ func note() care.Action {
 		if !in.Last || stand < len(in.Days) {
 			next.Cursor, next.Until, next.Done = in.After, in.To, in.Done+stand
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: placeRef}, &next)
-		return err
+		return care.Put(d, care.CursorKind, placeRef.ID, &next)
 	})
 }
 
 func place(r protocol.Reader) (care.Progress, error) {
-	return care.ReadOrNone[care.Progress](r, placeRef)
+	return care.ReadOrNone(r, care.CursorKind, placeRef.ID)
 }
 
 // merge gives how many bytes the day has now.
 func merge(d *care.Deed, more *Day) (size int, err error) {
 	ref := dayRef(more.Person, more.On)
-	day, _, err := care.Read[Day](d, ref)
+	day, _, err := care.Read(d, DayKind, ref.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		day, err = Day{Person: more.Person, On: more.On}, nil
 	}

@@ -58,13 +58,11 @@ type Watch struct {
 }
 
 var WatchKind = care.Declare[Watch](KindWatch, protocol.ClassPersonal, protocol.RetainAudit,
-	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
-
-func watchRef(person care.ID) protocol.Ref { return protocol.Ref{Kind: KindWatch, ID: person} }
+	care.Kind{Subject: "person", Edits: care.EditedWhole, Decider: care.Supervisor})
 
 // watchOf is the latest decision on any of a person's linked records.
 func watchOf(r protocol.Reader, person care.ID) (latest Watch, err error) {
-	all, err := care.ReadLinked[Watch](r, person, watchRef)
+	all, err := care.ReadLinked[Watch](r, person, WatchKind.Ref)
 	for _, f := range all {
 		if !f.Value.At.Before(latest.At) {
 			latest = f.Value
@@ -88,7 +86,7 @@ func judge() care.Reaction {
 					continue
 				}
 				var d Day
-				if err := protocol.Decode(w.Value, &d); err != nil {
+				if err := w.Decode(&d); err != nil {
 					return nil, err
 				}
 				found, err := d.findings(r, known)
@@ -191,8 +189,8 @@ func alerted(r protocol.Reader, rule Rule, actor care.ID, at time.Time) (bool, e
 	hour := at.Truncate(time.Hour)
 	isTheirs := func(a care.Found[Alert]) bool { return a.Value.Rule == rule && a.Value.Actor == actor }
 	for _, state := range []string{"open", "reviewed"} {
-		q := protocol.Query{Kind: KindAlert, Index: "state", Match: []string{state}, From: hour, To: hour.Add(time.Hour)}
-		alerts, err := care.All[Alert](r, q)
+		q := AlertsByState.Where(state).Since(hour).Before(hour.Add(time.Hour))
+		alerts, err := care.All(r, AlertKind, q)
 		if err != nil {
 			return false, err
 		}
@@ -230,8 +228,8 @@ func many(r protocol.Reader, actor care.ID, hour time.Time) (most int, at time.T
 }
 
 func looksOf(r protocol.Reader, actor care.ID, from, to time.Time) (out []look, err error) {
-	q := protocol.Query{Kind: KindDay, Index: "actor", Match: []string{string(actor)}, From: care.StartOfDay(from), To: to}
-	days, err := care.All[Day](r, q)
+	q := DaysByActor.For(actor).Since(care.StartOfDay(from)).Before(to)
+	days, err := care.All(r, DayKind, q)
 	for _, d := range days {
 		for _, e := range d.Value.Entries {
 			if e.Actor == actor && e.How == "seen" && e.Last.Before(to) {
@@ -256,9 +254,7 @@ func alert() care.Action {
 }
 
 func raise(d *care.Deed, in Raised) error {
-	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindAlert, ID: d.NewID()}},
-		&Alert{Rule: in.Rule, Actor: in.Actor, People: in.People, At: in.At, State: "open"})
-	return err
+	return care.Put(d, AlertKind, d.NewID(), &Alert{Rule: in.Rule, Actor: in.Actor, People: in.People, At: in.At, State: "open"})
 }
 
 // Verdict is the input of audit.review.
@@ -282,8 +278,8 @@ func (in Verdict) Check() error {
 // review says what came of asking. Nobody reviews themself.
 func review() care.Action {
 	return care.Do(act("audit.review", "核查异常查阅", care.Supervisor, care.Security), func(d *care.Deed, in Verdict) error {
-		ref := protocol.Ref{Kind: KindAlert, ID: in.Alert}
-		a, _, err := care.Read[Alert](d, ref)
+		ref := AlertKind.Ref(in.Alert)
+		a, _, err := care.Read(d, AlertKind, ref.ID)
 		switch {
 		case errors.Is(err, protocol.ErrNotFound):
 			return protocol.Refuse("no-alert", "没有这条提醒").Offer("/audit")
@@ -295,8 +291,7 @@ func review() care.Action {
 			return protocol.Refuse("own-alert", "不能核查自己，请另一位来做")
 		}
 		a.State, a.Verdict, a.Note, a.Reviewer = "reviewed", in.Verdict, strings.TrimSpace(in.Note), d.Actor.ID
-		_, err = care.Write(d, protocol.Draft{Ref: ref}, &a)
-		return err
+		return care.Put(d, AlertKind, ref.ID, &a)
 	})
 }
 
@@ -316,7 +311,6 @@ func watch() care.Action {
 		if in.On && len([]rune(strings.TrimSpace(in.Why))) < 2 {
 			return protocol.Refuse("reason-missing", "请写明原因").OnField("why")
 		}
-		_, err := care.Write(d, protocol.Draft{Ref: watchRef(in.Person), Subject: in.Person}, &Watch{Person: in.Person, On: in.On, Why: strings.TrimSpace(in.Why), By: d.Actor.ID, At: d.Now()})
-		return err
+		return care.Put(d, WatchKind, in.Person, &Watch{Person: in.Person, On: in.On, Why: strings.TrimSpace(in.Why), By: d.Actor.ID, At: d.Now()})
 	})
 }

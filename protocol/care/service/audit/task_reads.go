@@ -7,8 +7,8 @@ import (
 
 // taskReads implements care.TaskReads, with one row for each doctor, purpose and day.
 func taskReads(r protocol.Reader, person care.ID) (out []care.Reason, _ error) {
-	q := protocol.Query{Kind: KindDay, Index: "person", Match: []string{string(person)}, Latest: true}
-	days, err := care.All[Day](r, q)
+	q := DaysByPerson.For(person).NewestFirst()
+	days, err := care.All(r, DayKind, q)
 	for _, day := range days {
 		listed := map[[2]string]bool{}
 		for _, e := range day.Value.Entries {

@@ -52,7 +52,7 @@ func (in personInput) Subject() care.ID { return in.Person }
 // days reads one page of days.
 func days(r protocol.Reader, index, match string, before time.Time, after string) ([]care.Found[Day], string, error) {
 	q := protocol.Query{Kind: KindDay, Index: index, Match: []string{match}, To: before, Latest: true}
-	return care.List[Day](r, q, daysAPage, after)
+	return care.List(r, DayKind, q, daysAPage, after)
 }
 
 // mine is what a resident reads: who, when, what. The name of the page is what they know.
@@ -90,7 +90,7 @@ func clock(t time.Time) string { return t.In(care.Zone).Format("15:04") }
 var readers = []care.Role{care.Supervisor, care.Security, care.Auditor}
 
 func personName(r protocol.Reader, id care.ID) (string, error) {
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(id))
+	p, err := care.ReadOrNone(r, care.ResidentKind, id)
 	return mask.Name(p.Name), err
 }
 
@@ -210,7 +210,7 @@ func waits(l *care.Look) ([]care.Count, error) {
 	if !slices.Contains(readers, l.Actor.Role) || l.Site() != protocol.County {
 		return nil, nil
 	}
-	open, err := care.Tally(l, protocol.Query{Kind: KindAlert, Index: "state", Match: []string{"open"}})
+	open, err := care.Tally(l, AlertsByState.Where("open"))
 	return []care.Count{{Label: "待核查访问", Icon: "eye", Path: "/audit", Count: open}}, err
 }
 
@@ -231,8 +231,8 @@ func alerts() care.View {
 
 // addOpen lists one page of the open alerts, oldest first.
 func (p *AlertsPage) addOpen(l *care.Look, page int) error {
-	q := protocol.Query{Kind: KindAlert, Index: "state", Match: []string{"open"}}
-	open, _, err := care.First[Alert](l, q, screen.ItemsThrough(alertsAPage, page)) // the pager leads on
+	q := AlertsByState.Where("open")
+	open, _, err := care.First(l, AlertKind, q, screen.ItemsThrough(alertsAPage, page)) // the pager leads on
 	if err != nil {
 		return err
 	}
@@ -249,7 +249,7 @@ func reviewed(r protocol.Reader) list.List[care.Found[Alert]] {
 	verdicts := map[string]*screen.Mark{care.Justified: {Kind: screen.Good, Text: "合理"}, care.Unjustified: {Kind: screen.Bad, Text: "不合理"}}
 	return list.List[row]{
 		Name: "done", Title: "已核查记录", Empty: "还没有", Path: "/audit", History: true,
-		Rows: care.Each[Alert](r, protocol.Query{Kind: KindAlert, Index: "state", Match: []string{"reviewed"}, Latest: true}),
+		Rows: care.Each(r, AlertKind, AlertsByState.Where("reviewed").NewestFirst()),
 		Columns: []list.Column[row]{
 			{Label: "时间", Value: func(a *row) any { return a.Value.At }},
 			{

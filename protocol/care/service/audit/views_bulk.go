@@ -75,7 +75,7 @@ func lastDay(until time.Time) string {
 }
 
 func (page *BulkPage) addRequests(l *care.Look, in list.Query) error {
-	all, err := care.All[care.Bulk](l, protocol.Query{Kind: care.KindBulk, Index: "all", Latest: true})
+	all, err := care.All(l, care.BulkKind, care.AllBulks.NewestFirst())
 	if err != nil {
 		return err
 	}

@@ -74,17 +74,17 @@ func ask() care.Action {
 			return err
 		}
 		a.Ask, a.Staff, a.Why, a.At, a.Until = d.NewID(), d.Actor.ID, strings.TrimSpace(in.Why), d.Now(), d.Now().Add(keptFor).UTC().Truncate(time.Second)
-		draft := protocol.Draft{Ref: AskRef(a.Ask), Subject: a.Person}
+		draft := protocol.Draft{Ref: AskKind.Ref(a.Ask), Subject: a.Person}
 		if d.Site() == protocol.County {
-			_, err = care.Write(d, draft, &a)
+			_, err = care.Write(d, AskKind, draft, &a)
 			return err
 		}
 		draft.Scopes = []protocol.Scope{protocol.SiteScope(d.Site())}
-		if _, err := care.Write(d, draft, &a); err != nil {
+		if _, err := care.Write(d, AskKind, draft, &a); err != nil {
 			return err
 		}
 		f := protocol.Follow{Site: d.Site(), Scope: protocol.PersonScope(a.Ask), Until: a.Until}
-		_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: protocol.KindFollow, ID: care.ID(d.Site()) + "." + a.Ask},
+		_, err = care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: care.FollowKind.Ref(care.ID(d.Site()) + "." + a.Ask),
 			Scopes: draft.Scopes}, &f)
 		return err
 	})
@@ -99,7 +99,7 @@ func (in Asking) document(d *care.Deed) (care.Document, error) {
 		}
 		return doc, err
 	}
-	p, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person))
+	p, _, err := care.Read(d, care.ResidentKind, in.Person)
 	if errors.Is(err, protocol.ErrNotFound) || err == nil && p.Document.Number == "" {
 		return care.Document{}, protocol.Refuse("no-document", "这个人没有登记证件，外县查不到。请输入证件号码").OnField("number")
 	}
@@ -113,7 +113,7 @@ func (in Asking) leave(d *care.Deed, person care.ID) (Leave, error) {
 	if in.Leave != ByCard {
 		return out, nil
 	}
-	s, _, err := care.Read[care.SignIn](d, care.SignInRef(person))
+	s, _, err := care.Read(d, care.SignInKind, person)
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return out, err
 	}
@@ -131,14 +131,14 @@ func (in Asking) leave(d *care.Deed, person care.ID) (Leave, error) {
 
 // whoAsks gives the doctor and the place as the other county reads them.
 func whoAsks(d *care.Deed) (doctor, place string, err error) {
-	s, _, err := care.Read[care.StaffMember](d, care.StaffRef(d.Actor.ID))
+	s, _, err := care.Read(d, care.StaffKind, d.Actor.ID)
 	if errors.Is(err, protocol.ErrNotFound) || err == nil && (s.Suspended || s.Name == "") {
 		return "", "", protocol.Refuse("no-account", "本站尚无您的工作人员资料，外县不会回答。请等线路通了再试")
 	}
 	if err != nil {
 		return "", "", err
 	}
-	o, _, err := care.Read[care.Organisation](d, care.OrganisationRef(s.Organisation))
+	o, _, err := care.Read(d, care.OrganisationKind, s.Organisation)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return s.Name, string(s.Organisation), nil
 	}
@@ -168,8 +168,7 @@ func note() care.Action {
 			return protocol.Refuse("over", "这次就诊已经结束，不再发送").Offer("/away")
 		}
 		a.Note = in.Note
-		_, err = care.Write(d, protocol.Draft{Ref: AskRef(in.Ask)}, &a)
-		return err
+		return care.Put(d, AskKind, in.Ask, &a)
 	})
 }
 
@@ -181,7 +180,7 @@ func (a *Ask) open(r protocol.Reader, who protocol.Actor) bool {
 
 // asked finds a question that somebody may go on with.
 func asked(r protocol.Reader, who protocol.Actor, id care.ID) (Ask, error) {
-	a, _, err := care.Read[Ask](r, AskRef(id))
+	a, _, err := care.Read(r, AskKind, id)
 	if errors.Is(err, protocol.ErrNotFound) || err == nil && !a.open(r, who) {
 		return Ask{}, protocol.Refuse("no-ask", "没有这次查询，或者不是在这里查的").Offer("/away")
 	}

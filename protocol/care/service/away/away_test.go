@@ -67,7 +67,7 @@ func TestSomebodyIsTreatedAwayFromHome(t *testing.T) {
 	if got := state(); got != "时间到了，已经清除" {
 		t.Errorf("the day after: %q", got)
 	}
-	if left := lands.Read[away.Answer](west.County, away.AnswerRef(a.Ask)); left.Name != "" || len(left.Told) > 0 {
+	if left := lands.Read[away.Answer](west.County, away.AnswerKind.Ref(a.Ask)); left.Name != "" || len(left.Told) > 0 {
 		t.Errorf("the county still has %+v", left)
 	}
 }
@@ -78,13 +78,13 @@ func goesHome(t *testing.T, east, west *lands.Land, a *away.Ask) {
 	west.Station.Do(lands.Doctor, "exam.enter", pressure(a.Person, "185"))
 	west.Station.Do(lands.Doctor, "away.note", away.Noting{Ask: a.Ask, Note: "已加用降压药，请三天后复查"})
 	west.Settle()
-	if west.Chores(); west.Has(away.VisitRef(a.Ask)) {
+	if west.Chores(); west.Has(away.VisitKind.Ref(a.Ask)) {
 		t.Error("it is written home while she is still there")
 	}
 	east.Advance(5 * time.Minute)
 	west.Advance(5 * time.Minute)
 	west.Chores()
-	sent := lands.Read[away.Visit](west.County, away.VisitRef(a.Ask))
+	sent := lands.Read[away.Visit](west.County, away.VisitKind.Ref(a.Ask))
 	for range 2 { // the receipt was lost
 		east.County.Do(lands.Host, away.Come, away.Post{Letter: west.Writes("east", away.AboutVisit, &sent)})
 	}
@@ -116,14 +116,14 @@ func TestWhatComesLateGoesHomeWithinTwoHours(t *testing.T) {
 	west.Chores()
 	west.Station.Restore()
 	west.Settle()
-	if west.Has(away.VisitRef(a.Ask)) {
+	if west.Has(away.VisitKind.Ref(a.Ask)) {
 		t.Fatal("it was written home before it came")
 	}
 	for range 2 {
 		west.Advance(59 * time.Minute)
 		west.Chores()
 	}
-	if !west.Has(away.VisitRef(a.Ask)) {
+	if !west.Has(away.VisitKind.Ref(a.Ask)) {
 		t.Error("what came late was never written home")
 	}
 }
@@ -176,8 +176,7 @@ func TestARelativesCardIsNotThePatientsConsent(t *testing.T) {
 	west.Meets(east)
 	granny := west.Register(lands.Granny)
 	west.Plant(func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: care.SignInRef(granny), Subject: granny},
-			&care.SignIn{Holder: granny, Role: care.Resident, Method: care.ByCard, By: "son", At: tx.Now()})
+		_, err := care.Write(tx, care.SignInKind, protocol.Draft{Ref: care.SignInKind.Ref(granny), Subject: granny}, &care.SignIn{Holder: granny, Role: care.Resident, Method: care.ByCard, By: "son", At: tx.Now()})
 		return err
 	})
 	west.Settle()
@@ -276,7 +275,7 @@ func TestOnlyTheCountyThatWasAskedIsBelieved(t *testing.T) {
 		t.Log(what)
 		west.County.Refused(away.Strange, lands.Host, away.Hear, away.Heard{Ask: a.Ask, Letter: letter})
 	}
-	if a := lands.Read[away.Ask](west.County, away.AskRef(a.Ask)); a.State != away.Open {
+	if a := lands.Read[away.Ask](west.County, away.AskKind.Ref(a.Ask)); a.State != away.Open {
 		t.Errorf("the question is %s", a.State)
 	}
 }

@@ -20,7 +20,7 @@ func TestEveryQuestionAndVisitIsOnSomePage(t *testing.T) {
 		west.Advance(time.Minute)
 		west.Station.Do(lands.Doctor, "away.ask", away.Asking{Number: lands.Granny.Number, County: "east", Why: "头晕", Leave: away.ByWord})
 		visit := away.Visit{Ask: care.ID(fmt.Sprint("a", i)), Person: person, County: "east", Came: true, At: west.Now()}
-		west.Station.Seed(away.VisitRef(visit.Ask), person, &visit)
+		west.Station.Seed(away.VisitKind.Ref(visit.Ask), person, &visit)
 	}
 	show := func(q list.Query) away.AskPage {
 		return caretest.Show[away.AskPage](west.Station, lands.Doctor, "away.asking", q)

@@ -29,7 +29,7 @@ func hear() care.Action {
 		Name: Hear, Title: "收到外县答复", Roles: []care.Role{care.System},
 		Purpose: care.ForCare, Lane: protocol.Urgent, Place: care.InCounty,
 	}, func(d *care.Deed, in Heard) error {
-		a, _, err := care.Read[Ask](d, AskRef(in.Ask))
+		a, _, err := care.Read(d, AskKind, in.Ask)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return protocol.Refuse("no-ask", "没有这次查询")
 		}
@@ -38,8 +38,7 @@ func hear() care.Action {
 		}
 		if in.Code != "" {
 			a.Code = in.Code
-			_, err = care.Write(d, protocol.Draft{Ref: AskRef(in.Ask)}, &a)
-			return err
+			return care.Put(d, AskKind, in.Ask, &a)
 		}
 		r, err := replyTo(d, &a, &in.Letter)
 		if err != nil {
@@ -67,10 +66,10 @@ func keep(d *care.Deed, a *Ask, r Reply) error {
 	if r.Code != "" {
 		a.State = Refused
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: AskRef(a.Ask)}, a); err != nil || r.Code != "" {
+	if err := care.Put(d, AskKind, a.Ask, a); err != nil || r.Code != "" {
 		return err
 	}
-	_, err := care.Write(d, protocol.Draft{Ref: AnswerRef(a.Ask), Subject: a.Ask}, &Answer{Reply: r, Until: a.Until, State: "kept"})
+	_, err := care.Write(d, AnswerKind, protocol.Draft{Ref: AnswerKind.Ref(a.Ask), Subject: a.Ask}, &Answer{Reply: r, Until: a.Until, State: "kept"})
 	return err
 }
 
@@ -97,15 +96,14 @@ func forget() care.Action {
 		Name: "away.forget", Title: "清除外县资料", Roles: []care.Role{care.System},
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 	}, func(d *care.Deed, in Which) error {
-		a, _, err := care.Read[Answer](d, AnswerRef(in.Ask))
+		a, _, err := care.Read(d, AnswerKind, in.Ask)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return protocol.Refuse("no-ask", "没有这次查询")
 		}
 		if err != nil || a.State == "gone" || d.Now().Before(a.Until) {
 			return err
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: AnswerRef(in.Ask)}, &Answer{Reply: Reply{Ask: in.Ask}, Until: a.Until, State: "gone"})
-		return err
+		return care.Put(d, AnswerKind, in.Ask, &Answer{Reply: Reply{Ask: in.Ask}, Until: a.Until, State: "gone"})
 	})
 }
 

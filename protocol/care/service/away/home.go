@@ -32,14 +32,14 @@ func tell(roster []care.Service) care.View {
 	return care.Show(care.View{
 		Name: Tell, Roles: []care.Role{care.System}, Purpose: care.ForCare, Place: care.InCounty, Personal: true,
 	}, func(l *care.Look, in Look) (Reply, error) {
-		o, _, err := care.Read[care.Outside](l, protocol.Ref{Kind: care.KindOutside, ID: in.Outside})
+		o, _, err := care.Read(l, care.OutsideKind, in.Outside)
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && !l.Now().Before(o.Until) {
 			return Reply{}, refuse(Stale)
 		}
 		if err != nil {
 			return Reply{}, err
 		}
-		p, _, err := care.Read[care.Person](l, care.ResidentRef(o.Person))
+		p, _, err := care.Read(l, care.ResidentKind, o.Person)
 		if err != nil {
 			return Reply{}, err
 		}
@@ -80,7 +80,7 @@ func chores(roster []care.Service) func(protocol.Reader) ([]care.Request, error)
 			return nil, nil
 		}
 		var out []care.Request
-		over, err := care.All[Answer](r, protocol.Query{Kind: KindAnswer, Index: "state", Match: []string{"kept"}, To: r.Now()})
+		over, err := care.All(r, AnswerKind, AnswersByState.Where("kept").Before(r.Now()))
 		if err != nil {
 			return nil, err
 		}
@@ -88,7 +88,7 @@ func chores(roster []care.Service) func(protocol.Reader) ([]care.Request, error)
 			out = append(out, request("away.forget", &Which{over[i].Ref.ID}))
 		}
 		before := time.Unix(last.Load(), 0)
-		asks, err := care.All[Ask](r, protocol.Query{Kind: KindAsk, Index: "all", From: r.Now().Add(-late)})
+		asks, err := care.All(r, AskKind, AllAsks.Since(r.Now().Add(-late)))
 		for i := 0; i < len(asks) && err == nil; i++ {
 			a, v := &asks[i].Value, (*Visit)(nil)
 			// After the visit little comes any more: each is looked at once an hour.
@@ -126,7 +126,7 @@ func request(name protocol.ActionName, in any) care.Request {
 // key makes a second asking harmless: of the same visit, behind what went before.
 func (v *Visit) key(r protocol.Reader) (string, error) {
 	now, err := protocol.Encode(v)
-	rec, err2 := r.Get(VisitRef(v.Ask))
+	rec, err2 := r.Get(VisitKind.Ref(v.Ask))
 	if errors.Is(err2, protocol.ErrNotFound) {
 		err2 = nil
 	} else if err2 == nil {
@@ -145,7 +145,7 @@ func due(r protocol.Reader, roster []care.Service, a *Ask) (*Visit, error) {
 		return nil, err
 	}
 	v := &Visit{Ask: a.Ask, Person: a.Person, County: a.County, Place: a.Place, Doctor: a.Doctor, At: a.At, Told: told, Note: a.Note}
-	was, _, err := care.Read[Visit](r, VisitRef(a.Ask))
+	was, _, err := care.Read(r, VisitKind, a.Ask)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return v, nil
 	}
@@ -166,7 +166,7 @@ func writeHome(roster []care.Service) care.Action {
 		Name: WriteHome, Title: "把就诊记录送回居民所在县", Roles: []care.Role{care.System},
 		Purpose: care.ForCare, Lane: protocol.Clinical, Place: care.InCounty,
 	}, func(d *care.Deed, in Which) error {
-		a, _, err := care.Read[Ask](d, AskRef(in.Ask))
+		a, _, err := care.Read(d, AskKind, in.Ask)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return protocol.Refuse("no-ask", "没有这次查询")
 		}
@@ -177,7 +177,7 @@ func writeHome(roster []care.Service) care.Action {
 		if err != nil || v == nil {
 			return err
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: VisitRef(in.Ask), Subject: a.Person}, v)
+		_, err = care.Write(d, VisitKind, protocol.Draft{Ref: VisitKind.Ref(in.Ask), Subject: a.Person}, v)
 		return err
 	})
 }
@@ -193,7 +193,7 @@ func come() care.Action {
 		if err != nil {
 			return err
 		}
-		o, _, err := care.Read[care.Outside](d, outsideRef(n.Name, v.Ask))
+		o, _, err := care.Read(d, care.OutsideKind, outsideRef(n.Name, v.Ask).ID)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return refuse(Nobody)
 		}
@@ -201,11 +201,11 @@ func come() care.Action {
 			return err
 		}
 		v.Person, v.County, v.Came, v.Title = o.Person, neighbour.Name(o.County), true, o.Title
-		ref := VisitRef(OutsideID(n.Name, v.Ask))
+		ref := VisitKind.Ref(OutsideID(n.Name, v.Ask))
 		if same, err := there(d, ref, &v); same || err != nil {
 			return err
 		}
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: o.Person}, &v); err != nil {
+		if _, err := care.Write(d, VisitKind, protocol.Draft{Ref: ref, Subject: o.Person}, &v); err != nil {
 			return err
 		}
 		return care.Notify(d, care.Notice{Person: o.Person, About: ref, Reason: "away-visit", Text: "您在外县就诊的记录已经送到本县，村医可以看到。"})

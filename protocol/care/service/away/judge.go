@@ -106,7 +106,7 @@ func judge(roster []care.Service) care.Action {
 		}
 		o := care.Outside{Person: person, County: string(n.Name), Title: n.Title, Place: q.Place, Doctor: q.Doctor, Staff: q.Staff, Why: q.Why,
 			Leave: q.Leave.How, At: d.Now(), Until: q.Until, Count: len(told), Letter: letter}
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: person}, &o); err != nil {
+		if err := care.Put(d, care.OutsideKind, ref.ID, &o); err != nil {
 			return err
 		}
 		if q.Leave.How == ByEmergency {
@@ -148,7 +148,7 @@ func (q *Question) about(d *care.Deed) (care.ID, error) {
 	if err != nil {
 		return "", err
 	}
-	if there, err := care.Exists(d, care.ResidentRef(person)); err != nil {
+	if there, err := care.Exists(d, care.ResidentKind.Ref(person)); err != nil {
 		return "", err
 	} else if !there {
 		return "", refuse(Nobody)
@@ -164,6 +164,5 @@ func (q *Question) about(d *care.Deed) (care.ID, error) {
 func review(d *care.Deed, q *Question, o *care.Outside) error {
 	e := care.Emergency{Person: o.Person, By: care.ID(o.County) + "." + q.Staff, Role: care.Doctor, Why: "other",
 		Words: o.Title + " " + o.Place + " " + q.Doctor + "：" + q.Leave.Words, At: o.At, Until: o.Until, State: "open"}
-	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: care.KindEmergency, ID: d.NewID()}, Subject: o.Person}, &e)
-	return err
+	return care.Put(d, care.EmergencyKind, d.NewID(), &e)
 }

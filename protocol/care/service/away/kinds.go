@@ -178,23 +178,14 @@ const (
 	AboutVisit = "visit" // Visit
 )
 
-// AskRef names a question.
-func AskRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindAsk, ID: id} }
-
-// AnswerRef names what was told to a question.
-func AnswerRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindAnswer, ID: id} }
-
-// VisitRef names what was found on a visit.
-func VisitRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindVisit, ID: id} }
-
 // NeighbourRef names a county.
 func NeighbourRef(n neighbour.Name) protocol.Ref {
-	return protocol.Ref{Kind: KindNeighbour, ID: care.ID(n)}
+	return NeighbourKind.Ref(care.ID(n))
 }
 
 // OutsideID names another county's question here.
 func OutsideID(from neighbour.Name, ask care.ID) care.ID { return care.ID(from) + "." + ask }
 
 func outsideRef(from neighbour.Name, ask care.ID) protocol.Ref {
-	return protocol.Ref{Kind: care.KindOutside, ID: OutsideID(from, ask)}
+	return care.OutsideKind.Ref(OutsideID(from, ask))
 }

@@ -27,7 +27,7 @@ const (
 
 // readNeighbour finds a county; one that nobody introduced has no standing.
 func readNeighbour(r protocol.Reader, name neighbour.Name) (Neighbour, error) {
-	n, _, err := care.Read[Neighbour](r, NeighbourRef(name))
+	n, _, err := care.Read(r, NeighbourKind, NeighbourRef(name).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return Neighbour{}, nil
 	}
@@ -36,7 +36,7 @@ func readNeighbour(r protocol.Reader, name neighbour.Name) (Neighbour, error) {
 
 // Neighbours lists all counties that this one knows, itself among them.
 func Neighbours(r protocol.Reader) ([]Neighbour, error) {
-	found, err := care.All[Neighbour](r, protocol.Query{Kind: KindNeighbour, Index: "all"})
+	found, err := care.All(r, NeighbourKind, AllNeighbours)
 	var out []Neighbour
 	for i := range found {
 		out = append(out, found[i].Value)
@@ -57,7 +57,7 @@ func partners(r protocol.Reader) (out []care.Partner, err error) {
 
 func (n *Neighbour) write(d *care.Deed) error {
 	n.By, n.At = d.Actor.ID, d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: NeighbourRef(n.Name), Scopes: []protocol.Scope{protocol.CatalogueScope}}, n)
+	_, err := care.Write(d, NeighbourKind, protocol.Draft{Ref: NeighbourRef(n.Name), Scopes: []protocol.Scope{protocol.CatalogueScope}}, n)
 	return err
 }
 

@@ -9,7 +9,7 @@ import (
 
 // shares lists what doctors of other counties were told.
 func shares(r protocol.Reader, from, to time.Time) (out []care.Share, err error) {
-	all, err := care.All[care.Outside](r, protocol.Query{Kind: care.KindOutside, Index: "all", From: from, To: to})
+	all, err := care.All(r, care.OutsideKind, care.AllOutsideRecords.Since(from).Before(to))
 	for i := range all {
 		o := &all[i].Value
 		purpose := care.ForCare

@@ -61,7 +61,7 @@ func answerPage() care.View {
 
 // sentHome is how far what was found here has come.
 func sentHome(r protocol.Reader, ask care.ID, to string) (*screen.Receipt, error) {
-	rec, err := r.Get(VisitRef(ask))
+	rec, err := r.Get(VisitKind.Ref(ask))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil, nil
 	}
@@ -127,7 +127,7 @@ func myVisits() care.View {
 
 func visitsOf(l *care.Look, person care.ID) (VisitsPage, error) {
 	out := VisitsPage{None: screen.Empty{Icon: "map-pin", Title: "没有外县的就诊记录", Text: "在互通县就诊的体征和报告可回传本县"}}
-	all, err := care.All[Visit](l, protocol.Query{Kind: KindVisit, Index: "person", Match: []string{string(person)}, Latest: true})
+	all, err := care.All(l, VisitKind, VisitsByPerson.For(person).NewestFirst())
 	for i := range all {
 		v := &all[i].Value
 		if !v.Came {
@@ -147,7 +147,7 @@ func visitTable(l *care.Look, in list.Query) (screen.Table, error) {
 		if !v.Came {
 			return list.Values{}, nil
 		}
-		p, _, err := care.Read[care.Person](l, care.ResidentRef(v.Person))
+		p, _, err := care.Read(l, care.ResidentKind, v.Person)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return list.Values{}, nil // their record is still on its way
 		}
@@ -161,7 +161,7 @@ func visitTable(l *care.Look, in list.Query) (screen.Table, error) {
 		Name: "visits", Title: "本县居民在外县的就诊", Path: "/away", History: true,
 		Empty: "还没有外县送回来的就诊", Hint: "外县医生回传的本县居民就诊结果在此显示",
 		Columns: list.Positional([]string{"时间", "姓名", "地点"}),
-		Rows:    list.Mapped(care.Each[Visit](l, protocol.Query{Kind: KindVisit, Index: "all", Latest: true}), row),
+		Rows:    list.Mapped(care.Each(l, VisitKind, AllVisits.NewestFirst()), row),
 		Person:  (*list.Values).Patient,
 	}.Show(l, in)
 }

@@ -55,7 +55,7 @@ func askPage() care.View {
 func (in *typed) form(l *care.Look) (AskPage, error) {
 	out := AskPage{Hidden: []screen.Hidden{{Name: "next", Value: "/away"}}}
 	if in.Person != "" {
-		p, _, err := care.Read[care.Person](l, care.ResidentRef(in.Person))
+		p, _, err := care.Read(l, care.ResidentKind, in.Person)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return out, err
 		}
@@ -126,7 +126,7 @@ func askTable(l *care.Look, in list.Sampled) (screen.Table, error) {
 		Title: "跨县调阅记录", Empty: "尚未查过", Hint: "调阅资料保留一天，到期自动清除", Path: "/away", History: true,
 		Filters: filters,
 		Columns: columns,
-		Rows:    list.Mapped(care.Each[Ask](l, q), row),
+		Rows:    list.Mapped(care.Each(l, AskKind, q), row),
 		Person:  (*list.Values).Patient,
 	}.Show(l, in.Query)
 }
@@ -136,7 +136,7 @@ func answerTo(r protocol.Reader, a *Ask) (Answer, error) {
 	if !r.Now().Before(a.Until) {
 		return Answer{}, nil
 	}
-	out, _, err := care.Read[Answer](r, AnswerRef(a.Ask))
+	out, _, err := care.Read(r, AnswerKind, a.Ask)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return Answer{}, nil
 	}

@@ -49,7 +49,7 @@ func TestTheTwelveFunctionsAreThereAndThoseThatAreBuiltAreOnline(t *testing.T) {
 	w, _ := newCounty(t)
 	w.County().Run(Initial()...) // again, as after a restore
 	w.County().Look(func(r protocol.Reader) error {
-		found, err := caretest.Collect[care.Item](r, protocol.Query{Kind: care.KindItem, Index: "all"})
+		found, err := caretest.Collect[care.Item](r, care.AllItems)
 		if len(found) != 12 {
 			t.Errorf("%d items", len(found))
 		}
@@ -231,7 +231,7 @@ func TestEveryStationFollowsEveryPlaceThatPeopleBookAt(t *testing.T) {
 	w.Settle()
 	followed := func(s *caretest.Site, site protocol.Site) (out []protocol.Scope) {
 		s.Look(func(r protocol.Reader) error {
-			found, err := caretest.Collect[protocol.Follow](r, protocol.Query{Kind: protocol.KindFollow, Index: "site", Match: []string{string(site)}})
+			found, err := caretest.Collect[protocol.Follow](r, protocol.FollowsBySite.Where(string(site)))
 			for _, f := range found {
 				out = append(out, f.Value.Scope)
 			}

@@ -19,12 +19,11 @@ func follow() care.Action {
 		Name: "catalogue.follow", Title: "村站开始接收机构的排班", Roles: care.Roles(care.System, care.Operator),
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 	}, func(d *care.Deed, in FollowInput) error {
-		ref := protocol.Ref{Kind: protocol.KindFollow, ID: care.ID(in.Site) + ".campus-" + in.Organisation}
+		ref := care.FollowKind.Ref(care.ID(in.Site) + ".campus-" + in.Organisation)
 		if there, err := care.Exists(d, ref); there || err != nil {
 			return err
 		}
-		_, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(in.Site)}},
-			&protocol.Follow{Site: in.Site, Scope: care.CampusScope(in.Organisation)})
+		_, err := care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(in.Site)}}, &protocol.Follow{Site: in.Site, Scope: care.CampusScope(in.Organisation)})
 		return err
 	})
 }
@@ -35,7 +34,7 @@ func introduce() care.Reaction {
 	return care.Reaction{
 		Name: "catalogue-introduce", Place: care.InCounty, On: []protocol.ActionName{"catalogue.organisation"},
 		Do: func(r protocol.Reader, _ protocol.Change) ([]care.Request, error) {
-			all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+			all, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 			if err != nil {
 				return nil, err
 			}
@@ -46,7 +45,7 @@ func introduce() care.Reaction {
 						continue
 					}
 					in := FollowInput{station.Value.Site, place.Ref.ID}
-					there, err := care.Exists(r, protocol.Ref{Kind: protocol.KindFollow, ID: care.ID(in.Site) + ".campus-" + in.Organisation})
+					there, err := care.Exists(r, care.FollowKind.Ref(care.ID(in.Site)+".campus-"+in.Organisation))
 					if err != nil {
 						return nil, err
 					}

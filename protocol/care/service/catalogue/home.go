@@ -37,14 +37,14 @@ func home() care.View {
 			in.Terminal = l.Actor.Terminal
 		}
 		if in.Terminal.Valid() {
-			t, _, err := care.Read[care.Terminal](l, care.TerminalRef(in.Terminal))
+			t, _, err := care.Read(l, care.TerminalKind, in.Terminal)
 			if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 				return out, err
 			}
 			out.Known, out.Terminal = err == nil, t
 		}
 		if out.Known {
-			o, _, err := care.Read[care.Organisation](l, care.OrganisationRef(out.Terminal.Organisation))
+			o, _, err := care.Read(l, care.OrganisationKind, out.Terminal.Organisation)
 			if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 				return out, err
 			}
@@ -56,7 +56,7 @@ func home() care.View {
 		for _, f := range functions {
 			out.Closed[string(f.ID)] = true // until its record says otherwise
 		}
-		found, err := care.All[care.Item](l, protocol.Query{Kind: care.KindItem, Index: "all"})
+		found, err := care.All(l, care.ItemKind, care.AllItems)
 		for _, f := range found {
 			id := string(f.Ref.ID)
 			open, err := care.ItemOpen(l, id)

@@ -55,7 +55,7 @@ func draft() care.Action {
 		Name: "catalogue.draft", Title: "起草服务事项", Roles: operators,
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 	}, func(d *care.Deed, in ItemDraft) error {
-		i, _, err := care.Read[care.Item](d, care.ItemRef(string(in.ID)))
+		i, _, err := care.Read(d, care.ItemKind, care.ItemRef(string(in.ID)).ID)
 		switch {
 		case errors.Is(err, protocol.ErrNotFound):
 			i.Version = 1
@@ -78,7 +78,7 @@ func path(item care.ID) string { return "/catalogue/items/" + string(item) }
 
 func put(d *care.Deed, id care.ID, i care.Item, to care.ItemState, reason string) error {
 	i.State, i.Reason, i.By, i.At = to, strings.TrimSpace(reason), d.Actor.ID, d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: care.ItemRef(string(id)), Scopes: published}, &i)
+	_, err := care.Write(d, care.ItemKind, protocol.Draft{Ref: care.ItemRef(string(id)), Scopes: published}, &i)
 	return err
 }
 
@@ -173,7 +173,7 @@ func item(r protocol.Reader, id care.ID) (care.Item, error) {
 	if !id.Valid() {
 		return care.Item{}, protocol.Refuse("no-such-item", "没有这个服务事项").Offer("/catalogue/items")
 	}
-	i, _, err := care.Read[care.Item](r, care.ItemRef(string(id)))
+	i, _, err := care.Read(r, care.ItemKind, care.ItemRef(string(id)).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("no-such-item", "没有这个服务事项").Offer("/catalogue/items")
 	}

@@ -55,7 +55,7 @@ func setTerminal() care.Action {
 		if err := needOrganisation(d, in.Organisation); err != nil {
 			return err
 		}
-		t, _, err := care.Read[care.Terminal](d, care.TerminalRef(in.ID))
+		t, _, err := care.Read(d, care.TerminalKind, in.ID)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err
 		}
@@ -69,7 +69,7 @@ func needOrganisation(r protocol.Reader, id care.ID) error {
 	if !id.Valid() {
 		return errNoOrganisation()
 	}
-	there, err := care.Exists(r, care.OrganisationRef(id))
+	there, err := care.Exists(r, care.OrganisationKind.Ref(id))
 	if err == nil && !there {
 		err = errNoOrganisation()
 	}
@@ -82,7 +82,7 @@ func errNoOrganisation() error {
 
 // putTerminal: the station that serves a terminal follows it, nobody else.
 func putTerminal(d *care.Deed, id care.ID, t *care.Terminal) error {
-	_, err := care.Write(d, protocol.Draft{Ref: care.TerminalRef(id), Scopes: []protocol.Scope{protocol.SiteScope(t.Site)}}, t)
+	_, err := care.Write(d, care.TerminalKind, protocol.Draft{Ref: care.TerminalKind.Ref(id), Scopes: []protocol.Scope{protocol.SiteScope(t.Site)}}, t)
 	return err
 }
 
@@ -104,7 +104,7 @@ func retire() care.Action {
 }
 
 func terminal(r protocol.Reader, id care.ID) (care.Terminal, error) {
-	t, _, err := care.Read[care.Terminal](r, care.TerminalRef(id))
+	t, _, err := care.Read(r, care.TerminalKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("no-such-terminal", "没有这台终端").Offer("/catalogue/terminals")
 	}
@@ -181,7 +181,7 @@ func (in OrganisationInput) Check() error {
 func setOrganisation() care.Action {
 	return care.Do(step("catalogue.organisation", "登记或修改机构", operators), func(d *care.Deed, in OrganisationInput) error {
 		in.Site = in.site()
-		o, _, err := care.Read[care.Organisation](d, care.OrganisationRef(in.ID))
+		o, _, err := care.Read(d, care.OrganisationKind, in.ID)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err
 		}
@@ -192,7 +192,7 @@ func setOrganisation() care.Action {
 			return protocol.Refuse("site-fixed", "站点编号登记后不能再改").OnField("site")
 		}
 		if in.Site != "" && o.Site == "" {
-			holder, err := care.All[care.Organisation](d, protocol.Query{Kind: care.KindOrganisation, Index: "site", Match: []string{string(in.Site)}})
+			holder, err := care.All(d, care.OrganisationKind, care.OrganisationsBySite.Where(string(in.Site)))
 			if err != nil {
 				return err
 			}
@@ -211,13 +211,13 @@ func setOrganisation() care.Action {
 		if code, err := idnumber.ParseCreditCode(in.Code); err == nil {
 			o.Code = string(code)
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: care.OrganisationRef(in.ID), Scopes: published}, &o)
+		_, err = care.Write(d, care.OrganisationKind, protocol.Draft{Ref: care.OrganisationKind.Ref(in.ID), Scopes: published}, &o)
 		return err
 	})
 }
 
 func organisation(r protocol.Reader, id care.ID) (care.Organisation, error) {
-	o, _, err := care.Read[care.Organisation](r, care.OrganisationRef(id))
+	o, _, err := care.Read(r, care.OrganisationKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("no-such-place", "没有这个机构").Offer("/catalogue/places")
 	}

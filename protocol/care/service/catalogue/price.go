@@ -62,7 +62,7 @@ func setPrice() care.Action {
 			return err
 		}
 		ref := billing.PriceRef(in.Organisation, in.Code)
-		p, _, err := care.Read[billing.Price](d, ref)
+		p, _, err := care.Read(d, billing.PriceKind, ref.ID)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err
 		}
@@ -83,7 +83,7 @@ func setPrice() care.Action {
 			}
 			in.Visit = nobodys
 		}
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: published}, &p); err != nil {
+		if _, err := care.Write(d, billing.PriceKind, protocol.Draft{Ref: ref, Scopes: published}, &p); err != nil {
 			return err
 		}
 		if in.Organisation == billing.CountyList {
@@ -95,16 +95,14 @@ func setPrice() care.Action {
 
 // needCountyPrice refuses to give a price up unless one of the county's takes its place.
 func needCountyPrice(r protocol.Reader, own *billing.Price) error {
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(own.Organisation))
+	o, err := care.ReadOrNone(r, care.OrganisationKind, own.Organisation)
 	if err != nil {
 		return err
 	}
 	if own.Organisation == billing.CountyList || o.IsCampus() {
 		return protocol.Refuse("not-a-station", "只有村卫生站能改用全县的价格").OnField("followsCounty")
 	}
-	county, err := care.All[billing.Price](r, protocol.Query{
-		Kind: billing.KindPrice, Index: "place", Match: []string{string(billing.CountyList)},
-	})
+	county, err := care.All(r, billing.PriceKind, billing.PricesByPlace.For(billing.CountyList))
 	if err != nil {
 		return err
 	}
@@ -138,7 +136,7 @@ const generalVisitFee = "一般诊疗费"
 
 // setCountyVisits takes a new 一般诊疗费 for the visit fee while the county has none, since price lists do not say so.
 func setCountyVisits(d *care.Deed, p *billing.Price, whose string, isNew bool) error {
-	county, err := care.ReadOrNone[billing.CountyVisits](d, billing.CountyVisitsRef)
+	county, err := care.ReadOrNone(d, billing.CountyVisitsKind, billing.CountyVisitsRef.ID)
 	if err != nil {
 		return err
 	}
@@ -148,7 +146,7 @@ func setCountyVisits(d *care.Deed, p *billing.Price, whose string, isNew bool) e
 	if !chargeVisits(&county.Visits, p.Code, whose) {
 		return nil
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: billing.CountyVisitsRef, Scopes: published}, &county)
+	_, err = care.Write(d, billing.CountyVisitsKind, protocol.Draft{Ref: billing.CountyVisitsRef, Scopes: published}, &county)
 	return err
 }
 
@@ -160,7 +158,7 @@ func setOwnVisits(d *care.Deed, p *billing.Price, whose string) error {
 	if !chargeVisits(&o.Visits, p.Code, whose) {
 		return nil
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: care.OrganisationRef(p.Organisation), Scopes: published}, &o)
+	_, err = care.Write(d, care.OrganisationKind, protocol.Draft{Ref: care.OrganisationKind.Ref(p.Organisation), Scopes: published}, &o)
 	return err
 }
 
@@ -192,7 +190,7 @@ func visitsOf(r protocol.Reader, p *billing.Price) (string, error) {
 
 func visitPrices(r protocol.Reader, owner care.ID) ([]care.VisitPrice, error) {
 	if owner == billing.CountyList {
-		county, err := care.ReadOrNone[billing.CountyVisits](r, billing.CountyVisitsRef)
+		county, err := care.ReadOrNone(r, billing.CountyVisitsKind, billing.CountyVisitsRef.ID)
 		return county.Visits, err
 	}
 	o, err := organisation(r, owner)

@@ -21,12 +21,12 @@ const (
 // unstatedItems gives one of each group of like items that state no type, by a key for its field. It leaves out the
 // county hospitals' lists, from which no treatment is ordered.
 func unstatedItems(r protocol.Reader) (map[string]billing.Price, error) {
-	hospitals, err := care.IDs(r, protocol.Query{Kind: care.KindOrganisation, Index: "type", Match: []string{TypeCounty}})
+	hospitals, err := care.IDs(r, care.OrganisationsByType.Where(TypeCounty))
 	if err != nil {
 		return nil, err
 	}
 	items := map[string]billing.Price{}
-	for found, err := range care.Each[billing.Price](r, protocol.Query{Kind: billing.KindPrice, Index: "all"}) {
+	for found, err := range care.Each(r, billing.PriceKind, billing.AllPrices) {
 		if err != nil {
 			return nil, err
 		}
@@ -50,7 +50,7 @@ func readPriceTypes(l *care.Look, _ struct{}) (page PriceTypes, _ error) {
 	if err != nil {
 		return page, err
 	}
-	confirmed, err := care.ReadOrNone[billing.ConfirmedTypes](l, billing.ConfirmedTypesRef)
+	confirmed, err := care.ReadOrNone(l, billing.ConfirmedTypesKind, billing.ConfirmedTypesRef.ID)
 	if err != nil {
 		return page, err
 	}
@@ -98,7 +98,7 @@ func confirmTypes() care.Action {
 		if err != nil {
 			return err
 		}
-		confirmed, err := care.ReadOrNone[billing.ConfirmedTypes](d, billing.ConfirmedTypesRef)
+		confirmed, err := care.ReadOrNone(d, billing.ConfirmedTypesKind, billing.ConfirmedTypesRef.ID)
 		if err != nil {
 			return err
 		}
@@ -116,7 +116,7 @@ func confirmTypes() care.Action {
 				confirmed.Items = append(confirmed.Items, chosen)
 			}
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: billing.ConfirmedTypesRef, Scopes: published}, &confirmed)
+		_, err = care.Write(d, billing.ConfirmedTypesKind, protocol.Draft{Ref: billing.ConfirmedTypesRef, Scopes: published}, &confirmed)
 		return err
 	})
 }

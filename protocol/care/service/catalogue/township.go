@@ -21,7 +21,7 @@ func (in OrganisationInput) setTownship(r protocol.Reader, o *care.Organisation)
 	case in.Type != TypeVillage:
 		return protocol.Refuse("township-needless", "只有卫生站填写所属卫生院").OnField("township")
 	}
-	township, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(in.Township))
+	township, err := care.ReadOrNone(r, care.OrganisationKind, in.Township)
 	if err != nil {
 		return err
 	}
@@ -43,8 +43,8 @@ func (in OrganisationInput) townshipField(r protocol.Reader) (screen.Field, erro
 		Optional: true,
 		Width:    20,
 	}
-	q := protocol.Query{Kind: care.KindOrganisation, Index: "type", Match: []string{TypeTownship}}
-	townships, err := care.All[care.Organisation](r, q)
+	q := care.OrganisationsByType.Where(TypeTownship)
+	townships, err := care.All(r, care.OrganisationKind, q)
 	for _, t := range townships {
 		f.Options = append(f.Options, screen.Option{Value: string(t.Ref.ID), Label: t.Value.Name})
 	}

@@ -27,7 +27,7 @@ func items() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.items", Roles: managers, Purpose: care.ForOperations,
 	}, func(l *care.Look, in list.Query) (List, error) {
-		found, err := care.All[care.Item](l, protocol.Query{Kind: care.KindItem, Index: "all"})
+		found, err := care.All(l, care.ItemKind, care.AllItems)
 		if err != nil {
 			return List{}, err
 		}
@@ -191,7 +191,7 @@ func history(r protocol.Reader, id care.ID) (screen.Table, error) {
 	t := screen.Table{Caption: "变更记录", Columns: []screen.Column{{Label: "时间"}, {Label: "版本号", Numeric: true}, {Label: "状态"}, {Label: "理由"}, {Label: "经手人"}}}
 	for n := len(heads) - 1; n >= 0; n-- {
 		var i care.Item
-		if err := protocol.Decode(heads[n].Value, &i); err != nil {
+		if err := heads[n].Decode(&i); err != nil {
 			return t, err
 		}
 		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{{Text: stamp(&i)}, {Text: strconv.Itoa(i.Version)}, {Mark: stateMark(i.State)},

@@ -36,11 +36,11 @@ func terminals() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.terminals", Roles: care.Roles(care.Doctor, managers), Purpose: care.ForOperations,
 	}, func(l *care.Look, _ struct{}) (Terminals, error) {
-		q := protocol.Query{Kind: care.KindTerminal, Index: "site", Match: []string{string(l.Site())}}
+		q := care.TerminalsBySite.Where(string(l.Site()))
 		if l.Site() == protocol.County {
-			q = protocol.Query{Kind: care.KindTerminal, Index: "all"}
+			q = care.AllTerminals
 		}
-		found, err := care.All[care.Terminal](l, q)
+		found, err := care.All(l, care.TerminalKind, q)
 		out := Terminals{Add: addTo(l, "登记终端", "/catalogue/terminals/new"),
 			None: screen.Empty{Icon: "tv", Title: "暂无终端", Text: "请县里的管理员登记。"}}
 		for _, f := range found {
@@ -85,7 +85,7 @@ func terminalNew() care.View {
 		if in.Site.Valid() && in.ID == "" { // linked from the page of a station that has no terminal yet
 			next = "/stations/" + string(in.Site)
 			id := care.ID(in.Site + "-kiosk")
-			taken, err := care.Exists(l, care.TerminalRef(id))
+			taken, err := care.Exists(l, care.TerminalKind.Ref(id))
 			if err != nil {
 				return FormPage{}, err
 			}
@@ -123,7 +123,7 @@ func terminalPage() care.View {
 }
 
 func (in TerminalInput) form(r protocol.Reader, next string) (Form, error) {
-	orgs, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	orgs, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	places, sites := []screen.Option{{Label: "同所属站点"}}, []screen.Option{{Label: "请选择"}}
 	for _, o := range orgs {
 		places = append(places, screen.Option{Value: string(o.Ref.ID), Label: o.Value.Name})
@@ -134,7 +134,7 @@ func (in TerminalInput) form(r protocol.Reader, next string) (Form, error) {
 	if err != nil {
 		return Form{}, err
 	}
-	items, err := care.All[care.Item](r, protocol.Query{Kind: care.KindItem, Index: "all"})
+	items, err := care.All(r, care.ItemKind, care.AllItems)
 	off := screen.Choices{Name: "disabled", Legend: "这台终端不提供的事项", Many: true}
 	for _, i := range sorted(items) {
 		id := string(i.Ref.ID)
@@ -178,7 +178,7 @@ func organisations() care.View {
 		t, err := list.List[list.Values]{
 			Title: "机构", Empty: "暂无机构", Hint: "请先登记。", Path: "/catalogue/places",
 			Columns: list.Positional([]string{"编号", "名字", "类型", "站点", "统一社会信用代码", "地址", "电话"}),
-			Rows:    list.From(l, protocol.Query{Kind: care.KindOrganisation, Index: "all"}, row),
+			Rows:    list.From(l, care.AllOrganisations, row),
 		}.Show(l, in)
 		return List{t, addTo(l, "登记机构", "/catalogue/places/new")}, err
 	})

@@ -47,7 +47,7 @@ func countUnconfirmed(r protocol.Reader) (count int, _ error) {
 	if err != nil {
 		return 0, err
 	}
-	confirmed, err := care.ReadOrNone[billing.ConfirmedTypes](r, billing.ConfirmedTypesRef)
+	confirmed, err := care.ReadOrNone(r, billing.ConfirmedTypesKind, billing.ConfirmedTypesRef.ID)
 	if err != nil {
 		return 0, err
 	}
@@ -117,7 +117,7 @@ func priceRow(l *care.Look, p *billing.Price, change bool) (list.Values, error) 
 	if p.Organisation == billing.CountyList {
 		return list.Values{Cells: []any{name, list.Word(p.Unit), price, list.Word(billing.CountyListName)}}, nil
 	}
-	o, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(p.Organisation))
+	o, err := care.ReadOrNone(l, care.OrganisationKind, p.Organisation)
 	return list.Values{Cells: []any{name, list.Word(p.Unit), price, o.Name}}, err
 }
 
@@ -125,7 +125,7 @@ func priceRow(l *care.Look, p *billing.Price, change bool) (list.Values, error) 
 // where it has none.
 func findPrices(l *care.Look, in pricesInput) (iter.Seq2[care.Found[billing.Price], error], error) {
 	indexed := func(index string, match ...string) iter.Seq2[care.Found[billing.Price], error] {
-		return care.Each[billing.Price](l, protocol.Query{Kind: billing.KindPrice, Index: index, Match: match})
+		return care.Each(l, billing.PriceKind, protocol.Query{Kind: billing.KindPrice, Index: index, Match: match})
 	}
 	if in.Search != in.Text { // staff search every place's prices, by any part of a name
 		return indexed("all"), nil
@@ -174,7 +174,7 @@ func pricePage() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.price-page", Roles: operators, Purpose: care.ForOperations,
 	}, func(l *care.Look, in Named) (FormPage, error) {
-		p, err := billing.ReadPrice(l, protocol.Ref{Kind: billing.KindPrice, ID: in.ID})
+		p, err := billing.ReadPrice(l, billing.PriceKind.Ref(in.ID))
 		if err == nil && p.Code == "" {
 			err = protocol.Refuse("no-such-price", "没有这项收费").Offer("/catalogue/prices")
 		}
@@ -194,7 +194,7 @@ func pricePage() care.View {
 }
 
 func (in PriceInput) form(r protocol.Reader) (Form, error) {
-	orgs, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	orgs, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	places := []screen.Option{{Label: "请选择"}, {Value: string(billing.CountyList), Label: billing.CountyListName}}
 	for _, o := range orgs {
 		places = append(places, screen.Option{Value: string(o.Ref.ID), Label: o.Value.Name})

@@ -229,7 +229,7 @@ func TestTheYearlyAuditIsAskedForInTime(t *testing.T) {
 	asked := func() (n int) {
 		w.Chores()
 		c.Look(func(r protocol.Reader) error {
-			found, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Supervisor), "open"}})
+			found, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(care.Supervisor), "open"))
 			for _, f := range found {
 				if f.Value.Reason == "compliance" {
 					n++

@@ -29,7 +29,7 @@ func page() care.View {
 	return care.Show(care.View{Name: "compliance.page", Roles: auditors, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in typed) (Page, error) {
 		out := Page{Done: screen.Table{Caption: "审计记录", Columns: []screen.Column{{Label: "完成日期"}, {Label: "审计期间"}, {Label: "审计方"}, {Label: "结论"}},
 			Empty: &screen.Empty{Icon: "inbox", Title: "尚未做过审计"}}}
-		a, err := care.ReadOrNone[Audits](l, auditsRef)
+		a, err := care.ReadOrNone(l, AuditsKind, auditsRef.ID)
 		if err != nil {
 			return out, err
 		}

@@ -61,8 +61,7 @@ func begin() care.Action {
 		if there, err := care.Exists(d, auditsRef); there || err != nil {
 			return err
 		}
-		_, err := care.Write(d, protocol.Draft{Ref: auditsRef}, &Audits{Begun: d.Now()})
-		return err
+		return care.Put(d, AuditsKind, auditsRef.ID, &Audits{Begun: d.Now()})
 	})
 }
 
@@ -103,7 +102,7 @@ func span(first, last string) (from, to time.Time, err error) {
 // file puts down that an audit is done, and ends the reminder.
 func file() care.Action {
 	return care.Do(act("compliance.file", "登记合规审计的结论", care.Supervisor), func(d *care.Deed, in Filing) error {
-		a, err := care.ReadOrNone[Audits](d, auditsRef)
+		a, err := care.ReadOrNone(d, AuditsKind, auditsRef.ID)
 		if err != nil {
 			return err
 		}
@@ -115,8 +114,7 @@ func file() care.Action {
 		}
 		a.Done = append(a.Done, Audit{in.From, in.To, strings.TrimSpace(in.Auditor), strings.TrimSpace(in.Words), d.Actor.ID, d.Now()})
 		a.Done = a.Done[max(0, len(a.Done)-keptAudits):]
-		_, err = care.Write(d, protocol.Draft{Ref: auditsRef}, &a)
-		return err
+		return care.Put(d, AuditsKind, auditsRef.ID, &a)
 	})
 }
 
@@ -127,7 +125,7 @@ func dueTask(at time.Time) care.ID {
 // due reminds the supervisor of the yearly audit.
 func due() care.Action {
 	return care.Do(act("compliance.due", "合规审计到期", care.System), func(d *care.Deed, _ struct{}) error {
-		a, err := care.ReadOrNone[Audits](d, auditsRef)
+		a, err := care.ReadOrNone(d, AuditsKind, auditsRef.ID)
 		if err != nil || !a.soon(d.Now()) {
 			return err
 		}
@@ -146,7 +144,7 @@ func chores(r protocol.Reader) ([]care.Request, error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	a, err := care.ReadOrNone[Audits](r, auditsRef)
+	a, err := care.ReadOrNone(r, AuditsKind, auditsRef.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -26,7 +26,7 @@ func (c Collision) Report(ctx context.Context, s protocol.Store, actor protocol.
 	var told bool
 	var choices []care.ID
 	err := s.View(ctx, func(r protocol.Reader) (err error) {
-		if told, err = care.Exists(r, protocol.Ref{Kind: care.KindTask, ID: c.taskID()}); err != nil {
+		if told, err = care.Exists(r, care.TaskKind.Ref(c.taskID())); err != nil {
 			return err
 		}
 		choices, err = c.obsoleteChoices(r)
@@ -108,7 +108,7 @@ func patientName(r protocol.Reader, id care.ID) (string, error) {
 	if id == "" {
 		return "站点事务", nil
 	}
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(id))
+	p, err := care.ReadOrNone(r, care.ResidentKind, id)
 	return fmt.Sprintf("%s（%s）", cmp.Or(p.Name, string(id)), cmp.Or(p.BirthText(), "出生日期不详")), err
 }
 

@@ -212,7 +212,7 @@ func ask(d *care.Deed, rec *protocol.Record, rule care.Kind) error {
 	t := care.Task{Reason: "conflict", For: rule.Decider, About: rec.Ref, Person: rec.Head().Subject,
 		Words: "同一条记录在两个地方都改过，系统不能替您决定用哪一个。请对照两份内容，选定一份。"}
 	if t.For == care.Doctor && t.Person != "" { // of the village where the person lives
-		p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(t.Person))
+		p, err := care.ReadOrNone(d, care.ResidentKind, t.Person)
 		if err != nil {
 			return err
 		}
@@ -238,7 +238,7 @@ func ask(d *care.Deed, rec *protocol.Record, rule care.Kind) error {
 
 // openChoices lists the open tasks that ask for a choice between a record's heads.
 func openChoices(r protocol.Reader, about protocol.Ref) (out []care.ID, err error) {
-	tasks, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(about.ID)}})
+	tasks, err := care.All(r, care.TaskKind, care.TasksByAbout.For(about.ID))
 	for _, t := range tasks {
 		if t.Value.Reason == "conflict" && t.Value.About == about && t.Value.State == "open" {
 			out = append(out, t.Ref.ID)

@@ -57,22 +57,22 @@ func board() care.Service {
 		func(d *care.Deed, in set) error {
 			draft := protocol.Draft{Ref: protocol.Ref{Kind: in.Kind, ID: in.ID}, Scopes: []protocol.Scope{protocol.CatalogueScope}, Custodian: in.To}
 			if in.Take {
-				_, rec, err := care.Read[value](d, draft.Ref)
+				_, rec, err := care.Read(d, care.As[value](draft.Ref.Kind), draft.Ref.ID)
 				if err != nil {
 					return err
 				}
 				draft.Fence = rec.Custodian().Fence + 1
 			}
-			_, err := care.Write(d, draft, &value{in.N, in.Text})
+			_, err := care.Write(d, care.As[value](draft.Ref.Kind), draft, &value{in.N, in.Text})
 			return err
 		}), care.Do(care.Action{Name: "board.remark", Roles: []care.Role{care.Doctor}, Purpose: care.ForOperations},
 		func(d *care.Deed, in set) error {
-			v, rec, err := care.Read[value](d, protocol.Ref{Kind: in.Kind, ID: in.ID})
+			v, rec, err := care.Read(d, care.As[value](in.Kind), in.ID)
 			if err != nil {
 				return err
 			}
 			v.Text = in.Text
-			_, err = care.Write(d, protocol.Draft{Ref: rec.Ref}, &v)
+			_, err = care.Write(d, care.As[value](rec.Ref.Kind), protocol.Draft{Ref: rec.Ref}, &v)
 			return err
 		})}}
 }
@@ -141,7 +141,7 @@ func TestWithoutARuleAPersonDecidesOverBothValues(t *testing.T) {
 		scheduler := care.Actor{ID: "s01", Role: care.Scheduler}
 		var id care.ID
 		w.County().Look(func(r protocol.Reader) error {
-			tasks, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Scheduler), "open"}})
+			tasks, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(care.Scheduler), "open"))
 			if len(tasks) != 1 {
 				t.Fatalf("%s: %d tasks are open", kind, len(tasks))
 			}
@@ -236,7 +236,7 @@ func TestAnEditOfAnotherFieldDecidesNoContest(t *testing.T) {
 		t.Errorf("the county holds %+v, want both numbers", got)
 	}
 	w.County().Look(func(r protocol.Reader) error {
-		n, err := care.Tally(r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{"x"}})
+		n, err := care.Tally(r, care.TasksByAbout.Where("x"))
 		if n != 1 {
 			t.Errorf("%d tasks ask for the one decision", n)
 		}
@@ -256,7 +256,7 @@ func TestNoEditDecidesAConflictOfAWholeRecord(t *testing.T) {
 
 func openChoice(t *testing.T, s *caretest.Site) (id care.ID) {
 	s.Look(func(r protocol.Reader) error {
-		open, err := care.All[care.Task](r, care.OpenTasksOf(care.Scheduler, ""))
+		open, err := care.All(r, care.TaskKind, care.OpenTasksOf(care.Scheduler, ""))
 		if len(open) > 1 {
 			t.Errorf("%d tasks ask for one decision", len(open))
 		}

@@ -58,8 +58,8 @@ func decide() care.Action {
 		Name: "conflict.decide", Title: "选定一份内容", Roles: deciders,
 		Purpose: care.ForOperations, Lane: protocol.Clinical, Place: care.Everywhere,
 	}, func(d *care.Deed, in Decision) error {
-		ref := protocol.Ref{Kind: care.KindTask, ID: in.Task}
-		task, _, err := care.Read[care.Task](d, ref)
+		ref := care.TaskKind.Ref(in.Task)
+		task, _, err := care.Read(d, care.TaskKind, ref.ID)
 		if err != nil {
 			return err
 		}

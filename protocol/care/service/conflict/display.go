@@ -45,7 +45,7 @@ func display(r protocol.Reader, f care.Said) string {
 	case leaf == "site" || leaf == "home":
 		return care.SiteLabel(r, protocol.Site(f.Text))
 	case leaf == "place" || leaf == "org" || leaf == "organisation":
-		o, _ := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(care.ID(f.Text)))
+		o, _ := care.ReadOrNone(r, care.OrganisationKind, care.ID(f.Text))
 		return cmp.Or(o.Name, f.Text)
 	case leaf == "medicine":
 		m, _, _ := chart.FindMedicine(r, care.ID(f.Text))

@@ -54,8 +54,8 @@ func reportFork() care.Action {
 }
 
 func openForkTask(d *care.Deed, role care.Role, site protocol.Site, words string, scopes ...protocol.Scope) error {
-	q := protocol.Query{Kind: care.KindTask, Index: "site", Match: []string{string(role), string(site), "open"}}
-	open, err := care.All[care.Task](d, q)
+	q := care.TasksBySite.Where(string(role), string(site), "open")
+	open, err := care.All(d, care.TaskKind, q)
 	if err != nil {
 		return err
 	}
@@ -69,8 +69,8 @@ func openForkTask(d *care.Deed, role care.Role, site protocol.Site, words string
 
 // UncheckedForks lists the stations whose fork the security officer has not checked yet.
 func UncheckedForks(r protocol.Reader) (sites []protocol.Site, err error) {
-	q := protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Security), "open"}}
-	open, err := care.All[care.Task](r, q)
+	q := care.TasksByFor.Where(string(care.Security), "open")
+	open, err := care.All(r, care.TaskKind, q)
 	for _, t := range open {
 		if t.Value.Reason == reasonFork {
 			sites = append(sites, t.Value.Site)

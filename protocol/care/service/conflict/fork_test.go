@@ -22,7 +22,7 @@ func TestAForkOpensOneTaskForTheSecurityOfficer(t *testing.T) {
 		a.Do(care.Machine("store"), action, struct{}{})
 		w.Settle()
 		w.County().Look(func(r protocol.Reader) error {
-			q := protocol.Query{Kind: care.KindTask, Index: "site", Match: []string{string(care.Security), "v01", "open"}}
+			q := care.TasksBySite.Where(string(care.Security), "v01", "open")
 			tasks, err := caretest.Collect[care.Task](r, q)
 			for _, task := range tasks {
 				paths = append(paths, task.Value.Path)
@@ -53,8 +53,8 @@ func TestAForkOpensOneTaskForTheSecurityOfficer(t *testing.T) {
 		}
 	}
 	a.Look(func(r protocol.Reader) error {
-		q := protocol.Query{Kind: care.KindTask, Index: "site", Match: []string{string(care.Doctor), "v01", "open"}}
-		tasks, err := care.All[care.Task](r, q)
+		q := care.TasksBySite.Where(string(care.Doctor), "v01", "open")
+		tasks, err := care.All(r, care.TaskKind, q)
 		if len(tasks) != 1 {
 			t.Errorf("the station has %d tasks for its doctor, want one", len(tasks))
 		}

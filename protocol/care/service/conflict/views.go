@@ -46,7 +46,7 @@ type oneInput struct {
 func one() care.View {
 	return care.Show(care.View{Name: "conflict.one", Reads: 5, Roles: deciders, Purpose: care.ForOperations, Personal: true},
 		func(l *care.Look, in oneInput) (OnePage, error) {
-			task, _, err := care.Read[care.Task](l, protocol.Ref{Kind: care.KindTask, ID: in.ID})
+			task, _, err := care.Read(l, care.TaskKind, in.ID)
 			if err == nil {
 				err = mayDecide(l, l.Actor, &task)
 			}
@@ -81,7 +81,7 @@ func nameOf(l *care.Look, person care.ID) (string, error) {
 	if field, _ := care.FieldOf(care.KindResident, "name"); person == "" || field.Level > care.Clearance(l.Actor.Role) {
 		return "", nil
 	}
-	p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(person))
+	p, err := care.ReadOrNone(l, care.ResidentKind, person)
 	return p.Name, err
 }
 

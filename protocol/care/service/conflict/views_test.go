@@ -10,7 +10,7 @@ import (
 )
 
 func TestIDNumbersAreComparedWholeAndShownMasked(t *testing.T) {
-	rec := protocol.Record{Ref: care.ResidentRef("p"), Heads: make([]protocol.Head, 2)}
+	rec := protocol.Record{Ref: care.ResidentKind.Ref("p"), Heads: make([]protocol.Head, 2)}
 	for i, number := range []string{"990101195203091225", "990101195303091225"} {
 		rec.Heads[i].Value = protocol.Value(`{"document":{"number":"` + number + `"}}`)
 	}

@@ -75,7 +75,7 @@ func handOverAction() care.Action {
 		if err != nil {
 			return err
 		}
-		if noted, err := care.Exists(d, chart.VisitRef(c.ID)); noted || err != nil {
+		if noted, err := care.Exists(d, chart.VisitNoteKind.Ref(c.ID)); noted || err != nil {
 			return cmp.Or(err, error(protocol.Refuse("note-written", "您已经写了病历，请自己结束这次问诊")))
 		}
 		if !c.Signed.IsZero() {

@@ -20,7 +20,7 @@ const concludeWithin = 14 * 24 * time.Hour
 
 // expireCase closes an overdue case. One with a visit note was served, and waits for its doctor.
 func expireCase(d *care.Deed, c *consultation.Case) error {
-	noted, err := care.Exists(d, chart.VisitRef(c.ID))
+	noted, err := care.Exists(d, chart.VisitNoteKind.Ref(c.ID))
 	if err != nil {
 		return err
 	}
@@ -39,7 +39,7 @@ func deadlineOf(c *consultation.Case, now time.Time) time.Time {
 // It is idempotent.
 func advanceAction() care.Action {
 	return care.Do(careAction("consult.advance", "更新问诊状态", care.InCounty, system), func(d *care.Deed, in ByCase) error {
-		stored, err := care.ReadOrNone[consultation.Case](d, consultation.Ref(in.Case))
+		stored, err := care.ReadOrNone(d, consultation.CaseKind, in.Case)
 		if err != nil || stored.ID == "" || stored.State == consultation.Closed {
 			return err
 		}
@@ -100,12 +100,12 @@ func followChanges(r protocol.Reader, change protocol.Change) (out []care.Reques
 func trigger(r protocol.Reader, w *protocol.Write) (about protocol.Ref, err error) {
 	switch {
 	case w.Ref.Kind == consultation.KindStop, w.Ref.Kind == consultation.KindCase && len(w.Parents) == 0:
-		about = consultation.Ref(w.Ref.ID)
+		about = consultation.CaseKind.Ref(w.Ref.ID)
 	case w.Ref.Kind == billing.KindOrder:
 		about = care.OrderSource(w.Ref.ID)
 	case w.Ref.Kind == billing.KindPayment:
 		var p billing.Payment
-		if p, err = care.ReadOrNone[billing.Payment](r, w.Ref); p.State == billing.PaymentPaid {
+		if p, err = care.ReadOrNone(r, billing.PaymentKind, w.Ref.ID); p.State == billing.PaymentPaid {
 			about = care.OrderSource(p.Order)
 		}
 	}
@@ -116,7 +116,7 @@ func overdueCases(r protocol.Reader) (out []care.Request, err error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	for rec, err := range care.Every(r, protocol.Query{Kind: consultation.KindCase, Index: "due", To: r.Now(), Shut: true}) {
+	for rec, err := range care.Every(r, consultation.CasesByDue.Before(r.Now()).Unopened()) {
 		if err != nil {
 			return nil, err
 		}

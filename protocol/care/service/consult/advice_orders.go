@@ -61,7 +61,7 @@ func medicinesInUse(r protocol.Reader, person care.ID) (summary.Summary, error) 
 }
 
 func ordersFormOf(r protocol.Reader, c *consultation.Case, prefix string) (*ordersForm, error) {
-	patient, err := care.ReadOrNone[care.Person](r, care.ResidentRef(c.Person))
+	patient, err := care.ReadOrNone(r, care.ResidentKind, c.Person)
 	if err != nil {
 		return nil, err
 	}
@@ -177,7 +177,7 @@ func writeAdvice(d *care.Deed, c *consultation.Case, records Chart, in closeInpu
 	if err := writeNote(d, c, records, in.NoteText); err != nil {
 		return err
 	}
-	return fileOrders(d, c, chart.VisitRef(c.ID), stops, in.Station)
+	return fileOrders(d, c, chart.VisitNoteKind.Ref(c.ID), stops, in.Station)
 }
 
 // terminateCase ends a case for care in person. It has no note, so its orders go into the reason that the patient reads.
@@ -201,10 +201,10 @@ func terminateCase(d *care.Deed, c *consultation.Case, in terminateInput) error 
 	if err := finishCase(d, c, consultation.Referred, in.Text); err != nil {
 		return err
 	}
-	if err := fileOrders(d, c, consultation.Ref(c.ID), stops, in.Orders.Station); err != nil {
+	if err := fileOrders(d, c, consultation.CaseKind.Ref(c.ID), stops, in.Orders.Station); err != nil {
 		return err
 	}
-	return tellOfEarlierDecisions(d, c, consultation.Ref(c.ID))
+	return tellOfEarlierDecisions(d, c, consultation.CaseKind.Ref(c.ID))
 }
 
 // fileOrders takes as source the record that words them: the note, or the case.
@@ -263,7 +263,7 @@ var adviceTask = care.TaskType{
 
 // tellHomeStation opens at most one task for a case.
 func tellHomeStation(d *care.Deed, c *consultation.Case, source protocol.Ref, words string) error {
-	patient, err := care.ReadOrNone[care.Person](d, care.ResidentRef(c.Person))
+	patient, err := care.ReadOrNone(d, care.ResidentKind, c.Person)
 	if err != nil {
 		return err
 	}
@@ -286,8 +286,8 @@ func tellHomeStation(d *care.Deed, c *consultation.Case, source protocol.Ref, wo
 
 // adviceResult waits for a later visit at the task's station.
 func adviceResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(t.Person)}, From: t.Opened}
-	visits, err := care.All[chart.Note](r, q)
+	q := chart.VisitNotesByPerson.For(t.Person).Since(t.Opened)
+	visits, err := care.All(r, chart.VisitNoteKind, q)
 	if err != nil {
 		return "", err
 	}

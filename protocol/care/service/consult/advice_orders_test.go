@@ -19,7 +19,7 @@ const stopAdvice = "阿奇霉素先停掉，不要再吃了。氨溴索接着吃
 func (f *fixture) onTwoMedicines() care.ID {
 	f.certify(doctor)
 	for id, name := range map[care.ID]string{"t1": "阿奇霉素片", "t2": "盐酸氨溴索片"} {
-		f.station.Seed(chart.MedicationStatementRef(id), patient.ID, &chart.MedicationStatement{
+		f.station.Seed(chart.MedicationStatementKind.Ref(id), patient.ID, &chart.MedicationStatement{
 			Person: patient.ID, Name: name, Amount: "1 片", From: "2020-01-01", Until: "2099-01-01", At: f.Now(), By: villageDoctor.ID,
 		})
 	}
@@ -80,7 +80,7 @@ func TestAStopInAConsultationReachesTheListAndTheVillageDoctor(t *testing.T) {
 	in["medicines"] = "stop"
 	f.do(f.county, doctor, "consult.close", in)
 
-	f.expectSigned(chart.VisitRef(id))
+	f.expectSigned(chart.VisitNoteKind.Ref(id))
 	f.expectTaken("盐酸氨溴索片")
 	f.expectStationTasks(id, 1)
 	if got, want := f.adviceAtNextVisit(), stopAdvice+"\n【用药】停用阿奇霉素片。"; got != want {

@@ -16,7 +16,7 @@ const alarmPeriod = 24 * time.Hour // for which an unhandled alarm blocks new ca
 // raiseAlarm calls the village doctor where the patient is or lives, or else the county's doctors.
 func raiseAlarm(d *care.Deed, c *consultation.Case, flag, text string) error {
 	task := care.Task{
-		Reason: care.AlarmReason, About: consultation.Ref(c.ID), Person: c.Person,
+		Reason: care.AlarmReason, About: consultation.CaseKind.Ref(c.ID), Person: c.Person,
 		Words: "网上问诊提示可能有急症，请马上联系本人并记录处理结果。", Path: "/consult/alarm/" + string(c.ID),
 	}
 	return task.RaiseAlarm(d, d.NewID(), flag, text)
@@ -36,12 +36,12 @@ func alarmsOf(r protocol.Reader, c *consultation.Case) (out []care.Found[care.Ta
 	if err != nil || len(open) == 0 {
 		return nil, err
 	}
-	raised, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(c.ID)}})
+	raised, err := care.All(r, care.TaskKind, care.TasksByAbout.For(c.ID))
 	for _, t := range open {
 		joinedIt := func(own care.Found[care.Task]) bool {
 			return own.Value.Joined() && !own.Value.Opened.Before(t.Value.Opened)
 		}
-		if t.Value.About == consultation.Ref(c.ID) || isJoint(t) && slices.ContainsFunc(raised, joinedIt) {
+		if t.Value.About == consultation.CaseKind.Ref(c.ID) || isJoint(t) && slices.ContainsFunc(raised, joinedIt) {
 			out = append(out, t)
 		}
 	}

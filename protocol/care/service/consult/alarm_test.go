@@ -17,8 +17,8 @@ const chestPain = "胸口痛，喘不上气"
 // urgent lists a site's open tasks about the patient that are urgent or ask to settle a conflict.
 func (f *fixture) urgent(at *caretest.Site) (out []care.Found[care.Task]) {
 	at.Look(func(r protocol.Reader) error {
-		q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(patient.ID), "open"}}
-		tasks, err := care.All[care.Task](r, q)
+		q := care.TasksByPerson.Where(string(patient.ID), "open")
+		tasks, err := care.All(r, care.TaskKind, q)
 		for _, t := range tasks {
 			if t.Value.Now || t.Value.Reason == "conflict" {
 				out = append(out, t)

@@ -39,7 +39,7 @@ func allergiesInEntry(w *protocol.Write) []summary.Statement {
 
 // conversationsOf gives the messages of each of a person's cases, in order.
 func conversationsOf(r protocol.Reader, person care.ID) (map[care.ID][]care.Found[Entry], error) {
-	found, err := care.RecordsOf[Entry](r, KindEntry, person)
+	found, err := care.RecordsOf(r, EntryKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +125,7 @@ func patientsAllergies(r protocol.Reader, messages []care.Found[Entry]) ([]summa
 	if other {
 		return nil, nil
 	}
-	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(first.Case))
+	note, err := care.ReadOrNone(r, chart.VisitNoteKind, first.Case)
 	if err != nil {
 		return nil, err
 	}
@@ -152,23 +152,23 @@ func settledBy(history string, s *summary.Statement) bool {
 // opensCaseOfAnother reports whether the case of a first message was withdrawn, or may be about somebody else. The
 // complaint decides while nobody has said who is ill, as in an emergency, which is not asked.
 func (e *Entry) opensCaseOfAnother(r protocol.Reader) (bool, error) {
-	withdrawn, err := care.Retracted(r, consultation.Ref(e.Case))
+	withdrawn, err := care.Retracted(r, consultation.CaseKind.Ref(e.Case))
 	if err != nil {
 		return false, err
 	}
-	present, err := care.Exists(r, consultation.Ref(e.Case)) // a withdrawal hides it beforehand, to ask about what would be lost
+	present, err := care.Exists(r, consultation.CaseKind.Ref(e.Case)) // a withdrawal hides it beforehand, to ask about what would be lost
 	if err != nil {
 		return false, err
 	}
 	if withdrawn || !present {
 		return true, nil
 	}
-	screenings, err := care.RecordsOf[screening.Screening](r, screening.KindScreening, e.Person)
+	screenings, err := care.RecordsOf(r, screening.ScreeningKind, e.Person)
 	if err != nil {
 		return false, err
 	}
 	for i := range screenings {
-		if s := &screenings[i].Value; s.About == consultation.Ref(e.Case) && slices.ContainsFunc(s.Complaint.Answers, saysWho) {
+		if s := &screenings[i].Value; s.About == consultation.CaseKind.Ref(e.Case) && slices.ContainsFunc(s.Complaint.Answers, saysWho) {
 			return s.Complaint.AboutAnother(r, e.Person, s.At)
 		}
 	}

@@ -127,7 +127,7 @@ func unsettledDoubts(r protocol.Reader, messages []care.Found[Entry]) (out []cha
 	if other {
 		return nil, nil
 	}
-	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(messages[0].Value.Case))
+	note, err := care.ReadOrNone(r, chart.VisitNoteKind, messages[0].Value.Case)
 	if err != nil {
 		return nil, err
 	}

@@ -14,7 +14,7 @@ func caseFee(r protocol.Reader, hospital care.ID, t consultation.Type, mode cons
 		return "", 0, err
 	}
 	for _, code := range []string{base + "-" + string(mode), base} {
-		p, err := care.ReadOrNone[billing.Price](r, billing.PriceRef(hospital, code))
+		p, err := care.ReadOrNone(r, billing.PriceKind, billing.PriceRef(hospital, code).ID)
 		if err != nil || p.Code != "" && !p.Stopped {
 			return p.Code, p.Fen, err
 		}
@@ -24,7 +24,7 @@ func caseFee(r protocol.Reader, hospital care.ID, t consultation.Type, mode cons
 
 // caseCharge ignores a Stop: only the county knows whether it came before the doctor finished, and so owes a refund.
 func caseCharge(r protocol.Reader, id care.ID) (billing.Charge, error) {
-	c, _, err := care.Read[consultation.Case](r, consultation.Ref(id))
+	c, _, err := care.Read(r, consultation.CaseKind, id)
 	if err != nil {
 		return billing.Charge{}, err
 	}
@@ -32,9 +32,9 @@ func caseCharge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 	if c.By != c.Person && !rulesOf(&c).StaffOnly {
 		errand = care.ErrandConsult
 	}
-	stopped, err := care.Exists(r, consultation.StopRef(id))
+	stopped, err := care.Exists(r, consultation.StopKind.Ref(id))
 	return billing.Charge{
-		About:     consultation.Ref(id),
+		About:     consultation.CaseKind.Ref(id),
 		Person:    c.Person,
 		Payee:     c.Organisation,
 		Title:     "网上诊查费",

@@ -17,9 +17,9 @@ import (
 // voidCash has the village doctor take back the cash entry of a question.
 func (f *fixture) voidCash(id care.ID) {
 	f.t.Helper()
-	in := payment.CashBack{Order: care.OrderID(consultation.Ref(id)), Shown: questionFee, Void: true}
+	in := payment.CashBack{Order: care.OrderID(consultation.CaseKind.Ref(id)), Shown: questionFee, Void: true}
 	f.station.Look(func(r protocol.Reader) error {
-		v, err := billing.ReadInvoice(r, billing.Charge{About: consultation.Ref(id)})
+		v, err := billing.ReadInvoice(r, billing.Charge{About: consultation.CaseKind.Ref(id)})
 		if err == nil {
 			in.Payment = v.Payments[0].Number
 		}
@@ -46,8 +46,8 @@ func TestCompletedCaseWithVoidedCashStaysDue(t *testing.T) {
 	listed := func(want string) {
 		t.Helper()
 		f.county.Look(func(r protocol.Reader) error {
-			number := billing.PaymentNumber(r, "", care.OrderID(consultation.Ref(id)))
-			d, err := care.ReadOrNone[payment.Difference](r, payment.DifferenceRef(payment.Underpaid, number))
+			number := billing.PaymentNumber(r, "", care.OrderID(consultation.CaseKind.Ref(id)))
+			d, err := care.ReadOrNone(r, payment.DifferenceKind, payment.DifferenceRef(payment.Underpaid, number).ID)
 			if d.State != want {
 				t.Errorf("the underpayment is %q, want %q", d.State, want)
 			}
@@ -73,7 +73,7 @@ func TestOnlyAFullRefundCancelsAQueuedCase(t *testing.T) {
 	for amount, want := range map[string]consultation.Outcome{"8": consultation.Cancelled, "3": consultation.Expired} {
 		f, finance := setUp(t), caretest.Staff("f1", care.Finance)
 		id := f.pay(f.ask(nil))
-		order := care.OrderID(consultation.Ref(id))
+		order := care.OrderID(consultation.CaseKind.Ref(id))
 		if page := caretest.Show[payment.OrderPage](f.county, finance, "payment.order", form{"order": order}); page.RefundNote == "" {
 			t.Error("the refund form does not say what becomes of the case")
 		}
@@ -95,7 +95,7 @@ func TestOnlyAFullRefundCancelsAQueuedCase(t *testing.T) {
 func (f *fixture) invoice(id care.ID) (v *billing.Invoice) {
 	f.t.Helper()
 	f.county.Look(func(r protocol.Reader) (err error) {
-		v, err = payment.BooksOf(roster.Services()).Invoice(r, care.OrderID(consultation.Ref(id)))
+		v, err = payment.BooksOf(roster.Services()).Invoice(r, care.OrderID(consultation.CaseKind.Ref(id)))
 		return err
 	})
 	return v
@@ -104,12 +104,12 @@ func (f *fixture) invoice(id care.ID) (v *billing.Invoice) {
 func TestFeeOfAWithdrawnCompletedCaseGoesToFinance(t *testing.T) {
 	f := setUp(t)
 	id := f.active()
-	order := care.OrderID(consultation.Ref(id))
+	order := care.OrderID(consultation.CaseKind.Ref(id))
 	listed := func(want string) {
 		t.Helper()
 		f.county.Look(func(r protocol.Reader) error {
 			at := payment.DifferenceRef(payment.WithdrawnPaid, billing.PaymentNumber(r, "", order))
-			d, err := care.ReadOrNone[payment.Difference](r, at)
+			d, err := care.ReadOrNone(r, payment.DifferenceKind, at.ID)
 			if d.State != want {
 				t.Errorf("the difference is %q, want %q", d.State, want)
 			}

@@ -22,7 +22,7 @@ const (
 )
 
 var CallReviewKind = care.Declare[care.Reason](KindCallReview, protocol.ClassHealth, protocol.RetainClinical,
-	care.Kind{Decider: care.Supervisor})
+	care.Kind{Subject: "person", Decider: care.Supervisor})
 
 // What the media relay and the web hosts use.
 const (
@@ -54,8 +54,6 @@ var (
 		care.Kind{Decider: care.Supervisor})
 	CallConsentsByCase = CallConsentKind.Index(protocol.Index{Name: "case", Fields: []string{"case"}, Time: "at"})
 )
-
-func callConsentRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindCallConsent, ID: id} }
 
 func callPart() care.Service {
 	const channels = "kiosk,desk,portal"
@@ -114,7 +112,7 @@ func callJoinAction() care.Action {
 			return err
 		}
 		consent := CallConsent{Case: c.ID, By: d.Actor.ID, Role: d.Actor.Role, Mode: in.Mode, Terms: callTermsVersion, At: d.Now()}
-		if _, err := care.Write(d, protocol.Draft{Ref: callConsentRef(d.NewID()), Subject: c.Person}, &consent); err != nil {
+		if _, err := care.Write(d, CallConsentKind, protocol.Draft{Ref: CallConsentKind.Ref(d.NewID()), Subject: c.Person}, &consent); err != nil {
 			return err
 		}
 		if err := postEntry(d, c, Entry{Event: true, Label: "已同意录制，请求通话"}); err != nil || d.Actor.ID != c.Doctor {
@@ -129,7 +127,7 @@ func checkCallConsent(d *care.Deed, c *consultation.Case, agreed bool) error {
 	if !agreed {
 		return protocol.Refuse("recording-not-agreed", "同意录制以后才能通话，也可以改发消息").Offer(c.Path())
 	}
-	earlier, err := care.All[CallConsent](d, c.PartsQuery(KindCallConsent))
+	earlier, err := care.All(d, CallConsentKind, c.PartsQuery(KindCallConsent))
 	joins := 0
 	for _, e := range earlier {
 		if e.Value.By == d.Actor.ID {
@@ -179,7 +177,7 @@ type CallAdmission struct {
 
 // callAdmission checks that the viewer's consent still lets them take part.
 func callAdmission(l *care.Look, id care.ID) (none CallAdmission, err error) {
-	consent, record, err := care.Read[CallConsent](l, callConsentRef(id))
+	consent, record, err := care.Read(l, CallConsentKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return none, nil
 	}
@@ -200,7 +198,7 @@ func callAdmission(l *care.Look, id care.ID) (none CallAdmission, err error) {
 	if l.Now().Sub(consent.At) > callValidity {
 		return none, protocol.Refuse("call-expired", "通话时间已到，请重新进入").Offer(c.Path())
 	}
-	staff, err := care.ReadOrNone[care.StaffMember](l, care.StaffRef(consent.By))
+	staff, err := care.ReadOrNone(l, care.StaffKind, consent.By)
 	return CallAdmission{Case: c.ID, Site: site, Name: staff.Name, Video: consent.Mode == consultation.ByVideo}, err
 }
 
@@ -257,7 +255,7 @@ func (row *CaseRow) markCalling(l *care.Look) error {
 	}
 	q := row.PartsQuery(KindCallConsent)
 	q.From = l.Now().Add(-callWait)
-	recent, err := care.All[CallConsent](l, q)
+	recent, err := care.All(l, CallConsentKind, q)
 	own := func(f care.Found[CallConsent]) bool { return f.Value.By == l.Actor.ID }
 	if len(recent) > 0 && !slices.ContainsFunc(recent, own) {
 		row.Status = screen.Mark{Kind: screen.Warn, Text: "对方刚刚请求了通话"}

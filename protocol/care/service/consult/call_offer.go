@@ -31,7 +31,7 @@ var callSettingsKind = care.Declare[CallSettings](kindCallSettings, protocol.Cla
 
 // callsOffered reports whether the county has published that it relays calls.
 func callsOffered(r protocol.Reader) (bool, error) {
-	s, err := care.ReadOrNone[CallSettings](r, callSettingsRef)
+	s, err := care.ReadOrNone(r, callSettingsKind, callSettingsRef.ID)
 	return s.Relay, err
 }
 
@@ -39,12 +39,12 @@ func callOfferAction() care.Action {
 	a := careAction(OfferCalls, "公布通话是否开通", care.InCounty, system)
 	a.Purpose, a.Lane = care.ForOperations, protocol.Administrative
 	return care.Do(a, func(d *care.Deed, in CallOffer) error {
-		s, err := care.ReadOrNone[CallSettings](d, callSettingsRef)
+		s, err := care.ReadOrNone(d, callSettingsKind, callSettingsRef.ID)
 		if err != nil || s.Relay == in.Relay {
 			return err
 		}
 		s.Relay = in.Relay
-		_, err = care.Write(d, protocol.Draft{Ref: callSettingsRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &s)
+		_, err = care.Write(d, callSettingsKind, protocol.Draft{Ref: callSettingsRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &s)
 		return err
 	})
 }

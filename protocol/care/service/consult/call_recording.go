@@ -62,12 +62,10 @@ func (s *CallSegment) ID() care.ID {
 	return s.Call + care.ID("."+strconv.Itoa(s.Stream)+"."+strconv.Itoa(s.Seq))
 }
 
-func callRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindCall, ID: id} }
-
 // callSegmentAction accepts a closed case too: the last segment is filed after the call has ended.
 func callSegmentAction() care.Action {
 	return care.Do(careAction(SaveSegment, "保存通话录制片段", care.InCounty, system), func(d *care.Deed, in CallSegment) error {
-		consent, err := care.ReadOrNone[CallConsent](d, callConsentRef(in.Consent))
+		consent, err := care.ReadOrNone(d, CallConsentKind, in.Consent)
 		if err := cmp.Or(err, in.Blob.Check("blob")); err != nil {
 			return err
 		}
@@ -75,12 +73,12 @@ func callSegmentAction() care.Action {
 		if err != nil {
 			return err
 		}
-		ref := protocol.Ref{Kind: KindCallSegment, ID: in.ID()}
+		ref := CallSegmentKind.Ref(in.ID())
 		if filed, err := care.Exists(d, ref); filed || err != nil {
 			return err
 		}
 		in.At = d.Now()
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: c.Person}, &in); err != nil {
+		if _, err := care.Write(d, CallSegmentKind, protocol.Draft{Ref: ref, Subject: c.Person}, &in); err != nil {
 			return err
 		}
 		if c.State == consultation.Active { // recording needs two parties, so the doctor's stream is a reply
@@ -90,11 +88,11 @@ func callSegmentAction() care.Action {
 				return err
 			}
 		}
-		if known, err := care.Exists(d, callRef(in.Call)); known || err != nil {
+		if known, err := care.Exists(d, CallKind.Ref(in.Call)); known || err != nil {
 			return err
 		}
 		call := Call{Case: c.ID, At: in.Start}
-		if _, err := care.Write(d, protocol.Draft{Ref: callRef(in.Call), Subject: c.Person}, &call); err != nil {
+		if _, err := care.Write(d, CallKind, protocol.Draft{Ref: CallKind.Ref(in.Call), Subject: c.Person}, &call); err != nil {
 			return err
 		}
 		return postEntry(d, c, Entry{Event: true, Label: "通话录音录像", Path: "/consult/recording/" + string(in.Call)})
@@ -110,8 +108,8 @@ type RecordedBlob struct {
 
 // RecordedBlobs lists a batch of the blobs filed since a time, oldest first, for nodes that replicate them.
 func RecordedBlobs(r protocol.Reader, since time.Time) (refs []RecordedBlob, next time.Time, more bool, err error) {
-	q := protocol.Query{Kind: KindCallSegment, Index: "all", From: since}
-	found, more, err := care.First[CallSegment](r, q, callSegmentBatch)
+	q := AllCallSegments.Since(since)
+	found, more, err := care.First(r, CallSegmentKind, q, callSegmentBatch)
 	next = since
 	for _, f := range found {
 		refs, next = append(refs, RecordedBlob{f.Value.Blob.Ref, f.Head().Rev, f.Value.At}), f.Value.At
@@ -120,7 +118,7 @@ func RecordedBlobs(r protocol.Reader, since time.Time) (refs []RecordedBlob, nex
 }
 
 func callReviewRef(c *consultation.Case, reviewer care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindCallReview, ID: c.ID + "." + reviewer}
+	return CallReviewKind.Ref(c.ID + "." + reviewer)
 }
 
 func callReviewAction() care.Action {
@@ -133,7 +131,7 @@ func callReviewAction() care.Action {
 		reason := care.Reason{
 			Person: c.Person, By: d.Actor.ID, Role: d.Actor.Role, Why: in.Text, At: d.Now(), Until: d.Now().Add(callReviewPeriod),
 		}
-		if _, err := care.Write(d, protocol.Draft{Ref: callReviewRef(c, d.Actor.ID), Subject: c.Person}, &reason); err != nil {
+		if err := care.Put(d, CallReviewKind, callReviewRef(c, d.Actor.ID).ID, &reason); err != nil {
 			return err
 		}
 		return postEntry(d, c, Entry{Event: true, Label: "调阅通话录音录像", Text: in.Text})
@@ -177,7 +175,7 @@ func callRecordingView() care.View {
 	v := careView(ShowRecording, care.InCounty, callReviewers)
 	v.Reads = 5
 	return care.Show(v, func(l *care.Look, in ByCall) (p CallRecording, err error) {
-		call, err := care.ReadOrNone[Call](l, callRef(in.Call))
+		call, err := care.ReadOrNone(l, CallKind, in.Call)
 		if err != nil {
 			return p, err
 		}
@@ -187,7 +185,7 @@ func callRecordingView() care.View {
 		if err := needOpeningOfMedia(l, p.Case, l.Actor); err != nil {
 			return p, err
 		}
-		reason, err := care.ReadOrNone[care.Reason](l, callReviewRef(p.Case, l.Actor.ID))
+		reason, err := care.ReadOrNone(l, CallReviewKind, callReviewRef(p.Case, l.Actor.ID).ID)
 		p.ID, p.At, p.Opened = in.Call, call.At, l.Now().Before(reason.Until)
 		if err == nil && p.Opened {
 			p.Streams, err = CallStreams(l, in.Call)
@@ -198,8 +196,8 @@ func callRecordingView() care.View {
 
 // CallStreams lists the streams of a call. The caller checks access.
 func CallStreams(r protocol.Reader, call care.ID) (out []CallStream, err error) {
-	q := protocol.Query{Kind: KindCallSegment, Index: "call", Match: []string{string(call)}}
-	found, err := care.All[CallSegment](r, q)
+	q := CallSegmentsByCall.For(call)
+	found, err := care.All(r, CallSegmentKind, q)
 	if err != nil {
 		return nil, err
 	}
@@ -209,11 +207,11 @@ func CallStreams(r protocol.Reader, call care.ID) (out []CallStream, err error) 
 	for i := range found {
 		s := found[i].Value
 		if i == 0 || s.Stream != found[i-1].Value.Stream {
-			consent, _, err := care.Read[CallConsent](r, callConsentRef(s.Consent))
+			consent, _, err := care.Read(r, CallConsentKind, s.Consent)
 			if err != nil {
 				return nil, err
 			}
-			staff, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(consent.By))
+			staff, err := care.ReadOrNone(r, care.StaffKind, consent.By)
 			if err != nil {
 				return nil, err
 			}

@@ -18,7 +18,7 @@ import (
 func (f *fixture) callCase(mode consultation.Mode) care.ID {
 	c := f.load(f.county, f.active())
 	c.Mode = mode
-	f.county.Seed(consultation.Ref(c.ID), c.Person, c)
+	f.county.Seed(consultation.CaseKind.Ref(c.ID), c.Person, c)
 	f.Settle()
 	return c.ID
 }
@@ -104,7 +104,7 @@ func TestOnlyReviewersWithAReasonOpenRecordings(t *testing.T) {
 
 func TestRecordingsAreDestroyedAfterThreeYears(t *testing.T) {
 	f := setUp(t)
-	f.county.Seed(care.ResidentRef(patient.ID), patient.ID, &care.Person{
+	f.county.Seed(care.ResidentKind.Ref(patient.ID), patient.ID, &care.Person{
 		Name: "anna", Birth: "1955-03-07", Vouched: villageDoctor.ID, Home: "v01", Registered: f.Now().AddDate(-1, 0, 0),
 	})
 	consent := f.do(f.county, doctor, "consult.call-join", voiceCall(f.callCase(consultation.ByVoice)))

@@ -15,7 +15,7 @@ type ByCase struct {
 
 // Load reads a case without checking access. A Stop counts even before the county has applied it.
 func Load(r protocol.Reader, id care.ID) (*consultation.Case, error) {
-	c, _, err := care.Read[consultation.Case](r, consultation.Ref(id))
+	c, _, err := care.Read(r, consultation.CaseKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil, protocol.Refuse("not-found", "没有找到这次问诊")
 	}
@@ -27,8 +27,7 @@ func Load(r protocol.Reader, id care.ID) (*consultation.Case, error) {
 
 // saveCase writes the case. Except for its first revision, call it in the county only.
 func saveCase(d *care.Deed, c *consultation.Case) error {
-	_, err := care.Write(d, protocol.Draft{Ref: consultation.Ref(c.ID), Subject: c.Person}, c)
-	return err
+	return care.Put(d, consultation.CaseKind, c.ID, c)
 }
 
 // casesOf lists a person's cases, newest first. In a delegate's view or action it lists only those open to them.
@@ -42,7 +41,7 @@ func casesOf(r protocol.Reader, person care.ID) ([]*consultation.Case, error) {
 
 func findCases(r protocol.Reader, q protocol.Query) (out []*consultation.Case, err error) {
 	q.Kind = consultation.KindCase
-	found, err := care.All[consultation.Case](r, q)
+	found, err := care.All(r, consultation.CaseKind, q)
 	if err != nil {
 		return nil, err
 	}

@@ -65,7 +65,7 @@ func TestAllergyThatTheChartLacksIsAWarning(t *testing.T) {
 		{"无", "", false},
 	} {
 		f := setUp(t)
-		f.station.Seed(chart.VisitRef("n1"), patient.ID, &chart.Note{
+		f.station.Seed(chart.VisitNoteKind.Ref("n1"), patient.ID, &chart.Note{
 			Person: patient.ID, At: f.Now(), NoteText: chart.NoteText{Allergies: c.charted, Diagnosis: "高血压"},
 		})
 		f.Settle()
@@ -79,7 +79,7 @@ func TestAllergyThatTheChartLacksIsAWarning(t *testing.T) {
 func TestCasePageSaysEachThingOnceInBrowser(t *testing.T) {
 	f, browser := setUpBrowser(t)
 	f.certify(doctor)
-	f.station.Seed(chart.MedicationStatementRef("t1"), patient.ID, &chart.MedicationStatement{
+	f.station.Seed(chart.MedicationStatementKind.Ref("t1"), patient.ID, &chart.MedicationStatement{
 		Person: patient.ID, Name: "amlodipine", Amount: "1 片", From: "2020-01-01", Until: "2099-01-01",
 	})
 	id := f.pay(f.ask(form{"allergies": "青霉素", "readings": []care.ID{f.reading("o1", patient.ID)}}))

@@ -12,7 +12,7 @@ var chartTimeline = chart.Timeline(chart.TimelineSource{Label: "问诊记录", I
 
 // timelineItem links to the patient's list, since only its participants may open a case.
 func timelineItem(r protocol.Reader, _ care.ID, c *consultation.Case) (item chart.Item, err error) {
-	other, err := screening.OtherPatient(r, c.Person, consultation.Ref(c.ID))
+	other, err := screening.OtherPatient(r, c.Person, consultation.CaseKind.Ref(c.ID))
 	if err != nil && !isRefusal(err) {
 		return item, err
 	}

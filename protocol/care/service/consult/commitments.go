@@ -75,7 +75,7 @@ func isServed(r protocol.Reader, c *consultation.Case) (bool, error) {
 	if !c.Signed.IsZero() {
 		return true, nil
 	}
-	notes, err := r.Heads(chart.VisitRef(c.ID))
+	notes, err := r.Heads(chart.VisitNoteKind.Ref(c.ID))
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = nil
 	}

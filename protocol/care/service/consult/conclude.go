@@ -57,7 +57,7 @@ func writeNote(d *care.Deed, c *consultation.Case, notes Chart, text NoteText) e
 	if err := write(d, c.ID, c.Person, text); err != nil {
 		return err
 	}
-	filed, err := care.ReadOrNone[chart.Note](care.Unmasked(d), chart.VisitRef(c.ID)) // filing codes an uncoded diagnosis
+	filed, err := care.ReadOrNone(care.Unmasked(d), chart.VisitNoteKind, c.ID) // filing codes an uncoded diagnosis
 	if err != nil {
 		return err
 	}
@@ -194,7 +194,7 @@ func (records Chart) close(d *care.Deed, in closeInput, sign signer) error {
 			return err
 		}
 	}
-	noted, err := care.Exists(d, chart.VisitRef(c.ID))
+	noted, err := care.Exists(d, chart.VisitNoteKind.Ref(c.ID))
 	if err := cmp.Or(err, checkRule(d, c, rulesOf(c).MayComplete)); err != nil {
 		return err
 	}
@@ -207,12 +207,12 @@ func (records Chart) close(d *care.Deed, in closeInput, sign signer) error {
 		}
 	}
 	if !rulesOf(c).StaffOnly {
-		if err := tellOfEarlierDecisions(d, c, chart.VisitRef(c.ID)); err != nil {
+		if err := tellOfEarlierDecisions(d, c, chart.VisitNoteKind.Ref(c.ID)); err != nil {
 			return err
 		}
 	}
 	if sign != nil {
-		if err := sign(chart.VisitRef(c.ID)); err != nil {
+		if err := sign(chart.VisitNoteKind.Ref(c.ID)); err != nil {
 			return err
 		}
 	}

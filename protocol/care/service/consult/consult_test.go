@@ -26,7 +26,7 @@ func TestScreensAreTranslated(t *testing.T) {
 }
 
 func (f *fixture) reading(id, person care.ID, alarms ...string) care.ID {
-	f.station.Seed(observation.Ref(id), person, &observation.Observation{
+	f.station.Seed(observation.ObservationKind.Ref(id), person, &observation.Observation{
 		Person: person, Site: "v01", Device: "bp-1", Status: observation.Final, ObservedAt: f.Now(), Alarms: alarms, Code: "8867-4",
 		Values: []observation.Value{{Code: "8867-4", Value: "72", Unit: "/min", Quality: observation.OK}},
 	})

@@ -133,7 +133,7 @@ func TestATestOrderedFromACaseReportsToItsDoctorInBrowser(t *testing.T) {
 		}}
 		in.Panels = []diagnosticreport.Panel{in.AsPanel()}
 		f.county.Look(func(r protocol.Reader) error {
-			s, _, err := care.Read[servicerequest.ServiceRequest](r, servicerequest.Ref(care.ID(strings.TrimPrefix(sheet, "/order/sheet/"))))
+			s, _, err := care.Read(r, servicerequest.RequestKind, care.ID(strings.TrimPrefix(sheet, "/order/sheet/")))
 			in.Panels[0].Order = s.Number
 			return err
 		})

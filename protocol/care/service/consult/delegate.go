@@ -96,7 +96,7 @@ func needNamedDelegate(d *care.Deed) error {
 	if delegate, err := care.IsDelegate(d, d.Actor); !delegate || err != nil {
 		return err
 	}
-	p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(d.Actor.ID))
+	p, err := care.ReadOrNone(d, care.ResidentKind, d.Actor.ID)
 	if err == nil && p.Document.Number == "" {
 		return protocol.Refuse("not-identified", "代办人要先实名登记证件，请找村医办理")
 	}
@@ -245,7 +245,7 @@ func followDelegatedCases(r protocol.Reader, change protocol.Change) ([]care.Req
 		case w.Ref.Kind == consultation.KindCase && change.Actor.For != "":
 			in.Case = w.Ref.ID
 		case w.Ref.Kind == care.KindNotice:
-			n, err := care.ReadOrNone[care.Notice](r, w.Ref)
+			n, err := care.ReadOrNone(r, care.NoticeKind, w.Ref.ID)
 			if err != nil {
 				return nil, err
 			}
@@ -256,7 +256,7 @@ func followDelegatedCases(r protocol.Reader, change protocol.Change) ([]care.Req
 		if in.Case == "" {
 			continue
 		}
-		c, err := care.ReadOrNone[consultation.Case](r, consultation.Ref(in.Case))
+		c, err := care.ReadOrNone(r, consultation.CaseKind, in.Case)
 		if err != nil {
 			return nil, err
 		}
@@ -286,7 +286,7 @@ func announceAction() care.Action {
 		}
 		return care.Notify(d, care.Notice{
 			Person: c.Person,
-			About:  consultation.Ref(c.ID),
+			About:  consultation.CaseKind.Ref(c.ID),
 			Reason: "by-relative",
 			Text:   "有家人替您发起了问诊或续药。不是您本人的意思，请到村卫生站或自助机取消代办。",
 			Path:   c.Path(),
@@ -304,7 +304,7 @@ func alertRelative(d *care.Deed, c *consultation.Case, notice care.ID) error {
 	return care.NotifyNumber(d, care.Notice{
 		Person: c.By,
 		Phone:  relative.Phone,
-		About:  protocol.Ref{Kind: care.KindNotice, ID: notice},
+		About:  care.NoticeKind.Ref(notice),
 		Reason: "relative",
 		Text:   "医生请您的家人马上去医院，请立即联系本人，必要时打 120。",
 		Path:   "/",

@@ -32,7 +32,7 @@ func (f *fixture) son(errands ...care.Errand) care.Actor {
 
 func (f *fixture) notices(person care.ID) (texts []string) {
 	f.county.Look(func(r protocol.Reader) error {
-		all, err := care.All[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(person)}})
+		all, err := care.All(r, care.NoticeKind, care.NoticesByPerson.For(person))
 		for _, n := range all {
 			texts = append(texts, n.Value.Text)
 		}
@@ -141,7 +141,7 @@ func TestPatientsOwnCaseStaysPrivate(t *testing.T) {
 	f := setUp(t)
 	son, own := f.son(care.ErrandConsult, care.ErrandResults), f.ask(form{"photo": photo})
 	f.county.ShowRefused("not-participant", son, "consult.case", form{"case": own})
-	f.county.ShowRefused("not-asked", son, "payment.order", form{"order": care.OrderID(consultation.Ref(own))})
+	f.county.ShowRefused("not-asked", son, "payment.order", form{"order": care.OrderID(consultation.CaseKind.Ref(own))})
 	f.county.Refused("not-participant", son, "consult.send", form{"case": own, "text": "x"})
 	f.county.Refused("not-participant", son, "consult.cancel", form{"case": own})
 	for _, e := range f.page(f.county, patient, own).Items {
@@ -201,11 +201,11 @@ func TestDelegateReadsNoNoticeOfWhatIsHidden(t *testing.T) {
 	}
 	var p chart.Prescription
 	r.county.Look(func(rd protocol.Reader) (err error) {
-		p, _, err = care.Read[chart.Prescription](rd, chart.PrescriptionRef(r.rx))
+		p, _, err = care.Read(rd, chart.PrescriptionKind, r.rx)
 		return err
 	})
 	p.Lines[0].Name = "依非韦伦片"
-	r.county.Seed(chart.PrescriptionRef(r.rx), patient.ID, &p)
+	r.county.Seed(chart.PrescriptionKind.Ref(r.rx), patient.ID, &p)
 	if !mentions(patient, "/prescription") || mentions(son, "/prescription") {
 		t.Errorf("want the protected prescription for her alone: he reads %s", r.shown(son, "appointment.notices", nil))
 	}
@@ -247,7 +247,7 @@ func TestAnEmergencyEndingIsTextedToWhoeverAsked(t *testing.T) {
 			r.do(r.county, doctor, "consult.terminate", form{"case": id, "cause": cause, "text": "请来医院"})
 			r.Settle()
 			r.county.Look(func(reader protocol.Reader) error {
-				n, err := care.ReadOrNone[care.Notice](reader, care.NoticeRef(consultation.Ref(id), "closed.relative"))
+				n, err := care.ReadOrNone(reader, care.NoticeKind, care.NoticeRef(consultation.CaseKind.Ref(id), "closed.relative").ID)
 				if n.SMS != urgent || strings.Contains(n.Text, "马上去医院") != urgent {
 					t.Errorf("%s, %s: he gets %+v", errand, cause, n)
 				}

@@ -37,10 +37,8 @@ const (
 	maxPhraseLength = 200
 )
 
-func dutyRef(doctor care.ID) protocol.Ref { return protocol.Ref{Kind: KindDuty, ID: doctor} }
-
 func dutyOf(r protocol.Reader, doctor care.ID) (Duty, error) {
-	duty, err := care.ReadOrNone[Duty](r, dutyRef(doctor))
+	duty, err := care.ReadOrNone(r, DutyKind, doctor)
 	if duty.Status == "" || duty.Status == dutyOn && r.Now().Sub(duty.At) > shiftLength {
 		duty.Status = dutyAway
 	}
@@ -70,8 +68,8 @@ func dutyAction() care.Action {
 		if err != nil {
 			return err
 		}
-		draft := protocol.Draft{Ref: dutyRef(d.Actor.ID), Scopes: []protocol.Scope{protocol.CatalogueScope}}
-		_, err = care.Write(d, draft, &duty)
+		draft := protocol.Draft{Ref: DutyKind.Ref(d.Actor.ID), Scopes: []protocol.Scope{protocol.CatalogueScope}}
+		_, err = care.Write(d, DutyKind, draft, &duty)
 		return err
 	})
 }
@@ -101,14 +99,14 @@ type Practitioner struct {
 // must be on file whatever the county's dossier policy; the dossier service grants it after three years of practice.
 func eligibleDoctor(r protocol.Reader, id care.ID) (p Practitioner, err error) {
 	if p.ID = id; id.Valid() {
-		if p.StaffMember, err = care.ReadOrNone[care.StaffMember](r, care.StaffRef(id)); err != nil {
+		if p.StaffMember, err = care.ReadOrNone(r, care.StaffKind, id); err != nil {
 			return p, err
 		}
 	}
 	if p.Suspended || !slices.Contains(p.Roles, care.CountyDoctor) {
 		return p, protocol.Refuse("no-such-doctor", "请从名单里选一位医生").OnField("doctor")
 	}
-	dossier, err := care.ReadOrNone[care.Dossier](r, care.StaffDossier(id))
+	dossier, err := care.ReadOrNone(r, care.DossierKind, care.StaffDossier(id).ID)
 	if err != nil {
 		return p, err
 	}
@@ -119,7 +117,7 @@ func eligibleDoctor(r protocol.Reader, id care.ID) (p Practitioner, err error) {
 		return p, protocol.Refuse("not-approved", "这位医生没有有效的网上诊疗授权")
 	}
 	if p.Department != "" {
-		department, err := care.ReadOrNone[care.Department](r, care.DepartmentRef(p.Department))
+		department, err := care.ReadOrNone(r, care.DepartmentKind, p.Department)
 		if err != nil {
 			return p, err
 		}
@@ -181,7 +179,7 @@ const (
 
 // renewingFor leaves out the departments that do not treat a patient of this age or sex.
 func renewingFor(r protocol.Reader, person care.ID, doctors []Practitioner) ([]Practitioner, error) {
-	patient, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	patient, err := care.ReadOrNone(r, care.ResidentKind, person)
 	return slices.DeleteFunc(doctors, func(d Practitioner) bool {
 		subject, _, _ := strings.Cut(d.Subject, ".")
 		if subject == paediatrics {

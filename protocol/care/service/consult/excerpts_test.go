@@ -20,7 +20,7 @@ func TestUndoneMergeHidesTheOtherPersonsAttachments(t *testing.T) {
 		Person: patient.ID, Type: consult.OutpatientRecord, At: f.Now(), Diagnosis: "Gout",
 	})
 	merge := func(on bool) {
-		f.county.Seed(care.SameRef(patient.ID), ben.ID, &care.Same{Person: ben.ID, Other: patient.ID, On: on, At: f.Now()})
+		f.county.Seed(care.SameKind.Ref(patient.ID), ben.ID, &care.Same{Person: ben.ID, Other: patient.ID, On: on, At: f.Now()})
 	}
 	merge(true)
 	report := f.accept(f.do(f.county, ben, "consult.interpret", request(form{"person": ben.ID, "reports": []string{"r1"}})))
@@ -44,7 +44,7 @@ func TestSeparationAsksDoctorsToReviewCasesOfTheLink(t *testing.T) {
 	ben := f.register("ben", "1960-01-01")
 	link := func(on bool) {
 		f.Advance(time.Minute)
-		f.county.Seed(care.SameRef(patient.ID), ben.ID, &care.Same{Person: ben.ID, Other: patient.ID, On: on, At: f.Now()})
+		f.county.Seed(care.SameKind.Ref(patient.ID), ben.ID, &care.Same{Person: ben.ID, Other: patient.ID, On: on, At: f.Now()})
 		f.Settle()
 	}
 	before := f.active()

@@ -44,11 +44,11 @@ func setUp(t *testing.T) *fixture {
 	for _, item := range []string{"consult", "interpretation", "prescription", "teleconsult", billing.PaymentItem} {
 		f.county.Seed(care.ItemRef(item), "", &care.Item{State: care.ItemOnline})
 	}
-	f.county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "County Hospital"})
+	f.county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "County Hospital"})
 	f.county.Seed(protocol.Ref{Kind: "department", ID: "c1-03"}, "", form{"org": "c1", "code": "03", "name": "内科"})
 	f.county.Seed(billing.PriceRef("c1", "online-question"), "", &billing.Price{Code: "online-question", Fen: questionFee})
 	for _, who := range []care.Actor{doctor, colleague} {
-		f.county.Seed(care.StaffRef(who.ID), "", &care.StaffMember{
+		f.county.Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{
 			Name: "Dr " + string(who.ID), Roles: []care.Role{who.Role}, Organisation: "c1", Department: "c1-03",
 			Title: "231", Expertise: "Hypertension", Since: 2001,
 		})
@@ -92,7 +92,7 @@ func (f *fixture) ask(changes form) care.ID {
 // pay has the village doctor take the fee in cash.
 func (f *fixture) pay(id care.ID) care.ID {
 	f.t.Helper()
-	f.do(f.station, villageDoctor, "payment.cash", form{"order": care.OrderID(consultation.Ref(id)), "shown": f.load(f.station, id).Fen})
+	f.do(f.station, villageDoctor, "payment.cash", form{"order": care.OrderID(consultation.CaseKind.Ref(id)), "shown": f.load(f.station, id).Fen})
 	return id
 }
 
@@ -141,7 +141,7 @@ func (f *fixture) expect(id care.ID, state consultation.State, outcome consultat
 // openTasks counts a site's open tasks about a case.
 func (f *fixture) openTasks(at *caretest.Site, id care.ID) (n int) {
 	at.Look(func(r protocol.Reader) error {
-		tasks, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(id)}})
+		tasks, err := caretest.Collect[care.Task](r, care.TasksByAbout.For(id))
 		for _, task := range tasks {
 			if task.Value.State == "open" {
 				n++

@@ -30,7 +30,7 @@ func (f *fixture) mother(sms bool) care.Actor {
 // texted lists what goes to a person by SMS.
 func (f *fixture) texted(person care.ID) (texts []string) {
 	f.county.Look(func(r protocol.Reader) error {
-		all, err := care.All[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(person)}})
+		all, err := care.All(r, care.NoticeKind, care.NoticesByPerson.For(person))
 		for _, n := range all {
 			if n.Value.SMS {
 				texts = append(texts, n.Value.Text)

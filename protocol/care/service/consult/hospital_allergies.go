@@ -48,7 +48,7 @@ func fileAllergyRecord(d *care.Deed, source, number string, doc documentreferenc
 	if !reported || record.Additional || endedBefore || stillAsserts {
 		return nil
 	}
-	found, err := care.RecordsOf[documentreference.HospitalDocument](d, documentreference.KindHospitalDocument, doc.Person)
+	found, err := care.RecordsOf(d, documentreference.HospitalDocumentKind, doc.Person)
 	if err != nil {
 		return err
 	}

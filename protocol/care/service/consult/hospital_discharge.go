@@ -33,7 +33,7 @@ const dischargePrefix = "discharge-"
 
 // tellStationOfDocument opens a task for the medicines that the document's previous version, if any, did not have.
 func tellStationOfDocument(d *care.Deed, doc *documentreference.HospitalDocument, ref protocol.Ref, previous *documentreference.HospitalDocument) error {
-	patient, err := care.ReadOrNone[care.Person](d, care.ResidentRef(doc.Person))
+	patient, err := care.ReadOrNone(d, care.ResidentKind, doc.Person)
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func tellStationOfDocument(d *care.Deed, doc *documentreference.HospitalDocument
 		Now:    slices.ContainsFunc(news, func(f documentreference.HospitalFact) bool { return discharge.HighAlert(f.Name) }),
 		Due:    care.AfterWorkdays(d.Now().In(care.Zone), 1),
 		Site:   patient.Home,
-		About:  care.ResidentRef(doc.Person),
+		About:  care.ResidentKind.Ref(doc.Person),
 		Person: doc.Person,
 		Path:   "/visit/new/" + string(doc.Person),
 		Words:  "收到医院的出院小结，请核对用药并安排复查",
@@ -61,7 +61,7 @@ func tellStationOfDocument(d *care.Deed, doc *documentreference.HospitalDocument
 // dischargeResult waits until none of the document's reports differs from what a clinician has ordered.
 func dischargeResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 	number, _, _ := strings.Cut(strings.TrimPrefix(string(id), dischargePrefix), ".")
-	document := protocol.Ref{Kind: documentreference.KindHospitalDocument, ID: care.ID(number)}
+	document := documentreference.HospitalDocumentKind.Ref(care.ID(number))
 	retracted, err := care.Retracted(r, document)
 	if err != nil {
 		return "", err

@@ -141,7 +141,7 @@ var hospitalAdapter = care.StatementAdapter{
 }
 
 func hospitalStatements(r protocol.Reader, person care.ID, wanted []summary.Fact) (out []summary.Statement, _ error) {
-	found, err := care.RecordsOf[documentreference.HospitalDocument](r, documentreference.KindHospitalDocument, person)
+	found, err := care.RecordsOf(r, documentreference.HospitalDocumentKind, person)
 	if err != nil {
 		return nil, err
 	}

@@ -143,7 +143,7 @@ var heldAdapter = care.StatementAdapter{
 }
 
 func heldStatements(r protocol.Reader, person care.ID, wanted []summary.Fact) (out []summary.Statement, _ error) {
-	found, err := care.RecordsOf[diagnosticreport.Held](r, diagnosticreport.KindHeld, person)
+	found, err := care.RecordsOf(r, diagnosticreport.HeldKind, person)
 	if err != nil {
 		return nil, err
 	}

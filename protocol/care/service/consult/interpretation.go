@@ -37,8 +37,6 @@ type ReportVersion struct {
 	Title   string  `json:"title"`
 }
 
-func explanationRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindInterpretation, ID: id} }
-
 func interpretationType() caseType {
 	return caseType{
 		Title: "报告解读", Price: "interpret", Request: "/consult/interpret", Panel: explanationPanel,
@@ -155,7 +153,7 @@ func (chart Chart) explain(d *care.Deed, in explainInput) error {
 	if in.Versions != "" && in.Versions != versionKey(reports) {
 		return reportChanged()
 	}
-	draft := protocol.Draft{Ref: explanationRef(c.ID), Subject: c.Person}
+	draft := protocol.Draft{Ref: InterpretationKind.Ref(c.ID), Subject: c.Person}
 	for _, x := range reports {
 		rec, err := d.Get(x.Ref)
 		if err != nil {
@@ -165,7 +163,7 @@ func (chart Chart) explain(d *care.Deed, in explainInput) error {
 			draft.Class = protocol.ClassSensitive
 		}
 	}
-	_, err = care.Write(d, draft, &Explanation{
+	_, err = care.Write(d, InterpretationKind, draft, &Explanation{
 		Person: c.Person, By: d.Actor.ID, At: d.Now(), Reports: versionsOf(reports), Text: strings.TrimSpace(in.Text),
 	})
 	return err
@@ -179,7 +177,7 @@ func (chart Chart) signExplanation(d *care.Deed, in *closeInput, sign signer) (*
 	if err := chart.explain(d, explainInput{Explained{in.Case, in.Plan}, in.Versions}); err != nil {
 		return nil, err
 	}
-	if err := sign(explanationRef(in.Case)); err != nil {
+	if err := sign(InterpretationKind.Ref(in.Case)); err != nil {
 		return nil, err
 	}
 	return Load(d, in.Case)
@@ -197,7 +195,7 @@ func explanationLines(v protocol.Value) (out []care.Line, err error) {
 func (chart Chart) maySignExplanation(r protocol.Reader, who care.Actor, head *protocol.Head) error {
 	var e Explanation
 	_, reports, err := chart.toExplain(r, who, head.Ref.ID)
-	switch err := cmp.Or(err, protocol.Decode(head.Value, &e)); {
+	switch err := cmp.Or(err, head.Decode(&e)); {
 	case err != nil:
 		return err
 	case e.By != who.ID || r.Site() != protocol.County:

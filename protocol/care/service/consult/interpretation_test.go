@@ -16,7 +16,7 @@ import (
 
 // labReport writes a version of the patient's report r1. Without a reviewer it is not released.
 func (f *fixture) labReport(version int64, reviewer string) {
-	f.county.Seed(diagnosticreport.Ref("r1"), patient.ID, &diagnosticreport.Report{
+	f.county.Seed(diagnosticreport.ReportKind.Ref("r1"), patient.ID, &diagnosticreport.Report{
 		Person: patient.ID, Received: f.Now(), Code: "0123456789ABCDEF", Digest: strings.Repeat("0", 64),
 		Content: diagnosticreport.Content{
 			Source: "c1", Number: "1", Version: version, Category: diagnosticreport.Lab, Title: "Blood count", Issued: f.Now(),

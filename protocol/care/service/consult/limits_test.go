@@ -267,8 +267,8 @@ func TestEmergencySurvivesEveryRefusal(t *testing.T) {
 			h.refused(refuse(h), "可能是急症，请马上打 120", "已经记下")
 			h.oneTask(h.county)
 			h.county.Look(func(r protocol.Reader) error {
-				q := protocol.Query{Kind: care.KindAlarm, Index: "person", Match: []string{string(patient.ID)}}
-				alarms, err := care.All[care.Alarm](r, q)
+				q := care.AlarmsByPerson.For(patient.ID)
+				alarms, err := care.All(r, care.AlarmKind, q)
 				if len(alarms) != 1 || !strings.HasPrefix(alarms[0].Value.Text, chestPain) || h.blobs.puts.Load() != 0 {
 					t.Errorf("%d alarms and %d files are stored", len(alarms), h.blobs.puts.Load())
 				}

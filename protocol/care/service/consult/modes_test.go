@@ -76,7 +76,7 @@ func TestTeleconsultReachesASignedOpinionInEveryMode(t *testing.T) {
 func TestDoctorsAreDescribedAndFilteredByDepartment(t *testing.T) {
 	f := setUp(t)
 	f.county.Seed(protocol.Ref{Kind: "department", ID: "c1-07"}, "", form{"org": "c1", "code": "07", "name": "儿科"})
-	f.county.Seed(care.StaffRef(colleague.ID), "", &care.StaffMember{
+	f.county.Seed(care.StaffKind.Ref(colleague.ID), "", &care.StaffMember{
 		Name: "Dr d2", Roles: []care.Role{colleague.Role}, Organisation: "c1", Department: "c1-07",
 		Title: "231", Expertise: "Asthma", Since: 2010,
 	})

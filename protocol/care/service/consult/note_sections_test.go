@@ -27,7 +27,7 @@ func TestEverySectionOfAnOnlineNoteIsAskedForAndFiled(t *testing.T) {
 	}
 	f.do(f.county, verified(doctor), "consult.close", in)
 	f.county.Look(func(r protocol.Reader) error {
-		note, _, err := care.Read[chart.Note](r, chart.VisitRef(id))
+		note, _, err := care.Read(r, chart.VisitNoteKind, id)
 		for _, s := range chart.NoteSections {
 			if got := *s.Text(&note.NoteText); !s.Diagnoses && got != markers[s.Name] {
 				t.Errorf("%s is filed as %q", s.Name, got)
@@ -43,7 +43,7 @@ func TestEverySectionOfAnOnlineNoteIsAskedForAndFiled(t *testing.T) {
 func TestMedicinesInUseAreNoPastHistory(t *testing.T) {
 	f := setUp(t)
 	taking := &chart.MedicationStatement{Person: patient.ID, Name: "六味地黄丸", Until: "2099-01-01", At: f.Now()}
-	f.station.Seed(chart.MedicationStatementRef("t1"), patient.ID, taking)
+	f.station.Seed(chart.MedicationStatementKind.Ref("t1"), patient.ID, taking)
 	id := f.pay(f.ask(form{"history": "六味地黄丸、哮喘", "taking": "吃降压药"}))
 	f.accept(id)
 	note := (&renewal{fixture: f, id: id}).draftedNote()

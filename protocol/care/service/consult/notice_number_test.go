@@ -14,14 +14,14 @@ func TestBookingNoticeIsShortOnScreenAndWholeInSMS(t *testing.T) {
 	r := newRegular(t)
 	id := r.do(r.station, patient, "appointment.book", form{"slot": r.sessions[0] + ".0800.1"})
 	r.do(r.station, patient, "appointment.cancel", form{"appointment": id})
-	ref := appointment.AppointmentRef(id)
+	ref := appointment.AppointmentKind.Ref(id)
 	var booking appointment.Appointment
 	var sms care.Notice
 	r.county.Look(func(rd protocol.Reader) (err error) {
-		if booking, _, err = care.Read[appointment.Appointment](rd, ref); err != nil {
+		if booking, _, err = care.Read(rd, appointment.AppointmentKind, ref.ID); err != nil {
 			return err
 		}
-		sms, _, err = care.Read[care.Notice](rd, care.NoticeRef(ref, "booked"))
+		sms, _, err = care.Read(rd, care.NoticeKind, care.NoticeRef(ref, "booked").ID)
 		return err
 	})
 	if !strings.Contains(sms.Text, "预约号 "+booking.Number+"。") {

@@ -119,7 +119,7 @@ func checkConsent(d *care.Deed, c *consultation.Case) error {
 	if err := needNamedDelegate(d); err != nil {
 		return err
 	}
-	p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(c.Person))
+	p, err := care.ReadOrNone(d, care.ResidentKind, c.Person)
 	switch {
 	case err != nil:
 		return err

@@ -86,7 +86,7 @@ func (chart Chart) resubmit(r protocol.Reader, id, patient care.ID) (screening.R
 
 func (p *CasePage) addOtherPatient(l *care.Look) (err error) {
 	if p.Cause == causeOtherPatient && p.Viewer == care.Resident {
-		p.OtherPatient, err = screening.OtherPatient(l, p.Person, consultation.Ref(p.ID))
+		p.OtherPatient, err = screening.OtherPatient(l, p.Person, consultation.CaseKind.Ref(p.ID))
 	}
 	return err
 }

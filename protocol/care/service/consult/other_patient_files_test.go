@@ -32,7 +32,7 @@ func TestAnotherPersonsFileIsVoidedInTheAskersChart(t *testing.T) {
 				}
 				f.denyAll(id)
 				f.county.Look(func(r protocol.Reader) error {
-					files, err := care.All[attachment.Media](r, protocol.Query{Kind: attachment.KindMedia, Index: "all"})
+					files, err := care.All(r, attachment.MediaKind, attachment.AllMedia)
 					if len(files) != 1 || (files[0].Value.Fault != nil) != void {
 						t.Errorf("the files are %+v", files)
 					}
@@ -71,10 +71,10 @@ func TestAnotherPersonsFileIsVoidedThoughTheQuestionsAreNotFinished(t *testing.T
 				f.do(f.county, patient, "triage.confirm", form{"id": id, "question": page.Question, "value": "yes"})
 			}
 			f.station.Look(func(r protocol.Reader) error {
-				if s, err := care.ReadOrNone[screening.Screening](r, screening.Ref(id)); (s.Urgency == "emergency") != (name == "emergency") {
+				if s, err := care.ReadOrNone(r, screening.ScreeningKind, id); (s.Urgency == "emergency") != (name == "emergency") {
 					t.Errorf("the urgency is %s: %v", s.Urgency, err)
 				}
-				if files, err := care.All[attachment.Media](r, protocol.Query{Kind: attachment.KindMedia, Index: "all"}); len(files) != 1 || files[0].Value.Fault == nil {
+				if files, err := care.All(r, attachment.MediaKind, attachment.AllMedia); len(files) != 1 || files[0].Value.Fault == nil {
 					t.Errorf("the files are %+v: %v", files, err)
 				}
 				errands, err := media.Errands(r, "v01")

@@ -89,7 +89,7 @@ func TestAPaidQuestionAboutSomebodyElseIsRefunded(t *testing.T) {
 			id := f.pay(asked.About.ID)
 			end(f, asked.Asks)
 			f.county.Look(func(r protocol.Reader) error {
-				v, err := billing.InvoiceOf(r, roster.Services(), care.OrderID(consultation.Ref(id)))
+				v, err := billing.InvoiceOf(r, roster.Services(), care.OrderID(consultation.CaseKind.Ref(id)))
 				if err == nil && (v.Refunding == 0 || v.Paid > 0) {
 					t.Errorf("paid %d, refunding %d", v.Paid, v.Refunding)
 				}
@@ -133,7 +133,7 @@ func TestAQuestionAboutSomebodyElseCannotBeAccepted(t *testing.T) {
 	f.county.Refused("other-patient", doctor, "consult.terminate", form{"case": id, "cause": "unsuitable", "text": "请到医院"})
 	f.do(f.county, doctor, "consult.terminate", form{"case": id, "cause": "emergency", "text": "请到医院"})
 	f.county.Look(func(r protocol.Reader) error {
-		alarms, err := care.All[care.Alarm](r, protocol.Query{Kind: care.KindAlarm, Index: "person", Match: []string{string(patient.ID)}})
+		alarms, err := care.All(r, care.AlarmKind, care.AlarmsByPerson.For(patient.ID))
 		if len(alarms) != 1 || !strings.Contains(alarms[0].Value.Text, "不是这位就诊人") {
 			t.Errorf("the alarms are %+v", alarms)
 		}

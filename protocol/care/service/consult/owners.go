@@ -13,5 +13,5 @@ func (d *Decision) BelongsTo(care.ID) care.Owner { return care.Owner{Site: d.Sit
 func (*Duty) BelongsTo(id care.ID) care.Owner { return care.Owner{Staff: id, Public: true} }
 
 func (a *Agreement) BelongsTo(care.ID) care.Owner {
-	return care.With(care.OrganisationRef(a.Station), care.OrganisationRef(a.Hospital))
+	return care.With(care.OrganisationKind.Ref(a.Station), care.OrganisationKind.Ref(a.Hospital))
 }

@@ -20,7 +20,7 @@ func TestPhonesFirstScreenHoldsTheMainServices(t *testing.T) {
 	for i := range 4 {
 		for _, who := range []care.ID{patient.ID, son.ID} {
 			at := r.day(1 + i).Add(9 * time.Hour)
-			r.county.Seed(appointment.AppointmentRef(care.ID(fmt.Sprint(who, i))), who, &appointment.Appointment{
+			r.county.Seed(appointment.AppointmentKind.Ref(care.ID(fmt.Sprint(who, i))), who, &appointment.Appointment{
 				Person: who, State: appointment.Booked, Org: "c1", Department: "c1-03", Doctor: doctor.ID, Start: at, End: at,
 			})
 		}

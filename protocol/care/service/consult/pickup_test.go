@@ -32,9 +32,9 @@ func TestARenewalGoesToThePlaceOfItsRequest(t *testing.T) {
 
 func TestAnotherVillageSeesTheCountyDoctorsInstruction(t *testing.T) {
 	r := newRenewal(t, renewalReviewed)
-	r.county.Seed(care.OrganisationRef("v02"), "", &care.Organisation{Name: "Bamboo Village", Type: "village", Site: "v02"})
+	r.county.Seed(care.OrganisationKind.Ref("v02"), "", &care.Organisation{Name: "Bamboo Village", Type: "village", Site: "v02"})
 	there, colleague := r.Station("v02"), caretest.Staff("vd2", care.Doctor)
-	r.county.Seed(care.StaffRef(colleague.ID), "", &care.StaffMember{Name: "vd2", Roles: care.Roles(care.Doctor), Organisation: "v02"})
+	r.county.Seed(care.StaffKind.Ref(colleague.ID), "", &care.StaffMember{Name: "vd2", Roles: care.Roles(care.Doctor), Organisation: "v02"})
 	r.must(r.try(patient, prescription.Choose, form{"prescription": r.rx, "place": "v02"}))
 	page := caretest.Show[any](there, colleague, "prescription.counter", form{"code": r.slip()["code"]})
 	if got := reflect.ValueOf(page).FieldByName("Instruction").String(); got != "多喝水" {

@@ -16,16 +16,16 @@ func TestRecordPaneLeavesOutProtectedMedicines(t *testing.T) {
 	order := protocol.Order{Actor: care.Machine("setup"), Action: "test.seed", Purpose: care.ForOperations}
 	_, err := f.county.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
 		draft := protocol.Draft{Ref: source, Subject: patient.ID, Class: protocol.ClassSensitive}
-		_, err := care.Write(tx, draft, form{"person": patient.ID, "at": tx.Now(), "diagnosis": "精神分裂症"})
+		_, err := care.Write(tx, care.As[form](draft.Ref.Kind), draft, &form{"person": patient.ID, "at": tx.Now(), "diagnosis": "精神分裂症"})
 		return err
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	taking := chart.MedicationStatement{Person: patient.ID, Name: "氯雷他定片", Until: "2199-12-31"}
-	f.county.Seed(chart.MedicationStatementRef("t1"), patient.ID, &taking)
+	f.county.Seed(chart.MedicationStatementKind.Ref("t1"), patient.ID, &taking)
 	taking.Name, taking.Because = "利培酮片", source
-	f.county.Seed(chart.MedicationStatementRef("t2"), patient.ID, &taking)
+	f.county.Seed(chart.MedicationStatementKind.Ref("t2"), patient.ID, &taking)
 	id := f.pay(f.ask(form{"text": "膝盖疼"}))
 	if got := fmt.Sprint(*f.page(f.county, doctor, id).Record); strings.Contains(got, "利培酮") || !strings.Contains(got, "氯雷他定") {
 		t.Errorf("the pane says %s", got)

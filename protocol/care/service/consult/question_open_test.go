@@ -74,7 +74,7 @@ func TestTheNoteSaysThatANamedMedicineWasStopped(t *testing.T) {
 
 func (f *fixture) noteMedicine(name string) care.ID {
 	id := care.ID(fmt.Sprintf("t%x", name[:6]))
-	f.station.Seed(chart.MedicationStatementRef(id), patient.ID, &chart.MedicationStatement{
+	f.station.Seed(chart.MedicationStatementKind.Ref(id), patient.ID, &chart.MedicationStatement{
 		Person: patient.ID, Name: name, Amount: "1 片", Dosage: chart.Dosage{Often: "qd", Days: 28},
 		From: f.Now().Format(time.DateOnly), Until: f.Now().AddDate(0, 0, 27).Format(time.DateOnly), At: f.Now(),
 	})

@@ -12,7 +12,7 @@ func TestQueueKeyDoesNotCloseACaseWithAnOpenAlarm(t *testing.T) {
 	f := setUp(t)
 	id := f.active()
 	alarm := care.Task{
-		Reason: care.AlarmReason, For: care.Doctor, Site: "v01", Person: patient.ID, About: consultation.Ref(id),
+		Reason: care.AlarmReason, For: care.Doctor, Site: "v01", Person: patient.ID, About: consultation.CaseKind.Ref(id),
 		Now: true, State: "open", Opened: f.Now(), Raised: f.Now(),
 	}
 	f.county.Seed(protocol.Ref{Kind: care.KindTask, ID: "alarm"}, patient.ID, &alarm)

@@ -57,7 +57,7 @@ func readAction() care.Action {
 
 // receiptsOf gives each entry's read receipts.
 func receiptsOf(r protocol.Reader, c *consultation.Case) (map[care.ID][]*Receipt, error) {
-	found, err := care.All[Receipt](r, c.PartsQuery(KindReceipt))
+	found, err := care.All(r, ReceiptKind, c.PartsQuery(KindReceipt))
 	out := map[care.ID][]*Receipt{}
 	for i := range found {
 		for _, id := range found[i].Value.Entries {
@@ -100,8 +100,8 @@ func unreadOf(r protocol.Reader, c *consultation.Case, who care.Actor) (out []ca
 }
 
 func acknowledgeEntries(d *care.Deed, c *consultation.Case, entries []care.ID) error {
-	draft := protocol.Draft{Ref: protocol.Ref{Kind: KindReceipt, ID: d.NewID()}, Subject: c.Person}
-	_, err := care.Write(d, draft, &Receipt{Case: c.ID, By: d.Actor.ID, Role: d.Actor.Role, Entries: entries, At: d.Now()})
+	draft := protocol.Draft{Ref: ReceiptKind.Ref(d.NewID()), Subject: c.Person}
+	_, err := care.Write(d, ReceiptKind, draft, &Receipt{Case: c.ID, By: d.Actor.ID, Role: d.Actor.Role, Entries: entries, At: d.Now()})
 	return err
 }
 
@@ -110,7 +110,7 @@ func followEntries(r protocol.Reader, change protocol.Change) ([]care.Request, e
 	var in readInput
 	for i := range change.Writes {
 		if ref := change.Writes[i].Ref; ref.Kind == KindEntry && change.Site != protocol.County {
-			e, err := care.ReadOrNone[Entry](r, ref)
+			e, err := care.ReadOrNone(r, EntryKind, ref.ID)
 			if err != nil {
 				return nil, err
 			}
@@ -139,7 +139,7 @@ func deliverAction() care.Action {
 			return err
 		}
 		return care.Task{
-			Reason: "consult-late", For: care.CountyDoctor, Site: protocol.County, About: consultation.Ref(c.ID),
+			Reason: "consult-late", For: care.CountyDoctor, Site: protocol.County, About: consultation.CaseKind.Ref(c.ID),
 			Words: "问诊结束后又收到留言，请接诊医生查看。", Path: c.Path(), Staff: c.Doctor, Organisation: c.Organisation,
 		}.Open(d, lateTask(in.Entries[0]))
 	})

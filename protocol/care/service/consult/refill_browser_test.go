@@ -125,10 +125,10 @@ func (b *payingTapper) requestRefill() {
 	}
 	r.id = webtest.Eval[care.ID](b.T, b.Tab, "location.pathname.split('/').pop()")
 	b.press("医保结算")
-	b.confirmAtProvider(consultation.Ref(r.id), billing.PayInsurance)
+	b.confirmAtProvider(consultation.CaseKind.Ref(r.id), billing.PayInsurance)
 	b.see("remainder", "应缴 7.00")
 	b.press("微信支付")
-	b.confirmAtProvider(consultation.Ref(r.id), billing.PayWeChat)
+	b.confirmAtProvider(consultation.CaseKind.Ref(r.id), billing.PayWeChat)
 	b.see("waiting", "续方正在办")
 	if c := r.load(r.county, r.id); c.Terms == "" || c.Pickup != "v01" {
 		b.T.Errorf("the case has terms %q and place %q", c.Terms, c.Pickup)
@@ -140,7 +140,7 @@ func (b *payingTapper) payForMedicines() {
 	r.accept(r.id)
 	r.stage = renewalAccepted
 	r.advance(renewalReviewed)
-	rx := chart.PrescriptionRef(r.rx)
+	rx := chart.PrescriptionKind.Ref(r.rx)
 	b.Open("/")
 	b.press("请缴药费")
 	b.press("去缴费")

@@ -89,7 +89,7 @@ func renewAction(chart Chart) care.Action {
 		if badMedicine == nil {
 			badMedicine = needNoRepeat(d, c, medicines.medicineNames())
 		}
-		_, badPlace := d.Heads(care.OrganisationRef(in.Place))
+		_, badPlace := d.Heads(care.OrganisationKind.Ref(in.Place))
 		if c.Pickup = in.Place; in.Place == "" || in.Place == chooseLater {
 			badPlace = nil
 		} else if errors.Is(badPlace, protocol.ErrNotFound) {
@@ -115,7 +115,7 @@ func renewAction(chart Chart) care.Action {
 
 // nearPlaces are the patient's station, the one where they stand, the doctor's hospital and their usual place.
 func nearPlaces(r protocol.Reader, person, doctor, usual care.ID) ([]care.Found[care.Organisation], error) {
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	who, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +123,7 @@ func nearPlaces(r protocol.Reader, person, doctor, usual care.ID) ([]care.Found[
 	if err != nil {
 		return nil, err
 	}
-	all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	all, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	return slices.DeleteFunc(all, func(o care.Found[care.Organisation]) bool {
 		near := o.Value.Site != "" && (o.Value.Site == who.Home || o.Value.Site == r.Site())
 		return !near && o.Ref.ID != hospital && o.Ref.ID != usual
@@ -131,13 +131,13 @@ func nearPlaces(r protocol.Reader, person, doctor, usual care.ID) ([]care.Found[
 }
 
 func renewalPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
-	decision, err := care.ReadOrNone[consultation.Eligibility](l, consultation.EligibilityRef(c.ID))
+	decision, err := care.ReadOrNone(l, consultation.EligibilityKind, c.ID)
 	if err != nil {
 		return nil, err
 	}
 	p := &Panel{Title: "复诊和处方", Links: []Link{{"首诊资料", "file-text", "/consult/evidence/" + string(c.ID)}}}
 	responsible := l.Actor.ID == c.Doctor && c.State == consultation.Active
-	_, noNote := l.Heads(chart.VisitRef(c.ID))
+	_, noNote := l.Heads(chart.VisitNoteKind.Ref(c.ID))
 	switch eligible := decision.Allows(c); {
 	case !eligible && responsible:
 		p.Links[0].Label = "判断是否符合复诊条件"
@@ -167,7 +167,7 @@ func renewalPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
 
 // linkPrescriptions leads to the case's prescriptions. A patient sees one once the doctor has sent it for review.
 func linkPrescriptions(l *care.Look, c *consultation.Case, p *Panel) error {
-	found, err := care.All[chart.Prescription](l, protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(c.Person)}, Latest: true})
+	found, err := care.All(l, chart.PrescriptionKind, chart.PrescriptionsByPerson.For(c.Person).NewestFirst())
 	for _, f := range found {
 		if f.Value.Note != c.ID {
 			continue

@@ -99,7 +99,7 @@ func TestDeliveryInBrowser(t *testing.T) {
 	kiosk.says("还没送到药房")
 	kiosk.judge("requested")
 	r.station.Restore()
-	r.do(r.station, villageDoctor, "payment.cash", form{"order": care.OrderID(chart.PrescriptionRef(r.rx)), "shown": 500})
+	r.do(r.station, villageDoctor, "payment.cash", form{"order": care.OrderID(chart.PrescriptionKind.Ref(r.rx)), "shown": 500})
 	kiosk.open("/prescription/read/" + string(r.rx))
 	kiosk.says("12 <b>Brook</b> Lane")
 	kiosk.judge("paid")

@@ -81,7 +81,7 @@ func (in *IncomingDocument) patient(d *care.Deed) (id care.ID, sameName bool, _ 
 			id = holder
 		}
 	}
-	p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(id))
+	p, err := care.ReadOrNone(d, care.ResidentKind, id)
 	if err != nil {
 		return "", false, err
 	}
@@ -149,12 +149,12 @@ func (m *hospitalMessage) file(d *care.Deed, person care.ID) error {
 }
 
 func documentRef(source, number string) protocol.Ref {
-	return protocol.Ref{Kind: documentreference.KindHospitalDocument, ID: care.ID(seal.Sum([]byte(source + "\x00" + number)).String()[:24])}
+	return documentreference.HospitalDocumentKind.Ref(care.ID(seal.Sum([]byte(source + "\x00" + number)).String()[:24]))
 }
 
 // readDocument gives an empty document if there is none.
 func readDocument(r protocol.Reader, ref protocol.Ref) (documentreference.HospitalDocument, error) {
-	doc, stored, err := care.Read[documentreference.HospitalDocument](r, ref)
+	doc, stored, err := care.Read(r, documentreference.HospitalDocumentKind, ref.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return documentreference.HospitalDocument{}, nil
 	}
@@ -182,7 +182,7 @@ func fileDocument(d *care.Deed, source, number string, doc documentreference.Hos
 	if doc.Received = d.Now(); slices.Equal(doc.Facts, old.Facts) && old.Person != "" {
 		doc.Received = old.Received
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: doc.Person}, &doc); err != nil {
+	if err := care.Put(d, documentreference.HospitalDocumentKind, ref.ID, &doc); err != nil {
 		return err
 	}
 	if isCancellation(&doc) {

@@ -34,7 +34,7 @@ func listedConditions(codes []string) []care.Coded {
 }
 
 func eligibleConditions(r protocol.Reader, c *consultation.Case) ([]care.Coded, error) {
-	e, err := care.ReadOrNone[consultation.Eligibility](r, consultation.EligibilityRef(c.ID))
+	e, err := care.ReadOrNone(r, consultation.EligibilityKind, c.ID)
 	if err == nil && !e.Allows(c) {
 		err = protocol.Refuse("eligibility-missing", "请先看首诊资料，判断是否符合复诊条件").Offer("/consult/evidence/" + string(c.ID))
 	}
@@ -135,7 +135,7 @@ func eligibilityAction(chart Chart) care.Action {
 			decision.Conditions, decision.Entries, err = in.Conditions, in.Entries, cmp.Or(err, in.checkBasis(d, chart, c))
 		}
 		if err == nil {
-			_, err = care.Write(d, protocol.Draft{Ref: consultation.EligibilityRef(c.ID), Subject: c.Person}, &decision)
+			_, err = care.Write(d, consultation.EligibilityKind, protocol.Draft{Ref: consultation.EligibilityKind.Ref(c.ID), Subject: c.Person}, &decision)
 		}
 		if err != nil {
 			return err

@@ -34,16 +34,16 @@ func firstVisit(r protocol.Reader, ref protocol.Ref) (*documentreference.Hospita
 // a first visit, which a withdrawn document and the note of an online case cannot.
 func visitDocument(r protocol.Reader, ref protocol.Ref) (*documentreference.HospitalDocument, error) {
 	if ref.Kind == documentreference.KindHospitalDocument {
-		doc, err := care.ReadOrNone[documentreference.HospitalDocument](r, ref)
+		doc, err := care.ReadOrNone(r, documentreference.HospitalDocumentKind, ref.ID)
 		if err != nil || doc.Person == "" || doc.Withdrawn {
 			return nil, err
 		}
 		return &doc, nil
 	}
-	if online, err := care.Exists(r, consultation.Ref(ref.ID)); online || err != nil || ref.Kind != chart.KindVisitNote {
+	if online, err := care.Exists(r, consultation.CaseKind.Ref(ref.ID)); online || err != nil || ref.Kind != chart.KindVisitNote {
 		return nil, err
 	}
-	n, err := care.ReadOrNone[chart.Note](r, ref)
+	n, err := care.ReadOrNone(r, chart.VisitNoteKind, ref.ID)
 	if err != nil || n.Diagnosis == "" {
 		return nil, err
 	}

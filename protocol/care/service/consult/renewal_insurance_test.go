@@ -70,7 +70,7 @@ func (r *renewal) insure() (await func(what string, done func() bool)) {
 	r.must(err)
 
 	r.county.Seed(payment.SettingsRef, "", &payment.Settings{National: true})
-	r.county.Seed(care.UseRef(payment.Insurer), "", &care.Use{Terms: []care.Term{{Since: r.Now(), Until: "2099-01-01"}}})
+	r.county.Seed(care.UseKind.Ref(payment.Insurer), "", &care.Use{Terms: []care.Term{{Since: r.Now(), Until: "2099-01-01"}}})
 	r.do(r.county, caretest.Staff("f1", care.Finance), payment.ActMapCodes, payment.Mappings{Codes: []payment.Mapping{
 		{Type: payment.CodeInstitution, Own: "v01", Code: "H99010100002"},
 		{Type: payment.CodeStaff, Own: string(doctor.ID), Code: "D990101000001"},
@@ -78,11 +78,11 @@ func (r *renewal) insure() (await func(what string, done func() bool)) {
 	}})
 	var person care.Person
 	r.station.Look(func(reader protocol.Reader) (err error) {
-		person, _, err = care.Read[care.Person](reader, care.ResidentRef(patient.ID))
+		person, _, err = care.Read(reader, care.ResidentKind, patient.ID)
 		return err
 	})
 	person.Document = care.Document{Type: "01", Number: "990101195503070028"}
-	r.station.Seed(care.ResidentRef(patient.ID), patient.ID, &person)
+	r.station.Seed(care.ResidentKind.Ref(patient.ID), patient.ID, &person)
 	r.Settle()
 
 	c := connector.New(connector.Config{
@@ -113,7 +113,7 @@ func TestAnOnlineRenewalIsSettledByInsuranceAtTheKiosk(t *testing.T) {
 	r.advance(renewalReviewed)
 	r.do(r.station, patient, prescription.Choose, form{"prescription": r.rx, "place": "v01"})
 
-	order := care.OrderID(chart.PrescriptionRef(r.rx))
+	order := care.OrderID(chart.PrescriptionKind.Ref(r.rx))
 	page := func() payment.OrderPage {
 		return caretest.Show[payment.OrderPage](r.station, patient, "payment.order", form{"order": order})
 	}

@@ -53,7 +53,7 @@ func (r *renewal) requestRefill(more ...chart.MedicationStatement) {
 
 // refill prepares the chart for requestRefill, and gives the request.
 func (r *renewal) refill(more ...chart.MedicationStatement) form {
-	r.county.Seed(chart.MedicineRef("amlodipine"), "", &chart.Medicine{
+	r.county.Seed(chart.MedicineKind.Ref("amlodipine"), "", &chart.Medicine{
 		Generic:     "苯磺酸氨氯地平片",
 		Strength:    "5mg",
 		Unit:        "mg",
@@ -77,12 +77,12 @@ func (r *renewal) refill(more ...chart.MedicationStatement) form {
 	summary := documentreference.HospitalDocument{Person: patient.ID, Diagnosis: "原发性高血压", Code: "I10"}
 	in := r.basedOn("consult-document/" + r.hospitalSends("2", summary))
 	var ticked []care.ID
-	usual := chart.MedicationStatement{Name: "苯磺酸氨氯地平片", Because: chart.PrescriptionRef(r.rx)}
+	usual := chart.MedicationStatement{Name: "苯磺酸氨氯地平片", Because: chart.PrescriptionKind.Ref(r.rx)}
 	usual.Dosage = chart.Dosage{Medicine: "amlodipine", Dose: "5", Route: "1", Often: "qd", Days: 30}
 	for i, t := range append(more, usual) {
 		t.Person, t.At, t.Until = patient.ID, r.Now().AddDate(0, 0, -27), r.Now().AddDate(0, 0, 2).Format(time.DateOnly)
 		ticked = append(ticked, care.ID("t"+strconv.Itoa(i)))
-		r.county.Seed(chart.MedicationStatementRef(ticked[i]), patient.ID, &t)
+		r.county.Seed(chart.MedicationStatementKind.Ref(ticked[i]), patient.ID, &t)
 	}
 	r.Settle()
 	in["medicines"], in["feeling"], in["text"] = ticked, "usual", ""
@@ -91,7 +91,7 @@ func (r *renewal) refill(more ...chart.MedicationStatement) form {
 
 func (r *renewal) prescriptionsOfCase() (out []care.Found[chart.Prescription]) {
 	r.county.Look(func(reader protocol.Reader) error {
-		all, err := care.All[chart.Prescription](reader, protocol.Query{Kind: chart.KindPrescription, Index: "all"})
+		all, err := care.All(reader, chart.PrescriptionKind, chart.AllPrescriptions)
 		out = slices.DeleteFunc(all, func(f care.Found[chart.Prescription]) bool { return f.Value.Note != r.id })
 		return err
 	})

@@ -33,14 +33,14 @@ func proposedDoctor(doctors []DoctorCard) care.ID {
 // favour a seller. A protected prescription's place could give the condition away.
 func usualPlace(r protocol.Reader, person care.ID) (care.ID, error) {
 	const searched = 20
-	recent, _, err := care.First[struct{}](care.WithoutProtected(r), protocol.Query{ // an older one is no habit
+	recent, _, err := care.First(care.WithoutProtected(r), care.As[struct{}](chart.KindPrescription), protocol.Query{ // an older one is no habit
 		Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, Latest: true,
 	}, searched)
 	if err != nil {
 		return "", err
 	}
 	for _, f := range recent {
-		choice, err := care.ReadOrNone[medicationrequest.Choice](r, medicationrequest.ChoiceRef(f.Ref.ID))
+		choice, err := care.ReadOrNone(r, medicationrequest.PharmacyChoiceKind, f.Ref.ID)
 		switch {
 		case err != nil:
 			return "", err

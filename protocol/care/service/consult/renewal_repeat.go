@@ -124,7 +124,7 @@ func rivalRenewals(l *care.Look, c *consultation.Case) ([]medicineNames, error) 
 
 // prescribedSince lists the medicines of the signed, uncancelled prescriptions of other visits.
 func prescribedSince(l *care.Look, c *consultation.Case, since time.Time) (out []medicineNames, err error) {
-	found, err := care.All[chart.Prescription](l, protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(c.Person)}, From: since})
+	found, err := care.All(l, chart.PrescriptionKind, chart.PrescriptionsByPerson.For(c.Person).Since(since))
 	if err != nil {
 		return nil, err
 	}
@@ -149,6 +149,6 @@ func prescribedSince(l *care.Look, c *consultation.Case, since time.Time) (out [
 }
 
 func reviewState(r protocol.Reader, prescription care.ID) (medicationrequest.State, error) {
-	review, err := care.ReadOrNone[medicationrequest.Review](r, medicationrequest.ReviewRef(prescription))
+	review, err := care.ReadOrNone(r, medicationrequest.ReviewKind, prescription)
 	return review.State, err
 }

@@ -78,7 +78,7 @@ var renewalRules = []struct {
 	{"R-21 unsigned", renewalDrafted, "not-waiting", func(r *renewal) error { return r.thenReview(nil) }},
 	{"R-21 collected before review", renewalSigned, "not-ready", (*renewal).choose},
 	{"R-21 paid before review", renewalSigned, "order-closed", func(r *renewal) error {
-		_, err := r.station.Try(villageDoctor, "payment.cash", form{"order": care.OrderID(chart.PrescriptionRef(r.rx)), "shown": 500})
+		_, err := r.station.Try(villageDoctor, "payment.cash", form{"order": care.OrderID(chart.PrescriptionKind.Ref(r.rx)), "shown": 500})
 		return err
 	}},
 	{"R-22 own review", renewalSigned, "own-prescription", func(r *renewal) error {
@@ -131,7 +131,7 @@ var renewalRules = []struct {
 	}},
 	{"R-33 no contract", renewalReviewed, "partner-unknown", func(r *renewal) error {
 		r.must(r.deliver())
-		r.county.Seed(care.UseRef(renewalCourier.ID()), "", &care.Use{})
+		r.county.Seed(care.UseKind.Ref(renewalCourier.ID()), "", &care.Use{})
 		return r.handOut()
 	}},
 	{"R-34 no default pharmacy", renewalReviewed, "not-chosen", (*renewal).handOut},

@@ -41,7 +41,7 @@ func TestARenewalListsOnlyDepartmentsForThePatient(t *testing.T) {
 	} {
 		f := setUp(t)
 		f.county.Seed(protocol.Ref{Kind: "department", ID: "x"}, "", map[string]string{"org": "c1", "name": "X", "code": tc.subject})
-		f.county.Seed(care.StaffRef("d9"), "", &care.StaffMember{
+		f.county.Seed(care.StaffKind.Ref("d9"), "", &care.StaffMember{
 			Name: "Dr d9", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1", Department: "x",
 		})
 		f.county.Seed(care.ItemRef(string(consultation.Renewal)), "", &care.Item{State: care.ItemOnline})

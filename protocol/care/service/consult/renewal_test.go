@@ -45,17 +45,17 @@ type renewal struct {
 func newRenewal(t *testing.T, stage int) *renewal {
 	r := &renewal{fixture: setUp(t)}
 	r.county.Seed(billing.PriceRef("c1", "revisit"), "", &billing.Price{Code: "online-renewal", Fen: 1000})
-	r.county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "Village Station", Site: "v01"})
+	r.county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "Village Station", Site: "v01"})
 	for place, who := range map[care.ID]care.Actor{"c1": dispenser, "v01": villageDoctor} {
-		r.county.Seed(care.StaffRef(who.ID), "", &care.StaffMember{Name: string(who.ID), Roles: care.Roles(who.Role), Organisation: place})
+		r.county.Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Name: string(who.ID), Roles: care.Roles(who.Role), Organisation: place})
 	}
 	for _, name := range []string{"amlodipine", "estazolam", "digoxin", "loratadine", "omeprazole", "metformin"} {
-		r.county.Seed(chart.MedicineRef(care.ID(name)), "", &chart.Medicine{
+		r.county.Seed(chart.MedicineKind.Ref(care.ID(name)), "", &chart.Medicine{
 			Generic: name, Strength: "5mg", Unit: "mg", Piece: "片", Each: "5", Pack: 7, Most: "10", Fen: 500,
 			Ingredients: []string{name}, Routes: []string{"1"}, Special: map[string]string{"estazolam": "psychotropic-2"}[name],
 		})
 	}
-	r.county.Seed(care.UseRef(renewalCourier.ID()), "", &care.Use{Terms: []care.Term{{Since: r.Now(), Until: "2099-01-01"}}})
+	r.county.Seed(care.UseKind.Ref(renewalCourier.ID()), "", &care.Use{Terms: []care.Term{{Since: r.Now(), Until: "2099-01-01"}}})
 	r.do(r.county, supervisor, "prescription.courier", renewalCourier)
 	r.document = r.hospitalSends("1", documentreference.HospitalDocument{Person: patient.ID, Diagnosis: "Hypertension"})
 	r.advance(stage)
@@ -157,7 +157,7 @@ func (r *renewal) deliver() error {
 
 func (r *renewal) slip() (in form) {
 	r.county.Look(func(reader protocol.Reader) error {
-		review, _, err := care.Read[medicationrequest.Review](reader, protocol.Ref{Kind: medicationrequest.KindReview, ID: r.rx})
+		review, _, err := care.Read(reader, medicationrequest.ReviewKind, r.rx)
 		in = form{"code": review.Code, "batch": []string{"A"}, "packs": []string{"1"}, "paid": "free", "waybill": "YZ1234"}
 		return err
 	})
@@ -174,7 +174,7 @@ func (r *renewal) sign(at *caretest.Site, who care.Actor, as string) error {
 	senses := kinds[slices.IndexFunc(kinds, func(k care.Kind) bool { return k.Kind == chart.KindPrescription })].Signs
 	sense := senses[slices.IndexFunc(senses, func(s care.Signing) bool { return s.As == as })]
 	_, err := at.Model.Do(r.t.Context(), protocol.Order{Actor: who, Action: "test.sign", Purpose: care.ForCare}, func(tx protocol.Tx) error {
-		rec, err := tx.Get(chart.PrescriptionRef(r.rx))
+		rec, err := tx.Get(chart.PrescriptionKind.Ref(r.rx))
 		if err == nil {
 			err = sense.Allows(tx, who, rec.Head())
 		}
@@ -243,12 +243,12 @@ func TestRenewalIsRequestedOfflineAndDispensed(t *testing.T) {
 func TestIneligibleRenewalIsRefundedWithItsPrescription(t *testing.T) {
 	r := newRenewal(t, renewalReviewed)
 	r.must(r.choose())
-	r.do(r.station, villageDoctor, "payment.cash", form{"order": care.OrderID(chart.PrescriptionRef(r.rx)), "shown": 500})
+	r.do(r.station, villageDoctor, "payment.cash", form{"order": care.OrderID(chart.PrescriptionKind.Ref(r.rx)), "shown": 500})
 	r.must(r.decide(form{"eligible": "no"}))
 	r.expect(r.id, consultation.Closed, consultation.Referred)
 	r.county.Refused("stopped", dispenser, "prescription.hand-out", r.slip())
-	r.expectRefund(consultation.Ref(r.id), 1000)
-	r.expectRefund(chart.PrescriptionRef(r.rx), 500)
+	r.expectRefund(consultation.CaseKind.Ref(r.id), 1000)
+	r.expectRefund(chart.PrescriptionKind.Ref(r.rx), 500)
 }
 
 func TestRenewalRedFlagNeedsNoDocument(t *testing.T) {

@@ -64,12 +64,12 @@ func renewalStartView(chart Chart) care.View {
 
 // collectedNotes lists the visits whose medicines were handed out since a time, and not taken back.
 func collectedNotes(r protocol.Reader, person care.ID, since time.Time) (notes []care.ID, _ error) {
-	handouts, err := care.All[medicationdispense.Handout](r, protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(person)}, From: since})
+	handouts, err := care.All(r, medicationdispense.HandoutKind, medicationdispense.HandoutsByPerson.For(person).Since(since))
 	if err != nil {
 		return nil, err
 	}
 	for _, h := range handouts {
-		prescribed, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(h.Value.Prescription))
+		prescribed, err := care.ReadOrNone(r, chart.PrescriptionKind, h.Value.Prescription)
 		if err != nil {
 			return nil, err
 		}
@@ -136,7 +136,7 @@ func offerEvidence(l *care.Look, person care.ID, attached []Exhibit) (*evidenceF
 		return nil, err
 	}
 	for _, kind := range []protocol.Kind{documentreference.KindHospitalDocument, chart.KindVisitNote} {
-		found, _, err := care.First[struct{}](l, protocol.Query{ // only recent ones are offered
+		found, _, err := care.First(l, care.As[struct{}](kind), protocol.Query{ // only recent ones are offered
 			Kind: kind, Index: "person", Match: []string{string(person)}, Latest: true,
 		}, documentsSearched)
 		if err != nil {
@@ -257,7 +257,7 @@ func evidenceView(chart Chart) care.View {
 		if p.Case = c; err != nil {
 			return p, err
 		}
-		decision, readErr := care.ReadOrNone[consultation.Eligibility](l, consultation.EligibilityRef(c.ID))
+		decision, readErr := care.ReadOrNone(l, consultation.EligibilityKind, c.ID)
 		p.Exhibits, err = exhibitsOf(l, c, l.Actor, chart)
 		p.Confirmed = listedConditions(decision.Conditions)
 		if err := cmp.Or(c.NeedType(consultation.Renewal), readErr, err); err != nil || c.State == consultation.Closed {

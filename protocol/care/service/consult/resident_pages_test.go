@@ -36,7 +36,7 @@ func (f *fixture) person(id care.ID) (p care.Person) {
 func (f *fixture) givePhone(id care.ID) {
 	p := f.person(id)
 	p.Phone = "13800138000"
-	f.station.Seed(care.ResidentRef(id), id, &p)
+	f.station.Seed(care.ResidentKind.Ref(id), id, &p)
 	f.Settle()
 }
 
@@ -75,7 +75,7 @@ func TestPrescriptionPageLeadsWithMedicinesInBrowser(t *testing.T) {
 		b.Open(path)
 		check("unpaid", "去缴费", "Pay")
 
-		r.do(r.station, villageDoctor, "payment.cash", form{"order": care.OrderID(chart.PrescriptionRef(r.rx)), "shown": 500})
+		r.do(r.station, villageDoctor, "payment.cash", form{"order": care.OrderID(chart.PrescriptionKind.Ref(r.rx)), "shown": 500})
 		r.Settle()
 		if d.Channel == care.Kiosk {
 			r.station.Cut()

@@ -18,7 +18,7 @@ func retractions() care.Service {
 			Kind: consultation.KindCase, Label: "问诊记录", Mode: care.RetractWorkflow, Cancel: retractCase,
 			Parts: []protocol.Kind{KindInvitation, KindOpinion},
 			ActedOn: func(r protocol.Reader, id care.ID) (bool, error) { // an alarm, which a clinician must be able to close
-				tasks, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(id)}})
+				tasks, err := care.All(r, care.TaskKind, care.TasksByAbout.For(id))
 				return slices.ContainsFunc(tasks, func(f care.Found[care.Task]) bool { return f.Value.Now && f.Value.State == "open" }), err
 			},
 		},
@@ -42,7 +42,7 @@ func flagCases(d *care.Deed, t *care.Retraction) error {
 	if t.About.Kind != consultation.KindCase {
 		return flagCitingCases(d, t.Person, t.About)
 	}
-	found, err := care.All[consultation.Case](d, protocol.Query{Kind: consultation.KindCase, Index: "person", Match: []string{string(t.Person)}})
+	found, err := care.All(d, consultation.CaseKind, consultation.CasesByPerson.For(t.Person))
 	if err != nil {
 		return err
 	}
@@ -89,7 +89,7 @@ func askForReview(d *care.Deed, c *consultation.Case, words string) error {
 	return care.Task{
 		Reason:       taskRetracted,
 		For:          care.CountyDoctor,
-		About:        consultation.Ref(c.ID),
+		About:        consultation.CaseKind.Ref(c.ID),
 		Person:       c.Person,
 		Path:         c.Path(),
 		Words:        words,
@@ -102,7 +102,7 @@ func askForReview(d *care.Deed, c *consultation.Case, words string) error {
 func reviewTask(r protocol.Reader, caseID care.ID) (id care.ID, open bool, _ error) {
 	id = "retracted-" + caseID
 	for n := 2; ; n++ {
-		task, err := care.ReadOrNone[care.Task](r, care.TaskRef(id))
+		task, err := care.ReadOrNone(r, care.TaskKind, id)
 		if err != nil {
 			return "", false, err
 		}
@@ -164,7 +164,7 @@ func (p *CasePage) addOutdated(l *care.Look) error {
 // outdated reports whether a report is no longer the version that was interpreted.
 func (e *Explanation) outdated(r protocol.Reader) (bool, error) {
 	for _, v := range e.Reports {
-		now, err := care.ReadOrNone[diagnosticreport.Report](care.Unmasked(r), diagnosticreport.Ref(v.ID))
+		now, err := care.ReadOrNone(care.Unmasked(r), diagnosticreport.ReportKind, v.ID)
 		if err != nil && !isRefusal(err) {
 			return false, err
 		}

@@ -84,7 +84,7 @@ func (u *urgency) store(d *care.Deed, c *consultation.Case) (err error) {
 			return stopForEmergency(d, c, u.Flag, "")
 		}
 	}
-	return screening.Screen(d, c.Person, u.complaint, u.Result, consultation.Ref(c.ID), c.OnwardPath())
+	return screening.Screen(d, c.Person, u.complaint, u.Result, consultation.CaseKind.Ref(c.ID), c.OnwardPath())
 }
 
 // unlessEmergency drops the error in a request whose complaint is an emergency, which no mistake in a form may hide.

@@ -69,7 +69,7 @@ func (p *CasePage) addSignOff(l *care.Look, records Chart) error {
 	if !conducts || rulesOf(p.CaseRow.Case).StaffOnly || rulesOf(p.CaseRow.Case).Diagnoses || records.SigningLock == nil {
 		return nil
 	}
-	noted, err := care.Exists(l, chart.VisitRef(p.ID))
+	noted, err := care.Exists(l, chart.VisitNoteKind.Ref(p.ID))
 	if err != nil {
 		return err
 	}

@@ -83,7 +83,7 @@ func TestNoteStartsFromTheQuestionAndTheAdviceSent(t *testing.T) {
 	}
 	f.do(f.county, doctor, "consult.close", in)
 	f.expect(id, consultation.Closed, consultation.Completed)
-	f.expectSigned(chart.VisitRef(id))
+	f.expectSigned(chart.VisitNoteKind.Ref(id))
 }
 
 func TestAMessageThatThePageHasNotShownKeepsTheCaseOpen(t *testing.T) {
@@ -122,9 +122,9 @@ func TestNoteThatNamesAProtectedDiseaseIsSignedAndProtected(t *testing.T) {
 	f.certify(doctor)
 	id := f.active()
 	f.do(f.county, doctor, "consult.close", f.offeredNote(id, form{"past": "肺结核", "plan": "请到门诊复查"}))
-	f.expectSigned(chart.VisitRef(id))
+	f.expectSigned(chart.VisitNoteKind.Ref(id))
 	f.county.Look(func(r protocol.Reader) error {
-		locked, err := care.LockedRef(r, chart.VisitRef(id))
+		locked, err := care.LockedRef(r, chart.VisitNoteKind.Ref(id))
 		if !locked {
 			t.Error("the note is not protected")
 		}
@@ -139,7 +139,7 @@ func TestNoteOnAProtectedReportIsProtected(t *testing.T) {
 		f.labReport(1, "lab1")
 		order := protocol.Order{Actor: care.Machine("setup"), Action: "test.seed", Purpose: care.ForOperations}
 		_, err := f.county.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
-			rec, err := tx.Get(diagnosticreport.Ref("r1"))
+			rec, err := tx.Get(diagnosticreport.ReportKind.Ref("r1"))
 			if err != nil {
 				return err
 			}
@@ -154,9 +154,9 @@ func TestNoteOnAProtectedReportIsProtected(t *testing.T) {
 			f.do(f.county, doctor, "privacy.open-special", form{"person": patient.ID, "why": "网上接诊需要"})
 		}
 		f.do(f.county, doctor, "consult.close", f.offeredNote(id, form{"plan": "请按时服药"}))
-		f.expectSigned(chart.VisitRef(id))
+		f.expectSigned(chart.VisitNoteKind.Ref(id))
 		f.county.Look(func(r protocol.Reader) error {
-			revisions, err := r.History(chart.VisitRef(id))
+			revisions, err := r.History(chart.VisitNoteKind.Ref(id))
 			if len(revisions) != 1 || revisions[0].Class != class {
 				t.Errorf("a report of class %v gives the note %+v", class, revisions)
 			}
@@ -174,7 +174,7 @@ func TestOneSignatureInterpretsAndEndsTheCase(t *testing.T) {
 	f.county.Refused("report-changed", doctor, "consult.close", f.offeredNote(id, form{"plan": "复查", "versions": "9."}))
 	f.do(f.county, doctor, "consult.close", f.offeredNote(id, form{"plan": "一个月后复查"}))
 	f.expect(id, consultation.Closed, consultation.Completed)
-	f.expectSigned(chart.VisitRef(id), protocol.Ref{Kind: consult.KindInterpretation, ID: id})
+	f.expectSigned(chart.VisitNoteKind.Ref(id), protocol.Ref{Kind: consult.KindInterpretation, ID: id})
 	if p := f.page(f.station, patient, id); p.Signed.IsZero() || !offers(p, "/feedback/visit/") {
 		t.Errorf("the patient's page: %+v", p)
 	}
@@ -241,8 +241,8 @@ func (f *fixture) answerScreen(steps ...string) {
 	for _, step := range steps {
 		var open care.Found[screening.Screening]
 		f.station.Look(func(r protocol.Reader) error {
-			q := protocol.Query{Kind: screening.KindScreening, Index: "person", Match: []string{string(patient.ID)}}
-			all, err := care.All[screening.Screening](r, q)
+			q := screening.ScreeningsByPerson.For(patient.ID)
+			all, err := care.All(r, screening.ScreeningKind, q)
 			open = all[0]
 			return err
 		})
@@ -311,9 +311,9 @@ func TestAdviceOnlyConsultationTakesFourClicksInBrowser(t *testing.T) {
 	portal.inspect("advice-next")
 	f.expect(next, consultation.Queued, "")
 	f.expect(id, consultation.Closed, consultation.Completed)
-	f.expectSigned(chart.VisitRef(id))
+	f.expectSigned(chart.VisitNoteKind.Ref(id))
 	f.county.Look(func(r protocol.Reader) error {
-		note, _, err := care.Read[chart.Note](r, chart.VisitRef(id))
+		note, _, err := care.Read(r, chart.VisitNoteKind, id)
 		if note.Complaint != "家里做菜口味重，常吃咸菜 半年" || !strings.Contains(note.Illness, question) || note.Plan != advice || note.Findings != "网上问诊，未做体格检查" {
 			t.Errorf("the note is %+v", note)
 		}

@@ -108,7 +108,7 @@ func TestStockTransferInBrowser(t *testing.T) {
 		s.run(`document.getElementById('f-codes').dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter', bubbles: true}))`)
 		s.until(`document.querySelector('[data-scanned]').textContent.includes('1')`)
 	}
-	r.county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "County Hospital", Type: "county-hospital"})
+	r.county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "County Hospital", Type: "county-hospital"})
 	r.Settle()
 	desk := r.serve(browser, r.station, care.Desk, villageDoctor)
 	desk.open("/prescription/stock")

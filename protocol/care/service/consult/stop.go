@@ -12,7 +12,7 @@ func applyStop(r protocol.Reader, c *consultation.Case) error {
 	if c.State == consultation.Closed {
 		return nil
 	}
-	s, _, err := care.Read[consultation.Stop](r, consultation.StopRef(c.ID))
+	s, _, err := care.Read(r, consultation.StopKind, c.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil
 	}
@@ -21,8 +21,8 @@ func applyStop(r protocol.Reader, c *consultation.Case) error {
 }
 
 func stopCase(d *care.Deed, c *consultation.Case, outcome consultation.Outcome, cause string) error {
-	draft := protocol.Draft{Ref: consultation.StopRef(c.ID), Subject: c.Person}
-	_, err := care.Write(d, draft, &consultation.Stop{Outcome: outcome, Cause: cause, At: d.Now()})
+	draft := protocol.Draft{Ref: consultation.StopKind.Ref(c.ID), Subject: c.Person}
+	_, err := care.Write(d, consultation.StopKind, draft, &consultation.Stop{Outcome: outcome, Cause: cause, At: d.Now()})
 	return err
 }
 

@@ -80,7 +80,7 @@ func TestARegisterReachesTheProblemList(t *testing.T) {
 func TestReadersFollowAChangeOfDoseAndAStop(t *testing.T) {
 	f := setUp(t)
 	f.do(f.station, villageDoctor, "followup.enrol", form{"person": patient.ID, "condition": "hypertension"})
-	f.station.Seed(chart.MedicationStatementRef("t1"), patient.ID, &chart.MedicationStatement{
+	f.station.Seed(chart.MedicationStatementKind.Ref("t1"), patient.ID, &chart.MedicationStatement{
 		Person: patient.ID, Name: "氨氯地平片", Amount: "1 片", Until: "2199-12-31", At: f.Now(),
 	})
 	id := f.active()
@@ -102,7 +102,7 @@ func TestAMedicineWithoutADoseIsNotTickedForRenewal(t *testing.T) {
 	f := setUp(t)
 	for id, taking := range map[care.ID]chart.MedicationStatement{"t1": {Name: "氨氯地平片", Amount: "1 片"}, "t2": {Name: "甲氨蝶呤片"}} {
 		taking.Person, taking.Until, taking.At = patient.ID, "2199-12-31", f.Now()
-		f.station.Seed(chart.MedicationStatementRef(id), patient.ID, &taking)
+		f.station.Seed(chart.MedicationStatementKind.Ref(id), patient.ID, &taking)
 	}
 	f.expectTexts(f.view(patient, "consult.renew-form", form{"doctor": doctor.ID}),
 		`"Name":"氨氯地平片","Amount":"1 片"`, `"LongTerm":true,"Proposed":true`, "甲氨蝶呤片", `"LongTerm":true,"Proposed":false`)

@@ -46,7 +46,7 @@ var taskTypes = care.TaskTypeList{
 }
 
 func caseOfReceipt(r protocol.Reader, receipt protocol.Ref) ([]care.ID, error) {
-	v, _, err := care.Read[Receipt](r, receipt)
+	v, _, err := care.Read(r, ReceiptKind, receipt.ID)
 	return []care.ID{v.Case}, err
 }
 
@@ -80,7 +80,7 @@ func teleResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 	if c.State == consultation.Closed {
 		return string(c.Outcome), nil
 	}
-	s, _, err := care.Read[Schedule](r, c.PartRef(KindSchedule))
+	s, _, err := care.Read(r, ScheduleKind, c.PartRef(KindSchedule).ID)
 	if err != nil {
 		return "", err
 	}

@@ -119,7 +119,7 @@ func invitationOf(r protocol.Reader, c *consultation.Case) (Invitation, error) {
 	if err := c.NeedType(consultation.Teleconsult); err != nil {
 		return Invitation{}, err
 	}
-	v, _, err := care.Read[Invitation](care.Unmasked(r), c.PartRef(KindInvitation))
+	v, _, err := care.Read(care.Unmasked(r), InvitationKind, c.PartRef(KindInvitation).ID)
 	return v, err
 }
 
@@ -130,7 +130,7 @@ func tellStation(d *care.Deed, c *consultation.Case, task care.ID, path, words s
 		return err
 	}
 	return care.Task{
-		Reason: "teleconsult", For: care.Doctor, Site: v.Site, About: consultation.Ref(c.ID), Person: c.Person, Path: path, Words: words,
+		Reason: "teleconsult", For: care.Doctor, Site: v.Site, About: consultation.CaseKind.Ref(c.ID), Person: c.Person, Path: path, Words: words,
 	}.Open(d, task)
 }
 

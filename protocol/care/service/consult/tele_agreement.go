@@ -51,14 +51,14 @@ func (in AgreementTerms) holds(now time.Time) bool {
 }
 
 func agreementRef(station, hospital care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindAgreement, ID: station + "." + hospital}
+	return AgreementKind.Ref(station + "." + hospital)
 }
 
 func institution(r protocol.Reader, id care.ID) (care.Organisation, error) {
 	if !id.Valid() {
 		return care.Organisation{}, nil
 	}
-	return care.ReadOrNone[care.Organisation](r, care.OrganisationRef(id))
+	return care.ReadOrNone(r, care.OrganisationKind, id)
 }
 
 func agreementAction() care.Action {
@@ -74,7 +74,7 @@ func agreementAction() care.Action {
 			return protocol.Refuse("no-such-organisation", "请选择邀请方和受邀方").OnField("station")
 		}
 		draft := protocol.Draft{Ref: agreementRef(in.Station, in.Hospital), Scopes: []protocol.Scope{protocol.CatalogueScope}}
-		_, err = care.Write(d, draft, &Agreement{AgreementTerms: in, By: d.Actor.ID, At: d.Now()})
+		_, err = care.Write(d, AgreementKind, draft, &Agreement{AgreementTerms: in, By: d.Actor.ID, At: d.Now()})
 		return err
 	})
 }
@@ -83,7 +83,7 @@ const noAgreement = "没有有效的会诊协议，请联系县里的质控人�
 
 func needAgreement(r protocol.Reader, station, hospital care.ID) (a Agreement, err error) {
 	if ref := agreementRef(station, hospital); ref.ID.Valid() {
-		a, err = care.ReadOrNone[Agreement](r, ref)
+		a, err = care.ReadOrNone(r, AgreementKind, ref.ID)
 	}
 	if err == nil && !a.holds(r.Now()) {
 		err = protocol.Refuse("no-agreement", noAgreement)
@@ -108,8 +108,8 @@ func invitingStation(r protocol.Reader, doctor care.ID) (id care.ID, o care.Orga
 	if err := cmp.Or(err, care.NeedItem(r, string(consultation.Teleconsult))); err != nil {
 		return id, o, err
 	}
-	item, readErr := care.ReadOrNone[care.Item](r, care.ItemRef(string(consultation.Teleconsult)))
-	terminals, err := care.All[care.Terminal](r, protocol.Query{Kind: care.KindTerminal, Index: "site", Match: []string{string(o.Site)}})
+	item, readErr := care.ReadOrNone(r, care.ItemKind, care.ItemRef(string(consultation.Teleconsult)).ID)
+	terminals, err := care.All(r, care.TerminalKind, care.TerminalsBySite.Where(string(o.Site)))
 	if err = cmp.Or(readErr, err); err == nil && !slices.ContainsFunc(terminals, func(t care.Found[care.Terminal]) bool {
 		return t.Value.Offers(string(consultation.Teleconsult), &item)
 	}) {
@@ -147,7 +147,7 @@ type agreementsPage struct {
 func agreementsView() care.View {
 	v := care.View{Name: "consult.agreements", Place: care.InCounty, Roles: []care.Role{care.Supervisor}, Purpose: care.ForOperations}
 	return care.Show(v, func(l *care.Look, _ struct{}) (p agreementsPage, err error) {
-		places, readErr := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+		places, readErr := care.All(l, care.OrganisationKind, care.AllOrganisations)
 		var stations, hospitals []care.Coded
 		for _, o := range places {
 			option := care.Coded{Code: string(o.Ref.ID), Label: o.Value.Name}
@@ -167,7 +167,7 @@ func agreementsView() care.View {
 		for _, f := range p.Fields {
 			p.Table.Columns = append(p.Table.Columns, screen.Column{Label: f.Label})
 		}
-		found, err := care.All[Agreement](l, protocol.Query{Kind: KindAgreement, Index: "all"})
+		found, err := care.All(l, AgreementKind, AllAgreements)
 		for i := range found {
 			a := &found[i].Value
 			until := screen.Cell{Text: a.Until}

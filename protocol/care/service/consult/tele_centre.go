@@ -32,7 +32,7 @@ func centrePath(l *care.Look, c *consultation.Case, employer care.ID) (string, e
 	if admitsActor(l, c, l.Actor) == nil {
 		return c.Path(), nil
 	}
-	s, err := care.ReadOrNone[Schedule](l, c.PartRef(KindSchedule))
+	s, err := care.ReadOrNone(l, ScheduleKind, c.PartRef(KindSchedule).ID)
 	if slices.Contains(s.Experts, l.Actor.ID) {
 		return "/consult/attend/" + string(c.ID), err
 	}
@@ -70,7 +70,7 @@ func centreCases(l *care.Look) (out []listedTeleconsult, _ error) {
 
 func centreRow(l *care.Look, c listedTeleconsult) (row CentreRow, err error) {
 	v, readErr := invitationOf(l, c.Case)
-	s, scheduleErr := care.ReadOrNone[Schedule](l, c.PartRef(KindSchedule))
+	s, scheduleErr := care.ReadOrNone(l, ScheduleKind, c.PartRef(KindSchedule).ID)
 	row.CaseRow, err = caseRow(l, c.Case)
 	row.Station, row.Start, row.Href = v.Inviting, s.Start, c.path
 	return row, cmp.Or(readErr, scheduleErr, err)

@@ -106,7 +106,7 @@ func followOnAction[Order any](chart Chart, place func(d *care.Deed, note care.I
 		}
 		id := d.NewID()
 		decision := &Decision{FollowOn: in.FollowOn, Person: c.Person, By: d.Actor.ID, Site: d.Site(), At: d.Now()}
-		if err := writeDerived(d, c, protocol.Ref{Kind: KindDecision, ID: id}, KindOpinion, decision); err != nil {
+		if err := writeDerived(d, c, DecisionKind.Ref(id), KindOpinion, decision); err != nil {
 			return err
 		}
 		if !in.Ordering {
@@ -124,7 +124,7 @@ func followOnAction[Order any](chart Chart, place func(d *care.Deed, note care.I
 
 func maySignDecision(r protocol.Reader, who care.Actor, head *protocol.Head) error {
 	var v Decision
-	if err := protocol.Decode(head.Value, &v); err != nil {
+	if err := head.Decode(&v); err != nil {
 		return err
 	}
 	if v.By != who.ID || v.Site != r.Site() { // two sites would each file the note
@@ -136,14 +136,14 @@ func maySignDecision(r protocol.Reader, who care.Actor, head *protocol.Head) err
 
 func (records Chart) fileDecision(d *care.Deed, head *protocol.Head) error {
 	var v Decision
-	if err := protocol.Decode(head.Value, &v); err != nil {
+	if err := head.Decode(&v); err != nil {
 		return err
 	}
 	c, err := Load(d, v.Case)
 	if err != nil {
 		return err
 	}
-	noted, err := care.Exists(d, chart.VisitRef(head.Ref.ID))
+	noted, err := care.Exists(d, chart.VisitNoteKind.Ref(head.Ref.ID))
 	if err != nil {
 		return err
 	}
@@ -228,7 +228,7 @@ func followOnView(notes Chart) care.View {
 				return p, err
 			}
 		}
-		o, _, err := care.Read[Opinion](l, p.Case.PartRef(KindOpinion))
+		o, _, err := care.Read(l, OpinionKind, p.Case.PartRef(KindOpinion).ID)
 		action := selectField("action", "处理方式", followOns...)
 		plan := screen.Field{Name: "plan", Label: "治疗意见和医嘱", Type: "textarea", Hint: "写明检查项目、地点和期限；居民会看到"}
 		if action.Value = in.Action; in.Action != "examine" {
@@ -275,8 +275,8 @@ type byDecision struct {
 func decisionView() care.View {
 	v := careView("consult.decision", care.Everywhere, teleReaders)
 	return care.Show(v, func(l *care.Look, in byDecision) (p decisionPage, err error) {
-		ref := protocol.Ref{Kind: KindDecision, ID: in.Decision}
-		v, err := care.ReadOrNone[Decision](l, ref)
+		ref := DecisionKind.Ref(in.Decision)
+		v, err := care.ReadOrNone(l, DecisionKind, ref.ID)
 		if err == nil {
 			p.Case, err = viewCase(l, v.Case)
 		}
@@ -292,7 +292,7 @@ func decisionView() care.View {
 			return p, err
 		}
 		if !signed {
-			ordered, err := care.Exists(l, chart.VisitRef(ref.ID))
+			ordered, err := care.Exists(l, chart.VisitNoteKind.Ref(ref.ID))
 			if ordered && v.By == l.Actor.ID && len(panel.Links) > 0 { // its order is signed with it
 				panel.Links[0].Path = "/visit/note/" + string(ref.ID)
 			}

@@ -45,7 +45,7 @@ func (chart Chart) Documents() parts.DocumentClass {
 // SharedAt gives the consultation record for a revision of a teleconsultation whose opinion is signed.
 func (chart Chart) SharedAt(r protocol.Reader, at *protocol.Head, _ care.ID) ([]cda.Document, error) {
 	var c consultation.Case
-	if err := protocol.Decode(at.Value, &c); err != nil || cmp.Or(c.NeedType(consultation.Teleconsult), c.NeedOpinion()) != nil {
+	if err := at.Decode(&c); err != nil || cmp.Or(c.NeedType(consultation.Teleconsult), c.NeedOpinion()) != nil {
 		return nil, err
 	}
 	d, err := minutesDocument(r, &c, chart)
@@ -79,8 +79,8 @@ func attachedResults(r protocol.Reader, c *consultation.Case, chart Chart) (line
 }
 
 func minutesDocument(l protocol.Reader, c *consultation.Case, chart Chart) (doc cda.Document, err error) {
-	v, _, readErr := care.Read[Invitation](l, c.PartRef(KindInvitation))
-	o, rec, err := care.Read[Opinion](l, c.PartRef(KindOpinion))
+	v, _, readErr := care.Read(l, InvitationKind, c.PartRef(KindInvitation).ID)
+	o, rec, err := care.Read(l, OpinionKind, c.PartRef(KindOpinion).ID)
 	if err := cmp.Or(readErr, err); err != nil {
 		return doc, err
 	}

@@ -123,7 +123,7 @@ func (in *Invite) invitation(d *care.Deed) (*Invitation, error) {
 		return nil, err
 	}
 	hospital, readErr := institution(d, in.Hospital)
-	patient, err := care.ReadOrNone[care.Person](d, care.ResidentRef(in.Person))
+	patient, err := care.ReadOrNone(d, care.ResidentKind, in.Person)
 	switch err := cmp.Or(readErr, err); {
 	case err != nil:
 		return nil, err
@@ -172,9 +172,9 @@ func inviteAction(chart Chart) care.Action {
 		if err := startCase(d, c, slices.Concat([]Entry{{Event: true, Label: "已取得书面同意，申请会诊"}}, reports, readings)...); err != nil {
 			return err
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: c.PartRef(KindInvitation), Subject: c.Person}, v)
+		_, err = care.Write(d, InvitationKind, protocol.Draft{Ref: c.PartRef(KindInvitation), Subject: c.Person}, v)
 		task := care.Task{
-			Reason: "teleconsult", For: care.Scheduler, Site: protocol.County, About: consultation.Ref(c.ID), Person: c.Person,
+			Reason: "teleconsult", For: care.Scheduler, Site: protocol.County, About: consultation.CaseKind.Ref(c.ID), Person: c.Person,
 			Path: "/consult/schedule/" + string(c.ID), Words: "有会诊申请，请安排专家和时间", Now: c.Urgent,
 			Organisation: c.Organisation,
 		}
@@ -220,7 +220,7 @@ func teleModeField(chosen consultation.Mode) screen.Field {
 
 // invitable lists the hospitals with which a station has an agreement today.
 func invitable(r protocol.Reader, station care.ID) (out []screen.Option, err error) {
-	found, err := care.All[Agreement](r, protocol.Query{Kind: KindAgreement, Index: "station", Match: []string{string(station)}})
+	found, err := care.All(r, AgreementKind, AgreementsByStation.For(station))
 	for _, a := range found {
 		o, err := institution(r, a.Value.Hospital)
 		if err != nil {
@@ -283,7 +283,7 @@ func inviteView(chart Chart) care.View {
 			selectField("relation", "签署人", consentRelations...),
 			{Name: "name", Label: "代签人姓名", Hint: "不是本人签署时必填", Optional: true},
 		}
-		patient, err := care.ReadOrNone[care.Person](l, care.ResidentRef(in.Person))
+		patient, err := care.ReadOrNone(l, care.ResidentKind, in.Person)
 		if p.Consent[1].Value = "self"; patient.Child(l.Now()) {
 			p.Consent[1].Value = "guardian"
 		}

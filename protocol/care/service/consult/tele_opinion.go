@@ -99,7 +99,7 @@ func writeDerived(d *care.Deed, c *consultation.Case, ref protocol.Ref, source p
 	if care.Locked(&rec) {
 		draft.Class = protocol.ClassSensitive
 	}
-	_, err = care.Write(d, draft, record)
+	_, err = care.Write(d, care.As[any](draft.Ref.Kind), draft, &record)
 	return err
 }
 
@@ -133,7 +133,7 @@ func opinionAction[Order any](chart Chart) care.Action {
 func maySignOpinion(r protocol.Reader, who care.Actor, head *protocol.Head) error {
 	var o Opinion
 	_, photos, err := leadsCase(r, who, head.Ref.ID)
-	switch err := cmp.Or(err, protocol.Decode(head.Value, &o)); {
+	switch err := cmp.Or(err, head.Decode(&o)); {
 	case err != nil:
 		return err
 	case o.By != who.ID || r.Site() != protocol.County:
@@ -182,11 +182,11 @@ func opinionView() care.View {
 		if err != nil {
 			return p, err
 		}
-		o, err := care.ReadOrNone[Opinion](l, c.PartRef(KindOpinion))
+		o, err := care.ReadOrNone(l, OpinionKind, c.PartRef(KindOpinion).ID)
 		if err != nil {
 			return p, err
 		}
-		request, _, err := care.Read[Invitation](l, c.PartRef(KindInvitation))
+		request, _, err := care.Read(l, InvitationKind, c.PartRef(KindInvitation).ID)
 		if err != nil && !isRefusal(err) {
 			return p, err
 		}

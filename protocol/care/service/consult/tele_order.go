@@ -12,7 +12,7 @@ import (
 
 // MayOrder refuses unless who has signed this decision to examine the person further.
 func MayOrder(r protocol.Reader, who care.Actor, decision, person care.ID) error {
-	v, readErr := care.ReadOrNone[Decision](r, protocol.Ref{Kind: KindDecision, ID: decision})
+	v, readErr := care.ReadOrNone(r, DecisionKind, decision)
 	theirs, linkErr := care.SamePerson(r, v.Person, person)
 	signed, err := decisionSigned(r, (&consultation.Case{ID: v.Case}), decision)
 	if err = cmp.Or(readErr, linkErr, err); err == nil && (!signed || v.Action != "examine" || v.By != who.ID || !theirs) {
@@ -26,7 +26,7 @@ func (p *signedForm) addOrderForm(l *care.Look, chart Chart, allergies string, a
 	if chart.VisitOrderForm == nil {
 		return nil
 	}
-	request, _, err := care.Read[Invitation](l, p.Case.PartRef(KindInvitation)) // unlike invitationOf, it keeps protection
+	request, _, err := care.Read(l, InvitationKind, p.Case.PartRef(KindInvitation).ID) // unlike invitationOf, it keeps protection
 	if err != nil && !isRefusal(err) {
 		return err
 	}
@@ -58,7 +58,7 @@ func (p signedForm) OrderPage(page screen.Page) screen.Page {
 
 // LinkOrder adds an order's page to the timeline of a decision's case.
 func LinkOrder(d *care.Deed, decision care.ID, path string) error {
-	v, _, err := care.Read[Decision](d, protocol.Ref{Kind: KindDecision, ID: decision})
+	v, _, err := care.Read(d, DecisionKind, decision)
 	if err != nil {
 		return err
 	}

@@ -31,7 +31,7 @@ func (e *Entry) isDecision() bool {
 func announceOpinion(d *care.Deed, c *consultation.Case) error {
 	return care.Notify(d, care.Notice{
 		Person: c.Person,
-		About:  consultation.Ref(c.ID),
+		About:  consultation.CaseKind.Ref(c.ID),
 		Reason: "advised",
 		Text:   "您的会诊有结果了，请在自助机或手机上查看。",
 		Path:   c.AdvicePath(),
@@ -88,7 +88,7 @@ func decisionPanels(l *care.Look, c *consultation.Case) (out []*Panel, _ error) 
 		if !isDecision {
 			continue
 		}
-		note, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(care.ID(id)))
+		note, err := care.ReadOrNone(l, chart.VisitNoteKind, care.ID(id))
 		if err != nil && !isRefusal(err) {
 			return nil, err
 		}
@@ -100,7 +100,7 @@ func decisionPanels(l *care.Look, c *consultation.Case) (out []*Panel, _ error) 
 }
 
 func advicePanel(l *care.Look, c *consultation.Case) (*Panel, error) {
-	o, _, err := care.Read[Opinion](l, c.PartRef(KindOpinion))
+	o, _, err := care.Read(l, OpinionKind, c.PartRef(KindOpinion).ID)
 	if err != nil {
 		return nil, err
 	}

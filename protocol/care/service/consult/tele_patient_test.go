@@ -19,7 +19,7 @@ import (
 
 func (f *tele) told() (told bool) {
 	f.station.Look(func(r protocol.Reader) (err error) {
-		told, err = care.Exists(r, care.NoticeRef(consultation.Ref(f.id), "advised"))
+		told, err = care.Exists(r, care.NoticeRef(consultation.CaseKind.Ref(f.id), "advised"))
 		return err
 	})
 	return told
@@ -73,7 +73,7 @@ func TestDecisionsNoteHasTheComplaintAndACodeAndThePatientReadsItsAdvice(t *test
 	id := f.do(f.station, villageDoctor, "consult.follow-on", f.decision("plan"))
 	f.must(f.signAt(f.station, villageDoctor, consult.KindDecision, id))
 	f.station.Look(func(r protocol.Reader) error {
-		note, _, err := care.Read[chart.Note](r, chart.VisitRef(id))
+		note, _, err := care.Read(r, chart.VisitNoteKind, id)
 		if note.Complaint != "晨起头晕一个月" || !strings.HasPrefix(note.Code, "I10") {
 			t.Errorf("the note is %+v", note)
 		}
@@ -115,7 +115,7 @@ func TestPrescribingAfterATeleconsultTakesOneFormAndOnePasswordInBrowser(t *test
 		t.Skip("needs a browser")
 	}
 	f, browser := setUpTele(t), webtest.Browser(t, 800, 600)
-	f.county.Seed(chart.MedicineRef("amlodipine"), "", &chart.Medicine{
+	f.county.Seed(chart.MedicineKind.Ref("amlodipine"), "", &chart.Medicine{
 		Generic:     "amlodipine",
 		Strength:    "5mg",
 		Unit:        "mg",
@@ -148,7 +148,7 @@ func TestPrescribingAfterATeleconsultTakesOneFormAndOnePasswordInBrowser(t *test
 	desk := f.serve(browser, f.station, care.Desk, villageDoctor)
 	desk.open("/consult/case/" + string(f.id))
 	outside := chart.MedicationStatement{Person: patient.ID, Name: "依那普利", Until: "2199-12-31", At: f.Now()}
-	f.station.Seed(chart.MedicationStatementRef("outside"), patient.ID, &outside)
+	f.station.Seed(chart.MedicationStatementKind.Ref("outside"), patient.ID, &outside)
 	desk.follow("开具新处方")
 	desk.run(`document.querySelector('[name="rx.stop"]').click(); return ''`)
 	desk.inspect("tele-order")
@@ -191,7 +191,7 @@ func TestPrescribingAfterATeleconsultTakesOneFormAndOnePasswordInBrowser(t *test
 	if len(written) != 1 || !strings.HasPrefix(written[0].Value.Code, "I10") {
 		t.Fatalf("prescribed %+v", written)
 	}
-	f.expectSigned(chart.VisitRef(note), protocol.Ref{Kind: consult.KindDecision, ID: note}, chart.PrescriptionRef(written[0].Ref.ID))
+	f.expectSigned(chart.VisitNoteKind.Ref(note), protocol.Ref{Kind: consult.KindDecision, ID: note}, chart.PrescriptionKind.Ref(written[0].Ref.ID))
 }
 
 func TestChangingThePlanAfterATeleconsultStopsAMedicineInBrowser(t *testing.T) {
@@ -199,7 +199,7 @@ func TestChangingThePlanAfterATeleconsultStopsAMedicineInBrowser(t *testing.T) {
 	f.certify(villageDoctor)
 	f.advised().station.Cut()
 	outside := chart.MedicationStatement{Person: patient.ID, Name: "二甲双胍", Until: "2199-12-31", At: f.Now()}
-	f.station.Seed(chart.MedicationStatementRef("outside"), patient.ID, &outside)
+	f.station.Seed(chart.MedicationStatementKind.Ref("outside"), patient.ID, &outside)
 	desk := f.serve(browser, f.station, care.Desk, villageDoctor)
 	desk.open("/consult/case/" + string(f.id))
 	desk.follow("调整治疗方案")

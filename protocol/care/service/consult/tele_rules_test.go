@@ -91,7 +91,7 @@ var teleRules = []struct {
 	{"F7.11.e no plan", "text-missing", opineWith(form{"plan": ""})},
 	{"F7.11.e no medication advice", "text-missing", opineWith(form{"medication": ""})},
 	{"C4.a.2 capability off", "not-enabled", func(f *tele) error {
-		f.county.Seed(care.TerminalRef("t1"), "", &care.Terminal{Site: "v01"})
+		f.county.Seed(care.TerminalKind.Ref("t1"), "", &care.Terminal{Site: "v01"})
 		f.Settle()
 		return f.invite(nil)
 	}},

@@ -40,7 +40,7 @@ func centreCase(r protocol.Reader, who care.Actor, id care.ID) (c *consultation.
 	if employer != c.Organisation {
 		return nil, s, protocol.Refuse("other-hospital", "这次会诊邀请的是另一家医院")
 	}
-	s, err = care.ReadOrNone[Schedule](r, c.PartRef(KindSchedule))
+	s, err = care.ReadOrNone(r, ScheduleKind, c.PartRef(KindSchedule).ID)
 	return c, s, cmp.Or(err, c.NeedState(consultation.Queued, consultation.Active))
 }
 
@@ -105,7 +105,7 @@ func scheduleAction() care.Action {
 			return err
 		}
 		s.Start, s.Experts, s.Version = in.Start, in.Experts, s.Version+1
-		_, err = care.Write(d, protocol.Draft{Ref: c.PartRef(KindSchedule), Subject: c.Person}, &s)
+		_, err = care.Write(d, ScheduleKind, protocol.Draft{Ref: c.PartRef(KindSchedule), Subject: c.Person}, &s)
 		return cmp.Or(err, tellStation(d, c, c.ScheduleTask(s.Version), c.Path(), "会诊已安排，请查看时间并通知居民"))
 	})
 }

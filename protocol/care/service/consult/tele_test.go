@@ -30,10 +30,10 @@ type tele struct {
 
 func setUpTele(t *testing.T) *tele {
 	f := &tele{fixture: setUp(t)}
-	f.county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "County Hospital", Code: "12990101000000019T"})
-	f.county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "Village Station", Site: "v01"})
+	f.county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "County Hospital", Code: "12990101000000019T"})
+	f.county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "Village Station", Site: "v01"})
 	f.county.Seed(care.ItemRef("teleconsult"), "", &care.Item{State: care.ItemOnline, Needs: []string{care.CanConsult}})
-	f.county.Seed(care.TerminalRef("t1"), "", &care.Terminal{Site: "v01", Capabilities: care.Capabilities})
+	f.county.Seed(care.TerminalKind.Ref("t1"), "", &care.Terminal{Site: "v01", Capabilities: care.Capabilities})
 	f.employ(villageDoctor, "v01")
 	f.employ(centre, "c1")
 	f.agreeUntil("2099-01-01")
@@ -41,7 +41,7 @@ func setUpTele(t *testing.T) *tele {
 }
 
 func (f *tele) employ(who care.Actor, at care.ID) care.Actor {
-	f.county.Seed(care.StaffRef(who.ID), "", &care.StaffMember{Name: "Dr " + string(who.ID), Roles: []care.Role{who.Role}, Organisation: at})
+	f.county.Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Name: "Dr " + string(who.ID), Roles: []care.Role{who.Role}, Organisation: at})
 	f.Settle()
 	return who
 }
@@ -162,7 +162,7 @@ func TestTeleconsultFromOfflineRequestToDecision(t *testing.T) {
 	f.must(f.signOpinion(doctor)).expect(f.id, consultation.Closed, consultation.Completed)
 	f.station.Cut()
 	f.expectTasks(1)
-	f.station.Seed(chart.MedicineRef("amlodipine"), "", &chart.Medicine{Generic: "amlodipine", Unit: "mg", Each: "5", Pack: 7})
+	f.station.Seed(chart.MedicineKind.Ref("amlodipine"), "", &chart.Medicine{Generic: "amlodipine", Unit: "mg", Each: "5", Pack: 7})
 	row := f.station.Row(chart.Dosage{Medicine: "amlodipine", Dose: "5", Route: "1", Often: "qd", Days: 7})
 	for _, action := range []string{"plan", "examine", "prescribe"} {
 		id := f.do(f.station, villageDoctor, "consult.follow-on", f.decision(action))

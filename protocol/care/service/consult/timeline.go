@@ -58,7 +58,7 @@ func postEntry(d *care.Deed, c *consultation.Case, e Entry) error {
 	}
 	e.Case, e.Person, e.By, e.Role, e.At = c.ID, c.Person, d.Actor.ID, d.Actor.Role, d.Now()
 	e.Text = strings.TrimSpace(e.Text)
-	_, err := care.Write(d, protocol.Draft{Ref: entryRef(d.NewID()), Subject: c.Person}, &e)
+	_, err := care.Write(d, EntryKind, protocol.Draft{Ref: EntryKind.Ref(d.NewID()), Subject: c.Person}, &e)
 	return err
 }
 
@@ -82,11 +82,9 @@ func recordEvent(d *care.Deed, c *consultation.Case, label, text string) error {
 	return postEntry(d, c, Entry{Event: true, Label: label, Text: text})
 }
 
-func entryRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindEntry, ID: id} }
-
 // entriesOf lists the timeline by hybrid clock, so that a reply follows its question even if site clocks differ.
 func entriesOf(r protocol.Reader, c *consultation.Case) ([]care.Found[Entry], error) {
-	found, err := care.All[Entry](r, c.PartsQuery(KindEntry))
+	found, err := care.All(r, EntryKind, c.PartsQuery(KindEntry))
 	slices.SortStableFunc(found, inTimelineOrder)
 	return found, err
 }
@@ -116,7 +114,7 @@ func notifyOfCase(d *care.Deed, c *consultation.Case, reason, text string) error
 	if rulesOf(c).StaffOnly {
 		return nil
 	}
-	return care.Notify(d, care.Notice{Person: c.Person, About: consultation.Ref(c.ID), Reason: reason, Text: text, Path: c.Path()})
+	return care.Notify(d, care.Notice{Person: c.Person, About: consultation.CaseKind.Ref(c.ID), Reason: reason, Text: text, Path: c.Path()})
 }
 
 // invisible reports whether a text shows nothing. Unlike in a form field, 无 or ? is content in a conversation.

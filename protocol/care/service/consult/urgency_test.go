@@ -22,7 +22,7 @@ func (f *fixture) channels() map[string]func(care.Actor, string) care.Answer {
 	for _, item := range []string{triage.Item, advice.Item} {
 		f.county.Seed(care.ItemRef(item), "", &care.Item{State: care.ItemOnline})
 	}
-	f.county.Seed(appointment.FormRef("free"), "", &appointment.Form{
+	f.county.Seed(appointment.FormKind.Ref("free"), "", &appointment.Form{
 		Questions: []appointment.Question{{ID: "more", Text: "还有什么要说的", Type: appointment.Text}},
 	})
 	f.county.Seed(protocol.Ref{Kind: care.KindDepartment, ID: "c1-02"}, "", form{"org": "c1", "code": "02", "form": "free"})
@@ -40,7 +40,7 @@ func (f *fixture) channels() map[string]func(care.Actor, string) care.Answer {
 		},
 		"pre-visit form": func(who care.Actor, text string) care.Answer {
 			id := "booking-" + who.ID
-			f.station.Seed(appointment.AppointmentRef(id), who.ID, &appointment.Appointment{
+			f.station.Seed(appointment.AppointmentKind.Ref(id), who.ID, &appointment.Appointment{
 				Person: who.ID, Department: "c1-02", State: appointment.Booked,
 			})
 			return f.station.Do(who, "appointment.answer", form{"appointment": id, "question": "more", "value": text})
@@ -59,7 +59,7 @@ func (f *fixture) outcome(who care.Actor, answer care.Answer, yes int) (out stri
 		answer = f.station.Do(who, "triage.confirm", form{"id": id, "question": question, "value": value, "choice": choice})
 	}
 	f.station.Look(func(r protocol.Reader) error {
-		alarms, err := care.All[care.Alarm](r, protocol.Query{Kind: care.KindAlarm, Index: "person", Match: []string{string(who.ID)}})
+		alarms, err := care.All(r, care.AlarmKind, care.AlarmsByPerson.For(who.ID))
 		if err != nil {
 			return err
 		}

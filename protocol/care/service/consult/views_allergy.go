@@ -93,7 +93,7 @@ func (p *CasePage) addAllergies(l *care.Look) (err error) {
 		return err
 	}
 	p.UnchartedAllergy = a.unconfirmed()
-	other, err := screening.OtherPatient(l, p.Person, consultation.Ref(p.ID))
+	other, err := screening.OtherPatient(l, p.Person, consultation.CaseKind.Ref(p.ID))
 	if err != nil {
 		return err
 	}

@@ -29,7 +29,7 @@ func (p *CasePage) lastAnswer() time.Time {
 // addVerdict shows the urgency engine's guidance. It gives way to a doctor's later answer, unless an open question may
 // still end in an emergency.
 func (p *CasePage) addVerdict(l *care.Look) (err error) {
-	if p.Today, err = screening.GuidanceFor(l, consultation.Ref(p.ID)); err != nil || p.Today == nil {
+	if p.Today, err = screening.GuidanceFor(l, consultation.CaseKind.Ref(p.ID)); err != nil || p.Today == nil {
 		return err
 	}
 	all, err := allScreenings(l, p.CaseRow.Case)

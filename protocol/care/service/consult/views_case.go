@@ -170,7 +170,7 @@ func (p *CasePage) addOutcome(l *care.Look) error {
 			p.Reason = e.Text
 		}
 	}
-	note, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(p.ID))
+	note, err := care.ReadOrNone(l, chart.VisitNoteKind, p.ID)
 	if err != nil && !isRefusal(err) {
 		return err
 	}

@@ -85,7 +85,7 @@ func concludeView(records Chart) care.View {
 			return p, err
 		}
 		p.Alarmed, p.Pane = len(alarms) > 0, workbenchPane(l, c)
-		if _, err = l.Heads(chart.VisitRef(c.ID)); rulesOf(c).StaffOnly || err == nil {
+		if _, err = l.Heads(chart.VisitNoteKind.Ref(c.ID)); rulesOf(c).StaffOnly || err == nil {
 			return p, checkRule(l, c, rulesOf(c).MayComplete)
 		} else if !errors.Is(err, protocol.ErrNotFound) {
 			return p, err
@@ -185,7 +185,7 @@ func draftNote(l *care.Look, c *consultation.Case, chart Chart, items []Timeline
 	if c.Type != consultation.Interpretation {
 		return text, nil
 	}
-	e, err := care.ReadOrNone[Explanation](l, explanationRef(c.ID))
+	e, err := care.ReadOrNone(l, InterpretationKind, c.ID)
 	if !c.Signed.IsZero() || e.By == l.Actor.ID {
 		text.Plan = e.Text
 	}

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -27,7 +28,7 @@ func interpretView(chart Chart) care.View {
 		if err != nil {
 			return p, err
 		}
-		chosen, err := chart.excerpt(l, protocol.Ref{Kind: reportKind, ID: in.Report})
+		chosen, err := chart.excerpt(l, diagnosticreport.ReportKind.Ref(in.Report))
 		if chosen != nil {
 			reports = slices.DeleteFunc(reports, func(x *parts.Excerpt) bool { return x.Ref == chosen.Ref })
 			reports, err = slices.Insert(reports, 0, chosen), l.Own(chosen.Person)
@@ -59,7 +60,7 @@ func explainView(chart Chart) care.View {
 		if p.Case, p.Reports, err = chart.toExplain(l, l.Actor, in.Case); err != nil {
 			return p, err
 		}
-		draft, err := care.ReadOrNone[Explanation](l, explanationRef(in.Case))
+		draft, err := care.ReadOrNone(l, InterpretationKind, in.Case)
 		p.Versions = versionKey(p.Reports)
 		p.Text = screen.Field{
 			Name: "text", Label: "解读意见", Hint: "签名后居民才能看到，并存入报告", Type: "textarea", Value: draft.Text,
@@ -72,7 +73,7 @@ const explanationTitle = "医生的解读"
 
 func explanationPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
 	p := &Panel{Title: explanationTitle}
-	e, _, err := care.Read[Explanation](l, explanationRef(c.ID))
+	e, _, err := care.Read(l, InterpretationKind, c.ID)
 	switch {
 	case c.Signed.IsZero() && (c.State != consultation.Active || l.Actor.ID != c.Doctor):
 		return nil, nil
@@ -94,19 +95,19 @@ func explanationPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
 		}
 	}
 	if !errors.Is(err, protocol.ErrNotFound) {
-		p.offerSignature(l, explanationRef(c.ID))
+		p.offerSignature(l, InterpretationKind.Ref(c.ID))
 	}
 	return p, nil
 }
 
 func reportAddenda(l *care.Look, report care.ID, version int64) (out parts.Addenda, err error) {
-	q := protocol.Query{Kind: KindInterpretation, Index: "report", Match: []string{string(report)}, Latest: true}
-	found, err := care.All[Explanation](l, q)
+	q := InterpretationsByReport.For(report).NewestFirst()
+	found, err := care.All(l, InterpretationKind, q)
 	if err != nil && !errors.Is(err, protocol.ErrNoIndex) { // reports stay readable while an upgrade builds the index
 		return out, err
 	}
 	for _, e := range found {
-		c, readErr := care.ReadOrNone[consultation.Case](l, consultation.Ref(e.Ref.ID))
+		c, readErr := care.ReadOrNone(l, consultation.CaseKind, e.Ref.ID)
 		doctor, err := staffName(l, e.Value.By)
 		if err := errors.Join(readErr, err); err != nil {
 			return out, err

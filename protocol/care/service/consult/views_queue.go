@@ -83,7 +83,7 @@ func homeRows(l *care.Look) (out []care.Task, _ error) {
 		w.Active = append(w.Active, invited[i].CaseRow)
 	}
 	for _, c := range slices.Concat(w.Queue, w.Active) {
-		t := care.Task{About: consultation.Ref(c.ID), Person: c.Person, Site: c.Site, Opened: cmp.Or(c.Queued, c.At)}
+		t := care.Task{About: consultation.CaseKind.Ref(c.ID), Person: c.Person, Site: c.Site, Opened: cmp.Or(c.Queued, c.At)}
 		t.Words, t.Subject, t.Path = c.Title, cmp.Or(c.Rating, c.Status.Text), cmp.Or(c.Href, c.Path())
 		t.Now = c.Urgent || c.Rating != ""
 		if !c.Answered.IsZero() && c.Unread > 0 {

@@ -123,7 +123,7 @@ func mineView() care.View {
 			if err != nil {
 				return err
 			}
-			person, err := care.ReadOrNone[care.Person](ward, care.ResidentRef(ward.Actor.For))
+			person, err := care.ReadOrNone(ward, care.ResidentKind, ward.Actor.For)
 			if err != nil {
 				return err
 			}
@@ -156,7 +156,7 @@ func patientRows(l *care.Look) ([]CaseRow, error) {
 	}
 	others, err := screening.AboutOthers(l, care.Self(l.Actor))
 	for i := range rows {
-		rows[i].AboutAnother = others[consultation.Ref(rows[i].ID)]
+		rows[i].AboutAnother = others[consultation.CaseKind.Ref(rows[i].ID)]
 	}
 	return rows, err
 }
@@ -228,7 +228,7 @@ type DoctorCard struct {
 }
 
 func doctorCard(r protocol.Reader, p *Practitioner, t consultation.Type) (DoctorCard, error) {
-	hospital, readErr := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(p.Organisation))
+	hospital, readErr := care.ReadOrNone(r, care.OrganisationKind, p.Organisation)
 	_, fen, err := caseFee(r, p.Organisation, t, consultation.ByText)
 	return DoctorCard{
 		Name: p.Name, Title: care.TitleWord(p.Title), Specialty: p.Specialty, Expertise: p.Expertise, Since: p.Since,

@@ -50,13 +50,13 @@ func (screeningPane) Answer(r screening.Reply) string { return answerWords[r.Val
 
 // allScreenings lists the case's screenings, newest first.
 func allScreenings(r protocol.Reader, c *consultation.Case) (out []screeningPane, _ error) {
-	q := protocol.Query{Kind: screening.KindScreening, Index: "person", Match: []string{string(c.Person)}, Latest: true}
-	all, err := care.All[screening.Screening](r, q)
+	q := screening.ScreeningsByPerson.For(c.Person).NewestFirst()
+	all, err := care.All(r, screening.ScreeningKind, q)
 	if isRefusal(err) { // a worklist keeps the case of somebody who withdrew consent, without clinical content
 		return nil, nil
 	}
 	for i := range all {
-		if all[i].Value.About == consultation.Ref(c.ID) {
+		if all[i].Value.About == consultation.CaseKind.Ref(c.ID) {
 			out = append(out, screeningPane{all[i].Value})
 		}
 	}

@@ -136,7 +136,7 @@ func staffName(r protocol.Reader, id care.ID) (string, error) {
 	if id == "" {
 		return "", nil
 	}
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+	s, err := care.ReadOrNone(r, care.StaffKind, id)
 	return cmp.Or(s.Name, string(id)), err
 }
 
@@ -146,7 +146,7 @@ type fileInput struct {
 
 func fileView(chart Chart) care.View {
 	return care.Show(careView("consult.file", care.Everywhere, readers), func(l *care.Look, in fileInput) (blob care.Blob, err error) {
-		e, err := care.ReadOrNone[Entry](l, entryRef(in.Entry))
+		e, err := care.ReadOrNone(l, EntryKind, in.Entry)
 		if err != nil {
 			return blob, err
 		}

@@ -53,7 +53,7 @@ func caseRow(l *care.Look, c *consultation.Case) (row CaseRow, err error) {
 	} else if l.Actor.Role == care.Resident && c.Type == consultation.Teleconsult {
 		row.Href = c.AdvicePath()
 	}
-	patient, readErr := care.ReadOrNone[care.Person](l, care.ResidentRef(c.Person))
+	patient, readErr := care.ReadOrNone(l, care.ResidentKind, c.Person)
 	row.Patient = patient.Name
 	row.DoctorName, err = staffName(l, c.Doctor)
 	return row, cmp.Or(readErr, err)
@@ -121,7 +121,7 @@ func workbenchCases(r protocol.Reader, doctor care.ID, state consultation.State)
 	if state != consultation.Closed {
 		return findCases(r, doctorQuery(doctor, state))
 	}
-	found, _, err := care.First[consultation.Case](r, doctorQuery(doctor, state), closedOnWorkbench) // the rest are in the charts
+	found, _, err := care.First(r, consultation.CaseKind, doctorQuery(doctor, state), closedOnWorkbench) // the rest are in the charts
 	if err != nil {
 		return nil, err
 	}
@@ -129,7 +129,7 @@ func workbenchCases(r protocol.Reader, doctor care.ID, state consultation.State)
 }
 
 func doctorQuery(doctor care.ID, state consultation.State) protocol.Query {
-	return protocol.Query{Kind: consultation.KindCase, Index: "doctor", Match: []string{string(doctor), string(state)}, Latest: true}
+	return consultation.CasesByDoctor.Where(string(doctor), string(state)).NewestFirst()
 }
 
 func workbenchView() care.View {
@@ -199,9 +199,9 @@ func (w *Workbench) addCases(l *care.Look, rowsOf func(*care.Look, []*consultati
 
 // joinedCases lists the open cases in which a doctor takes part without being responsible, newest first.
 func joinedCases(r protocol.Reader, doctor care.ID) (out []*consultation.Case, _ error) {
-	anyState := protocol.Query{Kind: consultation.KindCase, Index: "member", Match: []string{string(doctor)}}
+	anyState := consultation.CasesByMember.For(doctor)
 	for _, state := range []consultation.State{consultation.Unpaid, consultation.Queued, consultation.Active} {
-		inState := protocol.Query{Kind: consultation.KindCase, Index: "member-state", Match: []string{string(doctor), string(state)}}
+		inState := consultation.CasesByMemberState.Where(string(doctor), string(state))
 		q, err := care.IndexedOr(r, inState, anyState)
 		if err != nil {
 			return nil, err
@@ -248,7 +248,7 @@ func listView() care.View {
 			q.Index, q.Match = "member", []string{string(l.Actor.ID)}
 		}
 		q.Kind = consultation.KindCase
-		found, next, err := care.List[consultation.Case](l, q, listLength, in.After)
+		found, next, err := care.List(l, consultation.CaseKind, q, listLength, in.After)
 		if err != nil {
 			return p, err
 		}

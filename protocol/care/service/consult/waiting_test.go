@@ -31,15 +31,15 @@ func newRegular(t *testing.T) *regular {
 	for _, item := range []string{appointment.Item, "exam", "report", "triage", "order", "advice", "lecture"} {
 		r.county.Seed(care.ItemRef(item), "", &care.Item{State: care.ItemOnline})
 	}
-	r.county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县人民医院"})
-	r.county.Seed(care.OrganisationRef("c2"), "", &care.Organisation{Name: "示范镇卫生院"})
-	r.county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Site: "v01"})
+	r.county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县人民医院"})
+	r.county.Seed(care.OrganisationKind.Ref("c2"), "", &care.Organisation{Name: "示范镇卫生院"})
+	r.county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Site: "v01"})
 	for id, name := range map[care.ID]string{doctor.ID: "曾内科", colleague.ID: "冼心管"} {
-		r.county.Seed(care.StaffRef(id), "", &care.StaffMember{
+		r.county.Seed(care.StaffKind.Ref(id), "", &care.StaffMember{
 			Name: name, Roles: care.Roles(care.CountyDoctor), Organisation: "c1", Department: "c1-03", Title: "231", Since: 2001,
 		})
 	}
-	r.county.Seed(chart.MedicineRef("amlodipine"), "", &chart.Medicine{
+	r.county.Seed(chart.MedicineKind.Ref("amlodipine"), "", &chart.Medicine{
 		Generic: "氨氯地平片", Strength: "5mg", Unit: "mg", Piece: "片", Each: "5", Pack: 7, Most: "10", Fen: 500,
 		Ingredients: []string{"amlodipine"}, Routes: []string{"1"},
 	})
@@ -73,7 +73,7 @@ func (r *regular) day(from int) time.Time {
 
 // takes adds a medicine whose last day is some days ahead.
 func (r *regular) takes(id care.ID, name string, days, until int) {
-	r.station.Seed(chart.MedicationStatementRef(id), patient.ID, &chart.MedicationStatement{
+	r.station.Seed(chart.MedicationStatementKind.Ref(id), patient.ID, &chart.MedicationStatement{
 		Person: patient.ID, Name: name, Amount: "1 片", Dosage: chart.Dosage{Often: chart.Frequencies[0].Code, Days: days},
 		Until: r.day(until).Format(time.DateOnly), At: r.day(until - days),
 	})
@@ -81,7 +81,7 @@ func (r *regular) takes(id care.ID, name string, days, until int) {
 }
 
 func (r *regular) visited(id care.ID, state appointment.State, org, by care.ID, at time.Time) {
-	r.station.Seed(appointment.AppointmentRef(id), patient.ID, &appointment.Appointment{
+	r.station.Seed(appointment.AppointmentKind.Ref(id), patient.ID, &appointment.Appointment{
 		Person: patient.ID, State: state, Org: org, Department: "c1-03", Doctor: by, Session: "other", Start: at, End: at,
 	})
 	r.Settle()
@@ -110,11 +110,11 @@ func TestHomeLeadsWithMedicineAndNeverNamesAProtectedOne(t *testing.T) {
 	const protected = "依非韦伦片"
 	var p chart.Prescription
 	r.station.Look(func(rd protocol.Reader) (err error) {
-		p, _, err = care.Read[chart.Prescription](rd, chart.PrescriptionRef(r.rx))
+		p, _, err = care.Read(rd, chart.PrescriptionKind, r.rx)
 		return err
 	})
 	p.Lines[0].Name = protected
-	r.station.Seed(chart.PrescriptionRef(r.rx), patient.ID, &p)
+	r.station.Seed(chart.PrescriptionKind.Ref(r.rx), patient.ID, &p)
 	r.takes("t3", protected, 28, 9)
 	for page, shown := range map[string]string{
 		"home":          fmt.Sprint(r.waiting(patient)),
@@ -131,7 +131,7 @@ func TestHomeLeadsWithMedicineAndNeverNamesAProtectedOne(t *testing.T) {
 func TestTomorrowsBookingPrecedesAFeeThatCanWait(t *testing.T) {
 	r := newRegular(t)
 	later := r.day(1).Add(15 * time.Hour)
-	r.station.Seed(appointment.AppointmentRef("later"), patient.ID, &appointment.Appointment{
+	r.station.Seed(appointment.AppointmentKind.Ref("later"), patient.ID, &appointment.Appointment{
 		Person: patient.ID, State: appointment.Booked, Org: "c1", Department: "c1-03", Doctor: doctor.ID, Session: "other",
 		Start: later, End: later, Fee: new(care.Fen(500)), Turn: 7,
 	})
@@ -148,7 +148,7 @@ func TestTomorrowsBookingPrecedesAFeeThatCanWait(t *testing.T) {
 func TestHomeLeadsWithABookingThatTheHospitalChanged(t *testing.T) {
 	r := newRegular(t)
 	r.visited("sooner", appointment.Booked, "c1", doctor.ID, r.day(2))
-	r.station.Seed(appointment.AppointmentRef("moved"), patient.ID, &appointment.Appointment{
+	r.station.Seed(appointment.AppointmentKind.Ref("moved"), patient.ID, &appointment.Appointment{
 		Person: patient.ID, State: appointment.Booked, Org: "c1", Department: "c1-03", Doctor: doctor.ID, Session: "other",
 		Start: r.day(5), End: r.day(5), Reason: "医院另排了时间或医生，请核对",
 	})

@@ -23,7 +23,7 @@ func TestAnOldOpenCaseStaysOnAMembersWorkbench(t *testing.T) {
 		if n == 0 {
 			c.State, c.Person = consultation.Active, patient.ID
 		}
-		f.county.Seed(consultation.Ref(c.ID), c.Person, &c)
+		f.county.Seed(consultation.CaseKind.Ref(c.ID), c.Person, &c)
 	}
 	if w := f.workbench(doctor); len(w.Active) != 1 || w.Active[0].ID != "c0" {
 		t.Errorf("the workbench has %d active cases, want the oldest alone", len(w.Active))

@@ -63,17 +63,17 @@ func newClinic(t *testing.T, more ...care.Service) *clinic {
 func clinicOf(t *testing.T, all []care.Service) *clinic {
 	c := &clinic{World: caretest.New(t, all...), t: t}
 	c.station, c.county = c.Station("v01"), c.County()
-	c.county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
-	c.county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县医院", Type: "county-hospital"})
+	c.county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
+	c.county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县医院", Type: "county-hospital"})
 	for _, who := range []care.Actor{doctor, colleague, countyDoctor, pharmacist, supervisor} {
 		member := care.StaffMember{Name: "职员" + string(who.ID), Organisation: "c1", Roles: []care.Role{who.Role}}
 		if who.Role == care.Doctor {
 			member.Organisation = "v01"
 		}
-		c.county.Seed(care.StaffRef(who.ID), "", &member)
+		c.county.Seed(care.StaffKind.Ref(who.ID), "", &member)
 	}
 	for id, name := range map[care.ID]string{"amlodipine": "苯磺酸氨氯地平片", "loratadine": "氯雷他定片"} {
-		c.county.Seed(chart.MedicineRef(id), "", &chart.Medicine{
+		c.county.Seed(chart.MedicineKind.Ref(id), "", &chart.Medicine{
 			Generic: name, Strength: "5mg", Form: "01", Unit: "mg", Piece: "片", Pack: 14, Fen: 520, Often: "qd",
 			Each: "5", Usual: "5", Most: "10", Ingredients: []string{string(id)}, Routes: []string{"1"}, Keys: pinyin.Index(name),
 		})
@@ -166,7 +166,7 @@ func wrong(ref protocol.Ref) correction.Input {
 
 func read[T any](at *caretest.Site, ref protocol.Ref) (v T) {
 	at.Look(func(r protocol.Reader) (err error) {
-		v, err = care.ReadOrNone[T](r, ref)
+		v, err = care.ReadOrNone(r, care.As[T](ref.Kind), ref.ID)
 		return err
 	})
 	return v
@@ -174,7 +174,7 @@ func read[T any](at *caretest.Site, ref protocol.Ref) (v T) {
 
 func openTasks(at *caretest.Site, role care.Role) (out []care.Found[care.Task]) {
 	at.Look(func(r protocol.Reader) (err error) {
-		out, err = care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}})
+		out, err = care.All(r, care.TaskKind, care.TasksByFor.Where(string(role), "open"))
 		return err
 	})
 	return out

@@ -150,7 +150,7 @@ func (s *story) orderXray() string {
 	year, month, day := s.Now().In(care.Zone).Date()
 	s.station.Do(resident, "order.submit", form{"id": applied.ID, "start": time.Date(year, month, day+3, 9, 0, 0, 0, care.Zone)})
 	s.Settle()
-	return strings.Join(read[servicerequest.ServiceRequest](s.station, servicerequest.Ref(applied.ID)).Concerns, "\n")
+	return strings.Join(read[servicerequest.ServiceRequest](s.station, servicerequest.RequestKind.Ref(applied.ID)).Concerns, "\n")
 }
 
 func (s *story) urgentTasksAbout(ref protocol.Ref) (text string) {

@@ -52,20 +52,20 @@ func newStory(t *testing.T, c factCase) *story {
 		s.county.Seed(care.ItemRef(item), "", &care.Item{State: care.ItemOnline})
 	}
 	s.county.Seed(protocol.Ref{Kind: "department", ID: "c1-03"}, "", form{"org": "c1", "code": "03", "name": "内科"})
-	staff := read[care.StaffMember](s.county, care.StaffRef(countyDoctor.ID))
+	staff := read[care.StaffMember](s.county, care.StaffKind.Ref(countyDoctor.ID))
 	staff.Department, staff.Title, staff.Since = "c1-03", "231", 2001
-	s.county.Seed(care.StaffRef(countyDoctor.ID), "", &staff)
+	s.county.Seed(care.StaffKind.Ref(countyDoctor.ID), "", &staff)
 	online := care.Paper{Sort: care.Online, Organisation: "c1", From: "2020-01-01"}
 	s.county.Seed(care.StaffDossier(countyDoctor.ID), "", &care.Dossier{Papers: []care.Paper{online}})
-	patient := read[care.Person](s.station, care.ResidentRef("p1"))
+	patient := read[care.Person](s.station, care.ResidentKind.Ref("p1"))
 	patient.Vouched = doctor.ID
-	s.station.Seed(care.ResidentRef("p1"), "p1", &patient)
+	s.station.Seed(care.ResidentKind.Ref("p1"), "p1", &patient)
 	for id, name := range map[care.ID]string{
 		"amoxicillin": "阿莫西林片", "ibuprofen": "布洛芬片", "warfarin": "华法林钠片", "prednisone": "醋酸泼尼松片",
 	} {
-		m := read[chart.Medicine](s.county, chart.MedicineRef("amlodipine"))
+		m := read[chart.Medicine](s.county, chart.MedicineKind.Ref("amlodipine"))
 		m.Generic, m.Ingredients, m.Keys = name, []string{string(id)}, pinyin.Index(name)
-		s.county.Seed(chart.MedicineRef(id), "", &m)
+		s.county.Seed(chart.MedicineKind.Ref(id), "", &m)
 	}
 	s.Settle()
 	s.do("followup.enrol", form{"condition": "hypertension"})

@@ -25,13 +25,13 @@ func crossedSections(t *care.Retraction, history []protocol.Head) (out []crossed
 		return nil, nil
 	}
 	var moved chart.Note
-	if err := protocol.Decode(history[at].Value, &moved); err != nil {
+	if err := history[at].Decode(&moved); err != nil {
 		return nil, fmt.Errorf("read a moved note: %w", err)
 	}
 	known := []protocol.Rev{history[at].Rev} // to whoever moved it, or replaced by a later correction
 	for _, h := range slices.Backward(history) {
 		var text chart.Note
-		if err := protocol.Decode(h.Value, &text); err != nil {
+		if err := h.Decode(&text); err != nil {
 			return nil, fmt.Errorf("read a moved note: %w", err)
 		}
 		if isWithdrawal := text.Diagnosis == ""; isWithdrawal {

@@ -44,13 +44,13 @@ func TestEveryHealthRecordCanBeWithdrawnOrHasAReason(t *testing.T) {
 func TestCaseIsWithdrawnWithAllThatCameOfIt(t *testing.T) {
 	c := newClinic(t)
 	now, tomorrow := c.Now(), c.Now().AddDate(0, 0, 1)
-	c.county.Seed(consultation.Ref("k1"), "p1", &consultation.Case{
+	c.county.Seed(consultation.CaseKind.Ref("k1"), "p1", &consultation.Case{
 		ID: "k1", Type: consultation.Question, Person: "p1", Site: "v01", By: "p1", Doctor: countyDoctor.ID, Organisation: "c1",
 		State: consultation.Active, At: now, Queued: now, Accepted: now,
 	})
-	c.county.Seed(chart.VisitRef("k1"), "p1", &chart.Note{Person: "p1", By: countyDoctor.ID, At: now, NoteText: chart.NoteText(words("胃炎", "无"))})
+	c.county.Seed(chart.VisitNoteKind.Ref("k1"), "p1", &chart.Note{Person: "p1", By: countyDoctor.ID, At: now, NoteText: chart.NoteText(words("胃炎", "无"))})
 	c.county.Seed(protocol.Ref{Kind: consult.KindDecision, ID: "d1"}, "p1", form{"person": "p1", "case": "k1", "at": now})
-	c.county.Seed(servicerequest.Ref("o1"), "p1", &servicerequest.ServiceRequest{
+	c.county.Seed(servicerequest.RequestKind.Ref("o1"), "p1", &servicerequest.ServiceRequest{
 		ID: "o1", Person: "p1", Site: "v01", At: now, Start: tomorrow, Decision: "d1", Status: servicerequest.Requested,
 	})
 	c.county.Seed(protocol.Ref{Kind: order.KindApplication, ID: "o1"}, "p1", &order.Application{Person: "p1", At: now})
@@ -61,24 +61,24 @@ func TestCaseIsWithdrawnWithAllThatCameOfIt(t *testing.T) {
 	c.Settle()
 	shows(t, c.chart(c.station, "p1"), "胃炎", "/order/sheet/o1", "/referral/sheet/t1")
 
-	c.station.Refused("not-author", doctor, correction.Withdraw, wrong(consultation.Ref("k1")))
-	c.county.Do(supervisor, correction.Withdraw, wrong(consultation.Ref("k1")))
+	c.station.Refused("not-author", doctor, correction.Withdraw, wrong(consultation.CaseKind.Ref("k1")))
+	c.county.Do(supervisor, correction.Withdraw, wrong(consultation.CaseKind.Ref("k1")))
 	c.Settle()
 	shows(t, c.chart(c.station, "p1"), "!胃炎", "!/order/sheet/o1", "!/referral/sheet/t1", "!/consult/case/k1")
-	shows(t, string(read[consultation.Case](c.station, consultation.Ref("k1")).State), string(consultation.Closed))
-	shows(t, string(read[servicerequest.ServiceRequest](c.station, servicerequest.Ref("o1")).Status), string(servicerequest.Cancelled))
+	shows(t, string(read[consultation.Case](c.station, consultation.CaseKind.Ref("k1")).State), string(consultation.Closed))
+	shows(t, string(read[servicerequest.ServiceRequest](c.station, servicerequest.RequestKind.Ref("o1")).Status), string(servicerequest.Cancelled))
 	shows(t, string(read[referral.Progress](c.station, transfer).State), string(referral.Withdrawn))
 }
 
 func TestOrderWaitsAgainWhenItsReportIsWithdrawn(t *testing.T) {
 	c := newClinic(t)
 	ref := c.receive(c.glucose("p1", "11", 1, "5.0", diagnosticreport.Normal))
-	c.county.Seed(servicerequest.Ref("o1"), "p1", &servicerequest.ServiceRequest{
+	c.county.Seed(servicerequest.RequestKind.Ref("o1"), "p1", &servicerequest.ServiceRequest{
 		ID: "o1", Person: "p1", Site: "v01", At: c.Now(), Collected: c.Now(), Status: servicerequest.Completed, Reports: []care.ID{ref.ID},
 	})
 	c.station.Do(doctor, correction.Withdraw, wrong(ref))
 	c.Settle()
-	if s := read[servicerequest.ServiceRequest](c.station, servicerequest.Ref("o1")); s.Status != servicerequest.Collected || len(s.Reports) > 0 {
+	if s := read[servicerequest.ServiceRequest](c.station, servicerequest.RequestKind.Ref("o1")); s.Status != servicerequest.Collected || len(s.Reports) > 0 {
 		t.Errorf("the order is %s with %v", s.Status, s.Reports)
 	}
 }

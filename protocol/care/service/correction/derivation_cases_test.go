@@ -50,12 +50,12 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 			stop := summary.Statement{Person: "p1", Fact: summary.Medicine, Key: "warfarin/1", Status: summary.Stopped}
 			stop.Source, stop.Replaces, stop.At = c.visit, []care.ID{"plan"}, c.Now()
 			c.other.Seed(protocol.Ref{Kind: care.KindStatement, ID: "stop"}, "p1", &stop)
-			c.other.Seed(chart.MedicationStatementRef("plan"), "p1", &chart.MedicationStatement{
+			c.other.Seed(chart.MedicationStatementKind.Ref("plan"), "p1", &chart.MedicationStatement{
 				Person: "p1", Name: "华法林", At: c.Now(), Until: "2020-01-01", Ended: "医生已停用", EndedBy: "stop",
 			})
 		},
 		state: func(_ *visitAtTwoSites, at *caretest.Site) string {
-			return read[chart.MedicationStatement](at, chart.MedicationStatementRef("plan")).Ended
+			return read[chart.MedicationStatement](at, chart.MedicationStatementKind.Ref("plan")).Ended
 		},
 		want:      map[string]string{"withdrawn": "", "refiled": ""},
 		otherwise: "医生已停用",
@@ -85,9 +85,9 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 	},
 	"record.reconcile-vitals": {
 		write: func(c *visitAtTwoSites) {
-			o := read[observation.Observation](c.other, observation.Ref(c.visit.ID))
+			o := read[observation.Observation](c.other, observation.ObservationKind.Ref(c.visit.ID))
 			o.Terminal = "other"
-			c.other.Seed(observation.Ref(c.visit.ID), "p1", &o)
+			c.other.Seed(observation.ObservationKind.Ref(c.visit.ID), "p1", &o)
 		},
 		state:     pulses,
 		want:      map[string]string{"corrected": "p1:68", "withdrawn": "", "refiled": "p2:88"},
@@ -99,11 +99,11 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 		write: func(c *visitAtTwoSites) {
 			r := diagnosticreport.Report{Person: "p1", Note: c.visit.ID}
 			r.Title, r.Version, r.Status, r.Issued = "血常规", 1, diagnosticreport.Final, c.Now()
-			c.other.Seed(diagnosticreport.Ref("entered"), "p1", &r)
+			c.other.Seed(diagnosticreport.ReportKind.Ref("entered"), "p1", &r)
 		},
 		state: func(_ *visitAtTwoSites, at *caretest.Site) (state string) {
 			at.Look(func(r protocol.Reader) error {
-				history, err := r.History(diagnosticreport.Ref("entered"))
+				history, err := r.History(diagnosticreport.ReportKind.Ref("entered"))
 				state = fmt.Sprint(care.Protected(&history[len(history)-1]))
 				return err
 			})
@@ -124,10 +124,10 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 			r := diagnosticreport.Report{Person: "p1", Note: c.visit.ID}
 			r.Source, r.Version, r.Status, r.Issued = "(paper)", 1, diagnosticreport.Preliminary, c.Now()
 			r.Items = []diagnosticreport.Item{{Code: "98979-8", Name: "eGFR", Value: "81"}}
-			c.other.Seed(diagnosticreport.Ref("confirmed"), "p1", &r)
+			c.other.Seed(diagnosticreport.ReportKind.Ref("confirmed"), "p1", &r)
 		},
 		state: func(_ *visitAtTwoSites, at *caretest.Site) string {
-			return fmt.Sprint(read[care.Retraction](at, care.RetractionRef(diagnosticreport.Ref("confirmed"))).Reason == "病历已更正")
+			return fmt.Sprint(read[care.Retraction](at, care.RetractionRef(diagnosticreport.ReportKind.Ref("confirmed"))).Reason == "病历已更正")
 		},
 		want:      map[string]string{"corrected": "true"},
 		otherwise: "false",
@@ -161,7 +161,7 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 	"prescription.reconcile-bill": {
 		write: func(c *visitAtTwoSites) {
 			bill := billing.Bill{Person: "p1", Place: "v02", Site: "v02", At: c.Now(), Sales: []care.ID{"sale"}, Fen: 520}
-			c.other.Seed(billing.BillRef(c.visit.ID), "p1", &bill)
+			c.other.Seed(billing.BillKind.Ref(c.visit.ID), "p1", &bill)
 		},
 		state:   taskState("bill-withdrawn-"),
 		want:    map[string]string{"withdrawn": "open v02", "refiled": "open v02"},
@@ -170,7 +170,7 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 	"prescription.end-allergic": {
 		write: dispenseDuringSkinTest,
 		state: func(_ *visitAtTwoSites, at *caretest.Site) string {
-			if read[chart.MedicationStatement](at, chart.MedicationStatementRef("plan")).Ended != "" {
+			if read[chart.MedicationStatement](at, chart.MedicationStatementKind.Ref("plan")).Ended != "" {
 				return "ended"
 			}
 			return "reminds"
@@ -203,7 +203,7 @@ func storeAllergyLists(c *visitAtTwoSites) {
 	for person := range names {
 		list := record.Allergies{Person: person}
 		c.station.Look(func(r protocol.Reader) error {
-			notes, err := care.All[chart.Note](r, protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}})
+			notes, err := care.All(r, chart.VisitNoteKind, chart.VisitNotesByPerson.For(person))
 			for _, n := range notes {
 				if n.Value.Person == person {
 					list.Said = append(list.Said, record.Said{Words: n.Value.Allergies, At: n.Value.At})
@@ -219,7 +219,7 @@ func storeAllergyLists(c *visitAtTwoSites) {
 // concurrentNote adds to the list as release 0.4 does, which also copies from linked records.
 func concurrentNote(c *visitAtTwoSites) {
 	n := chart.Note{Person: "p1", Site: "v02", By: colleague.ID, At: c.Now(), NoteText: chart.NoteText(words("咽炎", "磺胺过敏"))}
-	c.other.Seed(chart.VisitRef("second"), "p1", &n)
+	c.other.Seed(chart.VisitNoteKind.Ref("second"), "p1", &n)
 	summary := read[record.Allergies](c.other, summaryRef("p1"))
 	summary.Said = append([]record.Said{{Words: n.Allergies, At: n.At}}, summary.Said...)
 	if c.linked {
@@ -241,7 +241,7 @@ func summaries(_ *visitAtTwoSites, at *caretest.Site) string {
 func pulses(_ *visitAtTwoSites, at *caretest.Site) string {
 	var out []string
 	at.Look(func(r protocol.Reader) error {
-		all, err := care.All[observation.Observation](r, protocol.Query{Kind: observation.KindObservation, Index: "all"})
+		all, err := care.All(r, observation.ObservationKind, observation.AllObservations)
 		for i := range all {
 			if o := &all[i].Value; o.Counts() {
 				out = append(out, fmt.Sprintf("%s:%s", o.Person, o.Values[0].Value))
@@ -274,7 +274,7 @@ func dispenseDuringSkinTest(c *visitAtTwoSites) {
 	c.station.Seed(protocol.Ref{Kind: chart.KindSkinTest, ID: "test"}, "p1", &test)
 	plan := chart.MedicationStatement{Person: "p1", From: "2030-01-07", Until: "2030-01-13", Times: []string{"08:00"}, Because: c.rx, At: c.Now()}
 	plan.Medicine, plan.Dose, plan.Often = "amlodipine", "5", "qd"
-	c.other.Seed(chart.MedicationStatementRef("plan"), "p1", &plan)
+	c.other.Seed(chart.MedicationStatementKind.Ref("plan"), "p1", &plan)
 }
 
 // settleClaim stands for an insurer's answer that is under way during the event.
@@ -282,9 +282,9 @@ func settleClaim(c *visitAtTwoSites) {
 	claim := payment.Claim{Number: "claim", Person: "p1", Stage: payment.ClaimSettled, Settled: c.Now()}
 	claim.Note, claim.Revision = c.visit.ID, revisionOf(c.other, c.visit)
 	if c.linked {
-		claim.SentAs = care.SentIdentity{Record: "p2", Revision: revisionOf(c.county, care.ResidentRef("p2"))}
+		claim.SentAs = care.SentIdentity{Record: "p2", Revision: revisionOf(c.county, care.ResidentKind.Ref("p2"))}
 	}
-	paid := billing.Payment{Number: "claim", Order: care.OrderID(billing.BillRef(c.visit.ID)), Person: "p1", At: c.Now()}
+	paid := billing.Payment{Number: "claim", Order: care.OrderID(billing.BillKind.Ref(c.visit.ID)), Person: "p1", At: c.Now()}
 	c.other.Seed(protocol.Ref{Kind: billing.KindPayment, ID: "claim"}, "p1", &paid)
 	c.other.Seed(payment.ClaimRef("claim"), "p1", &claim)
 }

@@ -26,13 +26,13 @@ type visitAtTwoSites struct {
 func newVisitAtTwoSites(t *testing.T, all []care.Service, linked bool) *visitAtTwoSites {
 	c := &visitAtTwoSites{clinic: clinicOf(t, all), linked: linked}
 	c.other = c.Station("v02")
-	c.county.Seed(care.OrganisationRef("v02"), "", &care.Organisation{Name: "白沙村卫生站", Type: "village", Site: "v02"})
+	c.county.Seed(care.OrganisationKind.Ref("v02"), "", &care.Organisation{Name: "白沙村卫生站", Type: "village", Site: "v02"})
 	follow := protocol.Follow{Site: "v02", Scope: protocol.PersonScope("p1"), Until: c.Now().AddDate(0, 1, 0)}
 	c.county.Seed(protocol.Ref{Kind: protocol.KindFollow, ID: "v02.p1"}, "", &follow)
 
-	twin := read[care.Person](c.station, care.ResidentRef("p2"))
+	twin := read[care.Person](c.station, care.ResidentKind.Ref("p2"))
 	twin.Document.Number = "E00000001"
-	c.station.Seed(care.ResidentRef("p2"), "p2", &twin)
+	c.station.Seed(care.ResidentKind.Ref("p2"), "p2", &twin)
 	c.note("p2", "湿疹", "头孢过敏")
 	if linked {
 		c.station.Do(doctor, "identity.same", form{"person": "p1", "other": "p2"})

@@ -37,14 +37,14 @@ func (s *service) react(r protocol.Reader, c protocol.Change) (out []care.Reques
 // affected names the withdrawn record that a write concerns, if any.
 func (s *service) affected(r protocol.Reader, written protocol.Ref) (protocol.Ref, error) {
 	if written.Kind == care.KindRetraction {
-		t, err := care.ReadOrNone[care.Retraction](r, written)
+		t, err := care.ReadOrNone(r, care.RetractionKind, written.ID)
 		if err != nil || t.Part {
 			return protocol.Ref{}, err
 		}
 		return t.About, nil
 	}
 	if written.Kind == chart.KindVisitNote {
-		t, err := care.ReadOrNone[care.Retraction](r, care.RetractionRef(written))
+		t, err := care.ReadOrNone(r, care.RetractionKind, care.RetractionRef(written).ID)
 		if err != nil {
 			return protocol.Ref{}, err
 		}
@@ -78,7 +78,7 @@ func (s *service) affected(r protocol.Reader, written protocol.Ref) (protocol.Re
 
 // follow completes a withdrawal with the county's records, which a station may lack.
 func (s *service) follow(d *care.Deed, in Target) error {
-	t, err := care.ReadOrNone[care.Retraction](d, care.RetractionRef(in.ref()))
+	t, err := care.ReadOrNone(d, care.RetractionKind, care.RetractionRef(in.ref()).ID)
 	if err != nil || t.Person == "" {
 		return err
 	}

@@ -33,7 +33,7 @@ func obsoleteTasksOnArrival(r protocol.Reader, c protocol.Change) (out []care.Re
 func obsoleteTasks(r protocol.Reader) (out []care.Request, _ error) {
 	for _, reason := range obsoleteReasons {
 		match := []string{string(care.Doctor), reason, "open"}
-		open, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "reason", Match: match})
+		open, err := care.All(r, care.TaskKind, care.TasksByReason.Where(match...))
 		if errors.Is(err, protocol.ErrNoIndex) {
 			return nil, nil // it is being built, and the chore comes again
 		}
@@ -58,7 +58,7 @@ func dismiss(d *care.Deed, in Target) error {
 	if !strings.HasPrefix(string(in.ID), obsoleteTaskPrefix) {
 		return nil
 	}
-	t, rec, err := care.Read[care.Task](d, protocol.Ref{Kind: care.KindTask, ID: in.ID})
+	t, rec, err := care.Read(d, care.TaskKind, in.ID)
 	if err != nil {
 		return err
 	}
@@ -66,6 +66,6 @@ func dismiss(d *care.Deed, in Target) error {
 		return nil
 	}
 	t.State, t.Closed, t.By, t.Result = "done", d.Now(), d.Actor.ID, "not-needed" // no type is declared that could close it
-	_, err = care.Write(d, protocol.Draft{Ref: rec.Ref}, &t)
+	_, err = care.Write(d, care.TaskKind, protocol.Draft{Ref: rec.Ref}, &t)
 	return err
 }

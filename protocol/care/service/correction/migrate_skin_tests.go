@@ -16,7 +16,7 @@ var upgradePass = care.UpgradePass{
 }
 
 func strandedSkinTests(r protocol.Reader) (out []care.UpgradeItem, err error) {
-	all, err := care.All[care.Retraction](r, protocol.Query{Kind: care.KindRetraction, Index: "all"})
+	all, err := care.All(r, care.RetractionKind, care.AllRetractions)
 	if err != nil {
 		return nil, err
 	}

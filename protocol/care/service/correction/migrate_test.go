@@ -29,7 +29,7 @@ func (c *clinic) expectNoOpenTask(sites ...*caretest.Site) {
 	c.t.Helper()
 	for _, at := range sites {
 		at.Look(func(r protocol.Reader) error {
-			n, err := care.Tally(r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Doctor), "open"}})
+			n, err := care.Tally(r, care.TasksByFor.Where(string(care.Doctor), "open"))
 			if n != 0 {
 				c.t.Errorf("%s counts %d open tasks: %s", r.Site(), n, taskWords(at, care.Doctor))
 			}

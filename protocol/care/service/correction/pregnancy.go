@@ -23,7 +23,7 @@ var pregnancyLabels = map[chart.PregnancyStatus]string{
 }
 
 func pregnancyItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ error) {
-	found, err := care.All[chart.Pregnancy](r, v.Day(care.KindPregnancy))
+	found, err := care.All(r, chart.PregnancyKind, v.Day(care.KindPregnancy))
 	if err != nil {
 		return nil, err
 	}
@@ -59,8 +59,8 @@ func movePregnancy(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		return nil
 	}
 	p.Person, p.Replaces = m.Person, nil // it ends no status of hers
-	ref := protocol.Ref{Kind: care.KindPregnancy, ID: m.NewID(d, s.About.ID)}
-	_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: m.Person}, &p)
+	ref := chart.PregnancyKind.Ref(m.NewID(d, s.About.ID))
+	_, err = care.Write(d, chart.PregnancyKind, protocol.Draft{Ref: ref, Subject: m.Person}, &p)
 	return err
 }
 
@@ -76,7 +76,7 @@ func pregnancyAnswers(r protocol.Reader, t *care.Retraction) (out []care.Found[c
 		if h.Ref.Kind != care.KindPregnancy || h.Ref == t.About || !slices.ContainsFunc(all, together) {
 			continue
 		}
-		v, rec, err := care.Read[chart.Pregnancy](r, h.Ref)
+		v, rec, err := care.Read(r, chart.PregnancyKind, h.Ref.ID)
 		if errors.Is(err, protocol.ErrNotFound) {
 			continue // withdrawn already
 		}

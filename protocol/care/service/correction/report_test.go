@@ -21,7 +21,7 @@ func (c *clinic) reads(person care.ID, ref protocol.Ref) string {
 
 func (c *clinic) filed(number string) protocol.Ref {
 	ref := protocol.Ref{Kind: report.KindFiling, ID: report.ReportID("c1", number)}
-	return diagnosticreport.Ref(read[report.Filing](c.county, ref).Report)
+	return diagnosticreport.ReportKind.Ref(read[report.Filing](c.county, ref).Report)
 }
 
 func TestHospitalMovesAReport(t *testing.T) {
@@ -111,7 +111,7 @@ func TestSignedInterpretationBesideANewerReportWarns(t *testing.T) {
 	ref := c.receive(c.glucose("p1", "10", 1, "5.0", diagnosticreport.Normal))
 	c.Advance(time.Minute)
 	now := c.Now()
-	c.county.Seed(consultation.Ref("k1"), "p1", &consultation.Case{
+	c.county.Seed(consultation.CaseKind.Ref("k1"), "p1", &consultation.Case{
 		ID: "k1", Type: consultation.Interpretation, Person: "p1", Site: "v01", By: "p1", Doctor: countyDoctor.ID, Organisation: "c1",
 		State: consultation.Closed, Outcome: consultation.Completed, At: now, Queued: now, Accepted: now, Signed: now, Closed: now,
 	})

@@ -61,7 +61,7 @@ func (s *service) personPage(l *care.Look, in personInput) (PersonPage, error) {
 		p.Table.Rows = append(p.Table.Rows, screen.Row{Cells: []screen.Cell{when, what, author}})
 	}
 	l.Saw(in.Person, max(len(all), 1))
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(in.Person))
+	who, err := care.ReadOrNone(l, care.ResidentKind, in.Person)
 	p.Name = who.Name
 	return p, err
 }
@@ -81,7 +81,7 @@ func (s *service) cells(l *care.Look, listed *protocol.Head) (what, author scree
 	}
 	listed.Value = rec.Head().Value
 	for _, by := range authorsOf(&rec) {
-		member, err := care.ReadOrNone[care.StaffMember](l, care.StaffRef(by))
+		member, err := care.ReadOrNone(l, care.StaffKind, by)
 		if err != nil {
 			return what, author, err
 		}
@@ -133,7 +133,7 @@ func (s *service) recentPage(l *care.Look, in list.Query) (p RecentPage, err err
 	p.Table, err = list.List[list.Values]{
 		Name: "withdrawn", Title: "作废的记录", Empty: "尚未作废过记录", Path: "/correction", History: true,
 		Columns: list.Positional([]string{"作废时间", "记录类型", "作废人", "作废原因"}),
-		Rows:    list.From(l, protocol.Query{Kind: care.KindRetraction, Index: "all", Latest: true}, row),
+		Rows:    list.From(l, care.AllRetractions.NewestFirst(), row),
 		Person:  (*list.Values).Patient,
 	}.Show(l, in)
 	return p, err

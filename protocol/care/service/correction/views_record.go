@@ -63,7 +63,7 @@ func (s *service) recordPage(l *care.Look, in recordInput) (p RecordPage, err er
 		return p, notFound()
 	}
 	p.Target, p.Path = in.Target, care.RetractionPath(in.ref())
-	t, err := care.ReadOrNone[care.Retraction](l, care.RetractionRef(in.ref()))
+	t, err := care.ReadOrNone(l, care.RetractionKind, care.RetractionRef(in.ref()).ID)
 	if err != nil {
 		return p, err
 	}
@@ -157,7 +157,7 @@ func (s *service) describe(l *care.Look, p *RecordPage, person care.ID, authors 
 		}
 	}
 	l.Saw(person, 1)
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(person))
+	who, err := care.ReadOrNone(l, care.ResidentKind, person)
 	p.Person = person
 	p.row("居民", who.Name)
 	p.row("记录类型", s.label(p.Kind))
@@ -279,7 +279,7 @@ const staysText = "已经发出的药、已经开始的检查和未处理完的�
 // addRelated lists what was withdrawn with the record, and the work that is left.
 func (s *service) addRelated(l *care.Look, p *RecordPage, t *care.Retraction) error {
 	person := string(t.Person)
-	all, err := care.All[care.Retraction](l, protocol.Query{Kind: care.KindRetraction, Index: "person", Match: []string{person}})
+	all, err := care.All(l, care.RetractionKind, care.RetractionsByPerson.Where(person))
 	if err != nil {
 		return err
 	}
@@ -300,7 +300,7 @@ func (s *service) addRelated(l *care.Look, p *RecordPage, t *care.Retraction) er
 			p.Related = append(p.Related, Related{s.label(a.Ref.Kind), care.RetractionPath(a.Ref), check})
 		}
 	}
-	tasks, err := care.All[care.Task](l, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{person, "open"}})
+	tasks, err := care.All(l, care.TaskKind, care.TasksByPerson.Where(person, "open"))
 	for _, f := range tasks {
 		if task := &f.Value; task.Opened.Equal(t.At) {
 			r := Related{Label: task.Words, Mark: screen.Mark{Kind: screen.Bad, Text: "待医生处理"}}

@@ -117,7 +117,7 @@ func (p *VisitForm) addPatient(l *care.Look, k *care.Retractable, note *protocol
 	if err := mayRefile(l, k, note, p.To); err != nil {
 		return err
 	}
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(p.To))
+	who, err := care.ReadOrNone(l, care.ResidentKind, p.To)
 	if err != nil {
 		return err
 	}

@@ -160,7 +160,7 @@ func (s *service) apply(d *care.Deed, m *visitmove.Move, n int, part *visitmove.
 	if err != nil {
 		return err
 	}
-	w := care.Retracting{Retraction: care.Retraction{Reason: visitmove.Reason, Cause: chart.VisitRef(m.Note)}, Record: &rec}
+	w := care.Retracting{Retraction: care.Retraction{Reason: visitmove.Reason, Cause: chart.VisitNoteKind.Ref(m.Note)}, Record: &rec}
 	if err := s.reviewAndRetract(d, &w); err != nil {
 		return err
 	}
@@ -178,7 +178,7 @@ func writeMove(d *care.Deed, m *visitmove.Move) error {
 			scopes = append(scopes, scope)
 		}
 	}
-	_, err := care.Write(d, protocol.Draft{Ref: m.Ref(d), Subject: m.Person, Scopes: scopes}, m)
+	_, err := care.Write(d, visitmove.MoveKind, protocol.Draft{Ref: m.Ref(d), Subject: m.Person, Scopes: scopes}, m)
 	return err
 }
 
@@ -193,7 +193,7 @@ type stepInput struct {
 }
 
 func (in stepInput) read(r protocol.Reader) (m *visitmove.Move, pending int, _ error) {
-	rec, err := r.Get(protocol.Ref{Kind: visitmove.Kind, ID: in.Move})
+	rec, err := r.Get(visitmove.MoveKind.Ref(in.Move))
 	if err != nil {
 		return nil, 0, err
 	}

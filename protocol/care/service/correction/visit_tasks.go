@@ -40,7 +40,7 @@ var followUpTask = care.TaskType{
 // moveTask is for the doctors of the site that made the move.
 func moveTask(r protocol.Reader, m *visitmove.Move, words string) care.Task {
 	t := care.Task{For: care.Doctor, Site: m.Site, Person: m.Person, About: m.Ref(r), Words: words}
-	if t.Path = care.RetractionPath(chart.VisitRef(m.Note)); m.Site == protocol.County {
+	if t.Path = care.RetractionPath(chart.VisitNoteKind.Ref(m.Note)); m.Site == protocol.County {
 		t.For, t.Path = care.CountyDoctor, chartPath+string(m.Person) // the task opens only that patient's chart
 	}
 	return t
@@ -72,7 +72,7 @@ func askAboutUnlinked(d *care.Deed, v *visitmove.Visit) error {
 		For:    care.Doctor,
 		Site:   v.Site,
 		Person: v.Person,
-		About:  care.ResidentRef(v.Person),
+		About:  care.ResidentKind.Ref(v.Person),
 		Path:   chartPath + string(v.Person),
 		Words:  "一次写错了人的就诊已由质控督导处理。就诊时另录的内容（如过敏、体征、用药）还在这份档案里，请核对，不是本人的请作废",
 	}
@@ -85,7 +85,7 @@ func askAboutUnlinked(d *care.Deed, v *visitmove.Visit) error {
 // needUrgentTasksHandled guards the void of somebody else's note. A task such as that of a critical value in its text
 // would end with the note, while the patient is still in danger.
 func needUrgentTasksHandled(r protocol.Reader, note protocol.Ref) error {
-	tasks, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(note.ID)}})
+	tasks, err := care.All(r, care.TaskKind, care.TasksByAbout.For(note.ID))
 	if err != nil {
 		return err
 	}

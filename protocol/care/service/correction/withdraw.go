@@ -196,7 +196,7 @@ func mayWithdraw(r protocol.Reader, who care.Actor, k *care.Retractable, rec *pr
 		return nil
 	}
 	for _, author := range authors {
-		if _, err := r.Heads(care.ResidentRef(author)); errors.Is(err, protocol.ErrNotFound) {
+		if _, err := r.Heads(care.ResidentKind.Ref(author)); errors.Is(err, protocol.ErrNotFound) {
 			return protocol.Refuse("not-author", "只有记录人本人或业务主管可以作废这条记录")
 		} else if err != nil {
 			return err
@@ -212,7 +212,7 @@ func mayRefile(d protocol.Reader, k *care.Retractable, rec *protocol.Record, to 
 	if k.RefilePath == "" {
 		return protocol.Refuse("not-movable", "这种记录不能转给别人。请作废后为正确的居民重新开具")
 	}
-	if there, err := care.Exists(d, care.ResidentRef(to)); err != nil {
+	if there, err := care.Exists(d, care.ResidentKind.Ref(to)); err != nil {
 		return err
 	} else if !there {
 		return protocol.Refuse("no-such-person", "没有找到这位居民，请先登记").OnField("to").Offer("/identity/register")

@@ -40,7 +40,7 @@ func TestNoteIsWithdrawnOfflineWithItsPrescription(t *testing.T) {
 	in := wrong(note)
 	c.station.Refused("not-author", colleague, correction.Withdraw, in)
 	c.station.Refused("no-reason", doctor, correction.Withdraw, correction.Input{Target: in.Target})
-	c.station.Refused("not-found", doctor, correction.Withdraw, wrong(care.ResidentRef("p1")))
+	c.station.Refused("not-found", doctor, correction.Withdraw, wrong(care.ResidentKind.Ref("p1")))
 	in.Answers.A0 = "remove:青霉素过敏"
 	c.station.Do(doctor, correction.Withdraw, in)
 	c.station.Refused("entered-in-error", doctor, correction.Withdraw, in)

@@ -80,7 +80,7 @@ func (a *Aggregator) CatchUp(ctx context.Context) (err error) {
 	if a.seenDays == nil {
 		a.seenDays = map[stationDay]bool{}
 		err = a.Store.View(ctx, func(r protocol.Reader) (err error) {
-			a.at, err = care.ReadOrNone[checkpoint](r, checkpointRef)
+			a.at, err = care.ReadOrNone(r, checkpointKind, checkpointRef.ID)
 			return err
 		})
 		if a.Prescribing != nil && a.at.Indicators < a.at.Cursor {
@@ -219,7 +219,7 @@ func (a *Aggregator) commit(ctx context.Context, steps []step) error {
 		}
 		if done == len(steps) {
 			a.at.At = tx.Now()
-			if _, err := care.Write(tx, protocol.Draft{Ref: checkpointRef}, &a.at); err != nil {
+			if err := care.Put(tx, checkpointKind, checkpointRef.ID, &a.at); err != nil {
 				return done, err
 			}
 		}

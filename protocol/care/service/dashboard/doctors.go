@@ -27,7 +27,7 @@ var visitTopics = []Topic{Visit, withAntibiotic, withInjection, withInfusion, wi
 func (u *update) recountDoctor(id care.ID, p *Prescribed, visit *entry) error {
 	var next entry
 	if visit.Tally.Topic == Visit {
-		note, err := care.ReadOrNone[chart.Note](u.tx, chart.VisitRef(id))
+		note, err := care.ReadOrNone(u.tx, chart.VisitNoteKind, id)
 		if err != nil {
 			return err
 		}
@@ -83,7 +83,7 @@ func showDoctors(l *care.Look, in listInput) (screen.Table, error) {
 		return screen.Table{}, err
 	}
 	s := p.workloads(l, "医生工作量", doctorsPath)
-	q := protocol.Query{Kind: kindTotal, Index: "month", Match: []string{byDoctor + p.Month}}
+	q := totalsByMonth.Where(byDoctor + p.Month)
 	s.Rows = list.From(l, q, func(f care.Found[total]) (workload, bool) {
 		w := workloadOf(f, strings.TrimPrefix(string(f.Ref.ID), f.Value.Month+"."))
 		return w, w.has(Visit, p.Site)
@@ -123,10 +123,10 @@ func showVisits(l *care.Look, in visitsInput) (screen.Table, error) {
 		options := []screen.Option{{Label: "不限"}, {Value: id, Label: care.StaffLabel(l, in.Doctor)}}
 		s.Filters = append(s.Filters, screen.Field{Name: "doctor", Label: "医生", Type: "select", Value: id, Options: options, Optional: true})
 	}
-	q := protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: p.start, To: p.start.AddDate(0, 1, 0), Shut: true}
+	q := chart.AllVisitNotes.Since(p.start).Before(p.start.AddDate(0, 1, 0)).Unopened()
 	s.Rows = list.From(l, q, func(f care.Found[total]) (workload, bool) { return workload{Found: f}, true })
 	s.Fill = func(w *workload) error {
-		e, err := care.ReadOrNone[entry](l, entryRef(l, byDoctor+string(w.Ref.ID)))
+		e, err := care.ReadOrNone(l, entryKind, entryRef(l, byDoctor+string(w.Ref.ID)).ID)
 		*w = workloadOf(w.Found, string(e.Site))
 		w.Value.Tallies = append(e.More, e.Tally)
 		return err

@@ -49,7 +49,7 @@ func TestDoctorsAndVisitsAddUpToTheRates(t *testing.T) {
 	if by := filters[len(filters)-2]; by.Chosen() != "The doctor" || by.Options[0].Value != "" {
 		t.Errorf("the doctor filter is %+v", by)
 	}
-	f.station.Seed(care.RetractionRef(chart.VisitRef("gout")), "p1", &care.Retraction{About: chart.VisitRef("gout")})
+	f.station.Seed(care.RetractionRef(chart.VisitNoteKind.Ref("gout")), "p1", &care.Retraction{About: chart.VisitNoteKind.Ref("gout")})
 	f.overview("", "")
 	f.expect(f.follow("dashboard.doctors", ""), "East The doctor 1 100.0%")
 	if rows := f.follow("dashboard.visits", "?with=visit-steroid").Rows; len(rows) != 1 {

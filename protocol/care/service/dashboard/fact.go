@@ -71,7 +71,7 @@ func FromHistory[T any](fact func([]T) Fact) Source {
 	return func(revisions []protocol.Head) (Fact, error) {
 		values := make([]T, len(revisions))
 		for i := range revisions {
-			if err := protocol.Decode(revisions[i].Value, &values[i]); err != nil {
+			if err := revisions[i].Decode(&values[i]); err != nil {
 				return Fact{}, err
 			}
 		}

@@ -52,7 +52,7 @@ func TestComplaintFromOfflineKioskToVendorAndBack(t *testing.T) {
 	id := f.station.Do(resident, "safety.complain", safety.Grievance{Title: "机器不好用", Photo: photo}).About.ID
 	status("已记录，待上传")
 	f.station.Look(func(r protocol.Reader) error {
-		n, err := care.Tally(r, protocol.Query{Kind: media.KindUpload, Index: "site", Match: []string{"v01", "waiting"}})
+		n, err := care.Tally(r, media.UploadsBySite.Where("v01", "waiting"))
 		if n != 1 {
 			t.Errorf("%d photos wait for upload", n)
 		}

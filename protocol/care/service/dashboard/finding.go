@@ -62,11 +62,10 @@ var mergeFindings = merge.Decoded(func(x, y *finding) (*finding, bool) {
 	return x, y.State == stateOpen
 })
 
-func findingRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: kindFinding, ID: id} }
-func findingPath(id care.ID) string      { return "/dashboard/finding/" + string(id) }
-func ownerTask(id care.ID) care.ID       { return "finding-" + id }
-func overdueTask(id care.ID) care.ID     { return "finding-overdue-" + id }
-func dateOf(t time.Time) string          { return t.In(care.Zone).Format(time.DateOnly) }
+func findingPath(id care.ID) string  { return "/dashboard/finding/" + string(id) }
+func ownerTask(id care.ID) care.ID   { return "finding-" + id }
+func overdueTask(id care.ID) care.ID { return "finding-overdue-" + id }
+func dateOf(t time.Time) string      { return t.In(care.Zone).Format(time.DateOnly) }
 
 func (f *finding) overdue(now time.Time) bool { return f.State == stateOpen && f.Due < dateOf(now) }
 
@@ -75,7 +74,7 @@ func (f *finding) mayResolve(who care.Actor) bool {
 }
 
 func readFinding(r protocol.Reader, id care.ID) (finding, error) {
-	f, _, err := care.Read[finding](r, findingRef(id))
+	f, _, err := care.Read(r, findingKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		if r.Site() != protocol.County {
 			return f, protocol.Refuse("not-found", "本站没有这项整改任务，请登录县平台办理")
@@ -101,7 +100,7 @@ func assignFinding(d *care.Deed, in Assignment) error {
 		return err
 	}
 	in.Month, in.Title = p.Month, strings.TrimSpace(in.Title)
-	owner, err := care.ReadOrNone[care.StaffMember](d, care.StaffRef(in.Owner))
+	owner, err := care.ReadOrNone(d, care.StaffKind, in.Owner)
 	dueDay, dateErr := time.ParseInLocation(time.DateOnly, in.Due, care.Zone)
 	switch {
 	case in.Title == "" || utf8.RuneCountInString(in.Title) > maxTitle:
@@ -113,14 +112,14 @@ func assignFinding(d *care.Deed, in Assignment) error {
 	case dateErr != nil || in.Due < dateOf(d.Now()) || in.Due > dateOf(d.Now().AddDate(1, 0, 0)):
 		return protocol.Refuse("day-wrong", "期限应在今天到一年以内").OnField("due")
 	}
-	place, err := care.ReadOrNone[care.Organisation](d, care.OrganisationRef(owner.Organisation))
+	place, err := care.ReadOrNone(d, care.OrganisationKind, owner.Organisation)
 	if err != nil {
 		return err
 	}
 	id, f := d.NewID(), finding{Assignment: in, By: d.Actor.ID, At: d.Now(), State: stateOpen}
 	task := care.Task{
 		Reason: "finding", For: ownerRole(&owner), Site: cmp.Or(place.Site, protocol.County),
-		About: findingRef(id), Path: findingPath(id), Words: in.Title + " · " + owner.Name + " · " + in.Due,
+		About: findingKind.Ref(id), Path: findingPath(id), Words: in.Title + " · " + owner.Name + " · " + in.Due,
 		Staff: in.Owner, Due: dueDay.AddDate(0, 0, 1).Add(-time.Second),
 	}
 	if place.IsCampus() && task.For != care.Doctor {
@@ -130,7 +129,7 @@ func assignFinding(d *care.Deed, in Assignment) error {
 	if task.Site != protocol.County {
 		scopes = append(scopes, protocol.SiteScope(task.Site))
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: findingRef(id), Scopes: scopes}, &f); err != nil {
+	if _, err := care.Write(d, findingKind, protocol.Draft{Ref: findingKind.Ref(id), Scopes: scopes}, &f); err != nil {
 		return err
 	}
 	return task.Open(d, ownerTask(id), scopes...)
@@ -156,8 +155,7 @@ func resolveFinding(d *care.Deed, in Resolution) error {
 		return protocol.Refuse("result-missing", "请写明整改结果，最多 %d 字", maxResult).OnField("result")
 	}
 	f.State, f.Result, f.ClosedBy, f.Closed = stateDone, in.Result, d.Actor.ID, d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: findingRef(in.ID)}, &f)
-	return err
+	return care.Put(d, findingKind, in.ID, &f)
 }
 
 type findingInput struct {
@@ -170,15 +168,15 @@ func escalateFinding(d *care.Deed, in findingInput) error {
 		return err
 	}
 	f.Escalated = true
-	_, err = care.Write(d, protocol.Draft{Ref: findingRef(in.ID)}, &f)
+	err = care.Put(d, findingKind, in.ID, &f)
 	return cmp.Or(err, care.Task{
 		Reason: "finding", For: care.Supervisor, Site: protocol.County,
-		About: findingRef(in.ID), Path: findingPath(in.ID), Words: "整改任务逾期",
+		About: findingKind.Ref(in.ID), Path: findingPath(in.ID), Words: "整改任务逾期",
 	}.Open(d, overdueTask(in.ID)))
 }
 
 func findingsBy(r protocol.Reader, index, value string) ([]care.Found[finding], error) {
-	return care.All[finding](r, protocol.Query{Kind: kindFinding, Index: index, Match: []string{value}})
+	return care.All(r, findingKind, protocol.Query{Kind: kindFinding, Index: index, Match: []string{value}})
 }
 
 func overdueFindings(r protocol.Reader) (due []care.Request, err error) {

@@ -32,11 +32,11 @@ type fixture struct {
 func setUp(t *testing.T) *fixture {
 	w := caretest.New(t, services...)
 	f := &fixture{w, t, w.County(), w.Station("v01")}
-	f.county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "East", Site: "v01"})
-	f.county.Seed(care.OrganisationRef("v02"), "", &care.Organisation{Name: "West", Site: "v02"})
+	f.county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "East", Site: "v01"})
+	f.county.Seed(care.OrganisationKind.Ref("v02"), "", &care.Organisation{Name: "West", Site: "v02"})
 	for who, place := range map[care.Actor]care.ID{supervisor: "h01", scheduler: "h01", doctor: "v01"} {
 		member := care.StaffMember{Name: "The " + string(who.Role), Roles: []care.Role{who.Role}, Organisation: place}
-		f.county.Seed(care.StaffRef(who.ID), "", &member)
+		f.county.Seed(care.StaffKind.Ref(who.ID), "", &member)
 	}
 	w.Settle()
 	return f
@@ -83,7 +83,7 @@ func (f *fixture) expect(table screen.Table, rows ...string) {
 // tasks counts a role's open tasks about a record.
 func tasks(site *caretest.Site, role care.Role, about care.ID) (n int) {
 	site.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(about)}})
+		all, err := caretest.Collect[care.Task](r, care.TasksByAbout.For(about))
 		for _, task := range all {
 			if task.Value.For == role && task.Value.State == "open" {
 				n++

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
 )
@@ -49,6 +48,6 @@ func openFindings(l *care.Look) ([]care.Count, error) {
 	if !l.MayOpen(path) {
 		return nil, nil
 	}
-	n, err := care.Tally(l, protocol.Query{Kind: kindFinding, Index: "state", Match: []string{stateOpen}})
+	n, err := care.Tally(l, findingsByState.Where(stateOpen))
 	return []care.Count{{Label: "未完成的整改任务", Icon: "list-checks", Path: path, Count: n}}, err
 }

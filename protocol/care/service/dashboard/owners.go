@@ -22,7 +22,7 @@ func (*total) BelongsTo(id care.ID) care.Owner {
 	_, rest, _ := strings.Cut(strings.TrimPrefix(string(id), byDoctor), ".")
 	site, doctor, _ := strings.Cut(rest, ".")
 	if protocol.Site(site) == protocol.County {
-		return care.With(care.WholeCounty, care.StaffRef(care.ID(doctor)))
+		return care.With(care.WholeCounty, care.StaffKind.Ref(care.ID(doctor)))
 	}
 	return care.Owner{Site: protocol.Site(site)}
 }

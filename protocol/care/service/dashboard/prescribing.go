@@ -89,9 +89,9 @@ func (u *update) recountPrescribing(changed protocol.Ref, source *Prescribing, n
 	}
 	for _, id := range p.Notes {
 		if id == p.Visit {
-			err = u.recount(chart.VisitRef(id), notes)
+			err = u.recount(chart.VisitNoteKind.Ref(id), notes)
 		} else {
-			err = u.replace(entryRef(u.tx, chart.VisitRef(id).String()), &entry{})
+			err = u.replace(entryRef(u.tx, chart.VisitNoteKind.Ref(id).String()), &entry{})
 		}
 		if err != nil {
 			return err
@@ -105,8 +105,8 @@ func (u *update) recountPrescribing(changed protocol.Ref, source *Prescribing, n
 
 // recountNote files a visit's prescribing under a note if that note is counted, and otherwise removes it.
 func (u *update) recountNote(id care.ID, p *Prescribed) error {
-	note := chart.VisitRef(id).String()
-	visit, err := care.ReadOrNone[entry](u.tx, entryRef(u.tx, note))
+	note := chart.VisitNoteKind.Ref(id).String()
+	visit, err := care.ReadOrNone(u.tx, entryKind, entryRef(u.tx, note).ID)
 	if err != nil {
 		return err
 	}

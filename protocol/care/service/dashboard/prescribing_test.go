@@ -30,14 +30,14 @@ func (f *fixture) prescribe(visit, id care.ID, lines ...string) {
 }
 
 func (f *fixture) sign(note care.ID) {
-	f.put("signature", "of-"+note, object{"record": chart.VisitRef(note).String(), "at": f.Now()})
+	f.put("signature", "of-"+note, object{"record": chart.VisitNoteKind.Ref(note).String(), "at": f.Now()})
 }
 
 func (f *fixture) issue(visit, id care.ID, written []object) {
 	f.put(chart.KindPrescription, id, object{"person": "p1", "note": visit, "at": f.Now(), "lines": written})
 	var signed string
 	f.station.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(chart.PrescriptionRef(id))
+		rec, err := r.Get(chart.PrescriptionKind.Ref(id))
 		signed = rec.Head().String()
 		return err
 	})
@@ -124,7 +124,7 @@ func TestAVisitCountsOnceAndOnlyWhenSignedOrPrescribed(t *testing.T) {
 	f.sign("adopted")
 	f.issue("adopted", "a", amoxicillin)
 	expect("East 2 50%")
-	first := chart.VisitRef("first")
+	first := chart.VisitNoteKind.Ref("first")
 	f.station.Seed(care.RetractionRef(first), "p1", &care.Retraction{About: first})
 	expect("East 2 50%") // the continuation now stands for the visit
 
@@ -153,7 +153,7 @@ func TestAMalformedPrescriptionDoesNotStopTheCount(t *testing.T) {
 	aggregator := roster.DashboardAggregator(f.county.Model)
 	read := aggregator.Prescribing.Of
 	aggregator.Prescribing.Of = func(r protocol.Reader, changed protocol.Ref) (dashboard.Prescribed, error) {
-		if changed == chart.PrescriptionRef("a") {
+		if changed == chart.PrescriptionKind.Ref("a") {
 			return dashboard.Prescribed{}, protocol.Decode(protocol.Value(`{"note":7}`), new(chart.Prescription))
 		}
 		return read(r, changed)

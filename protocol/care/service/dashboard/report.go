@@ -60,14 +60,14 @@ func loadReport(r protocol.Reader, in Selection) (*report, error) {
 			return nil, err
 		}
 	}
-	p.checkpoint, err = care.ReadOrNone[checkpoint](r, checkpointRef)
+	p.checkpoint, err = care.ReadOrNone(r, checkpointKind, checkpointRef.ID)
 	return p, err
 }
 
 // loadSites names the catalogue's stations, and any other site that has data in the month.
 func (p *report) loadSites(r protocol.Reader) error {
 	p.names = map[protocol.Site]string{}
-	for rec, err := range care.Every(r, protocol.Query{Kind: kindTotal, Index: "month", Match: []string{p.Month}, Shut: true}) {
+	for rec, err := range care.Every(r, totalsByMonth.Where(p.Month).Unopened()) {
 		if err != nil {
 			return err
 		}
@@ -75,7 +75,7 @@ func (p *report) loadSites(r protocol.Reader) error {
 		p.names[protocol.Site(site)] = site
 	}
 	reach := care.ReachHere(r)
-	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	for i := range places {
 		if o := &places[i].Value; o.Site != "" && o.Site != protocol.County && reach.Has(places[i].Ref.ID) {
 			if p.names[o.Site] == "" && (p.Site == "" || p.Site == o.Site) {
@@ -94,7 +94,7 @@ func (p *report) loadSites(r protocol.Reader) error {
 // total reads a site's month. For local staff, the empty site is the sum of theirs.
 func (p *report) total(r protocol.Reader, month string, site protocol.Site) (sum total, _ error) {
 	if site != "" || care.ReachHere(r) == nil {
-		return care.ReadOrNone[total](r, totalRef(month, site))
+		return care.ReadOrNone(r, totalKind, totalRef(month, site).ID)
 	}
 	for _, site := range slices.Sorted(maps.Keys(p.names))[1:] {
 		t, err := p.total(r, month, site)

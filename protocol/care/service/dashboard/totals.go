@@ -61,7 +61,7 @@ var (
 
 // totalRef names a total. The empty site is the sum of all.
 func totalRef(month string, site protocol.Site) protocol.Ref {
-	return protocol.Ref{Kind: kindTotal, ID: care.ID(month + "." + string(site))}
+	return totalKind.Ref(care.ID(month + "." + string(site)))
 }
 
 func (t *total) sum(topics ...Topic) (sum tally) {
@@ -114,7 +114,7 @@ func (u *update) full() bool { return u.entries+len(u.totals)+24 > protocol.MaxW
 func (u *update) edit(month string, site protocol.Site) (both [2]*total, err error) {
 	for i, ref := range []protocol.Ref{totalRef(month, site), totalRef(month, "")} {
 		if u.totals[ref.ID] == nil {
-			t, err := care.ReadOrNone[total](u.tx, ref)
+			t, err := care.ReadOrNone(u.tx, totalKind, ref.ID)
 			if err != nil {
 				return both, err
 			}
@@ -155,7 +155,7 @@ func (u *update) recount(ref protocol.Ref, source Source) error {
 		return nil
 	}
 	next := entryOf(source, revisions, u.tx.Now())
-	t, err := care.ReadOrNone[care.Retraction](u.tx, care.RetractionRef(ref))
+	t, err := care.ReadOrNone(u.tx, care.RetractionKind, care.RetractionRef(ref).ID)
 	if err != nil {
 		return err
 	}
@@ -166,12 +166,12 @@ func (u *update) recount(ref protocol.Ref, source Source) error {
 }
 
 func entryRef(r protocol.Reader, of string) protocol.Ref {
-	return protocol.Ref{Kind: kindEntry, ID: r.PersonID(string(kindEntry), of)}
+	return entryKind.Ref(r.PersonID(string(kindEntry), of))
 }
 
 // replace stores an entry, and moves the totals from what it held before.
 func (u *update) replace(ref protocol.Ref, next *entry) error {
-	old, err := care.ReadOrNone[entry](u.tx, ref)
+	old, err := care.ReadOrNone(u.tx, entryKind, ref.ID)
 	if err != nil {
 		return err
 	}
@@ -179,7 +179,7 @@ func (u *update) replace(ref protocol.Ref, next *entry) error {
 		return nil
 	}
 	u.entries++
-	if _, err := care.Write(u.tx, protocol.Draft{Ref: ref}, next); err != nil {
+	if err := care.Put(u.tx, entryKind, ref.ID, next); err != nil {
 		return err
 	}
 	if err := u.add(&old, -1); err != nil {
@@ -222,7 +222,7 @@ func (u *update) markDay(d stationDay) error {
 
 func (u *update) writeTotals() error {
 	for _, id := range slices.Sorted(maps.Keys(u.totals)) {
-		if _, err := care.Write(u.tx, protocol.Draft{Ref: protocol.Ref{Kind: kindTotal, ID: id}}, u.totals[id]); err != nil {
+		if err := care.Put(u.tx, totalKind, id, u.totals[id]); err != nil {
 			return err
 		}
 	}

@@ -13,11 +13,11 @@ import (
 // findings lists the selected site's open findings of any month by due date, then the month's closed ones.
 func (p *report) findings(r protocol.Reader) list.List[care.Found[finding]] {
 	type row = care.Found[finding]
-	open := protocol.Query{Kind: kindFinding, Index: "state", Match: []string{stateOpen}}
-	ofMonth := protocol.Query{Kind: kindFinding, Index: "month", Match: []string{p.Month}}
+	open := findingsByState.Where(stateOpen)
+	ofMonth := findingsByMonth.Where(p.Month)
 	return list.List[row]{
 		Title: "整改任务", Empty: "暂无整改任务", Path: "/dashboard/findings", Filters: p.filters(r.Now()),
-		Rows: list.Join(care.Each[finding](r, open), list.From(r, ofMonth, func(f row) (row, bool) { return f, f.Value.State != stateOpen })),
+		Rows: list.Join(care.Each(r, findingKind, open), list.From(r, ofMonth, func(f row) (row, bool) { return f, f.Value.State != stateOpen })),
 		Keep: func(f *row) bool { return p.Site == "" || f.Value.Site == p.Site },
 		Columns: []list.Column[row]{
 			{Label: "发现的问题", Value: func(f *row) any { return screen.Cell{Text: f.Value.Title, Recorded: true, Href: findingPath(f.Ref.ID)} }},
@@ -78,7 +78,7 @@ func showFindings(l *care.Look, in listInput) (FindingList, error) {
 
 func ownerField(r protocol.Reader) (screen.Field, error) {
 	field := screen.Field{Name: "owner", Label: "负责人", Type: "select", Options: []screen.Option{{Label: "请选择"}}}
-	staff, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	staff, err := care.All(r, care.StaffKind, care.AllStaff)
 	for i := range staff {
 		if s := &staff[i].Value; ownerRole(s) != "" {
 			field.Options = append(field.Options, screen.Option{Value: string(staff[i].Ref.ID), Label: s.Name})

@@ -93,7 +93,7 @@ type comparer struct {
 }
 
 func newComparer(r protocol.Reader, class *parts.DocumentClass, now parts.CurrentDocument) (*comparer, error) {
-	receipts, err := care.All[care.Delivery](r, protocol.Query{Kind: care.KindDelivery, Index: "about", Match: []string{now.Set}})
+	receipts, err := care.All(r, care.DeliveryKind, care.DeliveriesByAbout.Where(now.Set))
 	if err != nil {
 		return nil, err
 	}

@@ -48,15 +48,14 @@ func requestCorrection(d *care.Deed, in Correction) error {
 	if _, _, err := in.Period(); err != nil {
 		return err
 	}
-	joined, err := care.ReadOrNone[Joined](d, joinedRef)
+	joined, err := care.ReadOrNone(d, JoinedKind, joinedRef.ID)
 	if err != nil {
 		return err
 	}
 	if len(joined.Documents[in.System]) == 0 {
 		return protocol.Refuse("no-system", "没有这个外部系统").Offer(totalsPath)
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindCorrection, ID: d.NewID()}}, &in)
-	return err
+	return care.Put(d, CorrectionKind, d.NewID(), &in)
 }
 
 // queueVersion numbers the delivery by its own revision, since a receiver takes a document number only once.
@@ -67,7 +66,7 @@ func queueVersion(d *care.Deed, in Mark) error {
 	if err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: care.DeliveryRef(in.To, rev), Subject: in.Person}, &care.Delivery{
+	_, err = care.Write(d, care.DeliveryKind, protocol.Draft{Ref: care.DeliveryRef(in.To, rev), Subject: in.Person}, &care.Delivery{
 		To: in.To, Source: rev.String(), Resends: in.Source, About: in.About, State: care.DeliveryPending, At: d.Now(),
 	})
 	return err

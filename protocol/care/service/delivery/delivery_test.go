@@ -25,7 +25,7 @@ func newCounty(t *testing.T) *caretest.Site { return caretest.New(t, Service()).
 
 func said(s *caretest.Site) (out care.Delivery) {
 	s.Look(func(r protocol.Reader) (err error) {
-		out, _, err = care.Read[care.Delivery](r, care.DeliveryRef("hospital", source))
+		out, _, err = care.Read(r, care.DeliveryKind, care.DeliveryRef("hospital", source).ID)
 		return err
 	})
 	return out

@@ -33,7 +33,7 @@ func join() care.Action {
 		Name: Join, Title: "登记接通的外部系统", Roles: []care.Role{care.System},
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 	}, func(d *care.Deed, in Joined) error {
-		was, err := care.ReadOrNone[Joined](d, joinedRef)
+		was, err := care.ReadOrNone(d, JoinedKind, joinedRef.ID)
 		if err != nil {
 			return err
 		}
@@ -45,14 +45,13 @@ func join() care.Action {
 		if sameSystems && maps.EqualFunc(was.Documents, in.Documents, slices.Equal) {
 			return nil
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: joinedRef}, &in)
-		return err
+		return care.Put(d, JoinedKind, joinedRef.ID, &in)
 	})
 }
 
 // systems lists the external systems whose deliveries are shown.
 func systems(r protocol.Reader) ([]system, error) {
-	j, err := care.ReadOrNone[Joined](r, joinedRef)
+	j, err := care.ReadOrNone(r, JoinedKind, joinedRef.ID)
 	return j.systems(), err
 }
 
@@ -66,7 +65,7 @@ func (j *Joined) systems() []system {
 
 // partners are those far sides.
 func partners(r protocol.Reader) (out []care.Partner, err error) {
-	now, err := care.ReadOrNone[Joined](r, joinedRef)
+	now, err := care.ReadOrNone(r, JoinedKind, joinedRef.ID)
 	for _, far := range now.systems() {
 		if slices.Contains(now.To, far.name) {
 			out = append(out, care.Partner{Name: far.name, Title: far.title})

@@ -25,7 +25,7 @@ func Oldest(r protocol.Reader) (out []Late, err error) {
 			if o.state == Accepted || o.state == Withheld {
 				continue // neither a phone that is switched off nor a resident's decision is an outage
 			}
-			f, found, err := care.One[care.Delivery](r, protocol.Query{Kind: care.KindDelivery, Index: "state", Match: []string{string(side.name), string(o.state)}})
+			f, found, err := care.One(r, care.DeliveryKind, care.DeliveriesByState.Where(string(side.name), string(o.state)))
 			if err != nil {
 				return nil, err
 			}

@@ -36,7 +36,7 @@ func holderOf(about protocol.Ref) care.ID {
 
 // HasPaper reports whether a paper of a sort was ever entered in a dossier.
 func HasPaper(r protocol.Reader, dossier protocol.Ref, sort care.PaperSort) (bool, error) {
-	d, err := care.ReadOrNone[care.Dossier](r, dossier)
+	d, err := care.ReadOrNone(r, care.DossierKind, dossier.ID)
 	return slices.ContainsFunc(d.Papers, func(p care.Paper) bool { return p.Sort == sort }), err
 }
 
@@ -46,7 +46,7 @@ func Treats(s *care.StaffMember) bool {
 }
 
 func licenceResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	staff, _, err := care.Read[care.StaffMember](r, t.About)
+	staff, _, err := care.Read(r, care.StaffKind, t.About.ID)
 	if err != nil {
 		return "", err
 	}
@@ -64,7 +64,7 @@ func askForLicence(d *care.Deed, about protocol.Ref) error {
 	doctor := holderOf(about)
 	return licenceTask.Open(d, "platform-licence-"+doctor, care.Task{
 		Site:    d.Site(),
-		About:   care.StaffRef(doctor),
+		About:   care.StaffKind.Ref(doctor),
 		Subject: care.StaffLabel(d, doctor),
 		Path:    "/dossier/staff/" + string(doctor),
 		Words:   "有医生的执业注册尚未录入，不能向区域平台登记。录入后自动登记",

@@ -69,7 +69,7 @@ func mark() care.Action {
 		}
 		rec := care.Delivery{To: in.To, Source: in.Source, About: in.About}
 		if there {
-			if rec, _, err = care.Read[care.Delivery](d, ref); err != nil || rec.State == care.DeliveryAcknowledged {
+			if rec, _, err = care.Read(d, care.DeliveryKind, ref.ID); err != nil || rec.State == care.DeliveryAcknowledged {
 				return err
 			}
 		}
@@ -86,7 +86,7 @@ func mark() care.Action {
 		rec.State, rec.Foreign, rec.Reason, rec.At = in.State, in.Foreign, in.Reason, d.Now()
 		rec.Control = in.Control
 		rec.Queried = rec.Queried || in.Queried
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: in.Person}, &rec); err != nil {
+		if _, err := care.Write(d, care.DeliveryKind, protocol.Draft{Ref: ref, Subject: in.Person}, &rec); err != nil {
 			return err
 		}
 		if in.State == care.DeliveryAcknowledged && slices.Contains(sentWhole, in.About.Kind) {
@@ -107,11 +107,11 @@ var sentWhole = []protocol.Kind{care.KindOrganisation, care.KindStaff, care.Kind
 func overtakeParked(d *care.Deed, accepted Mark) error {
 	refs := []protocol.Ref{accepted.About}
 	if holder := holderOf(accepted.About); accepted.About == care.StaffDossier(holder) {
-		refs = append(refs, care.StaffRef(holder))
+		refs = append(refs, care.StaffKind.Ref(holder))
 	}
 	var all []care.Found[care.Delivery]
 	for _, ref := range refs {
-		found, err := care.All[care.Delivery](d, protocol.Query{Kind: care.KindDelivery, Index: "about", Match: []string{string(ref.ID)}})
+		found, err := care.All(d, care.DeliveryKind, care.DeliveriesByAbout.For(ref.ID))
 		if err != nil {
 			return err
 		}
@@ -123,7 +123,7 @@ func overtakeParked(d *care.Deed, accepted Mark) error {
 			continue
 		}
 		rec.State, rec.Reason, rec.At = Overtaken, "", d.Now()
-		if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &rec); err != nil {
+		if err := care.Put(d, care.DeliveryKind, f.Ref.ID, &rec); err != nil {
 			return err
 		}
 	}
@@ -147,7 +147,7 @@ func retry() care.Action {
 		Name: Retry, Title: "重新发送", Roles: retriers,
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 	}, func(d *care.Deed, in Which) error {
-		ref := protocol.Ref{Kind: care.KindDelivery, ID: in.ID}
+		ref := care.DeliveryKind.Ref(in.ID)
 		there, err := care.Exists(d, ref)
 		if err != nil {
 			return err
@@ -155,7 +155,7 @@ func retry() care.Action {
 		if !there {
 			return protocol.Refuse("no-delivery", "没有找到这一条，请刷新后再看").Offer("/delivery")
 		}
-		rec, _, err := care.Read[care.Delivery](d, ref)
+		rec, _, err := care.Read(d, care.DeliveryKind, ref.ID)
 		if err != nil {
 			return err
 		}
@@ -168,6 +168,5 @@ func retry() care.Action {
 
 func requeue(d *care.Deed, ref protocol.Ref, rec care.Delivery) error {
 	rec.State, rec.Reason, rec.Control, rec.At = care.DeliveryPending, "", "", d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: ref}, &rec)
-	return err
+	return care.Put(d, care.DeliveryKind, ref.ID, &rec)
 }

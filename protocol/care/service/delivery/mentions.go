@@ -12,7 +12,7 @@ import (
 // messagesAbout implements care.Mentions: the entries of the message log whose content names a patient. The first
 // chunk, by which an entry is found, comes last, so that an interrupted destruction finds the rest again.
 func messagesAbout(r protocol.Reader, person care.ID) (refs []protocol.Ref, err error) {
-	firsts, err := care.All[struct{}](r, protocol.Query{Kind: KindContent, Index: "person", Match: []string{string(person)}})
+	firsts, err := care.All(r, care.As[struct{}](KindContent), ContentsByPerson.For(person))
 	if err != nil {
 		return nil, err
 	}
@@ -23,7 +23,7 @@ func messagesAbout(r protocol.Reader, person care.ID) (refs []protocol.Ref, err 
 			return nil, err
 		}
 		slices.Reverse(later)
-		refs = append(append(refs, later...), MessageRef(id), first.Ref)
+		refs = append(append(refs, later...), MessageKind.Ref(id), first.Ref)
 	}
 	return refs, nil
 }

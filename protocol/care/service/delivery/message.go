@@ -116,11 +116,8 @@ type ChunkInput struct {
 	Data []byte  `json:"data"`
 }
 
-// MessageRef names an entry of the log.
-func MessageRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindMessage, ID: id} }
-
 func contentRef(id care.ID, n int) protocol.Ref {
-	return protocol.Ref{Kind: KindContent, ID: care.ID(fmt.Sprint(id, ".", n))}
+	return ContentKind.Ref(care.ID(fmt.Sprint(id, ".", n)))
 }
 
 func incomplete() error { return protocol.Refuse("bad-mark", "回执的内容不完整") }
@@ -140,18 +137,17 @@ func logMessage(d *care.Deed, in LogInput) error {
 	if !in.Replay {
 		m.Copies++
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: MessageRef(in.ID)}, &m); err != nil || m.Kept == 0 {
+	if err := care.Put(d, MessageKind, in.ID, &m); err != nil || m.Kept == 0 {
 		return err
 	}
 	if !grew { // a new mapping may have identified the patient
-		first, _, err := care.Read[Content](d, contentRef(in.ID, 0))
+		first, _, err := care.Read(d, ContentKind, contentRef(in.ID, 0).ID)
 		if err != nil || first.Person != "" || in.First.Person == "" {
 			return err
 		}
 		in.First.Data = first.Data
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: contentRef(in.ID, 0)}, &in.First)
-	return err
+	return care.Put(d, ContentKind, contentRef(in.ID, 0).ID, &in.First)
 }
 
 func logBatch(d *care.Deed, in BatchInput) error {
@@ -167,16 +163,15 @@ func storeContent(d *care.Deed, in ChunkInput) error {
 	if !in.ID.Valid() || in.N < 1 || len(in.Data) > ChunkBytes {
 		return incomplete()
 	}
-	_, err := care.Write(d, protocol.Draft{Ref: contentRef(in.ID, in.N)}, &Content{Data: in.Data})
-	return err
+	return care.Put(d, ContentKind, contentRef(in.ID, in.N).ID, &Content{Data: in.Data})
 }
 
 // ReadContent joins the chunks that hold the first size bytes of a message.
 func ReadContent(r protocol.Reader, id care.ID, size int) (Content, error) {
-	whole, _, err := care.Read[Content](r, contentRef(id, 0))
+	whole, _, err := care.Read(r, ContentKind, contentRef(id, 0).ID)
 	for n := 1; err == nil && n*ChunkBytes < size; n++ {
 		var next Content
-		next, _, err = care.Read[Content](r, contentRef(id, n))
+		next, _, err = care.Read(r, ContentKind, contentRef(id, n).ID)
 		whole.Data = append(whole.Data, next.Data...)
 	}
 	return whole, err
@@ -189,7 +184,7 @@ type MessageInput struct {
 
 // Logged reads an entry of the log, or gives an empty one. Kept is zero once its destruction has begun.
 func Logged(r protocol.Reader, id care.ID) (Message, error) {
-	m, err := care.ReadOrNone[Message](r, MessageRef(id))
+	m, err := care.ReadOrNone(r, MessageKind, id)
 	if err != nil || m.Kept == 0 {
 		return m, err
 	}
@@ -214,5 +209,5 @@ func readMessage(r protocol.Reader, id care.ID) (m Message, err error) {
 
 // WithOutcome finds a system's messages, oldest first.
 func WithOutcome(system care.ID, o Outcome) protocol.Query {
-	return protocol.Query{Kind: KindMessage, Index: "outcome", Match: []string{string(system), string(o)}}
+	return MessagesByOutcome.Where(string(system), string(o))
 }

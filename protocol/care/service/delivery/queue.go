@@ -39,13 +39,12 @@ func reportQueue(d *care.Deed, in Queue) error {
 	if !in.ID.Valid() || !in.System.Valid() {
 		return incomplete()
 	}
-	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindQueue, ID: in.ID}}, &in)
-	return err
+	return care.Put(d, QueueKind, in.ID, &in)
 }
 
 // Queues lists them all.
 func Queues(r protocol.Reader) (out []Queue, err error) {
-	found, err := care.All[Queue](r, protocol.Query{Kind: KindQueue, Index: "all"})
+	found, err := care.All(r, QueueKind, AllQueues)
 	for _, f := range found {
 		out = append(out, f.Value)
 	}

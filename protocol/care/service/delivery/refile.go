@@ -51,7 +51,7 @@ func needsRefiling(r protocol.Reader, id care.ID) (bool, error) {
 	if !isRefiled(string(id)) {
 		return false, nil
 	}
-	sent, rec, err := care.Read[care.Delivery](r, protocol.Ref{Kind: care.KindDelivery, ID: id})
+	sent, rec, err := care.Read(r, care.DeliveryKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}
@@ -71,7 +71,7 @@ func refile() care.Action {
 		Name: Refile, Title: "按更正后的身份重发", Roles: []care.Role{care.System},
 		Purpose: care.ForOperations, Lane: protocol.Clinical, Place: care.InCounty,
 	}, func(d *care.Deed, in Which) error {
-		sent, rec, err := care.Read[care.Delivery](d, protocol.Ref{Kind: care.KindDelivery, ID: in.ID})
+		sent, rec, err := care.Read(d, care.DeliveryKind, in.ID)
 		if err != nil {
 			return err
 		}
@@ -82,7 +82,7 @@ func refile() care.Action {
 		if sent.State == care.DeliveryInDoubt {
 			sent.State = Overtaken
 		}
-		rev, err := care.Write(d, protocol.Draft{Ref: rec.Ref}, &sent)
+		rev, err := care.Write(d, care.DeliveryKind, protocol.Draft{Ref: rec.Ref}, &sent)
 		if err != nil {
 			return err
 		}
@@ -91,7 +91,7 @@ func refile() care.Action {
 			next.To, next.About, next.Source = sent.To, sent.About, rev.String()
 			next.State, next.At = care.DeliveryPending, d.Now()
 			draft := protocol.Draft{Ref: care.DeliveryRef(sent.To, rev), Subject: rec.Head().Subject}
-			if rev, err = care.Write(d, draft, &next); err != nil {
+			if rev, err = care.Write(d, care.DeliveryKind, draft, &next); err != nil {
 				return err
 			}
 		}

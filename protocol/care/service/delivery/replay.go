@@ -38,13 +38,12 @@ func replay(d *care.Deed, in MessageInput) error {
 		return notRefused()
 	}
 	m.Outcome, m.Replays = Replaying, m.Replays+1
-	_, err = care.Write(d, protocol.Draft{Ref: MessageRef(in.Message)}, &m)
-	return err
+	return care.Put(d, MessageKind, in.Message, &m)
 }
 
 func replayAll(d *care.Deed, in SystemInput) error {
 	// One press replays one batch.
-	found, _, err := care.ListWhere(d, WithOutcome(in.System, Refused), maxBatch, "", (*Message).replayable)
+	found, _, err := care.ListWhere(d, MessageKind, WithOutcome(in.System, Refused), maxBatch, "", (*Message).replayable)
 	for i := 0; err == nil && i < len(found); i++ {
 		err = replay(d, MessageInput{found[i].Ref.ID})
 	}
@@ -60,14 +59,13 @@ func dismiss(d *care.Deed, in MessageInput) error {
 		return notRefused()
 	}
 	m.Outcome = Dismissed
-	_, err = care.Write(d, protocol.Draft{Ref: MessageRef(in.Message)}, &m)
-	return err
+	return care.Put(d, MessageKind, in.Message, &m)
 }
 
 // retryAll leaves out deliveries in doubt: each must be checked with the recipient first.
 func retryAll(d *care.Deed, in SystemInput) error {
 	// One press retries one batch.
-	found, _, err := care.First[care.Delivery](d, inState(in.System, care.DeliveryParked), maxBatch)
+	found, _, err := care.First(d, care.DeliveryKind, inState(in.System, care.DeliveryParked), maxBatch)
 	for i := 0; err == nil && i < len(found); i++ {
 		err = requeue(d, found[i].Ref, found[i].Value)
 	}
@@ -75,5 +73,5 @@ func retryAll(d *care.Deed, in SystemInput) error {
 }
 
 func inState(system care.ID, state care.DeliveryState) protocol.Query {
-	return protocol.Query{Kind: care.KindDelivery, Index: "state", Match: []string{string(system), string(state)}}
+	return care.DeliveriesByState.Where(string(system), string(state))
 }

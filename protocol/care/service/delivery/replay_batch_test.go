@@ -24,7 +24,7 @@ func TestReplayAllReachesMessagesBehindTruncatedOnes(t *testing.T) {
 	county.Seed(contentRef(last.ID, 0), "", struct{}{})
 	county.Do(operator, ReplayAll, SystemInput{System: care.Hospital})
 	county.Look(func(r protocol.Reader) error {
-		m, _, err := care.Read[Message](r, last)
+		m, _, err := care.Read(r, MessageKind, last.ID)
 		if m.Outcome != Replaying {
 			t.Errorf("the complete message is %q", m.Outcome)
 		}

@@ -73,14 +73,11 @@ func (s sweeper) chores(r protocol.Reader) (out []care.Request, err error) {
 
 // plan divides the expired entries of one page into Changes, and then moves on. Whatever fails waits for the next round.
 func (s sweeper) plan(r protocol.Reader) (steps []sweepInput, err error) {
-	cursor, err := care.ReadOrNone[sweepCursor](r, sweepRef)
+	cursor, err := care.ReadOrNone(r, sweepKind, sweepRef.ID)
 	if err != nil || care.NextRunPending(r.Now(), cursor.Next, sweepInterval) {
 		return nil, err
 	}
-	page, more, err := care.First[Message](r, protocol.Query{
-		Kind: KindMessage, Index: "all",
-		From: cursor.From, To: r.Now().AddDate(-protocol.RetainOperational.Years(), 0, 0),
-	}, sweepPage)
+	page, more, err := care.First(r, MessageKind, AllMessages.Since(cursor.From).Before(r.Now().AddDate(-protocol.RetainOperational.Years(), 0, 0)), sweepPage)
 	if err != nil || len(page) == 0 && cursor.From.IsZero() {
 		return nil, err
 	}
@@ -108,8 +105,7 @@ func (s sweeper) plan(r protocol.Reader) (steps []sweepInput, err error) {
 // apply checks each entry again, since a hold or a replay may have come after the plan.
 func (s sweeper) apply(d *care.Deed, in sweepInput) error {
 	if len(in.Messages) == 0 {
-		_, err := care.Write(d, protocol.Draft{Ref: sweepRef}, &in.Cursor)
-		return err
+		return care.Put(d, sweepKind, sweepRef.ID, &in.Cursor)
 	}
 	var all []string
 	for _, id := range in.Messages {
@@ -122,8 +118,8 @@ func (s sweeper) apply(d *care.Deed, in sweepInput) error {
 	if len(all) == 0 {
 		return nil
 	}
-	draft := protocol.Draft{Ref: protocol.Ref{Kind: protocol.KindDestroyed, ID: d.NewID()}}
-	_, err := care.Write(d, draft, &protocol.Destroyed{Revisions: all[:min(len(all), protocol.MostDestroyed)]})
+	draft := protocol.Draft{Ref: care.DestroyedKind.Ref(d.NewID())}
+	_, err := care.Write(d, care.DestroyedKind, draft, &protocol.Destroyed{Revisions: all[:min(len(all), protocol.MostDestroyed)]})
 	return err
 }
 
@@ -137,7 +133,7 @@ func (s sweeper) expired(r protocol.Reader, id care.ID) (revisions []string, err
 	if err != nil {
 		return nil, err
 	}
-	refs := append([]protocol.Ref{MessageRef(id), contentRef(id, 0)}, later...)
+	refs := append([]protocol.Ref{MessageKind.Ref(id), contentRef(id, 0)}, later...)
 	for _, ref := range slices.Backward(refs) {
 		history, err := r.History(ref)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
@@ -155,11 +151,11 @@ func (s sweeper) expired(r protocol.Reader, id care.ID) (revisions []string, err
 
 // needed reports whether an entry is unresolved or under a legal hold.
 func (s sweeper) needed(r protocol.Reader, id care.ID) (bool, error) {
-	m, err := care.ReadOrNone[Message](r, MessageRef(id))
+	m, err := care.ReadOrNone(r, MessageKind, id)
 	if err != nil || m.Outcome == Refused || m.Outcome == Replaying {
 		return true, err
 	}
-	c, err := care.ReadOrNone[Content](r, contentRef(id, 0))
+	c, err := care.ReadOrNone(r, ContentKind, contentRef(id, 0).ID)
 	if err != nil {
 		return true, err
 	}

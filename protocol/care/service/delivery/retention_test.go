@@ -37,7 +37,7 @@ func (l *sweptLog) add(id care.ID, outcome Outcome, chunks int, first Content) {
 func (l *sweptLog) expect(records int, ids ...care.ID) {
 	l.t.Helper()
 	for _, id := range ids {
-		refs, got := []protocol.Ref{MessageRef(id)}, 0
+		refs, got := []protocol.Ref{MessageKind.Ref(id)}, 0
 		for n := range 128 {
 			refs = append(refs, contentRef(id, n))
 		}

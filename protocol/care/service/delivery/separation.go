@@ -29,7 +29,7 @@ var separationTask = care.TaskType{
 
 // separationResult ends the task if the same two records are linked again.
 func separationResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	link, _, err := care.Read[care.Same](r, t.About)
+	link, _, err := care.Read(r, care.SameKind, t.About.ID)
 	if err != nil {
 		return "", err
 	}
@@ -48,7 +48,7 @@ func separationPrefix(to string) string {
 
 // separationIDs gives a task ID for each merge of a record that a receiver may have applied, oldest first.
 func separationIDs(r protocol.Reader, to string, other care.ID) (ids []care.ID, _ error) {
-	receipts, err := care.Deliveries(r, care.SameRef(other))
+	receipts, err := care.Deliveries(r, care.SameKind.Ref(other))
 	if err != nil {
 		return nil, err
 	}
@@ -70,11 +70,11 @@ func askForSeparation(d *care.Deed, in Mark) error {
 	if len(ids) == 0 {
 		return nil
 	}
-	link, _, err := care.Read[care.Same](d, in.About)
+	link, _, err := care.Read(d, care.SameKind, in.About.ID)
 	if err != nil {
 		return err
 	}
-	joined, err := care.ReadOrNone[Joined](d, joinedRef)
+	joined, err := care.ReadOrNone(d, JoinedKind, joinedRef.ID)
 	if err != nil {
 		return err
 	}
@@ -101,7 +101,7 @@ func stillMerged(r protocol.Reader, to string, person care.ID) (bool, error) {
 		return false, err
 	}
 	for _, record := range linked {
-		link, err := care.ReadOrNone[care.Same](r, care.SameRef(record))
+		link, err := care.ReadOrNone(r, care.SameKind, record)
 		if err != nil {
 			return false, err
 		}
@@ -113,7 +113,7 @@ func stillMerged(r protocol.Reader, to string, person care.ID) (bool, error) {
 			return false, err
 		}
 		for _, id := range ids {
-			t, err := care.ReadOrNone[care.Task](r, care.TaskRef(id))
+			t, err := care.ReadOrNone(r, care.TaskKind, id)
 			if err != nil {
 				return false, err
 			}

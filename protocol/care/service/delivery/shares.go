@@ -41,8 +41,7 @@ func disclosed(r protocol.Reader, recipient care.ID, from, to time.Time) (out []
 		held = append(held, Accepted, care.DeliveryParked, care.DeliveryInDoubt)
 	}
 	for _, state := range held {
-		found, err := care.All[care.Delivery](r, protocol.Query{Kind: care.KindDelivery, Index: "state",
-			Match: []string{string(recipient), string(state)}, From: from, To: to})
+		found, err := care.All(r, care.DeliveryKind, care.DeliveriesByState.Where(string(recipient), string(state)).Since(from).Before(to))
 		if err != nil {
 			return nil, err
 		}

@@ -43,7 +43,7 @@ func newest(r protocol.Reader, in LogQuery, size int, index string, values ...st
 	all []care.Found[Message], next string, err error) {
 	for _, v := range values {
 		q := protocol.Query{Kind: KindMessage, Index: index, Match: []string{string(in.System), v}, To: in.Before, Latest: true}
-		found, _, err := care.List[Message](r, q, size+1, in.After) // the extra record shows whether more follow
+		found, _, err := care.List(r, MessageKind, q, size+1, in.After) // the extra record shows whether more follow
 		if err != nil {
 			return nil, "", err
 		}

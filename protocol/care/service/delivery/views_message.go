@@ -95,7 +95,7 @@ func showContent(l *care.Look, in MessageInput) (ContentPage, error) {
 // checkSource applies later destruction and protection to the log's copy. Any protected record of the patient counts,
 // because a message quotes more records than the one that caused it.
 func checkSource(l *care.Look, c *Content) error {
-	if source := cmp.Or(c.About, care.ResidentRef(c.Person)); source.ID != "" {
+	if source := cmp.Or(c.About, care.ResidentKind.Ref(c.Person)); source.ID != "" {
 		if exists, err := care.Exists(l, source); !exists {
 			return cmp.Or[error](err, protocol.Refuse("source-destroyed", "相关记录已销毁，消息原文不再显示"))
 		}

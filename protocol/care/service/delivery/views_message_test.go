@@ -28,11 +28,11 @@ func TestContentFollowsThePatientsRecords(t *testing.T) {
 	if got := caretest.Show[ContentPage](c, supervisor, "delivery.content", prescription).Text; got != "RXE" {
 		t.Errorf("shown: %q", got)
 	}
-	c.ShowRefused("source-destroyed", supervisor, "delivery.content", logged("m2", chart.VisitRef("destroyed")))
+	c.ShowRefused("source-destroyed", supervisor, "delivery.content", logged("m2", chart.VisitNoteKind.Ref("destroyed")))
 
 	order := protocol.Order{Actor: physician, Action: "record.protect", Purpose: care.ForCare, Lane: protocol.Clinical}
 	if _, err := c.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef("n1"), Subject: "p1", Class: protocol.ClassSensitive}, struct{}{})
+		_, err := care.Write(tx, care.As[struct{}](chart.KindVisitNote), protocol.Draft{Ref: chart.VisitNoteKind.Ref("n1"), Subject: "p1", Class: protocol.ClassSensitive}, &struct{}{})
 		return err
 	}); err != nil {
 		t.Fatal(err)
@@ -44,13 +44,13 @@ func TestARejectedUploadNamesItsSiteAndAuthor(t *testing.T) {
 	c := caretest.New(t, Service(), caretest.People(chart.KindVisitNote)).County()
 	order := protocol.Order{Actor: physician, Action: "record.write", Purpose: care.ForCare, Lane: protocol.Clinical}
 	if _, err := c.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef("n1"), Subject: "p1"}, struct{}{})
+		_, err := care.Write(tx, care.As[struct{}](chart.KindVisitNote), protocol.Draft{Ref: chart.VisitNoteKind.Ref("n1"), Subject: "p1"}, &struct{}{})
 		return err
 	}); err != nil {
 		t.Fatal(err)
 	}
 	parked := about(care.DeliveryParked)
-	parked.About = chart.VisitRef("n1")
+	parked.About = chart.VisitNoteKind.Ref("n1")
 	c.Do(connector, Record, parked)
 	got := caretest.Show[OpenPage](c, operator, "delivery.open", nil).Table.Rows[0].Cells[2].More
 	if len(got) != 2 || got[0].Text != "县中心" || got[1].Text != string(physician.ID) {

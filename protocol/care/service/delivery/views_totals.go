@@ -119,7 +119,7 @@ func showTotals(l *care.Look, in totalsQuery) (page TotalsPage, err error) {
 }
 
 func documentReceivers(l *care.Look) (out []*receiver, _ error) {
-	joined, err := care.ReadOrNone[Joined](l, joinedRef)
+	joined, err := care.ReadOrNone(l, JoinedKind, joinedRef.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -27,11 +27,11 @@ func people() care.Service {
 	return care.Service{Name: "people", Kinds: []care.Kind{kind(care.KindStaff), kind(care.KindOrganisation)}, Actions: []care.Action{
 		care.Do(care.Action{Name: "people.settle", Roles: []care.Role{care.System}, Purpose: care.ForOperations}, func(d *care.Deed, _ struct{}) error {
 			for ref, record := range map[protocol.Ref]any{
-				care.StaffRef("d01"):       &care.StaffMember{Name: "曾内科", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1"},
-				care.StaffRef("y01"):       &care.StaffMember{Name: "药示范", Roles: []care.Role{care.Pharmacist}, Organisation: "c1"},
-				care.OrganisationRef("c1"): &care.Organisation{Name: "示范县医院"}, care.OrganisationRef("c2"): &care.Organisation{Name: "示范镇卫生院"},
+				care.StaffKind.Ref("d01"):       &care.StaffMember{Name: "曾内科", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1"},
+				care.StaffKind.Ref("y01"):       &care.StaffMember{Name: "药示范", Roles: []care.Role{care.Pharmacist}, Organisation: "c1"},
+				care.OrganisationKind.Ref("c1"): &care.Organisation{Name: "示范县医院"}, care.OrganisationKind.Ref("c2"): &care.Organisation{Name: "示范镇卫生院"},
 			} {
-				if _, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.CatalogueScope}}, record); err != nil {
+				if _, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &record); err != nil {
 					return err
 				}
 			}
@@ -114,7 +114,7 @@ func TestSomebodyIsToldBeforeAPaperEnds(t *testing.T) {
 		c.Run(due...)
 		c.Run(due...) // a minute later
 		c.Look(func(r protocol.Reader) error {
-			found, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Supervisor), "open"}})
+			found, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(care.Supervisor), "open"))
 			for _, f := range found {
 				out = append(out, f.Value.Words)
 			}

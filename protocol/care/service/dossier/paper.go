@@ -51,10 +51,10 @@ func (h Holder) ref() protocol.Ref {
 // known refuses a dossier of nobody.
 func (h Holder) known(r protocol.Reader) (name string, err error) {
 	if h.Of == "staff" {
-		s, _, err := care.Read[care.StaffMember](r, care.StaffRef(h.ID))
+		s, _, err := care.Read(r, care.StaffKind, h.ID)
 		return s.Name, noHolder(err)
 	}
-	o, _, err := care.Read[care.Organisation](r, care.OrganisationRef(h.ID))
+	o, _, err := care.Read(r, care.OrganisationKind, h.ID)
 	return o.Name, noHolder(err)
 }
 
@@ -131,7 +131,7 @@ func add() care.Action {
 		}
 		p := care.Paper{Sort: in.Sort, Number: strings.TrimSpace(in.Number), Organisation: in.Organisation, Subjects: in.subjects(),
 			From: in.From, Until: in.Until, By: d.Actor.ID, At: d.Now()}
-		held, err := care.ReadOrNone[care.Dossier](d, in.ref())
+		held, err := care.ReadOrNone(d, care.DossierKind, in.ref().ID)
 		if err != nil {
 			return err
 		}
@@ -159,7 +159,7 @@ func seasoned(papers []care.Paper, day string) bool {
 }
 
 func write(d *care.Deed, ref protocol.Ref, held *care.Dossier) error {
-	_, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.CatalogueScope}}, held)
+	_, err := care.Write(d, care.DossierKind, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.CatalogueScope}}, held)
 	return err
 }
 
@@ -172,7 +172,7 @@ type Withdrawal struct {
 
 func end() care.Action {
 	return care.Do(act("dossier.end", "注销资质证件", care.Supervisor), func(d *care.Deed, in Withdrawal) error {
-		held, err := care.ReadOrNone[care.Dossier](d, in.ref())
+		held, err := care.ReadOrNone(d, care.DossierKind, in.ref().ID)
 		if err != nil {
 			return err
 		}
@@ -205,8 +205,7 @@ func (in Strictness) Check() error {
 // require sets from when on nobody is planned without papers.
 func require() care.Action {
 	return care.Do(act("dossier.require", "规定没有登记资质不能排班", care.Supervisor, care.System), func(d *care.Deed, in Strictness) error {
-		_, err := care.Write(d, protocol.Draft{Ref: care.DossierPolicyRef, Scopes: []protocol.Scope{protocol.CatalogueScope}},
-			&care.DossierPolicy{From: in.From, By: d.Actor.ID, At: d.Now()})
+		_, err := care.Write(d, care.DossierPolicyKind, protocol.Draft{Ref: care.DossierPolicyRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.DossierPolicy{From: in.From, By: d.Actor.ID, At: d.Now()})
 		return err
 	})
 }

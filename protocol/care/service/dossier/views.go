@@ -23,11 +23,11 @@ type holder struct {
 
 // holders lists who treats people here and where, each with their papers.
 func holders(r protocol.Reader) ([]holder, error) {
-	staff, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	staff, err := care.All(r, care.StaffKind, care.AllStaff)
 	if err != nil {
 		return nil, err
 	}
-	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return nil, err
 	}
@@ -41,7 +41,7 @@ func holders(r protocol.Reader) ([]holder, error) {
 		out = append(out, holder{Holder: Holder{"organisation", o.Ref.ID}, name: o.Value.Name})
 	}
 	for i := range out {
-		d, err := care.ReadOrNone[care.Dossier](r, out[i].ref())
+		d, err := care.ReadOrNone(r, care.DossierKind, out[i].ref().ID)
 		if err != nil {
 			return nil, err
 		}
@@ -71,7 +71,7 @@ func listView() care.View {
 		if err != nil {
 			return page, err
 		}
-		policy, err := care.ReadOrNone[care.DossierPolicy](l, care.DossierPolicyRef)
+		policy, err := care.ReadOrNone(l, care.DossierPolicyKind, care.DossierPolicyRef.ID)
 		if err != nil {
 			return page, err
 		}
@@ -179,14 +179,14 @@ func one() care.View {
 			return page, err
 		}
 		page.Name = name
-		held, err := care.ReadOrNone[care.Dossier](l, in.ref())
+		held, err := care.ReadOrNone(l, care.DossierKind, in.ref().ID)
 		if err != nil {
 			return page, err
 		}
 		holds := holder{Holder: in.Holder, name: name, papers: held.Papers}
 		place := in.ID
 		if in.Of == "staff" {
-			s, err := care.ReadOrNone[care.StaffMember](l, care.StaffRef(in.ID))
+			s, err := care.ReadOrNone(l, care.StaffKind, in.ID)
 			if err != nil {
 				return page, err
 			}
@@ -249,7 +249,7 @@ func fields(r protocol.Reader, in *filled) ([]screen.Field, error) {
 	}
 	out := []screen.Field{kind, {Name: "number", Label: "证件编号", MaxLength: 60, Value: in.Number}}
 	if in.Of == "staff" {
-		places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+		places, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 		if err != nil {
 			return nil, err
 		}

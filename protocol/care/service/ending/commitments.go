@@ -14,7 +14,7 @@ func itself(_ protocol.Reader, e care.Ending) ([]care.ID, error) { return []care
 var moveNotices = care.Commitments{
 	Kind: care.KindMoveOut, Label: "迁出登记", OfPatient: itself,
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		m, err := care.ReadOrNone[care.MoveOut](r, care.MoveOutRef(id))
+		m, err := care.ReadOrNone(r, care.MoveOutKind, id)
 		if !m.Out || err != nil {
 			return nil, err
 		}
@@ -33,11 +33,11 @@ var moveNotices = care.Commitments{
 var vacancies = care.Commitments{
 	Kind: care.KindStaff, Label: "岗位", OfStaff: itself,
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		left, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+		left, err := care.ReadOrNone(r, care.StaffKind, id)
 		if !left.Suspended || err != nil {
 			return nil, err
 		}
-		staff, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+		staff, err := care.All(r, care.StaffKind, care.AllStaff)
 		vacant := func(role care.Role) bool {
 			return role != care.Supervisor && slices.Contains(successors, role) &&
 				!slices.ContainsFunc(staff, func(f care.Found[care.StaffMember]) bool {
@@ -59,7 +59,7 @@ func routineTasks(types care.TaskTypes) care.Commitments {
 	return care.Commitments{
 		Kind: care.KindTask, Label: "待办任务", OfPatient: care.Indexed(care.KindTask, "person", "open"),
 		Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-			t, err := care.ReadOrNone[care.Task](r, taskRef(id))
+			t, err := care.ReadOrNone(r, care.TaskKind, id)
 			if t.State != "open" || t.Now || !types.Of(t).ClosesAtDeath || err != nil {
 				return nil, err
 			}
@@ -71,12 +71,12 @@ func routineTasks(types care.TaskTypes) care.Commitments {
 			}}, nil
 		},
 		Resume: func(d *care.Deed, id care.ID) error {
-			t, rec, err := care.Read[care.Task](d, taskRef(id))
+			t, rec, err := care.Read(d, care.TaskKind, id)
 			if err != nil || rec.Conflicted() || t.Result != care.EndedByDeath.Label() {
 				return err
 			}
 			t.State, t.Closed, t.By, t.Result = "open", time.Time{}, "", ""
-			_, err = care.Write(d, protocol.Draft{Ref: rec.Ref}, &t)
+			_, err = care.Write(d, care.TaskKind, protocol.Draft{Ref: rec.Ref}, &t)
 			return err
 		},
 	}

@@ -45,9 +45,9 @@ func TestATransferAsksASupervisorToHandWorkOver(t *testing.T) {
 		},
 	}
 	w := caretest.New(t, caretest.People(), Service([]care.Service{{Contributes: []care.Contribution{draft}}}))
-	w.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站"})
+	w.County().Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站"})
 	for _, at := range []care.ID{"v01", "v01", "v02", "v02"} {
-		w.County().Seed(care.StaffRef("vd01"), "", &care.StaffMember{Name: "李示例", Roles: care.Roles(care.Doctor), Organisation: at})
+		w.County().Seed(care.StaffKind.Ref("vd01"), "", &care.StaffMember{Name: "李示例", Roles: care.Roles(care.Doctor), Organisation: at})
 		w.Settle()
 	}
 	w.County().Look(func(r protocol.Reader) error {

@@ -37,7 +37,7 @@ func (s *sweep) postponed(about protocol.Ref) (bool, error) {
 	if next.Cause == "" {
 		return false, nil
 	}
-	last, err := care.ReadOrNone[Step](s.r, StepRef(about))
+	last, err := care.ReadOrNone(s.r, StepKind, StepRef(about).ID)
 	if err != nil {
 		return false, err
 	}
@@ -45,7 +45,7 @@ func (s *sweep) postponed(about protocol.Ref) (bool, error) {
 		return false, nil
 	}
 	if next.Staff != "" {
-		member, err := care.ReadOrNone[care.StaffMember](s.r, care.StaffRef(next.Staff))
+		member, err := care.ReadOrNone(s.r, care.StaffKind, next.Staff)
 		if err != nil {
 			return false, err
 		}
@@ -94,7 +94,7 @@ func (g *registry) upgradePasses() []care.Contribution {
 }
 
 func (g *registry) storedEndings(r protocol.Reader) ([]care.UpgradeItem, error) {
-	staff, err := care.IDs(r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	staff, err := care.IDs(r, care.AllStaff)
 	if err != nil {
 		return nil, err
 	}
@@ -104,7 +104,7 @@ func (g *registry) storedEndings(r protocol.Reader) ([]care.UpgradeItem, error) 
 	}
 	for after, more := "", true; more; more = after != "" {
 		var page []care.Found[struct{}]
-		page, after, err = care.List[struct{}](r, protocol.Query{Kind: care.KindResident, Index: "recent"}, residentsAtOnce, after)
+		page, after, err = care.List(r, care.As[struct{}](care.KindResident), care.ResidentsByRecent, residentsAtOnce, after)
 		if err != nil {
 			return nil, err
 		}
@@ -139,7 +139,7 @@ func (g *registry) storedEndings(r protocol.Reader) ([]care.UpgradeItem, error) 
 }
 
 func unexplainedSuspensions(r protocol.Reader) (items []care.UpgradeItem, _ error) {
-	staff, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	staff, err := care.All(r, care.StaffKind, care.AllStaff)
 	for i := range staff {
 		if member := &staff[i].Value; member.MayHaveLeft() {
 			items = append(items, care.UpgradeItem{About: staff[i].Ref, Note: cmp.Or(member.Login, member.Name)})
@@ -150,7 +150,7 @@ func unexplainedSuspensions(r protocol.Reader) (items []care.UpgradeItem, _ erro
 
 // cancelledForSuspensions includes accounts that were reopened since, because reopening restores no booking.
 func (g *registry) cancelledForSuspensions(r protocol.Reader) (items []care.UpgradeItem, _ error) {
-	steps, err := care.All[Step](r, protocol.Query{Kind: KindStep, Index: "cause", Match: []string{string(care.EndedByDeparture)}})
+	steps, err := care.All(r, StepKind, StepsByCause.Where(string(care.EndedByDeparture)))
 	if err != nil {
 		return nil, err
 	}
@@ -172,14 +172,14 @@ func (g *registry) cancelledForSuspensions(r protocol.Reader) (items []care.Upgr
 }
 
 func (s *Step) followsUnexplainedSuspension(r protocol.Reader) (bool, error) {
-	history, err := r.History(care.StaffRef(s.Staff))
+	history, err := r.History(care.StaffKind.Ref(s.Staff))
 	if err != nil {
 		return false, err
 	}
 	unexplained := false
 	for _, h := range history {
 		var was care.StaffMember
-		if err := protocol.Decode(h.Value, &was); err != nil {
+		if err := h.Decode(&was); err != nil {
 			return false, err
 		}
 		switch {

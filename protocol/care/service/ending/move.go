@@ -47,7 +47,7 @@ func moveBack() care.Action {
 
 // writeMove stamps an entry later than the one that it replaces, since merges compare the clocks of different sites.
 func writeMove(d *care.Deed, person care.ID, out bool) error {
-	m, err := care.ReadOrNone[care.MoveOut](d, care.MoveOutRef(person))
+	m, err := care.ReadOrNone(d, care.MoveOutKind, person)
 	if err != nil || m.Out == out {
 		return err
 	}
@@ -55,13 +55,13 @@ func writeMove(d *care.Deed, person care.ID, out bool) error {
 		m.At = d.Now()
 	}
 	m.Person, m.Out, m.By, m.Site = person, out, d.Actor.ID, d.Site()
-	_, err = care.Write(d, protocol.Draft{Ref: care.MoveOutRef(person), Subject: person}, &m)
+	_, err = care.Write(d, care.MoveOutKind, protocol.Draft{Ref: care.MoveOutKind.Ref(person), Subject: person}, &m)
 	return err
 }
 
 func resident(r protocol.Reader, id care.ID) (p care.Person, err error) {
 	if id.Valid() {
-		p, err = care.ReadOrNone[care.Person](r, care.ResidentRef(id))
+		p, err = care.ReadOrNone(r, care.ResidentKind, id)
 	}
 	if err == nil && p.Name == "" {
 		err = protocol.Refuse("no-such-person", "没有找到这位居民").Offer("/identity/find")

@@ -57,10 +57,8 @@ func digest(text string) string { return seal.Sum([]byte(text)).String()[:32] }
 
 // StepRef names the step about a commitment.
 func StepRef(about protocol.Ref) protocol.Ref {
-	return protocol.Ref{Kind: KindStep, ID: care.ID(digest(about.String()))}
+	return StepKind.Ref(care.ID(digest(about.String())))
 }
-
-func taskRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: care.KindTask, ID: id} }
 
 type settleInput struct {
 	About    protocol.Ref `json:"about"`
@@ -84,7 +82,7 @@ func (g *registry) due(r protocol.Reader, about protocol.Ref) (func(*care.Deed) 
 	if kind == nil {
 		return nil, nil
 	}
-	step, err := care.ReadOrNone[Step](r, StepRef(about))
+	step, err := care.ReadOrNone(r, StepKind, StepRef(about).ID)
 	if err != nil {
 		return nil, err
 	}
@@ -99,7 +97,7 @@ func (g *registry) due(r protocol.Reader, about protocol.Ref) (func(*care.Deed) 
 	case step.State == Handed && s.To == "":
 		return func(d *care.Deed) error { return step.conclude(d, Resolved) }, nil
 	case step.State == Handed:
-		task, err := care.ReadOrNone[care.Task](r, taskRef(step.Task))
+		task, err := care.ReadOrNone(r, care.TaskKind, step.Task)
 		if task.State == "open" || err != nil {
 			return nil, err
 		}
@@ -189,7 +187,7 @@ func (g *registry) plan(r protocol.Reader, kind *care.Commitments, about protoco
 // guardCancellation puts a cancellation off while it could close an urgent task. It also tells a station that made the
 // commitment after the ending, since it was offline.
 func guardCancellation(r protocol.Reader, about protocol.Ref, e care.Ending, s care.Settlement) (care.Settlement, error) {
-	tasks, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(about.ID)}})
+	tasks, err := care.All(r, care.TaskKind, care.TasksByAbout.For(about.ID))
 	if err != nil {
 		return s, err
 	}
@@ -287,7 +285,7 @@ func (s *Step) save(d *care.Deed, with care.Settlement) error {
 		}
 	}
 	s.At = d.Now()
-	_, err := care.Write(d, draft, s)
+	_, err := care.Write(d, StepKind, draft, s)
 	return err
 }
 
@@ -299,6 +297,6 @@ func homeOf(r protocol.Reader, person care.ID) (protocol.Site, error) {
 	if err != nil {
 		return "", err
 	}
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(main))
+	p, err := care.ReadOrNone(r, care.ResidentKind, main)
 	return p.Home, err
 }

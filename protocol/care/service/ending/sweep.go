@@ -71,7 +71,7 @@ func (s *sweep) steps(index, match string) {
 		return
 	}
 	var found []care.Found[Step]
-	found, s.err = care.All[Step](s.r, protocol.Query{Kind: KindStep, Index: index, Match: []string{match}})
+	found, s.err = care.All(s.r, StepKind, protocol.Query{Kind: KindStep, Index: index, Match: []string{match}})
 	for i := range found {
 		s.check(found[i].Value.About)
 	}
@@ -115,7 +115,7 @@ func (s *sweep) task(ref protocol.Ref) {
 		return
 	}
 	var t care.Task
-	if t, s.err = care.ReadOrNone[care.Task](s.r, ref); t.State == "done" && (t.Now || t.Reason == TaskReason) {
+	if t, s.err = care.ReadOrNone(s.r, care.TaskKind, ref.ID); t.State == "done" && (t.Now || t.Reason == TaskReason) {
 		s.commitment(t.About)
 	}
 }
@@ -179,8 +179,7 @@ type scanInput struct {
 }
 
 func scanned(d *care.Deed, in scanInput) error {
-	_, err := care.Write(d, protocol.Draft{Ref: scanRef}, &scan{After: in.After, At: d.Now()})
-	return err
+	return care.Put(d, scanKind, scanRef.ID, &scan{After: in.After, At: d.Now()})
 }
 
 // chores closes the hand-overs that are no longer needed, and continues the pass.
@@ -188,7 +187,7 @@ func (g *registry) chores(r protocol.Reader) ([]care.Request, error) {
 	if r.Site() != protocol.County || r.Clock().Frozen {
 		return nil, nil
 	}
-	progress, err := care.ReadOrNone[scan](r, scanRef)
+	progress, err := care.ReadOrNone(r, scanKind, scanRef.ID)
 	s := sweep{registry: g, r: r, err: err}
 	s.steps("state", string(Handed))
 	betweenPasses := progress.After == "" && care.NextRunPending(r.Now(), progress.At.Add(passEvery), passEvery)
@@ -204,13 +203,13 @@ func (g *registry) chores(r protocol.Reader) ([]care.Request, error) {
 	}
 	var staff []care.ID
 	if progress.After == "" {
-		staff, s.err = care.IDs(r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+		staff, s.err = care.IDs(r, care.AllStaff)
 	}
 	for _, id := range staff {
 		s.staff(id)
 	}
-	q := protocol.Query{Kind: care.KindResident, Index: "recent"}
-	residents, next, err := care.List[struct{}](r, q, residentsAtOnce, progress.After)
+	q := care.ResidentsByRecent
+	residents, next, err := care.List(r, care.As[struct{}](care.KindResident), q, residentsAtOnce, progress.After)
 	if err != nil {
 		return s.out, err
 	}

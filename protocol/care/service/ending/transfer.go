@@ -28,7 +28,7 @@ func (s *sweep) transfer(id care.ID, change protocol.Position) {
 	if from, s.err = formerOrganisation(s.r, id, change); from == "" || s.err != nil {
 		return
 	}
-	in := settleInput{About: care.StaffRef(id)}
+	in := settleInput{About: care.StaffKind.Ref(id)}
 	if in.Transfer, s.err = s.describeTransfer(id, from); s.err != nil {
 		return
 	}
@@ -39,7 +39,7 @@ func (s *sweep) transfer(id care.ID, change protocol.Position) {
 
 // formerOrganisation is empty unless the Change moved a clinician in office to another organisation.
 func formerOrganisation(r protocol.Reader, id care.ID, change protocol.Position) (care.ID, error) {
-	history, err := r.History(care.StaffRef(id))
+	history, err := r.History(care.StaffKind.Ref(id))
 	if err != nil {
 		return "", fmt.Errorf("read a member's employment: %w", err)
 	}
@@ -48,10 +48,10 @@ func formerOrganisation(r protocol.Reader, id care.ID, change protocol.Position)
 		return "", nil
 	}
 	var before, after care.StaffMember
-	if err := protocol.Decode(history[at-1].Value, &before); err != nil {
+	if err := history[at-1].Decode(&before); err != nil {
 		return "", err
 	}
-	if err := protocol.Decode(history[at].Value, &after); err != nil {
+	if err := history[at].Decode(&after); err != nil {
 		return "", err
 	}
 	treats := slices.ContainsFunc(before.Roles, func(role care.Role) bool { return slices.Contains(care.Clinicians, role) })
@@ -63,7 +63,7 @@ func formerOrganisation(r protocol.Reader, id care.ID, change protocol.Position)
 
 // describeTransfer names the member and the former organisation, and counts what a departure would settle.
 func (s *sweep) describeTransfer(id, from care.ID) (string, error) {
-	former, err := care.ReadOrNone[care.Organisation](s.r, care.OrganisationRef(from))
+	former, err := care.ReadOrNone(s.r, care.OrganisationKind, from)
 	if err != nil {
 		return "", err
 	}

@@ -66,7 +66,7 @@ func (g *registry) steps(l *care.Look, index, match, path string) list.List[list
 		Columns: list.Headed([]screen.Column{
 			{Label: "事项"}, {Label: "原因"}, {Label: "结果"}, {Label: "时间"},
 		}),
-		Rows: list.Mapped(care.Each[Step](l, q), row),
+		Rows: list.Mapped(care.Each(l, StepKind, q), row),
 	}
 }
 
@@ -137,10 +137,10 @@ type ByStep struct {
 // read gives a step and its task to the role and station that it was handed to.
 func (in ByStep) read(r protocol.Reader, who care.Actor) (s Step, t care.Task, err error) {
 	if in.Step.Valid() {
-		s, err = care.ReadOrNone[Step](r, protocol.Ref{Kind: KindStep, ID: in.Step})
+		s, err = care.ReadOrNone(r, StepKind, in.Step)
 	}
 	if err == nil && s.Task != "" && s.For == who.Role {
-		t, err = care.ReadOrNone[care.Task](r, taskRef(s.Task))
+		t, err = care.ReadOrNone(r, care.TaskKind, s.Task)
 	}
 	station := r.Site()
 	if err == nil && station == protocol.County {

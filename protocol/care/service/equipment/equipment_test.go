@@ -145,7 +145,7 @@ func TestWhatStationAndCountyWriteApartIsBothKept(t *testing.T) {
 	v.Restore()
 	w.Settle()
 	c.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(repairRef("v01.slips.1"))
+		rec, err := r.Get(RepairKind.Ref("v01.slips.1"))
 		if err == nil && len(rec.Heads) == 2 {
 			heads = append(heads, [2]protocol.Value{rec.Heads[0].Value, rec.Heads[1].Value})
 		}
@@ -197,7 +197,7 @@ func TestLostUnsentRecordsGiveTheDoctorATask(t *testing.T) {
 	}{{[]Fault{Damaged}, 0}, {[]Fault{Damaged, UnsentLost}, 1}, {[]Fault{UnsentLost}, 1}, {nil, 0}, {[]Fault{UnsentLost}, 1}} {
 		v.Do(host, Report, with(box, c.faults...))
 		v.Look(func(r protocol.Reader) error {
-			q := protocol.Query{Kind: care.KindTask, Index: "site", Match: []string{string(care.Doctor), "v01", "open"}}
+			q := care.TasksBySite.Where(string(care.Doctor), "v01", "open")
 			tasks, err := caretest.Collect[care.Task](r, q)
 			if len(tasks) != c.open {
 				t.Errorf("report %d: %d open tasks, want %d", i, len(tasks), c.open)

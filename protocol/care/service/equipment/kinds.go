@@ -108,9 +108,6 @@ type Note struct {
 
 func deviceID(site protocol.Site, name care.ID) care.ID { return care.ID(site) + "." + name }
 
-func deviceRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindDevice, ID: id} }
-func repairRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindRepair, ID: id} }
-
 func repairID(device care.ID, n int) care.ID { return device + "." + care.ID(strconv.Itoa(n)) }
 
 func kinds() []care.Kind {

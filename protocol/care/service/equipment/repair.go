@@ -57,8 +57,7 @@ func handle() care.Action {
 		if text != "" {
 			r.Notes = append(r.Notes, Note{d.Now(), d.Actor.ID, text})
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: repairRef(in.ID)}, &r)
-		return err
+		return care.Put(d, RepairKind, in.ID, &r)
 	})
 }
 
@@ -68,7 +67,7 @@ func find(r protocol.Reader, id care.ID) (Repair, error) {
 	if !id.Valid() {
 		return Repair{}, missing
 	}
-	v, _, err := care.Read[Repair](r, repairRef(id))
+	v, _, err := care.Read(r, RepairKind, id)
 	if errors.Is(err, protocol.ErrNotFound) || err == nil && r.Site() != protocol.County && r.Site() != v.Site {
 		return Repair{}, missing
 	}
@@ -94,8 +93,7 @@ func escalate() care.Action {
 			return protocol.Refuse("not-late", "这个故障没有过期")
 		}
 		r.Late, r.Owner, r.Set = true, OfCounty, d.Now()
-		_, err = care.Write(d, protocol.Draft{Ref: repairRef(in.ID)}, &r)
-		return err
+		return care.Put(d, RepairKind, in.ID, &r)
 	})
 }
 
@@ -104,7 +102,7 @@ func chores(r protocol.Reader) ([]care.Request, error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	late, err := care.All[Repair](r, protocol.Query{Kind: KindRepair, Index: "state", Match: []string{"open"}, To: r.Now(), Latest: true})
+	late, err := care.All(r, RepairKind, RepairsByState.Where("open").Before(r.Now()).NewestFirst())
 	var out []care.Request
 	for _, f := range late {
 		if f.Value.Late {

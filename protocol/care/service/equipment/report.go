@@ -49,7 +49,7 @@ func report() care.Action {
 		Name: Report, Title: "设备状态", Roles: []care.Role{care.System}, Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.AtStation,
 	}, func(d *care.Deed, in Said) error {
 		id := deviceID(d.Site(), in.Name)
-		was, _, err := care.Read[Device](d, deviceRef(id))
+		was, _, err := care.Read(d, DeviceKind, id)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err
 		}
@@ -60,7 +60,7 @@ func report() care.Action {
 			in.Faults = nil
 		}
 		begun, ended := v.compare(&was, in.Faults, id)
-		if _, err := care.Write(d, v.draft(deviceRef(id)), &v); err != nil {
+		if _, err := care.Write(d, DeviceKind, v.draft(DeviceKind.Ref(id)), &v); err != nil {
 			return err
 		}
 		for _, t := range begun {
@@ -117,7 +117,7 @@ func (v *Device) compare(was *Device, faults []Fault, id care.ID) (begun, ended 
 
 // open opens a repair, or opens it again.
 func open(d *care.Deed, v *Device, t Trouble) error {
-	r, _, err := care.Read[Repair](d, repairRef(t.Repair))
+	r, _, err := care.Read(d, RepairKind, t.Repair)
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return err
 	}
@@ -129,7 +129,7 @@ func open(d *care.Deed, v *Device, t Trouble) error {
 		r.Notes = append(r.Notes, Note{d.Now(), d.Actor.ID, again})
 	}
 	r.State, r.Closed = "open", time.Time{}
-	if _, err := care.Write(d, v.draft(repairRef(t.Repair)), &r); err != nil || t.Fault != UnsentLost {
+	if _, err := care.Write(d, RepairKind, v.draft(RepairKind.Ref(t.Repair)), &r); err != nil || t.Fault != UnsentLost {
 		return err
 	}
 	return openUnsentTask(d, v, t.Repair)
@@ -139,7 +139,7 @@ func open(d *care.Deed, v *Device, t Trouble) error {
 const again = "好了以后又出现了"
 
 func done(d *care.Deed, id care.ID) error {
-	r, _, err := care.Read[Repair](d, repairRef(id))
+	r, _, err := care.Read(d, RepairKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil // this box was restored, and the record is on its way
 	}
@@ -147,13 +147,12 @@ func done(d *care.Deed, id care.ID) error {
 		return err
 	}
 	r.State, r.Closed = "done", d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: repairRef(id)}, &r)
-	return err
+	return care.Put(d, RepairKind, id, &r)
 }
 
 // Last lists what a station said of its devices, but for those that it has no more.
 func Last(r protocol.Reader, site protocol.Site) ([]Said, error) {
-	found, err := care.All[Device](r, protocol.Query{Kind: KindDevice, Index: "site", Match: []string{string(site)}})
+	found, err := care.All(r, DeviceKind, DevicesBySite.Where(string(site)))
 	var out []Said
 	for i := range found {
 		v := &found[i].Value

@@ -23,7 +23,7 @@ func openUnsentTask(d *care.Deed, v *Device, repair care.ID) error {
 		Reason: string(UnsentLost),
 		For:    care.Doctor,
 		Site:   d.Site(),
-		About:  repairRef(repair),
+		About:  RepairKind.Ref(repair),
 		Words:  words,
 		Path:   "/equipment/" + string(repair),
 	}.Open(d, "unsent-"+d.NewID(), protocol.SiteScope(d.Site()))

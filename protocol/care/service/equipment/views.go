@@ -42,8 +42,8 @@ func listPage() care.View {
 		if err != nil {
 			return ListPage{}, err
 		}
-		open := repairList(l, in.Site, protocol.Query{Kind: KindRepair, Index: "state", Match: []string{"open"}})
-		closed := repairList(l, in.Site, protocol.Query{Kind: KindRepair, Index: "closed", Match: []string{"done"}, Latest: true})
+		open := repairList(l, in.Site, RepairsByState.Where("open"))
+		closed := repairList(l, in.Site, RepairsByClosed.Where("done").NewestFirst())
 		closed.Name, closed.Title, closed.Empty, closed.History = "done", "已修复设备", "暂无修复记录", true
 		closed.Columns[3] = list.Column[repairRow]{Label: "修复时间", Value: func(r *repairRow) any { return r.Value.Closed }}
 		t, err := list.ShowAll(l, in.Query, open.Show, deviceList(l, in.Site, found).Show, closed.Show)
@@ -77,11 +77,11 @@ func repairList(l *care.Look, site protocol.Site, q protocol.Query) list.List[re
 }
 
 func devicesOf(l *care.Look, site protocol.Site) ([]care.Found[Device], error) {
-	q := protocol.Query{Kind: KindDevice, Index: "all"}
+	q := AllDevices
 	if site != "" {
 		q.Index, q.Match = "site", []string{string(site)}
 	}
-	found, err := care.All[Device](l, q)
+	found, err := care.All(l, DeviceKind, q)
 	found = slices.DeleteFunc(found, func(f care.Found[Device]) bool {
 		return f.Value.Removed || site == "" && len(f.Value.said().States()) == 0
 	})

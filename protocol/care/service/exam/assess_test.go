@@ -29,7 +29,7 @@ func (s *scene) result(who, id care.ID) Result {
 }
 
 func (s *scene) isOpen(id care.ID) bool {
-	return there(s.station, taskRef(id)) && task(s.station, id).State == "open"
+	return there(s.station, care.TaskKind.Ref(id)) && task(s.station, id).State == "open"
 }
 
 func sugarOf(v protocol.Decimal) Reading {

@@ -37,7 +37,7 @@ func fileGlucose(d *care.Deed, reading, person care.ID, g bedside.Glucose) error
 }
 
 func readGlucose(r protocol.Reader, reading care.ID) (screen.Cell, error) {
-	o, err := care.ReadOrNone[observation.Observation](r, observation.Ref(reading))
+	o, err := care.ReadOrNone(r, observation.ObservationKind, reading)
 	v := o.Value(observation.CodeSugar)
 	if v == nil || !o.Counts() {
 		return screen.Cell{}, err

@@ -74,13 +74,7 @@ func (d decodedReadings) of(rec *protocol.Record) (*past, error) {
 func (d decodedReadings) recent(r protocol.Reader, person care.ID, w observation.What, since time.Time, limit int) ([]*past, error) {
 	var out []*past
 	for _, code := range w.Codes() {
-		q := protocol.Query{
-			Kind:   observation.KindObservation,
-			Index:  "code",
-			Match:  []string{string(person), code},
-			From:   since,
-			Latest: true,
-		}
+		q := observation.ObservationsByCode.Where(string(person), code).Since(since).NewestFirst()
 		taken := 0
 		for rec, err := range care.Every(r, q) {
 			if err != nil {

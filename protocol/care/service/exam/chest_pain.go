@@ -15,7 +15,7 @@ var reportChestPain = care.Do(care.Action{
 	Name: "exam.report-chest-pain", Title: "测量后报告胸痛", Roles: care.Roles(care.Resident),
 	Purpose: care.ForCare, Errand: care.ErrandConsult, Lane: protocol.Urgent, Always: true, RedFlag: ruleChestPain,
 }, func(d *care.Deed, in observationInput) error {
-	o, _, err := findRef(d, homeRef(in.Observation))
+	o, _, err := findRef(d, homeKind.Ref(in.Observation))
 	if _, missing := protocol.AsRefusal(err); missing {
 		o, _, err = find(d, in.Observation)
 	}

@@ -112,7 +112,7 @@ func counting(r protocol.Reader, id care.ID) (observation.Observation, error) {
 
 // find reads an observation by the head to go by.
 func find(r protocol.Reader, id care.ID) (observation.Observation, protocol.Record, error) {
-	return findRef(r, observation.Ref(id))
+	return findRef(r, observation.ObservationKind.Ref(id))
 }
 
 func findRef(r protocol.Reader, ref protocol.Ref) (observation.Observation, protocol.Record, error) {
@@ -132,7 +132,7 @@ func spoil(d *care.Deed, id care.ID, o *observation.Observation, reason string, 
 	o.Status, o.MovedTo = observation.EnteredInError, movedTo
 	o.Fault = &observation.Fault{Reason: strings.TrimSpace(reason), By: d.Actor.ID, At: d.Now()}
 	noteCorrection(d, o)
-	_, err := care.Write(d, protocol.Draft{Ref: observation.Ref(id)}, o)
+	_, err := care.Write(d, observation.ObservationKind, protocol.Draft{Ref: observation.ObservationKind.Ref(id)}, o)
 	return err
 }
 
@@ -145,11 +145,11 @@ func noteCorrection(d *care.Deed, o *observation.Observation) {
 
 // tell leaves a message to somebody whom this site knows. It names no value.
 func tell(d *care.Deed, person, reading care.ID, reason, text string) error {
-	there, err := care.Exists(d, care.ResidentRef(person))
+	there, err := care.Exists(d, care.ResidentKind.Ref(person))
 	if err != nil || !there {
 		return err
 	}
 	return care.Notify(d, care.Notice{
-		Person: person, About: observation.Ref(reading), Reason: reason, Text: text, Path: "/exam/mine",
+		Person: person, About: observation.ObservationKind.Ref(reading), Reason: reason, Text: text, Path: "/exam/mine",
 	})
 }

@@ -26,7 +26,7 @@ func TestTheDoctorSaysWhoseAHeldReadingIs(t *testing.T) {
 		t.Fatalf("found %+v", page.People.Options)
 	}
 	got := s.station.Do(doctor, "exam.assign", Assign{held, grandma}).About
-	if got != observation.Ref(held) {
+	if got != observation.ObservationKind.Ref(held) {
 		t.Errorf("became %v", got)
 	}
 	o := observationAt(s.station, held)
@@ -53,7 +53,7 @@ func TestAHeldReadingMayBeNobodys(t *testing.T) {
 	if n := len(caretest.Show[HeldList](s.station, doctor, "exam.unassigned", nil).Rows); n != 0 || task(s.station, assignTask(held)).State != "done" {
 		t.Errorf("%d still wait", n)
 	}
-	if there(s.station, observation.Ref(held)) {
+	if there(s.station, observation.ObservationKind.Ref(held)) {
 		t.Error("it became somebody's")
 	}
 }
@@ -112,7 +112,7 @@ func TestAWithdrawnReadingNoLongerCountsButStays(t *testing.T) {
 	if task(s.station, alarmTask(wrong)).State != "done" {
 		t.Error("the alarm still rings")
 	}
-	if !there(s.station, care.NoticeRef(observation.Ref(wrong), "withdrawn")) {
+	if !there(s.station, care.NoticeRef(observation.ObservationKind.Ref(wrong), "withdrawn")) {
 		t.Error("nobody told the person")
 	}
 	s.station.Refused("already-error", doctor, "exam.entered-in-error", Withdraw{wrong, "再来一次"})
@@ -162,7 +162,7 @@ func TestAReadingMovesToTheRightPersonAndBothTracesStay(t *testing.T) {
 	if task(s.station, alarmTask(wrong)).State != "done" || task(s.station, alarmTask(right)).Person != uncle {
 		t.Error("the alarm did not move")
 	}
-	if !there(s.County(), care.NoticeRef(observation.Ref(wrong), "withdrawn")) || !there(s.County(), care.NoticeRef(observation.Ref(right), "moved")) {
+	if !there(s.County(), care.NoticeRef(observation.ObservationKind.Ref(wrong), "withdrawn")) || !there(s.County(), care.NoticeRef(observation.ObservationKind.Ref(right), "moved")) {
 		t.Error("somebody was not told")
 	}
 	s.station.ShowRefused("not-yours", resident(grandma), "exam.result", observationInput{right})
@@ -185,7 +185,7 @@ func TestTwoPlacesWithdrawTheSameReading(t *testing.T) {
 	s.Settle()
 	var heads []protocol.Head
 	s.County().Look(func(r protocol.Reader) error {
-		rec, err := r.Get(observation.Ref(id))
+		rec, err := r.Get(observation.ObservationKind.Ref(id))
 		heads = rec.Heads
 		return err
 	})

@@ -18,9 +18,7 @@ type DayValues struct {
 
 // ValuesOfDay leaves out withdrawn readings, and doubtful values unless they are critical.
 func ValuesOfDay(r protocol.Reader, person care.ID, start time.Time) (out DayValues, err error) {
-	found, err := care.All[observation.Observation](r, protocol.Query{
-		Kind: observation.KindObservation, Index: "person", Match: []string{string(person)}, From: start, To: start.AddDate(0, 0, 1),
-	})
+	found, err := care.All(r, observation.ObservationKind, observation.ObservationsByPerson.For(person).Since(start).Before(start.AddDate(0, 0, 1)))
 	for i := range found {
 		o, err := current(&found[i].Record)
 		if err != nil {

@@ -44,9 +44,6 @@ const (
 	Discarded HeldState = "discarded"
 )
 
-// HeldRef names a held reading.
-func HeldRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindHeld, ID: id} }
-
 func hold(d *care.Deed, h Held) error {
 	id, o := d.NewID(), &h.Reading
 	if err := h.assess(d); err != nil {
@@ -55,10 +52,10 @@ func hold(d *care.Deed, h Held) error {
 	o.Person = ""
 	here := protocol.SiteScope(d.Site())
 	h.Site, h.State = d.Site(), Waiting
-	if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(id), Scopes: []protocol.Scope{here}}, &h); err != nil {
+	if _, err := care.Write(d, HeldKind, protocol.Draft{Ref: HeldKind.Ref(id), Scopes: []protocol.Scope{here}}, &h); err != nil {
 		return err
 	}
-	t := care.Task{Reason: TaskAssign, For: care.Doctor, Site: d.Site(), About: HeldRef(id), Path: heldPath(id)}
+	t := care.Task{Reason: TaskAssign, For: care.Doctor, Site: d.Site(), About: HeldKind.Ref(id), Path: heldPath(id)}
 	switch {
 	case o.Flag.Alarming():
 		t.Words = "有危急的测量读数没有对上人，请马上确认是谁的"
@@ -131,7 +128,7 @@ func (h *Held) fileAs(d *care.Deed, id care.ID, o *observation.Observation) (err
 		return err
 	}
 	h.State, h.Done, h.By = Assigned, d.Now(), d.Actor.ID
-	if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(id)}, h); err != nil {
+	if err := care.Put(d, HeldKind, id, h); err != nil {
 		return err
 	}
 	return narrowAlarm(d, h, id)
@@ -177,12 +174,12 @@ func discard() care.Action {
 		if err != nil {
 			return err
 		}
-		all := append([]care.Found[Held]{{Record: protocol.Record{Ref: HeldRef(in.Reading)}, Value: h}}, others...)
+		all := append([]care.Found[Held]{{Record: protocol.Record{Ref: HeldKind.Ref(in.Reading)}, Value: h}}, others...)
 		var done []care.ID
 		for i := range all {
 			h := &all[i].Value
 			h.State, h.Done, h.By, h.Reason = Discarded, d.Now(), d.Actor.ID, strings.TrimSpace(in.Reason)
-			if _, err := care.Write(d, protocol.Draft{Ref: all[i].Ref}, h); err != nil {
+			if err := care.Put(d, HeldKind, all[i].Ref.ID, h); err != nil {
 				return err
 			}
 			done = append(done, all[i].Ref.ID)
@@ -210,7 +207,7 @@ func alike(r protocol.Reader, site protocol.Site, than care.ID, h *Held) ([]care
 
 // waiting reads a held reading that nobody dealt with yet.
 func waiting(d *care.Deed, id care.ID) (Held, error) {
-	h, _, err := care.Read[Held](d, HeldRef(id))
+	h, _, err := care.Read(d, HeldKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return h, protocol.Refuse("no-reading", "没有找到这条读数").Offer("/exam/unassigned")
 	}
@@ -222,7 +219,7 @@ func waiting(d *care.Deed, id care.ID) (Held, error) {
 
 // known refuses a person whom this site has no record of.
 func known(r protocol.Reader, person care.ID) error {
-	there, err := care.Exists(r, care.ResidentRef(person))
+	there, err := care.Exists(r, care.ResidentKind.Ref(person))
 	if err == nil && !there {
 		err = protocol.Refuse("no-such-person", "没有找到这位居民，请先登记").OnField("person").Offer("/identity/register")
 	}

@@ -61,8 +61,8 @@ func heldPath(id care.ID) string { return "/exam/unassigned/" + string(id) }
 
 // sharedAlarm returns a device's open task, or the zero Task. A task without a TaskAlarm stays single.
 func sharedAlarm(r protocol.Reader, site protocol.Site, device care.ID) (care.Task, error) {
-	q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(care.Doctor), "true", "open"}}
-	urgent, err := care.All[care.Task](r, q)
+	q := care.TasksByNow.Where(string(care.Doctor), "true", "open")
+	urgent, err := care.All(r, care.TaskKind, q)
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return care.Task{}, nil // while it is built, each reading rings by itself
 	}
@@ -74,7 +74,7 @@ func sharedAlarm(r protocol.Reader, site protocol.Site, device care.ID) (care.Ta
 		if t.Reason != TaskAssign || t.Site != site || t.Alarm.Since.IsZero() {
 			continue
 		}
-		h, err := care.ReadOrNone[Held](r, t.About)
+		h, err := care.ReadOrNone(r, HeldKind, t.About.ID)
 		if err != nil {
 			return care.Task{}, err
 		}
@@ -108,13 +108,7 @@ func ringHeld(d *care.Deed, t care.Task, h *Held) error {
 
 func repeatsAlarm(r protocol.Reader, id care.ID, h *Held) (bool, error) {
 	o := &h.Reading
-	recent, _, err := care.First[Held](r, protocol.Query{
-		Kind:   KindHeld,
-		Index:  "state",
-		Match:  []string{string(o.Site), string(Waiting)},
-		From:   o.Received.Add(-sameAlarmFor),
-		Latest: true,
-	}, maxCompared)
+	recent, _, err := care.First(r, HeldKind, HeldRecordsByState.Where(string(o.Site), string(Waiting)).Since(o.Received.Add(-sameAlarmFor)).NewestFirst(), maxCompared)
 	sign := criticalSign(o)
 	return slices.ContainsFunc(recent, func(f care.Found[Held]) bool {
 		sameSource := f.Value.Reading.Device == o.Device && f.Value.Name == h.Name
@@ -138,8 +132,8 @@ func keepTaken(d *care.Deed, h *Held, id care.ID) error {
 	if err != nil {
 		return err
 	}
-	ref := taskRef(alarmTask(id))
-	t, err := care.ReadOrNone[care.Task](d, ref)
+	ref := care.TaskKind.Ref(alarmTask(id))
+	t, err := care.ReadOrNone(d, care.TaskKind, ref.ID)
 	if err != nil {
 		return err
 	}
@@ -154,7 +148,7 @@ func keepTaken(d *care.Deed, h *Held, id care.ID) error {
 	default:
 		return nil
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: t.Person, Scopes: t.StationScopes()}, &t)
+	_, err = care.Write(d, care.TaskKind, protocol.Draft{Ref: ref, Subject: t.Person, Scopes: t.StationScopes()}, &t)
 	return err
 }
 
@@ -175,7 +169,7 @@ func narrowAlarm(d *care.Deed, h *Held, done ...care.ID) error {
 	var left []care.ID
 	var signs []string
 	for _, f := range others {
-		hasTask, err := care.Exists(d, taskRef(assignTask(f.Ref.ID)))
+		hasTask, err := care.Exists(d, care.TaskKind.Ref(assignTask(f.Ref.ID)))
 		if err != nil {
 			return err
 		}
@@ -187,12 +181,12 @@ func narrowAlarm(d *care.Deed, h *Held, done ...care.ID) error {
 		return nil
 	}
 	if slices.Contains(done, t.About.ID) {
-		t.About = HeldRef(left[len(left)-1])
+		t.About = HeldKind.Ref(left[len(left)-1])
 	}
 	t.Path, t.Subject = heldPath(left[0]), joinSigns(signs)
 	t.Alarm.Renewals++ // wins a merge with a revision that still leads to the finished reading
 	d.Hurry()          // the next critical reading builds on this revision, and must not wait for a slower lane
-	draft := protocol.Draft{Ref: taskRef(assignTask(t.About.ID)), Scopes: []protocol.Scope{protocol.SiteScope(h.Site)}}
-	_, err = care.Write(d, draft, &t)
+	draft := protocol.Draft{Ref: care.TaskKind.Ref(assignTask(t.About.ID)), Scopes: []protocol.Scope{protocol.SiteScope(h.Site)}}
+	_, err = care.Write(d, care.TaskKind, draft, &t)
 	return err
 }

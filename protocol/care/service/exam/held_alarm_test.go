@@ -98,7 +98,7 @@ func TestALateReadingLeavesTheTurnOpenAndTheDoctorChoosesItsTime(t *testing.T) {
 		late := s.message(pressure("114", "74", "70")...)
 		late.DeviceTime, late.OffsetMS = s.Now().Add(-25*time.Minute), new(int64)
 		held := s.send(late)
-		if got := s.measure(pressure("196", "118", "70")...); got != observation.Ref(turn) {
+		if got := s.measure(pressure("196", "118", "70")...); got != observation.ObservationKind.Ref(turn) {
 			t.Fatalf("her own reading became %v", got)
 		}
 		s.station.Do(doctor, "exam.assign", assignForm{Reading: held.ID, Person: uncle, UseArrivalTime: useArrival})
@@ -171,7 +171,7 @@ func TestAFloodOfCriticalReadingsReadsABoundedNumberEach(t *testing.T) {
 		t.Errorf("a repeated value rang %d more times", task.Alarm.Renewals)
 	}
 	s.station.Look(func(r protocol.Reader) error {
-		h, _, err := care.Read[Held](r, HeldRef(last))
+		h, _, err := care.Read(r, HeldKind, last)
 		if err != nil {
 			return err
 		}

@@ -53,14 +53,14 @@ var confirm = care.Do(care.Action{
 	Name: Confirm, Title: "对照仪器确认读数", Roles: care.Roles(care.Resident),
 	Purpose: care.ForCare, Lane: protocol.Clinical, Place: care.AtStation,
 }, func(d *care.Deed, in Confirmation) error {
-	s, _, err := care.Read[Session](d, SessionRef(in.Session))
+	s, _, err := care.Read(d, SessionKind, in.Session)
 	if err != nil {
 		return gone(err)
 	}
 	if err := d.Own(s.Person); err != nil {
 		return err
 	}
-	h, err := care.ReadOrNone[Held](d, HeldRef(in.Reading))
+	h, err := care.ReadOrNone(d, HeldKind, in.Reading)
 	if err != nil {
 		return err
 	}

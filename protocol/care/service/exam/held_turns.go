@@ -30,7 +30,7 @@ func owedTurns(r protocol.Reader, s *Session, o *observation.Observation) (owed 
 	caughtUp := false
 	for next, n := s.Previous, 0; next != "" && n < maxTurnsBack; n++ {
 		id := next
-		earlier, err := care.ReadOrNone[Session](r, SessionRef(id))
+		earlier, err := care.ReadOrNone(r, SessionKind, id)
 		if err != nil {
 			return nil, err
 		}
@@ -57,7 +57,7 @@ func owedTurns(r protocol.Reader, s *Session, o *observation.Observation) (owed 
 			}
 		}
 		if earlier.Person != s.Person {
-			owed = append(owed, care.Found[Session]{Record: protocol.Record{Ref: SessionRef(id)}, Value: earlier})
+			owed = append(owed, care.Found[Session]{Record: protocol.Record{Ref: SessionKind.Ref(id)}, Value: earlier})
 		}
 	}
 	return owed, nil
@@ -65,7 +65,7 @@ func owedTurns(r protocol.Reader, s *Session, o *observation.Observation) (owed 
 
 // answer is the ID of the turn's observation: one that was filed at once, or held first. It is empty if there is none.
 func (s *Session) answer(r protocol.Reader, id care.ID) (care.ID, error) {
-	filed, err := care.Exists(r, observation.Ref(id))
+	filed, err := care.Exists(r, observation.ObservationKind.Ref(id))
 	if err != nil {
 		return "", err
 	}
@@ -105,14 +105,8 @@ func sentSince(r protocol.Reader, o *observation.Observation, since time.Time) (
 
 // heldSince gives the latest held readings in a state.
 func heldSince(r protocol.Reader, site protocol.Site, state HeldState, since time.Time) ([]care.Found[Held], error) {
-	q := protocol.Query{
-		Kind:   KindHeld,
-		Index:  "state",
-		Match:  []string{string(site), string(state)},
-		From:   since.Truncate(time.Second),
-		Latest: true,
-	}
-	found, _, err := care.First[Held](r, q, maxRepeatScan) // one that is missed can only get a reading held
+	q := HeldRecordsByState.Where(string(site), string(state)).Since(since.Truncate(time.Second)).NewestFirst()
+	found, _, err := care.First(r, HeldKind, q, maxRepeatScan) // one that is missed can only get a reading held
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil // while it is built, a doubtful reading is held
 	}
@@ -125,7 +119,7 @@ func (h *Held) turnOf(r protocol.Reader, person care.ID) (care.ID, error) {
 		return "", nil
 	}
 	for _, id := range h.Turns {
-		s, err := care.ReadOrNone[Session](r, SessionRef(id))
+		s, err := care.ReadOrNone(r, SessionKind, id)
 		if err != nil {
 			return "", err
 		}
@@ -152,7 +146,7 @@ func (h *Held) noteTurns(id care.ID, s *Session, owed []care.Found[Session]) {
 // candidates lists the people who had the reading's turns.
 func (h *Held) candidates(r protocol.Reader) (people []care.ID, _ error) {
 	for _, id := range h.Turns {
-		s, err := care.ReadOrNone[Session](r, SessionRef(id))
+		s, err := care.ReadOrNone(r, SessionKind, id)
 		if err != nil {
 			return nil, err
 		}

@@ -57,7 +57,7 @@ func TestUntimedReadingAfterAnEmptyTurn(t *testing.T) {
 			if c.change != nil {
 				c.change(&m, session)
 			}
-			filed = s.send(m) == observation.Ref(session) || filed
+			filed = s.send(m) == observation.ObservationKind.Ref(session) || filed
 		}
 		if filed == c.held {
 			t.Errorf("%s: filed is %t", c.name, filed)

@@ -20,7 +20,7 @@ const (
 
 var (
 	homeKind = care.Declare[observation.Observation](kindHome, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Merge: observation.MergeObservations, Decider: care.Doctor})
+		care.Kind{Subject: "person", Merge: observation.MergeObservations, Decider: care.Doctor})
 	homesByPerson = homeKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "observedAt"})
 	homesByCode   = homeKind.Index(protocol.Index{Name: "code", Fields: []string{"person", "values[].code"}, Time: "observedAt"})
 )
@@ -83,7 +83,7 @@ var reportHome = care.Do(care.Action{
 		return err
 	}
 	id := d.NewID()
-	if _, err := care.Write(d, protocol.Draft{Ref: homeRef(id), Subject: o.Person}, &o); err != nil {
+	if err := care.Put(d, homeKind, id, &o); err != nil {
 		return err
 	}
 	if !o.Flag.Alarming() {
@@ -107,14 +107,12 @@ func admitHome(d *care.Deed, p *care.Person, o *observation.Observation) error {
 	return homeQuota.Check(d, o.Person)
 }
 
-func homeRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: kindHome, ID: id} }
-
 // withdrawHome leaves an alarm open: only a clinician can tell a typing error from second thoughts.
 var withdrawHome = care.Do(care.Action{
 	Name: "exam.withdraw-home", Title: "撤回自测值", Roles: care.Roles(care.Resident),
 	Purpose: care.ForCare, Errand: care.ErrandConsult, Lane: protocol.Clinical,
 }, func(d *care.Deed, in observationInput) error {
-	o, _, err := findRef(d, homeRef(in.Observation))
+	o, _, err := findRef(d, homeKind.Ref(in.Observation))
 	if err != nil {
 		return err
 	}
@@ -122,11 +120,11 @@ var withdrawHome = care.Do(care.Action{
 		return err
 	}
 	o.Status, o.Fault = observation.EnteredInError, cmp.Or(o.Fault, &observation.Fault{By: d.Actor.ID, At: d.Now()})
-	if _, err := care.Write(d, protocol.Draft{Ref: homeRef(in.Observation)}, &o); err != nil {
+	if _, err := care.Write(d, homeKind, protocol.Draft{Ref: homeKind.Ref(in.Observation)}, &o); err != nil {
 		return err
 	}
-	ref := taskRef(alarmTask(in.Observation))
-	task, err := care.ReadOrNone[care.Task](d, ref)
+	ref := care.TaskKind.Ref(alarmTask(in.Observation))
+	task, err := care.ReadOrNone(d, care.TaskKind, ref.ID)
 	if err != nil {
 		return err
 	}
@@ -134,6 +132,6 @@ var withdrawHome = care.Do(care.Action{
 		return nil
 	}
 	task.Subject = selfReported + " · " + criticalSign(&o) + " · " + withdrawnByResident
-	_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: task.Person, Scopes: task.StationScopes()}, &task)
+	_, err = care.Write(d, care.TaskKind, protocol.Draft{Ref: ref, Subject: task.Person, Scopes: task.StationScopes()}, &task)
 	return err
 })

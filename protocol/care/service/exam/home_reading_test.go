@@ -113,7 +113,7 @@ func TestCriticalHomeReadingPassesTheQuotaAndIsNoMeasurement(t *testing.T) {
 		})
 	}
 	sites.Station.Look(func(r protocol.Reader) error {
-		n, err := care.Tally(r, protocol.Query{Kind: observation.KindObservation, Index: "all"})
+		n, err := care.Tally(r, observation.AllObservations)
 		if n != 0 {
 			t.Errorf("%d measurements", n)
 		}

@@ -32,7 +32,7 @@ func (b Birth) Check() error {
 }
 
 func instrumentRef(site protocol.Site, device care.ID) protocol.Ref {
-	return protocol.Ref{Kind: observation.KindInstrument, ID: care.ID(site) + "." + device}
+	return observation.InstrumentKind.Ref(care.ID(site) + "." + device)
 }
 
 // instrument writes only when something changed: an instrument announces
@@ -44,7 +44,7 @@ func instrument() care.Action {
 	}, func(d *care.Deed, b Birth) error {
 		ref := instrumentRef(d.Site(), b.Device)
 		now := observation.Instrument{Site: d.Site(), Device: b.Device, Terminal: b.Terminal, Model: b.Model, Serial: b.Serial, Firmware: b.Firmware, Codes: b.Codes}
-		was, _, err := care.Read[observation.Instrument](d, ref)
+		was, _, err := care.Read(d, observation.InstrumentKind, ref.ID)
 		if b.Configured {
 			now.Model, now.Serial, now.Firmware, now.Codes = was.Model, was.Serial, was.Firmware, was.Codes
 		}
@@ -57,7 +57,7 @@ func instrument() care.Action {
 		default:
 			now.Rest = was.Rest
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &now)
+		_, err = care.Write(d, observation.InstrumentKind, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &now)
 		return err
 	})
 }
@@ -68,7 +68,7 @@ var vitalSigns = []observation.What{observation.Pressure, observation.Temperatur
 
 // offered lists what can be measured at a terminal.
 func offered(r protocol.Reader, terminal care.ID) ([]observation.What, error) {
-	found, err := care.All[observation.Instrument](r, protocol.Query{Kind: observation.KindInstrument, Index: "site", Match: []string{string(r.Site())}})
+	found, err := care.All(r, observation.InstrumentKind, observation.InstrumentsBySite.Where(string(r.Site())))
 	if err != nil {
 		return nil, err
 	}

@@ -226,7 +226,7 @@ func TestADemonstrationIsNobodysReading(t *testing.T) {
 	s := newScene(t)
 	id := s.took(grandma, Reading{Code: observation.CodePulse, Value: "200", Unit: "/min", Quality: observation.Demo})
 	o := observationAt(s.station, id)
-	if o.Flag != "" || o.Quality != observation.Demo || there(s.station, taskRef(alarmTask(id))) {
+	if o.Flag != "" || o.Quality != observation.Demo || there(s.station, care.TaskKind.Ref(alarmTask(id))) {
 		t.Errorf("%+v", o)
 	}
 	if page := caretest.Show[History](s.station, resident(grandma), "exam.history", whatInput{What: observation.Pulse}); page.Trend != nil || page.Average != "" {

@@ -30,7 +30,7 @@ func current(rec *protocol.Record) (observation.Observation, error) {
 	var out observation.Observation
 	for i := range rec.Heads {
 		var o observation.Observation
-		if err := protocol.Decode(rec.Heads[i].Value, &o); err != nil {
+		if err := rec.Heads[i].Decode(&o); err != nil {
 			return out, err
 		}
 		if i == 0 || o.Status == observation.EnteredInError && out.Status != observation.EnteredInError {

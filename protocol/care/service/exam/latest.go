@@ -18,9 +18,7 @@ type latestValue struct {
 }
 
 func latestValues(r protocol.Reader, person care.ID, since time.Time) (map[clinical.Vital]latestValue, error) {
-	found, err := care.All[observation.Observation](r, protocol.Query{
-		Kind: observation.KindObservation, Index: "person", Match: []string{string(person)}, From: since, Latest: true,
-	})
+	found, err := care.All(r, observation.ObservationKind, observation.ObservationsByPerson.For(person).Since(since).NewestFirst())
 	out := map[clinical.Vital]latestValue{}
 	for i := range found {
 		o := &found[i].Value

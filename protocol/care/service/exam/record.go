@@ -167,10 +167,10 @@ func file(d *care.Deed, id care.ID, o *observation.Observation) error {
 		return err
 	}
 	assessObservation(o, p)
-	if _, err := care.Write(d, protocol.Draft{Ref: observation.Ref(id), Subject: o.Person}, o); err != nil {
+	if err := care.Put(d, observation.ObservationKind, id, o); err != nil {
 		return err
 	}
-	t := care.Task{For: care.Doctor, Site: d.Site(), About: observation.Ref(id), Person: o.Person, Path: "/exam/reading/" + string(id)}
+	t := care.Task{For: care.Doctor, Site: d.Site(), About: observation.ObservationKind.Ref(id), Person: o.Person, Path: "/exam/reading/" + string(id)}
 	if o.Method == observation.ByInstrument || d.Site() == protocol.County {
 		t.Site = o.Site // where the person is, even if somebody in the county revises the reading
 	}
@@ -190,7 +190,7 @@ func file(d *care.Deed, id care.ID, o *observation.Observation) error {
 // ringFiled rings for a critical observation, and again if an answer has made another of its values critical.
 func ringFiled(d *care.Deed, t care.Task, o *observation.Observation) error {
 	id, sign := alarmTask(t.About.ID), criticalSign(o)
-	was, err := care.ReadOrNone[care.Task](d, taskRef(id))
+	was, err := care.ReadOrNone(d, care.TaskKind, id)
 	if err != nil {
 		return err
 	}
@@ -206,7 +206,7 @@ func personOf(r protocol.Reader, id care.ID) (*care.Person, error) {
 	if id == "" {
 		return nil, nil
 	}
-	p, _, err := care.Read[care.Person](r, care.ResidentRef(id))
+	p, _, err := care.Read(r, care.ResidentKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil, nil
 	}

@@ -20,7 +20,7 @@ func TestAReadingBelongsToWhoPressedStart(t *testing.T) {
 		t.Fatalf("before the reading: %+v", wait)
 	}
 	s.Advance(50 * time.Second)
-	if got := s.measure(pressure("128", "82", "74")...); got != observation.Ref(id) {
+	if got := s.measure(pressure("128", "82", "74")...); got != observation.ObservationKind.Ref(id) {
 		t.Fatalf("filed as %v", got)
 	}
 	wait = caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{id})
@@ -51,7 +51,7 @@ func TestAReadingLeavesFirstAndWaitsForNothing(t *testing.T) {
 	if c.Lane != protocol.Urgent || len(c.Deps) != 0 || c.Subject != grandma {
 		t.Errorf("lane %d, deps %v, subject %q", c.Lane, c.Deps, c.Subject)
 	}
-	if c.About() != observation.Ref(id) {
+	if c.About() != observation.ObservationKind.Ref(id) {
 		t.Errorf("the Change is about %v", c.About())
 	}
 	for _, w := range c.Writes {
@@ -100,10 +100,10 @@ func TestTheNextPersonTakesTheTurn(t *testing.T) {
 	second := s.start(uncle, observation.Pressure)
 	m := s.message(pressure("128", "82", "74")...)
 	m.DeviceTime = s.Now()
-	if got := s.send(m); got != observation.Ref(second) {
+	if got := s.send(m); got != observation.ObservationKind.Ref(second) {
 		t.Errorf("filed as %v", got)
 	}
-	if there(s.station, observation.Ref(first)) {
+	if there(s.station, observation.ObservationKind.Ref(first)) {
 		t.Error("the first person got a reading too")
 	}
 }

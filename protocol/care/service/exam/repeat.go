@@ -42,9 +42,9 @@ func lastCopy(r protocol.Reader, o *observation.Observation, first protocol.Ref)
 	}
 	var original Held
 	if first.Kind == KindHeld {
-		original, err = care.ReadOrNone[Held](r, first)
+		original, err = care.ReadOrNone(r, HeldKind, first.ID)
 	} else {
-		original.Reading, err = care.ReadOrNone[observation.Observation](r, observation.Ref(first.ID))
+		original.Reading, err = care.ReadOrNone(r, observation.ObservationKind, first.ID)
 	}
 	if see(&original.Reading); err != nil || o.Identified() && !last.IsZero() {
 		return last, err
@@ -55,7 +55,7 @@ func lastCopy(r protocol.Reader, o *observation.Observation, first protocol.Ref)
 	}
 	for _, state := range []HeldState{Waiting, Discarded} {
 		q.Kind, q.Index, q.Match = KindHeld, "state", []string{string(o.Site), string(state)}
-		held, _, err := care.First[Held](r, q, maxRepeatScan) // a device resends only its latest readings
+		held, _, err := care.First(r, HeldKind, q, maxRepeatScan) // a device resends only its latest readings
 		if err != nil {
 			return last, err
 		}

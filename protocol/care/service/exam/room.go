@@ -13,7 +13,7 @@ type Rooms struct{}
 
 // Critical reports whether a person has a critical reading of today.
 func (Rooms) Critical(r protocol.Reader, person care.ID) (bool, error) {
-	found, err := care.All[observation.Observation](r, care.QueryToday(r, observation.KindObservation, "person", string(person)))
+	found, err := care.All(r, observation.ObservationKind, care.QueryToday(r, observation.KindObservation, "person", string(person)))
 	critical := func(o care.Found[observation.Observation]) bool { return o.Value.Counts() && o.Value.Flag.Alarming() }
 	return slices.ContainsFunc(found, critical), err
 }
@@ -35,7 +35,7 @@ func (Rooms) Clear(d *care.Deed, terminal, next care.ID) error {
 		return err
 	}
 	s.Ended = d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: SessionRef(id)}, &s)
+	_, err = care.Write(d, SessionKind, protocol.Draft{Ref: SessionKind.Ref(id)}, &s)
 	return err
 }
 
@@ -59,11 +59,11 @@ func turnOfAnother(r protocol.Reader, terminal, person care.ID) (care.ID, Sessio
 
 // currentTurn is empty unless a terminal's session has neither ended nor run out.
 func currentTurn(r protocol.Reader, terminal care.ID) (care.ID, Session, error) {
-	t, err := care.ReadOrNone[turn](r, turnRef(r.Site(), terminal))
+	t, err := care.ReadOrNone(r, PlaceKind, turnRef(r.Site(), terminal).ID)
 	if t.Session == "" {
 		return "", Session{}, err
 	}
-	s, err := care.ReadOrNone[Session](r, SessionRef(t.Session))
+	s, err := care.ReadOrNone(r, SessionKind, t.Session)
 	if !s.Ended.IsZero() || !r.Now().Before(s.Until) {
 		return "", Session{}, err
 	}
@@ -71,7 +71,7 @@ func currentTurn(r protocol.Reader, terminal care.ID) (care.ID, Session, error) 
 }
 
 func unanswered(r protocol.Reader, session care.ID) (care.ID, error) {
-	answered, err := care.Exists(r, observation.Ref(session))
+	answered, err := care.Exists(r, observation.ObservationKind.Ref(session))
 	if answered {
 		return "", err
 	}

@@ -27,7 +27,7 @@ type Session struct {
 }
 
 var SessionKind = care.Declare[Session](KindSession, protocol.ClassPersonal, protocol.RetainProcess,
-	care.Kind{Decider: care.Doctor})
+	care.Kind{Subject: "person", Decider: care.Doctor})
 
 // turn is the record that names the session whose turn it is at a terminal. It
 // is read by name, so two people can never both have it.
@@ -42,11 +42,8 @@ var PlaceKind = care.Declare[turn](KindPlace, protocol.ClassInternal, protocol.R
 // SessionLasts is how long a turn waits for its reading.
 const SessionLasts = 3 * time.Minute
 
-// SessionRef names a measuring session.
-func SessionRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindSession, ID: id} }
-
 func turnRef(site protocol.Site, terminal care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindPlace, ID: care.ID(site) + "." + terminal}
+	return PlaceKind.Ref(care.ID(site) + "." + terminal)
 }
 
 // Start is the input of exam.start.
@@ -85,7 +82,7 @@ func start() care.Action {
 				return err
 			}
 		}
-		last, err := care.ReadOrNone[turn](d, turnRef(d.Site(), terminal))
+		last, err := care.ReadOrNone(d, PlaceKind, turnRef(d.Site(), terminal).ID)
 		if err != nil {
 			return err
 		}
@@ -95,10 +92,10 @@ func start() care.Action {
 			Started: now, Until: now.Add(SessionLasts), Previous: last.Session,
 		}
 		here := []protocol.Scope{protocol.SiteScope(d.Site())}
-		if _, err := care.Write(d, protocol.Draft{Ref: SessionRef(id), Subject: in.Person, Scopes: here}, &s); err != nil {
+		if _, err := care.Write(d, SessionKind, protocol.Draft{Ref: SessionKind.Ref(id), Subject: in.Person, Scopes: here}, &s); err != nil {
 			return err
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: turnRef(d.Site(), terminal), Scopes: here}, &turn{Session: id})
+		_, err = care.Write(d, PlaceKind, protocol.Draft{Ref: turnRef(d.Site(), terminal), Scopes: here}, &turn{Session: id})
 		return err
 	})
 }
@@ -117,7 +114,7 @@ func stop() care.Action {
 	}, func(d *care.Deed, in Stop) error {
 		id := in.Session
 		if id == "" {
-			t, _, err := care.Read[turn](d, turnRef(d.Site(), in.Terminal))
+			t, _, err := care.Read(d, PlaceKind, turnRef(d.Site(), in.Terminal).ID)
 			if errors.Is(err, protocol.ErrNotFound) {
 				return nil
 			}
@@ -126,7 +123,7 @@ func stop() care.Action {
 			}
 			id = t.Session
 		}
-		s, _, err := care.Read[Session](d, SessionRef(id))
+		s, _, err := care.Read(d, SessionKind, id)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return protocol.Refuse("no-session", "这次测量已经结束").Offer("/exam")
 		}
@@ -137,7 +134,7 @@ func stop() care.Action {
 			return err
 		}
 		s.Ended = d.Now()
-		_, err = care.Write(d, protocol.Draft{Ref: SessionRef(id)}, &s)
+		_, err = care.Write(d, SessionKind, protocol.Draft{Ref: SessionKind.Ref(id)}, &s)
 		return err
 	})
 }
@@ -168,7 +165,7 @@ func (m Message) namesSession() bool { return m.Session != "" && m.Session != "-
 // held. A reading is never given to somebody by guess.
 func bind(d *care.Deed, m Message, o *observation.Observation) (s Session, id care.ID, why string, err error) {
 	if id = m.Session; !m.namesSession() {
-		t, _, err := care.Read[turn](d, turnRef(d.Site(), m.Terminal))
+		t, _, err := care.Read(d, PlaceKind, turnRef(d.Site(), m.Terminal).ID)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return s, "", heldNobody, nil
 		}
@@ -177,7 +174,7 @@ func bind(d *care.Deed, m Message, o *observation.Observation) (s Session, id ca
 		}
 		id = t.Session
 	}
-	s, _, err = care.Read[Session](d, SessionRef(id))
+	s, _, err = care.Read(d, SessionKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return s, "", heldNobody, nil
 	}

@@ -37,13 +37,13 @@ func TestAPressTakesOnlyTheKindThatWasAskedFor(t *testing.T) {
 			task = assignTask(got.ID)
 		}
 		s.station.Look(func(r protocol.Reader) error {
-			found, err := care.ReadOrNone[care.Task](r, taskRef(task))
+			found, err := care.ReadOrNone(r, care.TaskKind, task)
 			if (got.Kind == KindHeld) != c.held || found.Now != c.alarmed {
 				t.Errorf("%s: became %s, urgent %v", c.name, got.Kind, found.Now)
 			}
 			return err
 		})
-		if c.held && c.asked == observation.Pressure && s.measure(pressure("120", "80", "70")...) != observation.Ref(session) {
+		if c.held && c.asked == observation.Pressure && s.measure(pressure("120", "80", "70")...) != observation.ObservationKind.Ref(session) {
 			t.Errorf("%s: the press no longer waits for its pressure", c.name)
 		}
 	}

@@ -35,7 +35,7 @@ var requestPrint = care.Do(care.Action{
 		return err
 	}
 	draft := protocol.Draft{Ref: protocol.Ref{Kind: KindPrint, ID: in.Observation}, Subject: o.Person}
-	_, err = care.Write(d, draft, &printRequest{Person: o.Person})
+	_, err = care.Write(d, PrintKind, draft, &printRequest{Person: o.Person})
 	return err
 })
 

@@ -37,7 +37,7 @@ func reviewResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 	if !revised || t.Words == wordsMismatch && !corrected {
 		return "", nil
 	}
-	p, _, err := care.Read[care.Person](r, care.ResidentRef(o.Person))
+	p, _, err := care.Read(r, care.ResidentKind, o.Person)
 	if err != nil {
 		return "", err
 	}
@@ -53,7 +53,7 @@ func reviewResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 // assignResult ends the task of a held reading that was assigned or discarded. An alarm stays while it is the only one
 // for other critical readings of the device.
 func assignResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	h, _, err := care.Read[Held](r, t.About)
+	h, _, err := care.Read(r, HeldKind, t.About.ID)
 	if err != nil {
 		return "", err
 	}
@@ -69,7 +69,7 @@ func assignResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 	}
 	result := string(h.State)
 	for _, other := range others {
-		own, err := care.ReadOrNone[care.Task](r, taskRef(assignTask(other.Ref.ID)))
+		own, err := care.ReadOrNone(r, care.TaskKind, assignTask(other.Ref.ID))
 		if err != nil {
 			return "", err
 		}
@@ -86,7 +86,7 @@ func assignResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 
 // sharedAlarmOf names the reading under whose ID a held critical reading's device has its alarm.
 func sharedAlarmOf(r protocol.Reader, written protocol.Ref) ([]care.ID, error) {
-	h, _, err := care.Read[Held](r, written)
+	h, _, err := care.Read(r, HeldKind, written.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -34,12 +34,10 @@ func reviewReasonOf(o *observation.Observation, p *care.Person) string {
 	return ""
 }
 
-func taskRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: care.KindTask, ID: id} }
-
 // handled reports whether a clinician has recorded the outcome of a reading's alarm, or of the alarm that it was joined
 // to. Taking the alarm is not enough, and an alarm that this site or reader lacks counts as unhandled.
 func handled(r protocol.Reader, observation care.ID) (bool, error) {
-	t, err := care.ReadOrNone[care.Task](r, taskRef(alarmTask(observation)))
+	t, err := care.ReadOrNone(r, care.TaskKind, alarmTask(observation))
 	if _, refused := protocol.AsRefusal(err); refused {
 		return false, nil
 	}
@@ -49,9 +47,7 @@ func handled(r protocol.Reader, observation care.ID) (bool, error) {
 	if !t.Joined() {
 		return hasOutcome(&t), nil
 	}
-	done, err := care.All[care.Task](r, protocol.Query{
-		Kind: care.KindTask, Index: "person", Match: []string{string(t.Person), "done"},
-	})
+	done, err := care.All(r, care.TaskKind, care.TasksByPerson.Where(string(t.Person), "done"))
 	return slices.ContainsFunc(done, func(f care.Found[care.Task]) bool {
 		joint := &f.Value
 		covers := joint.Site == t.Site && !joint.Opened.After(t.Opened) && !joint.LastRaised().Before(t.LastRaised())
@@ -78,10 +74,10 @@ func attend() care.Action {
 		Purpose: care.ForCare, Lane: protocol.Clinical,
 	}, func(d *care.Deed, in Attend) error {
 		id := alarmTask(in.Observation)
-		t, _, err := care.Read[care.Task](d, taskRef(id))
+		t, _, err := care.Read(d, care.TaskKind, id)
 		if isNotFound(err) {
 			id = reviewTask(in.Observation)
-			t, _, err = care.Read[care.Task](d, taskRef(id))
+			t, _, err = care.Read(d, care.TaskKind, id)
 		}
 		if isNotFound(err) {
 			return protocol.Refuse("no-alarm", "这条读数没有等待处理的警报").Offer("/exam")

@@ -36,27 +36,24 @@ func writeAssessed(d *care.Deed, o *observation.Observation, id care.ID) error {
 		return err
 	}
 	assessObservation(o, p)
-	_, err = care.Write(d, protocol.Draft{Ref: observation.Ref(id), Subject: o.Person}, o)
-	return err
+	return care.Put(d, observation.ObservationKind, id, o)
 }
 
 // VoidTranscribed marks what Transcribe filed, if anything, as entered in error.
 func VoidTranscribed(d *care.Deed, id care.ID, reason string) error {
-	o, err := care.ReadOrNone[observation.Observation](d, observation.Ref(id))
+	o, err := care.ReadOrNone(d, observation.ObservationKind, id)
 	if err != nil || !o.Counts() {
 		return err
 	}
 	o.Status, o.Fault = observation.EnteredInError, &observation.Fault{Reason: reason, By: d.Actor.ID, At: d.Now()}
-	_, err = care.Write(d, protocol.Draft{Ref: observation.Ref(id)}, &o)
+	_, err = care.Write(d, observation.ObservationKind, protocol.Draft{Ref: observation.ObservationKind.Ref(id)}, &o)
 	return err
 }
 
 // MarkFasting says that a day's glucose of this value, whose meal was unknown, was taken fasting. found is false if
 // there is none.
 func MarkFasting(d *care.Deed, person care.ID, start time.Time, glucose protocol.Decimal) (found bool, _ error) {
-	all, err := care.All[observation.Observation](d, protocol.Query{
-		Kind: observation.KindObservation, Index: "person", Match: []string{string(person)}, From: start, To: start.AddDate(0, 0, 1),
-	})
+	all, err := care.All(d, observation.ObservationKind, observation.ObservationsByPerson.For(person).Since(start).Before(start.AddDate(0, 0, 1)))
 	if err != nil {
 		return false, err
 	}

@@ -26,7 +26,7 @@ type past struct {
 // scan reads the first n observations of a query.
 func scan(r protocol.Reader, q protocol.Query, n int) (out []past, _ error) {
 	q.Kind = observation.KindObservation
-	found, _, err := care.First[struct{}](r, q, n) // the caller asks for the newest n
+	found, _, err := care.First(r, care.As[struct{}](observation.KindObservation), q, n) // the caller asks for the newest n
 	for _, f := range found {
 		o, err := current(&f.Record)
 		if err != nil {

@@ -63,7 +63,7 @@ type heldInput struct {
 const heldOnPage = 30
 
 func heldAt(r protocol.Reader, site protocol.Site) ([]care.Found[Held], error) {
-	return care.All[Held](r, protocol.Query{Kind: KindHeld, Index: "state", Match: []string{string(site), string(Waiting)}, Latest: true})
+	return care.All(r, HeldKind, HeldRecordsByState.Where(string(site), string(Waiting)).NewestFirst())
 }
 
 func heldRow(id care.ID, h *Held) HeldRow {
@@ -141,7 +141,7 @@ type assignInput struct {
 func assignPage() care.View {
 	return care.Show(care.View{Name: "exam.assigning", Roles: assigners, Purpose: care.ForCare, Personal: true},
 		func(l *care.Look, in assignInput) (AssignPage, error) {
-			h, _, err := care.Read[Held](l, HeldRef(in.Reading))
+			h, _, err := care.Read(l, HeldKind, in.Reading)
 			if err != nil {
 				return AssignPage{}, noReading(err)
 			}

@@ -36,7 +36,7 @@ func homeForm(l *care.Look, in whatInput) (homePage, error) {
 	if homeTitles[in.What] == "" {
 		return out, protocol.Refuse("no-such-measure", "没有这个测量项目").Offer("/exam/mine")
 	}
-	p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(out.Person))
+	p, err := care.ReadOrNone(l, care.ResidentKind, out.Person)
 	if err != nil {
 		return out, err
 	}
@@ -99,7 +99,7 @@ func latestAtHome(l *care.Look, person care.ID) (out []Latest, err error) {
 }
 
 func homeResult(l *care.Look, in observationInput) (homePage, error) {
-	o, _, err := findRef(l, homeRef(in.Observation))
+	o, _, err := findRef(l, homeKind.Ref(in.Observation))
 	if err != nil {
 		return homePage{}, err
 	}

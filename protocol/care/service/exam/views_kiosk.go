@@ -151,7 +151,7 @@ const Waits protocol.ActionName = "exam.waiting"
 func waits() care.View {
 	return care.Show(care.View{Name: Waits, Roles: []care.Role{care.Resident}, Purpose: care.ForCare, Personal: true},
 		func(l *care.Look, in sessionInput) (Wait, error) {
-			s, _, err := care.Read[Session](l, SessionRef(in.Session))
+			s, _, err := care.Read(l, SessionKind, in.Session)
 			if err != nil {
 				return Wait{}, gone(err)
 			}

@@ -81,7 +81,7 @@ func readingPage() care.View {
 
 // rings reports whether an alarm about a reading waits for somebody.
 func rings(l *care.Look, id care.ID) (bool, error) {
-	t, _, err := care.Read[care.Task](l, taskRef(alarmTask(id)))
+	t, _, err := care.Read(l, care.TaskKind, alarmTask(id))
 	if isNotFound(err) {
 		return false, nil
 	}
@@ -101,7 +101,7 @@ func (p *ReadingPage) fill(l *care.Look, o *observation.Observation, rec *protoc
 	if person != nil {
 		p.Name = person.Name
 	}
-	review, err := care.ReadOrNone[care.Task](l, taskRef(reviewTask(p.ID)))
+	review, err := care.ReadOrNone(l, care.TaskKind, reviewTask(p.ID))
 	if err != nil {
 		return err
 	}
@@ -146,7 +146,7 @@ func traces(l *care.Look, ref protocol.Ref) ([]Trace, error) {
 	var out []Trace
 	for i := range revs {
 		var o observation.Observation
-		if err := protocol.Decode(revs[i].Value, &o); err != nil {
+		if err := revs[i].Decode(&o); err != nil {
 			return nil, err
 		}
 		out = append(out, Trace{revs[i].HLC.Time(), revs[i].Site, o.Status, care.SiteLabel(l, revs[i].Site)})

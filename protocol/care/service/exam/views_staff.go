@@ -83,7 +83,7 @@ func (r *Readings) addRecent(l *care.Look, in list.Recent) (err error) {
 	recent := list.List[Row]{Title: "最近的读数", Path: "/exam", Empty: r.None().Title, Columns: readingColumns}
 	recent.Person = func(row *Row) care.ID { return row.Person }
 	if l.Site() == protocol.County {
-		for place, err := range care.Each[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"}) {
+		for place, err := range care.Each(l, care.OrganisationKind, care.AllOrganisations) {
 			if err != nil {
 				return err
 			}
@@ -93,7 +93,7 @@ func (r *Readings) addRecent(l *care.Look, in list.Recent) (err error) {
 		}
 		recent.Filters = []screen.Field{r.Filter()}
 	}
-	q, known := protocol.Query{Kind: observation.KindObservation, Index: "all", Latest: true}, map[care.ID]who{}
+	q, known := observation.AllObservations.NewestFirst(), map[care.ID]who{}
 	if r.Site != "" {
 		q.Index, q.Match = "site", []string{string(r.Site)}
 	}
@@ -137,7 +137,7 @@ var readingColumns = []list.Column[Row]{
 // pageOf reads one page of observations, as care.List does.
 func pageOf(r protocol.Reader, q protocol.Query, size int, after string) (page []past, next string, err error) {
 	q.Kind = observation.KindObservation
-	found, next, err := care.List[struct{}](r, q, size, after)
+	found, next, err := care.List(r, care.As[struct{}](observation.KindObservation), q, size, after)
 	page = make([]past, 0, len(found))
 	for i := range found {
 		o, err := current(&found[i].Record)

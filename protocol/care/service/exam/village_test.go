@@ -58,18 +58,17 @@ func village() care.Service {
 		},
 		Actions: []care.Action{
 			care.Do(about, func(d *care.Deed, v villager) error {
-				if _, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef(v.ID), Subject: v.ID}, &v.Person); err != nil || !v.Follow {
+				if _, err := care.Write(d, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(v.ID), Subject: v.ID}, &v.Person); err != nil || !v.Follow {
 					return err
 				}
 				ref := protocol.Ref{Kind: protocol.KindFollow, ID: care.ID(d.Site()) + "." + v.ID}
 				f := protocol.Follow{Site: d.Site(), Scope: protocol.PersonScope(v.ID)}
-				_, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &f)
+				_, err := care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &f)
 				return err
 			}),
 			care.Do(agree, func(d *care.Deed, w wish) error {
 				c := care.Consent{Person: w.Person, Purpose: care.ConsentHealth, Given: w.Given, At: d.Now()}
-				_, err := care.Write(d, protocol.Draft{Ref: care.ConsentRef(w.Person, care.ConsentHealth), Subject: w.Person}, &c)
-				return err
+				return care.Put(d, care.ConsentKind, care.ConsentRef(w.Person, care.ConsentHealth).ID, &c)
 			}),
 		},
 	}
@@ -153,7 +152,7 @@ func (s *scene) took(who care.ID, readings ...Reading) care.ID {
 		}
 	}
 	id := s.start(who, what)
-	if got := s.measure(readings...); got != observation.Ref(id) {
+	if got := s.measure(readings...); got != observation.ObservationKind.Ref(id) {
 		s.t.Fatalf("the reading became %v, want the session's", got)
 	}
 	s.Advance(time.Hour)
@@ -181,7 +180,7 @@ func there(s *caretest.Site, ref protocol.Ref) bool {
 
 func task(s *caretest.Site, id care.ID) (t care.Task) {
 	s.Look(func(r protocol.Reader) (err error) {
-		t, _, err = care.Read[care.Task](r, taskRef(id))
+		t, _, err = care.Read(r, care.TaskKind, id)
 		return err
 	})
 	return t

@@ -141,7 +141,7 @@ func fileTyped(d *care.Deed, id care.ID, e Entry, values []observation.Value) er
 
 // Void withdraws what File stored for a note, if anything.
 func (VisitVitals) Void(d *care.Deed, note care.ID, reason string) error {
-	o, err := care.ReadOrNone[observation.Observation](d, observation.Ref(note))
+	o, err := care.ReadOrNone(d, observation.ObservationKind, note)
 	if err != nil || o.Person == "" || !o.Counts() {
 		return err
 	}

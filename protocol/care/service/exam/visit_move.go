@@ -13,12 +13,12 @@ var visitPart = visitmove.Part{Kind: observation.KindObservation, Stage: visitmo
 
 // readingItems lists the note's own vital signs, and the other readings of the day.
 func readingItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ error) {
-	typed, err := care.ReadOrNone[observation.Observation](r, observation.Ref(v.Note))
+	typed, err := care.ReadOrNone(r, observation.ObservationKind, v.Note)
 	if err != nil {
 		return nil, err
 	}
 	if typed.Counts() {
-		out = append(out, visitmove.Item{Ref: observation.Ref(v.Note), Label: "生命体征", Text: figuresText(&typed)})
+		out = append(out, visitmove.Item{Ref: observation.ObservationKind.Ref(v.Note), Label: "生命体征", Text: figuresText(&typed)})
 	}
 	for rec, err := range care.Every(r, v.Day(observation.KindObservation)) {
 		if err != nil {

@@ -49,7 +49,7 @@ func observationStatedIn(o *observation.Observation, text string) (v VisitVitals
 // dropping a value could end an alarm, and keeping it could pass an overdose. It asks about a changed weight that is a
 // likely slip, unless the doctor has confirmed the new text.
 func (VisitVitals) CheckCorrection(d *care.Deed, reading care.ID, before, after string, confirmed bool) error {
-	o, err := care.ReadOrNone[observation.Observation](d, observation.Ref(reading))
+	o, err := care.ReadOrNone(d, observation.ObservationKind, reading)
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (VisitVitals) CheckCorrection(d *care.Deed, reading care.ID, before, after 
 	if now.Weight == was.Weight || confirmed {
 		return nil
 	}
-	return bodyweight.Check(d, o.Person, bodyweight.Typed{Kg: now.Weight, At: o.ObservedAt, Corrects: observation.Ref(reading)})
+	return bodyweight.Check(d, o.Person, bodyweight.Typed{Kg: now.Weight, At: o.ObservedAt, Corrects: observation.ObservationKind.Ref(reading)})
 }
 
 // valuesIn fails only with a refusal.
@@ -79,7 +79,7 @@ func valuesIn(o *observation.Observation, findings string) ([]observation.Value,
 // Reconcile revises and reassesses what File stored, if the note's physical examination states other values. Wording
 // that it cannot read leaves the reading as it is, and goes to the doctor.
 func (VisitVitals) Reconcile(d *care.Deed, reading care.ID, findings string) error {
-	rec, err := d.Get(observation.Ref(reading))
+	rec, err := d.Get(observation.ObservationKind.Ref(reading))
 	if isNotFound(err) {
 		return nil
 	}
@@ -144,7 +144,7 @@ func alarmsByPregnancy(r protocol.Reader, o observation.Observation) (bool, erro
 // Refile moves what File stored to the right person, under the ID as. It refuses without their health consent, since
 // dropping the reading would end its alarm.
 func (VisitVitals) Refile(d *care.Deed, reading, as, person care.ID, reason string) error {
-	o, err := care.ReadOrNone[observation.Observation](d, observation.Ref(reading))
+	o, err := care.ReadOrNone(d, observation.ObservationKind, reading)
 	if err != nil {
 		return err
 	}

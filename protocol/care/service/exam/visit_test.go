@@ -17,7 +17,7 @@ func TestMeasuredTodayListsTheFirstReadingOfTheLatestPeople(t *testing.T) {
 		s.Advance(time.Second)
 		readings++
 		o := observation.Observation{Person: person, Site: "v01", ObservedAt: s.Now(), Received: s.Now(), Status: status}
-		s.station.Seed(observation.Ref(care.ID(fmt.Sprint("reading", readings))), person, &o)
+		s.station.Seed(observation.ObservationKind.Ref(care.ID(fmt.Sprint("reading", readings))), person, &o)
 		return o.ObservedAt
 	}
 	measure("too-early", observation.Final)

@@ -11,8 +11,8 @@ const loincBodyWeight = "29463-7"
 
 // weightFact is chart.FactReader: the latest trustworthy weight.
 func weightFact(r protocol.Reader, person care.ID, f *chart.PatientFacts) error {
-	q := protocol.Query{Kind: observation.KindObservation, Index: "code", Match: []string{string(person), loincBodyWeight}, Latest: true}
-	for found, err := range care.Each[observation.Observation](r, q) {
+	q := observation.ObservationsByCode.Where(string(person), loincBodyWeight).NewestFirst()
+	for found, err := range care.Each(r, observation.ObservationKind, q) {
 		if err != nil {
 			return err
 		}

@@ -35,8 +35,8 @@ var (
 )
 
 func commentOn(r protocol.Reader, survey care.ID) (comment, error) {
-	q := protocol.Query{Kind: kindComment, Index: "survey", Match: []string{string(survey)}, Latest: true}
-	found, _, err := care.One[comment](r, q)
+	q := commentsBySurvey.For(survey).NewestFirst()
+	found, _, err := care.One(r, commentKind, q)
 	return found.Value, err
 }
 
@@ -65,13 +65,13 @@ func addComment() care.Action {
 			return protocol.Refuse("done-already", "已经留过言了，还有话请到“投诉和建议”里说").Offer("/safety/mine")
 		}
 		id := d.NewID()
-		_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: kindComment, ID: id}, Subject: s.Person}, &c)
+		_, err = care.Write(d, commentKind, protocol.Draft{Ref: commentKind.Ref(id), Subject: s.Person}, &c)
 		flag := screening.RedFlag(c.Words)
 		if err != nil || flag == "" {
 			return err
 		}
 		return care.Task{
-			Reason: care.AlarmReason, Person: s.Person, About: care.ResidentRef(s.Person), Path: care.AlarmPath(s.Person),
+			Reason: care.AlarmReason, Person: s.Person, About: care.ResidentKind.Ref(s.Person), Path: care.AlarmPath(s.Person),
 			Words: "有居民写的话像是急症，请马上联系本人",
 		}.RaiseAlarm(d, "feedback-red-flag-"+id, flag, "") // the doctor who is rated does not read the comment
 	})
@@ -86,13 +86,13 @@ func comments() care.View {
 			care.Found[comment]
 			survey Survey
 		}
-		q := protocol.Query{Kind: kindComment, Index: "all", Latest: true}
+		q := allComments.NewestFirst()
 		ratings := map[string]list.Word{good: "满意", fair: "还行", poor: "不满意"}
 		return list.List[row]{
 			Title: "评价留言", Empty: "暂无评价留言", Path: "/feedback/comments", History: true,
 			Rows: list.From(l, q, func(c care.Found[comment]) (row, bool) { return row{Found: c}, true }),
 			Fill: func(c *row) (err error) {
-				c.survey, err = care.ReadOrNone[Survey](l, surveyRef(c.Value.Survey))
+				c.survey, err = care.ReadOrNone(l, SurveyKind, c.Value.Survey)
 				return err
 			},
 			Person: func(c *row) care.ID { return c.Head().Subject },

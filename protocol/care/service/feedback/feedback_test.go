@@ -96,7 +96,7 @@ func TestCommentOffline(t *testing.T) {
 		t.Error("no emergency advice")
 	}
 	v01.Look(func(r protocol.Reader) error {
-		n, err := care.Tally(r, protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(care.Doctor), "true", "open"}})
+		n, err := care.Tally(r, care.TasksByNow.Where(string(care.Doctor), "true", "open"))
 		if n != 1 {
 			t.Errorf("%d urgent tasks", n)
 		}

@@ -29,12 +29,10 @@ type Survey struct {
 
 var (
 	SurveyKind = care.Declare[Survey](KindSurvey, protocol.ClassPersonal, protocol.RetainOperational,
-		care.Kind{Decider: care.Supervisor})
+		care.Kind{Subject: "person", Decider: care.Supervisor})
 	SurveysByPerson = SurveyKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	AllSurveys      = SurveyKind.Index(protocol.Index{Name: "all", Time: "at"})
 )
-
-func surveyRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindSurvey, ID: id} }
 
 // Answers are the same three for every question: the best first.
 const (
@@ -67,7 +65,7 @@ func (s *Survey) next() *question {
 }
 
 func find(r protocol.Reader, id care.ID) (Survey, error) {
-	s, _, err := care.Read[Survey](r, surveyRef(id))
+	s, _, err := care.Read(r, SurveyKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("not-found", "没有找到这次看病").Offer("/feedback")
 	}
@@ -87,11 +85,10 @@ func open() care.Action {
 	return care.Do(care.Action{
 		Name: "feedback.open", Title: "请居民评价一次就诊", Roles: []care.Role{care.System}, Purpose: care.ForOperations, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in Visit) error {
-		if there, err := care.Exists(d, surveyRef(in.Note)); there || err != nil {
+		if there, err := care.Exists(d, SurveyKind.Ref(in.Note)); there || err != nil {
 			return err
 		}
-		_, err := care.Write(d, protocol.Draft{Ref: surveyRef(in.Note), Subject: in.Person}, &Survey{Person: in.Person, Site: in.Site, Doctor: in.Doctor, At: in.At})
-		return err
+		return care.Put(d, SurveyKind, in.Note, &Survey{Person: in.Person, Site: in.Site, Doctor: in.Doctor, At: in.At})
 	})
 }
 
@@ -117,7 +114,7 @@ func answer() care.Action {
 		for i := range questions {
 			if questions[i].name == in.Question && (in.Answer == good || in.Answer == fair || in.Answer == poor) {
 				*questions[i].of(&s), s.Done = in.Answer, d.Now()
-				_, err := care.Write(d, protocol.Draft{Ref: surveyRef(in.Survey)}, &s)
+				_, err := care.Write(d, SurveyKind, protocol.Draft{Ref: SurveyKind.Ref(in.Survey)}, &s)
 				return err
 			}
 		}
@@ -132,11 +129,11 @@ func asks() care.Reaction {
 		if c.Site != r.Site() || len(c.Writes) == 0 {
 			return nil, nil
 		}
-		note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(c.About().ID)) // an online case shares its note's ID
+		note, err := care.ReadOrNone(r, chart.VisitNoteKind, c.About().ID) // an online case shares its note's ID
 		if err != nil {
 			return nil, err
 		}
-		if withdrawn := care.Retracts(&c, chart.VisitRef(c.About().ID)); withdrawn || note.Person == "" {
+		if withdrawn := care.Retracts(&c, chart.VisitNoteKind.Ref(c.About().ID)); withdrawn || note.Person == "" {
 			return nil, nil
 		}
 		raw, err := protocol.Encode(&Visit{Note: c.About().ID, Person: note.Person, Site: note.Site, Doctor: note.By, At: note.At})
@@ -159,7 +156,7 @@ func asksAboutExpert() care.Reaction {
 			if ref.Kind != care.KindNotice || !advised {
 				continue
 			}
-			online, err := care.ReadOrNone[consultation.Case](r, consultation.Ref(care.ID(id)))
+			online, err := care.ReadOrNone(r, consultation.CaseKind, care.ID(id))
 			if err != nil {
 				return nil, err
 			}

@@ -23,13 +23,13 @@ func mine() care.View {
 	return care.Show(care.View{Name: "feedback.mine", Roles: []care.Role{care.Resident}, Purpose: care.ForOperations, Personal: true}, func(l *care.Look, in pageInput) (screen.Pick, error) {
 		out := screen.Pick{Label: "哪一次看病？", Path: "/feedback", Page: in.Page, None: screen.Empty{Icon: "star", Title: "没有要评价的看病", Text: "看完病以后，可以在这里说说满意不满意"}}
 		me := care.Self(l.Actor)
-		found, err := care.All[Survey](l, protocol.Query{Kind: KindSurvey, Index: "person", Match: []string{string(me)}, From: l.Now().Add(-askedFor), Latest: true})
+		found, err := care.All(l, SurveyKind, SurveysByPerson.For(me).Since(l.Now().Add(-askedFor)).NewestFirst())
 		for i := 0; i < len(found) && err == nil; i++ {
 			if found[i].Value.next() == nil {
 				continue
 			}
 			var doctor care.StaffMember
-			doctor, err = care.ReadOrNone[care.StaffMember](l, care.StaffRef(found[i].Value.Doctor))
+			doctor, err = care.ReadOrNone(l, care.StaffKind, found[i].Value.Doctor)
 			out.All = append(out.All, screen.Tile{Label: screen.Stamp(found[i].Value.At), Note: doctor.Name, Icon: "stethoscope", Href: "/feedback/visit/" + string(found[i].Ref.ID)})
 		}
 		l.Saw(me, len(found))
@@ -127,7 +127,7 @@ func figures() care.View {
 
 func tallies(r protocol.Reader, from, to time.Time, group func(*Survey) string) (map[string]*tally, error) {
 	by := map[string]*tally{}
-	for f, err := range care.Each[Survey](r, protocol.Query{Kind: KindSurvey, Index: "all", From: from, To: to}) {
+	for f, err := range care.Each(r, SurveyKind, AllSurveys.Since(from).Before(to)) {
 		if err != nil {
 			return nil, err
 		}

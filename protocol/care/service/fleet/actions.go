@@ -48,8 +48,7 @@ func report() care.Action {
 	return care.Do(care.Action{
 		Name: Report, Title: "本站程序版本", Roles: []care.Role{care.System}, Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.AtStation,
 	}, func(d *care.Deed, in Said) error {
-		_, err := care.Write(d, protocol.Draft{Ref: SoftwareRef(d.Site())}, &Software{Site: d.Site(), Version: in.Version, Since: in.Since,
+		return care.Put(d, SoftwareKind, SoftwareRef(d.Site()).ID, &Software{Site: d.Site(), Version: in.Version, Since: in.Since,
 			Wanted: in.Wanted, Step: in.Step, Percent: in.Percent, Reason: in.Reason, At: d.Now()})
-		return err
 	})
 }

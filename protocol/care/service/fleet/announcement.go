@@ -58,12 +58,12 @@ func announcementTaskID(announcement, staff care.ID) care.ID {
 
 // announce gives each administrator but the author a task of their own, so that one cannot silence it for the others.
 func announce(d *care.Deed, a Announcement) error {
-	ref := protocol.Ref{Kind: KindAnnouncement, ID: d.NewID()}
+	ref := AnnouncementKind.Ref(d.NewID())
 	a.At = d.Now()
-	if _, err := care.Write(d, protocol.Draft{Ref: ref}, &a); err != nil {
+	if err := care.Put(d, AnnouncementKind, ref.ID, &a); err != nil {
 		return err
 	}
-	staff, err := care.All[care.StaffMember](d, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	staff, err := care.All(d, care.StaffKind, care.AllStaff)
 	if err != nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func administratorAppointed() care.Reaction {
 					continue
 				}
 				var s care.StaffMember
-				if err := protocol.Decode(w.Value, &s); err != nil {
+				if err := w.Decode(&s); err != nil {
 					return nil, err
 				}
 				if !slices.ContainsFunc(s.Roles, func(r care.Role) bool { return slices.Contains(care.Apart, r) }) {
@@ -143,7 +143,7 @@ func acknowledge(role care.Role) care.Action {
 
 // acknowledgePackage closes the actor's own task about a package. The other administrators keep theirs.
 func acknowledgePackage(d *care.Deed, version string) error {
-	all, err := care.All[Announcement](d, protocol.Query{Kind: KindAnnouncement, Index: "all"})
+	all, err := care.All(d, AnnouncementKind, AllAnnouncements)
 	if err != nil {
 		return err
 	}
@@ -169,7 +169,7 @@ func takenByColleague(t *care.Task) bool {
 
 func returnAnnouncement() care.Action {
 	return care.Do(systemStep("fleet.return-announcement", "把通告退回本人"), func(d *care.Deed, in takenTask) error {
-		t, rec, err := care.Read[care.Task](d, protocol.Ref{Kind: care.KindTask, ID: in.Task})
+		t, rec, err := care.Read(d, care.TaskKind, in.Task)
 		if err != nil {
 			return err
 		}
@@ -178,7 +178,7 @@ func returnAnnouncement() care.Action {
 		}
 		t.TakenBy, t.Taken = "", time.Time{}
 		t.Handovers++
-		_, err = care.Write(d, protocol.Draft{Ref: rec.Ref}, &t)
+		_, err = care.Write(d, care.TaskKind, protocol.Draft{Ref: rec.Ref}, &t)
 		return err
 	})
 }
@@ -195,7 +195,7 @@ func announcementTaken() care.Reaction {
 					continue
 				}
 				var t care.Task
-				if err := protocol.Decode(w.Value, &t); err != nil {
+				if err := w.Decode(&t); err != nil {
 					return nil, err
 				}
 				if !takenByColleague(&t) {
@@ -218,7 +218,7 @@ func announcements() care.View {
 		Reads:   4, // the viewer's own tasks, which are labelled above an administrator's clearance
 	}
 	return care.Show(view, func(l *care.Look, in list.Query) (screen.Table, error) {
-		q := protocol.Query{Kind: KindAnnouncement, Index: "all", Latest: true}
+		q := AllAnnouncements.NewestFirst()
 		row := func(f care.Found[Announcement]) (list.Values, error) { return announcementRow(l, f.Ref.ID, &f.Value) }
 		return list.List[list.Values]{
 			Title:   "管理员通告",
@@ -229,7 +229,7 @@ func announcements() care.View {
 			Columns: list.Headed([]screen.Column{
 				{Label: "时间"}, {Label: "事项"}, {Label: "操作人"}, {Label: "处理", Hidden: true},
 			}),
-			Rows: list.Mapped(care.Each[Announcement](l, q), row),
+			Rows: list.Mapped(care.Each(l, AnnouncementKind, q), row),
 		}.Show(l, in)
 	})
 }
@@ -239,7 +239,7 @@ func announcementRow(l *care.Look, id care.ID, a *Announcement) (list.Values, er
 	if a.By != "" {
 		cells[2].Text = care.StaffLabel(l, a.By)
 	}
-	task, err := care.ReadOrNone[care.Task](l, protocol.Ref{Kind: care.KindTask, ID: announcementTaskID(id, l.Actor.ID)})
+	task, err := care.ReadOrNone(l, care.TaskKind, announcementTaskID(id, l.Actor.ID))
 	if task.State == "open" && task.For == l.Actor.Role {
 		fields := []screen.Hidden{{Name: "announcement", Value: string(id)}, {Name: "next", Value: announcementsPath}}
 		cells[3].Buttons = []screen.Button{{Label: "已知悉", Action: "/do/" + string(acknowledgeAction(l.Actor.Role)), Fields: fields}}

@@ -40,7 +40,7 @@ func errNotPending() error {
 }
 
 func approvePackage(d *care.Deed, version release.Version) error {
-	v, rec, err := care.Read[Release](d, releaseRef(version))
+	v, rec, err := care.Read(d, ReleaseKind, releaseRef(version).ID)
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func approvePackage(d *care.Deed, version release.Version) error {
 		return err
 	}
 	v.Approver = d.Actor.ID
-	if _, err := care.Write(d, protocol.Draft{Ref: rec.Ref, Scopes: published}, &v); err != nil {
+	if _, err := care.Write(d, ReleaseKind, protocol.Draft{Ref: rec.Ref, Scopes: published}, &v); err != nil {
 		return err
 	}
 	return acknowledgePackage(d, string(version))

@@ -32,7 +32,7 @@ func behindTaskID(site protocol.Site, record *stationlevel.Record) care.ID {
 }
 
 func behindResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
-	record, _, err := care.Read[stationlevel.Record](r, stationlevel.Ref(t.Site))
+	record, _, err := care.Read(r, stationlevel.RecordKind, stationlevel.Ref(t.Site).ID)
 	if err != nil {
 		return "", err
 	}
@@ -70,13 +70,13 @@ func noteLevel() care.Action {
 		if err != nil {
 			return err
 		}
-		record, err := care.ReadOrNone[stationlevel.Record](d, ref)
+		record, err := care.ReadOrNone(d, stationlevel.RecordKind, ref.ID)
 		if err != nil {
 			return err
 		}
 		if !stored || in.supersedes(&record, d.Now()) {
 			record.Level, record.Reported = in.Level, in.Reported
-			if _, err := care.Write(d, protocol.Draft{Ref: ref}, &record); err != nil {
+			if err := care.Put(d, stationlevel.RecordKind, ref.ID, &record); err != nil {
 				return err
 			}
 		}
@@ -126,11 +126,11 @@ func levelDue(r protocol.Reader, m *Machine) (*levelNote, error) {
 		return nil, nil
 	}
 	site := protocol.Site(m.Name)
-	record, err := care.ReadOrNone[stationlevel.Record](r, stationlevel.Ref(site))
+	record, err := care.ReadOrNone(r, stationlevel.RecordKind, stationlevel.Ref(site).ID)
 	if err != nil {
 		return nil, err
 	}
-	software, err := care.ReadOrNone[Software](r, SoftwareRef(site))
+	software, err := care.ReadOrNone(r, SoftwareKind, SoftwareRef(site).ID)
 	if err != nil {
 		return nil, err
 	}
@@ -143,7 +143,7 @@ func levelDue(r protocol.Reader, m *Machine) (*levelNote, error) {
 		}
 		return note, nil
 	}
-	told, err := care.Exists(r, protocol.Ref{Kind: care.KindTask, ID: behindTaskID(site, &record)})
+	told, err := care.Exists(r, care.TaskKind.Ref(behindTaskID(site, &record)))
 	if err != nil {
 		return nil, err
 	}
@@ -155,7 +155,7 @@ func levelDue(r protocol.Reader, m *Machine) (*levelNote, error) {
 
 // RecordedBelow reports whether the county has recorded a station's program as older than a ledger level.
 func RecordedBelow(r protocol.Reader, site protocol.Site, level int) (bool, error) {
-	record, _, err := care.Read[stationlevel.Record](r, stationlevel.Ref(site))
+	record, _, err := care.Read(r, stationlevel.RecordKind, stationlevel.Ref(site).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}

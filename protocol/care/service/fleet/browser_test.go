@@ -43,7 +43,7 @@ func TestApprovingAnUpdateInABrowser(t *testing.T) {
 
 		var canary map[string]any
 		county.Look(func(r protocol.Reader) error {
-			all, err := care.All[fleet.Rollout](r, protocol.Query{Kind: fleet.KindRollout, Index: "all"})
+			all, err := care.All(r, fleet.RolloutKind, fleet.AllRollouts)
 			if err == nil {
 				canary = map[string]any{"rollout": all[0].Ref.ID, "open": 1, "canary": "v01"}
 			}

@@ -65,7 +65,7 @@ func stationFailed() care.Reaction {
 					continue
 				}
 				var s Software
-				if err := protocol.Decode(w.Value, &s); err != nil {
+				if err := w.Decode(&s); err != nil {
 					return nil, err
 				}
 				return answerFailure(r, &s)

@@ -216,11 +216,11 @@ func bit(set bool) int {
 // Stations lists the stations that are not retired. configured are those that a node admits without an enrolment, and
 // since is when it began to keep track.
 func Stations(r protocol.Reader, configured []protocol.Site, since time.Time) ([]Machine, error) {
-	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return nil, err
 	}
-	admissions, err := care.All[care.Admission](r, protocol.Query{Kind: care.KindAdmission, Index: "all"})
+	admissions, err := care.All(r, care.AdmissionKind, care.AllAdmissions)
 	if err != nil {
 		return nil, err
 	}

@@ -49,7 +49,7 @@ const (
 )
 
 func readAlerting(r protocol.Reader) (Alerting, error) {
-	a, err := care.ReadOrNone[Alerting](r, alertingRef)
+	a, err := care.ReadOrNone(r, AlertingKind, alertingRef.ID)
 	if a.Minutes == 0 {
 		a.Minutes = defaultMinutes
 	}
@@ -97,8 +97,7 @@ func setAlerting() care.Action {
 			return err
 		}
 		a.Minutes = in.Minutes
-		_, err = care.Write(d, protocol.Draft{Ref: alertingRef}, &a)
-		return err
+		return care.Put(d, AlertingKind, alertingRef.ID, &a)
 	})
 }
 
@@ -110,8 +109,8 @@ type alert struct {
 }
 
 func openAlerts(r protocol.Reader) (map[alert]care.Found[care.Task], error) {
-	q := protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Operator), "open"}}
-	tasks, err := care.All[care.Task](r, q)
+	q := care.TasksByFor.Where(string(care.Operator), "open")
+	tasks, err := care.All(r, care.TaskKind, q)
 	out := map[alert]care.Found[care.Task]{}
 	for _, t := range tasks {
 		if code, ours := strings.CutPrefix(t.Value.Reason, reasonPrefix); ours {
@@ -165,7 +164,7 @@ func notifyDuty() care.Action {
 			return err
 		}
 		*a.paged(in.Nodes) = d.Now()
-		if _, err := care.Write(d, protocol.Draft{Ref: alertingRef}, &a); err != nil {
+		if err := care.Put(d, AlertingKind, alertingRef.ID, &a); err != nil {
 			return err
 		}
 		n := care.Notice{Text: "有村卫生站故障或失联，请登录县平台查看运行状况。"}

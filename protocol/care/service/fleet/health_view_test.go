@@ -63,7 +63,7 @@ func TestAnOfflineStationsRowHasItsPhoneNumber(t *testing.T) {
 		return Stations(r, []protocol.Site{"v01"}, r.Now().Add(-time.Hour))
 	}
 	c := caretest.New(t, identity.Service(), catalogue.Service(), stations.Service(), OnNode(offline, NoAlarmGaps)).County()
-	c.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "示例村卫生站", Site: "v01", Phone: phone})
+	c.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "示例村卫生站", Site: "v01", Phone: phone})
 	if rows := caretest.Show[HealthPage](c, operator, "fleet.health", nil).Rows; len(rows) != 1 || rows[0].Phone != phone {
 		t.Errorf("the rows are %+v", rows)
 	}

@@ -138,14 +138,12 @@ func (s *Software) upToDate(wanted release.Version) bool {
 
 // SoftwareRef names what a station runs.
 func SoftwareRef(site protocol.Site) protocol.Ref {
-	return protocol.Ref{Kind: KindSoftware, ID: care.ID(site)}
+	return SoftwareKind.Ref(care.ID(site))
 }
 
 func releaseRef(v release.Version) protocol.Ref {
-	return protocol.Ref{Kind: KindRelease, ID: care.ID(v)}
+	return ReleaseKind.Ref(care.ID(v))
 }
-
-func rolloutRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindRollout, ID: id} }
 
 // An update is approved as a whole, so none of these merges by field.
 func kinds() []care.Kind {
@@ -187,7 +185,7 @@ const mostRollouts = 50
 // newest lists the rollouts that count, the newest first.
 func newest(r protocol.Reader) ([]care.Found[Rollout], error) {
 	// Later rollouts supersede the older ones.
-	found, _, err := care.First[Rollout](r, protocol.Query{Kind: KindRollout, Index: "all", Latest: true}, mostRollouts)
+	found, _, err := care.First(r, RolloutKind, AllRollouts.NewestFirst(), mostRollouts)
 	return found, err
 }
 
@@ -214,7 +212,7 @@ func OrderFor(r protocol.Reader, site protocol.Site) (Order, bool, error) {
 	}
 	o := Order{Rollout: found.Ref.ID, Paused: found.Value.State == Paused || len(found.Heads) > 1}
 	var rec protocol.Record
-	o.Release, rec, err = care.Read[Release](r, releaseRef(found.Value.Version))
+	o.Release, rec, err = care.Read(r, ReleaseKind, releaseRef(found.Value.Version).ID)
 	o.Approved = err == nil && o.Release.Approver != "" && fromCounty(&rec)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return Order{}, false, nil // on its way
@@ -241,14 +239,14 @@ func place(id care.ID, site protocol.Site) int {
 
 // Offered reports whether a blob is a release's package: any station may read it.
 func Offered(r protocol.Reader, ref string) (bool, error) {
-	return care.Any(r, protocol.Query{Kind: KindRelease, Index: "ref", Match: []string{ref}})
+	return care.Any(r, ReleasesByRef.Where(ref))
 }
 
 // Packages lists the refs of the packages of the newest releases: what every node of the
 // county should have.
 func Packages(r protocol.Reader) ([]string, error) {
 	// Older releases are no longer installed.
-	found, _, err := care.First[Release](r, protocol.Query{Kind: KindRelease, Index: "all", Latest: true}, 4)
+	found, _, err := care.First(r, ReleaseKind, AllReleases.NewestFirst(), 4)
 	var out []string
 	for _, f := range found {
 		out = append(out, f.Value.Blob.Ref)

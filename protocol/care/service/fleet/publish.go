@@ -43,7 +43,7 @@ func publish() care.Action {
 		if d.Actor.Role != care.System {
 			v.By = d.Actor.ID
 		}
-		if _, err := care.Write(d, protocol.Draft{Ref: releaseRef(v.Version), Scopes: published}, &v); err != nil {
+		if _, err := care.Write(d, ReleaseKind, protocol.Draft{Ref: releaseRef(v.Version), Scopes: published}, &v); err != nil {
 			return err
 		}
 		return announce(d, Announcement{Event: newPackage, Subject: string(v.Version), By: v.By})
@@ -140,7 +140,7 @@ func programs(releases []Release) ([]Program, error) {
 
 // activeReports lists what the stations run, but for those that are closed.
 func activeReports(r protocol.Reader) ([]Software, error) {
-	found, err := care.All[Software](r, protocol.Query{Kind: KindSoftware, Index: "all"})
+	found, err := care.All(r, SoftwareKind, AllSoftwares)
 	if err != nil {
 		return nil, err
 	}
@@ -159,7 +159,7 @@ func activeReports(r protocol.Reader) ([]Software, error) {
 
 // allReleases lists the packages, the highest version first.
 func allReleases(r protocol.Reader) ([]Release, error) {
-	found, err := care.All[Release](r, protocol.Query{Kind: KindRelease, Index: "all"})
+	found, err := care.All(r, ReleaseKind, AllReleases)
 	if err != nil {
 		return nil, err
 	}

@@ -64,7 +64,7 @@ func retry(d *care.Deed, id care.ID) error {
 // withRetry adds a rollout without stations, which supersedes the others.
 func (u update) withRetry(version release.Version) update {
 	var f care.Found[Rollout]
-	f.Ref = rolloutRef(u.id() + "-" + care.ID(strconv.Itoa(len(u))))
+	f.Ref = RolloutKind.Ref(u.id() + "-" + care.ID(strconv.Itoa(len(u))))
 	f.Value = Rollout{
 		Version: version,
 		Waves:   []Wave{{}},

@@ -67,7 +67,7 @@ func (u update) save(d *care.Deed) error {
 	for i := range u {
 		v := &u[i].Value
 		v.State, v.By, v.At = u.main().State, d.Actor.ID, d.Now()
-		if _, err := care.Write(d, protocol.Draft{Ref: u[i].Ref, Scopes: published}, v); err != nil {
+		if _, err := care.Write(d, RolloutKind, protocol.Draft{Ref: u[i].Ref, Scopes: published}, v); err != nil {
 			return err
 		}
 	}
@@ -97,7 +97,7 @@ func startUpdate(d *care.Deed, packages []Release) error {
 	}
 	u, id := make(update, len(packages)), d.NewID()
 	for i := range packages {
-		u[i].Ref = rolloutRef(id)
+		u[i].Ref = RolloutKind.Ref(id)
 		u[i].Value = Rollout{
 			Version: packages[i].Version,
 			Waves:   []Wave{{}},

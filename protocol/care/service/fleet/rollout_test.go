@@ -42,7 +42,7 @@ func newTrial(t *testing.T, stations int) *trial {
 		contacts: map[protocol.Site]time.Time{},
 	}
 	registerKey(t, w)
-	f.county.Seed(care.StaffRef(operator.ID), "", &care.StaffMember{Name: "o01", Roles: []care.Role{care.Operator}})
+	f.county.Seed(care.StaffKind.Ref(operator.ID), "", &care.StaffMember{Name: "o01", Roles: []care.Role{care.Operator}})
 	for i := range stations {
 		site := protocol.Site(fmt.Sprintf("v%02d", i+1))
 		f.sites, f.stations[site] = append(f.sites, site), w.Station(site)
@@ -301,7 +301,7 @@ func TestANewApprovalEndsTheEarlierRolloutEvenIfTheClockWentBack(t *testing.T) {
 	future := f.world.Now().AddDate(1, 0, 0)
 	f.county.Do(operator, Publish, published15(t, f.world.Now(), "1.4.1"))
 	earlier := Rollout{Version: "1.4.1", Waves: []Wave{{Share: 100}}, Open: 1, State: Running, Begun: future}
-	f.county.Seed(rolloutRef("r1"), "", &earlier)
+	f.county.Seed(RolloutKind.Ref("r1"), "", &earlier)
 	f.approve("1.5.0")
 	f.county.Look(func(r protocol.Reader) error {
 		all, err := newest(r)
@@ -321,7 +321,7 @@ func TestARolloutThatNoApprovalStartedDoesNotAdvance(t *testing.T) {
 	if err := protocol.Decode([]byte(stored), &v); err != nil {
 		t.Fatal(err)
 	}
-	f.county.Seed(rolloutRef("r1"), "", &v)
+	f.county.Seed(RolloutKind.Ref("r1"), "", &v)
 	f.pass("v01")
 	f.survey(30, time.Minute)
 	f.county.Refused("wrong-state", machine, "fleet.advance", advancement{Rollout: "r1", Open: 1})

@@ -36,7 +36,7 @@ type NewSigner struct {
 
 // ReadSigner gives the county's update signer, or none. A revision that a station wrote does not count.
 func ReadSigner(r protocol.Reader) ([]seal.Certificate, error) {
-	s, rec, err := care.Read[Signer](r, signerRef)
+	s, rec, err := care.Read(r, SignerKind, signerRef.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil, nil
 	}
@@ -73,7 +73,7 @@ func setSigner() care.Action {
 			return protocol.Refuse("other-signer", "本县已经登记了另一张升级签名证书。卫生站只认它们见到的第一张；确实要换，请加 --replace")
 		}
 		draft := protocol.Draft{Ref: signerRef, Scopes: published}
-		if _, err := care.Write(d, draft, &Signer{Certificate: string(cert.MarshalPEM()), At: d.Now()}); err != nil {
+		if _, err := care.Write(d, SignerKind, draft, &Signer{Certificate: string(cert.MarshalPEM()), At: d.Now()}); err != nil {
 			return err
 		}
 		if !replaces {

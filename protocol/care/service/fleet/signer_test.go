@@ -62,7 +62,7 @@ func TestEachAdministratorAcknowledgesAPackageAlone(t *testing.T) {
 	w := caretest.New(t, identity.Service(), Service())
 	c := w.County()
 	for id, role := range map[care.ID]care.Role{"o01": care.Operator, "o02": care.Operator, "e01": care.Security, "e02": care.Security, "d01": care.Doctor} {
-		c.Seed(care.StaffRef(id), "", &care.StaffMember{Name: string(id), Roles: []care.Role{role}})
+		c.Seed(care.StaffKind.Ref(id), "", &care.StaffMember{Name: string(id), Roles: []care.Role{role}})
 	}
 	registerKey(t, w)
 	c.Do(operator, Publish, published15(t, w.Now(), "1.5.0"))
@@ -96,9 +96,9 @@ func TestANewAdministratorIsAnnounced(t *testing.T) {
 	w := caretest.New(t, identity.Service(), catalogue.Service(), Service())
 	c := w.County()
 	for id, role := range map[care.ID]care.Role{"o01": care.Operator, "e01": care.Security, "d01": care.Doctor, "d02": care.Doctor} {
-		c.Seed(care.StaffRef(id), "", &care.StaffMember{Name: string(id), Login: string(id), Roles: []care.Role{role}, Organisation: "h01"})
+		c.Seed(care.StaffKind.Ref(id), "", &care.StaffMember{Name: string(id), Login: string(id), Roles: []care.Role{role}, Organisation: "h01"})
 	}
-	c.Seed(care.OrganisationRef("h01"), "", &care.Organisation{Name: "示例县人民医院"})
+	c.Seed(care.OrganisationKind.Ref("h01"), "", &care.Organisation{Name: "示例县人民医院"})
 	c.Do(officer, "identity.assign-roles", identity.Rights{ID: "d02", Roles: []string{"pharmacist"}})
 	c.Do(officer, "identity.assign-roles", identity.Rights{ID: "d01", Roles: []string{"operator"}})
 	w.Settle()
@@ -122,7 +122,7 @@ func announcedCounty(t *testing.T) *caretest.World {
 	w := caretest.New(t, append(roster, today.Service(roster))...)
 	roles := map[care.ID]care.Role{"o01": care.Operator, "o02": care.Operator, "e01": care.Security, "a01": care.Auditor}
 	for id, role := range roles {
-		w.County().Seed(care.StaffRef(id), "", &care.StaffMember{Name: string(id), Roles: []care.Role{role}})
+		w.County().Seed(care.StaffKind.Ref(id), "", &care.StaffMember{Name: string(id), Roles: []care.Role{role}})
 	}
 	registerKey(t, w)
 	w.County().Do(operator, Publish, published15(t, w.Now(), "1.5.0"))

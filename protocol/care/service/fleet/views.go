@@ -44,11 +44,11 @@ func who(source Source) care.View {
 
 // stations lists all that the county knows of; those that never said anything too.
 func (p *WhoPage) stations(l *care.Look, source Source, q list.Query) error {
-	places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return err
 	}
-	said, err := care.All[Software](l, protocol.Query{Kind: KindSoftware, Index: "all"})
+	said, err := care.All(l, SoftwareKind, AllSoftwares)
 	if err != nil {
 		return err
 	}

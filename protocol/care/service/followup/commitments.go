@@ -11,7 +11,7 @@ var endReasons = map[care.EndingCause]string{care.EndedByMove: "moved", care.End
 var commitments = care.Commitments{
 	Kind: KindEnrolment, Label: "随访管理", OfPatient: care.Indexed(KindEnrolment, "person"),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		v, err := care.ReadOrNone[Enrolment](r, protocol.Ref{Kind: KindEnrolment, ID: id})
+		v, err := care.ReadOrNone(r, EnrolmentKind, id)
 		if v.Person == "" || v.Ended != "" || err != nil {
 			return nil, err
 		}
@@ -26,12 +26,12 @@ var commitments = care.Commitments{
 }
 
 func setEnded(d *care.Deed, id care.ID, day, reason string) error {
-	v, rec, err := care.Read[Enrolment](d, protocol.Ref{Kind: KindEnrolment, ID: id})
+	v, rec, err := care.Read(d, EnrolmentKind, id)
 	if err != nil || v.Ended == day {
 		return err
 	}
 	v.Ended, v.EndReason = day, reason
-	_, err = care.Write(d, protocol.Draft{Ref: rec.Ref}, &v)
+	_, err = care.Write(d, EnrolmentKind, protocol.Draft{Ref: rec.Ref}, &v)
 	return err
 }
 
@@ -42,7 +42,7 @@ var followMoves = care.Reaction{
 		if c.About().Kind != KindEnrolment {
 			return nil, nil
 		}
-		v, err := care.ReadOrNone[Enrolment](r, c.About())
+		v, err := care.ReadOrNone(r, EnrolmentKind, c.About().ID)
 		if v.EndReason != "moved" || err != nil {
 			return nil, err
 		}

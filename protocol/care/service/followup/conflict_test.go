@@ -78,11 +78,11 @@ func TestALaterEditKeepsANotesOtherSideAndItsLabel(t *testing.T) {
 			f.conflicts()
 			var note chart.Note
 			f.station.Look(func(r protocol.Reader) (err error) {
-				note, _, err = care.Read[chart.Note](r, chart.VisitRef(id))
+				note, _, err = care.Read(r, chart.VisitNoteKind, id)
 				return err
 			})
 			note.Illness = "五天"
-			f.station.Seed(chart.VisitRef(id), "Chen", &note)
+			f.station.Seed(chart.VisitNoteKind.Ref(id), "Chen", &note)
 		} else {
 			correct(f.station, desk)
 			correct(f.County(), portal)
@@ -118,7 +118,7 @@ func TestALaterEditKeepsANotesOtherSideAndItsLabel(t *testing.T) {
 func TestAnOldStationsReminderRevivesNoStoppedMedicine(t *testing.T) {
 	f := setUp(t)
 	ref := protocol.Ref{Kind: chart.KindMedicationStatement, ID: "entry"}
-	f.County().Seed(chart.MedicineRef("m1"), "", &chart.Medicine{Generic: "阿司匹林", Unit: "mg"})
+	f.County().Seed(chart.MedicineKind.Ref("m1"), "", &chart.Medicine{Generic: "阿司匹林", Unit: "mg"})
 	entry := chart.MedicationStatement{Person: f.enrol("Chen", 58), Dosage: chart.Dosage{Medicine: "m1", Dose: "100", Often: "qd", Route: "1"}}
 	write := func(s *caretest.Site, ended string, times ...string) {
 		f.Advance(time.Minute)
@@ -134,7 +134,7 @@ func TestAnOldStationsReminderRevivesNoStoppedMedicine(t *testing.T) {
 	write(f.station, "")
 	f.conflicts()
 	f.station.Look(func(r protocol.Reader) error {
-		got, _, err := care.Read[chart.MedicationStatement](r, ref)
+		got, _, err := care.Read(r, chart.MedicationStatementKind, ref.ID)
 		f.wantText(got.Ended, "黑便")
 		return err
 	})

@@ -60,7 +60,7 @@ var registerAdapter = care.StatementAdapter{
 }
 
 func registeredConditions(r protocol.Reader, person care.ID, _ []summary.Fact) (out []summary.Statement, _ error) {
-	found, err := care.RecordsOf[Enrolment](r, KindEnrolment, person)
+	found, err := care.RecordsOf(r, EnrolmentKind, person)
 	for _, f := range found {
 		e := &f.Value
 		s := prose.Condition(diagnosis.Entry{Name: Label("condition", e.Condition)})
@@ -79,7 +79,7 @@ func timelineItem(_ protocol.Reader, rec *protocol.Record) (chart.Item, error) {
 			Date *string `json:"date"`
 		}{&v.Date}
 	}
-	if err := protocol.Decode(rec.Head().Value, into); err != nil {
+	if err := rec.Head().Decode(into); err != nil {
 		return chart.Item{}, err
 	}
 	item := chart.Item{At: parseDay(v.Date), Title: "慢病随访", Detail: v.Readings(), Path: visitPath + string(rec.Ref.ID)}

@@ -11,9 +11,9 @@ import (
 // another visit of the day shares are filed again for that visit.
 func (ports Ports) withdrawReadings(d *care.Deed, id care.ID, voided *Visit) error {
 	const reason = "随访记录已作废"
-	q := byPerson(KindVisit, voided.Person)
+	q := VisitsByPerson.For(voided.Person).NewestFirst()
 	q.From, q.To = parseDay(voided.Date), parseDay(addDays(voided.Date, 1))
-	visits, err := care.All[Visit](d, q)
+	visits, err := care.All(d, VisitKind, q)
 	err = cmp.Or(err, ports.VoidReadings(d, id, reason))
 	for _, f := range visits {
 		err = cmp.Or(err, ports.VoidReadings(d, refiledID(id, f.Ref.ID), reason))

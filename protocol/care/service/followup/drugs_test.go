@@ -17,7 +17,7 @@ func TestFormOffersNoStoppedOrProtectedDrug(t *testing.T) {
 	f := setUp(t)
 	id := f.enrol("p1", 60, htn)
 	take := func(record care.ID, name string, because protocol.Ref) {
-		f.station.Seed(chart.MedicationStatementRef(record), id,
+		f.station.Seed(chart.MedicationStatementKind.Ref(record), id,
 			&chart.MedicationStatement{Person: id, Name: name, From: f.day(0), Until: f.day(90), At: f.Now(), Because: because})
 	}
 	take("a", "stopped", protocol.Ref{})

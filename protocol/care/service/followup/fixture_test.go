@@ -38,9 +38,9 @@ func setUp(t *testing.T) *fixture {
 	w := caretest.New(t, services...)
 	f := &fixture{w, t, w.Station("v01")}
 	for id, name := range map[care.ID]string{"v01": "Qingshan", "v02": "Hekou"} {
-		w.County().Seed(care.OrganisationRef(id), "", &care.Organisation{Name: name, Type: "village", Site: protocol.Site(id)})
+		w.County().Seed(care.OrganisationKind.Ref(id), "", &care.Organisation{Name: name, Type: "village", Site: protocol.Site(id)})
 	}
-	w.County().Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{Name: "Dr Li", Roles: []care.Role{care.Doctor}, Organisation: "v01"})
+	w.County().Seed(care.StaffKind.Ref(doctor.ID), "", &care.StaffMember{Name: "Dr Li", Roles: []care.Role{care.Doctor}, Organisation: "v01"})
 	w.County().Seed(protocol.Ref{Kind: "department", ID: "c1-03"}, "", form{"org": "c1", "name": "Medicine"})
 	w.Settle()
 	f.station.Cut()

@@ -60,7 +60,7 @@ func TestOverdueList(t *testing.T) {
 func TestLinkedRecordsAreOnePatient(t *testing.T) {
 	f := setUp(t)
 	f.visit(f.enrol("second", 60, htn, dm), -85, "systolic=120/80 glucose=6")
-	f.station.Seed(care.SameRef("second"), "main", &care.Same{Person: f.enrol("main", 60, htn), Other: "second", On: true, At: f.Now()})
+	f.station.Seed(care.SameKind.Ref("second"), "main", &care.Same{Person: f.enrol("main", 60, htn), Other: "second", On: true, At: f.Now()})
 	f.wantList("overdue")
 	f.wantList("upcoming", "main")
 	f.wantList(dm, "main")

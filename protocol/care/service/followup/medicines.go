@@ -50,7 +50,7 @@ func reportMedicines(d *care.Deed, id care.ID, v *Visit) error {
 		if slices.Contains(strings.Fields(noMedicine), drug.Name) || slices.ContainsFunc(entries, decided) {
 			continue
 		}
-		use.Reporter, use.Source = summary.ByResident, visitRef(id)
+		use.Reporter, use.Source = summary.ByResident, VisitKind.Ref(id)
 		if _, err := chart.RecordStatement(d, use); err != nil {
 			return err
 		}
@@ -70,13 +70,13 @@ func (d Drug) withoutStrength() string {
 
 // withdrawMedicines takes back the reports of a voided visit.
 func withdrawMedicines(d *care.Deed, id care.ID, v *Visit) error {
-	found, err := care.All[summary.Statement](care.Unmasked(d), byPerson(care.KindStatement, v.Person))
+	found, err := care.All(care.Unmasked(d), chart.StatementKind, chart.StatementsByPerson.For(v.Person).NewestFirst())
 	if err != nil {
 		return fmt.Errorf("find the medicines of a follow-up: %w", err)
 	}
 	for _, f := range found {
 		s := f.Value
-		if s.Source != visitRef(id) || !s.Reported() {
+		if s.Source != VisitKind.Ref(id) || !s.Reported() {
 			continue
 		}
 		s.ID = f.Ref.ID

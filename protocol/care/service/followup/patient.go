@@ -21,10 +21,6 @@ type patient struct {
 
 const maxCalls = 12
 
-func byPerson(kind protocol.Kind, person care.ID) protocol.Query {
-	return protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}, Latest: true}
-}
-
 // loadPatient reads a patient with their visits up to a day.
 func loadPatient(r protocol.Reader, id care.ID, day string) (*patient, error) {
 	return loadRegistered(r, id, day, false)
@@ -37,7 +33,7 @@ func loadRegistered(r protocol.Reader, id care.ID, day string, beforeEnding bool
 	if p.id, err = care.Main(r, id); err != nil {
 		return p, err
 	}
-	found, err := care.All[Enrolment](r, byPerson(KindEnrolment, p.id))
+	found, err := care.All(r, EnrolmentKind, EnrolmentsByPerson.For(p.id).NewestFirst())
 	if err != nil || len(found) == 0 {
 		return p, err
 	}
@@ -55,19 +51,19 @@ func loadRegistered(r protocol.Reader, id care.ID, day string, beforeEnding bool
 		}
 	}
 	slices.SortFunc(p.enrolments, func(a, b Enrolment) int { return cmp.Compare(b.Condition, a.Condition) })
-	if p.Person, err = care.ReadOrNone[care.Person](r, care.ResidentRef(p.id)); err != nil {
+	if p.Person, err = care.ReadOrNone(r, care.ResidentKind, p.id); err != nil {
 		return p, err
 	}
-	p.calls, _, err = care.First[Call](r, byPerson(KindCall, p.id), maxCalls) // only the latest calls are shown
+	p.calls, _, err = care.First(r, CallKind, CallsByPerson.For(p.id).NewestFirst(), maxCalls) // only the latest calls are shown
 	return p, cmp.Or(err, p.loadVisits(r))
 }
 
 // loadVisits reads a year and the face-to-face visit before it. Specially protected visits must count too, so they are
 // unmasked: check care.NeedOpening before showing their free text.
 func (p *patient) loadVisits(r protocol.Reader) error {
-	q, yearAgo := byPerson(KindVisit, p.id), p.yearAgo()
+	q, yearAgo := VisitsByPerson.For(p.id).NewestFirst(), p.yearAgo()
 	q.To = parseDay(addDays(p.today, 1))
-	for f, err := range care.Each[Visit](care.Unmasked(r), q) {
+	for f, err := range care.Each(care.Unmasked(r), VisitKind, q) {
 		if err != nil {
 			return err
 		}

@@ -45,7 +45,7 @@ func proposalsFor(r protocol.Reader, person care.ID, s *summary.Summary) (out []
 	if age := who.Age(r.Now()); age >= 0 && age < rules.MinAge || who.Died != "" {
 		return nil, nil
 	}
-	enrolments, err := care.RecordsOf[Enrolment](r, KindEnrolment, person)
+	enrolments, err := care.RecordsOf(r, EnrolmentKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +122,7 @@ func (ports Ports) proposalsAt(r protocol.Reader, site protocol.Site, person car
 	if err != nil || !imported {
 		return who, nil, err
 	}
-	if who, err = care.ReadOrNone[care.Person](r, care.ResidentRef(person)); err != nil {
+	if who, err = care.ReadOrNone(r, care.ResidentKind, person); err != nil {
 		return who, nil, err
 	}
 	if who.Home != site { // the index also has homes that another station stated without authority

@@ -111,7 +111,7 @@ type RatesPage struct {
 // visibleVillages are those within the reach of county staff, and their own for village doctors and at a station.
 func visibleVillages(l *care.Look) ([]rateRow, error) {
 	own, siteErr := ownSite(l)
-	found, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	found, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
 	var out []rateRow
 	for _, f := range found {
 		site := f.Value.Site

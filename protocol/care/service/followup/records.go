@@ -157,7 +157,7 @@ type Call struct {
 
 var (
 	CallKind = care.Declare[Call](KindCall, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.Doctor})
+		care.Kind{Subject: "person", Decider: care.Doctor})
 	CallsByPerson = CallKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	AllCalls      = CallKind.Index(protocol.Index{Name: "all", Time: "at"})
 )

@@ -15,12 +15,12 @@ const TaskReferral = "followup-referral"
 const backlogReason = "结合补录的随访，已连续两次控制不满意或有不良反应"
 
 func taskRef(visit care.ID) protocol.Ref {
-	return protocol.Ref{Kind: care.KindTask, ID: "refer-" + visit}
+	return care.TaskKind.Ref("refer-" + visit)
 }
 
 func openReferralTask(d *care.Deed, id care.ID, v *Visit, home protocol.Site) error {
 	t := care.Task{
-		Reason: TaskReferral, For: care.Doctor, Site: d.Site(), About: visitRef(id), Person: v.Person,
+		Reason: TaskReferral, For: care.Doctor, Site: d.Site(), About: VisitKind.Ref(id), Person: v.Person,
 		Path: visitPath + string(id), Words: "随访结果需要转诊",
 	}
 	if v.Urgent {
@@ -54,7 +54,7 @@ func (f *Findings) recent(today string) bool { return addDays(f.Date, rules.Rech
 // resolve closes a referral task without a letter, as after calling an ambulance.
 func resolve(d *care.Deed, in NoteInput) error {
 	_, visitErr := ownVisit(d, in.Visit)
-	t, err := care.ReadOrNone[care.Task](d, taskRef(in.Visit))
+	t, err := care.ReadOrNone(d, care.TaskKind, taskRef(in.Visit).ID)
 	if err := cmp.Or(visitErr, err); err != nil {
 		return err
 	}
@@ -65,8 +65,8 @@ func resolve(d *care.Deed, in NoteInput) error {
 }
 
 func referralTasks(r protocol.Reader, person care.ID) ([]care.Found[care.Task], error) {
-	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
-	open, err := care.All[care.Task](r, q)
+	q := care.TasksByPerson.Where(string(person), "open")
+	open, err := care.All(r, care.TaskKind, q)
 	return slices.DeleteFunc(open, func(f care.Found[care.Task]) bool { return f.Value.Reason != TaskReferral }), err
 }
 
@@ -84,7 +84,7 @@ func DraftReferral(r protocol.Reader, person care.ID) (ReferralDraft, error) {
 		return ReferralDraft{}, err
 	}
 	urgent := slices.IndexFunc(tasks, func(f care.Found[care.Task]) bool { return f.Value.Now })
-	v, err := care.ReadOrNone[Visit](r, tasks[max(urgent, 0)].Value.About)
+	v, err := care.ReadOrNone(r, VisitKind, tasks[max(urgent, 0)].Value.About.ID)
 	if _, protected := protocol.AsRefusal(err); protected {
 		return ReferralDraft{Urgent: urgent >= 0}, nil
 	}

@@ -25,7 +25,7 @@ func (in EnrolInput) Check() error {
 }
 
 func enrolmentRef(person care.ID, condition string) protocol.Ref {
-	return protocol.Ref{Kind: KindEnrolment, ID: person + "." + care.ID(condition)}
+	return EnrolmentKind.Ref(person + "." + care.ID(condition))
 }
 
 func enrolledPerson(id care.ID) care.ID { return id[:max(strings.LastIndexByte(string(id), '.'), 0)] }
@@ -38,7 +38,7 @@ func checkDay(field, day, earliest, latest string) error {
 }
 
 func enrol(d *care.Deed, in EnrolInput) error {
-	who, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person))
+	who, _, err := care.Read(d, care.ResidentKind, in.Person)
 	if err := cmp.Or(err, care.NeedLiving(d, in.Person)); err != nil {
 		return err
 	}
@@ -59,8 +59,7 @@ func enrol(d *care.Deed, in EnrolInput) error {
 	if err := cmp.Or(err, checkDay("since", e.Since, born, today)); err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: enrolmentRef(e.Person, e.Condition), Subject: e.Person}, e)
-	return err
+	return care.Put(d, EnrolmentKind, enrolmentRef(e.Person, e.Condition).ID, e)
 }
 
 // EndInput is the input of followup.end. Deaths and moves within the county are recorded by the identity service.
@@ -80,12 +79,12 @@ func notEnrolled(person care.ID) error {
 }
 
 func end(d *care.Deed, in EndInput) error {
-	found, err := care.All[Enrolment](d, byPerson(KindEnrolment, in.Person))
+	found, err := care.All(d, EnrolmentKind, EnrolmentsByPerson.For(in.Person).NewestFirst())
 	refusal := notEnrolled(in.Person)
 	for _, f := range found {
 		if e := &f.Value; err == nil && e.Ended == "" && (e.Condition == in.Condition || in.Reason == "moved") {
 			e.Ended, e.EndReason, refusal = dayOf(d.Now()), in.Reason, nil
-			_, err = care.Write(d, protocol.Draft{Ref: f.Ref}, e)
+			_, err = care.Write(d, EnrolmentKind, protocol.Draft{Ref: f.Ref}, e)
 		}
 	}
 	return cmp.Or(err, refusal)
@@ -117,7 +116,5 @@ func recordCall(d *care.Deed, in CallInput) error {
 	if _, err := needPatient(d, in.Person, dayOf(d.Now())); err != nil {
 		return err
 	}
-	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindCall, ID: d.NewID()}, Subject: in.Person},
-		&Call{Person: in.Person, Result: in.Result, By: d.Actor.ID, At: d.Now()})
-	return err
+	return care.Put(d, CallKind, d.NewID(), &Call{Person: in.Person, Result: in.Result, By: d.Actor.ID, At: d.Now()})
 }

@@ -19,7 +19,7 @@ func (ports Ports) retractables() []care.Contribution {
 			Kind: KindVisit, Label: "慢病随访", Mode: care.RetractSelfMarked,
 			Voided: voided("voided", func(reason string) bool { return reason != "" }),
 			Cancel: func(d *care.Deed, w *care.Retracting) error {
-				v, _, err := care.Read[Visit](d, w.Record.Ref)
+				v, _, err := care.Read(d, VisitKind, w.Record.Ref.ID)
 				if err != nil {
 					return err
 				}
@@ -30,12 +30,12 @@ func (ports Ports) retractables() []care.Contribution {
 			Kind: KindEnrolment, Label: "纳入慢病管理", Mode: care.RetractSelfMarked,
 			Voided: voided("endReason", func(reason string) bool { return reason == "error" }),
 			Cancel: func(d *care.Deed, w *care.Retracting) error {
-				e, _, err := care.Read[Enrolment](d, w.Record.Ref)
+				e, _, err := care.Read(d, EnrolmentKind, w.Record.Ref.ID)
 				if err != nil {
 					return err
 				}
 				e.Ended, e.EndReason, e.Voided = dayOf(d.Now()), "error", w.Reason
-				_, err = care.Write(d, protocol.Draft{Ref: w.Record.Ref}, &e)
+				_, err = care.Write(d, EnrolmentKind, protocol.Draft{Ref: w.Record.Ref}, &e)
 				return err
 			},
 		},

@@ -84,6 +84,7 @@ var mergeEnrolments = merge.Decoded(func(x, y *Enrolment) (*Enrolment, bool) {
 
 var (
 	EnrolmentKind = care.Declare[Enrolment](KindEnrolment, protocol.ClassHealth, protocol.RetainClinical, care.Kind{
+		Subject: "person",
 		Edits:   care.MergeRules{Together: [][]string{{"ended", "endReason"}}},
 		Merge:   mergeEnrolments,
 		Decider: care.Doctor,

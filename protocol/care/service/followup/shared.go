@@ -19,7 +19,7 @@ var Documents = disclosure.Class("followup", KindVisit, SharedAt)
 // SharedAt gives a revision of a Visit as one document for each condition: WS/T 483.12 and 483.13.
 func SharedAt(r protocol.Reader, at *protocol.Head, hospital care.ID) (out []cda.Document, err error) {
 	var v Visit
-	if err := protocol.Decode(at.Value, &v); err != nil {
+	if err := at.Decode(&v); err != nil {
 		return nil, err
 	}
 	station, _, err := care.OrganisationAt(r, v.Site)

@@ -32,7 +32,7 @@ func controlTargets(l *care.Look, person care.ID, at time.Time) (map[clinical.Vi
 	if err != nil {
 		return nil, err
 	}
-	if p.Person, err = care.ReadOrNone[care.Person](l, care.ResidentRef(p.id)); err != nil {
+	if p.Person, err = care.ReadOrNone(l, care.ResidentKind, p.id); err != nil {
 		return nil, err
 	}
 	s, err := chart.SummaryOf(l, p.id, summary.Condition)

@@ -26,7 +26,7 @@ var taskTypes = care.TaskTypeList{
 
 // voidedResult ends the task of a visit that a doctor has voided with a reason.
 func voidedResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	v, _, err := care.Read[Visit](care.Unmasked(r), t.About)
+	v, _, err := care.Read(care.Unmasked(r), VisitKind, t.About.ID)
 	if v.Voided == "" {
 		return "", err
 	}

@@ -42,7 +42,7 @@ func personPage(l *care.Look, in personInput) (PersonPage, error) {
 		return page, err
 	}
 	for _, c := range valueSets["condition"] {
-		former, err := care.ReadOrNone[Enrolment](l, enrolmentRef(in.Person, c.Value))
+		former, err := care.ReadOrNone(l, EnrolmentKind, enrolmentRef(in.Person, c.Value).ID)
 		if err != nil {
 			return page, err
 		}
@@ -105,7 +105,7 @@ func visitTable(l *care.Look, in personInput) (screen.Table, error) {
 	return list.List[list.Values]{
 		Title: "随访记录", Empty: "暂无随访记录", Path: personPath + string(in.Person),
 		Columns: list.Positional([]string{"随访日期", "随访方式", "血压和血糖", "高血压", "2型糖尿病"}),
-		Rows:    list.From(care.Unmasked(l), byPerson(KindVisit, in.Person), row), // row checks protection
+		Rows:    list.From(care.Unmasked(l), VisitsByPerson.For(in.Person).NewestFirst(), row), // row checks protection
 	}.Show(l, in.Query)
 }
 

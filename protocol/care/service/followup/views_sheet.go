@@ -30,8 +30,8 @@ func sheetPage(l *care.Look, in sheetInput) (SheetPage, error) {
 	if err := care.NeedChart(l, in.Person); err != nil {
 		return SheetPage{}, err
 	}
-	who, _, readErr := care.Read[care.Person](l, care.ResidentRef(in.Person))
-	all, err := care.All[Visit](care.Unmasked(l), byPerson(KindVisit, in.Person)) // officialForm checks protection
+	who, _, readErr := care.Read(l, care.ResidentKind, in.Person)
+	all, err := care.All(care.Unmasked(l), VisitKind, VisitsByPerson.For(in.Person).NewestFirst()) // officialForm checks protection
 	l.Saw(in.Person, max(len(all), 1))
 	page := SheetPage{Person: in.Person, Name: who.Name, Year: in.Year}
 	slices.SortStableFunc(all, newestFirst)

@@ -155,14 +155,14 @@ func (v *Visit) nextStep(o Outcome) string {
 }
 
 func visitPage(l *care.Look, in visitInput) (VisitPage, error) {
-	v, rec, err := care.Read[Visit](l, visitRef(in.Visit))
+	v, rec, err := care.Read(l, VisitKind, in.Visit)
 	if err == nil {
 		err = l.NeedConsent(v.Person, care.ConsentHealth)
 	}
 	if err != nil {
 		return VisitPage{}, err
 	}
-	task, err := care.ReadOrNone[care.Task](l, taskRef(in.Visit))
+	task, err := care.ReadOrNone(l, care.TaskKind, taskRef(in.Visit).ID)
 	if err != nil {
 		return VisitPage{}, err
 	}

@@ -61,7 +61,7 @@ func residentsOf(site protocol.Site) protocol.Query {
 
 // load starts from the shorter list: a station's enrolments, or where many villages are held, its residents.
 func (l *villageLoader) load(site protocol.Site) (v village, _ error) {
-	q := protocol.Query{Kind: KindEnrolment, Index: "all", Shut: true}
+	q := AllEnrolments.Unopened()
 	if l.byResident {
 		q = residentsOf(site)
 	}
@@ -137,8 +137,8 @@ func ownSite(l *care.Look) (protocol.Site, error) {
 	if l.Site() != protocol.County {
 		return l.Site(), nil
 	}
-	me, readErr := care.ReadOrNone[care.StaffMember](l, care.StaffRef(l.Actor.ID))
-	place, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(me.Organisation))
+	me, readErr := care.ReadOrNone(l, care.StaffKind, l.Actor.ID)
+	place, err := care.ReadOrNone(l, care.OrganisationKind, me.Organisation)
 	return place.Site, cmp.Or(readErr, err)
 }
 

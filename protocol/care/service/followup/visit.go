@@ -13,8 +13,6 @@ import (
 	"xiangyi/protocol/care/internal/bodyweight"
 )
 
-func visitRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindVisit, ID: id} }
-
 func (ports Ports) recordVisit(d *care.Deed, in VisitInput) error {
 	today := dayOf(d.Now())
 	earliest := addMonths(today, -12*backlogYears)
@@ -43,7 +41,7 @@ func (ports Ports) recordVisit(d *care.Deed, in VisitInput) error {
 		return err
 	}
 	id := d.NewID()
-	if _, err := care.Write(d, protocol.Draft{Ref: visitRef(id), Subject: in.Person}, &v); err != nil {
+	if _, err := care.Write(d, VisitKind, protocol.Draft{Ref: VisitKind.Ref(id), Subject: in.Person}, &v); err != nil {
 		return err
 	}
 	if err := reportMedicines(d, id, &v); err != nil {
@@ -92,11 +90,11 @@ func (in NoteInput) Check() error {
 
 // ownVisit reads a visit for its author or for a doctor at the station that wrote it or is the patient's home.
 func ownVisit(d *care.Deed, id care.ID) (Visit, error) {
-	v, _, err := care.Read[Visit](d, visitRef(id))
+	v, _, err := care.Read(d, VisitKind, id)
 	if err != nil {
 		return v, err
 	}
-	who, err := care.ReadOrNone[care.Person](d, care.ResidentRef(v.Person))
+	who, err := care.ReadOrNone(d, care.ResidentKind, v.Person)
 	local := d.Site() != protocol.County && (d.Site() == v.Site || d.Site() == who.Home)
 	if err == nil && v.By != d.Actor.ID && !local {
 		err = protocol.Refuse("not-author", "须由随访医生本人或居民所在的卫生站办理")
@@ -114,7 +112,7 @@ func (ports Ports) void(d *care.Deed, in NoteInput) error {
 
 func (ports Ports) voidVisit(d *care.Deed, id care.ID, v *Visit, reason string) error {
 	v.Voided = reason
-	if _, err := care.Write(d, protocol.Draft{Ref: visitRef(id)}, v); err != nil {
+	if err := care.Put(d, VisitKind, id, v); err != nil {
 		return err
 	}
 	if err := withdrawMedicines(d, id, v); err != nil {

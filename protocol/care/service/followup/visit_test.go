@@ -153,7 +153,7 @@ func TestFormTakesOnlyTodaysReadings(t *testing.T) {
 	f.wantText(filled(true), "[height=160 ]")
 	f.visit(id, 0, "systolic=131/81 randomGlucose=5.5")
 	f.station.Look(func(r protocol.Reader) error {
-		n, err := care.Tally(r, protocol.Query{Kind: observation.KindObservation, Index: "all"})
+		n, err := care.Tally(r, observation.AllObservations)
 		if n != 2 {
 			t.Errorf("%d observations, want yesterday's typed one and today's once", n)
 		}

@@ -92,7 +92,7 @@ func actionOrDoubt(l *care.Look, form *offlineform.Form, e *Entry) (Prepared, er
 	if ending.Cause != "" {
 		return Prepared{Doubt: ending.Cause.Label()}, nil
 	}
-	p, _, err := care.Read[care.Person](l, care.ResidentRef(e.Person))
+	p, _, err := care.Read(l, care.ResidentKind, e.Person)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return Prepared{Doubt: "没有找到这位居民，请先登记"}, nil
 	}

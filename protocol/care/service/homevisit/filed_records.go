@@ -63,7 +63,7 @@ func isVoid(r protocol.Reader, roster []care.Service, person care.ID, ref protoc
 		return statementEnded(r, person, ref)
 	}
 	if ref.Kind == care.KindConsent {
-		c, _, err := care.Read[care.Consent](r, ref)
+		c, _, err := care.Read(r, care.ConsentKind, ref.ID)
 		return !c.Given, err
 	}
 	k := retractableOf(roster, ref.Kind)
@@ -80,7 +80,7 @@ func isVoid(r protocol.Reader, roster []care.Service, person care.ID, ref protoc
 // statementEnded reports whether the summary no longer rests on a statement. A denial of allergies cannot be voided, so
 // it ends with the next answer.
 func statementEnded(r protocol.Reader, person care.ID, ref protocol.Ref) (bool, error) {
-	filed, _, err := care.Read[summary.Statement](r, ref)
+	filed, _, err := care.Read(r, chart.StatementKind, ref.ID)
 	if err != nil {
 		return false, err
 	}

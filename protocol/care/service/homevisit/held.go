@@ -74,7 +74,6 @@ var dangerTask = care.TaskType{
 	Outcomes:    care.CallBackOutcomes,
 }
 
-func heldRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindHeld, ID: id} }
 func heldTaskID(id care.ID) care.ID   { return "held-" + id }
 func dangerTaskID(id care.ID) care.ID { return "danger-" + id }
 
@@ -87,7 +86,7 @@ func (h *Held) taskID(id care.ID) care.ID {
 }
 
 func heldResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
-	h, _, err := care.Read[Held](care.Unmasked(r), t.About)
+	h, _, err := care.Read(care.Unmasked(r), HeldKind, t.About.ID)
 	if err != nil {
 		return "", err
 	}
@@ -117,7 +116,7 @@ type Hold struct {
 }
 
 func holdEntry(d *care.Deed, in Hold) error {
-	ref, e := heldRef(in.ID), &in.Entry
+	ref, e := HeldKind.Ref(in.ID), &in.Entry
 	if !in.ID.Valid() || !e.Person.Valid() {
 		return protocol.Refuse("bad-input", "填写的内容看不懂，请检查后重试")
 	}
@@ -170,7 +169,7 @@ func (e *Entry) task(id care.ID, words string) care.Task {
 	return care.Task{
 		Site:   e.site(),
 		Staff:  e.Doctor,
-		About:  heldRef(id),
+		About:  HeldKind.Ref(id),
 		Person: e.Person,
 		Path:   heldPath + string(id),
 		Words:  words,
@@ -178,11 +177,11 @@ func (e *Entry) task(id care.ID, words string) care.Task {
 }
 
 func (h *Held) write(d *care.Deed, id care.ID) error {
-	draft := protocol.Draft{Ref: heldRef(id), Subject: h.Person}
+	draft := protocol.Draft{Ref: HeldKind.Ref(id), Subject: h.Person}
 	if h.site() != "" {
 		draft.Scopes = []protocol.Scope{protocol.SiteScope(h.site())} // the resident may have left that station
 	}
-	_, err := care.Write(d, draft, h)
+	_, err := care.Write(d, HeldKind, draft, h)
 	return err
 }
 
@@ -190,7 +189,7 @@ func (h *Held) write(d *care.Deed, id care.ID) error {
 func (e *Entry) raiseAlarm(d *care.Deed, id care.ID, signs []string) error {
 	alarm := care.Task{
 		Reason:  dangerTask.Reason,
-		About:   heldRef(id),
+		About:   HeldKind.Ref(id),
 		Person:  e.Person,
 		Path:    heldPath + string(id),
 		Words:   "入户时发现危急情况，请核实是否已处置",
@@ -205,7 +204,7 @@ func (e *Entry) raiseAlarm(d *care.Deed, id care.ID, signs []string) error {
 
 // decide ends a held entry whose task the actor may take.
 func decide(d *care.Deed, id care.ID, outcome, why string) (Held, error) {
-	h, rec, err := care.Read[Held](d, heldRef(id))
+	h, rec, err := care.Read(d, HeldKind, id)
 	if err != nil {
 		return h, err
 	}
@@ -216,7 +215,7 @@ func decide(d *care.Deed, id care.ID, outcome, why string) (Held, error) {
 		return h, protocol.Refuse("in-error", inErrorWords)
 	}
 	h.Outcome, h.Why, h.By, h.Decided = outcome, why, d.Actor.ID, d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: rec.Ref}, &h)
+	err = care.Put(d, HeldKind, rec.Ref.ID, &h)
 	return h, err
 }
 
@@ -240,10 +239,10 @@ type Decision struct {
 
 // decided reports whether nobody has a task for a held entry any more. An unknown entry is not decided.
 func decided(l *care.Look, in heldInput) (Decision, error) {
-	h, err := care.ReadOrNone[Held](care.Unmasked(l), heldRef(in.Entry))
+	h, err := care.ReadOrNone(care.Unmasked(l), HeldKind, in.Entry)
 	if err != nil {
 		return Decision{}, err
 	}
-	task, err := care.ReadOrNone[care.Task](l, care.TaskRef(h.taskID(in.Entry)))
+	task, err := care.ReadOrNone(l, care.TaskKind, h.taskID(in.Entry))
 	return Decision{Decided: task.State == "done"}, err
 }

@@ -93,7 +93,7 @@ func atFieldName(err error) error {
 
 // alarmCovers reports whether the entry raised an alarm when it was held, and the corrected values add no other danger.
 func (h *Held) alarmCovers(d *care.Deed, id care.ID, corrected url.Values) (bool, error) {
-	alarmed, err := care.Exists(d, care.TaskRef(dangerTaskID(id)))
+	alarmed, err := care.Exists(d, care.TaskKind.Ref(dangerTaskID(id)))
 	if !alarmed {
 		return false, err
 	}
@@ -107,7 +107,7 @@ func (h *Held) alarmCovers(d *care.Deed, id care.ID, corrected url.Values) (bool
 }
 
 func openAlarms(d *care.Deed, person care.ID) (ids []care.ID, _ error) {
-	open, err := care.All[care.Task](d, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}})
+	open, err := care.All(d, care.TaskKind, care.TasksByPerson.Where(string(person), "open"))
 	for _, t := range open {
 		if t.Value.Now {
 			ids = append(ids, t.Ref.ID)

@@ -38,7 +38,7 @@ type ShownValue struct {
 }
 
 func heldPage(l *care.Look, in heldInput) (HeldPage, error) {
-	h, _, err := care.Read[Held](l, heldRef(in.Entry))
+	h, _, err := care.Read(l, HeldKind, in.Entry)
 	if err != nil {
 		return HeldPage{}, err
 	}
@@ -85,11 +85,11 @@ func (h *Held) voidLinks(l *care.Look) (links []screen.Button, _ error) {
 
 // admit limits the exception from consent to those who have the entry's task or alarm to deal with.
 func (p *HeldPage) admit(l *care.Look) error {
-	task, err := care.ReadOrNone[care.Task](l, care.TaskRef(p.taskID(p.ID)))
+	task, err := care.ReadOrNone(l, care.TaskKind, p.taskID(p.ID))
 	if err != nil {
 		return err
 	}
-	alarm, err := care.ReadOrNone[care.Task](l, care.TaskRef(dangerTaskID(p.ID)))
+	alarm, err := care.ReadOrNone(l, care.TaskKind, dangerTaskID(p.ID))
 	if err != nil {
 		return err
 	}

@@ -20,7 +20,7 @@ var heldAdapter = care.StatementAdapter{
 }
 
 func heldStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out []summary.Statement, _ error) {
-	found, err := care.RecordsOf[Held](r, KindHeld, person)
+	found, err := care.RecordsOf(r, HeldKind, person)
 	if err != nil {
 		return nil, err
 	}

@@ -50,7 +50,7 @@ func (v village) stated(read func(protocol.Reader, care.ID, ...summary.Fact) (su
 func (v village) grades() (grades []string) {
 	types := care.TaskTypesOf(roster.Services())
 	v.station.Look(func(r protocol.Reader) error {
-		open, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{"p1", "open"}})
+		open, err := care.All(r, care.TaskKind, care.TasksByPerson.Where("p1", "open"))
 		for _, task := range open {
 			grades = append(grades, types.Grade(task.Value).String())
 		}

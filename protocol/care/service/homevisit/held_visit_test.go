@@ -27,7 +27,7 @@ const (
 func newPatient(t *testing.T) village {
 	v := newVillage(t)
 	for id, name := range map[string]string{"glipizide": "格列吡嗪片", "ibuprofen": "布洛芬片"} {
-		v.County().Seed(chart.MedicineRef(care.ID(id)), "", &chart.Medicine{
+		v.County().Seed(chart.MedicineKind.Ref(care.ID(id)), "", &chart.Medicine{
 			Generic: name, Strength: "5mg", Form: "01", Unit: "mg", Piece: "片", Pack: 14, Fen: 520, Often: "qd",
 			Each: "5", Usual: "5", Most: "5", Ingredients: []string{id}, Routes: []string{"1"}, Keys: pinyin.Index(name),
 		})

@@ -27,7 +27,7 @@ var vitalFields = map[string]struct {
 
 // heldVitals is a chart.HeldFactReader: the recent vital signs of the undecided entries.
 func heldVitals(r protocol.Reader, person care.ID, facts *chart.PatientFacts) error {
-	found, err := care.RecordsOf[Held](r, KindHeld, person)
+	found, err := care.RecordsOf(r, HeldKind, person)
 	if err != nil {
 		return err
 	}

@@ -31,8 +31,8 @@ type village struct {
 func newVillage(t *testing.T) village {
 	w := caretest.New(t, roster.Services()...)
 	v := village{w, w.Station("v01")}
-	w.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
-	w.County().Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{Name: "李示例", Roles: care.Roles(care.Doctor), Organisation: "v01"})
+	w.County().Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
+	w.County().Seed(care.StaffKind.Ref(doctor.ID), "", &care.StaffMember{Name: "李示例", Roles: care.Roles(care.Doctor), Organisation: "v01"})
 	w.Settle()
 	return v
 }
@@ -134,7 +134,7 @@ func (v village) hold(id care.ID, systolic string) {
 // tasks gives the reasons of the resident's open tasks at the station.
 func (v village) tasks() (reasons string) {
 	v.station.Look(func(r protocol.Reader) error {
-		open, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{"p1", "open"}})
+		open, err := care.All(r, care.TaskKind, care.TasksByPerson.Where("p1", "open"))
 		for _, task := range open {
 			reasons += task.Value.Reason + " "
 		}
@@ -185,9 +185,9 @@ func TestWithoutConsentAHeldEntryIsSeenAndDiscardedButNotFiled(t *testing.T) {
 	v.register("p1", "7", false)
 	v.station.Seed(care.ConsentRef("p1", care.ConsentHealth), "p1", &care.Consent{Person: "p1", Purpose: care.ConsentHealth})
 	successor, stranger := caretest.Staff("vd02", care.Doctor), caretest.Staff("vd03", care.Doctor)
-	v.County().Seed(care.OrganisationRef("v02"), "", &care.Organisation{Type: "village", Site: "v02"})
-	v.County().Seed(care.StaffRef(successor.ID), "", &care.StaffMember{Roles: care.Roles(care.Doctor), Organisation: "v01"})
-	v.County().Seed(care.StaffRef(stranger.ID), "", &care.StaffMember{Roles: care.Roles(care.Doctor), Organisation: "v02"})
+	v.County().Seed(care.OrganisationKind.Ref("v02"), "", &care.Organisation{Type: "village", Site: "v02"})
+	v.County().Seed(care.StaffKind.Ref(successor.ID), "", &care.StaffMember{Roles: care.Roles(care.Doctor), Organisation: "v01"})
+	v.County().Seed(care.StaffKind.Ref(stranger.ID), "", &care.StaffMember{Roles: care.Roles(care.Doctor), Organisation: "v02"})
 	v.Settle()
 	v.hold("e1", "130")
 	county, entry := v.County(), form{"entry": "e1"}

@@ -30,7 +30,7 @@ type Note struct {
 
 var (
 	NoteKind = care.Declare[Note](KindNote, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.Doctor})
+		care.Kind{Subject: "person", Decider: care.Doctor})
 	NotesByPerson = NoteKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
@@ -70,7 +70,7 @@ func writeAbsence(d *care.Deed, in care.AboutPerson) error {
 }
 
 func (n Note) write(d *care.Deed) error {
-	known, err := care.Exists(d, care.ResidentRef(n.Person))
+	known, err := care.Exists(d, care.ResidentKind.Ref(n.Person))
 	if err != nil {
 		return err
 	}
@@ -78,8 +78,7 @@ func (n Note) write(d *care.Deed) error {
 		return protocol.Refuse("no-such-person", "没有找到这位居民，请先登记")
 	}
 	n.By, n.At = d.Actor.ID, d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindNote, ID: d.NewID()}, Subject: n.Person}, &n)
-	return err
+	return care.Put(d, NoteKind, d.NewID(), &n)
 }
 
 func timelineItem(_ protocol.Reader, id care.ID, n *Note) (chart.Item, error) {
@@ -101,7 +100,7 @@ type NotePage struct {
 }
 
 func notePage(l *care.Look, in notePageInput) (NotePage, error) {
-	n, _, err := care.Read[Note](l, protocol.Ref{Kind: KindNote, ID: in.Note})
+	n, _, err := care.Read(l, NoteKind, in.Note)
 	if err != nil {
 		return NotePage{}, err
 	}

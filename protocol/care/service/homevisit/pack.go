@@ -88,7 +88,7 @@ func (ports Ports) roundOf(l *care.Look, _ struct{}) (Round, error) {
 	for _, advice := range care.Contributions[offlineform.Advice](l.Roster()) {
 		maps.Copy(round.Advice, advice)
 	}
-	doctor, err := care.ReadOrNone[care.StaffMember](l, care.StaffRef(l.Actor.ID))
+	doctor, err := care.ReadOrNone(l, care.StaffKind, l.Actor.ID)
 	if err != nil {
 		return round, err
 	}
@@ -100,7 +100,7 @@ func (ports Ports) roundOf(l *care.Look, _ struct{}) (Round, error) {
 	if err != nil {
 		return round, err
 	}
-	places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
 	for _, p := range places {
 		takesEmergencies := p.Ref.ID == township || !p.Value.IsLocal()
 		if takesEmergencies && p.Value.Phone != "" {
@@ -121,7 +121,7 @@ func residentOf(l *care.Look, in care.AboutPerson) (Resident, error) {
 			return Resident{}, err
 		}
 	}
-	p, _, err := care.Read[care.Person](l, care.ResidentRef(in.Person))
+	p, _, err := care.Read(l, care.ResidentKind, in.Person)
 	if err != nil {
 		return Resident{}, err
 	}

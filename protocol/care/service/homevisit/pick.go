@@ -128,8 +128,8 @@ func candidates(l *care.Look, query string) (village []Candidate, _ error) {
 		return nil, nil
 	}
 	forms := offlineform.Of(l.Roster())
-	q := protocol.Query{Kind: care.KindResident, Index: "home", Match: []string{string(station)}}
-	for f, err := range care.Each[care.Person](l, q) {
+	q := care.ResidentsByHome.Where(string(station))
+	for f, err := range care.Each(l, care.ResidentKind, q) {
 		if err != nil {
 			return nil, fmt.Errorf("list the village: %w", err)
 		}

@@ -17,7 +17,7 @@ const (
 // withdraw discards an entry that is in no chart, so that a late copy of it changes nothing. For a filed one it asks the
 // doctor to void the records. An alarm that has already rung stays open, since only a clinician ends one.
 func withdraw(d *care.Deed, in *Hold) error {
-	h, err := care.ReadOrNone[Held](d, heldRef(in.ID))
+	h, err := care.ReadOrNone(d, HeldKind, in.ID)
 	if err != nil {
 		return err
 	}
@@ -52,13 +52,13 @@ func withdraw(d *care.Deed, in *Hold) error {
 
 // decisionsOn gives the Changes that filed a held entry, and whether it was withdrawn. Sites may have decided it apart.
 func decisionsOn(r protocol.Reader, id care.ID) (filings []string, withdrawn bool, _ error) {
-	history, err := care.Unmasked(r).History(heldRef(id))
+	history, err := care.Unmasked(r).History(HeldKind.Ref(id))
 	if err != nil {
 		return nil, false, fmt.Errorf("read the decisions on a held entry: %w", err)
 	}
 	for i := range history {
 		var h Held
-		if err := protocol.Decode(history[i].Value, &h); err != nil {
+		if err := history[i].Decode(&h); err != nil {
 			return nil, false, err
 		}
 		if h.Outcome == Filed {

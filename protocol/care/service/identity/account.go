@@ -151,12 +151,12 @@ func resetPassword() care.Action {
 
 // account finds the credential of a member of staff.
 func account(r protocol.Reader, id care.ID) (protocol.Ref, Credential, error) {
-	s, _, err := care.Read[care.StaffMember](r, care.StaffRef(id))
+	s, _, err := care.Read(r, care.StaffKind, id)
 	if err != nil {
 		return protocol.Ref{}, Credential{}, err
 	}
 	ref := staffCredential(s.Login)
-	c, _, err := care.Read[Credential](r, ref)
+	c, _, err := care.Read(r, CredentialKind, ref.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("no-account", "这位工作人员在这里没有登录账号，请联系县里的管理员")
 	}
@@ -209,7 +209,7 @@ func vouching(name protocol.ActionName, title string) care.Action {
 
 // forgetTries makes the wrong tries before now count no more, and the days without use.
 func forgetTries(d *care.Deed, ref protocol.Ref) error {
-	c, _, err := care.Read[Credential](d, ref)
+	c, _, err := care.Read(d, CredentialKind, ref.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return protocol.Refuse("no-pin", "还没有设置过密码")
 	}
@@ -217,6 +217,5 @@ func forgetTries(d *care.Deed, ref protocol.Ref) error {
 		return err
 	}
 	c.Cleared = d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: ref}, &c)
-	return err
+	return care.Put(d, CredentialKind, ref.ID, &c)
 }

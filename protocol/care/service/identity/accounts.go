@@ -28,7 +28,7 @@ func accounts(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 
 func rolesChanged(r protocol.Reader, from, to time.Time) (care.Account, error) {
 	out := care.Account{Name: "roles", Title: "账号和角色变动", Columns: []string{"时间", "工号", "原来的角色", "现在的角色", "停用", "记录位置"}}
-	staff, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	staff, err := care.All(r, care.StaffKind, care.AllStaff)
 	if err != nil {
 		return out, err
 	}
@@ -40,7 +40,7 @@ func rolesChanged(r protocol.Reader, from, to time.Time) (care.Account, error) {
 		var was care.StaffMember
 		for _, h := range history {
 			var now care.StaffMember
-			if err := protocol.Decode(h.Value, &now); err != nil {
+			if err := h.Decode(&now); err != nil {
 				return out, err
 			}
 			if at := care.DateOf(&h); (!slices.Equal(was.Roles, now.Roles) || was.Suspended != now.Suspended) && !at.Before(from) && at.Before(to) {
@@ -71,7 +71,7 @@ func yes(is bool) string {
 func openings(r protocol.Reader, from, to time.Time) (care.Account, error) {
 	out := care.Account{Name: "emergencies", Title: "紧急查阅和复核", Columns: []string{"时间", "编号", "工号", "角色", "站点", "原因", "复核人", "复核时间", "结论"}}
 	for _, state := range []string{"open", "reviewed"} {
-		found, err := care.All[care.Emergency](r, protocol.Query{Kind: care.KindEmergency, Index: "state", Match: []string{state}, From: from, To: to})
+		found, err := care.All(r, care.EmergencyKind, care.EmergenciesByState.Where(state).Since(from).Before(to))
 		if err != nil {
 			return out, err
 		}
@@ -87,7 +87,7 @@ func openings(r protocol.Reader, from, to time.Time) (care.Account, error) {
 func agreements(r protocol.Reader, from, to time.Time) (care.Account, error) {
 	out := care.Account{Name: "consents", Title: "同意和撤回（人次）", Columns: []string{"用途", "告知书版本", "同意", "撤回"}}
 	counts := map[[2]string]*[2]int{}
-	for f, err := range care.Each[care.Consent](r, protocol.Query{Kind: care.KindConsent, Index: "all", From: from, To: to}) {
+	for f, err := range care.Each(r, care.ConsentKind, care.AllConsents.Since(from).Before(to)) {
 		if err != nil {
 			return out, err
 		}

@@ -38,8 +38,7 @@ func TestNodeResetsPasswordLockSuspensionAndFactor(t *testing.T) {
 			return err
 		}
 		credential.Factor = Factor{Secret: credential.Factor.Next, Since: tx.Now()}
-		_, err = care.Write(tx, protocol.Draft{Ref: ref}, &credential)
-		return err
+		return care.Put(tx, CredentialKind, ref.ID, &credential)
 	})
 	if err != nil {
 		t.Fatal(err)

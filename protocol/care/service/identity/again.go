@@ -74,8 +74,7 @@ func again() care.Action {
 			return err
 		}
 		p := Presence{Holder: in.Holder, Role: in.Role, For: in.For, Deed: in.Deed, Method: method, Signed: in.Signed, At: d.Now()}
-		_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindPresence, ID: in.Holder + "." + care.ID(d.Site())}}, &p)
-		return err
+		return care.Put(d, PresenceKind, in.Holder+"."+care.ID(d.Site()), &p)
 	})
 }
 

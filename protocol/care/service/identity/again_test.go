@@ -88,7 +88,7 @@ func TestADoctorIsRecognisedAnewForEachAcceptance(t *testing.T) {
 		t.Fatal(err)
 	}
 	v01.Look(func(r protocol.Reader) error {
-		p, rec, err := care.Read[Presence](r, protocol.Ref{Kind: KindPresence, ID: "vd01.v01"})
+		p, rec, err := care.Read(r, PresenceKind, "vd01.v01")
 		if p.Deed != "five" || p.Method != care.ByPINKey || p.Signed.Sign == "" || rec.Head().Parents == nil {
 			t.Errorf("on record is %+v", p)
 		}

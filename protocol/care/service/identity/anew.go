@@ -9,7 +9,7 @@ import (
 
 // putAnew writes a credential with another password or factor, after which every session that began with the one before is over.
 func putAnew(d *care.Deed, draft protocol.Draft, c *Credential) error {
-	if _, err := care.Write(d, draft, c); err != nil {
+	if _, err := care.Write(d, CredentialKind, draft, c); err != nil {
 		return err
 	}
 	return signOut(d, draft.Ref, c.Holder)
@@ -25,8 +25,7 @@ func signOut(d *care.Deed, credential protocol.Ref, holder care.ID) error {
 	if err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: care.WayInRef(holder), Subject: rec.Head().Subject, Scopes: append([]protocol.Scope{}, rec.Head().Scopes...)},
-		&care.WayIn{Holder: holder, Marks: []care.ID{d.NewID()}, At: d.Now()})
+	_, err = care.Write(d, wayInKind, protocol.Draft{Ref: care.WayInRef(holder), Subject: rec.Head().Subject, Scopes: append([]protocol.Scope{}, rec.Head().Scopes...)}, &care.WayIn{Holder: holder, Marks: []care.ID{d.NewID()}, At: d.Now()})
 	return err
 }
 

@@ -244,7 +244,7 @@ func residentChanges(r protocol.Reader, c *protocol.Change, v *care.IdentityRevi
 	}
 	for _, h := range v.Replaces {
 		var was care.Person
-		if err := protocol.Decode(h.Value, &was); err != nil {
+		if err := h.Decode(&was); err != nil {
 			return nil, err
 		}
 		if v.Counts && linkedPhone != "" && linkedPhone != now.Phone {
@@ -278,11 +278,11 @@ func stationOf(r protocol.Reader, site protocol.Site, staff care.ID) (protocol.S
 	if site != protocol.County {
 		return site, nil
 	}
-	member, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(staff))
+	member, err := care.ReadOrNone(r, care.StaffKind, staff)
 	if err != nil || member.Organisation == "" {
 		return "", err
 	}
-	place, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(member.Organisation))
+	place, err := care.ReadOrNone(r, care.OrganisationKind, member.Organisation)
 	return place.Site, err
 }
 
@@ -323,7 +323,7 @@ func (a *announcement) tellResident(d *care.Deed) error {
 		n := care.Notice{
 			Person: a.Person,
 			Phone:  number,
-			About:  care.ResidentRef(a.Person),
+			About:  care.ResidentKind.Ref(a.Person),
 			Reason: "changed-" + string(a.Event) + "-" + strconv.Itoa(i),
 			Path:   "/identity/me",
 			Text:   text,
@@ -347,7 +347,7 @@ func (a *announcement) numbers(r protocol.Reader) ([]string, error) {
 	if !a.isChecked() {
 		return slices.DeleteFunc([]string{a.Replaced}, func(number string) bool { return number == "" }), nil
 	}
-	history, err := care.IdentityHistory(r, care.ResidentRef(a.Person))
+	history, err := care.IdentityHistory(r, care.ResidentKind.Ref(a.Person))
 	if err != nil {
 		return nil, err
 	}

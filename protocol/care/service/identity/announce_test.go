@@ -35,7 +35,7 @@ func reachable(t *testing.T) (w *caretest.World, v01, v02 *caretest.Site, who pr
 func announced(s *caretest.Site, person care.ID) map[string][]string {
 	out := map[string][]string{}
 	s.Look(func(r protocol.Reader) error {
-		all, err := care.All[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(person)}})
+		all, err := care.All(r, care.NoticeKind, care.NoticesByPerson.For(person))
 		for _, n := range all {
 			if strings.HasPrefix(n.Value.Reason, "changed-") {
 				out[n.Value.Phone] = append(out[n.Value.Phone], n.Value.Text)
@@ -48,7 +48,7 @@ func announced(s *caretest.Site, person care.ID) map[string][]string {
 
 func toCheck(s *caretest.Site, person care.ID) (out []care.Found[care.Task]) {
 	s.Look(func(r protocol.Reader) (err error) {
-		out, err = care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}})
+		out, err = care.All(r, care.TaskKind, care.TasksByPerson.Where(string(person), "open"))
 		return err
 	})
 	return slices.DeleteFunc(out, func(f care.Found[care.Task]) bool { return f.Value.Reason != outsideChange })
@@ -132,7 +132,7 @@ func TestCountyEndsSessionsForAnOlderStation(t *testing.T) {
 		change(&p)
 		order := protocol.Order{Actor: doctor, Action: action, Purpose: care.ForIdentity}
 		_, err := v01.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
-			_, err := care.Write(tx, protocol.Draft{Ref: care.ResidentRef(who.ID), Subject: who.ID}, &p)
+			_, err := care.Write(tx, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(who.ID), Subject: who.ID}, &p)
 			return err
 		})
 		if err != nil {
@@ -148,7 +148,7 @@ func TestReopenedAccountRefusesEarlierSessions(t *testing.T) {
 	county := w.County()
 	var login string
 	county.Look(func(r protocol.Reader) error {
-		s, _, err := care.Read[care.StaffMember](r, care.StaffRef(doctor.ID))
+		s, _, err := care.Read(r, care.StaffKind, doctor.ID)
 		login = s.Login
 		return err
 	})
@@ -189,7 +189,7 @@ func TestAPINOfAResidentWithoutAHomeGoesToSupervisors(t *testing.T) {
 		return err
 	})
 	p.Home = ""
-	w.County().Seed(care.ResidentRef(who.ID), who.ID, &p)
+	w.County().Seed(care.ResidentKind.Ref(who.ID), who.ID, &p)
 	w.Settle()
 	v02.Do(outsideDoctor, "identity.vouch", Vouching{who.ID, kiosk})
 	vouched, err := ByDoctor(t.Context(), v02.Engine, kiosk)
@@ -214,7 +214,7 @@ func TestStationsChangeOfAResidentWithoutAHomeGoesToSupervisors(t *testing.T) {
 		return err
 	})
 	p.Home = ""
-	w.County().Seed(care.ResidentRef(who.ID), who.ID, &p)
+	w.County().Seed(care.ResidentKind.Ref(who.ID), who.ID, &p)
 	w.Settle()
 	v02.Do(outsideDoctor, "identity.contact", Contact{Person: who.ID, Phone: otherNumber, Keep: true})
 	v02.Do(outsideDoctor, "identity.entrust", Entrusting{Person: who.ID, Number: SampleCards()[1].Number, Relation: "97",

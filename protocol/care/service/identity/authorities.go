@@ -24,7 +24,7 @@ var relationAuthority = care.Commitments{
 }
 
 func describeRelation(l *care.Look, id care.ID) ([]screen.SummaryRow, error) {
-	rel, err := care.ReadOrNone[care.Relation](l, protocol.Ref{Kind: care.KindRelation, ID: id})
+	rel, err := care.ReadOrNone(l, care.RelationKind, id)
 	if err != nil {
 		return nil, err
 	}
@@ -38,14 +38,14 @@ func describeRelation(l *care.Look, id care.ID) ([]screen.SummaryRow, error) {
 }
 
 func openRelation(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-	rel, err := care.ReadOrNone[care.Relation](r, protocol.Ref{Kind: care.KindRelation, ID: id})
+	rel, err := care.ReadOrNone(r, care.RelationKind, id)
 	if err != nil {
 		return nil, err
 	}
 	if rel.Ward == "" || !rel.Stands(r.Now()) {
 		return nil, nil
 	}
-	ward, err := care.ReadOrNone[care.Person](r, care.ResidentRef(rel.Ward))
+	ward, err := care.ReadOrNone(r, care.ResidentKind, rel.Ward)
 	if err != nil {
 		return nil, err
 	}
@@ -66,10 +66,10 @@ func openRelation(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 // revokeRelation tells a delegate, without the cause. An ending that an upgrade finds is no news.
 func revokeRelation(d *care.Deed, rel care.Relation, e care.Ending) error {
 	rel.Ended, rel.Cause = d.Now(), e.Cause
-	if _, err := care.Write(d, protocol.Draft{Ref: care.RelationRef(rel.Guardian, rel.Ward)}, &rel); err != nil {
+	if _, err := care.Write(d, care.RelationKind, protocol.Draft{Ref: care.RelationRef(rel.Guardian, rel.Ward)}, &rel); err != nil {
 		return err
 	}
-	registered, err := care.Exists(d, care.ResidentRef(rel.Guardian))
+	registered, err := care.Exists(d, care.ResidentKind.Ref(rel.Guardian))
 	if err != nil {
 		return err
 	}
@@ -83,7 +83,7 @@ func revokeRelation(d *care.Deed, rel care.Relation, e care.Ending) error {
 
 // restoreRelation keeps the original end date. After a closure it leaves out consulting, which only the resident entrusts.
 func restoreRelation(d *care.Deed, id care.ID) error {
-	rel, rec, err := care.Read[care.Relation](d, protocol.Ref{Kind: care.KindRelation, ID: id})
+	rel, rec, err := care.Read(d, care.RelationKind, id)
 	if err != nil {
 		return err
 	}
@@ -112,7 +112,7 @@ var invitationAuthority = care.Commitments{
 	Authority: true,
 	OfPatient: care.Indexed(KindInvitation, "person"),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		v, err := care.ReadOrNone[Invitation](r, invitationRef(id))
+		v, err := care.ReadOrNone(r, InvitationKind, id)
 		if err != nil {
 			return nil, err
 		}
@@ -121,7 +121,7 @@ var invitationAuthority = care.Commitments{
 		}
 		cancel := care.Settlement{Cancel: func(d *care.Deed) error {
 			v.Closed = d.Now()
-			_, err := care.Write(d, protocol.Draft{Ref: invitationRef(id)}, &v)
+			_, err := care.Write(d, InvitationKind, protocol.Draft{Ref: InvitationKind.Ref(id)}, &v)
 			return err
 		}}
 		return &care.Commitment{Person: v.Person, Settle: func(care.Ending) care.Settlement { return cancel }}, nil

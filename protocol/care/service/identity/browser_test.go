@@ -28,7 +28,7 @@ func TestLinkingInABrowser(t *testing.T) {
 		w := caretest.New(t, roster.Services()...)
 		station, doctor := w.Station("v01"), caretest.Staff("vd01", care.Doctor)
 		w.County().Run(slices.Concat(catalogue.Initial(), identity.Initial())...)
-		w.County().Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: "v01"})
+		w.County().Seed(care.StaffKind.Ref(doctor.ID), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: "v01"})
 		w.Settle()
 		site, reader, card := station, care.Machine("card-reader"), identity.SampleCards()[0]
 		twin := func(name, phone string) care.ID {

@@ -150,12 +150,12 @@ func (b *Bell) pending(now time.Time) bool {
 }
 
 func bellAt(r protocol.Reader, terminal care.ID) (Bell, error) {
-	return care.ReadOrNone[Bell](r, bellRef(terminal))
+	return care.ReadOrNone(r, BellKind, terminal)
 }
 
 func putBell(d *care.Deed, b Bell) error {
 	b.At = d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: bellRef(b.Terminal), Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &b)
+	_, err := care.Write(d, BellKind, protocol.Draft{Ref: BellKind.Ref(b.Terminal), Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &b)
 	return err
 }
 
@@ -171,10 +171,10 @@ func ringing() care.View {
 	return care.Show(care.View{
 		Name: "identity.ringing", Roles: []care.Role{care.System}, Purpose: care.ForIdentity, Place: care.AtStation,
 	}, func(l *care.Look, _ struct{}) (out Ringing, err error) {
-		bells, err := care.All[Bell](l, protocol.Query{Kind: KindBell, Index: "site", Match: []string{string(l.Site())}, From: l.Now().Add(-ringsFor)})
+		bells, err := care.All(l, BellKind, BellsBySite.Where(string(l.Site())).Since(l.Now().Add(-ringsFor)))
 		for _, b := range bells {
 			if b.Value.State == BellRinging && b.Value.pending(l.Now()) {
-				t, err := care.ReadOrNone[care.Terminal](l, care.TerminalRef(b.Value.Terminal))
+				t, err := care.ReadOrNone(l, care.TerminalKind, b.Value.Terminal)
 				return Ringing{b.Value.Terminal, cmp.Or(t.Name, string(b.Value.Terminal)), b.Value.Rung}, err
 			}
 		}

@@ -35,12 +35,12 @@ const severalCallers = "可能不止一人"
 
 func (b *Bell) taskRef() protocol.Ref {
 	id := fmt.Sprintf("%s-%s-%s-%d", care.CallReason, b.Site, b.Terminal, b.Rung.Unix())
-	return protocol.Ref{Kind: care.KindTask, ID: care.ID(id)}
+	return care.TaskKind.Ref(care.ID(id))
 }
 
 // raise opens the call's task, or has it ring again. It takes the place of the terminal's earlier call.
 func (b *Bell) raise(d *care.Deed, earlier protocol.Ref) error {
-	terminal, err := care.ReadOrNone[care.Terminal](d, care.TerminalRef(b.Terminal))
+	terminal, err := care.ReadOrNone(d, care.TerminalKind, b.Terminal)
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func (b *Bell) raise(d *care.Deed, earlier protocol.Ref) error {
 		Reason: callTask.Reason,
 		For:    care.Doctor,
 		Site:   b.Site,
-		About:  bellRef(b.Terminal),
+		About:  BellKind.Ref(b.Terminal),
 		Words:  "自助机前有人需要帮助，请马上去看。",
 		Path:   callTask.Paths[0],
 	}
@@ -67,7 +67,7 @@ func (b *Bell) settleTask(d *care.Deed) error {
 	if b.State == BellClosed {
 		return nil
 	}
-	task, err := care.ReadOrNone[care.Task](d, b.taskRef())
+	task, err := care.ReadOrNone(d, care.TaskKind, b.taskRef().ID)
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func followCallTasks() care.Reaction {
 			if ref.Kind != care.KindTask || !strings.HasPrefix(string(ref.ID), care.CallReason) {
 				return nil, nil
 			}
-			task, _, err := care.Read[care.Task](r, ref)
+			task, _, err := care.Read(r, care.TaskKind, ref.ID)
 			if err != nil {
 				return nil, err
 			}
@@ -107,7 +107,7 @@ func followCall() care.Action {
 		if err != nil {
 			return err
 		}
-		task, record, err := care.Read[care.Task](d, b.taskRef())
+		task, record, err := care.Read(d, care.TaskKind, b.taskRef().ID)
 		if err != nil {
 			return err
 		}

@@ -24,9 +24,7 @@ type CardCheck struct {
 }
 
 var CardCheckKind = care.Declare[CardCheck](KindCardCheck, protocol.ClassPersonal, protocol.RetainAudit,
-	care.Kind{Merge: merge.Latest("at")})
-
-func cardCheckRef(person care.ID) protocol.Ref { return protocol.Ref{Kind: KindCardCheck, ID: person} }
+	care.Kind{Subject: "person", Merge: merge.Latest("at")})
 
 const cardDisputed = "card-check"
 
@@ -39,7 +37,7 @@ func askTheDoctor() error {
 func contradicts(rec *protocol.Record, card *care.Person) bool {
 	return slices.ContainsFunc(rec.Heads, func(h protocol.Head) bool {
 		var p care.Person
-		if protocol.Decode(h.Value, &p) != nil || p.Vouched == "" {
+		if h.Decode(&p) != nil || p.Vouched == "" {
 			return false
 		}
 		return care.FoldName(p.Name) != care.FoldName(card.Name) || p.Sex != card.Sex || p.Birth != card.Birth
@@ -48,7 +46,7 @@ func contradicts(rec *protocol.Record, card *care.Person) bool {
 
 // holdCard writes the check and its task in place of a sign-in. While that is open, the card is simply refused.
 func holdCard(d *care.Deed, check CardCheck, dead bool) error {
-	earlier, err := care.ReadOrNone[CardCheck](d, cardCheckRef(check.Person))
+	earlier, err := care.ReadOrNone(d, CardCheckKind, check.Person)
 	if err != nil {
 		return err
 	}
@@ -56,12 +54,12 @@ func holdCard(d *care.Deed, check CardCheck, dead bool) error {
 		return askTheDoctor()
 	}
 	check.Open, check.At = true, d.Now()
-	rev, err := care.Write(d, protocol.Draft{Ref: cardCheckRef(check.Person), Subject: check.Person}, &check)
+	rev, err := care.Write(d, CardCheckKind, protocol.Draft{Ref: CardCheckKind.Ref(check.Person), Subject: check.Person}, &check)
 	if err != nil {
 		return err
 	}
 	t := care.Task{
-		Reason: cardDisputed, For: care.Doctor, Site: check.Site, About: care.ResidentRef(check.Person), Person: check.Person,
+		Reason: cardDisputed, For: care.Doctor, Site: check.Site, About: care.ResidentKind.Ref(check.Person), Person: check.Person,
 		Path: "/identity/person/" + string(check.Person) + "/card", Words: "有人刷的身份证和这个号码下登记的资料不一致，没有让他登录。请当面核对",
 	}
 	if dead {
@@ -152,7 +150,7 @@ func readCardCase(r protocol.Reader, person care.ID) (c cardCase, err error) {
 	if c.dead, err = care.Deceased(r, person); err != nil {
 		return c, err
 	}
-	c.CardCheck, err = care.ReadOrNone[CardCheck](r, cardCheckRef(person))
+	c.CardCheck, err = care.ReadOrNone(r, CardCheckKind, person)
 	return c, err
 }
 
@@ -181,7 +179,7 @@ func checkCard() care.Action {
 			return err
 		}
 		c.Open, c.At = false, stampAfter(d, c.At)
-		if _, err := care.Write(d, protocol.Draft{Ref: cardCheckRef(in.Person)}, &c.CardCheck); err != nil {
+		if _, err := care.Write(d, CardCheckKind, protocol.Draft{Ref: CardCheckKind.Ref(in.Person)}, &c.CardCheck); err != nil {
 			return err
 		}
 		return closeTasks(d, cardDisputed, in.Person)

@@ -115,7 +115,7 @@ func TestTwoStationsThatRegisterSomebodyApartMeetInOneRecord(t *testing.T) {
 	w.Settle()
 	acceptAll(w, a.Actor.ID)
 	m := personAt(t, w.County(), a.Actor.ID)
-	if heads := headsOf(t, w.County(), care.ResidentRef(a.Actor.ID)); len(heads) != 1 {
+	if heads := headsOf(t, w.County(), care.ResidentKind.Ref(a.Actor.ID)); len(heads) != 1 {
 		t.Errorf("%d heads", len(heads))
 	}
 	if m.Home != "v01" || m.Phone != "13900139000" || m.Name != "李建国" {
@@ -162,7 +162,7 @@ func TestAStationThatAVisitorCameToFollowsThemForAMonth(t *testing.T) {
 func followOf(t testing.TB, s *caretest.Site, person care.ID) (f protocol.Follow) {
 	t.Helper()
 	s.Look(func(r protocol.Reader) (err error) {
-		f, _, err = care.Read[protocol.Follow](r, followRef(r.Site(), person))
+		f, _, err = care.Read(r, care.As[protocol.Follow](protocol.KindFollow), followRef(r.Site(), person).ID)
 		return err
 	})
 	return f

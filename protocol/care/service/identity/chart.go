@@ -154,8 +154,8 @@ func openTasks(l *care.Look, urgent bool) chart.PanelItems {
 		panel = chart.PanelAlerts
 	}
 	return chart.PanelItems{Panel: panel, Items: func(r protocol.Reader, person care.ID) (out []chart.Item, _ error) {
-		q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
-		tasks, err := care.All[care.Task](r, q)
+		q := care.TasksByPerson.Where(string(person), "open")
+		tasks, err := care.All(r, care.TaskKind, q)
 		seen := map[protocol.Ref]bool{} // an escalation is a second task about the same record
 		for i := 0; i < len(tasks) && err == nil; i++ {
 			t := &tasks[i].Value

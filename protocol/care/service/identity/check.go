@@ -99,7 +99,7 @@ func check() care.View {
 
 // atWork adds the roles of a member of staff; who is suspended is not let in.
 func atWork(r protocol.Reader, v Verdict) (Verdict, error) {
-	s, _, err := care.Read[care.StaffMember](r, care.StaffRef(v.Holder))
+	s, _, err := care.Read(r, care.StaffKind, v.Holder)
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return Verdict{}, err
 	}
@@ -145,7 +145,7 @@ func candidates(r protocol.Reader, in Claim) ([]protocol.Ref, error) {
 	if err != nil {
 		return nil, nil
 	}
-	found, _, err := care.First[care.Person](r, protocol.Query{ // each one is another guess at a PIN
+	found, _, err := care.First(r, care.ResidentKind, protocol.Query{ // each one is another guess at a PIN
 		Kind: care.KindResident, Index: "phone", Match: []string{string(phone)}}, mostAtOnePhone)
 	var out []protocol.Ref
 	for _, f := range found {
@@ -163,7 +163,7 @@ func login(text string) string { return strings.ToLower(strings.TrimSpace(text))
 // usable reads a credential and how long it is locked here. Nothing there is a
 // credential without a hash.
 func usable(r protocol.Reader, ref protocol.Ref) (Credential, time.Duration, error) {
-	c, _, err := care.Read[Credential](r, ref)
+	c, _, err := care.Read(r, CredentialKind, ref.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return Credential{}, 0, nil
 	}
@@ -175,7 +175,7 @@ func usable(r protocol.Reader, ref protocol.Ref) (Credential, time.Duration, err
 }
 
 func attempts(r protocol.Reader, credential care.ID) (Attempts, error) {
-	a, _, err := care.Read[Attempts](r, attemptsRef(credential, r.Site()))
+	a, _, err := care.Read(r, AttemptsKind, attemptsRef(credential, r.Site()).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return Attempts{Credential: credential, Site: r.Site()}, nil
 	}

@@ -36,11 +36,7 @@ const (
 func codeReason(sent time.Time) string { return "code-" + strconv.FormatInt(sent.Unix(), 36) }
 
 func codeRef(r protocol.Reader, phone idnumber.Phone) protocol.Ref {
-	return protocol.Ref{Kind: care.KindPhoneCode, ID: r.PersonID("phone", string(phone))}
-}
-
-func codeScreenRef(terminal care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindCodeScreen, ID: terminal}
+	return care.PhoneCodeKind.Ref(r.PersonID("phone", string(phone)))
 }
 
 // CodeWish is somebody at a screen who wants to come in by a code. Code is what the host drew.
@@ -69,11 +65,11 @@ func askCode() care.Action {
 		if same, was, err := codeAt(d, d.Actor.Terminal); err == nil && same == ref && d.Now().Sub(was.Sent()) < codePause {
 			return nil // pressed twice: one message, which is on its way
 		}
-		c, err := care.ReadOrNone[care.PhoneCode](d, ref)
+		c, err := care.ReadOrNone(d, care.PhoneCodeKind, ref.ID)
 		if err != nil {
 			return err
 		}
-		s, err := care.ReadOrNone[CodeScreen](d, codeScreenRef(d.Actor.Terminal))
+		s, err := care.ReadOrNone(d, CodeScreenKind, d.Actor.Terminal)
 		if err != nil {
 			return err
 		}
@@ -87,10 +83,10 @@ func askCode() care.Action {
 		c.Terminal, c.Code, c.Wrong, c.At, c.Asked = d.Actor.Terminal, in.Code, 0, d.Now(), append(c.Asked, d.Now())
 		s.Phone, s.At, s.Asked = ref.ID, d.Now(), append(s.Asked, d.Now())
 		here := []protocol.Scope{protocol.SiteScope(d.Site())}
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: here}, &c); err != nil {
+		if _, err := care.Write(d, care.PhoneCodeKind, protocol.Draft{Ref: ref, Scopes: here}, &c); err != nil {
 			return err
 		}
-		if _, err := care.Write(d, protocol.Draft{Ref: codeScreenRef(d.Actor.Terminal), Scopes: here}, &s); err != nil || len(c.People) == 0 {
+		if _, err := care.Write(d, CodeScreenKind, protocol.Draft{Ref: CodeScreenKind.Ref(d.Actor.Terminal), Scopes: here}, &s); err != nil || len(c.People) == 0 {
 			return err
 		}
 		return care.Notify(d, care.Notice{Person: c.People[0], About: ref, Reason: codeReason(d.Now()), Until: d.Now().Add(codeFor),
@@ -121,7 +117,7 @@ func mayAsk(d *care.Deed, c *care.PhoneCode, s *CodeScreen) error {
 
 // answering lists who may come in by a telephone. A child's guardian comes in for themself, and then turns to the child.
 func answering(d protocol.Reader, phone idnumber.Phone) ([]care.ID, error) {
-	found, _, err := care.First[care.Person](d, protocol.Query{ // a number that more people share does not identify them
+	found, _, err := care.First(d, care.ResidentKind, protocol.Query{ // a number that more people share does not identify them
 		Kind: care.KindResident, Index: "phone", Match: []string{string(phone)}}, mostAtOnePhone)
 	var out []care.ID
 	for _, f := range found {

@@ -64,7 +64,7 @@ func (p *phones) reads(who ...Session) (word string) {
 	newest := time.Time{}
 	for _, s := range who {
 		p.at.Look(func(r protocol.Reader) error {
-			all, err := caretest.Collect[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(s.Actor.ID)}})
+			all, err := caretest.Collect[care.Notice](r, care.NoticesByPerson.For(s.Actor.ID))
 			for _, n := range all {
 				if n.Value.At.After(newest) && n.Value.SMS {
 					text, err := n.Value.SMSText(r)

@@ -30,8 +30,7 @@ func tryCode() care.Action {
 		}
 		if len(c.People) == 0 || subtle.ConstantTimeCompare([]byte(c.Code), []byte(in.Code)) != 1 {
 			c.Wrong, c.At = c.Wrong+1, d.Now()
-			_, err := care.Write(d, protocol.Draft{Ref: ref}, &c)
-			return err
+			return care.Put(d, care.PhoneCodeKind, ref.ID, &c)
 		}
 		who := in.Person
 		if who == "" && len(c.People) == 1 {
@@ -57,12 +56,12 @@ func tryCode() care.Action {
 // codeAt finds the code for which a screen waits, if it still counts.
 func codeAt(r protocol.Reader, terminal care.ID) (protocol.Ref, care.PhoneCode, error) {
 	over := protocol.Refuse("code-over", "验证码已经失效，请重新获取").Offer("/identity/signin/sms")
-	s, err := care.ReadOrNone[CodeScreen](r, codeScreenRef(terminal))
+	s, err := care.ReadOrNone(r, CodeScreenKind, terminal)
 	if err != nil || s.Phone == "" {
 		return protocol.Ref{}, care.PhoneCode{}, orElse(err, over)
 	}
-	ref := protocol.Ref{Kind: care.KindPhoneCode, ID: s.Phone}
-	c, _, err := care.Read[care.PhoneCode](r, ref)
+	ref := care.PhoneCodeKind.Ref(s.Phone)
+	c, _, err := care.Read(r, care.PhoneCodeKind, ref.ID)
 	if err != nil {
 		return ref, c, err
 	}
@@ -70,7 +69,7 @@ func codeAt(r protocol.Reader, terminal care.ID) (protocol.Ref, care.PhoneCode, 
 		return ref, c, over
 	}
 	for _, who := range c.People {
-		in, err := care.ReadOrNone[care.SignIn](r, care.SignInRef(who))
+		in, err := care.ReadOrNone(r, care.SignInKind, who)
 		if err != nil || in.At.After(c.Sent()) {
 			return ref, c, orElse(err, over)
 		}

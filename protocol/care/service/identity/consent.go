@@ -149,8 +149,7 @@ func putConsent(d *care.Deed, c care.Consent) error {
 	if asked && last.Person != c.Person && !c.At.After(last.At) { // of linked records the later decision counts
 		c.At = stampAfter(d, last.At)
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: care.ConsentRef(c.Person, c.Purpose), Subject: c.Person}, &c)
-	return err
+	return care.Put(d, care.ConsentKind, care.ConsentRef(c.Person, c.Purpose).ID, &c)
 }
 
 // consentLines say what a doctor witnesses.

@@ -187,7 +187,7 @@ func TestTheDoctorRecordsAYesSpokenBeforeThemAsItsWitness(t *testing.T) {
 	}
 	v01.Do(doctor, "identity.consent", Agreement{id, care.ConsentHealth, version(care.ConsentHealth), ""})
 	v01.Look(func(r protocol.Reader) error {
-		c, _, err := care.Read[care.Consent](r, care.ConsentRef(id, care.ConsentHealth))
+		c, _, err := care.Read(r, care.ConsentKind, care.ConsentRef(id, care.ConsentHealth).ID)
 		if c.Witness != "vd01" || c.Channel != "v01-desk" {
 			t.Errorf("%+v", c)
 		}

@@ -74,7 +74,7 @@ type CoverGrant struct {
 }
 
 func grantCover(d *care.Deed, in CoverGrant) error {
-	member, err := care.ReadOrNone[care.StaffMember](d, care.StaffRef(in.Staff))
+	member, err := care.ReadOrNone(d, care.StaffKind, in.Staff)
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func grantCover(d *care.Deed, in CoverGrant) error {
 	if err != nil {
 		return err
 	}
-	cover, err := care.ReadOrNone[care.Cover](d, care.CoverRef(in.Staff, in.Role))
+	cover, err := care.ReadOrNone(d, care.CoverKind, care.CoverRef(in.Staff, in.Role).ID)
 	if err != nil {
 		return err
 	}
@@ -120,7 +120,7 @@ type CoverDecision struct {
 }
 
 func decideCover(d *care.Deed, in CoverDecision) error {
-	cover, err := care.ReadOrNone[care.Cover](d, care.CoverRef(in.Staff, in.Role))
+	cover, err := care.ReadOrNone(d, care.CoverKind, care.CoverRef(in.Staff, in.Role).ID)
 	if err != nil {
 		return err
 	}
@@ -138,14 +138,14 @@ func decideCover(d *care.Deed, in CoverDecision) error {
 func putCover(d *care.Deed, c *care.Cover) error {
 	c.By, c.At = d.Actor.ID, d.Now()
 	draft := protocol.Draft{Ref: care.CoverRef(c.Staff, c.Role), Scopes: []protocol.Scope{protocol.CatalogueScope}}
-	_, err := care.Write(d, draft, c)
+	_, err := care.Write(d, care.CoverKind, draft, c)
 	return err
 }
 
 func organisations(r protocol.Reader) ([]care.Found[care.Organisation], error) {
-	return care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	return care.All(r, care.OrganisationKind, care.AllOrganisations)
 }
 
 func allStaff(r protocol.Reader) ([]care.Found[care.StaffMember], error) {
-	return care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	return care.All(r, care.StaffKind, care.AllStaff)
 }

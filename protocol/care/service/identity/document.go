@@ -109,11 +109,11 @@ func followNumbers() care.Reaction {
 
 // unfiledNumber is the ID that a person's document leads to, unless that is one of their records.
 func unfiledNumber(r protocol.Reader, person care.ID) (id care.ID, there bool, err error) {
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil || p.Document.Number == "" || p.SeenOnCard() {
 		return "", false, err
 	}
-	heads, err := r.Heads(care.ResidentRef(person))
+	heads, err := r.Heads(care.ResidentKind.Ref(person))
 	if err != nil {
 		return "", false, err
 	}
@@ -197,7 +197,7 @@ func vacate() care.Action {
 		if there, err := care.Exists(d, ref); there || err != nil {
 			return err
 		}
-		_, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.Vacated{At: d.Now()})
+		_, err := care.Write(d, care.VacatedKind, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.Vacated{At: d.Now()})
 		if err != nil {
 			return err
 		}
@@ -222,7 +222,7 @@ func askToCorrectRecipients(d *care.Deed, person care.ID) error {
 	}
 	t := care.Task{
 		Site:   p.Home,
-		About:  care.ResidentRef(person),
+		About:  care.ResidentKind.Ref(person),
 		Person: person,
 		Words:  "证件号已更正。经 HL7 上传的病历会自动重发，直连医保的结算已交财务。其他途径或升级前上传的，请通知医院病案室和财务更正",
 		Path:   "/identity/person/" + string(person),

@@ -210,13 +210,13 @@ func session() care.View {
 	return care.Show(care.View{
 		Name: "identity.session", Roles: []care.Role{care.System}, Purpose: care.ForIdentity,
 	}, func(l *care.Look, in Holder) (Facts, error) {
-		s, _, err := care.Read[care.SignIn](l, care.SignInRef(in.ID))
+		s, _, err := care.Read(l, care.SignInKind, in.ID)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) { // another node may not have it yet
 			return Facts{}, err
 		}
 		out := Facts{Since: s.At}
 		if in.Role != care.Resident {
-			m, _, err := care.Read[care.StaffMember](l, care.StaffRef(in.ID))
+			m, _, err := care.Read(l, care.StaffKind, in.ID)
 			if err != nil {
 				return out, err
 			}
@@ -224,7 +224,7 @@ func session() care.View {
 			out.Roles, err = care.RolesHere(l, in.ID, m.Roles)
 			return out, err
 		}
-		p, _, err := care.Read[care.Person](l, care.ResidentRef(in.ID))
+		p, _, err := care.Read(l, care.ResidentKind, in.ID)
 		if err != nil {
 			return out, err
 		}

@@ -25,7 +25,7 @@ func duplicates(r protocol.Reader, p *care.Person) (out []care.Found[care.Person
 			continue
 		}
 		q := protocol.Query{Kind: care.KindResident, Index: by[0], Match: by[1:]}
-		found, err := care.All[care.Person](r, q)
+		found, err := care.All(r, care.ResidentKind, q)
 		if err != nil {
 			return nil, err
 		}

@@ -24,8 +24,8 @@ func TestADoctorCorrectsTheDetailsOfAnImportedList(t *testing.T) {
 	in.ListedDetails = ListedDetails{}
 	expect([4]string{"45012300107", "职工医保", "signed", "2030-12-31"})
 
-	v01.Seed(care.ResidentRef("twin"), "twin", &care.Person{Name: "莫示英", Sex: "2", Birth: "1952-03-09", Home: "v01", Contract: "ended"})
-	v01.Seed(care.SameRef("twin"), "twin", &care.Same{Person: id, Other: "twin", On: true})
+	v01.Seed(care.ResidentKind.Ref("twin"), "twin", &care.Person{Name: "莫示英", Sex: "2", Birth: "1952-03-09", Home: "v01", Contract: "ended"})
+	v01.Seed(care.SameKind.Ref("twin"), "twin", &care.Same{Person: id, Other: "twin", On: true})
 	in.ListedDetails = ListedDetails{Given: true, InsuranceType: "城乡居民医保"}
 	expect([4]string{"", "城乡居民医保", "", ""})
 }

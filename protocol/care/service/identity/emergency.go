@@ -64,12 +64,12 @@ func breakGlass() care.Action {
 		}
 		e := care.Emergency{Person: person, By: d.Actor.ID, Role: d.Actor.Role, Site: d.Site(), Terminal: d.Actor.Terminal, Why: in.Why,
 			Words: strings.TrimSpace(in.Words), At: d.Now(), Until: d.Now().Add(emergencyFor).UTC().Truncate(time.Second), State: "open"}
-		ref := protocol.Ref{Kind: care.KindEmergency, ID: d.NewID()}
+		ref := care.EmergencyKind.Ref(d.NewID())
 		draft := protocol.Draft{Ref: ref, Subject: person}
 		if d.Site() != protocol.County {
 			draft.Scopes = []protocol.Scope{protocol.SiteScope(d.Site())}
 		}
-		if _, err := care.Write(d, draft, &e); err != nil {
+		if _, err := care.Write(d, care.EmergencyKind, draft, &e); err != nil {
 			return err
 		}
 		if d.Site() != protocol.County {
@@ -94,7 +94,7 @@ func (in Glass) whom(d *care.Deed) (care.ID, error) {
 }
 
 func tellOf(d *care.Deed, person care.ID, about protocol.Ref) error {
-	known, err := care.Exists(d, care.ResidentRef(person))
+	known, err := care.Exists(d, care.ResidentKind.Ref(person))
 	if err != nil || !known {
 		return err
 	}
@@ -127,8 +127,8 @@ func reviewEmergency() care.Action {
 		Name: "identity.review-emergency", Title: "核查紧急查阅", Roles: care.Roles(care.Supervisor, care.Security),
 		Purpose: care.ForOperations, Lane: protocol.Urgent, Place: care.InCounty, Assured: 2,
 	}, func(d *care.Deed, in Review) error {
-		ref := protocol.Ref{Kind: care.KindEmergency, ID: in.Emergency}
-		e, _, err := care.Read[care.Emergency](d, ref)
+		ref := care.EmergencyKind.Ref(in.Emergency)
+		e, _, err := care.Read(d, care.EmergencyKind, ref.ID)
 		switch {
 		case errors.Is(err, protocol.ErrNotFound):
 			return protocol.Refuse("no-emergency", "没有这次紧急查阅").Offer("/identity/emergencies")
@@ -140,7 +140,7 @@ func reviewEmergency() care.Action {
 			return protocol.Refuse("already-reviewed", "已经有人核查过").Offer("/identity/emergencies")
 		}
 		e.State, e.Verdict, e.Note, e.Reviewer, e.Reviewed = "reviewed", in.Verdict, strings.TrimSpace(in.Note), d.Actor.ID, d.Now()
-		_, err = care.Write(d, protocol.Draft{Ref: ref}, &e)
+		_, err = care.Write(d, care.EmergencyKind, protocol.Draft{Ref: ref}, &e)
 		return err
 	})
 }

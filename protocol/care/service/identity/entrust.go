@@ -180,7 +180,7 @@ func needFreshSignIn(r protocol.Reader, who care.Actor, person care.ID, back str
 	if !self || who.Role != care.Resident {
 		return protocol.Refuse("in-person", "这一项要由本人登录后自己登记")
 	}
-	last, err := care.ReadOrNone[care.SignIn](r, care.SignInRef(who.ID))
+	last, err := care.ReadOrNone(r, care.SignInKind, who.ID)
 	if err != nil {
 		return err
 	}
@@ -234,7 +234,7 @@ func putRelation(d *care.Deed, ward *care.Person, r care.Relation) error {
 	if d.Actor.Role != care.Resident {
 		r.Verified = d.Actor.ID
 	}
-	_, err := care.Write(d, protocol.Draft{Ref: care.RelationRef(r.Guardian, r.Ward), Subject: r.Ward, Scopes: []protocol.Scope{protocol.PersonScope(r.Guardian)}}, &r)
+	_, err := care.Write(d, care.RelationKind, protocol.Draft{Ref: care.RelationRef(r.Guardian, r.Ward), Subject: r.Ward, Scopes: []protocol.Scope{protocol.PersonScope(r.Guardian)}}, &r)
 	if err != nil {
 		return err
 	}

@@ -52,7 +52,7 @@ func TestWhoAskedForHelpTakesItBackWithOneTouch(t *testing.T) {
 	mother, daughter := byCard(t, v01, SampleCards()[0]), byCard(t, v01, SampleCards()[3])
 	v01.Do(mother.Actor, "identity.entrust", asked(mother, SampleCards()[3]))
 	v01.Look(func(r protocol.Reader) error {
-		notes, err := caretest.Collect[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(mother.Actor.ID)}})
+		notes, err := caretest.Collect[care.Notice](r, care.NoticesByPerson.For(mother.Actor.ID))
 		if len(notes) != 1 {
 			t.Errorf("she has %d messages about it", len(notes))
 		}

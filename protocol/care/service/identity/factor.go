@@ -128,7 +128,7 @@ func use(d *care.Deed, ref protocol.Ref, a *Attempts, p proof) error {
 		a.Step = max(a.Step, p.Step)
 		return nil
 	}
-	c, _, err := care.Read[Credential](d, ref)
+	c, _, err := care.Read(d, CredentialKind, ref.ID)
 	if err != nil {
 		return err
 	}
@@ -136,8 +136,7 @@ func use(d *care.Deed, ref protocol.Ref, a *Attempts, p proof) error {
 		return used
 	}
 	c.Factor.Used = append(c.Factor.Used, p.Paper)
-	_, err = care.Write(d, protocol.Draft{Ref: ref}, &c)
-	return err
+	return care.Put(d, CredentialKind, ref.ID, &c)
 }
 
 // mergeFactor keeps the newer secret, and every code that was used of it.

@@ -96,8 +96,7 @@ func dropUnfinishedEnrolment(d *care.Deed, ref protocol.Ref, c *Credential) erro
 		return nil
 	}
 	c.Factor.Next = ""
-	_, err := care.Write(d, protocol.Draft{Ref: ref}, c)
-	return err
+	return care.Put(d, CredentialKind, ref.ID, c)
 }
 
 // mergeEnrolmentCode keeps the code that was issued last.

@@ -42,8 +42,7 @@ func beginFactor() care.Action {
 		if !c.Factor.on() { // other sessions have given only the password, and must not see the secret
 			return putAnew(d, protocol.Draft{Ref: ref}, &c)
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: ref}, &c)
-		return err
+		return care.Put(d, CredentialKind, ref.ID, &c)
 	})
 }
 

@@ -19,7 +19,7 @@ func dayFrom(w *caretest.World, days int) string {
 
 func readAt[T any](s *caretest.Site, ref protocol.Ref) (out T) {
 	s.Look(func(r protocol.Reader) (err error) {
-		out, err = care.ReadOrNone[T](r, ref)
+		out, err = care.ReadOrNone(r, care.As[T](ref.Kind), ref.ID)
 		return err
 	})
 	return out
@@ -49,7 +49,7 @@ func knownAtBoth(t *testing.T) (w *caretest.World, v01, v02 *caretest.Site, id c
 func TestDeathStopsNoticesUntilItIsRetracted(t *testing.T) {
 	w, v01, v02, id := knownAtBoth(t)
 	notified := func() bool {
-		n := care.Notice{Person: id, About: care.ResidentRef(id), Reason: "test"}
+		n := care.Notice{Person: id, About: care.ResidentKind.Ref(id), Reason: "test"}
 		runAs(t, v02, setup, func(d *care.Deed) error { return care.Notify(d, n) })
 		return readAt[care.Notice](v02, care.NoticeRef(n.About, n.Reason)).Person == id
 	}

@@ -36,7 +36,7 @@ func followAs(d *care.Deed, person care.ID, home protocol.Site, visiting care.Fo
 		f.Set(care.NewFollowBasis(d, care.FollowHome, time.Time{}))
 		changed = true
 	case site != home && f.Permanent():
-		p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(person))
+		p, err := care.ReadOrNone(d, care.ResidentKind, person)
 		if err != nil {
 			return err
 		}
@@ -102,7 +102,7 @@ func limitFollow(d *care.Deed, in Visit) error {
 	if !f.Permanent() {
 		return nil
 	}
-	p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(in.Person))
+	p, err := care.ReadOrNone(d, care.ResidentKind, in.Person)
 	if err != nil {
 		return err
 	}
@@ -126,7 +126,7 @@ func limitSeparated(d *care.Deed, in Two) error {
 	if period.until == 0 {
 		return nil
 	}
-	review, err := care.ReadOrNone[care.Task](d, protocol.Ref{Kind: care.KindTask, ID: period.task(d, in)})
+	review, err := care.ReadOrNone(d, care.TaskKind, period.task(d, in))
 	if err != nil {
 		return err
 	}
@@ -192,7 +192,7 @@ func releaseSeparated() care.Reaction {
 			}
 			for _, index := range []string{"person", "other"} {
 				q := protocol.Query{Kind: care.KindSame, Index: index, Match: []string{string(c.Writes[0].Subject)}}
-				links, err := care.All[care.Same](r, q)
+				links, err := care.All(r, care.SameKind, q)
 				if err != nil {
 					return nil, err
 				}
@@ -237,7 +237,7 @@ func (k *Looks) stations(l *care.Look, person care.ID) error {
 			if err != nil {
 				return err
 			}
-			by, err := care.ReadOrNone[care.StaffMember](l, care.StaffRef(e.Value.By))
+			by, err := care.ReadOrNone(l, care.StaffKind, e.Value.By)
 			if err != nil {
 				return err
 			}

@@ -81,7 +81,7 @@ var shipped = func() map[care.ConsentPurpose]ConsentForm {
 }()
 
 func formRef(p care.ConsentPurpose) protocol.Ref {
-	return protocol.Ref{Kind: care.KindConsentForm, ID: care.ID(p)}
+	return consentFormKind.Ref(care.ID(p))
 }
 
 // currentForm gives the text to show now.
@@ -90,7 +90,7 @@ func currentForm(r protocol.Reader, p care.ConsentPurpose) (ConsentForm, error) 
 	if !known {
 		return form, protocol.Refuse("no-such-purpose", "没有这份告知书").Offer("/identity/consent")
 	}
-	published, _, err := care.Read[ConsentForm](r, formRef(p))
+	published, _, err := care.Read(r, consentFormKind, formRef(p).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return form, nil
 	}
@@ -108,7 +108,7 @@ func FormShown(r protocol.Reader, p care.ConsentPurpose, version string) (Consen
 	}
 	for _, h := range heads {
 		var f ConsentForm
-		if err := protocol.Decode(h.Value, &f); err != nil {
+		if err := h.Decode(&f); err != nil {
 			return f, false, err
 		}
 		if f.Version == version {
@@ -148,7 +148,7 @@ func publishForm() care.Action {
 		if there && in.Version <= was.Version {
 			return protocol.Refuse("version-old", "版本号要比现在的新").OnField("version")
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: formRef(in.Purpose), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &in)
+		_, err = care.Write(d, consentFormKind, protocol.Draft{Ref: formRef(in.Purpose), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &in)
 		return err
 	})
 }

@@ -36,7 +36,7 @@ func found() care.Action {
 		Name: FoundCounty, Title: "县里的第一批人员", Roles: []care.Role{care.System},
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 	}, func(d *care.Deed, in Founding) error {
-		_, there, err := care.One[care.StaffMember](d, protocol.Query{Kind: care.KindStaff, Index: "all"})
+		_, there, err := care.One(d, care.StaffKind, care.AllStaff)
 		if err != nil {
 			return err
 		}

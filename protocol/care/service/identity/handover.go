@@ -32,7 +32,7 @@ type Handover struct {
 
 var (
 	HandoverKind = care.Declare[Handover](KindHandover, protocol.ClassSensitive, protocol.RetainOperational,
-		care.Kind{Merge: mergeHandovers})
+		care.Kind{Subject: "person", Merge: mergeHandovers})
 	AllHandovers = HandoverKind.Index(protocol.Index{Name: "all", Time: "at"})
 )
 
@@ -56,7 +56,7 @@ const (
 )
 
 func handoverRef(r protocol.Reader, token string) protocol.Ref {
-	return protocol.Ref{Kind: KindHandover, ID: r.PersonID("handover", token)}
+	return HandoverKind.Ref(r.PersonID("handover", token))
 }
 
 func (h *Handover) signsIn(r protocol.Reader) (bool, error) {
@@ -92,8 +92,7 @@ func putHandover(d *care.Deed, h *Handover) (err error) {
 		h.Path = "/"
 	}
 	h.Path, h.At = screen.SafeBack(h.Path), d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: h.Person}, h)
-	return err
+	return care.Put(d, HandoverKind, ref.ID, h)
 }
 
 // HandoverRequest is the input of HandOver.
@@ -130,8 +129,8 @@ func endHandovers() care.Action {
 	a := phoneAction(EndHandovers, "停用没有扫的二维码")
 	a.Place = care.AtStation
 	return care.Do(a, func(d *care.Deed, in SignedOut) error {
-		q := protocol.Query{Kind: KindHandover, Index: "all", From: d.Now().Add(-handoverSignIn - handoverSkew), Latest: true}
-		recent, err := care.All[Handover](d, q)
+		q := AllHandovers.Since(d.Now().Add(-handoverSignIn - handoverSkew)).NewestFirst()
+		recent, err := care.All(d, HandoverKind, q)
 		if err != nil {
 			return err
 		}
@@ -143,7 +142,7 @@ func endHandovers() care.Action {
 				continue
 			}
 			h.Wrong, ended = handoverTries, ended+1
-			if _, err := care.Write(d, protocol.Draft{Ref: f.Ref, Subject: h.Person}, &h); err != nil {
+			if err := care.Put(d, HandoverKind, f.Ref.ID, &h); err != nil {
 				return err
 			}
 		}
@@ -181,7 +180,7 @@ func handOverFromApp() care.Action {
 		if err != nil {
 			return err
 		}
-		p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(person))
+		p, err := care.ReadOrNone(d, care.ResidentKind, person)
 		if err != nil || p.Name == "" || pinyin.Normal(p.Name) != pinyin.Normal(in.Name) || p.Child(d.Now()) {
 			return orElse(err, unknown)
 		}
@@ -211,7 +210,7 @@ func (h *Handover) method() protocol.Method {
 func claimHandover() care.Action {
 	return care.Do(phoneAction("identity.claim-handover", "扫码登录"), func(d *care.Deed, in handoverClaim) error {
 		ref := handoverRef(d, in.Token)
-		h, _, err := care.Read[Handover](d, ref)
+		h, _, err := care.Read(d, HandoverKind, ref.ID)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return handoverOver()
 		}
@@ -230,8 +229,7 @@ func claimHandover() care.Action {
 		} else if err := signInOnPhone(d, h.Person, h.method()); err != nil {
 			return err
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: h.Person}, &h)
-		return err
+		return care.Put(d, HandoverKind, ref.ID, &h)
 	})
 }
 
@@ -246,7 +244,7 @@ func handoverStateView() care.View {
 	return care.Show(care.View{
 		Name: "identity.handover-state", Roles: []care.Role{care.System}, Purpose: care.ForIdentity, Place: care.InCounty,
 	}, func(l *care.Look, in handoverClaim) (HandoverState, error) {
-		h, _, err := care.Read[Handover](l, handoverRef(l, in.Token))
+		h, _, err := care.Read(l, HandoverKind, handoverRef(l, in.Token).ID)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return HandoverState{}, nil
 		}

@@ -9,7 +9,7 @@ import (
 // Figures on the staff home page.
 var (
 	staffAccounts = parts.HomeFigure("员工账号数", "users", "/identity/staff", func(*care.Look) protocol.Query {
-		return protocol.Query{Kind: care.KindStaff, Index: "all"}
+		return care.AllStaff
 	})
 )
 
@@ -19,7 +19,7 @@ func uncheckedEmergencies(l *care.Look) ([]care.Count, error) {
 	if !l.MayOpen(path) {
 		return nil, nil
 	}
-	n, err := care.Tally(l, protocol.Query{Kind: care.KindEmergency, Index: "state", Match: []string{"open"}})
+	n, err := care.Tally(l, care.EmergenciesByState.Where("open"))
 	return []care.Count{{Label: "紧急查阅核查", Icon: "eye", Path: path, Count: n}}, err
 }
 

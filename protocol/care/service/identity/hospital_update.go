@@ -42,7 +42,7 @@ type HospitalUpdate struct {
 
 var (
 	HospitalUpdateKind = care.Declare[HospitalUpdate](KindHospitalUpdate, protocol.ClassPersonal, protocol.RetainClinical,
-		care.Kind{Merge: merge.Latest("at")})
+		care.Kind{Subject: "person", Merge: merge.Latest("at")})
 	HospitalUpdatesByPerson = HospitalUpdateKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
@@ -101,7 +101,7 @@ func (k PatientKey) find(r protocol.Reader) (found care.ID, err error) {
 		if !id.Valid() {
 			continue
 		}
-		switch there, err := care.Exists(r, care.ResidentRef(id)); {
+		switch there, err := care.Exists(r, care.ResidentKind.Ref(id)); {
 		case err != nil:
 			return "", err
 		case there && found == "":
@@ -149,19 +149,19 @@ func (u HospitalUpdate) open(d *care.Deed, in *IncomingUpdate) error {
 	}
 	content := seal.Sum(fmt.Appendf(nil, "%s %+v %s", u.Person, u.HospitalFacts, in.PriorID)).String()
 	prefix := "adt-" + string(d.PersonID("adt", content)) // keyed, so it reveals nothing
-	ref := protocol.Ref{Kind: KindHospitalUpdate, ID: care.ID(prefix + "-" + seal.Sum([]byte(in.Event)).String()[:12])}
+	ref := HospitalUpdateKind.Ref(care.ID(prefix + "-" + seal.Sum([]byte(in.Event)).String()[:12]))
 	if there, err := care.Exists(d, ref); there || err != nil {
 		return err
 	}
-	q := protocol.Query{Kind: KindHospitalUpdate, Index: "person", Match: []string{string(u.Person)}, Latest: true}
-	earlier, err := care.All[HospitalUpdate](d, q)
+	q := HospitalUpdatesByPerson.For(u.Person).NewestFirst()
+	earlier, err := care.All(d, HospitalUpdateKind, q)
 	if err != nil || slices.ContainsFunc(earlier, func(f care.Found[HospitalUpdate]) bool {
 		return f.Value.Open && strings.HasPrefix(string(f.Ref.ID), prefix)
 	}) {
 		return err
 	}
 	u.At, u.Open = d.Now(), true
-	if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: u.Person}, &u); err != nil {
+	if err := care.Put(d, HospitalUpdateKind, ref.ID, &u); err != nil {
 		return err
 	}
 	t := care.Task{
@@ -212,7 +212,7 @@ type UpdateDecision struct {
 
 func (in UpdateDecision) read(r protocol.Reader) (u HospitalUpdate, err error) {
 	if in.Update.Valid() {
-		u, err = care.ReadOrNone[HospitalUpdate](r, protocol.Ref{Kind: KindHospitalUpdate, ID: in.Update})
+		u, err = care.ReadOrNone(r, HospitalUpdateKind, in.Update)
 	}
 	if err != nil {
 		return u, err
@@ -261,7 +261,7 @@ func closeHospitalUpdate() care.Action {
 			return err
 		}
 		u.Open = false
-		_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindHospitalUpdate, ID: in.Update}}, &u)
+		_, err = care.Write(d, HospitalUpdateKind, protocol.Draft{Ref: HospitalUpdateKind.Ref(in.Update)}, &u)
 		return err
 	})
 }

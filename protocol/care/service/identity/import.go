@@ -26,7 +26,6 @@ var Registry = residentlist.Registry{
 
 // Indexes of residents. Each has few rows for a key however large the county is, which keeps an import linear.
 const (
-	byHomeAndName  = "home-name"
 	byRecordNumber = "record-number"
 )
 
@@ -133,7 +132,7 @@ func matchWith(r protocol.Reader, p care.Person, id care.ID) (residentlist.Match
 	if err != nil {
 		return m, fmt.Errorf("read links: %w", err)
 	}
-	q, rec, err := care.Read[care.Person](r, care.ResidentRef(main))
+	q, rec, err := care.Read(r, care.ResidentKind, main)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return m, nil
 	}
@@ -157,7 +156,7 @@ func matchWith(r protocol.Reader, p care.Person, id care.ID) (residentlist.Match
 // holdersOf lists the residents who have a phone or record number. One that more than maxHolders share identifies nobody.
 func holdersOf(r protocol.Reader, index, number string) ([]care.Found[care.Person], error) {
 	q := protocol.Query{Kind: care.KindResident, Index: index, Match: []string{number}}
-	found, more, err := care.First[care.Person](r, q, maxHolders)
+	found, more, err := care.First(r, care.ResidentKind, q, maxHolders)
 	if err != nil {
 		return nil, fmt.Errorf("find residents by %s: %w", index, err)
 	}
@@ -170,8 +169,8 @@ func holdersOf(r protocol.Reader, index, number string) ([]care.Found[care.Perso
 // namesakes lists the residents of a person's village who have their name.
 func namesakes(r protocol.Reader, p *care.Person) ([]care.Found[care.Person], error) {
 	if p.Home != "" {
-		q := protocol.Query{Kind: care.KindResident, Index: byHomeAndName, Match: []string{string(p.Home), p.Name}}
-		return care.All[care.Person](r, q)
+		q := care.ResidentsByHomeName.Where(string(p.Home), p.Name)
+		return care.All(r, care.ResidentKind, q)
 	}
 	return duplicates(r, p)
 }
@@ -263,7 +262,7 @@ func unlist(d *care.Deed, person care.ID) error {
 		*f.Of(&p) = ""
 	}
 	p.Home, p.Keys, p.Given, p.Last4 = "", nil, nil, ""
-	if _, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef(person), Subject: person}, &p); err != nil {
+	if _, err := care.Write(d, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(person), Subject: person}, &p); err != nil {
 		return fmt.Errorf("unlist the resident: %w", err)
 	}
 	if home == "" {

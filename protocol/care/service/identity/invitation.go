@@ -35,7 +35,7 @@ type Invitation struct {
 
 var (
 	InvitationKind = care.Declare[Invitation](KindInvitation, protocol.ClassPersonal, protocol.RetainOperational,
-		care.Kind{Merge: mergeInvitations})
+		care.Kind{Subject: "person", Merge: mergeInvitations})
 	InvitationsByPerson = InvitationKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
@@ -67,8 +67,6 @@ func withInvitations(s care.Service) care.Service {
 	return s
 }
 
-func invitationRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindInvitation, ID: id} }
-
 func invitationID(r protocol.Reader, token string) care.ID { return r.PersonID("invitation", token) }
 
 func (v *Invitation) open(now time.Time) bool {
@@ -93,8 +91,7 @@ func (v Invitation) and(o Invitation) Invitation {
 var mergeInvitations = merge.Decoded(func(x, y *Invitation) (*Invitation, bool) { return new(x.and(*y)), true })
 
 func (v *Invitation) save(d *care.Deed) error {
-	_, err := care.Write(d, protocol.Draft{Ref: invitationRef(invitationID(d, v.Token)), Subject: v.Person}, v)
-	return err
+	return care.Put(d, InvitationKind, invitationID(d, v.Token), v)
 }
 
 func invitationOver() *protocol.Refusal {
@@ -140,7 +137,7 @@ func invite() care.Action {
 			return protocol.Refuse("salt-missing", "系统没有准备好，请重试")
 		}
 		v.Token = in.Seed[:tokenLength]
-		if there, err := care.Exists(d, invitationRef(invitationID(d, v.Token))); there || err != nil {
+		if there, err := care.Exists(d, InvitationKind.Ref(invitationID(d, v.Token))); there || err != nil {
 			return orElse(err, invitationOver())
 		}
 		return v.save(d)
@@ -177,10 +174,10 @@ func answerInvitation() care.Action {
 	a.Place, a.Assured, a.Errand = care.InCounty, 1, care.ErrandSelf
 	return care.Do(a, func(d *care.Deed, in invitationToken) error {
 		id := invitationID(d, in.Token)
-		if there, err := care.Exists(d, invitationRef(id)); !there || err != nil {
+		if there, err := care.Exists(d, InvitationKind.Ref(id)); !there || err != nil {
 			return orElse(err, invitationOver())
 		}
-		v, _, err := care.Read[Invitation](d, invitationRef(id))
+		v, _, err := care.Read(d, InvitationKind, id)
 		if err != nil {
 			return err
 		}
@@ -200,7 +197,7 @@ type invitationInput struct {
 
 func decideInvitation() care.Action {
 	return care.Do(proxyAction("identity.decide-invitation", "确认或取消代办人"), func(d *care.Deed, in invitationInput) error {
-		v, _, err := care.Read[Invitation](d, invitationRef(in.Invitation))
+		v, _, err := care.Read(d, InvitationKind, in.Invitation)
 		if err != nil {
 			return err
 		}
@@ -244,10 +241,10 @@ func followRelations() care.Reaction {
 				return nil, err
 			}
 			var rel care.Relation
-			if err := protocol.Decode(c.Writes[i].Value, &rel); err != nil || rel.Guards() {
+			if err := c.Writes[i].Decode(&rel); err != nil || rel.Guards() {
 				return nil, err
 			}
-			if registered, err := care.Exists(r, care.ResidentRef(rel.Guardian)); !registered || err != nil {
+			if registered, err := care.Exists(r, care.ResidentKind.Ref(rel.Guardian)); !registered || err != nil {
 				return nil, err
 			}
 			news := relationNews{Pair{rel.Guardian, rel.Ward}, strconv.FormatUint(uint64(c.HLC), 36), !rel.Ended.IsZero()}
@@ -266,7 +263,7 @@ func notifyRelative(d *care.Deed, in relationNews) error {
 		text = "有家人不再请您代办看病的事。"
 	}
 	return care.Notify(d, care.Notice{
-		Person: in.Guardian, About: care.ResidentRef(in.Guardian), Reason: "proxy-" + in.Event,
+		Person: in.Guardian, About: care.ResidentKind.Ref(in.Guardian), Reason: "proxy-" + in.Event,
 		Text: text, Path: "/identity/wards", Routine: true,
 	})
 }

@@ -19,7 +19,7 @@ func invitationOf(mother Session, digit string) (inviteInput, invitationToken) {
 
 func noticeCount(at *caretest.Site, person care.ID) (n int) {
 	at.Look(func(r protocol.Reader) (err error) {
-		n, err = care.Tally(r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(person)}})
+		n, err = care.Tally(r, care.NoticesByPerson.For(person))
 		return err
 	})
 	return n

@@ -57,7 +57,7 @@ func changedDetails(before, after *care.Person) (out []care.Detail) {
 // putStored writes one record as it is given, with its search keys.
 func putStored(d *care.Deed, record care.ID, p *care.Person) error {
 	care.Findable(p)
-	_, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef(record), Subject: record}, p)
+	_, err := care.Write(d, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(record), Subject: record}, p)
 	return err
 }
 
@@ -85,7 +85,7 @@ func supersede(d *care.Deed, records []care.Found[care.Person], winners map[stri
 }
 
 func editSuperseded(d *care.Deed, record care.ID, edit func([]care.ID) []care.ID) error {
-	s, err := care.ReadOrNone[care.Superseded](d, care.SupersededRef(record))
+	s, err := care.ReadOrNone(d, care.SupersededKind, record)
 	if err != nil {
 		return err
 	}
@@ -94,7 +94,7 @@ func editSuperseded(d *care.Deed, record care.ID, edit func([]care.ID) []care.ID
 		return nil
 	}
 	s.Person, s.Digests, s.At = record, digests, d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: care.SupersededRef(record), Subject: record}, &s)
+	_, err = care.Write(d, care.SupersededKind, protocol.Draft{Ref: care.SupersededKind.Ref(record), Subject: record}, &s)
 	return err
 }
 

@@ -32,7 +32,7 @@ func alsoHere() care.Reaction {
 }
 
 func holdEverywhere(r protocol.Reader, person care.ID) (out []care.Request, err error) {
-	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return nil, err
 	}
@@ -59,7 +59,7 @@ func holdTogether(r protocol.Reader, site protocol.Site, person care.ID) (out []
 	}
 	until, longest := map[care.ID]time.Time{}, r.Now()
 	for _, id := range names {
-		f, err := care.ReadOrNone[care.Follow](r, followRef(site, id))
+		f, err := care.ReadOrNone(r, care.FollowKind, followRef(site, id).ID)
 		if err != nil {
 			return nil, err
 		}

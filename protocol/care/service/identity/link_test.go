@@ -83,7 +83,7 @@ func TestTheDoctorChoosesBetweenTwoNumbers(t *testing.T) {
 	v01.Do(doctor, "identity.contact", Contact{Person: a, Phone: "13800138003"})
 	w.Settle()
 	w.County().Look(func(r protocol.Reader) error {
-		notices, err := care.All[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(a)}})
+		notices, err := care.All(r, care.NoticeKind, care.NoticesByPerson.For(a))
 		if slices.ContainsFunc(notices, func(f care.Found[care.Notice]) bool { return f.Value.Phone == "13800138001" }) {
 			t.Error("a number that was given up is told of the change")
 		}
@@ -124,7 +124,7 @@ func TestSeparatingLeavesOneTwinDead(t *testing.T) {
 			if c.released {
 				p := personAt(t, v01, twins[1])
 				p.Died, p.DeathNoted = "2030-01-06", w.Now()
-				v01.Seed(care.ResidentRef(twins[1]), twins[1], &p)
+				v01.Seed(care.ResidentKind.Ref(twins[1]), twins[1], &p)
 				v01.Refused("whose-death", doctor, "identity.apart", in)
 			}
 			if c.answer >= 0 {

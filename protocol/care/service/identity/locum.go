@@ -124,7 +124,7 @@ func (in locumInput) checkParties(d *care.Deed, locum *care.Locum) error {
 	if !isStation(&place) || retired {
 		return protocol.Refuse("no-such-station", "请选择要代班的卫生站").OnField("site")
 	}
-	doctor, err := care.ReadOrNone[care.StaffMember](d, care.StaffRef(in.Doctor))
+	doctor, err := care.ReadOrNone(d, care.StaffKind, in.Doctor)
 	if err != nil {
 		return err
 	}
@@ -151,7 +151,7 @@ func (in locumInput) checkParties(d *care.Deed, locum *care.Locum) error {
 func isStation(o *care.Organisation) bool { return o.Site != "" && o.Site != protocol.County }
 
 func grantLocum(d *care.Deed, in locumInput) error {
-	locum, err := care.ReadOrNone[care.Locum](d, in.ref())
+	locum, err := care.ReadOrNone(d, care.LocumKind, in.ref().ID)
 	if err != nil {
 		return err
 	}
@@ -171,7 +171,7 @@ func grantLocum(d *care.Deed, in locumInput) error {
 }
 
 func endLocum(d *care.Deed, in locumInput) error {
-	locum, err := care.ReadOrNone[care.Locum](d, in.ref())
+	locum, err := care.ReadOrNone(d, care.LocumKind, in.ref().ID)
 	if err != nil {
 		return err
 	}
@@ -185,7 +185,7 @@ func endLocum(d *care.Deed, in locumInput) error {
 
 func putLocum(d *care.Deed, l *care.Locum) error {
 	draft := protocol.Draft{Ref: care.LocumRef(l.Site, l.Doctor), Scopes: []protocol.Scope{protocol.SiteScope(l.Site)}}
-	_, err := care.Write(d, draft, l)
+	_, err := care.Write(d, care.LocumKind, draft, l)
 	return err
 }
 
@@ -199,14 +199,14 @@ type locumState struct {
 }
 
 func locumStateOf(r protocol.Reader, ref protocol.Ref) (locumState, error) {
-	locum, rec, err := care.Read[care.Locum](r, ref)
+	locum, rec, err := care.Read(r, care.LocumKind, ref.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return locumState{}, protocol.Refuse("no-locum", "这次代班已经结束")
 	}
 	if err != nil {
 		return locumState{}, err
 	}
-	receipt, err := care.ReadOrNone[locumReceipt](r, protocol.Ref{Kind: kindLocumReceipt, ID: ref.ID})
+	receipt, err := care.ReadOrNone(r, locumReceiptKind, ref.ID)
 	if err != nil {
 		return locumState{}, err
 	}
@@ -268,9 +268,9 @@ func advanceLocum(d *care.Deed, in locumInput) error {
 		return nil
 	}
 	if d.Site() != protocol.County {
-		ref := protocol.Ref{Kind: kindLocumReceipt, ID: in.ref().ID}
+		ref := locumReceiptKind.Ref(in.ref().ID)
 		draft := protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(in.Site)}}
-		_, err := care.Write(d, draft, &locumReceipt{Revision: s.revision, At: d.Now()})
+		_, err := care.Write(d, locumReceiptKind, draft, &locumReceipt{Revision: s.revision, At: d.Now()})
 		return err
 	}
 	s.SignsIn = !s.SignsIn

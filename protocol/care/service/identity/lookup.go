@@ -28,7 +28,7 @@ type Lookup struct {
 }
 
 var (
-	LookupKind = care.Declare[Lookup](KindLookup, protocol.ClassPersonal, protocol.RetainAudit, care.Kind{})
+	LookupKind = care.Declare[Lookup](KindLookup, protocol.ClassPersonal, protocol.RetainAudit, care.Kind{Subject: "person"})
 	AllLookups = LookupKind.Index(protocol.Index{Name: "all", Time: "at"})
 )
 
@@ -70,8 +70,7 @@ func lookUp() care.Action {
 			return err
 		}
 		l := Lookup{Person: person, Why: strings.TrimSpace(in.Why), By: d.Actor.ID, At: d.Now(), Until: until}
-		_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindLookup, ID: d.NewID()}, Subject: person}, &l)
-		return err
+		return care.Put(d, LookupKind, d.NewID(), &l)
 	})
 }
 
@@ -117,7 +116,7 @@ func lookupPage() care.View {
 					Options: []screen.Option{{Value: "true", Label: "当面问过，同意", Checked: in.Agreed}}}}},
 		}
 		var err error
-		found := care.Each[Lookup](l, protocol.Query{Kind: KindLookup, Index: "all", Latest: true})
+		found := care.Each(l, LookupKind, AllLookups.NewestFirst())
 		out.Table, err = list.List[list.Values]{
 			Title: "跨站调档记录", Empty: "尚未查过", Hint: "资料在本站保留一天，到时自动清除", Path: "/identity/lookup", History: true,
 			Columns: list.Positional([]string{"时间", "姓名", "调阅原因", "状态"}),
@@ -142,7 +141,7 @@ func lookupRow(l *care.Look, v *Lookup) (row list.Values, _ error) {
 	if err != nil {
 		return row, err
 	}
-	p, _, err := care.Read[care.Person](l, care.ResidentRef(v.Person))
+	p, _, err := care.Read(l, care.ResidentKind, v.Person)
 	switch {
 	case err == nil:
 		row.Person, who = v.Person, screen.Cell{Text: p.Name, Href: "/identity/person/" + string(v.Person)}

@@ -31,19 +31,19 @@ type Match struct {
 
 var (
 	MatchKind = care.Declare[Match](KindMatch, protocol.ClassPersonal, protocol.RetainOperational,
-		care.Kind{Merge: merge.Latest("at")})
+		care.Kind{Subject: "person", Merge: merge.Latest("at")})
 	MatchesByPerson = MatchKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
 func matchRef(r protocol.Reader, in Two) protocol.Ref {
-	return protocol.Ref{Kind: KindMatch, ID: r.PersonID("match", string(in.Person+" "+in.Other))}
+	return MatchKind.Ref(r.PersonID("match", string(in.Person+" "+in.Other)))
 }
 
 const possibleDuplicate = "same-person"
 
 func duplicateTask(site protocol.Site, person care.ID, path string) care.Task {
 	return care.Task{
-		Reason: possibleDuplicate, For: care.Doctor, Site: site, About: care.ResidentRef(person), Person: person, Path: path,
+		Reason: possibleDuplicate, For: care.Doctor, Site: site, About: care.ResidentKind.Ref(person), Person: person, Path: path,
 		Words: "新登记的居民和已有的一位资料相近。请看看是不是同一个人，以免漏看以前的记录",
 	}
 }
@@ -89,7 +89,7 @@ func decidedOn(r protocol.Reader, in Two) (bool, error) {
 		return one, err
 	}
 	for _, pair := range []Two{in, {in.Other, in.Person}} {
-		s, err := care.ReadOrNone[care.Same](r, care.SameRef(pair.Other))
+		s, err := care.ReadOrNone(r, care.SameKind, pair.Other)
 		if _, refused := protocol.AsRefusal(err); err != nil && !refused || s.Person == pair.Person {
 			return err == nil, err
 		}
@@ -120,7 +120,7 @@ func findDuplicates() care.Reaction {
 			if err != nil {
 				return nil, err
 			}
-			p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+			p, err := care.ReadOrNone(r, care.ResidentKind, person)
 			if err != nil || p.Name == "" {
 				return nil, err
 			}
@@ -163,7 +163,7 @@ func tellOfMatch(d *care.Deed, in Two) error {
 		Person: in.Person, Other: in.Other, Name: q.Name, Sex: q.Sex, Birth: q.KnownBirth(), Phone: mask.Phone(q.Phone),
 		Document: documentMasked(&q), Home: q.Home, Died: q.Died, At: d.Now(),
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: in.Person}, &m); err != nil {
+	if err := care.Put(d, MatchKind, ref.ID, &m); err != nil {
 		return err
 	}
 	return duplicateTask(p.Home, in.Person, in.path("compare")).Open(d, "same-person-"+ref.ID)

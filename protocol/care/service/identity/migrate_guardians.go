@@ -24,7 +24,7 @@ type guardianCheck struct {
 }
 
 func pendingGuardians(r protocol.Reader) (out []care.UpgradeItem, _ error) {
-	for rec, err := range care.Every(r, protocol.Query{Kind: care.KindResident, Index: "recent", Shut: true}) {
+	for rec, err := range care.Every(r, care.ResidentsByRecent.Unopened()) {
 		if err != nil {
 			return nil, fmt.Errorf("list residents: %w", err)
 		}
@@ -61,14 +61,14 @@ func uncheckedWards(r protocol.Reader, v *care.IdentityRevision) (out []care.Upg
 	}
 	for _, f := range found {
 		ward := f.Value.Ward
-		asked, err := care.Exists(r, protocol.Ref{Kind: care.KindTask, ID: guardianTaskID(v, ward)})
+		asked, err := care.Exists(r, care.TaskKind.Ref(guardianTaskID(v, ward)))
 		if err != nil {
 			return nil, err
 		}
 		if !asked {
 			in := guardianCheck{v.Ref, v.Rev.String(), ward}
 			out = append(out, care.UpgradeItem{
-				About:   care.ResidentRef(ward),
+				About:   care.ResidentKind.Ref(ward),
 				Note:    fmt.Sprintf("entered at %s on %s", v.Site, dayOf(care.DateOf(&v.Head))),
 				Request: request(care.Machine("identity"), "identity.check-guardian", &in, ""),
 			})

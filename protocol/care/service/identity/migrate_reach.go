@@ -15,7 +15,7 @@ var narrowedAccounts = care.UpgradePass{
 }
 
 func pendingNarrowed(r protocol.Reader) (items []care.UpgradeItem, _ error) {
-	for f, err := range care.Each[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"}) {
+	for f, err := range care.Each(r, care.StaffKind, care.AllStaff) {
 		if err != nil {
 			return nil, err
 		}

@@ -19,8 +19,8 @@ func findUnindexed(r protocol.Reader, s Search) ([]care.Found[care.Person], erro
 		return nil, nil
 	}
 	home := string(cmp.Or(s.Home, r.Site()))
-	q := protocol.Query{Kind: care.KindResident, Index: "home", Match: []string{home}}
-	found, err := care.All[care.Person](r, q)
+	q := care.ResidentsByHome.Where(home)
+	found, err := care.All(r, care.ResidentKind, q)
 	matches := func(part string) bool { return care.NameKey(typed) != "" && pinyin.Matches(part, typed) }
 	found = slices.DeleteFunc(found, func(f care.Found[care.Person]) bool {
 		parts := care.NameParts(f.Value.Name)

@@ -19,7 +19,7 @@ var earlierTakeovers = care.UpgradePass{
 }
 
 func pendingTakeovers(r protocol.Reader) (out []care.UpgradeItem, _ error) {
-	for rec, err := range care.Every(r, protocol.Query{Kind: care.KindResident, Index: "recent", Shut: true}) {
+	for rec, err := range care.Every(r, care.ResidentsByRecent.Unopened()) {
 		if err != nil {
 			return nil, fmt.Errorf("list residents: %w", err)
 		}
@@ -39,8 +39,8 @@ func pendingTakeovers(r protocol.Reader) (out []care.UpgradeItem, _ error) {
 }
 
 func identityRecordsOf(r protocol.Reader, person care.ID) ([]protocol.Ref, error) {
-	refs := []protocol.Ref{care.ResidentRef(person), residentCredential(person), care.SameRef(person), care.MoveOutRef(person)}
-	for _, q := range []protocol.Query{{Kind: care.KindRelation, Index: "ward"}, {Kind: KindTrait, Index: "person"}} {
+	refs := []protocol.Ref{care.ResidentKind.Ref(person), residentCredential(person), care.SameKind.Ref(person), care.MoveOutKind.Ref(person)}
+	for _, q := range []protocol.Query{care.RelationsByWard, TraitsByPerson} {
 		q.Match, q.Shut = []string{string(person)}, true
 		for rec, err := range care.Every(r, q) {
 			if err != nil {

@@ -72,7 +72,7 @@ func followMoves() care.Reaction {
 					return nil, err
 				}
 				var p care.Person
-				if counts && w.Ref.Kind == care.KindResident && protocol.Decode(w.Value, &p) == nil && !p.Moved.IsZero() {
+				if counts && w.Ref.Kind == care.KindResident && w.Decode(&p) == nil && !p.Moved.IsZero() {
 					in := care.AboutPerson{Person: w.Ref.ID}
 					out = append(out, request(care.Machine("identity"), "identity.transfer", &in, ""))
 				}
@@ -153,7 +153,7 @@ func tasksThatFollow(d *care.Deed, person care.ID, from []protocol.Site) ([]care
 func transferTasks(d *care.Deed, open []care.Found[care.Task], to protocol.Site) (err error) {
 	for i := 0; i < min(len(open), maxTransferredTasks) && err == nil; i++ {
 		open[i].Value.MoveTo(to)
-		_, err = care.Write(d, protocol.Draft{Ref: open[i].Ref}, &open[i].Value)
+		_, err = care.Write(d, care.TaskKind, protocol.Draft{Ref: open[i].Ref}, &open[i].Value)
 	}
 	return err
 }

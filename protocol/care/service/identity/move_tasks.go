@@ -20,7 +20,7 @@ var movedTasks = care.Derivation{
 }
 
 func reconcileMovedTasks(d *care.Deed, person care.ID) error {
-	p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(person))
+	p, err := care.ReadOrNone(d, care.ResidentKind, person)
 	if err != nil {
 		return err
 	}
@@ -67,7 +67,7 @@ func heldSince[T any](r protocol.Reader, ref protocol.Ref, holds func(*T) bool) 
 	}
 	for _, h := range slices.Backward(history) {
 		var v T
-		if err := protocol.Decode(h.Value, &v); err != nil {
+		if err := h.Decode(&v); err != nil {
 			return 0, err
 		}
 		if !holds(&v) {

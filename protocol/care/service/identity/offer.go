@@ -23,7 +23,7 @@ var OfferKind = care.Declare[Offer](KindOffer, protocol.ClassPublic, protocol.Re
 
 var offerRef = protocol.Ref{Kind: KindOffer, ID: "county"}
 
-func offered(r protocol.Reader) (Offer, error) { return care.ReadOrNone[Offer](r, offerRef) }
+func offered(r protocol.Reader) (Offer, error) { return care.ReadOrNone(r, OfferKind, offerRef.ID) }
 
 // Offering is the input of identity.offer.
 type Offering struct {
@@ -45,7 +45,7 @@ func offer() care.Action {
 			return nil
 		}
 		o := Offer{SMS: in.SMS, Issuer: in.Issuer, Phone: in.Phone, At: d.Now(), Rest: was.Rest}
-		_, err = care.Write(d, protocol.Draft{Ref: offerRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &o)
+		_, err = care.Write(d, OfferKind, protocol.Draft{Ref: offerRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &o)
 		return err
 	})
 }

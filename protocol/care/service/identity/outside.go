@@ -37,12 +37,12 @@ var (
 )
 
 func outsideRef(r protocol.Reader, n OutsideName) protocol.Ref {
-	return protocol.Ref{Kind: KindOutsideAccount, ID: r.PersonID("openid "+n.Issuer, n.Subject)}
+	return OutsideAccountKind.Ref(r.PersonID("openid "+n.Issuer, n.Subject))
 }
 
 // boundTo finds the credential of the member of staff to whom an account is bound.
 func boundTo(r protocol.Reader, n OutsideName) ([]protocol.Ref, error) {
-	a, err := care.ReadOrNone[OutsideAccount](r, outsideRef(r, n))
+	a, err := care.ReadOrNone(r, OutsideAccountKind, outsideRef(r, n).ID)
 	if err != nil || a.Staff == "" || a.Ended {
 		return nil, err
 	}
@@ -55,7 +55,7 @@ func boundTo(r protocol.Reader, n OutsideName) ([]protocol.Ref, error) {
 
 // outsideOf lists the accounts that are bound to a member of staff.
 func outsideOf(r protocol.Reader, staff care.ID) ([]care.Found[OutsideAccount], error) {
-	all, err := care.All[OutsideAccount](r, protocol.Query{Kind: KindOutsideAccount, Index: "staff", Match: []string{string(staff)}})
+	all, err := care.All(r, OutsideAccountKind, OutsideAccountsByStaff.For(staff))
 	var out []care.Found[OutsideAccount]
 	for _, a := range all {
 		if !a.Value.Ended {
@@ -96,7 +96,7 @@ func bindAccount() care.Action {
 		}
 		for _, b := range bound {
 			b.Value.Ended, b.Value.By, b.Value.At = true, d.Actor.ID, d.Now()
-			if _, err := care.Write(d, protocol.Draft{Ref: b.Ref}, &b.Value); err != nil {
+			if err := care.Put(d, OutsideAccountKind, b.Ref.ID, &b.Value); err != nil {
 				return err
 			}
 		}
@@ -120,14 +120,14 @@ func bind(d *care.Deed, id care.ID, s *care.StaffMember, name OutsideName) error
 		return err
 	}
 	ref := outsideRef(d, name)
-	was, err := care.ReadOrNone[OutsideAccount](d, ref)
+	was, err := care.ReadOrNone(d, OutsideAccountKind, ref.ID)
 	if err != nil {
 		return err
 	}
 	if was.Staff != "" && was.Staff != id && !was.Ended {
 		return protocol.Refuse("bound-already", "这个医院账号已经绑定给工号 %s", was.Staff).OnField("subject")
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: ref}, &OutsideAccount{name, id, d.Actor.ID, d.Now(), false, was.Rest}); err != nil || !apart(s.Roles) {
+	if err := care.Put(d, OutsideAccountKind, ref.ID, &OutsideAccount{name, id, d.Actor.ID, d.Now(), false, was.Rest}); err != nil || !apart(s.Roles) {
 		return err
 	}
 	s.Lock()

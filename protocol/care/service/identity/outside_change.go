@@ -46,7 +46,7 @@ func proposedChanges(r protocol.Reader, v *care.IdentityRevision, station protoc
 		if err != nil {
 			return nil, err
 		}
-		guardian, err := care.ReadOrNone[care.Person](r, care.ResidentRef(now.Guardian))
+		guardian, err := care.ReadOrNone(r, care.ResidentKind, now.Guardian)
 		if err != nil {
 			return nil, err
 		}
@@ -166,7 +166,7 @@ func linkChanges(r protocol.Reader, v *care.IdentityRevision, station protocol.S
 }
 
 func changeRef(v *care.IdentityRevision, detail string) protocol.Ref {
-	return protocol.Ref{Kind: care.KindIdentityChange, ID: eventID(v.Position, v.HLC, v.Rev.String()+" "+detail)}
+	return care.IdentityChangeKind.Ref(eventID(v.Position, v.HLC, v.Rev.String()+" "+detail))
 }
 
 // openChanges stores the changes of one revision, and asks for a decision.
@@ -193,7 +193,7 @@ func openChanges(d *care.Deed, v *care.IdentityRevision, changes []care.Identity
 		if c.Task, err = taskFor(d, ref.ID, &c, open); err != nil {
 			return err
 		}
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: c.Person}, &c); err != nil {
+		if err := care.Put(d, care.IdentityChangeKind, ref.ID, &c); err != nil {
 			return err
 		}
 		open = append(open, care.Found[care.IdentityChange]{Value: c})
@@ -213,6 +213,6 @@ func openChanges(d *care.Deed, v *care.IdentityRevision, changes []care.Identity
 
 func decideChange(d *care.Deed, f *care.Found[care.IdentityChange], state string) error {
 	f.Value.State, f.Value.Decider, f.Value.Decided = state, d.Actor.ID, d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &f.Value)
+	_, err := care.Write(d, care.IdentityChangeKind, protocol.Draft{Ref: f.Ref}, &f.Value)
 	return err
 }

@@ -315,8 +315,8 @@ func TestEarlierConflictGoesToTheHomeStation(t *testing.T) {
 	w, v01, v02, id := atHome(t)
 	w.BeforeUpgrade(func() {
 		registered(v02, byNumber("", "一组一号"))
-		w.County().Seed(changeTaskRef("conflict-1"), id, &care.Task{
-			Reason: "conflict", For: care.Doctor, Site: "v02", About: care.ResidentRef(id), Person: id, State: "open",
+		w.County().Seed(care.TaskKind.Ref("conflict-1"), id, &care.Task{
+			Reason: "conflict", For: care.Doctor, Site: "v02", About: care.ResidentKind.Ref(id), Person: id, State: "open",
 			Words: "两处登记的资料有出入", Opened: w.Now(),
 		})
 	})

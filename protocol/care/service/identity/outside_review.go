@@ -17,7 +17,7 @@ type changeInput struct {
 // so that the author of a change can neither accept nor dismiss it.
 func (in changeInput) read(r protocol.Reader, who care.Actor) (care.Task, []care.Found[care.IdentityChange], error) {
 	unknown := protocol.Refuse("no-such-task", "本站没有这项待核实的变更").Offer("/")
-	t, err := care.ReadOrNone[care.Task](r, changeTaskRef(in.Task))
+	t, err := care.ReadOrNone(r, care.TaskKind, in.Task)
 	if err != nil {
 		return t, nil, err
 	}
@@ -35,7 +35,7 @@ func (in changeInput) read(r protocol.Reader, who care.Actor) (care.Task, []care
 	if err != nil {
 		return t, nil, err
 	}
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(t.Person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, t.Person)
 	if err != nil {
 		return t, nil, err
 	}

@@ -35,7 +35,7 @@ func completeReview() care.Action {
 	return care.Do(countyAction("identity.complete-review", "落实站外修改的核实结果"), func(d *care.Deed, in decidedChanges) error {
 		var changes []care.IdentityChange
 		for _, id := range in.Changes {
-			c, _, err := care.Read[care.IdentityChange](d, protocol.Ref{Kind: care.KindIdentityChange, ID: id})
+			c, _, err := care.Read(d, care.IdentityChangeKind, id)
 			if err != nil {
 				return err
 			}

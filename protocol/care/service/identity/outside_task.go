@@ -21,8 +21,6 @@ var outsideChangeTask = care.TaskType{
 	ClosedBy:   []protocol.ActionName{"identity.review-change", "identity.complete-review"},
 }
 
-func changeTaskRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: care.KindTask, ID: id} }
-
 func (a *announcement) task() care.ID { return outsideChange + "-" + a.Event }
 
 // openTask asks the home station's doctor, or else supervisors, to check a change with the resident. The task is about
@@ -30,7 +28,7 @@ func (a *announcement) task() care.ID { return outsideChange + "-" + a.Event }
 func (a *announcement) openTask(d *care.Deed) error {
 	t := care.Task{
 		Site:   a.Home,
-		About:  care.StaffRef(a.By),
+		About:  care.StaffKind.Ref(a.By),
 		Person: a.Person,
 		Words:  taskTexts[a.What],
 		Path:   outsideChangePath + string(a.task()),
@@ -44,7 +42,7 @@ func (a *announcement) openTask(d *care.Deed) error {
 func openCountyTask(d *care.Deed, id, person care.ID, words string) error {
 	return outsideChangeTask.Open(d, id, care.Task{
 		For:    care.Supervisor,
-		About:  care.ResidentRef(person),
+		About:  care.ResidentKind.Ref(person),
 		Person: person,
 		Words:  words,
 		Path:   outsideChangePath + string(id),
@@ -54,7 +52,7 @@ func openCountyTask(d *care.Deed, id, person care.ID, words string) error {
 // taskFor gives the task on which a change is decided. The changes of one visit share a task and a notice.
 func taskFor(d *care.Deed, id care.ID, c *care.IdentityChange, open []care.Found[care.IdentityChange]) (care.ID, error) {
 	for _, f := range open {
-		t, err := care.ReadOrNone[care.Task](d, changeTaskRef(f.Value.Task))
+		t, err := care.ReadOrNone(d, care.TaskKind, f.Value.Task)
 		if err != nil {
 			return "", err
 		}
@@ -82,7 +80,7 @@ func taskFor(d *care.Deed, id care.ID, c *care.IdentityChange, open []care.Found
 func escalationOf(task care.ID) care.ID { return task + "-county" }
 
 func openChangesQuery() protocol.Query {
-	return protocol.Query{Kind: care.KindIdentityChange, Index: "state", Match: []string{changeOpen}}
+	return care.IdentityChangesByState.Where(changeOpen)
 }
 
 // overdueReview is the input of identity.ask-county.
@@ -99,7 +97,7 @@ func unansweredChanges(r protocol.Reader) (out []care.Request, _ error) {
 	}
 	q := openChangesQuery()
 	q.To = r.Now().Add(-care.HomeDecidesWithin)
-	overdue, err := care.All[care.IdentityChange](r, q)
+	overdue, err := care.All(r, care.IdentityChangeKind, q)
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +108,7 @@ func unansweredChanges(r protocol.Reader) (out []care.Request, _ error) {
 			continue
 		}
 		seen[c.Task] = true
-		asked, err := care.Exists(r, changeTaskRef(escalationOf(c.Task)))
+		asked, err := care.Exists(r, care.TaskKind.Ref(escalationOf(c.Task)))
 		if err != nil {
 			return nil, err
 		}

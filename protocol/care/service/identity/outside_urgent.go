@@ -41,14 +41,14 @@ func tasksTouchedBy(r protocol.Reader, w *protocol.Write) ([]care.Found[care.Tas
 	case w.Ref.Kind == care.KindProvenance:
 		return openTasksAbout(r, w.Subject)
 	case w.Ref.Kind == care.KindTask && w.Subject != "":
-		t, rec, err := care.Read[care.Task](r, w.Ref)
+		t, rec, err := care.Read(r, care.TaskKind, w.Ref.ID)
 		return []care.Found[care.Task]{{Record: rec, Value: t}}, ignoreMissing(err)
 	}
 	return nil, nil
 }
 
 func openTasksAbout(r protocol.Reader, person care.ID) ([]care.Found[care.Task], error) {
-	return care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}})
+	return care.All(r, care.TaskKind, care.TasksByPerson.Where(string(person), "open"))
 }
 
 // otherStations lists where a task is or must be listed, beside its own station.
@@ -71,7 +71,7 @@ func otherStations(r protocol.Reader, t *care.Task) ([]protocol.Site, error) {
 
 func shareUrgent() care.Action {
 	return care.Do(countyAction("identity.share-urgent", "紧急待办同时发给两个站点"), func(d *care.Deed, in changeInput) error {
-		t, rec, err := care.Read[care.Task](d, changeTaskRef(in.Task))
+		t, rec, err := care.Read(d, care.TaskKind, in.Task)
 		if err != nil {
 			return err
 		}
@@ -87,7 +87,7 @@ func shareUrgent() care.Action {
 		}
 		d.Hurry()
 		t.Also = others
-		_, err = care.Write(d, protocol.Draft{Ref: rec.Ref, Scopes: t.StationScopes()}, &t)
+		_, err = care.Write(d, care.TaskKind, protocol.Draft{Ref: rec.Ref, Scopes: t.StationScopes()}, &t)
 		return err
 	})
 }

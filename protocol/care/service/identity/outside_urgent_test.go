@@ -11,7 +11,7 @@ func TestUrgentTasksReachBothStationsUntilTheDecision(t *testing.T) {
 	w, v01, v02, id := atHome(t)
 	raise := func(name care.ID, site protocol.Site) {
 		task := care.Task{For: care.Doctor, Site: site, Person: id, State: "open", Now: true}
-		w.County().Seed(changeTaskRef(name), id, &task)
+		w.County().Seed(care.TaskKind.Ref(name), id, &task)
 		w.Settle()
 	}
 	raise("before", "v01")
@@ -23,7 +23,7 @@ func TestUrgentTasksReachBothStationsUntilTheDecision(t *testing.T) {
 	w.Settle()
 	raise("after", "v01")
 	for name, want := range map[care.ID]int{"before": 2, "meanwhile": 2, "at-the-visit": 2, "after": 1} {
-		if got := readAt[care.Task](v01, changeTaskRef(name)).Stations(); len(got) != want {
+		if got := readAt[care.Task](v01, care.TaskKind.Ref(name)).Stations(); len(got) != want {
 			t.Errorf("the task %q is for %v", name, got)
 		}
 		runAs(t, v01, doctor, func(d *care.Deed) error { return care.DecideTask(d, name, "done") })

@@ -1,9 +1,6 @@
 package identity
 
-import (
-	"xiangyi/protocol"
-	"xiangyi/protocol/care"
-)
+import "xiangyi/protocol/care"
 
 // Whose each kind's records are: see care.Owned.
 
@@ -26,5 +23,5 @@ func (*EndedSession) BelongsTo(care.ID) care.Owner { return care.Owner{InCare: t
 func (c *CardCheck) BelongsTo(care.ID) care.Owner { return care.Owner{Site: c.Site} }
 
 func (*locumReceipt) BelongsTo(id care.ID) care.Owner {
-	return care.With(protocol.Ref{Kind: care.KindLocum, ID: id})
+	return care.With(care.LocumKind.Ref(id))
 }

@@ -19,11 +19,11 @@ func (p StaffPassword) Matches(text string) bool { return matches(p.hash, text) 
 
 // PasswordOf reads it. The error is protocol.ErrNotFound if this site does not hold the account.
 func PasswordOf(r protocol.Reader, holder care.ID) (StaffPassword, error) {
-	s, _, err := care.Read[care.StaffMember](r, care.StaffRef(holder))
+	s, _, err := care.Read(r, care.StaffKind, holder)
 	if err != nil {
 		return StaffPassword{}, err
 	}
-	c, _, err := care.Read[Credential](r, staffCredential(s.Login))
+	c, _, err := care.Read(r, CredentialKind, staffCredential(s.Login).ID)
 	if err != nil {
 		return StaffPassword{}, err
 	}

@@ -10,7 +10,7 @@ import (
 // resident reads a person; who is unknown here is a refusal that leads to the
 // search.
 func resident(r protocol.Reader, person care.ID) (care.Person, protocol.Record, error) {
-	p, rec, err := care.Read[care.Person](r, care.ResidentRef(person))
+	p, rec, err := care.Read(r, care.ResidentKind, person)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("no-such-person", "没有找到这个人的资料").Offer("/identity/find")
 	}
@@ -30,7 +30,7 @@ func visit() care.Action {
 		Name: "identity.visit", Title: "居民属于另一个站点", Roles: []care.Role{care.System},
 		Purpose: care.ForIdentity, Lane: protocol.Administrative, Place: care.InCounty,
 	}, func(d *care.Deed, in Visit) error {
-		p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(in.Person))
+		p, err := care.ReadOrNone(d, care.ResidentKind, in.Person)
 		if err != nil || p.Home == in.Site && !p.Moved.IsZero() { // they have moved there since
 			return err
 		}
@@ -50,7 +50,7 @@ func settleHome() care.Reaction {
 				if w.Ref.Kind != care.KindResident {
 					continue
 				}
-				if err := protocol.Decode(w.Value, &p); err != nil {
+				if err := w.Decode(&p); err != nil {
 					return nil, err
 				}
 				for _, parent := range w.Parents {
@@ -72,7 +72,7 @@ func recognise(d *care.Deed, s care.SignIn) error {
 	if s.Terminal == "" {
 		s.Terminal = d.Actor.Terminal
 	}
-	draft := protocol.Draft{Ref: care.SignInRef(s.Holder)}
+	draft := protocol.Draft{Ref: care.SignInKind.Ref(s.Holder)}
 	if !s.Staff {
 		if err := refuseDeceased(d, &s); err != nil {
 			return err
@@ -81,10 +81,10 @@ func recognise(d *care.Deed, s care.SignIn) error {
 			return err
 		}
 		draft.Subject = s.Holder
-		_, err := care.Write(d, draft, &s)
+		_, err := care.Write(d, care.SignInKind, draft, &s)
 		return err
 	}
-	was, err := care.ReadOrNone[care.SignIn](d, draft.Ref)
+	was, err := care.ReadOrNone(d, care.SignInKind, draft.Ref.ID)
 	if err != nil {
 		return err
 	}
@@ -93,14 +93,14 @@ func recognise(d *care.Deed, s care.SignIn) error {
 	if d.Site() != protocol.County {
 		draft.Scopes = []protocol.Scope{protocol.SiteScope(d.Site())}
 	}
-	_, err = care.Write(d, draft, &s)
+	_, err = care.Write(d, care.SignInKind, draft, &s)
 	return err
 }
 
 // justSignedIn refuses unless an actor was recognised here within the last
 // minutes: a screen that was left alone must not give away a password.
 func justSignedIn(d *care.Deed, next string) error {
-	s, _, err := care.Read[care.SignIn](d, care.SignInRef(d.Actor.ID))
+	s, _, err := care.Read(d, care.SignInKind, d.Actor.ID)
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return err
 	}

@@ -17,7 +17,7 @@ const myPhonePath = "/identity/me/phone"
 // numberCodeRef names the PhoneCode with which a resident confirms a new number. There is one a resident, so the
 // limits of codes count for the resident, whichever numbers they try.
 func numberCodeRef(r protocol.Reader, person care.ID) protocol.Ref {
-	return protocol.Ref{Kind: care.KindPhoneCode, ID: r.PersonID("new-number", string(person))}
+	return care.PhoneCodeKind.Ref(r.PersonID("new-number", string(person)))
 }
 
 // newNumber is a resident's latest request for a new number.
@@ -28,11 +28,11 @@ type newNumber struct {
 
 func readNewNumber(r protocol.Reader, person, terminal care.ID) (newNumber, error) {
 	ref := numberCodeRef(r, person)
-	c, err := care.ReadOrNone[care.PhoneCode](r, ref)
+	c, err := care.ReadOrNone(r, care.PhoneCodeKind, ref.ID)
 	if err != nil || !codeUsableIn(&c, terminal, r.Now()) {
 		return newNumber{PhoneCode: c}, err
 	}
-	sent, err := care.ReadOrNone[care.Notice](r, care.NoticeRef(ref, codeReason(c.Sent())))
+	sent, err := care.ReadOrNone(r, care.NoticeKind, care.NoticeRef(ref, codeReason(c.Sent())).ID)
 	return newNumber{c, sent.Phone}, err
 }
 
@@ -66,7 +66,7 @@ func askNewNumber(d *care.Deed, person care.ID, phone string) error {
 		draft.Scopes = []protocol.Scope{protocol.SiteScope(d.Site())}
 	}
 	d.Hurry()
-	if _, err := care.Write(d, draft, &c); err != nil {
+	if _, err := care.Write(d, care.PhoneCodeKind, draft, &c); err != nil {
 		return err
 	}
 	return care.NotifyNumber(d, care.Notice{
@@ -134,8 +134,7 @@ func confirmPhone() care.Action {
 			asked.Wrong++
 		}
 		asked.At = d.Now()
-		_, err = care.Write(d, protocol.Draft{Ref: numberCodeRef(d, in.Person)}, &asked.PhoneCode)
-		return err
+		return care.Put(d, care.PhoneCodeKind, numberCodeRef(d, in.Person).ID, &asked.PhoneCode)
 	})
 }
 

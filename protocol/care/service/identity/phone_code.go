@@ -25,8 +25,8 @@ func (in *PhoneChallenge) read(r protocol.Reader) (idnumber.Phone, protocol.Ref,
 	if err != nil {
 		return "", protocol.Ref{}, care.PhoneCode{}, protocol.Refuse("phone-form", "手机号应该是 1 开头的 11 位数字").OnField("phone")
 	}
-	ref := protocol.Ref{Kind: care.KindPhoneCode, ID: r.PersonID("mobile", string(phone))}
-	c, err := care.ReadOrNone[care.PhoneCode](r, ref)
+	ref := care.PhoneCodeKind.Ref(r.PersonID("mobile", string(phone)))
+	c, err := care.ReadOrNone(r, care.PhoneCodeKind, ref.ID)
 	return phone, ref, c, err
 }
 
@@ -62,7 +62,7 @@ func askPhoneCode() care.Action {
 			return err
 		}
 		c.Terminal, c.Code, c.Wrong, c.At, c.Asked = in.Browser, in.Code, 0, d.Now(), append(c.Asked, d.Now())
-		if _, err := care.Write(d, protocol.Draft{Ref: ref}, &c); err != nil || len(c.People) == 0 {
+		if err := care.Put(d, care.PhoneCodeKind, ref.ID, &c); err != nil || len(c.People) == 0 {
 			return err
 		}
 		return care.Notify(d, care.Notice{
@@ -109,8 +109,7 @@ func tryPhoneCode() care.Action {
 			c.Code = ""
 		}
 		c.At = d.Now()
-		_, err = care.Write(d, protocol.Draft{Ref: ref}, &c)
-		return err
+		return care.Put(d, care.PhoneCodeKind, ref.ID, &c)
 	})
 }
 

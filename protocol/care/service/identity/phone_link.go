@@ -38,7 +38,7 @@ type weChatAccount struct {
 }
 
 func (in weChatAccount) ref(r protocol.Reader) protocol.Ref {
-	return protocol.Ref{Kind: KindPhoneLink, ID: r.PersonID("wechat", in.Account)}
+	return PhoneLinkKind.Ref(r.PersonID("wechat", in.Account))
 }
 
 // linkMark digests what a link rests on. A new number, a new password or a revocation changes it and so ends the link.
@@ -62,14 +62,13 @@ func linkWeChat() care.Action {
 			return err
 		}
 		// No subject: the account may pass to another resident, and no station needs the record.
-		_, err = care.Write(d, protocol.Draft{Ref: in.ref(d)}, &PhoneLink{Person: in.Person, Mark: mark, At: d.Now(), Account: in.Account})
-		return err
+		return care.Put(d, PhoneLinkKind, in.ref(d).ID, &PhoneLink{Person: in.Person, Mark: mark, At: d.Now(), Account: in.Account})
 	})
 }
 
 func signInWeChat() care.Action {
 	return care.Do(phoneAction("identity.signin-wechat", "微信登录"), func(d *care.Deed, in weChatAccount) error {
-		link, err := care.ReadOrNone[PhoneLink](d, in.ref(d))
+		link, err := care.ReadOrNone(d, PhoneLinkKind, in.ref(d).ID)
 		if err != nil {
 			return err
 		}
@@ -80,8 +79,7 @@ func signInWeChat() care.Action {
 			return err
 		}
 		link.Account = in.Account
-		_, err = care.Write(d, protocol.Draft{Ref: in.ref(d)}, &link)
-		return err
+		return care.Put(d, PhoneLinkKind, in.ref(d).ID, &link)
 	})
 }
 
@@ -95,8 +93,8 @@ func (link *PhoneLink) valid(r protocol.Reader) (bool, error) {
 
 // WeChatOf returns the account that a resident linked last, or "" if no link is valid.
 func WeChatOf(r protocol.Reader, person care.ID) (string, error) {
-	q := protocol.Query{Kind: KindPhoneLink, Index: "person", Match: []string{string(person)}, Latest: true}
-	found, err := care.All[PhoneLink](r, q)
+	q := PhoneLinksByPerson.For(person).NewestFirst()
+	found, err := care.All(r, PhoneLinkKind, q)
 	if err != nil {
 		return "", err
 	}
@@ -126,8 +124,8 @@ func revokePhones() care.Action {
 
 // phoneLinksOf implements care.Mentions.
 func phoneLinksOf(r protocol.Reader, person care.ID) (links []protocol.Ref, err error) {
-	q := protocol.Query{Kind: KindPhoneLink, Index: "person", Match: []string{string(person)}}
-	found, err := care.All[PhoneLink](r, q)
+	q := PhoneLinksByPerson.For(person)
+	found, err := care.All(r, PhoneLinkKind, q)
 	for _, f := range found {
 		links = append(links, f.Ref)
 	}

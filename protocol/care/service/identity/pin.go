@@ -88,7 +88,7 @@ func dropPIN() care.Action {
 		if err != nil {
 			return err
 		}
-		c, _, err := care.Read[Credential](d, ref)
+		c, _, err := care.Read(d, CredentialKind, ref.ID)
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && c.Hash == "" {
 			return protocol.Refuse("no-pin", "还没有设置过密码")
 		}

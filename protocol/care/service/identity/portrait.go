@@ -22,18 +22,16 @@ type Portrait struct {
 var PortraitKind = care.Declare[Portrait](KindPortrait, protocol.ClassSensitive, protocol.RetainClinical,
 	care.Kind{Merge: merge.Latest("at")})
 
-func portraitRef(person care.ID) protocol.Ref { return protocol.Ref{Kind: KindPortrait, ID: person} }
-
 // portray keeps the photo of a card that was not seen before.
 func portray(d *care.Deed, person care.ID, photo []byte) error {
 	if len(photo) == 0 {
 		return nil
 	}
-	was, _, err := care.Read[Portrait](d, portraitRef(person))
+	was, _, err := care.Read(d, PortraitKind, person)
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) || bytes.Equal(was.Photo, photo) {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: portraitRef(person), Subject: person}, &Portrait{Photo: photo, At: d.Now()})
+	_, err = care.Write(d, PortraitKind, protocol.Draft{Ref: PortraitKind.Ref(person), Subject: person}, &Portrait{Photo: photo, At: d.Now()})
 	return err
 }
 
@@ -42,7 +40,7 @@ func portrait() care.View {
 	return care.Show(care.View{
 		Name: "identity.portrait", Reads: 5, Roles: care.Roles(care.Doctor), Purpose: care.ForIdentity, Personal: true,
 	}, func(l *care.Look, in care.AboutPerson) (care.File, error) {
-		p, _, err := care.Read[Portrait](l, portraitRef(in.Person))
+		p, _, err := care.Read(l, PortraitKind, in.Person)
 		if errors.Is(err, protocol.ErrNotFound) {
 			err = protocol.Refuse("no-portrait", "没有这个人的证件照片").Offer("/identity/person/" + string(in.Person))
 		}

@@ -48,7 +48,7 @@ func TestANameStoredWithAPrivateUseCodeStillMatches(t *testing.T) {
 		Purpose: care.ForIdentity,
 		Lane:    protocol.Administrative,
 	}, func(d *care.Deed, _ struct{}) error {
-		_, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef("old"), Subject: "old"}, &old)
+		_, err := care.Write(d, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref("old"), Subject: "old"}, &old)
 		return err
 	})
 	service := Service()

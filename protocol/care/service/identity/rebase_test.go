@@ -94,7 +94,7 @@ func TestEndingAConflictKeepsUncontestedChanges(t *testing.T) {
 			if end == "edit" {
 				correctAt(v01, id, func(in *Correction) { in.Group = "三组" })
 				v01.Look(func(r protocol.Reader) error {
-					heads, err := r.Heads(care.ResidentRef(id))
+					heads, err := r.Heads(care.ResidentKind.Ref(id))
 					if stillHome := name != "move"; stillHome && len(heads) != 2 {
 						t.Errorf("%s: an edit of the group decided the household", name)
 					}

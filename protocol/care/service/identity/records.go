@@ -107,17 +107,13 @@ var (
 )
 
 func staffCredential(login string) protocol.Ref {
-	return protocol.Ref{Kind: KindCredential, ID: care.ID("staff-" + login)}
+	return CredentialKind.Ref(care.ID("staff-" + login))
 }
 
 func residentCredential(person care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindCredential, ID: "resident-" + person}
+	return CredentialKind.Ref("resident-" + person)
 }
 
 func attemptsRef(credential care.ID, site protocol.Site) protocol.Ref {
-	return protocol.Ref{Kind: KindAttempts, ID: credential + "." + care.ID(site)}
+	return AttemptsKind.Ref(credential + "." + care.ID(site))
 }
-
-func kioskRef(terminal care.ID) protocol.Ref { return protocol.Ref{Kind: KindKiosk, ID: terminal} }
-
-func bellRef(terminal care.ID) protocol.Ref { return protocol.Ref{Kind: KindBell, ID: terminal} }

@@ -101,7 +101,7 @@ func register() care.Action {
 // checkNew refuses somebody who is or may be registered already.
 func (in Registration) checkNew(r protocol.Reader, person care.ID, p *care.Person) (review bool, _ error) {
 	if person != "" {
-		was, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+		was, err := care.ReadOrNone(r, care.ResidentKind, person)
 		if err != nil {
 			return false, err
 		}

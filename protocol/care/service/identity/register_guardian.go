@@ -47,7 +47,7 @@ func (in *guardianEntry) match(r protocol.Reader, by care.ID, home protocol.Site
 		return m, err
 	}
 	if m.id != "" {
-		known, err := care.ReadOrNone[care.Person](r, care.ResidentRef(m.id))
+		known, err := care.ReadOrNone(r, care.ResidentKind, m.id)
 		if err != nil {
 			return m, err
 		}
@@ -140,7 +140,7 @@ func endMisnamedGuardianships(d *care.Deed, v *care.IdentityRevision, station pr
 	for i := range found {
 		rel := &found[i].Value
 		rel.Ended = d.Now()
-		if _, err := care.Write(d, protocol.Draft{Ref: found[i].Ref}, rel); err != nil {
+		if _, err := care.Write(d, care.RelationKind, protocol.Draft{Ref: found[i].Ref}, rel); err != nil {
 			return err
 		}
 		words := "监护人的身份证号登记的是另一个姓名，监护关系已结束。请核对证件，重新登记监护人"
@@ -156,7 +156,7 @@ func endMisnamedGuardianships(d *care.Deed, v *care.IdentityRevision, station pr
 
 // relationsRestingOn lists the standing relations that a doctor entered where a registration was made, and since.
 func relationsRestingOn(r protocol.Reader, v *care.IdentityRevision) ([]care.Found[care.Relation], error) {
-	found, err := care.All[care.Relation](r, protocol.Query{Kind: care.KindRelation, Index: "guardian", Match: []string{string(v.Subject)}})
+	found, err := care.All(r, care.RelationKind, care.RelationsByGuardian.For(v.Subject))
 	return slices.DeleteFunc(found, func(f care.Found[care.Relation]) bool {
 		rel, head := &f.Value, f.Head()
 		restsOnIt := head.Rev.Site == v.Site && !head.HLC.Time().Before(v.HLC.Time())
@@ -172,7 +172,7 @@ func guardianTaskID(v *care.IdentityRevision, ward care.ID) care.ID {
 func askAboutGuardian(d *care.Deed, v *care.IdentityRevision, ward care.ID, station protocol.Site, words string) error {
 	return misnamedGuardianTask.Open(d, guardianTaskID(v, ward), care.Task{
 		Site:   station,
-		About:  care.ResidentRef(ward),
+		About:  care.ResidentKind.Ref(ward),
 		Person: ward,
 		Words:  words,
 		Path:   "/identity/person/" + string(ward),

@@ -150,7 +150,7 @@ func TestAnUndocumentedGuardianConsentsButHasNoAccess(t *testing.T) {
 		for _, s := range []*caretest.Site{station, w.County()} {
 			s.Look(func(r protocol.Reader) error {
 				parent, err := care.GuardianAt(r, ward, r.Now())
-				rel, _ := care.ReadOrNone[care.Relation](r, care.RelationRef(mother, ward))
+				rel, _ := care.ReadOrNone(r, care.RelationKind, care.RelationRef(mother, ward).ID)
 				wards, _ := standing(r, "guardian", mother)
 				mayAct := care.MayActFor(r, mother, ward, care.ErrandAny) == nil
 				released := rel.Stands(r.Now().AddDate(-10, 0, 0)) // all that release 0.4 asks, here with a slow clock

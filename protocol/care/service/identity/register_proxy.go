@@ -36,7 +36,7 @@ func (in entrustInput) registerProxy(d *care.Deed) error {
 	if err != nil {
 		return err
 	}
-	known, err := care.ReadOrNone[care.Person](d, care.ResidentRef(id))
+	known, err := care.ReadOrNone(d, care.ResidentKind, id)
 	if err != nil {
 		return err
 	}

@@ -67,7 +67,7 @@ func relate() care.Action {
 		if err != nil {
 			return err
 		}
-		g, _, err := care.Read[care.Person](d, care.ResidentRef(id))
+		g, _, err := care.Read(d, care.ResidentKind, id)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return in.registerGuardian(d, &ward)
 		}
@@ -108,7 +108,7 @@ func (in Guardianship) registerGuardian(d *care.Deed, ward *care.Person) error {
 
 func (in Guardianship) guardian(d *care.Deed) (care.ID, error) {
 	if id := care.ID(in.Guardian); id.Valid() {
-		if there, err := care.Exists(d, care.ResidentRef(id)); err != nil || there {
+		if there, err := care.Exists(d, care.ResidentKind.Ref(id)); err != nil || there {
 			return id, err
 		}
 	}
@@ -133,7 +133,7 @@ func endRelation() care.Action {
 		Name: "identity.end-relation", Title: "不再由别人代办", Roles: care.Roles(care.Resident, care.Doctor),
 		Purpose: care.ForIdentity, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in Pair) error {
-		r, _, err := care.Read[care.Relation](d, care.RelationRef(in.Guardian, in.Ward))
+		r, _, err := care.Read(d, care.RelationKind, care.RelationRef(in.Guardian, in.Ward).ID)
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && !r.OnRecord(d.Now()) {
 			return protocol.Refuse("no-relation", "没有登记过，或已经结束").Offer(personPage(d, in.Ward))
 		}
@@ -144,7 +144,7 @@ func endRelation() care.Action {
 			return protocol.Refuse("by-doctor", "监护关系要由村医看过证明才能改")
 		}
 		r.Ended = d.Now()
-		if _, err = care.Write(d, protocol.Draft{Ref: care.RelationRef(in.Guardian, in.Ward)}, &r); err != nil {
+		if _, err = care.Write(d, care.RelationKind, protocol.Draft{Ref: care.RelationRef(in.Guardian, in.Ward)}, &r); err != nil {
 			return err
 		}
 		return endLinkedRelations(d, in)
@@ -161,7 +161,7 @@ func endLinkedRelations(d *care.Deed, but Pair) error {
 		same, err := care.SamePerson(d, r.Guardian, but.Guardian)
 		if err == nil && same && (Pair{r.Guardian, r.Ward}) != but {
 			r.Ended = d.Now()
-			_, err = care.Write(d, protocol.Draft{Ref: care.RelationRef(r.Guardian, r.Ward)}, &r)
+			_, err = care.Write(d, care.RelationKind, protocol.Draft{Ref: care.RelationRef(r.Guardian, r.Ward)}, &r)
 		}
 		if err != nil {
 			return err
@@ -184,7 +184,7 @@ func listRelations(r protocol.Reader, index string, of care.ID, undocumented boo
 	names, err := care.Names(r, of)
 	for i := 0; i < len(names) && err == nil; i++ {
 		var found []care.Found[care.Relation]
-		found, err = care.All[care.Relation](r, protocol.Query{Kind: care.KindRelation, Index: index, Match: []string{string(names[i])}})
+		found, err = care.All(r, care.RelationKind, protocol.Query{Kind: care.KindRelation, Index: index, Match: []string{string(names[i])}})
 		for _, f := range found {
 			if lasts, bad := allStand(r, &f.Record, undocumented); bad != nil || lasts {
 				err = errors.Join(err, bad)
@@ -217,7 +217,7 @@ func errandsOf(r protocol.Reader, who, ward care.ID) ([]care.Errand, error) {
 func allStand(r protocol.Reader, rec *protocol.Record, undocumented bool) (bool, error) {
 	for _, h := range rec.Heads {
 		var rel care.Relation
-		if err := protocol.Decode(h.Value, &rel); err != nil {
+		if err := h.Decode(&rel); err != nil {
 			return false, err
 		}
 		if undocumented && rel.Basis == care.BasisUndocumented {
@@ -259,10 +259,9 @@ func actFor() care.Action {
 // asOneself writes the actor's own sign-in again as it is: turning back is no
 // new proof of who stands there.
 func asOneself(d *care.Deed) error {
-	s, _, err := care.Read[care.SignIn](d, care.SignInRef(d.Actor.ID))
+	s, _, err := care.Read(d, care.SignInKind, d.Actor.ID)
 	if err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: care.SignInRef(d.Actor.ID)}, &s)
-	return err
+	return care.Put(d, care.SignInKind, d.Actor.ID, &s)
 }

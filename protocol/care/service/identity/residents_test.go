@@ -29,8 +29,8 @@ var (
 func villageOf(t *testing.T, n int) (*caretest.World, *caretest.Site) {
 	w := caretest.New(t, roster.Services()...)
 	station := w.Station("v01")
-	w.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "East", Type: "village", Site: "v01"})
-	w.County().Seed(care.OrganisationRef("v02"), "", &care.Organisation{Name: "West", Type: "village", Site: "v02"})
+	w.County().Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "East", Type: "village", Site: "v01"})
+	w.County().Seed(care.OrganisationKind.Ref("v02"), "", &care.Organisation{Name: "West", Type: "village", Site: "v02"})
 	w.County().Employ(villageDoctor, "v01")
 	for i := range n {
 		station.Register(care.ID(fmt.Sprintf("p%04d", i)), care.Person{

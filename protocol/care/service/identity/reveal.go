@@ -28,7 +28,7 @@ type Reveal struct {
 
 var (
 	RevealKind = care.Declare[Reveal](KindReveal, protocol.ClassPersonal, protocol.RetainAudit,
-		care.Kind{Merge: merge.Latest("at")})
+		care.Kind{Subject: "person", Merge: merge.Latest("at")})
 	RevealsByPerson = RevealKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
@@ -41,7 +41,7 @@ var reveals = []care.Coded{
 }
 
 func revealRef(person, by care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindReveal, ID: person + "." + by}
+	return RevealKind.Ref(person + "." + by)
 }
 
 // revealers may see somebody's whole numbers: those who treat people and those who
@@ -74,15 +74,13 @@ func reveal() care.Action {
 		if _, _, err := resident(d, in.Person); err != nil {
 			return err
 		}
-		_, err := care.Write(d, protocol.Draft{Ref: revealRef(in.Person, d.Actor.ID), Subject: in.Person},
-			&Reveal{Person: in.Person, By: d.Actor.ID, Role: d.Actor.Role, Why: in.Why, At: d.Now()})
-		return err
+		return care.Put(d, RevealKind, revealRef(in.Person, d.Actor.ID).ID, &Reveal{Person: in.Person, By: d.Actor.ID, Role: d.Actor.Role, Why: in.Why, At: d.Now()})
 	})
 }
 
 // revealed reports whether the looker asked for somebody's numbers a moment ago.
 func revealed(l *care.Look, person care.ID) (bool, error) {
-	r, _, err := care.Read[Reveal](l, revealRef(person, l.Actor.ID))
+	r, _, err := care.Read(l, RevealKind, revealRef(person, l.Actor.ID).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}
@@ -130,8 +128,8 @@ func looks() care.View {
 		}
 		out := Looks{screen.Table{Caption: "谁看过我的资料", Columns: []screen.Column{{Label: "时间"}, {Label: "谁"}, {Label: "为什么"}},
 			Empty: &screen.Empty{Icon: "eye", Title: "没有人特意看过", Text: "不是给您看病的医生看了，或者有人看了您的完整号码，这里会写明是谁、为什么"}}}
-		q := protocol.Query{Kind: KindReveal, Index: "person", Match: []string{string(person)}, Latest: true}
-		seen, more, err := care.First[Reveal](l, q, rowsShown)
+		q := RevealsByPerson.For(person).NewestFirst()
+		seen, more, err := care.First(l, RevealKind, q, rowsShown)
 		if err != nil {
 			return out, err
 		}
@@ -142,7 +140,7 @@ func looks() care.View {
 			}
 		}
 		q.Kind = care.KindEmergency
-		opened, more, err := care.First[care.Emergency](l, q, rowsShown)
+		opened, more, err := care.First(l, care.EmergencyKind, q, rowsShown)
 		out.Table.Capped = out.Table.Capped || more
 		for i := 0; i < len(opened) && err == nil; i++ {
 			e := &opened[i].Value
@@ -163,7 +161,7 @@ func looks() care.View {
 			return out, err
 		}
 		q.Kind = care.KindOutside
-		outside, more, err := care.First[care.Outside](l, q, rowsShown)
+		outside, more, err := care.First(l, care.OutsideKind, q, rowsShown)
 		out.Table.Capped = out.Table.Capped || more
 		for i := range outside {
 			o := &outside[i].Value
@@ -176,7 +174,7 @@ func looks() care.View {
 }
 
 func (k *Looks) reasons(l *care.Look, q protocol.Query) error {
-	said, more, err := care.First[care.Reason](l, q, rowsShown)
+	said, more, err := care.First(l, care.As[care.Reason](q.Kind), q, rowsShown)
 	if q.Kind == care.KindStaffCopy && errors.Is(err, protocol.ErrNoIndex) {
 		return nil // the kind is new to this store, which has none yet
 	}
@@ -217,7 +215,7 @@ func (k *Looks) history(l *care.Look, ref protocol.Ref) error {
 	last := time.Time{}
 	for i := range revs {
 		var v Reveal
-		if err := protocol.Decode(revs[i].Value, &v); err != nil {
+		if err := revs[i].Decode(&v); err != nil {
 			return err
 		}
 		if v.At.Equal(last) {
@@ -232,7 +230,7 @@ func (k *Looks) history(l *care.Look, ref protocol.Ref) error {
 }
 
 func (k *Looks) add(r protocol.Reader, at time.Time, by care.ID, role care.Role, why string) error {
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(by))
+	s, err := care.ReadOrNone(r, care.StaffKind, by)
 	k.Table.Rows = append(k.Table.Rows, screen.Row{Cells: []screen.Cell{
 		{Text: screen.Stamp(at)}, {Text: s.Name, Note: RoleWord(role)}, {Text: why}}})
 	return err

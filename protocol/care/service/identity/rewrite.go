@@ -72,7 +72,7 @@ func rewrite() care.Action {
 		if err := next.Check(); err != nil {
 			return err
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: formRef(in.Purpose), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &next)
+		_, err = care.Write(d, consentFormKind, protocol.Draft{Ref: formRef(in.Purpose), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &next)
 		return err
 	})
 }

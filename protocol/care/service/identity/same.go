@@ -133,7 +133,7 @@ func readCandidates(r protocol.Reader, in Two) (c candidatePair, err error) {
 		c.records, err = recordsOfBoth(r, in)
 		return c, err
 	}
-	m, err := care.ReadOrNone[Match](r, matchRef(r, in))
+	m, err := care.ReadOrNone(r, MatchKind, matchRef(r, in).ID)
 	if err != nil {
 		return c, err
 	}
@@ -172,15 +172,15 @@ func (c *candidatePair) link(d *care.Deed, in Two) error {
 }
 
 func say(d *care.Deed, in Two, on bool) error {
-	draft := protocol.Draft{Ref: care.SameRef(in.Other), Subject: in.Person, Scopes: []protocol.Scope{protocol.PersonScope(in.Other)}}
-	_, err := care.Write(d, draft, &care.Same{Person: in.Person, Other: in.Other, On: on, By: d.Actor.ID, At: d.Now()})
+	draft := protocol.Draft{Ref: care.SameKind.Ref(in.Other), Subject: in.Person, Scopes: []protocol.Scope{protocol.PersonScope(in.Other)}}
+	_, err := care.Write(d, care.SameKind, draft, &care.Same{Person: in.Person, Other: in.Other, On: on, By: d.Actor.ID, At: d.Now()})
 	return err
 }
 
 // closeTasks closes the tasks of one reason that are about these residents.
 func closeTasks(d *care.Deed, reason string, people ...care.ID) error {
 	for _, person := range people {
-		found, err := care.All[care.Task](d, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(person)}})
+		found, err := care.All(d, care.TaskKind, care.TasksByAbout.For(person))
 		for i := 0; i < len(found) && err == nil; i++ {
 			if found[i].Value.Reason == reason {
 				err = care.DecideTask(d, found[i].Ref.ID, "decided")
@@ -271,7 +271,7 @@ func tellOthers() care.Reaction {
 					return nil, err
 				}
 				var s care.Same
-				if counts && w.Ref.Kind == care.KindSame && protocol.Decode(w.Value, &s) == nil {
+				if counts && w.Ref.Kind == care.KindSame && w.Decode(&s) == nil {
 					if s.On && c.Action == "identity.apart" { // restored: the link that ended was with the first write's person
 						s.Person = c.Writes[0].Subject
 					}

@@ -13,7 +13,7 @@ import (
 func tasksOf(t *testing.T, s *caretest.Site) (out []string) {
 	t.Helper()
 	s.Look(func(r protocol.Reader) error {
-		found, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Doctor), "open"}})
+		found, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(care.Doctor), "open"))
 		for _, f := range found {
 			out = append(out, f.Value.Reason)
 		}
@@ -77,7 +77,7 @@ func TestTwoStationsAskApartAndOneAnswerIsEnough(t *testing.T) {
 	open := func() (n int) {
 		w.County().Look(func(r protocol.Reader) error {
 			for _, site := range []protocol.Site{"v01", "v02"} {
-				task, err := care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: twinTask(site, with)})
+				task, err := care.ReadOrNone(r, care.TaskKind, twinTask(site, with))
 				if err != nil {
 					return err
 				}

@@ -32,7 +32,7 @@ func part() care.Action {
 			return in.separate(d, c.records)
 		}
 		for _, pair := range []Two{in.Two, {in.Other, in.Person}} {
-			s, err := care.ReadOrNone[care.Same](d, care.SameRef(pair.Other))
+			s, err := care.ReadOrNone(d, care.SameKind, pair.Other)
 			if err != nil {
 				return err
 			}
@@ -121,7 +121,7 @@ func restoreEarlierLinks(d *care.Deed, link Two, records []care.Found[care.Perso
 
 // broughtBy reports whether a record is linked to link.Person, and was linked to link.Other just before.
 func broughtBy(r protocol.Reader, link Two, record care.ID) (bool, error) {
-	history, err := care.IdentityHistory(r, care.SameRef(record))
+	history, err := care.IdentityHistory(r, care.SameKind.Ref(record))
 	if err != nil {
 		return false, ignoreMissing(err)
 	}
@@ -203,7 +203,7 @@ func (e linkEvent) seenFrom(site protocol.Site) protocol.HLC {
 func linkPeriodOf(r protocol.Reader, in Two) (p linkPeriod, err error) {
 	p.pair, p.late = in, map[protocol.Rev]bool{}
 	for _, pair := range []Two{in, {in.Other, in.Person}} {
-		history, err := care.IdentityHistory(r, care.SameRef(pair.Other))
+		history, err := care.IdentityHistory(r, care.SameKind.Ref(pair.Other))
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return p, err
 		}
@@ -291,7 +291,7 @@ func (p *linkPeriod) askForReview(d *care.Deed, in Two) error {
 		return err
 	}
 	t := care.Task{
-		Reason: separationReview, For: care.Doctor, Site: d.Site(), About: care.ResidentRef(in.Person), Person: in.Person,
+		Reason: separationReview, For: care.Doctor, Site: d.Site(), About: care.ResidentKind.Ref(in.Person), Person: in.Person,
 		Path: in.path("separate"), Words: "两份资料已经分开。关联期间写下的记录不会自动改回，请逐条核对是谁的",
 	}
 	if t.Site == protocol.County {

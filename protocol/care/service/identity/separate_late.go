@@ -61,7 +61,7 @@ func (p *linkPeriod) askForLateReview(d *care.Deed, in Two) error {
 	if err != nil {
 		return err
 	}
-	first, err := care.ReadOrNone[care.Task](d, protocol.Ref{Kind: care.KindTask, ID: p.task(d, in)})
+	first, err := care.ReadOrNone(d, care.TaskKind, p.task(d, in))
 	if err != nil {
 		return err
 	}
@@ -84,7 +84,7 @@ func (p *linkPeriod) askForLateReview(d *care.Deed, in Two) error {
 		Reason: separationReview,
 		For:    care.Doctor,
 		Site:   home,
-		About:  care.ResidentRef(in.Person),
+		About:  care.ResidentKind.Ref(in.Person),
 		Person: in.Person,
 		Path:   in.path("separate"),
 		Words:  "有记录是在得知档案分开之前写的，可能记错了人或带入了另一位的过敏史，请逐条核对",
@@ -113,15 +113,15 @@ func (p *linkPeriod) markLate(r protocol.Reader, all []protocol.Head) {
 // openReviews lists the tasks that the page of in.Person finishes. The first review leads, as releaseSeparated expects.
 func (p *linkPeriod) openReviews(r protocol.Reader, in Two) (ids []care.ID, _ error) {
 	first := p.task(r, in)
-	task, err := care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: first})
+	task, err := care.ReadOrNone(r, care.TaskKind, first)
 	if err != nil && !unavailable(err) {
 		return nil, err
 	}
 	if task.State == "open" {
 		ids = append(ids, first)
 	}
-	q := protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(in.Person)}}
-	tasks, err := care.All[care.Task](r, q)
+	q := care.TasksByAbout.For(in.Person)
+	tasks, err := care.All(r, care.TaskKind, q)
 	for _, t := range tasks {
 		if t.Value.State == "open" && t.Value.Path == in.path("separate") && t.Ref.ID != first {
 			ids = append(ids, t.Ref.ID)

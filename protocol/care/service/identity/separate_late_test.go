@@ -47,7 +47,7 @@ func TestReviewListsWhatASiteWroteBeforeItHeardOfTheSeparation(t *testing.T) {
 			w.Settle()
 			write := func(id care.ID) {
 				w.Advance(time.Hour)
-				writer.Seed(chart.VisitRef(id), pair.Person, &chart.Note{Person: pair.Person})
+				writer.Seed(chart.VisitNoteKind.Ref(id), pair.Person, &chart.Note{Person: pair.Person})
 				w.Advance(time.Hour)
 			}
 			write("before-the-link")

@@ -23,7 +23,7 @@ func endSessions(d *care.Deed, person care.ID) error {
 func endSessionsOf(d *care.Deed, records ...care.ID) error {
 	for _, id := range records {
 		mark := care.WayIn{Holder: id, Marks: []care.ID{d.NewID()}, At: d.Now()}
-		if _, err := care.Write(d, protocol.Draft{Ref: care.WayInRef(id), Subject: id}, &mark); err != nil {
+		if _, err := care.Write(d, wayInKind, protocol.Draft{Ref: care.WayInRef(id), Subject: id}, &mark); err != nil {
 			return err
 		}
 	}
@@ -48,7 +48,7 @@ type sessionInput struct {
 }
 
 func (in sessionInput) ref() protocol.Ref {
-	return protocol.Ref{Kind: KindEndedSession, ID: care.ID(seal.Sum([]byte(in.Session)).String()[:32])}
+	return EndedSessionKind.Ref(care.ID(seal.Sum([]byte(in.Session)).String()[:32]))
 }
 
 func endSession() care.Action {
@@ -58,8 +58,7 @@ func endSession() care.Action {
 		if there, err := care.Exists(d, in.ref()); there || err != nil {
 			return err
 		}
-		_, err := care.Write(d, protocol.Draft{Ref: in.ref()}, &EndedSession{At: d.Now()})
-		return err
+		return care.Put(d, EndedSessionKind, in.ref().ID, &EndedSession{At: d.Now()})
 	})
 }
 

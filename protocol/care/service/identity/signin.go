@@ -62,7 +62,7 @@ func signedIn() care.Action {
 }
 
 func mayActAs(r protocol.Reader, holder care.ID, role care.Role) error {
-	s, _, err := care.Read[care.StaffMember](r, care.StaffRef(holder))
+	s, _, err := care.Read(r, care.StaffKind, holder)
 	if err != nil {
 		return err
 	}
@@ -153,6 +153,6 @@ func putAttempts(d *care.Deed, ref protocol.Ref, a Attempts) error {
 	if draft.Subject == "" && d.Site() != protocol.County {
 		draft.Scopes = []protocol.Scope{protocol.SiteScope(d.Site())}
 	}
-	_, err = care.Write(d, draft, &a)
+	_, err = care.Write(d, AttemptsKind, draft, &a)
 	return err
 }

@@ -95,7 +95,7 @@ func TestAClockThatWasSetBackDoesNotLockSomebodyOutForYears(t *testing.T) {
 	}
 	var a Attempts
 	v01.Look(func(r protocol.Reader) error {
-		found, err := caretest.Collect[care.Person](r, protocol.Query{Kind: care.KindResident, Index: "phone", Match: []string{"13800138000"}})
+		found, err := caretest.Collect[care.Person](r, care.ResidentsByPhone.Where("13800138000"))
 		a, _ = attempts(r, residentCredential(found[0].Ref.ID).ID)
 		return err
 	})

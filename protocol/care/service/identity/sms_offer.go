@@ -16,7 +16,7 @@ func offerSMS(r protocol.Reader, person care.ID, back string) (*care.SMSOffer, e
 	if !sends {
 		return &care.SMSOffer{NoRoute: true}, nil
 	}
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil {
 		return nil, err
 	}

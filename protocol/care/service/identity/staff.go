@@ -76,7 +76,7 @@ func enrol() care.Action {
 
 // enter writes a member of staff and their first password.
 func enter(d *care.Deed, in *Enrolment) error {
-	if there, err := care.Exists(d, care.StaffRef(in.ID)); err != nil {
+	if there, err := care.Exists(d, care.StaffKind.Ref(in.ID)); err != nil {
 		return err
 	} else if there {
 		return protocol.Refuse("staff-exists", "这个工号已经有人用了").OnField("id").Offer("/identity/staff/" + string(in.ID))
@@ -101,7 +101,7 @@ func enter(d *care.Deed, in *Enrolment) error {
 	}
 	c := Credential{Holder: in.ID, Staff: true, Hash: in.Secret.hash, Set: d.Now(), By: d.Actor.ID, First: true}
 	c.Enrolment.Code = in.EnrolmentCode
-	_, err = care.Write(d, protocol.Draft{Ref: key, Scopes: places(org.Site, in.Sites)}, &c)
+	_, err = care.Write(d, CredentialKind, protocol.Draft{Ref: key, Scopes: places(org.Site, in.Sites)}, &c)
 	return err
 }
 
@@ -130,7 +130,7 @@ func organisation(r protocol.Reader, id care.ID) (care.Organisation, error) {
 	if !id.Valid() {
 		return care.Organisation{}, protocol.Refuse("organisation-missing", "请选择所在机构").OnField("organisation")
 	}
-	o, _, err := care.Read[care.Organisation](r, care.OrganisationRef(id))
+	o, _, err := care.Read(r, care.OrganisationKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("organisation-missing", "请选择所在机构").OnField("organisation")
 	}
@@ -140,7 +140,7 @@ func organisation(r protocol.Reader, id care.ID) (care.Organisation, error) {
 func putStaff(d *care.Deed, id care.ID, s *care.StaffMember) error {
 	s.Keys = pinyin.Index(s.Name)
 	s.Changed = d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: care.StaffRef(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}, s)
+	_, err := care.Write(d, care.StaffKind, protocol.Draft{Ref: care.StaffKind.Ref(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}, s)
 	return err
 }
 
@@ -217,14 +217,14 @@ func editStaff() care.Action {
 // a stale copy, and refuses them by care.RolesHere.
 func moves(d *care.Deed, s *care.StaffMember, from care.ID, to protocol.Site) error {
 	ref := staffCredential(s.Login)
-	c, rec, err := care.Read[Credential](d, ref)
+	c, rec, err := care.Read(d, CredentialKind, ref.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil // somebody without an account
 	}
 	if err != nil {
 		return err
 	}
-	left, _, err := care.Read[care.Organisation](d, care.OrganisationRef(from))
+	left, _, err := care.Read(d, care.OrganisationKind, from)
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return err
 	}
@@ -239,7 +239,7 @@ func moves(d *care.Deed, s *care.StaffMember, from care.ID, to protocol.Site) er
 
 // other reads a member of staff who is not the actor.
 func other(d *care.Deed, id care.ID) (care.StaffMember, error) {
-	s, _, err := care.Read[care.StaffMember](d, care.StaffRef(id))
+	s, _, err := care.Read(d, care.StaffKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return s, protocol.Refuse("no-such-staff", "没有这位工作人员").Offer("/identity/staff")
 	}

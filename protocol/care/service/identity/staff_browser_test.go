@@ -19,7 +19,7 @@ func TestPasswordResetIsConfirmedInABrowser(t *testing.T) {
 	first := webtest.Browser(t, 1366, 768)
 	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
 		w := caretest.New(t, roster.Services()...)
-		w.County().Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "County"})
+		w.County().Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "County"})
 		const initial = "Given-first-2030"
 		w.County().Do(care.Machine("setup"), "identity.enrol-staff", map[string]any{
 			"id": "d02", "login": "liang", "name": "Liang", "organisation": "c1", "roles": []string{"county-doctor"},
@@ -41,7 +41,7 @@ func TestPasswordResetIsConfirmedInABrowser(t *testing.T) {
 		reset("mistyped")
 		portal.Await(unconfirmed)
 
-		w.County().Seed(care.StaffRef("n01"), "", &care.StaffMember{Name: "Wei", Login: "wei", Organisation: "c1"})
+		w.County().Seed(care.StaffKind.Ref("n01"), "", &care.StaffMember{Name: "Wei", Login: "wei", Organisation: "c1"})
 		security := care.Actor{ID: "e01", Role: care.Security, Assurance: care.TwoFactors}
 		portal = sites.Serve(t, first, pagetest.On(care.Portal, lang), security)
 		portal.Open("/identity/staff/n01")

@@ -12,7 +12,7 @@ import (
 func TestStaffListHasAll1200(t *testing.T) {
 	county := caretest.New(t, placesOf(), Service()).County()
 	for n := range 1200 {
-		county.Seed(care.StaffRef(care.ID(fmt.Sprintf("s%04d", n))), "", &care.StaffMember{Name: "样例"})
+		county.Seed(care.StaffKind.Ref(care.ID(fmt.Sprintf("s%04d", n))), "", &care.StaffMember{Name: "样例"})
 	}
 	operator := caretest.Staff("op", care.Operator)
 	last := caretest.Show[StaffList](county, operator, "identity.staff", pageInput{Page: 1200 / 50}).Table
@@ -23,9 +23,9 @@ func TestStaffListHasAll1200(t *testing.T) {
 
 func TestSecurityOfficerFindsAccountsThatAwaitARole(t *testing.T) {
 	county := caretest.New(t, placesOf(), Service(), today.Service([]care.Service{Service()})).County()
-	county.Seed(care.StaffRef("a1"), "", &care.StaffMember{Name: "在岗", Roles: []care.Role{care.Doctor}})
-	county.Seed(care.StaffRef("a2"), "", &care.StaffMember{Name: "误建", Suspended: true})
-	county.Seed(care.StaffRef("a3"), "", &care.StaffMember{Name: "新人"})
+	county.Seed(care.StaffKind.Ref("a1"), "", &care.StaffMember{Name: "在岗", Roles: []care.Role{care.Doctor}})
+	county.Seed(care.StaffKind.Ref("a2"), "", &care.StaffMember{Name: "误建", Suspended: true})
+	county.Seed(care.StaffKind.Ref("a3"), "", &care.StaffMember{Name: "新人"})
 	officer := caretest.Staff("e01", care.Security)
 	for actor, want := range map[care.Role]int{care.Security: 1, care.Operator: 0} {
 		got := 0

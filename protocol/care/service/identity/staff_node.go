@@ -24,7 +24,7 @@ func withNodeSignIn(s care.Service) care.Service {
 }
 
 func staffOfNode(r protocol.Reader, c protocol.Change) (out []care.Request, _ error) {
-	employer, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(c.About().ID))
+	employer, err := care.ReadOrNone(r, care.OrganisationKind, c.About().ID)
 	if !employer.IsTownship() || employer.Site == "" {
 		return nil, err
 	}
@@ -43,7 +43,7 @@ func joinNode(d *care.Deed, in locumInput) error {
 	if err != nil {
 		return err
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: care.StaffRef(in.Doctor)}, &member); err != nil {
+	if err := care.Put(d, care.StaffKind, in.Doctor, &member); err != nil {
 		return err
 	}
 	return rescopeCredential(d, &care.Locum{Doctor: in.Doctor, Site: in.Site})

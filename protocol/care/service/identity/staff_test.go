@@ -38,7 +38,7 @@ func TestAnOperatorEnrolsStaffAndRulesHold(t *testing.T) {
 	c.Do(chief, "identity.enrol-staff", &e)
 	w.Settle()
 	v01.Look(func(r protocol.Reader) error {
-		s, _, err := care.Read[care.StaffMember](r, care.StaffRef("d09"))
+		s, _, err := care.Read(r, care.StaffKind, "d09")
 		if err != nil || s.Name != "韦小妹" || len(s.Keys) == 0 {
 			t.Errorf("%+v, %v", s, err)
 		}

@@ -49,7 +49,7 @@ type Trait struct {
 
 var (
 	TraitKind = care.Declare[Trait](KindTrait, protocol.ClassSensitive, protocol.RetainOperational,
-		care.Kind{Merge: merge.Latest("at"), Stands: true})
+		care.Kind{Subject: "person", Merge: merge.Latest("at"), Stands: true})
 	TraitsByTerminal = TraitKind.Index(protocol.Index{Name: "terminal", Fields: []string{"terminal"}, Time: "at"})
 	TraitsByPerson   = TraitKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
@@ -62,10 +62,8 @@ const (
 	wantedFor  = 2 * time.Minute // somebody stands before an instrument
 )
 
-func sensesRef(terminal care.ID) protocol.Ref { return protocol.Ref{Kind: KindSenses, ID: terminal} }
-
 func traitRef(person, terminal care.ID, m protocol.Method) protocol.Ref {
-	return protocol.Ref{Kind: KindTrait, ID: person + "." + terminal + "." + care.ID(m)}
+	return TraitKind.Ref(person + "." + terminal + "." + care.ID(m))
 }
 
 // sensesAt lists what a terminal can know people by.
@@ -73,7 +71,7 @@ func sensesAt(r protocol.Reader, terminal care.ID) ([]protocol.Method, error) {
 	if terminal == "" {
 		return nil, nil
 	}
-	s, err := care.ReadOrNone[Senses](r, sensesRef(terminal))
+	s, err := care.ReadOrNone(r, SensesKind, terminal)
 	var out []protocol.Method
 	for _, m := range s.Methods {
 		if _, ours := traitConsents[protocol.Method(m)]; ours {
@@ -96,15 +94,14 @@ func sense() care.Action {
 		Name: "identity.sense", Title: "登记识别仪器", Roles: []care.Role{care.System},
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.AtStation,
 	}, func(d *care.Deed, in Sensing) error {
-		was, _, err := care.Read[Senses](d, sensesRef(in.Terminal))
+		was, _, err := care.Read(d, SensesKind, in.Terminal)
 		if err != nil && (!errors.Is(err, protocol.ErrNotFound) || len(in.Methods) == 0) {
 			return ignoreMissing(err)
 		}
 		if slices.Equal(was.Methods, in.Methods) {
 			return nil
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: sensesRef(in.Terminal), Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}},
-			&Senses{Methods: in.Methods, At: d.Now(), Rest: was.Rest})
+		_, err = care.Write(d, SensesKind, protocol.Draft{Ref: SensesKind.Ref(in.Terminal), Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &Senses{Methods: in.Methods, At: d.Now(), Rest: was.Rest})
 		return err
 	})
 }
@@ -145,7 +142,7 @@ func enrolTrait() care.Action {
 			return err
 		}
 		ref := traitRef(in.Person, d.Actor.Terminal, in.Method)
-		was, _, err := care.Read[Trait](d, ref)
+		was, _, err := care.Read(d, TraitKind, ref.ID)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err
 		}
@@ -210,14 +207,14 @@ func freePlace(r protocol.Reader, terminal care.ID, m protocol.Method, own care.
 }
 
 func traitsAt(r protocol.Reader, terminal care.ID) ([]care.Found[Trait], error) {
-	return care.All[Trait](r, protocol.Query{Kind: KindTrait, Index: "terminal", Match: []string{string(terminal)}})
+	return care.All(r, TraitKind, TraitsByTerminal.For(terminal))
 }
 
 // putTrait writes a trait. It stays at the station of its instrument, also when
 // the person's record has left it: only there can the place be emptied.
 func putTrait(d *care.Deed, ref protocol.Ref, t *Trait) error {
 	t.At = d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: ref, Subject: t.Person, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, t)
+	_, err := care.Write(d, TraitKind, protocol.Draft{Ref: ref, Subject: t.Person, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, t)
 	return err
 }
 
@@ -231,7 +228,7 @@ func dropTrait() care.Action {
 		if err := care.NeedStrongSignIn(d.Actor); err != nil {
 			return err
 		}
-		all, err := care.All[Trait](d, protocol.Query{Kind: KindTrait, Index: "person", Match: []string{string(in.Person)}})
+		all, err := care.All(d, TraitKind, TraitsByPerson.For(in.Person))
 		if err != nil {
 			return err
 		}
@@ -243,7 +240,7 @@ func dropTrait() care.Action {
 			}
 			any, t.State = true, TraitLeaving
 			t.At = d.Now()
-			if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &t); err != nil {
+			if _, err := care.Write(d, TraitKind, protocol.Draft{Ref: f.Ref}, &t); err != nil {
 				return err
 			}
 		}

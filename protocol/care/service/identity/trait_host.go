@@ -97,8 +97,8 @@ func traitGone() care.Action {
 }
 
 func turnTrait(d *care.Deed, in TraitDone, turn func(*Trait)) error {
-	ref := protocol.Ref{Kind: KindTrait, ID: in.Trait}
-	t, _, err := care.Read[Trait](d, ref)
+	ref := TraitKind.Ref(in.Trait)
+	t, _, err := care.Read(d, TraitKind, ref.ID)
 	if err != nil {
 		return err
 	}

@@ -21,11 +21,11 @@ func lastUse(r protocol.Reader, id care.ID, s *care.StaffMember) (time.Time, err
 	if s.Login == "" {
 		return time.Time{}, nil
 	}
-	c, err := care.ReadOrNone[Credential](r, staffCredential(s.Login))
+	c, err := care.ReadOrNone(r, CredentialKind, staffCredential(s.Login).ID)
 	if err != nil || c.Holder != id {
 		return time.Time{}, err
 	}
-	in, err := care.ReadOrNone[care.SignIn](r, care.SignInRef(id))
+	in, err := care.ReadOrNone(r, care.SignInKind, id)
 	return slices.MaxFunc([]time.Time{in.At, c.Set, c.Cleared}, time.Time.Compare), err
 }
 
@@ -40,7 +40,7 @@ const (
 )
 
 func unusedTask(id care.ID) protocol.Ref {
-	return protocol.Ref{Kind: care.KindTask, ID: "unused-" + id}
+	return care.TaskKind.Ref("unused-" + id)
 }
 
 // dueFor finds it. An account is closed two weeks after it was told of, however long it lay idle: a clock that jumps ahead
@@ -50,7 +50,7 @@ func dueFor(r protocol.Reader, id care.ID, s *care.StaffMember) (due, time.Time,
 	if err != nil || last.IsZero() {
 		return leave, last, err
 	}
-	task, err := care.ReadOrNone[care.Task](r, unusedTask(id))
+	task, err := care.ReadOrNone(r, care.TaskKind, unusedTask(id).ID)
 	if err != nil {
 		return leave, last, err
 	}
@@ -97,7 +97,7 @@ func lastOfTheirs(r protocol.Reader, id care.ID, roles []care.Role) (bool, error
 }
 
 func everybodyAtWork(r protocol.Reader) ([]care.Found[care.StaffMember], error) {
-	return care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	return care.All(r, care.StaffKind, care.AllStaff)
 }
 
 // chores lists the accounts about which something is due.
@@ -125,7 +125,7 @@ func unused() care.Action {
 		Name: "identity.unused", Title: "长期不用的账号：提醒或停用", Roles: []care.Role{care.System},
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 	}, func(d *care.Deed, in staffID) error {
-		s, _, err := care.Read[care.StaffMember](d, care.StaffRef(in.ID))
+		s, _, err := care.Read(d, care.StaffKind, in.ID)
 		if err != nil {
 			return err
 		}
@@ -135,10 +135,10 @@ func unused() care.Action {
 		}
 		switch what {
 		case tell:
-			t := care.Task{Reason: "unused", For: care.Security, Site: d.Site(), About: care.StaffRef(in.ID), Path: "/identity/staff/" + string(in.ID), Opened: d.Now(), State: "open",
+			t := care.Task{Reason: "unused", For: care.Security, Site: d.Site(), About: care.StaffKind.Ref(in.ID), Path: "/identity/staff/" + string(in.ID), Opened: d.Now(), State: "open",
 				Words: fmt.Sprintf("%s（%s）的账号从 %s 起没有用过，%s 以后会自动停用。要保留，请本人登录一次；休假或在断网的站点工作的，请在账号页面点“保留账号”",
 					s.Name, in.ID, day(last), day(d.Now().Add(toldFor)))}
-			_, err = care.Write(d, protocol.Draft{Ref: unusedTask(in.ID)}, &t)
+			_, err = care.Write(d, care.TaskKind, protocol.Draft{Ref: unusedTask(in.ID)}, &t)
 		case shut:
 			s.Lock()
 			if err = putStaff(d, in.ID, &s); err == nil {

@@ -21,7 +21,7 @@ func comesIn(t *testing.T, s *caretest.Site, login string) {
 
 func closed(s *caretest.Site, id care.ID) (is bool) {
 	s.Look(func(r protocol.Reader) error {
-		m, _, err := care.Read[care.StaffMember](r, care.StaffRef(id))
+		m, _, err := care.Read(r, care.StaffKind, id)
 		is = m.Suspended
 		return err
 	})
@@ -31,7 +31,7 @@ func closed(s *caretest.Site, id care.ID) (is bool) {
 // told lists for how many accounts the security officers are warned.
 func told(s *caretest.Site) (n int) {
 	s.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Security), "open"}})
+		all, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(care.Security), "open"))
 		for _, f := range all {
 			if f.Value.Reason == "unused" {
 				n++

@@ -33,7 +33,7 @@ func computerForm() care.View {
 	return care.Show(care.View{
 		Name: "identity.computer-form", Reads: 5, Roles: care.Staff, Purpose: care.ForIdentity,
 	}, func(l *care.Look, in Return) (ComputerPage, error) {
-		s, _, err := care.Read[care.StaffMember](l, care.StaffRef(l.Actor.ID))
+		s, _, err := care.Read(l, care.StaffKind, l.Actor.ID)
 		if err != nil {
 			return ComputerPage{}, err
 		}

@@ -122,7 +122,7 @@ func (names placeNames) cell(places ...care.ID) screen.Cell {
 
 // employedLocally reports whether a village or township is the employer.
 func employedLocally(r protocol.Reader, s *care.StaffMember) (bool, error) {
-	employer, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(s.Organisation))
+	employer, err := care.ReadOrNone(r, care.OrganisationKind, s.Organisation)
 	return employer.IsLocal(), err
 }
 

@@ -132,7 +132,7 @@ func calls() care.View {
 		Name: "identity.calls", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare, Personal: true,
 	}, func(l *care.Look, _ struct{}) (Calls, error) {
 		out := Calls{None: screen.Empty{Icon: "bell-ring", Title: "现在没有人呼叫", Text: "有人按“呼叫村医”，这里会马上出现。"}}
-		bells, err := care.All[Bell](l, protocol.Query{Kind: KindBell, Index: "site", Match: []string{string(l.Site())}})
+		bells, err := care.All(l, BellKind, BellsBySite.Where(string(l.Site())))
 		if err != nil {
 			return out, err
 		}
@@ -152,7 +152,7 @@ func calls() care.View {
 
 func callRow(l *care.Look, b *Bell) (CallRow, error) {
 	out := CallRow{Terminal: string(b.Terminal), Since: b.Rung.In(care.Zone).Format("15:04"), Page: pageWord(b.Path)}
-	t, _, err := care.Read[care.Terminal](l, care.TerminalRef(b.Terminal))
+	t, _, err := care.Read(l, care.TerminalKind, b.Terminal)
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return out, err
 	}
@@ -183,7 +183,7 @@ func readCaller(l *care.Look, id care.ID) (caller, error) {
 	if id == "" {
 		return visitor, nil
 	}
-	p, _, err := care.Read[care.Person](l, care.ResidentRef(id))
+	p, _, err := care.Read(l, care.ResidentKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return visitor, nil
 	}

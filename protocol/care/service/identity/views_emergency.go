@@ -60,7 +60,7 @@ func glassForm() care.View {
 				out.Form.Note.Title = "姓名与证件号不符：将打开证件号持有人的档案，病历也会记在其名下。不是同一人的，请先重新登记"
 			}
 		}
-		q := protocol.Query{Kind: care.KindEmergency, Index: "by", Match: []string{string(l.Actor.ID)}, Latest: true}
+		q := care.EmergenciesByBy.For(l.Actor.ID).NewestFirst()
 		own := emergencyList(l, q, func(_ care.ID, e *care.Emergency) string { return "/identity/person/" + string(e.Person) })
 		own.Path, own.Title, own.Empty = "/identity/emergency", "我的紧急查阅", "尚未用过"
 		own.Filters = []screen.Field{{Name: "person", Value: string(in.Person)}}
@@ -113,7 +113,7 @@ func emergencyList(l *care.Look, q protocol.Query, href func(care.ID, *care.Emer
 			{Label: "时间"}, {Label: "居民"}, {Label: "医生"}, {Label: "站点"}, {Label: "紧急情况"},
 			{Label: "核查"},
 		}),
-		Rows: list.Mapped(care.Each[care.Emergency](l, q), row),
+		Rows: list.Mapped(care.Each(l, care.EmergencyKind, q), row),
 	}
 }
 
@@ -130,7 +130,7 @@ func verdictMark(e *care.Emergency, now time.Time) screen.Mark {
 }
 
 func personMasked(r protocol.Reader, id care.ID) (string, error) {
-	p, _, err := care.Read[care.Person](r, care.ResidentRef(id))
+	p, _, err := care.Read(r, care.ResidentKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return "（不在本站）", nil
 	}
@@ -138,7 +138,7 @@ func personMasked(r protocol.Reader, id care.ID) (string, error) {
 }
 
 func staffName(r protocol.Reader, id care.ID) (string, error) {
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+	s, err := care.ReadOrNone(r, care.StaffKind, id)
 	return cmp.Or(s.Name, string(id)), err
 }
 
@@ -182,7 +182,7 @@ func glassOne() care.View {
 	return care.Show(care.View{
 		Name: "identity.emergency", Reads: 4, Roles: watchers, Purpose: care.ForOperations, Place: care.InCounty, Personal: true,
 	}, func(l *care.Look, in glassID) (GlassOne, error) {
-		e, _, err := care.Read[care.Emergency](l, protocol.Ref{Kind: care.KindEmergency, ID: in.Emergency})
+		e, _, err := care.Read(l, care.EmergencyKind, in.Emergency)
 		if errors.Is(err, protocol.ErrNotFound) {
 			err = protocol.Refuse("no-emergency", "没有这次紧急查阅").Offer("/identity/emergencies")
 		}

@@ -16,7 +16,7 @@ func enrolmentCodeOf(r protocol.Reader, s *care.StaffMember) (string, error) {
 	if s.Login == "" || len(s.Roles) == 0 || s.Suspended {
 		return "", nil
 	}
-	c, err := care.ReadOrNone[Credential](r, staffCredential(s.Login))
+	c, err := care.ReadOrNone(r, CredentialKind, staffCredential(s.Login).ID)
 	if err != nil || c.Hash == "" {
 		return "", err
 	}

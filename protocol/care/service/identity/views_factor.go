@@ -86,7 +86,7 @@ func setUp(r protocol.Reader, c *Credential) (*Setup, error) {
 	if err != nil {
 		return out, err
 	}
-	s, _, err := care.Read[care.StaffMember](r, care.StaffRef(c.Holder))
+	s, _, err := care.Read(r, care.StaffKind, c.Holder)
 	if err != nil {
 		return out, err
 	}

@@ -111,7 +111,7 @@ func knownMark(p *care.Person, conflicted bool) *screen.Mark {
 }
 
 func stationField(r protocol.Reader, now protocol.Site) (screen.Field, error) {
-	orgs, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	orgs, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	f := screen.Field{Name: "home", Label: "所属站点", Type: "select", Optional: true, Value: string(now),
 		Options: []screen.Option{{Label: "全部站点"}}}
 	for _, o := range orgs {

@@ -50,7 +50,7 @@ func helpers() care.View {
 				row.Facts.Rows = slices.Insert(row.Facts.Rows, 0, screen.SummaryRow{Key: "怎么称呼", Value: r.Named, Recorded: true})
 			}
 			if r.Verified != "" { // otherwise typing a stranger's ID number would reveal their name
-				helper, err := care.ReadOrNone[care.Person](l, care.ResidentRef(r.Guardian))
+				helper, err := care.ReadOrNone(l, care.ResidentKind, r.Guardian)
 				if err != nil {
 					return out, err
 				}

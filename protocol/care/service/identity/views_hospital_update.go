@@ -56,8 +56,8 @@ func hospitalUpdates() care.View {
 		}
 		l.Saw(in.Person, 1)
 		out.Head = HeadOf(in.Person, &p, l)
-		q := protocol.Query{Kind: KindHospitalUpdate, Index: "person", Match: []string{string(in.Person)}, Latest: true}
-		found, err := care.All[HospitalUpdate](l, q)
+		q := HospitalUpdatesByPerson.For(in.Person).NewestFirst()
+		found, err := care.All(l, HospitalUpdateKind, q)
 		for _, f := range found {
 			if !f.Value.Open {
 				continue
@@ -125,7 +125,7 @@ func (u *HospitalUpdate) mergeRow(l *care.Look, p *care.Person) (row UpdateRow, 
 	if u.Other == "" {
 		return row, false, nil
 	}
-	other, err := care.ReadOrNone[care.Person](l, care.ResidentRef(u.Other))
+	other, err := care.ReadOrNone(l, care.ResidentKind, u.Other)
 	if err != nil || other.Name == "" {
 		row.Theirs = "另一份档案在其他村站，请向医院核实"
 		return row, false, err

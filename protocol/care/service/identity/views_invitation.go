@@ -36,7 +36,7 @@ func invitationView() care.View {
 	return care.Show(care.View{
 		Name: "identity.invitation", Roles: []care.Role{care.Resident}, Purpose: care.ForIdentity, Personal: true,
 	}, func(l *care.Look, in invitationInput) (p InvitationPage, err error) {
-		v, _, err := care.Read[Invitation](l, invitationRef(in.Invitation))
+		v, _, err := care.Read(l, InvitationKind, in.Invitation)
 		if err != nil {
 			return p, err
 		}
@@ -80,7 +80,7 @@ func invitedView() care.View {
 		Name: "identity.invited", Roles: []care.Role{care.Resident}, Errand: care.ErrandSelf,
 		Purpose: care.ForIdentity, Place: care.InCounty, Personal: true,
 	}, func(l *care.Look, in invitationToken) (p InvitedPage, err error) {
-		v, _, err := care.Read[Invitation](l, invitationRef(invitationID(l, in.Token)))
+		v, _, err := care.Read(l, InvitationKind, invitationID(l, in.Token))
 		switch {
 		case errors.Is(err, protocol.ErrNotFound):
 			p.Status = &screen.Notice{Kind: screen.Calm, Title: "还没有传到县里",
@@ -110,9 +110,7 @@ func invitedView() care.View {
 }
 
 func openInvitations(r protocol.Reader, person care.ID) (out []care.Found[Invitation], err error) {
-	recent, err := care.All[Invitation](r, protocol.Query{
-		Kind: KindInvitation, Index: "person", Match: []string{string(person)}, From: r.Now().Add(-invitationValidity),
-	})
+	recent, err := care.All(r, InvitationKind, InvitationsByPerson.For(person).Since(r.Now().Add(-invitationValidity)))
 	for _, f := range recent {
 		if f.Value.open(r.Now()) {
 			out = append(out, f)

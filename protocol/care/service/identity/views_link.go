@@ -77,7 +77,7 @@ func twins(l *care.Look, person care.ID, p *care.Person) (out []Twin, err error)
 	if err != nil {
 		return nil, err
 	}
-	matches, err := care.All[Match](l, protocol.Query{Kind: KindMatch, Index: "person", Match: []string{string(person)}})
+	matches, err := care.All(l, MatchKind, MatchesByPerson.For(person))
 	if err != nil && !unavailable(err) {
 		return nil, err
 	}
@@ -242,7 +242,7 @@ func recordColumn(l *care.Look, f *care.Found[care.Person], linked bool) (map[st
 		out[d.Label] = detailWord(l, &d, p)
 	}
 	for _, purpose := range purposes {
-		c, _, err := care.Read[care.Consent](l, care.ConsentRef(f.Ref.ID, purpose))
+		c, _, err := care.Read(l, care.ConsentKind, care.ConsentRef(f.Ref.ID, purpose).ID)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return nil, err
 		}

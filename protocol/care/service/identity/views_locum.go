@@ -38,14 +38,14 @@ func locumForm(r protocol.Reader, in locumInput) (Form, error) {
 	}
 	site.Name, site.Label, site.Optional, site.Options[0].Label = "site", "代班站点", false, "请选择"
 	site.Options = slices.DeleteFunc(site.Options, func(o screen.Option) bool { return o.Value == string(protocol.County) })
-	staff, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	staff, err := care.All(r, care.StaffKind, care.AllStaff)
 	if err != nil {
 		return Form{}, err
 	}
 	doctors := []screen.Option{{Label: "请选择"}}
 	for _, s := range staff {
 		if mayBeLocum(&s.Value) {
-			employer, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(s.Value.Organisation))
+			employer, err := care.ReadOrNone(r, care.OrganisationKind, s.Value.Organisation)
 			if err != nil {
 				return Form{}, err
 			}

@@ -107,7 +107,7 @@ func pinState(r protocol.Reader, person care.ID) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	c, _, err := care.Read[Credential](r, ref)
+	c, _, err := care.Read(r, CredentialKind, ref.ID)
 	if errors.Is(err, protocol.ErrNotFound) || err == nil && c.Hash == "" {
 		return "没有设置", nil
 	}

@@ -40,7 +40,7 @@ func orphan(l *care.Look, id care.ID, s *care.StaffMember) ([]any, error) {
 	if err != nil || last.IsZero() || s.Suspended {
 		return nil, err
 	}
-	in, err := care.ReadOrNone[care.SignIn](l, care.SignInRef(id))
+	in, err := care.ReadOrNone(l, care.SignInKind, id)
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +84,7 @@ func useMark(r protocol.Reader, in care.SignIn, last time.Time) *screen.Mark {
 
 // houseLacks says what is wrong with the organisation of an account; empty: nothing.
 func houseLacks(r protocol.Reader, org care.ID) (string, error) {
-	if there, err := care.Exists(r, care.OrganisationRef(org)); err != nil || !there {
+	if there, err := care.Exists(r, care.OrganisationKind.Ref(org)); err != nil || !there {
 		return "没有这个机构", err
 	}
 	return wordsOf(care.InForce(r, org, "", r.Now()))

@@ -71,7 +71,7 @@ func changePage() care.View {
 		if err != nil {
 			return out, err
 		}
-		p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(t.Person)) // gone a month after a move
+		p, err := care.ReadOrNone(l, care.ResidentKind, t.Person) // gone a month after a move
 		if err != nil {
 			return out, err
 		}
@@ -84,7 +84,7 @@ func changePage() care.View {
 			Submit: screen.Button{Label: "已经核实", Look: screen.Primary, Icon: "check"},
 		}
 		if len(open) == 0 {
-			author, err := care.ReadOrNone[care.StaffMember](l, care.StaffRef(t.About.ID))
+			author, err := care.ReadOrNone(l, care.StaffKind, t.About.ID)
 			out.Form.Note.Text = author.Name + " " + screen.Stamp(t.Opened)
 			out.Form.Note.Action = &screen.Button{Label: "打开居民资料更正", Icon: "user-round", Href: out.Head.Href + registrationTab}
 			return out, err
@@ -115,7 +115,7 @@ func changeRow(l *care.Look, f *care.Found[care.IdentityChange], p *care.Person)
 	if d := detailNamed(c.Detail); d != nil && !c.Earlier { // it may have been corrected since
 		c.Was = detailChange(l, c.Person, d, p, p).Was
 	}
-	author, err := care.ReadOrNone[care.StaffMember](l, care.StaffRef(c.By))
+	author, err := care.ReadOrNone(l, care.StaffKind, c.By)
 	return ChangeRow{
 		ID:         f.Ref.ID,
 		Label:      changeLabel(&c),
@@ -140,7 +140,7 @@ func changeList() care.View {
 		}
 		row := func(f care.Found[care.IdentityChange]) (list.Values, error) {
 			c := &f.Value
-			p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(c.Person))
+			p, err := care.ReadOrNone(l, care.ResidentKind, c.Person)
 			if err != nil {
 				return list.Values{}, err
 			}
@@ -164,7 +164,7 @@ func changeList() care.View {
 			Columns: list.Headed([]screen.Column{
 				{Label: "姓名"}, {Label: "项目"}, {Label: "提交站点"}, {Label: "时间"}, {Label: "状态"},
 			}),
-			Rows: list.Mapped(care.Each[care.IdentityChange](l, openChangesQuery()), row),
+			Rows: list.Mapped(care.Each(l, care.IdentityChangeKind, openChangesQuery()), row),
 		}.Show(l, in)
 		return ChangeList{t}, err
 	})

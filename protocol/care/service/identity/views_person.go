@@ -133,7 +133,7 @@ func HeadOf(id care.ID, p *care.Person, r protocol.Reader) screen.Person {
 }
 
 func (p *PersonPage) terminals(l *care.Look) error {
-	found, err := care.All[care.Terminal](l, protocol.Query{Kind: care.KindTerminal, Index: "site", Match: []string{string(l.Site())}})
+	found, err := care.All(l, care.TerminalKind, care.TerminalsBySite.Where(string(l.Site())))
 	if err != nil {
 		return err
 	}

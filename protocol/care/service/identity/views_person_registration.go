@@ -80,7 +80,7 @@ func personFacts(r protocol.Reader, id care.ID, p *care.Person) (screen.Summary,
 		rows = append(rows, screen.SummaryRow{Key: "死亡日期", Value: p.Died})
 	}
 	rows = append(rows, screen.SummaryRow{Key: "认证", Mark: knownMark(p, false)})
-	signIns, err := care.ReadLinked[care.SignIn](r, id, care.SignInRef)
+	signIns, err := care.ReadLinked[care.SignIn](r, id, care.SignInKind.Ref)
 	if err != nil {
 		return screen.Summary{}, err
 	}
@@ -144,7 +144,7 @@ func (p *RegistrationPage) addAccount(l *care.Look) error {
 	}
 	p.Account = append(p.Account, screen.Button{Label: "退出本人的所有手机", Action: "/do/identity.revoke-phones",
 		Icon: "log-out", Look: screen.Quiet, Fields: fields})
-	there, err := care.Exists(l, portraitRef(p.ID))
+	there, err := care.Exists(l, PortraitKind.Ref(p.ID))
 	if err != nil {
 		return err
 	}

@@ -47,7 +47,7 @@ func handoverPage() care.View {
 		Name: "identity.handover", Reads: 5, Roles: []care.Role{care.Resident}, Errand: care.ErrandAny,
 		Purpose: care.ForIdentity, Place: care.AtStation, Personal: true,
 	}, func(l *care.Look, in handoverInput) (HandoverPage, error) {
-		h, _, err := care.Read[Handover](l, protocol.Ref{Kind: KindHandover, ID: in.Handover})
+		h, _, err := care.Read(l, HandoverKind, in.Handover)
 		if err != nil || h.Person != l.Actor.ID { // not Own: a proxy must not get a code that signs in as the ward
 			return HandoverPage{}, orElse(err, protocol.Refuse("not-yours", "这不是您本人的记录"))
 		}

@@ -45,7 +45,7 @@ func wardsTable(l *care.Look, person care.ID) (screen.Table, error) {
 // relative is somebody's name and page, or what else is known of who is not at this station. They are not logged as
 // seen: a page about several people has no allergy banner, and its audit entry names nobody.
 func relative(l *care.Look, id care.ID, known string) (screen.Cell, error) {
-	p, _, err := care.Read[care.Person](l, care.ResidentRef(id))
+	p, _, err := care.Read(l, care.ResidentKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return screen.Cell{Text: "（不在本站）", Note: known}, nil
 	}

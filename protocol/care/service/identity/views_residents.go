@@ -84,10 +84,10 @@ func listedVillage(l *care.Look, wanted protocol.Site) (protocol.Site, []screen.
 		if err != nil {
 			return "", nil, err
 		}
-		o, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(employer))
+		o, err := care.ReadOrNone(l, care.OrganisationKind, employer)
 		return o.Site, nil, err
 	}
-	all, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	all, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return "", nil, err
 	}
@@ -117,7 +117,7 @@ func residentsOf(r protocol.Reader, home protocol.Site, deceased bool) ([]reside
 	if home == "" {
 		return nil, nil
 	}
-	rows, err := care.All[care.Person](r, protocol.Query{Kind: care.KindResident, Index: "home", Match: []string{string(home)}})
+	rows, err := care.All(r, care.ResidentKind, care.ResidentsByHome.Where(string(home)))
 	rows = slices.DeleteFunc(rows, func(p residentRow) bool { return p.Value.Died != "" && !deceased })
 	slices.SortStableFunc(rows, func(a, b residentRow) int {
 		return cmp.Or(cmp.Compare(a.Value.Group, b.Value.Group), cmp.Compare(a.Value.Household, b.Value.Household))

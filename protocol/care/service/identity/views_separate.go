@@ -153,7 +153,7 @@ func describe(l *care.Look, period *linkPeriod, h *protocol.Head) (label string,
 		}
 		return "居民资料", cells, err
 	case care.KindConsent:
-		c, _, err := care.Read[care.Consent](l, h.Ref)
+		c, _, err := care.Read(l, care.ConsentKind, h.Ref.ID)
 		mark := Standing{Asked: true, Given: c.Given}.mark("")
 		return "同意书", []screen.Cell{{Text: purposeWord(c.Purpose), Href: page + "/consent/" + string(c.Purpose), Mark: mark}}, err
 	case care.KindRelation:
@@ -189,7 +189,7 @@ func changedDuring(r protocol.Reader, period *linkPeriod, ref protocol.Ref) (lab
 	var before, after care.Person
 	for i := range history {
 		var p care.Person
-		if err := protocol.Decode(history[i].Value, &p); err != nil {
+		if err := history[i].Decode(&p); err != nil {
 			return nil, err
 		}
 		if !period.began(&history[i]) {

@@ -170,7 +170,7 @@ func passwordForm() care.View {
 			Fields: passwordFields("新密码"),
 			Note:   &screen.Notice{Kind: screen.Info, Text: "至少 10 位，大写字母、小写字母、数字、符号里要有三种。最近用过的 5 个不能再用，也不要用别处用过的密码。"},
 		}
-		s, _, err := care.Read[care.StaffMember](l, care.StaffRef(l.Actor.ID))
+		s, _, err := care.Read(l, care.StaffKind, l.Actor.ID)
 		if err != nil {
 			return out, err
 		}

@@ -23,7 +23,7 @@ func staffList() care.View {
 	return care.Show(care.View{
 		Name: "identity.staff", Roles: care.Roles(care.Operator, care.Security, care.Auditor, care.Supervisor), Purpose: care.ForOperations,
 	}, func(l *care.Look, in struct{ list.Query }) (StaffList, error) {
-		found, err := care.All[care.StaffMember](l, protocol.Query{Kind: care.KindStaff, Index: "all"})
+		found, err := care.All(l, care.StaffKind, care.AllStaff)
 		if err != nil {
 			return StaffList{}, err
 		}
@@ -84,7 +84,7 @@ func placeName(r protocol.Reader, id care.ID) (string, error) {
 	if !id.Valid() {
 		return "", nil
 	}
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(id))
+	o, err := care.ReadOrNone(r, care.OrganisationKind, id)
 	return cmp.Or(o.Name, string(id)), err
 }
 
@@ -145,7 +145,7 @@ func newStaff() care.View {
 }
 
 func (in staffInput) fields(r protocol.Reader) ([]screen.Field, error) {
-	orgs, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	orgs, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return nil, err
 	}
@@ -170,7 +170,7 @@ func (in staffInput) fields(r protocol.Reader) ([]screen.Field, error) {
 func departmentField(r protocol.Reader, current care.ID) (screen.Field, error) {
 	f := screen.Field{Name: "department", Label: "科室", Type: "select", Value: string(current), Optional: true, Width: 20}
 	f.Hint, f.Options = "出诊的医生要选。科室由排班员在“科室设置”里建立", []screen.Option{{Label: "请选择"}}
-	found, err := care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
+	found, err := care.All(r, care.DepartmentKind, care.AllDepartments)
 	for _, d := range found {
 		place, err := placeName(r, d.Value.Org)
 		if err != nil {
@@ -201,7 +201,7 @@ func staffPage() care.View {
 	return care.Show(care.View{
 		Name: "identity.staff-page", Reads: 5, Roles: care.Roles(care.Operator, care.Security), Purpose: care.ForOperations,
 	}, func(l *care.Look, in staffPageInput) (StaffPage, error) {
-		s, _, err := care.Read[care.StaffMember](l, care.StaffRef(in.ID))
+		s, _, err := care.Read(l, care.StaffKind, in.ID)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return StaffPage{}, protocol.Refuse("no-such-staff", "没有这位工作人员").Offer("/identity/staff")
 		}

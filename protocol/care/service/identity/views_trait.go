@@ -94,7 +94,7 @@ func myTraits() care.View {
 			return out, err
 		}
 		for _, m := range senses {
-			t, _, err := care.Read[Trait](l, traitRef(me, l.Actor.Terminal, m))
+			t, _, err := care.Read(l, TraitKind, traitRef(me, l.Actor.Terminal, m).ID)
 			if err := ignoreMissing(err); err != nil {
 				return out, err
 			}

@@ -45,7 +45,7 @@ func wards() care.View {
 
 // wardTile leads to somebody, or to their record where it is not at this station. A child who has grown up has none.
 func wardTile(l *care.Look, r *care.Relation, back string) (screen.Tile, error) {
-	p, _, err := care.Read[care.Person](l, care.ResidentRef(r.Ward))
+	p, _, err := care.Read(l, care.ResidentKind, r.Ward)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return awayTile(l, r)
 	}
@@ -61,7 +61,7 @@ func wardTile(l *care.Look, r *care.Relation, back string) (screen.Tile, error) 
 func awayTile(l *care.Look, r *care.Relation) (screen.Tile, error) {
 	out := screen.Tile{Label: r.Called, Note: "资料在别的站，点这里取来", Icon: "download", Action: "/do/identity.fetch-ward",
 		Fields: []screen.Hidden{{Name: "ward", Value: string(r.Ward)}, {Name: "next", Value: "/identity/wards"}}}
-	f, err := care.ReadOrNone[protocol.Follow](l, followRef(l.Site(), r.Ward))
+	f, err := care.ReadOrNone(l, care.As[protocol.Follow](protocol.KindFollow), followRef(l.Site(), r.Ward).ID)
 	if err == nil && f.Scope != "" && !f.Ended && (f.Until.IsZero() || l.Now().Before(f.Until.Add(-time.Minute))) {
 		out.Closed = "正在取资料，线路通了就到"
 	}
@@ -101,7 +101,7 @@ func familyView() care.View {
 			if err != nil {
 				return nil, err
 			}
-			p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(id))
+			p, err := care.ReadOrNone(l, care.ResidentKind, id)
 			if err != nil {
 				return nil, err
 			}

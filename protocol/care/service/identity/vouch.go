@@ -118,13 +118,13 @@ func (k *KioskSession) waits(r protocol.Reader) bool {
 
 // kioskAt reads a terminal's record; none is the zero one.
 func kioskAt(r protocol.Reader, terminal care.ID) (KioskSession, error) {
-	return care.ReadOrNone[KioskSession](r, kioskRef(terminal))
+	return care.ReadOrNone(r, KioskKind, terminal)
 }
 
 // putKiosk writes it. The record is the terminal's, not the person's: the next
 // one will be about somebody else.
 func putKiosk(d *care.Deed, k KioskSession) error {
 	k.At = d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: kioskRef(k.Terminal), Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &k)
+	_, err := care.Write(d, KioskKind, protocol.Draft{Ref: KioskKind.Ref(k.Terminal), Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &k)
 	return err
 }

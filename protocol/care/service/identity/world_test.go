@@ -28,12 +28,12 @@ func placesOf() care.Service {
 		Actions: []care.Action{
 			care.Do(care.Action{Name: "places.add", Roles: []care.Role{care.System}, Purpose: care.ForOperations},
 				func(d *care.Deed, in care.Organisation) error {
-					_, err := care.Write(d, protocol.Draft{Ref: care.OrganisationRef(care.ID(in.Code)), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &in)
+					_, err := care.Write(d, care.OrganisationKind, protocol.Draft{Ref: care.OrganisationKind.Ref(care.ID(in.Code)), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &in)
 					return err
 				}),
 			care.Do(care.Action{Name: "places.terminal", Roles: []care.Role{care.System}, Purpose: care.ForOperations},
 				func(d *care.Deed, in care.Terminal) error {
-					_, err := care.Write(d, protocol.Draft{Ref: care.TerminalRef(kiosk), Scopes: []protocol.Scope{protocol.SiteScope(in.Site)}}, &in)
+					_, err := care.Write(d, care.TerminalKind, protocol.Draft{Ref: care.TerminalKind.Ref(kiosk), Scopes: []protocol.Scope{protocol.SiteScope(in.Site)}}, &in)
 					return err
 				}),
 		},
@@ -96,7 +96,7 @@ func code(err error) protocol.Code {
 func personAt(t testing.TB, s *caretest.Site, id care.ID) (p care.Person) {
 	t.Helper()
 	s.Look(func(r protocol.Reader) (err error) {
-		p, _, err = care.Read[care.Person](r, care.ResidentRef(id))
+		p, _, err = care.Read(r, care.ResidentKind, id)
 		return err
 	})
 	return p

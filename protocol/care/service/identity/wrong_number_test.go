@@ -23,7 +23,7 @@ func TestRemovingANumberAfterAVisitOpensATask(t *testing.T) {
 		v01 := w.Station("v01")
 		id := registered(v01, byNumber(ownNumber, ""))
 		if visits > 0 {
-			v01.Seed(chart.VisitRef("note"), id, &chart.Note{Person: id})
+			v01.Seed(chart.VisitNoteKind.Ref("note"), id, &chart.Note{Person: id})
 		}
 		w.Advance(time.Hour)
 		correctAt(v01, id, func(in *Correction) { in.NoDocument = true })
@@ -46,12 +46,12 @@ func TestAWrongNumberWithoutAHomeStationGoesToSupervisors(t *testing.T) {
 	county := w.County()
 	for _, home := range []protocol.Site{"", protocol.County} {
 		id := "p-" + care.ID(home)
-		county.Seed(care.ResidentRef(id), id, &care.Person{Name: "王样例", Home: home, WrongNumber: true})
-		county.Seed(chart.VisitRef("note-"+id), id, &chart.Note{Person: id})
+		county.Seed(care.ResidentKind.Ref(id), id, &care.Person{Name: "王样例", Home: home, WrongNumber: true})
+		county.Seed(chart.VisitNoteKind.Ref("note-"+id), id, &chart.Note{Person: id})
 		county.Do(care.Machine("identity"), "identity.vacate", &care.AboutPerson{Person: id})
 	}
 	runAs(t, county, caretest.Staff("q01", care.Supervisor), func(d *care.Deed) error {
-		open, err := care.All[care.Task](d, care.OpenTasksOf(care.Supervisor, ""))
+		open, err := care.All(d, care.TaskKind, care.OpenTasksOf(care.Supervisor, ""))
 		if len(open) != 2 {
 			t.Fatalf("%d tasks, %v", len(open), err)
 		}

@@ -15,7 +15,7 @@ func retractAfterClosure() care.Reaction {
 				return nil, err
 			}
 			for _, name := range names {
-				posts, err := care.All[residentPost](r, protocol.Query{Kind: kindPost, Index: "person", Match: []string{string(name)}})
+				posts, err := care.All(r, postKind, postsByPerson.For(name))
 				if err != nil {
 					return nil, err
 				}

@@ -30,7 +30,7 @@ type residentPost struct {
 
 var (
 	postKind = care.Declare[residentPost](kindPost, protocol.ClassPersonal, protocol.RetainOperational,
-		care.Kind{Edits: care.EditedWhole, Merge: mergePosts, Decider: care.Supervisor})
+		care.Kind{Subject: "person", Edits: care.EditedWhole, Merge: mergePosts, Decider: care.Supervisor})
 	postsByState  = postKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
 	postsByPerson = postKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
@@ -76,7 +76,7 @@ func (in *postForm) check(d *care.Deed, person care.ID) error {
 			return cmp.Or(err, notFound())
 		}
 	}
-	today := latest(kindPost, "person", string(person))
+	today := postsByPerson.For(person).NewestFirst()
 	today.From = d.Now().Add(-24 * time.Hour)
 	n, err := care.Tally(d, today)
 	if err == nil && n >= maxPostsPerDay {
@@ -94,7 +94,7 @@ func post() care.Action {
 			return err
 		}
 		id := d.NewID()
-		_, err := care.Write(d, protocol.Draft{Ref: ref(kindPost, id), Subject: me}, &residentPost{
+		err := care.Put(d, postKind, ref(kindPost, id).ID, &residentPost{
 			Person: me, Lecture: in.Lecture, ReplyTo: in.ReplyTo, Text: strings.TrimSpace(in.Text), Public: in.Public,
 			State: pending, At: d.Now(),
 		})
@@ -131,7 +131,7 @@ func retract() care.Action {
 		if err != nil {
 			return err
 		}
-		task, err := care.ReadOrNone[care.Task](d, ref(care.KindTask, alertTask(in.Post)))
+		task, err := care.ReadOrNone(d, care.TaskKind, ref(care.KindTask, alertTask(in.Post)).ID)
 		if err != nil {
 			return err
 		}
@@ -225,7 +225,7 @@ func publishComment(d *care.Deed, in moderationForm, p *residentPost) error {
 	if !p.Public {
 		return protocol.Refuse("not-public", "本人不同意公开这条留言")
 	}
-	writer, _, err := care.Read[care.Person](d, care.ResidentRef(p.Person))
+	writer, _, err := care.Read(d, care.ResidentKind, p.Person)
 	if err := cmp.Or(err, required("text", in.Text, maxPostLength)); err != nil {
 		return err
 	}

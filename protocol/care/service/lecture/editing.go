@@ -126,7 +126,7 @@ func save() care.Action {
 		}
 		var dr draft
 		if in.Lecture == "" {
-			in.Lecture, err = d.NewID(), needRoom(d, latest(kindDraft, "all"), maxDrafts)
+			in.Lecture, err = d.NewID(), needRoom(d, allDrafts.NewestFirst(), maxDrafts)
 		} else {
 			dr, err = find[draft](d, kindDraft, in.Lecture)
 		}

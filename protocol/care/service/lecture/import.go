@@ -42,7 +42,7 @@ func (in Imported) Check() error {
 // importLecture makes a draft, and submits it for review if it is complete. Otherwise the draft says what it lacks.
 func importLecture() care.Action {
 	return care.Do(action(Import, "批量上传讲座", care.InCounty, editors), func(d *care.Deed, in Imported) error {
-		dr, err := care.ReadOrNone[draft](d, ref(kindDraft, in.ID()))
+		dr, err := care.ReadOrNone(d, draftKind, ref(kindDraft, in.ID()).ID)
 		if err != nil {
 			return err
 		}
@@ -55,7 +55,7 @@ func importLecture() care.Action {
 			return nil
 		}
 		if dr.Edit == 0 { // an existing draft keeps what its editors wrote
-			if err := needRoom(d, latest(kindDraft, "all"), maxDrafts); err != nil {
+			if err := needRoom(d, allDrafts.NewestFirst(), maxDrafts); err != nil {
 				return err
 			}
 			if dr.Content, err = in.content(); err != nil {

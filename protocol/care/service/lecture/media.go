@@ -64,7 +64,7 @@ func previewView() care.View {
 
 // Offered reports whether a blob belongs to a published lecture, which any station may fetch.
 func Offered(r protocol.Reader, segment string) (bool, error) {
-	return care.Any(r, latest(kindLecture, "segment", published, segment))
+	return care.Any(r, lecturesBySegment.Where(published, segment).NewestFirst())
 }
 
 // Revisions identifies the set of published lectures without decoding them.
@@ -83,7 +83,7 @@ func Revisions(r protocol.Reader) (revs []protocol.Rev, err error) {
 // CachePlan lists the segments of the whole videos that fit a budget in bytes, in the order to fetch them: the newest
 // of each category, then the second newest of each, and so on. It also counts the videos left out.
 func CachePlan(r protocol.Reader, budget int64) (segments []string, omitted int, err error) {
-	all, err := care.All[Lecture](r, publishedQuery())
+	all, err := care.All(r, lectureKind, publishedQuery())
 	ranks, seen := make([][]Video, len(all)), map[string]int{}
 	for i := range all {
 		c := &all[i].Value.Content
@@ -108,8 +108,8 @@ func Segments(r protocol.Reader) (segments []string, err error) {
 	type withContent struct {
 		Content Content `json:"content"`
 	}
-	for _, q := range []protocol.Query{publishedQuery(), latest(kindDraft, "all")} {
-		for f, err := range care.Each[withContent](r, q) {
+	for _, q := range []protocol.Query{publishedQuery(), allDrafts.NewestFirst()} {
+		for f, err := range care.Each(r, care.As[withContent](q.Kind), q) {
 			if err != nil {
 				return nil, err
 			}

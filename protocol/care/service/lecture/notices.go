@@ -44,7 +44,7 @@ func subscribed(r protocol.Reader, person care.ID) (bool, error) {
 	if person == "" {
 		return false, nil
 	}
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, person)
 	return err == nil && p.Notices.Lectures && p.Home == r.Site(), err
 }
 
@@ -76,11 +76,11 @@ func (rec recommender) afterCare() care.Reaction {
 // announce tells subscribers of a new lecture, at most once a day.
 func announce() care.Reaction {
 	do := func(r protocol.Reader, c protocol.Change) (out []care.Request, err error) {
-		lec, err := care.ReadOrNone[Lecture](r, ref(kindLecture, c.About().ID))
+		lec, err := care.ReadOrNone(r, lectureKind, ref(kindLecture, c.About().ID).ID)
 		if err != nil || lec.State != published || lec.Version > 1 || r.Now().Sub(lec.At) > 14*24*time.Hour {
 			return nil, err
 		}
-		for rec, err := range care.Each[care.Person](r, latest(care.KindResident, "home", string(r.Site()))) {
+		for rec, err := range care.Each(r, care.ResidentKind, care.ResidentsByHome.Where(string(r.Site())).NewestFirst()) {
 			if err != nil {
 				return nil, err
 			}

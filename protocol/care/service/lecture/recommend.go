@@ -39,7 +39,7 @@ func optedOut(r protocol.Reader, person care.ID) (bool, error) {
 		}
 		for i := range rec.Heads {
 			var p preference
-			if err := protocol.Decode(rec.Heads[i].Value, &p); err != nil || p.OptOut {
+			if err := rec.Heads[i].Decode(&p); err != nil || p.OptOut {
 				return true, err
 			}
 		}
@@ -57,7 +57,7 @@ func personalise() care.Action {
 	return care.Do(a, func(d *care.Deed, in preferenceForm) error {
 		ids, err := care.Names(d, care.Self(d.Actor))
 		for i := 0; i < len(ids) && err == nil; i++ {
-			_, err = care.Write(d, protocol.Draft{Ref: ref(kindPreference, ids[i]), Subject: ids[i]}, &preference{OptOut: in.OptOut})
+			_, err = care.Write(d, preferenceKind, protocol.Draft{Ref: ref(kindPreference, ids[i]), Subject: ids[i]}, &preference{OptOut: in.OptOut})
 		}
 		return err
 	})
@@ -95,7 +95,7 @@ func (rec recommender) recommend(r protocol.Reader, person care.ID) (out []recom
 	}
 	history = slices.DeleteFunc(history, func(t care.Told) bool { return r.Now().Sub(t.At) > lookBack })
 	slices.SortStableFunc(history, func(a, b care.Told) int { return b.At.Compare(a.At) })
-	lectures, err := care.All[Lecture](r, publishedQuery())
+	lectures, err := care.All(r, lectureKind, publishedQuery())
 	for _, told := range history {
 		text := findings(told)
 		lectures = slices.DeleteFunc(lectures, func(l care.Found[Lecture]) bool {
@@ -152,7 +152,7 @@ func (rec recommender) view() care.View {
 		list, err := rec.recommend(l, me)
 		if out.Personal = len(list) > 0; !out.Personal && err == nil {
 			var newest []care.Found[Lecture]
-			newest, err = care.All[Lecture](l, publishedQuery())
+			newest, err = care.All(l, lectureKind, publishedQuery())
 			for i := range newest {
 				list = append(list, recommendation{ID: newest[i].Ref.ID, Title: newest[i].Value.Content.Title})
 			}

@@ -143,7 +143,7 @@ func latest(kind protocol.Kind, index string, match ...string) protocol.Query {
 }
 
 func put(d *care.Deed, kind protocol.Kind, id care.ID, record any, scopes ...protocol.Scope) error {
-	_, err := care.Write(d, protocol.Draft{Ref: ref(kind, id), Scopes: scopes}, record)
+	_, err := care.Write(d, care.As[any](ref(kind, id).Kind), protocol.Draft{Ref: ref(kind, id), Scopes: scopes}, &record)
 	return err
 }
 
@@ -155,7 +155,7 @@ func find[T any](r protocol.Reader, kind protocol.Kind, id care.ID) (v T, err er
 	if !id.Valid() {
 		return v, notFound()
 	}
-	if v, _, err = care.Read[T](r, ref(kind, id)); errors.Is(err, protocol.ErrNotFound) {
+	if v, _, err = care.Read(r, care.As[T](ref(kind, id).Kind), ref(kind, id).ID); errors.Is(err, protocol.ErrNotFound) {
 		err = notFound()
 	}
 	return v, err
@@ -169,11 +169,11 @@ func findPublished(r protocol.Reader, id care.ID) (Lecture, error) {
 	return l, err
 }
 
-func publishedQuery() protocol.Query { return latest(kindLecture, "state", published) }
+func publishedQuery() protocol.Query { return lecturesByState.Where(published).NewestFirst() }
 
 // CountReviewed counts the published lectures, without the samples, which have no reviewer.
 func CountReviewed(r protocol.Reader) (n int, _ error) {
-	found, err := care.All[Lecture](r, publishedQuery())
+	found, err := care.All(r, lectureKind, publishedQuery())
 	for i := range found {
 		if found[i].Value.Reviewer != "" {
 			n++

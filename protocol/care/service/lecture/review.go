@@ -80,13 +80,13 @@ func publish() care.Action {
 }
 
 func staffName(d *care.Deed) (string, error) {
-	member, err := care.ReadOrNone[care.StaffMember](d, care.StaffRef(d.Actor.ID))
+	member, err := care.ReadOrNone(d, care.StaffKind, d.Actor.ID)
 	return cmp.Or(member.Name, string(d.Actor.ID)), err
 }
 
 // release replaces the published version with the draft.
 func release(d *care.Deed, id care.ID, dr *draft, reviewer string) error {
-	old, err := care.ReadOrNone[Lecture](d, ref(kindLecture, id))
+	old, err := care.ReadOrNone(d, lectureKind, ref(kindLecture, id).ID)
 	if err == nil && old.State != published {
 		err = needRoom(d, publishedQuery(), maxPublished)
 	}

@@ -45,7 +45,7 @@ const scoreWindow = 200
 
 func (m metric) mean(r protocol.Reader, id care.ID, lec *Lecture) (mean float64, n int, err error) {
 	// A moving mean.
-	found, _, err := care.First[Score](r, latest(KindScore, "metric", edition(id, lec.Version), m.name), scoreWindow)
+	found, _, err := care.First(r, ScoreKind, ScoresByMetric.Where(edition(id, lec.Version), m.name).NewestFirst(), scoreWindow)
 	sum, length := 0, time.Duration(lec.Content.Video.Seconds)*time.Second
 	for i := range found {
 		s := &found[i].Value
@@ -86,7 +86,7 @@ func scoring(name protocol.ActionName, title string, m metric, grade grader) car
 		s := Score{Edition: edition(in.Lecture, lec.Version), Lecture: in.Lecture, Metric: m.name, Value: value, At: d.Now()}
 		viewer := cmp.Or(string(d.Actor.ID), "visitor:"+in.Seed)
 		id := d.PersonID(string(KindScore), fmt.Sprintf("%s/%s/%s/%d/%s", d.Site(), s.Edition, m.name, question, viewer))
-		old, err := care.ReadOrNone[Score](d, ref(KindScore, id))
+		old, err := care.ReadOrNone(d, ScoreKind, ref(KindScore, id).ID)
 		// The first answer, the fullest viewing and the last rating count.
 		if err != nil || old.Metric != "" && (m == quizScore || m == completion && old.Value >= value) {
 			return err
@@ -163,10 +163,10 @@ func evaluate() care.Reaction {
 			return nil, nil
 		}
 		var s Score
-		if err := protocol.Decode(c.Writes[0].Value, &s); err != nil {
+		if err := c.Writes[0].Decode(&s); err != nil {
 			return nil, err
 		}
-		lec, err := care.ReadOrNone[Lecture](r, ref(kindLecture, s.Lecture))
+		lec, err := care.ReadOrNone(r, lectureKind, ref(kindLecture, s.Lecture).ID)
 		if err != nil || lec.State != published || edition(s.Lecture, lec.Version) != s.Edition {
 			return nil, err
 		}

@@ -54,11 +54,11 @@ func homeView() care.View {
 			return out, nil
 		}
 		if in.Station != "" {
-			if out.Station, err = care.ReadOrNone[care.Organisation](l, care.OrganisationRef(in.Station)); err != nil {
+			if out.Station, err = care.ReadOrNone(l, care.OrganisationKind, in.Station); err != nil {
 				return out, err
 			}
 		}
-		all, err := care.All[Lecture](l, publishedQuery())
+		all, err := care.All(l, lectureKind, publishedQuery())
 		cards := make([]card, len(all))
 		for i := range all {
 			c, id := &all[i].Value.Content, all[i].Ref.ID
@@ -92,7 +92,7 @@ func categoryView() care.View {
 		}
 		out := screen.Pick{Label: cat.label, Path: "/lecture/category/" + cat.code, Page: in.Page,
 			None: screen.Empty{Icon: "tv", Title: "这一类还没有讲座"}}
-		all, err := care.All[Lecture](l, publishedQuery())
+		all, err := care.All(l, lectureKind, publishedQuery())
 		for i := range all {
 			if c := &all[i].Value.Content; c.Category == cat.code {
 				out.All = append(out.All,
@@ -163,7 +163,7 @@ const nextLectures = 2
 // next suggests lectures without knowing the viewer: those that follow in the category, and then the next category's.
 // Following the first suggestion leads through all of them.
 func (p lecturePage) next(l *care.Look) (out []card, err error) {
-	all, err := care.All[Lecture](l, publishedQuery())
+	all, err := care.All(l, lectureKind, publishedQuery())
 	slices.SortStableFunc(all, func(a, b care.Found[Lecture]) int {
 		return cmp.Compare(a.Value.Content.Category, b.Value.Content.Category)
 	})

@@ -20,12 +20,12 @@ func quote(r protocol.Reader, id care.ID) (string, error) {
 	if !id.Valid() {
 		return "", nil
 	}
-	c, err := care.ReadOrNone[comment](r, ref(kindComment, id))
+	c, err := care.ReadOrNone(r, commentKind, ref(kindComment, id).ID)
 	return c.Text, err
 }
 
 func comments(r protocol.Reader, lecture care.ID, size, page int, path string) (out paged[shownComment], err error) {
-	all, err := care.All[comment](r, latest(kindComment, "lecture", string(lecture), published))
+	all, err := care.All(r, commentKind, commentsByLecture.Where(string(lecture), published).NewestFirst())
 	found := window(all, size, page, path)
 	out.Pager = found.Pager
 	for _, c := range found.Items {
@@ -81,7 +81,7 @@ type shownPost struct {
 }
 
 func showPost(r protocol.Reader, f care.Found[residentPost]) (shownPost, error) {
-	lec, err1 := care.ReadOrNone[Lecture](r, ref(kindLecture, f.Value.Lecture))
+	lec, err1 := care.ReadOrNone(r, lectureKind, ref(kindLecture, f.Value.Lecture).ID)
 	parent, err2 := quote(r, f.Value.ReplyTo)
 	public, err3 := quote(r, f.Ref.ID)
 	if f.Value.State == published && public == "" { // a moderator took it down
@@ -130,7 +130,7 @@ func myPostsView() care.View {
 	v := care.View{Name: "lecture.mine", Roles: residents, Purpose: care.ForOperations, Personal: true}
 	return care.Show(v, func(l *care.Look, in pageInput) (postsPage, error) {
 		me := care.Self(l.Actor)
-		all, err := care.All[residentPost](l, latest(kindPost, "person", string(me)))
+		all, err := care.All(l, postKind, postsByPerson.For(me).NewestFirst())
 		if err != nil {
 			return postsPage{}, err
 		}
@@ -143,8 +143,8 @@ func moderationView() care.View {
 	v := staffView("lecture.moderation")
 	v.Personal = true
 	return care.Show(v, func(l *care.Look, in pageInput) (postsPage, error) {
-		oldest := protocol.Query{Kind: kindPost, Index: "state", Match: []string{pending}}
-		all, err := care.All[residentPost](l, oldest)
+		oldest := postsByState.Where(pending)
+		all, err := care.All(l, postKind, oldest)
 		if err != nil {
 			return postsPage{}, err
 		}

@@ -19,8 +19,8 @@ func waiting(l *care.Look) ([]care.Count, error) {
 	if !slices.Contains(editors, l.Actor.Role) || l.Site() != protocol.County {
 		return nil, nil
 	}
-	drafts, err1 := care.Tally(l, latest(kindDraft, "state", pending))
-	posts, err2 := care.Tally(l, latest(kindPost, "state", pending))
+	drafts, err1 := care.Tally(l, draftsByState.Where(pending).NewestFirst())
+	posts, err2 := care.Tally(l, postsByState.Where(pending).NewestFirst())
 	return slices.DeleteFunc([]care.Count{
 		{Label: "待审核的讲座", Icon: "tv", Path: "/lecture/library", Count: drafts},
 		{Label: "待审核的留言", Icon: "message-circle", Path: "/lecture/moderation", Count: posts},
@@ -49,7 +49,7 @@ type libraryRow struct {
 
 func libraryView() care.View {
 	return care.Show(staffView("lecture.library"), func(l *care.Look, in list.Query) (screen.Table, error) {
-		q := latest(kindDraft, "all")
+		q := allDrafts.NewestFirst()
 		q.Shut = true
 		return list.List[libraryRow]{
 			Title: "全部讲座", Empty: "暂无讲座", Path: "/lecture/library",
@@ -58,7 +58,7 @@ func libraryView() care.View {
 				if r.draft, err = find[draft](l, kindDraft, r.id); err != nil {
 					return err
 				}
-				r.live, err = care.ReadOrNone[Lecture](l, ref(kindLecture, r.id))
+				r.live, err = care.ReadOrNone(l, lectureKind, ref(kindLecture, r.id).ID)
 				return err
 			},
 			Columns: []list.Column[libraryRow]{
@@ -150,7 +150,7 @@ func draftView() care.View {
 		if err != nil {
 			return draftPage{}, err
 		}
-		lec, err1 := care.ReadOrNone[Lecture](l, ref(kindLecture, id))
+		lec, err1 := care.ReadOrNone(l, lectureKind, ref(kindLecture, id).ID)
 		posts, err2 := comments(l, id, 10, in.Page, pathOf("draft", id))
 		scores, err3 := scoreRow(l, id, &lec)
 		out := draftPage{

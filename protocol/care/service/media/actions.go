@@ -49,7 +49,7 @@ func add() care.Action {
 		Name: Add, Title: "存入照片", Roles: []care.Role{care.Doctor}, Place: care.AtStation,
 		Purpose: care.ForCare, Lane: protocol.Media, Consent: care.ConsentHealth,
 	}, func(d *care.Deed, in Taken) error {
-		there, err := care.Exists(d, care.ResidentRef(in.Person))
+		there, err := care.Exists(d, care.ResidentKind.Ref(in.Person))
 		if err != nil {
 			return err
 		}
@@ -57,7 +57,7 @@ func add() care.Action {
 			return protocol.Refuse("no-such-person", "没有找到这位居民，请先登记").OnField("person").Offer("/identity/register")
 		}
 		id := d.NewID()
-		_, err = care.Write(d, protocol.Draft{Ref: attachment.Ref(id), Subject: in.Person}, &attachment.Media{
+		err = care.Put(d, attachment.MediaKind, id, &attachment.Media{
 			Person: in.Person, Site: d.Site(), Sort: in.Sort, Words: strings.TrimSpace(in.Words), Blob: in.Photo,
 			By: d.Actor.ID, At: d.Now(), State: attachment.Waiting,
 		})
@@ -84,7 +84,7 @@ func hold() care.Action {
 			return err
 		}
 		m.State, m.HeldAt = attachment.Held, d.Now()
-		if _, err = care.Write(d, protocol.Draft{Ref: attachment.Ref(in.Media)}, &m); err != nil {
+		if _, err = care.Write(d, attachment.MediaKind, protocol.Draft{Ref: attachment.MediaKind.Ref(in.Media)}, &m); err != nil {
 			return err
 		}
 		return (&Upload{Ref: m.Blob.Ref, Site: m.Site, State: attachment.Held, At: m.At}).write(d, in.Media, m.Person)
@@ -126,13 +126,13 @@ func void(d *care.Deed, in Withdraw) error {
 		return protocol.Refuse("already-error", "这张照片已经作废").Offer("/media/item/" + string(in.Media))
 	}
 	m.Fault = &attachment.Fault{Reason: strings.TrimSpace(in.Reason), By: d.Actor.ID, At: d.Now()}
-	_, err = care.Write(d, protocol.Draft{Ref: attachment.Ref(in.Media)}, &m)
+	_, err = care.Write(d, attachment.MediaKind, protocol.Draft{Ref: attachment.MediaKind.Ref(in.Media)}, &m)
 	return err
 }
 
 // find reads a photo's record, and what of it to go by.
 func find(r protocol.Reader, id care.ID) (attachment.Media, protocol.Record, error) {
-	rec, err := r.Get(attachment.Ref(id))
+	rec, err := r.Get(attachment.MediaKind.Ref(id))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return attachment.Media{}, rec, protocol.Refuse("not-found", "没有找到这张照片")
 	}

@@ -19,7 +19,7 @@ func Attach(d *care.Deed, person care.ID, blob care.Blob) (care.ID, error) {
 	if d.Site() == protocol.County {
 		m.State, m.HeldAt = attachment.Held, d.Now()
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: attachment.Ref(id), Subject: person}, &m); err != nil || m.State == attachment.Held {
+	if err := care.Put(d, attachment.MediaKind, id, &m); err != nil || m.State == attachment.Held {
 		return id, err
 	}
 	return id, (&Upload{Ref: blob.Ref, Site: d.Site(), State: attachment.Waiting, At: d.Now()}).write(d, id, person)

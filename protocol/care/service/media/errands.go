@@ -29,7 +29,7 @@ func Errands(r protocol.Reader, site protocol.Site) ([]Errand, error) {
 	var out []Errand
 	if site != "" {
 		// The next run takes the rest.
-		waiting, _, err := care.First[Upload](r, protocol.Query{Kind: KindUpload, Index: "site", Match: []string{string(site), string(attachment.Waiting)}}, mostErrands)
+		waiting, _, err := care.First(r, UploadKind, UploadsBySite.Where(string(site), string(attachment.Waiting)), mostErrands)
 		if err != nil {
 			return nil, err
 		}
@@ -50,7 +50,7 @@ func Errands(r protocol.Reader, site protocol.Site) ([]Errand, error) {
 // Again lists the photos that a station took and the county held before it came back from a
 // backup. Which of them are to be sent again is the caller's to know.
 func Again(r protocol.Reader, site protocol.Site) (refs []string, err error) {
-	for f, err := range care.Each[Upload](r, protocol.Query{Kind: KindUpload, Index: "site", Match: []string{string(site), string(attachment.Held)}}) {
+	for f, err := range care.Each(r, UploadKind, UploadsBySite.Where(string(site), string(attachment.Held))) {
 		if err != nil {
 			return nil, err
 		}
@@ -62,7 +62,7 @@ func Again(r protocol.Reader, site protocol.Site) (refs []string, err error) {
 // Uploaded lists the blobs of all photos that a station took, whether or not the county holds them.
 func Uploaded(r protocol.Reader, site protocol.Site) (refs []string, err error) {
 	for _, state := range []attachment.State{attachment.Waiting, attachment.Held} {
-		for f, err := range care.Each[Upload](r, protocol.Query{Kind: KindUpload, Index: "site", Match: []string{string(site), string(state)}}) {
+		for f, err := range care.Each(r, UploadKind, UploadsBySite.Where(string(site), string(state))) {
 			if err != nil {
 				return nil, err
 			}
@@ -92,7 +92,7 @@ func HeldBefore(r protocol.Reader, before time.Time) (out []attachment.Media, ne
 // more, next is just behind the last one: others may be of the same moment.
 func kept(r protocol.Reader, span protocol.Query) (out []attachment.Media, next time.Time, err error) {
 	span.Kind, span.Index, span.Match, span.Latest = attachment.KindMedia, "state", []string{string(attachment.Held)}, true
-	found, more, err := care.First[attachment.Media](r, span, mostErrands)
+	found, more, err := care.First(r, attachment.MediaKind, span, mostErrands)
 	for _, f := range found {
 		out = append(out, f.Value)
 	}
@@ -108,7 +108,7 @@ func kept(r protocol.Reader, span protocol.Query) (out []attachment.Media, next 
 // those that it took, and for reading also those of people whom it looks after.
 // None: the station has nothing to ask.
 func Carries(r protocol.Reader, site protocol.Site, ref string, reading bool) ([]care.ID, error) {
-	found, err := care.All[attachment.Media](r, protocol.Query{Kind: attachment.KindMedia, Index: "ref", Match: []string{ref}})
+	found, err := care.All(r, attachment.MediaKind, attachment.MediaByRef.Where(ref))
 	if err != nil {
 		return nil, err
 	}
@@ -128,7 +128,7 @@ func Carries(r protocol.Reader, site protocol.Site, ref string, reading bool) ([
 }
 
 func looksAfter(r protocol.Reader, site protocol.Site, person care.ID) (bool, error) {
-	f, _, err := care.Read[protocol.Follow](r, protocol.Ref{Kind: protocol.KindFollow, ID: care.ID(site) + "." + person})
+	f, _, err := care.Read(r, care.As[protocol.Follow](protocol.KindFollow), care.ID(site)+"."+person)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}

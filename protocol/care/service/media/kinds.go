@@ -31,12 +31,10 @@ var (
 	UploadsBySite = UploadKind.Index(protocol.Index{Name: "site", Fields: []string{"site", "state"}, Time: "at"})
 )
 
-func uploadRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindUpload, ID: id} }
-
 // write sets how far the bytes have come. It is sealed under the person's key, like
 // the photo's own record: without that key nobody finds the bytes.
 func (u *Upload) write(d *care.Deed, id, person care.ID) error {
-	_, err := care.Write(d, protocol.Draft{Ref: uploadRef(id), Subject: person, Scopes: []protocol.Scope{protocol.SiteScope(u.Site)}}, u)
+	_, err := care.Write(d, UploadKind, protocol.Draft{Ref: UploadKind.Ref(id), Subject: person, Scopes: []protocol.Scope{protocol.SiteScope(u.Site)}}, u)
 	return err
 }
 
@@ -61,7 +59,7 @@ func current(rec *protocol.Record) (attachment.Media, error) {
 	var out attachment.Media
 	for i := range rec.Heads {
 		var m attachment.Media
-		if err := protocol.Decode(rec.Heads[i].Value, &m); err != nil {
+		if err := rec.Heads[i].Decode(&m); err != nil {
 			return out, err
 		}
 		if i == 0 || m.Fault != nil && out.Fault == nil {

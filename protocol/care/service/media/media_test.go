@@ -43,15 +43,14 @@ func village() care.Service {
 	return care.Service{Name: "village", Kinds: []care.Kind{spec(care.KindResident), spec(care.KindConsent)}, Actions: []care.Action{
 		care.Do(leave, func(d *care.Deed, _ wish) error { return follow(d, true) }),
 		care.Do(a, func(d *care.Deed, w wish) error {
-			if _, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef(granny), Subject: granny}, &care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02"}); err != nil {
+			if _, err := care.Write(d, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(granny), Subject: granny}, &care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02"}); err != nil {
 				return err
 			}
 			if err := follow(d, false); err != nil {
 				return err
 			}
 			c := care.Consent{Person: granny, Purpose: care.ConsentHealth, Given: w.Given, At: d.Now()}
-			_, err := care.Write(d, protocol.Draft{Ref: care.ConsentRef(granny, care.ConsentHealth), Subject: granny}, &c)
-			return err
+			return care.Put(d, care.ConsentKind, care.ConsentRef(granny, care.ConsentHealth).ID, &c)
 		}),
 	}}
 }
@@ -59,7 +58,7 @@ func village() care.Service {
 func follow(d *care.Deed, ended bool) error {
 	f := protocol.Follow{Site: d.Site(), Scope: protocol.PersonScope(granny), Ended: ended}
 	ref := protocol.Ref{Kind: protocol.KindFollow, ID: care.ID(d.Site()) + "." + granny}
-	_, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &f)
+	_, err := care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &f)
 	return err
 }
 
@@ -210,7 +209,7 @@ func TestHeldAndWithdrawnAtOnceAreBoth(t *testing.T) {
 	s.Settle()
 	for _, site := range []*caretest.Site{s.station, s.County()} {
 		err := site.Model.View(t.Context(), func(r protocol.Reader) error {
-			rec, err := r.Get(attachment.Ref(id))
+			rec, err := r.Get(attachment.MediaKind.Ref(id))
 			if err != nil {
 				return err
 			}

@@ -64,8 +64,8 @@ func ofPerson() care.View {
 		if out.Name, err = nameOf(l, in.Person); err != nil {
 			return out, err
 		}
-		q := protocol.Query{Kind: attachment.KindMedia, Index: "person", Match: []string{string(in.Person)}, To: in.Before, Latest: true}
-		found, next, err := care.List[attachment.Media](l, q, rowsAPage, in.After)
+		q := attachment.MediaByPerson.For(in.Person).Before(in.Before).NewestFirst()
+		found, next, err := care.List(l, attachment.MediaKind, q, rowsAPage, in.After)
 		if err != nil {
 			return out, err
 		}
@@ -175,7 +175,7 @@ func mayLook(l *care.Look, id care.ID) (attachment.Media, protocol.Record, error
 }
 
 func nameOf(r protocol.Reader, id care.ID) (string, error) {
-	p, _, err := care.Read[care.Person](r, care.ResidentRef(id))
+	p, _, err := care.Read(r, care.ResidentKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return "", nil
 	}

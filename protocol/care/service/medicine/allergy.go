@@ -114,7 +114,7 @@ func (h *hearing) allergenNames(allergens []string, d *drug, match clinical.Alle
 // catalogueNames includes withdrawn medicines: an allergy outlasts a product.
 func (a *aid) catalogueNames(r protocol.Reader) (*clinical.ProductNames, error) {
 	var names clinical.ProductNames
-	all, err := care.All[chart.Medicine](r, protocol.Query{Kind: chart.KindMedicine, Index: "all"})
+	all, err := care.All(r, chart.MedicineKind, chart.AllMedicines)
 	for i := range all {
 		d := a.drug(&all[i].Value, all[i].Ref.ID, -1)
 		d.addNames(&names)

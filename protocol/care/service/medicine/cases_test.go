@@ -73,7 +73,7 @@ func TestPrescribingCases(t *testing.T) {
 	site := stocked(t)
 	for _, e := range entries {
 		m := e.medicine(chart.Medicine{})
-		site.Seed(chart.MedicineRef(e.ID), "", &m)
+		site.Seed(chart.MedicineKind.Ref(e.ID), "", &m)
 	}
 	right, all := map[string]int{}, map[string]int{}
 	for _, c := range cases {

@@ -63,7 +63,7 @@ func (p *pharmacy) chart(t *testing.T, now time.Time, text string) chart.Course 
 		if !slices.Contains(p.seeded, id) {
 			m := entry.medicine(chart.Medicine{})
 			p.seeded = append(p.seeded, id)
-			p.Seed(chart.MedicineRef(id), "", &m)
+			p.Seed(chart.MedicineKind.Ref(id), "", &m)
 		}
 		f = append(f, []string{e[3], e[4], "3"}[len(f)-1:]...)
 		return chart.Dosage{Medicine: id, Dose: protocol.Decimal(f[1]), Often: f[2], Days: int(number(f[3])), Route: e[5]}

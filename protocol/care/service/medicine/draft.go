@@ -42,8 +42,6 @@ const (
 	accepted = "accepted"
 )
 
-func draftRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindDraft, ID: id} }
-
 var published = []protocol.Scope{protocol.CatalogueScope}
 
 // step is an action of pharmacists in the county, whose papers hold.
@@ -100,7 +98,7 @@ func propose(d *care.Deed, in *Entry, note string) error {
 	if err != nil {
 		return err
 	}
-	before, err := care.ReadOrNone[Draft](d, draftRef(in.id()))
+	before, err := care.ReadOrNone(d, DraftKind, in.id())
 	if err != nil {
 		return err
 	}
@@ -132,8 +130,7 @@ func propose(d *care.Deed, in *Entry, note string) error {
 	if err := needNewReason(&now, &draft.Medicine); err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: draftRef(in.id())}, &draft)
-	return err
+	return care.Put(d, DraftKind, in.id(), &draft)
 }
 
 // Reviewed is the input of medicine.accept: which drafts, each as "id/edit" for the one that was read.
@@ -180,11 +177,11 @@ func accept() care.Action {
 				return err
 			}
 			m.Version, m.By, m.At = now.Version+1, d.Actor.ID, d.Now()
-			if _, err := care.Write(d, protocol.Draft{Ref: chart.MedicineRef(care.ID(id)), Scopes: published}, &m); err != nil {
+			if _, err := care.Write(d, chart.MedicineKind, protocol.Draft{Ref: chart.MedicineKind.Ref(care.ID(id)), Scopes: published}, &m); err != nil {
 				return err
 			}
 			draft.State = accepted
-			if _, err := care.Write(d, protocol.Draft{Ref: draftRef(care.ID(id))}, &draft); err != nil {
+			if err := care.Put(d, DraftKind, care.ID(id), &draft); err != nil {
 				return err
 			}
 		}
@@ -210,7 +207,7 @@ func findDraft(r protocol.Reader, id care.ID) (Draft, error) {
 	if !id.Valid() {
 		return Draft{}, missing
 	}
-	draft, _, err := care.Read[Draft](r, draftRef(id))
+	draft, _, err := care.Read(r, DraftKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return draft, missing
 	}
@@ -240,8 +237,7 @@ func giveBack() care.Action {
 			return err
 		}
 		draft.State, draft.Why = returned, strings.TrimSpace(in.Why)
-		_, err = care.Write(d, protocol.Draft{Ref: draftRef(in.Medicine)}, &draft)
-		return err
+		return care.Put(d, DraftKind, in.Medicine, &draft)
 	})
 }
 
@@ -277,7 +273,7 @@ func withdraw() care.Action {
 		}
 		m.Withdrawn = &chart.MedicineWithdrawn{From: in.From, Why: strings.TrimSpace(in.Why), Recall: in.Recall}
 		m.Version, m.By, m.At = m.Version+1, d.Actor.ID, d.Now()
-		_, err = care.Write(d, protocol.Draft{Ref: chart.MedicineRef(in.Medicine), Scopes: published}, &m)
+		_, err = care.Write(d, chart.MedicineKind, protocol.Draft{Ref: chart.MedicineKind.Ref(in.Medicine), Scopes: published}, &m)
 		return err
 	})
 }

@@ -42,8 +42,6 @@ type wholeInsert struct {
 var insertKind = care.Declare[wholeInsert](kindInsert, protocol.ClassPublic, protocol.RetainClinical,
 	care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
 
-func insertRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: kindInsert, ID: id} }
-
 // insertReading is what an Insert changes.
 type insertReading struct {
 	entry *Entry        // nil: the leaflet stays
@@ -64,12 +62,12 @@ func importInsert() care.Action {
 			}
 		}
 		if read.whole.ID != "" {
-			if _, err := care.Write(d, protocol.Draft{Ref: read.whole, Scopes: published}, &wholeInsert{Text: in.Text}); err != nil {
+			if _, err := care.Write(d, insertKind, protocol.Draft{Ref: read.whole, Scopes: published}, &wholeInsert{Text: in.Text}); err != nil {
 				return err
 			}
 		}
 		if read.rules != nil {
-			_, err = care.Write(d, protocol.Draft{Ref: ruleSetDraftRef}, read.rules)
+			err = care.Put(d, ruleSetDraftKind, ruleSetDraftRef.ID, read.rules)
 		}
 		return err
 	})
@@ -107,12 +105,12 @@ func (out *insertReading) readLeaflet(r protocol.Reader, in *Insert, id care.ID)
 	if len([]rune(in.Text)) > maxInsertText {
 		return protocol.Refuse("too-long", "说明书全文最多 %d 个字", maxInsertText).OnField("text")
 	}
-	whole, err := care.ReadOrNone[wholeInsert](r, insertRef(id))
+	whole, err := care.ReadOrNone(r, insertKind, id)
 	if err != nil {
 		return err
 	}
 	if in.Text != "" && in.Text != whole.Text {
-		out.whole, out.Reading = insertRef(id), append(out.Reading, "更新说明书全文")
+		out.whole, out.Reading = insertKind.Ref(id), append(out.Reading, "更新说明书全文")
 	}
 	m, err := latest(r, id)
 	if err != nil {
@@ -127,7 +125,7 @@ func (out *insertReading) readLeaflet(r protocol.Reader, in *Insert, id care.ID)
 }
 
 func (out *insertReading) readConditions(r protocol.Reader, in *Insert, id, by care.ID) error {
-	draft, err := care.ReadOrNone[RuleSetDraft](r, ruleSetDraftRef)
+	draft, err := care.ReadOrNone(r, ruleSetDraftKind, ruleSetDraftRef.ID)
 	if err != nil {
 		return err
 	}

@@ -43,7 +43,7 @@ func stocked(t *testing.T) *caretest.Site {
 				m.Routes = []string{"1"}
 			}
 			m.Keys = pinyin.Index(m.Generic)
-			if _, err := care.Write(tx, protocol.Draft{Ref: chart.MedicineRef(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &m); err != nil {
+			if _, err := care.Write(tx, chart.MedicineKind, protocol.Draft{Ref: chart.MedicineKind.Ref(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &m); err != nil {
 				return err
 			}
 		}

@@ -28,8 +28,7 @@ func county(t *testing.T) (*caretest.World, *caretest.Site) {
 		{KindSpec: protocol.KindSpec{Kind: care.KindDossier, Class: protocol.ClassInternal, Retention: protocol.RetainClinical}},
 		{KindSpec: protocol.KindSpec{Kind: care.KindDossierPolicy, Class: protocol.ClassPublic, Retention: protocol.RetainClinical}}},
 		Actions: []care.Action{care.Do(care.Action{Name: "papers.end", Roles: []care.Role{care.System}, Purpose: care.ForOperations}, func(d *care.Deed, in care.AboutPerson) error {
-			_, err := care.Write(d, protocol.Draft{Ref: care.StaffDossier(in.Person)}, &care.Dossier{Papers: []care.Paper{{Sort: care.Pharmacy, From: "2015-07-01", Until: "2029-12-31"}}})
-			return err
+			return care.Put(d, care.DossierKind, care.StaffDossier(in.Person).ID, &care.Dossier{Papers: []care.Paper{{Sort: care.Pharmacy, From: "2015-07-01", Until: "2029-12-31"}}})
 		})}}
 	w := caretest.New(t, Service(), papers)
 	return w, w.Station("v01")

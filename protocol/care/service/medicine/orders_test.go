@@ -34,7 +34,7 @@ func newOrderBench(t *testing.T) *orderBench {
 
 func (b *orderBench) stock(key string, m chart.Medicine) {
 	b.ids[key], b.route[key] = care.ID(fmt.Sprint("m", len(b.ids))), m.Routes[0]
-	b.world.County().Seed(chart.MedicineRef(b.ids[key]), "", &m)
+	b.world.County().Seed(chart.MedicineKind.Ref(b.ids[key]), "", &m)
 }
 
 func (b *orderBench) product(cells ...string) {

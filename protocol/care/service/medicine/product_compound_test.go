@@ -88,7 +88,7 @@ func TestAPageOfDraftsIsShorterOnlyForLongNames(t *testing.T) {
 			w.County().Do(reviews, "medicine.accept", all)
 		}
 		w.County().Look(func(r protocol.Reader) error {
-			inUse, err := care.All[chart.Medicine](r, protocol.Query{Kind: chart.KindMedicine, Index: "all"})
+			inUse, err := care.All(r, chart.MedicineKind, chart.AllMedicines)
 			inUse = slices.DeleteFunc(inUse, func(m care.Found[chart.Medicine]) bool { return m.Value.Generic != c.name })
 			if len(inUse) != mostAtOnce {
 				t.Errorf("%d of %d are in use", len(inUse), mostAtOnce)

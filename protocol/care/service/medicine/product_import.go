@@ -140,7 +140,7 @@ func (p *productReading) unsure(field, words string) {
 // existing finds the catalogue's entry or waiting draft for the product, whatever ID its writer gave it.
 func (p *productReading) existing(strength string, pack int) (care.ID, *chart.Medicine, error) {
 	id := productID(p.Name, strength, pack, p.Maker)
-	found, err := care.All[chart.Medicine](p.reader, chart.MedicineQuery(starter.Bare(p.Name)))
+	found, err := care.All(p.reader, chart.MedicineKind, chart.MedicineQuery(starter.Bare(p.Name)))
 	if err != nil {
 		return "", nil, err
 	}
@@ -165,7 +165,7 @@ func (p *productReading) existing(strength string, pack int) (care.ID, *chart.Me
 
 // latest is an entry's waiting draft, else the entry, else nil. An import never brings a withdrawn entry back.
 func latest(r protocol.Reader, id care.ID) (*chart.Medicine, error) {
-	draft, err := care.ReadOrNone[Draft](r, draftRef(id))
+	draft, err := care.ReadOrNone(r, DraftKind, id)
 	if err != nil {
 		return nil, err
 	}
@@ -255,7 +255,7 @@ func (p *productReading) match() error {
 	if g == nil || g.Herb != p.Herb {
 		return nil
 	}
-	a, err := care.ReadOrNone[StarterApproval](p.reader, starterRef)
+	a, err := care.ReadOrNone(p.reader, starterKind, starterRef.ID)
 	if err != nil {
 		return err
 	}

@@ -75,7 +75,7 @@ func ruleSetKinds() []care.Kind {
 }
 
 func ruleSetInForce(r protocol.Reader) (RuleSet, error) {
-	return care.ReadOrNone[RuleSet](r, ruleSetRef)
+	return care.ReadOrNone(r, ruleSetKind, ruleSetRef.ID)
 }
 
 var builtinDigest = sync.OnceValue(func() string {

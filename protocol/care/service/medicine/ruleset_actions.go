@@ -56,7 +56,7 @@ func proposeRules() care.Action {
 		if in.Edition != "" && in.Edition != now.edition() {
 			return outdated()
 		}
-		draft, err := care.ReadOrNone[RuleSetDraft](d, ruleSetDraftRef)
+		draft, err := care.ReadOrNone(d, ruleSetDraftKind, ruleSetDraftRef.ID)
 		if err != nil {
 			return err
 		}
@@ -76,8 +76,7 @@ func proposeRules() care.Action {
 			return err
 		}
 		draft.Amendments, draft.Waiting, draft.Edit, draft.By, draft.At = in.Amendments, true, draft.Edit+1, d.Actor.ID, d.Now()
-		_, err = care.Write(d, protocol.Draft{Ref: ruleSetDraftRef}, &draft)
-		return err
+		return care.Put(d, ruleSetDraftKind, ruleSetDraftRef.ID, &draft)
 	})
 }
 
@@ -108,7 +107,7 @@ func versions(r protocol.Reader) ([]RuleSet, error) {
 	heads, err := r.History(ruleSetRef)
 	out := make([]RuleSet, len(heads))
 	for i := 0; i < len(heads) && err == nil; i++ {
-		err = protocol.Decode(heads[i].Value, &out[i])
+		err = heads[i].Decode(&out[i])
 	}
 	slices.SortFunc(out, func(a, b RuleSet) int { return b.Version - a.Version })
 	return out, err
@@ -135,7 +134,7 @@ type Decision struct {
 const maxNote = 200 // characters
 
 func waitingDraft(r protocol.Reader, edit int) (RuleSetDraft, error) {
-	draft, err := care.ReadOrNone[RuleSetDraft](r, ruleSetDraftRef)
+	draft, err := care.ReadOrNone(r, ruleSetDraftKind, ruleSetDraftRef.ID)
 	switch {
 	case err != nil:
 	case !draft.Waiting:
@@ -148,8 +147,7 @@ func waitingDraft(r protocol.Reader, edit int) (RuleSetDraft, error) {
 
 func closeDraft(d *care.Deed, draft *RuleSetDraft) error {
 	draft.Amendments, draft.Waiting = Amendments{}, false
-	_, err := care.Write(d, protocol.Draft{Ref: ruleSetDraftRef}, draft)
-	return err
+	return care.Put(d, ruleSetDraftKind, ruleSetDraftRef.ID, draft)
 }
 
 // approveRules puts the draft in force in the county and, as they receive it, at the stations.
@@ -175,7 +173,7 @@ func approveRules() care.Action {
 		}
 		s.Amendments, s.Version, s.Builtin, s.Note = draft.Amendments, s.Version+1, builtinDigest(), note
 		s.By, s.Approver, s.Role, s.At = d.Actor.ID, care.StaffLabel(d, d.Actor.ID), d.Actor.Role, d.Now()
-		if _, err := care.Write(d, protocol.Draft{Ref: ruleSetRef, Scopes: published}, &s); err != nil {
+		if _, err := care.Write(d, ruleSetKind, protocol.Draft{Ref: ruleSetRef, Scopes: published}, &s); err != nil {
 			return err
 		}
 		return closeDraft(d, &draft)
@@ -186,7 +184,7 @@ func qualifiedToApprove(d *care.Deed) error {
 	if d.Actor.Role == care.Pharmacist {
 		return care.QualifiedPharmacist(d, d.Actor.ID, d.Now())
 	}
-	s, err := care.ReadOrNone[care.StaffMember](d, care.StaffRef(d.Actor.ID))
+	s, err := care.ReadOrNone(d, care.StaffKind, d.Actor.ID)
 	if err != nil {
 		return err
 	}

@@ -27,7 +27,7 @@ func (p *pharmacy) stock(m chart.Medicine) chart.Dosage {
 	if m.Routes == nil {
 		m.Routes = []string{"1"}
 	}
-	p.Seed(chart.MedicineRef(id), "", &m)
+	p.Seed(chart.MedicineKind.Ref(id), "", &m)
 	return chart.Dosage{Medicine: id, Dose: "1", Often: "qd", Days: 3, Route: m.Routes[0]}
 }
 

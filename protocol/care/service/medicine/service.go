@@ -62,7 +62,7 @@ func waits(l *care.Look) ([]care.Count, error) {
 	if !keeps(l) {
 		return nil, nil
 	}
-	n, err := care.Tally(l, protocol.Query{Kind: KindDraft, Index: "state", Match: []string{waiting}})
+	n, err := care.Tally(l, DraftsByState.Where(waiting))
 	return []care.Count{{Label: "待审核药品", Icon: "pill", Path: "/medicine/drafts", Count: n}}, err
 }
 

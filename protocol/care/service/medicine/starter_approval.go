@@ -54,7 +54,7 @@ func WholeStarter() (all StarterChoice) {
 
 func approveStarter() care.Action {
 	return step("medicine.approve-starter", "批准全县组套", func(d *care.Deed, in StarterChoice) error {
-		a, err := care.ReadOrNone[StarterApproval](d, starterRef)
+		a, err := care.ReadOrNone(d, starterKind, starterRef.ID)
 		if err != nil {
 			return err
 		}
@@ -68,7 +68,7 @@ func approveStarter() care.Action {
 			return protocol.Refuse("edited", "全县组套刚刚有变动，请重新核对").Offer(starterPath)
 		}
 		a.Version, a.By, a.At = a.Version+1, d.Actor.ID, d.Now()
-		_, err = care.Write(d, protocol.Draft{Ref: starterRef, Scopes: published}, &a)
+		_, err = care.Write(d, starterKind, protocol.Draft{Ref: starterRef, Scopes: published}, &a)
 		return err
 	})
 }
@@ -82,7 +82,7 @@ type SharedSet struct {
 
 // SharedSets lists the approved order sets for which the catalogue has a product.
 func SharedSets(r protocol.Reader) (out []SharedSet, _ error) {
-	a, err := care.ReadOrNone[StarterApproval](r, starterRef)
+	a, err := care.ReadOrNone(r, starterKind, starterRef.ID)
 	if err != nil {
 		return nil, err
 	}

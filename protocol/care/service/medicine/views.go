@@ -47,7 +47,7 @@ func listView() care.View {
 		}
 		rows := list.Of(found)
 		if in.Text == "" {
-			rows = care.Each[chart.Medicine](l, protocol.Query{Kind: chart.KindMedicine, Index: "all"})
+			rows = care.Each(l, chart.MedicineKind, chart.AllMedicines)
 		}
 		out.Table, err = list.List[list.Values]{
 			Title: "药品目录", Empty: "没有找到这种药", Hint: "请换几个字再找。停用的药查不到。",
@@ -155,10 +155,10 @@ func withdrawal(id care.ID) *Form {
 // history lists the versions, the newest first.
 func history(l *care.Look, id care.ID) (screen.Table, error) {
 	t := screen.Table{Caption: "变更记录", Columns: []screen.Column{{Label: "时间"}, {Label: "版本号", Numeric: true}, {Label: "状态"}, {Label: "理由"}, {Label: "经手人"}}}
-	heads, err := l.History(chart.MedicineRef(id))
+	heads, err := l.History(chart.MedicineKind.Ref(id))
 	for n := len(heads) - 1; n >= 0 && err == nil; n-- {
 		var m chart.Medicine
-		if err = protocol.Decode(heads[n].Value, &m); err != nil {
+		if err = heads[n].Decode(&m); err != nil {
 			return t, err
 		}
 		why, mark := "", &screen.Mark{Kind: screen.Good, Text: "启用"}

@@ -135,11 +135,11 @@ func drafts() care.View {
 		out := DraftsPage{Table: screen.Table{Caption: "待审核药品", Columns: []screen.Column{{Label: "药名"}, {Label: "规格"}, {Label: "常规用法"}, {Label: "患者用药说明"},
 			{Label: "价格（元）", Numeric: true}, {Label: "录入人"}, {Label: "状态"}},
 			Empty: &screen.Empty{Icon: "check-check", Title: "没有等审核的药品"}}}
-		found, err := care.All[Draft](l, protocol.Query{Kind: KindDraft, Index: "state", Match: []string{waiting}})
+		found, err := care.All(l, DraftKind, DraftsByState.Where(waiting))
 		if err != nil {
 			return out, err
 		}
-		back, err := care.All[Draft](l, protocol.Query{Kind: KindDraft, Index: "state", Match: []string{returned}})
+		back, err := care.All(l, DraftKind, DraftsByState.Where(returned))
 		if err != nil {
 			return out, err
 		}

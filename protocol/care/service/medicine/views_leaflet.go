@@ -43,7 +43,7 @@ func leaflet() care.View {
 		if err != nil {
 			return LeafletPage{}, err
 		}
-		whole, err := care.ReadOrNone[wholeInsert](l, insertRef(in.Medicine))
+		whole, err := care.ReadOrNone(l, insertKind, in.Medicine)
 		out := LeafletPage{Generic: m.Generic, Trade: m.Trade, Leaflet: m.Leaflet, Insert: whole.Text, back: in.Back}
 		if m.Withdrawn != nil && !m.Usable(l.Now()) {
 			out.Stopped = &screen.Notice{Kind: screen.Warn, Title: "这种药停用了", Text: "家里还有的话，先不要扔，问村医换什么"}

@@ -112,7 +112,7 @@ func (a *activeRules) listing(look *care.Look, in listInput) (screen.Table, erro
 
 // offerChanges adds what a pharmacist or doctor of the county can do.
 func (p *RulesPage) offerChanges(l *care.Look, now *RuleSet) error {
-	draft, err := care.ReadOrNone[RuleSetDraft](l, ruleSetDraftRef)
+	draft, err := care.ReadOrNone(l, ruleSetDraftKind, ruleSetDraftRef.ID)
 	if err != nil {
 		return err
 	}
@@ -180,7 +180,7 @@ type RuleChange struct {
 func rulesDraftPage() care.View {
 	v := care.View{Name: "medicine.rules-draft", Roles: RuleKeepers, Place: care.InCounty, Purpose: care.ForOperations}
 	return care.Show(v, func(l *care.Look, _ struct{}) (RulesDraftPage, error) {
-		draft, err := care.ReadOrNone[RuleSetDraft](l, ruleSetDraftRef)
+		draft, err := care.ReadOrNone(l, ruleSetDraftKind, ruleSetDraftRef.ID)
 		if err != nil || !draft.Waiting {
 			return RulesDraftPage{}, err
 		}

@@ -20,7 +20,7 @@ type SafetyPage struct {
 }
 
 func usableMedicines(r protocol.Reader) ([]care.Found[chart.Medicine], error) {
-	all, err := care.All[chart.Medicine](r, protocol.Query{Kind: chart.KindMedicine, Index: "all"})
+	all, err := care.All(r, chart.MedicineKind, chart.AllMedicines)
 	if err != nil {
 		return nil, err
 	}

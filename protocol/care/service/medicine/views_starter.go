@@ -39,7 +39,7 @@ func starterLine(l *starter.SetLine) StarterLine {
 
 func starterPage() care.View {
 	return care.Show(keeperView("medicine.starter"), func(l *care.Look, _ struct{}) (StarterPage, error) {
-		a, err := care.ReadOrNone[StarterApproval](l, starterRef)
+		a, err := care.ReadOrNone(l, starterKind, starterRef.ID)
 		if err != nil {
 			return StarterPage{}, err
 		}

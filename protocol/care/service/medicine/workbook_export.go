@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/clinical"
@@ -64,7 +63,7 @@ func rulesFile() care.View {
 		if err != nil {
 			return care.File{}, err
 		}
-		medicines, err := care.All[chart.Medicine](l, protocol.Query{Kind: chart.KindMedicine, Index: "all"})
+		medicines, err := care.All(l, chart.MedicineKind, chart.AllMedicines)
 		if err != nil {
 			return care.File{}, err
 		}

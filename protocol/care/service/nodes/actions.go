@@ -148,7 +148,7 @@ func still(d *care.Deed) (county, error) {
 		return nil, err
 	}
 	var level protocol.LedgerLevel
-	if level, _, err = care.Read[protocol.LedgerLevel](d, protocol.LevelRef); err != nil && !errors.Is(err, protocol.ErrNotFound) {
+	if level, _, err = care.Read(d, care.LevelKind, protocol.LevelRef.ID); err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return nil, err
 	}
 	if level.Level < 1 {
@@ -261,6 +261,5 @@ func errNoNode() error {
 
 func (n *Node) write(d *care.Deed) error {
 	n.By, n.At = d.Actor.ID, d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: nodeRef(n.Name)}, n)
-	return err
+	return care.Put(d, NodeKind, n.Name, n)
 }

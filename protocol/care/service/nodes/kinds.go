@@ -101,8 +101,6 @@ var DoorsKind = care.Declare[Doors](KindDoors, protocol.ClassInternal, protocol.
 // DoorsRef names their one record.
 var DoorsRef = protocol.Ref{Kind: KindDoors, ID: "county"}
 
-func nodeRef(name care.ID) protocol.Ref { return protocol.Ref{Kind: KindNode, ID: name} }
-
 func kinds() []care.Kind {
 	return []care.Kind{
 		NodeKind.Kind(),
@@ -114,7 +112,7 @@ func kinds() []care.Kind {
 
 // All lists every node that there is or was, by name.
 func All(r protocol.Reader) ([]Node, error) {
-	found, err := care.All[Node](r, protocol.Query{Kind: KindNode, Index: "all"})
+	found, err := care.All(r, NodeKind, AllNodes)
 	var out []Node
 	for i := range found {
 		out = append(out, found[i].Value)

@@ -32,8 +32,7 @@ func three(t *testing.T, level int) (*caretest.World, *caretest.Site) {
 func ledger() care.Service {
 	raise := care.Action{Name: "ledger.level", Title: "level", Roles: []care.Role{care.System}, Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty}
 	return care.Service{Name: "ledger", Title: "ledger", Actions: []care.Action{care.Do(raise, func(d *care.Deed, in protocol.LedgerLevel) error {
-		_, err := care.Write(d, protocol.Draft{Ref: protocol.LevelRef}, &in)
-		return err
+		return care.Put(d, care.LevelKind, protocol.LevelRef.ID, &in)
 	})}}
 }
 
@@ -48,7 +47,7 @@ func silent(s Seen) Seen {
 
 func doors(s *caretest.Site) (d Doors) {
 	s.Look(func(r protocol.Reader) (err error) {
-		d, _, err = care.Read[Doors](r, DoorsRef)
+		d, _, err = care.Read(r, DoorsKind, DoorsRef.ID)
 		return err
 	})
 	return d

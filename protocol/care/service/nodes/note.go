@@ -33,7 +33,7 @@ func note() care.Action {
 	a := step(Note, "节点状态")
 	a.Roles = []care.Role{care.System}
 	return care.Do(a, func(d *care.Deed, in Seen) error {
-		n, _, err := care.Read[Node](d, nodeRef(in.Node))
+		n, _, err := care.Read(d, NodeKind, in.Node)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err
 		}
@@ -66,7 +66,7 @@ func openDoors(d *care.Deed, changed *Node) error {
 	} else {
 		all = append(all, *changed)
 	}
-	before, _, err := care.Read[Doors](d, DoorsRef)
+	before, _, err := care.Read(d, DoorsKind, DoorsRef.ID)
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return err
 	}
@@ -87,6 +87,6 @@ func openDoors(d *care.Deed, changed *Node) error {
 	if slices.Equal(next.Open, before.Open) && slices.Equal(next.Gone, before.Gone) {
 		return nil
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: DoorsRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &next)
+	_, err = care.Write(d, DoorsKind, protocol.Draft{Ref: DoorsRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &next)
 	return err
 }

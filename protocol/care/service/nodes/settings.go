@@ -33,7 +33,6 @@ type SealedSettings struct {
 
 func configure() care.Action {
 	return care.Do(hostAction(Configure, "下发对接配置"), func(d *care.Deed, in SealedSettings) error {
-		_, err := care.Write(d, protocol.Draft{Ref: SettingsRef}, &Settings{Sealed: in.Sealed, At: d.Now()})
-		return err
+		return care.Put(d, SettingsKind, SettingsRef.ID, &Settings{Sealed: in.Sealed, At: d.Now()})
 	})
 }

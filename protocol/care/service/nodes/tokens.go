@@ -57,7 +57,7 @@ type Admission struct {
 
 // Tokens lists all that were issued.
 func Tokens(r protocol.Reader) ([]Token, error) {
-	found, err := care.All[Token](r, protocol.Query{Kind: KindToken, Index: "all"})
+	found, err := care.All(r, TokenKind, AllTokens)
 	var out []Token
 	for i := range found {
 		out = append(out, found[i].Value)
@@ -65,10 +65,8 @@ func Tokens(r protocol.Reader) ([]Token, error) {
 	return out, err
 }
 
-func tokenRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindToken, ID: id} }
-
 func readToken(d *care.Deed, id care.ID) (Token, error) {
-	t, _, err := care.Read[Token](d, tokenRef(id))
+	t, _, err := care.Read(d, TokenKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return t, protocol.Refuse("no-token", "本县没有这个令牌")
 	}
@@ -76,8 +74,7 @@ func readToken(d *care.Deed, id care.ID) (Token, error) {
 }
 
 func (t *Token) write(d *care.Deed) error {
-	_, err := care.Write(d, protocol.Draft{Ref: tokenRef(t.ID)}, t)
-	return err
+	return care.Put(d, TokenKind, t.ID, t)
 }
 
 func hostAction(name protocol.ActionName, title string) care.Action {
@@ -88,7 +85,7 @@ func hostAction(name protocol.ActionName, title string) care.Action {
 
 func issueToken() care.Action {
 	return care.Do(hostAction(IssueToken, "生成节点令牌"), func(d *care.Deed, in WhichToken) error {
-		taken, err := care.Exists(d, tokenRef(in.ID))
+		taken, err := care.Exists(d, TokenKind.Ref(in.ID))
 		if err != nil {
 			return err
 		}

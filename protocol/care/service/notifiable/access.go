@@ -74,7 +74,7 @@ func (p *report) concerns(r protocol.Reader, who care.Actor) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	member, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(who.ID))
+	member, err := care.ReadOrNone(r, care.StaffKind, who.ID)
 	return township != "" && member.Organisation == township, err
 }
 

@@ -53,7 +53,7 @@ type Card struct {
 
 var (
 	CardKind = care.Declare[Card](KindCard, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.CountyDoctor})
+		care.Kind{Subject: "person", Decider: care.CountyDoctor})
 	CardsByPerson = CardKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "diagnosed"})
 	AllCards      = CardKind.Index(protocol.Index{Name: "all", Time: "diagnosed"})
 )
@@ -100,7 +100,7 @@ type Filing struct {
 }
 
 var FilingKind = care.Declare[Filing](KindFiling, protocol.ClassHealth, protocol.RetainClinical,
-	care.Kind{Decider: care.CountyDoctor})
+	care.Kind{Subject: "person", Decider: care.CountyDoctor})
 
 const (
 	notACase    = "不属于报告病例"
@@ -141,10 +141,10 @@ type report struct {
 
 // diagnosisOf reads the diseases that a note suggests. A withdrawn note has no diagnosis, but keeps its code.
 func diagnosisOf(r protocol.Reader, id care.ID) (v chart.Note, changed time.Time, found []disease, err error) {
-	if gone, err := care.Retracted(r, chart.VisitRef(id)); gone || err != nil {
+	if gone, err := care.Retracted(r, chart.VisitNoteKind.Ref(id)); gone || err != nil {
 		return v, changed, nil, err
 	}
-	v, rec, err := care.Read[chart.Note](r, chart.VisitRef(id))
+	v, rec, err := care.Read(r, chart.VisitNoteKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return v, changed, nil, nil
 	}
@@ -160,10 +160,10 @@ func load(r protocol.Reader, id care.ID) (p report, changed time.Time, err error
 		return p, changed, err
 	}
 	p = report{id: id, person: v.Person, site: v.Site, doctor: v.By, diagnosed: v.At, note: v, suggested: slices.Clone(found)}
-	if p.card, err = care.ReadOrNone[Card](r, protocol.Ref{Kind: KindCard, ID: id}); err != nil {
+	if p.card, err = care.ReadOrNone(r, CardKind, id); err != nil {
 		return p, changed, err
 	}
-	if p.filing, err = care.ReadOrNone[Filing](r, protocol.Ref{Kind: KindFiling, ID: id}); err != nil {
+	if p.filing, err = care.ReadOrNone(r, FilingKind, id); err != nil {
 		return p, changed, err
 	}
 	if p.withdrawn = v.Person == ""; p.withdrawn {
@@ -199,7 +199,7 @@ func (p *report) readAccess(r protocol.Reader) (err error) {
 
 // dropRepeats leaves out a suggestion for which an earlier visit of the same episode has a card.
 func (p *report) dropRepeats(r protocol.Reader) error {
-	earlier, err := care.All[Card](r, protocol.Query{Kind: KindCard, Index: "person", Match: []string{string(p.person)}})
+	earlier, err := care.All(r, CardKind, CardsByPerson.For(p.person))
 	if err != nil && !errors.Is(err, protocol.ErrNoIndex) {
 		return err
 	}
@@ -319,6 +319,5 @@ func file(d *care.Deed, in FilingInput) error {
 	case f.Outcome == reported && f.Number == "":
 		return protocol.Refuse("number-missing", "请写直报系统给的卡片编号").OnField("number")
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindFiling, ID: p.id}, Subject: p.person}, &f)
-	return err
+	return care.Put(d, FilingKind, p.id, &f)
 }

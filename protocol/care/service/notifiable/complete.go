@@ -151,7 +151,7 @@ func complete(d *care.Deed, in ReportInput) error {
 	if err != nil {
 		return err
 	}
-	who, err := care.ReadOrNone[care.Person](d, care.ResidentRef(p.person))
+	who, err := care.ReadOrNone(d, care.ResidentKind, p.person)
 	if err != nil {
 		return err
 	}
@@ -179,8 +179,7 @@ func complete(d *care.Deed, in ReportInput) error {
 	if p.completed() && card.saysTheSameAs(&p.card) { // so that the township is asked for no amendment
 		card.At = p.card.At
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindCard, ID: p.id}, Subject: p.person}, &card)
-	return err
+	return care.Put(d, CardKind, p.id, &card)
 }
 
 // dismissSuggestion keeps the card's confirmed diseases and its details.
@@ -198,7 +197,7 @@ func dismissSuggestion(d *care.Deed, p *report, confirmed []string, in ReportInp
 	}
 	card.Diseases, card.Suggested, card.Chosen = confirmed, namesOf(p.suggested), true
 	card.Remark, card.By, card.At = in.Remark, d.Actor.ID, d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindCard, ID: p.id}, Subject: p.person}, &card)
+	_, err := care.Write(d, CardKind, protocol.Draft{Ref: CardKind.Ref(p.id), Subject: p.person}, &card)
 	return err
 }
 

@@ -12,8 +12,8 @@ func TestASearchFindsTheHospitalsWithoutAFiler(t *testing.T) {
 	c := caretest.New(t, caretest.People(), Service()).County()
 	supervisor := caretest.Staff("q01", care.Supervisor)
 	for id, name := range map[care.ID]string{"c1": "县医院", "c2": "镇卫生院"} {
-		c.Seed(care.OrganisationRef(id), "", &care.Organisation{Name: name})
-		c.Seed(care.StaffRef("d"+id), "", &care.StaffMember{Name: "李医生", Roles: care.Roles(care.CountyDoctor), Organisation: id})
+		c.Seed(care.OrganisationKind.Ref(id), "", &care.Organisation{Name: name})
+		c.Seed(care.StaffKind.Ref("d"+id), "", &care.StaffMember{Name: "李医生", Roles: care.Roles(care.CountyDoctor), Organisation: id})
 	}
 	c.Do(supervisor, "notifiable.name-filer", FilerInput{Staff: "dc1"})
 	all := caretest.Show[FilersPage](c, supervisor, "notifiable.filers", nil).Table.Rows

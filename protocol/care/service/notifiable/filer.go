@@ -31,24 +31,20 @@ var (
 
 const filersPath = "/notifiable/filers"
 
-func filerRef(organisation care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindFiler, ID: organisation}
-}
-
 func mayFile(s *care.StaffMember) bool {
 	return !s.Suspended && slices.Contains(s.Roles, care.CountyDoctor)
 }
 
 // filerOf is empty if an organisation's filer is not named, is suspended, or works elsewhere now.
 func filerOf(r protocol.Reader, organisation care.ID) (care.ID, error) {
-	f, err := care.ReadOrNone[Filer](r, filerRef(organisation))
+	f, err := care.ReadOrNone(r, FilerKind, organisation)
 	if err != nil {
 		return "", err
 	}
 	if f.Staff == "" {
 		return "", nil
 	}
-	member, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(f.Staff))
+	member, err := care.ReadOrNone(r, care.StaffKind, f.Staff)
 	if err != nil {
 		return "", err
 	}
@@ -64,7 +60,7 @@ func filersFor(r protocol.Reader, site protocol.Site) ([]care.ID, error) {
 	if err != nil {
 		return nil, err
 	}
-	places, err := care.IDs(r, protocol.Query{Kind: KindFiler, Index: "all"})
+	places, err := care.IDs(r, AllFilers)
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil // the kind is new to this store, which has none yet
 	}
@@ -77,7 +73,7 @@ func filersFor(r protocol.Reader, site protocol.Site) ([]care.ID, error) {
 		if err != nil {
 			return nil, err
 		}
-		place, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(id))
+		place, err := care.ReadOrNone(r, care.OrganisationKind, id)
 		if err != nil {
 			return nil, err
 		}
@@ -103,14 +99,14 @@ type FilerInput struct {
 func nameFiler(d *care.Deed, in FilerInput) (err error) {
 	var member care.StaffMember
 	if in.Staff.Valid() {
-		if member, err = care.ReadOrNone[care.StaffMember](d, care.StaffRef(in.Staff)); err != nil {
+		if member, err = care.ReadOrNone(d, care.StaffKind, in.Staff); err != nil {
 			return err
 		}
 	}
 	if !mayFile(&member) || !member.Organisation.Valid() {
 		return protocol.Refuse("not-a-filer", "请选择一位在岗的卫生院或县医院医生").OnField("staff")
 	}
-	f, err := care.ReadOrNone[Filer](d, filerRef(member.Organisation))
+	f, err := care.ReadOrNone(d, FilerKind, member.Organisation)
 	if err != nil {
 		return err
 	}
@@ -121,8 +117,7 @@ func nameFiler(d *care.Deed, in FilerInput) (err error) {
 		f.Staff = ""
 	}
 	f.By, f.At = d.Actor.ID, d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: filerRef(member.Organisation)}, &f)
-	return err
+	return care.Put(d, FilerKind, member.Organisation, &f)
 }
 
 // FilersPage lists and names the filers.
@@ -133,7 +128,7 @@ type FilersPage struct {
 
 func filersView(l *care.Look, in list.Query) (p FilersPage, err error) {
 	p.Doctor = screen.Field{Name: "staff", Label: "医生", Type: "select", Options: []screen.Option{{}}}
-	staff, err := care.All[care.StaffMember](l, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	staff, err := care.All(l, care.StaffKind, care.AllStaff)
 	if err != nil {
 		return p, err
 	}
@@ -144,7 +139,7 @@ func filersView(l *care.Look, in list.Query) (p FilersPage, err error) {
 		if !mayFile(member) || !member.Organisation.Valid() {
 			continue
 		}
-		place, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(member.Organisation))
+		place, err := care.ReadOrNone(l, care.OrganisationKind, member.Organisation)
 		if err != nil {
 			return p, err
 		}

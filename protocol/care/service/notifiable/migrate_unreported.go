@@ -23,9 +23,9 @@ var unreportedNotes = care.UpgradePass{
 	Name:   "notifiable.unreported",
 	Effect: "The township gets a task for each notifiable diagnosis of the last 30 days that is not reported",
 	Pending: func(r protocol.Reader) (items []care.UpgradeItem, _ error) {
-		q := protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: r.Now().Add(-lookBack)}
+		q := chart.AllVisitNotes.Since(r.Now().Add(-lookBack))
 		for after, more := "", true; more; more = after != "" {
-			page, next, err := care.List[struct{}](r, q, 1000, after)
+			page, next, err := care.List(r, care.As[struct{}](chart.KindVisitNote), q, 1000, after)
 			if err != nil {
 				return nil, err
 			}

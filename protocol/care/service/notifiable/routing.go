@@ -74,14 +74,14 @@ func route(d *care.Deed, _ struct{}) error {
 		if _, err := d.Get(f.Ref); err != nil {
 			return err
 		}
-		if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &f.Value); err != nil {
+		if _, err := care.Write(d, care.TaskKind, protocol.Draft{Ref: f.Ref}, &f.Value); err != nil {
 			return err
 		}
 	}
 	switch {
 	case plan.unowned && len(plan.asked) == 0:
 		words := "有传染病报告卡待报，但没有在岗的直报员，请马上指定"
-		return noFilerTask.Open(d, d.NewID(), care.Task{Site: protocol.County, About: filerRef("county"), Words: words})
+		return noFilerTask.Open(d, d.NewID(), care.Task{Site: protocol.County, About: FilerKind.Ref("county"), Words: words})
 	case !plan.unowned && len(plan.asked) > 0:
 		return care.ReviewTask(d, plan.asked[0].Ref.ID)
 	}

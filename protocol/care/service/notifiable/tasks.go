@@ -31,7 +31,7 @@ type noteInput struct {
 func (p *report) wantedTask(r protocol.Reader) *care.Task {
 	t := &care.Task{
 		Reason: taskReason, For: care.CountyDoctor, Site: p.site, Path: cardPath + string(p.id),
-		About: protocol.Ref{Kind: KindCard, ID: p.id}, Now: p.urgent(), Staff: cmp.Or(p.filers...),
+		About: CardKind.Ref(p.id), Now: p.urgent(), Staff: cmp.Or(p.filers...),
 	}
 	county := r.Site() == protocol.County
 	switch {
@@ -76,7 +76,7 @@ func taskChanges(r protocol.Reader, note care.ID) (open *care.Task, id care.ID, 
 	open = p.wantedTask(r)
 	for n := 0; ; n++ {
 		id = taskReason + "-" + care.ID(role) + "-" + note + "-" + care.ID(strconv.Itoa(n))
-		t, err := care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: id})
+		t, err := care.ReadOrNone(r, care.TaskKind, id)
 		switch {
 		case err != nil:
 			return nil, "", nil, err
@@ -110,13 +110,11 @@ func follow(d *care.Deed, in noteInput) error {
 
 // affected lists a note and, if it has a card, the person's later notes, for which that card may have stood.
 func affected(r protocol.Reader, note care.ID) ([]care.ID, error) {
-	card, err := care.ReadOrNone[Card](r, protocol.Ref{Kind: KindCard, ID: note})
+	card, err := care.ReadOrNone(r, CardKind, note)
 	if err != nil || card.Person == "" {
 		return []care.ID{note}, err
 	}
-	later, err := care.IDs(r, protocol.Query{
-		Kind: chart.KindVisitNote, Index: "person", Match: []string{string(card.Person)}, From: card.Diagnosed,
-	})
+	later, err := care.IDs(r, chart.VisitNotesByPerson.For(card.Person).Since(card.Diagnosed))
 	return append(later, note), err
 }
 

@@ -94,7 +94,7 @@ func cardView(l *care.Look, in noteInput) (out CardPage, _ error) {
 	if err := p.needOpening(l, l.Actor); err != nil {
 		return out, err
 	}
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(p.person))
+	who, err := care.ReadOrNone(l, care.ResidentKind, p.person)
 	if err != nil {
 		return out, err
 	}
@@ -147,7 +147,7 @@ func (p *report) advice(l *care.Look) (*screen.Notice, error) {
 	case p.urgent():
 		n.Kind, n.Text = screen.Bad, "这种病须在 2 小时内报出。请马上电话报告乡镇卫生院和县疾控中心。"
 	}
-	ref := chart.VisitRef(p.id)
+	ref := chart.VisitNoteKind.Ref(p.id)
 	if !p.card.At.IsZero() {
 		ref.Kind = KindCard
 	}
@@ -183,7 +183,7 @@ func listView(l *care.Look, in struct{ list.Query }) (out ListPage, _ error) {
 			}
 			waiting[id] = true
 		}
-		for card, err := range care.Every(l, protocol.Query{Kind: KindCard, Index: "all", Latest: true}) {
+		for card, err := range care.Every(l, AllCards.NewestFirst()) {
 			if !waiting[card.Ref.ID] && !yield(card.Ref.ID, err) {
 				return
 			}
@@ -213,7 +213,7 @@ func listRow(l *care.Look, note care.ID) (none list.Values, _ error) {
 	if p.protected != nil { // in this list a name alone would tell; so would the minute, beside the outpatient register
 		return list.Values{Cells: []any{name, nil, nil, due.In(care.Zone).Format(time.DateOnly), mark}}, nil
 	}
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(p.person))
+	who, err := care.ReadOrNone(l, care.ResidentKind, p.person)
 	if err != nil {
 		return none, err
 	}

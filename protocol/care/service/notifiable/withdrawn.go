@@ -29,15 +29,15 @@ func reportAgainID(note care.ID) care.ID { return care.ID(reportAgainTask.Reason
 // missingReportAgain is the task that the site of a withdrawn visit has yet to open, or nil. It names neither patient
 // nor disease.
 func missingReportAgain(r protocol.Reader, note care.ID) (*care.Task, error) {
-	withdrawn, err := care.Retracted(r, chart.VisitRef(note))
+	withdrawn, err := care.Retracted(r, chart.VisitNoteKind.Ref(note))
 	if err != nil {
 		return nil, err
 	}
 	if !withdrawn {
 		return nil, nil
 	}
-	ref := protocol.Ref{Kind: KindCard, ID: note}
-	card, err := care.ReadOrNone[Card](r, ref)
+	ref := CardKind.Ref(note)
+	card, err := care.ReadOrNone(r, CardKind, ref.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +45,7 @@ func missingReportAgain(r protocol.Reader, note care.ID) (*care.Task, error) {
 	if card.Site != r.Site() || card.Certainty == notACase || len(added.diseases) == 0 {
 		return nil, nil
 	}
-	opened, err := care.Exists(r, protocol.Ref{Kind: care.KindTask, ID: reportAgainID(note)})
+	opened, err := care.Exists(r, care.TaskKind.Ref(reportAgainID(note)))
 	if err != nil {
 		return nil, err
 	}

@@ -71,10 +71,10 @@ func kinds() []care.Kind {
 	return []care.Kind{BatchKind.Kind(), PartKind.Kind()}
 }
 
-func batchRef(id string) protocol.Ref { return protocol.Ref{Kind: KindBatch, ID: care.ID(id)} }
+func batchRef(id string) protocol.Ref { return BatchKind.Ref(care.ID(id)) }
 
 func partRef(id string, n int) protocol.Ref {
-	return protocol.Ref{Kind: KindPart, ID: care.ID(fmt.Sprintf("%s.%d", id, n))}
+	return PartKind.Ref(care.ID(fmt.Sprintf("%s.%d", id, n)))
 }
 
 func taskID(id string, step Step) care.ID { return care.ID("onboarding-" + id + "-" + string(step)) }
@@ -87,7 +87,7 @@ func readBatch(r protocol.Reader, id string) (Batch, error) {
 	if !care.ID(id).Valid() {
 		return Batch{}, errNoBatch()
 	}
-	b, _, err := care.Read[Batch](r, batchRef(id))
+	b, _, err := care.Read(r, BatchKind, batchRef(id).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = errNoBatch()
 	}
@@ -96,7 +96,7 @@ func readBatch(r protocol.Reader, id string) (Batch, error) {
 
 func readRows(r protocol.Reader, id string, parts int) (rows []Row, err error) {
 	for n := range parts {
-		part, _, err := care.Read[Part](r, partRef(id, n))
+		part, _, err := care.Read(r, PartKind, partRef(id, n).ID)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return nil, errNoBatch()
 		} else if err != nil {
@@ -139,8 +139,7 @@ func stage() care.Action {
 		if there, err := care.Exists(d, ref); there || err != nil {
 			return err
 		}
-		_, err := care.Write(d, protocol.Draft{Ref: ref}, &Part{Rows: in.Rows})
-		return err
+		return care.Put(d, PartKind, ref.ID, &Part{Rows: in.Rows})
 	})
 }
 
@@ -164,7 +163,7 @@ func open() care.Action {
 			return err
 		}
 		b := Batch{Parts: in.Parts, Stations: CountStations(rows), By: d.Actor.ID, At: d.Now()}
-		if _, err := care.Write(d, protocol.Draft{Ref: batchRef(in.Batch)}, &b); err != nil {
+		if err := care.Put(d, BatchKind, batchRef(in.Batch).ID, &b); err != nil {
 			return err
 		}
 		for _, s := range steps {
@@ -211,8 +210,7 @@ func decide() care.Action {
 			return ErrNotWaiting(in.Batch)
 		}
 		b.Decisions = append(b.Decisions, Decision{in.Step, in.Approved, in.Declined, d.Actor.ID, d.Now()})
-		_, err = care.Write(d, protocol.Draft{Ref: batchRef(in.Batch)}, &b)
-		return err
+		return care.Put(d, BatchKind, batchRef(in.Batch).ID, &b)
 	})
 }
 

@@ -51,7 +51,7 @@ func check(ports Ports) care.View {
 		if err != nil {
 			return Checked{}, err
 		}
-		organisations, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+		organisations, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
 		if err != nil {
 			return Checked{}, err
 		}
@@ -157,7 +157,7 @@ func (c *checker) station(r *Row) error {
 	if !care.ID(site).Valid() {
 		return nil // the rehearsal says what a number looks like
 	}
-	for _, ref := range []protocol.Ref{care.OrganisationRef(care.ID(site)), care.TerminalRef(care.ID(r.terminalID()))} {
+	for _, ref := range []protocol.Ref{care.OrganisationKind.Ref(care.ID(site)), care.TerminalKind.Ref(care.ID(r.terminalID()))} {
 		there, err := care.Exists(c.reader, ref)
 		if there || site == string(protocol.County) {
 			c.refuse(r, "site", protocol.Refuse("site-taken", "这个编号已经登记过。请删去这一行，或换一个编号"))

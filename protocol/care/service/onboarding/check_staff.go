@@ -37,7 +37,7 @@ func (c *checker) hasAccount(r *Row) (bool, error) {
 	if !id.Valid() {
 		return false, nil
 	}
-	s, err := care.ReadOrNone[care.StaffMember](c.reader, care.StaffRef(id))
+	s, err := care.ReadOrNone(c.reader, care.StaffKind, id)
 	return s.Name != "" && squeezed(s.Name) == squeezed(r.Cells["doctor"]), err
 }
 

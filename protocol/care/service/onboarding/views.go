@@ -4,7 +4,6 @@ import (
 	"html/template"
 	"slices"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
@@ -55,7 +54,7 @@ func stepAction(batch string, step Step) string {
 func batchList(ports Ports) care.View {
 	return care.Show(view("onboarding.list", participants...), func(l *care.Look, in listQuery) (ListPage, error) {
 		page := ListPage{May: l.Actor.Role == care.Operator, Columns: Columns}
-		found, err := care.All[Batch](l, protocol.Query{Kind: KindBatch, Index: "all", Latest: true})
+		found, err := care.All(l, BatchKind, AllBatches.NewestFirst())
 		if err != nil {
 			return page, err
 		}

@@ -88,7 +88,7 @@ func (p *planner) items(step Step, row Row) ([]Item, error) {
 
 // mismatch stops an approval from reaching an account that is not the one that the row shows.
 func (p *planner) mismatch(row *Row) (*protocol.Refusal, error) {
-	s, err := care.ReadOrNone[care.StaffMember](p, care.StaffRef(care.ID(row.Cells["staff"])))
+	s, err := care.ReadOrNone(p, care.StaffKind, care.ID(row.Cells["staff"]))
 	otherRole := slices.ContainsFunc(s.Roles, func(r care.Role) bool { return string(r) != row.Cells["role"] })
 	switch {
 	case s.Name == "":
@@ -104,17 +104,17 @@ func (p *planner) inEffect(c *Call) (bool, error) {
 	id := care.ID(c.value("id"))
 	switch c.Action {
 	case "catalogue.organisation":
-		return care.Exists(p, care.OrganisationRef(id))
+		return care.Exists(p, care.OrganisationKind.Ref(id))
 	case "catalogue.terminal":
-		return care.Exists(p, care.TerminalRef(id))
+		return care.Exists(p, care.TerminalKind.Ref(id))
 	case EnrolStaff:
-		return care.Exists(p, care.StaffRef(id))
+		return care.Exists(p, care.StaffKind.Ref(id))
 	case "dossier.add":
 		ref := care.OrganisationDossier(id)
 		if c.value("of") == "staff" {
 			ref = care.StaffDossier(id)
 		}
-		d, err := care.ReadOrNone[care.Dossier](p, ref)
+		d, err := care.ReadOrNone(p, care.DossierKind, ref.ID)
 		return slices.ContainsFunc(d.Papers, func(paper care.Paper) bool {
 			return string(paper.Sort) == c.value("sort") && paper.Number == c.value("number")
 		}), err
@@ -154,7 +154,7 @@ func (p *planner) describe(c *Call) [][2]string {
 // code offers one to a station that has never had a machine.
 func (p *planner) code(item Item) ([]Item, error) {
 	site := protocol.Site(item.Row.Cells["site"])
-	a, err := care.ReadOrNone[care.Admission](p, care.AdmissionRef(site))
+	a, err := care.ReadOrNone(p, care.AdmissionKind, care.AdmissionRef(site).ID)
 	if err != nil || item.Row.More || a.Standing != "" && a.Standing != care.Invited {
 		return nil, err
 	}

@@ -15,7 +15,7 @@ func TestAnOrderOpensTheChartOnlyToItsDepartment(t *testing.T) {
 	deputy, surgeon := caretest.Staff("d02", care.CountyDoctor), caretest.Staff("d03", care.CountyDoctor)
 	for who, department := range map[care.Actor]care.ID{doctor: "c1-03", deputy: "c1-03", surgeon: "c1-04"} {
 		member := care.StaffMember{Name: "Dr Li", Roles: care.Roles(who.Role), Organisation: "c1", Department: department}
-		f.county.Seed(care.StaffRef(who.ID), "", &member)
+		f.county.Seed(care.StaffKind.Ref(who.ID), "", &member)
 	}
 	offering := order.SampleOfferings()[0]
 	offering.Code, offering.LOINC = "CBC", false
@@ -39,7 +39,7 @@ func TestAnOrdersTaskOpensTheChartToItsAddresseesAndItsTaker(t *testing.T) {
 	f := setUp(t)
 	surgeon := caretest.Staff("d03", care.CountyDoctor)
 	for who, department := range map[care.Actor]care.ID{doctor: "c1-03", surgeon: "c1-04"} {
-		f.county.Seed(care.StaffRef(who.ID), "", &care.StaffMember{Roles: care.Roles(who.Role), Organisation: "c1", Department: department})
+		f.county.Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Roles: care.Roles(who.Role), Organisation: "c1", Department: department})
 	}
 	offering := order.SampleOfferings()[0]
 	offering.Code, offering.LOINC = "CBC", false
@@ -58,7 +58,7 @@ func TestAnOrdersTaskOpensTheChartToItsAddresseesAndItsTaker(t *testing.T) {
 func TestATestWithoutADepartmentIsNotEveryDepartments(t *testing.T) {
 	f := setUp(t)
 	surgeon := caretest.Staff("d03", care.CountyDoctor)
-	f.county.Seed(care.StaffRef(surgeon.ID), "", &care.StaffMember{Roles: care.Roles(surgeon.Role), Organisation: "c1", Department: "c1-04"})
+	f.county.Seed(care.StaffKind.Ref(surgeon.ID), "", &care.StaffMember{Roles: care.Roles(surgeon.Role), Organisation: "c1", Department: "c1-04"})
 	f.booked(anna, glucose)
 	f.county.ShowRefused("no-tie", surgeon, "order.person", form{"person": anna.ID})
 }

@@ -99,7 +99,7 @@ func put(d *care.Deed, at protocol.Ref, person care.ID, site protocol.Site, reco
 	if site != protocol.County {
 		draft.Scopes = []protocol.Scope{protocol.SiteScope(site)}
 	}
-	_, err := care.Write(d, draft, record)
+	_, err := care.Write(d, care.As[any](draft.Ref.Kind), draft, &record)
 	return err
 }
 
@@ -155,7 +155,7 @@ func (p Ports) start(d *care.Deed, in startInput) error {
 			return err
 		}
 	}
-	n, err := care.Tally(d, personSince(KindApplication, in.Person, d.Now().Add(-day)))
+	n, err := care.Tally(d, ApplicationsByPerson.For(in.Person).Since(d.Now().Add(-day)))
 	if err != nil {
 		return err
 	} else if n >= maxApplicationsADay {
@@ -178,7 +178,7 @@ func (p Ports) start(d *care.Deed, in startInput) error {
 func notFound() error { return protocol.Refuse("no-order", "没有找到这张申请单").Offer("/") }
 
 func application(r protocol.Reader, id care.ID) (*Application, error) {
-	a, err := care.ReadOrNone[Application](r, ref(KindApplication, id))
+	a, err := care.ReadOrNone(r, ApplicationKind, ref(KindApplication, id).ID)
 	if err == nil && a.Person == "" {
 		err = notFound()
 	}

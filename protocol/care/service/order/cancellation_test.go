@@ -14,7 +14,7 @@ func TestDeclinedBookingWarnsBeforeTheHospitalAnswers(t *testing.T) {
 	id := f.booked(bo, glucose)
 	f.county.Do(doctor, "order.decline", form{"id": id, "text": "不宜空腹"})
 	f.expect(id, servicerequest.Cancelling)
-	notice := read[care.Notice](f.station, care.KindNotice, care.NoticeRef(servicerequest.Ref(id), "declined").ID)
+	notice := read[care.Notice](f.station, care.KindNotice, care.NoticeRef(servicerequest.RequestKind.Ref(id), "declined").ID)
 	for _, text := range []string{notice.Text, f.sheet(id).Notice.Text} {
 		if !strings.Contains(text, "不要去做") {
 			t.Errorf("the resident reads %q", text)

@@ -11,7 +11,7 @@ var commitments = care.Commitments{
 	Kind: servicerequest.KindRequest, Also: []protocol.Kind{KindApplication}, Label: "检查申请", Roles: countyDoctor,
 	OfPatient: care.Indexed(servicerequest.KindRequest, "person"), OfStaff: care.Indexed(servicerequest.KindRequest, "doctor", "true"),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		s, err := care.ReadOrNone[servicerequest.ServiceRequest](r, servicerequest.Ref(id))
+		s, err := care.ReadOrNone(r, servicerequest.RequestKind, id)
 		if !s.Cancellable() && !s.Unsigned || err != nil {
 			return nil, err
 		}

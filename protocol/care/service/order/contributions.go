@@ -35,7 +35,7 @@ func contributions() []care.Contribution {
 // chargeOf prices the whole requisition. One of several tests is billed under its form.
 func chargeOf(r protocol.Reader, s *servicerequest.ServiceRequest) (billing.Charge, error) {
 	c := billing.Charge{
-		About:  servicerequest.Ref(s.ID),
+		About:  servicerequest.RequestKind.Ref(s.ID),
 		Person: s.Person,
 		Payee:  s.Org,
 		Title:  "检查检验费",
@@ -79,7 +79,7 @@ func invoiceOf(r protocol.Reader, s *servicerequest.ServiceRequest) (*billing.In
 }
 
 func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
-	s, _, err := care.Read[servicerequest.ServiceRequest](r, servicerequest.Ref(id))
+	s, _, err := care.Read(r, servicerequest.RequestKind, id)
 	if err != nil {
 		return billing.Charge{}, err
 	}
@@ -91,7 +91,7 @@ func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 
 // recent lists a person's orders whose slot may be ahead, or at most a month ago.
 func recent(r protocol.Reader, person care.ID) ([]care.Found[servicerequest.ServiceRequest], error) {
-	return care.All[servicerequest.ServiceRequest](r, personSince(servicerequest.KindRequest, person, r.Now().AddDate(0, -1, -horizonDays)))
+	return care.All(r, servicerequest.RequestKind, servicerequest.RequestsByPerson.For(person).Since(r.Now().AddDate(0, -1, -horizonDays)))
 }
 
 func unpaid(r protocol.Reader, person care.ID) (ids []care.ID, err error) {
@@ -151,7 +151,7 @@ func unsignedCount(l *care.Look) ([]care.Count, error) {
 	if l.Actor.Role != care.CountyDoctor {
 		return nil, nil
 	}
-	n, err := care.Tally(l, protocol.Query{Kind: servicerequest.KindRequest, Index: "doctor", Match: []string{string(l.Actor.ID), "true"}})
+	n, err := care.Tally(l, servicerequest.RequestsByDoctor.Where(string(l.Actor.ID), "true"))
 	if n == 0 {
 		return nil, err
 	}

@@ -168,7 +168,7 @@ func recordEvent(d *care.Deed, in EventInput) error {
 
 // followUps lists the open tasks that who closes with a note. The others close when the order moves on.
 func followUps(r protocol.Reader, s *servicerequest.ServiceRequest, who care.Actor) ([]care.Found[care.Task], error) {
-	all, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(s.ID)}})
+	all, err := care.All(r, care.TaskKind, care.TasksByAbout.For(s.ID))
 	byRule := []care.ID{taskIDOf(s, taskReview), taskIDOf(s, taskColleague), taskIDOf(s, taskHold), taskIDOf(s, taskCancelling)}
 	return slices.DeleteFunc(all, func(f care.Found[care.Task]) bool {
 		t := &f.Value

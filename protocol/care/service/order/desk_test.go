@@ -46,7 +46,7 @@ func TestWhoeverTakesMoneySeesADoctorsUnpaidOrder(t *testing.T) {
 	f.expectFees(village, 1, 1)
 
 	cashier := caretest.Staff("t14", care.Cashier)
-	f.county.Seed(care.StaffRef(cashier.ID), "", &care.StaffMember{Roles: []care.Role{care.Cashier}, Organisation: "v01"})
+	f.county.Seed(care.StaffKind.Ref(cashier.ID), "", &care.StaffMember{Roles: []care.Role{care.Cashier}, Organisation: "v01"})
 	f.order(f.station, anna, glucose) // a resident's own order is only among the debts
 	f.expectFees(cashier, 1, 2)
 	f.expectFees(village, 0, 2)
@@ -56,7 +56,7 @@ func TestWhoeverTakesMoneySeesADoctorsUnpaidOrder(t *testing.T) {
 
 func TestAFeeFromAPhoneIsAmongTheDebtsOnly(t *testing.T) {
 	f := setUp(t)
-	f.county.Seed(consultation.Ref("case"), bo.ID, &consultation.Case{
+	f.county.Seed(consultation.CaseKind.Ref("case"), bo.ID, &consultation.Case{
 		ID: "case", Type: consultation.Question, Person: bo.ID, By: bo.ID, Site: protocol.County, State: consultation.Unpaid, Fen: 1000, At: f.Now(),
 	})
 	f.expectFees(village, 0, 1)
@@ -69,7 +69,7 @@ func TestATreatingDoctorsAdviceReplacesTheReview(t *testing.T) {
 		want     servicerequest.Status
 	}{{village, true, servicerequest.Unpaid}, {village, false, servicerequest.InReview}, {bo, true, servicerequest.InReview}} {
 		f := setUp(t)
-		f.station.Seed(chart.MedicationStatementRef("t1"), bo.ID, &chart.MedicationStatement{Person: bo.ID, Name: "盐酸二甲双胍片", From: "2020-01-01", Until: "2099-01-01"})
+		f.station.Seed(chart.MedicationStatementKind.Ref("t1"), bo.ID, &chart.MedicationStatement{Person: bo.ID, Name: "盐酸二甲双胍片", From: "2020-01-01", Until: "2099-01-01"})
 		id := f.fillForBo(row.who)
 		last := caretest.Show[order.Sheet](f.station, row.who, "order.sheet", form{"id": id, "slot": f.slot.Unix()})
 		advice := "早上先不吃药"
@@ -120,7 +120,7 @@ func TestBackLeadsFromAnOrderToItsOpenConsultation(t *testing.T) {
 	f.bookBoWith(doctor)
 	id := f.orderForBo(doctor, glucose)
 	for state, want := range map[consultation.State]string{consultation.Active: "/consult/case/case", consultation.Closed: "/order/person/bo"} {
-		f.county.Seed(consultation.Ref("case"), bo.ID, &consultation.Case{
+		f.county.Seed(consultation.CaseKind.Ref("case"), bo.ID, &consultation.Case{
 			ID: "case", Type: consultation.Question, Person: bo.ID, Doctor: doctor.ID, State: state, At: f.Now(),
 		})
 		var frame screen.Chrome

@@ -50,7 +50,7 @@ func setUp(t *testing.T) *fixture {
 		f.county.Seed(care.ItemRef(item), "", &care.Item{State: care.ItemOnline})
 	}
 	for who, org := range map[care.Actor]care.ID{village: "v01", doctor: "c1", township: "c2", supervisor: "c1"} {
-		f.county.Seed(care.StaffRef(who.ID), "", &care.StaffMember{Name: "Dr Li", Roles: []care.Role{who.Role}, Organisation: org})
+		f.county.Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Name: "Dr Li", Roles: []care.Role{who.Role}, Organisation: org})
 	}
 	f.register(anna, "2", "2000-01-01")
 	f.register(bo, "1", "1960-01-01")
@@ -71,7 +71,7 @@ func (f *fixture) register(who care.Actor, sex, birth string) {
 
 func read[T any](at *caretest.Site, kind protocol.Kind, id care.ID) (v T) {
 	at.Look(func(r protocol.Reader) (err error) {
-		v, err = care.ReadOrNone[T](r, protocol.Ref{Kind: kind, ID: id})
+		v, err = care.ReadOrNone(r, care.As[T](kind), id)
 		return err
 	})
 	return v
@@ -113,7 +113,7 @@ func (f *fixture) expect(id care.ID, want servicerequest.Status) {
 
 func (f *fixture) pay(id care.ID) error {
 	defer f.Settle()
-	_, err := f.station.Try(village, "payment.cash", form{"order": care.OrderID(servicerequest.Ref(id)), "shown": f.get(id).Fen})
+	_, err := f.station.Try(village, "payment.cash", form{"order": care.OrderID(servicerequest.RequestKind.Ref(id)), "shown": f.get(id).Fen})
 	return err
 }
 
@@ -152,7 +152,7 @@ func (f *fixture) expectTasks(at *caretest.Site, id care.ID, want ...string) {
 	f.Settle()
 	var got []string
 	at.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(id)}})
+		all, err := caretest.Collect[care.Task](r, care.TasksByAbout.For(id))
 		for _, t := range all {
 			if t.Value.State == "open" && t.Value.Reason == "order" {
 				got = append(got, strings.TrimSuffix(strings.TrimPrefix(string(t.Ref.ID), "order-"), "-"+string(id)))

@@ -55,7 +55,7 @@ func (f *fixture) completeRefunds(id care.ID, want ...care.Fen) {
 // insuredPair books glucose and liver function, of which insurance pays 50.40 yuan and Anna 12.60.
 func insuredPair(t *testing.T, ownShare billing.PayMethod) (f *fixture, first, second care.ID) {
 	f = setUp(t)
-	f.county.Seed(care.UseRef(payment.Insurer), "", &care.Use{Terms: []care.Term{{Since: f.Now(), Until: "2099-01-01"}}})
+	f.county.Seed(care.UseKind.Ref(payment.Insurer), "", &care.Use{Terms: []care.Term{{Since: f.Now(), Until: "2099-01-01"}}})
 	f.county.Do(connector, payment.ActOffer, payment.Offer{Methods: []billing.PayMethod{billing.PayWeChat, billing.PayInsurance}})
 	first, second = f.orderBoth(f.station, "no")
 	f.payOnline(first, billing.PayInsurance)

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -14,7 +13,7 @@ import (
 )
 
 func load(r protocol.Reader, id care.ID) (*servicerequest.ServiceRequest, error) {
-	s, err := care.ReadOrNone[servicerequest.ServiceRequest](r, servicerequest.Ref(id))
+	s, err := care.ReadOrNone(r, servicerequest.RequestKind, id)
 	if err == nil && s.Person == "" {
 		err = notFound()
 	}
@@ -23,11 +22,7 @@ func load(r protocol.Reader, id care.ID) (*servicerequest.ServiceRequest, error)
 
 func find(r protocol.Reader, index string, match ...string) ([]care.Found[servicerequest.ServiceRequest], error) {
 	q := protocol.Query{Kind: servicerequest.KindRequest, Index: index, Match: match, Latest: true}
-	return care.All[servicerequest.ServiceRequest](r, q)
-}
-
-func personSince(kind protocol.Kind, person care.ID, since time.Time) protocol.Query {
-	return protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}, From: since}
+	return care.All(r, servicerequest.RequestKind, q)
 }
 
 func ordersOf(r protocol.Reader, person care.ID) ([]care.Found[servicerequest.ServiceRequest], error) {
@@ -36,7 +31,7 @@ func ordersOf(r protocol.Reader, person care.ID) ([]care.Found[servicerequest.Se
 
 func requestPath(s *servicerequest.ServiceRequest) string { return sheetPath + string(s.ID) }
 func writeRequest(d *care.Deed, s *servicerequest.ServiceRequest) error {
-	return put(d, servicerequest.Ref(s.ID), s.Person, s.Site, s)
+	return put(d, servicerequest.RequestKind.Ref(s.ID), s.Person, s.Site, s)
 }
 
 // updateRequest applies a change in the county, then all that follows from it, and writes the order if it differs.
@@ -179,7 +174,7 @@ func (p Ports) react(r protocol.Reader, c protocol.Change) (out []care.Request, 
 		if source.Kind != servicerequest.KindRequest && source.Kind != KindApplication {
 			return
 		}
-		s, failed := care.ReadOrNone[servicerequest.ServiceRequest](r, servicerequest.Ref(source.ID))
+		s, failed := care.ReadOrNone(r, servicerequest.RequestKind, source.ID)
 		err = errors.Join(err, failed)
 		for _, id := range s.Ids() {
 			add(actAdvance, cmp.Or(id, source.ID))
@@ -190,7 +185,7 @@ func (p Ports) react(r protocol.Reader, c protocol.Change) (out []care.Request, 
 		case at.Kind == KindWithdrawal, at.Kind == servicerequest.KindRequest && c.Site != protocol.County:
 			add(actAdvance, at.ID)
 		case at.Kind == servicerequest.KindRequest: // the rest of its requisition may have waited for it
-			s, failed := care.ReadOrNone[servicerequest.ServiceRequest](r, at)
+			s, failed := care.ReadOrNone(r, servicerequest.RequestKind, at.ID)
 			if err = errors.Join(err, failed); s.Status == servicerequest.Cancelled {
 				for _, id := range s.Requisition {
 					add(actAdvance, id)
@@ -199,7 +194,7 @@ func (p Ports) react(r protocol.Reader, c protocol.Change) (out []care.Request, 
 		case at.Kind == billing.KindOrder:
 			advancePaid(at.ID)
 		case at.Kind == billing.KindPayment:
-			paid, failed := care.ReadOrNone[billing.Payment](r, at)
+			paid, failed := care.ReadOrNone(r, billing.PaymentKind, at.ID)
 			err = errors.Join(err, failed)
 			if paid.State == billing.PaymentPaid {
 				advancePaid(paid.Order)
@@ -229,7 +224,7 @@ func due(r protocol.Reader) (out []care.Request, err error) {
 	if r.Site() != protocol.County || r.Clock().Frozen {
 		return nil, nil
 	}
-	for rec, err := range care.Every(r, protocol.Query{Kind: servicerequest.KindRequest, Index: "due", To: r.Now(), Shut: true}) {
+	for rec, err := range care.Every(r, servicerequest.RequestsByDue.Before(r.Now()).Unopened()) {
 		q, failed := systemRequest(actAdvance, rec.Ref.ID)
 		if err := cmp.Or(err, failed); err != nil {
 			return nil, err

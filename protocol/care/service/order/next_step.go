@@ -17,7 +17,7 @@ import (
 // stepsBy lists a person's requisitions that are ahead or done, each as describe gives it.
 func stepsBy(describe func(protocol.Reader, []*servicerequest.ServiceRequest) (parts.CareStep, error)) parts.CareSteps {
 	return func(r protocol.Reader, person care.ID, since time.Time) (out []parts.CareStep, err error) {
-		all, err := care.All[servicerequest.ServiceRequest](r, personSince(servicerequest.KindRequest, person, since))
+		all, err := care.All(r, servicerequest.RequestKind, servicerequest.RequestsByPerson.For(person).Since(since))
 		if err != nil {
 			return nil, err
 		}
@@ -42,7 +42,7 @@ func bookedStep(_ protocol.Reader, members []*servicerequest.ServiceRequest) (pa
 	s, tests := leading(members), ahead(members)
 	step := parts.CareStep{
 		ToDo:  care.ToDo{Label: "按时去做检查", Icon: "flask-conical", Path: requestPath(s), Due: s.Start},
-		Stage: parts.StageImaging, Done: s.Delivered(), At: s.Start, About: servicerequest.Ref(s.ID), Org: s.Org,
+		Stage: parts.StageImaging, Done: s.Delivered(), At: s.Start, About: servicerequest.RequestKind.Ref(s.ID), Org: s.Org,
 	}
 	step.Subject, step.Booked = care.Nameable(s.Name), true
 	if len(tests) > 1 && step.Subject != "" {

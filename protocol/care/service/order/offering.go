@@ -44,7 +44,7 @@ func OfferingID(org care.ID, code string) care.ID { return org + "." + care.ID(s
 func offeringIDOf(t *servicerequest.Test) care.ID { return OfferingID(t.Org, t.Code) }
 
 func offerings(r protocol.Reader) ([]care.Found[servicerequest.Offering], error) {
-	all, err := care.All[servicerequest.Offering](r, protocol.Query{Kind: servicerequest.KindOffering, Index: "all"})
+	all, err := care.All(r, servicerequest.OfferingKind, servicerequest.AllOfferings)
 	rank := func(c servicerequest.Category) int {
 		return slices.IndexFunc(categories, func(e care.Coded) bool { return e.Code == string(c) })
 	}
@@ -57,7 +57,7 @@ func offerings(r protocol.Reader) ([]care.Found[servicerequest.Offering], error)
 
 // offered refuses what is not on the allow-list.
 func offered(r protocol.Reader, id care.ID) (*servicerequest.Offering, error) {
-	o, err := care.ReadOrNone[servicerequest.Offering](r, ref(servicerequest.KindOffering, id))
+	o, err := care.ReadOrNone(r, servicerequest.OfferingKind, ref(servicerequest.KindOffering, id).ID)
 	if err == nil && (o.Code == "" || o.Stopped) {
 		err = protocol.Refuse("not-offered", "医院没有开放这个项目，请选别的或问村医").Offer(o.Category.Home())
 	}
@@ -142,13 +142,13 @@ func (in OfferingInput) checkPackage() error {
 }
 
 func staffMember(r protocol.Reader, id care.ID) (care.StaffMember, error) {
-	return care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+	return care.ReadOrNone(r, care.StaffKind, id)
 }
 
 // needStaffOf admits a hospital's own staff, and the supervisors who reach it.
 func needStaffOf(r protocol.Reader, who care.Actor, org care.ID) error {
 	me, readErr := staffMember(r, who.ID)
-	known, err := care.Exists(r, care.OrganisationRef(org))
+	known, err := care.Exists(r, care.OrganisationKind.Ref(org))
 	supervises := who.Role == care.Supervisor && care.ReachHere(r).Has(org)
 	if err = cmp.Or(readErr, err); err == nil && (!known || !supervises && me.Organisation != org) {
 		err = protocol.Refuse("other-hospital", "只能处理本机构的项目和申请")
@@ -162,8 +162,8 @@ func practisesAt(m *care.StaffMember, org care.ID) bool {
 
 func setOffering(d *care.Deed, in OfferingInput) error {
 	at := ref(servicerequest.KindOffering, OfferingID(in.Org, in.Code))
-	o, readErr := care.ReadOrNone[servicerequest.Offering](d, at)
-	n, countErr := care.Tally(d, protocol.Query{Kind: servicerequest.KindOffering, Index: "all"})
+	o, readErr := care.ReadOrNone(d, servicerequest.OfferingKind, at.ID)
+	n, countErr := care.Tally(d, servicerequest.AllOfferings)
 	doctor, err := staffMember(d, in.Doctor)
 	switch err = cmp.Or(readErr, countErr, err, needStaffOf(d, d.Actor, in.Org)); {
 	case err != nil:
@@ -187,6 +187,6 @@ func setOffering(d *care.Deed, in OfferingInput) error {
 }
 
 func publish(d *care.Deed, at protocol.Ref, record any) error {
-	_, err := care.Write(d, protocol.Draft{Ref: at, Scopes: []protocol.Scope{protocol.CatalogueScope}}, record)
+	_, err := care.Write(d, care.As[any](at.Kind), protocol.Draft{Ref: at, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &record)
 	return err
 }

@@ -245,7 +245,7 @@ func TestCheckupWithoutAnInterface(t *testing.T) {
 func TestDenyingAChartedDiabetesMedicineNeedsADoctor(t *testing.T) {
 	for name, reviewed := range map[string]bool{"盐酸二甲双胍片": true, "甘精胰岛素注射液": true, "苯磺酸氨氯地平片": false} {
 		f := setUp(t)
-		f.station.Seed(chart.MedicationStatementRef("t1"), bo.ID, &chart.MedicationStatement{Person: bo.ID, Name: name, From: "2020-01-01", Until: "2099-01-01"})
+		f.station.Seed(chart.MedicationStatementKind.Ref("t1"), bo.ID, &chart.MedicationStatement{Person: bo.ID, Name: name, From: "2020-01-01", Until: "2099-01-01"})
 		id := f.order(f.station, bo, glucose)
 		f.Settle()
 		if got := f.get(id); (got.Status == servicerequest.InReview) != reviewed {
@@ -257,7 +257,7 @@ func TestDenyingAChartedDiabetesMedicineNeedsADoctor(t *testing.T) {
 func TestTheChartAnswersAboutDiabetesMedicine(t *testing.T) {
 	f := setUp(t)
 	taking := &chart.MedicationStatement{Person: bo.ID, Name: "盐酸二甲双胍片", From: "2020-01-01", Until: "2099-01-01"}
-	f.station.Seed(chart.MedicationStatementRef("t1"), bo.ID, taking)
+	f.station.Seed(chart.MedicationStatementKind.Ref("t1"), bo.ID, taking)
 	id := f.station.Do(bo, "order.start", form{"person": bo.ID, "offering": glucose}).About.ID
 	if open := caretest.Show[order.Sheet](f.station, bo, "order.sheet", form{"id": id}).Open; len(open) != 1 {
 		t.Fatalf("the form asks %+v", open)

@@ -40,7 +40,7 @@ func TestLaterPregnancyHoldsASignedBooking(t *testing.T) {
 	f := setUp(t)
 	id, blood := f.bookedXray(), f.booked(anna, glucose)
 	told := func(reason string) bool {
-		return read[care.Notice](f.county, care.KindNotice, care.NoticeRef(servicerequest.Ref(id), reason).ID).SMS
+		return read[care.Notice](f.county, care.KindNotice, care.NoticeRef(servicerequest.RequestKind.Ref(id), reason).ID).SMS
 	}
 	f.recordPregnancy(chart.PregnancyBreastfeeding)
 	f.expectTasks(f.county, id)
@@ -111,7 +111,7 @@ func TestAPregnancyInANoteFlagsOpenAndNewOrders(t *testing.T) {
 
 func TestALapsedLongTermMedicineContradictsTheQuestionnaire(t *testing.T) {
 	f := setUp(t)
-	f.station.Seed(chart.MedicationStatementRef("t1"), anna.ID, &chart.MedicationStatement{
+	f.station.Seed(chart.MedicationStatementKind.Ref("t1"), anna.ID, &chart.MedicationStatement{
 		Person: anna.ID, Name: "二甲双胍片", Dosage: chart.Dosage{Days: 28}, Until: f.Now().AddDate(0, 0, -3).Format(time.DateOnly),
 	})
 	if got := f.get(f.order(f.station, anna, glucose)).Concerns; !slices.Contains(got, "档案里在用降糖药，问卷却答没有") {

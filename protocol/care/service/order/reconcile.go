@@ -25,7 +25,7 @@ const (
 func reconcileID(org, log care.ID) care.ID { return "order-reconcile-" + org + "-" + log }
 
 func publishedHead(r protocol.Reader, log care.ID) (protocol.PublishedHead, error) {
-	return care.ReadOrNone[protocol.PublishedHead](r, ref(protocol.KindHead, log))
+	return care.ReadOrNone(r, care.HeadKind, ref(protocol.KindHead, log).ID)
 }
 
 // untoldHospitals lists those with a schedule and no task yet, while a slot sold before the restore can be ahead.
@@ -54,7 +54,7 @@ func openReconciliations(d *care.Deed, log ByID) error {
 	orgs, err := untoldHospitals(d, log.ID)
 	for _, org := range orgs {
 		t := care.Task{
-			Reason: "order", For: care.Supervisor, About: care.OrganisationRef(org), Path: reconcilePath,
+			Reason: "order", For: care.Supervisor, About: care.OrganisationKind.Ref(org), Path: reconcilePath,
 			Words: "县中心已从备份恢复，检查名额可能重复约出，请督促医院核对",
 		}
 		err = cmp.Or(err, t.Open(d, reconcileID(org, log.ID)))
@@ -64,7 +64,7 @@ func openReconciliations(d *care.Deed, log ByID) error {
 
 // unreconciled lists the proof logs for which a hospital's task is open.
 func unreconciled(r protocol.Reader, org care.ID) (logs []care.ID, err error) {
-	all, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(org)}})
+	all, err := care.All(r, care.TaskKind, care.TasksByAbout.For(org))
 	for _, t := range all {
 		if log, ok := strings.CutPrefix(string(t.Ref.ID), string(reconcileID(org, ""))); ok && t.Value.State == "open" {
 			logs = append(logs, care.ID(log))

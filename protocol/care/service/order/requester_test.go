@@ -43,7 +43,7 @@ func (f *fixture) expectAsked(who care.Actor, id care.ID, want string) {
 	f.Settle()
 	var got []string
 	f.county.Look(func(r protocol.Reader) error {
-		all, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(id)}})
+		all, err := care.All(r, care.TaskKind, care.TasksByAbout.For(id))
 		for _, t := range all {
 			if t.Value.State == "open" && t.Value.Staff == who.ID {
 				got = append(got, t.Value.Words)
@@ -72,7 +72,7 @@ func TestACountyDoctorOrdersOnlyForTheirPatients(t *testing.T) {
 func TestNobodyCountersignsTheirOwnOrder(t *testing.T) {
 	f := setUp(t)
 	colleague := caretest.Staff("d09", care.CountyDoctor)
-	f.county.Seed(care.StaffRef(colleague.ID), "", &care.StaffMember{Roles: []care.Role{colleague.Role}, Organisation: "c1"})
+	f.county.Seed(care.StaffKind.Ref(colleague.ID), "", &care.StaffMember{Roles: []care.Role{colleague.Role}, Organisation: "c1"})
 	f.bookBoWith(doctor)
 	id := f.orderForBo(doctor, glucose)
 	f.expectTasks(f.county, id, "colleague")

@@ -68,7 +68,7 @@ func (f *fixture) expectNotices(ids []care.ID, want ...string) {
 	var got []string
 	for _, reason := range []string{"payable", "ordered", "dropped-" + string(ids[0]), "dropped-" + string(ids[1]), "order-cancelled"} {
 		for _, id := range ids {
-			if at := care.NoticeRef(servicerequest.Ref(id), reason); read[care.Notice](f.county, at.Kind, at.ID).Text != "" {
+			if at := care.NoticeRef(servicerequest.RequestKind.Ref(id), reason); read[care.Notice](f.county, at.Kind, at.ID).Text != "" {
 				got = append(got, strings.Split(reason, "-")[0])
 			}
 		}
@@ -108,7 +108,7 @@ func TestTwoTestsShareSlotPaymentAndSignature(t *testing.T) {
 		f.payCash(first, 6300)
 		f.event(first, order.EventAccepted)
 		f.expectNotices([]care.ID{first, second}, "payable")
-		payable := care.NoticeRef(servicerequest.Ref(first), "payable")
+		payable := care.NoticeRef(servicerequest.RequestKind.Ref(first), "payable")
 		if text := read[care.Notice](f.county, payable.Kind, payable.ID).Text; !strings.Contains(text, "还要缴 63.00 元") {
 			t.Errorf("the resident is told %q", text)
 		}

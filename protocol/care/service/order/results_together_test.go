@@ -156,7 +156,7 @@ func TestHandlingAReportEndsTheRequestersTask(t *testing.T) {
 		f.expectAsked(village, second, words)
 
 		colleague := caretest.Staff("d09", care.Doctor)
-		f.county.Seed(care.StaffRef(colleague.ID), "", &care.StaffMember{Name: "Sample", Organisation: "v01", Roles: care.Roles(care.Doctor)})
+		f.county.Seed(care.StaffKind.Ref(colleague.ID), "", &care.StaffMember{Name: "Sample", Organisation: "v01", Roles: care.Roles(care.Doctor)})
 		f.Settle()
 		f.handle(colleague, b)
 		f.expectAsked(village, second, words)

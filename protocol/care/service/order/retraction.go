@@ -12,7 +12,7 @@ var retractable = care.Retractable{
 	Kind: servicerequest.KindRequest, Label: "检查申请", Mode: care.RetractWorkflow, Parts: []protocol.Kind{KindApplication},
 	DependsOn: "consult-decision", DependsBy: "decision", Cancel: retract,
 	ActedOn: func(r protocol.Reader, id care.ID) (bool, error) { // or may yet be: the hospital has it
-		s, err := care.ReadOrNone[servicerequest.ServiceRequest](r, servicerequest.Ref(id))
+		s, err := care.ReadOrNone(r, servicerequest.RequestKind, id)
 		return s.Delivered() || s.Is(servicerequest.Active, servicerequest.Cancelling), err
 	},
 }

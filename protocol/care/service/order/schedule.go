@@ -105,10 +105,10 @@ func (s *Schedule) startsOn(t time.Time) (out []time.Time) {
 
 // freeSlots lists what this site knows to be free. It begins tomorrow, which leaves time to prepare.
 func freeSlots(r protocol.Reader, t *servicerequest.Test) (out []time.Time, err error) {
-	s, err := care.ReadOrNone[Schedule](r, scheduleRef(t.Org, t.Category))
+	s, err := care.ReadOrNone(r, ScheduleKind, scheduleRef(t.Org, t.Category).ID)
 	for n := 1; n <= horizonDays; n++ {
 		for _, start := range s.startsOn(r.Now().AddDate(0, 0, n)) {
-			slot, err := care.ReadOrNone[Slot](r, slotRefOf(t, start))
+			slot, err := care.ReadOrNone(r, SlotKind, slotRefOf(t, start).ID)
 			if err != nil {
 				return nil, err
 			}
@@ -130,12 +130,12 @@ func slotShared(r protocol.Reader, s *servicerequest.ServiceRequest) (shared boo
 }
 
 func takeSlot(d *care.Deed, s *servicerequest.ServiceRequest) (bool, error) {
-	schedule, readErr := care.ReadOrNone[Schedule](d, scheduleRef(s.Org, s.Category))
+	schedule, readErr := care.ReadOrNone(d, ScheduleKind, scheduleRef(s.Org, s.Category).ID)
 	s.Interfaced = schedule.Interfaced
 	if shared, err := slotShared(d, s); shared || err != nil {
 		return shared, cmp.Or(readErr, err)
 	}
-	slot, err := care.ReadOrNone[Slot](d, slotRefOf(&s.Test, s.Start))
+	slot, err := care.ReadOrNone(d, SlotKind, slotRefOf(&s.Test, s.Start).ID)
 	listed := slices.ContainsFunc(schedule.startsOn(s.Start), s.Start.Equal)
 	if err := cmp.Or(readErr, err); err != nil || !listed || !s.Start.After(d.Now()) || slot.Taken >= schedule.Capacity {
 		return false, err
@@ -150,7 +150,7 @@ func releaseSlot(d *care.Deed, s *servicerequest.ServiceRequest) error {
 	if shared, err := slotShared(d, s); shared || err != nil {
 		return err
 	}
-	slot, err := care.ReadOrNone[Slot](d, slotRefOf(&s.Test, s.Start))
+	slot, err := care.ReadOrNone(d, SlotKind, slotRefOf(&s.Test, s.Start).ID)
 	if err != nil || slot.Taken == 0 || d.Clock().Frozen {
 		return err
 	}

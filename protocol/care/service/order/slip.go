@@ -41,7 +41,7 @@ func printNotice(d *care.Deed, in printInput) error {
 		return err
 	}
 	at := printRef(d, s.ID)
-	p, err := care.ReadOrNone[Print](d, at)
+	p, err := care.ReadOrNone(d, PrintKind, at.ID)
 	if err := cmp.Or(err, care.NeedConsent(d, d.Actor, s.Person, care.ConsentHealth)); err != nil {
 		return err
 	}
@@ -76,7 +76,7 @@ func browserFile() care.View {
 		if err := l.NeedConsent(s.Person, care.ConsentHealth); err != nil {
 			return none, err
 		}
-		last, err := care.ReadOrNone[Print](l, printRef(l, s.ID))
+		last, err := care.ReadOrNone(l, PrintKind, printRef(l, s.ID).ID)
 		if err != nil {
 			return none, err
 		}
@@ -88,7 +88,7 @@ func browserFile() care.View {
 		if err != nil {
 			return none, err
 		}
-		slip.Copy, err = parts.CopyNumber(l, servicerequest.Ref(s.ID), true, last.Copy)
+		slip.Copy, err = parts.CopyNumber(l, servicerequest.RequestKind.Ref(s.ID), true, last.Copy)
 		return slip, err
 	})
 }

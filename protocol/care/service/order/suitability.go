@@ -52,12 +52,12 @@ type screening struct {
 
 // screenFor reads the record, without the order self.
 func screenFor(r protocol.Reader, o *servicerequest.Offering, person, self care.ID) (*screening, error) {
-	p, personErr := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	p, personErr := care.ReadOrNone(r, care.ResidentKind, person)
 	pregnancy, pregnancyErr := chart.PregnancyOf(r, person)
 	all, err := ordersOf(r, person)
 	s := &screening{Offering: o, age: p.Age(r.Now()), sex: p.Sex, pregnant: pregnancy.Status == chart.PregnancyYes}
 	var formsErr error
-	s.forms, formsErr = care.All[Application](r, personSince(KindApplication, person, r.Now().Add(-7*day)))
+	s.forms, formsErr = care.All(r, ApplicationKind, ApplicationsByPerson.For(person).Since(r.Now().Add(-7*day)))
 	s.earlier = slices.DeleteFunc(all, func(f care.Found[servicerequest.ServiceRequest]) bool {
 		v := &f.Value
 		same := v.Name == o.Name || v.Code == o.Code && (v.Org == o.Org || v.LOINC && o.LOINC)

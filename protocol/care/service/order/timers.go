@@ -46,7 +46,7 @@ func taskIDOf(s *servicerequest.ServiceRequest, t topic) care.ID {
 }
 
 func taskOf(s *servicerequest.ServiceRequest, t topic) care.Task {
-	task := care.Task{Reason: "order", For: t.role, About: servicerequest.Ref(s.ID), Person: s.Person, Words: t.words, Path: requestPath(s)}
+	task := care.Task{Reason: "order", For: t.role, About: servicerequest.RequestKind.Ref(s.ID), Person: s.Person, Words: t.words, Path: requestPath(s)}
 	task.Subject = s.Name
 	if t.role == care.CountyDoctor {
 		task.Department, task.Organisation = s.Department, s.Org
@@ -75,7 +75,7 @@ func openTask(d *care.Deed, s *servicerequest.ServiceRequest, t topic) error {
 // raiseUnexpected opens a further task once the earlier ones are closed, since those were about other events.
 func raiseUnexpected(d *care.Deed, s *servicerequest.ServiceRequest) error {
 	for t, n := taskUnexpected, 2; ; n++ {
-		earlier, err := care.ReadOrNone[care.Task](d, ref(care.KindTask, taskIDOf(s, t)))
+		earlier, err := care.ReadOrNone(d, care.TaskKind, ref(care.KindTask, taskIDOf(s, t)).ID)
 		if err != nil {
 			return err
 		} else if earlier.State != "done" {
@@ -146,7 +146,7 @@ func sendGuide(d *care.Deed, s *servicerequest.ServiceRequest) error {
 }
 
 func tellPatient(d *care.Deed, s *servicerequest.ServiceRequest, reason, text string) error {
-	n := care.Notice{Person: s.Person, About: servicerequest.Ref(s.Ids()[0]), Reason: reason, Text: text, Path: requestPath(s)}
+	n := care.Notice{Person: s.Person, About: servicerequest.RequestKind.Ref(s.Ids()[0]), Reason: reason, Text: text, Path: requestPath(s)}
 	if s.Cancellable() {
 		n.Stale = s.Start
 	}

@@ -81,7 +81,7 @@ func packageList(l *care.Look, in browseInput) (Browse, error) {
 
 // hospitals lists the organisations that can have an allow-list.
 func hospitals(r protocol.Reader) (out []care.Coded, err error) {
-	all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	all, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	for _, f := range all {
 		if f.Value.IsCampus() {
 			out = append(out, care.Coded{Code: string(f.Ref.ID), Label: f.Value.Name})
@@ -220,7 +220,7 @@ func summaryOf(pairs ...string) (out screen.Summary) {
 
 // facts has a row for each test, and their total.
 func facts(r protocol.Reader, tests []servicerequest.Test, start time.Time) (screen.Summary, error) {
-	org, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(tests[0].Org))
+	org, err := care.ReadOrNone(r, care.OrganisationKind, tests[0].Org)
 	var rows []string
 	var total care.Fen
 	for _, t := range tests {
@@ -318,7 +318,7 @@ func (ports Ports) offeringPage(l *care.Look, in offeringInput) (p OfferingPage,
 	if p.DepartmentName, err = ports.Department(l, p.Department); err != nil {
 		return p, err
 	}
-	p.Hospital, err = care.ReadOrNone[care.Organisation](l, care.OrganisationRef(p.Org))
+	p.Hospital, err = care.ReadOrNone(l, care.OrganisationKind, p.Org)
 	return p, err
 }
 

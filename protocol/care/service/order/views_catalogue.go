@@ -24,7 +24,7 @@ func cataloguePage(l *care.Look, in list.Query) (p Office, err error) {
 		}
 		hours := table(place.Label, "", "项目类别", "时段", "每时段名额", "操作")
 		for _, c := range categories {
-			s, readErr := care.ReadOrNone[Schedule](l, scheduleRef(org, servicerequest.Category(c.Code)))
+			s, readErr := care.ReadOrNone(l, ScheduleKind, scheduleRef(org, servicerequest.Category(c.Code)).ID)
 			err = cmp.Or(err, readErr)
 			hours.Rows = append(hours.Rows, screen.Row{Cells: []screen.Cell{
 				{Text: c.Label}, {Text: strings.Join(s.Times, " ")}, {Text: strconv.Itoa(s.Capacity)},
@@ -81,7 +81,7 @@ type editInput struct {
 }
 
 func doctorsOf(r protocol.Reader, org care.ID) (out []care.Coded, err error) {
-	all, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	all, err := care.All(r, care.StaffKind, care.AllStaff)
 	for _, f := range all {
 		if practisesAt(&f.Value, org) {
 			out = append(out, care.Coded{Code: string(f.Ref.ID), Label: f.Value.Name})
@@ -91,7 +91,7 @@ func doctorsOf(r protocol.Reader, org care.ID) (out []care.Coded, err error) {
 }
 
 func offeringForm(l *care.Look, in editInput) (Office, error) {
-	o, readErr := care.ReadOrNone[servicerequest.Offering](l, ref(servicerequest.KindOffering, OfferingID(in.Org, in.Code)))
+	o, readErr := care.ReadOrNone(l, servicerequest.OfferingKind, ref(servicerequest.KindOffering, OfferingID(in.Org, in.Code)).ID)
 	doctors, err := doctorsOf(l, in.Org)
 	category, price := cmp.Or(o.Category, in.Category, servicerequest.Laboratory), ""
 	hidden := []string{"org", string(in.Org), "category", string(category)}
@@ -131,7 +131,7 @@ func offeringForm(l *care.Look, in editInput) (Office, error) {
 }
 
 func scheduleForm(l *care.Look, in editInput) (Office, error) {
-	s, err := care.ReadOrNone[Schedule](l, scheduleRef(in.Org, in.Category))
+	s, err := care.ReadOrNone(l, ScheduleKind, scheduleRef(in.Org, in.Category).ID)
 	f := Form{
 		Fields: []screen.Field{
 			{Name: "times", Label: "时段", Hint: "开始时间，用空格分开，例如 08:00 09:30", Value: strings.Join(s.Times, " ")},

@@ -35,8 +35,8 @@ func (p *Sheet) returnToConsultation(l *care.Look, s *servicerequest.ServiceRequ
 	if s.Requester != l.Actor.ID || l.Site() != protocol.County {
 		return nil
 	}
-	q := protocol.Query{Kind: consultation.KindCase, Index: "person", Match: []string{string(s.Person)}}
-	cases, err := care.All[consultation.Case](l, q)
+	q := consultation.CasesByPerson.For(s.Person)
+	cases, err := care.All(l, consultation.CaseKind, q)
 	if errors.Is(err, protocol.ErrNoIndex) { // the roster has no consultations
 		return nil
 	}

@@ -41,7 +41,7 @@ func table(caption, empty string, columns ...string) screen.Table {
 var orderLabels = []string{"检查项目", "居民", "预约时间", "申请单号", "状态"}
 
 func orderCells(l *care.Look, s *servicerequest.ServiceRequest) ([]screen.Cell, error) {
-	patient, err := care.ReadOrNone[care.Person](l, care.ResidentRef(s.Person))
+	patient, err := care.ReadOrNone(l, care.ResidentKind, s.Person)
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +125,7 @@ func workRows(l *care.Look, q protocol.Query, status servicerequest.Status) (ite
 			return workRow{request: f.Value}, true
 		}), nil
 	}
-	all, err := care.All[servicerequest.ServiceRequest](l, q)
+	all, err := care.All(l, servicerequest.RequestKind, q)
 	rows := make([]workRow, len(all))
 	for i := range all {
 		rows[i].request = all[i].Value

@@ -13,7 +13,7 @@ import (
 // OfVisit lists a patient's requisitions for the page of a visit. An order names no visit, so these are the ones of the
 // visit's day. It is nil if there are none, or the viewer may not read them.
 func OfVisit(l *care.Look, note care.ID) (*screen.Table, error) {
-	visit, _, err := care.Read[chart.Note](l, chart.VisitRef(note))
+	visit, _, err := care.Read(l, chart.VisitNoteKind, note)
 	if err != nil {
 		return nil, err
 	}
@@ -24,9 +24,9 @@ func OfVisit(l *care.Look, note care.ID) (*screen.Table, error) {
 	if !consented {
 		return nil, nil
 	}
-	q := personSince(servicerequest.KindRequest, visit.Person, care.StartOfDay(visit.At))
+	q := servicerequest.RequestsByPerson.For(visit.Person).Since(care.StartOfDay(visit.At))
 	q.To = q.From.AddDate(0, 0, 1)
-	found, err := care.All[servicerequest.ServiceRequest](l, q)
+	found, err := care.All(l, servicerequest.RequestKind, q)
 	if err != nil {
 		return nil, err
 	}

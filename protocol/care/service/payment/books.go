@@ -52,7 +52,7 @@ func (b Books) Invoice(r protocol.Reader, order care.ID, also ...care.ID) (*bill
 func priceByRefundTasks(r protocol.Reader, v *billing.Invoice) error {
 	kept := v.Received - v.Refunded
 	for _, p := range v.Payments {
-		task, err := care.ReadOrNone[care.Task](r, ref(care.KindTask, refundTaskPrefix+p.Number))
+		task, err := care.ReadOrNone(r, care.TaskKind, ref(care.KindTask, refundTaskPrefix+p.Number).ID)
 		if err != nil {
 			return err
 		}
@@ -107,9 +107,7 @@ func (b Books) invoicesOf(r protocol.Reader, person care.ID) ([]*billing.Invoice
 	if err != nil {
 		return nil, err
 	}
-	payments, err := care.All[billing.Payment](r, protocol.Query{
-		Kind: billing.KindPayment, Index: "person", Match: []string{string(person)}, Latest: true,
-	})
+	payments, err := care.All(r, billing.PaymentKind, billing.PaymentsByPerson.For(person).NewestFirst())
 	var orders []care.ID
 	for i := range payments {
 		orders = append(orders, payments[i].Value.Order)

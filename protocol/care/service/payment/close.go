@@ -46,7 +46,7 @@ type Count struct {
 
 func (b Books) closeTill(d *care.Deed, in Count) error {
 	at := billing.TillRef(d.Site(), d.Actor.ID)
-	t, err := care.ReadOrNone[billing.Till](d, at)
+	t, err := care.ReadOrNone(d, billing.TillKind, at.ID)
 	switch {
 	case err != nil:
 		return err

@@ -13,7 +13,7 @@ import (
 var mandates = care.Commitments{
 	Kind: KindMandate, Label: "银行卡或信用额度", OfPatient: care.Indexed(KindMandate, "person"),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		m, err := care.ReadOrNone[Mandate](r, ref(KindMandate, id))
+		m, err := care.ReadOrNone(r, MandateKind, ref(KindMandate, id).ID)
 		if m.State != MandateActive || err != nil {
 			return nil, err
 		}
@@ -31,11 +31,11 @@ var mandates = care.Commitments{
 var tills = care.Commitments{
 	Kind: billing.KindTill, Label: "未日结笔数", Roles: billing.Cashiers,
 	OfStaff: func(r protocol.Reader, e care.Ending) ([]care.ID, error) {
-		ids, err := care.IDs(r, protocol.Query{Kind: billing.KindTill, Index: "open"})
+		ids, err := care.IDs(r, billing.TillsByOpen)
 		return slices.DeleteFunc(ids, func(id care.ID) bool { return !strings.HasSuffix(string(id), "."+string(e.Subject)) }), err
 	},
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		t, err := care.ReadOrNone[billing.Till](r, ref(billing.KindTill, id))
+		t, err := care.ReadOrNone(r, billing.TillKind, ref(billing.KindTill, id).ID)
 		if t.Entries == 0 || err != nil {
 			return nil, err
 		}

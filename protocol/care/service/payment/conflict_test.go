@@ -25,11 +25,11 @@ func TestCashTakenOnAForkedTillKeepsTheOtherBranch(t *testing.T) {
 		seed := protocol.Order{Actor: care.Machine("test"), Action: "test.seed", Lane: protocol.Clinical}
 		_, err := f.v01.Model.Do(t.Context(), seed, func(tx protocol.Tx) error {
 			draft := protocol.Draft{Ref: at, Parents: []protocol.Rev{}, Scopes: []protocol.Scope{protocol.SiteScope("v01")}}
-			if _, err := care.Write(tx, draft, &billing.Till{Shift: shift, Entries: 1, In: 300}); err != nil {
+			if _, err := care.Write(tx, billing.TillKind, draft, &billing.Till{Shift: shift, Entries: 1, In: 300}); err != nil {
 				return err
 			}
 			draft.Ref, draft.Parents, draft.Subject = ref(billing.KindPayment, "P"+shift), nil, anna.ID
-			_, err := care.Write(tx, draft, &billing.Payment{Method: billing.PayCash, Fen: 300, Shift: shift, At: f.Now()})
+			_, err := care.Write(tx, care.As[billing.Payment](draft.Ref.Kind), draft, &billing.Payment{Method: billing.PayCash, Fen: 300, Shift: shift, At: f.Now()})
 			return err
 		})
 		if err != nil {

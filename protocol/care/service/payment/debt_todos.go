@@ -21,7 +21,7 @@ func (b Books) debtToDos(r protocol.Reader, person care.ID) (out []care.ToDo, _ 
 			return nil, err
 		}
 		for _, bill := range bills[:min(len(bills), recentBills)] {
-			order := care.OrderID(billing.BillRef(bill))
+			order := care.OrderID(billing.BillKind.Ref(bill))
 			v, err := b.owedOrder(r, order)
 			if _, refused := protocol.AsRefusal(err); refused {
 				continue
@@ -47,7 +47,7 @@ func (b Books) debtToDos(r protocol.Reader, person care.ID) (out []care.ToDo, _ 
 
 // owedOrder is nil unless the patient owes on the order. It prices only one that its station lists as unpaid.
 func (b Books) owedOrder(r protocol.Reader, order care.ID) (*billing.Invoice, error) {
-	debt, err := care.ReadOrNone[billing.Debt](r, ref(billing.KindDebt, order))
+	debt, err := care.ReadOrNone(r, billing.DebtKind, ref(billing.KindDebt, order).ID)
 	if err != nil {
 		return nil, err
 	}

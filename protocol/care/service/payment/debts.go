@@ -19,7 +19,7 @@ const (
 // clearDebts takes paid orders that were never posted off the site's list. The others leave it when they are posted.
 func (b Books) clearDebts(d *care.Deed) error {
 	// Only the oldest are checked: those that were never posted come first.
-	found, _, err := care.First[billing.Debt](d, billing.OpenDebts(d.Site()), maxChecked)
+	found, _, err := care.First(d, billing.DebtKind, billing.OpenDebts(d.Site()), maxChecked)
 	if err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func (b Books) clearDebts(d *care.Deed) error {
 
 // payerName falls back to the order's number if the person's record has left this site.
 func payerName(r protocol.Reader, person, order care.ID) (string, error) {
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, person)
 	return cmp.Or(p.Name, care.ShowPaperCode(orderNumber(r, order))), err
 }
 
@@ -78,7 +78,7 @@ func debtRows[T any](l *care.Look, p period, row func(care.Found[billing.Debt]) 
 	if l.Actor.Role != care.Finance || l.Site() != protocol.County {
 		return rows, nil
 	}
-	places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
 	seen := map[protocol.Site]bool{"": true, l.Site(): true}
 	for i := range places {
 		if site := places[i].Value.Site; !seen[site] {

@@ -13,7 +13,7 @@ func TestAPatientsOrdersAreSearchedByAmount(t *testing.T) {
 	f := setUp(t)
 	second, fee := f.visit, care.Fen(2550)
 	second.Fee = &fee
-	f.v01.Seed(appointment.AppointmentRef("a2"), anna.ID, &second)
+	f.v01.Seed(appointment.AppointmentKind.Ref("a2"), anna.ID, &second)
 	in := personInput{AboutPerson: care.AboutPerson{Person: anna.ID}}
 	all := caretest.Show[Tables](f.v01, doctor, "payment.person", in)[0].Rows
 	in.Search = "25.50"

@@ -33,7 +33,7 @@ func protectedCharge(r protocol.Reader, c *billing.Charge) (bool, error) {
 		}
 	}
 	for _, id := range c.Sales { // a sale follows its prescription, which may be protected although the note is not
-		sale, err := care.Unmasked(r).Get(billing.SaleRef(id))
+		sale, err := care.Unmasked(r).Get(billing.SaleKind.Ref(id))
 		if err != nil {
 			return true, err
 		}
@@ -46,7 +46,7 @@ func protectedCharge(r protocol.Reader, c *billing.Charge) (bool, error) {
 	case onlineCase: // its errand already depends on who opened it
 		return false, nil
 	case billing.KindBill: // a bill needs no note
-		note, err := care.Unmasked(r).Get(chart.VisitRef(c.Visit))
+		note, err := care.Unmasked(r).Get(chart.VisitNoteKind.Ref(c.Visit))
 		if errors.Is(err, protocol.ErrNotFound) {
 			return false, nil
 		}

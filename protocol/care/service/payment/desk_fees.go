@@ -85,11 +85,11 @@ func (b Books) testFeeRows(l *care.Look) (rows []care.Task, _ error) {
 		return nil, nil
 	}
 	for _, v := range orders {
-		placed, err := care.ReadOrNone[servicerequest.ServiceRequest](care.Unmasked(l), servicerequest.Ref(v.About.ID))
+		placed, err := care.ReadOrNone(care.Unmasked(l), servicerequest.RequestKind, v.About.ID)
 		if err != nil {
 			return nil, err
 		}
-		byStaff, err := care.Exists(l, care.StaffRef(placed.By))
+		byStaff, err := care.Exists(l, care.StaffKind.Ref(placed.By))
 		if err != nil {
 			return nil, err
 		}

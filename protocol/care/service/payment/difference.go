@@ -99,7 +99,7 @@ func DifferenceRef(t DifferenceType, number care.ID) protocol.Ref {
 
 // open lists a difference, unless it is listed or a person has resolved it.
 func (f Difference) open(d *care.Deed) error {
-	old, err := care.ReadOrNone[Difference](d, DifferenceRef(f.Type, f.Number))
+	old, err := care.ReadOrNone(d, DifferenceKind, DifferenceRef(f.Type, f.Number).ID)
 	if err != nil {
 		return err
 	}
@@ -122,7 +122,7 @@ func (f Difference) close(d *care.Deed, note string) error {
 }
 
 func clearDifference(d *care.Deed, t DifferenceType, number care.ID) error {
-	f, err := care.ReadOrNone[Difference](d, DifferenceRef(t, number))
+	f, err := care.ReadOrNone(d, DifferenceKind, DifferenceRef(t, number).ID)
 	if err != nil || f.State != differenceOpen {
 		return err
 	}
@@ -131,7 +131,7 @@ func clearDifference(d *care.Deed, t DifferenceType, number care.ID) error {
 
 // clearBillOnly resolves a bill line that the books have caught up with.
 func clearBillOnly(d *care.Deed, number care.ID, booked care.Fen) error {
-	f, err := care.ReadOrNone[Difference](d, DifferenceRef(BillOnly, number))
+	f, err := care.ReadOrNone(d, DifferenceKind, DifferenceRef(BillOnly, number).ID)
 	if err != nil || f.State != differenceOpen || f.Theirs != booked {
 		return err
 	}

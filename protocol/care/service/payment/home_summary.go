@@ -21,7 +21,7 @@ var ordersToday = parts.HomeFigure("今日缴费订单", "receipt", "/payment/or
 	return care.QueryToday(l, billing.KindOrder, "all")
 })
 
-var openTills = protocol.Query{Kind: billing.KindTill, Index: "open"}
+var openTills = billing.TillsByOpen
 
 // takenMethods bring money in at once. The insurer's shares are a receivable, and a write-off brings nothing.
 var takenMethods = []billing.PayMethod{

@@ -22,7 +22,7 @@ const (
 )
 
 func needNational(r protocol.Reader) error {
-	s, err := care.ReadOrNone[Settings](r, SettingsRef)
+	s, err := care.ReadOrNone(r, SettingsKind, SettingsRef.ID)
 	if err == nil && !s.National {
 		err = protocol.Refuse("method-off", "这种支付方式还没有开通，请换一种")
 	}
@@ -57,7 +57,7 @@ func MaySend(r protocol.Reader, p *billing.Payment) error {
 
 // goesDirect reports whether insurance chosen now uses the national interface. A phone uses the bridge.
 func goesDirect(r protocol.Reader, who care.Actor, v *billing.Invoice) (bool, error) {
-	s, err := care.ReadOrNone[Settings](r, SettingsRef)
+	s, err := care.ReadOrNone(r, SettingsKind, SettingsRef.ID)
 	return s.National && v.Claimable() && who.Terminal != care.PhoneTerminal, err
 }
 
@@ -140,7 +140,7 @@ func authoriseSale(d *care.Deed, id care.ID, s *billing.Sale, v *billing.Invoice
 	if s.Of != "" || !authorised && !wantsEstimate {
 		return nil
 	}
-	settings, err := care.ReadOrNone[Settings](d, SettingsRef)
+	settings, err := care.ReadOrNone(d, SettingsKind, SettingsRef.ID)
 	if err != nil || !settings.National || !v.Claimable() {
 		return err // the order stays payable, and is listed with the counter's debts
 	}
@@ -171,7 +171,7 @@ func (b Books) selfPay(d *care.Deed, in Confirmation) error {
 }
 
 func instructed(r protocol.Reader, p *billing.Payment, what string) (bool, error) {
-	given, err := care.ReadOrNone[billing.PayInstruction](r, ref(billing.KindPayInstruction, p.Number))
+	given, err := care.ReadOrNone(r, billing.PayInstructionKind, ref(billing.KindPayInstruction, p.Number).ID)
 	return given.Code == what, err
 }
 
@@ -303,7 +303,7 @@ func claimTask(v *billing.Invoice, p *billing.Payment) care.Task {
 
 // openWithAmount opens a task, or brings its amount in line after a part payment.
 func openWithAmount(d *care.Deed, id care.ID, task care.Task, v *billing.Invoice) error {
-	old, err := care.ReadOrNone[care.Task](d, ref(care.KindTask, id))
+	old, err := care.ReadOrNone(d, care.TaskKind, ref(care.KindTask, id).ID)
 	if err != nil {
 		return err
 	}

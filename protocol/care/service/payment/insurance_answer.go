@@ -34,18 +34,18 @@ func recordAnswer(d *care.Deed, p *billing.Payment, in ClaimStep) error {
 	}
 	in.Answer.Person, in.Answer.SentAs = p.Person, in.Claim.SentAs
 	if in.Answer.Queried.IsZero() { // a later registration replaces the answer, which may be the only list of covers
-		earlier, err := care.ReadOrNone[billing.ClaimAnswer](d, billing.ClaimAnswerRef(p.Number))
+		earlier, err := care.ReadOrNone(d, billing.ClaimAnswerKind, p.Number)
 		if err != nil {
 			return err
 		}
 		in.Answer.Covers, in.Answer.Queried, in.Answer.SentAs = earlier.Covers, earlier.Queried, earlier.SentAs
 	}
-	if err := put(d, billing.ClaimAnswerRef(p.Number), p.Person, in.Answer, scopes...); err != nil {
+	if err := put(d, billing.ClaimAnswerKind.Ref(p.Number), p.Person, in.Answer, scopes...); err != nil {
 		return err
 	}
 	var written []string
 	for _, next := range in.Restrictions {
-		known, err := care.ReadOrNone[Restriction](d, restrictionRef(next.Code))
+		known, err := care.ReadOrNone(d, RestrictionKind, restrictionRef(next.Code).ID)
 		if err != nil {
 			return err
 		}
@@ -72,7 +72,7 @@ func restrictedLines(r protocol.Reader, lines []billing.BillLine) (out []billing
 		if err != nil {
 			return nil, err
 		}
-		restriction, err := care.ReadOrNone[Restriction](r, restrictionRef(code))
+		restriction, err := care.ReadOrNone(r, RestrictionKind, restrictionRef(code).ID)
 		if err != nil {
 			return nil, err
 		}
@@ -85,14 +85,14 @@ func restrictedLines(r protocol.Reader, lines []billing.BillLine) (out []billing
 
 // coverAnswers finds the answers that list a person's chronic covers, oldest first.
 func coverAnswers(person care.ID) protocol.Query {
-	return protocol.Query{Kind: billing.KindClaimAnswer, Index: "queried", Match: []string{string(person)}}
+	return billing.ClaimAnswersByQueried.For(person)
 }
 
 // latestCovers is empty if the newest list was asked for under an ID number that is no longer the person's.
 func latestCovers(r protocol.Reader, person care.ID) ([]care.Found[billing.ClaimAnswer], error) {
 	q := coverAnswers(person)
 	q.Latest = true
-	found, _, err := care.First[billing.ClaimAnswer](r, q, 1) // the newest answer replaces the others
+	found, _, err := care.First(r, billing.ClaimAnswerKind, q, 1) // the newest answer replaces the others
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +121,7 @@ func NeedsCovers(r protocol.Reader, p *billing.Payment) (bool, error) {
 	if p.EstimateOf != "" {
 		return true, nil
 	}
-	stated, err := care.Exists(r, billing.ClaimTermsRef(p.Order))
+	stated, err := care.Exists(r, billing.ClaimTermsKind.Ref(p.Order))
 	if err != nil {
 		return false, err
 	}

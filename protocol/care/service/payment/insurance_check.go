@@ -13,7 +13,7 @@ import (
 
 // checkClaim is a billing.ClaimCheck.
 func checkClaim(r protocol.Reader, draft billing.ClaimDraft) (out billing.ClaimFindings, err error) {
-	settings, err := care.ReadOrNone[Settings](r, SettingsRef)
+	settings, err := care.ReadOrNone(r, SettingsKind, SettingsRef.ID)
 	if err != nil {
 		return out, err
 	}
@@ -46,7 +46,7 @@ func checkClaim(r protocol.Reader, draft billing.ClaimDraft) (out billing.ClaimF
 			}
 		}
 	}
-	person, err := care.ReadOrNone[care.Person](r, care.ResidentRef(draft.Person))
+	person, err := care.ReadOrNone(r, care.ResidentKind, draft.Person)
 	if err != nil {
 		return out, err
 	}
@@ -71,7 +71,7 @@ func checkClaim(r protocol.Reader, draft billing.ClaimDraft) (out billing.ClaimF
 // claimIncomplete reports that the connector would refuse an order's claim without asking the insurer. It is false
 // while the visit's note is not at this site.
 func claimIncomplete(r protocol.Reader, v *billing.Invoice) (bool, error) {
-	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone(r, chart.VisitNoteKind, v.Visit)
 	if err != nil || note.By == "" {
 		return false, err
 	}

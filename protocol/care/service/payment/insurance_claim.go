@@ -119,7 +119,7 @@ func (b Books) recordClaim(d *care.Deed, in ClaimStep) error {
 	if err != nil {
 		return err
 	}
-	old, err := care.ReadOrNone[Claim](d, ClaimRef(c.Number))
+	old, err := care.ReadOrNone(d, ClaimKind, ClaimRef(c.Number).ID)
 	if err != nil {
 		return err
 	}

@@ -84,7 +84,7 @@ func NationalCode(r protocol.Reader, t CodeType, own string) (string, error) {
 	if t == CodeDiagnosis {
 		return DiagnosisCode(r, own)
 	}
-	m, err := care.ReadOrNone[Mapping](r, mappingRef(t, own))
+	m, err := care.ReadOrNone(r, MappingKind, mappingRef(t, own).ID)
 	if err != nil {
 		return "", err
 	}

@@ -97,7 +97,7 @@ func updateCategory(d *care.Deed, u DiagnosisCategory) error {
 	if slices.ContainsFunc(u.Mapped, faulty) {
 		return badCode(CodeDiagnosis).OnField("code")
 	}
-	old, err := care.ReadOrNone[DiagnosisCategory](d, categoryRef(u.Category))
+	old, err := care.ReadOrNone(d, DiagnosesKind, categoryRef(u.Category).ID)
 	if err != nil {
 		return err
 	}
@@ -140,7 +140,7 @@ type DiagnosisList map[string]DiagnosisCategory
 
 func (l DiagnosisList) load(r protocol.Reader, code string) (err error) {
 	if category := categoryOf(code); icdCategory.MatchString(category) {
-		l[category], err = care.ReadOrNone[DiagnosisCategory](r, categoryRef(category))
+		l[category], err = care.ReadOrNone(r, DiagnosesKind, categoryRef(category).ID)
 	}
 	return err
 }

@@ -27,7 +27,7 @@ func waitingSettlements(l *care.Look, person care.ID, purpose care.ConsentPurpos
 	if purpose != care.ConsentHealth {
 		return "", nil
 	}
-	all, err := care.All[billing.Payment](l, protocol.Query{Kind: billing.KindPayment, Index: "person", Match: []string{string(person)}})
+	all, err := care.All(l, billing.PaymentKind, billing.PaymentsByPerson.For(person))
 	if err != nil {
 		return "", err
 	}

@@ -136,7 +136,7 @@ func (b Books) correctCover(d *care.Deed, in coverCorrection) error {
 	if err := care.NeedConsent(d, d.Actor, v.Person, care.ConsentHealth); err != nil {
 		return err
 	}
-	terms, err := care.ReadOrNone[billing.ClaimTerms](d, billing.ClaimTermsRef(v.ID))
+	terms, err := care.ReadOrNone(d, billing.ClaimTermsKind, v.ID)
 	if err != nil {
 		return err
 	}
@@ -170,7 +170,7 @@ func (b Books) correctCover(d *care.Deed, in coverCorrection) error {
 	}
 	terms.Dropped = terms.Dropped && terms.Cover == before.Cover
 	terms.Person, terms.Replaces, terms.By, terms.At = v.Person, claim.Number, d.Actor.ID, d.Now()
-	return put(d, billing.ClaimTermsRef(v.ID), v.Person, &terms)
+	return put(d, billing.ClaimTermsKind.Ref(v.ID), v.Person, &terms)
 }
 
 // resettleUnderNewCover cancels an outdated settlement and authorises the next, as a return does. What the patient has
@@ -179,7 +179,7 @@ func resettleUnderNewCover(d *care.Deed, v *billing.Invoice) error {
 	if !v.Insured {
 		return nil
 	}
-	terms, err := care.ReadOrNone[billing.ClaimTerms](d, billing.ClaimTermsRef(v.ID))
+	terms, err := care.ReadOrNone(d, billing.ClaimTermsKind, v.ID)
 	if err != nil {
 		return fmt.Errorf("read the claim's terms: %w", err)
 	}
@@ -209,7 +209,7 @@ func (p *OrderPage) addCover(l *care.Look, v *billing.Invoice) error {
 	if newestClaim(v) == nil {
 		return nil
 	}
-	terms, err := care.ReadOrNone[billing.ClaimTerms](l, billing.ClaimTermsRef(v.ID))
+	terms, err := care.ReadOrNone(l, billing.ClaimTermsKind, v.ID)
 	if err != nil {
 		return err
 	}

@@ -161,7 +161,7 @@ func mappedPrices(r protocol.Reader, place care.ID) (out []CatalogueEntry, err e
 }
 
 func mappedMedicines(r protocol.Reader) (out []CatalogueEntry, err error) {
-	err = each(r, protocol.Query{Kind: chart.KindMedicine, Index: "all"}, func(id care.ID, m *chart.Medicine) (err error) {
+	err = each(r, chart.AllMedicines, func(id care.ID, m *chart.Medicine) (err error) {
 		if m.Usable(r.Now()) {
 			out, err = appendMapped(r, out, CodeMedicine, string(id), m.Generic)
 		}
@@ -250,7 +250,7 @@ func startFiling(d *care.Deed, place care.ID, t FilingType, department Departmen
 	if institution == "" {
 		return protocol.Refuse("unmapped", "本机构还没有医保编码，请财务在“医保对码”里补上")
 	}
-	f, err := care.ReadOrNone[Filing](d, filingRef(place, t))
+	f, err := care.ReadOrNone(d, FilingKind, filingRef(place, t).ID)
 	if err != nil {
 		return err
 	}

@@ -13,7 +13,7 @@ import (
 // CoverOf is the cover under which a payment claims an order: the one in the order's terms, or else the one that the
 // checkout would preselect from the patient's known covers.
 func CoverOf(r protocol.Reader, roster []care.Service, v *billing.Invoice, claim *billing.Payment) (billing.ChronicCover, error) {
-	terms, err := care.ReadOrNone[billing.ClaimTerms](r, billing.ClaimTermsRef(v.ID))
+	terms, err := care.ReadOrNone(r, billing.ClaimTermsKind, v.ID)
 	if err != nil {
 		return billing.ChronicCover{}, err
 	}
@@ -30,7 +30,7 @@ func CoverOf(r protocol.Reader, roster []care.Service, v *billing.Invoice, claim
 // claimedCover is the chronic cover that an order's page names. The county checks that of a claim which is still to be
 // made against the diagnoses, so the page does too.
 func claimedCover(l *care.Look, v *billing.Invoice, claim *billing.Payment) (billing.ChronicCover, error) {
-	terms, err := care.ReadOrNone[billing.ClaimTerms](l, billing.ClaimTermsRef(v.ID))
+	terms, err := care.ReadOrNone(l, billing.ClaimTermsKind, v.ID)
 	if err != nil {
 		return billing.ChronicCover{}, err
 	}
@@ -46,7 +46,7 @@ func (b Books) preselectCover(d *care.Deed, claim *billing.Payment, answer *bill
 	if atCheckout || !claim.Open() {
 		return false, nil
 	}
-	terms, err := care.ReadOrNone[billing.ClaimTerms](d, billing.ClaimTermsRef(claim.Order))
+	terms, err := care.ReadOrNone(d, billing.ClaimTermsKind, claim.Order)
 	if err != nil {
 		return false, err
 	}
@@ -70,7 +70,7 @@ func (b Books) preselectCover(d *care.Deed, claim *billing.Payment, answer *bill
 	}
 	terms.Dropped = terms.Cover.Code != ""
 	terms.Person, terms.Cover, terms.By, terms.At = v.Person, cover, d.Actor.ID, d.Now()
-	return true, put(d, billing.ClaimTermsRef(v.ID), v.Person, &terms, v.Scopes(claim.Site)...)
+	return true, put(d, billing.ClaimTermsKind.Ref(v.ID), v.Person, &terms, v.Scopes(claim.Site)...)
 }
 
 // proposedCover is matchingCover for a claim of the station that saw the patient, or of the patient's own. Nobody can
@@ -84,7 +84,7 @@ func proposedCover(
 	if v.Visit == "" || keepsShares {
 		return general, nil
 	}
-	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone(r, chart.VisitNoteKind, v.Visit)
 	if err != nil {
 		return general, err
 	}
@@ -95,7 +95,7 @@ func proposedCover(
 	if claim.EstimateOf != "" { // the counter that asks is about to sell
 		site = claim.Site
 	}
-	person, err := care.ReadOrNone[care.Person](r, care.ResidentRef(v.Person))
+	person, err := care.ReadOrNone(r, care.ResidentKind, v.Person)
 	if err != nil {
 		return general, err
 	}
@@ -120,7 +120,7 @@ func coverHolds(r protocol.Reader, roster []care.Service, v *billing.Invoice, te
 	if terms.Cover.Code == "" || v.Visit == "" {
 		return terms.Person != "" && !terms.Dropped, nil
 	}
-	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone(r, chart.VisitNoteKind, v.Visit)
 	if err != nil {
 		return false, err
 	}
@@ -156,14 +156,14 @@ func claimingSite(r protocol.Reader, v *billing.Invoice) (protocol.Site, error) 
 	if v.SoldAt != "" || !v.Payee.Valid() {
 		return v.SoldAt, nil
 	}
-	place, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(v.Payee))
+	place, err := care.ReadOrNone(r, care.OrganisationKind, v.Payee)
 	return place.Site, err
 }
 
 // BridgeNeedsCovers reports whether the county should ask for the payer's covers before a claim through the bridge. It
 // asks once for a payment, and only if the diagnosis has a chronic cover.
 func (b Books) BridgeNeedsCovers(r protocol.Reader, roster []care.Service, p *billing.Payment) (bool, error) {
-	for _, decided := range []protocol.Ref{billing.ClaimTermsRef(p.Order), billing.ClaimAnswerRef(p.Number)} {
+	for _, decided := range []protocol.Ref{billing.ClaimTermsKind.Ref(p.Order), billing.ClaimAnswerKind.Ref(p.Number)} {
 		found, err := care.Exists(r, decided)
 		if err != nil {
 			return false, err
@@ -179,7 +179,7 @@ func (b Books) BridgeNeedsCovers(r protocol.Reader, roster []care.Service, p *bi
 	if v.Visit == "" {
 		return false, nil
 	}
-	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone(r, chart.VisitNoteKind, v.Visit)
 	if err != nil {
 		return false, err
 	}

@@ -38,7 +38,7 @@ func claimsProtected(l *care.Look, v *billing.Invoice) (bool, error) {
 		return false, nil
 	}
 	r := care.Unmasked(l)
-	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone(r, chart.VisitNoteKind, v.Visit)
 	if err != nil {
 		return false, unlessRefused(err)
 	}
@@ -49,7 +49,7 @@ func claimsProtected(l *care.Look, v *billing.Invoice) (bool, error) {
 	if err != nil {
 		return true, unlessRefused(err)
 	}
-	terms, err := care.ReadOrNone[billing.ClaimTerms](r, billing.ClaimTermsRef(v.ID))
+	terms, err := care.ReadOrNone(r, billing.ClaimTermsKind, v.ID)
 	if err != nil {
 		return true, unlessRefused(err)
 	}

@@ -30,8 +30,8 @@ func settledByBridge(p *billing.Payment) bool {
 // reclaimToDos is a care.ToDoList. It names no subject, because a proxy may not be entrusted with the order.
 func (b Books) reclaimToDos(r protocol.Reader, person care.ID) (out []care.ToDo, _ error) {
 	since := r.Now().AddDate(0, 0, -parts.ToDoDays)
-	q := protocol.Query{Kind: billing.KindPayment, Index: "person", Match: []string{string(person)}, From: since}
-	payments, err := care.All[billing.Payment](r, q)
+	q := billing.PaymentsByPerson.For(person).Since(since)
+	payments, err := care.All(r, billing.PaymentKind, q)
 	if err != nil {
 		return nil, err
 	}

@@ -29,7 +29,7 @@ var settledClaims = care.Derivation{
 }
 
 func reconcileClaim(d *care.Deed, number care.ID) error {
-	claim, err := care.ReadOrNone[Claim](d, ClaimRef(number))
+	claim, err := care.ReadOrNone(d, ClaimKind, ClaimRef(number).ID)
 	if err != nil {
 		return err
 	}
@@ -55,14 +55,14 @@ func (c *Claim) diagnosisCorrected(d *care.Deed) (bool, error) {
 	if c.Note == "" {
 		return false, nil
 	}
-	note, _, err := care.Read[chart.Note](d, chart.VisitRef(c.Note))
+	note, _, err := care.Read(d, chart.VisitNoteKind, c.Note)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}
 	if err != nil {
 		return false, err
 	}
-	history, err := d.History(chart.VisitRef(c.Note))
+	history, err := d.History(chart.VisitNoteKind.Ref(c.Note))
 	if err != nil {
 		return false, fmt.Errorf("read a claim's note: %w", err)
 	}
@@ -122,7 +122,7 @@ func cancelSettlement(d *care.Deed, v *billing.Invoice) error {
 // twice, so finance staff have it corrected there.
 func flagUploads(d *care.Deed, v *billing.Invoice) error {
 	for _, sale := range v.Sales {
-		u, err := care.ReadOrNone[Upload](d, UploadRef(d, sale))
+		u, err := care.ReadOrNone(d, UploadKind, UploadRef(d, sale).ID)
 		if err != nil {
 			return err
 		}

@@ -32,7 +32,7 @@ func reviewedOrder(r protocol.Reader, task protocol.Ref) (care.ID, error) {
 	if !strings.HasPrefix(string(task.ID), "insurance-") { // saves reading every other task
 		return "", nil
 	}
-	t, _, err := care.Read[care.Task](r, task)
+	t, _, err := care.Read(r, care.TaskKind, task.ID)
 	if t.Reason != termsTask.Reason || t.State == "open" {
 		return "", err
 	}
@@ -42,7 +42,7 @@ func reviewedOrder(r protocol.Reader, task protocol.Ref) (care.ID, error) {
 // openReviews lists the open tasks of termsTask about an order.
 func openReviews(r protocol.Reader, v *billing.Invoice) (out []care.ID, _ error) {
 	for _, id := range []care.ID{termsTaskID(v), unknownCoversTaskID(v)} {
-		task, err := care.ReadOrNone[care.Task](r, ref(care.KindTask, id))
+		task, err := care.ReadOrNone(r, care.TaskKind, ref(care.KindTask, id).ID)
 		if err != nil {
 			return nil, err
 		}
@@ -57,7 +57,7 @@ func openReviews(r protocol.Reader, v *billing.Invoice) (out []care.ID, _ error)
 // another village's counter have none, so their sales go to the patient's own station.
 func reviewSite(r protocol.Reader, v *billing.Invoice) (protocol.Site, error) {
 	r = care.Unmasked(r) // it gives only a site
-	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone(r, chart.VisitNoteKind, v.Visit)
 	if err != nil {
 		return "", err
 	}
@@ -65,7 +65,7 @@ func reviewSite(r protocol.Reader, v *billing.Invoice) (protocol.Site, error) {
 	if v.SoldAt == "" || soldAtVisit {
 		return v.SoldAt, nil
 	}
-	person, err := care.ReadOrNone[care.Person](r, care.ResidentRef(v.Person))
+	person, err := care.ReadOrNone(r, care.ResidentKind, v.Person)
 	if err != nil {
 		return "", err
 	}
@@ -128,15 +128,15 @@ func wantedReview(r protocol.Reader, roster []care.Service, v *billing.Invoice, 
 	if site == "" || !v.Insured || !v.Settlement.Direct {
 		return "", nil
 	}
-	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(v.Visit))
+	note, err := care.ReadOrNone(r, chart.VisitNoteKind, v.Visit)
 	if err != nil {
 		return "", err
 	}
-	terms, err := care.ReadOrNone[billing.ClaimTerms](r, billing.ClaimTermsRef(v.ID))
+	terms, err := care.ReadOrNone(r, billing.ClaimTermsKind, v.ID)
 	if err != nil {
 		return "", err
 	}
-	answer, err := care.ReadOrNone[billing.ClaimAnswer](r, billing.ClaimAnswerRef(v.Settlement.Number))
+	answer, err := care.ReadOrNone(r, billing.ClaimAnswerKind, v.Settlement.Number)
 	if err != nil {
 		return "", err
 	}
@@ -185,7 +185,7 @@ func coverReview(r protocol.Reader, v *billing.Invoice, terms *billing.ClaimTerm
 // firstCoverQuery is when the insurer first listed a person's covers, or zero. A task rule's scan also finds the answer
 // that the running action has created, which may list none.
 func firstCoverQuery(r protocol.Reader, person care.ID) (time.Time, error) {
-	for f, err := range care.Each[billing.ClaimAnswer](r, coverAnswers(person)) {
+	for f, err := range care.Each(r, billing.ClaimAnswerKind, coverAnswers(person)) {
 		if err != nil {
 			return time.Time{}, err
 		}

@@ -43,7 +43,7 @@ func Uploaded(l billing.BillLine) bool {
 }
 
 func queueUpload(d *care.Deed, in Numbered) error {
-	s, err := care.ReadOrNone[billing.Sale](d, billing.SaleRef(in.Number))
+	s, err := care.ReadOrNone(d, billing.SaleKind, in.Number)
 	if err != nil || !slices.ContainsFunc(s.Lines, Uploaded) {
 		return err
 	}

@@ -157,7 +157,7 @@ func yuan(f care.Fen) string { return f.Signed() }
 
 // cashierName falls back to identifiers if the names cannot be read.
 func cashierName(r protocol.Reader, site protocol.Site, id care.ID) string {
-	staff, _ := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+	staff, _ := care.ReadOrNone(r, care.StaffKind, id)
 	place, _ := care.PlaceName(r, site)
 	return strings.TrimSpace(place + " " + cmp.Or(staff.Name, string(id)))
 }

@@ -34,8 +34,8 @@ func busyDay(t *testing.T) pagetest.Sites {
 	county := w.County()
 	county.Register("p1", care.Person{Name: "Wang Yangli"})
 	county.Register("p2", care.Person{Name: "无"})
-	county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "East", Site: "v01"})
-	county.Seed(care.OrganisationRef("v02"), "", &care.Organisation{Name: "West", Site: "v02"})
+	county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "East", Site: "v01"})
+	county.Seed(care.OrganisationKind.Ref("v02"), "", &care.Organisation{Name: "West", Site: "v02"})
 	for n := range 60 {
 		w.Advance(time.Minute)
 		id, person, place, method := care.ID(fmt.Sprint("P", n)), care.ID("p1"), care.ID("v01"), billing.PayCash
@@ -44,8 +44,8 @@ func busyDay(t *testing.T) pagetest.Sites {
 		}
 		order, site, now := "bill."+id, protocol.Site(place), w.Now()
 		lines := []billing.BillLine{{Type: billing.LineVisitFee, Quantity: 1, Fen: 1050}}
-		county.Seed(billing.SaleRef(id), person, &billing.Sale{Person: person, Order: order, Place: place, Site: site, At: now, Lines: lines})
-		county.Seed(billing.BillRef(id), person, &billing.Bill{Person: person, Place: place, Site: site, At: now, Sales: []care.ID{id}})
+		county.Seed(billing.SaleKind.Ref(id), person, &billing.Sale{Person: person, Order: order, Place: place, Site: site, At: now, Lines: lines})
+		county.Seed(billing.BillKind.Ref(id), person, &billing.Bill{Person: person, Place: place, Site: site, At: now, Sales: []care.ID{id}})
 		county.Seed(protocol.Ref{Kind: billing.KindPayment, ID: id}, person, &billing.Payment{
 			Number: id, Order: order, Person: person, Method: method, Fen: 1050, State: billing.PaymentPaid, Site: site, At: now, Settled: now,
 		})

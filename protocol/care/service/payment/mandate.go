@@ -86,9 +86,7 @@ func putMandate(d *care.Deed, m *Mandate) error {
 
 // mandatesOf lists a person's mandates, newest first, with the wishes to end them that the county has yet to apply.
 func mandatesOf(r protocol.Reader, person care.ID, method billing.PayMethod) (out []Mandate, err error) {
-	found, err := care.All[Mandate](r, protocol.Query{
-		Kind: KindMandate, Index: "person", Match: []string{string(person)}, Latest: true,
-	})
+	found, err := care.All(r, MandateKind, MandatesByPerson.For(person).NewestFirst())
 	for _, f := range found {
 		m := f.Value
 		if m.Method != method {
@@ -195,7 +193,7 @@ func useCredit(d *care.Deed, p *billing.Payment, fen care.Fen) error {
 	if p.Method != billing.PayCredit {
 		return nil
 	}
-	m, err := care.ReadOrNone[Mandate](d, ref(KindMandate, p.Mandate))
+	m, err := care.ReadOrNone(d, MandateKind, ref(KindMandate, p.Mandate).ID)
 	if err != nil || !m.Active {
 		return err
 	}

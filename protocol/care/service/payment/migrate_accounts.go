@@ -42,7 +42,7 @@ func (b Books) oldDifferences(r protocol.Reader) (out []care.UpgradeItem, err er
 		out = append(out, care.UpgradeItem{About: ref(billing.KindOrder, order), Note: string(t), Request: q})
 		return err
 	}
-	err = each(r, protocol.Query{Kind: billing.KindOrder, Index: "all"}, func(id care.ID, o *billing.Order) error {
+	err = each(r, billing.AllOrders, func(id care.ID, o *billing.Order) error {
 		if o.Waived == 0 {
 			return nil
 		}

@@ -116,7 +116,7 @@ func (a *Aggregator) CatchUp(ctx context.Context) error {
 	var synced []monthStep
 	err := a.Store.View(ctx, func(r protocol.Reader) (err error) {
 		now = r.Now()
-		if at, err = care.ReadOrNone[monthCheckpoint](r, monthCheckpointRef); err != nil {
+		if at, err = care.ReadOrNone(r, monthCheckpointKind, monthCheckpointRef.ID); err != nil {
 			return err
 		}
 		synced, err = a.syncSteps(r) // before the feed's end is read, so that the feed holds what they promise
@@ -150,8 +150,8 @@ func (a *Aggregator) syncSteps(r protocol.Reader) (steps []monthStep, _ error) {
 		return nil, err
 	}
 	for site, through := range stations {
-		at := protocol.Ref{Kind: kindStationSync, ID: care.ID(site)}
-		old, err := care.ReadOrNone[stationSync](r, at)
+		at := stationSyncKind.Ref(care.ID(site))
+		old, err := care.ReadOrNone(r, stationSyncKind, at.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -209,7 +209,7 @@ func sourceOf(r protocol.Reader, written protocol.Ref) (source care.ID, sale []c
 	case billing.KindOrder:
 		return written.ID, nil, nil
 	case billing.KindSale, billing.KindPayment, billing.KindRefund:
-		record, err := care.ReadOrNone[billing.Sale](r, written) // all three name their order alike
+		record, err := care.ReadOrNone(r, billing.SaleKind, written.ID) // all three name their order alike
 		if written.Kind == billing.KindSale && record.Of == "" {
 			sale = []care.ID{written.ID}
 		}
@@ -250,13 +250,13 @@ type monthUpdate struct {
 
 func (u *monthUpdate) write(at protocol.Ref, record any) error {
 	u.writes++
-	_, err := care.Write(u.tx, protocol.Draft{Ref: at}, record)
+	_, err := care.Write(u.tx, care.As[any](at.Kind), protocol.Draft{Ref: at}, &record)
 	return err
 }
 
 // recount adds the change in a source's lines to its entry and to the totals.
 func (u *monthUpdate) recount(source care.ID, sales []care.ID, arrived time.Time) error {
-	entry, err := care.ReadOrNone[monthEntry](u.tx, ref(kindMonthEntry, source))
+	entry, err := care.ReadOrNone(u.tx, monthEntryKind, ref(kindMonthEntry, source).ID)
 	if err != nil {
 		return err
 	}
@@ -285,7 +285,7 @@ func (u *monthUpdate) recount(source care.ID, sales []care.ID, arrived time.Time
 	for _, l := range entry.apply(changes, arrived, u.tx.Now()) {
 		at := ref(kindMonthTotal, care.ID(l.Month+"."+string(l.Site)))
 		if totals[at] == nil {
-			total, err := care.ReadOrNone[monthTotal](u.tx, at)
+			total, err := care.ReadOrNone(u.tx, monthTotalKind, at.ID)
 			if err != nil {
 				return err
 			}

@@ -37,7 +37,7 @@ func closedMonth(t *testing.T) pagetest.Sites {
 		}
 	}
 	for site, name := range map[protocol.Site]string{"v01": "East", "v02": "West", "v03": "North"} {
-		w.County().Seed(care.OrganisationRef(care.ID(site)), "", &care.Organisation{Name: name, Site: site})
+		w.County().Seed(care.OrganisationKind.Ref(care.ID(site)), "", &care.Organisation{Name: name, Site: site})
 	}
 	east, west := w.Station("v01"), w.Station("v02")
 	west.Cut()

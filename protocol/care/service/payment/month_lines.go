@@ -87,12 +87,12 @@ func dayOf(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
 func linesOf(r protocol.Reader, source care.ID, sales []care.ID) (lines monthLines, _ tallies, _ error) {
 	about := care.OrderSource(source)
 	if about.Kind == KindClose {
-		c, err := care.ReadOrNone[Close](r, about)
+		c, err := care.ReadOrNone(r, CloseKind, about.ID)
 		lines.book(c.At, c.Site, billing.PayCash, overOrShort, c.Counted-(c.In-c.Out))
 		return lines, nil, err
 	}
 	if about.Kind == KindClaim {
-		c, err := care.ReadOrNone[Claim](r, about)
+		c, err := care.ReadOrNone(r, ClaimKind, about.ID)
 		return nil, c.tallies(), err
 	}
 	v, err := billing.ReadInvoice(r, billing.Charge{About: about})
@@ -162,7 +162,7 @@ func (o *orderHistory) readWaivers(r protocol.Reader) error {
 	var before care.Fen
 	for i := range revisions {
 		var then billing.Order
-		if err := protocol.Decode(revisions[i].Value, &then); err != nil {
+		if err := revisions[i].Decode(&then); err != nil {
 			return err
 		}
 		at := care.DateOfChange(&protocol.Change{HLC: revisions[i].HLC}, r.Now())

@@ -128,7 +128,7 @@ func readMonth(r protocol.Reader, month string) (m monthReport, err error) {
 	} else if m.period, err = parseMonth(m.month, monthPath); err != nil {
 		return m, err
 	}
-	totals, err := care.All[monthTotal](r, protocol.Query{Kind: kindMonthTotal, Index: "month", Match: []string{m.month}})
+	totals, err := care.All(r, monthTotalKind, monthTotalsByMonth.Where(m.month))
 	if err != nil {
 		return m, err
 	}
@@ -150,7 +150,7 @@ func readMonth(r protocol.Reader, month string) (m monthReport, err error) {
 }
 
 func (m *monthReport) readWarnings(r protocol.Reader) error {
-	at, err := care.ReadOrNone[monthCheckpoint](r, monthCheckpointRef)
+	at, err := care.ReadOrNone(r, monthCheckpointKind, monthCheckpointRef.ID)
 	if err != nil {
 		return err
 	}
@@ -182,7 +182,7 @@ func SyncWarnings(r protocol.Reader, from time.Time, wanted func(protocol.Site) 
 	if monthRunning {
 		title = "以下卫生站目前没有同步，数字可能不全"
 	}
-	stations, err := care.All[stationSync](r, protocol.Query{Kind: kindStationSync, Index: "all"})
+	stations, err := care.All(r, stationSyncKind, allStationSyncs)
 	if err != nil {
 		return nil, err
 	}
@@ -192,7 +192,7 @@ func SyncWarnings(r protocol.Reader, from time.Time, wanted func(protocol.Site) 
 		if synced := s.Before > monthOf(from) || monthRunning && !s.Stale; synced || !wanted(site) {
 			continue
 		}
-		admission, err := care.ReadOrNone[care.Admission](r, care.AdmissionRef(site))
+		admission, err := care.ReadOrNone(r, care.AdmissionKind, care.AdmissionRef(site).ID)
 		if err != nil {
 			return nil, err
 		}
@@ -237,7 +237,7 @@ func siteName(r protocol.Reader, site protocol.Site) (string, error) {
 		return care.ReachHere(r).TotalLabel(), nil
 	}
 	if place, found := pharmacyOf(site); found {
-		o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(place))
+		o, err := care.ReadOrNone(r, care.OrganisationKind, place)
 		return cmp.Or(o.Name, string(place)), err
 	}
 	name, err := care.PlaceName(r, site)

@@ -42,15 +42,15 @@ func TestRevenueByCategoryAndDebtsCarriedForward(t *testing.T) {
 		{Type: billing.LineMaterial, Fen: 600},
 		{Type: billing.LineTreatment, Name: "出诊费", Fen: 700},
 	}}
-	f.v01.Seed(billing.SaleRef("a"), anna.ID, &s)
+	f.v01.Seed(billing.SaleKind.Ref("a"), anna.ID, &s)
 	free := s
 	free.Paid = billing.SoldFree
-	f.v01.Seed(billing.SaleRef("free"), anna.ID, &free)
+	f.v01.Seed(billing.SaleKind.Ref("free"), anna.ID, &free)
 	f.pay("a", billing.PayCash, 800)
 	f.count()
 	f.on(time.February, 1)
 	s.Of, s.At, s.Lines = "a", f.Now(), s.Lines[1:2]
-	f.v01.Seed(billing.SaleRef("a.r1"), anna.ID, &s)
+	f.v01.Seed(billing.SaleKind.Ref("a.r1"), anna.ID, &s)
 	f.pay("a", billing.PayCash, 300)
 	f.count()
 	f.expectRevenue("2029-12", "", "")
@@ -65,9 +65,9 @@ func TestRevenueByCategoryAndDebtsCarriedForward(t *testing.T) {
 
 func TestAHospitalPharmacyHasItsOwnRow(t *testing.T) {
 	f := setUpMonth(t)
-	f.county.Seed(care.OrganisationRef("h01"), "", &care.Organisation{Name: "县医院"})
+	f.county.Seed(care.OrganisationKind.Ref("h01"), "", &care.Organisation{Name: "县医院"})
 	lines := []billing.BillLine{{Type: billing.LineMedicine, Fen: 1000}}
-	f.county.Seed(billing.SaleRef("a"), anna.ID, &billing.Sale{Order: "bill.a", Site: protocol.County, Place: "h01", At: f.Now(), Lines: lines})
+	f.county.Seed(billing.SaleKind.Ref("a"), anna.ID, &billing.Sale{Order: "bill.a", Site: protocol.County, Place: "h01", At: f.Now(), Lines: lines})
 	for _, p := range []billing.Payment{f.pay("a", billing.PayCash, 300), f.pay("a", billing.PayTerminal, 600), f.pay("booking", billing.PayCash, 50)} {
 		p.Site = protocol.County
 		f.v01.Seed(ref(billing.KindPayment, p.Number), anna.ID, &p)

@@ -63,7 +63,7 @@ var (
 
 func (u *monthUpdate) addTally(t tally) error {
 	at := ref(kindTally, care.ID(fmt.Sprintf("%s.%x", t.Report, crc32.ChecksumIEEE([]byte(t.Row)))))
-	total, err := care.ReadOrNone[tallyTotal](u.tx, at)
+	total, err := care.ReadOrNone(u.tx, tallyKind, at.ID)
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (u *monthUpdate) addTally(t tally) error {
 
 // eachTally visits a report's rows within the viewer's reach, in no order.
 func eachTally(r protocol.Reader, report string, visit func(tally) error) error {
-	q := protocol.Query{Kind: kindTally, Index: "report", Match: []string{report}}
+	q := talliesByReport.Where(report)
 	return each(r, q, func(_ care.ID, total *tallyTotal) error {
 		for _, t := range total.Tallies {
 			reached, err := reachesTally(r, &t)

@@ -110,10 +110,10 @@ func TestFinanceListsTotalTheirRows(t *testing.T) {
 func TestAPlaceKeepsItsSettlementsAfterANewNameAndCode(t *testing.T) {
 	f := setUpMonth(t)
 	local := caretest.Staff("f02", care.Finance)
-	f.county.Seed(care.StaffRef(local.ID), "", &care.StaffMember{Roles: []care.Role{care.Finance}, Organisation: "t1"})
+	f.county.Seed(care.StaffKind.Ref(local.ID), "", &care.StaffMember{Roles: []care.Role{care.Finance}, Organisation: "t1"})
 	for i, name := range []string{"Old", "New"} {
 		code := fmt.Sprint("H", i)
-		f.county.Seed(care.OrganisationRef("t1"), "", &care.Organisation{Name: name, Type: "township"})
+		f.county.Seed(care.OrganisationKind.Ref("t1"), "", &care.Organisation{Name: name, Type: "township"})
 		f.county.Seed(mappingRef(CodeInstitution, "t1"), "", &Mapping{Type: CodeInstitution, Own: "t1", Code: code})
 		for _, place := range []string{name, "Neighbour"} { // which shares the code
 			claim := Claim{Institution: code, InstitutionName: place, Settlement: Settlement{Fund: 500}, Settled: f.Now()}

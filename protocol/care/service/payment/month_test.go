@@ -43,7 +43,7 @@ func setUpMonth(t *testing.T) *monthFixture {
 	w := caretest.New(t, others, s)
 	f := &monthFixture{World: w, t: t, county: w.County(), v01: w.Station("v01"), synced: map[protocol.Site]time.Time{}}
 	f.v01.Register(anna.ID, care.Person{Name: "石大妹"})
-	f.county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "=East", Site: "v01"})
+	f.county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "=East", Site: "v01"})
 	f.on(time.January, 20)
 	return f
 }
@@ -57,7 +57,7 @@ func (f *monthFixture) sell(id care.ID, fen care.Fen) {
 	if sale, _, isReturn := strings.Cut(string(id), "."); isReturn {
 		s.Order, s.Of = care.ID("bill."+sale), care.ID(sale)
 	}
-	f.v01.Seed(billing.SaleRef(id), anna.ID, &s)
+	f.v01.Seed(billing.SaleKind.Ref(id), anna.ID, &s)
 }
 
 func (f *monthFixture) pay(sale care.ID, m billing.PayMethod, fen care.Fen) billing.Payment {

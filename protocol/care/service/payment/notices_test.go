@@ -40,8 +40,8 @@ func TestMessagesAndReceiptStateEachAmount(t *testing.T) {
 
 	var texts []string
 	f.county.Look(func(r protocol.Reader) error {
-		q := protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(anna.ID)}}
-		notices, err := care.All[care.Notice](r, q)
+		q := care.NoticesByPerson.For(anna.ID)
+		notices, err := care.All(r, care.NoticeKind, q)
 		for _, n := range notices {
 			texts = append(texts, n.Value.Text)
 		}

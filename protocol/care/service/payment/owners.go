@@ -68,7 +68,7 @@ func reachesTally(r protocol.Reader, t *tally) (bool, error) {
 		return reachesCounter(r, protocol.Site(t.Row))
 	}
 	for place := range reach {
-		named, err := everHad(r, care.OrganisationRef(place), "name", t.Name)
+		named, err := everHad(r, care.OrganisationKind.Ref(place), "name", t.Name)
 		if err != nil {
 			return false, err
 		}

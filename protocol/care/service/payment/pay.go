@@ -95,7 +95,7 @@ func (b Books) payable(d *care.Deed, order care.ID, shown care.Fen, m billing.Pa
 }
 
 func needMethod(r protocol.Reader, m billing.PayMethod) error {
-	s, err := care.ReadOrNone[Settings](r, SettingsRef)
+	s, err := care.ReadOrNone(r, SettingsKind, SettingsRef.ID)
 	if err == nil && !slices.Contains(s.Methods, m) {
 		err = protocol.Refuse("method-off", "这种支付方式还没有开通，请换一种")
 	}
@@ -164,7 +164,7 @@ type Numbered struct {
 
 // applyInstruction hands the payment or mandate that an Instruction concerns to the connector.
 func (b Books) applyInstruction(d *care.Deed, in Numbered) error {
-	p, err := care.ReadOrNone[billing.Payment](d, ref(billing.KindPayment, in.Number))
+	p, err := care.ReadOrNone(d, billing.PaymentKind, ref(billing.KindPayment, in.Number).ID)
 	if err != nil {
 		return err
 	}
@@ -175,7 +175,7 @@ func (b Books) applyInstruction(d *care.Deed, in Numbered) error {
 		p.State = billing.PaymentOpening
 		return putPayment(d, &p)
 	}
-	m, err := care.ReadOrNone[Mandate](d, ref(KindMandate, in.Number))
+	m, err := care.ReadOrNone(d, MandateKind, ref(KindMandate, in.Number).ID)
 	if err != nil || m.State != MandateActive {
 		return err
 	}

@@ -39,7 +39,7 @@ func setUp(t *testing.T) *fixture {
 	f := &fixture{World: w, t: t, county: w.County(), v01: w.Station("v01"), books: BooksOf(roster)}
 	f.v01.Register(anna.ID, care.Person{Name: "石大妹"})
 	f.county.Seed(care.ItemRef(billing.PaymentItem), "", &care.Item{State: care.ItemOnline})
-	f.county.Seed(care.UseRef(Insurer), "", &care.Use{Terms: []care.Term{{Since: w.Now(), Until: "2099-01-01"}}})
+	f.county.Seed(care.UseKind.Ref(Insurer), "", &care.Use{Terms: []care.Term{{Since: w.Now(), Until: "2099-01-01"}}})
 	f.county.Do(connector, ActOffer, Offer{Methods: []billing.PayMethod{billing.PayWeChat, billing.PayAlipay, billing.PayInsurance, billing.PayCredit}})
 	f.visit = appointment.Appointment{Person: anna.ID, Start: w.Now().Add(24 * time.Hour)}
 	f.setVisit(f.v01, appointment.Booked, 1000)
@@ -49,7 +49,7 @@ func setUp(t *testing.T) *fixture {
 // setVisit writes the appointment as a station does that knows nothing of payment.
 func (f *fixture) setVisit(at *caretest.Site, state appointment.State, fee care.Fen) {
 	f.visit.State, f.visit.Fee = state, &fee
-	at.Seed(appointment.AppointmentRef("a1"), anna.ID, &f.visit)
+	at.Seed(appointment.AppointmentKind.Ref("a1"), anna.ID, &f.visit)
 	f.Settle()
 }
 
@@ -279,7 +279,7 @@ func TestPartPaidOrderAtItsDeadline(t *testing.T) {
 
 func TestInsurerNeedsAnAgreement(t *testing.T) {
 	f := setUp(t)
-	f.county.Seed(care.UseRef(Insurer), "", &care.Use{})
+	f.county.Seed(care.UseKind.Ref(Insurer), "", &care.Use{})
 	f.start(f.v01, billing.PayInsurance)
 	if p := f.invoice(f.v01).Payments[0]; p.Active || p.Cause != CauseUnavailable {
 		t.Errorf("the request is %s (%s)", p.State, p.Cause)

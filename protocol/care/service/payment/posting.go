@@ -28,7 +28,7 @@ func (b Books) postings(r protocol.Reader, c protocol.Change) (out []care.Reques
 		if at.Kind != billing.KindPayment && at.Kind != billing.KindRefund {
 			continue
 		}
-		entry, err := care.ReadOrNone[ByOrder](r, at)
+		entry, err := care.ReadOrNone(r, care.As[ByOrder](billing.KindPayment), at.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -54,7 +54,7 @@ func (b Books) postings(r protocol.Reader, c protocol.Change) (out []care.Reques
 
 // unposted gives an order that this site sold and whose balance has changed, or nil.
 func (b Books) unposted(r protocol.Reader, order care.ID) (*billing.Invoice, error) {
-	debt, err := care.ReadOrNone[billing.Debt](r, ref(billing.KindDebt, order))
+	debt, err := care.ReadOrNone(r, billing.DebtKind, ref(billing.KindDebt, order).ID)
 	if err != nil {
 		return nil, err
 	}

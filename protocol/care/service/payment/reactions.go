@@ -27,7 +27,7 @@ func (b Books) react(r protocol.Reader, c protocol.Change) (out []care.Request, 
 	for i := range c.Writes {
 		at := c.Writes[i].Ref
 		if at.Kind == billing.KindSale {
-			settings, err := care.ReadOrNone[Settings](r, SettingsRef)
+			settings, err := care.ReadOrNone(r, SettingsKind, SettingsRef.ID)
 			if err != nil {
 				return nil, err
 			}
@@ -57,7 +57,7 @@ func (b Books) react(r protocol.Reader, c protocol.Change) (out []care.Request, 
 // affected names the order that a write concerns, or "". Records that nobody tried to pay have none.
 func (b Books) affected(r protocol.Reader, at protocol.Ref) (order care.ID, err error) {
 	if at.Kind == billing.KindPayment || at.Kind == billing.KindRefund {
-		entry, _, err := care.Read[billing.Payment](r, at) // a refund names its order alike
+		entry, _, err := care.Read(r, billing.PaymentKind, at.ID) // a refund names its order alike
 		if entry.EstimateOf != "" {
 			return "", err
 		}
@@ -67,7 +67,7 @@ func (b Books) affected(r protocol.Reader, at protocol.Ref) (order care.ID, err 
 		return reviewedOrder(r, at)
 	}
 	if at.Kind == billing.KindClaimTerms {
-		terms, _, err := care.Read[billing.ClaimTerms](r, at)
+		terms, _, err := care.Read(r, billing.ClaimTermsKind, at.ID)
 		if terms.Replaces == "" {
 			return "", err
 		}
@@ -108,7 +108,7 @@ func expired(r protocol.Reader) (out []care.Request, err error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	for rec, err := range care.Every(r, protocol.Query{Kind: billing.KindOrder, Index: "review", To: r.Now(), Shut: true}) {
+	for rec, err := range care.Every(r, billing.OrdersByReview.Before(r.Now()).Unopened()) {
 		if err != nil {
 			return nil, err
 		}

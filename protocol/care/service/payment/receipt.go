@@ -53,7 +53,7 @@ func (b Books) print(d *care.Deed, in printInput) error {
 	}
 	p := Print{BrowserPrint: in.BrowserPrint, Number: orderNumber(d, v.ID)}
 	at := printRef(d, v.ID)
-	before, err := care.ReadOrNone[Print](d, at)
+	before, err := care.ReadOrNone(d, PrintKind, at.ID)
 	if err != nil {
 		return err
 	}
@@ -146,7 +146,7 @@ func (b Books) browserFile(l *care.Look, in ByOrder) (parts.Slip, error) {
 	if err != nil {
 		return parts.Slip{}, err
 	}
-	p, err := care.ReadOrNone[Print](l, printRef(l, v.ID))
+	p, err := care.ReadOrNone(l, PrintKind, printRef(l, v.ID).ID)
 	if err != nil {
 		return parts.Slip{}, err
 	}
@@ -229,7 +229,7 @@ func paidOnline(p *billing.Payment) bool {
 
 // SlipOf is the paper of a Print.
 func SlipOf(r protocol.Reader, id care.ID) (parts.Slip, error) {
-	p, _, err := care.Read[Print](r, ref(KindPrint, id))
+	p, _, err := care.Read(r, PrintKind, ref(KindPrint, id).ID)
 	if err != nil {
 		return parts.Slip{}, err
 	}
@@ -268,7 +268,7 @@ func receipt(r protocol.Reader, v *billing.Invoice) (out screen.Summary, err err
 	}
 	add("缴费项目", v.Title)
 	if v.Payee != "" {
-		payee, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(v.Payee))
+		payee, err := care.ReadOrNone(r, care.OrganisationKind, v.Payee)
 		if err != nil {
 			return out, err
 		}

@@ -51,7 +51,7 @@ func (line *PrintLine) printedLabel(r protocol.Reader) (string, error) {
 	if line.Sale == "" {
 		return line.Label, nil
 	}
-	sale, err := care.ReadOrNone[billing.Sale](r, billing.SaleRef(line.Sale))
+	sale, err := care.ReadOrNone(r, billing.SaleKind, line.Sale)
 	if err != nil {
 		return "", fmt.Errorf("read the name of a receipt's line: %w", err)
 	}

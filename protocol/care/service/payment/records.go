@@ -78,7 +78,7 @@ func notFound() error { return protocol.Refuse("not-found", "没有找到这条�
 
 // find reads a record that an input names.
 func find[T any](r protocol.Reader, kind protocol.Kind, id care.ID) (T, error) {
-	v, _, err := care.Read[T](r, ref(kind, id))
+	v, _, err := care.Read(r, care.As[T](ref(kind, id).Kind), ref(kind, id).ID)
 	if !id.Valid() || errors.Is(err, protocol.ErrNotFound) {
 		err = notFound()
 	}
@@ -86,7 +86,7 @@ func find[T any](r protocol.Reader, kind protocol.Kind, id care.ID) (T, error) {
 }
 
 func put(d *care.Deed, at protocol.Ref, person care.ID, record any, scopes ...protocol.Scope) error {
-	_, err := care.Write(d, protocol.Draft{Ref: at, Subject: person, Scopes: scopes}, record)
+	_, err := care.Write(d, care.As[any](at.Kind), protocol.Draft{Ref: at, Subject: person, Scopes: scopes}, &record)
 	return err
 }
 
@@ -107,7 +107,7 @@ func putRefund(d *care.Deed, r *billing.Refund, scopes ...protocol.Scope) error 
 func each[T any](r protocol.Reader, q protocol.Query, visit func(care.ID, *T) error) error {
 	const pageSize = 500
 	for after := ""; ; {
-		found, next, err := care.List[T](r, q, pageSize, after)
+		found, next, err := care.List(r, care.As[T](q.Kind), q, pageSize, after)
 		if err != nil {
 			return err
 		}

@@ -75,8 +75,8 @@ func (in Result) News(r protocol.Reader) (*billing.Payment, error) {
 
 // ifUnrefunded returns a payment that has no refund. The county's own refunds also make a trade look reversed.
 func ifUnrefunded(r protocol.Reader, p *billing.Payment) (*billing.Payment, error) {
-	q := protocol.Query{Kind: billing.KindRefund, Index: "order", Match: []string{string(p.Order)}, Shut: true}
-	refunds, err := care.All[billing.Refund](r, q)
+	q := billing.RefundsByOrder.For(p.Order).Unopened()
+	refunds, err := care.All(r, billing.RefundKind, q)
 	if err != nil {
 		return nil, err
 	}

@@ -42,7 +42,7 @@ func MayUse(r protocol.Reader, m billing.PayMethod) error {
 }
 
 func recipients(r protocol.Reader) (out []care.Partner, err error) {
-	s, err := care.ReadOrNone[Settings](r, SettingsRef)
+	s, err := care.ReadOrNone(r, SettingsKind, SettingsRef.ID)
 	for _, m := range s.Methods {
 		if p, ok := partners[m]; ok {
 			out = append(out, p)
@@ -57,7 +57,7 @@ func recipients(r protocol.Reader) (out []care.Partner, err error) {
 // disclosures lists the requests for which an insurer or lender may have received a resident's identity.
 func disclosures(r protocol.Reader, from, to time.Time) (out []care.Share, err error) {
 	list := func(kind protocol.Kind, m billing.PayMethod, what string) error {
-		found, err := care.All[billing.Payment](r, protocol.Query{ // a Mandate has the same person and time
+		found, err := care.All(r, billing.PaymentKind, protocol.Query{ // a Mandate has the same person and time
 			Kind: kind, Index: "method", Match: []string{string(m)}, From: from, To: to,
 		})
 		for _, f := range found {

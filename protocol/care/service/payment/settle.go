@@ -128,7 +128,7 @@ func requestCashBack(d *care.Deed, v *billing.Invoice) error {
 			continue
 		}
 		at := ref(care.KindTask, refundTaskPrefix+p.Number)
-		task, err := care.ReadOrNone[care.Task](d, at)
+		task, err := care.ReadOrNone(d, care.TaskKind, at.ID)
 		switch {
 		case err != nil:
 		case v.Surplus[p.Number] == 0: // cashReturned ends the task

@@ -64,7 +64,7 @@ func reconcile(d *care.Deed, in BillDay) error {
 	if err != nil || day.After(d.Now()) || day.AddDate(0, 0, BillDays).Before(d.Now()) {
 		return protocol.Refuse("bad-day", "请填写最近 90 天里的一天").OnField("day")
 	}
-	settings, err := care.ReadOrNone[Settings](d, SettingsRef)
+	settings, err := care.ReadOrNone(d, SettingsKind, SettingsRef.ID)
 	if settings.National {
 		settings.Methods = append(settings.Methods, NationalInsurance)
 	}
@@ -72,7 +72,7 @@ func reconcile(d *care.Deed, in BillDay) error {
 		return protocol.Refuse("method-off", "没有开通线上支付，不用和渠道对账")
 	}
 	for _, m := range settings.Methods {
-		s, readErr := care.ReadOrNone[Statement](d, StatementRef(m, in.Day))
+		s, readErr := care.ReadOrNone(d, StatementKind, StatementRef(m, in.Day).ID)
 		s.Method, s.Day, s.Again = m, in.Day, true
 		err = errors.Join(err, readErr, put(d, StatementRef(m, in.Day), "", &s))
 	}

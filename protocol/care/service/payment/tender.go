@@ -139,7 +139,7 @@ func enteredAt(p *billing.Payment, site protocol.Site) bool {
 // voidable is the amount of an entry that may be taken back: money until its cashier's close, and a write-off at any
 // time, since the patient may come to pay after all.
 func voidable(r protocol.Reader, who care.Actor, v *billing.Invoice, p *billing.Payment) (care.Fen, error) {
-	till, err := care.ReadOrNone[billing.Till](r, billing.TillRef(r.Site(), who.ID))
+	till, err := care.ReadOrNone(r, billing.TillKind, billing.TillRef(r.Site(), who.ID).ID)
 	if err != nil {
 		return 0, err
 	}

@@ -21,7 +21,7 @@ func mergeTills(r protocol.Reader, rec *protocol.Record) (protocol.Value, error)
 	tills, clocks := map[protocol.Rev]billing.Till{}, map[protocol.Rev]protocol.HLC{}
 	for _, h := range history {
 		var t billing.Till
-		if err := protocol.Decode(h.Value, &t); err != nil {
+		if err := h.Decode(&t); err != nil {
 			return nil, fmt.Errorf("read a forked till: %w", err)
 		}
 		tills[h.Rev], clocks[h.Rev] = t, h.HLC

@@ -37,11 +37,11 @@ func TestAForkedTillCountsEachOpenPaymentOnce(t *testing.T) {
 				seed := protocol.Order{Actor: care.Machine("test"), Action: "test.seed", Lane: protocol.Clinical}
 				c, err := f.v01.Model.Do(t.Context(), seed, func(tx protocol.Tx) error {
 					draft := protocol.Draft{Ref: at, Parents: parents[h.parent], Scopes: []protocol.Scope{protocol.SiteScope("v01")}}
-					if _, err := care.Write(tx, draft, &billing.Till{Shift: h.shift, Entries: int(h.in), In: h.in}); err != nil {
+					if _, err := care.Write(tx, billing.TillKind, draft, &billing.Till{Shift: h.shift, Entries: int(h.in), In: h.in}); err != nil {
 						return err
 					}
 					draft.Ref, draft.Parents, draft.Subject = ref(billing.KindPayment, care.ID(fmt.Sprint("P", i))), nil, "p1"
-					_, err := care.Write(tx, draft, &billing.Payment{Method: billing.PayCash, Fen: h.paid, Shift: h.shift, At: f.Now()})
+					_, err := care.Write(tx, care.As[billing.Payment](draft.Ref.Kind), draft, &billing.Payment{Method: billing.PayCash, Fen: h.paid, Shift: h.shift, At: f.Now()})
 					return err
 				})
 				if err != nil {

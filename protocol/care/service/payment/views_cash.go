@@ -61,7 +61,7 @@ type TillPage struct {
 }
 
 func tillPage(l *care.Look, in list.Query) (TillPage, error) {
-	t, err := care.ReadOrNone[billing.Till](l, billing.TillRef(l.Site(), l.Actor.ID))
+	t, err := care.ReadOrNone(l, billing.TillKind, billing.TillRef(l.Site(), l.Actor.ID).ID)
 	if err != nil {
 		return TillPage{}, err
 	}
@@ -196,12 +196,12 @@ type closesInput struct {
 // has its revenue below it.
 func closeTables(l *care.Look, cashier care.ID, in closesInput, path string) (Tables, error) {
 	type row = care.Found[Close]
-	q := protocol.Query{Kind: KindClose, Index: "all", Latest: true}
+	q := AllCloses.NewestFirst()
 	if cashier != "" {
 		q.Index, q.Match = "cashier", []string{string(l.Site()), string(cashier)}
 	}
 	closes := list.List[row]{
-		Title: "日结记录", Empty: "还没有日结记录", Path: path, History: true, Rows: care.Each[Close](l, q),
+		Title: "日结记录", Empty: "还没有日结记录", Path: path, History: true, Rows: care.Each(l, CloseKind, q),
 		Filters: []screen.Field{{Name: "close", Value: string(in.Close)}},
 		Columns: []list.Column[row]{
 			{Label: "时间", Value: func(c *row) any {
@@ -217,7 +217,7 @@ func closeTables(l *care.Look, cashier care.ID, in closesInput, path string) (Ta
 			{Label: "收入合计", Total: true, Value: func(c *row) any { return c.Value.Takings.Revenue() }},
 		},
 	}
-	newest, more, err := care.First[Close](l, q, 1)
+	newest, more, err := care.First(l, CloseKind, q, 1)
 	if err != nil {
 		return nil, err
 	}
@@ -260,7 +260,7 @@ func closesPage(l *care.Look, in closesInput) (Tables, error) {
 	}
 	type row = care.Found[billing.Till]
 	open, err := list.List[row]{
-		Name: "open", Title: "待日结现金", Empty: "暂无待日结现金", Path: "/payment/closes", Rows: care.Each[billing.Till](l, openTills),
+		Name: "open", Title: "待日结现金", Empty: "暂无待日结现金", Path: "/payment/closes", Rows: care.Each(l, billing.TillKind, openTills),
 		Columns: []list.Column[row]{
 			{Label: "首笔时间", Value: func(t *row) any { return t.Value.Since }},
 			{Label: "收款人", Value: func(t *row) any { return cashierName(l, t.Value.Site, t.Value.By) }},
@@ -275,7 +275,7 @@ func workCounts(l *care.Look) ([]care.Count, error) {
 	if !billing.IsCashier(l.Actor, l.Site()) {
 		return nil, nil
 	}
-	till, err := care.ReadOrNone[billing.Till](l, billing.TillRef(l.Site(), l.Actor.ID))
+	till, err := care.ReadOrNone(l, billing.TillKind, billing.TillRef(l.Site(), l.Actor.ID).ID)
 	out := []care.Count{{Label: "本人未日结笔数", Icon: "wallet", Path: "/payment/till", Count: till.Entries}}
 	if err != nil || l.Actor.Role != care.Finance {
 		return out, err

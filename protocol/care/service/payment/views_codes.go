@@ -43,8 +43,7 @@ type Workplace struct{ Name, Code string }
 
 // codeEntries lists them, those that stop a settlement first.
 func codeEntries(r protocol.Reader) (out []CodeEntry, err error) {
-	all := func(kind protocol.Kind) protocol.Query { return protocol.Query{Kind: kind, Index: "all"} }
-	places, err := care.All[care.Organisation](r, all(care.KindOrganisation))
+	places, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +56,7 @@ func codeEntries(r protocol.Reader) (out []CodeEntry, err error) {
 		workplaces[o.Ref.ID], townships[o.Ref.ID] = Workplace{o.Value.Name, code}, o.Value.Township
 		out = append(out, CodeEntry{Type: CodeInstitution, Own: string(o.Ref.ID), Name: o.Value.Name, Match: o.Value.Name, Code: code})
 	}
-	staff, err := care.All[care.StaffMember](r, all(care.KindStaff))
+	staff, err := care.All(r, care.StaffKind, care.AllStaff)
 	if err != nil {
 		return nil, err
 	}
@@ -100,13 +99,13 @@ func codeEntries(r protocol.Reader) (out []CodeEntry, err error) {
 // undatedLots lists the lots for whose production date an upload waits. An index cannot match "any text", so it asks
 // for each character with which a medicine's ID can begin.
 func undatedLots(r protocol.Reader) (out []CodeEntry, err error) {
-	active := protocol.Query{Kind: KindUpload, Index: "active", Match: []string{"true"}}
+	active := UploadsByActive.Where("true")
 	seen := map[string]bool{"": true}
 	for initial := range rune(unicode.MaxASCII) {
 		if !care.ID(initial).Valid() {
 			continue
 		}
-		q, err := care.IndexedOr(r, protocol.Query{Kind: KindUpload, Index: "undated", Match: []string{"true", string(initial)}}, active)
+		q, err := care.IndexedOr(r, UploadsByUndated.Where("true", string(initial)), active)
 		if err != nil {
 			return nil, err
 		}
@@ -128,7 +127,7 @@ func undatedLots(r protocol.Reader) (out []CodeEntry, err error) {
 
 // serviceEntries opens one price of each code, since every station's list repeats the same codes.
 func serviceEntries(r protocol.Reader) (out []CodeEntry, err error) {
-	ids, err := care.IDs(r, protocol.Query{Kind: billing.KindPrice, Index: "all"})
+	ids, err := care.IDs(r, billing.AllPrices)
 	if err != nil {
 		return nil, err
 	}
@@ -138,7 +137,7 @@ func serviceEntries(r protocol.Reader) (out []CodeEntry, err error) {
 		if seen[code] {
 			continue
 		}
-		p, _, err := care.Read[billing.Price](r, ref(billing.KindPrice, id))
+		p, _, err := care.Read(r, billing.PriceKind, ref(billing.KindPrice, id).ID)
 		if err != nil {
 			return nil, err
 		}
@@ -150,7 +149,7 @@ func serviceEntries(r protocol.Reader) (out []CodeEntry, err error) {
 }
 
 func medicineEntries(r protocol.Reader) (out []CodeEntry, err error) {
-	medicines, err := care.All[chart.Medicine](r, protocol.Query{Kind: chart.KindMedicine, Index: "all"})
+	medicines, err := care.All(r, chart.MedicineKind, chart.AllMedicines)
 	for _, found := range medicines {
 		m := &found.Value
 		e := CodeEntry{Type: CodeMedicine, Own: string(found.Ref.ID), Name: m.Generic, Match: m.Generic}
@@ -190,7 +189,7 @@ func readCodes(r protocol.Reader) (p CodesPage, err error) {
 
 func (p *CodesPage) addDiagnoses(r protocol.Reader) error {
 	p.Diagnoses = DiagnosisList{}
-	err := each(r, protocol.Query{Kind: KindDiagnoses, Index: "all"}, func(_ care.ID, c *DiagnosisCategory) error {
+	err := each(r, AllDiagnoses, func(_ care.ID, c *DiagnosisCategory) error {
 		p.Diagnoses[c.Category] = *c
 		p.ListedDiagnoses += len(c.Codes)
 		return nil

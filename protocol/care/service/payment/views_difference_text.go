@@ -42,7 +42,7 @@ func (b Books) withholdInsurerText(r protocol.Reader, f *Difference) error {
 		e := &f.Entries[i]
 		var paid billing.Payment
 		if e.Payment != "" {
-			if paid, err = care.ReadOrNone[billing.Payment](r, ref(billing.KindPayment, e.Payment)); err != nil {
+			if paid, err = care.ReadOrNone(r, billing.PaymentKind, ref(billing.KindPayment, e.Payment).ID); err != nil {
 				return fmt.Errorf("read the payment of a differing entry: %w", err)
 			}
 		}
@@ -93,7 +93,7 @@ func medicineNames(r protocol.Reader, c *billing.Charge) (out []string, _ error)
 		add(item.Type, item.Name, item.Code)
 	}
 	for _, id := range c.Sales {
-		sale, err := care.ReadOrNone[billing.Sale](care.Unmasked(r), billing.SaleRef(id))
+		sale, err := care.ReadOrNone(care.Unmasked(r), billing.SaleKind, id)
 		if err != nil {
 			return nil, err
 		}

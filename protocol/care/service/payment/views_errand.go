@@ -115,7 +115,7 @@ func remainderMethod(l *care.Look, v *billing.Invoice) (billing.PayMethod, error
 	if v.Settlement == nil || v.Settlement.Number != v.Payments[len(v.Payments)-1].Number {
 		return "", nil
 	}
-	recent, _, err := care.First[billing.Payment](l, protocol.Query{ // an older one is no habit
+	recent, _, err := care.First(l, billing.PaymentKind, protocol.Query{ // an older one is no habit
 		Kind: billing.KindPayment, Index: "person", Match: []string{string(v.Person)}, Latest: true,
 	}, maxAttempts)
 	at := slices.IndexFunc(recent, func(p care.Found[billing.Payment]) bool {

@@ -25,10 +25,10 @@ func TestFilingsPageListsEachCodedPlaceOnce(t *testing.T) {
 		}})
 	}
 	county := caretest.New(t, catalogue, Service(nil)).County()
-	county.Seed(care.OrganisationRef("uncoded"), "", &care.Organisation{Name: "uncoded"})
+	county.Seed(care.OrganisationKind.Ref("uncoded"), "", &care.Organisation{Name: "uncoded"})
 	for n := range pageRows + 1 {
 		place := fmt.Sprint("p", n)
-		county.Seed(care.OrganisationRef(care.ID(place)), "", &care.Organisation{Name: place})
+		county.Seed(care.OrganisationKind.Ref(care.ID(place)), "", &care.Organisation{Name: place})
 		county.Seed(mappingRef(CodeInstitution, place), "", &Mapping{Code: fmt.Sprint("H", n)})
 	}
 	listed := map[string]bool{}

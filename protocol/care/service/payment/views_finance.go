@@ -21,7 +21,7 @@ func statementsPage(l *care.Look, in list.Query) (ListPage, error) {
 	type row = care.Found[Statement]
 	t, err := list.List[row]{
 		Title: "每日对账", Empty: "暂无对账结果，渠道账单次日才有", Path: "/payment/statements", History: true,
-		Rows: care.Each[Statement](l, protocol.Query{Kind: KindStatement, Index: "all", Latest: true}),
+		Rows: care.Each(l, StatementKind, AllStatements.NewestFirst()),
 		Columns: []list.Column[row]{
 			{Label: "账单日", Value: func(s *row) any { return s.Value.Day }},
 			{Label: "支付方式", Value: func(s *row) any { return list.Word(methodNames[s.Value.Method]) }},
@@ -52,7 +52,7 @@ func differencesPage(l *care.Look, in list.Query) (Tables, error) {
 	type row = care.Found[Difference]
 	open := list.List[row]{
 		Title: "待处理的差异", Empty: "没有待处理的差异", Path: "/payment/differences", History: true,
-		Rows: care.Each[Difference](l, differencesIn(differenceOpen)),
+		Rows: care.Each(l, DifferenceKind, differencesIn(differenceOpen)),
 		Columns: []list.Column[row]{
 			{Label: "差异类型", Value: func(f *row) any {
 				return screen.Cell{Text: differenceTexts[f.Value.Type].Title, Href: "/payment/differences/" + string(f.Ref.ID)}
@@ -66,7 +66,7 @@ func differencesPage(l *care.Look, in list.Query) (Tables, error) {
 	}
 	done := open
 	done.Name, done.Title, done.Empty = "done", "最近处理的差异", "暂无已处理的差异"
-	done.Rows = care.Each[Difference](l, differencesIn(differenceDone))
+	done.Rows = care.Each(l, DifferenceKind, differencesIn(differenceDone))
 	return list.ShowAll(l, in, open.Show, done.Show)
 }
 

@@ -43,7 +43,7 @@ type DeferralForm struct {
 }
 
 func (p *OrderPage) addInsurance(l *care.Look, v *billing.Invoice) error {
-	settings, err := care.ReadOrNone[Settings](l, SettingsRef)
+	settings, err := care.ReadOrNone(l, SettingsKind, SettingsRef.ID)
 	if err != nil || !v.Claimable() {
 		return err
 	}

@@ -29,7 +29,7 @@ func textFilterFor(l *care.Look, v *billing.Invoice) (f textFilter, err error) {
 	case care.Doctor:
 		f.entitled = care.NeedConsent(l, who, v.Person, care.ConsentHealth) == nil
 		// The text needs the opening that a protected note of this visit would need.
-		note := protocol.Write{Ref: chart.VisitRef(v.Visit), Subject: v.Person, Class: protocol.ClassSensitive}
+		note := protocol.Write{Ref: chart.VisitNoteKind.Ref(v.Visit), Subject: v.Person, Class: protocol.ClassSensitive}
 		f.opened = care.NeedOpening(l, who, &protocol.Head{Write: note}) == nil
 	case care.Pharmacist:
 		f.entitled = v.SoldAt == protocol.County
@@ -87,7 +87,7 @@ func claimRefusal(l *care.Look, v *billing.Invoice) (string, error) {
 		return "", err
 	}
 	if last.Detail == unmappedDiagnosisWords && filter.allows("") {
-		note, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(v.Visit))
+		note, err := care.ReadOrNone(l, chart.VisitNoteKind, v.Visit)
 		if err != nil {
 			return "", err
 		}
@@ -137,7 +137,7 @@ func claimRemarks(l *care.Look, v *billing.Invoice) ([]billing.ClaimRemark, erro
 	if !stands && !last.Open() && last.Cause != CauseDeclined {
 		return nil, nil
 	}
-	answer, err := care.ReadOrNone[billing.ClaimAnswer](l, billing.ClaimAnswerRef(last.Number))
+	answer, err := care.ReadOrNone(l, billing.ClaimAnswerKind, last.Number)
 	if err != nil {
 		return nil, err
 	}

@@ -185,7 +185,7 @@ type entryRow struct {
 
 func (f monthFigure) entries(r protocol.Reader) iter.Seq2[entryRow, error] {
 	return func(yield func(entryRow, error) bool) {
-		for e, err := range care.Each[monthEntry](r, protocol.Query{Kind: kindMonthEntry, Index: "keys", Match: []string{f.key()}}) {
+		for e, err := range care.Each(r, monthEntryKind, monthEntriesByKeys.Where(f.key())) {
 			if err != nil {
 				yield(entryRow{}, err)
 				return
@@ -205,7 +205,7 @@ func (f monthFigure) entries(r protocol.Reader) iter.Seq2[entryRow, error] {
 }
 
 func (e *entryRow) fill(r protocol.Reader) error {
-	order, err := care.ReadOrNone[billing.Order](r, ref(billing.KindOrder, e.source))
+	order, err := care.ReadOrNone(r, billing.OrderKind, ref(billing.KindOrder, e.source).ID)
 	if err != nil {
 		return err
 	}

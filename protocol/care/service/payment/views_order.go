@@ -240,7 +240,7 @@ func entries(v *billing.Invoice, role care.Role) screen.Table {
 
 func (p *OrderPage) addStaff(l *care.Look, v *billing.Invoice) error {
 	p.Cashier = true
-	person, err := care.ReadOrNone[care.Person](l, care.ResidentRef(v.Person))
+	person, err := care.ReadOrNone(l, care.ResidentKind, v.Person)
 	if err != nil {
 		return err
 	}
@@ -313,7 +313,7 @@ var methodIcons = map[billing.PayMethod]string{
 }
 
 func (p *OrderPage) methodTiles(l *care.Look, v *billing.Invoice) (out []screen.Tile, err error) {
-	settings, err := care.ReadOrNone[Settings](l, SettingsRef)
+	settings, err := care.ReadOrNone(l, SettingsKind, SettingsRef.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -41,7 +41,7 @@ type orderRow struct {
 // query selects the order of a typed order, payment or refund number, whatever its date, or else the period's orders.
 func (in *searchInput) query(r protocol.Reader) (protocol.Query, error) {
 	typed := strings.ToUpper(normal.Text(in.Search))
-	q := protocol.Query{Kind: billing.KindOrder, Index: "number", Match: []string{cmp.Or(care.ReadPaperCode(typed), typed)}}
+	q := billing.OrdersByNumber.Where(cmp.Or(care.ReadPaperCode(typed), typed))
 	for _, kind := range []protocol.Kind{billing.KindPayment, billing.KindRefund} {
 		if entry, err := find[ByOrder](r, kind, care.ID(typed)); err == nil {
 			q.Match[0] = orderNumber(r, entry.Order)
@@ -58,7 +58,7 @@ func (in *searchInput) query(r protocol.Reader) (protocol.Query, error) {
 	if fromErr != nil || toErr != nil || from.After(to) {
 		return q, protocol.Refuse("bad-period", "日期请按 2026-01-31 填写，开始日期不能晚于结束日期").Offer("/payment/orders")
 	}
-	return protocol.Query{Kind: billing.KindOrder, Index: "all", From: from, To: to.AddDate(0, 0, 1), Latest: true}, nil
+	return billing.AllOrders.Since(from).Before(to.AddDate(0, 0, 1)).NewestFirst(), nil
 }
 
 func (in *searchInput) passes(o *orderRow) bool {
@@ -96,7 +96,7 @@ func (b Books) ordersPage(l *care.Look, in searchInput) (ListPage, error) {
 	}
 	places := map[care.ID]string{}
 	in.stations = map[protocol.Site]care.ID{}
-	for o, err := range care.Each[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"}) {
+	for o, err := range care.Each(l, care.OrganisationKind, care.AllOrganisations) {
 		if err != nil {
 			return ListPage{}, err
 		}

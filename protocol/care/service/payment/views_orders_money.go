@@ -16,13 +16,13 @@ func (o *orderRow) readMoney(r protocol.Reader) error {
 	if len(o.invoice.Payments) == 0 {
 		return nil
 	}
-	entry, err := care.ReadOrNone[monthEntry](r, ref(kindMonthEntry, o.Ref.ID))
+	entry, err := care.ReadOrNone(r, monthEntryKind, ref(kindMonthEntry, o.Ref.ID).ID)
 	if err != nil {
 		return err
 	}
 	history := orderHistory{Invoice: o.invoice}
 	for _, id := range entry.Sales {
-		sale, err := care.ReadOrNone[billing.Sale](r, billing.SaleRef(id))
+		sale, err := care.ReadOrNone(r, billing.SaleKind, id)
 		if err != nil {
 			return err
 		}
@@ -74,7 +74,7 @@ func (in *searchInput) atPlace(o *orderRow, l *monthLine) bool {
 func ordersMovedIn(r protocol.Reader, days period) iter.Seq2[orderRow, error] {
 	return func(yield func(orderRow, error) bool) {
 		// A station's money reaches the county, which then makes the order, well within a year.
-		first, found, err := care.One[billing.Order](r, protocol.Query{Kind: billing.KindOrder, Index: "all"})
+		first, found, err := care.One(r, billing.OrderKind, billing.AllOrders)
 		if err != nil {
 			yield(orderRow{}, err)
 		}
@@ -84,7 +84,7 @@ func ordersMovedIn(r protocol.Reader, days period) iter.Seq2[orderRow, error] {
 		from := slices.MaxFunc([]time.Time{days.from, dayAround(first.Value.At.AddDate(-1, 0, 0)).from}, time.Time.Compare)
 		seen := map[care.ID]bool{}
 		for day := from; day.Before(days.to) && day.Before(r.Now()); day = day.AddDate(0, 0, 1) {
-			q := protocol.Query{Kind: kindMonthEntry, Index: "keys", Match: []string{dayOf(day)}, Shut: true}
+			q := monthEntriesByKeys.Where(dayOf(day)).Unopened()
 			for entry, err := range care.Every(r, q) {
 				if err != nil {
 					yield(orderRow{}, err)
@@ -105,7 +105,7 @@ func ordersMovedIn(r protocol.Reader, days period) iter.Seq2[orderRow, error] {
 
 // orderOutside reads an order of another day. It leaves out a daily close, and an order beyond the viewer's reach.
 func orderOutside(r protocol.Reader, id care.ID, days period) (row orderRow, listed bool, err error) {
-	row.Value, row.Record, err = care.Read[billing.Order](r, ref(billing.KindOrder, id))
+	row.Value, row.Record, err = care.Read(r, billing.OrderKind, ref(billing.KindOrder, id).ID)
 	if _, refused := protocol.AsRefusal(err); refused || errors.Is(err, protocol.ErrNotFound) {
 		return row, false, nil
 	}

@@ -53,7 +53,7 @@ func (b Books) mine(l *care.Look, in pageInput) (MinePage, error) {
 	if mayDebit(l, l.Actor) != nil {
 		return out, nil
 	}
-	settings, err := care.ReadOrNone[Settings](l, SettingsRef)
+	settings, err := care.ReadOrNone(l, SettingsKind, SettingsRef.ID)
 	if slices.Contains(settings.Methods, billing.PayUnionPay) {
 		out.Buttons = append(out.Buttons, screen.Button{Label: "我的银行卡", Icon: "credit-card", Href: "/payment/cards"})
 	}

@@ -91,7 +91,7 @@ func hospitalReports(l *care.Look, person care.ID, others []handover.Advice) (ha
 	if latest.IsZero() {
 		return a, err
 	}
-	document, err := care.ReadOrNone[care.Narrative](l, latest)
+	document, err := care.ReadOrNone(l, care.As[care.Narrative](latest.Kind), latest.ID)
 	a.Original = document.Text
 	return a, forms.UnlessRefusal(err)
 }

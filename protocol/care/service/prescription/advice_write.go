@@ -185,7 +185,7 @@ func supplyAt(r protocol.Reader, p stock.Pharmacy, o summary.Order) (has, known 
 }
 
 func hospitalsWith(r protocol.Reader, o summary.Order) (string, error) {
-	all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	all, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	var names []string
 	for _, f := range all {
 		if !f.Value.IsCampus() {
@@ -276,8 +276,8 @@ func (in *previewInput) advised(l *care.Look, c *rx.Case, out *orderPreview) err
 
 // SignedOrders is handover.Orders.Signed.
 func SignedOrders(r protocol.Reader, person care.ID, since time.Time) (out []summary.Statement, _ error) {
-	q := protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, From: since}
-	found, err := care.All[chart.Prescription](care.WithoutProtected(r), q)
+	q := chart.PrescriptionsByPerson.For(person).Since(since)
+	found, err := care.All(care.WithoutProtected(r), chart.PrescriptionKind, q)
 	for _, f := range found {
 		c := &rx.Case{Prescription: f.Value, ID: f.Ref.ID, Rec: f.Record}
 		if err := rx.LoadState(r, c); err != nil {
@@ -288,7 +288,7 @@ func SignedOrders(r protocol.Reader, person care.ID, since time.Time) (out []sum
 			if err != nil {
 				return nil, err
 			}
-			s.Source, s.Detail = chart.VisitRef(c.Note), rx.UsageWords(s.Order)
+			s.Source, s.Detail = chart.VisitNoteKind.Ref(c.Note), rx.UsageWords(s.Order)
 			out = append(out, s)
 		}
 	}

@@ -43,7 +43,7 @@ func currentDocument(r protocol.Reader, id, hospital care.ID) (out parts.Current
 	if out.Document, err = sharedDocument(r, &c, lines, hospital); err != nil {
 		return out, err
 	}
-	review, err := r.Get(medicationrequest.ReviewRef(id))
+	review, err := r.Get(medicationrequest.ReviewKind.Ref(id))
 	if err != nil {
 		return out, err
 	}

@@ -17,7 +17,7 @@ var (
 
 func timelineItem(r protocol.Reader, rec *protocol.Record) (chart.Item, error) {
 	c := rx.Case{ID: rec.Ref.ID, Rec: *rec}
-	err := protocol.Decode(rec.Head().Value, &c.Prescription)
+	err := rec.Head().Decode(&c.Prescription)
 	if err != nil {
 		return chart.Item{}, err
 	}
@@ -44,7 +44,7 @@ func pendingMedicines(r protocol.Reader, person care.ID) (out []chart.Item, err 
 	patient := rx.Case{Prescription: chart.Prescription{Person: person}}
 	pending, err := safety.PendingCases(care.Unmasked(r), &patient)
 	for _, c := range pending {
-		locked, err := care.LockedRef(r, chart.PrescriptionRef(c.ID))
+		locked, err := care.LockedRef(r, chart.PrescriptionKind.Ref(c.ID))
 		if err != nil {
 			return nil, err
 		}

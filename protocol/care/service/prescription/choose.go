@@ -44,7 +44,7 @@ func choosePlace(d *care.Deed, in Wanted, why string, total care.Fen) error {
 	if err := care.NeedConsent(d, d.Actor, c.Person, care.ConsentHealth); err != nil {
 		return err
 	}
-	place, _, err := care.Read[care.Organisation](d, care.OrganisationRef(in.Place))
+	place, _, err := care.Read(d, care.OrganisationKind, in.Place)
 	if errors.Is(err, protocol.ErrNotFound) || !in.Place.Valid() {
 		return protocol.Refuse("no-place", "请选择到哪里取药").OnField("place")
 	}
@@ -101,7 +101,7 @@ func pass() care.Action {
 	a := forms.ClinicalAction("prescription.pass", "把发药权转到取药地点", care.System)
 	a.Lane = protocol.Administrative
 	return care.Do(a, func(d *care.Deed, in forms.Coded) error {
-		c, _, err := care.Read[medicationrequest.Choice](d, medicationrequest.ChoiceRef(in.Prescription))
+		c, _, err := care.Read(d, medicationrequest.PharmacyChoiceKind, in.Prescription)
 		if err != nil {
 			return err
 		}
@@ -123,7 +123,7 @@ func follows() care.Reaction {
 			return nil, nil
 		}
 		id := c.Writes[at].Ref.ID // even if the chooser passed the right on, since it may have been taken over by then
-		want, err := care.ReadOrNone[medicationrequest.Choice](r, medicationrequest.ChoiceRef(id))
+		want, err := care.ReadOrNone(r, medicationrequest.PharmacyChoiceKind, id)
 		if err != nil {
 			return nil, err
 		}

@@ -46,7 +46,7 @@ func (in *conclusionInput) changesNote(d *care.Deed, id care.ID) (bool, error) {
 	if _, err := draftFrom(d, id); err != nil {
 		return false, err
 	}
-	note, rec, err := care.Read[chart.Note](d, chart.VisitRef(id))
+	note, rec, err := care.Read(d, chart.VisitNoteKind, id)
 	if err != nil {
 		return false, err
 	}
@@ -107,7 +107,7 @@ func (in *composeInput) otherDrafts(d *care.Deed) (ids []care.ID, _ error) {
 
 // takeDiagnosis gives a draft that is saved again the diagnosis that its note has now.
 func takeDiagnosis(r protocol.Reader, p *chart.Prescription) error {
-	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(p.Note))
+	note, err := care.ReadOrNone(r, chart.VisitNoteKind, p.Note)
 	if note.Diagnosis != "" {
 		p.Diagnosis, p.Code = note.Diagnosis, note.Code
 	}

@@ -37,12 +37,12 @@ func mergedContacts(r protocol.Reader, written protocol.Ref) (out []care.ID, _ e
 	if written.Kind != care.KindTask {
 		return nil, nil
 	}
-	ended, err := care.ReadOrNone[care.Task](r, written)
+	ended, err := care.ReadOrNone(r, care.TaskKind, written.ID)
 	if !ended.Now || ended.State != "done" || ended.Person == "" || ended.Reason == contactType.Reason {
 		return nil, err
 	}
-	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(ended.Person), "done"}}
-	tasks, err := care.All[care.Task](r, q)
+	q := care.TasksByPerson.Where(string(ended.Person), "done")
+	tasks, err := care.All(r, care.TaskKind, q)
 	for _, f := range tasks {
 		if f.Value.Reason == contactType.Reason && f.Value.Result == mergedResult {
 			out = append(out, f.Value.About.ID)
@@ -59,7 +59,7 @@ func toldOfStop(r protocol.Reader, c *rx.Case) (outcome string, typed bool, _ er
 		return "", false, err
 	}
 	for _, stop := range use.Stops {
-		t, err := care.ReadOrNone[care.Task](r, care.TaskRef(usealert.TellTask(stop)))
+		t, err := care.ReadOrNone(r, care.TaskKind, usealert.TellTask(stop))
 		if err != nil {
 			return "", false, err
 		}

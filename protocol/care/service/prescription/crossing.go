@@ -68,7 +68,7 @@ func readCrossing(r protocol.Reader, c *rx.Case) (x crossing, err error) {
 	if x.given, err = rx.SettleReview(r, c); err != nil {
 		return x, err
 	}
-	history, err := care.Unmasked(r).History(chart.PrescriptionRef(c.ID))
+	history, err := care.Unmasked(r).History(chart.PrescriptionKind.Ref(c.ID))
 	x.revisions = map[string]*protocol.Head{}
 	for i := range history {
 		x.revisions[history[i].String()] = &history[i]
@@ -128,23 +128,23 @@ func followHandouts(d *care.Deed, c *rx.Case) error {
 
 // storeReview writes the settled review for the indexes, unless it is stored already.
 func storeReview(d *care.Deed, c *rx.Case) error {
-	stored, _, err := care.Read[medicationrequest.Review](d, medicationrequest.ReviewRef(c.ID))
+	stored, _, err := care.Read(d, medicationrequest.ReviewKind, c.ID)
 	if err != nil {
 		return err
 	}
 	if stored.State != c.Review.State || stored.Revision != c.Review.Revision || stored.Code != c.Review.Code {
-		_, err = care.Write(d, protocol.Draft{Ref: medicationrequest.ReviewRef(c.ID)}, &c.Review)
+		_, err = care.Write(d, medicationrequest.ReviewKind, protocol.Draft{Ref: medicationrequest.ReviewKind.Ref(c.ID)}, &c.Review)
 	}
 	return err
 }
 
 // contactPatient opens the prescription's one urgent task. A later hand-out opens it again if it was done.
 func contactPatient(d *care.Deed, c *rx.Case, twice bool) error {
-	t := care.Task{Site: c.Site, About: chart.PrescriptionRef(c.ID), Person: c.Person, Now: true, Path: paths.Sheet(c.ID), Words: contactWords}
+	t := care.Task{Site: c.Site, About: chart.PrescriptionKind.Ref(c.ID), Person: c.Person, Now: true, Path: paths.Sheet(c.ID), Words: contactWords}
 	if c.Site == protocol.County {
 		t.For = care.CountyDoctor
 	}
-	before, err := care.ReadOrNone[care.Task](d, contactTask(c.ID))
+	before, err := care.ReadOrNone(d, care.TaskKind, contactTask(c.ID).ID)
 	if err != nil {
 		return err
 	}
@@ -167,7 +167,7 @@ func contactPatient(d *care.Deed, c *rx.Case, twice bool) error {
 	if secondHandout || inUseAgain {
 		t.Reason, t.For, t.State, t.Opened = before.Reason, before.For, "open", d.Now()
 		t.Alarm = care.TaskAlarm{At: t.Opened, Since: t.Opened}
-		_, err = care.Write(d, protocol.Draft{Ref: contactTask(c.ID)}, &t)
+		_, err = care.Write(d, care.TaskKind, protocol.Draft{Ref: contactTask(c.ID)}, &t)
 	} else {
 		err = contactType.Open(d, contactTask(c.ID).ID, t)
 	}
@@ -178,7 +178,7 @@ func contactPatient(d *care.Deed, c *rx.Case, twice bool) error {
 		return nil
 	}
 	return care.Notify(d, care.Notice{
-		Person: c.Person, About: chart.PrescriptionRef(c.ID), Reason: "objected", Path: paths.Resident(c.ID),
+		Person: c.Person, About: chart.PrescriptionKind.Ref(c.ID), Reason: "objected", Path: paths.Resident(c.ID),
 		Text: "您在卫生站取的药需要再核实，请马上联系村医。",
 	})
 }

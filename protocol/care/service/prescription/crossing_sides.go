@@ -59,7 +59,7 @@ func contactSides(l *care.Look, _ care.ID, t care.Task) (out []care.CrossingSide
 // revisionSide names a revision's medicines and doses, without those of which none was given.
 func revisionSide(h *protocol.Head, did string, given []medicationdispense.Given) (care.CrossingSide, error) {
 	var p chart.Prescription
-	err := protocol.Decode(h.Value, &p)
+	err := h.Decode(&p)
 	var words []string
 	for i, l := range p.Lines {
 		if i >= len(given) || given[i].Packs > 0 {
@@ -82,7 +82,7 @@ func objectionSides(r protocol.Reader, c *rx.Case) (out []care.CrossingSide, _ e
 	if c.Stop.At.IsZero() || c.Stop.Why == crossedWhy {
 		return out, nil
 	}
-	stops, err := r.History(rx.StopRef(c.ID))
+	stops, err := r.History(rx.StopKind.Ref(c.ID))
 	if len(stops) == 0 {
 		return out, err
 	}

@@ -114,7 +114,7 @@ func (a apart) expectContact(want string) {
 		}
 		return err
 	})
-	told := a.Has(a.V01, care.NoticeRef(chart.PrescriptionRef(a.id), "objected"))
+	told := a.Has(a.V01, care.NoticeRef(chart.PrescriptionKind.Ref(a.id), "objected"))
 	if !slices.Equal(got, strings.Fields(want)) || told != (want != "") {
 		a.T.Errorf("the sides are %q, want %q; the patient is told: %t", got, want, told)
 	}
@@ -157,7 +157,7 @@ func TestCrossedReviewsSettleByRule(t *testing.T) {
 					t.Errorf("%s g is %s, its review %s", c.Lines[0].Dose, c.State, c.Review.State)
 				}
 				at.Look(func(r protocol.Reader) error {
-					stored, rec, err := care.Read[medicationrequest.Review](r, medicationrequest.ReviewRef(a.id))
+					stored, rec, err := care.Read(r, medicationrequest.ReviewKind, a.id)
 					if rec.Conflicted() || stored.State != tc.review || stored.Code != c.Review.Code {
 						t.Errorf("stored with %d heads: %+v", len(rec.Heads), stored)
 					}
@@ -243,9 +243,9 @@ func TestPrescriptionEditedAtTwoSitesIsUnsigned(t *testing.T) {
 		a.V01.Refused("conflicted", Doctor, ActCompose, ChangedOrder(a.V01, a.id, Metformin()))
 		var task care.ID
 		a.V01.Look(func(r protocol.Reader) error {
-			open, err := care.All[care.Task](r, care.OpenTasksOf(care.Doctor, "v01"))
+			open, err := care.All(r, care.TaskKind, care.OpenTasksOf(care.Doctor, "v01"))
 			for _, f := range open {
-				if f.Value.About == chart.PrescriptionRef(a.id) && f.Value.Reason == "conflict" {
+				if f.Value.About == chart.PrescriptionKind.Ref(a.id) && f.Value.Reason == "conflict" {
 					task = f.Ref.ID
 				}
 			}
@@ -282,7 +282,7 @@ func TestSecondHandoutReopensTheContactTask(t *testing.T) {
 	contacted := Contact{Reason: forms.Reason{Prescription: a.id, Why: "已电话告知"}, Continue: true}
 	a.V01.Do(Doctor, "prescription.contacted", contacted)
 	a.ExpectTasks(care.Doctor, "prescription", 0)
-	a.V02.Seed(medicationdispense.HandoutRef("late"), Granny, &medicationdispense.Handout{Person: Granny, Prescription: a.id, Code: code, Site: "v02", At: a.Now()})
+	a.V02.Seed(medicationdispense.HandoutKind.Ref("late"), Granny, &medicationdispense.Handout{Person: Granny, Prescription: a.id, Code: code, Site: "v02", At: a.Now()})
 	a.Settle()
 	a.expectContact("v01发药0.5 v02发药0.25")
 	a.V01.Do(Doctor, "prescription.contacted", contacted)

@@ -120,7 +120,7 @@ type handedOutKey protocol.Ref
 func handedOutFor(r protocol.Reader, plan protocol.Ref) (handedOut, error) {
 	size := func(handedOut) int { return 0 }
 	return care.Derived(r, handedOutKey(plan), size, func(r protocol.Reader) (h handedOut, _ error) {
-		t, rec, err := care.Read[chart.MedicationStatement](r, plan)
+		t, rec, err := care.Read(r, chart.MedicationStatementKind, plan.ID)
 		if err != nil {
 			return h, err
 		}
@@ -137,7 +137,7 @@ func handedOutFor(r protocol.Reader, plan protocol.Ref) (handedOut, error) {
 // daysHandedOut is the whole course where that cannot be told: for a formula, a medicine taken as needed, or a
 // prescription that this site does not hold.
 func daysHandedOut(r protocol.Reader, plan care.ID, t *chart.MedicationStatement) (int, error) {
-	p, _, err := care.Read[chart.Prescription](care.Unmasked(r), t.Because)
+	p, _, err := care.Read(care.Unmasked(r), chart.PrescriptionKind, t.Because.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return rx.DaysHeld(t), nil
 	}

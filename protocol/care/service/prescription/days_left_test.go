@@ -45,7 +45,7 @@ func TestASupplyThatRanOutLongAgoIsNotContinuing(t *testing.T) {
 		medicine, dose, _ := strings.Cut(string(id), ".")
 		until := rx.DayOf(v.Now().AddDate(0, 0, -daysAgo))
 		dosage := chart.Dosage{Medicine: care.ID(medicine), Dose: protocol.Decimal(dose), Days: 28}
-		v.V01.Seed(chart.MedicationStatementRef(id), Granny, &chart.MedicationStatement{Person: Granny, Dosage: dosage, From: until, Until: until})
+		v.V01.Seed(chart.MedicationStatementKind.Ref(id), Granny, &chart.MedicationStatement{Person: Granny, Dosage: dosage, From: until, Until: until})
 	}
 	var f chart.PatientFacts
 	v.V01.Look(func(r protocol.Reader) error { return chart.MedicationFacts(r, Granny, &f) })

@@ -33,7 +33,7 @@ func assume(r protocol.Reader, course *chart.Course, visit *chart.Prescription, 
 	}
 	for i, c := range decided {
 		c.ID, c.Stored = care.ID("pending-"+strconv.Itoa(i)), true
-		c.Source, c.By, c.At = chart.VisitRef(visit.Note), visit.By, r.Now()
+		c.Source, c.By, c.At = chart.VisitNoteKind.Ref(visit.Note), visit.By, r.Now()
 		all = append(all, c.Statement)
 	}
 	then := summary.Build(all, s.Today)
@@ -50,7 +50,7 @@ func adjustmentAlerts(r protocol.Reader, k *safety.Checker, visit chart.Prescrip
 	}
 	c := rx.Case{Prescription: visit}
 	if id := change.was.Prescription; id != "" && c.Weight == "" { // a child is often weighed only for the prescription
-		p, err := care.ReadOrNone[chart.Prescription](care.Unmasked(r), chart.PrescriptionRef(id))
+		p, err := care.ReadOrNone(care.Unmasked(r), chart.PrescriptionKind, id)
 		if err != nil {
 			return nil, err
 		}

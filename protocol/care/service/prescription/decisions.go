@@ -260,7 +260,7 @@ func (o *Order) stateDecisions(d *care.Deed, note care.ID) error {
 	}
 	var stops []care.ID
 	for _, c := range decided {
-		c.Source = chart.VisitRef(note)
+		c.Source = chart.VisitNoteKind.Ref(note)
 		id, err := chart.RecordStatement(d, c.Statement)
 		if err != nil {
 			return err
@@ -323,7 +323,7 @@ func (in *composeInput) undo(d *care.Deed, person care.ID) (string, error) {
 func decisionsOf(s *summary.Summary, note care.ID) (out []*summary.Statement) {
 	for _, e := range s.Entries() {
 		for _, c := range e.Current {
-			if c.Stored && c.Source == chart.VisitRef(note) {
+			if c.Stored && c.Source == chart.VisitNoteKind.Ref(note) {
 				out = append(out, c)
 			}
 		}

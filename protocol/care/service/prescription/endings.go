@@ -23,7 +23,7 @@ var commitments = care.Commitments{
 	OfPatient: care.Indexed(chart.KindPrescription, "person"),
 	OfStaff: func(r protocol.Reader, e care.Ending) ([]care.ID, error) {
 		from := r.Now().AddDate(0, 0, -draftDays)
-		return care.IDs(r, protocol.Query{Kind: chart.KindPrescription, Index: "by", Match: []string{string(e.Subject)}, From: from})
+		return care.IDs(r, chart.PrescriptionsByBy.For(e.Subject).Since(from))
 	},
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		c, err := rx.Read(r, id)
@@ -66,13 +66,13 @@ var shipments = care.Commitments{
 		written, err := commitments.OfPatient(r, e)
 		for i := 0; i < len(written) && err == nil; i++ {
 			var more []care.ID
-			more, err = care.IDs(r, protocol.Query{Kind: rx.KindShipment, Index: "prescription", Match: []string{string(written[i])}})
+			more, err = care.IDs(r, rx.ShipmentsByPrescription.For(written[i]))
 			ids = append(ids, more...)
 		}
 		return ids, err
 	},
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		s, err := care.ReadOrNone[rx.Shipment](r, rx.ShipmentRef(id))
+		s, err := care.ReadOrNone(r, rx.ShipmentKind, id)
 		if !slices.Contains(rx.UnderWay, s.State) || err != nil {
 			return nil, err
 		}
@@ -94,11 +94,11 @@ func givenAfterEnding(kind protocol.Kind, label string) care.Commitments {
 		Rest         protocol.Rest `json:",unknown"`
 	}
 	open := func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		g, err := care.ReadOrNone[given](r, protocol.Ref{Kind: kind, ID: id})
+		g, err := care.ReadOrNone(r, care.As[given](kind), id)
 		if g.Person == "" || g.Outcome == medicationadministration.DoseOmitted {
 			return nil, err
 		}
-		cancelled, err := care.Exists(r, rx.StopRef(g.Prescription))
+		cancelled, err := care.Exists(r, rx.StopKind.Ref(g.Prescription))
 		settle := func(e care.Ending) (s care.Settlement) {
 			switch {
 			case cancelled, e.At.IsZero(), !g.At.After(e.At):

@@ -58,7 +58,7 @@ func withHandover(s care.Service) care.Service {
 
 // readyTownship refuses a township whose node could not use what it is given.
 func readyTownship(r protocol.Reader, place care.ID) (care.Organisation, error) {
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(place))
+	o, err := care.ReadOrNone(r, care.OrganisationKind, place)
 	if err != nil {
 		return o, err
 	}
@@ -84,20 +84,19 @@ func beginHandover(d *care.Deed, in handoverInput) error {
 	if o.Handover == care.HandoverDue {
 		o.Handover = care.HandoverRunning
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: care.OrganisationRef(in.Place)}, &o)
-	return err
+	return care.Put(d, care.OrganisationKind, in.Place, &o)
 }
 
 // awaitedInPortal lists the prescriptions that patients chose to collect at a place and whose rights the county holds.
 func awaitedInPortal(r protocol.Reader, place care.ID) (out []care.ID, _ error) {
-	q := protocol.Query{Kind: KindRight, Index: "holder", Match: []string{string(protocol.County), "no"}, From: r.Now()}
-	rights, err := care.All[Right](r, q)
+	q := rx.RightsByHolder.Where(string(protocol.County), "no").Since(r.Now())
+	rights, err := care.All(r, rx.RightKind, q)
 	for _, right := range rights {
 		choice, err := rx.ReadChoice(r, right.Value.Prescription)
 		if err != nil {
 			return nil, err
 		}
-		stopped, err := care.Exists(r, rx.StopRef(right.Value.Prescription))
+		stopped, err := care.Exists(r, rx.StopKind.Ref(right.Value.Prescription))
 		if err != nil {
 			return nil, err
 		}
@@ -144,7 +143,7 @@ func handoverRequests(r protocol.Reader, c protocol.Change) (out []care.Request,
 }
 
 func handOverPart(d *care.Deed, in handoverPart) error {
-	o, _, err := care.Read[care.Organisation](d, care.OrganisationRef(in.Place))
+	o, _, err := care.Read(d, care.OrganisationKind, in.Place)
 	if err != nil {
 		return err
 	}
@@ -164,7 +163,7 @@ func handOverPart(d *care.Deed, in handoverPart) error {
 	}
 	if len(in.Stock) == 0 {
 		o.Handover = ""
-		_, err = care.Write(d, protocol.Draft{Ref: care.OrganisationRef(in.Place)}, &o)
+		err = care.Put(d, care.OrganisationKind, in.Place, &o)
 	}
 	return err
 }

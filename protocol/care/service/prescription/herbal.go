@@ -190,7 +190,7 @@ func herbLine(f *chart.HerbalFormula, herb *care.Found[chart.Medicine], grams pr
 }
 
 func usableHerbs(r protocol.Reader) ([]care.Found[chart.Medicine], error) {
-	all, err := care.All[chart.Medicine](r, protocol.Query{Kind: chart.KindMedicine, Index: "all"})
+	all, err := care.All(r, chart.MedicineKind, chart.AllMedicines)
 	all = slices.DeleteFunc(all, func(m care.Found[chart.Medicine]) bool { return !m.Value.Herb() || !m.Value.Usable(r.Now()) })
 	slices.SortStableFunc(all, func(a, b care.Found[chart.Medicine]) int { return cmp.Compare(a.Ref.ID, b.Ref.ID) })
 	return all, err

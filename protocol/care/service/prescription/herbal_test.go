@@ -64,7 +64,7 @@ func TestTheLongestFormulaIsDispensedFromStockInOneChange(t *testing.T) {
 	v, in := Herbalist(t)
 	for i := range MostHerbs {
 		id, name := care.ID(fmt.Sprint("h", i)), string(rune('一'+i))+"草"
-		v.County.Seed(chart.MedicineRef(id), "", &chart.Medicine{
+		v.County.Seed(chart.MedicineKind.Ref(id), "", &chart.Medicine{
 			Generic: name, Form: chart.FormHerb, Unit: "g", Piece: "g", Each: "1", Pack: 1, Fen: 5, Often: "qd", Routes: []string{"1"},
 		})
 		v.Settle()

@@ -13,7 +13,7 @@ import (
 )
 
 func stockAmpoule(v *Village, name string) {
-	v.County.Seed(chart.MedicineRef("ampoule"), "", &chart.Medicine{
+	v.County.Seed(chart.MedicineKind.Ref("ampoule"), "", &chart.Medicine{
 		Generic:     name,
 		Strength:    "10ml:1g",
 		Unit:        "g",
@@ -91,7 +91,7 @@ func TestADaysVolumeCountsThePatientsOtherPrescriptions(t *testing.T) {
 	for state, want := range map[string]bool{"draft": false, "signed": true, "running": true, "returned": false, "over": false} {
 		t.Run(state, func(t *testing.T) {
 			v := TreatmentRoom(t)
-			v.County.Seed(chart.MedicineRef("bag"), "", &chart.Medicine{
+			v.County.Seed(chart.MedicineKind.Ref("bag"), "", &chart.Medicine{
 				Generic: "氯化钠注射液", Strength: "1000ml", Form: rx.InfusionBag, Unit: "ml", Piece: "袋", Each: "1000", Pack: 1,
 				Fen: 350, Often: "bid", Ingredients: []string{"氯化钠"}, Routes: []string{rx.Intravenous},
 			})

@@ -27,7 +27,7 @@ func TestAPharmacistsDispensingsAreCountedBehindTheCountysOthers(t *testing.T) {
 		if n < 2 {
 			h.Site, h.By = protocol.County, Pharmacist.ID
 		}
-		v.County.Seed(medicationdispense.HandoutRef(care.ID(fmt.Sprint("h", n))), Granny, &h)
+		v.County.Seed(medicationdispense.HandoutKind.Ref(care.ID(fmt.Sprint("h", n))), Granny, &h)
 		v.Advance(time.Second)
 	}
 	done := caretest.Show[counter.CounterPage](v.County, Pharmacist, "prescription.counter", nil).Done
@@ -52,7 +52,7 @@ func TestAnOldCourseStaysOnTheInjectionList(t *testing.T) {
 	v := NewVillage(t)
 	for id, route := range map[care.ID]string{"injected": "403", "oral": "1"} {
 		written := chart.Prescription{Person: Granny, At: v.Now().AddDate(0, 0, -rx.MaxDays), Lines: []chart.PrescriptionLine{{Dosage: chart.Dosage{Route: route}}}}
-		v.V01.Seed(chart.PrescriptionRef(id), Granny, &written)
+		v.V01.Seed(chart.PrescriptionKind.Ref(id), Granny, &written)
 	}
 	v.V01.Look(func(r protocol.Reader) error {
 		found, err := administration.MayNeedTreatment(care.NewLook(r, care.Actor{}))
@@ -67,16 +67,16 @@ func TestAFullQueueShowsTheOldestAndSaysThatMoreWait(t *testing.T) {
 	v := NewVillage(t)
 	for n := range 205 {
 		id := care.ID(fmt.Sprintf("rx%03d", n))
-		v.County.Seed(chart.PrescriptionRef(id), Granny, &chart.Prescription{Person: Granny, At: v.Now()})
+		v.County.Seed(chart.PrescriptionKind.Ref(id), Granny, &chart.Prescription{Person: Granny, At: v.Now()})
 		review := medicationrequest.Review{State: medicationrequest.Sent, At: v.Now()}
 		v.County.Look(func(r protocol.Reader) error {
-			rec, err := r.Get(chart.PrescriptionRef(id))
+			rec, err := r.Get(chart.PrescriptionKind.Ref(id))
 			if n >= 3 { // the first were changed after their signature
 				review.Revision = rec.Head().String()
 			}
 			return err
 		})
-		v.County.Seed(medicationrequest.ReviewRef(id), Granny, &review)
+		v.County.Seed(medicationrequest.ReviewKind.Ref(id), Granny, &review)
 		v.Advance(time.Second)
 	}
 	queue := caretest.Show[QueuePage](v.County, Pharmacist, "prescription.queue", nil)
@@ -103,8 +103,8 @@ func TestAVisitorsPrescriptionsAreListedBehindWithheldOnes(t *testing.T) {
 		Bases: []care.FollowBasis{{Type: care.FollowVisit, Until: until}},
 	})
 	for n := range 50 + 2 {
-		v.V02.Seed(chart.PrescriptionRef(care.ID(fmt.Sprint("here", n))), visitor, &chart.Prescription{Person: visitor, At: v.Now()})
-		v.V01.Seed(chart.PrescriptionRef(care.ID(fmt.Sprint("home", n))), visitor, &chart.Prescription{Person: visitor, At: v.Now()})
+		v.V02.Seed(chart.PrescriptionKind.Ref(care.ID(fmt.Sprint("here", n))), visitor, &chart.Prescription{Person: visitor, At: v.Now()})
+		v.V01.Seed(chart.PrescriptionKind.Ref(care.ID(fmt.Sprint("home", n))), visitor, &chart.Prescription{Person: visitor, At: v.Now()})
 		v.Advance(time.Second)
 	}
 	v.Settle()
@@ -167,7 +167,7 @@ func TestAReturnedPrescriptionSaysSo(t *testing.T) {
 			t.Errorf("the sheet says %s and the list %s, want %s", sheet.Mark.Text, listed.Text, staff)
 		}
 		v.V01.Look(func(r protocol.Reader) error {
-			rec, err := r.Get(chart.PrescriptionRef(id))
+			rec, err := r.Get(chart.PrescriptionKind.Ref(id))
 			if err != nil {
 				return err
 			}

@@ -47,7 +47,7 @@ func TestAnOldLineGetsItsUnitsAndStaysAsSigned(t *testing.T) {
 	stored := jsontext.Value(`{"person":"p-granny","site":"v01","by":"vd01","note":"n1","at":"2030-01-07T08:00:00+08:00",` +
 		`"age":"71 岁","diagnosis":"2型糖尿病","lines":[{"medicine":"metformin","dose":0.5,"route":"1","often":"tid","days":7,` +
 		`"name":"盐酸二甲双胍片","strength":"0.5g","unit":"g","packs":2,"fen":380}]}`)
-	v.V01.Seed(chart.PrescriptionRef("old"), Granny, &stored)
+	v.V01.Seed(chart.PrescriptionKind.Ref("old"), Granny, &stored)
 	c := v.CaseOf("old")
 	if l := c.Lines[0]; l.PerPack != 20 || l.Piece != "片" || rx.QuantityWords(&l) != "2 盒" || rx.LineFee(&l) != care.Fen(760) {
 		t.Errorf("the line is %+v", l)

@@ -22,12 +22,12 @@ const offlineReviewReason = "offline-review"
 
 // contactTask asks the doctor to contact a patient who has medicine from a returned, edited or cancelled prescription.
 func contactTask(id care.ID) protocol.Ref {
-	return protocol.Ref{Kind: care.KindTask, ID: "prescription-late-" + id}
+	return care.TaskKind.Ref("prescription-late-" + id)
 }
 
 // askLateReview keeps a task open for the pharmacists until one decides, however long ago the prescription expired.
 func askLateReview(d *care.Deed, c *rx.Case) error {
-	task := care.Task{Reason: offlineReviewReason, For: care.Pharmacist, Site: protocol.County, About: chart.PrescriptionRef(c.ID),
+	task := care.Task{Reason: offlineReviewReason, For: care.Pharmacist, Site: protocol.County, About: chart.PrescriptionKind.Ref(c.ID),
 		Person: c.Person, Path: paths.Sheet(c.ID), Words: "村医在审核前先发了药，请补审处方"}
 	return task.Open(d, offlineReviewReason+"-"+c.Offline.Handout)
 }
@@ -83,7 +83,7 @@ func contacted() care.Action {
 // contactTasks lists the tasks, open or done, that ask the doctor to contact the patient about a prescription.
 func contactTasks(r protocol.Reader, id care.ID) (out []care.Found[care.Task], _ error) {
 	for _, ref := range []protocol.Ref{contactTask(id), safety.HistoryTask(id)} {
-		t, err := care.ReadOrNone[care.Task](r, ref)
+		t, err := care.ReadOrNone(r, care.TaskKind, ref.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -204,7 +204,7 @@ func (p *SheetPage) showFollowUp(l *care.Look, c *rx.Case) error {
 	if l.Actor.Role == care.Doctor && l.Site() != protocol.County {
 		p.Papers = []screen.Button{paper.PrintButton(c.ID)}
 	}
-	h, err := care.ReadOrNone[medicationdispense.Handout](l, protocol.Ref{Kind: medicationdispense.KindHandout, ID: c.Offline.Handout})
+	h, err := care.ReadOrNone(l, medicationdispense.HandoutKind, c.Offline.Handout)
 	p.addFact("审核前先发药", screen.Stamp(h.At), false)
 	p.addFact("核实情况", h.Verified, true)
 	return err

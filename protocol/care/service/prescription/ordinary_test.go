@@ -174,14 +174,14 @@ func (b *ordinaryBench) renew(c *rx.Case, l *chart.PrescriptionLine) chart.Dosag
 	earlier, was := c.Prescription, *l
 	was.Days = lastSupplyDays
 	earlier.Lines, l.From = []chart.PrescriptionLine{was}, c.Person+"-"+l.Medicine
-	b.County.Seed(chart.PrescriptionRef(l.From), c.Person, &earlier)
+	b.County.Seed(chart.PrescriptionKind.Ref(l.From), c.Person, &earlier)
 	review := medicationrequest.Review{Person: c.Person, State: medicationrequest.Good}
 	b.County.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(chart.PrescriptionRef(l.From))
+		rec, err := r.Get(chart.PrescriptionKind.Ref(l.From))
 		review.Revision = rec.Head().String()
 		return err
 	})
-	b.County.Seed(medicationrequest.ReviewRef(l.From), c.Person, &review)
+	b.County.Seed(medicationrequest.ReviewKind.Ref(l.From), c.Person, &review)
 	return was.Dosage
 }
 
@@ -192,7 +192,7 @@ func (b *ordinaryBench) interruptions(row *ordinaryRow) (causes []string, listed
 	if clinical.ParseSex(row.Sex) == clinical.Female || strings.EqualFold(row.Sex, "f") {
 		who.Sex = "2"
 	}
-	b.County.Seed(care.ResidentRef(c.Person), c.Person, &who)
+	b.County.Seed(care.ResidentKind.Ref(c.Person), c.Person, &who)
 	var facts chart.PatientFacts
 	others := slices.Clone(row.Current)
 	listed = true

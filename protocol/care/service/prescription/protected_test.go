@@ -20,14 +20,14 @@ func TestPrescriptionFromAMarkedNoteIsProtected(t *testing.T) {
 	v := NewVillage(t)
 	order := protocol.Order{Actor: Doctor, Action: "record.write", Purpose: care.ForCare}
 	_, err := v.V01.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
-		draft := protocol.Draft{Ref: chart.VisitRef("marked"), Subject: Granny, Class: protocol.ClassSensitive}
-		_, err := care.Write(tx, draft, &chart.Note{Person: Granny, Site: "v01", By: Doctor.ID, At: tx.Now(), NoteText: chart.NoteText{Diagnosis: "血友病"}})
+		draft := protocol.Draft{Ref: chart.VisitNoteKind.Ref("marked"), Subject: Granny, Class: protocol.ClassSensitive}
+		_, err := care.Write(tx, chart.VisitNoteKind, draft, &chart.Note{Person: Granny, Site: "v01", By: Doctor.ID, At: tx.Now(), NoteText: chart.NoteText{Diagnosis: "血友病"}})
 		return err
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	ref := chart.PrescriptionRef(v.Prescribe("marked", Metformin()))
+	ref := chart.PrescriptionKind.Ref(v.Prescribe("marked", Metformin()))
 	v.V01.Look(func(r protocol.Reader) error {
 		rec, err := r.Get(ref)
 		if err == nil && !care.Protected(rec.Head()) {

@@ -135,7 +135,7 @@ func (g *generatedVisit) stockMedicines(n int) {
 			l.piece, m.Form = "支", "16"
 		}
 		m.Piece = l.piece
-		g.County.Seed(chart.MedicineRef(l.id), "", &m)
+		g.County.Seed(chart.MedicineKind.Ref(l.id), "", &m)
 		g.lines = append(g.lines, l)
 	}
 	g.Settle()

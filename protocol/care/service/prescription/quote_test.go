@@ -72,7 +72,7 @@ func TestALineHasOneQuantityAndPrice(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			v := Clinic(t)
-			v.County.Seed(chart.MedicineRef("ampoule"), "", &Ampoules)
+			v.County.Seed(chart.MedicineKind.Ref("ampoule"), "", &Ampoules)
 			v.Settle()
 			tc.entry.Heed = "饭后"
 			note, id := v.Approved(tc.entry)
@@ -160,7 +160,7 @@ func TestTheVisitFeeIncludesInjectionsOnlyByTheCountysPolicy(t *testing.T) {
 	expectFees(v, note, "syringe×1 12.00")
 	v.FinishUpgrade() // keeps a stored policy
 	expectFees(v, note, "syringe×1 12.00")
-	v.County.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "清溪村卫生站", Type: "village", Site: "v01"})
+	v.County.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "清溪村卫生站", Type: "village", Site: "v01"})
 	v.Settle()
 	expectFees(v, note, "im×1 syringe×1 4.00") // no visit fee
 }
@@ -220,7 +220,7 @@ func TestARenewedDripIsQuotedAsADrip(t *testing.T) {
 	for id, name := range map[care.ID]string{"fluid": "示例甲", "additive": "示例乙"} {
 		m := Ampoules
 		m.Generic, m.Routes, m.Keys = name, []string{rx.Intravenous}, pinyin.Index(name)
-		v.County.Seed(chart.MedicineRef(id), "", &m)
+		v.County.Seed(chart.MedicineKind.Ref(id), "", &m)
 		l := rx.NewLine(&m, chart.Dosage{Medicine: id, Dose: "10", Route: rx.Intravenous, Often: "qd", Days: 3})
 		l.Group, l.Rate, l.Packs, l.Pieces = 1, 40, 1, 3
 		form.Renew = append(form.Renew, Renewable{Row: rx.RowOf(&l), Key: string(id), Source: &rx.Case{ID: "earlier"}})

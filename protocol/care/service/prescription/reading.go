@@ -31,7 +31,7 @@ func Affected(w *protocol.Write) (id care.ID, others bool) {
 // Withheld reports whether special protection keeps a prescription and its dispensing out of every export. That includes
 // a visit that was corrected to a protected diagnosis after signing. It is false if the prescription is not there.
 func Withheld(r protocol.Reader, id care.ID) (bool, error) {
-	announced, err := disclosure.ProtectionAnnounced(care.Unmasked(r), chart.PrescriptionRef(id))
+	announced, err := disclosure.ProtectionAnnounced(care.Unmasked(r), chart.PrescriptionKind.Ref(id))
 	if err != nil {
 		return false, err
 	}

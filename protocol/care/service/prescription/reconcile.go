@@ -40,7 +40,7 @@ func reconcile() care.Action {
 			return askLateReview(d, &c)
 		case visit.Aborted() && c.State != medicationrequest.Stopped && c.State != medicationrequest.Handed:
 			stop := Stop{Person: c.Person, By: d.Actor.ID, At: d.Now(), Why: rx.VisitAborted}
-			_, err = care.Write(d, protocol.Draft{Ref: rx.StopRef(c.ID), Subject: c.Person}, &stop)
+			err = care.Put(d, rx.StopKind, c.ID, &stop)
 		case c.State == medicationrequest.Good && len(in.Stocked)+len(in.Short) > 0:
 			err = counter.PublishSupply(d, &c, counter.Supply{Stocked: in.Stocked, Short: in.Short})
 		}
@@ -71,7 +71,7 @@ func reconciler() care.Reaction {
 func toReconcile(r protocol.Reader, written protocol.Ref) (out []reconcileInput, err error) {
 	switch written.Kind {
 	case medicationdispense.KindHandout:
-		h, err := care.ReadOrNone[medicationdispense.Handout](r, written)
+		h, err := care.ReadOrNone(r, medicationdispense.HandoutKind, written.ID)
 		if err != nil {
 			return nil, err
 		}

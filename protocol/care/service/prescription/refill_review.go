@@ -102,13 +102,7 @@ func needRoutine(r protocol.Reader, c *rx.Case) error {
 // lastWithSameMedicine finds the patient's latest other signed prescription with any of c's medicines, or nil. An older
 // one must not count: the treatment may have changed in between.
 func lastWithSameMedicine(r protocol.Reader, c *rx.Case) (*rx.Case, error) {
-	found, err := care.All[chart.Prescription](r, protocol.Query{
-		Kind:   chart.KindPrescription,
-		Index:  "person",
-		Match:  []string{string(c.Person)},
-		From:   r.Now().AddDate(0, 0, -refillWithinDays),
-		Latest: true,
-	})
+	found, err := care.All(r, chart.PrescriptionKind, chart.PrescriptionsByPerson.For(c.Person).Since(r.Now().AddDate(0, 0, -refillWithinDays)).NewestFirst())
 	if err != nil {
 		return nil, err
 	}

@@ -22,7 +22,7 @@ func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 	written := care.Account{Name: "prescriptions", Columns: []string{
 		"处方编号", "站点", "医生工号", "签名时间", "审核药师工号", "审核时间", "状态", "作废时间", "流转记录", "开具项数", "停用项数", "实发项数",
 	}}
-	for f, err := range care.Each[medicationrequest.Review](r, protocol.Query{Kind: medicationrequest.KindReview, Index: "all", From: from, To: to}) {
+	for f, err := range care.Each(r, medicationrequest.ReviewKind, medicationrequest.AllReviews.Since(from).Before(to)) {
 		if err != nil {
 			return nil, err
 		}
@@ -37,7 +37,7 @@ func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 		if withheld {
 			continue
 		}
-		s, err := care.ReadOrNone[Stop](r, rx.StopRef(id))
+		s, err := care.ReadOrNone(r, rx.StopKind, id)
 		if err != nil {
 			return nil, err
 		}
@@ -63,7 +63,7 @@ func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 // waybill numbers and free text, which could identify the patient.
 func onwardPath(r protocol.Reader, id care.ID) (string, error) {
 	var parts []string
-	offline, err := care.Exists(r, rx.OfflineRef(id))
+	offline, err := care.Exists(r, rx.OfflineKind.Ref(id))
 	if err != nil {
 		return "", err
 	}
@@ -86,7 +86,7 @@ func onwardPath(r protocol.Reader, id care.ID) (string, error) {
 func used(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 	columns := []string{"药品编号", "通用名", "规格", "发药次数", "盒数", "单位", "最小单位数量", "最小单位"}
 	out := care.Account{Name: "medication", Columns: columns, Summed: []int{3, 4, 6}}
-	for f, err := range care.Each[medicationdispense.Handout](care.Unmasked(r), protocol.Query{Kind: medicationdispense.KindHandout, Index: "all", From: from, To: to}) {
+	for f, err := range care.Each(care.Unmasked(r), medicationdispense.HandoutKind, medicationdispense.AllHandouts.Since(from).Before(to)) {
 		if err != nil {
 			return nil, err
 		}
@@ -109,7 +109,7 @@ func used(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 // outward is what a doctor of another county reads: what counted, and how it is taken.
 func outward(r protocol.Reader, person care.ID) ([]care.Told, error) {
 	// A summary has the newest only.
-	found, _, err := care.First[chart.Prescription](r, protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, Latest: true}, care.ToldMost)
+	found, _, err := care.First(r, chart.PrescriptionKind, chart.PrescriptionsByPerson.For(person).NewestFirst(), care.ToldMost)
 	var out []care.Told
 	for i := 0; i < len(found) && err == nil; i++ {
 		c := rx.Case{ID: found[i].Ref.ID, Prescription: found[i].Value, Rec: found[i].Record}

@@ -21,7 +21,7 @@ func (p *ReadPage) offerReminder(l *care.Look, c *rx.Case) error {
 	if p.Due > 0 || !slices.ContainsFunc(c.Lines, scheduled) {
 		return nil
 	}
-	wanted, err := care.Exists(l, counter.ReminderRef(c.ID))
+	wanted, err := care.Exists(l, counter.ReminderKind.Ref(c.ID))
 	if err != nil {
 		return err
 	}

@@ -35,13 +35,13 @@ func renewableLines(r protocol.Reader, person care.ID) (_ []Renewable, err error
 	if o.shown, err = formMedicines(r, person); err != nil {
 		return nil, err
 	}
-	q := protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, Latest: true}
+	q := chart.PrescriptionsByPerson.For(person).NewestFirst()
 	q.From = r.Now().AddDate(0, 0, -renewalDays)
 	if o.supplies, err = chart.MedicationSince(care.Unmasked(r), person, q.From); err != nil {
 		return nil, err
 	}
 	slices.Reverse(o.supplies)
-	found, err := care.All[chart.Prescription](r, q)
+	found, err := care.All(r, chart.PrescriptionKind, q)
 	if err != nil {
 		return nil, err
 	}
@@ -104,7 +104,7 @@ func (o *offers) addPrescription(c *rx.Case) error {
 
 // updateDiagnosis gives a source the diagnoses that its note has now, without those that are marked as entered in error.
 func (o *offers) updateDiagnosis(source *rx.Case, person, note care.ID) error {
-	visit, err := care.ReadOrNone[chart.Note](care.WithoutProtected(o.r), chart.VisitRef(note))
+	visit, err := care.ReadOrNone(care.WithoutProtected(o.r), chart.VisitNoteKind, note)
 	if err := forms.UnlessRefusal(err); err != nil {
 		return err
 	}
@@ -186,7 +186,7 @@ func (o *offers) addInUse(e *summary.Entry) error {
 		o.seen[s.Order.Medicine] = true
 		l := chart.PrescriptionLine{Dosage: chart.DosageOf(s.Order), Strength: s.Order.Strength, Unit: s.Order.Unit}
 		if s.Order.Prescription != "" { // its dose is in the unit that the catalogue had then
-			p, err := care.ReadOrNone[chart.Prescription](care.Unmasked(o.r), chart.PrescriptionRef(s.Order.Prescription))
+			p, err := care.ReadOrNone(care.Unmasked(o.r), chart.PrescriptionKind, s.Order.Prescription)
 			if err != nil {
 				return err
 			}

@@ -55,9 +55,7 @@ func renewalRequested(r protocol.Reader, person care.ID) (bool, error) {
 	if !isPage || !slices.ContainsFunc(l.Roster(), func(s care.Service) bool { return s.Name == "consult" }) {
 		return false, nil
 	}
-	cases, err := care.IDs(r, protocol.Query{
-		Kind: consultation.KindCase, Index: "person", Match: []string{string(person)}, From: r.Now().AddDate(0, 0, -renewalDays),
-	})
+	cases, err := care.IDs(r, consultation.CasesByPerson.For(person).Since(r.Now().AddDate(0, 0, -renewalDays)))
 	if err != nil {
 		return false, err
 	}

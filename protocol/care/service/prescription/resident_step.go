@@ -78,7 +78,7 @@ func (s *residentStep) addPickup(r protocol.Reader, c *rx.Case) (err error) {
 	if err != nil {
 		return err
 	}
-	rec, err := r.Get(medicationrequest.ChoiceRef(c.ID))
+	rec, err := r.Get(medicationrequest.PharmacyChoiceKind.Ref(c.ID))
 	if err != nil {
 		return err
 	}
@@ -162,7 +162,7 @@ func (s *residentStep) number() string {
 
 // card is the step on the resident's home page. It stays open until the remainder is out or the parcel has arrived.
 func (s *residentStep) card(c *rx.Case) parts.CareStep {
-	step := parts.CareStep{Stage: parts.StagePharmacy, Done: c.State == medicationrequest.Handed, At: c.At, About: chart.PrescriptionRef(c.ID)}
+	step := parts.CareStep{Stage: parts.StagePharmacy, Done: c.State == medicationrequest.Handed, At: c.At, About: chart.PrescriptionKind.Ref(c.ID)}
 	step.Path, step.Due = paths.Resident(c.ID), c.Until().Add(-time.Minute)
 	step.Label, step.Icon, step.Code, step.Fen, step.Org = s.Title, "pill", s.number(), s.pickup.Medicines, s.choice.Place
 	switch {
@@ -181,9 +181,7 @@ func (s *residentStep) card(c *rx.Case) parts.CareStep {
 
 // careSteps gives a card for each prescription that can be collected, has been, or is awaited from the county.
 func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []parts.CareStep, err error) {
-	found, err := care.All[chart.Prescription](r, protocol.Query{
-		Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, From: since,
-	})
+	found, err := care.All(r, chart.PrescriptionKind, chart.PrescriptionsByPerson.For(person).Since(since))
 	for i := range found {
 		c := rx.Case{ID: found[i].Ref.ID, Prescription: found[i].Value, Rec: found[i].Record}
 		if care.Locked(&c.Rec) && len(c.Lines) == 0 {
@@ -247,7 +245,7 @@ func (p *ReadPage) offerJointPayment(l *care.Look, c *rx.Case, step *residentSte
 		return err
 	}
 	place, station, err := care.OrganisationAt(l, c.Site)
-	next := billing.OrderPath(care.OrderID(billing.BillRef(c.Note)))
+	next := billing.OrderPath(care.OrderID(billing.BillKind.Ref(c.Note)))
 	if l.Site() != c.Site { // this page shows the bill once the station has made it
 		next = paths.Resident(c.ID)
 	}

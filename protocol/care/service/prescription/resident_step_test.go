@@ -97,7 +97,7 @@ func TestAResidentIsToldOfTheVisitFeeUntilItIsBilled(t *testing.T) {
 func TestTheStationWhereSheStandsIsListedFirst(t *testing.T) {
 	v := NewVillage(t)
 	id := v.Reviewed()
-	v.County.Seed(care.OrganisationRef("p1"), "", &care.Organisation{Name: "一心药店"})
+	v.County.Seed(care.OrganisationKind.Ref("p1"), "", &care.Organisation{Name: "一心药店"})
 	v.Settle()
 	for at, want := range map[*caretest.Site]string{v.V01: "清溪村卫生站", v.County: "清溪村卫生站"} {
 		tiles := caretest.Show[screen.Pick](at, Herself, "prescription.places", PlacesInput{Prescription: id}).All
@@ -192,7 +192,7 @@ func TestNobodyIsSentToAnEmptyShelf(t *testing.T) {
 	v.V01.Do(Herself, Choose, Wanted{second, "v02"})
 	v.Settle()
 	page := caretest.Show[ReadPage](v.V01, Herself, "prescription.read", forms.PrescriptionInput{Prescription: second})
-	if !page.Short || !v.Has(v.V01, care.NoticeRef(chart.PrescriptionRef(second), "short-v02")) {
+	if !page.Short || !v.Has(v.V01, care.NoticeRef(chart.PrescriptionKind.Ref(second), "short-v02")) {
 		t.Error("she is not warned that the other village ran out")
 	}
 	v.V01.Do(Doctor, "prescription.cancel", forms.Reason{Prescription: first, Why: "不用了"})

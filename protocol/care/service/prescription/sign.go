@@ -90,7 +90,7 @@ func (k signer) mayPrescribe(r protocol.Reader, who care.Actor, signed *protocol
 }
 
 func needQualified(r protocol.Reader, who care.Actor) error {
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(who.ID))
+	s, err := care.ReadOrNone(r, care.StaffKind, who.ID)
 	if err != nil {
 		return err
 	}
@@ -195,7 +195,7 @@ func reviewable(r protocol.Reader, c *rx.Case, who care.Actor) error {
 
 // needReviewerTitle follows 处方管理办法 art. 31, as recalled and not checked against its text.
 func needReviewerTitle(r protocol.Reader, who care.Actor) error {
-	member, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(who.ID))
+	member, err := care.ReadOrNone(r, care.StaffKind, who.ID)
 	if member.IsAssistantPharmacist() {
 		return protocol.Refuse("assistant-pharmacist", "药士可以调配发药，处方要由药师及以上职称的人员审核")
 	}
@@ -222,7 +222,7 @@ func (k signer) afterReviewerSigns(d *care.Deed, signed *protocol.Head) error {
 	}
 	return care.Notify(d, care.Notice{
 		Person: c.Person,
-		About:  chart.PrescriptionRef(c.ID),
+		About:  chart.PrescriptionKind.Ref(c.ID),
 		Reason: "ready",
 		Text:   "医生给您开的药已经审核好，可以在自助机上选择到哪里取。",
 		Path:   "/prescription/read/" + string(c.ID),

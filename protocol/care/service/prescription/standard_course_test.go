@@ -72,7 +72,7 @@ func TestAStandardCourseNeedsNoTypedReason(t *testing.T) {
 			}
 			m := Catalogue[entry.Medicine]
 			m.Routes, m.Keys = []string{"1"}, pinyin.Index(m.Generic)
-			v.County.Seed(chart.MedicineRef(entry.Medicine), "", &m)
+			v.County.Seed(chart.MedicineKind.Ref(entry.Medicine), "", &m)
 			v.Settle()
 			entry.Medicine = care.ID(m.Generic)
 			note := v.V01.Do(Doctor, "people.note", chart.Note{Person: Granny, NoteText: chart.NoteText{Diagnosis: "示例", Code: test.code}}).About.ID
@@ -125,7 +125,7 @@ func TestTheFormAsksForNoReasonThatCodingTheDiagnosisWillGive(t *testing.T) {
 	v := NewWard(t)
 	m := Catalogue["amlodipine"]
 	m.Routes, m.Keys = []string{"1"}, pinyin.Index(m.Generic)
-	v.County.Seed(chart.MedicineRef("amlodipine"), "", &m)
+	v.County.Seed(chart.MedicineKind.Ref("amlodipine"), "", &m)
 	v.Settle()
 	for typed, want := range map[string]bool{"高血压": false, "高血压，糖尿病": false, "感冒": true} {
 		in := PreviewInput{Person: Granny, Diagnosis: typed, Order: Order{Line1: OralLine(care.ID(m.Generic), "5", "qd", 28)}}

@@ -102,7 +102,7 @@ func cancelledUntold(r protocol.Reader, written protocol.Ref) (care.ID, error) {
 	if id == "" {
 		return "", err
 	}
-	if cancelled, err := care.Exists(r, rx.StopRef(id)); !cancelled {
+	if cancelled, err := care.Exists(r, rx.StopKind.Ref(id)); !cancelled {
 		return "", err
 	}
 	told, err := care.Exists(r, contactTask(id))
@@ -117,7 +117,7 @@ func contested(r protocol.Reader, written protocol.Ref) (_ care.ID, err error) {
 	h := medicationdispense.Handout{Prescription: written.ID}
 	switch written.Kind {
 	case medicationdispense.KindHandout:
-		if h, err = care.ReadOrNone[medicationdispense.Handout](r, written); err != nil {
+		if h, err = care.ReadOrNone(r, medicationdispense.HandoutKind, written.ID); err != nil {
 			return "", err
 		}
 	case chart.KindPrescription, medicationrequest.KindReview, KindStop, chart.KindPharmacyChoice:
@@ -157,7 +157,7 @@ func carry() care.Action {
 // shareStop sends a cancellation to the stations that could dispense. One that has only the sheet gets no
 // reviews, so a prescription is also cancelled if the approval on that sheet is superseded.
 func shareStop(d *care.Deed, c *rx.Case) error {
-	choice, err := care.ReadOrNone[medicationrequest.Choice](d, medicationrequest.ChoiceRef(c.ID))
+	choice, err := care.ReadOrNone(d, medicationrequest.PharmacyChoiceKind, c.ID)
 	if err != nil {
 		return err
 	}
@@ -169,7 +169,7 @@ func shareStop(d *care.Deed, c *rx.Case) error {
 	if c.Stop.At.IsZero() {
 		return nil
 	}
-	rec, err := d.Get(rx.StopRef(c.ID))
+	rec, err := d.Get(rx.StopKind.Ref(c.ID))
 	if err != nil {
 		return err
 	}
@@ -184,7 +184,7 @@ func shareStop(d *care.Deed, c *rx.Case) error {
 		}
 	}
 	if len(scopes) > len(rec.Head().Scopes) {
-		_, err = care.Write(d, protocol.Draft{Ref: rec.Ref, Scopes: scopes}, &c.Stop)
+		_, err = care.Write(d, rx.StopKind, protocol.Draft{Ref: rec.Ref, Scopes: scopes}, &c.Stop)
 	}
 	return err
 }

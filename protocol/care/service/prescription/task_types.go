@@ -61,7 +61,7 @@ func offlineReviewResult(r protocol.Reader, _ care.ID, t care.Task) (string, err
 
 // withdrawnBillResult waits until returns leave nothing charged. The bill still counts what finance staff have waived.
 func withdrawnBillResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	bill, _, err := care.Read[billing.Bill](r, t.About)
+	bill, _, err := care.Read(r, billing.BillKind, t.About.ID)
 	if err != nil {
 		return "", err
 	}
@@ -82,7 +82,7 @@ func withdrawnBillResult(r protocol.Reader, _ care.ID, t care.Task) (string, err
 }
 
 func appraisalResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	v, _, err := care.Read[appraisal.Appraisal](r, t.About)
+	v, _, err := care.Read(r, appraisal.AppraisalKind, t.About.ID)
 	if v.Answered.IsZero() {
 		return "", err
 	}

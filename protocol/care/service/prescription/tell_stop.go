@@ -25,7 +25,7 @@ func (o *Order) tellAbsent(d *care.Deed, person care.ID, stops []care.ID) error 
 
 // tellMoved has the right patient told of a moved stop, unless it was decided in front of them.
 func tellMoved(d *care.Deed, old *summary.Statement, person, stop care.ID) error {
-	hadTask, err := care.Exists(d, care.TaskRef(usealert.TellTask(old.ID)))
+	hadTask, err := care.Exists(d, care.TaskKind.Ref(usealert.TellTask(old.ID)))
 	if err != nil {
 		return err
 	}

@@ -141,7 +141,7 @@ func TestAnUnmeasuredDoseTakesOnePack(t *testing.T) {
 	v := SearchableClinic(t)
 	cream := importedProduct("红霉素软膏", "10g:0.1g")
 	cream.Usual, cream.Often, cream.Fen, cream.Keys = "0.5", "bid", 300, pinyin.Index(cream.Generic)
-	v.County.Seed(chart.MedicineRef("cream"), "", &cream)
+	v.County.Seed(chart.MedicineKind.Ref("cream"), "", &cream)
 	v.Settle()
 	note := v.Note()
 	for quantity, tooMany := range map[string]bool{"quantity=3": false, "quantity=10": true} {

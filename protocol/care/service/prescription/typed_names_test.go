@@ -172,7 +172,7 @@ func consistsOf(m chart.Medicine, substances string) bool {
 func TestSearchNeverPreselectsWhatOnlyContainsTheName(t *testing.T) {
 	v := Clinic(t)
 	for i, name := range []string{"氨氯地平贝那普利片", "醋酸泼尼松龙片", "维生素B12片", "硝酸甘油片", "乳酸锌片", "10%氯化钠注射液"} {
-		v.County.Seed(chart.MedicineRef(care.ID(fmt.Sprint("m", i))), "", &chart.Medicine{Generic: name}) // without stored keys
+		v.County.Seed(chart.MedicineKind.Ref(care.ID(fmt.Sprint("m", i))), "", &chart.Medicine{Generic: name}) // without stored keys
 	}
 	v.Settle()
 	for typed, want := range map[string]string{
@@ -196,7 +196,7 @@ func TestSearchPreselectsTheStockedProductUnlessAnotherIsNamed(t *testing.T) {
 	v := Clinic(t)
 	for id, name := range map[care.ID]string{"a": "头孢克洛片", "b": "头孢克洛胶囊"} {
 		m := chart.Medicine{Generic: name, Strength: "0.25g", Pack: 12, Ingredients: []string{"cefaclor"}, Routes: []string{"1"}}
-		v.County.Seed(chart.MedicineRef(id), "", &m)
+		v.County.Seed(chart.MedicineKind.Ref(id), "", &m)
 	}
 	v.Settle()
 	first := func(typed string) string {

@@ -31,7 +31,7 @@ var uncollectedMedicines = uncollected.Source{Of: func(r protocol.Reader, person
 
 // uncollectedLines leaves out what a skin test, a stop or a change of dose has overruled.
 func uncollectedLines(r protocol.Reader, c *rx.Case) (out []uncollected.Medicine, _ error) {
-	locked, err := care.LockedRef(r, chart.PrescriptionRef(c.ID))
+	locked, err := care.LockedRef(r, chart.PrescriptionKind.Ref(c.ID))
 	if err != nil {
 		return nil, err
 	}

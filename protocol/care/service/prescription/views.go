@@ -25,7 +25,7 @@ func (in personInput) Subject() care.ID { return in.Person }
 func ofPerson() care.View {
 	return care.Show(care.View{Name: "prescription.person", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Consent: care.ConsentHealth},
 		func(l *care.Look, in personInput) (forms.ListPage, error) {
-			q := protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(in.Person)}}
+			q := chart.PrescriptionsByPerson.For(in.Person)
 			own := prescriptions(l, "处方", "/prescription/person/"+string(in.Person), q)
 			own.Person = nil // the audit names the patient
 			t, err := own.Show(l, in.Query)
@@ -48,14 +48,14 @@ const returnedPath = "/prescription?returned=true"
 // returnedTo finds the reviews that went back to the viewer.
 func returnedTo(l *care.Look) protocol.Query {
 	match := []string{string(l.Actor.ID), string(medicationrequest.Returned)}
-	return protocol.Query{Kind: medicationrequest.KindReview, Index: "by", Match: match, From: l.Now().AddDate(0, 0, -rx.MaxValidDays)}
+	return medicationrequest.ReviewsByBy.Where(match...).Since(l.Now().AddDate(0, 0, -rx.MaxValidDays))
 }
 
 // written is what the looker prescribed.
 func written() care.View {
 	return care.Show(care.View{Name: "prescription.written", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Shared: true},
 		func(l *care.Look, in writtenInput) (forms.ListPage, error) {
-			shown := prescriptions(l, "已开处方", "/prescription", protocol.Query{Kind: chart.KindPrescription, Index: "by", Match: []string{string(l.Actor.ID)}})
+			shown := prescriptions(l, "已开处方", "/prescription", chart.PrescriptionsByBy.For(l.Actor.ID))
 			shown.Hint = "请在居民档案中选择“门诊接诊”开具处方"
 			if in.Returned {
 				shown = prescriptions(l, "药师退回的处方", "/prescription", returnedTo(l))
@@ -75,7 +75,7 @@ func reviewedByViewer() care.View {
 		Personal: true, Shared: true,
 	}
 	return care.Show(v, func(l *care.Look, in struct{ list.Query }) (forms.ListPage, error) {
-		q := protocol.Query{Kind: medicationrequest.KindReview, Index: "reviewer", Match: []string{string(l.Actor.ID)}}
+		q := medicationrequest.ReviewsByReviewer.For(l.Actor.ID)
 		q.From = l.Now().AddDate(0, 0, -rx.MaxValidDays-1)
 		t, err := prescriptions(l, "近 4 天本人审核的处方", reviewedPath, q).Show(l, in.Query)
 		return forms.ListPage{Back: queuePath, Table: t}, err
@@ -112,7 +112,7 @@ func prescriptions(l *care.Look, title, path string, q protocol.Query) list.List
 	}
 	return list.List[list.Values]{
 		Title: title, Empty: "还没有处方", Path: path, History: true, Person: (*list.Values).Patient,
-		Columns: list.Positional([]string{"日期", "居民", "诊断", "药品", "状态"}), Rows: list.Mapped(care.Each[struct{}](l, q), row),
+		Columns: list.Positional([]string{"日期", "居民", "诊断", "药品", "状态"}), Rows: list.Mapped(care.Each(l, care.As[struct{}](q.Kind), q), row),
 	}
 }
 
@@ -120,7 +120,7 @@ func prescriptions(l *care.Look, title, path string, q protocol.Query) list.List
 func waits(l *care.Look) ([]care.Count, error) {
 	switch l.Actor.Role {
 	case care.Pharmacist:
-		n, err := care.Tally(l, protocol.Query{Kind: medicationrequest.KindReview, Index: "state", Match: []string{string(medicationrequest.Sent)}, From: l.Now().AddDate(0, 0, -rx.MaxValidDays)})
+		n, err := care.Tally(l, medicationrequest.ReviewsByState.Where(string(medicationrequest.Sent)).Since(l.Now().AddDate(0, 0, -rx.MaxValidDays)))
 		return []care.Count{{Label: "待审核处方", Icon: "pill", Path: "/prescription/queue", Count: n}}, err
 	case care.Doctor, care.CountyDoctor:
 		n, err := care.Tally(l, returnedTo(l))
@@ -134,7 +134,7 @@ func cares(r protocol.Reader, who protocol.Actor, person care.ID) (bool, error) 
 	if who.Role != care.Pharmacist {
 		return false, nil
 	}
-	q := protocol.Query{Kind: medicationrequest.KindReview, Index: "person", Match: []string{string(person)}, From: r.Now().AddDate(0, 0, -rx.MaxValidDays-1), Shut: true}
+	q := medicationrequest.ReviewsByPerson.For(person).Since(r.Now().AddDate(0, 0, -rx.MaxValidDays-1)).Unopened()
 	for rec, err := range care.Every(r, q) {
 		if err != nil {
 			return false, err

@@ -237,7 +237,7 @@ func directionFields(unit string) []screen.Field {
 func differs(a, b *summary.Statement) bool { return !a.Order.Equal(b.Order) && !a.Beside(b) }
 
 func (f *OrderForm) addDecided(l *care.Look, listed *summary.Summary, person, note care.ID) error {
-	visit, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(note))
+	visit, err := care.ReadOrNone(l, chart.VisitNoteKind, note)
 	if err != nil {
 		return err
 	}
@@ -259,7 +259,7 @@ func (f *OrderForm) addDecided(l *care.Look, listed *summary.Summary, person, no
 	for _, s := range decisionsOf(&shown, note) {
 		f.Current.Decided = append(f.Current.Decided, decidedRow{s.ID, decisionWords(s)})
 	}
-	text, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(note))
+	text, err := care.ReadOrNone(l, chart.VisitNoteKind, note)
 	if err != nil {
 		return err
 	}
@@ -273,7 +273,7 @@ func (f *OrderForm) addDecided(l *care.Look, listed *summary.Summary, person, no
 		prescribes := func(sheet SheetPage) bool {
 			return slices.ContainsFunc(sheet.Rows, func(r rx.Row) bool { return r.Medicine == e.Order.Medicine })
 		}
-		if e.Source != chart.VisitRef(note) && !slices.ContainsFunc(f.Saved, prescribes) {
+		if e.Source != chart.VisitNoteKind.Ref(note) && !slices.ContainsFunc(f.Saved, prescribes) {
 			f.Current.Named = append(f.Current.Named, rx.StopOffer{Handle: e.Handle(), Name: e.Title()})
 		}
 	}

@@ -54,8 +54,8 @@ func mine() care.View {
 		func(l *care.Look, in pageInput) (MinePage, error) {
 			me := care.Self(l.Actor)
 			out := MinePage{page: in.Page}
-			q := protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(me)}, Latest: true}
-			for f, err := range care.Each[chart.Prescription](l, q) {
+			q := chart.PrescriptionsByPerson.For(me).NewestFirst()
+			for f, err := range care.Each(l, chart.PrescriptionKind, q) {
 				if err != nil {
 					return out, err
 				}
@@ -300,7 +300,7 @@ func (p *ReadPage) collect(l *care.Look, c *rx.Case, step *residentStep) error {
 	if want.Place == "" {
 		return nil
 	}
-	place, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(want.Place))
+	place, err := care.ReadOrNone(l, care.OrganisationKind, want.Place)
 	if err != nil {
 		return err
 	}
@@ -340,13 +340,13 @@ func placesView(k *safety.Checker) care.View {
 			}
 			near := l.Site()
 			if near == protocol.County { // on a phone
-				p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(c.Person))
+				p, err := care.ReadOrNone(l, care.ResidentKind, c.Person)
 				if err != nil {
 					return out, err
 				}
 				near = p.Home
 			}
-			all, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+			all, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
 			slices.SortFunc(all, func(a, b care.Found[care.Organisation]) int {
 				return cmp.Or(strings.Compare(a.Value.Name, b.Value.Name), cmp.Compare(a.Ref.ID, b.Ref.ID))
 			})

@@ -43,7 +43,7 @@ func outlookOf(l *care.Look, person, note care.ID) (*Outlook, error) {
 	if o.Debts, err = billing.DebtsOf(l, l.Roster(), person); err != nil {
 		return nil, err
 	}
-	policy, err := care.ReadOrNone[OfflinePolicy](l, counter.OfflinePolicyRef)
+	policy, err := care.ReadOrNone(l, counter.OfflinePolicyKind, counter.OfflinePolicyRef.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -1,7 +1,6 @@
 package prescription
 
 import (
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -13,12 +12,7 @@ import (
 // stopped or adjusted.
 func overruledRows(l *care.Look) (out []care.Task, _ error) {
 	for _, state := range []medicationrequest.State{medicationrequest.Sent, medicationrequest.Good} {
-		reviews, err := care.All[medicationrequest.Review](care.Unmasked(l), protocol.Query{
-			Kind:  medicationrequest.KindReview,
-			Index: "by",
-			Match: []string{string(l.Actor.ID), string(state)},
-			From:  l.Now().AddDate(0, 0, -rx.MaxValidDays),
-		})
+		reviews, err := care.All(care.Unmasked(l), medicationrequest.ReviewKind, medicationrequest.ReviewsByBy.Where(string(l.Actor.ID), string(state)).Since(l.Now().AddDate(0, 0, -rx.MaxValidDays)))
 		if err != nil {
 			return nil, err
 		}

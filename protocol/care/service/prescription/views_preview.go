@@ -184,7 +184,7 @@ func (in *previewInput) saved(l *care.Look) (rx.Case, error) {
 	if in.Note == "" {
 		return c, nil
 	}
-	note, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(in.Note))
+	note, err := care.ReadOrNone(l, chart.VisitNoteKind, in.Note)
 	if err != nil {
 		return c, err
 	}
@@ -373,7 +373,7 @@ func (p *orderPreview) addSupplies(r protocol.Reader, c *rx.Case) error {
 // addUnstocked tells the county what the patient's station has run out of. A station hears of a prescription that it can
 // fill only in part, since one prescription is collected at one place.
 func (p *orderPreview) addUnstocked(r protocol.Reader, c *rx.Case) error {
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(c.Person))
+	who, err := care.ReadOrNone(r, care.ResidentKind, c.Person)
 	site, words := r.Site(), "本站没有%s的库存。要到别处取的，请另开一张处方，有效期选 3 天"
 	if site == protocol.County {
 		site, words = who.Home, "居民所在的卫生站没有%s的库存"

@@ -141,7 +141,7 @@ func waitingRow(l *care.Look, c *rx.Case) (row Waiting, err error) {
 
 func awaitingReview(r protocol.Reader) protocol.Query {
 	oldest := r.Now().AddDate(0, 0, -rx.MaxValidDays-1)
-	return protocol.Query{Kind: medicationrequest.KindReview, Index: "state", Match: []string{string(medicationrequest.Sent)}, From: oldest}
+	return medicationrequest.ReviewsByState.Where(string(medicationrequest.Sent)).Since(oldest)
 }
 
 // mayBeReviewer leaves out the prescriber and assistant pharmacists.
@@ -149,7 +149,7 @@ func mayBeReviewer(r protocol.Reader, row protocol.Ref, staff *care.Found[care.S
 	if staff.Value.IsAssistantPharmacist() {
 		return false, nil
 	}
-	written, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(row.ID))
+	written, err := care.ReadOrNone(r, chart.PrescriptionKind, row.ID)
 	return written.By != staff.Ref.ID, err
 }
 
@@ -191,7 +191,7 @@ func toReview(rec *protocol.Record) (care.ID, error) {
 		return rec.Ref.ID, nil
 	}
 	var task care.Task
-	if err := protocol.Decode(rec.Head().Value, &task); err != nil {
+	if err := rec.Head().Decode(&task); err != nil {
 		return "", err
 	}
 	if task.Reason != offlineReviewReason {
@@ -203,10 +203,10 @@ func toReview(rec *protocol.Record) (care.ID, error) {
 // glance reads a prescription for a list.
 func glance(l *care.Look, id care.ID) (c rx.Case, err error) {
 	c.ID = id
-	if c.Rec, err = l.Glance(chart.PrescriptionRef(id)); err != nil {
+	if c.Rec, err = l.Glance(chart.PrescriptionKind.Ref(id)); err != nil {
 		return c, err
 	}
-	if err := protocol.Decode(c.Rec.Head().Value, &c.Prescription); err != nil {
+	if err := c.Rec.Head().Decode(&c.Prescription); err != nil {
 		return c, err
 	}
 	err = rx.LoadState(l, &c)
@@ -214,7 +214,7 @@ func glance(l *care.Look, id care.ID) (c rx.Case, err error) {
 }
 
 func homeRow(c *rx.Case, words, path string) care.Task {
-	return care.Task{About: chart.PrescriptionRef(c.ID), Person: c.Person, Site: c.Site, Words: words, Path: path, Opened: c.Review.At}
+	return care.Task{About: chart.PrescriptionKind.Ref(c.ID), Person: c.Person, Site: c.Site, Words: words, Path: path, Opened: c.Review.At}
 }
 
 func reviewRows(k *safety.Checker) func(*care.Look) ([]care.Task, error) {

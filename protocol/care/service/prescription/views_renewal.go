@@ -26,7 +26,7 @@ func RenewalFormForDays(l *care.Look, person care.ID, wanted []chart.MedicationS
 	if err := f.fill(l, &current, &rx.Case{Prescription: chart.Prescription{Formula: newFormula()}}); err != nil {
 		return nil, err
 	}
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(person))
+	who, err := care.ReadOrNone(l, care.ResidentKind, person)
 	if err != nil {
 		return nil, err
 	}

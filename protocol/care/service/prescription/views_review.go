@@ -98,7 +98,7 @@ func signatureForm(l *care.Look, c *rx.Case) (workqueue.SignatureForm, error) {
 	if len(signers) == 0 {
 		return workqueue.SignatureForm{}, nil
 	}
-	return signers[0].Form(l, chart.PrescriptionRef(c.ID))
+	return signers[0].Form(l, chart.PrescriptionKind.Ref(c.ID))
 }
 
 // PatientRow is a fact that a reviewer needs beside the patient banner.
@@ -138,7 +138,7 @@ func (p *SheetPage) patientRows(l *care.Look, c *rx.Case) (rows []PatientRow, _ 
 const collectorLabel = "代取药人"
 
 func complaintOf(l *care.Look, c *rx.Case) ([]care.ToldLine, error) {
-	note, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(c.Note))
+	note, err := care.ReadOrNone(l, chart.VisitNoteKind, c.Note)
 	if note.Complaint == "" {
 		return nil, err
 	}
@@ -182,7 +182,7 @@ func (p *SheetPage) eGFR(*care.Look, *rx.Case) (out []care.ToldLine, _ error) {
 }
 
 func latestResults(l *care.Look, c *rx.Case) ([]care.ToldLine, error) {
-	note, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(c.Note))
+	note, err := care.ReadOrNone(l, chart.VisitNoteKind, c.Note)
 	if note.Results == "" {
 		return nil, err
 	}
@@ -195,7 +195,7 @@ func (p *SheetPage) pregnancy(l *care.Look, c *rx.Case) ([]care.ToldLine, error)
 			return []care.ToldLine{{Name: known.Value, Value: known.Basis.Day}}, nil
 		}
 	}
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(c.Person))
+	who, err := care.ReadOrNone(l, care.ResidentKind, c.Person)
 	if !who.MayBePregnant(l.Now()) {
 		return nil, err
 	}

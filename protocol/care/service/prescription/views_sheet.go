@@ -266,7 +266,7 @@ func headerRows(r protocol.Reader, c *rx.Case) (screen.Summary, error) {
 	at, failed := rx.PickupPlace(r, c)
 	if failed == nil && at != "" {
 		var place care.Organisation
-		place, failed = care.ReadOrNone[care.Organisation](r, care.OrganisationRef(at))
+		place, failed = care.ReadOrNone(r, care.OrganisationKind, at)
 		rows = append(rows, screen.SummaryRow{Key: "取药地点", Value: place.Name})
 	}
 	err = errors.Join(err, failed)

@@ -65,7 +65,7 @@ func offerOffline(l *care.Look, k *safety.Checker, c *rx.Case, p *SheetPage) err
 
 // signatureUnsent reports whether the county has yet to confirm the signature.
 func signatureUnsent(r protocol.Reader, c *rx.Case) (bool, error) {
-	rec, err := r.Get(medicationrequest.ReviewRef(c.ID))
+	rec, err := r.Get(medicationrequest.ReviewKind.Ref(c.ID))
 	if err != nil {
 		return false, err
 	}
@@ -84,7 +84,7 @@ func (p *SheetPage) addPrinting(l *care.Look, c *rx.Case) (err error) {
 		screen.BrowserPrintButton("本机打印 A5", string(Ask), path+"/a5", fields...),
 		screen.BrowserPrintButton("本机打印 A4", string(Ask), path+"/a4", fields...),
 	}
-	p.Printed, err = parts.PrintStatusOf(l, chart.PrescriptionRef(p.ID))
+	p.Printed, err = parts.PrintStatusOf(l, chart.PrescriptionKind.Ref(p.ID))
 	return err
 }
 
@@ -118,7 +118,7 @@ func (p *SheetPage) showSupply(l *care.Look, c *rx.Case) error {
 	if err != nil || c.State == medicationrequest.Handed || c.State == medicationrequest.Stopped || c.State == medicationrequest.Void {
 		return err
 	}
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(c.Person))
+	who, err := care.ReadOrNone(l, care.ResidentKind, c.Person)
 	if l.Site() != protocol.County {
 		who.Home = l.Site()
 	}

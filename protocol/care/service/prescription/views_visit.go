@@ -72,7 +72,7 @@ func (f *OrderForm) Records() (out []protocol.Ref) {
 	for i := range f.Saved {
 		sheet := &f.Saved[i]
 		if herbal := sheet.Formula != nil; sheet.Sign != "" && !listed[herbal] {
-			out, listed[herbal] = append(out, chart.PrescriptionRef(sheet.ID)), true
+			out, listed[herbal] = append(out, chart.PrescriptionKind.Ref(sheet.ID)), true
 		}
 	}
 	return out
@@ -305,7 +305,7 @@ func (f *OrderForm) addTerms(r protocol.Reader, c *rx.Case, consented bool) erro
 	for i := 0; !consented && i < len(expects.Options); i++ {
 		expects.Options[i].Checked = expects.Options[i].Value == c.Expects
 	}
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(c.Person))
+	who, err := care.ReadOrNone(r, care.ResidentKind, c.Person)
 	age, e := who.Age(r.Now()), edit(c)
 	usual := map[string]bool{
 		"why": true, "where": c.Where == "", "weight": age < 18 && len(f.Saved) > 0,

@@ -61,7 +61,7 @@ func (f *OrderForm) omitChargedFee(l *care.Look, person, note care.ID) (err erro
 	}
 	visit := chart.Note{Person: person, Site: l.Site(), At: l.Now()}
 	if note != "" {
-		if visit, err = care.ReadOrNone[chart.Note](l, chart.VisitRef(note)); err != nil {
+		if visit, err = care.ReadOrNone(l, chart.VisitNoteKind, note); err != nil {
 			return err
 		}
 	}

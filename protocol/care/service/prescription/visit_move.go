@@ -135,7 +135,7 @@ func movePrescription(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 // prescribeAgain copies a prescription without what was true only of the wrong chart.
 func prescribeAgain(r protocol.Reader, m *visitmove.Move, c *rx.Case) (chart.Prescription, error) {
 	p := c.Prescription
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(m.Person))
+	who, err := care.ReadOrNone(r, care.ResidentKind, m.Person)
 	if err != nil {
 		return p, err
 	}
@@ -177,12 +177,12 @@ func moveDispensed(d *care.Deed, m *visitmove.Move, c *rx.Case, given []care.Fou
 		p.Lines[i].Overrules = strings.Join(slices.DeleteFunc(strings.Fields(p.Lines[i].Overrules), unseen), " ")
 	}
 	id := m.NewID(d, c.ID)
-	revision, err := care.Write(d, protocol.Draft{Ref: chart.PrescriptionRef(id), Subject: m.Person}, &p)
+	revision, err := care.Write(d, chart.PrescriptionKind, protocol.Draft{Ref: chart.PrescriptionKind.Ref(id), Subject: m.Person}, &p)
 	if err != nil {
 		return err
 	}
 	issue := OfflineIssue{Handout: m.NewID(d, given[0].Ref.ID), Revision: revision.String(), Moved: true}
-	if _, err := care.Write(d, protocol.Draft{Ref: rx.OfflineRef(id), Subject: m.Person}, &issue); err != nil {
+	if _, err := care.Write(d, rx.OfflineKind, protocol.Draft{Ref: rx.OfflineKind.Ref(id), Subject: m.Person}, &issue); err != nil {
 		return err
 	}
 	if err := counter.MoveHandouts(d, m, given, p.Lines); err != nil {
@@ -195,13 +195,12 @@ func moveDispensed(d *care.Deed, m *visitmove.Move, c *rx.Case, given []care.Fou
 	}
 	if rx.IssuedOffline(&c.Offline) {
 		c.Offline.Back = d.Now()
-		if _, err := care.Write(d, protocol.Draft{Ref: rx.OfflineRef(c.ID)}, &c.Offline); err != nil {
+		if err := care.Put(d, rx.OfflineKind, c.ID, &c.Offline); err != nil {
 			return err
 		}
 	}
 	stop := Stop{Person: c.Person, By: d.Actor.ID, At: d.Now(), Why: withdrawnWhy, Moved: true}
-	_, err = care.Write(d, protocol.Draft{Ref: rx.StopRef(c.ID), Subject: c.Person}, &stop)
-	return err
+	return care.Put(d, rx.StopKind, c.ID, &stop)
 }
 
 // carryObjection keeps a pharmacist's rejection or a cancellation in force for the patient who has the medicine.
@@ -223,7 +222,7 @@ func movedAlerts(after protocol.Reader, k *safety.Checker, m *visitmove.Move) (o
 		}
 		c := rx.Case{ID: m.NewID(after, s.About.ID), State: medicationrequest.Draft}
 		var err error
-		c.Prescription, c.Rec, err = care.Read[chart.Prescription](after, chart.PrescriptionRef(c.ID))
+		c.Prescription, c.Rec, err = care.Read(after, chart.PrescriptionKind, c.ID)
 		if errors.Is(err, protocol.ErrNotFound) { // a later step writes it
 			out = append(out, visitmove.Alert{Kind: screen.Warn, Sentence: care.Sentence{Words: "有处方要在转移后才能核对，请在签名前查看提示"}})
 			continue

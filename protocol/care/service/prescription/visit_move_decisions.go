@@ -20,8 +20,8 @@ func decisionItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item,
 	}
 	for i := range all {
 		old := &all[i]
-		item := visitmove.Item{Ref: visitmove.StatementRef(old.ID), Label: "用药调整", Text: decisionWords(old), Link: visitmove.Optional}
-		if old.Source != chart.VisitRef(v.Note) {
+		item := visitmove.Item{Ref: chart.StatementKind.Ref(old.ID), Label: "用药调整", Text: decisionWords(old), Link: visitmove.Optional}
+		if old.Source != chart.VisitNoteKind.Ref(v.Note) {
 			if !old.Source.IsZero() || old.Reported() || !v.Near(old.By, old.Site, old.At) {
 				continue
 			}

@@ -44,7 +44,7 @@ func progressOf(r protocol.Reader, cases []rx.Case, orders []status.Order) (p Pr
 		if behind[c.State] > behind[p.State] {
 			p.State, p.Mark = c.State, orders[i].Code().Mark()
 		}
-		locked, err := care.LockedRef(r, chart.PrescriptionRef(c.ID))
+		locked, err := care.LockedRef(r, chart.PrescriptionKind.Ref(c.ID))
 		if err != nil {
 			return p, err
 		}
@@ -82,7 +82,7 @@ func FormulaOf(r protocol.Reader, person, note care.ID) (*SavedFormula, error) {
 		return nil, err
 	}
 	for _, c := range cases {
-		locked, err := care.LockedRef(r, chart.PrescriptionRef(c.ID))
+		locked, err := care.LockedRef(r, chart.PrescriptionKind.Ref(c.ID))
 		if err != nil {
 			return nil, err
 		}

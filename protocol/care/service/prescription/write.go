@@ -16,7 +16,7 @@ import (
 
 // draftFrom is a prescription without lines, from the doctor's own note and with its diagnosis.
 func draftFrom(d *care.Deed, note care.ID) (p chart.Prescription, _ error) {
-	v, _, err := care.Read[chart.Note](d, chart.VisitRef(note))
+	v, _, err := care.Read(d, chart.VisitNoteKind, note)
 	if errors.Is(err, protocol.ErrNotFound) || !note.Valid() {
 		return p, protocol.Refuse("no-note", "请先写好病历，再开处方")
 	}
@@ -33,7 +33,7 @@ func draftFrom(d *care.Deed, note care.ID) (p chart.Prescription, _ error) {
 	if err := care.NeedLiving(d, v.Person); err != nil {
 		return p, err
 	}
-	who, err := care.ReadOrNone[care.Person](d, care.ResidentRef(v.Person))
+	who, err := care.ReadOrNone(d, care.ResidentKind, v.Person)
 	if err != nil {
 		return p, err
 	}

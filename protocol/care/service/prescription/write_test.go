@@ -96,7 +96,7 @@ func TestASixthMedicineIsRefused(t *testing.T) {
 		lines = append(lines, OralLine(m, Catalogue[m].Each, "qd", 7))
 	}
 	id := v.Prescribe(v.Note(), lines...)
-	v.V01.Seed(chart.MedicineRef("ampoule"), "", &Ampoules)
+	v.V01.Seed(chart.MedicineKind.Ref("ampoule"), "", &Ampoules)
 	six := ChangedOrder(v.V01, id, lines...)
 	six.Order.Bag1 = Bag{Route: rx.Intramuscular, Often: "qd", Days: 1, Line1: BagLine{Medicine: v.V01.MedicineLabel("ampoule"), Dose: "10"}}
 	v.V01.Refused("lines-most", Doctor, ActCompose, six)
@@ -158,7 +158,7 @@ func TestAnIncompleteDraftOpensInTheOrderFormAndIsNotSigned(t *testing.T) {
 			stored := jsontext.Value(fmt.Sprintf(
 				`{"person":%q,"site":"v01","by":%q,"note":%q,"at":%q,"age":"71 岁","diagnosis":"2型糖尿病"%s}`,
 				Granny, Doctor.ID, note, v.Now().Format(time.RFC3339), tc.stored))
-			v.V01.Seed(chart.PrescriptionRef("half"), Granny, &stored)
+			v.V01.Seed(chart.PrescriptionKind.Ref("half"), Granny, &stored)
 			v.V01.Refused(code, Doctor, "people.sign", SignInput{ID: "half", As: AsPrescriber})
 
 			form := orderForm(v, Granny, note)
@@ -238,7 +238,7 @@ func TestPacksLastForTheDays(t *testing.T) {
 func TestADraftCanOnlyBeCancelledAfterADeath(t *testing.T) {
 	v := NewVillage(t)
 	id := v.DraftAt(v.V01, Doctor, Granny, OralLine("metformin", "0.5", "bid", 7))
-	v.V01.Seed(care.ResidentRef(Granny), Granny, &care.Person{Name: "石大妹", Home: "v01", Died: rx.DayOf(v.Now())})
+	v.V01.Seed(care.ResidentKind.Ref(Granny), Granny, &care.Person{Name: "石大妹", Home: "v01", Died: rx.DayOf(v.Now())})
 	page := caretest.Show[SheetPage](v.V01, Doctor, "prescription.sheet", forms.PrescriptionInput{Prescription: id})
 	if page.Edit != nil || page.Sign != "" || !page.Cancel || page.Next == nil {
 		t.Errorf("the sheet has edit %t, sign %q, cancel %t, notice %v", page.Edit != nil, page.Sign, page.Cancel, page.Next)

@@ -21,7 +21,7 @@ const maxPendingCancels = 200
 // PendingCancels lists the jobs that a site's page printer is to drop.
 func PendingCancels(r protocol.Reader, site protocol.Site) (pending []care.Found[Job], err error) {
 	for _, s := range []State{InDoubt, Cancelled} {
-		jobs, _, err := care.First[Job](r, protocol.Query{ // older jobs have left the printer
+		jobs, _, err := care.First(r, LivePrintJobsKind, protocol.Query{ // older jobs have left the printer
 			Kind: KindJob, Index: "state", Match: []string{string(site), string(s)}, Latest: true,
 		}, maxPendingCancels)
 		if err != nil {

@@ -102,9 +102,6 @@ var (
 	LivePrintJobsByState = LivePrintJobsKind.Index(protocol.Index{Name: "state", Fields: []string{"site", "state"}, Time: "asked"})
 )
 
-// JobRef names a job.
-func JobRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindJob, ID: id} }
-
 // JobID is the job that a Change leads to: however often it is read, one.
 func JobID(source protocol.Position, what What) care.ID {
 	return care.ID(source.String() + "." + string(what))
@@ -134,8 +131,8 @@ func (j *Job) Cancellable() bool {
 
 func write(d *care.Deed, id care.ID, j *Job) error {
 	j.At = d.Now()
-	draft := protocol.Draft{Ref: JobRef(id), Subject: j.Person, Scopes: []protocol.Scope{protocol.SiteScope(j.Site)}}
-	if _, err := care.Write(d, draft, j); err != nil {
+	draft := protocol.Draft{Ref: LivePrintJobsKind.Ref(id), Subject: j.Person, Scopes: []protocol.Scope{protocol.SiteScope(j.Site)}}
+	if _, err := care.Write(d, LivePrintJobsKind, draft, j); err != nil {
 		return err
 	}
 	return openLeftBehindTask(d, id, j)
@@ -145,7 +142,7 @@ func (j *Job) neverSent() bool { return (j.State == Failed || j.State == Cancell
 
 func jobsAbout(r protocol.Reader, about protocol.Ref) ([]care.Found[Job], error) {
 	match := []string{string(about.Kind), string(about.ID)}
-	return care.All[Job](r, protocol.Query{Kind: KindJob, Index: "about", Match: match, Latest: true})
+	return care.All(r, LivePrintJobsKind, LivePrintJobsByAbout.Where(match...).NewestFirst())
 }
 
 // NewestAbout is the job about a record that was asked for last; found is false
@@ -164,10 +161,10 @@ func NewestAbout(r protocol.Reader, about protocol.Ref) (id care.ID, j Job, foun
 
 // InState lists a site's jobs in a state, those asked for first first.
 func InState(r protocol.Reader, site protocol.Site, s State, most int) ([]care.Found[Job], error) {
-	q := protocol.Query{Kind: KindJob, Index: "state", Match: []string{string(site), string(s)}}
+	q := LivePrintJobsByState.Where(string(site), string(s))
 	if most == 0 {
-		return care.All[Job](r, q)
+		return care.All(r, LivePrintJobsKind, q)
 	}
-	found, _, err := care.First[Job](r, q, most) // the caller asks for a batch
+	found, _, err := care.First(r, LivePrintJobsKind, q, most) // the caller asks for a batch
 	return found, err
 }

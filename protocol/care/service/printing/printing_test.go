@@ -30,7 +30,7 @@ func station(t *testing.T) (*caretest.World, *caretest.Site) {
 	w := caretest.New(t, caretest.People(), Service())
 	s := w.Station("v01")
 	_, err := s.Model.Do(t.Context(), protocol.Order{Actor: driver, Action: "people.add"}, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: care.ResidentRef(granny), Subject: granny}, &care.Person{Name: "欧阳秀兰"})
+		_, err := care.Write(tx, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(granny), Subject: granny}, &care.Person{Name: "欧阳秀兰"})
 		return err
 	})
 	if err != nil {
@@ -55,7 +55,7 @@ func job(t *testing.T, s *caretest.Site, id care.ID) Job {
 	t.Helper()
 	var j Job
 	s.Look(func(r protocol.Reader) (err error) {
-		j, _, err = care.Read[Job](r, JobRef(id))
+		j, _, err = care.Read(r, LivePrintJobsKind, id)
 		return err
 	})
 	return j

@@ -48,15 +48,15 @@ func jobList(l *care.Look, of ...State) list.List[list.Values] {
 // newestJobs merges the indexes of some states, newest first. It reads each only as far as the caller does.
 func newestJobs(r protocol.Reader, states []State) iter.Seq2[care.Found[Job], error] {
 	return func(yield func(care.Found[Job], error) bool) {
-		q := protocol.Query{Kind: KindJob, Index: "state", Match: []string{string(r.Site()), string(states[0])}, Latest: true}
+		q := LivePrintJobsByState.Where(string(r.Site()), string(states[0])).NewestFirst()
 		if len(states) == 1 {
-			care.Each[Job](r, q)(yield)
+			care.Each(r, LivePrintJobsKind, q)(yield)
 			return
 		}
 		next, stop := iter.Pull2(newestJobs(r, states[1:]))
 		defer stop()
 		other, otherErr, more := next()
-		for f, err := range care.Each[Job](r, q) {
+		for f, err := range care.Each(r, LivePrintJobsKind, q) {
 			for ; more && other.Value.Asked.After(f.Value.Asked); other, otherErr, more = next() {
 				if !yield(other, otherErr) {
 					return
@@ -86,7 +86,7 @@ func whose(l *care.Look, person care.ID) (string, error) {
 	if person == "" || l.Actor.Role == care.Operator { // who minds the printers need not know whose papers they print
 		return "", nil
 	}
-	p, _, err := care.Read[care.Person](l, care.ResidentRef(person))
+	p, _, err := care.Read(l, care.ResidentKind, person)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return "", nil
 	}

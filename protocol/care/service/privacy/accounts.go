@@ -25,7 +25,7 @@ func accounts(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 		return nil, err
 	}
 	tables := care.Account{Name: "tables", Title: "批准过的权限表", Columns: []string{"时间", "校验码", "批准人"}}
-	t, err := care.ReadOrNone[Tables](r, tablesRef)
+	t, err := care.ReadOrNone(r, TablesKind, tablesRef.ID)
 	for _, a := range t.Approved {
 		tables.Rows = append(tables.Rows, []string{care.AccountTime(a.At), a.Digest, string(a.By)})
 	}
@@ -35,7 +35,7 @@ func accounts(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 // assessed has a row for each term that ever was, whatever the span: the law wants assessments for three years.
 func assessed(r protocol.Reader) (care.Account, error) {
 	out := care.Account{Name: "partners", Title: "用途、合作方和影响评估", Columns: []string{"编号", "用途或合作方", "用到的信息", "合同", "到哪天", "影响", "办法", "评估人", "评估时间", "批准人", "批准时间", "撤回", "停止", "说明"}}
-	found, err := care.All[care.Use](r, protocol.Query{Kind: care.KindUse, Index: "all"})
+	found, err := care.All(r, care.UseKind, care.AllUses)
 	if err != nil {
 		return out, err
 	}
@@ -58,7 +58,7 @@ func everyTerm(r protocol.Reader, ref protocol.Ref) (out []care.Term, err error)
 	at := map[time.Time]int{} // by when it was assessed
 	for i := 0; i < len(history) && err == nil; i++ {
 		var u care.Use
-		err = protocol.Decode(history[i].Value, &u)
+		err = history[i].Decode(&u)
 		for _, t := range u.Terms {
 			if t.Assessed.IsZero() {
 				continue
@@ -76,7 +76,7 @@ func everyTerm(r protocol.Reader, ref protocol.Ref) (out []care.Term, err error)
 
 func destroyed(r protocol.Reader, from, to time.Time) (care.Account, error) {
 	out := care.Account{Name: "destroyed", Title: "销毁清单", Columns: []string{"提出时间", "几条", "什么", "校验码", "提出人", "批准人", "完成时间"}}
-	found, err := care.All[Destruction](r, protocol.Query{Kind: KindDestruction, Index: "all", From: from, To: to})
+	found, err := care.All(r, DestructionKind, AllDestructions.Since(from).Before(to))
 	for _, f := range found {
 		c := &f.Value
 		out.Rows = append(out.Rows, []string{care.AccountTime(c.At), strconv.Itoa(c.Records), strings.Join(c.Kinds, "；"), c.Digest, string(c.Proposed), string(c.Approved), care.AccountTime(c.Done)})

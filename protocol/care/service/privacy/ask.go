@@ -50,10 +50,10 @@ func (k kept) ask() care.Action {
 		if in.About == datarequest.Deceased && d.Actor.Role == care.Resident {
 			return protocol.Refuse("deceased-at-desk", "替去世的家人办理，要看身份证和关系证明，请到村医桌前").OnField("words")
 		}
-		if _, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person)); err != nil {
+		if _, _, err := care.Read(d, care.ResidentKind, in.Person); err != nil {
 			return notHere(err)
 		}
-		open, err := care.All[datarequest.Request](d, protocol.Query{Kind: datarequest.KindRequest, Index: "person", Match: []string{string(in.Person)}})
+		open, err := care.All(d, datarequest.RequestKind, datarequest.RequestsByPerson.For(in.Person))
 		for _, f := range open {
 			if f.Value.State == datarequest.Open && f.Value.About == in.About && f.Value.Words == in.Words {
 				return protocol.Refuse("asked-already", "这个请求已经提过，正在办").Offer("/privacy/mine")
@@ -77,7 +77,7 @@ func (k kept) ask() care.Action {
 
 // write puts a request where its person, its station and the county see it.
 func write(d *care.Deed, id care.ID, q *datarequest.Request) error {
-	_, err := care.Write(d, protocol.Draft{Ref: datarequest.Ref(id), Subject: q.Person, Scopes: []protocol.Scope{protocol.SiteScope(q.Site)}}, q)
+	_, err := care.Write(d, datarequest.RequestKind, protocol.Draft{Ref: datarequest.RequestKind.Ref(id), Subject: q.Person, Scopes: []protocol.Scope{protocol.SiteScope(q.Site)}}, q)
 	return err
 }
 
@@ -106,7 +106,7 @@ func answer() care.Action {
 		Name: "privacy.answer", Title: "答复个人信息请求", Roles: care.Roles(care.Doctor, care.Supervisor),
 		Purpose: care.ForRights, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in Reply) error {
-		q, _, err := care.Read[datarequest.Request](d, datarequest.Ref(in.Request))
+		q, _, err := care.Read(d, datarequest.RequestKind, in.Request)
 		if err == nil && !mayAnswer(d, d.Actor, &q) {
 			err = protocol.ErrNotFound
 		}
@@ -133,6 +133,6 @@ func closeRequest(d *care.Deed, id care.ID, q *datarequest.Request) error {
 	if q.About == datarequest.Deceased {
 		return nil
 	}
-	return care.Notify(d, care.Notice{Person: q.Person, About: datarequest.Ref(id), Reason: "answered",
+	return care.Notify(d, care.Notice{Person: q.Person, About: datarequest.RequestKind.Ref(id), Reason: "answered",
 		Text: "您对个人信息提出的请求有了答复，请到村卫生站的自助机查看。", Path: "/privacy/mine"})
 }

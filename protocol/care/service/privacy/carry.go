@@ -23,7 +23,7 @@ type Piece struct {
 
 // underWay lists the next pieces of what was approved.
 func (k inventory) underWay(r protocol.Reader) (out []care.Request, err error) {
-	begun, err := care.All[Destruction](r, protocol.Query{Kind: KindDestruction, Index: "state", Match: []string{Begun}})
+	begun, err := care.All(r, DestructionKind, DestructionsByState.Where(Begun))
 	for _, f := range begun {
 		over, _, err := k.ended(r, f.Value.names())
 		if refusal, kept := protocol.AsRefusal(err); kept && refusal.Code == onHold {
@@ -57,7 +57,7 @@ func (k inventory) underWay(r protocol.Reader) (out []care.Request, err error) {
 func (k inventory) carryOn() care.Action {
 	return care.Do(care.Action{Name: "privacy.carry-on", Title: "继续销毁已批准的记录", Roles: []care.Role{care.System}, Purpose: care.ForOperations,
 		Lane: protocol.Administrative, Place: care.InCounty}, func(d *care.Deed, in Piece) error {
-		c, _, err := care.Read[Destruction](d, destructionRef(in.Destruction))
+		c, _, err := care.Read(d, DestructionKind, in.Destruction)
 		if err == nil && c.State == Begun {
 			err = held(d, c.names())
 		}
@@ -75,13 +75,12 @@ func (k inventory) carryOn() care.Action {
 				return err
 			}
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: destructionRef(in.Destruction)}, &c)
-		return err
+		return care.Put(d, DestructionKind, in.Destruction, &c)
 	})
 }
 
 func endRef(d *care.Deed) protocol.Ref {
-	return protocol.Ref{Kind: protocol.KindDestroyed, ID: d.NewID()}
+	return care.DestroyedKind.Ref(d.NewID())
 }
 
 // finish ends a destruction of which nothing is left to do. Then their keys go, and with them every older copy.
@@ -95,14 +94,13 @@ func (k inventory) finish(d *care.Deed, c *Destruction) error {
 		return err
 	}
 	c.State, c.Done = Done, d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: endRef(d)}, &protocol.Destroyed{Persons: c.names()})
-	return err
+	return care.Put(d, care.DestroyedKind, endRef(d).ID, &protocol.Destroyed{Persons: c.names()})
 }
 
 // end names as many of the first revisions as one Change may end, and gives their number.
 func end(d *care.Deed, revisions []string) (int, error) {
 	for n := len(revisions); ; n /= 2 {
-		_, err := care.Write(d, protocol.Draft{Ref: endRef(d)}, &protocol.Destroyed{Revisions: revisions[:n]})
+		err := care.Put(d, care.DestroyedKind, endRef(d).ID, &protocol.Destroyed{Revisions: revisions[:n]})
 		if n == 1 || !errors.Is(err, protocol.ErrTooLarge) {
 			return n, err
 		}

@@ -29,7 +29,7 @@ func chores(all inventory, roster []care.Service) func(protocol.Reader) ([]care.
 }
 
 func lateRequests(r protocol.Reader) (out []care.Request, err error) {
-	late, err := care.All[datarequest.Request](r, protocol.Query{Kind: datarequest.KindRequest, Index: "state", Match: []string{string(datarequest.Open)}, To: r.Now()})
+	late, err := care.All(r, datarequest.RequestKind, datarequest.RequestsByState.Where(string(datarequest.Open)).Before(r.Now()))
 	for _, f := range late {
 		told, err := care.Exists(r, overdueTask(f.Ref.ID))
 		if err != nil {
@@ -53,16 +53,16 @@ func overdue() care.Action {
 		Name: "privacy.overdue", Title: "请求超过答复期限", Roles: []care.Role{care.System},
 		Purpose: care.ForRights, Lane: protocol.Administrative, Place: care.InCounty,
 	}, func(d *care.Deed, in oneRequest) error {
-		q, _, err := care.Read[datarequest.Request](d, datarequest.Ref(in.Request))
+		q, _, err := care.Read(d, datarequest.RequestKind, in.Request)
 		if err != nil || q.State != datarequest.Open {
 			return err
 		}
-		t := care.Task{Reason: "request-overdue", For: care.Supervisor, Site: q.Site, About: datarequest.Ref(in.Request), Person: q.Person, Path: "/privacy/requests/" + string(in.Request),
+		t := care.Task{Reason: "request-overdue", For: care.Supervisor, Site: q.Site, About: datarequest.RequestKind.Ref(in.Request), Person: q.Person, Path: "/privacy/requests/" + string(in.Request),
 			Words: "有居民对个人信息提出的请求超过 15 个工作日没有答复，请马上督促或代为答复"}
 		return t.Open(d, overdueTask(in.Request).ID)
 	})
 }
 
 func overdueTask(request care.ID) protocol.Ref {
-	return protocol.Ref{Kind: care.KindTask, ID: "overdue-" + request}
+	return care.TaskKind.Ref("overdue-" + request)
 }

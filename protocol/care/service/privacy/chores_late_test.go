@@ -16,7 +16,7 @@ func TestEveryLateRequestIsRemindedOf(t *testing.T) {
 	const late = 101
 	for n := range late {
 		q := datarequest.Request{Person: "P1", State: datarequest.Open, Asked: w.Now().AddDate(0, -2, 0), Due: w.Now().AddDate(0, -1, 0)}
-		w.County().Seed(datarequest.Ref(care.ID(fmt.Sprint("R", n))), q.Person, &q)
+		w.County().Seed(datarequest.RequestKind.Ref(care.ID(fmt.Sprint("R", n))), q.Person, &q)
 	}
 	w.County().Look(func(r protocol.Reader) error {
 		due, err := lateRequests(r)

@@ -58,7 +58,7 @@ type contentFunc func(protocol.Kind, protocol.Value) (protocol.Value, error)
 func noContent(protocol.Kind, protocol.Value) (protocol.Value, error) { return nil, nil }
 
 func (k inventory) collect(l *care.Look, person care.ID, contentOf contentFunc) (Copy, error) {
-	if _, _, err := care.Read[care.Person](l, care.ResidentRef(person)); err != nil {
+	if _, _, err := care.Read(l, care.ResidentKind, person); err != nil {
 		return Copy{}, notHere(err)
 	}
 	if err := mayCopy(l, person); err != nil {

@@ -24,7 +24,7 @@ type Attachment struct {
 func sortMedia(records []protocol.Record, staff bool) (keep []protocol.Record, files []Attachment, err error) {
 	for _, rec := range records {
 		var m attachment.Media
-		if err := protocol.Decode(rec.Head().Value, &m); err != nil {
+		if err := rec.Head().Decode(&m); err != nil {
 			return nil, nil, err
 		}
 		if staff && m.Sort == attachment.Attached {

@@ -64,9 +64,7 @@ func copyRequest(r protocol.Reader, person care.ID) (care.Found[datarequest.Requ
 	if err != nil {
 		return care.Found[datarequest.Request]{}, err
 	}
-	recent, err := care.All[datarequest.Request](r, protocol.Query{
-		Kind: datarequest.KindRequest, Index: "person", Match: []string{string(person)}, From: r.Now().Add(-copyRequestFor),
-	})
+	recent, err := care.All(r, datarequest.RequestKind, datarequest.RequestsByPerson.For(person).Since(r.Now().Add(-copyRequestFor)))
 	if err != nil {
 		return care.Found[datarequest.Request]{}, err
 	}
@@ -96,8 +94,8 @@ func makeCopy() care.Action {
 			At:     d.Now(),
 			Until:  d.Now().Add(staffCopyFor),
 		}
-		ref := protocol.Ref{Kind: care.KindStaffCopy, ID: d.NewID()}
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: in.Person}, &made); err != nil {
+		ref := care.StaffCopyKind.Ref(d.NewID())
+		if err := care.Put(d, care.StaffCopyKind, ref.ID, &made); err != nil {
 			return err
 		}
 		if asked.Value.About == datarequest.Deceased {
@@ -119,9 +117,7 @@ func mayCopy(l *care.Look, person care.ID) error {
 	if err := l.NeedConsent(person, care.ConsentHealth); err != nil {
 		return err
 	}
-	made, err := care.All[care.Reason](l, protocol.Query{
-		Kind: care.KindStaffCopy, Index: "person", Match: []string{string(person)}, From: l.Now().Add(-staffCopyFor),
-	})
+	made, err := care.All(l, care.StaffCopyKind, care.StaffCopiesByPerson.For(person).Since(l.Now().Add(-staffCopyFor)))
 	if err != nil && !errors.Is(err, protocol.ErrNoIndex) { // it is built just after an upgrade
 		return err
 	}

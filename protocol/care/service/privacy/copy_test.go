@@ -151,9 +151,9 @@ func TestCopyAndDestructionReachRecordsWithoutASubject(t *testing.T) {
 			{Kind: identity.KindPhoneLink, ID: r.PersonID("wechat", "openid-1")}: false,
 			{Kind: delivery.KindContent, ID: "m-hers.0"}:                         false,
 			{Kind: delivery.KindContent, ID: "m-hers.1"}:                         false,
-			delivery.MessageRef("m-hers"):                                        false,
-			care.ResidentRef(who.ID):                                             false,
-			delivery.MessageRef("m-other"):                                       true,
+			delivery.MessageKind.Ref("m-hers"):                                   false,
+			care.ResidentKind.Ref(who.ID):                                        false,
+			delivery.MessageKind.Ref("m-other"):                                  true,
 		} {
 			if there, err := care.Exists(r, ref); there != want || err != nil {
 				t.Errorf("%s exists: %t, want %t (%v)", ref, there, want, err)
@@ -172,7 +172,7 @@ func TestClosureRemovesPublicComments(t *testing.T) {
 	v01.Do(who, "privacy.leave", privacy.Leaving{Person: who.ID, Sure: true})
 	w.Settle()
 	county.Look(func(r protocol.Reader) error {
-		comment, _, err := care.Read[fields](r, protocol.Ref{Kind: "lecture-comment", ID: "c1"})
+		comment, _, err := care.Read(r, care.As[fields]("lecture-comment"), "c1")
 		if comment["state"] != "withdrawn" || comment["text"] != "" {
 			t.Errorf("the comment is %v", comment)
 		}

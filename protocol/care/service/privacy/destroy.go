@@ -57,15 +57,13 @@ func (c *Destruction) due(over []protocol.Head) []protocol.Head {
 	return slices.DeleteFunc(over, func(h protocol.Head) bool { return h.HLC.Time().After(c.Begun) })
 }
 
-func destructionRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindDestruction, ID: id} }
-
 // ended lists what of a person may be destroyed, or says why nothing may. A record goes as a
 // whole: one that was written in lately goes another year, and so does who they are.
 func (k inventory) ended(r protocol.Reader, names []care.ID) (over []protocol.Head, last time.Time, err error) {
 	if err := held(r, names); err != nil {
 		return nil, last, err
 	}
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(names[0])) // it may have gone already
+	p, err := care.ReadOrNone(r, care.ResidentKind, names[0]) // it may have gone already
 	if err != nil {
 		return nil, last, err
 	}
@@ -119,7 +117,7 @@ type Naming struct {
 func (k inventory) propose() care.Action {
 	return care.Do(care.Action{Name: "privacy.propose", Title: "提出销毁到期记录", Roles: []care.Role{care.Supervisor}, Purpose: care.ForRights,
 		Lane: protocol.Administrative, Place: care.InCounty}, func(d *care.Deed, in Naming) error {
-		if _, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person)); err != nil {
+		if _, _, err := care.Read(d, care.ResidentKind, in.Person); err != nil {
 			return notHere(err)
 		}
 		names, err := care.Names(d, in.Person)
@@ -147,8 +145,7 @@ func (k inventory) propose() care.Action {
 			c.Kinds = append(c.Kinds, string(kind)+" "+strconv.Itoa(n))
 		}
 		slices.Sort(c.Kinds)
-		_, err = care.Write(d, protocol.Draft{Ref: ref}, &c)
-		return err
+		return care.Put(d, DestructionKind, ref.ID, &c)
 	})
 }
 
@@ -156,8 +153,8 @@ func (k inventory) propose() care.Action {
 // the new one; what was approved stays for ever.
 func nextCertificate(r protocol.Reader, person care.ID) (protocol.Ref, error) {
 	for n := 1; ; n++ {
-		ref := destructionRef(person + care.ID("."+strconv.Itoa(n)))
-		c, _, err := care.Read[Destruction](r, ref)
+		ref := DestructionKind.Ref(person + care.ID("."+strconv.Itoa(n)))
+		c, _, err := care.Read(r, DestructionKind, ref.ID)
 		switch {
 		case errors.Is(err, protocol.ErrNotFound), err == nil && c.State == Proposed:
 			return ref, nil
@@ -188,7 +185,7 @@ type Approval struct {
 func (k inventory) destroy() care.Action {
 	return care.Do(care.Action{Name: "privacy.destroy", Title: "批准并销毁到期记录", Roles: []care.Role{care.Security}, Purpose: care.ForOperations,
 		Lane: protocol.Administrative, Place: care.InCounty, Assured: 2}, func(d *care.Deed, in Approval) error {
-		c, _, err := care.Read[Destruction](d, destructionRef(in.Destruction))
+		c, _, err := care.Read(d, DestructionKind, in.Destruction)
 		switch {
 		case err != nil:
 			return notHere(err)
@@ -205,7 +202,6 @@ func (k inventory) destroy() care.Action {
 			return protocol.Refuse("changed", "提出以后记录有了变化，请重新提出").Offer("/privacy/ended")
 		}
 		c.State, c.Approved, c.Begun = Begun, d.Actor.ID, d.Now()
-		_, err = care.Write(d, protocol.Draft{Ref: destructionRef(in.Destruction)}, &c)
-		return err
+		return care.Put(d, DestructionKind, in.Destruction, &c)
 	})
 }

@@ -60,7 +60,7 @@ func TestRecordsAreDestroyedWhenTheLawLetsThemGoAndTwoPeopleSaySo(t *testing.T) 
 
 	for _, s := range []*caretest.Site{v01, county} {
 		s.Look(func(r protocol.Reader) error {
-			if _, err := r.Get(care.ResidentRef(who.ID)); !errors.Is(err, protocol.ErrNotFound) {
+			if _, err := r.Get(care.ResidentKind.Ref(who.ID)); !errors.Is(err, protocol.ErrNotFound) {
 				t.Errorf("%s still knows her: %v", r.Site(), err)
 			}
 			left, err := r.AllAbout(who.ID)
@@ -157,7 +157,7 @@ func TestADestructionGoesOnPieceByPieceUntilACourtAsks(t *testing.T) {
 
 	certificate := func() (c privacy.Destruction) {
 		county.Look(func(r protocol.Reader) (err error) {
-			c, _, err = care.Read[privacy.Destruction](r, protocol.Ref{Kind: privacy.KindDestruction, ID: id})
+			c, _, err = care.Read(r, privacy.DestructionKind, id)
 			return err
 		})
 		return c

@@ -18,7 +18,7 @@ func closure(r protocol.Reader, person care.ID) (care.Ending, error) {
 	}
 	var last *care.Found[datarequest.Request]
 	for _, name := range names {
-		all, err := care.All[datarequest.Request](r, protocol.Query{Kind: datarequest.KindRequest, Index: "person", Match: []string{string(name)}})
+		all, err := care.All(r, datarequest.RequestKind, datarequest.RequestsByPerson.For(name))
 		if err != nil {
 			return care.Ending{}, err
 		}
@@ -33,7 +33,7 @@ func closure(r protocol.Reader, person care.ID) (care.Ending, error) {
 	}
 	for _, name := range names {
 		for _, purpose := range []care.ConsentPurpose{care.ConsentBasic, care.ConsentHealth} {
-			c, rec, err := care.Read[care.Consent](r, care.ConsentRef(name, purpose))
+			c, rec, err := care.Read(r, care.ConsentKind, care.ConsentRef(name, purpose).ID)
 			if errors.Is(err, protocol.ErrNotFound) {
 				continue
 			}

@@ -14,8 +14,8 @@ import (
 func erasedView() care.View {
 	v := care.View{Name: care.ErasedView, Roles: []care.Role{care.System}, Purpose: care.ForRights}
 	return care.Show(v, func(l *care.Look, in care.AboutPerson) (last time.Time, _ error) {
-		q := protocol.Query{Kind: datarequest.KindRequest, Index: "person", Match: []string{string(in.Person)}}
-		requests, err := care.All[datarequest.Request](l, q)
+		q := datarequest.RequestsByPerson.For(in.Person)
+		requests, err := care.All(l, datarequest.RequestKind, q)
 		if err != nil {
 			return last, err
 		}
@@ -25,7 +25,7 @@ func erasedView() care.View {
 			}
 		}
 		for n := 1; ; n++ {
-			c, _, err := care.Read[Destruction](l, destructionRef(in.Person+care.ID("."+strconv.Itoa(n))))
+			c, _, err := care.Read(l, DestructionKind, in.Person+care.ID("."+strconv.Itoa(n)))
 			if errors.Is(err, protocol.ErrNotFound) {
 				return last, nil
 			}

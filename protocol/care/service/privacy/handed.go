@@ -71,14 +71,13 @@ func handOver() care.Action {
 			return protocol.Refuse("day-wrong", "日期有误").OnField("on")
 		}
 		h := Handed{On: in.On, To: in.To, What: in.What, People: in.People, Why: in.Why, Ground: in.Ground, By: d.Actor.ID, At: d.Now()}
-		_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindHanded, ID: d.NewID()}}, &h)
-		return err
+		return care.Put(d, HandedKind, d.NewID(), &h)
 	})
 }
 
 // handed lists them for the ledger, by the day on which they left.
 func handed(r protocol.Reader, from, to time.Time) (out []care.Share, err error) {
-	all, err := care.All[Handed](r, protocol.Query{Kind: KindHanded, Index: "all", From: from})
+	all, err := care.All(r, HandedKind, AllHandedRecords.Since(from))
 	for i := range all {
 		h := &all[i].Value
 		on, err := time.ParseInLocation(time.DateOnly, h.On, care.Zone)

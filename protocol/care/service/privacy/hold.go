@@ -24,9 +24,7 @@ type Hold struct {
 }
 
 var HoldKind = care.Declare[Hold](KindHold, protocol.ClassPersonal, protocol.RetainAudit,
-	care.Kind{Decider: care.Supervisor})
-
-func holdRef(person care.ID) protocol.Ref { return protocol.Ref{Kind: KindHold, ID: person} }
+	care.Kind{Subject: "person", Decider: care.Supervisor})
 
 // Holding is the input of privacy.hold.
 type Holding struct {
@@ -46,11 +44,10 @@ func (in Holding) Check() error {
 func hold() care.Action {
 	return care.Do(care.Action{Name: "privacy.hold", Title: "暂停或恢复销毁", Roles: []care.Role{care.Supervisor}, Purpose: care.ForRights,
 		Lane: protocol.Administrative, Place: care.InCounty}, func(d *care.Deed, in Holding) error {
-		if _, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person)); err != nil {
+		if _, _, err := care.Read(d, care.ResidentKind, in.Person); err != nil {
 			return notHere(err)
 		}
-		_, err := care.Write(d, protocol.Draft{Ref: holdRef(in.Person), Subject: in.Person}, &Hold{in.Person, in.On, in.Why, d.Actor.ID, d.Now(), nil})
-		return err
+		return care.Put(d, HoldKind, in.Person, &Hold{in.Person, in.On, in.Why, d.Actor.ID, d.Now(), nil})
 	})
 }
 
@@ -60,7 +57,7 @@ const onHold protocol.Code = "on-hold"
 // held refuses when anything under one of somebody's names is on hold.
 func held(r protocol.Reader, names []care.ID) error {
 	for _, name := range names {
-		h, err := care.ReadOrNone[Hold](r, holdRef(name))
+		h, err := care.ReadOrNone(r, HoldKind, name)
 		if err != nil {
 			return err
 		}
@@ -74,7 +71,7 @@ func held(r protocol.Reader, names []care.ID) error {
 // OnHold reports whether a legal hold covers a patient under any of their linked records. It follows the links itself,
 // because care.Names does not for the plain Reader that chores get.
 func OnHold(r protocol.Reader, person care.ID) (bool, error) {
-	link, err := care.ReadOrNone[care.Same](r, care.SameRef(person))
+	link, err := care.ReadOrNone(r, care.SameKind, person)
 	if err != nil {
 		return false, err
 	}
@@ -82,7 +79,7 @@ func OnHold(r protocol.Reader, person care.ID) (bool, error) {
 	if link.On {
 		person, names = link.Person, append(names, link.Person)
 	}
-	links, err := care.All[care.Same](r, protocol.Query{Kind: care.KindSame, Index: "person", Match: []string{string(person)}})
+	links, err := care.All(r, care.SameKind, care.SameRecordsByPerson.For(person))
 	if err != nil {
 		return false, err
 	}

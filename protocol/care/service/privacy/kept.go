@@ -69,7 +69,7 @@ func (k kept) lastVisit(registered time.Time, all []protocol.Head) time.Time {
 
 // until is when what care wrote down about a person may be destroyed.
 func (k kept) until(r protocol.Reader, person care.ID) (time.Time, error) {
-	p, _, err := care.Read[care.Person](r, care.ResidentRef(person))
+	p, _, err := care.Read(r, care.ResidentKind, person)
 	if err != nil {
 		return time.Time{}, err
 	}

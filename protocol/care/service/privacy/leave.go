@@ -35,7 +35,7 @@ func (k kept) leave() care.Action {
 		if err := care.NeedStrongSignIn(d.Actor); err != nil { // stopAll would be refused halfway
 			return err
 		}
-		if _, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person)); err != nil {
+		if _, _, err := care.Read(d, care.ResidentKind, in.Person); err != nil {
 			return notHere(err)
 		}
 		until, err := k.until(d, in.Person)
@@ -83,7 +83,7 @@ func keepClosed() care.Reaction {
 			if w.Ref.Kind != care.KindResident {
 				continue
 			}
-			p, err := care.ReadOrNone[care.Person](r, w.Ref)
+			p, err := care.ReadOrNone(r, care.ResidentKind, w.Ref.ID)
 			if err != nil {
 				return nil, err
 			}

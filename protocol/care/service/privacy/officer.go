@@ -7,7 +7,7 @@ import (
 
 func setOfficer() care.Action {
 	return care.Do(deed("privacy.officer", "公布个人信息保护负责人", 0, care.Supervisor), func(d *care.Deed, in care.Officer) error {
-		_, err := care.Write(d, protocol.Draft{Ref: care.OfficerRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &in)
+		_, err := care.Write(d, care.OfficerKind, protocol.Draft{Ref: care.OfficerRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &in)
 		return err
 	})
 }

@@ -35,7 +35,7 @@ func partnersDue(roster []care.Service) func(protocol.Reader) ([]care.Request, e
 			if task == nil {
 				continue
 			}
-			if told, err := care.Exists(r, protocol.Ref{Kind: care.KindTask, ID: id}); told || err != nil {
+			if told, err := care.Exists(r, care.TaskKind.Ref(id)); told || err != nil {
 				if err != nil {
 					return nil, err
 				}
@@ -54,7 +54,7 @@ func partnersDue(roster []care.Service) func(protocol.Reader) ([]care.Request, e
 // reminderOf is what somebody has to do about a partner now; nil: nothing. Its name comes from the entry as
 // it stands, so that a change of it that mends nothing is asked about again.
 func reminderOf(r protocol.Reader, p Reminder) (*care.Task, care.ID, error) {
-	ref := care.UseRef(p.Partner)
+	ref := care.UseKind.Ref(p.Partner)
 	rec, err := r.Get(ref)
 	state := "none"
 	if err == nil {
@@ -75,7 +75,7 @@ func reminderOf(r protocol.Reader, p Reminder) (*care.Task, care.ID, error) {
 	if why != nil {
 		return nil, "", why
 	}
-	u, err := care.ReadOrNone[care.Use](r, ref)
+	u, err := care.ReadOrNone(r, care.UseKind, ref.ID)
 	if err != nil {
 		return nil, "", err
 	}
@@ -105,9 +105,9 @@ func partnerDue() care.Action {
 
 // forgetReminders closes what was open about an entry.
 func forgetReminders(d *care.Deed, id care.ID) error {
-	open, err := care.All[care.Task](d, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(id)}})
+	open, err := care.All(d, care.TaskKind, care.TasksByAbout.For(id))
 	for i := 0; i < len(open) && err == nil; i++ {
-		if t := &open[i]; t.Value.About == care.UseRef(id) && t.Value.State == "open" {
+		if t := &open[i]; t.Value.About == care.UseKind.Ref(id) && t.Value.State == "open" {
 			err = care.DecideTask(d, t.Ref.ID, "looked-at")
 		}
 	}

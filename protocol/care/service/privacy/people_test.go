@@ -121,7 +121,7 @@ func TestARequestIsAnsweredInTimeOrASupervisorHears(t *testing.T) {
 		t.Helper()
 		w.Settle()
 		w.County().Look(func(r protocol.Reader) error {
-			found, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{"supervisor", "open"}})
+			found, err := caretest.Collect[care.Task](r, care.TasksByFor.Where("supervisor", "open"))
 			if len(found) != want {
 				t.Errorf("%d tasks for the supervisor, want %d", len(found), want)
 			}
@@ -270,18 +270,17 @@ func TestTheCountysDoctorsSeeWhomTheyCareFor(t *testing.T) {
 	_, err := c.Model.Do(t.Context(), protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations}, func(tx protocol.Tx) error {
 		for id, s := range map[care.ID]care.StaffMember{"d02": {Name: "覃心内", Department: "cardio", Roles: care.Clinicians}, "d03": {Name: "韦外科", Department: "surgery", Roles: care.Clinicians}, "vd01": {Name: "区村医", Organisation: "h01", Roles: care.Clinicians},
 			"vd02": {Name: "仇村医", Organisation: "h02", Roles: care.Clinicians}} {
-			if _, err := care.Write(tx, protocol.Draft{Ref: care.StaffRef(id)}, &s); err != nil {
+			if err := care.Put(tx, care.StaffKind, id, &s); err != nil {
 				return err
 			}
 		}
 		for id, site := range map[care.ID]protocol.Site{"h01": "v01", "h02": "v02"} {
-			if _, err := care.Write(tx, protocol.Draft{Ref: care.OrganisationRef(id)}, &care.Organisation{Name: "示例卫生站", Type: "village", Site: site}); err != nil {
+			if err := care.Put(tx, care.OrganisationKind, id, &care.Organisation{Name: "示例卫生站", Type: "village", Site: site}); err != nil {
 				return err
 			}
 		}
 		a := appointment.Appointment{Person: who.ID, State: appointment.Booked, Department: "cardio", Doctor: "d01", Start: tx.Now().AddDate(0, 0, 3), End: tx.Now().AddDate(0, 0, 3), At: tx.Now(), Changed: tx.Now()}
-		_, err := care.Write(tx, protocol.Draft{Ref: appointment.AppointmentRef("a1"), Subject: who.ID}, &a)
-		return err
+		return care.Put(tx, appointment.AppointmentKind, "a1", &a)
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -312,8 +311,7 @@ func TestTheCountysDoctorsSeeWhomTheyCareFor(t *testing.T) {
 	c.ShowRefused("no-tie", surgeon, "exam.person", look)
 	_, err = c.Model.Do(t.Context(), protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForCare}, func(tx protocol.Tx) error {
 		critical := care.Task{Reason: "critical", For: care.CountyDoctor, Person: who.ID, State: "open", Opened: tx.Now()}
-		_, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: care.KindTask, ID: "critical-1"}, Subject: who.ID}, &critical)
-		return err
+		return care.Put(tx, care.TaskKind, "critical-1", &critical)
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -341,7 +339,7 @@ func TestWhoLeavesIsLeftAloneEverywhere(t *testing.T) {
 	for _, s := range []*caretest.Site{v01, w.County()} {
 		s.ShowRefused("no-consent", county, "exam.person", map[string]any{"person": who.ID})
 		s.Look(func(r protocol.Reader) error {
-			p, _, err := care.Read[care.Person](r, care.ResidentRef(who.ID))
+			p, _, err := care.Read(r, care.ResidentKind, who.ID)
 			if p.Phone != "" || p.Notices.SMS || p.Name == "" {
 				t.Errorf("%+v stands", p)
 			}
@@ -381,8 +379,8 @@ func TestEveryPurposeIsToldInPlainWords(t *testing.T) {
 func TestAClosureOutlastsAConcurrentEdit(t *testing.T) {
 	for _, phone := range []string{"13800138000", "13900139000"} {
 		w, v01, who := village(t)
-		w.County().Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{Name: "区村医", Organisation: "h01", Roles: care.Clinicians})
-		w.County().Seed(care.OrganisationRef("h01"), "", &care.Organisation{Name: "示例卫生站", Type: "village", Site: "v01"})
+		w.County().Seed(care.StaffKind.Ref(doctor.ID), "", &care.StaffMember{Name: "区村医", Organisation: "h01", Roles: care.Clinicians})
+		w.County().Seed(care.OrganisationKind.Ref("h01"), "", &care.Organisation{Name: "示例卫生站", Type: "village", Site: "v01"})
 		v01.Cut()
 		v01.Do(who, "privacy.leave", privacy.Leaving{Person: who.ID, Sure: true})
 		w.Advance(time.Minute)

@@ -135,7 +135,7 @@ func groundRow(first screen.Cell, g care.Ground, what, held string) screen.Row {
 
 // usesInForce are the purposes and partners that the county added and that hold now.
 func usesInForce(r protocol.Reader) (out []care.Use, err error) {
-	all, err := care.All[care.Use](r, protocol.Query{Kind: care.KindUse, Index: "all"})
+	all, err := care.All(r, care.UseKind, care.AllUses)
 	for i := range all {
 		if all[i].Value.InForce(r.Now()) != nil {
 			out = append(out, all[i].Value)

@@ -30,7 +30,7 @@ func writeUse(d *care.Deed, id care.ID, u *care.Use) error {
 		over := slices.IndexFunc(u.Terms, func(t care.Term) bool { return !t.Holds(d.Now()) })
 		u.Terms = slices.Delete(u.Terms, max(over, 0), max(over, 0)+1)
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: care.UseRef(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}, u); err != nil {
+	if _, err := care.Write(d, care.UseKind, protocol.Draft{Ref: care.UseKind.Ref(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}, u); err != nil {
 		return err
 	}
 	return forgetReminders(d, id)
@@ -93,7 +93,7 @@ func register() care.Action {
 			id = d.NewID()
 		} else {
 			var err error
-			if u, err = care.ReadOrNone[care.Use](d, care.UseRef(id)); err != nil {
+			if u, err = care.ReadOrNone(d, care.UseKind, id); err != nil {
 				return err
 			}
 		}
@@ -156,7 +156,7 @@ func assess() care.Action {
 }
 
 func openUse(d *care.Deed, id care.ID) (care.Use, error) {
-	u, _, err := care.Read[care.Use](d, care.UseRef(id))
+	u, _, err := care.Read(d, care.UseKind, id)
 	if err != nil {
 		return u, notHere(err)
 	}

@@ -52,7 +52,7 @@ func TestNoNewUseBeginsWithoutAssessmentAndTwoPeople(t *testing.T) {
 func tasks(w *caretest.World, role care.Role) (out []string) {
 	w.Chores()
 	w.County().Look(func(r protocol.Reader) error {
-		found, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}})
+		found, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(role), "open"))
 		for _, f := range found {
 			if f.Value.Reason == "partner" {
 				out = append(out, f.Value.Words)

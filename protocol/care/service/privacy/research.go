@@ -42,8 +42,6 @@ const takenWithin = 30 * 24 * time.Hour
 // leastPeople is the smallest k that anybody may ask for.
 const leastPeople = 5
 
-func extractRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindExtract, ID: id} }
-
 // Wish is the input of privacy.extract.
 type Wish struct {
 	Use    care.ID `json:"use"`
@@ -76,7 +74,7 @@ func (in Wish) Check() error {
 
 // projectOf gives a use that is registered, assessed and approved, and not over.
 func projectOf(r protocol.Reader, id care.ID) (care.Use, error) {
-	u, _, err := care.Read[care.Use](r, care.UseRef(id))
+	u, _, err := care.Read(r, care.UseKind, id)
 	if err != nil {
 		return u, notHere(err)
 	}
@@ -94,8 +92,7 @@ func extract() care.Action {
 			return err
 		}
 		e := Extract{Use: in.Use, Title: u.Title, Sort: in.Sort, From: in.From, To: in.To, Years: in.Years, Places: in.Places, Least: in.Least, Asked: d.Actor.ID, At: d.Now()}
-		_, err = care.Write(d, protocol.Draft{Ref: extractRef(d.NewID())}, &e)
-		return err
+		return care.Put(d, ExtractKind, d.NewID(), &e)
 	})
 }
 
@@ -113,7 +110,7 @@ type Approving struct {
 func approveExtract() care.Action {
 	return care.Do(care.Action{Name: "privacy.approve-extract", Title: "批准研究用的去标识化数据", Roles: []care.Role{care.Security}, Purpose: care.ForOperations,
 		Lane: protocol.Administrative, Place: care.InCounty, Assured: 2}, func(d *care.Deed, in Approving) error {
-		e, _, err := care.Read[Extract](d, extractRef(in.Extract))
+		e, _, err := care.Read(d, ExtractKind, in.Extract)
 		switch {
 		case err != nil:
 			return notHere(err)
@@ -126,8 +123,7 @@ func approveExtract() care.Action {
 			return err
 		}
 		e.Approver, e.Approved, e.People = d.Actor.ID, d.Now(), in.People
-		_, err = care.Write(d, protocol.Draft{Ref: extractRef(in.Extract)}, &e)
-		return err
+		return care.Put(d, ExtractKind, in.Extract, &e)
 	})
 }
 
@@ -145,7 +141,7 @@ func (e *Extract) takeable(r protocol.Reader) error {
 
 // researched lists for the sharing ledger what may have left for research.
 func researched(r protocol.Reader, from, to time.Time) ([]care.Share, error) {
-	all, err := care.All[Extract](r, protocol.Query{Kind: KindExtract, Index: "all", From: from.Add(-takenWithin), To: to})
+	all, err := care.All(r, ExtractKind, AllExtracts.Since(from.Add(-takenWithin)).Before(to))
 	var out []care.Share
 	for _, f := range all {
 		if e := &f.Value; !e.Approved.Before(from) && e.Approved.Before(to) {

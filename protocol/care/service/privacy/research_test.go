@@ -25,12 +25,12 @@ func settle(t *testing.T, county *caretest.Site, people int, born func(i int) st
 				ref   protocol.Ref
 				value any
 			}{
-				{care.ResidentRef(id), &care.Person{Name: "石示例", Sex: "2", Birth: born(i), Phone: "13800138000", Address: "示范镇一村", Home: "v01", Registered: at}},
+				{care.ResidentKind.Ref(id), &care.Person{Name: "石示例", Sex: "2", Birth: born(i), Phone: "13800138000", Address: "示范镇一村", Home: "v01", Registered: at}},
 				{care.ConsentRef(id, care.ConsentHealth), &care.Consent{Person: id, Purpose: care.ConsentHealth, Given: i != 0, At: at}},
 				{protocol.Ref{Kind: observation.KindObservation, ID: id}, map[string]any{"person": id, "site": "v01", "status": "final", "observedAt": at,
 					"values": []map[string]any{{"code": "8867-4", "value": 72, "unit": "/min"}, {"code": "note", "value": "石示例说头晕"}}}},
 			} {
-				if _, err := care.Write(tx, protocol.Draft{Ref: w.ref, Subject: id}, w.value); err != nil {
+				if _, err := care.Write(tx, care.As[any](w.ref.Kind), protocol.Draft{Ref: w.ref, Subject: id}, &w.value); err != nil {
 					return err
 				}
 			}

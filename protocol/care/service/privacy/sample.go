@@ -111,7 +111,7 @@ func draw(r protocol.Reader, id care.ID, e *Extract) (*sample, error) {
 		}
 		h := rec.Head()
 		var m measured
-		if err := protocol.Decode(h.Value, &m); err != nil {
+		if err := h.Decode(&m); err != nil {
 			return nil, err
 		}
 		if care.Protected(h) || h.Subject == "" || !slices.Contains(src.states, m.Status) {
@@ -147,7 +147,7 @@ func (s *sample) subject(r protocol.Reader, person care.ID) (*subject, error) {
 		return of, err
 	}
 	s.people[person] = nil
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil || p.Birth == "" {
 		return nil, err
 	}

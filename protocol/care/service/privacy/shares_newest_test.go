@@ -15,8 +15,8 @@ func TestTheNewestDisclosuresAreCompleteWithoutReadingTheMonth(t *testing.T) {
 	read := 0
 	source := func(r protocol.Reader, from, to time.Time) (out []care.Share, _ error) {
 		for _, method := range []string{"dense", "sparse"} {
-			q := protocol.Query{Kind: billing.KindPayment, Index: "method", Match: []string{method}, From: from, To: to}
-			found, err := care.All[billing.Payment](r, q)
+			q := billing.PaymentsByMethod.Where(method).Since(from).Before(to)
+			found, err := care.All(r, billing.PaymentKind, q)
 			if err != nil {
 				return nil, err
 			}

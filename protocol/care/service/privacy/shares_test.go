@@ -17,17 +17,16 @@ func TestWhatLeftIsListedWithWhomWhenAndWhy(t *testing.T) {
 		about := protocol.Ref{Kind: "appointment", ID: "a1"}
 		for id, state := range map[care.ID]care.DeliveryState{"taken": care.DeliveryAcknowledged, "refused": care.DeliveryParked} {
 			d := care.Delivery{To: "hospital", About: about, State: state, At: tx.Now()}
-			if _, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: care.KindDelivery, ID: id}, Subject: who.ID}, &d); err != nil {
+			if _, err := care.Write(tx, care.DeliveryKind, protocol.Draft{Ref: protocol.Ref{Kind: care.KindDelivery, ID: id}, Subject: who.ID}, &d); err != nil {
 				return err
 			}
 		}
 		p := report.Print{Report: "r1", Person: who.ID, Medium: report.AsFile, State: report.PrintDone, Asked: tx.Now(), By: doctor.ID}
-		if _, err := care.Write(tx, protocol.Draft{Ref: report.PrintRef("r1.v01.1"), Subject: who.ID}, &p); err != nil {
+		if err := care.Put(tx, report.PrintKind, "r1.v01.1", &p); err != nil {
 			return err
 		}
 		o := care.Outside{Person: who.ID, County: "east", Title: "示例东县", Place: "示例卫生站", Why: "头晕", Leave: "card", At: tx.Now(), Count: 3}
-		_, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: care.KindOutside, ID: "east.1"}, Subject: who.ID}, &o)
-		return err
+		return care.Put(tx, care.OutsideKind, "east.1", &o)
 	})
 	if err != nil {
 		t.Fatal(err)

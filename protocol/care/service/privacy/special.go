@@ -26,8 +26,7 @@ func (in Reason) Check() error { return care.CheckReason(in.Why, "why") }
 
 // keep writes the reason down, for as long as it counts.
 func (in Reason) keep(d *care.Deed, kind protocol.Kind, lasts time.Duration) error {
-	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: kind, ID: d.NewID()}, Subject: in.Person},
-		&care.Reason{Person: in.Person, By: d.Actor.ID, Role: d.Actor.Role, Why: strings.TrimSpace(in.Why), At: d.Now(), Until: d.Now().Add(lasts)})
+	_, err := care.Write(d, care.As[care.Reason](kind), protocol.Draft{Ref: protocol.Ref{Kind: kind, ID: d.NewID()}, Subject: in.Person}, &care.Reason{Person: in.Person, By: d.Actor.ID, Role: d.Actor.Role, Why: strings.TrimSpace(in.Why), At: d.Now(), Until: d.Now().Add(lasts)})
 	return err
 }
 
@@ -38,7 +37,7 @@ const tieFor = 24 * time.Hour
 func tie() care.Action {
 	return care.Do(care.Action{Name: "privacy.tie", Title: "写明为什么看一位居民的资料", Roles: care.Clinicians, Purpose: care.ForCare,
 		Lane: protocol.Clinical, Place: care.InCounty, Assured: 2}, func(d *care.Deed, in Reason) error {
-		if _, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person)); err != nil {
+		if _, _, err := care.Read(d, care.ResidentKind, in.Person); err != nil {
 			return notHere(err)
 		}
 		return in.keep(d, care.KindTie, tieFor)
@@ -57,7 +56,7 @@ func tieForm() care.View {
 
 // called tells whose record it is about, so that nobody writes a reason for another: without the whole name, which comes after it.
 func called(l *care.Look, person care.ID) (string, error) {
-	p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(person))
+	p, err := care.ReadOrNone(l, care.ResidentKind, person)
 	l.Offers(person)
 	return mask.Call(p.Name), err
 }
@@ -68,7 +67,7 @@ func called(l *care.Look, person care.ID) (string, error) {
 func openSpecial(roster []care.Service) care.Action {
 	return care.Do(care.Action{Name: "privacy.open-special", Title: "打开受特别保护的资料", Roles: care.CareTeam, Purpose: care.ForCare,
 		Lane: protocol.Clinical, Assured: 2}, func(d *care.Deed, in Reason) error {
-		if _, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person)); err != nil {
+		if _, _, err := care.Read(d, care.ResidentKind, in.Person); err != nil {
 			return notHere(err)
 		}
 		if err := needAttendingOrTaker(d, roster, in.Person); err != nil {
@@ -105,7 +104,7 @@ func openings() care.View {
 	return care.Show(care.View{Name: "privacy.openings", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Personal: true, Reads: 4},
 		func(l *care.Look, in list.Query) (TablePage, error) {
 			newest := func(kind protocol.Kind) iter.Seq2[care.Found[care.RecordReason], error] {
-				return care.Each[care.RecordReason](l, protocol.Query{Kind: kind, Index: "all", Latest: true})
+				return care.Each(l, care.TieKind, protocol.Query{Kind: kind, Index: "all", Latest: true})
 			}
 			t, err := list.List[list.Values]{
 				Title:   "敏感档案访问",

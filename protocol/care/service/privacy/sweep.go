@@ -39,7 +39,7 @@ const (
 
 // sweep lists what the clerk does next: pieces to destroy of a few people, or the step to the next ones.
 func (k kept) sweep(r protocol.Reader) (out []care.Request, err error) {
-	s, err := care.ReadOrNone[Sweep](r, sweepRef)
+	s, err := care.ReadOrNone(r, SweepKind, sweepRef.ID)
 	if err != nil || care.NextRunPending(r.Now(), s.Next, betweenSweeps) {
 		return nil, err
 	}
@@ -47,11 +47,11 @@ func (k kept) sweep(r protocol.Reader) (out []care.Request, err error) {
 		s.After = time.Time{}
 	}
 	long := r.Now().AddDate(-protocol.RetainOperational.Years(), 0, 0)
-	people, more, err := care.First[care.Person](r, protocol.Query{Kind: care.KindResident, Index: "recent", From: s.After, To: long}, sweptAtOnce)
+	people, more, err := care.First(r, care.ResidentKind, care.ResidentsByRecent.Since(s.After).Before(long), sweptAtOnce)
 	if err != nil {
 		return nil, err
 	}
-	begun, err := care.All[Destruction](r, protocol.Query{Kind: KindDestruction, Index: "state", Match: []string{Begun}})
+	begun, err := care.All(r, DestructionKind, DestructionsByState.Where(Begun))
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +127,7 @@ func sweep() care.Action {
 				return err
 			}
 		}
-		s, err := care.ReadOrNone[Sweep](d, sweepRef)
+		s, err := care.ReadOrNone(d, SweepKind, sweepRef.ID)
 		if err != nil {
 			return err
 		}
@@ -151,7 +151,6 @@ func sweep() care.Action {
 		if in.Over {
 			s.Next = d.Now().Add(betweenSweeps)
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: sweepRef}, &s)
-		return err
+		return care.Put(d, SweepKind, sweepRef.ID, &s)
 	})
 }

@@ -70,7 +70,7 @@ func atStart(roster []care.Service, site protocol.Site) []care.Request {
 func compareTables() care.Action {
 	return care.Do(care.Action{Name: "privacy.tables", Title: "核对权限表", Roles: []care.Role{care.System}, Purpose: care.ForOperations, Lane: protocol.Administrative},
 		func(d *care.Deed, in Digest) error {
-			t, err := care.ReadOrNone[Tables](d, tablesRef)
+			t, err := care.ReadOrNone(d, TablesKind, tablesRef.ID)
 			if err != nil {
 				return err
 			}
@@ -86,7 +86,7 @@ func compareTables() care.Action {
 			} else { // so that the station learns when the task is closed
 				scopes = append(scopes, protocol.SiteScope(d.Site()))
 			}
-			return care.Task{Reason: "tables", For: care.Security, Site: d.Site(), About: protocol.Ref{Kind: KindTables, ID: care.ID(in.Digest)}, Path: "/privacy/tables",
+			return care.Task{Reason: "tables", For: care.Security, Site: d.Site(), About: TablesKind.Ref(care.ID(in.Digest)), Path: "/privacy/tables",
 				Words: "程序里的权限表和批准过的不一样。刚升级过，请在“权限表核对”里批准；没有升级过，请马上查明原因"}.Open(d, tablesTask(d.Site(), in.Digest), scopes...)
 		})
 }
@@ -94,7 +94,7 @@ func compareTables() care.Action {
 func approveTables() care.Action {
 	return care.Do(care.Action{Name: "privacy.approve-tables", Title: "批准权限表", Roles: []care.Role{care.Security}, Purpose: care.ForOperations,
 		Lane: protocol.Administrative, Place: care.InCounty, Assured: 2}, func(d *care.Deed, in Digest) error {
-		t, err := care.ReadOrNone[Tables](d, tablesRef)
+		t, err := care.ReadOrNone(d, TablesKind, tablesRef.ID)
 		if err != nil {
 			return err
 		}
@@ -111,7 +111,7 @@ func (t *Tables) approve(d *care.Deed, digest string) error {
 }
 
 func (t *Tables) save(d *care.Deed) error {
-	_, err := care.Write(d, protocol.Draft{Ref: tablesRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, t)
+	_, err := care.Write(d, TablesKind, protocol.Draft{Ref: tablesRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, t)
 	return err
 }
 
@@ -120,7 +120,7 @@ func tablesPage() care.View {
 		func(l *care.Look, _ struct{}) (TablePage, error) {
 			out := TablePage{Table: screen.Table{Caption: "权限表核对", Columns: []screen.Column{{Label: "时间"}, {Label: "校验码"}, {Label: "报告站点"}, {Label: "状态"}, {Label: "处理", Hidden: true}},
 				Empty: &screen.Empty{Icon: "shield-check", Title: "尚未核对过", Text: "程序启动时会自动核对"}}}
-			waiting, err := care.All[care.Task](l, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Security), "open"}})
+			waiting, err := care.All(l, care.TaskKind, care.TasksByFor.Where(string(care.Security), "open"))
 			if err != nil {
 				return out, err
 			}
@@ -128,7 +128,7 @@ func tablesPage() care.View {
 			for _, tasks := range byDigest(waiting) {
 				out.Table.Rows = append(out.Table.Rows, unapprovedRow(l, tasks, running))
 			}
-			t, err := care.ReadOrNone[Tables](l, tablesRef)
+			t, err := care.ReadOrNone(l, TablesKind, tablesRef.ID)
 			for _, a := range slices.Backward(t.Approved) {
 				state := screen.Cell{Mark: &screen.Mark{Kind: screen.Good, Text: "已批准"}, Note: care.StaffLabel(l, a.By)}
 				out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{

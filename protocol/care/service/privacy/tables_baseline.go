@@ -17,7 +17,7 @@ func recordBaseline() care.Action {
 		Name: "privacy.baseline", Title: "登记初始权限表", Roles: []care.Role{care.System}, Purpose: care.ForOperations,
 		Lane: protocol.Administrative, Place: care.InCounty,
 	}, func(d *care.Deed, in Digest) error {
-		t, err := care.ReadOrNone[Tables](d, tablesRef)
+		t, err := care.ReadOrNone(d, TablesKind, tablesRef.ID)
 		if err != nil || len(t.Approved) > 0 { // any later table needs the security officer
 			return err
 		}
@@ -30,7 +30,7 @@ func recheckTables() care.Reaction {
 	return care.Reaction{
 		Name: "privacy.recheck-tables", Place: care.InCounty, On: []protocol.ActionName{"privacy.tables"},
 		Do: func(r protocol.Reader, c protocol.Change) (out []care.Request, err error) {
-			t, err := care.ReadOrNone[Tables](r, tablesRef)
+			t, err := care.ReadOrNone(r, TablesKind, tablesRef.ID)
 			if err != nil {
 				return nil, err
 			}
@@ -38,7 +38,7 @@ func recheckTables() care.Reaction {
 				if w.Ref.Kind != care.KindTask {
 					continue
 				}
-				task, err := care.ReadOrNone[care.Task](r, w.Ref)
+				task, err := care.ReadOrNone(r, care.TaskKind, w.Ref.ID)
 				if err != nil {
 					return nil, err
 				}

@@ -45,8 +45,8 @@ func notAttending(person care.ID) error {
 
 // chartTasks lists the open tasks that open a person's chart to the actor.
 func chartTasks(d *care.Deed, person care.ID) (out []care.Task, _ error) {
-	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
-	open, err := care.All[care.Task](d, q)
+	q := care.TasksByPerson.Where(string(person), "open")
+	open, err := care.All(d, care.TaskKind, q)
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil // it is being built
 	}

@@ -42,7 +42,7 @@ func requestResult(_ care.ID, _ care.Task, q *datarequest.Request) string {
 }
 
 func approvedDigests(r protocol.Reader, _ protocol.Ref) (digests []care.ID, _ error) {
-	tables, err := care.ReadOrNone[Tables](r, tablesRef)
+	tables, err := care.ReadOrNone(r, TablesKind, tablesRef.ID)
 	for _, approved := range tables.Approved {
 		digests = append(digests, care.ID(approved.Digest))
 	}
@@ -50,7 +50,7 @@ func approvedDigests(r protocol.Reader, _ protocol.Ref) (digests []care.ID, _ er
 }
 
 func tablesResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	tables, err := care.ReadOrNone[Tables](r, tablesRef)
+	tables, err := care.ReadOrNone(r, TablesKind, tablesRef.ID)
 	if err != nil {
 		return "", err
 	}

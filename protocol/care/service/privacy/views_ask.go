@@ -138,14 +138,14 @@ type RequestPage struct {
 func requestPage() care.View {
 	return care.Show(care.View{Name: "privacy.request", Roles: answerers, Purpose: care.ForRights, Personal: true},
 		func(l *care.Look, in oneRequest) (RequestPage, error) {
-			q, _, err := care.Read[datarequest.Request](l, datarequest.Ref(in.Request))
+			q, _, err := care.Read(l, datarequest.RequestKind, in.Request)
 			if err == nil && !mayAnswer(l, l.Actor, &q) {
 				err = protocol.ErrNotFound
 			}
 			if err != nil {
 				return RequestPage{}, notHere(err)
 			}
-			p, _, err := care.Read[care.Person](l, care.ResidentRef(q.Person))
+			p, _, err := care.Read(l, care.ResidentKind, q.Person)
 			if err != nil {
 				return RequestPage{}, notHere(err)
 			}

@@ -1,7 +1,6 @@
 package privacy
 
 import (
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/datarequest"
 	"xiangyi/protocol/care/screen"
@@ -99,7 +98,7 @@ func mine() care.View {
 				}
 			}
 			person := care.Self(l.Actor)
-			found, err := care.All[datarequest.Request](l, protocol.Query{Kind: datarequest.KindRequest, Index: "person", Match: []string{string(person)}, Latest: true})
+			found, err := care.All(l, datarequest.RequestKind, datarequest.RequestsByPerson.For(person).NewestFirst())
 			l.Saw(person, len(found))
 			for _, f := range found {
 				q := &f.Value

@@ -37,7 +37,7 @@ func (k inventory) over() care.View {
 				Due: screen.Table{Caption: "待销毁记录", Columns: []screen.Column{{Label: "居民编号"}, {Label: "末次就诊"}, {Label: "几条", Numeric: true}, {Label: "处理", Hidden: true}},
 					Empty: &screen.Empty{Icon: "circle-check", Title: "没有期满的记录", Text: "诊疗记录从最后一次就诊起保存 15 年"}},
 			}
-			s, err := care.ReadOrNone[Sweep](l, sweepRef)
+			s, err := care.ReadOrNone(l, SweepKind, sweepRef.ID)
 			if err != nil {
 				return out, err
 			}
@@ -81,7 +81,7 @@ func destructions(l *care.Look) list.List[list.Values] {
 		}
 		return list.Row(c.Person, cells), nil
 	}
-	q := protocol.Query{Kind: KindDestruction, Index: "all", Latest: true}
+	q := AllDestructions.NewestFirst()
 	return list.List[list.Values]{
 		Title:   "销毁清单",
 		Empty:   "尚未销毁过",
@@ -93,14 +93,14 @@ func destructions(l *care.Look) list.List[list.Values] {
 			{Label: "提出日期"}, {Label: "居民编号"}, {Label: "几条", Numeric: true}, {Label: "状态"},
 			{Label: "校验码"}, {Label: "处理", Hidden: true},
 		}),
-		Rows: list.Mapped(care.Each[Destruction](l, q), row),
+		Rows: list.Mapped(care.Each(l, DestructionKind, q), row),
 	}
 }
 
 // due looks through those who registered long enough ago.
 func (k inventory) due(l *care.Look, in overInput, out *OverPage) error {
 	long := l.Now().AddDate(-protocol.RetainClinical.Years(), 0, 0)
-	people, more, err := care.First[care.Person](l, protocol.Query{Kind: care.KindResident, Index: "recent", From: in.After, To: long}, searched)
+	people, more, err := care.First(l, care.ResidentKind, care.ResidentsByRecent.Since(in.After).Before(long), searched)
 	if err != nil {
 		return err
 	}

@@ -52,7 +52,7 @@ func registerPage(roster []care.Service) care.View {
 			if out.Partners, err = partnersTable(l, partners); err != nil {
 				return out, err
 			}
-			found, err := care.All[care.Use](l, protocol.Query{Kind: care.KindUse, Index: "all", Latest: true})
+			found, err := care.All(l, care.UseKind, care.AllUses.NewestFirst())
 			if err != nil {
 				return out, err
 			}
@@ -71,7 +71,7 @@ func registerPage(roster []care.Service) care.View {
 			out.Running = len(which.Options) > 0
 			if l.Actor.Role == care.Supervisor {
 				out.forms(&in, which, partners)
-				o, err := care.ReadOrNone[care.Officer](l, care.OfficerRef)
+				o, err := care.ReadOrNone(l, care.OfficerKind, care.OfficerRef.ID)
 				if err != nil {
 					return out, err
 				}
@@ -115,7 +115,7 @@ func partnersTable(r protocol.Reader, all []care.Partner) (screen.Table, error) 
 			state = screen.Cell{Mark: &screen.Mark{Kind: screen.Bad, Text: "已暂停"}, Note: refusal.Words}
 		} else if why != nil {
 			return out, why
-		} else if u, err := care.ReadOrNone[care.Use](r, care.UseRef(p.Name)); err != nil {
+		} else if u, err := care.ReadOrNone(r, care.UseKind, p.Name); err != nil {
 			return out, err
 		} else if t := u.InForce(r.Now()); t != nil {
 			until = t.Until

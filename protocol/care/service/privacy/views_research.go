@@ -60,7 +60,7 @@ func extractList(r protocol.Reader) list.List[care.Found[Extract]] {
 		Empty: "尚未申请过",
 		Hint:  "先在“新用途和合作方”里登记研究项目，批准后在这里申请",
 		Path:  "/privacy/research",
-		Rows:  care.Each[Extract](r, protocol.Query{Kind: KindExtract, Index: "all", Latest: true}),
+		Rows:  care.Each(r, ExtractKind, AllExtracts.NewestFirst()),
 		Columns: []list.Column[row]{
 			{Label: "申请日期", Value: asked},
 			{Label: "用途", Value: func(e *row) any { return e.Value.Title }},
@@ -78,7 +78,7 @@ func wishForm(l *care.Look, in *wished) ([]screen.Field, error) {
 		return screen.Field{Name: name, Label: label, Type: "select", Options: options}
 	}
 	use, sort, years, places := choose("use", "研究项目"), choose("sort", "数据类型"), choose("years", "年龄段"), choose("places", "地区")
-	uses, err := care.All[care.Use](l, protocol.Query{Kind: care.KindUse, Index: "all", Latest: true})
+	uses, err := care.All(l, care.UseKind, care.AllUses.NewestFirst())
 	for _, f := range uses {
 		if f.Value.InForce(l.Now()) != nil {
 			use.Options = append(use.Options, screen.Option{Value: string(f.Ref.ID), Label: f.Value.Title})
@@ -116,7 +116,7 @@ func extractPage() care.View {
 	return care.Show(care.View{Name: "privacy.extract-page", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Personal: true, Reads: 4},
 		func(l *care.Look, in Taking) (ExtractPage, error) {
 			var out ExtractPage
-			e, _, err := care.Read[Extract](l, extractRef(in.Extract))
+			e, _, err := care.Read(l, ExtractKind, in.Extract)
 			if err != nil {
 				return out, notHere(err)
 			}
@@ -155,7 +155,7 @@ func extractPage() care.View {
 func extractFile() care.View {
 	return care.Show(care.View{Name: "privacy.extract-file", Roles: []care.Role{care.Supervisor}, Purpose: care.ForOperations, Place: care.InCounty, Personal: true, Reads: 4, Assured: 2},
 		func(l *care.Look, in Taking) (care.File, error) {
-			e, _, err := care.Read[Extract](l, extractRef(in.Extract))
+			e, _, err := care.Read(l, ExtractKind, in.Extract)
 			if err != nil {
 				return care.File{}, notHere(err)
 			}

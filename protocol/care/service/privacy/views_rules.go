@@ -37,7 +37,7 @@ func automatic() care.View {
 				return out, err
 			}
 			me := care.Self(l.Actor)
-			p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(me))
+			p, err := care.ReadOrNone(l, care.ResidentKind, me)
 			l.Saw(me, 1)
 			out.Go = &screen.Button{Label: "测量后只看数值，不要建议", Icon: "minus", Action: "/do/identity.advice"}
 			if p.Notices.Plain {

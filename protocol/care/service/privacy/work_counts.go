@@ -1,7 +1,6 @@
 package privacy
 
 import (
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/datarequest"
 )
@@ -11,7 +10,7 @@ func openRequests(l *care.Look) ([]care.Count, error) {
 	if l.Actor.Role != care.Supervisor {
 		return nil, nil
 	}
-	n, err := care.Tally(l, protocol.Query{Kind: datarequest.KindRequest, Index: "state", Match: []string{string(datarequest.Open)}})
+	n, err := care.Tally(l, datarequest.RequestsByState.Where(string(datarequest.Open)))
 	return []care.Count{{Label: "个人信息请求", Icon: "shield-check", Path: "/privacy/requests", Count: n}}, err
 }
 
@@ -20,7 +19,7 @@ func usesAwaitingApproval(l *care.Look) ([]care.Count, error) {
 	if l.Actor.Role != care.Security {
 		return nil, nil
 	}
-	all, err := care.All[care.Use](l, protocol.Query{Kind: care.KindUse, Index: "all"})
+	all, err := care.All(l, care.UseKind, care.AllUses)
 	count := care.Count{Label: "待批准的用途和合作方", Icon: "clipboard-list", Path: "/privacy/register"}
 	for _, u := range all {
 		if awaitsApproval(u.Value.Newest()) {

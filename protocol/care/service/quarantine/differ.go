@@ -45,7 +45,6 @@ func differ() care.Action {
 	}, func(d *care.Deed, in Found) error {
 		rec := Difference{Site: d.Site(), Scopes: in.Scopes, Fetched: in.Fetched, Offered: in.Offered, Foreign: in.Foreign,
 			Resummed: in.Resummed, Walk: in.Walk, At: d.Now()}
-		_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindDifference, ID: d.NewID()}}, &rec)
-		return err
+		return care.Put(d, DifferenceKind, d.NewID(), &rec)
 	})
 }

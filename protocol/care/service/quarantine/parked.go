@@ -59,7 +59,7 @@ var causes = []Cause{CauseWaits, CauseContent, CauseFrame}
 
 // Ref names the record of one parked entry.
 func Ref(p protocol.Position) protocol.Ref {
-	return protocol.Ref{Kind: KindParked, ID: protocol.Rev{Position: p}.ID()}
+	return ParkedKind.Ref(protocol.Rev{Position: p}.ID())
 }
 
 var (
@@ -113,7 +113,7 @@ func note() care.Action {
 		}
 		rec := Parked{Position: in.Position, Site: p.Site, Lane: p.Lane, Since: d.Now()}
 		if there {
-			if rec, _, err = care.Read[Parked](d, Ref(p)); err != nil {
+			if rec, _, err = care.Read(d, ParkedKind, Ref(p).ID); err != nil {
 				return err
 			}
 		}
@@ -121,8 +121,7 @@ func note() care.Action {
 			return nil
 		}
 		rec.Cause, rec.Words, rec.Behind, rec.State, rec.At = in.Cause, in.Words, in.Behind, in.State, d.Now()
-		_, err = care.Write(d, protocol.Draft{Ref: Ref(p)}, &rec)
-		return err
+		return care.Put(d, ParkedKind, Ref(p).ID, &rec)
 	})
 }
 
@@ -168,7 +167,7 @@ func aside() care.Action {
 }
 
 func decide(d *care.Deed, id care.ID, from []State, write func(*Parked)) error {
-	ref := protocol.Ref{Kind: KindParked, ID: id}
+	ref := ParkedKind.Ref(id)
 	there, err := care.Exists(d, ref)
 	if err != nil {
 		return err
@@ -176,7 +175,7 @@ func decide(d *care.Deed, id care.ID, from []State, write func(*Parked)) error {
 	if !there {
 		return protocol.Refuse("not-found", "没有找到这一条，请刷新后再看").Offer("/quarantine")
 	}
-	rec, _, err := care.Read[Parked](d, ref)
+	rec, _, err := care.Read(d, ParkedKind, ref.ID)
 	if err != nil {
 		return err
 	}
@@ -185,6 +184,5 @@ func decide(d *care.Deed, id care.ID, from []State, write func(*Parked)) error {
 	}
 	write(&rec)
 	rec.At = d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: ref}, &rec)
-	return err
+	return care.Put(d, ParkedKind, ref.ID, &rec)
 }

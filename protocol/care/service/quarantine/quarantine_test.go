@@ -26,7 +26,7 @@ func stuck() Note {
 
 func said(s *caretest.Site, p protocol.Position) (out Parked) {
 	s.Look(func(r protocol.Reader) (err error) {
-		out, _, err = care.Read[Parked](r, Ref(p))
+		out, _, err = care.Read(r, ParkedKind, Ref(p).ID)
 		return err
 	})
 	return out

@@ -44,7 +44,7 @@ func open() care.View {
 func parkedList(l *care.Look) list.List[list.Values] {
 	var parts []iter.Seq2[list.Values, error]
 	for _, s := range states {
-		q := protocol.Query{Kind: KindParked, Index: "state", Match: []string{string(s.state)}}
+		q := ParkedRecordsByState.Where(string(s.state))
 		parts = append(parts, list.From(l, q, func(f care.Found[Parked]) (list.Values, bool) { return row(l, &f, &s.mark), true }))
 	}
 	return list.List[list.Values]{
@@ -62,7 +62,7 @@ func parkedList(l *care.Look) list.List[list.Values] {
 }
 
 func differenceList(l *care.Look) list.List[list.Values] {
-	q := protocol.Query{Kind: KindDifference, Index: "all", Latest: true}
+	q := AllDifferences.NewestFirst()
 	return list.List[list.Values]{
 		Name:    "differences",
 		Title:   "站点核对差异",
@@ -119,7 +119,7 @@ type OnePage struct {
 func one() care.View {
 	return care.Show(care.View{Name: "quarantine.one", Purpose: care.ForOperations, Roles: keepers},
 		func(l *care.Look, in SetAsideForm) (OnePage, error) {
-			v, _, err := care.Read[Parked](l, protocol.Ref{Kind: KindParked, ID: in.ID})
+			v, _, err := care.Read(l, ParkedKind, in.ID)
 			if err != nil {
 				return OnePage{}, err
 			}

@@ -1,9 +1,6 @@
 package quarantine
 
-import (
-	"xiangyi/protocol"
-	"xiangyi/protocol/care"
-)
+import "xiangyi/protocol/care"
 
 // stuckCount counts the parked records that wait for a person.
 func stuckCount(l *care.Look) ([]care.Count, error) {
@@ -11,6 +8,6 @@ func stuckCount(l *care.Look) ([]care.Count, error) {
 	if !l.MayOpen(path) {
 		return nil, nil
 	}
-	n, err := care.Tally(l, protocol.Query{Kind: KindParked, Index: "state", Match: []string{string(Stuck)}})
+	n, err := care.Tally(l, ParkedRecordsByState.Where(string(Stuck)))
 	return []care.Count{{Label: "同步异常", Icon: "triangle-alert", Path: path, Count: n}}, err
 }

@@ -62,18 +62,12 @@ func isListed(s *summary.Summary, recheck care.ID) bool {
 }
 
 func taskRef(statement care.ID) protocol.Ref {
-	return protocol.Ref{Kind: care.KindTask, ID: "recheck-" + statement}
+	return care.TaskKind.Ref("recheck-" + statement)
 }
 
 // fallenDue finds the rechecks whose day has come, and that have no task yet.
 func fallenDue(r protocol.Reader) ([]care.Request, error) {
-	ids, err := care.IDs(r, protocol.Query{
-		Kind:  care.KindStatement,
-		Index: "until",
-		Match: []string{string(summary.Recheck), string(summary.Active)},
-		From:  care.Today(r).AddDate(0, 0, -lookBackDays(r)),
-		To:    care.Today(r).AddDate(0, 0, 1),
-	})
+	ids, err := care.IDs(r, chart.StatementsByUntil.Where(string(summary.Recheck), string(summary.Active)).Since(care.Today(r).AddDate(0, 0, -lookBackDays(r))).Before(care.Today(r).AddDate(0, 0, 1)))
 	if err != nil {
 		return nil, err
 	}
@@ -86,7 +80,7 @@ func fallenDue(r protocol.Reader) ([]care.Request, error) {
 		if there {
 			continue
 		}
-		s, _, err := care.Read[summary.Statement](r, protocol.Ref{Kind: care.KindStatement, ID: id})
+		s, _, err := care.Read(r, chart.StatementKind, id)
 		if err != nil {
 			return nil, err
 		}
@@ -136,7 +130,7 @@ func updateTasks(d *care.Deed, in care.AboutPerson) error {
 		return err
 	}
 	for _, t := range tasks {
-		if _, err := care.Write(d, protocol.Draft{Ref: taskRef(t.About.ID), Subject: t.Person}, &t); err != nil {
+		if err := care.Put(d, care.TaskKind, taskRef(t.About.ID).ID, &t); err != nil {
 			return err
 		}
 	}
@@ -170,7 +164,7 @@ func staleTasks(r protocol.Reader, person care.ID) (out []care.Task, _ error) {
 		if r.Site() == protocol.County {
 			t.For, t.Staff = care.CountyDoctor, f.Value.By
 		}
-		stored, err := care.ReadOrNone[care.Task](r, taskRef(f.Ref.ID))
+		stored, err := care.ReadOrNone(r, care.TaskKind, taskRef(f.Ref.ID).ID)
 		if err != nil {
 			return nil, err
 		}
@@ -193,14 +187,14 @@ func dueHere(r protocol.Reader, person care.ID) ([]care.Found[summary.Statement]
 	if err != nil {
 		return nil, err
 	}
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(main))
+	who, err := care.ReadOrNone(r, care.ResidentKind, main)
 	if err != nil {
 		return nil, err
 	}
 	if who.Name == "" || cmp.Or(who.Home, protocol.County) != r.Site() {
 		return nil, nil
 	}
-	all, err := care.RecordsOf[summary.Statement](r, care.KindStatement, person)
+	all, err := care.RecordsOf(r, chart.StatementKind, person)
 	return slices.DeleteFunc(slices.Clone(all), func(f care.Found[summary.Statement]) bool {
 		return f.Value.Fact != summary.Recheck || !f.Value.Holds() || f.Value.Due().After(r.Now())
 	}), err

@@ -18,7 +18,7 @@ type Said struct {
 func saidIn(n *chart.Note) Said { return Said{n.Allergies, later(n.At, n.Changed)} }
 
 func notesOf(r protocol.Reader, person care.ID) ([]care.Found[chart.Note], error) {
-	return care.All[chart.Note](r, protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}})
+	return care.All(r, chart.VisitNoteKind, chart.VisitNotesByPerson.For(person))
 }
 
 // allergies is the summary's allergies in the form of chart.Allergies.

@@ -34,6 +34,7 @@ type AllergyReview struct {
 var (
 	AllergyReviewKind = care.Declare[AllergyReview](KindAllergyReview, protocol.ClassHealth, protocol.RetainClinical,
 		care.Kind{
+			Subject: "person",
 			Edits:   care.MergeRules{Keys: map[string][]string{"items": {"words"}, "illnesses": {"words"}}},
 			Merge:   mergeAllergyReviews,
 			Decider: care.Doctor,
@@ -63,9 +64,6 @@ var allergyDecisions = []care.Coded{
 
 const allergyReviewPath = "/record/allergies/"
 
-func allergyReviewRef(note care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindAllergyReview, ID: note}
-}
 func allergyReviewTask(note care.ID) care.ID { return "allergy-review-" + note }
 
 // absorb takes in answers that were given apart. An answer beats none, and keeping beats removing.
@@ -116,7 +114,7 @@ var mergeAllergyReviews = merge.Decoded(func(x, y *AllergyReview) (*AllergyRevie
 func decodeAllergyReview(rec *protocol.Record) (v AllergyReview, err error) {
 	for i := range rec.Heads {
 		var head AllergyReview
-		if err := protocol.Decode(rec.Heads[i].Value, &head); err != nil {
+		if err := rec.Heads[i].Decode(&head); err != nil {
 			return v, err
 		}
 		if i == 0 {
@@ -137,7 +135,7 @@ func allergyReviewsOf(r protocol.Reader, person care.ID) (allergyReviews, error)
 
 // everyReviewOf includes the records that only repeat a statement; see isCopy.
 func everyReviewOf(r protocol.Reader, person care.ID) (out allergyReviews, _ error) {
-	found, err := care.RecordsOf[struct{}](r, KindAllergyReview, person)
+	found, err := care.RecordsOf(r, care.As[struct{}](KindAllergyReview), person)
 	if err != nil {
 		return nil, err
 	}
@@ -181,7 +179,7 @@ const pastHint = "这条既往史是这位居民的吗？删去时，后来的�
 
 // write keeps a task open while an answer is missing.
 func (v *AllergyReview) write(d *care.Deed) error {
-	if _, err := care.Write(d, protocol.Draft{Ref: allergyReviewRef(v.Note), Subject: v.Person}, v); err != nil {
+	if err := care.Put(d, AllergyReviewKind, v.Note, v); err != nil {
 		return err
 	}
 	if v.answered() {
@@ -191,7 +189,7 @@ func (v *AllergyReview) write(d *care.Deed) error {
 	if err != nil {
 		return err
 	}
-	t.Reason, t.About, t.Path = "allergy-review", allergyReviewRef(v.Note), allergyReviewPath+string(v.Note)
+	t.Reason, t.About, t.Path = "allergy-review", AllergyReviewKind.Ref(v.Note), allergyReviewPath+string(v.Note)
 	t.Words = "一份已作废的病历记有过敏史，请核实是不是这位居民的"
 	if len(wordsExcept(v.Past, AllergyRemove)) > 0 {
 		t.Words = "一份已作废的病历记有既往史或过敏史，请核实是不是这位居民的"
@@ -204,7 +202,7 @@ func (v *AllergyReview) write(d *care.Deed) error {
 
 // doctorsTask addresses a task to the patient's village doctor or, without one, to the county's doctors.
 func doctorsTask(r protocol.Reader, person care.ID) (care.Task, error) {
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if p.Home == "" || p.Home == protocol.County {
 		return care.Task{For: care.CountyDoctor, Person: person}, err
 	}
@@ -212,7 +210,7 @@ func doctorsTask(r protocol.Reader, person care.ID) (care.Task, error) {
 }
 
 func findAllergyReview(r protocol.Reader, who care.Actor, note care.ID) (AllergyReview, error) {
-	rec, err := r.Get(allergyReviewRef(note))
+	rec, err := r.Get(AllergyReviewKind.Ref(note))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return AllergyReview{}, protocol.Refuse("not-found", "没有找到这份病历")
 	}

@@ -71,7 +71,7 @@ func TestAllergiesWrittenApartAreUnitedBeforeTheMerge(t *testing.T) {
 	w, v01 := village(t)
 	w.Settle()
 	for words, site := range map[string]*caretest.Site{"青霉素": v01, "磺胺": w.County()} {
-		site.Seed(allergiesRef(granny), granny, &Allergies{Person: granny, Said: []Said{{words, w.Now()}}})
+		site.Seed(AllergiesKind.Ref(granny), granny, &Allergies{Person: granny, Said: []Said{{words, w.Now()}}})
 	}
 	w.Settle()
 	if got := headed(t, v01, doctor, "record.form", about).Allergies; len(got) != 2 {

@@ -70,7 +70,7 @@ func TestATickIsReadByItsCodeUntilItsClauseIsCorrected(t *testing.T) {
 	}
 	n := stored()
 	n.Allergies, n.Ticked[0].Name = "旧名称", "旧名称" // which the drug tables do not know
-	v01.Seed(chart.VisitRef(id), n.Person, &n)
+	v01.Seed(chart.VisitNoteKind.Ref(id), n.Person, &n)
 	for _, c := range []struct {
 		history string
 		want    []string

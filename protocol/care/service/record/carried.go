@@ -100,12 +100,12 @@ func carriedHistory(r protocol.Reader, person care.ID) (out Words, _ error) {
 
 // pastText is the past history as the doctors last worded it. It looks no further back than a protected note.
 func pastText(r protocol.Reader, person care.ID) (string, error) {
-	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}, Latest: true}
-	notes, _, err := care.First[chart.Note](r, q, lastNotes) // each note carries the field forward
+	q := chart.VisitNotesByPerson.For(person).NewestFirst()
+	notes, _, err := care.First(r, chart.VisitNoteKind, q, lastNotes) // each note carries the field forward
 	if err != nil {
 		return "", err
 	}
-	patient, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	patient, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil {
 		return "", err
 	}

@@ -21,7 +21,7 @@ var chartParts = []care.Contribution{
 }
 
 func lastNoted(r protocol.Reader, person care.ID) (time.Time, error) {
-	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}, Latest: true, Shut: true}
+	q := chart.VisitNotesByPerson.For(person).NewestFirst().Unopened()
 	for rec, err := range care.Every(r, q) {
 		return rec.Indexed, err
 	}

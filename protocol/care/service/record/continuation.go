@@ -12,8 +12,8 @@ import (
 // notesOfDay lists the patient's notes on the day of a note, oldest first.
 func notesOfDay(r protocol.Reader, n *chart.Note) ([]care.Found[chart.Note], error) {
 	from := care.StartOfDay(n.At)
-	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(n.Person)}, From: from, To: from.AddDate(0, 0, 1)}
-	return care.All[chart.Note](r, q)
+	q := chart.VisitNotesByPerson.For(n.Person).Since(from).Before(from.AddDate(0, 0, 1))
+	return care.All(r, chart.VisitNoteKind, q)
 }
 
 // sameDayVisit is the first note of the patient's latest visit at a new note's site and day; empty if there was none.
@@ -29,7 +29,7 @@ func sameDayVisit(r protocol.Reader, n *chart.Note) (visit care.ID, _ error) {
 
 // NotesOfVisit gives the first note of the visit that a note belongs to, and then those that continue it.
 func NotesOfVisit(r protocol.Reader, note care.ID) ([]care.ID, error) {
-	n, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(note))
+	n, err := care.ReadOrNone(r, chart.VisitNoteKind, note)
 	if err != nil {
 		return nil, err
 	}

@@ -54,7 +54,7 @@ func drawing() []care.Kind {
 }
 
 func drawRef(monday string, by care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindDraw, ID: care.ID(monday) + "." + cmp.Or(by, "all")}
+	return DrawKind.Ref(care.ID(monday) + "." + cmp.Or(by, "all"))
 }
 
 // drawnWeeks are those whose notes are all here, since a station may be without a line for seven days, and that a county which stood
@@ -110,7 +110,7 @@ func chores(r protocol.Reader) ([]care.Request, error) {
 // drawLots is for each doctor of a week whose were not drawn yet.
 func drawLots(r protocol.Reader, monday time.Time) (out []Lots, err error) {
 	wrote, drawable, lowest := map[care.ID]int{}, map[care.ID]int{}, map[care.ID][]lot{}
-	for f, err := range care.Each[chart.Note](r, protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: monday, To: monday.Add(week)}) {
+	for f, err := range care.Each(r, chart.VisitNoteKind, chart.AllVisitNotes.Since(monday).Before(monday.Add(week))) {
 		if err != nil {
 			return nil, err
 		}
@@ -151,7 +151,7 @@ func draw() care.Action {
 		if done, err := care.Exists(d, drawRef(in.Week, in.By)); done || err != nil {
 			return err
 		}
-		_, err := care.Write(d, protocol.Draft{Ref: drawRef(in.Week, in.By)}, &Draw{By: in.By, Week: in.Week, Notes: in.Notes, Drawn: len(in.Drawn), At: d.Now()})
+		err := care.Put(d, DrawKind, drawRef(in.Week, in.By).ID, &Draw{By: in.By, Week: in.Week, Notes: in.Notes, Drawn: len(in.Drawn), At: d.Now()})
 		for i := 0; i < len(in.Drawn) && err == nil; i++ {
 			var n chart.Note
 			if n, _, err = find(d, in.Drawn[i]); err == nil {

@@ -37,7 +37,7 @@ func newWithdrawal(roster []care.Service, of *care.Retracting) *withdrawal {
 // recordedAt is a record's field "at" or, for a kind without one, when it was stored.
 func recordedAt(rec *protocol.Record) time.Time {
 	var v care.Recorded
-	if protocol.Decode(rec.Head().Value, &v) != nil || v.At.IsZero() {
+	if rec.Head().Decode(&v) != nil || v.At.IsZero() {
 		return care.DateOf(rec.Head())
 	}
 	return v.At
@@ -48,7 +48,7 @@ func (w *withdrawal) includes(rec *protocol.Record) bool {
 	ref := rec.Ref
 	if ref.Kind == care.KindStatement {
 		var s summary.Statement
-		if protocol.Decode(rec.Head().Value, &s) == nil {
+		if rec.Head().Decode(&s) == nil {
 			ref = s.Source
 		}
 		if ref.ID == w.Record.Ref.ID { // also a part of the record, such as a referral's letter
@@ -172,7 +172,7 @@ func (w *withdrawal) needOpening(l *care.Look) error {
 	if w.note != nil {
 		return care.NeedOpening(l, l.Actor, care.StrictestHead(w.note))
 	}
-	stored, err := care.RecordsOf[struct{}](care.Unmasked(l), care.KindStatement, w.person)
+	stored, err := care.RecordsOf(care.Unmasked(l), care.As[struct{}](care.KindStatement), w.person)
 	if err != nil {
 		return err
 	}
@@ -292,7 +292,7 @@ func refiledTo(r protocol.Reader, cause protocol.Ref) (destination, error) {
 	if cause.IsZero() {
 		return destination{}, nil
 	}
-	t, err := care.ReadOrNone[care.Retraction](r, care.RetractionRef(cause))
+	t, err := care.ReadOrNone(r, care.RetractionKind, care.RetractionRef(cause).ID)
 	if err != nil {
 		return destination{}, err
 	}

@@ -12,13 +12,13 @@ import (
 // withdrawnEarlier lists the allergies of dependants that were withdrawn by themselves before the record, unless a doctor
 // kept them for this patient. Somebody who notices the wrong chart often stops the prescription first.
 func (w *withdrawal) withdrawnEarlier(r protocol.Reader) (out []string, _ error) {
-	q := protocol.Query{Kind: care.KindRetraction, Index: "person", Match: []string{string(w.person)}}
-	earlier, err := care.All[care.Retraction](r, q)
+	q := care.RetractionsByPerson.For(w.person)
+	earlier, err := care.All(r, care.RetractionKind, q)
 	if err != nil {
 		return nil, fmt.Errorf("list earlier withdrawals: %w", err)
 	}
 	for _, f := range earlier {
-		review, err := care.ReadOrNone[AllergyReview](r, allergyReviewRef(f.Value.About.ID))
+		review, err := care.ReadOrNone(r, AllergyReviewKind, f.Value.About.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -22,7 +22,7 @@ func (v *Review) end() time.Time {
 // lateReviews asks for a task about each drawn note that nobody read, and each finding that nobody answered.
 func lateReviews(r protocol.Reader) (out []care.Request, err error) {
 	for _, state := range []string{Drawn, Wanting} {
-		found, err := care.All[Review](r, protocol.Query{Kind: KindReview, Index: "state", Match: []string{state}})
+		found, err := care.All(r, ReviewKind, ReviewsByState.Where(state))
 		if err != nil {
 			return nil, err
 		}
@@ -31,12 +31,12 @@ func lateReviews(r protocol.Reader) (out []care.Request, err error) {
 			if !r.Now().After(found[i].Value.end()) {
 				continue
 			}
-			if gone, err := care.Retracted(r, chart.VisitRef(note)); err != nil {
+			if gone, err := care.Retracted(r, chart.VisitNoteKind.Ref(note)); err != nil {
 				return nil, err
 			} else if gone {
 				continue
 			}
-			if told, err := care.Exists(r, protocol.Ref{Kind: care.KindTask, ID: lateTask(note, state)}); err != nil {
+			if told, err := care.Exists(r, care.TaskKind.Ref(lateTask(note, state))); err != nil {
 				return nil, err
 			} else if !told {
 				out = append(out, ask("record.late", &noteInput{note}))
@@ -55,7 +55,7 @@ func late() care.Action {
 		if err != nil || v.end().IsZero() {
 			return err
 		}
-		t := care.Task{Reason: "note-late", For: care.Supervisor, Site: v.Site, About: reviewRef(in.Note), Path: "/record/quality", Words: "抽到的病历两周没有人看，请安排别的科室的医生"}
+		t := care.Task{Reason: "note-late", For: care.Supervisor, Site: v.Site, About: ReviewKind.Ref(in.Note), Path: "/record/quality", Words: "抽到的病历两周没有人看，请安排别的科室的医生"}
 		if v.State == Wanting {
 			t.Words = "病历抽查的问题超过期限没有答复，请联系写病历的医生"
 		}

@@ -32,7 +32,7 @@ func (all allergyReviews) onlyInAllergyList(r protocol.Reader, person care.ID, k
 	if len(all) > 0 {
 		return nil, nil
 	}
-	records, err := care.ReadLinked[Allergies](r, person, allergiesRef)
+	records, err := care.ReadLinked[Allergies](r, person, AllergiesKind.Ref)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func pruneAllergyLists(d *care.Deed, person care.ID) error {
 }
 
 func pruneAllergyList(d *care.Deed, person care.ID) error {
-	list, err := care.ReadOrNone[Allergies](d, allergiesRef(person))
+	list, err := care.ReadOrNone(d, AllergiesKind, person)
 	if err != nil {
 		return err
 	}
@@ -110,7 +110,7 @@ func pruneAllergyList(d *care.Deed, person care.ID) error {
 	list.Coded = slices.DeleteFunc(list.Coded, func(c CodedAllergy) bool {
 		return !slices.ContainsFunc(list.Said, func(s Said) bool { return s.Words == c.Words })
 	})
-	_, err = care.Write(d, protocol.Draft{Ref: allergiesRef(person), Subject: person}, &list)
+	_, err = care.Write(d, AllergiesKind, protocol.Draft{Ref: AllergiesKind.Ref(person), Subject: person}, &list)
 	return err
 }
 
@@ -131,7 +131,7 @@ func withoutSource(r protocol.Reader, person care.ID, said []Said) ([]Said, erro
 		}
 		for _, h := range history {
 			var v care.Revised
-			if err := protocol.Decode(h.Value, &v); err != nil {
+			if err := h.Decode(&v); err != nil {
 				return nil, err
 			}
 			said = slices.DeleteFunc(said, func(s Said) bool { return s.At.Equal(later(v.At, v.Changed)) })
@@ -145,7 +145,7 @@ func withoutSource(r protocol.Reader, person care.ID, said []Said) ([]Said, erro
 func everySource(r protocol.Reader, person care.ID) (out []protocol.Ref, _ error) {
 	people := []care.ID{person}
 	for _, index := range []string{"person", "other"} {
-		links, err := care.All[care.Same](r, protocol.Query{Kind: care.KindSame, Index: index, Match: []string{string(person)}})
+		links, err := care.All(r, care.SameKind, protocol.Query{Kind: care.KindSame, Index: index, Match: []string{string(person)}})
 		if err != nil {
 			return nil, err
 		}

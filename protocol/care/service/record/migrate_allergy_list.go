@@ -25,8 +25,6 @@ type Allergies struct {
 var AllergiesKind = care.Declare[Allergies](KindAllergies, protocol.ClassHealth, protocol.RetainClinical,
 	care.Kind{Edits: allergyEdits, Merge: mergeAllergies, Decider: care.Doctor, Stands: true})
 
-func allergiesRef(person care.ID) protocol.Ref { return protocol.Ref{Kind: KindAllergies, ID: person} }
-
 // add takes what was said, wherever and in whatever order it comes.
 func (a *Allergies) add(more ...Said) {
 	for _, s := range more {

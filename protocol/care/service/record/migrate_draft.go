@@ -30,14 +30,12 @@ type Draft struct {
 }
 
 var DraftKind = care.Declare[Draft](KindDraft, protocol.ClassHealth, protocol.RetainClinical,
-	care.Kind{Decider: care.Doctor})
+	care.Kind{Subject: "person", Decider: care.Doctor})
 
 const draftPath = "/record/draft/"
 
-func draftRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindDraft, ID: id} }
-
 func findDraft(r protocol.Reader, who care.Actor, id care.ID) (Draft, error) {
-	v, rec, err := care.Read[Draft](r, draftRef(id))
+	v, rec, err := care.Read(r, DraftKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return v, protocol.Refuse("not-found", "没有找到这份病历")
 	}
@@ -57,8 +55,7 @@ func findDraft(r protocol.Reader, who care.Actor, id care.ID) (Draft, error) {
 
 func (v *Draft) close(d *care.Deed, id care.ID) error {
 	v.Words, v.Closed = Words{}, d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: draftRef(id), Subject: v.Person}, v)
-	return err
+	return care.Put(d, DraftKind, id, v)
 }
 
 type draftInput struct {
@@ -103,7 +100,7 @@ func (p DraftPage) Frame(c *screen.Chrome) { c.Back = "/identity/person/" + stri
 
 // adoptMoved drops from a draft's review the allergies that the saved note now states.
 func adoptMoved(d *care.Deed, draft care.ID, n *chart.Note) error {
-	v, err := care.ReadOrNone[AllergyReview](d, allergyReviewRef(draft))
+	v, err := care.ReadOrNone(d, AllergyReviewKind, draft)
 	if err != nil {
 		return err
 	}
@@ -122,7 +119,7 @@ func draftOf(r protocol.Reader, note protocol.Ref) (Draft, error) {
 		return Draft{}, fmt.Errorf("find the refiled note: %w", err)
 	}
 	for _, h := range history {
-		draft, err := care.ReadOrNone[Draft](r, draftRef(protocol.Rev{Position: h.Position}.ID()))
+		draft, err := care.ReadOrNone(r, DraftKind, protocol.Rev{Position: h.Position}.ID())
 		if err != nil {
 			return Draft{}, err
 		}

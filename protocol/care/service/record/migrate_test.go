@@ -62,7 +62,7 @@ func TestAStoredAllergyListKeepsOnlyWhatHasNoOtherSource(t *testing.T) {
 	in := cough()
 	in.Allergies = "青霉素"
 	id := v01.Do(doctor, "record.write", in).About.ID
-	store(t, w, v01, allergiesRef(granny),
+	store(t, w, v01, AllergiesKind.Ref(granny),
 		`{"person":%[2]q,"said":[{"at":%[1]q,"words":"青霉素"},{"at":"2010-03-01T00:00:00Z","words":"磺胺"}]}`)
 	w.Settle()
 	expectWarnings(t, "青霉素 磺胺", v01, w.County())
@@ -91,9 +91,9 @@ func TestAStoredCopyDoesNotBringBackARefutedAllergy(t *testing.T) {
 
 	// The copies come late, so the refutation has not seen them.
 	at := stated.Format(time.RFC3339Nano)
-	store(t, w, v01, allergyReviewRef("statement-s1"),
+	store(t, w, v01, AllergyReviewKind.Ref("statement-s1"),
 		`{"at":"`+at+`","items":[{"at":%[1]q,"decision":"keep","words":"布洛芬"}],"note":"statement-s1","person":%[2]q}`)
-	store(t, w, v01, allergiesRef(granny), `{"person":%[2]q,"said":[{"at":"`+at+`","words":"布洛芬"}]}`)
+	store(t, w, v01, AllergiesKind.Ref(granny), `{"person":%[2]q,"said":[{"at":"`+at+`","words":"布洛芬"}]}`)
 	expectWarnings(t, "", v01)
 	w.Settle()
 	expectWarnings(t, "", v01, w.County())

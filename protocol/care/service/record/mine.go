@@ -20,7 +20,7 @@ func mine() care.View {
 	}, func(l *care.Look, in pageInput) (screen.Pick, error) {
 		me := care.Self(l.Actor)
 		out := screen.Pick{Label: "看病记录", Path: "/record", Page: in.Page, None: screen.Empty{Icon: "clipboard-list", Title: "还没有看病记录", Text: "医生看完病写好以后，您在这里能看到诊断和医嘱"}}
-		found, err := care.All[chart.Note](l, protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(me)}, Latest: true})
+		found, err := care.All(l, chart.VisitNoteKind, chart.VisitNotesByPerson.For(me).NewestFirst())
 		if err != nil {
 			return out, err
 		}
@@ -100,7 +100,7 @@ func outward(r protocol.Reader, person care.ID) ([]care.Told, error) {
 		return nil, err
 	}
 	// A summary has the newest only.
-	found, _, err := care.First[chart.Note](r, protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}, Latest: true}, care.ToldMost)
+	found, _, err := care.First(r, chart.VisitNoteKind, chart.VisitNotesByPerson.For(person).NewestFirst(), care.ToldMost)
 	var out []care.Told
 	for i := 0; i < len(found) && err == nil; i++ {
 		n := &found[i].Value

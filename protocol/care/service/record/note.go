@@ -88,7 +88,7 @@ func lines(v protocol.Value) ([]care.Line, error) {
 }
 
 func find(r protocol.Reader, id care.ID) (chart.Note, protocol.Record, error) {
-	n, rec, err := care.Read[chart.Note](r, chart.VisitRef(id))
+	n, rec, err := care.Read(r, chart.VisitNoteKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("not-found", "没有找到这份病历")
 	}

@@ -28,7 +28,7 @@ func FileProtected(d *care.Deed, id, person care.ID, words Words) error {
 }
 
 func fileNote(d *care.Deed, id care.ID, n chart.Note, marked bool) error {
-	written, err := care.Exists(d, chart.VisitRef(id))
+	written, err := care.Exists(d, chart.VisitNoteKind.Ref(id))
 	if written {
 		return protocol.Refuse("note-written", "这次就诊已经有病历，要改请用“更正”").Offer("/record/note/" + string(id))
 	}
@@ -51,8 +51,8 @@ func fileNote(d *care.Deed, id care.ID, n chart.Note, marked bool) error {
 	if marked {
 		return saveNote(d, id, &n, true)
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: chart.VisitRef(id), Subject: n.Person}, &n); err != nil {
+	if err := care.Put(d, chart.VisitNoteKind, id, &n); err != nil {
 		return err
 	}
-	return chart.RecordRecheck(d, n.Person, chart.VisitRef(id), n.Plan)
+	return chart.RecordRecheck(d, n.Person, chart.VisitNoteKind.Ref(id), n.Plan)
 }

@@ -21,7 +21,7 @@ func (all allergyReviews) past(n *chart.Note) string {
 // standingPast lists the past illnesses of withdrawn notes that still count.
 func (all allergyReviews) standingPast() (out []chart.Problem) {
 	for _, v := range all {
-		source := care.FactSource{Ref: allergyReviewRef(v.Note), At: v.At, Protected: v.Protected}
+		source := care.FactSource{Ref: AllergyReviewKind.Ref(v.Note), At: v.At, Protected: v.Protected}
 		for _, words := range wordsExcept(v.Past, AllergyRemove) {
 			out = append(out, chart.Problem{Text: words, Past: true, Source: source})
 		}

@@ -33,7 +33,7 @@ func printout(r *care.Look, id care.ID, n *chart.Note) (out Printout, err error)
 	if !n.Changed.IsZero() {
 		out.Corrected = n.Changed.In(care.Zone).Format(minute)
 	}
-	author, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(n.By))
+	author, err := care.ReadOrNone(r, care.StaffKind, n.By)
 	if err != nil {
 		return out, fmt.Errorf("read the author: %w", err)
 	}
@@ -77,7 +77,7 @@ func organisationOf(r protocol.Reader, site protocol.Site, employer care.ID) (st
 	if site != protocol.County || employer == "" {
 		return care.PlaceName(r, site)
 	}
-	hospital, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(employer))
+	hospital, err := care.ReadOrNone(r, care.OrganisationKind, employer)
 	return hospital.Name, err
 }
 

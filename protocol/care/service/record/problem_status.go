@@ -29,7 +29,7 @@ type ProblemStatus struct {
 
 var (
 	ProblemStatusKind = care.Declare[ProblemStatus](KindProblemStatus, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.Doctor})
+		care.Kind{Subject: "person", Decider: care.Doctor})
 	ProblemStatusesByPerson = ProblemStatusKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
@@ -86,9 +86,8 @@ func markProblem(d *care.Deed, in problemInput) error {
 	}
 	s := ProblemStatus{Person: n.Person, Note: in.Note, Status: in.Status, By: d.Actor.ID, At: d.Now()}
 	s.Key = problemKey(d, in.Note, in.Diagnosis)
-	ref := protocol.Ref{Kind: KindProblemStatus, ID: d.NewID()}
-	_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: n.Person}, &s)
-	return err
+	ref := ProblemStatusKind.Ref(d.NewID())
+	return care.Put(d, ProblemStatusKind, ref.ID, &s)
 }
 
 func problemsIn(n *chart.Note) []diagnosis.Entry {
@@ -100,7 +99,7 @@ func problemsIn(n *chart.Note) []diagnosis.Entry {
 type problemMarks []care.Found[ProblemStatus]
 
 func problemMarksOf(r protocol.Reader, person care.ID) (problemMarks, error) {
-	found, err := care.RecordsOf[ProblemStatus](r, KindProblemStatus, person)
+	found, err := care.RecordsOf(r, ProblemStatusKind, person)
 	found = slices.Clone(found)
 	slices.SortStableFunc(found, func(a, b care.Found[ProblemStatus]) int { return a.Value.At.Compare(b.Value.At) })
 	slices.Reverse(found)

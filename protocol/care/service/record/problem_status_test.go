@@ -125,7 +125,7 @@ func TestNoteIsNotDeliveredWhileItsErrorMarkWaits(t *testing.T) {
 	id := noteWith(w, v01, twoDiagnoses)
 	acknowledge := func(receipt care.ID) {
 		w.Advance(time.Second)
-		d := care.Delivery{Source: protectionOf(v01, id).Revision, About: chart.VisitRef(id), State: care.DeliveryAcknowledged, At: w.Now()}
+		d := care.Delivery{Source: protectionOf(v01, id).Revision, About: chart.VisitNoteKind.Ref(id), State: care.DeliveryAcknowledged, At: w.Now()}
 		v01.Seed(protocol.Ref{Kind: care.KindDelivery, ID: receipt}, granny, &d)
 	}
 	check := func(want protocol.Level) {

@@ -90,8 +90,8 @@ func mayRelease(head *protocol.Head, n *chart.Note, why string) error {
 func (w *Words) protectedByCode() bool { return len(clinical.ProtectedTerms(w.Code, true)) > 0 }
 
 func saveProtection(d *care.Deed, p chart.NoteProtection, person care.ID) error {
-	ref := protocol.Ref{Kind: chart.KindNoteProtection, ID: d.NewID()}
-	_, err := care.Write(d, protocol.Draft{Ref: ref, Subject: person}, &p)
+	ref := chart.NoteProtectionKind.Ref(d.NewID())
+	_, err := care.Write(d, chart.NoteProtectionKind, protocol.Draft{Ref: ref, Subject: person}, &p)
 	return err
 }
 
@@ -102,11 +102,11 @@ func saveNote(d *care.Deed, id care.ID, n *chart.Note, marked bool) error {
 		return err
 	}
 	n.Ticked = prose.StandingTicks(n.Allergies, n.Ticked)
-	draft := protocol.Draft{Ref: chart.VisitRef(id), Subject: n.Person}
+	draft := protocol.Draft{Ref: chart.VisitNoteKind.Ref(id), Subject: n.Person}
 	if marked {
 		draft.Class = protocol.ClassSensitive
 	}
-	if _, err := care.Write(d, draft, n); err != nil {
+	if _, err := care.Write(d, chart.VisitNoteKind, draft, n); err != nil {
 		return err
 	}
 	if err := chart.RecordRecheck(d, n.Person, draft.Ref, n.Plan); err != nil {

@@ -37,7 +37,7 @@ func withAnnouncement(s care.Service) care.Service {
 		Place:   care.AtStation,
 	}, func(d *care.Deed, in announcementInput) error {
 		draft := protocol.Draft{Ref: disclosure.AnnouncementRef(in.Note), Subject: in.Person}
-		_, err := care.Write(d, draft, &chart.NoteProtection{Protected: true, At: in.At})
+		_, err := care.Write(d, chart.NoteProtectionKind, draft, &chart.NoteProtection{Protected: true, At: in.At})
 		return err
 	}))
 	return s

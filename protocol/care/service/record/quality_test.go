@@ -25,7 +25,7 @@ var (
 func reviews(s *caretest.Site) map[care.ID]Review {
 	out := map[care.ID]Review{}
 	s.Look(func(r protocol.Reader) error {
-		found, err := caretest.Collect[Review](r, protocol.Query{Kind: KindReview, Index: "all"})
+		found, err := caretest.Collect[Review](r, AllReviews)
 		for _, f := range found {
 			out[f.Ref.ID] = f.Value
 		}
@@ -184,7 +184,7 @@ func TestAColleagueOfAnotherPlaceJudgesWithoutNamesAndTheDoctorAnswers(t *testin
 
 func tasked(s *caretest.Site, id care.ID) (open bool) {
 	s.Look(func(r protocol.Reader) error {
-		task, err := care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: id})
+		task, err := care.ReadOrNone(r, care.TaskKind, id)
 		open = task.State == "open"
 		return err
 	})
@@ -227,7 +227,7 @@ func TestThePagesOfTheDrawingAreThereInBothLanguages(t *testing.T) {
 func TestClosedReviewsArePaged(t *testing.T) {
 	w, v01 := village(t)
 	for n := range 52 {
-		v01.Seed(reviewRef(care.ID(fmt.Sprint("n", n))), granny, &Review{By: doctor.ID, Site: "v01", Person: granny, At: w.Now(), State: Good})
+		v01.Seed(ReviewKind.Ref(care.ID(fmt.Sprint("n", n))), granny, &Review{By: doctor.ID, Site: "v01", Person: granny, At: w.Now(), State: Good})
 	}
 	if rows := caretest.Show[FindingsPage](v01, doctor, "record.findings", list.Query{Page: 2}).Done.Rows; len(rows) != 2 {
 		t.Errorf("the second page has %d reviews, want 2", len(rows))

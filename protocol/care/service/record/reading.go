@@ -30,7 +30,7 @@ func Diagnoses(r protocol.Reader, id care.ID, n *chart.Note) (out []Diagnosis, _
 
 // codesInError is a chart.DiagnosisErrors.
 func codesInError(r protocol.Reader, id care.ID) (positions []int, _ error) {
-	n, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(id))
+	n, err := care.ReadOrNone(r, chart.VisitNoteKind, id)
 	if err != nil {
 		return nil, err
 	}

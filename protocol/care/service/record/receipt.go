@@ -29,8 +29,8 @@ func noteLevel(r protocol.Reader, note *protocol.Record) (protocol.Level, error)
 	if mark.Level == protocol.SavedHere || level != protocol.Delivered {
 		return min(level, mark.Level), nil
 	}
-	q := protocol.Query{Kind: care.KindDelivery, Index: "about", Match: []string{string(note.Ref.ID)}}
-	receipts, err := care.All[care.Delivery](r, q)
+	q := care.DeliveriesByAbout.For(note.Ref.ID)
+	receipts, err := care.All(r, care.DeliveryKind, q)
 	if err != nil {
 		return level, err
 	}

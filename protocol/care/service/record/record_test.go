@@ -30,29 +30,26 @@ func people() care.Service {
 		return care.Kind{KindSpec: protocol.KindSpec{Kind: k, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical}}
 	}
 	refuse := care.Do(care.Action{Name: "people.refuse", Roles: []care.Role{care.System}, Purpose: care.ForIdentity}, func(d *care.Deed, _ struct{}) error {
-		_, err := care.Write(d, protocol.Draft{Ref: care.ConsentRef(granny, care.ConsentHealth), Subject: granny}, &care.Consent{Person: granny, Purpose: care.ConsentHealth})
-		return err
+		return care.Put(d, care.ConsentKind, care.ConsentRef(granny, care.ConsentHealth).ID, &care.Consent{Person: granny, Purpose: care.ConsentHealth})
 	})
 	return care.Service{Name: "people", Kinds: []care.Kind{kind(care.KindResident), kind(care.KindStaff), kind(care.KindConsent), kind(care.KindRelation), kind(care.KindOrganisation)}, Actions: []care.Action{refuse,
 		care.Do(care.Action{Name: "people.older-note", Roles: []care.Role{care.System}, Purpose: care.ForCare}, func(d *care.Deed, _ struct{}) error {
-			_, err := care.Write(d, protocol.Draft{Ref: chart.VisitRef(d.NewID()), Subject: granny}, &chart.Note{Person: granny, By: "vd02", At: d.Now(), NoteText: chart.NoteText{Allergies: "青霉素"}})
-			return err
+			return care.Put(d, chart.VisitNoteKind, d.NewID(), &chart.Note{Person: granny, By: "vd02", At: d.Now(), NoteText: chart.NoteText{Allergies: "青霉素"}})
 		}),
 		care.Do(care.Action{Name: "people.settle", Roles: []care.Role{care.System}, Purpose: care.ForIdentity}, func(d *care.Deed, _ struct{}) error {
 			ref := protocol.Ref{Kind: protocol.KindFollow, ID: care.ID(d.Site()) + "." + granny}
-			if _, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &protocol.Follow{Site: d.Site(), Scope: protocol.PersonScope(granny)}); err != nil {
+			if _, err := care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &protocol.Follow{Site: d.Site(), Scope: protocol.PersonScope(granny)}); err != nil {
 				return err
 			}
 			for id, at := range map[care.ID]care.ID{doctor.ID: "v01", colleague.ID: "v01", surgeon.ID: "c1"} {
-				if _, err := care.Write(d, protocol.Draft{Ref: care.StaffRef(id)}, &care.StaffMember{Name: string(id), Organisation: at, Roles: care.Clinicians}); err != nil {
+				if err := care.Put(d, care.StaffKind, id, &care.StaffMember{Name: string(id), Organisation: at, Roles: care.Clinicians}); err != nil {
 					return err
 				}
 			}
-			if _, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef(granny), Subject: granny}, &care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02"}); err != nil {
+			if _, err := care.Write(d, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(granny), Subject: granny}, &care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02"}); err != nil {
 				return err
 			}
-			_, err := care.Write(d, protocol.Draft{Ref: care.ConsentRef(granny, care.ConsentHealth), Subject: granny}, &care.Consent{Person: granny, Purpose: care.ConsentHealth, Given: true})
-			return err
+			return care.Put(d, care.ConsentKind, care.ConsentRef(granny, care.ConsentHealth).ID, &care.Consent{Person: granny, Purpose: care.ConsentHealth, Given: true})
 		})}}
 }
 

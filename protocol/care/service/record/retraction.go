@@ -41,13 +41,12 @@ func withRetraction(s care.Service) care.Service {
 // stays, since FHIR retracts one Condition for each.
 func retractNote(d *care.Deed, w *care.Retracting) error {
 	var n chart.Note
-	if err := protocol.Decode(w.Record.Head().Value, &n); err != nil {
+	if err := w.Record.Head().Decode(&n); err != nil {
 		return err
 	}
 	n.NoteText = chart.NoteText{Complaint: chart.RetractedText, Illness: chart.RetractedText, Allergies: "不详", Code: n.Code, Plan: "这份病历写错了，请不要照着做"}
 	n.Ticked, n.Changed, n.Why = nil, d.Now(), chart.RetractedText
-	_, err := care.Write(d, protocol.Draft{Ref: w.Record.Ref, Subject: n.Person}, &n)
-	return err
+	return care.Put(d, chart.VisitNoteKind, w.Record.Ref.ID, &n)
 }
 
 var allergySources = []protocol.Kind{chart.KindVisitNote, KindAllergyReview, chart.KindSkinTest}
@@ -85,7 +84,7 @@ func reviewCrossedCorrections(d *care.Deed, person care.ID) error {
 
 // addCrossed also warns on the right patient's chart, if the note was refiled.
 func (v *AllergyReview) addCrossed(d *care.Deed) error {
-	t, err := care.ReadOrNone[care.Retraction](d, care.RetractionRef(chart.VisitRef(v.Note)))
+	t, err := care.ReadOrNone(d, care.RetractionKind, care.RetractionRef(chart.VisitNoteKind.Ref(v.Note)).ID)
 	if err != nil {
 		return err
 	}
@@ -127,7 +126,7 @@ func crossedAllergens(r protocol.Reader, t *care.Retraction) ([]string, error) {
 	var seen, crossed []string
 	for _, h := range slices.Backward(history) {
 		var n chart.Note
-		if err := protocol.Decode(h.Value, &n); err != nil {
+		if err := h.Decode(&n); err != nil {
 			return nil, err
 		}
 		if h.Rev.String() == t.Revision || slices.Contains(ancestors, h.Rev) {

@@ -60,20 +60,18 @@ const (
 	timeToJudge      = 2 * week
 )
 
-func reviewRef(note care.ID) protocol.Ref { return protocol.Ref{Kind: KindReview, ID: note} }
-
 // put writes a review, which the place where the note was written follows.
 func put(d *care.Deed, note care.ID, v *Review) error {
-	draft := protocol.Draft{Ref: reviewRef(note), Subject: v.Person}
+	draft := protocol.Draft{Ref: ReviewKind.Ref(note), Subject: v.Person}
 	if v.Site != protocol.County {
 		draft.Scopes = []protocol.Scope{protocol.SiteScope(v.Site)}
 	}
-	_, err := care.Write(d, draft, v)
+	_, err := care.Write(d, ReviewKind, draft, v)
 	return err
 }
 
 func review(r protocol.Reader, note care.ID) (Review, error) {
-	v, _, err := care.Read[Review](r, reviewRef(note))
+	v, _, err := care.Read(r, ReviewKind, note)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("not-drawn", "这份病历没有被抽到")
 	}
@@ -137,7 +135,7 @@ func judge() care.Action {
 		if v.State == Good || v.Site == protocol.County {
 			return nil
 		}
-		t := care.Task{Reason: "note-review", For: care.Doctor, Site: v.Site, About: reviewRef(in.Note), Path: "/record/findings", Words: "抽查到的一份病历要补充，请打开“病历抽查”答复"}
+		t := care.Task{Reason: "note-review", For: care.Doctor, Site: v.Site, About: ReviewKind.Ref(in.Note), Path: "/record/findings", Words: "抽查到的一份病历要补充，请打开“病历抽查”答复"}
 		t.Staff, t.Due = v.By, v.Due
 		return t.Open(d, answerTask(in.Note), protocol.SiteScope(v.Site))
 	})
@@ -145,11 +143,11 @@ func judge() care.Action {
 
 // mayJudge: nobody their own, nor those of the people beside them.
 func mayJudge(r protocol.Reader, judge, author care.ID) (bool, error) {
-	a, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(judge))
+	a, err := care.ReadOrNone(r, care.StaffKind, judge)
 	if err != nil {
 		return false, err
 	}
-	b, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(author))
+	b, err := care.ReadOrNone(r, care.StaffKind, author)
 	return judge != author && (a.Organisation != b.Organisation || a.Department != b.Department), err
 }
 

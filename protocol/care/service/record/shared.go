@@ -15,7 +15,7 @@ import (
 
 func documentAt(r protocol.Reader, history []protocol.Head, nth int, hospital care.ID) (out parts.CurrentDocument, err error) {
 	at, n := &history[nth], chart.Note{}
-	if err = protocol.Decode(at.Value, &n); err != nil {
+	if err = at.Decode(&n); err != nil {
 		return out, err
 	}
 	station, _, err := care.OrganisationAt(r, n.Site)
@@ -50,14 +50,14 @@ var Documents = parts.DocumentClass{
 }
 
 func currentDocument(r protocol.Reader, id, hospital care.ID) (out parts.CurrentDocument, err error) {
-	history, err := r.History(chart.VisitRef(id))
+	history, err := r.History(chart.VisitNoteKind.Ref(id))
 	if err != nil {
 		return out, err
 	}
 	if out, err = documentAt(r, history, len(history)-1, hospital); err != nil {
 		return out, err
 	}
-	out.Reviewer, err = disclosure.Signer(r, chart.VisitRef(id), out.Head.Value)
+	out.Reviewer, err = disclosure.Signer(r, chart.VisitNoteKind.Ref(id), out.Head.Value)
 	return out, err
 }
 

@@ -35,7 +35,7 @@ var requestPrint = care.Do(care.Action{
 		return err
 	}
 	draft := protocol.Draft{Ref: protocol.Ref{Kind: KindPrint, ID: in.Note}, Subject: n.Person}
-	_, err = care.Write(d, draft, &printRequest{Person: n.Person})
+	_, err = care.Write(d, PrintKind, draft, &printRequest{Person: n.Person})
 	return err
 })
 

@@ -63,7 +63,7 @@ type noteVersion struct {
 
 // noteVersions lists a person's notes that were not withdrawn, oldest first. Callers must not change them.
 func noteVersions(r protocol.Reader, person care.ID) (out []noteVersion, _ error) {
-	notes, err := care.RecordsOf[chart.Note](r, chart.KindVisitNote, person)
+	notes, err := care.RecordsOf(r, chart.VisitNoteKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func noteVersions(r protocol.Reader, person care.ID) (out []noteVersion, _ error
 			n := &notes[i].Value
 			if notes[i].Conflicted() {
 				n = new(chart.Note)
-				if err := protocol.Decode(h.Value, n); err != nil {
+				if err := h.Decode(n); err != nil {
 					return nil, err
 				}
 			}

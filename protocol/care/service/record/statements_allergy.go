@@ -37,7 +37,7 @@ func (all allergyReviews) allergyHistories(r protocol.Reader, person care.ID) (o
 	for _, v := range all {
 		for _, item := range v.Items {
 			if item.Decision != AllergyRemove {
-				from := origin{ref: allergyReviewRef(v.Note), person: v.Person, by: item.By, at: v.At}
+				from := origin{ref: AllergyReviewKind.Ref(v.Note), person: v.Person, by: item.By, at: v.At}
 				out = append(out, allergyHistory{origin: from, words: item.Words, review: &item})
 			}
 		}

@@ -73,7 +73,7 @@ func conditionStatements(r protocol.Reader, person care.ID) (out []summary.State
 		}
 	}
 	for _, v := range reviews {
-		from := origin{ref: allergyReviewRef(v.Note), person: v.Person, at: v.At, protected: v.Protected}
+		from := origin{ref: AllergyReviewKind.Ref(v.Note), person: v.Person, at: v.At, protected: v.Protected}
 		for i, s := range past(strings.Join(wordsExcept(v.Past, AllergyRemove), "；")) {
 			out = append(out, from.sign(s, i))
 		}
@@ -100,7 +100,7 @@ func markStatement(r protocol.Reader, mark *care.Found[ProblemStatus], earlier [
 
 // pregnancyStatements proposes the pregnancy that the latest note on the matter shows.
 func pregnancyStatements(r protocol.Reader, person care.ID) ([]summary.Statement, error) {
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	who, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil {
 		return nil, err
 	}

@@ -35,7 +35,7 @@ func proposedResults(r protocol.Reader, person care.ID, _ []summary.Fact) (out [
 	if err != nil {
 		return nil, err
 	}
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	who, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil {
 		return nil, err
 	}

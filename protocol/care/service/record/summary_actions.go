@@ -166,8 +166,8 @@ const reasonMark = "去掉的理由："
 
 // endsUrgentTask reports whether a person has an urgent task that ending an allergy could close.
 func endsUrgentTask(r protocol.Reader, roster []care.Service, person care.ID) (bool, error) {
-	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
-	open, err := care.All[care.Task](r, q)
+	q := care.TasksByPerson.Where(string(person), "open")
+	open, err := care.All(r, care.TaskKind, q)
 	if err != nil {
 		return false, err
 	}
@@ -242,7 +242,7 @@ func answerReviews(d *care.Deed, e *summary.Entry, keep bool) error {
 		if s.Source.Kind != KindAllergyReview || !s.Reported() || len(prose.Allergies(s.Wording)) != 1 {
 			continue
 		}
-		v, _, err := care.Read[AllergyReview](d, s.Source)
+		v, _, err := care.Read(d, AllergyReviewKind, s.Source.ID)
 		if err != nil {
 			return err
 		}

@@ -72,7 +72,7 @@ func allergyReviewResult(_ care.ID, _ care.Task, v *AllergyReview) string {
 
 // protectionResult counts only a decision that was made since the task opened, as a later edit can need a new one.
 func protectionResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	decisions, err := care.All[chart.NoteProtection](r, protocol.Query{Kind: chart.KindNoteProtection, Index: "note", Match: []string{string(t.About.ID)}})
+	decisions, err := care.All(r, chart.NoteProtectionKind, chart.NoteProtectionsByNote.For(t.About.ID))
 	if err != nil {
 		return "", err
 	}

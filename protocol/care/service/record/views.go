@@ -37,7 +37,7 @@ func ofPerson() care.View {
 		Name: "record.person", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Consent: care.ConsentHealth,
 	}, func(l *care.Look, in personInput) (PersonPage, error) {
 		out := PersonPage{Person: in.Person}
-		found, err := care.All[chart.Note](l, protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(in.Person)}, Latest: true})
+		found, err := care.All(l, chart.VisitNoteKind, chart.VisitNotesByPerson.For(in.Person).NewestFirst())
 		if err != nil {
 			return out, err
 		}
@@ -284,7 +284,7 @@ func (p *NotePage) history(l *care.Look, rec *protocol.Record, current *chart.No
 		if bytes.Equal(all[i].Value, rec.Head().Value) {
 			continue
 		}
-		if err = protocol.Decode(all[i].Value, &n); err != nil {
+		if err = all[i].Decode(&n); err != nil {
 			return err
 		}
 		if len(p.Before) == 0 {
@@ -324,11 +324,11 @@ func (w *Words) rows() (out []screen.SummaryRow) {
 }
 
 func doctorName(r protocol.Reader, id care.ID) (string, error) {
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+	s, err := care.ReadOrNone(r, care.StaffKind, id)
 	return cmp.Or(s.Name, string(id)), err
 }
 
 func nameOf(r protocol.Reader, id care.ID) (string, error) {
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(id))
+	p, err := care.ReadOrNone(r, care.ResidentKind, id)
 	return p.Name, err
 }

@@ -25,7 +25,7 @@ func (s problemState) inError() bool   { return s.marked || s.status == problemI
 func (s problemState) disagrees() bool { return s.marked != (s.status == problemInError) }
 
 func (m problemMarks) state(r protocol.Reader, s *summary.Summary, id care.ID, n *chart.Note, d diagnosis.Entry) problemState {
-	p := problemState{d, origin{ref: chart.VisitRef(id)}.statusIn(s, prose.Condition(d)), m.inError(r, id, n, d.Name)}
+	p := problemState{d, origin{ref: chart.VisitNoteKind.Ref(id)}.statusIn(s, prose.Condition(d)), m.inError(r, id, n, d.Name)}
 	if p.marked && p.status == problemResolved { // the cure of a real episode says nothing about this note
 		p.status = problemInError
 	}

@@ -39,8 +39,8 @@ func protectionView() care.View {
 	}, func(l *care.Look, in protectionPageInput) (out ProtectionPage, err error) {
 		n, rec, err := find(l, in.Note)
 		if out.Closed = needsOpening(err); out.Closed {
-			if rec, err = l.Glance(chart.VisitRef(in.Note)); err == nil {
-				err = protocol.Decode(rec.Head().Value, &n)
+			if rec, err = l.Glance(chart.VisitNoteKind.Ref(in.Note)); err == nil {
+				err = rec.Head().Decode(&n)
 			}
 		}
 		if err == nil && n.By != l.Actor.ID {
@@ -101,7 +101,7 @@ func decisionList(r protocol.Reader, path, index string, match ...string) list.L
 		Path:    path,
 		History: true,
 		Keep:    func(f *row) bool { return f.Value.Note != "" },
-		Rows:    care.Each[chart.NoteProtection](r, protocol.Query{Kind: chart.KindNoteProtection, Index: index, Match: match, Latest: true}),
+		Rows:    care.Each(r, chart.NoteProtectionKind, protocol.Query{Kind: chart.KindNoteProtection, Index: index, Match: match, Latest: true}),
 		Columns: []list.Column[row]{
 			{Label: "时间", Value: func(f *row) any { return f.Value.At }},
 			{Label: "医生", Value: func(f *row) any { return care.StaffLabel(r, f.Value.By) }},
@@ -166,13 +166,13 @@ func withheldView() care.View {
 // withheldNotes finds the protected ones among the latest notes before a time, which may be 0. If it leaves notes unread,
 // older is the time to continue with. In the county a clinician finds only their own.
 func withheldNotes(l *care.Look, before int64) (found []care.Found[chart.Note], older int64, _ error) {
-	q := protocol.Query{Kind: chart.KindVisitNote, Index: "all", Latest: true}
+	q := chart.AllVisitNotes.NewestFirst()
 	if before > 0 {
 		q.To = time.Unix(before, 0)
 	}
 	seesAll := l.Site() != protocol.County || l.Actor.Role == care.Supervisor
 	read, second := 0, int64(0)
-	for f, err := range care.Each[chart.Note](l, q) {
+	for f, err := range care.Each(l, chart.VisitNoteKind, q) {
 		if err != nil {
 			return nil, 0, err
 		}
@@ -188,8 +188,8 @@ func withheldNotes(l *care.Look, before int64) (found []care.Found[chart.Note], 
 }
 
 func withheldRow(l *care.Look, n *care.Found[chart.Note]) (list.Values, error) {
-	q := protocol.Query{Kind: chart.KindNoteProtection, Index: "note", Match: []string{string(n.Ref.ID)}, Latest: true}
-	last, _, err := care.One[chart.NoteProtection](l, q)
+	q := chart.NoteProtectionsByNote.For(n.Ref.ID).NewestFirst()
+	last, _, err := care.One(l, chart.NoteProtectionKind, q)
 	mark := screen.Mark{Kind: screen.Warn, Text: "自动标记，待复核"}
 	if last.Value.Protected {
 		mark = screen.Mark{Kind: screen.Calm, Text: "医生已确认保护"}

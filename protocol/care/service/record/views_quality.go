@@ -57,7 +57,7 @@ func figures() care.View {
 }
 
 func reviewFindings(l *care.Look, period protocol.Query, month string) list.List[list.Values] {
-	q := protocol.Query{Kind: KindReview, Index: "all", From: period.From, To: period.To, Latest: true}
+	q := AllReviews.Since(period.From).Before(period.To).NewestFirst()
 	return list.List[list.Values]{
 		Name:    "findings",
 		Title:   "整改情况",
@@ -82,7 +82,7 @@ func tallies(r protocol.Reader, period protocol.Query) (by map[care.ID]*tally, m
 		}
 		return by[id]
 	}
-	draws, err := care.All[Draw](r, protocol.Query{Kind: KindDraw, Index: "all", From: period.From, To: period.To})
+	draws, err := care.All(r, DrawKind, AllDraws.Since(period.From).Before(period.To))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -92,7 +92,7 @@ func tallies(r protocol.Reader, period protocol.Query) (by map[care.ID]*tally, m
 			of(d.By).drawn += d.Drawn
 		}
 	}
-	reviews, err := care.All[Review](r, protocol.Query{Kind: KindReview, Index: "all", From: period.From, To: period.To})
+	reviews, err := care.All(r, ReviewKind, AllReviews.Since(period.From).Before(period.To))
 	for i := range reviews {
 		v := &reviews[i].Value
 		t := of(v.By)

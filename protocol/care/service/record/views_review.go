@@ -40,7 +40,7 @@ type findingsInput struct {
 func findings() care.View {
 	v := care.View{Name: "record.findings", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}
 	return care.Show(v, func(l *care.Look, in findingsInput) (out FindingsPage, err error) {
-		found, err := care.All[Review](l, protocol.Query{Kind: KindReview, Index: "by", Match: []string{string(l.Actor.ID)}, Latest: true})
+		found, err := care.All(l, ReviewKind, ReviewsByBy.For(l.Actor.ID).NewestFirst())
 		if err != nil {
 			return out, err
 		}
@@ -97,7 +97,7 @@ type JudgePage struct {
 func toJudge() care.View {
 	return care.Show(care.View{Name: "record.to-judge", Roles: []care.Role{care.CountyDoctor}, Purpose: care.ForCare, Place: care.InCounty, Personal: true}, func(l *care.Look, in judging) (JudgePage, error) {
 		out := JudgePage{None: screen.Empty{Icon: "check-check", Title: "没有等您看的病历", Text: "每周一抽一次"}}
-		found, err := care.All[Review](l, protocol.Query{Kind: KindReview, Index: "state", Match: []string{Drawn}})
+		found, err := care.All(l, ReviewKind, ReviewsByState.Where(Drawn))
 		for i := 0; i < len(found) && err == nil; i++ {
 			var may bool
 			if may, err = mayJudge(l, l.Actor.ID, found[i].Value.By); !may || err != nil {
@@ -126,7 +126,7 @@ func (p *JudgePage) show(l *care.Look, note care.ID) error {
 	if err != nil {
 		return err
 	}
-	person, err := care.ReadOrNone[care.Person](l, care.ResidentRef(n.Person))
+	person, err := care.ReadOrNone(l, care.ResidentKind, n.Person)
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,7 @@ import (
 var notePart = visitmove.Part{Kind: chart.KindVisitNote, Stage: visitmove.StageNote, Items: noteItems, Move: moveNote}
 
 func noteItems(_ protocol.Reader, v *visitmove.Visit) ([]visitmove.Item, error) {
-	return []visitmove.Item{{Ref: chart.VisitRef(v.Note), Label: "门诊病历", Text: v.Diagnosis}}, nil
+	return []visitmove.Item{{Ref: chart.VisitNoteKind.Ref(v.Note), Label: "门诊病历", Text: v.Diagnosis}}, nil
 }
 
 // moveNote writes the right patient's note, unsigned, with the original's author and time. It demands no section that
@@ -28,7 +28,7 @@ func moveNote(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 	}
 	w := newWithdrawal(d.Roster(), m.Withdrawal)
 	var old chart.Note
-	if err := protocol.Decode(w.Record.Head().Value, &old); err != nil {
+	if err := w.Record.Head().Decode(&old); err != nil {
 		return err
 	}
 	n := chart.Note{Person: m.Person, Site: old.Site, By: old.By, At: old.At, NoteText: old.NoteText, ClockSuspect: old.ClockSuspect}
@@ -106,7 +106,7 @@ var factPart = visitmove.Part{
 	Items: factItems,
 	Move:  moveFact,
 	Owns: func(r protocol.Reader, id care.ID) (bool, error) {
-		s, err := care.ReadOrNone[summary.Statement](r, visitmove.StatementRef(id))
+		s, err := care.ReadOrNone(r, chart.StatementKind, id)
 		return factLabels[s.Fact] != "", err
 	},
 }
@@ -126,7 +126,7 @@ func factItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ e
 			continue
 		}
 		item := visitmove.Item{
-			Ref:    visitmove.StatementRef(s.ID),
+			Ref:    chart.StatementKind.Ref(s.ID),
 			Label:  factLabels[s.Fact],
 			Text:   strings.TrimSpace(s.Name + " " + s.Detail),
 			Link:   visitmove.Unlinked,

@@ -100,8 +100,8 @@ func illnessesOf(r protocol.Reader, index *diagnosis.Index, person care.ID) (map
 	if !consented {
 		return nil, err
 	}
-	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}, Latest: true}
-	notes, err := care.All[chart.Note](r, q)
+	q := chart.VisitNotesByPerson.For(person).NewestFirst()
+	notes, err := care.All(r, chart.VisitNoteKind, q)
 	if errors.Is(err, protocol.ErrNoIndex) { // it is being built, and the visit can be written meanwhile
 		return nil, nil
 	}

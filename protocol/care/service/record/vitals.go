@@ -32,7 +32,7 @@ func typedVitals(vitals Vitals) care.Derivation {
 }
 
 func reconcileVitals(d *care.Deed, note care.ID, vitals Vitals) error {
-	n, rec, err := care.Read[chart.Note](d, chart.VisitRef(note))
+	n, rec, err := care.Read(d, chart.VisitNoteKind, note)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return retractVitals(d, note, vitals)
 	}
@@ -49,11 +49,11 @@ func reconcileVitals(d *care.Deed, note care.ID, vitals Vitals) error {
 
 // retractVitals voids or moves the vital signs of a note, if it is withdrawn.
 func retractVitals(d *care.Deed, note care.ID, vitals Vitals) error {
-	t, err := care.ReadOrNone[care.Retraction](d, care.RetractionRef(chart.VisitRef(note)))
+	t, err := care.ReadOrNone(d, care.RetractionKind, care.RetractionRef(chart.VisitNoteKind.Ref(note)).ID)
 	if err != nil {
 		return err
 	}
-	history, err := d.History(chart.VisitRef(note))
+	history, err := d.History(chart.VisitNoteKind.Ref(note))
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return fmt.Errorf("read a withdrawn note: %w", err)
 	}
@@ -61,7 +61,7 @@ func retractVitals(d *care.Deed, note care.ID, vitals Vitals) error {
 		return nil
 	}
 	var n chart.Note
-	if err := protocol.Decode(history[0].Value, &n); err != nil {
+	if err := history[0].Decode(&n); err != nil {
 		return err
 	}
 	reading := cmp.Or(n.Reading, note)

@@ -15,7 +15,7 @@ import (
 func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 	notes := care.Account{Name: "records", Columns: []string{"病历编号", "站点", "医生工号", "就诊时间", "初诊", "诊断代码", "更正时间"}}
 	diseases := care.Account{Name: "diseases", Columns: []string{"诊断代码", "人次"}, Summed: []int{1}}
-	for f, err := range care.Each[chart.Note](r, protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: from, To: to}) {
+	for f, err := range care.Each(r, chart.VisitNoteKind, chart.AllVisitNotes.Since(from).Before(to)) {
 		if err != nil {
 			return nil, err
 		}

@@ -55,7 +55,7 @@ func (in writeInput) save(d *care.Deed, id care.ID) error {
 	if err := in.apply(&in.Words); err != nil {
 		return err
 	}
-	there, err := care.Exists(d, care.ResidentRef(in.Person))
+	there, err := care.Exists(d, care.ResidentKind.Ref(in.Person))
 	if err != nil {
 		return err
 	}

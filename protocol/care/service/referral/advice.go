@@ -45,11 +45,11 @@ func pendingAdvice(l *care.Look, person care.ID) (out []handover.Advice, _ error
 		if p.State != Returned {
 			continue
 		}
-		s, rec, err := care.Read[Summary](care.Unmasked(l), p.ref(KindSummary))
+		s, rec, err := care.Read(care.Unmasked(l), SummaryKind, p.ref(KindSummary).ID)
 		if err != nil {
 			return nil, err
 		}
-		remarks, err := care.All[Remark](l, p.remarks())
+		remarks, err := care.All(l, RemarkKind, p.remarks())
 		if err != nil {
 			return nil, err
 		}
@@ -57,7 +57,7 @@ func pendingAdvice(l *care.Look, person care.ID) (out []handover.Advice, _ error
 		for _, f := range remarks {
 			withdrawn := false
 			if f.Value.Note != "" {
-				if withdrawn, err = care.Retracted(l, chart.VisitRef(f.Value.Note)); err != nil {
+				if withdrawn, err = care.Retracted(l, chart.VisitNoteKind.Ref(f.Value.Note)); err != nil {
 					return nil, err
 				}
 			}
@@ -89,7 +89,7 @@ func (s *Sheet) addAdoption(l *care.Look) error {
 	if s.State != Returned || s.Documents[0].Withheld != nil {
 		return nil
 	}
-	v, _, err := care.Read[Summary](l, s.ref(KindSummary))
+	v, _, err := care.Read(l, SummaryKind, s.ref(KindSummary).ID)
 	if err != nil {
 		return err
 	}

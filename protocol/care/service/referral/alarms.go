@@ -11,12 +11,12 @@ import (
 )
 
 func openTasksOf(person care.ID) protocol.Query {
-	return protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
+	return care.TasksByPerson.Where(string(person), "open")
 }
 
 // openAlarms lists the critical values and other alarms about a person that are still open.
 func openAlarms(r protocol.Reader, types care.TaskTypes, person care.ID) ([]care.Found[care.Task], error) {
-	open, err := care.All[care.Task](r, openTasksOf(person))
+	open, err := care.All(r, care.TaskKind, openTasksOf(person))
 	if err != nil {
 		return nil, fmt.Errorf("read the open tasks: %w", err)
 	}
@@ -61,7 +61,7 @@ func (v Letter) closeAlarms(d *care.Deed) error {
 	if !v.Urgent || len(v.Alarms) == 0 {
 		return nil
 	}
-	tasks, err := care.All[care.Task](d, openTasksOf(v.Person))
+	tasks, err := care.All(d, care.TaskKind, openTasksOf(v.Person))
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func (v Letter) closeAlarms(d *care.Deed) error {
 
 // followUpAlarms hands a patient back to the station when the referral that closed their alarm is withdrawn.
 func (p *Progress) followUpAlarms(d *care.Deed) error {
-	letter, err := care.ReadOrNone[Letter](care.Unmasked(d), p.ref(KindLetter))
+	letter, err := care.ReadOrNone(care.Unmasked(d), LetterKind, p.ref(KindLetter).ID)
 	if !letter.Urgent || len(letter.Alarms) == 0 {
 		return err
 	}

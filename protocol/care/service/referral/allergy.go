@@ -99,7 +99,7 @@ func flagChangedAllergies(d *care.Deed, person care.ID) error {
 		}
 	}
 	for _, p := range referrals {
-		letter, _, err := care.Read[Letter](d, p.ref(KindLetter))
+		letter, _, err := care.Read(d, LetterKind, p.ref(KindLetter).ID)
 		if errors.Is(err, protocol.ErrNotFound) {
 			continue
 		}
@@ -153,7 +153,7 @@ var allergyAdapter = care.StatementAdapter{
 }
 
 func allergyStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out []summary.Statement, _ error) {
-	referrals, err := care.RecordsOf[Progress](r, KindProgress, person)
+	referrals, err := care.RecordsOf(r, ProgressKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -179,7 +179,7 @@ func allergyStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out
 }
 
 func appendAllergies[T document](out []summary.Statement, r protocol.Reader, ref protocol.Ref) ([]summary.Statement, error) {
-	doc, rec, err := care.Read[T](r, ref)
+	doc, rec, err := care.Read(r, care.As[T](ref.Kind), ref.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return out, nil
 	}

@@ -39,9 +39,7 @@ func (f *fixture) toldByPhone() *fixture {
 func (f *fixture) expectBookings(slots int, want ...appointment.State) {
 	f.t.Helper()
 	f.county.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[appointment.Appointment](r, protocol.Query{
-			Kind: appointment.KindAppointment, Index: "person", Match: []string{string(patient.ID)},
-		})
+		all, err := caretest.Collect[appointment.Appointment](r, appointment.AppointmentsByPerson.For(patient.ID))
 		f.must(err)
 		var got []appointment.State
 		for _, a := range all {
@@ -51,7 +49,7 @@ func (f *fixture) expectBookings(slots int, want ...appointment.State) {
 			f.t.Errorf("appointments %v, want %v", got, want)
 		}
 		for _, id := range []care.ID{"a", "b"} {
-			slot, _, err := care.Read[appointment.Slot](r, appointment.SlotRef(id))
+			slot, _, err := care.Read(r, appointment.SlotKind, id)
 			if f.must(err); slot.State == appointment.SlotBooked {
 				slots--
 			}

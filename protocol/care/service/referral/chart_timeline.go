@@ -14,6 +14,6 @@ func timelineItem(r protocol.Reader, id care.ID, _ *struct{}) (chart.Item, error
 		return chart.Item{}, err
 	}
 	item := chart.Item{At: p.At, Title: p.Recipient, Path: p.Path()}
-	item.Locked, err = care.LockedRef(r, protocol.Ref{Kind: KindLetter, ID: id})
+	item.Locked, err = care.LockedRef(r, LetterKind.Ref(id))
 	return item.Marked(p.Status()), err
 }

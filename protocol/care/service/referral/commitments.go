@@ -11,7 +11,7 @@ import (
 var commitments = care.Commitments{
 	Kind: KindProgress, Label: "转诊", OfPatient: care.Indexed(KindProgress, "person"),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		p, err := care.ReadOrNone[Progress](r, protocol.Ref{Kind: KindProgress, ID: id})
+		p, err := care.ReadOrNone(r, ProgressKind, id)
 		if !p.open() || err != nil {
 			return nil, err
 		}

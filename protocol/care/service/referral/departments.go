@@ -28,7 +28,7 @@ type unstaffedKey struct{}
 
 // unstaffedDepartments are listed by hospital. A closed department may still have open referrals.
 func unstaffedDepartments(r protocol.Reader) (map[care.ID][]care.ID, error) {
-	staff, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	staff, err := care.All(r, care.StaffKind, care.AllStaff)
 	if err != nil {
 		return nil, fmt.Errorf("list the staff: %w", err)
 	}
@@ -38,7 +38,7 @@ func unstaffedDepartments(r protocol.Reader) (map[care.ID][]care.ID, error) {
 			staffed[s.Value.Department] = true
 		}
 	}
-	departments, err := care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
+	departments, err := care.All(r, care.DepartmentKind, care.AllDepartments)
 	if err != nil {
 		return nil, fmt.Errorf("list the departments: %w", err)
 	}

@@ -17,14 +17,14 @@ func TestADepartmentWithoutADoctorLeavesItsReferralsToTheHospitalsDoctors(t *tes
 		t.Run(name, func(t *testing.T) {
 			f := setUp(t)
 			outsider := caretest.Staff("d3", care.CountyDoctor)
-			f.county.Seed(care.StaffRef(outsider.ID), "", &care.StaffMember{Roles: roles, Organisation: "c2"})
+			f.county.Seed(care.StaffKind.Ref(outsider.ID), "", &care.StaffMember{Roles: roles, Organisation: "c2"})
 			listed := func(who care.Actor) int {
 				return len(caretest.Show[referral.ListPage](f.county, who, "referral.list", form{}).Table.Rows)
 			}
 			if f.sent(form{"urgent": true}); listed(surgeon) != 0 {
 				t.Error("the surgeon has the referral of a department with a doctor")
 			}
-			f.county.Seed(care.StaffRef(internist.ID), "", &account)
+			f.county.Seed(care.StaffKind.Ref(internist.ID), "", &account)
 			f.Settle()
 			if own, other := listed(surgeon), listed(outsider); own != 1 || other != 0 {
 				t.Errorf("the hospital's doctor lists %d referrals, and another hospital's %d", own, other)

@@ -32,13 +32,13 @@ var (
 const maxRemarks = 100
 
 func (p *Progress) remarks() protocol.Query {
-	return protocol.Query{Kind: KindRemark, Index: "referral", Match: []string{string(p.ID)}}
+	return RemarksByReferral.For(p.ID)
 }
 
 func (p *Progress) addRemark(d *care.Deed, r Remark) error {
 	r.By, r.At = d.Actor.ID, d.Now()
-	draft := protocol.Draft{Ref: protocol.Ref{Kind: KindRemark, ID: d.NewID()}, Subject: p.Person}
-	_, err := care.Write(d, draft, &r)
+	draft := protocol.Draft{Ref: RemarkKind.Ref(d.NewID()), Subject: p.Person}
+	_, err := care.Write(d, RemarkKind, draft, &r)
 	return err
 }
 
@@ -71,7 +71,7 @@ func (ports Ports) remark() care.Action {
 
 // closeFollowedUp leaves the task of a 回转小结 open while one of its medicines awaits a decision.
 func (p *Progress) closeFollowedUp(d *care.Deed) error {
-	tasks, err := care.All[care.Task](d, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(p.ID)}})
+	tasks, err := care.All(d, care.TaskKind, care.TasksByAbout.For(p.ID))
 	if err != nil {
 		return err
 	}
@@ -107,7 +107,7 @@ func followRemarks(r protocol.Reader, c protocol.Change) ([]care.Request, error)
 	if len(c.Writes) == 0 || c.Writes[0].Ref.Kind != KindRemark {
 		return nil, nil
 	}
-	remark, err := care.ReadOrNone[Remark](r, c.Writes[0].Ref)
+	remark, err := care.ReadOrNone(r, RemarkKind, c.Writes[0].Ref.ID)
 	if !remark.Withdraw {
 		return nil, err
 	}
@@ -145,7 +145,7 @@ func overdue(r protocol.Reader) (out []care.Request, err error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	for rec, err := range care.Every(r, protocol.Query{Kind: KindProgress, Index: "due", To: r.Now(), Shut: true}) {
+	for rec, err := range care.Every(r, ProgressesByDue.Before(r.Now()).Unopened()) {
 		if err != nil {
 			return nil, err
 		}

@@ -82,13 +82,13 @@ func (v Letter) header() []care.Line {
 
 // atInstitution puts an organisation's name before that of a doctor or department.
 func atInstitution(r protocol.Reader, org care.ID, name string) (string, error) {
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(org))
+	o, err := care.ReadOrNone(r, care.OrganisationKind, org)
 	return o.Name + " " + name, err
 }
 
 func openDepartment(r protocol.Reader, id care.ID) (to care.Department, err error) {
 	if id.Valid() {
-		to, err = care.ReadOrNone[care.Department](r, care.DepartmentRef(id))
+		to, err = care.ReadOrNone(r, care.DepartmentKind, id)
 	}
 	if err == nil && (to.Org == "" || to.Closed) {
 		err = protocol.Refuse("no-department", "请选择接收科室").OnField("department")
@@ -98,7 +98,7 @@ func openDepartment(r protocol.Reader, id care.ID) (to care.Department, err erro
 
 // author names a doctor whose papers are in order.
 func author(r protocol.Reader, doctor care.ID) (string, error) {
-	me, readErr := care.ReadOrNone[care.StaffMember](r, care.StaffRef(doctor))
+	me, readErr := care.ReadOrNone(r, care.StaffKind, doctor)
 	name, err := atInstitution(r, me.Organisation, me.Name)
 	return name, cmp.Or(readErr, err, care.Qualified(r, doctor, me.Organisation, r.Now()))
 }
@@ -144,7 +144,7 @@ func (ports Ports) write() care.Action {
 		if v.Recipient, err = atInstitution(d, to.Org, to.Name); err != nil {
 			return err
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindLetter, ID: d.NewID()}, Subject: in.Person}, &v)
+		_, err = care.Write(d, LetterKind, protocol.Draft{Ref: LetterKind.Ref(d.NewID()), Subject: in.Person}, &v)
 		return err
 	})
 }
@@ -162,7 +162,7 @@ func (in Request) mayOpen(r protocol.Reader) error {
 
 func maySend(r protocol.Reader, who care.Actor, head *protocol.Head) error {
 	var v Letter
-	if err := protocol.Decode(head.Value, &v); err != nil {
+	if err := head.Decode(&v); err != nil {
 		return err
 	}
 	if v.By != who.ID || v.Site != r.Site() { // two sites would each create the Progress
@@ -174,7 +174,7 @@ func maySend(r protocol.Reader, who care.Actor, head *protocol.Head) error {
 
 func (ports Ports) send(d *care.Deed, head *protocol.Head) error {
 	var v Letter
-	if err := protocol.Decode(head.Value, &v); err != nil {
+	if err := head.Decode(&v); err != nil {
 		return err
 	}
 	if err := v.stateAllergies(d, head.Ref); err != nil {
@@ -186,7 +186,7 @@ func (ports Ports) send(d *care.Deed, head *protocol.Head) error {
 		p.Due = d.Now().Add(urgentAnswerPeriod)
 	}
 	if p.Site == protocol.County {
-		patient, _, err := care.Read[care.Person](d, care.ResidentRef(p.Person))
+		patient, _, err := care.Read(d, care.ResidentKind, p.Person)
 		if err != nil {
 			return err
 		}
@@ -233,7 +233,7 @@ func (ports Ports) formView() care.View {
 			o, originErr = ports.Pending(l, in.Person)
 		}
 		to := screen.Field{Name: "department", Label: "接收科室", Type: "select", Options: []screen.Option{{Label: "请选择"}}}
-		found, err := care.All[care.Department](l, protocol.Query{Kind: care.KindDepartment, Index: "all"})
+		found, err := care.All(l, care.DepartmentKind, care.AllDepartments)
 		for _, f := range found {
 			name, err := atInstitution(l, f.Value.Org, f.Value.Name)
 			if err != nil {

@@ -16,7 +16,7 @@ var mentionAdapter = care.StatementAdapter{
 }
 
 func mentionStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out []summary.Statement, _ error) {
-	referrals, err := care.RecordsOf[Progress](r, KindProgress, person)
+	referrals, err := care.RecordsOf(r, ProgressKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -41,7 +41,7 @@ func mentionStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out
 
 func (p *Progress) appendMentions(out []summary.Statement, r protocol.Reader) ([]summary.Statement, error) {
 	ref := p.ref(KindSummary)
-	doc, rec, err := care.Read[Summary](r, ref)
+	doc, rec, err := care.Read(r, SummaryKind, ref.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return out, nil
 	}

@@ -43,7 +43,7 @@ func TestTheLetterCarriesAllergiesAndMedicinesButNothingProtected(t *testing.T) 
 	f.note("高血压", "无")
 	f.note("艾滋病", "无")
 	for id, name := range map[care.ID]string{"t1": "氨氯地平片", "t2": "利培酮片"} {
-		f.station.Seed(chart.MedicationStatementRef(id), patient.ID, &chart.MedicationStatement{Person: patient.ID, Name: name, Amount: "1 片", Until: "2199-12-31"})
+		f.station.Seed(chart.MedicationStatementKind.Ref(id), patient.ID, &chart.MedicationStatement{Person: patient.ID, Name: name, Amount: "1 片", Until: "2199-12-31"})
 	}
 	texts := f.prefilled()
 	paper := f.sent(texts).paper()
@@ -115,7 +115,7 @@ func TestSigningAnUrgentReferralClosesOnlyTheAlarmsThatItNames(t *testing.T) {
 			if c.rangAgain {
 				ref, task := protocol.Ref{Kind: care.KindTask, ID: "alarm-" + reading}, care.Task{}
 				f.station.Look(func(r protocol.Reader) (err error) {
-					task, _, err = care.Read[care.Task](r, ref)
+					task, _, err = care.Read(r, care.TaskKind, ref.ID)
 					return err
 				})
 				task.Alarm.Renewals++

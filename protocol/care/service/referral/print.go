@@ -37,7 +37,7 @@ type printInput struct {
 }
 
 func printRef(r protocol.Reader, id care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindPrint, ID: id + "." + care.ID(r.Site())}
+	return PrintKind.Ref(id + "." + care.ID(r.Site()))
 }
 
 // loadForPrint loads an open referral for its author's side. An action's reader masks nothing, so the opening is checked here.
@@ -49,7 +49,7 @@ func loadForPrint(r protocol.Reader, who care.Actor, id care.ID) (*Progress, err
 	if err := care.NeedConsent(r, who, p.Person, care.ConsentHealth); err != nil {
 		return nil, err
 	}
-	_, letter, err := care.Read[Letter](r, p.ref(KindLetter))
+	_, letter, err := care.Read(r, LetterKind, p.ref(KindLetter).ID)
 	if err != nil {
 		return nil, err
 	}
@@ -70,7 +70,7 @@ func printLetter() care.Action {
 			}
 		}
 		ref := printRef(d, p.ID)
-		last, err := care.ReadOrNone[Print](d, ref)
+		last, err := care.ReadOrNone(d, PrintKind, ref.ID)
 		if err != nil {
 			return err
 		}
@@ -78,7 +78,7 @@ func printLetter() care.Action {
 			last.Copy++
 		}
 		last.Referral, last.BrowserPrint = p.ID, in.BrowserPrint
-		_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: p.Person}, &last)
+		_, err = care.Write(d, PrintKind, protocol.Draft{Ref: ref, Subject: p.Person}, &last)
 		return err
 	})
 }
@@ -106,7 +106,7 @@ func (ports Ports) browserFileView() care.View {
 		if err != nil {
 			return parts.Sheet{}, err
 		}
-		last, err := care.ReadOrNone[Print](l, printRef(l, p.ID))
+		last, err := care.ReadOrNone(l, PrintKind, printRef(l, p.ID).ID)
 		if err != nil {
 			return parts.Sheet{}, err
 		}
@@ -126,7 +126,7 @@ func (ports Ports) browserFileView() care.View {
 // paper is the signed letter, with the patient's identity and the hospital's answer so far.
 func (ports Ports) paper(l *care.Look, p *Progress) (parts.Sheet, error) {
 	l.Saw(p.Person, 1)
-	letter, _, err := care.Read[Letter](l, p.ref(KindLetter))
+	letter, _, err := care.Read(l, LetterKind, p.ref(KindLetter).ID)
 	if err != nil {
 		return parts.Sheet{}, fmt.Errorf("read the letter: %w", err)
 	}

@@ -63,7 +63,7 @@ type Progress struct {
 
 var (
 	ProgressKind = care.Declare[Progress](KindProgress, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.Supervisor})
+		care.Kind{Subject: "person", Decider: care.Supervisor})
 	ProgressesByPerson       = ProgressKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	ProgressesByState        = ProgressKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
 	ProgressesByOrganisation = ProgressKind.Index(protocol.Index{Name: "organisation", Fields: []string{"organisation", "state"}, Time: "at"})
@@ -98,8 +98,7 @@ func (p *Progress) intakeTask() care.ID                 { return p.ID + ".intake
 func (p *Progress) residentPath() string                { return "/referral/read/" + string(p.ID) }
 
 func (p *Progress) save(d *care.Deed) error {
-	_, err := care.Write(d, protocol.Draft{Ref: p.ref(KindProgress), Subject: p.Person}, p)
-	return err
+	return care.Put(d, ProgressKind, p.ref(KindProgress).ID, p)
 }
 
 // become saves a step taken in the county.
@@ -121,12 +120,12 @@ func unsent(r protocol.Reader, rec *protocol.Record) bool {
 
 // load reads a referral's state without checking access.
 func load(r protocol.Reader, id care.ID) (*Progress, error) {
-	p, rec, err := care.Read[Progress](r, protocol.Ref{Kind: KindProgress, ID: id})
+	p, rec, err := care.Read(r, ProgressKind, id)
 	if !errors.Is(err, protocol.ErrNotFound) {
 		p.local = err == nil && unsent(r, &rec)
 		return &p, err
 	}
-	v, _, err := care.Read[Letter](care.Unmasked(r), protocol.Ref{Kind: KindLetter, ID: id})
+	v, _, err := care.Read(care.Unmasked(r), LetterKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("not-found", "没有找到这张转诊单")
 	}
@@ -136,7 +135,7 @@ func load(r protocol.Reader, id care.ID) (*Progress, error) {
 // find lists signed referrals, newest first.
 func find(r protocol.Reader, limit int, index string, match ...string) (out []*Progress, err error) {
 	q := protocol.Query{Kind: KindProgress, Index: index, Match: match, Latest: true}
-	found, _, err := care.First[Progress](r, q, cmp.Or(limit, math.MaxInt)) // only closed ones are asked for with a limit
+	found, _, err := care.First(r, ProgressKind, q, cmp.Or(limit, math.MaxInt)) // only closed ones are asked for with a limit
 	for i := range found {
 		found[i].Value.local = unsent(r, &found[i].Record)
 		out = append(out, &found[i].Value)
@@ -153,7 +152,7 @@ type party struct {
 }
 
 func partyOf(r protocol.Reader, who care.Actor) (party, error) {
-	me, readErr := care.ReadOrNone[care.StaffMember](r, care.StaffRef(who.ID))
+	me, readErr := care.ReadOrNone(r, care.StaffKind, who.ID)
 	if me.Organisation == "" {
 		return party{Actor: who}, readErr
 	}

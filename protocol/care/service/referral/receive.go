@@ -173,7 +173,7 @@ func summarise[Order any]() care.Action {
 		if err != nil {
 			return err
 		}
-		letter, rec, readErr := care.Read[Letter](d, p.ref(KindLetter))
+		letter, rec, readErr := care.Read(d, LetterKind, p.ref(KindLetter).ID)
 		name, err := author(d, d.Actor.ID)
 		if err := cmp.Or(readErr, err); err != nil {
 			return err
@@ -196,7 +196,7 @@ func summarise[Order any]() care.Action {
 		}
 		s := Summary{Findings: in.Findings, Person: p.Person, By: d.Actor.ID, Sender: name, At: d.Now(), Lines: lines}
 		s.Mentions = handover.Mentions(lines, in.Treatment, typedPlan)
-		_, err = care.Write(d, draft, &s)
+		_, err = care.Write(d, SummaryKind, draft, &s)
 		return err
 	})
 }
@@ -204,7 +204,7 @@ func summarise[Order any]() care.Action {
 func maySignSummary(r protocol.Reader, who care.Actor, head *protocol.Head) error {
 	var s Summary
 	_, err := loadFor(r, who, head.Ref.ID, party.receives, Accepted)
-	if err := cmp.Or(err, protocol.Decode(head.Value, &s)); err != nil {
+	if err := cmp.Or(err, head.Decode(&s)); err != nil {
 		return err
 	}
 	if s.By != who.ID || r.Site() != protocol.County {
@@ -220,7 +220,7 @@ func (ports Ports) returnPatient(d *care.Deed, head *protocol.Head) error {
 		return err
 	}
 	var s Summary
-	if err := protocol.Decode(head.Value, &s); err != nil {
+	if err := head.Decode(&s); err != nil {
 		return err
 	}
 	reports, err := handover.Reports(d, s.Person, s.Diagnosis, s.Lines)

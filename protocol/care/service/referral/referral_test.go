@@ -46,12 +46,12 @@ func setUp(t *testing.T) *fixture {
 	for who, at := range map[care.Actor][2]care.ID{
 		referrer: {"v01"}, internist: {"c1", "c1-03"}, surgeon: {"c1", "c1-04"}, scheduler: {"c1"}, stranger: {"c2"},
 	} {
-		f.county.Seed(care.StaffRef(who.ID), "", &care.StaffMember{Roles: []care.Role{who.Role}, Organisation: at[0], Department: at[1]})
+		f.county.Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Roles: []care.Role{who.Role}, Organisation: at[0], Department: at[1]})
 	}
 	start, end := f.Now().Add(48*time.Hour), f.Now().Add(49*time.Hour)
 	for id, department := range map[care.ID]care.ID{"a": "c1-03", "b": "c1-03", "c": "c1-04"} {
-		f.county.Seed(care.DepartmentRef(department), "", &care.Department{Org: "c1"})
-		f.county.Seed(appointment.SessionRef(id), "", &appointment.Session{
+		f.county.Seed(care.DepartmentKind.Ref(department), "", &care.Department{Org: "c1"})
+		f.county.Seed(appointment.SessionKind.Ref(id), "", &appointment.Session{
 			Doctor: "d1", Org: "c1", Department: department, From: start, To: end, State: appointment.SessionOpen,
 			Date: start.In(care.Zone).Format(time.DateOnly),
 		})
@@ -60,7 +60,7 @@ func setUp(t *testing.T) *fixture {
 			Term: custody.Term{Holder: protocol.County},
 		}
 		_, err := f.county.Model.Do(t.Context(), protocol.Order{Actor: scheduler, Action: "test.slot"}, func(tx protocol.Tx) error {
-			_, err := care.Write(tx, slot.Draft(appointment.SlotRef(id), []protocol.Scope{care.CampusScope("c1")}), slot)
+			_, err := care.Write(tx, appointment.SlotKind, slot.Draft(appointment.SlotKind.Ref(id), []protocol.Scope{care.CampusScope("c1")}), slot)
 			return err
 		})
 		f.must(err)
@@ -140,7 +140,7 @@ func (f *fixture) read() referral.ReadPage {
 
 func (f *fixture) openTasks() (open string) {
 	f.station.Look(func(r protocol.Reader) error {
-		tasks, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{"anna", "open"}})
+		tasks, err := caretest.Collect[care.Task](r, care.TasksByPerson.Where("anna", "open"))
 		for _, task := range tasks {
 			open += task.Value.Words
 		}
@@ -176,7 +176,7 @@ func TestOfflineReferralIsBookedAndReturned(t *testing.T) {
 	}
 	f.must(f.book(scheduler, "a")).expect(referral.Accepted, "医院已接收")
 	f.station.Look(func(r protocol.Reader) error {
-		_, err := r.Get(care.NoticeRef(appointment.AppointmentRef(f.bookingID()), "booked"))
+		_, err := r.Get(care.NoticeRef(appointment.AppointmentKind.Ref(f.bookingID()), "booked"))
 		return err
 	})
 	if f.must(f.summarise(internist, 0)); f.read().Advice != "" || len(f.sheet(referrer).Documents) != 1 {

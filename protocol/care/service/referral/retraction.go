@@ -10,7 +10,7 @@ func (ports Ports) retractable() care.Retractable {
 		Kind: KindProgress, Label: "转诊", Mode: care.RetractWorkflow, Parts: []protocol.Kind{KindLetter, KindSummary},
 		DependsOn: "consult-case", DependsBy: "case",
 		ActedOn: func(r protocol.Reader, id care.ID) (bool, error) {
-			p, err := care.ReadOrNone[Progress](r, protocol.Ref{Kind: KindProgress, ID: id})
+			p, err := care.ReadOrNone(r, ProgressKind, id)
 			if err != nil || !p.open() {
 				return false, err
 			}

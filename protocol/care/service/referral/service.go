@@ -119,7 +119,7 @@ const sheetPath = "/referral/sheet/"
 // front of them, and goes to the sheet to print it.
 func afterLetter(who care.Actor, head *protocol.Head) (string, error) {
 	var letter Letter
-	if err := protocol.Decode(head.Value, &letter); err != nil {
+	if err := head.Decode(&letter); err != nil {
 		return "", err
 	}
 	if who.Role != care.CountyDoctor || letter.Case == "" {

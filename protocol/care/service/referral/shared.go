@@ -18,10 +18,10 @@ var Documents = disclosure.Class("referral", KindProgress, SharedAt)
 // SharedAt gives a referral as WS/T 483.20, as it stood at a revision of its Progress.
 func SharedAt(r protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Document, error) {
 	var p Progress
-	if err := protocol.Decode(at.Value, &p); err != nil {
+	if err := at.Decode(&p); err != nil {
 		return nil, err
 	}
-	v, _, err := care.Read[Letter](r, p.ref(KindLetter))
+	v, _, err := care.Read(r, LetterKind, p.ref(KindLetter).ID)
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +53,7 @@ func SharedAt(r protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Doc
 	case Withdrawn, Declined:
 		d.Withdraw(stateMarks[p.State].Text)
 	case Returned:
-		s, _, err := care.Read[Summary](r, p.ref(KindSummary))
+		s, _, err := care.Read(r, SummaryKind, p.ref(KindSummary).ID)
 		if err != nil {
 			return nil, err
 		}

@@ -32,7 +32,7 @@ const (
 
 // taskResult closes the tasks that wait for the hospital's answer, and the station's when their news is out of date.
 func taskResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	p, _, err := care.Read[Progress](r, t.About)
+	p, _, err := care.Read(r, ProgressKind, t.About.ID)
 	if err != nil {
 		return "", err
 	}
@@ -51,11 +51,11 @@ func taskResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 
 // summaryResult waits for a follow-up, and for a decision on each medicine of the 回转小结.
 func (p *Progress) summaryResult(r protocol.Reader, t care.Task) (string, error) {
-	remarks, err := care.All[Remark](care.Unmasked(r), p.remarks())
+	remarks, err := care.All(care.Unmasked(r), RemarkKind, p.remarks())
 	if err != nil {
 		return "", err
 	}
-	s, _, err := care.Read[Summary](care.Unmasked(r), p.ref(KindSummary))
+	s, _, err := care.Read(care.Unmasked(r), SummaryKind, p.ref(KindSummary).ID)
 	if err != nil {
 		return "", err
 	}

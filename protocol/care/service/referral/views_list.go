@@ -29,7 +29,7 @@ func listOf(l *care.Look, all []*Progress) list.List[listRow] {
 	return list.List[listRow]{
 		Title: "转诊", Empty: "没有转诊记录", Path: "/referral/list", Rows: list.Of(rows),
 		Fill: func(p *listRow) error {
-			patient, err := care.ReadOrNone[care.Person](l, care.ResidentRef(p.Person))
+			patient, err := care.ReadOrNone(l, care.ResidentKind, p.Person)
 			p.name = screen.Cell{Text: cmp.Or(patient.Name, "居民"), Recorded: patient.Name != "", Href: p.Path()}
 			if p.Urgent && p.open() {
 				p.name.Mark = &screen.Mark{Kind: screen.Bad, Text: urgencies[true]}
@@ -73,7 +73,7 @@ func (p *Progress) Number() string { return care.PaperNumber(p.ID) }
 
 // numbered is work for those with a number, however old. It opens only the records that match.
 func (who party) numbered(r protocol.Reader, state State, digits string) (out []*Progress, _ error) {
-	q := protocol.Query{Kind: KindProgress, Index: "state", Match: []string{string(state)}, Shut: true}
+	q := ProgressesByState.Where(string(state)).Unopened()
 	for rec, err := range care.Every(r, q) {
 		if err != nil {
 			return nil, err
@@ -192,8 +192,8 @@ func personView() care.View {
 	v.Consent = care.ConsentHealth
 	return care.Show(v, func(l *care.Look, in care.AboutPerson) (ListPage, error) {
 		var all []*Progress
-		q := protocol.Query{Kind: KindLetter, Index: "person", Match: []string{string(in.Person)}, Latest: true}
-		letters, readErr := care.All[struct{}](l, q)
+		q := LettersByPerson.For(in.Person).NewestFirst()
+		letters, readErr := care.All(l, care.As[struct{}](KindLetter), q)
 		for _, letter := range letters {
 			p, err := load(l, letter.Ref.ID)
 			if err != nil {

@@ -73,7 +73,7 @@ func (Sheet) Text(form, label string) screen.Field {
 
 func addDocument[T document](l *care.Look, s *Sheet, title string, kind protocol.Kind) error {
 	doc := Document{Title: title}
-	v, _, err := care.Read[T](l, s.ref(kind))
+	v, _, err := care.Read(l, care.As[T](s.ref(kind).Kind), s.ref(kind).ID)
 	if refusal, ok := protocol.AsRefusal(cmp.Or(s.denied, err)); ok {
 		doc.Withheld, err = refusal, nil
 	} else {
@@ -104,7 +104,7 @@ func (ports Ports) sheetView() care.View {
 			return s, denied
 		}
 		l.Saw(p.Person, 1)
-		patient, readErr := care.ReadOrNone[care.Person](l, care.ResidentRef(p.Person))
+		patient, readErr := care.ReadOrNone(l, care.ResidentKind, p.Person)
 		s = Sheet{Progress: p, Patient: patient.Name, denied: denied}
 		if p.Case != "" && (who.refers(p) || who.Role == care.Supervisor) {
 			s.CasePath = "/consult/case/" + string(p.Case)
@@ -130,9 +130,9 @@ func (ports Ports) sheetView() care.View {
 }
 
 func (s *Sheet) addRemarks(l *care.Look) error {
-	found, err := care.All[Remark](l, s.remarks())
+	found, err := care.All(l, RemarkKind, s.remarks())
 	for _, f := range found {
-		by, err := care.ReadOrNone[care.StaffMember](l, care.StaffRef(f.Value.By))
+		by, err := care.ReadOrNone(l, care.StaffKind, f.Value.By)
 		if err != nil {
 			return err
 		}
@@ -151,7 +151,7 @@ func (s *Sheet) addForms(l *care.Look, ports Ports, who party) error {
 		return nil
 	}
 	if s.State == Accepted && who.Role == care.CountyDoctor && s.denied == nil {
-		draft, err := care.ReadOrNone[Summary](l, s.ref(KindSummary))
+		draft, err := care.ReadOrNone(l, SummaryKind, s.ref(KindSummary).ID)
 		if err != nil {
 			return err
 		}
@@ -186,8 +186,8 @@ func (s *Sheet) addForms(l *care.Look, ports Ports, who party) error {
 // letter's diagnosis, and the day of the appointment once that has come, or today if there is none.
 func (s *Sheet) proposeFindings(l *care.Look) (Findings, error) {
 	day := func(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
-	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(s.Person)}, From: s.At, Latest: true}
-	for f, err := range care.Each[chart.Note](care.WithoutProtected(l), q) {
+	q := chart.VisitNotesByPerson.For(s.Person).Since(s.At).NewestFirst()
+	for f, err := range care.Each(care.WithoutProtected(l), chart.VisitNoteKind, q) {
 		if err != nil {
 			return Findings{}, err
 		}
@@ -203,7 +203,7 @@ func (s *Sheet) proposeFindings(l *care.Look) (Findings, error) {
 	case booked <= today:
 		out.Day = booked
 	}
-	letter, _, err := care.Read[Letter](l, s.ref(KindLetter))
+	letter, _, err := care.Read(l, LetterKind, s.ref(KindLetter).ID)
 	if _, protected := protocol.AsRefusal(err); protected {
 		return out, nil
 	}
@@ -231,7 +231,7 @@ func (ports Ports) readView() care.View {
 		}
 		l.Saw(p.Person, 1)
 		if p.State == Returned {
-			s, _, err := care.Read[Summary](l, p.ref(KindSummary))
+			s, _, err := care.Read(l, SummaryKind, p.ref(KindSummary).ID)
 			page.Advice = s.Plan
 			return page, err
 		}

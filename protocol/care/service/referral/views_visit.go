@@ -9,7 +9,7 @@ import (
 // OfVisit lists a patient's referrals for the page of a visit. A letter names no visit, so these are the ones of the
 // visit's day. It is nil if there are none, or the viewer may not read them.
 func OfVisit(l *care.Look, note care.ID) (*screen.Table, error) {
-	visit, _, err := care.Read[chart.Note](l, chart.VisitRef(note))
+	visit, _, err := care.Read(l, chart.VisitNoteKind, note)
 	if err != nil {
 		return nil, err
 	}
@@ -26,7 +26,7 @@ func OfVisit(l *care.Look, note care.ID) (*screen.Table, error) {
 	}
 	t := screen.Table{Caption: "当天的转诊", Columns: []screen.Column{{Label: "接收科室"}, {Label: "状态"}}}
 	for _, p := range referrals {
-		letter, err := care.ReadOrNone[Letter](care.WithoutProtected(l), p.ref(KindLetter))
+		letter, err := care.ReadOrNone(care.WithoutProtected(l), LetterKind, p.ref(KindLetter).ID)
 		if err != nil && !care.IsRefusal(err) {
 			return nil, err
 		}

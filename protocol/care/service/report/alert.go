@@ -177,7 +177,6 @@ func inheritAlerts(r *diagnosticreport.Report, was *diagnosticreport.Report, han
 
 func criticalTask(id care.ID, version int64) care.ID { return "critical-" + versioned(id, version) }
 func reviewTask(id care.ID, version int64) care.ID   { return "review-" + versioned(id, version) }
-func taskRef(id care.ID) protocol.Ref                { return protocol.Ref{Kind: care.KindTask, ID: id} }
 
 // homeOf is the station that looks after a person now.
 func homeOf(rd protocol.Reader, person care.ID) (protocol.Site, error) {
@@ -185,7 +184,7 @@ func homeOf(rd protocol.Reader, person care.ID) (protocol.Site, error) {
 	if err != nil {
 		return "", err
 	}
-	p, err := care.ReadOrNone[care.Person](rd, care.ResidentRef(main))
+	p, err := care.ReadOrNone(rd, care.ResidentKind, main)
 	return p.Home, err
 }
 
@@ -204,7 +203,7 @@ func alert(d *care.Deed, id care.ID, r *diagnosticreport.Report, since time.Time
 	level := highest(r.Alerts)
 	ofVisit := r.Entered() && r.Note != ""
 	if level == 0 && ofVisit {
-		return bedside.ReturnResult(d, reviewTask(id, r.Version), r.Note, diagnosticreport.Ref(id))
+		return bedside.ReturnResult(d, reviewTask(id, r.Version), r.Note, diagnosticreport.ReportKind.Ref(id))
 	}
 	home, err := homeOf(d, r.Person)
 	if level == 0 || err != nil {
@@ -213,9 +212,9 @@ func alert(d *care.Deed, id care.ID, r *diagnosticreport.Report, since time.Time
 	if ofVisit { // the patient is there, and the uplink may be down
 		home = r.Entry.Site
 	}
-	ref := taskRef(reviewTask(id, r.Version))
+	ref := care.TaskKind.Ref(reviewTask(id, r.Version))
 	t := care.Task{
-		Reason: TaskReview, For: care.Doctor, Site: home, About: diagnosticreport.Ref(id), Person: r.Person,
+		Reason: TaskReview, For: care.Doctor, Site: home, About: diagnosticreport.ReportKind.Ref(id), Person: r.Person,
 		Path: "/report/staff/" + string(id), Opened: since, State: "open",
 	}
 	switch {
@@ -233,7 +232,7 @@ func alert(d *care.Deed, id care.ID, r *diagnosticreport.Report, since time.Time
 		t.Words = "有一份报告带危急值，请马上查看并联系病人"
 	}
 	if level == diagnosticreport.AlertCritical {
-		ref, t.Reason, t.Now = taskRef(criticalTask(id, r.Version)), TaskCritical, true
+		ref, t.Reason, t.Now = care.TaskKind.Ref(criticalTask(id, r.Version)), TaskCritical, true
 		t.Alarm = care.TaskAlarm{At: d.Now(), Since: since}
 	}
 	t.Subject = r.Title
@@ -243,6 +242,6 @@ func alert(d *care.Deed, id care.ID, r *diagnosticreport.Report, since time.Time
 	if there, err := care.Exists(d, ref); there || err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: r.Person, Scopes: siteScopes(d.Site(), home)}, &t)
+	_, err = care.Write(d, care.TaskKind, protocol.Draft{Ref: ref, Subject: r.Person, Scopes: siteScopes(d.Site(), home)}, &t)
 	return err
 }

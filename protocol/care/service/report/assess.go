@@ -15,7 +15,7 @@ import (
 
 // patientOf reads the register; what the hospital said fills its gaps.
 func patientOf(rd protocol.Reader, person care.ID, said diagnosticreport.Patient) (diagnosticreport.Patient, error) {
-	p, err := care.ReadOrNone[care.Person](rd, care.ResidentRef(person))
+	p, err := care.ReadOrNone(rd, care.ResidentKind, person)
 	if err != nil {
 		return said, err
 	}

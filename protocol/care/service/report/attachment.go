@@ -27,7 +27,7 @@ func chunkCount(a diagnosticreport.Attachment) int { return (a.Size + chunkBytes
 // ReadAttachment joins the PDF of a person's report. It gives nil until all of it has arrived.
 func ReadAttachment(r protocol.Reader, a diagnosticreport.Attachment, report, person care.ID) (pdf []byte, _ error) {
 	for n := range chunkCount(a) {
-		c, err := care.ReadOrNone[Chunk](r, chunkRef(report, person, a.Digest, n))
+		c, err := care.ReadOrNone(r, ChunkKind, chunkRef(report, person, a.Digest, n).ID)
 		if err != nil {
 			return nil, err
 		}
@@ -51,7 +51,7 @@ var ChunkKind = care.Declare[Chunk](KindChunk, protocol.ClassHealth, protocol.Re
 // chunkRef names a chunk in a person's record or, without a person, one of a held report.
 func chunkRef(report, person care.ID, digest string, n int) protocol.Ref {
 	name := seal.Sum([]byte(report), []byte{0}, []byte(person), []byte{0}, []byte(digest)).String()[:32]
-	return protocol.Ref{Kind: KindChunk, ID: care.ID(name + "." + itoa(n))}
+	return ChunkKind.Ref(care.ID(name + "." + itoa(n)))
 }
 
 // StoreChunk is the action that connectors run after Receive, so that no alert waits for a file.
@@ -91,7 +91,7 @@ func storeChunk() care.Action {
 		if err != nil {
 			return err
 		}
-		all, err := versions(d, diagnosticreport.Ref(filing.Report))
+		all, err := versions(d, diagnosticreport.ReportKind.Ref(filing.Report))
 		if err != nil && !isNotFound(err) {
 			return err
 		}
@@ -105,7 +105,7 @@ func storeChunk() care.Action {
 		if there, err := care.Exists(d, ref); there || err != nil {
 			return err
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: person, Scopes: siteScopes(d.Site())}, &Chunk{Data: in.Data})
+		_, err = care.Write(d, ChunkKind, protocol.Draft{Ref: ref, Subject: person, Scopes: siteScopes(d.Site())}, &Chunk{Data: in.Data})
 		return err
 	})
 }
@@ -116,7 +116,7 @@ func attachedFiles() care.Reaction {
 		var copies []ChunkInput
 		for _, w := range c.Writes {
 			var r diagnosticreport.Report
-			if w.Ref.Kind != diagnosticreport.KindReport || protocol.Decode(w.Value, &r) != nil {
+			if w.Ref.Kind != diagnosticreport.KindReport || w.Decode(&r) != nil {
 				continue
 			}
 			for _, a := range diagnosticreport.Attachments(r.Panels) {
@@ -140,15 +140,15 @@ func attachedFiles() care.Reaction {
 
 // earlierChunk finds a chunk with the held report, or with a patient who had the report before.
 func earlierChunk(rd protocol.Reader, first care.ID, digest string, n int) (Chunk, error) {
-	c, err := care.ReadOrNone[Chunk](rd, chunkRef(first, "", digest, n))
+	c, err := care.ReadOrNone(rd, ChunkKind, chunkRef(first, "", digest, n).ID)
 	if err != nil {
 		return c, err
 	}
 	filing, err := filingOf(rd, first)
 	for i := 0; i < len(filing.Earlier) && len(c.Data) == 0 && err == nil; i++ {
 		var was diagnosticreport.Report
-		if was, err = care.ReadOrNone[diagnosticreport.Report](rd, diagnosticreport.Ref(filing.Earlier[i])); err == nil {
-			c, err = care.ReadOrNone[Chunk](rd, chunkRef(filing.Earlier[i], was.Person, digest, n))
+		if was, err = care.ReadOrNone(rd, diagnosticreport.ReportKind, filing.Earlier[i]); err == nil {
+			c, err = care.ReadOrNone(rd, ChunkKind, chunkRef(filing.Earlier[i], was.Person, digest, n).ID)
 		}
 	}
 	return c, err

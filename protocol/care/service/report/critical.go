@@ -38,7 +38,7 @@ func handledLines(v protocol.Value) ([]care.Line, error) {
 }
 
 func handledRef(id care.ID, version int64) protocol.Ref {
-	return protocol.Ref{Kind: KindHandled, ID: versioned(id, version)}
+	return HandledKind.Ref(versioned(id, version))
 }
 
 // criticals lists the final results that keep a report from its person until a doctor has handled them. A report that
@@ -110,7 +110,7 @@ func handle() care.Action {
 
 func markHandled(d *care.Deed, id care.ID, r *diagnosticreport.Report, note string) error {
 	h := Handled{Report: id, Version: r.Version, By: d.Actor.ID, At: d.Now(), Note: strings.TrimSpace(note)}
-	if _, err := care.Write(d, protocol.Draft{Ref: handledRef(id, r.Version), Subject: r.Person}, &h); err != nil {
+	if _, err := care.Write(d, HandledKind, protocol.Draft{Ref: handledRef(id, r.Version), Subject: r.Person}, &h); err != nil {
 		return err
 	}
 	for _, task := range []care.ID{criticalTask(id, r.Version), reviewTask(id, r.Version)} {

@@ -31,12 +31,12 @@ func outcomeField() screen.Field {
 
 // attemptRef names the nth failed attempt, which is stored like a Handled. Only handledRef's record ends the alert.
 func attemptRef(id care.ID, version int64, n int) protocol.Ref {
-	return protocol.Ref{Kind: KindHandled, ID: versioned(id, version) + ".attempt-" + care.ID(strconv.Itoa(n))}
+	return HandledKind.Ref(versioned(id, version) + ".attempt-" + care.ID(strconv.Itoa(n)))
 }
 
 func attemptsAt(rd protocol.Reader, id care.ID, version int64) (out []Handled, _ error) {
 	for {
-		h, _, err := care.Read[Handled](rd, attemptRef(id, version, len(out)+1))
+		h, _, err := care.Read(rd, HandledKind, attemptRef(id, version, len(out)+1).ID)
 		if isNotFound(err) {
 			return out, nil
 		}
@@ -60,7 +60,7 @@ func recordContact(d *care.Deed, r *diagnosticreport.Report, in Handle) error {
 		return err
 	}
 	h := Handled{Report: in.Report, Version: in.Version, By: d.Actor.ID, At: d.Now(), Note: note}
-	_, err = care.Write(d, protocol.Draft{Ref: attemptRef(in.Report, in.Version, len(earlier)+1), Subject: r.Person}, &h)
+	_, err = care.Write(d, HandledKind, protocol.Draft{Ref: attemptRef(in.Report, in.Version, len(earlier)+1), Subject: r.Person}, &h)
 	return err
 }
 

@@ -41,7 +41,7 @@ func TestAFailedCallIsRecordedAndKeepsTheAlarm(t *testing.T) {
 func TestACriticalValueGoesToADoctorFirst(t *testing.T) {
 	s := newScene(t)
 	id := s.receive(s.blood("K1", 1, diagnosticreport.Final, "d77", potassium("6.8", diagnosticreport.VeryHigh)))
-	if n := len(s.list(grandma)); n != 0 || there(s.station, care.NoticeRef(diagnosticreport.Ref(id), "ready-1")) {
+	if n := len(s.list(grandma)); n != 0 || there(s.station, care.NoticeRef(diagnosticreport.ReportKind.Ref(id), "ready-1")) {
 		t.Fatalf("the person sees %d before a doctor does", n)
 	}
 	s.station.ShowRefused("not-ready", resident(grandma), "report.read", reportInput{id})
@@ -57,7 +57,7 @@ func TestACriticalValueGoesToADoctorFirst(t *testing.T) {
 	s.station.Refused("role", resident(grandma), "report.handle", Handle{id, 1, "我自己看", reached})
 	s.station.Do(doctor, "report.handle", Handle{id, 1, "已打电话，马上来抽血复查", reached})
 	s.station.Refused("already-handled", doctor, "report.handle", Handle{id, 1, "再处理", reached})
-	if len(s.list(grandma)) != 1 || !there(s.station, care.NoticeRef(diagnosticreport.Ref(id), "ready-1")) || task(s.station, criticalTask(id, 1)).State != "done" {
+	if len(s.list(grandma)) != 1 || !there(s.station, care.NoticeRef(diagnosticreport.ReportKind.Ref(id), "ready-1")) || task(s.station, criticalTask(id, 1)).State != "done" {
 		t.Error("the person does not see it after the doctor dealt with it")
 	}
 	s.Settle()

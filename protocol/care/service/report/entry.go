@@ -92,7 +92,7 @@ func (t entryTarget) load(rd protocol.Reader, roster []care.Service, who care.Ac
 }
 
 func newEntry(rd protocol.Reader, test *bedside.Test, note care.ID) (entryBase, error) {
-	place, err := care.ReadOrNone[care.Organisation](rd, care.OrganisationRef(test.Organisation))
+	place, err := care.ReadOrNone(rd, care.OrganisationKind, test.Organisation)
 	r := diagnosticreport.Report{Person: test.Person, Note: note, Entry: diagnosticreport.Entry{Site: rd.Site(), Doctor: test.Doctor}}
 	r.Source, r.Issuer = string(test.Organisation), place.Name
 	r.Category, r.Service, r.Title, r.Collected = cmp.Or(diagnosticreport.Category(test.Category), diagnosticreport.Lab), test.Type, test.Name, test.Collected
@@ -104,7 +104,7 @@ func newEntry(rd protocol.Reader, test *bedside.Test, note care.ID) (entryBase, 
 
 func readEntered(rd protocol.Reader, id care.ID) (r diagnosticreport.Report, rec protocol.Record, err error) {
 	if id.Valid() {
-		r, rec, err = care.Read[diagnosticreport.Report](rd, diagnosticreport.Ref(id))
+		r, rec, err = care.Read(rd, diagnosticreport.ReportKind, id)
 	}
 	if err != nil && !isNotFound(err) {
 		return r, rec, err

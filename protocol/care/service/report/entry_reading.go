@@ -31,7 +31,7 @@ func askCounty(d *care.Deed, in reportInput) error {
 		return protocol.Refuse("no-tracing", "只有本站做的、带照片的心电图才能申请判读")
 	}
 	return readingTask.Open(d, readingID(in.Report, r.Version), care.Task{
-		About: diagnosticreport.Ref(in.Report), Person: r.Person, Words: "基层申请判读一份心电图", Path: revisePath + string(in.Report),
+		About: diagnosticreport.ReportKind.Ref(in.Report), Person: r.Person, Words: "基层申请判读一份心电图", Path: revisePath + string(in.Report),
 		Site: d.Site(), Subject: care.StaffLabel(d, d.Actor.ID),
 		Organisation: care.ID(protocol.County), // every county doctor: Site alone would route it to the township's
 	})
@@ -66,10 +66,10 @@ func (p *entryPage) addRequest(l *care.Look, r *diagnosticreport.Report) error {
 	if r.Note == "" {
 		return nil
 	}
-	if locked, err := care.LockedRef(l, chart.VisitRef(r.Note)); locked || err != nil {
+	if locked, err := care.LockedRef(l, chart.VisitNoteKind.Ref(r.Note)); locked || err != nil {
 		return err
 	}
-	note, _, err := care.Read[chart.Note](l, chart.VisitRef(r.Note))
+	note, _, err := care.Read(l, chart.VisitNoteKind, r.Note)
 	add("主诉", note.Complaint)
 	return err
 }

@@ -24,7 +24,7 @@ func newest(rec *protocol.Record) (diagnosticreport.Report, error) {
 	var out diagnosticreport.Report
 	for i := range rec.Heads {
 		var r diagnosticreport.Report
-		if err := protocol.Decode(rec.Heads[i].Value, &r); err != nil {
+		if err := rec.Heads[i].Decode(&r); err != nil {
 			return out, err
 		}
 		if i == 0 || r.Version > out.Version {
@@ -91,7 +91,7 @@ func versions(rd protocol.Reader, ref protocol.Ref) ([]diagnosticreport.Report, 
 	var out []diagnosticreport.Report
 	for _, rev := range slices.Backward(revs) {
 		var r diagnosticreport.Report
-		if err := protocol.Decode(rev.Value, &r); err != nil {
+		if err := rev.Decode(&r); err != nil {
 			return nil, err
 		}
 		out = append(out, r)
@@ -102,7 +102,7 @@ func versions(rd protocol.Reader, ref protocol.Ref) ([]diagnosticreport.Report, 
 
 // version finds one version of a report.
 func version(rd protocol.Reader, id care.ID, number int64) (diagnosticreport.Report, error) {
-	all, err := versions(rd, diagnosticreport.Ref(id))
+	all, err := versions(rd, diagnosticreport.ReportKind.Ref(id))
 	if err != nil {
 		return diagnosticreport.Report{}, err
 	}
@@ -115,7 +115,7 @@ func version(rd protocol.Reader, id care.ID, number int64) (diagnosticreport.Rep
 
 // visible reads a report that somebody asked for by name: theirs, and open.
 func visible(rd protocol.Reader, a protocol.Actor, id care.ID) (diagnosticreport.Report, Sight, protocol.Record, error) {
-	rec, err := rd.Get(diagnosticreport.Ref(id))
+	rec, err := rd.Get(diagnosticreport.ReportKind.Ref(id))
 	if isNotFound(err) {
 		return diagnosticreport.Report{}, Hidden, rec, noReport()
 	}

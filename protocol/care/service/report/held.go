@@ -31,7 +31,7 @@ func hold(d *care.Deed, in diagnosticreport.Incoming, why string) error {
 	}
 	first := versioned(ReportID(in.Source, in.Number), in.Version)
 	for id, n := first, int64(2); ; id, n = versioned(first, n), n+1 {
-		other, _, err := care.Read[diagnosticreport.Held](d, diagnosticreport.HeldRef(id))
+		other, _, err := care.Read(d, diagnosticreport.HeldKind, id)
 		if isNotFound(err) {
 			h := diagnosticreport.Held{Why: why, Paper: in}
 			return openHeld(d, &h, id)
@@ -72,7 +72,7 @@ func identifyHeld(d *care.Deed, h *diagnosticreport.Held) error {
 // openHeld stores the entry and its task, unless it exists. A critical value makes the task urgent, and also reaches the
 // village doctor where it names one resident. also names further stations that may match it.
 func openHeld(d *care.Deed, h *diagnosticreport.Held, id care.ID, also ...protocol.Site) error {
-	there, err := care.Exists(d, diagnosticreport.HeldRef(id))
+	there, err := care.Exists(d, diagnosticreport.HeldKind.Ref(id))
 	if there || err != nil {
 		return err
 	}
@@ -91,7 +91,7 @@ func storeHeld(d *care.Deed, h *diagnosticreport.Held, id care.ID, also ...proto
 		return tooLong()
 	}
 	t := care.Task{
-		Reason: TaskMatch, For: care.CountyDoctor, Site: h.Paper.Station, About: diagnosticreport.HeldRef(id), Person: h.Person,
+		Reason: TaskMatch, For: care.CountyDoctor, Site: h.Paper.Station, About: diagnosticreport.HeldKind.Ref(id), Person: h.Person,
 		Words: heldTaskWords(h), Path: helddoc.Path(id), Now: highest(h.Alerts) == diagnosticreport.AlertCritical,
 	}
 	var home protocol.Site
@@ -103,7 +103,7 @@ func storeHeld(d *care.Deed, h *diagnosticreport.Held, id care.ID, also ...proto
 		}
 	}
 	scopes := siteScopes(append(also, d.Site(), t.Site, home)...)
-	if _, err := care.Write(d, protocol.Draft{Ref: diagnosticreport.HeldRef(id), Subject: h.Person, Scopes: scopes}, h); err != nil {
+	if _, err := care.Write(d, diagnosticreport.HeldKind, protocol.Draft{Ref: diagnosticreport.HeldKind.Ref(id), Subject: h.Person, Scopes: scopes}, h); err != nil {
 		return err
 	}
 	if err := t.Open(d, matchTask(id), scopes...); err != nil || home == "" {
@@ -168,7 +168,7 @@ func attach() care.Action {
 		if err != nil {
 			return err
 		}
-		p, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person))
+		p, _, err := care.Read(d, care.ResidentKind, in.Person)
 		if isNotFound(err) {
 			return protocol.Refuse("no-such-person", "没有找到这位居民，请先登记").OnField("person").Offer("/identity/register")
 		}
@@ -184,7 +184,7 @@ func attach() care.Action {
 			}
 			if same && h.Why == heldUnknown && !sameName(p.Name, h.Paper.Name) { // from now on it counts in their checks
 				h.Why, h.Person = heldName, in.Person
-				_, err := care.Write(d, protocol.Draft{Ref: diagnosticreport.HeldRef(in.Held), Subject: in.Person}, &h)
+				_, err := care.Write(d, diagnosticreport.HeldKind, protocol.Draft{Ref: diagnosticreport.HeldKind.Ref(in.Held), Subject: in.Person}, &h)
 				return err
 			}
 			if h.Why == heldOrder || !same || !sameName(p.Name, h.Paper.Name) {
@@ -203,7 +203,7 @@ func settle(d *care.Deed, in attachInput, h *diagnosticreport.Held, by care.ID) 
 		return fileHeldDocument(d, h, in)
 	}
 	if h.Disputed != "" && d.Site() != protocol.County {
-		if _, err := d.History(diagnosticreport.Ref(h.Disputed)); isNotFound(err) {
+		if _, err := d.History(diagnosticreport.ReportKind.Ref(h.Disputed)); isNotFound(err) {
 			return protocol.Refuse("other-station", "这份报告现在在别的卫生站的居民名下，请在县里的工作台办理")
 		}
 	}
@@ -225,7 +225,7 @@ func settle(d *care.Deed, in attachInput, h *diagnosticreport.Held, by care.ID) 
 	case heldDiffers:
 		if h.Why != heldDiffers && len(paper.Panels) > 0 { // whose it is is settled; which version holds is asked next
 			h.Why, h.Person = heldDiffers, in.Person
-			_, err := care.Write(d, protocol.Draft{Ref: diagnosticreport.HeldRef(in.Held), Subject: in.Person}, h)
+			_, err := care.Write(d, diagnosticreport.HeldKind, protocol.Draft{Ref: diagnosticreport.HeldKind.Ref(in.Held), Subject: in.Person}, h)
 			return err
 		}
 		return protocol.Refuse("version-differs", "同一版本的报告内容不同，请先向医院核实")
@@ -235,7 +235,7 @@ func settle(d *care.Deed, in attachInput, h *diagnosticreport.Held, by care.ID) 
 
 func endHeld(d *care.Deed, h *diagnosticreport.Held, id care.ID, state diagnosticreport.HeldState) error {
 	h.State, h.Done, h.By = state, d.Now(), d.Actor.ID
-	if _, err := care.Write(d, protocol.Draft{Ref: diagnosticreport.HeldRef(id)}, h); err != nil {
+	if _, err := care.Write(d, diagnosticreport.HeldKind, protocol.Draft{Ref: diagnosticreport.HeldKind.Ref(id)}, h); err != nil {
 		return err
 	}
 	return endDispute(d, h, id)
@@ -265,7 +265,7 @@ func giveBack() care.Action {
 }
 
 func waiting(d *care.Deed, id care.ID) (diagnosticreport.Held, error) {
-	h, _, err := care.Read[diagnosticreport.Held](d, diagnosticreport.HeldRef(id))
+	h, _, err := care.Read(d, diagnosticreport.HeldKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return h, protocol.Refuse("no-report", "没有找到这份报告").Offer("/report/held")
 	}
@@ -284,7 +284,7 @@ func arrivals() care.Reaction {
 			if w.Ref.Kind != care.KindResident {
 				continue
 			}
-			found, err := care.All[diagnosticreport.Held](r, protocol.Query{Kind: diagnosticreport.KindHeld, Index: "wanted", Match: []string{string(w.Ref.ID), string(diagnosticreport.Waiting)}})
+			found, err := care.All(r, diagnosticreport.HeldKind, diagnosticreport.HeldRecordsByWanted.Where(string(w.Ref.ID), string(diagnosticreport.Waiting)))
 			if err != nil {
 				return nil, err
 			}

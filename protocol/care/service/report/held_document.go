@@ -13,7 +13,7 @@ import (
 // holdDocument is the helddoc.Holder. The task is the village doctor's, who knows the resident. A hospital repeats a
 // patient's allergies in each message of a stay, so a repeat of the last entry adds nothing while that waits.
 func holdDocument(d *care.Deed, in helddoc.Request) error {
-	earlier, err := care.RecordsOf[diagnosticreport.Held](d, diagnosticreport.KindHeld, in.Person)
+	earlier, err := care.RecordsOf(d, diagnosticreport.HeldKind, in.Person)
 	if err != nil {
 		return err
 	}

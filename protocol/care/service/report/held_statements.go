@@ -21,7 +21,7 @@ var heldAdapter = care.StatementAdapter{
 }
 
 func heldStatements(rd protocol.Reader, person care.ID, _ []summary.Fact) (out []summary.Statement, _ error) {
-	found, err := care.RecordsOf[diagnosticreport.Held](rd, diagnosticreport.KindHeld, person)
+	found, err := care.RecordsOf(rd, diagnosticreport.HeldKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +40,7 @@ func heldStatements(rd protocol.Reader, person care.ID, _ []summary.Fact) (out [
 }
 
 func heldResults(rd protocol.Reader, h *diagnosticreport.Held, ref protocol.Ref) (out []summary.Statement, _ error) {
-	who, err := care.ReadOrNone[care.Person](rd, care.ResidentRef(h.Person))
+	who, err := care.ReadOrNone(rd, care.ResidentKind, h.Person)
 	if err != nil {
 		return nil, err
 	}

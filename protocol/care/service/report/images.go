@@ -70,7 +70,7 @@ type ImageSet struct {
 
 var (
 	ImagesKind = care.Declare[ImageSet](KindImages, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Merge: mergeImageSets, Decider: care.CountyDoctor})
+		care.Kind{Subject: "person", Merge: mergeImageSets, Decider: care.CountyDoctor})
 	ImagesByDue   = ImagesKind.Index(protocol.Index{Name: "due", Fields: []string{"fetching"}, Time: "due"})
 	ImagesByState = ImagesKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
 	ImagesByBlob  = ImagesKind.Index(protocol.Index{Name: "blob", Fields: []string{"previews[]"}})
@@ -92,12 +92,11 @@ func mergeImageSets(a, b protocol.Value) (protocol.Value, bool) {
 }
 
 func imagesRef(report care.ID, s diagnosticreport.Study) protocol.Ref {
-	return protocol.Ref{Kind: KindImages, ID: care.ID(seal.Sum([]byte(report), []byte{0}, []byte(s.Key())).String()[:32])}
+	return ImagesKind.Ref(care.ID(seal.Sum([]byte(report), []byte{0}, []byte(s.Key())).String()[:32]))
 }
 
 func (s *ImageSet) write(d *care.Deed) error {
-	_, err := care.Write(d, protocol.Draft{Ref: imagesRef(s.Report, s.Study), Subject: s.Person}, s)
-	return err
+	return care.Put(d, ImagesKind, imagesRef(s.Report, s.Study).ID, s)
 }
 
 func mismatchTask(report care.ID, version int64) care.ID {
@@ -138,8 +137,8 @@ func withdrawImages(d *care.Deed, id care.ID, r, was *diagnosticreport.Report) e
 
 // ImagesDue lists the sets to fetch now, the longest overdue first.
 func ImagesDue(r protocol.Reader, limit int) ([]care.Found[ImageSet], error) {
-	q := protocol.Query{Kind: KindImages, Index: "due", Match: []string{"true"}, To: r.Now().Add(time.Second)}
-	found, _, err := care.First[ImageSet](r, q, limit) // the next run takes the rest
+	q := ImagesByDue.Where("true").Before(r.Now().Add(time.Second))
+	found, _, err := care.First(r, ImagesKind, q, limit) // the next run takes the rest
 	return found, err
 }
 
@@ -168,7 +167,7 @@ func storeImages() care.Action {
 		Name: StoreImages, Title: "保存报告影像", Roles: []care.Role{care.System},
 		Purpose: care.ForCare, Lane: protocol.Clinical, Place: care.InCounty,
 	}, func(d *care.Deed, in FetchedImages) error {
-		s, err := care.ReadOrNone[ImageSet](d, protocol.Ref{Kind: KindImages, ID: in.Set})
+		s, err := care.ReadOrNone(d, ImagesKind, in.Set)
 		if err != nil || !s.Pending || s.Version != in.Version {
 			return err
 		}
@@ -181,12 +180,12 @@ func storeImages() care.Action {
 		if err := s.write(d); err != nil || s.State != ImagesMismatch {
 			return err
 		}
-		p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(s.Person))
+		p, err := care.ReadOrNone(d, care.ResidentKind, s.Person)
 		if err != nil {
 			return err
 		}
 		task := care.Task{
-			Reason: "report-images", For: care.Doctor, Site: p.Home, About: diagnosticreport.Ref(s.Report), Person: s.Person,
+			Reason: "report-images", For: care.Doctor, Site: p.Home, About: diagnosticreport.ReportKind.Ref(s.Report), Person: s.Person,
 			Words: "一份报告的影像与患者身份对不上。请向医院核实报告和影像，再重新调取。", Path: "/report/staff/" + string(s.Report),
 		}
 		if p.Home == "" {
@@ -201,14 +200,14 @@ func refetchImages() care.Action {
 		Name: "report.refetch-images", Title: "重新调取影像", Roles: care.Clinicians,
 		Purpose: care.ForCare, Lane: protocol.Clinical,
 	}, func(d *care.Deed, in Opening) error {
-		r, _, err := care.Read[diagnosticreport.Report](d, diagnosticreport.Ref(in.Report))
+		r, _, err := care.Read(d, diagnosticreport.ReportKind, in.Report)
 		if isNotFound(err) {
 			return noReport()
 		} else if err != nil {
 			return err
 		}
 		for _, study := range fetchedStudies(&r) {
-			s, _, err := care.Read[ImageSet](d, imagesRef(in.Report, study))
+			s, _, err := care.Read(d, ImagesKind, imagesRef(in.Report, study).ID)
 			if err != nil {
 				return err
 			}

@@ -12,9 +12,7 @@ const imageSetsPerPage = 200
 // ImageBlobs lists the blobs of the newest studies fetched before a time; zero is open. next continues the list, and
 // is zero at its end. Stations fetch the first page, nodes all of them.
 func ImageBlobs(r protocol.Reader, before time.Time) (refs []string, next time.Time, err error) {
-	sets, more, err := care.First[ImageSet](r, protocol.Query{
-		Kind: KindImages, Index: "state", Match: []string{string(ImagesReady)}, To: before, Latest: true,
-	}, imageSetsPerPage)
+	sets, more, err := care.First(r, ImagesKind, ImagesByState.Where(string(ImagesReady)).Before(before).NewestFirst(), imageSetsPerPage)
 	for _, s := range sets {
 		refs = append(refs, s.Value.Images...)
 	}
@@ -29,12 +27,12 @@ func ImageBlobs(r protocol.Reader, before time.Time) (refs []string, next time.T
 
 // StationMayFetch reports whether a blob is a current image of somebody whom the station follows.
 func StationMayFetch(r protocol.Reader, site protocol.Site, ref string) (bool, error) {
-	sets, err := care.All[ImageSet](r, protocol.Query{Kind: KindImages, Index: "blob", Match: []string{ref}, Latest: true})
+	sets, err := care.All(r, ImagesKind, ImagesByBlob.Where(ref).NewestFirst())
 	if err != nil {
 		return false, err
 	}
 	for _, s := range sets {
-		f, err := care.ReadOrNone[protocol.Follow](r, protocol.Ref{Kind: protocol.KindFollow, ID: care.ID(site) + "." + s.Value.Person})
+		f, err := care.ReadOrNone(r, care.As[protocol.Follow](protocol.KindFollow), care.ID(site)+"."+s.Value.Person)
 		if err != nil || f.Site == site && !f.Ended && (f.Until.IsZero() || f.Until.After(r.Now())) {
 			return err == nil, err
 		}

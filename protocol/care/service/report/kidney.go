@@ -40,7 +40,7 @@ func kidneyInjuryAlerts(d *care.Deed, in *diagnosticreport.Incoming, person care
 		return nil, err
 	}
 	before := s.Result(summary.EGFR)
-	otherReport := before.Source != diagnosticreport.Ref(ReportID(in.Source, in.Number))
+	otherReport := before.Source != diagnosticreport.ReportKind.Ref(ReportID(in.Source, in.Number))
 	isBaseline := before.Holds() && otherReport && !before.At.After(at) && at.Sub(before.At) <= baselineAge
 	if isBaseline && egfr < injuryShare*before.Sample.Value {
 		return []diagnosticreport.Alert{{diagnosticreport.AlertSerious, fmt.Sprintf("eGFR %d (↓ > 50%%)", int(egfr))}}, nil

@@ -61,7 +61,7 @@ func withNoteResults(s care.Service) care.Service {
 }
 
 func followNoteResults(d *care.Deed, id care.ID) error {
-	ref := chart.VisitRef(id)
+	ref := chart.VisitNoteKind.Ref(id)
 	withdrawn, err := care.Retracted(d, ref)
 	if err != nil {
 		return err
@@ -69,7 +69,7 @@ func followNoteResults(d *care.Deed, id care.ID) error {
 	if withdrawn { // its reports are withdrawn with it
 		return nil
 	}
-	visit, note, err := care.Read[chart.Note](care.Unmasked(d), ref)
+	visit, note, err := care.Read(care.Unmasked(d), chart.VisitNoteKind, ref.ID)
 	if isNotFound(err) {
 		return nil
 	}
@@ -96,7 +96,7 @@ func followNoteResults(d *care.Deed, id care.ID) error {
 func resultsIn(revisions []protocol.Head, at time.Time) (out []summary.Statement, _ error) {
 	for i := range revisions {
 		var text chart.Note
-		if err := protocol.Decode(revisions[i].Value, &text); err != nil {
+		if err := revisions[i].Decode(&text); err != nil {
 			return nil, fmt.Errorf("read a note's results: %w", err)
 		}
 		for _, section := range chart.NoteSections {
@@ -122,7 +122,7 @@ func withdrawUnstated(d *care.Deed, note protocol.Ref, visit *chart.Note, stated
 	if len(ever) == 0 {
 		return nil
 	}
-	reports, err := care.RecordsOf[diagnosticreport.Report](care.Unmasked(d), diagnosticreport.KindReport, visit.Person)
+	reports, err := care.RecordsOf(care.Unmasked(d), diagnosticreport.ReportKind, visit.Person)
 	if err != nil {
 		return err
 	}
@@ -161,7 +161,7 @@ func askAboutCritical(d *care.Deed, note protocol.Ref, visit *chart.Note, writte
 	}
 	for n := 1; ; n++ {
 		id := "note-critical-" + note.ID + "." + care.ID(strconv.Itoa(n))
-		t, err := care.ReadOrNone[care.Task](d, care.TaskRef(id))
+		t, err := care.ReadOrNone(d, care.TaskKind, id)
 		switch {
 		case err != nil:
 			return err
@@ -210,7 +210,7 @@ func criticalProposalResult(r protocol.Reader, _ care.ID, t care.Task) (string, 
 
 // statesNoResult reads the note itself, since the summary of a rehearsed move still has the text that the move replaces.
 func statesNoResult(r protocol.Reader, ref protocol.Ref) (bool, error) {
-	visit, note, err := care.Read[chart.Note](care.Unmasked(r), ref)
+	visit, note, err := care.Read(care.Unmasked(r), chart.VisitNoteKind, ref.ID)
 	if isNotFound(err) {
 		return false, nil
 	}

@@ -25,7 +25,7 @@ type OrderResult struct {
 // ForOrder judges a report by its panels with a placer order number, or by all if none has it. The result is empty if
 // the report is not here, is from paper, or answers an order of a visit.
 func ForOrder(rd protocol.Reader, id care.ID, number string) (OrderResult, error) {
-	rec, err := rd.Get(diagnosticreport.Ref(id))
+	rec, err := rd.Get(diagnosticreport.ReportKind.Ref(id))
 	if isNotFound(err) {
 		return OrderResult{}, nil
 	} else if err != nil {
@@ -38,7 +38,7 @@ func ForOrder(rd protocol.Reader, id care.ID, number string) (OrderResult, error
 	if isTranscribed(&r.Content) || r.Note != "" {
 		return OrderResult{}, nil
 	}
-	handled, err := care.ReadOrNone[Handled](rd, handledRef(id, r.Version))
+	handled, err := care.ReadOrNone(rd, HandledKind, handledRef(id, r.Version).ID)
 	if err != nil {
 		return OrderResult{}, err
 	}

@@ -12,7 +12,7 @@ import (
 // outward lists somebody's reports for a doctor of another county: what the hospital stands by, in its newest version.
 func outward(rd protocol.Reader, person care.ID) ([]care.Told, error) {
 	// A summary has the newest only.
-	found, _, err := care.First[diagnosticreport.Report](rd, protocol.Query{Kind: diagnosticreport.KindReport, Index: "person", Match: []string{string(person)}, Latest: true}, care.ToldMost)
+	found, _, err := care.First(rd, diagnosticreport.ReportKind, diagnosticreport.ReportsByPerson.For(person).NewestFirst(), care.ToldMost)
 	var out []care.Told
 	for i := 0; i < len(found) && err == nil; i++ {
 		var r diagnosticreport.Report

@@ -34,7 +34,7 @@ type Print struct {
 
 var (
 	PrintKind = care.Declare[Print](KindPrint, protocol.ClassPersonal, protocol.RetainClinical,
-		care.Kind{Decider: care.Supervisor})
+		care.Kind{Subject: "person", Decider: care.Supervisor})
 	PrintsByReport = PrintKind.Index(protocol.Index{Name: "report", Fields: []string{"report"}, Time: "asked"})
 	AllPrints      = PrintKind.Index(protocol.Index{Name: "all", Time: "asked"})
 )
@@ -83,11 +83,8 @@ func (c *count) addPaper(version int64) {
 	c.Paper[strconv.FormatInt(version, 10)]++
 }
 
-// PrintRef names a copy.
-func PrintRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindPrint, ID: id} }
-
 func countRef(report care.ID, site protocol.Site) protocol.Ref {
-	return protocol.Ref{Kind: KindCount, ID: report + "." + care.ID(site)}
+	return CountKind.Ref(report + "." + care.ID(site))
 }
 
 // Reasons for another copy, with their zh-CN names.
@@ -164,7 +161,7 @@ func makeCopy(d *care.Deed, in copyInput, on Medium) error {
 			return err
 		}
 	}
-	c, _, err := care.Read[count](d, countRef(in.Report, d.Site()))
+	c, _, err := care.Read(d, CountKind, countRef(in.Report, d.Site()).ID)
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return err
 	}
@@ -182,7 +179,7 @@ func makeCopy(d *care.Deed, in copyInput, on Medium) error {
 		p.BrowserPrint, p.State, p.Changed = in.BrowserPrint, PrintDone, d.Now()
 	}
 	id := in.Report + "." + care.ID(d.Site()) + "." + care.ID(strconv.Itoa(p.Copy))
-	if _, err := care.Write(d, protocol.Draft{Ref: PrintRef(id), Subject: r.Person}, &p); err != nil {
+	if err := care.Put(d, PrintKind, id, &p); err != nil {
 		return err
 	}
 	c.Copies++
@@ -191,14 +188,14 @@ func makeCopy(d *care.Deed, in copyInput, on Medium) error {
 	} else if on == OnPaper {
 		c.Last = id
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: countRef(in.Report, d.Site()), Subject: r.Person}, &c)
+	_, err = care.Write(d, CountKind, protocol.Draft{Ref: countRef(in.Report, d.Site()), Subject: r.Person}, &c)
 	return err
 }
 
 // mayPrint: one copy at a time at the station's printer, and a reason for another one.
 func mayPrint(d *care.Deed, in copyInput, c *count, version string) error {
 	if c.Last != "" && !in.Browser {
-		last, _, err := care.Read[Print](d, PrintRef(c.Last))
+		last, _, err := care.Read(d, PrintKind, c.Last)
 		if err != nil {
 			return err
 		}

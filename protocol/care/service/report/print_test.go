@@ -209,12 +209,12 @@ func TestARecordThatWasAlteredIsFound(t *testing.T) {
 	id := s.receive(s.blood("L1", 1, diagnosticreport.Final, "d77"))
 	var code string
 	_, err := s.County().Model.Do(t.Context(), protocol.Order{Action: "tamper"}, func(tx protocol.Tx) error {
-		r, _, err := care.Read[diagnosticreport.Report](tx, diagnosticreport.Ref(id))
+		r, _, err := care.Read(tx, diagnosticreport.ReportKind, id)
 		if err != nil {
 			return err
 		}
 		code, r.Items[0].Value = r.Code, "16.10"
-		_, err = care.Write(tx, protocol.Draft{Ref: diagnosticreport.Ref(id), Subject: grandma}, &r)
+		_, err = care.Write(tx, diagnosticreport.ReportKind, protocol.Draft{Ref: diagnosticreport.ReportKind.Ref(id), Subject: grandma}, &r)
 		return err
 	})
 	if err != nil {

@@ -32,7 +32,7 @@ func printed() care.Action {
 		Name: "report.printed", Title: "打印结果", Roles: []care.Role{care.System},
 		Purpose: care.ForPrint, Lane: protocol.Administrative, Place: care.AtStation,
 	}, func(d *care.Deed, in Printed) error {
-		p, _, err := care.Read[Print](d, PrintRef(in.Print))
+		p, _, err := care.Read(d, PrintKind, in.Print)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return protocol.Refuse("no-print", "没有找到这次报告打印")
 		}
@@ -44,7 +44,7 @@ func printed() care.Action {
 			p.Fault = ""
 		}
 		p.Pages = max(p.Pages, in.Pages)
-		if _, err := care.Write(d, protocol.Draft{Ref: PrintRef(in.Print)}, &p); err != nil || in.State != PrintDone {
+		if _, err := care.Write(d, PrintKind, protocol.Draft{Ref: PrintKind.Ref(in.Print)}, &p); err != nil || in.State != PrintDone {
 			return err
 		}
 		return counted(d, &p)
@@ -54,11 +54,10 @@ func printed() care.Action {
 // counted notes that a version is on paper at this site.
 func counted(d *care.Deed, p *Print) error {
 	ref := countRef(p.Report, d.Site())
-	c, _, err := care.Read[count](d, ref)
+	c, _, err := care.Read(d, CountKind, ref.ID)
 	if err != nil {
 		return err
 	}
 	c.addPaper(p.Version)
-	_, err = care.Write(d, protocol.Draft{Ref: ref}, &c)
-	return err
+	return care.Put(d, CountKind, ref.ID, &c)
 }

@@ -26,7 +26,7 @@ var noteProtection = care.Derivation{
 }
 
 func followNoteProtection(d *care.Deed, id care.ID) error {
-	history, err := d.History(chart.VisitRef(id))
+	history, err := d.History(chart.VisitNoteKind.Ref(id))
 	if isNotFound(err) {
 		return nil
 	}
@@ -36,14 +36,14 @@ func followNoteProtection(d *care.Deed, id care.ID) error {
 	if !slices.ContainsFunc(history, func(h protocol.Head) bool { return care.Protected(&h) }) {
 		return nil
 	}
-	note, err := d.Get(chart.VisitRef(id))
+	note, err := d.Get(chart.VisitNoteKind.Ref(id))
 	if isNotFound(err) {
 		return nil // it was withdrawn, and its reports with it
 	}
 	if err != nil {
 		return err
 	}
-	reports, err := care.RecordsOf[diagnosticreport.Report](d, diagnosticreport.KindReport, note.Head().Subject)
+	reports, err := care.RecordsOf(d, diagnosticreport.ReportKind, note.Head().Subject)
 	if err != nil {
 		return err
 	}

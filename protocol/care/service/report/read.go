@@ -19,7 +19,7 @@ var ReadKind = care.Declare[Read](KindRead, protocol.ClassPersonal, protocol.Ret
 	care.Kind{Merge: mergeFirst, Decider: care.Doctor})
 
 func readRef(id care.ID, version int64) protocol.Ref {
-	return protocol.Ref{Kind: KindRead, ID: versioned(id, version)}
+	return ReadKind.Ref(versioned(id, version))
 }
 
 // Opening is the input of report.open.
@@ -42,8 +42,7 @@ func open() care.Action {
 		if err != nil || seen {
 			return err
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: readRef(in.Report, r.Version), Subject: r.Person},
-			&Read{Report: in.Report, Version: r.Version, At: d.Now()})
+		_, err = care.Write(d, ReadKind, protocol.Draft{Ref: readRef(in.Report, r.Version), Subject: r.Person}, &Read{Report: in.Report, Version: r.Version, At: d.Now()})
 		return err
 	})
 }

@@ -54,12 +54,12 @@ func file(d *care.Deed, in *diagnosticreport.Incoming, person, by care.ID, accep
 	if err != nil {
 		return "", err
 	}
-	if gone, err := care.Retracted(d, diagnosticreport.Ref(id)); err != nil {
+	if gone, err := care.Retracted(d, diagnosticreport.ReportKind.Ref(id)); err != nil {
 		return "", err
 	} else if gone {
 		return fileAfterWithdrawal(d, id, r)
 	}
-	rec, err := d.Get(diagnosticreport.Ref(id))
+	rec, err := d.Get(diagnosticreport.ReportKind.Ref(id))
 	if isNotFound(err) {
 		return "", write(d, id, r, d.Now())
 	}
@@ -114,7 +114,7 @@ func replace(d *care.Deed, r, was *diagnosticreport.Report, rec *protocol.Record
 	if err != nil {
 		return err
 	}
-	task, err := care.ReadOrNone[care.Task](d, taskRef(criticalTask(id, was.Version)))
+	task, err := care.ReadOrNone(d, care.TaskKind, criticalTask(id, was.Version))
 	if err != nil {
 		return err
 	}
@@ -168,15 +168,15 @@ func write(d *care.Deed, id care.ID, r *diagnosticreport.Report, since time.Time
 	if err != nil {
 		return err
 	}
-	draft := protocol.Draft{Ref: diagnosticreport.Ref(id), Subject: r.Person}
+	draft := protocol.Draft{Ref: diagnosticreport.ReportKind.Ref(id), Subject: r.Person}
 	if protected {
 		draft.Class = protocol.ClassSensitive
 	}
-	if _, err := care.Write(d, draft, r); err != nil {
+	if _, err := care.Write(d, diagnosticreport.ReportKind, draft, r); err != nil {
 		return err
 	}
 	code := Code{Report: id, Version: r.Version, Digest: r.Digest}
-	if _, err := care.Write(d, protocol.Draft{Ref: codeRef(r.Code), Subject: r.Person}, &code); err != nil {
+	if _, err := care.Write(d, CodeKind, protocol.Draft{Ref: codeRef(r.Code), Subject: r.Person}, &code); err != nil {
 		return err
 	}
 	if err := queueImages(d, id, r); err != nil {
@@ -197,12 +197,12 @@ func announce(d *care.Deed, id care.ID, r *diagnosticreport.Report) error {
 }
 
 func tell(d *care.Deed, id care.ID, r *diagnosticreport.Report, reason, text string) error {
-	there, err := care.Exists(d, care.ResidentRef(r.Person))
+	there, err := care.Exists(d, care.ResidentKind.Ref(r.Person))
 	if err != nil || !there {
 		return err
 	}
 	return care.Notify(d, care.Notice{
-		Person: r.Person, About: diagnosticreport.Ref(id), Reason: reason + "-" + strconv.FormatInt(r.Version, 10), Text: text, Path: "/report/" + string(id),
+		Person: r.Person, About: diagnosticreport.ReportKind.Ref(id), Reason: reason + "-" + strconv.FormatInt(r.Version, 10), Text: text, Path: "/report/" + string(id),
 	})
 }
 
@@ -217,4 +217,4 @@ type Code struct {
 var CodeKind = care.Declare[Code](KindCode, protocol.ClassPersonal, protocol.RetainClinical,
 	care.Kind{Merge: mergeFirst, Decider: care.CountyDoctor})
 
-func codeRef(code string) protocol.Ref { return protocol.Ref{Kind: KindCode, ID: care.ID(code)} }
+func codeRef(code string) protocol.Ref { return CodeKind.Ref(care.ID(code)) }

@@ -24,7 +24,7 @@ func TestAReviewedReportReachesItsPerson(t *testing.T) {
 	if len(sheet.Lines) != 1 || sheet.Lines[0].Value != "6.10" || sheet.Lines[0].Range != "3.5-9.5" || sheet.Lines[0].Mark != nil {
 		t.Errorf("the page shows %+v", sheet.Lines)
 	}
-	if !there(s.station, care.NoticeRef(diagnosticreport.Ref(id), "ready-1")) {
+	if !there(s.station, care.NoticeRef(diagnosticreport.ReportKind.Ref(id), "ready-1")) {
 		t.Error("nobody told her")
 	}
 	if n := len(s.list(uncle)); n != 0 {
@@ -65,7 +65,7 @@ func TestOnlyFinalReviewedReportsAreShown(t *testing.T) {
 		if seen := len(s.list(grandma)) == 1; seen != c.seen {
 			t.Errorf("%s: shown %v", name, seen)
 		}
-		if told := there(s.County(), care.NoticeRef(diagnosticreport.Ref(id), "ready-1")); told != c.seen {
+		if told := there(s.County(), care.NoticeRef(diagnosticreport.ReportKind.Ref(id), "ready-1")); told != c.seen {
 			t.Errorf("%s: told %v", name, told)
 		}
 		if !c.seen {
@@ -108,7 +108,7 @@ func TestARepeatedReportIsOne(t *testing.T) {
 	s.Settle()
 	var revisions int
 	s.County().Look(func(r protocol.Reader) error {
-		all, err := r.History(diagnosticreport.Ref(id))
+		all, err := r.History(diagnosticreport.ReportKind.Ref(id))
 		revisions = len(all)
 		return err
 	})
@@ -152,7 +152,7 @@ func TestWhileTheHospitalCorrectsTheLastReleasedVersionStays(t *testing.T) {
 		t.Errorf("%+v", sheet)
 	}
 	s.station.Refused("withdrawn", resident(grandma), "report.print", Want{Report: id})
-	if !there(s.station, care.NoticeRef(diagnosticreport.Ref(id), "withdrawn-3")) {
+	if !there(s.station, care.NoticeRef(diagnosticreport.ReportKind.Ref(id), "withdrawn-3")) {
 		t.Error("nobody told her")
 	}
 }

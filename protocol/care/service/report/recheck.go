@@ -44,13 +44,13 @@ func recheckDue(rd protocol.Reader) ([]care.Request, error) {
 	if rd.Site() != protocol.County {
 		return nil, nil
 	}
-	at, err := care.ReadOrNone[care.Progress](rd, recheckCursor)
+	at, err := care.ReadOrNone(rd, care.CursorKind, recheckCursor.ID)
 	if at.Done == 0 {
 		at.At = rd.Now()
 	}
 	for day := at.Done; day <= recheckDays && err == nil; day++ {
 		from := at.At.AddDate(0, 0, -day)
-		q := protocol.Query{Kind: diagnosticreport.KindReport, Index: "all", From: from, To: from.AddDate(0, 0, 1)}
+		q := diagnosticreport.AllReports.Since(from).Before(from.AddDate(0, 0, 1))
 		var due []recheckInput
 		empty := true
 		for rec, err := range care.Every(rd, q) {
@@ -82,10 +82,9 @@ func recheck() care.Action {
 	}, func(d *care.Deed, in recheckInput) error {
 		if in.Report == "" {
 			at := care.Progress{Follower: string(recheckCursor.ID), At: in.Began, Done: in.Days}
-			_, err := care.Write(d, protocol.Draft{Ref: recheckCursor}, &at)
-			return err
+			return care.Put(d, care.CursorKind, recheckCursor.ID, &at)
 		}
-		rec, err := d.Get(diagnosticreport.Ref(in.Report))
+		rec, err := d.Get(diagnosticreport.ReportKind.Ref(in.Report))
 		if isNotFound(err) {
 			return noReport()
 		}
@@ -96,7 +95,7 @@ func recheck() care.Action {
 		if r == nil {
 			return err
 		}
-		if _, err := care.Write(d, protocol.Draft{Ref: rec.Ref}, r); err != nil {
+		if _, err := care.Write(d, diagnosticreport.ReportKind, protocol.Draft{Ref: rec.Ref}, r); err != nil {
 			return err
 		}
 		return alert(d, in.Report, r, d.Now())

@@ -25,7 +25,7 @@ func closeRefusal() care.Action {
 			return err
 		}
 		h.State, h.Done, h.By = diagnosticreport.Attached, d.Now(), d.Actor.ID
-		_, err = care.Write(d, protocol.Draft{Ref: diagnosticreport.HeldRef(in.Held)}, &h)
+		_, err = care.Write(d, diagnosticreport.HeldKind, protocol.Draft{Ref: diagnosticreport.HeldKind.Ref(in.Held)}, &h)
 		return err
 	})
 }

@@ -48,11 +48,9 @@ type Filing struct {
 var FilingKind = care.Declare[Filing](KindFiling, protocol.ClassInternal, protocol.RetainClinical,
 	care.Kind{Decider: care.CountyDoctor})
 
-func filingRef(first care.ID) protocol.Ref { return protocol.Ref{Kind: KindFiling, ID: first} }
-
 // filingOf takes a ReportID.
 func filingOf(rd protocol.Reader, first care.ID) (Filing, error) {
-	f, err := care.ReadOrNone[Filing](rd, filingRef(first))
+	f, err := care.ReadOrNone(rd, FilingKind, first)
 	if f.Report == "" {
 		f.Report = first
 	}
@@ -75,13 +73,13 @@ func fileAnew(d *care.Deed, r *diagnosticreport.Report) error {
 	if err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: filingRef(first), Scopes: siteScopes(d.Site(), home)}, &f)
+	_, err = care.Write(d, FilingKind, protocol.Draft{Ref: FilingKind.Ref(first), Scopes: siteScopes(d.Site(), home)}, &f)
 	return err
 }
 
 // fileAfterWithdrawal takes a version whose number was withdrawn here. Only a doctor gives it back to the same patient.
 func fileAfterWithdrawal(d *care.Deed, id care.ID, r *diagnosticreport.Report) (why string, err error) {
-	t, _, err := care.Read[care.Retraction](d, care.RetractionRef(diagnosticreport.Ref(id)))
+	t, _, err := care.Read(d, care.RetractionKind, care.RetractionRef(diagnosticreport.ReportKind.Ref(id)).ID)
 	if err != nil || r.Status == diagnosticreport.Cancelled {
 		return "", err
 	}
@@ -106,7 +104,7 @@ func needHandledUnlessKept(d *care.Deed, w *care.Retracting) error {
 	}
 	var cause care.Retraction
 	if w.Cause.ID != "" {
-		if cause, err = care.ReadOrNone[care.Retraction](d, care.RetractionRef(w.Cause)); err != nil {
+		if cause, err = care.ReadOrNone(d, care.RetractionKind, care.RetractionRef(w.Cause).ID); err != nil {
 			return err
 		}
 	}
@@ -202,14 +200,14 @@ func cancel(d *care.Deed, w *care.Retracting) error {
 		return err
 	}
 	r.Alerts, r.Critical, r.Note = nil, nil, was.Note // the note proposes a withdrawn result again
-	if _, err := care.Write(d, protocol.Draft{Ref: diagnosticreport.Ref(id), Subject: r.Person}, r); err != nil {
+	if err := care.Put(d, diagnosticreport.ReportKind, id, r); err != nil {
 		return err
 	}
 	if err := withdrawImages(d, id, r, &was); err != nil || !was.Reviewed() {
 		return err
 	}
 	return care.Notify(d, care.Notice{
-		Person: r.Person, About: diagnosticreport.Ref(id), Reason: "entered-in-error", Text: "您的一份检查报告有误，已经作废。", Path: "/report",
+		Person: r.Person, About: diagnosticreport.ReportKind.Ref(id), Reason: "entered-in-error", Text: "您的一份检查报告有误，已经作废。", Path: "/report",
 	})
 }
 
@@ -240,7 +238,7 @@ func holdLateVersions(d *care.Deed, t *care.Retraction) error {
 		return nil
 	}
 	var withdrawn diagnosticreport.Report
-	if err := protocol.Decode(history[at].Value, &withdrawn); err != nil {
+	if err := history[at].Decode(&withdrawn); err != nil {
 		return err
 	}
 	all, err := versions(d, t.About)
@@ -287,7 +285,7 @@ func endDispute(d *care.Deed, h *diagnosticreport.Held, held care.ID) error {
 
 // changeDisputes gives nil if the report is not here, or was withdrawn.
 func changeDisputes(d *care.Deed, id care.ID, change func([]care.ID) []care.ID) (*diagnosticreport.Report, error) {
-	rec, err := d.Get(diagnosticreport.Ref(id))
+	rec, err := d.Get(diagnosticreport.ReportKind.Ref(id))
 	if isNotFound(err) {
 		return nil, nil
 	}
@@ -299,7 +297,7 @@ func changeDisputes(d *care.Deed, id care.ID, change func([]care.ID) []care.ID) 
 		return nil, err
 	}
 	r.Disputes = change(r.Disputes)
-	_, err = care.Write(d, protocol.Draft{Ref: diagnosticreport.Ref(id)}, &r)
+	_, err = care.Write(d, diagnosticreport.ReportKind, protocol.Draft{Ref: diagnosticreport.ReportKind.Ref(id)}, &r)
 	return &r, err
 }
 
@@ -309,7 +307,7 @@ func move(d *care.Deed, paper *diagnosticreport.Incoming) error {
 	if err != nil {
 		return err
 	}
-	rec, err := d.Get(diagnosticreport.Ref(f.Report))
+	rec, err := d.Get(diagnosticreport.ReportKind.Ref(f.Report))
 	if err != nil {
 		return err
 	}

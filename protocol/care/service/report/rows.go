@@ -80,7 +80,7 @@ const depth = 60
 // theirs lists the reports of a person that may be shown, newest first: most of them, or with zero all.
 func theirs(rd protocol.Reader, person care.ID, most int) ([]shown, error) {
 	var out []shown
-	q := protocol.Query{Kind: diagnosticreport.KindReport, Index: "person", Match: []string{string(person)}, Latest: true}
+	q := diagnosticreport.ReportsByPerson.For(person).NewestFirst()
 	for rec, err := range care.Every(rd, q) {
 		if err != nil {
 			return nil, err

@@ -19,7 +19,7 @@ var Documents = disclosure.Class("report", diagnosticreport.KindReport, SharedAt
 // SharedAt gives a reviewed or cancelled revision as WS/T 500.6 or 500.7, and a check-up as WS/T 483.16.
 func SharedAt(rd protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Document, error) {
 	var r diagnosticreport.Report
-	if err := protocol.Decode(at.Value, &r); err != nil || !r.Reviewed() && r.Status != diagnosticreport.Cancelled {
+	if err := at.Decode(&r); err != nil || !r.Reviewed() && r.Status != diagnosticreport.Cancelled {
 		return nil, err
 	}
 	if isTranscribed(&r.Content) {

@@ -9,7 +9,7 @@ import (
 
 // shares lists the copies that people took with them, on paper or as a file.
 func shares(r protocol.Reader, from, to time.Time) ([]care.Share, error) {
-	found, err := care.All[Print](r, protocol.Query{Kind: KindPrint, Index: "all", From: from, To: to})
+	found, err := care.All(r, PrintKind, AllPrints.Since(from).Before(to))
 	var out []care.Share
 	for _, f := range found {
 		p := &f.Value

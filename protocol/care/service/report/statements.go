@@ -29,7 +29,7 @@ func statements(rd protocol.Reader, person care.ID, wanted []summary.Fact) (out 
 	if since.IsZero() && !slices.Contains(wanted, summary.Result) {
 		return nil, nil
 	}
-	who, err := care.ReadOrNone[care.Person](rd, care.ResidentRef(person))
+	who, err := care.ReadOrNone(rd, care.ResidentKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -58,7 +58,7 @@ type specimen struct {
 
 // specimensOf lists the latest first.
 func specimensOf(rd protocol.Reader, person care.ID) (out []specimen, _ error) {
-	found, err := care.RecordsOf[diagnosticreport.Report](rd, diagnosticreport.KindReport, person)
+	found, err := care.RecordsOf(rd, diagnosticreport.ReportKind, person)
 	if err != nil {
 		return nil, err
 	}

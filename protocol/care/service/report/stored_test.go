@@ -18,8 +18,7 @@ func (s *scene) storeUnassessed(in diagnosticreport.Incoming) care.ID {
 	id := ReportID(in.Source, in.Number)
 	order := protocol.Order{Actor: connector, Action: Receive, Purpose: care.ForCare, Lane: protocol.Clinical}
 	_, err := s.County().Model.Do(s.t.Context(), order, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: diagnosticreport.Ref(id), Subject: grandma}, &diagnosticreport.Report{Person: grandma, Content: in.Content})
-		return err
+		return care.Put(tx, diagnosticreport.ReportKind, id, &diagnosticreport.Report{Person: grandma, Content: in.Content})
 	})
 	if err != nil {
 		s.t.Fatal(err)

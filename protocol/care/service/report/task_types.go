@@ -96,7 +96,7 @@ func replacedVersions(r protocol.Reader, report protocol.Ref) (out []int64, _ er
 	versions := map[protocol.Rev]int64{}
 	for i := range history {
 		var v diagnosticreport.Report
-		if err := protocol.Decode(history[i].Value, &v); err != nil {
+		if err := history[i].Decode(&v); err != nil {
 			return nil, err
 		}
 		versions[history[i].Rev] = v.Version
@@ -111,7 +111,7 @@ func replacedVersions(r protocol.Reader, report protocol.Ref) (out []int64, _ er
 		}
 	}
 	// A rehearsed withdrawal has its cancelling version, but not in the history.
-	now, _, err := care.Read[diagnosticreport.Report](care.Unmasked(r), report)
+	now, _, err := care.Read(care.Unmasked(r), diagnosticreport.ReportKind, report.ID)
 	if err != nil && !isNotFound(err) {
 		return nil, err
 	}
@@ -123,7 +123,7 @@ func replacedVersions(r protocol.Reader, report protocol.Ref) (out []int64, _ er
 
 // matchResult waits until the report is filed, which raises its own alarm, or is sent back with a reason.
 func matchResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	h, _, err := care.Read[diagnosticreport.Held](care.Unmasked(r), t.About)
+	h, _, err := care.Read(care.Unmasked(r), diagnosticreport.HeldKind, t.About.ID)
 	if h.State == diagnosticreport.Waiting {
 		return "", err
 	}

@@ -147,14 +147,14 @@ func transcribe(d *care.Deed, in paperInput) error {
 	if err != nil {
 		return err
 	}
-	draft := protocol.Draft{Ref: diagnosticreport.Ref(ReportID(r.Source, r.Number))}
+	draft := protocol.Draft{Ref: diagnosticreport.ReportKind.Ref(ReportID(r.Source, r.Number))}
 	for _, p := range proposals {
 		if r.Note, r.Person = p.Source.ID, p.Person; p.Protected {
 			draft.Class = protocol.ClassSensitive
 		}
 	}
 	draft.Subject = r.Person
-	if _, err := care.Write(d, draft, r); err != nil {
+	if _, err := care.Write(d, diagnosticreport.ReportKind, draft, r); err != nil {
 		return err
 	}
 	if highest(r.Alerts) == diagnosticreport.AlertCritical {

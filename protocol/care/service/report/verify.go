@@ -58,7 +58,7 @@ func verify() care.View {
 				return out, nil
 			}
 			out.Code, out.Verdict = care.ShowPaperCode(code), Unknown
-			c, _, err := care.Read[Code](l, codeRef(code))
+			c, _, err := care.Read(l, CodeKind, codeRef(code).ID)
 			if isNotFound(err) {
 				return out, nil
 			}
@@ -70,7 +70,7 @@ func verify() care.View {
 }
 
 func check(l *care.Look, out *Check, c *Code, typed string) error {
-	rec, err := l.Get(diagnosticreport.Ref(c.Report))
+	rec, err := l.Get(diagnosticreport.ReportKind.Ref(c.Report))
 	if isNotFound(err) {
 		return nil
 	}
@@ -87,7 +87,7 @@ func check(l *care.Look, out *Check, c *Code, typed string) error {
 	if ok, err := released(l, c.Report, &r); err != nil || !ok {
 		return err // it was never on paper
 	}
-	p, _, err := care.Read[care.Person](l, care.ResidentRef(r.Person))
+	p, _, err := care.Read(l, care.ResidentKind, r.Person)
 	if err != nil && !isNotFound(err) {
 		return err
 	}

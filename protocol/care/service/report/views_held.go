@@ -45,7 +45,7 @@ var heldWhy = map[string]string{
 type HeldList struct{ Rows []HeldRow }
 
 func heldHere(l *care.Look) ([]care.Found[diagnosticreport.Held], error) {
-	return care.All[diagnosticreport.Held](l, protocol.Query{Kind: diagnosticreport.KindHeld, Index: "state", Match: []string{string(diagnosticreport.Waiting)}})
+	return care.All(l, diagnosticreport.HeldKind, diagnosticreport.HeldRecordsByState.Where(string(diagnosticreport.Waiting)))
 }
 
 func heldRow(id care.ID, h *diagnosticreport.Held) HeldRow {
@@ -155,7 +155,7 @@ type matchInput struct {
 func matchPage() care.View {
 	return care.Show(care.View{Name: "report.matching", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true},
 		func(l *care.Look, in matchInput) (MatchPage, error) {
-			h, _, err := care.Read[diagnosticreport.Held](l, diagnosticreport.HeldRef(in.Held))
+			h, _, err := care.Read(l, diagnosticreport.HeldKind, in.Held)
 			if isNotFound(err) {
 				return MatchPage{}, protocol.Refuse("no-report", "没有找到这份报告").Offer("/report/held")
 			}
@@ -264,8 +264,8 @@ func prints() care.View {
 		Personal: true, Shared: true},
 		func(l *care.Look, in deskInput) (Prints, error) {
 			var out Prints
-			q := protocol.Query{Kind: KindPrint, Index: "all", To: in.Before, Latest: true}
-			found, next, err := care.List[Print](l, q, rowsShown, in.After)
+			q := AllPrints.Before(in.Before).NewestFirst()
+			found, next, err := care.List(l, PrintKind, q, rowsShown, in.After)
 			if err != nil {
 				return out, err
 			}

@@ -124,7 +124,7 @@ func progress() care.View {
 
 // copyOf reads a copy for whoever may see it.
 func copyOf(l *care.Look, id care.ID) (Print, error) {
-	p, _, err := care.Read[Print](l, PrintRef(id))
+	p, _, err := care.Read(l, PrintKind, id)
 	if err != nil {
 		return p, noPrint(err)
 	}
@@ -154,7 +154,7 @@ func paper() care.View {
 		if err != nil {
 			return Paper{}, noPrint(err)
 		}
-		person, _, err := care.Read[care.Person](l, care.ResidentRef(p.Person))
+		person, _, err := care.Read(l, care.ResidentKind, p.Person)
 		if err != nil && !isNotFound(err) {
 			return Paper{}, err
 		}

@@ -144,8 +144,8 @@ func disputed(rd protocol.Reader, r *diagnosticreport.Report) (bool, error) {
 		return false, err
 	}
 	for _, id := range records {
-		q := protocol.Query{Kind: diagnosticreport.KindHeld, Index: "wanted", Match: []string{string(id), string(diagnosticreport.Waiting)}}
-		held, err := care.All[diagnosticreport.Held](rd, q)
+		q := diagnosticreport.HeldRecordsByWanted.Where(string(id), string(diagnosticreport.Waiting))
+		held, err := care.All(rd, diagnosticreport.HeldKind, q)
 		if err != nil {
 			return false, err
 		}
@@ -194,5 +194,5 @@ func reprintPath(id care.ID, browser bool) string {
 }
 
 func copiesOf(rd protocol.Reader, id care.ID) ([]care.Found[Print], error) {
-	return care.All[Print](rd, protocol.Query{Kind: KindPrint, Index: "report", Match: []string{string(id)}})
+	return care.All(rd, PrintKind, PrintsByReport.For(id))
 }

@@ -63,7 +63,7 @@ func desk() care.View {
 func (d *Desk) addRecent(l *care.Look, in deskInput) (err error) {
 	recent := list.List[Row]{Title: "最近的报告", Path: queuePath, Empty: d.None().Title, Columns: reportColumns}
 	recent.Person = func(r *Row) care.ID { return r.Person }
-	q := protocol.Query{Kind: diagnosticreport.KindReport, Index: "all", Latest: true}
+	q := diagnosticreport.AllReports.NewestFirst()
 	d.Table, d.Rows, err = list.ShowRecent(l, recent, in.Recent, q, func(rec *protocol.Record) (Row, error) {
 		return staffRow(l, rec)
 	})
@@ -172,7 +172,7 @@ func stateMarks(rd protocol.Reader, id care.ID, r *diagnosticreport.Report) ([]s
 }
 
 func nameOf(rd protocol.Reader, person care.ID) (string, error) {
-	p, err := care.ReadOrNone[care.Person](rd, care.ResidentRef(person))
+	p, err := care.ReadOrNone(rd, care.ResidentKind, person)
 	return p.Name, err
 }
 
@@ -209,7 +209,7 @@ func personPage() care.View {
 		Name: "report.person", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Consent: care.ConsentHealth,
 	}, func(l *care.Look, in care.AboutPerson) (PersonPage, error) {
 		out := PersonPage{Person: in.Person}
-		found, err := care.All[diagnosticreport.Report](l, protocol.Query{Kind: diagnosticreport.KindReport, Index: "person", Match: []string{string(in.Person)}, Latest: true})
+		found, err := care.All(l, diagnosticreport.ReportKind, diagnosticreport.ReportsByPerson.For(in.Person).NewestFirst())
 		if err != nil {
 			return out, err
 		}

@@ -70,7 +70,7 @@ func staffSheet() care.View {
 
 // forStaff reads the newest version for a clinician. An unhandled critical value needs no consent.
 func forStaff(l *care.Look, id care.ID) (r diagnosticreport.Report, rec protocol.Record, err error) {
-	if rec, err = l.Get(diagnosticreport.Ref(id)); isNotFound(err) {
+	if rec, err = l.Get(diagnosticreport.ReportKind.Ref(id)); isNotFound(err) {
 		err = noReport()
 	}
 	if err == nil {
@@ -134,7 +134,7 @@ func tellStaff(l *care.Look, rec *protocol.Record, r *diagnosticreport.Report) (
 		return out, err
 	}
 	for _, ref := range []protocol.Ref{handledRef(id, r.SettledIn), handledRef(id, r.Version)} {
-		if h, _, err := care.Read[Handled](l, ref); err == nil && !out.Critical {
+		if h, _, err := care.Read(l, HandledKind, ref.ID); err == nil && !out.Critical {
 			out.Handler = care.StaffLabel(l, h.By)
 			out.Handled, out.Sign = &h, "/signature/of/"+string(KindHandled)+"/"+string(ref.ID)
 		}
@@ -147,7 +147,7 @@ func tellStaff(l *care.Look, rec *protocol.Record, r *diagnosticreport.Report) (
 }
 
 func (s *StaffSheet) past(l *care.Look, id care.ID) error {
-	all, err := versions(l, diagnosticreport.Ref(id))
+	all, err := versions(l, diagnosticreport.ReportKind.Ref(id))
 	if err != nil {
 		return err
 	}

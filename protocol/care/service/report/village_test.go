@@ -60,18 +60,17 @@ func village() care.Service {
 		},
 		Actions: []care.Action{
 			care.Do(about, func(d *care.Deed, v villager) error {
-				if _, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef(v.ID), Subject: v.ID}, &v.Person); err != nil || !v.Follow {
+				if _, err := care.Write(d, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(v.ID), Subject: v.ID}, &v.Person); err != nil || !v.Follow {
 					return err
 				}
 				ref := protocol.Ref{Kind: protocol.KindFollow, ID: care.ID(d.Site()) + "." + v.ID}
 				f := protocol.Follow{Site: d.Site(), Scope: protocol.PersonScope(v.ID)}
-				_, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &f)
+				_, err := care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &f)
 				return err
 			}),
 			care.Do(agree, func(d *care.Deed, w wish) error {
 				c := care.Consent{Person: w.Person, Purpose: care.ConsentHealth, Given: w.Given, At: d.Now()}
-				_, err := care.Write(d, protocol.Draft{Ref: care.ConsentRef(w.Person, care.ConsentHealth), Subject: w.Person}, &c)
-				return err
+				return care.Put(d, care.ConsentKind, care.ConsentRef(w.Person, care.ConsentHealth).ID, &c)
 			}),
 		},
 	}
@@ -144,7 +143,7 @@ func there(s *caretest.Site, ref protocol.Ref) (ok bool) {
 func task(s *caretest.Site, id care.ID) (t care.Task) {
 	s.Look(func(r protocol.Reader) error {
 		var err error
-		t, _, err = care.Read[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: id})
+		t, _, err = care.Read(r, care.TaskKind, id)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return nil
 		}

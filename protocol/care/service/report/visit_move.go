@@ -14,7 +14,7 @@ import (
 var visitPart = visitmove.Part{Kind: diagnosticreport.KindReport, Stage: visitmove.StageFacts, Items: resultItems, Move: moveResult}
 
 func resultItems(rd protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ error) {
-	found, err := care.RecordsOf[diagnosticreport.Report](rd, diagnosticreport.KindReport, v.Person)
+	found, err := care.RecordsOf(rd, diagnosticreport.ReportKind, v.Person)
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func moveResult(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		}
 		return write(d, id, r, d.Now())
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: diagnosticreport.Ref(id), Subject: m.Person, Class: head.Class}, r); err != nil {
+	if _, err := care.Write(d, diagnosticreport.ReportKind, protocol.Draft{Ref: diagnosticreport.ReportKind.Ref(id), Subject: m.Person, Class: head.Class}, r); err != nil {
 		return err
 	}
 	return alert(d, id, r, d.Now())

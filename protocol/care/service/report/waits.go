@@ -28,7 +28,7 @@ func waits(l *care.Look) ([]care.Count, error) {
 	if l.Actor.Role != care.Doctor || l.Site() == protocol.County {
 		return out, nil
 	}
-	q := protocol.Query{Kind: diagnosticreport.KindReport, Index: "all", From: l.Now().Add(-24 * time.Hour)}
+	q := diagnosticreport.AllReports.Since(l.Now().Add(-24 * time.Hour))
 	arrived, err := care.Tally(l, q)
 	return append(out, care.Count{Label: "新到报告", Icon: "file-text", Path: queuePath, Count: arrived, Figure: true}), err
 }
@@ -36,8 +36,8 @@ func waits(l *care.Look) ([]care.Count, error) {
 // criticalReports have an open critical value. A village doctor gets those of the station and those of no station.
 func criticalReports(l *care.Look) (out []protocol.Ref, _ error) {
 	for _, role := range []care.Role{care.Doctor, care.CountyDoctor} {
-		q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
-		tasks, err := care.All[care.Task](l, q)
+		q := care.TasksByNow.Where(string(role), "true", "open")
+		tasks, err := care.All(l, care.TaskKind, q)
 		if err != nil {
 			return nil, fmt.Errorf("list urgent tasks: %w", err)
 		}

@@ -32,7 +32,7 @@ func whose(d *care.Deed, in *diagnosticreport.Incoming) (person care.ID, why str
 			return person, heldOther, err
 		}
 	}
-	p, _, err := care.Read[care.Person](d, care.ResidentRef(person))
+	p, _, err := care.Read(d, care.ResidentKind, person)
 	switch {
 	case errors.Is(err, protocol.ErrNotFound):
 		return person, heldUnknown, nil

@@ -37,7 +37,7 @@ func fees() care.View {
 				page.Items = append(page.Items, FeeItem{Name: f[0], Code: f[1], Unit: f[2], Visit: f[3]})
 			}
 		}
-		places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+		places, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
 		if err != nil {
 			return page, err
 		}

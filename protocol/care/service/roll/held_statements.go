@@ -22,7 +22,7 @@ func heldStatements(r protocol.Reader, person care.ID, wanted []summary.Fact) (o
 	}
 	for _, f := range all.disputed() {
 		row := &f.Value
-		p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(row.Person))
+		p, err := care.ReadOrNone(r, care.ResidentKind, row.Person)
 		if err != nil {
 			return nil, err
 		}

@@ -65,8 +65,8 @@ func importedStatements(r protocol.Reader, person care.ID, wanted []summary.Fact
 // HasImportedCondition reports whether any row names a condition of a resident, also a withdrawn or disputed row. It costs
 // one scan, so a list can ask it before it builds a summary.
 func HasImportedCondition(r protocol.Reader, person care.ID) (bool, error) {
-	q := protocol.Query{Kind: KindImportedRow, Index: "person", Match: []string{string(person)}}
-	for f, err := range care.Each[ImportedRow](r, q) {
+	q := ImportedRowsByPerson.For(person)
+	for f, err := range care.Each(r, ImportedRowKind, q) {
 		if err != nil {
 			return false, err
 		}

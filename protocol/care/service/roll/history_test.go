@@ -255,7 +255,7 @@ func TestNothingImportedLeavesBeforeConsent(t *testing.T) {
 	leaving := func() (what []string) {
 		c.County().Look(func(r protocol.Reader) error {
 			for _, to := range []disclosure.Recipient{{ID: "platform", Basis: care.ByDuty}, {Basis: care.ByDuty}} {
-				decision, err := disclosure.Decide(r, to, disclosure.Record{Ref: care.ResidentRef(man), Subject: man})
+				decision, err := disclosure.Decide(r, to, disclosure.Record{Ref: care.ResidentKind.Ref(man), Subject: man})
 				c.must(err)
 				if decision.Action == disclosure.Send {
 					what = append(what, "registration")

@@ -46,7 +46,7 @@ func askVillageDoctor(d *care.Deed, row *ImportedRow) error {
 	t := care.Task{
 		Site:   p.Home,
 		Person: row.Person,
-		About:  care.ResidentRef(row.Person),
+		About:  care.ResidentKind.Ref(row.Person),
 		Path:   disputePrefix + string(row.Person),
 		Words:  "导入的名册里有一行可能是这位居民，但身份资料不一致，请核实",
 	}
@@ -55,7 +55,7 @@ func askVillageDoctor(d *care.Deed, row *ImportedRow) error {
 	}
 	if t.Now {
 		t.Words = "导入的名册里有一行写着严重过敏，可能是这位居民，但身份资料不一致。请马上核实"
-		first, err := care.ReadOrNone[care.Task](d, care.TaskRef(id))
+		first, err := care.ReadOrNone(d, care.TaskKind, id)
 		if err != nil {
 			return err
 		}
@@ -181,7 +181,7 @@ func decideRow(d *care.Deed, in verdictInput) error {
 	open = slices.DeleteFunc(open, func(f care.Found[ImportedRow]) bool { return f.Value.Claim != claim })
 	for _, f := range open[:min(len(open), MaxRowsOfResident)] {
 		f.Value.Verdict, f.Value.DecidedBy = in.Verdict, d.Actor.ID
-		if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &f.Value); err != nil {
+		if _, err := care.Write(d, ImportedRowKind, protocol.Draft{Ref: f.Ref}, &f.Value); err != nil {
 			return fmt.Errorf("decide on a row: %w", err)
 		}
 	}

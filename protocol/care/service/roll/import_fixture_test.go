@@ -42,11 +42,11 @@ func newCounty(t *testing.T) *county {
 	c := &county{World: w, t: t, station: w.Station("v01")}
 	w.County().Run(identity.Initial()...)
 	for site, name := range map[protocol.Site]string{"v01": "青石村卫生站", "v02": "竹溪村卫生室"} {
-		w.County().Seed(care.OrganisationRef(care.ID(site)), "", &care.Organisation{Name: name, Type: "village", Site: site})
+		w.County().Seed(care.OrganisationKind.Ref(care.ID(site)), "", &care.Organisation{Name: name, Type: "village", Site: site})
 	}
-	w.County().Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{Name: "石医生", Organisation: "v01", Roles: care.Roles(care.Doctor)})
+	w.County().Seed(care.StaffKind.Ref(doctor.ID), "", &care.StaffMember{Name: "石医生", Organisation: "v01", Roles: care.Roles(care.Doctor)})
 	for id, name := range map[string]string{"amoxicillin": "阿莫西林胶囊", "ibuprofen": "布洛芬片", "amlodipine": "苯磺酸氨氯地平片"} {
-		w.County().Seed(chart.MedicineRef(care.ID(id)), "", &chart.Medicine{
+		w.County().Seed(chart.MedicineKind.Ref(care.ID(id)), "", &chart.Medicine{
 			Generic: name, Strength: "5mg", Form: "01", Unit: "mg", Piece: "片", Pack: 14, Fen: 520, Often: "qd",
 			Each: "5", Usual: "5", Ingredients: []string{id}, Routes: []string{"1"}, Keys: pinyin.Index(name),
 		})
@@ -156,7 +156,7 @@ func (c *county) person(n int) (id care.ID, p care.Person) {
 		if id, _, err = care.RecordOfDocument(r, care.Document{Number: number(n)}); err != nil {
 			return err
 		}
-		p, err = care.ReadOrNone[care.Person](r, care.ResidentRef(id))
+		p, err = care.ReadOrNone(r, care.ResidentKind, id)
 		return err
 	})
 	return id, p
@@ -172,7 +172,7 @@ func (c *county) consent(person care.ID) {
 	for _, purpose := range []care.ConsentPurpose{care.ConsentBasic, care.ConsentHealth} {
 		var version string
 		c.station.Look(func(r protocol.Reader) error {
-			text, err := care.ReadOrNone[identity.ConsentForm](r, protocol.Ref{Kind: care.KindConsentForm, ID: care.ID(purpose)})
+			text, err := care.ReadOrNone(r, care.As[identity.ConsentForm](care.KindConsentForm), care.ID(purpose))
 			version = text.Version
 			return err
 		})
@@ -213,7 +213,7 @@ func history(s summary.Summary) string {
 
 func (c *county) openTasks() (reasons []string) {
 	c.County().Look(func(r protocol.Reader) error {
-		found, err := care.All[care.Task](r, care.OpenTasksOf(care.Doctor, ""))
+		found, err := care.All(r, care.TaskKind, care.OpenTasksOf(care.Doctor, ""))
 		for _, f := range found {
 			reasons = append(reasons, f.Value.Reason)
 		}

@@ -32,7 +32,7 @@ func (v *Import) mark(now time.Time) *screen.Mark {
 }
 
 func staffName(r protocol.Reader, id care.ID) (string, error) {
-	member, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+	member, err := care.ReadOrNone(r, care.StaffKind, id)
 	if member.Name == "" {
 		return string(id), err
 	}
@@ -43,7 +43,7 @@ func staffName(r protocol.Reader, id care.ID) (string, error) {
 type ImportsPage struct{ Table screen.Table }
 
 func importList(l *care.Look, in list.Query) (ImportsPage, error) {
-	q := protocol.Query{Kind: KindImport, Index: "all", Latest: true}
+	q := AllImports.NewestFirst()
 	if l.Actor.Role == care.Doctor {
 		q.Index, q.Match = "by", []string{string(l.Actor.ID)}
 	}
@@ -53,7 +53,7 @@ func importList(l *care.Look, in list.Query) (ImportsPage, error) {
 		Empty:   "尚未导入居民",
 		Path:    importsPath,
 		History: true,
-		Rows:    care.Each[Import](l, q),
+		Rows:    care.Each(l, ImportKind, q),
 		Columns: []list.Column[row]{
 			{Label: "时间", Value: func(f *row) any { return f.Value.At }, Link: func(f *row) string { return ImportPath(f.Ref.ID) }},
 			{Label: "名册", Value: func(f *row) any { return list.Word(tableTitles[f.Value.Table]) }},

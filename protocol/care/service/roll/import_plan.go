@@ -84,7 +84,7 @@ func (k registry) planRows(l *care.Look, in Batch) ([]Plan, error) {
 
 func (k registry) plan(r protocol.Reader, who care.Actor, table string, in RowInput) (change, error) {
 	if in.Import != "" {
-		stored, err := care.ReadOrNone[ImportedRow](r, rowRef(in.Import, in.Row.Line))
+		stored, err := care.ReadOrNone(r, ImportedRowKind, rowRef(in.Import, in.Row.Line).ID)
 		if err != nil {
 			return change{}, err
 		}
@@ -294,7 +294,7 @@ func (c *change) compareDetails(r protocol.Reader, earlier importsOf, m *residen
 
 // everEntered reports whether a field once had a value that no import gave.
 func everEntered(r protocol.Reader, person care.ID, f residentlist.Field, earlier importsOf) (bool, error) {
-	history, err := r.History(care.ResidentRef(person))
+	history, err := r.History(care.ResidentKind.Ref(person))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}

@@ -148,7 +148,7 @@ type ImportedRow struct {
 
 var (
 	ImportedRowKind = care.Declare[ImportedRow](KindImportedRow, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.Doctor})
+		care.Kind{Subject: "person", Decider: care.Doctor})
 	ImportedRowsByPerson = ImportedRowKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	ImportedRowsByImport = ImportedRowKind.Index(protocol.Index{Name: "import", Fields: []string{"import"}, Time: "at"})
 )
@@ -184,7 +184,7 @@ type ImportUse struct {
 
 var (
 	ImportUseKind = care.Declare[ImportUse](KindImportUse, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Merge: merge.Latest("at")})
+		care.Kind{Subject: "person", Merge: merge.Latest("at")})
 	ImportUsesByPerson = ImportUseKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
@@ -196,10 +196,8 @@ func importKinds() []care.Kind {
 	}
 }
 
-func importRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindImport, ID: id} }
-
 func rowRef(of care.ID, line int) protocol.Ref {
-	return protocol.Ref{Kind: KindImportedRow, ID: care.ID(fmt.Sprintf("%s.%d", of, line))}
+	return ImportedRowKind.Ref(care.ID(fmt.Sprintf("%s.%d", of, line)))
 }
 
 // importsOf is all that imports have said of one resident.
@@ -209,7 +207,7 @@ type importsOf struct {
 }
 
 func readImportsOf(r protocol.Reader, person care.ID) (importsOf, error) {
-	rows, err := care.RecordsOf[ImportedRow](r, KindImportedRow, person)
+	rows, err := care.RecordsOf(r, ImportedRowKind, person)
 	if err != nil {
 		return importsOf{}, err
 	}
@@ -218,7 +216,7 @@ func readImportsOf(r protocol.Reader, person care.ID) (importsOf, error) {
 	}
 	all := importsOf{rows: slices.Clone(rows)}
 	slices.SortStableFunc(all.rows, func(a, b care.Found[ImportedRow]) int { return b.Value.At.Compare(a.Value.At) })
-	uses, err := care.RecordsOf[ImportUse](r, KindImportUse, person)
+	uses, err := care.RecordsOf(r, ImportUseKind, person)
 	if err != nil {
 		return importsOf{}, err
 	}

@@ -32,7 +32,7 @@ func startImport(d *care.Deed, in StartInput) error {
 	for attempt := 0; ; attempt++ {
 		parts := fmt.Sprint(d.Site(), " ", d.Actor.ID, " ", in.Table, " ", in.Content, " ", attempt)
 		id := care.ID(seal.Sum([]byte(parts)).String()[:24])
-		v, err := care.ReadOrNone[Import](d, importRef(id))
+		v, err := care.ReadOrNone(d, ImportKind, id)
 		if err != nil {
 			return err
 		}
@@ -56,7 +56,7 @@ type LayoutQuery struct {
 // was withdrawn, so such a one does not count.
 func earlierChoices(l *care.Look, in LayoutQuery) ([]Choice, error) {
 	var latest Import
-	for f, err := range care.Each[Import](l, protocol.Query{Kind: KindImport, Index: "by", Match: []string{string(l.Actor.ID)}}) {
+	for f, err := range care.Each(l, ImportKind, ImportsByBy.For(l.Actor.ID)) {
 		if err != nil {
 			return nil, err
 		}
@@ -70,11 +70,11 @@ func earlierChoices(l *care.Look, in LayoutQuery) ([]Choice, error) {
 
 func (v *Import) save(d *care.Deed, id care.ID) error {
 	v.Changed = d.Now()
-	draft := protocol.Draft{Ref: importRef(id)}
+	draft := protocol.Draft{Ref: ImportKind.Ref(id)}
 	if v.Site != protocol.County {
 		draft.Scopes = []protocol.Scope{protocol.SiteScope(v.Site)}
 	}
-	if _, err := care.Write(d, draft, v); err != nil {
+	if _, err := care.Write(d, ImportKind, draft, v); err != nil {
 		return fmt.Errorf("save the import: %w", err)
 	}
 	return nil
@@ -86,7 +86,7 @@ func readImport(r protocol.Reader, who care.Actor, id care.ID) (Import, error) {
 	if !id.Valid() {
 		return Import{}, missing
 	}
-	v, err := care.ReadOrNone[Import](r, importRef(id))
+	v, err := care.ReadOrNone(r, ImportKind, id)
 	if err != nil {
 		return Import{}, err
 	}
@@ -136,7 +136,7 @@ func (k registry) importRow(d *care.Deed, in RowInput) error {
 		return err
 	}
 	c.row.Result = c.Result
-	if _, err := care.Write(d, protocol.Draft{Ref: rowRef(in.Import, in.Row.Line), Subject: c.row.Person}, &c.row); err != nil {
+	if err := care.Put(d, ImportedRowKind, rowRef(in.Import, in.Row.Line).ID, &c.row); err != nil {
 		return fmt.Errorf("store line %d: %w", in.Row.Line, err)
 	}
 	if c.Result != Disputed {

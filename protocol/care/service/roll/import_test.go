@@ -126,7 +126,7 @@ func TestDisputedSevereAllergyIsUrgent(t *testing.T) {
 	c.bring(heads, "何示富|"+number(1)+"|青霉素（过敏性休克）", "何示录|"+number(2)+"|青霉素（皮疹）")
 	urgent := func() (people []care.ID) {
 		c.station.Look(func(r protocol.Reader) error {
-			found, err := care.All[care.Task](r, care.OpenTasksOf(care.Doctor, ""))
+			found, err := care.All(r, care.TaskKind, care.OpenTasksOf(care.Doctor, ""))
 			for _, f := range found {
 				if f.Value.Now {
 					people = append(people, f.Value.Person)

@@ -35,7 +35,7 @@ func readVillages(r protocol.Reader, who care.Actor) (*villages, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the importer's station: %w", err)
 	}
-	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return nil, fmt.Errorf("list the stations: %w", err)
 	}

@@ -38,8 +38,8 @@ func importRows(l *care.Look, in ImportQuery) (RowsPage, error) {
 	if _, err := readImport(l, l.Actor, in.Import); err != nil {
 		return RowsPage{}, err
 	}
-	r, q := care.Unmasked(l), protocol.Query{Kind: KindImportedRow, Index: "import", Match: []string{string(in.Import)}}
-	rows, next, err := care.List[ImportedRow](r, q, BatchRows, in.After)
+	r, q := care.Unmasked(l), ImportedRowsByImport.For(in.Import)
+	rows, next, err := care.List(r, ImportedRowKind, q, BatchRows, in.After)
 	if err != nil {
 		return RowsPage{}, fmt.Errorf("list the import's rows: %w", err)
 	}
@@ -84,7 +84,7 @@ func (k registry) withdrawRows(d *care.Deed, in ResidentRows) error {
 	}
 	for i := range gone {
 		gone[i].Value.Withdrawn = d.Now()
-		if _, err := care.Write(d, protocol.Draft{Ref: gone[i].Ref}, &gone[i].Value); err != nil {
+		if _, err := care.Write(d, ImportedRowKind, protocol.Draft{Ref: gone[i].Ref}, &gone[i].Value); err != nil {
 			return fmt.Errorf("withdraw a row: %w", err)
 		}
 	}
@@ -178,11 +178,11 @@ func useOf(r protocol.Reader, c *protocol.Change, person care.ID) (in useInput, 
 	if len(in.Imports) > 0 || !withdrawn || r.Site() != protocol.County {
 		return in, len(in.Imports) > 0, nil
 	}
-	registers := func(w protocol.Write) bool { return w.Ref == care.ResidentRef(person) }
+	registers := func(w protocol.Write) bool { return w.Ref == care.ResidentKind.Ref(person) }
 	if slices.ContainsFunc(c.Writes, registers) { // it gives them a home itself
 		return in, false, nil
 	}
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, person)
 	return in, p.Imported && p.Home == "", err
 }
 
@@ -190,9 +190,9 @@ func useOf(r protocol.Reader, c *protocol.Change, person care.ID) (in useInput, 
 // village of the rows that count, else at the station that saw them.
 func (k registry) use(d *care.Deed, in useInput) error {
 	for _, id := range in.Imports {
-		ref := protocol.Ref{Kind: KindImportUse, ID: summary.DerivedID(in.Person, string(id), string(d.Site()))}
+		ref := ImportUseKind.Ref(summary.DerivedID(in.Person, string(id), string(d.Site())))
 		use := ImportUse{Person: in.Person, Import: id, At: d.Now()}
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: in.Person}, &use); err != nil {
+		if err := care.Put(d, ImportUseKind, ref.ID, &use); err != nil {
 			return fmt.Errorf("record an import's use: %w", err)
 		}
 	}

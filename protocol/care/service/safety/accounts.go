@@ -12,7 +12,7 @@ import (
 
 // accounts tells an auditor what went wrong with its deadlines, and which findings are open whenever they came.
 func accounts(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
-	all, err := care.All[Matter](r, protocol.Query{Kind: KindMatter, Index: "all", From: from, To: to})
+	all, err := care.All(r, MatterKind, AllMatters.Since(from).Before(to))
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +43,7 @@ func matterRows(all []care.Found[Matter]) care.Account {
 
 // watched tells those who watch over the county of complaints and adverse events, with their deadlines.
 func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
-	all, err := care.All[Matter](r, protocol.Query{Kind: KindMatter, Index: "all", From: from, To: to})
+	all, err := care.All(r, MatterKind, AllMatters.Since(from).Before(to))
 	of := func(name string, sort Sort) care.Account {
 		out := matterRows(slices.DeleteFunc(slices.Clone(all), func(m care.Found[Matter]) bool { return m.Value.Sort != sort }))
 		out.Name = name

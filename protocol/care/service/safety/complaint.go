@@ -82,7 +82,7 @@ func (m *Matter) ownerTasks(id care.ID) (owner, escalated care.ID) {
 
 func complaintTask(id care.ID, role care.Role, words string) care.Task {
 	return care.Task{
-		Reason: "safety", For: role, Site: protocol.County, About: matterRef(id), Path: "/safety/matter/" + string(id), Words: words,
+		Reason: "safety", For: role, Site: protocol.County, About: MatterKind.Ref(id), Path: "/safety/matter/" + string(id), Words: words,
 	}
 }
 
@@ -96,7 +96,7 @@ type assignInput struct {
 
 func assign(d *care.Deed, in assignInput) error {
 	m, err := read(d, in.Matter)
-	owner, ownerErr := care.ReadOrNone[care.StaffMember](d, care.StaffRef(in.Owner))
+	owner, ownerErr := care.ReadOrNone(d, care.StaffKind, in.Owner)
 	due, dateErr := time.ParseInLocation(time.DateTime, in.Due+" 23:59:59", care.Zone)
 	switch err := cmp.Or(err, ownerErr); {
 	case err != nil:
@@ -170,10 +170,10 @@ func closeComplaint(d *care.Deed, id care.ID, m *Matter) error {
 	if m.Person == "" {
 		return nil
 	}
-	if known, err := care.Exists(d, care.ResidentRef(m.Person)); !known {
+	if known, err := care.Exists(d, care.ResidentKind.Ref(m.Person)); !known {
 		return err
 	}
 	return care.Notify(d, care.Notice{
-		Person: m.Person, About: matterRef(id), Reason: "answered", Path: "/safety/mine", Text: "您反映的问题有答复了。",
+		Person: m.Person, About: MatterKind.Ref(id), Reason: "answered", Path: "/safety/mine", Text: "您反映的问题有答复了。",
 	})
 }

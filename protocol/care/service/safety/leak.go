@@ -71,7 +71,7 @@ type Reached struct {
 
 var (
 	ReachedKind = care.Declare[Reached](KindReached, protocol.ClassPersonal, protocol.RetainClinical,
-		care.Kind{Merge: knowsBest, Decider: care.Supervisor})
+		care.Kind{Subject: "person", Merge: knowsBest, Decider: care.Supervisor})
 	ReachedRecordsByLeak = ReachedKind.Index(protocol.Index{Name: "leak", Fields: []string{"leak", "state"}, Time: "at"})
 	ReachedRecordsByHome = ReachedKind.Index(protocol.Index{Name: "home", Fields: []string{"home", "state"}, Time: "at"})
 )
@@ -87,15 +87,13 @@ const (
 	Knows   Told = "knows"   // they were told face to face, or by telephone
 )
 
-func leakRef(matter care.ID) protocol.Ref { return protocol.Ref{Kind: KindLeak, ID: matter} }
-
 func reachedRef(leak, person care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindReached, ID: leak + "." + person}
+	return ReachedKind.Ref(leak + "." + person)
 }
 
 // putLeak has every station know what its people are told, from then on.
 func putLeak(d *care.Deed, matter care.ID, l *Leak) error {
-	draft := protocol.Draft{Ref: leakRef(matter)}
+	draft := protocol.Draft{Ref: LeakKind.Ref(matter)}
 	if !l.Telling.IsZero() {
 		draft.Scopes = []protocol.Scope{protocol.CatalogueScope}
 	}
@@ -103,12 +101,12 @@ func putLeak(d *care.Deed, matter care.ID, l *Leak) error {
 	if l.Closed.IsZero() && !l.Telling.IsZero() || slices.ContainsFunc(l.Reach, func(r Reach) bool { return !r.Over }) {
 		l.State = "open"
 	}
-	_, err := care.Write(d, draft, l)
+	_, err := care.Write(d, LeakKind, draft, l)
 	return err
 }
 
 func readLeak(r protocol.Reader, matter care.ID) (Leak, error) {
-	l, _, err := care.Read[Leak](r, leakRef(matter))
+	l, _, err := care.Read(r, LeakKind, matter)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("leak-missing", "请先写明泄露了什么、原因和危害").Offer("/safety/leak/" + string(matter))
 	}
@@ -144,7 +142,7 @@ func describeLeak() care.Action {
 		if m.Sort != Breach {
 			return protocol.Refuse("no-leak", "这件事不是个人信息泄露").Offer("/safety/matter/" + string(in.Matter))
 		}
-		l, err := care.ReadOrNone[Leak](d, leakRef(in.Matter))
+		l, err := care.ReadOrNone(d, LeakKind, in.Matter)
 		if err != nil {
 			return err
 		}
@@ -186,7 +184,7 @@ func ready(r protocol.Reader, matter care.ID, step string) error {
 
 // reachedBy can match a whole county, which is more than care.All reads.
 func reachedBy(leak care.ID, state Told) protocol.Query {
-	return protocol.Query{Kind: KindReached, Index: "leak", Match: []string{string(leak), string(state)}}
+	return ReachedRecordsByLeak.Where(string(leak), string(state))
 }
 
 // untold counts who does not know yet.

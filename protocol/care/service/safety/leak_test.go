@@ -29,11 +29,11 @@ func people(n int) care.Service {
 				if i%2 == 0 {
 					p.Phone, p.Notices.SMS = "13800138000", true
 				}
-				if _, err := care.Write(d, protocol.Draft{Ref: care.ResidentRef(villager(i)), Subject: villager(i)}, &p); err != nil {
+				if _, err := care.Write(d, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(villager(i)), Subject: villager(i)}, &p); err != nil {
 					return err
 				}
 				f := protocol.Follow{Site: "v01", Scope: protocol.PersonScope(villager(i))}
-				if _, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: protocol.KindFollow, ID: "v01." + villager(i)}, Scopes: []protocol.Scope{protocol.SiteScope("v01")}}, &f); err != nil {
+				if _, err := care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: protocol.Ref{Kind: protocol.KindFollow, ID: "v01." + villager(i)}, Scopes: []protocol.Scope{protocol.SiteScope("v01")}}, &f); err != nil {
 					return err
 				}
 			}
@@ -152,7 +152,7 @@ func TestALeakThatHarmsNobodyNeedsAReasonInPlaceOfMessages(t *testing.T) {
 
 func count(s *caretest.Site, leak care.ID, state Told) (n int) {
 	s.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[Reached](r, protocol.Query{Kind: KindReached, Index: "leak", Match: []string{string(leak), string(state)}})
+		all, err := caretest.Collect[Reached](r, ReachedRecordsByLeak.Where(string(leak), string(state)))
 		n = len(all)
 		return err
 	})

@@ -54,8 +54,6 @@ type Step struct {
 	Words string    `json:"words,omitempty"`
 }
 
-func matterRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindMatter, ID: id} }
-
 // next is the first step that is not done; nil when all are.
 func (m *Matter) next() *Step {
 	for i := range m.Steps {
@@ -166,7 +164,7 @@ func complain(attach Attach) care.Action {
 func alarm(d *care.Deed, flag string) error {
 	me := care.Self(d.Actor)
 	return care.Task{
-		Reason: care.AlarmReason, Person: me, About: care.ResidentRef(me), Path: care.AlarmPath(me),
+		Reason: care.AlarmReason, Person: me, About: care.ResidentKind.Ref(me), Path: care.AlarmPath(me),
 		Words: "有居民在投诉和建议里写的话像是急症，请马上联系本人",
 	}.RaiseAlarm(d, d.NewID(), flag, "")
 }
@@ -186,11 +184,11 @@ func newMatter(d *care.Deed, in Report, c course) *Matter {
 }
 
 func put(d *care.Deed, id care.ID, m *Matter) error {
-	draft := protocol.Draft{Ref: matterRef(id), Subject: m.Person, Class: protocol.ClassInternal}
+	draft := protocol.Draft{Ref: MatterKind.Ref(id), Subject: m.Person, Class: protocol.ClassInternal}
 	if m.Person != "" || m.Sort == Adverse {
 		draft.Class = protocol.ClassHealth
 	}
-	_, err := care.Write(d, draft, m)
+	_, err := care.Write(d, MatterKind, draft, m)
 	return err
 }
 
@@ -272,7 +270,7 @@ func mended(r protocol.Reader, since time.Time) error {
 }
 
 func read(r protocol.Reader, id care.ID) (Matter, error) {
-	m, _, err := care.Read[Matter](r, matterRef(id))
+	m, _, err := care.Read(r, MatterKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("no-such-matter", "没有找到这件事").Offer("/safety")
 	}

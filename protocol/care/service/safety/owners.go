@@ -8,9 +8,9 @@ import "xiangyi/protocol/care"
 func (m *Matter) BelongsTo(care.ID) care.Owner {
 	owners := care.Owner{Site: m.Site, Staff: m.By}
 	for _, a := range m.Assignments {
-		owners.With = append(owners.With, care.StaffRef(a.Owner))
+		owners.With = append(owners.With, care.StaffKind.Ref(a.Owner))
 	}
 	return owners
 }
 
-func (*Leak) BelongsTo(id care.ID) care.Owner { return care.With(matterRef(id)) }
+func (*Leak) BelongsTo(id care.ID) care.Owner { return care.With(MatterKind.Ref(id)) }

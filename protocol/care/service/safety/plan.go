@@ -32,10 +32,8 @@ func (in PlanInput) Check() error {
 	return nil
 }
 
-func planRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindPlan, ID: id} }
-
 func readPlan(r protocol.Reader, id care.ID) (Plan, error) {
-	p, _, err := care.Read[Plan](r, planRef(id))
+	p, _, err := care.Read(r, PlanKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = protocol.Refuse("no-such-plan", "没有找到这个预案").Offer("/safety/plans")
 	}
@@ -55,7 +53,7 @@ func plan() care.Action {
 				return err
 			}
 		}
-		leader, _, err := care.Read[care.StaffMember](d, care.StaffRef(in.Leads))
+		leader, _, err := care.Read(d, care.StaffKind, in.Leads)
 		if err != nil || leader.Suspended {
 			return protocol.Refuse("leader-missing", "请选择负责的人").OnField("leads")
 		}
@@ -65,7 +63,7 @@ func plan() care.Action {
 }
 
 func putPlan(d *care.Deed, id care.ID, p *Plan) error {
-	_, err := care.Write(d, protocol.Draft{Ref: planRef(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}, p)
+	_, err := care.Write(d, PlanKind, protocol.Draft{Ref: PlanKind.Ref(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}, p)
 	return err
 }
 
@@ -124,7 +122,7 @@ func drillDue() care.Action {
 		if err != nil {
 			return err
 		}
-		t := care.Task{Reason: "safety", For: care.Supervisor, Site: d.Site(), About: planRef(in.ID), Path: "/safety/plans", Words: fmt.Sprintf("预案“%s”该演练了", p.Title)}
+		t := care.Task{Reason: "safety", For: care.Supervisor, Site: d.Site(), About: PlanKind.Ref(in.ID), Path: "/safety/plans", Words: fmt.Sprintf("预案“%s”该演练了", p.Title)}
 		return t.Open(d, drillTask(in.ID, p.due()))
 	})
 }

@@ -86,7 +86,7 @@ func reach() care.Action {
 // whoIs finds a resident by what stands on a list: their number here, or that of their identity card.
 func whoIs(d *care.Deed, text string) (care.ID, error) {
 	if id := care.ID(text); id.Valid() {
-		if there, err := care.Exists(d, care.ResidentRef(id)); err != nil || there {
+		if there, err := care.Exists(d, care.ResidentKind.Ref(id)); err != nil || there {
 			return id, err
 		}
 	}
@@ -99,7 +99,7 @@ func whoIs(d *care.Deed, text string) (care.ID, error) {
 	if err != nil {
 		return "", err
 	}
-	there, err := care.Exists(d, care.ResidentRef(id))
+	there, err := care.Exists(d, care.ResidentKind.Ref(id))
 	if err == nil && !there {
 		err = unknown
 	}
@@ -118,14 +118,14 @@ func enlist(d *care.Deed, leak care.ID, people []care.ID) error {
 		if err != nil {
 			return err
 		}
-		p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(id))
+		p, err := care.ReadOrNone(d, care.ResidentKind, id)
 		if err != nil {
 			return err
 		}
 		if there || p.Registered.IsZero() { // or their records are over
 			continue
 		}
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: id}, &Reached{Leak: leak, Person: id, Home: p.Home, State: Listed, At: d.Now()}); err != nil {
+		if err := care.Put(d, ReachedKind, ref.ID, &Reached{Leak: leak, Person: id, Home: p.Home, State: Listed, At: d.Now()}); err != nil {
 			return err
 		}
 	}
@@ -181,7 +181,7 @@ func (s seen) find(r protocol.Reader, leak care.ID, l *Leak) (out []care.Request
 
 func (s seen) people(r protocol.Reader, rule *Reach) (out []care.ID, err error) {
 	if rule.Site != "" {
-		return care.IDs(r, protocol.Query{Kind: care.KindResident, Index: "home", Match: []string{string(rule.Site)}})
+		return care.IDs(r, care.ResidentsByHome.Where(string(rule.Site)))
 	}
 	from, err := time.ParseInLocation(time.DateOnly, rule.From, care.Zone)
 	if err != nil {
@@ -212,7 +212,7 @@ func missing(r protocol.Reader, leak care.ID, people []care.ID) (out []care.ID, 
 			return nil, err
 		}
 		if !there {
-			if there, err = care.Exists(r, care.ResidentRef(id)); err != nil {
+			if there, err = care.Exists(r, care.ResidentKind.Ref(id)); err != nil {
 				return nil, err
 			} else if there {
 				out = append(out, id)

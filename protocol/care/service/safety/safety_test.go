@@ -26,11 +26,11 @@ var (
 func staff() care.Service {
 	return care.Service{Name: "staff", Kinds: []care.Kind{{KindSpec: protocol.KindSpec{Kind: care.KindStaff, Class: protocol.ClassPublic, Retention: protocol.RetainClinical, Indexes: []protocol.Index{{Name: "all"}}}}},
 		Actions: []care.Action{care.Do(care.Action{Name: "staff.settle", Roles: []care.Role{care.System}, Purpose: care.ForOperations}, func(d *care.Deed, _ struct{}) error {
-			if _, err := care.Write(d, protocol.Draft{Ref: care.StaffRef("q01"), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.StaffMember{Name: "覃质控", Roles: []care.Role{care.Supervisor}}); err != nil {
+			if _, err := care.Write(d, care.StaffKind, protocol.Draft{Ref: care.StaffKind.Ref("q01"), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.StaffMember{Name: "覃质控", Roles: []care.Role{care.Supervisor}}); err != nil {
 				return err
 			}
 			f := protocol.Follow{Site: "v01", Scope: protocol.PersonScope(granny.ID)}
-			_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: protocol.KindFollow, ID: "v01.granny"}, Scopes: []protocol.Scope{protocol.SiteScope("v01")}}, &f)
+			_, err := care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: protocol.Ref{Kind: protocol.KindFollow, ID: "v01.granny"}, Scopes: []protocol.Scope{protocol.SiteScope("v01")}}, &f)
 			return err
 		})}}
 }
@@ -55,7 +55,7 @@ func minute(w *caretest.World, county *caretest.Site, role care.Role) (out []str
 	county.Run(due...)
 	w.Settle()
 	county.Look(func(r protocol.Reader) error {
-		found, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}})
+		found, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(role), "open"))
 		for _, f := range found {
 			out = append(out, f.Value.Words)
 		}

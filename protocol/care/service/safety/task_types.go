@@ -29,13 +29,13 @@ var taskTypes = care.TaskTypeList{
 func safetyResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 	var waits bool
 	if t.About.Kind == KindPlan {
-		p, _, err := care.Read[Plan](r, t.About)
+		p, _, err := care.Read(r, PlanKind, t.About.ID)
 		if err != nil {
 			return "", err
 		}
 		waits = id == drillTask(t.About.ID, p.due())
 	} else {
-		m, _, err := care.Read[Matter](r, t.About)
+		m, _, err := care.Read(r, MatterKind, t.About.ID)
 		if err != nil {
 			return "", err
 		}
@@ -59,7 +59,7 @@ func (m *Matter) awaits(matter, task care.ID) bool {
 }
 
 func leakOf(r protocol.Reader, reached protocol.Ref) ([]care.ID, error) {
-	w, _, err := care.Read[Reached](r, reached)
+	w, _, err := care.Read(r, ReachedKind, reached.ID)
 	return []care.ID{w.Leak}, err
 }
 
@@ -68,13 +68,13 @@ func visitsResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 	if t.About.Kind != KindLeak {
 		return "", nil
 	}
-	left, err := care.All[Reached](r, protocol.Query{Kind: KindReached, Index: "home", Match: []string{string(t.Site), string(Waiting)}})
+	left, err := care.All(r, ReachedKind, ReachedRecordsByHome.Where(string(t.Site), string(Waiting)))
 	if err != nil {
 		return "", err
 	}
 	for _, f := range left {
 		// Read by name, since the index does not show what the running action has revised.
-		w, _, err := care.Read[Reached](r, f.Ref)
+		w, _, err := care.Read(r, ReachedKind, f.Ref.ID)
 		if err != nil {
 			return "", err
 		}

@@ -41,7 +41,7 @@ func tellPeople() care.Action {
 			return err
 		}
 		// toTell lists the rest.
-		few, _, err := care.First[Reached](d, reachedBy(in.Matter, Listed), atOnce)
+		few, _, err := care.First(d, ReachedKind, reachedBy(in.Matter, Listed), atOnce)
 		for i := 0; i < len(few) && err == nil; i++ { // the clerk tells the others
 			err = tell(d, &few[i].Value)
 		}
@@ -55,7 +55,7 @@ func toTell(r protocol.Reader, leak care.ID, l *Leak) (out []care.Request, err e
 		return nil, nil
 	}
 	// The next run takes the rest.
-	all, _, err := care.First[Reached](r, reachedBy(leak, Listed), atOnce*mostPieces)
+	all, _, err := care.First(r, ReachedKind, reachedBy(leak, Listed), atOnce*mostPieces)
 	for len(all) > 0 {
 		in := Piece{Leak: leak}
 		for len(all) > 0 && len(in.People) < atOnce {
@@ -69,7 +69,7 @@ func toTell(r protocol.Reader, leak care.ID, l *Leak) (out []care.Request, err e
 func tellReached() care.Action {
 	return care.Do(act("safety.tell-reached", "给受影响的人发通知", care.InCounty, care.System), func(d *care.Deed, in Piece) error {
 		for _, id := range in.People {
-			w, _, err := care.Read[Reached](d, reachedRef(in.Leak, id))
+			w, _, err := care.Read(d, ReachedKind, reachedRef(in.Leak, id).ID)
 			if err != nil {
 				return err
 			}
@@ -85,7 +85,7 @@ func tellReached() care.Action {
 }
 
 func tell(d *care.Deed, w *Reached) error {
-	p, _, err := care.Read[care.Person](d, care.ResidentRef(w.Person))
+	p, _, err := care.Read(d, care.ResidentKind, w.Person)
 	if err != nil {
 		return err
 	}
@@ -98,10 +98,10 @@ func tell(d *care.Deed, w *Reached) error {
 	if p.Phone == "" || !p.Notices.SMS {
 		w.State, w.Told = Waiting, time.Time{}
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: reachedRef(w.Leak, w.Person), Subject: w.Person}, w); err != nil || w.State != Waiting || w.Home == "" {
+	if err := care.Put(d, ReachedKind, reachedRef(w.Leak, w.Person).ID, w); err != nil || w.State != Waiting || w.Home == "" {
 		return err
 	}
-	t := care.Task{Reason: "leak", For: care.Doctor, Site: w.Home, About: leakRef(w.Leak), Path: "/safety/visits", Words: "有居民的个人信息可能泄露，他们不收短信，请在“要当面告知的人”里看名单"}
+	t := care.Task{Reason: "leak", For: care.Doctor, Site: w.Home, About: LeakKind.Ref(w.Leak), Path: "/safety/visits", Words: "有居民的个人信息可能泄露，他们不收短信，请在“要当面告知的人”里看名单"}
 	return t.Open(d, visitTask(w.Leak, w.Home), protocol.SiteScope(w.Home))
 }
 
@@ -120,7 +120,7 @@ func (in Having) Subject() protocol.ID { return in.Person }
 // the last one here.
 func told() care.Action {
 	return care.Do(act("safety.told", "知道了信息泄露", care.Everywhere, care.Resident, care.Doctor), func(d *care.Deed, in Having) error {
-		w, _, err := care.Read[Reached](d, reachedRef(in.Leak, in.Person))
+		w, _, err := care.Read(d, ReachedKind, reachedRef(in.Leak, in.Person).ID)
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && (w.State == Listed || w.State == Knows) {
 			return protocol.Refuse("told-already", "这位居民不在名单上，或者已经告知过").Offer("/safety/visits")
 		}
@@ -128,7 +128,7 @@ func told() care.Action {
 			return err
 		}
 		w.State, w.Told, w.By = Knows, d.Now(), d.Actor.ID
-		_, err = care.Write(d, protocol.Draft{Ref: reachedRef(in.Leak, in.Person), Subject: in.Person}, &w)
+		_, err = care.Write(d, ReachedKind, protocol.Draft{Ref: reachedRef(in.Leak, in.Person), Subject: in.Person}, &w)
 		return err
 	})
 }

@@ -45,7 +45,7 @@ func mine() care.View {
 			page.About.Options = append(page.About.Options, screen.Option{Value: a, Label: a})
 		}
 		me := care.Self(l.Actor)
-		all, err := care.All[Matter](l, protocol.Query{Kind: KindMatter, Index: "person", Match: []string{string(me)}, Latest: true})
+		all, err := care.All(l, MatterKind, MattersByPerson.For(me).NewestFirst())
 		for _, m := range all {
 			if m.Value.Sort != Complaint {
 				continue
@@ -94,14 +94,14 @@ func listPage() care.View {
 		page := ListPage{Export: l.MayOpen("/safety/export"),
 			Visits: l.Actor.Role == care.Doctor && l.Site() != protocol.County}
 		page.Fields = reportFields(l.Actor.Role, &in)
-		all, err := care.All[Matter](l, protocol.Query{Kind: KindMatter, Index: "state", Match: []string{"open"}})
+		all, err := care.All(l, MatterKind, MattersByState.Where("open"))
 		if err != nil {
 			return page, err
 		}
 		slices.SortStableFunc(all, func(a, b care.Found[Matter]) int { return dueOf(&a.Value).Compare(dueOf(&b.Value)) })
 		open, done := matterList(l, "正在处理", "暂无待处理事件"), matterList(l, "已办完", "暂无已办结事件")
 		open.Rows, done.Name, done.History = list.Of(all), "done", true
-		done.Rows = care.Each[Matter](l, protocol.Query{Kind: KindMatter, Index: "state", Match: []string{"done"}, Latest: true})
+		done.Rows = care.Each(l, MatterKind, MattersByState.Where("done").NewestFirst())
 		t, err := list.ShowAll(l, in.Query, open.Show, done.Show)
 		page.Open, page.Done = t[0], t[1]
 		return page, err
@@ -266,11 +266,11 @@ func placeOf(r protocol.Reader, site protocol.Site) (string, error) {
 
 // nameOf is the name of a reporter, whether staff or resident.
 func nameOf(r protocol.Reader, id care.ID) (string, error) {
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+	s, err := care.ReadOrNone(r, care.StaffKind, id)
 	if s.Name != "" || err != nil {
 		return s.Name, err
 	}
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(id))
+	p, err := care.ReadOrNone(r, care.ResidentKind, id)
 	return cmp.Or(p.Name, string(id)), err
 }
 
@@ -290,7 +290,7 @@ func countOpen(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	out := care.Count{Label: "待处理事件与投诉", Icon: "triangle-alert", Path: "/safety"}
-	all, err := care.All[Matter](l, protocol.Query{Kind: KindMatter, Index: "state", Match: []string{"open"}})
+	all, err := care.All(l, MatterKind, MattersByState.Where("open"))
 	for i := range all {
 		if c, _ := courseOf(all[i].Value.Sort); c.answers == role {
 			out.Count++

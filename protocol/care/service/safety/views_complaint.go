@@ -58,7 +58,7 @@ func (p *OnePage) showComplaint(l *care.Look, m *Matter) (err error) {
 
 func assignFields(r protocol.Reader) ([]screen.Field, error) {
 	owners := []screen.Option{{Label: "请选择"}}
-	staff, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	staff, err := care.All(r, care.StaffKind, care.AllStaff)
 	for i := range staff {
 		if s := &staff[i].Value; ownerRole(s) != "" {
 			owners = append(owners, screen.Option{Value: string(staff[i].Ref.ID), Label: s.Name})

@@ -99,7 +99,7 @@ func (p *LeakPage) reached(l *care.Look, in *leakInput, k *Leak) (err error) {
 			return err
 		}
 		p.Counts.Rows = append(p.Counts.Rows, screen.SummaryRow{Key: toldMarks[state].Text, Value: strconv.Itoa(n)})
-		byState, people = append(byState, care.Each[Reached](l, q)), people+n
+		byState, people = append(byState, care.Each(l, ReachedKind, q)), people+n
 	}
 	for i := range k.Reach {
 		if !k.Reach[i].Over {
@@ -124,7 +124,7 @@ func (p *LeakPage) reached(l *care.Look, in *leakInput, k *Leak) (err error) {
 }
 
 func reachedRow(r protocol.Reader, w *Reached) (list.Values, error) {
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(w.Person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, w.Person)
 	cells := []any{mask.Name(p.Name), list.Word(care.SiteLabel(r, w.Home)), toldMarks[w.State], w.Told}
 	return list.Values{Person: w.Person, Cells: cells}, err
 }
@@ -202,7 +202,7 @@ type toldInput struct {
 func toldPage() care.View {
 	return care.Show(care.View{Name: "safety.told-page", Roles: []care.Role{care.Resident}, Purpose: care.ForOperations, Personal: true}, func(l *care.Look, in toldInput) (ToldPage, error) {
 		me := care.Self(l.Actor)
-		w, _, err := care.Read[Reached](l, reachedRef(in.Leak, me))
+		w, _, err := care.Read(l, ReachedKind, reachedRef(in.Leak, me).ID)
 		if errors.Is(err, protocol.ErrNotFound) {
 			err = protocol.Refuse("not-reached", "这件事没有影响到您的信息").Offer("/")
 		}
@@ -238,7 +238,7 @@ type Visits struct {
 func visits() care.View {
 	return care.Show(care.View{Name: "safety.visits", Roles: []care.Role{care.Doctor}, Purpose: care.ForOperations, Personal: true, Place: care.AtStation}, func(l *care.Look, in list.Query) (VisitsPage, error) {
 		page := VisitsPage{None: screen.Empty{Icon: "circle-check", Title: "没有要当面告知的人"}}
-		all, err := care.All[Reached](l, protocol.Query{Kind: KindReached, Index: "home", Match: []string{string(l.Site()), string(Waiting)}})
+		all, err := care.All(l, ReachedKind, ReachedRecordsByHome.Where(string(l.Site()), string(Waiting)))
 		if err != nil {
 			return page, err
 		}
@@ -273,7 +273,7 @@ func visits() care.View {
 }
 
 func visitRow(l *care.Look, w *Reached) (list.Values, error) {
-	p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(w.Person))
+	p, err := care.ReadOrNone(l, care.ResidentKind, w.Person)
 	done := screen.Button{Label: "已当面告知", Icon: "check", Action: "/do/safety.told", Fields: []screen.Hidden{
 		{Name: "leak", Value: string(w.Leak)}, {Name: "person", Value: string(w.Person)}, {Name: "next", Value: "/safety/visits"}}}
 	name := screen.Cell{Text: p.Name, Href: "/identity/person/" + string(w.Person)}

@@ -33,7 +33,7 @@ func plansPage() care.View {
 			return page, err
 		}
 		for _, p := range all {
-			leader, _, err := care.Read[care.StaffMember](l, care.StaffRef(p.Value.Leads))
+			leader, _, err := care.Read(l, care.StaffKind, p.Value.Leads)
 			if err != nil {
 				return page, err
 			}
@@ -55,7 +55,7 @@ func plansPage() care.View {
 }
 
 func planFields(r protocol.Reader) ([]screen.Field, error) {
-	staff, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	staff, err := care.All(r, care.StaffKind, care.AllStaff)
 	leads := screen.Field{Name: "leads", Label: "负责人", Type: "select"}
 	for _, s := range staff {
 		if !s.Value.Suspended {
@@ -71,7 +71,7 @@ func planFields(r protocol.Reader) ([]screen.Field, error) {
 func export() care.View {
 	return care.Show(care.View{Name: "safety.export", Reads: 4, Roles: []care.Role{care.Supervisor}, Purpose: care.ForOperations, Place: care.InCounty, Personal: true},
 		func(l *care.Look, _ struct{}) (care.File, error) {
-			all, err := care.All[Matter](l, protocol.Query{Kind: KindMatter, Index: "all", From: l.Now().AddDate(-1, 0, 0)})
+			all, err := care.All(l, MatterKind, AllMatters.Since(l.Now().AddDate(-1, 0, 0)))
 			if err != nil {
 				return care.File{}, err
 			}

@@ -9,7 +9,7 @@ import (
 )
 
 func openMatters(r protocol.Reader) ([]care.Found[Matter], error) {
-	return care.All[Matter](r, protocol.Query{Kind: KindMatter, Index: "state", Match: []string{"open"}})
+	return care.All(r, MatterKind, MattersByState.Where("open"))
 }
 
 // chores are the county's: what is overdue, the weekly self-check, and who was reached by a leak and does not know.
@@ -51,7 +51,7 @@ func (s seen) chores(r protocol.Reader) ([]care.Request, error) {
 
 // leaks are the clerk's next pieces of all that are open.
 func (s seen) leaks(r protocol.Reader) (out []care.Request, err error) {
-	open, err := care.All[Leak](r, protocol.Query{Kind: KindLeak, Index: "state", Match: []string{"open"}})
+	open, err := care.All(r, LeakKind, LeaksByState.Where("open"))
 	for i := 0; i < len(open) && err == nil; i++ {
 		l := &open[i]
 		var find, tell []care.Request
@@ -83,7 +83,7 @@ func overdue() care.Action {
 			return err
 		}
 		c, _ := courseOf(m.Sort)
-		t := care.Task{Reason: "safety", For: c.answers, Site: m.Site, About: matterRef(in.Matter), Path: "/safety/matter/" + string(in.Matter), Words: fmt.Sprintf("%s：“%s”超过期限，请马上处理", c.label, stepLabel(c, in.Step))}
+		t := care.Task{Reason: "safety", For: c.answers, Site: m.Site, About: MatterKind.Ref(in.Matter), Path: "/safety/matter/" + string(in.Matter), Words: fmt.Sprintf("%s：“%s”超过期限，请马上处理", c.label, stepLabel(c, in.Step))}
 		return t.Open(d, taskID(in.Matter, in.Step))
 	})
 }
@@ -121,13 +121,13 @@ func weekly(r protocol.Reader) (string, error) {
 			late++
 		}
 	}
-	glass, err := care.All[care.Emergency](r, protocol.Query{Kind: care.KindEmergency, Index: "state", Match: []string{"open"}})
+	glass, err := care.All(r, care.EmergencyKind, care.EmergenciesByState.Where("open"))
 	if err != nil {
 		return "", err
 	}
 	old := 0
 	for _, role := range care.AllRoles {
-		tasks, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}, To: r.Now().Add(-7 * day)})
+		tasks, err := care.All(r, care.TaskKind, care.TasksByFor.Where(string(role), "open").Before(r.Now().Add(-7*day)))
 		if err != nil {
 			return "", err
 		}
@@ -171,5 +171,5 @@ func (p *Plan) due() time.Time {
 }
 
 func plansOf(r protocol.Reader) ([]care.Found[Plan], error) {
-	return care.All[Plan](r, protocol.Query{Kind: KindPlan, Index: "all"})
+	return care.All(r, PlanKind, AllPlans)
 }

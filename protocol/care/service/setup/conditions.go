@@ -11,7 +11,7 @@ import (
 
 // search stops at the first record of a kind that matches.
 func search[T any](r protocol.Reader, kind protocol.Kind, match func(care.ID, T) (bool, error)) (bool, error) {
-	for f, err := range care.Each[T](r, protocol.Query{Kind: kind, Index: "all"}) {
+	for f, err := range care.Each(r, care.As[T](kind), protocol.Query{Kind: kind, Index: "all"}) {
 		if err != nil {
 			return false, err
 		}
@@ -52,7 +52,7 @@ func staffed(roles ...care.Role) condition {
 
 func credentialed(r protocol.Reader) (bool, error) {
 	return search(r, care.KindStaff, func(id care.ID, _ care.StaffMember) (bool, error) {
-		dossier, err := care.ReadOrNone[care.Dossier](r, care.StaffDossier(id))
+		dossier, err := care.ReadOrNone(r, care.DossierKind, care.StaffDossier(id).ID)
 		has := func(sort care.PaperSort) bool {
 			return slices.ContainsFunc(dossier.Papers, func(p care.Paper) bool { return p.Sort == sort })
 		}
@@ -97,7 +97,7 @@ func rosterEntered(r protocol.Reader) (bool, error) {
 		if slices.ContainsFunc(s.Roles, func(role care.Role) bool { return slices.Contains(care.Apart, role) }) || s.Organisation == "" {
 			return false, nil
 		}
-		employer, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(s.Organisation))
+		employer, err := care.ReadOrNone(r, care.OrganisationKind, s.Organisation)
 		return employer.IsCampus(), err
 	})
 }

@@ -102,7 +102,7 @@ func (all contents) table(l *care.Look) (table screen.Table, missing int, _ erro
 
 func countMatching[T any](q protocol.Query, match func(T) bool) counter {
 	return func(r protocol.Reader) (s supply, _ error) {
-		found, err := care.All[T](r, q)
+		found, err := care.All(r, care.As[T](q.Kind), q)
 		for _, f := range found {
 			if match(f.Value) {
 				s.have++
@@ -113,7 +113,7 @@ func countMatching[T any](q protocol.Query, match func(T) bool) counter {
 }
 
 var offerings = countMatching(
-	protocol.Query{Kind: servicerequest.KindOffering, Index: "all"},
+	servicerequest.AllOfferings,
 	func(o servicerequest.Offering) bool { return !o.Stopped },
 )
 
@@ -155,7 +155,7 @@ func directions(r protocol.Reader) (s supply, _ error) {
 			return false, nil
 		}
 		for _, stage := range stagesWithAPlace {
-			way, err := care.ReadOrNone[wayfinding.Route](r, wayfinding.RouteRef(id, stage))
+			way, err := care.ReadOrNone(r, wayfinding.RouteKind, wayfinding.RouteRef(id, stage).ID)
 			if err != nil {
 				return false, err
 			}

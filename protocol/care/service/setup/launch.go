@@ -57,7 +57,7 @@ func approved(partner care.ID) condition {
 func onlineDoctor(r protocol.Reader) (bool, error) {
 	today := r.Now().In(care.Zone).Format("2006-01-02")
 	return search(r, care.KindStaff, func(id care.ID, s care.StaffMember) (bool, error) {
-		dossier, err := care.ReadOrNone[care.Dossier](r, care.StaffDossier(id))
+		dossier, err := care.ReadOrNone(r, care.DossierKind, care.StaffDossier(id).ID)
 		holds := func(p care.Paper) bool { return p.Sort == care.Online && p.Holds(today) }
 		return !s.Suspended && slices.ContainsFunc(dossier.Papers, holds), err
 	})
@@ -90,7 +90,7 @@ func launch(from Sources) care.View {
 		Purpose: care.ForOperations,
 		Place:   care.InCounty,
 	}, func(l *care.Look, _ struct{}) (page LaunchPage, err error) {
-		items, err := care.All[care.Item](l, protocol.Query{Kind: care.KindItem, Index: "all"})
+		items, err := care.All(l, care.ItemKind, care.AllItems)
 		if err != nil {
 			return page, err
 		}

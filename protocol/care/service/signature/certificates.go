@@ -23,8 +23,6 @@ type Certificate struct {
 var CertificateKind = care.Declare[Certificate](KindCertificate, protocol.ClassInternal, protocol.RetainAudit,
 	care.Kind{Edits: care.EditedWhole, Decider: care.Security})
 
-func certificateRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindCertificate, ID: id} }
-
 func certificateID(cert seal.Certificate) care.ID { return care.ID(cert.Digest().String()) }
 
 const actPublishCertificate protocol.ActionName = "signature.publish-certificate"
@@ -34,7 +32,7 @@ const actPublishCertificate protocol.ActionName = "signature.publish-certificate
 func publishCertificate() care.Action {
 	a := act(actPublishCertificate, "下发签名证书", care.InCounty, care.System)
 	return care.Do(a, func(d *care.Deed, in Named) error {
-		k, _, err := care.Read[Key](d, KeyRef(in.Key))
+		k, _, err := care.Read(d, KeyKind, in.Key)
 		if err != nil {
 			return err
 		}
@@ -45,8 +43,8 @@ func publishCertificate() care.Action {
 		if err != nil {
 			return err
 		}
-		draft := protocol.Draft{Ref: certificateRef(certificateID(cert)), Scopes: []protocol.Scope{protocol.CatalogueScope}}
-		_, err = care.Write(d, draft, &Certificate{PEM: k.Certificate})
+		draft := protocol.Draft{Ref: CertificateKind.Ref(certificateID(cert)), Scopes: []protocol.Scope{protocol.CatalogueScope}}
+		_, err = care.Write(d, CertificateKind, draft, &Certificate{PEM: k.Certificate})
 		return err
 	})
 }
@@ -59,7 +57,7 @@ func certificateOfSignature(r protocol.Reader, s *attestation.Signature) (string
 	if s.CertificateID == "" {
 		return s.Certificate, nil
 	}
-	c, _, err := care.Read[Certificate](r, certificateRef(s.CertificateID))
+	c, _, err := care.Read(r, CertificateKind, s.CertificateID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return "", errNoCertificate
 	}

@@ -23,7 +23,7 @@ func (s *scene) signNote(text, password string) (care.ID, attestation.Signature)
 	s.settle()
 	var stored attestation.Signature
 	s.county.Look(func(r protocol.Reader) (err error) {
-		stored, _, err = care.Read[attestation.Signature](r, ref)
+		stored, _, err = care.Read(r, attestation.SignatureKind, ref.ID)
 		return err
 	})
 	return ref.ID, stored
@@ -46,7 +46,7 @@ func TestAnotherStationVerifiesAndExportsOfflineAfterTheSignerLeft(t *testing.T)
 	s.settle()
 	v02.Cut()
 	v02.Look(func(r protocol.Reader) error {
-		held, err := care.Exists(r, KeyRef(key))
+		held, err := care.Exists(r, KeyKind.Ref(key))
 		if held {
 			t.Error("the locked private key reached another station")
 		}

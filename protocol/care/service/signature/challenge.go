@@ -69,8 +69,8 @@ func attest() care.Action {
 		if err := key.cert.Public().Verify(text, c.Signature); err != nil {
 			return err
 		}
-		ref := protocol.Ref{Kind: KindChallenge, ID: d.Actor.ID + "." + care.ID(d.Site())}
-		if _, err := care.Write(d, protocol.Draft{Ref: ref}, &c); err != nil {
+		ref := ChallengeKind.Ref(d.Actor.ID + "." + care.ID(d.Site()))
+		if err := care.Put(d, ChallengeKind, ref.ID, &c); err != nil {
 			return err
 		}
 		return key.resetTries(d)

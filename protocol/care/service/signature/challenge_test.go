@@ -21,7 +21,7 @@ func TestOnlyTheHolderOfAValidCertificateSignsAChallenge(t *testing.T) {
 	s.county.Refused("no-certificate", other, Attest, given(password))
 	s.county.Do(doctor, Attest, given(password))
 	s.county.Look(func(r protocol.Reader) error {
-		c, _, err := care.Read[Challenge](r, protocol.Ref{Kind: KindChallenge, ID: doctor.ID + "." + care.ID(protocol.County)})
+		c, _, err := care.Read(r, ChallengeKind, doctor.ID+"."+care.ID(protocol.County))
 		if err != nil {
 			return err
 		}

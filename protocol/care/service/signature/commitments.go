@@ -20,11 +20,11 @@ const (
 var unsignedNotes = care.Commitments{
 	Kind: chart.KindVisitNote, Label: "未签名的病历", Roles: care.Clinicians, OfStaff: recentNotes,
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		n, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(id))
+		n, err := care.ReadOrNone(r, chart.VisitNoteKind, id)
 		if n.By == "" || err != nil {
 			return nil, err
 		}
-		signed, err := care.Tally(r, protocol.Query{Kind: attestation.KindSignature, Index: "record", Match: []string{chart.VisitRef(id).String()}})
+		signed, err := care.Tally(r, attestation.SignaturesByRecord.Where(chart.VisitNoteKind.Ref(id).String()))
 		if signed > 0 || err != nil {
 			return nil, err
 		}
@@ -48,7 +48,7 @@ func recentNotes(r protocol.Reader, e care.Ending) (ids []care.ID, err error) {
 	if r.Now().Sub(e.At) > departurePeriod {
 		return nil, nil
 	}
-	all := protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: e.At.Add(-unsignedPeriod)}
+	all := chart.AllVisitNotes.Since(e.At.Add(-unsignedPeriod))
 	own := all
 	own.Index, own.Match = "by", []string{string(e.Subject)}
 	q, err := care.IndexedOr(r, own, all)
@@ -56,7 +56,7 @@ func recentNotes(r protocol.Reader, e care.Ending) (ids []care.ID, err error) {
 		return nil, err
 	}
 	for after := ""; ; {
-		found, next, err := care.List[chart.Note](r, q, notesAtOnce, after)
+		found, next, err := care.List(r, chart.VisitNoteKind, q, notesAtOnce, after)
 		for i := range found {
 			if found[i].Value.By == e.Subject {
 				ids = append(ids, found[i].Ref.ID)

@@ -20,7 +20,7 @@ type signatureInput struct {
 // file gives one signature with all that a stranger needs to check it, and how.
 func (t desk) file() care.View {
 	return care.Show(care.View{Name: "signature.file", Roles: care.Signers, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in signatureInput) (care.File, error) {
-		s, _, err := care.Read[attestation.Signature](l, protocol.Ref{Kind: attestation.KindSignature, ID: in.Signature})
+		s, _, err := care.Read(l, attestation.SignatureKind, in.Signature)
 		if errors.Is(err, protocol.ErrNotFound) {
 			err = protocol.Refuse("no-such-record", "没有这条记录")
 		}

@@ -54,7 +54,7 @@ func ask() care.Action {
 		if err != nil {
 			return err
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: KeyRef(d.NewID()), Scopes: scopes}, &k)
+		_, err = care.Write(d, KeyKind, protocol.Draft{Ref: KeyKind.Ref(d.NewID()), Scopes: scopes}, &k)
 		return err
 	})
 }
@@ -71,11 +71,11 @@ func workplaces(d *care.Deed, holder care.ID) ([]protocol.Scope, error) {
 			out = append(out, protocol.SiteScope(l.Value.Site))
 		}
 	}
-	s, _, err := care.Read[care.StaffMember](d, care.StaffRef(holder))
+	s, _, err := care.Read(d, care.StaffKind, holder)
 	if err != nil {
 		return nil, err
 	}
-	org, _, err := care.Read[care.Organisation](d, care.OrganisationRef(s.Organisation))
+	org, _, err := care.Read(d, care.OrganisationKind, s.Organisation)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return out, nil
 	}
@@ -95,14 +95,14 @@ func approve() care.Action {
 	a := act(Approve, "核准签名证书", care.InCounty, care.Security)
 	a.Assured = 2
 	return care.Do(a, func(d *care.Deed, in Named) error {
-		k, _, err := care.Read[Key](d, KeyRef(in.Key))
+		k, _, err := care.Read(d, KeyKind, in.Key)
 		if err != nil {
 			return err
 		}
 		if k.State != Asked {
 			return protocol.Refuse("not-waiting", "这份申请已经处理过")
 		}
-		s, _, err := care.Read[care.StaffMember](d, care.StaffRef(k.Holder))
+		s, _, err := care.Read(d, care.StaffKind, k.Holder)
 		if err != nil {
 			return err
 		}
@@ -115,8 +115,7 @@ func approve() care.Action {
 }
 
 func putKey(d *care.Deed, id care.ID, k *Key) error {
-	_, err := care.Write(d, protocol.Draft{Ref: KeyRef(id)}, k)
-	return err
+	return care.Put(d, KeyKind, id, k)
 }
 
 // Issued is the input of signature.issue.
@@ -128,7 +127,7 @@ type Issued struct {
 // issue is the leader's: the key has its certificate, and its holder's earlier ones end.
 func issue() care.Action {
 	return care.Do(act(Issue, "签发签名证书", care.InCounty, care.System), func(d *care.Deed, in Issued) error {
-		k, _, err := care.Read[Key](d, KeyRef(in.Key))
+		k, _, err := care.Read(d, KeyKind, in.Key)
 		if err != nil {
 			return err
 		}
@@ -161,7 +160,7 @@ func issue() care.Action {
 }
 
 func keysOf(r protocol.Reader, holder care.ID) ([]care.Found[Key], error) {
-	return care.All[Key](r, protocol.Query{Kind: KindKey, Index: "holder", Match: []string{string(holder)}, Latest: true})
+	return care.All(r, KeyKind, KeysByHolder.For(holder).NewestFirst())
 }
 
 // Ending is the input of signature.end: Since is when the holder lost it, if that was before.
@@ -183,7 +182,7 @@ func (in Ending) Check() error {
 // and the system's, when its holder's account is closed.
 func end() care.Action {
 	return care.Do(act(End, "停用签名证书", care.Everywhere, care.Roles(care.Signers, care.Security, care.System)...), func(d *care.Deed, in Ending) error {
-		k, _, err := care.Read[Key](d, KeyRef(in.Key))
+		k, _, err := care.Read(d, KeyKind, in.Key)
 		if err != nil {
 			return err
 		}
@@ -204,7 +203,7 @@ func end() care.Action {
 // move has a key follow its holder, who works at another place from now on.
 func move() care.Action {
 	return care.Do(act("signature.move", "签名证书随人调动", care.InCounty, care.System), func(d *care.Deed, in Named) error {
-		k, _, err := care.Read[Key](d, KeyRef(in.Key))
+		k, _, err := care.Read(d, KeyKind, in.Key)
 		if err != nil {
 			return err
 		}
@@ -212,7 +211,7 @@ func move() care.Action {
 		if err != nil {
 			return err
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: KeyRef(in.Key), Scopes: scopes}, &k)
+		_, err = care.Write(d, KeyKind, protocol.Draft{Ref: KeyKind.Ref(in.Key), Scopes: scopes}, &k)
 		return err
 	})
 }
@@ -223,7 +222,7 @@ func followHolder() care.Reaction {
 		Do: func(r protocol.Reader, c protocol.Change) (due []care.Request, err error) {
 			holder := c.About().ID
 			if c.About().Kind == care.KindLocum {
-				locum, _, err := care.Read[care.Locum](r, c.About())
+				locum, _, err := care.Read(r, care.LocumKind, c.About().ID)
 				if err != nil {
 					return nil, err
 				}
@@ -243,7 +242,7 @@ func followHolder() care.Reaction {
 func leave() care.Reaction {
 	return care.Reaction{Name: "signing-leave", Place: care.InCounty, On: []protocol.ActionName{"identity.suspend-staff"},
 		Do: func(r protocol.Reader, c protocol.Change) (due []care.Request, err error) {
-			s, _, err := care.Read[care.StaffMember](r, c.About())
+			s, _, err := care.Read(r, care.StaffKind, c.About().ID)
 			if err != nil || !s.Suspended {
 				return nil, err
 			}
@@ -268,7 +267,7 @@ func publish() care.Action {
 			return protocol.Refuse("done-already", "已经有了")
 		}
 		in.At = d.Now()
-		_, err = care.Write(d, protocol.Draft{Ref: issuerRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &in)
+		_, err = care.Write(d, IssuerKind, protocol.Draft{Ref: issuerRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &in)
 		return err
 	})
 }

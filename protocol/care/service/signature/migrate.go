@@ -24,7 +24,7 @@ var copiesKind = care.Declare[copies](kindCopies, protocol.ClassInternal, protoc
 // copyIfUnpublished has a new signature hold its certificate if this site has no record of it to name. That is so for
 // a certificate from release 0.6 or earlier, until unpublishedCertificates has run and its records have arrived.
 func copyIfUnpublished(r protocol.Reader, s *attestation.Signature, certificate string) error {
-	published, err := care.Exists(r, certificateRef(s.CertificateID))
+	published, err := care.Exists(r, CertificateKind.Ref(s.CertificateID))
 	if err != nil {
 		return err
 	}
@@ -41,7 +41,7 @@ var unpublishedCertificates = care.UpgradePass{
 }
 
 func pendingCertificates(r protocol.Reader) (items []care.UpgradeItem, _ error) {
-	keys, err := care.All[Key](r, protocol.Query{Kind: KindKey, Index: "state", Match: []string{string(Good)}})
+	keys, err := care.All(r, KeyKind, KeysByState.Where(string(Good)))
 	if err != nil {
 		return nil, fmt.Errorf("list the signing keys: %w", err)
 	}
@@ -50,7 +50,7 @@ func pendingCertificates(r protocol.Reader) (items []care.UpgradeItem, _ error) 
 		if err != nil {
 			return nil, fmt.Errorf("read the certificate of %s: %w", k.Ref, err)
 		}
-		published, err := care.Exists(r, certificateRef(certificateID(cert)))
+		published, err := care.Exists(r, CertificateKind.Ref(certificateID(cert)))
 		if err != nil {
 			return nil, err
 		}

@@ -106,15 +106,12 @@ var issuerRef = protocol.Ref{Kind: KindIssuer, ID: "people"}
 
 // ReadIssuer gives it; a zero one when the county has none yet.
 func ReadIssuer(r protocol.Reader) (Issuer, error) {
-	i, _, err := care.Read[Issuer](r, issuerRef)
+	i, _, err := care.Read(r, IssuerKind, issuerRef.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return Issuer{}, nil
 	}
 	return i, err
 }
-
-// KeyRef names a signing key.
-func KeyRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindKey, ID: id} }
 
 func kinds() []care.Kind {
 	return []care.Kind{

@@ -79,7 +79,7 @@ func (g Registrar) authority(by *Issuer, now time.Time) (seal.Authority, error) 
 
 // endedKeys are those that had a certificate. They are read whenever somebody signs, and opened when a list is due.
 func endedKeys(r protocol.Reader) ([]care.Found[Key], error) {
-	found, err := care.All[Key](r, protocol.Query{Kind: KindKey, Index: "state", Match: []string{string(Ended)}})
+	found, err := care.All(r, KeyKind, KeysByState.Where(string(Ended)))
 	return slices.DeleteFunc(found, func(k care.Found[Key]) bool { return k.Value.Certificate == "" }), err
 }
 
@@ -95,7 +95,7 @@ func revocations(ended []care.Found[Key]) (out []seal.Revocation, err error) {
 }
 
 func (g Registrar) issues(r protocol.Reader, authority seal.Authority) (due []care.Request, err error) {
-	found, err := care.All[Key](r, protocol.Query{Kind: KindKey, Index: "state", Match: []string{string(Approved)}})
+	found, err := care.All(r, KeyKind, KeysByState.Where(string(Approved)))
 	for _, k := range found {
 		name, err := nameOf(r, k.Value.Holder)
 		if err != nil {
@@ -121,8 +121,8 @@ func (g Registrar) issues(r protocol.Reader, authority seal.Authority) (due []ca
 
 // stamps puts a patient's signatures into one Change: a doctor signs note and prescription together.
 func (g Registrar) stamps(r protocol.Reader, due []care.Request) ([]care.Request, error) {
-	oldest := protocol.Query{Kind: attestation.KindSignature, Index: "untimed", Match: []string{"yes"}}
-	found, _, err := care.First[attestation.Signature](r, oldest, maxStamps) // the next run takes the rest
+	oldest := attestation.SignaturesByUntimed.Where("yes")
+	found, _, err := care.First(r, attestation.SignatureKind, oldest, maxStamps) // the next run takes the rest
 	if err != nil {
 		return nil, err
 	}

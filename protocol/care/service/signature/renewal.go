@@ -24,14 +24,14 @@ func (k *Key) ending(now time.Time) bool {
 // remind opens one task for each certificate that is about to end.
 func remind() care.Action {
 	return care.Do(act("signature.remind", "提醒签名证书快到期", care.InCounty, care.System), func(d *care.Deed, in Named) error {
-		k, _, err := care.Read[Key](d, KeyRef(in.Key))
+		k, _, err := care.Read(d, KeyKind, in.Key)
 		if err != nil {
 			return err
 		}
 		if !k.ending(d.Now()) {
 			return protocol.Refuse("done-already", "已经有了")
 		}
-		s, _, err := care.Read[care.StaffMember](d, care.StaffRef(k.Holder))
+		s, _, err := care.Read(d, care.StaffKind, k.Holder)
 		if err != nil {
 			return err
 		}
@@ -43,7 +43,7 @@ func remind() care.Action {
 		if err != nil {
 			return err
 		}
-		t := care.Task{Reason: "signing", For: role, Site: d.Site(), About: KeyRef(in.Key), Path: "/signature/mine",
+		t := care.Task{Reason: "signing", For: role, Site: d.Site(), About: KeyKind.Ref(in.Key), Path: "/signature/mine",
 			Words: fmt.Sprintf("%s的签名证书到 %s 为止，到期后不能签名。请本人在“电子签名”里重新申请，再找安全管理员当面核准", s.Name, k.Until.In(care.Zone).Format(time.DateOnly))}
 		t.Staff, t.Due = k.Holder, k.Until
 		return t.Open(d, taskOf(in.Key), scopes...)
@@ -58,9 +58,9 @@ func renewals(r protocol.Reader) (due []care.Request, err error) {
 		return nil, nil
 	}
 	// Nobody's certificate ends earlier than this after they asked for it.
-	found, err := care.All[Key](r, protocol.Query{Kind: KindKey, Index: "state", Match: []string{string(Good)}, To: r.Now().AddDate(-keyYears, 0, noticeDays+1)})
+	found, err := care.All(r, KeyKind, KeysByState.Where(string(Good)).Before(r.Now().AddDate(-keyYears, 0, noticeDays+1)))
 	for _, k := range found {
-		told, failed := care.Exists(r, protocol.Ref{Kind: care.KindTask, ID: taskOf(k.Ref.ID)})
+		told, failed := care.Exists(r, care.TaskKind.Ref(taskOf(k.Ref.ID)))
 		if failed != nil {
 			return nil, failed
 		}

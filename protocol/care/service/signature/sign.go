@@ -153,7 +153,7 @@ func signedBy(r protocol.Reader, head protocol.Head, as string, who care.ID) (bo
 }
 
 func signatures(r protocol.Reader, ref protocol.Ref) ([]care.Found[attestation.Signature], error) {
-	return care.All[attestation.Signature](r, protocol.Query{Kind: attestation.KindSignature, Index: "record", Match: []string{ref.String()}})
+	return care.All(r, attestation.SignatureKind, attestation.SignaturesByRecord.Where(ref.String()))
 }
 
 // pen is a key that its holder opened.
@@ -173,7 +173,7 @@ func own(d *care.Deed, given Password) (pen, error) {
 		return pen{}, err
 	}
 	out := pen{text: k.Certificate, tries: triesRef(id, d.Site())}
-	if out.wrong, _, err = care.Read[Tries](d, out.tries); err != nil && !errors.Is(err, protocol.ErrNotFound) {
+	if out.wrong, _, err = care.Read(d, TriesKind, out.tries.ID); err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return out, err
 	}
 	if wait := out.wrong.Last.Add(restTime).Sub(d.Now()); out.wrong.Wrong >= mostWrong && wait > 0 {
@@ -202,7 +202,7 @@ func IsKeyRefusal(no *protocol.Refusal) bool {
 }
 
 func triesRef(key care.ID, site protocol.Site) protocol.Ref {
-	return protocol.Ref{Kind: KindTries, ID: key + "." + care.ID(site)}
+	return TriesKind.Ref(key + "." + care.ID(site))
 }
 
 // current is the key that somebody signs with.
@@ -221,7 +221,7 @@ func current(r protocol.Reader, holder care.ID) (care.ID, Key, error) {
 
 // put signs and writes.
 func (p *pen) put(d *care.Deed, head protocol.Head, as string) error {
-	signer, _, err := care.Read[care.StaffMember](d, care.StaffRef(d.Actor.ID))
+	signer, _, err := care.Read(d, care.StaffKind, d.Actor.ID)
 	if err != nil {
 		return err
 	}
@@ -237,7 +237,7 @@ func (p *pen) put(d *care.Deed, head protocol.Head, as string) error {
 	if s.Signature, err = p.private.SignSame(text); err != nil {
 		return err
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: attestation.KindSignature, ID: d.NewID()}, Subject: head.Subject, Class: max(head.Class, protocol.ClassPersonal)}, &s); err != nil {
+	if _, err := care.Write(d, attestation.SignatureKind, protocol.Draft{Ref: attestation.SignatureKind.Ref(d.NewID()), Subject: head.Subject, Class: max(head.Class, protocol.ClassPersonal)}, &s); err != nil {
 		return err
 	}
 	return p.resetTries(d)
@@ -248,8 +248,7 @@ func (p *pen) resetTries(d *care.Deed) error {
 		return nil
 	}
 	p.wrong.Wrong = 0
-	_, err := care.Write(d, protocol.Draft{Ref: p.tries}, &p.wrong)
-	return err
+	return care.Put(d, TriesKind, p.tries.ID, &p.wrong)
 }
 
 // signedText is what the signature covers.
@@ -270,13 +269,12 @@ func failed() care.Action {
 		if err != nil {
 			return err
 		}
-		t, _, err := care.Read[Tries](d, triesRef(id, d.Site()))
+		t, _, err := care.Read(d, TriesKind, triesRef(id, d.Site()).ID)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err
 		}
 		t.Wrong, t.Last = t.Wrong+1, d.Now()
-		_, err = care.Write(d, protocol.Draft{Ref: triesRef(id, d.Site())}, &t)
-		return err
+		return care.Put(d, TriesKind, triesRef(id, d.Site()).ID, &t)
 	})
 }
 
@@ -305,8 +303,8 @@ func stamp() care.Action {
 	return care.Do(act(Stamp, "加盖县里的时间", care.InCounty, care.System), func(d *care.Deed, in Timed) error {
 		stamped := false
 		for _, one := range append([]Timed{in}, in.More...) {
-			ref := protocol.Ref{Kind: attestation.KindSignature, ID: one.Signature}
-			s, _, err := care.Read[attestation.Signature](d, ref)
+			ref := attestation.SignatureKind.Ref(one.Signature)
+			s, _, err := care.Read(d, attestation.SignatureKind, ref.ID)
 			if err != nil {
 				return err
 			}
@@ -314,7 +312,7 @@ func stamp() care.Action {
 				continue
 			}
 			s.Time, s.Untimed, stamped = &one.Time, "", true
-			if _, err := care.Write(d, protocol.Draft{Ref: ref}, &s); err != nil {
+			if err := care.Put(d, attestation.SignatureKind, ref.ID, &s); err != nil {
 				return err
 			}
 		}

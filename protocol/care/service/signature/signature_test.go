@@ -56,39 +56,37 @@ func village() care.Service {
 			care.Do(a("identity.settle"), func(d *care.Deed, _ words) error {
 				public := []protocol.Scope{protocol.CatalogueScope}
 				for ref, record := range map[protocol.Ref]any{
-					care.OrganisationRef("v01"): &care.Organisation{Name: "示范村卫生站", Site: "v01"},
-					care.StaffRef(doctor.ID):    &care.StaffMember{Name: "李示范", Roles: []care.Role{care.Doctor}, Organisation: "v01"},
-					care.StaffRef(other.ID):     &care.StaffMember{Name: "吴示范", Roles: []care.Role{care.Doctor}, Organisation: "v01"},
+					care.OrganisationKind.Ref("v01"): &care.Organisation{Name: "示范村卫生站", Site: "v01"},
+					care.StaffKind.Ref(doctor.ID):    &care.StaffMember{Name: "李示范", Roles: []care.Role{care.Doctor}, Organisation: "v01"},
+					care.StaffKind.Ref(other.ID):     &care.StaffMember{Name: "吴示范", Roles: []care.Role{care.Doctor}, Organisation: "v01"},
 				} {
-					if _, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: public}, record); err != nil {
+					if _, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Scopes: public}, &record); err != nil {
 						return err
 					}
 				}
 				follow := protocol.Follow{Site: "v01", Scope: protocol.PersonScope(granny)}
-				if _, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: protocol.KindFollow, ID: "v01.granny"}, Scopes: []protocol.Scope{protocol.SiteScope("v01")}}, &follow); err != nil {
+				if _, err := care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: protocol.Ref{Kind: protocol.KindFollow, ID: "v01.granny"}, Scopes: []protocol.Scope{protocol.SiteScope("v01")}}, &follow); err != nil {
 					return err
 				}
-				_, err := care.Write(d, protocol.Draft{Ref: care.ConsentRef(granny, care.ConsentHealth), Subject: granny}, &care.Consent{Person: granny, Purpose: care.ConsentHealth, Given: true})
-				return err
+				return care.Put(d, care.ConsentKind, care.ConsentRef(granny, care.ConsentHealth).ID, &care.Consent{Person: granny, Purpose: care.ConsentHealth, Given: true})
 			}),
 			care.Do(a("identity.follow"), func(d *care.Deed, _ words) error {
 				ref := protocol.Ref{Kind: protocol.KindFollow, ID: care.ID(d.Site()) + ".granny"}
 				follow := protocol.Follow{Site: d.Site(), Scope: protocol.PersonScope(granny)}
-				_, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &follow)
+				_, err := care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &follow)
 				return err
 			}),
 			care.Do(a("identity.note"), func(d *care.Deed, in words) error {
-				_, err := care.Write(d, protocol.Draft{Ref: note, Subject: granny}, &in)
+				_, err := care.Write(d, care.As[words](note.Kind), protocol.Draft{Ref: note, Subject: granny}, &in)
 				return err
 			}),
 			care.Do(a("identity.suspend-staff"), func(d *care.Deed, in words) error {
-				s, _, err := care.Read[care.StaffMember](d, care.StaffRef(care.ID(in.Text)))
+				s, _, err := care.Read(d, care.StaffKind, care.ID(in.Text))
 				if err != nil {
 					return err
 				}
 				s.Suspended = true
-				_, err = care.Write(d, protocol.Draft{Ref: care.StaffRef(care.ID(in.Text))}, &s)
-				return err
+				return care.Put(d, care.StaffKind, care.ID(in.Text), &s)
 			}),
 		}}
 }
@@ -107,7 +105,7 @@ func closesNote(d *care.Deed, signed *protocol.Head) error {
 	if err := protocol.Decode(signed.Value, &w); err != nil || w.Text == "作废" {
 		return protocol.Refuse("void", "已经作废")
 	}
-	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: note.Kind, ID: "checked"}, Subject: granny}, &w)
+	_, err := care.Write(d, care.As[words](note.Kind), protocol.Draft{Ref: protocol.Ref{Kind: note.Kind, ID: "checked"}, Subject: granny}, &w)
 	return err
 }
 
@@ -246,7 +244,7 @@ func TestAPatientsSignaturesAreStampedInOneChange(t *testing.T) {
 		}
 		roots, err := by.roots()
 		for i := range patients {
-			got, _ := care.ReadOrNone[attestation.Signature](r, ref(i))
+			got, _ := care.ReadOrNone(r, attestation.SignatureKind, ref(i).ID)
 			if got.Time == nil || !stampHolds(got.Time, got.Signature, roots) {
 				t.Errorf("signature %d has no valid time", i)
 			}
@@ -369,7 +367,7 @@ func issuer(s *scene) (by Issuer) {
 func revoked(s *scene, id care.ID, since time.Time) string {
 	var k Key
 	s.county.Look(func(r protocol.Reader) (err error) {
-		k, _, err = care.Read[Key](r, KeyRef(id))
+		k, _, err = care.Read(r, KeyKind, id)
 		return err
 	})
 	by := issuer(s)
@@ -469,7 +467,7 @@ func TestAnEndingCertificateIsRenewedInTime(t *testing.T) {
 	tasks := func(at *caretest.Site) (open int) {
 		t.Helper()
 		at.Look(func(r protocol.Reader) error {
-			found, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Doctor), "open"}})
+			found, err := caretest.Collect[care.Task](r, care.TasksByFor.Where(string(care.Doctor), "open"))
 			open = len(found)
 			return err
 		})

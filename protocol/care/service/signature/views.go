@@ -99,7 +99,7 @@ type KeysPage struct{ All screen.Table }
 func keys() care.View {
 	return care.Show(care.View{Name: "signature.keys", Reads: 5, Roles: []care.Role{care.Security, care.Auditor}, Purpose: care.ForOperations, Place: care.InCounty},
 		func(l *care.Look, in list.Query) (page KeysPage, err error) {
-			all, err := care.All[Key](l, protocol.Query{Kind: KindKey, Index: "all", Latest: true})
+			all, err := care.All(l, KeyKind, AllKeys.NewestFirst())
 			if err != nil {
 				return page, err
 			}
@@ -117,7 +117,7 @@ func keys() care.View {
 }
 
 func nameOf(r protocol.Reader, staff care.ID) (string, error) {
-	s, _, err := care.Read[care.StaffMember](r, care.StaffRef(staff))
+	s, _, err := care.Read(r, care.StaffKind, staff)
 	return s.Name, err
 }
 
@@ -133,7 +133,7 @@ func oneKey() care.View {
 	return care.Show(care.View{Name: "signature.key", Reads: 5, Roles: []care.Role{care.Security, care.Auditor}, Purpose: care.ForOperations, Place: care.InCounty},
 		func(l *care.Look, in Named) (KeyPage, error) {
 			page := KeyPage{ID: in.Key, Reason: reason(), Since: screen.Field{Name: "since", Label: "失效日期", Hint: "丢失或泄露的日期；不填是现在", Type: "date", Optional: true}}
-			k, _, err := care.Read[Key](l, KeyRef(in.Key))
+			k, _, err := care.Read(l, KeyKind, in.Key)
 			if err != nil {
 				return page, err
 			}

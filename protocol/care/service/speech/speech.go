@@ -97,9 +97,8 @@ func teach() care.Action {
 			if len(known) >= mostPhrases {
 				return protocol.Refuse("too-many", "已经教了 %d 句，请先删除不用的", mostPhrases)
 			}
-			ref := protocol.Ref{Kind: KindPhrase, ID: d.NewID()}
-			_, err = care.Write(d, protocol.Draft{Ref: ref}, &Phrase{Command: in.Command, Words: in.Words, Sound: in.Sound, State: Known, By: d.Actor.ID, At: d.Now()})
-			return err
+			ref := PhraseKind.Ref(d.NewID())
+			return care.Put(d, PhraseKind, ref.ID, &Phrase{Command: in.Command, Words: in.Words, Sound: in.Sound, State: Known, By: d.Actor.ID, At: d.Now()})
 		})
 }
 
@@ -111,23 +110,22 @@ type Which struct {
 func forget() care.Action {
 	return care.Do(care.Action{Name: "speech.forget", Title: "不再听这句话", Roles: []care.Role{care.Doctor}, Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.AtStation},
 		func(d *care.Deed, in Which) error {
-			ref := protocol.Ref{Kind: KindPhrase, ID: in.ID}
+			ref := PhraseKind.Ref(in.ID)
 			if there, err := care.Exists(d, ref); err != nil || !there {
 				return err // it is not listened for, as wished
 			}
-			p, _, err := care.Read[Phrase](d, ref)
+			p, _, err := care.Read(d, PhraseKind, ref.ID)
 			if err != nil || p.State == Forgotten {
 				return err
 			}
 			p.State, p.By, p.At = Forgotten, d.Actor.ID, d.Now()
 			p.Sound = nil
-			_, err = care.Write(d, protocol.Draft{Ref: ref}, &p)
-			return err
+			return care.Put(d, PhraseKind, ref.ID, &p)
 		})
 }
 
 func phrases(r protocol.Reader) ([]care.Found[Phrase], error) {
-	found, err := care.All[Phrase](r, protocol.Query{Kind: KindPhrase, Index: "state", Match: []string{string(Known)}})
+	found, err := care.All(r, PhraseKind, PhrasesByState.Where(string(Known)))
 	slices.Reverse(found)
 	return found, err
 }

@@ -34,7 +34,7 @@ func fingerprint(box string) bool {
 // CodeNamed finds the site for which a code was made. The error is a refusal when
 // there is none.
 func CodeNamed(r protocol.Reader, name string) (care.Admission, error) {
-	f, found, err := care.One[care.Admission](r, protocol.Query{Kind: care.KindAdmission, Index: "code", Match: []string{name}})
+	f, found, err := care.One(r, care.AdmissionKind, care.AdmissionsByCode.Where(name))
 	if err == nil && !found {
 		err = protocol.Refuse("code-unknown", "没有这个登记码。请核对后重新输入，或请县里的运维人员重新生成")
 	}

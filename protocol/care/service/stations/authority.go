@@ -34,7 +34,7 @@ type Authorities struct {
 
 // ReadAuthorities gives them; none when the county is new.
 func ReadAuthorities(r protocol.Reader) (Authorities, error) {
-	all, _, err := care.Read[Authorities](r, authoritiesRef)
+	all, _, err := care.Read(r, AuthorityKind, authoritiesRef.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return Authorities{}, nil
 	}
@@ -58,8 +58,7 @@ func found() care.Action {
 		}
 		in.At = d.Now()
 		all.Issuers = append(all.Issuers, in.Issuer)
-		_, err = care.Write(d, protocol.Draft{Ref: authoritiesRef}, &all)
-		return err
+		return care.Put(d, AuthorityKind, authoritiesRef.ID, &all)
 	})
 }
 

@@ -87,7 +87,7 @@ func clearFollows() care.Action {
 		}
 		for _, f := range open[:min(len(open), clearMost)] {
 			f.Value.Ended = true
-			if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &f.Value); err != nil {
+			if _, err := care.Write(d, care.As[protocol.Follow](f.Ref.Kind), protocol.Draft{Ref: f.Ref}, &f.Value); err != nil {
 				return err
 			}
 		}
@@ -100,7 +100,7 @@ func clearFollows() care.Action {
 }
 
 func follows(r protocol.Reader, site protocol.Site) ([]care.Found[protocol.Follow], error) {
-	all, err := care.All[protocol.Follow](r, protocol.Query{Kind: protocol.KindFollow, Index: "site", Match: []string{string(site)}})
+	all, err := care.All(r, care.As[protocol.Follow](protocol.KindFollow), protocol.FollowsBySite.Where(string(site)))
 	return slices.DeleteFunc(all, func(f care.Found[protocol.Follow]) bool { return f.Value.Ended }), err
 }
 
@@ -109,7 +109,7 @@ func chores(r protocol.Reader) (out []care.Request, err error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	found, err := care.All[care.Admission](r, protocol.Query{Kind: care.KindAdmission, Index: "standing", Match: []string{string(care.Retired)}})
+	found, err := care.All(r, care.AdmissionKind, care.AdmissionsByStanding.Where(string(care.Retired)))
 	for _, f := range found {
 		if f.Value.Cleared {
 			continue

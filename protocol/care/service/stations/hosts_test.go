@@ -42,7 +42,7 @@ func TestRecordsCountAsMissingUntilTheDoctorChecksAReplacement(t *testing.T) {
 	enrolHost(t, w, Replace, boxA)
 	var tasks []care.Found[care.Task]
 	station.Look(func(r protocol.Reader) (err error) {
-		tasks, err = care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{"v01"}})
+		tasks, err = care.All(r, care.TaskKind, care.TasksByAbout.Where("v01"))
 		return err
 	})
 	if len(tasks) != 1 {

@@ -107,7 +107,7 @@ func open(d *care.Deed, a care.Admission, in Invitation) error {
 
 // read gives how a site stands; one that nobody spoke of has no standing.
 func read(r protocol.Reader, site protocol.Site) (care.Admission, error) {
-	a, _, err := care.Read[care.Admission](r, care.AdmissionRef(site))
+	a, _, err := care.Read(r, care.AdmissionKind, care.AdmissionRef(site).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return care.Admission{Site: site}, nil
 	}
@@ -116,8 +116,7 @@ func read(r protocol.Reader, site protocol.Site) (care.Admission, error) {
 
 func write(d *care.Deed, a *care.Admission) error {
 	a.By, a.At = d.Actor.ID, d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: care.AdmissionRef(a.Site)}, a)
-	return err
+	return care.Put(d, care.AdmissionKind, care.AdmissionRef(a.Site).ID, a)
 }
 
 // place is what the county knows of a station: its organisation, and its screen.
@@ -130,7 +129,7 @@ func place(r protocol.Reader, site protocol.Site) (care.Organisation, care.Found
 	if site == "" || o.Site != site {
 		return care.Organisation{}, none, protocol.Refuse("no-place", "请先在“机构”里登记这个村站，并写上站点编号").OnField("site")
 	}
-	screens, err := care.All[care.Terminal](r, protocol.Query{Kind: care.KindTerminal, Index: "site", Match: []string{string(site)}})
+	screens, err := care.All(r, care.TerminalKind, care.TerminalsBySite.Where(string(site)))
 	if err != nil {
 		return o, none, err
 	}

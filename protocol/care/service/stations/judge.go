@@ -18,7 +18,7 @@ type Claim struct {
 // Judge says whether a machine may speak for a site now; if not, the error is a refusal
 // that says what to do.
 func Judge(r protocol.Reader, c Claim) error {
-	a, _, err := care.Read[care.Admission](r, care.AdmissionRef(c.Site))
+	a, _, err := care.Read(r, care.AdmissionKind, care.AdmissionRef(c.Site).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		if c.Listed {
 			return nil
@@ -68,16 +68,16 @@ func errClosed() error {
 
 // Holder finds the site whose machine has a key.
 func Holder(r protocol.Reader, box string) (protocol.Site, error) {
-	f, found, err := care.One[care.Admission](r, protocol.Query{Kind: care.KindAdmission, Index: "box", Match: []string{box}})
+	f, found, err := care.One(r, care.AdmissionKind, care.AdmissionsByBox.Where(box))
 	if err == nil && !found {
-		f, _, err = care.One[care.Admission](r, protocol.Query{Kind: care.KindAdmission, Index: "before", Match: []string{box}})
+		f, _, err = care.One(r, care.AdmissionKind, care.AdmissionsByBefore.Where(box))
 	}
 	return f.Value.Site, err
 }
 
 // All lists how all sites stand, by name.
 func All(r protocol.Reader) ([]care.Admission, error) {
-	found, err := care.All[care.Admission](r, protocol.Query{Kind: care.KindAdmission, Index: "all"})
+	found, err := care.All(r, care.AdmissionKind, care.AllAdmissions)
 	out := make([]care.Admission, 0, len(found))
 	for _, f := range found {
 		out = append(out, f.Value)

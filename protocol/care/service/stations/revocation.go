@@ -30,16 +30,16 @@ var revocationKind = care.Declare[revocation](kindRevocation, protocol.ClassInte
 // revocationRef names that of a site's present host. One that was set up by hand has no fingerprint.
 func revocationRef(a *care.Admission) protocol.Ref {
 	if a.Box == "" {
-		return protocol.Ref{Kind: kindRevocation, ID: care.ID(a.Site)}
+		return revocationKind.Ref(care.ID(a.Site))
 	}
-	return protocol.Ref{Kind: kindRevocation, ID: care.ID(a.Box)}
+	return revocationKind.Ref(care.ID(a.Box))
 }
 
 func (v *revocation) inForce() bool { return v.Site != "" && !v.Lifted }
 
 // setRevoked records or lifts the revocation of a site's present host.
 func setRevoked(d *care.Deed, a *care.Admission, revoked bool) error {
-	v, err := care.ReadOrNone[revocation](d, revocationRef(a))
+	v, err := care.ReadOrNone(d, revocationKind, revocationRef(a).ID)
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func setRevoked(d *care.Deed, a *care.Admission, revoked bool) error {
 }
 
 func writeRevocation(d *care.Deed, a *care.Admission, v *revocation) error {
-	_, err := care.Write(d, protocol.Draft{Ref: revocationRef(a), Scopes: []protocol.Scope{protocol.CatalogueScope}}, v)
+	_, err := care.Write(d, revocationKind, protocol.Draft{Ref: revocationRef(a), Scopes: []protocol.Scope{protocol.CatalogueScope}}, v)
 	return err
 }
 
@@ -69,7 +69,7 @@ func lostRevocation(r protocol.Reader, site protocol.Site) (care.Admission, bool
 	if err != nil {
 		return a, false, err
 	}
-	v, err := care.ReadOrNone[revocation](r, revocationRef(&a))
+	v, err := care.ReadOrNone(r, revocationKind, revocationRef(&a).ID)
 	return a, v.inForce() && !isShutOut(&a), err
 }
 
@@ -92,7 +92,7 @@ func watchRevocations() care.Reaction {
 }
 
 func requestRevocation(r protocol.Reader, ref protocol.Ref) ([]care.Request, error) {
-	v, _, err := care.Read[revocation](r, ref)
+	v, _, err := care.Read(r, revocationKind, ref.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -26,7 +26,7 @@ func RevocationCopies(r protocol.Reader) (copies []RevocationCopy, err error) {
 	}
 	for _, a := range all {
 		for _, box := range append([]string{a.Box}, a.Before...) {
-			v, err := care.ReadOrNone[revocation](r, revocationRef(&care.Admission{Site: a.Site, Box: box}))
+			v, err := care.ReadOrNone(r, revocationKind, revocationRef(&care.Admission{Site: a.Site, Box: box}).ID)
 			if err != nil {
 				return nil, err
 			}
@@ -47,7 +47,7 @@ func (c RevocationCopy) Lost(r protocol.Reader) (bool, error) {
 	if c.Lifted || a.Box != c.Box || isShutOut(&a) {
 		return false, nil
 	}
-	v, err := care.ReadOrNone[revocation](r, revocationRef(&a))
+	v, err := care.ReadOrNone(r, revocationKind, revocationRef(&a).ID)
 	liftedSince := v.Lifted && !c.At.After(v.At)
 	return !liftedSince, err
 }

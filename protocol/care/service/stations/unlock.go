@@ -84,16 +84,15 @@ var unlockKind = care.Declare[unlockState](kindUnlock, protocol.ClassInternal, p
 	care.Kind{Decider: care.Operator})
 
 func unlockRef(site protocol.Site) protocol.Ref {
-	return protocol.Ref{Kind: kindUnlock, ID: care.ID(site)}
+	return unlockKind.Ref(care.ID(site))
 }
 
 func readUnlocks(r protocol.Reader, site protocol.Site) (unlockState, error) {
-	return care.ReadOrNone[unlockState](r, unlockRef(site))
+	return care.ReadOrNone(r, unlockKind, unlockRef(site).ID)
 }
 
 func writeUnlocks(d *care.Deed, site protocol.Site, s *unlockState) error {
-	_, err := care.Write(d, protocol.Draft{Ref: unlockRef(site)}, s)
-	return err
+	return care.Put(d, unlockKind, unlockRef(site).ID, s)
 }
 
 func prepend[T any](list []T, newest T) []T {

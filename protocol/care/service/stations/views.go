@@ -35,7 +35,7 @@ type ListPage struct {
 func listView() care.View {
 	return care.Show(care.View{Name: "stations.list", Purpose: care.ForOperations, Roles: watchers}, func(l *care.Look, in list.Query) (ListPage, error) {
 		page := ListPage{May: l.Actor.Role == care.Operator}
-		places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+		places, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
 		if err != nil {
 			return page, err
 		}

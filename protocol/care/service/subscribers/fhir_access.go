@@ -108,7 +108,7 @@ func (s *Subscription) Status(now time.Time) string {
 
 // Subscriptions lists those of a client, or of all if client is empty.
 func Subscriptions(r protocol.Reader, client string) (out []Subscription, err error) {
-	found, err := collect[Subscription](r, protocol.Query{Kind: KindSubscription, Index: "deleted", Match: []string{"false"}})
+	found, err := collect[Subscription](r, SubscriptionsByDeleted.Where("false"))
 	for _, f := range found {
 		if client == "" || f.Value.Client == client {
 			out = append(out, f.Value)
@@ -164,16 +164,15 @@ func disclose(d *care.Deed, in Access) error {
 		return nil // audited, but empty polls must not crowd the register
 	}
 	record := Disclosure{Client: in.Client, What: in.What, Count: in.Count, People: in.People, At: d.Now()}
-	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindDisclosure, ID: d.NewID()}}, &record)
-	return err
+	return care.Put(d, DisclosureKind, d.NewID(), &record)
 }
 
 func disclosures(r protocol.Reader, from, to time.Time) (out []care.Share, err error) {
-	q := protocol.Query{Kind: KindDisclosure, Index: "all", From: from, To: to, Latest: true}
+	q := AllDisclosures.Since(from).Before(to).NewestFirst()
 	found, err := collect[Disclosure](r, q)
 	for _, f := range found {
 		if v := f.Value; v.People > 0 {
-			c, err := care.ReadOrNone[Client](r, ClientRef(v.Client))
+			c, err := care.ReadOrNone(r, ClientKind, ClientRef(v.Client).ID)
 			if err != nil {
 				return nil, err
 			}
@@ -190,8 +189,7 @@ func saveExport(d *care.Deed, in Export) error {
 	if in.ID == "" {
 		in.ID = d.NewID()
 	}
-	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindExport, ID: in.ID}}, &in)
-	return err
+	return care.Put(d, ExportKind, in.ID, &in)
 }
 
 func saveSubscription(d *care.Deed, in Subscription) error {
@@ -204,11 +202,10 @@ func saveSubscription(d *care.Deed, in Subscription) error {
 		}
 		in.ID = d.NewID()
 	}
-	ref := protocol.Ref{Kind: KindSubscription, ID: in.ID}
-	if old, err := care.ReadOrNone[Subscription](d, ref); err != nil || old.Serial != in.Serial {
+	ref := SubscriptionKind.Ref(in.ID)
+	if old, err := care.ReadOrNone(d, SubscriptionKind, ref.ID); err != nil || old.Serial != in.Serial {
 		return orRefuse(err, protocol.Refuse("subscription-changed", "订阅已被修改，请重试"))
 	}
 	in.Serial++
-	_, err := care.Write(d, protocol.Draft{Ref: ref}, &in)
-	return err
+	return care.Put(d, SubscriptionKind, ref.ID, &in)
 }

@@ -67,11 +67,11 @@ var (
 func ClientPartner(name string) care.ID { return "fhir." + care.ID(name) }
 
 // ClientRef names a client's record.
-func ClientRef(name string) protocol.Ref { return protocol.Ref{Kind: KindClient, ID: care.ID(name)} }
+func ClientRef(name string) protocol.Ref { return ClientKind.Ref(care.ID(name)) }
 
 // ActiveClient refuses a client that is unknown, revoked or without a partner agreement in force.
 func ActiveClient(r protocol.Reader, name string) (Client, error) {
-	c, err := care.ReadOrNone[Client](r, ClientRef(name))
+	c, err := care.ReadOrNone(r, ClientKind, ClientRef(name).ID)
 	if err != nil || c.Keys == "" {
 		return c, orRefuse(err, errNoClient())
 	}
@@ -84,7 +84,7 @@ func errNoClient() error {
 
 // collect treats a missing index as no records: during an upgrade the leader may not know the FHIR kinds yet.
 func collect[T any](r protocol.Reader, q protocol.Query) ([]care.Found[T], error) {
-	found, err := care.All[T](r, q)
+	found, err := care.All(r, care.As[T](q.Kind), q)
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil
 	}
@@ -92,7 +92,7 @@ func collect[T any](r protocol.Reader, q protocol.Query) ([]care.Found[T], error
 }
 
 func clientPartners(r protocol.Reader) (out []care.Partner, err error) {
-	found, err := collect[Client](r, protocol.Query{Kind: KindClient, Index: "all"})
+	found, err := collect[Client](r, AllClients)
 	for _, f := range found {
 		if f.Value.Keys != "" {
 			out = append(out, care.Partner{Name: ClientPartner(f.Value.Name), Title: f.Value.Title})
@@ -157,7 +157,7 @@ func registerClient() care.Action {
 		} else if err != nil {
 			return protocol.Refuse("key-form", "请粘贴 1 至 5 把公钥：RSA（2048 至 8192 位）或 EC P-384").OnField("keys")
 		}
-		c, err := care.ReadOrNone[Client](d, ClientRef(in.Name))
+		c, err := care.ReadOrNone(d, ClientKind, ClientRef(in.Name).ID)
 		if err != nil || c.Name != "" && !in.Replace {
 			return orRefuse(err, protocol.Refuse("name-taken", "该 client_id 已登记，请在列表中修改").OnField("name"))
 		}
@@ -169,7 +169,7 @@ func registerClient() care.Action {
 
 func revokeClient() care.Action {
 	return care.Do(step("subscribers.fhir-revoke", "停用 FHIR 客户端"), func(d *care.Deed, in Which) error {
-		c, err := care.ReadOrNone[Client](d, ClientRef(in.Name))
+		c, err := care.ReadOrNone(d, ClientKind, ClientRef(in.Name).ID)
 		if err != nil || c.Keys == "" {
 			return orRefuse(err, errNoClient())
 		}
@@ -180,6 +180,5 @@ func revokeClient() care.Action {
 
 func (c *Client) write(d *care.Deed) error {
 	c.Serial, c.By, c.At = c.Serial+1, d.Actor.ID, d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: ClientRef(c.Name)}, c)
-	return err
+	return care.Put(d, ClientKind, ClientRef(c.Name).ID, c)
 }

@@ -45,7 +45,7 @@ func checkBasis(r protocol.Reader, partner care.ID, grants []string) error {
 	if !slices.Contains(grants, GrantPrescribing) {
 		return nil
 	}
-	use, err := care.ReadOrNone[care.Use](r, care.UseRef(partner))
+	use, err := care.ReadOrNone(r, care.UseKind, partner)
 	if err != nil {
 		return err
 	}
@@ -73,7 +73,7 @@ func grantsToReview(l *care.Look) ([]care.Count, error) {
 	if err != nil {
 		return nil, err
 	}
-	clients, err := collect[Client](l, protocol.Query{Kind: KindClient, Index: "all"})
+	clients, err := collect[Client](l, AllClients)
 	if err != nil {
 		return nil, err
 	}

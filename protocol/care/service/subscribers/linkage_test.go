@@ -51,7 +51,7 @@ func TestStoredGrantOfBothGoesToTheOfficerAndEntitlementNeedsADuty(t *testing.T)
 	check := func(basis care.Ground, state string, toReview int) {
 		t.Helper()
 		for _, partner := range []care.ID{care.SubscriberPartner("a"), ClientPartner("a")} {
-			c.Seed(care.UseRef(partner), "", &care.Use{Ground: basis, Terms: []care.Term{{Since: w.Now(), Until: "9999-12-31"}}})
+			c.Seed(care.UseKind.Ref(partner), "", &care.Use{Ground: basis, Terms: []care.Term{{Since: w.Now(), Until: "9999-12-31"}}})
 		}
 		subscriber := caretest.Show[List](c, security, "subscribers.list", nil).Table.Rows[0].Cells[3].Mark.Text
 		client := caretest.Show[ClientsPage](c, security, "subscribers.fhir", nil).Clients.Rows[0].Cells[2].Mark.Text

@@ -58,7 +58,7 @@ func (s *Subscriber) Classes() []string {
 
 // All lists them.
 func All(r protocol.Reader) ([]Subscriber, error) {
-	found, err := care.All[Subscriber](r, protocol.Query{Kind: KindSubscriber, Index: "all"})
+	found, err := care.All(r, SubscriberKind, AllSubscribers)
 	var out []Subscriber
 	for i := range found {
 		out = append(out, found[i].Value)
@@ -181,12 +181,11 @@ func errCertificate() error {
 }
 
 func (s *Subscriber) write(d *care.Deed) error {
-	_, err := care.Write(d, protocol.Draft{Ref: subscriberRef(s.Name)}, s)
-	return err
+	return care.Put(d, SubscriberKind, subscriberRef(s.Name).ID, s)
 }
 
 func subscriberRef(name string) protocol.Ref {
-	return protocol.Ref{Kind: KindSubscriber, ID: care.ID(name)}
+	return SubscriberKind.Ref(care.ID(name))
 }
 
 // Which names one.
@@ -197,7 +196,7 @@ type Which struct {
 // end has a system hear nothing any more, from this moment on.
 func end() care.Action {
 	return care.Do(step("subscribers.end", "停止外部订阅"), func(d *care.Deed, in Which) error {
-		s, _, err := care.Read[Subscriber](d, subscriberRef(in.Name))
+		s, _, err := care.Read(d, SubscriberKind, subscriberRef(in.Name).ID)
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && s.Key == "" {
 			return protocol.Refuse("no-subscriber", "没有这个订阅，或者已经停止").Offer(subscribersPath)
 		}

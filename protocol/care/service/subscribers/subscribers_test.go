@@ -67,8 +67,7 @@ func TestASecurityOfficerSaysWhoHearsOfChanges(t *testing.T) {
 		t.Errorf("without a contract it hears of changes, and the page says %+v", page.Table.Rows)
 	}
 	if _, err := c.Model.Do(t.Context(), protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations}, func(tx protocol.Tx) error {
-		_, err := care.Write(tx, protocol.Draft{Ref: care.UseRef(care.SubscriberPartner("region"))}, &care.Use{Terms: []care.Term{{Since: tx.Now(), Until: "9999-12-31"}}})
-		return err
+		return care.Put(tx, care.UseKind, care.SubscriberPartner("region"), &care.Use{Terms: []care.Term{{Since: tx.Now(), Until: "9999-12-31"}}})
 	}); err != nil || !hears() {
 		t.Errorf("with a contract it hears nothing: %v", err)
 	}

@@ -70,7 +70,7 @@ func (k checker) patient(r protocol.Reader, roster []care.Service, person care.I
 	if err != nil {
 		return nil, err
 	}
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	who, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -149,7 +149,7 @@ func (k checker) currentAlerts(r protocol.Reader, roster []care.Service, person 
 }
 
 func (p *patient) accepted(a alert) (bool, error) {
-	stored, err := care.RecordsOf[summary.Statement](p.r, care.KindStatement, p.course.Person)
+	stored, err := care.RecordsOf(p.r, chart.StatementKind, p.course.Person)
 	if err != nil {
 		return false, err
 	}

@@ -117,7 +117,7 @@ func TestDosesAndSMSInABrowser(t *testing.T) {
 		c.home.Cut()
 		at := map[care.Channel]site{care.Kiosk: c.home, care.Phone: c.county}[channel]
 		her := care.Person{Name: "王样例", Sex: "2", Birth: "1995-03-07", Home: "v01"}
-		at.Seed(care.ResidentRef("p1"), "p1", &her)
+		at.Seed(care.ResidentKind.Ref("p1"), "p1", &her)
 		names := []string{"苯磺酸氨氯地平片", "片"}
 		sites := pagetest.Sites{Services: roster.Services(), Station: c.home.Site, County: c.county.Site, Now: c.Now, Names: names}
 		b := sites.Serve(t, first, pagetest.On(channel, lang), patient)
@@ -137,7 +137,7 @@ func TestDosesAndSMSInABrowser(t *testing.T) {
 		b.Press(`[action="/do/taking.remind"] button`)
 		b.Check("no-number", "登记手机号", "Add a mobile number")
 		her.Phone = "13800138000"
-		at.Seed(care.ResidentRef("p1"), "p1", &her)
+		at.Seed(care.ResidentKind.Ref("p1"), "p1", &her)
 		viaLeaflet("/taking/one/")
 		b.Check("offer", "发送记录保存 3 年", "kept for 3 years")
 		b.Press(`[action="/do/identity.turn-on-sms"] .primary`)

@@ -33,7 +33,7 @@ func reconcile(d *care.Deed, person care.ID) error {
 	}
 	return care.Notify(d, care.Notice{
 		Person: person,
-		About:  protocol.Ref{Kind: care.KindStatement, ID: about},
+		About:  chart.StatementKind.Ref(about),
 		Reason: changedReason,
 		Path:   listPath,
 		Text:   "医生改了您的用药安排，请在自助机或手机上查看，或问村医。",
@@ -42,7 +42,7 @@ func reconcile(d *care.Deed, person care.ID) error {
 
 // changedNow names one stop or change that this action has stored, so that a visit sends one notice, from one site.
 func changedNow(d *care.Deed, person care.ID) (care.ID, error) {
-	q := protocol.Query{Kind: care.KindStatement, Index: "person", Match: []string{string(person)}, From: d.Now().Add(-time.Second)}
+	q := chart.StatementsByPerson.For(person).Since(d.Now().Add(-time.Second))
 	recent, err := care.IDs(d, q)
 	if err != nil {
 		return "", err
@@ -72,9 +72,7 @@ func (u use) changedSince(since time.Time) bool {
 }
 
 func unreadChanges(r protocol.Reader, person care.ID) ([]care.Found[care.Notice], error) {
-	found, err := care.All[care.Notice](r, protocol.Query{
-		Kind: care.KindNotice, Index: "person", Match: []string{string(person)}, From: r.Now().AddDate(0, 0, -changeDays),
-	})
+	found, err := care.All(r, care.NoticeKind, care.NoticesByPerson.For(person).Since(r.Now().AddDate(0, 0, -changeDays)))
 	return slices.DeleteFunc(found, func(f care.Found[care.Notice]) bool {
 		return f.Value.Reason != changedReason || !f.Value.Read.IsZero()
 	}), err
@@ -101,7 +99,7 @@ var acknowledge = care.Do(care.Action{
 	}
 	for _, f := range unread {
 		f.Value.Read = d.Now()
-		if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &f.Value); err != nil {
+		if _, err := care.Write(d, care.NoticeKind, protocol.Draft{Ref: f.Ref}, &f.Value); err != nil {
 			return err
 		}
 	}

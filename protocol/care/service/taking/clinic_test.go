@@ -65,12 +65,12 @@ func newClinic(t *testing.T) *clinic {
 		county: site{w.County(), t, w, caretest.Staff("d01", care.CountyDoctor)},
 	}
 	for _, id := range []care.ID{"v01", "v02"} {
-		c.county.Seed(care.OrganisationRef(id), "", &care.Organisation{Name: "卫生站", Type: "village", Site: protocol.Site(id)})
+		c.county.Seed(care.OrganisationKind.Ref(id), "", &care.Organisation{Name: "卫生站", Type: "village", Site: protocol.Site(id)})
 	}
-	c.county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县医院", Type: "county-hospital"})
+	c.county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县医院", Type: "county-hospital"})
 	for i, who := range []care.Actor{c.home.doctor, c.other.doctor, c.county.doctor, pharmacist} {
 		at := []care.ID{"v01", "v02", "c1", "c1"}[i]
-		c.county.Seed(care.StaffRef(who.ID), "", &care.StaffMember{Name: "区医生", Organisation: at, Roles: care.Roles(who.Role)})
+		c.county.Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Name: "区医生", Organisation: at, Roles: care.Roles(who.Role)})
 	}
 	for _, row := range []string{
 		"amlodipine 苯磺酸氨氯地平片 5", "enalapril 依那普利片 5", "enalapril.10 依那普利片 10", "valsartan 缬沙坦胶囊 80",
@@ -78,7 +78,7 @@ func newClinic(t *testing.T) *clinic {
 	} {
 		f := strings.Fields(row)
 		ingredient, _, _ := strings.Cut(f[0], ".")
-		c.county.Seed(chart.MedicineRef(care.ID(f[0])), "", &chart.Medicine{
+		c.county.Seed(chart.MedicineKind.Ref(care.ID(f[0])), "", &chart.Medicine{
 			Generic: f[1], Strength: f[2] + "mg", Form: "01", Unit: "mg", Piece: "片", Pack: 28, Fen: 520, Often: "qd",
 			Each: protocol.Decimal(f[2]), Usual: protocol.Decimal(f[2]), Ingredients: []string{ingredient},
 			Routes: []string{"1"}, Keys: pinyin.Index(f[1]),
@@ -99,8 +99,8 @@ func (c *clinic) sites() []site { return []site{c.home, c.other, c.county} }
 // farStation adds the station v03, which does not hold the patient's chart.
 func (c *clinic) farStation() site {
 	far := site{c.Station("v03"), c.home.t, c.World, caretest.Staff("vd03", care.Doctor)}
-	c.county.Seed(care.OrganisationRef("v03"), "", &care.Organisation{Name: "卫生站", Type: "village", Site: "v03"})
-	c.county.Seed(care.StaffRef("vd03"), "", &care.StaffMember{Organisation: "v03", Roles: care.Roles(care.Doctor)})
+	c.county.Seed(care.OrganisationKind.Ref("v03"), "", &care.Organisation{Name: "卫生站", Type: "village", Site: "v03"})
+	c.county.Seed(care.StaffKind.Ref("vd03"), "", &care.StaffMember{Organisation: "v03", Roles: care.Roles(care.Doctor)})
 	return far
 }
 
@@ -158,7 +158,7 @@ func (c *clinic) prescribeFor(place care.ID, note protocol.Ref, dosage chart.Dos
 	c.Settle()
 	var review medicationrequest.Review
 	s.Look(func(r protocol.Reader) (err error) {
-		review, err = care.ReadOrNone[medicationrequest.Review](r, protocol.Ref{Kind: medicationrequest.KindReview, ID: rx.ID})
+		review, err = care.ReadOrNone(r, medicationrequest.ReviewKind, rx.ID)
 		return err
 	})
 	return review.Code
@@ -194,7 +194,7 @@ func (s site) summary() (out summary.Summary) {
 
 func all[T any](s site, kind protocol.Kind, match ...string) (out []care.Found[T]) {
 	s.Look(func(r protocol.Reader) (err error) {
-		out, err = care.All[T](r, protocol.Query{Kind: kind, Index: "person", Match: match})
+		out, err = care.All(r, care.As[T](kind), protocol.Query{Kind: kind, Index: "person", Match: match})
 		return err
 	})
 	return out
@@ -232,7 +232,7 @@ func (s site) supplyAsReleased(id care.ID) {
 	for _, f := range s.running() {
 		s.endAsReleased(f, "续开")
 	}
-	s.Seed(chart.MedicationStatementRef(id), "p1", &chart.MedicationStatement{
+	s.Seed(chart.MedicationStatementKind.Ref(id), "p1", &chart.MedicationStatement{
 		Person: "p1", Name: "依那普利片", Amount: "1 片", At: s.w.Now(), Until: "2199-12-31", Times: []string{"08:00"},
 		Dosage: chart.Dosage{Medicine: "enalapril", Dose: "5", Route: "1", Often: "qd"},
 	})

@@ -13,7 +13,7 @@ import (
 var commitments = care.Commitments{
 	Kind: chart.KindMedicationStatement, Label: "用药提醒", OfPatient: care.Indexed(chart.KindMedicationStatement, "person"),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		t, err := care.ReadOrNone[chart.MedicationStatement](r, chart.MedicationStatementRef(id))
+		t, err := care.ReadOrNone(r, chart.MedicationStatementKind, id)
 		if len(t.Times) == 0 || t.Until < care.Today(r).Format(time.DateOnly) || err != nil {
 			return nil, err
 		}
@@ -25,14 +25,14 @@ var commitments = care.Commitments{
 		}}, nil
 	},
 	Resume: func(d *care.Deed, id care.ID) error {
-		t, _, err := care.Read[chart.MedicationStatement](d, chart.MedicationStatementRef(id))
+		t, _, err := care.Read(d, chart.MedicationStatementKind, id)
 		if len(t.Times) > 0 || t.Ended != "" || err != nil {
 			return err
 		}
-		history, err := d.History(chart.MedicationStatementRef(id))
+		history, err := d.History(chart.MedicationStatementKind.Ref(id))
 		for _, h := range slices.Backward(history) {
 			var was chart.MedicationStatement
-			if err := protocol.Decode(h.Value, &was); err != nil {
+			if err := h.Decode(&was); err != nil {
 				return err
 			}
 			if len(was.Times) > 0 {
@@ -45,6 +45,6 @@ var commitments = care.Commitments{
 
 func setTimes(d *care.Deed, id care.ID, t *chart.MedicationStatement, times []string) error {
 	t.Times, t.Since = times, d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: chart.MedicationStatementRef(id)}, t)
+	_, err := care.Write(d, chart.MedicationStatementKind, protocol.Draft{Ref: chart.MedicationStatementKind.Ref(id)}, t)
 	return err
 }

@@ -36,11 +36,11 @@ func (k checker) exposures(r protocol.Reader, roster []care.Service, person care
 	if since == 0 || k.judge == nil {
 		return nil, nil
 	}
-	supplies, err := care.RecordsOf[chart.MedicationStatement](r, chart.KindMedicationStatement, person)
+	supplies, err := care.RecordsOf(r, chart.MedicationStatementKind, person)
 	if err != nil {
 		return nil, err
 	}
-	doses, err := care.RecordsOf[medicationadministration.Administration](r, medicationadministration.KindDose, person)
+	doses, err := care.RecordsOf(r, medicationadministration.DoseKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +121,7 @@ func lastUse(r protocol.Reader, f *care.Found[chart.MedicationStatement], doses 
 // handedUnverified reports whether a supply went out without an answer to an alert. Its ID is the hand-out's and the line.
 func handedUnverified(r protocol.Reader, supply care.ID) (bool, error) {
 	id := supply[:max(1, strings.LastIndex(string(supply), "."))]
-	h, err := care.ReadOrNone[medicationdispense.Handout](r, medicationdispense.HandoutRef(id))
+	h, err := care.ReadOrNone(r, medicationdispense.HandoutKind, id)
 	return h.Prescription != "" && h.Verified == "", err
 }
 

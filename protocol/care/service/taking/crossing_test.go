@@ -96,7 +96,7 @@ func TestCrossingOpensOneTaskWithItsSides(t *testing.T) {
 	} {
 		t.Run(story, func(t *testing.T) {
 			c = newClinic(t)
-			c.county.Seed(chart.MedicineRef("ibuprofen"), "", &chart.Medicine{
+			c.county.Seed(chart.MedicineKind.Ref("ibuprofen"), "", &chart.Medicine{
 				Generic: "布洛芬片", Strength: "200mg", Form: "01", Unit: "mg", Piece: "片", Pack: 28, Fen: 520, Often: "qd",
 				Each: "200", Usual: "200", Ingredients: []string{"ibuprofen"}, Routes: []string{"1"}, Keys: pinyin.Index("布洛芬片"),
 			})

@@ -26,7 +26,7 @@ type danger struct {
 
 func newDanger(t *testing.T) *danger {
 	c := newClinic(t)
-	c.county.Seed(chart.MedicineRef("ibuprofen"), "", &chart.Medicine{
+	c.county.Seed(chart.MedicineKind.Ref("ibuprofen"), "", &chart.Medicine{
 		Generic: "布洛芬片", Strength: "200mg", Form: "01", Unit: "mg", Piece: "片", Pack: 28, Fen: 520, Often: "qd",
 		Each: "200", Usual: "200", Ingredients: []string{"ibuprofen"}, Routes: []string{"1"}, Keys: pinyin.Index("布洛芬片"),
 	})
@@ -128,7 +128,7 @@ func (d *danger) signedWithoutHistory() {
 	ref := protocol.Ref{Kind: medicationrequest.KindReview, ID: d.rx}
 	var review medicationrequest.Review
 	d.home.Look(func(r protocol.Reader) (err error) {
-		review, _, err = care.Read[medicationrequest.Review](r, ref)
+		review, _, err = care.Read(r, medicationrequest.ReviewKind, ref.ID)
 		return err
 	})
 	review.Provisional = []string{"history-unknown[]"}

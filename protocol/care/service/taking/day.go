@@ -27,7 +27,7 @@ type Day struct {
 
 var (
 	DayKind = care.Declare[Day](KindDay, protocol.ClassHealth, protocol.RetainOperational,
-		care.Kind{Edits: dayEdits, Merge: mergeDays, Decider: care.Doctor})
+		care.Kind{Subject: "person", Edits: dayEdits, Merge: mergeDays, Decider: care.Doctor})
 	DaysByPerson = DayKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "day"})
 	DaysByMissed = DayKind.Index(protocol.Index{Name: "missed", Fields: []string{"missed"}, Time: "day"})
 )
@@ -40,7 +40,7 @@ type Dose struct {
 }
 
 func dayRef(person care.ID, day string) protocol.Ref {
-	return protocol.Ref{Kind: KindDay, ID: person + "." + care.ID(day)}
+	return DayKind.Ref(person + "." + care.ID(day))
 }
 
 // set says of a dose whether it was taken; the last word counts.
@@ -163,7 +163,7 @@ func say() care.Action {
 			}
 			ref := dayRef(t.Person, f[1])
 			if days[ref] == nil {
-				day, err := care.ReadOrNone[Day](d, ref)
+				day, err := care.ReadOrNone(d, DayKind, ref.ID)
 				if err != nil {
 					return err
 				}
@@ -173,7 +173,7 @@ func say() care.Action {
 			days[ref].set(Dose{care.ID(f[0]), f[2], in.Taken})
 		}
 		for _, ref := range order {
-			if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: days[ref].Person}, days[ref]); err != nil {
+			if err := care.Put(d, DayKind, ref.ID, days[ref]); err != nil {
 				return err
 			}
 		}
@@ -185,7 +185,7 @@ func find(r protocol.Reader, id care.ID) (chart.MedicationStatement, error) {
 	if !id.Valid() {
 		return chart.MedicationStatement{}, noTaking()
 	}
-	t, _, err := care.Read[chart.MedicationStatement](r, chart.MedicationStatementRef(id))
+	t, _, err := care.Read(r, chart.MedicationStatementKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return t, noTaking()
 	}

@@ -411,7 +411,7 @@ func TestYearsOfSuppliesFromAnotherStationCanBeStopped(t *testing.T) {
 	for i := range protocol.MaxWrites {
 		supply.At = supply.At.AddDate(0, -1, 0)
 		supply.Until = supply.At.Format(time.DateOnly)
-		c.home.Seed(chart.MedicationStatementRef(care.ID(fmt.Sprint("t", i))), "p1", &supply)
+		c.home.Seed(chart.MedicationStatementKind.Ref(care.ID(fmt.Sprint("t", i))), "p1", &supply)
 	}
 	c.home.stop()
 }

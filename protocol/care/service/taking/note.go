@@ -100,7 +100,7 @@ func checkDosage(typed protocol.Decimal, frequency string, days int) error {
 
 func note() care.Action {
 	return care.Do(care.Action{Name: "taking.note", Title: "记下正在用的药", Roles: care.Clinicians, Purpose: care.ForCare, Lane: protocol.Clinical}, func(d *care.Deed, in Noted) error {
-		there, err := care.Exists(d, care.ResidentRef(in.Person))
+		there, err := care.Exists(d, care.ResidentKind.Ref(in.Person))
 		if err != nil {
 			return err
 		}
@@ -283,7 +283,7 @@ func stop() care.Action {
 func needOpening(d *care.Deed, id care.ID) error { return needOpeningFor(d, d.Actor, id) }
 
 func needOpeningFor(r protocol.Reader, who care.Actor, id care.ID) error {
-	rec, err := r.Get(chart.MedicationStatementRef(id))
+	rec, err := r.Get(chart.MedicationStatementKind.Ref(id))
 	if err != nil {
 		return err
 	}

@@ -129,7 +129,7 @@ func TestAddresseeEndsAContactTaskWithoutConsent(t *testing.T) {
 		for _, place := range []protocol.Site{"v01", protocol.County} {
 			t.Run(reason+"/"+string(place), func(t *testing.T) {
 				d := newDanger(t)
-				d.county.Seed(care.StaffRef(colleague.ID), "", &care.StaffMember{Organisation: "v01", Roles: care.Roles(care.Doctor)})
+				d.county.Seed(care.StaffKind.Ref(colleague.ID), "", &care.StaffMember{Organisation: "v01", Roles: care.Roles(care.Doctor)})
 				dangers[reason].arise(d)
 				d.Settle()
 				d.consent(false)

@@ -25,10 +25,10 @@ type printRequest struct {
 }
 
 var PrintKind = care.Declare[printRequest](KindPrint, protocol.ClassHealth, protocol.RetainOperational,
-	care.Kind{Decider: care.Doctor})
+	care.Kind{Subject: "person", Decider: care.Doctor})
 
 func printRef(r protocol.Reader, person care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindPrint, ID: person + "." + care.ID(r.Site())}
+	return PrintKind.Ref(person + "." + care.ID(r.Site()))
 }
 
 var requestPrint = care.Do(care.Action{
@@ -49,8 +49,7 @@ var requestPrint = care.Do(care.Action{
 		return err
 	}
 	request := printRequest{Person: in.Person, Whole: err == nil}
-	_, err = care.Write(d, protocol.Draft{Ref: printRef(d, in.Person), Subject: in.Person}, &request)
-	return err
+	return care.Put(d, PrintKind, printRef(d, in.Person).ID, &request)
 })
 
 type fileInput struct {
@@ -58,7 +57,7 @@ type fileInput struct {
 }
 
 func file(l *care.Look, in fileInput) (parts.Sheet, error) {
-	request, err := care.ReadOrNone[printRequest](l, protocol.Ref{Kind: KindPrint, ID: in.Print})
+	request, err := care.ReadOrNone(l, PrintKind, in.Print)
 	if err != nil {
 		return parts.Sheet{}, err
 	}

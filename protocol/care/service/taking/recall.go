@@ -17,7 +17,7 @@ const recalledFor = 60 * 24 * time.Hour
 
 // recalls finds whom this station looks after and who takes something that was recalled. They get a message, and the village doctor a task.
 func recalls(r protocol.Reader) (out []care.Request, err error) {
-	bad, err := care.All[chart.Medicine](r, protocol.Query{Kind: chart.KindMedicine, Index: "recalled", Match: []string{"true"}, From: r.Now().Add(-recalledFor)})
+	bad, err := care.All(r, chart.MedicineKind, chart.MedicinesByRecalled.Where("true").Since(r.Now().Add(-recalledFor)))
 	for i := range bad {
 		takes, err := having(r, bad[i].Ref.ID)
 		if err != nil {
@@ -25,7 +25,7 @@ func recalls(r protocol.Reader) (out []care.Request, err error) {
 		}
 		for j := range takes {
 			t := &takes[j]
-			p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(t.Value.Person))
+			p, err := care.ReadOrNone(r, care.ResidentKind, t.Value.Person)
 			if err != nil {
 				return nil, err
 			}
@@ -53,9 +53,7 @@ const leftoverDays = 180
 
 // having lists the living who use a product.
 func having(r protocol.Reader, medicine care.ID) (out []care.Found[chart.MedicationStatement], _ error) {
-	found, err := care.All[chart.MedicationStatement](r, protocol.Query{
-		Kind: chart.KindMedicationStatement, Index: "medicine", Match: []string{string(medicine)}, From: care.Today(r).AddDate(0, 0, -leftoverDays),
-	})
+	found, err := care.All(r, chart.MedicationStatementKind, chart.MedicationStatementsByMedicine.For(medicine).Since(care.Today(r).AddDate(0, 0, -leftoverDays)))
 	if err != nil {
 		return nil, err
 	}
@@ -95,10 +93,10 @@ func recall() care.Action {
 		if err != nil {
 			return err
 		}
-		if err := care.Notify(d, care.Notice{Person: t.Person, About: chart.MedicationStatementRef(in.Taking), Reason: recalled, Path: "/taking", Text: "您在用的一种药要换，请带上家里的药，尽快到村卫生站找医生。"}); err != nil {
+		if err := care.Notify(d, care.Notice{Person: t.Person, About: chart.MedicationStatementKind.Ref(in.Taking), Reason: recalled, Path: "/taking", Text: "您在用的一种药要换，请带上家里的药，尽快到村卫生站找医生。"}); err != nil {
 			return err
 		}
-		return care.Task{Reason: recalled, For: care.Doctor, Site: d.Site(), About: chart.MedicineRef(t.Medicine), Now: true, Path: "/taking/recall/" + string(t.Medicine),
+		return care.Task{Reason: recalled, For: care.Doctor, Site: d.Site(), About: chart.MedicineKind.Ref(t.Medicine), Now: true, Path: "/taking/recall/" + string(t.Medicine),
 			Words: "有一种药被召回，村里有人正在用。请联系他们换药"}.Open(d, care.ID(d.Site())+".recall."+t.Medicine)
 	})
 }
@@ -133,7 +131,7 @@ func recallPage() care.View {
 		}
 		row := func(f care.Found[chart.MedicationStatement]) (list.Values, error) {
 			t := &f.Value
-			p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(t.Person))
+			p, err := care.ReadOrNone(l, care.ResidentKind, t.Person)
 			if care.Nameable(m.Generic) == "" { // the heading would tell everybody's condition
 				p.Name = "居民"
 			}

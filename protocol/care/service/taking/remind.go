@@ -69,7 +69,7 @@ func remind() care.Action {
 		if in.Shift != "" && t.Times == nil {
 			return protocol.Refuse("no-times", "这种药没有固定的时间，不能提醒，请按医生说的用").Offer(path(in.Taking))
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: chart.MedicationStatementRef(in.Taking)}, &t)
+		_, err = care.Write(d, chart.MedicationStatementKind, protocol.Draft{Ref: chart.MedicationStatementKind.Ref(in.Taking)}, &t)
 		return err
 	})
 }
@@ -94,7 +94,7 @@ func reminders(r protocol.Reader) (out []care.Request, err error) {
 	now := r.Now().In(care.Zone)
 	told := map[care.ID]bool{}
 	for slot := now.Truncate(time.Hour); slot.After(now.Add(-counts)); slot = slot.Add(-time.Hour) {
-		takes, err := care.All[chart.MedicationStatement](r, protocol.Query{Kind: chart.KindMedicationStatement, Index: "time", Match: []string{slot.Format(clockForm)}, From: care.Today(r)})
+		takes, err := care.All(r, chart.MedicationStatementKind, chart.MedicationStatementsByTime.Where(slot.Format(clockForm)).Since(care.Today(r)))
 		if err != nil {
 			return nil, err
 		}
@@ -120,7 +120,7 @@ func reminders(r protocol.Reader) (out []care.Request, err error) {
 // sends none.
 func reminder(r protocol.Reader, t *chart.MedicationStatement, slot time.Time) ([]care.Request, error) {
 	person := t.Person
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil || p.Home != r.Site() {
 		return nil, err // another station sees to them
 	}
@@ -157,7 +157,7 @@ func remindedBySMS(r protocol.Reader, id care.ID, p *care.Person) (bool, error) 
 	if texted(p) {
 		return true, nil
 	}
-	related, err := care.All[care.Relation](r, protocol.Query{Kind: care.KindRelation, Index: "ward", Match: []string{string(id)}})
+	related, err := care.All(r, care.RelationKind, care.RelationsByWard.For(id))
 	if err != nil {
 		return false, err
 	}
@@ -169,7 +169,7 @@ func remindedBySMS(r protocol.Reader, id care.ID, p *care.Person) (bool, error) 
 		if err != nil {
 			return false, err
 		}
-		guardian, err := care.ReadOrNone[care.Person](r, care.ResidentRef(rel.Value.Guardian))
+		guardian, err := care.ReadOrNone(r, care.ResidentKind, rel.Value.Guardian)
 		if err != nil || texted(&guardian) {
 			return err == nil, err
 		}

@@ -27,7 +27,7 @@ func TestRemindersFollowAMoveAndStopOnDeath(t *testing.T) {
 		want [2]int // due at v01 and v02
 	}{{"v01", "", [2]int{1, 0}}, {"v02", "", [2]int{0, 1}}, {"v02", "2030-01-07", [2]int{}}, {"v02", "", [2]int{0, 1}}} {
 		her.Home, her.Died = c.home, c.died
-		v01.Seed(care.ResidentRef(granny), granny, &her)
+		v01.Seed(care.ResidentKind.Ref(granny), granny, &her)
 		w.Settle()
 		for i, site := range []*caretest.Site{v01, v02} {
 			site.Look(func(r protocol.Reader) error {

@@ -12,7 +12,7 @@ var retractable = care.Retractable{Kind: chart.KindMedicationStatement, Label: "
 
 // retract also ends the entry, which stops its reminders.
 func retract(d *care.Deed, w *care.Retracting) error {
-	t, _, err := care.Read[chart.MedicationStatement](d, w.Record.Ref)
+	t, _, err := care.Read(d, chart.MedicationStatementKind, w.Record.Ref.ID)
 	if err != nil {
 		return err
 	}
@@ -33,7 +33,7 @@ func retract(d *care.Deed, w *care.Retracting) error {
 
 // resumeReplaced brings back the course of the same medicine that chart.StartMedication ended for the entry.
 func resumeReplaced(d *care.Deed, wrong *chart.MedicationStatement) error {
-	found, err := care.All[chart.MedicationStatement](d, protocol.Query{Kind: chart.KindMedicationStatement, Index: "person", Match: []string{string(wrong.Person)}})
+	found, err := care.All(d, chart.MedicationStatementKind, chart.MedicationStatementsByPerson.For(wrong.Person))
 	if err != nil {
 		return err
 	}
@@ -52,8 +52,8 @@ func resumeReplaced(d *care.Deed, wrong *chart.MedicationStatement) error {
 	history, err := d.History(latest.Ref)
 	for i := len(history) - 1; i >= 0 && err == nil; i-- {
 		var t chart.MedicationStatement
-		if err = protocol.Decode(history[i].Value, &t); err == nil && t.Ended == "" {
-			_, err = care.Write(d, protocol.Draft{Ref: latest.Ref}, &t)
+		if err = history[i].Decode(&t); err == nil && t.Ended == "" {
+			_, err = care.Write(d, chart.MedicationStatementKind, protocol.Draft{Ref: latest.Ref}, &t)
 			break
 		}
 	}

@@ -111,7 +111,7 @@ func reopensReview(r protocol.Reader, site protocol.Site, w *protocol.Write) (bo
 	if w.Ref.Kind != care.KindTask || site == protocol.County {
 		return false, nil
 	}
-	t, err := care.ReadOrNone[care.Task](r, w.Ref)
+	t, err := care.ReadOrNone(r, care.TaskKind, w.Ref.ID)
 	return t.Reason == alertTask.Reason || t.Reason == disputeTask.Reason, err
 }
 
@@ -249,7 +249,7 @@ func (in reviewInput) keepTask(d *care.Deed, tt care.TaskType, causes, old []ale
 	if !news && !reopens {
 		return nil
 	}
-	p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(in.Person))
+	p, err := care.ReadOrNone(d, care.ResidentKind, in.Person)
 	if err != nil {
 		return err
 	}
@@ -282,7 +282,7 @@ func (in reviewInput) keepTask(d *care.Deed, tt care.TaskType, causes, old []ale
 	return tt.Open(d, wanted, care.Task{
 		Site:    site,
 		Person:  in.Person,
-		About:   care.ResidentRef(in.Person),
+		About:   care.ResidentKind.Ref(in.Person),
 		Path:    personPath(in.Person),
 		Now:     true,
 		Crossed: crossed,
@@ -302,8 +302,8 @@ func renewTask(d *care.Deed, f *care.Found[care.Task], crossed protocol.HLC) err
 }
 
 func openTasks(r protocol.Reader, reason string, person care.ID) ([]care.Found[care.Task], error) {
-	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
-	tasks, err := care.All[care.Task](r, q)
+	q := care.TasksByPerson.Where(string(person), "open")
+	tasks, err := care.All(r, care.TaskKind, q)
 	return slices.DeleteFunc(tasks, func(t care.Found[care.Task]) bool { return t.Value.Reason != reason }), err
 }
 
@@ -321,7 +321,7 @@ func taskID(r protocol.Reader, tt care.TaskType, site protocol.Site, causes []al
 	}
 	for {
 		id := summary.DerivedID(care.ID(tt.Reason), parts...)
-		t, err := care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: id})
+		t, err := care.ReadOrNone(r, care.TaskKind, id)
 		if err != nil {
 			return "", err
 		}

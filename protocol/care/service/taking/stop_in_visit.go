@@ -39,7 +39,7 @@ func stateInNote(d *care.Deed, note care.ID, stop *summary.Statement, protected 
 	if !note.Valid() || protected || stop.Status != summary.Stopped {
 		return nil
 	}
-	visit, err := care.ReadOrNone[chart.Note](d, chart.VisitRef(note))
+	visit, err := care.ReadOrNone(d, chart.VisitNoteKind, note)
 	if err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func stateInNote(d *care.Deed, note care.ID, stop *summary.Statement, protected 
 		return nil
 	}
 	for _, editor := range care.Contributions[noteplan.Editor](d.Roster()) {
-		stop.Source = chart.VisitRef(note)
+		stop.Source = chart.VisitNoteKind.Ref(note)
 		return editor.Edit(d, note, func(plan string) string { return noteplan.Add(plan, chart.StopWords(stop)) })
 	}
 	return nil

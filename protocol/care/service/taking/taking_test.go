@@ -33,17 +33,17 @@ func people() care.Service {
 				return &chart.Medicine{Generic: name, Strength: each + "mg", Unit: "mg", Piece: "片", Each: protocol.Decimal(each), Routes: []string{"1"}, Ingredients: substances, Keys: []string{name}}
 			}
 			for ref, record := range map[protocol.Ref]any{
-				care.ResidentRef(granny):                    &care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02", Home: "v01", Phone: "13800138000", Notices: care.NoticeWishes{SMS: true}},
+				care.ResidentKind.Ref(granny):               &care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02", Home: "v01", Phone: "13800138000", Notices: care.NoticeWishes{SMS: true}},
 				care.ConsentRef(granny, care.ConsentHealth): &care.Consent{Person: granny, Purpose: care.ConsentHealth, Given: true},
-				care.StaffRef(doctor.ID):                    &care.StaffMember{Name: "区村医", Organisation: "v01", Roles: care.Clinicians},
-				chart.MedicineRef("amlodipine"):             tablets("氨氯地平片", "5", "amlodipine"), chart.MedicineRef("amlodipine-10"): tablets("氨氯地平片", "10", "amlodipine"),
-				chart.MedicineRef("valsartan"): tablets("缬沙坦片", "80", "valsartan"), chart.MedicineRef("enalapril"): tablets("依那普利片", "10", "enalapril"),
+				care.StaffKind.Ref(doctor.ID):               &care.StaffMember{Name: "区村医", Organisation: "v01", Roles: care.Clinicians},
+				chart.MedicineKind.Ref("amlodipine"):        tablets("氨氯地平片", "5", "amlodipine"), chart.MedicineKind.Ref("amlodipine-10"): tablets("氨氯地平片", "10", "amlodipine"),
+				chart.MedicineKind.Ref("valsartan"): tablets("缬沙坦片", "80", "valsartan"), chart.MedicineKind.Ref("enalapril"): tablets("依那普利片", "10", "enalapril"),
 			} {
 				subject := care.ID("")
 				if strings.Contains(string(ref.ID), string(granny)) {
 					subject = granny
 				}
-				if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: subject}, record); err != nil {
+				if _, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: subject}, &record); err != nil {
 					return err
 				}
 			}
@@ -91,7 +91,7 @@ func press(t *testing.T, s *caretest.Site, view protocol.ActionName, label strin
 func notices(t *testing.T, s *caretest.Site) (out []care.Notice) {
 	t.Helper()
 	s.Look(func(r protocol.Reader) error {
-		found, err := caretest.Collect[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(granny)}})
+		found, err := caretest.Collect[care.Notice](r, care.NoticesByPerson.For(granny))
 		for _, f := range found {
 			out = append(out, f.Value)
 		}
@@ -203,7 +203,7 @@ func TestWhoTakesARecalledMedicineHearsOfIt(t *testing.T) {
 		t.Errorf("at the kiosk she sees %+v", all)
 	}
 	v01.Look(func(r protocol.Reader) error {
-		tasks, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{"doctor", "true", "open"}})
+		tasks, err := caretest.Collect[care.Task](r, care.TasksByNow.Where("doctor", "true", "open"))
 		if len(tasks) != 1 {
 			t.Errorf("the doctor's tasks are %+v", tasks)
 		}

@@ -99,7 +99,7 @@ func replacedTask(r protocol.Reader, id care.ID, t care.Task) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(t.Person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, t.Person)
 	if err != nil {
 		return false, err
 	}

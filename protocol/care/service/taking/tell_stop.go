@@ -65,7 +65,7 @@ func askToTell(d *care.Deed, person, stop care.ID) error {
 		Site:   d.Site(),
 		Staff:  d.Actor.ID,
 		Person: person,
-		About:  protocol.Ref{Kind: care.KindStatement, ID: stop},
+		About:  chart.StatementKind.Ref(stop),
 		Path:   personPath(person),
 		Words:  "已停用一种在用药品，本人手里可能还有。请告知本人不要再用，并记录",
 	}
@@ -74,8 +74,8 @@ func askToTell(d *care.Deed, person, stop care.ID) error {
 			return err
 		}
 	}
-	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
-	open, err := care.All[care.Task](d, q)
+	q := care.TasksByPerson.Where(string(person), "open")
+	open, err := care.All(d, care.TaskKind, q)
 	if err != nil {
 		return err
 	}
@@ -103,7 +103,7 @@ func tellResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 	if r.Site() != protocol.County && r.Site() != t.Site { // another station may lack the chart
 		return "", nil
 	}
-	stop, _, err := care.Read[summary.Statement](care.Unmasked(r), t.About)
+	stop, _, err := care.Read(care.Unmasked(r), chart.StatementKind, t.About.ID)
 	if err != nil {
 		return "", err
 	}
@@ -145,7 +145,7 @@ func tellPrompts(l *care.Look, person care.ID, shown *summary.Summary) (out []sc
 	if err != nil {
 		return nil, err
 	}
-	p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(person))
+	p, err := care.ReadOrNone(l, care.ResidentKind, person)
 	if err != nil {
 		return nil, err
 	}

@@ -85,8 +85,8 @@ func orderOf(f *care.Found[chart.MedicationStatement]) care.ID {
 }
 
 func plansOf(r protocol.Reader, person care.ID) ([]care.Found[chart.MedicationStatement], error) {
-	q := protocol.Query{Kind: chart.KindMedicationStatement, Index: "person", Match: []string{string(person)}, Latest: true}
-	return care.All[chart.MedicationStatement](r, q)
+	q := chart.MedicationStatementsByPerson.For(person).NewestFirst()
+	return care.All(r, chart.MedicationStatementKind, q)
 }
 
 // currentPlans is the part of plansOf in which use.plan looks. The summary's own list says when those were written, and
@@ -98,17 +98,17 @@ func currentPlans(r protocol.Reader, person care.ID, s *summary.Summary) (out []
 			current[order.ID] = true
 		}
 	}
-	all, err := care.RecordsOf[chart.MedicationStatement](care.NewSummaryReader(r), chart.KindMedicationStatement, person)
+	all, err := care.RecordsOf(care.NewSummaryReader(r), chart.MedicationStatementKind, person)
 	if err != nil {
 		return nil, err
 	}
-	q := protocol.Query{Kind: chart.KindMedicationStatement, Index: "person", Match: []string{string(person)}, Latest: true}
+	q := chart.MedicationStatementsByPerson.For(person).NewestFirst()
 	for i := len(all) - 1; i >= 0; i-- {
 		if !current[orderOf(&all[i])] || all[i].Indexed.Equal(q.From) {
 			continue
 		}
 		q.From, q.To = all[i].Indexed, all[i].Indexed.Add(time.Microsecond)
-		written, err := care.All[chart.MedicationStatement](r, q)
+		written, err := care.All(r, chart.MedicationStatementKind, q)
 		if err != nil {
 			return nil, err
 		}

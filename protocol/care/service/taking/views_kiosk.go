@@ -176,7 +176,7 @@ func one() care.View {
 		if out.Facts, err = facts(l, in.Taking, &t); err != nil {
 			return out, err
 		}
-		p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(t.Person))
+		p, err := care.ReadOrNone(l, care.ResidentKind, t.Person)
 		if err != nil {
 			return out, err
 		}

@@ -148,7 +148,7 @@ func latestInstruction(r protocol.Reader, s *summary.Summary) (string, error) {
 	if !last.Holds() || last.Order.Prescription == "" {
 		return "", nil
 	}
-	p, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(last.Order.Prescription))
+	p, err := care.ReadOrNone(r, chart.PrescriptionKind, last.Order.Prescription)
 	if _, refused := protocol.AsRefusal(err); err != nil && !refused {
 		return "", err
 	}

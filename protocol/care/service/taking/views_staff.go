@@ -91,9 +91,7 @@ func (k checker) table(l *care.Look, person care.ID, s *summary.Summary) (screen
 	if err != nil {
 		return table, err
 	}
-	days, err := care.All[Day](l, protocol.Query{
-		Kind: KindDay, Index: "person", Match: []string{string(person)}, From: care.Today(l).AddDate(0, 0, -lookBack),
-	})
+	days, err := care.All(l, DayKind, DaysByPerson.For(person).Since(care.Today(l).AddDate(0, 0, -lookBack)))
 	if err != nil {
 		return table, err
 	}
@@ -192,7 +190,7 @@ func (u use) recordedCell(r protocol.Reader) (screen.Cell, error) {
 	if u.By == "" || u.Reported() {
 		return cell, nil
 	}
-	author, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(u.By))
+	author, err := care.ReadOrNone(r, care.StaffKind, u.By)
 	cell.Note = author.Name
 	return cell, err
 }
@@ -282,7 +280,7 @@ const asksAfter = 3
 func late() care.View {
 	v := care.View{Name: "taking.late", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare, Place: care.AtStation, Personal: true}
 	return care.Show(v, func(l *care.Look, in list.Query) (out LatePage, _ error) {
-		found, err := care.All[Day](l, lately(l))
+		found, err := care.All(l, DayKind, lately(l))
 		if err != nil {
 			return out, err
 		}
@@ -313,12 +311,12 @@ func lateRow(l *care.Look, d *Day) (list.Values, error) {
 	if !may {
 		return list.Values{}, nil
 	}
-	p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(d.Person))
+	p, err := care.ReadOrNone(l, care.ResidentKind, d.Person)
 	return list.Row(d.Person, []screen.Cell{{Text: p.Name, Href: "/taking/person/" + string(d.Person)}, {Text: d.Day}}), err
 }
 
 func lately(r protocol.Reader) protocol.Query {
-	return protocol.Query{Kind: KindDay, Index: "missed", Match: []string{"true"}, From: care.Today(r).Add(-asksAfter * 24 * time.Hour), Latest: true}
+	return DaysByMissed.Where("true").Since(care.Today(r).Add(-asksAfter * 24 * time.Hour)).NewestFirst()
 }
 
 // waits counts them, for the village doctor's first page.

@@ -106,7 +106,7 @@ func (c *crossing) draw(r taskRows) error {
 }
 
 func (c *crossing) addContact(r taskRows) error {
-	p, err := care.ReadOrNone[care.Person](r.Look, care.ResidentRef(c.task.Value.Person))
+	p, err := care.ReadOrNone(r.Look, care.ResidentKind, c.task.Value.Person)
 	if err != nil {
 		return err
 	}

@@ -245,7 +245,7 @@ func (r taskRows) details(t care.Task) (shown details, _ error) {
 	if callsBack && !consented {
 		shown.contact = contact.Path(t.Person)
 	}
-	p, err := care.ReadOrNone[care.Person](r.Look, care.ResidentRef(t.Person))
+	p, err := care.ReadOrNone(r.Look, care.ResidentKind, t.Person)
 	if err != nil {
 		return details{}, err
 	}

@@ -30,11 +30,10 @@ func works() care.Service {
 			return in.Task.Open(d, in.ID, protocol.SiteScope(d.Site()))
 		}),
 		care.Do(care.Action{Name: "works.settle", Roles: []care.Role{care.System}, Purpose: care.ForOperations}, func(d *care.Deed, _ struct{}) error {
-			if _, err := care.Write(d, protocol.Draft{Ref: care.OrganisationRef("v02")}, &care.Organisation{Name: "竹溪村卫生站", Site: "v02"}); err != nil {
+			if err := care.Put(d, care.OrganisationKind, "v02", &care.Organisation{Name: "竹溪村卫生站", Site: "v02"}); err != nil {
 				return err
 			}
-			_, err := care.Write(d, protocol.Draft{Ref: care.StaffRef(doctor.ID)}, &care.StaffMember{Name: "石医生", Organisation: "v02", Roles: []care.Role{care.Doctor}})
-			return err
+			return care.Put(d, care.StaffKind, doctor.ID, &care.StaffMember{Name: "石医生", Organisation: "v02", Roles: []care.Role{care.Doctor}})
 		})},
 		Views: []care.View{care.Show(care.View{Name: "works.page", Roles: care.Staff, Purpose: care.ForOperations}, func(*care.Look, struct{}) (int, error) { return 0, nil })},
 		Pages: []care.Page{{Path: "/here/{id}", Channels: "desk", View: "works.page"}, {Path: "/there", Channels: "portal", View: "works.page"}},

@@ -41,7 +41,7 @@ type post struct {
 }
 
 func vacantPosts(l *care.Look) ([]post, error) {
-	staff, err := care.All[care.StaffMember](l, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	staff, err := care.All(l, care.StaffKind, care.AllStaff)
 	if err != nil {
 		return nil, err
 	}
@@ -77,7 +77,7 @@ func vacantPosts(l *care.Look) ([]post, error) {
 
 // vacantStations ends with the village doctors' tasks that name no registered station.
 func vacantStations(l *care.Look, hasDoctor map[care.ID]bool) (posts []post, _ error) {
-	places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return nil, err
 	}

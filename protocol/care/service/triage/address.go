@@ -40,7 +40,7 @@ func address(l *care.Look) (screen.Address, error) {
 	if l.Actor.Role != care.Resident {
 		return screen.Address{}, nil
 	}
-	p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(care.Self(l.Actor)))
+	p, err := care.ReadOrNone(l, care.ResidentKind, care.Self(l.Actor))
 	l.Saw(care.Self(l.Actor), 1)
 	return screen.Address{Street: p.Address, Home: true}, err
 }

@@ -15,7 +15,7 @@ import (
 func notFound() error { return protocol.Refuse("not-found", "没有找到这次导诊").Offer("/") }
 
 func find(r protocol.Reader, id care.ID) (riskassessment.Assessment, error) {
-	a, _, err := care.Read[riskassessment.Assessment](r, riskassessment.Ref(id))
+	a, _, err := care.Read(r, riskassessment.AssessmentKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = notFound()
 	}
@@ -38,9 +38,7 @@ func findOwn(r protocol.Reader, who care.Actor, id care.ID) (riskassessment.Asse
 const maxDaily = 20
 
 func recent(person care.ID, since time.Time) protocol.Query {
-	return protocol.Query{
-		Kind: riskassessment.KindAssessment, Index: "person", Match: []string{string(person)}, From: since, Latest: true,
-	}
+	return riskassessment.AssessmentsByPerson.For(person).Since(since).NewestFirst()
 }
 
 // evaluateAssessment runs the rules on what has been said so far, and keeps their result.
@@ -83,7 +81,7 @@ func screeningID(assessment care.ID) care.ID { return "triage-" + assessment }
 
 // screenAssessment keeps the assessment's screening up to date, which asks about danger and repeats "today" on other pages.
 func screenAssessment(d *care.Deed, a *riskassessment.Assessment, id care.ID, r rules.Result) (alerted bool, _ error) {
-	s, err := care.ReadOrNone[screening.Screening](d, screening.Ref(screeningID(id)))
+	s, err := care.ReadOrNone(d, screening.ScreeningKind, screeningID(id))
 	if err != nil {
 		return false, err
 	}
@@ -92,7 +90,7 @@ func screenAssessment(d *care.Deed, a *riskassessment.Assessment, id care.ID, r 
 	if s.State == "" && !needed {
 		return false, nil
 	}
-	s.Person, s.By, s.About, s.Path, s.Complaint = a.Person, a.By, riskassessment.Ref(id), casePath+string(id), a.AsComplaint()
+	s.Person, s.By, s.About, s.Path, s.Complaint = a.Person, a.By, riskassessment.AssessmentKind.Ref(id), casePath+string(id), a.AsComplaint()
 	err = s.Save(d, screeningID(id), r)
 	return !s.Alerted.IsZero(), err
 }
@@ -117,7 +115,7 @@ func (s service) save(d *care.Deed, id care.ID, a *riskassessment.Assessment) er
 		a.Department = ""
 		d.Hurry()
 	}
-	if _, err := care.Write(d, protocol.Draft{Ref: riskassessment.Ref(id), Subject: a.Person}, a); err != nil {
+	if err := care.Put(d, riskassessment.AssessmentKind, id, a); err != nil {
 		return err
 	}
 	if called, err := screenAssessment(d, a, id, r); err != nil || !alert || called && !emergency && a.Voice == "" {

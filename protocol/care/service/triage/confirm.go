@@ -37,7 +37,7 @@ var confirmView = care.Show(care.View{
 
 // findScreening reads a screening for the resident who was asked, or for the person it is about.
 func findScreening(r protocol.Reader, who care.Actor, id care.ID) (screening.Screening, error) {
-	s, _, err := care.Read[screening.Screening](r, screening.Ref(id))
+	s, _, err := care.Read(r, screening.ScreeningKind, id)
 	if err == nil {
 		err = care.OwnLinked(r, who, s.Person)
 	}
@@ -111,13 +111,13 @@ func storeDoubt(d *care.Deed, in care.AlarmReport) error {
 	if err := care.NeedRegisteredName(d, in.Person); err != nil {
 		return err
 	}
-	sc := screening.Screening{Person: in.Person, By: in.Person, About: care.ResidentRef(in.Person), Path: "/"}
+	sc := screening.Screening{Person: in.Person, By: in.Person, About: care.ResidentKind.Ref(in.Person), Path: "/"}
 	sc.Complaint = screening.Complaint{Text: in.Text, NoRecords: true}
 	return sc.Save(d, d.NewID(), rules.Default().Assess(sc.Complaint.Case()))
 }
 
 func unanswered(d *care.Deed, in screening.Unanswered) error {
-	sc, err := care.ReadOrNone[screening.Screening](d, screening.Ref(in.Screening))
+	sc, err := care.ReadOrNone(d, screening.ScreeningKind, in.Screening)
 	left := in.Left && (in.By == sc.By || in.By == sc.Person)
 	if err != nil || sc.State != screening.StateAsking || !left && d.Now().Before(sc.Due) {
 		return err
@@ -127,9 +127,7 @@ func unanswered(d *care.Deed, in screening.Unanswered) error {
 
 // overdue finds this site's questions that nobody answered in time. It needs no uplink.
 func overdue(r protocol.Reader) (out []care.Request, _ error) {
-	asking, err := care.All[screening.Screening](r, protocol.Query{
-		Kind: screening.KindScreening, Index: "state", Match: []string{string(r.Site()), screening.StateAsking},
-	})
+	asking, err := care.All(r, screening.ScreeningKind, screening.ScreeningsByState.Where(string(r.Site()), screening.StateAsking))
 	for i := range asking {
 		if r.Now().Before(asking[i].Value.Due) {
 			continue

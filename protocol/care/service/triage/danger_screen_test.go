@@ -212,7 +212,7 @@ func TestTicksAndOutcomeShowACountyItsMisses(t *testing.T) {
 func TestAScreeningOfAnEarlierReleaseStillOpens(t *testing.T) {
 	for question, want := range map[string]rules.Task{"now": rules.CallBack, "now:RF06": rules.Alarm} {
 		v := newVillage(t)
-		v.Seed(screening.Ref("old"), anna.ID, in{
+		v.Seed(screening.ScreeningKind.Ref("old"), anna.ID, in{
 			"person": anna.ID, "by": anna.ID, "about": protocol.Ref{Kind: care.KindResident, ID: anna.ID}, "site": "v01",
 			"at": v.world.Now(), "due": v.world.Now(), "state": "asking", "urgency": "urgent", "question": question,
 			"complaint": in{"text": cough},

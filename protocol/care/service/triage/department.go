@@ -16,13 +16,13 @@ func readDepartment(r protocol.Reader, id care.ID) (care.Department, error) {
 	if !id.Valid() {
 		return care.Department{}, nil
 	}
-	return care.ReadOrNone[care.Department](r, care.DepartmentRef(id))
+	return care.ReadOrNone(r, care.DepartmentKind, id)
 }
 
 // localDepartments maps suggested codes to this county's open departments. Where a specialty is missing its parent or
 // a subspecialty stands in. Each code gets one department before any gets a second.
 func localDepartments(r protocol.Reader, codes []string) ([]care.Found[care.Department], error) {
-	open, err := care.All[care.Department](r, protocol.Query{Kind: care.KindDepartment, Index: "all"})
+	open, err := care.All(r, care.DepartmentKind, care.AllDepartments)
 	open = slices.DeleteFunc(open, func(f care.Found[care.Department]) bool {
 		return f.Value.Closed || f.Value.Code == rules.EmergencyDepartment
 	})
@@ -62,6 +62,6 @@ func choose(d *care.Deed, in Choice) error {
 		return unknownChoice()
 	}
 	a.Department = in.Department
-	_, err = care.Write(d, protocol.Draft{Ref: riskassessment.Ref(in.ID)}, &a)
+	_, err = care.Write(d, riskassessment.AssessmentKind, protocol.Draft{Ref: riskassessment.AssessmentKind.Ref(in.ID)}, &a)
 	return err
 }

@@ -68,7 +68,7 @@ func (s service) nameAssessedPatient(d *care.Deed, sc *screening.Screening) erro
 		return err
 	}
 	a.SetAnswers(sc.Complaint)
-	if _, err := care.Write(d, protocol.Draft{Ref: sc.About, Subject: a.Person}, &a); err != nil {
+	if err := care.Put(d, riskassessment.AssessmentKind, sc.About.ID, &a); err != nil {
 		return err
 	}
 	other, err := a.AboutAnother(d)

@@ -41,7 +41,7 @@ func TestAnEmergencyFollowsALateAnswerToWhoIsIll(t *testing.T) {
 			if err != nil {
 				return err
 			}
-			alarms, err := care.All[care.Alarm](r, protocol.Query{Kind: care.KindAlarm, Index: "person", Match: []string{string(anna.ID)}})
+			alarms, err := care.All(r, care.AlarmKind, care.AlarmsByPerson.For(anna.ID))
 			told := slices.ContainsFunc(alarms, func(a care.Found[care.Alarm]) bool { return strings.Contains(a.Value.Text, "不是本人") })
 			if len(open) != 1 || told != other {
 				t.Errorf("%q: %d open alarms, saying %+v", choice, len(open), alarms)

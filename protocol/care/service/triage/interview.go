@@ -97,7 +97,7 @@ func begin(d *care.Deed, a *riskassessment.Assessment) error {
 	if err := care.NeedConsent(d, d.Actor, a.Person, care.ConsentHealth); err != nil {
 		return err
 	}
-	earlier, _, err := care.First[riskassessment.Assessment](d, recent(a.Person, time.Time{}), maxDaily) // enough to check the quota
+	earlier, _, err := care.First(d, riskassessment.AssessmentKind, recent(a.Person, time.Time{}), maxDaily) // enough to check the quota
 	if len(earlier) == maxDaily && d.Now().Sub(earlier[maxDaily-1].Value.At) < validity {
 		return protocol.Refuse("too-many", "一天最多导诊 20 次，请直接找村医")
 	}
@@ -173,7 +173,7 @@ func (in Answer) apply(d *care.Deed, person care.ID, about protocol.Ref, c *scre
 
 func (s service) record(d *care.Deed, a *riskassessment.Assessment, in Answer) error {
 	c := a.AsComplaint()
-	if err := in.apply(d, a.Person, riskassessment.Ref(in.ID), &c, a.Pending.Shared()); err != nil {
+	if err := in.apply(d, a.Person, riskassessment.AssessmentKind.Ref(in.ID), &c, a.Pending.Shared()); err != nil {
 		return err
 	}
 	a.SetAnswers(c)

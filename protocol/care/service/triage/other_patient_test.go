@@ -94,7 +94,7 @@ func TestAnAlarmSaysThatThePatientIsNotTheCaller(t *testing.T) {
 		t.Errorf("the doctor sees %+v", entries)
 	}
 	v.Look(func(r protocol.Reader) error {
-		alarms, err := care.All[care.Alarm](r, protocol.Query{Kind: care.KindAlarm, Index: "person", Match: []string{string(anna.ID)}})
+		alarms, err := care.All(r, care.AlarmKind, care.AlarmsByPerson.For(anna.ID))
 		if len(alarms) != 1 || !strings.Contains(alarms[0].Value.Text, "不是本人") {
 			t.Errorf("the alarms are %+v", alarms)
 		}

@@ -33,7 +33,7 @@ func (in outcomeInput) Check() error {
 
 // recordOutcome keeps how urgent a complaint proved to be. It may be corrected, and changes no advice or task.
 func recordOutcome(d *care.Deed, in outcomeInput) error {
-	s, _, err := care.Read[screening.Screening](d, screening.Ref(in.ID))
+	s, _, err := care.Read(d, screening.ScreeningKind, in.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return notFound()
 	}
@@ -41,8 +41,7 @@ func recordOutcome(d *care.Deed, in outcomeInput) error {
 		return err
 	}
 	s.Outcome = screening.Outcome{Urgency: in.Urgency, By: d.Actor.ID, At: d.Now()}
-	_, err = care.Write(d, protocol.Draft{Ref: screening.Ref(in.ID), Subject: s.Person}, &s)
-	return err
+	return care.Put(d, screening.ScreeningKind, in.ID, &s)
 }
 
 // screeningEntry leaves out the resident's words: a question to the advice service is not addressed to a doctor.
@@ -56,9 +55,7 @@ type screeningEntry struct {
 }
 
 func screeningsPage(l *care.Look, in care.AboutPerson) (out []screeningEntry, _ error) {
-	found, err := care.All[screening.Screening](l, protocol.Query{
-		Kind: screening.KindScreening, Index: "person", Match: []string{string(in.Person)}, Latest: true,
-	})
+	found, err := care.All(l, screening.ScreeningKind, screening.ScreeningsByPerson.For(in.Person).NewestFirst())
 	if err != nil {
 		return nil, err
 	}

@@ -33,7 +33,7 @@ func (s service) alert(d *care.Deed, id care.ID, a *riskassessment.Assessment) e
 		Reason: taskReason,
 		For:    care.Doctor,
 		Site:   d.Site(),
-		About:  riskassessment.Ref(id),
+		About:  riskassessment.AssessmentKind.Ref(id),
 		Person: a.Person,
 		Path:   staffPath + string(a.Person),
 		Now:    a.Urgency == rules.Emergency,
@@ -82,7 +82,7 @@ func (s service) releaseBooking(d *care.Deed, a *riskassessment.Assessment, find
 
 func openCallBack(d *care.Deed, id care.ID, task care.Task) error {
 	if task.For == care.CountyDoctor {
-		p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(task.Person))
+		p, err := care.ReadOrNone(d, care.ResidentKind, task.Person)
 		if err != nil {
 			return err
 		}
@@ -95,9 +95,7 @@ func openCallBack(d *care.Deed, id care.ID, task care.Task) error {
 }
 
 func openTasks(r protocol.Reader, person care.ID) ([]care.Found[care.Task], error) {
-	tasks, err := care.All[care.Task](r, protocol.Query{
-		Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"},
-	})
+	tasks, err := care.All(r, care.TaskKind, care.TasksByPerson.Where(string(person), "open"))
 	return slices.DeleteFunc(tasks, func(t care.Found[care.Task]) bool { return t.Value.Reason != taskReason }), err
 }
 
@@ -140,7 +138,7 @@ func (s service) review(d *care.Deed, in Review) error {
 }
 
 func assessmentTask(r protocol.Reader, a *riskassessment.Assessment, id care.ID) (care.Task, error) {
-	return care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: taskID(id, a.Urgency == rules.Emergency)})
+	return care.ReadOrNone(r, care.TaskKind, taskID(id, a.Urgency == rules.Emergency))
 }
 
 // StaffEntry is an assessment as a clinician sees it.
@@ -163,7 +161,7 @@ func staffPage(l *care.Look, in care.AboutPerson) (out []StaffEntry, err error) 
 		ids = append(ids, tasks[i].Value.About.ID)
 	}
 	// Older ones matter only with an open alert.
-	latest, _, err := care.First[riskassessment.Assessment](l, recent(in.Person, time.Time{}), maxDaily)
+	latest, _, err := care.First(l, riskassessment.AssessmentKind, recent(in.Person, time.Time{}), maxDaily)
 	for i := range latest {
 		if id := latest[i].Ref.ID; !slices.Contains(ids, id) {
 			ids = append(ids, id)

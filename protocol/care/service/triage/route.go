@@ -61,12 +61,12 @@ func (in RouteInput) Check() error {
 }
 
 func (in RouteInput) read(r protocol.Reader) (route wayfinding.Route, org care.Organisation, err error) {
-	org, err = care.ReadOrNone[care.Organisation](r, care.OrganisationRef(in.Org))
+	org, err = care.ReadOrNone(r, care.OrganisationKind, in.Org)
 	if err == nil && (org.Name == "" || !stageOf(in.Stage).hasPlace()) {
 		err = protocol.Refuse("not-found", "没有这个机构或环节").Offer("/triage/routes")
 	}
 	if err == nil {
-		route, err = care.ReadOrNone[wayfinding.Route](r, wayfinding.RouteRef(in.Org, in.Stage))
+		route, err = care.ReadOrNone(r, wayfinding.RouteKind, wayfinding.RouteRef(in.Org, in.Stage).ID)
 	}
 	return route, org, err
 }
@@ -78,20 +78,20 @@ func setRoute(d *care.Deed, in RouteInput) error {
 	}
 	route.Route, route.Note = strings.TrimSpace(in.Route), strings.TrimSpace(in.Note)
 	draft := protocol.Draft{Ref: wayfinding.RouteRef(in.Org, in.Stage), Scopes: []protocol.Scope{protocol.CatalogueScope}}
-	_, err = care.Write(d, draft, &route)
+	_, err = care.Write(d, wayfinding.RouteKind, draft, &route)
 	return err
 }
 
 // routesPage lists the routes of the hospitals and township centres within the user's reach.
 func routesPage(l *care.Look, _ struct{}) (out []screen.Summary, err error) {
-	orgs, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	orgs, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
 	for i := range orgs {
 		if !orgs[i].Value.IsCampus() || !care.ReachHere(l).Has(orgs[i].Ref.ID) {
 			continue
 		}
 		summary, org := screen.Summary{Title: orgs[i].Value.Name}, orgs[i].Ref.ID
 		for _, s := range stages {
-			route, err := care.ReadOrNone[wayfinding.Route](l, wayfinding.RouteRef(org, s.id))
+			route, err := care.ReadOrNone(l, wayfinding.RouteKind, wayfinding.RouteRef(org, s.id).ID)
 			if err != nil {
 				return nil, err
 			}

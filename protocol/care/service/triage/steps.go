@@ -40,10 +40,10 @@ func withGuidance(r protocol.Reader, step parts.CareStep) (Step, error) {
 		return out, nil
 	}
 	if step.Org.Valid() && stageOf(step.Stage).hasPlace() {
-		org, orgErr := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(step.Org))
+		org, orgErr := care.ReadOrNone(r, care.OrganisationKind, step.Org)
 		directions, directionsErr := wayfinding.To(r, step)
 		var err error
-		route, err = care.ReadOrNone[wayfinding.Route](r, wayfinding.RouteRef(step.Org, step.Stage))
+		route, err = care.ReadOrNone(r, wayfinding.RouteKind, wayfinding.RouteRef(step.Org, step.Stage).ID)
 		if err := errors.Join(orgErr, directionsErr, err); err != nil {
 			return out, err
 		}
@@ -179,7 +179,7 @@ func (s service) toDoPage(l *care.Look, in pageInput) (out ToDoPage, err error) 
 		if err != nil {
 			return err
 		}
-		person, err := care.ReadOrNone[care.Person](ward, care.ResidentRef(ward.Actor.For))
+		person, err := care.ReadOrNone(ward, care.ResidentKind, ward.Actor.For)
 		if err != nil {
 			return err
 		}

@@ -31,7 +31,7 @@ var reviewTask = care.TaskType{
 // callBackResult ends a call-back whose place another task has taken: the same assessment's alarm, or a newer call-back
 // of its sort at its site. The newer one's page lists the earlier descriptions too.
 func callBackResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
-	alarm, err := care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: taskID(t.About.ID, true)})
+	alarm, err := care.ReadOrNone(r, care.TaskKind, taskID(t.About.ID, true))
 	if err != nil {
 		return "", err
 	}

@@ -51,7 +51,7 @@ func newVillage(t *testing.T) *village {
 	for _, route := range triage.SampleRoutes() {
 		county.Do(scheduler, "triage.set-route", route)
 	}
-	county.Seed(care.StaffRef("d05"), "", in{"name": "Li", "roles": []care.Role{care.CountyDoctor}})
+	county.Seed(care.StaffKind.Ref("d05"), "", in{"name": "Li", "roles": []care.Role{care.CountyDoctor}})
 	v.session = county.Do(scheduler, "appointment.open", appointment.OpenInput{
 		Doctor: "d05", Department: "c2-02", Date: w.Now().AddDate(0, 0, 3).Format(time.DateOnly),
 		From: "08:30", To: "09:10", Minutes: 10, Places: 1, Fee: "10",
@@ -125,7 +125,7 @@ func TestRecordsCountUnlessSwitchedOff(t *testing.T) {
 	v := newVillage(t)
 	y, m, d := v.world.Now().In(care.Zone).Date()
 	v.world.At(time.Date(y, m, d+1, 7, 0, 0, 0, care.Zone)) // still the day before in UTC
-	v.Seed(chart.VisitRef("n1"), anna.ID, chart.Note{Person: anna.ID, At: v.world.Now(), NoteText: chart.NoteText{Diagnosis: "2型糖尿病"}})
+	v.Seed(chart.VisitNoteKind.Ref("n1"), anna.ID, chart.Note{Person: anna.ID, At: v.world.Now(), NoteText: chart.NoteText{Diagnosis: "2型糖尿病"}})
 	v.Seed(protocol.Ref{Kind: observation.KindObservation, ID: "o1"}, anna.ID, &observation.Observation{
 		Person: anna.ID, ObservedAt: v.world.Now(), Status: observation.Final, Quality: observation.OK,
 		Values: []observation.Value{{Code: "8310-5", Value: "39.2", Quality: observation.OK}},
@@ -211,7 +211,7 @@ func TestCarePathFollowsEvents(t *testing.T) {
 	booked := county.Do(anna, "appointment.book", v.booking()).About
 	var visit appointment.Appointment
 	county.Look(func(r protocol.Reader) (err error) {
-		visit, _, err = care.Read[appointment.Appointment](r, booked)
+		visit, _, err = care.Read(r, appointment.AppointmentKind, booked.ID)
 		return err
 	})
 	expect("[booking] [clinic cashier]")

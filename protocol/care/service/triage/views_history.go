@@ -36,7 +36,7 @@ func (p HistoryPage) Shown(size int) HistoryPage {
 
 func minePage(l *care.Look, in pageInput) (HistoryPage, error) {
 	out := HistoryPage{page: in.Page}
-	found, err := care.All[riskassessment.Assessment](l, recent(care.Self(l.Actor), time.Time{}))
+	found, err := care.All(l, riskassessment.AssessmentKind, recent(care.Self(l.Actor), time.Time{}))
 	if err != nil {
 		return out, err
 	}

@@ -71,7 +71,7 @@ func assessmentPage(l *care.Look, in caseInput) (AssessmentPage, error) {
 		err = p.offerAnswers(l)
 		return p, err
 	}
-	if p.OtherPatient, err = screening.OtherPatient(l, a.Person, riskassessment.Ref(in.ID)); err != nil {
+	if p.OtherPatient, err = screening.OtherPatient(l, a.Person, riskassessment.AssessmentKind.Ref(in.ID)); err != nil {
 		return p, err
 	}
 	if claimsRelativesComplaint(l.Actor, a.AsComplaint()) {
@@ -93,7 +93,7 @@ func assessedToday(l *care.Look, a *riskassessment.Assessment, id care.ID) (*scr
 	if a.Urgency != rules.Urgent {
 		return nil, nil
 	}
-	if g, err := screening.GuidanceFor(l, riskassessment.Ref(id)); g != nil || err != nil {
+	if g, err := screening.GuidanceFor(l, riskassessment.AssessmentKind.Ref(id)); g != nil || err != nil {
 		return g, err
 	}
 	places, err := screening.PlacesToday(l, a.Person)
@@ -109,7 +109,7 @@ func (p *AssessmentPage) addButton(label, action string, pairs ...string) {
 }
 
 func (p *AssessmentPage) offerAnswers(l *care.Look) error {
-	sc, err := care.ReadOrNone[screening.Screening](l, screening.Ref(screeningID(p.ID)))
+	sc, err := care.ReadOrNone(l, screening.ScreeningKind, screeningID(p.ID))
 	if err != nil {
 		return err
 	}
@@ -143,7 +143,7 @@ func (p *AssessmentPage) offerServices(l *care.Look) (err error) {
 func (p *AssessmentPage) offerDepartments(r protocol.Reader) error {
 	local, err := localDepartments(r, p.Suggested)
 	for i := range local {
-		org, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(local[i].Value.Org))
+		org, err := care.ReadOrNone(r, care.OrganisationKind, local[i].Value.Org)
 		if err != nil {
 			return err
 		}

@@ -38,7 +38,7 @@ func TestAdvisedDaysEndTheMedicine(t *testing.T) {
 	} {
 		t.Run(source, func(t *testing.T) {
 			c := handoverClinic(t)
-			c.County().Seed(chart.MedicineRef("furosemide"), "", &chart.Medicine{
+			c.County().Seed(chart.MedicineKind.Ref("furosemide"), "", &chart.Medicine{
 				Generic: furosemide, Strength: "20mg", Form: "01", Unit: "mg", Piece: "片", Pack: 100, Fen: 520, Often: "qd",
 				Each: "20", Usual: "20", Ingredients: []string{"furosemide"}, Routes: []string{"1"}, Keys: pinyin.Index(furosemide),
 			})

@@ -29,9 +29,9 @@ func (c *clinic) orderFormOf(note care.ID) string {
 func (c *clinic) expectDiagnosis(note care.ID, want string) {
 	c.t.Helper()
 	c.station.Look(func(r protocol.Reader) error {
-		n, _, err := care.Read[chart.Note](r, chart.VisitRef(note))
+		n, _, err := care.Read(r, chart.VisitNoteKind, note)
 		c.must(err)
-		all, err := care.All[chart.Prescription](r, protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{"p1"}})
+		all, err := care.All(r, chart.PrescriptionKind, chart.PrescriptionsByPerson.Where("p1"))
 		c.must(err)
 		if p := all[0].Value; n.Diagnosis+" "+n.Code != want || p.Diagnosis+" "+p.Code != want {
 			c.t.Errorf("the note has %s %s and the prescription %s %s, want %s", n.Diagnosis, n.Code, p.Diagnosis, p.Code, want)
@@ -171,7 +171,7 @@ func TestAPartlyFilledReportListsOnlyWhatWasMeasured(t *testing.T) {
 
 func TestAConsentOnThePhoneIsNoArrival(t *testing.T) {
 	c := orderClinic(t)
-	c.station.Seed(care.ResidentRef("p2"), "p2", &care.Person{Name: "陈测一", Home: "v01", Registered: c.Now()})
+	c.station.Seed(care.ResidentKind.Ref("p2"), "p2", &care.Person{Name: "陈测一", Home: "v01", Registered: c.Now()})
 	for terminal, want := range map[care.ID]string{care.PhoneTerminal: "!陈测一", "v01-desk": "陈测一"} {
 		consent := care.Consent{Person: "p2", Purpose: care.ConsentHealth, Version: "9", Given: true, Channel: string(terminal)}
 		c.station.Seed(care.ConsentRef("p2", care.ConsentHealth), "p2", &consent)

@@ -80,12 +80,12 @@ func TestAnEndingRevokesTheAuthoritiesThatDependOnIt(t *testing.T) {
 			c.Settle()
 			c.station.Look(func(r protocol.Reader) error {
 				for ward, want := range map[care.ID]bool{"p1": tc.delegate, "child": tc.guardian} {
-					rel, _, err := care.Read[care.Relation](r, care.RelationRef("relative", ward))
+					rel, _, err := care.Read(r, care.RelationKind, care.RelationRef("relative", ward).ID)
 					if c.must(err); rel.Stands(r.Now()) != want {
 						t.Errorf("the stored relation to %s stands: %t", ward, !want)
 					}
 				}
-				told, err := care.Tally(r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{"relative"}})
+				told, err := care.Tally(r, care.NoticesByPerson.Where("relative"))
 				if tc.of == "p1" && (told == 1) == tc.delegate {
 					t.Errorf("the relative got %d notices", told)
 				}

@@ -10,14 +10,14 @@ import (
 func TestAStoppedBatchsPatientsReachEverybodyWhoCanAct(t *testing.T) {
 	c := handoverClinic(t)
 	county := c.County()
-	county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01", Township: "t1"})
+	county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01", Township: "t1"})
 	pharmacistOf := func(place care.ID) care.Actor {
 		who := caretest.Staff("y-"+place, care.Pharmacist)
-		county.Seed(care.StaffRef(who.ID), "", &care.StaffMember{Name: "何药师", Organisation: place, Roles: care.Roles(who.Role)})
+		county.Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Name: "何药师", Organisation: place, Roles: care.Roles(who.Role)})
 		return who
 	}
 	for _, township := range []care.ID{"t1", "t2"} {
-		county.Seed(care.OrganisationRef(township), "", &care.Organisation{Name: "示范卫生院", Type: "township"})
+		county.Seed(care.OrganisationKind.Ref(township), "", &care.Organisation{Name: "示范卫生院", Type: "township"})
 	}
 	atDesk, ofTownship, ofAnother := pharmacistOf("v01"), pharmacistOf("t1"), pharmacistOf("t2")
 	c.Settle()

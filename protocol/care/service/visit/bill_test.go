@@ -128,8 +128,8 @@ func TestVisitWithoutConsentIsChargedAndAWithdrawnOneIsFlagged(t *testing.T) {
 	state := func() (task care.Task, bill billing.Bill) {
 		c.Settle()
 		c.station.Look(func(r protocol.Reader) (err error) {
-			if bill, err = care.ReadOrNone[billing.Bill](r, billing.BillRef(note)); err == nil {
-				task, err = care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: "bill-withdrawn-" + note})
+			if bill, err = care.ReadOrNone(r, billing.BillKind, note); err == nil {
+				task, err = care.ReadOrNone(r, care.TaskKind, "bill-withdrawn-"+note)
 			}
 			return err
 		})

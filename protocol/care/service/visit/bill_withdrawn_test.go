@@ -21,14 +21,14 @@ func TestRefundTaskFollowsABillThatArrivesAfterTheWithdrawal(t *testing.T) {
 		c.station.Restore()
 		c.Settle()
 		c.station.Look(func(r protocol.Reader) error {
-			task, _, err := care.Read[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: "bill-withdrawn-" + note})
+			task, _, err := care.Read(r, care.TaskKind, "bill-withdrawn-"+note)
 			if err != nil {
 				return err
 			}
 			if task.State != want {
 				t.Errorf("the task is %q, want %q", task.State, want)
 			}
-			bill, _, err = care.Read[billing.Bill](r, billing.BillRef(note))
+			bill, _, err = care.Read(r, billing.BillKind, note)
 			return err
 		})
 		return bill
@@ -54,7 +54,7 @@ func TestAVoidAsksTheCountysPharmacyToReturnItsSale(t *testing.T) {
 			t.Helper()
 			c.Settle()
 			c.County().Look(func(r protocol.Reader) error {
-				task, err := care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: "sale-withdrawn-" + sale})
+				task, err := care.ReadOrNone(r, care.TaskKind, "sale-withdrawn-"+sale)
 				if task.State != state || task.For != care.Pharmacist {
 					t.Errorf("held by %s: the task is %+v, want %s", holder, task, state)
 				}

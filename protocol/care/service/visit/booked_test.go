@@ -15,7 +15,7 @@ func TestAPatientCalledFromACountyQueueIsPresent(t *testing.T) {
 	booking := appointment.Appointment{
 		Person: "p1", Session: "s1", Doctor: ecgReader.ID, State: appointment.Booked, At: c.Now(), Start: c.Now(), End: c.Now().Add(day),
 	}
-	c.County().Seed(appointment.AppointmentRef("a1"), "p1", &booking)
+	c.County().Seed(appointment.AppointmentKind.Ref("a1"), "p1", &booking)
 	said := riskassessment.Assessment{Person: "p1", By: "p1", At: c.Now(), Complaint: "头晕三天"}
 	c.County().Seed(protocol.Ref{Kind: riskassessment.KindAssessment, ID: "t1"}, "p1", &said)
 	present := regexp.MustCompile(`name="rx.where"[^>]*value="here"[^>]*checked`)

@@ -118,7 +118,7 @@ func TestCashierIsToldWhatAPrepaymentGivesBack(t *testing.T) {
 			shows(t, c.get(care.Kiosk, c.who, read), "!收费处")
 			c.hire(c.nurse, "丙护士", "255")
 			c.hire(c.cashier, "丁收费", "")
-			c.pay(c.station, care.OrderID(chart.PrescriptionRef(c.rx)), billing.PayWeChat, c.page(c.station).Due)
+			c.pay(c.station, care.OrderID(chart.PrescriptionKind.Ref(c.rx)), billing.PayWeChat, c.page(c.station).Due)
 			for _, channel := range []care.Channel{care.Kiosk, care.Phone} {
 				shows(t, c.get(channel, c.who, read), "请到收费处交", "!看病的村医")
 			}
@@ -131,7 +131,7 @@ func TestCashierIsToldWhatAPrepaymentGivesBack(t *testing.T) {
 func TestCashierRefundsCashPrepaidForACancelledPrescription(t *testing.T) {
 	c := newStaffedClinic(t)
 	note, id := c.approvedBag("", chart.SkinDoubtful)
-	order := care.OrderID(chart.PrescriptionRef(id))
+	order := care.OrderID(chart.PrescriptionKind.Ref(id))
 	c.station.Do(c.cashier, "payment.cash", map[string]any{"order": order, "shown": 2360})
 	c.testsPositive(id)
 	c.sees(c.cashier, "/", "待退费")

@@ -72,7 +72,7 @@ func TestChartFollowsRolesConsentAndLocks(t *testing.T) {
 	c.must(err)
 	marked, err := c.write("diagnosis=难言之隐&protected=true")
 	c.must(err)
-	c.takes(chart.MedicationStatement{Name: "阿莫西林胶囊", Dosage: chart.Dosage{Medicine: "amoxicillin"}, Because: chart.VisitRef(marked)})
+	c.takes(chart.MedicationStatement{Name: "阿莫西林胶囊", Dosage: chart.Dosage{Medicine: "amoxicillin"}, Because: chart.VisitNoteKind.Ref(marked)})
 	c.criticalReport("梅毒抗体阳性")
 	// The fourth alert is for amoxicillin under her penicillin allergy.
 	if page := c.chart(""); len(page.Alerts.Rows) != 4 || strings.Count(fmt.Sprint(page.Timeline.Rows), "受特别保护") != 4 {

@@ -39,7 +39,7 @@ func (c *clinic) insurerRemarks(note care.ID) {
 func (c *clinic) claimTerms(note care.ID) string {
 	var terms billing.ClaimTerms
 	c.station.Look(func(r protocol.Reader) (err error) {
-		terms, err = care.ReadOrNone[billing.ClaimTerms](r, billing.ClaimTermsRef(care.OrderID(billing.BillRef(note))))
+		terms, err = care.ReadOrNone(r, billing.ClaimTermsKind, care.OrderID(billing.BillKind.Ref(note)))
 		return err
 	})
 	return fmt.Sprint(terms.Cover, terms.Indicated, terms.By)
@@ -187,7 +187,7 @@ func TestACashiersCoverFollowsAMarkItsUndoAndACorrection(t *testing.T) {
 	c := newStaffedClinic(t)
 	insured := care.Person{Name: "王样例", Sex: "2", Birth: "1955-03-07", Home: "v01"}
 	insured.Document.Number = "990101195803020024"
-	c.station.Seed(care.ResidentRef("p1"), "p1", &insured)
+	c.station.Seed(care.ResidentKind.Ref("p1"), "p1", &insured)
 	c.insure()
 	note := c.reviewed("diagnosis=原发性高血压；急性上呼吸道感染&code=I10,J06.9" + twoPacks)
 	c.charge(note, "insure=ask")
@@ -234,11 +234,11 @@ func TestTheCoverThatMatchesTheDiagnosisIsPreselectedInBrowser(t *testing.T) {
 	d.pharmacistApproves(note)
 	var visit chart.Note
 	d.station.Look(func(r protocol.Reader) (err error) {
-		visit, _, err = care.Read[chart.Note](r, chart.VisitRef(note))
+		visit, _, err = care.Read(r, chart.VisitNoteKind, note)
 		return err
 	})
 	visit.Code = "I10"
-	d.station.Seed(chart.VisitRef(note), visit.Person, &visit)
+	d.station.Seed(chart.VisitNoteKind.Ref(note), visit.Person, &visit)
 	d.open("/visit/note/" + string(note))
 	d.follow(`[name=insure][value=ask]`)
 	d.insurerRemarks(note)
@@ -258,7 +258,7 @@ func TestTheCoverThatMatchesTheDiagnosisIsPreselectedInBrowser(t *testing.T) {
 	d.Settle()
 	var claim *billing.Payment
 	d.County().Look(func(r protocol.Reader) error {
-		v, err := billing.InvoiceOf(r, d.services, care.OrderID(billing.BillRef(note)))
+		v, err := billing.InvoiceOf(r, d.services, care.OrderID(billing.BillKind.Ref(note)))
 		if err == nil {
 			claim = v.LastClaim()
 		}

@@ -141,7 +141,7 @@ func TestImportedSalineIsAFluidWithoutASkinTest(t *testing.T) {
 		{"注射用头孢曲松钠", "ceftriaxone", "mayTest"},
 	} {
 		id, name := care.ID(fmt.Sprint("imported", i)), row.name
-		c.County().Seed(chart.MedicineRef(id), "", &chart.Medicine{
+		c.County().Seed(chart.MedicineKind.Ref(id), "", &chart.Medicine{
 			Generic: name, Strength: "100ml", Form: "16", Unit: "ml", Piece: "袋", Each: "100", Pack: 1,
 			Ingredients: strings.Fields(row.ingredients), Routes: []string{"404"}, Keys: pinyin.Index(name),
 		})

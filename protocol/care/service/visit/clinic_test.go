@@ -61,13 +61,13 @@ func newClinic(t *testing.T) *clinic {
 	c := &clinic{t: t, services: roster.Services()}
 	c.World = caretest.New(t, c.services...)
 	c.station = c.Station("v01")
-	c.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
-	c.County().Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{Name: "石医生", Organisation: "v01", Roles: []care.Role{care.Doctor}})
+	c.County().Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
+	c.County().Seed(care.StaffKind.Ref(doctor.ID), "", &care.StaffMember{Name: "石医生", Organisation: "v01", Roles: []care.Role{care.Doctor}})
 	for _, row := range []string{
 		"amlodipine 苯磺酸氨氯地平片 5", "metformin 盐酸二甲双胍片 500", "atorvastatin 阿托伐他汀钙片 20", "amoxicillin 阿莫西林胶囊 250",
 	} {
 		f := strings.Fields(row)
-		c.County().Seed(chart.MedicineRef(care.ID(f[0])), "", &chart.Medicine{
+		c.County().Seed(chart.MedicineKind.Ref(care.ID(f[0])), "", &chart.Medicine{
 			Generic: f[1], Strength: f[2] + "mg", Form: "01", Unit: "mg", Piece: "片", Pack: 14, Fen: 520, Often: "qd",
 			Each: protocol.Decimal(f[2]), Usual: protocol.Decimal(f[2]), Most: protocol.Decimal(f[2]),
 			Ingredients: f[:1], Routes: []string{"1"}, Keys: pinyin.Index(f[1]),
@@ -115,7 +115,7 @@ func (c *clinic) longTerm() {
 	var rec protocol.Record
 	var p chart.Prescription
 	c.station.Look(func(r protocol.Reader) (err error) {
-		p, rec, err = care.Read[chart.Prescription](r, rx)
+		p, rec, err = care.Read(r, chart.PrescriptionKind, rx.ID)
 		return err
 	})
 	review := medicationrequest.Review{Person: "p1", Revision: rec.Head().String(), State: medicationrequest.Good, At: c.Now()}
@@ -129,7 +129,7 @@ func (c *clinic) longTerm() {
 func (c *clinic) takes(t chart.MedicationStatement) {
 	t.Person, t.Amount, t.Often, t.At = "p1", "1 片", "qd", c.Now()
 	t.Until = c.Now().AddDate(0, 0, cmp.Or(t.Days, 999)-1).Format(time.DateOnly)
-	c.station.Seed(chart.MedicationStatementRef(t.Medicine), "p1", &t)
+	c.station.Seed(chart.MedicationStatementKind.Ref(t.Medicine), "p1", &t)
 }
 
 // busy gives the patient nine problems, eight medicines, six vital signs and two open critical values.

@@ -15,7 +15,7 @@ import (
 func (c *clinic) addColleague() care.Actor {
 	who := caretest.Staff("vd02", care.Doctor)
 	member := care.StaffMember{Name: "竹医生", Organisation: "v01", Roles: []care.Role{care.Doctor}}
-	c.County().Seed(care.StaffRef(who.ID), "", &member)
+	c.County().Seed(care.StaffKind.Ref(who.ID), "", &member)
 	c.Settle()
 	return who
 }
@@ -88,7 +88,7 @@ func TestAColleagueChargesAVisitInBrowser(t *testing.T) {
 func TestTheStationsPharmacistHandsOutWhatWasJustApproved(t *testing.T) {
 	c := heartClinic(t)
 	own := caretest.Staff("y02", care.Pharmacist)
-	c.County().Seed(care.StaffRef(own.ID), "", &care.StaffMember{Name: "溪药师", Organisation: "v01", Roles: []care.Role{own.Role}})
+	c.County().Seed(care.StaffKind.Ref(own.ID), "", &care.StaffMember{Name: "溪药师", Organisation: "v01", Roles: []care.Role{own.Role}})
 	note := c.reviewed(line(1, "盐酸氨溴索片", 30, 3))
 	c.station.Cut()
 	waiting := func() []screen.Row {

@@ -76,7 +76,7 @@ func TestWrongPatientIsCorrectedInBrowser(t *testing.T) {
 	u.inspect("withdraw-allergies-en")
 	u.follow(`[action="/do/record.review-allergy"] button`)
 	shows(t, u.text(".person"), "!青霉素")
-	u.open(care.RetractionPath(chart.VisitRef(c.paidVisit(line(1, atorvastatin, 20, 7)))) + "?to=p2")
+	u.open(care.RetractionPath(chart.VisitNoteKind.Ref(c.paidVisit(line(1, atorvastatin, 20, 7)))) + "?to=p2")
 	u.inspect("withdraw-move-en")
 	shows(t, u.text("main"), "Who took the medicine?")
 }

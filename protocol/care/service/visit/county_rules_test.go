@@ -84,7 +84,7 @@ func (c *clinic) discardRules() {
 
 func rulesClinic(t *testing.T) *clinic {
 	c := pharmacyClinic(t)
-	c.County().Seed(care.StaffRef(pharmacist.ID), "", &care.StaffMember{Name: "余样例", Roles: []care.Role{care.Pharmacist}})
+	c.County().Seed(care.StaffKind.Ref(pharmacist.ID), "", &care.StaffMember{Name: "余样例", Roles: []care.Role{care.Pharmacist}})
 	return c
 }
 

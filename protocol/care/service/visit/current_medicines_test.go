@@ -31,7 +31,7 @@ func (c *clinic) addHeartMedicines() {
 		"enalapril 马来酸依那普利片 10", "valsartan 缬沙坦胶囊 80", "warfarin 华法林钠片 3", "amlodipine-2 氨氯地平片 2.5",
 	} {
 		f := strings.Fields(row)
-		c.County().Seed(chart.MedicineRef(care.ID(f[0])), "", &chart.Medicine{
+		c.County().Seed(chart.MedicineKind.Ref(care.ID(f[0])), "", &chart.Medicine{
 			Generic: f[1], Strength: f[2] + "mg", Form: "01", Unit: "mg", Piece: "片", Pack: 14, Fen: 520, Often: "qd",
 			Each: protocol.Decimal(f[2]), Usual: protocol.Decimal(f[2]),
 			Ingredients: []string{strings.TrimSuffix(f[0], "-2")}, Routes: []string{"1"}, Keys: pinyin.Index(f[1]),
@@ -382,7 +382,7 @@ func TestADecisionOutlastsACorrectionOfTheCatalogue(t *testing.T) {
 			return err
 		})
 		m.Group = "C09BA"
-		c.County().Seed(chart.MedicineRef("enalapril"), "", &m)
+		c.County().Seed(chart.MedicineKind.Ref("enalapril"), "", &m)
 		c.Settle()
 		shows(t, c.offered()+c.previewed(line(1, enalapril, 10, 7)), "!enalapril 10", "已于")
 	}

@@ -74,7 +74,7 @@ type Arrival struct {
 
 // entries lists this station's visits of a period, oldest first. Withdrawn notes are left out by the engine.
 func (ports Ports) entries(l *care.Look, from, to time.Time) (out []Entry, _ error) {
-	notes, err := care.All[chart.Note](l, protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: from, To: to})
+	notes, err := care.All(l, chart.VisitNoteKind, chart.AllVisitNotes.Since(from).Before(to))
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +98,7 @@ func (ports Ports) entry(l *care.Look, note *care.Found[chart.Note]) (Entry, err
 	if err := e.identify(l); err != nil {
 		return e, err
 	}
-	doctor, err := care.ReadOrNone[care.StaffMember](l, care.StaffRef(n.By))
+	doctor, err := care.ReadOrNone(l, care.StaffKind, n.By)
 	if err != nil {
 		return e, err
 	}
@@ -139,7 +139,7 @@ func (ports Ports) entry(l *care.Look, note *care.Found[chart.Note]) (Entry, err
 }
 
 func (e *Entry) identify(l *care.Look) error {
-	p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(e.Person))
+	p, err := care.ReadOrNone(l, care.ResidentKind, e.Person)
 	e.Name, e.Sex, e.Address = p.Name, care.SexWord(p.Sex), p.Address
 	e.Occupation, e.Child = p.Occupation, p.NeedsParentNamed(e.At)
 	if !strings.HasSuffix(p.Address, p.Group) {
@@ -193,7 +193,7 @@ const maxSharedVisits = 60
 
 // addVisits puts today's visits around those who wait. In a team, only the author's own work stands before the queue.
 func (ports Ports) addVisits(l *care.Look, t *screen.Table, team bool) error {
-	notes, err := care.All[chart.Note](l, care.QueryToday(l, chart.KindVisitNote, "all"))
+	notes, err := care.All(l, chart.VisitNoteKind, care.QueryToday(l, chart.KindVisitNote, "all"))
 	if err != nil {
 		return err
 	}
@@ -269,7 +269,7 @@ func (ports Ports) unpaid(l *care.Look, e *Entry) (_ string, err error) {
 
 // countUncharged counts protected visits too, since it names none. It cannot read those without health consent.
 func (ports Ports) countUncharged(l *care.Look) (n int, _ error) {
-	notes, err := care.All[chart.Note](l, care.QueryToday(l, chart.KindVisitNote, "all"))
+	notes, err := care.All(l, chart.VisitNoteKind, care.QueryToday(l, chart.KindVisitNote, "all"))
 	if err != nil {
 		return 0, err
 	}

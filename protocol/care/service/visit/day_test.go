@@ -25,7 +25,7 @@ import (
 // stockedClinic charges 10 yuan a visit, and has 50 packs of each medicine.
 func stockedClinic(t *testing.T) *clinic {
 	c := newClinic(t)
-	c.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{
+	c.County().Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{
 		Name: "青石村卫生站", Type: "village", Site: "v01", Visits: []care.VisitPrice{{Code: "fee"}},
 	})
 	c.County().Seed(billing.PriceRef("v01", "fee"), "", &billing.Price{Organisation: "v01", Code: "fee", Name: "一般诊疗费", Fen: 1000})
@@ -36,7 +36,7 @@ func stockedClinic(t *testing.T) *clinic {
 	} {
 		m.Form, m.Unit, m.Piece, m.Often, m.Routes = cmp.Or(m.Form, "01"), "mg", "片", "tid", []string{"1"}
 		m.Ingredients, m.Keys = []string{string(id)}, pinyin.Index(m.Generic)
-		c.County().Seed(chart.MedicineRef(id), "", &m)
+		c.County().Seed(chart.MedicineKind.Ref(id), "", &m)
 	}
 	c.Settle()
 	for id := range strings.FieldsSeq("amlodipine metformin atorvastatin paracetamol ambroxol ibuprofen") {
@@ -117,7 +117,7 @@ func TestNewChildsDoseIsCheckedAgainstTheWeightTyped(t *testing.T) {
 func TestMedicineSearch(t *testing.T) {
 	c := stockedClinic(t)
 	for id, maker := range map[care.ID]string{"pen-a": "甲厂", "pen-b": "乙厂"} {
-		c.County().Seed(chart.MedicineRef(id), "", &chart.Medicine{
+		c.County().Seed(chart.MedicineKind.Ref(id), "", &chart.Medicine{
 			Generic: "注射用青霉素钠", Strength: "80万IU", Maker: maker, Unit: "IU", Piece: "支", Each: "800000", Pack: 1, Fen: 90,
 			Routes: []string{"1"}, Keys: pinyin.Index("注射用青霉素钠"),
 		})

@@ -25,7 +25,7 @@ func (c *clinic) savedNote(fields string) (n chart.Note) {
 	id, err := c.write(fields + "&visitType=auto")
 	c.must(err)
 	c.station.Look(func(r protocol.Reader) (err error) {
-		n, _, err = care.Read[chart.Note](r, chart.VisitRef(id))
+		n, _, err = care.Read(r, chart.VisitNoteKind, id)
 		return err
 	})
 	return n
@@ -177,7 +177,7 @@ func TestCodesFollowACorrectedDiagnosis(t *testing.T) {
 		c.must(err)
 		c.correctDiagnosis(id, row.typed, row.typedCode)
 		c.station.Look(func(r protocol.Reader) error {
-			n, _, err := care.Read[chart.Note](r, chart.VisitRef(id))
+			n, _, err := care.Read(r, chart.VisitNoteKind, id)
 			if got := n.Diagnosis + " " + n.Code; got != row.want {
 				t.Errorf("%v is saved as %q", row, got)
 			}

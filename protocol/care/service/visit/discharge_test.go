@@ -38,7 +38,7 @@ func (c *clinic) residentsList() string {
 
 func (c *clinic) dischargeTasks() (out []care.Task) {
 	c.station.Look(func(r protocol.Reader) error {
-		open, err := care.All[care.Task](r, care.OpenTasksOf(care.Doctor, ""))
+		open, err := care.All(r, care.TaskKind, care.OpenTasksOf(care.Doctor, ""))
 		for _, f := range open {
 			if f.Value.Reason == "discharge" {
 				out = append(out, f.Value)

@@ -131,7 +131,7 @@ func TestACorrectionThatCrossesAMoveReachesTheRightPatientsDoctor(t *testing.T) 
 		c.County().Look(func(r protocol.Reader) error {
 			var open []string
 			for _, role := range care.Clinicians {
-				tasks, err := care.All[care.Task](r, care.OpenTasksOf(role, ""))
+				tasks, err := care.All(r, care.TaskKind, care.OpenTasksOf(role, ""))
 				c.must(err)
 				for _, f := range tasks {
 					open = append(open, fmt.Sprint(f.Value.Reason, " ", f.Value.Person, " ", f.Value.Now, " ", f.Value.Site))
@@ -142,7 +142,7 @@ func TestACorrectionThatCrossesAMoveReachesTheRightPatientsDoctor(t *testing.T) 
 			}
 			return nil
 		})
-		shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(note))), "转移时没有带上的更正", "体重 58 kg")
+		shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitNoteKind.Ref(note))), "转移时没有带上的更正", "体重 58 kg")
 	}
 }
 

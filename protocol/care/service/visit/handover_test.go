@@ -33,18 +33,18 @@ func handoverClinic(t *testing.T) *clinic {
 	c := heartClinic(t)
 	c.station.Register("p1", care.Person{Name: "王样例", Sex: "2", Birth: "1955-03-07", Vouched: doctor.ID})
 	county := c.County()
-	county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县医院", Code: "12990101000000019T"})
+	county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县医院", Code: "12990101000000019T"})
 	county.Seed(care.ItemRef("teleconsult"), "", &care.Item{State: care.ItemOnline})
-	county.Seed(care.TerminalRef("t1"), "", &care.Terminal{Site: "v01", Capabilities: care.Capabilities})
+	county.Seed(care.TerminalKind.Ref("t1"), "", &care.Terminal{Site: "v01", Capabilities: care.Capabilities})
 	county.Seed(protocol.Ref{Kind: care.KindDepartment, ID: "c1-03"}, "", &care.Department{Org: "c1", Name: "内科"})
 	for _, who := range []care.Actor{expert, centre} {
 		staff := care.StaffMember{Name: "曾内科", Roles: care.Roles(who.Role), Organisation: "c1", Department: "c1-03", Title: "231", Since: 2001}
-		county.Seed(care.StaffRef(who.ID), "", &staff)
+		county.Seed(care.StaffKind.Ref(who.ID), "", &staff)
 	}
 	approval := care.Paper{Sort: care.Online, Organisation: "c1", From: "2020-01-01"}
 	county.Seed(care.StaffDossier(expert.ID), "", &care.Dossier{Papers: []care.Paper{approval}})
 	for _, f := range [][]string{{"aspirin", aspirin, "100"}, {"clopidogrel", clopidogrel, "75"}} {
-		county.Seed(chart.MedicineRef(care.ID(f[0])), "", &chart.Medicine{
+		county.Seed(chart.MedicineKind.Ref(care.ID(f[0])), "", &chart.Medicine{
 			Generic: f[1], Strength: f[2] + "mg", Form: "01", Unit: "mg", Piece: "片", Pack: 14, Fen: 520, Often: "qd",
 			Each: protocol.Decimal(f[2]), Usual: protocol.Decimal(f[2]), Ingredients: f[:1], Routes: []string{"1"}, Keys: pinyin.Index(f[1]),
 		})
@@ -344,7 +344,7 @@ func TestTeleconsultationIsOfferedOnlyWhereATerminalHasIt(t *testing.T) {
 		shows(t, c.get(care.Desk, doctor, page), "/consult/invite/p1")
 	}
 	c.County().Seed(care.ItemRef("teleconsult"), "", &care.Item{State: care.ItemOnline, Needs: []string{care.CanConsult}})
-	c.County().Seed(care.TerminalRef("t1"), "", &care.Terminal{Site: "v01"})
+	c.County().Seed(care.TerminalKind.Ref("t1"), "", &care.Terminal{Site: "v01"})
 	c.Settle()
 	for _, page := range pages {
 		shows(t, c.get(care.Desk, doctor, page), "!/consult/invite/", "/referral/")

@@ -88,8 +88,8 @@ func latestItems(l *care.Look, person care.ID, kind protocol.Kind, limit int) (o
 		return nil, nil
 	}
 	q := protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}, Latest: true}
-	found, _, err := care.First[struct{}](l, q, limit) // the chart has the rest
-	if errors.Is(err, protocol.ErrNoIndex) {           // it is being built, and the visit can be written meanwhile
+	found, _, err := care.First(l, care.As[struct{}](q.Kind), q, limit) // the chart has the rest
+	if errors.Is(err, protocol.ErrNoIndex) {                            // it is being built, and the visit can be written meanwhile
 		return nil, nil
 	}
 	if err != nil {
@@ -118,7 +118,7 @@ func historyItem(l *care.Look, source *chart.TimelineSource, rec *protocol.Recor
 		return HistoryItem{Item: item}, nil
 	}
 	var note chart.Note
-	if err := protocol.Decode(rec.Head().Value, &note); err != nil {
+	if err := rec.Head().Decode(&note); err != nil {
 		return HistoryItem{}, err
 	}
 	conditions, err := chart.SummaryOf(l, note.Person, summary.Condition)

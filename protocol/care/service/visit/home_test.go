@@ -18,8 +18,8 @@ func TestClinicalAnswersStandBeforeMoneyAndRegistration(t *testing.T) {
 	c := newClinic(t)
 	for _, task := range []care.Task{
 		{Reason: "cash-refund", About: protocol.Ref{Kind: billing.KindOrder, ID: "o1"}},
-		{Reason: "same-person", About: care.ResidentRef("p1")},
-		{Reason: "teleconsult", About: consultation.Ref("c1")},
+		{Reason: "same-person", About: care.ResidentKind.Ref("p1")},
+		{Reason: "teleconsult", About: consultation.CaseKind.Ref("c1")},
 		{Reason: "referral", About: protocol.Ref{Kind: referral.KindProgress, ID: "r1"}},
 	} {
 		task.For, task.Site, task.Person, task.State, task.Opened = care.Doctor, "v01", "p1", "open", c.Now()

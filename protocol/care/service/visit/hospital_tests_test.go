@@ -10,7 +10,7 @@ import (
 
 // hospitalTest stores an order of today for 60 yuan.
 func (c *clinic) hospitalTest(id care.ID, name string, status servicerequest.Status) {
-	c.station.Seed(servicerequest.Ref(id), "p1", &servicerequest.ServiceRequest{
+	c.station.Seed(servicerequest.RequestKind.Ref(id), "p1", &servicerequest.ServiceRequest{
 		ID:     id,
 		Person: "p1",
 		Test:   servicerequest.Test{Org: "c1", Code: string(id), Name: name, Category: servicerequest.Laboratory, Fen: 6000},
@@ -36,7 +36,7 @@ func TestAVisitListsTheHospitalTestsOfItsDay(t *testing.T) {
 	shows(t, c.shown(visit), "糖化血红蛋白", "时间还没确认", "¥60.00 县里确认后才能收费", "!去收款", "!肝功能")
 
 	c.hospitalTest("t1", "糖化血红蛋白", servicerequest.Unpaid)
-	bill := care.OrderID(servicerequest.Ref("t1"))
+	bill := care.OrderID(servicerequest.RequestKind.Ref("t1"))
 	shows(t, c.shown(visit), "待缴费 ¥60.00 去收款")
 	shows(t, c.get(care.Desk, doctor, visit), `href="`+billing.OrderPath(bill))
 	c.station.Do(doctor, "payment.cash", values{"order": bill, "shown": 6000})

@@ -59,7 +59,7 @@ var partKind = care.Declare[part](kindPart, protocol.ClassPublic, protocol.Retai
 	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor, Stands: true})
 
 func partRef(digest string, n int) protocol.Ref {
-	return protocol.Ref{Kind: kindPart, ID: care.ID(fmt.Sprintf("%s.%d", digest, n))}
+	return partKind.Ref(care.ID(fmt.Sprintf("%s.%d", digest, n)))
 }
 
 func digestOf(text string) string { return seal.Sum([]byte(text)).String()[:24] }
@@ -76,7 +76,7 @@ func importAction(name protocol.ActionName) care.Action {
 }
 
 func toStations(d *care.Deed, ref protocol.Ref, record any) error {
-	_, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.CatalogueScope}}, record)
+	_, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &record)
 	return err
 }
 
@@ -90,7 +90,7 @@ func uploadPart() care.Action {
 		if in.Text == "" || len(in.Text) > partBytes || !ref.ID.Valid() {
 			return incomplete()
 		}
-		if old, err := care.ReadOrNone[part](d, ref); err != nil || old.Text == in.Text {
+		if old, err := care.ReadOrNone(d, partKind, ref.ID); err != nil || old.Text == in.Text {
 			return err
 		}
 		return toStations(d, ref, &in)
@@ -113,7 +113,7 @@ func publishList() care.Action {
 func (list *List) text(r protocol.Reader) (string, error) {
 	var b strings.Builder
 	for n := range list.Parts {
-		p, _, err := care.Read[part](r, partRef(list.Digest, n))
+		p, _, err := care.Read(r, partKind, partRef(list.Digest, n).ID)
 		if err != nil {
 			return "", err
 		}
@@ -131,7 +131,7 @@ type indexCache struct {
 
 // current keeps to the previous index, or the starter list, until all parts have arrived.
 func (c *indexCache) current(r protocol.Reader) (*diagnosis.Index, error) {
-	list, err := care.ReadOrNone[List](r, listRef)
+	list, err := care.ReadOrNone(r, listKind, listRef.ID)
 	if err != nil || list.Digest == "" {
 		return diagnosis.Starter(), err
 	}
@@ -181,7 +181,7 @@ func (c *indexCache) search() care.View {
 func listView() care.View {
 	v := care.View{Name: "visit.icd10", Roles: Importers, Place: care.InCounty, Purpose: care.ForOperations}
 	return care.Show(v, func(l *care.Look, _ struct{}) (List, error) {
-		list, err := care.ReadOrNone[List](l, listRef)
+		list, err := care.ReadOrNone(l, listKind, listRef.ID)
 		if list.Digest == "" {
 			list.Rows = len(diagnosis.Starter().Entries)
 		}

@@ -23,16 +23,16 @@ func TestAWaitingPrescriptionIsCheckedAgainstALinkedRecord(t *testing.T) {
 func TestADepartureHandsOnAnUnsignedNoteOfLastMonth(t *testing.T) {
 	c := newClinic(t)
 	colleague := care.StaffMember{Name: "吴医生", Organisation: "v01", Roles: care.Roles(care.Doctor)}
-	c.County().Seed(care.StaffRef("vd09"), "", &colleague)
+	c.County().Seed(care.StaffKind.Ref("vd09"), "", &colleague)
 	c.note("complaint=膝痛")
 	c.Advance(40 * day)
 	c.Settle()
-	c.County().Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{
+	c.County().Seed(care.StaffKind.Ref(doctor.ID), "", &care.StaffMember{
 		Name: "石医生", Organisation: "v01", Roles: care.Roles(care.Cashier),
 	})
 	c.Settle()
 	c.County().Look(func(r protocol.Reader) error {
-		tasks, err := care.All[care.Task](r, care.OpenTasksOf(care.Doctor, "v01"))
+		tasks, err := care.All(r, care.TaskKind, care.OpenTasksOf(care.Doctor, "v01"))
 		var words string
 		for _, task := range tasks {
 			words += task.Value.Words

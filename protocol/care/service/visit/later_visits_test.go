@@ -129,7 +129,7 @@ func TestNeitherFormCountsTabletsOfAnotherStrength(t *testing.T) {
 		return err
 	})
 	m.Strength, m.Each = "20mg", "20"
-	c.County().Seed(chart.MedicineRef("enalapril"), "", &m)
+	c.County().Seed(chart.MedicineKind.Ref("enalapril"), "", &m)
 	c.Settle()
 	_, err := c.write(c.about(enalapril, adjust+"1片"))
 	shows(t, fmt.Sprint(err), "dose-unit")

@@ -18,7 +18,7 @@ func TestMedicineSafetyInBrowser(t *testing.T) {
 		"potassium 氯化钾注射液 10ml:1g g 1", "saline 氯化钠注射液 100ml ml 100", "ampicillin 注射用氨苄西林钠 1g g 1",
 	} {
 		f := strings.Fields(row)
-		c.County().Seed(chart.MedicineRef(care.ID(f[0])), "", &chart.Medicine{
+		c.County().Seed(chart.MedicineKind.Ref(care.ID(f[0])), "", &chart.Medicine{
 			Generic:     f[1],
 			Strength:    f[2],
 			Unit:        f[3],

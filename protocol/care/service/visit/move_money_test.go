@@ -28,8 +28,8 @@ func newCashDesk(t *testing.T) *cashDesk {
 	c.insure()
 	county := c.County()
 	county.Seed(payment.SettingsRef, "", &payment.Settings{National: true, Methods: []billing.PayMethod{billing.PayWeChat}})
-	county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县医院", Type: "county-hospital"})
-	county.Seed(care.StaffRef(countyDispenser.ID), "", &care.StaffMember{Name: "发药人", Roles: care.Roles(care.Pharmacist), Organisation: "c1"})
+	county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县医院", Type: "county-hospital"})
+	county.Seed(care.StaffKind.Ref(countyDispenser.ID), "", &care.StaffMember{Name: "发药人", Roles: care.Roles(care.Pharmacist), Organisation: "c1"})
 	c.station.Register("p3", care.Person{Name: "张样例", Sex: "2", Birth: "1955-03-07"}, care.ConsentBasic, care.ConsentHealth)
 	c.registerRightPatient()
 	return c
@@ -37,9 +37,9 @@ func newCashDesk(t *testing.T) *cashDesk {
 
 // follow makes a note the visit at hand.
 func (c *cashDesk) follow(person, note care.ID) {
-	c.who, c.note, c.bill = caretest.Resident(person), note, care.OrderID(billing.BillRef(note))
+	c.who, c.note, c.bill = caretest.Resident(person), note, care.OrderID(billing.BillKind.Ref(note))
 	c.station.Look(func(r protocol.Reader) error {
-		all, err := care.All[chart.Prescription](r, protocol.Query{Kind: chart.KindPrescription, Index: "all"})
+		all, err := care.All(r, chart.PrescriptionKind, chart.AllPrescriptions)
 		for _, f := range all {
 			if f.Value.Note == note {
 				c.rx = f.Ref.ID
@@ -53,7 +53,7 @@ func (c *cashDesk) treat(person care.ID) {
 	c.follow(person, c.reviewed("person="+string(person)+"&allergies=无&code=I10"+twoPacks))
 }
 
-func (c *cashDesk) ownOrder() care.ID { return care.OrderID(chart.PrescriptionRef(c.rx)) }
+func (c *cashDesk) ownOrder() care.ID { return care.OrderID(chart.PrescriptionKind.Ref(c.rx)) }
 
 func (c *cashDesk) payOnline() { c.pay(c.County(), c.bill, billing.PayWeChat, 2040) }
 
@@ -72,7 +72,7 @@ func (c *cashDesk) choose(place care.ID) {
 func (c *cashDesk) collectAtCounty(paid string) {
 	var choice medicationrequest.Choice
 	c.County().Look(func(r protocol.Reader) (err error) {
-		choice, _, err = care.Read[medicationrequest.Choice](r, protocol.Ref{Kind: chart.KindPharmacyChoice, ID: c.rx})
+		choice, _, err = care.Read(r, medicationrequest.PharmacyChoiceKind, c.rx)
 		return err
 	})
 	in := values{"code": choice.Code, "batch": []string{"A"}, "packs": []string{"2"}, "paid": paid}
@@ -85,7 +85,7 @@ func (c *cashDesk) collect() { c.handOut(c.note, "") }
 func (c *cashDesk) sales() (all []billing.NetSale) {
 	c.Settle()
 	c.County().Look(func(r protocol.Reader) error {
-		found, err := care.RecordsOf[billing.Sale](r, billing.KindSale, c.who.ID)
+		found, err := care.RecordsOf(r, billing.SaleKind, c.who.ID)
 		for _, f := range found {
 			if f.Value.Of == "" {
 				s, err := billing.ReadSale(r, f.Ref.ID)
@@ -235,7 +235,7 @@ func (c *cashDesk) books() (out []string) {
 			till := c.till(care.Actor{ID: who})
 			if site == protocol.County {
 				var err error
-				till, err = care.ReadOrNone[billing.Till](r, billing.TillRef(site, who))
+				till, err = care.ReadOrNone(r, billing.TillKind, billing.TillRef(site, who).ID)
 				c.must(err)
 			}
 			if till.In != till.Out {
@@ -246,7 +246,7 @@ func (c *cashDesk) books() (out []string) {
 			}
 		}
 		for _, role := range []care.Role{care.Doctor, care.CountyDoctor, care.Pharmacist, care.Finance, care.Cashier} {
-			tasks, err := care.All[care.Task](r, care.OpenTasksOf(role, ""))
+			tasks, err := care.All(r, care.TaskKind, care.OpenTasksOf(role, ""))
 			c.must(err)
 			for _, t := range tasks {
 				out = append(out, fmt.Sprint("task ", role, " ", t.Value.Person, " ", t.Value.Reason, " ", t.Value.Words))
@@ -261,7 +261,7 @@ func (c *cashDesk) books() (out []string) {
 func (c *cashDesk) addEntry(r protocol.Reader, sums map[string]care.Fen, person care.ID, ref protocol.Ref) {
 	switch ref.Kind {
 	case billing.KindSale:
-		s, _, err := care.Read[billing.Sale](r, ref)
+		s, _, err := care.Read(r, billing.SaleKind, ref.ID)
 		c.must(err)
 		if s.Of != "" {
 			sums[string(person)+" bought"] -= s.Total()
@@ -269,7 +269,7 @@ func (c *cashDesk) addEntry(r protocol.Reader, sums map[string]care.Fen, person 
 		}
 		sums[string(person)+" bought"] += s.Total()
 	case billing.KindPayment:
-		p, _, err := care.Read[billing.Payment](r, ref)
+		p, _, err := care.Read(r, billing.PaymentKind, ref.ID)
 		c.must(err)
 		if p.Method == billing.PayInsurance {
 			p.Fen = p.Fund
@@ -278,7 +278,7 @@ func (c *cashDesk) addEntry(r protocol.Reader, sums map[string]care.Fen, person 
 			sums[fmt.Sprint(person, " paid by ", p.Method)] += p.Fen
 		}
 	case billing.KindRefund:
-		back, _, err := care.Read[billing.Refund](r, ref)
+		back, _, err := care.Read(r, billing.RefundKind, ref.ID)
 		c.must(err)
 		sums[fmt.Sprint(person, " paid by ", back.Method)] -= back.Fen
 	}

@@ -32,8 +32,8 @@ func TestAnOfflineVoidLeadsToOneRefund(t *testing.T) {
 	if b := c.balanceOf(note); b.Charged != 0 || b.ToRefund != 1520 {
 		t.Errorf("balance %+v", b)
 	}
-	page := c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(note)))
-	shows(t, page, "应退（元）", "15.20", billing.OrderPath(care.OrderID(billing.BillRef(note))))
+	page := c.get(care.Desk, doctor, care.RetractionPath(chart.VisitNoteKind.Ref(note)))
+	shows(t, page, "应退（元）", "15.20", billing.OrderPath(care.OrderID(billing.BillKind.Ref(note))))
 	c.station.Restore()
 	c.Settle()
 	shows(t, c.doctorsTasks(), "cash-refund", "!bill-withdrawn")

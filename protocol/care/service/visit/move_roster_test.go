@@ -244,7 +244,7 @@ func (c *clinic) outcome(note care.ID, seen map[protocol.Kind]bool) (out []strin
 		}
 		account, err := billing.ReadAccount(r, c.services, note)
 		c.must(err)
-		till, err := care.ReadOrNone[billing.Till](r, billing.TillRef("v01", doctor.ID))
+		till, err := care.ReadOrNone(r, billing.TillKind, billing.TillRef("v01", doctor.ID).ID)
 		c.must(err)
 		add(fmt.Sprintf("account %+v, drawer %d, takings %+v, posted %+v", account.ByPayer(), till.In-till.Out, till.Takings, till.Posted))
 		return nil
@@ -256,7 +256,7 @@ func (c *clinic) outcome(note care.ID, seen map[protocol.Kind]bool) (out []strin
 	add("due", progress.Due, "next", progress.Next)
 	for _, role := range []care.Role{care.Doctor, care.CountyDoctor, care.Pharmacist, care.Finance} {
 		c.County().Look(func(r protocol.Reader) error {
-			tasks, err := care.All[care.Task](r, care.OpenTasksOf(role, ""))
+			tasks, err := care.All(r, care.TaskKind, care.OpenTasksOf(role, ""))
 			for _, t := range tasks {
 				add("task", role, t.Value.Person, t.Value.Reason, t.Value.Now)
 			}

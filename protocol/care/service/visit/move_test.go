@@ -191,7 +191,7 @@ func TestAStopMovesOnlyToSomebodyWhoTakesTheMedicine(t *testing.T) {
 		}
 		c.Advance(day)
 		note := c.saved(onWrongChart + c.about(amlodipine, "&rx.stop=@"))
-		shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(note))+"?to=p2"), want[0])
+		shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitNoteKind.Ref(note))+"?to=p2"), want[0])
 		moved := c.move(note, "")
 		c.finish(moved) // no 既往史 is demanded
 		shows(t, c.visitText(moved)+c.inUseBy("p2"), want[1], "!amlodipine 5")
@@ -208,7 +208,7 @@ func TestTheRightPatientsAllergyShowsBeforeThePressAndOpensAnUrgentTask(t *testi
 	shows(t, fmt.Sprint(c.movePage(note, "p2").Alerts), atorvastatin, "过敏")
 	c.signVisit(c.move(note, "holder=patient"))
 	c.station.Look(func(r protocol.Reader) error {
-		tasks, err := care.All[care.Task](r, care.OpenTasksOf(care.Doctor, ""))
+		tasks, err := care.All(r, care.TaskKind, care.OpenTasksOf(care.Doctor, ""))
 		if len(tasks) != 1 || !tasks[0].Value.Now || tasks[0].Value.Person != "p2" {
 			t.Errorf("tasks: %+v", tasks)
 		}
@@ -221,7 +221,7 @@ func TestAClaimIsCancelledAndLeftForTheRightPatientsCover(t *testing.T) {
 	note := c.reviewed(onWrongChart + line(1, atorvastatin, 20, 14))
 	_, err := c.submit("prescription.checkout", "paid=insurance&authorised=true&amount=3&note="+string(note))
 	c.must(err)
-	order := care.OrderID(billing.BillRef(note))
+	order := care.OrderID(billing.BillKind.Ref(note))
 	claim := billing.Payment{
 		Number: "P1", Order: order, Person: "p1", Method: billing.PayInsurance, Fen: 1520, Fund: 1220, State: billing.PaymentPaid,
 		Site: protocol.County, At: c.Now(), Settled: c.Now(),
@@ -254,7 +254,7 @@ func TestTheCountysMoveWaitsForTheStationsTill(t *testing.T) {
 	in := map[string]any{"kind": chart.KindVisitNote, "id": note, "to": "p2", "holder": "patient"}
 	moved := c.County().Do(inspector, correction.Withdraw, in).About.ID
 	c.Settle()
-	page := care.RetractionPath(chart.VisitRef(note))
+	page := care.RetractionPath(chart.VisitNoteKind.Ref(note))
 	shows(t, c.get(care.Portal, inspector, page), "转移尚未完成", "等待处理", "!"+atorvastatin)
 	c.station.Restore()
 	c.Settle()
@@ -290,7 +290,7 @@ func TestAVisitTooLargeForOneChangeMovesInSteps(t *testing.T) {
 	c.finish(moved)
 	shows(t, c.inUseBy("p2"), "atorvastatin", "paracetamol", "!enalapril")
 	c.wantInUse("amlodipine 5", "enalapril 10")
-	shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(note))), "已转移到")
+	shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitNoteKind.Ref(note))), "已转移到")
 	if tasks := c.doctorsTasks(); tasks != "" || c.balanceOf(note) != (billing.Balance{}) {
 		t.Errorf("the wrong patient's account is %+v, with the tasks %s", c.balanceOf(note), tasks)
 	}
@@ -302,7 +302,7 @@ func TestThePageTellsNothingOfARightPatientWithoutConsent(t *testing.T) {
 	c.dispense(onWrongChart + line(1, amlodipine, 5, 28))
 	c.Advance(day)
 	note := c.saved(onWrongChart + "&vitals.pulse=70" + c.about(amlodipine, "&rx.stop=@"))
-	shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(note))+"?to=p2"), "请先登记同意", "!没有在用这种药")
+	shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitNoteKind.Ref(note))+"?to=p2"), "请先登记同意", "!没有在用这种药")
 }
 
 func TestAReactionMovesWithItsDoseAndIsNeverDroppedByAVoid(t *testing.T) {
@@ -319,7 +319,7 @@ func TestAReactionMovesWithItsDoseAndIsNeverDroppedByAVoid(t *testing.T) {
 			c.void(note, "patient")
 			want = [2]string{"青霉素", "!青霉素"}
 			shows(t, c.doctorsTasks(), "有记录没有处理成功")
-			shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(note))), "请手工处理")
+			shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitNoteKind.Ref(note))), "请手工处理")
 		} else {
 			c.move(note, "holder=patient")
 			shows(t, c.doctorsTasks()+c.inUseBy("p2"), "给药中疑似过敏", "!有记录没有处理成功", "!penicillin")
@@ -365,7 +365,7 @@ func TestAMoveReopensARecallThatAskedTheWrongPatient(t *testing.T) {
 	task, _ := c.openRecall()
 	var handouts []care.ID
 	c.station.Look(func(r protocol.Reader) (err error) {
-		handouts, err = care.IDs(r, protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{"p1"}})
+		handouts, err = care.IDs(r, medicationdispense.HandoutsByPerson.Where("p1"))
 		return err
 	})
 	_, err := c.submit("prescription.record-recall", fmt.Sprintf("task=%s&handout=%s&outcome=none-left", task, handouts[0]))

@@ -41,7 +41,7 @@ func (c *clinic) orderXRayForP1() protocol.Ref {
 	applied := c.station.Do(doctor, "order.start", values{"person": "p1", "offering": offering}).About
 	var form order.Application
 	c.station.Look(func(r protocol.Reader) (err error) {
-		form, _, err = care.Read[order.Application](r, applied)
+		form, _, err = care.Read(r, order.ApplicationKind, applied.ID)
 		return err
 	})
 	for _, q := range form.Answers {
@@ -49,16 +49,16 @@ func (c *clinic) orderXRayForP1() protocol.Ref {
 	}
 	year, month, today := c.Now().In(care.Zone).Date()
 	c.station.Do(doctor, "order.submit", values{"id": applied.ID, "start": time.Date(year, month, today+3, 9, 0, 0, 0, care.Zone)})
-	return servicerequest.Ref(applied.ID)
+	return servicerequest.RequestKind.Ref(applied.ID)
 }
 
 // hospitalsView is the state of a referral or test order at the county.
 func (c *clinic) hospitalsView(ref protocol.Ref) (state string) {
 	c.County().Look(func(r protocol.Reader) error {
-		v, _, err := care.Read[struct {
+		v, _, err := care.Read(r, care.As[struct {
 			State  string `json:"state"`
 			Status string `json:"status"`
-		}](r, ref)
+		}](ref.Kind), ref.ID)
 		state = v.State + v.Status
 		return err
 	})

@@ -63,7 +63,7 @@ func TestGlucoseOfAVisitIsJudgedLikeAnyOther(t *testing.T) {
 	c := newClinic(t)
 	read := func(id care.ID) (o observation.Observation) {
 		c.station.Look(func(r protocol.Reader) (err error) {
-			o, _, err = care.Read[observation.Observation](r, observation.Ref(id))
+			o, _, err = care.Read(r, observation.ObservationKind, id)
 			return err
 		})
 		return o

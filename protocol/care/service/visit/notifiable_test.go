@@ -37,7 +37,7 @@ func (c *clinic) wantReportTasks(at *caretest.Site, role care.Role, phrases ...s
 	c.Settle()
 	var open []string
 	at.Look(func(r protocol.Reader) error {
-		found, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}})
+		found, err := care.All(r, care.TaskKind, care.TasksByFor.Where(string(role), "open"))
 		for _, f := range found {
 			if f.Value.Reason == "notifiable" {
 				open = append(open, fmt.Sprint(f.Value.Words, " urgent=", f.Value.Now))

@@ -65,7 +65,7 @@ func TestAnOpinionKeepsItsTaskUntilEachLineIsDecided(t *testing.T) {
 func TestAnAntibioticThatASkinTestStoppedIsNotASecondOne(t *testing.T) {
 	const warning = "开了两种抗菌药"
 	c := newStaffedClinic(t)
-	c.County().Seed(chart.MedicineRef("azithromycin"), "", &chart.Medicine{
+	c.County().Seed(chart.MedicineKind.Ref("azithromycin"), "", &chart.Medicine{
 		Generic: "阿奇霉素片", Strength: "250mg", Form: "01", Unit: "mg", Piece: "片", Pack: 6, Fen: 520, Often: "qd",
 		Each: "250", Usual: "250", Ingredients: []string{"azithromycin"}, Routes: []string{"1"}, Keys: pinyin.Index("阿奇霉素片"),
 	})
@@ -96,7 +96,7 @@ func TestDispensingAgainstAnAlertComesFirstForThePharmacist(t *testing.T) {
 	c.Advance(11 * time.Minute)
 	c.station.Do(doctor, "prescription.hand-out-offline", c.station.AtCounter(doctor, beforeReview(orderForm(page).ID, "1")))
 	reviewer := caretest.Staff("y09", care.Pharmacist)
-	c.County().Seed(care.StaffRef(reviewer.ID), "", &care.StaffMember{Name: "区药师", Roles: care.Roles(care.Pharmacist), Title: "244"})
+	c.County().Seed(care.StaffKind.Ref(reviewer.ID), "", &care.StaffMember{Name: "区药师", Roles: care.Roles(care.Pharmacist), Title: "244"})
 	home := func() []screen.Row {
 		c.Settle()
 		rows := caretest.Show[*today.Page](c.County(), reviewer, "today.waiting", nil).Tasks.Rows

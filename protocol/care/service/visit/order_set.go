@@ -86,7 +86,7 @@ var (
 )
 
 func setsOf(r protocol.Reader, doctor care.ID) ([]care.Found[OrderSet], error) {
-	all, err := care.All[OrderSet](r, protocol.Query{Kind: kindSet, Index: "doctor", Match: []string{string(doctor), string(r.Site())}})
+	all, err := care.All(r, setKind, setsByDoctor.Where(string(doctor), string(r.Site())))
 	all = slices.DeleteFunc(all, func(f care.Found[OrderSet]) bool { return f.Value.empty() })
 	slices.SortFunc(all, func(a, b care.Found[OrderSet]) int { return strings.Compare(a.Value.Name, b.Value.Name) })
 	return all, err
@@ -133,13 +133,13 @@ func (ports Ports) offerSaved(r protocol.Reader, offer *SetOffer, line SetLine) 
 }
 
 func strengthNeverChanged(r protocol.Reader, id care.ID, now *chart.Medicine) (bool, error) {
-	versions, err := r.History(chart.MedicineRef(id))
+	versions, err := r.History(chart.MedicineKind.Ref(id))
 	if err != nil {
 		return false, err
 	}
 	for i := range versions {
 		var was chart.Medicine
-		if err := protocol.Decode(versions[i].Value, &was); err != nil {
+		if err := versions[i].Decode(&was); err != nil {
 			return false, err
 		}
 		if !now.SameStrength(was.Strength, was.Unit) {
@@ -184,9 +184,9 @@ func (p Page) OwnSets() []SetOffer {
 func (p Page) OffersSharedSets() bool { return !p.Child && len(p.OwnSets()) < len(p.Sets) }
 
 func putSet(d *care.Deed, name string, set OrderSet) error {
-	ref := protocol.Ref{Kind: kindSet, ID: care.ID(digestOf(string(d.Site()) + "\n" + string(d.Actor.ID) + "\n" + name))}
+	ref := setKind.Ref(care.ID(digestOf(string(d.Site()) + "\n" + string(d.Actor.ID) + "\n" + name)))
 	set.Name, set.Doctor, set.Site = name, d.Actor.ID, d.Site()
-	_, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &set)
+	_, err := care.Write(d, setKind, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &set)
 	return err
 }
 
@@ -230,7 +230,7 @@ func (ports Ports) saveSet() care.Action {
 func (ports Ports) setFrom(d *care.Deed, note care.ID) (set OrderSet, err error) {
 	var v chart.Note
 	if note.Valid() {
-		if v, err = care.ReadOrNone[chart.Note](d, chart.VisitRef(note)); err != nil {
+		if v, err = care.ReadOrNone(d, chart.VisitNoteKind, note); err != nil {
 			return set, err
 		}
 	}
@@ -240,7 +240,7 @@ func (ports Ports) setFrom(d *care.Deed, note care.ID) (set OrderSet, err error)
 	if set.Lines, err = ports.SetLines(d, v.Person, note); err != nil {
 		return set, err
 	}
-	who, err := care.ReadOrNone[care.Person](d, care.ResidentRef(v.Person))
+	who, err := care.ReadOrNone(d, care.ResidentKind, v.Person)
 	if err != nil {
 		return set, err
 	}

@@ -30,7 +30,7 @@ func TestASetKeepsTheStrengthThatItWasMadeWith(t *testing.T) {
 	}
 	before := offered()
 	// The entry has had another strength.
-	c.County().Seed(chart.MedicineRef("amlodipine"), "", &chart.Medicine{Generic: "苯磺酸氨氯地平片", Strength: "10mg", Unit: "mg"})
+	c.County().Seed(chart.MedicineKind.Ref("amlodipine"), "", &chart.Medicine{Generic: "苯磺酸氨氯地平片", Strength: "10mg", Unit: "mg"})
 	c.Settle()
 	if after := offered(); before != 2 || after != 0 {
 		t.Errorf("%d sets are offered before the change, and %d after", before, after)

@@ -49,7 +49,7 @@ func (c *clinic) addTreatmentRoom() {
 	}
 	for id, m := range medicines {
 		m.Pack, m.Most, m.Keys = 1, "2000", pinyin.Index(m.Generic)
-		c.County().Seed(chart.MedicineRef(id), "", &m)
+		c.County().Seed(chart.MedicineKind.Ref(id), "", &m)
 	}
 	for _, p := range []billing.Price{
 		{Code: "IV", Name: "静脉输液", Unit: "次", Fen: 600}, {Code: "SET", Name: "一次性输液器", Unit: "套", Fen: 150},
@@ -390,7 +390,7 @@ func TestADoseIsCheckedAgainstWhatBecameKnownAfterDispensing(t *testing.T) {
 				return err
 			})
 			m.Withdrawn = &chart.MedicineWithdrawn{From: "2000-01-01", Recall: true}
-			c.County().Seed(chart.MedicineRef("penicillin"), "", &m)
+			c.County().Seed(chart.MedicineKind.Ref("penicillin"), "", &m)
 			c.Settle()
 		},
 	} {

@@ -20,7 +20,7 @@ func (c *clinic) addCommonMedicines() *clinic {
 		"hydrochlorothiazide 氢氯噻嗪片 25", "gliclazide 格列齐特缓释片 30", "levofloxacin 左氧氟沙星片 500",
 	} {
 		f := strings.Fields(row)
-		c.County().Seed(chart.MedicineRef(care.ID(f[0])), "", &chart.Medicine{
+		c.County().Seed(chart.MedicineKind.Ref(care.ID(f[0])), "", &chart.Medicine{
 			Generic: f[1], Strength: f[2] + "mg", Form: "01", Unit: "mg", Piece: "片", Pack: 14, Fen: 520, Often: "qd",
 			Each: protocol.Decimal(f[2]), Usual: protocol.Decimal(f[2]),
 			Ingredients: f[:1], Routes: []string{"1"}, Keys: pinyin.Index(f[1]),
@@ -71,7 +71,7 @@ func TestAnOrdinaryDayGainsNoAlertTaskOrQuestion(t *testing.T) {
 		v, person := ordinaryVisits[n%len(ordinaryVisits)], care.ID(fmt.Sprint("day", n))
 		c.station.Register(person, care.Person{Name: "李样例", Sex: "1", Birth: c.born(45 + n)}, care.ConsentBasic, care.ConsentHealth)
 		if v.inUse != "" {
-			c.station.Seed(chart.MedicationStatementRef(person), person, &chart.MedicationStatement{
+			c.station.Seed(chart.MedicationStatementKind.Ref(person), person, &chart.MedicationStatement{
 				Person: person, Name: v.medicine, Amount: "1 片", At: c.Now(),
 				Dosage: chart.Dosage{Medicine: v.inUse, Dose: protocol.Decimal(v.mg), Often: "qd", Route: "1", Days: 7},
 				Until:  c.Now().AddDate(0, 0, 3).Format(time.DateOnly),
@@ -88,7 +88,7 @@ func TestAnOrdinaryDayGainsNoAlertTaskOrQuestion(t *testing.T) {
 	}
 	c.Settle()
 	c.County().Look(func(r protocol.Reader) error {
-		tasks, err := care.IDs(r, protocol.Query{Kind: care.KindTask, Index: "person"})
+		tasks, err := care.IDs(r, care.TasksByPerson)
 		got["tasks"] = len(tasks)
 		return err
 	})

@@ -67,7 +67,7 @@ func (c *clinic) sharedNumber() string {
 			continue
 		}
 		for note, person := range map[care.ID]care.ID{id: "p1", seen[digits]: c.pupil()} {
-			c.station.Seed(chart.VisitRef(note), person, &chart.Note{Person: person, Site: "v01", By: doctor.ID, At: c.Now()})
+			c.station.Seed(chart.VisitNoteKind.Ref(note), person, &chart.Note{Person: person, Site: "v01", By: doctor.ID, At: c.Now()})
 		}
 		return c.recordNumber(id)
 	}

@@ -22,7 +22,7 @@ func pharmacyClinic(t *testing.T) *clinic {
 		"ibuprofen 布洛芬混悬液 100ml:2g 2000", "methotrexate 甲氨蝶呤片 2.5mg 2.5",
 	} {
 		f := strings.Fields(row)
-		c.County().Seed(chart.MedicineRef(care.ID(f[0])), "", &chart.Medicine{
+		c.County().Seed(chart.MedicineKind.Ref(care.ID(f[0])), "", &chart.Medicine{
 			Generic: f[1], Strength: f[2], Form: "99", Unit: "mg", Piece: "片", Each: protocol.Decimal(f[3]), Pack: 14,
 			Fen: 520, Often: "tid", Ingredients: f[:1], Routes: []string{"1"}, Keys: pinyin.Index(f[1]),
 		})
@@ -229,7 +229,7 @@ func TestAsNeededLineShowsVolumeWeightAndLimit(t *testing.T) {
 	shows(t, c.get(care.Desk, doctor, "/prescription/sheet/"+string(p.ID)),
 		"120 mg (6 ml)", "必要时，最多每天 4 次", "一天不超过 480 mg", "每次 7.5 mg/kg", "每天 30 mg/kg", "未经临床医师或药师审定")
 	c.station.Look(func(r protocol.Reader) error {
-		stored, _, err := care.Read[chart.Prescription](r, chart.PrescriptionRef(p.ID))
+		stored, _, err := care.Read(r, chart.PrescriptionKind, p.ID)
 		if l := stored.Lines[0]; l.Often != "qid" || !l.AsNeeded || l.Heed != "发烧时吃" {
 			t.Errorf("the stored line is %+v", l)
 		}

@@ -24,14 +24,14 @@ var (
 
 func (c *clinic) employ(who care.Actor, at care.ID, suspended bool) {
 	member := care.StaffMember{Name: string(who.ID), Organisation: at, Roles: []care.Role{who.Role}, Suspended: suspended}
-	c.County().Seed(care.OrganisationRef(at), "", &care.Organisation{Name: "示范卫生院", Type: "township"})
-	c.County().Seed(care.StaffRef(who.ID), "", &member)
+	c.County().Seed(care.OrganisationKind.Ref(at), "", &care.Organisation{Name: "示范卫生院", Type: "township"})
+	c.County().Seed(care.StaffKind.Ref(who.ID), "", &member)
 }
 
 func (c *clinic) employAtHospital(who care.Actor) {
 	member := care.StaffMember{Name: string(who.ID), Organisation: "c1", Roles: []care.Role{who.Role}}
-	c.County().Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县医院"})
-	c.County().Seed(care.StaffRef(who.ID), "", &member)
+	c.County().Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县医院"})
+	c.County().Seed(care.StaffKind.Ref(who.ID), "", &member)
 }
 
 func (c *clinic) openProtected() {
@@ -40,7 +40,7 @@ func (c *clinic) openProtected() {
 
 // tuberculosisCard is a completed card, in a county with two townships and no filer.
 func (c *clinic) tuberculosisCard() care.ID {
-	c.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01", Township: "c2"})
+	c.County().Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01", Township: "c2"})
 	c.employ(township, "c2", false)
 	c.employ(filersColleague, "c2", false)
 	c.employ(otherTownship, "c3", false)
@@ -208,7 +208,7 @@ func TestProtectedCardAndAuthoritiesInBrowser(t *testing.T) {
 		c.wantAuthority(c.station, "p2", "p1", true)
 
 		c.station.Do(doctor, "prescription.skin-test", positive)
-		desk.Open(care.RetractionPath(chart.VisitRef(refile.ID)))
+		desk.Open(care.RetractionPath(chart.VisitNoteKind.Ref(refile.ID)))
 		desk.Check("withdraw-questions", "这条既往史", "Is this past illness")
 		c.station.Do(doctor, "correction.withdraw", refile)
 		desk.Open("/record/allergies/" + string(refile.ID))

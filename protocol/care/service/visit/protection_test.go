@@ -16,7 +16,7 @@ func TestProtectingANoteCoversItsPrescriptions(t *testing.T) {
 	decide := func(action protocol.ActionName) (shared bool) {
 		var rec protocol.Record
 		c.station.Look(func(r protocol.Reader) (err error) {
-			rec, err = r.Get(chart.VisitRef(rx.Note))
+			rec, err = r.Get(chart.VisitNoteKind.Ref(rx.Note))
 			return err
 		})
 		c.station.Do(doctor, action, map[string]any{"note": rx.Note, "revision": rec.Head().String(), "why": "误设"})

@@ -34,7 +34,7 @@ func (ports Ports) queueActions() []care.Action {
 }
 
 func needPatient(r protocol.Reader, person care.ID) error {
-	there, err := care.Exists(r, care.ResidentRef(person))
+	there, err := care.Exists(r, care.ResidentKind.Ref(person))
 	if err != nil {
 		return err
 	}

@@ -125,7 +125,7 @@ func registeredInPerson(r protocol.Reader, q protocol.Query, n int) (out []Arriv
 			return nil, false, fmt.Errorf("list today's registrations: %w", err)
 		}
 		var p care.Person
-		if err := protocol.Decode(rec.Head().Value, &p); err != nil {
+		if err := rec.Head().Decode(&p); err != nil {
 			return nil, false, err
 		}
 		if p.Imported {

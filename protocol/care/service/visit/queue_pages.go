@@ -59,7 +59,7 @@ func showTicket(l *care.Look, in care.AboutPerson) (p ticketPage, _ error) {
 	if a.Number == 0 {
 		return p, protocol.Refuse("not-found", "今天还没有取号").Offer("/")
 	}
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(in.Person))
+	who, err := care.ReadOrNone(l, care.ResidentKind, in.Person)
 	if err != nil {
 		return p, err
 	}
@@ -84,7 +84,7 @@ type calledInput struct {
 }
 
 func showCalled(l *care.Look, in calledInput) (calledPatient, error) {
-	a, _, err := care.Read[reception.Arrival](l, protocol.Ref{Kind: reception.KindArrival, ID: in.Arrival})
+	a, _, err := care.Read(l, reception.ArrivalKind, in.Arrival)
 	l.Saw(a.Person, 0)
 	return calledPatient(a.Person), err
 }

@@ -38,7 +38,7 @@ type queueTeam struct {
 func newQueueTeam(t *testing.T) *queueTeam {
 	c := &queueTeam{clinic: stockedClinic(t)}
 	for _, who := range []care.Actor{queueNurse, queueCashier} {
-		c.County().Seed(care.StaffRef(who.ID), "", &care.StaffMember{Name: "溪样例", Organisation: "v01", Roles: []care.Role{who.Role}})
+		c.County().Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Name: "溪样例", Organisation: "v01", Roles: []care.Role{who.Role}})
 	}
 	for id, name := range map[care.ID]string{"p2": "甘一例", "p3": "乐二样"} {
 		p := care.Person{Name: name, Sex: "1", Birth: "1970-03-07", Keys: pinyin.Index(name)}
@@ -97,7 +97,7 @@ func (c *queueTeam) pulse(room, session care.ID, value protocol.Decimal, age tim
 		Readings: []exam.Reading{{Code: "8867-4", Value: value, Unit: "/min"}},
 	}).About
 	c.station.Look(func(r protocol.Reader) error {
-		o, err := care.ReadOrNone[observation.Observation](r, observation.Ref(about.ID))
+		o, err := care.ReadOrNone(r, observation.ObservationKind, about.ID)
 		person = o.Person
 		return err
 	})

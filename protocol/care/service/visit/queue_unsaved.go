@@ -27,7 +27,7 @@ var unsavedTask = care.TaskType{
 func unsavedTaskID(arrival care.ID) care.ID { return "unsaved-" + arrival }
 
 func unsavedResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	a, _, err := care.Read[reception.Arrival](r, t.About)
+	a, _, err := care.Read(r, reception.ArrivalKind, t.About.ID)
 	if err != nil {
 		return "", err
 	}
@@ -57,11 +57,9 @@ func unsavedChores(r protocol.Reader) (out []care.Request, _ error) {
 	if r.Site() == protocol.County {
 		return nil, nil
 	}
-	q := protocol.Query{
-		Kind: reception.KindArrival, Index: "site", Match: []string{string(r.Site())}, To: care.Midnight(r), Latest: true,
-	}
+	q := reception.ArrivalsBySite.Where(string(r.Site())).Before(care.Midnight(r)).NewestFirst()
 	var lastDay string
-	for f, err := range care.Each[reception.Arrival](r, q) {
+	for f, err := range care.Each(r, reception.ArrivalKind, q) {
 		if errors.Is(err, protocol.ErrNoIndex) {
 			return nil, nil
 		}
@@ -96,7 +94,7 @@ func needsUnsavedTask(r protocol.Reader, f *care.Found[reception.Arrival]) (bool
 	if !unsaved {
 		return false, nil
 	}
-	opened, err := care.Exists(r, protocol.Ref{Kind: care.KindTask, ID: unsavedTaskID(f.Ref.ID)})
+	opened, err := care.Exists(r, care.TaskKind.Ref(unsavedTaskID(f.Ref.ID)))
 	return !opened, err
 }
 
@@ -104,7 +102,7 @@ var remindUnsaved = care.Do(care.Action{
 	Name: "visit.remind-unsaved", Title: "提醒补写病历", Roles: care.Roles(care.System),
 	Place: care.AtStation, Purpose: care.ForCare, Lane: protocol.Clinical,
 }, func(d *care.Deed, in calledInput) error {
-	a, rec, err := care.Read[reception.Arrival](d, protocol.Ref{Kind: reception.KindArrival, ID: in.Arrival})
+	a, rec, err := care.Read(d, reception.ArrivalKind, in.Arrival)
 	if err != nil {
 		return err
 	}

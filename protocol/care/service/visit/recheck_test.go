@@ -57,10 +57,10 @@ func TestRecheckEnds(t *testing.T) {
 		"withdrawn": func(c *clinic, note care.ID) { c.enteredInError(chart.KindVisitNote, note) },
 		"deleted":   func(c *clinic, note care.ID) { c.correctFields(note, "") },
 		"moved": func(c *clinic, _ care.ID) {
-			c.station.Seed(care.MoveOutRef("p1"), "p1", &care.MoveOut{Person: "p1", Out: true, At: c.Now()})
+			c.station.Seed(care.MoveOutKind.Ref("p1"), "p1", &care.MoveOut{Person: "p1", Out: true, At: c.Now()})
 		},
 		"died": func(c *clinic, _ care.ID) {
-			c.County().Seed(care.ResidentRef("p1"), "p1", &care.Person{Name: "王样例", Home: "v01", Died: c.inDays(0)})
+			c.County().Seed(care.ResidentKind.Ref("p1"), "p1", &care.Person{Name: "王样例", Home: "v01", Died: c.inDays(0)})
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -54,7 +54,7 @@ func TestRefileAsksAboutAPositiveSkinTest(t *testing.T) {
 			c.station.Do(doctor, "prescription.skin-test", positive)
 			c.Settle()
 			c.station.Cut()
-			shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(in.ID))), "remove:"+skinAllergy)
+			shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitNoteKind.Ref(in.ID))), "remove:"+skinAllergy)
 			in.Answers.A0 = answer + ":" + skinAllergy
 			c.station.Do(doctor, correction.Withdraw, in)
 			for range 2 { // offline, then after sync
@@ -144,7 +144,7 @@ func TestWithdrawalAsksAboutPastHistoryAndItsCopies(t *testing.T) {
 		later := noteOf("咽炎", "")
 		later["person"], later["past"] = "p1", tc.later
 		c.station.Do(doctor, "record.write", later)
-		shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(in.ID))), "remove:"+asthma, "!remove:否认")
+		shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitNoteKind.Ref(in.ID))), "remove:"+asthma, "!remove:否认")
 		in.Answers.A0 = tc.answer + ":" + asthma
 		c.station.Do(doctor, correction.Withdraw, in)
 		shows(t, c.checkedFacts("p1"), tc.want, "胆囊切除")
@@ -189,7 +189,7 @@ func TestTheUpgradeAsksAboutASkinTestUnderAWithdrawnPrescription(t *testing.T) {
 	c, _, positive := wrongInfusion(t)
 	c.station.Do(doctor, "prescription.skin-test", positive)
 	c.Settle()
-	rx := chart.PrescriptionRef(positive.Prescription)
+	rx := chart.PrescriptionKind.Ref(positive.Prescription)
 	c.County().Seed(care.RetractionRef(rx), "p1", &care.Retraction{Person: "p1", About: rx, Site: "v01", At: c.Now()})
 	items := c.UpgradePreview("correction.skin-tests")
 	if len(items) != 1 {

@@ -82,7 +82,7 @@ func TestOnePressReturnsEverything(t *testing.T) {
 			note, id := c.approvedBag("", chart.SkinNegative)
 			c.charge(note, "paid=account")
 			c.handOut(note, "")
-			c.station.Do(doctor, "payment.cash", map[string]any{"order": care.OrderID(billing.BillRef(note)), "shown": 3880})
+			c.station.Do(doctor, "payment.cash", map[string]any{"order": care.OrderID(billing.BillKind.Ref(note)), "shown": 3880})
 			c.station.Do(doctor, "prescription.administer", map[string]any{"prescription": id, "medicine": "saline", "number": 1, "outcome": "given"})
 			return note
 		}, "未用的药全部退回，共 13.40 元", 2540},
@@ -113,7 +113,7 @@ func TestInsuredReturnPreviewsThePatientsAmount(t *testing.T) {
 	c := newStaffedClinic(t)
 	insured := care.Person{Name: "王样例", Sex: "2", Birth: "1955-03-07", Home: "v01"}
 	insured.Document.Number = "990101195803020024"
-	c.station.Seed(care.ResidentRef("p1"), "p1", &insured)
+	c.station.Seed(care.ResidentKind.Ref("p1"), "p1", &insured)
 	c.insure()
 	note := c.reviewed("code=I10" + twoPacks)
 	c.charge(note, "insure=ask")

@@ -75,7 +75,7 @@ func (ports Ports) entryOf(l *care.Look, r *Register, id care.ID) ([]Entry, erro
 	if !id.Valid() {
 		return nil, nil
 	}
-	note, err := care.ReadOrNone[chart.Note](care.Unmasked(l), chart.VisitRef(id)) // for its time only
+	note, err := care.ReadOrNone(care.Unmasked(l), chart.VisitNoteKind, id) // for its time only
 	if _, refused := protocol.AsRefusal(err); refused {
 		return nil, nil
 	}

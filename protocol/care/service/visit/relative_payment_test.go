@@ -25,11 +25,11 @@ func TestARelativeHearsOfAPaymentThatTheyMayMake(t *testing.T) {
 		c.payCash(c.saved("allergies=无"+row.fields), "")
 		c.Settle()
 		c.County().Look(func(r protocol.Reader) error {
-			notices, err := care.RecordsOf[care.Notice](r, care.KindNotice, "p3")
+			notices, err := care.RecordsOf(r, care.NoticeKind, "p3")
 			if told := len(notices) > 0; told != row.told {
 				t.Errorf("%+v: the relative has %d notices", row, len(notices))
 			}
-			own, _ := care.RecordsOf[care.Notice](r, care.KindNotice, "p1")
+			own, _ := care.RecordsOf(r, care.NoticeKind, "p1")
 			if len(own) != 1 || own[0].Value.About.Kind != billing.KindPayment {
 				t.Fatalf("the patient has %+v", own)
 			}

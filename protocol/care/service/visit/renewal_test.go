@@ -70,7 +70,7 @@ func TestRenewalOmitsANoteThatWasProtectedLater(t *testing.T) {
 	note := c.renewable()[0].Source.Note
 	var rec protocol.Record
 	c.station.Look(func(r protocol.Reader) (err error) {
-		rec, err = r.Get(chart.VisitRef(note))
+		rec, err = r.Get(chart.VisitNoteKind.Ref(note))
 		return err
 	})
 	c.station.Do(doctor, "record.protect", map[string]any{"note": note, "revision": rec.Head().String()})
@@ -106,7 +106,7 @@ func TestEveryCounterWarnsOfACorrectedNote(t *testing.T) {
 	c.station.Do(doctor, "prescription.choose", map[string]any{"prescription": rx, "place": "v01"})
 	var review medicationrequest.Review
 	c.station.Look(func(r protocol.Reader) (err error) {
-		review, _, err = care.Read[medicationrequest.Review](r, protocol.Ref{Kind: medicationrequest.KindReview, ID: rx})
+		review, _, err = care.Read(r, medicationrequest.ReviewKind, rx)
 		return err
 	})
 	counters := []string{"/prescription/counter?code=" + review.Code, "/prescription/checkout/" + string(rx)}

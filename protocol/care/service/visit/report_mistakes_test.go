@@ -57,7 +57,7 @@ func TestWithdrawingANoteRecallsACardMadeByHand(t *testing.T) {
 			c.Settle()
 			var open []string
 			c.station.Look(func(r protocol.Reader) error {
-				found, err := care.All[care.Task](r, care.OpenTasksOf(care.Doctor, "v01"))
+				found, err := care.All(r, care.TaskKind, care.OpenTasksOf(care.Doctor, "v01"))
 				for _, f := range found {
 					if f.Value.Reason == "notifiable-withdrawn" {
 						open = append(open, fmt.Sprint("urgent=", f.Value.Now))

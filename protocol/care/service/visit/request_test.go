@@ -83,7 +83,7 @@ func TestAProtectedPrescriptionStaysOutOfTheRequest(t *testing.T) {
 	shows(t, c.letterFrom("")["treatment"], "氨溴索")
 	var revision string
 	c.station.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(chart.VisitRef(note))
+		rec, err := r.Get(chart.VisitNoteKind.Ref(note))
 		revision = rec.Head().Rev.String()
 		return err
 	})

@@ -58,7 +58,7 @@ func (c *clinic) doctorsTasks() (out string) {
 	c.Chores()
 	c.Settle()
 	c.station.Look(func(r protocol.Reader) error {
-		tasks, err := care.All[care.Task](r, care.OpenTasksOf(care.Doctor, ""))
+		tasks, err := care.All(r, care.TaskKind, care.OpenTasksOf(care.Doctor, ""))
 		for _, t := range tasks {
 			out += fmt.Sprintln(t.Value.Reason, t.Value.Words, t.Value.Subject)
 		}
@@ -116,7 +116,7 @@ func TestPaperResultIsGradedStaysHereAndCanBeWithdrawn(t *testing.T) {
 	c.station.Restore()
 	shows(t, c.doctorsTasks(), "!报告")
 	c.County().Look(func(r protocol.Reader) error {
-		history, err := r.History(diagnosticreport.Ref(id))
+		history, err := r.History(diagnosticreport.ReportKind.Ref(id))
 		for _, h := range history {
 			documents, err := report.SharedAt(r, &h, "c1")
 			if c.must(err); len(documents) > 0 {
@@ -182,7 +182,7 @@ func TestPregnancyInANoteGradesReadingsAndReports(t *testing.T) {
 			stored := c.doctorsTasks()
 			shows(t, stored, "测量值达到危急范围", "报告带危急值")
 			c.station.Look(func(r protocol.Reader) error {
-				for _, ref := range []protocol.Ref{observation.Ref(note), diagnosticreport.Ref("c1.1")} {
+				for _, ref := range []protocol.Ref{observation.ObservationKind.Ref(note), diagnosticreport.ReportKind.Ref("c1.1")} {
 					rec, err := r.Get(ref)
 					c.must(err)
 					stored += string(rec.Head().Value)
@@ -225,7 +225,7 @@ func TestFollowUpReusesTheVisitsGlucose(t *testing.T) {
 		_, err = c.postFields("followup.visit", "mode=clinic&glucose=8.9&date="+c.inDays(0))
 		c.must(err)
 		c.station.Look(func(r protocol.Reader) error {
-			all, err := care.RecordsOf[observation.Observation](r, observation.KindObservation, "p1")
+			all, err := care.RecordsOf(r, observation.ObservationKind, "p1")
 			if len(all) != 1 || all[0].Value.Meal != observation.Fasting {
 				t.Errorf("meal %q: %d readings, want one that is fasting", meal, len(all))
 			}

@@ -15,7 +15,7 @@ func TestOneReturnCoversPrepaidMedicinesAndTheirFeesInBrowser(t *testing.T) {
 	note, rx := d.approvedBag("&person=p2", chart.SkinNegative)
 	d.station.Do(doctor, "prescription.choose", map[string]any{"prescription": rx, "place": "v01"})
 	d.Settle()
-	d.station.Do(doctor, "payment.cash", map[string]any{"order": care.OrderID(chart.PrescriptionRef(rx)), "shown": 2360})
+	d.station.Do(doctor, "payment.cash", map[string]any{"order": care.OrderID(chart.PrescriptionKind.Ref(rx)), "shown": 2360})
 	d.station.Cut()
 	d.open("/visit/note/" + string(note))
 	d.follow(payButton)

@@ -35,7 +35,7 @@ func newStaffedClinic(t *testing.T) staffedClinic {
 		orderClinic(t), caretest.Staff("n01", care.Nurse), caretest.Staff("k01", care.Cashier), caretest.Staff("y09", care.Pharmacist),
 	}
 	c.County().Seed(care.ItemRef(billing.PaymentItem), "", &care.Item{State: care.ItemOnline})
-	c.County().Seed(care.UseRef(payment.Insurer), "", &care.Use{Terms: []care.Term{{Since: c.Now(), Until: "2199-01-01"}}})
+	c.County().Seed(care.UseKind.Ref(payment.Insurer), "", &care.Use{Terms: []care.Term{{Since: c.Now(), Until: "2199-01-01"}}})
 	c.hire(c.nurse, "丙护士", "255")
 	c.hire(c.cashier, "丁收费", "")
 	c.hire(c.dispenser, "戊药师", "244")
@@ -43,7 +43,7 @@ func newStaffedClinic(t *testing.T) staffedClinic {
 }
 
 func (c staffedClinic) hire(who care.Actor, name, title string) {
-	c.County().Seed(care.StaffRef(who.ID), "", &care.StaffMember{Name: name, Title: title, Organisation: "v01", Roles: []care.Role{who.Role}})
+	c.County().Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Name: name, Title: title, Organisation: "v01", Roles: []care.Role{who.Role}})
 	c.Settle()
 }
 
@@ -113,7 +113,7 @@ func (c staffedClinic) wantAccount(note care.ID, want billing.Balance) (last bil
 
 func (c staffedClinic) till(who care.Actor) (till billing.Till) {
 	c.station.Look(func(r protocol.Reader) (err error) {
-		till, err = care.ReadOrNone[billing.Till](r, billing.TillRef("v01", who.ID))
+		till, err = care.ReadOrNone(r, billing.TillKind, billing.TillRef("v01", who.ID).ID)
 		return err
 	})
 	return till
@@ -190,7 +190,7 @@ func TestPaidPrescriptionThatEndsIsRefunded(t *testing.T) {
 		},
 		"expired": func(c staffedClinic, _ care.ID) { c.Advance(20 * day) },
 		"collected elsewhere": func(c staffedClinic, id care.ID) {
-			c.County().Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县医院", Type: "county-hospital"})
+			c.County().Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县医院", Type: "county-hospital"})
 			c.Settle()
 			c.station.Do(doctor, prescription.Choose, prescription.Wanted{Prescription: id, Place: "c1"})
 		},
@@ -295,7 +295,7 @@ func TestCashierSeesNoDiagnosis(t *testing.T) {
 		c := newStaffedClinic(t)
 		insured := care.Person{Name: "王样例", Sex: "2", Birth: "1955-03-07", Home: "v01"}
 		insured.Document.Number = "990101195803020024"
-		c.station.Seed(care.ResidentRef("p1"), "p1", &insured)
+		c.station.Seed(care.ResidentKind.Ref("p1"), "p1", &insured)
 		c.insure()
 		c.openProtected()
 		c.station.Do(c.dispenser, "privacy.open-special", map[string]any{"person": "p1", "why": "本次发药"})
@@ -318,7 +318,7 @@ func TestCashierSeesNoDiagnosis(t *testing.T) {
 		c.sees(c.cashier, "/payment/debts", "王样例")
 		var review medicationrequest.Review
 		c.station.Look(func(r protocol.Reader) (err error) {
-			review, err = care.ReadOrNone[medicationrequest.Review](r, protocol.Ref{Kind: medicationrequest.KindReview, ID: s.Prescription})
+			review, err = care.ReadOrNone(r, medicationrequest.ReviewKind, s.Prescription)
 			return err
 		})
 		c.scanCashiersViews([]care.ID{"p1", note, s.ID, s.Order, s.Prescription, care.ID(review.Code)}, markers...)
@@ -364,7 +364,7 @@ func TestAssigningTeamRoles(t *testing.T) {
 	c.FinishUpgrade()
 	c.County().Do(security, "identity.assign-roles", rights)
 	c.County().Look(func(r protocol.Reader) error {
-		member, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(c.cashier.ID))
+		member, err := care.ReadOrNone(r, care.StaffKind, c.cashier.ID)
 		shows(t, fmt.Sprint(member.Roles), "[pharmacist cashier]")
 		return err
 	})

@@ -95,7 +95,7 @@ func (p *roomPanel) addClaim(l *care.Look) error {
 // addAlarm lets the page take the alarm. visit.call must not: its Change would enter the urgent lane, and hold up later
 // alarms there while it waits for the check-in.
 func (p *roomPanel) addAlarm(r protocol.Reader) error {
-	tasks, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(p.Person), "open"}})
+	tasks, err := care.All(r, care.TaskKind, care.TasksByPerson.Where(string(p.Person), "open"))
 	for _, t := range tasks {
 		criticalHere := t.Value.Now && t.Value.About.Kind == "observation" && t.Value.Site == r.Site()
 		if criticalHere && t.Value.Untaken() {

@@ -4,7 +4,6 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/payment"
 )
@@ -20,8 +19,8 @@ func (c selfPayer) counterAt(place care.ID) (handOut func()) {
 		at, who = c.Station("v02"), caretest.Staff("vd09", care.Doctor)
 		organisation = care.Organisation{Name: "竹溪村卫生站", Type: "village", Site: "v02"}
 	}
-	c.County().Seed(care.OrganisationRef(place), "", &organisation)
-	c.County().Seed(care.StaffRef(who.ID), "", &care.StaffMember{Name: "发药人", Roles: care.Roles(who.Role), Organisation: place})
+	c.County().Seed(care.OrganisationKind.Ref(place), "", &organisation)
+	c.County().Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Name: "发药人", Roles: care.Roles(who.Role), Organisation: place})
 	c.County().Do(caretest.Staff("f01", care.Finance), payment.ActMapCodes, payment.Mappings{Codes: []payment.Mapping{
 		{Type: payment.CodeInstitution, Own: string(place), Code: "H99010100002"},
 	}})
@@ -29,7 +28,7 @@ func (c selfPayer) counterAt(place care.ID) (handOut func()) {
 	return func() {
 		var choice medicationrequest.Choice
 		at.Look(func(r protocol.Reader) (err error) {
-			choice, _, err = care.Read[medicationrequest.Choice](r, protocol.Ref{Kind: chart.KindPharmacyChoice, ID: c.rx})
+			choice, _, err = care.Read(r, medicationrequest.PharmacyChoiceKind, c.rx)
 			return err
 		})
 		at.Do(who, "prescription.hand-out", at.AtCounter(who, map[string]any{

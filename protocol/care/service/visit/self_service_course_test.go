@@ -28,7 +28,7 @@ func reviewedCourse(t *testing.T) selfPayer {
 	c := newSelfPayer(t, "")
 	c.station.Do(doctor, "prescription.cancel", map[string]any{"prescription": c.rx, "why": "改输液"})
 	c.note = c.reviewed(noAllergy + penicillinBag)
-	c.rx, c.bill = c.latest(), care.OrderID(billing.BillRef(c.note))
+	c.rx, c.bill = c.latest(), care.OrderID(billing.BillKind.Ref(c.note))
 	return c
 }
 

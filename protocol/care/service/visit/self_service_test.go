@@ -31,21 +31,21 @@ type selfPayer struct {
 func newSelfPayer(t *testing.T, fields string) selfPayer {
 	c := selfPayer{staffedClinic: staffedClinic{clinic: orderClinic(t)}, who: caretest.Resident("p1")}
 	c.County().Seed(care.ItemRef(billing.PaymentItem), "", &care.Item{State: care.ItemOnline})
-	c.County().Seed(care.UseRef(payment.Insurer), "", &care.Use{Terms: []care.Term{{Since: c.Now(), Until: "2199-01-01"}}})
-	c.County().Seed(care.OrganisationRef("shop"), "", &care.Organisation{Name: "一心药店"})
+	c.County().Seed(care.UseKind.Ref(payment.Insurer), "", &care.Use{Terms: []care.Term{{Since: c.Now(), Until: "2199-01-01"}}})
+	c.County().Seed(care.OrganisationKind.Ref("shop"), "", &care.Organisation{Name: "一心药店"})
 	c.insure()
 	c.County().Seed(payment.SettingsRef, "", &payment.Settings{National: true, Methods: []billing.PayMethod{billing.PayWeChat}})
 	opening := care.Reason{Person: "p1", By: doctor.ID, At: c.Now(), Until: c.Now().Add(time.Hour)}
 	c.station.Seed(protocol.Ref{Kind: care.KindOpening, ID: "opening"}, "p1", &opening)
 	c.note = c.reviewed(twoPacks + fields)
-	c.rx, c.bill = c.latest(), care.OrderID(billing.BillRef(c.note))
+	c.rx, c.bill = c.latest(), care.OrderID(billing.BillKind.Ref(c.note))
 	return c
 }
 
 func (c selfPayer) latest() care.ID {
 	var ids []care.ID
 	c.station.Look(func(r protocol.Reader) (err error) {
-		ids, err = care.IDs(r, protocol.Query{Kind: chart.KindPrescription, Index: "all", Latest: true})
+		ids, err = care.IDs(r, chart.AllPrescriptions.NewestFirst())
 		return err
 	})
 	return ids[0]
@@ -192,7 +192,7 @@ func TestSelfServiceCrossesTheDesk(t *testing.T) {
 			c.station.Cut()
 			c.ask(c.County())
 			c.Advance(time.Minute)
-			c.pay(c.County(), care.OrderID(chart.PrescriptionRef(c.rx)), billing.PayWeChat, c.page(c.County()).Due)
+			c.pay(c.County(), care.OrderID(chart.PrescriptionKind.Ref(c.rx)), billing.PayWeChat, c.page(c.County()).Due)
 			c.station.Restore()
 			c.Settle()
 			c.checkOut("cash", "")
@@ -353,7 +353,7 @@ func TestARestrictionOfPrepaidMedicinesIsConfirmedAfterTheHandOut(t *testing.T) 
 
 func confirmRestrictionAfterHandOut(t *testing.T, place care.ID) {
 	c := newSelfPayer(t, "&code=J06.9")
-	order, county := care.OrderID(chart.PrescriptionRef(c.rx)), care.Machine("payment")
+	order, county := care.OrderID(chart.PrescriptionKind.Ref(c.rx)), care.Machine("payment")
 	handOut := c.counterAt(place)
 	c.station.Do(c.who, prescription.Choose, prescription.Wanted{Prescription: c.rx, Place: place})
 	c.Settle()

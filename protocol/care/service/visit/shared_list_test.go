@@ -24,7 +24,7 @@ func (c *clinic) protectedWork() {
 	c.County().Seed(protocol.Ref{Kind: referral.KindProgress, ID: "r1"}, "p1", &referral.Progress{
 		ID: "r1", Person: "p1", By: doctor.ID, Site: "v01", Recipient: "示范县医院 精神科", State: referral.Sent, At: c.Now(),
 	})
-	c.County().Seed(care.DepartmentRef("tb"), "", &care.Department{Name: "结核病科"})
+	c.County().Seed(care.DepartmentKind.Ref("tb"), "", &care.Department{Name: "结核病科"})
 	c.station.Seed(protocol.Ref{Kind: appointment.KindAppointment, ID: "a1"}, "p1", &appointment.Appointment{
 		Person: "p1", State: appointment.Requested, Session: "s1", Org: "c2", Department: "tb", Doctor: township.ID,
 		Site: "v01", Start: c.Now(), At: c.Now(),
@@ -57,7 +57,7 @@ func TestTheListOfUnmatchedReportsNamesNoProtectedTest(t *testing.T) {
 
 func TestTheRecallOfAProtectedMedicineNamesNobody(t *testing.T) {
 	c := newClinic(t)
-	c.County().Seed(chart.MedicineRef("risperidone"), "", &chart.Medicine{Generic: "利培酮片"})
+	c.County().Seed(chart.MedicineKind.Ref("risperidone"), "", &chart.Medicine{Generic: "利培酮片"})
 	c.takes(chart.MedicationStatement{Name: "利培酮片", Dosage: chart.Dosage{Medicine: "risperidone"}})
 	c.Settle()
 	shows(t, c.get(care.Desk, doctor, "/taking/recall/risperidone"), "/taking/person/p1", "!王样例")

@@ -41,7 +41,7 @@ func (c *clinic) pressSign(b *signature.Batch) error {
 
 func (c *clinic) reviewOf(id care.ID) (review medicationrequest.Review) {
 	c.station.Look(func(r protocol.Reader) (err error) {
-		review, err = care.ReadOrNone[medicationrequest.Review](r, protocol.Ref{Kind: medicationrequest.KindReview, ID: id})
+		review, err = care.ReadOrNone(r, medicationrequest.ReviewKind, id)
 		return err
 	})
 	return review
@@ -110,7 +110,7 @@ func TestOnlyAStableRefillIsNoExcess(t *testing.T) {
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			c := newClinic(t)
-			c.County().Seed(chart.MedicineRef("sample"), "", &chart.Medicine{
+			c.County().Seed(chart.MedicineKind.Ref("sample"), "", &chart.Medicine{
 				Generic:     "样例片",
 				Strength:    "5mg",
 				Unit:        "mg",
@@ -156,7 +156,7 @@ func TestARefillShowsWhatIsLeftAndTakesOneSignature(t *testing.T) {
 
 // storeDraft stores a draft of p1 without terms, which the order form would not save.
 func (c *clinic) storeDraft(note care.ID, lines ...chart.PrescriptionLine) care.ID {
-	c.station.Seed(chart.PrescriptionRef("half"), "p1", &chart.Prescription{
+	c.station.Seed(chart.PrescriptionKind.Ref("half"), "p1", &chart.Prescription{
 		Person: "p1", Site: "v01", By: doctor.ID, Note: note, At: c.Now(), Diagnosis: "原发性高血压", Lines: lines,
 	})
 	return "half"
@@ -178,7 +178,7 @@ func TestTheSigningPageAsksForAllThatIsMissing(t *testing.T) {
 }
 
 func (c *clinic) addAmbroxolInjection() {
-	c.County().Seed(chart.MedicineRef("ambroxol-iv"), "", &chart.Medicine{
+	c.County().Seed(chart.MedicineKind.Ref("ambroxol-iv"), "", &chart.Medicine{
 		Generic:     "盐酸氨溴索注射液",
 		Strength:    "15mg",
 		Form:        "16",

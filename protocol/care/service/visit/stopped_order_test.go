@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
 )
 
@@ -30,7 +31,7 @@ func TestAnUnpaidJointBillDropsTheMedicinesAfterAStop(t *testing.T) {
 		"from the medication list": func(c selfPayer) {
 			var inUse []care.ID
 			c.station.Look(func(r protocol.Reader) (err error) {
-				inUse, err = care.IDs(r, protocol.Query{Kind: "taking", Index: "person", Match: []string{"p1"}})
+				inUse, err = care.IDs(r, chart.MedicationStatementsByPerson.Where("p1"))
 				return err
 			})
 			c.station.Do(doctor, "taking.stop", values{"taking": inUse[0], "why": "水肿"})
@@ -48,7 +49,7 @@ func TestAnUnpaidJointBillDropsTheMedicinesAfterAStop(t *testing.T) {
 				c.checkOut("cash", "") // the medicine is now in use
 				c.Advance(24 * time.Hour)
 				c.note = c.reviewed(twoPacks)
-				c.rx, c.bill = c.latest(), care.OrderID(billing.BillRef(c.note))
+				c.rx, c.bill = c.latest(), care.OrderID(billing.BillKind.Ref(c.note))
 				c.ask(c.station)
 				want := billing.Balance{Owed: 1000}
 				if paid { // the counter then asks, and returns what stays behind

@@ -58,7 +58,7 @@ func (c *clinic) addLaboratory() *clinic {
 		c.County().Seed(billing.PriceRef("v01", code), "", &billing.Price{Organisation: "v01", Code: code, Name: name, Fen: 1500, Type: code})
 	}
 	for who, place := range map[care.Actor]care.ID{labNurse: "v01", ecgReader: "c1"} {
-		c.County().Seed(care.StaffRef(who.ID), "", &care.StaffMember{Name: "兰样例", Organisation: place, Roles: []care.Role{who.Role}})
+		c.County().Seed(care.StaffKind.Ref(who.ID), "", &care.StaffMember{Name: "兰样例", Organisation: place, Roles: []care.Role{who.Role}})
 	}
 	c.Settle()
 	return c
@@ -88,7 +88,7 @@ func (c *clinic) enterResult(who care.Actor, fields string, want protocol.Code) 
 
 func newestReport(site *caretest.Site) (id care.ID, r diagnosticreport.Report) {
 	site.Look(func(rd protocol.Reader) error {
-		all, err := care.All[diagnosticreport.Report](rd, protocol.Query{Kind: diagnosticreport.KindReport, Index: "all", Latest: true})
+		all, err := care.All(rd, diagnosticreport.ReportKind, diagnosticreport.AllReports.NewestFirst())
 		id, r = all[0].Ref.ID, all[0].Value
 		return err
 	})
@@ -172,7 +172,7 @@ func TestAnEnteredResultAlarmsOfflineAndIsCorrectedAndWithdrawn(t *testing.T) {
 	shows(t, c.get(care.Phone, caretest.Resident("p1"), "/report/"+string(id)), "121", "偏低")
 	shows(t, c.get(care.Desk, doctor, chartPath), "血小板", "121")
 	c.County().Look(func(r protocol.Reader) error {
-		rec, err := r.Get(diagnosticreport.Ref(id))
+		rec, err := r.Get(diagnosticreport.ReportKind.Ref(id))
 		c.must(err)
 		documents, err := report.SharedAt(r, rec.Head(), "c1")
 		shows(t, fmt.Sprint(documents), "血小板", "121")
@@ -204,7 +204,7 @@ func TestAnEnteredResultFollowsALaterProtectionAndRelease(t *testing.T) {
 	decide := func(action protocol.ActionName) string {
 		var rec protocol.Record
 		c.station.Look(func(r protocol.Reader) (err error) {
-			rec, err = r.Get(chart.VisitRef(note))
+			rec, err = r.Get(chart.VisitNoteKind.Ref(note))
 			return err
 		})
 		c.station.Do(doctor, action, map[string]any{"note": note, "revision": rec.Head().String(), "why": "误设"})

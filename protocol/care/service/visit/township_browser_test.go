@@ -39,10 +39,10 @@ func openTownshipDay(t *testing.T, villagers []*villager) *townshipDay {
 	c.hire(second, "竹医生", "")
 	c.certifyAt(c.station, second)
 	c.certifyAt(c.station, c.dispenser)
-	c.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{
+	c.County().Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{
 		Name: "石坝镇卫生院", Type: "township", Site: "v01", Visits: []care.VisitPrice{{Code: "fee"}},
 	})
-	c.County().Seed(care.OrganisationRef("v02"), "", &care.Organisation{Name: "竹溪村卫生站", Type: "village", Site: "v02", Township: "v01"})
+	c.County().Seed(care.OrganisationKind.Ref("v02"), "", &care.Organisation{Name: "竹溪村卫生站", Type: "village", Site: "v02", Township: "v01"})
 	village := c.Station("v02")
 	for i, v := range villagers {
 		person := care.Person{Name: v.name, Sex: "1", Birth: c.born(30 + i), Keys: pinyin.Index(v.name)}
@@ -187,14 +187,14 @@ func (d *townshipDay) checkBooks(site *caretest.Site, served []*villager) {
 		}
 		tills := map[care.ID]billing.Takings{d.team.cashier.ID: takings}
 		for id := range d.origins {
-			till, err := care.ReadOrNone[billing.Till](r, billing.TillRef("v01", id))
+			till, err := care.ReadOrNone(r, billing.TillKind, billing.TillRef("v01", id).ID)
 			d.must(err)
 			want("the takings of "+string(id), till.Takings, tills[id])
 			want("the cash of "+string(id), till.In-till.Out, tills[id].Cash)
 		}
 		for medicine, packs := range shelf {
 			ref := protocol.Ref{Kind: prescription.KindStock, ID: care.ID("v01." + medicine + ".v01")}
-			stock, _, err := care.Read[prescription.Stock](r, ref)
+			stock, _, err := care.Read(r, care.As[prescription.Stock](ref.Kind), ref.ID)
 			d.must(err)
 			want("the stock of "+medicine, stock.Lots[0].Packs, packs)
 		}

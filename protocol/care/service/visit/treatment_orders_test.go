@@ -24,7 +24,7 @@ const (
 func (c *clinic) addBedsideTests() *clinic {
 	c.County().Seed(billing.PriceRef("v01", "XT"), "", &billing.Price{Organisation: "v01", Code: "XT", Name: "快速血糖测定", Fen: 400})
 	c.County().Seed(billing.PriceRef("v01", "XDT"), "", &billing.Price{Organisation: "v01", Code: "XDT", Name: "常规心电图检查", Fen: 1500, Type: "test"})
-	c.County().Seed(chart.MedicineRef("cefuroxime"), "", &chart.Medicine{
+	c.County().Seed(chart.MedicineKind.Ref("cefuroxime"), "", &chart.Medicine{
 		Generic: "注射用头孢呋辛钠", Strength: "0.75g", Form: "15", Unit: "g", Piece: "支", Each: "0.75", Usual: "0.75", Often: "qd",
 		Fen: 500, Pack: 1, Most: "6", Ingredients: []string{"头孢呋辛"}, Routes: []string{"404", "403"}, Keys: pinyin.Index("注射用头孢呋辛钠"),
 	})

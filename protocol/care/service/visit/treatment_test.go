@@ -24,7 +24,7 @@ func treatmentClinic(t *testing.T) *clinic {
 	policy := prescription.LaterReview{OfflineRules: prescription.OfflineRules{Enabled: true, Days: 7}, Wait: 5}
 	add := func(id care.ID, m chart.Medicine) {
 		m.Pack, m.Fen, m.Usual, m.Most = 1, 9, m.Each, "2000"
-		c.County().Seed(chart.MedicineRef(id), "", &m)
+		c.County().Seed(chart.MedicineKind.Ref(id), "", &m)
 		policy.Medicines = append(policy.Medicines, id)
 	}
 	add("penicillin", chart.Medicine{
@@ -65,7 +65,7 @@ func (c *clinic) signedInfusion(note care.ID, tablets ...care.ID) care.ID {
 	id := c.station.Do(doctor, "prescription.compose", caretest.NewOrder(note, nil, rows...)).About.ID
 	var rec protocol.Record
 	c.station.Look(func(r protocol.Reader) (err error) {
-		rec, err = r.Get(chart.PrescriptionRef(id))
+		rec, err = r.Get(chart.PrescriptionKind.Ref(id))
 		return err
 	})
 	c.station.Do(doctor, "signature.sign", map[string]any{

@@ -17,8 +17,8 @@ import (
 func thirdStation(t *testing.T) *clinic {
 	c := newClinic(t)
 	c.station = c.Station("v03")
-	c.County().Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{Name: "石医生", Organisation: "shanbei", Roles: []care.Role{care.Doctor}})
-	c.County().Seed(care.OrganisationRef("shanbei"), "", &care.Organisation{Name: "山北村卫生站"})
+	c.County().Seed(care.StaffKind.Ref(doctor.ID), "", &care.StaffMember{Name: "石医生", Organisation: "shanbei", Roles: []care.Role{care.Doctor}})
+	c.County().Seed(care.OrganisationKind.Ref("shanbei"), "", &care.Organisation{Name: "山北村卫生站"})
 	c.County().Do(caretest.Staff("q01", care.Supervisor), "prescription.offline-policy", map[string]any{
 		"enabled": true, "days": 7, "medicines": []string{"amlodipine"},
 	})

@@ -161,7 +161,7 @@ func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 	v := care.View{Name: name, Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}
 	return care.Show(v, func(l *care.Look, in formInput) (Page, error) {
 		p := Page{Person: in.Person, Templates: templates(), Vitals: ports.Vitals, Choices: map[string]screen.Choices{}}
-		if there, err := care.Exists(l, care.ResidentRef(in.Person)); !there {
+		if there, err := care.Exists(l, care.ResidentKind.Ref(in.Person)); !there {
 			return p, cmp.Or(err, error(protocol.Refuse("no-such-person", "没有找到这位居民，请先登记")))
 		}
 		if err := needRegisteredName(l, in.Person); err != nil {
@@ -263,12 +263,12 @@ var (
 
 // markFirstVisit ticks 初诊 for somebody who was registered today and has no note.
 func (p *Page) markFirstVisit(l *care.Look) error {
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(p.Person))
+	who, err := care.ReadOrNone(l, care.ResidentKind, p.Person)
 	first := p.Choices["first"].Options
 	if err != nil || len(first) == 0 || who.Registered.Before(care.QueryToday(l, care.KindResident, "").From) {
 		return err
 	}
-	noted, err := care.Any(l, protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(p.Person)}})
+	noted, err := care.Any(l, chart.VisitNotesByPerson.For(p.Person))
 	first[0].Checked = !noted
 	return err
 }
@@ -278,11 +278,11 @@ func (ports Ports) addPrescribing(l *care.Look, p *Page) (err error) {
 	if p.Sets, err = ports.offerSets(l); err != nil {
 		return err
 	}
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(p.Person))
+	who, err := care.ReadOrNone(l, care.ResidentKind, p.Person)
 	if p.Child = who.Age(l.Now()) < adultAge; err != nil || l.Site() == protocol.County {
 		return err
 	}
-	doctor, err := care.ReadOrNone[care.StaffMember](l, care.StaffRef(l.Actor.ID))
+	doctor, err := care.ReadOrNone(l, care.StaffKind, l.Actor.ID)
 	if err != nil {
 		return err
 	}
@@ -368,7 +368,7 @@ func (ports Ports) review() care.View {
 		if p.Author != "" {
 			return p, nil
 		}
-		note, rec, err := care.Read[chart.Note](l, chart.VisitRef(in.Note))
+		note, rec, err := care.Read(l, chart.VisitNoteKind, in.Note)
 		if err != nil {
 			return p, err
 		}
@@ -376,20 +376,20 @@ func (ports Ports) review() care.View {
 		if err := p.addCall(l); err != nil {
 			return p, err
 		}
-		p.Signing, err = ports.Signing(l, append(p.Orders.Records(), chart.VisitRef(in.Note))...)
+		p.Signing, err = ports.Signing(l, append(p.Orders.Records(), chart.VisitNoteKind.Ref(in.Note))...)
 		return p, err
 	})
 }
 
 // otherAuthor names who wrote a note. It is empty for the viewer's own.
 func otherAuthor(l *care.Look, note care.ID) (string, error) {
-	v, err := care.ReadOrNone[chart.Note](l, chart.VisitRef(note))
+	v, err := care.ReadOrNone(l, chart.VisitNoteKind, note)
 	if err != nil {
 		return "", err
 	}
 	if v.By == l.Actor.ID {
 		return "", nil
 	}
-	author, err := care.ReadOrNone[care.StaffMember](l, care.StaffRef(v.By))
+	author, err := care.ReadOrNone(l, care.StaffKind, v.By)
 	return cmp.Or(author.Name, string(v.By)), err
 }

@@ -23,7 +23,7 @@ const vitalsAlarm = "测量值达到危急范围"
 func (c *clinic) correctedFindings(note care.ID, from, to string) record.Correction {
 	in := record.Correction{Note: note, Why: "输错了"}
 	c.station.Look(func(r protocol.Reader) error {
-		n, _, err := care.Read[chart.Note](r, chart.VisitRef(note))
+		n, _, err := care.Read(r, chart.VisitNoteKind, note)
 		in.Words = record.Words(n.NoteText)
 		return err
 	})
@@ -56,7 +56,7 @@ func TestEveryTypedVitalSignFollowsACorrection(t *testing.T) {
 		v := values[field.Name]
 		c.station.Do(doctor, "record.correct", c.correctedFindings(note, v[0], v[1]))
 		c.station.Look(func(r protocol.Reader) error {
-			o, _, err := care.Read[observation.Observation](r, observation.Ref(note))
+			o, _, err := care.Read(r, observation.ObservationKind, note)
 			var stored string
 			for _, value := range o.Values {
 				stored += "[" + string(value.Value) + "]"

@@ -306,7 +306,7 @@ func (c *clinic) approveFirst(wanted func(care.Found[chart.Prescription]) bool) 
 	review := signs[slices.IndexFunc(signs, func(s care.Signing) bool { return s.As == prescription.AsReviewer })]
 	order := protocol.Order{Actor: who, Action: "test.sign", Purpose: care.ForCare}
 	_, err := c.County().Model.Do(c.t.Context(), order, func(tx protocol.Tx) error {
-		all, err := care.All[chart.Prescription](tx, protocol.Query{Kind: chart.KindPrescription, Index: "all"})
+		all, err := care.All(tx, chart.PrescriptionKind, chart.AllPrescriptions)
 		if err != nil {
 			return err
 		}

@@ -16,13 +16,13 @@ const kindAccess protocol.Kind = "station-access"
 
 var (
 	accessKind = care.Declare[care.StationAccess](kindAccess, protocol.ClassPersonal, protocol.RetainAudit,
-		care.Kind{Decider: care.Supervisor})
+		care.Kind{Subject: "person", Decider: care.Supervisor})
 	accessesByPerson = accessKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
 func accessesOf(r protocol.Reader, person care.ID, limit int) ([]care.Found[care.StationAccess], error) {
 	q := protocol.Query{Kind: accessKind.Kind().Kind, Index: "person", Match: []string{string(person)}, Latest: true}
-	found, _, err := care.First[care.StationAccess](r, q, limit) // the caller asks for the newest
+	found, _, err := care.First(r, accessKind, q, limit) // the caller asks for the newest
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil // the kind is new to this store, which has none yet
 	}
@@ -41,7 +41,7 @@ type followed struct {
 // visitorOf reads the person of a follow, and reports whether they belong to another station. Follows of other things,
 // such as a hospital's schedule, have no person.
 func visitorOf(r protocol.Reader, site protocol.Site, person care.ID) (care.Person, bool, error) {
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	p, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil {
 		return p, false, err
 	}
@@ -129,7 +129,7 @@ func (in followed) added(r protocol.Reader) (f care.Follow, at time.Time, _ erro
 	var known []care.FollowBasis
 	for _, h := range history {
 		f = care.Follow{}
-		if err := protocol.Decode(h.Value, &f); err != nil {
+		if err := h.Decode(&f); err != nil {
 			return f, at, err
 		}
 		if h.String() != in.Revision {
@@ -162,7 +162,7 @@ func (in followed) log(d *care.Deed, b care.FollowBasis) error {
 		return nil
 	}
 	entry := care.StationAccess{Person: in.Person, Site: in.Site, Basis: b.Type, By: b.By, At: b.At, Until: b.Until}
-	if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: in.Person}, &entry); err != nil {
+	if err := care.Put(d, accessKind, ref.ID, &entry); err != nil {
 		return err
 	}
 	onDoctorsWord := b.By != "" && (b.Type == care.FollowVisit || b.Type == care.FollowLookup)
@@ -171,7 +171,7 @@ func (in followed) log(d *care.Deed, b care.FollowBasis) error {
 	}
 	return care.Notify(d, care.Notice{
 		Person: in.Person,
-		About:  care.ResidentRef(in.Person),
+		About:  care.ResidentKind.Ref(in.Person),
 		Reason: "visit-" + string(in.id(b.At.In(care.Zone).Format(time.DateOnly))), // one a station and day
 		Path:   "/identity/me/looks",
 		Text:   "另一个卫生站登记了您去看病。您没有去过的话，请马上找村医。",

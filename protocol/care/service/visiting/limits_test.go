@@ -54,7 +54,7 @@ func TestAVisitorsTaskOrCaseOpensNoChartInThePortal(t *testing.T) {
 	county.Seed(protocol.Ref{Kind: care.KindTask, ID: "t1"}, w.person, &care.Task{
 		Reason: "note-protection", For: care.Doctor, Site: "v02", Person: w.person, State: "open", TakenBy: hostDoctor.ID,
 	})
-	county.Seed(consultation.Ref("c1"), w.person, &consultation.Case{
+	county.Seed(consultation.CaseKind.Ref("c1"), w.person, &consultation.Case{
 		Type: consultation.Teleconsult, Person: w.person, Members: []care.ID{hostDoctor.ID}, At: w.Now(),
 	})
 	opening := form{"person": w.person, "why": "会诊需要"}
@@ -73,7 +73,7 @@ func TestAClosedUrgentTaskLeavesItsRecordOpen(t *testing.T) {
 	w.sync()
 	for _, also := range [][]protocol.Site{nil, {"v02"}} {
 		w.County().Seed(protocol.Ref{Kind: care.KindTask, ID: "t1"}, w.person, &care.Task{
-			For: care.Doctor, Site: "v01", Also: also, Person: w.person, About: chart.VisitRef(w.note), State: "done", Now: true,
+			For: care.Doctor, Site: "v01", Also: also, Person: w.person, About: chart.VisitNoteKind.Ref(w.note), State: "done", Now: true,
 		})
 		w.sync()
 		w.hostReads(w.note, also != nil)

@@ -57,7 +57,7 @@ func TestALocumWorksOfflineOnTheStatedDays(t *testing.T) {
 		w.signIn(ownDoctor.ID, "")
 		w.Chores()
 		w.County().Look(func(r protocol.Reader) error {
-			locum, err := care.ReadOrNone[care.Locum](r, care.LocumRef("v01", doctor.ID))
+			locum, err := care.ReadOrNone(r, care.LocumKind, care.LocumRef("v01", doctor.ID).ID)
 			if locum.SignsIn {
 				t.Error("the credential still replicates to the station")
 			}

@@ -19,7 +19,7 @@ type unreviewed struct {
 func (u unreviewed) permanent() bool { return u.until.IsZero() }
 
 func unreviewedAt(r protocol.Reader, site protocol.Site) (out []unreviewed, _ error) {
-	all, err := care.All[care.Follow](r, protocol.Query{Kind: protocol.KindFollow, Index: "site", Match: []string{string(site)}})
+	all, err := care.All(r, care.FollowKind, protocol.FollowsBySite.Where(string(site)))
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +44,7 @@ func unreviewedAt(r protocol.Reader, site protocol.Site) (out []unreviewed, _ er
 }
 
 func stations(r protocol.Reader) ([]care.Found[care.Organisation], error) {
-	all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	all, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	return slices.DeleteFunc(all, func(o care.Found[care.Organisation]) bool {
 		return o.Value.Site == "" || o.Value.Site == protocol.County
 	}), err
@@ -111,7 +111,7 @@ func askReview(d *care.Deed, in siteInput) error {
 	return reviewTask.Open(d, reviewTaskID(in.Site), care.Task{
 		Site:    protocol.County,
 		Subject: name,
-		About:   care.OrganisationRef(station),
+		About:   care.OrganisationKind.Ref(station),
 		Path:    reviewPath + "/" + string(in.Site),
 		Words:   "这个卫生站长期保存着外站居民的档案，没有登记依据，请核查",
 	})

@@ -55,7 +55,7 @@ func withTownships(s care.Service) care.Service {
 
 func saveLoad(d *care.Deed, site protocol.Site, after string) error {
 	draft := protocol.Draft{Ref: townshipnode.LoadRef(site), Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}
-	_, err := care.Write(d, draft, &load{After: after})
+	_, err := care.Write(d, loadKind, draft, &load{After: after})
 	return err
 }
 
@@ -72,8 +72,8 @@ func reportReady(r protocol.Reader) ([]care.Request, error) {
 
 // readyNodes gives the sites of the townships whose nodes may hold residents.
 func readyNodes(r protocol.Reader) (map[care.ID]protocol.Site, error) {
-	q := protocol.Query{Kind: care.KindOrganisation, Index: "type", Match: []string{"township"}}
-	townships, err := care.All[care.Organisation](r, q)
+	q := care.OrganisationsByType.Where("township")
+	townships, err := care.All(r, care.OrganisationKind, q)
 	nodes := map[care.ID]protocol.Site{}
 	for _, t := range townships {
 		ready, err := townshipnode.Ready(r, t.Value.Site)
@@ -96,7 +96,7 @@ func watchTownships(r protocol.Reader, c protocol.Change) ([]care.Request, error
 		case care.KindResident, care.KindMoveOut, care.KindIdentityChange, care.KindProvenance:
 			people = append(people, w.Subject)
 		case care.KindSame:
-			link, err := care.ReadOrNone[care.Same](r, w.Ref)
+			link, err := care.ReadOrNone(r, care.SameKind, w.Ref.ID)
 			if err != nil {
 				return nil, err
 			}
@@ -126,7 +126,7 @@ func nextLoads(r protocol.Reader, written protocol.Ref) (out []care.Request, _ e
 	if len(nodes) == 0 {
 		return nil, err
 	}
-	progress, err := care.ReadOrNone[load](r, written)
+	progress, err := care.ReadOrNone(r, loadKind, written.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -149,15 +149,15 @@ func nextLoads(r protocol.Reader, written protocol.Ref) (out []care.Request, _ e
 }
 
 func loadVillage(d *care.Deed, in loadInput) error {
-	progress, err := care.ReadOrNone[load](d, townshipnode.LoadRef(in.Site))
+	progress, err := care.ReadOrNone(d, loadKind, townshipnode.LoadRef(in.Site).ID)
 	if err != nil {
 		return err
 	}
 	if in.After != "" && in.After != progress.After { // the load has begun again
 		return nil
 	}
-	q := protocol.Query{Kind: care.KindResident, Index: "home", Match: []string{string(in.Site)}}
-	page, next, err := care.List[struct{}](d, q, loadPage, in.After)
+	q := care.ResidentsByHome.Where(string(in.Site))
+	page, next, err := care.List(d, care.As[struct{}](care.KindResident), q, loadPage, in.After)
 	if err != nil {
 		return err
 	}
@@ -227,7 +227,7 @@ func residenceOf(r protocol.Reader, person care.ID) (records []care.ID, township
 	if err != nil {
 		return nil, "", err
 	}
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(records[0]))
+	p, err := care.ReadOrNone(r, care.ResidentKind, records[0])
 	if p.Home == "" {
 		return records, "", err
 	}

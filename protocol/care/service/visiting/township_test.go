@@ -134,7 +134,7 @@ func TestAVillagesAlarmNeitherRingsNorOpensAtTheNode(t *testing.T) {
 	node := w.addNode()
 	w.Chores()
 	w.County().Seed(protocol.Ref{Kind: care.KindTask, ID: "urgent"}, w.person, &care.Task{
-		For: care.Doctor, Site: protocol.County, Person: w.person, About: chart.VisitRef(w.note), Now: true, State: "open",
+		For: care.Doctor, Site: protocol.County, Person: w.person, About: chart.VisitNoteKind.Ref(w.note), Now: true, State: "open",
 		Words: "请马上联系", Opened: w.Now(),
 	})
 	w.sync()
@@ -168,7 +168,7 @@ func TestAPharmacyPassesToItsNodeOnce(t *testing.T) {
 		w.home.Do(ownDoctor, prescription.Choose, form{"prescription": id, "place": "c2"})
 		w.sync()
 		county.Look(func(r protocol.Reader) error {
-			choice, _, err := care.Read[medicationrequest.Choice](r, protocol.Ref{Kind: chart.KindPharmacyChoice, ID: id})
+			choice, _, err := care.Read(r, medicationrequest.PharmacyChoiceKind, id)
 			slip = form{"code": choice.Code, "batch": []string{"B1"}, "packs": []string{"1"}, "paid": "cash"}
 			return err
 		})
@@ -179,7 +179,7 @@ func TestAPharmacyPassesToItsNodeOnce(t *testing.T) {
 	county.Refused("node-not-ready", operator, "prescription.hand-over", township)
 	w.Chores()
 	node.Look(func(r protocol.Reader) error {
-		keys, err := care.Tally(r, protocol.Query{Kind: signature.KindKey, Index: "holder", Match: []string{"t15"}})
+		keys, err := care.Tally(r, signature.KeysByHolder.Where("t15"))
 		if keys != 1 {
 			t.Errorf("the node has %d keys of its pharmacist", keys)
 		}

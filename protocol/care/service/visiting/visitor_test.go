@@ -20,7 +20,7 @@ func TestConforms(t *testing.T) {
 
 func TestANumberGivesChecksButNoChart(t *testing.T) {
 	w := newVillages(t)
-	w.home.Seed(chart.MedicationStatementRef("t1"), w.person, &chart.MedicationStatement{
+	w.home.Seed(chart.MedicationStatementKind.Ref("t1"), w.person, &chart.MedicationStatement{
 		Person: w.person, Name: "利福平胶囊", Dosage: chart.Dosage{Medicine: "rifampicin"}, At: w.Now(), Until: "2030-06-01",
 	})
 	w.register(w.host, hostDoctor)
@@ -46,7 +46,7 @@ func TestANumberGivesChecksButNoChart(t *testing.T) {
 	resident := caretest.Resident(w.person)
 	w.shows(w.home, resident, "identity.my-looks", nil, "白水村卫生站", "白医生", "登记了您来看病")
 	w.County().Look(func(r protocol.Reader) error {
-		notices, err := care.All[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(w.person)}})
+		notices, err := care.All(r, care.NoticeKind, care.NoticesByPerson.For(w.person))
 		for _, n := range notices {
 			if n.Value.Path == "/identity/me/looks" {
 				return nil
@@ -66,7 +66,7 @@ func TestANumberGivesChecksButNoChart(t *testing.T) {
 
 func TestAlertsTellAVisitedStationNothingOfTheChart(t *testing.T) {
 	w := newVillages(t)
-	w.home.Seed(chart.MedicationStatementRef("t1"), w.person, &chart.MedicationStatement{
+	w.home.Seed(chart.MedicationStatementKind.Ref("t1"), w.person, &chart.MedicationStatement{
 		Person: w.person, Name: "华法林钠片", Dosage: chart.Dosage{Medicine: "warfarin"}, At: w.Now(), Until: "2030-06-01",
 	})
 	w.home.Do(ownDoctor, "taking.stop", form{"taking": "t1", "why": "消化道出血"})
@@ -154,7 +154,7 @@ func TestASeparationLeavesOnlyWhatWasWrittenDuringTheLink(t *testing.T) {
 	w := newVillages(t)
 	twin := w.host.Do(hostDoctor, "identity.register", form{"name": card.Name, "sex": "2", "birth": "1950-01-01"}).About.ID
 	w.sync()
-	w.County().Seed(care.SameRef(twin), w.person, &care.Same{Person: w.person, Other: twin, On: true, At: w.Now()})
+	w.County().Seed(care.SameKind.Ref(twin), w.person, &care.Same{Person: w.person, Other: twin, On: true, At: w.Now()})
 	w.sync()
 	w.hostReads(w.note, true)
 	during := w.write(w.home, ownDoctor, "")

@@ -55,7 +55,7 @@ func newVillages(t *testing.T) *villages {
 	county := w.County()
 	county.Run(slices.Concat(catalogue.Initial(), identity.Initial())...)
 	for id, name := range map[care.ID]string{"v01": "青石村卫生站", "v02": "白水村卫生站"} {
-		county.Seed(care.OrganisationRef(id), "", &care.Organisation{Name: name, Type: "village", Site: protocol.Site(id)})
+		county.Seed(care.OrganisationKind.Ref(id), "", &care.Organisation{Name: name, Type: "village", Site: protocol.Site(id)})
 	}
 	for _, row := range []string{"vd01 石医生 v01 doctor", "vd02 白医生 v02 doctor", "d01 镇医生 c1 county-doctor"} {
 		f := strings.Fields(row)
@@ -67,7 +67,7 @@ func newVillages(t *testing.T) *villages {
 	for id, name := range map[string]string{
 		"amoxicillin": "阿莫西林胶囊", "amlodipine": "苯磺酸氨氯地平片", "warfarin": "华法林钠片", "rifampicin": "利福平胶囊",
 	} {
-		county.Seed(chart.MedicineRef(care.ID(id)), "", &chart.Medicine{
+		county.Seed(chart.MedicineKind.Ref(care.ID(id)), "", &chart.Medicine{
 			Generic: name, Strength: "5mg", Form: "01", Unit: "mg", Piece: "片", Pack: 14, Fen: 520, Often: "qd",
 			Each: "5", Usual: "5", Most: "5", Ingredients: []string{id}, Routes: []string{"1"}, Keys: pinyin.Index(name),
 		})
@@ -105,7 +105,7 @@ func (w *villages) registerAs(at *caretest.Site, doctor care.Actor, name string)
 func (w *villages) consents(at *caretest.Site) (chosen []string) {
 	at.Look(func(r protocol.Reader) error {
 		for _, purpose := range []care.ID{"basic", "health"} {
-			text, _, err := care.Read[identity.ConsentForm](r, protocol.Ref{Kind: care.KindConsentForm, ID: purpose})
+			text, _, err := care.Read(r, care.As[identity.ConsentForm](care.KindConsentForm), purpose)
 			w.must(err)
 			chosen = append(chosen, string(purpose)+"@"+text.Version)
 		}

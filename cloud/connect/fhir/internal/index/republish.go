@@ -18,7 +18,7 @@ func (w *writer) parents(write *protocol.Write) []protocol.Ref {
 		return resource.Parents(write)
 	}
 	consent, _ := write.Value.Text("consent")
-	return []protocol.Ref{chart.VisitRef(care.ID(w.get(cases, []byte(consent))))}
+	return []protocol.Ref{chart.VisitNoteKind.Ref(care.ID(w.get(cases, []byte(consent))))}
 }
 
 // republishChildren reaches what is withheld with a locked record. Sending the patient's other resources again would
@@ -66,7 +66,7 @@ func (w *writer) linked(person care.ID) []care.ID {
 func (w *writer) restrict(write *protocol.Write, withholds bool) {
 	person := write.Subject
 	var same care.Same
-	if write.Ref.Kind == care.KindSame && protocol.Decode(write.Value, &same) == nil {
+	if write.Ref.Kind == care.KindSame && write.Decode(&same) == nil {
 		w.flag(same.Person, write.Ref.ID)
 		person = write.Ref.ID
 		if same.On {

@@ -323,8 +323,8 @@ func administer(k *safety.Checker) care.Action {
 			}
 		}
 		a.Remark, a.Verified = strings.TrimSpace(a.Remark+" "+in.Verified), in.Verified != ""
-		ref := protocol.Ref{Kind: medicationadministration.KindDose, ID: d.NewID()}
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: c.Person}, &a); err != nil {
+		ref := medicationadministration.DoseKind.Ref(d.NewID())
+		if err := care.Put(d, medicationadministration.DoseKind, ref.ID, &a); err != nil {
 			return err
 		}
 		if a.Outcome == rx.DoseGiven {

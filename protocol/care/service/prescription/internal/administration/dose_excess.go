@@ -69,7 +69,7 @@ func checkDoses() care.Action {
 		return DoseExcessTask.Open(d, "dose-excess-"+c.ID, care.Task{
 			Site:   protocol.County,
 			Person: c.Person,
-			About:  chart.PrescriptionRef(c.ID),
+			About:  chart.PrescriptionKind.Ref(c.ID),
 			Path:   paths.Sheet(c.ID),
 			Words:  "给药记录用掉的药多于发药减去退药的数量。请向给药的医生核实药品来源，并核对库存和退费",
 		})
@@ -116,7 +116,7 @@ func SuppliedBy(c *protocol.Change) (care.ID, error) {
 			continue
 		}
 		var record care.OfPrescription
-		err := protocol.Decode(w.Value, &record)
+		err := w.Decode(&record)
 		return record.Prescription, err
 	}
 	return "", nil
@@ -140,8 +140,8 @@ func dosesExceedSupply(r protocol.Reader, c *rx.Case) (bool, error) {
 	if len(doses) == 0 {
 		return false, nil
 	}
-	q := protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(c.Person)}, From: EarliestUse(c)}
-	handouts, err := care.All[medicationdispense.Handout](r, q)
+	q := medicationdispense.HandoutsByPerson.For(c.Person).Since(EarliestUse(c))
+	handouts, err := care.All(r, medicationdispense.HandoutKind, q)
 	if err != nil {
 		return false, err
 	}

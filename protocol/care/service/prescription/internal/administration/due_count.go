@@ -18,9 +18,7 @@ func dueCount(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	since := l.Now().AddDate(0, 0, -rx.MaxDays-rx.MaxValidDays-1)
-	found, err := care.All[chart.Prescription](l, protocol.Query{
-		Kind: chart.KindPrescription, Index: "route", Match: []string{rx.InjectionRoutes}, From: since,
-	})
+	found, err := care.All(l, chart.PrescriptionKind, chart.PrescriptionsByRoute.Where(rx.InjectionRoutes).Since(since))
 	if errors.Is(err, protocol.ErrNoIndex) { // while it is built, only the list of injections has them
 		return nil, nil
 	}

@@ -44,12 +44,12 @@ func NationalFeePolicy() care.Request {
 func SetFeePolicy() care.Action {
 	a := forms.AdminAction(ActFeePolicy, "设置一般诊疗费包含的项目", care.InCounty, care.Operator)
 	return care.Do(a, func(d *care.Deed, in feePolicyInput) error {
-		policy, err := care.ReadOrNone[FeePolicy](d, feePolicyRef)
+		policy, err := care.ReadOrNone(d, FeePolicyKind, feePolicyRef.ID)
 		if err != nil {
 			return err
 		}
 		policy.InjectionsIncluded = in.InjectionsIncluded
-		_, err = care.Write(d, protocol.Draft{Ref: feePolicyRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &policy)
+		_, err = care.Write(d, FeePolicyKind, protocol.Draft{Ref: feePolicyRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &policy)
 		return err
 	})
 }
@@ -61,7 +61,7 @@ type FeePolicyPage struct{ Included screen.Choices }
 func FeePolicyForm() care.View {
 	v := care.View{Name: "prescription.fee-rules", Place: care.InCounty, Roles: care.Roles(care.Operator), Purpose: care.ForOperations}
 	return care.Show(v, func(l *care.Look, _ struct{}) (FeePolicyPage, error) {
-		policy, err := care.ReadOrNone[FeePolicy](l, feePolicyRef)
+		policy, err := care.ReadOrNone(l, FeePolicyKind, feePolicyRef.ID)
 		return FeePolicyPage{screen.Choices{
 			Name:   "injectionsIncluded",
 			Legend: "注射费和静脉输液费",

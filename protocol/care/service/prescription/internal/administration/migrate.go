@@ -28,7 +28,7 @@ func missingFeePolicy(r protocol.Reader) ([]care.UpgradeItem, error) {
 }
 
 func stationsChargingBoth(r protocol.Reader) (out []care.UpgradeItem, _ error) {
-	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return nil, err
 	}

@@ -26,7 +26,7 @@ func FeeSchedule(r protocol.Reader, station *care.Organisation, prices []billing
 	if err != nil {
 		return quote.Schedule{}, err
 	}
-	policy, err := care.ReadOrNone[FeePolicy](r, feePolicyRef)
+	policy, err := care.ReadOrNone(r, FeePolicyKind, feePolicyRef.ID)
 	return quote.Schedule{Prices: prices, InjectionsIncluded: policy.InjectionsIncluded && pricesVisits(&priced, prices)}, err
 }
 

@@ -32,7 +32,7 @@ func needCourseEnded(r protocol.Reader, t care.Task, outcome string) error {
 	if !slices.Contains(endingOutcomes, outcome) || t.About.Kind != medicationadministration.KindDose { // a positive test ends its course
 		return nil
 	}
-	dose, err := care.ReadOrNone[medicationadministration.Administration](r, t.About)
+	dose, err := care.ReadOrNone(r, medicationadministration.DoseKind, t.About.ID)
 	if err != nil {
 		return err
 	}
@@ -67,7 +67,7 @@ func visitOfTask(t *care.Task) care.ID { return care.ID(path.Base(t.Path)) }
 
 // stopAnswered also ends a task that leads to a withdrawn visit's page.
 func stopAnswered(r protocol.Reader, id care.ID, t care.Task) (string, error) {
-	gone, err := care.Retracted(r, chart.VisitRef(visitOfTask(&t)))
+	gone, err := care.Retracted(r, chart.VisitNoteKind.Ref(visitOfTask(&t)))
 	if err != nil {
 		return "", err
 	}
@@ -102,7 +102,7 @@ func returnToPrescriber(d *care.Deed, c *rx.Case, record protocol.Ref, words str
 }
 
 func visitTasks(r protocol.Reader, person, note care.ID, reasons ...string) ([]care.Found[care.Task], error) {
-	all, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}})
+	all, err := care.All(r, care.TaskKind, care.TasksByPerson.Where(string(person), "open"))
 	return slices.DeleteFunc(all, func(t care.Found[care.Task]) bool {
 		return t.Value.Path != "/visit/note/"+string(note) || !slices.Contains(reasons, t.Value.Reason)
 	}), err

@@ -86,8 +86,8 @@ func recordSkinTest() care.Action {
 		if err != nil {
 			return err
 		}
-		ref := protocol.Ref{Kind: chart.KindSkinTest, ID: d.NewID()}
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: c.Person}, &t); err != nil {
+		ref := chart.SkinTestKind.Ref(d.NewID())
+		if _, err := care.Write(d, chart.SkinTestKind, protocol.Draft{Ref: ref, Subject: c.Person}, &t); err != nil {
 			return err
 		}
 		if t.Result != chart.SkinPositive {
@@ -108,7 +108,7 @@ func recordSkinTest() care.Action {
 
 // needNotRefiled refuses a form that stayed open while its visit was moved to another patient.
 func needNotRefiled(r protocol.Reader, c *rx.Case) error {
-	t, err := care.ReadOrNone[care.Retraction](r, care.RetractionRef(chart.VisitRef(c.Note)))
+	t, err := care.ReadOrNone(r, care.RetractionKind, care.RetractionRef(chart.VisitNoteKind.Ref(c.Note)).ID)
 	if err != nil {
 		return err
 	}

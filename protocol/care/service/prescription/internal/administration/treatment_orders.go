@@ -52,9 +52,7 @@ func (o *orderProgress) countRefunded(sales []billing.NetSale, mistaken int) {
 
 // returnedByMistake counts the units whose fee was returned while a 未做 stood that has since been withdrawn.
 func (o *orderProgress) returnedByMistake(r protocol.Reader, person, note care.ID, sales []billing.NetSale) (units int, _ error) {
-	withdrawals, err := care.All[care.Retraction](r, protocol.Query{
-		Kind: care.KindRetraction, Index: "person", Match: []string{string(person)},
-	})
+	withdrawals, err := care.All(r, care.RetractionKind, care.RetractionsByPerson.For(person))
 	if err != nil {
 		return 0, err
 	}
@@ -67,7 +65,7 @@ func (o *orderProgress) returnedByMistake(r protocol.Reader, person, note care.I
 			return 0, err
 		}
 		var p performance
-		if err := protocol.Decode(history[0].Value, &p); err != nil {
+		if err := history[0].Decode(&p); err != nil {
 			return 0, err
 		}
 		if p.Note == note && p.Code == o.Code && p.Outcome == outcomeNotDone {
@@ -133,7 +131,7 @@ func (p *treatmentPlan) progress(r protocol.Reader, note care.ID) (out []orderPr
 	for _, item := range p.Items {
 		entry(item).Count += item.Count
 	}
-	records, err := care.All[performance](r, protocol.Query{Kind: KindPerformance, Index: "note", Match: []string{string(note)}})
+	records, err := care.All(r, performanceKind, performancesByNote.For(note))
 	for _, f := range records {
 		o := entry(f.Value.ServiceOrder)
 		if f.Value.Outcome == outcomeDone {

@@ -43,18 +43,17 @@ type performance struct {
 
 var (
 	performanceKind = care.Declare[performance](bedside.KindPerformance, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+		care.Kind{Subject: "person", Edits: care.EditedWhole, Decider: care.Doctor})
 	performancesByPerson = performanceKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	performancesByNote   = performanceKind.Index(protocol.Index{Name: "note", Fields: []string{"note"}, Time: "at"})
 )
 
 func (p *performance) write(d *care.Deed, id care.ID) (err error) {
 	p.By, p.Site, p.At = d.Actor.ID, d.Site(), d.Now()
-	if p.Protected, err = care.LockedRef(d, chart.VisitRef(p.Note)); err != nil {
+	if p.Protected, err = care.LockedRef(d, chart.VisitNoteKind.Ref(p.Note)); err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindPerformance, ID: id}, Subject: p.Person}, p)
-	return err
+	return care.Put(d, performanceKind, id, p)
 }
 
 type performInput struct {
@@ -146,7 +145,7 @@ func perform() care.Action {
 			return err
 		}
 		if p.isTest() {
-			if err := bedside.ReturnResult(d, "result-"+id, p.Note, protocol.Ref{Kind: KindPerformance, ID: id}); err != nil {
+			if err := bedside.ReturnResult(d, "result-"+id, p.Note, performanceKind.Ref(id)); err != nil {
 				return err
 			}
 		}
@@ -198,7 +197,7 @@ func lastUnits(s *billing.NetSale, code string, units int) (out []billing.BillLi
 // localVisit refuses a visit that was withdrawn, or took place elsewhere.
 func localVisit(r protocol.Reader, note care.ID) (visit chart.Note, err error) {
 	if note.Valid() {
-		if visit, err = care.ReadOrNone[chart.Note](r, chart.VisitRef(note)); err != nil {
+		if visit, err = care.ReadOrNone(r, chart.VisitNoteKind, note); err != nil {
 			return visit, err
 		}
 	}
@@ -219,7 +218,7 @@ func glucometer(roster []care.Service) *bedside.Glucometer {
 // voidOwnReading withdraws a glucose with its performance. One of the note's vital signs stays with the note.
 func voidOwnReading(d *care.Deed, w *care.Retracting) error {
 	var p performance
-	if err := protocol.Decode(w.Record.Head().Value, &p); err != nil {
+	if err := w.Record.Head().Decode(&p); err != nil {
 		return err
 	}
 	if p.hasReport() && w.Cause.ID == "" {

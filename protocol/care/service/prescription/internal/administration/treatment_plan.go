@@ -79,21 +79,17 @@ func sameRows(a, b []ServiceOrder) bool {
 	return slices.EqualFunc(a, b, func(a, b ServiceOrder) bool { return a.Code == b.Code && a.Count == b.Count })
 }
 
-func treatmentPlanRef(note care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindTreatmentPlan, ID: note}
-}
-
 // TreatmentPlanOf is empty for a visit without one.
 func TreatmentPlanOf(r protocol.Reader, note care.ID) (treatmentPlan, error) {
 	if !note.Valid() {
 		return treatmentPlan{}, nil
 	}
-	return care.ReadOrNone[treatmentPlan](r, treatmentPlanRef(note))
+	return care.ReadOrNone(r, TreatmentPlanKind, note)
 }
 
 func (p *treatmentPlan) write(d *care.Deed, note, person care.ID) error {
 	p.Person, p.By, p.Site, p.At = person, d.Actor.ID, d.Site(), d.Now()
-	_, err := care.Write(d, protocol.Draft{Ref: treatmentPlanRef(note), Subject: person}, p)
+	_, err := care.Write(d, TreatmentPlanKind, protocol.Draft{Ref: TreatmentPlanKind.Ref(note), Subject: person}, p)
 	return err
 }
 
@@ -308,7 +304,7 @@ func (f *TreatmentsForm) readSettled(r protocol.Reader, note care.ID, plan *trea
 	if note == "" {
 		return nil, nil
 	}
-	bill, err := care.ReadOrNone[billing.Bill](r, billing.BillRef(note))
+	bill, err := care.ReadOrNone(r, billing.BillKind, note)
 	if f.Charged = len(bill.Sales) > 0; len(bill.Sales) <= plan.Sales {
 		return nil, err
 	}

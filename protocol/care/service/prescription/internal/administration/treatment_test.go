@@ -227,7 +227,7 @@ func TestNoDoseFollowsAStopOnTheMedicationList(t *testing.T) {
 	id := v.ApproveAndChoose(v.Infusion())
 	v.V01.Do(Doctor, ActSkinTest, SkinResult(id, chart.SkinNegative))
 	handout := v.V01.Do(Doctor, "prescription.hand-out", v.V01.AtCounter(Doctor, PacksSlip(v.Code(id), "4", "4"))).About.ID
-	v.V01.Seed(chart.MedicationStatementRef(rx.TakingID(handout, 0)), Granny, &chart.MedicationStatement{Person: Granny, Ended: "已退药"})
+	v.V01.Seed(chart.MedicationStatementKind.Ref(rx.TakingID(handout, 0)), Granny, &chart.MedicationStatement{Person: Granny, Ended: "已退药"})
 	v.V01.Refused("course-ended", Doctor, "prescription.administer",
 		DoseEntry{Prescription: id, Medicine: Saline, Number: 1, Outcome: rx.DoseGiven})
 }
@@ -294,7 +294,7 @@ func TestSupervisorsScoreASampleAndThePrescriberAnswers(t *testing.T) {
 	v.County.Refused("not-sampled", Supervisor, "prescription.appraise", appraisal.Verdict{Prescription: id})
 	page = caretest.Show[appraisal.AppraisalsPage](v.County, Pharmacist, "prescription.appraisals", nil)
 	assistant := caretest.Staff("assistant", care.Pharmacist)
-	v.County.Seed(care.StaffRef(assistant.ID), "", &care.StaffMember{Roles: care.Roles(care.Pharmacist), Organisation: "c1", Title: "245"})
+	v.County.Seed(care.StaffKind.Ref(assistant.ID), "", &care.StaffMember{Roles: care.Roles(care.Pharmacist), Organisation: "c1", Title: "245"})
 	v.County.ShowRefused("assistant-pharmacist", assistant, "prescription.appraisals", nil)
 	v.County.Refused("assistant-pharmacist", assistant, "prescription.appraise", appraisal.Verdict{Prescription: page.ID})
 	v.County.Do(Pharmacist, "prescription.appraise", appraisal.Verdict{Prescription: page.ID})

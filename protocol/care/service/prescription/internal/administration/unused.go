@@ -77,9 +77,7 @@ func unreturned(l protocol.Reader, before time.Time, wanted prescriptionFilter) 
 		return nil, nil
 	}
 	r, since := care.Unmasked(l), l.Now().AddDate(0, 0, -rx.MaxDays-rx.MaxValidDays-1)
-	found, err := care.All[chart.Prescription](l, protocol.Query{
-		Kind: chart.KindPrescription, Index: "route", Match: []string{rx.InjectionRoutes}, From: since, To: before,
-	})
+	found, err := care.All(l, chart.PrescriptionKind, chart.PrescriptionsByRoute.Where(rx.InjectionRoutes).Since(since).Before(before))
 	if errors.Is(err, protocol.ErrNoIndex) { // while it is built, only the list of injections has them
 		return nil, nil
 	}

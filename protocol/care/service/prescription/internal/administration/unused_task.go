@@ -43,7 +43,7 @@ func returnTask() care.TaskType {
 func nextReturnTask(r protocol.Reader, prescription care.ID) (care.ID, error) {
 	for n := 1; ; n++ {
 		id := care.ID(fmt.Sprintf("unused-doses-%s-%d", prescription, n))
-		t, err := care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: id})
+		t, err := care.ReadOrNone(r, care.TaskKind, id)
 		if err != nil {
 			return "", err
 		}
@@ -136,7 +136,7 @@ func askReturn(d *care.Deed, in forms.Coded) error {
 	return returnTask().Open(d, id, care.Task{
 		Site:   d.Site(),
 		Person: c.Person,
-		About:  chart.PrescriptionRef(c.ID),
+		About:  chart.PrescriptionKind.Ref(c.ID),
 		Path:   paths.Sale(sale),
 		Words:  "已停用的注射或输液药品还没有退回。请联系本人退药退费；药已配好或无法退回的，只退费",
 	})

@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"time"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
@@ -66,23 +65,23 @@ func nurseRows(l *care.Look) ([]care.Task, error) {
 // whose course can still be running.
 func MayNeedTreatment(l *care.Look) ([]care.Found[chart.Prescription], error) {
 	validSince := care.StartOfDay(l.Now()).AddDate(0, 0, 1-rx.MaxValidDays)
-	valid, err := care.All[chart.Prescription](l, protocol.Query{Kind: chart.KindPrescription, Index: "all", From: validSince, Latest: true})
+	valid, err := care.All(l, chart.PrescriptionKind, chart.AllPrescriptions.Since(validSince).NewestFirst())
 	if err != nil {
 		return nil, err
 	}
-	older := protocol.Query{Kind: chart.KindPrescription, Index: "all", From: l.Now().AddDate(0, 0, -rx.MaxDays-rx.MaxValidDays-1), To: validSince, Latest: true}
+	older := chart.AllPrescriptions.Since(l.Now().AddDate(0, 0, -rx.MaxDays-rx.MaxValidDays-1)).Before(validSince).NewestFirst()
 	injections := older
 	injections.Index, injections.Match = "route", []string{rx.InjectionRoutes}
 	q, err := care.IndexedOr(l, injections, older)
 	if err != nil {
 		return nil, err
 	}
-	courses, err := care.All[chart.Prescription](l, q)
+	courses, err := care.All(l, chart.PrescriptionKind, q)
 	return append(valid, courses...), err
 }
 
 func listRegimens(l *care.Look, c *rx.Case, to *worklist) error {
-	locked, err := care.LockedRef(l, chart.PrescriptionRef(c.ID))
+	locked, err := care.LockedRef(l, chart.PrescriptionKind.Ref(c.ID))
 	if err != nil {
 		return err
 	}
@@ -117,7 +116,7 @@ func listRegimens(l *care.Look, c *rx.Case, to *worklist) error {
 		}
 		who := screen.Cell{Text: name, Href: paths.Treatment(c.ID), Recorded: true}
 		facts := g.facts(l, &whole)
-		task := care.Task{About: chart.PrescriptionRef(c.ID), Person: whole.Person, Path: who.Href, Words: "待皮试", Opened: whole.At}
+		task := care.Task{About: chart.PrescriptionKind.Ref(c.ID), Person: whole.Person, Path: who.Href, Words: "待皮试", Opened: whole.At}
 		if !facts.TestDue {
 			task.Words, task.Opened = "待治疗", rx.LaterOf(g.Dispensed, g.last().Started)
 		}
@@ -139,14 +138,14 @@ const orderListDays = 30
 
 // listOrders adds the waiting treatments and bedside tests, newest first.
 func listOrders(l *care.Look, to *worklist) error {
-	plans := protocol.Query{Kind: KindTreatmentPlan, Index: "all", From: l.Now().AddDate(0, 0, -orderListDays), Latest: true}
+	plans := AllTreatmentPlans.Since(l.Now().AddDate(0, 0, -orderListDays)).NewestFirst()
 	notes := plans
 	notes.Kind = chart.KindVisitNote // a plan has its note's ID
 	q, err := care.IndexedOr(l, plans, notes)
 	if err != nil {
 		return err
 	}
-	found, err := care.All[chart.Note](care.Unmasked(l), q) // both kinds have its person, site and time
+	found, err := care.All(care.Unmasked(l), chart.VisitNoteKind, q) // both kinds have its person, site and time
 	for i := 0; i < len(found) && err == nil; i++ {
 		if found[i].Value.Site == l.Site() {
 			err = listOrdersOf(l, &found[i].Value, found[i].Ref.ID, to)
@@ -171,7 +170,7 @@ func listOrdersOf(l *care.Look, visit *chart.Note, note care.ID, to *worklist) e
 	if orders = slices.DeleteFunc(orders, func(o orderProgress) bool { return o.wanted() == 0 }); len(orders) == 0 {
 		return nil
 	}
-	locked, err := care.LockedRef(l, chart.VisitRef(note))
+	locked, err := care.LockedRef(l, chart.VisitNoteKind.Ref(note))
 	if err != nil {
 		return err
 	}
@@ -187,7 +186,7 @@ func listOrdersOf(l *care.Look, visit *chart.Note, note care.ID, to *worklist) e
 			}
 		}
 		who := screen.Cell{Text: name, Href: paths.Orders(note), Recorded: true}
-		task := care.Task{About: chart.VisitRef(note), Person: visit.Person, Path: who.Href, Words: "待治疗", Opened: visit.At}
+		task := care.Task{About: chart.VisitNoteKind.Ref(note), Person: visit.Person, Path: who.Href, Words: "待治疗", Opened: visit.At}
 		switch {
 		case len(sales) == 0:
 			task.Words, task.Reason = "待治疗（未缴费）", care.AwaitsPatient

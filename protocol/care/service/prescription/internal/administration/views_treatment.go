@@ -8,7 +8,6 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/outcome"
-	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -262,7 +261,7 @@ func (o *TreatmentOrder) sayWhoStopped(r protocol.Reader, g *Regimen) error {
 	if g.stoppedBy == "" || g.Next() == 0 {
 		return nil
 	}
-	stop, err := care.ReadOrNone[summary.Statement](care.Unmasked(r), protocol.Ref{Kind: care.KindStatement, ID: g.stoppedBy})
+	stop, err := care.ReadOrNone(care.Unmasked(r), chart.StatementKind, g.stoppedBy)
 	if stop.At.IsZero() { // it is not at this site, or not for this reader
 		return forms.UnlessRefusal(err)
 	}

@@ -100,7 +100,7 @@ func orderCards(l *care.Look, note care.ID) (out []orderCard, _ error) {
 // recordableOutcomes has none for a withdrawn visit or without health consent, and lacks outcomeDone once the patient
 // has died or left.
 func recordableOutcomes(r protocol.Reader, note care.ID) ([]string, error) {
-	visit, err := care.ReadOrNone[chart.Note](care.Unmasked(r), chart.VisitRef(note))
+	visit, err := care.ReadOrNone(care.Unmasked(r), chart.VisitNoteKind, note)
 	if visit.Person == "" {
 		return nil, err
 	}
@@ -208,7 +208,7 @@ func ordersText(l *care.Look, note care.ID) (brief, full string, _ error) {
 
 func performanceItem(r protocol.Reader, _ care.ID, p *performance) (chart.Item, error) {
 	item := chart.Item{At: p.At, Title: "治疗和检查", Path: "/record/note/" + string(p.Note)}
-	locked, err := care.LockedRef(r, chart.VisitRef(p.Note))
+	locked, err := care.LockedRef(r, chart.VisitNoteKind.Ref(p.Note))
 	if item.Locked = locked; !locked {
 		item.Terms, item.Detail = []string{p.Name}, p.Remark
 	}

@@ -26,7 +26,7 @@ var visitParts = []care.Contribution{
 
 func writeAgain(d *care.Deed, m *visitmove.Move, old protocol.Ref, record any) error {
 	ref := protocol.Ref{Kind: old.Kind, ID: m.NewID(d, old.ID)}
-	if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: m.Person}, record); err != nil {
+	if _, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: m.Person}, &record); err != nil {
 		return err
 	}
 	return reopenTasks(d, m, old.ID)
@@ -34,7 +34,7 @@ func writeAgain(d *care.Deed, m *visitmove.Move, old protocol.Ref, record any) e
 
 // reopenTasks gives the prescriber a colleague's result or stop again, unless they have dealt with it.
 func reopenTasks(d *care.Deed, m *visitmove.Move, about care.ID) error {
-	tasks, err := care.All[care.Task](d, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(about)}})
+	tasks, err := care.All(d, care.TaskKind, care.TasksByAbout.For(about))
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func planItems(r protocol.Reader, v *visitmove.Visit) ([]visitmove.Item, error) 
 	for _, o := range plan.Items {
 		names = append(names, o.Name+" ×"+strconv.Itoa(o.Count))
 	}
-	return []visitmove.Item{{Ref: treatmentPlanRef(v.Note), Label: "治疗项目", Text: strings.Join(names, " · "), Writes: 1}}, nil
+	return []visitmove.Item{{Ref: TreatmentPlanKind.Ref(v.Note), Label: "治疗项目", Text: strings.Join(names, " · "), Writes: 1}}, nil
 }
 
 func movePlan(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
@@ -78,7 +78,7 @@ func movePlan(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 
 // performanceItems lists a test's reading too, which would otherwise be voided with it.
 func performanceItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ error) {
-	all, err := care.All[performance](r, protocol.Query{Kind: KindPerformance, Index: "note", Match: []string{string(v.Note)}})
+	all, err := care.All(r, performanceKind, performancesByNote.For(v.Note))
 	for _, f := range all {
 		p := &f.Value
 		out = append(out, visitmove.Item{Ref: f.Ref, Label: "治疗和检查记录", Text: strings.TrimSpace(p.Name + " " + p.Remark), Writes: 2})
@@ -122,7 +122,7 @@ func moveSkinTest(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 	if err != nil {
 		return err
 	}
-	if !s.Moves || !m.Moves(chart.PrescriptionRef(t.Prescription)) || t.Result == chart.SkinPositive && m.KeptAllergy(t.Name) {
+	if !s.Moves || !m.Moves(chart.PrescriptionKind.Ref(t.Prescription)) || t.Result == chart.SkinPositive && m.KeptAllergy(t.Name) {
 		return nil
 	}
 	t.Person, t.Prescription = m.Person, m.NewID(d, t.Prescription)
@@ -159,7 +159,7 @@ func moveDose(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		return err
 	}
 	reacted := dose.Reaction || slices.ContainsFunc(allergies, func(a summary.Statement) bool { return a.Source == s.About })
-	if s.Moves && !m.Moves(chart.PrescriptionRef(dose.Prescription)) || !s.Moves && reacted {
+	if s.Moves && !m.Moves(chart.PrescriptionKind.Ref(dose.Prescription)) || !s.Moves && reacted {
 		return protocol.Refuse("not-moved", "这条记录没有转移成功")
 	}
 	if err := m.Withdraw(d, care.Retractable{Kind: medicationadministration.KindDose}, s.About.ID); err != nil {

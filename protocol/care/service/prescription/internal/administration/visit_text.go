@@ -23,7 +23,7 @@ func givenAt(l *care.Look, person, note care.ID) (out bedside.Given, _ error) {
 	}
 	var list medicineList
 	for _, c := range slices.Backward(cases) {
-		locked, err := care.LockedRef(r, chart.PrescriptionRef(c.ID))
+		locked, err := care.LockedRef(r, chart.PrescriptionKind.Ref(c.ID))
 		if err != nil {
 			return out, err
 		}

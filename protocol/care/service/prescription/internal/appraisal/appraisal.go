@@ -97,18 +97,16 @@ var criteria = []care.Coded{
 // Score is out of 100, with an equal share for each criterion.
 func (a *Appraisal) Score() int { return 100 - 100*len(a.Missing)/len(criteria) }
 
-func appraisalRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindAppraisal, ID: id} }
-
 func sampleRef(monday string, by care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindSample, ID: care.ID(monday) + "." + cmp.Or(by, "all")}
+	return SampleKind.Ref(care.ID(monday) + "." + cmp.Or(by, "all"))
 }
 
 func (a *Appraisal) save(d *care.Deed, id care.ID) error {
-	draft := protocol.Draft{Ref: appraisalRef(id), Subject: a.Person}
+	draft := protocol.Draft{Ref: AppraisalKind.Ref(id), Subject: a.Person}
 	if a.Site != protocol.County {
 		draft.Scopes = []protocol.Scope{protocol.SiteScope(a.Site)}
 	}
-	_, err := care.Write(d, draft, a)
+	_, err := care.Write(d, AppraisalKind, draft, a)
 	return err
 }
 
@@ -150,7 +148,7 @@ func drawWeek(r protocol.Reader, monday time.Time) (out []sampleInput, err error
 		return nil, err
 	}
 	signed, open := map[care.ID]int{}, map[care.ID][]care.ID{}
-	for f, err := range care.Each[chart.Prescription](r, protocol.Query{Kind: chart.KindPrescription, Index: "all", From: monday, To: monday.Add(week)}) {
+	for f, err := range care.Each(r, chart.PrescriptionKind, chart.AllPrescriptions.Since(monday).Before(monday.Add(week))) {
 		if err != nil {
 			return nil, err
 		}
@@ -193,7 +191,7 @@ func drawSample() care.Action {
 		if done, err := care.Exists(d, ref); done || err != nil {
 			return err
 		}
-		if _, err := care.Write(d, protocol.Draft{Ref: ref}, &Sample{By: in.By, Week: in.Week, Signed: in.Signed, At: d.Now()}); err != nil {
+		if err := care.Put(d, SampleKind, ref.ID, &Sample{By: in.By, Week: in.Week, Signed: in.Signed, At: d.Now()}); err != nil {
 			return err
 		}
 		for _, id := range in.Drawn {
@@ -234,7 +232,7 @@ func answerTask(id care.ID) care.ID { return "drug-appraisal-" + id }
 
 // needAppraiser refuses an assistant pharmacist (药士), who does not review prescriptions either.
 func needAppraiser(r protocol.Reader, who care.Actor) error {
-	staff, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(who.ID))
+	staff, err := care.ReadOrNone(r, care.StaffKind, who.ID)
 	if err != nil {
 		return err
 	}
@@ -251,7 +249,7 @@ func appraise() care.Action {
 		if err := needAppraiser(d, d.Actor); err != nil {
 			return err
 		}
-		v, err := care.ReadOrNone[Appraisal](d, appraisalRef(in.Prescription))
+		v, err := care.ReadOrNone(d, AppraisalKind, in.Prescription)
 		switch {
 		case err != nil:
 			return err
@@ -268,7 +266,7 @@ func appraise() care.Action {
 			return err
 		}
 		t := care.Task{
-			Reason: "drug-appraisal", For: care.Doctor, Site: v.Site, About: appraisalRef(in.Prescription), Path: FindingsPath,
+			Reason: "drug-appraisal", For: care.Doctor, Site: v.Site, About: AppraisalKind.Ref(in.Prescription), Path: FindingsPath,
 			Words: "抽查到的一张处方有问题，请在 5 个工作日内答复", Staff: v.By, Due: v.Due,
 		}
 		return t.Open(d, answerTask(in.Prescription), protocol.SiteScope(v.Site))
@@ -277,7 +275,7 @@ func appraise() care.Action {
 
 func answerAppraisal() care.Action {
 	return care.Do(forms.ClinicalAction("prescription.answer", "答复处方点评", care.Clinicians...), func(d *care.Deed, in forms.Reason) error {
-		v, err := care.ReadOrNone[Appraisal](d, appraisalRef(in.Prescription))
+		v, err := care.ReadOrNone(d, AppraisalKind, in.Prescription)
 		if err != nil {
 			return err
 		}

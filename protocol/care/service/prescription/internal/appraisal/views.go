@@ -41,7 +41,7 @@ type appraisalsInput struct {
 }
 
 func appraisalsIn(r protocol.Reader, state string) ([]care.Found[Appraisal], error) {
-	return care.All[Appraisal](r, protocol.Query{Kind: KindAppraisal, Index: "state", Match: []string{state}})
+	return care.All(r, AppraisalKind, AppraisalsByState.Where(state))
 }
 
 func appraisalsView() care.View {
@@ -82,7 +82,7 @@ func (p *AppraisalsPage) show(l *care.Look, id care.ID) error {
 	if err != nil {
 		return err
 	}
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(written.Person))
+	who, err := care.ReadOrNone(l, care.ResidentKind, written.Person)
 	if err != nil {
 		return err
 	}
@@ -107,12 +107,12 @@ func (p *AppraisalsPage) figures(l *care.Look, in list.Sampled) error {
 		return err
 	}
 	q.Kind = KindSample
-	samples, err := care.All[Sample](l, q)
+	samples, err := care.All(l, SampleKind, q)
 	if err != nil {
 		return err
 	}
 	q.Kind = KindAppraisal
-	appraisals, err := care.All[Appraisal](l, q)
+	appraisals, err := care.All(l, AppraisalKind, q)
 	if err != nil {
 		return err
 	}
@@ -230,7 +230,7 @@ func findingsView() care.View {
 	return care.Show(v, func(l *care.Look, in findingsInput) (out FindingsPage, err error) {
 		var all []care.Found[Appraisal]
 		for _, state := range []string{faulted, answered, rational} {
-			found, err := care.All[Appraisal](l, protocol.Query{Kind: KindAppraisal, Index: "by", Match: []string{string(l.Actor.ID), state}})
+			found, err := care.All(l, AppraisalKind, AppraisalsByBy.Where(string(l.Actor.ID), state))
 			if err != nil {
 				return out, err
 			}
@@ -287,7 +287,7 @@ func (a *Appraisal) finding(id care.ID, mark screen.Mark, typed typedReason) App
 
 // appraisalCounts shows supervisors what waits for a score or an answer, and prescribers what waits for theirs.
 func appraisalCounts(l *care.Look) ([]care.Count, error) {
-	q := protocol.Query{Kind: KindAppraisal, Index: "by", Match: []string{string(l.Actor.ID), faulted}}
+	q := AppraisalsByBy.Where(string(l.Actor.ID), faulted)
 	counts := []care.Count{{Label: "待答复的处方点评", Icon: "clipboard-check", Path: FindingsPath}}
 	queries := []protocol.Query{q}
 	switch {
@@ -297,8 +297,8 @@ func appraisalCounts(l *care.Look) ([]care.Count, error) {
 			{Label: "待答复的处方点评", Icon: "clipboard-check", Path: appraisalsPath},
 		}
 		queries = []protocol.Query{
-			{Kind: KindAppraisal, Index: "state", Match: []string{sampled}},
-			{Kind: KindAppraisal, Index: "state", Match: []string{faulted}},
+			AppraisalsByState.Where(sampled),
+			AppraisalsByState.Where(faulted),
 		}
 	case l.Actor.Role != care.CountyDoctor: // a village doctor gets a task
 		return nil, nil

@@ -19,7 +19,7 @@ import (
 
 var checkoutRoles = care.Roles(rx.CounterRoles, care.Cashier)
 
-var openAdvances = protocol.Query{Kind: billing.KindSale, Index: "advance", Match: []string{"true"}}
+var openAdvances = billing.SalesByAdvance.Where("true")
 
 func isMedicine(l billing.BillLine) bool {
 	return l.Type == billing.LineMedicine || l.Type == billing.LineHerb
@@ -187,7 +187,7 @@ func endAdvance(d *care.Deed, s *billing.NetSale, given []billing.BillLine, dose
 	}
 	ended := s.Sale
 	ended.Advance = false
-	if _, err := care.Write(d, protocol.Draft{Ref: billing.SaleRef(s.ID)}, &ended); err != nil {
+	if _, err := care.Write(d, billing.SaleKind, protocol.Draft{Ref: billing.SaleKind.Ref(s.ID)}, &ended); err != nil {
 		return err
 	}
 	if back == nil {

@@ -30,12 +30,10 @@ type Supply struct {
 var SupplyKind = care.Declare[Supply](KindSupply, protocol.ClassHealth, protocol.RetainClinical,
 	care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
 
-func supplyRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindSupply, ID: id} }
-
 // AvailabilityAt uses live stock where this site has it, less what other waiting patients will take.
 func AvailabilityAt(r protocol.Reader, c *rx.Case, p stock.Pharmacy) (stock.Availability, error) {
 	if r.Site() != protocol.County && r.Site() != p.Site {
-		s, err := care.ReadOrNone[Supply](r, supplyRef(c.ID))
+		s, err := care.ReadOrNone(r, SupplyKind, c.ID)
 		switch {
 		case slices.Contains(s.Short, p.ID):
 			return stock.WasShort, err
@@ -75,9 +73,7 @@ func reservedStock(r protocol.Reader, p stock.Pharmacy, before care.ID) (map[car
 		return nil, err
 	}
 	out := map[care.ID]billing.SoldLot{}
-	rights, err := care.All[rx.Right](r, protocol.Query{
-		Kind: rx.KindRight, Index: "holder", Match: []string{string(p.Site), "no"}, From: r.Now(),
-	})
+	rights, err := care.All(r, rx.RightKind, rx.RightsByHolder.Where(string(p.Site), "no").Since(r.Now()))
 	for i := range rights {
 		id := rights[i].Value.Prescription
 		choice, err := rx.ReadChoice(r, id)
@@ -121,7 +117,7 @@ func needStock(d *care.Deed, c *rx.Case, want *medicationrequest.Choice) error {
 // SurveySupply lists the places that can and cannot fill the prescription. It runs outside any action, whose commit
 // would otherwise depend on every shelf in the county.
 func SurveySupply(r protocol.Reader, c *rx.Case) (out Supply, err error) {
-	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	for i := 0; i < len(places) && err == nil; i++ {
 		p := stock.Pharmacy{ID: places[i].Ref.ID, Site: rx.SiteOf(&places[i].Value)}
 		var a stock.Availability
@@ -138,7 +134,7 @@ func SurveySupply(r protocol.Reader, c *rx.Case) (out Supply, err error) {
 // PublishSupply also warns a patient who chose a place on older figures.
 func PublishSupply(d *care.Deed, c *rx.Case, s Supply) error {
 	s.At = d.Now()
-	if _, err := care.Write(d, protocol.Draft{Ref: supplyRef(c.ID), Subject: c.Person}, &s); err != nil {
+	if _, err := care.Write(d, SupplyKind, protocol.Draft{Ref: SupplyKind.Ref(c.ID), Subject: c.Person}, &s); err != nil {
 		return err
 	}
 	choice, err := rx.ReadChoice(d, c.ID)
@@ -150,7 +146,7 @@ func PublishSupply(d *care.Deed, c *rx.Case, s Supply) error {
 		text = rx.ShipmentNews
 	}
 	return care.Notify(d, care.Notice{
-		Person: c.Person, About: chart.PrescriptionRef(c.ID), Reason: "short-" + string(choice.Place), Path: paths.Resident(c.ID), Text: text,
+		Person: c.Person, About: chart.PrescriptionKind.Ref(c.ID), Reason: "short-" + string(choice.Place), Path: paths.Resident(c.ID), Text: text,
 	})
 }
 

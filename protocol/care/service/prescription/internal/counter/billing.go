@@ -31,7 +31,7 @@ func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 		return billing.Charge{}, err
 	}
 	out := billing.Charge{
-		About:  chart.PrescriptionRef(id),
+		About:  chart.PrescriptionKind.Ref(id),
 		Payee:  choice.Place,
 		Title:  "药费",
 		Path:   "/prescription/read/" + string(id),
@@ -47,7 +47,7 @@ func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 		// Another village's station has only the sheet.
 		c.Person, c.At, c.Lines, c.Review.Code, c.State = choice.Person, choice.At, choice.Sheet.Lines, choice.Code, medicationrequest.Good
 		c.Note, out.Until, out.PatientName = choice.Sheet.Note, choice.Sheet.Until, choice.Sheet.Name
-		c.Stop, err = care.ReadOrNone[rx.Stop](r, rx.StopRef(id))
+		c.Stop, err = care.ReadOrNone(r, rx.StopKind, id)
 	}
 	if err != nil {
 		return out, err
@@ -138,7 +138,7 @@ func PickupOrder(r protocol.Reader, c *rx.Case, choice *medicationrequest.Choice
 // dispensedCharge prices the packs that were handed out.
 func dispensedCharge(r protocol.Reader, c billing.Charge, lines []chart.PrescriptionLine, handout care.ID) (billing.Charge, error) {
 	c.Delivered, c.Closed, c.Until, c.Items = true, true, time.Time{}, slices.Clone(c.Items)
-	h, err := care.ReadOrNone[medicationdispense.Handout](r, protocol.Ref{Kind: medicationdispense.KindHandout, ID: handout})
+	h, err := care.ReadOrNone(r, medicationdispense.HandoutKind, handout)
 	if err != nil || len(h.Lines) != len(lines) {
 		return c, err
 	}
@@ -178,9 +178,7 @@ func dispensedCharge(r protocol.Reader, c billing.Charge, lines []chart.Prescrip
 }
 
 func recentlyWritten(r protocol.Reader, person care.ID) (ids []care.ID, err error) {
-	found, err := care.All[medicationrequest.Review](r, protocol.Query{
-		Kind: medicationrequest.KindReview, Index: "person", Match: []string{string(person)}, From: r.Now().AddDate(0, 0, -30),
-	})
+	found, err := care.All(r, medicationrequest.ReviewKind, medicationrequest.ReviewsByPerson.For(person).Since(r.Now().AddDate(0, 0, -30)))
 	for i := range found {
 		ids = append(ids, found[i].Ref.ID)
 	}
@@ -192,10 +190,10 @@ func billedBy(r protocol.Reader, ref protocol.Ref) (care.ID, error) {
 	case medicationrequest.KindReview, rx.KindStop, chart.KindPharmacyChoice:
 		return ref.ID, nil
 	case medicationdispense.KindHandout:
-		h, err := care.ReadOrNone[medicationdispense.Handout](r, ref)
+		h, err := care.ReadOrNone(r, medicationdispense.HandoutKind, ref.ID)
 		return h.Prescription, err
 	case billing.KindSale:
-		s, err := care.ReadOrNone[billing.Sale](r, ref)
+		s, err := care.ReadOrNone(r, billing.SaleKind, ref.ID)
 		return s.Prescription, err
 	}
 	return "", nil

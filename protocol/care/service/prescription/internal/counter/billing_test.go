@@ -65,7 +65,7 @@ func TestAStoredHandOutPaidByPhoneIsDisputedAfterPayingOnline(t *testing.T) {
 		return err
 	})
 	right.Used, right.Handout = "yes", "h1"
-	v.V01.Seed(medicationdispense.HandoutRef("h1"), Granny, &medicationdispense.Handout{
+	v.V01.Seed(medicationdispense.HandoutKind.Ref("h1"), Granny, &medicationdispense.Handout{
 		Person: Granny, Prescription: id, Code: v.Code(id), Place: "v01", Site: "v01", By: Doctor.ID, At: v.Now(),
 		Lines: []medicationdispense.Given{{Medicine: "metformin", Batch: "A", Packs: 2}}, Fen: 760, Paid: "telephone",
 	})
@@ -98,18 +98,18 @@ func TestARelativeDoesNotSeeTheFeeOfAProtectedPrescription(t *testing.T) {
 		t.Errorf("she sees %v", rows)
 	}
 	rows := caretest.Show[payment.MinePage](v.County, son, "payment.mine", nil).Rows
-	if len(rows) != 1 || rows[0].Href != billing.OrderPath(care.OrderID(chart.PrescriptionRef(ordinary))) {
+	if len(rows) != 1 || rows[0].Href != billing.OrderPath(care.OrderID(chart.PrescriptionKind.Ref(ordinary))) {
 		t.Errorf("he sees %v", rows)
 	}
-	v.County.ShowRefused("not-asked", son, "payment.order", map[string]care.ID{"order": care.OrderID(chart.PrescriptionRef(protected))})
-	v.County.Do(son, "payment.start", payment.Start{Order: care.OrderID(chart.PrescriptionRef(ordinary)), Shown: 760, Method: billing.PayWeChat})
+	v.County.ShowRefused("not-asked", son, "payment.order", map[string]care.ID{"order": care.OrderID(chart.PrescriptionKind.Ref(protected))})
+	v.County.Do(son, "payment.start", payment.Start{Order: care.OrderID(chart.PrescriptionKind.Ref(ordinary)), Shown: 760, Method: billing.PayWeChat})
 }
 
 func TestAFailedClaimsTaskClosesWhenThePrescriptionExpires(t *testing.T) {
 	v := Clinic(t)
 	v.County.Seed(payment.SettingsRef, "", &payment.Settings{National: true}) // no partner agreement, so a claim fails
 	id := v.Reviewed()
-	v.V01.Do(Doctor, "payment.await-insurance", payment.Deferral{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 380, Authorised: true})
+	v.V01.Do(Doctor, "payment.await-insurance", payment.Deferral{Order: care.OrderID(chart.PrescriptionKind.Ref(id)), Shown: 380, Authorised: true})
 	v.ExpectTasks(care.Doctor, "insurance", 1)
 	v.Advance(Day)
 	v.Chores()

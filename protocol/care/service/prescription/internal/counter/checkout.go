@@ -154,7 +154,7 @@ func (b *draft) sell(d *care.Deed, id care.ID, s *billing.Sale, t billing.Tender
 
 // needNoIncomingSale refuses to charge a moved visit whose sales have not arrived, since the patient has paid those.
 func needNoIncomingSale(r protocol.Reader, note care.ID) error {
-	m, err := care.ReadOrNone[visitmove.Move](r, protocol.Ref{Kind: visitmove.Kind, ID: note})
+	m, err := care.ReadOrNone(r, visitmove.MoveKind, note)
 	if err != nil {
 		return err
 	}
@@ -280,7 +280,7 @@ func (p *pickup) spend(d *care.Deed, handout care.ID) error {
 		return p.use(d, handout)
 	}
 	issue := rx.OfflineIssue{Handout: handout, Revision: c.Review.Revision}
-	_, err := care.Write(d, protocol.Draft{Ref: rx.OfflineRef(c.ID), Subject: c.Person}, &issue)
+	_, err := care.Write(d, rx.OfflineKind, protocol.Draft{Ref: rx.OfflineKind.Ref(c.ID), Subject: c.Person}, &issue)
 	return err
 }
 

@@ -68,7 +68,7 @@ func TestTheCounterTakesWhatFinanceLeftDue(t *testing.T) {
 	} {
 		t.Run(refunded, func(t *testing.T) {
 			v, id := Payable(t)
-			order := care.OrderID(chart.PrescriptionRef(id))
+			order := care.OrderID(chart.PrescriptionKind.Ref(id))
 			v.Prepay(id)
 			v.County.Do(officer, "payment.refund", payment.Waiver{Order: order, Shown: 760, Amount: refunded, Reason: "多收"})
 			v.V01.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: id, Place: "v02"})
@@ -91,7 +91,7 @@ func TestWhatIsKeptOfDiscountedMedicinesKeepsItsDiscount(t *testing.T) {
 		paid            care.Fen // of 7.60 less 2.00
 	}{{"2", "", 560}, {"1", "", 280}, {"2", "1", 280}, {"2", "2", 0}, {"1", "1", 0}} {
 		v, id := Payable(t)
-		order := care.OrderID(chart.PrescriptionRef(id))
+		order := care.OrderID(chart.PrescriptionKind.Ref(id))
 		v.Prepay(id)
 		discount := payment.Waiver{Order: order, Shown: 760, Amount: "2.00", Reason: "困难减免"}
 		v.County.Do(care.Actor{ID: "officer", Role: care.Finance}, "payment.refund", discount)
@@ -119,7 +119,7 @@ func TestWhatIsKeptOfDiscountedMedicinesKeepsItsDiscount(t *testing.T) {
 				t.Errorf("%+v: %+v", c, invoice.ByPayer())
 			}
 			at := payment.DifferenceRef(payment.DiscountReduced, billing.PaymentNumber(r, "", order))
-			listed, err := care.ReadOrNone[payment.Difference](r, at)
+			listed, err := care.ReadOrNone(r, payment.DifferenceKind, at.ID)
 			if listed.State != "" {
 				t.Errorf("%+v: the difference is %+v", c, listed)
 			}
@@ -132,7 +132,7 @@ func TestASmallerHandOutTakesNoCashForTheInsurersShare(t *testing.T) {
 	v := Clinic(t)
 	note, id := v.Visit()
 	claim := billing.Payment{
-		Number: "P1", Order: care.OrderID(chart.PrescriptionRef(id)), Person: Granny, Site: "v01", At: v.Now(), Settled: v.Now(),
+		Number: "P1", Order: care.OrderID(chart.PrescriptionKind.Ref(id)), Person: Granny, Site: "v01", At: v.Now(), Settled: v.Now(),
 		Method: billing.PayInsurance, State: billing.PaymentPaid, Fen: 1360, Fund: 500,
 	}
 	v.V01.Seed(protocol.Ref{Kind: billing.KindPayment, ID: claim.Number}, Granny, &claim)
@@ -185,7 +185,7 @@ func TestPrepaidInjectionsProposeTheFeesOfTheirDoses(t *testing.T) {
 				c, err = rx.Read(r, id)
 				return err
 			})
-			v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 3400})
+			v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionKind.Ref(id)), Shown: 3400})
 			visitFee := Pay(c.Note, "cash")
 			visitFee.Only = true
 			v.V01.Do(Doctor, ActCheckout, visitFee)
@@ -199,7 +199,7 @@ func TestPrepaidInjectionsProposeTheFeesOfTheirDoses(t *testing.T) {
 			slip.Extra, slip.Count, slip.Basis = []string{"iv"}, []string{count}, hidden(form, "basis")
 			sale := v.V01.Do(Doctor, ActHandOut, v.V01.AtCounter(Doctor, slip)).About.ID
 			expectOrder(v, BillOrder(c.Note), 1000+fees, 0, 0)
-			expectOrder(v, care.OrderID(chart.PrescriptionRef(id)), 3400, 0, 0)
+			expectOrder(v, care.OrderID(chart.PrescriptionKind.Ref(id)), 3400, 0, 0)
 			if fees > 0 {
 				expectFeesFollowAReturn(v, sale)
 			}

@@ -54,9 +54,9 @@ func TestCheckoutChoosesChargesAndDispensesOffline(t *testing.T) {
 	v.ExpectShelf("LATE:4+0")
 	v.V01.Restore()
 	expectOrder(v, BillOrder(note), 2810, 0, 0)
-	expectOrder(v, care.OrderID(chart.PrescriptionRef(id)), 0, 0, 0)
+	expectOrder(v, care.OrderID(chart.PrescriptionKind.Ref(id)), 0, 0, 0)
 	v.County.Look(func(r protocol.Reader) error {
-		choice, err := care.ReadOrNone[medicationrequest.Choice](r, medicationrequest.ChoiceRef(id))
+		choice, err := care.ReadOrNone(r, medicationrequest.PharmacyChoiceKind, id)
 		if choice.Place != "v01" || choice.By != Doctor.ID {
 			t.Errorf("the choice is %+v", choice)
 		}
@@ -254,10 +254,10 @@ func TestCheckoutDoesNotChargeWhatIsPaid(t *testing.T) {
 	v := Clinic(t)
 	v.County.Seed(care.ItemRef(billing.PaymentItem), "", &care.Item{State: care.ItemOnline})
 	note, id := v.Visit()
-	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 1360})
+	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionKind.Ref(id)), Shown: 1360})
 	v.V01.Do(Doctor, ActCheckout, Pay(note, "cash"))
 	v.ExpectTill(2360, billing.Takings{Cash: 1000, Online: 1360})
-	expectOrder(v, care.OrderID(chart.PrescriptionRef(id)), 1360, 0, 0)
+	expectOrder(v, care.OrderID(chart.PrescriptionKind.Ref(id)), 1360, 0, 0)
 
 	v.Advance(Day)
 	note, _ = v.Visit() // a wrong hand-out is taken back and made again

@@ -70,7 +70,7 @@ func (b *draft) confirmTerms(d *care.Deed, in *Slip, tender billing.Tender) erro
 	if err != nil || !found.Offered {
 		return err
 	}
-	old, err := care.ReadOrNone[billing.ClaimTerms](d, billing.ClaimTermsRef(claim.Order))
+	old, err := care.ReadOrNone(d, billing.ClaimTermsKind, claim.Order)
 	if err != nil {
 		return err
 	}
@@ -94,8 +94,7 @@ func (b *draft) confirmTerms(d *care.Deed, in *Slip, tender billing.Tender) erro
 		return protocol.Refuse("estimate-stale", "待遇类别或限定支付的确认有变化，请重新试算").OnField("paid")
 	}
 	terms.Person, terms.By, terms.At = b.visit.Person, d.Actor.ID, d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: billing.ClaimTermsRef(claim.Order), Subject: terms.Person}, &terms)
-	return err
+	return care.Put(d, billing.ClaimTermsKind, claim.Order, &terms)
 }
 
 // proposedTerms are the order's own, or else the visit's latest: a sale after a claim starts a new order. Until the
@@ -112,7 +111,7 @@ func proposedTerms(r protocol.Reader, visit, order care.ID, matching billing.Chr
 		}
 	}
 	for _, id := range slices.Compact(orders) {
-		terms, err := care.ReadOrNone[billing.ClaimTerms](r, billing.ClaimTermsRef(id))
+		terms, err := care.ReadOrNone(r, billing.ClaimTermsKind, id)
 		if err != nil {
 			return terms, err
 		}
@@ -201,7 +200,7 @@ func (p *Checkout) addTerms(r Session, visit care.ID, claim billing.ClaimDraft) 
 		return nil
 	}
 	// A person's covers become known with their first estimate, which is therefore made under general cover.
-	sent, err := care.ReadOrNone[billing.ClaimTerms](r, billing.ClaimTermsRef(claim.Order))
+	sent, err := care.ReadOrNone(r, billing.ClaimTermsKind, claim.Order)
 	if err != nil {
 		return err
 	}
@@ -219,7 +218,7 @@ func (p *Checkout) addRemarks(r protocol.Reader) error {
 	if p.Estimate == nil {
 		return nil
 	}
-	answer, err := care.ReadOrNone[billing.ClaimAnswer](r, billing.ClaimAnswerRef(p.Estimate.ID))
+	answer, err := care.ReadOrNone(r, billing.ClaimAnswerKind, p.Estimate.ID)
 	if err != nil {
 		return err
 	}

@@ -34,7 +34,7 @@ func TestAClassIIPackIsCutToItsCourse(t *testing.T) {
 			t.Errorf("the paper has %v", got)
 		}
 		if prepay {
-			v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 45})
+			v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionKind.Ref(id)), Shown: 45})
 		}
 		in := v.Proposed(note)
 		if in.Packs[0] != "0" || in.Pieces[0] != "3" {
@@ -45,7 +45,7 @@ func TestAClassIIPackIsCutToItsCourse(t *testing.T) {
 		v.V01.Refused("controlled-amount", Doctor, ActCheckout, whole)
 		v.V01.Do(Doctor, ActCheckout, in)
 		if prepay {
-			expectOrder(v, care.OrderID(chart.PrescriptionRef(id)), 45, 0, 0)
+			expectOrder(v, care.OrderID(chart.PrescriptionKind.Ref(id)), 45, 0, 0)
 		} else {
 			v.ExpectTill(1045, billing.Takings{Cash: 1045})
 		}

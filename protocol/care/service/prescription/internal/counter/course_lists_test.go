@@ -117,7 +117,7 @@ func TestACourseThatIsCancelledLateGetsATaskForItsBags(t *testing.T) {
 	v.Advance(40 * Day)
 	v.Chores()
 	v.ExpectTasks(care.Doctor, "unused-doses", 0)
-	v.V01.Seed(rx.StopRef(id), Granny, &rx.Stop{Person: Granny, By: Doctor.ID, At: v.Now(), Why: "录入有误"})
+	v.V01.Seed(rx.StopKind.Ref(id), Granny, &rx.Stop{Person: Granny, By: Doctor.ID, At: v.Now(), Why: "录入有误"})
 	v.Chores()
 	v.ExpectTasks(care.Doctor, "unused-doses", 1)
 }

@@ -123,8 +123,8 @@ func TestASignedLineKeepsItsPackPriceAndStrength(t *testing.T) {
 	note, _ := v.Visit()
 	smaller, stronger := Catalogue["metformin"], Catalogue["loratadine"] // as a stored catalogue may have changed them
 	smaller.Pack, smaller.Fen, stronger.Strength = 10, 999, "20mg"
-	v.County.Seed(chart.MedicineRef("metformin"), "", &smaller)
-	v.County.Seed(chart.MedicineRef("loratadine"), "", &stronger)
+	v.County.Seed(chart.MedicineKind.Ref("metformin"), "", &smaller)
+	v.County.Seed(chart.MedicineKind.Ref("loratadine"), "", &stronger)
 	v.Settle()
 	in := Pay(note, "cash")
 	in.Packs, in.Pieces, in.Verified = []string{"1", "1"}, []string{"6", ""}, "已核实"
@@ -287,7 +287,7 @@ func TestTheCheckoutProposesTheVialsOfOneDay(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			v := Clinic(t)
-			v.County.Seed(chart.MedicineRef("vial"), "", &chart.Medicine{
+			v.County.Seed(chart.MedicineKind.Ref("vial"), "", &chart.Medicine{
 				Generic: "示例注射液", Form: "16", Unit: "g", Piece: "支", Each: "1", Pack: tc.perPack, Routes: []string{tc.route},
 			})
 			v.Settle()

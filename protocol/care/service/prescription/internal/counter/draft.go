@@ -57,7 +57,7 @@ func openDraft(r Session, note care.ID) (b *draft, err error) {
 	if !note.Valid() || r.Site() == protocol.County {
 		return b, nil
 	}
-	if b.visit, err = care.ReadOrNone[chart.Note](care.Unmasked(r), chart.VisitRef(note)); err != nil {
+	if b.visit, err = care.ReadOrNone(care.Unmasked(r), chart.VisitNoteKind, note); err != nil {
 		return nil, err
 	}
 	if b.visit.Site != r.Site() {
@@ -276,9 +276,9 @@ func (b *draft) addFee(r protocol.Reader) error {
 // visits' days, so that it does not matter when, or in which order, they are paid.
 func FeeCharged(r protocol.Reader, visit *chart.Note) (bool, error) {
 	r = care.Unmasked(r) // it names no medicine
-	q := protocol.Query{Kind: billing.KindSale, Index: "person", Match: []string{string(visit.Person)}}
+	q := billing.SalesByPerson.For(visit.Person)
 	q.From = care.StartOfDay(visit.At)
-	sales, err := care.All[billing.Sale](r, q)
+	sales, err := care.All(r, billing.SaleKind, q)
 	if err != nil {
 		return false, forms.UnlessRefusal(err)
 	}
@@ -287,11 +287,11 @@ func FeeCharged(r protocol.Reader, visit *chart.Note) (bool, error) {
 		if s.Of != "" || s.Site != visit.Site || s.Paid == billing.SoldFree || !slices.ContainsFunc(s.Lines, isVisitFee) {
 			continue
 		}
-		other, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(s.Visit))
+		other, err := care.ReadOrNone(r, chart.VisitNoteKind, s.Visit)
 		if err := forms.UnlessRefusal(err); err != nil {
 			return false, err
 		}
-		withdrawn, err := care.Retracted(r, chart.VisitRef(s.Visit)) // its bill is to be refunded
+		withdrawn, err := care.Retracted(r, chart.VisitNoteKind.Ref(s.Visit)) // its bill is to be refunded
 		if err := forms.UnlessRefusal(err); err != nil {
 			return false, err
 		}
@@ -313,7 +313,7 @@ func isVisitFee(l billing.BillLine) bool { return l.Type == billing.LineVisitFee
 
 // listedFee is the price for the doctor's title, else for all doctors; it is empty if the list has neither.
 func (b *draft) listedFee(r protocol.Reader) (billing.Price, error) {
-	doctor, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(b.visit.By))
+	doctor, err := care.ReadOrNone(r, care.StaffKind, b.visit.By)
 	if err != nil {
 		return billing.Price{}, err
 	}

@@ -146,8 +146,7 @@ func addHandoutLine(h *stock.Picking, p *pickup, in *Slip, i int, sold billing.B
 }
 
 func writeHandout(d *care.Deed, h *medicationdispense.Handout, id care.ID) error {
-	_, err := care.Write(d, protocol.Draft{Ref: medicationdispense.HandoutRef(id), Subject: h.Person}, h)
-	return err
+	return care.Put(d, medicationdispense.HandoutKind, id, h)
 }
 
 // addToMedicationList writes down that the person takes from now on what they were given: the next prescription is judged by it, and they can be reminded.
@@ -163,7 +162,7 @@ func addToMedicationList(d *care.Deed, h *medicationdispense.Handout, id care.ID
 		if err != nil {
 			return err
 		}
-		t := chart.MedicationStatement{Person: h.Person, Dosage: lines[i].Dosage, Because: chart.PrescriptionRef(h.Prescription), Replaces: replaced}
+		t := chart.MedicationStatement{Person: h.Person, Dosage: lines[i].Dosage, Because: chart.PrescriptionKind.Ref(h.Prescription), Replaces: replaced}
 		if err := addReminders(d, &t); err != nil {
 			return err
 		}
@@ -204,13 +203,13 @@ func readPickupSlip(r protocol.Reader, who protocol.Actor, typed string) (t pick
 	if t.right, t.rec, err = rx.RightOf(r, t.code); err != nil {
 		return t, err
 	}
-	if t.choice, _, err = care.Read[medicationrequest.Choice](r, medicationrequest.ChoiceRef(t.right.Prescription)); errors.Is(err, protocol.ErrNotFound) {
+	if t.choice, _, err = care.Read(r, medicationrequest.PharmacyChoiceKind, t.right.Prescription); errors.Is(err, protocol.ErrNotFound) {
 		return t, protocol.Refuse("not-chosen", "本人尚未选择到哪里取药。请本人在手机或自助机上选，或请村医在处方页代选")
 	}
 	if err != nil {
 		return t, err
 	}
-	if s, err := care.ReadOrNone[rx.Stop](r, rx.StopRef(t.right.Prescription)); err != nil || !s.At.IsZero() {
+	if s, err := care.ReadOrNone(r, rx.StopKind, t.right.Prescription); err != nil || !s.At.IsZero() {
 		return t, errors.Join(err, protocol.Refuse("stopped", "这张处方已经作废"))
 	}
 	if t.choice.Place, err = care.StoredPlace(r, t.choice.Place, t.choice.Site); err != nil {
@@ -259,7 +258,7 @@ func ReadCode(typed string) string {
 // takeFormula puts a formula on the medication list as one entry. One for each herb would remind the patient of each,
 // and exceed the writes of a Change.
 func takeFormula(d *care.Deed, h *medicationdispense.Handout, id care.ID, lines []chart.PrescriptionLine) error {
-	t := chart.MedicationStatement{Person: h.Person, Dosage: lines[0].Dosage, Because: chart.PrescriptionRef(h.Prescription)}
+	t := chart.MedicationStatement{Person: h.Person, Dosage: lines[0].Dosage, Because: chart.PrescriptionKind.Ref(h.Prescription)}
 	t.Medicine, t.Dose = "", ""
 	t.Name, t.Amount = rx.FormulaEntry(lines)
 	if err := addReminders(d, &t); err != nil {

@@ -95,7 +95,7 @@ func TestAnotherVillageHandsOutByWhatCameWithTheChoice(t *testing.T) {
 		t.Errorf("the other village sees %+v", page)
 	}
 	v.V02.Look(func(r protocol.Reader) error {
-		if there, err := care.Exists(r, chart.PrescriptionRef(id)); there || err != nil {
+		if there, err := care.Exists(r, chart.PrescriptionKind.Ref(id)); there || err != nil {
 			t.Errorf("it has her prescription itself: %v, %v", there, err)
 		}
 		return nil
@@ -132,7 +132,7 @@ func TestWhoeverHandsOutWritesDownWhatAndHowMuch(t *testing.T) {
 	scanned.Code = "http://v01/prescription/check?code=" + v.Code(id)
 	given := v.V01.Do(Doctor, "prescription.hand-out", v.V01.AtCounter(Doctor, scanned)).About.ID
 	v.V01.Look(func(r protocol.Reader) error {
-		h, _, err := care.Read[medicationdispense.Handout](r, protocol.Ref{Kind: medicationdispense.KindHandout, ID: given})
+		h, _, err := care.Read(r, medicationdispense.HandoutKind, given)
 		if h.Fen != 380 || h.Lines[0] != (medicationdispense.Given{Medicine: "metformin", Batch: "B2601", Packs: 1}) || h.Paid != "cash" {
 			t.Errorf("on record is %+v", h)
 		}
@@ -187,7 +187,7 @@ func TestACancellationThatComesTooLateIsTold(t *testing.T) {
 	v.V01.Restore()
 	v.Settle()
 	v.V01.Look(func(r protocol.Reader) error {
-		tasks, err := caretest.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(Granny), "open"}})
+		tasks, err := caretest.Collect[care.Task](r, care.TasksByPerson.Where(string(Granny), "open"))
 		if len(tasks) != 1 || !tasks[0].Value.Now || tasks[0].Value.Site != "v01" {
 			t.Errorf("the doctor's tasks are %+v", tasks)
 		}

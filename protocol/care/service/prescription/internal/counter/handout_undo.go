@@ -29,8 +29,8 @@ func takeBack() care.Action {
 	a := forms.ClinicalAction("prescription.take-back", "发药差错退回", rx.CounterRoles...)
 	a.Lane = protocol.Administrative
 	return care.Do(a, func(d *care.Deed, in Mistake) error {
-		ref := protocol.Ref{Kind: medicationdispense.KindHandout, ID: in.Handout}
-		h, _, err := care.Read[medicationdispense.Handout](d, ref)
+		ref := medicationdispense.HandoutKind.Ref(in.Handout)
+		h, _, err := care.Read(d, medicationdispense.HandoutKind, ref.ID)
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && h.Site != d.Site() {
 			return protocol.Refuse("not-here", "这次发药不在本站，请到发药的地方收回")
 		}
@@ -78,7 +78,7 @@ func UndoHandout(d *care.Deed, h *medicationdispense.Handout, id care.ID, why, p
 		return nil, err
 	}
 	h.Back, h.BackBy, h.Wrong = d.Now(), d.Actor.ID, why
-	if _, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: medicationdispense.KindHandout, ID: id}}, h); err != nil {
+	if _, err := care.Write(d, medicationdispense.HandoutKind, protocol.Draft{Ref: medicationdispense.HandoutKind.Ref(id)}, h); err != nil {
 		return nil, err
 	}
 	if s != nil { // no money moves: what was paid covers the next hand-out
@@ -101,8 +101,7 @@ func releaseRight(d *care.Deed, h *medicationdispense.Handout, id care.ID, planN
 		}
 	}
 	if h.Code == "" {
-		_, err := care.Write(d, protocol.Draft{Ref: rx.OfflineRef(h.Prescription)}, &rx.OfflineIssue{Handout: id, Back: d.Now()})
-		return err
+		return care.Put(d, rx.OfflineKind, h.Prescription, &rx.OfflineIssue{Handout: id, Back: d.Now()})
 	}
 	right, rec, err := rx.RightOf(d, h.Code)
 	if err != nil {

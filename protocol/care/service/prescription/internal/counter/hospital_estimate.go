@@ -19,7 +19,7 @@ func (b *draft) estimateKey() care.ID {
 	if p.note == "" || !p.paysAtCounter() {
 		return ""
 	}
-	return care.OrderID(chart.PrescriptionRef(p.right.Prescription))
+	return care.OrderID(chart.PrescriptionKind.Ref(p.right.Prescription))
 }
 
 func (p *pickup) paysAtCounter() bool { return p.paid == 0 && p.choice.Shipment == "" }
@@ -53,7 +53,7 @@ func (p *Checkout) addOwnEstimate(l *care.Look, b *draft, in *quote.Input) error
 	if b.estimateKey() == "" {
 		return nil
 	}
-	visit, err := care.ReadOrNone[chart.Note](care.Unmasked(l), chart.VisitRef(b.next.note))
+	visit, err := care.ReadOrNone(care.Unmasked(l), chart.VisitNoteKind, b.next.note)
 	if err != nil {
 		return forms.UnlessRefusal(err)
 	}

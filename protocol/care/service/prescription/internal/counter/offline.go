@@ -21,7 +21,7 @@ import (
 
 // MayIssueOffline applies the county's policy, and gives the days of supply that it allows.
 func MayIssueOffline(r protocol.Reader, k *safety.Checker, who care.Actor, c *rx.Case) (days int, _ error) {
-	policy, err := care.ReadOrNone[OfflinePolicy](r, OfflinePolicyRef)
+	policy, err := care.ReadOrNone(r, OfflinePolicyKind, OfflinePolicyRef.ID)
 	if err != nil {
 		return 0, err
 	}
@@ -71,7 +71,7 @@ func ForeseeOffline(r protocol.Reader, c *rx.Case) ([]rx.Said, error) {
 	if r.Site() == protocol.County {
 		return nil, nil
 	}
-	policy, err := care.ReadOrNone[OfflinePolicy](r, OfflinePolicyRef)
+	policy, err := care.ReadOrNone(r, OfflinePolicyKind, OfflinePolicyRef.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -107,13 +107,13 @@ func needNeverReturned(r protocol.Reader, c *rx.Case) error {
 	if c.Review.At.IsZero() {
 		return nil
 	}
-	history, err := r.History(medicationrequest.ReviewRef(c.ID))
+	history, err := r.History(medicationrequest.ReviewKind.Ref(c.ID))
 	if err != nil {
 		return err
 	}
 	for i := range history {
 		var earlier medicationrequest.Review
-		if err := protocol.Decode(history[i].Value, &earlier); err != nil {
+		if err := history[i].Decode(&earlier); err != nil {
 			return err
 		}
 		if earlier.State == medicationrequest.Returned {
@@ -125,7 +125,7 @@ func needNeverReturned(r protocol.Reader, c *rx.Case) error {
 
 // needNoPharmacist refuses a prescription whose signature has the county's receipt, until the policy's wait is over.
 func needNoPharmacist(r protocol.Reader, c *rx.Case, policy *OfflinePolicy) error {
-	rec, err := r.Get(medicationrequest.ReviewRef(c.ID))
+	rec, err := r.Get(medicationrequest.ReviewKind.Ref(c.ID))
 	if err != nil {
 		return err
 	}
@@ -159,9 +159,7 @@ func withinPolicy(r protocol.Reader, c *rx.Case, policy *OfflinePolicy) error {
 
 // needNoOfflineSupply keeps several prescriptions from adding up to more days than the policy allows.
 func needNoOfflineSupply(r protocol.Reader, c *rx.Case) error {
-	earlier, err := care.All[medicationdispense.Handout](r, protocol.Query{
-		Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(c.Person)}, From: r.Now().AddDate(0, 0, -rx.UsualDays),
-	})
+	earlier, err := care.All(r, medicationdispense.HandoutKind, medicationdispense.HandoutsByPerson.For(c.Person).Since(r.Now().AddDate(0, 0, -rx.UsualDays)))
 	for i := range earlier {
 		h := &earlier[i].Value
 		if h.Code != "" || h.First != "" || !h.Back.IsZero() {

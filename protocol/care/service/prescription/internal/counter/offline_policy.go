@@ -97,7 +97,7 @@ func setOfflinePolicy() care.Action {
 			}
 		}
 		draft := protocol.Draft{Ref: OfflinePolicyRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}
-		_, err := care.Write(d, draft, &OfflinePolicy{OfflineRules: in.OfflineRules, Wait: in.Wait, By: d.Actor.ID, At: d.Now()})
+		_, err := care.Write(d, OfflinePolicyKind, draft, &OfflinePolicy{OfflineRules: in.OfflineRules, Wait: in.Wait, By: d.Actor.ID, At: d.Now()})
 		return err
 	})
 }
@@ -116,7 +116,7 @@ func offlinePolicyForm() care.View {
 		Name: "prescription.offline-rules", Place: care.InCounty, Roles: care.Roles(care.Supervisor), Purpose: care.ForOperations,
 	}
 	return care.Show(v, func(l *care.Look, _ struct{}) (OfflinePolicyPage, error) {
-		policy, err := care.ReadOrNone[OfflinePolicy](l, OfflinePolicyRef)
+		policy, err := care.ReadOrNone(l, OfflinePolicyKind, OfflinePolicyRef.ID)
 		if err != nil {
 			return OfflinePolicyPage{}, err
 		}

@@ -24,7 +24,7 @@ const formSolution = "23" // see chart.Forms
 
 // proposedMedicines is the list that the county is offered for dispensing before review.
 func proposedMedicines(r protocol.Reader) (out []care.ID, _ error) {
-	all, err := care.All[chart.Medicine](r, protocol.Query{Kind: chart.KindMedicine, Index: "all"})
+	all, err := care.All(r, chart.MedicineKind, chart.AllMedicines)
 	for i := range all {
 		if m := &all[i].Value; m.Usable(r.Now()) && Proposed(m) && len(out) < maxOfflineMedicines {
 			out = append(out, all[i].Ref.ID)

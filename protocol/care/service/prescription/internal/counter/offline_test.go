@@ -66,7 +66,7 @@ func TestOfflineDispensingRefusals(t *testing.T) {
 		}),
 		"batch-expired": after(func(v *Village, _ care.ID) { v.Stock(v.V01, Doctor, "v01", "A", 1, 5) }),
 		"unchecked": after(func(v *Village, _ care.ID) {
-			v.V01.Seed(care.ResidentRef(Granny), Granny, &care.Person{Name: "石大妹", Home: "v01"}) // no age
+			v.V01.Seed(care.ResidentKind.Ref(Granny), Granny, &care.Person{Name: "石大妹", Home: "v01"}) // no age
 		}),
 		"was-returned": after(func(v *Village, id care.ID) {
 			v.V01.Restore()
@@ -129,7 +129,7 @@ func TestRejectedOfflineDispensingReachesThePatient(t *testing.T) {
 	v.Settle()
 	v.County.Do(Pharmacist, "prescription.return", v.County.ReturnForm(id, "肾功能不全"))
 	v.ExpectStatus(id, "已发药，补审未通过", 0)
-	if !v.Has(v.V01, care.NoticeRef(chart.PrescriptionRef(id), "objected")) {
+	if !v.Has(v.V01, care.NoticeRef(chart.PrescriptionKind.Ref(id), "objected")) {
 		t.Error("the patient is not told")
 	}
 	v.V01.Cut()
@@ -147,7 +147,7 @@ func TestOfflineIssueKeepsTheRightAtItsStation(t *testing.T) {
 	outage(v, 7)
 	var c rx.Case
 	v.V01.Look(func(r protocol.Reader) (err error) { c, err = rx.Read(r, id); return err })
-	v.V01.Seed(rx.OfflineRef(id), Granny, &rx.OfflineIssue{Handout: "h1", Revision: c.Review.Revision})
+	v.V01.Seed(rx.OfflineKind.Ref(id), Granny, &rx.OfflineIssue{Handout: "h1", Revision: c.Review.Revision})
 	v.County.Do(Pharmacist, "people.sign", SignInput{ID: id, As: prescription.AsReviewer})
 	v.County.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: id, Place: "v02"})
 	v.V01.Restore()

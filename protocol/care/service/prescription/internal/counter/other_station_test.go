@@ -28,7 +28,7 @@ func sellElsewhere(v *Village, slip Slip) (id, sale, order care.ID) {
 	slip.Code, slip.Batch, slip.Packs = v.Code(id), []string{"A", "B"}, []string{"2", "1"}
 	sale = v.V02.Do(Colleague, ActHandOut, v.V02.AtCounter(Colleague, slip)).About.ID
 	v.Settle()
-	return id, sale, care.OrderID(chart.PrescriptionRef(id))
+	return id, sale, care.OrderID(chart.PrescriptionKind.Ref(id))
 }
 
 func TestAnotherStationNamesItsDebtorAndFindsTheSale(t *testing.T) {
@@ -128,7 +128,7 @@ func TestAnotherStationLearnsThatTheNoteWasCorrected(t *testing.T) {
 	}
 	before := revised()
 	v.Advance(time.Minute)
-	v.V01.Seed(chart.VisitRef(note), Granny, &chart.Note{Person: Granny, By: Doctor.ID, NoteText: chart.NoteText{Diagnosis: "1型糖尿病", Code: "E10.9"}})
+	v.V01.Seed(chart.VisitNoteKind.Ref(note), Granny, &chart.Note{Person: Granny, By: Doctor.ID, NoteText: chart.NoteText{Diagnosis: "1型糖尿病", Code: "E10.9"}})
 	v.Settle()
 	if before || !revised() {
 		t.Errorf("the page warns before the correction: %t, and after it: %t", before, revised())

@@ -67,7 +67,7 @@ func TestAStationTakesTheOwnShareOfACountyPrescription(t *testing.T) {
 	v.Settle()
 	v.V01.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: id, Place: "v01"})
 	v.Settle()
-	order := care.OrderID(chart.PrescriptionRef(id))
+	order := care.OrderID(chart.PrescriptionKind.Ref(id))
 	expectInsuranceButtons(t, counterOf(v, v.V01, Doctor, id), "[ask]")
 
 	ask := v.Slip(id)

@@ -31,7 +31,7 @@ func dispatchParcel(d *care.Deed, k *safety.Checker, t *pickupSlip, handout care
 	if err != nil {
 		return err
 	}
-	use, useErr := care.ReadOrNone[care.Use](d, care.UseRef(s.Partner))
+	use, useErr := care.ReadOrNone(d, care.UseKind, s.Partner)
 	payable, err := care.ItemOpen(d, billing.PaymentItem)
 	waybill := stock.BatchNumber(in.Waybill)
 	switch err = cmp.Or(err, useErr, care.MayGive(d, s.Partner), MayShip(d, k, t.sheet.Lines),

@@ -371,7 +371,7 @@ func HomeRows(l *care.Look) (out []care.Task, _ error) {
 	}
 	for _, t := range slips {
 		out = append(out, care.Task{
-			Reason: care.AwaitsPatient, About: chart.PrescriptionRef(t.right.Prescription), Person: t.choice.Person, Site: t.site,
+			Reason: care.AwaitsPatient, About: chart.PrescriptionKind.Ref(t.right.Prescription), Person: t.choice.Person, Site: t.site,
 			Words: "待取药", Path: "/prescription/counter?code=" + t.code, Opened: t.choice.At,
 		})
 	}

@@ -22,7 +22,7 @@ func makeUnavailable(v *Village, id care.ID) {
 		return err
 	})
 	m.Strength = "7mg"
-	v.County.Seed(chart.MedicineRef(id), "", &m)
+	v.County.Seed(chart.MedicineKind.Ref(id), "", &m)
 	v.Settle()
 }
 

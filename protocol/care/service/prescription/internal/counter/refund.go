@@ -31,11 +31,9 @@ type SaleRefund struct {
 var SaleRefundKind = care.Declare[SaleRefund](KindSaleRefund, protocol.ClassPersonal, protocol.RetainClinical,
 	care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
 
-func saleRefundRef(sale care.ID) protocol.Ref { return protocol.Ref{Kind: KindSaleRefund, ID: sale} }
-
 // pendingRefund gives the lines that finance has refunded and the selling site has not booked yet.
 func pendingRefund(r protocol.Reader, s *billing.NetSale) (lines []billing.BillLine, why string, _ error) {
-	want, err := care.ReadOrNone[SaleRefund](r, saleRefundRef(s.ID))
+	want, err := care.ReadOrNone(r, SaleRefundKind, s.ID)
 	if err != nil {
 		return nil, "", err
 	}
@@ -82,11 +80,11 @@ func requestRefund(d *care.Deed, s *billing.NetSale, lines []billing.BillLine, w
 		}
 		want.Packs, want.Pieces = append(want.Packs, left.Quantity), append(want.Pieces, left.Pieces)
 	}
-	draft := protocol.Draft{Ref: saleRefundRef(s.ID), Subject: s.Person}
+	draft := protocol.Draft{Ref: SaleRefundKind.Ref(s.ID), Subject: s.Person}
 	if s.Site != protocol.County {
 		draft.Scopes = []protocol.Scope{protocol.SiteScope(s.Site)}
 	}
-	_, err = care.Write(d, draft, &want)
+	_, err = care.Write(d, SaleRefundKind, draft, &want)
 	return err
 }
 
@@ -118,7 +116,7 @@ func refundApplier() care.Reaction {
 			return nil, nil
 		}
 		id := c.Writes[0].Ref.ID
-		s, err := care.ReadOrNone[billing.Sale](r, billing.SaleRef(id))
+		s, err := care.ReadOrNone(r, billing.SaleKind, id)
 		if err != nil {
 			return nil, err
 		}

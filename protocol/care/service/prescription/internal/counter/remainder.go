@@ -100,7 +100,7 @@ func (p *pickup) forgo(d *care.Deed) error {
 		return protocol.Refuse("no-remainder", "这张处方现在没有待发的余药")
 	}
 	p.balance.First.Forgone = true
-	_, err := care.Write(d, protocol.Draft{Ref: medicationdispense.HandoutRef(p.balance.FirstID)}, &p.balance.First)
+	_, err := care.Write(d, medicationdispense.HandoutKind, protocol.Draft{Ref: medicationdispense.HandoutKind.Ref(p.balance.FirstID)}, &p.balance.First)
 	return err
 }
 
@@ -111,12 +111,12 @@ func RemaindersDue(l *care.Look, q protocol.Query) (out []medicationdispense.Han
 		return nil, nil
 	}
 	q.Kind, q.From = medicationdispense.KindHandout, rx.LaterOf(q.From, l.Now().AddDate(0, 0, -rx.RemainderDays-1))
-	found, err := care.All[medicationdispense.Handout](l, q)
+	found, err := care.All(l, medicationdispense.HandoutKind, q)
 	if err != nil {
 		return nil, err
 	}
 	signedSince := q.From.AddDate(0, 0, -rx.MaxValidDays)
-	courses, err := care.IDs(l, protocol.Query{Kind: chart.KindPrescription, Index: "route", Match: []string{rx.InjectionRoutes}, From: signedSince})
+	courses, err := care.IDs(l, chart.PrescriptionsByRoute.Where(rx.InjectionRoutes).Since(signedSince))
 	if err != nil && !errors.Is(err, protocol.ErrNoIndex) { // while it is built, only the list of injections has them
 		return nil, err
 	}

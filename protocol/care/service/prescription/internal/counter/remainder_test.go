@@ -50,8 +50,8 @@ func TestOnlyTheGroupThatIsDueTodayIsProposed(t *testing.T) {
 	v := Clinic(t)
 	second := Ampoules
 	second.Generic, second.Ingredients = "样例注射液", []string{"sample"}
-	v.County.Seed(chart.MedicineRef("ampoule"), "", &Ampoules)
-	v.County.Seed(chart.MedicineRef("second"), "", &second)
+	v.County.Seed(chart.MedicineKind.Ref("ampoule"), "", &Ampoules)
+	v.County.Seed(chart.MedicineKind.Ref("second"), "", &second)
 	v.Settle()
 	note := v.Note()
 	lines := []prescription.Entry{OralLine("ampoule", "10", "qd", 5), OralLine("second", "10", "qod", 5)}

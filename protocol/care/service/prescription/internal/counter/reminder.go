@@ -19,10 +19,7 @@ type Reminder struct {
 }
 
 var ReminderKind = care.Declare[Reminder](KindReminder, protocol.ClassHealth, protocol.RetainClinical,
-	care.Kind{Decider: care.Doctor})
-
-// ReminderRef names a prescription's Reminder.
-func ReminderRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindReminder, ID: id} }
+	care.Kind{Subject: "person", Decider: care.Doctor})
 
 // remind is the action that records that wish.
 func remind() care.Action {
@@ -39,14 +36,13 @@ func remind() care.Action {
 		if err := rx.NeedCollectable(&c); err != nil {
 			return err
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: ReminderRef(c.ID), Subject: c.Person}, &Reminder{Person: c.Person})
-		return err
+		return care.Put(d, ReminderKind, c.ID, &Reminder{Person: c.Person})
 	})
 }
 
 // addReminders gives a new entry of the medication list its usual times, if the resident has asked for them.
 func addReminders(r protocol.Reader, t *chart.MedicationStatement) error {
-	wanted, err := care.Exists(r, ReminderRef(t.Because.ID))
+	wanted, err := care.Exists(r, ReminderKind.Ref(t.Because.ID))
 	if wanted {
 		t.Times = t.DoseTimes(0)
 	}

@@ -251,7 +251,7 @@ func handoutOf(r protocol.Reader, s *billing.Sale) (medicationdispense.Handout, 
 	if s.Handout == "" {
 		return medicationdispense.Handout{}, nil
 	}
-	return care.ReadOrNone[medicationdispense.Handout](r, protocol.Ref{Kind: medicationdispense.KindHandout, ID: s.Handout})
+	return care.ReadOrNone(r, medicationdispense.HandoutKind, s.Handout)
 }
 
 // prescribed reports whether a line came from the sale's hand-out.

@@ -50,7 +50,7 @@ func Unreturned(s *billing.NetSale, i int) billing.BillLine {
 // splittable reports, by line, whether a pack can come back in pieces. It reads the stored sale, because an anonymised
 // one does not name its medicines.
 func splittable(r protocol.Reader, sale care.ID) ([]bool, error) {
-	s, _, err := care.Read[billing.Sale](r, billing.SaleRef(sale))
+	s, _, err := care.Read(r, billing.SaleKind, sale)
 	if err != nil {
 		return nil, err
 	}

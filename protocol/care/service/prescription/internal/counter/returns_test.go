@@ -123,7 +123,7 @@ func TestASaleThatNamesNoSourcesReturnsTheFeesOfUngivenDoses(t *testing.T) {
 	for i := range old.Lines {
 		old.Lines[i].Sources = nil
 	}
-	v.V01.Seed(billing.SaleRef(sale), old.Person, &old)
+	v.V01.Seed(billing.SaleKind.Ref(sale), old.Person, &old)
 	v.GiveDose(id, "ampoule", 1)
 	page := caretest.Show[SalePage](v.V01, Doctor, "prescription.sale", SaleInput{sale})
 	v.ExpectPage("prescription/sale", page, `name="doseFees" value="true" checked`)

@@ -88,7 +88,7 @@ func billCharge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 	if err != nil || len(c.Sales) == 0 {
 		return c, err
 	}
-	last, err := care.ReadOrNone[billing.Sale](r, billing.SaleRef(c.Sales[len(c.Sales)-1]))
+	last, err := care.ReadOrNone(r, billing.SaleKind, c.Sales[len(c.Sales)-1])
 	if last.Advance {
 		c.Path = paths.Resident(last.Prescription)
 	}
@@ -97,7 +97,7 @@ func billCharge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 
 // billsOf has no time limit, because a debt has none.
 func billsOf(r protocol.Reader, person care.ID) ([]care.ID, error) {
-	return care.IDs(r, protocol.Query{Kind: billing.KindBill, Index: "person", Match: []string{string(person)}, Latest: true})
+	return care.IDs(r, billing.BillsByPerson.For(person).NewestFirst())
 }
 
 // debts tells finance staff of a bill that a patient who died or moved away has not paid.
@@ -139,14 +139,14 @@ var withdrawnBills = care.Derivation{
 }
 
 func flagWithdrawnBill(d *care.Deed, visit care.ID) error {
-	withdrawn, err := care.Retracted(d, chart.VisitRef(visit))
+	withdrawn, err := care.Retracted(d, chart.VisitNoteKind.Ref(visit))
 	if err != nil {
 		return err
 	}
 	if !withdrawn {
 		return nil
 	}
-	bill, err := care.ReadOrNone[billing.Bill](d, billing.BillRef(visit))
+	bill, err := care.ReadOrNone(d, billing.BillKind, visit)
 	if err != nil {
 		return err
 	}
@@ -159,7 +159,7 @@ func flagWithdrawnBill(d *care.Deed, visit care.ID) error {
 		return nil
 	}
 	return care.Task{
-		Reason: "bill-withdrawn", For: care.Doctor, Site: bill.Site, About: billing.BillRef(visit), Person: bill.Person,
+		Reason: "bill-withdrawn", For: care.Doctor, Site: bill.Site, About: billing.BillKind.Ref(visit), Person: bill.Person,
 		Path: paths.Sale(bill.Sales[0]), Words: withdrawnBillWords, Fen: bill.Fen,
 	}.Open(d, withdrawnBillTask(visit))
 }

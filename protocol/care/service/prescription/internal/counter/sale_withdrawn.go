@@ -36,7 +36,7 @@ func saleReturned(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 
 // AskReturnOfWithdrawn opens withdrawnSale for each sale of a prescription that stands although its visit is withdrawn.
 func AskReturnOfWithdrawn(d *care.Deed, c *rx.Case) error {
-	withdrawn, err := care.Retracted(d, chart.VisitRef(c.Note))
+	withdrawn, err := care.Retracted(d, chart.VisitNoteKind.Ref(c.Note))
 	if err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func AskReturnOfWithdrawn(d *care.Deed, c *rx.Case) error {
 		if onBill || len(s.Items()) == 0 || slices.ContainsFunc(moves, hasStepFor(s.ID)) {
 			continue
 		}
-		t := care.Task{Site: s.Site, About: billing.SaleRef(s.ID), Person: s.Person, Path: paths.Sale(s.ID), Words: withdrawnBillWords}
+		t := care.Task{Site: s.Site, About: billing.SaleKind.Ref(s.ID), Person: s.Person, Path: paths.Sale(s.ID), Words: withdrawnBillWords}
 		if s.Site != protocol.County {
 			t.For = care.Doctor
 		}
@@ -77,6 +77,6 @@ func AskReturnOfWithdrawn(d *care.Deed, c *rx.Case) error {
 // hasStepFor reports a move that reverses a sale by itself, or else opens a task of its own.
 func hasStepFor(sale care.ID) func(*visitmove.Move) bool {
 	return func(m *visitmove.Move) bool {
-		return slices.ContainsFunc(m.Steps, func(s visitmove.Step) bool { return s.About == billing.SaleRef(sale) })
+		return slices.ContainsFunc(m.Steps, func(s visitmove.Step) bool { return s.About == billing.SaleKind.Ref(sale) })
 	}
 }

@@ -165,7 +165,7 @@ func followChoice() care.Action {
 // a stopped or adjusted medicine before it is paid. So is a cashier's whose prescription was cancelled for a positive skin
 // test. What a counter took then pays for the replacement.
 func abandonedAdvances(r protocol.Reader) (out []billing.NetSale, _ error) {
-	found, err := care.All[billing.Sale](r, openAdvances)
+	found, err := care.All(r, billing.SaleKind, openAdvances)
 	if err != nil {
 		return nil, err
 	}
@@ -262,7 +262,7 @@ func affectsAdvances(r protocol.Reader, c *protocol.Change) (bool, error) {
 	if !slices.ContainsFunc(c.Writes, func(w protocol.Write) bool { return slices.Contains(kinds, w.Ref.Kind) }) {
 		return false, nil
 	}
-	open, err := care.All[billing.Sale](r, openAdvances)
+	open, err := care.All(r, billing.SaleKind, openAdvances)
 	if errors.Is(err, protocol.ErrNoIndex) { // it is being built after an upgrade
 		return false, nil
 	}

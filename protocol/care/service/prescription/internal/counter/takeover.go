@@ -31,7 +31,7 @@ func unusedRights(r protocol.Reader) ([]care.Found[rx.Right], error) {
 
 // unusedRightsAnywhere lists every unused right that this site knows of. It costs a query for each station.
 func unusedRightsAnywhere(r protocol.Reader) ([]care.Found[rx.Right], error) {
-	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return nil, err
 	}
@@ -45,8 +45,8 @@ func unusedRightsAnywhere(r protocol.Reader) ([]care.Found[rx.Right], error) {
 func unusedRightsAt(r protocol.Reader, holders ...protocol.Site) (out []care.Found[rx.Right], _ error) {
 	slices.Sort(holders)
 	for _, site := range slices.Compact(holders) {
-		q := protocol.Query{Kind: rx.KindRight, Index: "holder", Match: []string{string(site), "no"}, From: r.Now()}
-		held, err := care.All[rx.Right](r, q)
+		q := rx.RightsByHolder.Where(string(site), "no").Since(r.Now())
+		held, err := care.All(r, rx.RightKind, q)
 		if err != nil {
 			return nil, err
 		}
@@ -80,7 +80,7 @@ func (p *CounterPage) showTransit(l *care.Look, code string, no *protocol.Refusa
 		proposed = t.choice.Place
 	}
 	place := screen.Field{Name: "place", Label: "取药地点", Type: "select", Value: string(proposed), Options: []screen.Option{{Label: "请选择"}}}
-	places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
 	for _, o := range places {
 		place.Options = append(place.Options, screen.Option{Value: string(o.Ref.ID), Label: o.Value.Name})
 		if o.Value.Site == t.right.Holder {
@@ -198,7 +198,7 @@ func chargeAfterTakeover(r protocol.Reader, base billing.Charge, c *rx.Case, rig
 		sum.Shares = shares
 	}
 	if onlySheet := len(c.Rec.Heads) == 0; onlySheet && right.Twice { // this station does not see the other sale
-		order, unread := care.ReadOrNone[billing.Order](r, protocol.Ref{Kind: billing.KindOrder, ID: care.OrderID(sum.About)})
+		order, unread := care.ReadOrNone(r, billing.OrderKind, care.OrderID(sum.About))
 		sum.Shares, shares[""] = shares, max(order.Fen-sum.Total(), 0)
 		sum.Items = append(sum.Items, billing.ChargeItem{Name: "药费", Quantity: 1, Fen: shares[""]})
 		return sum, errors.Join(err, unread)
@@ -230,12 +230,12 @@ func Recount(d *care.Deed, c *rx.Case) error {
 	if err := rx.TakeRight(d, &right, &rec, right.Holder); err != nil || !right.Twice {
 		return err
 	}
-	who, err := care.ReadOrNone[care.Person](d, care.ResidentRef(c.Person))
+	who, err := care.ReadOrNone(d, care.ResidentKind, c.Person)
 	if err != nil {
 		return err
 	}
 	if err := care.Notify(d, care.Notice{
-		Person: c.Person, About: chart.PrescriptionRef(c.ID), Reason: dispensedTwice.Reason, Path: paths.Resident(c.ID),
+		Person: c.Person, About: chart.PrescriptionKind.Ref(c.ID), Reason: dispensedTwice.Reason, Path: paths.Resident(c.ID),
 		Text: "同一张处方的药您取了两次。请不要重复吃，马上联系村医。",
 	}); err != nil {
 		return err
@@ -245,7 +245,7 @@ func Recount(d *care.Deed, c *rx.Case) error {
 		path = paths.Sale(given[i].Ref.ID) // a site can take back only what it sold
 	}
 	return dispensedTwice.Open(d, "dispensed-twice-"+given[1].Ref.ID, care.Task{
-		Site: site, About: chart.PrescriptionRef(c.ID), Person: c.Person, Path: path, Now: true,
+		Site: site, About: chart.PrescriptionKind.Ref(c.ID), Person: c.Person, Path: path, Now: true,
 		Words: "同一张处方在两处都发了药。请马上联系本人：不要重复服用，多的药退回发药的地方",
 	})
 }
@@ -263,7 +263,7 @@ var dispensedTwice = care.TaskType{
 func handoutSides(l *care.Look, _ care.ID, t care.Task) (sides []care.CrossingSide, _ error) {
 	given, err := rx.StandingHandouts(l, t.Person, t.About.ID)
 	for _, h := range given {
-		sale, err := care.ReadOrNone[billing.Sale](l, billing.SaleRef(h.Ref.ID))
+		sale, err := care.ReadOrNone(l, billing.SaleKind, h.Ref.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -159,7 +159,7 @@ func TestAVisitsCheckoutCrossesATakeover(t *testing.T) {
 func TestCashTakenByTheOldHolderIsRefundedOnce(t *testing.T) {
 	v, id := Payable(t)
 	v.V01.Cut()
-	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 760})
+	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionKind.Ref(id)), Shown: 760})
 	v.Advance(time.Minute)
 	takeOver(v, id, "c1")
 	v.County.Do(Pharmacist, ActHandOut, v.County.AtCounter(Pharmacist, Slip{Code: v.Code(id), Batch: []string{"A"}, Packs: []string{"2"}, Paid: "cash"}))
@@ -220,7 +220,7 @@ func TestAReturnDoesNotRefundTheOtherSalesOnlinePayment(t *testing.T) {
 	sale := v.County.Do(Pharmacist, ActHandOut, v.County.AtCounter(Pharmacist, slip)).About.ID
 	v.V01.Restore()
 	v.Settle()
-	v.County.Do(Pharmacist, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 760})
+	v.County.Do(Pharmacist, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionKind.Ref(id)), Shown: 760})
 	v.County.Refused("dispensed-twice", Pharmacist, rx.ActReturnSale, SaleReturn{Sale: sale, Packs: []string{"2"}, Why: "重复"})
 }
 
@@ -249,13 +249,13 @@ func TestASiteThatTookItsHandoutBackUnawareRefundsItsOwnCash(t *testing.T) {
 func TestRefundNoticeSaysCashOnlyForCash(t *testing.T) {
 	for paid, want := range map[string]string{"cash": "一笔现金", "qr": "一笔费用"} {
 		v, id := Payable(t)
-		v.V01.Do(Doctor, "payment.tender", payment.TenderInput{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 760, Paid: paid})
+		v.V01.Do(Doctor, "payment.tender", payment.TenderInput{Order: care.OrderID(chart.PrescriptionKind.Ref(id)), Shown: 760, Paid: paid})
 		v.V01.Do(Doctor, "prescription.cancel", forms.Reason{Prescription: id, Why: "开错了"})
 		v.Settle()
 		var texts string
 		v.County.Look(func(r protocol.Reader) error {
-			query := protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(Granny)}}
-			notices, err := care.All[care.Notice](r, query)
+			query := care.NoticesByPerson.For(Granny)
+			notices, err := care.All(r, care.NoticeKind, query)
 			for _, n := range notices {
 				texts += n.Value.Text
 			}
@@ -290,7 +290,7 @@ func TestCashForAHandoutThatWasTakenBackDoesNotPayTheOtherPlacesDebt(t *testing.
 				return err
 			})
 		}
-		order := care.OrderID(chart.PrescriptionRef(id))
+		order := care.OrderID(chart.PrescriptionKind.Ref(id))
 		v.V01.Do(Doctor, "payment.tender", payment.TenderInput{Order: order, Shown: 380, Refund: true, Paid: billing.SoldCash})
 		at.Do(who, "payment.cash", payment.Cash{Order: order, Shown: 380})
 		v.ExpectMoney(id, 380, 380, 0)

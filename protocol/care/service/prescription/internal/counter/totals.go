@@ -158,7 +158,7 @@ func ReadUnbilled(r protocol.Reader, k *safety.Checker, note care.ID, sales []bi
 // readDraft is nil for a visit in the county.
 func readDraft(r protocol.Reader, k *safety.Checker, note care.ID, sales []billing.NetSale, cases []rx.Case) (_ *draft, err error) {
 	b := &draft{note: note, account: &billing.VisitAccount{Sales: sales}, cases: cases, unchecked: true}
-	if b.visit, err = care.ReadOrNone[chart.Note](r, chart.VisitRef(note)); err != nil {
+	if b.visit, err = care.ReadOrNone(r, chart.VisitNoteKind, note); err != nil {
 		return nil, err
 	}
 	if b.visit.Site == "" || b.visit.Site == protocol.County {

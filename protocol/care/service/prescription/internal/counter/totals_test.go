@@ -12,7 +12,7 @@ import (
 
 func TestTheSigningPageTotalsEveryDayAndPrescription(t *testing.T) {
 	v := Clinic(t)
-	v.County.Seed(chart.MedicineRef("ampoule"), "", &Ampoules)
+	v.County.Seed(chart.MedicineKind.Ref("ampoule"), "", &Ampoules)
 	v.Settle()
 	note, injection := v.Note(), OralLine("ampoule", "10", "qd", 3)
 	injection.Route = rx.Intramuscular

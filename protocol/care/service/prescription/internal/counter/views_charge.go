@@ -52,7 +52,7 @@ func chargeView(k *safety.Checker) care.View {
 		if err != nil {
 			return out, err
 		}
-		withdrawn, err := care.Retracted(care.Unmasked(l), chart.VisitRef(in.Note))
+		withdrawn, err := care.Retracted(care.Unmasked(l), chart.VisitNoteKind.Ref(in.Note))
 		if err != nil {
 			return out, err
 		}

@@ -186,7 +186,7 @@ func unchosen(l *care.Look) (out []rx.Case, _ error) {
 		if c.State != medicationrequest.Good || !mayChoose || c.Review.Code != string(held[i].Ref.ID) {
 			continue
 		}
-		chosen, err := care.Exists(l, medicationrequest.ChoiceRef(c.ID))
+		chosen, err := care.Exists(l, medicationrequest.PharmacyChoiceKind.Ref(c.ID))
 		if err != nil {
 			return nil, err
 		}
@@ -274,7 +274,7 @@ type HandoutInput struct {
 func backForm() care.View {
 	return care.Show(care.View{Name: "prescription.back", Roles: rx.CounterRoles, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in HandoutInput) (BackPage, error) {
 		out := BackPage{Handout: in.Handout, Why: screen.Field{Name: "why", Label: "差错说明", Hint: "收回以后，这张凭条可以重新取药", MaxLength: 200}}
-		h, rec, err := care.Read[medicationdispense.Handout](l, protocol.Ref{Kind: medicationdispense.KindHandout, ID: in.Handout})
+		h, rec, err := care.Read(l, medicationdispense.HandoutKind, in.Handout)
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && h.Site != l.Site() {
 			return out, protocol.Refuse("not-here", "这次发药不在本站，请到发药的地方收回")
 		}

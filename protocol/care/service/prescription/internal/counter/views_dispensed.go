@@ -70,7 +70,7 @@ func (d *dispensing) fill(l *care.Look) (err error) {
 		return err
 	}
 	if d.name == "" {
-		if c, none := care.ReadOrNone[medicationrequest.Choice](l, medicationrequest.ChoiceRef(d.Value.Prescription)); none == nil && c.Sheet != nil {
+		if c, none := care.ReadOrNone(l, medicationrequest.PharmacyChoiceKind, d.Value.Prescription); none == nil && c.Sheet != nil {
 			d.name = c.Sheet.Name
 		}
 	}

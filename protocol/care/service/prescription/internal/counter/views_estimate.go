@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/screen"
@@ -51,7 +50,7 @@ func (p *Checkout) addEstimate(l *care.Look, b *draft, in *quote.Input) error {
 	if e != nil && !p.superseded && p.restore(e.Lines) {
 		p.Estimate = e
 		care.RepaintAt(l, l.Now().Add(e.Wait))
-		asked, err := care.ReadOrNone[billing.Payment](l, protocol.Ref{Kind: billing.KindPayment, ID: e.ID})
+		asked, err := care.ReadOrNone(l, billing.PaymentKind, e.ID)
 		if err != nil {
 			return err
 		}

@@ -40,13 +40,11 @@ func deskRows(l *care.Look) (out []care.Task, _ error) {
 // unsettledVisits leaves out the many visits that one sale has settled, since pricing each would be slow.
 func unsettledVisits(l *care.Look) ([]care.ID, error) {
 	r := care.Unmasked(l)
-	recent := func(kind protocol.Kind) protocol.Query {
-		return protocol.Query{Kind: kind, Index: "all", From: l.Now().AddDate(0, 0, -homeDays)}
-	}
-	notes, notesErr := care.IDs(r, recent(chart.KindVisitNote))
-	plans, plansErr := care.IDs(r, recent(administration.KindTreatmentPlan))
-	sales, salesErr := care.All[billing.Sale](r, recent(billing.KindSale))
-	advances, advancesErr := care.All[billing.Sale](r, openAdvances)
+	recently := l.Now().AddDate(0, 0, -homeDays)
+	notes, notesErr := care.IDs(r, chart.AllVisitNotes.Since(recently))
+	plans, plansErr := care.IDs(r, administration.AllTreatmentPlans.Since(recently))
+	sales, salesErr := care.All(r, billing.SaleKind, billing.AllSales.Since(recently))
+	advances, advancesErr := care.All(r, billing.SaleKind, openAdvances)
 	rights, rightsErr := unusedRights(r)
 	remainders, err := RemaindersDue(l, protocol.Query{Index: "all", From: l.Now().AddDate(0, 0, -homeCourseDays)})
 	if err = errors.Join(err, notesErr, plansErr, salesErr, advancesErr, rightsErr); errors.Is(err, protocol.ErrNoIndex) {
@@ -88,7 +86,7 @@ func visitRows(r Session, who care.Actor, note care.ID) (out []care.Task, _ erro
 		return nil, err
 	}
 	add := func(words, path string, own bool) {
-		row := care.Task{About: billing.BillRef(note), Person: b.visit.Person, Words: words, Path: path, Opened: b.visit.At}
+		row := care.Task{About: billing.BillKind.Ref(note), Person: b.visit.Person, Words: words, Path: path, Opened: b.visit.At}
 		if !own {
 			row.Reason = care.AwaitsPatient
 		}
@@ -129,7 +127,7 @@ func visitRows(r Session, who care.Actor, note care.ID) (out []care.Task, _ erro
 			words, fen = "待退费", u.Overpaid
 		}
 		add(words, paths.Charge(note), b.next.waiting() == nil)
-		out[0].About, out[0].Fen = protocol.Ref{Kind: billing.KindOrder, ID: step.Order}, fen
+		out[0].About, out[0].Fen = billing.OrderKind.Ref(step.Order), fen
 	case stranded || declined > 0 || step.State == billing.MoneyRefund:
 		add("待退费", paths.Charge(note), true)
 		for i := range b.account.Sales {
@@ -138,7 +136,7 @@ func visitRows(r Session, who care.Actor, note care.ID) (out []care.Task, _ erro
 			}
 		}
 		if step.State == billing.MoneyRefund {
-			out[0].About, out[0].Fen = protocol.Ref{Kind: billing.KindOrder, ID: step.Order}, step.Fen
+			out[0].About, out[0].Fen = billing.OrderKind.Ref(step.Order), step.Fen
 		}
 	case u.Next > 0 && (b.next == nil || b.next.waiting() == nil):
 		add("待收费", paths.Charge(note), true)
@@ -155,7 +153,7 @@ func lastReceipt(l *care.Look) ([]care.Count, error) {
 	}
 	q := care.QueryToday(l, billing.KindSale, "all")
 	q.Latest = true
-	for f, err := range care.Each[billing.Sale](care.Unmasked(l), q) {
+	for f, err := range care.Each(care.Unmasked(l), billing.SaleKind, q) {
 		if err != nil {
 			return nil, err
 		}

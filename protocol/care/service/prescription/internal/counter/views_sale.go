@@ -157,7 +157,7 @@ func (p *SalePage) addFacts(s *billing.NetSale, order *billing.Invoice, total st
 func (p *SalePage) addCounter(l *care.Look, s *billing.NetSale) (*billing.NetSale, error) {
 	p.Earlier = "/prescription/sales/" + string(s.Person)
 	p.addAmount(s, "amount", "实退（元）", "退给居民的现金（元）")
-	rec, err := l.Get(billing.SaleRef(s.ID))
+	rec, err := l.Get(billing.SaleKind.Ref(s.ID))
 	if err != nil {
 		return nil, err
 	}
@@ -194,7 +194,7 @@ func (p *SalePage) addFeeSale(l *care.Look, order *billing.Invoice, s, fees *bil
 	byChange := map[protocol.HLC]billing.Sale{}
 	for _, sale := range []*billing.NetSale{fees, s} {
 		for n, back := range sale.Returns {
-			rec, err := l.Get(billing.SaleRef(billing.ReturnID(sale.ID, n+1)))
+			rec, err := l.Get(billing.SaleKind.Ref(billing.ReturnID(sale.ID, n+1)))
 			if err != nil {
 				return err
 			}
@@ -352,7 +352,7 @@ func salesView() care.View {
 		if err != nil {
 			return p, err
 		}
-		q := protocol.Query{Kind: billing.KindSale, Index: "person", Match: []string{string(in.Person)}, Latest: true}
+		q := billing.SalesByPerson.For(in.Person).NewestFirst()
 		rows := list.From(l, q, func(f care.Found[billing.Sale]) (list.Values, bool) {
 			s := &f.Value
 			here := s.Site == l.Site() && (s.Site != protocol.County || s.Place == own)

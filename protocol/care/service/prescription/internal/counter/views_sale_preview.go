@@ -86,7 +86,7 @@ func (p *returnPreview) addPayers(l *care.Look, booked protocol.Reader, parts []
 	var before, after billing.Balance
 	for _, part := range parts {
 		s := part.sale
-		back, _, err := care.Read[billing.Sale](booked, billing.SaleRef(billing.ReturnID(s.ID, len(s.Returns)+1)))
+		back, _, err := care.Read(booked, billing.SaleKind, billing.ReturnID(s.ID, len(s.Returns)+1))
 		if err != nil {
 			return err
 		}

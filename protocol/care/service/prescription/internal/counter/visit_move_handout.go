@@ -21,7 +21,7 @@ const (
 
 // HandoutsOf lists a prescription's hand-outs that were not taken back, oldest first.
 func HandoutsOf(r protocol.Reader, c *rx.Case) ([]care.Found[medicationdispense.Handout], error) {
-	all, err := care.All[medicationdispense.Handout](r, protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(c.Person)}})
+	all, err := care.All(r, medicationdispense.HandoutKind, medicationdispense.HandoutsByPerson.For(c.Person))
 	all = slices.DeleteFunc(all, func(h care.Found[medicationdispense.Handout]) bool {
 		return h.Value.Prescription != c.ID || !h.Value.Back.IsZero()
 	})
@@ -56,11 +56,11 @@ func MoveHandouts(d *care.Deed, m *visitmove.Move, given []care.Found[medication
 		if h.First != "" {
 			h.First = m.NewID(d, first)
 		}
-		draft := protocol.Draft{Ref: medicationdispense.HandoutRef(derivedID(d, m, first, f.Ref.ID)), Subject: m.Person}
+		draft := protocol.Draft{Ref: medicationdispense.HandoutKind.Ref(derivedID(d, m, first, f.Ref.ID)), Subject: m.Person}
 		if h.Site != protocol.County && h.Site != d.Site() { // for that place's recalls
 			draft.Scopes = []protocol.Scope{protocol.SiteScope(h.Site)}
 		}
-		if _, err := care.Write(d, draft, &h); err != nil {
+		if _, err := care.Write(d, medicationdispense.HandoutKind, draft, &h); err != nil {
 			return err
 		}
 		if h.First == "" {
@@ -70,7 +70,7 @@ func MoveHandouts(d *care.Deed, m *visitmove.Move, given []care.Found[medication
 		}
 		old := f.Value
 		old.Back, old.BackBy, old.Wrong = d.Now(), d.Actor.ID, medicationdispense.MovedWhy
-		if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &old); err != nil {
+		if _, err := care.Write(d, medicationdispense.HandoutKind, protocol.Draft{Ref: f.Ref}, &old); err != nil {
 			return err
 		}
 	}
@@ -88,7 +88,7 @@ func listAgain(d *care.Deed, h *medicationdispense.Handout, id care.ID, lines []
 	listed.Lines = slices.Clone(h.Lines)
 	anyKept := false
 	for i := range listed.Lines {
-		old, err := care.ReadOrNone[chart.MedicationStatement](d, chart.MedicationStatementRef(rx.TakingID(was.FirstID, i)))
+		old, err := care.ReadOrNone(d, chart.MedicationStatementKind, rx.TakingID(was.FirstID, i))
 		if err != nil {
 			return err
 		}
@@ -123,14 +123,14 @@ func listAgain(d *care.Deed, h *medicationdispense.Handout, id care.ID, lines []
 func EndWrongPlans(d *care.Deed, given []care.Found[medicationdispense.Handout]) error {
 	for _, f := range given {
 		for i := 0; i < len(f.Value.Lines) && f.Value.First == ""; i++ {
-			ref := chart.MedicationStatementRef(rx.TakingID(f.Ref.ID, i))
-			t, err := care.ReadOrNone[chart.MedicationStatement](d, ref)
+			ref := chart.MedicationStatementKind.Ref(rx.TakingID(f.Ref.ID, i))
+			t, err := care.ReadOrNone(d, chart.MedicationStatementKind, ref.ID)
 			if err != nil {
 				return err
 			}
 			if t.Stopped() { // the stop was the other patient's too
 				t.Ended = planWithdrawn
-				_, err = care.Write(d, protocol.Draft{Ref: ref}, &t)
+				_, err = care.Write(d, chart.MedicationStatementKind, protocol.Draft{Ref: ref}, &t)
 			} else {
 				err = rx.EndPlan(d, ref.ID, planWithdrawn)
 			}

@@ -17,8 +17,8 @@ import (
 var SalePart = visitmove.Part{Kind: billing.KindSale, Stage: visitmove.StageMoney, Items: saleItems, Move: moveSale}
 
 func saleItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ error) {
-	q := protocol.Query{Kind: billing.KindSale, Index: "person", Match: []string{string(v.Person)}, From: v.At.Add(-rx.NoteValidity)}
-	all, err := care.All[billing.Sale](r, q)
+	q := billing.SalesByPerson.For(v.Person).Since(v.At.Add(-rx.NoteValidity))
+	all, err := care.All(r, billing.SaleKind, q)
 	if err != nil {
 		return nil, err
 	}
@@ -58,7 +58,7 @@ func moveSale(d *care.Deed, m *visitmove.Move, step visitmove.Step) error {
 	if old.Advance {
 		ended := old.Sale
 		ended.Advance = false
-		if _, err := care.Write(d, protocol.Draft{Ref: billing.SaleRef(old.ID)}, &ended); err != nil {
+		if _, err := care.Write(d, billing.SaleKind, protocol.Draft{Ref: billing.SaleKind.Ref(old.ID)}, &ended); err != nil {
 			return err
 		}
 	}
@@ -82,7 +82,7 @@ func repeatsVisitFee(r protocol.Reader, s *billing.NetSale) (bool, error) {
 	if s.Paid == billing.SoldFree || !slices.ContainsFunc(s.Lines, isVisitFee) {
 		return false, nil
 	}
-	visit, _, err := care.Read[chart.Note](care.Unmasked(r), chart.VisitRef(s.Visit))
+	visit, _, err := care.Read(care.Unmasked(r), chart.VisitNoteKind, s.Visit)
 	if err != nil {
 		return false, err
 	}
@@ -116,12 +116,12 @@ func saleAgain(r protocol.Reader, m *visitmove.Move, old *billing.NetSale) (s bi
 		s.ID = derivedID(r, m, first, old.ID)
 		pairs[1] = string(s.ID) + "."
 	}
-	prescriptionMoves := m.Moves(chart.PrescriptionRef(old.Prescription))
+	prescriptionMoves := m.Moves(chart.PrescriptionKind.Ref(old.Prescription))
 	switch {
 	case old.Handout != "" && first != "":
 		s.Prescription, s.Handout = m.NewID(r, old.Prescription), s.ID
 		if !old.OnBill() {
-			s.Order = care.OrderID(chart.PrescriptionRef(s.Prescription))
+			s.Order = care.OrderID(chart.PrescriptionKind.Ref(s.Prescription))
 		}
 	case old.Advance && prescriptionMoves:
 		s.Prescription = m.NewID(r, old.Prescription)
@@ -157,7 +157,7 @@ func chargesMedicine(i billing.ChargeItem) bool {
 // movedHandout is the first hand-out that a sale's ID derives from, if the right patient has its copy.
 func movedHandout(r protocol.Reader, m *visitmove.Move, s *billing.NetSale) (care.ID, error) {
 	first := care.ID(strings.TrimSuffix(string(s.ID), feeSaleSuffix))
-	h, err := care.ReadOrNone[medicationdispense.Handout](r, medicationdispense.HandoutRef(first))
+	h, err := care.ReadOrNone(r, medicationdispense.HandoutKind, first)
 	if err != nil {
 		return "", err
 	}
@@ -170,7 +170,7 @@ func movedHandout(r protocol.Reader, m *visitmove.Move, s *billing.NetSale) (car
 	if h.Person != "" && h.Wrong != medicationdispense.MovedWhy {
 		return "", nil
 	}
-	moved, err := care.Exists(r, medicationdispense.HandoutRef(m.NewID(r, first)))
+	moved, err := care.Exists(r, medicationdispense.HandoutKind.Ref(m.NewID(r, first)))
 	if !moved {
 		return "", err
 	}

@@ -32,12 +32,12 @@ func (CounterFields) WhyField() screen.Field {
 
 // StaffName falls back on the ID of an account that this site lacks.
 func StaffName(r protocol.Reader, id care.ID) (string, error) {
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+	s, err := care.ReadOrNone(r, care.StaffKind, id)
 	return cmp.Or(s.Name, string(id)), err
 }
 
 // PatientName is empty for a patient whom this site lacks.
 func PatientName(r protocol.Reader, id care.ID) (string, error) {
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(id))
+	p, err := care.ReadOrNone(r, care.ResidentKind, id)
 	return p.Name, err
 }

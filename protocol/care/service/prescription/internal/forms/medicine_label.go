@@ -63,7 +63,7 @@ func MedicineLabel(r protocol.Reader, id care.ID) (string, chart.Medicine, error
 		return "", m, err
 	}
 	same, err := chart.SearchMedicines(r, m.Generic)
-	return LabelAmong(&care.Found[chart.Medicine]{Record: protocol.Record{Ref: chart.MedicineRef(id)}, Value: m}, same), m, err
+	return LabelAmong(&care.Found[chart.Medicine]{Record: protocol.Record{Ref: chart.MedicineKind.Ref(id)}, Value: m}, same), m, err
 }
 
 // MedicineNamed never guesses: it takes an unaltered label, or a whole name that only one item has.
@@ -71,7 +71,7 @@ func MedicineNamed(r protocol.Reader, text string) (care.ID, error) {
 	id := care.ID(text[strings.LastIndexByte(text, '#')+1:])
 	m, _, err := chart.FindMedicine(r, id)
 	if err != nil || m.Generic != "" && strings.HasSuffix(text, "] #"+string(id)) &&
-		slices.Contains(labelsOf(&care.Found[chart.Medicine]{Record: protocol.Record{Ref: chart.MedicineRef(id)}, Value: m}), text) {
+		slices.Contains(labelsOf(&care.Found[chart.Medicine]{Record: protocol.Record{Ref: chart.MedicineKind.Ref(id)}, Value: m}), text) {
 		return id, err
 	}
 	name, _, _ := strings.Cut(text, " ")

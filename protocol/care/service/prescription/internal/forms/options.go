@@ -29,7 +29,7 @@ func CodedOptions(codes []care.Coded) []screen.Option {
 
 // recordOptions lists the records of a kind by label.
 func recordOptions[T any](r protocol.Reader, kind protocol.Kind, label func(*T) (string, bool)) (out []screen.Option, err error) {
-	all, err := care.All[T](r, protocol.Query{Kind: kind, Index: "all"})
+	all, err := care.All(r, care.As[T](kind), protocol.Query{Kind: kind, Index: "all"})
 	for i := range all {
 		if text, keep := label(&all[i].Value); keep {
 			out = append(out, screen.Option{Value: string(all[i].Ref.ID), Label: text})

@@ -71,7 +71,7 @@ func TestAQueuedLabelIsNotPrintedOnceItsGroupHasEnded(t *testing.T) {
 			v.V01.Do(Doctor, administration.ActSkinTest, SkinResult(id, chart.SkinPositive))
 		},
 		"returned": func(v *Village, _, sale care.ID) { v.GiveBack(sale, []string{"4", "0"}, nil) },
-		"stopped":  func(v *Village, id, _ care.ID) { v.V01.Seed(rx.StopRef(id), Granny, &rx.Stop{At: v.Now()}) },
+		"stopped":  func(v *Village, id, _ care.ID) { v.V01.Seed(rx.StopKind.Ref(id), Granny, &rx.Stop{At: v.Now()}) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := TreatmentRoom(t)

@@ -218,13 +218,13 @@ func InstitutionOf(r protocol.Reader, c *rx.Case) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	place, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(id))
+	place, err := care.ReadOrNone(r, care.OrganisationKind, id)
 	return place.Name, err
 }
 
 // employerAt goes by the oldest revision that this site holds, if none is early enough.
 func employerAt(r protocol.Reader, staff care.ID, at time.Time) (employer care.ID, _ error) {
-	history, err := care.Unmasked(r).History(care.StaffRef(staff))
+	history, err := care.Unmasked(r).History(care.StaffKind.Ref(staff))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return "", nil
 	}
@@ -304,7 +304,7 @@ func SlipOf(r protocol.Reader, id care.ID) (out parts.Slip, err error) {
 		facts := append(header.SlipFacts(), [][2]string{{"收件地址", s.Address}, {"配送单位", s.Courier}, {"药费", rx.FeeOf(&c.Prescription).Yuan() + " 元"}}...)
 		return parts.Slip{Title: "送药上门", Level: "药师已审核", Facts: facts, Notes: []string{"请留意配送员的电话。"}}, err
 	}
-	place, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(want.Place))
+	place, err := care.ReadOrNone(r, care.OrganisationKind, want.Place)
 	if err != nil {
 		return out, err
 	}

@@ -86,7 +86,7 @@ func PrintAction() care.Action {
 			}
 			ref = infusionPrintRef(d, c.ID, in.On)
 		}
-		p, err := care.ReadOrNone[Print](d, ref)
+		p, err := care.ReadOrNone(d, PrintKind, ref.ID)
 		if err != nil {
 			return err
 		}
@@ -96,13 +96,13 @@ func PrintAction() care.Action {
 		} else {
 			p.Slips++
 		}
-		_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: c.Person}, &p)
+		_, err = care.Write(d, PrintKind, protocol.Draft{Ref: ref, Subject: c.Person}, &p)
 		return err
 	})
 }
 
 func printRef(r protocol.Reader, id care.ID) protocol.Ref {
-	return protocol.Ref{Kind: KindPrint, ID: id + "." + care.ID(r.Site())}
+	return PrintKind.Ref(id + "." + care.ID(r.Site()))
 }
 
 // readForPrint reads a prescription that the actor may have on paper.
@@ -158,7 +158,7 @@ func BrowserFileView(k *safety.Checker) care.View {
 		if err != nil {
 			return parts.Sheet{}, err
 		}
-		p, err := care.ReadOrNone[Print](l, printRef(l, c.ID))
+		p, err := care.ReadOrNone(l, PrintKind, printRef(l, c.ID).ID)
 		if err != nil {
 			return parts.Sheet{}, err
 		}
@@ -166,7 +166,7 @@ func BrowserFileView(k *safety.Checker) care.View {
 			return parts.Sheet{}, err
 		}
 		l.Saw(c.Person, 1)
-		copyNumber, err := parts.CopyNumber(l, chart.PrescriptionRef(c.ID), false, p.Copy())
+		copyNumber, err := parts.CopyNumber(l, chart.PrescriptionKind.Ref(c.ID), false, p.Copy())
 		if err != nil {
 			return parts.Sheet{}, err
 		}

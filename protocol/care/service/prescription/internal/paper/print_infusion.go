@@ -58,8 +58,8 @@ func infusionFile[T any](k *safety.Checker, name protocol.ActionName, on string,
 ) care.View {
 	v := care.View{Name: name, Roles: care.Roles(care.CareTeam, care.System), Purpose: care.ForPrint, Personal: true}
 	return care.Show(v, func(l *care.Look, in PrintInput) (none T, _ error) {
-		ref := protocol.Ref{Kind: KindPrint, ID: in.Print}
-		request, err := care.ReadOrNone[Print](l, ref)
+		ref := PrintKind.Ref(in.Print)
+		request, err := care.ReadOrNone(l, PrintKind, ref.ID)
 		if err != nil {
 			return none, err
 		}

@@ -83,12 +83,12 @@ func TestAStationPrintsAProtectedPrescriptionOnlyForThoseWhoMayReadIt(t *testing
 
 func TestACountyPrescriptionNamesItsPrescribersHospital(t *testing.T) {
 	v := NewVillage(t)
-	v.County.Seed(care.OrganisationRef("h9"), "", &care.Organisation{Name: "清溪县中医院"})
-	v.County.Seed(care.StaffRef("d9"), "", &care.StaffMember{Name: "曾内科", Organisation: "h9"})
+	v.County.Seed(care.OrganisationKind.Ref("h9"), "", &care.Organisation{Name: "清溪县中医院"})
+	v.County.Seed(care.StaffKind.Ref("d9"), "", &care.StaffMember{Name: "曾内科", Organisation: "h9"})
 	v.Settle()
 	c := rx.Case{Prescription: chart.Prescription{Site: protocol.County, By: "d9", At: v.Now()}}
 	v.Advance(time.Hour)
-	v.County.Seed(care.StaffRef("d9"), "", &care.StaffMember{Name: "曾内科", Organisation: "c1"})
+	v.County.Seed(care.StaffKind.Ref("d9"), "", &care.StaffMember{Name: "曾内科", Organisation: "c1"})
 	v.County.Look(func(r protocol.Reader) error {
 		name, err := InstitutionOf(r, &c)
 		if name != "清溪县中医院" {

@@ -86,8 +86,8 @@ func addStatutoryItems(l *care.Look, c *rx.Case, out *parts.Sheet) error {
 
 // firstHandout is the earliest one that was not taken back, or nil.
 func firstHandout(r protocol.Reader, c *rx.Case) (*care.Found[medicationdispense.Handout], error) {
-	q := protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(c.Person)}, From: administration.EarliestUse(c)}
-	all, err := care.All[medicationdispense.Handout](r, q)
+	q := medicationdispense.HandoutsByPerson.For(c.Person).Since(administration.EarliestUse(c))
+	all, err := care.All(r, medicationdispense.HandoutKind, q)
 	if err != nil {
 		return nil, err
 	}
@@ -101,7 +101,7 @@ func firstHandout(r protocol.Reader, c *rx.Case) (*care.Found[medicationdispense
 
 // payerOf is the 费别 of a hand-out. It stays open while something is owed that the insurer may yet be asked for.
 func payerOf(l *care.Look, handout care.ID) (string, error) {
-	sale, err := care.ReadOrNone[billing.Sale](l, billing.SaleRef(handout))
+	sale, err := care.ReadOrNone(l, billing.SaleKind, handout)
 	if err != nil {
 		return "", err
 	}

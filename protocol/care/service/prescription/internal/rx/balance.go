@@ -46,7 +46,7 @@ func ReadBalance(r protocol.Reader, lines []chart.PrescriptionLine, first care.I
 	}
 	b.NextID = first
 	for n := 2; first != ""; n++ {
-		h, err := care.ReadOrNone[medicationdispense.Handout](r, medicationdispense.HandoutRef(b.NextID))
+		h, err := care.ReadOrNone(r, medicationdispense.HandoutKind, b.NextID)
 		if err != nil {
 			return nil, err
 		}
@@ -152,8 +152,8 @@ func (b *Balance) planOf(line int) care.ID {
 
 func (b *Balance) addPlans(r protocol.Reader) error {
 	for i := range b.Lines {
-		plan := chart.MedicationStatementRef(b.planOf(i))
-		t, err := care.ReadOrNone[chart.MedicationStatement](r, plan)
+		plan := chart.MedicationStatementKind.Ref(b.planOf(i))
+		t, err := care.ReadOrNone(r, chart.MedicationStatementKind, plan.ID)
 		if err != nil {
 			return err
 		}
@@ -219,7 +219,7 @@ func HandoutBalance(r protocol.Reader, h *medicationdispense.Handout, id care.ID
 	p, _, err := Find(care.Unmasked(r), h.Prescription)
 	if _, elsewhere := protocol.AsRefusal(err); elsewhere {
 		var choice medicationrequest.Choice
-		if choice, err = care.ReadOrNone[medicationrequest.Choice](r, medicationrequest.ChoiceRef(h.Prescription)); choice.Sheet != nil {
+		if choice, err = care.ReadOrNone(r, medicationrequest.PharmacyChoiceKind, h.Prescription); choice.Sheet != nil {
 			p.Lines = choice.Sheet.Lines
 		}
 	}

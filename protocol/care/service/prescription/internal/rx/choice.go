@@ -15,7 +15,7 @@ import (
 
 // ReadChoice is where a prescription is to be collected. It is empty if nobody has chosen.
 func ReadChoice(r protocol.Reader, prescription care.ID) (medicationrequest.Choice, error) {
-	choice, err := care.ReadOrNone[medicationrequest.Choice](r, medicationrequest.ChoiceRef(prescription))
+	choice, err := care.ReadOrNone(r, medicationrequest.PharmacyChoiceKind, prescription)
 	if err != nil {
 		return choice, err
 	}
@@ -35,7 +35,7 @@ func PickupPlace(r protocol.Reader, c *Case) (care.ID, error) {
 		handout = right.Handout
 	}
 	if c.State == medicationrequest.Handed && handout != "" {
-		h, err := care.ReadOrNone[medicationdispense.Handout](r, protocol.Ref{Kind: medicationdispense.KindHandout, ID: handout})
+		h, err := care.ReadOrNone(r, medicationdispense.HandoutKind, handout)
 		if err != nil {
 			return "", err
 		}
@@ -85,7 +85,7 @@ func NeedCollectable(c *Case) error {
 // shareChoice lets another village's station read the choice, with what it needs to hand out: it has nothing else of the person.
 func shareChoice(d *care.Deed, c *Case, want *medicationrequest.Choice) ([]protocol.Scope, error) {
 	var scopes []protocol.Scope
-	before, err := d.Get(medicationrequest.ChoiceRef(c.ID))
+	before, err := d.Get(medicationrequest.PharmacyChoiceKind.Ref(c.ID))
 	if err == nil {
 		scopes = slices.Clone(before.Head().Scopes)
 	} else if !errors.Is(err, protocol.ErrNotFound) {
@@ -98,7 +98,7 @@ func shareChoice(d *care.Deed, c *Case, want *medicationrequest.Choice) ([]proto
 	if err != nil {
 		return nil, err
 	}
-	locked, err := care.LockedRef(d, chart.PrescriptionRef(c.ID))
+	locked, err := care.LockedRef(d, chart.PrescriptionKind.Ref(c.ID))
 	if locked {
 		s.Diagnosis = "" // the other station dispenses the lines, and cannot open the person's records
 	}
@@ -118,7 +118,7 @@ func applyRequestedPlace(d *care.Deed, c *Case) (protocol.Site, error) {
 	if visit.Pickup == "" { // a patient who named no place expects to collect where they asked, even offline
 		return cmp.Or(visit.Site, c.Site), nil
 	}
-	place, _, err := care.Read[care.Organisation](d, care.OrganisationRef(visit.Pickup))
+	place, _, err := care.Read(d, care.OrganisationKind, visit.Pickup)
 	if errors.Is(err, protocol.ErrNotFound) { // the patient chooses later
 		return c.Site, nil
 	}
@@ -138,6 +138,6 @@ func WriteChoice(d *care.Deed, c *Case, want *medicationrequest.Choice) error {
 	if err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: medicationrequest.ChoiceRef(c.ID), Subject: c.Person, Scopes: scopes}, want)
+	_, err = care.Write(d, medicationrequest.PharmacyChoiceKind, protocol.Draft{Ref: medicationrequest.PharmacyChoiceKind.Ref(c.ID), Subject: c.Person, Scopes: scopes}, want)
 	return err
 }

@@ -22,8 +22,8 @@ var DoseOutcomes = []care.Coded{
 // DosesOf lists a prescription's doses that were recorded since a time. It leaves out the withdrawn ones itself, since
 // the engine does not hide them from chores and the system's housekeeping.
 func DosesOf(r protocol.Reader, person, prescription care.ID, from time.Time) ([]care.Found[medicationadministration.Administration], error) {
-	q := protocol.Query{Kind: medicationadministration.KindDose, Index: "person", Match: []string{string(person)}, From: from}
-	all, err := care.All[medicationadministration.Administration](r, q)
+	q := medicationadministration.DosesByPerson.For(person).Since(from)
+	all, err := care.All(r, medicationadministration.DoseKind, q)
 	if err != nil {
 		return nil, err
 	}

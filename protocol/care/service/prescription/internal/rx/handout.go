@@ -34,9 +34,6 @@ type OfflineIssue struct {
 var OfflineKind = care.Declare[OfflineIssue](KindOffline, protocol.ClassHealth, protocol.RetainClinical,
 	care.Kind{Edits: care.EditedWhole, Merge: merge.Decoded(mergeIssues), Decider: care.Pharmacist})
 
-// OfflineRef names a prescription's OfflineIssue.
-func OfflineRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindOffline, ID: id} }
-
 // IssuedOffline reports whether a hand-out before review was made, and not taken back.
 func IssuedOffline(o *OfflineIssue) bool { return o.Handout != "" && o.Back.IsZero() }
 

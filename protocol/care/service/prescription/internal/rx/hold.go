@@ -129,7 +129,7 @@ func HoldsAt(r protocol.Reader, prescription care.ID, lines []chart.Prescription
 		c.Lines = lines
 		return ReadHolds(r, &c)
 	}
-	choice, err := care.ReadOrNone[medicationrequest.Choice](r, medicationrequest.ChoiceRef(prescription))
+	choice, err := care.ReadOrNone(r, medicationrequest.PharmacyChoiceKind, prescription)
 	if err != nil || choice.Sheet != nil && choice.Sheet.Cleared {
 		return make([]Hold, len(lines)), err
 	}
@@ -155,7 +155,7 @@ func NeedMovable(r protocol.Reader, c *Case, want *medicationrequest.Choice, hol
 	if err != nil {
 		return err
 	}
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(c.Person))
+	who, err := care.ReadOrNone(r, care.ResidentKind, c.Person)
 	if err != nil {
 		return err
 	}

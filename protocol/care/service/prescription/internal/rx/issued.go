@@ -17,13 +17,13 @@ func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []ch
 	if visit, err = visitBehind(r, changed); visit == "" || err != nil {
 		return "", nil, err
 	}
-	note, err := care.ReadOrNone[chart.Note](r, protocol.Ref{Kind: chart.KindVisitNote, ID: visit})
+	note, err := care.ReadOrNone(r, chart.VisitNoteKind, visit)
 	if note.Person == "" || err != nil {
 		return "", nil, err
 	}
 	since := note.At.AddDate(0, 0, -1) // the clocks of two sites may differ
-	q := protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(note.Person)}, From: since}
-	all, err := care.All[chart.Prescription](r, q)
+	q := chart.PrescriptionsByPerson.For(note.Person).Since(since)
+	all, err := care.All(r, chart.PrescriptionKind, q)
 	if err != nil {
 		return "", nil, err
 	}
@@ -70,7 +70,7 @@ func visitBehind(r protocol.Reader, changed protocol.Ref) (care.ID, error) {
 	if id == "" {
 		return "", nil
 	}
-	p, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(id))
+	p, err := care.ReadOrNone(r, chart.PrescriptionKind, id)
 	return p.Note, err
 }
 

@@ -67,14 +67,14 @@ func (b *Balance) EndPlans(d *care.Deed) error {
 // EndPlan ends an entry whose medicine has come back. The patient still has the supply that it had replaced, so that
 // one's entry resumes.
 func EndPlan(d *care.Deed, id care.ID, why string) error {
-	t, err := care.ReadOrNone[chart.MedicationStatement](d, chart.MedicationStatementRef(id))
+	t, err := care.ReadOrNone(d, chart.MedicationStatementKind, id)
 	if err != nil {
 		return err
 	}
 	switch {
 	case t.Ended == PlanRenewed || t.EndedBy != "": // so that it never resumes
 		t.Ended = why
-		if _, err := care.Write(d, protocol.Draft{Ref: chart.MedicationStatementRef(id)}, &t); err != nil {
+		if _, err := care.Write(d, chart.MedicationStatementKind, protocol.Draft{Ref: chart.MedicationStatementKind.Ref(id)}, &t); err != nil {
 			return err
 		}
 		return CoverReplaced(d, &t)
@@ -119,7 +119,7 @@ func resumeReplaced(d *care.Deed, returned *chart.MedicationStatement) error {
 	if err != nil {
 		return err
 	}
-	list, err := care.RecordsOf[chart.MedicationStatement](d, chart.KindMedicationStatement, returned.Person)
+	list, err := care.RecordsOf(d, chart.MedicationStatementKind, returned.Person)
 	if err != nil {
 		return err
 	}
@@ -135,7 +135,7 @@ func resumeReplaced(d *care.Deed, returned *chart.MedicationStatement) error {
 		if t.Days > 0 { // an adjusted course keeps its last day
 			t.Until = cmp.Or(orders[at].Until, t.Until)
 		}
-		if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &t); err != nil {
+		if _, err := care.Write(d, chart.MedicationStatementKind, protocol.Draft{Ref: f.Ref}, &t); err != nil {
 			return err
 		}
 		if err := CoverReplaced(d, &t); err != nil {
@@ -176,6 +176,6 @@ func CoverReplaced(d *care.Deed, like *chart.MedicationStatement) error {
 		return nil
 	}
 	current.Until = until
-	_, err = care.Write(d, protocol.Draft{Ref: all[i].Ref}, current)
+	_, err = care.Write(d, chart.MedicationStatementKind, protocol.Draft{Ref: all[i].Ref}, current)
 	return err
 }

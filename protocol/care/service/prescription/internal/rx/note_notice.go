@@ -44,7 +44,7 @@ const (
 // RevisedBasis says that the note was withdrawn, or its diagnosis, allergies or past history were corrected after the
 // prescription. A certificate, a result or another plan changes none of them, and gives "".
 func RevisedBasis(r protocol.Reader, c *Case) (words string, _ error) {
-	note := chart.VisitRef(c.Note)
+	note := chart.VisitNoteKind.Ref(c.Note)
 	if gone, err := care.Retracted(r, note); gone || err != nil {
 		return noteWithdrawn, err
 	}
@@ -59,7 +59,7 @@ func RevisedBasis(r protocol.Reader, c *Case) (words string, _ error) {
 	var before chart.Note
 	for i, h := range history {
 		var text chart.Note
-		if err := protocol.Decode(h.Value, &text); err != nil {
+		if err := h.Decode(&text); err != nil {
 			return "", err
 		}
 		// The date tells of a correction that came before the prescription's last revision. One Change can write both records.

@@ -24,12 +24,12 @@ const VisitAborted = "网上复诊已经终止，不能凭它开药或发药"
 // OnlineVisitOf reads the online visit that a note belongs to, which has its ID. It is empty for a face-to-face visit.
 func OnlineVisitOf(r protocol.Reader, note care.ID) (v consultation.Case, err error) {
 	if note != "" {
-		v, err = care.ReadOrNone[consultation.Case](r, consultation.Ref(note))
+		v, err = care.ReadOrNone(r, consultation.CaseKind, note)
 	}
 	if err != nil || v.Type == "" || v.Outcome != "" {
 		return v, err
 	}
-	stop, err := care.ReadOrNone[consultation.Stop](r, consultation.StopRef(note))
+	stop, err := care.ReadOrNone(r, consultation.StopKind, note)
 	v.Outcome = stop.Outcome
 	return v, err
 }
@@ -41,7 +41,7 @@ func CheckOnlineVisit(r protocol.Reader, p *chart.Prescription) (online bool, er
 	if err != nil || visit.Type == "" {
 		return false, err
 	}
-	decision, err := care.ReadOrNone[consultation.Eligibility](r, consultation.EligibilityRef(p.Note))
+	decision, err := care.ReadOrNone(r, consultation.EligibilityKind, p.Note)
 	codes, _ := clinical.ParseICD10(p.Code)
 	uncovered := func(code string) bool { return !slices.Contains(decision.Conditions, code[:3]) }
 	switch {

@@ -75,7 +75,7 @@ func PrescriberSaw(p *chart.Prescription, l *chart.PrescriptionLine, s *summary.
 
 // ReplacedStatements is the Taking.Replaces of a line. Another village's station has the line, but not its prescription.
 func ReplacedStatements(r protocol.Reader, h *medicationdispense.Handout, l *chart.PrescriptionLine) (ids []care.ID, _ error) {
-	p, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(h.Prescription))
+	p, err := care.ReadOrNone(r, chart.PrescriptionKind, h.Prescription)
 	if err != nil {
 		return nil, err
 	}
@@ -168,7 +168,7 @@ func (c *Case) against(r protocol.Reader, line int, s *summary.Statement) (f cha
 	switch {
 	case !PrescriberSaw(&c.Prescription, l, s):
 		f.Code = CodeOverruled
-	case s.Source != chart.VisitRef(c.Note):
+	case s.Source != chart.VisitNoteKind.Ref(c.Note):
 		if s.Advised.IsZero() { // a hospital's stop stays serious
 			f.Grade = chart.GradeInfo
 		}

@@ -21,7 +21,7 @@ func PickupNumber(code string) string {
 // Headline names a prescription where others may read along: its first medicine, and how many it has if there are
 // several. A protected prescription has no name.
 func Headline(r protocol.Reader, c *Case) (name string, count int, err error) {
-	if locked, err := care.LockedRef(r, chart.PrescriptionRef(c.ID)); locked || err != nil || len(c.Lines) == 0 {
+	if locked, err := care.LockedRef(r, chart.PrescriptionKind.Ref(c.ID)); locked || err != nil || len(c.Lines) == 0 {
 		return "", 0, err
 	}
 	if len(c.Lines) > 1 {

@@ -30,7 +30,7 @@ func LineFee(l *chart.PrescriptionLine) care.Fen { return OrderedLine(l).Fen }
 
 // Find reads a prescription without its state. It refuses one that is not there.
 func Find(r protocol.Reader, id care.ID) (chart.Prescription, protocol.Record, error) {
-	p, rec, err := care.Read[chart.Prescription](r, chart.PrescriptionRef(id))
+	p, rec, err := care.Read(r, chart.PrescriptionKind, id)
 	if errors.Is(err, protocol.ErrNotFound) || !id.Valid() {
 		err = protocol.Refuse("not-found", "没有找到这张处方")
 	}
@@ -46,21 +46,20 @@ func Save(d *care.Deed, id care.ID, p *chart.Prescription) error {
 	if err := MarkSeen(d, p, &s); err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: chart.PrescriptionRef(id), Subject: p.Person}, p)
-	return err
+	return care.Put(d, chart.PrescriptionKind, id, p)
 }
 
 // OfNote lists the prescriptions that were written from a visit note, newest first.
 func OfNote(r protocol.Reader, person, note care.ID) (out []Case, err error) {
-	q := protocol.Query{Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, Latest: true}
-	visit, err := care.ReadOrNone[chart.Note](care.Unmasked(r), chart.VisitRef(note))
+	q := chart.PrescriptionsByPerson.For(person).NewestFirst()
+	visit, err := care.ReadOrNone(care.Unmasked(r), chart.VisitNoteKind, note)
 	if _, unreadable := protocol.AsRefusal(err); err != nil && !unreadable {
 		return nil, err
 	}
 	if !visit.At.IsZero() { // so that the cost does not grow with the patient's history
 		q.From = visit.At.Add(-NoteValidity)
 	}
-	found, err := care.All[chart.Prescription](r, q)
+	found, err := care.All(r, chart.PrescriptionKind, q)
 	for i := 0; i < len(found) && err == nil; i++ {
 		if c := (Case{Prescription: found[i].Value, ID: found[i].Ref.ID, Rec: found[i].Record}); c.Note == note {
 			err = LoadState(r, &c)

@@ -50,7 +50,7 @@ func Affected(w *protocol.Write) (id care.ID, others bool) {
 		}
 	case chart.KindMedicationStatement:
 		var t chart.MedicationStatement
-		if protocol.Decode(w.Value, &t) == nil && t.Because.Kind == chart.KindPrescription && StopsLine(t.Ended) {
+		if w.Decode(&t) == nil && t.Because.Kind == chart.KindPrescription && StopsLine(t.Ended) {
 			return t.Because.ID, false
 		}
 	case care.KindRetraction:
@@ -64,7 +64,7 @@ func Affected(w *protocol.Write) (id care.ID, others bool) {
 // a visit that was corrected to a protected diagnosis after signing. It is false if the prescription is not there.
 func Withheld(r protocol.Reader, id care.ID) (bool, error) {
 	r = care.Unmasked(r)
-	rec, err := r.Get(chart.PrescriptionRef(id))
+	rec, err := r.Get(chart.PrescriptionKind.Ref(id))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}
@@ -79,7 +79,7 @@ func Withheld(r protocol.Reader, id care.ID) (bool, error) {
 	if locked || noteID == "" {
 		return locked, nil
 	}
-	note, err := r.Get(chart.VisitRef(care.ID(noteID)))
+	note, err := r.Get(chart.VisitNoteKind.Ref(care.ID(noteID)))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}
@@ -128,7 +128,7 @@ func (c *Case) readLines(r protocol.Reader) ([]LineReading, error) {
 // ReadHandout gives Dispensed, Returned and Net of one hand-out, line by line. One that was taken back has none.
 func ReadHandout(r protocol.Reader, id care.ID, h *medicationdispense.Handout) ([]LineReading, error) {
 	r = care.Unmasked(r)
-	p, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(h.Prescription))
+	p, err := care.ReadOrNone(r, chart.PrescriptionKind, h.Prescription)
 	if err != nil {
 		return nil, err
 	}

@@ -45,7 +45,7 @@ func TestReadingFollowsAPositiveSkinTest(t *testing.T) {
 	v.V01.Do(Doctor, "prescription.hand-out", v.V01.AtCounter(Doctor, PacksSlip(v.Code(id), "0", "0", "1")))
 	expectReading(v, id, "stopped skin-test-positive 4支 0支 0支", "stopped skin-test-positive 4袋 0袋 0袋", "active 1盒 1盒 1盒")
 	v.County.Look(func(r protocol.Reader) error {
-		_, issued, err := Issued(r, chart.PrescriptionRef(id))
+		_, issued, err := Issued(r, chart.PrescriptionKind.Ref(id))
 		if len(issued) != 1 || len(issued[0].Lines) != 1 {
 			t.Errorf("the prescribing indicators count %+v, want only the tablets", issued)
 		}
@@ -62,7 +62,7 @@ func TestPrescriptionOfOnlyStoppedLinesIsNotIssued(t *testing.T) {
 	v.V01.Do(Doctor, "prescription.take-back", counter.Mistake{Handout: wrong, Why: "拿错了"})
 	v.Settle()
 	v.County.Look(func(r protocol.Reader) error {
-		_, issued, err := Issued(r, chart.PrescriptionRef(id))
+		_, issued, err := Issued(r, chart.PrescriptionKind.Ref(id))
 		if len(issued) != 0 {
 			t.Errorf("the prescribing indicators count %+v, want none", issued)
 		}

@@ -25,10 +25,7 @@ type Stop struct {
 }
 
 var StopKind = care.Declare[Stop](KindStop, protocol.ClassHealth, protocol.RetainClinical,
-	care.Kind{Merge: merge.Earliest("at"), Decider: care.Doctor})
-
-// StopRef names a prescription's Stop.
-func StopRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindStop, ID: id} }
+	care.Kind{Subject: "person", Merge: merge.Earliest("at"), Decider: care.Doctor})
 
 // Case is a prescription with all that is known of it here.
 type Case struct {
@@ -56,10 +53,10 @@ func Read(r protocol.Reader, id care.ID) (c Case, err error) {
 
 // LoadState reads a prescription's review, cancellation and right, and derives its State.
 func LoadState(r protocol.Reader, c *Case) (err error) {
-	if c.Stop, err = care.ReadOrNone[Stop](r, StopRef(c.ID)); err != nil {
+	if c.Stop, err = care.ReadOrNone(r, StopKind, c.ID); err != nil {
 		return err
 	}
-	if c.Offline, err = care.ReadOrNone[OfflineIssue](r, OfflineRef(c.ID)); err != nil {
+	if c.Offline, err = care.ReadOrNone(r, OfflineKind, c.ID); err != nil {
 		return err
 	}
 	if err := loadReview(r, c); err != nil {
@@ -99,7 +96,7 @@ func LoadState(r protocol.Reader, c *Case) (err error) {
 // WriteReview moves the review to a state.
 func WriteReview(d *care.Deed, c *Case, state medicationrequest.State) error {
 	c.Review.State, c.Review.At, c.State = state, d.Now(), state
-	_, err := care.Write(d, protocol.Draft{Ref: medicationrequest.ReviewRef(c.ID), Subject: c.Person}, &c.Review)
+	_, err := care.Write(d, medicationrequest.ReviewKind, protocol.Draft{Ref: medicationrequest.ReviewKind.Ref(c.ID), Subject: c.Person}, &c.Review)
 	return err
 }
 
@@ -130,7 +127,7 @@ func Cancel(d *care.Deed, c *Case, why string) error {
 		return nil
 	}
 	c.Stop = Stop{Person: c.Person, By: d.Actor.ID, At: d.Now(), Why: why}
-	_, err := care.Write(d, protocol.Draft{Ref: StopRef(c.ID), Subject: c.Person}, &c.Stop)
+	_, err := care.Write(d, StopKind, protocol.Draft{Ref: StopKind.Ref(c.ID), Subject: c.Person}, &c.Stop)
 	return err
 }
 
@@ -142,7 +139,7 @@ func NeedValidSignatures(r protocol.Reader, c *Case) error {
 		return nil
 	}
 	if signers := care.Contributions[workqueue.Signer](host.Roster()); len(signers) > 0 {
-		return signers[0].NeedValid(care.Unmasked(r), chart.PrescriptionRef(c.ID), c.Review.Revision)
+		return signers[0].NeedValid(care.Unmasked(r), chart.PrescriptionKind.Ref(c.ID), c.Review.Revision)
 	}
 	return nil
 }

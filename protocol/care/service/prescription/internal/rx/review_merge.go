@@ -17,14 +17,14 @@ var precedence = map[medicationrequest.State]int{medicationrequest.Second: 1, me
 // loadReview reads the review that counts. It needs c.Offline.
 func loadReview(r protocol.Reader, c *Case) error {
 	c.Review = medicationrequest.Review{}
-	rec, err := r.Get(medicationrequest.ReviewRef(c.ID))
+	rec, err := r.Get(medicationrequest.ReviewKind.Ref(c.ID))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	if err := protocol.Decode(rec.Head().Value, &c.Review); err != nil {
+	if err := rec.Head().Decode(&c.Review); err != nil {
 		return err
 	}
 	if signedBeforeMerge(c) { // no pharmacist can review that revision, so the prescriber signs again
@@ -67,13 +67,13 @@ type Dispensing struct {
 // SettleReview derives c.Review from all that any site has signed or decided, in whatever order it arrived. Only one
 // revision counts: that of the first hand-out that it lists, or else the current one.
 func SettleReview(r protocol.Reader, c *Case) ([]Dispensing, error) {
-	history, err := r.History(medicationrequest.ReviewRef(c.ID))
+	history, err := r.History(medicationrequest.ReviewKind.Ref(c.ID))
 	if err != nil {
 		return nil, err
 	}
 	reviews := make([]medicationrequest.Review, len(history))
 	for i := range history {
-		if err := protocol.Decode(history[i].Value, &reviews[i]); err != nil {
+		if err := history[i].Decode(&reviews[i]); err != nil {
 			return nil, err
 		}
 	}
@@ -102,8 +102,8 @@ func SettleReview(r protocol.Reader, c *Case) ([]Dispensing, error) {
 
 // dispensings lists the hand-outs that stand: one before review first, and then by time.
 func dispensings(r protocol.Reader, c *Case, reviews []medicationrequest.Review) (out []Dispensing, _ error) {
-	q := protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(c.Person)}}
-	found, err := care.All[medicationdispense.Handout](care.Unmasked(r), q)
+	q := medicationdispense.HandoutsByPerson.For(c.Person)
+	found, err := care.All(care.Unmasked(r), medicationdispense.HandoutKind, q)
 	if _, unreadable := protocol.AsRefusal(err); err != nil && !unreadable {
 		return nil, err
 	}
@@ -124,10 +124,10 @@ func dispensings(r protocol.Reader, c *Case, reviews []medicationrequest.Review)
 
 // FirstWritten is the revision in which a site signed or decided so, before any merge repeated it.
 func FirstWritten(r protocol.Reader, id care.ID, review *medicationrequest.Review) (*protocol.Head, error) {
-	history, err := r.History(medicationrequest.ReviewRef(id))
+	history, err := r.History(medicationrequest.ReviewKind.Ref(id))
 	for i := range history {
 		var v medicationrequest.Review
-		if err := protocol.Decode(history[i].Value, &v); err != nil {
+		if err := history[i].Decode(&v); err != nil {
 			return nil, err
 		}
 		if v.State == review.State && v.Revision == review.Revision {

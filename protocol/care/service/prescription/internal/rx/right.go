@@ -35,12 +35,12 @@ var (
 	RightsByHolder = RightKind.Index(protocol.Index{Name: "holder", Fields: []string{"holder", "used"}, Time: "until"})
 )
 
-func rightRef(code string) protocol.Ref { return protocol.Ref{Kind: KindRight, ID: care.ID(code)} }
+func rightRef(code string) protocol.Ref { return RightKind.Ref(care.ID(code)) }
 
 // GrantRight creates the right to dispense an approved prescription. The prescribing site holds it until a place is
 // chosen, which a renewal's request may have done. The home station can read it, so that it knows the code.
 func GrantRight(d *care.Deed, c *Case) error {
-	who, err := care.ReadOrNone[care.Person](d, care.ResidentRef(c.Person))
+	who, err := care.ReadOrNone(d, care.ResidentKind, c.Person)
 	if err != nil {
 		return err
 	}
@@ -54,7 +54,7 @@ func GrantRight(d *care.Deed, c *Case) error {
 	if c.Site == protocol.County && who.Home != "" && who.Home != holder {
 		scopes = append(scopes, protocol.SiteScope(who.Home))
 	}
-	_, err = care.Write(d, r.Draft(rightRef(c.Review.Code), scopes), &r)
+	_, err = care.Write(d, RightKind, r.Draft(rightRef(c.Review.Code), scopes), &r)
 	return err
 }
 
@@ -68,7 +68,7 @@ func TakeRight(d *care.Deed, t *Right, rec *protocol.Record, to protocol.Site) e
 	draft := t.Take(rec, "unreachable", slices.Compact(scopes)) // the typed reason may be personal: see Choice.Why
 	t.lend(to)
 	draft.Custodian = to
-	_, err := care.Write(d, draft, t)
+	_, err := care.Write(d, RightKind, draft, t)
 	return err
 }
 
@@ -93,7 +93,7 @@ func RightOf(r protocol.Reader, code string) (out Right, rec protocol.Record, er
 	standing := withoutSecondGrant(custody.Standing(&rec))
 	for i := range standing.Heads {
 		var v Right
-		if err := protocol.Decode(standing.Heads[i].Value, &v); err != nil {
+		if err := standing.Heads[i].Decode(&v); err != nil {
 			return out, rec, err
 		}
 		if i == 0 || v.Used == "yes" && out.Used != "yes" {
@@ -116,7 +116,7 @@ func KnownRight(r protocol.Reader, c *Case) (Right, error) {
 	if c.Review.Code == "" || right.Used == "yes" || r.Site() == protocol.County || right.Holder == r.Site() {
 		return right, nil
 	}
-	given, err := care.All[medicationdispense.Handout](r, protocol.Query{
+	given, err := care.All(r, medicationdispense.HandoutKind, protocol.Query{
 		Kind:  medicationdispense.KindHandout,
 		Index: "person",
 		Match: []string{string(c.Person)},
@@ -147,7 +147,7 @@ func HandedOutAtTwoSites(r protocol.Reader, person, id care.ID) (bool, error) {
 }
 
 func firstHandouts(r protocol.Reader, person, id care.ID) ([]care.Found[medicationdispense.Handout], error) {
-	all, err := care.All[medicationdispense.Handout](care.Unmasked(r), protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(person)}})
+	all, err := care.All(care.Unmasked(r), medicationdispense.HandoutKind, medicationdispense.HandoutsByPerson.For(person))
 	return slices.DeleteFunc(all, func(h care.Found[medicationdispense.Handout]) bool {
 		return h.Value.Prescription != id || h.Value.First != ""
 	}), err
@@ -195,7 +195,7 @@ func PassRight(d *care.Deed, t *Right, rec *protocol.Record, to protocol.Site) e
 	if t.Holder == to || t.Holder != d.Site() || t.Used == "yes" {
 		return nil
 	}
-	if issue, err := care.ReadOrNone[OfflineIssue](d, OfflineRef(t.Prescription)); err != nil || IssuedOffline(&issue) {
+	if issue, err := care.ReadOrNone(d, OfflineKind, t.Prescription); err != nil || IssuedOffline(&issue) {
 		return err
 	}
 	if stopped, err := hasStoppedLine(d, t.Prescription); err != nil || stopped {

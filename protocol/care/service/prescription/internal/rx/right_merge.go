@@ -37,6 +37,6 @@ func WriteRight(d *care.Deed, t *Right, rec *protocol.Record, scopes []protocol.
 	if head := rec.Custodian(); head.Custodian != d.Site() {
 		draft.Fence = head.Fence + 1
 	}
-	_, err := care.Write(d, draft, t)
+	_, err := care.Write(d, RightKind, draft, t)
 	return err
 }

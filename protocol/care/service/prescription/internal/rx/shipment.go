@@ -34,7 +34,7 @@ type Shipment struct {
 
 var (
 	ShipmentKind = care.Declare[Shipment](KindShipment, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Edits: care.EditedWhole, Decider: care.Pharmacist})
+		care.Kind{Subject: "person", Edits: care.EditedWhole, Decider: care.Pharmacist})
 	AllShipments            = ShipmentKind.Index(protocol.Index{Name: "all", Time: "at"})
 	ShipmentsByPrescription = ShipmentKind.Index(protocol.Index{Name: "prescription", Fields: []string{"prescription"}, Time: "at"})
 	ShipmentsByPlace        = ShipmentKind.Index(protocol.Index{Name: "place", Fields: []string{"place", "state"}, Time: "at"})
@@ -74,13 +74,10 @@ var (
 	UnderWay = []string{ShipFailed, ShipDispatched, ShipTransit}
 )
 
-// ShipmentRef names a Shipment.
-func ShipmentRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindShipment, ID: id} }
-
 // FindShipment refuses a shipment that is not there.
 func FindShipment(r protocol.Reader, id care.ID) (s Shipment, err error) {
 	if id.Valid() {
-		s, err = care.ReadOrNone[Shipment](r, ShipmentRef(id))
+		s, err = care.ReadOrNone(r, ShipmentKind, id)
 	}
 	if err == nil && s.Person == "" {
 		err = protocol.Refuse("not-found", "没有找到这次配送")
@@ -90,25 +87,25 @@ func FindShipment(r protocol.Reader, id care.ID) (s Shipment, err error) {
 
 // ShipmentsOf lists a prescription's shipments.
 func ShipmentsOf(r protocol.Reader, prescription care.ID) ([]care.Found[Shipment], error) {
-	return care.All[Shipment](r, protocol.Query{Kind: KindShipment, Index: "prescription", Match: []string{string(prescription)}})
+	return care.All(r, ShipmentKind, ShipmentsByPrescription.For(prescription))
 }
 
 // AddShipmentStep extends the trace, and tells the patient of a dispatch or a failure.
 func AddShipmentStep(d *care.Deed, s *Shipment, id care.ID, state, words string) error {
 	s.State, s.Steps = state, append(s.Steps, ShipmentStep{state, words, d.Actor.ID, d.Now()})
-	_, err := care.Write(d, protocol.Draft{Ref: ShipmentRef(id), Subject: s.Person}, s)
+	err := care.Put(d, ShipmentKind, id, s)
 	if err != nil || state == ShipRequested || state == ShipTransit {
 		return err
 	}
 	return care.Notify(d, care.Notice{
-		Person: s.Person, About: ShipmentRef(id), Reason: "step-" + strconv.Itoa(len(s.Steps)), Path: paths.Resident(s.Prescription),
+		Person: s.Person, About: ShipmentKind.Ref(id), Reason: "step-" + strconv.Itoa(len(s.Steps)), Path: paths.Resident(s.Prescription),
 		Text: ShipmentNews,
 	})
 }
 
 // CurrentShipment is the one that is chosen or, whatever was chosen meanwhile, the one that was sent.
 func CurrentShipment(r protocol.Reader, c *Case) (out *care.Found[Shipment], err error) {
-	choice, err := care.ReadOrNone[medicationrequest.Choice](r, medicationrequest.ChoiceRef(c.ID))
+	choice, err := care.ReadOrNone(r, medicationrequest.PharmacyChoiceKind, c.ID)
 	all, scanErr := ShipmentsOf(r, c.ID)
 	for i := range all {
 		state := all[i].Value.State

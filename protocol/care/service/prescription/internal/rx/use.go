@@ -30,7 +30,7 @@ func UseKinds() []protocol.Kind { return chart.SummaryKinds(summary.Medicine) }
 
 // ReadUse includes specially protected records.
 func ReadUse(r protocol.Reader, c *Case) (u Use, _ error) {
-	supplies, err := care.RecordsOf[chart.MedicationStatement](care.Unmasked(r), chart.KindMedicationStatement, c.Person)
+	supplies, err := care.RecordsOf(care.Unmasked(r), chart.MedicationStatementKind, c.Person)
 	if err != nil {
 		return u, err
 	}
@@ -73,7 +73,7 @@ func ReadUse(r protocol.Reader, c *Case) (u Use, _ error) {
 }
 
 func doseGiven(r protocol.Reader, c *Case) (bool, error) {
-	doses, err := care.RecordsOf[medicationadministration.Administration](care.Unmasked(r), medicationadministration.KindDose, c.Person)
+	doses, err := care.RecordsOf(care.Unmasked(r), medicationadministration.DoseKind, c.Person)
 	given := func(d care.Found[medicationadministration.Administration]) bool {
 		return d.Value.Prescription == c.ID && d.Value.Outcome != medicationadministration.DoseOmitted
 	}

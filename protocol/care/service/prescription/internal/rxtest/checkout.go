@@ -37,7 +37,7 @@ func Payable(t *testing.T) (*Village, care.ID) {
 	v.Settle()
 	id := v.DraftAt(v.V01, Doctor, Granny, OralLine("metformin", "0.5", "tid", 7))
 	v.V01.Do(Doctor, "people.sign", SignInput{id, prescription.AsPrescriber})
-	v.V01.Refused("order-closed", Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 760})
+	v.V01.Refused("order-closed", Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionKind.Ref(id)), Shown: 760})
 	v.Settle()
 	v.County.Do(Pharmacist, "people.sign", SignInput{id, prescription.AsReviewer})
 	v.Settle()
@@ -45,7 +45,7 @@ func Payable(t *testing.T) (*Village, care.ID) {
 }
 
 func (v *Village) Prepay(id care.ID) {
-	start := payment.Start{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 760, Method: billing.PayWeChat}
+	start := payment.Start{Order: care.OrderID(chart.PrescriptionKind.Ref(id)), Shown: 760, Method: billing.PayWeChat}
 	number := v.County.Do(Herself, "payment.start", start).About.ID
 	v.County.Do(care.Machine("payment"), payment.ActResult,
 		payment.Result{Number: number, Method: billing.PayWeChat, State: billing.PaymentPaid, Fen: 760})
@@ -56,7 +56,7 @@ func (v *Village) ExpectMoney(id care.ID, paid, refunds care.Fen, differences in
 	v.T.Helper()
 	v.Settle()
 	v.County.Look(func(r protocol.Reader) error {
-		invoice, err := payment.Books{counter.Billing}.Invoice(r, care.OrderID(chart.PrescriptionRef(id)))
+		invoice, err := payment.Books{counter.Billing}.Invoice(r, care.OrderID(chart.PrescriptionKind.Ref(id)))
 		if err != nil {
 			return err
 		}
@@ -71,7 +71,7 @@ func (v *Village) ExpectMoney(id care.ID, paid, refunds care.Fen, differences in
 		for _, refund := range invoice.Refunds {
 			sum += refund.Fen
 		}
-		n, err := care.Tally(r, protocol.Query{Kind: payment.KindDifference, Index: "state", Match: []string{"open"}})
+		n, err := care.Tally(r, payment.DifferencesByState.Where("open"))
 		if invoice.Paid != paid || sum != refunds || n != differences {
 			v.T.Errorf("paid %d, refunds %d, %d differences; want %d, %d, %d", invoice.Paid, sum, n, paid, refunds, differences)
 		}
@@ -84,7 +84,7 @@ func PrepaidVisit(t *testing.T) (v *Village, note, id care.ID) {
 	v = Clinic(t)
 	v.County.Seed(care.ItemRef(billing.PaymentItem), "", &care.Item{State: care.ItemOnline})
 	note, id = v.Visit()
-	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionRef(id)), Shown: 1360})
+	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: care.OrderID(chart.PrescriptionKind.Ref(id)), Shown: 1360})
 	return v, note, id
 }
 
@@ -116,7 +116,7 @@ func Clinic(t *testing.T) *Village {
 	w := caretest.New(t, append(roster, conflict.Service(roster), caretest.DisclosureKinds())...)
 	v := &Village{World: w, T: t, County: w.County(), V01: w.Station("v01"), V02: w.Station("v02")}
 	v.County.Do(care.Machine("setup"), "people.settle", nil)
-	v.County.Seed(care.OrganisationRef("v01"), "", &care.Organisation{
+	v.County.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{
 		Name: "清溪村卫生站", Type: "village", Site: "v01", Visits: []care.VisitPrice{{Code: "fee"}},
 	})
 	for _, p := range []billing.Price{
@@ -160,7 +160,7 @@ func (v *Village) Bill(note care.ID) *counter.Checkout {
 func (v *Village) ExpectTill(drawer care.Fen, want billing.Takings) {
 	v.T.Helper()
 	v.V01.Look(func(r protocol.Reader) error {
-		till, err := care.ReadOrNone[billing.Till](r, billing.TillRef("v01", Doctor.ID))
+		till, err := care.ReadOrNone(r, billing.TillKind, billing.TillRef("v01", Doctor.ID).ID)
 		if till.In-till.Out != drawer || till.Takings != want {
 			v.T.Errorf("the till has %d and %+v, want %d and %+v", till.In-till.Out, till.Takings, drawer, want)
 		}
@@ -180,7 +180,7 @@ func (v *Village) ExpectShelf(want string) {
 	}
 }
 
-func BillOrder(note care.ID) care.ID { return care.OrderID(billing.BillRef(note)) }
+func BillOrder(note care.ID) care.ID { return care.OrderID(billing.BillKind.Ref(note)) }
 
 func (v *Village) Code(id care.ID) (code string) {
 	v.County.Look(func(r protocol.Reader) error {

@@ -24,7 +24,7 @@ func InsuredClinic(t *testing.T) *Village {
 	v := Clinic(t)
 	insured := care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02", Home: "v01"}
 	insured.Document.Number = "990101195803020024"
-	v.County.Seed(care.ResidentRef(Granny), Granny, &insured)
+	v.County.Seed(care.ResidentKind.Ref(Granny), Granny, &insured)
 	v.County.Do(care.Machine("setup"), payment.ActOffer, payment.Offer{National: true})
 	v.County.Do(caretest.Staff("f01", care.Finance), payment.ActMapCodes, payment.Mappings{Codes: []payment.Mapping{
 		{Type: payment.CodeInstitution, Own: "v01", Code: "H99010100001"},
@@ -58,7 +58,7 @@ func (v *Village) Approved(e prescription.Entry) (note, id care.ID) {
 // Injections has a reviewed course of one ampoule a day.
 func (v *Village) Injections(days int) (note, id care.ID) {
 	v.T.Helper()
-	v.County.Seed(chart.MedicineRef("ampoule"), "", &Ampoules)
+	v.County.Seed(chart.MedicineKind.Ref("ampoule"), "", &Ampoules)
 	v.Settle()
 	e := OralLine("ampoule", "10", "qd", days)
 	e.Route = rx.Intramuscular

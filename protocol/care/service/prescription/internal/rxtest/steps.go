@@ -48,7 +48,7 @@ func SearchableClinic(t *testing.T) *Village {
 	sedative.Generic, sedative.Special = "安眠片", "psychotropic-2"
 	for id, m := range map[care.ID]chart.Medicine{"ampoule": Ampoules, "tablets": tablets, "sedative": sedative} {
 		m.Keys = pinyin.Index(m.Generic)
-		v.County.Seed(chart.MedicineRef(id), "", &m)
+		v.County.Seed(chart.MedicineKind.Ref(id), "", &m)
 	}
 	v.Settle()
 	return v
@@ -93,14 +93,14 @@ func Herbalist(t *testing.T) (*Village, HerbOrder) {
 }
 
 func (v *Village) opens(at *caretest.Site, who protocol.Actor) {
-	at.Seed(protocol.Ref{Kind: care.KindOpening, ID: "opening-" + who.ID}, Granny,
+	at.Seed(care.OpeningKind.Ref("opening-"+who.ID), Granny,
 		&care.Reason{Person: Granny, By: who.ID, At: v.Now(), Until: v.Now().Add(time.Hour)})
 }
 
 // Risperidone is a reviewed prescription for schizophrenia, whose doctor and pharmacist have opened it.
 func (v *Village) Risperidone() care.ID {
 	for id, name := range map[care.ID]string{"risperidone": "利培酮片", "metoclopramide": "甲氧氯普胺片"} {
-		v.County.Seed(chart.MedicineRef(id), "", &chart.Medicine{
+		v.County.Seed(chart.MedicineKind.Ref(id), "", &chart.Medicine{
 			Generic: name, Strength: "1mg", Unit: "mg", Piece: "片", Each: "1", Pack: 20, Most: "6", Fen: 300,
 			Often: "qd", Routes: []string{"1"}, Ingredients: []string{string(id)},
 		})
@@ -148,7 +148,7 @@ func NewWard(t *testing.T) *ward {
 		if code == "warfarin" {
 			unit = "μg" // so that the one dose of these tests is no overdose
 		}
-		v.County.Seed(chart.MedicineRef(care.ID(code)), "", &chart.Medicine{
+		v.County.Seed(chart.MedicineKind.Ref(care.ID(code)), "", &chart.Medicine{
 			Generic: code, Unit: unit, Each: "200", Pack: 20, Routes: []string{"1"}, Ingredients: []string{code},
 		})
 	}
@@ -170,7 +170,7 @@ func Deliverable(t *testing.T) (*Village, shipping.DeliveryRequest, counter.Slip
 	v, id := Payable(t)
 	courier := shipping.CourierEntry{Place: "c1", Name: "示例邮政", Open: true}
 	v.County.Refused("partner-unknown", Supervisor, "prescription.courier", courier)
-	v.County.Seed(care.UseRef(courier.ID()), "", &care.Use{Terms: []care.Term{{Contract: "HT-1", Since: v.Now(), Until: "2099-01-01"}}})
+	v.County.Seed(care.UseKind.Ref(courier.ID()), "", &care.Use{Terms: []care.Term{{Contract: "HT-1", Since: v.Now(), Until: "2099-01-01"}}})
 	v.County.Do(Supervisor, "prescription.courier", courier)
 	v.Stock(v.County, Pharmacist, "c1", "A", 400, 10)
 	return v, shipping.DeliveryRequest{Prescription: id, Courier: courier.ID(), Address: "清溪村一组12号", Phone: "138 0000 0001", Agreed: true},

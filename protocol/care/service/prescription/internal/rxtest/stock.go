@@ -23,7 +23,7 @@ func (v *Village) ReviseMetformin(change func(*chart.Medicine)) {
 		return err
 	})
 	change(&m)
-	v.County.Seed(chart.MedicineRef("metformin"), "", &m)
+	v.County.Seed(chart.MedicineKind.Ref("metformin"), "", &m)
 	v.Settle()
 }
 

@@ -65,11 +65,11 @@ const (
 
 func TreatmentRoom(t *testing.T) *Village {
 	v := Clinic(t)
-	v.County.Seed(chart.MedicineRef(Antitoxin), "", &chart.Medicine{
+	v.County.Seed(chart.MedicineKind.Ref(Antitoxin), "", &chart.Medicine{
 		Generic: "破伤风抗毒素", Strength: "1500IU", Unit: "IU", Piece: "支", Each: "1500", Pack: 1, Fen: 500, Often: "bid",
 		Ingredients: []string{"破伤风抗毒素"}, Routes: []string{rx.Intravenous}, SkinTest: true,
 	})
-	v.County.Seed(chart.MedicineRef(Saline), "", &chart.Medicine{
+	v.County.Seed(chart.MedicineKind.Ref(Saline), "", &chart.Medicine{
 		Generic: "氯化钠注射液", Strength: "250ml", Form: rx.InfusionBag, Unit: "ml", Piece: "袋", Each: "250", Pack: 1, Fen: 350,
 		Often: "bid", Ingredients: []string{"氯化钠"}, Routes: []string{rx.Intravenous},
 	})

@@ -66,7 +66,7 @@ func people(k *care.Kind) care.Service {
 		Actions: []care.Action{
 			care.Do(act("people.settle", care.System), settles),
 			care.Do(act("people.papers", care.System), func(d *care.Deed, _ struct{}) error { // the county is strict about papers now
-				_, err := care.Write(d, protocol.Draft{Ref: care.DossierPolicyRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.DossierPolicy{From: "2029-01-01"})
+				_, err := care.Write(d, care.DossierPolicyKind, protocol.Draft{Ref: care.DossierPolicyRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.DossierPolicy{From: "2029-01-01"})
 				return err
 			}),
 			care.Do(act("people.alter", care.System), func(d *care.Deed, in forms.PrescriptionInput) error { // as a decided conflict does, or somebody who gets at the records
@@ -79,12 +79,11 @@ func people(k *care.Kind) care.Service {
 			}),
 			care.Do(act("people.note", care.Clinicians...), func(d *care.Deed, v chart.Note) error {
 				v.By, v.At, v.Site = d.Actor.ID, d.Now(), d.Site()
-				_, err := care.Write(d, protocol.Draft{Ref: chart.VisitRef(d.NewID()), Subject: v.Person}, &v)
-				return err
+				return care.Put(d, chart.VisitNoteKind, d.NewID(), &v)
 			}),
 			care.Do(act("people.sign", care.Signers...), func(d *care.Deed, in SignInput) error {
 				sense := k.Signs[slices.IndexFunc(k.Signs, func(s care.Signing) bool { return s.As == in.As })]
-				rec, err := d.Get(chart.PrescriptionRef(in.ID))
+				rec, err := d.Get(chart.PrescriptionKind.Ref(in.ID))
 				if err == nil {
 					err = sense.Allows(d, d.Actor, rec.Head())
 				}
@@ -97,31 +96,31 @@ func people(k *care.Kind) care.Service {
 
 func settles(d *care.Deed, _ struct{}) error {
 	for _, who := range []care.ID{Granny, Boy} {
-		ref := protocol.Ref{Kind: protocol.KindFollow, ID: "v01." + who}
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope("v01")}}, &protocol.Follow{Site: "v01", Scope: protocol.PersonScope(who)}); err != nil {
+		ref := care.FollowKind.Ref("v01." + who)
+		if _, err := care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope("v01")}}, &protocol.Follow{Site: "v01", Scope: protocol.PersonScope(who)}); err != nil {
 			return err
 		}
 		for _, c := range []care.ConsentPurpose{care.ConsentBasic, care.ConsentHealth} {
-			if _, err := care.Write(d, protocol.Draft{Ref: care.ConsentRef(who, c), Subject: who}, &care.Consent{Person: who, Purpose: c, Given: true}); err != nil {
+			if err := care.Put(d, care.ConsentKind, care.ConsentRef(who, c).ID, &care.Consent{Person: who, Purpose: c, Given: true}); err != nil {
 				return err
 			}
 		}
 	}
 	everywhere := []protocol.Scope{protocol.CatalogueScope}
 	records := map[protocol.Ref]any{
-		care.ResidentRef(Granny):    &care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02", Home: "v01"},
-		care.ResidentRef(Boy):       &care.Person{Name: "石小宝", Sex: "1", Birth: "2026-02-11", Home: "v01"},
-		care.StaffRef(Doctor.ID):    &care.StaffMember{Name: "石医生", Organisation: "v01", Roles: []care.Role{care.Doctor, care.Pharmacist}},
-		care.StaffRef(Colleague.ID): &care.StaffMember{Name: "王医生", Organisation: "v02", Roles: []care.Role{care.Doctor}},
-		care.StaffRef("d07"):        &care.StaffMember{Name: "儿科医生", Organisation: "c1", Roles: []care.Role{care.CountyDoctor}},
-		care.StaffRef("y01"):        &care.StaffMember{Name: "余药师", Organisation: "c1", Roles: []care.Role{care.Pharmacist}},
-		care.OrganisationRef("c1"):  &care.Organisation{Name: "示范县医院", Type: "county-hospital"},
-		care.OrganisationRef("v01"): &care.Organisation{Name: "清溪村卫生站", Type: "village", Site: "v01"},
-		care.OrganisationRef("v02"): &care.Organisation{Name: "竹溪村卫生站", Type: "village", Site: "v02"},
+		care.ResidentKind.Ref(Granny):    &care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02", Home: "v01"},
+		care.ResidentKind.Ref(Boy):       &care.Person{Name: "石小宝", Sex: "1", Birth: "2026-02-11", Home: "v01"},
+		care.StaffKind.Ref(Doctor.ID):    &care.StaffMember{Name: "石医生", Organisation: "v01", Roles: []care.Role{care.Doctor, care.Pharmacist}},
+		care.StaffKind.Ref(Colleague.ID): &care.StaffMember{Name: "王医生", Organisation: "v02", Roles: []care.Role{care.Doctor}},
+		care.StaffKind.Ref("d07"):        &care.StaffMember{Name: "儿科医生", Organisation: "c1", Roles: []care.Role{care.CountyDoctor}},
+		care.StaffKind.Ref("y01"):        &care.StaffMember{Name: "余药师", Organisation: "c1", Roles: []care.Role{care.Pharmacist}},
+		care.OrganisationKind.Ref("c1"):  &care.Organisation{Name: "示范县医院", Type: "county-hospital"},
+		care.OrganisationKind.Ref("v01"): &care.Organisation{Name: "清溪村卫生站", Type: "village", Site: "v01"},
+		care.OrganisationKind.Ref("v02"): &care.Organisation{Name: "竹溪村卫生站", Type: "village", Site: "v02"},
 	}
 	for id, m := range Catalogue {
 		m.Routes = []string{"1"}
-		records[chart.MedicineRef(id)] = &m
+		records[chart.MedicineKind.Ref(id)] = &m
 	}
 	for ref, r := range records {
 		scopes := everywhere
@@ -132,7 +131,7 @@ func settles(d *care.Deed, _ struct{}) error {
 		if ref.Kind == care.KindResident {
 			draft.Subject = ref.ID
 		}
-		if _, err := care.Write(d, draft, r); err != nil {
+		if _, err := care.Write(d, care.As[any](draft.Ref.Kind), draft, &r); err != nil {
 			return err
 		}
 	}

@@ -23,7 +23,7 @@ func AcceptedAlerts(r protocol.Reader, order summary.Order, f *chart.Finding) (a
 	if id == "" {
 		return 0, 0, nil
 	}
-	review, rec, err := care.Read[medicationrequest.Review](r, medicationrequest.ReviewRef(id))
+	review, rec, err := care.Read(r, medicationrequest.ReviewKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return 0, 0, nil
 	}
@@ -34,13 +34,13 @@ func AcceptedAlerts(r protocol.Reader, order summary.Order, f *chart.Finding) (a
 		return 0, 0, nil
 	}
 	if len(review.Alerts) > 0 {
-		p, err := care.ReadOrNone[chart.Prescription](r, chart.PrescriptionRef(id))
+		p, err := care.ReadOrNone(r, chart.PrescriptionKind, id)
 		if err != nil {
 			return 0, 0, fmt.Errorf("read an approved prescription: %w", err)
 		}
 		covered = countLike(id, review.Alerts, f, rx.LineIndex(&p, order.Medicine))
 	}
-	issue, err := care.ReadOrNone[rx.OfflineIssue](r, rx.OfflineRef(id))
+	issue, err := care.ReadOrNone(r, rx.OfflineKind, id)
 	if err != nil {
 		return 0, 0, fmt.Errorf("read a hand-out before review: %w", err)
 	}

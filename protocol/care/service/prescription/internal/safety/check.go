@@ -75,9 +75,7 @@ func AwaitsHandout(c *rx.Case) bool {
 // PendingCases lists the person's other signed, unexpired prescriptions that have not been handed out, and the draft that
 // is signed together with this one.
 func PendingCases(r protocol.Reader, c *rx.Case) (out []rx.Case, err error) {
-	found, err := care.All[chart.Prescription](r, protocol.Query{
-		Kind: chart.KindPrescription, Index: "person", Match: []string{string(c.Person)}, From: r.Now().AddDate(0, 0, -rx.MaxValidDays),
-	})
+	found, err := care.All(r, chart.PrescriptionKind, chart.PrescriptionsByPerson.For(c.Person).Since(r.Now().AddDate(0, 0, -rx.MaxValidDays)))
 	for i := 0; i < len(found) && err == nil; i++ {
 		other := rx.Case{Prescription: found[i].Value, ID: found[i].Ref.ID, Rec: found[i].Record}
 		if err = rx.LoadState(r, &other); other.ID != c.ID && (AwaitsHandout(&other) || signedWith(c, &other)) {

@@ -129,7 +129,7 @@ func TestNothingIsPrescribedForTheDeceased(t *testing.T) {
 	ready, sent, draft := v.Reviewed(), v.Signed(v.V01), v.Draft(Granny, "ampicillin")
 	v.V01.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: ready, Place: "v01"})
 	note := v.V01.Do(Doctor, "people.note", chart.Note{Person: Granny, NoteText: chart.NoteText{Diagnosis: "高血压"}}).About.ID
-	v.V01.Seed(care.ResidentRef(Granny), Granny, &care.Person{Name: "石大妹", Home: "v01", Died: "2030-01-07"})
+	v.V01.Seed(care.ResidentKind.Ref(Granny), Granny, &care.Person{Name: "石大妹", Home: "v01", Died: "2030-01-07"})
 	v.Settle()
 	v.V01.Refused("deceased", Doctor, ActCompose, NewOrder(v.V01, note, FaceToFace, Metformin()))
 	v.V01.Refused("deceased", Doctor, "prescription.settle", InPerson(draft))

@@ -20,7 +20,7 @@ const (
 
 // Course is the lines with the patient's facts. What the prescription itself says can add caution, but not remove it.
 func (k *Checker) Course(r protocol.Reader, c *rx.Case) (chart.Course, error) {
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(c.Person))
+	who, err := care.ReadOrNone(r, care.ResidentKind, c.Person)
 	if err != nil {
 		return chart.Course{}, err
 	}
@@ -51,7 +51,7 @@ func ownNote(r protocol.Reader, c *rx.Case) (n chart.Narrative, _ error) {
 	if !c.Note.Valid() {
 		return n, nil
 	}
-	text, rec, err := care.Read[chart.Note](r, chart.VisitRef(c.Note))
+	text, rec, err := care.Read(r, chart.VisitNoteKind, c.Note)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return n, nil
 	}
@@ -76,7 +76,7 @@ func addOwnFacts(r protocol.Reader, c *rx.Case, who *care.Person, f *chart.Patie
 			return err
 		}
 	}
-	source.Ref, source.At = chart.VisitRef(c.Note), c.At
+	source.Ref, source.At = chart.VisitNoteKind.Ref(c.Note), c.At
 	own := []chart.Problem{{Code: c.Code, Text: c.Diagnosis, Current: true, Source: source}}
 	f.Problems = slices.Concat(own, f.Problems)
 	pregnant := prose.Pregnancy(c.Code, c.Diagnosis, "", c.At).Status == summary.Active

@@ -67,7 +67,7 @@ var historyTask = care.TaskType{
 
 // HistoryTask names the task of a prescription that has new alerts by the county's records.
 func HistoryTask(prescription care.ID) protocol.Ref {
-	return protocol.Ref{Kind: care.KindTask, ID: "history-check-" + prescription}
+	return care.TaskKind.Ref("history-check-" + prescription)
 }
 
 // historyResult waits until the medicine or the alert is gone, or the medication list has taken the alert on. Only the
@@ -151,7 +151,7 @@ func signedWithoutHistory(r protocol.Reader, c protocol.Change) (out []care.Requ
 		if c.Site == protocol.County || w.Ref.Kind != medicationrequest.KindReview {
 			continue
 		}
-		review, err := care.ReadOrNone[medicationrequest.Review](r, w.Ref)
+		review, err := care.ReadOrNone(r, medicationrequest.ReviewKind, w.Ref.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -252,7 +252,7 @@ func (k *Checker) checkHistory(d *care.Deed, in forms.Coded) error {
 	return historyTask.Open(d, HistoryTask(c.ID).ID, care.Task{
 		Site:   c.Site,
 		Person: c.Person,
-		About:  chart.PrescriptionRef(c.ID),
+		About:  chart.PrescriptionKind.Ref(c.ID),
 		Path:   paths.Sheet(c.ID),
 		Now:    slices.ContainsFunc(unseen, isSerious),
 		Words:  "按县里的档案复核，这张处方有新的过敏或用药警示。请打开核对，并联系本人",

@@ -35,12 +35,7 @@ func otherInfusions(r protocol.Reader, c *rx.Case, waiting []rx.Case) (out []cha
 
 // runningInfusions lists the lines that were handed out on the person's other infusion prescriptions, and still run.
 func runningInfusions(r protocol.Reader, c *rx.Case) (out []chart.PrescriptionLine, _ error) {
-	found, err := care.All[chart.Prescription](r, protocol.Query{
-		Kind:  chart.KindPrescription,
-		Index: "person",
-		Match: []string{string(c.Person)},
-		From:  r.Now().AddDate(0, 0, -rx.MaxValidDays-rx.MaxDays),
-	})
+	found, err := care.All(r, chart.PrescriptionKind, chart.PrescriptionsByPerson.For(c.Person).Since(r.Now().AddDate(0, 0, -rx.MaxValidDays-rx.MaxDays)))
 	if err != nil {
 		return nil, err
 	}

@@ -117,7 +117,7 @@ func TooManyLines() *protocol.Refusal {
 
 // needChildEscort asks who is with a small child that is seen online.
 func needChildEscort(r protocol.Reader, c *rx.Case) error {
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(c.Person))
+	who, err := care.ReadOrNone(r, care.ResidentKind, c.Person)
 	if err != nil {
 		return err
 	}
@@ -127,7 +127,7 @@ func needChildEscort(r protocol.Reader, c *rx.Case) error {
 	if c.Guardian == "" {
 		return protocol.Refuse("guardian-missing", "不满 6 岁的患儿线上就诊须有监护人陪同，请写明陪同人").OnField("guardian")
 	}
-	with, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(c.With))
+	with, err := care.ReadOrNone(r, care.StaffKind, c.With)
 	if err != nil {
 		return err
 	}

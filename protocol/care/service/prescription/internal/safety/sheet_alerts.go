@@ -40,7 +40,7 @@ func (k *Checker) recheckSheets(d *care.Deed, person care.ID) error {
 }
 
 func (k *Checker) recheckSheet(d *care.Deed, c *rx.Case) error {
-	choice, err := care.ReadOrNone[medicationrequest.Choice](d, medicationrequest.ChoiceRef(c.ID))
+	choice, err := care.ReadOrNone(d, medicationrequest.PharmacyChoiceKind, c.ID)
 	if err != nil {
 		return err
 	}
@@ -65,6 +65,5 @@ func (k *Checker) recheckSheet(d *care.Deed, c *rx.Case) error {
 		return nil
 	}
 	sheet.Recheck, sheet.Revised, sheet.Instruction = alerted, revised, instruction
-	_, err = care.Write(d, protocol.Draft{Ref: medicationrequest.ChoiceRef(c.ID)}, &choice)
-	return err
+	return care.Put(d, medicationrequest.PharmacyChoiceKind, c.ID, &choice)
 }

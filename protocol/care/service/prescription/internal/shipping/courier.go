@@ -47,7 +47,7 @@ func setCourier() care.Action {
 	a := forms.AdminAction("prescription.courier", "设置配送单位", care.InCounty, care.Supervisor)
 	return care.Do(a, func(d *care.Deed, in CourierEntry) error {
 		in.Name = strings.TrimSpace(in.Name)
-		p, err := care.ReadOrNone[care.Organisation](d, care.OrganisationRef(in.Place))
+		p, err := care.ReadOrNone(d, care.OrganisationKind, in.Place)
 		switch n := len([]rune(in.Name)); {
 		case err != nil:
 		case p.Name == "" || !p.IsCampus():
@@ -60,14 +60,14 @@ func setCourier() care.Action {
 		if err != nil {
 			return err
 		}
-		draft := protocol.Draft{Ref: protocol.Ref{Kind: KindCourier, ID: in.ID()}, Scopes: []protocol.Scope{protocol.CatalogueScope}}
-		_, err = care.Write(d, draft, &Courier{CourierEntry: in, At: d.Now()})
+		draft := protocol.Draft{Ref: CourierKind.Ref(in.ID()), Scopes: []protocol.Scope{protocol.CatalogueScope}}
+		_, err = care.Write(d, CourierKind, draft, &Courier{CourierEntry: in, At: d.Now()})
 		return err
 	})
 }
 
 func couriers(r protocol.Reader) ([]care.Found[Courier], error) {
-	all, err := care.All[Courier](r, protocol.Query{Kind: KindCourier, Index: "all"})
+	all, err := care.All(r, CourierKind, AllCouriers)
 	slices.SortFunc(all, func(a, b care.Found[Courier]) int {
 		return cmp.Or(cmp.Compare(a.Value.Name, b.Value.Name), cmp.Compare(a.Ref.ID, b.Ref.ID))
 	})

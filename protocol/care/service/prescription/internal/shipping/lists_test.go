@@ -18,7 +18,7 @@ func TestCouriersAndParcelsAreListed(t *testing.T) {
 	v.County.Do(Supervisor, "prescription.courier", shipping.CourierEntry{Place: "c1", Name: "示例快递"})
 	for _, id := range []care.ID{"s1", "s2"} {
 		s := rx.Shipment{Person: Granny, Place: "c1", Courier: "示例邮政", State: rx.ShipDispatched, At: v.Now()}
-		v.County.Seed(rx.ShipmentRef(id), Granny, &s)
+		v.County.Seed(rx.ShipmentKind.Ref(id), Granny, &s)
 	}
 	if rows := caretest.Show[forms.ListPage](v.County, Pharmacist, "prescription.shipments", nil).Table.Rows; len(rows) != 2 {
 		t.Errorf("the parcels are %+v", rows)

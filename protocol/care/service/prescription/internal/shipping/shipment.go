@@ -28,7 +28,7 @@ type DeliveryRequest struct {
 }
 
 func (in *DeliveryRequest) shipment(r protocol.Reader, person care.ID) (*rx.Shipment, error) {
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	who, err := care.ReadOrNone(r, care.ResidentKind, person)
 	if err != nil {
 		return nil, err
 	}
@@ -118,7 +118,7 @@ func track() care.Action {
 		if err != nil || in.State != rx.ShipReturned && in.State != rx.ShipLost {
 			return err
 		}
-		h, _, err := care.Read[medicationdispense.Handout](d, protocol.Ref{Kind: medicationdispense.KindHandout, ID: s.Handout})
+		h, _, err := care.Read(d, medicationdispense.HandoutKind, s.Handout)
 		if err != nil {
 			return err
 		}
@@ -140,7 +140,7 @@ func needSender(r protocol.Reader, s *rx.Shipment, who care.Actor) error {
 
 // shipmentDisclosures lists what couriers were told.
 func shipmentDisclosures(r protocol.Reader, from, to time.Time) (out []care.Share, err error) {
-	found, err := care.All[rx.Shipment](r, protocol.Query{Kind: rx.KindShipment, Index: "all", From: from, To: to})
+	found, err := care.All(r, rx.ShipmentKind, rx.AllShipments.Since(from).Before(to))
 	for i := range found {
 		if s := &found[i].Value; s.Handout != "" {
 			out = append(out, care.Share{At: s.At, To: s.Courier, What: "收件人的姓名、地址和电话", Person: s.Person, Purpose: care.ForCare})

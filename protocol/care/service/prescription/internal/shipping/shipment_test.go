@@ -51,7 +51,7 @@ func TestDeliveryRefusals(t *testing.T) {
 	}
 	v.V01.Do(Herself, rx.ActDeliver, request)
 	v.Prepay(request.Prescription)
-	v.County.Seed(care.UseRef(request.Courier), "", &care.Use{Terms: []care.Term{{Since: v.Now(), Until: "2020-01-01"}}})
+	v.County.Seed(care.UseKind.Ref(request.Courier), "", &care.Use{Terms: []care.Term{{Since: v.Now(), Until: "2020-01-01"}}})
 	v.County.Refused("partner-over", Pharmacist, "prescription.hand-out", v.County.AtCounter(Pharmacist, slip))
 }
 

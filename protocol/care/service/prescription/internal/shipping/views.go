@@ -65,13 +65,13 @@ func deliveryForm() care.View {
 		if err != nil {
 			return out, err
 		}
-		courier, err := care.ReadOrNone[Courier](l, protocol.Ref{Kind: KindCourier, ID: in.Courier})
+		courier, err := care.ReadOrNone(l, CourierKind, in.Courier)
 		p, unknown := stock.FindPharmacy(l, courier.Place)
 		if err := cmp.Or(l.NeedConsent(c.Person, care.ConsentHealth), rx.NeedCollectable(&c), err, unknown); err != nil {
 			return out, err
 		}
 		l.Saw(c.Person, 1)
-		who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(c.Person))
+		who, err := care.ReadOrNone(l, care.ResidentKind, c.Person)
 		phone := screen.Field{Name: "phone", Label: "收件电话", Type: "tel", MaxLength: 20}
 		if who.Phone != "" {
 			phone.Optional, phone.Hint = true, "不填就用登记的号码"
@@ -198,11 +198,11 @@ func openShipments(l *care.Look) (out []openShipment, err error) {
 		return nil, err
 	}
 	for _, state := range append([]string{rx.ShipRequested}, rx.UnderWay...) {
-		q := protocol.Query{Kind: rx.KindShipment, Index: "place", Match: []string{string(place), state}}
+		q := rx.ShipmentsByPlace.Where(string(place), state)
 		if state == rx.ShipRequested {
 			q.From = l.Now().AddDate(0, 0, -rx.MaxValidDays)
 		}
-		found, err := care.All[rx.Shipment](l, q)
+		found, err := care.All(l, rx.ShipmentKind, q)
 		if err != nil {
 			return nil, err
 		}
@@ -212,7 +212,7 @@ func openShipments(l *care.Look) (out []openShipment, err error) {
 				continue
 			}
 			c, readErr := rx.Read(care.Unmasked(l), s.Value.Prescription)
-			choice, err := care.ReadOrNone[medicationrequest.Choice](l, medicationrequest.ChoiceRef(c.ID))
+			choice, err := care.ReadOrNone(l, medicationrequest.PharmacyChoiceKind, c.ID)
 			if err := cmp.Or(readErr, err); err != nil {
 				return nil, err
 			}

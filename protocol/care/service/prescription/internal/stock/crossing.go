@@ -90,7 +90,7 @@ func checkCrossing() care.Action {
 		if in.Kind == KindMovement {
 			return checkCount(d, in.ID)
 		}
-		h, _, err := care.Read[medicationdispense.Handout](d, in)
+		h, _, err := care.Read(d, medicationdispense.HandoutKind, in.ID)
 		if err != nil {
 			return err
 		}
@@ -114,8 +114,8 @@ type batchAt struct {
 
 // last is the county's latest movement of the batch, up to a time, of some types. It is nil if there is none.
 func (b *batchAt) last(r protocol.Reader, until time.Time, types ...MovementType) (*care.Found[Movement], error) {
-	q := protocol.Query{Kind: KindMovement, Index: "medicine", Match: []string{string(b.ID), string(b.Medicine)}, Latest: true}
-	for f, err := range care.Each[Movement](r, q) {
+	q := MovementsByMedicine.Where(string(b.ID), string(b.Medicine)).NewestFirst()
+	for f, err := range care.Each(r, MovementKind, q) {
 		if err != nil {
 			return nil, err
 		}
@@ -146,7 +146,7 @@ func (s *shelf) countyPart(l *MovementLine) int {
 }
 
 func readCount(r protocol.Reader, id care.ID) (count care.Found[Movement], b batchAt, err error) {
-	if count.Value, count.Record, err = care.Read[Movement](r, movementRef(id)); err != nil {
+	if count.Value, count.Record, err = care.Read(r, MovementKind, id); err != nil {
 		return count, b, err
 	}
 	b = batchAt{Pharmacy: Pharmacy{ID: count.Value.Place, Site: count.Head().Site}, MovementLine: count.Value.Lines[0]}
@@ -186,7 +186,7 @@ func checkCount(d *care.Deed, id care.ID) error {
 	}
 	return recount.Open(d, recountPrefix+id, care.Task{
 		Site:    b.Site,
-		About:   chart.MedicineRef(b.Medicine),
+		About:   chart.MedicineKind.Ref(b.Medicine),
 		Subject: b.String(),
 		Path:    lotsPath(b.Medicine),
 		Words:   "盘点时还没收到县里对这一批的入库或冲销，结存可能不对。请再盘点一次",
@@ -198,7 +198,7 @@ func countOfTask(task care.ID) care.ID {
 }
 
 func medicinesMoved(r protocol.Reader, movement protocol.Ref) ([]care.ID, error) {
-	m, _, err := care.Read[Movement](r, movement)
+	m, _, err := care.Read(r, MovementKind, movement.ID)
 	if m.Type != MovedCount && m.Type != MovedWriteOff {
 		return nil, err
 	}
@@ -231,7 +231,7 @@ func recountSides(l *care.Look, id care.ID, t care.Task) ([]care.CrossingSide, e
 // stopsOfHandout describes the county's stops of the batches that a hand-out gave, and names those batches. A station
 // that knew of a stop would have refused.
 func stopsOfHandout(r protocol.Reader, ref protocol.Ref, until time.Time) (given []string, stops []care.CrossingSide, _ error) {
-	h, err := care.ReadOrNone[medicationdispense.Handout](r, ref)
+	h, err := care.ReadOrNone(r, medicationdispense.HandoutKind, ref.ID)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -261,7 +261,7 @@ func crossingsResumed(r protocol.Reader, written protocol.Ref) (out []care.ID, _
 	if written.Kind != KindMovement || r.Site() != protocol.County {
 		return nil, nil
 	}
-	m, _, err := care.Read[Movement](r, written)
+	m, _, err := care.Read(r, MovementKind, written.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -281,7 +281,7 @@ func stoppedBatchResult(r protocol.Reader, _ care.ID, t care.Task) (string, erro
 	if r.Site() != protocol.County {
 		return "", nil
 	}
-	h, _, err := care.Read[medicationdispense.Handout](r, t.About)
+	h, _, err := care.Read(r, medicationdispense.HandoutKind, t.About.ID)
 	if err != nil {
 		return "", err
 	}
@@ -310,7 +310,7 @@ func stoppedBatchResult(r protocol.Reader, _ care.ID, t care.Task) (string, erro
 
 func stoppedBatchSides(l *care.Look, _ care.ID, t care.Task) ([]care.CrossingSide, error) {
 	r := care.Unmasked(l)
-	h, rec, err := care.Read[medicationdispense.Handout](r, t.About)
+	h, rec, err := care.Read(r, medicationdispense.HandoutKind, t.About.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -319,7 +319,7 @@ func stoppedBatchSides(l *care.Look, _ care.ID, t care.Task) ([]care.CrossingSid
 		return nil, err
 	}
 	out = append(out, care.SideOf(rec.Head(), h.By, h.At, "发药", strings.Join(given, "、")))
-	source := care.FactSource{Ref: protocol.Ref{Kind: chart.KindPrescription, ID: h.Prescription}, At: h.At}
+	source := care.FactSource{Ref: chart.PrescriptionKind.Ref(h.Prescription), At: h.At}
 	source.Protected, err = care.LockedRef(l, source.Ref)
 	for i := range out { // beside the patient's name, the stop too tells what they take
 		out[i].Source = source

@@ -86,8 +86,7 @@ func TestAReleasedStationsCountIsRepeatedIfItArrivesLate(t *testing.T) {
 		line := MovementLine{Medicine: in.Medicine, Batch: in.Batch, Expires: in.Expires}
 		count := Movement{Place: "v01", Type: MovedCount, Lines: []MovementLine{line}, At: v.Now()}
 		_, err := v.V01.Model.Do(t.Context(), protocol.Order{Action: "prescription.stocktake"}, func(tx protocol.Tx) error {
-			_, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: KindMovement, ID: tx.NewID()}}, &count)
-			return err
+			return care.Put(tx, MovementKind, tx.NewID(), &count)
 		})
 		if err != nil {
 			t.Fatal(err)

@@ -18,7 +18,7 @@ type LedgerLine struct {
 
 // Medicines lists those that were ever booked in at the place.
 func (p Pharmacy) Medicines(r protocol.Reader) (all []care.ID, _ error) {
-	for f, err := range care.Each[Stock](r, protocol.Query{Kind: KindStock, Index: "place", Match: []string{string(p.ID)}}) {
+	for f, err := range care.Each(r, StockKind, StockByPlace.For(p.ID)) {
 		if err != nil {
 			return nil, err
 		}
@@ -48,12 +48,12 @@ func (p Pharmacy) WalkLedger(r protocol.Reader, medicine care.ID, visit func(*Le
 			}
 		}
 	}
-	q := protocol.Query{Kind: KindMovement, Index: "medicine", Match: []string{string(p.ID), string(medicine)}}
-	for f, err := range care.Each[Movement](r, q) {
+	q := MovementsByMedicine.Where(string(p.ID), string(medicine))
+	for f, err := range care.Each(r, MovementKind, q) {
 		if err != nil {
 			return err
 		}
-		receipt, err := care.ReadOrNone[Receipt](r, receiptRef(f.Ref.ID))
+		receipt, err := care.ReadOrNone(r, ReceiptKind, f.Ref.ID)
 		if err != nil {
 			return fmt.Errorf("read a movement's receipt: %w", err)
 		}

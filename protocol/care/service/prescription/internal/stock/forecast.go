@@ -70,8 +70,8 @@ func (p Pharmacy) forecast(r protocol.Reader, s *shelf) (*forecast, error) {
 // readUsage sums the recent hand-outs and returns. Days before the first delivery, and days after the stock ran out,
 // say nothing about demand, and are not counted.
 func (f *forecast) readUsage(r protocol.Reader, p Pharmacy) error {
-	q := protocol.Query{Kind: KindMovement, Index: "medicine", Match: []string{string(p.ID), string(f.stock.id)}}
-	first, found, err := care.One[Movement](r, q)
+	q := MovementsByMedicine.Where(string(p.ID), string(f.stock.id))
+	first, found, err := care.One(r, MovementKind, q)
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func (f *forecast) readUsage(r protocol.Reader, p Pharmacy) error {
 			q.From = start
 		}
 	}
-	recent, err := care.All[Movement](r, q)
+	recent, err := care.All(r, MovementKind, q)
 	if err != nil {
 		return err
 	}

@@ -15,14 +15,14 @@ func (p Pharmacy) current(r protocol.Reader) (Pharmacy, error) {
 	if p.Site != protocol.County {
 		return p, nil
 	}
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(p.ID))
+	o, err := care.ReadOrNone(r, care.OrganisationKind, p.ID)
 	p.Site = rx.SiteOf(&o)
 	return p, err
 }
 
 // needHandedOver refuses a node that does not have its stock yet, and so would dispense without drawing a batch.
 func (p Pharmacy) needHandedOver(r protocol.Reader) error {
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(p.ID))
+	o, err := care.ReadOrNone(r, care.OrganisationKind, p.ID)
 	if o.Handover != "" && r.Site() != protocol.County {
 		return protocol.Refuse("not-handed-over", "药房还没有移交到本院主机，请在县平台办理，或请系统管理员移交")
 	}
@@ -38,7 +38,7 @@ func Unshared(r protocol.Reader, place care.ID, node protocol.Site) (out []proto
 			out, listed[h.Ref] = append(out, h.Ref), true
 		}
 	}
-	queries := []protocol.Query{{Kind: KindStock, Index: "place", Match: []string{string(place)}}}
+	queries := []protocol.Query{StockByPlace.For(place)}
 	for _, step := range []string{stepOrder, stepIssue, stepArrival, stepReturn, stepCancel, stepReissue} {
 		queries = append(queries, stepQuery(step, "from", place), stepQuery(step, "to", place))
 	}
@@ -53,12 +53,12 @@ func Unshared(r protocol.Reader, place care.ID, node protocol.Site) (out []proto
 			return nil, err
 		}
 	}
-	for receipt, err := range care.Each[Receipt](r, Pharmacy{ID: place}.receiptQuery("place")) {
+	for receipt, err := range care.Each(r, ReceiptKind, Pharmacy{ID: place}.receiptQuery("place")) {
 		if err != nil {
 			return nil, err
 		}
 		add(receipt.Head())
-		if reversal, err := r.Get(movementRef(reversalID(receipt.Ref.ID))); err == nil {
+		if reversal, err := r.Get(MovementKind.Ref(reversalID(receipt.Ref.ID))); err == nil {
 			add(reversal.Head())
 		} else if !errors.Is(err, protocol.ErrNotFound) {
 			return nil, err
@@ -67,7 +67,7 @@ func Unshared(r protocol.Reader, place care.ID, node protocol.Site) (out []proto
 			continue
 		}
 		for _, code := range receipt.Value.Codes {
-			queries = append(queries, protocol.Query{Kind: KindTrace, Index: "code", Match: []string{string(place), code}})
+			queries = append(queries, TracesByCode.Where(string(place), code))
 		}
 	}
 	for _, q := range queries {

@@ -228,7 +228,7 @@ func (in *StockRow) place(r protocol.Reader, who care.Actor) (care.ID, error) {
 	if in.Place == "" {
 		return Employer(r, who.ID)
 	}
-	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return "", err
 	}

@@ -79,8 +79,6 @@ type MovementLine struct {
 	Price    care.Fen `json:"price,omitzero"` // of a pack in the catalogue
 }
 
-func movementRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindMovement, ID: id} }
-
 // line describes a change of the medicine's stock. perPack is for a batch that is not on the shelf.
 func (s *shelf) line(change billing.SoldLot, perPack int) MovementLine {
 	if i := s.find(change.Batch, change.Expires); i >= 0 {
@@ -138,15 +136,15 @@ func (p Pharmacy) post(d *care.Deed, id care.ID, m *Movement) error {
 			return err
 		}
 	}
-	if err := p.put(d, movementRef(id), m); err != nil {
+	if err := p.put(d, MovementKind.Ref(id), m); err != nil {
 		return err
 	}
 	switch {
 	case m.receipt != nil:
-		return p.put(d, receiptRef(id), m.receipt)
+		return p.put(d, ReceiptKind.Ref(id), m.receipt)
 	case m.trace.Codes != nil:
 		m.trace.Place, m.trace.At = p.ID, m.At
-		return p.put(d, protocol.Ref{Kind: KindTrace, ID: id}, &m.trace)
+		return p.put(d, TraceKind.Ref(id), &m.trace)
 	}
 	return nil
 }
@@ -225,15 +223,13 @@ func (s *Stock) note(m *Movement, l *MovementLine, before *shelf) {
 
 // put keeps a record in the place's own scope, because a hand-out's Change also names the patient.
 func (p Pharmacy) put(d *care.Deed, ref protocol.Ref, record any) error {
-	_, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(p.Site)}}, record)
+	_, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(p.Site)}}, &record)
 	return err
 }
 
 // movements reads a medicine's latest movements, newest first.
 func (p Pharmacy) movements(r protocol.Reader, s *shelf, most int) ([]care.Found[Movement], error) {
-	found, more, err := care.First[Movement](r, protocol.Query{
-		Kind: KindMovement, Index: "medicine", Match: []string{string(p.ID), string(s.id)}, Latest: true,
-	}, most)
+	found, more, err := care.First(r, MovementKind, MovementsByMedicine.Where(string(p.ID), string(s.id)).NewestFirst(), most)
 	if err != nil {
 		return nil, err
 	}

@@ -223,7 +223,7 @@ func TestTheLedgerReadsWhatReleasedProgramsWrote(t *testing.T) {
 		v.Advance(time.Second)
 		var s Stock
 		v.V01.Look(func(r protocol.Reader) (err error) {
-			s, err = care.ReadOrNone[Stock](r, ref)
+			s, err = care.ReadOrNone(r, StockKind, ref.ID)
 			return err
 		})
 		s.Place, s.Medicine, s.At, s.Why = "v01", "metformin", v.Now(), why

@@ -40,7 +40,7 @@ func mergeStock(r protocol.Reader, rec *protocol.Record) (protocol.Value, error)
 
 func stockOf(r protocol.Reader, rec *protocol.Record) (s Stock, err error) {
 	if !rec.Conflicted() {
-		err = protocol.Decode(rec.Head().Value, &s)
+		err = rec.Head().Decode(&s)
 		return s, err
 	}
 	history, err := r.History(rec.Ref)

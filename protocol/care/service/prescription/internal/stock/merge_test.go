@@ -52,7 +52,7 @@ func TestAForkedBalanceIsRightOrAsksForACount(t *testing.T) {
 				draft := protocol.Draft{Ref: ref, Parents: parents[h.parent], Scopes: []protocol.Scope{protocol.SiteScope("v01")}}
 				order := protocol.Order{Actor: care.Machine("test"), Action: "test.seed", Lane: protocol.Clinical}
 				c, err := v.V01.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
-					_, err := care.Write(tx, draft, &book)
+					_, err := care.Write(tx, StockKind, draft, &book)
 					return err
 				})
 				if err != nil {

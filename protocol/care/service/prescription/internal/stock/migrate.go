@@ -29,7 +29,7 @@ func (s *shelf) unposted(r protocol.Reader, balance protocol.Ref) (out []care.Fo
 	var before []billing.SoldLot
 	for i := range history {
 		var book Stock
-		if err := protocol.Decode(history[i].Value, &book); err != nil {
+		if err := history[i].Decode(&book); err != nil {
 			return nil, fmt.Errorf("read a stock balance: %w", err)
 		}
 		change := book.held()

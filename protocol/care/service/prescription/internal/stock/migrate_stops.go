@@ -21,7 +21,7 @@ var LocalStops = care.UpgradePass{
 }
 
 func pendingLocalStops(r protocol.Reader) (items []care.UpgradeItem, _ error) {
-	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return nil, fmt.Errorf("list the pharmacies: %w", err)
 	}
@@ -33,7 +33,7 @@ func pendingLocalStops(r protocol.Reader) (items []care.UpgradeItem, _ error) {
 		if !inUse {
 			continue
 		}
-		for book, err := range care.Each[Stock](r, protocol.Query{Kind: KindStock, Index: "place", Match: []string{string(place.Ref.ID)}}) {
+		for book, err := range care.Each(r, StockKind, StockByPlace.For(place.Ref.ID)) {
 			if err != nil {
 				return nil, err
 			}

@@ -15,5 +15,5 @@ func (t *Trace) BelongsTo(care.ID) care.Owner { return care.Owner{Place: t.Place
 func (b *batchStop) BelongsTo(care.ID) care.Owner { return care.Owner{Place: b.Place} }
 
 func (issue *transferStep) BelongsTo(care.ID) care.Owner {
-	return care.With(care.OrganisationRef(issue.Place), care.OrganisationRef(issue.Station))
+	return care.With(care.OrganisationKind.Ref(issue.Place), care.OrganisationKind.Ref(issue.Station))
 }

@@ -123,7 +123,7 @@ func (p Pharmacy) openRecall(d *care.Deed, medicine care.ID, batch string) error
 	task := care.Task{
 		Site:         p.Site,
 		Organisation: p.ID,
-		About:        chart.MedicineRef(medicine),
+		About:        chart.MedicineKind.Ref(medicine),
 		Subject:      s.medicine.Generic + " " + batch,
 		Words:        "有患者手里还有已停售的这批药。请逐一联系，收回或更换",
 	}
@@ -144,20 +144,20 @@ func (p Pharmacy) openRecall(d *care.Deed, medicine care.ID, batch string) error
 }
 
 func readTask(r protocol.Reader, id care.ID) (care.Task, error) {
-	return care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: id})
+	return care.ReadOrNone(r, care.TaskKind, id)
 }
 
 // handoutsOf lists the place's hand-outs of some batches, newest first. It includes those that were taken back, since
 // an outcome of one stands for the patient's others too.
 func (p Pharmacy) handoutsOf(r protocol.Reader, medicine care.ID, batches ...string) (out []care.Found[medicationdispense.Handout], _ error) {
-	all := protocol.Query{Kind: medicationdispense.KindHandout, Index: "all", From: r.Now().AddDate(0, 0, -recallDays), Latest: true}
+	all := medicationdispense.AllHandouts.Since(r.Now().AddDate(0, 0, -recallDays)).NewestFirst()
 	own := all
 	own.Index, own.Match = "medicine", []string{string(p.ID), string(medicine)}
 	q, err := care.IndexedOr(r, own, all)
 	if err != nil {
 		return nil, err
 	}
-	for f, err := range care.Each[medicationdispense.Handout](r, q) {
+	for f, err := range care.Each(r, medicationdispense.HandoutKind, q) {
 		if err != nil {
 			return nil, err
 		}
@@ -222,8 +222,8 @@ func (c *recall) handled(r protocol.Reader, f *care.Found[medicationdispense.Han
 	if ownTask {
 		return true, nil
 	}
-	q := protocol.Query{Kind: KindRecallOutcome, Index: "person", Match: []string{string(f.Value.Person)}}
-	outcomes, err := care.All[recallOutcome](r, q)
+	q := RecallOutcomesByPerson.For(f.Value.Person)
+	outcomes, err := care.All(r, RecallOutcomeKind, q)
 	return slices.ContainsFunc(outcomes, func(found care.Found[recallOutcome]) bool {
 		o := &found.Value
 		answersStop := o.Since >= c.Since || o.At.UnixMilli() > c.Since
@@ -292,22 +292,22 @@ func medicinesRecalled(r protocol.Reader, written protocol.Ref) ([]care.ID, erro
 	}
 	switch written.Kind {
 	case KindRecallOutcome:
-		o, _, err := care.Read[recallOutcome](r, written)
+		o, _, err := care.Read(r, RecallOutcomeKind, written.ID)
 		return []care.ID{o.Medicine}, err
 	case KindMovement:
-		m, _, err := care.Read[Movement](r, written)
+		m, _, err := care.Read(r, MovementKind, written.ID)
 		if m.Type != MovedResume {
 			return nil, err
 		}
 		return m.Medicines, nil
 	case billing.KindSale:
-		s, _, err := care.Read[billing.Sale](r, written)
+		s, _, err := care.Read(r, billing.SaleKind, written.ID)
 		if s.Of == "" {
 			return nil, err
 		}
 		return medicinesGiven(r, s.Of)
 	case medicationdispense.KindHandout:
-		h, _, err := care.Read[medicationdispense.Handout](r, written)
+		h, _, err := care.Read(r, medicationdispense.HandoutKind, written.ID)
 		if h.Back.IsZero() {
 			return nil, err
 		}
@@ -322,7 +322,7 @@ func medicinesRecalled(r protocol.Reader, written protocol.Ref) ([]care.ID, erro
 }
 
 func medicinesGiven(r protocol.Reader, handout care.ID) (out []care.ID, _ error) {
-	h, err := care.ReadOrNone[medicationdispense.Handout](r, medicationdispense.HandoutRef(handout))
+	h, err := care.ReadOrNone(r, medicationdispense.HandoutKind, handout)
 	for _, l := range h.Lines {
 		out = append(out, l.Medicine)
 	}
@@ -330,7 +330,7 @@ func medicinesGiven(r protocol.Reader, handout care.ID) (out []care.ID, _ error)
 }
 
 func medicinesInjected(r protocol.Reader, dose protocol.Ref) (out []care.ID, _ error) {
-	a, _, err := care.Read[medicationadministration.Administration](r, dose)
+	a, _, err := care.Read(r, medicationadministration.DoseKind, dose.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -109,8 +109,8 @@ func recordRecall() care.Action {
 			return protocol.Refuse("not-listed", "请选择名单上的患者").OnField("handout")
 		}
 		h := &patients[i].Value
-		draft := protocol.Draft{Ref: protocol.Ref{Kind: KindRecallOutcome, ID: d.NewID()}, Subject: h.Person}
-		_, err = care.Write(d, draft, &recallOutcome{
+		draft := protocol.Draft{Ref: RecallOutcomeKind.Ref(d.NewID()), Subject: h.Person}
+		_, err = care.Write(d, RecallOutcomeKind, draft, &recallOutcome{
 			Person:       h.Person,
 			Prescription: h.Prescription,
 			Handout:      in.Handout,

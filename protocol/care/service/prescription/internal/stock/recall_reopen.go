@@ -21,7 +21,7 @@ func recallsLengthened(r protocol.Reader, w *protocol.Write) (out []followInput,
 		return nil, err
 	}
 	for _, id := range handouts {
-		h, err := care.ReadOrNone[medicationdispense.Handout](r, medicationdispense.HandoutRef(id))
+		h, err := care.ReadOrNone(r, medicationdispense.HandoutKind, id)
 		if err != nil {
 			return nil, err
 		}
@@ -54,12 +54,12 @@ func handoutsToList(r protocol.Reader, w *protocol.Write) ([]care.ID, error) {
 }
 
 func handoutsOfDose(r protocol.Reader, ref protocol.Ref) (out []care.ID, _ error) {
-	dose, err := care.ReadOrNone[medicationadministration.Administration](r, ref)
+	dose, err := care.ReadOrNone(r, medicationadministration.DoseKind, ref.ID)
 	if dose.Person == "" {
 		return nil, err
 	}
-	q := protocol.Query{Kind: medicationdispense.KindHandout, Index: "person", Match: []string{string(dose.Person)}}
-	handouts, err := care.All[medicationdispense.Handout](r, q)
+	q := medicationdispense.HandoutsByPerson.For(dose.Person)
+	handouts, err := care.All(r, medicationdispense.HandoutKind, q)
 	for i := range handouts {
 		if handouts[i].Value.Prescription == dose.Prescription {
 			out = append(out, handouts[i].Ref.ID)

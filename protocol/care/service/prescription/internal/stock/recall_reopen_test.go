@@ -17,7 +17,7 @@ import (
 func withdrawDose(v *Village) {
 	var doses []care.ID
 	v.V01.Look(func(r protocol.Reader) (err error) {
-		doses, err = care.IDs(r, protocol.Query{Kind: medicationadministration.KindDose, Index: "person", Match: []string{string(Granny)}})
+		doses, err = care.IDs(r, medicationadministration.DosesByPerson.For(Granny))
 		return err
 	})
 	dose := protocol.Ref{Kind: medicationadministration.KindDose, ID: doses[0]}

@@ -107,7 +107,7 @@ func (m *medicineMonth) batch(l *MovementLine) *batchMonth {
 
 // movementsSince is all that a report of the month reads of the ledger.
 func (p Pharmacy) movementsSince(from time.Time) protocol.Query {
-	return protocol.Query{Kind: KindMovement, Index: "place", Match: []string{string(p.ID)}, From: from}
+	return MovementsByPlace.For(p.ID).Since(from)
 }
 
 // report has a row for each medicine that the place held or moved in the month, by name.
@@ -122,7 +122,7 @@ func (p Pharmacy) report(r protocol.Reader, month ReportMonth) (rows []medicineM
 			return nil, err
 		}
 	}
-	for f, err := range care.Each[Movement](r, p.movementsSince(month.from)) {
+	for f, err := range care.Each(r, MovementKind, p.movementsSince(month.from)) {
 		if err != nil {
 			return nil, err
 		}

@@ -20,14 +20,14 @@ func TestStockReportInABrowser(t *testing.T) {
 	}
 	w := caretest.New(t, roster.Services()...)
 	county, station := w.County(), w.Station("v01")
-	county.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "County", Type: "county-hospital"})
-	county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "East", Type: "village", Site: "v01"})
-	county.Seed(care.StaffRef(Pharmacist.ID), "", &care.StaffMember{Organisation: "c1", Roles: []care.Role{care.Pharmacist}})
+	county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "County", Type: "county-hospital"})
+	county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "East", Type: "village", Site: "v01"})
+	county.Seed(care.StaffKind.Ref(Pharmacist.ID), "", &care.StaffMember{Organisation: "c1", Roles: []care.Role{care.Pharmacist}})
 	county.Employ(Doctor, "v01")
 	var names []string
 	for id, cost := range map[care.ID]string{"metformin": "3.80", "amlodipine": "5.20", "omeprazole": ""} {
 		m, in := Catalogue[id], priced("A", "2032-01", 300, cost)
-		county.Seed(chart.MedicineRef(id), "", &m)
+		county.Seed(chart.MedicineKind.Ref(id), "", &m)
 		in.Medicine, names = id, append(names, m.Generic)
 		county.Do(Pharmacist, ActStockIn, in)
 		in.Place = "c1"

@@ -10,13 +10,11 @@ import (
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
-func receiptRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindReceipt, ID: id} }
-
 // reversalID names the movement that reverses a receipt, so that there is at most one.
 func reversalID(receipt care.ID) care.ID { return receipt + ".reversal" }
 
 func isReversed(r protocol.Reader, receipt care.ID) (bool, error) {
-	return care.Exists(r, movementRef(reversalID(receipt)))
+	return care.Exists(r, MovementKind.Ref(reversalID(receipt)))
 }
 
 // readReceipt also gives the site that booked it.
@@ -25,7 +23,7 @@ func readReceipt(r protocol.Reader, id care.ID) (Receipt, protocol.Site, error) 
 	if !id.Valid() {
 		return Receipt{}, "", missing
 	}
-	receipt, rec, err := care.Read[Receipt](r, receiptRef(id))
+	receipt, rec, err := care.Read(r, ReceiptKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return receipt, "", missing
 	}
@@ -79,7 +77,7 @@ func reversalOf(r protocol.Reader, who care.Actor, id care.ID) (p Pharmacy, none
 	}
 	q := p.receiptQuery("place")
 	q.From = receipt.At
-	since, err := care.All[Receipt](r, q)
+	since, err := care.All(r, ReceiptKind, q)
 	if err != nil {
 		return p, none, err
 	}

@@ -98,7 +98,7 @@ const (
 )
 
 func StockRef(place, medicine care.ID, writer protocol.Site) protocol.Ref {
-	return protocol.Ref{Kind: KindStock, ID: place + "." + medicine + "." + care.ID(writer)}
+	return StockKind.Ref(place + "." + medicine + "." + care.ID(writer))
 }
 
 // Pharmacy is an organisation that dispenses.
@@ -112,7 +112,7 @@ type Pharmacy struct {
 func FindPharmacy(r protocol.Reader, id care.ID) (p Pharmacy, err error) {
 	var o care.Organisation
 	if id.Valid() {
-		o, err = care.ReadOrNone[care.Organisation](r, care.OrganisationRef(id))
+		o, err = care.ReadOrNone(r, care.OrganisationKind, id)
 	}
 	if err == nil && o.Name == "" {
 		err = protocol.Refuse("no-place", "请选择药房").OnField("place")

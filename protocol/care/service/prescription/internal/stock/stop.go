@@ -69,11 +69,11 @@ var (
 // standingStops lists, oldest first, the stops of unexpired batches that are not lifted. match is a medicine and a
 // batch, or nothing for all.
 func standingStops(r protocol.Reader, match ...string) ([]care.Found[batchStop], error) {
-	q := protocol.Query{Kind: kindStop, Index: "all"}
+	q := allStops
 	if len(match) > 0 {
 		q.Index, q.Match = "batch", match
 	}
-	found, err := care.All[batchStop](r, q)
+	found, err := care.All(r, stopKind, q)
 	return slices.DeleteFunc(found, func(f care.Found[batchStop]) bool {
 		return !f.Value.Lifted.IsZero() || f.Value.Expires < oldestExpiry(r.Now())
 	}), err
@@ -137,7 +137,7 @@ func stopBatch() care.Action {
 		if err := p.post(d, id, &Movement{Type: MovedStop, Why: in.Why, Lines: []MovementLine{line}}); err != nil {
 			return err
 		}
-		err = p.put(d, protocol.Ref{Kind: kindStop, ID: id}, &batchStop{
+		err = p.put(d, stopKind.Ref(id), &batchStop{
 			Place:      p.ID,
 			Site:       d.Site(),
 			Medicine:   s.id,

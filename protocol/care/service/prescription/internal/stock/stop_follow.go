@@ -62,21 +62,21 @@ func stopsConcerned(r protocol.Reader, ref protocol.Ref) (stops []care.Found[bat
 		stops, err := standingStops(r)
 		return stops, []care.ID{ref.ID}, err
 	case kindStop:
-		stop, _, err := care.Read[batchStop](r, ref)
+		stop, _, err := care.Read(r, stopKind, ref.ID)
 		if err != nil {
 			return nil, nil, err
 		}
-		places, err := care.IDs(r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+		places, err := care.IDs(r, care.AllOrganisations)
 		return []care.Found[batchStop]{{Value: stop}}, places, err
 	case KindReceipt:
-		receipt, err := care.ReadOrNone[Receipt](r, ref)
+		receipt, err := care.ReadOrNone(r, ReceiptKind, ref.ID)
 		if err != nil {
 			return nil, nil, err
 		}
 		stops, err := standingStops(r, string(receipt.Medicine), receipt.Batch)
 		return stops, []care.ID{receipt.Place}, err
 	case kindTransfer:
-		step, err := care.ReadOrNone[transferStep](r, ref)
+		step, err := care.ReadOrNone(r, transferKind, ref.ID)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -174,7 +174,7 @@ func suppliedFrom(r protocol.Reader, place care.ID, stop *batchStop) (bool, erro
 // sourcesOf lists the places that issued the batch to a place, or whose staff booked it in there. A cancelled transfer
 // counts, since an offline station may have accepted it.
 func sourcesOf(r protocol.Reader, place care.ID, stop *batchStop) (out []care.ID, _ error) {
-	for issue, err := range care.Each[transferStep](r, stepQuery(stepIssue, "to", place)) {
+	for issue, err := range care.Each(r, transferKind, stepQuery(stepIssue, "to", place)) {
 		if err != nil {
 			return nil, err
 		}
@@ -187,7 +187,7 @@ func sourcesOf(r protocol.Reader, place care.ID, stop *batchStop) (out []care.ID
 		return nil, err
 	}
 	for i := range receipts {
-		booker, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(receipts[i].Value.By))
+		booker, err := care.ReadOrNone(r, care.StaffKind, receipts[i].Value.By)
 		if err != nil {
 			return nil, err
 		}

@@ -69,8 +69,8 @@ func TestATownshipsStopFollowsItsTransfers(t *testing.T) {
 func TestAStopFollowsTheBatchThroughTwoTransfers(t *testing.T) {
 	w := newTownship(t, "")
 	hospital, sender := w.Station("n2"), caretest.Staff("h-y", care.Pharmacist)
-	w.County.Seed(care.OrganisationRef("h2"), "", &care.Organisation{Name: "县中医院", Type: "county-hospital", Site: "n2"})
-	w.County.Seed(care.StaffRef(sender.ID), "", &care.StaffMember{Name: "何药师", Organisation: "h2", Roles: care.Roles(care.Pharmacist)})
+	w.County.Seed(care.OrganisationKind.Ref("h2"), "", &care.Organisation{Name: "县中医院", Type: "county-hospital", Site: "n2"})
+	w.County.Seed(care.StaffKind.Ref(sender.ID), "", &care.StaffMember{Name: "何药师", Organisation: "h2", Roles: care.Roles(care.Pharmacist)})
 	w.Settle()
 	w.Stock(hospital, sender, "h2", "A", 400, 10)
 	book(w.Village, w.County, storekeeper, "prescription.send-order", object{"supplier": "h2", "medicine": "metformin", "packs": "1"})
@@ -134,7 +134,7 @@ func TestTheCountysStopCoversPlacesWithoutStockControl(t *testing.T) {
 	sale.Batch = []string{"B", ""}
 	v.V01.Do(Doctor, counter.ActCheckout, sale)
 
-	v.County.Seed(care.OrganisationRef("c2"), "", &care.Organisation{Name: "示范县中医院", Type: "county-hospital"})
+	v.County.Seed(care.OrganisationKind.Ref("c2"), "", &care.Organisation{Name: "示范县中医院", Type: "county-hospital"})
 	expectStopped(v, v.County, "c2", true)
 }
 
@@ -151,14 +151,14 @@ func TestAStopWithoutItsDecisionStaysAtItsPlace(t *testing.T) {
 			return err
 		}
 		ref := protocol.Ref{Kind: KindStock, ID: "v01.metformin." + care.ID(protocol.County)}
-		_, err := care.Write(tx, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope("v01")}}, &balance)
+		_, err := care.Write(tx, StockKind, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope("v01")}}, &balance)
 		return err
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	v.Advance(time.Minute)
-	v.County.Seed(care.OrganisationRef("v02"), "", &care.Organisation{Name: "竹溪村卫生室", Type: "village", Site: "v02"})
+	v.County.Seed(care.OrganisationKind.Ref("v02"), "", &care.Organisation{Name: "竹溪村卫生室", Type: "village", Site: "v02"})
 	expectStopped(v, v.V01, "v01", true)
 	expectStopped(v, v.V02, "v02", false)
 	v.ExpectTasks(care.Doctor, "batch-recall", 0)

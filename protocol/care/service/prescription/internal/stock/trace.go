@@ -142,7 +142,7 @@ func (p Pharmacy) receiptQuery(index string, values ...string) protocol.Query {
 
 // receipts lists the place's receipts with a code or batch, newest first, without the reversed ones.
 func (p Pharmacy) receipts(r protocol.Reader, index string, values ...string) (out []care.Found[Receipt], err error) {
-	found, err := care.All[Receipt](r, p.receiptQuery(index, values...))
+	found, err := care.All(r, ReceiptKind, p.receiptQuery(index, values...))
 	if err != nil {
 		return nil, err
 	}
@@ -169,7 +169,7 @@ func (p Pharmacy) ReceiptOf(r protocol.Reader, index string, values ...string) (
 			return out, err
 		}
 		if !reversed {
-			err = protocol.Decode(rec.Head().Value, &out)
+			err = rec.Head().Decode(&out)
 			return out, err
 		}
 	}
@@ -235,7 +235,7 @@ func (p *pack) locate(s *shelf, receipt *Receipt) {
 
 // soldOf is how many pieces left by a code and did not come back.
 func (p Pharmacy) soldOf(r protocol.Reader, code string) (pieces int, err error) {
-	moves, err := care.All[Trace](r, protocol.Query{Kind: KindTrace, Index: "code", Match: []string{string(p.ID), code}})
+	moves, err := care.All(r, TraceKind, TracesByCode.Where(string(p.ID), code))
 	for _, f := range moves {
 		if i := slices.Index(f.Value.Codes, code); i >= 0 && i < len(f.Value.Pieces) {
 			pieces += f.Value.Pieces[i]

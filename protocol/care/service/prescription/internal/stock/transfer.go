@@ -68,9 +68,9 @@ type transfer struct {
 
 func (t *transfer) ref(step string) protocol.Ref {
 	if step == stepOrder || step == stepIssue {
-		return protocol.Ref{Kind: kindTransfer, ID: t.ID}
+		return transferKind.Ref(t.ID)
 	}
-	return protocol.Ref{Kind: kindTransfer, ID: t.ID + "." + care.ID(step)}
+	return transferKind.Ref(t.ID + "." + care.ID(step))
 }
 
 func (t *transfer) has(step string) bool { return t.steps[step].Step == step }
@@ -103,7 +103,7 @@ func packsIn(lines []transferLine) (packs int) {
 func readTransfer(r protocol.Reader, id care.ID) (t *transfer, err error) {
 	t = &transfer{ID: id, steps: map[string]transferStep{}}
 	for _, step := range []string{stepIssue, stepArrival, stepReturn, stepCancel, stepReissue} {
-		if t.steps[step], err = care.ReadOrNone[transferStep](r, t.ref(step)); err != nil {
+		if t.steps[step], err = care.ReadOrNone(r, transferKind, t.ref(step).ID); err != nil {
 			return nil, err
 		}
 	}
@@ -121,7 +121,7 @@ func readTransfer(r protocol.Reader, id care.ID) (t *transfer, err error) {
 
 // transfers lists the issues "from" or "to" a place, or "between" two, newest first.
 func transfers(r protocol.Reader, index string, places ...care.ID) ([]*transfer, error) {
-	found, err := care.All[struct{}](r, stepQuery(stepIssue, index, places...))
+	found, err := care.All(r, care.As[struct{}](kindTransfer), stepQuery(stepIssue, index, places...))
 	out := make([]*transfer, len(found))
 	for i := range found {
 		t, err := readTransfer(r, found[i].Ref.ID)
@@ -163,7 +163,7 @@ func (t *transfer) record(d *care.Deed, step transferStep) error {
 	step.Place, step.Station, step.Document = t.From.ID, t.To.ID, t.Document
 	step.By, step.At, step.Why = d.Actor.ID, d.Now(), strings.TrimSpace(step.Why)
 	scopes := slices.Compact([]protocol.Scope{protocol.SiteScope(t.From.Site), protocol.SiteScope(t.To.Site)})
-	_, err := care.Write(d, protocol.Draft{Ref: t.ref(step.Step), Scopes: scopes}, &step)
+	_, err := care.Write(d, transferKind, protocol.Draft{Ref: t.ref(step.Step), Scopes: scopes}, &step)
 	return err
 }
 

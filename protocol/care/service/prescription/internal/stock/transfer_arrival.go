@@ -41,7 +41,7 @@ const earlyDays = 7
 func (t *transfer) earlyReceipts(r protocol.Reader) (out []earlyReceipt, _ error) {
 	issue, q := t.steps[stepIssue], t.To.receiptQuery("place")
 	q.From = issue.At.AddDate(0, 0, -earlyDays)
-	found, err := care.All[Receipt](r, q)
+	found, err := care.All(r, ReceiptKind, q)
 	if err != nil {
 		return nil, err
 	}
@@ -176,7 +176,7 @@ func (t *transfer) arrive(d *care.Deed, step transferStep, early []earlyReceipt,
 		if moved[i].Codes = nil; step.Lines[i].Packs == 0 {
 			continue
 		}
-		err := t.To.put(d, receiptRef(t.ID+care.ID("."+strconv.Itoa(i))), &Receipt{
+		err := t.To.put(d, ReceiptKind.Ref(t.ID+care.ID("."+strconv.Itoa(i))), &Receipt{
 			Place: t.To.ID, Medicine: l.Medicine, Lot: l.Lot, Made: l.Made,
 			Cost: l.Cost, CostPerKg: l.CostPerKg, Codes: l.Codes, Products: l.Products,
 			Supplier: t.From.Name, Document: t.Document, Transfer: t.ID, Replaces: counted[i],

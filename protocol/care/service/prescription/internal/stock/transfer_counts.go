@@ -48,7 +48,7 @@ func (p Pharmacy) TransferWork(r protocol.Reader) (out []care.Count, _ error) {
 // countOpen counts the open issues, or the stations that have had no issue since they ordered.
 func countOpen(r protocol.Reader, q protocol.Query, open func(*transfer) bool) (int, error) {
 	waiting, read := map[care.ID]bool{}, 0
-	for f, err := range care.Each[transferStep](r, q) {
+	for f, err := range care.Each(r, transferKind, q) {
 		if err != nil {
 			return 0, err
 		}
@@ -56,7 +56,7 @@ func countOpen(r protocol.Reader, q protocol.Query, open func(*transfer) bool) (
 			break
 		}
 		if s := &f.Value; s.Step == stepOrder {
-			issue, _, err := care.One[transferStep](r, stepQuery(stepIssue, "between", s.Place, s.Station))
+			issue, _, err := care.One(r, transferKind, stepQuery(stepIssue, "between", s.Place, s.Station))
 			if err != nil {
 				return 0, err
 			}

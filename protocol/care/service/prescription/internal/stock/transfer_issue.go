@@ -31,7 +31,7 @@ func readSupply(r protocol.Reader, who care.Actor, station care.ID) (s supply, e
 	if s.To, err = reachedPharmacy(r, station); err != nil {
 		return s, err
 	}
-	order, found, err := care.One[transferStep](r, stepQuery(stepOrder, "between", s.From.ID, station))
+	order, found, err := care.One(r, transferKind, stepQuery(stepOrder, "between", s.From.ID, station))
 	if err != nil {
 		return s, err
 	}

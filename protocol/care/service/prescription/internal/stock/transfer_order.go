@@ -25,11 +25,11 @@ type orderInput struct {
 
 // suppliers are a place's township and the county's hospitals. Goods only move down, so no code comes round again.
 func (p Pharmacy) suppliers(r protocol.Reader) (out []Pharmacy, _ error) {
-	own, _, err := care.Read[care.Organisation](r, care.OrganisationRef(p.ID))
+	own, _, err := care.Read(r, care.OrganisationKind, p.ID)
 	if err != nil {
 		return nil, err
 	}
-	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All(r, care.OrganisationKind, care.AllOrganisations)
 	for _, f := range places {
 		const hospital = "county-hospital"
 		if f.Ref.ID == own.Township || f.Value.Type == hospital && own.Type != hospital {
@@ -53,7 +53,7 @@ func readOwnSupply(r protocol.Reader, who care.Actor, supplier care.ID) (s suppl
 		return s, protocol.Refuse("no-supplier", "只能向所属卫生院或县医院订货")
 	}
 	s.From = suppliers[i]
-	order, _, err := care.One[transferStep](r, stepQuery(stepOrder, "between", supplier, s.To.ID))
+	order, _, err := care.One(r, transferKind, stepQuery(stepOrder, "between", supplier, s.To.ID))
 	if err != nil {
 		return s, err
 	}

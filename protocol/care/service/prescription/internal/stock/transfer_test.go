@@ -35,9 +35,9 @@ func newTownship(t *testing.T, node protocol.Site) *township {
 	if w.source = w.County; node != "" {
 		w.source = w.Station(node)
 	}
-	w.County.Seed(care.OrganisationRef("t1"), "", &care.Organisation{Name: "青山镇卫生院", Type: "township", Site: node})
-	w.County.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "清溪村卫生站", Type: "village", Site: "v01", Township: "t1"})
-	w.County.Seed(care.StaffRef(storekeeper.ID), "", &care.StaffMember{Name: "田药师", Organisation: "t1", Roles: []care.Role{care.Pharmacist}})
+	w.County.Seed(care.OrganisationKind.Ref("t1"), "", &care.Organisation{Name: "青山镇卫生院", Type: "township", Site: node})
+	w.County.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "清溪村卫生站", Type: "village", Site: "v01", Township: "t1"})
+	w.County.Seed(care.StaffKind.Ref(storekeeper.ID), "", &care.StaffMember{Name: "田药师", Organisation: "t1", Roles: []care.Role{care.Pharmacist}})
 	w.Settle()
 	return w
 }
@@ -290,7 +290,7 @@ func TestTheLargestTransferFitsAChange(t *testing.T) {
 	for n := range 30 {
 		m, in := Catalogue["metformin"], MetforminDelivery("A", w.Now().AddDate(1, 0, 0).Format(time.DateOnly), 1, "")
 		in.Place, in.Medicine = "t1", care.ID(fmt.Sprint("m", n))
-		w.County.Seed(chart.MedicineRef(in.Medicine), "", &m)
+		w.County.Seed(chart.MedicineKind.Ref(in.Medicine), "", &m)
 		w.County.Do(storekeeper, ActStockIn, in)
 		lines[string(in.Medicine)], packs = object{"packs": "1"}, append(packs, 1)
 	}

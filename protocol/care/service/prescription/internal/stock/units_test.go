@@ -51,7 +51,7 @@ func TestLinesAndLotsKeepTheirPackUnit(t *testing.T) {
 			return err
 		})
 		m.PackUnit, m.Pack = unit, pack
-		v.County.Seed(chart.MedicineRef("tablets"), "", &m)
+		v.County.Seed(chart.MedicineKind.Ref("tablets"), "", &m)
 		v.Settle()
 		v.V01.Do(Doctor, ActStockIn, map[string]any{
 			"place": "v01", "medicine": "tablets", "batch": batch, "packs": 5, "expires": rx.DayOf(v.Now().AddDate(2, 0, 0)),

@@ -52,7 +52,7 @@ func (c *costLayer) price(quantity int) figure {
 type costLayers []costLayer
 
 func (p Pharmacy) costLayers(r protocol.Reader, medicine care.ID, batch batchKey, perPack int) (out costLayers, _ error) {
-	receipts, err := care.All[Receipt](r, p.receiptQuery("batch", string(medicine), batch.batch))
+	receipts, err := care.All(r, ReceiptKind, p.receiptQuery("batch", string(medicine), batch.batch))
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +78,7 @@ func (in *Receipt) costLayer(r protocol.Reader, id care.ID, perPack int) (costLa
 	if in.Transfer != "" {
 		c.movement = (&transfer{ID: in.Transfer}).ref(stepArrival).ID
 	}
-	booked, err := care.ReadOrNone[Movement](r, movementRef(c.movement))
+	booked, err := care.ReadOrNone(r, MovementKind, c.movement)
 	if err != nil {
 		return c, err
 	}
@@ -91,7 +91,7 @@ func (in *Receipt) costLayer(r protocol.Reader, id care.ID, perPack int) (costLa
 		const gramsPerKg = 1000
 		c.cost, c.per = &in.CostPerKg, gramsPerKg
 	}
-	reversal, err := care.ReadOrNone[Movement](r, movementRef(reversalID(id)))
+	reversal, err := care.ReadOrNone(r, MovementKind, reversalID(id))
 	c.reversed = reversal.At
 	return c, err
 }

@@ -15,7 +15,7 @@ import (
 
 // stocked lists every medicine that a place has booked, and some more.
 func (p Pharmacy) stocked(r protocol.Reader, ids ...care.ID) ([]care.ID, error) {
-	books, err := care.All[Stock](r, protocol.Query{Kind: KindStock, Index: "place", Match: []string{string(p.ID)}})
+	books, err := care.All(r, StockKind, StockByPlace.For(p.ID))
 	for i := range books {
 		ids = append(ids, books[i].Value.Medicine)
 	}

@@ -143,7 +143,7 @@ func (out *LotsPage) listStops(l *care.Look, p Pharmacy, s *shelf, mayStop bool)
 			}
 			row := stopRow{BatchNote: n}
 			if n.Origin != "" {
-				origin, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(n.Origin))
+				origin, err := care.ReadOrNone(l, care.OrganisationKind, n.Origin)
 				if err != nil {
 					return err
 				}

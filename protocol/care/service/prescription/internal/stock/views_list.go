@@ -140,7 +140,7 @@ func (out *ListPage) offerReceipt(l *care.Look, p Pharmacy, booked bool) (err er
 func (out *ListPage) showBooked(l *care.Look, p Pharmacy) (Receipt, error) {
 	q := p.receiptQuery("place")
 	q.From = l.Now().Add(-time.Hour)
-	for f, err := range care.Each[Receipt](l, q) {
+	for f, err := range care.Each(l, ReceiptKind, q) {
 		if err != nil {
 			return Receipt{}, err
 		}
@@ -215,7 +215,7 @@ func (p Pharmacy) receiptList(l *care.Look, linked bool) list.List[list.Values] 
 	return list.List[list.Values]{
 		Name: "receipts", Title: "入库记录", Empty: "暂无入库记录",
 		Path: listPath, Filters: p.filter(), Columns: receiptColumns, History: true,
-		Rows: list.Mapped(care.Each[Receipt](l, p.receiptQuery("place")), func(f care.Found[Receipt]) (list.Values, error) {
+		Rows: list.Mapped(care.Each(l, ReceiptKind, p.receiptQuery("place")), func(f care.Found[Receipt]) (list.Values, error) {
 			return f.Value.row(l, f.Ref.ID, linked)
 		}),
 	}

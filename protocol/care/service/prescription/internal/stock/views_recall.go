@@ -91,7 +91,7 @@ func recallRow(l *care.Look, n int, f *care.Found[medicationdispense.Handout]) (
 	}
 	var person care.Person
 	if !locked {
-		person, err = care.ReadOrNone[care.Person](l, care.ResidentRef(f.Value.Person))
+		person, err = care.ReadOrNone(l, care.ResidentKind, f.Value.Person)
 		if err := forms.UnlessRefusal(err); err != nil {
 			return row, "", err
 		}
@@ -107,7 +107,7 @@ func recallRow(l *care.Look, n int, f *care.Found[medicationdispense.Handout]) (
 
 // handoutLocked also asks the prescription, which may have been protected later. Another village's station lacks it.
 func handoutLocked(l *care.Look, f *care.Found[medicationdispense.Handout]) (bool, error) {
-	ref := chart.PrescriptionRef(f.Value.Prescription)
+	ref := chart.PrescriptionKind.Ref(f.Value.Prescription)
 	held, err := care.Exists(care.Unmasked(l), ref)
 	if err != nil {
 		return true, err

@@ -137,7 +137,7 @@ func (in *reportInput) places(l *care.Look) (places []Pharmacy, filters []screen
 		}
 		in.Township = ""
 	}
-	all, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	all, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -202,7 +202,7 @@ func NeedReportFits(r protocol.Reader, places []Pharmacy, month ReportMonth, bal
 		return err
 	}
 	for _, p := range places {
-		if err := take(&balances, protocol.Query{Kind: KindStock, Index: "place", Match: []string{string(p.ID)}}); err != nil {
+		if err := take(&balances, StockByPlace.For(p.ID)); err != nil {
 			return err
 		}
 		if err := take(&movements, p.movementsSince(month.from)); err != nil {
@@ -215,7 +215,7 @@ func NeedReportFits(r protocol.Reader, places []Pharmacy, month ReportMonth, bal
 // needLedgerSince refuses a township's node the months that began before its hand-over, which brings the receipts and
 // reversals of the portal but no other movements.
 func (p Pharmacy) needLedgerSince(r protocol.Reader, from time.Time) error {
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(p.ID))
+	o, err := care.ReadOrNone(r, care.OrganisationKind, p.ID)
 	if err != nil {
 		return err
 	}
@@ -224,7 +224,7 @@ func (p Pharmacy) needLedgerSince(r protocol.Reader, from time.Time) error {
 	}
 	receipts := p.receiptQuery("place")
 	receipts.Latest = false
-	first, found, err := care.One[Receipt](r, receipts)
+	first, found, err := care.One(r, ReceiptKind, receipts)
 	if err != nil {
 		return err
 	}
@@ -233,7 +233,7 @@ func (p Pharmacy) needLedgerSince(r protocol.Reader, from time.Time) error {
 	}
 	held := p.movementsSince(time.Time{})
 	held.To = rx.LaterOf(from, first.Value.At).Add(time.Nanosecond)
-	for f, err := range care.Each[Movement](r, held) {
+	for f, err := range care.Each(r, MovementKind, held) {
 		if err != nil {
 			return err
 		}

@@ -89,7 +89,7 @@ func (out *transfersPage) addOrders(l *care.Look) error {
 	for _, o := range places {
 		other := Pharmacy{ID: care.ID(o.Value), Name: o.Label}
 		for _, s := range []supply{{From: out.Own, To: other}, {From: other, To: out.Own}} {
-			order, found, err := care.One[transferStep](l, stepQuery(stepOrder, "between", s.From.ID, s.To.ID))
+			order, found, err := care.One(l, transferKind, stepQuery(stepOrder, "between", s.From.ID, s.To.ID))
 			if err != nil {
 				return err
 			}
