@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/care/service/advice/internal/medication"
@@ -141,7 +142,7 @@ func (s *service) addAlerts(l *care.Look, m *medicineAnswer, who patient, lines 
 	if err != nil {
 		return fmt.Errorf("check the medicines of a question: %w", err)
 	}
-	slices.SortStableFunc(found, func(a, b chart.Finding) int { return findingRank(b) - findingRank(a) })
+	sorting.SortStableFunc(found, func(a, b chart.Finding) int { return findingRank(b) - findingRank(a) })
 	seen := map[string]bool{}
 	for _, f := range slices.DeleteFunc(found, func(f chart.Finding) bool { return isNoise(f, lines) }) {
 		first, last := lines[f.Lines[0]], lines[f.Lines[len(f.Lines)-1]]

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/service/advice/knowledge"
 	"xiangyi/protocol/clinical"
@@ -28,7 +29,7 @@ var ProfileKind = care.Declare[Profile](KindProfile, protocol.ClassHealth, proto
 	care.Kind{Edits: profileEdits, Merge: mergeProfiles, Decider: care.Supervisor, Stands: true})
 
 func union(lists ...[]string) []string {
-	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(lists...))))
+	return slices.Compact(sorting.Sorted(slices.Values(slices.Concat(lists...))))
 }
 
 // join combines concurrent edits. Switching off and removing win.
@@ -71,7 +72,7 @@ func putProfile(d *care.Deed, person care.ID, p *Profile) error {
 // origins maps a trait's code to where in the record it comes from (zh-CN).
 type origins map[string]string
 
-func (o origins) codes() []string { return slices.Sorted(maps.Keys(o)) }
+func (o origins) codes() []string { return sorting.Sorted(maps.Keys(o)) }
 
 // traits are those by which answers are adapted.
 func (p Profile) traits(recorded origins) []string {

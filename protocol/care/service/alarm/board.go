@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/outcome"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
@@ -51,7 +52,7 @@ func (s service) board(l *care.Look, _ struct{}) ([]care.AlarmItem, error) {
 			return nil, err
 		}
 	}
-	slices.SortStableFunc(items, func(a, b care.AlarmItem) int {
+	sorting.SortStableFunc(items, func(a, b care.AlarmItem) int {
 		return cmp.Or(rank(a.Task, l.Now())-rank(b.Task, l.Now()), b.Task.LastRaised().Compare(a.Task.LastRaised()))
 	})
 	return items, nil

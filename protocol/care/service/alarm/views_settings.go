@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/mask"
 )
@@ -94,7 +95,7 @@ func (c clinician) mark() *screen.Mark {
 }
 
 func clinicianTable(l *care.Look, all []clinician, q list.Query) (screen.Table, error) {
-	slices.SortStableFunc(all, func(a, b clinician) int { return a.rank() - b.rank() })
+	sorting.SortStableFunc(all, func(a, b clinician) int { return a.rank() - b.rank() })
 	row := func(c clinician) (list.Values, error) {
 		place, err := care.ReadOrNone(l, care.OrganisationKind, c.Organisation)
 		edit := screen.Button{Label: "修改", Href: settingsPath + "?staff=" + string(c.Staff)}

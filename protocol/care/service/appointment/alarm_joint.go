@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // raiseReported stores the alarm of a form that was refused or failed. It asks for no consent and has no limit.
@@ -87,7 +88,7 @@ func seenTasks(tasks []care.Found[care.Task]) string {
 	for _, t := range tasks {
 		ids = append(ids, string(t.Ref.ID))
 	}
-	slices.Sort(ids)
+	sorting.Sort(ids)
 	return strings.Join(ids, " ")
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/custody"
 )
@@ -92,7 +93,7 @@ func AnswerDue(r protocol.Reader, id care.ID) (bool, error) {
 func (p Times) SureFirst(on screen.Page) List[SlotRow] {
 	if !online(&on.Chrome) {
 		rank := map[Offer]int{OfferAsk: 1}
-		p.List.Items = slices.SortedStableFunc(slices.Values(p.List.Items), func(a, b SlotRow) int { return rank[a.Offer] - rank[b.Offer] })
+		p.List.Items = sorting.SortedStableFunc(slices.Values(p.List.Items), func(a, b SlotRow) int { return rank[a.Offer] - rank[b.Offer] })
 	}
 	return p.List
 }

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/codec/normal"
 	"xiangyi/protocol/internal/merge"
@@ -188,6 +189,6 @@ var mergePrevisit = merge.Decoded(func(x, y *Previsit) (*Previsit, bool) {
 			x.put(theirs)
 		}
 	}
-	slices.SortFunc(x.Answers, func(a, b Answer) int { return cmp.Compare(a.Question, b.Question) })
+	sorting.SortFunc(x.Answers, func(a, b Answer) int { return cmp.Compare(a.Question, b.Question) })
 	return x, true
 })

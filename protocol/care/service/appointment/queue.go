@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/internal/merge"
 )
 
@@ -75,7 +76,7 @@ func (q *Queue) Waiting() []Place {
 			out = append(out, p)
 		}
 	}
-	slices.SortFunc(out, func(a, b Place) int {
+	sorting.SortFunc(out, func(a, b Place) int {
 		if a.Kept != b.Kept {
 			if a.Kept {
 				return -1
@@ -95,7 +96,7 @@ func (q *Queue) in(s PlaceState) []Place {
 			out = append(out, p)
 		}
 	}
-	slices.SortFunc(out, func(a, b Place) int { return cmp.Compare(a.Turn, b.Turn) })
+	sorting.SortFunc(out, func(a, b Place) int { return cmp.Compare(a.Turn, b.Turn) })
 	return out
 }
 
@@ -150,7 +151,7 @@ var mergeQueue = merge.Decoded(func(x, y *Queue) (*Queue, bool) {
 			x.Places[i] = p
 		}
 	}
-	slices.SortFunc(x.Places, func(a, b Place) int { return cmp.Compare(a.Appointment, b.Appointment) })
+	sorting.SortFunc(x.Places, func(a, b Place) int { return cmp.Compare(a.Appointment, b.Appointment) })
 	x.Calls = max(x.Calls, y.Calls)
 	return x, true
 })

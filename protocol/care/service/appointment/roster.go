@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // roster says which sessions are due on any day. Sessions are stored only once they open for booking or are stopped,
@@ -70,7 +71,7 @@ func readRoster(r protocol.Reader) (roster, error) {
 			out.patterns[d.Ref.ID] = d.Value.Patterns
 		}
 	}
-	out.doctors = slices.Sorted(maps.Keys(out.patterns))
+	out.doctors = sorting.Sorted(maps.Keys(out.patterns))
 	if out.leaves, err = currentLeaves(r); err != nil {
 		return out, err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -18,7 +19,7 @@ func slotField(r protocol.Reader, a *Appointment) (screen.Field, error) {
 	if err != nil {
 		return field, err
 	}
-	slices.SortStableFunc(free, func(x, y slotOption) int {
+	sorting.SortStableFunc(free, func(x, y slotOption) int {
 		return cmp.Compare(x.slot.Start.Sub(a.Start).Abs(), y.slot.Start.Sub(a.Start).Abs())
 	})
 	var asked, others []screen.Option

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
 )
@@ -88,7 +89,7 @@ func departmentRows(r protocol.Reader, w way) ([]DepartmentRow, error) {
 			next[s.Value.Department] = s.Value.From
 		}
 	}
-	slices.SortFunc(all, func(a, b care.Found[care.Department]) int {
+	sorting.SortFunc(all, func(a, b care.Found[care.Department]) int {
 		return cmp.Or(cmp.Compare(a.Value.Code, b.Value.Code), cmp.Compare(a.Value.Org, b.Value.Org))
 	})
 	var out []DepartmentRow

@@ -2,12 +2,12 @@ package appointment
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/pinyin"
 )
@@ -79,7 +79,7 @@ var chooseDoctor = care.Show(care.View{
 		}
 		out.List.Items = append(out.List.Items, d.row)
 	}
-	for _, next := range slices.Sorted(keys(letters)) {
+	for _, next := range sorting.Sorted(keys(letters)) {
 		out.Letters = append(out.Letters, Letter{strings.ToUpper(next), addQuery(path, "q", strings.ToLower(in.Q)+next)})
 	}
 	return out, nil
@@ -135,7 +135,7 @@ func doctorsOf(r protocol.Reader) ([]practising, error) {
 			return nil, err
 		}
 	}
-	slices.SortFunc(out, func(a, b practising) int { return cmp.Compare(a.id, b.id) })
+	sorting.SortFunc(out, func(a, b practising) int { return cmp.Compare(a.id, b.id) })
 	return out, nil
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/parts"
 )
 
@@ -76,7 +77,7 @@ var noticeList = care.Show(care.View{
 		listed[row.ID] = true
 	}
 	rows = slices.DeleteFunc(rows, func(row NoticeRow) bool { return listed[row.relays] })
-	slices.SortStableFunc(rows, func(a, b NoticeRow) int { return b.At.Compare(a.At) })
+	sorting.SortStableFunc(rows, func(a, b NoticeRow) int { return b.At.Compare(a.At) })
 	mayMark, err := l.Decides()
 	return Notices{List[NoticeRow]{rows, in.Page, "/appointment/notices"}, mayMark}, err
 })

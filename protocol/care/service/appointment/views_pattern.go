@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -149,7 +150,7 @@ func (page *patternPage) preview(r protocol.Reader, in patternInput) error {
 	page.Diff, page.Edit = &diff, "/appointment/templates?span="+page.Span+"&"+values.Encode()
 	page.Form = FormPart{Next: rosterPath + "?span=" + page.Span + "&date=" + p.First}
 	values.Set("affected", strconv.Itoa(diff.Cancels+diff.Bookings))
-	for _, name := range slices.Sorted(maps.Keys(values)) {
+	for _, name := range sorting.Sorted(maps.Keys(values)) {
 		for _, value := range values[name] {
 			page.Form.Hidden = append(page.Form.Hidden, screen.Hidden{Name: name, Value: value})
 		}

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -139,7 +140,7 @@ func (p *gridPage) fill(l *care.Look, to time.Time) error {
 	department, filter := map[care.ID]care.ID{}, p.Query.Department
 	for doctor, all := range entries {
 		all = slices.DeleteFunc(all, func(e rosterEntry) bool { return filter != "" && e.Department != filter })
-		slices.SortFunc(all, func(a, b rosterEntry) int { return a.From.Compare(b.From) })
+		sorting.SortFunc(all, func(a, b rosterEntry) int { return a.From.Compare(b.From) })
 		for _, e := range all {
 			department[doctor] = cmp.Or(department[doctor], e.Department)
 			if e.State != SessionStopped && e.absence == "" {
@@ -148,7 +149,7 @@ func (p *gridPage) fill(l *care.Look, to time.Time) error {
 		}
 		entries[doctor] = all
 	}
-	doctors := slices.SortedFunc(maps.Keys(department), func(a, b care.ID) int {
+	doctors := sorting.SortedFunc(maps.Keys(department), func(a, b care.ID) int {
 		return cmp.Or(cmp.Compare(department[a], department[b]), cmp.Compare(a, b))
 	})
 	for _, o := range staff {

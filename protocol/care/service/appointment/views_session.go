@@ -1,11 +1,11 @@
 package appointment
 
 import (
-	"slices"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -165,7 +165,7 @@ var chooseSlot = care.Show(care.View{
 			out.List.Items = append(out.List.Items, row)
 		}
 	}
-	slices.SortStableFunc(out.List.Items, func(a, b SlotRow) int { return a.Start.Compare(b.Start) })
+	sorting.SortStableFunc(out.List.Items, func(a, b SlotRow) int { return a.Start.Compare(b.Start) })
 	if out.WalkIn, err = walkInOffer(l, in, &s); err != nil {
 		return out, err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/custody"
 	"xiangyi/protocol/internal/merge"
 )
@@ -72,7 +73,7 @@ func standingNumbers(all []care.Found[Numbers], err error) ([]care.Found[Numbers
 			return nil, err
 		}
 	}
-	slices.SortFunc(all, func(a, b care.Found[Numbers]) int { return a.Value.First - b.Value.First })
+	sorting.SortFunc(all, func(a, b care.Found[Numbers]) int { return a.Value.First - b.Value.First })
 	return all, err
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // Kinds of this service.
@@ -164,7 +165,7 @@ func merge(d *care.Deed, more *Day) (size int, err error) {
 	for _, e := range more.Entries {
 		day.add(e)
 	}
-	slices.SortFunc(day.Entries, func(a, b Entry) int { return cmp.Or(a.First.Compare(b.First), cmp.Compare(a.Action, b.Action)) })
+	sorting.SortFunc(day.Entries, func(a, b Entry) int { return cmp.Or(a.First.Compare(b.First), cmp.Compare(a.Action, b.Action)) })
 	v, err := protocol.Encode(&day)
 	if err != nil {
 		return 0, err

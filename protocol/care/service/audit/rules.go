@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // Rule is why an alert was raised.
@@ -237,7 +238,7 @@ func looksOf(r protocol.Reader, actor care.ID, from, to time.Time) (out []look, 
 			}
 		}
 	}
-	slices.SortFunc(out, func(a, b look) int { return a.at.Compare(b.at) })
+	sorting.SortFunc(out, func(a, b look) int { return a.at.Compare(b.at) })
 	return out, err
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // Several is the input of a step that takes items together. One refusal leaves all as they were.
@@ -22,7 +23,7 @@ func (in Several) Check() error {
 
 func together(a care.Action, one func(*care.Deed, Named) error) care.Action {
 	return care.Do(a, func(d *care.Deed, in Several) error {
-		for _, id := range slices.Compact(slices.Sorted(slices.Values(in.IDs))) {
+		for _, id := range slices.Compact(sorting.Sorted(slices.Values(in.IDs))) {
 			if err := one(d, Named{care.ID(id)}); err != nil {
 				return err
 			}

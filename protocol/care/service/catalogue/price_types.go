@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/feetype"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/seal"
 )
@@ -56,7 +57,7 @@ func readPriceTypes(l *care.Look, _ struct{}) (page PriceTypes, _ error) {
 	}
 	byName := func(a, b string) int { return cmp.Or(cmp.Compare(items[a].Name, items[b].Name), cmp.Compare(a, b)) }
 	options := typeOptions()
-	for _, key := range slices.SortedFunc(maps.Keys(items), byName) {
+	for _, key := range sorting.SortedFunc(maps.Keys(items), byName) {
 		p := items[key]
 		confirmed.Apply(&p)
 		f := screen.Field{Name: "item." + key + ".type", Label: p.Name, Unit: p.Unit, Type: "select", Options: options}
@@ -102,7 +103,7 @@ func confirmTypes() care.Action {
 		if err != nil {
 			return err
 		}
-		for _, key := range slices.Sorted(maps.Keys(in.Items)) {
+		for _, key := range sorting.Sorted(maps.Keys(in.Items)) {
 			p, listed := items[key]
 			chosen := billing.ConfirmedType{Name: p.Name, Unit: p.Unit, Stored: p.Type, Type: in.Items[key].Type}
 			switch at := confirmed.Index(&p); {

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -51,7 +52,7 @@ func items() care.View {
 }
 
 func sorted(found []care.Found[care.Item]) []care.Found[care.Item] {
-	slices.SortStableFunc(found, func(a, b care.Found[care.Item]) int { return a.Value.Order - b.Value.Order })
+	sorting.SortStableFunc(found, func(a, b care.Found[care.Item]) int { return a.Value.Order - b.Value.Order })
 	return found
 }
 

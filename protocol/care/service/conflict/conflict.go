@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/seal"
 )
 
@@ -86,7 +87,7 @@ func mark(ref protocol.Ref, heads []protocol.Rev) string {
 	for _, rev := range heads {
 		names = append(names, rev.String())
 	}
-	slices.Sort(names)
+	sorting.Sort(names)
 	d := seal.Sum([]byte(ref.String()), []byte(strings.Join(names, " ")))
 	return d.String()[:24]
 }

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // OnePage sets the heads of one record side by side.
@@ -119,7 +120,7 @@ func compare(r protocol.Reader, rec *protocol.Record, cleared care.Level) ([]Lin
 			out[n].Texts[i] = cmp.Or(out[n].Texts[i], "—")
 		}
 	}
-	slices.SortFunc(out, func(a, b Line) int { return strings.Compare(a.Name, b.Name) })
+	sorting.SortFunc(out, func(a, b Line) int { return strings.Compare(a.Name, b.Name) })
 	return out, nil
 }
 

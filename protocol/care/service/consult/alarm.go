@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screening"
 )
@@ -81,7 +82,7 @@ func seenAlarms(alarms []care.Found[care.Task]) string {
 	for _, t := range alarms {
 		ids = append(ids, string(t.Ref.ID))
 	}
-	slices.Sort(ids)
+	sorting.Sort(ids)
 	return strings.Join(ids, " ")
 }
 

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screening"
@@ -50,7 +51,7 @@ func conversationsOf(r protocol.Reader, person care.ID) (map[care.ID][]care.Foun
 		}
 	}
 	for _, messages := range byCase {
-		slices.SortStableFunc(messages, inTimelineOrder)
+		sorting.SortStableFunc(messages, inTimelineOrder)
 	}
 	return byCase, nil
 }

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/clinical"
@@ -107,7 +108,7 @@ func doubtFacts(r protocol.Reader, person care.ID, f *chart.PatientFacts) error 
 			}
 			out = append(out, doubts...)
 		}
-		slices.SortStableFunc(out, func(a, b chart.AllergyDoubt) int { return a.Source.At.Compare(b.Source.At) })
+		sorting.SortStableFunc(out, func(a, b chart.AllergyDoubt) int { return a.Source.At.Compare(b.Source.At) })
 		return out, nil
 	})
 	f.AllergyDoubts = append(f.AllergyDoubts, list...)

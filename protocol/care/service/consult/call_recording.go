@@ -2,12 +2,12 @@ package consult
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
@@ -201,7 +201,7 @@ func CallStreams(r protocol.Reader, call care.ID) (out []CallStream, err error) 
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(found, func(a, b care.Found[CallSegment]) int {
+	sorting.SortFunc(found, func(a, b care.Found[CallSegment]) int {
 		return cmp.Or(a.Value.Stream-b.Value.Stream, a.Value.Seq-b.Value.Seq)
 	})
 	for i := range found {

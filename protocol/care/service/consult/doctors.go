@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/consultation"
 )
 
@@ -160,7 +161,7 @@ func availableAmong(r protocol.Reader, q protocol.Query) (out []Practitioner, er
 			return nil, err
 		}
 	}
-	slices.SortFunc(out, func(a, b Practitioner) int {
+	sorting.SortFunc(out, func(a, b Practitioner) int {
 		return cmp.Or(consultation.TrueFirst(a.Status == dutyOn, b.Status == dutyOn), cmp.Compare(a.ID, b.ID))
 	})
 	return out, nil

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/records/consultation"
 )
@@ -78,7 +79,7 @@ func attachRecords(d *care.Deed, c *consultation.Case, chart Chart, kind protoco
 	if len(ids) > maxAttached {
 		return nil, protocol.Refuse("too-many-attached", "一次最多选 10 项").OnField(field)
 	}
-	for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
+	for _, id := range slices.Compact(sorting.Sorted(slices.Values(ids))) {
 		x, err := ownExcerpt(d, c, chart, protocol.Ref{Kind: kind, ID: id})
 		if err != nil {
 			return nil, err

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
@@ -152,7 +153,7 @@ func recentReadings(r protocol.Reader, chart Chart, person care.ID) (out []*part
 		return nil, err
 	}
 	all := slices.Concat(measured, typed)
-	slices.SortStableFunc(all, func(a, b *parts.Excerpt) int { return b.At.Compare(a.At) })
+	sorting.SortStableFunc(all, func(a, b *parts.Excerpt) int { return b.At.Compare(a.At) })
 	since := r.Now().AddDate(0, 0, -readingDays)
 	for _, x := range all {
 		if r.Now().Sub(x.At) >= alarmPeriod {

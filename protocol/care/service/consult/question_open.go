@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/records/consultation"
 )
@@ -55,6 +56,6 @@ func takingLine(l *care.Look, c *consultation.Case, said string, byRelative bool
 	if len(ended) == 0 {
 		return current + said, nil
 	}
-	slices.Sort(ended)
+	sorting.Sort(ended)
 	return atRequest + said + "。其中医嘱已停用或疗程已结束：" + strings.Join(slices.Compact(ended), "、"), nil
 }

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/records/documentreference"
@@ -76,7 +77,7 @@ func (in Evidence) entries(r protocol.Reader, person care.ID) (out []Entry, err 
 	case in.Photo.Ref != "" && !strings.HasPrefix(in.Photo.Type, "image/"):
 		return nil, protocol.Refuse("not-photo", "病历请拍成照片").OnField("documents")
 	}
-	for _, name := range slices.Compact(slices.Sorted(slices.Values(in.Documents))) {
+	for _, name := range slices.Compact(sorting.Sorted(slices.Values(in.Documents))) {
 		kind, id, _ := strings.Cut(name, "/")
 		ref := protocol.Ref{Kind: protocol.Kind(kind), ID: care.ID(id)}
 		var doc *documentreference.HospitalDocument

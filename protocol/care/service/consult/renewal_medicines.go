@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/records/consultation"
 )
@@ -61,7 +62,7 @@ func medicinesWithin(r protocol.Reader, person care.ID, days int) (out []UsualMe
 			}
 		}
 	}
-	slices.SortStableFunc(out, func(a, b UsualMedicine) int { return strings.Compare(a.Name, b.Name) })
+	sorting.SortStableFunc(out, func(a, b UsualMedicine) int { return strings.Compare(a.Name, b.Name) })
 	return out, nil
 }
 
@@ -103,7 +104,7 @@ func medicinesEntry(r protocol.Reader, person care.ID, ticked []care.ID) (Entry,
 			names = append(names, m.Name)
 		}
 	}
-	if len(names) != len(slices.Compact(slices.Sorted(slices.Values(ticked)))) {
+	if len(names) != len(slices.Compact(sorting.Sorted(slices.Values(ticked)))) {
 		return e, protocol.Refuse("not-renewable", "您的药有变动，请重新勾选").OnField("medicines")
 	}
 	e.Text = strings.Join(slices.Compact(names), "、")

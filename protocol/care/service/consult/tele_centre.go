@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
@@ -88,7 +89,7 @@ func centreRows(l *care.Look) (out []CentreRow, _ error) {
 		}
 		out = append(out, row)
 	}
-	slices.SortStableFunc(out, func(a, b CentreRow) int {
+	sorting.SortStableFunc(out, func(a, b CentreRow) int {
 		return cmp.Or(consultation.TrueFirst(a.Urgent, b.Urgent), a.Start.Compare(b.Start))
 	})
 	return out, nil

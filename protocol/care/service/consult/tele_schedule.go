@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
@@ -86,7 +87,7 @@ func scheduleAction() care.Action {
 		if err != nil {
 			return err
 		}
-		slices.Sort(in.Experts)
+		sorting.Sort(in.Experts)
 		in.Experts = slices.DeleteFunc(slices.Compact(in.Experts), func(id care.ID) bool { return id == in.Doctor })
 		in.Mode = cmp.Or(in.Mode, c.Mode)
 		names, err := in.check(d, c, &s)

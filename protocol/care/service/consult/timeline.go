@@ -2,13 +2,13 @@ package consult
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"time"
 	"unicode"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/records/consultation"
 )
@@ -85,7 +85,7 @@ func recordEvent(d *care.Deed, c *consultation.Case, label, text string) error {
 // entriesOf lists the timeline by hybrid clock, so that a reply follows its question even if site clocks differ.
 func entriesOf(r protocol.Reader, c *consultation.Case) ([]care.Found[Entry], error) {
 	found, err := care.All(r, EntryKind, c.PartsQuery(KindEntry))
-	slices.SortStableFunc(found, inTimelineOrder)
+	sorting.SortStableFunc(found, inTimelineOrder)
 	return found, err
 }
 

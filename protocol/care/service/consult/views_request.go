@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
@@ -133,7 +134,7 @@ func mineView() care.View {
 			}
 			return nil
 		})
-		slices.SortStableFunc(rows, func(a, b CaseRow) int {
+		sorting.SortStableFunc(rows, func(a, b CaseRow) int {
 			return cmp.Or(consultation.TrueFirst(a.State != consultation.Closed, b.State != consultation.Closed), b.At.Compare(a.At))
 		})
 		return minePage{Rows: rows, page: in.Page}, err
@@ -283,7 +284,7 @@ func doctorsPage(l *care.Look, in doctorsInput) (p DoctorsPage, err error) {
 			p.Doctors = append(p.Doctors, card)
 		}
 	}
-	slices.SortStableFunc(p.Doctors, func(a, b DoctorCard) int { return consultation.TrueFirst(a.Last, b.Last) })
+	sorting.SortStableFunc(p.Doctors, func(a, b DoctorCard) int { return consultation.TrueFirst(a.Last, b.Last) })
 	p.in = in
 	return p, nil
 }

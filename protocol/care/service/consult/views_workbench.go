@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
@@ -190,8 +191,8 @@ func (w *Workbench) addCases(l *care.Look, rowsOf func(*care.Look, []*consultati
 			a.Queued.Compare(b.Queued),
 		)
 	}
-	slices.SortStableFunc(w.Queue, priority)
-	slices.SortStableFunc(w.Active, func(a, b CaseRow) int {
+	sorting.SortStableFunc(w.Queue, priority)
+	sorting.SortStableFunc(w.Active, func(a, b CaseRow) int {
 		return cmp.Or(consultation.TrueFirst(a.Unread > 0, b.Unread > 0), priority(a, b))
 	})
 	return err
@@ -212,7 +213,7 @@ func joinedCases(r protocol.Reader, doctor care.ID) (out []*consultation.Case, _
 		}
 		out = append(out, slices.DeleteFunc(cases, func(c *consultation.Case) bool { return c.State != state || c.Doctor == doctor })...)
 	}
-	slices.SortFunc(out, func(a, b *consultation.Case) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(b.ID, a.ID)) })
+	sorting.SortFunc(out, func(a, b *consultation.Case) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(b.ID, a.ID)) })
 	return out, nil
 }
 

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -45,7 +45,7 @@ func (s *service) personPage(l *care.Look, in personInput) (PersonPage, error) {
 	if err != nil {
 		return p, err
 	}
-	slices.SortStableFunc(all, func(a, b protocol.Head) int { return cmp.Compare(b.HLC, a.HLC) })
+	sorting.SortStableFunc(all, func(a, b protocol.Head) int { return cmp.Compare(b.HLC, a.HLC) })
 	all, p.Table.Pager = screen.Window(all, pageSize, in.Page, func(n int) string {
 		return fmt.Sprintf("%s%s?page=%d", personPath, in.Person, n)
 	})

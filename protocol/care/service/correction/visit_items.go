@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/visitmove"
 )
 
@@ -22,7 +23,7 @@ type Selection struct {
 
 func partsOf(roster []care.Service) []visitmove.Part {
 	parts := append(care.Contributions[visitmove.Part](roster), pregnancyPart)
-	slices.SortStableFunc(parts, func(a, b visitmove.Part) int { return cmp.Compare(a.Stage, b.Stage) })
+	sorting.SortStableFunc(parts, func(a, b visitmove.Part) int { return cmp.Compare(a.Stage, b.Stage) })
 	return parts
 }
 
@@ -63,7 +64,7 @@ func (s *service) items(r protocol.Reader, v *visitmove.Visit) (out []item, _ er
 		return nil, err
 	}
 	out = append(out, others...)
-	slices.SortStableFunc(out, func(a, b item) int { return cmp.Compare(a.stage(), b.stage()) })
+	sorting.SortStableFunc(out, func(a, b item) int { return cmp.Compare(a.stage(), b.stage()) })
 	return out, nil
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 const (
@@ -96,7 +97,7 @@ func (p *report) total(r protocol.Reader, month string, site protocol.Site) (sum
 	if site != "" || care.ReachHere(r) == nil {
 		return care.ReadOrNone(r, totalKind, totalRef(month, site).ID)
 	}
-	for _, site := range slices.Sorted(maps.Keys(p.names))[1:] {
+	for _, site := range sorting.Sorted(maps.Keys(p.names))[1:] {
 		t, err := p.total(r, month, site)
 		if err != nil {
 			return sum, err
@@ -117,7 +118,7 @@ func (p *report) selectedSites() []protocol.Site {
 	if p.Site != "" {
 		return []protocol.Site{p.Site}
 	}
-	return slices.Sorted(maps.Keys(p.names))[1:]
+	return sorting.Sorted(maps.Keys(p.names))[1:]
 }
 
 // incomplete reports whether stored records are still being counted.

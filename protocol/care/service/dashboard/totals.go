@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 const monthLayout = "2006-01"
@@ -221,7 +222,7 @@ func (u *update) markDay(d stationDay) error {
 }
 
 func (u *update) writeTotals() error {
-	for _, id := range slices.Sorted(maps.Keys(u.totals)) {
+	for _, id := range sorting.Sorted(maps.Keys(u.totals)) {
 		if err := care.Put(u.tx, totalKind, id, u.totals[id]); err != nil {
 			return err
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -111,7 +112,7 @@ func (p *report) filters(now time.Time) []screen.Field {
 		month.Options = append(month.Options, screen.Option{Value: p.Month, Label: p.Month})
 	}
 	site := screen.Field{Name: "site", Label: "站点", Type: "select", Value: string(p.Site)}
-	for _, s := range slices.Sorted(maps.Keys(p.names)) {
+	for _, s := range sorting.Sorted(maps.Keys(p.names)) {
 		site.Options = append(site.Options, screen.Option{Value: string(s), Label: p.names[s]})
 	}
 	return []screen.Field{month, site}

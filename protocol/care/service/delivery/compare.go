@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/codec/cda"
 	"xiangyi/protocol/seal"
@@ -98,7 +99,7 @@ func newComparer(r protocol.Reader, class *parts.DocumentClass, now parts.Curren
 		return nil, err
 	}
 	// The time of a receipt can go back with the clock.
-	slices.SortFunc(receipts, func(a, b care.Found[care.Delivery]) int { return cmp.Compare(a.Head().HLC, b.Head().HLC) })
+	sorting.SortFunc(receipts, func(a, b care.Found[care.Delivery]) int { return cmp.Compare(a.Head().HLC, b.Head().HLC) })
 	sum, err := digest(r, &now.Document)
 	if err != nil {
 		return nil, err

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // Join is the action by which the node that leads says with which far sides its configuration joins the county.
@@ -57,7 +58,7 @@ func systems(r protocol.Reader) ([]system, error) {
 
 func (j *Joined) systems() []system {
 	all := slices.DeleteFunc(slices.Clone(farSides), func(s system) bool { return j.Titles[s.name] != "" })
-	for _, name := range slices.Sorted(maps.Keys(j.Titles)) {
+	for _, name := range sorting.Sorted(maps.Keys(j.Titles)) {
 		all = append(all, system{name, j.Titles[name]})
 	}
 	return all

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // The kinds of the message log. They have no subject, so they stay in the county.
@@ -133,7 +134,7 @@ func logMessage(d *care.Deed, in LogInput) error {
 	}
 	grew := m.Kept > old.Kept
 	m.At, m.Kept, m.Copies, m.Replays = cmp.Or(old.At, m.At, d.Now()), max(m.Kept, old.Kept), old.Copies, old.Replays
-	m.Held = slices.Compact(slices.Sorted(slices.Values(append(m.Held, old.Held...))))
+	m.Held = slices.Compact(sorting.Sorted(slices.Values(append(m.Held, old.Held...))))
 	if !in.Replay {
 		m.Copies++
 	}

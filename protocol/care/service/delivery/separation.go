@@ -3,11 +3,11 @@ package delivery
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/seal"
 )
@@ -52,7 +52,7 @@ func separationIDs(r protocol.Reader, to string, other care.ID) (ids []care.ID, 
 	if err != nil {
 		return nil, err
 	}
-	slices.SortStableFunc(receipts, func(a, b care.Delivery) int { return a.At.Compare(b.At) })
+	sorting.SortStableFunc(receipts, func(a, b care.Delivery) int { return a.At.Compare(b.At) })
 	for _, d := range receipts {
 		if d.To == to && (d.Tries > 0 || d.State == care.DeliveryAcknowledged) {
 			ids = append(ids, care.ID(separationPrefix(to)+seal.Sum([]byte(d.Source)).String()[:24]))

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -49,7 +50,7 @@ func newest(r protocol.Reader, in LogQuery, size int, index string, values ...st
 		}
 		all = append(all, found...)
 	}
-	slices.SortFunc(all, func(a, b care.Found[Message]) int {
+	sorting.SortFunc(all, func(a, b care.Found[Message]) int {
 		return cmp.Or(b.Indexed.Compare(a.Indexed), cmp.Compare(b.Ref.ID, a.Ref.ID))
 	})
 	if len(all) > size {

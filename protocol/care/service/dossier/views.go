@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -80,7 +81,7 @@ func listView() care.View {
 		if policy.From != "" {
 			page.Strict = screen.Notice{Kind: screen.Good, Title: "资质不全不能排班", Text: policy.From}
 		}
-		slices.SortStableFunc(all, func(a, b holder) int { return cmp.Compare(first(a.papers), first(b.papers)) })
+		sorting.SortStableFunc(all, func(a, b holder) int { return cmp.Compare(first(a.papers), first(b.papers)) })
 		t, err := list.ShowAll(l, in, holderList(l, all, true).Show, holderList(l, all, false).Show)
 		page.People, page.Places = t[0], t[1]
 		return page, err

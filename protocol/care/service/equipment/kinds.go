@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/internal/merge"
 )
 
@@ -132,7 +133,7 @@ func together(a, b protocol.Value) (protocol.Value, bool) {
 	}
 	x.Late = x.Late || y.Late
 	x.Notes = append(x.Notes, y.Notes...)
-	slices.SortFunc(x.Notes, func(a, b Note) int {
+	sorting.SortFunc(x.Notes, func(a, b Note) int {
 		return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.By, b.By), cmp.Compare(a.Text, b.Text))
 	})
 	x.Notes = slices.CompactFunc(x.Notes, func(a, b Note) bool { return a.At.Equal(b.At) && a.By == b.By && a.Text == b.Text })

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -85,7 +86,7 @@ func devicesOf(l *care.Look, site protocol.Site) ([]care.Found[Device], error) {
 	found = slices.DeleteFunc(found, func(f care.Found[Device]) bool {
 		return f.Value.Removed || site == "" && len(f.Value.said().States()) == 0
 	})
-	slices.SortStableFunc(found, func(a, b care.Found[Device]) int {
+	sorting.SortStableFunc(found, func(a, b care.Found[Device]) int {
 		return cmp.Or(cmp.Compare(len(b.Value.Troubles), len(a.Value.Troubles)), cmp.Compare(a.Ref.ID, b.Ref.ID))
 	})
 	return found, err

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/clinical"
 )
@@ -50,7 +51,7 @@ func assessObservation(o *observation.Observation, p *care.Person) {
 	if o.Flag == observation.Normal && hasUnchecked(o) {
 		o.Flag = ""
 	}
-	slices.Sort(o.Alarms)
+	sorting.Sort(o.Alarms)
 	o.Code = codeOf(o.Values)
 }
 

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/observation"
 )
 
@@ -95,7 +96,7 @@ func (d decodedReadings) recent(r protocol.Reader, person care.ID, w observation
 			}
 		}
 	}
-	slices.SortStableFunc(out, comparePast)
+	sorting.SortStableFunc(out, comparePast)
 	return out[max(0, len(out)-limit):], nil
 }
 

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/observation"
 )
 
@@ -81,7 +82,7 @@ func todaysQuotations(r protocol.Reader, person care.ID) (out []quotation, _ err
 			}
 		}
 	}
-	slices.SortStableFunc(out, func(a, b quotation) int { return comparePast(a.past, b.past) })
+	sorting.SortStableFunc(out, func(a, b quotation) int { return comparePast(a.past, b.past) })
 	return out, nil
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
@@ -96,7 +97,7 @@ func seriesOf(all []past, w observation.What) []past {
 
 // sortedCopy sorts pointers and copies once, since a reading is several hundred bytes.
 func sortedCopy(list []*past, compare func(a, b *past) int) []past {
-	slices.SortStableFunc(list, compare)
+	sorting.SortStableFunc(list, compare)
 	out := slices.Grow([]past(nil), len(list))
 	for _, p := range list {
 		out = append(out, *p)
@@ -120,7 +121,7 @@ func enough(latest []past, w observation.What) bool {
 	return true
 }
 
-func sortByTime(list []past) { slices.SortStableFunc(list, compareTime) }
+func sortByTime(list []past) { sorting.SortStableFunc(list, compareTime) }
 
 func newestFirst(list []past) []past {
 	all := make([]*past, len(list))

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/bodyweight"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
 )
@@ -173,7 +173,7 @@ func MeasuredToday(r protocol.Reader) ([]observation.Observation, error) {
 		}
 		first[o.Person] = o
 	}
-	return slices.SortedFunc(maps.Values(first), func(a, b observation.Observation) int {
+	return sorting.SortedFunc(maps.Values(first), func(a, b observation.Observation) int {
 		return cmp.Or(a.ObservedAt.Compare(b.ObservedAt), cmp.Compare(a.Person, b.Person))
 	}), nil
 }

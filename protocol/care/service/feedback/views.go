@@ -2,12 +2,12 @@ package feedback
 
 import (
 	"maps"
-	"slices"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
 )
@@ -111,7 +111,7 @@ func figures() care.View {
 		}
 		t, err := list.List[string]{
 			Title: "最近三个月", Empty: "暂无评价", Hint: "医生写好病历以后，居民在自助机上评价", Path: "/feedback/figures", File: "满意度",
-			Rows: list.Of(slices.Sorted(maps.Keys(by))),
+			Rows: list.Of(sorting.Sorted(maps.Keys(by))),
 			Columns: []list.Column[string]{
 				{Label: "地点", Value: func(site *string) any { return list.Word(care.SiteLabel(l, protocol.Site(*site))) }},
 				{Label: "邀请评价数", Total: true, Value: func(site *string) any { return by[*site].asked }},

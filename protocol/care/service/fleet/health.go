@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/stationlevel"
 )
 
@@ -155,7 +156,7 @@ func (m *Machine) assess(now time.Time, silentAfter time.Duration) {
 			m.Problems[i] = Unrecognised
 		}
 	}
-	slices.SortFunc(m.Problems, func(a, b Problem) int { return a.rank() - b.rank() })
+	sorting.SortFunc(m.Problems, func(a, b Problem) int { return a.rank() - b.rank() })
 	m.Problems = slices.Compact(m.Problems)
 }
 
@@ -195,7 +196,7 @@ func Survey(r protocol.Reader, source Source) ([]Machine, error) {
 		}
 		return m.Problems[0].rank(), quiet
 	}
-	slices.SortFunc(all, func(a, b Machine) int {
+	sorting.SortFunc(all, func(a, b Machine) int {
 		rankA, quietA := worst(&a)
 		rankB, quietB := worst(&b)
 		if a.Node != b.Node && a.Severity() == b.Severity() {

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/release"
 	"xiangyi/protocol/seal"
 )
@@ -167,7 +168,7 @@ func allReleases(r protocol.Reader) ([]Release, error) {
 	for i := range found {
 		out[i] = found[i].Value
 	}
-	slices.SortFunc(out, func(a, b Release) int { return b.Version.Compare(a.Version) })
+	sorting.SortFunc(out, func(a, b Release) int { return b.Version.Compare(a.Version) })
 	return out, nil
 }
 

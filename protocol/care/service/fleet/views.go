@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/release"
 )
@@ -89,7 +90,7 @@ func (p *WhoPage) stations(l *care.Look, source Source, q list.Query) error {
 	p.Stations, err = list.List[list.Values]{
 		Title: "站点版本", Empty: "暂无站点", Hint: "登记了站点的机构会列在这里", Path: "/fleet",
 		Columns: list.Positional([]string{"站点", "运行版本", "启用时间", "目标版本", "状态", "上报时间"}),
-		Rows:    list.Mapped(list.Of(slices.Sorted(maps.Keys(names))), row),
+		Rows:    list.Mapped(list.Of(sorting.Sorted(maps.Keys(names))), row),
 	}.Show(l, q)
 	return err
 }

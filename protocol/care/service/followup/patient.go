@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // patient is a resident with what the rules need of their history.
@@ -50,7 +51,7 @@ func loadRegistered(r protocol.Reader, id care.ID, day string, beforeEnding bool
 			p.enrolments = append(p.enrolments, f.Value)
 		}
 	}
-	slices.SortFunc(p.enrolments, func(a, b Enrolment) int { return cmp.Compare(b.Condition, a.Condition) })
+	sorting.SortFunc(p.enrolments, func(a, b Enrolment) int { return cmp.Compare(b.Condition, a.Condition) })
 	if p.Person, err = care.ReadOrNone(r, care.ResidentKind, p.id); err != nil {
 		return p, err
 	}
@@ -74,7 +75,7 @@ func (p *patient) loadVisits(r protocol.Reader) error {
 			break
 		}
 	}
-	slices.SortStableFunc(p.visits, newestFirst)
+	sorting.SortStableFunc(p.visits, newestFirst)
 	return nil
 }
 

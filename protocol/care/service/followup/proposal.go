@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 )
@@ -166,7 +167,7 @@ func (ports Ports) proposedPage(l *care.Look, in list.Query) (page ProposedPage,
 			rows = append(rows, proposedRow{p, f.Ref.ID, who.Name, who.Group})
 		}
 	}
-	slices.SortStableFunc(rows, func(a, b proposedRow) int { return cmp.Compare(a.group, b.group) })
+	sorting.SortStableFunc(rows, func(a, b proposedRow) int { return cmp.Compare(a.group, b.group) })
 	page.Table, err = list.List[proposedRow]{
 		Title:   "建议纳入随访",
 		Empty:   "这份名单上没有人",

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/pinyin"
 	"xiangyi/protocol/codec/table"
@@ -120,7 +121,7 @@ func visibleVillages(l *care.Look) ([]rateRow, error) {
 			out = append(out, rateRow{name: f.Value.Name, site: site})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b rateRow) int { return cmp.Compare(a.site, b.site) })
+	sorting.SortStableFunc(out, func(a, b rateRow) int { return cmp.Compare(a.site, b.site) })
 	return slices.CompactFunc(out, func(a, b rateRow) bool { return a.site == b.site }), cmp.Or(siteErr, err)
 }
 

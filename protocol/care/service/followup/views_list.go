@@ -2,11 +2,11 @@ package followup
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/mask"
 )
@@ -85,7 +85,7 @@ func rowsByRisk(patients []*patient) (rows []ListRow) {
 		}
 		rows = append(rows, row)
 	}
-	slices.SortFunc(rows, func(a, b ListRow) int { return cmp.Or(b.rank-a.rank, b.Late-a.Late, cmp.Compare(a.ID, b.ID)) })
+	sorting.SortFunc(rows, func(a, b ListRow) int { return cmp.Or(b.rank-a.rank, b.Late-a.Late, cmp.Compare(a.ID, b.ID)) })
 	return rows
 }
 

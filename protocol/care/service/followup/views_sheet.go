@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 const visitsPerSheet = 4
@@ -34,7 +35,7 @@ func sheetPage(l *care.Look, in sheetInput) (SheetPage, error) {
 	all, err := care.All(care.Unmasked(l), VisitKind, VisitsByPerson.For(in.Person).NewestFirst()) // officialForm checks protection
 	l.Saw(in.Person, max(len(all), 1))
 	page := SheetPage{Person: in.Person, Name: who.Name, Year: in.Year}
-	slices.SortStableFunc(all, newestFirst)
+	sorting.SortStableFunc(all, newestFirst)
 	visits := map[string][]care.Found[Visit]{}
 	for _, f := range all {
 		if f.Value.Voided != "" {

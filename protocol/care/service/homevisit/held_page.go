@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/offlineform"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -108,7 +109,7 @@ func shownValues(controls []offlineform.Control, values []Value) (shown []ShownV
 	position := func(v Value) int {
 		return slices.IndexFunc(controls, func(c offlineform.Control) bool { return c.Name == v.Name })
 	}
-	for _, v := range slices.SortedStableFunc(slices.Values(values), func(a, b Value) int { return position(a) - position(b) }) {
+	for _, v := range sorting.SortedStableFunc(slices.Values(values), func(a, b Value) int { return position(a) - position(b) }) {
 		field := screen.Field{Label: v.Name}
 		if at := position(v); at >= 0 {
 			field = controls[at].Field

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/offlineform"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // MaxResidents is the size of a round.
@@ -63,7 +64,7 @@ type Household[T any] struct {
 }
 
 func byHousehold[T interface{ dweller() Dweller }](people []T) (out []Household[T]) {
-	people = slices.SortedStableFunc(slices.Values(people), func(a, b T) int {
+	people = sorting.SortedStableFunc(slices.Values(people), func(a, b T) int {
 		x, y := a.dweller(), b.dweller()
 		return cmp.Or(cmp.Compare(x.Group, y.Group), cmp.Compare(x.Household, y.Household), y.Age-x.Age, cmp.Compare(x.ID, y.ID))
 	})
@@ -152,7 +153,7 @@ func candidates(l *care.Look, query string) (village []Candidate, _ error) {
 		village = append(village, c)
 	}
 	const never = "9999"
-	slices.SortStableFunc(village, func(a, b Candidate) int { return cmp.Compare(cmp.Or(a.Due, never), cmp.Or(b.Due, never)) })
+	sorting.SortStableFunc(village, func(a, b Candidate) int { return cmp.Compare(cmp.Or(a.Due, never), cmp.Or(b.Due, never)) })
 	return village, nil
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // accounts tells an auditor whose rights changed, who opened records without consent, and how many people agreed
@@ -49,7 +50,7 @@ func rolesChanged(r protocol.Reader, from, to time.Time) (care.Account, error) {
 			was = now
 		}
 	}
-	slices.SortStableFunc(out.Rows, func(a, b []string) int { return cmp.Compare(a[0], b[0]) })
+	sorting.SortStableFunc(out.Rows, func(a, b []string) int { return cmp.Compare(a[0], b[0]) })
 	return out, nil
 }
 
@@ -105,6 +106,6 @@ func agreements(r protocol.Reader, from, to time.Time) (care.Account, error) {
 	for key, n := range counts {
 		out.Rows = append(out.Rows, []string{key[0], key[1], strconv.Itoa(n[0]), strconv.Itoa(n[1])})
 	}
-	slices.SortFunc(out.Rows, slices.Compare[[]string])
+	sorting.SortFunc(out.Rows, slices.Compare[[]string])
 	return out, nil
 }

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -126,9 +127,9 @@ func (p *Panel) fill(l *care.Look, sources []chart.PanelItems, person care.ID) e
 	switch p.Name {
 	case chart.PanelAlerts:
 		limit = alertRows
-		slices.SortStableFunc(p.Rows, newestFirst)
+		sorting.SortStableFunc(p.Rows, newestFirst)
 	case chart.PanelDue:
-		slices.SortStableFunc(p.Rows, func(a, b ChartRow) int { return a.At.Compare(b.At) })
+		sorting.SortStableFunc(p.Rows, func(a, b ChartRow) int { return a.At.Compare(b.At) })
 	}
 	if len(p.Rows) > limit {
 		p.Rows, p.More = p.Rows[:limit-1], p.Rows[limit-1:]

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -60,7 +61,7 @@ func timelineOf(l *care.Look, in chartInput) (Timeline, error) {
 			return t, err
 		}
 	}
-	slices.SortStableFunc(t.misdated, newestFirst)
+	sorting.SortStableFunc(t.misdated, newestFirst)
 	t.Rows = append(t.Rows, t.misdated...)
 	for i := range t.Rows {
 		t.Rows[i].Item = visible(l, t.Rows[i].Item)
@@ -121,7 +122,7 @@ func (t *Timeline) merge(l *care.Look, s *chart.TimelineSource, in chartInput) e
 
 func (t *Timeline) add(row ChartRow) {
 	t.Rows = append(t.Rows, row)
-	slices.SortStableFunc(t.Rows, newestFirst)
+	sorting.SortStableFunc(t.Rows, newestFirst)
 	if n := len(t.Rows); n > timelineRows {
 		t.cutoff = t.Rows[timelineRows-1].At.Truncate(time.Second)
 		t.Rows = slices.DeleteFunc(t.Rows, func(r ChartRow) bool { return r.At.Before(t.cutoff) })

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/seal"
 )
 
@@ -92,7 +93,7 @@ func mergeComputers(a, b []Computer) []Computer {
 			out[i].Ended = c.Ended
 		}
 	}
-	slices.SortFunc(out, func(x, y Computer) int { return cmp.Or(x.Since.Compare(y.Since), cmp.Compare(x.Key, y.Key)) })
+	sorting.SortFunc(out, func(x, y Computer) int { return cmp.Or(x.Since.Compare(y.Since), cmp.Compare(x.Key, y.Key)) })
 	return out
 }
 

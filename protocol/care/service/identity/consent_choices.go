@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -29,7 +30,7 @@ func agreeToChosen() care.Action {
 		if len(in.Chosen) == 0 {
 			return protocol.Refuse("nothing-chosen", "请先勾选您同意的项目").OnField("chosen")
 		}
-		for _, choice := range slices.Compact(slices.Sorted(slices.Values(in.Chosen))) {
+		for _, choice := range slices.Compact(sorting.Sorted(slices.Values(in.Chosen))) {
 			name, version, _ := strings.Cut(choice, "@")
 			purpose := care.ConsentPurpose(name)
 			if !slices.Contains(purposes, purpose) { // biometrics are never asked along with others

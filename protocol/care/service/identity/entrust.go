@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/codec/idnumber"
 	"xiangyi/protocol/codec/mask"
 )
@@ -160,7 +161,7 @@ func (in Entrusting) granted() (out []care.Errand) {
 			out = append(out, care.ErrandResults)
 		}
 	}
-	slices.Sort(out)
+	sorting.Sort(out)
 	return slices.Compact(out)
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/codec/otp"
 	"xiangyi/protocol/seal"
 )
@@ -154,7 +155,7 @@ func mergeFactor(a, b Factor) Factor {
 	}
 	a.Next = max(a.Next, b.Next) // nobody confirmed it; the codes that were used stay used
 	a.Since = last(a.Since, b.Since)
-	a.Used = slices.Compact(slices.Sorted(slices.Values(append(slices.Clone(a.Used), b.Used...))))
+	a.Used = slices.Compact(sorting.Sorted(slices.Values(append(slices.Clone(a.Used), b.Used...))))
 	return a
 }
 

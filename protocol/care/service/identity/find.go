@@ -2,11 +2,11 @@ package identity
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/codec/normal"
 	"xiangyi/protocol/codec/pinyin"
 )
@@ -104,7 +104,7 @@ func sortByLikeness(here protocol.Site, people []care.Found[care.Person], typed 
 			rank[f.Ref.ID]++
 		}
 	}
-	slices.SortStableFunc(people, func(a, b care.Found[care.Person]) int {
+	sorting.SortStableFunc(people, func(a, b care.Found[care.Person]) int {
 		return cmp.Or(rank[a.Ref.ID]-rank[b.Ref.ID], cmp.Compare(a.Value.Name, b.Value.Name), cmp.Compare(a.Value.Birth, b.Value.Birth))
 	})
 }

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/codec/normal"
 )
 
@@ -49,7 +50,7 @@ func (in *admission) guardian(d *care.Deed, p *care.Person) (*guardianMatch, err
 
 // consents are those that were ticked, without their person.
 func (in *admission) consents(r protocol.Reader) (out []care.Consent, _ error) {
-	for _, choice := range slices.Compact(slices.Sorted(slices.Values(in.Chosen))) {
+	for _, choice := range slices.Compact(sorting.Sorted(slices.Values(in.Chosen))) {
 		name, version, _ := strings.Cut(choice, "@")
 		purpose := care.ConsentPurpose(name)
 		if !slices.Contains(purposes, purpose) {

@@ -2,12 +2,12 @@ package identity
 
 import (
 	"errors"
-	"slices"
 	"strings"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/internal/merge"
 )
@@ -168,7 +168,7 @@ func looks() care.View {
 			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{
 				{Text: screen.Stamp(o.At)}, {Text: o.Doctor, Note: o.Title + " " + o.Place}, {Text: o.Why, Recorded: true}}})
 		}
-		slices.SortStableFunc(out.Table.Rows, func(a, b screen.Row) int { return strings.Compare(b.Cells[0].Text, a.Cells[0].Text) })
+		sorting.SortStableFunc(out.Table.Rows, func(a, b screen.Row) int { return strings.Compare(b.Cells[0].Text, a.Cells[0].Text) })
 		return out, err
 	})
 }

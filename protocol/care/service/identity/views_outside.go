@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -89,7 +90,7 @@ func changePage() care.View {
 			out.Form.Note.Action = &screen.Button{Label: "打开居民资料更正", Icon: "user-round", Href: out.Head.Href + registrationTab}
 			return out, err
 		}
-		slices.SortStableFunc(open, func(a, b care.Found[care.IdentityChange]) int { // a link stays with its details
+		sorting.SortStableFunc(open, func(a, b care.Found[care.IdentityChange]) int { // a link stays with its details
 			return cmp.Or(cmp.Compare(b.Value.Other, a.Value.Other), detailOrder(&a.Value)-detailOrder(&b.Value))
 		})
 		for _, f := range open[:min(len(open), maxReviewed)] {

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/mask"
 )
@@ -119,7 +120,7 @@ func residentsOf(r protocol.Reader, home protocol.Site, deceased bool) ([]reside
 	}
 	rows, err := care.All(r, care.ResidentKind, care.ResidentsByHome.Where(string(home)))
 	rows = slices.DeleteFunc(rows, func(p residentRow) bool { return p.Value.Died != "" && !deceased })
-	slices.SortStableFunc(rows, func(a, b residentRow) int {
+	sorting.SortStableFunc(rows, func(a, b residentRow) int {
 		return cmp.Or(cmp.Compare(a.Value.Group, b.Value.Group), cmp.Compare(a.Value.Household, b.Value.Household))
 	})
 	return rows, err

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -105,7 +106,7 @@ func writtenTable(l *care.Look, period *linkPeriod, in Two, records []care.Found
 	if err != nil {
 		return t, err
 	}
-	slices.SortStableFunc(written, func(a, b protocol.Head) int { return cmp.Compare(b.HLC, a.HLC) })
+	sorting.SortStableFunc(written, func(a, b protocol.Head) int { return cmp.Compare(b.HLC, a.HLC) })
 	others := map[care.ID]bool{}
 	for _, h := range written {
 		label, cells, err := describe(l, period, &h)

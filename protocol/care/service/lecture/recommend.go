@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/clinical"
 )
 
@@ -94,7 +95,7 @@ func (rec recommender) recommend(r protocol.Reader, person care.ID) (out []recom
 		history = append(history, told...)
 	}
 	history = slices.DeleteFunc(history, func(t care.Told) bool { return r.Now().Sub(t.At) > lookBack })
-	slices.SortStableFunc(history, func(a, b care.Told) int { return b.At.Compare(a.At) })
+	sorting.SortStableFunc(history, func(a, b care.Told) int { return b.At.Compare(a.At) })
 	lectures, err := care.All(r, lectureKind, publishedQuery())
 	for _, told := range history {
 		text := findings(told)

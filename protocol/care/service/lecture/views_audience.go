@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/captions"
 )
@@ -164,7 +165,7 @@ const nextLectures = 2
 // Following the first suggestion leads through all of them.
 func (p lecturePage) next(l *care.Look) (out []card, err error) {
 	all, err := care.All(l, lectureKind, publishedQuery())
-	slices.SortStableFunc(all, func(a, b care.Found[Lecture]) int {
+	sorting.SortStableFunc(all, func(a, b care.Found[Lecture]) int {
 		return cmp.Compare(a.Value.Content.Category, b.Value.Content.Category)
 	})
 	at := slices.IndexFunc(all, func(f care.Found[Lecture]) bool { return f.Ref.ID == p.ID })

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/clinical"
 )
 
@@ -107,7 +108,7 @@ func (h *hearing) allergenNames(allergens []string, d *drug, match clinical.Alle
 			names = append(names, h.Name(code))
 		}
 	}
-	slices.Sort(names)
+	sorting.Sort(names)
 	return strings.Join(slices.Compact(names), "、")
 }
 

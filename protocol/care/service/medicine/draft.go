@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/service/medicine/starter"
 )
 
@@ -152,7 +153,7 @@ func (in Reviewed) Check() error {
 // accept puts entries and corrections in use. Nobody reviews what they wrote.
 func accept() care.Action {
 	return step("medicine.accept", "审核并启用药品", func(d *care.Deed, in Reviewed) error {
-		slices.Sort(in.Drafts)
+		sorting.Sort(in.Drafts)
 		for _, name := range slices.Compact(in.Drafts) {
 			id, edit, _ := strings.Cut(name, "/")
 			draft, err := inReview(d, care.ID(id))

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // Insert is a row of a table of package inserts. Its leaflet becomes a draft of the entry, and its contraindications
@@ -154,7 +155,7 @@ func (out *insertReading) readConditions(r protocol.Reader, in *Insert, id, by c
 		return protocol.Refuse("in-review", "有一份别人提交的规则在等批准，请先批准或放弃").Offer(RulesDraftPath)
 	}
 	draft.Labels = append(slices.DeleteFunc(draft.Labels, func(l Label) bool { return l.Medicine == id }), label)
-	slices.SortFunc(draft.Labels, func(a, b Label) int { return cmp.Compare(a.Medicine, b.Medicine) })
+	sorting.SortFunc(draft.Labels, func(a, b Label) int { return cmp.Compare(a.Medicine, b.Medicine) })
 	draft.Waiting, draft.Edit, draft.At = true, draft.Edit+1, r.Now()
 	out.rules = &draft
 	return draft.fits()

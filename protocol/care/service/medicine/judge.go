@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
 )
@@ -161,7 +162,7 @@ func check(r protocol.Reader, a *aid, c chart.Course) ([]chart.Finding, error) {
 		}
 	}
 	h.foldHerbNotices()
-	slices.SortStableFunc(h.found, func(a, b chart.Finding) int {
+	sorting.SortStableFunc(h.found, func(a, b chart.Finding) int {
 		return cmp.Or(cmp.Compare(b.Grade, a.Grade), slices.Compare(a.Lines, b.Lines), cmp.Compare(a.Code, b.Code))
 	})
 	return h.found, nil

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/clinical"
 )
 
@@ -49,7 +50,7 @@ func (d *drug) sameSubstances(other drug) bool {
 				out = append(out, s.Code)
 			}
 		}
-		return slices.Sorted(slices.Values(out))
+		return sorting.Sorted(slices.Values(out))
 	}
 	return slices.Equal(codes(d.substances), codes(other.substances))
 }

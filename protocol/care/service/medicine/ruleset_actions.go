@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // RuleKeepers may change and approve the county's rules.
@@ -109,7 +110,7 @@ func versions(r protocol.Reader) ([]RuleSet, error) {
 	for i := 0; i < len(heads) && err == nil; i++ {
 		err = heads[i].Decode(&out[i])
 	}
-	slices.SortFunc(out, func(a, b RuleSet) int { return b.Version - a.Version })
+	sorting.SortFunc(out, func(a, b RuleSet) int { return b.Version - a.Version })
 	return out, err
 }
 

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -39,7 +40,7 @@ func safetyPage() care.View {
 		if err != nil {
 			return out, err
 		}
-		slices.SortFunc(all, func(a, b care.Found[chart.Medicine]) int {
+		sorting.SortFunc(all, func(a, b care.Found[chart.Medicine]) int {
 			return strings.Compare(a.Value.Generic, b.Value.Generic)
 		})
 		var open, reasoned []list.Values

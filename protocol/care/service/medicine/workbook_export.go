@@ -3,11 +3,11 @@ package medicine
 import (
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/table"
 )
@@ -68,7 +68,7 @@ func rulesFile() care.View {
 			return care.File{}, err
 		}
 		labels := newSheet("说明书禁忌", LabelColumns)
-		slices.SortFunc(medicines, func(a, b care.Found[chart.Medicine]) int {
+		sorting.SortFunc(medicines, func(a, b care.Found[chart.Medicine]) int {
 			return strings.Compare(string(a.Ref.ID), string(b.Ref.ID))
 		})
 		for i := range medicines {
@@ -131,7 +131,7 @@ func helpSheet() table.Sheet {
 	for _, d := range clinical.AllDiseases() {
 		addRow(&sheet, "疾病", d.Name, d.Code)
 	}
-	for _, name := range slices.Sorted(maps.Keys(ref.sets)) {
+	for _, name := range sorting.Sorted(maps.Keys(ref.sets)) {
 		addRow(&sheet, "药类", name, ref.spell(ref.sets[name]))
 	}
 	return sheet

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/codec/normal"
 	"xiangyi/protocol/seal"
 )
@@ -201,7 +202,7 @@ func (w *workbookReader) label(row WorkbookRow) error {
 	if l.Bans+l.Cautions != "" {
 		w.labels = append(w.labels, l)
 	}
-	slices.SortFunc(w.labels, func(a, b Label) int { return cmp.Compare(a.Medicine, b.Medicine) })
+	sorting.SortFunc(w.labels, func(a, b Label) int { return cmp.Compare(a.Medicine, b.Medicine) })
 	return nil
 }
 

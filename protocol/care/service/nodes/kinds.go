@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // Kinds of records.
@@ -117,7 +118,7 @@ func All(r protocol.Reader) ([]Node, error) {
 	for i := range found {
 		out = append(out, found[i].Value)
 	}
-	slices.SortFunc(out, func(a, b Node) int { return cmp.Compare(a.Name, b.Name) })
+	sorting.SortFunc(out, func(a, b Node) int { return cmp.Compare(a.Name, b.Name) })
 	return out, err
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // Seen is the input of nodes.note: how the one that leads finds a node.
@@ -82,8 +83,8 @@ func openDoors(d *care.Deed, changed *Node) error {
 		}
 	}
 	next.Gone = slices.DeleteFunc(slices.Clone(next.Gone), func(s string) bool { return slices.Contains(next.Open, s) })
-	slices.Sort(next.Open)
-	slices.Sort(next.Gone)
+	sorting.Sort(next.Open)
+	sorting.Sort(next.Gone)
 	if slices.Equal(next.Open, before.Open) && slices.Equal(next.Gone, before.Gone) {
 		return nil
 	}

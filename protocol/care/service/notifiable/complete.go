@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/codec/normal"
 )
 
@@ -74,7 +75,7 @@ func (in *ReportInput) choice(p *report) (chosen []disease, subtypes []string, _
 	if len(names) == 0 {
 		return nil, nil, noDisease()
 	}
-	slices.Sort(subtypes)
+	sorting.Sort(subtypes)
 	return diseases().named(names), subtypes, nil
 }
 

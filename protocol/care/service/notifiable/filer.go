@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -159,7 +160,7 @@ func filersView(l *care.Look, in list.Query) (p FilersPage, err error) {
 			cells[1], cells[2] = member.Name, screen.Cell{Buttons: []screen.Button{remove}}
 		}
 	}
-	slices.SortFunc(p.Doctor.Options, func(a, b screen.Option) int { return strings.Compare(a.Label, b.Label) })
+	sorting.SortFunc(p.Doctor.Options, func(a, b screen.Option) int { return strings.Compare(a.Label, b.Label) })
 	p.Table, err = list.List[list.Values]{
 		Title: "传染病直报员", Empty: "尚未指定直报员", Path: filersPath, Rows: list.Of(rows),
 		Columns: list.Headed([]screen.Column{{Label: "机构"}, {Label: "医生"}, {Label: "操作", Hidden: true}}),

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 const actFollow protocol.ActionName = "notifiable.follow"
@@ -131,7 +132,7 @@ func follower() care.Reaction {
 				notes = append(notes, more...)
 			}
 		}
-		for _, note := range slices.Compact(slices.Sorted(slices.Values(notes))) {
+		for _, note := range slices.Compact(sorting.Sorted(slices.Values(notes))) {
 			open, _, stale, err := taskChanges(r, note)
 			if err != nil {
 				return nil, err

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/codec/normal"
 )
@@ -48,7 +49,7 @@ func offerings(r protocol.Reader) ([]care.Found[servicerequest.Offering], error)
 	rank := func(c servicerequest.Category) int {
 		return slices.IndexFunc(categories, func(e care.Coded) bool { return e.Code == string(c) })
 	}
-	slices.SortFunc(all, func(a, b care.Found[servicerequest.Offering]) int {
+	sorting.SortFunc(all, func(a, b care.Found[servicerequest.Offering]) int {
 		x, y := &a.Value, &b.Value
 		return cmp.Or(rank(x.Category)-rank(y.Category), cmp.Compare(x.Fen, y.Fen), cmp.Compare(a.Ref.ID, b.Ref.ID))
 	})

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/servicerequest"
 )
 
@@ -70,7 +71,7 @@ func parseList(field, format, text string) ([]string, error) {
 			return nil, refusal.OnField(field)
 		}
 	}
-	slices.Sort(out)
+	sorting.Sort(out)
 	return slices.Compact(out), nil
 }
 

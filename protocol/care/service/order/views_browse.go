@@ -11,6 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
@@ -126,7 +127,7 @@ func browse(l *care.Look, in browseInput, c servicerequest.Category, filters ...
 	if err != nil {
 		return b, err
 	}
-	slices.SortStableFunc(all, func(x, y care.Found[servicerequest.Offering]) int { return done[y.Ref.ID].Compare(done[x.Ref.ID]) })
+	sorting.SortStableFunc(all, func(x, y care.Found[servicerequest.Offering]) int { return done[y.Ref.ID].Compare(done[x.Ref.ID]) })
 	for _, f := range all {
 		b.prices = append(b.prices, f.Value.Fen)
 		note := care.CodedLabel(places, string(f.Value.Org))

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/servicerequest"
 	"xiangyi/protocol/care/screen"
 )
@@ -131,7 +132,7 @@ func workRows(l *care.Look, q protocol.Query, status servicerequest.Status) (ite
 		rows[i].request = all[i].Value
 	}
 	first := map[servicerequest.Status]int{servicerequest.InReview: -1}
-	slices.SortStableFunc(rows, func(a, b workRow) int {
+	sorting.SortStableFunc(rows, func(a, b workRow) int {
 		return cmp.Or(first[a.request.Status]-first[b.request.Status], a.request.Start.Compare(b.request.Start))
 	})
 	return list.Of(rows), err

@@ -1,13 +1,13 @@
 package payment
 
 import (
-	"slices"
 	"strings"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/codec/normal"
 )
 
@@ -110,7 +110,7 @@ func readShift(r protocol.Reader, t *billing.Till) (payers billing.Balance, entr
 	if err != nil {
 		return payers, nil, err
 	}
-	slices.SortStableFunc(entries, func(a, b billing.Payment) int { return b.At.Compare(a.At) })
+	sorting.SortStableFunc(entries, func(a, b billing.Payment) int { return b.At.Compare(a.At) })
 	payers.Charged, payers.Cash = t.Takings.Revenue(), t.In-t.Out
 	return payers, entries, nil
 }

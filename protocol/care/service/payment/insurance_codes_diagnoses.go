@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/clinical/diagnosis"
 )
@@ -60,7 +61,7 @@ func tidyDiagnosis(text string) (string, bool) {
 func (c DiagnosisCategory) updated(u DiagnosisCategory) DiagnosisCategory {
 	merge := func(old, add, remove []string) []string {
 		all := slices.DeleteFunc(slices.Concat(old, add), func(code string) bool { return slices.Contains(remove, code) })
-		slices.Sort(all)
+		sorting.Sort(all)
 		return slices.Compact(all)
 	}
 	c.Category, c.Codes, c.Ended = u.Category, merge(c.Codes, u.Codes, u.Ended), merge(c.Ended, u.Ended, u.Codes)
@@ -71,7 +72,7 @@ func (c DiagnosisCategory) updated(u DiagnosisCategory) DiagnosisCategory {
 			c.Mapped = append(c.Mapped, m)
 		}
 	}
-	slices.SortFunc(c.Mapped, func(a, b DiagnosisMapping) int { return strings.Compare(a.Own, b.Own) })
+	sorting.SortFunc(c.Mapped, func(a, b DiagnosisMapping) int { return strings.Compare(a.Own, b.Own) })
 	return c
 }
 

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/normal"
@@ -79,7 +80,7 @@ func (in coverCorrection) confirm(terms *billing.ClaimTerms, restricted []billin
 			indicated = append(indicated, line.Code)
 		}
 	}
-	slices.Sort(indicated)
+	sorting.Sort(indicated)
 	terms.Indicated = indicated
 }
 

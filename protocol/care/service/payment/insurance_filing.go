@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/codec/normal"
 	"xiangyi/protocol/seal"
 )
@@ -112,7 +113,7 @@ func (f *Filing) Pending(r protocol.Reader) ([]CatalogueEntry, error) {
 	}
 	byKey := f.unaccepted(entries)
 	var out []CatalogueEntry
-	for _, key := range slices.Sorted(maps.Keys(byKey)) {
+	for _, key := range sorting.Sorted(maps.Keys(byKey)) {
 		if key > f.After {
 			out = append(out, byKey[key])
 		}

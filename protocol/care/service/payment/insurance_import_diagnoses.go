@@ -3,6 +3,8 @@ package payment
 import (
 	"maps"
 	"slices"
+
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // diagnosisMatcher gathers a list's diagnoses, and maps the codes that doctors write to them.
@@ -94,7 +96,7 @@ func (m *diagnosisMatcher) report(p *CodePreview) error {
 		}
 	}
 	owns := slices.AppendSeq(slices.Collect(maps.Keys(m.entries)), maps.Keys(m.matches))
-	slices.Sort(owns)
+	sorting.Sort(owns)
 	for _, own := range slices.Compact(owns) {
 		m.reportOne(p, after, own)
 	}
@@ -163,7 +165,7 @@ func (l DiagnosisList) addMapping(own, code string) {
 }
 
 func (l DiagnosisList) sorted() (out []DiagnosisCategory) {
-	for _, category := range slices.Sorted(maps.Keys(l)) {
+	for _, category := range sorting.Sorted(maps.Keys(l)) {
 		out = append(out, l[category])
 	}
 	return out

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/codec/normal"
 	sheet "xiangyi/protocol/codec/table"
 )
@@ -102,7 +103,7 @@ func (l *listReader) startSheet(top sheet.Sheet) func(sheet.Row) {
 // endSheet names the first marked rows of the sheet that was read.
 func (l *listReader) endSheet() {
 	marked := l.marks.Warnings()
-	lines := slices.Sorted(maps.Keys(marked))
+	lines := sorting.Sorted(maps.Keys(marked))
 	for _, line := range lines[:min(len(lines), maxShownRows)] {
 		l.warn(line, marked[line].Words)
 	}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // measure is a column of the month's table. docs/reference/payment.md defines each.
@@ -247,7 +248,7 @@ func (o *orderHistory) bookEntry(p *billing.Payment, method billing.PayMethod, a
 // bookDebts books how the unpaid amount changed from one month's end to the next. Unlike Invoice.Balance, it lets a
 // settlement cover its order until the insurer has cancelled it, so that no month has it both as a claim and as a debt.
 func (o *orderHistory) bookDebts() {
-	slices.SortFunc(o.events, func(a, b balanceEvent) int { return a.at.Compare(b.at) })
+	sorting.SortFunc(o.events, func(a, b balanceEvent) int { return a.at.Compare(b.at) })
 	var unpaid, waived, booked care.Fen
 	for i, e := range o.events {
 		unpaid, waived = unpaid+e.unpaid, waived+e.waived

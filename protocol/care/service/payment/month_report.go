@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -91,7 +92,7 @@ func figureKeys(lines monthLines) (keys []string) {
 			}
 		}
 	}
-	slices.Sort(keys)
+	sorting.Sort(keys)
 	return slices.Compact(keys)
 }
 
@@ -141,7 +142,7 @@ func readMonth(r protocol.Reader, month string) (m monthReport, err error) {
 			all.add(l)
 		}
 	}
-	m.sites = slices.DeleteFunc(slices.Sorted(maps.Keys(m.lines)), func(s protocol.Site) bool { return s == protocol.County })
+	m.sites = slices.DeleteFunc(sorting.Sorted(maps.Keys(m.lines)), func(s protocol.Site) bool { return s == protocol.County })
 	if m.lines[protocol.County] != nil {
 		m.sites = slices.Insert(m.sites, 0, protocol.County)
 	}

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/clinical"
 )
 
@@ -112,7 +113,7 @@ var (
 // maskMedicines hides the given names, national drug codes, and each clause that still names a known substance.
 func maskMedicines(text string, names []string) string {
 	const mask = "***"
-	slices.SortFunc(names, func(a, b string) int { return len(b) - len(a) }) // one name may contain another
+	sorting.SortFunc(names, func(a, b string) int { return len(b) - len(a) }) // one name may contain another
 	text = textCode.ReplaceAllStringFunc(text, func(code string) string {
 		return codeShapes[CodeMedicine].ReplaceAllString(code, mask)
 	})

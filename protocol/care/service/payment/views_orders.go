@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/normal"
 )
@@ -74,7 +75,7 @@ func (in *searchInput) passes(o *orderRow) bool {
 func (in *searchInput) filters(places map[care.ID]string) []screen.Field {
 	all := []screen.Option{{Label: "不限"}}
 	place := screen.Field{Name: "place", Label: "收款机构", Type: "select", Value: string(in.Place), Options: all, Optional: true}
-	for _, id := range slices.Sorted(maps.Keys(places)) {
+	for _, id := range sorting.Sorted(maps.Keys(places)) {
 		place.Options = append(place.Options, screen.Option{Value: string(id), Label: places[id]})
 	}
 	method := screen.Field{Name: "method", Label: "支付方式", Type: "select", Value: string(in.Method), Options: all, Optional: true}

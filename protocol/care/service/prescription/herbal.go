@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paper"
@@ -192,6 +193,6 @@ func herbLine(f *chart.HerbalFormula, herb *care.Found[chart.Medicine], grams pr
 func usableHerbs(r protocol.Reader) ([]care.Found[chart.Medicine], error) {
 	all, err := care.All(r, chart.MedicineKind, chart.AllMedicines)
 	all = slices.DeleteFunc(all, func(m care.Found[chart.Medicine]) bool { return !m.Value.Herb() || !m.Value.Usable(r.Now()) })
-	slices.SortStableFunc(all, func(a, b care.Found[chart.Medicine]) int { return cmp.Compare(a.Ref.ID, b.Ref.ID) })
+	sorting.SortStableFunc(all, func(a, b care.Found[chart.Medicine]) int { return cmp.Compare(a.Ref.ID, b.Ref.ID) })
 	return all, err
 }

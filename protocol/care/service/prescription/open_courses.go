@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
@@ -114,7 +115,7 @@ func cancelEmptied(d *care.Deed, decided []decision) error {
 			stopped[id] = append(stopped[id], s.Order.Medicine)
 		}
 	}
-	for _, id := range slices.Sorted(maps.Keys(stopped)) {
+	for _, id := range sorting.Sorted(maps.Keys(stopped)) {
 		c, err := rx.Read(d, id)
 		if err := forms.UnlessRefusal(err); err != nil { // this site may lack it
 			return err

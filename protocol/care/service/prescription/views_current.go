@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/internal/handover"
 	"xiangyi/protocol/care/internal/noteplan"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -70,7 +71,7 @@ func (f *OrderForm) addCurrent(l *care.Look, person, note care.ID) error {
 	f.Current = currentMedicines{Withheld: s.Withholds(summary.Medicine)}
 	listed := map[*Renewable]bool{}
 	// Hand-outs list a prescription's lines backwards, and renewals as they were written.
-	slices.SortStableFunc(s.Medicines, func(a, b summary.Entry) int { return f.position(&a) - f.position(&b) })
+	sorting.SortStableFunc(s.Medicines, func(a, b summary.Entry) int { return f.position(&a) - f.position(&b) })
 	for i := range s.Medicines {
 		if words, unchecked := handover.UncheckedWords(s.Medicines[i].Name); unchecked && s.Medicines[i].Imported() {
 			f.Current.Unchecked = append(f.Current.Unchecked, words)

@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
@@ -347,7 +348,7 @@ func placesView(k *safety.Checker) care.View {
 				near = p.Home
 			}
 			all, err := care.All(l, care.OrganisationKind, care.AllOrganisations)
-			slices.SortFunc(all, func(a, b care.Found[care.Organisation]) int {
+			sorting.SortFunc(all, func(a, b care.Found[care.Organisation]) int {
 				return cmp.Or(strings.Compare(a.Value.Name, b.Value.Name), cmp.Compare(a.Ref.ID, b.Ref.ID))
 			})
 			if i := slices.IndexFunc(all, func(o care.Found[care.Organisation]) bool { return o.Value.Site == near }); i > 0 {

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/seal"
 )
 
@@ -144,7 +145,7 @@ func (k inventory) propose() care.Action {
 		for kind, n := range counts {
 			c.Kinds = append(c.Kinds, string(kind)+" "+strconv.Itoa(n))
 		}
-		slices.Sort(c.Kinds)
+		sorting.Sort(c.Kinds)
 		return care.Put(d, DestructionKind, ref.ID, &c)
 	})
 }

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // kept is every kind that is held, with what the data ledger says of it.
@@ -31,7 +32,7 @@ func about(r protocol.Reader, names []care.ID) (all []protocol.Head, err error) 
 		all = append(all, some...)
 	}
 	all = slices.DeleteFunc(all, func(h protocol.Head) bool { return h.Subject != "" && !slices.Contains(names, h.Subject) })
-	slices.SortFunc(all, func(a, b protocol.Head) int {
+	sorting.SortFunc(all, func(a, b protocol.Head) int {
 		return cmp.Or(strings.Compare(a.Ref.String(), b.Ref.String()), cmp.Compare(a.HLC, b.HLC), strings.Compare(a.Rev.String(), b.Rev.String()))
 	})
 	return slices.CompactFunc(all, func(a, b protocol.Head) bool { return a.Rev == b.Rev }), err

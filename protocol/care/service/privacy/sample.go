@@ -14,6 +14,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // De-identification (GB/T 37964): names, numbers, addresses and free text stay out; a person is a token of this extract
@@ -201,7 +202,7 @@ func (s *sample) table() ([]byte, error) {
 	out := bytes.NewBufferString("\uFEFF") // or spreadsheets read another encoding
 	w := csv.NewWriter(out)
 	err := w.Write([]string{"人", "性别", "年龄段", "地区", "月份", "项目", "结果", "单位", "同组人数"})
-	slices.SortFunc(s.rows, func(a, b row) int {
+	sorting.SortFunc(s.rows, func(a, b row) int {
 		return cmp.Or(strings.Compare(a.of.token, b.of.token), strings.Compare(a.when, b.when), strings.Compare(a.Code, b.Code))
 	})
 	for i := 0; i < len(s.rows) && err == nil; i++ {

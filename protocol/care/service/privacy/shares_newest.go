@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // monthShares is a month's disclosures, or the newest of them, newest first.
@@ -76,7 +77,7 @@ func readShares(l *care.Look, r protocol.Reader, services []care.Service, from t
 		}
 		out.shares = append(out.shares, some...)
 	}
-	slices.SortStableFunc(out.shares, func(a, b care.Share) int { return b.At.Compare(a.At) })
+	sorting.SortStableFunc(out.shares, func(a, b care.Share) int { return b.At.Compare(a.At) })
 	return out, nil
 }
 

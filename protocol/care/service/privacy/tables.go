@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -155,7 +156,7 @@ func byDigest(open []care.Found[care.Task]) (groups [][]care.Task) {
 }
 
 func unapprovedRow(l *care.Look, tasks []care.Task, running string) screen.Row {
-	slices.SortStableFunc(tasks, func(a, b care.Task) int { return a.Opened.Compare(b.Opened) })
+	sorting.SortStableFunc(tasks, func(a, b care.Task) int { return a.Opened.Compare(b.Opened) })
 	var sites screen.Cell
 	var stations []string
 	for i := range tasks {

@@ -2,13 +2,13 @@ package privacy
 
 import (
 	"maps"
-	"slices"
 	"strconv"
 	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -87,7 +87,7 @@ func wishForm(l *care.Look, in *wished) ([]screen.Field, error) {
 	if err != nil || len(use.Options) == 0 {
 		return nil, err // nothing to ask for yet
 	}
-	for _, name := range slices.Sorted(maps.Keys(sources)) {
+	for _, name := range sorting.Sorted(maps.Keys(sources)) {
 		sort.Options = append(sort.Options, screen.Option{Value: name, Label: sources[name].label})
 	}
 	for _, n := range ageBands {

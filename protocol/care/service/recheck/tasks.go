@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 )
 
@@ -106,7 +107,7 @@ func changed(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
 }
 
 func requests(r protocol.Reader, people []care.ID) (out []care.Request, _ error) {
-	slices.Sort(people)
+	sorting.Sort(people)
 	for _, person := range slices.Compact(people) {
 		tasks, err := staleTasks(r, person)
 		if err != nil {

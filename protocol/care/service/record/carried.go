@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
 )
@@ -26,7 +27,7 @@ func wordingOf(s *summary.Statement) string {
 func allergyText(s *summary.Summary) string {
 	var parts []string
 	oldestFirst := func(a, b summary.Entry) int { return a.At.Compare(b.At) }
-	for _, e := range slices.SortedStableFunc(slices.Values(s.Allergies), oldestFirst) {
+	for _, e := range sorting.SortedStableFunc(slices.Values(s.Allergies), oldestFirst) {
 		if slices.ContainsFunc(e.Holding(), func(h *summary.Statement) bool { return h.Passage == "" }) {
 			parts = append(parts, prose.AllergyWords(&e))
 		}

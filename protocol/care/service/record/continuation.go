@@ -2,11 +2,11 @@ package record
 
 import (
 	"cmp"
-	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // notesOfDay lists the patient's notes on the day of a note, oldest first.
@@ -43,6 +43,6 @@ func NotesOfVisit(r protocol.Reader, note care.ID) ([]care.ID, error) {
 			ids = append(ids, f.Ref.ID)
 		}
 	}
-	slices.Sort(ids[1:])
+	sorting.Sort(ids[1:])
 	return ids, err
 }

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"slices"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // Quality of notes. Each week a share of every doctor's notes is drawn, a doctor of another place judges them by a short list,
@@ -119,11 +119,11 @@ func drawLots(r protocol.Reader, monday time.Time) (out []Lots, err error) {
 		if !care.Locked(&f.Record) { // what is specially protected is read by who treats the person
 			drawable[by]++
 			lots := append(lowest[by], lot{r.PersonID("lot", string(f.Ref.ID)), f.Ref.ID})
-			slices.SortFunc(lots, func(a, b lot) int { return cmp.Compare(a.digest, b.digest) })
+			sorting.SortFunc(lots, func(a, b lot) int { return cmp.Compare(a.digest, b.digest) })
 			lowest[by] = lots[:min(len(lots), mostLots)]
 		}
 	}
-	for _, by := range slices.Sorted(maps.Keys(wrote)) {
+	for _, by := range sorting.Sorted(maps.Keys(wrote)) {
 		if done, err := care.Exists(r, drawRef(monday.Format(time.DateOnly), by)); err != nil {
 			return nil, err
 		} else if !done {

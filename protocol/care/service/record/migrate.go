@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/clinical"
 )
 
@@ -153,7 +154,7 @@ func everySource(r protocol.Reader, person care.ID) (out []protocol.Ref, _ error
 			people = append(people, link.Value.Person, link.Value.Other)
 		}
 	}
-	slices.Sort(people)
+	sorting.Sort(people)
 	for _, id := range slices.Compact(people) {
 		revisions, err := r.AllAbout(id)
 		if err != nil {

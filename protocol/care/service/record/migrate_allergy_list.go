@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/internal/merge"
 )
 
@@ -36,7 +37,7 @@ func (a *Allergies) add(more ...Said) {
 			a.Said[at].At = s.At
 		}
 	}
-	slices.SortFunc(a.Said, func(s, t Said) int { return cmp.Or(t.At.Compare(s.At), cmp.Compare(s.Words, t.Words)) })
+	sorting.SortFunc(a.Said, func(s, t Said) int { return cmp.Or(t.At.Compare(s.At), cmp.Compare(s.Words, t.Words)) })
 }
 
 // coding returns the stored coding of a history, or codes free text that has none.
@@ -60,9 +61,9 @@ func (a *Allergies) addCoded(more ...CodedAllergy) {
 			old.Status = c.Status
 		}
 		old.Partial = old.Partial || c.Partial
-		old.Allergens = slices.Compact(slices.Sorted(slices.Values(slices.Concat(old.Allergens, c.Allergens))))
+		old.Allergens = slices.Compact(sorting.Sorted(slices.Values(slices.Concat(old.Allergens, c.Allergens))))
 	}
-	slices.SortFunc(a.Coded, func(x, y CodedAllergy) int { return strings.Compare(x.Words, y.Words) })
+	sorting.SortFunc(a.Coded, func(x, y CodedAllergy) int { return strings.Compare(x.Words, y.Words) })
 }
 
 // allergyEdits merge by statement, so that a corrected one stays away and a new one stays.

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical/diagnosis"
 )
@@ -101,7 +102,7 @@ type problemMarks []care.Found[ProblemStatus]
 func problemMarksOf(r protocol.Reader, person care.ID) (problemMarks, error) {
 	found, err := care.RecordsOf(r, ProblemStatusKind, person)
 	found = slices.Clone(found)
-	slices.SortStableFunc(found, func(a, b care.Found[ProblemStatus]) int { return a.Value.At.Compare(b.Value.At) })
+	sorting.SortStableFunc(found, func(a, b care.Found[ProblemStatus]) int { return a.Value.At.Compare(b.Value.At) })
 	slices.Reverse(found)
 	return found, err
 }

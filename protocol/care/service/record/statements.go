@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 )
 
@@ -82,7 +83,7 @@ func noteVersions(r protocol.Reader, person care.ID) (out []noteVersion, _ error
 			}
 		}
 	}
-	slices.SortStableFunc(out, func(a, b noteVersion) int { return a.At.Compare(b.At) })
+	sorting.SortStableFunc(out, func(a, b noteVersion) int { return a.At.Compare(b.At) })
 	return out, nil
 }
 

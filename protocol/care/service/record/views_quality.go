@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -29,7 +29,7 @@ func figures() care.View {
 		if err != nil {
 			return out, err
 		}
-		worstFirst := slices.SortedFunc(maps.Keys(by), func(a, b care.ID) int {
+		worstFirst := sorting.SortedFunc(maps.Keys(by), func(a, b care.ID) int {
 			return cmp.Or(by[b].late-by[a].late, by[b].wanting-by[a].wanting, cmp.Compare(a, b))
 		})
 		labels := []string{"医生", "病历数", "抽查数", "待评审", "都做到了", "要补充", "超期没答复"}

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 )
 
@@ -59,7 +60,7 @@ func (v *Letter) changedAllergens(history string) (keys []string) {
 	for _, s := range slices.Concat(prose.NewAllergies(signed, charted), prose.NewAllergies(charted, signed)) {
 		keys = append(keys, s.Key)
 	}
-	slices.Sort(keys)
+	sorting.Sort(keys)
 	return slices.Compact(keys)
 }
 

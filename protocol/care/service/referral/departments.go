@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // departmentsOf lists those whose referrals a county doctor receives: their own, and each one of their hospital that has
@@ -60,6 +61,6 @@ func (who party) incoming(r protocol.Reader, limit int, state string) (out []*Pr
 		}
 		out = append(out, found...)
 	}
-	slices.SortStableFunc(out, func(a, b *Progress) int { return b.At.Compare(a.At) })
+	sorting.SortStableFunc(out, func(a, b *Progress) int { return b.At.Compare(a.At) })
 	return out, nil
 }

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/clinical"
 )
@@ -36,7 +37,7 @@ func alertTexts(alerts []diagnosticreport.Alert) (out []string) {
 }
 
 func tidyAlerts(all []diagnosticreport.Alert) (out []diagnosticreport.Alert) {
-	slices.SortStableFunc(all, func(a, b diagnosticreport.Alert) int { return int(b.Level - a.Level) })
+	sorting.SortStableFunc(all, func(a, b diagnosticreport.Alert) int { return int(b.Level - a.Level) })
 	for _, a := range all {
 		if a.Text = clip(a.Text, diagnosticreport.MaxLine); len(out) < maxAlerts && !slices.Contains(out, a) {
 			out = append(out, a)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
@@ -56,7 +57,7 @@ func (s *section) lastYear(past []pastItem) []pastItem {
 		}
 		return 0
 	}
-	slices.SortStableFunc(earlier, func(a, b pastItem) int { return rank(a) - rank(b) })
+	sorting.SortStableFunc(earlier, func(a, b pastItem) int { return rank(a) - rank(b) })
 	return earlier
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
@@ -96,7 +97,7 @@ func versions(rd protocol.Reader, ref protocol.Ref) ([]diagnosticreport.Report, 
 		}
 		out = append(out, r)
 	}
-	slices.SortStableFunc(out, func(a, b diagnosticreport.Report) int { return int(min(max(b.Version-a.Version, -1), 1)) })
+	sorting.SortStableFunc(out, func(a, b diagnosticreport.Report) int { return int(min(max(b.Version-a.Version, -1), 1)) })
 	return slices.CompactFunc(out, func(a, b diagnosticreport.Report) bool { return a.Version == b.Version && a.Digest == b.Digest }), nil
 }
 

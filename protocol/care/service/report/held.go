@@ -2,12 +2,12 @@ package report
 
 import (
 	"errors"
-	"slices"
 	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/helddoc"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/codec/mask"
 )
@@ -288,7 +288,7 @@ func arrivals() care.Reaction {
 			if err != nil {
 				return nil, err
 			}
-			slices.SortStableFunc(found, func(a, b care.Found[diagnosticreport.Held]) int {
+			sorting.SortStableFunc(found, func(a, b care.Found[diagnosticreport.Held]) int {
 				return int(min(max(a.Value.Paper.Version-b.Value.Paper.Version, -1), 1))
 			})
 			for _, f := range found {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/clinical"
@@ -63,7 +64,7 @@ func lines(all []result, others []pastItem, staff bool) []Line {
 	}
 	// A culture keeps the laboratory's order, in which drugs are grouped by organism.
 	if !slices.ContainsFunc(all, func(r result) bool { return r.susceptibility != "" }) {
-		slices.SortStableFunc(out, func(a, b Line) int { return b.weight() - a.weight() })
+		sorting.SortStableFunc(out, func(a, b Line) int { return b.weight() - a.weight() })
 	}
 	return out
 }
@@ -111,6 +112,6 @@ func pastItems(all []shown) (out []pastItem) {
 			}
 		}
 	}
-	slices.SortStableFunc(out, func(a, b pastItem) int { return b.in.Taken().Compare(a.in.Taken()) })
+	sorting.SortStableFunc(out, func(a, b pastItem) int { return b.in.Taken().Compare(a.in.Taken()) })
 	return out
 }

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/clinical"
@@ -80,7 +81,7 @@ func specimensOf(rd protocol.Reader, person care.ID) (out []specimen, _ error) {
 			}
 		}
 	}
-	slices.SortStableFunc(out, func(a, b specimen) int { return b.Taken().Compare(a.Taken()) })
+	sorting.SortStableFunc(out, func(a, b specimen) int { return b.Taken().Compare(a.Taken()) })
 	return out, nil
 }
 

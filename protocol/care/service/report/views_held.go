@@ -1,13 +1,13 @@
 package report
 
 import (
-	"slices"
 	"strings"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/helddoc"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
@@ -124,7 +124,7 @@ func heldList() care.View {
 				out.Rows = append(out.Rows, row)
 			}
 			rank := map[bool]int{true: -1}
-			slices.SortStableFunc(out.Rows, func(a, b HeldRow) int { return rank[a.Critical] - rank[b.Critical] })
+			sorting.SortStableFunc(out.Rows, func(a, b HeldRow) int { return rank[a.Critical] - rank[b.Critical] })
 			l.Saw("", len(out.Rows))
 			return out, err
 		})

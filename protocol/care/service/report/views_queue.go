@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screen/workqueue"
@@ -77,7 +78,7 @@ func (d *Desk) addReview(l *care.Look) error {
 			d.Review = append(d.Review, row)
 		}
 	}
-	slices.SortStableFunc(d.Review, func(a, b Row) int { return cmp.Or(int(b.pending-a.pending), a.Issued.Compare(b.Issued)) })
+	sorting.SortStableFunc(d.Review, func(a, b Row) int { return cmp.Or(int(b.pending-a.pending), a.Issued.Compare(b.Issued)) })
 	d.Review, d.Capped = screen.QueueHead(d.Review)
 	for i := range d.Review {
 		l.Saw(d.Review[i].Person, 1)

@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/internal/handover"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/residentlist"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
 )
@@ -235,6 +236,6 @@ func codesOf(all []summary.Statement) (codes []string) {
 	for i := range all {
 		codes = append(codes, strings.Fields(all[i].Code)...)
 	}
-	slices.Sort(codes)
+	sorting.Sort(codes)
 	return slices.Compact(codes)
 }

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 )
@@ -100,7 +101,7 @@ func (in confirmInput) Check() error {
 // with a prescription or an adjustment.
 func confirmHistory(d *care.Deed, in confirmInput) error {
 	var decisions []summary.Statement
-	for _, handle := range slices.Compact(slices.Sorted(slices.Values(in.Entries))) {
+	for _, handle := range slices.Compact(sorting.Sorted(slices.Values(in.Entries))) {
 		e, err := chart.ChosenEntry(d, in.Person, handle, historyFacts...)
 		if err != nil {
 			return err

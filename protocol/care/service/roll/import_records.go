@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/residentlist"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/internal/merge"
 )
@@ -215,7 +216,7 @@ func readImportsOf(r protocol.Reader, person care.ID) (importsOf, error) {
 		return importsOf{}, nil
 	}
 	all := importsOf{rows: slices.Clone(rows)}
-	slices.SortStableFunc(all.rows, func(a, b care.Found[ImportedRow]) int { return b.Value.At.Compare(a.Value.At) })
+	sorting.SortStableFunc(all.rows, func(a, b care.Found[ImportedRow]) int { return b.Value.At.Compare(a.Value.At) })
 	uses, err := care.RecordsOf(r, ImportUseKind, person)
 	if err != nil {
 		return importsOf{}, err

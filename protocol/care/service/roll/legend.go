@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/codec/normal"
 	"xiangyi/protocol/codec/table"
 )
@@ -44,7 +45,7 @@ func legendOf(heading string) legend {
 		for _, m := range entries {
 			l[m[1+code]] = m[2-code]
 		}
-		words := slices.Compact(slices.Sorted(maps.Values(l)))
+		words := slices.Compact(sorting.Sorted(maps.Values(l)))
 		if len(words) > 1 && len(words) == len(entries) && entry.ReplaceAllString(text, "") == "" {
 			return l
 		}

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/codec/normal"
 )
 
@@ -69,7 +70,7 @@ const NoCode = "-"
 
 // word is a label of a code.
 func (c *Column) word(code string) string {
-	for _, word := range slices.Sorted(maps.Keys(c.Words)) {
+	for _, word := range sorting.Sorted(maps.Keys(c.Words)) {
 		if c.Words[word] == code {
 			return word
 		}
@@ -89,7 +90,7 @@ func (c *Column) codes(text string) (out []string, err error) {
 			return []string{NoCode}, nil
 		}
 		if !ok {
-			allowed := strings.Join(slices.Sorted(maps.Keys(c.Words)), "、")
+			allowed := strings.Join(sorting.Sorted(maps.Keys(c.Words)), "、")
 			return nil, protocol.Refuse("cell-unknown", "没有这种%s。请选择%s的一种写法：%s", c.Head, c.Head, allowed).OnField(c.Field)
 		}
 		if !slices.Contains(out, code) {

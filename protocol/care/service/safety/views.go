@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
 )
@@ -98,7 +99,7 @@ func listPage() care.View {
 		if err != nil {
 			return page, err
 		}
-		slices.SortStableFunc(all, func(a, b care.Found[Matter]) int { return dueOf(&a.Value).Compare(dueOf(&b.Value)) })
+		sorting.SortStableFunc(all, func(a, b care.Found[Matter]) int { return dueOf(&a.Value).Compare(dueOf(&b.Value)) })
 		open, done := matterList(l, "正在处理", "暂无待处理事件"), matterList(l, "已办完", "暂无已办结事件")
 		open.Rows, done.Name, done.History = list.Of(all), "done", true
 		done.Rows = care.Each(l, MatterKind, MattersByState.Where("done").NewestFirst())

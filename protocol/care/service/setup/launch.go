@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 const launchPath = "/setup/services"
@@ -94,7 +95,7 @@ func launch(from Sources) care.View {
 		if err != nil {
 			return page, err
 		}
-		slices.SortStableFunc(items, func(a, b care.Found[care.Item]) int { return a.Value.Order - b.Value.Order })
+		sorting.SortStableFunc(items, func(a, b care.Found[care.Item]) int { return a.Value.Order - b.Value.Order })
 		missing, confirm, err := unmet(l, prerequisites)
 		if err != nil {
 			return page, err

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // Claim is who stands at the county's door: a verified certificate says so.
@@ -82,6 +83,6 @@ func All(r protocol.Reader) ([]care.Admission, error) {
 	for _, f := range found {
 		out = append(out, f.Value)
 	}
-	slices.SortFunc(out, func(a, b care.Admission) int { return compare(a.Site, b.Site) })
+	sorting.SortFunc(out, func(a, b care.Admission) int { return compare(a.Site, b.Site) })
 	return out, err
 }

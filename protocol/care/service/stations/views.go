@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/enrol"
 )
@@ -52,7 +53,7 @@ func listView() care.View {
 				}
 			}
 		}
-		slices.SortFunc(all, func(a, b care.Admission) int { return compare(a.Site, b.Site) })
+		sorting.SortFunc(all, func(a, b care.Admission) int { return compare(a.Site, b.Site) })
 		row := func(a care.Admission) (list.Values, error) {
 			mark := markOf(&a, l.Now())
 			unlocked, err := lastUnlockCell(l, a.Site)

@@ -16,6 +16,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/enrol"
 )
@@ -52,7 +53,7 @@ var (
 
 // Classes lists the data classes that it may fetch, sorted.
 func (s *Subscriber) Classes() []string {
-	all := slices.Compact(slices.Sorted(slices.Values(s.Reads)))
+	all := slices.Compact(sorting.Sorted(slices.Values(s.Reads)))
 	return slices.DeleteFunc(all, func(name string) bool { return name == GrantPrescribing })
 }
 

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 )
 
@@ -105,7 +106,7 @@ func (p *patient) alerts(orders []*summary.Statement) (out []alert, _ error) {
 		for _, line := range f.Lines {
 			a.orders, keys = append(a.orders, orders[line]), append(keys, orders[line].Key)
 		}
-		slices.Sort(keys)
+		sorting.Sort(keys)
 		if ofOneMedicine := len(slices.Compact(keys)) < len(f.Lines); ofOneMedicine {
 			continue // its two orders are disputed, or meant to be taken together
 		}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/sides"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/records/medicationadministration"
 	"xiangyi/protocol/care/records/medicationdispense"
@@ -47,7 +48,7 @@ func (k checker) exposures(r protocol.Reader, roster []care.Service, person care
 	doses = slices.DeleteFunc(slices.Clone(doses), func(f care.Found[medicationadministration.Administration]) bool {
 		return f.Head().HLC < since || f.Value.Outcome == medicationadministration.DoseOmitted
 	})
-	slices.SortFunc(doses, func(a, b care.Found[medicationadministration.Administration]) int {
+	sorting.SortFunc(doses, func(a, b care.Found[medicationadministration.Administration]) int {
 		return b.Value.Started.Compare(a.Value.Started)
 	})
 	for i := range supplies {

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/internal/merge"
 )
 
@@ -54,7 +55,7 @@ func (d *Day) set(dose Dose) {
 }
 
 func (d *Day) settle() {
-	slices.SortFunc(d.Doses, func(a, b Dose) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Taking, b.Taking)) })
+	sorting.SortFunc(d.Doses, func(a, b Dose) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Taking, b.Taking)) })
 	d.Missed = slices.ContainsFunc(d.Doses, func(x Dose) bool { return !x.Taken })
 }
 

@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/sides"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/records/medicationadministration"
 )
@@ -72,7 +73,7 @@ func changedSummaries(c protocol.Change) map[care.ID]protocol.HLC {
 func reviewRequests(
 	r protocol.Reader, c protocol.Change, since map[care.ID]protocol.HLC, reopen map[care.ID]bool,
 ) (out []care.Request, _ error) {
-	for _, person := range slices.Sorted(maps.Keys(since)) {
+	for _, person := range sorting.Sorted(maps.Keys(since)) {
 		in := reviewInput{
 			AboutPerson: care.AboutPerson{Person: person},
 			Since:       since[person],

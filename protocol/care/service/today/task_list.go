@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -167,7 +168,7 @@ func sortTasks(types care.TaskTypes, tasks []care.Found[care.Task]) {
 		}
 		return 1
 	}
-	slices.SortStableFunc(tasks, func(a, b care.Found[care.Task]) int { return rank(&a.Value) - rank(&b.Value) })
+	sorting.SortStableFunc(tasks, func(a, b care.Found[care.Task]) int { return rank(&a.Value) - rank(&b.Value) })
 }
 
 // sortRoutineByWait leaves urgent rows in front. Patients who wait for the viewer follow, and then the rest.
@@ -181,7 +182,7 @@ func sortRoutineByWait(types care.TaskTypes, tasks []care.Found[care.Task]) {
 		}
 		return 0
 	}
-	slices.SortStableFunc(tasks, func(a, b care.Found[care.Task]) int {
+	sorting.SortStableFunc(tasks, func(a, b care.Found[care.Task]) int {
 		return cmp.Or(rank(&a.Value)-rank(&b.Value), a.Value.Opened.Compare(b.Value.Opened))
 	})
 }

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/wayfinding"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
@@ -246,6 +247,6 @@ func waiting(l *care.Look, _ struct{}) (out parts.Waiting, err error) {
 		}
 		return 6
 	}
-	slices.SortStableFunc(out.Steps, func(a, b parts.Pending) int { return rank(a) - rank(b) })
+	sorting.SortStableFunc(out.Steps, func(a, b parts.Pending) int { return rank(a) - rank(b) })
 	return out, err
 }

@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -209,7 +210,7 @@ func (ports Ports) addVisits(l *care.Look, t *screen.Table, team bool) error {
 	var before, after []screen.Row
 	slices.Reverse(seen)
 	countFeesOnce(seen) // before the sort, which differs between doctors
-	slices.SortStableFunc(seen, func(a, b Entry) int { return a.rank() - b.rank() })
+	sorting.SortStableFunc(seen, func(a, b Entry) int { return a.rank() - b.rank() })
 	for i := range seen {
 		e := &seen[i]
 		due, err := ports.unpaid(l, e)

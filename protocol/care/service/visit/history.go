@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/noteplan"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 )
@@ -71,7 +72,7 @@ func historyOf(l *care.Look, person care.ID) (*History, error) {
 	}
 	if glucose != nil { // it is a reading, and has no report
 		h.Reports = append(h.Reports, HistoryItem{Item: *glucose})
-		slices.SortStableFunc(h.Reports, func(a, b HistoryItem) int { return b.At.Compare(a.At) })
+		sorting.SortStableFunc(h.Reports, func(a, b HistoryItem) int { return b.At.Compare(a.At) })
 	}
 	shown := len(h.Visits) + len(h.Reports) + len(h.Due)
 	if shown == 0 {

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 const (
@@ -88,7 +89,7 @@ var (
 func setsOf(r protocol.Reader, doctor care.ID) ([]care.Found[OrderSet], error) {
 	all, err := care.All(r, setKind, setsByDoctor.Where(string(doctor), string(r.Site())))
 	all = slices.DeleteFunc(all, func(f care.Found[OrderSet]) bool { return f.Value.empty() })
-	slices.SortFunc(all, func(a, b care.Found[OrderSet]) int { return strings.Compare(a.Value.Name, b.Value.Name) })
+	sorting.SortFunc(all, func(a, b care.Found[OrderSet]) int { return strings.Compare(a.Value.Name, b.Value.Name) })
 	return all, err
 }
 

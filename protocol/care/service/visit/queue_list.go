@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -58,7 +59,7 @@ func (ports Ports) waiting(r protocol.Reader) (out []waiter, capped bool, _ erro
 			out = append(out, waiter{a, critical})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b waiter) int { return a.rank() - b.rank() })
+	sorting.SortStableFunc(out, func(a, b waiter) int { return a.rank() - b.rank() })
 	first := slices.IndexFunc(out, func(w waiter) bool { return w.Number == 0 && !w.critical })
 	if first >= 0 && len(out)-first > maxUnnumbered {
 		return slices.Delete(out, first, len(out)-maxUnnumbered), true, nil
@@ -110,7 +111,7 @@ func (ports Ports) unnumbered(r protocol.Reader, numbered int) (out []reception.
 			came = append(came, a)
 		}
 	}
-	slices.SortStableFunc(came, func(a, b Arrival) int { return a.At.Compare(b.At) })
+	sorting.SortStableFunc(came, func(a, b Arrival) int { return a.At.Compare(b.At) })
 	for _, a := range came {
 		out = append(out, reception.Arrival{Person: a.Person, Site: r.Site(), At: a.At, Claimed: q.From}) // any note ends the wait
 	}

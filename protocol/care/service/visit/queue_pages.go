@@ -2,12 +2,12 @@ package visit
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -113,7 +113,7 @@ func showBoard(l *care.Look, _ struct{}) (p boardPage, _ error) {
 			p.Passed = append(p.Passed, a.Number)
 		}
 	}
-	slices.SortFunc(arrivals, func(a, b reception.Arrival) int {
+	sorting.SortFunc(arrivals, func(a, b reception.Arrival) int {
 		return cmp.Or(b.Announced, b.Claimed).Compare(cmp.Or(a.Announced, a.Claimed))
 	})
 	superseded := map[int]bool{} // by room

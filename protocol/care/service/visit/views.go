@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -94,7 +95,7 @@ func columnOf(f screen.Field) int { return slices.Index(inline, path.Ext(f.Name)
 // Inline picks the fields of a line's row.
 func (Page) Inline(line []screen.Field) []screen.Field {
 	row := slices.DeleteFunc(slices.Clone(line), func(f screen.Field) bool { return columnOf(f) < 0 })
-	slices.SortFunc(row, func(a, b screen.Field) int { return columnOf(a) - columnOf(b) })
+	sorting.SortFunc(row, func(a, b screen.Field) int { return columnOf(a) - columnOf(b) })
 	row[0].Hint = "药名的任意部分、拼音或首字母"
 	return row
 }
@@ -213,7 +214,7 @@ func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 			f.Value, f.Hint, f.Label = cmp.Or(values[f.Name], f.Value), hints[f.Name], cmp.Or(labels[f.Name], f.Label)
 			p.Fields = append(p.Fields, f)
 		}
-		slices.SortStableFunc(p.Fields, func(a, b screen.Field) int { return noteRows[a.Name] - noteRows[b.Name] })
+		sorting.SortStableFunc(p.Fields, func(a, b screen.Field) int { return noteRows[a.Name] - noteRows[b.Name] })
 		for _, c := range choices {
 			p.Choices[c.Name] = c
 		}

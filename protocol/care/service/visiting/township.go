@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/townshipnode"
 )
 
@@ -106,7 +107,7 @@ func watchTownships(r protocol.Reader, c protocol.Change) ([]care.Request, error
 			people = append(people, person)
 		}
 	}
-	slices.Sort(people)
+	sorting.Sort(people)
 	stale, err := staleFollows(r, slices.Compact(people))
 	var out []care.Request
 	for _, f := range stale {
@@ -205,7 +206,7 @@ func staleFollows(r protocol.Reader, people []care.ID) (out []staleFollow, _ err
 		if err != nil {
 			return nil, err
 		}
-		for _, node := range slices.Sorted(maps.Values(nodes)) {
+		for _, node := range sorting.Sorted(maps.Values(nodes)) {
 			for _, id := range records {
 				f, err := care.FollowOf(r, node, id)
 				if err != nil {

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -167,14 +168,14 @@ func drawWeek(r protocol.Reader, monday time.Time) (out []sampleInput, err error
 		}
 	}
 	lot := func(id care.ID) care.ID { return r.PersonID("lot", string(id)) }
-	for _, by := range slices.Sorted(maps.Keys(signed)) {
+	for _, by := range sorting.Sorted(maps.Keys(signed)) {
 		if done, err := care.Exists(r, sampleRef(name, by)); err != nil {
 			return nil, err
 		} else if done {
 			continue
 		}
 		ids := open[by]
-		slices.SortFunc(ids, func(a, b care.ID) int { return cmp.Compare(lot(a), lot(b)) })
+		sorting.SortFunc(ids, func(a, b care.ID) int { return cmp.Compare(lot(a), lot(b)) })
 		out = append(out, sampleInput{by, name, signed[by], ids[:min((len(ids)+sampleOneIn-1)/sampleOneIn, mostSampled)]})
 	}
 	if len(out) == 0 {
@@ -259,7 +260,7 @@ func appraise() care.Action {
 			return protocol.Refuse("own-prescription", "自己开的处方要由别人审核")
 		}
 		v.Judge, v.Judged, v.Words, v.State = d.Actor.ID, d.Now(), strings.TrimSpace(in.Words), rational
-		if v.Missing = slices.Compact(slices.Sorted(slices.Values(in.Missing))); len(v.Missing) > 0 {
+		if v.Missing = slices.Compact(sorting.Sorted(slices.Values(in.Missing))); len(v.Missing) > 0 {
 			v.State, v.Due = faulted, care.AfterWorkdays(d.Now(), workdaysToAnswer)
 		}
 		if err := v.save(d, in.Prescription); err != nil || v.State == rational || v.Site == protocol.County {

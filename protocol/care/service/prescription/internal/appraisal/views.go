@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -138,7 +139,7 @@ func (p *AppraisalsPage) figures(l *care.Look, in list.Sampled) error {
 		by[a.By] = t
 	}
 	var rows []list.Values
-	for _, id := range slices.Sorted(maps.Keys(by)) {
+	for _, id := range sorting.Sorted(maps.Keys(by)) {
 		var mean, rate any
 		t := by[id]
 		if t.scored > 0 {
@@ -236,7 +237,7 @@ func findingsView() care.View {
 			}
 			all = append(all, found...)
 		}
-		slices.SortStableFunc(all, func(a, b care.Found[Appraisal]) int {
+		sorting.SortStableFunc(all, func(a, b care.Found[Appraisal]) int {
 			return cmp.Or(b.Value.Judged.Compare(a.Value.Judged), cmp.Compare(a.Ref.ID, b.Ref.ID))
 		})
 		var closed []care.Found[Appraisal]

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -150,7 +151,7 @@ func (in ClaimOptions) apply(terms billing.ClaimTerms, covers []billing.ChronicC
 			indicated = append(indicated, code)
 		}
 	}
-	slices.Sort(indicated)
+	sorting.Sort(indicated)
 	terms.Indicated = slices.Compact(indicated)
 	return terms, nil
 }

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/quote"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -114,8 +115,8 @@ type doneTest struct {
 // testsDone groups readings into tests. A test is done again after a doubtful or expired result. Any other reading of the
 // same medicine is a late reaction, or a result that was copied to a rewritten prescription.
 func testsDone(readings map[care.ID]chart.SkinTest) (out []doneTest) {
-	ids := slices.Sorted(maps.Keys(readings))
-	slices.SortStableFunc(ids, func(a, b care.ID) int { return readings[a].Read.Compare(readings[b].Read) })
+	ids := sorting.Sorted(maps.Keys(readings))
+	sorting.SortStableFunc(ids, func(a, b care.ID) int { return readings[a].Read.Compare(readings[b].Read) })
 	last := map[care.ID]int{} // by medicine
 	for _, id := range ids {
 		t := readings[id]

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
@@ -43,7 +44,7 @@ func unusedRightsAnywhere(r protocol.Reader) ([]care.Found[rx.Right], error) {
 }
 
 func unusedRightsAt(r protocol.Reader, holders ...protocol.Site) (out []care.Found[rx.Right], _ error) {
-	slices.Sort(holders)
+	sorting.Sort(holders)
 	for _, site := range slices.Compact(holders) {
 		q := rx.RightsByHolder.Where(string(site), "no").Since(r.Now())
 		held, err := care.All(r, rx.RightKind, q)

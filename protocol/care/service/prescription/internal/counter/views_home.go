@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -75,7 +76,7 @@ func unsettledVisits(l *care.Look) ([]care.ID, error) {
 		open = append(open, p.Note)
 	}
 	open = append(open, slices.DeleteFunc(notes, func(note care.ID) bool { return charged[note] })...)
-	slices.Sort(open)
+	sorting.Sort(open)
 	return slices.Compact(open), nil
 }
 

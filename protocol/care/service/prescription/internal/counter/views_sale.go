@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -204,7 +205,7 @@ func (p *SalePage) addFeeSale(l *care.Look, order *billing.Invoice, s, fees *bil
 		}
 	}
 	p.Booked = nil
-	for _, at := range slices.Sorted(maps.Keys(byChange)) {
+	for _, at := range sorting.Sorted(maps.Keys(byChange)) {
 		p.Booked = append(p.Booked, byChange[at])
 	}
 	return nil

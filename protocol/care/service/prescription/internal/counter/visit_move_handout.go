@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/internal/visitmove"
 	"xiangyi/protocol/care/records/medicationdispense"
@@ -25,7 +26,7 @@ func HandoutsOf(r protocol.Reader, c *rx.Case) ([]care.Found[medicationdispense.
 	all = slices.DeleteFunc(all, func(h care.Found[medicationdispense.Handout]) bool {
 		return h.Value.Prescription != c.ID || !h.Value.Back.IsZero()
 	})
-	slices.SortStableFunc(all, func(a, b care.Found[medicationdispense.Handout]) int {
+	sorting.SortStableFunc(all, func(a, b care.Found[medicationdispense.Handout]) int {
 		return cmp.Or(cmp.Compare(a.Value.First, b.Value.First), a.Value.At.Compare(b.Value.At))
 	})
 	return all, err

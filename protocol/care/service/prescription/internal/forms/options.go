@@ -2,11 +2,11 @@ package forms
 
 import (
 	"cmp"
-	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -35,7 +35,7 @@ func recordOptions[T any](r protocol.Reader, kind protocol.Kind, label func(*T) 
 			out = append(out, screen.Option{Value: string(all[i].Ref.ID), Label: text})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b screen.Option) int { return cmp.Compare(a.Label, b.Label) })
+	sorting.SortStableFunc(out, func(a, b screen.Option) int { return cmp.Compare(a.Label, b.Label) })
 	return out, err
 }
 

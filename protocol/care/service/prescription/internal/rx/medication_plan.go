@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 )
 
@@ -98,7 +99,7 @@ func PlansLike(r protocol.Reader, like *chart.MedicationStatement) ([]care.Found
 		same := t.Medicine == like.Medicine && (t.Medicine != "" || t.Name == like.Name)
 		return !same || !t.Supplied() || t.Statement != ""
 	})
-	slices.SortStableFunc(all, func(a, b care.Found[chart.MedicationStatement]) int { return b.Value.At.Compare(a.Value.At) })
+	sorting.SortStableFunc(all, func(a, b care.Found[chart.MedicationStatement]) int { return b.Value.At.Compare(a.Value.At) })
 	return all, err
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/custody"
@@ -64,7 +65,7 @@ func TakeRight(d *care.Deed, t *Right, rec *protocol.Record, to protocol.Site) e
 	for _, h := range rec.Heads {
 		scopes = append(scopes, h.Scopes...)
 	}
-	slices.Sort(scopes)
+	sorting.Sort(scopes)
 	draft := t.Take(rec, "unreachable", slices.Compact(scopes)) // the typed reason may be personal: see Choice.Why
 	t.lend(to)
 	draft.Custodian = to

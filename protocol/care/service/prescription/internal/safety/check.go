@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/records/medicationrequest"
@@ -129,7 +130,7 @@ func (k *Checker) check(r protocol.Reader, c *rx.Case, course chart.Course, othe
 		return nil, err
 	}
 	found = append(found, decided...)
-	slices.SortStableFunc(found, func(a, b chart.Finding) int { return cmp.Compare(b.Grade, a.Grade) })
+	sorting.SortStableFunc(found, func(a, b chart.Finding) int { return cmp.Compare(b.Grade, a.Grade) })
 	for i := range found {
 		if f := &found[i]; slices.ContainsFunc(f.With, func(id care.ID) bool { return slices.Contains(protected, id) }) {
 			*f = chart.Finding{

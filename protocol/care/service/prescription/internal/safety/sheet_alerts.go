@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -16,7 +17,7 @@ import (
 // station learns that it must ask the doctor, and not why. It also gets the note's instruction and corrections.
 func (k *Checker) SheetAlerts() care.Derivation {
 	inputs := slices.Concat(chart.SummaryKinds(summary.Facts...), []protocol.Kind{chart.KindVisitNote})
-	slices.Sort(inputs)
+	sorting.Sort(inputs)
 	return care.Derivation{
 		Kind:      chart.KindPharmacyChoice,
 		Source:    care.KindResident,

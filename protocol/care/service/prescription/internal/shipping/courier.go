@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/stock"
@@ -68,7 +69,7 @@ func setCourier() care.Action {
 
 func couriers(r protocol.Reader) ([]care.Found[Courier], error) {
 	all, err := care.All(r, CourierKind, AllCouriers)
-	slices.SortFunc(all, func(a, b care.Found[Courier]) int {
+	sorting.SortFunc(all, func(a, b care.Found[Courier]) int {
 		return cmp.Or(cmp.Compare(a.Value.Name, b.Value.Name), cmp.Compare(a.Ref.ID, b.Ref.ID))
 	})
 	return all, err

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -206,7 +207,7 @@ func (in *StockDelivery) scan(r protocol.Reader, p Pharmacy, out *Receipt) (pack
 		out.Replaces = append(out.Replaces, known.writtenOff...)
 		packs = append(packs, known)
 	}
-	slices.Sort(out.Replaces)
+	sorting.Sort(out.Replaces)
 	out.Replaces = slices.Compact(out.Replaces)
 	return packs, nil
 }

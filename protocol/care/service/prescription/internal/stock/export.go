@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // LedgerLine is one batch's part of a movement.
@@ -24,7 +25,7 @@ func (p Pharmacy) Medicines(r protocol.Reader) (all []care.ID, _ error) {
 		}
 		all = append(all, f.Value.Medicine)
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	return slices.Compact(all), nil
 }
 

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationdispense"
 )
 
@@ -246,6 +247,6 @@ func (p Pharmacy) movements(r protocol.Reader, s *shelf, most int) ([]care.Found
 			found = append(found, unposted...)
 		}
 	}
-	slices.SortStableFunc(found, func(a, b care.Found[Movement]) int { return b.Value.At.Compare(a.Value.At) })
+	sorting.SortStableFunc(found, func(a, b care.Found[Movement]) int { return b.Value.At.Compare(a.Value.At) })
 	return found[:min(len(found), most)], nil
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/internal/merge"
@@ -152,7 +153,7 @@ func latestFirst(revs []*balanceRevision) (out []*Stock) {
 	for _, r := range revs {
 		out = append(out, &r.Value)
 	}
-	slices.SortStableFunc(out, func(a, b *Stock) int { return b.At.Compare(a.At) })
+	sorting.SortStableFunc(out, func(a, b *Stock) int { return b.At.Compare(a.At) })
 	return out
 }
 

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationadministration"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/quote"
@@ -72,7 +73,7 @@ func (p Pharmacy) recallOf(s *shelf, batch string) *recall {
 
 // earliestStop is the first of the sites' standing stops that have a list of patients, or empty.
 func (s *shelf) earliestStop(batch string) (first BatchNote) {
-	for _, site := range slices.Sorted(maps.Keys(s.books)) {
+	for _, site := range sorting.Sorted(maps.Keys(s.books)) {
 		if n := s.stopBy(site, batch); n.Since != 0 && (first.Since == 0 || n.Since < first.Since) {
 			first = n
 		}

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationadministration"
 	"xiangyi/protocol/care/records/medicationdispense"
 )
@@ -76,7 +77,7 @@ func recallsOfHandout(r protocol.Reader, h *medicationdispense.Handout) (out []f
 			return nil, err
 		}
 		given := batchesOf(&line)
-		for _, site := range slices.Sorted(maps.Keys(s.books)) {
+		for _, site := range sorting.Sorted(maps.Keys(s.books)) {
 			for _, n := range s.books[site].Notes {
 				if n.Since != 0 && (slices.Contains(given, n.Batch) || slices.Contains(given, unrecordedBatch)) {
 					out = append(out, followInput{h.Place, line.Medicine, n.Batch})

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 )
 
 // The month's stock report (进销存) works each batch's opening balance back from the stored one, and so reads no movement
@@ -140,7 +141,7 @@ func (p Pharmacy) report(r protocol.Reader, month ReportMonth) (rows []medicineM
 			rows = append(rows, *all[id])
 		}
 	}
-	slices.SortStableFunc(rows, func(a, b medicineMonth) int {
+	sorting.SortStableFunc(rows, func(a, b medicineMonth) int {
 		return cmp.Compare(a.stock.medicine.Generic, b.stock.medicine.Generic)
 	})
 	return rows, nil
@@ -221,7 +222,7 @@ func (b *batchMonth) figures(layers costLayers, month ReportMonth, lapses bool) 
 	f[opening], _ = layers.before(month.from).value(b.opening)
 	sum, atEnd := f[opening], layers.before(month.to)
 	book := func(c reportColumn, moved figure) { f[c], sum = f[c].plus(moved), sum.plus(moved) }
-	slices.SortStableFunc(b.entries, func(x, y ledgerEntry) int { return x.at.Compare(y.at) })
+	sorting.SortStableFunc(b.entries, func(x, y ledgerEntry) int { return x.at.Compare(y.at) })
 	for i := range b.entries {
 		book(b.entries[i].column(), layers.price(&b.entries[i], sum.quantity))
 	}

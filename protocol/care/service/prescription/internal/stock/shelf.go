@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/quote"
 )
@@ -112,7 +113,7 @@ func (p Pharmacy) Shelf(r protocol.Reader, medicine care.ID) (*shelf, error) {
 		}
 		l.Unit, l.Piece = chart.PackUnitOf(stored, m.Herb(), l.PerPack, m.Piece), m.Piece
 	}
-	slices.SortStableFunc(s.Lots, func(a, b ShelfLot) int { return cmp.Compare(a.Expires, b.Expires) })
+	sorting.SortStableFunc(s.Lots, func(a, b ShelfLot) int { return cmp.Compare(a.Expires, b.Expires) })
 	return s, nil
 }
 

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -140,7 +141,7 @@ func addLots(now time.Time, lots []medicationdispense.Lot, more ...medicationdis
 			lots = append(lots, m)
 		}
 	}
-	slices.SortStableFunc(lots, func(a, b medicationdispense.Lot) int { return cmp.Compare(a.Expires, b.Expires) })
+	sorting.SortStableFunc(lots, func(a, b medicationdispense.Lot) int { return cmp.Compare(a.Expires, b.Expires) })
 	oldest := oldestExpiry(now)
 	return slices.DeleteFunc(lots, func(l medicationdispense.Lot) bool { return l.Packs == 0 || l.Expires < oldest })
 }

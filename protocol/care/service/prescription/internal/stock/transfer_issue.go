@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -71,7 +72,7 @@ func issueTransfer(d *care.Deed, in issueInput) error {
 		return err
 	}
 	issue := transferStep{Step: stepIssue}
-	for _, id := range slices.Sorted(maps.Keys(in.Lines)) {
+	for _, id := range sorting.Sorted(maps.Keys(in.Lines)) {
 		packs, _, ok := forms.CountAt([]string{in.Lines[id].Packs}, 0)
 		if !ok {
 			return packsOutOfRange(countField(id))

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -79,7 +80,7 @@ func sendOrder(d *care.Deed, in orderInput) error {
 	unseen := len(s.Issues) - min(max(in.Seen, 0), len(s.Issues))
 	transit := supplied(s.Issues[unseen:], d.Now())
 	order := transferStep{Step: stepOrder}
-	for _, id := range slices.Sorted(maps.Keys(wanted)) {
+	for _, id := range sorting.Sorted(maps.Keys(wanted)) {
 		order.Lines = append(order.Lines, transferLine{Medicine: id, Lot: medicationdispense.Lot{Packs: wanted[id] + transit[id]}})
 	}
 	return (&transfer{ID: d.NewID(), From: s.From, To: s.To}).record(d, order)
@@ -103,7 +104,7 @@ func (in *orderInput) wanted(r protocol.Reader) (map[care.ID]int, error) {
 		wanted[id] += packs
 		return err
 	}
-	for _, id := range slices.Sorted(maps.Keys(in.Lines)) {
+	for _, id := range sorting.Sorted(maps.Keys(in.Lines)) {
 		if err := add(care.ID(id), in.Lines[id].Packs, countField(id)); err != nil {
 			return nil, err
 		}

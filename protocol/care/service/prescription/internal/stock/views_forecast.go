@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -19,7 +20,7 @@ func (p Pharmacy) stocked(r protocol.Reader, ids ...care.ID) ([]care.ID, error) 
 	for i := range books {
 		ids = append(ids, books[i].Value.Medicine)
 	}
-	slices.Sort(ids)
+	sorting.Sort(ids)
 	return slices.Compact(ids), err
 }
 
@@ -48,7 +49,7 @@ func (p Pharmacy) forecasts(r protocol.Reader) ([]*forecast, error) {
 		f.transit, f.order = transit[id], max(f.order-transit[id], 0)
 		out = append(out, f)
 	}
-	slices.SortFunc(out, func(a, b *forecast) int {
+	sorting.SortFunc(out, func(a, b *forecast) int {
 		return cmp.Or(cmp.Compare(a.days, b.days), cmp.Compare(a.stock.id, b.stock.id))
 	})
 	return out, nil

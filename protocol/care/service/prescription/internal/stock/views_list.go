@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -199,7 +200,7 @@ func (out *ListPage) batchRows(l *care.Look, p Pharmacy, all []*forecast, linked
 		}
 	}
 	urgency := map[screen.Kind]int{screen.Bad: -2, screen.Warn: -1}
-	slices.SortFunc(rows, func(a, b batchRow) int {
+	sorting.SortFunc(rows, func(a, b batchRow) int {
 		return cmp.Or(urgency[a.state.Kind]-urgency[b.state.Kind],
 			cmp.Compare(a.name.Text+a.name.Note+a.Expires+a.Batch, b.name.Text+b.name.Note+b.Expires+b.Batch))
 	})

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 )
@@ -53,8 +54,8 @@ func showOrder(l *care.Look, in orderPageInput) (out OrderPage, err error) {
 		}
 	}
 	outstanding, answered := out.outstanding()
-	ids = append(ids, slices.Sorted(maps.Keys(outstanding))...)
-	for _, id := range slices.Sorted(maps.Keys(in.Lines)) {
+	ids = append(ids, sorting.Sorted(maps.Keys(outstanding))...)
+	for _, id := range sorting.Sorted(maps.Keys(in.Lines)) {
 		ids = append(ids, care.ID(id))
 	}
 	for i, id := range ids {

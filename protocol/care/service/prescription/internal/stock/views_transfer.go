@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -98,7 +99,7 @@ func (out *transfersPage) addOrders(l *care.Look) error {
 			}
 		}
 	}
-	slices.SortStableFunc(orders, func(a, b supply) int { return b.Order.At.Compare(a.Order.At) })
+	sorting.SortStableFunc(orders, func(a, b supply) int { return b.Order.At.Compare(a.Order.At) })
 	for _, s := range orders {
 		cells := []screen.Cell{
 			{Text: screen.Stamp(s.Order.At)}, {Text: s.From.Name}, {Text: s.To.Name}, {Text: strconv.Itoa(len(s.Order.Lines))}, {},
