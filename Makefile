@@ -8,7 +8,7 @@ export GOFLAGS := -trimpath -gcflags=all=-dwarf=false $(GOFLAGS) '-toolexec=env 
 # The first two commands spend most of their time compiling, which takes a quarter less without inlining. The packages
 # in which they compute most keep it, and seal needs it to keep keys out of a panic's trace.
 # The gate runs the same tests with inlining, as the programs are shipped.
-INLINED := std github.com/go-json-experiment/... xiangyi/devices/ear xiangyi/protocol/seal
+INLINED := std github.com/go-json-experiment/... xiangyi/devices/voicecommand xiangyi/protocol/seal
 demo test costs: GOFLAGS += '-gcflags=all=-dwarf=false -l' $(INLINED:%=-gcflags=%=-dwarf=false)
 PREFIX ?= /usr/local
 VERSION ?= 0.$(shell TZ=UTC git log -1 --date=format-local:%Y%m%d.%H%M%S --format=%cd 2>/dev/null || echo 0)
@@ -63,7 +63,7 @@ test-all: ## short tests of every package
 
 quick: ## short tests of the packages changed since BASE (main), and the checks of the whole roster and tree
 	changed=$$(.ci/changed $(BASE)) && \
-		$(GO) test -short -vet=off $(AT_ONCE) $$changed ./protocol/care/roster ./cmd/internal/layout
+		$(GO) test -short -vet=off $(AT_ONCE) $$changed ./protocol/care/serviceregistry ./cmd/internal/layout
 
 replay: ## the services' test requests again: as outsiders, on linked records, and as each task's addressee
 	$(GO) test -vet=off -count=1 -timeout 30m $(call listed,replay) -samples "$(SAMPLES)"

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/replication/store"
 )
 
@@ -54,7 +54,7 @@ func (f Folder) Put(_ context.Context, name string, write func(io.Writer) error)
 }
 
 func (f Folder) sync() error {
-	if err := safe.Sync(string(f)); err != nil {
+	if err := keystore.Sync(string(f)); err != nil {
 		return fmt.Errorf("archive: %w", err)
 	}
 	return nil

@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/cloud/connect/llm"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/advice"
+	"xiangyi/protocol/care/service/education/advice"
 	"xiangyi/protocol/host/web"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/alarm"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/service/visits/alarm"
 )
 
 const escalationInterval = 5 * time.Second

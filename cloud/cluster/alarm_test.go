@@ -9,10 +9,10 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/alarm"
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/service/oversight/privacy"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/alarm"
 )
 
 func TestHealthPageShowsWhomAlarmsCannotReach(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 	"xiangyi/cloud/gateway"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/media"
-	reports "xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/media"
+	reports "xiangyi/protocol/care/service/records/report"
 	"xiangyi/replication/blobs"
 )
 

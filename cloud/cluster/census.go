@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/nodes"
+	"xiangyi/protocol/care/service/operations/nodes"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"

@@ -21,7 +21,7 @@ import (
 	"xiangyi/cloud/relay"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/host/callers"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/seal"

@@ -12,7 +12,7 @@ import (
 	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 // consoleState implements delivery.Node: what the integration console shows from outside the ledger.

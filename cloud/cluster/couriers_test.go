@@ -16,8 +16,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/records/attachment"
-	"xiangyi/protocol/care/service/media"
-	reports "xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/media"
+	reports "xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/care/service/setup"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/service/operations/setup"
 )
 
 // watchDecisions runs on its own, because a network disk that hangs must not hold up this node's reports.

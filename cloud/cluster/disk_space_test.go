@@ -7,8 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 )
 
@@ -69,7 +69,7 @@ func TestAFullFollowerStopsRoutineWritesOnly(t *testing.T) {
 }
 
 func TestActionsThatPassAFullDiskExist(t *testing.T) {
-	engine, err := care.NewEngine(nil, care.InCounty, nil, roster.Services())
+	engine, err := care.NewEngine(nil, care.InCounty, nil, serviceregistry.Services())
 	if err != nil {
 		t.Fatal(err)
 	}

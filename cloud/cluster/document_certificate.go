@@ -8,7 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/host/doccert"
 )
 

@@ -13,9 +13,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/care/service/nodes"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/service/operations/nodes"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
@@ -32,7 +32,7 @@ func (n *Node) openFleet() {
 	if err := n.board.load(n.boardPath(), n.Now()); err != nil {
 		n.Log.Warn("the stations' last contacts cannot be read, and are collected anew", "err", err)
 	}
-	for _, service := range []care.Service{fleet.OnNode(n.machines, n.alarmGaps), roster.Checklist(n.installation)} {
+	for _, service := range []care.Service{fleet.OnNode(n.machines, n.alarmGaps), serviceregistry.Checklist(n.installation)} {
 		n.roster[slices.IndexFunc(n.roster, func(s care.Service) bool { return s.Name == service.Name })] = service
 	}
 }

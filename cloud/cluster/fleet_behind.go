@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 // Awaited lists what xyctl upgrade finish waits for.

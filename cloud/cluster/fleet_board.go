@@ -11,8 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/host/keystore"
 )
 
 const (
@@ -136,7 +136,7 @@ func (b *board) save(path string) error {
 	if err != nil {
 		return err
 	}
-	return safe.Write(path, raw)
+	return keystore.Write(path, raw)
 }
 
 // load must run before the board is used.

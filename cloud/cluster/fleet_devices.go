@@ -1,8 +1,8 @@
 package cluster
 
 import (
-	"xiangyi/protocol/care/service/equipment"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/equipment"
+	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 // describeDevices gives the fleet service the equipment service's words, since neither imports the other.

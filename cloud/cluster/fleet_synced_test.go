@@ -7,8 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 func TestDeliveredBeforeTakesTheEarliestBound(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/seal"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/enrol"
 	"xiangyi/protocol/seal"
 )

@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/cloud/connect/hospital"
 	"xiangyi/cloud/connect/pacs"
-	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/visits/payment"
 )
 
 // pollHospital keeps the hospital's open slots current over MLLP, if its profile asks for that.

@@ -14,11 +14,11 @@ import (
 	"xiangyi/cloud/gateway"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/audit"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/oversight/audit"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/payment"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/retry"
 )
 
@@ -73,7 +73,7 @@ func (n *Node) begin(ctx context.Context) func() {
 	work.Go(func() { n.runConsole(ctx) })
 	work.Go(func() { n.certify(ctx) })
 	work.Go(func() { (&audit.Keeper{Engine: n.local, Store: n.ledger, Log: n.Log, Pause: backOff}).Run(ctx) })
-	work.Go(func() { roster.DashboardAggregator(yieldingStore{n.ledger, &n.backlog}).Run(ctx, n.Log) })
+	work.Go(func() { serviceregistry.DashboardAggregator(yieldingStore{n.ledger, &n.backlog}).Run(ctx, n.Log) })
 	work.Go(func() { (&payment.Aggregator{Store: n.ledger, Synced: n.syncedThrough}).Run(ctx, n.Log) })
 	work.Go(func() { n.runConnectors(ctx) })
 	return func() {

@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/conflict"
+	"xiangyi/protocol/care/service/operations/conflict"
 	"xiangyi/replication/collision"
 	"xiangyi/replication/store"
 )

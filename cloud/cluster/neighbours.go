@@ -12,7 +12,7 @@ import (
 	"xiangyi/cloud/gateway/bridge"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/away"
+	"xiangyi/protocol/care/service/people/othercounty"
 	"xiangyi/protocol/neighbour"
 )
 
@@ -66,15 +66,15 @@ func (n *Node) stretch(ctx context.Context, cursor protocol.Cursor) error {
 		defer n.bridge.Store(nil)
 	}
 	_, err = protocol.News(ctx, n.ledger, cursor, func(c *protocol.Change) bool {
-		return slices.Contains([]protocol.ActionName{away.Introduce, away.Trust, away.Part}, c.Action) && c.Outcome == protocol.Done
+		return slices.Contains([]protocol.ActionName{othercounty.Introduce, othercounty.Trust, othercounty.Part}, c.Action) && c.Outcome == protocol.Done
 	})
 	return err
 }
 
 // introduced keeps this county's own card up to date, and gives those of the counties that are trusted.
 func (n *Node) introduced(ctx context.Context) (out []neighbour.Card, err error) {
-	var all []away.Neighbour
-	if err := n.ledger.View(ctx, func(r protocol.Reader) (err error) { all, err = away.Neighbours(r); return err }); err != nil {
+	var all []othercounty.Neighbour
+	if err := n.ledger.View(ctx, func(r protocol.Reader) (err error) { all, err = othercounty.Neighbours(r); return err }); err != nil {
 		return nil, err
 	}
 	own, err := n.card()
@@ -84,9 +84,9 @@ func (n *Node) introduced(ctx context.Context) (out []neighbour.Card, err error)
 	known := false
 	for i := range all {
 		switch a := &all[i]; a.Standing {
-		case away.Trusted:
+		case othercounty.Trusted:
 			out = append(out, a.Card)
-		case away.Own:
+		case othercounty.Own:
 			known = known || a.Fingerprint() == own.Fingerprint()
 		}
 	}
@@ -97,11 +97,11 @@ func (n *Node) introduced(ctx context.Context) (out []neighbour.Card, err error)
 	if err != nil {
 		return nil, err
 	}
-	raw, err := protocol.Encode(&away.CardText{Text: text})
+	raw, err := protocol.Encode(&othercounty.CardText{Text: text})
 	if err != nil {
 		return nil, err
 	}
-	_, err = n.local.Do(ctx, care.Request{Actor: care.Machine("neighbour"), Name: away.ShowCard, Input: raw})
+	_, err = n.local.Do(ctx, care.Request{Actor: care.Machine("neighbour"), Name: othercounty.ShowCard, Input: raw})
 	return out, err
 }
 

@@ -11,7 +11,7 @@ import (
 	"xiangyi/cloud/nodejoin"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/enrol"
 	"xiangyi/protocol/host/doccert"
 	"xiangyi/protocol/host/escrow"

@@ -25,9 +25,9 @@ import (
 	"xiangyi/cloud/relay"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/operations/stations"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
@@ -114,7 +114,7 @@ func Open(c Config) (*Node, error) {
 }
 
 func openNode(c Config, rehearsal *rehearsal) (_ *Node, err error) {
-	n := &Node{Config: c, rehearsal: rehearsal, keys: seal.Derived(c.Secrets), roster: roster.Services(),
+	n := &Node{Config: c, rehearsal: rehearsal, keys: seal.Derived(c.Secrets), roster: serviceregistry.Services(),
 		census: newCensus(), odd: make(chan error, 1), host: c.hostAt(c.Dir)}
 	n.host.Forecast = ops.NewForecast(c.Dir, c.Disk.Usage, c.Now, c.Log)
 	n.openClock()

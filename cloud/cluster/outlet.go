@@ -12,7 +12,7 @@ import (
 	"xiangyi/cloud/gateway/outlet"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 	"xiangyi/protocol/enrol"
 	"xiangyi/protocol/seal"
 )

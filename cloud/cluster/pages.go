@@ -14,15 +14,15 @@ import (
 	"xiangyi/cloud/portal/openid"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/conflict"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/nodes"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/operations/conflict"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/service/operations/nodes"
+	"xiangyi/protocol/care/service/operations/stations"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/doccert"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/web"
@@ -38,7 +38,7 @@ const doTime = 12 * time.Second
 
 func (n *Node) openPortal() (*portal.Portal, error) {
 	theme := screen.ThemeNamed(n.Theme)
-	look, err := web.LoadLook(roster.Screens(n.roster), []screen.Theme{theme}, nil)
+	look, err := web.LoadLook(serviceregistry.Screens(n.roster), []screen.Theme{theme}, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/media"
+	"xiangyi/protocol/care/service/records/media"
+	"xiangyi/protocol/care/service/visits/consult"
 )
 
 // recordings fetches the segments that this node lacks, from other nodes or the backup. It walks all of them,

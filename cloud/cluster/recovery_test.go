@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/sitetime"
 )

@@ -10,8 +10,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/compliance"
-	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/oversight/compliance"
+	"xiangyi/protocol/care/service/people/signature"
 	"xiangyi/protocol/seal"
 )
 

@@ -10,7 +10,7 @@ import (
 	"xiangyi/cloud/connect/regulator"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 func (n *Node) pushers() (out []*regulator.Pusher) {

@@ -12,8 +12,8 @@ import (
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/nodes"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/care/service/operations/nodes"
+	"xiangyi/protocol/host/keystore"
 )
 
 // rehearsalMark is a file in the data directory, so that it outlasts restarts and changes of configuration.
@@ -22,7 +22,7 @@ const rehearsalMark = "REHEARSAL"
 // MarkRehearsal makes every node that opens this data directory a rehearsal: a copy that contacts nothing.
 func MarkRehearsal(dir string) error {
 	const text = "These records are a recovery rehearsal. Do not remove this file: delete the whole directory.\n"
-	if err := safe.Write(filepath.Join(dir, rehearsalMark), []byte(text)); err != nil {
+	if err := keystore.Write(filepath.Join(dir, rehearsalMark), []byte(text)); err != nil {
 		return fmt.Errorf("mark the rehearsal: %w", err)
 	}
 	return nil

@@ -21,10 +21,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/attachment"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/oversight/privacy"
+	"xiangyi/protocol/care/service/visits/consult"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
 )
@@ -47,7 +47,7 @@ var soleNode = []ledger.Peer{{ID: "n1", Addr: "n1"}}
 
 func newAgingCounty(t *testing.T) *agingCounty {
 	c := &agingCounty{
-		T: t, log: slog.New(slog.DiscardHandler), roster: roster.Services(), backup: archive.Folder(t.TempDir()),
+		T: t, log: slog.New(slog.DiscardHandler), roster: serviceregistry.Services(), backup: archive.Folder(t.TempDir()),
 		media: map[care.ID]blobs.Ref{},
 	}
 	key, err := seal.NewPrivateKey(rand.Reader)

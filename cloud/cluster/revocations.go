@@ -13,7 +13,7 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/seal"
 )
 

@@ -8,7 +8,7 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
 )
 
 func TestRevokedHostIsRefusedAtOnceAfterARestore(t *testing.T) {

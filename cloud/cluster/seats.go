@@ -2,7 +2,7 @@ package cluster
 
 import (
 	"xiangyi/cloud/ledger"
-	"xiangyi/protocol/care/service/nodes"
+	"xiangyi/protocol/care/service/operations/nodes"
 )
 
 // seat is all that the leader knows of one node: what people want, what the group has,

@@ -17,8 +17,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/nodes"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/care/service/operations/nodes"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -104,7 +104,7 @@ func (n *Node) FollowSettings(running SealedSettings, status SettingsStatus, mer
 	if running == "" {
 		return
 	}
-	if err := safe.Write(filepath.Join(n.Dir, workingSettings), []byte(running)); err != nil {
+	if err := keystore.Write(filepath.Join(n.Dir, workingSettings), []byte(running)); err != nil {
 		n.Log.Warn("the working settings are not kept", "err", err)
 	}
 }
@@ -118,7 +118,7 @@ func (n *Node) watchSettings(ctx context.Context) error {
 		if due == "" {
 			continue
 		}
-		if err := safe.Write(filepath.Join(n.Dir, wantedSettings), []byte(due)); err != nil {
+		if err := keystore.Write(filepath.Join(n.Dir, wantedSettings), []byte(due)); err != nil {
 			n.Log.Error("the shared settings cannot be stored", "err", err)
 			continue
 		}

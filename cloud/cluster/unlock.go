@@ -10,9 +10,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/cache"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/host/escrow"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -132,8 +132,8 @@ func (n *Node) hostVisit(ctx context.Context, holder *x509.Certificate, serial u
 }
 
 // openEscrow gives the key in a host's own slot, or nil. Escrow keys outlast the retirement of their secrets.
-func (n *Node) openEscrow(slot *safe.Lock, holder *x509.Certificate) []byte {
-	if slot.Name != safe.CountySlot || slot.Host != escrow.HostID(holder) {
+func (n *Node) openEscrow(slot *keystore.Lock, holder *x509.Certificate) []byte {
+	if slot.Name != keystore.CountySlot || slot.Host != escrow.HostID(holder) {
 		return nil
 	}
 	for number := n.Secrets.Newest(); number >= seal.First; number-- {

@@ -8,7 +8,7 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/quarantine"
+	"xiangyi/protocol/care/service/operations/quarantine"
 )
 
 // wardenTime is how long a newly parked Change may wait until people see it.

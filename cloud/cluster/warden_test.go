@@ -12,7 +12,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/quarantine"
+	"xiangyi/protocol/care/service/operations/quarantine"
 )
 
 // ward is a ledger's quarantine of which one entry can be mended.

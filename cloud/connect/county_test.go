@@ -15,7 +15,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 // The county of these tests knows visits, which are booked and called off, and

@@ -13,7 +13,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/parts"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 // Cancelling is a Letter that may only cancel or withdraw what the external system was sent before. The disclosure rule

@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/records/attestation"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 // DocumentSender is a Connector whose receiver holds the current version of some classes of documents. The Loop queues

@@ -14,7 +14,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 func TestABookingReachesTheFarSideAndItsReceiptComesBack(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/parts"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 // disclosureLevel is the ledger level of release 0.7, which brought the disclosure rule.

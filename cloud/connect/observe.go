@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 // Explain gives the integration console the external system's words.

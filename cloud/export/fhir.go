@@ -4,7 +4,7 @@ import (
 	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/seal"
 )
 

@@ -21,7 +21,7 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -63,7 +63,7 @@ func newCounty(t *testing.T, moreKinds ...protocol.KindSpec) *county {
 		Peers:     []ledger.Peer{{ID: "n1", Addr: "n1"}},
 		Transport: transport,
 		Keys:      seal.Derived(secrets),
-		Kinds:     append(care.Kinds(roster.Services()), moreKinds...),
+		Kinds:     append(care.Kinds(serviceregistry.Services()), moreKinds...),
 		Small:     true,
 		Rand:      rand.Reader,
 		Now:       c.now,
@@ -122,7 +122,7 @@ func (c *county) backUp() export.Job {
 		From:     c.backups,
 		Chain:    ledger.Chain{Whole: b.Name},
 		Trust:    c.kit,
-		Services: roster.Services(),
+		Services: serviceregistry.Services(),
 		Out:      filepath.Join(c.t.TempDir(), "out"),
 		Progress: &export.Progress{},
 		Cleared:  func(path string) { c.cleared = append(c.cleared, filepath.Base(path)) },

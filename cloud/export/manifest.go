@@ -17,7 +17,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/proof"
 )
 
@@ -131,10 +131,10 @@ func (e *exporter) writeManifest(ctx context.Context, progress *Progress) error 
 	if err != nil {
 		return err
 	}
-	if err := safe.Sync(e.path(ManifestFile)); err != nil {
+	if err := keystore.Sync(e.path(ManifestFile)); err != nil {
 		return err
 	}
-	return safe.Sync(e.dir)
+	return keystore.Sync(e.dir)
 }
 
 func (o *output) writeJSON(name string, v any) error {
@@ -160,7 +160,7 @@ func (e *exporter) writeSums(ctx context.Context, progress *Progress) error {
 		case name == sumsFile:
 			return nil
 		case entry.IsDir():
-			return safe.Sync(e.path(name))
+			return keystore.Sync(e.path(name))
 		}
 		progress.set("%d files checked and synced", done)
 		done++

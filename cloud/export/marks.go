@@ -11,9 +11,9 @@ import (
 	"xiangyi/protocol/care/records/attachment"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/medicationdispense"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/visits/consult"
 )
 
 // marks tell the next system what it must not show as ordinary data.

@@ -13,8 +13,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/attachment"
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/host/call"
 	"xiangyi/replication/blobs"
 )

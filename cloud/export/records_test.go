@@ -13,14 +13,14 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/dictionary"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // No kind is exempt. The value has a field without a row, digits and text that an encoder would change.
 func TestEveryKindIsExported(t *testing.T) {
 	c := newCounty(t)
 	const value = "{\"zz\":\"=1+1 <&> \u2028 王\\n\",\"zzz\":36.60}"
-	kinds := dictionary.Of(roster.Services())
+	kinds := dictionary.Of(serviceregistry.Services())
 	interpreted := []protocol.Kind{protocol.KindKind, protocol.KindLevel} // the ledger writes these itself
 	for _, k := range kinds {
 		if !slices.Contains(interpreted, k.Kind) {
@@ -93,7 +93,7 @@ func TestFieldsThatLookSecretAreDecided(t *testing.T) {
 		"print-job hash":            "of the printed page",
 	}
 	suspect := regexp.MustCompile(`(?i)(token|secret|password|passphrase|hash|salt|seed|headers|\bpin)(\[\])?$`)
-	for _, k := range dictionary.Of(roster.Services()) {
+	for _, k := range dictionary.Of(serviceregistry.Services()) {
 		for _, f := range k.Fields {
 			name := string(k.Kind) + " " + f.Path
 			undecided := !f.Secret && notSecret[name] == ""

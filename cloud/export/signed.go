@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/attestation"
-	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/people/signature"
 )
 
 const (

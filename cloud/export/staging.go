@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // lockName is the file in the scratch directory that a running export holds. It also shows that the two directories are
@@ -78,7 +78,7 @@ func (s *staging) commit() error {
 	if err := os.Rename(s.partial, s.out); err != nil {
 		return err
 	}
-	return safe.Sync(filepath.Dir(s.out))
+	return keystore.Sync(filepath.Dir(s.out))
 }
 
 // close removes the clear text first and the lock last, so that the next run clears whatever stays.

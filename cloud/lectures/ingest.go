@@ -8,7 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/lecture"
+	"xiangyi/protocol/care/service/education/lecture"
 	"xiangyi/protocol/codec/mp4"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/lecture"
+	"xiangyi/protocol/care/service/education/lecture"
 	"xiangyi/protocol/host/web"
 )
 

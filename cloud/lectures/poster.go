@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/lecture"
+	"xiangyi/protocol/care/service/education/lecture"
 	"xiangyi/protocol/codec/picture"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strconv"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/lecture"
+	"xiangyi/protocol/care/service/education/lecture"
 )
 
 // aigcLabel is the value of the AIGC metadata key (GB 45438-2025).

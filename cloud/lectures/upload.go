@@ -19,7 +19,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/lecture"
+	"xiangyi/protocol/care/service/education/lecture"
 	"xiangyi/protocol/codec/captions"
 	"xiangyi/protocol/host/video"
 	"xiangyi/protocol/host/web"

@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/raft-wal/metadb"
 
 	"xiangyi/cloud/ledger/internal/raftadapter"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/replication/store"
 )
 
@@ -74,14 +74,14 @@ func (l *Ledger) mark(name string) error {
 	if err := os.WriteFile(filepath.Join(l.opts.Dir, name), nil, 0o600); err != nil {
 		return err
 	}
-	return safe.Sync(l.opts.Dir)
+	return keystore.Sync(l.opts.Dir)
 }
 
 func (l *Ledger) unmark(name string) error {
 	if err := os.RemoveAll(filepath.Join(l.opts.Dir, name)); err != nil {
 		return err
 	}
-	return safe.Sync(l.opts.Dir)
+	return keystore.Sync(l.opts.Dir)
 }
 
 // lone goes by the configuration until the node has run once with this release.
@@ -127,7 +127,7 @@ func (l *Ledger) moveAside() error {
 			return err
 		}
 	}
-	if err := safe.Sync(kept); err != nil {
+	if err := keystore.Sync(kept); err != nil {
 		return err
 	}
 	return l.unmark(movingName)

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/replication/store"
 )
 
@@ -198,7 +198,7 @@ func (s *shelf) nextName() string {
 
 // point makes CURRENT name a directory, in one step that survives power loss.
 func (s *shelf) point(name string) error {
-	if err := safe.Write(filepath.Join(s.dir, currentName), []byte(name+"\n")); err != nil {
+	if err := keystore.Write(filepath.Join(s.dir, currentName), []byte(name+"\n")); err != nil {
 		return fmt.Errorf("ledger: point %s: %w", currentName, err)
 	}
 	return nil
@@ -304,7 +304,7 @@ func (s *shelf) sync(name string) error {
 	if err := syncTree(filepath.Join(s.dir, name)); err != nil {
 		return err
 	}
-	return safe.Sync(s.dir)
+	return keystore.Sync(s.dir)
 }
 
 // syncTree puts a directory and all files in it on the disk.
@@ -313,6 +313,6 @@ func syncTree(dir string) error {
 		if err != nil {
 			return err
 		}
-		return safe.Sync(path)
+		return keystore.Sync(path)
 	})
 }

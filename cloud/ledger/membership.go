@@ -11,7 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // Who belongs to the group stands in its log, and is changed one node at a time. The
@@ -89,7 +89,7 @@ func wasRemoved(dir string) error {
 // its directory. Whoever calls it has it from the leader that the node was dismissed.
 func (l *Ledger) Leave() {
 	l.left.Do(func() {
-		if err := errors.Join(os.WriteFile(filepath.Join(l.opts.Dir, removedName), nil, 0o600), safe.Sync(l.opts.Dir)); err != nil {
+		if err := errors.Join(os.WriteFile(filepath.Join(l.opts.Dir, removedName), nil, 0o600), keystore.Sync(l.opts.Dir)); err != nil {
 			l.log.Error("a removed node will ask again after a restart", "error", err)
 		}
 		close(l.removed)

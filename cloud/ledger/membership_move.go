@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -59,7 +59,7 @@ func writeMoves(dir string, m Moves) error {
 	if err != nil {
 		return err
 	}
-	return safe.Write(path, raw)
+	return keystore.Write(path, raw)
 }
 
 // NoteMoves adds to the moves that a stopped node follows from its next start.

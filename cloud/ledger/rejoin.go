@@ -13,7 +13,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // A voter that lost its disk has forgotten what it acknowledged. If it voted
@@ -41,7 +41,7 @@ func apprenticed(o *Options, fresh bool) (bool, error) {
 	if !o.Rejoin || !fresh {
 		return false, nil
 	}
-	if err := errors.Join(os.WriteFile(name, nil, 0o600), safe.Sync(o.Dir)); err != nil {
+	if err := errors.Join(os.WriteFile(name, nil, 0o600), keystore.Sync(o.Dir)); err != nil {
 		return false, fmt.Errorf("ledger: mark %s: %w", rejoinName, err)
 	}
 	return true, nil

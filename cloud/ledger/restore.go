@@ -17,7 +17,7 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/proof"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
@@ -95,7 +95,7 @@ func Restore(ctx context.Context, o Restoring) (paper Restoration, err error) {
 		return paper, err
 	}
 	s := &shelf{dir: o.Dir}
-	return paper, errors.Join(syncTree(filepath.Join(o.Dir, name)), s.point(name), os.Remove(filepath.Join(o.Dir, restoringName)), safe.Sync(o.Dir))
+	return paper, errors.Join(syncTree(filepath.Join(o.Dir, name)), s.point(name), os.Remove(filepath.Join(o.Dir, restoringName)), keystore.Sync(o.Dir))
 }
 
 // alone makes sure that no node lives: of the county that is to be, or of the one that was.
@@ -120,7 +120,7 @@ func emptyNode(dir string) error {
 				return fmt.Errorf("%s: %w", dir, errors.Join(ErrNotEmpty, err))
 			}
 		}
-		return errors.Join(os.WriteFile(mark, nil, 0o600), safe.Sync(dir))
+		return errors.Join(os.WriteFile(mark, nil, 0o600), keystore.Sync(dir))
 	}
 	return clearNode(dir)
 }

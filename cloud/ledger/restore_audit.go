@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/proof"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
@@ -56,7 +56,7 @@ func (c *auditCheckpoint) save(dir string) error {
 	if err := gob.NewEncoder(&b).Encode(c); err != nil {
 		return fmt.Errorf("encode audit checkpoint: %w", err)
 	}
-	return safe.Write(filepath.Join(dir, auditName), b.Bytes())
+	return keystore.Write(filepath.Join(dir, auditName), b.Bytes())
 }
 
 // readCheckpoint returns nil if there is none. An unreadable one starts the audit again.

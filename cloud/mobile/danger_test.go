@@ -7,8 +7,8 @@ import (
 
 	"xiangyi/cloud/mobile"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/advice"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/education/advice"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 func TestRefusedDangerAnswerIsStillAnEmergency(t *testing.T) {

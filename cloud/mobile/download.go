@@ -12,8 +12,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/seal"
 )
 

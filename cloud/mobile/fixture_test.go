@@ -18,9 +18,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 )
 
@@ -49,7 +49,7 @@ type county struct {
 func newCounty(t *testing.T, o mobile.Options) *county {
 	t.Helper()
 	identity.CheapSecrets(t)
-	services := roster.Services()
+	services := serviceregistry.Services()
 	c := &county{World: caretest.New(t, services...), t: t, blobs: memoryBlobs{}}
 	c.station = c.Station("v01")
 	c.County().Run(identity.Initial()...)
@@ -68,7 +68,7 @@ func (c *county) serve(o mobile.Options) {
 	var err error
 	c.server, err = mobile.New(mobile.Config{Options: o, Secret: []byte("test"), Theme: screen.Xiangyi(),
 		Fresh: func(*http.Request) screen.Freshness { return screen.Freshness{} },
-		Web: web.Config{Engine: c.County().Engine, Store: c.County().Model, Roster: roster.Services(), Wait: time.Minute,
+		Web: web.Config{Engine: c.County().Engine, Store: c.County().Model, Roster: serviceregistry.Services(), Wait: time.Minute,
 			Closed: c.closed, Blobs: c.blobs, Now: c.Now, Rand: rand.Reader, Log: slog.New(slog.NewTextHandler(t.Output(), nil))}})
 	if err != nil {
 		t.Fatal(err)

@@ -15,7 +15,7 @@ import (
 	"xiangyi/cloud/mobile/hostapp"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // scan starts a hand-over at the station and returns the path in its QR code.

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/host/callers"
 	"xiangyi/protocol/host/ratelimit"
 	"xiangyi/protocol/host/web"

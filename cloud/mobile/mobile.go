@@ -13,9 +13,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/callers"
 	"xiangyi/protocol/host/dictation"
 	"xiangyi/protocol/host/door"
@@ -69,7 +69,7 @@ const signInPath = "/identity/signin"
 func New(c Config) (*Server, error) {
 	s := &Server{config: c, pages: phone.Select(c.Web.Roster), limits: newLimits(c.Rate)}
 	themes := []screen.Theme{c.Theme}
-	look, err := web.LoadLook(append(roster.Screens(c.Web.Roster), screens), themes, nil)
+	look, err := web.LoadLook(append(serviceregistry.Screens(c.Web.Roster), screens), themes, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -13,7 +13,7 @@ import (
 	"xiangyi/cloud/mobile"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 func TestTheContactPageNamesTheDoctorAndTheNumber(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"xiangyi/cloud/mobile/wechat"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 const (

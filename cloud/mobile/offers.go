@@ -4,7 +4,7 @@ import (
 	"context"
 	"maps"
 
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 // closedItems adds booking to the county's closed service items while no clinic is scheduled.

@@ -8,8 +8,8 @@ import (
 	"xiangyi/cloud/mobile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 func TestHomeTilesFollowChangedErrands(t *testing.T) {

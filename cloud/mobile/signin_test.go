@@ -10,7 +10,7 @@ import (
 	"xiangyi/cloud/mobile/wechat"
 	"xiangyi/cloud/mobile/wechat/wechattest"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 func TestCodeSignInNeedsCodeProofAndBrowser(t *testing.T) {

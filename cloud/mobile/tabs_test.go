@@ -9,8 +9,8 @@ import (
 
 	"xiangyi/cloud/mobile"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 func (p page) patientAlias() string {
@@ -28,7 +28,7 @@ func TestNoActionTakesAFormDrawnForAnotherPatient(t *testing.T) {
 		t.Fatal("her form is refused while he acts for her")
 	}
 	p.post(identity.ActForPath)
-	for _, service := range roster.Services() {
+	for _, service := range serviceregistry.Services() {
 		for _, a := range service.Actions {
 			if slices.Contains(a.Roles, care.Resident) && a.Place != care.AtStation {
 				c.Advance(time.Second) // stays within the rate limit

@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/compliance"
+	"xiangyi/protocol/care/service/oversight/compliance"
 	"xiangyi/protocol/host/web"
 )
 

@@ -13,8 +13,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/callers"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
@@ -22,9 +22,9 @@ import (
 
 func open(t *testing.T) *Portal {
 	t.Helper()
-	services := roster.Services()
+	services := serviceregistry.Services()
 	w := caretest.New(t, services...)
-	look, err := web.LoadLook(roster.Screens(services), []screen.Theme{screen.Xiangyi()}, nil)
+	look, err := web.LoadLook(serviceregistry.Screens(services), []screen.Theme{screen.Xiangyi()}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

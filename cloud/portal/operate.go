@@ -8,8 +8,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // OperatePath is where an operator's tool does what the pages offer: POST a form to it with

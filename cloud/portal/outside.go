@@ -10,7 +10,7 @@ import (
 	"xiangyi/cloud/portal/openid"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/host/door"
 	"xiangyi/protocol/seal"
 )

@@ -10,12 +10,12 @@ import (
 	"xiangyi/docs"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/compliance"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/oversight/compliance"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/host/bulkimport"
 	"xiangyi/protocol/host/door"
 	"xiangyi/protocol/host/help"
 	"xiangyi/protocol/host/refills"
-	"xiangyi/protocol/host/roll"
 	"xiangyi/protocol/host/round"
 	"xiangyi/protocol/host/sheet"
 	"xiangyi/protocol/host/web"
@@ -66,14 +66,14 @@ func New(c Config) (*Portal, error) {
 		(&outside{p, d, c.Accounts, seal.Derive(c.Secret[:], "accounts", nil)}).mount()
 	}
 	sheet.Mount(host, c.Address)
-	roll.Mount(host)
+	bulkimport.Mount(host)
 	refills.Mount(host)
 	rounds := round.Config{Lasting: c.RoundSecret, Current: c.Secret, Theme: c.Theme, Trial: c.Trial}
 	if err := round.Mount(host, rounds); err != nil {
 		return nil, err
 	}
 	help.Mount(host, docs.Chinese)
-	roll.MountStations(host, c.Reach)
+	bulkimport.MountStations(host, c.Reach)
 	host.Handle("POST "+codePath, http.HandlerFunc(p.showCode))
 	host.Handle("GET /compliance/file", http.HandlerFunc(p.saveCompliance))
 	host.Handle("POST "+CompliancePath, p.As(care.Auditor, p.operateCompliance))

@@ -24,9 +24,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/consultation"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/call"
 	"xiangyi/protocol/host/phone"
 	"xiangyi/protocol/host/web"
@@ -48,8 +48,8 @@ const spy = `window.RTCPeerConnection = class extends RTCPeerConnection { constr
 
 // serve starts one channel with a user signed in.
 func (f *fixture) serve(channel care.Channel, who care.Actor, transport call.Transport, adjust func(*screen.Chrome)) string {
-	services, site, theme := roster.Services(), f.county, screen.ThemeNamed("")
-	look, err := web.LoadLook(roster.Screens(services), []screen.Theme{theme}, []screen.Metric{panel})
+	services, site, theme := serviceregistry.Services(), f.county, screen.ThemeNamed("")
+	look, err := web.LoadLook(serviceregistry.Screens(services), []screen.Theme{theme}, []screen.Metric{panel})
 	must(f.t, err)
 	switch channel {
 	case care.Phone:

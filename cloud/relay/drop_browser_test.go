@@ -8,7 +8,7 @@ import (
 	"xiangyi/cloud/relay"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/host/web/webtest"
 )
 

@@ -14,8 +14,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/records/consultation"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/call"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
@@ -42,7 +42,7 @@ type fixture struct {
 }
 
 func setUp(t *testing.T, c relay.Config) *fixture {
-	w := caretest.New(t, roster.Services()...)
+	w := caretest.New(t, serviceregistry.Services()...)
 	f := &fixture{World: w, t: t, county: w.County(), station: w.Station("v01"), dir: t.TempDir()}
 	f.station.Register(patient.ID, care.Person{Name: "Anna", Sex: "2", Birth: "1955-03-07"}, care.ConsentBasic, care.ConsentHealth)
 	for _, who := range []care.Actor{doctor, villageDoctor} {

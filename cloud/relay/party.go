@@ -11,7 +11,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/host/call"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/pion/rtp"
 
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/codec/webm"
 )
 

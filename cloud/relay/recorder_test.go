@@ -8,7 +8,7 @@ import (
 
 	"github.com/pion/rtp"
 
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 )
 
 func TestRecorderReordersAndSkipsUndecodableVideo(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 )
 
 const (

@@ -17,8 +17,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/advice"
-	"xiangyi/protocol/care/service/lecture"
+	"xiangyi/protocol/care/service/education/advice"
+	"xiangyi/protocol/care/service/education/lecture"
 	"xiangyi/protocol/host/video"
 	"xiangyi/protocol/host/web"
 )

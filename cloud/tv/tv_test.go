@@ -16,8 +16,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/advice"
-	"xiangyi/protocol/care/service/lecture"
+	"xiangyi/protocol/care/service/education/advice"
+	"xiangyi/protocol/care/service/education/lecture"
 	"xiangyi/protocol/seal"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/advice"
-	"xiangyi/protocol/care/service/advice/knowledge"
+	"xiangyi/protocol/care/service/education/advice"
+	"xiangyi/protocol/care/service/education/advice/knowledge"
 )
 
 // adviceSearch times anonymous questions through a station's engine and store, from the emergency check to the page's

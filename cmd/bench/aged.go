@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/replication/store"
 )
 
@@ -34,9 +34,9 @@ func scale() int64 { return (1 << 30) / store.ScaledDown(1<<30) }
 // agedCounty is one node that stations fill for fifteen scaled years.
 type agedCounty struct {
 	*run
-	group    *cell.Group
-	node     *cell.Node
-	stations []*cell.Station
+	group    *testcluster.Group
+	node     *testcluster.Node
+	stations []*testcluster.Station
 	backups  string
 	total    int64 // bytes of tables in the last year
 	inFrame  int   // Changes
@@ -82,9 +82,9 @@ func (a *agedCounty) open() error {
 	if err != nil {
 		return err
 	}
-	a.group, err = a.openCellWith(program, cell.Options{
+	a.group, err = a.openCellWith(program, testcluster.Options{
 		Nodes: 1,
-		Sites: cell.Sites(agedStations),
+		Sites: testcluster.Sites(agedStations),
 		Demo:  map[string]string{"operator": pass},
 		More: func(node int) map[string]any {
 			if node > 0 {

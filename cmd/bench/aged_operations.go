@@ -18,11 +18,11 @@ import (
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/ledger"
 	"xiangyi/cloud/portal"
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/nodes"
+	"xiangyi/protocol/care/service/operations/nodes"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/proof"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/scrub"
@@ -35,7 +35,7 @@ type backupWatch struct {
 	descriptors int
 }
 
-func (w *backupWatch) during(ctx context.Context, n *cell.Node, work func() error) error {
+func (w *backupWatch) during(ctx context.Context, n *testcluster.Node, work func() error) error {
 	done := make(chan error, 1)
 	go func() { done <- work() }()
 	for {
@@ -62,7 +62,7 @@ func (w *backupWatch) during(ctx context.Context, n *cell.Node, work func() erro
 	}
 }
 
-func askNode(ctx context.Context, n *cell.Node, path string, answer any) error {
+func askNode(ctx context.Context, n *testcluster.Node, path string, answer any) error {
 	q, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+n.Door+path, nil)
 	if err != nil {
 		return err
@@ -92,7 +92,7 @@ func (a *agedCounty) checkDay() (_ time.Duration, err error) {
 		Bind:  a.node.Raft,
 		Peers: []ledger.Peer{{ID: a.node.Name, Addr: a.node.Raft}},
 		Keys:  seal.Derived(a.group.Secrets()),
-		Kinds: care.Kinds(roster.Services()),
+		Kinds: care.Kinds(serviceregistry.Services()),
 		Rand:  rand.Reader,
 		Now:   time.Now,
 		Log:   quiet,

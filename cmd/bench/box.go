@@ -12,19 +12,19 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/internal/testcluster"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 )
 
 // box is a station process whose county never runs: a station does not need one.
-type box struct{ *cell.StationHost }
+type box struct{ *testcluster.StationHost }
 
 func newBox(r *run) (*box, error) {
 	if err := r.build("station"); err != nil {
 		return nil, err
 	}
-	g, err := cell.Open(cell.Options{Dir: r.dir, Nodes: 1})
+	g, err := testcluster.Open(testcluster.Options{Dir: r.dir, Nodes: 1})
 	if err != nil {
 		return nil, err
 	}
@@ -39,7 +39,7 @@ func newBox(r *run) (*box, error) {
 
 // start runs the station, and gives the time from its start to the first page that it serves.
 func (b *box) start(ctx context.Context) (time.Duration, error) {
-	kiosk, err := outsider.NewBrowser(b.Kiosk)
+	kiosk, err := formclient.NewBrowser(b.Kiosk)
 	if err != nil {
 		return 0, err
 	}
@@ -50,7 +50,7 @@ func (b *box) start(ctx context.Context) (time.Duration, error) {
 	if err := b.Start(); err != nil {
 		return 0, err
 	}
-	err = outsider.Poll(ctx, 5*time.Millisecond, func() error {
+	err = formclient.Poll(ctx, 5*time.Millisecond, func() error {
 		p, err := kiosk.Open(ctx, "/")
 		if err != nil {
 			return err
@@ -65,8 +65,8 @@ func (b *box) start(ctx context.Context) (time.Duration, error) {
 }
 
 // signIn returns the village doctor's browser at the desk.
-func (b *box) signIn(ctx context.Context) (*outsider.Browser, error) {
-	doctor, err := outsider.NewBrowserBy(b.Desk, &http.Transport{}) // which accepts gzip, as a real browser does
+func (b *box) signIn(ctx context.Context) (*formclient.Browser, error) {
+	doctor, err := formclient.NewBrowserBy(b.Desk, &http.Transport{}) // which accepts gzip, as a real browser does
 	if err != nil {
 		return nil, err
 	}

@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"xiangyi/cloud/relay/relaytest"
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/consultation"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/host/call"
 )
 
@@ -28,7 +28,7 @@ func consultCalls(r *run) (err error) {
 	if err != nil {
 		return err
 	}
-	g, err := r.openCellWith(program, cell.Options{Sites: cell.Sites(1), More: withRelay})
+	g, err := r.openCellWith(program, testcluster.Options{Sites: testcluster.Sites(1), More: withRelay})
 	if err != nil {
 		return err
 	}
@@ -39,7 +39,7 @@ func consultCalls(r *run) (err error) {
 	if err != nil {
 		return err
 	}
-	station, err := g.Connect(cell.Sites(1)[0], 0)
+	station, err := g.Connect(testcluster.Sites(1)[0], 0)
 	if err != nil {
 		return err
 	}
@@ -86,7 +86,7 @@ func withRelay(int) map[string]any {
 
 type callCounters struct{ ticks, sent, received, stored float64 }
 
-func countCalls(node *cell.Node, clients []*relaytest.Client) callCounters {
+func countCalls(node *testcluster.Node, clients []*relaytest.Client) callCounters {
 	n := callCounters{ticks: float64(cpuOf(node.PID()))}
 	for _, c := range clients {
 		n.sent += float64(c.AudioSent.Load())
@@ -102,7 +102,7 @@ func countCalls(node *cell.Node, clients []*relaytest.Client) callCounters {
 }
 
 // startCall journals an accepted case with its consents, and connects the patient and a doctor.
-func startCall(ctx context.Context, station *cell.Station, person care.ID) (pair []*relaytest.Client, err error) {
+func startCall(ctx context.Context, station *testcluster.Station, person care.ID) (pair []*relaytest.Client, err error) {
 	now := time.Now().UTC()
 	parties := []care.Actor{{ID: person, Role: care.Resident}, {ID: person + "-doctor", Role: care.Doctor}}
 	records := map[protocol.Ref]any{

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/programs"
+	"xiangyi/cmd/internal/testcluster"
 )
 
 // county measures the county's three nodes, as processes of the shipped program,
@@ -37,16 +37,16 @@ func county(r *run) error {
 }
 
 // openCell starts a county with so many stations admitted, in a folder of its own.
-func (r *run) openCell(program string, stations int) (*cell.Group, error) {
-	return r.openCellWith(program, cell.Options{Sites: cell.Sites(stations)})
+func (r *run) openCell(program string, stations int) (*testcluster.Group, error) {
+	return r.openCellWith(program, testcluster.Options{Sites: testcluster.Sites(stations)})
 }
 
-func (r *run) openCellWith(program string, o cell.Options) (g *cell.Group, err error) {
+func (r *run) openCellWith(program string, o testcluster.Options) (g *testcluster.Group, err error) {
 	if o.Dir, err = os.MkdirTemp(r.dir, "cell"); err != nil {
 		return nil, err
 	}
 	o.Program = program
-	g, err = cell.Open(o)
+	g, err = testcluster.Open(o)
 	if err != nil {
 		return nil, err
 	}
@@ -59,9 +59,9 @@ func (r *run) openCellWith(program string, o cell.Options) (g *cell.Group, err e
 }
 
 // connect brings so many stations to the county.
-func connect(ctx context.Context, g *cell.Group, n int) ([]*cell.Station, error) {
-	var out []*cell.Station
-	for i, site := range cell.Sites(n) {
+func connect(ctx context.Context, g *testcluster.Group, n int) ([]*testcluster.Station, error) {
+	var out []*testcluster.Station
+	for i, site := range testcluster.Sites(n) {
 		s, err := g.Connect(site, i)
 		if err != nil {
 			return out, err
@@ -76,7 +76,7 @@ func connect(ctx context.Context, g *cell.Group, n int) ([]*cell.Station, error)
 	return out, nil
 }
 
-func hangUp(stations []*cell.Station) {
+func hangUp(stations []*testcluster.Station) {
 	for _, s := range stations {
 		s.Close()
 	}
@@ -117,8 +117,8 @@ func cellCommit(r *run, program string) error {
 }
 
 // pack makes the frames of each station.
-func (v volley) pack(stations []*cell.Station) ([][]cell.Packed, error) {
-	frames := make([][]cell.Packed, v.stations)
+func (v volley) pack(stations []*testcluster.Station) ([][]testcluster.Packed, error) {
+	frames := make([][]testcluster.Packed, v.stations)
 	for i := range frames {
 		for range v.frames {
 			p, err := stations[i].Pack(v.each)
@@ -132,7 +132,7 @@ func (v volley) pack(stations []*cell.Station) ([][]cell.Packed, error) {
 }
 
 // measure fires a volley at the county.
-func (v volley) measure(r *run, g *cell.Group, stations []*cell.Station) error {
+func (v volley) measure(r *run, g *testcluster.Group, stations []*testcluster.Station) error {
 	frames, err := v.pack(stations)
 	if err != nil {
 		return err
@@ -165,7 +165,7 @@ func (v volley) measure(r *run, g *cell.Group, stations []*cell.Station) error {
 }
 
 // nodesCPU is the three processes' time so far, in ticks of 10 ms.
-func nodesCPU(g *cell.Group) (n int) {
+func nodesCPU(g *testcluster.Group) (n int) {
 	for _, node := range g.Nodes {
 		n += cpuOf(node.PID())
 	}
@@ -173,7 +173,7 @@ func nodesCPU(g *cell.Group) (n int) {
 }
 
 // fire has each station send one frame after the other.
-func (v volley) fire(ctx context.Context, stations []*cell.Station, frames [][]cell.Packed) (time.Duration, []time.Duration, error) {
+func (v volley) fire(ctx context.Context, stations []*testcluster.Station, frames [][]testcluster.Packed) (time.Duration, []time.Duration, error) {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()
 	times := make([][]time.Duration, len(frames))
@@ -223,7 +223,7 @@ func (r *run) build(names ...string) error {
 }
 
 // connectedCell is openCell with the stations connected. Unless it fails, the caller ends both with stop.
-func (r *run) connectedCell(program string, n int) (g *cell.Group, stations []*cell.Station, stop func(), err error) {
+func (r *run) connectedCell(program string, n int) (g *testcluster.Group, stations []*testcluster.Station, stop func(), err error) {
 	if g, err = r.openCell(program, n); err != nil {
 		return nil, nil, nil, err
 	}

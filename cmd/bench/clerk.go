@@ -8,7 +8,7 @@ import (
 	"net"
 	"strings"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/care"
 )
 
@@ -21,7 +21,7 @@ type clerk struct {
 }
 
 // newClerk continues the session that a browser has at a desk.
-func newClerk(desk string, b *outsider.Browser) (*clerk, error) {
+func newClerk(desk string, b *formclient.Browser) (*clerk, error) {
 	var cookies []string
 	for _, k := range b.Cookies() {
 		cookies = append(cookies, k.Name+"="+k.Value)

@@ -10,15 +10,15 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/demo"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/records/medicationrequest"
-	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/visits/payment"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -33,7 +33,7 @@ var (
 // counterPages compares pages of two station processes, with three months and three years of sales. Requests alternate
 // between them, so that other load on the machine affects both alike.
 func counterPages(r *run) error {
-	var desks [2]*outsider.Browser
+	var desks [2]*formclient.Browser
 	for i, days := range []int{sized(r, 24, 1095, 1095), sized(r, 2, 91, 91)} {
 		own := *r
 		own.dir = filepath.Join(r.dir, fmt.Sprint(days))
@@ -88,7 +88,7 @@ func counterPages(r *run) error {
 }
 
 // openDesk starts the station, and signs its doctor in.
-func (b *box) openDesk(ctx context.Context) (*outsider.Browser, error) {
+func (b *box) openDesk(ctx context.Context) (*formclient.Browser, error) {
 	if _, err := b.start(ctx); err != nil {
 		return nil, err
 	}

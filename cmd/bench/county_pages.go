@@ -16,11 +16,11 @@ import (
 	"time"
 
 	"xiangyi/cmd/bench/workday"
-	"xiangyi/cmd/internal/cell"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/internal/testcluster"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/codec/pinyin"
 	"xiangyi/protocol/host/menu"
 )
@@ -28,7 +28,7 @@ import (
 // dailyPage is a page in one role's portal session.
 type dailyPage struct {
 	name    string
-	browser *outsider.Browser
+	browser *formclient.Browser
 	path    string
 	rows    int           // of tables and lists, when it was first opened
 	first   time.Duration // of that opening, before anything was cached for it
@@ -80,7 +80,7 @@ func dailyPages(ctx context.Context, c *workday.County) (pages []*dailyPage, err
 		if err != nil {
 			return nil, err
 		}
-		for _, entry := range withLists(append([]menu.Item{{Path: "/"}}, menu.For(roster.Services(), role, care.Portal).Daily...), role) {
+		for _, entry := range withLists(append([]menu.Item{{Path: "/"}}, menu.For(serviceregistry.Services(), role, care.Portal).Daily...), role) {
 			p := &dailyPage{name: string(role) + " " + entry.Path, browser: b, path: entry.Path + queries[entry.Path]}
 			main, err := p.inspect(ctx)
 			if err != nil {
@@ -113,7 +113,7 @@ func dailyPages(ctx context.Context, c *workday.County) (pages []*dailyPage, err
 
 // otherSearches repeats the search for residents with each other kind of term.
 func otherSearches(ctx context.Context, find *dailyPage) (pages []*dailyPage, _ error) {
-	home := cell.Sites(1)[0]
+	home := testcluster.Sites(1)[0]
 	resident := workday.ListedResident(0, home)
 	keys := pinyin.Keys(resident.Name)
 	queries := map[string]url.Values{
@@ -137,7 +137,7 @@ func otherSearches(ctx context.Context, find *dailyPage) (pages []*dailyPage, _ 
 
 // withLists adds a role's portal pages whose input embeds list.Query, unless their address names a record.
 func withLists(entries []menu.Item, role care.Role) []menu.Item {
-	for _, s := range roster.Services() {
+	for _, s := range serviceregistry.Services() {
 		for _, p := range s.Pages {
 			isList := slices.ContainsFunc(s.Views, func(v care.View) bool {
 				return v.Name == p.View && slices.Contains(v.Roles, role) && takesListQuery(v.Input())

@@ -12,10 +12,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/feedback"
+	"xiangyi/protocol/care/service/oversight/feedback"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
 )
@@ -42,7 +42,7 @@ func measureDashboard(r *run, name string, stations, perMonth int) error {
 		return fmt.Errorf("fill: %w", err)
 	}
 	began, people := time.Now(), float64(stations*12*perMonth)
-	if err := roster.DashboardAggregator(db).CatchUp(r.ctx); err != nil {
+	if err := serviceregistry.DashboardAggregator(db).CatchUp(r.ctx); err != nil {
 		return err
 	}
 	r.emit(Figure{Bench: name, Metric: "people", Value: people})
@@ -87,9 +87,9 @@ func writeStationMonth(tx protocol.Tx, station, monthsAgo, people int) (err erro
 }
 
 func supervisorPortal(db protocol.Store) (*web.Host, *http.Cookie, error) {
-	services, signedIn := roster.Services(), httptest.NewRecorder()
+	services, signedIn := serviceregistry.Services(), httptest.NewRecorder()
 	engine, engineErr := care.NewEngine(db, care.InCounty, nil, services)
-	look, lookErr := web.LoadLook(roster.Screens(services), []screen.Theme{screen.Page{}.Skin()}, []screen.Metric{{}})
+	look, lookErr := web.LoadLook(serviceregistry.Screens(services), []screen.Theme{screen.Page{}.Skin()}, []screen.Metric{{}})
 	sessions := &web.Sessions{Cookie: "portal", Rand: rand.Reader, Now: time.Now}
 	who := care.Actor{ID: "q01", Role: care.Supervisor, Assurance: 3}
 	err := sessions.Begin(signedIn, web.Session{Actor: who, Idle: time.Hour, Most: time.Hour})

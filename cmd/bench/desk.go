@@ -11,8 +11,8 @@ import (
 	"xiangyi/edge/printing"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -23,7 +23,7 @@ func clinicOf(r *run, name string) (*store.DB, *care.Engine, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	engine, err := care.NewEngine(db, care.Everywhere, nil, roster.Services())
+	engine, err := care.NewEngine(db, care.Everywhere, nil, serviceregistry.Services())
 	return db, engine, err
 }
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
@@ -116,7 +116,7 @@ func deeds(r *run, b *box, residents []care.ID) error {
 }
 
 // series is one writer; it gives how long each save took, and their rate.
-func (b *box) series(c *outsider.Browser, residents []care.ID, round int) (took []time.Duration, rate float64, err error) {
+func (b *box) series(c *formclient.Browser, residents []care.ID, round int) (took []time.Duration, rate float64, err error) {
 	one, err := newClerk(b.Desk, c)
 	if err != nil {
 		return nil, 0, err
@@ -134,7 +134,7 @@ func (b *box) series(c *outsider.Browser, residents []care.ID, round int) (took 
 }
 
 // crowd is 64 writers at once; it gives their rate.
-func (b *box) crowd(c *outsider.Browser, residents []care.ID, round int) (float64, error) {
+func (b *box) crowd(c *formclient.Browser, residents []care.ID, round int) (float64, error) {
 	const writers, each = 64, 4
 	var all [writers]*clerk
 	for w := range all {

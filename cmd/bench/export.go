@@ -16,7 +16,7 @@ import (
 	"xiangyi/cloud/export"
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 )
 
@@ -29,7 +29,7 @@ func countyExport(r *run) error {
 	job := export.Job{
 		From:     archive.Folder(filepath.Join(r.dir, "backups")),
 		Trust:    ledger.Trust{Keys: countyKeys(key), County: key.Public(), Rand: rand.Reader},
-		Services: roster.Services(),
+		Services: serviceregistry.Services(),
 		Out:      filepath.Join(r.dir, "export"),
 		Progress: &export.Progress{},
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 )
 
 // cellFailover kills the leader's process and measures until a station has its
@@ -37,7 +37,7 @@ func cellFailover(r *run, program string) error {
 }
 
 // oneKill is from a kill to the first receipt of a frame that was sent after it.
-func oneKill(ctx context.Context, g *cell.Group, load []*cell.Station) (time.Duration, error) {
+func oneKill(ctx context.Context, g *testcluster.Group, load []*testcluster.Station) (time.Duration, error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	if _, err := g.Level(ctx); err != nil {

@@ -10,13 +10,13 @@ import (
 	"syscall"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 )
 
 // portalFailover measures a save on a follower's portal that is in flight when the leader's process is killed, or is
 // paused, as when its machine loses power.
 func portalFailover(r *run, program string, kills int) error {
-	g, err := r.openCellWith(program, cell.Options{Sites: cell.Sites(1), Demo: map[string]string{login: pass}})
+	g, err := r.openCellWith(program, testcluster.Options{Sites: testcluster.Sites(1), Demo: map[string]string{login: pass}})
 	if err != nil {
 		return err
 	}
@@ -44,7 +44,7 @@ func portalFailover(r *run, program string, kills int) error {
 }
 
 // saveDuringFailover pauses the leader first, so that the save is certain to be in flight at the kill.
-func saveDuringFailover(ctx context.Context, g *cell.Group, key string, kill bool) (time.Duration, error) {
+func saveDuringFailover(ctx context.Context, g *testcluster.Group, key string, kill bool) (time.Duration, error) {
 	if _, err := g.Level(ctx); err != nil {
 		return 0, err
 	}
@@ -52,13 +52,13 @@ func saveDuringFailover(ctx context.Context, g *cell.Group, key string, kill boo
 	if err != nil {
 		return 0, err
 	}
-	follower := g.Nodes[slices.IndexFunc(g.Nodes, func(n *cell.Node) bool { return n != leader })]
+	follower := g.Nodes[slices.IndexFunc(g.Nodes, func(n *testcluster.Node) bool { return n != leader })]
 	c, err := openPortal(ctx, follower.Portal, login)
 	if err != nil {
 		return 0, err
 	}
 	defer c.Close()
-	form := url.Values{"department": {"c2-02"}, "site": {string(cell.Sites(1)[0])}, "share": {"0"}, "key": {key}}
+	form := url.Values{"department": {"c2-02"}, "site": {string(testcluster.Sites(1)[0])}, "share": {"0"}, "key": {key}}
 	leader.Signal(syscall.SIGSTOP)
 	began, killed := time.Now(), make(chan struct{})
 	time.AfterFunc(20*time.Millisecond, func() {

@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
 	"xiangyi/protocol/seal"
@@ -23,7 +23,7 @@ func cellSilent(r *run, program string) error {
 	}
 	defer g.Close()
 	var load []*meeting
-	for _, site := range cell.Sites(stations) {
+	for _, site := range testcluster.Sites(stations) {
 		m, err := r.stationOf(g, site)
 		if err != nil {
 			return err
@@ -50,7 +50,7 @@ func cellSilent(r *run, program string) error {
 }
 
 // stationOf opens a station's store for a county that runs elsewhere.
-func (r *run) stationOf(g *cell.Group, site protocol.Site) (*meeting, error) {
+func (r *run) stationOf(g *testcluster.Group, site protocol.Site) (*meeting, error) {
 	own, secrets, err := g.Identity(site)
 	if err != nil {
 		return nil, err
@@ -62,7 +62,7 @@ func (r *run) stationOf(g *cell.Group, site protocol.Site) (*meeting, error) {
 	return m, m.openStation(site, seal.Derived(secrets), time.Now)
 }
 
-func oneFreeze(ctx context.Context, g *cell.Group, load []*meeting) ([]time.Duration, error) {
+func oneFreeze(ctx context.Context, g *testcluster.Group, load []*meeting) ([]time.Duration, error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	alarms := func() ([]time.Duration, error) {

@@ -23,7 +23,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 )
 
@@ -94,7 +94,7 @@ func (r *run) fhirLedgerWith(keys seal.Keyring) (l *ledger.Ledger, engine *care.
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	services := roster.Services()
+	services := serviceregistry.Services()
 	if l, err = ledger.Open(ledger.Options{
 		Node: "n1", Dir: filepath.Join(r.dir, "n1"), Bind: at[0], Peers: []ledger.Peer{{ID: "n1", Addr: at[0]}},
 		Keys:  keys,

@@ -10,8 +10,8 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -33,7 +33,7 @@ func recordsIn(dir string, secrets seal.Secrets) (*store.DB, error) {
 // openStore opens a station's records on this disk.
 func openStore(dir string, site protocol.Site, keys seal.Keyring, now func() time.Time) (*store.DB, error) {
 	return store.Open(store.Options{Now: now, CoreOptions: store.CoreOptions{
-		Dir: dir, Site: site, Keys: keys, Rand: rand.Reader, Kinds: care.Kinds(roster.Services()), Small: true, Log: quiet,
+		Dir: dir, Site: site, Keys: keys, Rand: rand.Reader, Kinds: care.Kinds(serviceregistry.Services()), Small: true, Log: quiet,
 	}})
 }
 
@@ -79,7 +79,7 @@ func (b *box) fill(ctx context.Context, n int) ([]care.ID, error) {
 
 // seededEngine writes the demonstration's places and staff at a station, as if they had come from the county.
 func seededEngine(ctx context.Context, db *store.DB) (*care.Engine, error) {
-	engine, err := care.NewEngine(db, care.Everywhere, nil, roster.Services())
+	engine, err := care.NewEngine(db, care.Everywhere, nil, serviceregistry.Services())
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +108,7 @@ func registerAll(ctx context.Context, engine *care.Engine) ([]care.ID, error) {
 
 func enterAll(ctx context.Context, engine *care.Engine, residents []care.ID, n int) error {
 	return spread(n, func(i int) error {
-		return act(ctx, engine, villageDoctor, "exam.enter", exam.Entry{Person: residents[i%len(residents)], Technique: "counted",
+		return act(ctx, engine, villageDoctor, "exam.enter", vitalsigns.Entry{Person: residents[i%len(residents)], Technique: "counted",
 			Systolic: protocol.Decimal(fmt.Sprint(105 + i%40)), Diastolic: protocol.Decimal(fmt.Sprint(65 + i%20)), Pulse: protocol.Decimal(fmt.Sprint(60 + i%30))})
 	})
 }

@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/cmd/internal/cell"
-	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/edge/papers"
+	"xiangyi/cmd/internal/testcluster"
+	"xiangyi/cmd/sandbox/formclient"
+	"xiangyi/edge/credentials"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/enrol"
 )
 
@@ -40,7 +40,7 @@ func stationFleet(r *run) error {
 
 func fleetOfACounty(r *run, program string) error {
 	logins := map[string]string{"operator": pass, "security": pass, "supervisor": pass, "scheduler": pass}
-	g, err := r.openCellWith(program, cell.Options{Demo: logins, Told: true})
+	g, err := r.openCellWith(program, testcluster.Options{Demo: logins, Told: true})
 	if err != nil {
 		return err
 	}
@@ -48,8 +48,8 @@ func fleetOfACounty(r *run, program string) error {
 	if err := awaitSeeds(r.ctx, g); err != nil {
 		return err
 	}
-	sites := cell.Sites(sized(r, 6, 200, 500))
-	office := &countyOffice{ctx: r.ctx, portal: g.Nodes[0].Portal, staff: map[string]*outsider.Browser{}}
+	sites := testcluster.Sites(sized(r, 6, 200, 500))
+	office := &countyOffice{ctx: r.ctx, portal: g.Nodes[0].Portal, staff: map[string]*formclient.Browser{}}
 	defer office.close()
 	for login := range logins {
 		if err := office.signIn(login); err != nil {
@@ -65,14 +65,14 @@ func fleetOfACounty(r *run, program string) error {
 	r.emit(Figure{Bench: "fleet.setup", Metric: "forms", Value: float64(office.forms)})
 	r.emit(Figure{Bench: "fleet.setup", Metric: "seconds", Value: time.Since(began).Seconds(), Unit: "s"})
 
-	stations, identities := make([]*cell.Station, len(sites)), make([]*tls.Config, len(sites))
-	frames := make([][]cell.Packed, len(sites))
+	stations, identities := make([]*testcluster.Station, len(sites)), make([]*tls.Config, len(sites))
+	frames := make([][]testcluster.Packed, len(sites))
 	err = inParallel(len(sites), 4, func(i int) (err error) {
 		if stations[i], identities[i], err = r.enrolWith(g, codes[i]); err != nil {
 			return fmt.Errorf("enrol %s: %w", sites[i], err)
 		}
 		for n := 0; n < changesADay && err == nil; n += 50 {
-			var frame cell.Packed
+			var frame testcluster.Packed
 			frame, err = stations[i].Pack(50)
 			frames[i] = append(frames[i], frame)
 		}
@@ -104,13 +104,13 @@ func fleetOfACounty(r *run, program string) error {
 	return r.fleetPage(ctx, g.Nodes[0], office, stations, "p95_ms")
 }
 
-func (r *run) enrolWith(g *cell.Group, code string) (*cell.Station, *tls.Config, error) {
+func (r *run) enrolWith(g *testcluster.Group, code string) (*testcluster.Station, *tls.Config, error) {
 	invitation, err := enrol.ParseInvitation(code)
 	if err != nil {
 		return nil, nil, err
 	}
 	path := filepath.Join(r.dir, invitation.Code.Kept().Name+".json")
-	p, err := papers.Open(papers.Config{Path: path, Now: time.Now, Rand: rand.Reader, Log: quiet})
+	p, err := credentials.Open(credentials.Config{Path: path, Now: time.Now, Rand: rand.Reader, Log: quiet})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -128,22 +128,22 @@ func (r *run) enrolWith(g *cell.Group, code string) (*cell.Station, *tls.Config,
 
 // withRegisteredSites runs a measurement on one node whose operator has registered the sites. The node learns of them
 // after seeding: the demonstration would give each of them a quarter of all slots.
-func (r *run) withRegisteredSites(program string, sites []protocol.Site, measure func(*cell.Group, *countyOffice) error) error {
-	g, err := r.openCellWith(program, cell.Options{Nodes: 1, Demo: map[string]string{"operator": pass}})
+func (r *run) withRegisteredSites(program string, sites []protocol.Site, measure func(*testcluster.Group, *countyOffice) error) error {
+	g, err := r.openCellWith(program, testcluster.Options{Nodes: 1, Demo: map[string]string{"operator": pass}})
 	if err != nil {
 		return err
 	}
 	if err := errors.Join(awaitSeeds(r.ctx, g), g.Close()); err != nil {
 		return err
 	}
-	if g, err = cell.Open(cell.Options{Dir: filepath.Dir(g.Nodes[0].Dir), Program: program, Nodes: 1, Sites: sites}); err != nil {
+	if g, err = testcluster.Open(testcluster.Options{Dir: filepath.Dir(g.Nodes[0].Dir), Program: program, Nodes: 1, Sites: sites}); err != nil {
 		return err
 	}
 	defer g.Close()
 	if err := g.Start(r.ctx); err != nil {
 		return err
 	}
-	office := &countyOffice{ctx: r.ctx, portal: g.Nodes[0].Portal, staff: map[string]*outsider.Browser{}}
+	office := &countyOffice{ctx: r.ctx, portal: g.Nodes[0].Portal, staff: map[string]*formclient.Browser{}}
 	defer office.close()
 	if err := office.signIn("operator"); err != nil {
 		return err
@@ -156,8 +156,8 @@ func (r *run) withRegisteredSites(program string, sites []protocol.Site, measure
 
 // largeFleet gives one node ten counties' stations. They have no staff, whom the page does not read.
 func largeFleet(r *run, program string) error {
-	sites := cell.Sites(sized(r, 20, 2000, 2000))
-	return r.withRegisteredSites(program, sites, func(g *cell.Group, office *countyOffice) error {
+	sites := testcluster.Sites(sized(r, 20, 2000, 2000))
+	return r.withRegisteredSites(program, sites, func(g *testcluster.Group, office *countyOffice) error {
 		ctx, cancel := context.WithTimeout(r.ctx, 10*time.Minute)
 		defer cancel()
 		stations, err := connect(ctx, g, len(sites))
@@ -170,7 +170,7 @@ func largeFleet(r *run, program string) error {
 }
 
 // fleetPage has every station report a low disk, waits until the node has heard them all, and opens the page.
-func (r *run) fleetPage(ctx context.Context, n *cell.Node, office *countyOffice, stations []*cell.Station, metric string) error {
+func (r *run) fleetPage(ctx context.Context, n *testcluster.Node, office *countyOffice, stations []*testcluster.Station, metric string) error {
 	for heard := map[string]bool{}; len(heard) < len(stations); {
 		for _, s := range stations {
 			report, err := json.Marshal(fleet.Health{
@@ -186,7 +186,7 @@ func (r *run) fleetPage(ctx context.Context, n *cell.Node, office *countyOffice,
 		if err := protocol.Pause(ctx, 5*time.Second); err != nil {
 			return fmt.Errorf("%s heard %d stations: %w", n.Name, len(heard), err)
 		}
-		status, err := outsider.Ask[cluster.Status](ctx, n.Door, "/status")
+		status, err := formclient.Ask[cluster.Status](ctx, n.Door, "/status")
 		if err != nil {
 			return err
 		}

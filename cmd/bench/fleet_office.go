@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/cmd/internal/cell"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/internal/testcluster"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/onboarding"
+	"xiangyi/protocol/care/service/operations/onboarding"
 	"xiangyi/protocol/codec/table"
 )
 
@@ -20,7 +20,7 @@ import (
 type countyOffice struct {
 	ctx    context.Context
 	portal string
-	staff  map[string]*outsider.Browser
+	staff  map[string]*formclient.Browser
 	forms  int
 }
 
@@ -32,7 +32,7 @@ func (o *countyOffice) close() {
 
 // signIn also changes the first password.
 func (o *countyOffice) signIn(login string) error {
-	b, err := outsider.NewBrowser(o.portal)
+	b, err := formclient.NewBrowser(o.portal)
 	if err != nil {
 		return err
 	}
@@ -41,7 +41,7 @@ func (o *countyOffice) signIn(login string) error {
 }
 
 // awaitSeeds returns when the leader has written the demonstration's first records.
-func awaitSeeds(ctx context.Context, g *cell.Group) error {
+func awaitSeeds(ctx context.Context, g *testcluster.Group) error {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
 	defer cancel()
 	for {
@@ -49,7 +49,7 @@ func awaitSeeds(ctx context.Context, g *cell.Group) error {
 		if err != nil {
 			return err
 		}
-		if s, err := outsider.Ask[cluster.Status](ctx, leader.Door, "/status"); err == nil && s.Leader && !s.Seeding {
+		if s, err := formclient.Ask[cluster.Status](ctx, leader.Door, "/status"); err == nil && s.Leader && !s.Seeding {
 			return protocol.Pause(ctx, time.Second) // for the followers
 		}
 		if err := protocol.Pause(ctx, 500*time.Millisecond); err != nil {
@@ -59,7 +59,7 @@ func awaitSeeds(ctx context.Context, g *cell.Group) error {
 }
 
 // send submits a form as the page fills it in.
-func (o *countyOffice) send(login string, p *outsider.Page, action, want string) (*outsider.Page, error) {
+func (o *countyOffice) send(login string, p *formclient.Page, action, want string) (*formclient.Page, error) {
 	f, err := p.Form(action)
 	if err != nil {
 		return nil, err
@@ -71,7 +71,7 @@ func (o *countyOffice) send(login string, p *outsider.Page, action, want string)
 	return p, err
 }
 
-func (o *countyOffice) press(login, address, action, want string) (*outsider.Page, error) {
+func (o *countyOffice) press(login, address, action, want string) (*formclient.Page, error) {
 	p, err := o.staff[login].Open(o.ctx, address)
 	if err != nil {
 		return nil, err
@@ -142,7 +142,7 @@ func (o *countyOffice) rollOut(sites []protocol.Site) (codes []string, err error
 // register gives each site the records that the fleet page reads: an organisation, and an admission, which needs a terminal.
 func (o *countyOffice) register(sites []protocol.Site) error {
 	operator := o.staff["operator"]
-	var forms []*outsider.Form
+	var forms []*formclient.Form
 	for _, at := range [][2]string{
 		{"/catalogue/places/new", "/do/catalogue.organisation"},
 		{"/catalogue/terminals/new", "/do/catalogue.terminal"},

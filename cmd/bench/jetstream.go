@@ -17,7 +17,7 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/protocol"
 )
@@ -144,7 +144,7 @@ func (j *jetCluster) cpu() (ticks int) {
 }
 
 // round publishes as many records as the frames hold, and waits for both followers.
-func (j *jetCluster) round(v volley, _ [][]cell.Packed) (round, error) {
+func (j *jetCluster) round(v volley, _ [][]testcluster.Packed) (round, error) {
 	before := j.cpu()
 	took, err := j.fire(v)
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 
 	"xiangyi/cmd/sandbox/peer/monitor"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 const (
@@ -102,7 +102,7 @@ func (b *box) count(ctx context.Context) (lost, twice int, err error) {
 		}
 		for _, it := range items {
 			at = it.Cursor
-			if it.Change.Action == exam.Record && it.Change.Outcome == protocol.Done {
+			if it.Change.Action == vitalsigns.Record && it.Change.Outcome == protocol.Done {
 				found[it.Change.Key]++
 			}
 		}

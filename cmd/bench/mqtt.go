@@ -15,7 +15,7 @@ import (
 	"xiangyi/edge/intake"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/replication/store"
 )
 
@@ -169,7 +169,7 @@ func (m *mill) introduced(ctx context.Context) error {
 
 // follow notes when each reading is in the journal, which is when it is on disk.
 func (m *mill) follow(ctx context.Context) {
-	taken := func(c *protocol.Change) bool { return c.Action == exam.Record }
+	taken := func(c *protocol.Change) bool { return c.Action == vitalsigns.Record }
 	for at := protocol.Cursor(0); ; {
 		items, err := m.db.Next(ctx, at, 500, taken)
 		if err != nil {

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/protocol"
 )
 
@@ -55,7 +55,7 @@ func cellFalse(r *run, program string) error {
 }
 
 // termOf is the leader's term: each election begins one.
-func termOf(ctx context.Context, g *cell.Group) (uint64, error) {
+func termOf(ctx context.Context, g *testcluster.Group) (uint64, error) {
 	leader, err := g.Leader(ctx)
 	if err != nil {
 		return 0, err
@@ -65,7 +65,7 @@ func termOf(ctx context.Context, g *cell.Group) (uint64, error) {
 }
 
 // chat sends small frames until the time is over. One that is under way then is nobody's loss.
-func chat(ctx context.Context, s *cell.Station) error {
+func chat(ctx context.Context, s *testcluster.Station) error {
 	for protocol.Pause(ctx, 100*time.Millisecond) == nil {
 		p, err := s.Pack(8)
 		if err == nil {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/protocol/seal"
 )
 
@@ -23,7 +23,7 @@ type round struct {
 // commitPeer is a cluster that the county's commits are compared with.
 type commitPeer struct {
 	bench, name string
-	round       func(volley, [][]cell.Packed) (round, error)
+	round       func(volley, [][]testcluster.Packed) (round, error)
 }
 
 // compareCounty loads the county and the chosen peers in turn, and reports medians.
@@ -66,7 +66,7 @@ func compareCounty(r *run, withJetStream, withPostgres bool) error {
 	return compareFailover(r, g, stations[:3], j)
 }
 
-func compareFailover(r *run, g *cell.Group, stations []*cell.Station, j *jetCluster) error {
+func compareFailover(r *run, g *testcluster.Group, stations []*testcluster.Station, j *jetCluster) error {
 	const kills = 5
 	var ours, theirs []float64
 	for range kills {
@@ -85,7 +85,7 @@ func compareFailover(r *run, g *cell.Group, stations []*cell.Station, j *jetClus
 }
 
 // compare fires a volley three times at each cluster.
-func (v volley) compare(r *run, g *cell.Group, stations []*cell.Station, peers []commitPeer) error {
+func (v volley) compare(r *run, g *testcluster.Group, stations []*testcluster.Station, peers []commitPeer) error {
 	var ours []round
 	theirs := make([][]round, len(peers))
 	for range 3 {
@@ -116,7 +116,7 @@ func (v volley) compare(r *run, g *cell.Group, stations []*cell.Station, peers [
 }
 
 // countyRound returns when the feed's consumers have finished too: their CPU time counts as ours, and must not slow a peer.
-func (v volley) countyRound(ctx context.Context, g *cell.Group, stations []*cell.Station, frames [][]cell.Packed) (round, error) {
+func (v volley) countyRound(ctx context.Context, g *testcluster.Group, stations []*testcluster.Station, frames [][]testcluster.Packed) (round, error) {
 	before := nodesCPU(g)
 	took, _, err := v.fire(ctx, stations, frames)
 	if err != nil {

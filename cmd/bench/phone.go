@@ -13,10 +13,10 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/cmd/sandbox/county/loopback"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 )
 
@@ -35,7 +35,7 @@ func phonePages(r *run) error {
 	for _, p := range demo.People() {
 		logins[p.Login] = pass
 	}
-	g, err := r.openCellWith(program, cell.Options{Sites: cell.Sites(1), Demo: logins, More: func(node int) map[string]any {
+	g, err := r.openCellWith(program, testcluster.Options{Sites: testcluster.Sites(1), Demo: logins, More: func(node int) map[string]any {
 		return map[string]any{"smsDir": r.dir,
 			"phone": map[string]any{"listen": addresses[node], "address": "http://" + addresses[0], "rate": 10_000}}
 	}})
@@ -48,7 +48,7 @@ func phonePages(r *run) error {
 		return err
 	}
 	follower := addresses[(slices.Index(g.Nodes, leader)+1)%len(addresses)]
-	b, err := outsider.NewBrowser(follower)
+	b, err := formclient.NewBrowser(follower)
 	if err != nil {
 		return err
 	}
@@ -68,7 +68,7 @@ func phonePages(r *run) error {
 		"/exam/mine", "/prescription", "/taking", "/identity/me", "/identity/consent/basic"))
 }
 
-func (r *run) phoneSignIn(b *outsider.Browser) error {
+func (r *run) phoneSignIn(b *formclient.Browser) error {
 	ctx, cancel := context.WithTimeout(r.ctx, time.Minute)
 	defer cancel()
 	user := demo.PhoneUser()
@@ -92,12 +92,12 @@ func (r *run) phoneSignIn(b *outsider.Browser) error {
 }
 
 // phoneBook books a visit, and returns the pages on the way.
-func (r *run) phoneBook(b *outsider.Browser) ([]string, error) {
+func (r *run) phoneBook(b *formclient.Browser) ([]string, error) {
 	paths := []string{"/appointment/departments", "/appointment/departments/c2-02"}
 	for _, prefix := range []string{"/appointment/session/", "/appointment/slot/"} {
 		links, err := b.All(r.ctx, paths[len(paths)-1], prefix)
 		// A slot that a station holds can only be requested.
-		links = slices.DeleteFunc(links, func(l outsider.Link) bool { return strings.Contains(l.Text, "申请") })
+		links = slices.DeleteFunc(links, func(l formclient.Link) bool { return strings.Contains(l.Text, "申请") })
 		if err != nil || len(links) == 0 {
 			return nil, errors.Join(err, fmt.Errorf("no link to %s", prefix))
 		}
@@ -111,7 +111,7 @@ func (r *run) phoneBook(b *outsider.Browser) ([]string, error) {
 	return paths, nil
 }
 
-func (r *run) timePhone(b *outsider.Browser, address string, paths []string) error {
+func (r *run) timePhone(b *formclient.Browser, address string, paths []string) error {
 	var times []time.Duration
 	heaviest := 0
 	for round := range pageOpenings + 1 {

@@ -11,9 +11,9 @@ import (
 
 	_ "github.com/lib/pq"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/cmd/sandbox/county/loopback"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/seal"
 )
 
@@ -126,7 +126,7 @@ func (p *postgresCluster) close() {
 func (p *postgresCluster) await(check func() error) error {
 	ctx, cancel := context.WithTimeout(p.ctx, time.Minute)
 	defer cancel()
-	return outsider.Poll(ctx, 50*time.Millisecond, check)
+	return formclient.Poll(ctx, 50*time.Millisecond, check)
 }
 
 // synchronous fails unless a commit waits for the primary's disk and for one of two standbys.
@@ -178,7 +178,7 @@ func (p *postgresCluster) cpu() (ticks int) {
 }
 
 // round inserts the records of the frames, a transaction for each frame. The standbys' replay counts as CPU time.
-func (p *postgresCluster) round(v volley, frames [][]cell.Packed) (round, error) {
+func (p *postgresCluster) round(v volley, frames [][]testcluster.Packed) (round, error) {
 	inserts, err := postgresInserts(p.keys, frames)
 	if err != nil {
 		return round{}, err

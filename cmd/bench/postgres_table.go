@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/frame"
 )
@@ -23,8 +23,8 @@ type inserts struct {
 	arguments [][][]any        // by client and frame
 }
 
-func postgresInserts(keys seal.Keyring, frames [][]cell.Packed) (*inserts, error) {
-	kinds := exam.Service().Kinds
+func postgresInserts(keys seal.Keyring, frames [][]testcluster.Packed) (*inserts, error) {
+	kinds := vitalsigns.Service().Kinds
 	in := &inserts{
 		spec:      kinds[slices.IndexFunc(kinds, func(k care.Kind) bool { return k.Kind == observation.KindObservation })].KindSpec,
 		arguments: make([][][]any, len(frames)),

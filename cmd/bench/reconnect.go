@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 )
 
 // cellReconnect takes the whole county away from its stations and measures, from
@@ -19,7 +19,7 @@ func cellReconnect(r *run, program string) error {
 	defer stop()
 	ctx, cancel := context.WithTimeout(r.ctx, 10*time.Minute)
 	defer cancel()
-	frames := make([]cell.Packed, len(all)) // before the county goes: the longer it is away, the more slowly stations look for it
+	frames := make([]testcluster.Packed, len(all)) // before the county goes: the longer it is away, the more slowly stations look for it
 	for i, s := range all {
 		if frames[i], err = s.Pack(8); err != nil {
 			return err

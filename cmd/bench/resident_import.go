@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"xiangyi/cmd/bench/workday"
-	"xiangyi/cmd/internal/cell"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/internal/testcluster"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/roll"
+	"xiangyi/protocol/care/service/people/bulkimport"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // minImportRows leaves time to kill the node between half of the rows and the last.
@@ -34,7 +34,7 @@ func residentImport(r *run) error {
 	if err != nil {
 		return err
 	}
-	sites := cell.Sites(sized(r, 6, 200, 200))
+	sites := testcluster.Sites(sized(r, 6, 200, 200))
 	tenth, whole := &importRun{run: r, rows: rows / 10, sites: sites}, &importRun{run: r, rows: rows, sites: sites, killed: true}
 	for _, i := range []*importRun{tenth, whole} {
 		if err := r.withRegisteredSites(program, sites, i.measure); err != nil {
@@ -57,8 +57,8 @@ type importRun struct {
 	sites  []protocol.Site
 	killed bool
 
-	node     *cell.Node
-	operator *outsider.Browser
+	node     *testcluster.Node
+	operator *formclient.Browser
 	ticks    int     // of the node's CPU, 10 ms each
 	peakMB   float64 // resident and not mapped from files
 }
@@ -84,7 +84,7 @@ func (i *importRun) sheet() []byte {
 	return b.Bytes()
 }
 
-func (i *importRun) measure(g *cell.Group, office *countyOffice) error {
+func (i *importRun) measure(g *testcluster.Group, office *countyOffice) error {
 	i.node, i.operator = g.Nodes[0], office.staff["operator"]
 	if err := i.importAll(); err != nil {
 		return err
@@ -108,7 +108,7 @@ func (i *importRun) importAll() error {
 			return err
 		}
 	}
-	finished := func(p *outsider.Page) bool { return p.Says("已完成") }
+	finished := func(p *formclient.Page) bool { return p.Says("已完成") }
 	if _, err := i.start(confirm, finished); err != nil {
 		return err
 	}
@@ -122,8 +122,8 @@ func (i *importRun) importAll() error {
 var importProgress = regexp.MustCompile(`已处理 (\d+) /`)
 
 // killHalfway returns the form that resumes the import.
-func (i *importRun) killHalfway(confirm *outsider.Form) (*outsider.Form, error) {
-	p, err := i.start(confirm, func(p *outsider.Page) bool {
+func (i *importRun) killHalfway(confirm *formclient.Form) (*formclient.Form, error) {
+	p, err := i.start(confirm, func(p *formclient.Page) bool {
 		m := importProgress.FindStringSubmatch(p.Text)
 		if m == nil {
 			return true
@@ -153,7 +153,7 @@ func (i *importRun) killHalfway(confirm *outsider.Form) (*outsider.Form, error) 
 }
 
 // check uploads the sheet, and returns the preview's form.
-func (i *importRun) check() (*outsider.Form, error) {
+func (i *importRun) check() (*formclient.Form, error) {
 	const path = "/roll/residents"
 	f, err := i.operator.AwaitForm(i.ctx, path, path)
 	if err != nil {
@@ -163,14 +163,14 @@ func (i *importRun) check() (*outsider.Form, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, err = i.watch(p, "/roll/imports/check", func(p *outsider.Page) bool { return !p.Says("正在核对") })
+	p, err = i.watch(p, "/roll/imports/check", func(p *formclient.Page) bool { return !p.Says("正在核对") })
 	if err != nil {
 		return nil, err
 	}
 	return p.Form(path + "/run")
 }
 
-func (i *importRun) start(confirm *outsider.Form, until func(*outsider.Page) bool) (*outsider.Page, error) {
+func (i *importRun) start(confirm *formclient.Form, until func(*formclient.Page) bool) (*formclient.Page, error) {
 	p, err := i.operator.Submit(i.ctx, confirm, nil)
 	if err != nil {
 		return nil, err
@@ -179,7 +179,7 @@ func (i *importRun) start(confirm *outsider.Form, until func(*outsider.Page) boo
 }
 
 // watch reloads a page, and samples the node's memory each time.
-func (i *importRun) watch(p *outsider.Page, path string, until func(*outsider.Page) bool) (*outsider.Page, error) {
+func (i *importRun) watch(p *formclient.Page, path string, until func(*formclient.Page) bool) (*formclient.Page, error) {
 	for {
 		_, private, err := residentMB(i.node.PID())
 		if err != nil {
@@ -202,14 +202,14 @@ func (i *importRun) watch(p *outsider.Page, path string, until func(*outsider.Pa
 }
 
 // verify finds in the stopped node's feed each resident of the file once, with their histories, and no other.
-func (i *importRun) verify(g *cell.Group) error {
+func (i *importRun) verify(g *testcluster.Group) error {
 	type identified struct {
 		name, number string
 		home         protocol.Site
 	}
 	registered, histories := map[identified]int{}, 0
 	err := g.Feed(i.node, func(_ protocol.Cursor, c *protocol.Change) error {
-		if c.Action != roll.ActImportRow {
+		if c.Action != bulkimport.ActImportRow {
 			return nil
 		}
 		for _, w := range c.Writes {
@@ -217,8 +217,8 @@ func (i *importRun) verify(g *cell.Group) error {
 			case care.KindResident:
 				p := care.DecodeOrZero[care.Person](w.Value)
 				registered[identified{p.Name, p.Document.Number, p.Home}]++
-			case roll.KindImportedRow:
-				histories += len(care.DecodeOrZero[roll.ImportedRow](w.Value).Items)
+			case bulkimport.KindImportedRow:
+				histories += len(care.DecodeOrZero[bulkimport.ImportedRow](w.Value).Items)
 			}
 		}
 		return nil

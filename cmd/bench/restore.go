@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/ledger"
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/protocol/seal"
 )
 
@@ -19,7 +19,7 @@ import (
 // can serve: from a whole backup, and from the log's entries behind an empty one.
 func cellRestore(r *run, program string) error {
 	backups := filepath.Join(r.dir, "backups")
-	g, err := r.openCellWith(program, cell.Options{Sites: cell.Sites(16), Backups: backups})
+	g, err := r.openCellWith(program, testcluster.Options{Sites: testcluster.Sites(16), Backups: backups})
 	if err != nil {
 		return err
 	}

@@ -13,11 +13,11 @@ import (
 	"sync"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/internal/testcluster"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 // The rush for slots when a week opens: everybody wants the same ones.
@@ -31,32 +31,32 @@ const (
 )
 
 // openPortal signs in somebody who has chosen their password.
-func openPortal(ctx context.Context, portal, login string) (*outsider.Browser, error) {
-	return signInAtPortal(ctx, portal, func(b *outsider.Browser) error {
+func openPortal(ctx context.Context, portal, login string) (*formclient.Browser, error) {
+	return signInAtPortal(ctx, portal, func(b *formclient.Browser) error {
 		_, err := b.SignIn(ctx, login, ownPass)
 		return err
 	})
 }
 
 // openFirst signs somebody in who was never there: they change the first password, and enrol the second factor.
-func openFirst(ctx context.Context, portal, login string) (*outsider.Browser, error) {
-	return signInAtPortal(ctx, portal, func(b *outsider.Browser) error { return b.EnterStaff(ctx, login, pass, ownPass) })
+func openFirst(ctx context.Context, portal, login string) (*formclient.Browser, error) {
+	return signInAtPortal(ctx, portal, func(b *formclient.Browser) error { return b.EnterStaff(ctx, login, pass, ownPass) })
 }
 
 // signInAtPortal retries, since the county's first records may still be being written.
-func signInAtPortal(ctx context.Context, portal string, signIn func(*outsider.Browser) error) (*outsider.Browser, error) {
-	b, err := outsider.NewBrowserBy(portal, &http.Transport{MaxIdleConnsPerHost: rushClients})
+func signInAtPortal(ctx context.Context, portal string, signIn func(*formclient.Browser) error) (*formclient.Browser, error) {
+	b, err := formclient.NewBrowserBy(portal, &http.Transport{MaxIdleConnsPerHost: rushClients})
 	if err != nil {
 		return nil, err
 	}
-	if err := outsider.Until(ctx, func() error { return signIn(b) }); err != nil {
+	if err := formclient.Until(ctx, func() error { return signIn(b) }); err != nil {
 		return nil, fmt.Errorf("sign in: %w", err)
 	}
 	return b, nil
 }
 
 // openSlots opens sessions until there are enough slots, and names them.
-func openSlots(ctx context.Context, b *outsider.Browser, site protocol.Site) (slots []care.ID, err error) {
+func openSlots(ctx context.Context, b *formclient.Browser, site protocol.Site) (slots []care.ID, err error) {
 	for _, department := range []string{"c2-02", "c2-50"} { // nothing is lent to stations
 		form := url.Values{"department": {department}, "site": {string(site)}, "share": {"0"}}
 		reply, err := b.Post(ctx, "/do/appointment.allot", form)
@@ -97,7 +97,7 @@ func openSlots(ctx context.Context, b *outsider.Browser, site protocol.Site) (sl
 // cellRush has 200 clients try ten times as often as there are slots, through the forms of
 // the three nodes' portals: each slot is sold once.
 func cellRush(r *run, program string) error {
-	g, err := r.openCellWith(program, cell.Options{Sites: cell.Sites(1), Demo: map[string]string{login: pass}})
+	g, err := r.openCellWith(program, testcluster.Options{Sites: testcluster.Sites(1), Demo: map[string]string{login: pass}})
 	if err != nil {
 		return err
 	}
@@ -111,7 +111,7 @@ func cellRush(r *run, program string) error {
 	if err != nil {
 		return err
 	}
-	counters := []*outsider.Browser{first}
+	counters := []*formclient.Browser{first}
 	for _, n := range g.Nodes[1:] {
 		c, err := openPortal(ctx, n.Portal, login)
 		if err != nil {
@@ -120,7 +120,7 @@ func cellRush(r *run, program string) error {
 		counters = append(counters, c)
 	}
 	// Slots come before people, so that no slow step hides a county that is not ready for them.
-	slots, err := openSlots(ctx, first, cell.Sites(1)[0])
+	slots, err := openSlots(ctx, first, testcluster.Sites(1)[0])
 	if err != nil {
 		return err
 	}
@@ -153,8 +153,8 @@ func cellRush(r *run, program string) error {
 }
 
 // welcome makes people whom the county knows.
-func welcome(ctx context.Context, g *cell.Group, n int) (people []care.ID, err error) {
-	s, err := g.Connect(cell.Sites(1)[0], 0)
+func welcome(ctx context.Context, g *testcluster.Group, n int) (people []care.ID, err error) {
+	s, err := g.Connect(testcluster.Sites(1)[0], 0)
 	if err != nil {
 		return nil, err
 	}
@@ -178,7 +178,7 @@ func welcome(ctx context.Context, g *cell.Group, n int) (people []care.ID, err e
 
 // book presses until there is an answer: while the nodes elect a leader a page asks to press
 // again, and the form's key makes that one deed.
-func book(ctx context.Context, b *outsider.Browser, slot, person care.ID) (booked bool, err error) {
+func book(ctx context.Context, b *formclient.Browser, slot, person care.ID) (booked bool, err error) {
 	form := url.Values{"slot": {string(slot)}, "person": {string(person)}, "key": {string(slot + person)}, "next": {"/appointment/done/{about}"}}
 	for {
 		reply, err := b.Post(ctx, "/do/appointment.book", form)
@@ -195,7 +195,7 @@ func book(ctx context.Context, b *outsider.Browser, slot, person care.ID) (booke
 }
 
 // rush lets the clients press, each as soon as it has its answer.
-func rush(ctx context.Context, counters []*outsider.Browser, attempts chan [2]care.ID) (sold int, times []time.Duration, err error) {
+func rush(ctx context.Context, counters []*formclient.Browser, attempts chan [2]care.ID) (sold int, times []time.Duration, err error) {
 	var mu sync.Mutex
 	var work sync.WaitGroup
 	for i := range rushClients {
@@ -221,7 +221,7 @@ func rush(ctx context.Context, counters []*outsider.Browser, attempts chan [2]ca
 }
 
 // soldOnce compares what people were told with a node's records.
-func soldOnce(g *cell.Group, told int) error {
+func soldOnce(g *testcluster.Group, told int) error {
 	if err := g.Close(); err != nil {
 		return err
 	}

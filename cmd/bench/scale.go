@@ -7,7 +7,7 @@ import (
 	"os"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/observation"
@@ -18,7 +18,7 @@ type scaleStation struct {
 	*box
 	size      int
 	residents []care.ID
-	doctor    *outsider.Browser
+	doctor    *formclient.Browser
 	samples   map[string][]float64
 }
 

@@ -16,13 +16,13 @@ import (
 	"xiangyi/cmd/bench/workday"
 	"xiangyi/cmd/internal/demo"
 	sandbox "xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/sample"
 	"xiangyi/cmd/sandbox/stand"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/menu"
 )
 
@@ -71,7 +71,7 @@ func (r *run) townshipLoad(c *sandbox.County, node sandbox.Station) error {
 		return err
 	}
 	r.emit(Figure{Bench: "township.load", Metric: "seconds", Value: time.Since(began).Seconds(), Unit: "s"})
-	uplink, err := outsider.Ask[stand.LineState](ctx, string(node.Line.Admin), "/line")
+	uplink, err := formclient.Ask[stand.LineState](ctx, string(node.Line.Admin), "/line")
 	if err != nil {
 		return err
 	}
@@ -87,7 +87,7 @@ func (r *run) townshipPages(c *sandbox.County, node sandbox.Station) error {
 		if account.Where != string(node.Site) {
 			continue
 		}
-		b, err := outsider.NewBrowser(string(node.Desk))
+		b, err := formclient.NewBrowser(string(node.Desk))
 		if err != nil {
 			return err
 		}
@@ -96,7 +96,7 @@ func (r *run) townshipPages(c *sandbox.County, node sandbox.Station) error {
 			return err
 		}
 		var pages []*dailyPage
-		for _, entry := range append([]menu.Item{{Path: "/"}}, menu.For(roster.Services(), role, care.Desk).Daily...) {
+		for _, entry := range append([]menu.Item{{Path: "/"}}, menu.For(serviceregistry.Services(), role, care.Desk).Daily...) {
 			p := &dailyPage{name: string(role) + " " + entry.Path, browser: b, path: entry.Path}
 			if p.path == "/identity/find" {
 				p.path += "?q=wang"

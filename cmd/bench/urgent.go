@@ -12,8 +12,8 @@ import (
 	"xiangyi/cmd/sandbox/peer/line"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/media"
+	"xiangyi/protocol/care/service/records/media"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/replication/blobs"
 )
 
@@ -181,7 +181,7 @@ func (c *clinic) photograph(ctx context.Context, person care.ID, l line.Settings
 func (c *clinic) alarms(ctx context.Context, person care.ID, n int) (took []time.Duration, err error) {
 	for range n {
 		began := time.Now()
-		if err := act(ctx, c.engine, villageDoctor, "exam.enter", exam.Entry{Person: person, Technique: exam.Techniques[0].Code, Systolic: "212", Diastolic: "128", Pulse: "96"}); err != nil {
+		if err := act(ctx, c.engine, villageDoctor, "exam.enter", vitalsigns.Entry{Person: person, Technique: vitalsigns.Techniques[0].Code, Systolic: "212", Diastolic: "128", Pulse: "96"}); err != nil {
 			return nil, err
 		}
 		if err := c.held(ctx, protocol.Urgent); err != nil {

@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/cloud/portal/openid"
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // accounts names the provider of the hospital's own accounts (OpenID Connect). Without an issuer there is none.

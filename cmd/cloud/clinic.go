@@ -13,7 +13,7 @@ import (
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/host/callers"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // clinic is the join with the hospital.
@@ -30,7 +30,7 @@ type clinic struct {
 	Plaintext    bool             `json:"plaintext"` // the hospital has no TLS
 }
 
-func (h *clinic) config(own boot.TLSFiles, key *safe.Key) (c cluster.HospitalConfig, err error) {
+func (h *clinic) config(own boot.TLSFiles, key *keystore.Key) (c cluster.HospitalConfig, err error) {
 	c = cluster.HospitalConfig{Addr: h.Addr, Records: h.Records, Listen: h.Listen, Organisation: h.Organisation, From: h.From}
 	c.Plaintext = h.Plaintext
 	if c.Profiles, err = profile.Load(h.Profiles); err != nil {

@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // lectureHall is the "lectures" section of the configuration, see docs/reference/lectures.md.
@@ -22,7 +22,7 @@ type tvChannel struct {
 	TLS    boot.TLSFiles `json:"tls"`
 }
 
-func (f *file) lectures(key *safe.Key) (c cluster.LectureConfig, err error) {
+func (f *file) lectures(key *keystore.Key) (c cluster.LectureConfig, err error) {
 	c.Samples, c.TV = f.Lectures.Samples, f.TV.Listen
 	if f.Lectures.FFmpeg != "" {
 		if c.FFmpeg, err = exec.LookPath(f.Lectures.FFmpeg); err != nil {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"xiangyi/cloud/connect/llm"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // languageModel is the "llm" section of the configuration, see docs/reference/advice.md.
@@ -21,7 +21,7 @@ type languageModel struct {
 	Extra map[string]any `json:"extra,omitempty"` // request fields
 }
 
-func (m languageModel) config(key *safe.Key) (llm.Config, error) {
+func (m languageModel) config(key *keystore.Key) (llm.Config, error) {
 	c := llm.Config{URL: m.URL, Model: m.Model, Answers: m.Answers, Suggestions: m.Suggestions}
 	if m.Extra != nil {
 		extra, err := json.Marshal(m.Extra)

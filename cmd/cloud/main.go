@@ -28,7 +28,7 @@ import (
 	"xiangyi/cmd/internal/version"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/host/callers"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/neighbour"
 	"xiangyi/replication/store"
 )
@@ -110,7 +110,7 @@ func main() {
 }
 
 // joinCredentials reads the files for each new node, because an erasure rewrites the secrets.
-func (f *file) joinCredentials(key *safe.Key) func() ([]byte, error) {
+func (f *file) joinCredentials(key *keystore.Key) func() ([]byte, error) {
 	return func() ([]byte, error) {
 		c, err := install.ReadCredentials(f.path, key)
 		if err != nil {
@@ -254,7 +254,7 @@ func (f *file) demoSeed() []care.Request {
 }
 
 // secrets adds them to c, with the functions that read or pass them on.
-func (f *file) secrets(c *cluster.Config, key *safe.Key) (err error) {
+func (f *file) secrets(c *cluster.Config, key *keystore.Key) (err error) {
 	c.JoinCredentials = f.joinCredentials(key)
 	c.Kit = func() (s cluster.KitState, err error) {
 		s.At, s.Changed, err = install.KitChanges(f.path, key)
@@ -266,7 +266,7 @@ func (f *file) secrets(c *cluster.Config, key *safe.Key) (err error) {
 }
 
 // connectors adds the external systems to c.
-func (f *file) connectors(c *cluster.Config, key *safe.Key) (err error) {
+func (f *file) connectors(c *cluster.Config, key *keystore.Key) (err error) {
 	if c.Hospital, err = f.Hospital.config(f.TLS, key); err != nil {
 		return err
 	}

@@ -8,9 +8,9 @@ import (
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/internal/prover"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/protocol"
 )
 
@@ -36,7 +36,7 @@ func sampleNode(t *testing.T) *file {
 	for _, p := range demo.People() {
 		passwords[p.Login] = "Sample-password-1"
 	}
-	_, err := cell.Open(cell.Options{Dir: dir, Nodes: 1, Sites: []protocol.Site{"v01"}, Demo: passwords})
+	_, err := testcluster.Open(testcluster.Options{Dir: dir, Nodes: 1, Sites: []protocol.Site{"v01"}, Demo: passwords})
 	must(t, err)
 	f := &file{path: filepath.Join(dir, "n1.json")}
 	must(t, boot.Load(f.path, f))

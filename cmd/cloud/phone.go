@@ -18,7 +18,7 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol/host/callers"
 	"xiangyi/protocol/host/dictation"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // phoneChannel is the "phone" section of the configuration, see docs/reference/phone.md.
@@ -47,7 +47,7 @@ type weChatAccount struct {
 }
 
 // phone adds the phone channel to c, and to a demonstration a resident who can sign in there.
-func (f *file) phone(c *cluster.Config, key *safe.Key) (err error) {
+func (f *file) phone(c *cluster.Config, key *keystore.Key) (err error) {
 	f.Phone.TLS.CA = cmp.Or(f.Phone.TLS.CA, f.TLS.CA)
 	if c.Phone, err = f.Phone.config(key); err != nil {
 		return fmt.Errorf("configuration: phone.%w", err)
@@ -59,7 +59,7 @@ func (f *file) phone(c *cluster.Config, key *safe.Key) (err error) {
 }
 
 // config reads the files that the section names. An error starts with the key at fault.
-func (p *phoneChannel) config(key *safe.Key) (c cluster.PhoneConfig, err error) {
+func (p *phoneChannel) config(key *keystore.Key) (c cluster.PhoneConfig, err error) {
 	if p.Listen == "" && p.Address == "" {
 		return c, nil
 	}

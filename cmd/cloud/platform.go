@@ -14,7 +14,7 @@ import (
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // province is one regional platform. docs/reference/platforms.md describes the keys.
@@ -32,7 +32,7 @@ type province struct {
 }
 
 // platforms reads the key platforms.
-func (f *file) platforms(own *tls.Config, key *safe.Key) (out []platform.Config, err error) {
+func (f *file) platforms(own *tls.Config, key *keystore.Key) (out []platform.Config, err error) {
 	for i, p := range f.Platforms {
 		if p.Cert != "" || p.Key != "" {
 			var issued *tls.Config

@@ -9,11 +9,11 @@ import (
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/connect/payment/adapters"
 	"xiangyi/cloud/connect/sms"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // providers adds the payment and SMS providers to c.
-func (f *file) providers(c *cluster.Config, key *safe.Key) (err error) {
+func (f *file) providers(c *cluster.Config, key *keystore.Key) (err error) {
 	read := func(path string) ([]byte, error) {
 		raw, err := key.ReadFile(path)
 		if e, ok := errors.AsType[*fs.PathError](err); ok {

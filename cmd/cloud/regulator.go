@@ -11,7 +11,7 @@ import (
 	"xiangyi/cloud/connect/fhir"
 	"xiangyi/cloud/connect/regulator"
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // oversight is the "regulator" section of the configuration, see docs/reference/province.md.
@@ -31,7 +31,7 @@ type oversight struct {
 	} `json:"push"`
 }
 
-func (f *file) regulator(c *cluster.Config, key *safe.Key) (err error) {
+func (f *file) regulator(c *cluster.Config, key *keystore.Key) (err error) {
 	if c.FHIR.Pseudonyms, err = f.pseudonyms(key); err != nil {
 		return fmt.Errorf("configuration: regulator.pseudonym: %w", err)
 	}
@@ -54,7 +54,7 @@ func (f *file) regulator(c *cluster.Config, key *safe.Key) (err error) {
 	return nil
 }
 
-func (f *file) pseudonyms(key *safe.Key) (*fhir.Pseudonyms, error) {
+func (f *file) pseudonyms(key *keystore.Key) (*fhir.Pseudonyms, error) {
 	switch s := f.Regulator.Pseudonym; {
 	case s.Key == "" && len(s.Clients) == 0:
 		return nil, nil

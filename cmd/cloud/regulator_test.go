@@ -19,7 +19,7 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 func TestManualsRegulatorSettingsLoadAndMistakesAreNamed(t *testing.T) {

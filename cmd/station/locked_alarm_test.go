@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // lockedBox has run once, and now waits for a passphrase.
@@ -22,7 +22,7 @@ func lockedBox(t *testing.T) *box {
 	b.sees(b.at.Desk, openDesk)
 	b.stop()
 	b.must(os.RemoveAll(filepath.Dir(boot.StationKeystore("", b.at.Secrets, "v01"))))
-	s, key, err := safe.New(rand.Reader, time.Now())
+	s, key, err := keystore.New(rand.Reader, time.Now())
 	b.must(err)
 	b.must(s.AddPassphrase(rand.Reader, time.Now(), key, "石医生", phrase))
 	b.at.Safe = boot.Safe{File: b.path("safe.json")}

@@ -8,11 +8,11 @@ import (
 	"path/filepath"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/edge/keystore"
-	"xiangyi/edge/papers"
+	"xiangyi/edge/credentials"
+	stationkeys "xiangyi/edge/keystore"
 	"xiangyi/edge/station"
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // This file has the keys of station.json that the manual does not show any more. A file that has them still opens.
@@ -53,10 +53,10 @@ func (f *file) moveManualKeystore() error {
 	if err := os.MkdirAll(filepath.Dir(f.Safe.File), 0o700); err != nil {
 		return err
 	}
-	if err := safe.Write(f.Safe.File, raw); err != nil {
+	if err := keystore.Write(f.Safe.File, raw); err != nil {
 		return err
 	}
-	return keystore.Discard(before)
+	return stationkeys.Discard(before)
 }
 
 // isManual reports whether the station connects with manualCredentials.
@@ -82,11 +82,11 @@ func (m *manualCredentials) requireKeys(r *boot.Report) {
 // checkFiles reads the files that are not in the keystore.
 func (m *manualCredentials) checkFiles(r *boot.Report) {
 	_, err := m.TLS.Config(nil)
-	if !errors.Is(err, safe.ErrShut) {
+	if !errors.Is(err, keystore.ErrShut) {
 		r.Add("tls", err)
 	}
 	_, err = boot.Secrets(m.Secrets, nil)
-	if !errors.Is(err, safe.ErrShut) {
+	if !errors.Is(err, keystore.ErrShut) {
 		r.Add("secrets", err)
 	}
 	_, err = boot.PublicKey(m.CountyKey)
@@ -94,7 +94,7 @@ func (m *manualCredentials) checkFiles(r *boot.Report) {
 }
 
 // carryOver has an enrolment keep the secrets under which the station's records are encrypted.
-func (m *manualCredentials) carryOver(c *papers.Config, k *safe.Key) error {
+func (m *manualCredentials) carryOver(c *credentials.Config, k *keystore.Key) error {
 	if m.Secrets == "" {
 		return nil
 	}

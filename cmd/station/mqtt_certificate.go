@@ -16,7 +16,7 @@ import (
 	"slices"
 	"time"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // brokerCertificate is what MQTT devices see. It is made at the first start and kept, because devices are told to trust
@@ -71,10 +71,10 @@ func makeBrokerCertificate(certFile, keyFile, listen string) error {
 		return err
 	}
 	// The key comes first: after a power cut, a certificate always has its key.
-	if err := safe.Write(keyFile, pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private})); err != nil {
+	if err := keystore.Write(keyFile, pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private})); err != nil {
 		return err
 	}
-	return safe.Write(certFile, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: cert}))
+	return keystore.Write(certFile, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: cert}))
 }
 
 // pair is a certificate and its key, as files.

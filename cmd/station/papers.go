@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/boot"
+	"xiangyi/edge/credentials"
+	"xiangyi/edge/enrolpage"
 	"xiangyi/edge/keystore"
-	"xiangyi/edge/lobby"
-	"xiangyi/edge/papers"
 	"xiangyi/edge/station"
 	"xiangyi/protocol"
 	"xiangyi/protocol/enrol"
@@ -46,16 +46,16 @@ func begin(path string) error {
 	return err
 }
 
-func openPapers(f *file, ks *keystore.Keystore, road link.Road, log *slog.Logger) (*papers.Papers, error) {
+func openPapers(f *file, ks *keystore.Keystore, road link.Road, log *slog.Logger) (*credentials.Papers, error) {
 	if f.Papers == "" {
 		return nil, errors.New(`configuration: to enrol this station, name its "papers", a file that will be made`)
 	}
-	c := papers.Config{Path: f.Papers, Files: ks, Road: road, Now: time.Now, Rand: rand.Reader, Log: log}
+	c := credentials.Config{Path: f.Papers, Files: ks, Road: road, Now: time.Now, Rand: rand.Reader, Log: log}
 	c.Admitted = func(w enrol.Welcome) error { return escrowAtEnrolment(ks, w) }
 	if err := f.carryOver(&c, ks.Key()); err != nil {
 		return nil, err
 	}
-	return papers.Open(c)
+	return credentials.Open(c)
 }
 
 // joinTries is how often a code is shown while the county does not answer.
@@ -99,7 +99,7 @@ func join(ctx context.Context, path, text string, log *slog.Logger) error {
 			return f.checkInAtJoin(ctx, opened, p, road)
 		case refused:
 			return fmt.Errorf("the county refused the enrolment (%s): %s", refusal.Code, refusal.Words)
-		case errors.Is(err, papers.ErrNoCounty), errors.Is(err, enrol.ErrForged), try == joinTries:
+		case errors.Is(err, credentials.ErrNoCounty), errors.Is(err, enrol.ErrForged), try == joinTries:
 			return err
 		}
 		log.Warn("the county does not answer; the code is shown again", "err", err)
@@ -146,13 +146,13 @@ func (f *file) admitted(ctx context.Context, c *station.Config, log *slog.Logger
 }
 
 // ask serves the page that asks for the code.
-func (f *file) ask(ctx context.Context, p *papers.Papers, log *slog.Logger) error {
+func (f *file) ask(ctx context.Context, p *credentials.Papers, log *slog.Logger) error {
 	page, err := p.Enter()
 	if err != nil {
 		return err
 	}
 	log.Info("waiting for the enrolment code", "kiosk", f.Kiosk, "desk", f.Desk, "fingerprint", p.Fingerprint())
 	status := func() any { return map[string]string{"waits": "for a code", "fingerprint": p.Fingerprint()} }
-	doors := lobby.Doors{Kiosk: f.Kiosk, Desk: f.Desk, Ops: f.Ops, NotReady: errors.New("not enrolled")}
+	doors := enrolpage.Doors{Kiosk: f.Kiosk, Desk: f.Desk, Ops: f.Ops, NotReady: errors.New("not enrolled")}
 	return doors.Serve(ctx, page, page, status, page.Done(), log)
 }

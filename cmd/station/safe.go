@@ -16,15 +16,15 @@ import (
 
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/devices/registry"
-	"xiangyi/edge/keystore"
-	"xiangyi/edge/lobby"
-	"xiangyi/edge/shut"
+	"xiangyi/edge/enrolpage"
+	stationkeys "xiangyi/edge/keystore"
+	"xiangyi/edge/locked"
 	"xiangyi/edge/station"
 	"xiangyi/edge/unlock"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/enrol"
 	"xiangyi/protocol/host/escrow"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -37,11 +37,11 @@ func (f *file) open(ctx context.Context, log *slog.Logger) (station.Opened, erro
 	if err := f.moveManualKeystore(); err != nil {
 		return station.Opened{}, fmt.Errorf("move the keystore: %w", err)
 	}
-	ks, err := keystore.Open(keystore.Config{
+	ks, err := stationkeys.Open(stationkeys.Config{
 		Path:        f.Safe.File,
 		Credentials: f.sealable(f.Papers, f.Secrets),
 		Others:      f.sealable(f.TLS.Key, f.GM.Key),
-		Unlock: func(locked *safe.Safe) (*safe.Key, error) {
+		Unlock: func(locked *keystore.Safe) (*keystore.Key, error) {
 			if key := f.findKey(locked, log); key != nil {
 				return key, nil
 			}
@@ -64,7 +64,7 @@ func (f *file) sealable(paths ...string) []string {
 }
 
 // escrowAtEnrolment saves a new keystore with the county's slot, before anything is sealed under it.
-func escrowAtEnrolment(ks *keystore.Keystore, w enrol.Welcome) error {
+func escrowAtEnrolment(ks *stationkeys.Keystore, w enrol.Welcome) error {
 	county, err := seal.ParsePublicKey(w.Own.Escrow)
 	if err != nil {
 		return fmt.Errorf("the county's escrow key: %w", err)
@@ -82,7 +82,7 @@ func escrowAtEnrolment(ks *keystore.Keystore, w enrol.Welcome) error {
 
 // pageTLS is nil if the key cannot be stored. The open station then shows its uplink's.
 func (f *file) pageTLS(log *slog.Logger) *tls.Config {
-	c, err := lobby.PageIdentity(rand.Reader, filepath.Join(filepath.Dir(f.Safe.File), "pages.json"))
+	c, err := enrolpage.PageIdentity(rand.Reader, filepath.Join(filepath.Dir(f.Safe.File), "pages.json"))
 	if err != nil {
 		log.Error("other computers cannot reach this station by TLS while it is locked", "err", err)
 	}
@@ -90,13 +90,13 @@ func (f *file) pageTLS(log *slog.Logger) *tls.Config {
 }
 
 // wait is the station while its safe is shut.
-func (f *file) wait(ctx context.Context, closed *safe.Safe, log *slog.Logger) (*safe.Key, error) {
+func (f *file) wait(ctx context.Context, closed *keystore.Safe, log *slog.Logger) (*keystore.Key, error) {
 	site, err := store.Owner(f.Dir)
 	if err != nil {
 		return nil, err
 	}
-	c := shut.Config{Doors: lobby.Doors{Kiosk: f.Kiosk, Desk: f.Desk, Ops: f.Ops, Pages: f.pageTLS(log)}, Safe: closed,
-		Find: func() *safe.Key { return f.Safe.Find(closed) }, Site: cmp.Or(f.Site, site), Place: f.Name, Dir: f.Dir,
+	c := locked.Config{Doors: enrolpage.Doors{Kiosk: f.Kiosk, Desk: f.Desk, Ops: f.Ops, Pages: f.pageTLS(log)}, Safe: closed,
+		Find: func() *keystore.Key { return f.Safe.Find(closed) }, Site: cmp.Or(f.Site, site), Place: f.Name, Dir: f.Dir,
 		MQTT: f.MQTT, Models: f.Models, Terminals: map[care.ID]care.ID{}, Now: time.Now, Rand: rand.Reader, Log: log}
 	c.Keystore, c.County = f.Safe.File, f.countyAsker(log)
 	c.Address, c.DeviceModels = unlock.Address(f.Safe.File), map[care.ID]string{}
@@ -118,5 +118,5 @@ func (f *file) wait(ctx context.Context, closed *safe.Safe, log *slog.Logger) (*
 		c.Instruments = append(c.Instruments, registry.Placed{Device: i.Name, Model: i.Model, Address: i.Port, Calibrated: i.Calibrated})
 		c.Terminals[care.ID(i.Name)] = i.Terminal
 	}
-	return shut.Wait(ctx, c)
+	return locked.Wait(ctx, c)
 }

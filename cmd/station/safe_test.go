@@ -23,13 +23,13 @@ import (
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/cmd/sandbox/county/pki"
-	"xiangyi/edge/shut"
+	"xiangyi/edge/locked"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/serviceregistry"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -154,7 +154,7 @@ func (b *box) measures(seq, systolic string) {
 func (b *box) recorded() (all []observation.Observation) {
 	b.Helper()
 	db, err := store.Open(store.Options{CoreOptions: store.CoreOptions{Dir: filepath.Join(b.at.Dir, "store"), Site: "v01", Keys: seal.Derived(b.secret),
-		Rand: rand.Reader, Kinds: care.Kinds(roster.Services()), Small: true, Log: slog.New(slog.DiscardHandler)}, Now: time.Now})
+		Rand: rand.Reader, Kinds: care.Kinds(serviceregistry.Services()), Small: true, Log: slog.New(slog.DiscardHandler)}, Now: time.Now})
 	b.must(err)
 	defer db.Close()
 	for at := protocol.Cursor(0); at < db.Last(); {
@@ -162,8 +162,8 @@ func (b *box) recorded() (all []observation.Observation) {
 		b.must(err)
 		for _, it := range items {
 			at = it.Cursor
-			if it.Change.Action == exam.Record {
-				var held exam.Held
+			if it.Change.Action == vitalsigns.Record {
+				var held vitalsigns.Held
 				b.must(protocol.Decode(it.Change.Writes[0].Value, &held))
 				all = append(all, held.Reading)
 			}
@@ -180,7 +180,7 @@ func TestAfterAPowerCutReadingsWaitForTheDoctorAndNothingIsLost(t *testing.T) {
 
 	// An operator made its keystore by hand, and named it in the configuration.
 	b.must(os.RemoveAll(filepath.Dir(boot.StationKeystore("", b.at.Secrets, "v01"))))
-	s, key, err := safe.New(rand.Reader, time.Now())
+	s, key, err := keystore.New(rand.Reader, time.Now())
 	b.must(err)
 	b.must(s.AddPassphrase(rand.Reader, time.Now(), key, "石医生", phrase))
 	drive, err := seal.NewPrivateKey(rand.Reader)
@@ -213,7 +213,7 @@ func TestAfterAPowerCutReadingsWaitForTheDoctorAndNothingIsLost(t *testing.T) {
 		t.Errorf("the passphrase is answered with\n%s", page)
 	}
 	b.sees(b.at.Desk, openDesk)
-	waiting, err := shut.Waiting(b.at.Dir, s, rand.Reader)
+	waiting, err := locked.Waiting(b.at.Dir, s, rand.Reader)
 	b.must(err)
 	for waiting.Count() > 0 {
 		time.Sleep(5 * time.Millisecond)
@@ -266,7 +266,7 @@ func (b *box) nothingOpens(drive *seal.PrivateKey) {
 	if files < 10 {
 		b.Errorf("only %d files lie there: this looks in the wrong place", files)
 	}
-	if _, err := boot.Secrets(b.at.Secrets, nil); !errors.Is(err, safe.ErrShut) {
+	if _, err := boot.Secrets(b.at.Secrets, nil); !errors.Is(err, keystore.ErrShut) {
 		b.Errorf("the secrets open without the safe: %v", err)
 	}
 }

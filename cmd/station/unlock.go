@@ -12,13 +12,13 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/edge/papers"
+	"xiangyi/edge/credentials"
 	"xiangyi/edge/station"
 	"xiangyi/edge/unlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/stations"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/care/service/operations/stations"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/replication/link"
 )
 
@@ -29,7 +29,7 @@ func (f *file) tunnelKeyFile() string {
 }
 
 // network is how the station reaches the county.
-func (f *file) network(gm boot.GM, k *safe.Key, log *slog.Logger) (*link.Network, error) {
+func (f *file) network(gm boot.GM, k *keystore.Key, log *slog.Logger) (*link.Network, error) {
 	tunnel, err := gm.Road(k)
 	if err != nil {
 		return nil, err
@@ -40,7 +40,7 @@ func (f *file) network(gm boot.GM, k *safe.Key, log *slog.Logger) (*link.Network
 
 // findKey opens the keystore with a key that this host has. One from a key drive or the TPM counts as an unlock, and
 // one that the program left in memory does not.
-func (f *file) findKey(locked *safe.Safe, log *slog.Logger) *safe.Key {
+func (f *file) findKey(locked *keystore.Safe, log *slog.Logger) *keystore.Key {
 	if key := boot.Remembered(locked); key != nil {
 		return key
 	}
@@ -57,7 +57,7 @@ func (f *file) findKey(locked *safe.Safe, log *slog.Logger) *safe.Key {
 // countyAsker is nil if a locked station cannot reach the county.
 func (f *file) countyAsker(log *slog.Logger) *unlock.Asker {
 	gm := f.GM
-	if raw, _ := os.ReadFile(gm.Key); safe.IsSealed(raw) { // one that was put there since the last start is not
+	if raw, _ := os.ReadFile(gm.Key); keystore.IsSealed(raw) { // one that was put there since the last start is not
 		gm.Key = f.tunnelKeyFile()
 	}
 	road, err := f.network(gm, nil, log)
@@ -86,7 +86,7 @@ func (f *file) unlockHost(c *station.Config) (*unlock.Host, error) {
 	return h, f.copyTunnelKey(c.Key)
 }
 
-func (f *file) copyTunnelKey(k *safe.Key) error {
+func (f *file) copyTunnelKey(k *keystore.Key) error {
 	if f.GM.Port == 0 {
 		if err := os.Remove(f.tunnelKeyFile()); !errors.Is(err, fs.ErrNotExist) {
 			return err
@@ -97,11 +97,11 @@ func (f *file) copyTunnelKey(k *safe.Key) error {
 	if err != nil {
 		return err
 	}
-	return safe.Write(f.tunnelKeyFile(), key)
+	return keystore.Write(f.tunnelKeyFile(), key)
 }
 
 // checkInAtJoin lets the county unlock a station that was enrolled from the command line, at its first start.
-func (f *file) checkInAtJoin(ctx context.Context, opened station.Opened, p *papers.Papers, road link.Road) error {
+func (f *file) checkInAtJoin(ctx context.Context, opened station.Opened, p *credentials.Papers, road link.Road) error {
 	uplink, err := p.TLS()
 	if err != nil {
 		return err

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 func TestTheOnlySecurityOfficerIsResetOnTheNode(t *testing.T) {
@@ -33,7 +33,7 @@ func TestTheOnlySecurityOfficerIsResetOnTheNode(t *testing.T) {
 	if code, _, text := ctl("audit", "prove", "--node", c.Ops, "--change", printed[2]); code != 0 {
 		t.Errorf("the reset is not in the proof log: %s", text)
 	}
-	b, err := outsider.NewBrowser(c.Portal)
+	b, err := formclient.NewBrowser(c.Portal)
 	if err != nil {
 		t.Fatal(err)
 	}

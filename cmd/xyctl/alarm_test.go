@@ -14,14 +14,14 @@ import (
 
 	"xiangyi/cloud/connect/sms"
 	"xiangyi/cmd/internal/programs"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/care"
 )
 
 // alarmCounty is an installation whose only setting for alarms is its SMS route. It has no duty list.
 type alarmCounty struct {
 	*installation
-	operator, security *outsider.Browser
+	operator, security *formclient.Browser
 }
 
 const firstPassword = "A7-first-Password"
@@ -64,7 +64,7 @@ func (c *alarmCounty) hire(login, place string, role care.Role, phone string) {
 }
 
 // openWithNurse opens a station, and signs its nurse in at the desk.
-func (c *alarmCounty) openWithNurse(site string) *outsider.Browser {
+func (c *alarmCounty) openWithNurse(site string) *formclient.Browser {
 	c.submit(c.operator, "/catalogue/places/new", "/do/catalogue.organisation",
 		fmt.Sprintf("id=%s name=示例%[1]s卫生站 type=village site=%[1]s", site))
 	c.submit(c.operator, "/catalogue/terminals/new", "/do/catalogue.terminal",
@@ -77,7 +77,7 @@ func (c *alarmCounty) openWithNurse(site string) *outsider.Browser {
 }
 
 // measureTakeAndLeave has a nurse enter a critical reading, take its alarm and close her browser.
-func (c *alarmCounty) measureTakeAndLeave(nurse *outsider.Browser) {
+func (c *alarmCounty) measureTakeAndLeave(nurse *formclient.Browser) {
 	page := c.submit(nurse, "/identity/register", "/do/identity.register", "name=王样例 type= number= sex=1 birth=1950-02-03")
 	person, _, _ := strings.Cut(strings.TrimPrefix(page.URL.Path, "/identity/person/"), "/")
 	c.submit(nurse, "/identity/person/"+person+"/consent/health", "/do/identity.consent", "")

@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/cloud/portal"
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/care/service/compliance"
+	"xiangyi/protocol/care/service/oversight/compliance"
 )
 
 // auditReport fetches the file of a span of time, in an auditor's name.

@@ -11,9 +11,9 @@ import (
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/archive/copies"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/media"
-	reports "xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/media"
+	reports "xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
 )

@@ -12,9 +12,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/consult"
-	reports "xiangyi/protocol/care/service/report"
+	reports "xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/visits/consult"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
 )
@@ -32,7 +32,7 @@ func TestProofOfABackupOpensRecordingsAndImages(t *testing.T) {
 		}
 		return ref.String()
 	}
-	w := caretest.New(t, roster.Services()...)
+	w := caretest.New(t, serviceregistry.Services()...)
 	segment := consult.CallSegment{Call: "c1", Blob: care.Blob{Ref: put("a call"), Type: "video/webm", Size: 6}, At: w.Now()}
 	w.County().Seed(protocol.Ref{Kind: consult.KindCallSegment, ID: segment.ID()}, "p1", &segment)
 	study := reports.ImageSet{Report: "r1", Person: "p1", State: reports.ImagesReady, Images: []string{put("a chest")}, At: w.Now()}

@@ -12,7 +12,7 @@ import (
 
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/install"
-	"xiangyi/protocol/care/service/nodes"
+	"xiangyi/protocol/care/service/operations/nodes"
 )
 
 const importRoot = "Before staff use a new name or address, export the root with xyctl certs root and import it into their browsers."

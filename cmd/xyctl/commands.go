@@ -4,8 +4,8 @@ import (
 	"io"
 
 	"xiangyi/cmd/simulate"
-	"xiangyi/protocol/care/service/nodes"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/nodes"
+	"xiangyi/protocol/care/service/operations/stations"
 )
 
 // command is one row of the command table, from which the cobra tree is built.

@@ -13,8 +13,8 @@ import (
 
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/install"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/host/ops"
-	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 )
 
@@ -22,7 +22,7 @@ import (
 type localNode struct {
 	install.NodeConfig
 	path string
-	key  *safe.Key
+	key  *keystore.Key
 }
 
 func openNode(m install.Machine) (localNode, error) { return openNodeAt(m.Config(install.Cloud)) }

@@ -17,7 +17,7 @@ import (
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/install"
 	"xiangyi/cmd/internal/version"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // diagnostics collects what a vendor needs of this machine. It also works while the program is down.
@@ -53,7 +53,7 @@ func diagnostics(out io.Writer, args []string) error {
 	if err := archive.Close(); err != nil {
 		return fmt.Errorf("pack the diagnostics: %w", err)
 	}
-	if err := safe.Write(to, packed.Bytes()); err != nil {
+	if err := keystore.Write(to, packed.Bytes()); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(out, "Wrote %s. It names machines and their addresses: look through it before you send it.\n", to)

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"xiangyi/cmd/internal/programs"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 func newInstallation(t *testing.T) *installation {
@@ -56,7 +56,7 @@ func (in *installation) diagnosed(ops string, wants ...string) {
 }
 
 // shows waits until a page holds, with its frame.
-func (in *installation) shows(b *outsider.Browser, page string, wants ...string) {
+func (in *installation) shows(b *formclient.Browser, page string, wants ...string) {
 	in.Helper()
 	in.eventually(page, func() error {
 		p, err := b.Open(in.Context(), page)
@@ -67,15 +67,15 @@ func (in *installation) shows(b *outsider.Browser, page string, wants ...string)
 	})
 }
 
-func (in *installation) browser(address string) *outsider.Browser {
-	b, err := outsider.NewBrowser(address)
+func (in *installation) browser(address string) *formclient.Browser {
+	b, err := formclient.NewBrowser(address)
 	in.check(err)
 	in.Cleanup(b.Close)
 	return b
 }
 
 // atDesk signs in the doctor of openStation again.
-func (in *installation) atDesk() *outsider.Browser {
+func (in *installation) atDesk() *formclient.Browser {
 	b := in.browser(in.address("v01", 1))
 	in.eventually("sign in", func() error {
 		p, err := b.SignIn(in.Context(), "shi", "Chosen-by-me-1")
@@ -102,7 +102,7 @@ func (in *installation) startOffline() {
 	in.check(err)
 }
 
-func (in *installation) register(desk *outsider.Browser, name string) (person string) {
+func (in *installation) register(desk *formclient.Browser, name string) (person string) {
 	p := in.submit(desk, "/identity/register", "/do/identity.register", "name="+name+" type= number= sex=1 birth=1950-02-03")
 	person = path.Base(p.URL.Path)
 	chart, err := desk.Open(in.Context(), "/identity/person/"+person)
@@ -118,12 +118,12 @@ func (in *installation) register(desk *outsider.Browser, name string) (person st
 	return person
 }
 
-func (in *installation) noteAllergy(desk *outsider.Browser, person, allergy string) {
+func (in *installation) noteAllergy(desk *formclient.Browser, person, allergy string) {
 	in.submit(desk, "/record/new/"+person, "/do/record.write",
 		"complaint=皮肤痒 illness=两天 findings=风团 diagnosis=荨麻疹 plan=观察 allergies="+allergy)
 }
 
-func (in *installation) addPhoto(desk *outsider.Browser, person string) (picture string) {
+func (in *installation) addPhoto(desk *formclient.Browser, person string) (picture string) {
 	var photo bytes.Buffer
 	in.check(jpeg.Encode(&photo, image.NewGray(image.Rect(0, 0, 320, 240)), nil))
 	p, err := desk.Open(in.Context(), "/media/person/"+person)

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/replication/store"
 )
 

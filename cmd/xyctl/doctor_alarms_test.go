@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/protocol/care/service/alarm"
+	"xiangyi/protocol/care/service/visits/alarm"
 )
 
 func TestDoctorReportsWhyAnAlarmWouldMissAPhone(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/replication/scrub"
 )

@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/edge/station"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 // answerTime is how long a far side may take before somebody should look.

@@ -8,8 +8,8 @@ import (
 
 	"xiangyi/edge/intake"
 	"xiangyi/edge/station"
-	"xiangyi/protocol/care/service/equipment"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/equipment"
+	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 // ofEquipment reports each device that the station's desk does not show as normal.

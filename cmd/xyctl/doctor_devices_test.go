@@ -7,8 +7,8 @@ import (
 	"xiangyi/cloud/cluster"
 	"xiangyi/edge/intake"
 	"xiangyi/edge/station"
-	"xiangyi/protocol/care/service/equipment"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/equipment"
+	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 func TestDoctorSaysOfDevicesWhatTheDeskSays(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 // ofFleet passes on what a node knows of the machines that were not asked themselves, worst first.

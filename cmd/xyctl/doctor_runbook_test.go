@@ -13,8 +13,8 @@ import (
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/equipment"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/equipment"
+	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 // captures lists the pattern's first group in the files that match the glob, tests aside.
@@ -47,10 +47,10 @@ func findingCodes(t *testing.T) []string {
 		captures(t, "cmd/xyctl/*.go", `\breport\([^,]+, `+code),
 		captures(t, "cmd/xyctl/*.go", `\bfinding\{+[^,\n]+, `+code),
 		captures(t, "cmd/xyctl/*.go", `\bCode(?::| =) +`+code),
-		captures(t, "protocol/care/service/fleet/*.go", `Problem = `+code),
+		captures(t, "protocol/care/service/operations/fleet/*.go", `Problem = `+code),
 		[]string{string(equipment.BrokerDamaged)},
 	)
-	for _, fault := range captures(t, "protocol/care/service/equipment/*.go", `Fault = `+code) {
+	for _, fault := range captures(t, "protocol/care/service/operations/equipment/*.go", `Fault = `+code) {
 		codes = append(codes, deviceFinding("", "", equipment.Fault(fault)).Code)
 	}
 	return slices.DeleteFunc(codes, func(c string) bool { return c == string(fleet.NotInstalled) })

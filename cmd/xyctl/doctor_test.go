@@ -19,7 +19,7 @@ import (
 	"xiangyi/edge/station"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/neighbour"
 	"xiangyi/replication/store"

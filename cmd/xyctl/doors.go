@@ -8,9 +8,9 @@ import (
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/equipment"
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/equipment"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/service/operations/stations"
 )
 
 // ofDoors is who was turned away at the nodes' doors of late: once each, whichever nodes

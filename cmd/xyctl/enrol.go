@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
 )
 
 // enrolStation makes a one-time code for a station's machine.

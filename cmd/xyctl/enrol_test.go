@@ -18,11 +18,11 @@ import (
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/portal"
 	"xiangyi/cmd/internal/demo"
-	"xiangyi/cmd/sandbox/outsider"
-	boxes "xiangyi/edge/papers"
+	"xiangyi/cmd/sandbox/formclient"
+	boxes "xiangyi/edge/credentials"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/compliance"
+	"xiangyi/protocol/care/service/oversight/compliance"
 	"xiangyi/protocol/enrol"
 	"xiangyi/protocol/seal"
 )
@@ -115,7 +115,7 @@ func TestABoxIsReplacedByTheTool(t *testing.T) {
 		c.Sites = nil
 		c.Seed = demo.Requests([]protocol.Site{"v01"}, map[string]string{"operator": first})
 	})
-	b, err := outsider.NewBrowser(c.Portal)
+	b, err := formclient.NewBrowser(c.Portal)
 	if err != nil {
 		t.Fatal(err)
 	}

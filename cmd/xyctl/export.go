@@ -18,7 +18,7 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/install"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 )
 
@@ -100,7 +100,7 @@ func exportJob(ctx context.Context, secrets seal.Secrets, backups, in string) (j
 		From:     choice.from,
 		Chain:    choice.chain,
 		Trust:    ledger.Trust{Keys: seal.Derived(secrets), County: secrets.Key.Public(), Rand: rand.Reader},
-		Services: roster.Services(),
+		Services: serviceregistry.Services(),
 		Progress: &export.Progress{},
 		Cleared:  func(path string) { fmt.Fprintf(os.Stderr, "\nremoved %s, which a killed export had left\n", path) },
 	}, nil

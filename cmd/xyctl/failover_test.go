@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/internal/testcluster"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 func TestAPortalSaveSurvivesTheLeader(t *testing.T) {
@@ -28,8 +28,8 @@ func TestAPortalSaveSurvivesTheLeader(t *testing.T) {
 		check(err)
 		leader, err := g.Leader(ctx)
 		check(err)
-		follower := g.Nodes[slices.IndexFunc(g.Nodes, func(n *cell.Node) bool { return n != leader })]
-		b, err := outsider.NewBrowser(follower.Portal)
+		follower := g.Nodes[slices.IndexFunc(g.Nodes, func(n *testcluster.Node) bool { return n != leader })]
+		b, err := formclient.NewBrowser(follower.Portal)
 		check(err)
 		defer b.Close()
 		_, err = b.SignIn(ctx, "operator", own)

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/host/web/webtest"
 )
 
@@ -179,7 +179,7 @@ func (n *newcomer) as(login string) {
 func (n *newcomer) passFactor() {
 	n.Helper()
 	eval := func(script string) string { return webtest.Eval[string](n, n.tab, script) }
-	n.check(outsider.PassFactorInTab(n.enrolmentCodes[n.login], eval, func(script string) { webtest.Follow(n, n.tab, script) }))
+	n.check(formclient.PassFactorInTab(n.enrolmentCodes[n.login], eval, func(script string) { webtest.Follow(n, n.tab, script) }))
 }
 
 // step opens the checklist's link for a step, or only finds the step if it is done elsewhere.

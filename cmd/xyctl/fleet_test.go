@@ -13,7 +13,7 @@ import (
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 func TestDoctorOnOneNodeNamesTheOthersInTrouble(t *testing.T) {

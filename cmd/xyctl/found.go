@@ -21,8 +21,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // founders are the hospital and the first accounts of a county.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 func TestANewCountyHasNoAccountUntilItsFirstPeopleAreNamed(t *testing.T) {
@@ -28,7 +28,7 @@ func TestANewCountyHasNoAccountUntilItsFirstPeopleAreNamed(t *testing.T) {
 	if code != 0 || first == nil {
 		t.Fatalf("%d %s", code, text)
 	}
-	b, err := outsider.NewBrowser(c.Portal)
+	b, err := formclient.NewBrowser(c.Portal)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 // guideCommands lists the lines of the shell blocks in the runbook's pages that followGuides works through.
@@ -120,7 +120,7 @@ func (g *guide) rehearse() {
 // patient is a resident whose readings must survive.
 type patient struct {
 	*installation
-	desk     *outsider.Browser
+	desk     *formclient.Browser
 	id       string
 	readings map[string]string // systolic pressure by the reading's page
 }
@@ -206,8 +206,8 @@ func (p *patient) register() {
 }
 
 // enter signs the doctor in, as soon as that machine can.
-func (p *patient) enter(address string) *outsider.Browser {
-	b, err := outsider.NewBrowser(address)
+func (p *patient) enter(address string) *formclient.Browser {
+	b, err := formclient.NewBrowser(address)
 	p.check(err)
 	p.Cleanup(b.Close)
 	p.eventually("sign in at "+address, func() error {

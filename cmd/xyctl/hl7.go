@@ -19,7 +19,7 @@ import (
 	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/hl7"
 )

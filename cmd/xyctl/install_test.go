@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/programs"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 // installation drives the built programs. Each machine is a directory with five loopback ports.
@@ -92,8 +92,8 @@ func (in *installation) eventually(what string, try func() error) {
 	}
 }
 
-func (in *installation) signIn(address, login, printed string) *outsider.Browser {
-	b, err := outsider.NewBrowser(address)
+func (in *installation) signIn(address, login, printed string) *formclient.Browser {
+	b, err := formclient.NewBrowser(address)
 	in.check(err)
 	in.Cleanup(b.Close)
 	first := regexp.MustCompile(login + ` +(A7\S+)`).FindStringSubmatch(printed)[1]
@@ -104,7 +104,7 @@ func (in *installation) signIn(address, login, printed string) *outsider.Browser
 }
 
 // submit fills a form with "name=value" pairs.
-func (in *installation) submit(b *outsider.Browser, page, action, pairs string) *outsider.Page {
+func (in *installation) submit(b *formclient.Browser, page, action, pairs string) *formclient.Page {
 	in.Helper()
 	values := map[string]string{}
 	for pair := range strings.FieldsSeq(pairs) {
@@ -120,7 +120,7 @@ func (in *installation) submit(b *outsider.Browser, page, action, pairs string) 
 	return p
 }
 
-func (in *installation) ticked(operator *outsider.Browser, steps int) {
+func (in *installation) ticked(operator *formclient.Browser, steps int) {
 	in.Helper()
 	in.eventually("checklist", func() error {
 		p, err := operator.Open(in.Context(), "/setup")
@@ -134,7 +134,7 @@ func (in *installation) ticked(operator *outsider.Browser, steps int) {
 const doctorAccount = "shi A7-first-Password"
 
 // registerStation follows the checklist up to the enrolment code of a station with a doctor.
-func (in *installation) registerStation(operator, security *outsider.Browser) string {
+func (in *installation) registerStation(operator, security *formclient.Browser) string {
 	in.submit(operator, "/catalogue/places/new", "/do/catalogue.organisation", "id=v01 name=示例村卫生站 type=village site=v01")
 	in.submit(operator, "/catalogue/terminals/new", "/do/catalogue.terminal",
 		"id=v01-kiosk name=一号机 site=v01 organisation=v01 owner=primary-care theme=xiangyi")
@@ -146,7 +146,7 @@ func (in *installation) registerStation(operator, security *outsider.Browser) st
 	return regexp.MustCompile(`xyctl join "(.*?)"`).FindStringSubmatch(page.Text)[1]
 }
 
-func (in *installation) openStation(code string) *outsider.Browser {
+func (in *installation) openStation(code string) *formclient.Browser {
 	in.xyctl("v01", 0, "on its screen", "join", "--at-screen", in.base("v01"))
 	r, err := http.Get("http://" + in.address("v01", 2) + "/readyz")
 	in.check(err)

@@ -14,7 +14,7 @@ import (
 
 	"xiangyi/cloud/nodejoin"
 	"xiangyi/cmd/internal/install"
-	"xiangyi/protocol/care/service/nodes"
+	"xiangyi/protocol/care/service/operations/nodes"
 )
 
 func (s *setup) joinNode(out io.Writer, text string) error {

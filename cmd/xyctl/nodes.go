@@ -10,9 +10,9 @@ import (
 	"text/tabwriter"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/nodes"
+	"xiangyi/protocol/care/service/operations/nodes"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // speaker turns the program's own Chinese into the language that was asked for.
@@ -22,7 +22,7 @@ type speaker struct {
 }
 
 func speak(lang string) (*speaker, error) {
-	words, err := screen.LoadWords(roster.Screens(roster.Services())...)
+	words, err := screen.LoadWords(serviceregistry.Screens(serviceregistry.Services())...)
 	s := &speaker{words, screen.English}
 	if lang == "zh" {
 		s.lang = screen.Chinese

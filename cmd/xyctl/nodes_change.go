@@ -13,7 +13,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/nodes"
+	"xiangyi/protocol/care/service/operations/nodes"
 )
 
 // wish is a change of the nodes on its way from the command line to the county.

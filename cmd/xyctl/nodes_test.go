@@ -14,10 +14,10 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/programs"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/cmd/sandbox/county/loopback"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/edge/station"
 	"xiangyi/protocol"
 )
@@ -25,7 +25,7 @@ import (
 const first, own = "first-Password-1", "own-Password-2"
 
 // nextCode gives a one-time code of whoever enrolled in the browser.
-func nextCode(t testing.TB, b *outsider.Browser) string {
+func nextCode(t testing.TB, b *formclient.Browser) string {
 	t.Helper()
 	code, err := b.Code(t.Context())
 	if err != nil {
@@ -35,7 +35,7 @@ func nextCode(t testing.TB, b *outsider.Browser) string {
 }
 
 // countyOfThree starts a county whose operator has a password of their own, and enrolled in the returned browser.
-func countyOfThree(t *testing.T, ctx context.Context) (*cell.Group, *outsider.Browser) {
+func countyOfThree(t *testing.T, ctx context.Context) (*testcluster.Group, *formclient.Browser) {
 	t.Helper()
 	if testing.Short() {
 		t.Skip("starts a county of processes")
@@ -44,7 +44,7 @@ func countyOfThree(t *testing.T, ctx context.Context) (*cell.Group, *outsider.Br
 	if err != nil {
 		t.Fatal(err)
 	}
-	g, err := cell.Open(cell.Options{Dir: t.TempDir(), Program: filepath.Join(bin, "cloud"), Sites: cell.Sites(2), Told: true, Demo: map[string]string{"operator": first}})
+	g, err := testcluster.Open(testcluster.Options{Dir: t.TempDir(), Program: filepath.Join(bin, "cloud"), Sites: testcluster.Sites(2), Told: true, Demo: map[string]string{"operator": first}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,7 +61,7 @@ func countyOfThree(t *testing.T, ctx context.Context) (*cell.Group, *outsider.Br
 	if err := g.Start(ctx); err != nil {
 		t.Fatal(err)
 	}
-	b, err := outsider.NewBrowser(g.Nodes[0].Portal)
+	b, err := formclient.NewBrowser(g.Nodes[0].Portal)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -189,7 +189,7 @@ func TestALeaderIsReplacedWhileAStationSends(t *testing.T) {
 }
 
 // stationAt is the configuration of a whole station.
-func stationAt(t *testing.T, g *cell.Group, site protocol.Site, county string) station.Config {
+func stationAt(t *testing.T, g *testcluster.Group, site protocol.Site, county string) station.Config {
 	t.Helper()
 	free, err := loopback.Free(4)
 	if err != nil {
@@ -223,7 +223,7 @@ func running(t *testing.T, c station.Config) (end func()) {
 }
 
 // send keeps a station busy; each frame gets its receipt.
-func send(ctx, until context.Context, s *cell.Station) error {
+func send(ctx, until context.Context, s *testcluster.Station) error {
 	for until.Err() == nil {
 		p, err := s.Pack(8)
 		if err == nil {

@@ -25,9 +25,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/media"
+	"xiangyi/protocol/care/service/records/media"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
 	"xiangyi/replication/store"
@@ -138,7 +138,7 @@ type village struct {
 func (b *burning) village(i int) *village {
 	v := &village{burning: b, site: b.sites[i]}
 	secrets := seal.Secrets{County: b.secrets.County, Site: [32]byte{byte(10 + i)}}
-	services, log := roster.Services(), slog.New(slog.DiscardHandler)
+	services, log := serviceregistry.Services(), slog.New(slog.DiscardHandler)
 	var err error
 	if v.db, err = store.Open(store.Options{CoreOptions: store.CoreOptions{Site: v.site, Keys: seal.Derived(secrets), Rand: rand.Reader, Kinds: care.Kinds(services), Small: true},
 		Now: time.Now, Clock: func() protocol.ClockState { return protocol.ClockState{} }}); err != nil {

@@ -10,7 +10,7 @@ import (
 	"os"
 	"time"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -58,7 +58,7 @@ func revokeKey(out io.Writer, args []string) error {
 	if err != nil {
 		return err
 	}
-	if err := safe.Write(list, text); err != nil { // nodes read it meanwhile
+	if err := keystore.Write(list, text); err != nil { // nodes read it meanwhile
 		return err
 	}
 	if err := os.Chmod(list, 0o644); err != nil {

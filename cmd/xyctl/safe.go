@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/edge/keystore"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/host/safe"
+	stationkeys "xiangyi/edge/keystore"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -70,7 +70,7 @@ func (l *locksmith) read(command string, args []string, need ...string) error {
 }
 
 // lock adds the lock that the options describe; without any it is a new passphrase.
-func (l *locksmith) lock(s *safe.Safe, k *safe.Key) error {
+func (l *locksmith) lock(s *keystore.Safe, k *keystore.Key) error {
 	now := time.Now()
 	if l.keyOut != "" {
 		return l.drive(s, k, now)
@@ -92,7 +92,7 @@ func (l *locksmith) lock(s *safe.Safe, k *safe.Key) error {
 }
 
 // drive writes the key of a new lock to where it is to lie, and nowhere else.
-func (l *locksmith) drive(s *safe.Safe, k *safe.Key, now time.Time) error {
+func (l *locksmith) drive(s *keystore.Safe, k *keystore.Key, now time.Time) error {
 	if _, err := os.Stat(l.keyOut); !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%s is there already: another machine may need it", l.keyOut)
 	}
@@ -107,11 +107,11 @@ func (l *locksmith) drive(s *safe.Safe, k *safe.Key, now time.Time) error {
 	if err := s.AddKey(rand.Reader, now, k, l.name, holder.Public()); err != nil {
 		return err
 	}
-	return safe.Write(l.keyOut, text)
+	return keystore.Write(l.keyOut, text)
 }
 
 // finish stores a safe, and then seals what lies beside it.
-func (l *locksmith) finish(out io.Writer, s *safe.Safe, k *safe.Key) error {
+func (l *locksmith) finish(out io.Writer, s *keystore.Safe, k *keystore.Key) error {
 	if err := s.Save(l.at.Safe.File); err != nil {
 		return err
 	}
@@ -121,7 +121,7 @@ func (l *locksmith) finish(out io.Writer, s *safe.Safe, k *safe.Key) error {
 	return l.tell(out, s)
 }
 
-func (l *locksmith) tell(out io.Writer, s *safe.Safe) error {
+func (l *locksmith) tell(out io.Writer, s *keystore.Safe) error {
 	var locks []map[string]any
 	for i := range s.Locks {
 		kind := "key"
@@ -134,12 +134,12 @@ func (l *locksmith) tell(out io.Writer, s *safe.Safe) error {
 }
 
 // open opens the safe: with a key that lies where the configuration says, else with a sign-in or a passphrase.
-func (l *locksmith) open() (*safe.Safe, *safe.Key, error) {
+func (l *locksmith) open() (*keystore.Safe, *keystore.Key, error) {
 	s, err := l.at.Safe.Load()
 	if err != nil {
 		return nil, nil, err
 	}
-	if keystore.IsMigrating(s) {
+	if stationkeys.IsMigrating(s) {
 		return nil, nil, errors.New("the station's keys are still in clear: xyctl doctor says what is awaited")
 	}
 	if k := l.at.Safe.Find(s); k != nil {
@@ -211,13 +211,13 @@ func safeList(out io.Writer, args []string) error {
 }
 
 // openForCounty opens a safe that may have its lock from before the county's secret was changed.
-func openForCounty(s *safe.Safe, county seal.Secrets) (k *safe.Key, err error) {
+func openForCounty(s *keystore.Safe, county seal.Secrets) (k *keystore.Key, err error) {
 	for number := county.Newest(); number >= seal.First; number-- {
 		escrow, missing := seal.Escrow(county, number)
 		if missing != nil {
 			continue
 		}
-		if k, err = s.Open(escrow); !errors.Is(err, safe.ErrNoLock) {
+		if k, err = s.Open(escrow); !errors.Is(err, keystore.ErrNoLock) {
 			break
 		}
 	}
@@ -241,12 +241,12 @@ func safeRecover(out io.Writer, args []string) error {
 	if err != nil {
 		return err
 	}
-	s, err := safe.Load(l.at.Safe.File)
+	s, err := keystore.Load(l.at.Safe.File)
 	if err != nil {
 		return err
 	}
 	k, err := openForCounty(s, county)
-	if errors.Is(err, safe.ErrNoLock) {
+	if errors.Is(err, keystore.ErrNoLock) {
 		return errors.New("this safe has no lock for the county: it opens by its own locks alone")
 	}
 	if err != nil {

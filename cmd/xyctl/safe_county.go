@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/install"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -18,7 +18,7 @@ func countySecrets(path string) (seal.Secrets, error) {
 		return seal.Secrets{}, errors.New("--secrets (the county's) is missing")
 	}
 	s, shut := boot.Secrets(path, nil)
-	if !errors.Is(shut, safe.ErrShut) {
+	if !errors.Is(shut, keystore.ErrShut) {
 		return s, shut
 	}
 	key, err := keystoreOf(path)
@@ -29,7 +29,7 @@ func countySecrets(path string) (seal.Secrets, error) {
 }
 
 // keystoreOf opens the keystore of the node that a file belongs to. It is nil if there is no such node.
-func keystoreOf(path string) (*safe.Key, error) {
+func keystoreOf(path string) (*keystore.Key, error) {
 	node, err := nodeAround(path)
 	if err != nil {
 		return nil, err
@@ -53,7 +53,7 @@ func nodeAround(path string) (install.NodeConfig, error) {
 
 // changeCountySecrets changes --secrets. A sealed file stays sealed.
 func changeCountySecrets(path string, change func(*seal.Secrets) error) error {
-	if _, err := boot.Secrets(path, nil); !errors.Is(err, safe.ErrShut) {
+	if _, err := boot.Secrets(path, nil); !errors.Is(err, keystore.ErrShut) {
 		return boot.ChangeLater(path, nil, change)
 	}
 	node, err := nodeAround(path)
@@ -65,9 +65,9 @@ func changeCountySecrets(path string, change func(*seal.Secrets) error) error {
 
 // readSecret reads a file that this node's keystore may have encrypted.
 func readSecret(path string) ([]byte, error) {
-	var none *safe.Key
+	var none *keystore.Key
 	text, err := none.ReadFile(path)
-	if !errors.Is(err, safe.ErrShut) {
+	if !errors.Is(err, keystore.ErrShut) {
 		return text, err
 	}
 	key, err := keystoreOf(path)

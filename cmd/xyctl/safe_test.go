@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -27,11 +27,11 @@ func locked(t *testing.T) desk {
 }
 
 // keystore stores safe.json with a passphrase, which the file "doctor" holds.
-func (d desk) keystore() (*safe.Safe, *safe.Key) {
+func (d desk) keystore() (*keystore.Safe, *keystore.Key) {
 	d.Helper()
 	const passphrase = "青石桥 下 三只 灰鹅 1987"
 	d.write("doctor", passphrase+"\n")
-	s, k, err := safe.New(rand.Reader, time.Now())
+	s, k, err := keystore.New(rand.Reader, time.Now())
 	if err != nil {
 		d.Fatal(err)
 	}
@@ -165,7 +165,7 @@ func TestTheCountyOpensForWhoForgot(t *testing.T) {
 func TestASignInOpensAStationsKeystoreWhereJoinPutIt(t *testing.T) {
 	d := newDesk(t)
 	s, k := d.keystore()
-	if err := s.SetStaffSlot(rand.Reader, k, safe.Account{ID: "s1"}, "shi", "Pass-word-1"); err != nil {
+	if err := s.SetStaffSlot(rand.Reader, k, keystore.Account{ID: "s1"}, "shi", "Pass-word-1"); err != nil {
 		t.Fatal(err)
 	}
 	if err := s.Save(d.path("safe.json")); err != nil {

@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/edge/papers"
+	"xiangyi/edge/credentials"
 	"xiangyi/protocol/seal"
 )
 
@@ -53,7 +53,7 @@ func stationRotates(out io.Writer, config string) error {
 	if at.Papers == "" {
 		return fmt.Errorf("%s names no papers: this machine was set up by hand, name its file of secrets (--secrets), and start it again", config)
 	}
-	if err := papers.AskTurn(at.Papers); err != nil {
+	if err := credentials.AskTurn(at.Papers); err != nil {
 		return err
 	}
 	return line(out, map[string]string{"next": "start the station again: it draws its next secret then"})

@@ -10,8 +10,8 @@ import (
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/cmd/internal/cell"
-	"xiangyi/protocol/care/service/nodes"
+	"xiangyi/cmd/internal/testcluster"
+	"xiangyi/protocol/care/service/operations/nodes"
 	"xiangyi/protocol/seal"
 )
 
@@ -46,7 +46,7 @@ func TestAnOperatorChangesTheCountysSecret(t *testing.T) {
 	g, _ := countyOfThree(t, ctx)
 	d := desk{T: t, dir: filepath.Dir(g.Nodes[0].Dir)}
 	door, secrets := g.Nodes[0].Door, d.path("secrets.json")
-	restart := func(nodes ...*cell.Node) {
+	restart := func(nodes ...*testcluster.Node) {
 		t.Helper()
 		for _, n := range nodes {
 			n.Kill()

@@ -10,7 +10,7 @@ import (
 
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/install"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -45,7 +45,7 @@ func keysExport(out io.Writer, args []string) error {
 	if err != nil {
 		return err
 	}
-	if err := safe.Write(to, sealed); err != nil {
+	if err := keystore.Write(to, sealed); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(out, "Run xyctl keys import --in %s on each other node, and then delete the file.\n", to)

@@ -13,7 +13,7 @@ import (
 	"xiangyi/cloud/nodejoin"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/nodes"
+	"xiangyi/protocol/care/service/operations/nodes"
 )
 
 func noFlags(*flag.FlagSet) {}

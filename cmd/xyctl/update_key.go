@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cmd/internal/install"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/seal"
 )
 

@@ -15,7 +15,7 @@ import (
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/install"
 	"xiangyi/cmd/internal/version"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/release"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"

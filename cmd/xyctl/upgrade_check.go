@@ -22,8 +22,8 @@ import (
 	"xiangyi/cmd/internal/install"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 )
 
@@ -90,7 +90,7 @@ func previewUpgrade(ctx context.Context, config, in, scratch string) (*upgradeRe
 		return nil, fmt.Errorf("%w\n  the check reads a backup: make one with xyctl backup now --whole", err)
 	}
 	from, progress := watchChain(from, chain)
-	services := roster.Services()
+	services := serviceregistry.Services()
 	preview := ledger.Preview{
 		From:  from,
 		Chain: chain,

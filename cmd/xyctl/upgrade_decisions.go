@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cmd/internal/install"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 // checkInstallation lists the protections that this node lacks. The other nodes report theirs after the upgrade.

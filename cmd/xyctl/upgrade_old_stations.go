@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 // oldStations lists the stations that the last release has recorded as behind. They cannot work with this one. Once

@@ -9,12 +9,12 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 func TestUpgradeCheckFailsForWhatTheUpgradeWouldBreak(t *testing.T) {
-	county := caretest.New(t, roster.Services()...).County()
+	county := caretest.New(t, serviceregistry.Services()...).County()
 	const left, upgraded = `{"level":0}`, `{"level":10,"reported":"2027-01-08T08:00:00Z"}`
 	for site, record := range map[care.ID]string{"left": left, "retired": left, "upgraded": upgraded} {
 		county.Seed(protocol.Ref{Kind: "station-level", ID: site}, "", json.RawMessage(record))

@@ -13,9 +13,9 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/ending"
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/service/people/ending"
+	"xiangyi/protocol/care/service/visits/payment"
 )
 
 // docs/compatibility.md has the commit of each release.

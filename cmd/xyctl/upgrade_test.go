@@ -13,10 +13,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/ending"
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/service/people/ending"
+	"xiangyi/protocol/care/service/visits/payment"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // cmd/sandbox/upgrade runs both commands on a county of the last release.
@@ -27,7 +27,7 @@ func TestUpgradeCheckPrintsWhatAppliesToEachRelease(t *testing.T) {
 		secondRelease: {"needs a backup", "!report feed", "MDM^T11", "pack files", "New indexes", "!insurance bridge"},
 		thirdRelease:  {"needs a backup", "!MDM^T11", "!pack files"},
 	} {
-		services := roster.Services()
+		services := serviceregistry.Services()
 		w := caretest.New(t, services...)
 		w.County().Seed(care.StaffKind.Ref("d01"), "", &care.StaffMember{Login: "zeng", Suspended: true})
 		if release != firstRelease {
@@ -83,7 +83,7 @@ func TestUpgradeCheckListsOnlyThePassesThatWouldRun(t *testing.T) {
 }
 
 func TestReleaseOfACountyThatHasNotSweptYet(t *testing.T) {
-	county := caretest.New(t, roster.Services()...).County()
+	county := caretest.New(t, serviceregistry.Services()...).County()
 	for _, step := range []struct {
 		published protocol.Kind
 		want      string
@@ -104,7 +104,7 @@ func TestReleaseOfACountyThatHasNotSweptYet(t *testing.T) {
 }
 
 func TestUpgradeCheckKnowsOfAFinishAfterTheBackup(t *testing.T) {
-	services := roster.Services()
+	services := serviceregistry.Services()
 	w := caretest.New(t, services...)
 	w.County().Seed(protocol.LevelRef, "", &protocol.LedgerLevel{Level: protocol.SupportedLevel() - 1})
 	answering := func(status any) string {

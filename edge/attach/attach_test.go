@@ -16,7 +16,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/operations/equipment"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"

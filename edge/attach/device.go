@@ -12,7 +12,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // Kind is what a device is for. A station has one of each, and any number of instruments.
@@ -62,7 +62,7 @@ func store(path string, all []Device) error {
 	if err != nil {
 		return fmt.Errorf("encode added devices: %w", err)
 	}
-	if err := safe.Write(path, raw); err != nil {
+	if err := keystore.Write(path, raw); err != nil {
 		return fmt.Errorf("write added devices: %w", err)
 	}
 	return nil

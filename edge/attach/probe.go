@@ -21,8 +21,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/equipment"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/operations/equipment"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 // probe says what a device answers until ctx ends. Only an answer in its own protocol is a success.
@@ -166,7 +166,7 @@ func startWhenOpen(ctx context.Context, d *driver.Driver) {
 func readingRows(readings []devices.Reading) (rows []screen.SummaryRow) {
 	for _, r := range readings {
 		row := screen.SummaryRow{Key: string(r.Code), Value: r.Comparator + string(r.Value) + " " + r.Unit, Recorded: true}
-		for _, what := range exam.Whats() {
+		for _, what := range vitalsigns.Whats() {
 			if slices.Contains(what.Codes(), devices.Terms[r.Code].LOINC) {
 				row.Key = what.Name()
 			}

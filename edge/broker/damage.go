@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // Damaged is where damaged files that held no reading are set aside, by the broker's folder. See also Unread.
@@ -164,10 +164,10 @@ func (c *fileCheck) replaceBlock(stream, path string, intact []byte) error {
 	if len(intact) == 0 {
 		return nil
 	}
-	if err := safe.Write(keyFileOf(path), key); err != nil {
+	if err := keystore.Write(keyFileOf(path), key); err != nil {
 		return err
 	}
-	return safe.Write(path, intact)
+	return keystore.Write(path, intact)
 }
 
 // consumer takes away one that the server could not open; restoreSubscriptions makes it anew.

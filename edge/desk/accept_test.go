@@ -11,8 +11,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/appointment"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/seal"
 )

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/host/web/webtest"
 )
 

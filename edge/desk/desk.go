@@ -9,11 +9,11 @@ import (
 	"xiangyi/docs"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/host/bulkimport"
 	"xiangyi/protocol/host/door"
 	"xiangyi/protocol/host/help"
 	"xiangyi/protocol/host/refills"
-	"xiangyi/protocol/host/roll"
 	"xiangyi/protocol/host/sheet"
 	"xiangyi/protocol/host/web"
 )
@@ -53,7 +53,7 @@ func New(c Config) (*Desk, error) {
 	(&door.Door{Host: host, Staff: true, Password: c.Password, AsksDate: d.asksDate}).Mount()
 	host.Handle("POST "+identity.DatePath, http.HandlerFunc(d.confirmDate))
 	sheet.Mount(host, c.Address)
-	roll.Mount(host)
+	bulkimport.Mount(host)
 	refills.Mount(host)
 	help.Mount(host, docs.Chinese)
 	host.Handle("POST /teach", http.HandlerFunc(d.teach))

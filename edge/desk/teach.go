@@ -5,10 +5,10 @@ import (
 	"io"
 	"net/http"
 
-	"xiangyi/devices/ear"
+	"xiangyi/devices/voicecommand"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/speech"
+	"xiangyi/protocol/care/service/operations/speech"
 	"xiangyi/protocol/codec/sound"
 	"xiangyi/protocol/host/web"
 )
@@ -42,9 +42,9 @@ func (d *Desk) learn(r *http.Request, recording []byte) error {
 	if err != nil {
 		return protocol.Refuse("bad-sound", "麦克风的声音读不出来")
 	}
-	v, err := ear.Hear(said)
+	v, err := voicecommand.Hear(said)
 	switch {
-	case errors.Is(err, ear.ErrLong):
+	case errors.Is(err, voicecommand.ErrLong):
 		return protocol.Refuse("too-long", "这句话太长，请短一点")
 	case err != nil:
 		return protocol.Refuse("silent", "没有听到声音")

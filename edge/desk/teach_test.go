@@ -17,9 +17,9 @@ import (
 	"xiangyi/edge/desk"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/speech"
+	"xiangyi/protocol/care/service/operations/speech"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/codec/sound"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
@@ -39,8 +39,8 @@ type room struct {
 
 func open(t *testing.T) *room {
 	t.Helper()
-	services := roster.Services()
-	look, err := web.LoadLook(roster.Screens(services), []screen.Theme{screen.Xiangyi()}, nil)
+	services := serviceregistry.Services()
+	look, err := web.LoadLook(serviceregistry.Screens(services), []screen.Theme{screen.Xiangyi()}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/operations/equipment"
 )
 
 // Watch looks at the devices again and again. All fields are required.

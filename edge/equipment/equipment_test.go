@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/operations/equipment"
 )
 
 // village is a station whose devices stand as the test says.

@@ -4,13 +4,13 @@ import (
 	"cmp"
 
 	"xiangyi/devices/driver"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 func (in *Intake) clocks() *driver.Clocks { return cmp.Or(in.Clocks, &in.ownClocks) }
 
 // addClock adds what is known of the device's clock, by which exam decides how old the reading is.
-func (in *Intake) addClock(msg *exam.Message) {
+func (in *Intake) addClock(msg *vitalsigns.Message) {
 	if msg.DeviceTime.IsZero() {
 		return
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
 	"xiangyi/edge/intake"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 // schemaOf checks a message as a maker's own tests would.
@@ -89,7 +89,7 @@ func TestAnInstrumentIsToldToBeginAndHearsThatItWasTaken(t *testing.T) {
 			return ""
 		}
 	}
-	if err := r.in.Begin("bp-1", intake.Measure{ID: "v01.k3.1.9-0", Codes: []string{"8480-6"}, Until: time.Now().Add(exam.SessionLasts)}); err != nil {
+	if err := r.in.Begin("bp-1", intake.Measure{ID: "v01.k3.1.9-0", Codes: []string{"8480-6"}, Until: time.Now().Add(vitalsigns.SessionLasts)}); err != nil {
 		t.Fatal(err)
 	}
 	if said := next("cmd/measure", "cmd"); !strings.Contains(said, `"id":"v01_k3_1_9-0"`) {

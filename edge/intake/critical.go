@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/devices/profile"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 // MQTTProfile finds the profile that maps a fixed-firmware device's messages.
@@ -19,7 +19,7 @@ func MQTTProfile(all []profile.Profile, device care.ID, model string) (*profile.
 }
 
 // published gives the readings of a message that Intake would record.
-func (k *Keeper) published(m said) []exam.Reading {
+func (k *Keeper) published(m said) []vitalsigns.Reading {
 	t, err := parseTopic(k.Site, m.Topic)
 	if err != nil || t.what != "vitals" {
 		return nil
@@ -37,8 +37,8 @@ func (k *Keeper) published(m said) []exam.Reading {
 }
 
 // soundIfCritical judges by the limits for an unknown person, since a locked station knows nobody.
-func (k *Keeper) soundIfCritical(readings []exam.Reading) {
-	if k.OnCritical != nil && slices.ContainsFunc(readings, exam.Reading.Critical) {
+func (k *Keeper) soundIfCritical(readings []vitalsigns.Reading) {
+	if k.OnCritical != nil && slices.ContainsFunc(readings, vitalsigns.Reading.Critical) {
 		k.OnCritical()
 	}
 }

@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/normal"
 )
@@ -60,7 +60,7 @@ func textOf(v any) string {
 	if v == nil {
 		return ""
 	}
-	return clip(strings.TrimSpace(fmt.Sprint(v)), exam.MaxText)
+	return clip(strings.TrimSpace(fmt.Sprint(v)), vitalsigns.MaxText)
 }
 
 // clip makes s valid UTF-8 of at most n bytes.
@@ -117,12 +117,12 @@ func (t *lenientTime) UnmarshalJSON(raw []byte) error {
 
 // setValue reads a number, a number in a string with an optional comparator and unit, HI or LO. Anything else is kept
 // as text for the doctor.
-func setValue(r *exam.Reading, v any) {
+func setValue(r *vitalsigns.Reading, v any) {
 	if n, ok := v.(json.Number); ok {
-		if x, err := n.Float64(); err == nil && len(n) > exam.MaxText {
+		if x, err := n.Float64(); err == nil && len(n) > vitalsigns.MaxText {
 			n = json.Number(strconv.FormatFloat(x, 'g', -1, 64))
 		}
-		if len(n) <= exam.MaxText {
+		if len(n) <= vitalsigns.MaxText {
 			r.Value = protocol.Decimal(n)
 			return
 		}
@@ -140,7 +140,7 @@ func setValue(r *exam.Reading, v any) {
 	}
 }
 
-func setQuantity(r *exam.Reading, text string) bool {
+func setQuantity(r *vitalsigns.Reading, text string) bool {
 	end := strings.LastIndexAny(text, "0123456789") + 1
 	number, unit := text[:end], strings.TrimSpace(text[end:])
 	if _, known := clinical.ParseUnit(unit); unit != "" && !known {
@@ -154,7 +154,7 @@ func setQuantity(r *exam.Reading, text string) bool {
 		}
 		digits, r.Comparator = strconv.FormatFloat(q.Value, 'g', -1, 64), q.Comparator
 	}
-	if len(digits) > exam.MaxText {
+	if len(digits) > vitalsigns.MaxText {
 		return false
 	}
 	if r.Value = protocol.Decimal(digits); unit != "" {

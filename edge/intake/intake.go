@@ -15,7 +15,7 @@ import (
 	"xiangyi/devices/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 // Config of an intake.
@@ -100,10 +100,10 @@ func (in *Intake) spotCheck(ctx context.Context, t topic, m said) error {
 	if p != nil {
 		device.Model, msg.Readings = p.Model, in.streams.measured(p, &msg)
 	}
-	msg.Model = clip(device.Model, exam.MaxText)
+	msg.Model = clip(device.Model, vitalsigns.MaxText)
 	msg.Resent = t.resent
 	in.addClock(&msg)
-	for msg.Readings = range slices.Chunk(msg.Readings, exam.MaxReadings) {
+	for msg.Readings = range slices.Chunk(msg.Readings, vitalsigns.MaxReadings) {
 		err := in.record(ctx, msg)
 		if refusal, refused := protocol.AsRefusal(err); refused {
 			problem = errors.New(string(refusal.Code))
@@ -127,7 +127,7 @@ func (in *Intake) spotCheck(ctx context.Context, t topic, m said) error {
 
 // introduce puts on record which instrument stands where and what it measures.
 func (in *Intake) introduce(ctx context.Context, t topic, m said, b *beat) error {
-	input, err := protocol.Encode(exam.Birth{Device: t.device, Terminal: in.Terminals[t.device], Model: b.Model, Serial: b.Serial, Firmware: b.FW, Codes: b.Codes})
+	input, err := protocol.Encode(vitalsigns.Birth{Device: t.device, Terminal: in.Terminals[t.device], Model: b.Model, Serial: b.Serial, Firmware: b.FW, Codes: b.Codes})
 	if err != nil {
 		return in.aside(ctx, t, m, err)
 	}
@@ -143,27 +143,27 @@ func (in *Intake) introduce(ctx context.Context, t topic, m said, b *beat) error
 
 // record commits a message. A number that was used before proves no repeat, since devices restart their counters:
 // exam then compares the content.
-func (in *Intake) record(ctx context.Context, msg exam.Message) error {
+func (in *Intake) record(ctx context.Context, msg vitalsigns.Message) error {
 	first, err := in.commit(ctx, msg, msg.Key())
 	if err != nil || !first.Repeat {
 		return err
 	}
 	msg.Earlier = first.About
-	if _, err = in.commit(ctx, msg, ""); errors.Is(err, exam.ErrRepeat) {
+	if _, err = in.commit(ctx, msg, ""); errors.Is(err, vitalsigns.ErrRepeat) {
 		return nil
 	}
 	return err
 }
 
 // commit runs exam.record. On a full disk it waits, and the message stays with the broker.
-func (in *Intake) commit(ctx context.Context, msg exam.Message, key string) (care.Answer, error) {
+func (in *Intake) commit(ctx context.Context, msg vitalsigns.Message, key string) (care.Answer, error) {
 	input, err := protocol.Encode(msg)
 	if err != nil {
 		return care.Answer{}, &protocol.Refusal{Code: "not-encodable"} // any other error would stop the station
 	}
 	for {
 		in.gather(ctx)
-		a, err := in.Engine.Do(ctx, care.Request{Actor: care.Machine("intake"), Name: exam.Record, Input: input, Key: key})
+		a, err := in.Engine.Do(ctx, care.Request{Actor: care.Machine("intake"), Name: vitalsigns.Record, Input: input, Key: key})
 		in.busy.Add(-1)
 		if !errors.Is(err, protocol.ErrSpace) {
 			return a, err
@@ -192,7 +192,7 @@ func (in *Intake) gather(ctx context.Context) {
 
 // aside keeps a message that was not understood, marks its device and puts it on the doctor's worklist.
 func (in *Intake) aside(ctx context.Context, t topic, m said, why error) error {
-	problem, sentOn := clip(why.Error(), exam.MaxExcerpt), cmp.Or(t.original, m.Topic)
+	problem, sentOn := clip(why.Error(), vitalsigns.MaxExcerpt), cmp.Or(t.original, m.Topic)
 	in.Log.Warn("device message not understood", "device", string(t.device), "reason", problem, "bytes", len(m.Payload))
 	if err := in.Aside(t.device, problem, sentOn, m.Payload); err != nil || t.device == "" {
 		return err
@@ -200,12 +200,12 @@ func (in *Intake) aside(ctx context.Context, t topic, m said, why error) error {
 	in.fleet.update(t.device, in.Now(), func(d *Device) {
 		d.Refused, d.Online, d.Unreadable, d.unreadableAt = d.Refused+1, true, problem, m.At
 	})
-	input, err := protocol.Encode(exam.Unreadable{
+	input, err := protocol.Encode(vitalsigns.Unreadable{
 		Device: t.device, Terminal: in.Terminals[t.device], Received: m.At,
-		Problem: problem, Excerpt: clip(sentOn+"\n"+string(m.Payload), exam.MaxExcerpt),
+		Problem: problem, Excerpt: clip(sentOn+"\n"+string(m.Payload), vitalsigns.MaxExcerpt),
 	})
 	if err == nil {
-		_, err = in.Engine.Do(ctx, care.Request{Actor: care.Machine("intake"), Name: exam.ReportUnreadable, Input: input})
+		_, err = in.Engine.Do(ctx, care.Request{Actor: care.Machine("intake"), Name: vitalsigns.ReportUnreadable, Input: input})
 	}
 	if _, refused := protocol.AsRefusal(err); refused || errors.Is(err, protocol.ErrSpace) {
 		return nil // the copy and the device's state remain, and readings behind it must not wait

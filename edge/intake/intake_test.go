@@ -16,8 +16,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 // room is a station's broker and intake on the slow, obvious store, with one
@@ -39,7 +39,7 @@ func open(t *testing.T) *room {
 // openAt opens a broker that was here before, or a new one.
 func openAt(t *testing.T, dir string) *room {
 	t.Helper()
-	r := &room{t: t, aside: make(chan string, 64), site: caretest.New(t, identity.Service(), exam.Service()).Station("v01")}
+	r := &room{t: t, aside: make(chan string, 64), site: caretest.New(t, identity.Service(), vitalsigns.Service()).Station("v01")}
 	var line intake.Line
 	var err error
 	r.broker, line, err = intake.Open(broker.Config{Site: "v01", Dir: dir, Key: make([]byte, 32), Listen: "127.0.0.1:0", Log: slog.New(slog.DiscardHandler),
@@ -86,7 +86,7 @@ func (r *room) monitor() func(topic, payload string, retained ...bool) {
 func cameBefore(t *testing.T, kept time.Time, all ...protocol.Change) {
 	t.Helper()
 	for _, c := range all {
-		var held exam.Held
+		var held vitalsigns.Held
 		if err := protocol.Decode(c.Writes[0].Value, &held); err != nil || held.Reading.Received.After(kept) {
 			t.Errorf("%s came before %v, and is on record at %v, %v", c.Key, kept, held.Reading.Received, err)
 		}
@@ -146,10 +146,10 @@ func TestWhatCameWhileTheStationWasAwayIsTakenOnce(t *testing.T) {
 	}
 	kept := time.Now()
 	stop = r.run()
-	cameBefore(t, kept, r.changes(exam.Record, 3)...)
+	cameBefore(t, kept, r.changes(vitalsigns.Record, 3)...)
 	publish("vitals/-", spot(2, "128")) // a repeat of the second
 	publish("vitals/-", spot(4, "131"))
-	got := r.changes(exam.Record, 4)
+	got := r.changes(vitalsigns.Record, 4)
 	stop()
 	if got[3].Key != "vitals:bp-1:3:4" {
 		t.Errorf("the fourth is %q: the repeat was taken again", got[3].Key)
@@ -177,9 +177,9 @@ func TestWhatTheReleaseBeforeLeftIsTakenOnceAndForgotten(t *testing.T) {
 
 	r := openAt(t, dir)
 	defer r.run()()
-	cameBefore(t, kept, r.changes(exam.Record, 1)...)
+	cameBefore(t, kept, r.changes(vitalsigns.Record, 1)...)
 	r.monitor()("vitals/-", spot(2, "129"))
-	r.changes(exam.Record, 2)
+	r.changes(vitalsigns.Record, 2)
 	r.forgotten()
 }
 
@@ -188,7 +188,7 @@ func TestWhatANewBrokerHearsBeforeItsReaderComesIsNotLost(t *testing.T) {
 	r := open(t)
 	r.monitor()("vitals/-", spot(1, "128"))
 	defer r.run()()
-	r.changes(exam.Record, 1)
+	r.changes(vitalsigns.Record, 1)
 }
 
 func TestWhatIsNoReadingIsKeptAsideAndHoldsUpNothing(t *testing.T) {
@@ -204,7 +204,7 @@ func TestWhatIsNoReadingIsKeptAsideAndHoldsUpNothing(t *testing.T) {
 	publish("vitals/-/more", `{}`)
 	publish("vitals/-", spot(10, "1e400")) // a number that is none
 	publish("vitals/-", spot(11, "128"))
-	for _, c := range r.changes(exam.Record, 2) {
+	for _, c := range r.changes(vitalsigns.Record, 2) {
 		if len(c.Writes) == 0 {
 			t.Errorf("%s was refused as %q", c.Key, c.Code)
 		}
@@ -226,7 +226,7 @@ func TestAnOldWillSaysNothingAboutANewBoot(t *testing.T) {
 	r.changes("exam.instrument", 1)
 	publish("status", `{"online":false,"boot":4,"reason":"lwt"}`, true)
 	publish("vitals/-", spot(1, "128"))
-	r.changes(exam.Record, 1)
+	r.changes(vitalsigns.Record, 1)
 	devices := r.in.Devices()
 	if len(devices) != 1 || !devices[0].Online || devices[0].Boot != 5 || devices[0].Model != "RBP-9000" || !devices[0].Clocked {
 		t.Errorf("known of the monitor: %+v", devices)

@@ -12,7 +12,7 @@ import (
 	"xiangyi/devices/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/protocol/codec/normal"
 )
 
@@ -28,7 +28,7 @@ func (in *Intake) introduceMapped(ctx context.Context) error {
 
 // parse reads a spot check in the device's own format or the station's. Like parseVitals it can return both readings
 // and an error.
-func parse(t topic, p *profile.Profile, payload []byte) (exam.Message, error) {
+func parse(t topic, p *profile.Profile, payload []byte) (vitalsigns.Message, error) {
 	msg, err := parseVitals(t, payload)
 	if p != nil {
 		if mapped, mappingErr := parseMapped(t, p, payload); len(mapped.Readings) > 0 || err != nil && msg.Readings == nil {
@@ -45,7 +45,7 @@ func parse(t topic, p *profile.Profile, payload []byte) (exam.Message, error) {
 	return msg, err
 }
 
-func parseMapped(t topic, p *profile.Profile, payload []byte) (exam.Message, error) {
+func parseMapped(t topic, p *profile.Profile, payload []byte) (vitalsigns.Message, error) {
 	doc, err := decodeJSON(payload)
 	get := func(path string) any {
 		switch {
@@ -56,7 +56,7 @@ func parseMapped(t topic, p *profile.Profile, payload []byte) (exam.Message, err
 		}
 		return lookup(doc, path)
 	}
-	msg := exam.Message{
+	msg := vitalsigns.Message{
 		Device: t.device, Session: sessionOf(t.rest),
 		Boot: counterOf(get(p.MQTT.Boot)), Seq: counterOf(get(p.MQTT.Seq)), DeviceTime: timeOf(get(p.MQTT.Time)),
 	}
@@ -74,7 +74,7 @@ func parseMapped(t topic, p *profile.Profile, payload []byte) (exam.Message, err
 	return msg, err
 }
 
-func mappedReading(m profile.Measure, v any, unit string) exam.Reading {
+func mappedReading(m profile.Measure, v any, unit string) vitalsigns.Reading {
 	if systolic, diastolic, err := normal.Pair(textOf(v)); err == nil {
 		switch m.Code {
 		case devices.Systolic:
@@ -83,12 +83,12 @@ func mappedReading(m profile.Measure, v any, unit string) exam.Reading {
 			v = diastolic
 		}
 	}
-	r := exam.Reading{Code: cmp.Or(devices.Terms[m.Code].LOINC, string(m.Code)), Unit: cmp.Or(unit, m.Unit)}
+	r := vitalsigns.Reading{Code: cmp.Or(devices.Terms[m.Code].LOINC, string(m.Code)), Unit: cmp.Or(unit, m.Unit)}
 	setValue(&r, v)
 	n, ok := devices.Decimal(string(r.Value))
 	if m.Decimals > 0 && r.Value != "" {
 		if n = n.Shift(-m.Decimals); !ok || n == "" {
-			return exam.Reading{Code: r.Code, Text: string(r.Value)}
+			return vitalsigns.Reading{Code: r.Code, Text: string(r.Value)}
 		}
 		r.Value = protocol.Decimal(n)
 	}

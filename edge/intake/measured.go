@@ -16,7 +16,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/seal"
 )
@@ -38,7 +38,7 @@ type Measured struct {
 func (in *Measured) Introduce(ctx context.Context, all []registry.State) error {
 	for _, s := range all {
 		device := care.ID(s.Device)
-		birth := exam.Birth{Device: device, Terminal: in.Terminals[device], Model: s.Model, Codes: s.Codes}
+		birth := vitalsigns.Birth{Device: device, Terminal: in.Terminals[device], Model: s.Model, Codes: s.Codes}
 		if err := recordInstrument(ctx, in.Engine, birth); err != nil {
 			return err
 		}
@@ -53,7 +53,7 @@ func (in *Intake) IntroduceConfigured(ctx context.Context) error {
 		if in.Terminals[device] == "" || in.Profiles[device] != nil {
 			continue
 		}
-		birth := exam.Birth{Device: device, Terminal: in.Terminals[device], Configured: true}
+		birth := vitalsigns.Birth{Device: device, Terminal: in.Terminals[device], Configured: true}
 		if err := recordInstrument(ctx, in.Engine, birth); err != nil {
 			return err
 		}
@@ -62,7 +62,7 @@ func (in *Intake) IntroduceConfigured(ctx context.Context) error {
 }
 
 // recordInstrument ignores a refusal and a full disk, since it runs again at the next start.
-func recordInstrument(ctx context.Context, engine *care.Engine, b exam.Birth) error {
+func recordInstrument(ctx context.Context, engine *care.Engine, b vitalsigns.Birth) error {
 	input, err := protocol.Encode(b)
 	if err != nil {
 		return err
@@ -92,12 +92,12 @@ func (in *Measured) Take(ctx context.Context, m driver.Measurement) error {
 }
 
 // commit puts a measurement into the record, once its raw bytes are kept.
-func (in *Measured) commit(ctx context.Context, msg exam.Message, raw []byte) error {
+func (in *Measured) commit(ctx context.Context, msg vitalsigns.Message, raw []byte) error {
 	if err := in.Keep(msg.Device, "measured", msg.Key(), raw); err != nil {
 		return err
 	}
 	key := msg.Key()
-	for msg.Readings = range slices.Chunk(msg.Readings, exam.MaxReadings) {
+	for msg.Readings = range slices.Chunk(msg.Readings, vitalsigns.MaxReadings) {
 		if err := in.record(ctx, msg, key, raw); err != nil {
 			return err
 		}
@@ -106,12 +106,12 @@ func (in *Measured) commit(ctx context.Context, msg exam.Message, raw []byte) er
 	return nil
 }
 
-func (in *Measured) record(ctx context.Context, msg exam.Message, key string, raw []byte) error {
+func (in *Measured) record(ctx context.Context, msg vitalsigns.Message, key string, raw []byte) error {
 	input, err := protocol.Encode(msg)
 	if err != nil {
 		return fmt.Errorf("intake: %w", err)
 	}
-	q := care.Request{Actor: care.Machine("intake"), Name: exam.Record, Input: input, Key: key}
+	q := care.Request{Actor: care.Machine("intake"), Name: vitalsigns.Record, Input: input, Key: key}
 	for {
 		_, err := in.Engine.Do(ctx, q)
 		refusal, refused := protocol.AsRefusal(err)
@@ -145,9 +145,9 @@ func later(ctx context.Context) error {
 // message writes a measurement as an instrument publishes it. A record of an
 // instrument's memory is named by what it says, so that it is taken once though
 // it comes again after a restart.
-func (in *Measured) message(m driver.Measurement) exam.Message {
+func (in *Measured) message(m driver.Measurement) vitalsigns.Message {
 	device := care.ID(m.Device)
-	msg := exam.Message{Device: device, Terminal: in.Terminals[device], Session: "-", Model: m.Model, Boot: in.Boot, Seq: m.Seq,
+	msg := vitalsigns.Message{Device: device, Terminal: in.Terminals[device], Session: "-", Model: m.Model, Boot: in.Boot, Seq: m.Seq,
 		DeviceTime: m.DeviceTime, Received: m.Received, Live: !m.Record, ClockJumped: m.ClockJump < 0}
 	if m.Record {
 		msg.Boot = 0
@@ -163,8 +163,8 @@ func (in *Measured) message(m driver.Measurement) exam.Message {
 	return msg
 }
 
-func examReading(r devices.Reading) exam.Reading {
-	return exam.Reading{
+func examReading(r devices.Reading) vitalsigns.Reading {
+	return vitalsigns.Reading{
 		Code:       r.LOINC(),
 		Value:      protocol.Decimal(r.Value),
 		Unit:       r.Unit,

@@ -12,7 +12,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 // village is a service that only makes people who agreed to health records.
@@ -41,7 +41,7 @@ type ward struct {
 }
 
 func newWard(t *testing.T) *ward {
-	w := &ward{World: caretest.New(t, village(), exam.Service()), t: t}
+	w := &ward{World: caretest.New(t, village(), vitalsigns.Service()), t: t}
 	w.site = w.Station("v01")
 	w.site.Do(care.Machine("clerk"), "village.settle", care.Person{Name: "石大妹", Sex: "2", Birth: "1958-03-02"})
 	w.in = &intake.Measured{Terminals: map[care.ID]care.ID{"bp-2": "kiosk-1"}, Engine: w.site.Engine, Boot: 7, Now: w.Now,
@@ -57,7 +57,7 @@ func newWard(t *testing.T) *ward {
 
 func (w *ward) press() {
 	w.t.Helper()
-	w.site.Do(protocol.Actor{ID: "p-1", Role: care.Resident, Method: care.ByCard, Terminal: "kiosk-1"}, "exam.start", exam.Start{Person: "p-1", What: observation.Pressure})
+	w.site.Do(protocol.Actor{ID: "p-1", Role: care.Resident, Method: care.ByCard, Terminal: "kiosk-1"}, "exam.start", vitalsigns.Start{Person: "p-1", What: observation.Pressure})
 	w.Advance(50 * time.Second)
 }
 
@@ -96,17 +96,17 @@ func (w *ward) want(m driver.Measurement, kinds ...protocol.Kind) {
 
 func TestAMeasurementAtAPortIsBoundOrHeldAsOneThatIsPublished(t *testing.T) {
 	w := newWard(t)
-	w.want(w.measured(1, "128"), exam.KindHeld) // nobody pressed start
+	w.want(w.measured(1, "128"), vitalsigns.KindHeld) // nobody pressed start
 	w.press()
 	m, ahead := w.measured(2, "131"), time.Minute
 	m.Offset = &ahead // it has a clock
 	w.want(m, observation.KindObservation)
-	w.want(m)                                   // the same once more
-	w.want(w.measured(3, "118"), exam.KindHeld) // the next person's
+	w.want(m)                                         // the same once more
+	w.want(w.measured(3, "118"), vitalsigns.KindHeld) // the next person's
 	elsewhere := w.measured(4, "118")
 	elsewhere.Device = "bp-3"
 	w.press()
-	w.want(elsewhere, exam.KindHeld)
+	w.want(elsewhere, vitalsigns.KindHeld)
 	if len(w.kept) != 5 {
 		t.Errorf("kept %v", w.kept)
 	}
@@ -116,7 +116,7 @@ func TestARecordOfAMemoryIsOneAlsoAfterARestart(t *testing.T) {
 	w := newWard(t)
 	m := w.measured(99, "128")
 	m.Record = true
-	w.want(m, exam.KindHeld)
+	w.want(m, vitalsigns.KindHeld)
 	w.in.Boot++
 	w.want(m)
 }

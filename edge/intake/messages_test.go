@@ -15,7 +15,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 // inbox is an intake without a broker. Each test model has a device of the same name; the device "plain" has none.
@@ -37,7 +37,7 @@ func newInbox(t *testing.T) inbox {
 			profiles[care.ID(p.Model)] = &p
 		}
 	}
-	w := caretest.New(t, exam.Service())
+	w := caretest.New(t, vitalsigns.Service())
 	site := w.Station("v01")
 	site.Cut()
 	return inbox{t: t, world: w, site: site, Intake: &Intake{Config: Config{
@@ -73,7 +73,7 @@ func (b inbox) worklist() string {
 		q := care.TasksByFor.Where(string(care.Doctor), "open")
 		tasks, err := caretest.Collect[care.Task](r, q)
 		for _, task := range tasks {
-			h, _, err := care.Read(r, exam.HeldKind, task.Value.About.ID)
+			h, _, err := care.Read(r, vitalsigns.HeldKind, task.Value.About.ID)
 			if err != nil {
 				return err
 			}
@@ -161,7 +161,7 @@ func TestARestartedCounterLosesNoReading(t *testing.T) {
 	b.world.Advance(time.Hour)
 	b.send("plain", "", "after-restart.json")
 	doctor := protocol.Actor{ID: "d-1", Role: care.Doctor, Method: care.ByPassword}
-	held := caretest.Show[exam.HeldList](b.site, doctor, "exam.unassigned", nil).Rows
+	held := caretest.Show[vitalsigns.HeldList](b.site, doctor, "exam.unassigned", nil).Rows
 	if got := b.worklist(); got != "121 80; 205 125 !" || len(held) != 3 {
 		t.Errorf("the same values an hour later share the task: %s, with %d readings", got, len(held))
 	}

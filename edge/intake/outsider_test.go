@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 // A monitor's maker uses some MQTT library. Mosquitto's client is nobody's of ours.
@@ -37,7 +37,7 @@ func TestAClientThatWeDidNotWritePublishes(t *testing.T) {
 	if err := publish("s", "vitals/-", spot(1, "128")); err != nil {
 		t.Fatal(err)
 	}
-	var held exam.Held
+	var held vitalsigns.Held
 	if err := protocol.Decode(r.changes("exam.record", 1)[0].Writes[0].Value, &held); err != nil || len(held.Reading.Values) != 2 || held.Reading.Values[0].Value != "128" {
 		t.Errorf("recorded: %+v, %v", held, err)
 	}

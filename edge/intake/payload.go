@@ -12,15 +12,15 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/protocol/clinical"
 )
 
 // maxVitals bounds a spot check's payload, in bytes.
 const maxVitals = 16 << 10
 
-// maxReadings bounds the readings taken from one payload. They are recorded exam.MaxReadings at a time.
-const maxReadings = 4 * exam.MaxReadings
+// maxReadings bounds the readings taken from one payload. They are recorded vitalsigns.MaxReadings at a time.
+const maxReadings = 4 * vitalsigns.MaxReadings
 
 // Errors of a message that is no reading. It is kept aside with its reason.
 var (
@@ -80,9 +80,9 @@ var flatObject = regexp.MustCompile(`\{[^{}]*\}`)
 
 // parseVitals reads a spot check in the station's format, field by field, so that one bad field costs no other.
 // Unknown fields are ignored. With an error it still returns the readings that it could salvage.
-func parseVitals(t topic, payload []byte) (exam.Message, error) {
+func parseVitals(t topic, payload []byte) (vitalsigns.Message, error) {
 	doc, err := decodeJSON(payload)
-	msg := exam.Message{
+	msg := vitalsigns.Message{
 		Device: t.device, Session: sessionOf(t.rest),
 		Boot: counterOf(lookup(doc, "boot")), Seq: counterOf(lookup(doc, "seq")),
 		DeviceTime: timeOf(lookup(doc, "deviceTime")),
@@ -106,12 +106,12 @@ func parseVitals(t topic, payload []byte) (exam.Message, error) {
 	return msg, err
 }
 
-func readingOf(entry any) exam.Reading {
+func readingOf(entry any) vitalsigns.Reading {
 	if _, isObject := entry.(map[string]any); !isObject {
-		return exam.Reading{Code: "?", Text: textOf(entry)}
+		return vitalsigns.Reading{Code: "?", Text: textOf(entry)}
 	}
 	field := func(name string) string { return textOf(lookup(entry, name)) }
-	r := exam.Reading{
+	r := vitalsigns.Reading{
 		Code: cmp.Or(field("code"), "?"), Unit: field("unit"), Absent: field("absent"),
 		Quality: observation.Quality(strings.ToLower(field("quality"))),
 	}

@@ -12,7 +12,7 @@ import (
 
 	"xiangyi/edge/intake"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 const cuffTopic = "xiangyi/v1/v01/bp-1/vitals/-"
@@ -52,8 +52,8 @@ func (r *room) cuff() intake.Line {
 // wantHeld waits for the nth reading, and checks its first value.
 func (r *room) wantHeld(n int, want protocol.Decimal) {
 	r.t.Helper()
-	var held exam.Held
-	if err := protocol.Decode(r.changes(exam.Record, n)[n-1].Writes[0].Value, &held); err != nil {
+	var held vitalsigns.Held
+	if err := protocol.Decode(r.changes(vitalsigns.Record, n)[n-1].Writes[0].Value, &held); err != nil {
 		r.t.Fatal(err)
 	}
 	if got := held.Reading.Values[0].Value; got != want {
@@ -84,7 +84,7 @@ func TestInteropMosquittoAfterAnUnfinishedQoS2Exchange(t *testing.T) {
 			}
 			r.wantHeld(2, "205")
 			r.forgotten()
-			if n := len(r.changes(exam.Record, 2)); n != 2 {
+			if n := len(r.changes(vitalsigns.Record, 2)); n != 2 {
 				t.Errorf("%d readings are on record", n)
 			}
 		})
@@ -98,7 +98,7 @@ func TestAnUnreleasedMessageOfAnEarlierReleaseIsRecordedWithItsTime(t *testing.T
 	acknowledged := time.Now()
 	defer r.run()()
 	r.wantHeld(1, "118")
-	cameBefore(t, acknowledged, r.changes(exam.Record, 1)...)
+	cameBefore(t, acknowledged, r.changes(vitalsigns.Record, 1)...)
 }
 
 func TestARetransmissionOnADevicesOwnTopicIsRecorded(t *testing.T) {

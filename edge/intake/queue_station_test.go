@@ -20,7 +20,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 // queueTimeout bounds each wait for the station, in real time.
@@ -100,7 +100,7 @@ func openQueueStation(t *testing.T, devices []care.ID) *queueStation {
 	people.Actions = []care.Action{care.Do(care.Action{
 		Name: "village.settle", Roles: []care.Role{care.System}, Purpose: care.ForIdentity, Lane: protocol.Clinical,
 	}, registerPatients)}
-	roster := []care.Service{people, exam.Service()}
+	roster := []care.Service{people, vitalsigns.Service()}
 	s.store = caretest.NewModel("v01", 1, care.Kinds(roster), s.now)
 	var err error
 	s.engine, err = care.NewEngine(s.store, care.AtStation, nil, roster)

@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 var queueSeeds = flag.String("seeds", "1-20", "the seeds of TestQueueOfPatients, as FIRST-LAST")
@@ -183,7 +183,7 @@ func (q *queue) turn(n int) {
 	m := &measurement{patient: patientID(n), systolic: 110 + 10*q.rand.IntN(11) + n}
 	who := protocol.Actor{ID: m.patient, Role: care.Resident, Method: care.ByCard, Terminal: q.terminals[q.name]}
 	q.noteAnswer()
-	m.turn, m.started = q.do(who, "exam.start", exam.Start{Person: m.patient, What: observation.Pressure}).About.ID, q.now()
+	m.turn, m.started = q.do(who, "exam.start", vitalsigns.Start{Person: m.patient, What: observation.Pressure}).About.ID, q.now()
 	q.note("%s starts", m.patient)
 	q.turnUsed = false
 	q.wait(1, 10)
@@ -232,17 +232,17 @@ func (q *queue) turn(n int) {
 	q.all = append(q.all, m)
 	if w := q.page(m); w.Offer != nil && w.Offer.Figures[0].Figure == fmt.Sprint(m.systolic, "/80") && !q.chance(4) {
 		q.note("%s confirms what the display shows", m.patient)
-		q.do(who, exam.Confirm, w.Offer.Confirmation)
+		q.do(who, vitalsigns.Confirm, w.Offer.Confirmation)
 		m.mustBeHeld, m.mustBeFiled = false, true
 	}
 }
 
 // page is what the kiosk shows in a measurement's turn.
-func (q *queue) page(m *measurement) exam.Wait {
+func (q *queue) page(m *measurement) vitalsigns.Wait {
 	who := protocol.Actor{ID: m.patient, Role: care.Resident, Method: care.ByCard, Terminal: q.terminals[q.name]}
-	page, err := q.engine.Show(q.t.Context(), care.Request{Actor: who, Name: exam.Waits, Input: fmt.Appendf(nil, `{"session":%q}`, m.turn)})
+	page, err := q.engine.Show(q.t.Context(), care.Request{Actor: who, Name: vitalsigns.Waits, Input: fmt.Appendf(nil, `{"session":%q}`, m.turn)})
 	q.must(err)
-	return page.(exam.Wait)
+	return page.(vitalsigns.Wait)
 }
 
 // noteAnswer looks whether the last turn has ended with a reading.
@@ -258,7 +258,7 @@ func (q *queue) noteAnswer() {
 func (q *queue) emptyTurns() (must, may bool) {
 	for _, m := range q.all {
 		may = !m.answered
-		must = must || may && q.now().Before(m.started.Add(exam.SessionLasts+10*time.Minute))
+		must = must || may && q.now().Before(m.started.Add(vitalsigns.SessionLasts+10*time.Minute))
 	}
 	return must, must || may
 }
@@ -308,13 +308,13 @@ func (q *queue) recorded(after protocol.Cursor) (records map[string][]observatio
 	q.must(err)
 	records, alarmed = map[string][]observation.Observation{}, map[string]bool{}
 	for _, item := range items {
-		var held exam.Held
+		var held vitalsigns.Held
 		var task care.Task
 		for _, w := range item.Change.Writes {
 			switch {
 			case w.Ref.Kind == observation.KindObservation:
 				q.must(protocol.Decode(w.Value, &held.Reading))
-			case w.Ref.Kind == exam.KindHeld && item.Change.Action == exam.Record:
+			case w.Ref.Kind == vitalsigns.KindHeld && item.Change.Action == vitalsigns.Record:
 				q.must(protocol.Decode(w.Value, &held))
 			case w.Ref.Kind == care.KindTask:
 				q.must(protocol.Decode(w.Value, &task))
@@ -324,7 +324,7 @@ func (q *queue) recorded(after protocol.Cursor) (records map[string][]observatio
 			continue
 		}
 		value := held.Reading.Values[0].Figure()
-		if item.Change.Action == exam.Confirm {
+		if item.Change.Action == vitalsigns.Confirm {
 			records[value][0] = held.Reading
 		} else {
 			records[value], alarmed[value] = append(records[value], held.Reading), task.Now

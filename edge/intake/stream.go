@@ -10,7 +10,7 @@ import (
 	"xiangyi/devices/driver"
 	"xiangyi/devices/profile"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/protocol/clinical"
 )
 
@@ -21,14 +21,14 @@ type streams struct {
 }
 
 // measured returns the readings of a message that are to be recorded.
-func (s *streams) measured(p *profile.Profile, msg *exam.Message) (present []exam.Reading) {
+func (s *streams) measured(p *profile.Profile, msg *vitalsigns.Message) (present []vitalsigns.Reading) {
 	m := driver.Measurement{Received: msg.Received}
 	for _, r := range msg.Readings {
 		if reading := deviceReading(p, r); !p.Nobody(reading) {
 			present, m.Readings = append(present, r), append(m.Readings, reading)
 		}
 	}
-	hasText := slices.ContainsFunc(present, func(r exam.Reading) bool { return r.Text != "" }) // for a doctor to read
+	hasText := slices.ContainsFunc(present, func(r vitalsigns.Reading) bool { return r.Text != "" }) // for a doctor to read
 	if p.StreamEvery == 0 || msg.Stray || hasText {
 		return present
 	}
@@ -48,7 +48,7 @@ func (s *streams) measured(p *profile.Profile, msg *exam.Message) (present []exa
 // Critical reports whether a device's value would raise an alarm if it were held.
 func Critical(r devices.Reading) bool { return examReading(r).Critical() }
 
-func deviceReading(p *profile.Profile, r exam.Reading) devices.Reading {
+func deviceReading(p *profile.Profile, r vitalsigns.Reading) devices.Reading {
 	unit, _ := clinical.ParseUnit(r.Unit)
 	out := devices.Reading{Code: devices.Code(r.Code), Unit: string(unit), Comparator: string(r.Comparator)}
 	if x, ok := r.Value.Float(); ok {

@@ -17,8 +17,8 @@ import (
 	"xiangyi/devices/driver"
 	"xiangyi/devices/profile"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -36,9 +36,9 @@ type Waiting struct {
 
 // waits is one of them.
 type waits struct {
-	Published *said         `json:"published,omitempty"`
-	Measured  *exam.Message `json:"measured,omitempty"`
-	Raw       []byte        `json:"raw,omitempty"` // what it was measured from
+	Published *said               `json:"published,omitempty"`
+	Measured  *vitalsigns.Message `json:"measured,omitempty"`
+	Raw       []byte              `json:"raw,omitempty"` // what it was measured from
 }
 
 const (
@@ -59,7 +59,7 @@ func (w *Waiting) put(one waits) error {
 	}
 	name, err := w.next()
 	if err == nil {
-		err = safe.Write(name, sealed)
+		err = keystore.Write(name, sealed)
 	}
 	if err != nil {
 		return fmt.Errorf("keep what waits: %w", err)
@@ -118,7 +118,7 @@ func (w *Waiting) Count() int {
 // Take brings all that waits into the record, oldest first and with its own time. It is
 // called before anything new is taken. What was damaged stays aside for somebody who can
 // mend it; nothing behind it waits.
-func (w *Waiting) Take(ctx context.Context, k *safe.Key, in *Intake, ports *Measured) error {
+func (w *Waiting) Take(ctx context.Context, k *keystore.Key, in *Intake, ports *Measured) error {
 	names, err := w.names()
 	if err != nil {
 		return fmt.Errorf("take what waits: %w", err)
@@ -151,7 +151,7 @@ func (w *Waiting) Take(ctx context.Context, k *safe.Key, in *Intake, ports *Meas
 	return nil
 }
 
-func (w *Waiting) open(k *safe.Key, path string) (one waits, err error) {
+func (w *Waiting) open(k *keystore.Key, path string) (one waits, err error) {
 	sealed, err := os.ReadFile(path)
 	if err != nil {
 		return one, err

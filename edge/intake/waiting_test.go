@@ -12,20 +12,20 @@ import (
 
 	"xiangyi/edge/intake"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/host/keystore"
 )
 
 // shut is a room whose station's safe is shut.
 type shut struct {
 	*room
 	waiting *intake.Waiting
-	key     *safe.Key // nobody has it there
+	key     *keystore.Key // nobody has it there
 }
 
 func openShut(t *testing.T) *shut {
 	t.Helper()
-	s, key, err := safe.New(rand.Reader, time.Now())
+	s, key, err := keystore.New(rand.Reader, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,8 +86,8 @@ func TestWhatCameWhileTheSafeWasShutEntersTheRecordWithItsTime(t *testing.T) {
 		t.Fatal(err)
 	}
 	values := ""
-	for _, c := range s.changes(exam.Record, 2) {
-		var held exam.Held
+	for _, c := range s.changes(vitalsigns.Record, 2) {
+		var held vitalsigns.Held
 		if err := protocol.Decode(c.Writes[0].Value, &held); err != nil {
 			t.Fatal(err)
 		}
@@ -115,7 +115,7 @@ func TestADamagedFileHoldsUpNothing(t *testing.T) {
 	if err := s.waiting.Take(t.Context(), s.key, s.in, nil); err != nil {
 		t.Fatal(err)
 	}
-	s.changes(exam.Record, 1)
+	s.changes(vitalsigns.Record, 1)
 	if _, err := os.Stat(first + ".damaged"); err != nil || s.waiting.Count() != 0 {
 		t.Errorf("what was damaged was not kept: %v; %d wait", err, s.waiting.Count())
 	}

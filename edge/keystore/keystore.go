@@ -1,4 +1,4 @@
-// Package keystore gives every station a keystore (protocol/host/safe) without an operator's step. It makes one at
+// Package keystore gives every station a keystore (protocol/host/keystore) without an operator's step. It makes one at
 // enrolment, moves an existing station's clear keys into one, and keeps a slot for each member of staff who signs in.
 // The guarantees and the recovery from a power cut are in protocol/seal/DESIGN.md.
 package keystore
@@ -14,7 +14,7 @@ import (
 	"sync"
 	"time"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -25,7 +25,7 @@ type Config struct {
 	Others      []string // further files to seal
 
 	// Unlock gets the key of a locked keystore, which can take until somebody comes.
-	Unlock func(*safe.Safe) (*safe.Key, error)
+	Unlock func(*keystore.Safe) (*keystore.Key, error)
 
 	Now  func() time.Time
 	Rand io.Reader
@@ -37,11 +37,11 @@ type Config struct {
 // Keystore is an unlocked one. It is safe for concurrent use.
 type Keystore struct {
 	Config
-	key *safe.Key
+	key *keystore.Key
 
 	mu       sync.Mutex
-	safe     *safe.Safe // replaced by a change, never modified
-	accounts []safe.Account
+	safe     *keystore.Safe // replaced by a change, never modified
+	accounts []keystore.Account
 	unsaved  bool // a new station's, which has no slot before its enrolment
 	migration
 }
@@ -53,7 +53,7 @@ func Open(c Config) (*Keystore, error) {
 	if err != nil {
 		return nil, err
 	}
-	stored, err := safe.Load(c.Path)
+	stored, err := keystore.Load(c.Path)
 	switch {
 	case err != nil && files.sealed:
 		return nil, fmt.Errorf("the station's keys are in a keystore that cannot be read: %w", err)
@@ -74,11 +74,11 @@ func Open(c Config) (*Keystore, error) {
 // create makes the keystore in memory. Escrow saves it, with its first slot.
 func (k *Keystore) create() (err error) {
 	k.unsaved = true
-	k.safe, k.key, err = safe.New(k.Rand, k.Now())
+	k.safe, k.key, err = keystore.New(k.Rand, k.Now())
 	return err
 }
 
-func (k *Keystore) unlock(stored *safe.Safe) (err error) {
+func (k *Keystore) unlock(stored *keystore.Safe) (err error) {
 	if k.key, err = k.Unlock(stored); err != nil {
 		return err
 	}
@@ -87,10 +87,10 @@ func (k *Keystore) unlock(stored *safe.Safe) (err error) {
 	return nil
 }
 
-func (k *Keystore) use(s *safe.Safe) { k.safe, k.accounts = s, s.Accounts(k.key) }
+func (k *Keystore) use(s *keystore.Safe) { k.safe, k.accounts = s, s.Accounts(k.key) }
 
-func onlyEscrow(s *safe.Safe) bool {
-	return len(s.Locks) == 1 && s.Locks[0].Name == safe.CountySlot && len(s.Staff.Slots) == 0
+func onlyEscrow(s *keystore.Safe) bool {
+	return len(s.Locks) == 1 && s.Locks[0].Name == keystore.CountySlot && len(s.Staff.Slots) == 0
 }
 
 // contents says in which forms some files exist.
@@ -105,8 +105,8 @@ func inspect(paths []string) (c contents, err error) {
 		if err != nil {
 			return c, fmt.Errorf("read the station's keys: %w", err)
 		}
-		c.sealed = c.sealed || safe.IsSealed(raw)
-		c.clear = c.clear || !safe.IsSealed(raw)
+		c.sealed = c.sealed || keystore.IsSealed(raw)
+		c.clear = c.clear || !keystore.IsSealed(raw)
 	}
 	return c, nil
 }
@@ -121,10 +121,10 @@ func (k *Keystore) SealOthers() {
 }
 
 // Key reads the station's files, and what arrived while it was locked.
-func (k *Keystore) Key() *safe.Key { return k.key }
+func (k *Keystore) Key() *keystore.Key { return k.key }
 
 // Safe is the keystore as last stored. The caller must not modify it.
-func (k *Keystore) Safe() *safe.Safe {
+func (k *Keystore) Safe() *keystore.Safe {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return k.safe
@@ -141,7 +141,7 @@ func (k *Keystore) WriteFile(rand io.Reader, path string, content []byte) error 
 	case k.unsaved:
 		return errors.New("the keystore has no slot yet, so nothing could unlock this file")
 	case k.keepClear:
-		return safe.Write(path, content)
+		return keystore.Write(path, content)
 	}
 	return k.key.WriteFile(rand, path, content)
 }
@@ -151,14 +151,14 @@ func (k *Keystore) Escrow(county seal.PublicKey, host string) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.escrowOpened = false
-	return k.change(func(s *safe.Safe) error {
+	return k.change(func(s *keystore.Safe) error {
 		_, err := s.Escrow(k.Rand, k.Now(), k.key, county, host)
 		return err
 	})
 }
 
 // change stores the keystore as edit leaves it.
-func (k *Keystore) change(edit func(*safe.Safe) error) error {
+func (k *Keystore) change(edit func(*keystore.Safe) error) error {
 	next, err := k.reload()
 	if err != nil {
 		return err
@@ -174,12 +174,12 @@ func (k *Keystore) change(edit func(*safe.Safe) error) error {
 }
 
 // reload reads the file again, because xyctl may have changed it.
-func (k *Keystore) reload() (*safe.Safe, error) {
+func (k *Keystore) reload() (*keystore.Safe, error) {
 	if k.unsaved {
 		fresh := *k.safe // which has no slots to share
 		return &fresh, nil
 	}
-	s, err := safe.Load(k.Path)
+	s, err := keystore.Load(k.Path)
 	if err != nil {
 		return nil, err
 	}
@@ -189,7 +189,7 @@ func (k *Keystore) reload() (*safe.Safe, error) {
 	return s, nil
 }
 
-func (k *Keystore) save(s *safe.Safe) error {
+func (k *Keystore) save(s *keystore.Safe) error {
 	if err := os.MkdirAll(filepath.Dir(k.Path), 0o700); err != nil {
 		return err
 	}

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -23,7 +23,7 @@ const (
 )
 
 var (
-	doctor    = safe.Account{ID: "staff-of-qingshi", Revision: "1"}
+	doctor    = keystore.Account{ID: "staff-of-qingshi", Revision: "1"}
 	keyFiles  = []string{"papers.json", "secrets.json", "tls.key"}
 	errLocked = errors.New("locked, and nobody comes")
 )
@@ -62,7 +62,7 @@ func (d *disk) must(err error) {
 	}
 }
 
-func (d *disk) config(unlock func(*safe.Safe) (*safe.Key, error)) Config {
+func (d *disk) config(unlock func(*keystore.Safe) (*keystore.Key, error)) Config {
 	return Config{
 		Path:        d.path("safe.json"),
 		Credentials: []string{d.path(keyFiles[0]), d.path(keyFiles[1])},
@@ -74,18 +74,18 @@ func (d *disk) config(unlock func(*safe.Safe) (*safe.Key, error)) Config {
 	}
 }
 
-func (d *disk) start(unlock func(*safe.Safe) (*safe.Key, error)) *Keystore {
+func (d *disk) start(unlock func(*keystore.Safe) (*keystore.Key, error)) *Keystore {
 	d.Helper()
 	k, err := Open(d.config(unlock))
 	d.must(err)
 	return k
 }
 
-func nobody(*safe.Safe) (*safe.Key, error) { return nil, errLocked }
+func nobody(*keystore.Safe) (*keystore.Key, error) { return nil, errLocked }
 
-func (d *disk) byCounty(s *safe.Safe) (*safe.Key, error) { return s.Open(d.county) }
+func (d *disk) byCounty(s *keystore.Safe) (*keystore.Key, error) { return s.Open(d.county) }
 
-func bySignIn(s *safe.Safe) (*safe.Key, error) {
+func bySignIn(s *keystore.Safe) (*keystore.Key, error) {
 	k, _, err := s.OpenWithSignIn(login, password)
 	return k, err
 }
@@ -278,16 +278,16 @@ func TestStaffSlots(t *testing.T) {
 	k := d.start(nobody)
 	d.must(k.Escrow(d.county.Public(), "v01/host"))
 	opens := func(login, password string) bool {
-		s, err := safe.Load(d.path("safe.json"))
+		s, err := keystore.Load(d.path("safe.json"))
 		d.must(err)
 		_, _, err = s.OpenWithSignIn(login, password)
 		return err == nil
 	}
-	changed := safe.Account{ID: doctor.ID, Revision: "2"}
+	changed := keystore.Account{ID: doctor.ID, Revision: "2"}
 	d.must(k.Admit(doctor, login, password))
-	d.must(k.Admit(safe.Account{ID: "nurse", Revision: "1"}, "nurse", "Her-own-2031"))
+	d.must(k.Admit(keystore.Account{ID: "nurse", Revision: "1"}, "nurse", "Her-own-2031"))
 	d.must(k.Admit(changed, login, "The-next-2031"))
-	d.must(k.Remove([]safe.Account{doctor})) // decided before the change
+	d.must(k.Remove([]keystore.Account{doctor})) // decided before the change
 	for _, tt := range []struct {
 		login, password string
 		want            bool
@@ -296,7 +296,7 @@ func TestStaffSlots(t *testing.T) {
 			t.Errorf("%s with %s opens: %v", tt.login, tt.password, got)
 		}
 	}
-	d.must(k.Remove([]safe.Account{changed}))
+	d.must(k.Remove([]keystore.Account{changed}))
 	if opens(login, "The-next-2031") {
 		t.Error("a removed slot opens")
 	}

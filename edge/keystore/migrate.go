@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -35,13 +35,13 @@ type migration struct {
 
 func (k *Keystore) keyFile() string { return k.Path + keyFileSuffix }
 
-func isMigrationSlot(l safe.Lock) bool { return l.Name == migrationSlot }
+func isMigrationSlot(l keystore.Lock) bool { return l.Name == migrationSlot }
 
 // IsMigrating reports whether a station still needs its keys in clear.
-func IsMigrating(s *safe.Safe) bool { return slices.ContainsFunc(s.Locks, isMigrationSlot) }
+func IsMigrating(s *keystore.Safe) bool { return slices.ContainsFunc(s.Locks, isMigrationSlot) }
 
 func (k *Keystore) beginMigration() (err error) {
-	if k.safe, k.key, err = safe.New(k.Rand, k.Now()); err != nil {
+	if k.safe, k.key, err = keystore.New(k.Rand, k.Now()); err != nil {
 		return err
 	}
 	k.keepClear = true
@@ -64,14 +64,14 @@ func (k *Keystore) storeFirst() error {
 	if err := os.MkdirAll(filepath.Dir(k.Path), 0o700); err != nil {
 		return err
 	}
-	if err := safe.Write(k.keyFile(), text); err != nil {
+	if err := keystore.Write(k.keyFile(), text); err != nil {
 		return err
 	}
 	k.wrote()
 	return k.save(k.safe)
 }
 
-func (k *Keystore) resumeMigration(stored *safe.Safe, sealing bool) error {
+func (k *Keystore) resumeMigration(stored *keystore.Safe, sealing bool) error {
 	key, err := k.openWithKeyFile(stored)
 	if err != nil {
 		k.Log.Warn("the migration's key file does not open the keystore", "err", err)
@@ -88,7 +88,7 @@ func (k *Keystore) resumeMigration(stored *safe.Safe, sealing bool) error {
 	return nil
 }
 
-func (k *Keystore) openWithKeyFile(stored *safe.Safe) (*safe.Key, error) {
+func (k *Keystore) openWithKeyFile(stored *keystore.Safe) (*keystore.Key, error) {
 	text, err := os.ReadFile(k.keyFile())
 	if err != nil {
 		return nil, err
@@ -156,7 +156,7 @@ func (k *Keystore) sealFiles() error {
 		}
 	}
 	if IsMigrating(k.safe) {
-		err := k.change(func(s *safe.Safe) error {
+		err := k.change(func(s *keystore.Safe) error {
 			s.Locks = slices.DeleteFunc(s.Locks, isMigrationSlot)
 			return nil
 		})
@@ -176,7 +176,7 @@ func (k *Keystore) sealFile(path string) error {
 	if err != nil {
 		return err
 	}
-	if safe.IsSealed(raw) {
+	if keystore.IsSealed(raw) {
 		return k.key.Take(k.Rand, path) // it may be under the key from before xyctl safe remove
 	}
 	if err := overwriteAfter(path, func() error { return k.key.Take(k.Rand, path) }); err != nil {

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // Accounts lists the staff whose sign-in unlocks the station.
-func (k *Keystore) Accounts() []safe.Account {
+func (k *Keystore) Accounts() []keystore.Account {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return k.accounts
@@ -16,10 +16,10 @@ func (k *Keystore) Accounts() []safe.Account {
 
 // Admit lets a login and password unlock the station, in place of the account's earlier ones. A migration relies on
 // these slots, so during one a slot is kept only if it has opened the keystore.
-func (k *Keystore) Admit(a safe.Account, login, password string) error {
+func (k *Keystore) Admit(a keystore.Account, login, password string) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return k.change(func(s *safe.Safe) error {
+	return k.change(func(s *keystore.Safe) error {
 		if err := s.SetStaffSlot(k.Rand, k.key, a, login, password); err != nil {
 			return err
 		}
@@ -34,14 +34,14 @@ func (k *Keystore) Admit(a safe.Account, login, password string) error {
 }
 
 // Remove takes the slots of accounts away. One that has another revision by now stays.
-func (k *Keystore) Remove(accounts []safe.Account) error {
+func (k *Keystore) Remove(accounts []keystore.Account) error {
 	if len(accounts) == 0 {
 		return nil
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return k.change(func(s *safe.Safe) error {
-		s.RemoveStaffSlots(k.key, func(a safe.Account) bool { return slices.Contains(accounts, a) })
+	return k.change(func(s *keystore.Safe) error {
+		s.RemoveStaffSlots(k.key, func(a keystore.Account) bool { return slices.Contains(accounts, a) })
 		return nil
 	})
 }

@@ -14,9 +14,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 )
 
@@ -72,7 +72,7 @@ func (v *village) message(person ...care.ID) (code string) {
 }
 
 func TestACodeComesOnlyWhileThereIsALine(t *testing.T) {
-	look, err := web.LoadLook(roster.Screens(roster.Services()), []screen.Theme{screen.ThemeNamed("xiangyi")}, []screen.Metric{{WidthPx: 1080, WidthMM: 398}})
+	look, err := web.LoadLook(serviceregistry.Screens(serviceregistry.Services()), []screen.Theme{screen.ThemeNamed("xiangyi")}, []screen.Metric{{WidthPx: 1080, WidthMM: 398}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"xiangyi/devices/ear"
+	"xiangyi/devices/voicecommand"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/codec/sound"
@@ -21,10 +21,10 @@ const commandTimeout = 10 * time.Second
 // recognition is what a recording may mean.
 type recognition struct {
 	transcript string
-	commands   []ear.Command // most likely first
-	sure       bool          // the first command runs unless the resident stops it
-	taught     bool          // the first command is a phrase that this station recorded
-	urgent     bool          // the transcript names a danger sign
+	commands   []voicecommand.Command // most likely first
+	sure       bool                   // the first command runs unless the resident stops it
+	taught     bool                   // the first command is a phrase that this station recorded
+	urgent     bool                   // the transcript names a danger sign
 }
 
 // recogniseCommand prefers the transcription server. Where its transcript is no command, the built-in model's guesses are
@@ -42,7 +42,7 @@ func (k *Kiosk) recogniseCommand(r *http.Request, wav []byte) (recognition, erro
 	case builtin.sure && builtin.commands[0] == "doctor":
 		return builtin, nil
 	case screening.RedFlag(out.transcript) != "":
-		out.commands, out.urgent = []ear.Command{"doctor"}, true
+		out.commands, out.urgent = []voicecommand.Command{"doctor"}, true
 	case builtin.sure && builtin.taught:
 		return builtin, nil
 	default:
@@ -71,20 +71,20 @@ func (k *Kiosk) transcribe(r *http.Request, wav []byte) string {
 }
 
 // classify runs the built-in model.
-func classify(wav []byte, taught []ear.Taught) (out recognition, err error) {
+func classify(wav []byte, taught []voicecommand.Taught) (out recognition, err error) {
 	recording, err := sound.ReadWAV(wav)
 	if err != nil {
 		return out, err
 	}
-	v, err := ear.Hear(recording)
+	v, err := voicecommand.Hear(recording)
 	if err != nil {
 		return out, err
 	}
 	guesses := v.Guess(taught)
-	out.sure = guesses[0].Chance >= ear.Sure
-	out.taught = slices.ContainsFunc(taught, func(t ear.Taught) bool { return t.Phrase == guesses[0].Phrase })
+	out.sure = guesses[0].Chance >= voicecommand.Sure
+	out.taught = slices.ContainsFunc(taught, func(t voicecommand.Taught) bool { return t.Phrase == guesses[0].Phrase })
 	for _, g := range guesses[:2] {
-		if g.Chance >= ear.Possible {
+		if g.Chance >= voicecommand.Possible {
 			out.commands = append(out.commands, g.Command)
 		}
 	}
@@ -93,8 +93,8 @@ func classify(wav []byte, taught []ear.Taught) (out recognition, err error) {
 
 // commandPhrases adds the station's phrases and the labels of all menu entries to the built-in phrases. An entry
 // without a built-in command uses its path as one.
-func (k *Kiosk) commandPhrases(taught []ear.Taught) []ear.Phrase {
-	all := ear.Phrases()
+func (k *Kiosk) commandPhrases(taught []voicecommand.Taught) []voicecommand.Phrase {
+	all := voicecommand.Phrases()
 	for _, t := range taught {
 		all = append(all, t.Phrase)
 	}
@@ -103,14 +103,14 @@ func (k *Kiosk) commandPhrases(taught []ear.Taught) []ear.Phrase {
 			if p.Entry == nil || !p.Channels.Has(care.Kiosk) {
 				continue
 			}
-			command := ear.Command(p.Path)
+			command := voicecommand.Command(p.Path)
 			for name, path := range opened {
 				if path == p.Path {
 					command = name
 				}
 			}
-			all = append(all, ear.Phrase{Command: command, Words: p.Entry.Label},
-				ear.Phrase{Command: command, Words: k.Web.Words.Text("en", p.Entry.Label)})
+			all = append(all, voicecommand.Phrase{Command: command, Words: p.Entry.Label},
+				voicecommand.Phrase{Command: command, Words: k.Web.Words.Text("en", p.Entry.Label)})
 		}
 	}
 	return all

@@ -24,8 +24,8 @@ import (
 	"xiangyi/edge/kiosk"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/dictation"
 	"xiangyi/protocol/host/web"
 )
@@ -49,7 +49,7 @@ func newSpeechFixture(t *testing.T) *speechFixture { return speechFixtureOf(t, d
 
 // speechFixtureOf uses the scripted server unless config names another.
 func speechFixtureOf(t *testing.T, config dictation.Config) *speechFixture {
-	services := roster.Services()
+	services := serviceregistry.Services()
 	f := &speechFixture{World: caretest.New(t, services...)}
 	f.site = f.Station("v01")
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -65,7 +65,7 @@ func speechFixtureOf(t *testing.T, config dictation.Config) *speechFixture {
 	if err != nil {
 		t.Fatal(err)
 	}
-	look, err := web.LoadLook(roster.Screens(services), screen.Themes(), []screen.Metric{speechPanel})
+	look, err := web.LoadLook(serviceregistry.Screens(services), screen.Themes(), []screen.Metric{speechPanel})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -132,7 +132,7 @@ func TestCommandsPreferTheTranscript(t *testing.T) {
 			t.Errorf("%+v: got %q, sure %v", row, labels, sure)
 		}
 	}
-	for _, s := range roster.Services() {
+	for _, s := range serviceregistry.Services() {
 		for _, p := range s.Pages {
 			if p.Entry == nil || !p.Channels.Has(care.Kiosk) || slices.Contains(kiosk.Spoken(), p.Path) {
 				continue

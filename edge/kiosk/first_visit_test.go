@@ -8,8 +8,8 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/protocol/host/web/webtest"
 )
 
@@ -60,9 +60,9 @@ func firstBloodPressure(s *touchScreen, f *speechFixture) {
 	s.tap(`[action="/do/exam.start"] .primary`)
 	s.until(`$('.ticket')`)
 	f.Advance(time.Minute)
-	f.site.Do(care.Machine("intake"), exam.Record, exam.Message{
+	f.site.Do(care.Machine("intake"), vitalsigns.Record, vitalsigns.Message{
 		Device: "bp-01", Terminal: terminal, Boot: 1, Seq: uint64(s.panel.WidthPx), Received: f.Now(),
-		Readings: []exam.Reading{{Code: "8480-6", Value: "126", Unit: "mm[Hg]"}, {Code: "8462-4", Value: "78", Unit: "mm[Hg]"}},
+		Readings: []vitalsigns.Reading{{Code: "8480-6", Value: "126", Unit: "mm[Hg]"}, {Code: "8462-4", Value: "78", Unit: "mm[Hg]"}},
 	})
 	s.until(`$('main').innerText.includes('您的血压是 126/78')`)
 	if s.taps > 6 {

@@ -14,15 +14,15 @@ import (
 	"xiangyi/edge/kiosk"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 )
 
 func TestNoFileStaysOnTheKiosk(t *testing.T) {
-	services := roster.Services()
-	look, err := web.LoadLook(roster.Screens(services), screen.Themes(), nil)
+	services := serviceregistry.Services()
+	look, err := web.LoadLook(serviceregistry.Screens(services), screen.Themes(), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,21 +7,21 @@ import (
 	"io"
 	"net/http"
 
-	"xiangyi/devices/ear"
+	"xiangyi/devices/voicecommand"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	phrases "xiangyi/protocol/care/service/speech"
+	phrases "xiangyi/protocol/care/service/operations/speech"
 	"xiangyi/protocol/host/web"
 )
 
 // opened are the pages that commands lead to; their names are the roster's.
-var opened = map[ear.Command]string{
+var opened = map[voicecommand.Command]string{
 	"booking": "/appointment", "bookings": "/appointment/mine", "notices": "/appointment/notices",
 	"measure": "/exam", "reports": "/report", "me": "/identity/me", "verify": "/verify", "complaint": "/safety/mine", "notes": "/record", "prescriptions": "/prescription", "prices": "/catalogue/prices", "rating": "/feedback", "medicines": "/taking",
 }
 
 // pressed are the switches that commands press.
-var pressed = map[ear.Command]struct {
+var pressed = map[voicecommand.Command]struct {
 	label, icon string
 	field       screen.Hidden
 }{
@@ -47,9 +47,9 @@ func (k *Kiosk) hearCommand(w http.ResponseWriter, r *http.Request) {
 func (k *Kiosk) understand(r *http.Request, recording []byte, at, back string) web.Heard {
 	heard, err := k.recogniseCommand(r, recording)
 	switch {
-	case errors.Is(err, ear.ErrSilent):
+	case errors.Is(err, voicecommand.ErrSilent):
 		return web.Heard{Title: "没有听到声音", Text: "请按“对我说”，等它说“请说”，再大声说一遍。"}
-	case errors.Is(err, ear.ErrLong):
+	case errors.Is(err, voicecommand.ErrLong):
 		return web.Heard{Title: "这句话太长，没有听懂", Text: "请说短一点，例如：“我要挂号”“打印报告”。"}
 	case err != nil:
 		k.Log.Warn("a recording cannot be read", "err", err)
@@ -73,7 +73,7 @@ func (k *Kiosk) understand(r *http.Request, recording []byte, at, back string) w
 }
 
 // tile is what a command does, as a button.
-func (k *Kiosk) tile(c ear.Command, at, back string) screen.Tile {
+func (k *Kiosk) tile(c voicecommand.Command, at, back string) screen.Tile {
 	here := screen.Hidden{Name: screen.FieldBack, Value: at}
 	if p, ok := pressed[c]; ok {
 		return screen.Tile{Label: p.label, Icon: p.icon, Action: screen.LookPath, Fields: []screen.Hidden{here, p.field}}
@@ -102,14 +102,14 @@ func (k *Kiosk) tile(c ear.Command, at, back string) screen.Tile {
 
 // taught are the phrases of this station's own. Without them it still hears the
 // usual ones.
-func (k *Kiosk) taught() []ear.Taught {
+func (k *Kiosk) taught() []voicecommand.Taught {
 	known, err := phrases.Heard(context.Background(), k.Engine)
 	if err != nil {
 		k.Log.Warn("the station's own phrases cannot be read", "err", err)
 	}
-	out := make([]ear.Taught, len(known))
+	out := make([]voicecommand.Taught, len(known))
 	for i := range known {
-		out[i] = ear.Taught{Phrase: ear.Phrase{Command: ear.Command(known[i].Command), Words: known[i].Words}, Vector: ear.VectorOf(known[i].Sound)}
+		out[i] = voicecommand.Taught{Phrase: voicecommand.Phrase{Command: voicecommand.Command(known[i].Command), Words: known[i].Words}, Vector: voicecommand.VectorOf(known[i].Sound)}
 	}
 	return out
 }

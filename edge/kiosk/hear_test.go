@@ -16,13 +16,13 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/devices/ear"
 	"xiangyi/devices/voice"
+	"xiangyi/devices/voicecommand"
 	"xiangyi/edge/kiosk"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/speech"
+	"xiangyi/protocol/care/service/operations/speech"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/codec/sound"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
@@ -41,7 +41,7 @@ func (murmur) Speak(context.Context, voice.Tongue, string, bool) (sound.Sound, e
 func talking(t *testing.T) (address string, opened <-chan string) {
 	t.Helper()
 	metric := screen.Metric{WidthPx: 1080, WidthMM: 398}
-	look, err := web.LoadLook(roster.Screens(roster.Services()), []screen.Theme{screen.Xiangyi()}, []screen.Metric{metric})
+	look, err := web.LoadLook(serviceregistry.Screens(serviceregistry.Services()), []screen.Theme{screen.Xiangyi()}, []screen.Metric{metric})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -49,7 +49,7 @@ func talking(t *testing.T) (address string, opened <-chan string) {
 	t.Cleanup(func() { v.db.Close() })
 	k, err := kiosk.New(kiosk.Config{Place: "青石村卫生站", Theme: screen.Xiangyi(), Metric: metric, Speaker: &voice.Speaker{Engine: murmur{}},
 		Fresh: func(context.Context) screen.Freshness { return screen.Freshness{} }, Log: slog.New(slog.DiscardHandler),
-		Web: web.Config{Engine: v.engine, Store: v.db, Roster: roster.Services(), Screens: look.Screens, Words: look.Words, Static: look.Static,
+		Web: web.Config{Engine: v.engine, Store: v.db, Roster: serviceregistry.Services(), Screens: look.Screens, Words: look.Words, Static: look.Static,
 			Sessions: &web.Sessions{Cookie: "kiosk", Key: seal.Derive([]byte("test"), "sessions", nil), Rand: rand.Reader, Now: time.Now},
 			Terminal: terminal, Wait: time.Second, Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}})
 	if err != nil {
@@ -141,7 +141,7 @@ func TestEveryPageOpensByARecording(t *testing.T) {
 
 func TestEveryEntryCanBeSpoken(t *testing.T) {
 	known := map[string]bool{}
-	for _, p := range ear.Phrases() {
+	for _, p := range voicecommand.Phrases() {
 		known[string(p.Command)] = true
 	}
 	for _, c := range speech.Commands {
@@ -151,14 +151,14 @@ func TestEveryEntryCanBeSpoken(t *testing.T) {
 		delete(known, c.Name)
 	}
 	for c := range known {
-		t.Errorf("a station cannot teach %q: care/service/speech does not list it", c)
+		t.Errorf("a station cannot teach %q: care/service/operations/speech does not list it", c)
 	}
 	spoken, there := kiosk.Spoken(), map[string]bool{}
-	for _, s := range roster.Services() {
+	for _, s := range serviceregistry.Services() {
 		for _, p := range s.Pages {
 			there[p.Path] = there[p.Path] || p.Channels.Has(care.Kiosk)
 			if p.Entry != nil && p.Channels.Has(care.Kiosk) && !slices.Contains(spoken, p.Path) && unspoken[p.Path] == "" {
-				t.Errorf("nobody can say that %s (%s) is to be opened: give it a command in edge/kiosk/hear.go and phrases in devices/ear, or a reason here", p.Path, p.Title)
+				t.Errorf("nobody can say that %s (%s) is to be opened: give it a command in edge/kiosk/hear.go and phrases in devices/voicecommand, or a reason here", p.Path, p.Title)
 			}
 		}
 	}

@@ -14,8 +14,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/protocol/host/dictation"
 	"xiangyi/protocol/host/door"
 	"xiangyi/protocol/host/phone"
@@ -237,7 +237,7 @@ func (k *Kiosk) replaced(before, after web.Session) {
 	case !before.IsVisitor() && before.Actor.ID != after.Actor.ID:
 		k.tidy(before)
 	case care.Self(before.Actor) != care.Self(after.Actor):
-		k.machine("exam.stop", exam.Stop{Terminal: k.Web.Terminal})
+		k.machine("exam.stop", vitalsigns.Stop{Terminal: k.Web.Terminal})
 	}
 }
 
@@ -245,7 +245,7 @@ func (k *Kiosk) replaced(before, after web.Session) {
 // waits for must not take the next person's reading, nor a QR code sign them in.
 func (k *Kiosk) tidy(who web.Session) {
 	k.Hush()
-	k.machine("exam.stop", exam.Stop{Terminal: k.Web.Terminal})
+	k.machine("exam.stop", vitalsigns.Stop{Terminal: k.Web.Terminal})
 	k.closeDoctors(who)
 	k.endHandovers(who.Actor.ID)
 }

@@ -16,9 +16,9 @@ import (
 	"xiangyi/edge/kiosk"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
@@ -44,7 +44,7 @@ type village struct {
 func openVillage(t *testing.T, look *web.Look) *village {
 	t.Helper()
 	v := &village{T: t, look: look}
-	services := roster.Services()
+	services := serviceregistry.Services()
 	var err error
 	if v.db, err = store.Open(store.Options{CoreOptions: store.CoreOptions{Disk: store.NewDisk(), Site: "v01", Rand: rand.Reader, Small: true,
 		Keys:  seal.Derived(seal.Secrets{County: [32]byte{1}, Site: [32]byte{2}}),
@@ -63,7 +63,7 @@ func (v *village) serve() (stop func()) {
 	k, err := kiosk.New(kiosk.Config{Knows: v.knows, Scanner: v.scanner, Line: v.line, Place: "青石村卫生站", Theme: screen.ThemeNamed("xiangyi"), Metric: screen.Metric{WidthPx: 1080, WidthMM: 398},
 		Reader: v.reader,
 		Fresh:  func(context.Context) screen.Freshness { return screen.Freshness{} }, Log: slog.New(slog.DiscardHandler),
-		Web: web.Config{Engine: v.engine, Store: v.db, Roster: roster.Services(), Screens: v.look.Screens, Words: v.look.Words, Static: http.NotFoundHandler(),
+		Web: web.Config{Engine: v.engine, Store: v.db, Roster: serviceregistry.Services(), Screens: v.look.Screens, Words: v.look.Words, Static: http.NotFoundHandler(),
 			Sessions: &web.Sessions{Cookie: "kiosk", Key: seal.Derive([]byte("test"), "sessions", nil), Rand: rand.Reader, Now: time.Now},
 			Terminal: terminal, Wait: time.Second, Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}})
 	if err != nil {
@@ -121,7 +121,7 @@ func (v *village) isOpen(want bool) {
 }
 
 func TestAScreenThatNobodyCameToIsFreeAgain(t *testing.T) {
-	look, err := web.LoadLook(roster.Screens(roster.Services()), []screen.Theme{screen.ThemeNamed("xiangyi")}, []screen.Metric{{WidthPx: 1080, WidthMM: 398}})
+	look, err := web.LoadLook(serviceregistry.Screens(serviceregistry.Services()), []screen.Theme{screen.ThemeNamed("xiangyi")}, []screen.Metric{{WidthPx: 1080, WidthMM: 398}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -150,7 +150,7 @@ func TestAScreenThatNobodyCameToIsFreeAgain(t *testing.T) {
 
 // The program is killed while somebody reads their report, and starts again. Their session is over; so is their page.
 func TestWhatSomebodyReadLeavesTheScreenWithTheirSession(t *testing.T) {
-	look, err := web.LoadLook(roster.Screens(roster.Services()), []screen.Theme{screen.ThemeNamed("xiangyi")}, []screen.Metric{{WidthPx: 1080, WidthMM: 398}})
+	look, err := web.LoadLook(serviceregistry.Screens(serviceregistry.Services()), []screen.Theme{screen.ThemeNamed("xiangyi")}, []screen.Metric{{WidthPx: 1080, WidthMM: 398}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,7 @@ import (
 	"xiangyi/devices"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // Times of an instrument that knows people by a finger or a face.

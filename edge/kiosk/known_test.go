@@ -17,9 +17,9 @@ import (
 	"xiangyi/devices/fingerprint"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 )
 
@@ -66,7 +66,7 @@ func (v *village) arrives() bool {
 }
 
 func TestWhoIsKnownByTheirBodySignsInWhenTheyAsk(t *testing.T) {
-	look, err := web.LoadLook(roster.Screens(roster.Services()), []screen.Theme{screen.ThemeNamed("xiangyi")}, []screen.Metric{{WidthPx: 1080, WidthMM: 398}})
+	look, err := web.LoadLook(serviceregistry.Screens(serviceregistry.Services()), []screen.Theme{screen.ThemeNamed("xiangyi")}, []screen.Metric{{WidthPx: 1080, WidthMM: 398}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -138,7 +138,7 @@ func (h held) Next(ctx context.Context) (string, error) {
 }
 
 func TestAPapersCodeTurnsTheOpenPage(t *testing.T) {
-	look, err := web.LoadLook(roster.Screens(roster.Services()), []screen.Theme{screen.ThemeNamed("xiangyi")}, []screen.Metric{{WidthPx: 1080, WidthMM: 398}})
+	look, err := web.LoadLook(serviceregistry.Screens(serviceregistry.Services()), []screen.Theme{screen.ThemeNamed("xiangyi")}, []screen.Metric{{WidthPx: 1080, WidthMM: 398}})
 	if err != nil {
 		t.Fatal(err)
 	}

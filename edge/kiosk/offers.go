@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 )
 
 const (

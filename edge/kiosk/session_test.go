@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 )
 
@@ -45,7 +45,7 @@ type panel struct {
 }
 
 func atPanel(t *testing.T, test func(*panel)) {
-	look, err := web.LoadLook(roster.Screens(roster.Services()), screen.Themes(), nil)
+	look, err := web.LoadLook(serviceregistry.Screens(serviceregistry.Services()), screen.Themes(), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -150,7 +150,7 @@ func TestEveryVisitorPageTimesOut(t *testing.T) {
 		if p.shows("/", "<idle-timer") {
 			p.Error("the welcome page counts down")
 		}
-		for _, service := range roster.Services() {
+		for _, service := range serviceregistry.Services() {
 			for _, page := range service.Pages {
 				if !page.Channels.Has(care.Kiosk) {
 					continue

@@ -14,9 +14,9 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"xiangyi/edge/kiosk"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
 )
@@ -47,7 +47,7 @@ type touchScreen struct {
 
 func newTouchScreen(t *testing.T, c kiosk.Config, tab webtest.Tab, panel screen.Metric) *touchScreen {
 	s := &touchScreen{T: t, tab: tab, panel: panel, cards: make(cardSlot, 1)}
-	look, err := web.LoadLook(roster.Screens(c.Web.Roster), screen.Themes(), []screen.Metric{panel})
+	look, err := web.LoadLook(serviceregistry.Screens(c.Web.Roster), screen.Themes(), []screen.Metric{panel})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"xiangyi/devices/ear"
+	"xiangyi/devices/voicecommand"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/pinyin"
 )
@@ -22,10 +22,10 @@ var (
 
 // matchCommands ranks the commands that a transcript may mean. It is sure only if the whole transcript is a phrase of
 // one command, so "我不要挂号" is at most offered.
-func matchCommands(transcript string, phrases []ear.Phrase) (commands []ear.Command, sure bool) {
+func matchCommands(transcript string, phrases []voicecommand.Phrase) (commands []voicecommand.Command, sure bool) {
 	const exact, contained, minSimilarity = 1, 0.9, 0.7
 	said, saidSound := matchKeys(transcript)
-	scores := map[ear.Command]float64{}
+	scores := map[voicecommand.Command]float64{}
 	for _, p := range phrases {
 		words, sound := matchKeys(p.Words)
 		var score float64
@@ -47,7 +47,7 @@ func matchCommands(transcript string, phrases []ear.Phrase) (commands []ear.Comm
 		}
 		scores[p.Command] = max(scores[p.Command], score)
 	}
-	slices.SortStableFunc(commands, func(a, b ear.Command) int { return cmp.Compare(scores[b], scores[a]) })
+	slices.SortStableFunc(commands, func(a, b voicecommand.Command) int { return cmp.Compare(scores[b], scores[a]) })
 	return commands, len(commands) > 0 && scores[commands[0]] == exact && (len(commands) == 1 || scores[commands[1]] < exact)
 }
 

@@ -11,17 +11,17 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 )
 
 // Every sign-in method, and every switch to a relative, ends in Door.Admit.
 func TestMeasuringTurnEndsWhenThePatientChanges(t *testing.T) {
-	services := roster.Services()
-	look, err := web.LoadLook(roster.Screens(services), screen.Themes(), nil)
+	services := serviceregistry.Services()
+	look, err := web.LoadLook(serviceregistry.Screens(services), screen.Themes(), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,16 +55,16 @@ func TestMeasuringTurnEndsWhenThePatientChanges(t *testing.T) {
 		if err := sessions.Begin(signedIn, web.Session{Actor: anna, Idle: time.Hour, Most: time.Hour}); err != nil {
 			t.Fatal(err)
 		}
-		site.Do(anna, "exam.start", exam.Start{Person: anna.ID})
+		site.Do(anna, "exam.start", vitalsigns.Start{Person: anna.ID})
 		r := httptest.NewRequest(http.MethodPost, identity.EnterPath, nil)
 		r.AddCookie(signedIn.Result().Cookies()[0])
 		k.door.Admit(httptest.NewRecorder(), r, identity.Session{Actor: tt.next}, "/")
 		w.Advance(time.Second)
-		got := site.Do(care.Machine("intake"), exam.Record, exam.Message{
+		got := site.Do(care.Machine("intake"), vitalsigns.Record, vitalsigns.Message{
 			Device: "cuff", Terminal: anna.Terminal, Seq: uint64(i), Live: true,
-			Readings: []exam.Reading{{Code: "8867-4", Value: "72", Unit: "/min"}},
+			Readings: []vitalsigns.Reading{{Code: "8867-4", Value: "72", Unit: "/min"}},
 		})
-		if filed := got.About.Kind != exam.KindHeld; filed != tt.filed {
+		if filed := got.About.Kind != vitalsigns.KindHeld; filed != tt.filed {
 			t.Errorf("%s: reading filed for her: %v, want %v", tt.name, filed, tt.filed)
 		}
 	}

@@ -8,8 +8,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/protocol/host/web/webtest"
 )
 
@@ -42,9 +42,9 @@ func TestCriticalReadingsAdviceOutlastsTheTurnWithoutPersonalData(t *testing.T) 
 				s.until(`$('.ticket')`)
 				f.Advance(time.Minute)
 				seq++
-				f.site.Do(care.Machine("intake"), exam.Record, exam.Message{
+				f.site.Do(care.Machine("intake"), vitalsigns.Record, vitalsigns.Message{
 					Device: "bp-01", Terminal: terminal, Boot: 1, Seq: seq, Received: f.Now(),
-					Readings: []exam.Reading{
+					Readings: []vitalsigns.Reading{
 						{Code: "8480-6", Value: systolic, Unit: "mm[Hg]"},
 						{Code: "8462-4", Value: diastolic, Unit: "mm[Hg]"},
 					},

@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/protocol/host/web"
 )
 
@@ -22,7 +22,7 @@ func (k *Kiosk) welcome(r *http.Request, who web.Session, home *web.Home) {
 		return
 	}
 	shown, err := k.Engine.Show(r.Context(), care.Request{Actor: k.Actor(who), Name: "exam.menu", Input: []byte("{}")})
-	if menu, ok := shown.(exam.Menu); err == nil && ok && leadsTo(menu.Tiles, pressurePath) {
+	if menu, ok := shown.(vitalsigns.Menu); err == nil && ok && leadsTo(menu.Tiles, pressurePath) {
 		home.Shortcut = &screen.Button{Label: "马上量血压", Icon: "heart-pulse", Look: screen.Primary, Href: pressurePath}
 	}
 }

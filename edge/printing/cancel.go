@@ -9,7 +9,7 @@ import (
 	"xiangyi/devices/printer/ipp"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/operations/printing"
 )
 
 // canceller is a PagePrinter that can drop a job.

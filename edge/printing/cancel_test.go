@@ -11,8 +11,8 @@ import (
 	"xiangyi/devices/printer"
 	"xiangyi/devices/printer/ipp"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/printing"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/operations/printing"
+	"xiangyi/protocol/care/service/records/report"
 )
 
 // spooler takes its first job although it is jammed, and can refuse to cancel.

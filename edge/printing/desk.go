@@ -8,7 +8,7 @@ import (
 	"xiangyi/devices/printer"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/operations/printing"
 	"xiangyi/protocol/seal"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/printing"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/operations/printing"
+	"xiangyi/protocol/care/service/records/report"
 )
 
 const (

@@ -7,8 +7,8 @@ import (
 	"xiangyi/devices/printer"
 	"xiangyi/devices/printer/ipp"
 	"xiangyi/devices/printer/ipptest"
-	"xiangyi/protocol/care/service/printing"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/operations/printing"
+	"xiangyi/protocol/care/service/records/report"
 )
 
 func behindCUPS(t *testing.T) (*village, *ipptest.Queue) {

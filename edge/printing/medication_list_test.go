@@ -7,8 +7,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/printing"
-	"xiangyi/protocol/care/service/taking"
+	"xiangyi/protocol/care/service/medicines/medicationlist"
+	"xiangyi/protocol/care/service/operations/printing"
 )
 
 func TestMedicationListIsPrinted(t *testing.T) {
@@ -17,7 +17,7 @@ func TestMedicationListIsPrinted(t *testing.T) {
 		Person: granny, Name: "华法林钠片", Amount: "半片", Until: "2199-12-31", Dosage: chart.Dosage{Often: "qd"},
 	})
 	v.run()
-	asked := v.write(taking.ActPrint, protocol.Ref{Kind: taking.KindPrint, ID: "list"}, granny, &care.AboutPerson{Person: granny})
+	asked := v.write(medicationlist.ActPrint, protocol.Ref{Kind: medicationlist.KindPrint, ID: "list"}, granny, &care.AboutPerson{Person: granny})
 	v.until(printing.JobID(asked.Position, printing.Report), printing.Printed)
 	sheet := text(t, v.paper.Pages()[0].PDF)
 	for _, want := range []string{"用药清单", "欧阳秀兰", "华法林钠片", "半片", "每天 1 次"} {

@@ -7,16 +7,16 @@ import (
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/records/servicerequest"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/printing"
-	"xiangyi/protocol/care/service/record"
-	"xiangyi/protocol/care/service/referral"
-	"xiangyi/protocol/care/service/report"
-	"xiangyi/protocol/care/service/taking"
+	"xiangyi/protocol/care/service/medicines/medicationlist"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/operations/printing"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/service/visits/order"
+	"xiangyi/protocol/care/service/visits/payment"
+	"xiangyi/protocol/care/service/visits/referral"
 )
 
 // orders are the actions that lead to paper, and the paper that each leads to.
@@ -32,17 +32,17 @@ var orders = map[protocol.ActionName]func(c *protocol.Change) (printing.Order, e
 	payment.ActPrint:         receiptOrder,
 	referral.ActPrint:        referralOrder,
 	order.ActPrint:           preparationOrder,
-	taking.ActPrint:          medicationListOrder,
+	medicationlist.ActPrint:  medicationListOrder,
 	record.ActPrint:          slipOrder,
-	exam.ActPrint:            slipOrder,
+	vitalsigns.ActPrint:      slipOrder,
 }
 
 // PaperOf is the paper of an action that does nothing but print, and empty for any other. on is a prescription's format.
 func PaperOf(action protocol.ActionName, on string) printing.What {
 	switch action {
-	case report.Asked, referral.ActPrint, taking.ActPrint:
+	case report.Asked, referral.ActPrint, medicationlist.ActPrint:
 		return printing.Report
-	case "appointment.reprint", payment.ActPrint, order.ActPrint, record.ActPrint, exam.ActPrint:
+	case "appointment.reprint", payment.ActPrint, order.ActPrint, record.ActPrint, vitalsigns.ActPrint:
 		return printing.Slip
 	case prescription.Ask:
 		if on == prescription.Page || on == prescription.OnInfusionSheet {

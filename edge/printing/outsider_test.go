@@ -9,7 +9,7 @@ import (
 	"xiangyi/devices/printer/ipp"
 	"xiangyi/devices/printer/ipptest"
 	"xiangyi/devices/printer/raster"
-	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/operations/printing"
 )
 
 // The printer of the CUPS project is nobody's of ours.

@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/devices/printer"
 	"xiangyi/devices/printer/ipp"
-	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/operations/printing"
 )
 
 // page moves a report on. look asks to be called again after a pause.

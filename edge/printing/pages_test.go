@@ -10,8 +10,8 @@ import (
 	"xiangyi/cmd/sandbox/peer/paper"
 	"xiangyi/devices/printer"
 	"xiangyi/devices/printer/ipp"
-	"xiangyi/protocol/care/service/printing"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/operations/printing"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/seal"
 )
 

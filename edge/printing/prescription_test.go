@@ -10,10 +10,10 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/records/medicationrequest"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/prescription/prescriptiontest"
-	"xiangyi/protocol/care/service/printing"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription/prescriptiontest"
+	"xiangyi/protocol/care/service/operations/printing"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/custody"
 )
 

@@ -1,6 +1,6 @@
 // Package printing puts on paper what the station's journal asks for: slips on
 // the slip printer, reports on A4. It follows the journal, keeps one record a
-// job (protocol/care/service/printing), and asks the printers until they say that a
+// job (protocol/care/service/operations/printing), and asks the printers until they say that a
 // sheet came out.
 //
 // A sheet is printed once, or somebody is told that nobody knows:
@@ -37,7 +37,7 @@ import (
 	"xiangyi/devices/printer/escpos"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/operations/printing"
 	"xiangyi/protocol/retry"
 )
 

@@ -10,9 +10,9 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/printing"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/operations/printing"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 func TestReadingIsPrintedUnlessWithdrawn(t *testing.T) {
@@ -25,7 +25,7 @@ func TestReadingIsPrintedUnlessWithdrawn(t *testing.T) {
 				{Code: "8462-4", Value: "94", Unit: "mm[Hg]", Quality: observation.OK, Flag: observation.High},
 			},
 		})
-		asked := v.write(exam.ActPrint, protocol.Ref{Kind: exam.KindPrint, ID: "o1"}, granny, &care.AboutPerson{Person: granny})
+		asked := v.write(vitalsigns.ActPrint, protocol.Ref{Kind: vitalsigns.KindPrint, ID: "o1"}, granny, &care.AboutPerson{Person: granny})
 		v.until(printing.JobID(asked.Position, printing.Slip), printing.Printed)
 		slip := v.paper.Slips()[i].Text
 		for _, want := range []string{"就诊人", "186/94", "mmHg", "请马上找医生"} {

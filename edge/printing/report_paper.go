@@ -8,10 +8,10 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/referral"
-	"xiangyi/protocol/care/service/report"
-	"xiangyi/protocol/care/service/taking"
+	"xiangyi/protocol/care/service/medicines/medicationlist"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/visits/referral"
 	"xiangyi/protocol/host/sheet"
 )
 
@@ -26,8 +26,8 @@ func (p *Printing) reportPaper(ctx context.Context, j *job) ([]byte, error) {
 		view, name = referral.File, "referral"
 	case prescription.KindPrint:
 		view = prescription.InfusionFile
-	case taking.KindPrint:
-		view = taking.File
+	case medicationlist.KindPrint:
+		view = medicationlist.File
 	}
 	paper, err := show[parts.Sheet](ctx, p.Engine, view, name, j.About.ID)
 	if err != nil {

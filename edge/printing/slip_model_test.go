@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"xiangyi/devices/printer/escpos"
-	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/operations/printing"
 )
 
 func TestUSBPrinterWithoutStatusGetsTheSlip(t *testing.T) {

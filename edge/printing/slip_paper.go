@@ -11,12 +11,12 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/records/servicerequest"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/service/visits/order"
+	"xiangyi/protocol/care/service/visits/payment"
 )
 
 // awaitCounty holds back the slip of a direct request for the few seconds in which it becomes a booking.
@@ -48,8 +48,8 @@ func (p *Printing) slipPaper(ctx context.Context, j *job) ([]byte, error) {
 		labels, err := show[[]parts.Slip](ctx, p.Engine, prescription.LabelFile, "print", j.About.ID)
 		return p.encodeSlips(j, labels...), err
 	}
-	if j.About.Kind == exam.KindPrint {
-		slip, err := show[parts.Slip](ctx, p.Engine, exam.SlipFile, "observation", j.About.ID)
+	if j.About.Kind == vitalsigns.KindPrint {
+		slip, err := show[parts.Slip](ctx, p.Engine, vitalsigns.SlipFile, "observation", j.About.ID)
 		return p.encodeSlips(j, slip), err
 	}
 	if j.About.Kind == record.KindPrint {

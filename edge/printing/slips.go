@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"xiangyi/devices/printer"
-	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/operations/printing"
 )
 
 // slip moves a slip on. look asks to be called again after a pause.

@@ -14,8 +14,8 @@ import (
 	"xiangyi/devices/printer/raw9100"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/operations/printing"
+	"xiangyi/protocol/care/service/visits/appointment"
 	"xiangyi/protocol/seal"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"xiangyi/devices/printer"
-	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/operations/printing"
 )
 
 // fixedAnswers prints, but always reports one status, and one state for its first job.

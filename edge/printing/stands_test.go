@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/cmd/sandbox/peer/paper"
 	"xiangyi/devices/printer"
-	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/operations/printing"
 )
 
 func TestBothPrintersSayHowTheyStand(t *testing.T) {

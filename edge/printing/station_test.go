@@ -18,14 +18,14 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/medicine"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/printing"
-	"xiangyi/protocol/care/service/record"
-	"xiangyi/protocol/care/service/report"
-	"xiangyi/protocol/care/service/taking"
+	"xiangyi/protocol/care/service/medicines/medicationlist"
+	"xiangyi/protocol/care/service/medicines/medicine"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/operations/printing"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 const granny care.ID = "p-granny"
@@ -59,7 +59,7 @@ func open(t *testing.T) *village {
 	v := &village{T: t}
 	v.now.Store(time.Date(2030, 1, 7, 8, 0, 0, 0, care.Zone).UnixMilli())
 	roster := []care.Service{others(), appointment.Service(), report.Service(), printing.Service(), prescription.Service(nil, nil)}
-	roster = append(roster, medicine.Service(), taking.WithChecks(nil, nil), exam.Service(), record.Service())
+	roster = append(roster, medicine.Service(), medicationlist.WithChecks(nil, nil), vitalsigns.Service(), record.Service())
 	v.store = caretest.NewModel("v01", 7, care.Kinds(roster), func() time.Time { return time.UnixMilli(v.now.Load()) })
 	var err error
 	if v.engine, err = care.NewEngine(v.store, care.AtStation, nil, roster); err != nil {

@@ -12,8 +12,8 @@ import (
 	"xiangyi/devices/printer/ipp"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/printing"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/operations/printing"
+	"xiangyi/protocol/care/service/records/report"
 )
 
 // watchTurn puts the resident at the kiosk, until the result is set.

@@ -14,7 +14,7 @@ import (
 	"xiangyi/edge/intake"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 func TestACuffBeginsAtTheTerminalWhereSomebodyAsked(t *testing.T) {
@@ -43,12 +43,12 @@ func TestACuffBeginsAtTheTerminalWhereSomebodyAsked(t *testing.T) {
 			<-look.C
 		}
 	}
-	turn, err := protocol.Encode(exam.Session{Terminal: "desk-1"})
+	turn, err := protocol.Encode(vitalsigns.Session{Terminal: "desk-1"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	s.beginAt(ctx, &protocol.Change{Actor: protocol.Actor{Terminal: "kiosk-1"}})
-	s.beginAt(ctx, &protocol.Change{Actor: protocol.Actor{Terminal: "kiosk-1"}, Writes: []protocol.Write{{Ref: exam.SessionKind.Ref("s-1"), Value: turn}}})
+	s.beginAt(ctx, &protocol.Change{Actor: protocol.Actor{Terminal: "kiosk-1"}, Writes: []protocol.Write{{Ref: vitalsigns.SessionKind.Ref("s-1"), Value: turn}}})
 	for i, l := range lines {
 		heard := make([]byte, 3)
 		if _, err := io.ReadFull(l, heard); err != nil || heard[1] != 0x20 {

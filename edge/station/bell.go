@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/alarm"
+	"xiangyi/protocol/care/service/visits/alarm"
 )
 
 const bellInterval = 2 * time.Second

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/care/service/media"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/service/records/media"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/retry"
 	"xiangyi/replication/blobs"
 )

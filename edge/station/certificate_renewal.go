@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/replication/link"
 )
 

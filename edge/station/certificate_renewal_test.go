@@ -3,7 +3,7 @@ package station
 import (
 	"testing"
 
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/replication/link"
 )
 

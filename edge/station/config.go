@@ -7,16 +7,16 @@ import (
 	"time"
 
 	"xiangyi/edge/broker"
-	"xiangyi/edge/keystore"
-	"xiangyi/edge/papers"
+	"xiangyi/edge/credentials"
+	stationkeys "xiangyi/edge/keystore"
 	"xiangyi/edge/printing"
 	"xiangyi/edge/unlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/host/callers"
 	"xiangyi/protocol/host/dictation"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/host/ops"
-	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/link"
 	"xiangyi/replication/store"
@@ -40,7 +40,7 @@ type Config struct {
 	Road      link.Road           // below that; nil: TCP
 	Secrets   seal.Secrets
 	CountyKey seal.PublicKey
-	Papers    *papers.Papers // of a box that came by a code; nil: TLS was set up by hand
+	Papers    *credentials.Papers // of a box that came by a code; nil: TLS was set up by hand
 	Opened
 	Unlock *unlock.Host // nil: there is no keystore
 	Refill bool         // this box takes another's place: nothing in custody is used before it is level
@@ -93,9 +93,9 @@ type Config struct {
 
 // Opened is the station's unlocked keystore. It is zero only where a test gives a station its secrets directly.
 type Opened struct {
-	Safe     *safe.Safe
-	Key      *safe.Key
-	Keystore *keystore.Keystore
+	Safe     *keystore.Safe
+	Key      *keystore.Key
+	Keystore *stationkeys.Keystore
 	PageTLS  *tls.Config // with which kiosk and desk answer other computers, also while locked; nil: TLS
 }
 

@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/quarantine"
+	"xiangyi/protocol/care/service/operations/quarantine"
 	"xiangyi/replication"
 )
 

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"xiangyi/edge/papers"
+	"xiangyi/edge/credentials"
 	"xiangyi/protocol"
 	"xiangyi/protocol/host/doccert"
 	"xiangyi/protocol/retry"
@@ -76,7 +76,7 @@ func (s *Station) replaceDocumentCertificate(ctx context.Context) (due bool, err
 	if !doccert.Due(held, subject, s.Now()) {
 		return false, nil
 	}
-	issued, err := papers.DocumentCertificate(ctx, s.Rand, s.known(ctx), s.TLS, s.Road)
+	issued, err := credentials.DocumentCertificate(ctx, s.Rand, s.known(ctx), s.TLS, s.Road)
 	if err != nil {
 		return true, err
 	}

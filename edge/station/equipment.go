@@ -12,8 +12,8 @@ import (
 	watch "xiangyi/edge/equipment"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/equipment"
-	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/operations/equipment"
+	"xiangyi/protocol/care/service/operations/printing"
 )
 
 // lookEvery is how often the devices are looked at, and how long a printer may take to answer: that its paper is out is on the

@@ -16,7 +16,7 @@ import (
 	"xiangyi/devices/registry"
 	"xiangyi/edge/broker"
 	"xiangyi/edge/station"
-	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/operations/equipment"
 )
 
 // awaitStates waits until the status has lines such as "bp-01 [offline]".

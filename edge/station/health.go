@@ -10,10 +10,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/equipment"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/equipment"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/host/ops"
-	"xiangyi/protocol/host/safe"
 	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
 )
@@ -159,7 +159,7 @@ func (t *traffic) add(path string, sinceOpen uint64, now time.Time) (uint64, err
 	t.Bytes, t.counted = t.Bytes+sinceOpen-t.counted, sinceOpen
 	raw, err := json.Marshal(t)
 	if err == nil {
-		err = safe.Write(path, raw)
+		err = keystore.Write(path, raw)
 	}
 	return t.Bytes, err
 }

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/equipment"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/equipment"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/replication"
 )

@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/replication/store"
 )
 
@@ -176,7 +176,7 @@ func discardStaged(dir string) error {
 }
 
 func refuseStaged(dir string, why error) error {
-	if err := safe.Write(filepath.Join(dir, refusedFile), []byte(why.Error())); err != nil {
+	if err := keystore.Write(filepath.Join(dir, refusedFile), []byte(why.Error())); err != nil {
 		return err
 	}
 	return discardStaged(dir)

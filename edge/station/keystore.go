@@ -8,9 +8,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/host/keystore"
 )
 
 // slotCheckInterval is between two comparisons of the keystore's staff slots with the accounts.
@@ -31,7 +31,7 @@ func (s *Station) admitPassword(ctx context.Context, holder care.ID, password st
 	if err != nil {
 		return err
 	}
-	account := safe.Account{ID: string(holder), Revision: current.Revision}
+	account := keystore.Account{ID: string(holder), Revision: current.Revision}
 	if slices.Contains(s.Keystore.Accounts(), account) {
 		return nil
 	}
@@ -71,7 +71,7 @@ func (s *Station) tendKeystore(ctx context.Context) error {
 
 func (s *Station) removeStaleSlots(ctx context.Context) error {
 	level := s.uplink.State().Fresh.Level
-	var stale []safe.Account
+	var stale []keystore.Account
 	for _, a := range s.Keystore.Accounts() {
 		current, err := s.passwordOf(ctx, care.ID(a.ID))
 		if errors.Is(err, protocol.ErrNotFound) {

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/lecture"
+	"xiangyi/protocol/care/service/education/lecture"
 	"xiangyi/protocol/host/video"
 	"xiangyi/replication/blobs"
 )

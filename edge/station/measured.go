@@ -10,7 +10,7 @@ import (
 	"xiangyi/edge/intake"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 // Instrument is one at a serial port or on TCP, and where it stands.
@@ -77,8 +77,8 @@ func (s *Station) begin(ctx context.Context) error {
 func (s *Station) beginAt(ctx context.Context, c *protocol.Change) {
 	terminal := c.Actor.Terminal
 	for _, w := range c.Writes {
-		var turn exam.Session
-		if w.Ref.Kind == exam.KindSession && w.Decode(&turn) == nil {
+		var turn vitalsigns.Session
+		if w.Ref.Kind == vitalsigns.KindSession && w.Decode(&turn) == nil {
 			terminal = turn.Terminal // a doctor measures elsewhere than at the desk
 			s.command(intake.Measure{ID: w.Ref.ID, Codes: turn.What.Codes(), Until: turn.Until}, &turn)
 		}
@@ -97,7 +97,7 @@ func (s *Station) beginAt(ctx context.Context, c *protocol.Change) {
 
 // command tells the instruments of a terminal that publish. One that begins by its
 // own button lets it be.
-func (s *Station) command(m intake.Measure, turn *exam.Session) {
+func (s *Station) command(m intake.Measure, turn *vitalsigns.Session) {
 	for _, d := range s.Devices {
 		name := care.ID(d.Name)
 		if d.Terminal != turn.Terminal || turn.Device != "" && turn.Device != name {

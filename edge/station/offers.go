@@ -8,8 +8,8 @@ import (
 	"xiangyi/edge/printing"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/appointment"
-	jobs "xiangyi/protocol/care/service/printing"
+	jobs "xiangyi/protocol/care/service/operations/printing"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 // kioskLacks is the kiosk's web.Config.Lacks. It goes by the configured devices, whatever the terminal's record claims.

@@ -14,10 +14,10 @@ import (
 	"xiangyi/edge/desk"
 	"xiangyi/edge/kiosk"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/doccert"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/web"
@@ -37,7 +37,7 @@ func (s *Station) openScreens() error {
 	s.speaker = &voice.Speaker{Engine: voice.Program{}, Clips: s.Clips}
 	theme := screen.ThemeNamed(s.Theme)
 	metric := screen.Metric{WidthPx: s.WidthPx, WidthMM: s.WidthMM}
-	look, err := web.LoadLook(roster.Screens(s.roster), []screen.Theme{theme}, []screen.Metric{metric})
+	look, err := web.LoadLook(serviceregistry.Screens(s.roster), []screen.Theme{theme}, []screen.Metric{metric})
 	if err != nil {
 		return err
 	}

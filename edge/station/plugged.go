@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 
 	"xiangyi/devices/port"
-	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/operations/equipment"
 )
 
 // plugged is an instrument of the kiosk. Its line is opened when it is needed, and

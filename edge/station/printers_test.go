@@ -7,7 +7,7 @@ import (
 	"xiangyi/cmd/sandbox/peer/paper"
 	"xiangyi/devices/printer/raw9100"
 	"xiangyi/edge/printing"
-	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/operations/equipment"
 )
 
 // What a slip printer says of itself on port 9100, and what people are told.

@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/devices/idcard"
 	"xiangyi/edge/kiosk"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // cardReader is the kiosk's.

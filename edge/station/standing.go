@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"xiangyi/edge/papers"
+	"xiangyi/edge/credentials"
 	"xiangyi/protocol"
 )
 
@@ -56,7 +56,7 @@ func (s *Station) watchStanding(ctx context.Context) error {
 		if !reason || wait > 0 {
 			continue
 		}
-		given, err := papers.Standing(ctx, s.Rand, s.known(ctx), s.TLS, s.Road)
+		given, err := credentials.Standing(ctx, s.Rand, s.known(ctx), s.TLS, s.Road)
 		if s.heard(err); s.Papers != nil && err == nil {
 			s.Papers.Told(given)
 		}

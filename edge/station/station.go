@@ -18,13 +18,13 @@ import (
 	"xiangyi/edge/desk"
 	"xiangyi/edge/intake"
 	"xiangyi/edge/kiosk"
+	"xiangyi/edge/locked"
 	"xiangyi/edge/printing"
-	"xiangyi/edge/shut"
 	"xiangyi/edge/update"
 	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/retry"
@@ -90,7 +90,7 @@ func hostOf(c Config) ops.Host {
 }
 
 func open(c Config) (_ *Station, err error) {
-	s := &Station{Config: c, keys: seal.Derived(c.Secrets), roster: roster.Services(), host: hostOf(c)}
+	s := &Station{Config: c, keys: seal.Derived(c.Secrets), roster: serviceregistry.Services(), host: hostOf(c)}
 	if err := care.CheckReferences(s.roster); err != nil {
 		return nil, err
 	}
@@ -201,12 +201,12 @@ func (s *Station) openInstruments() (err error) {
 // hear takes what instruments publish: first what they said while the safe was shut.
 func (s *Station) hear(ctx context.Context) error {
 	if s.Safe != nil {
-		waiting, err := shut.Waiting(s.Dir, s.Safe, s.Rand)
+		waiting, err := locked.Waiting(s.Dir, s.Safe, s.Rand)
 		if err == nil {
-			if err := shut.RaiseCalls(ctx, waiting, s.Key, s.engine, cmp.Or(s.Terminal, "kiosk"), s.Now()); err != nil {
+			if err := locked.RaiseCalls(ctx, waiting, s.Key, s.engine, cmp.Or(s.Terminal, "kiosk"), s.Now()); err != nil {
 				s.Log.Error("a call to the locked station is no alarm yet, and is kept for the next start", "err", err)
 			}
-			err = shut.Collect(ctx, waiting, s.Key, s.Site, s.Log)
+			err = locked.Collect(ctx, waiting, s.Key, s.Site, s.Log)
 		}
 		if err == nil {
 			err = waiting.Take(ctx, s.Key, s.intake, s.measured)

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"xiangyi/edge/broker"
-	"xiangyi/edge/shut"
-	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/edge/locked"
+	"xiangyi/protocol/care/service/operations/equipment"
 )
 
 // Unread is something that instruments had said, was acknowledged, and cannot be read any more: the disk spoilt it. It lies
@@ -20,7 +20,7 @@ type Unread struct {
 func (s *Station) unread() []Unread {
 	folders := []string{broker.Unread(filepath.Join(s.Dir, "mqtt"))}
 	if s.emptied.Load() {
-		folders = append(folders, shut.Folder(s.Dir)) // all that could be read has been taken from there
+		folders = append(folders, locked.Folder(s.Dir)) // all that could be read has been taken from there
 	}
 	return setAsideIn(folders...)
 }

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"xiangyi/edge/station"
-	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/operations/equipment"
 )
 
 // Whoever looks after stations hears that a disk spoilt what instruments had said, until they have taken it away.

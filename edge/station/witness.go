@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // moveWitness carries the witness from its default place to Config.Witness, so that setting it raises no alarm.
@@ -21,7 +21,7 @@ func (c *Config) moveWitness() error {
 		return nil
 	}
 	if err == nil {
-		err = safe.Write(c.Witness, content)
+		err = keystore.Write(c.Witness, content)
 	}
 	if err != nil {
 		return fmt.Errorf("move the witness: %w", err)

@@ -14,8 +14,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/host/escrow"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/host/ops"
-	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/retry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/link"
@@ -46,7 +46,7 @@ type Asker struct {
 func (a *Asker) Refusal() *protocol.Refusal { return a.refusal.Load() }
 
 // Run asks until the county unlocks the keystore or ctx ends. A refusal may pass too, so it never gives up.
-func (a *Asker) Run(ctx context.Context) (*safe.Key, error) {
+func (a *Asker) Run(ctx context.Context) (*keystore.Key, error) {
 	said := ""
 	for try := 0; ; try++ {
 		key, err := a.Ask(ctx)
@@ -66,8 +66,8 @@ func (a *Asker) Run(ctx context.Context) (*safe.Key, error) {
 }
 
 // Ask makes one request.
-func (a *Asker) Ask(ctx context.Context) (*safe.Key, error) {
-	keystore, err := safe.Load(a.Keystore)
+func (a *Asker) Ask(ctx context.Context) (*keystore.Key, error) {
+	store, err := keystore.Load(a.Keystore)
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +75,7 @@ func (a *Asker) Ask(ctx context.Context) (*safe.Key, error) {
 	if err != nil {
 		return nil, err
 	}
-	slot, escrowed := keystore.Slot(safe.CountySlot)
+	slot, escrowed := store.Slot(keystore.CountySlot)
 	if !escrowed || s.Ticket.Certificate == nil {
 		return nil, ErrNoTicket
 	}
@@ -104,7 +104,7 @@ func (a *Asker) Ask(ctx context.Context) (*safe.Key, error) {
 		return nil, fmt.Errorf("unwrap the county's answer: %w", err)
 	}
 	defer clear(site)
-	return keystore.With(site)
+	return store.With(site)
 }
 
 // send makes a request at the county's enrolment endpoint, which takes no client certificate.

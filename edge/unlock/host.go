@@ -13,8 +13,8 @@ import (
 
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/escrow"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/host/ops"
-	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/link"
 )
@@ -127,15 +127,15 @@ func (h *Host) checkInOnce(ctx context.Context, county []string, now time.Time) 
 }
 
 // slot is empty while the keystore has none for the county, or is not stored yet.
-func (h *Host) slot() (safe.Lock, error) {
-	keystore, err := safe.Load(h.Keystore)
+func (h *Host) slot() (keystore.Lock, error) {
+	store, err := keystore.Load(h.Keystore)
 	if errors.Is(err, fs.ErrNotExist) {
-		return safe.Lock{}, nil
+		return keystore.Lock{}, nil
 	}
 	if err != nil {
-		return safe.Lock{}, err
+		return keystore.Lock{}, err
 	}
-	slot, _ := keystore.Slot(safe.CountySlot)
+	slot, _ := store.Slot(keystore.CountySlot)
 	return slot, nil
 }
 

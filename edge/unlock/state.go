@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/host/escrow"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // stateFile lies beside the keystore, in clear.
@@ -48,12 +48,12 @@ func load(keystore string) (state, error) {
 	return s, nil
 }
 
-func (s *state) save(keystore string) error {
+func (s *state) save(keystorePath string) error {
 	raw, err := json.Marshal(s)
 	if err != nil {
 		return err
 	}
-	if err := safe.Write(statePath(keystore), raw); err != nil {
+	if err := keystore.Write(statePath(keystorePath), raw); err != nil {
 		return fmt.Errorf("store the unlock ticket: %w", err)
 	}
 	return nil

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/release"
 	"xiangyi/protocol/seal"
 )

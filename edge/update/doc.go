@@ -3,5 +3,5 @@
 // healthy for a while, and goes back by itself when it has not. DESIGN.md has the
 // files, the steps and the recovery.
 //
-// It does not know who decides which version runs where (protocol/care/service/fleet).
+// It does not know who decides which version runs where (protocol/care/service/operations/fleet).
 package update

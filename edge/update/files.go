@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // replace makes content durable under a name: another file, synced, renamed, and the
@@ -28,7 +28,7 @@ func (h *Home) rename(from, to string) error {
 	if err := os.Rename(from, to); err != nil {
 		return fmt.Errorf("update: %w", err)
 	}
-	if err := safe.Sync(filepath.Dir(to)); err != nil {
+	if err := keystore.Sync(filepath.Dir(to)); err != nil {
 		return fmt.Errorf("update: %w", err)
 	}
 	return h.step()
@@ -41,7 +41,7 @@ func (h *Home) remove(name string) error {
 	if err := os.RemoveAll(name); err != nil {
 		return fmt.Errorf("update: %w", err)
 	}
-	if err := safe.Sync(filepath.Dir(name)); err != nil {
+	if err := keystore.Sync(filepath.Dir(name)); err != nil {
 		return fmt.Errorf("update: %w", err)
 	}
 	return h.step()

@@ -12,7 +12,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/release"
 	"xiangyi/protocol/seal"
 )
@@ -192,7 +192,7 @@ func (h *Home) put(v release.Version, program, head []byte) error {
 		err = writeSynced(filepath.Join(work, "head"), head, 0o600)
 	}
 	if err == nil {
-		err = safe.Sync(work)
+		err = keystore.Sync(work)
 	}
 	if err == nil {
 		err = h.step()

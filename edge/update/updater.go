@@ -10,7 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/release"
 	"xiangyi/protocol/seal"
 )

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/release"
 	"xiangyi/protocol/seal"
 )

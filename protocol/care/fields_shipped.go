@@ -14,7 +14,7 @@ import (
 // A program may classify records without importing the services that own them, as an export does. The kit therefore
 // embeds the services' own field tables, and reads them for a kind that no Policy has registered.
 
-//go:embed service/*/fields.txt
+//go:embed service/*/*/fields.txt
 var serviceTables embed.FS
 
 // shippedTables are the field tables of this module's services.
@@ -33,7 +33,7 @@ var shipped = sync.OnceValue(func() shippedTables {
 
 func readShippedTables() (shippedTables, error) {
 	out := shippedTables{holdings: map[protocol.Kind]holding{}}
-	names, err := fs.Glob(serviceTables, "service/*/fields.txt")
+	names, err := fs.Glob(serviceTables, "service/*/*/fields.txt")
 	if err != nil {
 		return out, fmt.Errorf("list field tables: %w", err)
 	}

@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	_ "xiangyi/protocol/care/roster" // registers the field tables
+	_ "xiangyi/protocol/care/serviceregistry" // registers the field tables
 )
 
 func TestWhoIsNotClearedSeesLess(t *testing.T) {

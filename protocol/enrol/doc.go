@@ -2,7 +2,7 @@
 // know the other by a certificate: the one-time code that a person carries from one
 // to the other, the two messages that rest on it, and the certificates that come of
 // it. It draws no randomness, reads no clock and knows no line; who may enrol is
-// decided in protocol/care/service/stations.
+// decided in protocol/care/service/operations/stations.
 //
 // The code never travels. Both sides make a key of it: the box seals its request
 // under it and says in it which certificate the other end of its connection showed;

@@ -3,5 +3,5 @@
 // the other's and read its fingerprint to each other; from then on letters rest on the keys that stand in it.
 //
 // It draws no randomness, reads no clock and knows no line. What letters are about, and which counties are trusted, is
-// decided in protocol/care/service/away.
+// decided in protocol/care/service/people/othercounty.
 package neighbour

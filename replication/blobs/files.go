@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // The folders of a Store. The first three have a subfolder for each shard.
@@ -111,7 +111,7 @@ func makeFolder(path string) error {
 }
 
 func (d directory) sync(folder string) error {
-	err := safe.Sync(d.path(folder, ""))
+	err := keystore.Sync(d.path(folder, ""))
 	if err != nil && !missing(err) {
 		return fmt.Errorf("blobs: %w", err)
 	}

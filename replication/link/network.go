@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // Network is the Road of a station. It remembers where the county's names led, and so works without DNS. The zero value
@@ -166,7 +166,7 @@ func (n *Network) remember(host, ip string) {
 	}
 	n.verified[host] = ip
 	if b, err := json.Marshal(n.verified); err == nil && n.File != "" {
-		_ = safe.Write(n.File, b) // without the file, a restart asks DNS again
+		_ = keystore.Write(n.File, b) // without the file, a restart asks DNS again
 	}
 }
 

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -195,7 +195,7 @@ func (r *Runner) save() {
 		raw, err = seal.Seal(r.key, rand.Reader, raw, nil)
 	}
 	if err == nil {
-		err = safe.Write(r.path, raw)
+		err = keystore.Write(r.path, raw)
 	}
 	if err != nil {
 		r.log.Warn("the progress of the background checks is not saved", "error", err)

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // MachineMark is what a machine knows of its records from outside its data directory. Without it, a disk that is not mounted
@@ -82,7 +82,7 @@ func (f MarkFile) Save(m MachineMark) error {
 	if err != nil {
 		return fmt.Errorf("write the mark: %w", err)
 	}
-	if err := safe.Write(string(f), append(raw, '\n')); err != nil {
+	if err := keystore.Write(string(f), append(raw, '\n')); err != nil {
 		return fmt.Errorf("write the mark: %w", err)
 	}
 	return nil

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store/internal/lsm"
 )
@@ -65,7 +65,7 @@ func createEmpty(dir, name string) error {
 	if err := os.WriteFile(filepath.Join(dir, name), nil, 0o600); err != nil {
 		return err
 	}
-	return safe.Sync(dir)
+	return keystore.Sync(dir)
 }
 
 // InClear reports whether the store's files show kinds, IDs and envelopes, as those of release 0.6 do.
@@ -111,7 +111,7 @@ func encryptClearFiles(o CoreOptions) error {
 			return err
 		}
 	}
-	if err := safe.Sync(filepath.Dir(o.Dir)); err != nil {
+	if err := keystore.Sync(filepath.Dir(o.Dir)); err != nil {
 		return err
 	}
 	return os.RemoveAll(old)

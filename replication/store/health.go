@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/replication/scrub"
 	"xiangyi/replication/store/internal/lsm"
 )
@@ -122,7 +122,7 @@ func one(yes bool) float64 {
 func (h Health) Write(dir string) error {
 	raw, err := json.Marshal(h)
 	if err == nil {
-		err = safe.Write(filepath.Join(dir, healthFile), raw)
+		err = keystore.Write(filepath.Join(dir, healthFile), raw)
 	}
 	if err != nil {
 		return fmt.Errorf("write %s: %w", healthFile, err)

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // A station's directory during a repair:
@@ -77,7 +77,7 @@ func markReplaced(dir string, h Health) error {
 	if err := h.Write(dir); err != nil {
 		return err
 	}
-	return safe.Write(filepath.Join(dir, recordsDir, replaceFile), nil)
+	return keystore.Write(filepath.Join(dir, recordsDir, replaceFile), nil)
 }
 
 // swap moves the directories. A crash between two steps has the next start go on with the second.
@@ -100,14 +100,14 @@ func (r *Repair) swap() error {
 		if witness == "" {
 			witness = filepath.Join(r.opts.Dir, witnessFile)
 		}
-		if err := safe.Write(witness, said); err != nil {
+		if err := keystore.Write(witness, said); err != nil {
 			return err
 		}
 		if err := os.Rename(filepath.Join(refill, recordsDir), records); err != nil {
 			return err
 		}
 	}
-	return safe.Sync(r.opts.Dir)
+	return keystore.Sync(r.opts.Dir)
 }
 
 func exists(path string) bool {

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store/internal/disk"
 )
@@ -73,7 +73,7 @@ func openWitness(path string, site protocol.Site) (*witness, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open witness: %w", err)
 	}
-	if err := errors.Join(prepare(f), safe.Sync(filepath.Dir(path))); err != nil {
+	if err := errors.Join(prepare(f), keystore.Sync(filepath.Dir(path))); err != nil {
 		return nil, errors.Join(fmt.Errorf("open witness: %w: %w", ErrDisk, err), f.Close())
 	}
 	return readWitness(slotsFile{f}, site), nil

@@ -15,7 +15,7 @@ import (
 	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 	"xiangyi/protocol/seal"
 )
 

@@ -11,7 +11,7 @@ import (
 	"xiangyi/cloud/connect/fhir/internal/index"
 	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 // query is a range of the index and filters. The filters see the resource as the client would, so a search cannot

@@ -12,7 +12,7 @@ import (
 	"xiangyi/cloud/connect/fhir/internal/index"
 	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"xiangyi/cloud/connect/fhir/resource"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/host/call"
 )
 

@@ -7,8 +7,8 @@ import (
 	"xiangyi/cloud/connect/fhir/internal/index"
 	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 // maxCounted bounds the work of counting a failing subscription's backlog.

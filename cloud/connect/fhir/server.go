@@ -15,7 +15,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 	"xiangyi/protocol/host/ratelimit"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"

@@ -14,7 +14,7 @@ import (
 	"xiangyi/cloud/connect/fhir/internal/index"
 	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 var channelHeader = regexp.MustCompile(`^((?i:Authorization)|[Xx]-[A-Za-z0-9-]+): *[!-~][ -~]*$`)

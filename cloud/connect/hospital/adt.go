@@ -9,8 +9,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/documentreference"
-	"xiangyi/protocol/care/service/consult"
-	people "xiangyi/protocol/care/service/identity"
+	people "xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/codec/hl7"
 	typed "xiangyi/protocol/codec/normal"
 )

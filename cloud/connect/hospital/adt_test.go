@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
-	people "xiangyi/protocol/care/service/identity"
+	people "xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/host/web/webtest"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care/records/documentreference"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/codec/hl7"
 )
 

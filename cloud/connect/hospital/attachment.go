@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/host/sheet"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"

@@ -11,8 +11,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/records/servicerequest"
-	"xiangyi/protocol/care/service/delivery"
-	orders "xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/operations/delivery"
+	orders "xiangyi/protocol/care/service/visits/order"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/seal"
 )

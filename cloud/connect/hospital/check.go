@@ -9,7 +9,7 @@ import (
 	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/hospital/profile"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -11,8 +11,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/codec/hl7"
 )
 

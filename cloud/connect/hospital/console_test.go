@@ -20,7 +20,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/host/web/webtest"

@@ -9,8 +9,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/medicationrequest"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/records/record"
 	"xiangyi/protocol/codec/cda"
 	"xiangyi/protocol/codec/hl7"
 )

@@ -7,8 +7,8 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/diagnosticreport"
-	people "xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/report"
+	people "xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/report"
 )
 
 func TestAReportFindsEveryDocumentType(t *testing.T) {

@@ -11,8 +11,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web/webtest"
 )
 
@@ -114,7 +114,7 @@ func TestDischargeMedicinesInABrowser(t *testing.T) {
 	l.send("AA", mdm("低盐", "出院带药：氯吡格雷 75mg qd；某某安神胶囊 1-2粒 睡前"))
 	l.Settle()
 	l.station.Cut()
-	services := roster.Services()
+	services := serviceregistry.Services()
 	taking := services[slices.IndexFunc(services, func(s care.Service) bool { return s.Name == "taking" })]
 	page := l.serveService(taking, care.Desk, villageDoctor) + "/taking/person/" + string(person)
 	tab := webtest.Browser(t, 1366, 900)

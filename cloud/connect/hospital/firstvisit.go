@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/documentreference"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/hl7"
 )

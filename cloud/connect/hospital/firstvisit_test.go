@@ -10,12 +10,12 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/records/documentreference"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // documentVillage has the whole roster and one resident. filed lists her valid documents at the station.
 func documentVillage(t *testing.T) (v *village, filed func() []string) {
-	v = &village{t: t, World: caretest.New(t, roster.Services()...)}
+	v = &village{t: t, World: caretest.New(t, serviceregistry.Services()...)}
 	v.station = v.Station("v01")
 	var id care.ID
 	v.station.Look(func(r protocol.Reader) error { id = r.PersonID("01", wang); return nil })

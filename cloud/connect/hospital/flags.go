@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/hl7"
 )

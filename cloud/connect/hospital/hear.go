@@ -12,8 +12,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/seal"
 )

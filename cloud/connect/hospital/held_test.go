@@ -12,9 +12,9 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web/webtest"
 )
 
@@ -40,10 +40,10 @@ func (v *village) wang() (id care.ID) {
 func (v *village) facts() (checked, filed chart.PatientFacts) {
 	person := v.wang()
 	v.station.Look(func(r protocol.Reader) (err error) {
-		if checked, err = chart.FactsOf(r, roster.Services(), person); err != nil {
+		if checked, err = chart.FactsOf(r, serviceregistry.Services(), person); err != nil {
 			return err
 		}
-		filed, err = chart.FiledFactsOf(r, roster.Services(), person)
+		filed, err = chart.FiledFactsOf(r, serviceregistry.Services(), person)
 		return err
 	})
 	return checked, filed
@@ -199,7 +199,7 @@ func TestHeldItemsInABrowser(t *testing.T) {
 	held := v.matchTasks()[0].Path
 	v.send("AA", oruFor("王样丽", renalFailure))
 	v.station.Cut()
-	services := roster.Services()
+	services := serviceregistry.Services()
 	serve := func(name string) string {
 		at := slices.IndexFunc(services, func(s care.Service) bool { return s.Name == name })
 		return v.serveService(services[at], care.Desk, villageDoctor)

@@ -13,8 +13,8 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/visits/appointment"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -21,7 +21,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 	phonepages "xiangyi/protocol/host/phone"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/seal"

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 // startHAPI runs cmd/internal/interop/hl7/Hospital.java. It returns its address and a way to give it commands.

@@ -8,7 +8,7 @@ import (
 	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -14,10 +14,10 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/records/servicerequest"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/record"
-	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/service/visits/referral"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -14,7 +14,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/records/servicerequest"
-	orders "xiangyi/protocol/care/service/order"
+	orders "xiangyi/protocol/care/service/visits/order"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/servicerequest"
-	orders "xiangyi/protocol/care/service/order"
+	orders "xiangyi/protocol/care/service/visits/order"
 	"xiangyi/protocol/codec/hl7"
 )
 

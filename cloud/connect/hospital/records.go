@@ -5,8 +5,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/records/record"
 )
 
 // Records is the connector of what doctors write: notes of visits go into the hospital's own records. It has a loop and a

@@ -6,7 +6,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationrequest"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/records/record"
 )
 
 // visitWithSkinTest writes a note, and a reviewed prescription whose first line needs a skin test.

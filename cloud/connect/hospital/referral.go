@@ -8,7 +8,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/visits/referral"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/seal"
 )

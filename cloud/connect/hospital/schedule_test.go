@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 func requestOnlyLink(t *testing.T, replace ...string) *link {

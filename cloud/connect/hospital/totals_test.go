@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 	"xiangyi/protocol/host/web/webtest"
 )
 

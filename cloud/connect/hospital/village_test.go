@@ -13,7 +13,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 )
 
 // The fictional residents of the messages in testdata.

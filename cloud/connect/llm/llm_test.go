@@ -13,7 +13,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/advice"
+	"xiangyi/protocol/care/service/education/advice"
 )
 
 func TestWorkerSendsOnlyToAnApprovedRecipient(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/advice"
+	"xiangyi/protocol/care/service/education/advice"
 )
 
 const (

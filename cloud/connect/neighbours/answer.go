@@ -9,7 +9,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/away"
+	"xiangyi/protocol/care/service/people/othercounty"
 	"xiangyi/protocol/neighbour"
 	"xiangyi/protocol/seal"
 )
@@ -36,7 +36,7 @@ func (c *Config) Answer(ctx context.Context, b []byte) []byte {
 }
 
 // judge does what a letter asks for.
-func (c *Config) judge(ctx context.Context, l *neighbour.Letter, signed neighbour.Signed) (away.Reply, error) {
+func (c *Config) judge(ctx context.Context, l *neighbour.Letter, signed neighbour.Signed) (othercounty.Reply, error) {
 	var body struct {
 		Ask   care.ID `json:"ask"`
 		Staff care.ID `json:"staff"`
@@ -46,48 +46,48 @@ func (c *Config) judge(ctx context.Context, l *neighbour.Letter, signed neighbou
 	if asks := care.ID(l.From) + "." + body.Staff; body.Staff != "" && asks.Valid() {
 		who.ID = asks
 	}
-	action := away.Judge
-	if l.About == away.AboutVisit {
-		action = away.Come
+	action := othercounty.Judge
+	if l.About == othercounty.AboutVisit {
+		action = othercounty.Come
 	}
-	err := c.as(ctx, who, action, &away.Post{Letter: signed})
+	err := c.as(ctx, who, action, &othercounty.Post{Letter: signed})
 	if refusal, refused := protocol.AsRefusal(err); refused {
 		c.Log.Warn("a letter of another county is refused", "county", string(l.From), "code", string(refusal.Code))
-		return away.Reply{Ask: body.Ask, Code: refusal.Code}, nil
+		return othercounty.Reply{Ask: body.Ask, Code: refusal.Code}, nil
 	}
-	if err != nil || action == away.Come {
-		return away.Reply{Ask: body.Ask}, err
+	if err != nil || action == othercounty.Come {
+		return othercounty.Reply{Ask: body.Ask}, err
 	}
-	raw, err := protocol.Encode(&away.Look{Outside: away.OutsideID(l.From, body.Ask)})
+	raw, err := protocol.Encode(&othercounty.Look{Outside: othercounty.OutsideID(l.From, body.Ask)})
 	if err != nil {
-		return away.Reply{}, err
+		return othercounty.Reply{}, err
 	}
-	told, err := c.Engine.Show(ctx, care.Request{Actor: who, Name: away.Tell, Input: raw})
+	told, err := c.Engine.Show(ctx, care.Request{Actor: who, Name: othercounty.Tell, Input: raw})
 	if refusal, refused := protocol.AsRefusal(err); refused {
-		return away.Reply{Ask: body.Ask, Code: refusal.Code}, nil
+		return othercounty.Reply{Ask: body.Ask, Code: refusal.Code}, nil
 	}
-	r, _ := told.(away.Reply)
+	r, _ := told.(othercounty.Reply)
 	return r, err
 }
 
 // reply writes the answer: sealed for the county if it is trusted, else an open no that names nobody.
-func (c *Config) reply(ctx context.Context, l *neighbour.Letter, question seal.Digest, r *away.Reply) []byte {
-	var n away.Neighbour
+func (c *Config) reply(ctx context.Context, l *neighbour.Letter, question seal.Digest, r *othercounty.Reply) []byte {
+	var n othercounty.Neighbour
 	err := connect.View(ctx, c.Store, c.Engine, func(rd protocol.Reader) (err error) {
-		n, _, err = care.Read(rd, away.NeighbourKind, away.NeighbourRef(l.From).ID)
+		n, _, err = care.Read(rd, othercounty.NeighbourKind, othercounty.NeighbourRef(l.From).ID)
 		return err
 	})
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return nil
 	}
 	key := seal.PublicKey{}
-	if n.Standing == away.Trusted {
+	if n.Standing == othercounty.Trusted {
 		key = n.Public()
 	}
 	if key.IsZero() && r.Code == "" {
 		return nil
 	}
-	signed, err := c.write(l.From, away.AboutReply, question, r)
+	signed, err := c.write(l.From, othercounty.AboutReply, question, r)
 	if err != nil {
 		c.Log.Error("an answer to another county cannot be written", "err", err)
 		return nil

@@ -1,5 +1,5 @@
 // Package neighbours takes to other counties what doctors here ask them, and what was found about their people, and
-// answers what they ask. It writes, seals and judges letters; who may ask what is decided in protocol/care/service/away, and
+// answers what they ask. It writes, seals and judges letters; who may ask what is decided in protocol/care/service/people/othercounty, and
 // the line is cloud/gateway/bridge.
 //
 //	no line, or nobody answers       the doctor reads so, and it is tried again until the day is over
@@ -22,7 +22,7 @@ import (
 	"xiangyi/cloud/gateway/bridge"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/away"
+	"xiangyi/protocol/care/service/people/othercounty"
 	"xiangyi/protocol/neighbour"
 	"xiangyi/protocol/seal"
 )
@@ -68,7 +68,7 @@ func (*Connector) Close() {}
 // Wants implements connect.Connector.
 func (*Connector) Wants(c *protocol.Change) []int {
 	for n := range c.Writes {
-		if kind := c.Writes[n].Ref.Kind; kind == away.KindAsk && c.Action == away.AskFor || kind == away.KindVisit && c.Action == away.WriteHome {
+		if kind := c.Writes[n].Ref.Kind; kind == othercounty.KindAsk && c.Action == othercounty.AskFor || kind == othercounty.KindVisit && c.Action == othercounty.WriteHome {
 			return []int{n}
 		}
 	}
@@ -78,30 +78,30 @@ func (*Connector) Wants(c *protocol.Change) []int {
 // Letter implements connect.Connector.
 func (c *Connector) Letter(r protocol.Reader, it connect.Item) (connect.Letter, error) {
 	out, how := &letter{Connector: c}, ""
-	if it.Ref.Kind == away.KindAsk {
-		a, _, err := care.Read(r, away.AskKind, it.Ref.ID)
-		if err != nil || a.State != away.Open || !r.Now().Before(a.Until) {
+	if it.Ref.Kind == othercounty.KindAsk {
+		a, _, err := care.Read(r, othercounty.AskKind, it.Ref.ID)
+		if err != nil || a.State != othercounty.Open || !r.Now().Before(a.Until) {
 			return nil, err
 		}
-		out.ask, out.known, out.to, out.about, out.body = a.Ask, a.Code, a.County, away.AboutAsk, &a.Question
+		out.ask, out.known, out.to, out.about, out.body = a.Ask, a.Code, a.County, othercounty.AboutAsk, &a.Question
 		how = a.Leave.How
 	} else {
-		v, rec, err := care.Read(r, away.VisitKind, it.Ref.ID)
+		v, rec, err := care.Read(r, othercounty.VisitKind, it.Ref.ID)
 		if err != nil || rec.Head().Rev != it.Rev { // a later one says more
 			return nil, err
 		}
 		v.Person = "" // this county's own name for them
-		out.ask, out.to, out.about, out.body = v.Ask, v.County, away.AboutVisit, &v
+		out.ask, out.to, out.about, out.body = v.Ask, v.County, othercounty.AboutVisit, &v
 	}
-	n, _, err := care.Read(r, away.NeighbourKind, away.NeighbourRef(out.to).ID)
+	n, _, err := care.Read(r, othercounty.NeighbourKind, othercounty.NeighbourRef(out.to).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = nil // nobody knows it any more: the letter waits, and says so
 	}
-	if n.Standing == away.Trusted {
+	if n.Standing == othercounty.Trusted {
 		out.key = n.Public()
 	}
 	if err == nil {
-		out.agreed, err = away.Agreed(r, out.to, how)
+		out.agreed, err = othercounty.Agreed(r, out.to, how)
 	}
 	return out, err
 }
@@ -138,10 +138,10 @@ var errOther = errors.New("an answer came that is not that county's")
 func (l *letter) Send(ctx context.Context) (connect.Answer, error) {
 	line := l.Line()
 	if line == nil || l.key.IsZero() {
-		return connect.Answer{}, l.later(ctx, away.NoLine)
+		return connect.Answer{}, l.later(ctx, othercounty.NoLine)
 	}
 	if !l.agreed {
-		return connect.Answer{}, l.later(ctx, away.OwnPaper)
+		return connect.Answer{}, l.later(ctx, othercounty.OwnPaper)
 	}
 	signed, err := l.write(l.to, l.about, seal.Digest{}, l.body)
 	if err != nil {
@@ -151,7 +151,7 @@ func (l *letter) Send(ctx context.Context) (connect.Answer, error) {
 	if err != nil {
 		return connect.Answer{}, err
 	}
-	var r away.Reply
+	var r othercounty.Reply
 	within, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	err = line.Ask(within, l.to, b, func(answer []byte) (err error) {
@@ -162,23 +162,23 @@ func (l *letter) Send(ctx context.Context) (connect.Answer, error) {
 	case ctx.Err() != nil:
 		return connect.Answer{}, ctx.Err()
 	case errors.Is(err, bridge.ErrAway):
-		return connect.Answer{}, l.later(ctx, away.NoAnswer)
+		return connect.Answer{}, l.later(ctx, othercounty.NoAnswer)
 	case err != nil:
-		return connect.Answer{}, l.later(ctx, away.Strange)
-	case l.about == away.AboutVisit && r.Code != "":
-		return connect.Answer{Refusal: away.Words(r.Code), Code: string(r.Code)}, nil
+		return connect.Answer{}, l.later(ctx, othercounty.Strange)
+	case l.about == othercounty.AboutVisit && r.Code != "":
+		return connect.Answer{Refusal: othercounty.Words(r.Code), Code: string(r.Code)}, nil
 	}
 	return connect.Answer{Foreign: string(r.Ask)}, nil
 }
 
 // read opens an answer, and holds it against the question.
-func (l *letter) read(answer []byte, question seal.Digest) (signed neighbour.Signed, r away.Reply, err error) {
+func (l *letter) read(answer []byte, question seal.Digest) (signed neighbour.Signed, r othercounty.Reply, err error) {
 	signed, sealed, err := neighbour.Open(answer, l.Key)
 	if err != nil {
 		return signed, r, errOther
 	}
 	said, err := signed.Read(l.key)
-	if err != nil || said.From != l.to || said.To != l.County || said.Answers != question || said.About != away.AboutReply ||
+	if err != nil || said.From != l.to || said.To != l.County || said.Answers != question || said.About != othercounty.AboutReply ||
 		json.Unmarshal(said.Body, &r) != nil || r.Ask != l.ask || !sealed && r.Code == "" {
 		return signed, r, errOther
 	}
@@ -187,8 +187,8 @@ func (l *letter) read(answer []byte, question seal.Digest) (signed neighbour.Sig
 
 // later tells the doctor why there is no answer yet, once, and has it tried again.
 func (l *letter) later(ctx context.Context, code protocol.Code) error {
-	if l.about == away.AboutAsk && l.known != code {
-		if err := l.do(ctx, away.Hear, &away.Heard{Ask: l.ask, Code: code}); err != nil {
+	if l.about == othercounty.AboutAsk && l.known != code {
+		if err := l.do(ctx, othercounty.Hear, &othercounty.Heard{Ask: l.ask, Code: code}); err != nil {
 			return err
 		}
 	}
@@ -201,14 +201,14 @@ func (*letter) Ask(context.Context) (connect.Answer, bool, error) {
 }
 
 // Repeatable implements connect.Letter. What goes home gets a receipt that people see; a question has its answer.
-func (l *letter) Repeatable() bool { return l.about == away.AboutAsk }
+func (l *letter) Repeatable() bool { return l.about == othercounty.AboutAsk }
 
 // Settle implements connect.Letter.
 func (l *letter) Settle(ctx context.Context, _ connect.Answer) error {
-	if l.about != away.AboutAsk {
+	if l.about != othercounty.AboutAsk {
 		return nil
 	}
-	return l.do(ctx, away.Hear, &away.Heard{Ask: l.ask, Letter: l.reply})
+	return l.do(ctx, othercounty.Hear, &othercounty.Heard{Ask: l.ask, Letter: l.reply})
 }
 
 func (c *Config) do(ctx context.Context, name protocol.ActionName, in any) error {

@@ -16,8 +16,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/caretest/lands"
-	"xiangyi/protocol/care/service/away"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/people/othercounty"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/protocol/neighbour"
 	"xiangyi/protocol/seal"
 )
@@ -73,24 +73,24 @@ func send(t *testing.T, c *Connector, from *lands.Land, ref protocol.Ref) (conne
 }
 
 // meet makes an east where somebody lives, and a west where they are.
-func meet(t *testing.T) (east, west *lands.Land, ask away.Ask) {
+func meet(t *testing.T) (east, west *lands.Land, ask othercounty.Ask) {
 	t.Helper()
 	east, west = lands.New(t, "east", "示例东县"), lands.New(t, "west", "示例西县")
 	east.Meets(west)
 	west.Meets(east)
 	home := east.Register(lands.Granny)
-	east.Station.Do(lands.Doctor, "exam.enter", exam.Entry{Person: home, Systolic: "162", Diastolic: "95", Technique: "own-device"})
+	east.Station.Do(lands.Doctor, "exam.enter", vitalsigns.Entry{Person: home, Systolic: "162", Diastolic: "95", Technique: "own-device"})
 	east.Settle()
 	splittest.Split(t, east.County.Model, home)
 	west.Register(lands.Granny)
-	return east, west, west.Asks(away.Asking{Number: lands.Granny.Number, County: "east", Why: "头晕", Leave: away.ByWord})
+	return east, west, west.Asks(othercounty.Asking{Number: lands.Granny.Number, County: "east", Why: "头晕", Leave: othercounty.ByWord})
 }
 
 func TestAQuestionIsAnsweredHoweverTheLineIs(t *testing.T) {
 	east, west, a := meet(t)
 	read := func() string {
 		t.Helper()
-		return caretest.Show[away.AskPage](west.Station, lands.Doctor, "away.asking", nil).Asks.Rows[0].Cells[4].Mark.Text
+		return caretest.Show[othercounty.AskPage](west.Station, lands.Doctor, "away.asking", nil).Asks.Rows[0].Cells[4].Mark.Text
 	}
 	var first, last []byte
 	none := New(of(west, nil).Config)
@@ -104,7 +104,7 @@ func TestAQuestionIsAnsweredHoweverTheLineIs(t *testing.T) {
 		{"nobody answers", of(west, wire(func([]byte) [][]byte { return nil })), "没有应答"},
 		{"somebody else answers", of(west, wire(func(letter []byte) [][]byte { first = letter; return [][]byte{letter, []byte("XYL1o{}"), nil} })), "不是对方县写的"},
 	} {
-		if _, err := send(t, k.c, west, away.AskKind.Ref(a.Ask)); !errors.Is(err, connect.ErrLater) {
+		if _, err := send(t, k.c, west, othercounty.AskKind.Ref(a.Ask)); !errors.Is(err, connect.ErrLater) {
 			t.Errorf("%s: %v", k.why, err)
 		}
 		if got := read(); !strings.Contains(got, k.says) {
@@ -116,7 +116,7 @@ func TestAQuestionIsAnsweredHoweverTheLineIs(t *testing.T) {
 	}
 	stale := to(east)(first)[0] // the answer to an earlier letter
 	line := wire(func(letter []byte) [][]byte { last = letter; return append([][]byte{stale}, to(east)(letter)...) })
-	if _, err := send(t, of(west, line), west, away.AskKind.Ref(a.Ask)); err != nil || read() != "已经取到" {
+	if _, err := send(t, of(west, line), west, othercounty.AskKind.Ref(a.Ask)); err != nil || read() != "已经取到" {
 		t.Errorf("answered: %v, the doctor reads %q", err, read())
 	}
 	looks := 0
@@ -125,7 +125,7 @@ func TestAQuestionIsAnsweredHoweverTheLineIs(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, it := range items {
-		if it.Change.Action == away.Tell && it.Change.Outcome == protocol.Seen && it.Change.Subject != "" && it.Change.Count == 1 && it.Change.Actor.ID == "west."+lands.Doctor.ID {
+		if it.Change.Action == othercounty.Tell && it.Change.Outcome == protocol.Seen && it.Change.Subject != "" && it.Change.Count == 1 && it.Change.Actor.ID == "west."+lands.Doctor.ID {
 			looks++
 		}
 	}
@@ -149,34 +149,34 @@ func replayed(t *testing.T, east *lands.Land, letter []byte) {
 	before := east.County.Model.Last()
 	to(east)(letter)
 	items, err := east.County.Model.Next(t.Context(), before, 10, nil)
-	if err != nil || len(items) != 1 || items[0].Change.Code != away.Stale {
+	if err != nil || len(items) != 1 || items[0].Change.Code != othercounty.Stale {
 		t.Errorf("after ten minutes: %+v, %v", items, err)
 	}
 }
 
 func TestWhatWasFoundAwayGoesHome(t *testing.T) {
 	east, west, a := meet(t)
-	if _, err := send(t, of(west, to(east)), west, away.AskKind.Ref(a.Ask)); err != nil {
+	if _, err := send(t, of(west, to(east)), west, othercounty.AskKind.Ref(a.Ask)); err != nil {
 		t.Fatal(err)
 	}
-	west.Station.Do(lands.Doctor, "exam.enter", exam.Entry{Person: a.Person, Systolic: "185", Diastolic: "99", Technique: "own-device"})
+	west.Station.Do(lands.Doctor, "exam.enter", vitalsigns.Entry{Person: a.Person, Systolic: "185", Diastolic: "99", Technique: "own-device"})
 	west.Settle()
 	west.Advance(5 * time.Minute)
 	east.Advance(5 * time.Minute)
 	west.Chores()
 	deaf := wire(func(letter []byte) [][]byte { to(east)(letter); return nil }) // it arrives, and the receipt is lost
-	if _, err := send(t, of(west, deaf), west, away.VisitKind.Ref(a.Ask)); !errors.Is(err, connect.ErrLater) {
+	if _, err := send(t, of(west, deaf), west, othercounty.VisitKind.Ref(a.Ask)); !errors.Is(err, connect.ErrLater) {
 		t.Errorf("without a receipt: %v", err)
 	}
-	if _, err := send(t, of(west, to(east)), west, away.VisitKind.Ref(a.Ask)); err != nil {
+	if _, err := send(t, of(west, to(east)), west, othercounty.VisitKind.Ref(a.Ask)); err != nil {
 		t.Errorf("again: %v", err)
 	}
-	came := lands.Read[away.Visit](east.County, away.VisitKind.Ref(away.OutsideID("west", a.Ask)))
+	came := lands.Read[othercounty.Visit](east.County, othercounty.VisitKind.Ref(othercounty.OutsideID("west", a.Ask)))
 	if !came.Came || len(came.Told) != 1 || came.Told[0].Lines[0].Value != "185 mmHg" {
 		t.Errorf("at home stands %+v", came)
 	}
-	east.County.Do(lands.Security, away.Part, away.Parting{County: "west", Why: "演练"})
-	if a, err := send(t, of(west, to(east)), west, away.VisitKind.Ref(a.Ask)); err != nil || a.Accepted() {
+	east.County.Do(lands.Security, othercounty.Part, othercounty.Parting{County: "west", Why: "演练"})
+	if a, err := send(t, of(west, to(east)), west, othercounty.VisitKind.Ref(a.Ask)); err != nil || a.Accepted() {
 		t.Errorf("a county that does not want it any more: %+v, %v", a, err)
 	}
 }
@@ -186,7 +186,7 @@ func TestTheLoopTakesWhatConcernsOtherCounties(t *testing.T) {
 		c := protocol.Change{Action: action, Writes: []protocol.Write{{Ref: protocol.Ref{Kind: kind, ID: "a"}}}}
 		return len((&Connector{}).Wants(&c)) == 1
 	}
-	if !wants(away.AskFor, away.KindAsk) || !wants(away.WriteHome, away.KindVisit) || wants(away.Hear, away.KindAsk) || wants(away.Come, away.KindVisit) ||
+	if !wants(othercounty.AskFor, othercounty.KindAsk) || !wants(othercounty.WriteHome, othercounty.KindVisit) || wants(othercounty.Hear, othercounty.KindAsk) || wants(othercounty.Come, othercounty.KindVisit) ||
 		wants("identity.card", care.KindResident) {
 		t.Error("it wants something else than what is to go out")
 	}

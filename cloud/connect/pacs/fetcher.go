@@ -11,7 +11,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/codec/picture"
 	"xiangyi/protocol/retry"
 )

@@ -10,7 +10,7 @@ import (
 	"unicode/utf8"
 
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 func TestAnEmptyBillIsNotListed(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/billing"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // fetchCovers asks the national interface for the payer's chronic covers before a claim through the bridge, which cannot

@@ -10,7 +10,7 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // Each path ends in the number of a payment or mandate, which cannot be guessed. The pages show no personal data.

@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 func TestWeChatCheckoutLink(t *testing.T) {

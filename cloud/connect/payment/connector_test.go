@@ -22,8 +22,8 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/appointment"
-	service "xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/visits/appointment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 var (

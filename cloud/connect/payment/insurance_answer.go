@@ -11,7 +11,7 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // describeAnswer collects what the platform says about a bill that it has divided, or for which it gave the final

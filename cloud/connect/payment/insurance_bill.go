@@ -9,7 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/clinical/diagnosis"
 )

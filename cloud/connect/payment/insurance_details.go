@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/cloud/connect/payment/nhsa"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // maxDiscrepancies bounds the rows that one difference stores.

@@ -3,7 +3,7 @@ package payment
 import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // mapDiagnoses replaces a note's codes with the insurance edition's. An unmapped one stays as the doctor wrote it:

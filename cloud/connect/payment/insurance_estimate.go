@@ -7,7 +7,7 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/billing"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // estimateDraft answers a billing.EstimateRequest and closes its payment, which withdraws the registration: the sale may

@@ -9,7 +9,7 @@ import (
 	"xiangyi/cloud/connect/payment/nhsa"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // catalogueBatch keeps a request of 3301 within the 40,000 characters of an input.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care/caretest"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 func (c *clinic) fileCatalogue(faults map[string][]mishap) service.FilingPage {

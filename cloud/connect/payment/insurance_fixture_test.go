@@ -23,8 +23,8 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	service "xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/records/record"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 var villageDoctor = caretest.Staff("vd01", care.Doctor)

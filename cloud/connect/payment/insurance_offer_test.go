@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care/billing"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 func TestAResidentIsOfferedOnlyInsuranceThatCanWork(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 func TestSettlementUnderAWrongNumberIsReversedAndClaimedAgain(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 type seededVisit struct {

@@ -13,7 +13,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/screen"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // The test bill is 61 yuan: 58 are mapped, of which the simulator's fund pays 29 and the account 17.40.

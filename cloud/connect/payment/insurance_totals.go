@@ -10,7 +10,7 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // daySums are one group's settlements and cancellations.

@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // errInDoubt holds a claim up until the platform or finance staff say that no settlement stands.

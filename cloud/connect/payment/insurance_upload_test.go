@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care/chart"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 func TestLateUploadNamesNoCancelledSettlement(t *testing.T) {

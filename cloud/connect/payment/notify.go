@@ -11,7 +11,7 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/billing"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 const (

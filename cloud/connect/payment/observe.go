@@ -8,8 +8,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/delivery"
-	service "xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/operations/delivery"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // system names the provider in the integration console.

@@ -8,7 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // temporaryRefusals are WeChat's and Alipay's refusals of a refund that can succeed later, with what finance staff see.

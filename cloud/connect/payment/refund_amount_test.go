@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	service "xiangyi/protocol/care/service/payment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // paidVisit has sold the first lines of newVisit's sale for cash. The first is the visit fee of 10.00.

@@ -7,8 +7,8 @@ import (
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/appointment"
-	service "xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/visits/appointment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 func TestTemporarilyRefusedRefundIsRetriedAndTellsFinance(t *testing.T) {

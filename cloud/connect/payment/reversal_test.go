@@ -14,7 +14,7 @@ import (
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/cmd/sandbox/peer/pay/paytest"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 // The payer pays between trade.close and trade.cancel, so Alipay returns the money.

@@ -13,8 +13,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/appointment"
-	service "xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/visits/appointment"
+	service "xiangyi/protocol/care/service/visits/payment"
 )
 
 // fate is what happens to a seeded order.

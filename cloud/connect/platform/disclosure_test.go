@@ -19,11 +19,11 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/servicerequest"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/records/followup"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/service/visits/consult"
+	"xiangyi/protocol/care/service/visits/referral"
 )
 
 // sample is one kind of record that a recipient can get.

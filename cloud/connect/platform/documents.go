@@ -9,18 +9,18 @@ import (
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
-	"xiangyi/protocol/care/service/referral"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/records/followup"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/service/visits/consult"
+	"xiangyi/protocol/care/service/visits/referral"
 	"xiangyi/protocol/codec/cda"
 )
 
-var chart = consult.Chart{Report: report.Excerpt, Reading: exam.Excerpt}
+var chart = consult.Chart{Report: report.Excerpt, Reading: vitalsigns.Excerpt}
 
 var documentClasses = []parts.DocumentClass{
 	record.Documents, prescription.Documents, report.Documents, chart.Documents(), referral.Documents, followup.Documents,

@@ -21,9 +21,9 @@ import (
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/medicationrequest"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/records/followup"
+	"xiangyi/protocol/care/service/visits/consult"
+	"xiangyi/protocol/care/service/visits/referral"
 )
 
 var visitTime = time.Date(2030, 1, 7, 9, 0, 0, 0, care.Zone)

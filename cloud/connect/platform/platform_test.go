@@ -20,9 +20,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/dossier"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/people/licensing"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // province is a stand-in platform. It reads messages by itself, and knows a request by its number.
@@ -86,7 +86,7 @@ func (p *province) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // county has a hospital, a station without a code, a doctor with papers, and a note.
 func county(t *testing.T) *caretest.Site {
 	t.Helper()
-	c := caretest.New(t, roster.Services()...).County()
+	c := caretest.New(t, serviceregistry.Services()...).County()
 	order := protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations, Lane: protocol.Clinical}
 	if _, err := c.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
 		for _, p := range []struct {
@@ -138,7 +138,7 @@ func TestThePlatformHasLicencesDoctorsAndNotesWithReceipts(t *testing.T) {
 	far := httptest.NewServer(p)
 	defer far.Close()
 	supervisor := care.Actor{ID: "q01", Role: care.Supervisor}
-	c.Do(supervisor, "dossier.add", dossier.Entry{Holder: dossier.Holder{Of: "organisation", ID: "c1"}, Sort: care.Licence, Number: "L-1", Subjects: "03", From: "2025-01-01", Until: "2031-12-31"})
+	c.Do(supervisor, "dossier.add", licensing.Entry{Holder: licensing.Holder{Of: "organisation", ID: "c1"}, Sort: care.Licence, Number: "L-1", Subjects: "03", From: "2025-01-01", Until: "2031-12-31"})
 	author := care.Actor{ID: "d01", Role: care.CountyDoctor, Assurance: 2}
 	c.StateReason(author, "p1")
 	note := c.Do(author, "record.write",
@@ -202,7 +202,7 @@ func TestThePlatformHasLicencesDoctorsAndNotesWithReceipts(t *testing.T) {
 	p.mu.Lock()
 	p.no["曾内科"] = "该医师注册信息不一致"
 	p.mu.Unlock()
-	c.Do(supervisor, "dossier.add", dossier.Entry{Holder: dossier.Holder{Of: "staff", ID: "d01"}, Sort: care.Registration, Number: "R-1", Organisation: "c1", From: "2012-01-01"})
+	c.Do(supervisor, "dossier.add", licensing.Entry{Holder: licensing.Holder{Of: "staff", ID: "d01"}, Sort: care.Registration, Number: "R-1", Organisation: "c1", From: "2012-01-01"})
 	until(t, c, "what the platform refuses is parked", is(care.StaffDossier("d01"), care.DeliveryParked))
 	if why := of(care.StaffDossier("d01")).Reason; why != "该医师注册信息不一致" {
 		t.Errorf("staff read %q", why)

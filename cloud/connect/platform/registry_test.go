@@ -10,8 +10,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/dossier"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/people/licensing"
 )
 
 func TestPatientRegisteredByAgeHasAnAgeAndNoBirthDate(t *testing.T) {
@@ -93,7 +93,7 @@ func TestDoctorIsRegisteredWithATrueStatus(t *testing.T) {
 }
 
 func (f fixture) license() {
-	f.Do(caretest.Staff("q01", care.Supervisor), "dossier.add", dossier.Entry{
-		Holder: dossier.Holder{Of: "staff", ID: "d01"}, Sort: care.Registration, Number: "R-1", Organisation: "c1", From: "2012-01-01",
+	f.Do(caretest.Staff("q01", care.Supervisor), "dossier.add", licensing.Entry{
+		Holder: licensing.Holder{Of: "staff", ID: "d01"}, Sort: care.Registration, Number: "R-1", Organisation: "c1", From: "2012-01-01",
 	})
 }

@@ -11,8 +11,8 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/correction"
-	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/records/correction"
+	"xiangyi/protocol/care/service/visits/referral"
 	"xiangyi/protocol/codec/cda"
 )
 

@@ -8,7 +8,7 @@ import (
 	"xiangyi/cmd/sandbox/peer/region"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/today"
+	"xiangyi/protocol/care/service/visits/staffhome"
 )
 
 func (f fixture) link(on bool) {
@@ -45,7 +45,7 @@ func TestUndoneMergeWithdrawsDocumentsUntilThePlatformHasSeparated(t *testing.T)
 				f.t.Fatalf("tasks: %+v", tasks)
 			}
 
-			f.Do(operator, "today.close", today.TaskInput{Task: tasks[0].Ref.ID})
+			f.Do(operator, "today.close", staffhome.TaskInput{Task: tasks[0].Ref.ID})
 			time.Sleep(time.Minute)
 			f.expect(&merged, "p9", "C0002 -C0002 +C0002 C0002")
 			f.expect(&merged, "p1", "C0002")

@@ -9,8 +9,8 @@ import (
 	"xiangyi/cmd/sandbox/peer/region"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/stamp"
 )
 
@@ -49,7 +49,7 @@ func TestTotalsCompareOnlyChangedDocuments(t *testing.T) {
 			f.note(care.ID(fmt.Sprint("n", n+1)), "p1", "休息")
 		}
 		store := &receiptCounter{Store: f.Model}
-		engine, err := care.NewEngine(store, care.InCounty, nil, roster.Services())
+		engine, err := care.NewEngine(store, care.InCounty, nil, serviceregistry.Services())
 		if err != nil {
 			f.t.Fatal(err)
 		}

@@ -18,8 +18,8 @@ import (
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 const visitDay = "2030-01-07"

@@ -20,11 +20,11 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/medicationrequest"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/dossier"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
-	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/people/licensing"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/visits/referral"
 	"xiangyi/protocol/codec/hip"
 )
 
@@ -38,9 +38,9 @@ func TestEveryMessageMatchesItsExample(t *testing.T) {
 		f.join("city", &city, platform.Mapping{Standard: platform.WST846,
 			Codes:    map[string]map[string]string{"staff_identity": {"d01": "990101195003071028"}},
 			Defaults: hip.Defaults{Occupation: "90 其他", Contact: "8 其他", Insurance: "99 其他"}})
-		for _, e := range []dossier.Entry{
-			{Holder: dossier.Holder{Of: "organisation", ID: "c1"}, Sort: care.Licence, Subjects: "03", Until: "2031-12-31"},
-			{Holder: dossier.Holder{Of: "staff", ID: "d01"}, Sort: care.Registration, Organisation: "c1"},
+		for _, e := range []licensing.Entry{
+			{Holder: licensing.Holder{Of: "organisation", ID: "c1"}, Sort: care.Licence, Subjects: "03", Until: "2031-12-31"},
+			{Holder: licensing.Holder{Of: "staff", ID: "d01"}, Sort: care.Registration, Organisation: "c1"},
 		} {
 			e.Number, e.From = "L-1", "2025-01-01"
 			f.Do(caretest.Staff("q01", care.Supervisor), "dossier.add", e)

@@ -19,7 +19,7 @@ import (
 	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 	"xiangyi/protocol/seal"
 )
 

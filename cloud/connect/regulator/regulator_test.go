@@ -22,10 +22,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/dossier"
-	"xiangyi/protocol/care/service/record"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
+	"xiangyi/protocol/care/service/people/licensing"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/enrol"
 )
 
@@ -50,7 +50,7 @@ func identity(t *testing.T) (tls.Certificate, enrol.Box, string) {
 // province is a county that let a platform in, with a doctor's papers and a note of a visit.
 func province(t *testing.T, certificate string) *caretest.Site {
 	t.Helper()
-	c := caretest.New(t, roster.Services()...).County()
+	c := caretest.New(t, serviceregistry.Services()...).County()
 	order := protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations, Lane: protocol.Clinical}
 	if _, err := c.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
 		for ref, v := range map[protocol.Ref]any{
@@ -67,7 +67,7 @@ func province(t *testing.T, certificate string) *caretest.Site {
 		t.Fatal(err)
 	}
 	splittest.Split(t, c.Model, "p1")
-	c.Do(care.Actor{ID: "q01", Role: care.Supervisor}, "dossier.add", dossier.Entry{Holder: dossier.Holder{Of: "staff", ID: "d01"}, Sort: care.Qualification, Number: "Q-1", From: "2010-07-01"})
+	c.Do(care.Actor{ID: "q01", Role: care.Supervisor}, "dossier.add", licensing.Entry{Holder: licensing.Holder{Of: "staff", ID: "d01"}, Sort: care.Qualification, Number: "Q-1", From: "2010-07-01"})
 	author := care.Actor{ID: "d01", Role: care.CountyDoctor, Assurance: 2}
 	c.StateReason(author, "p1")
 	c.Do(author, "record.write", record.Written{Person: "p1", Words: record.Words{Complaint: "咳嗽", Illness: "三天", Allergies: "无", Findings: "咽红", Diagnosis: "感冒", Code: "J06.9", Plan: "多喝水"}})

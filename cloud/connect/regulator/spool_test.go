@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 type fixedRows [][]string

@@ -10,7 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 func TestAnAlarmOutlastsABriefFailure(t *testing.T) {

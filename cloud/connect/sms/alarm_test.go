@@ -16,10 +16,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/alarm"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/visits/alarm"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // alarmCounty is a county and a station under fake time, with the provider's simulator.
@@ -37,7 +37,7 @@ func (c *alarmCounty) check(err error) {
 }
 
 func newAlarmCounty(t *testing.T, provider string) *alarmCounty {
-	w := caretest.New(t, roster.Services()...)
+	w := caretest.New(t, serviceregistry.Services()...)
 	w.At(time.Now()) // the simulator files its reports under today's date
 	c := &alarmCounty{&gatewayCounty{county: &county{t: t, dir: t.TempDir()}}, w, w.Station("v01")}
 	sim := carrier.New("secret", c.dir)
@@ -69,9 +69,9 @@ func (c *alarmCounty) term(minutes time.Duration, messages int) {
 	c.t.Helper()
 	site, log := c.world.County(), slog.New(slog.DiscardHandler)
 	var err error
-	site.Engine, err = care.NewEngine(site.Model, care.InCounty, nil, roster.Services())
+	site.Engine, err = care.NewEngine(site.Model, care.InCounty, nil, serviceregistry.Services())
 	c.check(err)
-	c.station.Engine, err = care.NewEngine(c.station.Model, care.AtStation, nil, roster.Services())
+	c.station.Engine, err = care.NewEngine(c.station.Model, care.AtStation, nil, serviceregistry.Services())
 	c.check(err)
 	c.world.Advance(minutes * time.Minute)
 	c.world.Chores()

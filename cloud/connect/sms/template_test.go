@@ -36,7 +36,7 @@ var olderStationsOnly = []string{
 // Rewording a notice would silently replace it with the generic message.
 func TestTemplatesFollowTheServicesWording(t *testing.T) {
 	services := os.DirFS("../../../protocol/care")
-	files, err := caretest.Sources(services, "service/*")
+	files, err := caretest.Sources(services, "service/*/*")
 	if err != nil {
 		t.Fatal(err)
 	}

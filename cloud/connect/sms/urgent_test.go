@@ -16,7 +16,7 @@ import (
 	"xiangyi/cloud/connect/sms"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 func TestCodesPassAPauseAndTheRestFollowsOnce(t *testing.T) {

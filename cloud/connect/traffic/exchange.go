@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 // Wire is a request as its transport saw it. Transports whose messages hold credentials give no bytes.

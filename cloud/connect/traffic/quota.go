@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 // The quota for refused messages is a rate, because the ledger keeps whatever it stores for three years.

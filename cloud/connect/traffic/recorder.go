@@ -16,7 +16,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 // successInterval is the least time between two Changes that log successes, unless a batch is full.

@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 func TestNoticeUsesTheTemplateOfItsCategory(t *testing.T) {
@@ -50,7 +50,7 @@ func TestNoticeUsesTheTemplateOfItsCategory(t *testing.T) {
 
 // A renamed kind would silently move its notices to the category other.
 func TestCategoriesNameKindsOfTheRoster(t *testing.T) {
-	known := care.Kinds(roster.Services())
+	known := care.Kinds(serviceregistry.Services())
 	for _, c := range categories {
 		for _, kind := range c.kinds {
 			if !slices.ContainsFunc(known, func(k protocol.KindSpec) bool { return k.Kind == kind }) {

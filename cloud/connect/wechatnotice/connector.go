@@ -14,7 +14,7 @@ import (
 	"xiangyi/cloud/mobile/wechat"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/seal"
 )
 

@@ -14,8 +14,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/identity"
-	_ "xiangyi/protocol/care/service/prescription" // registers its labels
+	_ "xiangyi/protocol/care/service/medicines/prescription" // registers its labels
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 type fixture struct {

@@ -9,7 +9,7 @@ import (
 	"xiangyi/cloud/connect/platform"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/visits/referral"
 )
 
 // Connectors returns the hospital's two connectors, on WS/T 846 if c sends and otherwise on MLLP.

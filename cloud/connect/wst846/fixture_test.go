@@ -19,8 +19,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/codec/hip"
 	"xiangyi/protocol/codec/hip/hiptest"
 	"xiangyi/protocol/codec/soap"
@@ -48,7 +48,7 @@ type fixture struct {
 
 func setUp(t *testing.T) *fixture {
 	f := &fixture{
-		Site: caretest.New(t, roster.Services()...).County(), t: t, sent: make(chan hip.Request, 20), reply: make(chan string, 1),
+		Site: caretest.New(t, serviceregistry.Services()...).County(), t: t, sent: make(chan hip.Request, 20), reply: make(chan string, 1),
 	}
 	f.Look(func(r protocol.Reader) error { f.person = r.PersonID(care.DocumentCard, identityNumber); return nil })
 	f.Register(f.person, care.Person{Name: "石大妹", Sex: "2", Birth: "1950-03-07",

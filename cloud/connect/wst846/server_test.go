@@ -12,7 +12,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/documentreference"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/markup"
 	"xiangyi/protocol/codec/soap"

@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/servicerequest"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 const notFound = `<acknowledgement typeCode="AE"/><queryResponseCode code="NF"/>`

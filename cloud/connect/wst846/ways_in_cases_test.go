@@ -13,11 +13,11 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/homevisit"
-	people "xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/roll"
+	"xiangyi/protocol/care/service/people/bulkimport"
+	people "xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/homevisit"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/codec/hip"
 	"xiangyi/protocol/codec/hip/hiptest"
 	"xiangyi/protocol/codec/table"
@@ -50,12 +50,12 @@ var ways = []way{
 		critical: "filed held waiting",
 		stop:     "filed held refused",
 	}},
-	{"device", nil, (*clinic).device, map[item]string{ // MQTT, serial and HL7 instruments all end in exam.Record
+	{"device", nil, (*clinic).device, map[item]string{ // MQTT, serial and HL7 instruments all end in vitalsigns.Record
 		allergy:  "no: an instrument only measures",
 		critical: "filed waiting waiting", // a doubtful reading names no one resident
 		stop:     "no: an instrument only measures",
 	}},
-	{"import", []string{string(roll.KindImportedRow), string(roll.KindImportUse)}, (*clinic).importRow, map[item]string{
+	{"import", []string{string(bulkimport.KindImportedRow), string(bulkimport.KindImportUse)}, (*clinic).importRow, map[item]string{
 		allergy:  "filed held filed", // the list registers whom the county does not know
 		critical: "no: a list has no column for results",
 		stop:     "no: a list names medicines in use, and words that end one are left for the doctor to read",
@@ -90,7 +90,7 @@ type clinic struct {
 }
 
 func newClinic(t *testing.T) *clinic {
-	w := caretest.New(t, roster.Services()...)
+	w := caretest.New(t, serviceregistry.Services()...)
 	w.At(now.AddDate(0, 0, -10))
 	c := &clinic{fixture: &fixture{Site: w.County(), t: t}, world: w, station: w.Station("v01")}
 	c.Run(people.Initial()...)
@@ -208,16 +208,16 @@ func (c *clinic) cda(what item, who identity) string {
 // device sends a reading during the resident's turn, one that was taken before it, and one without any turn.
 func (c *clinic) device(_ item, who identity) string {
 	if who.number == identityNumber {
-		c.station.Do(villageDoctor, "exam.start", exam.Start{Person: c.person, Terminal: "k1"})
+		c.station.Do(villageDoctor, "exam.start", vitalsigns.Start{Person: c.person, Terminal: "k1"})
 	}
 	c.world.Advance(time.Minute)
-	m := exam.Message{Device: "bp1", Terminal: "k1", Seq: 1, DeviceTime: c.world.Now(), OffsetMS: new(int64), Readings: []exam.Reading{
+	m := vitalsigns.Message{Device: "bp1", Terminal: "k1", Seq: 1, DeviceTime: c.world.Now(), OffsetMS: new(int64), Readings: []vitalsigns.Reading{
 		{Code: "8480-6", Value: "230", Unit: "mm[Hg]"}, {Code: "8462-4", Value: "130", Unit: "mm[Hg]"},
 	}}
 	if who != identities[0] {
 		m.DeviceTime = m.DeviceTime.Add(-5 * time.Minute)
 	}
-	c.station.Do(care.Machine("intake"), exam.Record, m)
+	c.station.Do(care.Machine("intake"), vitalsigns.Record, m)
 	return ""
 }
 
@@ -227,15 +227,15 @@ func (c *clinic) importRow(_ item, who identity) string {
 		{Line: 2, Cells: []string{who.name, who.number, "青霉素"}},
 	}
 	operator := caretest.Staff("o01", care.Operator)
-	residents, err := roll.Named("residents", operator.Role)
+	residents, err := bulkimport.Named("residents", operator.Role)
 	c.must(err)
 	heading, err := residents.Find(rows)
 	c.must(err)
 	sheet, err := residents.ResidentSheet(heading, rows[0].Cells)
 	c.must(err)
 	row, digest := sheet.Row(&residents.Entries(heading, rows)[0]), seal.Sum(nil).String()
-	id := c.Do(operator, roll.ActStart, roll.StartInput{Table: "residents", Digest: digest, Content: digest, Rows: 1}).About.ID
-	c.Do(operator, roll.ActImportRow, roll.RowInput{Import: id, Home: "v01", Row: row})
+	id := c.Do(operator, bulkimport.ActStart, bulkimport.StartInput{Table: "residents", Digest: digest, Content: digest, Rows: 1}).About.ID
+	c.Do(operator, bulkimport.ActImportRow, bulkimport.RowInput{Import: id, Home: "v01", Row: row})
 	return ""
 }
 

@@ -11,9 +11,9 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/codec/pinyin"
 )
 
@@ -21,7 +21,7 @@ type form = map[string]any
 
 var (
 	doctor   = caretest.Staff("vd01", care.Doctor)
-	services = sync.OnceValue(roster.Services)
+	services = sync.OnceValue(serviceregistry.Services)
 )
 
 // catalogue has each product's name by its ingredient, which is also its ID.

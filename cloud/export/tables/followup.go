@@ -1,6 +1,6 @@
 package tables
 
-import "xiangyi/protocol/care/service/followup"
+import "xiangyi/protocol/care/service/records/followup"
 
 var enrolments = table[charted[followup.Enrolment]]{
 	name:    "follow_up_enrolments",

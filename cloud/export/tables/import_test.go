@@ -13,8 +13,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/medicine"
-	"xiangyi/protocol/care/service/roll"
+	"xiangyi/protocol/care/service/medicines/medicine"
+	"xiangyi/protocol/care/service/people/bulkimport"
 	"xiangyi/protocol/codec/table"
 )
 
@@ -28,27 +28,27 @@ func (c *county) bring(dir string) {
 		for _, file := range files {
 			c.Advance(time.Minute)
 			rows := readWorkbook(c.t, name, file)
-			start := roll.StartInput{Table: name, Digest: "00", Content: file, Rows: len(rows)}
-			id := c.County().Do(operator, roll.ActStart, start).About.ID
-			batch := roll.Batch{Import: id, Table: name, Rows: rows}
-			for i, plan := range caretest.Show[[]roll.Plan](c.County(), operator, roll.ViewPlan, batch) {
-				if plan.Why != nil || plan.Result == roll.Disputed {
+			start := bulkimport.StartInput{Table: name, Digest: "00", Content: file, Rows: len(rows)}
+			id := c.County().Do(operator, bulkimport.ActStart, start).About.ID
+			batch := bulkimport.Batch{Import: id, Table: name, Rows: rows}
+			for i, plan := range caretest.Show[[]bulkimport.Plan](c.County(), operator, bulkimport.ViewPlan, batch) {
+				if plan.Why != nil || plan.Result == bulkimport.Disputed {
 					c.t.Fatalf("%+v: %s %v", rows[i], plan.Result, plan.Why)
 				}
-				c.County().Do(operator, roll.ActImportRow, roll.RowInput{Import: id, Home: plan.Home, Row: rows[i]})
+				c.County().Do(operator, bulkimport.ActImportRow, bulkimport.RowInput{Import: id, Home: plan.Home, Row: rows[i]})
 			}
-			c.County().Do(operator, roll.ActProgress, roll.ProgressInput{Import: id, Phase: roll.Running, Last: true})
+			c.County().Do(operator, bulkimport.ActProgress, bulkimport.ProgressInput{Import: id, Phase: bulkimport.Running, Last: true})
 			c.Settle()
 		}
 	}
 }
 
-func readWorkbook(t *testing.T, name, file string) (out []roll.ListedRow) {
+func readWorkbook(t *testing.T, name, file string) (out []bulkimport.ListedRow) {
 	raw, err := os.ReadFile(file)
 	check(t, err)
 	sheets, err := table.Read(raw)
 	check(t, err)
-	format, err := roll.Named(name, care.Operator)
+	format, err := bulkimport.Named(name, care.Operator)
 	check(t, err)
 	rows := sheets[0].Rows
 	heading, err := format.Find(rows)

@@ -15,7 +15,7 @@ import (
 	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/service/followup"
+	"xiangyi/protocol/care/service/records/followup"
 )
 
 func TestSQLiteViewsGiveWhatCounts(t *testing.T) { viewsGiveWhatCounts(t, tablestest.SQLite) }

@@ -6,7 +6,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationdispense"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription"
 )
 
 type prescribed struct {

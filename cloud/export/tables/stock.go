@@ -2,7 +2,7 @@ package tables
 
 import (
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription"
 )
 
 // stocked is a medicine that a pharmacy keeps.

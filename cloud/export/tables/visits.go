@@ -9,8 +9,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 type note = charted[chart.Note]
@@ -28,7 +28,7 @@ var visits = table[visitNote]{
 	meaning: "One row for each visit note. Each visit that the dashboard counts has one note that is counted.",
 	filter:  notInError + " AND counted",
 	rows: expand(notes, func(s *snapshot, n *note) ([]visitNote, error) {
-		counted, err := roster.CountsAsVisit(s.stored, n.id)
+		counted, err := serviceregistry.CountsAsVisit(s.stored, n.id)
 		return []visitNote{{*n, counted}}, err
 	}),
 	cells: func(r *visitNote) []cell {

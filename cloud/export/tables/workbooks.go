@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"xiangyi/protocol/care/service/roll"
+	"xiangyi/protocol/care/service/people/bulkimport"
 	xlsx "xiangyi/protocol/codec/table"
 )
 
@@ -13,7 +13,7 @@ const sizeMargin = 1 << 20
 
 // workbooks writes one sheet's rows into as many files as the importer's limits require.
 type workbooks struct {
-	sheet    *roll.ExportSheet
+	sheet    *bulkimport.ExportSheet
 	create   createFunc
 	maxRows  int // with the heading
 	maxBytes int64
@@ -35,13 +35,13 @@ func (f *countedFile) Write(p []byte) (int, error) {
 }
 
 func writeWorkbooks(s *snapshot, create createFunc) (written []Table, _ error) {
-	sheets, err := roll.ExportSheets(s.engine.Linked(s.stored))
+	sheets, err := bulkimport.ExportSheets(s.engine.Linked(s.stored))
 	if err != nil {
 		return nil, err
 	}
 	for _, sheet := range sheets {
 		s.file = "import/" + sheet.Name
-		w := workbooks{sheet: &sheet, create: create, maxRows: roll.MaxCountyRows, maxBytes: roll.MaxCountyBytes - sizeMargin}
+		w := workbooks{sheet: &sheet, create: create, maxRows: bulkimport.MaxCountyRows, maxBytes: bulkimport.MaxCountyBytes - sizeMargin}
 		err := people(s, func(p *resident) error {
 			if p.inError {
 				return nil
@@ -67,7 +67,7 @@ func writeWorkbooks(s *snapshot, create createFunc) (written []Table, _ error) {
 // add writes one resident's rows.
 func (w *workbooks) add(rows [][]string) error {
 	for i, row := range rows {
-		residentFull := i > 0 && i%roll.MaxRowsOfResident == 0
+		residentFull := i > 0 && i%bulkimport.MaxRowsOfResident == 0
 		if w.book == nil || residentFull || w.full() {
 			if err := w.next(); err != nil {
 				return err

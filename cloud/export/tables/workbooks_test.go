@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"xiangyi/protocol/care/service/roll"
+	"xiangyi/protocol/care/service/people/bulkimport"
 	xlsx "xiangyi/protocol/codec/table"
 )
 
@@ -21,13 +21,13 @@ func TestWorkbooksAreSplitAtTheImportersLimits(t *testing.T) {
 		want      []int // rows of each file, with its heading
 	}{
 		"rows of a file":     {4, []int{2, 2, 3}, []int{4, 4, 2}},
-		"rows of a resident": {1000, []int{1, roll.MaxRowsOfResident + 1, 1}, []int{roll.MaxRowsOfResident + 2, 3}},
+		"rows of a resident": {1000, []int{1, bulkimport.MaxRowsOfResident + 1, 1}, []int{bulkimport.MaxRowsOfResident + 2, 3}},
 	} {
 		var files []*fileInMemory
 		w := workbooks{
-			sheet:    &roll.ExportSheet{Table: roll.Table{Title: "居民病史", Columns: []roll.Column{{Head: "内容"}}}},
+			sheet:    &bulkimport.ExportSheet{Table: bulkimport.Table{Title: "居民病史", Columns: []bulkimport.Column{{Head: "内容"}}}},
 			maxRows:  c.maxRows,
-			maxBytes: roll.MaxCountyBytes,
+			maxBytes: bulkimport.MaxCountyBytes,
 			create: func(string) (io.WriteCloser, error) {
 				files = append(files, &fileInMemory{})
 				return files[len(files)-1], nil

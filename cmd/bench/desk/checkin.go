@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/care"
 )
 
@@ -67,7 +67,7 @@ func (s *site) checkInWatched(ctx context.Context, pagesADesk int, person care.I
 	return CheckIn{CPU: s.cpu() - before, Pages: len(s.desks) * pagesADesk, Updated: len(updated)}, nil
 }
 
-func openHomePages(ctx context.Context, b *outsider.Browser, count int) (pages []*outsider.Page, _ error) {
+func openHomePages(ctx context.Context, b *formclient.Browser, count int) (pages []*formclient.Page, _ error) {
 	for range count {
 		p, err := b.Open(ctx, "/")
 		if err != nil {

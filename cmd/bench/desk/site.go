@@ -13,7 +13,7 @@ import (
 
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 )
 
@@ -85,7 +85,7 @@ func (s *site) awaitCounty(ctx context.Context) error {
 	running := county.County{Plan: county.Plan{Nodes: s.county.Plan.Nodes, Stations: []county.Station{s.plan()}}}
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	return outsider.Until(ctx, func() error {
+	return formclient.Until(ctx, func() error {
 		if s.crashed() {
 			cancel()
 			return errCrashed

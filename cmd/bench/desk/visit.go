@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/sample"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
@@ -26,7 +26,7 @@ type encounter struct {
 	sample.DeskVisit
 	site   *site
 	doctor *workplace
-	page   *outsider.Page // that the doctor sees
+	page   *formclient.Page // that the doctor sees
 }
 
 // visit plays the day's n-th visit, from the door to the doctor's home page.
@@ -97,7 +97,7 @@ func (e *encounter) sign(ctx context.Context) error {
 	return fmt.Errorf("the visit still asks for a signature: %s", e.page.Short())
 }
 
-func offersSignature(p *outsider.Page) error {
+func offersSignature(p *formclient.Page) error {
 	_, err := p.Form("/do/" + signAction)
 	return err
 }
@@ -125,7 +125,7 @@ func (e *encounter) review(ctx context.Context) error {
 	if err := s.settle(ctx, 60*time.Millisecond, time.Second); err != nil {
 		return err
 	}
-	e.page, err = e.doctor.await(ctx, e.page.URL.Path, func(p *outsider.Page) error {
+	e.page, err = e.doctor.await(ctx, e.page.URL.Path, func(p *formclient.Page) error {
 		if !p.Says("患者选择本站取药，收费发药") && !p.Says("核对并发药") {
 			return fmt.Errorf("the visit does not offer to dispense: %s", p.Text)
 		}
@@ -149,6 +149,6 @@ func (s *site) checkIn(ctx context.Context, person care.ID) error {
 	return s.settleStep(ctx)
 }
 
-func checkInForm(home *outsider.Page, person care.ID) request {
+func checkInForm(home *formclient.Page, person care.ID) request {
 	return submit(home, "visit.check-in", map[string]string{"person": string(person), "next": "/"})
 }

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 // replicationLimit bounds the wait for one record from another site.
@@ -16,12 +16,12 @@ const replicationLimit = 30 * time.Second
 
 // workplace is a member of staff at a browser, which keeps the event stream of the page that it shows.
 type workplace struct {
-	browser *outsider.Browser
+	browser *formclient.Browser
 	leave   context.CancelFunc // ends the stream
 }
 
 func openWorkplace(ctx context.Context, at county.Address, account county.Account) (*workplace, error) {
-	b, err := outsider.NewBrowser(string(at))
+	b, err := formclient.NewBrowser(string(at))
 	if err != nil {
 		return nil, err
 	}
@@ -37,15 +37,17 @@ func (w *workplace) close() {
 }
 
 // request is what leads a browser to another page.
-type request func(context.Context, *outsider.Browser) (*outsider.Page, error)
+type request func(context.Context, *formclient.Browser) (*formclient.Page, error)
 
 func link(address string) request {
-	return func(ctx context.Context, b *outsider.Browser) (*outsider.Page, error) { return b.Open(ctx, address) }
+	return func(ctx context.Context, b *formclient.Browser) (*formclient.Page, error) {
+		return b.Open(ctx, address)
+	}
 }
 
 // submit sends a page's form for an action.
-func submit(p *outsider.Page, action string, values map[string]string) request {
-	return func(ctx context.Context, b *outsider.Browser) (*outsider.Page, error) {
+func submit(p *formclient.Page, action string, values map[string]string) request {
+	return func(ctx context.Context, b *formclient.Browser) (*formclient.Page, error) {
 		f, err := p.Form("/do/" + action)
 		if err != nil {
 			return nil, err
@@ -55,7 +57,7 @@ func submit(p *outsider.Page, action string, values map[string]string) request {
 }
 
 // navigate goes to another page, and returns how long that took.
-func (w *workplace) navigate(ctx context.Context, r request) (*outsider.Page, time.Duration, error) {
+func (w *workplace) navigate(ctx context.Context, r request) (*formclient.Page, time.Duration, error) {
 	w.leave()
 	began := time.Now()
 	p, err := r(ctx, w.browser)
@@ -69,13 +71,13 @@ func (w *workplace) navigate(ctx context.Context, r request) (*outsider.Page, ti
 	return p, took, w.watch(ctx, func(string, string) {}, p)
 }
 
-func (w *workplace) open(ctx context.Context, address string) (*outsider.Page, error) {
+func (w *workplace) open(ctx context.Context, address string) (*formclient.Page, error) {
 	p, _, err := w.navigate(ctx, link(address))
 	return p, err
 }
 
 // watch replaces the browser's stream. Another goroutine calls seen with each line of data and its event's name.
-func (w *workplace) watch(ctx context.Context, seen func(event, data string), pages ...*outsider.Page) error {
+func (w *workplace) watch(ctx context.Context, seen func(event, data string), pages ...*formclient.Page) error {
 	w.leave()
 	ctx, w.leave = context.WithCancel(ctx)
 	stream, err := w.browser.SharedStream(ctx, pages...)
@@ -101,7 +103,7 @@ func (w *workplace) watch(ctx context.Context, seen func(event, data string), pa
 }
 
 // await reloads a page until it is ready.
-func (w *workplace) await(ctx context.Context, address string, ready func(*outsider.Page) error) (*outsider.Page, error) {
+func (w *workplace) await(ctx context.Context, address string, ready func(*formclient.Page) error) (*formclient.Page, error) {
 	ctx, cancel := context.WithTimeout(ctx, replicationLimit)
 	defer cancel()
 	return w.browser.Await(ctx, address, ready)

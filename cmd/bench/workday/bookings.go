@@ -8,7 +8,7 @@ import (
 	"xiangyi/cmd/sandbox/clinic"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 const (

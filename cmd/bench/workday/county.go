@@ -17,13 +17,13 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/internal/democlock"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/cmd/sandbox/clinic"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/people/signature"
 )
 
 var quiet = slog.New(slog.DiscardHandler)
@@ -48,8 +48,8 @@ func (o Options) finished(step string) {
 
 // County is its nodes, stations, staff and external systems. Its owner starts and stops it from one goroutine.
 type County struct {
-	Nodes  *cell.Group
-	Leader *cell.Node // at the last start
+	Nodes  *testcluster.Group
+	Leader *testcluster.Node // at the last start
 
 	stations []*station
 	peers    *peers
@@ -77,8 +77,8 @@ func (c *County) open(ctx context.Context, o Options) (err error) {
 	if c.peers, err = openPeers(o.Dir, c.now); err != nil {
 		return err
 	}
-	sites := cell.Sites(o.Stations)
-	if c.Nodes, err = cell.Open(cell.Options{Dir: o.Dir, Program: o.Program, Sites: sites, More: c.peers.settings}); err != nil {
+	sites := testcluster.Sites(o.Stations)
+	if c.Nodes, err = testcluster.Open(testcluster.Options{Dir: o.Dir, Program: o.Program, Sites: sites, More: c.peers.settings}); err != nil {
 		return err
 	}
 	passwords := map[care.ID]signature.Password{}

@@ -12,13 +12,13 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/audit"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/dossier"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/oversight/audit"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/people/licensing"
+	"xiangyi/protocol/care/service/people/signature"
+	"xiangyi/protocol/care/service/visits/payment"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -66,7 +66,7 @@ func (f *founder) Propose(command []byte) (any, error) {
 func (c *County) found(
 	ctx context.Context, sites []protocol.Site, size Options, passwords map[care.ID]signature.Password,
 ) (err error) {
-	g, f, disk, services := c.Nodes, &founder{ctx: ctx}, store.NewDisk(), roster.Services()
+	g, f, disk, services := c.Nodes, &founder{ctx: ctx}, store.NewDisk(), serviceregistry.Services()
 	o := ledger.Options{Keys: seal.Derived(g.Secrets()), Kinds: care.Kinds(services), Rand: rand.Reader, Now: time.Now, Log: quiet}
 	if f.replica, err = ledger.OpenReplica(o, disk, f); err != nil {
 		return err
@@ -215,8 +215,8 @@ func (f *founder) addStation(n int, site protocol.Site, prices []catalogue.Price
 	if err := f.enrol(doctor, id); err != nil {
 		return err
 	}
-	registration := dossier.Entry{
-		Holder:       dossier.Holder{Of: "staff", ID: doctor.ID},
+	registration := licensing.Entry{
+		Holder:       licensing.Holder{Of: "staff", ID: doctor.ID},
 		Sort:         care.Registration,
 		Number:       "示例注册-" + string(doctor.ID),
 		Organisation: id,
@@ -236,8 +236,8 @@ func (f *founder) addPharmacist(id care.ID) error {
 	if err := f.enrol(actor(id, care.Pharmacist), "c1"); err != nil {
 		return err
 	}
-	_, err := f.do(care.Machine("setup"), "dossier.add", dossier.Entry{
-		Holder: dossier.Holder{Of: "staff", ID: id},
+	_, err := f.do(care.Machine("setup"), "dossier.add", licensing.Entry{
+		Holder: licensing.Holder{Of: "staff", ID: id},
 		Sort:   care.Pharmacy,
 		Number: "示例药师-" + string(id),
 		From:   "2015-07-01",

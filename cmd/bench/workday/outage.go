@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // reviewsAtOnce is how many pharmacists work through a backlog, without a pause.
@@ -127,7 +127,7 @@ func (o *Outage) Reactions(after protocol.Cursor) (lastTask time.Duration, calls
 	opensTask := func(w protocol.Write) bool {
 		return creates(w, care.KindTask, care.KindEscalation) && !slices.Contains(w.Scopes, online)
 	}
-	reactions := care.Reactions(roster.Services(), care.InCounty)
+	reactions := care.Reactions(serviceregistry.Services(), care.InCounty)
 	err = nodes.Feed(nodes.Nodes[0], func(at protocol.Cursor, c *protocol.Change) error {
 		for i := range reactions {
 			if at > after && reactions[i].Answers(c) {

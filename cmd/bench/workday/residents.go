@@ -8,7 +8,7 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // The characters of fictional names. A search for the commonest surname finds a tenth of the county.

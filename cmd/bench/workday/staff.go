@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/demo"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 )
@@ -29,9 +29,9 @@ var consultants = []care.ID{"d01", "d02", "d05"}
 // staff are the portal sessions of those who work on what stations send. A session is taken from its channel for one
 // piece of work.
 type staff struct {
-	pharmacists chan *outsider.Browser
-	consultants map[care.ID]chan *outsider.Browser
-	all         []*outsider.Browser
+	pharmacists chan *formclient.Browser
+	consultants map[care.ID]chan *formclient.Browser
+	all         []*formclient.Browser
 }
 
 // stayAfterSigning does not follow the redirect after a signature. That leads to the queue's next item, and whoever
@@ -49,8 +49,8 @@ func (t *stayAfterSigning) RoundTrip(r *http.Request) (*http.Response, error) {
 	return answer, nil
 }
 
-func signIn(ctx context.Context, portal, login string) (*outsider.Browser, error) {
-	b, err := outsider.NewBrowserBy(portal, &stayAfterSigning{http.Transport{DisableCompression: true}})
+func signIn(ctx context.Context, portal, login string) (*formclient.Browser, error) {
+	b, err := formclient.NewBrowserBy(portal, &stayAfterSigning{http.Transport{DisableCompression: true}})
 	if err != nil {
 		return nil, err
 	}
@@ -62,8 +62,8 @@ func signIn(ctx context.Context, portal, login string) (*outsider.Browser, error
 }
 
 func signInStaff(ctx context.Context, portal string) (*staff, error) {
-	s := &staff{pharmacists: make(chan *outsider.Browser, pharmacists), consultants: map[care.ID]chan *outsider.Browser{}}
-	add := func(login string, to chan *outsider.Browser) error {
+	s := &staff{pharmacists: make(chan *formclient.Browser, pharmacists), consultants: map[care.ID]chan *formclient.Browser{}}
+	add := func(login string, to chan *formclient.Browser) error {
 		b, err := signIn(ctx, portal, login)
 		if err != nil {
 			s.close()
@@ -82,7 +82,7 @@ func signInStaff(ctx context.Context, portal string) (*staff, error) {
 		if !slices.Contains(consultants, p.ID) {
 			continue
 		}
-		s.consultants[p.ID] = make(chan *outsider.Browser, 1)
+		s.consultants[p.ID] = make(chan *formclient.Browser, 1)
 		if err := add(p.Login, s.consultants[p.ID]); err != nil {
 			return nil, err
 		}
@@ -97,7 +97,7 @@ func (s *staff) close() {
 }
 
 // SignIn opens a portal session for a role, at the leader. It ends when the county stops.
-func (c *County) SignIn(ctx context.Context, role care.Role) (*outsider.Browser, error) {
+func (c *County) SignIn(ctx context.Context, role care.Role) (*formclient.Browser, error) {
 	login := string(c.stations[0].Doctor.ID)
 	if role != care.Doctor {
 		people := demo.People()
@@ -154,7 +154,7 @@ func (s *staff) answer(ctx context.Context, doctor, id care.ID) error {
 }
 
 // conclude closes a case with advice, and lets the patient's medicines continue if the form asks about them.
-func conclude(ctx context.Context, b *outsider.Browser, id care.ID, advice string) error {
+func conclude(ctx context.Context, b *formclient.Browser, id care.ID, advice string) error {
 	p, err := b.Open(ctx, "/consult/conclude/"+string(id))
 	if err != nil {
 		return err
@@ -175,7 +175,7 @@ func conclude(ctx context.Context, b *outsider.Browser, id care.ID, advice strin
 
 // accept waits until the workbench lists a case, which takes the county's reactions, and passes the real-name check by
 // certificate.
-func accept(ctx context.Context, b *outsider.Browser, path string) error {
+func accept(ctx context.Context, b *formclient.Browser, path string) error {
 	const field = "again.password"
 	return poll(ctx, 500*time.Millisecond, func() (bool, error) {
 		p, err := b.Open(ctx, "/consult/workbench")
@@ -189,7 +189,7 @@ func accept(ctx context.Context, b *outsider.Browser, path string) error {
 			return false, err
 		}
 		for _, f := range p.Forms {
-			if !slices.ContainsFunc(f.Fields, func(x outsider.Field) bool { return x.Name == field }) {
+			if !slices.ContainsFunc(f.Fields, func(x formclient.Field) bool { return x.Name == field }) {
 				continue
 			}
 			if p, err = b.Submit(ctx, f, map[string]string{field: signingPassword}); err != nil {

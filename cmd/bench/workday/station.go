@@ -12,12 +12,12 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/cmd/sandbox/clinic"
 	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -41,7 +41,7 @@ type station struct {
 }
 
 func openStation(
-	g *cell.Group, n int, site protocol.Site, services []care.Service, pages *clinic.Pages, now func() time.Time,
+	g *testcluster.Group, n int, site protocol.Site, services []care.Service, pages *clinic.Pages, now func() time.Time,
 ) (*station, error) {
 	identity, secrets, err := g.Identity(site)
 	if err != nil {

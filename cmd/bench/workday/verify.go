@@ -15,7 +15,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/people/signature"
 )
 
 // How long nothing may happen before the county counts as idle.

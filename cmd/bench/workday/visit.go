@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/cmd/sandbox/clinic"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 const (

@@ -22,7 +22,7 @@ import (
 	"syscall"
 
 	"xiangyi/cmd/internal/version"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -82,7 +82,7 @@ func from(dir, name string) string {
 	return filepath.Join(dir, name)
 }
 
-func load(k *safe.Key, path string, v any) error {
+func load(k *keystore.Key, path string, v any) error {
 	raw, err := k.ReadFile(path)
 	if err != nil {
 		return fmt.Errorf("configuration: %w", err)
@@ -109,7 +109,7 @@ type TLSFiles struct {
 
 // Config makes the mutual TLS of a site: its own certificate, and the county's
 // root for whoever it talks to. The key may lie in the safe; k is nil without one.
-func (f TLSFiles) Config(k *safe.Key) (*tls.Config, error) {
+func (f TLSFiles) Config(k *keystore.Key) (*tls.Config, error) {
 	chain, err := os.ReadFile(f.Cert)
 	if err != nil {
 		return nil, fmt.Errorf("certificate: %w", err)

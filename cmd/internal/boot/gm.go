@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/host/ops"
-	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/gmline"
 	"xiangyi/replication/link"
@@ -54,7 +54,7 @@ func (g *GM) trust() (t gmline.Trust, err error) {
 	return t, err
 }
 
-func pairOf(k *safe.Key, cert, key string) (p gmline.Pair, err error) {
+func pairOf(k *keystore.Key, cert, key string) (p gmline.Pair, err error) {
 	if p.Cert, err = os.ReadFile(cert); err == nil {
 		p.Key, err = k.ReadFile(key)
 	}
@@ -65,7 +65,7 @@ func pairOf(k *safe.Key, cert, key string) (p gmline.Pair, err error) {
 }
 
 // Road is a station's; nil when the configuration names none.
-func (g *GM) Road(k *safe.Key) (link.Road, error) {
+func (g *GM) Road(k *keystore.Key) (link.Road, error) {
 	if g.Port == 0 {
 		return nil, nil
 	}
@@ -79,7 +79,7 @@ func (g *GM) Road(k *safe.Key) (link.Road, error) {
 }
 
 // Door is a node's; nil when the configuration names none.
-func (g *GM) Door(k *safe.Key, log *slog.Logger) (*gmline.Door, error) {
+func (g *GM) Door(k *keystore.Key, log *slog.Logger) (*gmline.Door, error) {
 	if g.Listen == "" {
 		return nil, nil
 	}
@@ -101,7 +101,7 @@ func (g *GM) Door(k *safe.Key, log *slog.Logger) (*gmline.Door, error) {
 	return d, err
 }
 
-func (g *GM) authority(k *safe.Key, roots []seal.Certificate) (*seal.Authority, error) {
+func (g *GM) authority(k *keystore.Key, roots []seal.Certificate) (*seal.Authority, error) {
 	if g.CAKey == "" {
 		return nil, nil
 	}
@@ -130,7 +130,7 @@ func KeepRenewals(tunnel link.Road, path string, log *slog.Logger) {
 	kept, _ := os.ReadFile(path) // without it, the first connection renews again
 	r.Own, _ = r.Own.Renewed(kept)
 	r.Keep = func(cert []byte) {
-		if err := safe.Write(path, cert); err != nil {
+		if err := keystore.Write(path, cert); err != nil {
 			log.Warn("the renewed GM-TLS certificate is used, but not stored", "err", err)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -44,18 +44,18 @@ func (s *Safe) CheckKeys() error {
 }
 
 // Load reads the safe; nil when the configuration names none.
-func (s *Safe) Load() (*safe.Safe, error) {
+func (s *Safe) Load() (*keystore.Safe, error) {
 	if err := s.CheckKeys(); err != nil {
 		return nil, err
 	}
 	if s.File == "" {
 		return nil, nil
 	}
-	return safe.Load(s.File)
+	return keystore.Load(s.File)
 }
 
 // Find opens a safe with a key that lies where this machine finds it; nil: none does.
-func (s *Safe) Find(shut *safe.Safe) *safe.Key {
+func (s *Safe) Find(shut *keystore.Safe) *keystore.Key {
 	if k := Remembered(shut); k != nil {
 		return k
 	}
@@ -86,7 +86,7 @@ func (s *Safe) Find(shut *safe.Safe) *safe.Key {
 }
 
 // Remembered is the key that Remember kept, or nil.
-func Remembered(shut *safe.Safe) *safe.Key {
+func Remembered(shut *keystore.Safe) *keystore.Key {
 	dir := os.Getenv(memory)
 	if dir == "" {
 		return nil
@@ -101,7 +101,7 @@ func Remembered(shut *safe.Safe) *safe.Key {
 
 // Remember keeps the site's key in memory for the next start of this program, after an update or a crash: nobody has to come for
 // that. Where systemd gives no such folder, nothing is kept.
-func Remember(k *safe.Key, log *slog.Logger) {
+func Remember(k *keystore.Key, log *slog.Logger) {
 	dir := os.Getenv(memory)
 	if dir == "" {
 		return
@@ -112,8 +112,8 @@ func Remember(k *safe.Key, log *slog.Logger) {
 }
 
 // RememberIn is Remember for a program that will be started with MemoryEnv(dir).
-func RememberIn(dir string, k *safe.Key) error {
-	return safe.Write(filepath.Join(dir, remembered), k.Bytes())
+func RememberIn(dir string, k *keystore.Key) error {
+	return keystore.Write(filepath.Join(dir, remembered), k.Bytes())
 }
 
 // MemoryEnv is the environment entry that names a program's folder for Remember.
@@ -156,7 +156,7 @@ func Secret(papers string, named ...string) (files []string, err error) {
 }
 
 // Shelter seals what still lies in clear beside a machine's safe. The machine works all the same where it cannot.
-func Shelter(k *safe.Key, log *slog.Logger, papers string, named ...string) {
+func Shelter(k *keystore.Key, log *slog.Logger, papers string, named ...string) {
 	files, err := Secret(papers, named...)
 	if err = errors.Join(err, k.Take(rand.Reader, files...)); err != nil {
 		log.Error("a secret may still lie in clear beside the safe: whoever copies this disk has it", "err", err)
@@ -164,7 +164,7 @@ func Shelter(k *safe.Key, log *slog.Logger, papers string, named ...string) {
 }
 
 // Unattended opens the safe of a machine at whose screen nobody stands; nil without an error: it has none.
-func (s *Safe) Unattended(log *slog.Logger) (*safe.Key, error) {
+func (s *Safe) Unattended(log *slog.Logger) (*keystore.Key, error) {
 	shut, err := s.Load()
 	if shut == nil || err != nil {
 		return nil, err

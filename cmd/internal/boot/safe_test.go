@@ -11,13 +11,13 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
 func TestAMachineSheltersItsSecrets(t *testing.T) {
 	dir := t.TempDir()
-	_, key, err := safe.New(rand.Reader, time.Now())
+	_, key, err := keystore.New(rand.Reader, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,7 +39,7 @@ func TestAMachineSheltersItsSecrets(t *testing.T) {
 // Where a key may lie: systemd's credentials, a USB drive, the memory of the run before. Each alone opens the safe.
 func TestWhereTheKeyOfASafeIsFound(t *testing.T) {
 	dir := t.TempDir()
-	s, key, err := safe.New(rand.Reader, time.Now())
+	s, key, err := keystore.New(rand.Reader, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 	"os"
 	"time"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -37,7 +37,7 @@ type laterSecret struct {
 }
 
 // Secrets reads a site's secrets, from the safe if k is one. The file must not be readable by others.
-func Secrets(path string, k *safe.Key) (seal.Secrets, error) {
+func Secrets(path string, k *keystore.Key) (seal.Secrets, error) {
 	info, err := os.Stat(path)
 	if err != nil {
 		return seal.Secrets{}, fmt.Errorf("secrets: %w", err)
@@ -115,7 +115,7 @@ func (f *secretsFile) parse() (s seal.Secrets, err error) {
 }
 
 // write puts the file in place of the one before, whole or not at all.
-func (f *secretsFile) write(path string, k *safe.Key) error {
+func (f *secretsFile) write(path string, k *keystore.Key) error {
 	b, err := json.Marshal(f)
 	if err == nil {
 		err = k.WriteFile(rand.Reader, path, b)
@@ -130,7 +130,7 @@ func (f *secretsFile) write(path string, k *safe.Key) error {
 func WriteSecrets(path string, s seal.Secrets) error {
 	raw, err := MarshalSecrets(s)
 	if err == nil {
-		err = safe.Write(path, raw)
+		err = keystore.Write(path, raw)
 	}
 	if err != nil {
 		return fmt.Errorf("write secrets: %w", err)
@@ -178,7 +178,7 @@ func (f *secretsFile) setLater(s seal.Secrets) error {
 }
 
 // ChangeLater puts other later secrets and keys into a file, and leaves all else there as it is.
-func ChangeLater(path string, k *safe.Key, change func(*seal.Secrets) error) error {
+func ChangeLater(path string, k *keystore.Key, change func(*seal.Secrets) error) error {
 	s, err := Secrets(path, k)
 	if err != nil {
 		return err

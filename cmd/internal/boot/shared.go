@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // Sharable lists the keys of cloud.json that can be the same on every node.
@@ -43,7 +43,7 @@ func ReadShared(path string) (Shared, error) {
 		if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() || slices.Contains(labelKeys, key) {
 			return value, nil
 		}
-		content, err := (*safe.Key)(nil).ReadFile(name)
+		content, err := (*keystore.Key)(nil).ReadFile(name)
 		if err != nil {
 			return "", fmt.Errorf("%s: want a readable file that is not in a keystore: %w", key, err)
 		}

@@ -7,8 +7,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/record"
-	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/visits/referral"
 )
 
 func TestAnIncrementalExportFollowsEachSourceOfAllergies(t *testing.T) {

@@ -19,9 +19,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/privacy"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/privacy"
+	"xiangyi/protocol/care/service/oversight/subscribers"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 )
 
@@ -57,7 +57,7 @@ const blobBytes = "recorded bytes"
 func (blobs) Read(string) (string, []byte, error) { return "", []byte(blobBytes), nil }
 
 func setUp(t *testing.T) *fixture {
-	w := caretest.New(t, roster.Services()...)
+	w := caretest.New(t, serviceregistry.Services()...)
 	today := time.Now().In(care.Zone) // the demonstration's agreements date from it
 	w.At(time.Date(today.Year(), today.Month(), today.Day(), 9, 0, 0, 0, care.Zone))
 	f := &fixture{World: w, t: t, county: w.County(), station: w.Station("v01")}

@@ -15,13 +15,13 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/correction"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/medicine"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/medicines/medicine"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/records/correction"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 // The county of these tests: hospital c1 with a session of twelve slots on

@@ -14,10 +14,10 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/records/servicerequest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/visits/order"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/codec/hl7"
 )
 
@@ -32,7 +32,7 @@ type orderCounty struct {
 }
 
 func newOrderCounty(t *testing.T) *orderCounty {
-	w := caretest.New(t, roster.Services()...)
+	w := caretest.New(t, serviceregistry.Services()...)
 	w.At(time.Date(2030, 1, 14, 9, 0, 0, 0, care.Zone))
 	c := &orderCounty{Site: w.County(), t: t, world: w}
 	c.Run(catalogue.Initial()...)

@@ -15,8 +15,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/delivery"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/records/record"
 )
 
 var physician = care.Actor{ID: "d02", Role: care.CountyDoctor, Assurance: 2, Terminal: "portal"}

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/records/record"
 )
 
 func TestHospitalHoldsOneCopyUnderTheCurrentNumber(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/records/record"
 )
 
 func TestWronglyLockedNoteIsDeliveredAfterRelease(t *testing.T) {

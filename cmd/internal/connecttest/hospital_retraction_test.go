@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/correction"
+	"xiangyi/protocol/care/service/records/correction"
 )
 
 func TestNoteEnteredInErrorIsCancelledAtTheHospital(t *testing.T) {

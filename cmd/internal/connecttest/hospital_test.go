@@ -13,8 +13,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 func (c *county) allFree() bool {

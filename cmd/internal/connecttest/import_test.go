@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/roll"
+	"xiangyi/protocol/care/service/people/bulkimport"
 )
 
 func TestImportedResidentIsServedOnlyAfterConsent(t *testing.T) {
@@ -19,8 +19,8 @@ func TestImportedResidentIsServedOnlyAfterConsent(t *testing.T) {
 		f.contains(lines, texts...)
 	}
 	operator := caretest.Staff("importer", care.Operator)
-	id := f.do(f.county, operator, roll.ActStart, roll.StartInput{Table: "residents", Rows: 1})
-	person := f.do(f.county, operator, roll.ActImportRow, form{"import": id, "home": "v01", "row": form{
+	id := f.do(f.county, operator, bulkimport.ActStart, bulkimport.StartInput{Table: "residents", Rows: 1})
+	person := f.do(f.county, operator, bulkimport.ActImportRow, form{"import": id, "home": "v01", "row": form{
 		"line": 2, "name": "何示福", "sex": "1", "birth": "1950-03-07", "items": []form{{"fact": "allergy", "words": "青霉素"}},
 	}})
 	consent := func(purpose care.ConsentPurpose) {

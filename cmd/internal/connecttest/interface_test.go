@@ -17,7 +17,7 @@ import (
 	"xiangyi/cmd/internal/fhirclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/records/record"
 )
 
 // TestFHIRInterface runs its steps in order on one county.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 // TestInteropFHIR has HAPI FHIR sign in with RS384, page, export and subscribe, and validate all that it receives.

@@ -7,7 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/records/record"
 )
 
 func TestEverySectionOfANoteIsInItsComposition(t *testing.T) {

@@ -15,10 +15,10 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/correction"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/roll"
+	"xiangyi/protocol/care/service/people/bulkimport"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/correction"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // modelLedger is an export.Ledger of the county's model.
@@ -56,7 +56,7 @@ func (f *fixture) ownExport() (dir, resources string) {
 			Snapshot: r,
 			Ledger:   modelLedger{r, feed},
 			Blobs:    blobs{},
-			Services: roster.Services(),
+			Services: serviceregistry.Services(),
 			Backup:   export.Backup{At: f.Now(), Position: feed[len(feed)-1].Cursor},
 		})
 		if err == nil && manifest.Counts.Missing > 0 {
@@ -86,18 +86,18 @@ func (f *fixture) testOwnExport() (resources string) {
 	wrong := f.note(f.resident("own-wrong"), "鼻炎", "J31.0")
 	f.do(f.station, villageDoctor, correction.Withdraw, form{"kind": chart.KindVisitNote, "id": wrong, "reason": "wrong-patient"})
 	operator := caretest.Staff("importer", care.Operator)
-	batch := f.do(f.county, operator, roll.ActStart, roll.StartInput{Table: "residents", Rows: 1})
-	f.do(f.county, operator, roll.ActImportRow, form{"import": batch, "home": "v01", "row": form{ // without a consent
+	batch := f.do(f.county, operator, bulkimport.ActStart, bulkimport.StartInput{Table: "residents", Rows: 1})
+	f.do(f.county, operator, bulkimport.ActImportRow, form{"import": batch, "home": "v01", "row": form{ // without a consent
 		"line": 2, "name": "何示福", "sex": "1", "birth": "1950-03-07",
 		"details": []form{{"field": "phone", "value": "13800000001"}},
 		"items":   []form{{"fact": "allergy", "words": "磺胺"}, {"fact": "condition", "words": "哮喘"}},
 	}})
-	mistaken := f.do(f.county, operator, roll.ActStart, roll.StartInput{Table: "residents", Content: "mistaken", Rows: 1})
-	unlisted := f.do(f.county, operator, roll.ActImportRow, form{"import": mistaken, "home": "v01", "row": form{
+	mistaken := f.do(f.county, operator, bulkimport.ActStart, bulkimport.StartInput{Table: "residents", Content: "mistaken", Rows: 1})
+	unlisted := f.do(f.county, operator, bulkimport.ActImportRow, form{"import": mistaken, "home": "v01", "row": form{
 		"line": 2, "name": "何示撤", "sex": "1", "birth": "1961-04-08",
 	}})
-	f.do(f.county, operator, roll.ActWithdraw, form{"import": mistaken})
-	f.do(f.county, operator, roll.ActWithdrawRow, form{"import": mistaken, "person": unlisted})
+	f.do(f.county, operator, bulkimport.ActWithdraw, form{"import": mistaken})
+	f.do(f.county, operator, bulkimport.ActWithdrawRow, form{"import": mistaken, "person": unlisted})
 	outsider := f.Station("v02")
 	f.Settle()
 	outsider.Register("own-wrong", care.Person{Name: "外示人", Sex: "1", Birth: "1933-01-01", Registered: f.Now()})

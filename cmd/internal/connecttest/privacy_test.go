@@ -16,12 +16,12 @@ import (
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/records/datarequest"
 	"xiangyi/protocol/care/records/medicationdispense"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/privacy"
-	"xiangyi/protocol/care/service/record"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/privacy"
+	"xiangyi/protocol/care/service/oversight/subscribers"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/visits/consult"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 func (f *fixture) testGrants() {
@@ -87,7 +87,7 @@ func (f *fixture) testAudit() {
 	}
 	f.county.Look(func(r protocol.Reader) error {
 		var all []care.Share
-		for _, list := range care.Contributions[care.Disclosures](roster.Services()) {
+		for _, list := range care.Contributions[care.Disclosures](serviceregistry.Services()) {
 			some, err := list(r, f.Now(), f.Now().Add(time.Second))
 			f.must(err)
 			all = slices.Concat(all, some)

@@ -15,12 +15,12 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationdispense"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/correction"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/correction"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // receiver knows only what incremental exports have told it.
@@ -106,7 +106,7 @@ func TestReceiverFollowsTheReading(t *testing.T) {
 func TestCorrectionToProtectedDiagnosisRemovesOnlyThatVisit(t *testing.T) {
 	c := setUp(t).newReceiver()
 	person := c.resident("corrected")
-	c.do(c.station, villageDoctor, "exam.enter", exam.Entry{Person: person, Technique: "own-device", Temperature: "36.6"})
+	c.do(c.station, villageDoctor, "exam.enter", vitalsigns.Entry{Person: person, Technique: "own-device", Temperature: "36.6"})
 	kept := c.prescribe(caretest.Resident(person), c.note(person, "高血压", "I10"))
 	note := c.note(person, "皮炎", "L30.9")
 	gone := c.prescribe(caretest.Resident(person), note)
@@ -132,7 +132,7 @@ func TestCorrectionToProtectedDiagnosisRemovesOnlyThatVisit(t *testing.T) {
 func (f *fixture) regulatorRows() map[string]string {
 	rows := map[string]string{}
 	f.county.Look(func(r protocol.Reader) error {
-		classes, err := caretest.Watched(r, roster.Services(), f.Now().Add(-time.Hour), f.Now().Add(time.Hour))
+		classes, err := caretest.Watched(r, serviceregistry.Services(), f.Now().Add(-time.Hour), f.Now().Add(time.Hour))
 		for _, a := range classes {
 			rows[a.Name] = fmt.Sprint(a.Rows)
 		}

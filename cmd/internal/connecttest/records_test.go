@@ -12,14 +12,14 @@ import (
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/medicationrequest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
-	"xiangyi/protocol/care/service/safety"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/oversight/safety"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/service/visits/consult"
+	"xiangyi/protocol/care/service/visits/order"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 var card = identity.Card{Name: "王样例", Number: "990101195003071028", Sex: "2", Birth: "19500307"}
@@ -66,11 +66,11 @@ func (f *fixture) writeRecords() {
 	f.consent(id, care.ConsentBasic)
 	f.consent(id, care.ConsentHealth)
 	patient := caretest.Resident(id)
-	measure := func(e exam.Entry) {
+	measure := func(e vitalsigns.Entry) {
 		e.Person, e.Technique = id, "own-device"
 		f.do(f.station, villageDoctor, "exam.enter", e)
 	}
-	measure(exam.Entry{Systolic: "148", Diastolic: "88", Pulse: "72", Breath: "16", Temperature: "36.6", Oxygen: "97", Sugar: "6.1"})
+	measure(vitalsigns.Entry{Systolic: "148", Diastolic: "88", Pulse: "72", Breath: "16", Temperature: "36.6", Oxygen: "97", Sugar: "6.1"})
 	note := f.note(id, "高血压，高脂血症", "I10.x00,E78.5")
 	f.note(id, "头晕待查", "")
 	f.prescribe(patient, note)
@@ -86,7 +86,7 @@ func (f *fixture) writeRecords() {
 		Items: []diagnosticreport.Item{{Code: "PH", Name: "酸碱度", Value: "6.0", Range: "4.5-8.0"}, {Code: "PRO", Name: "蛋白", Value: "阴性"}},
 	}})
 	f.consult(patient, lab)
-	measure(exam.Entry{Temperature: "36.5", SugarOffScale: "HI"}) // before it, the consultation would be an emergency
+	measure(vitalsigns.Entry{Temperature: "36.5", SugarOffScale: "HI"}) // before it, the consultation would be an emergency
 	f.followUp(id)
 	f.order(patient)
 }
@@ -100,7 +100,7 @@ func (f *fixture) prescribe(patient care.Actor, note care.ID) (handout care.ID) 
 
 // signAndReview makes a prescription ready for collection at the station.
 func (f *fixture) signAndReview(patient care.Actor, id care.ID) (code string) {
-	kinds := care.AllKinds(roster.Services())
+	kinds := care.AllKinds(serviceregistry.Services())
 	kind := kinds[slices.IndexFunc(kinds, func(k care.Kind) bool { return k.Kind == chart.KindPrescription })]
 	sign := func(at *caretest.Site, who care.Actor, as string) {
 		k := kind

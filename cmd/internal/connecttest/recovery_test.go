@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/cloud/connect/fhir"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 // follower is a node that hears of no export job until the ledger grows beyond behindAt.

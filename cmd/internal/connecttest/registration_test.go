@@ -17,9 +17,9 @@ import (
 	"xiangyi/cmd/internal/fhirclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/codec/jwks"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
@@ -77,7 +77,7 @@ func (f *fixture) testKeysByAddress() {
 // portal serves the security officer's pages in a language.
 func (f *fixture) portal(language string) string {
 	var screens []fs.FS
-	services := roster.Services()
+	services := serviceregistry.Services()
 	for _, s := range services {
 		if s.Screens != nil {
 			screens = append(screens, s.Screens)

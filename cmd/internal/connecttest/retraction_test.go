@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/correction"
+	"xiangyi/protocol/care/service/records/correction"
 )
 
 func TestNoteEnteredInErrorGetsANewVersion(t *testing.T) {

@@ -8,10 +8,10 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/documentreference"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/correction"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/correction"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/visits/consult"
 )
 
 func TestSummaryResources(t *testing.T) { setUp(t).testSummary() }

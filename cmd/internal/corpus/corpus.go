@@ -18,9 +18,9 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 )
 
@@ -58,7 +58,7 @@ func Make(ctx context.Context, seed uint64, people, n int) (known, days []protoc
 	incarnation := protocol.Incarnation(rand.New(rand.NewPCG(seed, 1)).Uint64())
 	var model *caretest.Model
 	v, err := Begin(ctx, seed, site, start, func(now func() time.Time) (protocol.Store, error) {
-		model = caretest.NewModel(site, incarnation, care.Kinds(roster.Services()), now)
+		model = caretest.NewModel(site, incarnation, care.Kinds(serviceregistry.Services()), now)
 		return model, nil
 	})
 	if err != nil {
@@ -129,7 +129,7 @@ func (v *Village) since(ctx context.Context, after protocol.Cursor, n int) ([]pr
 
 // open makes a county with its places, staff, clinics and free slots.
 func (v *Village) open(ctx context.Context) error {
-	engine, err := care.NewEngine(v.store, care.Everywhere, nil, roster.Services())
+	engine, err := care.NewEngine(v.store, care.Everywhere, nil, serviceregistry.Services())
 	if err != nil {
 		return err
 	}
@@ -151,7 +151,7 @@ func (v *Village) open(ctx context.Context) error {
 // openClinics runs the county's reactions, one after the other, until they have
 // nothing left to do.
 func (v *Village) openClinics(ctx context.Context) error {
-	reactions := care.Reactions(roster.Services(), care.InCounty)
+	reactions := care.Reactions(serviceregistry.Services(), care.InCounty)
 	for at := protocol.Cursor(0); at < v.store.Last(); at++ {
 		c, err := v.since(ctx, at, 1)
 		if err != nil {
@@ -245,20 +245,20 @@ func (v *Village) number(mean, spread float64) protocol.Decimal {
 }
 
 func (v *Village) measure(ctx context.Context, who care.Actor) error {
-	if err := v.do(ctx, who, "exam.start", exam.Start{Person: who.ID, What: observation.Pressure}, v.word()); err != nil {
+	if err := v.do(ctx, who, "exam.start", vitalsigns.Start{Person: who.ID, What: observation.Pressure}, v.word()); err != nil {
 		return err
 	}
 	v.pass(2 * time.Minute)
 	v.seq++
-	m := exam.Message{Device: v.device, Terminal: v.terminal, Model: v.make, Boot: 3, Seq: v.seq, DeviceTime: v.now.Add(-2 * time.Second).Truncate(time.Second),
-		Readings: []exam.Reading{{Code: "8480-6", Value: v.number(132, 18), Unit: "mm[Hg]"}, {Code: "8462-4", Value: v.number(82, 11), Unit: "mm[Hg]"},
+	m := vitalsigns.Message{Device: v.device, Terminal: v.terminal, Model: v.make, Boot: 3, Seq: v.seq, DeviceTime: v.now.Add(-2 * time.Second).Truncate(time.Second),
+		Readings: []vitalsigns.Reading{{Code: "8480-6", Value: v.number(132, 18), Unit: "mm[Hg]"}, {Code: "8462-4", Value: v.number(82, 11), Unit: "mm[Hg]"},
 			{Code: "8867-4", Value: v.number(74, 10), Unit: "/min"}}}
-	return v.do(ctx, care.Machine("intake"), exam.Record, m, m.Key())
+	return v.do(ctx, care.Machine("intake"), vitalsigns.Record, m, m.Key())
 }
 
 func (v *Village) enter(ctx context.Context, who care.Actor) error {
 	doctor := care.Actor{ID: v.doctor, Role: care.Doctor, Method: care.ByPassword, Assurance: 2, Terminal: v.desk}
-	e := exam.Entry{Person: who.ID, Technique: exam.Techniques[v.r.IntN(len(exam.Techniques))].Code}
+	e := vitalsigns.Entry{Person: who.ID, Technique: vitalsigns.Techniques[v.r.IntN(len(vitalsigns.Techniques))].Code}
 	if v.r.IntN(3) > 0 {
 		e.Systolic, e.Diastolic, e.Pulse = v.number(132, 18), v.number(82, 11), v.number(74, 10)
 	} else {

@@ -3,7 +3,7 @@ package demo
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/advice"
+	"xiangyi/protocol/care/service/education/advice"
 )
 
 // healthAdvice opens the service. Its starter articles stay marked as not reviewed.

@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/alarm"
+	"xiangyi/protocol/care/service/visits/alarm"
 )
 
 // AlarmTiming has alarms escalate within minutes, with a link to the portal at the given origin.

@@ -7,8 +7,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/consultation"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/dossier"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/people/licensing"
 )
 
 // onlineDoctors have their hospital's approval for online care. The others are absent from the doctor list.
@@ -38,8 +38,8 @@ func consultations(staff []Person) (out []care.Request) {
 	}
 	for _, p := range staff {
 		if slices.Contains(onlineDoctors, p.ID) {
-			add(care.Machine("setup"), "dossier.add", "online-"+p.ID, dossier.Entry{
-				Holder: dossier.Holder{Of: "staff", ID: p.ID}, Sort: care.Online,
+			add(care.Machine("setup"), "dossier.add", "online-"+p.ID, licensing.Entry{
+				Holder: licensing.Holder{Of: "staff", ID: p.ID}, Sort: care.Online,
 				Number: "示例授权-" + string(p.ID), Organisation: p.Organisation, From: "2024-01-01",
 			})
 		}

@@ -12,11 +12,11 @@ import (
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/oversight/privacy"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // EnrolmentCode enrols the second factor of every account here. It is of no use without the account's password.
@@ -74,7 +74,7 @@ func Requests(sites []protocol.Site, passwords map[string]string) []care.Request
 	out = append(out, papers(enrolled, democlock.Now())...)
 	out = append(append(out, officer()), agreements(democlock.Now(), clinic, archive, carrier, officialAccount)...)
 	out = append(out, dutyList(enrolled)...)
-	out = append(out, privacy.Baseline(roster.Services()))
+	out = append(out, privacy.Baseline(serviceregistry.Services()))
 	return slices.Concat(out, prices(), healthAdvice(), routes(), payments(), consultations(enrolled), teleconsultations(), orders(enrolled), medicines(), pharmacies(democlock.Now()), appointment.Initial(sites...))
 }
 

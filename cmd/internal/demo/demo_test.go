@@ -11,9 +11,9 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -23,7 +23,7 @@ import (
 func county(t *testing.T) (*store.DB, *care.Engine) {
 	t.Helper()
 	identity.CheapSecrets(t)
-	services := roster.Services()
+	services := serviceregistry.Services()
 	db, err := store.Open(store.Options{CoreOptions: store.CoreOptions{Dir: t.TempDir(), Site: "county", Authority: true, Small: true,
 		Keys: seal.Derived(seal.Secrets{County: [32]byte{1}, Site: [32]byte{2}}), Rand: rand.Reader, Kinds: care.Kinds(services),
 		Log: slog.New(slog.DiscardHandler)}, Now: time.Now})
@@ -64,7 +64,7 @@ func freeSlot(t *testing.T, db *store.DB, engine *care.Engine) (slot care.ID) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	reactor := care.Reactor{Engine: engine, Store: db, Place: care.InCounty, Name: "county.reactions", Log: slog.New(slog.DiscardHandler),
-		Reactions: care.Reactions(roster.Services(), care.InCounty), Pause: func(ctx context.Context, _ int) error { return ctx.Err() }}
+		Reactions: care.Reactions(serviceregistry.Services(), care.InCounty), Pause: func(ctx context.Context, _ int) error { return ctx.Err() }}
 	done := make(chan error, 1)
 	go func() { done <- reactor.Run(ctx) }()
 	defer func() { cancel(); <-done }()

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/cmd/sandbox/formclient"
+	"xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/host/web/webtest"
 )
 
@@ -28,8 +28,8 @@ func portalWithAlarm(t *testing.T) *httptest.Server {
 	return server
 }
 
-func browserAt(t *testing.T, server *httptest.Server) *outsider.Browser {
-	b, err := outsider.NewBrowser(server.Listener.Addr().String())
+func browserAt(t *testing.T, server *httptest.Server) *formclient.Browser {
+	b, err := formclient.NewBrowser(server.Listener.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,7 +39,7 @@ func browserAt(t *testing.T, server *httptest.Server) *outsider.Browser {
 
 func TestAPasswordAloneTakesAnAlarmAndOpensNothingElse(t *testing.T) {
 	b := browserAt(t, portalWithAlarm(t))
-	page := func(p *outsider.Page, err error) *outsider.Page {
+	page := func(p *formclient.Page, err error) *formclient.Page {
 		t.Helper()
 		if err != nil {
 			t.Fatal(err)
@@ -109,9 +109,9 @@ func TestTheFactorIsEnrolledAndGivenInABrowser(t *testing.T) {
 	if drafted := eval(`String(!!document.querySelector('[name=_draft]'))`); drafted != "false" {
 		t.Error("the code is saved as a draft, whose answer can bring back the session that enrolling ends")
 	}
-	send("/do/identity.begin-factor", "enrolment="+outsider.DemoEnrolmentCode)
+	send("/do/identity.begin-factor", "enrolment="+formclient.DemoEnrolmentCode)
 	check("enrol", identity.FactorPath)
-	if err := outsider.PassFactorInTab("", eval, follow); err != nil {
+	if err := formclient.PassFactorInTab("", eval, follow); err != nil {
 		t.Fatal(err)
 	}
 	if at := eval("location.pathname"); at != "/" {

@@ -4,8 +4,8 @@ import (
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/privacy"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/privacy"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 // FHIRClientID is the client_id of the demonstration's regulator.

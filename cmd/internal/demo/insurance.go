@@ -9,7 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/visits/payment"
 )
 
 // restrictedSample gets a code that the simulated platform covers only under a confirmed indication. The restriction is

@@ -16,15 +16,15 @@ import (
 	"xiangyi/cloud/connect/payment"
 	"xiangyi/cloud/connect/payment/adapters"
 	"xiangyi/cmd/internal/demo"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/peer/pay/paytest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
 )
@@ -38,7 +38,7 @@ func TestSampleCountySettlesAVisitByInsurance(t *testing.T) {
 		}
 	}
 	identity.CheapSecrets(t)
-	services, passwords := roster.Services(), map[string]string{}
+	services, passwords := serviceregistry.Services(), map[string]string{}
 	for _, p := range demo.People() {
 		passwords[p.Login] = "Demo-pass-1"
 	}
@@ -69,7 +69,7 @@ func TestSampleCountySettlesAVisitByInsurance(t *testing.T) {
 	}
 	lead()
 
-	look, err := web.LoadLook(roster.Screens(services), []screen.Theme{screen.Xiangyi()}, nil)
+	look, err := web.LoadLook(serviceregistry.Screens(services), []screen.Theme{screen.Xiangyi()}, nil)
 	check(err)
 	sessions := &web.Sessions{Cookie: "desk", Key: seal.Key{1}, Rand: rand.Reader, Now: w.Now}
 	var offline atomic.Bool
@@ -92,12 +92,12 @@ func TestSampleCountySettlesAVisitByInsurance(t *testing.T) {
 	}))
 	server := httptest.NewServer(host)
 	t.Cleanup(func() { host.Close(); server.Close() })
-	desk, err := outsider.NewBrowser(server.Listener.Addr().String())
+	desk, err := formclient.NewBrowser(server.Listener.Addr().String())
 	check(err)
 	defer desk.Close()
 	_, err = desk.Open(t.Context(), "/enter")
 	check(err)
-	press := func(address, action string, values map[string]string) *outsider.Page {
+	press := func(address, action string, values map[string]string) *formclient.Page {
 		t.Helper()
 		p, err := desk.Press(t.Context(), address, "/do/"+action, values)
 		check(err)

@@ -3,7 +3,7 @@ package demo
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/lecture"
+	"xiangyi/protocol/care/service/education/lecture"
 )
 
 // LectureHall puts the lecture hall's catalogue item online.

@@ -8,7 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/medicines/medicine"
 )
 
 //go:embed medicines.txt

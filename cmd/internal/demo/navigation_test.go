@@ -23,9 +23,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/round"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
@@ -41,7 +41,7 @@ func staffHosts(t *testing.T) []*web.Host {
 		}
 	}
 	identity.CheapSecrets(t)
-	services, passwords := roster.Services(), map[string]string{}
+	services, passwords := serviceregistry.Services(), map[string]string{}
 	for _, p := range demo.People() {
 		passwords[p.Login] = "Demo-pass-1"
 	}
@@ -72,7 +72,7 @@ func staffHosts(t *testing.T) []*web.Host {
 	station.Do(patient, "safety.complain", map[string]any{"title": "等的时间太长"})
 	w.Settle()
 
-	look, err := web.LoadLook(roster.Screens(services), []screen.Theme{screen.Xiangyi()}, nil)
+	look, err := web.LoadLook(serviceregistry.Screens(services), []screen.Theme{screen.Xiangyi()}, nil)
 	check(err)
 	config := func(s *caretest.Site) web.Config {
 		return web.Config{

@@ -6,8 +6,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/visits/order"
 )
 
 // orders puts self-ordered tests and check-ups online, with the offerings whose responsible doctor is enrolled.

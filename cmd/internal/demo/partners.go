@@ -6,7 +6,7 @@ import (
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/oversight/privacy"
 	"xiangyi/protocol/neighbour"
 )
 

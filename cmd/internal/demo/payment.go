@@ -5,8 +5,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/oversight/privacy"
+	"xiangyi/protocol/care/service/visits/payment"
 )
 
 // payments puts the payment item online, and registers the providers that receive personal data.

@@ -8,9 +8,9 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/records/medicationdispense"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/oversight/privacy"
 )
 
 // sampleStock has a batch near its expiry and a nearly empty shelf. Other medicines' stock is unknown.

@@ -3,7 +3,7 @@ package demo
 import (
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/oversight/privacy"
 )
 
 // Platform registers and approves a regional platform as a recipient.

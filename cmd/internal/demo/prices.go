@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/operations/catalogue"
 )
 
 // prices are what the demonstration's hospitals and stations charge. The amounts are made up.

@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/triage"
+	"xiangyi/protocol/care/service/visits/triage"
 )
 
 // routes enters the directions within the hospital, and puts triage online.

@@ -6,8 +6,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/consultation"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/visits/consult"
 )
 
 // teleconsultations opens the service and files both villages' agreements with the county hospital.

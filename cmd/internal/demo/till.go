@@ -7,8 +7,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/medicationdispense"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/operations/catalogue"
 )
 
 // stationPrices are made up.

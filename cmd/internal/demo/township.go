@@ -6,8 +6,8 @@ import (
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // The township that has a node. TownshipID is also its site.

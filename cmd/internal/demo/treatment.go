@@ -4,8 +4,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/medicine"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/medicine"
+	"xiangyi/protocol/care/service/medicines/prescription"
 )
 
 // herbs are enough for a few common formulas, and for two pairs of 十八反. The doses are not checked against a source.

@@ -6,7 +6,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/ending"
+	"xiangyi/protocol/care/service/people/ending"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )

@@ -14,19 +14,19 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/records/servicerequest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/service/visits/order"
+	"xiangyi/protocol/care/service/visits/payment"
+	"xiangyi/protocol/care/service/visits/referral"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 type form = map[string]any
 
 var (
-	services   = roster.Services()
+	services   = serviceregistry.Services()
 	security   = caretest.Staff("e01", care.Security)
 	supervisor = caretest.Staff("q01", care.Supervisor)
 	scheduler  = caretest.Staff("s01", care.Scheduler)

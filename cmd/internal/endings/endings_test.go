@@ -15,12 +15,12 @@ import (
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/records/servicerequest"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/ending"
-	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/people/ending"
+	"xiangyi/protocol/care/service/records/followup"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/service/visits/payment"
+	"xiangyi/protocol/care/service/visits/referral"
 )
 
 var causes = []care.EndingCause{care.EndedByDeath, care.EndedByMove, care.EndedByClosure}

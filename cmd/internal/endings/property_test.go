@@ -13,8 +13,8 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/records/servicerequest"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/service/visits/referral"
 )
 
 // TestAfterAnEndingNothingIsOpenWithoutAnOwner plays random histories at two stations and the county, with cut

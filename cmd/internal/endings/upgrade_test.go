@@ -7,8 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/ending"
+	"xiangyi/protocol/care/service/people/ending"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 // suspendAsReleased writes a suspension as the released programs do, without saying whether the holder left.

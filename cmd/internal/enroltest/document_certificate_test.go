@@ -7,15 +7,15 @@ import (
 	"testing"
 
 	"xiangyi/cmd/sandbox/county/pki"
-	"xiangyi/edge/papers"
+	"xiangyi/edge/credentials"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
 )
 
 func TestOnlyAnAdmittedStationGetsADocumentCertificate(t *testing.T) {
 	o := open(t)
 	ask := func(uplink *tls.Config) (*tls.Certificate, error) {
-		return papers.DocumentCertificate(t.Context(), rand.Reader, []string{o.stations}, uplink, nil)
+		return credentials.DocumentCertificate(t.Context(), rand.Reader, []string{o.stations}, uplink, nil)
 	}
 	host := o.box()
 	o.must(o.join(host, o.codes[0]))

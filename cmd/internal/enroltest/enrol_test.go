@@ -21,11 +21,11 @@ import (
 	"xiangyi/cloud/cluster"
 	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/cmd/sandbox/county/pki"
-	"xiangyi/edge/papers"
+	"xiangyi/edge/credentials"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/enrol"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/link"
@@ -103,15 +103,15 @@ func open(t *testing.T, draws ...func(*seal.Secrets) error) *office {
 	return o
 }
 
-func (o *office) box() *papers.Papers {
+func (o *office) box() *credentials.Papers {
 	o.Helper()
-	p, err := papers.Open(papers.Config{Path: filepath.Join(o.TempDir(), "papers.json"), Now: o.now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)})
+	p, err := credentials.Open(credentials.Config{Path: filepath.Join(o.TempDir(), "papers.json"), Now: o.now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)})
 	o.must(err)
 	return p
 }
 
 // join shows a code until the county answers.
-func (o *office) join(p *papers.Papers, code enrol.Code, nodes ...string) error {
+func (o *office) join(p *credentials.Papers, code enrol.Code, nodes ...string) error {
 	o.Helper()
 	if len(nodes) == 0 {
 		nodes = []string{o.stations}
@@ -139,7 +139,7 @@ func (o *office) refused(err error, code protocol.Code) {
 }
 
 func (o *office) standing(c *tls.Config) error {
-	_, err := papers.Standing(o.Context(), rand.Reader, []string{o.stations}, c, nil)
+	_, err := credentials.Standing(o.Context(), rand.Reader, []string{o.stations}, c, nil)
 	return err
 }
 
@@ -176,7 +176,7 @@ func TestABoxComesInByItsCodeAndStaysByItsKey(t *testing.T) {
 }
 
 // hasItsOwnLine renews the certificate until the county gives the box a secret for its line: not before every node knows of them.
-func (o *office) hasItsOwnLine(p *papers.Papers) {
+func (o *office) hasItsOwnLine(p *credentials.Papers) {
 	o.Helper()
 	for {
 		s, _, err := p.Secrets()
@@ -213,7 +213,7 @@ func TestALineHasAnotherSecretSoonAfterItsCounty(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	for told := uint32(0); told != box; {
-		if told, err = papers.Standing(ctx, rand.Reader, []string{o.stations}, own, nil); !errors.Is(err, link.ErrDown) && !errors.Is(err, link.ErrNoAnswer) {
+		if told, err = credentials.Standing(ctx, rand.Reader, []string{o.stations}, own, nil); !errors.Is(err, link.ErrDown) && !errors.Is(err, link.ErrNoAnswer) {
 			o.must(err)
 		}
 		p.Told(told)

@@ -19,7 +19,7 @@ import (
 	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -114,7 +114,7 @@ func TestAStationThatWasOffForWeeksBelievesTheCountysNextKey(t *testing.T) {
 	o, c := afterHandover(t)
 	log := &lines{}
 	keys := seal.Derived(c.Secrets)
-	d, err := store.Open(store.Options{CoreOptions: store.CoreOptions{Dir: filepath.Join(c.Dir, "store"), Site: c.Site, Keys: keys, Rand: rand.Reader, Kinds: care.Kinds(roster.Services()), Own: true, Small: true}, Now: o.now})
+	d, err := store.Open(store.Options{CoreOptions: store.CoreOptions{Dir: filepath.Join(c.Dir, "store"), Site: c.Site, Keys: keys, Rand: rand.Reader, Kinds: care.Kinds(serviceregistry.Services()), Own: true, Small: true}, Now: o.now})
 	o.must(err)
 	_, err = d.Note(t.Context(), protocol.Order{Action: "kiosk.call", Lane: protocol.Urgent}, protocol.Done, "")
 	o.must(err)

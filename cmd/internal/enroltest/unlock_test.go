@@ -11,10 +11,10 @@ import (
 
 	"xiangyi/edge/unlock"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/host/escrow"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/host/ops"
-	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/link"
 )
@@ -29,7 +29,7 @@ func (o *office) keystoreHost(site int) *keystoreHost {
 	o.Helper()
 	p := o.box()
 	o.must(o.join(p, o.codes[site]))
-	keystore, key, err := safe.New(rand.Reader, time.Now())
+	keystore, key, err := keystore.New(rand.Reader, time.Now())
 	o.must(err)
 	h := &keystoreHost{o: o}
 	welcome, _ := p.Welcome()
@@ -98,7 +98,7 @@ func TestCountyUnlocksTheHostAndNoCopy(t *testing.T) {
 func TestCountyOpensNoOtherHostsSlot(t *testing.T) {
 	o := open(t)
 	own, other := o.keystoreHost(0), o.keystoreHost(1)
-	keystore, err := safe.Load(other.Keystore)
+	keystore, err := keystore.Load(other.Keystore)
 	o.must(err)
 	for _, host := range []string{keystore.Locks[0].Host, escrow.HostID(ops.Own(own.TLS))} {
 		keystore.Locks[0].Host = host
@@ -132,7 +132,7 @@ func TestUnlockSurvivesRotationAndRetirement(t *testing.T) {
 	o.must(o.ask(h.Keystore, nil))
 
 	h.start()
-	keystore, err := safe.Load(h.Keystore)
+	keystore, err := keystore.Load(h.Keystore)
 	o.must(err)
 	if _, err := keystore.Open(retired); err == nil {
 		t.Error("after a check-in, the retired secret still opens the keystore")

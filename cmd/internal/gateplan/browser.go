@@ -47,7 +47,7 @@ func selectBrowserTests(tree fs.FS, changed []string) (map[string][]string, erro
 }
 
 // runsInFull are the packages of which the walk and the replay run every test.
-var runsInFull = paths{"cmd/sandbox/e2e/", "protocol/care/roster/"}
+var runsInFull = paths{"cmd/sandbox/e2e/", "protocol/care/serviceregistry/"}
 
 const (
 	assets   = "protocol/care/screen/assets/"
@@ -56,16 +56,16 @@ const (
 
 // hostTests gives the hosts and shared scripts that a package's browser tests cover.
 var hostTests = map[string]paths{
-	"cmd/internal/phonetest":         {"cmd/internal/phonetest/", "cloud/mobile/", assets + "upload"},
-	"cloud/tv":                       {"cloud/tv/"},
-	"protocol/care/service/consult":  {assets + "consult"},
-	"protocol/care/service/followup": {assets + "followup"},
-	"edge/desk":                      {"edge/desk/"},
-	"edge/kiosk":                     {"edge/kiosk/", assets + "dictation", assets + "microphone", assets + "speech"},
-	"protocol/host/web":              {"protocol/host/web/"},
-	"protocol/host/round":            {"protocol/host/round/", "protocol/care/service/homevisit/", "protocol/care/internal/offlineform/"},
-	"protocol/care/service/visit": {
-		assets + "visit", assets + "combobox", assets + "day", assets + "checkout", "protocol/care/service/prescription/screens/",
+	"cmd/internal/phonetest":                 {"cmd/internal/phonetest/", "cloud/mobile/", assets + "upload"},
+	"cloud/tv":                               {"cloud/tv/"},
+	"protocol/care/service/visits/consult":   {assets + "consult"},
+	"protocol/care/service/records/followup": {assets + "followup"},
+	"edge/desk":                              {"edge/desk/"},
+	"edge/kiosk":                             {"edge/kiosk/", assets + "dictation", assets + "microphone", assets + "speech"},
+	"protocol/host/web":                      {"protocol/host/web/"},
+	"protocol/host/round":                    {"protocol/host/round/", "protocol/care/service/records/homevisit/", "protocol/care/internal/offlineform/"},
+	"protocol/care/service/records/visit": {
+		assets + "visit", assets + "combobox", assets + "day", assets + "checkout", "protocol/care/service/medicines/prescription/screens/",
 	},
 }
 
@@ -78,7 +78,7 @@ func changedServices(changed []string) (dirs []string) {
 				dirs = append(dirs, dir)
 			}
 		}
-		for dir := path.Dir(file); strings.HasPrefix(dir, "protocol/care/") && dir != services; dir = path.Dir(dir) {
+		for dir := path.Dir(file); strings.HasPrefix(dir, "protocol/care/") && path.Dir(dir) != services; dir = path.Dir(dir) {
 			if !inert.match(file) && !slices.Contains(dirs, dir) {
 				dirs = append(dirs, dir)
 			}

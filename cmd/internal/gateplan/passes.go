@@ -88,7 +88,7 @@ var passes = []pass{
 	{
 		name: "lectures",
 		covers: slices.Concat(pageHost, paths{
-			"protocol/care/service/lecture/", "protocol/host/video/", "cloud/lectures/", "cloud/tv/", "edge/station/", "replication/blobs/",
+			"protocol/care/service/education/lecture/", "protocol/host/video/", "cloud/lectures/", "cloud/tv/", "edge/station/", "replication/blobs/",
 		}),
 		except: testFiles,
 		tests:  walkTests,
@@ -96,8 +96,8 @@ var passes = []pass{
 	{
 		name: "start-page", // the demo's: it writes a visit and follows it to the province
 		covers: paths{
-			"cmd/sandbox/", "cmd/internal/demo/", "cloud/connect/", "protocol/care/service/visit/", "protocol/care/service/record/",
-			"protocol/care/service/exam/", "protocol/care/service/signature/", "protocol/care/service/delivery/",
+			"cmd/sandbox/", "cmd/internal/demo/", "cloud/connect/", "protocol/care/service/records/visit/", "protocol/care/service/records/record/",
+			"protocol/care/service/records/vitalsigns/", "protocol/care/service/people/signature/", "protocol/care/service/operations/delivery/",
 		},
 		except: testFiles,
 		tests:  walkTests,

@@ -32,16 +32,16 @@ func TestAChangedPathSelectsItsPasses(t *testing.T) {
 	for file, want := range map[string]string{
 		"docs/demo.md": "",
 		".ci/passed":   "",
-		"protocol/care/service/visit/bill_test.go":       "replay",
-		"protocol/care/service/visit/views.go":           "replay walk start-page",
-		"protocol/care/service/visit/words/en.json":      "replay walk english start-page",
-		"protocol/care/service/visit/screens/visit.html": "replay walk accessibility english elder start-page",
-		"protocol/care/screen/assets/app.js":             "replay walk accessibility english elder old-browser lectures",
-		"cmd/sandbox/e2e/pages_test.go":                  "replay walk accessibility english elder old-browser lectures start-page",
-		"cloud/ledger/raft.go":                           "replay race",
-		"protocol/kind.go":                               "replay race walk",
-		"cmd/sandbox/storm/storm_test.go":                "replay",
-		"edge/new/package.go":                            "replay race walk",
+		"protocol/care/service/records/visit/bill_test.go":       "replay",
+		"protocol/care/service/records/visit/views.go":           "replay walk start-page",
+		"protocol/care/service/records/visit/words/en.json":      "replay walk english start-page",
+		"protocol/care/service/records/visit/screens/visit.html": "replay walk accessibility english elder start-page",
+		"protocol/care/screen/assets/app.js":                     "replay walk accessibility english elder old-browser lectures",
+		"cmd/sandbox/e2e/pages_test.go":                          "replay walk accessibility english elder old-browser lectures start-page",
+		"cloud/ledger/raft.go":                                   "replay race",
+		"protocol/kind.go":                                       "replay race walk",
+		"cmd/sandbox/storm/storm_test.go":                        "replay",
+		"edge/new/package.go":                                    "replay race walk",
 	} {
 		if got := strings.Join(passesFor(file), " "); got != want {
 			t.Errorf("%s selects %q, want %q", file, got, want)
@@ -86,12 +86,12 @@ func TestAChangedServiceSelectsItsBrowserTests(t *testing.T) {
 		func newDesk() { d.open() }
 		func (d desk) open() { webtest.Browser() }`)}
 	tree := fstest.MapFS{
-		"protocol/care/a/a_test.go":             tests,
-		"protocol/care/b/b_test.go":             tests,
-		"cmd/sandbox/e2e/e_test.go":             tests,
-		"edge/kiosk/k_test.go":                  tests,
-		"protocol/care/service/visit/v_test.go": tests,
-		"edge/desk/d_test.go":                   tests,
+		"protocol/care/a/a_test.go":                     tests,
+		"protocol/care/b/b_test.go":                     tests,
+		"cmd/sandbox/e2e/e_test.go":                     tests,
+		"edge/kiosk/k_test.go":                          tests,
+		"protocol/care/service/records/visit/v_test.go": tests,
+		"edge/desk/d_test.go":                           tests,
 		"protocol/care/a/testdata/coverage.json": {Data: []byte(`{"protocol/care/b.TestHelper": ["/a"],
 			"protocol/care/b.TestPlain": ["a.do"], "cmd/sandbox/e2e.TestDirect": ["/a/more"]}`)},
 	}
@@ -99,7 +99,7 @@ func TestAChangedServiceSelectsItsBrowserTests(t *testing.T) {
 		"protocol/care/a/screens/a.html": "map[protocol/care/a:[TestDirect TestHelper] protocol/care/b:[TestHelper]]",
 		"protocol/care/b/b.go":           "map[protocol/care/b:[TestDirect TestHelper]]",
 		"edge/desk/desk.go":              "map[edge/desk:[TestDirect TestHelper]]",
-		assets + "combobox.js":           "map[protocol/care/service/visit:[TestDirect TestHelper]]",
+		assets + "combobox.js":           "map[protocol/care/service/records/visit:[TestDirect TestHelper]]",
 		assets + "dictation.js":          "map[edge/kiosk:[TestDirect TestHelper]]",
 		"protocol/care/b/DESIGN.md":      "map[]",
 		"protocol/care/removed/r.go":     "map[]",

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/enrol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 const (
@@ -127,7 +127,7 @@ func (ca Pair) Renew(path string, addHosts []string, now time.Time) error {
 	if err != nil {
 		return err
 	}
-	if err := safe.Write(path, cert); err != nil {
+	if err := keystore.Write(path, cert); err != nil {
 		return err
 	}
 	return os.Chmod(path, 0o644) // public, and root may have written it for the service account

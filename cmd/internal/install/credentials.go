@@ -12,7 +12,7 @@ import (
 
 	"xiangyi/cloud/nodejoin"
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -43,7 +43,7 @@ func NewCredentials(now time.Time) (c Credentials, err error) {
 }
 
 // ReadCredentials reads those that a node's configuration names. key is nil without a keystore.
-func ReadCredentials(config string, key *safe.Key) (c Credentials, err error) {
+func ReadCredentials(config string, key *keystore.Key) (c Credentials, err error) {
 	var f NodeConfig
 	if err := boot.Look(config, &f); err != nil {
 		return c, err
@@ -94,11 +94,11 @@ func (m Machine) WriteKeys(c Credentials, n Node, others []nodejoin.Peer, now ti
 	if err != nil {
 		return nil, err
 	}
-	keystore, key, err := m.newKeystore(secrets)
+	settings, key, err := m.newKeystore(secrets)
 	if err != nil {
 		return nil, err
 	}
-	writeWith := func(key *safe.Key, name string, content []byte) string {
+	writeWith := func(key *keystore.Key, name string, content []byte) string {
 		err = errors.Join(err, key.WriteFile(rand.Reader, filepath.Join(dir, name), content))
 		return m.ref("keys/" + name)
 	}
@@ -123,7 +123,7 @@ func (m Machine) WriteKeys(c Credentials, n Node, others []nodejoin.Peer, now ti
 		},
 	}
 	if key != nil {
-		config["safe"] = keystore
+		config["safe"] = settings
 	}
 	m.GM.addToNode(config, n, public, private)
 	public("county.pub", fmt.Appendf(nil, "%x\n", secrets.Key.Public().Marshal()))
@@ -131,11 +131,11 @@ func (m Machine) WriteKeys(c Credentials, n Node, others []nodejoin.Peer, now ti
 }
 
 // newKeystore gives a nil key in a trial.
-func (m Machine) newKeystore(county seal.Secrets) (boot.Safe, *safe.Key, error) {
+func (m Machine) newKeystore(county seal.Secrets) (boot.Safe, *keystore.Key, error) {
 	if m.KeyFile == "" {
 		return boot.Safe{}, nil, nil
 	}
-	s, key, err := safe.New(rand.Reader, time.Now())
+	s, key, err := keystore.New(rand.Reader, time.Now())
 	if err != nil {
 		return boot.Safe{}, nil, err
 	}

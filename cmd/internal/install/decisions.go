@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/host/keystore"
 )
 
 // Decisions lists the protections that the node lacks. A trial needs none. It reads the disks, and may wait for them.
@@ -68,8 +68,8 @@ func (f *NodeConfig) holdsKit() bool {
 }
 
 func (f *NodeConfig) keysSealed() bool {
-	var noKey *safe.Key
-	if _, err := noKey.ReadFile(f.Secrets); !errors.Is(err, safe.ErrShut) {
+	var noKey *keystore.Key
+	if _, err := noKey.ReadFile(f.Secrets); !errors.Is(err, keystore.ErrShut) {
 		return false
 	}
 	return !slices.ContainsFunc(f.unlockFiles(), f.onDataDisk)

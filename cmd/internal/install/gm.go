@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"strconv"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // GMPort is the usual port of the GM-TLS tunnel.
@@ -95,7 +95,7 @@ func (m Machine) AddStationGM(config map[string]any) (err error) {
 		return nil
 	}
 	store := func(name string, content []byte) string {
-		err = errors.Join(err, safe.Write(filepath.Join(m.State, name), content))
+		err = errors.Join(err, keystore.Write(filepath.Join(m.State, name), content))
 		return m.ref(name)
 	}
 	section := m.GM.section(store, store)

@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -30,7 +30,7 @@ func (m Machine) JoinKey() (*seal.PrivateKey, error) {
 	if text, err = key.MarshalPEM(); err != nil {
 		return nil, err
 	}
-	return key, safe.Write(m.joinKeyPath(), text)
+	return key, keystore.Write(m.joinKeyPath(), text)
 }
 
 // ForgetJoinKey deletes it once the node is installed. With the token, it would obtain the credentials again.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"syscall"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -107,7 +107,7 @@ func (m Machine) storeKey(file string) (*seal.PrivateKey, error) {
 	}
 	existing, err := os.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
-		existing, err = text, safe.Write(file, text)
+		existing, err = text, keystore.Write(file, text)
 	}
 	if err != nil {
 		return nil, err

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -21,7 +21,7 @@ const (
 )
 
 // lock replaces the keystore's locks and saves it at path. It returns the configuration's section "safe".
-func (m Machine) lock(s *safe.Safe, key *safe.Key, path, keyFile string, county seal.Secrets) (boot.Safe, error) {
+func (m Machine) lock(s *keystore.Safe, key *keystore.Key, path, keyFile string, county seal.Secrets) (boot.Safe, error) {
 	section := boot.Safe{File: path, Keys: []string{keyFile}}
 	holder, err := m.storeKey(keyFile)
 	if err != nil {
@@ -55,7 +55,7 @@ func kitKey(county *seal.Secrets, rotations int) (*seal.PrivateKey, error) {
 }
 
 // OpenKeystore opens a node's keystore outside its service. The key is nil if the node has no keystore.
-func OpenKeystore(config boot.Safe) (*safe.Key, error) {
+func OpenKeystore(config boot.Safe) (*keystore.Key, error) {
 	key, err := config.Unattended(slog.Default())
 	if errors.Is(err, boot.ErrNobodyOpens) {
 		key, err = openWithTPM(config)

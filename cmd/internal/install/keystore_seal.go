@@ -9,14 +9,14 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
 // Keystore is an installed node's, open. It is not stored yet if the node has none.
 type Keystore struct {
-	safe *safe.Safe
-	key  *safe.Key
+	safe *keystore.Safe
+	key  *keystore.Key
 	node NodeConfig
 }
 
@@ -25,7 +25,7 @@ func KeystoreOf(node NodeConfig, kit string) (k Keystore, err error) {
 	k.node = node
 	if node.Safe.File == "" {
 		k.node.Safe.File = filepath.Join(filepath.Dir(node.Secrets), keystoreFile)
-		k.safe, k.key, err = safe.New(rand.Reader, time.Now())
+		k.safe, k.key, err = keystore.New(rand.Reader, time.Now())
 		return k, err
 	}
 	if k.safe, err = node.Safe.Load(); err != nil {
@@ -39,7 +39,7 @@ func KeystoreOf(node NodeConfig, kit string) (k Keystore, err error) {
 	return k, err
 }
 
-func openWithKit(s *safe.Safe, path string) (*safe.Key, error) {
+func openWithKit(s *keystore.Safe, path string) (*keystore.Key, error) {
 	kit, err := ReadKit(path)
 	if err != nil {
 		return nil, err
@@ -53,7 +53,7 @@ func openWithKit(s *safe.Safe, path string) (*safe.Key, error) {
 		if err != nil {
 			return nil, err
 		}
-		if key, err := s.Open(holder); !errors.Is(err, safe.ErrNoLock) {
+		if key, err := s.Open(holder); !errors.Is(err, keystore.ErrNoLock) {
 			return key, err
 		}
 	}
@@ -86,8 +86,8 @@ func (m Machine) Seal(k Keystore, keyFile string) error {
 
 // ChangeSecrets changes the later secrets and signing keys of a node. It moves the keystore's second lock to the secret
 // that was the newest before: the recovery kit has that one, and a secret that was stolen earlier stops opening it.
-func ChangeSecrets(path string, keystore boot.Safe, change func(*seal.Secrets) error) error {
-	key, err := OpenKeystore(keystore)
+func ChangeSecrets(path string, settings boot.Safe, change func(*seal.Secrets) error) error {
+	key, err := OpenKeystore(settings)
 	if err != nil {
 		return err
 	}
@@ -105,13 +105,13 @@ func ChangeSecrets(path string, keystore boot.Safe, change func(*seal.Secrets) e
 	if err != nil {
 		return err
 	}
-	s, err := keystore.Load()
+	s, err := settings.Load()
 	if err != nil {
 		return err
 	}
-	s.Locks = slices.DeleteFunc(s.Locks, func(l safe.Lock) bool { return l.Name == kitLock })
+	s.Locks = slices.DeleteFunc(s.Locks, func(l keystore.Lock) bool { return l.Name == kitLock })
 	if err := s.AddKey(rand.Reader, time.Now(), key, kitLock, kit.Public()); err != nil {
 		return err
 	}
-	return s.Save(keystore.File)
+	return s.Save(settings.File)
 }

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -36,7 +36,7 @@ type Kit struct {
 const machineKeys = "node dir raft routes stations announce portal ops peers join via secrets caKey tls safe"
 
 // ExportKit writes the kit of the node with that configuration.
-func ExportKit(config string, key *safe.Key, to string) error {
+func ExportKit(config string, key *keystore.Key, to string) error {
 	k, err := assembleKit(config, key)
 	if err != nil {
 		return err
@@ -49,7 +49,7 @@ func ExportKit(config string, key *safe.Key, to string) error {
 	return nil
 }
 
-func assembleKit(config string, key *safe.Key) (k Kit, err error) {
+func assembleKit(config string, key *keystore.Key) (k Kit, err error) {
 	k = Kit{Format: kitFormat, Files: map[string][]byte{}}
 	if k.Credentials, err = ReadCredentials(config, key); err != nil {
 		return k, err
@@ -140,7 +140,7 @@ func (k Kit) Unpack(m Machine, config map[string]any) (err error) {
 			return name
 		}
 		name = fmt.Sprintf("keys/%.8s-%s", seal.Sum([]byte(name)).String(), filepath.Base(name))
-		err = errors.Join(err, safe.Write(filepath.Join(m.State, name), content))
+		err = errors.Join(err, keystore.Write(filepath.Join(m.State, name), content))
 		return m.ref(name)
 	})
 	for key, value := range k.Settings {

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -71,7 +71,7 @@ func (k Kit) digests() (map[string]string, error) {
 
 // KitChanges says when a kit was last exported on the node with that configuration, and which of its parts would differ
 // now. The time is zero if no export is known.
-func KitChanges(config string, key *safe.Key) (exported time.Time, changed []string, err error) {
+func KitChanges(config string, key *keystore.Key) (exported time.Time, changed []string, err error) {
 	path, err := kitNotePath(config)
 	if err != nil {
 		return exported, nil, err

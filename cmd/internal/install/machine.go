@@ -14,7 +14,7 @@ import (
 	"strconv"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // Program is one of the two servers.
@@ -147,7 +147,7 @@ func writeJSON(path string, v any) error {
 	if err != nil {
 		return err
 	}
-	return safe.Write(path, append(raw, '\n'))
+	return keystore.Write(path, append(raw, '\n'))
 }
 
 // ref names a state file in a configuration. In a user's directory it is relative, so that the directory can move.

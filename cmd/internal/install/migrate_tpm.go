@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -25,7 +25,7 @@ const (
 func (f *NodeConfig) sealedToTPM() bool { return f.Safe.File != "" && len(f.Safe.Keys) == 0 }
 
 // openWithTPM returns boot.ErrNobodyOpens if the TPM has no key for the keystore, or refuses.
-func openWithTPM(config boot.Safe) (*safe.Key, error) {
+func openWithTPM(config boot.Safe) (*keystore.Key, error) {
 	credential := filepath.Join(filepath.Dir(config.File), tpmFile)
 	if _, err := os.Stat(credential); err != nil {
 		return nil, boot.ErrNobodyOpens

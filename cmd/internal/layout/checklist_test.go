@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/protocol/care/service/checklist"
+	"xiangyi/protocol/care/service/oversight/checklist"
 )
 
 // asked lists every row of the checklists and every rule, in order: a row that

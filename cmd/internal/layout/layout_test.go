@@ -148,7 +148,7 @@ func rules() []rule {
 			"protocol opens no files: only protocol/host may, and caretest, which checks a service's source files"},
 		{pure, names("os/exec", "net", "net/http", "crypto/rand", "syscall", "io/ioutil"),
 			"protocol does no I/O and draws no randomness: hosts hand in time, randomness and bytes (only protocol/host may)"},
-		{from("protocol/care/records"), ours("protocol/care/service", "protocol/care/roster", "protocol/care/disclosure"),
+		{from("protocol/care/records"), ours("protocol/care/service", "protocol/care/serviceregistry", "protocol/care/disclosure"),
 			"a package of record types lies below everything that reads them"},
 		{names("protocol/care", "protocol/care/chart", "protocol/care/screening", "protocol/care/billing", "protocol/care/parts"),
 			ours("protocol/care/records"), "the packages of record types lie above the layers of protocol/care"},
@@ -200,14 +200,15 @@ func serviceOf(pkg string) string {
 	if !ok {
 		return ""
 	}
+	area, rest, _ := strings.Cut(rest, "/")
 	name, _, _ := strings.Cut(rest, "/")
-	return name
+	return area + "/" + name
 }
 
 func TestOnlyTheRosterKnowsTheServices(t *testing.T) {
 	for _, f := range tree(t) {
 		fixture := strings.HasSuffix(f.pkg, "test") || below(f.pkg, "protocol/care/caretest")
-		if !below(f.pkg, "protocol/care") || f.pkg == "protocol/care/roster" || f.test || fixture {
+		if !below(f.pkg, "protocol/care") || f.pkg == "protocol/care/serviceregistry" || f.test || fixture {
 			continue
 		}
 		for _, name := range f.imports {
@@ -240,7 +241,7 @@ var homes = map[string][]string{
 	"github.com/prometheus":                {"protocol/host/ops"},
 	"github.com/spf13/cobra":               {"cmd/xyctl"},
 	"golang.org/x/term":                    {"cmd/xyctl"},
-	"golang.org/x/text":                    {"protocol/codec", "protocol/host/safe", "devices/printer/escpos", "cmd/sandbox", "cmd/internal/boot"},
+	"golang.org/x/text":                    {"protocol/codec", "protocol/host/keystore", "devices/printer/escpos", "cmd/sandbox", "cmd/internal/boot"},
 	"github.com/chromedp":                  {"protocol/host/web/webtest", "cmd/bench"},
 	"github.com/minio/highwayhash":         {"edge/broker"},
 	"golang.org/x/crypto/chacha20":         {"edge/broker"},
@@ -257,7 +258,7 @@ var homes = map[string][]string{
 	"github.com/hashicorp/go-hclog":        {"cloud/ledger"},
 	"golang.org/x/time":                    {"cloud/gateway", "cloud/relay", "protocol/host/ratelimit"},
 	"github.com/cenkalti/backoff":          {"protocol/retry"},
-	"github.com/google/renameio":           {"protocol/host/safe", "devices/driver"},
+	"github.com/google/renameio":           {"protocol/host/keystore", "devices/driver"},
 	"golang.org/x/net/netutil":             {"cloud/relay"},
 	"golang.org/x/sync":                    {"cloud/cluster", "cmd/bench", "protocol/host/web"},
 	"github.com/pion":                      {"cloud/relay"},

@@ -12,23 +12,23 @@ import (
 
 // mayScan lists the files that work with Reader.Scan and Query.Limit themselves.
 var mayScan = map[string]string{
-	"protocol/care/collection_scan.go":               "defines the reads that everything else uses",
-	"protocol/care/access_clearance.go":              "forwards a scan, checking clearance",
-	"protocol/care/access_guard.go":                  "forwards a scan, applying the access rule",
-	"protocol/care/caretest/collect.go":              "lets tests see what a plain scan gives",
-	"protocol/care/engine_identity.go":               "forwards a scan of established identities",
-	"protocol/care/engine_retraction.go":             "forwards a scan without withdrawn records",
-	"protocol/care/scope_stored.go":                  "forwards a scan to the store",
-	"protocol/care/service/privacy/shares_newest.go": "forwards a scan, and reports where it ended it",
-	"protocol/care/service/exam/held_alarm.go":       "a reading that was not compared with an older one rings again",
-	"cloud/connect/fhir/resource/history.go":         "forwards a scan without later revisions",
-	"protocol/care/service/taking/as_of.go":          "forwards a scan without later revisions",
+	"protocol/care/collection_scan.go":                         "defines the reads that everything else uses",
+	"protocol/care/access_clearance.go":                        "forwards a scan, checking clearance",
+	"protocol/care/access_guard.go":                            "forwards a scan, applying the access rule",
+	"protocol/care/caretest/collect.go":                        "lets tests see what a plain scan gives",
+	"protocol/care/engine_identity.go":                         "forwards a scan of established identities",
+	"protocol/care/engine_retraction.go":                       "forwards a scan without withdrawn records",
+	"protocol/care/scope_stored.go":                            "forwards a scan to the store",
+	"protocol/care/service/oversight/privacy/shares_newest.go": "forwards a scan, and reports where it ended it",
+	"protocol/care/service/records/vitalsigns/held_alarm.go":   "a reading that was not compared with an older one rings again",
+	"cloud/connect/fhir/resource/history.go":                   "forwards a scan without later revisions",
+	"protocol/care/service/medicines/medicationlist/as_of.go":  "forwards a scan without later revisions",
 }
 
 // otherLimits are assignments to a Limit that is not a Query's, which the syntax alone does not show.
 var otherLimits = map[string]string{
-	"protocol/care/service/audit/views_bulk.go": "page", // a form field
-	"protocol/care/service/payment/mandate.go":  "m",    // a credit limit
+	"protocol/care/service/oversight/audit/views_bulk.go": "page", // a form field
+	"protocol/care/service/visits/payment/mandate.go":     "m",    // a credit limit
 }
 
 // boundedReads return, as the second of three results, whether they left records unread.

@@ -16,7 +16,7 @@ var confusion = regexp.MustCompile(`^(\w+\.)?(ID\(([\w.]+\.)?([sS]ite|[hH]ome|st
 // A site may name a record of its own, or be a part of an ID. Anywhere else the conversion stands for its organisation.
 func TestASiteIsNotTakenForItsOrganisation(t *testing.T) {
 	for _, f := range tree(t) {
-		choosesBoth := f.test || strings.HasPrefix(f.pkg, "cmd/bench") || f.pkg == "protocol/care/service/onboarding"
+		choosesBoth := f.test || strings.HasPrefix(f.pkg, "cmd/bench") || f.pkg == "protocol/care/service/operations/onboarding"
 		translates := f.path == "protocol/care/record_organisation.go" || f.path == "protocol/care/migrate_records.go"
 		if choosesBoth || translates {
 			continue

@@ -30,11 +30,11 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/documentreference"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/service/visits/consult"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
 )
@@ -61,7 +61,7 @@ type county struct {
 }
 
 func newCounty(t *testing.T) *county {
-	services := roster.Services()
+	services := serviceregistry.Services()
 	w := caretest.New(t, services...)
 	w.At(time.Now()) // the payment simulator has the machine's clock
 	c := &county{World: w, t: t, centre: w.County(), station: w.Station("v01"), blobs: &blobs{}}

@@ -10,8 +10,8 @@ import (
 
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
@@ -33,7 +33,7 @@ func inWeChat(t *testing.T) (*phone, webtest.Tab) {
 }
 
 func (c *county) pages() pagetest.Sites {
-	return pagetest.Sites{Services: roster.Services(), Station: c.station, County: c.centre, Now: c.Now,
+	return pagetest.Sites{Services: serviceregistry.Services(), Station: c.station, County: c.centre, Now: c.Now,
 		Names: []string{"李样本", "王样例", "王*例", "曾内科", "血常规"}}
 }
 

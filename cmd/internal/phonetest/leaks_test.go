@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	phones "xiangyi/protocol/host/phone"
 )
 
@@ -59,7 +59,7 @@ const (
 // crawl gives every page of the roster that takes no ID, and all that they link to, by address.
 func (c *crawler) crawl() map[string]string {
 	queue, pages, variants := []string{"/", "/report/r1"}, map[string]string{}, map[string]int{}
-	for _, s := range phones.Select(roster.Services()).Roster {
+	for _, s := range phones.Select(serviceregistry.Services()).Roster {
 		for _, p := range s.Pages {
 			if !strings.Contains(p.Path, "{") {
 				queue = append(queue, p.Path)

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/host/web/webtest"
 )
 

@@ -22,9 +22,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/round"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
@@ -69,7 +69,7 @@ func portalTLS(t *testing.T) (config *tls.Config, root, leaf string) {
 
 // roundCounty has a village doctor, and one resident who is due.
 func roundCounty(t *testing.T) *county {
-	w := caretest.New(t, roster.Services()...)
+	w := caretest.New(t, serviceregistry.Services()...)
 	c := &county{World: w, t: t, centre: w.County(), station: w.Station("v01")}
 	c.centre.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
 	c.do(c.centre, care.Machine("setup"), "identity.enrol-staff", identity.Enrolment{
@@ -88,8 +88,8 @@ func roundCounty(t *testing.T) *county {
 
 // servePortal sets the origin. Requests fail while noSignal is set.
 func (c *county) servePortal(config *tls.Config, trial bool, noSignal *atomic.Bool) {
-	services := roster.Services()
-	look := must(web.LoadLook(roster.Screens(services), []screen.Theme{screen.Page{}.Skin()}, nil))
+	services := serviceregistry.Services()
+	look := must(web.LoadLook(serviceregistry.Screens(services), []screen.Theme{screen.Page{}.Skin()}, nil))
 	sessions := &web.Sessions{Cookie: "portal", Rand: rand.Reader, Now: c.Now}
 	host := must(web.New(web.Config{
 		Channel:  care.Portal,
@@ -192,7 +192,7 @@ func (p *phone) visitHome(noSignal *atomic.Bool) {
 	p.until("dispatchEvent(new Event('online')) && document.querySelector('[data-receipt=filed]')")
 	p.centre.Look(func(r protocol.Reader) error {
 		open, err := care.All(r, care.TaskKind, care.TasksByPerson.Where("p1", "open"))
-		if len(open) != 1 || !care.TaskTypesOf(roster.Services()).Rings(open[0].Value) {
+		if len(open) != 1 || !care.TaskTypesOf(serviceregistry.Services()).Rings(open[0].Value) {
 			p.t.Errorf("the open tasks are %+v, want one alarm", open)
 		}
 		return err

@@ -25,7 +25,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/codec/picture"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"

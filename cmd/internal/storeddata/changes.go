@@ -13,7 +13,7 @@ import (
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -42,7 +42,7 @@ func (in Installation) Changes(ctx context.Context) (all []protocol.Change, err 
 		From:  backups,
 		Chain: newest,
 		Trust: ledger.Trust{Keys: seal.Derived(secrets), County: secrets.Key.Public(), Rand: rand.Reader},
-		Kinds: care.Kinds(roster.Services()),
+		Kinds: care.Kinds(serviceregistry.Services()),
 		Dir:   filepath.Join(in.Dir, "preview"),
 		Now:   time.Now().Add(in.Ahead),
 	}

@@ -1,7 +1,7 @@
 package storeddata
 
 import (
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
@@ -44,7 +44,7 @@ func (f *fixture) checkChartsOpen(changes []protocol.Change) {
 	}
 }
 
-func (f *fixture) openLinks(b *outsider.Browser, p *outsider.Page, prefix string) int {
+func (f *fixture) openLinks(b *formclient.Browser, p *formclient.Page, prefix string) int {
 	links := p.LinksTo(prefix)
 	for _, l := range links {
 		_, err := f.page(b, l.Href)

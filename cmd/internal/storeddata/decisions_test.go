@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 func TestOpenDecisionsBlockFinishAndNoStart(t *testing.T) {
@@ -28,7 +28,7 @@ func TestOpenDecisionsBlockFinishAndNoStart(t *testing.T) {
 			t.Errorf("want finish to wait for %s: %s", want, said)
 		}
 	}
-	status, err := outsider.Ask[cluster.Status](t.Context(), f.ops(Node), "/status")
+	status, err := formclient.Ask[cluster.Status](t.Context(), f.ops(Node), "/status")
 	noError(t, err)
 	if !status.Upgrade.Unfinished {
 		t.Error("the upgrade is finished")

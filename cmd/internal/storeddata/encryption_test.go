@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/cmd/sandbox/formclient"
+	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 // lastInClear is the last release that kept files and a station's keys in clear.
@@ -35,7 +35,7 @@ func TestFilesInClearAreEncryptedAtTheFirstStart(t *testing.T) {
 func (f *fixture) awaitClearKeys(want fleet.Problem) {
 	f.t.Helper()
 	f.await(func() error {
-		status, err := outsider.Ask[struct{ ClearKeys fleet.Problem }](f.t.Context(), f.ops(Station), "/status")
+		status, err := formclient.Ask[struct{ ClearKeys fleet.Problem }](f.t.Context(), f.ops(Station), "/status")
 		if err != nil {
 			return err
 		}

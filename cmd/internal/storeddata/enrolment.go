@@ -5,14 +5,14 @@ import (
 	"fmt"
 	"regexp"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 var printedReset = regexp.MustCompile(`shown once: (\S+)\nEnrolment code.*: (\S+)`)
 
 // enrol signs in an account that never enrolled a second factor, in a county whose security officer has not either. As
 // in the runbook, a node resets the officer, who then reads the account's code.
-func (in Installation) enrol(ctx context.Context, b *outsider.Browser, login, password string) error {
+func (in Installation) enrol(ctx context.Context, b *formclient.Browser, login, password string) error {
 	at, err := in.Addresses(Node)
 	if err != nil {
 		return err
@@ -25,7 +25,7 @@ func (in Installation) enrol(ctx context.Context, b *outsider.Browser, login, pa
 	if printed == nil {
 		return fmt.Errorf("admin reset printed %q", out)
 	}
-	officer, err := outsider.NewBrowser(at.Portal)
+	officer, err := formclient.NewBrowser(at.Portal)
 	if err != nil {
 		return err
 	}

@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"strings"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/care/billing"
 )
 
@@ -41,7 +41,7 @@ func (f *fixture) checkFacts(stage string, p Program, facts Facts) {
 	}
 }
 
-func (f *fixture) page(b *outsider.Browser, path string) (*outsider.Page, error) {
+func (f *fixture) page(b *formclient.Browser, path string) (*formclient.Page, error) {
 	p, err := b.Open(f.t.Context(), path)
 	if err != nil {
 		return nil, err
@@ -50,7 +50,7 @@ func (f *fixture) page(b *outsider.Browser, path string) (*outsider.Page, error)
 }
 
 // checkText wants each phrase on a page, or absent from it if the phrase begins with "!".
-func (f *fixture) checkText(b *outsider.Browser, path string, phrases ...string) error {
+func (f *fixture) checkText(b *formclient.Browser, path string, phrases ...string) error {
 	p, err := f.page(b, path)
 	if err != nil {
 		return err
@@ -66,7 +66,7 @@ func (f *fixture) checkText(b *outsider.Browser, path string, phrases ...string)
 // alertText finds the alerts in the order form's preview, so that no label or hint passes for one.
 var alertText = regexp.MustCompile(`(?s)<span class="mark long \w+">.*?<span>(.*?)</span>`)
 
-func (f *fixture) checkWarning(b *outsider.Browser, w Warning) error {
+func (f *fixture) checkWarning(b *formclient.Browser, w Warning) error {
 	order := strings.Fields(w.Order)
 	query := url.Values{
 		"person":        {string(w.Person)},
@@ -89,7 +89,7 @@ func (f *fixture) checkWarning(b *outsider.Browser, w Warning) error {
 	return nil
 }
 
-func (f *fixture) checkSignatures(b *outsider.Browser, s Signatures) error {
+func (f *fixture) checkSignatures(b *formclient.Browser, s Signatures) error {
 	p, err := f.page(b, "/signature/of/"+s.Record)
 	if err != nil {
 		return err
@@ -101,7 +101,7 @@ func (f *fixture) checkSignatures(b *outsider.Browser, s Signatures) error {
 	return nil
 }
 
-func (f *fixture) checkDebt(b *outsider.Browser, d Debt) error {
+func (f *fixture) checkDebt(b *formclient.Browser, d Debt) error {
 	debts, err := f.page(b, "/payment/debts")
 	if err != nil {
 		return err
@@ -112,7 +112,7 @@ func (f *fixture) checkDebt(b *outsider.Browser, d Debt) error {
 	return f.checkText(b, billing.OrderPath(d.Order), "应收 "+d.Fen.Yuan()+" 元")
 }
 
-func (f *fixture) checkPhoto(b *outsider.Browser, photo Photo) error {
+func (f *fixture) checkPhoto(b *formclient.Browser, photo Photo) error {
 	status, _, data, err := b.Bytes(f.t.Context(), "/media/picture/"+string(photo.ID))
 	if err != nil {
 		return err

@@ -19,7 +19,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"xiangyi/cmd/internal/programs"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 )
 
@@ -176,11 +176,11 @@ func (f *fixture) await(check func() error) {
 	f.t.Helper()
 	ctx, cancel := context.WithTimeout(f.t.Context(), stepTimeout)
 	defer cancel()
-	noError(f.t, outsider.Until(ctx, check))
+	noError(f.t, formclient.Until(ctx, check))
 }
 
 // signIn retries, since a node is ready before it has published its kinds and begun to lead.
-func (f *fixture) signIn(p Program, login string) (b *outsider.Browser) {
+func (f *fixture) signIn(p Program, login string) (b *formclient.Browser) {
 	f.t.Helper()
 	f.await(func() (err error) {
 		b, err = f.SignIn(f.t.Context(), p, login, f.Passwords[login])

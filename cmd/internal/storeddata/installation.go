@@ -14,7 +14,7 @@ import (
 
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/democlock"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 // Installation runs programs on a directory with a fixture's layout. Its configuration files name only relative paths.
@@ -102,7 +102,7 @@ func (in Installation) Start(ctx context.Context, p Program) (stop func(), err e
 		cancel(nil)
 		<-exited
 	}
-	if err := outsider.Until(ctx, func() error { return checkReady(ctx, at.Ops) }); err != nil {
+	if err := formclient.Until(ctx, func() error { return checkReady(ctx, at.Ops) }); err != nil {
 		stop()
 		return nil, fmt.Errorf("start %s: %w", p.Name, err)
 	}
@@ -110,7 +110,7 @@ func (in Installation) Start(ctx context.Context, p Program) (stop func(), err e
 }
 
 func checkReady(ctx context.Context, ops string) error {
-	b, err := outsider.NewBrowser(ops)
+	b, err := formclient.NewBrowser(ops)
 	if err != nil {
 		return err
 	}
@@ -126,17 +126,17 @@ func checkReady(ctx context.Context, ops string) error {
 }
 
 // SignIn opens a node's portal or a station's desk.
-func (in Installation) SignIn(ctx context.Context, p Program, login, password string) (*outsider.Browser, error) {
+func (in Installation) SignIn(ctx context.Context, p Program, login, password string) (*formclient.Browser, error) {
 	at, err := in.Addresses(p)
 	if err != nil {
 		return nil, err
 	}
-	b, err := outsider.NewBrowser(at.Portal + at.Desk)
+	b, err := formclient.NewBrowser(at.Portal + at.Desk)
 	if err != nil {
 		return nil, err
 	}
 	_, err = b.SignIn(ctx, login, password)
-	if errors.Is(err, outsider.ErrEnrolmentCode) {
+	if errors.Is(err, formclient.ErrEnrolmentCode) {
 		err = in.enrol(ctx, b, login, password)
 	}
 	if err != nil {
@@ -161,7 +161,7 @@ func (in Installation) status(ctx context.Context, p Program) (status, error) {
 	if err != nil {
 		return status{}, err
 	}
-	return outsider.Ask[status](ctx, at.Ops, "/status")
+	return formclient.Ask[status](ctx, at.Ops, "/status")
 }
 
 // CheckSynced fails unless a station has sent everything, holds the same records as the county, and neither has set a

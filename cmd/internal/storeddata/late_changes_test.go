@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
@@ -60,7 +60,7 @@ func (f *fixture) residentNamed(name string) (id care.ID) {
 }
 
 // checkOnlyNote wants one note in a patient's chart. Its page also has the patient's name and allergies.
-func (f *fixture) checkOnlyNote(b *outsider.Browser, person care.ID, phrases ...string) error {
+func (f *fixture) checkOnlyNote(b *formclient.Browser, person care.ID, phrases ...string) error {
 	chart, err := f.page(b, "/record/person/"+string(person))
 	if err != nil {
 		return err

@@ -14,7 +14,7 @@ import (
 	"xiangyi/cmd/internal/install"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 var releaseManifest = regexp.MustCompile(`^(\d+\.\d+)\.json$`)
@@ -138,7 +138,7 @@ func (f *fixture) checkEveryValueDecodes(changes []protocol.Change) {
 		types[k.Kind] = reflect.TypeFor[map[string]any]()
 	}
 	kinds := care.BaseKinds()
-	for _, s := range roster.Services() {
+	for _, s := range serviceregistry.Services() {
 		kinds = append(kinds, s.Kinds...)
 	}
 	for _, k := range kinds {

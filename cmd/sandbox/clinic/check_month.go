@@ -8,7 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/visits/payment"
 )
 
 const monthPath = "/payment/month?month="

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription"
 )
 
 // checkProposal compares what a checkout's form offered, before the cashier changed it, with the model's own

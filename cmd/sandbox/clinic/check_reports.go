@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // checkCloses holds that a cashier's signed closes stay as they were, and that all their shifts add up to what they sold.
@@ -70,7 +70,7 @@ func (r *run) checkStatuses(doctor user) {
 // checkMonthlyReport compares the county's revenue with the price of all that was sold, and its claim with the
 // insurer's books.
 func (r *run) checkMonthlyReport() {
-	r.stop(roster.DashboardAggregator(r.county().store).CatchUp(r.ctx))
+	r.stop(serviceregistry.DashboardAggregator(r.county().store).CatchUp(r.ctx))
 	r.aggregate()
 	r.checkRates()
 	var want, shown, held, claimed, categorised fen

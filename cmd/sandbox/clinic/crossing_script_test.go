@@ -8,7 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // script is testdata/crossings, whose files explain their lines.
@@ -172,7 +172,7 @@ func TestEveryActionIsCrossedOrExempt(t *testing.T) {
 		}
 	}
 	t.Logf("%d actions are played, and %d exempt", len(played), len(s.exempt))
-	for _, service := range roster.Services() {
+	for _, service := range serviceregistry.Services() {
 		for _, a := range service.Actions {
 			if !mayCross(service.Name, &a) {
 				continue

@@ -13,8 +13,8 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/records/medicationrequest"
-	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/prescription/prescriptiontest"
+	"xiangyi/protocol/care/service/medicines/prescription/prescriptiontest"
+	"xiangyi/protocol/care/service/visits/payment"
 )
 
 // outcome is what a site tells people of the patient, without IDs, authors and times.

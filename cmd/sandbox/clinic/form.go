@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 // offer is one submit button of a form on a page.
@@ -65,7 +65,7 @@ type field struct {
 func (o offer) open() *form {
 	f := &form{offer: o}
 	for e := range o.node.all("input", "select", "textarea") {
-		if control, ok := outsider.ReadField(e.Node); ok {
+		if control, ok := formclient.ReadField(e.Node); ok {
 			f.add(e, control)
 		}
 	}
@@ -75,7 +75,7 @@ func (o offer) open() *form {
 	return f
 }
 
-func (f *form) add(e element, control outsider.Field) {
+func (f *form) add(e element, control formclient.Field) {
 	c := &field{element: e, name: control.Name, kind: cmp.Or(e.attr("type"), e.Data)}
 	if group := f.named(c.name); c.kind == "radio" && group != nil {
 		c = group[0]

@@ -13,7 +13,7 @@ import (
 	"xiangyi/cloud/connect/fhir"
 	"xiangyi/cmd/internal/fhirclient"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 const fhirClientID = "copy"

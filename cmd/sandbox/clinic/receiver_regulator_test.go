@@ -19,7 +19,7 @@ import (
 
 	"xiangyi/cloud/connect/regulator"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 const regulatorName = "province"

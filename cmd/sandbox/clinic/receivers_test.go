@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/oversight/privacy"
 )
 
 var receiverSeeds = flag.String("seeds", "1-200", "the seed or range of seeds that the receivers get without -short")

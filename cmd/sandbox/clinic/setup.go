@@ -15,11 +15,11 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/medicine"
-	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/medicines/medicine"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/people/signature"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 )
 
@@ -86,7 +86,7 @@ func firstDay(now time.Time) time.Time {
 }
 
 func (s *Simulator) loadScreens() error {
-	folders := roster.Screens(s.origin.services)
+	folders := serviceregistry.Screens(s.origin.services)
 	words, err := screen.LoadWords(folders...)
 	if err != nil {
 		return err

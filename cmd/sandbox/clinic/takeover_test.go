@@ -8,7 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/prescription/prescriptiontest"
+	"xiangyi/protocol/care/service/medicines/prescription/prescriptiontest"
 )
 
 // countyPrescribed has an approved prescription of the hospital, further moves, and then an outage.

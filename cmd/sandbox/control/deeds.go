@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/cmd/sandbox/peer/line"
 	"xiangyi/cmd/sandbox/peer/paper"
@@ -145,7 +145,7 @@ func tell(r *http.Request, door county.Address, path string, body any) error {
 	if body == nil {
 		body = struct{}{}
 	}
-	_, err := outsider.Tell[outsider.Told](r.Context(), string(door), path, body)
+	_, err := formclient.Tell[formclient.Told](r.Context(), string(door), path, body)
 	return err
 }
 

@@ -12,13 +12,13 @@ import (
 
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/host/web/webtest"
 )
 
 func TestMain(m *testing.M) { countytest.Main(m) }
 
-func open(t *testing.T) (*county.County, *Page, *outsider.Browser) {
+func open(t *testing.T) (*county.County, *Page, *formclient.Browser) {
 	t.Helper()
 	c := countytest.Open(t)
 	p, err := Open(c, slog.New(slog.DiscardHandler))
@@ -26,7 +26,7 @@ func open(t *testing.T) (*county.County, *Page, *outsider.Browser) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = p.Close() })
-	b, err := outsider.NewBrowser(string(c.Plan.Control))
+	b, err := formclient.NewBrowser(string(c.Plan.Control))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,7 +35,7 @@ func open(t *testing.T) (*county.County, *Page, *outsider.Browser) {
 }
 
 // press finds the button's form on a page and submits it.
-func press(t *testing.T, b *outsider.Browser, path, action, field, value string, with map[string]string) *outsider.Page {
+func press(t *testing.T, b *formclient.Browser, path, action, field, value string, with map[string]string) *formclient.Page {
 	t.Helper()
 	p, err := b.Open(t.Context(), path)
 	if err != nil {
@@ -56,7 +56,7 @@ func press(t *testing.T, b *outsider.Browser, path, action, field, value string,
 }
 
 // pressLine presses the button of a line; two forms differ in site and in what they do.
-func pressLine(t *testing.T, b *outsider.Browser, site, what string) {
+func pressLine(t *testing.T, b *formclient.Browser, site, what string) {
 	t.Helper()
 	p, err := b.Open(t.Context(), "/station/"+site)
 	if err != nil {

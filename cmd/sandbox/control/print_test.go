@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 // onePage is a document of one empty A5 page.
@@ -58,7 +58,7 @@ func printPage(t *testing.T, s county.Station) {
 }
 
 // shownAfter opens a page until it says something: printers take a moment.
-func shownAfter(t *testing.T, b *outsider.Browser, path, words string) *outsider.Page {
+func shownAfter(t *testing.T, b *formclient.Browser, path, words string) *formclient.Page {
 	t.Helper()
 	for deadline := time.Now().Add(10 * time.Second); ; {
 		p, err := b.Open(t.Context(), path)

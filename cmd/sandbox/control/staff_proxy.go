@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -88,8 +88,8 @@ var enterPage = template.Must(template.New("").Parse(`<!doctype html><html lang=
 // enter signs in through the ordinary form. If that fails, as after a change of password, the visitor gets the form.
 func (p *Page) enter(a county.Account) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		key, keyErr := outsider.ComputerOf(a.Staff)
-		b, err := outsider.NewBrowser(string(p.workplace(a)))
+		key, keyErr := formclient.ComputerOf(a.Staff)
+		b, err := formclient.NewBrowser(string(p.workplace(a)))
 		if err := errors.Join(keyErr, err); err != nil {
 			http.Error(w, err.Error(), http.StatusInternalServerError)
 			return

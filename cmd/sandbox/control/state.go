@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/cmd/sandbox/peer/paper"
 	"xiangyi/cmd/sandbox/stand"
@@ -129,7 +129,7 @@ func ask[T any](ctx context.Context, all *sync.WaitGroup, mu *sync.Mutex, into m
 func hear[T any](ctx context.Context, door county.Address, path string) Heard[T] {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	v, err := outsider.Ask[T](ctx, string(door), path)
+	v, err := formclient.Ask[T](ctx, string(door), path)
 	return Heard[T]{err == nil, v}
 }
 

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -29,32 +29,32 @@ func (a *authority) sealStation(path string, files ...string) error {
 	if err != nil {
 		return err
 	}
-	keystore, key, err := safe.New(rand.Reader, time.Now())
+	store, key, err := keystore.New(rand.Reader, time.Now())
 	if err != nil {
 		return err
 	}
-	if err := keystore.AddKey(rand.Reader, time.Now(), key, safe.CountySlot, escrow.Public()); err != nil {
+	if err := store.AddKey(rand.Reader, time.Now(), key, keystore.CountySlot, escrow.Public()); err != nil {
 		return err
 	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}
-	if err := keystore.Save(path); err != nil {
+	if err := store.Save(path); err != nil {
 		return err
 	}
 	return key.Take(rand.Reader, files...)
 }
 
 // KeyOf opens a station's keystore with the county's escrow key. It is nil for a site that the county holds none for.
-func (c *County) KeyOf(site Name) (*safe.Key, error) {
-	keystore, err := safe.Load(keystorePath(c.Dir, site))
+func (c *County) KeyOf(site Name) (*keystore.Key, error) {
+	store, err := keystore.Load(keystorePath(c.Dir, site))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	slot, escrowed := keystore.Slot(safe.CountySlot)
+	slot, escrowed := store.Slot(keystore.CountySlot)
 	if !escrowed {
 		return nil, nil
 	}
@@ -68,10 +68,10 @@ func (c *County) KeyOf(site Name) (*safe.Key, error) {
 			return nil, err
 		}
 		if key, err := slot.Open(escrow); err == nil {
-			return keystore.With(key)
+			return store.With(key)
 		}
 	}
-	return nil, fmt.Errorf("keystore of %s: %w", site, safe.ErrNoLock)
+	return nil, fmt.Errorf("keystore of %s: %w", site, keystore.ErrNoLock)
 }
 
 // AddKeyDrive writes a key file that opens a stopped station's keystore.
@@ -80,7 +80,7 @@ func (c *County) AddKeyDrive(site Name, file string) error {
 	if err != nil {
 		return err
 	}
-	keystore, err := safe.Load(keystorePath(c.Dir, site))
+	store, err := keystore.Load(keystorePath(c.Dir, site))
 	if err != nil {
 		return err
 	}
@@ -92,13 +92,13 @@ func (c *County) AddKeyDrive(site Name, file string) error {
 	if err != nil {
 		return err
 	}
-	if err := keystore.AddKey(rand.Reader, time.Now(), key, "drive", holder.Public()); err != nil {
+	if err := store.AddKey(rand.Reader, time.Now(), key, "drive", holder.Public()); err != nil {
 		return err
 	}
-	if err := safe.Write(file, text); err != nil {
+	if err := keystore.Write(file, text); err != nil {
 		return err
 	}
-	return keystore.Save(keystorePath(c.Dir, site))
+	return store.Save(keystorePath(c.Dir, site))
 }
 
 // MemoryEnv is the environment entry with which a station that a test starts by itself finds its key.

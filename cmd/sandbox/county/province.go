@@ -4,8 +4,8 @@ import (
 	"context"
 	"path/filepath"
 
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/internal/province"
-	"xiangyi/cmd/sandbox/outsider"
 )
 
 // platforms is the "platforms" section of a node's configuration.
@@ -41,7 +41,7 @@ func (c *County) awaitRegulator(ctx context.Context) error {
 		return nil
 	}
 	return await(ctx, province.Role, func() bool {
-		status, _ := outsider.Ask[province.Status](ctx, string(c.Plan.Province), province.StatusPath) // zero until it listens
+		status, _ := formclient.Ask[province.Status](ctx, string(c.Plan.Province), province.StatusPath) // zero until it listens
 		return status.Subscribed
 	})
 }

@@ -7,14 +7,14 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/seal"
 )
 
 // What all staff of a county with sample data type. Neither is of use without an account's own random password.
 const (
 	SigningPassword = "demo2468"
-	PIN             = outsider.PIN
+	PIN             = formclient.PIN
 )
 
 // Populate has write fill the data directories of a county that has never run. If that is interrupted, the county is
@@ -47,7 +47,7 @@ func CardsOf(s Station) []Card {
 
 func (p *Plan) sampleHint() string {
 	if !p.Sample {
-		return "开通码 / enrolment code: " + outsider.DemoEnrolmentCode + "\n" +
+		return "开通码 / enrolment code: " + formclient.DemoEnrolmentCode + "\n" +
 			"第一次登录县平台要开通动态口令；没有手机就记下页面上的备用口令，输入其中一个。\n" +
 			"The first portal sign-in sets up one-time codes. Without a phone, note the page's paper codes and type one.\n"
 	}

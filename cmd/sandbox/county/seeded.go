@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 )
 
@@ -60,7 +60,7 @@ func await(ctx context.Context, who Name, done func() bool) error {
 
 // progressOf is zero for a process that does not answer.
 func progressOf(ctx context.Context, ops Address) progress {
-	p, err := outsider.Ask[progress](ctx, string(ops), "/status")
+	p, err := formclient.Ask[progress](ctx, string(ops), "/status")
 	if err != nil {
 		return progress{}
 	}

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 // Password is an account's present one: the plan's, unless SignIn had to change it.
@@ -18,14 +18,14 @@ func (c *County) Password(login string) string {
 
 // OpenStaff returns a browser that is signed in where an account works: at its station's desk, or at the first node's
 // portal. The caller closes it.
-func (c *County) OpenStaff(ctx context.Context, login string) (*outsider.Browser, error) {
+func (c *County) OpenStaff(ctx context.Context, login string) (*formclient.Browser, error) {
 	at := c.Plan.Nodes[0].Portal
 	for _, s := range c.Plan.Stations {
 		if string(s.Site) == c.Plan.Account(login).Where {
 			at = s.Desk
 		}
 	}
-	b, err := outsider.NewBrowser(string(at))
+	b, err := formclient.NewBrowser(string(at))
 	if err != nil {
 		return nil, err
 	}
@@ -38,9 +38,9 @@ func (c *County) OpenStaff(ctx context.Context, login string) (*outsider.Browser
 
 // SignIn signs a member of staff in at a portal or desk. It changes a first password and enrols the second factor where
 // the pages ask for that.
-func (c *County) SignIn(ctx context.Context, b *outsider.Browser, at Address, login string) error {
+func (c *County) SignIn(ctx context.Context, b *formclient.Browser, at Address, login string) error {
 	err := c.signIn(ctx, b, at, login)
-	if !errors.Is(err, outsider.ErrEnrolmentCode) || login == securityOfficer {
+	if !errors.Is(err, formclient.ErrEnrolmentCode) || login == securityOfficer {
 		return err
 	}
 	code, err := c.enrolmentCode(ctx, login)
@@ -67,7 +67,7 @@ func (c *County) enrolmentCode(ctx context.Context, login string) (string, error
 	return p.EnrolmentCode(), nil
 }
 
-func (c *County) signIn(ctx context.Context, b *outsider.Browser, at Address, login string) error {
+func (c *County) signIn(ctx context.Context, b *formclient.Browser, at Address, login string) error {
 	password := c.Password(login)
 	credentials := map[string]string{"login": login, "password": password}
 	p, err := b.Press(ctx, "http://"+string(at)+"/identity/signin", "/identity/enter", credentials)

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/programs"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/internal/testcluster"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/sitetime"
 )
@@ -39,7 +39,7 @@ func (c *county) withClock(offset time.Duration, start func()) {
 	c.must(os.Unsetenv(variable))
 }
 
-func (c *county) restartNode(n *cell.Node, offset time.Duration) {
+func (c *county) restartNode(n *testcluster.Node, offset time.Duration) {
 	c.stopNode(n, syscall.SIGTERM)
 	c.withClock(offset, func() { c.must(n.Start()) })
 	c.settled(n.Door, follows)
@@ -50,10 +50,10 @@ func (c *county) restartStation(offset time.Duration) {
 	c.withClock(offset, c.startStation)
 }
 
-func (c *county) awaitVerdict(n *cell.Node, want sitetime.Reason) {
+func (c *county) awaitVerdict(n *testcluster.Node, want sitetime.Reason) {
 	c.Helper()
 	c.eventually("verdict of "+n.Name, func() error {
-		s, err := outsider.Ask[struct {
+		s, err := formclient.Ask[struct {
 			Clock sitetime.Status `json:"clock"`
 		}](c.Context(), n.Door, "/status")
 		if err == nil && s.Clock.Doubt != want {
@@ -64,7 +64,7 @@ func (c *county) awaitVerdict(n *cell.Node, want sitetime.Reason) {
 }
 
 // awaitDesk waits until the home page and the note form show the warning, or none if it is empty.
-func (c *county) awaitDesk(warning string) (desk *outsider.Browser) {
+func (c *county) awaitDesk(warning string) (desk *formclient.Browser) {
 	c.Helper()
 	desk, err := c.signIn(c.desk)
 	c.must(err)
@@ -85,7 +85,7 @@ func (c *county) awaitDesk(warning string) (desk *outsider.Browser) {
 }
 
 // nothingIsDatedAhead stops a node and reads its ledger. Work that falls due by a wrong clock would bear that date.
-func (c *county) nothingIsDatedAhead(n *cell.Node) {
+func (c *county) nothingIsDatedAhead(n *testcluster.Node) {
 	c.Helper()
 	c.stopNode(n, syscall.SIGTERM)
 	c.must(c.Feed(n, func(_ protocol.Cursor, change *protocol.Change) error {

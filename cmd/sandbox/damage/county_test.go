@@ -18,8 +18,8 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/internal/testcluster"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/replication/store"
 )
@@ -27,10 +27,10 @@ import (
 // county is some nodes and one station, whose uplink can be cut.
 type county struct {
 	*testing.T
-	*cell.Group
+	*testcluster.Group
 	bin, dir string
 
-	station   *cell.StationHost
+	station   *testcluster.StationHost
 	desk, ops string
 	online    atomic.Bool
 	traffic   *traffic
@@ -72,14 +72,14 @@ func (c *county) context() context.Context {
 }
 
 // startNodes starts a county without a station. Its nodes have the installed storage settings, and each keeps backups.
-func startNodes(t *testing.T, bin string, o cell.Options) *county {
+func startNodes(t *testing.T, bin string, o testcluster.Options) *county {
 	c := &county{T: t, bin: bin, dir: t.TempDir(), pages: map[string][]string{}}
 	o.Dir, o.Program = c.dir, filepath.Join(bin, "cloud")
 	o.More = func(node int) map[string]any {
 		return map[string]any{"backups": map[string]any{"dir": c.backupsOf(node)}}
 	}
 	var err error
-	c.Group, err = cell.Open(o)
+	c.Group, err = testcluster.Open(o)
 	c.must(err)
 	t.Cleanup(func() {
 		c.stopStation(syscall.SIGKILL)
@@ -95,7 +95,7 @@ func startNodes(t *testing.T, bin string, o cell.Options) *county {
 }
 
 func startCounty(t *testing.T, bin string, nodes int) *county {
-	c := startNodes(t, bin, cell.Options{
+	c := startNodes(t, bin, testcluster.Options{
 		Nodes: nodes,
 		Sites: []protocol.Site{"v01"},
 		Demo:  map[string]string{login: firstPassword},
@@ -171,7 +171,7 @@ func (c *county) stopStation(by syscall.Signal) {
 	}
 }
 
-func (c *county) stopNode(n *cell.Node, by syscall.Signal) {
+func (c *county) stopNode(n *testcluster.Node, by syscall.Signal) {
 	n.Signal(by)
 	<-n.Ended()
 }
@@ -195,7 +195,7 @@ type status struct {
 func (c *county) answers(ops string) (s status) {
 	c.Helper()
 	c.eventually("status of "+ops, func() (err error) {
-		s, err = outsider.Ask[status](c.Context(), ops, "/status")
+		s, err = formclient.Ask[status](c.Context(), ops, "/status")
 		return err
 	})
 	return s

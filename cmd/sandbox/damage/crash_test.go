@@ -16,8 +16,8 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/programs"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/protocol"
 )
 
@@ -30,17 +30,17 @@ func TestCrashesLoseNoReceipt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sites := cell.Sites(4)
-	c := startNodes(t, bin, cell.Options{Sites: sites, Parted: true})
+	sites := testcluster.Sites(4)
+	c := startNodes(t, bin, testcluster.Options{Sites: sites, Parted: true})
 	for _, n := range c.Nodes {
 		c.backsUp(n.Door)
 	}
 	faults := []struct {
 		name   string
-		inject func(*cell.Node)
+		inject func(*testcluster.Node)
 	}{
-		{"kill", func(n *cell.Node) { c.withoutNode(n, syscall.SIGKILL) }},
-		{"restart", func(n *cell.Node) { c.withoutNode(n, syscall.SIGTERM) }},
+		{"kill", func(n *testcluster.Node) { c.withoutNode(n, syscall.SIGKILL) }},
+		{"restart", func(n *testcluster.Node) { c.withoutNode(n, syscall.SIGTERM) }},
 		{"pause", c.pauseNode},
 		{"power cut with a torn write", c.cutPower},
 		{"uncommitted log tail", c.strandLogTail},
@@ -181,18 +181,18 @@ func (c *county) killAll() {
 	}
 }
 
-func (c *county) except(nodes ...*cell.Node) []*cell.Node {
-	return slices.DeleteFunc(slices.Clone(c.Nodes), func(n *cell.Node) bool { return slices.Contains(nodes, n) })
+func (c *county) except(nodes ...*testcluster.Node) []*testcluster.Node {
+	return slices.DeleteFunc(slices.Clone(c.Nodes), func(n *testcluster.Node) bool { return slices.Contains(nodes, n) })
 }
 
-func (c *county) withoutNode(n *cell.Node, by syscall.Signal) {
+func (c *county) withoutNode(n *testcluster.Node, by syscall.Signal) {
 	c.stopNode(n, by)
 	c.awaitReceipts()
 	c.must(n.Start())
 }
 
 // pauseNode lasts beyond an election, and until another node leads.
-func (c *county) pauseNode(n *cell.Node) {
+func (c *county) pauseNode(n *testcluster.Node) {
 	n.Signal(syscall.SIGSTOP)
 	time.Sleep(2 * time.Second)
 	c.settled(c.except(n)[0].Door, func(s status) bool { return follows(s) && s.LeaderID != n.Name })
@@ -200,7 +200,7 @@ func (c *county) pauseNode(n *cell.Node) {
 }
 
 // cutPower kills all nodes, and ends one's log with the beginning of an entry. A kill alone tears no write.
-func (c *county) cutPower(n *cell.Node) {
+func (c *county) cutPower(n *testcluster.Node) {
 	c.killAll()
 	segments, err := filepath.Glob(filepath.Join(n.Dir, "log", "*.wal"))
 	c.must(err)
@@ -217,7 +217,7 @@ func (c *county) cutPower(n *cell.Node) {
 }
 
 // strandLogTail cuts the power while entries are only in a leader's log. The others go on without them.
-func (c *county) strandLogTail(n *cell.Node) {
+func (c *county) strandLogTail(n *testcluster.Node) {
 	c.elect(n)
 	c.awaitReceipts()
 	c.Part(n, true)
@@ -232,7 +232,7 @@ func (c *county) strandLogTail(n *cell.Node) {
 }
 
 // elect makes a node the leader, by leaving it alone with one whose log is shorter.
-func (c *county) elect(n *cell.Node) {
+func (c *county) elect(n *testcluster.Node) {
 	for old := c.leader(); old != n; old = c.leader() {
 		behind := c.except(n, old)[0]
 		behind.Kill()
@@ -246,7 +246,7 @@ func (c *county) elect(n *cell.Node) {
 }
 
 // fillEmptyNode deletes a follower's data directory.
-func (c *county) fillEmptyNode(leader *cell.Node) {
+func (c *county) fillEmptyNode(leader *testcluster.Node) {
 	n := c.except(leader)[0]
 	n.Kill()
 	c.must(os.RemoveAll(n.Dir))
@@ -259,7 +259,7 @@ func (c *county) fillEmptyNode(leader *cell.Node) {
 }
 
 // takeIncrement also proves the chain that ends in it.
-func (c *county) takeIncrement(n *cell.Node) {
+func (c *county) takeIncrement(n *testcluster.Node) {
 	c.awaitReceipts()
 	r, err := http.Post("http://"+n.Door+"/backup", "", nil)
 	c.must(err)

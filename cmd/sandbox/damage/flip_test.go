@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/programs"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/replication/store"
 )
 
@@ -201,7 +201,7 @@ func (c *county) flipStation(p place) {
 }
 
 // makeTable restarts a node that has all its rows in memory.
-func (c *county) makeTable(n *cell.Node) {
+func (c *county) makeTable(n *testcluster.Node) {
 	if tables, _ := filepath.Glob(filepath.Join(n.Dir, nodeFiles[0])); len(tables) == 0 { // the pattern is sound
 		c.stopNode(n, syscall.SIGTERM)
 		c.must(n.Start())
@@ -209,7 +209,7 @@ func (c *county) makeTable(n *cell.Node) {
 	}
 }
 
-func (c *county) leader() *cell.Node {
+func (c *county) leader() *testcluster.Node {
 	n, err := c.Leader(c.context())
 	c.must(err)
 	return n
@@ -247,7 +247,7 @@ func (c *county) flipLeader(p place) {
 }
 
 // recovers checks a node's pages from its start until it is sound, and then its backup.
-func (c *county) recovers(n *cell.Node, flipped time.Time) {
+func (c *county) recovers(n *testcluster.Node, flipped time.Time) {
 	_ = c.browse(n.Portal) // it may not know the leader yet, but must show nothing wrong
 	c.settled(n.Door, follows)
 	c.judge(n.Door, flipped, nil)
@@ -255,7 +255,7 @@ func (c *county) recovers(n *cell.Node, flipped time.Time) {
 	c.backsUp(n.Door)
 }
 
-func (c *county) flipLoneNode(p place, n *cell.Node) {
+func (c *county) flipLoneNode(p place, n *testcluster.Node) {
 	flipped := c.flip(p, "lone node", n.Dir)
 	c.must(n.Start())
 	defer c.stopNode(n, syscall.SIGKILL)

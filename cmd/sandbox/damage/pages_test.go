@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 const (
@@ -27,14 +27,14 @@ var (
 	allergies = []string{"青霉素", "磺胺", "阿司匹林", "链霉素"}
 )
 
-func (c *county) browser(address string) *outsider.Browser {
-	b, err := outsider.NewBrowser(address)
+func (c *county) browser(address string) *formclient.Browser {
+	b, err := formclient.NewBrowser(address)
 	c.must(err)
 	c.Cleanup(b.Close)
 	return b
 }
 
-func (c *county) signIn(address string) (*outsider.Browser, error) {
+func (c *county) signIn(address string) (*formclient.Browser, error) {
 	b := c.browser(address)
 	_, err := b.SignIn(c.Context(), login, password)
 	return b, err
@@ -74,7 +74,7 @@ func (c *county) populate() {
 	}
 }
 
-func (c *county) consent(desk *outsider.Browser, person string) {
+func (c *county) consent(desk *formclient.Browser, person string) {
 	p, err := desk.Open(c.Context(), "/identity/person/"+person)
 	c.must(err)
 	for _, consent := range p.LinksTo("/identity/person/" + person + "/consent/") {
@@ -87,7 +87,7 @@ func (c *county) consent(desk *outsider.Browser, person string) {
 	}
 }
 
-func (c *county) writeNote(desk *outsider.Browser, person int, complaint string) (path string) {
+func (c *county) writeNote(desk *formclient.Browser, person int, complaint string) (path string) {
 	p, err := desk.Press(c.Context(), "/record/new/"+c.people[person], "/do/record.write", map[string]string{
 		"complaint": complaint, "illness": "两天", "allergies": allergies[person], "allergyStatus": "present",
 		"findings": "风团", "diagnosis": "荨麻疹", "plan": "观察",
@@ -96,7 +96,7 @@ func (c *county) writeNote(desk *outsider.Browser, person int, complaint string)
 	return p.URL.Path
 }
 
-func (c *county) addPhoto(desk *outsider.Browser) {
+func (c *county) addPhoto(desk *formclient.Browser) {
 	noise := image.NewGray(image.Rect(0, 0, 320, 240))
 	_, _ = rand.NewChaCha8([32]byte{}).Read(noise.Pix) // does not fail
 	var photo bytes.Buffer
@@ -113,7 +113,7 @@ func (c *county) addPhoto(desk *outsider.Browser) {
 	c.must(err)
 }
 
-func (c *county) shown(p *outsider.Page) []string {
+func (c *county) shown(p *formclient.Page) []string {
 	return slices.DeleteFunc(slices.Clone(c.markers), func(m string) bool { return !bytes.Contains(p.Body, []byte(m)) })
 }
 

@@ -7,15 +7,15 @@ import (
 	"sync"
 	"testing"
 
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
 )
 
 // loadLook parses every template, so all roles and channels share its result.
 var loadLook = sync.OnceValues(func() (*web.Look, error) {
-	return web.LoadLook(roster.Screens(services()), screen.Themes(), nil)
+	return web.LoadLook(serviceregistry.Screens(services()), screen.Themes(), nil)
 })
 
 // english looks at every page that was seen since the last time, in English, for Chinese that has an English word. What

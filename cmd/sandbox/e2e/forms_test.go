@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/care"
 )
 
@@ -53,7 +53,7 @@ type formCheck struct {
 	tried, actions map[string]bool
 }
 
-func (c *formCheck) crawl(t *testing.T, w *world, b *outsider.Browser, channel care.Channel) {
+func (c *formCheck) crawl(t *testing.T, w *world, b *formclient.Browser, channel care.Channel) {
 	pages := newWalk(w, nil, channel)
 	queue := append([]string{"/", "/identity/find?q=" + w.lastFour(granny)}, w.landed[channel]...)
 	known, visits := map[string]bool{}, map[string]int{}
@@ -91,12 +91,12 @@ func (c *formCheck) crawl(t *testing.T, w *world, b *outsider.Browser, channel c
 }
 
 // editable leaves out secrets and files, which never come back.
-func editable(f *outsider.Form, x outsider.Field) bool {
+func editable(f *formclient.Form, x formclient.Field) bool {
 	oneTime := x.Name == "again.code" || x.Name == "code" && (strings.Contains(f.Action, "factor") || f.Action == "/do/payment.code")
 	return !oneTime && !slices.Contains([]string{"hidden", "submit", "password", "file"}, x.Type)
 }
 
-func entered(f *outsider.Form) url.Values {
+func entered(f *formclient.Form) url.Values {
 	out := url.Values{}
 	for _, x := range f.Fields {
 		switch {
@@ -110,7 +110,7 @@ func entered(f *outsider.Form) url.Values {
 	return out
 }
 
-func (c *formCheck) reject(t *testing.T, b *outsider.Browser, original *outsider.Form, cleared bool) {
+func (c *formCheck) reject(t *testing.T, b *formclient.Browser, original *formclient.Form, cleared bool) {
 	pick := func(from ...string) string { return from[c.random.IntN(len(from))] }
 	f, radios := *original, map[string]string{}
 	f.Fields = slices.Clone(f.Fields)
@@ -135,7 +135,7 @@ func (c *formCheck) reject(t *testing.T, b *outsider.Browser, original *outsider
 		}
 	}
 	// A byte that is not UTF-8 has any form rejected before its action runs.
-	f.Fields = append(f.Fields, outsider.Field{Name: "damaged", Value: "\xff", Type: "hidden", Sent: true})
+	f.Fields = append(f.Fields, formclient.Field{Name: "damaged", Value: "\xff", Type: "hidden", Sent: true})
 	p, err := b.Submit(t.Context(), &f, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -154,7 +154,7 @@ func (c *formCheck) reject(t *testing.T, b *outsider.Browser, original *outsider
 }
 
 // datesAreNormalised fails for a date field whose action lacks the `form` tag.
-func datesAreNormalised(t *testing.T, p *outsider.Page, f *outsider.Form) {
+func datesAreNormalised(t *testing.T, p *formclient.Page, f *formclient.Form) {
 	for _, s := range services() {
 		for _, a := range s.Actions {
 			for _, x := range f.Fields {

@@ -18,10 +18,10 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/peer/line"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/lecture"
+	"xiangyi/protocol/care/service/education/lecture"
 	"xiangyi/protocol/codec/mp4"
 	"xiangyi/protocol/host/web/webtest"
 )
@@ -40,7 +40,7 @@ func TestLectures(t *testing.T) {
 	skipUnlessSelected(t, "lectures")
 	c := countytest.Launch(t, county.Options{})
 	w := &world{county: c, a: c.Plan.Stations[0], cards: county.Cards(),
-		staff: map[string]*outsider.Browser{}, people: map[int]string{}}
+		staff: map[string]*formclient.Browser{}, people: map[int]string{}}
 	first := webtest.Browser(t, panel.WidthPx, panelHeight)
 	w.kiosk = &tab{first, base("kiosk-"+w.a.Site, w.a.Kiosk), panel.PxPerMM()}
 	w.portal = &tab{webtest.Window(t, first, officeWidth, officeHeight), base("portal-n1", c.Plan.Nodes[0].Portal), office.PxPerMM()}

@@ -12,16 +12,16 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/medicine"
-	"xiangyi/protocol/care/service/visit"
+	"xiangyi/protocol/care/service/medicines/medicine"
+	"xiangyi/protocol/care/service/records/visit"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/round"
 	"xiangyi/protocol/host/web/webtest"
 )
 
 // services assembles the roster once: that takes milliseconds, and the walk consults it for every link and form.
-var services = sync.OnceValue(roster.Services)
+var services = sync.OnceValue(serviceregistry.Services)
 
 // unseen lists pages that no walk comes to, with the reason.
 var unseen = map[care.Channel]map[string]string{

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/cmd/sandbox/peer/monitor"
 	"xiangyi/cmd/sandbox/stand"
@@ -125,7 +125,7 @@ func (w *world) findSessions(t testing.TB) {
 // day is when a clinic is, as 20060102.
 func (s session) day() string { return strings.Split(s.ID, ".")[1] } // doctor, date, half, campus
 
-func links(t testing.TB, b *outsider.Browser, page, prefix string) []string {
+func links(t testing.TB, b *formclient.Browser, page, prefix string) []string {
 	t.Helper()
 	all, err := b.All(t.Context(), page, prefix)
 	if err != nil {
@@ -245,7 +245,7 @@ func (w *world) reports(t testing.TB) {
 	w.lab(t, granny, "E2E-1", "血常规（入院）", 72*time.Hour)
 	w.lab(t, granny, "E2E-2", "血常规（复查）", time.Minute)
 	w.lab(t, visitor, "E2E-3", "血常规（外来）", time.Minute)
-	var p *outsider.Page
+	var p *formclient.Page
 	eventually(t, "both reports are at the kiosk", func() bool {
 		list := at(t, w.atKiosk, "/report")
 		if !list.Says("入院") || !list.Says("复查") {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/care"
 )
 
@@ -21,7 +21,7 @@ func prescriptions(t *testing.T, w *world) {
 	for _, id := range []string{given, waits} {
 		w.signed(t, "doctor1", id)
 		eventually(t, "the county's pharmacist has it", func() bool {
-			return slices.ContainsFunc(at(t, w.enter(t, "pharmacist1"), "/prescription/queue").LinksTo("/prescription/sheet/"), func(l outsider.Link) bool { return strings.HasSuffix(l.Href, id) })
+			return slices.ContainsFunc(at(t, w.enter(t, "pharmacist1"), "/prescription/queue").LinksTo("/prescription/sheet/"), func(l formclient.Link) bool { return strings.HasSuffix(l.Href, id) })
 		})
 		w.signed(t, "pharmacist1", id)
 		eventually(t, "the station hears that it counts", func() bool {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/host/web/webtest"
 )
 
@@ -29,7 +29,7 @@ func (w *world) staffIn(t testing.TB, b *tab, login string) {
 	b.fill(t, "password", w.county.Password(login))
 	b.say(t, "登录")
 	eval := func(script string) string { return see[string](t, b, script) }
-	if err := outsider.PassFactorInTab("", eval, func(script string) { webtest.Follow(t, b.ctx, script) }); err != nil {
+	if err := formclient.PassFactorInTab("", eval, func(script string) { webtest.Follow(t, b.ctx, script) }); err != nil {
 		t.Fatal(err)
 	}
 	b.at(t, "/")

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/peer/paper"
 	"xiangyi/protocol/host/web/webtest"
 )
@@ -135,7 +135,7 @@ func (w *world) booksByDepartment(t *testing.T) {
 
 func (w *world) slips(t testing.TB) []paper.Slip {
 	t.Helper()
-	all, err := outsider.Ask[[]paper.Slip](t.Context(), string(w.a.Paper.Admin), "/slips")
+	all, err := formclient.Ask[[]paper.Slip](t.Context(), string(w.a.Paper.Admin), "/slips")
 	if err != nil {
 		t.Fatal(err)
 	}

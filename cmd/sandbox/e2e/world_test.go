@@ -8,7 +8,7 @@ import (
 
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/peer/card"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
@@ -23,9 +23,9 @@ type world struct {
 
 	kiosk, desk, portal *tab
 
-	atKiosk  *outsider.Browser            // whoever prepares things at A's screen
-	staff    map[string]*outsider.Browser // by login
-	people   map[int]string               // what the county calls the holder of a card
+	atKiosk  *formclient.Browser            // whoever prepares things at A's screen
+	staff    map[string]*formclient.Browser // by login
+	people   map[int]string                 // what the county calls the holder of a card
 	sessions []session
 	landed   map[care.Channel][]string // where forms led, for the walk through all pages
 	booking  string                    // the villager's, prepared
@@ -62,7 +62,7 @@ func open(t *testing.T) *world {
 	t.Helper()
 	first := webtest.Browser(t, panel.WidthPx, panelHeight)
 	c := countytest.Launch(t, county.Options{})
-	w := &world{county: c, a: c.Plan.Stations[0], cards: county.Cards(), staff: map[string]*outsider.Browser{},
+	w := &world{county: c, a: c.Plan.Stations[0], cards: county.Cards(), staff: map[string]*formclient.Browser{},
 		people: map[int]string{}, landed: map[care.Channel][]string{}}
 	w.kiosk = &tab{ctx: first, base: base("kiosk-"+w.a.Site, w.a.Kiosk), mm: panel.PxPerMM()}
 	w.desk = &tab{ctx: webtest.Window(t, first, officeWidth, officeHeight), base: base("desk-"+w.a.Site, w.a.Desk), mm: office.PxPerMM()}
@@ -88,7 +88,7 @@ func (w *world) down() bool {
 // tell posts to the door of a stand-in.
 func (w *world) tell(t testing.TB, door county.Address, path string, body any) {
 	t.Helper()
-	if _, err := outsider.Tell[outsider.Told](t.Context(), string(door), path, body); err != nil {
+	if _, err := formclient.Tell[formclient.Told](t.Context(), string(door), path, body); err != nil {
 		t.Fatalf("%s: %v", path, err)
 	}
 }
@@ -96,7 +96,7 @@ func (w *world) tell(t testing.TB, door county.Address, path string, body any) {
 // lift takes whatever card lies on A's reader, for long enough that the reader sees the empty place.
 func (w *world) lift(t testing.TB) {
 	t.Helper()
-	reader, err := outsider.Ask[card.State](t.Context(), string(w.a.Reader.Admin), "/state")
+	reader, err := formclient.Ask[card.State](t.Context(), string(w.a.Reader.Admin), "/state")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -122,9 +122,9 @@ func (w *world) layForGuest(t testing.TB, who int) {
 }
 
 // guest opens a browser without script at a screen.
-func guest(t testing.TB, a county.Address) *outsider.Browser {
+func guest(t testing.TB, a county.Address) *formclient.Browser {
 	t.Helper()
-	b, err := outsider.NewBrowser(string(a))
+	b, err := formclient.NewBrowser(string(a))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -133,7 +133,7 @@ func guest(t testing.TB, a county.Address) *outsider.Browser {
 }
 
 // at opens a page that must be there.
-func at(t testing.TB, b *outsider.Browser, path string) *outsider.Page {
+func at(t testing.TB, b *formclient.Browser, path string) *formclient.Page {
 	t.Helper()
 	p, err := b.Open(t.Context(), path)
 	if err == nil {
@@ -146,7 +146,7 @@ func at(t testing.TB, b *outsider.Browser, path string) *outsider.Page {
 }
 
 // submit sends a page's form of an action with some values of its own, and must succeed.
-func submit(t testing.TB, b *outsider.Browser, p *outsider.Page, action string, values map[string]string) *outsider.Page {
+func submit(t testing.TB, b *formclient.Browser, p *formclient.Page, action string, values map[string]string) *formclient.Page {
 	t.Helper()
 	f, err := p.Form(action)
 	if err != nil {
@@ -155,7 +155,7 @@ func submit(t testing.TB, b *outsider.Browser, p *outsider.Page, action string, 
 	return send(t, b, f, values)
 }
 
-func send(t testing.TB, b *outsider.Browser, f *outsider.Form, values map[string]string) *outsider.Page {
+func send(t testing.TB, b *formclient.Browser, f *formclient.Form, values map[string]string) *formclient.Page {
 	t.Helper()
 	p, err := b.Send(t.Context(), f, values)
 	if err != nil {
@@ -165,7 +165,7 @@ func send(t testing.TB, b *outsider.Browser, f *outsider.Form, values map[string
 }
 
 // note keeps where a form led, so that the walk through all pages comes there too.
-func (w *world) note(c care.Channel, p *outsider.Page) *outsider.Page {
+func (w *world) note(c care.Channel, p *formclient.Page) *formclient.Page {
 	path := p.URL.Path
 	if p.URL.RawQuery != "" {
 		path += "?" + p.URL.RawQuery
@@ -201,7 +201,7 @@ func (w *world) welcome(t testing.TB, who int) {
 }
 
 // enter signs a member of staff in without a browser's script and sets a second password, once.
-func (w *world) enter(t testing.TB, login string) *outsider.Browser {
+func (w *world) enter(t testing.TB, login string) *formclient.Browser {
 	t.Helper()
 	if b := w.staff[login]; b != nil {
 		return b

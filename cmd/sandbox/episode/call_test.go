@@ -12,7 +12,7 @@ import (
 
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/web/webtest"
@@ -62,7 +62,7 @@ func (e *episode) callThroughFailover(t *testing.T) {
 	}
 	e.awaitCallState(t, tabs[1], "replaced")
 	doctor := e.As(internist)
-	recordings := func(n int) []outsider.Link {
+	recordings := func(n int) []formclient.Link {
 		return doctor.Await(casePath(id)+"?all=true", func(p scripted.Page) {
 			if len(p.LinksTo("/consult/recording/")) < n {
 				scripted.Failf("a recording is not in the timeline")

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol/seal"
 )
@@ -99,12 +99,12 @@ func (e *episode) accept(login, id string) {
 	scripted.Failf("the case cannot be accepted by certificate")
 }
 
-func hasField(f *outsider.Form, name string) bool {
-	return slices.ContainsFunc(f.Fields, func(x outsider.Field) bool { return x.Name == name })
+func hasField(f *formclient.Form, name string) bool {
+	return slices.ContainsFunc(f.Fields, func(x formclient.Field) bool { return x.Name == name })
 }
 
 // firstChoice is the first value that a form offers for a field.
-func firstChoice(f *outsider.Form, field string) string {
+func firstChoice(f *formclient.Form, field string) string {
 	choices := f.Choices(field)
 	if len(choices) == 0 {
 		scripted.Failf("%s offers no %s", f.Action, field)

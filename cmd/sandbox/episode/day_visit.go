@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
@@ -74,7 +74,7 @@ func (v *plannedVisit) fields() fields {
 }
 
 // column fills in the fields of one name, from the first on.
-func column(f *outsider.Form, name string, values ...string) {
+func column(f *formclient.Form, name string, values ...string) {
 	for i := range f.Fields {
 		if f.Fields[i].Name == name && len(values) > 0 {
 			f.Fields[i].Value, values = values[0], values[1:]

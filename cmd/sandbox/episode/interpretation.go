@@ -3,7 +3,7 @@ package episode
 import (
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/cmd/sandbox/stand"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 )
 
 // offerOfInterpretation has the hospital send a report, and finds the page on which a doctor is asked to interpret it.

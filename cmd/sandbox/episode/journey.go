@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/scripted"
 )
 
@@ -32,7 +32,7 @@ func (j *journey) sees(words ...string) { j.open(j.address, words...) }
 // enter opens a function from the home page, where it may be in a group.
 func (j *journey) enter(entry string) {
 	if j.open("/"); j.address != entry {
-		j.follow("to "+entry, func(l outsider.Link) bool { return l.Href == entry })
+		j.follow("to "+entry, func(l formclient.Link) bool { return l.Href == entry })
 	}
 }
 
@@ -58,7 +58,7 @@ func (j *journey) search(what string, found func(scripted.Page) bool) {
 	})
 }
 
-func (j *journey) follow(what string, match func(outsider.Link) bool) {
+func (j *journey) follow(what string, match func(formclient.Link) bool) {
 	var address string
 	j.search("link "+what, func(p scripted.Page) bool {
 		if i := slices.IndexFunc(p.Links, match); i >= 0 {
@@ -72,17 +72,17 @@ func (j *journey) follow(what string, match func(outsider.Link) bool) {
 // click follows the link with each text in turn.
 func (j *journey) click(texts ...string) {
 	for _, text := range texts {
-		j.follow(text, func(l outsider.Link) bool { return strings.Contains(l.Text, text) })
+		j.follow(text, func(l formclient.Link) bool { return strings.Contains(l.Text, text) })
 	}
 }
 
 // clickTo follows the first link whose address contains part.
 func (j *journey) clickTo(part string) {
-	j.follow("to "+part, func(l outsider.Link) bool { return strings.Contains(l.Href, part) })
+	j.follow("to "+part, func(l formclient.Link) bool { return strings.Contains(l.Href, part) })
 }
 
 // form waits for the first form of an action that shows a text.
-func (j *journey) form(action, text string) (form *outsider.Form) {
+func (j *journey) form(action, text string) (form *formclient.Form) {
 	j.search("form "+action+" "+text, func(p scripted.Page) bool {
 		for _, form = range p.Forms {
 			if form.Action == "/do/"+action && strings.Contains(form.Text, text) {

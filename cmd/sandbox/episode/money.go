@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol/care"
@@ -21,7 +21,7 @@ func feePath(id string) string {
 // link on the phone, and by a QR code at the kiosk.
 func (e *episode) pay(channel, order string) {
 	u := e.As(channel)
-	var f *outsider.Form
+	var f *formclient.Form
 	u.Await(order, func(p scripted.Page) {
 		f = scripted.Must(p.FormWith("/do/payment.start", "method", string(billing.PayWeChat)))
 	})

@@ -12,7 +12,7 @@ import (
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/web/webtest"
@@ -157,7 +157,7 @@ func (w *outageWeek) note(who string, patient int, name, dose string) {
 
 func (w *outageWeek) stop(patient int, name, why string) {
 	f := w.As(internist).Form("/taking/person/"+w.chart(internist, patient), "taking.stop")
-	at := slices.IndexFunc(f.Fields, func(x outsider.Field) bool { return strings.HasPrefix(x.Label, name) })
+	at := slices.IndexFunc(f.Fields, func(x formclient.Field) bool { return strings.HasPrefix(x.Label, name) })
 	w.As(internist).Send(f, fields{"taking": f.Fields[at].Value, "why": why})
 }
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol/care"
@@ -47,7 +47,7 @@ func (e *episode) discharge(id string) {
 }
 
 // renewalFields attach the discharge summary that the form offers.
-func renewalFields(f *outsider.Form) fields {
+func renewalFields(f *formclient.Form) fields {
 	return fields{"text": renewalText, "allergies": "无", "documents": firstChoice(f, "documents")}
 }
 
@@ -65,7 +65,7 @@ func (r *renewal) ask() string {
 func (r *renewal) payFee() string {
 	const repeats = 2
 	setRepeats := func(n int) (acknowledged int) {
-		return scripted.Must(outsider.Tell[int](r.Ctx, string(r.County.Plan.Cashier), "/admin/faults", pay.Faults{Repeat: n}))
+		return scripted.Must(formclient.Tell[int](r.Ctx, string(r.County.Plan.Cashier), "/admin/faults", pay.Faults{Repeat: n}))
 	}
 	setRepeats(repeats)
 	r.pay(kiosk, feePath(r.id))

@@ -7,8 +7,8 @@ import (
 	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/visits/consult"
+	"xiangyi/protocol/care/service/visits/referral"
 )
 
 // teleconsult is the state of its steps. The case is among staff, so it is not in the villager's list.

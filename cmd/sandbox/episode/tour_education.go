@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"regexp"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/scripted"
 )
 
@@ -41,7 +41,7 @@ func (j *journey) loadVideo() {
 // finishViewing reports the end of the video, as the player's script does. The dashboard shows whether it counted.
 func (j *journey) finishViewing() {
 	f := j.form("lecture.track", "")
-	f.Fields = append(f.Fields, outsider.Field{Name: "finished", Value: "true", Sent: true})
+	f.Fields = append(f.Fields, formclient.Field{Name: "finished", Value: "true", Sent: true})
 	j.user.Submit(f, nil)
 }
 

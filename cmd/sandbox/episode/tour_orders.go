@@ -4,7 +4,7 @@ import (
 	"regexp"
 
 	"xiangyi/cmd/sandbox/peer/hospital"
-	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/visits/order"
 )
 
 var orderNumber = regexp.MustCompile(`XY\w{16}`)

@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"strings"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 // Office is where a county's people sign in, and who they are.
@@ -29,7 +29,7 @@ var (
 )
 
 // people are an office's, signed in.
-type people struct{ operator, security *outsider.Browser }
+type people struct{ operator, security *formclient.Browser }
 
 // Introduce has two counties trust each other.
 func Introduce(ctx context.Context, one, two Office) error {
@@ -60,8 +60,8 @@ func (o *Office) open(ctx context.Context) (p people, err error) {
 	return p, err
 }
 
-func (o *Office) enter(ctx context.Context, l Login) (*outsider.Browser, error) {
-	b, err := outsider.NewBrowser(o.Portal)
+func (o *Office) enter(ctx context.Context, l Login) (*formclient.Browser, error) {
+	b, err := formclient.NewBrowser(o.Portal)
 	if err != nil {
 		return nil, err
 	}
@@ -69,8 +69,8 @@ func (o *Office) enter(ctx context.Context, l Login) (*outsider.Browser, error) 
 }
 
 // Enter signs somebody in, as soon as their account is there: a county that has just begun makes it within seconds.
-func Enter(ctx context.Context, b *outsider.Browser, l Login) error {
-	return outsider.Until(ctx, func() error { return b.EnterStaff(ctx, l.Name, l.First, l.Own) })
+func Enter(ctx context.Context, b *formclient.Browser, l Login) error {
+	return formclient.Until(ctx, func() error { return b.EnterStaff(ctx, l.Name, l.First, l.Own) })
 }
 
 func (p people) close() {
@@ -80,7 +80,7 @@ func (p people) close() {
 
 // card reads this county's card and its fingerprint. A county that has just begun prints it within seconds.
 func (p people) card(ctx context.Context) (text, print string, err error) {
-	shown, err := p.operator.Await(ctx, page, func(shown *outsider.Page) error {
+	shown, err := p.operator.Await(ctx, page, func(shown *formclient.Page) error {
 		if !cardText.MatchString(shown.Text) {
 			return fmt.Errorf("no card on %s", shown.Short())
 		}

@@ -26,12 +26,12 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/cmd/sandbox/county/pki"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/edge/station"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/compliance"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/oversight/compliance"
+	"xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/neighbour"
 	"xiangyi/protocol/seal"
@@ -133,16 +133,16 @@ func (l *land) station() (desk, kiosk string) {
 }
 
 // enters signs a doctor in, once their account is there.
-func (l *land) enters(at string) *outsider.Browser {
+func (l *land) enters(at string) *formclient.Browser {
 	l.Helper()
-	b, err := outsider.NewBrowser(at)
+	b, err := formclient.NewBrowser(at)
 	l.must(err)
 	l.Cleanup(b.Close)
 	l.must(Enter(l.ctx, b, Login{"doctor1", first, chosen}))
 	return b
 }
 
-func (l *land) press(b *outsider.Browser, at, action string, values map[string]string) *outsider.Page {
+func (l *land) press(b *formclient.Browser, at, action string, values map[string]string) *formclient.Page {
 	l.Helper()
 	p, err := b.Press(l.ctx, at, action, values)
 	l.must(err)
@@ -150,7 +150,7 @@ func (l *land) press(b *outsider.Browser, at, action string, values map[string]s
 }
 
 // until opens a page again and again until it says something.
-func (l *land) until(b *outsider.Browser, at, says string) *outsider.Page {
+func (l *land) until(b *formclient.Browser, at, says string) *formclient.Page {
 	l.Helper()
 	for {
 		p, err := b.Open(l.ctx, at)
@@ -209,7 +209,7 @@ func hears(t *testing.T, l *land) {
 	t.Helper()
 	own, err := l.trust.Issue("region", "partner") // whose root it is does not matter
 	l.must(err)
-	security, err := outsider.NewBrowser(l.portal)
+	security, err := formclient.NewBrowser(l.portal)
 	l.must(err)
 	defer security.Close()
 	_, err = security.SignIn(l.ctx, "security", chosen)
@@ -228,7 +228,7 @@ func hears(t *testing.T, l *land) {
 		}
 		l.must(l.ctx.Err())
 	}
-	supervisor, err := outsider.NewBrowser(l.portal)
+	supervisor, err := formclient.NewBrowser(l.portal)
 	l.must(err)
 	defer supervisor.Close()
 	l.must(Enter(l.ctx, supervisor, Login{"supervisor", first, chosen}))
@@ -273,7 +273,7 @@ func (l *land) next(told *nats.Subscription, says string) (n outlet.Notice) {
 // audited has an auditor fetch the file of the last days with a tool, and holds it against the county's key.
 func audited(t *testing.T, l *land) {
 	t.Helper()
-	b, err := outsider.NewBrowser(l.portal)
+	b, err := formclient.NewBrowser(l.portal)
 	l.must(err)
 	defer b.Close()
 	l.must(Enter(l.ctx, b, Login{"auditor", first, chosen}))
@@ -318,7 +318,7 @@ func sound(t *testing.T, tab webtest.Tab, host, login string, pages ...string) {
 	webtest.Follow(t, tab, fmt.Sprintf(`const f = document.querySelector('form[action="/identity/enter"]');
 		f.elements.login.value = %q; f.elements.password.value = %q; f.requestSubmit()`, login, chosen))
 	eval := func(script string) string { return webtest.Eval[string](t, tab, script) }
-	if err := outsider.PassFactorInTab("", eval, func(script string) { webtest.Follow(t, tab, script) }); err != nil {
+	if err := formclient.PassFactorInTab("", eval, func(script string) { webtest.Follow(t, tab, script) }); err != nil {
 		t.Fatal(err)
 	}
 	for _, p := range pages {

@@ -13,11 +13,11 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 )
 
 // savedReport is a PDF as a host gave it out, with the root that the same host publishes.
@@ -60,14 +60,14 @@ func saveReports(t *testing.T) []savedReport {
 	atNode := l.saveReport(portal, reports, "示范县人民医院")
 
 	address, _ := l.station()
-	desk, err := outsider.NewBrowser(address)
+	desk, err := formclient.NewBrowser(address)
 	l.must(err)
 	t.Cleanup(desk.Close)
 	l.must(Enter(l.ctx, desk, Login{"doctor1", chosen, chosen + "x"}))
 	return []savedReport{atNode, l.saveReport(desk, reports, "青石村卫生站")}
 }
 
-func (l *land) saveReport(b *outsider.Browser, reports, signer string) savedReport {
+func (l *land) saveReport(b *formclient.Browser, reports, signer string) savedReport {
 	l.Helper()
 	list := l.until(b, reports, "血糖")
 	link, err := list.Link("/report/staff/")
@@ -79,7 +79,7 @@ func (l *land) saveReport(b *outsider.Browser, reports, signer string) savedRepo
 	}
 	form := *list.Forms[0] // staff may run the resident's action, but have no button for it
 	form.Action, form.Method = "/do/report.save", http.MethodPost
-	form.Fields = []outsider.Field{
+	form.Fields = []formclient.Field{
 		{Name: "report", Value: link.Href[len("/report/staff/"):], Sent: true},
 		{Name: "next", Value: "/report/file/{about}", Sent: true},
 	}

@@ -14,7 +14,7 @@ import (
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/connect/sms"
 	"xiangyi/cloud/portal/openid"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/peer/accounts"
 )
 
@@ -75,9 +75,9 @@ func (t *trace) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 // visitor is somebody at a browser of their own, before the portal.
-func (l *land) visitor(t *testing.T) (*outsider.Browser, *trace) {
+func (l *land) visitor(t *testing.T) (*formclient.Browser, *trace) {
 	way := &trace{}
-	b, err := outsider.NewBrowserBy(l.portal, way)
+	b, err := formclient.NewBrowserBy(l.portal, way)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,7 +86,7 @@ func (l *land) visitor(t *testing.T) (*outsider.Browser, *trace) {
 }
 
 // comes goes to the hospital's page from the portal's, and picks an account there.
-func (l *land) comes(t *testing.T, b *outsider.Browser, subject string) *outsider.Page {
+func (l *land) comes(t *testing.T, b *formclient.Browser, subject string) *formclient.Page {
 	t.Helper()
 	there, err := l.until(b, "/identity/signin", "用医院账号登录").Link("/identity/outside")
 	if err != nil {
@@ -169,9 +169,9 @@ func (l *land) replays(t *testing.T, back *http.Request) {
 	}
 }
 
-func (l *land) staff(t *testing.T, login string) *outsider.Browser {
+func (l *land) staff(t *testing.T, login string) *formclient.Browser {
 	t.Helper()
-	b, err := outsider.NewBrowser(l.portal)
+	b, err := formclient.NewBrowser(l.portal)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -186,7 +186,7 @@ var sixDigits = regexp.MustCompile(`验证码 ([0-9]{6})`)
 func byMessage(t *testing.T, l *land, desk, kiosk, messages string) {
 	doctor := l.enters(desk)
 	l.press(doctor, "/identity/register", "/do/identity.register", map[string]string{"name": "邝示例", "sex": "2", "birth": "1961-02-03", "phone": "19900001234"})
-	b, err := outsider.NewBrowser(kiosk)
+	b, err := formclient.NewBrowser(kiosk)
 	l.must(err)
 	defer b.Close()
 	l.until(b, "/identity/signin", "短信验证码")

@@ -16,9 +16,9 @@ import (
 
 	"xiangyi/cloud/portal"
 	"xiangyi/cmd/sandbox/county/loopback"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/edge/update"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 func TestANewMachineBecomesAStationIsReplacedAndShutOut(t *testing.T) {
@@ -100,7 +100,7 @@ func (s *scene) operate(action string, fields url.Values) (out struct {
 	return out
 }
 
-func (s *scene) station() *outsider.Page {
+func (s *scene) station() *formclient.Page {
 	s.Helper()
 	p, err := s.browser.Open(s.ctx, s.portal+"/stations/v03")
 	s.must(err)
@@ -150,7 +150,7 @@ func (m *machine) checkSealed() {
 	m.Helper()
 	raw, err := os.ReadFile(filepath.Join(filepath.Dir(m.config), "papers.json"))
 	m.must(err)
-	if !safe.IsSealed(raw) {
+	if !keystore.IsSealed(raw) {
 		m.Error("the new station's credentials are in clear")
 	}
 }
@@ -181,9 +181,9 @@ func (m *machine) refused(args ...string) string {
 }
 
 // enter types a code at the machine's screen.
-func (m *machine) enter(code string) *outsider.Page {
+func (m *machine) enter(code string) *formclient.Page {
 	m.Helper()
-	b, err := outsider.NewBrowser(m.desk)
+	b, err := formclient.NewBrowser(m.desk)
 	m.must(err)
 	defer b.Close()
 	p, err := b.Open(m.ctx, "http://"+m.desk+"/")

@@ -14,9 +14,9 @@ import (
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
-	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/protocol/care/service/fleet"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/cmd/sandbox/formclient"
+	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/seal"
 )
@@ -70,12 +70,12 @@ func TestAStationWithClearKeysGetsAKeystore(t *testing.T) {
 
 	// The password is changed elsewhere. Its slot goes, and the county still unlocks the station.
 	s.must(uplink.Start())
-	portal, err := outsider.NewBrowser(string(s.county.Plan.Nodes[0].Portal))
+	portal, err := formclient.NewBrowser(string(s.county.Plan.Nodes[0].Portal))
 	s.must(err)
 	defer portal.Close()
 	s.await("the password is changed", func() bool { return portal.EnterStaff(ctx, "doctor1", own, first+"-3") == nil })
 	s.await("its slot is removed", func() bool {
-		stored, err := safe.Load(v.keystore)
+		stored, err := keystore.Load(v.keystore)
 		s.must(err)
 		return len(stored.Staff.Slots) == 0
 	})
@@ -98,7 +98,7 @@ func (s *scene) villageWithClearKeys() *village {
 	for _, path := range []string{files + ".json", files + ".key"} {
 		clear, err := key.ReadFile(path)
 		s.must(err)
-		s.must(safe.Write(path, clear))
+		s.must(keystore.Write(path, clear))
 	}
 	v.secrets, err = boot.Secrets(files+".json", nil)
 	s.must(err)
@@ -112,9 +112,9 @@ func (v *village) cutPower() {
 	v.must(v.county.Process(v.Site).Restart())
 }
 
-func (v *village) browser() *outsider.Browser {
+func (v *village) browser() *formclient.Browser {
 	v.Helper()
-	b, err := outsider.NewBrowser(string(v.Desk))
+	b, err := formclient.NewBrowser(string(v.Desk))
 	v.must(err)
 	v.Cleanup(b.Close)
 	return b
@@ -124,7 +124,7 @@ func (v *village) browser() *outsider.Browser {
 func (v *village) awaitClearKeys(want fleet.Problem) {
 	v.Helper()
 	v.await("the open station awaits "+string(want), func() bool {
-		status, _ := outsider.Ask[struct {
+		status, _ := formclient.Ask[struct {
 			Incarnation string
 			ClearKeys   fleet.Problem
 		}](v.ctx, string(v.Ops), "/status")
@@ -165,9 +165,9 @@ func (v *village) sees(tab webtest.Tab, text string) {
 // checkDisk searches every file of the stopped station for its keys, and for what its records say.
 func (v *village) checkDisk(password string) {
 	v.Helper()
-	stored, err := safe.Load(v.keystore)
+	stored, err := keystore.Load(v.keystore)
 	v.must(err)
-	if len(stored.Locks) != 1 || stored.Locks[0].Name != safe.CountySlot {
+	if len(stored.Locks) != 1 || stored.Locks[0].Name != keystore.CountySlot {
 		v.Errorf("the keystore has %d slots beside the staff's, want the county's alone", len(stored.Locks))
 	}
 	if stored.Staff.Memory < 64<<10 {

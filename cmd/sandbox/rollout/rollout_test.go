@@ -15,7 +15,7 @@ import (
 
 	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/edge/update"
 	"xiangyi/protocol/release"
 	"xiangyi/protocol/seal"
@@ -29,8 +29,8 @@ type scene struct {
 	bin     string
 	home    *update.Home
 	papers  string // the folder with key.pem and cert.pem of who signs updates
-	browser *outsider.Browser
-	officer *outsider.Browser
+	browser *formclient.Browser
+	officer *formclient.Browser
 	portal  string
 }
 
@@ -137,9 +137,9 @@ func (s *scene) signIn() {
 	s.browser, s.officer = s.enter("operator"), s.enter("security")
 }
 
-func (s *scene) enter(login string) *outsider.Browser {
+func (s *scene) enter(login string) *formclient.Browser {
 	s.Helper()
-	b, err := outsider.NewBrowser(strings.TrimPrefix(s.portal, "http://"))
+	b, err := formclient.NewBrowser(strings.TrimPrefix(s.portal, "http://"))
 	s.must(err)
 	s.Cleanup(b.Close)
 	password := s.county.Plan.Account(login).Password
@@ -149,7 +149,7 @@ func (s *scene) enter(login string) *outsider.Browser {
 	return b
 }
 
-func (s *scene) page() *outsider.Page {
+func (s *scene) page() *formclient.Page {
 	s.Helper()
 	p, err := s.browser.Open(s.ctx, s.portal+"/fleet")
 	s.must(err)

@@ -3,7 +3,7 @@ package sample
 import (
 	"time"
 
-	"xiangyi/protocol/care/service/alarm"
+	"xiangyi/protocol/care/service/visits/alarm"
 )
 
 // planAlarms gives the dashboard a few alarms that were taken, closed and rated. None is left ringing.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 // pastClinic opens tomorrow's clinic at the township centre, fills it, and has the doctor see those who come.

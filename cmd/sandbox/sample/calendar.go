@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/safety"
+	"xiangyi/protocol/care/service/oversight/safety"
 )
 
 // todaySpan is how long before the end the waiting cases begin.

@@ -7,8 +7,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/consultation"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/visits/consult"
+	"xiangyi/protocol/care/service/visits/referral"
 )
 
 type question struct{ doctor, topic, text, answer string }

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/correction"
+	"xiangyi/protocol/care/service/records/correction"
 )
 
 // wrongPatient is a visit that was signed on a neighbour, and moved to the right patient with its medicine and money.

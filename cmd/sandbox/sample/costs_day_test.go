@@ -22,8 +22,8 @@ import (
 	"xiangyi/cmd/sandbox/peer/region"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/host/web"
 )
@@ -56,7 +56,7 @@ func openCostDay(t *testing.T, sandbox *county.County) *costDay {
 	t.Cleanup(func() { check(t, h.close()) })
 	d := &costDay{history: h, t: t, spent: visitCosts{}, counted: map[*site]protocol.Cursor{}}
 	d.log = slog.New(slog.NewTextHandler(failOnWrite{t}, &slog.HandlerOptions{Level: slog.LevelWarn}))
-	d.look, err = web.LoadLook(roster.Screens(h.services), []screen.Theme{screen.Xiangyi()}, nil)
+	d.look, err = web.LoadLook(serviceregistry.Screens(h.services), []screen.Theme{screen.Xiangyi()}, nil)
 	check(t, err)
 
 	served := &village{station: h.stations[1]} // by the township

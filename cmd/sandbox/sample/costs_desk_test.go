@@ -11,12 +11,12 @@ import (
 	"time"
 
 	"xiangyi/cloud/portal"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/edge/desk"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/operations/catalogue"
 	"xiangyi/protocol/host/web"
 	"xiangyi/replication/store"
 )
@@ -91,11 +91,11 @@ type workplace struct {
 	day     *costDay
 	host    *web.Host
 	cookie  *http.Cookie
-	browser *outsider.Browser
+	browser *formclient.Browser
 	lag     time.Duration // of the page's event stream; zero: it opens none
 
 	step  costStep // to which requests count
-	page  *outsider.Page
+	page  *formclient.Page
 	leave func() // ends the stream
 }
 
@@ -105,7 +105,7 @@ func (d *costDay) seat(host *web.Host, login string, lag time.Duration) *workpla
 	check(d.t, host.Sessions.Begin(answer, session))
 	w := &workplace{day: d, host: host, cookie: answer.Result().Cookies()[0], lag: lag, leave: func() {}}
 	var err error
-	w.browser, err = outsider.NewBrowserBy("localhost", inProcess{w})
+	w.browser, err = formclient.NewBrowserBy("localhost", inProcess{w})
 	check(d.t, err)
 	return w
 }
@@ -142,17 +142,17 @@ func (w *workplace) stream(r *http.Request) {
 }
 
 func (w *workplace) open(step costStep, address string) {
-	w.navigate(step, func() (*outsider.Page, error) { return w.browser.Open(w.day.ctx, address) })
+	w.navigate(step, func() (*formclient.Page, error) { return w.browser.Open(w.day.ctx, address) })
 }
 
 // submit sends the page's form for an action, and follows the redirect.
 func (w *workplace) submit(step costStep, action string, values map[string]string) {
 	f, err := w.page.Form("/do/" + action)
 	check(w.day.t, err)
-	w.navigate(step, func() (*outsider.Page, error) { return w.browser.Submit(w.day.ctx, f, values) })
+	w.navigate(step, func() (*formclient.Page, error) { return w.browser.Submit(w.day.ctx, f, values) })
 }
 
-func (w *workplace) navigate(step costStep, request func() (*outsider.Page, error)) {
+func (w *workplace) navigate(step costStep, request func() (*formclient.Page, error)) {
 	t := w.day.t
 	w.leave()
 	w.step = step

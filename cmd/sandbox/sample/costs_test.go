@@ -15,7 +15,7 @@ import (
 
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 var updateCosts = flag.Bool("update", false, "rewrite "+costsFile)

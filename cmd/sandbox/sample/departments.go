@@ -8,10 +8,10 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/dossier"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/people/licensing"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/service/visits/payment"
 )
 
 const countyHospital care.ID = "c1"
@@ -69,8 +69,8 @@ func (h *history) openSpecialties() {
 			Type: payment.CodeStaff, Own: string(s.doctor.ID), Code: fmt.Sprintf("D990101%06d", 901+i),
 		})
 	}
-	h.do(h.county.site, care.Machine("setup"), "dossier.add", dossier.Entry{
-		Holder:   dossier.Holder{Of: "organisation", ID: countyHospital},
+	h.do(h.county.site, care.Machine("setup"), "dossier.add", licensing.Entry{
+		Holder:   licensing.Holder{Of: "organisation", ID: countyHospital},
 		Sort:     care.Licence,
 		Number:   "示例许可-c1-增项",
 		Subjects: subjects,
@@ -99,13 +99,13 @@ func (h *history) enrolDoctor(p demo.Person) {
 	p.Phone = fmt.Sprintf("138000007%02d", len(h.sandbox.Plan.Accounts)%100)
 	p.EnrolmentCode = demo.EnrolmentCode
 	h.do(h.county.site, care.Machine("setup"), "identity.enrol-staff", p.Enrolment)
-	for _, e := range []dossier.Entry{
+	for _, e := range []licensing.Entry{
 		{Sort: care.Qualification, Number: "示例资格", From: fmt.Sprintf("%d-07-01", p.Since)},
 		{Sort: care.Registration, Number: "示例注册", From: fmt.Sprintf("%d-09-01", p.Since), Organisation: p.Organisation},
 		{Sort: care.Training, Number: "示例培训", From: h.today(), Until: h.end.AddDate(1, 0, 0).Format(time.DateOnly)},
 		{Sort: care.Online, Number: "示例授权", From: h.today(), Organisation: p.Organisation},
 	} {
-		e.Holder, e.Number = dossier.Holder{Of: "staff", ID: p.ID}, e.Number+"-"+string(p.ID)
+		e.Holder, e.Number = licensing.Holder{Of: "staff", ID: p.ID}, e.Number+"-"+string(p.ID)
 		h.do(h.county.site, care.Machine("setup"), "dossier.add", e)
 	}
 	h.certify(staff(p.Login))

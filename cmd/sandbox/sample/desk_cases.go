@@ -7,7 +7,7 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // DeskCases are the visits of the day after WriteDesk's history.

@@ -12,8 +12,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/medicationdispense"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // DeskSize is the size of the first village of WriteDesk. The second has as many residents and a tenth of the history.

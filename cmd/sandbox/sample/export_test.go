@@ -12,10 +12,10 @@ import (
 	"xiangyi/cloud/export/tables/tablestest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/dashboard"
-	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/oversight/dashboard"
+	"xiangyi/protocol/care/service/visits/payment"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // checkExport compares the exported tables' totals of two months with the pages that show them. Exporting also checks
@@ -23,7 +23,7 @@ import (
 func checkExport(t *testing.T, h *history) {
 	synced := func(protocol.Reader) (map[protocol.Site]time.Time, error) { return nil, nil }
 	check(t, (&payment.Aggregator{Store: h.county.store, Synced: synced}).CatchUp(h.ctx))
-	check(t, roster.DashboardAggregator(h.county.store).CatchUp(h.ctx))
+	check(t, serviceregistry.DashboardAggregator(h.county.store).CatchUp(h.ctx))
 	dir, _ := tablestest.Export(t, h.county.store, h.services)
 	query := tablestest.SQLite(t, dir)
 	compared := map[string]bool{}

@@ -4,7 +4,7 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/consultation"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // entrustDaughter lets the phone user act for the first card holder, and ask a doctor for her.

@@ -6,8 +6,8 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/visits/payment"
 )
 
 // treatmentFees complete the seeded price lists, which have intramuscular injection, infusion, skin test and dressing.

@@ -1,6 +1,6 @@
 package sample
 
-import "xiangyi/protocol/care/service/fleet"
+import "xiangyi/protocol/care/service/operations/fleet"
 
 // setDutyNumber makes a node that is stopped on the control page, or a line cut for five minutes, send an SMS.
 func (h *history) setDutyNumber() {

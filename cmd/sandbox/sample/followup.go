@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/followup"
+	"xiangyi/protocol/care/service/records/followup"
 )
 
 // course is how a patient's year of follow-up ends.

@@ -10,10 +10,10 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationdispense"
-	"xiangyi/protocol/care/service/medicine"
-	"xiangyi/protocol/care/service/medicine/starter"
-	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/medicine"
+	"xiangyi/protocol/care/service/medicines/medicine/starter"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/visits/payment"
 	"xiangyi/protocol/codec/drugspec"
 )
 

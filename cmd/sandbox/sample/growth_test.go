@@ -16,8 +16,8 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/people/signature"
 	"xiangyi/protocol/host/menu"
 	"xiangyi/replication/store"
 )

@@ -6,7 +6,7 @@ import (
 	simulator "xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 )
 
 // imagingReport files a chest CT. The running county fetches its images from the simulated PACS.

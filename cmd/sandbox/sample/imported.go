@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/demo"
-	"xiangyi/protocol/care/service/roll"
+	"xiangyi/protocol/care/service/people/bulkimport"
 	"xiangyi/protocol/codec/table"
 	"xiangyi/protocol/seal"
 )
@@ -25,27 +25,27 @@ func (h *history) planImport() {
 			return
 		}
 		digest := seal.Sum([]byte(importedNumber)).String()
-		id := h.do(h.county.site, operator, roll.ActStart, roll.StartInput{Table: "residents", Digest: digest, Content: digest, Rows: 1})
-		h.do(h.county.site, operator, roll.ActImportRow, roll.RowInput{Import: id, Home: home.name, Row: row})
-		done := roll.ProgressInput{Import: id, Phase: roll.Running, Counts: roll.Counts{Added: 1}, Last: true}
-		h.do(h.county.site, operator, roll.ActProgress, done)
+		id := h.do(h.county.site, operator, bulkimport.ActStart, bulkimport.StartInput{Table: "residents", Digest: digest, Content: digest, Rows: 1})
+		h.do(h.county.site, operator, bulkimport.ActImportRow, bulkimport.RowInput{Import: id, Home: home.name, Row: row})
+		done := bulkimport.ProgressInput{Import: id, Phase: bulkimport.Running, Counts: bulkimport.Counts{Added: 1}, Last: true}
+		h.do(h.county.site, operator, bulkimport.ActProgress, done)
 		h.sync(home)
 	})
 }
 
 // listedRow reads a residents' sheet of headings and one row, as an upload does.
-func listedRow(rows []table.Row) (roll.ListedRow, error) {
-	t, err := roll.Named("residents", staff("operator").Role)
+func listedRow(rows []table.Row) (bulkimport.ListedRow, error) {
+	t, err := bulkimport.Named("residents", staff("operator").Role)
 	if err != nil {
-		return roll.ListedRow{}, err
+		return bulkimport.ListedRow{}, err
 	}
 	heading, err := t.Find(rows)
 	if err != nil {
-		return roll.ListedRow{}, err
+		return bulkimport.ListedRow{}, err
 	}
 	sheet, err := t.ResidentSheet(heading, rows[0].Cells)
 	if err != nil {
-		return roll.ListedRow{}, err
+		return bulkimport.ListedRow{}, err
 	}
 	entry := &t.Entries(heading, rows)[0]
 	row := sheet.Row(entry)

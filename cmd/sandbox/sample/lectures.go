@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/cloud/lectures"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/lecture"
+	"xiangyi/protocol/care/service/education/lecture"
 	"xiangyi/replication/blobs"
 )
 

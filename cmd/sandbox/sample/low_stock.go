@@ -7,7 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationdispense"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription"
 )
 
 // planLowStock has the first station sell three of its four packs of one medicine within a month.

@@ -7,8 +7,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/servicerequest"
-	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/visits/order"
 )
 
 // Offerings of the sandbox's allow-list.

@@ -13,12 +13,12 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/medicine"
-	"xiangyi/protocol/care/service/medicine/starter"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/triage"
+	"xiangyi/protocol/care/service/medicines/medicine"
+	"xiangyi/protocol/care/service/medicines/medicine/starter"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/service/visits/triage"
 	"xiangyi/protocol/codec/table"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
@@ -35,7 +35,7 @@ func checkOffers(t *testing.T, h *history) {
 		})
 		opened := 0
 		v := h.signIn(t, h.county.site, care.Portal, who)
-		v.crawl(t, h, crawlPlan{starts: []string{"/"}, pages: v.pages(h), visitsEach: 12}, func(l followedLink, p *outsider.Page) {
+		v.crawl(t, h, crawlPlan{starts: []string{"/"}, pages: v.pages(h), visitsEach: 12}, func(l followedLink, p *formclient.Page) {
 			if p.Status != http.StatusOK {
 				t.Errorf("%s: %s offers %s (%s), which answers %s", role, l.from, l.Href, l.Text, refusalCode.FindString(p.Text))
 				return
@@ -89,14 +89,14 @@ func checkOrderReachesCounty(t *testing.T, h *history, order foundForm) {
 }
 
 // filterChoices are the addresses to which the drop-down filters of a page lead.
-func filterChoices(p *outsider.Page) (links []outsider.Link) {
+func filterChoices(p *formclient.Page) (links []formclient.Link) {
 	for _, f := range p.Forms {
 		if f.Action != "/seek" && f.Method != http.MethodGet {
 			continue
 		}
 		for _, x := range f.Fields {
 			for _, value := range x.Options {
-				links = append(links, outsider.Link{Href: "?" + url.Values{x.Name: {value}}.Encode(), Text: "filter"})
+				links = append(links, formclient.Link{Href: "?" + url.Values{x.Name: {value}}.Encode(), Text: "filter"})
 			}
 		}
 	}
@@ -104,7 +104,7 @@ func filterChoices(p *outsider.Page) (links []outsider.Link) {
 }
 
 // objection says why a form is of no use to a user, for whom the other places are out of reach.
-func (h *history) objection(t *testing.T, who care.Actor, f *outsider.Form, others []string) string {
+func (h *history) objection(t *testing.T, who care.Actor, f *formclient.Form, others []string) string {
 	name, isAction := strings.CutPrefix(f.Action, "/do/")
 	if !isAction {
 		return ""

@@ -9,10 +9,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/dashboard"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/oversight/dashboard"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/payment"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 func (h *history) employ(role care.Role, employer care.ID) care.Actor {
@@ -33,14 +33,14 @@ func (h *history) employ(role care.Role, employer care.ID) care.Actor {
 func checkReach(t *testing.T, h *history) {
 	synced := func(protocol.Reader) (map[protocol.Site]time.Time, error) { return nil, nil }
 	check(t, (&payment.Aggregator{Store: h.county.store, Synced: synced}).CatchUp(h.ctx))
-	check(t, roster.DashboardAggregator(h.county.store).CatchUp(h.ctx))
+	check(t, serviceregistry.DashboardAggregator(h.county.store).CatchUp(h.ctx))
 	figures := []string{
 		"/dashboard", "/followup/rates", "/feedback/figures", "/payment/month", "/payment/revenue", "/payment/closes",
 	}
 	for _, role := range care.LocalRoles {
 		who := h.employ(role, "c2")
 		check(t, h.err)
-		for _, s := range roster.Services() {
+		for _, s := range serviceregistry.Services() {
 			for _, p := range s.Pages {
 				view, _ := h.county.engine.View(p.View)
 				if inMenu := p.Entry != nil || p.Path == "/"; !inMenu || !p.Channels.Has(care.Portal) || !slices.Contains(view.Roles, role) {

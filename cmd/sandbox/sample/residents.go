@@ -11,7 +11,7 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 const (

@@ -1,6 +1,6 @@
 package sample
 
-import "xiangyi/protocol/care/service/medicine"
+import "xiangyi/protocol/care/service/medicines/medicine"
 
 // planRules leaves a draft of the prescribing rules for the pharmacist to approve. The sample does not approve it,
 // so prescription pages go on saying that no clinician has reviewed the rules.

@@ -19,7 +19,7 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/people/signature"
 )
 
 const (

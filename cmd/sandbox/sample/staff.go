@@ -10,12 +10,12 @@ import (
 
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/dossier"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/people/licensing"
+	"xiangyi/protocol/care/service/people/signature"
 	"xiangyi/protocol/codec/otp"
 )
 
@@ -105,18 +105,18 @@ func (h *history) certify(who care.Actor) {
 
 // filePastCredentials adds the training and licence checks that preceded those of the seeds.
 func (h *history) filePastCredentials() {
-	add := func(of string, id care.ID, e dossier.Entry) {
-		e.Holder, e.Number = dossier.Holder{Of: of, ID: id}, "示例往年-"+string(id)
+	add := func(of string, id care.ID, e licensing.Entry) {
+		e.Holder, e.Number = licensing.Holder{Of: of, ID: id}, "示例往年-"+string(id)
 		e.From, e.Until = h.today(), h.daysAgo(60, 0).Format(time.DateOnly)
 		h.do(h.county.site, care.Machine("setup"), "dossier.add", e)
 	}
 	for _, p := range demo.People() {
 		if care.Role(p.Roles[0]) == care.CountyDoctor {
-			add("staff", p.ID, dossier.Entry{Sort: care.Training})
+			add("staff", p.ID, licensing.Entry{Sort: care.Training})
 		}
 	}
 	for _, id := range []care.ID{"c1", "c2"} {
-		add("organisation", id, dossier.Entry{Sort: care.Verification})
+		add("organisation", id, licensing.Entry{Sort: care.Verification})
 	}
 }
 
@@ -191,9 +191,9 @@ func (h *history) prepareSignIn() {
 func (h *history) prepareAccount(a county.Account, who care.Actor) {
 	h.do(h.county.site, care.Machine("door"), "identity.signin", identity.Entered{Holder: who.ID, Staff: true, Role: who.Role})
 	h.do(h.county.site, who, "identity.set-password", form{"secret": secret(a.Password)})
-	var key outsider.Computer
+	var key formclient.Computer
 	if h.err == nil {
-		key, h.err = outsider.ComputerOf(a.Staff)
+		key, h.err = formclient.ComputerOf(a.Staff)
 	}
 	seed := identity.Seed{Seed: hex.EncodeToString(a.FactorSecret()), Enrolment: demo.EnrolmentCode}
 	h.do(h.county.site, who, "identity.begin-factor", seed)

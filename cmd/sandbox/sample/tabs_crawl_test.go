@@ -13,17 +13,17 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/demo"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/phone"
 	"xiangyi/protocol/host/web"
 )
 
 // visitor is somebody signed in on one channel of the sample county, without a network.
 type visitor struct {
-	*outsider.Browser
+	*formclient.Browser
 	channel care.Channel
 	at      *site
 }
@@ -51,7 +51,7 @@ func (h *history) servicesOn(channel care.Channel) []care.Service {
 
 func (h *history) signIn(t *testing.T, at *site, channel care.Channel, who care.Actor) visitor {
 	services := h.servicesOn(channel)
-	look, err := web.LoadLook(roster.Screens(h.services), nil, nil)
+	look, err := web.LoadLook(serviceregistry.Screens(h.services), nil, nil)
 	check(t, err)
 	sessions := &web.Sessions{Cookie: "session", Rand: rand.Reader, Now: h.clock}
 	host, err := web.New(web.Config{
@@ -64,7 +64,7 @@ func (h *history) signIn(t *testing.T, at *site, channel care.Channel, who care.
 	host.Handle("GET /test-sign-in", http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		check(t, sessions.Begin(w, web.Session{Actor: verified(who), Idle: 100 * day, Most: 100 * day}))
 	}))
-	b, err := outsider.NewBrowserBy("localhost", inProcess{host})
+	b, err := formclient.NewBrowserBy("localhost", inProcess{host})
 	check(t, err)
 	_, err = b.Open(t.Context(), "/test-sign-in")
 	check(t, err)
@@ -93,7 +93,7 @@ func (h *history) everybody(t *testing.T) []visitor {
 type foundForm struct {
 	visitor
 	address string
-	form    *outsider.Form
+	form    *formclient.Form
 }
 
 func (f foundForm) action() string { return strings.TrimPrefix(f.form.Action, "/do/") }
@@ -118,7 +118,7 @@ func (v visitor) forms(t *testing.T, h *history) (found []foundForm) {
 		}
 	}
 	seen := map[string]bool{}
-	v.crawl(t, h, plan, func(l followedLink, p *outsider.Page) {
+	v.crawl(t, h, plan, func(l followedLink, p *formclient.Page) {
 		for _, f := range p.Forms {
 			key := fmt.Sprint(l.Href, f.Action, slices.Sorted(maps.Keys(entered(f))))
 			if strings.HasPrefix(f.Action, "/do/") && len(entered(f)) > 0 && !seen[key] {
@@ -143,19 +143,19 @@ func (v visitor) pages(h *history) (pages []care.Page) {
 }
 
 type followedLink struct {
-	outsider.Link
+	formclient.Link
 	from string // empty for a start
 }
 
 // crawl opens the starts, and follows their links, to which visit may add.
-func (v visitor) crawl(t *testing.T, h *history, plan crawlPlan, visit func(followedLink, *outsider.Page)) {
+func (v visitor) crawl(t *testing.T, h *history, plan crawlPlan, visit func(followedLink, *formclient.Page)) {
 	pages := http.NewServeMux()
 	for _, p := range plan.pages {
 		pages.Handle(p.Path, http.NotFoundHandler())
 	}
 	var queue []followedLink
 	for _, start := range plan.starts {
-		queue = append(queue, followedLink{Link: outsider.Link{Href: start}})
+		queue = append(queue, followedLink{Link: formclient.Link{Href: start}})
 	}
 	known, visits := map[string]bool{}, map[string]int{}
 	for ; len(queue) > 0; queue = queue[1:] {

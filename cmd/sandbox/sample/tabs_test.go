@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // unplayed are the declared edit forms that the sample county does not offer in a state that can be saved twice.
@@ -93,7 +93,7 @@ func TestTwoTabsOnEveryForm(t *testing.T) {
 }
 
 // entered is what the controls hold, without secrets and files.
-func entered(f *outsider.Form) url.Values {
+func entered(f *formclient.Form) url.Values {
 	out := url.Values{}
 	for _, x := range f.Fields {
 		switch {
@@ -114,7 +114,7 @@ type change struct {
 }
 
 // changesOf lists two ways to change each control.
-func changesOf(f *outsider.Form) (out []change) {
+func changesOf(f *formclient.Form) (out []change) {
 	for i, x := range f.Fields {
 		var values []string
 		switch x.Type {
@@ -138,7 +138,7 @@ func changesOf(f *outsider.Form) (out []change) {
 }
 
 // retyped is the nth other value of the same sort.
-func retyped(x outsider.Field, n int) string {
+func retyped(x formclient.Field, n int) string {
 	for layout, step := range map[string]time.Duration{time.DateOnly: day, "15:04": 30 * time.Minute} {
 		if at, err := time.Parse(layout, x.Value); err == nil {
 			return at.Add(time.Duration(n) * step).Format(layout)
@@ -154,9 +154,9 @@ func retyped(x outsider.Field, n int) string {
 	return x.Value + strings.Repeat("9", n)
 }
 
-func (c change) name(f *outsider.Form) string { return f.Fields[c.field].Name }
+func (c change) name(f *formclient.Form) string { return f.Fields[c.field].Name }
 
-func (c change) on(f *outsider.Form) *outsider.Form {
+func (c change) on(f *formclient.Form) *formclient.Form {
 	out := *f
 	out.Fields = slices.Clone(f.Fields)
 	for i := range out.Fields {
@@ -181,7 +181,7 @@ type twoTabs struct {
 }
 
 // identityOf tells a form from the others on its page.
-func (p *twoTabs) identityOf(f *outsider.Form) string {
+func (p *twoTabs) identityOf(f *formclient.Form) string {
 	hidden := url.Values{}
 	for _, x := range f.Fields {
 		own := x.Name == "key" || x.Name == "next" || strings.HasPrefix(x.Name, "_")
@@ -193,7 +193,7 @@ func (p *twoTabs) identityOf(f *outsider.Form) string {
 	return fmt.Sprint(f.Action, hidden.Encode())
 }
 
-func (p *twoTabs) formOn(page *outsider.Page) *outsider.Form {
+func (p *twoTabs) formOn(page *formclient.Page) *formclient.Form {
 	for _, f := range page.Forms {
 		if len(entered(f)) > 0 && p.identityOf(f) == p.identityOf(p.form) {
 			return f
@@ -203,7 +203,7 @@ func (p *twoTabs) formOn(page *outsider.Page) *outsider.Form {
 }
 
 // open returns nil if the page no longer has the form.
-func (p *twoTabs) open() *outsider.Form {
+func (p *twoTabs) open() *formclient.Form {
 	page, err := p.Open(p.t.Context(), p.address)
 	check(p.t, err)
 	f := p.formOn(page)
@@ -216,14 +216,14 @@ func (p *twoTabs) open() *outsider.Form {
 	return f
 }
 
-func (p *twoTabs) save(f *outsider.Form) *outsider.Page {
+func (p *twoTabs) save(f *formclient.Form) *formclient.Page {
 	p.h.now = p.h.now.Add(time.Minute)
 	page, err := p.Submit(p.t.Context(), f, nil)
 	check(p.t, err)
 	return page
 }
 
-func (p *twoTabs) shows(name string, f *outsider.Form) bool {
+func (p *twoTabs) shows(name string, f *formclient.Form) bool {
 	now := p.open()
 	return now != nil && slices.Equal(entered(now)[name], entered(f)[name])
 }
@@ -232,7 +232,7 @@ func (p *twoTabs) shows(name string, f *outsider.Form) bool {
 const triesUndeclared = 6
 
 // saveChange opens the form twice, and saves a change in the first tab that the form then shows.
-func (p *twoTabs) saveChange() (first, second *outsider.Form, name string) {
+func (p *twoTabs) saveChange() (first, second *formclient.Form, name string) {
 	for i := 0; ; i++ {
 		first, second = p.open(), p.open()
 		if first == nil || i >= len(changesOf(first)) {
@@ -250,8 +250,8 @@ func (p *twoTabs) saveChange() (first, second *outsider.Form, name string) {
 	}
 }
 
-func prefilled(f *outsider.Form) bool {
-	return slices.ContainsFunc(f.Fields, func(x outsider.Field) bool {
+func prefilled(f *formclient.Form) bool {
+	return slices.ContainsFunc(f.Fields, func(x formclient.Field) bool {
 		return entered(f).Has(x.Name) && x.Sent && x.Value != "" && x.Type != "select"
 	})
 }
@@ -293,7 +293,7 @@ func (p *twoTabs) writtenAfter(cursor protocol.Cursor) (kinds []protocol.Kind) {
 }
 
 // otherFieldSurvives saves the second tab with a change of another field or, if none is accepted, as it was opened.
-func (p *twoTabs) otherFieldSurvives(first, second *outsider.Form, name string) {
+func (p *twoTabs) otherFieldSurvives(first, second *formclient.Form, name string) {
 	both := false
 	for _, c := range changesOf(second) {
 		if c.name(second) != name && p.save(c.on(second)).Status == http.StatusOK {
@@ -345,7 +345,7 @@ func (p *twoTabs) withoutStampTheLastSaveWins() {
 	if first == nil {
 		return
 	}
-	second.Fields = slices.DeleteFunc(second.Fields, func(x outsider.Field) bool { return x.Name == "_was" })
+	second.Fields = slices.DeleteFunc(second.Fields, func(x formclient.Field) bool { return x.Name == "_was" })
 	refused := p.save(second).Status != http.StatusOK
 	if !refused && p.shows(name, first) {
 		p.t.Errorf("%s keeps %s without the stamp, so it needs none", p.action(), name)

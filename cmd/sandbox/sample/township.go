@@ -12,10 +12,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/medicationdispense"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/payment"
 )
 
 // openTownship stocks the township's node, and gives it the second village.

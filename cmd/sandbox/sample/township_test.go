@@ -12,9 +12,9 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/payment"
 )
 
 // TestTheNodesPagesNameNobodyWhoIsOnlyHeld opens every list of the desk in every role, at a node that holds a village's year.

@@ -7,8 +7,8 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // checkVisitors treats residents with a history at the other village, which knows only their number. That station may

@@ -12,7 +12,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/records/medicationrequest"
-	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription"
 )
 
 const (

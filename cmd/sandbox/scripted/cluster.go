@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 // NodeStatus is what scripts read of a node's /status.
@@ -25,7 +25,7 @@ type heldStation struct{ Site, Digest string }
 func status[T any](ctx context.Context, ops county.Address) (T, error) {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
-	return outsider.Ask[T](ctx, string(ops), "/status")
+	return formclient.Ask[T](ctx, string(ops), "/status")
 }
 
 // Nodes gives the status of each node that answers.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/democlock"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/peer/hospital"
 )
 
@@ -56,7 +56,7 @@ func (s *Script) Booked(ids ...string) {
 // Sessions lists those on a department's page, the last day first. A day with several has a page of its own.
 func (u *User) Sessions(department string) (ids []string) {
 	for _, day := range u.All(department, "/appointment/") {
-		links := []outsider.Link{day}
+		links := []formclient.Link{day}
 		if strings.HasPrefix(day.Href, department+"/") {
 			links = u.All(day.Href, SessionPath)
 		}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 )
 
@@ -110,11 +110,11 @@ func (r *Resident) PhoneSignIn(at county.Address) *User {
 
 // RequestCode enters a number on the phone's sign-in page, and returns the page that asks for the code.
 func (s *Script) RequestCode(at county.Address, number string) (*User, Page) {
-	u := s.use(outsider.NewBrowserBy(string(at), newPacedTransport()))
+	u := s.use(formclient.NewBrowserBy(string(at), newPacedTransport()))
 	return u, u.Send(firstForm(u.Sees("/identity/signin")), Fields{"phone": number})
 }
 
-func firstForm(p Page) *outsider.Form {
+func firstForm(p Page) *formclient.Form {
 	if len(p.Forms) == 0 {
 		Failf("%s has no form: %s", p.URL.Path, p.Short())
 	}

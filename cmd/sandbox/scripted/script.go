@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 // Fields are the values typed into a form.
@@ -76,20 +76,20 @@ func (s *Script) Play(report Report, steps []Step) error {
 
 // Eventually repeats a check until it passes. At the step's deadline it fails as the check last did.
 func (s *Script) Eventually(check func()) {
-	Check(outsider.Until(s.Ctx, func() error { return Try(check) }))
+	Check(formclient.Until(s.Ctx, func() error { return Try(check) }))
 }
 
 // Poll is Eventually with a pause of the caller's.
 func (s *Script) Poll(pause time.Duration, check func()) {
-	Check(outsider.Poll(s.Ctx, pause, func() error { return Try(check) }))
+	Check(formclient.Poll(s.Ctx, pause, func() error { return Try(check) }))
 }
 
 // Tell posts JSON to the admin endpoint of a simulator or node.
 func (s *Script) Tell(at county.Address, route string, body any) {
-	Must(outsider.Tell[outsider.Told](s.Ctx, string(at), route, body))
+	Must(formclient.Tell[formclient.Told](s.Ctx, string(at), route, body))
 }
 
 // Ask gets JSON from such an endpoint.
 func Ask[T any](s *Script, at county.Address, route string) T {
-	return Must(outsider.Ask[T](s.Ctx, string(at), route))
+	return Must(formclient.Ask[T](s.Ctx, string(at), route))
 }

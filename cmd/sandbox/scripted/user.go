@@ -7,22 +7,22 @@ import (
 	"strings"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 // User is somebody at a browser. Methods name an action without the "/do/" of its route.
 type User struct {
-	Browser *outsider.Browser
+	Browser *formclient.Browser
 	script  *Script
 }
 
 // Page is what a User sees.
-type Page struct{ *outsider.Page }
+type Page struct{ *formclient.Page }
 
 // Visitor opens a browser that is not signed in.
-func (s *Script) Visitor(at county.Address) *User { return s.use(outsider.NewBrowser(string(at))) }
+func (s *Script) Visitor(at county.Address) *User { return s.use(formclient.NewBrowser(string(at))) }
 
-func (s *Script) use(b *outsider.Browser, err error) *User {
+func (s *Script) use(b *formclient.Browser, err error) *User {
 	u := &User{Browser: Must(b, err), script: s}
 	s.users = append(s.users, u)
 	return u
@@ -46,20 +46,20 @@ func (u *User) Sees(address string, words ...string) Page {
 }
 
 // Form waits until a page offers an action.
-func (u *User) Form(address, action string) (f *outsider.Form) {
+func (u *User) Form(address, action string) (f *formclient.Form) {
 	u.Await(address, func(p Page) { f = p.Form(action) })
 	return f
 }
 
 // Links waits until a page has exactly n links that begin with a prefix.
-func (u *User) Links(address, prefix string, n int) []outsider.Link {
+func (u *User) Links(address, prefix string, n int) []formclient.Link {
 	return u.Await(address, func(p Page) {
 		Expect("links from "+address+" to "+prefix, len(p.LinksTo(prefix)), n)
 	}).LinksTo(prefix)
 }
 
 // All gives the links with a prefix on every page of a list.
-func (u *User) All(address, prefix string) []outsider.Link {
+func (u *User) All(address, prefix string) []formclient.Link {
 	return Must(u.Browser.All(u.script.Ctx, address, prefix))
 }
 
@@ -67,7 +67,7 @@ func (u *User) All(address, prefix string) []outsider.Link {
 func (u *User) Follow(address string, texts ...string) string {
 	for _, text := range texts {
 		links := u.Sees(address, text).Links
-		i := slices.IndexFunc(links, func(l outsider.Link) bool { return strings.Contains(l.Text, text) })
+		i := slices.IndexFunc(links, func(l formclient.Link) bool { return strings.Contains(l.Text, text) })
 		if i < 0 {
 			Failf("%s has no link %q", address, text)
 		}
@@ -77,17 +77,17 @@ func (u *User) Follow(address string, texts ...string) string {
 }
 
 // Submit sends a form, and returns the answer whatever its status.
-func (u *User) Submit(f *outsider.Form, values Fields) Page {
+func (u *User) Submit(f *formclient.Form, values Fields) Page {
 	return Page{Must(u.Browser.Submit(u.script.Ctx, f, values))}
 }
 
 // SubmitFile is Submit with a file in a field of that type.
-func (u *User) SubmitFile(f *outsider.Form, values Fields, field string, file []byte) Page {
+func (u *User) SubmitFile(f *formclient.Form, values Fields, field string, file []byte) Page {
 	return Page{Must(u.Browser.SubmitFile(u.script.Ctx, f, values, field, file))}
 }
 
 // Send is Submit for a form that must be accepted.
-func (u *User) Send(f *outsider.Form, values Fields) Page { return u.Submit(f, values).Accepted() }
+func (u *User) Send(f *formclient.Form, values Fields) Page { return u.Submit(f, values).Accepted() }
 
 // Press sends the form of an action that the page must offer at once.
 func (u *User) Press(address, action string, values Fields) Page {
@@ -141,7 +141,7 @@ func (p Page) Once(texts ...string) {
 }
 
 // Form is the first form of an action.
-func (p Page) Form(action string) *outsider.Form { return Must(p.Page.Form("/do/" + action)) }
+func (p Page) Form(action string) *formclient.Form { return Must(p.Page.Form("/do/" + action)) }
 
 // Offers reports whether the page has a form for an action.
 func (p Page) Offers(action string) bool {

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/devices"
 	"xiangyi/devices/face"
 	"xiangyi/devices/fingerprint"
@@ -18,10 +18,10 @@ func TestWhoStandsThereIsKnownTheNextDay(t *testing.T) {
 	day := func(t *testing.T, meet func(r devices.Recogniser)) {
 		c := county.PeopleConfig{Finger: address(t), Face: address(t), Admin: address(t), File: file}
 		standing(t, county.RolePeople, c, c.Admin)
-		if _, err := outsider.Tell[outsider.Told](t.Context(), string(c.Admin), "/stand", Visitor{Name: "李样本"}); err != nil {
+		if _, err := formclient.Tell[formclient.Told](t.Context(), string(c.Admin), "/stand", Visitor{Name: "李样本"}); err != nil {
 			t.Fatal(err)
 		}
-		if v, err := outsider.Ask[Visitor](t.Context(), string(c.Admin), "/state"); err != nil || v.Name != "李样本" {
+		if v, err := formclient.Ask[Visitor](t.Context(), string(c.Admin), "/state"); err != nil || v.Name != "李样本" {
 			t.Errorf("%+v stands there, %v", v, err)
 		}
 		for addr, over := range map[county.Address]func(net.Conn) devices.Recogniser{

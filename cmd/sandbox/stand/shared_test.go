@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 func TestSimulatorsInOneProcessSwitchOffAndOnSingly(t *testing.T) {
@@ -59,7 +59,7 @@ func switchOn(t *testing.T, p *county.Process, address county.Address) {
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 	defer cancel()
-	if err := outsider.Until(ctx, func() error { return dial(address) }); err != nil {
+	if err := formclient.Until(ctx, func() error { return dial(address) }); err != nil {
 		t.Fatalf("%+v: %v", p.State(), err)
 	}
 }

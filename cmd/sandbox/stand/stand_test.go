@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/peer/hospital"
 )
 
@@ -67,14 +67,14 @@ func TestALineIsCutByItsDoor(t *testing.T) {
 	defer far.Close()
 	c := county.LineConfig{Near: address(t), Far: []county.Address{county.Address(far.Addr().String())}, Admin: address(t)}
 	standing(t, county.RoleLine, c, c.Admin)
-	if _, err := outsider.Tell[outsider.Told](t.Context(), string(c.Admin), "/line", map[string]any{"down": true}); err != nil {
+	if _, err := formclient.Tell[formclient.Told](t.Context(), string(c.Admin), "/line", map[string]any{"down": true}); err != nil {
 		t.Fatal(err)
 	}
-	s, err := outsider.Ask[LineState](t.Context(), string(c.Admin), "/line")
+	s, err := formclient.Ask[LineState](t.Context(), string(c.Admin), "/line")
 	if err != nil || !s.Settings.Down {
 		t.Fatalf("%+v, %v", s, err)
 	}
-	if _, err := outsider.Tell[outsider.Told](t.Context(), string(c.Admin), "/line", map[string]any{"dwon": true}); err == nil {
+	if _, err := formclient.Tell[formclient.Told](t.Context(), string(c.Admin), "/line", map[string]any{"dwon": true}); err == nil {
 		t.Error("a misspelt setting was taken")
 	}
 }
@@ -82,11 +82,11 @@ func TestALineIsCutByItsDoor(t *testing.T) {
 func TestAnInstrumentWaitsForItsStation(t *testing.T) {
 	c := county.InstrumentConfig{Broker: address(t), Site: "v01", Device: "bp-01", Secret: "s", Codes: []string{"8480-6"}, Admin: address(t)}
 	standing(t, county.RoleInstrument, c, c.Admin)
-	s, err := outsider.Ask[InstrumentState](t.Context(), string(c.Admin), "/instrument")
+	s, err := formclient.Ask[InstrumentState](t.Context(), string(c.Admin), "/instrument")
 	if err != nil || s.On || s.Boot == 0 {
 		t.Fatalf("%+v, %v", s, err)
 	}
-	if _, err := outsider.Tell[outsider.Told](t.Context(), string(c.Admin), "/measure", Measurement{}); err == nil || !strings.Contains(err.Error(), errOff.Error()) {
+	if _, err := formclient.Tell[formclient.Told](t.Context(), string(c.Admin), "/measure", Measurement{}); err == nil || !strings.Contains(err.Error(), errOff.Error()) {
 		t.Fatalf("it measured without a station: %v", err)
 	}
 }

@@ -6,14 +6,14 @@ import (
 	"syscall"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/protocol"
 )
 
 // fault strikes a node and leaves it as it was found: running, and reached.
 type fault struct {
 	name   string
-	strike func(*weather, context.Context, *cell.Node) error
+	strike func(*weather, context.Context, *testcluster.Node) error
 }
 
 // list of them. Each strikes once before any strikes twice.
@@ -75,13 +75,13 @@ func (w *weather) some() time.Duration {
 	return time.Second + time.Duration(w.draw.IntN(2000))*time.Millisecond
 }
 
-func (w *weather) kill(ctx context.Context, n *cell.Node) error {
+func (w *weather) kill(ctx context.Context, n *testcluster.Node) error {
 	n.Kill()
 	return w.again(ctx, n)
 }
 
 // again starts a node that ended, after a while.
-func (w *weather) again(ctx context.Context, n *cell.Node) error {
+func (w *weather) again(ctx context.Context, n *testcluster.Node) error {
 	if err := protocol.Pause(ctx, w.some()); err != nil {
 		return err
 	}
@@ -91,13 +91,13 @@ func (w *weather) again(ctx context.Context, n *cell.Node) error {
 	return n.Ready(ctx)
 }
 
-func (w *weather) halt(ctx context.Context, n *cell.Node) error {
+func (w *weather) halt(ctx context.Context, n *testcluster.Node) error {
 	n.Signal(syscall.SIGSTOP)
 	defer n.Signal(syscall.SIGCONT)
 	return protocol.Pause(ctx, w.some())
 }
 
-func (w *weather) part(ctx context.Context, n *cell.Node) error {
+func (w *weather) part(ctx context.Context, n *testcluster.Node) error {
 	w.group.Part(n, true)
 	defer w.group.Part(n, false)
 	return protocol.Pause(ctx, w.some())
@@ -105,7 +105,7 @@ func (w *weather) part(ctx context.Context, n *cell.Node) error {
 
 // fill lets the node's files not grow any more, as on a full disk. Under load it
 // must end by itself: a node that cannot write must not go on.
-func (w *weather) fill(ctx context.Context, n *cell.Node) error {
+func (w *weather) fill(ctx context.Context, n *testcluster.Node) error {
 	if err := full(n.PID()); err != nil {
 		return err
 	}

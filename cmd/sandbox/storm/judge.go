@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"syscall"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/protocol"
 )
 
@@ -53,7 +53,7 @@ func (w *weather) receiptsHeld() (string, error) {
 // promised are the keys of all Changes that a receipt covers.
 func (w *weather) promised() map[string]bool {
 	out := map[string]bool{}
-	add := func(p *cell.Packed) {
+	add := func(p *testcluster.Packed) {
 		for _, key := range p.Keys {
 			out[key] = true
 		}
@@ -74,7 +74,7 @@ func (w *weather) promised() map[string]bool {
 }
 
 // found counts the stations' Changes in the records of a node, by key.
-func (w *weather) found(n *cell.Node) (map[string]int, error) {
+func (w *weather) found(n *testcluster.Node) (map[string]int, error) {
 	out := map[string]int{}
 	err := w.group.Feed(n, func(_ protocol.Cursor, c *protocol.Change) error {
 		if c.Site != protocol.County {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/protocol"
 	"xiangyi/replication/link"
 )
@@ -21,8 +21,8 @@ import (
 // once. The lane is a register at the county: what it holds up to. Each transmission
 // of a frame is one operation on it.
 type race struct {
-	by      [2]*cell.Station
-	frames  []cell.Packed
+	by      [2]*testcluster.Station
+	frames  []testcluster.Packed
 	mu      sync.Mutex
 	history []porcupine.Operation
 	reached int // frames that a receipt covers
@@ -56,13 +56,13 @@ var laneModel = porcupine.Model{
 // raced is how many frames a lane has: a window that porcupine judges at once.
 const raced = 400
 
-func newRace(g *cell.Group, s *cell.Station, turn int) (*race, error) {
+func newRace(g *testcluster.Group, s *testcluster.Station, turn int) (*race, error) {
 	other, err := g.Connect(s.Site, turn)
 	if err != nil {
 		return nil, err
 	}
 	other.Patience = patience
-	r := &race{by: [2]*cell.Station{s, other}}
+	r := &race{by: [2]*testcluster.Station{s, other}}
 	for range raced {
 		p, err := s.Pack(1)
 		if err != nil {

@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/cmd/sandbox/scripted"
 )
 
@@ -28,7 +28,7 @@ type Options struct {
 type weather struct {
 	Options
 	draw     *rand.Rand
-	group    *cell.Group
+	group    *testcluster.Group
 	loads    []*load
 	racers   []*race
 	receipts atomic.Int64
@@ -59,13 +59,13 @@ func Run(ctx context.Context, o Options, report scripted.Report) (err error) {
 const racing = 3
 
 func (w *weather) begin(ctx context.Context) (string, error) {
-	sites := cell.Sites(w.Stations + racing)
+	sites := testcluster.Sites(w.Stations + racing)
 	var err error
-	options := cell.Options{Dir: w.Dir, Program: cmp.Or(w.Earlier, w.Program), Sites: sites, Parted: w.Earlier == ""}
+	options := testcluster.Options{Dir: w.Dir, Program: cmp.Or(w.Earlier, w.Program), Sites: sites, Parted: w.Earlier == ""}
 	if w.Earlier != "" { // these nodes have one disk, and only a trial finishes its upgrade so
 		options.More = func(int) map[string]any { return map[string]any{"trial": true} }
 	}
-	if w.group, err = cell.Open(options); err != nil {
+	if w.group, err = testcluster.Open(options); err != nil {
 		return "", err
 	}
 	if err := w.group.Start(ctx); err != nil {
@@ -116,8 +116,8 @@ func (w *weather) blow(ctx context.Context) (stop chan struct{}, join func() err
 
 // load is a station that sends one frame after the other.
 type load struct {
-	station *cell.Station
-	sent    []cell.Packed
+	station *testcluster.Station
+	sent    []testcluster.Packed
 	count   *atomic.Int64
 }
 

@@ -10,8 +10,8 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/programs"
+	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol"
 )
@@ -110,7 +110,7 @@ func TestARepeatedFrameCountsAsTwoDeliveries(t *testing.T) {
 		{"a mark below the frame", 1, 0, false},
 	} {
 		history := append(transmissions(ok(0, 9, 1, c.high), c.repeats), ok(1, 8, 2, 2))
-		r := race{by: [2]*cell.Station{{Site: "v01"}}, history: history}
+		r := race{by: [2]*testcluster.Station{{Site: "v01"}}, history: history}
 		dir := t.TempDir()
 		if err := r.judged(dir); (err == nil) != c.legal {
 			t.Errorf("%s: %v", c.name, err)

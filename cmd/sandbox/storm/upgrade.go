@@ -7,8 +7,8 @@ import (
 	"syscall"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/internal/testcluster"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol"
 )
@@ -36,7 +36,7 @@ func Upgrade(ctx context.Context, o Options, report scripted.Report) (err error)
 func (w *weather) upgrade(ctx context.Context) error {
 	steps := []struct {
 		name   string
-		strike func(*weather, context.Context, *cell.Node) error
+		strike func(*weather, context.Context, *testcluster.Node) error
 	}{
 		{"the node that leads is upgraded", (*weather).renew},
 		{"and the next one", (*weather).renew},
@@ -52,7 +52,7 @@ func (w *weather) upgrade(ctx context.Context) error {
 }
 
 // renew upgrades a node, or if it was another that has not been.
-func (w *weather) renew(ctx context.Context, n *cell.Node) error {
+func (w *weather) renew(ctx context.Context, n *testcluster.Node) error {
 	if n.Program == w.Program {
 		return w.renewLast(ctx, n)
 	}
@@ -69,7 +69,7 @@ func (w *weather) renew(ctx context.Context, n *cell.Node) error {
 	return n.Ready(ctx)
 }
 
-func (w *weather) renewLast(ctx context.Context, _ *cell.Node) error {
+func (w *weather) renewLast(ctx context.Context, _ *testcluster.Node) error {
 	for _, n := range w.group.Nodes {
 		if n.Program != w.Program {
 			return w.renew(ctx, n)
@@ -79,7 +79,7 @@ func (w *weather) renewLast(ctx context.Context, _ *cell.Node) error {
 }
 
 // yield has an older node that leads begin anew, until a newer one does.
-func (w *weather) yield(ctx context.Context, n *cell.Node) (err error) {
+func (w *weather) yield(ctx context.Context, n *testcluster.Node) (err error) {
 	for n.Program != w.Program {
 		n.Kill()
 		if n, err = w.group.Leader(ctx); err != nil {
@@ -100,12 +100,12 @@ func (w *weather) yield(ctx context.Context, n *cell.Node) (err error) {
 // level finishes the upgrade as soon as the leader has heard all nodes, and waits until the ledger has the newest level.
 func (w *weather) level(ctx context.Context) (string, error) {
 	finish := "/upgrade/finish?leave=" // these stations only send, and report no level
-	for _, site := range cell.Sites(w.Stations + racing) {
+	for _, site := range testcluster.Sites(w.Stations + racing) {
 		finish += string(site) + ","
 	}
 	for {
-		_, refused := outsider.Tell[outsider.Told](ctx, w.group.Nodes[0].Door, finish, nil)
-		list, err := outsider.Ask[struct{ Level int }](ctx, w.group.Nodes[0].Door, "/nodes")
+		_, refused := formclient.Tell[formclient.Told](ctx, w.group.Nodes[0].Door, finish, nil)
+		list, err := formclient.Ask[struct{ Level int }](ctx, w.group.Nodes[0].Door, "/nodes")
 		if err == nil && list.Level >= protocol.SupportedLevel() {
 			return fmt.Sprintf("level %d", list.Level), nil
 		}

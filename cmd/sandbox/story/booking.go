@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/scripted"
 )
 
@@ -68,7 +68,7 @@ var (
 )
 
 // bookingNumber is the last part of the slip's booking number, or empty if the page shows another.
-func bookingNumber(p *outsider.Page, slip string) string {
+func bookingNumber(p *formclient.Page, slip string) string {
 	shown, printed := numberOnPage.FindStringSubmatch(p.Text), numberOnSlip.FindStringSubmatch(slip)
 	if shown == nil || printed == nil || shown[1] != printed[1] {
 		return ""

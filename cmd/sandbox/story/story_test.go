@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/peer/hospital"
 )
 
@@ -38,7 +38,7 @@ func TestAConnectorMustAskBeforeItRepeats(t *testing.T) {
 }
 
 func TestTheNumberToKeepIsTheOneOnPageAndSlip(t *testing.T) {
-	p := &outsider.Page{Text: "预约号 尾号 007 本站 ✓ 2030-01-07 内科 8:30"}
+	p := &formclient.Page{Text: "预约号 尾号 007 本站 ✓ 2030-01-07 内科 8:30"}
 	if got := bookingNumber(p, "预约凭条\nV01-300107-007\n2030年1月7日"); got != "007" {
 		t.Errorf("got %q", got)
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 type fields = map[string]string
@@ -17,9 +17,9 @@ const (
 	tasksPath       = "/"
 )
 
-func (s *scene) signIn(at county.Address, login string) *outsider.Browser {
+func (s *scene) signIn(at county.Address, login string) *formclient.Browser {
 	s.Helper()
-	b, err := outsider.NewBrowser(string(at))
+	b, err := formclient.NewBrowser(string(at))
 	s.must(err)
 	s.Cleanup(b.Close)
 	s.until(func() error { return s.county.SignIn(s.ctx, b, at, login) })
@@ -27,7 +27,7 @@ func (s *scene) signIn(at county.Address, login string) *outsider.Browser {
 }
 
 // sees reloads a page until it says the phrases.
-func (s *scene) sees(b *outsider.Browser, address string, phrases ...string) (p *outsider.Page) {
+func (s *scene) sees(b *formclient.Browser, address string, phrases ...string) (p *formclient.Page) {
 	s.Helper()
 	s.until(func() (err error) {
 		if p, err = b.Open(s.ctx, address); err != nil {
@@ -42,7 +42,7 @@ func (s *scene) sees(b *outsider.Browser, address string, phrases ...string) (p 
 }
 
 // shows checks a page once, for when the sites have converged.
-func (s *scene) shows(b *outsider.Browser, address string, phrases ...string) {
+func (s *scene) shows(b *formclient.Browser, address string, phrases ...string) {
 	s.Helper()
 	p, err := b.Open(s.ctx, address)
 	s.must(err)
@@ -51,14 +51,14 @@ func (s *scene) shows(b *outsider.Browser, address string, phrases ...string) {
 	}
 }
 
-func (s *scene) form(b *outsider.Browser, address, action string) *outsider.Form {
+func (s *scene) form(b *formclient.Browser, address, action string) *formclient.Form {
 	s.Helper()
 	f, err := s.sees(b, address).Form("/do/" + action)
 	s.must(err)
 	return f
 }
 
-func (s *scene) submit(b *outsider.Browser, f *outsider.Form, values fields) *outsider.Page {
+func (s *scene) submit(b *formclient.Browser, f *formclient.Form, values fields) *formclient.Page {
 	s.Helper()
 	p, err := b.Submit(s.ctx, f, values)
 	s.must(err)
@@ -66,13 +66,13 @@ func (s *scene) submit(b *outsider.Browser, f *outsider.Form, values fields) *ou
 	return p
 }
 
-func (s *scene) press(b *outsider.Browser, address, action string, values fields) *outsider.Page {
+func (s *scene) press(b *formclient.Browser, address, action string, values fields) *formclient.Page {
 	s.Helper()
 	return s.submit(b, s.form(b, address, action), values)
 }
 
 // createSigningKey needs the uplink.
-func (s *scene) createSigningKey(desk *outsider.Browser) {
+func (s *scene) createSigningKey(desk *formclient.Browser) {
 	s.Helper()
 	s.press(desk, "/signature/mine", "signature.ask", fields{"secret.text": signingPassword, "secret.again": signingPassword})
 	key := s.form(desk, "/signature/mine", "signature.end").Get("id")
@@ -81,7 +81,7 @@ func (s *scene) createSigningKey(desk *outsider.Browser) {
 }
 
 // register gives the ID of a new patient, who has the two consents that a visit needs.
-func (s *scene) register(desk *outsider.Browser, name string) string {
+func (s *scene) register(desk *formclient.Browser, name string) string {
 	s.Helper()
 	f := s.form(desk, "/identity/register?visit=1", "identity.register")
 	for i, x := range f.Fields {
@@ -98,7 +98,7 @@ var paidInCash = []string{"缴费成功", "药费", "现金", "已收款"}
 type visit struct{ note, sale, order, diagnosis, medicine string }
 
 // treat writes and signs a note with one medicine, and sells that for cash before any review.
-func (s *scene) treat(desk *outsider.Browser, person, diagnosis, medicine, dose string) visit {
+func (s *scene) treat(desk *formclient.Browser, person, diagnosis, medicine, dose string) visit {
 	s.Helper()
 	note := "/visit/note/" + path.Base(s.press(desk, "/visit/new/"+person, "record.write", fields{
 		"complaint": diagnosis + "两天", "illness": "两天前起病，症状轻", "allergies": "无", "past": "无特殊",
@@ -108,7 +108,7 @@ func (s *scene) treat(desk *outsider.Browser, person, diagnosis, medicine, dose 
 	s.press(desk, note, "signature.sign", fields{"password.text": signingPassword})
 	s.sees(desk, note, "收费发药")
 	checkout, values := s.form(desk, note, "prescription.checkout"), fields{"paid": "cash"}
-	if slices.ContainsFunc(checkout.Fields, func(x outsider.Field) bool { return x.Name == "verified" }) {
+	if slices.ContainsFunc(checkout.Fields, func(x formclient.Field) bool { return x.Name == "verified" }) {
 		values["verified"] = "已当面核实过敏史和肝肾功能"
 	}
 	receipt := s.submit(desk, checkout, values)
@@ -121,11 +121,11 @@ func (s *scene) treat(desk *outsider.Browser, person, diagnosis, medicine, dose 
 }
 
 // stopInCounty has a county doctor stop a patient's medicine.
-func (s *scene) stopInCounty(portal *outsider.Browser, person, medicine, why string) {
+func (s *scene) stopInCounty(portal *formclient.Browser, person, medicine, why string) {
 	s.Helper()
 	s.press(portal, "/privacy/tie/"+person, "privacy.tie", fields{"why": "来县医院门诊就诊"})
 	f := s.form(portal, "/taking/person/"+person, "taking.stop")
-	at := slices.IndexFunc(f.Fields, func(x outsider.Field) bool { return strings.HasPrefix(x.Label, medicine) })
+	at := slices.IndexFunc(f.Fields, func(x formclient.Field) bool { return strings.HasPrefix(x.Label, medicine) })
 	if at < 0 {
 		s.Fatalf("the county does not list %s", medicine)
 	}

@@ -14,7 +14,7 @@ import (
 	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/scripted"
 )
 
@@ -89,7 +89,7 @@ func (s *scene) until(check func() error) {
 	s.Helper()
 	ctx, cancel := context.WithTimeout(s.ctx, stepTime)
 	defer cancel()
-	s.must(outsider.Until(ctx, check))
+	s.must(formclient.Until(ctx, check))
 }
 
 func (s *scene) ready() {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/scripted"
 )
 
@@ -32,7 +32,7 @@ func TestUpgradeFromLastReleaseWaitsForAnOfflineStation(t *testing.T) {
 	t.Log("one station goes offline, and the nodes are replaced")
 	s.must(scripted.Try(s.villager.Cut))
 	visits := []visit{s.treat(desk, other, "过敏性鼻炎", "氯雷他定片", "10")}
-	var kiosk *outsider.Browser
+	var kiosk *formclient.Browser
 	s.must(scripted.Try(func() { kiosk = s.villager.AtKiosk().Browser }))
 	s.press(kiosk, "/triage/describe", "triage.describe", fields{"text": "小孩抽筋，眼睛往上翻"})
 	leave, err := s.sees(kiosk, "/").Form("/leave") // a station does not change its program while somebody is at the kiosk

@@ -9,7 +9,7 @@ import (
 	"xiangyi/devices/fingerprint"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // glass is the kiosk's fingerprint reader. What it knows outlives a power cut.

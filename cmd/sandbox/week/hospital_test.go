@@ -14,8 +14,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -62,7 +62,7 @@ func (a *after) now() time.Time { return a.week.Add(time.Since(a.began)) }
 func theHospitalHears(t *testing.T, disk *store.Disk, keys seal.Keyring, week time.Time, booked map[care.ID]bool) {
 	a := &after{T: t, began: time.Now(), week: week}
 	quiet, group := slog.New(slog.DiscardHandler), &alone{}
-	node, err := ledger.OpenReplica(ledger.Options{Node: "n1", Keys: keys, Kinds: care.Kinds(roster.Services()), Rand: rand.Reader, Now: a.now, Log: quiet}, disk, group)
+	node, err := ledger.OpenReplica(ledger.Options{Node: "n1", Keys: keys, Kinds: care.Kinds(serviceregistry.Services()), Rand: rand.Reader, Now: a.now, Log: quiet}, disk, group)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,7 +72,7 @@ func theHospitalHears(t *testing.T, disk *store.Disk, keys seal.Keyring, week ti
 		t.Fatal(err)
 	}
 	a.store = node.Store()
-	if a.engine, err = care.NewEngine(a.store, care.InCounty, nil, roster.Services()); err != nil {
+	if a.engine, err = care.NewEngine(a.store, care.InCounty, nil, serviceregistry.Services()); err != nil {
 		t.Fatal(err)
 	}
 	if a.clinic, err = hospital.Open(hospital.Options{Addr: "127.0.0.1:0", Adopt: true, Quiet: true, Now: a.now}); err != nil {

@@ -10,7 +10,7 @@ import (
 	"xiangyi/devices/printer"
 	"xiangyi/devices/printer/ipp"
 	watch "xiangyi/edge/equipment"
-	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/operations/equipment"
 )
 
 // paper is both printers of the station, with one tray.

@@ -7,20 +7,20 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 // colleagues work at the station beside the doctor of the demonstration.
 func (w *world) colleagues() {
 	w.t.Helper()
 	for login, role := range map[string]care.Role{"doctor3": care.Doctor, "clerk3": care.Scheduler, "keeper3": care.Operator} {
-		w.must(w.office, "identity.enrol-staff", identity.Enrolment{EnrolmentCode: outsider.DemoEnrolmentCode,
+		w.must(w.office, "identity.enrol-staff", identity.Enrolment{EnrolmentCode: formclient.DemoEnrolmentCode,
 			ID: care.ID("w-" + login), Login: login, Name: "邝示例", Phone: "13800000878",
 			Organisation: "v01", Roles: []string{string(role)}, Secret: identity.Secret{Text: password, Again: password, Salt: strings.Repeat("ab", 16)}}, "week:"+login)
 	}
@@ -146,7 +146,7 @@ func (w *world) byCard(c identity.Card, visit func(*person)) {
 		w.sleep(3 * time.Second)
 		p.open("/arrived")
 	}
-	page := (*outsider.Page)(nil)
+	page := (*formclient.Page)(nil)
 	w.card.lay(c)
 	w.sleep(3 * time.Second)
 	page = p.open("/arrived")
@@ -228,7 +228,7 @@ func (w *world) byPIN(day int) {
 }
 
 // enters tries a PIN.
-func (p *person) enters(word string) *outsider.Page {
+func (p *person) enters(word string) *formclient.Page {
 	p.t.Helper()
 	f, err := p.open("/identity/signin/phone").Form(identity.EnterPath)
 	if err != nil {
@@ -266,7 +266,7 @@ func (w *world) entersPhone(c identity.Card, number string) {
 		if err != nil {
 			w.t.Fatal(err)
 		}
-		p.tried("enters a number", func() (*outsider.Page, error) {
+		p.tried("enters a number", func() (*formclient.Page, error) {
 			return p.browser.Submit(w.t.Context(), f, map[string]string{"phone": number})
 		})
 	}
@@ -334,7 +334,7 @@ func (w *world) forSale(after time.Duration) (slot care.ID) {
 
 // born is a cuff that says what it is.
 func (w *world) born() {
-	w.must(w.engine, "exam.instrument", exam.Birth{Device: "bp-01", Terminal: terminal, Model: "RBP-9000", Codes: []string{"8480-6"}}, "")
+	w.must(w.engine, "exam.instrument", vitalsigns.Birth{Device: "bp-01", Terminal: terminal, Model: "RBP-9000", Codes: []string{"8480-6"}}, "")
 }
 
 // prescribes writes prescriptions out of a note, as far as somebody can who has no certificate to sign them: one that is called off, and one that waits.
@@ -351,7 +351,7 @@ func (p *person) prescribes(note string) {
 			"rx.1.dose":     "1片", "rx.1.route": "1", "rx.1.often": "qd", "rx.1.days": "3",
 			"rx.where": "here", "rx.asked": "true", "rx.valid": "1", "rx.expects": "",
 		}
-		page := p.tried("prescribes", func() (*outsider.Page, error) { return p.browser.Submit(p.t.Context(), blank, order) })
+		page := p.tried("prescribes", func() (*formclient.Page, error) { return p.browser.Submit(p.t.Context(), blank, order) })
 		saved, err := page.Form("/do/prescription.compose")
 		if err != nil || saved.Get("prescription") == "" {
 			p.t.Logf("no prescription was saved: %s", page.Short())

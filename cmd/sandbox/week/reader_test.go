@@ -4,7 +4,7 @@ import (
 	"context"
 	"sync"
 
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // reader is the card reader: a card is laid down and lifted. It looks when

@@ -9,8 +9,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/seal"
 )
 
@@ -34,7 +34,7 @@ func (w *world) reckon(at protocol.Cursor) {
 		}
 	}
 	covered := caretest.CoveredElsewhere(w.t, os.DirFS("../../.."))
-	for _, s := range roster.Services() {
+	for _, s := range serviceregistry.Services() {
 		for _, a := range s.Actions {
 			if !covered[string(a.Name)] {
 				w.reckonAction(&a, done[a.Name])
@@ -62,10 +62,10 @@ func (w *world) reckonAction(a *care.Action, done int) {
 // elsewhere are actions that may run at a station and that this week has no
 // reason for.
 var elsewhere = map[protocol.ActionName]string{
-	"dashboard.resolve":       "only after a supervisor has assigned a finding: protocol/care/service/dashboard",
+	"dashboard.resolve":       "only after a supervisor has assigned a finding: protocol/care/service/oversight/dashboard",
 	"quarantine.differ":       "only when station and county differ",
-	"recheck.update-tasks":    "no recheck falls due in this week: protocol/care/service/visit",
-	"prescription.ask-return": "only two weeks after a course: protocol/care/service/prescription/internal/counter",
+	"recheck.update-tasks":    "no recheck falls due in this week: protocol/care/service/records/visit",
+	"prescription.ask-return": "only two weeks after a course: protocol/care/service/medicines/prescription/internal/counter",
 	"privacy.tables":          "said once, when the program first starts",
 	"speech.teach":            "needs a microphone: edge/desk",
 	"speech.forget":           "needs a phrase that was taught: edge/desk",
@@ -73,12 +73,12 @@ var elsewhere = map[protocol.ActionName]string{
 	"signature.sign":          "needs a certificate that a security officer of the county approved: cmd/sandbox/e2e",
 	"signature.attest":        "cases are accepted in the county",
 	"signature.failed":        "the same",
-	"identity.fetch-ward":     "whoever somebody acts for lives in this village: protocol/care/service/identity",
+	"identity.fetch-ward":     "whoever somebody acts for lives in this village: protocol/care/service/people/identity",
 	"identity.ask-code":       "a code by SMS needs a line: edge/kiosk",
 	"identity.try-code":       "the same",
-	"record.answer":           "only when a colleague elsewhere has read a note that was drawn: protocol/care/service/record",
-	"prescription.settle":     "the signing page offers it, which needs a certificate: protocol/care/service/visit",
-	"prescription.return":     "this week's station has no pharmacist: protocol/care/service/prescription",
+	"record.answer":           "only when a colleague elsewhere has read a note that was drawn: protocol/care/service/records/record",
+	"prescription.settle":     "the signing page offers it, which needs a certificate: protocol/care/service/records/visit",
+	"prescription.return":     "this week's station has no pharmacist: protocol/care/service/medicines/prescription",
 	"prescription.choose":     "needs a prescription that was signed and reviewed: cmd/sandbox/e2e",
 	"prescription.pass":       "the same",
 	"prescription.hand-out":   "the same",
@@ -88,9 +88,9 @@ var elsewhere = map[protocol.ActionName]string{
 	"payment.code":            "the same",
 	"payment.bind":            "the same",
 	"payment.end-mandate":     "the same",
-	"roll.use":                "nobody is imported in this week: protocol/care/service/roll",
-	"taking.recall":           "nothing is recalled in this week: protocol/care/service/taking",
-	"safety.told":             "only after a leak, which the county announces: protocol/care/service/safety",
+	"roll.use":                "nobody is imported in this week: protocol/care/service/people/bulkimport",
+	"taking.recall":           "nothing is recalled in this week: protocol/care/service/medicines/medicationlist",
+	"safety.told":             "only after a leak, which the county announces: protocol/care/service/oversight/safety",
 }
 
 // unseen are views of what this week does not have: a signature, a leak, a reviewed prescription.
@@ -100,7 +100,7 @@ var unseen = []protocol.ActionName{"signature.file", "safety.told-page", "prescr
 func (w *world) reckonPages(covered map[string]bool) {
 	roles := map[care.Channel][]care.Role{care.Kiosk: {care.Visitor, care.Resident}, care.Desk: {care.Doctor, care.Scheduler, care.Operator}}
 	var missing []string
-	for _, s := range roster.Services() {
+	for _, s := range serviceregistry.Services() {
 		for _, p := range s.Pages {
 			if p.Template == "" {
 				continue // a file, which somebody may take

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // screenOf gives the handler of a screen: another one after a restart.
@@ -73,7 +73,7 @@ func (i *inside) note(channel care.Channel, r *http.Request, body string, out *h
 // pagesOf finds the page of an address, by channel.
 var pagesOf = func() map[care.Channel]*http.ServeMux {
 	out := map[care.Channel]*http.ServeMux{care.Kiosk: http.NewServeMux(), care.Desk: http.NewServeMux()}
-	for _, s := range roster.Services() {
+	for _, s := range serviceregistry.Services() {
 		for _, p := range s.Pages {
 			for channel, mux := range out {
 				if p.Channels.Has(channel) {

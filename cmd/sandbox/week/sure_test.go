@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/codec/otp"
 )
 
@@ -95,7 +95,7 @@ func (p *person) booksIn(department care.ID) {
 			continue
 		}
 		if booking := p.booksAt(l); booking != "" {
-			p.tried("reprints a slip", func() (*outsider.Page, error) {
+			p.tried("reprints a slip", func() (*formclient.Page, error) {
 				return p.browser.Press(p.t.Context(), "/appointment/done/"+booking, "/do/appointment.reprint", nil)
 			})
 			return
@@ -195,7 +195,7 @@ var secretText = regexp.MustCompile(`[A-Z2-7]{4}( [A-Z2-7]{4}){7}`)
 func (p *person) hasAnApp() {
 	p.t.Helper()
 	page := p.open("/identity/factor")
-	if next := p.do(page, "identity.begin-factor", map[string]string{"enrolment": outsider.DemoEnrolmentCode}); next != nil { // else they began before
+	if next := p.do(page, "identity.begin-factor", map[string]string{"enrolment": formclient.DemoEnrolmentCode}); next != nil { // else they began before
 		page = next
 	}
 	secret, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(strings.ReplaceAll(secretText.FindString(page.Text), " ", ""))

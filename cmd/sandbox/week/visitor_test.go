@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/away"
+	"xiangyi/protocol/care/service/people/othercounty"
 	"xiangyi/protocol/enrol"
 	"xiangyi/protocol/neighbour"
 	"xiangyi/protocol/seal"
@@ -39,18 +39,18 @@ func (w *world) comesFromElsewhere() {
 			w.t.Fatal(err)
 		}
 		fingerprint = c.Fingerprint()
-		w.deed(who, action, away.CardText{Text: text})
+		w.deed(who, action, othercounty.CardText{Text: text})
 	}
-	introduce("west", w.key, away.ShowCard, care.System)
-	introduce("east", key, away.Introduce, care.Operator)
-	w.deed(care.Security, away.Trust, away.Compared{County: "east", Read: fingerprint})
+	introduce("west", w.key, othercounty.ShowCard, care.System)
+	introduce("east", key, othercounty.Introduce, care.Operator)
+	w.deed(care.Security, othercounty.Trust, othercounty.Compared{County: "east", Read: fingerprint})
 	w.exchange()
 	p := w.atDesk("doctor1", care.Doctor)
 	p.asksHome(visitor.Number)
 	w.exchange()
-	var ask away.Ask
+	var ask othercounty.Ask
 	err = w.db.View(context.Background(), func(r protocol.Reader) error {
-		all, err := caretest.Collect[away.Ask](r, away.AllAsks)
+		all, err := caretest.Collect[othercounty.Ask](r, othercounty.AllAsks)
 		if len(all) == 1 {
 			ask = all[0].Value
 		}
@@ -59,16 +59,16 @@ func (w *world) comesFromElsewhere() {
 	if err != nil || ask.Ask == "" {
 		w.t.Fatalf("the question is not there: %v", err)
 	}
-	told := away.Reply{Ask: ask.Ask, Name: visitor.Name, Sex: "2", Born: "1955-05-12", Told: []care.Told{{At: time.Now(), Title: "测量", Lines: []care.ToldLine{{Name: "收缩压", Value: "151 mmHg"}}}}}
+	told := othercounty.Reply{Ask: ask.Ask, Name: visitor.Name, Sex: "2", Born: "1955-05-12", Told: []care.Told{{At: time.Now(), Title: "测量", Lines: []care.ToldLine{{Name: "收缩压", Value: "151 mmHg"}}}}}
 	body, err := json.Marshal(&told)
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	letter, err := neighbour.Write(rand.Reader, key, &neighbour.Letter{From: "east", To: "west", Sent: time.Now(), About: away.AboutReply, Body: body})
+	letter, err := neighbour.Write(rand.Reader, key, &neighbour.Letter{From: "east", To: "west", Sent: time.Now(), About: othercounty.AboutReply, Body: body})
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	w.deed(care.System, away.Hear, away.Heard{Ask: ask.Ask, Letter: letter})
+	w.deed(care.System, othercounty.Hear, othercounty.Heard{Ask: ask.Ask, Letter: letter})
 }
 
 // deed is something that is done in the county.

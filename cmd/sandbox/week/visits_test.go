@@ -7,17 +7,17 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // What people come for, page by page. Each gives up without a word where the day
 // does not allow it: the reckoning at the end tells what never came about.
 
 // do presses the first form of an action on a page; nil when there is none.
-func (p *person) do(page *outsider.Page, action string, with map[string]string) *outsider.Page {
+func (p *person) do(page *formclient.Page, action string, with map[string]string) *formclient.Page {
 	p.t.Helper()
 	f, err := page.Form("/do/" + action)
 	if err != nil {
@@ -34,19 +34,19 @@ func (p *person) agree() {
 	for _, l := range p.open("/identity/consent").LinksTo("/identity/consent/") {
 		page := p.open(l.Href)
 		if f, err := page.Form("/do/identity.consent"); err == nil {
-			p.tried("agrees", func() (*outsider.Page, error) { return p.browser.Submit(p.t.Context(), f, nil) })
+			p.tried("agrees", func() (*formclient.Page, error) { return p.browser.Submit(p.t.Context(), f, nil) })
 		}
 	}
 }
 
 // sessions lists the clinics of the departments, where there are slots to sell
 // first.
-func (p *person) sessions() (out []outsider.Link) {
+func (p *person) sessions() (out []formclient.Link) {
 	p.t.Helper()
 	if p.clinics != nil {
 		return p.clinics
 	}
-	var later []outsider.Link
+	var later []formclient.Link
 	for _, department := range p.open("/appointment/departments").LinksTo("/appointment/departments/") {
 		for _, l := range p.open(department.Href).LinksTo("/appointment/session/") {
 			if strings.Contains(l.Text, "还剩") {
@@ -106,7 +106,7 @@ func (p *person) booksLast() (booking string) {
 
 // booksAt books at one clinic, unless they have a booking there, or must speak with
 // the doctor first.
-func (p *person) booksAt(session outsider.Link) (booking string) {
+func (p *person) booksAt(session formclient.Link) (booking string) {
 	p.t.Helper()
 	p.alarmed = false
 	for _, slot := range p.open(session.Href).LinksTo("/appointment/slot/") {
@@ -221,7 +221,7 @@ func (p *person) photographs(c identity.Card) {
 			p.heard["/do/media.add"] = page.Short()
 			continue
 		}
-		page = p.tried("keeps a photo", func() (*outsider.Page, error) {
+		page = p.tried("keeps a photo", func() (*formclient.Page, error) {
 			return p.browser.SubmitFile(p.t.Context(), f, map[string]string{"sort": "wound", "words": p.name}, "photo", photo())
 		})
 		p.heard["/do/media.add"] = page.Short()
@@ -296,7 +296,7 @@ func (p *person) prints() {
 	}
 }
 
-func (p *person) papers(page *outsider.Page) {
+func (p *person) papers(page *formclient.Page) {
 	for _, what := range []string{"printing.cancel", "printing.confirm", "printing.retry"} {
 		if p.world.told[what] == 0 && p.do(page, what, nil) != nil {
 			return
@@ -360,7 +360,7 @@ func (p *person) ward() {
 }
 
 // looksFor uses the search of a page, if it has one.
-func (p *person) looksFor(who string, page *outsider.Page) *outsider.Page {
+func (p *person) looksFor(who string, page *formclient.Page) *formclient.Page {
 	p.t.Helper()
 	for _, f := range page.Forms {
 		if f.Action == screen.SeekPath {

@@ -9,16 +9,16 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // person looks at pages and presses what is there.
 type person struct {
 	*world
 	name    string
-	browser *outsider.Browser
+	browser *formclient.Browser
 	role    string
 	pressed map[string]int // forms, by action
 	sent    map[string]string
@@ -28,7 +28,7 @@ type person struct {
 }
 
 func (w *world) person(name string, role care.Role, at screenOf) *person {
-	b, err := outsider.NewBrowserBy("station.test", &inside{world: w, role: role, at: at})
+	b, err := formclient.NewBrowserBy("station.test", &inside{world: w, role: role, at: at})
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -36,13 +36,13 @@ func (w *world) person(name string, role care.Role, at screenOf) *person {
 }
 
 // open goes to a page, again when the station lost its power meanwhile.
-func (p *person) open(path string) *outsider.Page {
+func (p *person) open(path string) *formclient.Page {
 	p.t.Helper()
-	return p.tried("opens "+path, func() (*outsider.Page, error) { return p.browser.Open(context.Background(), path) })
+	return p.tried("opens "+path, func() (*formclient.Page, error) { return p.browser.Open(context.Background(), path) })
 }
 
 // tried does something at a screen, and does the same once more after a power cut.
-func (p *person) tried(what string, do func() (*outsider.Page, error)) *outsider.Page {
+func (p *person) tried(what string, do func() (*formclient.Page, error)) *formclient.Page {
 	p.t.Helper()
 	page, err := do()
 	if p.power.out() {
@@ -60,7 +60,7 @@ func (p *person) tried(what string, do func() (*outsider.Page, error)) *outsider
 }
 
 // mind complains of pages that no line and no choice of words explains.
-func (p *person) mind(page *outsider.Page, what string) {
+func (p *person) mind(page *formclient.Page, what string) {
 	p.t.Helper()
 	if page.Status >= 500 || strings.Contains(page.Text, "这一步没有办成") {
 		p.t.Errorf("%s: %s answers %d: %s", p.name, what, page.Status, page.Short())
@@ -68,20 +68,20 @@ func (p *person) mind(page *outsider.Page, what string) {
 }
 
 // press fills a form as somebody would who wants it done, and sends it.
-func (p *person) press(f *outsider.Form, with map[string]string) *outsider.Page {
+func (p *person) press(f *formclient.Form, with map[string]string) *formclient.Page {
 	p.t.Helper()
 	values := p.guess(f)
 	for k, v := range with {
 		values[k] = v
 	}
 	p.sent = values
-	page := p.tried("sends "+f.Action, func() (*outsider.Page, error) { return p.browser.Submit(context.Background(), f, values) })
+	page := p.tried("sends "+f.Action, func() (*formclient.Page, error) { return p.browser.Submit(context.Background(), f, values) })
 	p.sleep(time.Duration(1+p.dice.IntN(20)) * time.Second)
 	return page
 }
 
 // guess gives a value to what is empty or must be chosen.
-func (p *person) guess(f *outsider.Form) map[string]string {
+func (p *person) guess(f *formclient.Form) map[string]string {
 	out := map[string]string{}
 	secret := pick(p, []string{"Week-2030-secret", "264917"})
 	for _, x := range f.Fields {

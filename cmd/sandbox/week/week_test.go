@@ -12,9 +12,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/diagnosticreport"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 )
 
 func card(name, sex, birth string, order int) identity.Card {
@@ -166,7 +166,7 @@ func (w *world) reports() {
 
 // measure is a cuff's message, now and then one that nobody stands at.
 func (w *world) measure(n int) {
-	w.must(w.engine, exam.Record, exam.Message{Device: "bp-01", Terminal: terminal, Boot: 1, Seq: uint64(w.day*100 + n + 1), Readings: []exam.Reading{
+	w.must(w.engine, vitalsigns.Record, vitalsigns.Message{Device: "bp-01", Terminal: terminal, Boot: 1, Seq: uint64(w.day*100 + n + 1), Readings: []vitalsigns.Reading{
 		{Code: "8480-6", Value: protocol.Decimal(fmt.Sprint(142 + n%4*22)), Unit: "mm[Hg]"}, {Code: "8462-4", Value: protocol.Decimal(fmt.Sprint(88 + n%4*12)), Unit: "mm[Hg]"}, {Code: "8867-4", Value: "71", Unit: "/min"}}}, "")
 }
 

@@ -14,7 +14,7 @@ import (
 
 	"xiangyi/cloud/ledger"
 	"xiangyi/cmd/internal/demo"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/devices/fingerprint"
 	"xiangyi/edge/clock"
 	"xiangyi/edge/desk"
@@ -22,9 +22,9 @@ import (
 	"xiangyi/edge/printing"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
@@ -67,7 +67,7 @@ type world struct {
 	posted    map[string]bool   // forms that were answered as done
 	opened    map[string]bool   // pages, by role
 	addresses map[string]string // the newest of each page
-	clinics   []outsider.Link   // of this day, as the screens list them
+	clinics   []formclient.Link // of this day, as the screens list them
 	words     map[string]string // passwords that staff chose, by login
 
 	day    int
@@ -106,7 +106,7 @@ var theme = screen.ThemeNamed("xiangyi")
 // looks are the pages' templates, read before the clock is replaced.
 func looks(t *testing.T) *web.Look {
 	t.Helper()
-	look, err := web.LoadLook(roster.Screens(roster.Services()), []screen.Theme{theme}, []screen.Metric{{WidthPx: 1080, WidthMM: 398}})
+	look, err := web.LoadLook(serviceregistry.Screens(serviceregistry.Services()), []screen.Theme{theme}, []screen.Metric{{WidthPx: 1080, WidthMM: 398}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -152,7 +152,7 @@ func (c complaints) Handle(_ context.Context, r slog.Record) error {
 // found makes the county and lets it plan its clinics.
 func (w *world) found() {
 	group := &alone{}
-	services := roster.Services()
+	services := serviceregistry.Services()
 	var err error
 	w.county, err = ledger.OpenReplica(ledger.Options{Node: "n1", Keys: w.countyKeys(), Kinds: care.Kinds(services), Rand: rand.Reader,
 		Now: time.Now, Log: slog.New(slog.DiscardHandler)}, w.ledger, group)
@@ -183,7 +183,7 @@ func (w *world) found() {
 // busy runs a place's reactions and chores until the function that it gives.
 func (w *world) busy(engine *care.Engine, s protocol.Store, place care.Place) func() {
 	ctx, cancel := context.WithCancel(context.Background())
-	services := roster.Services()
+	services := serviceregistry.Services()
 	quiet := slog.New(slog.DiscardHandler) // contended batches are tried again
 	var work sync.WaitGroup
 	for _, run := range []func(context.Context) error{
@@ -211,7 +211,7 @@ func (w *world) keys() seal.Keyring {
 
 // start opens the station on its disk, and its screens.
 func (w *world) start() {
-	services := roster.Services()
+	services := serviceregistry.Services()
 	var err error
 	w.power.back()
 	began := time.Now()
@@ -286,7 +286,7 @@ func (w *world) fresh(context.Context) screen.Freshness {
 func (w *world) web(name string, terminal care.ID) web.Config {
 	sessions := &web.Sessions{Cookie: "xiangyi-" + name, Key: seal.Derive([]byte("week"), "sessions", []byte(name)), Rand: rand.Reader, Now: w.now}
 	return web.Config{
-		Engine: w.engine, Store: w.db, Roster: roster.Services(), Screens: w.look.Screens, Words: w.look.Words, Static: http.NotFoundHandler(),
+		Engine: w.engine, Store: w.db, Roster: serviceregistry.Services(), Screens: w.look.Screens, Words: w.look.Words, Static: http.NotFoundHandler(),
 		Blobs: blobs.Named{Store: w.blobs}, Sessions: sessions, Terminal: terminal, Wait: 10 * time.Second, Now: w.now, Rand: rand.Reader, Log: w.log,
 		Closed: func(ctx context.Context) map[string]bool {
 			home, err := catalogue.At(ctx, w.engine, terminal)

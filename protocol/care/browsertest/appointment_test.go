@@ -9,10 +9,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/appointment"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
@@ -45,7 +45,7 @@ func rosterCounty(t *testing.T) (*caretest.World, func(screen.Lang) *portalUser)
 	if testing.Short() {
 		t.Skip("needs a browser")
 	}
-	services := roster.Services()
+	services := serviceregistry.Services()
 	w := caretest.New(t, services...)
 	w.At(time.Date(2030, 1, 24, 7, 0, 0, 0, care.Zone))
 	county, names := w.County(), []string{"曾内科", "冼心管", "禤外科", "邝妇科", "解全科", "尉迟中医", "春节", "请假",

@@ -7,9 +7,9 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/care/service/operations/stations"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
@@ -17,7 +17,7 @@ import (
 func TestOperatorAllowsAnUnlockInABrowser(t *testing.T) {
 	first := webtest.Browser(t, 800, 600)
 	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
-		w := caretest.New(t, roster.Services()...)
+		w := caretest.New(t, serviceregistry.Services()...)
 		county, gateway, box := w.County(), care.Machine("gateway"), strings.Repeat("a1", 32)
 		county.Seed(care.AdmissionRef("v01"), "", &care.Admission{Site: "v01", Standing: care.Admitted, Box: box, At: w.Now()})
 		visit := stations.HostVisit{Claim: stations.Claim{Site: "v01", Box: box}, Serial: 1, From: "10.1.1.7", Network: "10.1.1.0/24"}
@@ -28,7 +28,7 @@ func TestOperatorAllowsAnUnlockInABrowser(t *testing.T) {
 		request := stations.UnlockRequest{HostVisit: visit, Attempt: "one", SlotOpens: true}
 		county.Do(gateway, stations.ActRefuseUnlock, request)
 
-		sites := pagetest.Sites{Services: roster.Services(), County: county, Now: w.Now}
+		sites := pagetest.Sites{Services: serviceregistry.Services(), County: county, Now: w.Now}
 		operator := care.Actor{ID: "o01", Role: care.Operator, Assurance: 2, Terminal: "portal"}
 		b := sites.Serve(t, first, pagetest.On(care.Portal, lang), operator)
 		b.Open("/stations/v01")

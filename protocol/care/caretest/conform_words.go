@@ -12,7 +12,7 @@ import (
 
 // sharedWords match the translations that a program loads into one table with those of the services.
 var sharedWords = []string{
-	"protocol/care/screen/words/en*.json", "protocol/care/service/*/words/en*.json",
+	"protocol/care/screen/words/en*.json", "protocol/care/service/*/*/words/en*.json",
 	"protocol/host/*/words/en*.json", "edge/*/words/en*.json", "cloud/*/words/en*.json",
 }
 
@@ -63,7 +63,7 @@ func (c *conformance) readWords() ([]jsonFile[map[string]string], error) {
 // checkNames looks at what a resident's copy of their data would show.
 func (c *conformance) checkNames() error {
 	own := path.Join(c.dir, "names.json")
-	tables, err := readJSON[nameTable](c.root, own, "protocol/care/service/*/names.json")
+	tables, err := readJSON[nameTable](c.root, own, "protocol/care/service/*/*/names.json")
 	if err != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ import (
 func CoveredElsewhere(t testing.TB, root fs.FS) map[string]bool {
 	t.Helper()
 	covered := map[string]bool{}
-	names, _ := fs.Glob(root, "protocol/care/service/*/testdata/coverage*.json") // fails only on a malformed pattern
+	names, _ := fs.Glob(root, "protocol/care/service/*/*/testdata/coverage*.json") // fails only on a malformed pattern
 	for _, name := range names {
 		var tests map[string][]string
 		raw, err := fs.ReadFile(root, name)

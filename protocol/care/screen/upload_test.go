@@ -11,7 +11,7 @@ func TestEveryFormWithAPhotoOrRecordingUsesTheUploadScript(t *testing.T) {
 	form := regexp.MustCompile(`(?s)<form[^>]*multipart/form-data.*?</form>`)
 	takesMedia := regexp.MustCompile(`name="photo"|template "[a-z]+/(photo|photo-field|voice|files|evidence-fields)"`)
 	script := regexp.MustCompile(`template "ui/upload"`)
-	templates, err := filepath.Glob("../service/*/screens/*.html")
+	templates, err := filepath.Glob("../service/*/*/screens/*.html")
 	if err != nil {
 		t.Fatal(err)
 	}

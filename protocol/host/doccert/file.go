@@ -11,7 +11,7 @@ import (
 	"os"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -44,7 +44,7 @@ func (f File) Save(rand io.Reader, c *tls.Certificate) error {
 	if err != nil {
 		return fmt.Errorf("encode %s: %w", f.Path, err)
 	}
-	return safe.Write(f.Path, raw)
+	return keystore.Write(f.Path, raw)
 }
 
 // Load returns nil if there is no file.

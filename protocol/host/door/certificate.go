@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/people/signature"
 	"xiangyi/protocol/seal"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
 )
 
 // sendCode has a code sent, or leads to the form for a telephone's number: while there is no line nobody types one in vain.

@@ -15,7 +15,7 @@ import (
 	"sync"
 	"time"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -111,7 +111,7 @@ func (s *Store) write(path string, d Draft) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}
-	if err := safe.Write(path, sealed); err != nil {
+	if err := keystore.Write(path, sealed); err != nil {
 		return err
 	}
 	return os.Chtimes(path, d.Saved, d.Saved)

@@ -7,8 +7,8 @@ import (
 	"io"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/service/stations"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/care/service/operations/stations"
+	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/seal"
 )
 
@@ -20,10 +20,10 @@ const (
 
 // Unlock is a locked host's request.
 type Unlock struct {
-	Ticket   Ticket    `json:"ticket"`
-	Attempt  string    `json:"attempt"` // drawn once for a ticket and stored, so that a retry differs from a copy
-	Slot     safe.Lock `json:"slot"`
-	ReplyKey []byte    `json:"replyKey"` // ephemeral SM2 public key
+	Ticket   Ticket        `json:"ticket"`
+	Attempt  string        `json:"attempt"` // drawn once for a ticket and stored, so that a retry differs from a copy
+	Slot     keystore.Lock `json:"slot"`
+	ReplyKey []byte        `json:"replyKey"` // ephemeral SM2 public key
 }
 
 func (u *Unlock) about() []byte { return []byte("xiangyi unlock answer 1\n" + u.Attempt) }
@@ -45,7 +45,7 @@ func (u *Unlock) Unwrap(reply *seal.PrivateKey, wrapped []byte) ([]byte, error) 
 // CheckIn is an open host's report. Its source address becomes the host's last network.
 type CheckIn struct {
 	Ticket  Ticket            `json:"ticket"`
-	Slot    safe.Lock         `json:"slot,omitzero"`
+	Slot    keystore.Lock     `json:"slot,omitzero"`
 	Unlocks []stations.Unlock `json:"unlocks,omitempty"` // without the county, since the last check-in
 }
 

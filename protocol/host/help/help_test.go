@@ -6,8 +6,8 @@ import (
 	"xiangyi/docs"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/help"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
@@ -16,11 +16,11 @@ import (
 
 func TestHelpOpensTheSectionOfThePageOffline(t *testing.T) {
 	first := webtest.Browser(t, 800, 600)
-	world := caretest.New(t, roster.Services()...)
+	world := caretest.New(t, serviceregistry.Services()...)
 	station := world.Station("v01")
 	station.Cut()
 	sites := pagetest.Sites{
-		Services: roster.Services(),
+		Services: serviceregistry.Services(),
 		Station:  station,
 		Now:      world.Now,
 		Mount:    func(host *web.Host) { help.Mount(host, docs.Chinese) },

@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/docs"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/menu"
 	"xiangyi/protocol/host/menu/menutest"
 )
@@ -67,7 +67,7 @@ func staffPages(services []care.Service, post menu.Post) (paths []string) {
 }
 
 func TestEveryStaffPageHasASection(t *testing.T) {
-	index, services := readIndex(t, docs.Chinese), roster.Services()
+	index, services := readIndex(t, docs.Chinese), serviceregistry.Services()
 	for _, post := range menutest.Posts() {
 		if index.Guide(post.Role) == commonGuide {
 			t.Errorf("no guide declares the role %s", post.Role)
@@ -81,7 +81,7 @@ func TestEveryStaffPageHasASection(t *testing.T) {
 }
 
 func TestEveryDailyEntryHasItsOwnSection(t *testing.T) {
-	index, services := readIndex(t, docs.Chinese), roster.Services()
+	index, services := readIndex(t, docs.Chinese), serviceregistry.Services()
 	for _, post := range menutest.Posts() {
 		for _, item := range menu.For(services, post.Role, post.Channel).Daily {
 			e, _ := index.match(post.Role, item.Path)
@@ -94,7 +94,7 @@ func TestEveryDailyEntryHasItsOwnSection(t *testing.T) {
 }
 
 func TestEachGuideNamesTheDailyEntriesOfItsRole(t *testing.T) {
-	index, services := readIndex(t, docs.Chinese), roster.Services()
+	index, services := readIndex(t, docs.Chinese), serviceregistry.Services()
 	codeBlock := regexp.MustCompile("(?ms)^ *```.*?^ *```")
 	for _, post := range menutest.Posts() {
 		guide := index.Guide(post.Role)
@@ -114,7 +114,7 @@ func TestEachGuideNamesTheDailyEntriesOfItsRole(t *testing.T) {
 
 func TestEveryDirectiveNamesAPageAndASection(t *testing.T) {
 	var pages []string
-	for _, s := range roster.Services() {
+	for _, s := range serviceregistry.Services() {
 		for _, p := range s.Pages {
 			pages = append(pages, p.Path)
 		}

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 func paths(items []Item) (out []string) {
@@ -16,7 +16,7 @@ func paths(items []Item) (out []string) {
 }
 
 func TestEveryPostHasItsDailyEntries(t *testing.T) {
-	services := roster.Services()
+	services := serviceregistry.Services()
 	if len(daily) != len(allPosts()) {
 		t.Errorf("%d daily lists for %d posts", len(daily), len(allPosts()))
 	}
@@ -32,7 +32,7 @@ func TestEveryPostHasItsDailyEntries(t *testing.T) {
 }
 
 func TestAMenuHoldsEachPermittedEntryOnce(t *testing.T) {
-	services := roster.Services()
+	services := serviceregistry.Services()
 	for _, post := range allPosts() {
 		got := paths(For(services, post.Role, post.Channel).All())
 		var want []string
@@ -58,7 +58,7 @@ func TestAMenuHoldsEachPermittedEntryOnce(t *testing.T) {
 }
 
 func TestCliniciansHaveNoAdministrationAmongTheirDailyEntries(t *testing.T) {
-	services := roster.Services()
+	services := serviceregistry.Services()
 	for _, post := range allPosts() {
 		if !slices.Contains(care.Signers, post.Role) {
 			continue

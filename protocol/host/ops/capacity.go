@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // The resources that a growing store uses up. Each of its tables holds a descriptor and a mapping.
@@ -156,7 +156,7 @@ func (f *Forecast) record(samples []sample, all []Resource) []sample {
 	samples = append(samples[max(0, len(samples)+1-maxSamples):], today)
 	raw, err := json.Marshal(samples)
 	if err == nil {
-		err = safe.Write(filepath.Join(f.dir, samplesName), raw)
+		err = keystore.Write(filepath.Join(f.dir, samplesName), raw)
 	}
 	if err != nil {
 		f.log.Warn("the day's capacity sample is not saved", "err", err)

@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/service/homevisit"
+	"xiangyi/protocol/care/service/records/homevisit"
 	"xiangyi/protocol/host/web/webtest"
 )
 

@@ -14,7 +14,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/homevisit"
+	"xiangyi/protocol/care/service/records/homevisit"
 	"xiangyi/protocol/host/ratelimit"
 	"xiangyi/protocol/seal"
 )

@@ -20,7 +20,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/service/homevisit"
+	"xiangyi/protocol/care/service/records/homevisit"
 	"xiangyi/protocol/host/round"
 	"xiangyi/protocol/seal"
 )

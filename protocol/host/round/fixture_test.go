@@ -15,9 +15,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/round"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
@@ -28,7 +28,7 @@ const password = "Shan-lu 2030 nine bends"
 type form = map[string]any
 
 var (
-	services = roster.Services()
+	services = serviceregistry.Services()
 	doctor   = caretest.Staff("vd01", care.Doctor)
 )
 
@@ -85,7 +85,7 @@ func newCounty(t *testing.T) *county {
 
 // start replaces the portal, as a restart or another node does.
 func (c *county) start(config round.Config) {
-	look, err := web.LoadLook(roster.Screens(services), []screen.Theme{screen.Page{}.Skin()}, nil)
+	look, err := web.LoadLook(serviceregistry.Screens(services), []screen.Theme{screen.Page{}.Skin()}, nil)
 	if err != nil {
 		c.t.Fatal(err)
 	}

@@ -13,8 +13,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/homevisit"
+	"xiangyi/protocol/care/service/records/followup"
+	"xiangyi/protocol/care/service/records/homevisit"
 	"xiangyi/protocol/host/round"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/seal"

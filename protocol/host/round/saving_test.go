@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/homevisit"
+	"xiangyi/protocol/care/service/records/followup"
+	"xiangyi/protocol/care/service/records/homevisit"
 	"xiangyi/protocol/host/web/webtest"
 )
 

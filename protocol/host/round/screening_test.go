@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/homevisit"
+	"xiangyi/protocol/care/service/records/followup"
+	"xiangyi/protocol/care/service/records/homevisit"
 )
 
 const dangerSign = "胸痛两小时，大汗，喘不上气"

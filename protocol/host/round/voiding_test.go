@@ -9,8 +9,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/homevisit"
+	"xiangyi/protocol/care/service/records/followup"
+	"xiangyi/protocol/care/service/records/homevisit"
 )
 
 // filledForm is an unsent entry about p01, who has hypertension and diabetes.

@@ -13,7 +13,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/oversight/privacy"
 	"xiangyi/protocol/host/drafts"
 	"xiangyi/protocol/host/web"
 )

@@ -6,11 +6,11 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
-	"xiangyi/protocol/care/service/order"
-	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/referral"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/visits/order"
+	"xiangyi/protocol/care/service/visits/payment"
+	"xiangyi/protocol/care/service/visits/referral"
 	"xiangyi/protocol/host/pdf"
 	"xiangyi/protocol/host/web"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/oversight/privacy"
 )
 
 func TestACopyOfOnesDataIsAReadablePDF(t *testing.T) {

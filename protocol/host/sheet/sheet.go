@@ -10,8 +10,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
-	"xiangyi/protocol/care/service/privacy"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/oversight/privacy"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/host/pdf"
 	"xiangyi/protocol/host/web"
 )

@@ -5,8 +5,8 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
@@ -20,9 +20,9 @@ const countBlocked = `window.blocked = 0;
 // Chromium neither freezes nor discards a tab that a test controls, so this checks the two conditions that
 // chrome://discards lists as its reasons to spare a tab.
 func TestHiddenDeskTabsStayAwakeWithoutLocks(t *testing.T) {
-	browser, world := lanBrowser(t), caretest.New(t, roster.Services()...)
+	browser, world := lanBrowser(t), caretest.New(t, serviceregistry.Services()...)
 	var l *line
-	sites := pagetest.Sites{Services: roster.Services(), Station: world.Station("v01"), Now: world.Now}
+	sites := pagetest.Sites{Services: serviceregistry.Services(), Station: world.Station("v01"), Now: world.Now}
 	sites.Mount = func(h *web.Host) { l = newLine(t, h) }
 	front := sites.Serve(t, browser, pagetest.On(care.Desk, screen.Chinese), caretest.Staff("n01", care.Doctor)).Tab
 	webtest.Open(t, front, l.url+"/test-sign-in")

@@ -17,8 +17,8 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
@@ -188,9 +188,9 @@ func (d *desk) write(text string) {
 func TestTwelveTabsShareOneStreamAndRing(t *testing.T) {
 	for name, browser := range map[string]string{"shared worker": "", "no shared worker": likeIOS14} {
 		t.Run(name, func(t *testing.T) {
-			first, world := lanBrowser(t), caretest.New(t, roster.Services()...)
+			first, world := lanBrowser(t), caretest.New(t, serviceregistry.Services()...)
 			var l *line
-			sites := pagetest.Sites{Services: roster.Services(), Station: world.Station("v01"), Now: world.Now}
+			sites := pagetest.Sites{Services: serviceregistry.Services(), Station: world.Station("v01"), Now: world.Now}
 			sites.Mount = func(h *web.Host) { l = newLine(t, h) }
 			front := sites.Serve(t, first, pagetest.On(care.Desk, screen.Chinese), caretest.Staff("n01", care.Doctor)).Tab
 			beforeLoad(t, front, browser+countBells)

@@ -14,10 +14,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/catalogue"
-	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/codec/htmlform"
 	"xiangyi/protocol/host/web"
 )
@@ -61,7 +61,7 @@ func openPriceList(t *testing.T) *priceList {
 	noError(t, err)
 	engine, err := care.NewEngine(interrupted{county.Model, &p.beforeAction}, care.InCounty, nil, services)
 	noError(t, err)
-	look, err := web.LoadLook(roster.Screens(services), nil, nil)
+	look, err := web.LoadLook(serviceregistry.Screens(services), nil, nil)
 	noError(t, err)
 	p.desk = open(t, func(c *web.Config) {
 		c.Channel, c.Engine, c.Store, c.Roster = care.Portal, engine, county.Model, services

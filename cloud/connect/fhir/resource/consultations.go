@@ -12,8 +12,8 @@ import (
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/observation"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/oversight/subscribers"
+	"xiangyi/protocol/care/service/visits/consult"
 )
 
 // Content is what a one-time link leads to: an attachment, or one participant's stream of a call.

@@ -12,9 +12,9 @@ import (
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/records/servicerequest"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/service/visits/consult"
 )
 
 // IsInput reports whether Affected, SummaryChanges or the index reads a kind, other than as one of Sources.

@@ -13,8 +13,8 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/attestation"
 	"xiangyi/protocol/care/records/medicationdispense"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/records/record"
 )
 
 // statusKinds decide a resource's status or quantity without being among its Version.Revs.

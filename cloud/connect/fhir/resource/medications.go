@@ -9,8 +9,8 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/records/medicationrequest"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/oversight/subscribers"
 )
 
 func prescribedLines(p *chart.Prescription) int        { return len(p.Lines) }

@@ -5,8 +5,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/feedback"
-	"xiangyi/protocol/care/service/safety"
+	"xiangyi/protocol/care/service/oversight/feedback"
+	"xiangyi/protocol/care/service/oversight/safety"
 )
 
 // Surveys, complaints and adverse events carry no person and no free text, whatever the client's grants. Only the

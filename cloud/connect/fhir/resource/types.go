@@ -14,12 +14,12 @@ import (
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/records/servicerequest"
-	"xiangyi/protocol/care/service/consult"
-	"xiangyi/protocol/care/service/feedback"
-	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/safety"
-	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/oversight/feedback"
+	"xiangyi/protocol/care/service/oversight/safety"
+	"xiangyi/protocol/care/service/oversight/subscribers"
+	"xiangyi/protocol/care/service/records/followup"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/seal"
 )
 

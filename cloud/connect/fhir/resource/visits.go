@@ -9,8 +9,8 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/records/consultation"
-	"xiangyi/protocol/care/service/followup"
-	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/records/followup"
+	"xiangyi/protocol/care/service/records/record"
 	"xiangyi/protocol/clinical/diagnosis"
 )
 

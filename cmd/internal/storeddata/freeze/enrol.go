@@ -6,15 +6,15 @@ import (
 	"regexp"
 
 	"xiangyi/cmd/internal/storeddata"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 var enrolmentCode = regexp.MustCompile(`\w{4}-\w{4}-\w{4}-\w{4}`)
 
 // enrolStation gives the stopped station the credentials of a real one. The sandbox has set it up without a code.
 func (f *freezer) enrolStation(ctx context.Context) error {
-	var portal *outsider.Browser
-	err := outsider.Until(ctx, func() (err error) {
+	var portal *formclient.Browser
+	err := formclient.Until(ctx, func() (err error) {
 		portal, err = f.SignIn(ctx, storeddata.Node, "operator", f.operatorPassword)
 		return err
 	})

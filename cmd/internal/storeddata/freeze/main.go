@@ -21,7 +21,7 @@ import (
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/internal/storeddata"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
@@ -145,7 +145,7 @@ func (f *freezer) fillCounty(ctx context.Context) (err error) {
 			return err
 		}
 		f.manifest.County.Photos = []storeddata.Photo{photo}
-		return outsider.Until(ctx, func() error { return f.checkCountyHolds(ctx, photo) })
+		return formclient.Until(ctx, func() error { return f.checkCountyHolds(ctx, photo) })
 	}
 	if err := f.while(ctx, sendPhoto, otherStation); err != nil {
 		return err
@@ -210,7 +210,7 @@ func (f *freezer) checkCountyHolds(ctx context.Context, photo storeddata.Photo) 
 
 // awaitUnsent lists the station's Changes from before its present start that the frozen county lacked.
 func (f *freezer) awaitUnsent(ctx context.Context) (unsent []protocol.Change, err error) {
-	if err := outsider.Until(ctx, func() error { return f.CheckSynced(ctx, storeddata.Station) }); err != nil {
+	if err := formclient.Until(ctx, func() error { return f.CheckSynced(ctx, storeddata.Station) }); err != nil {
 		return nil, err
 	}
 	all, err := f.Changes(ctx)

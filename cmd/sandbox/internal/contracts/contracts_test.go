@@ -19,7 +19,7 @@ import (
 	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/sample"
 	"xiangyi/cmd/sandbox/scripted"
 )
@@ -105,15 +105,15 @@ func (d *demo) start(t *testing.T) {
 }
 
 // kiosk has a resident sign in by card at the first station.
-func (d *demo) kiosk(t *testing.T) (b *outsider.Browser) {
+func (d *demo) kiosk(t *testing.T) (b *formclient.Browser) {
 	s := scripted.New(bounded(t), d.County)
 	t.Cleanup(s.Close)
 	check(t, scripted.Try(func() { b = s.A.Resident(0, "").AtKiosk().Browser }))
 	return b
 }
 
-func (d *demo) signIn(t *testing.T, at county.Address, login string) *outsider.Browser {
-	b, err := outsider.NewBrowser(string(at))
+func (d *demo) signIn(t *testing.T, at county.Address, login string) *formclient.Browser {
+	b, err := formclient.NewBrowser(string(at))
 	check(t, err)
 	t.Cleanup(b.Close)
 	check(t, d.SignIn(bounded(t), b, at, login))
@@ -121,14 +121,14 @@ func (d *demo) signIn(t *testing.T, at county.Address, login string) *outsider.B
 }
 
 // form waits until a page offers an action.
-func form(t *testing.T, b *outsider.Browser, path, action string) *outsider.Form {
+func form(t *testing.T, b *formclient.Browser, path, action string) *formclient.Form {
 	t.Helper()
 	f, err := b.AwaitForm(bounded(t), path, "/do/"+action)
 	check(t, err)
 	return f
 }
 
-func submit(t *testing.T, b *outsider.Browser, f *outsider.Form, values fields) *outsider.Page {
+func submit(t *testing.T, b *formclient.Browser, f *formclient.Form, values fields) *formclient.Page {
 	t.Helper()
 	p, err := b.Submit(t.Context(), f, values)
 	check(t, err)
@@ -136,7 +136,7 @@ func submit(t *testing.T, b *outsider.Browser, f *outsider.Form, values fields) 
 	return p
 }
 
-func press(t *testing.T, b *outsider.Browser, path, action string, values fields) *outsider.Page {
+func press(t *testing.T, b *formclient.Browser, path, action string, values fields) *formclient.Page {
 	t.Helper()
 	return submit(t, b, form(t, b, path, action), values)
 }
@@ -149,7 +149,7 @@ func bounded(t *testing.T) context.Context {
 
 func eventually(t *testing.T, condition func() error) {
 	t.Helper()
-	check(t, outsider.Until(bounded(t), condition))
+	check(t, formclient.Until(bounded(t), condition))
 }
 
 func check(t *testing.T, err error) {

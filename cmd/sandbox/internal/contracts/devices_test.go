@@ -11,7 +11,7 @@ import (
 	mqtt "github.com/eclipse/paho.mqtt.golang"
 	"github.com/eclipse/paho.mqtt.golang/packets"
 
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/stand"
 )
 
@@ -96,7 +96,7 @@ func testDevices(t *testing.T, d *demo, tap *brokerTap) {
 	var measure struct{ ID string }
 	check(t, json.Unmarshal([]byte(tap.await(t, prefix+"cmd/").Payload), &measure))
 	wait(client.Publish(prefix+"reply/"+measure.ID, 1, false, `{"state":"accepted"}`))
-	_, err := outsider.Tell[outsider.Told](bounded(t), string(cuff.Admin), "/measure", stand.Measurement{Session: measure.ID})
+	_, err := formclient.Tell[formclient.Told](bounded(t), string(cuff.Admin), "/measure", stand.Measurement{Session: measure.ID})
 	check(t, err)
 	tap.await(t, prefix+"ack/")
 

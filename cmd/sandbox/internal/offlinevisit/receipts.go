@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
+	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/cmd/sandbox/internal/province"
-	"xiangyi/cmd/sandbox/outsider"
 )
 
 // Refresh asks each side about the records that it has not confirmed yet. A side that does not answer confirms nothing.
@@ -65,7 +65,7 @@ func (t *Tracker) portalShows(ctx context.Context, portal county.Address, r Reco
 
 // delivered finds a record among what the province has accepted.
 func (t *Tracker) delivered(ctx context.Context, v Visit, r Record) *province.Message {
-	status, err := outsider.Ask[province.Status](ctx, string(t.plan.Province), province.StatusPath)
+	status, err := formclient.Ask[province.Status](ctx, string(t.plan.Province), province.StatusPath)
 	if err != nil {
 		return nil
 	}

@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/formclient"
 )
 
 const signInPath = "/identity/signin"
@@ -18,21 +18,21 @@ type session struct {
 	account county.Account
 
 	mu       sync.Mutex
-	browsers map[county.Address]*outsider.Browser
+	browsers map[county.Address]*formclient.Browser
 }
 
-func (s *session) browser(at county.Address) (*outsider.Browser, error) {
+func (s *session) browser(at county.Address) (*formclient.Browser, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if b, ok := s.browsers[at]; ok {
 		return b, nil
 	}
-	b, err := outsider.NewBrowser(string(at))
+	b, err := formclient.NewBrowser(string(at))
 	if err != nil {
 		return nil, err
 	}
 	if s.browsers == nil {
-		s.browsers = map[county.Address]*outsider.Browser{}
+		s.browsers = map[county.Address]*formclient.Browser{}
 	}
 	s.browsers[at] = b
 	return b, nil
@@ -47,7 +47,7 @@ func (s *session) close() {
 }
 
 // open returns a page, whatever its status.
-func (s *session) open(ctx context.Context, at county.Address, path string) (*outsider.Page, error) {
+func (s *session) open(ctx context.Context, at county.Address, path string) (*formclient.Page, error) {
 	b, err := s.browser(at)
 	if err != nil {
 		return nil, err
@@ -72,7 +72,7 @@ func (s *session) open(ctx context.Context, at county.Address, path string) (*ou
 	return page, nil
 }
 
-func needsSignIn(p *outsider.Page) bool {
+func needsSignIn(p *formclient.Page) bool {
 	return p.URL.Path == signInPath || p.Status == http.StatusUnauthorized
 }
 

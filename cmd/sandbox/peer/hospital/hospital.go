@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/peer/admin"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // Options say where the hospital listens and whom it tells.
@@ -151,7 +151,7 @@ func (h *Hospital) save() error {
 	if err != nil {
 		return fmt.Errorf("write hospital's file: %w", err)
 	}
-	if err := safe.Write(h.o.File, b); err != nil {
+	if err := keystore.Write(h.o.File, b); err != nil {
 		return fmt.Errorf("write hospital's file: %w", err)
 	}
 	return nil

@@ -13,10 +13,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/away"
-	"xiangyi/protocol/care/service/identity"
-	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/oversight/privacy"
+	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/people/othercounty"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/enrol"
 	"xiangyi/protocol/neighbour"
 	"xiangyi/protocol/seal"
@@ -60,7 +60,7 @@ func must[T any](t testing.TB) func(T, error) T {
 // New makes a county that knows nobody yet.
 func New(t testing.TB, name neighbour.Name, title string) *Land {
 	t.Helper()
-	w := caretest.New(t, roster.Services()...)
+	w := caretest.New(t, serviceregistry.Services()...)
 	l := &Land{World: w, t: t, Name: name, County: w.County(), Station: w.Station("v01"), Key: must[*seal.PrivateKey](t)(seal.NewPrivateKey(Rand))}
 	root := must[enrol.Authority](t)(enrol.Found(Rand, time.Now()))
 	l.Card = neighbour.Card{Name: name, Title: title, Phone: "0000-000000", Key: l.Key.Public().Marshal(), Root: root.Cert.Raw, Doors: []string{"n1." + string(name) + ".example:7700"}}
@@ -72,7 +72,7 @@ func New(t testing.TB, name neighbour.Name, title string) *Land {
 		_, err := care.Write(tx, care.StaffKind, protocol.Draft{Ref: care.StaffKind.Ref(Doctor.ID), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.StaffMember{Name: "区村医", Organisation: "qingshi", Roles: []care.Role{care.Doctor}})
 		return err
 	})
-	l.County.Do(Host, away.ShowCard, away.CardText{Text: l.Text()})
+	l.County.Do(Host, othercounty.ShowCard, othercounty.CardText{Text: l.Text()})
 	w.Settle()
 	return l
 }
@@ -95,8 +95,8 @@ func (l *Land) Plant(fn func(protocol.Tx) error) {
 // Meets introduces another county, as people do it.
 func (l *Land) Meets(o *Land) {
 	l.t.Helper()
-	l.County.Do(Operator, away.Introduce, away.CardText{Text: o.Text()})
-	l.County.Do(Security, away.Trust, away.Compared{County: o.Name, Read: o.Card.Fingerprint()})
+	l.County.Do(Operator, othercounty.Introduce, othercounty.CardText{Text: o.Text()})
+	l.County.Do(Security, othercounty.Trust, othercounty.Compared{County: o.Name, Read: o.Card.Fingerprint()})
 	l.County.Run(privacy.Agreed(privacy.NewUse{To: care.NeighbourPartner(string(o.Name)), Title: o.Card.Title, Data: "病历摘要", Why: "居民在外县看病", Ground: care.Ground(care.ConsentHealth),
 		Contract: "示例-1", Until: l.Now().AddDate(1, 0, 0).Format(time.DateOnly)}, "外县医生看到病历", "本人同意，每次留痕", "q01", Security.ID)...)
 	l.Settle()
@@ -131,11 +131,11 @@ func (l *Land) Writes(to neighbour.Name, about string, body any) neighbour.Signe
 }
 
 // Asks has the doctor ask, and gives what they wrote.
-func (l *Land) Asks(in away.Asking) away.Ask {
+func (l *Land) Asks(in othercounty.Asking) othercounty.Ask {
 	l.t.Helper()
 	id := l.Station.Do(Doctor, "away.ask", in).About.ID
 	l.Settle()
-	return Read[away.Ask](l.County, away.AskKind.Ref(id))
+	return Read[othercounty.Ask](l.County, othercounty.AskKind.Ref(id))
 }
 
 // Read gives a record that must be there.
@@ -150,22 +150,22 @@ func Read[T any](s *caretest.Site, ref protocol.Ref) (v T) {
 // Answers judges a letter as the host does, and writes what it says to it.
 func (l *Land) Answers(from *Land, letter neighbour.Signed) neighbour.Signed {
 	l.t.Helper()
-	var q away.Question
+	var q othercounty.Question
 	claims := must[neighbour.Letter](l.t)(letter.Claims())
 	if err := json.Unmarshal(claims.Body, &q); err != nil {
 		l.t.Fatal(err)
 	}
-	_, err := l.County.Try(Host, away.Judge, away.Post{Letter: letter})
-	r := away.Reply{Ask: q.Ask}
+	_, err := l.County.Try(Host, othercounty.Judge, othercounty.Post{Letter: letter})
+	r := othercounty.Reply{Ask: q.Ask}
 	if refusal, refused := protocol.AsRefusal(err); refused {
 		r.Code = refusal.Code
 	} else if err != nil {
 		l.t.Fatal(err)
 	} else {
-		r = caretest.Show[away.Reply](l.County, Host, away.Tell, away.Look{Outside: away.OutsideID(from.Name, q.Ask)})
+		r = caretest.Show[othercounty.Reply](l.County, Host, othercounty.Tell, othercounty.Look{Outside: othercounty.OutsideID(from.Name, q.Ask)})
 	}
 	l.Settle()
-	return l.Writes(from.Name, away.AboutReply, &r)
+	return l.Writes(from.Name, othercounty.AboutReply, &r)
 }
 
 // Has reports whether the county has a record.

@@ -10,7 +10,7 @@ import (
 
 // The wordings are those of a stopped dose, a skin test, the note's choices and the resident's question card.
 func TestGeneratedAllergyWordingsAreReadWhole(t *testing.T) {
-	starter, err := os.ReadFile("../../service/medicine/starter/medicines.txt")
+	starter, err := os.ReadFile("../../service/medicines/medicine/starter/medicines.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,8 +14,8 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
@@ -39,7 +39,7 @@ func (f *fixture) sit(tab webtest.Tab, d pagetest.Display, who care.Actor) user 
 		names = append(names, m.name)
 	}
 	names = append(names, "青石村卫生站", "示范县医院", "原发性高血压", "头晕三天")
-	sites := pagetest.Sites{Services: roster.Services(), Station: f.station, County: f.county, Now: f.Now, Names: names}
+	sites := pagetest.Sites{Services: serviceregistry.Services(), Station: f.station, County: f.county, Now: f.Now, Names: names}
 	return user{sites.Serve(f.t, tab, d, who)}
 }
 

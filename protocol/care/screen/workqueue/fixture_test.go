@@ -12,10 +12,10 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/service/exam"
-	"xiangyi/protocol/care/service/signature"
-	"xiangyi/protocol/care/service/visit"
+	"xiangyi/protocol/care/service/people/signature"
+	"xiangyi/protocol/care/service/records/visit"
+	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/codec/pinyin"
 	"xiangyi/protocol/seal"
 )
@@ -44,7 +44,7 @@ type fixture struct {
 }
 
 func setUp(t *testing.T) *fixture {
-	w := caretest.New(t, roster.Services()...)
+	w := caretest.New(t, serviceregistry.Services()...)
 	f := &fixture{World: w, t: t, station: w.Station("v01"), county: w.County()}
 	f.county.Seed(care.OrganisationKind.Ref("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01"})
 	f.county.Seed(care.OrganisationKind.Ref("c1"), "", &care.Organisation{Name: "示范县医院", Type: "county-hospital"})
@@ -125,7 +125,7 @@ func (f *fixture) note(person care.ID, fields string) care.ID {
 func (f *fixture) prescribe(person care.ID, fields string, lines ...int) care.ID {
 	f.t.Helper()
 	f.Advance(time.Minute)
-	f.station.Do(doctor, "exam.enter", exam.Entry{Person: person, Technique: "counted", Systolic: "148", Diastolic: "86"})
+	f.station.Do(doctor, "exam.enter", vitalsigns.Entry{Person: person, Technique: "counted", Systolic: "148", Diastolic: "86"})
 	for i, n := range lines {
 		line := fmt.Sprintf("&_medicine=%s&_dose=%s&_days=5&_route=1&_often=qd", medicines[n].name, medicines[n].mg)
 		fields += strings.ReplaceAll(line, "_", fmt.Sprintf("rx.%d.", i+1))

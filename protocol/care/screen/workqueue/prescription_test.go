@@ -13,8 +13,8 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/people/signature"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )

@@ -11,10 +11,10 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationrequest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/people/signature"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/refills"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
@@ -145,7 +145,7 @@ func TestOnePasswordSignsTheListAndNamesWhatChanged(t *testing.T) {
 	for _, person := range people {
 		ids = append(ids, f.prescribe(person, "", amlodipine))
 	}
-	sites := pagetest.Sites{Services: roster.Services(), Station: f.station, County: f.county, Now: f.Now, Mount: refills.Mount}
+	sites := pagetest.Sites{Services: serviceregistry.Services(), Station: f.station, County: f.county, Now: f.Now, Mount: refills.Mount}
 	sites.Names = []string{"王样例", "陈测一", "郑测二", "周测三", "原发性高血压", "头晕三天", "苯磺酸氨氯地平片", "青石村卫生站", "石医生"}
 	english := sites.Serve(t, tab, pagetest.On(care.Portal, screen.English), pharmacist)
 	english.Open(prescription.RefillsPath)

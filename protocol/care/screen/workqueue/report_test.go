@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )

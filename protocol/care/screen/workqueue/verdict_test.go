@@ -9,8 +9,8 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationrequest"
-	"xiangyi/protocol/care/service/prescription"
-	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/people/signature"
 )
 
 func TestReviewAndHandoutRefuseARevokedCertificate(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 	"github.com/dgraph-io/ristretto/v2/z"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // startBudget is how many bytes of tables are verified whole before Badger opens. The others wait for their turn.
@@ -227,10 +227,10 @@ func (c *checker) replace(path string, found, repaired []byte, lost []Loss) erro
 	if err := c.lose(filepath.Base(path), lost); err != nil {
 		return err
 	}
-	if err := safe.Write(path+keptSuffix, found); err != nil {
+	if err := keystore.Write(path+keptSuffix, found); err != nil {
 		return err
 	}
-	return safe.Write(path, repaired)
+	return keystore.Write(path, repaired)
 }
 
 func (c *checker) lose(file string, lost []Loss) error {

@@ -16,7 +16,7 @@ import (
 	"github.com/dgraph-io/badger/v4/pb"
 	"github.com/dgraph-io/badger/v4/y"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // Badger encrypts with AES-CTR. A table's compressed blocks and its index are each followed by their IV. In a log, each
@@ -107,12 +107,12 @@ func (c *checker) keyRegistry() error {
 		return nil
 	}
 	if found != nil {
-		if err := safe.Write(path+keptSuffix, found); err != nil {
+		if err := keystore.Write(path+keptSuffix, found); err != nil {
 			return err
 		}
 	}
 	if !c.cipher.encrypts() {
 		return os.Remove(path)
 	}
-	return safe.Write(path, c.cipher.registry())
+	return keystore.Write(path, c.cipher.registry())
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/dgraph-io/badger/v4/table"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 const settleEvery = time.Second
@@ -202,7 +202,7 @@ func (g *Guard) settle() error {
 func (g *Guard) keep(path string) {
 	data, err := os.ReadFile(path)
 	if err == nil {
-		err = safe.Write(path+keptSuffix, data)
+		err = keystore.Write(path+keptSuffix, data)
 	}
 	if err != nil {
 		g.log.Error("a damaged table cannot be kept", "error", err)

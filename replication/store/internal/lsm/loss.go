@@ -11,7 +11,7 @@ import (
 
 	"github.com/dgraph-io/badger/v4/y"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 // Files that this package keeps beside Badger's.
@@ -93,5 +93,5 @@ func (c fileCipher) writeJSON(path string, v any) error {
 		}
 		raw = append(xor(raw, raw, c.data, iv), iv...)
 	}
-	return safe.Write(path, raw)
+	return keystore.Write(path, raw)
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/dgraph-io/badger/v4/table"
 	"github.com/dgraph-io/badger/v4/y"
 
-	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/host/keystore"
 )
 
 var errManifest = fmt.Errorf("%w: %s", ErrDamaged, badger.ManifestFilename)
@@ -88,7 +88,7 @@ func Rescue(dir string, key []byte) (Report, error) {
 	if err := os.Rename(path, path+keptSuffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return Report{}, err
 	}
-	if err := safe.Write(path, append(manifest, changes...)); err != nil {
+	if err := keystore.Write(path, append(manifest, changes...)); err != nil {
 		return Report{}, err
 	}
 	return Check(dir, key, true)

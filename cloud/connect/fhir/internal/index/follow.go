@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/disclosure"
-	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/visits/consult"
 )
 
 const batchSize = 1024

@@ -18,8 +18,8 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/phone"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
@@ -111,7 +111,7 @@ type Browser struct {
 // Serve opens the home page as who, in a new window of first's browser.
 func (w Sites) Serve(t *testing.T, first webtest.Tab, d Display, who care.Actor) *Browser {
 	services, site := w.Services, w.Station
-	look, err := web.LoadLook(roster.Screens(services), []screen.Theme{screen.Page{}.Skin()}, []screen.Metric{d.Metric})
+	look, err := web.LoadLook(serviceregistry.Screens(services), []screen.Theme{screen.Page{}.Skin()}, []screen.Metric{d.Metric})
 	if err != nil {
 		t.Fatal(err)
 	}

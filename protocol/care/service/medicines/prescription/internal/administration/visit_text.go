@@ -1,0 +1,159 @@
+package administration
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/records/medicationrequest"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
+)
+
+// givenAt implements bedside.Orders.
+func givenAt(l *care.Look, person, note care.ID) (out bedside.Given, _ error) {
+	r := care.Unmasked(l) // protected prescriptions are left out below
+	cases, err := rx.OfNote(r, person, note)
+	if err != nil {
+		return out, err
+	}
+	var list medicineList
+	for _, c := range slices.Backward(cases) {
+		locked, err := care.LockedRef(r, chart.PrescriptionKind.Ref(c.ID))
+		if err != nil {
+			return out, err
+		}
+		if locked {
+			continue
+		}
+		if err := list.add(r, &c); err != nil {
+			return out, err
+		}
+	}
+	out.Medicines, out.Names = strings.Join(list.texts, "；"), strings.Join(list.names, "、")
+	orders, err := visitOrders(l, note, nil)
+	var done, results []string
+	for _, o := range orders {
+		reported := slices.ContainsFunc(o.records, func(f care.Found[performance]) bool { return f.Value.hasReport() })
+		if o.Done > 0 && !o.isTest() && !reported {
+			done = append(done, fmt.Sprintf("%s×%d", o.Name, o.Done))
+		}
+		for _, f := range o.records {
+			if !o.isTest() || f.Value.Outcome != outcomeDone || f.Value.hasReport() {
+				continue
+			}
+			result, err := f.Value.result(l, f.Ref.ID)
+			if err != nil {
+				return out, err
+			}
+			results = append(results, o.Name+" "+bedside.ResultText(result))
+		}
+	}
+	out.Procedures, out.Results = strings.Join(done, "；"), strings.Join(results, "；")
+	return out, err
+}
+
+type medicineList struct{ texts, names []string }
+
+// add lists every line of a signed prescription. Of a cancelled or returned one, it lists those that reached the patient.
+func (m *medicineList) add(r protocol.Reader, c *rx.Case) error {
+	balance, err := rx.CaseBalance(r, c)
+	if err != nil {
+		return err
+	}
+	stands := !slices.Contains([]medicationrequest.State{medicationrequest.Draft, medicationrequest.Second, medicationrequest.Returned, medicationrequest.Stopped}, c.State)
+	for i := range c.Lines {
+		if c.Formula != nil && i > 0 {
+			break
+		}
+		events, err := lineEvents(r, c, i)
+		if err != nil {
+			return err
+		}
+		line := &balance.Lines[i]
+		received := line.Given > 0 || balance.Kept(i) > 0
+		if !stands && !received && len(events) == 0 {
+			continue
+		}
+		name, usage := lineWords(c, i)
+		if received {
+			m.names = append(m.names, name)
+		}
+		if state := supplyWords(c, line); state != "" {
+			events = append(events, state)
+		}
+		m.texts = append(m.texts, fmt.Sprintf("%s %s（%s）", name, usage, strings.Join(events, "，")))
+	}
+	return nil
+}
+
+// lineWords gives a formula as a whole.
+func lineWords(c *rx.Case, i int) (name, usage string) {
+	if c.Formula != nil {
+		var herbs []string
+		for j := range c.Lines {
+			herbs = append(herbs, c.Lines[j].Name+" "+rx.DoseWords(&c.Lines[j], nil))
+		}
+		return "中药饮片", fmt.Sprintf("%d 剂：%s", c.Formula.Doses, strings.Join(herbs, "、"))
+	}
+	l := &c.Lines[i]
+	usage = fmt.Sprintf("%s 每次 %s，%s，%s，%d 天", l.Strength, rx.DoseWords(l, nil), l.FrequencyLabel(), rx.RouteLabel(l), l.Days)
+	return l.Name, usage
+}
+
+// supplyWords is empty for an injection whose recorded doses say it all.
+func supplyWords(c *rx.Case, line *rx.LineBalance) string {
+	switch {
+	case !c.Stop.At.IsZero() && line.Handed > 0:
+		return "发药后已作废"
+	case line.Given > 0:
+		return ""
+	case line.Handed == 0:
+		return "未发药"
+	case line.Returned >= line.Handed:
+		return "已退药"
+	case line.Returned > 0:
+		return "已发药，部分已退"
+	case rx.GivenByStaff(&line.PrescriptionLine):
+		return "已发药，未记录给药"
+	}
+	return "已发药"
+}
+
+// lineEvents words a line's skin tests, and counts its doses by outcome.
+func lineEvents(r protocol.Reader, c *rx.Case, i int) (out []string, _ error) {
+	l := &c.Lines[i]
+	if l.Test == "" && !rx.GivenByStaff(l) {
+		return nil, nil
+	}
+	tests, err := chart.SkinTestsOf(r, c.Person)
+	if err != nil {
+		return nil, err
+	}
+	for _, t := range tests {
+		if t.Value.Prescription == c.ID && t.Value.Medicine == l.Medicine {
+			out = append(out, skinMark(t.Value.Result).Text)
+		}
+	}
+	doses, err := rx.DosesOf(r, c.Person, c.ID, c.At)
+	if err != nil {
+		return nil, err
+	}
+	first := c.Lines[rx.GroupOf(&c.Prescription, i)[0]].Medicine // a bag's doses are recorded under it
+	for _, outcome := range []string{rx.DoseGiven, rx.DoseInterrupted} {
+		count, last := 0, c.At
+		for _, d := range doses {
+			if d.Value.Medicine == first && d.Value.Outcome == outcome {
+				count, last = count+1, rx.LaterOf(last, d.Value.Started)
+			}
+		}
+		if count > 0 {
+			out = append(out, fmt.Sprintf("%s %d 次，末次 %s", doseMark(outcome).Text, count, screen.Stamp(last)))
+		}
+	}
+	return out, nil
+}

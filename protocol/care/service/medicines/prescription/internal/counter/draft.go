@@ -1,0 +1,347 @@
+package counter
+
+import (
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/paths"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/stock"
+)
+
+const maxExtras = 10
+
+// draft is what can be charged and handed out now. The visit, the counter and dispensing before review each make one.
+type draft struct {
+	note    care.ID // empty away from the visit's station, where a prescription's own order takes its price
+	visit   chart.Note
+	place   stock.Pharmacy
+	account *billing.VisitAccount
+	prices  []billing.Price
+	fee     *billing.Price // the visit fee, while it is open
+	credit  care.Fen       // paid on the bill for what was taken back, and not refunded yet
+	noFee   bool           // the station's price list names none
+	repeat  bool           // another visit of the same day bears the fee
+
+	next *pickup   // the prescription that is dispensed here next, now or once it may be
+	open []*pickup // the visit's prescriptions with something left to dispense here, next among them; nil at the counter
+	away []care.ID // prescriptions that the patient collects elsewhere
+	only care.ID   // the one prescription that was considered, if not all
+
+	cases       []rx.Case // of the visit, if they have been read
+	unchecked   bool      // it only gives amounts, so the safety check is not repeated
+	cashier     bool      // the medicines are charged now, and handed out later
+	selfService bool      // and at the patient's own request
+	paidFor     []*pickup // those with an advance; a cashier's draft has them in neither next nor open
+}
+
+// Session is a *care.Deed or a *care.Look.
+type Session interface {
+	protocol.Reader
+	Roster() []care.Service
+}
+
+// openDraft reads the account of a visit, if that took place at this station.
+func openDraft(r Session, note care.ID) (b *draft, err error) {
+	b = &draft{account: &billing.VisitAccount{}}
+	if b.place, err = stock.PharmacyAt(r, r.Site()); err != nil {
+		return nil, err
+	}
+	if !note.Valid() || r.Site() == protocol.County {
+		return b, nil
+	}
+	if b.visit, err = care.ReadOrNone(care.Unmasked(r), chart.VisitNoteKind, note); err != nil {
+		return nil, err
+	}
+	if b.visit.Site != r.Site() {
+		return b, nil
+	}
+	b.note = note
+	if b.account, err = billing.ReadAccount(r, r.Roster(), note); err != nil {
+		return nil, err
+	}
+	return b, b.addPrices(r)
+}
+
+// addPrices reads the station's price list, and the visit fee or else the credit on the bill.
+func (b *draft) addPrices(r protocol.Reader) (err error) {
+	if b.prices, err = administration.PlacePrices(r, b.place.ID); err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(b.account.Sales, func(s billing.NetSale) bool { return s.OnBill() }) {
+		if b.repeat, err = FeeCharged(r, &b.visit); err != nil {
+			return err
+		}
+		return b.addFee(r)
+	}
+	v, err := billing.OpenOrder(r, b.sale(r))
+	if err != nil {
+		return err
+	}
+	for _, p := range v.Payments {
+		if p.Method != billing.PayInsurance { // a settlement holds only for its own total
+			b.credit += v.Surplus[p.Number]
+		}
+	}
+	return nil
+}
+
+// sale is an empty sale on the visit's bill.
+func (b *draft) sale(r protocol.Reader) *billing.Sale {
+	return &billing.Sale{Person: b.visit.Person, Visit: b.note, Place: b.place.ID, Site: r.Site(), At: r.Now()}
+}
+
+// visitDraft takes the oldest prescription that can be dispensed, or only the named one.
+func visitDraft(r Session, k *safety.Checker, who care.Actor, note, only care.ID) (*draft, error) {
+	b, err := openDraft(r, note)
+	if err != nil {
+		return nil, err
+	}
+	if b.note == "" {
+		return nil, protocol.Refuse("visit-elsewhere", "本站没有这次就诊，不能在这里收费")
+	}
+	if err := needOwnStaff(r, who, b.place.ID); err != nil {
+		return nil, err
+	}
+	b.only, b.cashier = only, who.Role == care.Cashier
+	b.unchecked = b.cashier
+	consented, err := care.Consented(r, b.visit.Person, care.ConsentHealth)
+	if err != nil {
+		return nil, err
+	}
+	if !consented {
+		return b, nil
+	}
+	cases, err := rx.OfNote(r, b.visit.Person, note)
+	if err != nil {
+		return nil, err
+	}
+	b.cases = cases
+	for _, c := range slices.Backward(cases) {
+		if only != "" && c.ID != only {
+			continue
+		}
+		if err := addPickup(r, k, who, b, &c); err != nil {
+			return nil, err
+		}
+	}
+	return b, nil
+}
+
+func needOwnStaff(r protocol.Reader, who care.Actor, place care.ID) error {
+	if who.Role == care.Doctor {
+		return nil
+	}
+	own, err := stock.Employer(r, who.ID)
+	if err != nil {
+		return err
+	}
+	if own != place {
+		return protocol.Refuse("elsewhere", "只有本站的医生和药师能在这里收费发药")
+	}
+	return nil
+}
+
+// CollectedElsewhere reports whether the patient chose another place than a station, or a delivery.
+func CollectedElsewhere(r protocol.Reader, c *rx.Case, site protocol.Site) (bool, error) {
+	if c.State != medicationrequest.Good {
+		return false, nil
+	}
+	choice, err := rx.ReadChoice(r, c.ID)
+	if err != nil {
+		return false, err
+	}
+	here, _, err := care.OrganisationAt(r, site)
+	return choice.Place != "" && (choice.Place != here || choice.Shipment != ""), err
+}
+
+func addPickup(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, c *rx.Case) error {
+	away, err := CollectedElsewhere(r, c, b.visit.Site)
+	if err != nil {
+		return err
+	}
+	if away {
+		b.away = append(b.away, c.ID)
+		return nil
+	}
+	p, err := pickupOf(r, k, who, b, c)
+	if err != nil {
+		return err
+	}
+	if p == nil || b.cashier && (p.advance != nil || !p.earlyFor.IsZero()) {
+		return nil
+	}
+	b.open = append(b.open, p)
+	if p.rank() > b.next.rank() {
+		b.next = p
+	}
+	return nil
+}
+
+// rank puts what can go out first, a new prescription before a remainder, and a due dose before a later one.
+func (p *pickup) rank() int {
+	if p == nil {
+		return 0
+	}
+	n := 1
+	if p.waiting() == nil {
+		n += 4
+	}
+	if !p.continues() {
+		n += 2
+	}
+	if p.earlyFor.IsZero() {
+		n++
+	}
+	return n
+}
+
+// counterDraft finds the prescription by its pick-up code.
+func counterDraft(r Session, k *safety.Checker, who care.Actor, code string) (*draft, error) {
+	t, err := readPickupSlip(r, who, code)
+	if err != nil {
+		return nil, err
+	}
+	err = rx.NeedUsableRight(r, &t.right)
+	if no, refused := protocol.AsRefusal(err); refused && t.right.Handout != "" {
+		return nil, no.Offer(paths.Sale(t.right.Handout)) // another village has no chart in which to find the sale
+	}
+	if err != nil {
+		return nil, err
+	}
+	if t.choice.Site != r.Site() { // the right has yet to follow, and the stock and the bill would be that place's
+		return nil, protocol.Refuse("elsewhere", rx.InTransit)
+	}
+	b, err := openDraft(r, t.note)
+	if err != nil {
+		return nil, err
+	}
+	b.place.ID, b.next = t.choice.Place, &pickup{pickupSlip: t}
+	if err := b.next.propose(r, b.note != "" && t.site == r.Site() && t.choice.Shipment == ""); err != nil {
+		return nil, err
+	}
+	b.only = t.right.Prescription
+	b.applyAdvance(b.next)
+	return b, checkPickup(r, k, b.next)
+}
+
+// offlineDraft is for a prescription that the policy allows before its review. If the approval has arrived since its
+// form was opened, it is the ordinary checkout.
+func offlineDraft(r Session, k *safety.Checker, who care.Actor, c *rx.Case) (*draft, error) {
+	if c.State == medicationrequest.Good {
+		b, err := visitDraft(r, k, who, c.Note, c.ID)
+		if err != nil {
+			return nil, err
+		}
+		if b.next == nil { // the patient has chosen another place
+			return nil, amountChanged()
+		}
+		return b, nil
+	}
+	if err := care.NeedConsent(r, who, c.Person, care.ConsentHealth); err != nil {
+		return nil, err
+	}
+	if _, err := MayIssueOffline(r, k, who, c); err != nil {
+		return nil, err
+	}
+	b, err := openDraft(r, c.Note)
+	if err != nil {
+		return nil, err
+	}
+	b.only = c.ID
+	b.next, err = pickupOf(r, k, who, b, c)
+	return b, err
+}
+
+// onBill reports whether the visit's bill takes the medicines. Those paid beforehand stay on their own order.
+func (b *draft) onBill() bool { return b.note != "" && (b.next == nil || b.next.paid == 0) }
+
+// addFee proposes the visit fee, if the station lists one. A patient owes it once a day.
+func (b *draft) addFee(r protocol.Reader) error {
+	fee, err := b.listedFee(r)
+	if b.noFee = fee.Code == ""; !b.noFee && !b.repeat {
+		b.fee = &fee
+	}
+	return err
+}
+
+// FeeCharged reports whether the station has charged the patient a visit fee for the day of a visit. It goes by the
+// visits' days, so that it does not matter when, or in which order, they are paid.
+func FeeCharged(r protocol.Reader, visit *chart.Note) (bool, error) {
+	r = care.Unmasked(r) // it names no medicine
+	q := billing.SalesByPerson.For(visit.Person)
+	q.From = care.StartOfDay(visit.At)
+	sales, err := care.All(r, billing.SaleKind, q)
+	if err != nil {
+		return false, forms.UnlessRefusal(err)
+	}
+	for i := range sales {
+		s := &sales[i].Value
+		if s.Of != "" || s.Site != visit.Site || s.Paid == billing.SoldFree || !slices.ContainsFunc(s.Lines, isVisitFee) {
+			continue
+		}
+		other, err := care.ReadOrNone(r, chart.VisitNoteKind, s.Visit)
+		if err := forms.UnlessRefusal(err); err != nil {
+			return false, err
+		}
+		withdrawn, err := care.Retracted(r, chart.VisitNoteKind.Ref(s.Visit)) // its bill is to be refunded
+		if err := forms.UnlessRefusal(err); err != nil {
+			return false, err
+		}
+		if withdrawn || rx.DayOf(other.At) != rx.DayOf(visit.At) {
+			continue
+		}
+		net, err := billing.ReadSale(r, sales[i].Ref.ID)
+		if err != nil {
+			return false, err
+		}
+		if slices.ContainsFunc(net.Kept, isVisitFee) {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+func isVisitFee(l billing.BillLine) bool { return l.Type == billing.LineVisitFee && l.Fen > 0 }
+
+// listedFee is the price for the doctor's title, else for all doctors; it is empty if the list has neither.
+func (b *draft) listedFee(r protocol.Reader) (billing.Price, error) {
+	doctor, err := care.ReadOrNone(r, care.StaffKind, b.visit.By)
+	if err != nil {
+		return billing.Price{}, err
+	}
+	return billing.VisitPrice(r, b.place.ID, "", doctor.Title)
+}
+
+// price is empty if the station does not charge for the code.
+func (b *draft) price(r protocol.Reader, code string) (billing.Price, error) {
+	ref := billing.PriceRef(b.place.ID, code)
+	if code == "" || !ref.ID.Valid() {
+		return billing.Price{}, nil
+	}
+	p, err := billing.FindPrice(r, b.place.ID, code)
+	if p.Stopped {
+		return billing.Price{}, err
+	}
+	return p, err
+}
+
+// OwnVisitFee is what a visit of this doctor costs here; nil if the price list does not say.
+func OwnVisitFee(l *care.Look) (*billing.Price, error) {
+	b, err := openDraft(l, "")
+	if err != nil {
+		return nil, err
+	}
+	b.visit.By = l.Actor.ID
+	if err := b.addFee(l); err != nil {
+		return nil, err
+	}
+	return b.fee, nil
+}

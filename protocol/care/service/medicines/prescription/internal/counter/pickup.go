@@ -1,0 +1,379 @@
+package counter
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/paths"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/quote"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
+)
+
+// pickup is one prescription at the checkout.
+type pickup struct {
+	pickupSlip
+	known    *rx.Case // nil if it came by its pick-up code
+	balance  *rx.Balance
+	portions []portion
+	days     int              // the policy's limit, if that holds a part back until the review
+	paid     care.Fen         // on its own order
+	advance  *billing.NetSale // that has charged it on the visit's bill
+	check    safety.Recheck
+	childKg  float64           // zero for an adult
+	allergic []care.ID         // medicines whose skin test is not priced in advance
+	Blocked  *protocol.Refusal // why not now
+	earlyFor time.Time         // when the next dose is due, if drawing it now would be early
+
+	paysAhead bool // it is only being charged, at its patient's request, so it waits for no skin test
+}
+
+// portion is how much of a line goes out now, in pieces.
+type portion struct {
+	*rx.LineBalance
+	most, proposed int
+	enough         int // less needs a reason
+	hold           rx.Hold
+	stopped        bool   // by a doctor, since it was signed
+	withheld       string // zh-CN: why none is proposed
+
+	incomplete *protocol.Refusal // a line of its bag is stopped, or no longer available
+}
+
+// continues reports whether an earlier hand-out has used the right.
+func (p *pickup) continues() bool { return p.balance.FirstID != "" }
+
+// noteNotice goes by the sheet at a station that has nothing else.
+func (p *pickup) noteNotice(r protocol.Reader) (*screen.Notice, error) {
+	if p.known != nil {
+		return rx.NoteNotice(r, p.known)
+	}
+	if p.note == "" {
+		return rx.RevisionNotice(p.sheet.Revised), nil
+	}
+	c, err := rx.Read(care.Unmasked(r), p.right.Prescription) // the notice quotes nothing
+	if err != nil {
+		return nil, forms.UnlessRefusal(err)
+	}
+	return rx.NoteNotice(r, &c)
+}
+
+func pickupAt(r protocol.Reader, c *rx.Case, site protocol.Site) (*pickup, error) {
+	place, _, err := care.OrganisationAt(r, site)
+	if err != nil {
+		return nil, err
+	}
+	return &pickup{known: c, pickupSlip: pickupSlip{
+		code:   c.Review.Code,
+		right:  rx.Right{Prescription: c.ID},
+		choice: medicationrequest.Choice{Person: c.Person, Place: place, Site: site},
+	}}, nil
+}
+
+// block keeps the first refusal for the page and the action, and returns any other error.
+func (p *pickup) block(err error) error {
+	no, refused := protocol.AsRefusal(err)
+	if !refused {
+		return err
+	}
+	p.Blocked = cmp.Or(p.Blocked, no)
+	return nil
+}
+
+// pickupOf prepares a prescription at the station of its visit. It is nil if nothing of it is to be handed out.
+func pickupOf(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, c *rx.Case) (p *pickup, err error) {
+	site := b.place.Site
+	switch {
+	case c.State == medicationrequest.Stopped || c.State == medicationrequest.Void || len(c.Lines) == 0:
+		return nil, nil
+	case c.State == medicationrequest.Handed && c.Site != site:
+		return nil, nil
+	case c.State == medicationrequest.Handed:
+		p, err = RemainderPickup(r, c)
+	default:
+		if p, err = pickupAt(r, c, site); err != nil {
+			return nil, err
+		}
+		err = p.block(needDispensable(r, k, who, p))
+	}
+	if err != nil {
+		return nil, err
+	}
+	if p == nil {
+		return nil, nil
+	}
+	if p.sheet, err = rx.DispensingSheet(r, c); err != nil {
+		return nil, err
+	}
+	if p.allergic, err = k.AllergicTo(r, c); err != nil {
+		return nil, err
+	}
+	if err := p.propose(r, c.Site == site); err != nil {
+		return nil, err
+	}
+	b.applyAdvance(p)
+	if b.unchecked {
+		return p, nil
+	}
+	return p, checkPickup(r, k, p)
+}
+
+// needDispensable applies the rules of the right, or those of dispensing before review.
+func needDispensable(r protocol.Reader, k *safety.Checker, who care.Actor, p *pickup) (err error) {
+	switch c := p.known; c.State {
+	case medicationrequest.Good:
+		if p.right, p.rec, err = rx.RightOf(r, p.code); err != nil {
+			p.right.Prescription = c.ID
+			return err
+		}
+		return rx.NeedUsableRight(r, &p.right)
+	case medicationrequest.Sent:
+		if p.code = ""; who.Role == care.Cashier {
+			return rx.NeedCollectable(c)
+		}
+		p.days, err = MayIssueOffline(r, k, who, c)
+		// A refusal that names the time from which it may be dispensed says more than "not reviewed".
+		if no, refused := protocol.AsRefusal(err); refused && (no.Code == "offline-off" || no.Code == "county-has-it" && len(no.Args) == 0) {
+			return rx.NeedCollectable(c)
+		}
+		return err
+	}
+	return notSigned()
+}
+
+func notSigned() *protocol.Refusal { return protocol.Refuse("not-signed", "处方还没有签好名") }
+
+// propose sets the quantities. byDay: a course's later days can be drawn here.
+func (p *pickup) propose(r protocol.Reader, byDay bool) error {
+	if p.balance == nil {
+		if err := p.proposeFirst(r, byDay); err != nil {
+			return err
+		}
+	}
+	holds, err := rx.HoldsAt(r, p.right.Prescription, p.sheet.Lines)
+	if err != nil {
+		return err
+	}
+	for i := range p.portions {
+		part := &p.portions[i]
+		if part.hold = holds[i]; part.hold == rx.HoldPositive {
+			part.proposed, part.withheld = 0, part.hold.Words()
+		} else if part.unavailable(r.Now()) != nil {
+			part.proposed, part.withheld = 0, "已停用或规格有变"
+			if part.Herb { // the rest is another formula, which nobody has signed or reviewed
+				no := protocol.Refuse("formula-incomplete", "%s已停用或规格有变，饮片方不能缺味发药。请医生另开处方", part.Name)
+				p.Blocked = cmp.Or(p.Blocked, no.Offer(paths.Sheet(p.right.Prescription)))
+			}
+		}
+	}
+	p.withholdIncomplete(r.Now())
+	return p.withholdStopped(r)
+}
+
+// withholdStopped holds back the injections that a doctor has stopped before their first hand-out.
+func (p *pickup) withholdStopped(r protocol.Reader) error {
+	if p.continues() || !slices.ContainsFunc(p.sheet.Lines, func(l chart.PrescriptionLine) bool { return rx.GivenByStaff(&l) }) {
+		return nil
+	}
+	c, err := rx.Read(care.Unmasked(r), p.right.Prescription)
+	if err != nil {
+		return forms.UnlessRefusal(err) // another village's station has only the sheet, which asks for a check
+	}
+	stops, err := rx.StoppedInjections(r, &c)
+	for i := range min(len(stops), len(p.portions)) {
+		if part := &p.portions[i]; stops[i] != "" {
+			part.stopped, part.proposed, part.withheld = true, 0, "医生已停用"
+			part.incomplete = protocol.Refuse("injection-stopped", "医生已停用这组注射或输液，不能发药").Offer(paths.Sheet(c.ID))
+		}
+	}
+	return err
+}
+
+// checkPickup repeats the safety check of what can go out.
+func checkPickup(r protocol.Reader, k *safety.Checker, p *pickup) (err error) {
+	if p.Blocked != nil {
+		return nil
+	}
+	p.check, err = recheck(r, k, p)
+	unanswered := func(s rx.Said) bool { return !safety.SaysHistoryUnknown(s) }
+	if p.firstBeforeReview() && slices.ContainsFunc(p.check.Unchecked, unanswered) {
+		p.check.Verified = &screen.Field{Name: "verified", Label: "核实情况", Hint: uncheckedWords, MaxLength: safety.MaxVerified}
+	}
+	return p.block(err)
+}
+
+// withholdIncomplete holds back a bag that lacks a line, since it was signed and checked as a whole.
+func (p *pickup) withholdIncomplete(now time.Time) {
+	for i := range p.portions {
+		lacking := &p.portions[i]
+		if lacking.unavailable(now) == nil || lacking.CoversDose() {
+			continue
+		}
+		for j := range p.portions {
+			if part := &p.portions[j]; j != i && lacking.sameBag(part) {
+				part.proposed, part.withheld = 0, cmp.Or(part.withheld, "同组的药已停用或规格有变")
+				part.incomplete = protocol.Refuse("group-unavailable", "%s已停用或规格有变，同组的药不能单独发，请另开处方", lacking.Name).
+					Offer(paths.Sheet(p.right.Prescription))
+			}
+		}
+	}
+}
+
+func (p *portion) sameBag(other *portion) bool { return p.Group != 0 && p.Group == other.Group }
+
+func (p *pickup) firstBeforeReview() bool { return p.code == "" && !p.continues() }
+
+func (p *pickup) proposeFirst(r protocol.Reader, byDay bool) (err error) {
+	if p.balance, err = rx.ReadBalance(r, p.sheet.Lines, ""); err != nil {
+		return err
+	}
+	limited := false
+	for i := range p.balance.Lines {
+		l := &p.balance.Lines[i]
+		most := min(l.BeforeReview(p.days), l.StatutoryLimit())
+		part := portion{LineBalance: l, most: most, proposed: most, enough: min(most, cmp.Or(quote.CoursePieces(&l.Entry, &l.Dosage), most))}
+		if byDay && rx.GivenByStaff(&l.PrescriptionLine) {
+			part.proposed, part.enough = min(l.NextDay(), most), min(l.ForDoses(1), most)
+		}
+		p.portions, limited = append(p.portions, part), limited || l.BeforeReview(p.days) < l.Prescribed()
+	}
+	if !limited {
+		p.days = 0
+	}
+	v, err := OwnOrder(r, p.right.Prescription)
+	if err != nil {
+		return err
+	}
+	if p.paid = prepayment(v); p.paid > 0 {
+		p.proposeWhole()
+	}
+	return nil
+}
+
+// proposeWhole proposes all days of a course, as is done when its patient pays for it beforehand.
+func (p *pickup) proposeWhole() {
+	for i := range p.portions {
+		if part := &p.portions[i]; part.withheld == "" {
+			part.proposed = part.most
+		}
+	}
+}
+
+// unavailable refuses a medicine that was withdrawn, or whose entry is no longer what was signed.
+func (p *portion) unavailable(now time.Time) *protocol.Refusal {
+	switch {
+	case p.Entry.Generic == "" || !p.Entry.Usable(now):
+		return protocol.Refuse("medicine-out", "%s：不在药品目录里，或已停用，请换一种", p.Name).OnField("packs")
+	case !p.Entry.SameStrength(p.Strength, p.Unit):
+		return protocol.Refuse("strength-changed", "%s：目录里的规格与处方不同，请另开处方", p.Name).OnField("packs")
+	}
+	return nil
+}
+
+func (p *portion) awaitsTest() bool { return p.hold == rx.HoldUntested && p.most > 0 && !p.stopped }
+
+// waiting is why the page offers no hand-over; nil if it does.
+func (p *pickup) waiting() *protocol.Refusal {
+	signed := p.known == nil || p.known.State != medicationrequest.Draft
+	for i := range p.portions {
+		if part := &p.portions[i]; signed && part.awaitsTest() && !p.paysAhead {
+			return rx.HoldRefusal(rx.HoldUntested, p.right.Prescription, part.Name)
+		}
+	}
+	if p.Blocked != nil || slices.ContainsFunc(p.portions, func(part portion) bool { return part.proposed > 0 }) {
+		return p.Blocked
+	}
+	for i := range p.portions {
+		if no := p.portions[i].incomplete; no != nil {
+			return no
+		}
+	}
+	return protocol.Refuse("nothing-available", "处方上的药都已停用或规格有变，请另开处方").Offer(paths.Sheet(p.right.Prescription))
+}
+
+// FormulaDoses is the most 剂 that go out now; zero for other prescriptions.
+func (p *pickup) formulaDoses() int {
+	if !p.balance.Formula() {
+		return 0
+	}
+	var grams []int
+	for i := range p.portions {
+		grams = append(grams, p.portions[i].most)
+	}
+	return p.balance.FormulaDoses(grams)
+}
+
+// quantities reads how many pieces of each line the form hands out.
+func (p *pickup) quantities(in *Slip) ([]int, error) {
+	if p.Blocked != nil {
+		return nil, p.Blocked
+	}
+	out := make([]int, len(p.portions))
+	for i := range out {
+		var err error
+		if out[i], err = p.quantity(in, i); err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
+}
+
+// quantity reads how many pieces of a line the form hands out.
+func (p *pickup) quantity(in *Slip, i int) (int, error) {
+	part := &p.portions[i]
+	inFull := in.Doses == "" && in.Packs == nil && in.Basis == ""
+	if most := p.formulaDoses(); most > 0 && !inFull {
+		doses, given, ok := forms.CountAt([]string{in.Doses}, 0)
+		if !given || !ok || doses > most {
+			return 0, protocol.Refuse("doses-wrong", "剂数请写 1 到 %d", most).OnField("packs")
+		}
+		return rx.DivideUp(part.proposed*doses, most), nil
+	}
+	packs, packsGiven, packsOK := forms.CountAt(in.Packs, i)
+	pieces, piecesGiven, piecesOK := forms.CountAt(in.Pieces, i)
+	total := packs*part.PerPack + pieces
+	switch {
+	case in.Packs == nil && in.defaults && (p.continues() || part.withheld != ""):
+		return part.proposed, nil
+	case in.Packs == nil && in.defaults:
+		return part.most, nil
+	case len(in.Packs) != len(p.portions):
+		return 0, protocol.Refuse("lines-missing", "每种药都要写批号和数量").OnField("packs")
+	case !piecesOK || pieces >= part.PerPack:
+		return 0, protocol.Refuse("pieces-wrong", "%s：拆零的数量要少于一个包装（%d）", part.Name, part.PerPack).OnField("pieces")
+	case total > part.StatutoryLimit() && total <= rx.PackedPieces(&part.LineBalance.PrescriptionLine):
+		return 0, protocol.Refuse("controlled-amount", "%s是第二类精神药品，请按疗程拆零发", part.Name).OnField("packs")
+	case p.days > 0 && total > part.most && total <= part.Prescribed():
+		return 0, protocol.Refuse("offline-days", "%s：审核前最多发 %d 天的药；算不出用量的最多 1 个包装", part.Name, p.days).OnField("packs")
+	case !packsOK || !packsGiven && !piecesGiven || total > part.most:
+		return 0, protocol.Refuse("packs-wrong", "%s：发的数量不能比处方多；没有发写 0", part.Name).OnField("packs")
+	}
+	return total, nil
+}
+
+// HomeRows are the patients who chose the viewer's pharmacy and have not come yet, and at a desk its own visits.
+func HomeRows(l *care.Look) (out []care.Task, _ error) {
+	slips, err := new(CounterPage).waiting(l, "")
+	if err != nil {
+		return nil, err
+	}
+	if l.Site() != protocol.County {
+		slips = slices.DeleteFunc(slips, func(t pickupSlip) bool { return t.site == l.Site() && t.choice.Shipment == "" })
+		out, err = deskRows(l)
+	}
+	for _, t := range slips {
+		out = append(out, care.Task{
+			Reason: care.AwaitsPatient, About: chart.PrescriptionKind.Ref(t.right.Prescription), Person: t.choice.Person, Site: t.site,
+			Words: "待取药", Path: "/prescription/counter?code=" + t.code, Opened: t.choice.At,
+		})
+	}
+	return out, err
+}

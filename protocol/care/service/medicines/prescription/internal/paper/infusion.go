@@ -1,0 +1,240 @@
+package paper
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/records/medicationadministration"
+	"xiangyi/protocol/care/records/medicationrequest"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
+)
+
+// infusionPapers holds what the infusion sheet (输液单) and the bag labels (瓶签) of a prescription share.
+type infusionPapers struct {
+	header    parts.PaperHeader
+	allergies string
+	groups    []infusionGroup
+}
+
+// infusionGroup is one bag or injection, in words.
+type infusionGroup struct {
+	administration.Regimen
+	name      string
+	usage     string
+	medicines []string // each with its dose, skin test and instructions
+	warning   string
+	due       []int // the doses that get a label now
+}
+
+func readInfusionPapers(l *care.Look, k *safety.Checker, c *rx.Case) (p infusionPapers, err error) {
+	if p.header, err = paperHeader(l, c); err != nil {
+		return p, err
+	}
+	if p.allergies, err = allergyText(l, k.Roster, c.Person); err != nil {
+		return p, err
+	}
+	if p.groups, err = infusionGroups(l, c); err != nil {
+		return p, err
+	}
+	for i := range p.groups {
+		g := &p.groups[i]
+		alerts, err := administration.DoseAlerts(l, k, c, &g.Regimen)
+		if err != nil {
+			return p, err
+		}
+		if len(alerts) > 0 {
+			g.warning = cmp.Or(g.warning, "有新的用药警示，经医师核实后才能配药")
+		}
+	}
+	return p, nil
+}
+
+func allergyText(l *care.Look, roster []care.Service, person care.ID) (string, error) {
+	known, err := chart.KnownAllergies(l, roster, person)
+	if err != nil {
+		return "", fmt.Errorf("read the allergies: %w", err)
+	}
+	var words []string
+	for _, a := range known {
+		if !a.None {
+			words = append(words, cmp.Or(a.Words, "不详"))
+		}
+	}
+	if len(known) == 0 || care.RecordsMissing(l) {
+		words = append(words, "记录不全，请询问")
+	}
+	return cmp.Or(strings.Join(words, "；"), "无已知过敏"), nil
+}
+
+// infusionGroups lists all that staff inject, or nothing if none of it is intravenous.
+func infusionGroups(r protocol.Reader, c *rx.Case) (out []infusionGroup, _ error) {
+	if !slices.ContainsFunc(c.Lines, func(l chart.PrescriptionLine) bool { return l.Route == rx.Intravenous }) {
+		return nil, nil
+	}
+	all, err := administration.ReadRegimens(r, c)
+	if err != nil {
+		return nil, err
+	}
+	b, err := rx.CaseBalance(r, c)
+	if err != nil {
+		return nil, err
+	}
+	for i := range all {
+		first := &all[i].Lines[0]
+		if !rx.GivenByStaff(first) {
+			continue
+		}
+		g := infusionGroup{Regimen: all[i], name: first.Name, usage: rx.RouteLabel(first) + "，" + first.FrequencyLabel()}
+		if first.Group > 0 {
+			g.name = fmt.Sprintf("第 %d 组", first.Group)
+		}
+		if first.Rate > 0 {
+			g.usage += fmt.Sprintf("，每分钟 %d 滴", first.Rate)
+		}
+		inHand := slices.DeleteFunc(slices.Clone(b.Lines), func(l rx.LineBalance) bool { return !g.Has(l.Medicine) })
+		for _, l := range inHand {
+			name := fmt.Sprintf("%s（%s）", l.Name, l.Strength)
+			parts := []string{name, "每次 " + rx.DoseWords(&l.PrescriptionLine, &l.Entry), skinTestWords(c, g.Tests, &l.PrescriptionLine), rx.OwnInstructions(&l.PrescriptionLine)}
+			if g.Hold == rx.HoldUntested && rx.DecisiveTest(c, g.Tests, l.Medicine).Result == "" {
+				parts[2] = "" // a prescriber's claim of a negative test does not lift the hold
+			}
+			parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
+			g.medicines = append(g.medicines, strings.Join(parts, "\n　· "))
+		}
+		if g.warning = g.obstacle(c, r.Now()); g.warning == "" && first.Route == rx.Intravenous {
+			g.due = g.dosesDue(inHand, r.Now())
+		}
+		out = append(out, g)
+	}
+	return out, nil
+}
+
+// obstacle says why the next dose cannot be given; empty if it can.
+func (g *infusionGroup) obstacle(c *rx.Case, now time.Time) string {
+	// A label is printed ahead of its dose, and a remark waives only the checks of timing.
+	no, refused := protocol.AsRefusal(g.MayGive(c, &medicationadministration.Administration{Started: now, Remark: "label"}))
+	switch {
+	case g.Hold != rx.NoHold:
+		return g.Hold.Words()
+	case g.Dispensed.IsZero():
+		return "未发药"
+	case g.Next() == 0:
+		return "各次给药已记录"
+	case refused:
+		return fmt.Sprintf(no.Words, no.Args...)
+	case !g.Running(c, now):
+		return "疗程已结束，不能再给药"
+	}
+	return ""
+}
+
+// dose is the record of a dose, or the zero value.
+func (g *infusionGroup) dose(number int) medicationadministration.Administration {
+	for i := range g.Doses {
+		if g.Doses[i].Value.Number == number {
+			return g.Doses[i].Value
+		}
+	}
+	return medicationadministration.Administration{}
+}
+
+// dosesDue lists today's doses that have no record, as far as their medicines are in hand.
+func (g *infusionGroup) dosesDue(inHand []rx.LineBalance, now time.Time) (numbers []int) {
+	const day = 24 * time.Hour
+	left := 1
+	if every := g.Interval(); every > 0 && every <= day {
+		left = int(day / every)
+	} else if now.Before(care.StartOfDay(g.NextDue())) {
+		return nil
+	}
+	for i := range g.Doses {
+		// An omission that is entered today can be of an earlier day's dose.
+		if a := &g.Doses[i].Value; a.Outcome != medicationadministration.DoseOmitted && rx.DayOf(a.Started) == rx.DayOf(now) {
+			left--
+		}
+	}
+	short := func(l rx.LineBalance) bool {
+		l.Given += len(numbers)
+		return !l.CoversDose()
+	}
+	for n := 1; n <= chart.DoseCount(&g.Lines[0]) && len(numbers) < left; n++ {
+		if g.dose(n).Outcome == "" && !slices.ContainsFunc(inHand, short) {
+			numbers = append(numbers, n)
+		}
+	}
+	return numbers
+}
+
+func (p *infusionPapers) labels(l *care.Look, _ *rx.Case, copyNumber int) (out []parts.Slip, _ error) {
+	for _, g := range p.groups {
+		for _, n := range g.due {
+			out = append(out, parts.Slip{
+				Title:  p.header.Title("瓶签"),
+				Number: fmt.Sprintf("%s 第 %d 次", g.name, n),
+				Facts:  p.header.Facts([2]string{"过敏史", p.allergies}, [2]string{"用药日期", rx.DayOf(l.Now())}),
+				Level:  g.warning,
+				Notes:  slices.Concat(g.medicines, []string{g.usage, "配药 ________ 时间 ________", "核对 ________"}),
+				Copy:   copyNumber,
+			})
+		}
+	}
+	return out, nil
+}
+
+func (p *infusionPapers) sheet(l *care.Look, c *rx.Case, copyNumber int) (parts.Sheet, error) {
+	place, err := InstitutionOf(l, c)
+	if err != nil {
+		return parts.Sheet{}, err
+	}
+	out := parts.Sheet{
+		Title:        p.header.Title("输液单"),
+		Organisation: place,
+		Facts: p.header.Facts([][2]string{
+			{"过敏史", p.allergies}, {"医生", care.StaffLabel(l, c.By)}, {"开具日期", rx.DayOf(c.At)},
+		}...),
+		Columns: []parts.SheetColumn{
+			{Label: "组", Width: 1}, {Label: "药品、用法和次数", Width: 4.6}, {Label: "开始时间", Width: 2},
+			{Label: "结束时间", Width: 1.2}, {Label: "执行签名", Width: 1.2}, {Label: "核对签名", Width: 1.2},
+		},
+		Footer:   p.header.Patient.Name + " " + p.header.Number + "　打印于 " + screen.Stamp(l.Now()) + "，给药前请核对最新医嘱",
+		FileName: "infusion.pdf",
+		Created:  l.Now(),
+	}
+	out.MarkCopy(copyNumber)
+	for i := range p.groups {
+		out.Rows = append(out.Rows, p.groups[i].rows(l, c)...)
+	}
+	return out, nil
+}
+
+// rows are the order and a line for each dose. A group that is stopped or held has no line to sign.
+func (g *infusionGroup) rows(l *care.Look, c *rx.Case) [][]string {
+	const blank = "\n________"
+	order := fmt.Sprintf("%s\n%s，%d 天", strings.Join(g.medicines, "\n"), g.usage, g.Lines[0].Days)
+	if g.warning != "" {
+		order = "【" + g.warning + "】\n" + order
+	}
+	rows := [][]string{{g.name, order, "", "", "", ""}}
+	goesOn := g.Running(c, l.Now()) && c.Review.State != medicationrequest.Returned
+	open := g.Hold == rx.NoHold && (goesOn || safety.AwaitsHandout(c))
+	for n := 1; n <= chart.DoseCount(&g.Lines[0]); n++ {
+		dose := fmt.Sprintf("%s，第 %d 次", g.name, n)
+		if a := g.dose(n); a.Outcome != "" {
+			dose += "：" + care.WordOf(rx.DoseOutcomes, a.Outcome)
+			rows = append(rows, []string{"", dose, screen.Stamp(a.Started), "", care.StaffLabel(l, a.By), ""})
+		} else if open {
+			rows = append(rows, []string{"", dose, blank + "______", blank, blank, blank})
+		}
+	}
+	return rows
+}

@@ -1,0 +1,42 @@
+package rx_test
+
+import (
+	"testing"
+	"time"
+
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/counter"
+	. "xiangyi/protocol/care/service/medicines/prescription/internal/rx"
+	. "xiangyi/protocol/care/service/medicines/prescription/internal/rxtest"
+)
+
+func TestAShortTopUpKeepsALongerSupplyOnTheList(t *testing.T) {
+	for name, c := range map[string]struct {
+		often    string
+		returned bool
+		want     int
+	}{
+		"the same dosage":         {"tid", false, 1},
+		"another dosage":          {"bid", false, 0},
+		"the longer one returned": {"tid", true, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			v := Clinic(t)
+			note, _ := v.Visit() // seven days of metformin
+			first := v.V01.Do(Doctor, counter.ActCheckout, Pay(note, "cash")).About.ID
+			v.Advance(time.Minute)
+			note = v.Note()
+			id := v.Prescribe(note, OralLine("metformin", "0.5", c.often, 1))
+			v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: prescription.AsPrescriber})
+			v.Settle()
+			v.County.Do(Pharmacist, "people.sign", SignInput{ID: id, As: prescription.AsReviewer})
+			v.Settle()
+			v.V01.Do(Doctor, counter.ActCheckout, Pay(note, "cash"))
+			if c.returned {
+				v.V01.Do(Doctor, ActReturnSale, counter.SaleReturn{Sale: first, Packs: []string{"2"}, Why: "家里还有"})
+			}
+			v.Advance(4 * 24 * time.Hour)
+			v.ExpectPlans(c.want)
+		})
+	}
+}

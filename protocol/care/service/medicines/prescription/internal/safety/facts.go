@@ -1,0 +1,132 @@
+package safety
+
+import (
+	"errors"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
+)
+
+// How many days a measured weight counts for dosing.
+const (
+	InfantWeightDays = 30
+	weightDays       = 180
+)
+
+// Course is the lines with the patient's facts. What the prescription itself says can add caution, but not remove it.
+func (k *Checker) Course(r protocol.Reader, c *rx.Case) (chart.Course, error) {
+	who, err := care.ReadOrNone(r, care.ResidentKind, c.Person)
+	if err != nil {
+		return chart.Course{}, err
+	}
+	facts, err := chart.FactsOf(r, k.Roster, c.Person)
+	if err != nil {
+		return chart.Course{}, err
+	}
+	if err := addOwnFacts(r, c, &who, &facts); err != nil {
+		return chart.Course{}, err
+	}
+	course, answer := facts.Course(c.Person, &who), PregnancyAnswers[c.Expects]
+	course.Pregnant = course.Pregnant || answer == chart.PregnancyYes
+	course.Nursing = course.Nursing || answer == chart.PregnancyBreastfeeding
+	course.PregnancyUnknown = answer == chart.PregnancyUnknown && facts.Pregnancy.Status == chart.PregnancyUnknown
+	course.Online = c.Where == rx.Online
+	for i := range c.Lines {
+		l := &c.Lines[i]
+		course.Lines = append(course.Lines, l.Dosage)
+		course.Preparations = append(course.Preparations, chart.Preparation{Group: l.Group, Rate: l.Rate, Handling: l.Prepare})
+	}
+	course.WeightKg = weight(r, c, &who, facts.Weight)
+	course.Note, err = ownNote(r, c)
+	return course, err
+}
+
+// ownNote is empty if the prescription's note is unsaved, withdrawn or not at this site.
+func ownNote(r protocol.Reader, c *rx.Case) (n chart.Narrative, _ error) {
+	if !c.Note.Valid() {
+		return n, nil
+	}
+	text, rec, err := care.Read(r, chart.VisitNoteKind, c.Note)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return n, nil
+	}
+	if err != nil {
+		return n, err
+	}
+	for _, section := range chart.NoteSections {
+		if section.Safety == chart.ReadAsNarrative {
+			n.Text += *section.Text(&text.NoteText) + "。"
+		}
+	}
+	n.Source, err = care.SourceOf(r, &rec)
+	n.Source.At = c.At
+	return n, err
+}
+
+// addOwnFacts adds the prescription's diagnosis, which holds even if its note is corrected or has not arrived here.
+func addOwnFacts(r protocol.Reader, c *rx.Case, who *care.Person, f *chart.PatientFacts) (err error) {
+	var source care.FactSource
+	if len(c.Rec.Heads) > 0 { // an order that is being typed has no record
+		if source, err = care.SourceOf(r, &c.Rec); err != nil {
+			return err
+		}
+	}
+	source.Ref, source.At = chart.VisitNoteKind.Ref(c.Note), c.At
+	own := []chart.Problem{{Code: c.Code, Text: c.Diagnosis, Current: true, Source: source}}
+	f.Problems = slices.Concat(own, f.Problems)
+	pregnant := prose.Pregnancy(c.Code, c.Diagnosis, "", c.At).Status == summary.Active
+	if pregnant && who.MayBePregnant(r.Now()) {
+		f.Pregnancy = chart.PregnancyFact{Status: chart.PregnancyYes, Source: source}
+	}
+	return nil
+}
+
+// weight is the one on the prescription, or else a recent measurement; zero without either.
+func weight(r protocol.Reader, c *rx.Case, who *care.Person, measured chart.Measurement) (kg float64) {
+	days := weightDays
+	if who.Age(r.Now()) < 1 {
+		days = InfantWeightDays
+	}
+	if kg, _ = c.Weight.Float(); kg == 0 && measured.Within(days, r.Now()) {
+		kg = measured.Value
+	}
+	return kg
+}
+
+// codeProtected stands for any finding that rests on a protected record. The real code would name the disease, and
+// the review stores it.
+const codeProtected protocol.Code = "protected-record"
+
+// withholdProtected blanks the findings that rest on a protected record which the reader has not opened. Their
+// grade stays, so a serious alert still needs a reason.
+func withholdProtected(r protocol.Reader, person care.ID, found []chart.Finding) error {
+	for i := range found {
+		f := &found[i]
+		at := slices.IndexFunc(f.Basis, func(s care.FactSource) bool { return s.Protected })
+		if at < 0 {
+			continue
+		}
+		shown, err := care.MayShowFact(r, person, f.Basis[at])
+		if err != nil {
+			return err
+		}
+		if f.Code = codeProtected; !shown {
+			*f = chart.Finding{
+				Code: f.Code, Grade: f.Grade, Lines: f.Lines, Unchecked: f.Unchecked, Question: f.Question,
+				Words: "有一条用药提示依据受特别保护的资料，请打开后核对",
+				Basis: []care.FactSource{{Protected: true}},
+			}
+		}
+	}
+	return nil
+}
+
+// PregnancyAnswers are the values of Terms.Expects.
+var PregnancyAnswers = map[string]chart.PregnancyStatus{
+	"": chart.PregnancyUnknown, "no": chart.PregnancyNo, "pregnant": chart.PregnancyYes, "nursing": chart.PregnancyBreastfeeding,
+}
