@@ -82,6 +82,11 @@ func (a *StatementAdapter) Statements(r protocol.Reader, person ID, facts []summ
 
 const personIndex = "person"
 
+// ByPerson is the index of a person's records, for code that handles any kind that has one.
+func ByPerson(kind protocol.Kind) protocol.Query {
+	return protocol.Query{Kind: kind, Index: personIndex}
+}
+
 // RecordsOf lists a person's records of a kind, without their Level. The caller must change neither the list nor its
 // values. They come in the order of the index "person", or in no order while an upgrade builds that index.
 func RecordsOf[T any](r protocol.Reader, c Collection[T], person ID) ([]Found[T], error) {
@@ -186,7 +191,7 @@ func (k recordsKey) recipe(empty recordList) *recipe {
 // extend adds the records from an index time on.
 func (k recordsKey) extend(r protocol.Reader, list recordList, from time.Time) (recordList, error) {
 	var records []protocol.Record
-	for rec, err := range Every(r, protocol.Query{Kind: k.kind, Index: personIndex, Match: []string{string(k.person)}, From: from}) {
+	for rec, err := range Every(r, ByPerson(k.kind).For(k.person).Since(from)) {
 		if err != nil {
 			return nil, fmt.Errorf("scan %s: %w", k.kind, err)
 		}
