@@ -1,7 +1,7 @@
 // Package care is the engine that services run on. Its Engine is the only access to records, and enforces roles,
 // consent, purposes and idempotency. It also has the records that those rules need: people, staff, tasks and notices.
 // It imports no service, and its rules learn of clinical and financial kinds only from a Policy or an Extension.
-// roster/testdata/kit_literals.txt lists the kinds and pages that it names, with the reasons. DESIGN.md has the rules,
+// serviceregistry/testdata/kit_literals.txt lists the kinds and pages that it names, with the reasons. DESIGN.md has the rules,
 // and docs/development/adding-a-service.md the steps.
 //
 // Files, by job:

@@ -28,6 +28,8 @@ const (
 	// The long history: a patient's monthly refills, and other patients' visits on the same morning.
 	earlierRefills = 12
 	earlierToday   = 10
+
+	maxVisitDecodes = 800 // which -update does not move
 )
 
 // costsDay is a Wednesday in the middle of a month.
@@ -54,7 +56,11 @@ func TestCosts(t *testing.T) {
 		return
 	}
 	t.Log("\n" + got.String())
-	// A limit that -update must not move belongs here. A visit's total is got.of("village long total")[decodes].
+	for _, visit := range []string{"village short total", "village long total"} {
+		if n := got.of(visit)[decodes]; n > maxVisitDecodes {
+			t.Errorf("%s: %d decodes, at most %d", visit, n, maxVisitDecodes)
+		}
+	}
 	if *updateCosts {
 		check(t, os.WriteFile(costsFile, []byte(got.String()), 0o644))
 		return

@@ -38,8 +38,7 @@ func observeAction() care.Action {
 
 // observe closes no task: the engine does, by the type's rule.
 func observe(d *care.Deed, in observeInput) error {
-	ref := immunizationKind.Ref(in.Immunization)
-	dose, _, err := care.Read(d, immunizationKind, ref.ID)
+	dose, _, err := care.Read(d, immunizationKind, in.Immunization)
 	if err != nil {
 		return err
 	}
@@ -47,5 +46,5 @@ func observe(d *care.Deed, in observeInput) error {
 		return nil
 	}
 	dose.Observed = d.Now()
-	return care.Put(d, immunizationKind, ref.ID, &dose)
+	return care.Put(d, immunizationKind, in.Immunization, &dose)
 }

@@ -3,7 +3,6 @@ package example
 import (
 	"net/url"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
@@ -36,10 +35,6 @@ func personView() care.View {
 	})
 }
 
-func dosesOf(person care.ID) protocol.Query {
-	return immunizationsByPerson.For(person).NewestFirst()
-}
-
 type row = care.Found[Immunization]
 
 func doseList(l *care.Look, person care.ID) list.List[row] {
@@ -47,7 +42,7 @@ func doseList(l *care.Look, person care.ID) list.List[row] {
 		Title: "预防接种",
 		Empty: "暂无接种记录",
 		Path:  chartPath + string(person),
-		Rows:  care.Each(l, immunizationKind, dosesOf(person)),
+		Rows:  care.Each(l, immunizationKind, immunizationsByPerson.For(person).NewestFirst()),
 		Columns: []list.Column[row]{
 			{Label: "时间", Value: func(d *row) any { return d.Value.At }},
 			{Label: "疫苗名称", Value: func(d *row) any { return d.Value.Vaccine }},
@@ -86,7 +81,8 @@ func mineView() care.View {
 		Errand:   care.ErrandResults,
 		Personal: true,
 	}, func(l *care.Look, in mineInput) (page minePage, _ error) {
-		doses, next, err := care.List(l, immunizationKind, dosesOf(care.Self(l.Actor)), minePageSize, in.After)
+		mine := immunizationsByPerson.For(care.Self(l.Actor)).NewestFirst()
+		doses, next, err := care.List(l, immunizationKind, mine, minePageSize, in.After)
 		if err != nil {
 			return page, err
 		}
