@@ -71,9 +71,9 @@ func (Commitments) IsContribution()  {}
 func (EndingSource) IsContribution() {}
 
 // Indexed lists records by an index whose fields are the ending's subject and then rest.
-func Indexed(kind protocol.Kind, index string, rest ...string) func(protocol.Reader, Ending) ([]ID, error) {
+func Indexed(index protocol.Query, rest ...string) func(protocol.Reader, Ending) ([]ID, error) {
 	return func(r protocol.Reader, e Ending) ([]ID, error) {
-		return IDs(r, protocol.Query{Kind: kind, Index: index, Match: append([]string{string(e.Subject)}, rest...)})
+		return IDs(r, index.Where(append([]string{string(e.Subject)}, rest...)...))
 	}
 }
 

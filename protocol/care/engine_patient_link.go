@@ -89,8 +89,8 @@ func (s RequestScope) names(id ID) ([]ID, error) {
 	}
 	all, second := []ID{id}, map[ID]int{}
 	for i := 0; i < len(all); i++ {
-		for _, index := range []string{"other", "person"} {
-			found, err := All(s.beneath(ruleLinks), SameKind, protocol.Query{Kind: KindSame, Index: index, Match: []string{string(all[i])}})
+		for _, index := range []protocol.Query{SameRecordsByOther, SameRecordsByPerson} {
+			found, err := All(s.beneath(ruleLinks), SameKind, index.For(all[i]))
 			if err != nil {
 				return nil, err
 			}
@@ -119,7 +119,8 @@ func (s RequestScope) listLinked() error {
 		return nil
 	}
 	s.links.listAt = max(16, 4*len(s.links.known))
-	q := protocol.Query{Kind: KindSame, Index: "all", Shut: len(s.links.known) == 0}
+	q := AllSameRecords
+	q.Shut = len(s.links.known) == 0
 	found, more, err := First(s.beneath(ruleLinks), SameKind, q, len(s.links.known))
 	if more || err != nil {
 		return err
@@ -175,27 +176,32 @@ func SamePerson(r protocol.Reader, a, b ID) (bool, error) {
 	return slices.Contains(all, b), err
 }
 
-// ReadLinked reads a record whose ID derives from the person's, under each of their linked records that has one.
-func ReadLinked[T any](r protocol.Reader, person ID, ref func(ID) protocol.Ref) ([]Found[T], error) {
-	records, err := linkedRecords(r, person, ref)
+// ReadLinked reads a record whose ID is the person's, under each of their linked records that has one.
+func ReadLinked[T any](r protocol.Reader, c Collection[T], person ID) ([]Found[T], error) {
+	return ReadLinkedBy(r, c, person, func(id ID) ID { return id })
+}
+
+// ReadLinkedBy is ReadLinked of a record whose ID derives from the person's.
+func ReadLinkedBy[T any](r protocol.Reader, c Collection[T], person ID, derive func(ID) ID) ([]Found[T], error) {
+	records, err := c.declared.linked(r, person, derive)
 	if err != nil {
 		return nil, err
 	}
 	return concatDecoded[T](nil, records)
 }
 
-func linkedRecords(r protocol.Reader, person ID, ref func(ID) protocol.Ref) (out []protocol.Record, _ error) {
+func (d *declaration) linked(r protocol.Reader, person ID, derive func(ID) ID) (out []protocol.Record, _ error) {
 	all, err := Names(r, person)
 	if err != nil {
 		return nil, err
 	}
 	for _, id := range all {
-		rec, err := r.Get(ref(id))
+		rec, err := r.Get(d.ref(derive(id)))
 		if errors.Is(err, protocol.ErrNotFound) {
 			continue
 		}
 		if err != nil {
-			return nil, fmt.Errorf("read %s: %w", ref(id).Kind, err)
+			return nil, fmt.Errorf("read %s: %w", d.kind.Kind, err)
 		}
 		out = append(out, rec)
 	}

@@ -18,12 +18,8 @@ type Quota struct {
 // Daily counts a person's records of the last 24 hours, by the kind's index "person" in order of creation.
 func Daily(kind protocol.Kind) func(protocol.Reader, ID) (int, error) {
 	return func(r protocol.Reader, person ID) (int, error) {
-		return Tally(r, lastDay(r, kind, person))
+		return Tally(r, ByPerson(kind).For(person).Since(r.Now().Add(-24*time.Hour)))
 	}
-}
-
-func lastDay(r protocol.Reader, kind protocol.Kind, person ID) protocol.Query {
-	return protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}, From: r.Now().Add(-24 * time.Hour)}
 }
 
 // Limit makes an action obey the quota, for the person whom the resident is or acts for.

@@ -44,10 +44,10 @@ func StartOfDay(t time.Time) time.Time {
 // Midnight is the instant at which the current local day began.
 func Midnight(r protocol.Reader) time.Time { return StartOfDay(timeForDate(r)) }
 
-// QueryToday selects the current local day from an index.
-func QueryToday(r protocol.Reader, kind protocol.Kind, index string, match ...string) protocol.Query {
+// QueryToday limits a query to the current local day.
+func QueryToday(r protocol.Reader, q protocol.Query) protocol.Query {
 	from := Midnight(r)
-	return protocol.Query{Kind: kind, Index: index, Match: match, From: from, To: from.AddDate(0, 0, 1)}
+	return q.Since(from).Before(from.AddDate(0, 0, 1))
 }
 
 // Today is the start of the day as records of whole days have it. As an instant it is 08:00 in China: see Midnight.

@@ -207,12 +207,13 @@ func (types TaskTypes) addressees() (roles []Role) {
 }
 
 // RuleOfAbout is the rule of a type whose tasks follow the one record that they are about.
-func RuleOfAbout[T any](kind protocol.Kind, result func(id ID, t Task, about *T) string) TaskRule {
+func RuleOfAbout[T any](c Collection[T], result func(id ID, t Task, about *T) string) TaskRule {
+	kind := c.declared.kind.Kind
 	return TaskRule{Reads: []protocol.Kind{kind}, Result: func(r protocol.Reader, id ID, t Task) (string, error) {
 		if t.About.Kind != kind {
 			return "", nil
 		}
-		about, _, err := Read(r, As[T](t.About.Kind), t.About.ID)
+		about, _, err := Read(r, c, t.About.ID)
 		if err != nil {
 			return "", err
 		}

@@ -22,7 +22,7 @@ var mayReadUntyped = map[string]string{
 
 // recordReads are the functions of package care that decode a record into their type argument.
 var recordReads = []string{
-	"Read", "ReadOrNone", "ReadStored", "ReadLinked", "DecodeOrZero", "RecordsOf", "RuleOfAbout",
+	"Read", "ReadOrNone", "ReadStored", "ReadLinked", "ReadLinkedBy", "DecodeOrZero", "RecordsOf", "RuleOfAbout",
 	"All", "Each", "One", "First", "List", "ListWhere", "Search",
 }
 

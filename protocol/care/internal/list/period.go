@@ -16,9 +16,9 @@ type Sampled struct {
 	Month string `json:"month,omitempty"`
 }
 
-// Period gives the query, which lacks its Kind, and the list's filters.
-func (in Sampled) Period(now time.Time) (protocol.Query, []screen.Field, error) {
-	q := protocol.Query{Index: "all", From: now.AddDate(0, 0, -13*7)}
+// Period limits a query to the period, and gives the list's filters.
+func (in Sampled) Period(q protocol.Query, now time.Time) (protocol.Query, []screen.Field, error) {
+	q.From = now.AddDate(0, 0, -13*7)
 	if in.Month = Month(in.Month); in.Month != "" {
 		first, err := time.ParseInLocation("2006-1", in.Month, care.Zone)
 		if err != nil {
@@ -50,12 +50,12 @@ type Recent struct {
 func ShowRecent[T any](
 	l *care.Look, s List[T], in Recent, q protocol.Query, row func(*protocol.Record) (T, error),
 ) (t screen.Table, shown []T, err error) {
-	month, filters, err := in.Period(l.Now())
+	month, filters, err := in.Period(q, l.Now())
 	if err != nil {
 		return t, nil, err
 	}
 	if in.Month != "" {
-		q.From, q.To = month.From, month.To
+		q = month
 	}
 	filters[0].Label, filters[0].Hint = "月份", "如 2030-01"
 	s.Filters, s.History, in.Page, in.List = append(s.Filters, filters...), true, 1, s.Name

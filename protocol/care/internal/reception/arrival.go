@@ -48,7 +48,7 @@ var (
 
 // Today lists this station's arrivals, the earliest first.
 func Today(r protocol.Reader) (out []Arrival, _ error) {
-	found, err := care.All(r, ArrivalKind, care.QueryToday(r, KindArrival, "site", string(r.Site())))
+	found, err := care.All(r, ArrivalKind, care.QueryToday(r, ArrivalsBySite.Where(string(r.Site()))))
 	for _, f := range found {
 		f.Value.ID = f.Ref.ID
 		out = append(out, f.Value)
@@ -59,7 +59,7 @@ func Today(r protocol.Reader) (out []Arrival, _ error) {
 
 // Of finds a person's arrival of today. Its Number is zero if there is none.
 func Of(r protocol.Reader, person care.ID) (Arrival, error) {
-	f, _, err := care.One(r, ArrivalKind, care.QueryToday(r, KindArrival, "person", string(person), string(r.Site())))
+	f, _, err := care.One(r, ArrivalKind, care.QueryToday(r, ArrivalsByPerson.Where(string(person), string(r.Site()))))
 	f.Value.ID = f.Ref.ID
 	return f.Value, unlessNoIndex(err)
 }
@@ -149,7 +149,7 @@ func Numbered(d *care.Deed, person care.ID) (Arrival, error) {
 		return a, nil
 	}
 	a = Arrival{ID: d.NewID(), Person: person, Site: d.Site(), Number: 1, At: d.Now()}
-	others, err := care.All(d, ArrivalKind, care.QueryToday(d, KindArrival, "site", string(d.Site())))
+	others, err := care.All(d, ArrivalKind, care.QueryToday(d, ArrivalsBySite.Where(string(d.Site()))))
 	for _, other := range others {
 		a.Number = max(a.Number, other.Value.Number+1)
 	}

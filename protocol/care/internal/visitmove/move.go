@@ -151,13 +151,14 @@ func Of(r protocol.Reader, note care.ID) (out []*Move, _ error) {
 }
 
 // Original reads a record as it was before it was withdrawn, or else as it is.
-func Original[T any](r protocol.Reader, ref protocol.Ref) (value T, head protocol.Head, _ error) {
+func Original[T any](r protocol.Reader, c care.Collection[T], id care.ID) (value T, head protocol.Head, _ error) {
+	ref := c.Ref(id)
 	t, err := care.ReadOrNone(r, care.RetractionKind, care.RetractionRef(ref).ID)
 	if err != nil {
 		return value, head, err
 	}
 	if t.Person == "" {
-		value, rec, err := care.Read(r, care.As[T](ref.Kind), ref.ID)
+		value, rec, err := care.Read(r, c, id)
 		if err != nil {
 			return value, head, err
 		}

@@ -110,7 +110,7 @@ func Read(r protocol.Reader, note, to care.ID) (*Visit, error) {
 		return nil, err
 	}
 	v := &Visit{Note: note, Person: visit.Person, Site: visit.Site, By: visit.By, At: visit.At, Diagnosis: visit.Diagnosis, To: to}
-	sameDay, err := care.All(care.Unmasked(r), chart.VisitNoteKind, v.Day(chart.KindVisitNote))
+	sameDay, err := care.All(care.Unmasked(r), chart.VisitNoteKind, v.Day(chart.VisitNotesByPerson))
 	for _, f := range sameDay {
 		if f.Ref.ID != note {
 			v.others = append(v.others, f.Value.At)
@@ -119,23 +119,24 @@ func Read(r protocol.Reader, note, to care.ID) (*Visit, error) {
 	return v, err
 }
 
-// Day selects the patient's records of the visit's day, by a kind's index "person".
-func (v *Visit) Day(kind protocol.Kind) protocol.Query {
-	midnight := care.StartOfDay(v.At)
-	return protocol.Query{
-		Kind:  kind,
-		Index: "person",
-		Match: []string{string(v.Person)},
-		From:  slices.MinFunc([]time.Time{midnight, v.At.Add(-visitSpan)}, time.Time.Compare),
-		To:    slices.MaxFunc([]time.Time{midnight.AddDate(0, 0, 1), v.At.Add(visitSpan)}, time.Time.Compare),
-	}
+// Day selects the patient's records of the visit's day, from an index on the person.
+func (v *Visit) Day(byPerson protocol.Query) protocol.Query {
+	return byPerson.For(v.Person).Since(v.DayStart()).Before(v.dayEnd())
+}
+
+// DayStart is the midnight before the visit, or the start of its span if that is earlier.
+func (v *Visit) DayStart() time.Time {
+	return slices.MinFunc([]time.Time{care.StartOfDay(v.At), v.At.Add(-visitSpan)}, time.Time.Compare)
+}
+
+func (v *Visit) dayEnd() time.Time {
+	return slices.MaxFunc([]time.Time{care.StartOfDay(v.At).AddDate(0, 0, 1), v.At.Add(visitSpan)}, time.Time.Compare)
 }
 
 // Near reports whether the visit's doctor or station wrote something on its day. site may be unknown.
 func (v *Visit) Near(by care.ID, site protocol.Site, at time.Time) bool {
-	day := v.Day("")
 	ofStation := site == v.Site && site != protocol.County
-	return (by == v.By || ofStation) && !at.Before(day.From) && at.Before(day.To)
+	return (by == v.By || ofStation) && !at.Before(v.DayStart()) && at.Before(v.dayEnd())
 }
 
 // During reports whether the visit's doctor wrote something during it, and not closer to another visit of the patient.

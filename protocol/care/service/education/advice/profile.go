@@ -45,7 +45,7 @@ var profileEdits = care.MergeRules{Finish: merge.Finishing(func(p *Profile) erro
 })}
 
 func readProfile(r protocol.Reader, person care.ID) (p Profile, err error) {
-	all, err := care.ReadLinked[Profile](r, person, profileRef)
+	all, err := care.ReadLinked(r, ProfileKind, person)
 	for _, f := range all {
 		p = p.join(f.Value)
 	}
@@ -56,7 +56,7 @@ func profileRef(person care.ID) protocol.Ref { return ref(KindProfile, person) }
 
 // putProfile also replaces the profiles of linked records, which would otherwise be joined with it.
 func putProfile(d *care.Deed, person care.ID, p *Profile) error {
-	all, err := care.ReadLinked[Profile](d, person, profileRef)
+	all, err := care.ReadLinked(d, ProfileKind, person)
 	if err != nil {
 		return err
 	}

@@ -8,7 +8,7 @@ var taskTypes = care.TaskTypeList{
 		Label:     "讲堂内容修订",
 		For:       []care.Role{care.Supervisor},
 		Paths:     []string{pathOf("draft", "{id}")},
-		OpenWhile: care.RuleOfAbout(kindLecture, revisionResult),
+		OpenWhile: care.RuleOfAbout(lectureKind, revisionResult),
 	},
 }
 

@@ -11,7 +11,7 @@ import (
 
 // commitments stops reminders. The medicine stays on record, for safety checks. The deceased get no notices anyway.
 var commitments = care.Commitments{
-	Kind: chart.KindMedicationStatement, Label: "用药提醒", OfPatient: care.Indexed(chart.KindMedicationStatement, "person"),
+	Kind: chart.KindMedicationStatement, Label: "用药提醒", OfPatient: care.Indexed(chart.MedicationStatementsByPerson),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		t, err := care.ReadOrNone(r, chart.MedicationStatementKind, id)
 		if len(t.Times) == 0 || t.Until < care.Today(r).Format(time.DateOnly) || err != nil {

@@ -101,7 +101,7 @@ func open(r protocol.Reader, person care.ID, takes []care.Found[chart.Medication
 	for back := asksBack - 1; back >= 0; back-- {
 		at := now.AddDate(0, 0, -back)
 		day := at.Format(time.DateOnly)
-		days, err := care.ReadLinked[Day](r, person, func(id care.ID) protocol.Ref { return dayRef(id, day) })
+		days, err := care.ReadLinkedBy(r, DayKind, person, func(id care.ID) care.ID { return dayRef(id, day).ID })
 		if err != nil {
 			return nil, err
 		}

@@ -35,7 +35,7 @@ func notedItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ 
 }
 
 func moveNoted(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
-	old, _, err := visitmove.Original[chart.MedicationStatement](d, s.About)
+	old, _, err := visitmove.Original(d, chart.MedicationStatementKind, s.About.ID)
 	if err != nil {
 		return err
 	}

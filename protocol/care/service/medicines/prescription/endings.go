@@ -20,7 +20,7 @@ const draftDays = 90
 // the late hand-out opens the doctor's urgent task, as after any cancellation.
 var commitments = care.Commitments{
 	Kind: chart.KindPrescription, Also: []protocol.Kind{medicationrequest.KindReview}, Label: "处方", Roles: care.Clinicians,
-	OfPatient: care.Indexed(chart.KindPrescription, "person"),
+	OfPatient: care.Indexed(chart.PrescriptionsByPerson),
 	OfStaff: func(r protocol.Reader, e care.Ending) ([]care.ID, error) {
 		from := r.Now().AddDate(0, 0, -draftDays)
 		return care.IDs(r, chart.PrescriptionsByBy.For(e.Subject).Since(from))
@@ -111,5 +111,5 @@ func givenAfterEnding(kind protocol.Kind, label string) care.Commitments {
 		}
 		return &care.Commitment{Person: g.Person, Staff: g.By, Path: paths.Sheet(g.Prescription), Settle: settle}, err
 	}
-	return care.Commitments{Kind: kind, Label: label, Roles: care.CareTeam, OfPatient: care.Indexed(kind, "person"), Open: open}
+	return care.Commitments{Kind: kind, Label: label, Roles: care.CareTeam, OfPatient: care.Indexed(care.ByPerson(kind)), Open: open}
 }

@@ -102,7 +102,7 @@ func orderBefore(s *summary.Summary, key string, decision *summary.Statement) su
 }
 
 func moveDecision(d *care.Deed, m *visitmove.Move, step visitmove.Step) error {
-	old, _, err := visitmove.Original[summary.Statement](d, step.About)
+	old, _, err := visitmove.Original(d, chart.StatementKind, step.About.ID)
 	if err != nil {
 		return err
 	}

@@ -13,6 +13,6 @@ var taskTypes = care.TaskTypeList{
 		For:       []care.Role{care.Doctor},
 		Paths:     []string{"/equipment/{id}"},
 		Within:    3 * 24 * time.Hour,
-		OpenWhile: care.RuleOfAbout(KindRepair, unsentResult),
+		OpenWhile: care.RuleOfAbout(RepairKind, unsentResult),
 	},
 }

@@ -8,7 +8,7 @@ var taskTypes = care.TaskTypeList{
 		Label:     "新站点审批",
 		For:       []care.Role{care.Security, care.Supervisor, care.Scheduler},
 		Paths:     []string{Path + "/{id}"},
-		OpenWhile: care.RuleOfAbout(KindBatch, stepResult),
+		OpenWhile: care.RuleOfAbout(BatchKind, stepResult),
 	},
 }
 

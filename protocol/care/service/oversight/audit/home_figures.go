@@ -9,6 +9,6 @@ import (
 // Figures on the staff home page.
 var (
 	alertsToday = parts.HomeFigure("今日未核查的访问告警", "eye", "/audit", func(l *care.Look) protocol.Query {
-		return care.QueryToday(l, KindAlert, "state", "open")
+		return care.QueryToday(l, AlertsByState.Where("open"))
 	})
 )

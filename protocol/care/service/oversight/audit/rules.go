@@ -63,7 +63,7 @@ var WatchKind = care.Declare[Watch](KindWatch, protocol.ClassPersonal, protocol.
 
 // watchOf is the latest decision on any of a person's linked records.
 func watchOf(r protocol.Reader, person care.ID) (latest Watch, err error) {
-	all, err := care.ReadLinked[Watch](r, person, WatchKind.Ref)
+	all, err := care.ReadLinked(r, WatchKind, person)
 	for _, f := range all {
 		if !f.Value.At.Before(latest.At) {
 			latest = f.Value

@@ -13,7 +13,7 @@ var taskTypes = care.TaskTypeList{
 		For:       []care.Role{care.Supervisor, care.Security},
 		Paths:     []string{"/audit/bulk"},
 		Within:    3 * 24 * time.Hour,
-		OpenWhile: care.RuleOfAbout(care.KindBulk, bulkResult),
+		OpenWhile: care.RuleOfAbout(care.BulkKind, bulkResult),
 	},
 }
 

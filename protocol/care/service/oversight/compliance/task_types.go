@@ -8,7 +8,7 @@ var taskTypes = care.TaskTypeList{
 		Label:     "年度合规审计",
 		For:       []care.Role{care.Supervisor},
 		Paths:     []string{"/compliance"},
-		OpenWhile: care.RuleOfAbout(KindAudits, auditResult),
+		OpenWhile: care.RuleOfAbout(AuditsKind, auditResult),
 	},
 }
 

@@ -8,7 +8,7 @@ var taskTypes = care.TaskTypeList{
 		Label:     "质量整改",
 		For:       ownerRoles,
 		Paths:     []string{findingPath("{id}")},
-		OpenWhile: care.RuleOfAbout(kindFinding, findingResult),
+		OpenWhile: care.RuleOfAbout(findingKind, findingResult),
 	},
 }
 

@@ -15,7 +15,7 @@ var taskTypes = care.TaskTypeList{
 		For:       []care.Role{care.Supervisor},
 		Paths:     []string{"/privacy/requests/{id}"},
 		Within:    24 * time.Hour,
-		OpenWhile: care.RuleOfAbout(datarequest.KindRequest, requestResult),
+		OpenWhile: care.RuleOfAbout(datarequest.RequestKind, requestResult),
 	},
 	{
 		Reason:   "partner",

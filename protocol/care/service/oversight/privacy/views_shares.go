@@ -33,7 +33,7 @@ func sharing(services []care.Service) care.View {
 	return care.Show(care.View{Name: "privacy.shares", Roles: care.Roles(care.Supervisor, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Personal: true, Reads: 4},
 		func(l *care.Look, in monthInput) (SharesPage, error) {
 			in.Month = cmp.Or(in.Month, care.Today(l).Format("2006-01"))
-			month, filters, err := in.Period(l.Now())
+			month, filters, err := in.Period(protocol.Query{}, l.Now())
 			if err != nil {
 				return SharesPage{}, err
 			}

@@ -57,7 +57,7 @@ var vacancies = care.Commitments{
 // routineTasks closes the tasks that their services declare pointless after a death, and never an urgent one.
 func routineTasks(types care.TaskTypes) care.Commitments {
 	return care.Commitments{
-		Kind: care.KindTask, Label: "待办任务", OfPatient: care.Indexed(care.KindTask, "person", "open"),
+		Kind: care.KindTask, Label: "待办任务", OfPatient: care.Indexed(care.TasksByPerson, "open"),
 		Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 			t, err := care.ReadOrNone(r, care.TaskKind, id)
 			if t.State != "open" || t.Now || !types.Of(t).ClosesAtDeath || err != nil {

@@ -16,8 +16,8 @@ var relationAuthority = care.Commitments{
 	Kind:      care.KindRelation,
 	Label:     "监护或代办关系",
 	Authority: true,
-	OfPatient: care.Indexed(care.KindRelation, "ward"),
-	OfHolder:  care.Indexed(care.KindRelation, "guardian"),
+	OfPatient: care.Indexed(care.RelationsByWard),
+	OfHolder:  care.Indexed(care.RelationsByGuardian),
 	Open:      openRelation,
 	Restore:   restoreRelation,
 	Describe:  describeRelation,
@@ -110,7 +110,7 @@ var invitationAuthority = care.Commitments{
 	Kind:      KindInvitation,
 	Label:     "代办二维码",
 	Authority: true,
-	OfPatient: care.Indexed(KindInvitation, "person"),
+	OfPatient: care.Indexed(InvitationsByPerson),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		v, err := care.ReadOrNone(r, InvitationKind, id)
 		if err != nil {

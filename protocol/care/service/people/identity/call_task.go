@@ -21,7 +21,7 @@ var callTask = care.TaskType{
 
 // callRule ends the alarm of a call that was closed on the page of calls.
 func callRule() care.TaskRule {
-	rule := care.RuleOfAbout(KindBell, func(id care.ID, _ care.Task, b *Bell) string {
+	rule := care.RuleOfAbout(BellKind, func(id care.ID, _ care.Task, b *Bell) string {
 		if b.State == BellClosed && id == b.taskRef().ID {
 			return "answered"
 		}

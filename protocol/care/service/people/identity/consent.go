@@ -105,7 +105,9 @@ func withdraw() care.Action {
 		Name: "identity.withdraw", Title: "撤回同意", Roles: care.Roles(care.Resident, registrars),
 		Purpose: care.ForIdentity, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in Withdrawal) error {
-		all, err := care.ReadLinked[care.Consent](d, in.Person, func(id care.ID) protocol.Ref { return care.ConsentRef(id, in.Purpose) })
+		all, err := care.ReadLinkedBy(d, care.ConsentKind, in.Person, func(id care.ID) care.ID {
+			return care.ConsentRef(id, in.Purpose).ID
+		})
 		if err != nil {
 			return err
 		}

@@ -55,7 +55,7 @@ func setPIN() care.Action {
 
 // pinRef names a person's PIN: of linked records, the one that was set or dropped last.
 func pinRef(r protocol.Reader, person care.ID) (protocol.Ref, error) {
-	found, err := care.ReadLinked[Credential](r, person, residentCredential)
+	found, err := care.ReadLinkedBy(r, CredentialKind, person, func(id care.ID) care.ID { return residentCredential(id).ID })
 	if len(found) == 0 {
 		return residentCredential(person), err
 	}

@@ -36,7 +36,7 @@ var taskTypes = care.TaskTypeList{
 		Within:      7 * 24 * time.Hour,
 		OpensChart:  true,
 		FollowsMove: true,
-		OpenWhile:   care.RuleOfAbout(KindHospitalUpdate, updateResult),
+		OpenWhile:   care.RuleOfAbout(HospitalUpdateKind, updateResult),
 	},
 	{
 		Reason:      possibleDuplicate,

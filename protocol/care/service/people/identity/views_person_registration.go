@@ -80,7 +80,7 @@ func personFacts(r protocol.Reader, id care.ID, p *care.Person) (screen.Summary,
 		rows = append(rows, screen.SummaryRow{Key: "死亡日期", Value: p.Died})
 	}
 	rows = append(rows, screen.SummaryRow{Key: "认证", Mark: knownMark(p, false)})
-	signIns, err := care.ReadLinked[care.SignIn](r, id, care.SignInKind.Ref)
+	signIns, err := care.ReadLinked(r, care.SignInKind, id)
 	if err != nil {
 		return screen.Summary{}, err
 	}

@@ -98,11 +98,11 @@ func (in *typed) form(l *care.Look) (AskPage, error) {
 // askTable lists what was asked from here, the newest on top. It names nobody whose record did not come. It covers a
 // period, since the county holds the questions of all its stations.
 func askTable(l *care.Look, in list.Sampled) (screen.Table, error) {
-	q, filters, err := in.Period(l.Now())
+	q, filters, err := in.Period(AllAsks.NewestFirst(), l.Now())
 	if err != nil {
 		return screen.Table{}, err
 	}
-	q.Kind, q.Latest, filters[0].Label = KindAsk, true, "月份"
+	filters[0].Label = "月份"
 	row := func(f care.Found[Ask]) (list.Values, error) {
 		a := &f.Value
 		if !a.open(l, l.Actor) {

@@ -8,7 +8,7 @@ var taskTypes = care.TaskTypeList{
 		Label:     "签名证书到期",
 		For:       care.Signers,
 		Paths:     []string{"/signature/mine"},
-		OpenWhile: care.RuleOfAbout(KindKey, renewalResult),
+		OpenWhile: care.RuleOfAbout(KeyKind, renewalResult),
 	},
 }
 

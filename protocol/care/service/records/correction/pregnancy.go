@@ -23,7 +23,7 @@ var pregnancyLabels = map[chart.PregnancyStatus]string{
 }
 
 func pregnancyItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ error) {
-	found, err := care.All(r, chart.PregnancyKind, v.Day(care.KindPregnancy))
+	found, err := care.All(r, chart.PregnancyKind, v.Day(chart.PregnanciesByPerson))
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +48,7 @@ func pregnancyItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item
 }
 
 func movePregnancy(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
-	p, _, err := visitmove.Original[chart.Pregnancy](d, s.About)
+	p, _, err := visitmove.Original(d, chart.PregnancyKind, s.About.ID)
 	if err != nil {
 		return err
 	}

@@ -93,7 +93,7 @@ func (s *service) unmovableItems(r protocol.Reader, v *visitmove.Visit) (out []i
 	}
 	for _, h := range all {
 		k := s.kind(h.Ref.Kind)
-		earlier := h.HLC.Time().Before(v.Day("").From) // the HLC is an upper bound of the record's time
+		earlier := h.HLC.Time().Before(v.DayStart()) // the HLC is an upper bound of the record's time
 		if s.partOf(k.Kind) != nil || earlier {
 			continue
 		}

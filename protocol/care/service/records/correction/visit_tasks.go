@@ -19,7 +19,7 @@ var unfinishedTask = care.TaskType{
 	Paths:      []string{recordPagePath, chartPath + "{id}"},
 	Within:     3 * 24 * time.Hour,
 	OpensChart: true,
-	OpenWhile: care.RuleOfAbout(visitmove.Kind, func(_ care.ID, _ care.Task, m *visitmove.Move) string {
+	OpenWhile: care.RuleOfAbout(visitmove.MoveKind, func(_ care.ID, _ care.Task, m *visitmove.Move) string {
 		if slices.ContainsFunc(m.Steps, func(s visitmove.Step) bool { return s.State == "" }) {
 			return ""
 		}

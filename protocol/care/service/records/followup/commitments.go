@@ -9,7 +9,7 @@ import (
 var endReasons = map[care.EndingCause]string{care.EndedByMove: "moved", care.EndedByClosure: "refused"}
 
 var commitments = care.Commitments{
-	Kind: KindEnrolment, Label: "随访管理", OfPatient: care.Indexed(KindEnrolment, "person"),
+	Kind: KindEnrolment, Label: "随访管理", OfPatient: care.Indexed(EnrolmentsByPerson),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		v, err := care.ReadOrNone(r, EnrolmentKind, id)
 		if v.Person == "" || v.Ended != "" || err != nil {

@@ -33,7 +33,7 @@ func (all allergyReviews) onlyInAllergyList(r protocol.Reader, person care.ID, k
 	if len(all) > 0 {
 		return nil, nil
 	}
-	records, err := care.ReadLinked[Allergies](r, person, AllergiesKind.Ref)
+	records, err := care.ReadLinked(r, AllergiesKind, person)
 	if err != nil {
 		return nil, err
 	}

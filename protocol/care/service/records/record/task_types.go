@@ -17,7 +17,7 @@ var taskTypes = care.TaskTypeList{
 		Within:      24 * time.Hour,
 		OpensChart:  true,
 		FollowsMove: true,
-		OpenWhile:   care.RuleOfAbout(KindDraft, draftResult),
+		OpenWhile:   care.RuleOfAbout(DraftKind, draftResult),
 	},
 	{
 		Reason:      "allergy-review",
@@ -29,7 +29,7 @@ var taskTypes = care.TaskTypeList{
 		FollowsMove: true,
 
 		OutlivesWithdrawal: true,
-		OpenWhile:          care.RuleOfAbout(KindAllergyReview, allergyReviewResult),
+		OpenWhile:          care.RuleOfAbout(AllergyReviewKind, allergyReviewResult),
 	},
 	{
 		Reason:     "note-protection",
@@ -45,14 +45,14 @@ var taskTypes = care.TaskTypeList{
 		Label:     "病历抽查答复",
 		For:       []care.Role{care.Doctor},
 		Paths:     []string{"/record/findings"},
-		OpenWhile: care.RuleOfAbout(KindReview, answerResult),
+		OpenWhile: care.RuleOfAbout(ReviewKind, answerResult),
 	},
 	{
 		Reason:    "note-late",
 		Label:     "病历抽查逾期",
 		For:       []care.Role{care.Supervisor},
 		Paths:     []string{"/record/quality"},
-		OpenWhile: care.RuleOfAbout(KindReview, lateResult),
+		OpenWhile: care.RuleOfAbout(ReviewKind, lateResult),
 	},
 }
 

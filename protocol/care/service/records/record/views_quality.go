@@ -21,7 +21,7 @@ type tally struct{ notes, drawn, waits, good, wanting, late int }
 func figures() care.View {
 	v := care.View{Name: "record.quality", Roles: []care.Role{care.Supervisor}, Purpose: care.ForCare, Place: care.InCounty, Personal: true}
 	return care.Show(v, func(l *care.Look, in list.Sampled) (out QualityPage, _ error) {
-		period, month, err := in.Period(l.Now())
+		period, month, err := in.Period(AllReviews, l.Now())
 		if err != nil {
 			return out, err
 		}

@@ -149,7 +149,7 @@ func endsFact(s *summary.Statement) bool {
 
 // moveFact replaces nothing of the right patient's, so it can only add caution.
 func moveFact(d *care.Deed, m *visitmove.Move, step visitmove.Step) error {
-	old, _, err := visitmove.Original[summary.Statement](d, step.About)
+	old, _, err := visitmove.Original(d, chart.StatementKind, step.About.ID)
 	if err != nil {
 		return err
 	}

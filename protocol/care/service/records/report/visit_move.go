@@ -52,7 +52,7 @@ func valuesText(r *diagnosticreport.Report) string {
 
 // moveResult grades the values again, by the right patient's age and sex.
 func moveResult(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
-	was, head, err := visitmove.Original[diagnosticreport.Report](d, s.About)
+	was, head, err := visitmove.Original(d, diagnosticreport.ReportKind, s.About.ID)
 	if err != nil {
 		return err
 	}

@@ -194,7 +194,7 @@ const maxSharedVisits = 60
 
 // addVisits puts today's visits around those who wait. In a team, only the author's own work stands before the queue.
 func (ports Ports) addVisits(l *care.Look, t *screen.Table, team bool) error {
-	notes, err := care.All(l, chart.VisitNoteKind, care.QueryToday(l, chart.KindVisitNote, "all"))
+	notes, err := care.All(l, chart.VisitNoteKind, care.QueryToday(l, chart.AllVisitNotes))
 	if err != nil {
 		return err
 	}
@@ -270,7 +270,7 @@ func (ports Ports) unpaid(l *care.Look, e *Entry) (_ string, err error) {
 
 // countUncharged counts protected visits too, since it names none. It cannot read those without health consent.
 func (ports Ports) countUncharged(l *care.Look) (n int, _ error) {
-	notes, err := care.All(l, chart.VisitNoteKind, care.QueryToday(l, chart.KindVisitNote, "all"))
+	notes, err := care.All(l, chart.VisitNoteKind, care.QueryToday(l, chart.AllVisitNotes))
 	if err != nil {
 		return 0, err
 	}

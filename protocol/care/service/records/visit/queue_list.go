@@ -92,11 +92,11 @@ func (ports Ports) unnumbered(r protocol.Reader, numbered int) (out []reception.
 	if err != nil {
 		return nil, false, err
 	}
-	seen, err := care.Tally(r, care.QueryToday(r, chart.KindVisitNote, "all"))
+	seen, err := care.Tally(r, care.QueryToday(r, chart.AllVisitNotes))
 	if err != nil {
 		return nil, false, err
 	}
-	q := care.QueryToday(r, care.KindResident, "home", string(r.Site()))
+	q := care.QueryToday(r, care.ResidentsByHome.Where(string(r.Site())))
 	q.Latest = true
 	registered, capped, err := registeredInPerson(r, q, numbered+seen+maxUnnumbered)
 	if err != nil {

@@ -266,7 +266,7 @@ var (
 func (p *Page) markFirstVisit(l *care.Look) error {
 	who, err := care.ReadOrNone(l, care.ResidentKind, p.Person)
 	first := p.Choices["first"].Options
-	if err != nil || len(first) == 0 || who.Registered.Before(care.QueryToday(l, care.KindResident, "").From) {
+	if err != nil || len(first) == 0 || who.Registered.Before(care.Midnight(l)) {
 		return err
 	}
 	noted, err := care.Any(l, chart.VisitNotesByPerson.For(p.Person))

@@ -15,16 +15,16 @@ var measuredToday = parts.HomeFigureOf("今日测量", "heart-pulse", "/exam", c
 
 // countReadingsToday leaves out voided readings, and opens none.
 func countReadingsToday(l *care.Look, limit int) (int, error) {
-	voided, err := care.IDs(l, care.QueryToday(l, observation.KindObservation, "voided"))
+	voided, err := care.IDs(l, care.QueryToday(l, observation.ObservationsByVoided))
 	if errors.Is(err, protocol.ErrNoIndex) { // an upgrade is still building it
 		err = nil
 	}
 	if err != nil {
 		return 0, err
 	}
-	q := care.QueryToday(l, observation.KindObservation, "all")
+	q := care.QueryToday(l, observation.AllObservations)
 	if l.Actor.Role == care.Doctor {
-		q = care.QueryToday(l, observation.KindObservation, "site", string(l.Site()))
+		q = care.QueryToday(l, observation.ObservationsBySite.Where(string(l.Site())))
 	}
 	q.Shut = true
 	n := 0

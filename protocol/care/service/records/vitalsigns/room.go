@@ -13,7 +13,7 @@ type Rooms struct{}
 
 // Critical reports whether a person has a critical reading of today.
 func (Rooms) Critical(r protocol.Reader, person care.ID) (bool, error) {
-	found, err := care.All(r, observation.ObservationKind, care.QueryToday(r, observation.KindObservation, "person", string(person)))
+	found, err := care.All(r, observation.ObservationKind, care.QueryToday(r, observation.ObservationsByPerson.For(person)))
 	critical := func(o care.Found[observation.Observation]) bool { return o.Value.Counts() && o.Value.Flag.Alarming() }
 	return slices.ContainsFunc(found, critical), err
 }

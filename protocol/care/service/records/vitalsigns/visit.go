@@ -154,7 +154,7 @@ const maxMeasuredPeople = 500
 // MeasuredToday lists this station's usable readings of the day, the first of each person, oldest first. It goes back
 // only as far as the latest 500 people were measured.
 func MeasuredToday(r protocol.Reader) ([]observation.Observation, error) {
-	q := care.QueryToday(r, observation.KindObservation, "site", string(r.Site()))
+	q := care.QueryToday(r, observation.ObservationsBySite.Where(string(r.Site())))
 	q.Latest = true
 	first := map[care.ID]observation.Observation{}
 	for rec, err := range care.Every(r, q) {

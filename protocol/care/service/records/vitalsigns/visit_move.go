@@ -20,7 +20,7 @@ func readingItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, 
 	if typed.Counts() {
 		out = append(out, visitmove.Item{Ref: observation.ObservationKind.Ref(v.Note), Label: "生命体征", Text: figuresText(&typed)})
 	}
-	for rec, err := range care.Every(r, v.Day(observation.KindObservation)) {
+	for rec, err := range care.Every(r, v.Day(observation.ObservationsByPerson)) {
 		if err != nil {
 			return nil, err
 		}

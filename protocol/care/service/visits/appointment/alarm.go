@@ -33,7 +33,7 @@ const alarmLasts = 24 * time.Hour
 
 // readAlarm gives the alarm of a person's linked records that counts: one that is not cleared, and of those the latest.
 func readAlarm(r protocol.Reader, person care.ID) (a Alarm, there bool, err error) {
-	all, err := care.ReadLinked[Alarm](r, person, AlarmKind.Ref)
+	all, err := care.ReadLinked(r, AlarmKind, person)
 	for i, f := range all {
 		open, wasOpen := f.Value.Cleared.Before(f.Value.At), a.Cleared.Before(a.At)
 		if i == 0 || open && (!wasOpen || f.Value.At.After(a.At)) {
@@ -113,7 +113,7 @@ var clearAlarm = care.Do(care.Action{
 			return err
 		}
 	}
-	all, err := care.ReadLinked[Alarm](d, in.Person, AlarmKind.Ref)
+	all, err := care.ReadLinked(d, AlarmKind, in.Person)
 	if err != nil {
 		return err
 	}

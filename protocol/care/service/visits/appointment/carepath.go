@@ -55,7 +55,7 @@ var bookingHold = parts.BookingHold{
 		return err
 	},
 	Clear: func(d *care.Deed, person care.ID, set time.Time, finding string) error {
-		all, err := care.ReadLinked[Alarm](d, person, AlarmKind.Ref)
+		all, err := care.ReadLinked(d, AlarmKind, person)
 		for i := 0; i < len(all) && err == nil; i++ {
 			if a := &all[i].Value; a.At.Equal(set) {
 				a.Cleared, a.By, a.Finding = d.Now(), d.Actor.ID, finding

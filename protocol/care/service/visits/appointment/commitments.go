@@ -20,7 +20,7 @@ func fromToday(kind protocol.Kind) func(protocol.Reader, care.Ending) ([]care.ID
 
 var bookingCommitments = care.Commitments{
 	Kind: KindAppointment, Label: "预约挂号", Roles: care.Clinicians,
-	OfPatient: care.Indexed(KindAppointment, "person"), OfStaff: fromToday(KindAppointment),
+	OfPatient: care.Indexed(AppointmentsByPerson), OfStaff: fromToday(KindAppointment),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		a, ok, err := settled(r, id)
 		if err != nil {

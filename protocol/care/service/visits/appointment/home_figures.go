@@ -9,9 +9,9 @@ import (
 // Figures on the staff home page.
 var (
 	bookedHere = parts.HomeFigure("今日预约", "calendar-check", "/appointment/today", func(l *care.Look) protocol.Query {
-		return care.QueryToday(l, KindAppointment, "site", string(l.Site()))
+		return care.QueryToday(l, AppointmentsBySite.Where(string(l.Site())))
 	})
 	bookedToday = parts.HomeFigure("今日预约待到诊", "calendar-check", "/appointment/bookings", func(l *care.Look) protocol.Query {
-		return care.QueryToday(l, KindAppointment, "state", string(Booked))
+		return care.QueryToday(l, AppointmentsByState.Where(string(Booked)))
 	})
 )

@@ -27,14 +27,14 @@ func endings() care.Service {
 		}},
 		Contributes: []care.Contribution{care.Commitments{
 			Kind: consultation.KindCase, Label: "网上问诊", Roles: countyDoctor,
-			OfPatient: care.Indexed(consultation.KindCase, "person"), OfStaff: openCasesOfDoctor, Open: openCase,
+			OfPatient: care.Indexed(consultation.CasesByPerson), OfStaff: openCasesOfDoctor, Open: openCase,
 		}},
 	}
 }
 
 func openCasesOfDoctor(r protocol.Reader, e care.Ending) (ids []care.ID, err error) {
 	for _, state := range []consultation.State{consultation.Unpaid, consultation.Queued, consultation.Active} {
-		more, err := care.Indexed(consultation.KindCase, "doctor", string(state))(r, e)
+		more, err := care.Indexed(consultation.CasesByDoctor, string(state))(r, e)
 		if err != nil {
 			return nil, err
 		}

@@ -9,7 +9,7 @@ import (
 // commitments leaves an order that is sampled or cancelling to its timers, which open tasks for the hospital's doctors.
 var commitments = care.Commitments{
 	Kind: servicerequest.KindRequest, Also: []protocol.Kind{KindApplication}, Label: "检查申请", Roles: countyDoctor,
-	OfPatient: care.Indexed(servicerequest.KindRequest, "person"), OfStaff: care.Indexed(servicerequest.KindRequest, "doctor", "true"),
+	OfPatient: care.Indexed(servicerequest.RequestsByPerson), OfStaff: care.Indexed(servicerequest.RequestsByDoctor, "true"),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		s, err := care.ReadOrNone(r, servicerequest.RequestKind, id)
 		if !s.Cancellable() && !s.Unsigned || err != nil {

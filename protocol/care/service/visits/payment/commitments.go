@@ -11,7 +11,7 @@ import (
 
 // mandates unbinds cards and closes credit lines. Payments and refunds follow the charge of what was cancelled.
 var mandates = care.Commitments{
-	Kind: KindMandate, Label: "银行卡或信用额度", OfPatient: care.Indexed(KindMandate, "person"),
+	Kind: KindMandate, Label: "银行卡或信用额度", OfPatient: care.Indexed(MandatesByPerson),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		m, err := care.ReadOrNone(r, MandateKind, ref(KindMandate, id).ID)
 		if m.State != MandateActive || err != nil {

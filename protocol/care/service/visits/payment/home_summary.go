@@ -18,7 +18,7 @@ var homeSummary = parts.HomeSummary{
 }
 
 var ordersToday = parts.HomeFigure("今日缴费订单", "receipt", "/payment/orders", func(l *care.Look) protocol.Query {
-	return care.QueryToday(l, billing.KindOrder, "all")
+	return care.QueryToday(l, billing.AllOrders)
 })
 
 var openTills = billing.TillsByOpen

@@ -68,7 +68,7 @@ func planItems(r protocol.Reader, v *visitmove.Visit) ([]visitmove.Item, error) 
 }
 
 func movePlan(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
-	plan, _, err := visitmove.Original[treatmentPlan](d, s.About)
+	plan, _, err := visitmove.Original(d, TreatmentPlanKind, s.About.ID)
 	if err != nil {
 		return err
 	}
@@ -90,7 +90,7 @@ func performanceItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.It
 }
 
 func movePerformance(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
-	p, _, err := visitmove.Original[performance](d, s.About)
+	p, _, err := visitmove.Original(d, performanceKind, s.About.ID)
 	if err != nil {
 		return err
 	}
@@ -118,7 +118,7 @@ func skinTestItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item,
 // moveSkinTest leaves a test whose prescription does not move to the questions about allergies. So it does with a
 // positive one that the doctor has kept for the person on the chart.
 func moveSkinTest(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
-	t, _, err := visitmove.Original[chart.SkinTest](d, s.About)
+	t, _, err := visitmove.Original(d, chart.SkinTestKind, s.About.ID)
 	if err != nil {
 		return err
 	}
@@ -150,7 +150,7 @@ func doseItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ e
 // moveDose takes the allergy that a reaction recorded along. Without a right patient such a dose stays, since
 // withdrawing it would drop that allergy unasked.
 func moveDose(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
-	dose, _, err := visitmove.Original[medicationadministration.Administration](d, s.About)
+	dose, _, err := visitmove.Original(d, medicationadministration.DoseKind, s.About.ID)
 	if err != nil {
 		return err
 	}

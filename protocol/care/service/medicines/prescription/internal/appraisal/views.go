@@ -103,17 +103,15 @@ func (p *AppraisalsPage) show(l *care.Look, id care.ID) error {
 type appraisalTally struct{ signed, sampled, scored, rational, points int }
 
 func (p *AppraisalsPage) figures(l *care.Look, in list.Sampled) error {
-	q, month, err := in.Period(l.Now())
+	q, month, err := in.Period(AllSamples, l.Now())
 	if err != nil {
 		return err
 	}
-	q.Kind = KindSample
 	samples, err := care.All(l, SampleKind, q)
 	if err != nil {
 		return err
 	}
-	q.Kind = KindAppraisal
-	appraisals, err := care.All(l, AppraisalKind, q)
+	appraisals, err := care.All(l, AppraisalKind, AllAppraisals.Since(q.From).Before(q.To))
 	if err != nil {
 		return err
 	}

@@ -102,7 +102,7 @@ func billsOf(r protocol.Reader, person care.ID) ([]care.ID, error) {
 
 // debts tells finance staff of a bill that a patient who died or moved away has not paid.
 var debts = care.Commitments{
-	Kind: billing.KindBill, Label: "门诊欠款", OfPatient: care.Indexed(billing.KindBill, "person"),
+	Kind: billing.KindBill, Label: "门诊欠款", OfPatient: care.Indexed(billing.BillsByPerson),
 	Open: func(r protocol.Reader, visit care.ID) (*care.Commitment, error) {
 		c, err := billing.BillCharge(r, visit)
 		if errors.Is(err, protocol.ErrNotFound) {

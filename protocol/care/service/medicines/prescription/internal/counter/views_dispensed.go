@@ -24,9 +24,9 @@ type dispensing struct {
 
 // dispensedToday lists today's dispensings, newest first: a station's, or in the county the user's own.
 func dispensedToday(l *care.Look, in list.Query) (_ screen.Table, err error) {
-	q, inCounty := care.QueryToday(l, medicationdispense.KindHandout, "all"), l.Site() == protocol.County
+	q, inCounty := care.QueryToday(l, medicationdispense.AllHandouts), l.Site() == protocol.County
 	if inCounty {
-		q, err = care.IndexedOr(l, care.QueryToday(l, medicationdispense.KindHandout, "by", string(l.Actor.ID)), q)
+		q, err = care.IndexedOr(l, care.QueryToday(l, medicationdispense.HandoutsByBy.For(l.Actor.ID)), q)
 		if err != nil {
 			return screen.Table{}, err
 		}

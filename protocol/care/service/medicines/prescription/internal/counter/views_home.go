@@ -152,7 +152,7 @@ func lastReceipt(l *care.Look) ([]care.Count, error) {
 	if l.Actor.Role != care.Cashier || l.Site() == protocol.County {
 		return nil, nil
 	}
-	q := care.QueryToday(l, billing.KindSale, "all")
+	q := care.QueryToday(l, billing.AllSales)
 	q.Latest = true
 	for f, err := range care.Each(care.Unmasked(l), billing.SaleKind, q) {
 		if err != nil {
