@@ -209,7 +209,7 @@ func sourceOf(r protocol.Reader, written protocol.Ref) (source care.ID, sale []c
 	case billing.KindOrder:
 		return written.ID, nil, nil
 	case billing.KindSale, billing.KindPayment, billing.KindRefund:
-		record, err := care.ReadOrNone(r, billing.SaleKind, written.ID) // all three name their order alike
+		record, err := care.ReadOrNone(r, care.As[billing.Sale](written.Kind), written.ID) // all three name their order alike
 		if written.Kind == billing.KindSale && record.Of == "" {
 			sale = []care.ID{written.ID}
 		}

@@ -28,7 +28,7 @@ func (b Books) postings(r protocol.Reader, c protocol.Change) (out []care.Reques
 		if at.Kind != billing.KindPayment && at.Kind != billing.KindRefund {
 			continue
 		}
-		entry, err := care.ReadOrNone(r, care.As[ByOrder](billing.KindPayment), at.ID)
+		entry, err := care.ReadOrNone(r, care.As[ByOrder](at.Kind), at.ID)
 		if err != nil {
 			return nil, err
 		}

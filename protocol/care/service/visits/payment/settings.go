@@ -56,10 +56,9 @@ func recipients(r protocol.Reader) (out []care.Partner, err error) {
 
 // disclosures lists the requests for which an insurer or lender may have received a resident's identity.
 func disclosures(r protocol.Reader, from, to time.Time) (out []care.Share, err error) {
-	list := func(kind protocol.Kind, m billing.PayMethod, what string) error {
-		found, err := care.All(r, billing.PaymentKind, protocol.Query{ // a Mandate has the same person and time
-			Kind: kind, Index: "method", Match: []string{string(m)}, From: from, To: to,
-		})
+	list := func(byMethod protocol.Query, m billing.PayMethod, what string) error {
+		q := byMethod.Where(string(m)).Since(from).Before(to)
+		found, err := care.All(r, care.As[billing.Payment](q.Kind), q) // a Mandate has the same person and time
 		for _, f := range found {
 			if p := f.Value; p.Cause != CauseUnavailable {
 				out = append(out, care.Share{At: p.At, To: partners[m].Title, What: what, Person: p.Person, Purpose: care.ForPayment})
@@ -68,8 +67,8 @@ func disclosures(r protocol.Reader, from, to time.Time) (out []care.Share, err e
 		return err
 	}
 	err = errors.Join(
-		list(billing.KindPayment, billing.PayInsurance, "姓名、证件号、诊断和费用明细"),
-		list(KindMandate, billing.PayCredit, "姓名和证件号"),
+		list(billing.PaymentsByMethod, billing.PayInsurance, "姓名、证件号、诊断和费用明细"),
+		list(MandatesByMethod, billing.PayCredit, "姓名和证件号"),
 	)
 	return out, err
 }
