@@ -162,10 +162,6 @@ func (c *Case) ScheduleTask(version int) care.ID {
 	return care.ID(fmt.Sprintf("%s.schedule%d", c.ID, version))
 }
 
-func (c *Case) PartsQuery(kind protocol.Kind) protocol.Query {
-	return protocol.Query{Kind: kind, Index: "case", Match: []string{string(c.ID)}}
-}
-
 // InCare reports whether the case is open, or has sent the patient on without a note.
 func (c *Case) InCare() bool {
 	return c.State != Closed || c.Outcome == RedFlag || c.Outcome == Referred

@@ -61,7 +61,7 @@ func (w workspace) Latest() *knowledge.Article {
 
 func readWorkspace(r protocol.Reader, id string) (w workspace, err error) {
 	if w.Current, err = current(r, id); err == nil {
-		w.Draft, err = care.ReadOrNone(r, DraftKind, ref(KindDraft, id).ID)
+		w.Draft, err = care.ReadOrNone(r, DraftKind, care.ID(id))
 	}
 	return w, err
 }
@@ -80,7 +80,7 @@ func workspaceAt(r protocol.Reader, id string, serial int) (workspace, error) {
 func (w *workspace) writeDraft(d *care.Deed, state string) error {
 	w.Draft.State, w.Draft.At = state, d.Now()
 	w.Draft.Edits++
-	return put(d, ref(KindDraft, w.Draft.Article.ID), "", &w.Draft)
+	return care.Put(d, DraftKind, care.ID(w.Draft.Article.ID), &w.Draft)
 }
 
 func (w *workspace) edit(d *care.Deed, a knowledge.Article, state string) error {
@@ -93,7 +93,7 @@ func (w *workspace) edit(d *care.Deed, a knowledge.Article, state string) error 
 
 // publish writes Current as the next version.
 func (w *workspace) publish(d *care.Deed) error {
-	edition, err := care.ReadOrNone(d, EditionKind, editionRef.ID)
+	edition, err := care.ReadOrNone(d, EditionKind, editionID)
 	if err != nil {
 		return err
 	}
@@ -109,10 +109,10 @@ func (w *workspace) publish(d *care.Deed) error {
 	if p.Name, err = staffName(d, p.By); err != nil {
 		return err
 	}
-	if err := put(d, ref(KindArticle, p.Article.ID), "", p, everyStation...); err != nil {
+	if err := putEverywhere(d, ArticleKind, care.ID(p.Article.ID), p); err != nil {
 		return err
 	}
-	return put(d, editionRef, "", &edition, everyStation...)
+	return putEverywhere(d, EditionKind, editionID, &edition)
 }
 
 func staffName(r protocol.Reader, id care.ID) (string, error) {

@@ -9,7 +9,7 @@ import (
 	"xiangyi/protocol/care"
 )
 
-func taskRef(inquiry care.ID) protocol.Ref { return ref(care.KindTask, "advice-"+inquiry) }
+func taskID(inquiry care.ID) care.ID { return "advice-" + inquiry }
 
 // openTask hands an inquiry to the village doctor where the person is or lives, or else to the county's doctors.
 func (q *Inquiry) openTask(d *care.Deed, id care.ID) error {
@@ -18,13 +18,13 @@ func (q *Inquiry) openTask(d *care.Deed, id care.ID) error {
 		return err
 	}
 	task := care.Task{
-		Reason: "advice", For: care.Doctor, Site: d.Site(), About: ref(KindInquiry, id), Person: q.Person,
+		Reason: "advice", For: care.Doctor, Site: d.Site(), About: InquiryKind.Ref(id), Person: q.Person,
 		Words: "居民有健康问题想请医生回答。", Path: "/advice/inquiry/" + string(id),
 	}
 	switch {
 	case q.Flag != "":
 		task.Reason, task.Words = care.AlarmReason, "健康咨询提示可能有急症，请马上联系本人并记录处理结果。"
-		return task.RaiseAlarm(d, taskRef(id).ID, q.Flag, strings.TrimSpace(q.Earlier+"\n"+q.Text))
+		return task.RaiseAlarm(d, taskID(id), q.Flag, strings.TrimSpace(q.Earlier+"\n"+q.Text))
 	case q.Distress:
 		task.Words = "居民咨询时情绪不安，想和医生谈谈，请尽快联系。"
 	}
@@ -33,9 +33,9 @@ func (q *Inquiry) openTask(d *care.Deed, id care.ID) error {
 	}
 	if task.Site == protocol.County {
 		task.For = care.CountyDoctor
-		return task.Open(d, taskRef(id).ID)
+		return task.Open(d, taskID(id))
 	}
-	return task.Open(d, taskRef(id).ID, protocol.SiteScope(task.Site))
+	return task.Open(d, taskID(id), protocol.SiteScope(task.Site))
 }
 
 // OneInquiry names an inquiry.
@@ -47,14 +47,14 @@ func noInquiry() error { return protocol.Refuse("no-inquiry", "没有找到这�
 
 // read gives an inquiry to its owner, and to a clinician once it was handed to a doctor.
 func (in OneInquiry) read(r protocol.Reader, who care.Actor) (Inquiry, error) {
-	q, err := care.ReadOrNone(r, InquiryKind, ref(KindInquiry, in.Inquiry).ID)
+	q, err := care.ReadOrNone(r, InquiryKind, in.Inquiry)
 	if err != nil || q.Person == "" {
 		return q, cmp.Or(err, noInquiry())
 	}
 	if who.Role == care.Resident {
 		return q, care.NeedConsent(r, who, q.Person, care.ConsentHealth)
 	}
-	if shared, err := care.Exists(r, taskRef(in.Inquiry)); !shared {
+	if shared, err := care.Exists(r, care.TaskKind.Ref(taskID(in.Inquiry))); !shared {
 		return q, cmp.Or(err, noInquiry())
 	}
 	return q, nil
@@ -80,7 +80,7 @@ func reply(d *care.Deed, in Reply) error {
 		return err
 	}
 	if q.Flag == "" { // an alarm may be closed unread, but a protected question is not answered unread
-		rec, err := d.Get(ref(KindInquiry, in.Inquiry))
+		rec, err := d.Get(InquiryKind.Ref(in.Inquiry))
 		if err != nil {
 			return err
 		}
@@ -92,11 +92,11 @@ func reply(d *care.Deed, in Reply) error {
 		return protocol.Refuse("replied", "已经有医生回复了")
 	}
 	q.Reply, q.By, q.Answered = in.Text, d.Actor.ID, d.Now()
-	if err := put(d, ref(KindInquiry, in.Inquiry), q.Person, &q); err != nil {
+	if err := care.Put(d, InquiryKind, in.Inquiry, &q); err != nil {
 		return err
 	}
 	notice := care.Notice{
-		Person: q.Person, About: ref(KindInquiry, in.Inquiry), Reason: "answered",
+		Person: q.Person, About: InquiryKind.Ref(in.Inquiry), Reason: "answered",
 		Text: "您的健康咨询有医生回复了，请在“我问过的”里查看。", Path: "/advice/answer/" + string(in.Inquiry),
 	}
 	if err := care.Notify(d, notice); err != nil {
@@ -105,7 +105,7 @@ func reply(d *care.Deed, in Reply) error {
 	if q.Flag == "" {
 		return nil
 	}
-	return care.DecideTask(d, taskRef(in.Inquiry).ID, "handled")
+	return care.DecideTask(d, taskID(in.Inquiry), "handled")
 }
 
 // cares gives county doctors a care relationship while a question is addressed to them, so that they can open a

@@ -14,7 +14,7 @@ func TestReplyNotifiesTheResident(t *testing.T) {
 	w.station.Do(doctor, "advice.reply", Reply{OneInquiry{id}, "明天来卫生站"})
 	w.sync()
 	w.County().Look(func(r protocol.Reader) error {
-		n, err := care.ReadOrNone(r, care.NoticeKind, care.NoticeRef(ref(KindInquiry, id), "answered").ID)
+		n, err := care.ReadOrNone(r, care.NoticeKind, care.NoticeRef(InquiryKind.Ref(id), "answered").ID)
 		if n.Person != w.old.ID || n.Path != "/advice/answer/"+string(id) {
 			t.Errorf("notice: %+v", n)
 		}

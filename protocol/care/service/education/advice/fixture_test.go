@@ -97,7 +97,7 @@ func (w *world) reread(who care.Actor, id care.ID) answerPage {
 
 func (w *world) task(inquiry care.ID) (task care.Task) {
 	w.station.Look(func(r protocol.Reader) (err error) {
-		task, err = care.ReadOrNone(r, care.TaskKind, taskRef(inquiry).ID)
+		task, err = care.ReadOrNone(r, care.TaskKind, taskID(inquiry))
 		return err
 	})
 	return task

@@ -50,15 +50,17 @@ type Settings struct {
 var SettingsKind = care.Declare[Settings](KindSettings, protocol.ClassPublic, protocol.RetainClinical,
 	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
 
-var settingsRef = ref(KindSettings, "county")
+const settingsID care.ID = "county"
 
 // Current reports whether these are the settings on record.
 func (s Settings) Current(r protocol.Reader) (bool, error) {
-	old, err := care.ReadOrNone(r, SettingsKind, settingsRef.ID)
+	old, err := care.ReadOrNone(r, SettingsKind, settingsID)
 	return old.Model == s.Model && old.Answers == s.Answers && old.Suggestions == s.Suggestions, err
 }
 
-func configure(d *care.Deed, in Settings) error { return put(d, settingsRef, "", &in, everyStation...) }
+func configure(d *care.Deed, in Settings) error {
+	return putEverywhere(d, SettingsKind, settingsID, &in)
+}
 
 // Generation is a request to the model, and its result. ID: that of the inquiry that it rephrases, or minted.
 type Generation struct {
@@ -78,7 +80,7 @@ type Generation struct {
 
 var (
 	GenerationKind = care.Declare[Generation](KindGeneration, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+		care.Kind{Subject: "person", Edits: care.EditedWhole, Decider: care.Doctor})
 	GenerationsByPerson = GenerationKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	GenerationsByState  = GenerationKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
 	AllGenerations      = GenerationKind.Index(protocol.Index{Name: "all", Time: "at"})
@@ -99,7 +101,7 @@ func noModel() error {
 func protectedText(text string) bool { return len(clinical.ProtectedTerms(text, false)) > 0 }
 
 func (g *Generation) request(d *care.Deed, id care.ID) error {
-	settings, err := care.ReadOrNone(d, SettingsKind, settingsRef.ID)
+	settings, err := care.ReadOrNone(d, SettingsKind, settingsID)
 	if err != nil || !g.enabled(settings) {
 		return cmp.Or(err, noModel())
 	}
@@ -107,11 +109,11 @@ func (g *Generation) request(d *care.Deed, id care.ID) error {
 		return protocol.Refuse("protected", "内容涉及特别保护的疾病，不能发给 AI").OnField("text")
 	}
 	person, err := care.ReadOrNone(d, care.ResidentKind, g.Person)
-	if err := cmp.Or(err, needQuota(d, KindGeneration, g.Person, dailyGenerations)); err != nil {
+	if err := cmp.Or(err, needQuota(d, GenerationsByPerson, g.Person, dailyGenerations)); err != nil {
 		return err
 	}
 	g.Question, g.At, g.State = redact(g.Question, person), d.Now(), statePending
-	return put(d, ref(KindGeneration, id), g.Person, g)
+	return care.Put(d, GenerationKind, id, g)
 }
 
 // rephrasable keeps the model away from emergencies, distress, named medicines and questions without a current article.
@@ -140,7 +142,7 @@ func (s *service) rephrase(d *care.Deed, in OneInquiry) error {
 	if !q.rephrasable(lib) {
 		return noModel()
 	}
-	if asked, err := care.Exists(d, ref(KindGeneration, in.Inquiry)); asked || err != nil {
+	if asked, err := care.Exists(d, GenerationKind.Ref(in.Inquiry)); asked || err != nil {
 		return err
 	}
 	g := Generation{Person: q.Person, Question: q.Text, Material: material(&lib.byID[q.Article].Article)}
@@ -189,15 +191,14 @@ type Completion struct {
 }
 
 func complete(d *care.Deed, in Completion) error {
-	at := ref(KindGeneration, in.Generation)
-	g, err := care.ReadOrNone(d, GenerationKind, at.ID)
+	g, err := care.ReadOrNone(d, GenerationKind, in.Generation)
 	if err != nil || g.State == "" {
 		return cmp.Or(err, noInquiry())
 	}
 	if g.State != statePending {
 		return nil
 	}
-	settings, err := care.ReadOrNone(d, SettingsKind, settingsRef.ID)
+	settings, err := care.ReadOrNone(d, SettingsKind, settingsID)
 	if err != nil {
 		return err
 	}
@@ -207,7 +208,7 @@ func complete(d *care.Deed, in Completion) error {
 	if text := strings.TrimSpace(in.Text); g.acceptable(text) {
 		g.State, g.Text, g.AIGC = stateReady, aiLabel+text, metadataLabel(settings.Model, string(in.Generation))
 	}
-	return put(d, at, g.Person, &g)
+	return care.Put(d, GenerationKind, in.Generation, &g)
 }
 
 // metadataLabel is the implicit label of GB 45438-2025. Label 1 means "generated".
@@ -222,19 +223,18 @@ type Decision struct {
 }
 
 func decide(d *care.Deed, in Decision) error {
-	at := ref(KindGeneration, in.Generation)
-	g, err := care.ReadOrNone(d, GenerationKind, at.ID)
+	g, err := care.ReadOrNone(d, GenerationKind, in.Generation)
 	if err != nil || g.Doctor != d.Actor.ID || g.State != stateReady {
 		return cmp.Or[error](err, protocol.Refuse("no-suggestion", "没有等您处理的 AI 建议"))
 	}
 	if g.State, g.By = stateRejected, d.Actor.ID; in.Accept {
 		g.State = stateAccepted
 	}
-	return put(d, at, g.Person, &g)
+	return care.Put(d, GenerationKind, in.Generation, &g)
 }
 
 func recipients(r protocol.Reader) ([]care.Partner, error) {
-	if s, err := care.ReadOrNone(r, SettingsKind, settingsRef.ID); !s.Answers && !s.Suggestions {
+	if s, err := care.ReadOrNone(r, SettingsKind, settingsID); !s.Answers && !s.Suggestions {
 		return nil, err
 	}
 	return []care.Partner{{Name: Partner, Title: partnerTitle}}, nil

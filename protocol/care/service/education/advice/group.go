@@ -27,7 +27,7 @@ func (q *Inquiry) screened(r protocol.Reader, id care.ID) (screening.Complaint, 
 	if err != nil {
 		return screening.Complaint{}, err
 	}
-	at := slices.IndexFunc(all, func(f care.Found[screening.Screening]) bool { return f.Value.About == ref(KindInquiry, id) })
+	at := slices.IndexFunc(all, func(f care.Found[screening.Screening]) bool { return f.Value.About == InquiryKind.Ref(id) })
 	if at < 0 {
 		return screening.Complaint{}, nil
 	}

@@ -92,7 +92,7 @@ func importArticles(d *care.Deed, in Import) error {
 		}
 	}
 	result.Drafted = len(batch)
-	err := put(d, ref(KindImport, d.NewID()), "", &result)
+	err := care.Put(d, ImportKind, d.NewID(), &result)
 	for i := 0; i < len(batch) && err == nil; i++ {
 		err = batch[i].writeDraft(d, draftReview)
 	}

@@ -47,7 +47,7 @@ type Inquiry struct {
 
 var (
 	InquiryKind = care.Declare[Inquiry](KindInquiry, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
+		care.Kind{Subject: "person", Edits: care.EditedWhole, Decider: care.Doctor})
 	InquiriesByPerson = InquiryKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
@@ -161,7 +161,7 @@ func (s *service) choose(d *care.Deed, in Choice) error {
 		return protocol.Refuse("choice-unknown", "没有这个选项，请重新选择").Offer("/advice/answer/" + string(in.Inquiry))
 	}
 	q.Article, q.Version, q.Unfit = seen.Article, seen.Version, seen.Unfit
-	return put(d, ref(KindInquiry, in.Inquiry), q.Person, &q)
+	return care.Put(d, InquiryKind, in.Inquiry, &q)
 }
 
 // Ask is the input of advice.ask.
@@ -191,7 +191,7 @@ func (s *service) ask(d *care.Deed, in Ask) error {
 	}
 	if q.Flag = urgency.Flag; q.Flag == "" { // no limit refuses an emergency
 		err = cmp.Or(needText("text", q.Text, maxQuestion), care.NeedItem(d, Item),
-			needQuota(d, KindInquiry, in.Person, dailyQuestions))
+			needQuota(d, InquiriesByPerson, in.Person, dailyQuestions))
 	}
 	if err != nil {
 		return err
@@ -214,10 +214,10 @@ func (s *service) ask(d *care.Deed, in Ask) error {
 	}
 	lib.answer(&q, traits, previous)
 	id := d.NewID()
-	if err := put(d, ref(KindInquiry, id), q.Person, &q); err != nil {
+	if err := care.Put(d, InquiryKind, id, &q); err != nil {
 		return err
 	}
-	if err := screening.Screen(d, q.Person, said, urgency, ref(KindInquiry, id), "/advice/answer/"+string(id)); err != nil {
+	if err := screening.Screen(d, q.Person, said, urgency, InquiryKind.Ref(id), "/advice/answer/"+string(id)); err != nil {
 		return err
 	}
 	if q.Flag == "" {
@@ -231,7 +231,7 @@ func (in Ask) previous(r protocol.Reader) (Inquiry, error) {
 	if in.Previous == "" {
 		return Inquiry{}, nil
 	}
-	q, err := care.ReadOrNone(r, InquiryKind, ref(KindInquiry, in.Previous).ID)
+	q, err := care.ReadOrNone(r, InquiryKind, in.Previous)
 	if err != nil {
 		return Inquiry{}, err
 	}
@@ -242,10 +242,8 @@ func (in Ask) previous(r protocol.Reader) (Inquiry, error) {
 	return q, err
 }
 
-func needQuota(r protocol.Reader, kind protocol.Kind, person care.ID, daily int) error {
-	q := latestOf(kind, person)
-	q.From = r.Now().Add(-24 * time.Hour)
-	n, err := care.Tally(r, q)
+func needQuota(r protocol.Reader, byPerson protocol.Query, person care.ID, daily int) error {
+	n, err := care.Tally(r, byPerson.For(person).Since(r.Now().Add(-24*time.Hour)).NewestFirst())
 	if n >= daily {
 		return protocol.Refuse("too-many", "24 小时内最多 %d 次，请明天再试，或直接问医生", daily)
 	}

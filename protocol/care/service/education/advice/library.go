@@ -56,7 +56,7 @@ type Edition struct {
 var EditionKind = care.Declare[Edition](KindEdition, protocol.ClassPublic, protocol.RetainClinical,
 	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
 
-var editionRef = ref(KindEdition, "county")
+const editionID care.ID = "county"
 
 func starter(id string) Published {
 	for _, a := range knowledge.Starters() {
@@ -76,7 +76,7 @@ func current(r protocol.Reader, id string) (Published, error) {
 	if !knowledge.ValidID(id) {
 		return Published{}, noArticle()
 	}
-	p, _, err := care.Read(r, ArticleKind, ref(KindArticle, id).ID)
+	p, _, err := care.Read(r, ArticleKind, care.ID(id))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return starter(id), nil
 	}
@@ -99,7 +99,7 @@ type libraryCache struct {
 
 func (c *libraryCache) load(r protocol.Reader) (*library, error) {
 	var rev protocol.Rev
-	edition, rec, err := care.Read(r, EditionKind, editionRef.ID)
+	edition, rec, err := care.Read(r, EditionKind, editionID)
 	if err == nil {
 		rev = rec.Head().Rev
 	} else if !errors.Is(err, protocol.ErrNotFound) {
@@ -165,7 +165,7 @@ func history(r protocol.Reader, id string) (out []Published, err error) {
 	if p := starter(id); p.visible() {
 		out = append(out, p)
 	}
-	heads, err := r.History(ref(KindArticle, id))
+	heads, err := r.History(ArticleKind.Ref(care.ID(id)))
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return nil, err
 	}

@@ -8,14 +8,14 @@ import (
 )
 
 func resubmit(r protocol.Reader, id, patient care.ID) (screening.Resubmission, error) {
-	q, _, err := care.Read(r, InquiryKind, ref(KindInquiry, id).ID)
+	q, _, err := care.Read(r, InquiryKind, id)
 	in := Ask{AboutPerson: care.AboutPerson{Person: patient}, Text: q.Text}
 	return screening.Resubmission{Action: "advice.ask", Input: in, Next: "/advice/answer/{about}"}, err
 }
 
 // markOtherPatient removes the links to services that would run in the asker's name.
 func (p *answerPage) markOtherPatient(r protocol.Reader) (err error) {
-	p.OtherPatient, err = screening.OtherPatient(r, p.Person, ref(KindInquiry, p.ID))
+	p.OtherPatient, err = screening.OtherPatient(r, p.Person, InquiryKind.Ref(p.ID))
 	if p.OtherPatient != "" {
 		p.Services, p.Errand = nil, nil
 	}

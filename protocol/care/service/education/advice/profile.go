@@ -52,18 +52,20 @@ func readProfile(r protocol.Reader, person care.ID) (p Profile, err error) {
 	return p, err
 }
 
-func profileRef(person care.ID) protocol.Ref { return ref(KindProfile, person) }
-
 // putProfile also replaces the profiles of linked records, which would otherwise be joined with it.
 func putProfile(d *care.Deed, person care.ID, p *Profile) error {
 	all, err := care.ReadLinked(d, ProfileKind, person)
 	if err != nil {
 		return err
 	}
-	err = put(d, profileRef(person), person, p)
+	put := func(id care.ID) error {
+		_, err := care.Write(d, ProfileKind, protocol.Draft{Ref: ProfileKind.Ref(id), Subject: id}, p)
+		return err
+	}
+	err = put(person)
 	for i := 0; i < len(all) && err == nil; i++ {
 		if id := all[i].Ref.ID; id != person {
-			err = put(d, profileRef(id), id, p)
+			err = put(id)
 		}
 	}
 	return err

@@ -30,7 +30,7 @@ type Job struct {
 
 // Jobs lists the oldest pending generations, checked against consent and the register of recipients as they stand now.
 func Jobs(r protocol.Reader, limit int) (out []Job, err error) {
-	settings, err := care.ReadOrNone(r, SettingsKind, settingsRef.ID)
+	settings, err := care.ReadOrNone(r, SettingsKind, settingsID)
 	if err != nil {
 		return nil, err
 	}

@@ -37,8 +37,6 @@ var (
 	reviewers = []care.Role{care.CountyDoctor, care.Pharmacist}
 	editors   = care.Roles(reviewers, care.Supervisor)
 	readers   = care.Roles(public, editors, care.Doctor)
-
-	everyStation = []protocol.Scope{protocol.CatalogueScope}
 )
 
 type service struct {
@@ -181,18 +179,10 @@ func pages() []care.Page {
 	}
 }
 
-func ref[T ~string](kind protocol.Kind, id T) protocol.Ref {
-	return protocol.Ref{Kind: kind, ID: care.ID(id)}
-}
-
-func put(d *care.Deed, at protocol.Ref, subject care.ID, record any, scopes ...protocol.Scope) error {
-	_, err := care.Write(d, care.As[any](at.Kind), protocol.Draft{Ref: at, Subject: subject, Scopes: scopes}, &record)
+// putEverywhere writes a record that reaches every station.
+func putEverywhere[T any](d *care.Deed, c care.Collection[T], id care.ID, record *T) error {
+	_, err := care.Write(d, c, protocol.Draft{Ref: c.Ref(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}, record)
 	return err
-}
-
-// latestOf lists a person's newest records of a kind.
-func latestOf(kind protocol.Kind, person care.ID) protocol.Query {
-	return protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}, Latest: true}
 }
 
 var editForms = care.EditForms{

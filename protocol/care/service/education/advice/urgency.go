@@ -37,15 +37,15 @@ func (q *Inquiry) assess(d *care.Deed, added []string) (screening.Complaint, tri
 
 // onEmergency replaces the answer of an inquiry whose doubt was confirmed.
 var onEmergency = screening.OnEmergency{Kind: KindInquiry, Raise: func(d *care.Deed, id care.ID, flag, text string) error {
-	q, _, err := care.Read(d, InquiryKind, ref(KindInquiry, id).ID)
+	q, _, err := care.Read(d, InquiryKind, id)
 	if err != nil {
 		return err
 	}
 	q.Flag, q.Chosen, q.Article, q.Version, q.Unfit, q.Related = flag, "", "", 0, "", nil
-	if err := put(d, ref(KindInquiry, id), q.Person, &q); err != nil {
+	if err := care.Put(d, InquiryKind, id, &q); err != nil {
 		return err
 	}
-	handedOver, err := care.Exists(d, taskRef(id))
+	handedOver, err := care.Exists(d, care.TaskKind.Ref(taskID(id)))
 	if err != nil {
 		return err
 	}

@@ -144,7 +144,7 @@ func (s *service) answerView(l *care.Look, in OneInquiry) (p answerPage, err err
 	}
 	l.Saw(p.Person, 1)
 	p.ID, p.Field.Label = in.Inquiry, "还想问什么？"
-	if p.Today, err = screening.GuidanceFor(l, ref(KindInquiry, p.ID)); err != nil {
+	if p.Today, err = screening.GuidanceFor(l, InquiryKind.Ref(p.ID)); err != nil {
 		return p, err
 	}
 	lib, err := s.cache.load(l)
@@ -158,7 +158,7 @@ func (s *service) answerView(l *care.Look, in OneInquiry) (p answerPage, err err
 	if err := s.fill(l, lib, &p, said); err != nil {
 		return p, err
 	}
-	if p.Escalated, err = care.Exists(l, taskRef(p.ID)); err == nil && p.By != "" {
+	if p.Escalated, err = care.Exists(l, care.TaskKind.Ref(taskID(p.ID))); err == nil && p.By != "" {
 		p.Doctor, err = staffName(l, p.By)
 	}
 	if err == nil && p.rephrasable(lib) {
@@ -172,11 +172,11 @@ func (s *service) answerView(l *care.Look, in OneInquiry) (p answerPage, err err
 }
 
 func (p *answerPage) fillAI(r protocol.Reader) error {
-	settings, err := care.ReadOrNone(r, SettingsKind, settingsRef.ID)
+	settings, err := care.ReadOrNone(r, SettingsKind, settingsID)
 	if err != nil {
 		return err
 	}
-	if p.AI, err = care.ReadOrNone(r, GenerationKind, ref(KindGeneration, p.ID).ID); p.AI.expired(r.Now()) {
+	if p.AI, err = care.ReadOrNone(r, GenerationKind, p.ID); p.AI.expired(r.Now()) {
 		p.AI.State = stateFailed
 	}
 	p.OfferAI = settings.Answers && p.AI.State == ""

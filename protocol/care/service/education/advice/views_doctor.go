@@ -80,7 +80,7 @@ func personView(l *care.Look, in care.AboutPerson) (personPage, error) {
 		if other != "" {
 			continue
 		}
-		if shared, err := care.Exists(l, taskRef(f.Ref.ID)); err != nil {
+		if shared, err := care.Exists(l, care.TaskKind.Ref(taskID(f.Ref.ID))); err != nil {
 			return p, err
 		} else if shared {
 			p.Inquiries.Rows = append(p.Inquiries.Rows, screen.Row{Cells: []screen.Cell{
@@ -89,7 +89,7 @@ func personView(l *care.Look, in care.AboutPerson) (personPage, error) {
 			}})
 		}
 	}
-	settings, err := care.ReadOrNone(l, SettingsKind, settingsRef.ID)
+	settings, err := care.ReadOrNone(l, SettingsKind, settingsID)
 	if err != nil {
 		return p, err
 	}

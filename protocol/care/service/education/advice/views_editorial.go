@@ -2,6 +2,7 @@ package advice
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -201,10 +202,14 @@ type uploadInput struct {
 type uploadPage struct{ Result *ImportResult }
 
 func uploadView(l *care.Look, in uploadInput) (p uploadPage, err error) {
-	if in.Result != "" {
-		p.Result, err = care.ReadOrNone(l, care.As[*ImportResult](KindImport), ref(KindImport, in.Result).ID)
+	if in.Result == "" {
+		return p, nil
 	}
-	return p, err
+	result, _, err := care.Read(l, ImportKind, in.Result)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return p, nil
+	}
+	return uploadPage{Result: &result}, err
 }
 
 func (s *service) exportView(l *care.Look, _ struct{}) (care.File, error) {

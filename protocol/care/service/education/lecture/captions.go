@@ -43,7 +43,7 @@ func (dr *draft) setCaptions(d *care.Deed, text string) error {
 	dr.Captions, dr.MoreCaptions = parts[0], nil
 	for _, part := range parts[1:] {
 		id := care.ID(seal.Sum([]byte(part)).String()[:24])
-		if err := put(d, kindCaptions, id, &captionTrack{WebVTT: part}); err != nil {
+		if err := care.Put(d, captionsKind, id, &captionTrack{WebVTT: part}); err != nil {
 			return err
 		}
 		dr.MoreCaptions = append(dr.MoreCaptions, id)
@@ -58,21 +58,21 @@ func (dr *draft) track() captionTrack {
 // publishCaptions sends a draft's captions to every station.
 func publishCaptions(d *care.Deed, id care.ID, track captionTrack) error {
 	for _, more := range track.More {
-		part, err := find[captionTrack](d, kindCaptions, more)
+		part, err := find(d, captionsKind, more)
 		if err != nil {
 			return err
 		}
-		if err := put(d, kindCaptions, more, &part, everyStation...); err != nil {
+		if err := putIn(d, captionsKind, more, &part, everyStation...); err != nil {
 			return err
 		}
 	}
-	return put(d, kindCaptions, id, &track, everyStation...)
+	return putIn(d, captionsKind, id, &track, everyStation...)
 }
 
 // text joins a track's parts.
 func (t captionTrack) text(r protocol.Reader) (string, error) {
 	for _, more := range t.More {
-		part, err := find[captionTrack](r, kindCaptions, more)
+		part, err := find(r, captionsKind, more)
 		if err != nil {
 			return "", err
 		}
@@ -82,7 +82,7 @@ func (t captionTrack) text(r protocol.Reader) (string, error) {
 }
 
 func publishedCaptions(r protocol.Reader, id care.ID) (string, error) {
-	track, err := find[captionTrack](r, kindCaptions, id)
+	track, err := find(r, captionsKind, id)
 	if err != nil {
 		return "", err
 	}

@@ -72,7 +72,7 @@ func (in *postForm) check(d *care.Deed, person care.ID) error {
 		return err
 	}
 	if in.ReplyTo != "" {
-		if c, err := find[comment](d, kindComment, in.ReplyTo); err != nil || c.Lecture != in.Lecture {
+		if c, err := find(d, commentKind, in.ReplyTo); err != nil || c.Lecture != in.Lecture {
 			return cmp.Or(err, notFound())
 		}
 	}
@@ -94,7 +94,7 @@ func post() care.Action {
 			return err
 		}
 		id := d.NewID()
-		err := care.Put(d, postKind, ref(kindPost, id).ID, &residentPost{
+		err := care.Put(d, postKind, id, &residentPost{
 			Person: me, Lecture: in.Lecture, ReplyTo: in.ReplyTo, Text: strings.TrimSpace(in.Text), Public: in.Public,
 			State: pending, At: d.Now(),
 		})
@@ -111,7 +111,7 @@ func alertTask(post care.ID) care.ID { return "lecture-alert-" + post }
 // alert asks a clinician to contact the writer. Moderating the post also closes the task, unless it has joined another.
 func alert(d *care.Deed, post, person care.ID, flag string) error {
 	t := care.Task{
-		Reason: care.AlarmReason, Person: person, About: ref(kindPost, post),
+		Reason: care.AlarmReason, Person: person, About: postKind.Ref(post),
 		Words: "有居民在讲堂留言里写的话像是急症，请马上联系本人", Path: care.AlarmPath(person),
 	}
 	return t.RaiseAlarm(d, alertTask(post), flag, "")
@@ -124,21 +124,21 @@ type namedPost struct {
 func retract() care.Action {
 	a := action("lecture.retract", "撤回留言", care.Everywhere, care.Roles(residents, system))
 	return care.Do(a, func(d *care.Deed, in namedPost) error {
-		p, err := find[residentPost](d, kindPost, in.Post)
+		p, err := find(d, postKind, in.Post)
 		if err == nil {
 			err = d.Own(p.Person)
 		}
 		if err != nil {
 			return err
 		}
-		task, err := care.ReadOrNone(d, care.TaskKind, ref(care.KindTask, alertTask(in.Post)).ID)
+		task, err := care.ReadOrNone(d, care.TaskKind, alertTask(in.Post))
 		if err != nil {
 			return err
 		}
 		if p.Public = false; task.State != "open" { // a possible emergency stays in the moderators' queue
 			p.State = withdrawn
 		}
-		return put(d, kindPost, in.Post, &p)
+		return putIn(d, postKind, in.Post, &p)
 	})
 }
 
@@ -161,7 +161,7 @@ func hideRetracted() care.Reaction {
 	return care.Reaction{Name: "lecture-retract", Place: care.InCounty, Unread: true,
 		On: []protocol.ActionName{"lecture.retract"},
 		Do: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
-			if there, err := care.Exists(r, ref(kindComment, c.About().ID)); !there {
+			if there, err := care.Exists(r, commentKind.Ref(c.About().ID)); !there {
 				return nil, err
 			}
 			return request("lecture.hide-comment", namedPost{c.About().ID})
@@ -171,11 +171,11 @@ func hideRetracted() care.Reaction {
 func hideComment() care.Action {
 	a := action("lecture.hide-comment", "撤下留言", care.InCounty, care.Roles(editors, system))
 	return care.Do(a, func(d *care.Deed, in namedPost) error {
-		c, err := find[comment](d, kindComment, in.Post)
+		c, err := find(d, commentKind, in.Post)
 		if err != nil {
 			return err
 		}
-		return put(d, kindComment, in.Post, &comment{Lecture: c.Lecture, State: withdrawn, At: c.At})
+		return care.Put(d, commentKind, in.Post, &comment{Lecture: c.Lecture, State: withdrawn, At: c.At})
 	})
 }
 
@@ -189,7 +189,7 @@ type moderationForm struct {
 func moderate() care.Action {
 	a := action("lecture.moderate", "留言审核", care.InCounty, editors)
 	return care.Do(a, func(d *care.Deed, in moderationForm) error {
-		p, err := find[residentPost](d, kindPost, in.Post)
+		p, err := find(d, postKind, in.Post)
 		if err := cmp.Or(err, atMost("answer", in.Answer, maxPostLength)); err != nil {
 			return err
 		}
@@ -203,7 +203,7 @@ func moderate() care.Action {
 		if in.Publish {
 			p.State = published
 		}
-		if err := put(d, kindPost, in.Post, &p); err != nil {
+		if err := putIn(d, postKind, in.Post, &p); err != nil {
 			return err
 		}
 		err = care.DecideTask(d, alertTask(in.Post), cmp.Or(p.Answer, "answered"))
@@ -213,7 +213,7 @@ func moderate() care.Action {
 		if err != nil || p.Answer == "" {
 			return err
 		}
-		return care.Notify(d, care.Notice{Person: p.Person, About: ref(kindPost, in.Post), Reason: "answered",
+		return care.Notify(d, care.Notice{Person: p.Person, About: postKind.Ref(in.Post), Reason: "answered",
 			Text: "您在健康讲堂的留言有答复了。", Path: "/lecture/mine"})
 	})
 }
@@ -244,7 +244,7 @@ func publishComment(d *care.Deed, in moderationForm, p *residentPost) error {
 	if err != nil {
 		return err
 	}
-	return put(d, kindComment, in.Post, &comment{
+	return putIn(d, commentKind, in.Post, &comment{
 		Lecture: p.Lecture, ReplyTo: p.ReplyTo, Author: fmt.Sprintf("%.1s**", writer.Name),
 		Text: strings.TrimSpace(in.Text), Answer: p.Answer, AnsweredBy: by, State: published, At: d.Now(),
 	}, everyStation...)

@@ -60,7 +60,7 @@ func TestOfflineRetractionWinsOverPublication(t *testing.T) {
 	h.county.Do(reviewer, "lecture.moderate", moderationForm{id, true, "好", "谢谢"})
 	equal(t, "comments", len(h.discussion()), 0)
 	h.county.Look(func(r protocol.Reader) error {
-		rec, err := r.Get(ref(kindPost, id))
+		rec, err := r.Get(postKind.Ref(id))
 		equal(t, "heads", len(rec.Heads), 2)
 		ab, _ := mergePosts(rec.Heads[0].Value, rec.Heads[1].Value)
 		ba, _ := mergePosts(rec.Heads[1].Value, rec.Heads[0].Value)

@@ -107,7 +107,7 @@ func (dr *draft) edited(d *care.Deed) {
 
 func saveEdit(d *care.Deed, id care.ID, dr *draft) error {
 	dr.edited(d)
-	return put(d, kindDraft, id, dr)
+	return care.Put(d, draftKind, id, dr)
 }
 
 func needRoom(r protocol.Reader, q protocol.Query, limit int) error {
@@ -128,7 +128,7 @@ func save() care.Action {
 		if in.Lecture == "" {
 			in.Lecture, err = d.NewID(), needRoom(d, allDrafts.NewestFirst(), maxDrafts)
 		} else {
-			dr, err = find[draft](d, kindDraft, in.Lecture)
+			dr, err = find(d, draftKind, in.Lecture)
 		}
 		if err != nil {
 			return err
@@ -163,7 +163,7 @@ func (in Upload) Check() error {
 
 func attach() care.Action {
 	return care.Do(action(Attach, "上传视频和字幕", care.InCounty, editors), func(d *care.Deed, in Upload) error {
-		dr, err := find[draft](d, kindDraft, in.Lecture)
+		dr, err := find(d, draftKind, in.Lecture)
 		if err != nil {
 			return err
 		}

@@ -70,7 +70,7 @@ func (h *hall) resident(id care.ID, push bool) care.Actor {
 
 func count(s *caretest.Site, kind protocol.Kind, index string, match ...string) (n int) {
 	s.Look(func(r protocol.Reader) (err error) {
-		n, err = care.Tally(r, latest(kind, index, match...))
+		n, err = care.Tally(r, protocol.Query{Kind: kind, Index: index, Match: match, Latest: true})
 		return err
 	})
 	return n

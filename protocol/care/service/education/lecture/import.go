@@ -42,7 +42,7 @@ func (in Imported) Check() error {
 // importLecture makes a draft, and submits it for review if it is complete. Otherwise the draft says what it lacks.
 func importLecture() care.Action {
 	return care.Do(action(Import, "批量上传讲座", care.InCounty, editors), func(d *care.Deed, in Imported) error {
-		dr, err := care.ReadOrNone(d, draftKind, ref(kindDraft, in.ID()).ID)
+		dr, err := care.ReadOrNone(d, draftKind, in.ID())
 		if err != nil {
 			return err
 		}
@@ -77,7 +77,7 @@ func importLecture() care.Action {
 		} else {
 			dr.State, dr.Reason = pending, ""
 		}
-		return put(d, kindDraft, in.ID(), &dr)
+		return care.Put(d, draftKind, in.ID(), &dr)
 	})
 }
 

@@ -53,7 +53,7 @@ func mediaView() care.View {
 
 func previewView() care.View {
 	return care.Show(staffView(PreviewView), func(l *care.Look, in Named) (Media, error) {
-		dr, err := find[draft](l, kindDraft, in.Lecture)
+		dr, err := find(l, draftKind, in.Lecture)
 		if err != nil {
 			return Media{}, err
 		}

@@ -20,7 +20,7 @@ func (in noticeRequest) about(r protocol.Reader) protocol.Ref {
 	if cause == "" {
 		cause = r.Now().In(care.Zone).Format(time.DateOnly)
 	}
-	return ref(kindPreference, r.PersonID("lecture-notice", string(in.Person)+"/"+cause))
+	return preferenceKind.Ref(r.PersonID("lecture-notice", string(in.Person)+"/"+cause))
 }
 
 func notify() care.Action {
@@ -76,7 +76,7 @@ func (rec recommender) afterCare() care.Reaction {
 // announce tells subscribers of a new lecture, at most once a day.
 func announce() care.Reaction {
 	do := func(r protocol.Reader, c protocol.Change) (out []care.Request, err error) {
-		lec, err := care.ReadOrNone(r, lectureKind, ref(kindLecture, c.About().ID).ID)
+		lec, err := care.ReadOrNone(r, lectureKind, c.About().ID)
 		if err != nil || lec.State != published || lec.Version > 1 || r.Now().Sub(lec.At) > 14*24*time.Hour {
 			return nil, err
 		}

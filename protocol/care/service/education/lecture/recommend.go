@@ -34,7 +34,7 @@ func mergePreferences(a, b protocol.Value) (protocol.Value, bool) {
 func optedOut(r protocol.Reader, person care.ID) (bool, error) {
 	ids, err := care.Names(r, person)
 	for _, id := range ids {
-		rec, err := r.Get(ref(kindPreference, id))
+		rec, err := r.Get(preferenceKind.Ref(id))
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return true, err
 		}
@@ -58,7 +58,8 @@ func personalise() care.Action {
 	return care.Do(a, func(d *care.Deed, in preferenceForm) error {
 		ids, err := care.Names(d, care.Self(d.Actor))
 		for i := 0; i < len(ids) && err == nil; i++ {
-			_, err = care.Write(d, preferenceKind, protocol.Draft{Ref: ref(kindPreference, ids[i]), Subject: ids[i]}, &preference{OptOut: in.OptOut})
+			draft := protocol.Draft{Ref: preferenceKind.Ref(ids[i]), Subject: ids[i]}
+			_, err = care.Write(d, preferenceKind, draft, &preference{OptOut: in.OptOut})
 		}
 		return err
 	})

@@ -134,16 +134,11 @@ func kinds() []care.Kind {
 	}
 }
 
-func ref(kind protocol.Kind, id care.ID) protocol.Ref { return protocol.Ref{Kind: kind, ID: id} }
-
 func edition(id care.ID, version int) string { return fmt.Sprintf("%s.v%d", id, version) }
 
-func latest(kind protocol.Kind, index string, match ...string) protocol.Query {
-	return protocol.Query{Kind: kind, Index: index, Match: match, Latest: true}
-}
-
-func put(d *care.Deed, kind protocol.Kind, id care.ID, record any, scopes ...protocol.Scope) error {
-	_, err := care.Write(d, care.As[any](ref(kind, id).Kind), protocol.Draft{Ref: ref(kind, id), Scopes: scopes}, &record)
+// putIn writes a revision that names its scopes and no subject.
+func putIn[T any](d *care.Deed, c care.Collection[T], id care.ID, record *T, scopes ...protocol.Scope) error {
+	_, err := care.Write(d, c, protocol.Draft{Ref: c.Ref(id), Scopes: scopes}, record)
 	return err
 }
 
@@ -151,18 +146,18 @@ func notFound() error {
 	return protocol.Refuse("not-found", "没有找到这项内容，可能已经下架")
 }
 
-func find[T any](r protocol.Reader, kind protocol.Kind, id care.ID) (v T, err error) {
+func find[T any](r protocol.Reader, c care.Collection[T], id care.ID) (v T, err error) {
 	if !id.Valid() {
 		return v, notFound()
 	}
-	if v, _, err = care.Read(r, care.As[T](ref(kind, id).Kind), ref(kind, id).ID); errors.Is(err, protocol.ErrNotFound) {
+	if v, _, err = care.Read(r, c, id); errors.Is(err, protocol.ErrNotFound) {
 		err = notFound()
 	}
 	return v, err
 }
 
 func findPublished(r protocol.Reader, id care.ID) (Lecture, error) {
-	l, err := find[Lecture](r, kindLecture, id)
+	l, err := find(r, lectureKind, id)
 	if err == nil && l.State != published {
 		return Lecture{}, notFound()
 	}

@@ -20,7 +20,7 @@ type reviewStep func(d *care.Deed, in decision, dr *draft) error
 // decide makes an action on a draft that is as the actor saw it, and in the state from unless that is empty.
 func decide(name protocol.ActionName, title, from string, step reviewStep) care.Action {
 	return care.Do(action(name, title, care.InCounty, editors), func(d *care.Deed, in decision) error {
-		dr, err := find[draft](d, kindDraft, in.Lecture)
+		dr, err := find(d, draftKind, in.Lecture)
 		if err != nil {
 			return err
 		}
@@ -31,7 +31,7 @@ func decide(name protocol.ActionName, title, from string, step reviewStep) care.
 			return err
 		}
 		dr.At = d.Now()
-		return put(d, kindDraft, in.Lecture, &dr)
+		return care.Put(d, draftKind, in.Lecture, &dr)
 	})
 }
 
@@ -86,7 +86,7 @@ func staffName(d *care.Deed) (string, error) {
 
 // release replaces the published version with the draft.
 func release(d *care.Deed, id care.ID, dr *draft, reviewer string) error {
-	old, err := care.ReadOrNone(d, lectureKind, ref(kindLecture, id).ID)
+	old, err := care.ReadOrNone(d, lectureKind, id)
 	if err == nil && old.State != published {
 		err = needRoom(d, publishedQuery(), maxPublished)
 	}
@@ -94,7 +94,7 @@ func release(d *care.Deed, id care.ID, dr *draft, reviewer string) error {
 		return err
 	}
 	next := Lecture{Content: dr.Content, Version: old.Version + 1, State: published, Reviewer: reviewer, At: d.Now()}
-	if err := put(d, kindLecture, id, &next, everyStation...); err != nil {
+	if err := putIn(d, lectureKind, id, &next, everyStation...); err != nil {
 		return err
 	}
 	return publishCaptions(d, id, dr.track())
@@ -114,7 +114,7 @@ func withdraw() care.Action {
 			return err
 		}
 		lec.State, dr.State, dr.Reason = withdrawn, editing, in.Reason
-		return put(d, kindLecture, in.Lecture, &lec)
+		return care.Put(d, lectureKind, in.Lecture, &lec)
 	})
 }
 
@@ -131,10 +131,10 @@ func installSample() care.Action {
 		if !in.Lecture.Valid() {
 			return notFound()
 		}
-		if there, err := care.Exists(d, ref(kindDraft, in.Lecture)); there || err != nil {
+		if there, err := care.Exists(d, draftKind.Ref(in.Lecture)); there || err != nil {
 			return err
 		}
 		dr := draft{Content: in.Content, Captions: in.Captions, State: pending, At: d.Now()}
-		return cmp.Or(release(d, in.Lecture, &dr, ""), put(d, kindDraft, in.Lecture, &dr))
+		return cmp.Or(release(d, in.Lecture, &dr, ""), care.Put(d, draftKind, in.Lecture, &dr))
 	})
 }

@@ -86,12 +86,12 @@ func scoring(name protocol.ActionName, title string, m metric, grade grader) car
 		s := Score{Edition: edition(in.Lecture, lec.Version), Lecture: in.Lecture, Metric: m.name, Value: value, At: d.Now()}
 		viewer := cmp.Or(string(d.Actor.ID), "visitor:"+in.Seed)
 		id := d.PersonID(string(KindScore), fmt.Sprintf("%s/%s/%s/%d/%s", d.Site(), s.Edition, m.name, question, viewer))
-		old, err := care.ReadOrNone(d, ScoreKind, ref(KindScore, id).ID)
+		old, err := care.ReadOrNone(d, ScoreKind, id)
 		// The first answer, the fullest viewing and the last rating count.
 		if err != nil || old.Metric != "" && (m == quizScore || m == completion && old.Value >= value) {
 			return err
 		}
-		return put(d, KindScore, id, &s, protocol.SiteScope(d.Site()))
+		return putIn(d, ScoreKind, id, &s, protocol.SiteScope(d.Site()))
 	})
 }
 
@@ -150,7 +150,7 @@ func requestRevision() care.Action {
 			return stale()
 		}
 		return care.Task{
-			Reason: "lecture-revision", For: care.Supervisor, Site: d.Site(), About: ref(kindLecture, in.Lecture),
+			Reason: "lecture-revision", For: care.Supervisor, Site: d.Site(), About: lectureKind.Ref(in.Lecture),
 			Words: metricNamed(in.Metric).task, Path: pathOf("draft", in.Lecture),
 		}.Open(d, revisionTask(in.Lecture, lec.Version))
 	})
@@ -166,11 +166,11 @@ func evaluate() care.Reaction {
 		if err := c.Writes[0].Decode(&s); err != nil {
 			return nil, err
 		}
-		lec, err := care.ReadOrNone(r, lectureKind, ref(kindLecture, s.Lecture).ID)
+		lec, err := care.ReadOrNone(r, lectureKind, s.Lecture)
 		if err != nil || lec.State != published || edition(s.Lecture, lec.Version) != s.Edition {
 			return nil, err
 		}
-		if open, err := care.Exists(r, ref(care.KindTask, revisionTask(s.Lecture, lec.Version))); open || err != nil {
+		if open, err := care.Exists(r, care.TaskKind.Ref(revisionTask(s.Lecture, lec.Version))); open || err != nil {
 			return nil, err
 		}
 		m := metricNamed(s.Metric)

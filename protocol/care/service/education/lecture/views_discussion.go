@@ -20,7 +20,7 @@ func quote(r protocol.Reader, id care.ID) (string, error) {
 	if !id.Valid() {
 		return "", nil
 	}
-	c, err := care.ReadOrNone(r, commentKind, ref(kindComment, id).ID)
+	c, err := care.ReadOrNone(r, commentKind, id)
 	return c.Text, err
 }
 
@@ -81,7 +81,7 @@ type shownPost struct {
 }
 
 func showPost(r protocol.Reader, f care.Found[residentPost]) (shownPost, error) {
-	lec, err1 := care.ReadOrNone(r, lectureKind, ref(kindLecture, f.Value.Lecture).ID)
+	lec, err1 := care.ReadOrNone(r, lectureKind, f.Value.Lecture)
 	parent, err2 := quote(r, f.Value.ReplyTo)
 	public, err3 := quote(r, f.Ref.ID)
 	if f.Value.State == published && public == "" { // a moderator took it down

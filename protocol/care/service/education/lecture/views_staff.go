@@ -55,10 +55,10 @@ func libraryView() care.View {
 			Title: "全部讲座", Empty: "暂无讲座", Path: "/lecture/library",
 			Rows: list.From(l, q, func(f care.Found[struct{}]) (libraryRow, bool) { return libraryRow{id: f.Ref.ID}, true }),
 			Fill: func(r *libraryRow) (err error) {
-				if r.draft, err = find[draft](l, kindDraft, r.id); err != nil {
+				if r.draft, err = find(l, draftKind, r.id); err != nil {
 					return err
 				}
-				r.live, err = care.ReadOrNone(l, lectureKind, ref(kindLecture, r.id).ID)
+				r.live, err = care.ReadOrNone(l, lectureKind, r.id)
 				return err
 			},
 			Columns: []list.Column[libraryRow]{
@@ -103,7 +103,7 @@ func editView() care.View {
 	return care.Show(staffView("lecture.edit"), func(l *care.Look, in Named) (out editPage, err error) {
 		var dr draft
 		if in.Lecture != "" {
-			dr, err = find[draft](l, kindDraft, in.Lecture)
+			dr, err = find(l, draftKind, in.Lecture)
 		}
 		c := &dr.Content
 		out = contentForm(c)
@@ -146,11 +146,11 @@ func (draftPage) ReasonField(form string) screen.Field {
 func draftView() care.View {
 	return care.Show(staffView("lecture.draft"), func(l *care.Look, in lectureInput) (draftPage, error) {
 		id := in.Lecture
-		dr, err := find[draft](l, kindDraft, id)
+		dr, err := find(l, draftKind, id)
 		if err != nil {
 			return draftPage{}, err
 		}
-		lec, err1 := care.ReadOrNone(l, lectureKind, ref(kindLecture, id).ID)
+		lec, err1 := care.ReadOrNone(l, lectureKind, id)
 		posts, err2 := comments(l, id, 10, in.Page, pathOf("draft", id))
 		scores, err3 := scoreRow(l, id, &lec)
 		out := draftPage{
@@ -199,7 +199,7 @@ func scoreRow(r protocol.Reader, id care.ID, lec *Lecture) (screen.Row, error) {
 		cells = append(cells, cell)
 	}
 	task := screen.Cell{Mark: &screen.Mark{Kind: screen.Warn, Text: "待修订"}}
-	_, err := r.Heads(ref(care.KindTask, revisionTask(id, lec.Version)))
+	_, err := r.Heads(care.TaskKind.Ref(revisionTask(id, lec.Version)))
 	if errors.Is(err, protocol.ErrNotFound) {
 		task, err = screen.Cell{Buttons: []screen.Button{{Label: "发起修订", Action: "/do/lecture.request-revision",
 			Fields: hidden("lecture", string(id), "version", strconv.Itoa(lec.Version))}}}, nil

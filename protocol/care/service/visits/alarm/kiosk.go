@@ -42,7 +42,7 @@ func atKiosk(d *care.Deed, in KioskCall) error {
 		Words:  "有人在自助机上描述了危险征象，没有登录，请马上去看。",
 		Path:   Path,
 	}
-	terminal, err := care.ReadOrNone(d, care.TerminalKind, task.About.ID)
+	terminal, err := care.ReadOrNone(d, care.TerminalKind, in.Terminal)
 	if err != nil {
 		return err
 	}

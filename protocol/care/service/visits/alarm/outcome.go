@@ -75,7 +75,7 @@ func typedByCloser(r protocol.Reader, t care.Task) (bool, error) {
 	if t.About.Kind != observation.KindObservation {
 		return false, nil
 	}
-	o, err := care.ReadOrNone(r, care.As[observation.Observation](t.About.Kind), t.About.ID)
+	o, err := care.ReadOrNone(r, observation.ObservationKind, t.About.ID)
 	return o.By == t.By && o.Method != observation.ByInstrument, err
 }
 

@@ -34,7 +34,13 @@ func Service(others []care.Service) care.Service {
 		Name:    "alarm",
 		Title:   "急症警报",
 		Screens: screens,
-		Kinds:   kinds(),
+		Kinds: []care.Kind{
+			care.AlarmSettingsKind.Kind(),
+			contactKind.Kind(),
+			care.EscalationKind.Kind(),
+			unheardKind.Kind(),
+			OutcomeKind.Kind(),
+		},
 		Actions: []care.Action{
 			care.DespiteClockDoubt(care.Do(careAction("alarm.escalate", "警报升级通知", system, care.InCounty), s.escalate)),
 			care.Do(careAction(ActAtKiosk, "自助机前疑似急症", system, care.AtStation), atKiosk),
@@ -84,16 +90,6 @@ func Service(others []care.Service) care.Service {
 				AtKiosk: ActAtKiosk,
 			},
 		},
-	}
-}
-
-func kinds() []care.Kind {
-	return []care.Kind{
-		care.AlarmSettingsKind.Kind(),
-		contactKind.Kind(),
-		care.EscalationKind.Kind(),
-		unheardKind.Kind(),
-		OutcomeKind.Kind(),
 	}
 }
 

@@ -70,7 +70,7 @@ var allot = care.Do(care.Action{
 		return protocol.Refuse("over-allotted", "所有村站的份额加起来不能超过 %d%%，县里要留一些回应申请", MaxShare).OnField("share")
 	}
 	a := Allotment{in.Department, in.Site, in.Share, in.Reserve, in.Before, nil}
-	ref := protocol.Ref{Kind: KindAllotment, ID: in.Department + "." + care.ID(in.Site)}
+	ref := AllotmentKind.Ref(in.Department + "." + care.ID(in.Site))
 	_, err = care.Write(d, AllotmentKind, protocol.Draft{Ref: ref, Scopes: catalogue}, &a)
 	return err
 })

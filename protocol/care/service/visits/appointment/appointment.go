@@ -62,13 +62,13 @@ type Appointment struct {
 var (
 	AppointmentKind = care.Declare[Appointment](KindAppointment, protocol.ClassHealth, protocol.RetainClinical,
 		care.Kind{Subject: "person", Merge: mergeAppointment, Decider: care.Scheduler})
-	AppointmentsByPerson  = AppointmentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "start"})
-	AppointmentsBySession = AppointmentKind.Index(protocol.Index{Name: "session", Fields: []string{"session"}, Time: "start"})
-	AppointmentsByDoctor  = AppointmentKind.Index(protocol.Index{Name: "doctor", Fields: []string{"doctor"}, Time: "start"})
-	AppointmentsByState   = AppointmentKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "start"})
-	AppointmentsByNumber  = AppointmentKind.Index(protocol.Index{Name: "number", Fields: []string{"number"}})
-	AppointmentsByMade    = AppointmentKind.Index(protocol.Index{Name: "made", Fields: []string{"site", "department"}, Time: "at"})
-	AppointmentsBySite    = AppointmentKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}, Time: "start"})
+	AppointmentsByPerson   = AppointmentKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "start"})
+	AppointmentsBySession  = AppointmentKind.Index(protocol.Index{Name: "session", Fields: []string{"session"}, Time: "start"})
+	AppointmentsByDoctor   = AppointmentKind.Index(protocol.Index{Name: "doctor", Fields: []string{"doctor"}, Time: "start"})
+	AppointmentsByState    = AppointmentKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "start"})
+	AppointmentsByNumber   = AppointmentKind.Index(protocol.Index{Name: "number", Fields: []string{"number"}})
+	AppointmentsMadeAtSite = AppointmentKind.Index(protocol.Index{Name: "made", Fields: []string{"site", "department"}, Time: "at"})
+	AppointmentsBySite     = AppointmentKind.Index(protocol.Index{Name: "site", Fields: []string{"site"}, Time: "start"})
 )
 
 // ByAppointment is the input of what concerns one appointment.
@@ -113,7 +113,7 @@ func (a *Appointment) Changeable(now time.Time) bool {
 // readAppointment reads an appointment as its merge rule has it, and checks
 // that whoever asks may see it.
 func readAppointment(r protocol.Reader, who protocol.Actor, id care.ID) (Appointment, protocol.Record, error) {
-	a, rec, err := find[Appointment](r, AppointmentKind.Ref(id), "no-appointment", "没有找到这个预约", "/appointment/mine")
+	a, rec, err := find(r, AppointmentKind, id, "no-appointment", "没有找到这个预约", "/appointment/mine")
 	if err != nil {
 		return a, rec, err
 	}

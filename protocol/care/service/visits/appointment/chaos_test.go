@@ -156,7 +156,7 @@ func reckon(t *testing.T, c *county) (sold, displaced int) {
 
 // checkSlots compares the slots with the visits that count.
 func checkSlots(t *testing.T, r protocol.Reader, owner map[care.ID]care.ID) {
-	sessions, err := sessionsBy(r, "all", "", time.Time{}, time.Time{})
+	sessions, err := sessionsIn(r, AllSessions)
 	if err != nil {
 		t.Error(err)
 	}

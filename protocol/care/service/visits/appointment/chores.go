@@ -19,7 +19,7 @@ func Chores(r protocol.Reader) ([]care.Request, error) {
 	if r.Site() != protocol.County {
 		return stationChores(r)
 	}
-	p, _, err := optional[Plan](r, PlanKind.Ref(planID))
+	p, err := care.ReadOrNone(r, PlanKind, planID)
 	if err != nil {
 		return nil, err
 	}
@@ -29,7 +29,7 @@ func Chores(r protocol.Reader) ([]care.Request, error) {
 	if p.Until != "" && p.Until < until || plannedUnderWrongClock {
 		out = append(out, askOnce("appointment.plan:"+until, "appointment.plan", nobody{}))
 	}
-	over, err := sessionsBy(r, "all", "", r.Now().AddDate(0, 0, -2), r.Now())
+	over, err := sessionsIn(r, AllSessions.Since(r.Now().AddDate(0, 0, -2)).Before(r.Now()))
 	for _, s := range over {
 		if s.Value.State == SessionOpen && r.Now().After(s.Value.To.Add(endAfter)) {
 			key := "appointment.end:" + string(s.Ref.ID) + ":" + r.Now().In(care.Zone).Format("15") // once an hour while people still wait

@@ -12,15 +12,15 @@ import (
 // doctorLeft is what residents read about a session whose doctor has left. Only such a session reopens by itself.
 const doctorLeft = "医生不再出诊"
 
-func fromToday(kind protocol.Kind) func(protocol.Reader, care.Ending) ([]care.ID, error) {
+func fromToday(byDoctor protocol.Query) func(protocol.Reader, care.Ending) ([]care.ID, error) {
 	return func(r protocol.Reader, e care.Ending) ([]care.ID, error) {
-		return care.IDs(r, protocol.Query{Kind: kind, Index: "doctor", Match: []string{string(e.Subject)}, From: care.StartOfDay(r.Now())})
+		return care.IDs(r, byDoctor.For(e.Subject).Since(care.StartOfDay(r.Now())))
 	}
 }
 
 var bookingCommitments = care.Commitments{
 	Kind: KindAppointment, Label: "预约挂号", Roles: care.Clinicians,
-	OfPatient: care.Indexed(AppointmentsByPerson), OfStaff: fromToday(KindAppointment),
+	OfPatient: care.Indexed(AppointmentsByPerson), OfStaff: fromToday(AppointmentsByDoctor),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		a, ok, err := settled(r, id)
 		if err != nil {
@@ -32,7 +32,7 @@ var bookingCommitments = care.Commitments{
 		if !ok || !a.Live() && a.State != Displaced {
 			return nil, nil
 		}
-		session, _, err := optional[Session](r, SessionKind.Ref(a.Session)) // it names a substitute before the booking does
+		session, err := care.ReadOrNone(r, SessionKind, a.Session) // it names a substitute before the booking does
 		return &care.Commitment{
 			Person: a.Person, Staff: session.Doctor, Path: "/appointment/mine/" + string(id),
 			Settle: func(e care.Ending) care.Settlement { return a.settlement(r, id, e) },
@@ -84,9 +84,9 @@ func (a *Appointment) settlement(r protocol.Reader, id care.ID, e care.Ending) c
 
 // sessionCommitments stops the session, and with it the sales at every station.
 var sessionCommitments = care.Commitments{
-	Kind: KindSession, Label: "出诊", Roles: care.Clinicians, OfStaff: fromToday(KindSession),
+	Kind: KindSession, Label: "出诊", Roles: care.Clinicians, OfStaff: fromToday(SessionsByDoctor),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		s, _, err := optional[Session](r, SessionKind.Ref(id))
+		s, err := care.ReadOrNone(r, SessionKind, id)
 		if s.State != SessionOpen || !r.Now().Before(s.To) || err != nil {
 			return nil, err
 		}
@@ -129,7 +129,7 @@ var templateCommitments = care.Commitments{
 		return ids, nil
 	},
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		t, there, err := optional[Template](r, protocol.Ref{Kind: KindTemplate, ID: id})
+		t, there, err := optional(r, TemplateKind, id)
 		if !there || t.Ended || err != nil {
 			return nil, err
 		}
@@ -145,7 +145,7 @@ func planResumed(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
 	if c.About().Kind != KindTemplate {
 		return nil, nil
 	}
-	if t, _, err := optional[Template](r, c.About()); t.Ended || err != nil {
+	if t, err := care.ReadOrNone(r, TemplateKind, c.About().ID); t.Ended || err != nil {
 		return nil, err
 	}
 	return openPlanned(r, c)
@@ -153,7 +153,7 @@ func planResumed(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
 
 // needDoctorInOffice refuses a session that the county would stop at once.
 func (s *Session) needDoctorInOffice(r protocol.Reader) error {
-	doctor, _, err := optional[care.StaffMember](r, care.StaffKind.Ref(s.Doctor))
+	doctor, err := care.ReadOrNone(r, care.StaffKind, s.Doctor)
 	if doctor.Departed() {
 		return protocol.Refuse("doctor-left", "这位医生已不再出诊，请选择其他医生")
 	}

@@ -61,7 +61,7 @@ var setDepartment = care.Do(care.Action{
 	}
 	charge := strings.ToUpper(strings.TrimSpace(in.Charge))
 	if charge != "" {
-		if _, _, err := find[billing.Price](d, billing.PriceRef(in.Org, charge), "no-such-price", "这个院区的收费标准里没有这个编码", "/catalogue/prices"); err != nil {
+		if _, _, err := find(d, billing.PriceKind, billing.PriceRef(in.Org, charge).ID, "no-such-price", "这个院区的收费标准里没有这个编码", "/catalogue/prices"); err != nil {
 			return err
 		}
 	}
@@ -72,6 +72,6 @@ var setDepartment = care.Do(care.Action{
 })
 
 func readDepartment(r protocol.Reader, id care.ID) (care.Department, error) {
-	dep, _, err := find[care.Department](r, care.DepartmentKind.Ref(id), "no-department", "没有找到这个科室，请重新选择", "/appointment/departments")
+	dep, _, err := find(r, care.DepartmentKind, id, "no-department", "没有找到这个科室，请重新选择", "/appointment/departments")
 	return dep, err
 }

@@ -38,10 +38,8 @@ func triageWords(l *care.Look, a *Appointment) (out screen.Summary, _ error) {
 	if !shown {
 		return out, err
 	}
-	last, _, err := care.First(l, riskassessment.AssessmentKind, protocol.Query{ // earlier ones are in the chart
-		Kind: riskassessment.KindAssessment, Index: "person", Match: []string{string(a.Person)},
-		From: a.At.AddDate(0, 0, -triageDays), To: a.End, Latest: true,
-	}, 1)
+	q := riskassessment.AssessmentsByPerson.For(a.Person).Since(a.At.AddDate(0, 0, -triageDays)).Before(a.End)
+	last, _, err := care.First(l, riskassessment.AssessmentKind, q.NewestFirst(), 1) // earlier ones are in the chart
 	if len(last) == 0 {
 		return out, err
 	}

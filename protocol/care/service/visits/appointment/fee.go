@@ -9,11 +9,11 @@ import (
 // fee is what a visit of a session costs as of now; nil: nobody said, and then no page says a number. The list of the place
 // goes first. Without one it is as when the session was opened, which a station may have read before the list reached it.
 func (s *Session) fee(r protocol.Reader) (*care.Fen, error) {
-	dep, _, err := optional[care.Department](r, care.DepartmentKind.Ref(s.Department))
+	dep, err := care.ReadOrNone(r, care.DepartmentKind, s.Department)
 	if err != nil {
 		return nil, err
 	}
-	doctor, _, err := optional[care.StaffMember](r, care.StaffKind.Ref(s.Doctor))
+	doctor, err := care.ReadOrNone(r, care.StaffKind, s.Doctor)
 	if err != nil {
 		return nil, err
 	}
@@ -47,7 +47,7 @@ func dearer(r protocol.Reader) ([]care.Request, error) {
 		return nil, nil
 	}
 	tomorrow := care.StartOfDay(r.Now()).AddDate(0, 0, 1)
-	sessions, err := sessionsBy(r, "all", "", tomorrow, tomorrow.AddDate(0, 0, 1))
+	sessions, err := sessionsIn(r, AllSessions.Since(tomorrow).Before(tomorrow.AddDate(0, 0, 1)))
 	if err != nil {
 		return nil, err
 	}

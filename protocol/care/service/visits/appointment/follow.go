@@ -188,7 +188,7 @@ func lost(r protocol.Reader, rec *protocol.Record, id care.ID) (string, error) {
 // doubled reports whether the person has another appointment in the session,
 // made at a place that did not know of the first.
 func doubled(r protocol.Reader, id care.ID, a *Appointment) (bool, error) {
-	c, rec, err := care.Read(r, GuardKind, guardRef(a.Person, a.Session).ID)
+	c, rec, err := care.Read(r, GuardKind, guardID(a.Person, a.Session))
 	if errors.Is(err, protocol.ErrNotFound) || err == nil && !rec.Conflicted() {
 		return false, nil
 	}

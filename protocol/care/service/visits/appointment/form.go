@@ -64,7 +64,7 @@ type Option struct {
 }
 
 func readForm(r protocol.Reader, id care.ID) (Form, error) {
-	f, _, err := find[Form](r, FormKind.Ref(id), "no-form", "没有找到这份就诊前问答", "/appointment/mine")
+	f, _, err := find(r, FormKind, id, "no-form", "没有找到这份就诊前问答", "/appointment/mine")
 	return f, err
 }
 
@@ -121,7 +121,7 @@ var publishForm = care.Do(care.Action{
 	Name: "appointment.publish-form", Title: "发布就诊前问答", Roles: planners,
 	Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 }, func(d *care.Deed, in FormInput) error {
-	old, _, err := optional[Form](d, FormKind.Ref(in.ID))
+	old, err := care.ReadOrNone(d, FormKind, in.ID)
 	if err != nil {
 		return err
 	}

@@ -20,8 +20,8 @@ type Claim struct {
 var GuardKind = care.Declare[Claim](KindGuard, protocol.ClassHealth, protocol.RetainOperational,
 	care.Kind{Merge: mergeClaim, Decider: care.Scheduler})
 
-func guardRef(person, session care.ID) protocol.Ref {
-	return GuardKind.Ref(person + "." + session)
+func guardID(person, session care.ID) care.ID {
+	return person + "." + session
 }
 
 // claim takes the person's place in a session for an appointment, or refuses
@@ -38,7 +38,7 @@ func claim(d *care.Deed, person, session, appointment care.ID) error {
 		return err
 	}
 	own.Appointment = appointment
-	_, err = care.Write(d, GuardKind, protocol.Draft{Ref: guardRef(person, session), Subject: person}, &own)
+	_, err = care.Write(d, GuardKind, protocol.Draft{Ref: GuardKind.Ref(guardID(person, session)), Subject: person}, &own)
 	return err
 }
 
@@ -85,12 +85,12 @@ func unclaim(d *care.Deed, a *Appointment, id care.ID) error {
 			held.Appointment = other.Ref.ID
 		}
 	}
-	return care.Put(d, GuardKind, guardRef(a.Person, a.Session).ID, &held)
+	return care.Put(d, GuardKind, guardID(a.Person, a.Session), &held)
 }
 
 // claimed reads who has the person's place, as the merge rule has it.
 func claimed(r protocol.Reader, person, session care.ID) (Claim, error) {
-	return care.ReadOrNone(r, GuardKind, guardRef(person, session).ID)
+	return care.ReadOrNone(r, GuardKind, guardID(person, session))
 }
 
 // mergeClaim keeps a claim over none, and one of two: the other appointment

@@ -63,7 +63,7 @@ var addHoliday = care.Do(care.Action{
 	Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 }, func(d *care.Deed, in HolidayInput) error {
 	h := Holiday{Org: in.Org, From: in.From, To: in.To, Name: in.Name}
-	_, err := care.Write(d, HolidayKind, protocol.Draft{Ref: protocol.Ref{Kind: KindHoliday, ID: d.NewID()}, Scopes: catalogue}, &h)
+	_, err := care.Write(d, HolidayKind, protocol.Draft{Ref: HolidayKind.Ref(d.NewID()), Scopes: catalogue}, &h)
 	return err
 })
 
@@ -73,13 +73,12 @@ var endHoliday = care.Do(care.Action{
 	Name: "appointment.end-holiday", Title: "取消放假", Roles: planners,
 	Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 }, func(d *care.Deed, in ByID) error {
-	ref := protocol.Ref{Kind: KindHoliday, ID: in.ID}
-	h, _, err := find[Holiday](d, ref, "no-holiday", "没有找到这个放假安排", "/appointment/holidays")
+	h, _, err := find(d, HolidayKind, in.ID, "no-holiday", "没有找到这个放假安排", "/appointment/holidays")
 	if err != nil {
 		return err
 	}
 	h.Ended = true
-	return care.Put(d, HolidayKind, ref.ID, &h)
+	return care.Put(d, HolidayKind, in.ID, &h)
 })
 
 func holidays(r protocol.Reader) ([]care.Found[Holiday], error) {

@@ -13,7 +13,7 @@ import (
 // unanswered request is left alone: the hospital may have just booked it for that request.
 func ScheduleChanges(r protocol.Reader, department care.ID, until time.Time, listed []ScheduleInput, complete bool,
 ) (out []ScheduleInput, err error) {
-	sessions, err := sessionsBy(r, "department", string(department), care.StartOfDay(r.Now()), until)
+	sessions, err := sessionsIn(r, SessionsByDepartment.For(department).Since(care.StartOfDay(r.Now())).Before(until))
 	if err != nil {
 		return nil, err
 	}

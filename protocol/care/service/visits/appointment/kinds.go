@@ -34,9 +34,4 @@ func kinds() []care.Kind {
 	}
 }
 
-// by is an index over fields, in order of a time.
-func by(name, time string, fields ...string) protocol.Index {
-	return protocol.Index{Name: name, Fields: fields, Time: time}
-}
-
 const kindStatement protocol.Kind = "sales-statement"

@@ -102,7 +102,7 @@ var cancelLeave = care.Do(care.Action{
 })
 
 func readLeave(r protocol.Reader, id care.ID) (doctorLeave, error) {
-	v, _, err := find[doctorLeave](r, leaveKind.Ref(id), "no-leave", "没有找到这条请假记录", leavePath)
+	v, _, err := find(r, leaveKind, id, "no-leave", "没有找到这条请假记录", leavePath)
 	return v, err
 }
 
@@ -138,7 +138,7 @@ func applyLeave(r protocol.Reader, c protocol.Change) (out []care.Request, _ err
 		return nil, err
 	}
 	from, to := v.period()
-	sessions, err := sessionsBy(r, "doctor", string(v.Doctor), from, to)
+	sessions, err := sessionsIn(r, SessionsByDoctor.For(v.Doctor).Since(from).Before(to))
 	if err != nil {
 		return nil, err
 	}

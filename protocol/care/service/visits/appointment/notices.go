@@ -38,7 +38,7 @@ func shortenNumber(text string) string { return longNumber.ReplaceAllString(text
 // tell writes the notice of what became of an appointment: one for each reason,
 // however often the writer or the sender starts again.
 func tell(d *care.Deed, id care.ID, a *Appointment, reason string) error {
-	org, _, err := optional[care.Organisation](d, care.OrganisationKind.Ref(a.Org))
+	org, err := care.ReadOrNone(d, care.OrganisationKind, a.Org)
 	if err != nil {
 		return err
 	}
@@ -86,8 +86,7 @@ var markRead = care.Do(care.Action{
 	Name: "appointment.read", Title: "通知已读", Roles: care.Roles(care.Resident, care.Doctor),
 	Purpose: care.ForNotice, Lane: protocol.Administrative, // no errand: a read notice no longer reaches its person
 }, func(d *care.Deed, in ReadInput) error {
-	ref := protocol.Ref{Kind: care.KindNotice, ID: in.Notice}
-	n, _, err := find[care.Notice](d, ref, "no-notice", "没有找到这条通知", "/appointment/notices")
+	n, _, err := find(d, care.NoticeKind, in.Notice, "no-notice", "没有找到这条通知", "/appointment/notices")
 	if err != nil {
 		return err
 	}
@@ -95,6 +94,6 @@ var markRead = care.Do(care.Action{
 		return err
 	}
 	n.Read = d.Now()
-	_, err = care.Write(d, care.NoticeKind, protocol.Draft{Ref: ref}, &n)
+	_, err = care.Write(d, care.NoticeKind, protocol.Draft{Ref: care.NoticeKind.Ref(in.Notice)}, &n)
 	return err
 })

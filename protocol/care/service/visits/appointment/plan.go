@@ -35,14 +35,14 @@ var plan = care.Do(care.Action{
 	Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 }, func(d *care.Deed, _ nobody) error {
 	p := Plan{Until: day(d.Now().AddDate(0, 0, ahead)), At: d.Now()}
-	_, err := care.Write(d, PlanKind, protocol.Draft{Ref: protocol.Ref{Kind: KindPlan, ID: planID}, Scopes: catalogue}, &p)
+	_, err := care.Write(d, PlanKind, protocol.Draft{Ref: PlanKind.Ref(planID), Scopes: catalogue}, &p)
 	return err
 })
 
 // openPlanned asks for every session that the roster foresees up to the
 // horizon and that is not there yet.
 func openPlanned(r protocol.Reader, _ protocol.Change) ([]care.Request, error) {
-	p, there, err := optional[Plan](r, PlanKind.Ref(planID))
+	p, there, err := optional(r, PlanKind, planID)
 	if err != nil || !there {
 		return nil, err
 	}

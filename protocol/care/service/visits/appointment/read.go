@@ -23,13 +23,15 @@ var (
 
 // find is care.Read for a record that somebody named in an address or a form:
 // one that is not there is a refusal with a way on.
-func find[T any](r protocol.Reader, ref protocol.Ref, code protocol.Code, words, next string) (T, protocol.Record, error) {
+func find[T any](
+	r protocol.Reader, c care.Collection[T], id care.ID, code protocol.Code, words, next string,
+) (T, protocol.Record, error) {
 	var none T
 	missing := protocol.Refuse(code, words).Offer(next)
-	if !ref.ID.Valid() {
+	if !id.Valid() {
 		return none, protocol.Record{}, missing
 	}
-	v, rec, err := care.Read(r, care.As[T](ref.Kind), ref.ID)
+	v, rec, err := care.Read(r, c, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return none, rec, missing
 	}
@@ -37,8 +39,8 @@ func find[T any](r protocol.Reader, ref protocol.Ref, code protocol.Code, words,
 }
 
 // optional is care.Read for a record that may not be there yet.
-func optional[T any](r protocol.Reader, ref protocol.Ref) (T, bool, error) {
-	v, _, err := care.Read(r, care.As[T](ref.Kind), ref.ID)
+func optional[T any](r protocol.Reader, c care.Collection[T], id care.ID) (T, bool, error) {
+	v, _, err := care.Read(r, c, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		var none T
 		return none, false, nil

@@ -1,8 +1,6 @@
 package appointment
 
 import (
-	"time"
-
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
@@ -13,7 +11,7 @@ const slotsOffered = 6
 
 // FreeSlots lists slots of a department that this site can book now, earliest first.
 func FreeSlots(r protocol.Reader, department care.ID) (out []screen.Option, err error) {
-	sessions, err := sessionsBy(r, "department", string(department), care.StartOfDay(r.Now()), time.Time{})
+	sessions, err := sessionsIn(r, SessionsByDepartment.For(department).Since(care.StartOfDay(r.Now())))
 	for _, session := range sessions {
 		doctor, err := care.ReadOrNone(r, care.StaffKind, session.Value.Doctor)
 		if err != nil {

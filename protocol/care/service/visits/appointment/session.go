@@ -61,13 +61,13 @@ func SessionID(doctor care.ID, from time.Time, org care.ID) care.ID {
 }
 
 func readSession(r protocol.Reader, id care.ID) (Session, error) {
-	s, _, err := find[Session](r, SessionKind.Ref(id), "no-session", "没有找到这次出诊，请重新选择", "/appointment/departments")
+	s, _, err := find(r, SessionKind, id, "no-session", "没有找到这次出诊，请重新选择", "/appointment/departments")
 	return s, err
 }
 
 // storedSession reads a session that was opened or stopped.
 func storedSession(r protocol.Reader, id care.ID) (Session, bool, error) {
-	s, there, err := optional[Session](r, SessionKind.Ref(id))
+	s, there, err := optional(r, SessionKind, id)
 	return s, there && s.State != sessionPlanned, err
 }
 
@@ -79,12 +79,8 @@ func writeSession(d *care.Deed, id care.ID, s *Session) error {
 // campus is the scope of an organisation's schedule.
 func campus(org care.ID) []protocol.Scope { return []protocol.Scope{care.CampusScope(org)} }
 
-// sessionsBy lists sessions of an index from now on, or of a span of time.
-func sessionsBy(r protocol.Reader, index, match string, from, to time.Time) ([]care.Found[Session], error) {
-	q := protocol.Query{Kind: KindSession, Index: index, From: from, To: to}
-	if match != "" {
-		q.Match = []string{match}
-	}
+// sessionsIn lists the matches of a query, without the sessions that are only planned.
+func sessionsIn(r protocol.Reader, q protocol.Query) ([]care.Found[Session], error) {
 	all, err := care.All(r, SessionKind, q)
 	return slices.DeleteFunc(all, func(s care.Found[Session]) bool { return s.Value.State == sessionPlanned }), err
 }

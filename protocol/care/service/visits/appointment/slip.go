@@ -32,7 +32,7 @@ func SlipOf(r protocol.Reader, id care.ID) (Slip, error) {
 	if err != nil {
 		return Slip{}, err
 	}
-	person, _, err := optional[care.Person](r, care.ResidentKind.Ref(a.Person))
+	person, err := care.ReadOrNone(r, care.ResidentKind, a.Person)
 	if err != nil {
 		return Slip{}, err
 	}
@@ -48,7 +48,7 @@ func SlipOf(r protocol.Reader, id care.ID) (Slip, error) {
 	if err != nil {
 		return Slip{}, err
 	}
-	printed, _, err := optional[Reprint](r, ReprintKind.Ref(id))
+	printed, err := care.ReadOrNone(r, ReprintKind, id)
 	s := Slip{Title: slipTitle(&a), Number: a.Number, QR: "xiangyi:appointment/" + string(id), Copy: printed.Count}
 	s.Facts = [][2]string{
 		parts.PatientFact(person.Name), {"时间", spoken(a.Start)}, {"院区", n.Org},
@@ -196,13 +196,12 @@ var reprint = care.Do(care.Action{
 	if err != nil {
 		return err
 	}
-	ref := protocol.Ref{Kind: KindReprint, ID: in.Appointment}
-	p, _, err := optional[Reprint](d, ref)
+	p, err := care.ReadOrNone(d, ReprintKind, in.Appointment)
 	if err != nil {
 		return err
 	}
 	p.Appointment, p.Terminal, p.Count = in.Appointment, d.Actor.Terminal, p.Count+1
-	_, err = care.Write(d, ReprintKind, protocol.Draft{Ref: ref, Subject: a.Person}, &p)
+	_, err = care.Write(d, ReprintKind, protocol.Draft{Ref: ReprintKind.Ref(in.Appointment), Subject: a.Person}, &p)
 	return err
 })
 

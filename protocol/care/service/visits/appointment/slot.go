@@ -56,7 +56,7 @@ func slotID(session care.ID, start time.Time, place int) care.ID {
 // readSlot reads a slot as it counts: where custody was taken by force, the
 // account of the highest fence, whatever the former holder wrote meanwhile.
 func readSlot(r protocol.Reader, id care.ID) (Slot, protocol.Record, error) {
-	s, rec, err := find[Slot](r, SlotKind.Ref(id), "no-slot", "没有找到这个号，请重新选择", "/appointment/departments")
+	s, rec, err := find(r, SlotKind, id, "no-slot", "没有找到这个号，请重新选择", "/appointment/departments")
 	if err == nil && rec.Conflicted() {
 		s, err = standing(&rec)
 	}

@@ -77,7 +77,7 @@ func stopHoliday(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, err := sessionsBy(r, "all", "", from, to)
+	all, err := sessionsIn(r, AllSessions.Since(from).Before(to))
 	if err != nil {
 		return nil, err
 	}

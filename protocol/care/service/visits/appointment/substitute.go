@@ -24,7 +24,7 @@ var substitute = care.Do(care.Action{
 	if err != nil {
 		return err
 	}
-	doctor, there, err := optional[care.StaffMember](d, care.StaffKind.Ref(in.Doctor))
+	doctor, there, err := optional(d, care.StaffKind, in.Doctor)
 	switch {
 	case err != nil:
 		return err
@@ -75,8 +75,8 @@ type plannedSubstitute struct {
 }
 
 func (s *Session) planSubstitute(d *care.Deed, id care.ID) error {
-	ref := patternsKind.Ref(cmp.Or(s.Instead, s.Doctor))
-	all, err := care.ReadOrNone(d, patternsKind, ref.ID)
+	doctor := cmp.Or(s.Instead, s.Doctor)
+	all, err := care.ReadOrNone(d, patternsKind, doctor)
 	if err != nil {
 		return err
 	}
@@ -86,7 +86,7 @@ func (s *Session) planSubstitute(d *care.Deed, id care.ID) error {
 	if s.Instead != "" {
 		all.Substitutes = append(all.Substitutes, plannedSubstitute{id, s.Date, s.Doctor, s.Org})
 	}
-	return care.Put(d, patternsKind, ref.ID, &all)
+	return care.Put(d, patternsKind, doctor, &all)
 }
 
 // takePlannedSubstitute applies the substitution to a session that is about to open.

@@ -125,13 +125,12 @@ var endTemplate = care.Do(care.Action{
 }, func(d *care.Deed, in ByID) error { return setTemplateEnded(d, in.ID, true) })
 
 func setTemplateEnded(d *care.Deed, id care.ID, ended bool) error {
-	ref := TemplateKind.Ref(id)
-	t, _, err := find[Template](d, ref, "no-template", "没有找到这个排班", "/appointment/schedules")
+	t, _, err := find(d, TemplateKind, id, "no-template", "没有找到这个排班", "/appointment/schedules")
 	if err != nil {
 		return err
 	}
 	t.Ended = ended
-	return care.Put(d, TemplateKind, ref.ID, &t)
+	return care.Put(d, TemplateKind, id, &t)
 }
 
 var everyTemplate = AllTemplates

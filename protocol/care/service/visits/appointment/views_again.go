@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"path"
 	"slices"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -39,7 +38,7 @@ func bookAgain(l *care.Look) (*Again, error) {
 		return nil, unlessRefused(err)
 	}
 	doctor := cmp.Or(past[i].Value.SeenBy, past[i].Value.Doctor)
-	all, err := sessionsBy(l, "doctor", string(doctor), l.Now(), time.Time{})
+	all, err := sessionsIn(l, SessionsByDoctor.For(doctor).Since(l.Now()))
 	if err != nil {
 		return nil, err
 	}

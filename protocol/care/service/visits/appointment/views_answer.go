@@ -3,7 +3,6 @@ package appointment
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -48,7 +47,7 @@ type slotOption struct {
 
 // slotOptions lists the slots of a department that can be booked here.
 func slotOptions(r protocol.Reader, department care.ID) ([]slotOption, error) {
-	sessions, err := sessionsBy(r, "department", string(department), r.Now().AddDate(0, 0, -1), time.Time{})
+	sessions, err := sessionsIn(r, SessionsByDepartment.For(department).Since(r.Now().AddDate(0, 0, -1)))
 	if err != nil {
 		return nil, err
 	}

@@ -48,7 +48,7 @@ var bookings = care.Show(care.View{
 
 // bookedOn lists the appointments of a day, session by session.
 func bookedOn(r protocol.Reader, at time.Time) ([]care.Found[Appointment], error) {
-	sessions, err := sessionsBy(r, "all", "", at, at.AddDate(0, 0, 1))
+	sessions, err := sessionsIn(r, AllSessions.Since(at).Before(at.AddDate(0, 0, 1)))
 	if err != nil {
 		return nil, err
 	}
@@ -159,7 +159,7 @@ var myDay = care.Show(care.View{
 		return MyDay{}, err
 	}
 	out := MyDay{Date: day(at)}
-	all, err := sessionsBy(l, "doctor", string(l.Actor.ID), at, at.AddDate(0, 0, 1))
+	all, err := sessionsIn(l, SessionsByDoctor.For(l.Actor.ID).Since(at).Before(at.AddDate(0, 0, 1)))
 	if err != nil {
 		return out, err
 	}

@@ -79,7 +79,7 @@ func departmentRows(r protocol.Reader, w way) ([]DepartmentRow, error) {
 	if err != nil {
 		return nil, err
 	}
-	ahead, err := sessionsBy(r, "all", "", r.Now(), time.Time{})
+	ahead, err := sessionsIn(r, AllSessions.Since(r.Now()))
 	if err != nil {
 		return nil, err
 	}
@@ -150,7 +150,7 @@ var chooseDay = care.Show(care.View{
 	if l.Actor.Role == care.Resident && in.Move == "" {
 		out.Earliest = addQuery(earliestPath, "department", string(in.Department))
 	}
-	sessions, err := sessionsBy(l, "department", string(in.Department), l.Now(), time.Time{})
+	sessions, err := sessionsIn(l, SessionsByDepartment.For(in.Department).Since(l.Now()))
 	if err != nil {
 		return out, err
 	}

@@ -130,7 +130,7 @@ func custodyTable(l *care.Look, session care.ID) (screen.Table, error) {
 			cells[3].Text = clock(s.Value.Cutoff)
 		}
 		if s.Value.Appointment != "" {
-			a, there, err := optional[Appointment](l, AppointmentKind.Ref(s.Value.Appointment))
+			a, there, err := optional(l, AppointmentKind, s.Value.Appointment)
 			if err != nil {
 				return t, err
 			}
@@ -226,13 +226,13 @@ func recentUse(l *care.Look, s *Session) (int, error) {
 	from := l.Now().AddDate(0, 0, -28)
 	sold := 0
 	for _, o := range stations {
-		all, err := care.All(l, AppointmentKind, AppointmentsByMade.Where(o.Value, string(s.Department)).Since(from))
+		all, err := care.All(l, AppointmentKind, AppointmentsMadeAtSite.Where(o.Value, string(s.Department)).Since(from))
 		if err != nil {
 			return 0, err
 		}
 		sold += len(all)
 	}
-	sessions, err := sessionsBy(l, "department", string(s.Department), from, l.Now())
+	sessions, err := sessionsIn(l, SessionsByDepartment.For(s.Department).Since(from).Before(l.Now()))
 	if n := len(sessions) * len(stations); n > 0 {
 		return (sold + n - 1) / n, err
 	}

@@ -261,7 +261,7 @@ func named(r protocol.Reader, found []care.Found[Appointment]) ([]Visit, error) 
 		if err != nil {
 			return nil, err
 		}
-		person, _, err := optional[care.Person](r, care.ResidentKind.Ref(a.Person))
+		person, err := care.ReadOrNone(r, care.ResidentKind, a.Person)
 		if err != nil {
 			return nil, err
 		}

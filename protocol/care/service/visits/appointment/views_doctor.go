@@ -3,7 +3,6 @@ package appointment
 import (
 	"cmp"
 	"strings"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -106,7 +105,7 @@ func doctorsOf(r protocol.Reader) ([]practising, error) {
 	if err != nil {
 		return nil, err
 	}
-	ahead, err := sessionsBy(r, "all", "", r.Now(), time.Time{})
+	ahead, err := sessionsIn(r, AllSessions.Since(r.Now()))
 	if err != nil {
 		return nil, err
 	}
@@ -117,7 +116,7 @@ func doctorsOf(r protocol.Reader) ([]practising, error) {
 			return nil
 		}
 		seen[doctor] = true
-		staff, there, err := optional[care.StaffMember](r, care.StaffKind.Ref(doctor))
+		staff, there, err := optional(r, care.StaffKind, doctor)
 		if err != nil || !there || staff.Suspended {
 			return err // who may not practise is not offered
 		}
@@ -189,7 +188,7 @@ var oneDoctor = care.Show(care.View{
 	Name: "appointment.doctor", Reads: 3, Roles: everyone, Purpose: care.ForBooking,
 }, func(l *care.Look, in OneDoctor) (Profile, error) {
 	w := way{in.Move, in.Person}
-	staff, _, err := find[care.StaffMember](l, care.StaffKind.Ref(in.Doctor), "no-doctor", "没有找到这位医生", "/appointment/doctors")
+	staff, _, err := find(l, care.StaffKind, in.Doctor, "no-doctor", "没有找到这位医生", "/appointment/doctors")
 	if err != nil {
 		return Profile{}, err
 	}
@@ -204,7 +203,7 @@ var oneDoctor = care.Show(care.View{
 	if staff.Since > 0 {
 		out.Years = l.Now().In(care.Zone).Year() - staff.Since
 	}
-	all, err := sessionsBy(l, "doctor", string(in.Doctor), l.Now(), time.Time{})
+	all, err := sessionsIn(l, SessionsByDoctor.For(in.Doctor).Since(l.Now()))
 	if err != nil {
 		return out, err
 	}

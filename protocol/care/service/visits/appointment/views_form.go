@@ -13,7 +13,7 @@ import (
 
 // readPrevisit reads the answers, as the merge rule has them.
 func readPrevisit(r protocol.Reader, appointment care.ID) (Previsit, bool, error) {
-	return optional[Previsit](r, PrevisitKind.Ref(appointment))
+	return optional(r, PrevisitKind, appointment)
 }
 
 // flags lists the red flags that the answers raised.

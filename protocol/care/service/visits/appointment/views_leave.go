@@ -120,7 +120,7 @@ var leaveView = care.Show(care.View{
 // bookings goes by the sessions, since a session names its substitute before the bookings do.
 func (v *doctorLeave) bookings(r protocol.Reader) (out []care.Found[Appointment], _ error) {
 	from, to := v.period()
-	sessions, err := sessionsBy(r, "doctor", string(v.Doctor), from, to)
+	sessions, err := sessionsIn(r, SessionsByDoctor.For(v.Doctor).Since(from).Before(to))
 	if err != nil {
 		return nil, err
 	}

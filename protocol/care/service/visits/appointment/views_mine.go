@@ -251,7 +251,7 @@ func (p *One) answers(l *care.Look, id care.ID, a *Appointment) error {
 // headOf is the person on top of a page for staff: enough to know that it is
 // the right one.
 func headOf(r protocol.Reader, person care.ID) (*screen.Person, error) {
-	p, _, err := find[care.Person](r, care.ResidentKind.Ref(person), "no-person", "没有找到这位居民", "/identity/find")
+	p, _, err := find(r, care.ResidentKind, person, "no-person", "没有找到这位居民", "/identity/find")
 	if err != nil {
 		return nil, err
 	}

@@ -54,7 +54,7 @@ type WeekPage struct {
 }
 
 func (p *WeekPage) addControls(l *care.Look) error {
-	horizon, _, err := optional[Plan](l, PlanKind.Ref(planID))
+	horizon, err := care.ReadOrNone(l, PlanKind, planID)
 	if p.Planned = horizon.Until; err != nil || l.Actor.Role != care.Scheduler {
 		return err
 	}

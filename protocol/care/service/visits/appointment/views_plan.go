@@ -109,7 +109,7 @@ var allotmentPage = care.Show(care.View{
 	here := "/appointment/allotments"
 	row := func(f care.Found[Allotment]) (list.Values, error) {
 		a := &f.Value
-		dep, _, err := optional[care.Department](l, care.DepartmentKind.Ref(a.Department))
+		dep, err := care.ReadOrNone(l, care.DepartmentKind, a.Department)
 		if err != nil {
 			return list.Values{}, err
 		}

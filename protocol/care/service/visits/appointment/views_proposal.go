@@ -62,13 +62,13 @@ func propose(l *care.Look, in proposalInput) (OfferPage, error) {
 func (in proposalInput) sessions(r protocol.Reader) (all []care.Found[Session], list string, err error) {
 	switch {
 	case in.Session != "":
-		s, rec, err := find[Session](r, SessionKind.Ref(in.Session), "no-session", "没有找到这次出诊，请重新选择", "/appointment")
+		s, rec, err := find(r, SessionKind, in.Session, "no-session", "没有找到这次出诊，请重新选择", "/appointment")
 		return []care.Found[Session]{{Record: rec, Value: s}}, "/appointment/session/" + string(in.Session), err
 	case in.Doctor != "":
-		all, err = sessionsBy(r, "doctor", string(in.Doctor), r.Now(), time.Time{})
+		all, err = sessionsIn(r, SessionsByDoctor.For(in.Doctor).Since(r.Now()))
 		return all, "/appointment/doctor/" + string(in.Doctor), err
 	case in.Department != "":
-		all, err = sessionsBy(r, "department", string(in.Department), r.Now(), time.Time{})
+		all, err = sessionsIn(r, SessionsByDepartment.For(in.Department).Since(r.Now()))
 		return all, "/appointment/departments/" + string(in.Department), err
 	}
 	return nil, "/appointment/departments", nil

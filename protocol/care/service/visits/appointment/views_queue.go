@@ -35,7 +35,7 @@ var boards = care.Show(care.View{
 // todays lists the sessions of today that see people.
 func todays(r protocol.Reader) ([]care.Found[Session], error) {
 	from := care.StartOfDay(r.Now())
-	all, err := sessionsBy(r, "all", "", from, from.AddDate(0, 0, 1))
+	all, err := sessionsIn(r, AllSessions.Since(from).Before(from.AddDate(0, 0, 1)))
 	var out []care.Found[Session]
 	for _, s := range all {
 		if s.Value.State == SessionOpen {
@@ -94,11 +94,11 @@ var board = care.Show(care.View{
 // may not be known here: then the number alone.
 func boardCall(r protocol.Reader, p Place, room string) (screen.BoardCall, error) {
 	out := screen.BoardCall{Number: turn(p.Turn), Room: room}
-	a, there, err := optional[Appointment](r, AppointmentKind.Ref(p.Appointment))
+	a, there, err := optional(r, AppointmentKind, p.Appointment)
 	if err != nil || !there {
 		return out, err
 	}
-	person, there, err := optional[care.Person](r, care.ResidentKind.Ref(a.Person))
+	person, there, err := optional(r, care.ResidentKind, a.Person)
 	if there {
 		out.Name = mask.Call(person.Name)
 	}
@@ -106,7 +106,7 @@ func boardCall(r protocol.Reader, p Place, room string) (screen.BoardCall, error
 }
 
 func queueOf(r protocol.Reader, id care.ID) (Session, Queue, SessionRow, error) {
-	session, rec, err := find[Session](r, SessionKind.Ref(id), "no-session", "没有找到这次出诊，请重新选择", "/appointment/boards")
+	session, rec, err := find(r, SessionKind, id, "no-session", "没有找到这次出诊，请重新选择", "/appointment/boards")
 	if err != nil {
 		return session, Queue{}, SessionRow{}, err
 	}
@@ -193,12 +193,12 @@ var queuePage = care.Show(care.View{
 func queueRow(l *care.Look, p Place, q *Queue) (QueueRow, error) {
 	out := QueueRow{Visit: p.Appointment, Turn: turn(p.Turn), Times: p.Times, Late: p.Late > 0, Remote: p.Site != l.Site(),
 		Kept: p.State == Passed && q.Calls-p.PassedAt <= keptFor}
-	a, there, err := optional[Appointment](l, AppointmentKind.Ref(p.Appointment))
+	a, there, err := optional(l, AppointmentKind, p.Appointment)
 	if err != nil || !there {
 		return out, err
 	}
 	out.Start = a.Start
-	person, _, err := optional[care.Person](l, care.ResidentKind.Ref(a.Person))
+	person, err := care.ReadOrNone(l, care.ResidentKind, a.Person)
 	if err != nil {
 		return out, err
 	}

@@ -96,7 +96,7 @@ var week = care.Show(care.View{
 // entriesByDoctor merges the stored sessions of a period with those that are due. It leaves out a session that a
 // pattern removed before anybody booked it.
 func entriesByDoctor(r protocol.Reader, from, to time.Time) (map[care.ID][]rosterEntry, error) {
-	stored, err := sessionsBy(r, "all", "", from, to)
+	stored, err := sessionsIn(r, AllSessions.Since(from).Before(to))
 	if err != nil {
 		return nil, err
 	}

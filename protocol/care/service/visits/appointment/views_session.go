@@ -47,7 +47,7 @@ var chooseSession = care.Show(care.View{
 	if err != nil {
 		return Sessions{}, protocol.Refuse("date-wrong", "请填写出诊日期").Offer("/appointment/departments")
 	}
-	all, err := sessionsBy(l, "department", string(in.Department), later(from, l.Now()), from.AddDate(0, 0, 1))
+	all, err := sessionsIn(l, SessionsByDepartment.For(in.Department).Since(later(from, l.Now())).Before(from.AddDate(0, 0, 1)))
 	if err != nil {
 		return Sessions{}, err
 	}
@@ -137,7 +137,7 @@ func (p Times) OtherDays() string { return p.otherDays }
 var chooseSlot = care.Show(care.View{
 	Name: "appointment.slots", Reads: 3, Roles: everyone, Purpose: care.ForBooking,
 }, func(l *care.Look, in ChooseInput) (Times, error) {
-	s, rec, err := find[Session](l, SessionKind.Ref(in.Session), "no-session", "没有找到这次出诊，请重新选择", "/appointment/departments")
+	s, rec, err := find(l, SessionKind, in.Session, "no-session", "没有找到这次出诊，请重新选择", "/appointment/departments")
 	if err != nil {
 		return Times{}, err
 	}
@@ -184,7 +184,7 @@ const mostOthers = 3
 
 // otherSessions are the next ones of the department that can be had.
 func otherSessions(r protocol.Reader, not care.ID, s *Session, w way) ([]SessionRow, error) {
-	all, err := sessionsBy(r, "department", string(s.Department), r.Now(), time.Time{})
+	all, err := sessionsIn(r, SessionsByDepartment.For(s.Department).Since(r.Now()))
 	if err != nil {
 		return nil, err
 	}

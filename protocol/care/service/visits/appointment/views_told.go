@@ -160,7 +160,7 @@ func toldListOf(l *care.Look, found []care.Found[Appointment], here string) (tol
 // receipt counts only evidence that the news reached the person. A provider's acceptance of an SMS is none.
 func (row *toldRow) receipt(r protocol.Reader, person *care.Person) (told bool, why string, _ error) {
 	ref := care.NoticeRef(AppointmentKind.Ref(row.ID), "displaced")
-	notice, written, err := optional[care.Notice](r, ref)
+	notice, written, err := optional(r, care.NoticeKind, ref.ID)
 	if err != nil {
 		return false, "", err
 	}

@@ -322,7 +322,7 @@ func TestTwoWeeksArePlannedWithoutHolidays(t *testing.T) {
 	c.Settle()
 	var mondays, all int
 	c.office.Look(func(r protocol.Reader) error {
-		found, err := sessionsBy(r, "all", "", time.Time{}, time.Time{})
+		found, err := sessionsIn(r, AllSessions)
 		for _, s := range found {
 			all++
 			if weekday(s.Value.From) == 1 {

@@ -16,7 +16,7 @@ func waits(l *care.Look) ([]care.Count, error) {
 		return inQueues(l, sessions, "/appointment/today", err)
 	case care.CountyDoctor:
 		from := care.StartOfDay(l.Now())
-		sessions, err := sessionsBy(l, "doctor", string(l.Actor.ID), from, from.AddDate(0, 0, 1))
+		sessions, err := sessionsIn(l, SessionsByDoctor.For(l.Actor.ID).Since(from).Before(from.AddDate(0, 0, 1)))
 		return inQueues(l, sessions, "/appointment/my-day", err)
 	case care.Scheduler:
 		return schedulerCounts(l)

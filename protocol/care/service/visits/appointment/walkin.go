@@ -50,7 +50,7 @@ func rangeOf(session care.ID, s *Session, first, last int) (care.ID, Numbers) {
 }
 
 func readNumbers(r protocol.Reader, id care.ID) (Numbers, protocol.Record, error) {
-	n, rec, err := find[Numbers](r, NumbersKind.Ref(id), "no-numbers", "没有找到这些现场号", "/appointment/departments")
+	n, rec, err := find(r, NumbersKind, id, "no-numbers", "没有找到这些现场号", "/appointment/departments")
 	if err == nil && rec.Conflicted() {
 		above := custody.Standing(&rec)
 		n, err = folded[Numbers](&above, mergeNumbers)

@@ -223,3 +223,8 @@ func must[T any](v T, err error) T {
 }
 
 func hours(h, m int) time.Time { return must(onDay(monday, fmt.Sprintf("%02d:%02d", h, m))) }
+
+// by is an index over fields, in order of a time.
+func by(name, time string, fields ...string) protocol.Index {
+	return protocol.Index{Name: name, Fields: fields, Time: time}
+}

@@ -127,7 +127,7 @@ func checkCallConsent(d *care.Deed, c *consultation.Case, agreed bool) error {
 	if !agreed {
 		return protocol.Refuse("recording-not-agreed", "同意录制以后才能通话，也可以改发消息").Offer(c.Path())
 	}
-	earlier, err := care.All(d, CallConsentKind, c.PartsQuery(KindCallConsent))
+	earlier, err := care.All(d, CallConsentKind, CallConsentsByCase.For(c.ID))
 	joins := 0
 	for _, e := range earlier {
 		if e.Value.By == d.Actor.ID {
@@ -253,9 +253,7 @@ func (row *CaseRow) markCalling(l *care.Look) error {
 	if row.State != consultation.Active || callModeOf(row.Case) == consultation.ByText || !slices.Contains(participants, l.Actor.Role) {
 		return nil
 	}
-	q := row.PartsQuery(KindCallConsent)
-	q.From = l.Now().Add(-callWait)
-	recent, err := care.All(l, CallConsentKind, q)
+	recent, err := care.All(l, CallConsentKind, CallConsentsByCase.For(row.ID).Since(l.Now().Add(-callWait)))
 	own := func(f care.Found[CallConsent]) bool { return f.Value.By == l.Actor.ID }
 	if len(recent) > 0 && !slices.ContainsFunc(recent, own) {
 		row.Status = screen.Mark{Kind: screen.Warn, Text: "对方刚刚请求了通话"}

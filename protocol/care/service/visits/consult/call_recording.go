@@ -117,8 +117,8 @@ func RecordedBlobs(r protocol.Reader, since time.Time) (refs []RecordedBlob, nex
 	return refs, next, more && next.After(since), err
 }
 
-func callReviewRef(c *consultation.Case, reviewer care.ID) protocol.Ref {
-	return CallReviewKind.Ref(c.ID + "." + reviewer)
+func callReviewID(c *consultation.Case, reviewer care.ID) care.ID {
+	return c.ID + "." + reviewer
 }
 
 func callReviewAction() care.Action {
@@ -131,7 +131,7 @@ func callReviewAction() care.Action {
 		reason := care.Reason{
 			Person: c.Person, By: d.Actor.ID, Role: d.Actor.Role, Why: in.Text, At: d.Now(), Until: d.Now().Add(callReviewPeriod),
 		}
-		if err := care.Put(d, CallReviewKind, callReviewRef(c, d.Actor.ID).ID, &reason); err != nil {
+		if err := care.Put(d, CallReviewKind, callReviewID(c, d.Actor.ID), &reason); err != nil {
 			return err
 		}
 		return postEntry(d, c, Entry{Event: true, Label: "调阅通话录音录像", Text: in.Text})
@@ -185,7 +185,7 @@ func callRecordingView() care.View {
 		if err := needOpeningOfMedia(l, p.Case, l.Actor); err != nil {
 			return p, err
 		}
-		reason, err := care.ReadOrNone(l, CallReviewKind, callReviewRef(p.Case, l.Actor.ID).ID)
+		reason, err := care.ReadOrNone(l, CallReviewKind, callReviewID(p.Case, l.Actor.ID))
 		p.ID, p.At, p.Opened = in.Call, call.At, l.Now().Before(reason.Until)
 		if err == nil && p.Opened {
 			p.Streams, err = CallStreams(l, in.Call)

@@ -32,7 +32,7 @@ func saveCase(d *care.Deed, c *consultation.Case) error {
 
 // casesOf lists a person's cases, newest first. In a delegate's view or action it lists only those open to them.
 func casesOf(r protocol.Reader, person care.ID) ([]*consultation.Case, error) {
-	cases, err := findCases(r, protocol.Query{Index: "person", Match: []string{string(person)}, Latest: true})
+	cases, err := findCases(r, consultation.CasesByPerson.For(person).NewestFirst())
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +40,6 @@ func casesOf(r protocol.Reader, person care.ID) ([]*consultation.Case, error) {
 }
 
 func findCases(r protocol.Reader, q protocol.Query) (out []*consultation.Case, err error) {
-	q.Kind = consultation.KindCase
 	found, err := care.All(r, consultation.CaseKind, q)
 	if err != nil {
 		return nil, err

@@ -140,17 +140,16 @@ func availableDoctor(r protocol.Reader, id care.ID) (Practitioner, error) {
 
 // availableDoctors lists those who take new cases, the ones on duty first.
 func availableDoctors(r protocol.Reader) ([]Practitioner, error) {
-	return availableAmong(r, protocol.Query{Index: "all"})
+	return availableAmong(r, care.AllStaff)
 }
 
 // availableAt is availableDoctors of one hospital. It does not read the stations' staff.
 func availableAt(r protocol.Reader, hospital care.ID) ([]Practitioner, error) {
-	return availableAmong(r, protocol.Query{Index: "organisation", Match: []string{string(hospital)}})
+	return availableAmong(r, care.StaffByOrganisation.For(hospital))
 }
 
 func availableAmong(r protocol.Reader, q protocol.Query) (out []Practitioner, err error) {
-	q.Kind, q.Shut = care.KindStaff, true
-	for rec, err := range care.Every(r, q) {
+	for rec, err := range care.Every(r, q.Unopened()) {
 		if err != nil {
 			return nil, err
 		}

@@ -59,8 +59,8 @@ func ownExcerpt(r protocol.Reader, c *consultation.Case, chart Chart, ref protoc
 
 // recent lists a patient's newest records of a kind that the viewer may read.
 func (chart Chart) recent(r protocol.Reader, kind protocol.Kind, person care.ID, n int) (out []*parts.Excerpt, err error) {
-	q := protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}, Latest: true}
-	found, _, err := care.First(r, care.As[struct{}](q.Kind), q, n) // the caller asks for the newest n
+	q := care.ByPerson(kind).For(person).NewestFirst()
+	found, _, err := care.First(r, care.As[struct{}](kind), q, n) // the caller asks for the newest n
 	for i := range found {
 		x, err := chart.excerpt(r, found[i].Ref)
 		if err != nil && !isRefusal(err) {

@@ -93,7 +93,7 @@ func mayAppend(d *care.Deed, c *consultation.Case) error {
 	if err := care.NeedConsent(d, d.Actor, c.Person, care.ConsentHealth); err != nil {
 		return err
 	}
-	n, err := care.Tally(d, c.PartsQuery(KindEntry))
+	n, err := care.Tally(d, EntriesByCase.For(c.ID))
 	if n >= maxMessages {
 		return protocol.Refuse("too-many-messages", "一次问诊最多 500 条消息，请结束后重新发起")
 	}

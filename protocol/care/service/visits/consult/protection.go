@@ -17,7 +17,7 @@ import (
 func hasProtectedRecords(r protocol.Reader, person care.ID) (bool, error) {
 	r = care.Unmasked(r)
 	for _, kind := range []protocol.Kind{chart.KindVisitNote, reportKind, documentreference.KindHospitalDocument} {
-		for rec, err := range care.Every(r, protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}}) {
+		for rec, err := range care.Every(r, care.ByPerson(kind).For(person)) {
 			if err != nil {
 				return false, err
 			}

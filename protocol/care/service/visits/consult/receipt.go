@@ -57,7 +57,7 @@ func readAction() care.Action {
 
 // receiptsOf gives each entry's read receipts.
 func receiptsOf(r protocol.Reader, c *consultation.Case) (map[care.ID][]*Receipt, error) {
-	found, err := care.All(r, ReceiptKind, c.PartsQuery(KindReceipt))
+	found, err := care.All(r, ReceiptKind, ReceiptsByCase.For(c.ID))
 	out := map[care.ID][]*Receipt{}
 	for i := range found {
 		for _, id := range found[i].Value.Entries {

@@ -49,13 +49,13 @@ func DraftReferral(r protocol.Reader, who care.Actor, id care.ID) (out ReferralD
 	if err != nil {
 		return out, err
 	}
-	v, readErr := care.ReadOrNone(r, InvitationKind, c.PartRef(KindInvitation).ID)
+	v, readErr := care.ReadOrNone(r, InvitationKind, c.ID)
 	out = ReferralDraft{
 		Person: c.Person, Diagnosis: v.Diagnosis, Illness: v.Illness, Treatment: v.Treatment,
 		Urgent: c.Urgent || c.Outcome == consultation.RedFlag || c.Cause == causeEmergency,
 	}
 	if c.Type == consultation.Teleconsult && !c.Signed.IsZero() {
-		o, _, err := care.Read(r, OpinionKind, c.PartRef(KindOpinion).ID)
+		o, _, err := care.Read(r, OpinionKind, c.ID)
 		out.Diagnosis, out.Reason = o.Diagnosis, o.Plan
 		return out, cmp.Or(readErr, err)
 	}

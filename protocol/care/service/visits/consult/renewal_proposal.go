@@ -33,9 +33,8 @@ func proposedDoctor(doctors []DoctorCard) care.ID {
 // favour a seller. A protected prescription's place could give the condition away.
 func usualPlace(r protocol.Reader, person care.ID) (care.ID, error) {
 	const searched = 20
-	recent, _, err := care.First(care.WithoutProtected(r), care.As[struct{}](chart.KindPrescription), protocol.Query{ // an older one is no habit
-		Kind: chart.KindPrescription, Index: "person", Match: []string{string(person)}, Latest: true,
-	}, searched)
+	q := chart.PrescriptionsByPerson.For(person).NewestFirst()
+	recent, _, err := care.First(care.WithoutProtected(r), chart.PrescriptionKind, q, searched) // an older one is no habit
 	if err != nil {
 		return "", err
 	}

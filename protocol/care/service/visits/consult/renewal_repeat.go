@@ -53,7 +53,7 @@ func tickedMedicines(r protocol.Reader, c *consultation.Case) (out medicineNames
 
 // otherRenewals lists the patient's renewals that are open.
 func otherRenewals(r protocol.Reader, c *consultation.Case) ([]*consultation.Case, error) {
-	cases, err := findCases(r, protocol.Query{Index: "person", Match: []string{string(c.Person)}, Latest: true})
+	cases, err := findCases(r, consultation.CasesByPerson.For(c.Person).NewestFirst())
 	return slices.DeleteFunc(cases, func(other *consultation.Case) bool {
 		return other.ID == c.ID || other.Type != consultation.Renewal || other.State == consultation.Closed
 	}), err

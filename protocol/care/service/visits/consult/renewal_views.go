@@ -136,9 +136,8 @@ func offerEvidence(l *care.Look, person care.ID, attached []Exhibit) (*evidenceF
 		return nil, err
 	}
 	for _, kind := range []protocol.Kind{documentreference.KindHospitalDocument, chart.KindVisitNote} {
-		found, _, err := care.First(l, care.As[struct{}](kind), protocol.Query{ // only recent ones are offered
-			Kind: kind, Index: "person", Match: []string{string(person)}, Latest: true,
-		}, documentsSearched)
+		q := care.ByPerson(kind).For(person).NewestFirst()
+		found, _, err := care.First(l, care.As[struct{}](kind), q, documentsSearched) // only recent ones are offered
 		if err != nil {
 			return nil, err
 		}

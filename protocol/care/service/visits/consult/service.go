@@ -49,7 +49,13 @@ func Service(chart Chart) care.Service {
 
 func core(chart Chart) care.Service {
 	s := care.Service{
-		Kinds: coreKinds(),
+		Kinds: []care.Kind{
+			consultation.CaseKind.Kind(),
+			EntryKind.Kind(),
+			ReceiptKind.Kind(),
+			consultation.StopKind.Kind(),
+			DutyKind.Kind(),
+		},
 		Actions: []care.Action{
 			sendAction(chart), readAction(), cancelAction(), alarmHandledAction(), advanceAction(), dutyAction(),
 			deliverAction(),
@@ -66,16 +72,6 @@ func core(chart Chart) care.Service {
 	s.Contributes = append(s.Contributes, care.TaskCloser{Action: "consult.alarm-handled", Reasons: []string{care.AlarmReason}})
 	s.Contributes = append(s.Contributes, doubtReader, heldFiler)
 	return care.WithTimedRules(s, dischargeTask)
-}
-
-func coreKinds() []care.Kind {
-	return []care.Kind{
-		consultation.CaseKind.Kind(),
-		EntryKind.Kind(),
-		ReceiptKind.Kind(),
-		consultation.StopKind.Kind(),
-		DutyKind.Kind(),
-	}
 }
 
 // careAction declares an action in the clinical lane.

@@ -80,7 +80,7 @@ func teleResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 	if c.State == consultation.Closed {
 		return string(c.Outcome), nil
 	}
-	s, _, err := care.Read(r, ScheduleKind, c.PartRef(KindSchedule).ID)
+	s, _, err := care.Read(r, ScheduleKind, c.ID)
 	if err != nil {
 		return "", err
 	}

@@ -119,7 +119,7 @@ func invitationOf(r protocol.Reader, c *consultation.Case) (Invitation, error) {
 	if err := c.NeedType(consultation.Teleconsult); err != nil {
 		return Invitation{}, err
 	}
-	v, _, err := care.Read(care.Unmasked(r), InvitationKind, c.PartRef(KindInvitation).ID)
+	v, _, err := care.Read(care.Unmasked(r), InvitationKind, c.ID)
 	return v, err
 }
 

@@ -37,7 +37,7 @@ func pendingOpinions(l *care.Look, person care.ID) (out []handover.Advice, _ err
 		if err != nil {
 			return nil, err
 		}
-		o, rec, err := care.Read(care.Unmasked(l), OpinionKind, c.PartRef(KindOpinion).ID)
+		o, rec, err := care.Read(care.Unmasked(l), OpinionKind, c.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -52,7 +52,7 @@ func findOpinion(r protocol.Reader, person, id care.ID) (handover.Advice, error)
 	cases, err := casesOf(r, person)
 	for _, c := range cases {
 		if c.ID == id && c.Type == consultation.Teleconsult && !c.Signed.IsZero() {
-			o, _, err := care.Read(care.Unmasked(r), OpinionKind, c.PartRef(KindOpinion).ID)
+			o, _, err := care.Read(care.Unmasked(r), OpinionKind, c.ID)
 			return o.advice(c), err
 		}
 	}
@@ -97,7 +97,7 @@ func awaitsAdoption(r protocol.Reader, c *consultation.Case, roster []care.Servi
 	if dead || withdrawn {
 		return false, nil
 	}
-	o, _, err := care.Read(care.Unmasked(r), OpinionKind, c.PartRef(KindOpinion).ID)
+	o, _, err := care.Read(care.Unmasked(r), OpinionKind, c.ID)
 	if err != nil {
 		return false, err
 	}
@@ -119,7 +119,7 @@ func mayDeclineOpinion(r protocol.Reader, c *consultation.Case, roster []care.Se
 
 // addAdoption offers the village doctor to adopt the opinion. Once they have decided, it says what became of each line.
 func (p *Panel) addAdoption(l *care.Look, c *consultation.Case) error {
-	o, _, err := care.Read(l, OpinionKind, c.PartRef(KindOpinion).ID)
+	o, _, err := care.Read(l, OpinionKind, c.ID)
 	if isRefusal(err) {
 		return nil
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/consultation"
@@ -33,7 +32,7 @@ func centrePath(l *care.Look, c *consultation.Case, employer care.ID) (string, e
 	if admitsActor(l, c, l.Actor) == nil {
 		return c.Path(), nil
 	}
-	s, err := care.ReadOrNone(l, ScheduleKind, c.PartRef(KindSchedule).ID)
+	s, err := care.ReadOrNone(l, ScheduleKind, c.ID)
 	if slices.Contains(s.Experts, l.Actor.ID) {
 		return "/consult/attend/" + string(c.ID), err
 	}
@@ -52,7 +51,7 @@ func centreCases(l *care.Look) (out []listedTeleconsult, _ error) {
 		return nil, err
 	}
 	for _, state := range []consultation.State{consultation.Queued, consultation.Active} {
-		cases, err := findCases(l, protocol.Query{Index: "type", Match: []string{string(consultation.Teleconsult), string(state)}})
+		cases, err := findCases(l, consultation.CasesByType.Where(string(consultation.Teleconsult), string(state)))
 		if err != nil {
 			return nil, err
 		}
@@ -71,7 +70,7 @@ func centreCases(l *care.Look) (out []listedTeleconsult, _ error) {
 
 func centreRow(l *care.Look, c listedTeleconsult) (row CentreRow, err error) {
 	v, readErr := invitationOf(l, c.Case)
-	s, scheduleErr := care.ReadOrNone(l, ScheduleKind, c.PartRef(KindSchedule).ID)
+	s, scheduleErr := care.ReadOrNone(l, ScheduleKind, c.ID)
 	row.CaseRow, err = caseRow(l, c.Case)
 	row.Station, row.Start, row.Href = v.Inviting, s.Start, c.path
 	return row, cmp.Or(readErr, scheduleErr, err)

@@ -106,7 +106,7 @@ func followOnAction[Order any](chart Chart, place func(d *care.Deed, note care.I
 		}
 		id := d.NewID()
 		decision := &Decision{FollowOn: in.FollowOn, Person: c.Person, By: d.Actor.ID, Site: d.Site(), At: d.Now()}
-		if err := writeDerived(d, c, DecisionKind.Ref(id), KindOpinion, decision); err != nil {
+		if err := writeDerived(d, c, KindOpinion, DecisionKind, id, decision); err != nil {
 			return err
 		}
 		if !in.Ordering {
@@ -228,7 +228,7 @@ func followOnView(notes Chart) care.View {
 				return p, err
 			}
 		}
-		o, _, err := care.Read(l, OpinionKind, p.Case.PartRef(KindOpinion).ID)
+		o, _, err := care.Read(l, OpinionKind, p.Case.ID)
 		action := selectField("action", "处理方式", followOns...)
 		plan := screen.Field{Name: "plan", Label: "治疗意见和医嘱", Type: "textarea", Hint: "写明检查项目、地点和期限；居民会看到"}
 		if action.Value = in.Action; in.Action != "examine" {
@@ -275,8 +275,7 @@ type byDecision struct {
 func decisionView() care.View {
 	v := careView("consult.decision", care.Everywhere, teleReaders)
 	return care.Show(v, func(l *care.Look, in byDecision) (p decisionPage, err error) {
-		ref := DecisionKind.Ref(in.Decision)
-		v, err := care.ReadOrNone(l, DecisionKind, ref.ID)
+		v, err := care.ReadOrNone(l, DecisionKind, in.Decision)
 		if err == nil {
 			p.Case, err = viewCase(l, v.Case)
 		}
@@ -285,27 +284,27 @@ func decisionView() care.View {
 		}
 		panel := &Panel{Title: care.WordOf(followOns, v.Action), Lines: v.lines()[1:], Hint: "尚未签名，还没有生效"}
 		p.Panels = []*Panel{panel}
-		panel.offerSignature(l, ref)
+		panel.offerSignature(l, DecisionKind.Ref(in.Decision))
 		panel.offerLink(l, "会诊记录", "file-text", p.Case.MinutesPath())
-		signed, err := decisionSigned(l, p.Case, ref.ID)
+		signed, err := decisionSigned(l, p.Case, in.Decision)
 		if err != nil {
 			return p, err
 		}
 		if !signed {
-			ordered, err := care.Exists(l, chart.VisitNoteKind.Ref(ref.ID))
+			ordered, err := care.Exists(l, chart.VisitNoteKind.Ref(in.Decision))
 			if ordered && v.By == l.Actor.ID && len(panel.Links) > 0 { // its order is signed with it
-				panel.Links[0].Path = "/visit/note/" + string(ref.ID)
+				panel.Links[0].Path = "/visit/note/" + string(in.Decision)
 			}
 			return p, err
 		}
 		panel.Hint = "已电子签名"
-		panel.offerLink(l, "门诊病历", "clipboard-list", "/record/note/"+string(ref.ID))
+		panel.offerLink(l, "门诊病历", "clipboard-list", "/record/note/"+string(in.Decision))
 		switch person := string(v.Person); {
 		case v.By != l.Actor.ID:
 		case v.Action == "prescribe":
-			p.Prescribe = ref.ID
+			p.Prescribe = in.Decision
 		case v.Action == "examine":
-			panel.offerLink(l, "开检查单", "flask-conical", "/order/person/"+person+"?decision="+string(ref.ID))
+			panel.offerLink(l, "开检查单", "flask-conical", "/order/person/"+person+"?decision="+string(in.Decision))
 			panel.offerLink(l, "手工录入读数", "pencil", "/exam/enter/"+person)
 			panel.offerLink(l, "转医院检查", "hospital", p.Case.ReferPath())
 		default:

@@ -79,8 +79,8 @@ func attachedResults(r protocol.Reader, c *consultation.Case, chart Chart) (line
 }
 
 func minutesDocument(l protocol.Reader, c *consultation.Case, chart Chart) (doc cda.Document, err error) {
-	v, _, readErr := care.Read(l, InvitationKind, c.PartRef(KindInvitation).ID)
-	o, rec, err := care.Read(l, OpinionKind, c.PartRef(KindOpinion).ID)
+	v, _, readErr := care.Read(l, InvitationKind, c.ID)
+	o, rec, err := care.Read(l, OpinionKind, c.ID)
 	if err := cmp.Or(readErr, err); err != nil {
 		return doc, err
 	}

@@ -39,8 +39,10 @@ func casePanels(l *care.Look, c *consultation.Case, sources ...panelSource) (out
 }
 
 // recordPanel shows a record or, if it is specially protected, the way to open it.
-func recordPanel[T interface{ lines() []care.Line }](l *care.Look, title string, ref protocol.Ref) (*Panel, error) {
-	v, _, err := care.Read(l, care.As[T](ref.Kind), ref.ID)
+func recordPanel[T interface{ lines() []care.Line }](
+	l *care.Look, title string, c care.Collection[T], id care.ID,
+) (*Panel, error) {
+	v, _, err := care.Read(l, c, id)
 	p := &Panel{Title: title, Lines: v.lines()}
 	if refusal, ok := protocol.AsRefusal(err); ok {
 		p.Hint, err = "内容受特别保护", nil
@@ -50,11 +52,11 @@ func recordPanel[T interface{ lines() []care.Line }](l *care.Look, title string,
 }
 
 func dossierPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
-	return recordPanel[Invitation](l, "会诊申请", c.PartRef(KindInvitation))
+	return recordPanel(l, "会诊申请", InvitationKind, c.ID)
 }
 
 func opinionPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
-	p, err := recordPanel[Opinion](l, "会诊意见", c.PartRef(KindOpinion))
+	p, err := recordPanel(l, "会诊意见", OpinionKind, c.ID)
 	p.Hint = cmp.Or(p.Hint, inviterDecides)
 	return p, err
 }
@@ -76,7 +78,7 @@ func (s *Schedule) when() string {
 
 func arrangementPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
 	v, readErr := invitationOf(l, c)
-	s, scheduleErr := care.ReadOrNone(l, ScheduleKind, c.PartRef(KindSchedule).ID)
+	s, scheduleErr := care.ReadOrNone(l, ScheduleKind, c.ID)
 	row, rowErr := caseRow(l, c)
 	members, err := staffNames(l, c.Members...)
 	p := &Panel{Title: "会诊安排", Lines: labelled("居民", row.Patient, "邀请方", v.Inviting, "受邀方", v.Invited,
@@ -93,7 +95,7 @@ func telePanel(l *care.Look, c *consultation.Case) (*Panel, error) {
 		return followOnPanel(l, c)
 	}
 	p, readErr := dossierPanel(l, c)
-	s, err := care.ReadOrNone(l, ScheduleKind, c.PartRef(KindSchedule).ID)
+	s, err := care.ReadOrNone(l, ScheduleKind, c.ID)
 	p.Lines = append(labelled("会诊时间", s.when()), p.Lines...)
 	if c.Urgent && c.State != consultation.Closed {
 		p.Hint = cmp.Or(p.Hint, "危及生命时不要等会诊，请就地抢救并打 120。")
@@ -114,7 +116,7 @@ func followOnPanel(l *care.Look, c *consultation.Case) (*Panel, error) {
 		p.offerLink(l, "开转诊单", "hospital", c.ReferPath())
 	}
 	p.offerLink(l, "会诊记录", "file-text", c.MinutesPath())
-	decisions, err := care.All(l, DecisionKind, c.PartsQuery(KindDecision))
+	decisions, err := care.All(l, DecisionKind, DecisionsByCase.For(c.ID))
 	if n := len(decisions) - 1; n >= 0 && decisions[n].Value.By == l.Actor.ID {
 		var signed bool
 		if signed, err = decisionSigned(l, c, decisions[n].Ref.ID); !signed {
@@ -144,7 +146,7 @@ func minutesView() care.View {
 		if p.Panels, err = casePanels(l, c, arrangementPanel, dossierPanel, resultPanel); err != nil {
 			return p, err
 		}
-		v, _, readErr := care.Read(l, InvitationKind, c.PartRef(KindInvitation).ID)
+		v, _, readErr := care.Read(l, InvitationKind, c.ID)
 		if isRefusal(readErr) { // it is protected, and its panel offers the opening
 			readErr = nil
 		}

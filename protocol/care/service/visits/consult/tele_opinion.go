@@ -90,16 +90,18 @@ func (chart Chart) checkImages(r protocol.Reader, quality string, photos []care.
 }
 
 // writeDerived writes a record that is specially protected if its source is.
-func writeDerived(d *care.Deed, c *consultation.Case, ref protocol.Ref, source protocol.Kind, record any) error {
+func writeDerived[T any](
+	d *care.Deed, c *consultation.Case, source protocol.Kind, into care.Collection[T], id care.ID, record *T,
+) error {
 	rec, err := d.Get(c.PartRef(source))
 	if err != nil {
 		return err
 	}
-	draft := protocol.Draft{Ref: ref, Subject: c.Person}
+	draft := protocol.Draft{Ref: into.Ref(id), Subject: c.Person}
 	if care.Locked(&rec) {
 		draft.Class = protocol.ClassSensitive
 	}
-	_, err = care.Write(d, care.As[any](draft.Ref.Kind), draft, &record)
+	_, err = care.Write(d, into, draft, record)
 	return err
 }
 
@@ -126,7 +128,7 @@ func opinionAction[Order any](chart Chart) care.Action {
 		if err := needText("medication", o.Medication); err != nil {
 			return err
 		}
-		return writeDerived(d, c, c.PartRef(KindOpinion), KindInvitation, o)
+		return writeDerived(d, c, KindInvitation, OpinionKind, c.ID, o)
 	})
 }
 
@@ -182,11 +184,11 @@ func opinionView() care.View {
 		if err != nil {
 			return p, err
 		}
-		o, err := care.ReadOrNone(l, OpinionKind, c.PartRef(KindOpinion).ID)
+		o, err := care.ReadOrNone(l, OpinionKind, c.ID)
 		if err != nil {
 			return p, err
 		}
-		request, _, err := care.Read(l, InvitationKind, c.PartRef(KindInvitation).ID)
+		request, _, err := care.Read(l, InvitationKind, c.ID)
 		if err != nil && !isRefusal(err) {
 			return p, err
 		}

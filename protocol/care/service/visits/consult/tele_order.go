@@ -26,7 +26,7 @@ func (p *signedForm) addOrderForm(l *care.Look, chart Chart, allergies string, a
 	if chart.VisitOrderForm == nil {
 		return nil
 	}
-	request, _, err := care.Read(l, InvitationKind, p.Case.PartRef(KindInvitation).ID) // unlike invitationOf, it keeps protection
+	request, _, err := care.Read(l, InvitationKind, p.Case.ID) // unlike invitationOf, it keeps protection
 	if err != nil && !isRefusal(err) {
 		return err
 	}

@@ -100,7 +100,7 @@ func decisionPanels(l *care.Look, c *consultation.Case) (out []*Panel, _ error) 
 }
 
 func advicePanel(l *care.Look, c *consultation.Case) (*Panel, error) {
-	o, _, err := care.Read(l, OpinionKind, c.PartRef(KindOpinion).ID)
+	o, _, err := care.Read(l, OpinionKind, c.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -41,7 +41,7 @@ func centreCase(r protocol.Reader, who care.Actor, id care.ID) (c *consultation.
 	if employer != c.Organisation {
 		return nil, s, protocol.Refuse("other-hospital", "这次会诊邀请的是另一家医院")
 	}
-	s, err = care.ReadOrNone(r, ScheduleKind, c.PartRef(KindSchedule).ID)
+	s, err = care.ReadOrNone(r, ScheduleKind, c.ID)
 	return c, s, cmp.Or(err, c.NeedState(consultation.Queued, consultation.Active))
 }
 

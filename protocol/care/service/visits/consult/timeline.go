@@ -84,7 +84,7 @@ func recordEvent(d *care.Deed, c *consultation.Case, label, text string) error {
 
 // entriesOf lists the timeline by hybrid clock, so that a reply follows its question even if site clocks differ.
 func entriesOf(r protocol.Reader, c *consultation.Case) ([]care.Found[Entry], error) {
-	found, err := care.All(r, EntryKind, c.PartsQuery(KindEntry))
+	found, err := care.All(r, EntryKind, EntriesByCase.For(c.ID))
 	sorting.SortStableFunc(found, inTimelineOrder)
 	return found, err
 }

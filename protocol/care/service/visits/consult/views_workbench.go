@@ -244,12 +244,11 @@ type listInput struct {
 func listView() care.View {
 	v := careView("consult.list", care.Everywhere, care.Roles(care.Doctor, care.Supervisor))
 	return care.Show(v, func(l *care.Look, in listInput) (p listPage, err error) {
-		q := protocol.Query{Index: "all", To: in.Before, Latest: true}
+		q := consultation.AllCases
 		if l.Actor.Role == care.Doctor && l.Site() == protocol.County {
-			q.Index, q.Match = "member", []string{string(l.Actor.ID)}
+			q = consultation.CasesByMember.For(l.Actor.ID)
 		}
-		q.Kind = consultation.KindCase
-		found, next, err := care.List(l, consultation.CaseKind, q, listLength, in.After)
+		found, next, err := care.List(l, consultation.CaseKind, q.Before(in.Before).NewestFirst(), listLength, in.After)
 		if err != nil {
 			return p, err
 		}

@@ -94,12 +94,12 @@ func (a *Application) unanswered() int {
 }
 
 // put writes a person's record, which also reaches the station where they ordered.
-func put(d *care.Deed, at protocol.Ref, person care.ID, site protocol.Site, record any) error {
-	draft := protocol.Draft{Ref: at, Subject: person}
+func put[T any](d *care.Deed, c care.Collection[T], id, person care.ID, site protocol.Site, record *T) error {
+	draft := protocol.Draft{Ref: c.Ref(id), Subject: person}
 	if site != protocol.County {
 		draft.Scopes = []protocol.Scope{protocol.SiteScope(site)}
 	}
-	_, err := care.Write(d, care.As[any](draft.Ref.Kind), draft, &record)
+	_, err := care.Write(d, c, draft, record)
 	return err
 }
 
@@ -172,13 +172,13 @@ func (p Ports) start(d *care.Deed, in startInput) error {
 			a.Charted = append(a.Charted, q.Code)
 		}
 	}
-	return put(d, ref(KindApplication, d.NewID()), a.Person, a.Site, a)
+	return put(d, ApplicationKind, d.NewID(), a.Person, a.Site, a)
 }
 
 func notFound() error { return protocol.Refuse("no-order", "没有找到这张申请单").Offer("/") }
 
 func application(r protocol.Reader, id care.ID) (*Application, error) {
-	a, err := care.ReadOrNone(r, ApplicationKind, ref(KindApplication, id).ID)
+	a, err := care.ReadOrNone(r, ApplicationKind, id)
 	if err == nil && a.Person == "" {
 		err = notFound()
 	}
@@ -226,7 +226,7 @@ func answer(d *care.Deed, in answerInput) error {
 		}
 	}
 	if a.Answers[i] = in.Answer; in.Question != askEmergency || in.Reply != "yes" {
-		return put(d, ref(KindApplication, in.ID), a.Person, a.Site, a)
+		return put(d, ApplicationKind, in.ID, a.Person, a.Site, a)
 	}
 	s, err := a.freeze(d, in.ID, d.Now())
 	s.Status, s.Cause, s.Due = servicerequest.Cancelled, causeEmergency, time.Time{}
@@ -242,7 +242,7 @@ func (a *Application) freeze(d *care.Deed, id care.ID, start time.Time) (*servic
 	return &servicerequest.ServiceRequest{
 		ID: id, Person: a.Person, Number: string(billing.PaymentNumber(d, NumberPrefix, id)), Test: a.Test, Start: start,
 		By: a.By, Site: a.Site, At: d.Now(), Decision: a.Decision, Status: servicerequest.Requested, Changed: d.Now(), Due: d.Now(),
-	}, put(d, ref(KindApplication, id), a.Person, a.Site, a)
+	}, put(d, ApplicationKind, id, a.Person, a.Site, a)
 }
 
 func (p Ports) submit(d *care.Deed, in submitInput) error {
@@ -315,7 +315,7 @@ var WithdrawalKind = care.Declare[Withdrawal](KindWithdrawal, protocol.ClassHeal
 	care.Kind{Decider: care.Supervisor})
 
 func withdrawn(r protocol.Reader, id care.ID) (bool, error) {
-	return care.Exists(r, ref(KindWithdrawal, id))
+	return care.Exists(r, WithdrawalKind.Ref(id))
 }
 
 type cancelInput struct {
@@ -339,5 +339,5 @@ func withdrawRequest(d *care.Deed, s *servicerequest.ServiceRequest) error {
 	case !s.Cancellable():
 		return nil
 	}
-	return put(d, ref(KindWithdrawal, s.ID), s.Person, d.Site(), &Withdrawal{Person: s.Person, By: d.Actor.ID})
+	return put(d, WithdrawalKind, s.ID, s.Person, d.Site(), &Withdrawal{Person: s.Person, By: d.Actor.ID})
 }

@@ -61,7 +61,7 @@ func chargeOf(r protocol.Reader, s *servicerequest.ServiceRequest) (billing.Char
 		c.Delivered = c.Delivered || m.Delivered()
 	}
 	if len(members) > 1 {
-		c.About = ref(KindApplication, s.Ids()[0])
+		c.About = ApplicationKind.Ref(s.Ids()[0])
 		// Dropping a test reverses an insurance settlement. What then falls due for the released rest must not lapse.
 		if leading(members).Is(servicerequest.Active, servicerequest.Collected, servicerequest.Completed) {
 			c.Until = time.Time{}

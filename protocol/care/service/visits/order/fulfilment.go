@@ -40,7 +40,8 @@ func ByNumber(r protocol.Reader, number string) (*servicerequest.ServiceRequest,
 	if !OwnNumber(number) {
 		return nil, nil
 	}
-	found, err := find(r, "number", plainNumber(number))
+	q := servicerequest.RequestsByNumber.Where(plainNumber(number)).NewestFirst()
+	found, err := care.All(r, servicerequest.RequestKind, q)
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil // a roster without this service
 	} else if len(found) == 0 {

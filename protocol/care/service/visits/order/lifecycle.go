@@ -20,18 +20,13 @@ func load(r protocol.Reader, id care.ID) (*servicerequest.ServiceRequest, error)
 	return &s, err
 }
 
-func find(r protocol.Reader, index string, match ...string) ([]care.Found[servicerequest.ServiceRequest], error) {
-	q := protocol.Query{Kind: servicerequest.KindRequest, Index: index, Match: match, Latest: true}
-	return care.All(r, servicerequest.RequestKind, q)
-}
-
 func ordersOf(r protocol.Reader, person care.ID) ([]care.Found[servicerequest.ServiceRequest], error) {
-	return find(r, "person", string(person))
+	return care.All(r, servicerequest.RequestKind, servicerequest.RequestsByPerson.For(person).NewestFirst())
 }
 
 func requestPath(s *servicerequest.ServiceRequest) string { return sheetPath + string(s.ID) }
 func writeRequest(d *care.Deed, s *servicerequest.ServiceRequest) error {
-	return put(d, servicerequest.RequestKind.Ref(s.ID), s.Person, s.Site, s)
+	return put(d, servicerequest.RequestKind, s.ID, s.Person, s.Site, s)
 }
 
 // updateRequest applies a change in the county, then all that follows from it, and writes the order if it differs.

@@ -58,7 +58,7 @@ func offerings(r protocol.Reader) ([]care.Found[servicerequest.Offering], error)
 
 // offered refuses what is not on the allow-list.
 func offered(r protocol.Reader, id care.ID) (*servicerequest.Offering, error) {
-	o, err := care.ReadOrNone(r, servicerequest.OfferingKind, ref(servicerequest.KindOffering, id).ID)
+	o, err := care.ReadOrNone(r, servicerequest.OfferingKind, id)
 	if err == nil && (o.Code == "" || o.Stopped) {
 		err = protocol.Refuse("not-offered", "医院没有开放这个项目，请选别的或问村医").Offer(o.Category.Home())
 	}
@@ -162,8 +162,8 @@ func practisesAt(m *care.StaffMember, org care.ID) bool {
 }
 
 func setOffering(d *care.Deed, in OfferingInput) error {
-	at := ref(servicerequest.KindOffering, OfferingID(in.Org, in.Code))
-	o, readErr := care.ReadOrNone(d, servicerequest.OfferingKind, at.ID)
+	id := OfferingID(in.Org, in.Code)
+	o, readErr := care.ReadOrNone(d, servicerequest.OfferingKind, id)
 	n, countErr := care.Tally(d, servicerequest.AllOfferings)
 	doctor, err := staffMember(d, in.Doctor)
 	switch err = cmp.Or(readErr, countErr, err, needStaffOf(d, d.Actor, in.Org)); {
@@ -184,10 +184,10 @@ func setOffering(d *care.Deed, in OfferingInput) error {
 	if o.Rules, o.Reviewer = in.Rules, ""; in.Approve && d.Actor.Role == care.CountyDoctor {
 		o.Reviewer = d.Actor.ID
 	}
-	return publish(d, at, &o)
+	return publish(d, servicerequest.OfferingKind, id, &o)
 }
 
-func publish(d *care.Deed, at protocol.Ref, record any) error {
-	_, err := care.Write(d, care.As[any](at.Kind), protocol.Draft{Ref: at, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &record)
+func publish[T any](d *care.Deed, c care.Collection[T], id care.ID, record *T) error {
+	_, err := care.Write(d, c, protocol.Draft{Ref: c.Ref(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}, record)
 	return err
 }

@@ -25,7 +25,7 @@ const (
 func reconcileID(org, log care.ID) care.ID { return "order-reconcile-" + org + "-" + log }
 
 func publishedHead(r protocol.Reader, log care.ID) (protocol.PublishedHead, error) {
-	return care.ReadOrNone(r, care.HeadKind, ref(protocol.KindHead, log).ID)
+	return care.ReadOrNone(r, care.HeadKind, log)
 }
 
 // untoldHospitals lists those with a schedule and no task yet, while a slot sold before the restore can be ahead.
@@ -42,8 +42,10 @@ func untoldHospitals(r protocol.Reader, log care.ID) (out []care.ID, err error) 
 	}
 	for _, place := range places {
 		org := care.ID(place.Code)
-		scheduled := func(c care.Coded) bool { return exists(scheduleRef(org, servicerequest.Category(c.Code))) }
-		if slices.ContainsFunc(categories, scheduled) && !exists(ref(care.KindTask, reconcileID(org, log))) {
+		scheduled := func(c care.Coded) bool {
+			return exists(ScheduleKind.Ref(scheduleID(org, servicerequest.Category(c.Code))))
+		}
+		if slices.ContainsFunc(categories, scheduled) && !exists(care.TaskKind.Ref(reconcileID(org, log))) {
 			out = append(out, org)
 		}
 	}

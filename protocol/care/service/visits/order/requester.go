@@ -99,7 +99,7 @@ func (t topic) ofVersion(report care.ID, version int64) topic {
 
 // announceCancellation is silent if the requester cancelled the order themselves, or the patient's care has ended.
 func announceCancellation(d *care.Deed, s *servicerequest.ServiceRequest) error {
-	w, err := care.ReadOrNone(d, WithdrawalKind, ref(KindWithdrawal, s.ID).ID)
+	w, err := care.ReadOrNone(d, WithdrawalKind, s.ID)
 	if err != nil {
 		return err
 	}

@@ -75,7 +75,7 @@ func (p Ports) match(d *care.Deed, in ByID) error {
 		return nil
 	}
 	return care.Task{
-		Reason: "order", For: care.CountyDoctor, About: ref(p.ReportKind, in.ID), Person: m.Person,
+		Reason: "order", For: care.CountyDoctor, About: protocol.Ref{Kind: p.ReportKind, ID: in.ID}, Person: m.Person,
 		Words: "有一份报告没有对上检查申请，请核对", Path: "/order/match/" + string(in.ID),
 	}.Open(d, matchTask(in.ID))
 }

@@ -23,7 +23,7 @@ func retract(d *care.Deed, w *care.Retracting) error {
 	if err != nil || !s.Cancellable() {
 		return err
 	}
-	return put(d, ref(KindWithdrawal, s.ID), s.Person, d.Site(), &Withdrawal{Person: s.Person})
+	return put(d, WithdrawalKind, s.ID, s.Person, d.Site(), &Withdrawal{Person: s.Person})
 }
 
 // reopen makes an order wait for its result again when a report that answered it was entered in error.

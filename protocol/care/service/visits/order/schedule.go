@@ -52,12 +52,12 @@ const (
 	maxListed   = 48 // times, and closed days, of a schedule
 )
 
-func scheduleRef(org care.ID, c servicerequest.Category) protocol.Ref {
-	return ref(KindSchedule, org+"."+care.ID(c))
+func scheduleID(org care.ID, c servicerequest.Category) care.ID {
+	return org + "." + care.ID(c)
 }
 
-func slotRefOf(t *servicerequest.Test, start time.Time) protocol.Ref {
-	return ref(KindSlot, scheduleRef(t.Org, t.Category).ID+care.ID(start.In(care.Zone).Format("-200601021504")))
+func slotIDOf(t *servicerequest.Test, start time.Time) care.ID {
+	return scheduleID(t.Org, t.Category) + care.ID(start.In(care.Zone).Format("-200601021504"))
 }
 
 func parseList(field, format, text string) ([]string, error) {
@@ -83,7 +83,7 @@ func setSchedule(d *care.Deed, in ScheduleInput) error {
 		needRange("capacity", in.Capacity, 1, 500)); err != nil {
 		return err
 	}
-	return publish(d, scheduleRef(in.Org, in.Category), &Schedule{
+	return publish(d, ScheduleKind, scheduleID(in.Org, in.Category), &Schedule{
 		Weekdays: in.Weekdays, Times: times, Closed: closed, Capacity: in.Capacity, Interfaced: in.Interfaced,
 	})
 }
@@ -106,10 +106,10 @@ func (s *Schedule) startsOn(t time.Time) (out []time.Time) {
 
 // freeSlots lists what this site knows to be free. It begins tomorrow, which leaves time to prepare.
 func freeSlots(r protocol.Reader, t *servicerequest.Test) (out []time.Time, err error) {
-	s, err := care.ReadOrNone(r, ScheduleKind, scheduleRef(t.Org, t.Category).ID)
+	s, err := care.ReadOrNone(r, ScheduleKind, scheduleID(t.Org, t.Category))
 	for n := 1; n <= horizonDays; n++ {
 		for _, start := range s.startsOn(r.Now().AddDate(0, 0, n)) {
-			slot, err := care.ReadOrNone(r, SlotKind, slotRefOf(t, start).ID)
+			slot, err := care.ReadOrNone(r, SlotKind, slotIDOf(t, start))
 			if err != nil {
 				return nil, err
 			}
@@ -131,18 +131,18 @@ func slotShared(r protocol.Reader, s *servicerequest.ServiceRequest) (shared boo
 }
 
 func takeSlot(d *care.Deed, s *servicerequest.ServiceRequest) (bool, error) {
-	schedule, readErr := care.ReadOrNone(d, ScheduleKind, scheduleRef(s.Org, s.Category).ID)
+	schedule, readErr := care.ReadOrNone(d, ScheduleKind, scheduleID(s.Org, s.Category))
 	s.Interfaced = schedule.Interfaced
 	if shared, err := slotShared(d, s); shared || err != nil {
 		return shared, cmp.Or(readErr, err)
 	}
-	slot, err := care.ReadOrNone(d, SlotKind, slotRefOf(&s.Test, s.Start).ID)
+	slot, err := care.ReadOrNone(d, SlotKind, slotIDOf(&s.Test, s.Start))
 	listed := slices.ContainsFunc(schedule.startsOn(s.Start), s.Start.Equal)
 	if err := cmp.Or(readErr, err); err != nil || !listed || !s.Start.After(d.Now()) || slot.Taken >= schedule.Capacity {
 		return false, err
 	}
 	slot.Taken++
-	return true, publish(d, slotRefOf(&s.Test, s.Start), &slot)
+	return true, publish(d, SlotKind, slotIDOf(&s.Test, s.Start), &slot)
 }
 
 // releaseSlot leaves the place taken while a restored county awaits its stations: they may return a later count,
@@ -151,10 +151,10 @@ func releaseSlot(d *care.Deed, s *servicerequest.ServiceRequest) error {
 	if shared, err := slotShared(d, s); shared || err != nil {
 		return err
 	}
-	slot, err := care.ReadOrNone(d, SlotKind, slotRefOf(&s.Test, s.Start).ID)
+	slot, err := care.ReadOrNone(d, SlotKind, slotIDOf(&s.Test, s.Start))
 	if err != nil || slot.Taken == 0 || d.Clock().Frozen {
 		return err
 	}
 	slot.Taken--
-	return publish(d, slotRefOf(&s.Test, s.Start), &slot)
+	return publish(d, SlotKind, slotIDOf(&s.Test, s.Start), &slot)
 }

@@ -73,8 +73,6 @@ var (
 	system       = care.Roles(care.System)
 )
 
-func ref(kind protocol.Kind, id care.ID) protocol.Ref { return protocol.Ref{Kind: kind, ID: id} }
-
 // Service is self-ordered tests and check-ups.
 func Service(p Ports) care.Service {
 	return care.Service{

@@ -31,8 +31,8 @@ type printInput struct {
 	parts.BrowserPrint
 }
 
-func printRef(r protocol.Reader, order care.ID) protocol.Ref {
-	return ref(KindPrint, order+"."+care.ID(r.Site()))
+func printID(r protocol.Reader, order care.ID) care.ID {
+	return order + "." + care.ID(r.Site())
 }
 
 func printNotice(d *care.Deed, in printInput) error {
@@ -40,8 +40,8 @@ func printNotice(d *care.Deed, in printInput) error {
 	if err != nil {
 		return err
 	}
-	at := printRef(d, s.ID)
-	p, err := care.ReadOrNone(d, PrintKind, at.ID)
+	id := printID(d, s.ID)
+	p, err := care.ReadOrNone(d, PrintKind, id)
 	if err := cmp.Or(err, care.NeedConsent(d, d.Actor, s.Person, care.ConsentHealth)); err != nil {
 		return err
 	}
@@ -49,7 +49,7 @@ func printNotice(d *care.Deed, in printInput) error {
 		p.Copy++
 	}
 	p.Order, p.Browser = s.ID, in.Browser && d.Actor.Role == care.Doctor
-	return put(d, at, s.Person, d.Site(), &p)
+	return put(d, PrintKind, id, s.Person, d.Site(), &p)
 }
 
 func printButtons(who care.Actor, id care.ID) []screen.Button {
@@ -76,7 +76,7 @@ func browserFile() care.View {
 		if err := l.NeedConsent(s.Person, care.ConsentHealth); err != nil {
 			return none, err
 		}
-		last, err := care.ReadOrNone(l, PrintKind, printRef(l, s.ID).ID)
+		last, err := care.ReadOrNone(l, PrintKind, printID(l, s.ID))
 		if err != nil {
 			return none, err
 		}

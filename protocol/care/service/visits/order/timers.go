@@ -75,7 +75,7 @@ func openTask(d *care.Deed, s *servicerequest.ServiceRequest, t topic) error {
 // raiseUnexpected opens a further task once the earlier ones are closed, since those were about other events.
 func raiseUnexpected(d *care.Deed, s *servicerequest.ServiceRequest) error {
 	for t, n := taskUnexpected, 2; ; n++ {
-		earlier, err := care.ReadOrNone(d, care.TaskKind, ref(care.KindTask, taskIDOf(s, t)).ID)
+		earlier, err := care.ReadOrNone(d, care.TaskKind, taskIDOf(s, t))
 		if err != nil {
 			return err
 		} else if earlier.State != "done" {

@@ -24,7 +24,7 @@ func cataloguePage(l *care.Look, in list.Query) (p Office, err error) {
 		}
 		hours := table(place.Label, "", "项目类别", "时段", "每时段名额", "操作")
 		for _, c := range categories {
-			s, readErr := care.ReadOrNone(l, ScheduleKind, scheduleRef(org, servicerequest.Category(c.Code)).ID)
+			s, readErr := care.ReadOrNone(l, ScheduleKind, scheduleID(org, servicerequest.Category(c.Code)))
 			err = cmp.Or(err, readErr)
 			hours.Rows = append(hours.Rows, screen.Row{Cells: []screen.Cell{
 				{Text: c.Label}, {Text: strings.Join(s.Times, " ")}, {Text: strconv.Itoa(s.Capacity)},
@@ -91,7 +91,7 @@ func doctorsOf(r protocol.Reader, org care.ID) (out []care.Coded, err error) {
 }
 
 func offeringForm(l *care.Look, in editInput) (Office, error) {
-	o, readErr := care.ReadOrNone(l, servicerequest.OfferingKind, ref(servicerequest.KindOffering, OfferingID(in.Org, in.Code)).ID)
+	o, readErr := care.ReadOrNone(l, servicerequest.OfferingKind, OfferingID(in.Org, in.Code))
 	doctors, err := doctorsOf(l, in.Org)
 	category, price := cmp.Or(o.Category, in.Category, servicerequest.Laboratory), ""
 	hidden := []string{"org", string(in.Org), "category", string(category)}
@@ -131,7 +131,7 @@ func offeringForm(l *care.Look, in editInput) (Office, error) {
 }
 
 func scheduleForm(l *care.Look, in editInput) (Office, error) {
-	s, err := care.ReadOrNone(l, ScheduleKind, scheduleRef(in.Org, in.Category).ID)
+	s, err := care.ReadOrNone(l, ScheduleKind, scheduleID(in.Org, in.Category))
 	f := Form{
 		Fields: []screen.Field{
 			{Name: "times", Label: "时段", Hint: "开始时间，用空格分开，例如 08:00 09:30", Value: strings.Join(s.Times, " ")},

@@ -87,9 +87,9 @@ func workList(l *care.Look, in workInput) (p Office, err error) {
 	if err := cmp.Or(err, needCode("status", workTabs, string(in.Status))); err != nil {
 		return p, err
 	}
-	index, match := "org", []string{string(me.Organisation), string(in.Status)}
+	q := servicerequest.RequestsByOrg.Where(string(me.Organisation), string(in.Status))
 	if in.Status == "" {
-		index, match = "unsigned", []string{"true", string(me.Organisation)}
+		q = servicerequest.RequestsByUnsigned.Where("true", string(me.Organisation))
 	}
 	for _, tab := range workTabs {
 		b := screen.Button{Label: tab.Label, Href: workPath + "?status=" + tab.Code}
@@ -111,7 +111,7 @@ func workList(l *care.Look, in workInput) (p Office, err error) {
 	for i, label := range orderLabels {
 		work.Columns = append(work.Columns, list.Column[workRow]{Label: label, Value: func(r *workRow) any { return r.cells[i] }})
 	}
-	work.Rows, err = workRows(l, protocol.Query{Kind: servicerequest.KindRequest, Index: index, Match: match, Latest: true}, in.Status)
+	work.Rows, err = workRows(l, q.NewestFirst(), in.Status)
 	if err != nil {
 		return p, err
 	}

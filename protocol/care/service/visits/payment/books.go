@@ -52,7 +52,7 @@ func (b Books) Invoice(r protocol.Reader, order care.ID, also ...care.ID) (*bill
 func priceByRefundTasks(r protocol.Reader, v *billing.Invoice) error {
 	kept := v.Received - v.Refunded
 	for _, p := range v.Payments {
-		task, err := care.ReadOrNone(r, care.TaskKind, ref(care.KindTask, refundTaskPrefix+p.Number).ID)
+		task, err := care.ReadOrNone(r, care.TaskKind, refundTaskPrefix+p.Number)
 		if err != nil {
 			return err
 		}
@@ -116,7 +116,7 @@ func (b Books) invoicesOf(r protocol.Reader, person care.ID) ([]*billing.Invoice
 		var ids []care.ID
 		ids, err = b[i].Recent(r, person)
 		for _, id := range ids {
-			orders = append(orders, care.OrderID(ref(b[i].Kind, id)))
+			orders = append(orders, care.OrderID(protocol.Ref{Kind: b[i].Kind, ID: id}))
 		}
 	}
 	if err != nil {

@@ -79,17 +79,17 @@ func (b Books) closeTill(d *care.Deed, in Count) error {
 		Sales: t.Sales, Returns: t.Returns, Takings: t.Takings, Payers: payers, ByPayer: true,
 	}
 	id := t.Shift
-	reopened, err := care.Exists(d, ref(KindClose, id))
+	reopened, err := care.Exists(d, CloseKind.Ref(id))
 	if err != nil {
 		return err
 	}
 	if reopened { // by an older disk image; the first close must stay
 		id = billing.PaymentNumber(d, "S", d.NewID())
 	}
-	if err := put(d, ref(KindClose, id), "", &c, protocol.SiteScope(d.Site())); err != nil {
+	if err := put(d, CloseKind, id, "", &c, protocol.SiteScope(d.Site())); err != nil {
 		return err
 	}
-	if err := put(d, at, "", &billing.Till{Site: t.Site, By: t.By}); err != nil {
+	if err := care.Put(d, billing.TillKind, at.ID, &billing.Till{Site: t.Site, By: t.By}); err != nil {
 		return err
 	}
 	return b.clearDebts(d)
@@ -120,7 +120,7 @@ func badAmount(field string) error {
 }
 
 func checkClose(d *care.Deed, in Numbered) error {
-	c, err := find[Close](d, KindClose, in.Number)
+	c, err := find(d, CloseKind, in.Number)
 	if err != nil || c.Counted == c.In-c.Out {
 		return err
 	}

@@ -13,7 +13,7 @@ import (
 var mandates = care.Commitments{
 	Kind: KindMandate, Label: "银行卡或信用额度", OfPatient: care.Indexed(MandatesByPerson),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		m, err := care.ReadOrNone(r, MandateKind, ref(KindMandate, id).ID)
+		m, err := care.ReadOrNone(r, MandateKind, id)
 		if m.State != MandateActive || err != nil {
 			return nil, err
 		}
@@ -35,7 +35,7 @@ var tills = care.Commitments{
 		return slices.DeleteFunc(ids, func(id care.ID) bool { return !strings.HasSuffix(string(id), "."+string(e.Subject)) }), err
 	},
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		t, err := care.ReadOrNone(r, billing.TillKind, ref(billing.KindTill, id).ID)
+		t, err := care.ReadOrNone(r, billing.TillKind, id)
 		if t.Entries == 0 || err != nil {
 			return nil, err
 		}

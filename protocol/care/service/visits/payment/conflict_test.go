@@ -28,7 +28,7 @@ func TestCashTakenOnAForkedTillKeepsTheOtherBranch(t *testing.T) {
 			if _, err := care.Write(tx, billing.TillKind, draft, &billing.Till{Shift: shift, Entries: 1, In: 300}); err != nil {
 				return err
 			}
-			draft.Ref, draft.Parents, draft.Subject = ref(billing.KindPayment, "P"+shift), nil, anna.ID
+			draft.Ref, draft.Parents, draft.Subject = billing.PaymentKind.Ref("P"+shift), nil, anna.ID
 			_, err := care.Write(tx, care.As[billing.Payment](draft.Ref.Kind), draft, &billing.Payment{Method: billing.PayCash, Fen: 300, Shift: shift, At: f.Now()})
 			return err
 		})
@@ -62,7 +62,7 @@ func TestCashTakenOnAForkedTillKeepsTheOtherBranch(t *testing.T) {
 func TestAProvidersResultKeepsAStationsSideOfAPayment(t *testing.T) {
 	f := setUp(t)
 	paid := f.start(f.v01, billing.PayWeChat)
-	at, payment := ref(billing.KindPayment, paid.Number), f.invoice(f.county).Payments[0]
+	at, payment := billing.PaymentKind.Ref(paid.Number), f.invoice(f.county).Payments[0]
 	f.v01.Cut()
 	atStation := payment
 	atStation.Reference = "station"

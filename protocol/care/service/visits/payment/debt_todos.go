@@ -47,7 +47,7 @@ func (b Books) debtToDos(r protocol.Reader, person care.ID) (out []care.ToDo, _ 
 
 // owedOrder is nil unless the patient owes on the order. It prices only one that its station lists as unpaid.
 func (b Books) owedOrder(r protocol.Reader, order care.ID) (*billing.Invoice, error) {
-	debt, err := care.ReadOrNone(r, billing.DebtKind, ref(billing.KindDebt, order).ID)
+	debt, err := care.ReadOrNone(r, billing.DebtKind, order)
 	if err != nil {
 		return nil, err
 	}

@@ -39,7 +39,7 @@ func (b Books) clearDebts(d *care.Deed) error {
 			continue
 		}
 		debt.Open, cleared = false, cleared+1
-		if err := put(d, found[i].Ref, debt.Person, debt, protocol.SiteScope(d.Site())); err != nil {
+		if err := put(d, billing.DebtKind, found[i].Ref.ID, debt.Person, debt, protocol.SiteScope(d.Site())); err != nil {
 			return err
 		}
 	}

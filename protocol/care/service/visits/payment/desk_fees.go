@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/records/servicerequest"
 )
 
@@ -18,12 +19,12 @@ const (
 
 // unpaidFrom lists the payable orders of the consultations or tests that were asked for at a site. They are no debts,
 // since nothing is done until they are paid, but a station's desk can take the fee.
-func (b Books) unpaidFrom(l *care.Look, kind protocol.Kind, site protocol.Site) (orders []*billing.Invoice, _ error) {
+func (b Books) unpaidFrom(l *care.Look, bySite protocol.Query, site protocol.Site) (orders []*billing.Invoice, _ error) {
 	if l.Site() == protocol.County || !billing.IsCashier(l.Actor, l.Site()) {
 		return nil, nil
 	}
 	r := care.Unmasked(l) // only amounts are shown
-	ids, err := care.IDs(r, protocol.Query{Kind: kind, Index: "site", Match: []string{string(site), "unpaid"}})
+	ids, err := care.IDs(r, bySite.Where(string(site), "unpaid"))
 	if errors.Is(err, protocol.ErrNoIndex) { // it is being built, or the roster lacks the service
 		return nil, nil
 	}
@@ -31,7 +32,7 @@ func (b Books) unpaidFrom(l *care.Look, kind protocol.Kind, site protocol.Site) 
 		return nil, err
 	}
 	for _, id := range ids {
-		v, err := b.Invoice(r, care.OrderID(ref(kind, id)))
+		v, err := b.Invoice(r, care.OrderID(protocol.Ref{Kind: bySite.Kind, ID: id}))
 		if _, refused := protocol.AsRefusal(err); refused {
 			continue
 		}
@@ -49,9 +50,9 @@ func (b Books) unpaidFrom(l *care.Look, kind protocol.Kind, site protocol.Site) 
 // deskFees are the fees that a resident may come to pay. Those from a phone are mostly paid there, so the home page
 // leaves them out.
 func (b Books) deskFees(l *care.Look) (all []*billing.Invoice, _ error) {
-	for _, kind := range []protocol.Kind{onlineCase, testKind} {
+	for _, bySite := range []protocol.Query{consultation.CasesBySite, servicerequest.RequestsBySite} {
 		for _, site := range []protocol.Site{protocol.County, l.Site()} {
-			orders, err := b.unpaidFrom(l, kind, site)
+			orders, err := b.unpaidFrom(l, bySite, site)
 			if err != nil {
 				return nil, err
 			}
@@ -63,7 +64,7 @@ func (b Books) deskFees(l *care.Look) (all []*billing.Invoice, _ error) {
 
 // kioskFeeCount counts the consultations from this station, whose fee only the desk can take while the uplink is down.
 func (b Books) kioskFeeCount(l *care.Look) ([]care.Count, error) {
-	orders, err := b.unpaidFrom(l, onlineCase, l.Site())
+	orders, err := b.unpaidFrom(l, consultation.CasesBySite, l.Site())
 	if len(orders) == 0 {
 		return nil, err
 	}
@@ -73,7 +74,7 @@ func (b Books) kioskFeeCount(l *care.Look) ([]care.Count, error) {
 // testFeeRows are the unpaid tests that this station's doctors have ordered. They go to its cashier, or else to its
 // doctors. No row names a test.
 func (b Books) testFeeRows(l *care.Look) (rows []care.Task, _ error) {
-	orders, err := b.unpaidFrom(l, testKind, l.Site())
+	orders, err := b.unpaidFrom(l, servicerequest.RequestsBySite, l.Site())
 	if len(orders) == 0 {
 		return nil, err
 	}
@@ -95,7 +96,7 @@ func (b Books) testFeeRows(l *care.Look) (rows []care.Task, _ error) {
 		}
 		if byStaff {
 			rows = append(rows, care.Task{
-				About:  ref(billing.KindOrder, v.ID),
+				About:  billing.OrderKind.Ref(v.ID),
 				Person: v.Person,
 				Words:  testFeeWords,
 				Fen:    v.Due,

@@ -94,7 +94,7 @@ type DifferingEntry struct {
 
 // DifferenceRef names a difference. The number is hashed because a bill may hold any text.
 func DifferenceRef(t DifferenceType, number care.ID) protocol.Ref {
-	return ref(KindDifference, care.ID(string(t)+"."+care.PaperCode(seal.Sum([]byte(number)))))
+	return DifferenceKind.Ref(care.ID(string(t) + "." + care.PaperCode(seal.Sum([]byte(number)))))
 }
 
 // open lists a difference, unless it is listed or a person has resolved it.
@@ -113,12 +113,12 @@ func (f Difference) open(d *care.Deed) error {
 
 func (f Difference) reopen(d *care.Deed) error {
 	f.State, f.At, f.Day = differenceOpen, d.Now(), cmp.Or(f.Day, d.Now().In(care.Zone).Format(time.DateOnly))
-	return put(d, DifferenceRef(f.Type, f.Number), "", &f)
+	return care.Put(d, DifferenceKind, DifferenceRef(f.Type, f.Number).ID, &f)
 }
 
 func (f Difference) close(d *care.Deed, note string) error {
 	f.State, f.Note, f.By, f.Resolved = differenceDone, note, d.Actor.ID, d.Now()
-	return put(d, DifferenceRef(f.Type, f.Number), "", &f)
+	return care.Put(d, DifferenceKind, DifferenceRef(f.Type, f.Number).ID, &f)
 }
 
 func clearDifference(d *care.Deed, t DifferenceType, number care.ID) error {
@@ -159,7 +159,7 @@ type Resolution struct {
 }
 
 func (b Books) resolve(d *care.Deed, in Resolution) error {
-	f, err := find[Difference](d, KindDifference, in.Difference)
+	f, err := find(d, DifferenceKind, in.Difference)
 	if err := cmp.Or(err, checkNote(in.Note, "note")); err != nil {
 		return err
 	}
@@ -185,10 +185,10 @@ func (b Books) resolve(d *care.Deed, in Resolution) error {
 }
 
 func (b Books) resolveRefund(d *care.Deed, f *Difference, in Resolution) error {
-	r, err := find[billing.Refund](d, billing.KindRefund, f.Number)
+	r, err := find(d, billing.RefundKind, f.Number)
 	if err == nil && in.Retry {
 		var p billing.Payment
-		if p, err = find[billing.Payment](d, billing.KindPayment, r.Payment); err == nil {
+		if p, err = find(d, billing.PaymentKind, r.Payment); err == nil {
 			err = needConnector(d, &p)
 		}
 	}

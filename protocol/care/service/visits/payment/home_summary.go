@@ -39,7 +39,7 @@ func keyFigures(l *care.Look) (out parts.KeyFigures, _ error) {
 		return out, fmt.Errorf("read the month's totals: %w", err)
 	}
 	var cash care.Fen
-	err = each(l, openTills, func(_ care.ID, t *billing.Till) error {
+	err = each(l, billing.TillKind, openTills, func(_ care.ID, t *billing.Till) error {
 		cash += t.In - t.Out
 		return nil
 	})

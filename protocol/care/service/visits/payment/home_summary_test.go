@@ -67,7 +67,7 @@ func TestHomeReportsAndClaimsPageShowTheSameAmounts(t *testing.T) {
 	f.pay("c", billing.PayCash, 900)
 	direct := f.pay("d", billing.PayInsurance, 1000)
 	direct.Direct = true
-	f.v01.Seed(ref(billing.KindPayment, direct.Number), anna.ID, &direct)
+	f.v01.Seed(billing.PaymentKind.Ref(direct.Number), anna.ID, &direct)
 	f.county.Seed(ClaimRef(direct.Number), anna.ID, &Claim{Settlement: Settlement{Fund: 500, Account: 200}, Settled: f.Now()})
 	f.count()
 

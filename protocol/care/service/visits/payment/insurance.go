@@ -171,7 +171,7 @@ func (b Books) selfPay(d *care.Deed, in Confirmation) error {
 }
 
 func instructed(r protocol.Reader, p *billing.Payment, what string) (bool, error) {
-	given, err := care.ReadOrNone(r, billing.PayInstructionKind, ref(billing.KindPayInstruction, p.Number).ID)
+	given, err := care.ReadOrNone(r, billing.PayInstructionKind, p.Number)
 	return given.Code == what, err
 }
 
@@ -293,7 +293,7 @@ func followUpClaims(d *care.Deed, v *billing.Invoice) error {
 func claimTask(v *billing.Invoice, p *billing.Payment) care.Task {
 	task := care.Task{
 		Reason: "insurance", For: care.Doctor, Site: p.Site, Person: v.Person,
-		About: ref(billing.KindOrder, v.ID), Path: billing.OrderPath(v.ID),
+		About: billing.OrderKind.Ref(v.ID), Path: billing.OrderPath(v.ID),
 	}
 	if p.Site == protocol.County {
 		task.For = care.Finance
@@ -303,7 +303,7 @@ func claimTask(v *billing.Invoice, p *billing.Payment) care.Task {
 
 // openWithAmount opens a task, or brings its amount in line after a part payment.
 func openWithAmount(d *care.Deed, id care.ID, task care.Task, v *billing.Invoice) error {
-	old, err := care.ReadOrNone(d, care.TaskKind, ref(care.KindTask, id).ID)
+	old, err := care.ReadOrNone(d, care.TaskKind, id)
 	if err != nil {
 		return err
 	}
@@ -311,7 +311,7 @@ func openWithAmount(d *care.Deed, id care.ID, task care.Task, v *billing.Invoice
 		return task.Open(d, id, v.Scopes()...)
 	}
 	old.Fen = task.Fen
-	return put(d, ref(care.KindTask, id), v.Person, &old, v.Scopes()...)
+	return put(d, care.TaskKind, id, v.Person, &old, v.Scopes()...)
 }
 
 // claimRefused reports an authorised payment that failed, and about which nobody has decided yet.

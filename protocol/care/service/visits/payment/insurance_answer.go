@@ -19,7 +19,7 @@ type Restriction struct {
 var RestrictionKind = care.Declare[Restriction](KindRestriction, protocol.ClassPublic, protocol.RetainClinical,
 	care.Kind{Decider: care.Finance})
 
-func restrictionRef(code string) protocol.Ref { return ref(KindRestriction, care.ID(digest(code))) }
+func restrictionID(code string) care.ID { return care.ID(digest(code)) }
 
 // maxRestrictions leaves room in a Change for the claim's own writes. Any more are stored with a later answer.
 const maxRestrictions = 40
@@ -40,12 +40,12 @@ func recordAnswer(d *care.Deed, p *billing.Payment, in ClaimStep) error {
 		}
 		in.Answer.Covers, in.Answer.Queried, in.Answer.SentAs = earlier.Covers, earlier.Queried, earlier.SentAs
 	}
-	if err := put(d, billing.ClaimAnswerKind.Ref(p.Number), p.Person, in.Answer, scopes...); err != nil {
+	if err := put(d, billing.ClaimAnswerKind, p.Number, p.Person, in.Answer, scopes...); err != nil {
 		return err
 	}
 	var written []string
 	for _, next := range in.Restrictions {
-		known, err := care.ReadOrNone(d, RestrictionKind, restrictionRef(next.Code).ID)
+		known, err := care.ReadOrNone(d, RestrictionKind, restrictionID(next.Code))
 		if err != nil {
 			return err
 		}
@@ -53,7 +53,7 @@ func recordAnswer(d *care.Deed, p *billing.Payment, in ClaimStep) error {
 			continue
 		}
 		known.Code, known.Applies, written = next.Code, next.Applies, append(written, next.Code)
-		if err := put(d, restrictionRef(next.Code), "", &known, protocol.CatalogueScope); err != nil {
+		if err := put(d, RestrictionKind, restrictionID(next.Code), "", &known, protocol.CatalogueScope); err != nil {
 			return err
 		}
 	}
@@ -72,7 +72,7 @@ func restrictedLines(r protocol.Reader, lines []billing.BillLine) (out []billing
 		if err != nil {
 			return nil, err
 		}
-		restriction, err := care.ReadOrNone(r, RestrictionKind, restrictionRef(code).ID)
+		restriction, err := care.ReadOrNone(r, RestrictionKind, restrictionID(code))
 		if err != nil {
 			return nil, err
 		}

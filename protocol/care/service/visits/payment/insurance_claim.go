@@ -96,7 +96,7 @@ func (s *Settlement) Personal() care.Fen {
 }
 
 // ClaimRef names the claim of a payment.
-func ClaimRef(payment care.ID) protocol.Ref { return ref(KindClaim, payment) }
+func ClaimRef(payment care.ID) protocol.Ref { return ClaimKind.Ref(payment) }
 
 // ClaimStep is the input of ActClaim: a claim's next revision, and what follows from it for the books.
 type ClaimStep struct {
@@ -115,11 +115,11 @@ func staleStep() error {
 // recordClaim takes each step once. So of two leaders only one stores a message ID, and only that one sends it.
 func (b Books) recordClaim(d *care.Deed, in ClaimStep) error {
 	c := &in.Claim
-	p, err := find[billing.Payment](d, billing.KindPayment, c.Number)
+	p, err := find(d, billing.PaymentKind, c.Number)
 	if err != nil {
 		return err
 	}
-	old, err := care.ReadOrNone(d, ClaimKind, ClaimRef(c.Number).ID)
+	old, err := care.ReadOrNone(d, ClaimKind, c.Number)
 	if err != nil {
 		return err
 	}
@@ -147,7 +147,7 @@ func (b Books) recordClaim(d *care.Deed, in ClaimStep) error {
 			c.Stage, in.Payment = ClaimRegistered, nil
 		}
 	}
-	if err := put(d, ClaimRef(c.Number), p.Person, c); err != nil {
+	if err := put(d, ClaimKind, c.Number, p.Person, c); err != nil {
 		return err
 	}
 	if err := recordAnswer(d, &p, in); err != nil {

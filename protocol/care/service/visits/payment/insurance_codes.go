@@ -74,9 +74,9 @@ type Mapping struct {
 var MappingKind = care.Declare[Mapping](KindMapping, protocol.ClassPublic, protocol.RetainClinical,
 	care.Kind{Decider: care.Finance})
 
-// mappingRef hashes the own code, which may be any text. Price lists ignore its case.
-func mappingRef(t CodeType, own string) protocol.Ref {
-	return ref(KindMapping, care.ID(string(t)+"."+care.PaperCode(seal.Sum([]byte(strings.ToLower(own))))))
+// mappingID hashes the own code, which may be any text. Price lists ignore its case.
+func mappingID(t CodeType, own string) care.ID {
+	return care.ID(string(t) + "." + care.PaperCode(seal.Sum([]byte(strings.ToLower(own)))))
 }
 
 // NationalCode is "" for something unmapped. A medicine that was never mapped has the code of its catalogue entry.
@@ -84,7 +84,7 @@ func NationalCode(r protocol.Reader, t CodeType, own string) (string, error) {
 	if t == CodeDiagnosis {
 		return DiagnosisCode(r, own)
 	}
-	m, err := care.ReadOrNone(r, MappingKind, mappingRef(t, own).ID)
+	m, err := care.ReadOrNone(r, MappingKind, mappingID(t, own))
 	if err != nil {
 		return "", err
 	}
@@ -160,7 +160,7 @@ func mapCode(d *care.Deed, in mappingForm) error {
 	if err := in.check(code, d.Now()); err != nil {
 		return err
 	}
-	return put(d, mappingRef(in.Type, in.Own), "", &Mapping{Type: in.Type, Own: in.Own, Code: code}, protocol.CatalogueScope)
+	return put(d, MappingKind, mappingID(in.Type, in.Own), "", &Mapping{Type: in.Type, Own: in.Own, Code: code}, protocol.CatalogueScope)
 }
 
 func (in *mappingForm) check(code string, now time.Time) error {

@@ -45,8 +45,8 @@ type DiagnosisMapping struct {
 
 func categoryOf(code string) string { return code[:min(len(code), len("I10"))] }
 
-func categoryRef(category string) protocol.Ref {
-	return ref(KindDiagnoses, care.ID(strings.ToLower(category)))
+func categoryID(category string) care.ID {
+	return care.ID(strings.ToLower(category))
 }
 
 // tidyDiagnosis spells one code as a note does. The second result is false if a note could not hold it.
@@ -98,7 +98,7 @@ func updateCategory(d *care.Deed, u DiagnosisCategory) error {
 	if slices.ContainsFunc(u.Mapped, faulty) {
 		return badCode(CodeDiagnosis).OnField("code")
 	}
-	old, err := care.ReadOrNone(d, DiagnosesKind, categoryRef(u.Category).ID)
+	old, err := care.ReadOrNone(d, DiagnosesKind, categoryID(u.Category))
 	if err != nil {
 		return err
 	}
@@ -109,7 +109,7 @@ func updateCategory(d *care.Deed, u DiagnosisCategory) error {
 	if err := next.checkSize(); err != nil {
 		return err
 	}
-	return put(d, categoryRef(u.Category), "", &next, protocol.CatalogueScope)
+	return put(d, DiagnosesKind, categoryID(u.Category), "", &next, protocol.CatalogueScope)
 }
 
 // mapDiagnosis takes a typed code that the bureau's list lacks only when it is confirmed.
@@ -141,7 +141,7 @@ type DiagnosisList map[string]DiagnosisCategory
 
 func (l DiagnosisList) load(r protocol.Reader, code string) (err error) {
 	if category := categoryOf(code); icdCategory.MatchString(category) {
-		l[category], err = care.ReadOrNone(r, DiagnosesKind, categoryRef(category).ID)
+		l[category], err = care.ReadOrNone(r, DiagnosesKind, categoryID(category))
 	}
 	return err
 }

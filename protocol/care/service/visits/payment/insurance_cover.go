@@ -171,7 +171,7 @@ func (b Books) correctCover(d *care.Deed, in coverCorrection) error {
 	}
 	terms.Dropped = terms.Dropped && terms.Cover == before.Cover
 	terms.Person, terms.Replaces, terms.By, terms.At = v.Person, claim.Number, d.Actor.ID, d.Now()
-	return put(d, billing.ClaimTermsKind.Ref(v.ID), v.Person, &terms)
+	return put(d, billing.ClaimTermsKind, v.ID, v.Person, &terms)
 }
 
 // resettleUnderNewCover cancels an outdated settlement and authorises the next, as a return does. What the patient has

@@ -82,8 +82,8 @@ const halfKey = 8 // characters, or 40 bits
 // digest is a short name for any text, and is valid as an ID.
 func digest(text string) string { return care.PaperCode(seal.Sum([]byte(text))) }
 
-func filingRef(place care.ID, t FilingType) protocol.Ref {
-	return ref(KindFiling, place+"."+care.ID(t))
+func filingID(place care.ID, t FilingType) care.ID {
+	return place + "." + care.ID(t)
 }
 
 // Accept records entries that the platform has taken, each in place of its own code's earlier mapping.
@@ -162,7 +162,7 @@ func mappedPrices(r protocol.Reader, place care.ID) (out []CatalogueEntry, err e
 }
 
 func mappedMedicines(r protocol.Reader) (out []CatalogueEntry, err error) {
-	err = each(r, chart.AllMedicines, func(id care.ID, m *chart.Medicine) (err error) {
+	err = each(r, chart.MedicineKind, chart.AllMedicines, func(id care.ID, m *chart.Medicine) (err error) {
 		if m.Usable(r.Now()) {
 			out, err = appendMapped(r, out, CodeMedicine, string(id), m.Generic)
 		}
@@ -251,7 +251,7 @@ func startFiling(d *care.Deed, place care.ID, t FilingType, department Departmen
 	if institution == "" {
 		return protocol.Refuse("unmapped", "本机构还没有医保编码，请财务在“医保对码”里补上")
 	}
-	f, err := care.ReadOrNone(d, FilingKind, filingRef(place, t).ID)
+	f, err := care.ReadOrNone(d, FilingKind, filingID(place, t))
 	if err != nil {
 		return err
 	}
@@ -261,7 +261,7 @@ func startFiling(d *care.Deed, place care.ID, t FilingType, department Departmen
 	f.Place, f.Type, f.Institution, f.Department = place, t, institution, department
 	f.At, f.Step, f.Active = d.Now(), f.Step+1, true
 	f.After, f.Refused, f.Refusals = "", 0, nil
-	return put(d, filingRef(place, t), "", &f)
+	return care.Put(d, FilingKind, filingID(place, t), &f)
 }
 
 // FilingStep is the input of ActFiling: a filing's next revision.
@@ -271,13 +271,13 @@ type FilingStep struct {
 
 func recordFiling(d *care.Deed, in FilingStep) error {
 	f := &in.Filing
-	at := filingRef(f.Place, f.Type)
-	old, err := find[Filing](d, KindFiling, at.ID)
+	id := filingID(f.Place, f.Type)
+	old, err := find(d, FilingKind, id)
 	if err != nil {
 		return err
 	}
 	if f.Step != old.Step+1 {
 		return staleStep()
 	}
-	return put(d, at, "", f)
+	return care.Put(d, FilingKind, id, f)
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care"
 	sheet "xiangyi/protocol/codec/table"
 )
 
@@ -131,9 +132,9 @@ func (p *CodePreview) Accepted(ticked []string) []CodeChange {
 // Inputs gives the inputs of ActMapCodes that save accepted changes and the list's diagnoses. They may be repeated.
 // It refuses if somebody has since changed the code of one of the entries, or what the list was matched by.
 func (p *CodePreview) Inputs(county CodesPage, accepted []CodeChange) (out []Mappings, err error) {
-	current := map[protocol.Ref]CodeEntry{}
+	current := map[care.ID]CodeEntry{}
 	for _, e := range county.Entries {
-		current[mappingRef(e.Type, e.Own)] = e
+		current[mappingID(e.Type, e.Own)] = e
 	}
 	var codes []Mapping
 	updates := p.updates.clone()
@@ -144,7 +145,7 @@ func (p *CodePreview) Inputs(county CodesPage, accepted []CodeChange) (out []Map
 			holds = now == "" || now == c.Code || now == c.New
 			updates.addMapping(c.Own, c.New)
 		} else {
-			holds = c.holdsFor(current[mappingRef(c.Type, c.Own)])
+			holds = c.holdsFor(current[mappingID(c.Type, c.Own)])
 			codes = append(codes, Mapping{Type: c.Type, Own: c.Own, Code: c.New})
 		}
 		if !holds {

@@ -70,7 +70,7 @@ func (b Books) preselectCover(d *care.Deed, claim *billing.Payment, answer *bill
 	}
 	terms.Dropped = terms.Cover.Code != ""
 	terms.Person, terms.Cover, terms.By, terms.At = v.Person, cover, d.Actor.ID, d.Now()
-	return true, put(d, billing.ClaimTermsKind.Ref(v.ID), v.Person, &terms, v.Scopes(claim.Site)...)
+	return true, put(d, billing.ClaimTermsKind, v.ID, v.Person, &terms, v.Scopes(claim.Site)...)
 }
 
 // proposedCover is matchingCover for a claim of the station that saw the patient, or of the patient's own. Nobody can
@@ -194,7 +194,7 @@ type ListedCovers struct {
 }
 
 func recordCovers(d *care.Deed, in ListedCovers) error {
-	p, err := find[billing.Payment](d, billing.KindPayment, in.Number)
+	p, err := find(d, billing.PaymentKind, in.Number)
 	if err != nil {
 		return err
 	}

@@ -29,7 +29,7 @@ var settledClaims = care.Derivation{
 }
 
 func reconcileClaim(d *care.Deed, number care.ID) error {
-	claim, err := care.ReadOrNone(d, ClaimKind, ClaimRef(number).ID)
+	claim, err := care.ReadOrNone(d, ClaimKind, number)
 	if err != nil {
 		return err
 	}
@@ -83,7 +83,7 @@ func (c *Claim) list(d *care.Deed, t DifferenceType, wrong bool) error {
 	if !wrong || c.Stage == ClaimCancelled {
 		return clearDifference(d, t, c.Number)
 	}
-	p, err := find[billing.Payment](d, billing.KindPayment, c.Number)
+	p, err := find(d, billing.PaymentKind, c.Number)
 	if err != nil {
 		return err
 	}

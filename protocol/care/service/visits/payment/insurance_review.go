@@ -42,7 +42,7 @@ func reviewedOrder(r protocol.Reader, task protocol.Ref) (care.ID, error) {
 // openReviews lists the open tasks of termsTask about an order.
 func openReviews(r protocol.Reader, v *billing.Invoice) (out []care.ID, _ error) {
 	for _, id := range []care.ID{termsTaskID(v), unknownCoversTaskID(v)} {
-		task, err := care.ReadOrNone(r, care.TaskKind, ref(care.KindTask, id).ID)
+		task, err := care.ReadOrNone(r, care.TaskKind, id)
 		if err != nil {
 			return nil, err
 		}
@@ -95,7 +95,7 @@ func followUpTerms(d *care.Deed, v *billing.Invoice) error {
 		return nil
 	}
 	return termsTask.Open(d, wanted, care.Task{
-		Site: site, Person: v.Person, About: ref(billing.KindOrder, v.ID), Path: billing.OrderPath(v.ID),
+		Site: site, Person: v.Person, About: billing.OrderKind.Ref(v.ID), Path: billing.OrderPath(v.ID),
 		Words: "有一笔医保结算可能少报了。请核对待遇类别和限定支付条件，不用改的标记办结",
 	}, v.Scopes()...)
 }

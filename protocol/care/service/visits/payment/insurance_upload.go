@@ -28,13 +28,13 @@ type Upload struct {
 var (
 	UploadKind = care.Declare[Upload](KindUpload, protocol.ClassPersonal, protocol.RetainClinical,
 		care.Kind{Decider: care.Finance})
-	UploadsByActive  = UploadKind.Index(protocol.Index{Name: "active", Fields: []string{"active"}, Time: "at"})
-	UploadsByUndated = UploadKind.Index(protocol.Index{Name: "undated", Fields: []string{"active", "undated"}, Prefix: true})
+	UploadsByActive     = UploadKind.Index(protocol.Index{Name: "active", Fields: []string{"active"}, Time: "at"})
+	UploadsByUndatedLot = UploadKind.Index(protocol.Index{Name: "undated", Fields: []string{"active", "undated"}, Prefix: true})
 )
 
 // UploadRef names the upload of a sale or return.
 func UploadRef(r protocol.Reader, sale care.ID) protocol.Ref {
-	return ref(KindUpload, billing.PaymentNumber(r, "U", sale))
+	return UploadKind.Ref(billing.PaymentNumber(r, "U", sale))
 }
 
 // Uploaded reports whether the platform is told of a line. A place that keeps its stock elsewhere reports from there.
@@ -51,7 +51,7 @@ func queueUpload(d *care.Deed, in Numbered) error {
 	if queued, err := care.Exists(d, at); queued || err != nil {
 		return err
 	}
-	return put(d, at, "", &Upload{Number: at.ID, Sale: in.Number, At: s.At, Step: 1, Active: true})
+	return care.Put(d, UploadKind, at.ID, &Upload{Number: at.ID, Sale: in.Number, At: s.At, Step: 1, Active: true})
 }
 
 // UploadStep is the input of ActUpload: an upload's next revision.
@@ -63,7 +63,7 @@ type UploadStep struct {
 
 func recordUpload(d *care.Deed, in UploadStep) error {
 	u := &in.Upload
-	old, err := find[Upload](d, KindUpload, u.Number)
+	old, err := find(d, UploadKind, u.Number)
 	if err != nil {
 		return err
 	}
@@ -71,7 +71,7 @@ func recordUpload(d *care.Deed, in UploadStep) error {
 		return staleStep()
 	}
 	u.Active = !u.Done && in.Problem == ""
-	if err := put(d, ref(KindUpload, u.Number), "", u); err != nil || in.Problem == "" {
+	if err := care.Put(d, UploadKind, u.Number, u); err != nil || in.Problem == "" {
 		return err
 	}
 	return Difference{Type: UploadFailed, Method: NationalInsurance, Number: u.Number, Order: in.Order, Detail: in.Problem}.reopen(d)
@@ -79,12 +79,12 @@ func recordUpload(d *care.Deed, in UploadStep) error {
 
 // resumeUpload sends a parked part again, or goes on after it if the platform has it.
 func resumeUpload(d *care.Deed, number care.ID, again bool) error {
-	u, err := find[Upload](d, KindUpload, number)
+	u, err := find(d, UploadKind, number)
 	if err != nil {
 		return err
 	}
 	if u.Step, u.Message, u.Active = u.Step+1, "", true; !again {
 		u.Parts = append(u.Parts, u.Part)
 	}
-	return put(d, ref(KindUpload, number), "", &u)
+	return care.Put(d, UploadKind, number, &u)
 }

@@ -81,7 +81,7 @@ func (m *Mandate) over() bool { return m.State == MandateFailed || m.State == Ma
 
 func putMandate(d *care.Deed, m *Mandate) error {
 	m.Active = !m.over() && (m.State != MandateActive || m.Method == billing.PayCredit)
-	return put(d, ref(KindMandate, m.Number), m.Person, m)
+	return put(d, MandateKind, m.Number, m.Person, m)
 }
 
 // mandatesOf lists a person's mandates, newest first, with the wishes to end them that the county has yet to apply.
@@ -92,7 +92,7 @@ func mandatesOf(r protocol.Reader, person care.ID, method billing.PayMethod) (ou
 		if m.Method != method {
 			continue
 		}
-		ending, err := care.Exists(r, ref(billing.KindPayInstruction, m.Number))
+		ending, err := care.Exists(r, billing.PayInstructionKind.Ref(m.Number))
 		if err != nil {
 			return nil, err
 		}
@@ -145,7 +145,7 @@ func mayBind(r protocol.Reader, person care.ID, method billing.PayMethod) error 
 }
 
 func endMandate(d *care.Deed, in Numbered) error {
-	m, err := find[Mandate](d, KindMandate, in.Number)
+	m, err := find(d, MandateKind, in.Number)
 	if err != nil {
 		return err
 	}
@@ -193,7 +193,7 @@ func useCredit(d *care.Deed, p *billing.Payment, fen care.Fen) error {
 	if p.Method != billing.PayCredit {
 		return nil
 	}
-	m, err := care.ReadOrNone(d, MandateKind, ref(KindMandate, p.Mandate).ID)
+	m, err := care.ReadOrNone(d, MandateKind, p.Mandate)
 	if err != nil || !m.Active {
 		return err
 	}
@@ -216,7 +216,7 @@ type MandateResult struct {
 
 // News is as Result.News.
 func (in MandateResult) News(r protocol.Reader) (*Mandate, error) {
-	m, err := find[Mandate](r, KindMandate, in.Number)
+	m, err := find(r, MandateKind, in.Number)
 	_, missing := protocol.AsRefusal(err)
 	switch {
 	case err != nil && !missing:
@@ -243,12 +243,12 @@ func recordMandate(d *care.Deed, in MandateResult) error {
 	}
 	switch m.State {
 	case MandateActive:
-		return put(d, ref(KindToken, m.Number), "", &Token{Token: in.Token})
+		return care.Put(d, TokenKind, m.Number, &Token{Token: in.Token})
 	case MandateEnded:
-		return put(d, ref(KindToken, m.Number), "", &Token{})
+		return care.Put(d, TokenKind, m.Number, &Token{})
 	case MandateOverdue:
 		to := recipient{person: m.Person, path: "/payment/credit"}
-		return tell(d, to, ref(KindMandate, m.Number), "credit-overdue", "您的信用就医账单已经逾期，请尽快还款。")
+		return tell(d, to, MandateKind.Ref(m.Number), "credit-overdue", "您的信用就医账单已经逾期，请尽快还款。")
 	}
 	return nil
 }

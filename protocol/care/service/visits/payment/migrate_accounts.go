@@ -39,10 +39,10 @@ func (b Books) oldDifferences(r protocol.Reader) (out []care.UpgradeItem, err er
 			return nil
 		}
 		q, err := Request(ActFlag, Finding{Difference: f})
-		out = append(out, care.UpgradeItem{About: ref(billing.KindOrder, order), Note: string(t), Request: q})
+		out = append(out, care.UpgradeItem{About: billing.OrderKind.Ref(order), Note: string(t), Request: q})
 		return err
 	}
-	err = each(r, billing.AllOrders, func(id care.ID, o *billing.Order) error {
+	err = each(r, billing.OrderKind, billing.AllOrders, func(id care.ID, o *billing.Order) error {
 		if o.Waived == 0 {
 			return nil
 		}
@@ -51,7 +51,7 @@ func (b Books) oldDifferences(r protocol.Reader) (out []care.UpgradeItem, err er
 	if err != nil {
 		return nil, err
 	}
-	err = each(r, differencesIn(differenceDone), func(_ care.ID, f *Difference) error {
+	err = each(r, DifferenceKind, differencesIn(differenceDone), func(_ care.ID, f *Difference) error {
 		if f.Type != Underpaid || f.Note == "" {
 			return nil
 		}

@@ -46,7 +46,7 @@ type monthEntry struct {
 var (
 	monthEntryKind = care.Declare[monthEntry](kindMonthEntry, protocol.ClassInternal, protocol.RetainClinical,
 		care.Kind{Decider: care.Finance})
-	monthEntriesByKeys = monthEntryKind.Index(protocol.Index{Name: "keys", Fields: []string{"keys[]"}, Time: "at"})
+	monthEntriesByKey = monthEntryKind.Index(protocol.Index{Name: "keys", Fields: []string{"keys[]"}, Time: "at"})
 )
 
 // monthTotal sums one site's entries of a month, or of a day. Month then holds the date, also in the lines.
@@ -87,7 +87,7 @@ type monthCheckpoint struct {
 var monthCheckpointKind = care.Declare[monthCheckpoint](kindMonthCheckpoint, protocol.ClassInternal, protocol.RetainClinical,
 	care.Kind{Decider: care.Finance})
 
-var monthCheckpointRef = ref(kindMonthCheckpoint, "county")
+const monthCheckpointID care.ID = "county"
 
 // Aggregator keeps the totals of the month's table on the county's leader. It reads the feed from its beginning, so
 // money counts whenever it arrives. It can be stopped anywhere.
@@ -116,7 +116,7 @@ func (a *Aggregator) CatchUp(ctx context.Context) error {
 	var synced []monthStep
 	err := a.Store.View(ctx, func(r protocol.Reader) (err error) {
 		now = r.Now()
-		if at, err = care.ReadOrNone(r, monthCheckpointKind, monthCheckpointRef.ID); err != nil {
+		if at, err = care.ReadOrNone(r, monthCheckpointKind, monthCheckpointID); err != nil {
 			return err
 		}
 		synced, err = a.syncSteps(r) // before the feed's end is read, so that the feed holds what they promise
@@ -150,8 +150,7 @@ func (a *Aggregator) syncSteps(r protocol.Reader) (steps []monthStep, _ error) {
 		return nil, err
 	}
 	for site, through := range stations {
-		at := stationSyncKind.Ref(care.ID(site))
-		old, err := care.ReadOrNone(r, stationSyncKind, at.ID)
+		old, err := care.ReadOrNone(r, stationSyncKind, care.ID(site))
 		if err != nil {
 			return nil, err
 		}
@@ -160,7 +159,7 @@ func (a *Aggregator) syncSteps(r protocol.Reader) (steps []monthStep, _ error) {
 			next.Before = monthOf(through)
 		}
 		if next.Before != old.Before || next.Stale != old.Stale {
-			steps = append(steps, func(u *monthUpdate) error { return u.write(at, &next) })
+			steps = append(steps, func(u *monthUpdate) error { return putCounted(u, stationSyncKind, care.ID(site), &next) })
 		}
 	}
 	return steps, nil
@@ -220,7 +219,7 @@ func sourceOf(r protocol.Reader, written protocol.Ref) (source care.ID, sale []c
 
 // commit runs the steps in as many Changes as they need. The last one holds the checkpoint.
 func (a *Aggregator) commit(ctx context.Context, steps []monthStep, at *monthCheckpoint) error {
-	steps = append(steps, func(u *monthUpdate) error { return u.write(monthCheckpointRef, at) })
+	steps = append(steps, func(u *monthUpdate) error { return putCounted(u, monthCheckpointKind, monthCheckpointID, at) })
 	return aggregate.Commit(ctx, a.job(), steps, func(tx protocol.Tx, steps []monthStep) (done int, _ error) {
 		u := monthUpdate{tx: tx}
 		for ; done < min(len(steps), maxSteps) && u.writes+reservedWrites < protocol.MaxWrites; done++ {
@@ -248,15 +247,15 @@ type monthUpdate struct {
 	writes int
 }
 
-func (u *monthUpdate) write(at protocol.Ref, record any) error {
+// putCounted writes a record and counts it towards the Change's limit.
+func putCounted[T any](u *monthUpdate, c care.Collection[T], id care.ID, record *T) error {
 	u.writes++
-	_, err := care.Write(u.tx, care.As[any](at.Kind), protocol.Draft{Ref: at}, &record)
-	return err
+	return care.Put(u.tx, c, id, record)
 }
 
 // recount adds the change in a source's lines to its entry and to the totals.
 func (u *monthUpdate) recount(source care.ID, sales []care.ID, arrived time.Time) error {
-	entry, err := care.ReadOrNone(u.tx, monthEntryKind, ref(kindMonthEntry, source).ID)
+	entry, err := care.ReadOrNone(u.tx, monthEntryKind, source)
 	if err != nil {
 		return err
 	}
@@ -281,23 +280,23 @@ func (u *monthUpdate) recount(source care.ID, sales []care.ID, arrived time.Time
 	if len(changes)+len(moved) == 0 && len(entry.Sales) == known {
 		return nil
 	}
-	totals := map[protocol.Ref]*monthTotal{}
+	totals := map[care.ID]*monthTotal{}
 	for _, l := range entry.apply(changes, arrived, u.tx.Now()) {
-		at := ref(kindMonthTotal, care.ID(l.Month+"."+string(l.Site)))
-		if totals[at] == nil {
-			total, err := care.ReadOrNone(u.tx, monthTotalKind, at.ID)
+		id := care.ID(l.Month + "." + string(l.Site))
+		if totals[id] == nil {
+			total, err := care.ReadOrNone(u.tx, monthTotalKind, id)
 			if err != nil {
 				return err
 			}
-			total.Month, totals[at] = l.Month, &total
+			total.Month, totals[id] = l.Month, &total
 		}
-		totals[at].Lines.add(l)
+		totals[id].Lines.add(l)
 	}
 	if u.writes > 0 && u.writes+len(totals)+len(moved) >= protocol.MaxWrites {
 		return errChangeFull
 	}
-	for at, total := range totals {
-		if err := u.write(at, total); err != nil {
+	for id, total := range totals {
+		if err := putCounted(u, monthTotalKind, id, total); err != nil {
 			return err
 		}
 	}
@@ -307,7 +306,7 @@ func (u *monthUpdate) recount(source care.ID, sales []care.ID, arrived time.Time
 		}
 	}
 	entry.Keys, entry.Tallies = figureKeys(entry.Lines), tallied
-	return u.write(ref(kindMonthEntry, source), &entry)
+	return putCounted(u, monthEntryKind, source, &entry)
 }
 
 // apply adds changes to the lines, and gives what they add to the totals of their months and days.

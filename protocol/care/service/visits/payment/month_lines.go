@@ -159,7 +159,7 @@ func (o *orderHistory) readWaivers(r protocol.Reader) error {
 	if o.Order.Waived == 0 {
 		return nil
 	}
-	revisions, err := r.History(ref(billing.KindOrder, o.ID))
+	revisions, err := r.History(billing.OrderKind.Ref(o.ID))
 	var before care.Fen
 	for i := range revisions {
 		var then billing.Order

@@ -151,7 +151,7 @@ func readMonth(r protocol.Reader, month string) (m monthReport, err error) {
 }
 
 func (m *monthReport) readWarnings(r protocol.Reader) error {
-	at, err := care.ReadOrNone(r, monthCheckpointKind, monthCheckpointRef.ID)
+	at, err := care.ReadOrNone(r, monthCheckpointKind, monthCheckpointID)
 	if err != nil {
 		return err
 	}

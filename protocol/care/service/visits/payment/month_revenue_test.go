@@ -70,7 +70,7 @@ func TestAHospitalPharmacyHasItsOwnRow(t *testing.T) {
 	f.county.Seed(billing.SaleKind.Ref("a"), anna.ID, &billing.Sale{Order: "bill.a", Site: protocol.County, Place: "h01", At: f.Now(), Lines: lines})
 	for _, p := range []billing.Payment{f.pay("a", billing.PayCash, 300), f.pay("a", billing.PayTerminal, 600), f.pay("booking", billing.PayCash, 50)} {
 		p.Site = protocol.County
-		f.v01.Seed(ref(billing.KindPayment, p.Number), anna.ID, &p)
+		f.v01.Seed(billing.PaymentKind.Ref(p.Number), anna.ID, &p)
 	}
 	f.sell("b", 200)
 	f.count()

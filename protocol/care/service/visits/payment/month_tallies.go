@@ -62,20 +62,20 @@ var (
 )
 
 func (u *monthUpdate) addTally(t tally) error {
-	at := ref(kindTally, care.ID(fmt.Sprintf("%s.%x", t.Report, crc32.ChecksumIEEE([]byte(t.Row)))))
-	total, err := care.ReadOrNone(u.tx, tallyKind, at.ID)
+	id := care.ID(fmt.Sprintf("%s.%x", t.Report, crc32.ChecksumIEEE([]byte(t.Row))))
+	total, err := care.ReadOrNone(u.tx, tallyKind, id)
 	if err != nil {
 		return err
 	}
 	total.Report = t.Report
 	total.Tallies.add(t, 1)
-	return u.write(at, &total)
+	return putCounted(u, tallyKind, id, &total)
 }
 
 // eachTally visits a report's rows within the viewer's reach, in no order.
 func eachTally(r protocol.Reader, report string, visit func(tally) error) error {
 	q := talliesByReport.Where(report)
-	return each(r, q, func(_ care.ID, total *tallyTotal) error {
+	return each(r, tallyKind, q, func(_ care.ID, total *tallyTotal) error {
 		for _, t := range total.Tallies {
 			reached, err := reachesTally(r, &t)
 			if err != nil {

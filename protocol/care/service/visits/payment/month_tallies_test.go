@@ -45,7 +45,7 @@ func (r *countingReader) Scan(q protocol.Query) iter.Seq2[protocol.Record, error
 func TestClaimsReadNoPaymentAndNoDayTotal(t *testing.T) {
 	f := setUpMonth(t)
 	stored := dayTotal{Through: f.Now(), Places: []claimSum{{Name: "old", Fund: 1}}}
-	f.county.Seed(ref(kindDayTotal, care.ID(dayOf(f.Now())+".1")), "", &stored)
+	f.county.Seed(dayTotalKind.Ref(care.ID(dayOf(f.Now())+".1")), "", &stored)
 	for day := 20; day < 30; day++ {
 		f.on(time.January, day)
 		p := f.pay(care.ID(fmt.Sprint("s", day)), billing.PayTerminal, 100)
@@ -72,7 +72,7 @@ func TestTalliesCoverWhatAnEarlierReleaseCounted(t *testing.T) {
 	f.count()
 	f.county.Seed(ClaimRef("P9"), anna.ID, &Claim{InstitutionName: "West", Settlement: Settlement{Fund: 500}, Settled: f.Now()})
 	f.on(time.March, 1)
-	f.county.Seed(monthCheckpointRef, "", &monthCheckpoint{Cursor: f.county.Model.Last(), Through: f.Now()})
+	f.county.Seed(monthCheckpointKind.Ref(monthCheckpointID), "", &monthCheckpoint{Cursor: f.county.Model.Last(), Through: f.Now()})
 	if got := fmt.Sprint(f.claims().Controls.Warnings); !strings.Contains(got, stillCounting) {
 		t.Errorf("before the recount it warns: %s", got)
 	}
@@ -87,13 +87,13 @@ func TestTalliesCoverWhatAnEarlierReleaseCounted(t *testing.T) {
 func TestFinanceListsTotalTheirRows(t *testing.T) {
 	f := setUpMonth(t)
 	for _, id := range []care.ID{"a", "b", "c"} {
-		f.county.Seed(ref(KindClose, id), "", &Close{Site: "v01", By: id, At: f.Now(), In: 200, Counted: 150, Note: "找错钱"})
+		f.county.Seed(CloseKind.Ref(id), "", &Close{Site: "v01", By: id, At: f.Now(), In: 200, Counted: 150, Note: "找错钱"})
 		f.county.Seed(billing.TillRef("v01", id), "", &billing.Till{Site: "v01", By: id, Since: f.Now(), In: 200})
 		statement := Statement{Day: "2030-01-19", Method: billing.PayWeChat}
 		statement.Books.In = 200
-		f.county.Seed(ref(KindStatement, id), "", &statement)
+		f.county.Seed(StatementKind.Ref(id), "", &statement)
 		for _, state := range []string{differenceOpen, differenceDone} {
-			f.county.Seed(ref(KindDifference, id+care.ID(state)), "", &Difference{Type: CashCount, State: state, At: f.Now(), Ours: 200})
+			f.county.Seed(DifferenceKind.Ref(id+care.ID(state)), "", &Difference{Type: CashCount, State: state, At: f.Now(), Ours: 200})
 		}
 	}
 	for _, table := range slices.Concat(
@@ -114,7 +114,7 @@ func TestAPlaceKeepsItsSettlementsAfterANewNameAndCode(t *testing.T) {
 	for i, name := range []string{"Old", "New"} {
 		code := fmt.Sprint("H", i)
 		f.county.Seed(care.OrganisationKind.Ref("t1"), "", &care.Organisation{Name: name, Type: "township"})
-		f.county.Seed(mappingRef(CodeInstitution, "t1"), "", &Mapping{Type: CodeInstitution, Own: "t1", Code: code})
+		f.county.Seed(MappingKind.Ref(mappingID(CodeInstitution, "t1")), "", &Mapping{Type: CodeInstitution, Own: "t1", Code: code})
 		for _, place := range []string{name, "Neighbour"} { // which shares the code
 			claim := Claim{Institution: code, InstitutionName: place, Settlement: Settlement{Fund: 500}, Settled: f.Now()}
 			f.county.Seed(ClaimRef(care.ID(code+place)), anna.ID, &claim)

@@ -75,7 +75,7 @@ func (f *monthFixture) pay(sale care.ID, m billing.PayMethod, fen care.Fen) bill
 	if m == billing.PayInsurance {
 		p.Fund, p.Personal = fen/2, fen/5
 	}
-	f.v01.Seed(ref(billing.KindPayment, p.Number), anna.ID, &p)
+	f.v01.Seed(billing.PaymentKind.Ref(p.Number), anna.ID, &p)
 	return p
 }
 
@@ -84,7 +84,7 @@ func (f *monthFixture) refund(p billing.Payment, state billing.RefundState, fen 
 	if r.At = f.Now(); state == billing.RefundDone {
 		r.Settled = f.Now()
 	}
-	f.v01.Seed(ref(billing.KindRefund, r.Number), anna.ID, &r)
+	f.v01.Seed(billing.RefundKind.Ref(r.Number), anna.ID, &r)
 }
 
 func (f *monthFixture) catchUp(store protocol.Store) error {
@@ -214,10 +214,10 @@ func TestMonthColumns(t *testing.T) {
 		"a waiver in a later month": {func(f *monthFixture, nextMonth func()) {
 			f.sell("a", 1000)
 			nextMonth()
-			f.county.Seed(ref(billing.KindOrder, "bill.a"), anna.ID, &billing.Order{Waived: 400})
+			f.county.Seed(billing.OrderKind.Ref("bill.a"), anna.ID, &billing.Order{Waived: 400})
 		}, "debt 10.00", "debt-cleared 4.00"},
 		"a close that is short": {func(f *monthFixture, _ func()) {
-			f.v01.Seed(ref(KindClose, "S1"), "", &Close{Site: "v01", At: f.Now(), In: 900, Out: 200, Counted: 650})
+			f.v01.Seed(CloseKind.Ref("S1"), "", &Close{Site: "v01", At: f.Now(), In: 900, Out: 200, Counted: 650})
 		}, "现金 over-short -0.50", ""},
 	} {
 		for _, upgraded := range []bool{false, true} {
@@ -365,8 +365,8 @@ func TestRowsNameTheKindOfOrder(t *testing.T) {
 	f.sell("a", 1000)
 	p := f.pay("a", billing.PayCash, 1000)
 	p.Number, p.Order, p.Settled = "P9", "service-request.b", p.Settled.Add(time.Second)
-	f.county.Seed(ref(billing.KindOrder, p.Order), anna.ID, &billing.Order{Person: anna.ID, Title: "体检费", At: f.Now()})
-	f.county.Seed(ref(billing.KindPayment, p.Number), anna.ID, &p)
+	f.county.Seed(billing.OrderKind.Ref(p.Order), anna.ID, &billing.Order{Person: anna.ID, Title: "体检费", At: f.Now()})
+	f.county.Seed(billing.PaymentKind.Ref(p.Number), anna.ID, &p)
 	f.count()
 	var got []string
 	for _, row := range f.open(monthFigure{Month: january, Measure: taken}.link(monthRowsPath)).Table.Rows {

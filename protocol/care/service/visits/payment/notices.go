@@ -54,7 +54,7 @@ func notifyResults(d *care.Deed, v *billing.Invoice) error {
 		errs = append(errs, tell(d, to, about, reason, fmt.Sprintf(text, fen.Yuan())))
 	}
 	for _, p := range v.Payments {
-		about := ref(billing.KindPayment, p.Number)
+		about := billing.PaymentKind.Ref(p.Number)
 		switch {
 		case p.Received() > 0 && paidByInsurer(p.Method):
 			announce(about, "paid", "医保已经为您支付 %s 元，可以在“缴费和退款”里查看。", p.Received())
@@ -65,7 +65,7 @@ func notifyResults(d *care.Deed, v *billing.Invoice) error {
 		}
 	}
 	for _, r := range v.Refunds {
-		about := ref(billing.KindRefund, r.Number)
+		about := billing.RefundKind.Ref(r.Number)
 		movesMoney := r.Fen > 0 && r.Method != billing.PayWriteOff
 		switch {
 		case r.State != billing.RefundDone || r.Method.AtCounter() || !movesMoney:

@@ -16,9 +16,9 @@ func (c *Close) BelongsTo(care.ID) care.Owner { return care.Owner{Site: c.Site, 
 
 func (f *Filing) BelongsTo(care.ID) care.Owner { return care.Owner{Place: f.Place} }
 
-func (*Claim) BelongsTo(id care.ID) care.Owner { return care.With(ref(billing.KindPayment, id)) }
+func (*Claim) BelongsTo(id care.ID) care.Owner { return care.With(billing.PaymentKind.Ref(id)) }
 
-func (u *Upload) BelongsTo(care.ID) care.Owner { return care.With(ref(billing.KindSale, u.Sale)) }
+func (u *Upload) BelongsTo(care.ID) care.Owner { return care.With(billing.SaleKind.Ref(u.Sale)) }
 
 func (*stationSync) BelongsTo(id care.ID) care.Owner { return care.Owner{Site: protocol.Site(id)} }
 
@@ -32,7 +32,7 @@ func (*tallyTotal) BelongsTo(care.ID) care.Owner { return care.Owner{Public: tru
 func (d *Difference) BelongsTo(care.ID) care.Owner {
 	owners := care.Owner{With: []protocol.Ref{care.WholeCounty}, InCare: true}
 	if d.Type == CashCount {
-		owners.With = append(owners.With, ref(KindClose, d.Number))
+		owners.With = append(owners.With, CloseKind.Ref(d.Number))
 	} else if d.Order != "" {
 		owners.With = append(owners.With, care.OrderSource(d.Order))
 	}
@@ -75,7 +75,7 @@ func reachesTally(r protocol.Reader, t *tally) (bool, error) {
 		if !named {
 			continue
 		}
-		coded, err := everHad(r, mappingRef(CodeInstitution, string(place)), "code", t.Row)
+		coded, err := everHad(r, MappingKind.Ref(mappingID(CodeInstitution, string(place))), "code", t.Row)
 		if err != nil {
 			return false, err
 		}

@@ -150,11 +150,10 @@ func (b Books) giveCode(d *care.Deed, in Code) error {
 }
 
 func instruct(d *care.Deed, target, person care.ID, code string) error {
-	at := ref(billing.KindPayInstruction, target)
-	if given, err := care.Exists(d, at); given || err != nil {
+	if given, err := care.Exists(d, billing.PayInstructionKind.Ref(target)); given || err != nil {
 		return err
 	}
-	return put(d, at, person, &billing.PayInstruction{Person: person, Code: code, At: d.Now()})
+	return put(d, billing.PayInstructionKind, target, person, &billing.PayInstruction{Person: person, Code: code, At: d.Now()})
 }
 
 // Numbered names a payment, mandate or daily close.
@@ -164,7 +163,7 @@ type Numbered struct {
 
 // applyInstruction hands the payment or mandate that an Instruction concerns to the connector.
 func (b Books) applyInstruction(d *care.Deed, in Numbered) error {
-	p, err := care.ReadOrNone(d, billing.PaymentKind, ref(billing.KindPayment, in.Number).ID)
+	p, err := care.ReadOrNone(d, billing.PaymentKind, in.Number)
 	if err != nil {
 		return err
 	}
@@ -175,7 +174,7 @@ func (b Books) applyInstruction(d *care.Deed, in Numbered) error {
 		p.State = billing.PaymentOpening
 		return putPayment(d, &p)
 	}
-	m, err := care.ReadOrNone(d, MandateKind, ref(KindMandate, in.Number).ID)
+	m, err := care.ReadOrNone(d, MandateKind, in.Number)
 	if err != nil || m.State != MandateActive {
 		return err
 	}

@@ -54,7 +54,7 @@ func (b Books) postings(r protocol.Reader, c protocol.Change) (out []care.Reques
 
 // unposted gives an order that this site sold and whose balance has changed, or nil.
 func (b Books) unposted(r protocol.Reader, order care.ID) (*billing.Invoice, error) {
-	debt, err := care.ReadOrNone(r, billing.DebtKind, ref(billing.KindDebt, order).ID)
+	debt, err := care.ReadOrNone(r, billing.DebtKind, order)
 	if err != nil {
 		return nil, err
 	}

@@ -95,7 +95,7 @@ func (b Books) affected(r protocol.Reader, at protocol.Ref) (order care.ID, err 
 		if err != nil {
 			return "", err
 		}
-		if _, err := r.Heads(ref(billing.KindOrder, care.OrderID(c.About))); err != nil {
+		if _, err := r.Heads(billing.OrderKind.Ref(care.OrderID(c.About))); err != nil {
 			return "", err
 		}
 		return care.OrderID(c.About), nil

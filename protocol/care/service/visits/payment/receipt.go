@@ -39,8 +39,8 @@ type printInput struct {
 	parts.BrowserPrint
 }
 
-func printRef(r protocol.Reader, order care.ID) protocol.Ref {
-	return ref(KindPrint, care.ID(orderNumber(r, order)+"."+string(r.Site())))
+func printID(r protocol.Reader, order care.ID) care.ID {
+	return care.ID(orderNumber(r, order) + "." + string(r.Site()))
 }
 
 func (b Books) print(d *care.Deed, in printInput) error {
@@ -52,8 +52,8 @@ func (b Books) print(d *care.Deed, in printInput) error {
 		return noReceipt()
 	}
 	p := Print{BrowserPrint: in.BrowserPrint, Number: orderNumber(d, v.ID)}
-	at := printRef(d, v.ID)
-	before, err := care.ReadOrNone(d, PrintKind, at.ID)
+	id := printID(d, v.ID)
+	before, err := care.ReadOrNone(d, PrintKind, id)
 	if err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func (b Books) print(d *care.Deed, in printInput) error {
 	if p.Lines, err = printLines(d, d.Actor, v); err != nil {
 		return err
 	}
-	return put(d, at, v.Person, &p, protocol.SiteScope(d.Site()))
+	return put(d, PrintKind, id, v.Person, &p, protocol.SiteScope(d.Site()))
 }
 
 func printLines(r protocol.Reader, who care.Actor, v *billing.Invoice) (out []PrintLine, _ error) {
@@ -146,7 +146,7 @@ func (b Books) browserFile(l *care.Look, in ByOrder) (parts.Slip, error) {
 	if err != nil {
 		return parts.Slip{}, err
 	}
-	p, err := care.ReadOrNone(l, PrintKind, printRef(l, v.ID).ID)
+	p, err := care.ReadOrNone(l, PrintKind, printID(l, v.ID))
 	if err != nil {
 		return parts.Slip{}, err
 	}
@@ -160,7 +160,7 @@ func (b Books) browserFile(l *care.Look, in ByOrder) (parts.Slip, error) {
 	if err := p.NeedBrowser(); err != nil {
 		return parts.Slip{}, err
 	}
-	if p.Copy, err = parts.CopyNumber(l, printRef(l, v.ID), true, p.Copy); err != nil {
+	if p.Copy, err = parts.CopyNumber(l, PrintKind.Ref(printID(l, v.ID)), true, p.Copy); err != nil {
 		return parts.Slip{}, err
 	}
 	l.Saw(v.Person, 1)
@@ -207,7 +207,7 @@ func (p *OrderPage) addPrinting(l *care.Look, v *billing.Invoice) (err error) {
 		button.Fields = hidden("order", id, "next", p.Href)
 		browser := screen.BrowserPrintButton("本机打印", string(ActPrint), "/payment/pdf/"+id, hidden("order", id)...)
 		p.Buttons = append(p.Buttons, button, browser)
-		p.Printed, err = parts.PrintStatusOf(l, printRef(l, v.ID))
+		p.Printed, err = parts.PrintStatusOf(l, PrintKind.Ref(printID(l, v.ID)))
 	}
 	return err
 }
@@ -229,7 +229,7 @@ func paidOnline(p *billing.Payment) bool {
 
 // SlipOf is the paper of a Print.
 func SlipOf(r protocol.Reader, id care.ID) (parts.Slip, error) {
-	p, _, err := care.Read(r, PrintKind, ref(KindPrint, id).ID)
+	p, _, err := care.Read(r, PrintKind, id)
 	if err != nil {
 		return parts.Slip{}, err
 	}

@@ -39,7 +39,6 @@ var SettingsKind = care.Declare[Settings](KindSettings, protocol.ClassPublic, pr
 var SettingsRef = protocol.Ref{Kind: KindSettings, ID: "county"}
 
 func kinds() []care.Kind {
-	const personal, internal = protocol.ClassPersonal, protocol.ClassInternal
 	return []care.Kind{
 		billing.OrderKind.Kind(),
 		billing.PaymentKind.Kind(),
@@ -72,21 +71,20 @@ func kinds() []care.Kind {
 	}
 }
 
-func ref(kind protocol.Kind, id care.ID) protocol.Ref { return protocol.Ref{Kind: kind, ID: id} }
-
 func notFound() error { return protocol.Refuse("not-found", "没有找到这条缴费记录") }
 
 // find reads a record that an input names.
-func find[T any](r protocol.Reader, kind protocol.Kind, id care.ID) (T, error) {
-	v, _, err := care.Read(r, care.As[T](ref(kind, id).Kind), ref(kind, id).ID)
+func find[T any](r protocol.Reader, c care.Collection[T], id care.ID) (T, error) {
+	v, _, err := care.Read(r, c, id)
 	if !id.Valid() || errors.Is(err, protocol.ErrNotFound) {
 		err = notFound()
 	}
 	return v, err
 }
 
-func put(d *care.Deed, at protocol.Ref, person care.ID, record any, scopes ...protocol.Scope) error {
-	_, err := care.Write(d, care.As[any](at.Kind), protocol.Draft{Ref: at, Subject: person, Scopes: scopes}, &record)
+// put writes a revision that names its subject, or "" for nobody, and its scopes.
+func put[T any](d *care.Deed, c care.Collection[T], id, person care.ID, record *T, scopes ...protocol.Scope) error {
+	_, err := care.Write(d, c, protocol.Draft{Ref: c.Ref(id), Subject: person, Scopes: scopes}, record)
 	return err
 }
 
@@ -95,19 +93,19 @@ func putPayment(d *care.Deed, p *billing.Payment, scopes ...protocol.Scope) erro
 	if !p.Open() {
 		p.URL = ""
 	}
-	return put(d, ref(billing.KindPayment, p.Number), p.Person, p, scopes...)
+	return put(d, billing.PaymentKind, p.Number, p.Person, p, scopes...)
 }
 
 func putRefund(d *care.Deed, r *billing.Refund, scopes ...protocol.Scope) error {
 	r.Active = r.State == billing.RefundPending
-	return put(d, ref(billing.KindRefund, r.Number), r.Person, r, scopes...)
+	return put(d, billing.RefundKind, r.Number, r.Person, r, scopes...)
 }
 
 // each visits every match of a query, a page at a time.
-func each[T any](r protocol.Reader, q protocol.Query, visit func(care.ID, *T) error) error {
+func each[T any](r protocol.Reader, c care.Collection[T], q protocol.Query, visit func(care.ID, *T) error) error {
 	const pageSize = 500
 	for after := ""; ; {
-		found, next, err := care.List(r, care.As[T](q.Kind), q, pageSize, after)
+		found, next, err := care.List(r, c, q, pageSize, after)
 		if err != nil {
 			return err
 		}

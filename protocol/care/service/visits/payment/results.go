@@ -53,7 +53,7 @@ func wrongAmount() error { return protocol.Refuse(CodeWrongAmount, "金额不一
 
 // News returns the payment if the result changes it, nil if it does not, or a refusal if the two do not match.
 func (in Result) News(r protocol.Reader) (*billing.Payment, error) {
-	p, err := find[billing.Payment](r, billing.KindPayment, in.Number)
+	p, err := find(r, billing.PaymentKind, in.Number)
 	_, missing := protocol.AsRefusal(err)
 	switch {
 	case err != nil && !missing:
@@ -170,7 +170,7 @@ type RefundResult struct {
 
 // News is as Result.News.
 func (in RefundResult) News(r protocol.Reader) (*billing.Refund, error) {
-	refund, err := find[billing.Refund](r, billing.KindRefund, in.Number)
+	refund, err := find(r, billing.RefundKind, in.Number)
 	_, missing := protocol.AsRefusal(err)
 	switch done := in.State == billing.RefundDone; {
 	case err != nil && !missing:
@@ -212,7 +212,7 @@ func (b Books) recordRefund(d *care.Deed, in RefundResult) error {
 			return err
 		}
 	}
-	p, err := find[billing.Payment](d, billing.KindPayment, r.Payment)
+	p, err := find(d, billing.PaymentKind, r.Payment)
 	if err != nil {
 		return err
 	}

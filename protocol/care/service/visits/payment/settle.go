@@ -127,17 +127,17 @@ func requestCashBack(d *care.Deed, v *billing.Invoice) error {
 		if !p.Method.AtCounter() {
 			continue
 		}
-		at := ref(care.KindTask, refundTaskPrefix+p.Number)
-		task, err := care.ReadOrNone(d, care.TaskKind, at.ID)
+		id := refundTaskPrefix + p.Number
+		task, err := care.ReadOrNone(d, care.TaskKind, id)
 		switch {
 		case err != nil:
 		case v.Surplus[p.Number] == 0: // cashReturned ends the task
 		case task.State == "open" && task.Fen != v.Surplus[p.Number]:
 			task.Fen, task.Opened = v.Surplus[p.Number], d.Now()
-			err = put(d, at, v.Person, &task, v.Scopes()...)
+			err = put(d, care.TaskKind, id, v.Person, &task, v.Scopes()...)
 		case task.State != "open":
 			task = care.Task{
-				Reason: "cash-refund", For: care.Doctor, Site: p.Site, About: ref(billing.KindOrder, v.ID), Person: v.Person,
+				Reason: "cash-refund", For: care.Doctor, Site: p.Site, About: billing.OrderKind.Ref(v.ID), Person: v.Person,
 				Words: "有一笔现金要退还给居民", Path: billing.OrderPath(v.ID), Opened: d.Now(), State: "open",
 				Fen: v.Surplus[p.Number],
 			}
@@ -147,7 +147,7 @@ func requestCashBack(d *care.Deed, v *billing.Invoice) error {
 			if p.Site == protocol.County {
 				task.For = care.Finance
 			}
-			err = errors.Join(put(d, at, v.Person, &task, v.Scopes()...), announceCashBack(d, v, &p))
+			err = errors.Join(put(d, care.TaskKind, id, v.Person, &task, v.Scopes()...), announceCashBack(d, v, &p))
 		}
 		if err != nil {
 			return err
@@ -157,7 +157,7 @@ func requestCashBack(d *care.Deed, v *billing.Invoice) error {
 }
 
 func announceCashBack(d *care.Deed, v *billing.Invoice, p *billing.Payment) error {
-	about, reason := ref(billing.KindPayment, p.Number), fmt.Sprintf("cash-refund.%d", refundsOf(v, p.Number))
+	about, reason := billing.PaymentKind.Ref(p.Number), fmt.Sprintf("cash-refund.%d", refundsOf(v, p.Number))
 	text := "您有一笔费用可以退还，共 %s 元，请到交钱的地方办理。"
 	if p.Method == billing.PayCash {
 		text = "您有一笔现金可以退还，共 %s 元，请到交钱的地方领取。"
@@ -219,11 +219,11 @@ func shareEntries(d *care.Deed, v *billing.Invoice) error {
 	var refs []protocol.Ref
 	for _, p := range v.Payments {
 		if p.State == billing.PaymentPaid {
-			refs = append(refs, ref(billing.KindPayment, p.Number))
+			refs = append(refs, billing.PaymentKind.Ref(p.Number))
 		}
 	}
 	for _, r := range v.Refunds {
-		refs = append(refs, ref(billing.KindRefund, r.Number))
+		refs = append(refs, billing.RefundKind.Ref(r.Number))
 	}
 	for _, at := range refs {
 		rec, err := d.Get(at)
@@ -261,9 +261,8 @@ func putOrder(d *care.Deed, v *billing.Invoice) error {
 	if err != nil {
 		return err
 	}
-	at := ref(billing.KindOrder, v.ID)
-	if rec, err := d.Get(at); err == nil && slices.Equal(rec.Head().Value, value) && slices.Equal(rec.Head().Scopes, v.Scopes()) {
+	if rec, err := d.Get(billing.OrderKind.Ref(v.ID)); err == nil && slices.Equal(rec.Head().Value, value) && slices.Equal(rec.Head().Scopes, v.Scopes()) {
 		return nil
 	}
-	return put(d, at, v.Person, &o, v.Scopes()...)
+	return put(d, billing.OrderKind, v.ID, v.Person, &o, v.Scopes()...)
 }

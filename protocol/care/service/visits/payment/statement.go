@@ -40,7 +40,7 @@ var (
 
 // StatementRef names a statement; day is yyyy-mm-dd.
 func StatementRef(m billing.PayMethod, day string) protocol.Ref {
-	return ref(KindStatement, care.ID(string(m)+"."+day))
+	return StatementKind.Ref(care.ID(string(m) + "." + day))
 }
 
 // Reconciled is the input of ActStatement.
@@ -50,7 +50,7 @@ type Reconciled struct {
 
 func recordStatement(d *care.Deed, in Reconciled) error {
 	at := StatementRef(in.Statement.Method, in.Statement.Day)
-	return errors.Join(put(d, at, "", &in.Statement), clearDifference(d, NoBill, at.ID))
+	return errors.Join(care.Put(d, StatementKind, at.ID, &in.Statement), clearDifference(d, NoBill, at.ID))
 }
 
 // BillDay is the input of payment.reconcile.
@@ -74,7 +74,7 @@ func reconcile(d *care.Deed, in BillDay) error {
 	for _, m := range settings.Methods {
 		s, readErr := care.ReadOrNone(d, StatementKind, StatementRef(m, in.Day).ID)
 		s.Method, s.Day, s.Again = m, in.Day, true
-		err = errors.Join(err, readErr, put(d, StatementRef(m, in.Day), "", &s))
+		err = errors.Join(err, readErr, care.Put(d, StatementKind, StatementRef(m, in.Day).ID, &s))
 	}
 	return err
 }

@@ -85,14 +85,14 @@ func eachEntry(r protocol.Reader, t *billing.Till, visit func(protocol.Ref, *bil
 	if t.Shift == "" {
 		return nil
 	}
-	for _, kind := range []protocol.Kind{billing.KindRefund, billing.KindPayment} {
+	for _, byShift := range []protocol.Query{billing.RefundsByShift, billing.PaymentsByShift} {
 		for _, shift := range append([]care.ID{t.Shift}, t.Joined...) {
-			q := protocol.Query{Kind: kind, Index: "shift", Match: []string{string(shift)}}
-			err := each(r, q, func(id care.ID, entry *billing.Payment) error {
+			q := byShift.For(shift)
+			err := each(r, care.As[billing.Payment](q.Kind), q, func(id care.ID, entry *billing.Payment) error {
 				if slices.Contains(t.Closed, id) {
 					return nil
 				}
-				return visit(ref(kind, id), entry)
+				return visit(protocol.Ref{Kind: q.Kind, ID: id}, entry)
 			})
 			if err != nil {
 				return err

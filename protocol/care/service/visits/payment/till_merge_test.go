@@ -40,7 +40,7 @@ func TestAForkedTillCountsEachOpenPaymentOnce(t *testing.T) {
 					if _, err := care.Write(tx, billing.TillKind, draft, &billing.Till{Shift: h.shift, Entries: int(h.in), In: h.in}); err != nil {
 						return err
 					}
-					draft.Ref, draft.Parents, draft.Subject = ref(billing.KindPayment, care.ID(fmt.Sprint("P", i))), nil, "p1"
+					draft.Ref, draft.Parents, draft.Subject = billing.PaymentKind.Ref(care.ID(fmt.Sprint("P", i))), nil, "p1"
 					_, err := care.Write(tx, care.As[billing.Payment](draft.Ref.Kind), draft, &billing.Payment{Method: billing.PayCash, Fen: h.paid, Shift: h.shift, At: f.Now()})
 					return err
 				})

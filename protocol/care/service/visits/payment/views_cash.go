@@ -198,7 +198,7 @@ func closeTables(l *care.Look, cashier care.ID, in closesInput, path string) (Ta
 	type row = care.Found[Close]
 	q := AllCloses.NewestFirst()
 	if cashier != "" {
-		q.Index, q.Match = "cashier", []string{string(l.Site()), string(cashier)}
+		q = ClosesByCashier.Where(string(l.Site()), string(cashier)).NewestFirst()
 	}
 	closes := list.List[row]{
 		Title: "日结记录", Empty: "还没有日结记录", Path: path, History: true, Rows: care.Each(l, CloseKind, q),
@@ -222,7 +222,7 @@ func closeTables(l *care.Look, cashier care.ID, in closesInput, path string) (Ta
 		return nil, err
 	}
 	if in.Close != "" {
-		c, err := find[Close](l, KindClose, in.Close)
+		c, err := find(l, CloseKind, in.Close)
 		if err != nil {
 			return nil, err
 		}

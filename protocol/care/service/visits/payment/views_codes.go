@@ -105,11 +105,11 @@ func undatedLots(r protocol.Reader) (out []CodeEntry, err error) {
 		if !care.ID(initial).Valid() {
 			continue
 		}
-		q, err := care.IndexedOr(r, UploadsByUndated.Where("true", string(initial)), active)
+		q, err := care.IndexedOr(r, UploadsByUndatedLot.Where("true", string(initial)), active)
 		if err != nil {
 			return nil, err
 		}
-		err = each(r, q, func(_ care.ID, u *Upload) error {
+		err = each(r, UploadKind, q, func(_ care.ID, u *Upload) error {
 			if lot := u.Undated; !seen[lot] {
 				seen[lot], out = true, append(out, CodeEntry{Type: CodeLot, Own: lot, Name: lot})
 			}
@@ -137,7 +137,7 @@ func serviceEntries(r protocol.Reader) (out []CodeEntry, err error) {
 		if seen[code] {
 			continue
 		}
-		p, _, err := care.Read(r, billing.PriceKind, ref(billing.KindPrice, id).ID)
+		p, _, err := care.Read(r, billing.PriceKind, id)
 		if err != nil {
 			return nil, err
 		}
@@ -189,7 +189,7 @@ func readCodes(r protocol.Reader) (p CodesPage, err error) {
 
 func (p *CodesPage) addDiagnoses(r protocol.Reader) error {
 	p.Diagnoses = DiagnosisList{}
-	err := each(r, AllDiagnoses, func(_ care.ID, c *DiagnosisCategory) error {
+	err := each(r, DiagnosesKind, AllDiagnoses, func(_ care.ID, c *DiagnosisCategory) error {
 		p.Diagnoses[c.Category] = *c
 		p.ListedDiagnoses += len(c.Codes)
 		return nil
@@ -250,7 +250,7 @@ func codesPage(l *care.Look, in codesQuery) (p CodesPage, err error) {
 var codeListColumns = []list.Column[CodeEntry]{
 	{Label: "类别", Value: func(e *CodeEntry) any { return list.Word(codeTypeNames[e.Type]) }},
 	{Label: "名称", Value: func(e *CodeEntry) any {
-		return screen.Cell{Text: e.Name, Href: CodesPath + "/" + string(mappingRef(e.Type, e.Own).ID)}
+		return screen.Cell{Text: e.Name, Href: CodesPath + "/" + string(mappingID(e.Type, e.Own))}
 	}},
 	{Label: "说明", Under: "名称", Value: func(e *CodeEntry) any { return list.Word(e.Note) }},
 	{Label: "本地编码", Value: func(e *CodeEntry) any {
@@ -287,7 +287,7 @@ func codePage(l *care.Look, in codeInput) (CodePage, error) {
 	if err != nil {
 		return CodePage{}, err
 	}
-	i := slices.IndexFunc(county.Entries, func(e CodeEntry) bool { return mappingRef(e.Type, e.Own).ID == in.Entry })
+	i := slices.IndexFunc(county.Entries, func(e CodeEntry) bool { return mappingID(e.Type, e.Own) == in.Entry })
 	if i < 0 {
 		return CodePage{}, protocol.Refuse("not-found", "没有找到要对码的项目")
 	}

@@ -57,7 +57,7 @@ func TestCodesOpenOnePriceOfEachCodeAndOnlyUndatedUploads(t *testing.T) {
 		place := care.ID(fmt.Sprintf("v%02d", n))
 		county.Seed(billing.PriceRef(place, "AB.1"), "", &billing.Price{Code: "AB.1", Stopped: n == 0})
 		county.Seed(billing.PriceRef(place, "1"), "", &billing.Price{Code: "1"})
-		county.Seed(ref(KindUpload, place), "", &Upload{At: w.Now(), Active: true})
+		county.Seed(UploadKind.Ref(place), "", &Upload{At: w.Now(), Active: true})
 	}
 	county.Seed(billing.PriceRef("v49", "rare"), "", &billing.Price{Code: "rare"})
 	for id, u := range map[care.ID]Upload{
@@ -67,7 +67,7 @@ func TestCodesOpenOnePriceOfEachCodeAndOnlyUndatedUploads(t *testing.T) {
 		"parked": {Undated: "iron B3"},
 	} {
 		u.At = w.Now()
-		county.Seed(ref(KindUpload, id), "", &u)
+		county.Seed(UploadKind.Ref(id), "", &u)
 	}
 	list := func(building string) map[protocol.Kind]int {
 		opened := map[protocol.Kind]int{}

@@ -43,7 +43,7 @@ func (b Books) withholdInsurerText(r protocol.Reader, f *Difference) error {
 		e := &f.Entries[i]
 		var paid billing.Payment
 		if e.Payment != "" {
-			if paid, err = care.ReadOrNone(r, billing.PaymentKind, ref(billing.KindPayment, e.Payment).ID); err != nil {
+			if paid, err = care.ReadOrNone(r, billing.PaymentKind, e.Payment); err != nil {
 				return fmt.Errorf("read the payment of a differing entry: %w", err)
 			}
 		}

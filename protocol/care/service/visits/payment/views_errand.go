@@ -115,9 +115,8 @@ func remainderMethod(l *care.Look, v *billing.Invoice) (billing.PayMethod, error
 	if v.Settlement == nil || v.Settlement.Number != v.Payments[len(v.Payments)-1].Number {
 		return "", nil
 	}
-	recent, _, err := care.First(l, billing.PaymentKind, protocol.Query{ // an older one is no habit
-		Kind: billing.KindPayment, Index: "person", Match: []string{string(v.Person)}, Latest: true,
-	}, maxAttempts)
+	q := billing.PaymentsByPerson.For(v.Person).NewestFirst()
+	recent, _, err := care.First(l, billing.PaymentKind, q, maxAttempts) // an older one is no habit
 	at := slices.IndexFunc(recent, func(p care.Found[billing.Payment]) bool {
 		return p.Value.Received() > 0 && p.Value.Method != billing.PayInsurance
 	})

@@ -14,7 +14,7 @@ const filingsPath = "/payment/filings"
 
 // currentFiling reads a place's last upload. One under an earlier institution code counts as none, but keeps its form.
 func currentFiling(r protocol.Reader, place care.ID, t FilingType) (Filing, error) {
-	f, err := care.ReadOrNone(r, FilingKind, filingRef(place, t).ID)
+	f, err := care.ReadOrNone(r, FilingKind, filingID(place, t))
 	if err != nil {
 		return f, err
 	}
@@ -48,7 +48,7 @@ func (f *Filing) mark(mapped []CatalogueEntry) *screen.Mark {
 // filingsPage lists the places that have an institution code.
 func filingsPage(l *care.Look, in list.Query) (Tables, error) {
 	var places []filingRow
-	err := each(l, care.AllOrganisations, func(id care.ID, o *care.Organisation) error {
+	err := each(l, care.OrganisationKind, care.AllOrganisations, func(id care.ID, o *care.Organisation) error {
 		code, err := NationalCode(l, CodeInstitution, string(id))
 		if code != "" && care.ReachHere(l).Has(id) {
 			name := screen.Cell{Text: o.Name, Note: code, Href: filingsPath + "/" + string(id)}
@@ -120,7 +120,7 @@ func (f *Filing) state(mapped []CatalogueEntry) FilingState {
 }
 
 func filingPage(l *care.Look, in FilingInput) (p FilingPage, err error) {
-	place, err := find[care.Organisation](l, care.KindOrganisation, in.Place)
+	place, err := find(l, care.OrganisationKind, in.Place)
 	if err != nil {
 		return p, err
 	}

@@ -29,7 +29,7 @@ func TestFilingsPageListsEachCodedPlaceOnce(t *testing.T) {
 	for n := range pageRows + 1 {
 		place := fmt.Sprint("p", n)
 		county.Seed(care.OrganisationKind.Ref(care.ID(place)), "", &care.Organisation{Name: place})
-		county.Seed(mappingRef(CodeInstitution, place), "", &Mapping{Code: fmt.Sprint("H", n)})
+		county.Seed(MappingKind.Ref(mappingID(CodeInstitution, place)), "", &Mapping{Code: fmt.Sprint("H", n)})
 	}
 	listed := map[string]bool{}
 	for i, want := range []int{pageRows, 1} {

@@ -45,7 +45,9 @@ func statementsPage(l *care.Look, in list.Query) (ListPage, error) {
 }
 
 func differencesIn(state string) protocol.Query {
-	return protocol.Query{Kind: KindDifference, Index: "state", Match: []string{state}, Latest: state == differenceDone}
+	q := DifferencesByState.Where(state)
+	q.Latest = state == differenceDone
+	return q
 }
 
 func differencesPage(l *care.Look, in list.Query) (Tables, error) {
@@ -97,7 +99,7 @@ func differingEntries(entries []DifferingEntry) screen.Table {
 }
 
 func (b Books) differencePage(l *care.Look, in differenceInput) (DifferencePage, error) {
-	f, err := find[Difference](l, KindDifference, in.Difference)
+	f, err := find(l, DifferenceKind, in.Difference)
 	if err != nil {
 		return DifferencePage{}, err
 	}

@@ -185,7 +185,7 @@ type entryRow struct {
 
 func (f monthFigure) entries(r protocol.Reader) iter.Seq2[entryRow, error] {
 	return func(yield func(entryRow, error) bool) {
-		for e, err := range care.Each(r, monthEntryKind, monthEntriesByKeys.Where(f.key())) {
+		for e, err := range care.Each(r, monthEntryKind, monthEntriesByKey.Where(f.key())) {
 			if err != nil {
 				yield(entryRow{}, err)
 				return
@@ -205,7 +205,7 @@ func (f monthFigure) entries(r protocol.Reader) iter.Seq2[entryRow, error] {
 }
 
 func (e *entryRow) fill(r protocol.Reader) error {
-	order, err := care.ReadOrNone(r, billing.OrderKind, ref(billing.KindOrder, e.source).ID)
+	order, err := care.ReadOrNone(r, billing.OrderKind, e.source)
 	if err != nil {
 		return err
 	}

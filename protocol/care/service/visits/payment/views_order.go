@@ -131,7 +131,7 @@ type orderInput struct {
 }
 
 func (b Books) orderPage(l *care.Look, in orderInput) (OrderPage, error) {
-	v, err := b.invoiceFor(l, l.Actor, cmp.Or(in.Order, care.OrderID(ref(in.Kind, in.ID))))
+	v, err := b.invoiceFor(l, l.Actor, cmp.Or(in.Order, care.OrderID(protocol.Ref{Kind: in.Kind, ID: in.ID})))
 	if err != nil {
 		return OrderPage{}, err
 	}
@@ -297,7 +297,7 @@ func (p *OrderPage) addLinks(l *care.Look, v *billing.Invoice) {
 
 func attemptOf(r protocol.Reader, p *billing.Payment) (*Attempt, error) {
 	out := &Attempt{Payment: *p, Name: methodNames[p.Method], OwnShare: p.OwnShare()}
-	given, err := care.Exists(r, ref(billing.KindPayInstruction, p.Number))
+	given, err := care.Exists(r, billing.PayInstructionKind.Ref(p.Number))
 	if err != nil {
 		return nil, err
 	}

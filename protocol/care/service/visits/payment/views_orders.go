@@ -44,7 +44,7 @@ func (in *searchInput) query(r protocol.Reader) (protocol.Query, error) {
 	typed := strings.ToUpper(normal.Text(in.Search))
 	q := billing.OrdersByNumber.Where(cmp.Or(care.ReadPaperCode(typed), typed))
 	for _, kind := range []protocol.Kind{billing.KindPayment, billing.KindRefund} {
-		if entry, err := find[ByOrder](r, kind, care.ID(typed)); err == nil {
+		if entry, err := find(r, care.As[ByOrder](kind), care.ID(typed)); err == nil {
 			q.Match[0] = orderNumber(r, entry.Order)
 		}
 	}
@@ -108,7 +108,8 @@ func (b Books) ordersPage(l *care.Look, in searchInput) (ListPage, error) {
 	}
 	rows := list.From(l, q, func(o care.Found[billing.Order]) (orderRow, bool) { return orderRow{Found: o}, true })
 	days := period{q.From, q.To}
-	if q.Index != "number" {
+	searched := q.Index == billing.OrdersByNumber.Index
+	if !searched {
 		unpaid, err := debtRows(l, days, func(d care.Found[billing.Debt]) (orderRow, bool) {
 			return orderRow{Found: care.Found[billing.Order]{Record: d.Record, Value: billing.Order{At: d.Value.At}}, debt: true}, true
 		})
@@ -120,11 +121,11 @@ func (b Books) ordersPage(l *care.Look, in searchInput) (ListPage, error) {
 	t, err := list.List[orderRow]{
 		Title: "缴费订单", Empty: "没有找到缴费订单", Path: "/payment/orders", History: true,
 		Filters:  in.filters(places),
-		Searched: q.Index == "number",
+		Searched: searched,
 		Rows:     rows,
 		Fill: func(o *orderRow) (err error) {
 			if o.debt {
-				if _, err := l.Heads(ref(billing.KindOrder, o.Ref.ID)); !errors.Is(err, protocol.ErrNotFound) {
+				if _, err := l.Heads(billing.OrderKind.Ref(o.Ref.ID)); !errors.Is(err, protocol.ErrNotFound) {
 					return err // it is listed among the orders, so it is not priced here
 				}
 				o.Value.Number = orderNumber(l, o.Ref.ID)

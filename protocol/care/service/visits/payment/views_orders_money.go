@@ -16,7 +16,7 @@ func (o *orderRow) readMoney(r protocol.Reader) error {
 	if len(o.invoice.Payments) == 0 {
 		return nil
 	}
-	entry, err := care.ReadOrNone(r, monthEntryKind, ref(kindMonthEntry, o.Ref.ID).ID)
+	entry, err := care.ReadOrNone(r, monthEntryKind, o.Ref.ID)
 	if err != nil {
 		return err
 	}
@@ -84,7 +84,7 @@ func ordersMovedIn(r protocol.Reader, days period) iter.Seq2[orderRow, error] {
 		from := slices.MaxFunc([]time.Time{days.from, dayAround(first.Value.At.AddDate(-1, 0, 0)).from}, time.Time.Compare)
 		seen := map[care.ID]bool{}
 		for day := from; day.Before(days.to) && day.Before(r.Now()); day = day.AddDate(0, 0, 1) {
-			q := monthEntriesByKeys.Where(dayOf(day)).Unopened()
+			q := monthEntriesByKey.Where(dayOf(day)).Unopened()
 			for entry, err := range care.Every(r, q) {
 				if err != nil {
 					yield(orderRow{}, err)
@@ -105,7 +105,7 @@ func ordersMovedIn(r protocol.Reader, days period) iter.Seq2[orderRow, error] {
 
 // orderOutside reads an order of another day. It leaves out a daily close, and an order beyond the viewer's reach.
 func orderOutside(r protocol.Reader, id care.ID, days period) (row orderRow, listed bool, err error) {
-	row.Value, row.Record, err = care.Read(r, billing.OrderKind, ref(billing.KindOrder, id).ID)
+	row.Value, row.Record, err = care.Read(r, billing.OrderKind, id)
 	if _, refused := protocol.AsRefusal(err); refused || errors.Is(err, protocol.ErrNotFound) {
 		return row, false, nil
 	}

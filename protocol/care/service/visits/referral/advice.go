@@ -40,12 +40,12 @@ func (s *Summary) advice() handover.Advice {
 
 // pendingAdvice keeps a summary with lines until a visit is saved from it. A follow-up by telephone changes no medicine.
 func pendingAdvice(l *care.Look, person care.ID) (out []handover.Advice, _ error) {
-	referrals, err := find(l, 0, "person", string(person))
+	referrals, err := find(l, 0, ReferralsByPerson.For(person))
 	for _, p := range referrals {
 		if p.State != Returned {
 			continue
 		}
-		s, rec, err := care.Read(care.Unmasked(l), SummaryKind, p.ref(KindSummary).ID)
+		s, rec, err := care.Read(care.Unmasked(l), SummaryKind, p.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -72,7 +72,7 @@ func pendingAdvice(l *care.Look, person care.ID) (out []handover.Advice, _ error
 
 // adopted records the visit as the referral's follow-up.
 func adopted(d *care.Deed, person, id, note care.ID) error {
-	referrals, err := find(d, 0, "person", string(person))
+	referrals, err := find(d, 0, ReferralsByPerson.For(person))
 	for _, p := range referrals {
 		if p.ID != id || p.State != Returned {
 			continue
@@ -89,7 +89,7 @@ func (s *Sheet) addAdoption(l *care.Look) error {
 	if s.State != Returned || s.Documents[0].Withheld != nil {
 		return nil
 	}
-	v, _, err := care.Read(l, SummaryKind, s.ref(KindSummary).ID)
+	v, _, err := care.Read(l, SummaryKind, s.ID)
 	if err != nil {
 		return err
 	}

@@ -78,7 +78,7 @@ func (v Letter) closeAlarms(d *care.Deed) error {
 
 // followUpAlarms hands a patient back to the station when the referral that closed their alarm is withdrawn.
 func (p *Progress) followUpAlarms(d *care.Deed) error {
-	letter, err := care.ReadOrNone(care.Unmasked(d), LetterKind, p.ref(KindLetter).ID)
+	letter, err := care.ReadOrNone(care.Unmasked(d), LetterKind, p.ID)
 	if !letter.Urgent || len(letter.Alarms) == 0 {
 		return err
 	}

@@ -79,7 +79,7 @@ func allergyChanges() care.Derivation {
 
 // flagChangedAllergies opens one task for each open referral and set of changed allergens.
 func flagChangedAllergies(d *care.Deed, person care.ID) error {
-	referrals, err := find(d, 0, "person", string(person))
+	referrals, err := find(d, 0, ReferralsByPerson.For(person))
 	if err != nil {
 		return err
 	}
@@ -100,7 +100,7 @@ func flagChangedAllergies(d *care.Deed, person care.ID) error {
 		}
 	}
 	for _, p := range referrals {
-		letter, _, err := care.Read(d, LetterKind, p.ref(KindLetter).ID)
+		letter, _, err := care.Read(d, LetterKind, p.ID)
 		if errors.Is(err, protocol.ErrNotFound) {
 			continue
 		}
@@ -166,27 +166,30 @@ func allergyStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out
 		if withdrawn {
 			continue
 		}
-		if out, err = appendAllergies[Letter](out, r, f.Value.ref(KindLetter)); err != nil {
+		if out, err = appendAllergies(out, r, LetterKind, f.Value.ID); err != nil {
 			return nil, err
 		}
 		if f.Value.State != Returned {
 			continue
 		}
-		if out, err = appendAllergies[Summary](out, r, f.Value.ref(KindSummary)); err != nil {
+		if out, err = appendAllergies(out, r, SummaryKind, f.Value.ID); err != nil {
 			return nil, err
 		}
 	}
 	return out, nil
 }
 
-func appendAllergies[T document](out []summary.Statement, r protocol.Reader, ref protocol.Ref) ([]summary.Statement, error) {
-	doc, rec, err := care.Read(r, care.As[T](ref.Kind), ref.ID)
+func appendAllergies[T document](
+	out []summary.Statement, r protocol.Reader, c care.Collection[T], id care.ID,
+) ([]summary.Statement, error) {
+	doc, rec, err := care.Read(r, c, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return out, nil
 	}
 	if err != nil {
 		return nil, err
 	}
+	ref := c.Ref(id)
 	for i, s := range doc.allergies() {
 		s.ID, s.Position = summary.DerivedID(ref.ID, string(ref.Kind), s.Name, s.Detail, s.Passage), i
 		s.Source, s.Protected = ref, care.Locked(&rec)

@@ -55,7 +55,7 @@ func unstaffedDepartments(r protocol.Reader) (map[care.ID][]care.ID, error) {
 // incoming lists the referrals in a state to a county doctor's departments, newest first. limit applies to each department.
 func (who party) incoming(r protocol.Reader, limit int, state string) (out []*Progress, _ error) {
 	for _, department := range who.departments {
-		found, err := find(r, limit, "department", string(department), state)
+		found, err := find(r, limit, ReferralsByDepartment.Where(string(department), state))
 		if err != nil {
 			return nil, err
 		}

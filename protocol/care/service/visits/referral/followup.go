@@ -80,7 +80,7 @@ func (p *Progress) closeFollowedUp(d *care.Deed) error {
 		return err
 	}
 	for _, f := range tasks {
-		own := f.Value.About == p.ref(KindProgress) && f.Value.Reason == "referral" && f.Value.For == d.Actor.Role
+		own := f.Value.About == ProgressKind.Ref(p.ID) && f.Value.Reason == "referral" && f.Value.For == d.Actor.Role
 		if !own || undecided && f.Value.Words == wordsSummary {
 			continue
 		}
@@ -145,7 +145,7 @@ func overdue(r protocol.Reader) (out []care.Request, err error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	for rec, err := range care.Every(r, ProgressesByDue.Before(r.Now()).Unopened()) {
+	for rec, err := range care.Every(r, ReferralsByDue.Before(r.Now()).Unopened()) {
 		if err != nil {
 			return nil, err
 		}

@@ -151,7 +151,7 @@ func (ports Ports) write() care.Action {
 
 // mayOpen allows a living patient one open referral to a department, and an urgent one on top of a routine one.
 func (in Request) mayOpen(r protocol.Reader) error {
-	others, err := find(r, 0, "person", string(in.Person))
+	others, err := find(r, 0, ReferralsByPerson.For(in.Person))
 	for _, p := range others {
 		if p.open() && p.Department == in.Department && (p.Urgent || !in.Urgent) {
 			return protocol.Refuse("referral-open", "已有转往该科室的转诊单").Offer(p.Path())

@@ -40,7 +40,7 @@ func mentionStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out
 }
 
 func (p *Progress) appendMentions(out []summary.Statement, r protocol.Reader) ([]summary.Statement, error) {
-	ref := p.ref(KindSummary)
+	ref := SummaryKind.Ref(p.ID)
 	doc, rec, err := care.Read(r, SummaryKind, ref.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return out, nil

@@ -36,8 +36,8 @@ type printInput struct {
 	parts.BrowserPrint
 }
 
-func printRef(r protocol.Reader, id care.ID) protocol.Ref {
-	return PrintKind.Ref(id + "." + care.ID(r.Site()))
+func printID(r protocol.Reader, id care.ID) care.ID {
+	return id + "." + care.ID(r.Site())
 }
 
 // loadForPrint loads an open referral for its author's side. An action's reader masks nothing, so the opening is checked here.
@@ -49,7 +49,7 @@ func loadForPrint(r protocol.Reader, who care.Actor, id care.ID) (*Progress, err
 	if err := care.NeedConsent(r, who, p.Person, care.ConsentHealth); err != nil {
 		return nil, err
 	}
-	_, letter, err := care.Read(r, LetterKind, p.ref(KindLetter).ID)
+	_, letter, err := care.Read(r, LetterKind, p.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -69,8 +69,8 @@ func printLetter() care.Action {
 				return err
 			}
 		}
-		ref := printRef(d, p.ID)
-		last, err := care.ReadOrNone(d, PrintKind, ref.ID)
+		id := printID(d, p.ID)
+		last, err := care.ReadOrNone(d, PrintKind, id)
 		if err != nil {
 			return err
 		}
@@ -78,7 +78,7 @@ func printLetter() care.Action {
 			last.Copy++
 		}
 		last.Referral, last.BrowserPrint = p.ID, in.BrowserPrint
-		_, err = care.Write(d, PrintKind, protocol.Draft{Ref: ref, Subject: p.Person}, &last)
+		_, err = care.Write(d, PrintKind, protocol.Draft{Ref: PrintKind.Ref(id), Subject: p.Person}, &last)
 		return err
 	})
 }
@@ -106,14 +106,14 @@ func (ports Ports) browserFileView() care.View {
 		if err != nil {
 			return parts.Sheet{}, err
 		}
-		last, err := care.ReadOrNone(l, PrintKind, printRef(l, p.ID).ID)
+		last, err := care.ReadOrNone(l, PrintKind, printID(l, p.ID))
 		if err != nil {
 			return parts.Sheet{}, err
 		}
 		if err := last.NeedBrowser(); err != nil {
 			return parts.Sheet{}, err
 		}
-		copyNumber, err := parts.CopyNumber(l, p.ref(KindLetter), false, last.Copy)
+		copyNumber, err := parts.CopyNumber(l, LetterKind.Ref(p.ID), false, last.Copy)
 		if err != nil {
 			return parts.Sheet{}, err
 		}
@@ -126,7 +126,7 @@ func (ports Ports) browserFileView() care.View {
 // paper is the signed letter, with the patient's identity and the hospital's answer so far.
 func (ports Ports) paper(l *care.Look, p *Progress) (parts.Sheet, error) {
 	l.Saw(p.Person, 1)
-	letter, _, err := care.Read(l, LetterKind, p.ref(KindLetter).ID)
+	letter, _, err := care.Read(l, LetterKind, p.ID)
 	if err != nil {
 		return parts.Sheet{}, fmt.Errorf("read the letter: %w", err)
 	}
@@ -181,6 +181,6 @@ func (s *Sheet) addPrinting(l *care.Look, who party) (err error) {
 		})
 	}
 	s.Papers = append(s.Papers, screen.BrowserPrintButton("本机打印", string(ActPrint), "/referral/pdf/"+string(s.ID), id))
-	s.Printed, err = parts.PrintStatusOf(l, s.ref(KindLetter))
+	s.Printed, err = parts.PrintStatusOf(l, LetterKind.Ref(s.ID))
 	return err
 }

@@ -64,14 +64,14 @@ type Progress struct {
 var (
 	ProgressKind = care.Declare[Progress](KindProgress, protocol.ClassHealth, protocol.RetainClinical,
 		care.Kind{Subject: "person", Decider: care.Supervisor})
-	ProgressesByPerson       = ProgressKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
-	ProgressesByState        = ProgressKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
-	ProgressesByOrganisation = ProgressKind.Index(protocol.Index{Name: "organisation", Fields: []string{"organisation", "state"}, Time: "at"})
-	ProgressesByDepartment   = ProgressKind.Index(protocol.Index{Name: "department", Fields: []string{"department", "state"}, Time: "at"})
-	ProgressesBySite         = ProgressKind.Index(protocol.Index{Name: "site", Fields: []string{"site", "state"}, Time: "at"})
-	ProgressesByBy           = ProgressKind.Index(protocol.Index{Name: "by", Fields: []string{"by", "state"}, Time: "at"})
-	ProgressesByDue          = ProgressKind.Index(protocol.Index{Name: "due", Time: "due"})
-	AllProgresses            = ProgressKind.Index(protocol.Index{Name: "all", Time: "at"})
+	ReferralsByPerson       = ProgressKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	ReferralsByState        = ProgressKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"})
+	ReferralsByOrganisation = ProgressKind.Index(protocol.Index{Name: "organisation", Fields: []string{"organisation", "state"}, Time: "at"})
+	ReferralsByDepartment   = ProgressKind.Index(protocol.Index{Name: "department", Fields: []string{"department", "state"}, Time: "at"})
+	ReferralsBySite         = ProgressKind.Index(protocol.Index{Name: "site", Fields: []string{"site", "state"}, Time: "at"})
+	ReferralsByReferrer     = ProgressKind.Index(protocol.Index{Name: "by", Fields: []string{"by", "state"}, Time: "at"})
+	ReferralsByDue          = ProgressKind.Index(protocol.Index{Name: "due", Time: "due"})
+	AllReferrals            = ProgressKind.Index(protocol.Index{Name: "all", Time: "at"})
 )
 
 func (v Letter) draft(id care.ID) *Progress {
@@ -92,13 +92,12 @@ func (p *Progress) Status() screen.Mark {
 	return stateMarks[p.State]
 }
 
-func (p *Progress) open() bool                          { return p.State == Sent || p.State == Accepted }
-func (p *Progress) ref(kind protocol.Kind) protocol.Ref { return protocol.Ref{Kind: kind, ID: p.ID} }
-func (p *Progress) intakeTask() care.ID                 { return p.ID + ".intake" }
-func (p *Progress) residentPath() string                { return "/referral/read/" + string(p.ID) }
+func (p *Progress) open() bool           { return p.State == Sent || p.State == Accepted }
+func (p *Progress) intakeTask() care.ID  { return p.ID + ".intake" }
+func (p *Progress) residentPath() string { return "/referral/read/" + string(p.ID) }
 
 func (p *Progress) save(d *care.Deed) error {
-	return care.Put(d, ProgressKind, p.ref(KindProgress).ID, p)
+	return care.Put(d, ProgressKind, p.ID, p)
 }
 
 // become saves a step taken in the county.
@@ -133,9 +132,9 @@ func load(r protocol.Reader, id care.ID) (*Progress, error) {
 }
 
 // find lists signed referrals, newest first.
-func find(r protocol.Reader, limit int, index string, match ...string) (out []*Progress, err error) {
-	q := protocol.Query{Kind: KindProgress, Index: index, Match: match, Latest: true}
-	found, _, err := care.First(r, ProgressKind, q, cmp.Or(limit, math.MaxInt)) // only closed ones are asked for with a limit
+func find(r protocol.Reader, limit int, q protocol.Query) (out []*Progress, err error) {
+	// Only closed ones are asked for with a limit.
+	found, _, err := care.First(r, ProgressKind, q.NewestFirst(), cmp.Or(limit, math.MaxInt))
 	for i := range found {
 		found[i].Value.local = unsent(r, &found[i].Record)
 		out = append(out, &found[i].Value)
@@ -193,7 +192,7 @@ func notParty() error { return protocol.Refuse("not-party", "这张转诊单不�
 // cares gives the receiving department a care relationship. The author has one only through a consultation, so
 // nobody opens a record by writing a letter.
 func cares(r protocol.Reader, actor care.Actor, person care.ID) (bool, error) {
-	all, err := find(r, 0, "person", string(person))
+	all, err := find(r, 0, ReferralsByPerson.For(person))
 	if len(all) == 0 {
 		return false, err
 	}
@@ -207,7 +206,7 @@ func cares(r protocol.Reader, actor care.Actor, person care.ID) (bool, error) {
 
 func (p *Progress) task(role care.Role, site protocol.Site, words string) care.Task {
 	return care.Task{
-		Reason: "referral", For: role, Site: site, About: p.ref(KindProgress), Person: p.Person, Path: p.Path(), Words: words,
+		Reason: "referral", For: role, Site: site, About: ProgressKind.Ref(p.ID), Person: p.Person, Path: p.Path(), Words: words,
 		Now: p.Urgent && p.State != Returned, Subject: p.Recipient,
 	}
 }
@@ -222,7 +221,7 @@ func (p *Progress) tellStation(d *care.Deed, words string) error {
 
 func (p *Progress) tellPatient(d *care.Deed) error {
 	return care.Notify(d, care.Notice{
-		Person: p.Person, About: p.ref(KindProgress), Reason: string(p.State), Path: p.residentPath(),
+		Person: p.Person, About: ProgressKind.Ref(p.ID), Reason: string(p.State), Path: p.residentPath(),
 		Text: "您的转诊有新消息，请在自助机或手机上查看，或问村医。",
 	})
 }

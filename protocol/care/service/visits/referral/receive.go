@@ -173,7 +173,7 @@ func summarise[Order any]() care.Action {
 		if err != nil {
 			return err
 		}
-		letter, rec, readErr := care.Read(d, LetterKind, p.ref(KindLetter).ID)
+		letter, rec, readErr := care.Read(d, LetterKind, p.ID)
 		name, err := author(d, d.Actor.ID)
 		if err := cmp.Or(readErr, err); err != nil {
 			return err
@@ -190,7 +190,7 @@ func summarise[Order any]() care.Action {
 		if err := in.Recheck.AddTo(&in.Plan, d); err != nil {
 			return err
 		}
-		draft := protocol.Draft{Ref: p.ref(KindSummary), Subject: p.Person}
+		draft := protocol.Draft{Ref: SummaryKind.Ref(p.ID), Subject: p.Person}
 		if care.Locked(&rec) {
 			draft.Class = protocol.ClassSensitive
 		}

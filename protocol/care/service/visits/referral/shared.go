@@ -21,7 +21,7 @@ func SharedAt(r protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Doc
 	if err := at.Decode(&p); err != nil {
 		return nil, err
 	}
-	v, _, err := care.Read(r, LetterKind, p.ref(KindLetter).ID)
+	v, _, err := care.Read(r, LetterKind, p.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +53,7 @@ func SharedAt(r protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Doc
 	case Withdrawn, Declined:
 		d.Withdraw(stateMarks[p.State].Text)
 	case Returned:
-		s, _, err := care.Read(r, SummaryKind, p.ref(KindSummary).ID)
+		s, _, err := care.Read(r, SummaryKind, p.ID)
 		if err != nil {
 			return nil, err
 		}

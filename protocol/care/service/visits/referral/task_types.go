@@ -55,7 +55,7 @@ func (p *Progress) summaryResult(r protocol.Reader, t care.Task) (string, error)
 	if err != nil {
 		return "", err
 	}
-	s, _, err := care.Read(care.Unmasked(r), SummaryKind, p.ref(KindSummary).ID)
+	s, _, err := care.Read(care.Unmasked(r), SummaryKind, p.ID)
 	if err != nil {
 		return "", err
 	}
@@ -77,5 +77,5 @@ func (p *Progress) summaryResult(r protocol.Reader, t care.Task) (string, error)
 }
 
 func (p *Progress) undecided(r protocol.Reader) (bool, error) {
-	return handover.Undecided(r, p.Person, p.ref(KindSummary))
+	return handover.Undecided(r, p.Person, SummaryKind.Ref(p.ID))
 }

@@ -55,14 +55,14 @@ type listRow struct {
 func (who party) work(r protocol.Reader, state string, limit int) ([]*Progress, error) {
 	switch who.Role {
 	case care.Supervisor:
-		return find(r, limit, "state", state)
+		return find(r, limit, ReferralsByState.Where(state))
 	case care.Scheduler:
-		return find(r, limit, "organisation", string(who.organisation), state)
+		return find(r, limit, ReferralsByOrganisation.Where(string(who.organisation), state))
 	case care.Doctor:
-		return find(r, limit, "site", string(who.site), state)
+		return find(r, limit, ReferralsBySite.Where(string(who.site), state))
 	}
 	incoming, readErr := who.incoming(r, limit, state)
-	own, err := find(r, limit, "by", string(who.ID), state)
+	own, err := find(r, limit, ReferralsByReferrer.Where(string(who.ID), state))
 	return append(incoming, slices.DeleteFunc(own, who.receives)...), cmp.Or(readErr, err)
 }
 
@@ -73,7 +73,7 @@ func (p *Progress) Number() string { return care.PaperNumber(p.ID) }
 
 // numbered is work for those with a number, however old. It opens only the records that match.
 func (who party) numbered(r protocol.Reader, state State, digits string) (out []*Progress, _ error) {
-	q := ProgressesByState.Where(string(state)).Unopened()
+	q := ReferralsByState.Where(string(state)).Unopened()
 	for rec, err := range care.Every(r, q) {
 		if err != nil {
 			return nil, err
@@ -192,8 +192,7 @@ func personView() care.View {
 	v.Consent = care.ConsentHealth
 	return care.Show(v, func(l *care.Look, in care.AboutPerson) (ListPage, error) {
 		var all []*Progress
-		q := LettersByPerson.For(in.Person).NewestFirst()
-		letters, readErr := care.All(l, care.As[struct{}](KindLetter), q)
+		letters, readErr := care.All(l, LetterKind, LettersByPerson.For(in.Person).NewestFirst())
 		for _, letter := range letters {
 			p, err := load(l, letter.Ref.ID)
 			if err != nil {
@@ -219,7 +218,7 @@ func mineView() care.View {
 	return care.Show(view("referral.mine", resident), func(l *care.Look, in pageInput) (screen.Pick, error) {
 		out := screen.Pick{Label: "我的转诊", Path: "/referral", Page: in.Page, None: screen.Empty{Icon: "hospital", Title: "没有转诊记录"}}
 		me := care.Self(l.Actor)
-		all, err := find(l, 0, "person", string(me))
+		all, err := find(l, 0, ReferralsByPerson.For(me))
 		l.Saw(me, len(all))
 		for _, p := range all {
 			out.All = append(out.All, screen.Tile{Label: p.Status().Text, Note: screen.Stamp(p.At), Href: p.residentPath()})

@@ -71,9 +71,9 @@ func (Sheet) Text(form, label string) screen.Field {
 	return screen.Field{Name: "text", Apart: "-" + form, Label: label}
 }
 
-func addDocument[T document](l *care.Look, s *Sheet, title string, kind protocol.Kind) error {
+func addDocument[T document](l *care.Look, s *Sheet, title string, c care.Collection[T]) error {
 	doc := Document{Title: title}
-	v, _, err := care.Read(l, care.As[T](s.ref(kind).Kind), s.ref(kind).ID)
+	v, _, err := care.Read(l, c, s.ID)
 	if refusal, ok := protocol.AsRefusal(cmp.Or(s.denied, err)); ok {
 		doc.Withheld, err = refusal, nil
 	} else {
@@ -82,7 +82,7 @@ func addDocument[T document](l *care.Look, s *Sheet, title string, kind protocol
 	if letter, isLetter := any(&v).(*Letter); isLetter && doc.Withheld == nil && err == nil && s.State != Draft {
 		doc.Lines, err = letter.currentLines(l, doc.Lines)
 	}
-	if path := "/signature/of/" + string(kind) + "/" + string(s.ID); l.MayOpen(path) {
+	if path := "/signature/of/" + string(c.Kind().Kind) + "/" + string(s.ID); l.MayOpen(path) {
 		doc.Signature = path
 	}
 	s.Documents = append(s.Documents, doc)
@@ -110,9 +110,9 @@ func (ports Ports) sheetView() care.View {
 			s.CasePath = "/consult/case/" + string(p.Case)
 		}
 		if s.Booking, err = ports.booking(l, p); err == nil && p.State == Returned {
-			err = addDocument[Summary](l, &s, "回转小结", KindSummary)
+			err = addDocument(l, &s, "回转小结", SummaryKind)
 		}
-		err = cmp.Or(readErr, err, addDocument[Letter](l, &s, "转诊单", KindLetter), s.addRemarks(l), s.addForms(l, ports, who))
+		err = cmp.Or(readErr, err, addDocument(l, &s, "转诊单", LetterKind), s.addRemarks(l), s.addForms(l, ports, who))
 		if err != nil {
 			return s, err
 		}
@@ -151,7 +151,7 @@ func (s *Sheet) addForms(l *care.Look, ports Ports, who party) error {
 		return nil
 	}
 	if s.State == Accepted && who.Role == care.CountyDoctor && s.denied == nil {
-		draft, err := care.ReadOrNone(l, SummaryKind, s.ref(KindSummary).ID)
+		draft, err := care.ReadOrNone(l, SummaryKind, s.ID)
 		if err != nil {
 			return err
 		}
@@ -203,7 +203,7 @@ func (s *Sheet) proposeFindings(l *care.Look) (Findings, error) {
 	case booked <= today:
 		out.Day = booked
 	}
-	letter, _, err := care.Read(l, LetterKind, s.ref(KindLetter).ID)
+	letter, _, err := care.Read(l, LetterKind, s.ID)
 	if _, protected := protocol.AsRefusal(err); protected {
 		return out, nil
 	}
@@ -231,7 +231,7 @@ func (ports Ports) readView() care.View {
 		}
 		l.Saw(p.Person, 1)
 		if p.State == Returned {
-			s, _, err := care.Read(l, SummaryKind, p.ref(KindSummary).ID)
+			s, _, err := care.Read(l, SummaryKind, p.ID)
 			page.Advice = s.Plan
 			return page, err
 		}

@@ -20,13 +20,13 @@ func OfVisit(l *care.Look, note care.ID) (*screen.Table, error) {
 	if !consented {
 		return nil, nil
 	}
-	referrals, err := find(l, 0, "person", string(visit.Person))
+	referrals, err := find(l, 0, ReferralsByPerson.For(visit.Person))
 	if err != nil {
 		return nil, err
 	}
 	t := screen.Table{Caption: "当天的转诊", Columns: []screen.Column{{Label: "接收科室"}, {Label: "状态"}}}
 	for _, p := range referrals {
-		letter, err := care.ReadOrNone(care.WithoutProtected(l), LetterKind, p.ref(KindLetter).ID)
+		letter, err := care.ReadOrNone(care.WithoutProtected(l), LetterKind, p.ID)
 		if err != nil && !care.IsRefusal(err) {
 			return nil, err
 		}

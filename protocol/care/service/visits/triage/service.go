@@ -33,7 +33,10 @@ func WithVoice(others []care.Service, media Media) care.Service {
 		Name:    "triage",
 		Title:   "智能导诊",
 		Screens: screens,
-		Kinds:   kinds(),
+		Kinds: []care.Kind{
+			riskassessment.AssessmentKind.Kind(),
+			wayfinding.RouteKind.Kind(),
+		},
 		Actions: append(s.actions(), s.confirmActions()...),
 		Chores:  overdue,
 		Views:   s.views(),
@@ -47,13 +50,6 @@ func WithVoice(others []care.Service, media Media) care.Service {
 			screening.DangerScreen{AddressView: addressView.Name},
 			care.ChartLink{Label: "导诊记录", Icon: "clipboard-list", Path: staffPath},
 		},
-	}
-}
-
-func kinds() []care.Kind {
-	return []care.Kind{
-		riskassessment.AssessmentKind.Kind(),
-		wayfinding.RouteKind.Kind(),
 	}
 }
 
