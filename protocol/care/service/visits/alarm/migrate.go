@@ -49,7 +49,8 @@ func waitingSince(t care.Task, now time.Time) time.Time {
 
 // reportedSign finds the sign of a task without a Subject in the report behind it.
 func reportedSign(r protocol.Reader, t care.Task) (string, error) {
-	reports, err := care.All(r, care.AlarmKind, care.AlarmsByPerson.For(t.Person).Since(t.Opened.Truncate(time.Second)).NewestFirst())
+	q := care.AlarmsByPerson.For(t.Person).Since(t.Opened.Truncate(time.Second)).NewestFirst()
+	reports, err := care.All(r, care.AlarmKind, q)
 	for _, report := range reports {
 		if doubt := (care.Task{Words: report.Value.Source}).IsDoubt(); !doubt {
 			return cmp.Or(care.SignOf(report.Value.Flag), t.Words), nil

@@ -59,7 +59,8 @@ func setTiming(d *care.Deed, in Timing) error {
 }
 
 func writeSettings(d *care.Deed, s care.AlarmSettings) error {
-	_, err := care.Write(d, care.AlarmSettingsKind, protocol.Draft{Ref: care.AlarmSettingsRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &s)
+	draft := protocol.Draft{Ref: care.AlarmSettingsRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}
+	_, err := care.Write(d, care.AlarmSettingsKind, draft, &s)
 	return err
 }
 

@@ -103,7 +103,8 @@ func alarmList(l *care.Look, person care.ID) (out AlarmList, _ error) {
 		return out, err
 	}
 	oldest := slices.MinFunc(tasks, func(a, b care.Found[care.Task]) int { return a.Value.Opened.Compare(b.Value.Opened) })
-	alarms, err := care.All(l, care.AlarmKind, care.AlarmsByPerson.For(person).Since(oldest.Value.Opened.Truncate(time.Second)).NewestFirst())
+	q := care.AlarmsByPerson.For(person).Since(oldest.Value.Opened.Truncate(time.Second)).NewestFirst()
+	alarms, err := care.All(l, care.AlarmKind, q)
 	rowOf := map[[3]string]int{}
 	for _, found := range alarms {
 		a := found.Value

@@ -29,7 +29,8 @@ func cares(r protocol.Reader, who protocol.Actor, person care.ID) (bool, error) 
 			return err == nil, err
 		}
 	}
-	found, err := care.All(r, AppointmentKind, AppointmentsByPerson.For(person).Since(r.Now().Add(-caredAfter)).Before(r.Now().Add(caredBefore)))
+	q := AppointmentsByPerson.For(person).Since(r.Now().Add(-caredAfter)).Before(r.Now().Add(caredBefore))
+	found, err := care.All(r, AppointmentKind, q)
 	for i := range found {
 		a := &found[i].Value
 		if a.State != Cancelled && (a.Doctor == who.ID || a.Department != "" && a.Department == s.Department) {

@@ -61,13 +61,16 @@ var setDepartment = care.Do(care.Action{
 	}
 	charge := strings.ToUpper(strings.TrimSpace(in.Charge))
 	if charge != "" {
-		if _, _, err := find(d, billing.PriceKind, billing.PriceRef(in.Org, charge).ID, "no-such-price", "这个院区的收费标准里没有这个编码", "/catalogue/prices"); err != nil {
+		_, _, err := find(d, billing.PriceKind, billing.PriceRef(in.Org, charge).ID,
+			"no-such-price", "这个院区的收费标准里没有这个编码", "/catalogue/prices")
+		if err != nil {
 			return err
 		}
 	}
 	dep := care.Department{Org: in.Org, Code: in.Code, Name: in.Name, Route: in.Route, Form: in.Form, Charge: charge,
 		Hospital: in.Hospital, Prompt: in.Prompt, Closed: in.Closed}
-	_, err := care.Write(d, care.DepartmentKind, protocol.Draft{Ref: care.DepartmentKind.Ref(DepartmentID(in.Org, in.Code)), Scopes: catalogue}, &dep)
+	draft := protocol.Draft{Ref: care.DepartmentKind.Ref(DepartmentID(in.Org, in.Code)), Scopes: catalogue}
+	_, err := care.Write(d, care.DepartmentKind, draft, &dep)
 	return err
 })
 

@@ -343,7 +343,9 @@ var doubledTask = care.Do(care.Action{
 	if err != nil {
 		return err
 	}
-	return care.Task{Reason: "doubled", For: care.Scheduler, Site: a.Site, About: AppointmentKind.Ref(in.Appointment), Person: a.Person, Path: "/appointment/mine/" + string(in.Appointment),
+	return care.Task{
+		Reason: "doubled", For: care.Scheduler, Site: a.Site, About: AppointmentKind.Ref(in.Appointment), Person: a.Person,
+		Path:  "/appointment/mine/" + string(in.Appointment),
 		Words: "同一个人在两个地方约了同一次出诊。请联系本人，取消其中一个。",
 	}.Open(d, "doubled-"+in.Appointment)
 })

@@ -160,13 +160,12 @@ var setPattern = care.Do(care.Action{
 	if diff.Cancels+diff.Bookings > in.Affected {
 		return protocol.Refuse("preview-outdated", "预览之后又有新的预约或出诊，排班没有保存。请重新核对")
 	}
-	ref := protocol.Ref{Kind: kindPatterns, ID: in.Doctor}
-	all, err := care.ReadOrNone(d, patternsKind, ref.ID)
+	all, err := care.ReadOrNone(d, patternsKind, in.Doctor)
 	if err != nil {
 		return err
 	}
 	all.Patterns = append(slices.DeleteFunc(all.Patterns, func(p pattern) bool { return p.endsBefore(day(d.Now())) }), p)
-	if err := care.Put(d, patternsKind, ref.ID, &all); err != nil {
+	if err := care.Put(d, patternsKind, in.Doctor, &all); err != nil {
 		return err
 	}
 	for _, c := range diff.changes {

@@ -121,7 +121,8 @@ func (p *Previsit) answer(d *care.Deed, a *Appointment, form *Form, in AnswerInp
 		}
 	}
 	p.put(Answer{in.Question, in.Value, flag, d.Now()})
-	if _, err := care.Write(d, PrevisitKind, protocol.Draft{Ref: PrevisitKind.Ref(in.Appointment), Subject: a.Person}, p); err != nil {
+	draft := protocol.Draft{Ref: PrevisitKind.Ref(in.Appointment), Subject: a.Person}
+	if _, err := care.Write(d, PrevisitKind, draft, p); err != nil {
 		return err
 	}
 	if flag != "" {

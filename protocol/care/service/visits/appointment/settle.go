@@ -58,7 +58,8 @@ func own(site protocol.Site) []protocol.Scope { return []protocol.Scope{protocol
 
 // unsold lists the free slots that this site holds and may sell no longer.
 func unsold(r protocol.Reader) ([]care.Found[Slot], error) {
-	held, err := care.All(r, SlotKind, SlotsByHolder.Where(string(r.Site()), string(SlotFree)).Since(r.Now().AddDate(0, 0, -ahead)))
+	q := SlotsByHolder.Where(string(r.Site()), string(SlotFree)).Since(r.Now().AddDate(0, 0, -ahead))
+	held, err := care.All(r, SlotKind, q)
 	var out []care.Found[Slot]
 	for _, s := range held {
 		if s.Value.Due(r, s.Value.Start) {

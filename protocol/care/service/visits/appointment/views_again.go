@@ -32,7 +32,8 @@ func bookAgain(l *care.Look) (*Again, error) {
 			return nil, unlessRefused(err)
 		}
 	}
-	past, err := care.All(l, AppointmentKind, AppointmentsByPerson.For(person).Since(l.Now().AddDate(-againYears, 0, 0)).NewestFirst())
+	q := AppointmentsByPerson.For(person).Since(l.Now().AddDate(-againYears, 0, 0)).NewestFirst()
+	past, err := care.All(l, AppointmentKind, q)
 	i := slices.IndexFunc(past, func(f care.Found[Appointment]) bool { return f.Value.State == Seen })
 	if err != nil || i < 0 {
 		return nil, unlessRefused(err)

@@ -191,7 +191,8 @@ var todayPage = care.Show(care.View{
 		return TodayPage{}, err
 	}
 	out := TodayPage{Date: day(at), Before: "/appointment/today?date=" + day(at.AddDate(0, 0, -1)), After: "/appointment/today?date=" + day(at.AddDate(0, 0, 1))}
-	found, err := care.All(l, AppointmentKind, AppointmentsBySite.Where(string(l.Site())).Since(at).Before(at.AddDate(0, 0, 1)))
+	q := AppointmentsBySite.Where(string(l.Site())).Since(at).Before(at.AddDate(0, 0, 1))
+	found, err := care.All(l, AppointmentKind, q)
 	if err != nil {
 		return out, err
 	}

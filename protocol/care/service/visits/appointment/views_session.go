@@ -47,7 +47,8 @@ var chooseSession = care.Show(care.View{
 	if err != nil {
 		return Sessions{}, protocol.Refuse("date-wrong", "请填写出诊日期").Offer("/appointment/departments")
 	}
-	all, err := sessionsIn(l, SessionsByDepartment.For(in.Department).Since(later(from, l.Now())).Before(from.AddDate(0, 0, 1)))
+	q := SessionsByDepartment.For(in.Department).Since(later(from, l.Now())).Before(from.AddDate(0, 0, 1))
+	all, err := sessionsIn(l, q)
 	if err != nil {
 		return Sessions{}, err
 	}

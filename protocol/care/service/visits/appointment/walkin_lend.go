@@ -151,7 +151,8 @@ func takeNumbers(d *care.Deed, rec *protocol.Record, n Numbers, reason string) e
 
 // unused lists the ranges that this site holds and may give out no longer.
 func unused(r protocol.Reader) ([]care.Found[Numbers], error) {
-	held, err := standingNumbers(care.All(r, NumbersKind, NumbersByHolder.Where(string(r.Site())).Since(r.Now().AddDate(0, 0, -ahead))))
+	q := NumbersByHolder.Where(string(r.Site())).Since(r.Now().AddDate(0, 0, -ahead))
+	held, err := standingNumbers(care.All(r, NumbersKind, q))
 	var out []care.Found[Numbers]
 	for _, n := range held {
 		if n.Value.Due(r, n.Value.End) {

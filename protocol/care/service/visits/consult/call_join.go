@@ -112,7 +112,8 @@ func callJoinAction() care.Action {
 			return err
 		}
 		consent := CallConsent{Case: c.ID, By: d.Actor.ID, Role: d.Actor.Role, Mode: in.Mode, Terms: callTermsVersion, At: d.Now()}
-		if _, err := care.Write(d, CallConsentKind, protocol.Draft{Ref: CallConsentKind.Ref(d.NewID()), Subject: c.Person}, &consent); err != nil {
+		draft := protocol.Draft{Ref: CallConsentKind.Ref(d.NewID()), Subject: c.Person}
+		if _, err := care.Write(d, CallConsentKind, draft, &consent); err != nil {
 			return err
 		}
 		if err := postEntry(d, c, Entry{Event: true, Label: "已同意录制，请求通话"}); err != nil || d.Actor.ID != c.Doctor {

@@ -44,7 +44,8 @@ func callOfferAction() care.Action {
 			return err
 		}
 		s.Relay = in.Relay
-		_, err = care.Write(d, callSettingsKind, protocol.Draft{Ref: callSettingsRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &s)
+		draft := protocol.Draft{Ref: callSettingsRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}
+		_, err = care.Write(d, callSettingsKind, draft, &s)
 		return err
 	})
 }

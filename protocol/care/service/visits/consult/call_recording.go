@@ -92,7 +92,8 @@ func callSegmentAction() care.Action {
 			return err
 		}
 		call := Call{Case: c.ID, At: in.Start}
-		if _, err := care.Write(d, CallKind, protocol.Draft{Ref: CallKind.Ref(in.Call), Subject: c.Person}, &call); err != nil {
+		draft := protocol.Draft{Ref: CallKind.Ref(in.Call), Subject: c.Person}
+		if _, err := care.Write(d, CallKind, draft, &call); err != nil {
 			return err
 		}
 		return postEntry(d, c, Entry{Event: true, Label: "通话录音录像", Path: "/consult/recording/" + string(in.Call)})

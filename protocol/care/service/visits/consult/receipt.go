@@ -101,7 +101,8 @@ func unreadOf(r protocol.Reader, c *consultation.Case, who care.Actor) (out []ca
 
 func acknowledgeEntries(d *care.Deed, c *consultation.Case, entries []care.ID) error {
 	draft := protocol.Draft{Ref: ReceiptKind.Ref(d.NewID()), Subject: c.Person}
-	_, err := care.Write(d, ReceiptKind, draft, &Receipt{Case: c.ID, By: d.Actor.ID, Role: d.Actor.Role, Entries: entries, At: d.Now()})
+	receipt := Receipt{Case: c.ID, By: d.Actor.ID, Role: d.Actor.Role, Entries: entries, At: d.Now()}
+	_, err := care.Write(d, ReceiptKind, draft, &receipt)
 	return err
 }
 

@@ -135,7 +135,8 @@ func eligibilityAction(chart Chart) care.Action {
 			decision.Conditions, decision.Entries, err = in.Conditions, in.Entries, cmp.Or(err, in.checkBasis(d, chart, c))
 		}
 		if err == nil {
-			_, err = care.Write(d, consultation.EligibilityKind, protocol.Draft{Ref: consultation.EligibilityKind.Ref(c.ID), Subject: c.Person}, &decision)
+			draft := protocol.Draft{Ref: consultation.EligibilityKind.Ref(c.ID), Subject: c.Person}
+			_, err = care.Write(d, consultation.EligibilityKind, draft, &decision)
 		}
 		if err != nil {
 			return err

@@ -130,7 +130,8 @@ func tellStation(d *care.Deed, c *consultation.Case, task care.ID, path, words s
 		return err
 	}
 	return care.Task{
-		Reason: "teleconsult", For: care.Doctor, Site: v.Site, About: consultation.CaseKind.Ref(c.ID), Person: c.Person, Path: path, Words: words,
+		Reason: "teleconsult", For: care.Doctor, Site: v.Site, About: consultation.CaseKind.Ref(c.ID), Person: c.Person,
+		Path: path, Words: words,
 	}.Open(d, task)
 }
 

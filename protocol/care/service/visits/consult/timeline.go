@@ -114,7 +114,13 @@ func notifyOfCase(d *care.Deed, c *consultation.Case, reason, text string) error
 	if rulesOf(c).StaffOnly {
 		return nil
 	}
-	return care.Notify(d, care.Notice{Person: c.Person, About: consultation.CaseKind.Ref(c.ID), Reason: reason, Text: text, Path: c.Path()})
+	return care.Notify(d, care.Notice{
+		Person: c.Person,
+		About:  consultation.CaseKind.Ref(c.ID),
+		Reason: reason,
+		Text:   text,
+		Path:   c.Path(),
+	})
 }
 
 // invisible reports whether a text shows nothing. Unlike in a form field, 无 or ? is content in a conversation.

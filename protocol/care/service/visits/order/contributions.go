@@ -91,7 +91,8 @@ func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 
 // recent lists a person's orders whose slot may be ahead, or at most a month ago.
 func recent(r protocol.Reader, person care.ID) ([]care.Found[servicerequest.ServiceRequest], error) {
-	return care.All(r, servicerequest.RequestKind, servicerequest.RequestsByPerson.For(person).Since(r.Now().AddDate(0, -1, -horizonDays)))
+	q := servicerequest.RequestsByPerson.For(person).Since(r.Now().AddDate(0, -1, -horizonDays))
+	return care.All(r, servicerequest.RequestKind, q)
 }
 
 func unpaid(r protocol.Reader, person care.ID) (ids []care.ID, err error) {

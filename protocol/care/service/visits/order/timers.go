@@ -46,7 +46,14 @@ func taskIDOf(s *servicerequest.ServiceRequest, t topic) care.ID {
 }
 
 func taskOf(s *servicerequest.ServiceRequest, t topic) care.Task {
-	task := care.Task{Reason: "order", For: t.role, About: servicerequest.RequestKind.Ref(s.ID), Person: s.Person, Words: t.words, Path: requestPath(s)}
+	task := care.Task{
+		Reason: "order",
+		For:    t.role,
+		About:  servicerequest.RequestKind.Ref(s.ID),
+		Person: s.Person,
+		Words:  t.words,
+		Path:   requestPath(s),
+	}
 	task.Subject = s.Name
 	if t.role == care.CountyDoctor {
 		task.Department, task.Organisation = s.Department, s.Org
@@ -146,7 +153,13 @@ func sendGuide(d *care.Deed, s *servicerequest.ServiceRequest) error {
 }
 
 func tellPatient(d *care.Deed, s *servicerequest.ServiceRequest, reason, text string) error {
-	n := care.Notice{Person: s.Person, About: servicerequest.RequestKind.Ref(s.Ids()[0]), Reason: reason, Text: text, Path: requestPath(s)}
+	n := care.Notice{
+		Person: s.Person,
+		About:  servicerequest.RequestKind.Ref(s.Ids()[0]),
+		Reason: reason,
+		Text:   text,
+		Path:   requestPath(s),
+	}
 	if s.Cancellable() {
 		n.Stale = s.Start
 	}

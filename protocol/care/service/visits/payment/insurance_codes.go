@@ -160,7 +160,8 @@ func mapCode(d *care.Deed, in mappingForm) error {
 	if err := in.check(code, d.Now()); err != nil {
 		return err
 	}
-	return put(d, MappingKind, mappingID(in.Type, in.Own), "", &Mapping{Type: in.Type, Own: in.Own, Code: code}, protocol.CatalogueScope)
+	m := Mapping{Type: in.Type, Own: in.Own, Code: code}
+	return put(d, MappingKind, mappingID(in.Type, in.Own), "", &m, protocol.CatalogueScope)
 }
 
 func (in *mappingForm) check(code string, now time.Time) error {

@@ -47,7 +47,7 @@ type Mandate struct {
 
 var (
 	MandateKind = care.Declare[Mandate](KindMandate, protocol.ClassPersonal, protocol.RetainClinical,
-		care.Kind{Decider: care.Finance})
+		care.Kind{Subject: "person", Decider: care.Finance})
 	MandatesByPerson = MandateKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 	MandatesByActive = MandateKind.Index(protocol.Index{Name: "active", Fields: []string{"method", "active"}, Time: "at"})
 	MandatesByMethod = MandateKind.Index(protocol.Index{Name: "method", Fields: []string{"method"}, Time: "at"})
@@ -81,7 +81,7 @@ func (m *Mandate) over() bool { return m.State == MandateFailed || m.State == Ma
 
 func putMandate(d *care.Deed, m *Mandate) error {
 	m.Active = !m.over() && (m.State != MandateActive || m.Method == billing.PayCredit)
-	return put(d, MandateKind, m.Number, m.Person, m)
+	return care.Put(d, MandateKind, m.Number, m)
 }
 
 // mandatesOf lists a person's mandates, newest first, with the wishes to end them that the county has yet to apply.

@@ -18,7 +18,8 @@ type Offer struct {
 }
 
 func offer(d *care.Deed, in Offer) error {
-	return put(d, SettingsKind, SettingsRef.ID, "", &Settings{Methods: in.Methods, National: in.National}, protocol.CatalogueScope)
+	s := Settings{Methods: in.Methods, National: in.National}
+	return put(d, SettingsKind, SettingsRef.ID, "", &s, protocol.CatalogueScope)
 }
 
 // The providers that receive a resident's name and identity number, as the register of partners names them. The

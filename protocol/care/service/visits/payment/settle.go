@@ -261,7 +261,8 @@ func putOrder(d *care.Deed, v *billing.Invoice) error {
 	if err != nil {
 		return err
 	}
-	if rec, err := d.Get(billing.OrderKind.Ref(v.ID)); err == nil && slices.Equal(rec.Head().Value, value) && slices.Equal(rec.Head().Scopes, v.Scopes()) {
+	rec, err := d.Get(billing.OrderKind.Ref(v.ID))
+	if err == nil && slices.Equal(rec.Head().Value, value) && slices.Equal(rec.Head().Scopes, v.Scopes()) {
 		return nil
 	}
 	return put(d, billing.OrderKind, v.ID, v.Person, &o, v.Scopes()...)

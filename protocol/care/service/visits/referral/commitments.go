@@ -9,7 +9,7 @@ import (
 
 // commitments names no staff: a station sends a referral, and a department receives it. Its booking ends by itself.
 var commitments = care.Commitments{
-	Kind: KindProgress, Label: "转诊", OfPatient: care.Indexed(ProgressesByPerson),
+	Kind: KindProgress, Label: "转诊", OfPatient: care.Indexed(ReferralsByPerson),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		p, err := care.ReadOrNone(r, ProgressKind, id)
 		if !p.open() || err != nil {

@@ -41,7 +41,7 @@ func mentionStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out
 
 func (p *Progress) appendMentions(out []summary.Statement, r protocol.Reader) ([]summary.Statement, error) {
 	ref := SummaryKind.Ref(p.ID)
-	doc, rec, err := care.Read(r, SummaryKind, ref.ID)
+	doc, rec, err := care.Read(r, SummaryKind, p.ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return out, nil
 	}

@@ -127,7 +127,8 @@ func unanswered(d *care.Deed, in screening.Unanswered) error {
 
 // overdue finds this site's questions that nobody answered in time. It needs no uplink.
 func overdue(r protocol.Reader) (out []care.Request, _ error) {
-	asking, err := care.All(r, screening.ScreeningKind, screening.ScreeningsByState.Where(string(r.Site()), screening.StateAsking))
+	q := screening.ScreeningsByState.Where(string(r.Site()), screening.StateAsking)
+	asking, err := care.All(r, screening.ScreeningKind, q)
 	for i := range asking {
 		if r.Now().Before(asking[i].Value.Due) {
 			continue
