@@ -50,9 +50,8 @@ type personInput struct {
 func (in personInput) Subject() care.ID { return in.Person }
 
 // days reads one page of days.
-func days(r protocol.Reader, index, match string, before time.Time, after string) ([]care.Found[Day], string, error) {
-	q := protocol.Query{Kind: KindDay, Index: index, Match: []string{match}, To: before, Latest: true}
-	return care.List(r, DayKind, q, daysAPage, after)
+func days(r protocol.Reader, q protocol.Query, before time.Time, after string) ([]care.Found[Day], string, error) {
+	return care.List(r, DayKind, q.Before(before).NewestFirst(), daysAPage, after)
 }
 
 // mine is what a resident reads: who, when, what. The name of the page is what they know.
@@ -60,7 +59,7 @@ func (t titles) mine() care.View {
 	return care.Show(care.View{Name: "audit.mine", Reads: 4, Roles: []care.Role{care.Resident}, Purpose: care.ForIdentity, Personal: true}, func(l *care.Look, in personInput) (DaysPage, error) {
 		me := care.Self(l.Actor)
 		var page DaysPage
-		found, older, err := days(l, "person", string(me), in.Before, in.After)
+		found, older, err := days(l, DaysByPerson.For(me), in.Before, in.After)
 		if err != nil {
 			return page, err
 		}
@@ -101,7 +100,7 @@ func (t titles) person() care.View {
 			return page, err
 		}
 		l.Saw(in.Person, 1)
-		found, older, err := days(l, "person", string(in.Person), in.Before, in.After)
+		found, older, err := days(l, DaysByPerson.For(in.Person), in.Before, in.After)
 		if err != nil {
 			return page, err
 		}
@@ -133,7 +132,7 @@ type staffInput struct {
 func (t titles) staff() care.View {
 	return care.Show(care.View{Name: "audit.staff", Reads: 4, Roles: readers, Purpose: care.ForOperations, Personal: true, Place: care.InCounty}, func(l *care.Look, in staffInput) (page DaysPage, err error) {
 		page.Name = care.StaffLabel(l, in.Actor)
-		found, older, err := days(l, "actor", string(in.Actor), in.Before, in.After)
+		found, older, err := days(l, DaysByActor.For(in.Actor), in.Before, in.After)
 		if err != nil {
 			return page, err
 		}

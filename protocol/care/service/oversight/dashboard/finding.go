@@ -175,15 +175,11 @@ func escalateFinding(d *care.Deed, in findingInput) error {
 	}.Open(d, overdueTask(in.ID)))
 }
 
-func findingsBy(r protocol.Reader, index, value string) ([]care.Found[finding], error) {
-	return care.All(r, findingKind, protocol.Query{Kind: kindFinding, Index: index, Match: []string{value}})
-}
-
 func overdueFindings(r protocol.Reader) (due []care.Request, err error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	open, err := findingsBy(r, "state", stateOpen)
+	open, err := care.All(r, findingKind, findingsByState.Where(stateOpen))
 	for i := range open {
 		if f := &open[i].Value; f.overdue(r.Now()) && !f.Escalated {
 			input, err := protocol.Encode(findingInput{open[i].Ref.ID})

@@ -62,7 +62,7 @@ func (in Wish) Check() error {
 		return protocol.Refuse("from-missing", "请填写从哪一天起").OnField("from")
 	case err2 != nil || to.Before(from):
 		return protocol.Refuse("to-missing", "请填写到哪一天为止，不能早于开始那天").OnField("to")
-	case sources[in.Sort].kind == "":
+	case sources[in.Sort].all.Kind == "":
 		return protocol.Refuse("sort-missing", "请选择要哪一种数据").OnField("sort")
 	case !slices.Contains(ageBands, in.Years) || !slices.Contains(placeBands, in.Places):
 		return protocol.Refuse("bands-missing", "请选择年龄段和地区").OnField("years")

@@ -15,6 +15,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/sorting"
+	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/care/records/observation"
 )
 
 // De-identification (GB/T 37964): names, numbers, addresses and free text stay out; a person is a token of this extract
@@ -24,15 +26,15 @@ import (
 
 // source is a kind of record that research may ask for.
 type source struct {
-	kind   protocol.Kind
+	all    protocol.Query // every record, by time
 	label  string
 	states []string
 }
 
-// sources are told apart by their place in the form, so that other services' types need not be known here.
+// sources are told apart by their place in the form.
 var sources = map[string]source{
-	"readings": {"observation", "体征测量", []string{"final"}},
-	"reports":  {"report", "检验结果", []string{"final", "amended", "corrected"}},
+	"readings": {observation.AllObservations, "体征测量", []string{"final"}},
+	"reports":  {diagnosticreport.AllReports, "检验结果", []string{"final", "amended", "corrected"}},
 }
 
 var (
@@ -103,7 +105,7 @@ func draw(r protocol.Reader, id care.ID, e *Extract) (*sample, error) {
 	from, _ := time.ParseInLocation(time.DateOnly, e.From, care.Zone)
 	to, _ := time.ParseInLocation(time.DateOnly, e.To, care.Zone)
 	src, n := sources[e.Sort], 0
-	for rec, err := range care.Every(r, protocol.Query{Kind: src.kind, Index: "all", From: from, To: to.AddDate(0, 0, 1)}) {
+	for rec, err := range care.Every(r, src.all.Since(from).Before(to.AddDate(0, 0, 1))) {
 		if err != nil {
 			return nil, err
 		}

@@ -26,7 +26,16 @@ func (in Reason) Check() error { return care.CheckReason(in.Why, "why") }
 
 // keep writes the reason down, for as long as it counts.
 func (in Reason) keep(d *care.Deed, kind protocol.Kind, lasts time.Duration) error {
-	_, err := care.Write(d, care.As[care.Reason](kind), protocol.Draft{Ref: protocol.Ref{Kind: kind, ID: d.NewID()}, Subject: in.Person}, &care.Reason{Person: in.Person, By: d.Actor.ID, Role: d.Actor.Role, Why: strings.TrimSpace(in.Why), At: d.Now(), Until: d.Now().Add(lasts)})
+	reason := care.Reason{
+		Person: in.Person,
+		By:     d.Actor.ID,
+		Role:   d.Actor.Role,
+		Why:    strings.TrimSpace(in.Why),
+		At:     d.Now(),
+		Until:  d.Now().Add(lasts),
+	}
+	draft := protocol.Draft{Ref: protocol.Ref{Kind: kind, ID: d.NewID()}, Subject: in.Person}
+	_, err := care.Write(d, care.As[care.Reason](kind), draft, &reason)
 	return err
 }
 
@@ -103,9 +112,9 @@ func specialForm() care.View {
 func openings() care.View {
 	return care.Show(care.View{Name: "privacy.openings", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Personal: true, Reads: 4},
 		func(l *care.Look, in list.Query) (TablePage, error) {
-			newest := func(kind protocol.Kind) iter.Seq2[care.Found[care.RecordReason], error] {
-				return care.Each(l, care.TieKind, protocol.Query{Kind: kind, Index: "all", Latest: true})
-			}
+			// An opening is read as a RecordReason without About, so that both kinds make one list.
+			opened := care.Each(l, care.As[care.RecordReason](care.KindOpening), care.AllOpenings.NewestFirst())
+			stated := care.Each(l, care.TieKind, care.AllTies.NewestFirst())
 			t, err := list.List[list.Values]{
 				Title:   "敏感档案访问",
 				Empty:   "暂无打开记录",
@@ -116,7 +125,7 @@ func openings() care.View {
 				Columns: list.Headed([]screen.Column{
 					{Label: "时间"}, {Label: "调阅人"}, {Label: "居民编号"}, {Label: "原因"},
 				}),
-				Rows: list.Mapped(inTimeOrder(newest(care.KindOpening), newest(care.KindTie)), openingRow(l)),
+				Rows: list.Mapped(inTimeOrder(opened, stated), openingRow(l)),
 			}.Show(l, in)
 			return TablePage{Table: t}, err
 		})

@@ -96,7 +96,8 @@ func requestList(l *care.Look, states ...datarequest.State) list.List[care.Found
 	type row = care.Found[datarequest.Request]
 	var parts []iter.Seq2[row, error]
 	for _, s := range states {
-		q := protocol.Query{Kind: datarequest.KindRequest, Index: "state", Match: []string{string(s)}, Latest: s != datarequest.Open}
+		q := datarequest.RequestsByState.Where(string(s))
+		q.Latest = s != datarequest.Open
 		parts = append(parts, list.From(l, q, func(r row) (row, bool) { return r, mayAnswer(l, l.Actor, &r.Value) }))
 	}
 	return list.List[row]{

@@ -108,7 +108,7 @@ func (s *Subscription) Status(now time.Time) string {
 
 // Subscriptions lists those of a client, or of all if client is empty.
 func Subscriptions(r protocol.Reader, client string) (out []Subscription, err error) {
-	found, err := collect[Subscription](r, SubscriptionsByDeleted.Where("false"))
+	found, err := collect(r, SubscriptionKind, SubscriptionsByDeleted.Where("false"))
 	for _, f := range found {
 		if client == "" || f.Value.Client == client {
 			out = append(out, f.Value)
@@ -169,7 +169,7 @@ func disclose(d *care.Deed, in Access) error {
 
 func disclosures(r protocol.Reader, from, to time.Time) (out []care.Share, err error) {
 	q := AllDisclosures.Since(from).Before(to).NewestFirst()
-	found, err := collect[Disclosure](r, q)
+	found, err := collect(r, DisclosureKind, q)
 	for _, f := range found {
 		if v := f.Value; v.People > 0 {
 			c, err := care.ReadOrNone(r, ClientKind, ClientRef(v.Client).ID)

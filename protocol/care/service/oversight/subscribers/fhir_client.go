@@ -83,8 +83,8 @@ func errNoClient() error {
 }
 
 // collect treats a missing index as no records: during an upgrade the leader may not know the FHIR kinds yet.
-func collect[T any](r protocol.Reader, q protocol.Query) ([]care.Found[T], error) {
-	found, err := care.All(r, care.As[T](q.Kind), q)
+func collect[T any](r protocol.Reader, c care.Collection[T], q protocol.Query) ([]care.Found[T], error) {
+	found, err := care.All(r, c, q)
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil
 	}
@@ -92,7 +92,7 @@ func collect[T any](r protocol.Reader, q protocol.Query) ([]care.Found[T], error
 }
 
 func clientPartners(r protocol.Reader) (out []care.Partner, err error) {
-	found, err := collect[Client](r, AllClients)
+	found, err := collect(r, ClientKind, AllClients)
 	for _, f := range found {
 		if f.Value.Keys != "" {
 			out = append(out, care.Partner{Name: ClientPartner(f.Value.Name), Title: f.Value.Title})

@@ -33,7 +33,7 @@ func clientsView() care.View {
 		Purpose: care.ForOperations, Place: care.InCounty,
 	}
 	return care.Show(v, func(l *care.Look, in ListQuery) (p ClientsPage, err error) {
-		found, err := collect[Client](l, AllClients)
+		found, err := collect(l, ClientKind, AllClients)
 		if err != nil {
 			return p, err
 		}

@@ -73,7 +73,7 @@ func grantsToReview(l *care.Look) ([]care.Count, error) {
 	if err != nil {
 		return nil, err
 	}
-	clients, err := collect[Client](l, AllClients)
+	clients, err := collect(l, ClientKind, AllClients)
 	if err != nil {
 		return nil, err
 	}

@@ -45,7 +45,7 @@ type ImportsPage struct{ Table screen.Table }
 func importList(l *care.Look, in list.Query) (ImportsPage, error) {
 	q := AllImports.NewestFirst()
 	if l.Actor.Role == care.Doctor {
-		q.Index, q.Match = "by", []string{string(l.Actor.ID)}
+		q = ImportsByAuthor.For(l.Actor.ID).NewestFirst()
 	}
 	type row = care.Found[Import]
 	t, err := list.List[row]{

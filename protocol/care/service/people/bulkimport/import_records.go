@@ -56,8 +56,8 @@ type Import struct {
 var (
 	ImportKind = care.Declare[Import](KindImport, protocol.ClassInternal, protocol.RetainClinical,
 		care.Kind{Merge: merge.Latest("changed")})
-	AllImports  = ImportKind.Index(protocol.Index{Name: "all", Time: "at"})
-	ImportsByBy = ImportKind.Index(protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"})
+	AllImports      = ImportKind.Index(protocol.Index{Name: "all", Time: "at"})
+	ImportsByAuthor = ImportKind.Index(protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"})
 )
 
 // BelongsTo implements care.Owned.

@@ -56,7 +56,7 @@ type LayoutQuery struct {
 // was withdrawn, so such a one does not count.
 func earlierChoices(l *care.Look, in LayoutQuery) ([]Choice, error) {
 	var latest Import
-	for f, err := range care.Each(l, ImportKind, ImportsByBy.For(l.Actor.ID)) {
+	for f, err := range care.Each(l, ImportKind, ImportsByAuthor.For(l.Actor.ID)) {
 		if err != nil {
 			return nil, err
 		}

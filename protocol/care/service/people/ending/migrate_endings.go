@@ -103,8 +103,8 @@ func (g *registry) storedEndings(r protocol.Reader) ([]care.UpgradeItem, error) 
 		s.staff(id)
 	}
 	for after, more := "", true; more; more = after != "" {
-		var page []care.Found[struct{}]
-		page, after, err = care.List(r, care.As[struct{}](care.KindResident), care.ResidentsByRecent, residentsAtOnce, after)
+		var page []care.Found[care.Person]
+		page, after, err = care.List(r, care.ResidentKind, care.ResidentsByRecent, residentsAtOnce, after)
 		if err != nil {
 			return nil, err
 		}

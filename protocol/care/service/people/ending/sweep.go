@@ -66,12 +66,12 @@ func (s *sweep) listAlways(kind protocol.Kind, of func(protocol.Reader, care.End
 }
 
 // steps revisits earlier outcomes, whose ending may have been taken back.
-func (s *sweep) steps(index, match string) {
+func (s *sweep) steps(q protocol.Query) {
 	if s.err != nil {
 		return
 	}
 	var found []care.Found[Step]
-	found, s.err = care.All(s.r, StepKind, protocol.Query{Kind: KindStep, Index: index, Match: []string{match}})
+	found, s.err = care.All(s.r, StepKind, q)
 	for i := range found {
 		s.check(found[i].Value.About)
 	}
@@ -93,7 +93,7 @@ func (s *sweep) patient(person care.ID) {
 			// Their steps are filed under another person, and the ending may have been taken back.
 			s.listAlways(s.commitments[i].Kind, s.commitments[i].OfHolder, e)
 		}
-		s.steps("person", string(e.Subject))
+		s.steps(StepsByPerson.For(e.Subject))
 	}
 }
 
@@ -105,7 +105,7 @@ func (s *sweep) staff(id care.ID) {
 			s.list(c.Kind, c.OfStaff, e)
 		}
 	}
-	s.steps("staff", string(id))
+	s.steps(StepsByStaff.For(id))
 }
 
 // task also follows a closed task to its record, whose cancellation may have waited for it.
@@ -189,7 +189,7 @@ func (g *registry) chores(r protocol.Reader) ([]care.Request, error) {
 	}
 	progress, err := care.ReadOrNone(r, scanKind, scanRef.ID)
 	s := sweep{registry: g, r: r, err: err}
-	s.steps("state", string(Handed))
+	s.steps(StepsByState.Where(string(Handed)))
 	betweenPasses := progress.After == "" && care.NextRunPending(r.Now(), progress.At.Add(passEvery), passEvery)
 	if s.err != nil || betweenPasses {
 		return s.out, s.err
@@ -208,8 +208,7 @@ func (g *registry) chores(r protocol.Reader) ([]care.Request, error) {
 	for _, id := range staff {
 		s.staff(id)
 	}
-	q := care.ResidentsByRecent
-	residents, next, err := care.List(r, care.As[struct{}](care.KindResident), q, residentsAtOnce, progress.After)
+	residents, next, err := care.List(r, care.ResidentKind, care.ResidentsByRecent, residentsAtOnce, progress.After)
 	if err != nil {
 		return s.out, err
 	}

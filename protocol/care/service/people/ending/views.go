@@ -42,7 +42,7 @@ type StepList struct {
 	Table screen.Table
 }
 
-func (g *registry) steps(l *care.Look, index, match, path string) list.List[list.Values] {
+func (g *registry) steps(l *care.Look, q protocol.Query, path string) list.List[list.Values] {
 	row := func(f care.Found[Step]) (list.Values, error) {
 		s := &f.Value
 		mark := stateMarks[s.State]
@@ -57,7 +57,6 @@ func (g *registry) steps(l *care.Look, index, match, path string) list.List[list
 		}
 		return list.Row("", []screen.Cell{what, why, {Mark: &mark}, {Text: screen.Stamp(s.At)}}), nil
 	}
-	q := protocol.Query{Kind: KindStep, Index: index, Match: []string{match}, Latest: true}
 	return list.List[list.Values]{
 		Title:   "取消和移交的事项",
 		Empty:   "没有取消或移交的事项",
@@ -66,7 +65,7 @@ func (g *registry) steps(l *care.Look, index, match, path string) list.List[list
 		Columns: list.Headed([]screen.Column{
 			{Label: "事项"}, {Label: "原因"}, {Label: "结果"}, {Label: "时间"},
 		}),
-		Rows: list.Mapped(care.Each(l, StepKind, q), row),
+		Rows: list.Mapped(care.Each(l, StepKind, q.NewestFirst()), row),
 	}
 }
 
@@ -75,7 +74,7 @@ func (g *registry) staffView() care.View {
 		Name: "ending.departures", Roles: care.Roles(care.Scheduler, care.Supervisor), Purpose: care.ForOperations,
 		Place: care.InCounty, Personal: true,
 	}, func(l *care.Look, in list.Query) (out StepList, err error) {
-		out.Table, err = g.steps(l, "cause", string(care.EndedByDeparture), "/ending").Show(l, in)
+		out.Table, err = g.steps(l, StepsByCause.Where(string(care.EndedByDeparture)), "/ending").Show(l, in)
 		l.Saw("", len(out.Table.Rows))
 		return out, err
 	})
@@ -123,7 +122,7 @@ func (g *registry) personView() care.View {
 				Label: "登记迁出本县", Action: "/do/ending.move-out", Fields: fields, Icon: "map-pin", Look: screen.Danger,
 			}
 		}
-		p.Table, err = g.steps(l, "person", string(in.Person), here).Show(l, in.Query)
+		p.Table, err = g.steps(l, StepsByPerson.For(in.Person), here).Show(l, in.Query)
 		l.Saw(in.Person, 1+len(p.Table.Rows))
 		return p, err
 	})

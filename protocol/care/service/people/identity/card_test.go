@@ -162,7 +162,7 @@ func TestAStationThatAVisitorCameToFollowsThemForAMonth(t *testing.T) {
 func followOf(t testing.TB, s *caretest.Site, person care.ID) (f protocol.Follow) {
 	t.Helper()
 	s.Look(func(r protocol.Reader) (err error) {
-		f, _, err = care.Read(r, care.As[protocol.Follow](protocol.KindFollow), followRef(r.Site(), person).ID)
+		f, _, err = care.Read(r, care.As[protocol.Follow](protocol.KindFollow), care.FollowRef(r.Site(), person).ID)
 		return err
 	})
 	return f

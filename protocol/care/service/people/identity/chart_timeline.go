@@ -74,7 +74,9 @@ func timelineOf(l *care.Look, in chartInput) (Timeline, error) {
 }
 
 func timelineQuery(s *chart.TimelineSource, person care.ID, before time.Time) protocol.Query {
-	return protocol.Query{Kind: s.Kind, Index: cmp.Or(s.Index, "person"), Match: []string{string(person)}, To: before, Latest: true}
+	q := care.ByPerson(s.Kind)
+	q.Index = cmp.Or(s.Index, q.Index)
+	return q.For(person).Before(before).NewestFirst()
 }
 
 // hasEntries reports whether a source's filter would list anything, on any page.

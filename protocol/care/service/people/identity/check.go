@@ -145,8 +145,8 @@ func candidates(r protocol.Reader, in Claim) ([]protocol.Ref, error) {
 	if err != nil {
 		return nil, nil
 	}
-	found, _, err := care.First(r, care.ResidentKind, protocol.Query{ // each one is another guess at a PIN
-		Kind: care.KindResident, Index: "phone", Match: []string{string(phone)}}, mostAtOnePhone)
+	// Each one is another guess at a PIN.
+	found, _, err := care.First(r, care.ResidentKind, care.ResidentsByPhone.Where(string(phone)), mostAtOnePhone)
 	var out []protocol.Ref
 	for _, f := range found {
 		ref, err := pinRef(r, f.Ref.ID)

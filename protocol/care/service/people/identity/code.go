@@ -117,8 +117,8 @@ func mayAsk(d *care.Deed, c *care.PhoneCode, s *CodeScreen) error {
 
 // answering lists who may come in by a telephone. A child's guardian comes in for themself, and then turns to the child.
 func answering(d protocol.Reader, phone idnumber.Phone) ([]care.ID, error) {
-	found, _, err := care.First(d, care.ResidentKind, protocol.Query{ // a number that more people share does not identify them
-		Kind: care.KindResident, Index: "phone", Match: []string{string(phone)}}, mostAtOnePhone)
+	// A number that more people share does not identify them.
+	found, _, err := care.First(d, care.ResidentKind, care.ResidentsByPhone.Where(string(phone)), mostAtOnePhone)
 	var out []care.ID
 	for _, f := range found {
 		who, err := care.Main(d, f.Ref.ID)

@@ -17,14 +17,15 @@ const maxYearError = 2 // of a remembered year of birth; 虚岁 is up to two yea
 // duplicates finds the records that may be of the same person as p, including p's own.
 func duplicates(r protocol.Reader, p *care.Person) (out []care.Found[care.Person], err error) {
 	key := pinyin.Normal(p.Name)
-	for _, by := range slices.Compact([][2]string{
-		{"keys", key}, {"keys", normal.ToPrivateUse(key)}, {"keys", nameSound(p.Name)},
-		{"phone", p.Phone}, {"household", p.Household},
-	}) {
-		if by[1] == "" {
+	var queries []protocol.Query
+	for _, form := range slices.Compact([]string{key, normal.ToPrivateUse(key), nameSound(p.Name)}) {
+		queries = append(queries, care.ResidentsByKeys.Where(form))
+	}
+	queries = append(queries, care.ResidentsByPhone.Where(p.Phone), care.ResidentsByHousehold.Where(p.Household))
+	for _, q := range queries {
+		if q.Match[0] == "" {
 			continue
 		}
-		q := protocol.Query{Kind: care.KindResident, Index: by[0], Match: by[1:]}
 		found, err := care.All(r, care.ResidentKind, q)
 		if err != nil {
 			return nil, err

@@ -248,7 +248,7 @@ func fetchWard() care.Action {
 		Name: "identity.fetch-ward", Title: "取来家人的资料", Roles: []care.Role{care.Resident},
 		Purpose: care.ForIdentity, Lane: protocol.Urgent, Place: care.AtStation,
 	}, func(d *care.Deed, in OnBehalf) error {
-		all, err := standing(d, "guardian", d.Actor.ID)
+		all, err := standing(d, care.RelationsByGuardian, d.Actor.ID)
 		if err != nil {
 			return err
 		}

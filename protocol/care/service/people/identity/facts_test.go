@@ -103,7 +103,7 @@ func TestMoveTransfersRecordAndOpenTasks(t *testing.T) {
 		if !readAt[care.Task](v01, task).ListedAt("v01") {
 			t.Errorf("%s: the urgent task left v01, although nobody has taken it at v02", at)
 		}
-		was, now := readAt[protocol.Follow](v01, followRef("v01", id)), readAt[protocol.Follow](v02, followRef("v02", id))
+		was, now := readAt[protocol.Follow](v01, care.FollowRef("v01", id)), readAt[protocol.Follow](v02, care.FollowRef("v02", id))
 		if was.Until.IsZero() || !now.Until.IsZero() {
 			t.Errorf("%s: v01 keeps the record until %v, v02 until %v", at, was.Until, now.Until)
 		}

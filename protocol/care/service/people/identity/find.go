@@ -43,12 +43,12 @@ func find(r protocol.Reader, s Search) (out []care.Found[care.Person], many bool
 	var called []care.Found[care.Person]
 	seen := map[care.ID]bool{}
 	for _, q := range s.queries() {
-		given := q.Index == care.ByGiven
+		given := q.Index == care.ResidentsByGiven.Index
 		if given && many {
 			continue // more letters are asked for anyway
 		}
 		limit := mostFound
-		if s.Group != "" || s.Home != "" && q.Index != "home" {
+		if s.Group != "" || s.Home != "" && q.Index != care.ResidentsByHome.Index {
 			limit = mostLooked
 		}
 		found, more, err := care.FirstPeople(r, q, limit)
@@ -114,16 +114,13 @@ func (s Search) fits(p *care.Person) bool {
 }
 
 func (s Search) queries() []protocol.Query {
-	all := func(index, what string) []protocol.Query {
-		return []protocol.Query{{Kind: care.KindResident, Index: index, Match: []string{what}, Latest: index == "home"}}
-	}
 	switch {
 	case strings.TrimSpace(s.Q) != "":
 		return care.PeopleQueries(s.Q)
 	case s.Home != "":
-		return all("home", string(s.Home))
+		return []protocol.Query{care.ResidentsByHome.Where(string(s.Home)).NewestFirst()}
 	case s.Group != "":
-		return append(all("group", normal.Text(s.Group)), all("group", s.Group)...)
+		return []protocol.Query{care.ResidentsByGroup.Where(normal.Text(s.Group)), care.ResidentsByGroup.Where(s.Group)}
 	}
 	return nil
 }

@@ -9,8 +9,6 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
-func followRef(site protocol.Site, person care.ID) protocol.Ref { return care.FollowRef(site, person) }
-
 // follow makes a station keep a person's records: for good at their home, for a month where they visit. The county
 // holds everybody, and writes it for the home station.
 func follow(d *care.Deed, person care.ID, home protocol.Site) error {
@@ -43,7 +41,7 @@ func followAs(d *care.Deed, person care.ID, home protocol.Site, visiting care.Fo
 		f.Limit(&p, care.VisitEnd(d))
 		changed = true
 	}
-	unconfirmed, err := unknownToCounty(d, followRef(site, person))
+	unconfirmed, err := unknownToCounty(d, care.FollowRef(site, person))
 	if err != nil {
 		return err
 	}
@@ -190,9 +188,8 @@ func releaseSeparated() care.Reaction {
 			if c.About().Kind != care.KindTask {
 				return nil, nil
 			}
-			for _, index := range []string{"person", "other"} {
-				q := protocol.Query{Kind: care.KindSame, Index: index, Match: []string{string(c.Writes[0].Subject)}}
-				links, err := care.All(r, care.SameKind, q)
+			for _, index := range []protocol.Query{care.SameRecordsByPerson, care.SameRecordsByOther} {
+				links, err := care.All(r, care.SameKind, index.For(c.Writes[0].Subject))
 				if err != nil {
 					return nil, err
 				}

@@ -24,11 +24,6 @@ var Registry = residentlist.Registry{
 	Relist:   relist,
 }
 
-// Indexes of residents. Each has few rows for a key however large the county is, which keeps an import linear.
-const (
-	byRecordNumber = "record-number"
-)
-
 // maxHolders is above any family. A list may give the village doctor's phone number for everybody without one.
 const maxHolders = 20
 
@@ -91,7 +86,7 @@ func findListed(r protocol.Reader, in residentlist.Resident) (residentlist.Match
 	p := care.Person{Name: name(in.Name), Sex: in.Sex, Home: in.Home}
 	p.RecordNumber = residentlist.ValueOf(in.Details, "recordNumber")
 	if p.RecordNumber != "" {
-		found, err := holdersOf(r, byRecordNumber, p.RecordNumber)
+		found, err := holdersOf(r, care.ResidentsByRecordNumber.Where(p.RecordNumber))
 		if err != nil {
 			return residentlist.Match{}, err
 		}
@@ -154,11 +149,10 @@ func matchWith(r protocol.Reader, p care.Person, id care.ID) (residentlist.Match
 }
 
 // holdersOf lists the residents who have a phone or record number. One that more than maxHolders share identifies nobody.
-func holdersOf(r protocol.Reader, index, number string) ([]care.Found[care.Person], error) {
-	q := protocol.Query{Kind: care.KindResident, Index: index, Match: []string{number}}
+func holdersOf(r protocol.Reader, q protocol.Query) ([]care.Found[care.Person], error) {
 	found, more, err := care.First(r, care.ResidentKind, q, maxHolders)
 	if err != nil {
-		return nil, fmt.Errorf("find residents by %s: %w", index, err)
+		return nil, fmt.Errorf("find residents by %s: %w", q.Index, err)
 	}
 	if more {
 		return nil, nil
@@ -187,7 +181,7 @@ func resemblesAnother(r protocol.Reader, person care.ID, p *care.Person) (bool, 
 		return false, err
 	}
 	if p.Phone != "" {
-		sharing, err := holdersOf(r, "phone", p.Phone)
+		sharing, err := holdersOf(r, care.ResidentsByPhone.Where(p.Phone))
 		if err != nil {
 			return false, err
 		}

@@ -59,7 +59,7 @@ func holdTogether(r protocol.Reader, site protocol.Site, person care.ID) (out []
 	}
 	until, longest := map[care.ID]time.Time{}, r.Now()
 	for _, id := range names {
-		f, err := care.ReadOrNone(r, care.FollowKind, followRef(site, id).ID)
+		f, err := care.ReadOrNone(r, care.FollowKind, care.FollowRef(site, id).ID)
 		if err != nil {
 			return nil, err
 		}

@@ -42,7 +42,7 @@ func TestADoctorLooksUpSomebodyOfAnotherStation(t *testing.T) {
 		t.Errorf("with a line: %q, %q", mark, name)
 	}
 	v01.Look(func(r protocol.Reader) error {
-		f, _, err := care.Read(r, care.As[protocol.Follow](protocol.KindFollow), followRef("v01", person).ID)
+		f, _, err := care.Read(r, care.As[protocol.Follow](protocol.KindFollow), care.FollowRef("v01", person).ID)
 		if left := f.Until.Sub(w.Now()); left <= 0 || left > lookFor {
 			t.Errorf("followed for %s", left)
 		}

@@ -41,8 +41,7 @@ func pendingTakeovers(r protocol.Reader) (out []care.UpgradeItem, _ error) {
 func identityRecordsOf(r protocol.Reader, person care.ID) ([]protocol.Ref, error) {
 	refs := []protocol.Ref{care.ResidentKind.Ref(person), residentCredential(person), care.SameKind.Ref(person), care.MoveOutKind.Ref(person)}
 	for _, q := range []protocol.Query{care.RelationsByWard, TraitsByPerson} {
-		q.Match, q.Shut = []string{string(person)}, true
-		for rec, err := range care.Every(r, q) {
+		for rec, err := range care.Every(r, q.For(person).Unopened()) {
 			if err != nil {
 				return nil, fmt.Errorf("list %s: %w", q.Kind, err)
 			}

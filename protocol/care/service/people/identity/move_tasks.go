@@ -41,7 +41,7 @@ func reconcileMovedTasks(d *care.Deed, person care.ID) error {
 	}
 	var missed []care.Found[care.Task]
 	for _, f := range open {
-		left, err := heldSince(d, followRef(f.Value.Site, f.Value.Person), func(stored *care.Follow) bool {
+		left, err := heldSince(d, care.FollowRef(f.Value.Site, f.Value.Person), func(stored *care.Follow) bool {
 			follow := stored.WithoutTownship()
 			return follow.Ended || !follow.Until.IsZero()
 		})

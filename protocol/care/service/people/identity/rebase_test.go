@@ -108,7 +108,7 @@ func TestEndingAConflictKeepsUncontestedChanges(t *testing.T) {
 			if !change.holds(p) || p.Household != "2" {
 				t.Errorf("%s, ended by %s: %+v", name, end, p)
 			}
-			if readAt[protocol.Follow](county, followRef(p.Home, id)).Site == "" {
+			if readAt[protocol.Follow](county, care.FollowRef(p.Home, id)).Site == "" {
 				t.Errorf("%s, ended by %s: %s does not follow its resident", name, end, p.Home)
 			}
 		}

@@ -151,7 +151,7 @@ func TestAnUndocumentedGuardianConsentsButHasNoAccess(t *testing.T) {
 			s.Look(func(r protocol.Reader) error {
 				parent, err := care.GuardianAt(r, ward, r.Now())
 				rel, _ := care.ReadOrNone(r, care.RelationKind, care.RelationRef(mother, ward).ID)
-				wards, _ := standing(r, "guardian", mother)
+				wards, _ := standing(r, care.RelationsByGuardian, mother)
 				mayAct := care.MayActFor(r, mother, ward, care.ErrandAny) == nil
 				released := rel.Stands(r.Now().AddDate(-10, 0, 0)) // all that release 0.4 asks, here with a slow clock
 				if (parent.Name != "") != named || mayAct != access || released != access || (len(wards) > 0) != access {

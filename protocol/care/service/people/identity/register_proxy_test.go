@@ -16,7 +16,7 @@ func proxyForm(mother Session, name, phone string) entrustInput {
 
 func proxiesOf(site *caretest.Site, ward care.ID) (found []care.Relation) {
 	site.Look(func(r protocol.Reader) (err error) {
-		found, err = standing(r, "ward", ward)
+		found, err = standing(r, care.RelationsByWard, ward)
 		return err
 	})
 	return found

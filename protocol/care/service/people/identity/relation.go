@@ -172,19 +172,19 @@ func endLinkedRelations(d *care.Deed, but Pair) error {
 
 // guardians lists who decides for a child now. It includes undocumented guardians, so it must not grant access.
 func guardians(r protocol.Reader, ward care.ID) ([]care.Relation, error) {
-	return listRelations(r, "ward", ward, true)
+	return listRelations(r, care.RelationsByWard, ward, true)
 }
 
 // standing lists the relations that last, of whichever record of somebody.
-func standing(r protocol.Reader, index string, of care.ID) ([]care.Relation, error) {
+func standing(r protocol.Reader, index protocol.Query, of care.ID) ([]care.Relation, error) {
 	return listRelations(r, index, of, false)
 }
 
-func listRelations(r protocol.Reader, index string, of care.ID, undocumented bool) (out []care.Relation, err error) {
+func listRelations(r protocol.Reader, index protocol.Query, of care.ID, undocumented bool) (out []care.Relation, err error) {
 	names, err := care.Names(r, of)
 	for i := 0; i < len(names) && err == nil; i++ {
 		var found []care.Found[care.Relation]
-		found, err = care.All(r, care.RelationKind, protocol.Query{Kind: care.KindRelation, Index: index, Match: []string{string(names[i])}})
+		found, err = care.All(r, care.RelationKind, index.For(names[i]))
 		for _, f := range found {
 			if lasts, bad := allStand(r, &f.Record, undocumented); bad != nil || lasts {
 				err = errors.Join(err, bad)
@@ -200,7 +200,7 @@ func errandsOf(r protocol.Reader, who, ward care.ID) ([]care.Errand, error) {
 	if who == "" || who == ward {
 		return nil, nil
 	}
-	all, err := standing(r, "guardian", who)
+	all, err := standing(r, care.RelationsByGuardian, who)
 	if err != nil {
 		return nil, err
 	}

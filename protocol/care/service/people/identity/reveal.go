@@ -128,8 +128,7 @@ func looks() care.View {
 		}
 		out := Looks{screen.Table{Caption: "谁看过我的资料", Columns: []screen.Column{{Label: "时间"}, {Label: "谁"}, {Label: "为什么"}},
 			Empty: &screen.Empty{Icon: "eye", Title: "没有人特意看过", Text: "不是给您看病的医生看了，或者有人看了您的完整号码，这里会写明是谁、为什么"}}}
-		q := RevealsByPerson.For(person).NewestFirst()
-		seen, more, err := care.First(l, RevealKind, q, rowsShown)
+		seen, more, err := care.First(l, RevealKind, RevealsByPerson.For(person).NewestFirst(), rowsShown)
 		if err != nil {
 			return out, err
 		}
@@ -139,8 +138,7 @@ func looks() care.View {
 				return out, err
 			}
 		}
-		q.Kind = care.KindEmergency
-		opened, more, err := care.First(l, care.EmergencyKind, q, rowsShown)
+		opened, more, err := care.First(l, care.EmergencyKind, care.EmergenciesByPerson.For(person).NewestFirst(), rowsShown)
 		out.Table.Capped = out.Table.Capped || more
 		for i := 0; i < len(opened) && err == nil; i++ {
 			e := &opened[i].Value
@@ -149,8 +147,8 @@ func looks() care.View {
 		if err != nil {
 			return out, err
 		}
-		for _, q.Kind = range []protocol.Kind{care.KindTie, care.KindStaffCopy} {
-			if err := out.reasons(l, q); err != nil {
+		for _, index := range []protocol.Query{care.TiesByPerson, care.StaffCopiesByPerson} {
+			if err := out.reasons(l, index.For(person).NewestFirst()); err != nil {
 				return out, err
 			}
 		}
@@ -160,7 +158,7 @@ func looks() care.View {
 		if err := out.stations(l, person); err != nil {
 			return out, err
 		}
-		q.Kind = care.KindOutside
+		q := care.OutsideRecordsByPerson.For(person).NewestFirst()
 		outside, more, err := care.First(l, care.OutsideKind, q, rowsShown)
 		out.Table.Capped = out.Table.Capped || more
 		for i := range outside {

@@ -51,7 +51,7 @@ func TestSeparationRestoresEachPersonsRecordsAndTasks(t *testing.T) {
 			return err
 		})
 		for _, id := range own {
-			if readAt[protocol.Follow](county, followRef("v01", id)).Until.IsZero() {
+			if readAt[protocol.Follow](county, care.FollowRef("v01", id)).Until.IsZero() {
 				t.Errorf("%d records: the stranger's station keeps %s", size, id)
 			}
 		}

@@ -157,7 +157,8 @@ func glassList() care.View {
 	}, func(l *care.Look, in list.Query) (GlassList, error) {
 		const path = "/identity/emergencies"
 		inState := func(state string, latest bool) list.List[list.Values] {
-			q := protocol.Query{Kind: care.KindEmergency, Index: "state", Match: []string{state}, Latest: latest}
+			q := care.EmergenciesByState.Where(state)
+			q.Latest = latest
 			return emergencyList(l, q, func(id care.ID, _ *care.Emergency) string { return path + "/" + string(id) })
 		}
 		open, done := inState("open", false), inState("reviewed", true)

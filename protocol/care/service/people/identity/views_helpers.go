@@ -41,7 +41,7 @@ func helpers() care.View {
 		if out.Note, err = ownChangeNotice(l, me); err != nil {
 			return out, err
 		}
-		all, err := standing(l, "ward", me)
+		all, err := standing(l, care.RelationsByWard, me)
 		for i := range all {
 			r := &all[i]
 			row := HelperRow{Facts: screen.Summary{Title: kinWord(r), Rows: []screen.SummaryRow{

@@ -68,7 +68,7 @@ func me() care.View {
 		if len(senses) > 0 {
 			out.Links = append(out.Links, screen.Button{Label: "指纹和刷脸登录", Icon: "user-round", Href: "/identity/me/traits"})
 		}
-		wards, err := standing(l, "guardian", person)
+		wards, err := standing(l, care.RelationsByGuardian, person)
 		if len(wards) > 0 {
 			out.Children = &screen.Button{Label: "替家人办理", Icon: "users", Href: "/identity/wards"}
 		}

@@ -33,7 +33,7 @@ func actorsTable(l *care.Look, person care.ID, child, doctor bool) (screen.Table
 // wardsTable lists for whom somebody may act.
 func wardsTable(l *care.Look, person care.ID) (screen.Table, error) {
 	t := screen.Table{Caption: "本人可以替谁办理", Columns: []screen.Column{{Label: "姓名"}, {Label: "可以代办的事"}, {Label: "到哪一天"}}}
-	all, err := standing(l, "guardian", person)
+	all, err := standing(l, care.RelationsByGuardian, person)
 	for i := 0; i < len(all) && err == nil; i++ {
 		var who screen.Cell
 		who, err = relative(l, all[i].Ward, all[i].Called)

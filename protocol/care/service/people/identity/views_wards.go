@@ -21,7 +21,7 @@ func wards() care.View {
 		Name: "identity.wards", Roles: []care.Role{care.Resident}, Purpose: care.ForIdentity, Personal: true, Errand: care.ErrandSelf,
 	}, func(l *care.Look, in wardsInput) (screen.Pick, error) {
 		back := screen.SafeBack(in.Back)
-		all, err := standing(l, "guardian", l.Actor.ID)
+		all, err := standing(l, care.RelationsByGuardian, l.Actor.ID)
 		if err != nil {
 			return screen.Pick{}, err
 		}
@@ -61,7 +61,7 @@ func wardTile(l *care.Look, r *care.Relation, back string) (screen.Tile, error) 
 func awayTile(l *care.Look, r *care.Relation) (screen.Tile, error) {
 	out := screen.Tile{Label: r.Called, Note: "资料在别的站，点这里取来", Icon: "download", Action: "/do/identity.fetch-ward",
 		Fields: []screen.Hidden{{Name: "ward", Value: string(r.Ward)}, {Name: "next", Value: "/identity/wards"}}}
-	f, err := care.ReadOrNone(l, care.As[protocol.Follow](protocol.KindFollow), followRef(l.Site(), r.Ward).ID)
+	f, err := care.ReadOrNone(l, care.FollowKind, care.FollowRef(l.Site(), r.Ward).ID)
 	if err == nil && f.Scope != "" && !f.Ended && (f.Until.IsZero() || l.Now().Before(f.Until.Add(-time.Minute))) {
 		out.Closed = "正在取资料，线路通了就到"
 	}
@@ -92,7 +92,7 @@ func familyView() care.View {
 	return care.Show(care.View{
 		Name: care.FamilyView, Roles: []care.Role{care.System}, Purpose: care.ForIdentity,
 	}, func(l *care.Look, in care.AboutPerson) (out []care.Ward, err error) {
-		all, err := standing(l, "guardian", in.Person)
+		all, err := standing(l, care.RelationsByGuardian, in.Person)
 		if err != nil {
 			return nil, err
 		}

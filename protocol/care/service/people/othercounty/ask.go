@@ -83,9 +83,8 @@ func ask() care.Action {
 		if _, err := care.Write(d, AskKind, draft, &a); err != nil {
 			return err
 		}
-		f := protocol.Follow{Site: d.Site(), Scope: protocol.PersonScope(a.Ask), Until: a.Until}
-		_, err = care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: care.FollowKind.Ref(care.ID(d.Site()) + "." + a.Ask),
-			Scopes: draft.Scopes}, &f)
+		f := care.Follow{Site: d.Site(), Scope: protocol.PersonScope(a.Ask), Until: a.Until}
+		_, err = care.Write(d, care.FollowKind, protocol.Draft{Ref: care.FollowRef(d.Site(), a.Ask), Scopes: draft.Scopes}, &f)
 		return err
 	})
 }

@@ -48,10 +48,8 @@ func recentNotes(r protocol.Reader, e care.Ending) (ids []care.ID, err error) {
 	if r.Now().Sub(e.At) > departurePeriod {
 		return nil, nil
 	}
-	all := chart.AllVisitNotes.Since(e.At.Add(-unsignedPeriod))
-	own := all
-	own.Index, own.Match = "by", []string{string(e.Subject)}
-	q, err := care.IndexedOr(r, own, all)
+	from := e.At.Add(-unsignedPeriod)
+	q, err := care.IndexedOr(r, chart.VisitNotesByBy.For(e.Subject).Since(from), chart.AllVisitNotes.Since(from))
 	if err != nil {
 		return nil, err
 	}

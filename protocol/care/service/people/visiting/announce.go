@@ -21,7 +21,7 @@ var (
 )
 
 func accessesOf(r protocol.Reader, person care.ID, limit int) ([]care.Found[care.StationAccess], error) {
-	q := protocol.Query{Kind: accessKind.Kind().Kind, Index: "person", Match: []string{string(person)}, Latest: true}
+	q := accessesByPerson.For(person).NewestFirst()
 	found, _, err := care.First(r, accessKind, q, limit) // the caller asks for the newest
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil // the kind is new to this store, which has none yet
@@ -153,8 +153,8 @@ func (in followed) id(parts ...any) care.ID {
 
 // log writes the entry, and a notice if the basis rests on a doctor's word alone.
 func (in followed) log(d *care.Deed, b care.FollowBasis) error {
-	ref := protocol.Ref{Kind: accessKind.Kind().Kind, ID: in.id(b.Type, b.At.UnixMilli())}
-	logged, err := care.Exists(d, ref)
+	id := in.id(b.Type, b.At.UnixMilli())
+	logged, err := care.Exists(d, accessKind.Ref(id))
 	if err != nil {
 		return err
 	}
@@ -162,7 +162,7 @@ func (in followed) log(d *care.Deed, b care.FollowBasis) error {
 		return nil
 	}
 	entry := care.StationAccess{Person: in.Person, Site: in.Site, Basis: b.Type, By: b.By, At: b.At, Until: b.Until}
-	if err := care.Put(d, accessKind, ref.ID, &entry); err != nil {
+	if err := care.Put(d, accessKind, id, &entry); err != nil {
 		return err
 	}
 	onDoctorsWord := b.By != "" && (b.Type == care.FollowVisit || b.Type == care.FollowLookup)

@@ -127,13 +127,15 @@ func nextLoads(r protocol.Reader, written protocol.Ref) (out []care.Request, _ e
 	if len(nodes) == 0 {
 		return nil, err
 	}
-	progress, err := care.ReadOrNone(r, loadKind, written.ID)
-	if err != nil {
-		return nil, err
-	}
-	if progress.After != "" {
-		q, err := request(actLoad, &loadInput{protocol.Site(written.ID), progress.After})
-		return []care.Request{q}, err
+	if written.Kind == townshipnode.KindLoad {
+		progress, err := care.ReadOrNone(r, loadKind, written.ID)
+		if err != nil {
+			return nil, err
+		}
+		if progress.After != "" {
+			q, err := request(actLoad, &loadInput{protocol.Site(written.ID), progress.After})
+			return []care.Request{q}, err
+		}
 	}
 	villages, err := stations(r)
 	for _, v := range villages {
@@ -158,7 +160,7 @@ func loadVillage(d *care.Deed, in loadInput) error {
 		return nil
 	}
 	q := care.ResidentsByHome.Where(string(in.Site))
-	page, next, err := care.List(d, care.As[struct{}](care.KindResident), q, loadPage, in.After)
+	page, next, err := care.List(d, care.ResidentKind, q, loadPage, in.After)
 	if err != nil {
 		return err
 	}

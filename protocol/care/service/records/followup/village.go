@@ -42,7 +42,9 @@ func newVillageLoader(r protocol.Reader) (*villageLoader, error) {
 // listEnrolled is nil if there are more than maxListedEnrolments.
 func listEnrolled(r protocol.Reader) (map[care.ID]bool, error) {
 	enrolled, rows := map[care.ID]bool{}, 0
-	for ref, err := range care.StoredRefs(r, protocol.Query{Kind: KindEnrolment, Index: "all", IndexOnly: true}) {
+	q := AllEnrolments
+	q.IndexOnly = true
+	for ref, err := range care.StoredRefs(r, q) {
 		if err != nil {
 			return nil, fmt.Errorf("list enrolments: %w", err)
 		}
@@ -56,7 +58,9 @@ func listEnrolled(r protocol.Reader) (map[care.ID]bool, error) {
 
 // residentsOf reads no record, since few residents of a village are on a list.
 func residentsOf(site protocol.Site) protocol.Query {
-	return protocol.Query{Kind: care.KindResident, Index: "home", Match: []string{string(site)}, Shut: true, IndexOnly: true}
+	q := care.ResidentsByHome.Where(string(site)).Unopened()
+	q.IndexOnly = true
+	return q
 }
 
 // load starts from the shorter list: a station's enrolments, or where many villages are held, its residents.

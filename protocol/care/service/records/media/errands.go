@@ -37,7 +37,7 @@ func Errands(r protocol.Reader, site protocol.Site) ([]Errand, error) {
 			out = append(out, Errand{f.Value.Ref, true})
 		}
 	}
-	held, _, err := kept(r, protocol.Query{From: r.Now().Add(-lately)})
+	held, _, err := kept(r, r.Now().Add(-lately), time.Time{})
 	for _, m := range held {
 		shown := m.Fault == nil || m.Sort == attachment.Attached // an enquiry about somebody else still shows its voided files
 		if m.Site != site && shown {
@@ -85,14 +85,14 @@ func Older(r protocol.Reader, before time.Time) (out []Errand, next time.Time, e
 
 // HeldBefore lists the records of the photos that Older lists.
 func HeldBefore(r protocol.Reader, before time.Time) (out []attachment.Media, next time.Time, err error) {
-	return kept(r, protocol.Query{To: before})
+	return kept(r, time.Time{}, before)
 }
 
 // kept reads the newest photos of a span that the county holds. Where there are
 // more, next is just behind the last one: others may be of the same moment.
-func kept(r protocol.Reader, span protocol.Query) (out []attachment.Media, next time.Time, err error) {
-	span.Kind, span.Index, span.Match, span.Latest = attachment.KindMedia, "state", []string{string(attachment.Held)}, true
-	found, more, err := care.First(r, attachment.MediaKind, span, mostErrands)
+func kept(r protocol.Reader, from, to time.Time) (out []attachment.Media, next time.Time, err error) {
+	q := attachment.MediaByState.Where(string(attachment.Held)).Since(from).Before(to).NewestFirst()
+	found, more, err := care.First(r, attachment.MediaKind, q, mostErrands)
 	for _, f := range found {
 		out = append(out, f.Value)
 	}
@@ -128,7 +128,7 @@ func Carries(r protocol.Reader, site protocol.Site, ref string, reading bool) ([
 }
 
 func looksAfter(r protocol.Reader, site protocol.Site, person care.ID) (bool, error) {
-	f, _, err := care.Read(r, care.As[protocol.Follow](protocol.KindFollow), care.ID(site)+"."+person)
+	f, _, err := care.Read(r, care.FollowKind, care.FollowRef(site, person).ID)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}

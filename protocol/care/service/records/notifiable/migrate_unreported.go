@@ -25,7 +25,7 @@ var unreportedNotes = care.UpgradePass{
 	Pending: func(r protocol.Reader) (items []care.UpgradeItem, _ error) {
 		q := chart.AllVisitNotes.Since(r.Now().Add(-lookBack))
 		for after, more := "", true; more; more = after != "" {
-			page, next, err := care.List(r, care.As[struct{}](chart.KindVisitNote), q, 1000, after)
+			page, next, err := care.List(r, chart.VisitNoteKind, q, 1000, after)
 			if err != nil {
 				return nil, err
 			}

@@ -135,7 +135,7 @@ func allergyReviewsOf(r protocol.Reader, person care.ID) (allergyReviews, error)
 
 // everyReviewOf includes the records that only repeat a statement; see isCopy.
 func everyReviewOf(r protocol.Reader, person care.ID) (out allergyReviews, _ error) {
-	found, err := care.RecordsOf(r, care.As[struct{}](KindAllergyReview), person)
+	found, err := care.RecordsOf(r, AllergyReviewKind, person)
 	if err != nil {
 		return nil, err
 	}

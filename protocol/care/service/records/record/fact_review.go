@@ -172,7 +172,7 @@ func (w *withdrawal) needOpening(l *care.Look) error {
 	if w.note != nil {
 		return care.NeedOpening(l, l.Actor, care.StrictestHead(w.note))
 	}
-	stored, err := care.RecordsOf(care.Unmasked(l), care.As[struct{}](care.KindStatement), w.person)
+	stored, err := care.RecordsOf(care.Unmasked(l), chart.StatementKind, w.person)
 	if err != nil {
 		return err
 	}

@@ -145,8 +145,8 @@ func withoutSource(r protocol.Reader, person care.ID, said []Said) ([]Said, erro
 // copied them into the list.
 func everySource(r protocol.Reader, person care.ID) (out []protocol.Ref, _ error) {
 	people := []care.ID{person}
-	for _, index := range []string{"person", "other"} {
-		links, err := care.All(r, care.SameKind, protocol.Query{Kind: care.KindSame, Index: index, Match: []string{string(person)}})
+	for _, index := range []protocol.Query{care.SameRecordsByPerson, care.SameRecordsByOther} {
+		links, err := care.All(r, care.SameKind, index.For(person))
 		if err != nil {
 			return nil, err
 		}

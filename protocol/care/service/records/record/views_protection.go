@@ -61,7 +61,8 @@ func protectionView() care.View {
 			return out, err
 		}
 		out.Searched = in.Search != ""
-		out.Decisions, err = decisionList(l, protectionPath+string(in.Note), "note", string(in.Note)).Show(l, in.Query)
+		q := chart.NoteProtectionsByNote.For(in.Note)
+		out.Decisions, err = decisionList(l, protectionPath+string(in.Note), q).Show(l, in.Query)
 		return out, err
 	})
 }
@@ -86,7 +87,7 @@ func withheldMark(head *protocol.Head) *screen.Mark {
 	return &screen.Mark{Kind: screen.Warn, Text: "特别保护，暂不上传"}
 }
 
-func decisionList(r protocol.Reader, path, index string, match ...string) list.List[care.Found[chart.NoteProtection]] {
+func decisionList(r protocol.Reader, path string, q protocol.Query) list.List[care.Found[chart.NoteProtection]] {
 	type row = care.Found[chart.NoteProtection]
 	outcome := func(f *row) any {
 		c := screen.Cell{Text: "解除特别保护", Note: string(f.Value.Note)}
@@ -101,7 +102,7 @@ func decisionList(r protocol.Reader, path, index string, match ...string) list.L
 		Path:    path,
 		History: true,
 		Keep:    func(f *row) bool { return f.Value.Note != "" },
-		Rows:    care.Each(r, chart.NoteProtectionKind, protocol.Query{Kind: chart.KindNoteProtection, Index: index, Match: match, Latest: true}),
+		Rows:    care.Each(r, chart.NoteProtectionKind, q.NewestFirst()),
 		Columns: []list.Column[row]{
 			{Label: "时间", Value: func(f *row) any { return f.Value.At }},
 			{Label: "医生", Value: func(f *row) any { return care.StaffLabel(r, f.Value.By) }},
@@ -157,7 +158,7 @@ func withheldView() care.View {
 		}
 		l.Saw("", len(found))
 		if l.Actor.Role == care.Supervisor {
-			out.Decisions, err = decisionList(l, withheldPath, "all").Show(l, in.Query)
+			out.Decisions, err = decisionList(l, withheldPath, chart.AllNoteProtections).Show(l, in.Query)
 		}
 		return out, err
 	})

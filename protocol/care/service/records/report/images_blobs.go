@@ -32,7 +32,7 @@ func StationMayFetch(r protocol.Reader, site protocol.Site, ref string) (bool, e
 		return false, err
 	}
 	for _, s := range sets {
-		f, err := care.ReadOrNone(r, care.As[protocol.Follow](protocol.KindFollow), care.ID(site)+"."+s.Value.Person)
+		f, err := care.ReadOrNone(r, care.FollowKind, care.FollowRef(site, s.Value.Person).ID)
 		if err != nil || f.Site == site && !f.Ended && (f.Until.IsZero() || f.Until.After(r.Now())) {
 			return err == nil, err
 		}

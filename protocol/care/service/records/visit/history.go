@@ -88,9 +88,9 @@ func latestItems(l *care.Look, person care.ID, kind protocol.Kind, limit int) (o
 	if at < 0 {
 		return nil, nil
 	}
-	q := protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}, Latest: true}
-	found, _, err := care.First(l, care.As[struct{}](q.Kind), q, limit) // the chart has the rest
-	if errors.Is(err, protocol.ErrNoIndex) {                            // it is being built, and the visit can be written meanwhile
+	q := care.ByPerson(kind).For(person).NewestFirst()
+	found, _, err := care.First(l, care.As[struct{}](kind), q, limit) // the chart has the rest
+	if errors.Is(err, protocol.ErrNoIndex) {                          // it is being built, and the visit can be written meanwhile
 		return nil, nil
 	}
 	if err != nil {

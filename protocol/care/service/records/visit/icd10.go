@@ -75,8 +75,9 @@ func importAction(name protocol.ActionName) care.Action {
 	}
 }
 
-func toStations(d *care.Deed, ref protocol.Ref, record any) error {
-	_, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &record)
+func toStations[T any](d *care.Deed, c care.Collection[T], id care.ID, record *T) error {
+	draft := protocol.Draft{Ref: c.Ref(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}
+	_, err := care.Write(d, c, draft, record)
 	return err
 }
 
@@ -93,7 +94,7 @@ func uploadPart() care.Action {
 		if old, err := care.ReadOrNone(d, partKind, ref.ID); err != nil || old.Text == in.Text {
 			return err
 		}
-		return toStations(d, ref, &in)
+		return toStations(d, partKind, ref.ID, &in)
 	})
 }
 
@@ -106,7 +107,7 @@ func publishList() care.Action {
 			return err
 		}
 		in.At, in.Rows = d.Now(), strings.Count(text, "\n")
-		return toStations(d, listRef, &in)
+		return toStations(d, listKind, listRef.ID, &in)
 	})
 }
 

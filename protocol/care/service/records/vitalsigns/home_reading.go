@@ -21,8 +21,8 @@ const (
 var (
 	homeKind = care.Declare[observation.Observation](kindHome, protocol.ClassHealth, protocol.RetainClinical,
 		care.Kind{Subject: "person", Merge: observation.MergeObservations, Decider: care.Doctor})
-	homesByPerson = homeKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "observedAt"})
-	homesByCode   = homeKind.Index(protocol.Index{Name: "code", Fields: []string{"person", "values[].code"}, Time: "observedAt"})
+	_           = homeKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "observedAt"})
+	homesByCode = homeKind.Index(protocol.Index{Name: "code", Fields: []string{"person", "values[].code"}, Time: "observedAt"})
 )
 
 var homeQuota = care.Quota{Most: 20, Words: "24 小时内最多记 %d 次，请明天再记", Next: "/exam/mine", Used: care.Daily(kindHome)}

@@ -12,7 +12,7 @@ import (
 // outward lists somebody's readings for a doctor of another county: those that count, with what was usual where they were
 // taken. What somebody withdrew stays here.
 func outward(r protocol.Reader, person care.ID) ([]care.Told, error) {
-	found, err := scan(r, protocol.Query{Index: "person", Match: []string{string(person)}, Latest: true}, care.ToldMost)
+	found, err := scan(r, observation.ObservationsByPerson.For(person).NewestFirst(), care.ToldMost)
 	var out []care.Told
 	for i := 0; i < len(found) && err == nil; i++ {
 		o := &found[i].Obs

@@ -49,12 +49,12 @@ func lastCopy(r protocol.Reader, o *observation.Observation, first protocol.Ref)
 	if see(&original.Reading); err != nil || o.Identified() && !last.IsZero() {
 		return last, err
 	}
-	q := protocol.Query{Latest: true}
+	var from time.Time
 	if o.DeviceTime.IsZero() {
-		q.From = o.Received.Add(-o.RepeatWindow())
+		from = o.Received.Add(-o.RepeatWindow())
 	}
 	for _, state := range []HeldState{Waiting, Discarded} {
-		q.Kind, q.Index, q.Match = KindHeld, "state", []string{string(o.Site), string(state)}
+		q := HeldRecordsByState.Where(string(o.Site), string(state)).Since(from).NewestFirst()
 		held, _, err := care.First(r, HeldKind, q, maxRepeatScan) // a device resends only its latest readings
 		if err != nil {
 			return last, err
@@ -63,7 +63,7 @@ func lastCopy(r protocol.Reader, o *observation.Observation, first protocol.Ref)
 			see(&held[i].Value.Reading)
 		}
 	}
-	q.Index, q.Match = "site", []string{string(o.Site)}
+	q := observation.ObservationsBySite.Where(string(o.Site)).Since(from).NewestFirst()
 	filed, err := scan(r, q, maxRepeatScan)
 	for i := range filed {
 		see(&filed[i].Obs)

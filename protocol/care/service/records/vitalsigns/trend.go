@@ -24,9 +24,8 @@ type past struct {
 	Rec protocol.Record
 }
 
-// scan reads the first n observations of a query.
+// scan reads the first n observations of a query. It leaves the decoding to current, which compares all heads.
 func scan(r protocol.Reader, q protocol.Query, n int) (out []past, _ error) {
-	q.Kind = observation.KindObservation
 	found, _, err := care.First(r, care.As[struct{}](observation.KindObservation), q, n) // the caller asks for the newest n
 	for _, f := range found {
 		o, err := current(&f.Record)
@@ -41,10 +40,12 @@ func scan(r protocol.Reader, q protocol.Query, n int) (out []past, _ error) {
 // series lists a person's latest readings of a thing that count, oldest first:
 // those before a time, or all when it is zero.
 func series(r protocol.Reader, person care.ID, w observation.What, before time.Time) ([]past, error) {
-	return seriesIn(r, observation.KindObservation, person, w, before)
+	return seriesIn(r, observation.ObservationsByCode, person, w, before)
 }
 
-func seriesIn(r protocol.Reader, kind protocol.Kind, person care.ID, w observation.What, before time.Time) ([]past, error) {
+func seriesIn(
+	r protocol.Reader, byCode protocol.Query, person care.ID, w observation.What, before time.Time,
+) ([]past, error) {
 	records, err := care.Names(r, person)
 	if err != nil {
 		return nil, err
@@ -53,7 +54,7 @@ func seriesIn(r protocol.Reader, kind protocol.Kind, person care.ID, w observati
 	seen := map[care.ID]bool{}
 	for _, code := range w.Codes() {
 		good := 0
-		q := protocol.Query{Kind: kind, Index: "code", Match: []string{string(person), code}, To: before, Latest: true}
+		q := byCode.Where(string(person), code).Before(before).NewestFirst()
 		for rec, err := range care.Every(r, q) {
 			if err != nil {
 				return nil, err

@@ -65,7 +65,7 @@ func homeForm(l *care.Look, in whatInput) (homePage, error) {
 
 // homeSeries gives the latest home readings and, if there are any, their trend, which is apart from the measured one.
 func homeSeries(l *care.Look, person care.ID, w observation.What) ([]past, []screen.Trend, error) {
-	readings, err := seriesIn(l, kindHome, person, w, time.Time{})
+	readings, err := seriesIn(l, homesByCode, person, w, time.Time{})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -80,7 +80,7 @@ func homeSeries(l *care.Look, person care.ID, w observation.What) ([]past, []scr
 // latestAtHome gives the last self-reported pressure and glucose. Each leads to its trend.
 func latestAtHome(l *care.Look, person care.ID) (out []Latest, err error) {
 	for _, w := range []observation.What{observation.Pressure, observation.Sugar} {
-		readings, err := seriesIn(l, kindHome, person, w, time.Time{})
+		readings, err := seriesIn(l, homesByCode, person, w, time.Time{})
 		if err != nil {
 			return nil, err
 		}

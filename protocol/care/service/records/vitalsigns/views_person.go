@@ -3,7 +3,6 @@ package vitalsigns
 import (
 	"time"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/screen"
@@ -43,7 +42,7 @@ func personPage() care.View {
 		if p != nil {
 			out.Name = p.Name
 		}
-		q := protocol.Query{Index: "person", Match: []string{string(in.Person)}, To: in.Before, Latest: true}
+		q := observation.ObservationsByPerson.For(in.Person).Before(in.Before).NewestFirst()
 		found, next, err := pageOf(l, q, personRows, in.After)
 		if err != nil {
 			return out, err

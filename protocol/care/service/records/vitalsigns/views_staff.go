@@ -95,7 +95,7 @@ func (r *Readings) addRecent(l *care.Look, in list.Recent) (err error) {
 	}
 	q, known := observation.AllObservations.NewestFirst(), map[care.ID]who{}
 	if r.Site != "" {
-		q.Index, q.Match = "site", []string{string(r.Site)}
+		q = observation.ObservationsBySite.Where(string(r.Site)).NewestFirst()
 	}
 	r.Table, r.Rows, err = list.ShowRecent(l, recent, in, q, func(rec *protocol.Record) (Row, error) {
 		o, err := current(rec)
@@ -136,7 +136,6 @@ var readingColumns = []list.Column[Row]{
 
 // pageOf reads one page of observations, as care.List does.
 func pageOf(r protocol.Reader, q protocol.Query, size int, after string) (page []past, next string, err error) {
-	q.Kind = observation.KindObservation
 	found, next, err := care.List(r, care.As[struct{}](observation.KindObservation), q, size, after)
 	page = make([]past, 0, len(found))
 	for i := range found {
