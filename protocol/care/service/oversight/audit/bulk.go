@@ -167,7 +167,8 @@ func limitBulk() care.Action {
 	a := act("audit.limit-bulk", "设定批量查看的人数", care.Security)
 	a.Assured = 2
 	return care.Do(a, func(d *care.Deed, in Limit) error {
-		_, err := care.Write(d, care.BulkLimitKind, protocol.Draft{Ref: care.BulkLimitRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.BulkLimit{Most: in.Most, By: d.Actor.ID, At: d.Now()})
+		draft := protocol.Draft{Ref: care.BulkLimitRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}
+		_, err := care.Write(d, care.BulkLimitKind, draft, &care.BulkLimit{Most: in.Most, By: d.Actor.ID, At: d.Now()})
 		return err
 	})
 }

@@ -110,7 +110,7 @@ const (
 	mostWritten = protocol.MaxChangeBytes / 2
 )
 
-var placeRef = protocol.Ref{Kind: care.KindCursor, ID: "county.audit"}
+const placeID care.ID = "county.audit"
 
 func act(name protocol.ActionName, title string, roles ...care.Role) care.Action {
 	return care.Action{Name: name, Title: title, Roles: roles, Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty}
@@ -144,12 +144,12 @@ func note() care.Action {
 		if !in.Last || stand < len(in.Days) {
 			next.Cursor, next.Until, next.Done = in.After, in.To, in.Done+stand
 		}
-		return care.Put(d, care.CursorKind, placeRef.ID, &next)
+		return care.Put(d, care.CursorKind, placeID, &next)
 	})
 }
 
 func place(r protocol.Reader) (care.Progress, error) {
-	return care.ReadOrNone(r, care.CursorKind, placeRef.ID)
+	return care.ReadOrNone(r, care.CursorKind, placeID)
 }
 
 // merge gives how many bytes the day has now.

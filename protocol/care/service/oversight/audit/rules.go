@@ -279,8 +279,7 @@ func (in Verdict) Check() error {
 // review says what came of asking. Nobody reviews themself.
 func review() care.Action {
 	return care.Do(act("audit.review", "核查异常查阅", care.Supervisor, care.Security), func(d *care.Deed, in Verdict) error {
-		ref := AlertKind.Ref(in.Alert)
-		a, _, err := care.Read(d, AlertKind, ref.ID)
+		a, _, err := care.Read(d, AlertKind, in.Alert)
 		switch {
 		case errors.Is(err, protocol.ErrNotFound):
 			return protocol.Refuse("no-alert", "没有这条提醒").Offer("/audit")
@@ -292,7 +291,7 @@ func review() care.Action {
 			return protocol.Refuse("own-alert", "不能核查自己，请另一位来做")
 		}
 		a.State, a.Verdict, a.Note, a.Reviewer = "reviewed", in.Verdict, strings.TrimSpace(in.Note), d.Actor.ID
-		return care.Put(d, AlertKind, ref.ID, &a)
+		return care.Put(d, AlertKind, in.Alert, &a)
 	})
 }
 

@@ -15,7 +15,10 @@ func Service(services []care.Service) care.Service {
 	t := titlesOf(services)
 	alertsLive := []protocol.Kind{KindAlert}
 	return care.Service{
-		Name: "audit", Title: "访问日志", Screens: screens, Kinds: kinds(), Reactions: []care.Reaction{judge()}, Chores: lapsed, Seen: Seen, Accounts: accounts, Waits: waits, Moves: alertsLive,
+		Name: "audit", Title: "访问日志", Screens: screens, Reactions: []care.Reaction{judge()}, Chores: lapsed,
+		Seen: Seen, Accounts: accounts, Waits: waits, Moves: alertsLive,
+		// Evidence is never combined, so none of these merges by field.
+		Kinds:       []care.Kind{DayKind.Kind(), AlertKind.Kind(), WatchKind.Kind()},
 		Contributes: []care.Contribution{editForms, taskTypes, alertsToday, care.TaskReads(taskReads)},
 		Actions:     []care.Action{note(), alert(), review(), watch(), askBulk(), decideBulk(), lapseBulk(), limitBulk()},
 		Views:       []care.View{t.mine(), t.person(), t.staff(), alerts(), bulkPage()},
@@ -28,15 +31,6 @@ func Service(services []care.Service) care.Service {
 			{Path: "/audit/person/{person}", Channels: "portal", View: "audit.person", Template: "audit/days", Title: "档案访问记录", Back: "/audit"},
 			{Path: "/audit/staff", Channels: "portal", View: "audit.staff", Template: "audit/days", Title: "员工访问记录", Back: "/audit"},
 		},
-	}
-}
-
-// Evidence is never combined, so none of these merges by field.
-func kinds() []care.Kind {
-	return []care.Kind{
-		DayKind.Kind(),
-		AlertKind.Kind(),
-		WatchKind.Kind(),
 	}
 }
 

@@ -38,7 +38,7 @@ type checkpoint struct {
 var checkpointKind = care.Declare[checkpoint](kindCheckpoint, protocol.ClassInternal, protocol.RetainClinical,
 	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
 
-var checkpointRef = protocol.Ref{Kind: kindCheckpoint, ID: "county"}
+const checkpointID care.ID = "county"
 
 // Aggregator keeps the totals. It reads the county's feed from its beginning, so records count whenever they arrive.
 // Every step is idempotent, so it can be stopped anywhere.
@@ -80,7 +80,7 @@ func (a *Aggregator) CatchUp(ctx context.Context) (err error) {
 	if a.seenDays == nil {
 		a.seenDays = map[stationDay]bool{}
 		err = a.Store.View(ctx, func(r protocol.Reader) (err error) {
-			a.at, err = care.ReadOrNone(r, checkpointKind, checkpointRef.ID)
+			a.at, err = care.ReadOrNone(r, checkpointKind, checkpointID)
 			return err
 		})
 		if a.Prescribing != nil && a.at.Indicators < a.at.Cursor {
@@ -219,7 +219,7 @@ func (a *Aggregator) commit(ctx context.Context, steps []step) error {
 		}
 		if done == len(steps) {
 			a.at.At = tx.Now()
-			if err := care.Put(tx, checkpointKind, checkpointRef.ID, &a.at); err != nil {
+			if err := care.Put(tx, checkpointKind, checkpointID, &a.at); err != nil {
 				return done, err
 			}
 		}

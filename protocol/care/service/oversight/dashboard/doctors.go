@@ -32,11 +32,11 @@ func (u *update) recountDoctor(id care.ID, p *Prescribed, visit *entry) error {
 			return err
 		}
 		next = entry{Month: byDoctor + visit.Month, Site: visit.Site + "." + protocol.Site(note.By), Tally: visit.Tally, More: p.tallies()}
-		if !totalRef(next.Month, next.Site).ID.Valid() { // one bad record must not stop the count
+		if !totalID(next.Month, next.Site).Valid() { // one bad record must not stop the count
 			next.Site = visit.Site
 		}
 	}
-	return u.replace(entryRef(u.tx, byDoctor+string(id)), &next)
+	return u.replace(entryID(u.tx, byDoctor+string(id)), &next)
 }
 
 // workload is a doctor's month at a site, or one visit of it.
@@ -126,7 +126,7 @@ func showVisits(l *care.Look, in visitsInput) (screen.Table, error) {
 	q := chart.AllVisitNotes.Since(p.start).Before(p.start.AddDate(0, 1, 0)).Unopened()
 	s.Rows = list.From(l, q, func(f care.Found[total]) (workload, bool) { return workload{Found: f}, true })
 	s.Fill = func(w *workload) error {
-		e, err := care.ReadOrNone(l, entryKind, entryRef(l, byDoctor+string(w.Ref.ID)).ID)
+		e, err := care.ReadOrNone(l, entryKind, entryID(l, byDoctor+string(w.Ref.ID)))
 		*w = workloadOf(w.Found, string(e.Site))
 		w.Value.Tallies = append(e.More, e.Tally)
 		return err

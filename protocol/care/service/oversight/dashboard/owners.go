@@ -17,7 +17,7 @@ func (f *finding) BelongsTo(care.ID) care.Owner {
 	return care.Owner{Site: f.Site, Author: f.By, Staff: f.Owner}
 }
 
-// BelongsTo reads the ID that totalRef made. A doctor's work in the portal belongs to their employer too.
+// BelongsTo reads the ID that totalID made. A doctor's work in the portal belongs to their employer too.
 func (*total) BelongsTo(id care.ID) care.Owner {
 	_, rest, _ := strings.Cut(strings.TrimPrefix(string(id), byDoctor), ".")
 	site, doctor, _ := strings.Cut(rest, ".")

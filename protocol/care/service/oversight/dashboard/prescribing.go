@@ -81,7 +81,7 @@ func (u *update) recountPrescribing(changed protocol.Ref, source *Prescribing, n
 	} else if err != nil {
 		return err
 	}
-	if err := u.replace(entryRef(u.tx, "unreadable "+changed.String()), &unreadable); err != nil {
+	if err := u.replace(entryID(u.tx, "unreadable "+changed.String()), &unreadable); err != nil {
 		return err
 	}
 	if len(p.Notes) == 0 && changed.Kind == chart.KindVisitNote { // it is unreadable, or destroyed
@@ -91,7 +91,7 @@ func (u *update) recountPrescribing(changed protocol.Ref, source *Prescribing, n
 		if id == p.Visit {
 			err = u.recount(chart.VisitNoteKind.Ref(id), notes)
 		} else {
-			err = u.replace(entryRef(u.tx, chart.VisitNoteKind.Ref(id).String()), &entry{})
+			err = u.replace(entryID(u.tx, chart.VisitNoteKind.Ref(id).String()), &entry{})
 		}
 		if err != nil {
 			return err
@@ -106,7 +106,7 @@ func (u *update) recountPrescribing(changed protocol.Ref, source *Prescribing, n
 // recountNote files a visit's prescribing under a note if that note is counted, and otherwise removes it.
 func (u *update) recountNote(id care.ID, p *Prescribed) error {
 	note := chart.VisitNoteKind.Ref(id).String()
-	visit, err := care.ReadOrNone(u.tx, entryKind, entryRef(u.tx, note).ID)
+	visit, err := care.ReadOrNone(u.tx, entryKind, entryID(u.tx, note))
 	if err != nil {
 		return err
 	}
@@ -117,7 +117,7 @@ func (u *update) recountNote(id care.ID, p *Prescribed) error {
 	if tallies := p.tallies(); visit.Tally.Topic == Visit && len(tallies) > 0 {
 		next = entry{Month: visit.Month, Site: visit.Site, Tally: tallies[0], More: tallies[1:]}
 	}
-	return u.replace(entryRef(u.tx, "prescribed by "+note), &next)
+	return u.replace(entryID(u.tx, "prescribed by "+note), &next)
 }
 
 func shareOfVisits(label string, topic Topic) indicator {

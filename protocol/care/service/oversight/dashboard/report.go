@@ -61,7 +61,7 @@ func loadReport(r protocol.Reader, in Selection) (*report, error) {
 			return nil, err
 		}
 	}
-	p.checkpoint, err = care.ReadOrNone(r, checkpointKind, checkpointRef.ID)
+	p.checkpoint, err = care.ReadOrNone(r, checkpointKind, checkpointID)
 	return p, err
 }
 
@@ -95,7 +95,7 @@ func (p *report) loadSites(r protocol.Reader) error {
 // total reads a site's month. For local staff, the empty site is the sum of theirs.
 func (p *report) total(r protocol.Reader, month string, site protocol.Site) (sum total, _ error) {
 	if site != "" || care.ReachHere(r) == nil {
-		return care.ReadOrNone(r, totalKind, totalRef(month, site).ID)
+		return care.ReadOrNone(r, totalKind, totalID(month, site))
 	}
 	for _, site := range sorting.Sorted(maps.Keys(p.names))[1:] {
 		t, err := p.total(r, month, site)

@@ -60,9 +60,9 @@ var (
 	totalsByMonth = totalKind.Index(protocol.Index{Name: "month", Fields: []string{"month"}})
 )
 
-// totalRef names a total. The empty site is the sum of all.
-func totalRef(month string, site protocol.Site) protocol.Ref {
-	return totalKind.Ref(care.ID(month + "." + string(site)))
+// totalID names a total. The empty site is the sum of all.
+func totalID(month string, site protocol.Site) care.ID {
+	return care.ID(month + "." + string(site))
 }
 
 func (t *total) sum(topics ...Topic) (sum tally) {
@@ -113,15 +113,15 @@ func (u *update) full() bool { return u.entries+len(u.totals)+24 > protocol.MaxW
 
 // edit gives a site's total and that of all sites, to be changed.
 func (u *update) edit(month string, site protocol.Site) (both [2]*total, err error) {
-	for i, ref := range []protocol.Ref{totalRef(month, site), totalRef(month, "")} {
-		if u.totals[ref.ID] == nil {
-			t, err := care.ReadOrNone(u.tx, totalKind, ref.ID)
+	for i, id := range []care.ID{totalID(month, site), totalID(month, "")} {
+		if u.totals[id] == nil {
+			t, err := care.ReadOrNone(u.tx, totalKind, id)
 			if err != nil {
 				return both, err
 			}
-			t.Month, u.totals[ref.ID] = month, &t
+			t.Month, u.totals[id] = month, &t
 		}
-		both[i] = u.totals[ref.ID]
+		both[i] = u.totals[id]
 	}
 	return both, nil
 }
@@ -163,16 +163,16 @@ func (u *update) recount(ref protocol.Ref, source Source) error {
 	if t.About == ref && !t.Stays {
 		next = entry{}
 	}
-	return u.replace(entryRef(u.tx, ref.String()), &next)
+	return u.replace(entryID(u.tx, ref.String()), &next)
 }
 
-func entryRef(r protocol.Reader, of string) protocol.Ref {
-	return entryKind.Ref(r.PersonID(string(kindEntry), of))
+func entryID(r protocol.Reader, of string) care.ID {
+	return r.PersonID(string(kindEntry), of)
 }
 
 // replace stores an entry, and moves the totals from what it held before.
-func (u *update) replace(ref protocol.Ref, next *entry) error {
-	old, err := care.ReadOrNone(u.tx, entryKind, ref.ID)
+func (u *update) replace(id care.ID, next *entry) error {
+	old, err := care.ReadOrNone(u.tx, entryKind, id)
 	if err != nil {
 		return err
 	}
@@ -180,7 +180,7 @@ func (u *update) replace(ref protocol.Ref, next *entry) error {
 		return nil
 	}
 	u.entries++
-	if err := care.Put(u.tx, entryKind, ref.ID, next); err != nil {
+	if err := care.Put(u.tx, entryKind, id, next); err != nil {
 		return err
 	}
 	if err := u.add(&old, -1); err != nil {

@@ -77,7 +77,12 @@ func (k kept) ask() care.Action {
 
 // write puts a request where its person, its station and the county see it.
 func write(d *care.Deed, id care.ID, q *datarequest.Request) error {
-	_, err := care.Write(d, datarequest.RequestKind, protocol.Draft{Ref: datarequest.RequestKind.Ref(id), Subject: q.Person, Scopes: []protocol.Scope{protocol.SiteScope(q.Site)}}, q)
+	draft := protocol.Draft{
+		Ref:     datarequest.RequestKind.Ref(id),
+		Subject: q.Person,
+		Scopes:  []protocol.Scope{protocol.SiteScope(q.Site)},
+	}
+	_, err := care.Write(d, datarequest.RequestKind, draft, q)
 	return err
 }
 

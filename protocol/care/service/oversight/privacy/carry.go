@@ -79,10 +79,6 @@ func (k inventory) carryOn() care.Action {
 	})
 }
 
-func endRef(d *care.Deed) protocol.Ref {
-	return care.DestroyedKind.Ref(d.NewID())
-}
-
 // finish ends a destruction of which nothing is left to do. Then their keys go, and with them every older copy.
 func (k inventory) finish(d *care.Deed, c *Destruction) error {
 	left, _, err := k.ended(d, c.names())
@@ -94,13 +90,13 @@ func (k inventory) finish(d *care.Deed, c *Destruction) error {
 		return err
 	}
 	c.State, c.Done = Done, d.Now()
-	return care.Put(d, care.DestroyedKind, endRef(d).ID, &protocol.Destroyed{Persons: c.names()})
+	return care.Put(d, care.DestroyedKind, d.NewID(), &protocol.Destroyed{Persons: c.names()})
 }
 
 // end names as many of the first revisions as one Change may end, and gives their number.
 func end(d *care.Deed, revisions []string) (int, error) {
 	for n := len(revisions); ; n /= 2 {
-		err := care.Put(d, care.DestroyedKind, endRef(d).ID, &protocol.Destroyed{Revisions: revisions[:n]})
+		err := care.Put(d, care.DestroyedKind, d.NewID(), &protocol.Destroyed{Revisions: revisions[:n]})
 		if n == 1 || !errors.Is(err, protocol.ErrTooLarge) {
 			return n, err
 		}

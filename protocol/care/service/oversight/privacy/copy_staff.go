@@ -94,8 +94,7 @@ func makeCopy() care.Action {
 			At:     d.Now(),
 			Until:  d.Now().Add(staffCopyFor),
 		}
-		ref := care.StaffCopyKind.Ref(d.NewID())
-		if err := care.Put(d, care.StaffCopyKind, ref.ID, &made); err != nil {
+		if err := care.Put(d, care.StaffCopyKind, d.NewID(), &made); err != nil {
 			return err
 		}
 		if asked.Value.About == datarequest.Deceased {

@@ -30,7 +30,7 @@ type Handed struct {
 var (
 	HandedKind = care.Declare[Handed](KindHanded, protocol.ClassInternal, protocol.RetainAudit,
 		care.Kind{Decider: care.Supervisor})
-	AllHandedRecords = HandedKind.Index(protocol.Index{Name: "all", Time: "at"})
+	AllHanded = HandedKind.Index(protocol.Index{Name: "all", Time: "at"})
 )
 
 // Handing is the input of privacy.hand-over.
@@ -77,7 +77,7 @@ func handOver() care.Action {
 
 // handed lists them for the ledger, by the day on which they left.
 func handed(r protocol.Reader, from, to time.Time) (out []care.Share, err error) {
-	all, err := care.All(r, HandedKind, AllHandedRecords.Since(from))
+	all, err := care.All(r, HandedKind, AllHanded.Since(from))
 	for i := range all {
 		h := &all[i].Value
 		on, err := time.ParseInLocation(time.DateOnly, h.On, care.Zone)

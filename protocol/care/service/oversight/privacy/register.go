@@ -30,7 +30,8 @@ func writeUse(d *care.Deed, id care.ID, u *care.Use) error {
 		over := slices.IndexFunc(u.Terms, func(t care.Term) bool { return !t.Holds(d.Now()) })
 		u.Terms = slices.Delete(u.Terms, max(over, 0), max(over, 0)+1)
 	}
-	if _, err := care.Write(d, care.UseKind, protocol.Draft{Ref: care.UseKind.Ref(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}, u); err != nil {
+	draft := protocol.Draft{Ref: care.UseKind.Ref(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}
+	if _, err := care.Write(d, care.UseKind, draft, u); err != nil {
 		return err
 	}
 	return forgetReminders(d, id)

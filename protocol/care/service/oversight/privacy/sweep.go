@@ -16,7 +16,7 @@ import (
 // KindSweep is the kind of the one record that says how far the clerk is.
 const KindSweep protocol.Kind = "destruction-round"
 
-var sweepRef = protocol.Ref{Kind: KindSweep, ID: "county"}
+const sweepID care.ID = "county"
 
 // Sweep is one round; those before are in its history.
 type Sweep struct {
@@ -39,7 +39,7 @@ const (
 
 // sweep lists what the clerk does next: pieces to destroy of a few people, or the step to the next ones.
 func (k kept) sweep(r protocol.Reader) (out []care.Request, err error) {
-	s, err := care.ReadOrNone(r, SweepKind, sweepRef.ID)
+	s, err := care.ReadOrNone(r, SweepKind, sweepID)
 	if err != nil || care.NextRunPending(r.Now(), s.Next, betweenSweeps) {
 		return nil, err
 	}
@@ -127,7 +127,7 @@ func sweep() care.Action {
 				return err
 			}
 		}
-		s, err := care.ReadOrNone(d, SweepKind, sweepRef.ID)
+		s, err := care.ReadOrNone(d, SweepKind, sweepID)
 		if err != nil {
 			return err
 		}
@@ -151,6 +151,6 @@ func sweep() care.Action {
 		if in.Over {
 			s.Next = d.Now().Add(betweenSweeps)
 		}
-		return care.Put(d, SweepKind, sweepRef.ID, &s)
+		return care.Put(d, SweepKind, sweepID, &s)
 	})
 }

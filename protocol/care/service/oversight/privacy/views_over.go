@@ -37,7 +37,7 @@ func (k inventory) over() care.View {
 				Due: screen.Table{Caption: "待销毁记录", Columns: []screen.Column{{Label: "居民编号"}, {Label: "末次就诊"}, {Label: "几条", Numeric: true}, {Label: "处理", Hidden: true}},
 					Empty: &screen.Empty{Icon: "circle-check", Title: "没有期满的记录", Text: "诊疗记录从最后一次就诊起保存 15 年"}},
 			}
-			s, err := care.ReadOrNone(l, SweepKind, sweepRef.ID)
+			s, err := care.ReadOrNone(l, SweepKind, sweepID)
 			if err != nil {
 				return out, err
 			}

@@ -72,8 +72,8 @@ type Reached struct {
 var (
 	ReachedKind = care.Declare[Reached](KindReached, protocol.ClassPersonal, protocol.RetainClinical,
 		care.Kind{Subject: "person", Merge: knowsBest, Decider: care.Supervisor})
-	ReachedRecordsByLeak = ReachedKind.Index(protocol.Index{Name: "leak", Fields: []string{"leak", "state"}, Time: "at"})
-	ReachedRecordsByHome = ReachedKind.Index(protocol.Index{Name: "home", Fields: []string{"home", "state"}, Time: "at"})
+	ReachedByLeak = ReachedKind.Index(protocol.Index{Name: "leak", Fields: []string{"leak", "state"}, Time: "at"})
+	ReachedByHome = ReachedKind.Index(protocol.Index{Name: "home", Fields: []string{"home", "state"}, Time: "at"})
 )
 
 // Told is how far somebody knows.
@@ -184,7 +184,7 @@ func ready(r protocol.Reader, matter care.ID, step string) error {
 
 // reachedBy can match a whole county, which is more than care.All reads.
 func reachedBy(leak care.ID, state Told) protocol.Query {
-	return ReachedRecordsByLeak.Where(string(leak), string(state))
+	return ReachedByLeak.Where(string(leak), string(state))
 }
 
 // untold counts who does not know yet.

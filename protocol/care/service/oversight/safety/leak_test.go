@@ -152,7 +152,7 @@ func TestALeakThatHarmsNobodyNeedsAReasonInPlaceOfMessages(t *testing.T) {
 
 func count(s *caretest.Site, leak care.ID, state Told) (n int) {
 	s.Look(func(r protocol.Reader) error {
-		all, err := caretest.Collect[Reached](r, ReachedRecordsByLeak.Where(string(leak), string(state)))
+		all, err := caretest.Collect[Reached](r, ReachedByLeak.Where(string(leak), string(state)))
 		n = len(all)
 		return err
 	})

@@ -68,7 +68,7 @@ func visitsResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 	if t.About.Kind != KindLeak {
 		return "", nil
 	}
-	left, err := care.All(r, ReachedKind, ReachedRecordsByHome.Where(string(t.Site), string(Waiting)))
+	left, err := care.All(r, ReachedKind, ReachedByHome.Where(string(t.Site), string(Waiting)))
 	if err != nil {
 		return "", err
 	}

@@ -238,7 +238,7 @@ type Visits struct {
 func visits() care.View {
 	return care.Show(care.View{Name: "safety.visits", Roles: []care.Role{care.Doctor}, Purpose: care.ForOperations, Personal: true, Place: care.AtStation}, func(l *care.Look, in list.Query) (VisitsPage, error) {
 		page := VisitsPage{None: screen.Empty{Icon: "circle-check", Title: "没有要当面告知的人"}}
-		all, err := care.All(l, ReachedKind, ReachedRecordsByHome.Where(string(l.Site()), string(Waiting)))
+		all, err := care.All(l, ReachedKind, ReachedByHome.Where(string(l.Site()), string(Waiting)))
 		if err != nil {
 			return page, err
 		}

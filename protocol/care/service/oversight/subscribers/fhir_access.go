@@ -202,10 +202,9 @@ func saveSubscription(d *care.Deed, in Subscription) error {
 		}
 		in.ID = d.NewID()
 	}
-	ref := SubscriptionKind.Ref(in.ID)
-	if old, err := care.ReadOrNone(d, SubscriptionKind, ref.ID); err != nil || old.Serial != in.Serial {
+	if old, err := care.ReadOrNone(d, SubscriptionKind, in.ID); err != nil || old.Serial != in.Serial {
 		return orRefuse(err, protocol.Refuse("subscription-changed", "订阅已被修改，请重试"))
 	}
 	in.Serial++
-	return care.Put(d, SubscriptionKind, ref.ID, &in)
+	return care.Put(d, SubscriptionKind, in.ID, &in)
 }

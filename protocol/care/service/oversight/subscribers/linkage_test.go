@@ -46,7 +46,7 @@ func TestStoredGrantOfBothGoesToTheOfficerAndEntitlementNeedsADuty(t *testing.T)
 	w := caretest.New(t, Service())
 	c := w.County()
 	both := []string{"prescriptions", "medication"}
-	c.Seed(subscriberRef("a"), "", &Subscriber{Name: "a", Reads: both, Key: "k"})
+	c.Seed(SubscriberKind.Ref("a"), "", &Subscriber{Name: "a", Reads: both, Key: "k"})
 	c.Seed(ClientRef("a"), "", &Client{Name: "a", Reads: both, Keys: "https://a.invalid/jwks"})
 	check := func(basis care.Ground, state string, toReview int) {
 		t.Helper()

@@ -13,7 +13,7 @@ func TestSubscribersClientsAndSubscriptionsAreListed(t *testing.T) {
 	w := caretest.New(t, Service())
 	c := w.County()
 	for _, name := range []string{"city", "province"} {
-		c.Seed(subscriberRef(name), "", &Subscriber{Name: name, Title: "示例平台", Why: "更新索引", At: w.Now()})
+		c.Seed(SubscriberKind.Ref(care.ID(name)), "", &Subscriber{Name: name, Title: "示例平台", Why: "更新索引", At: w.Now()})
 		c.Seed(protocol.Ref{Kind: KindClient, ID: care.ID(name)}, "", &Client{Name: name, Title: "示例平台", At: w.Now()})
 		c.Seed(protocol.Ref{Kind: KindSubscription, ID: care.ID(name)}, "", &Subscription{Client: name, Criteria: "Encounter?status=finished"})
 	}

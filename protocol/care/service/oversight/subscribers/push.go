@@ -45,7 +45,7 @@ var ScheduleKind = care.Declare[Schedule](KindSchedule, protocol.ClassInternal, 
 
 // Named reads a subscriber; the zero one if there is none.
 func Named(r protocol.Reader, name string) (Subscriber, error) {
-	return care.ReadOrNone(r, SubscriberKind, subscriberRef(name).ID)
+	return care.ReadOrNone(r, SubscriberKind, care.ID(name))
 }
 
 func withPush(s care.Service) care.Service {

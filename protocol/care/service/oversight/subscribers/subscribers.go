@@ -182,11 +182,7 @@ func errCertificate() error {
 }
 
 func (s *Subscriber) write(d *care.Deed) error {
-	return care.Put(d, SubscriberKind, subscriberRef(s.Name).ID, s)
-}
-
-func subscriberRef(name string) protocol.Ref {
-	return SubscriberKind.Ref(care.ID(name))
+	return care.Put(d, SubscriberKind, care.ID(s.Name), s)
 }
 
 // Which names one.
@@ -197,7 +193,7 @@ type Which struct {
 // end has a system hear nothing any more, from this moment on.
 func end() care.Action {
 	return care.Do(step("subscribers.end", "停止外部订阅"), func(d *care.Deed, in Which) error {
-		s, _, err := care.Read(d, SubscriberKind, subscriberRef(in.Name).ID)
+		s, _, err := care.Read(d, SubscriberKind, care.ID(in.Name))
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && s.Key == "" {
 			return protocol.Refuse("no-subscriber", "没有这个订阅，或者已经停止").Offer(subscribersPath)
 		}

@@ -65,7 +65,7 @@ func data(roster []care.Service) care.View {
 	return care.Show(care.View{
 		Name: Data, Roles: []care.Role{care.System}, Purpose: care.ForOperations, Place: care.InCounty, Personal: true, Reads: 4,
 	}, func(l *care.Look, in Wanted) (Answer, error) {
-		s, err := care.ReadOrNone(l, SubscriberKind, subscriberRef(in.Name).ID)
+		s, err := care.ReadOrNone(l, SubscriberKind, care.ID(in.Name))
 		if err != nil {
 			return Answer{}, err
 		}

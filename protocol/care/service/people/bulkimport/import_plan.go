@@ -84,7 +84,7 @@ func (k registry) planRows(l *care.Look, in Batch) ([]Plan, error) {
 
 func (k registry) plan(r protocol.Reader, who care.Actor, table string, in RowInput) (change, error) {
 	if in.Import != "" {
-		stored, err := care.ReadOrNone(r, ImportedRowKind, rowRef(in.Import, in.Row.Line).ID)
+		stored, err := care.ReadOrNone(r, ImportedRowKind, rowID(in.Import, in.Row.Line))
 		if err != nil {
 			return change{}, err
 		}

@@ -189,16 +189,8 @@ var (
 	ImportUsesByPerson = ImportUseKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
-func importKinds() []care.Kind {
-	return []care.Kind{
-		ImportKind.Kind(),
-		ImportedRowKind.Kind(),
-		ImportUseKind.Kind(),
-	}
-}
-
-func rowRef(of care.ID, line int) protocol.Ref {
-	return ImportedRowKind.Ref(care.ID(fmt.Sprintf("%s.%d", of, line)))
+func rowID(of care.ID, line int) care.ID {
+	return care.ID(fmt.Sprintf("%s.%d", of, line))
 }
 
 // importsOf is all that imports have said of one resident.

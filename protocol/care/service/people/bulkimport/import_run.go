@@ -136,7 +136,7 @@ func (k registry) importRow(d *care.Deed, in RowInput) error {
 		return err
 	}
 	c.row.Result = c.Result
-	if err := care.Put(d, ImportedRowKind, rowRef(in.Import, in.Row.Line).ID, &c.row); err != nil {
+	if err := care.Put(d, ImportedRowKind, rowID(in.Import, in.Row.Line), &c.row); err != nil {
 		return fmt.Errorf("store line %d: %w", in.Row.Line, err)
 	}
 	if c.Result != Disputed {

@@ -47,7 +47,7 @@ func WithResidents(s care.Service, identity residentlist.Registry) care.Service 
 	comparing := func(name protocol.ActionName) care.View {
 		return care.View{Name: name, Roles: importers, Purpose: care.ForIdentity, Personal: true, Reads: 4}
 	}
-	s.Kinds = append(s.Kinds, importKinds()...)
+	s.Kinds = append(s.Kinds, ImportKind.Kind(), ImportedRowKind.Kind(), ImportUseKind.Kind())
 	s.Actions = append(s.Actions,
 		care.Do(action(ActStart, "开始导入居民", importers), startImport),
 		care.Do(action(ActImportRow, "从名册导入居民资料", importers), k.importRow),

@@ -190,9 +190,9 @@ func useOf(r protocol.Reader, c *protocol.Change, person care.ID) (in useInput, 
 // village of the rows that count, else at the station that saw them.
 func (k registry) use(d *care.Deed, in useInput) error {
 	for _, id := range in.Imports {
-		ref := ImportUseKind.Ref(summary.DerivedID(in.Person, string(id), string(d.Site())))
+		useID := summary.DerivedID(in.Person, string(id), string(d.Site()))
 		use := ImportUse{Person: in.Person, Import: id, At: d.Now()}
-		if err := care.Put(d, ImportUseKind, ref.ID, &use); err != nil {
+		if err := care.Put(d, ImportUseKind, useID, &use); err != nil {
 			return fmt.Errorf("record an import's use: %w", err)
 		}
 	}

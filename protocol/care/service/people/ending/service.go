@@ -73,8 +73,7 @@ func Service(roster []care.Service) care.Service {
 }
 
 func kinds() []care.Kind {
-	move, pass := care.MoveOutKind.Kind(), scanKind.Kind()
-	return []care.Kind{move, StepKind.Kind(), pass}
+	return []care.Kind{care.MoveOutKind.Kind(), StepKind.Kind(), scanKind.Kind()}
 }
 
 func pages() []care.Page {

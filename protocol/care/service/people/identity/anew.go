@@ -25,7 +25,12 @@ func signOut(d *care.Deed, credential protocol.Ref, holder care.ID) error {
 	if err != nil {
 		return err
 	}
-	_, err = care.Write(d, wayInKind, protocol.Draft{Ref: care.WayInRef(holder), Subject: rec.Head().Subject, Scopes: append([]protocol.Scope{}, rec.Head().Scopes...)}, &care.WayIn{Holder: holder, Marks: []care.ID{d.NewID()}, At: d.Now()})
+	draft := protocol.Draft{
+		Ref:     care.WayInRef(holder),
+		Subject: rec.Head().Subject,
+		Scopes:  append([]protocol.Scope{}, rec.Head().Scopes...),
+	}
+	_, err = care.Write(d, wayInKind, draft, &care.WayIn{Holder: holder, Marks: []care.ID{d.NewID()}, At: d.Now()})
 	return err
 }
 

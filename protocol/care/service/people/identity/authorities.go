@@ -66,7 +66,8 @@ func openRelation(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 // revokeRelation tells a delegate, without the cause. An ending that an upgrade finds is no news.
 func revokeRelation(d *care.Deed, rel care.Relation, e care.Ending) error {
 	rel.Ended, rel.Cause = d.Now(), e.Cause
-	if _, err := care.Write(d, care.RelationKind, protocol.Draft{Ref: care.RelationRef(rel.Guardian, rel.Ward)}, &rel); err != nil {
+	draft := protocol.Draft{Ref: care.RelationRef(rel.Guardian, rel.Ward)}
+	if _, err := care.Write(d, care.RelationKind, draft, &rel); err != nil {
 		return err
 	}
 	registered, err := care.Exists(d, care.ResidentKind.Ref(rel.Guardian))

@@ -155,7 +155,8 @@ func bellAt(r protocol.Reader, terminal care.ID) (Bell, error) {
 
 func putBell(d *care.Deed, b Bell) error {
 	b.At = d.Now()
-	_, err := care.Write(d, BellKind, protocol.Draft{Ref: BellKind.Ref(b.Terminal), Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &b)
+	draft := protocol.Draft{Ref: BellKind.Ref(b.Terminal), Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}
+	_, err := care.Write(d, BellKind, draft, &b)
 	return err
 }
 
@@ -208,7 +209,7 @@ func terminal() care.View {
 		if b.pending(l.Now()) {
 			out.Call, out.Since = b.State, b.At
 		}
-		k, err := kioskAt(l, in.Terminal)
+		k, err := care.ReadOrNone(l, KioskKind, in.Terminal)
 		if err == nil && k.waits(l) {
 			out.Wanted, out.Person = true, k.Person
 		}

@@ -86,7 +86,8 @@ func askCode() care.Action {
 		if _, err := care.Write(d, care.PhoneCodeKind, protocol.Draft{Ref: ref, Scopes: here}, &c); err != nil {
 			return err
 		}
-		if _, err := care.Write(d, CodeScreenKind, protocol.Draft{Ref: CodeScreenKind.Ref(d.Actor.Terminal), Scopes: here}, &s); err != nil || len(c.People) == 0 {
+		draft := protocol.Draft{Ref: CodeScreenKind.Ref(d.Actor.Terminal), Scopes: here}
+		if _, err := care.Write(d, CodeScreenKind, draft, &s); err != nil || len(c.People) == 0 {
 			return err
 		}
 		return care.Notify(d, care.Notice{Person: c.People[0], About: ref, Reason: codeReason(d.Now()), Until: d.Now().Add(codeFor),

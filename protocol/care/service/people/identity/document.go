@@ -197,7 +197,8 @@ func vacate() care.Action {
 		if there, err := care.Exists(d, ref); there || err != nil {
 			return err
 		}
-		_, err := care.Write(d, care.VacatedKind, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.Vacated{At: d.Now()})
+		draft := protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.CatalogueScope}}
+		_, err := care.Write(d, care.VacatedKind, draft, &care.Vacated{At: d.Now()})
 		if err != nil {
 			return err
 		}

@@ -235,7 +235,12 @@ func putRelation(d *care.Deed, ward *care.Person, r care.Relation) error {
 	if d.Actor.Role != care.Resident {
 		r.Verified = d.Actor.ID
 	}
-	_, err := care.Write(d, care.RelationKind, protocol.Draft{Ref: care.RelationRef(r.Guardian, r.Ward), Subject: r.Ward, Scopes: []protocol.Scope{protocol.PersonScope(r.Guardian)}}, &r)
+	draft := protocol.Draft{
+		Ref:     care.RelationRef(r.Guardian, r.Ward),
+		Subject: r.Ward,
+		Scopes:  []protocol.Scope{protocol.PersonScope(r.Guardian)},
+	}
+	_, err := care.Write(d, care.RelationKind, draft, &r)
 	if err != nil {
 		return err
 	}

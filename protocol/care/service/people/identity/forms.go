@@ -148,7 +148,8 @@ func publishForm() care.Action {
 		if there && in.Version <= was.Version {
 			return protocol.Refuse("version-old", "版本号要比现在的新").OnField("version")
 		}
-		_, err = care.Write(d, consentFormKind, protocol.Draft{Ref: formRef(in.Purpose), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &in)
+		draft := protocol.Draft{Ref: formRef(in.Purpose), Scopes: []protocol.Scope{protocol.CatalogueScope}}
+		_, err = care.Write(d, consentFormKind, draft, &in)
 		return err
 	})
 }

@@ -55,8 +55,8 @@ const (
 	maxHandoverPath  = 1024
 )
 
-func handoverRef(r protocol.Reader, token string) protocol.Ref {
-	return HandoverKind.Ref(r.PersonID("handover", token))
+func handoverID(r protocol.Reader, token string) care.ID {
+	return r.PersonID("handover", token)
 }
 
 func (h *Handover) signsIn(r protocol.Reader) (bool, error) {
@@ -81,7 +81,7 @@ func handoverOver() *protocol.Refusal {
 }
 
 func putHandover(d *care.Deed, h *Handover) (err error) {
-	ref := handoverRef(d, h.Token)
+	ref := HandoverKind.Ref(handoverID(d, h.Token))
 	if there, err := care.Exists(d, ref); err != nil || there {
 		return orElse(err, handoverOver())
 	}
@@ -209,8 +209,8 @@ func (h *Handover) method() protocol.Method {
 // claimHandover tells its outcome by its first write, like tryPhoneCode.
 func claimHandover() care.Action {
 	return care.Do(phoneAction("identity.claim-handover", "扫码登录"), func(d *care.Deed, in handoverClaim) error {
-		ref := handoverRef(d, in.Token)
-		h, _, err := care.Read(d, HandoverKind, ref.ID)
+		id := handoverID(d, in.Token)
+		h, _, err := care.Read(d, HandoverKind, id)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return handoverOver()
 		}
@@ -229,7 +229,7 @@ func claimHandover() care.Action {
 		} else if err := signInOnPhone(d, h.Person, h.method()); err != nil {
 			return err
 		}
-		return care.Put(d, HandoverKind, ref.ID, &h)
+		return care.Put(d, HandoverKind, id, &h)
 	})
 }
 
@@ -244,7 +244,7 @@ func handoverStateView() care.View {
 	return care.Show(care.View{
 		Name: "identity.handover-state", Roles: []care.Role{care.System}, Purpose: care.ForIdentity, Place: care.InCounty,
 	}, func(l *care.Look, in handoverClaim) (HandoverState, error) {
-		h, _, err := care.Read(l, HandoverKind, handoverRef(l, in.Token).ID)
+		h, _, err := care.Read(l, HandoverKind, handoverID(l, in.Token))
 		if errors.Is(err, protocol.ErrNotFound) {
 			return HandoverState{}, nil
 		}

@@ -256,7 +256,8 @@ func unlist(d *care.Deed, person care.ID) error {
 		*f.Of(&p) = ""
 	}
 	p.Home, p.Keys, p.Given, p.Last4 = "", nil, nil, ""
-	if _, err := care.Write(d, care.ResidentKind, protocol.Draft{Ref: care.ResidentKind.Ref(person), Subject: person}, &p); err != nil {
+	draft := protocol.Draft{Ref: care.ResidentKind.Ref(person), Subject: person}
+	if _, err := care.Write(d, care.ResidentKind, draft, &p); err != nil {
 		return fmt.Errorf("unlist the resident: %w", err)
 	}
 	if home == "" {

@@ -35,8 +35,8 @@ var (
 	MatchesByPerson = MatchKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
 )
 
-func matchRef(r protocol.Reader, in Two) protocol.Ref {
-	return MatchKind.Ref(r.PersonID("match", string(in.Person+" "+in.Other)))
+func matchID(r protocol.Reader, in Two) care.ID {
+	return r.PersonID("match", string(in.Person+" "+in.Other))
 }
 
 const possibleDuplicate = "same-person"
@@ -147,7 +147,7 @@ func reportMatch() care.Action {
 }
 
 func tellOfMatch(d *care.Deed, in Two) error {
-	ref := matchRef(d, in)
+	ref := MatchKind.Ref(matchID(d, in))
 	if told, err := care.Exists(d, ref); told || err != nil {
 		return err
 	}

@@ -36,13 +36,13 @@ var (
 	OutsideAccountsByStaff = OutsideAccountKind.Index(protocol.Index{Name: "staff", Fields: []string{"staff"}, Time: "at"})
 )
 
-func outsideRef(r protocol.Reader, n OutsideName) protocol.Ref {
-	return OutsideAccountKind.Ref(r.PersonID("openid "+n.Issuer, n.Subject))
+func outsideAccountID(r protocol.Reader, n OutsideName) care.ID {
+	return r.PersonID("openid "+n.Issuer, n.Subject)
 }
 
 // boundTo finds the credential of the member of staff to whom an account is bound.
 func boundTo(r protocol.Reader, n OutsideName) ([]protocol.Ref, error) {
-	a, err := care.ReadOrNone(r, OutsideAccountKind, outsideRef(r, n).ID)
+	a, err := care.ReadOrNone(r, OutsideAccountKind, outsideAccountID(r, n))
 	if err != nil || a.Staff == "" || a.Ended {
 		return nil, err
 	}
@@ -119,15 +119,16 @@ func bind(d *care.Deed, id care.ID, s *care.StaffMember, name OutsideName) error
 	if _, _, err := account(d, id); err != nil {
 		return err
 	}
-	ref := outsideRef(d, name)
-	was, err := care.ReadOrNone(d, OutsideAccountKind, ref.ID)
+	accountID := outsideAccountID(d, name)
+	was, err := care.ReadOrNone(d, OutsideAccountKind, accountID)
 	if err != nil {
 		return err
 	}
 	if was.Staff != "" && was.Staff != id && !was.Ended {
 		return protocol.Refuse("bound-already", "这个医院账号已经绑定给工号 %s", was.Staff).OnField("subject")
 	}
-	if err := care.Put(d, OutsideAccountKind, ref.ID, &OutsideAccount{name, id, d.Actor.ID, d.Now(), false, was.Rest}); err != nil || !apart(s.Roles) {
+	bound := OutsideAccount{name, id, d.Actor.ID, d.Now(), false, was.Rest}
+	if err := care.Put(d, OutsideAccountKind, accountID, &bound); err != nil || !apart(s.Roles) {
 		return err
 	}
 	s.Lock()

@@ -31,7 +31,8 @@ func portray(d *care.Deed, person care.ID, photo []byte) error {
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) || bytes.Equal(was.Photo, photo) {
 		return err
 	}
-	_, err = care.Write(d, PortraitKind, protocol.Draft{Ref: PortraitKind.Ref(person), Subject: person}, &Portrait{Photo: photo, At: d.Now()})
+	draft := protocol.Draft{Ref: PortraitKind.Ref(person), Subject: person}
+	_, err = care.Write(d, PortraitKind, draft, &Portrait{Photo: photo, At: d.Now()})
 	return err
 }
 

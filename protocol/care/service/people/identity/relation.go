@@ -144,7 +144,8 @@ func endRelation() care.Action {
 			return protocol.Refuse("by-doctor", "监护关系要由村医看过证明才能改")
 		}
 		r.Ended = d.Now()
-		if _, err = care.Write(d, care.RelationKind, protocol.Draft{Ref: care.RelationRef(in.Guardian, in.Ward)}, &r); err != nil {
+		draft := protocol.Draft{Ref: care.RelationRef(in.Guardian, in.Ward)}
+		if _, err = care.Write(d, care.RelationKind, draft, &r); err != nil {
 			return err
 		}
 		return endLinkedRelations(d, in)

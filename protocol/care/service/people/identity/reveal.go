@@ -40,8 +40,8 @@ var reveals = []care.Coded{
 	{"call", "要打电话联系本人或家属"}, {"check", "核对本人带来的证件"}, {"paper", "填写转诊、医保等单据"}, {"emergency", "急救或报警时要提供"},
 }
 
-func revealRef(person, by care.ID) protocol.Ref {
-	return RevealKind.Ref(person + "." + by)
+func revealID(person, by care.ID) care.ID {
+	return person + "." + by
 }
 
 // revealers may see somebody's whole numbers: those who treat people and those who
@@ -74,13 +74,14 @@ func reveal() care.Action {
 		if _, _, err := resident(d, in.Person); err != nil {
 			return err
 		}
-		return care.Put(d, RevealKind, revealRef(in.Person, d.Actor.ID).ID, &Reveal{Person: in.Person, By: d.Actor.ID, Role: d.Actor.Role, Why: in.Why, At: d.Now()})
+		reveal := Reveal{Person: in.Person, By: d.Actor.ID, Role: d.Actor.Role, Why: in.Why, At: d.Now()}
+		return care.Put(d, RevealKind, revealID(in.Person, d.Actor.ID), &reveal)
 	})
 }
 
 // revealed reports whether the looker asked for somebody's numbers a moment ago.
 func revealed(l *care.Look, person care.ID) (bool, error) {
-	r, _, err := care.Read(l, RevealKind, revealRef(person, l.Actor.ID).ID)
+	r, _, err := care.Read(l, RevealKind, revealID(person, l.Actor.ID))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}

@@ -43,7 +43,7 @@ func TestWholeNumbersAreShownForAReasonAndAMoment(t *testing.T) {
 	v01.Do(doctor, "identity.reveal", Glance{who.Actor.ID, "check"})
 	var why []string
 	v01.Look(func(r protocol.Reader) error {
-		all, err := r.History(revealRef(who.Actor.ID, doctor.ID))
+		all, err := r.History(RevealKind.Ref(revealID(who.Actor.ID, doctor.ID)))
 		for _, h := range all {
 			var v Reveal
 			if err := protocol.Decode(h.Value, &v); err != nil {

@@ -72,7 +72,8 @@ func rewrite() care.Action {
 		if err := next.Check(); err != nil {
 			return err
 		}
-		_, err = care.Write(d, consentFormKind, protocol.Draft{Ref: formRef(in.Purpose), Scopes: []protocol.Scope{protocol.CatalogueScope}}, &next)
+		draft := protocol.Draft{Ref: formRef(in.Purpose), Scopes: []protocol.Scope{protocol.CatalogueScope}}
+		_, err = care.Write(d, consentFormKind, draft, &next)
 		return err
 	})
 }

@@ -133,7 +133,7 @@ func readCandidates(r protocol.Reader, in Two) (c candidatePair, err error) {
 		c.records, err = recordsOfBoth(r, in)
 		return c, err
 	}
-	m, err := care.ReadOrNone(r, MatchKind, matchRef(r, in).ID)
+	m, err := care.ReadOrNone(r, MatchKind, matchID(r, in))
 	if err != nil {
 		return c, err
 	}

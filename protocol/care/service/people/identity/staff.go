@@ -140,7 +140,8 @@ func organisation(r protocol.Reader, id care.ID) (care.Organisation, error) {
 func putStaff(d *care.Deed, id care.ID, s *care.StaffMember) error {
 	s.Keys = pinyin.Index(s.Name)
 	s.Changed = d.Now()
-	_, err := care.Write(d, care.StaffKind, protocol.Draft{Ref: care.StaffKind.Ref(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}, s)
+	draft := protocol.Draft{Ref: care.StaffKind.Ref(id), Scopes: []protocol.Scope{protocol.CatalogueScope}}
+	_, err := care.Write(d, care.StaffKind, draft, s)
 	return err
 }
 

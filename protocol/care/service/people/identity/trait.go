@@ -62,8 +62,8 @@ const (
 	wantedFor  = 2 * time.Minute // somebody stands before an instrument
 )
 
-func traitRef(person, terminal care.ID, m protocol.Method) protocol.Ref {
-	return TraitKind.Ref(person + "." + terminal + "." + care.ID(m))
+func traitID(person, terminal care.ID, m protocol.Method) care.ID {
+	return person + "." + terminal + "." + care.ID(m)
 }
 
 // sensesAt lists what a terminal can know people by.
@@ -101,7 +101,8 @@ func sense() care.Action {
 		if slices.Equal(was.Methods, in.Methods) {
 			return nil
 		}
-		_, err = care.Write(d, SensesKind, protocol.Draft{Ref: SensesKind.Ref(in.Terminal), Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &Senses{Methods: in.Methods, At: d.Now(), Rest: was.Rest})
+		draft := protocol.Draft{Ref: SensesKind.Ref(in.Terminal), Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}
+		_, err = care.Write(d, SensesKind, draft, &Senses{Methods: in.Methods, At: d.Now(), Rest: was.Rest})
 		return err
 	})
 }
@@ -141,7 +142,7 @@ func enrolTrait() care.Action {
 		if err := mayEnrol(d, in); err != nil {
 			return err
 		}
-		ref := traitRef(in.Person, d.Actor.Terminal, in.Method)
+		ref := TraitKind.Ref(traitID(in.Person, d.Actor.Terminal, in.Method))
 		was, _, err := care.Read(d, TraitKind, ref.ID)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err
@@ -214,7 +215,8 @@ func traitsAt(r protocol.Reader, terminal care.ID) ([]care.Found[Trait], error) 
 // the person's record has left it: only there can the place be emptied.
 func putTrait(d *care.Deed, ref protocol.Ref, t *Trait) error {
 	t.At = d.Now()
-	_, err := care.Write(d, TraitKind, protocol.Draft{Ref: ref, Subject: t.Person, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, t)
+	draft := protocol.Draft{Ref: ref, Subject: t.Person, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}
+	_, err := care.Write(d, TraitKind, draft, t)
 	return err
 }
 

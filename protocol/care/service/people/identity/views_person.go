@@ -142,7 +142,7 @@ func (p *PersonPage) terminals(l *care.Look) error {
 		if t.Value.Retired {
 			continue
 		}
-		k, err := kioskAt(l, t.Ref.ID)
+		k, err := care.ReadOrNone(l, KioskKind, t.Ref.ID)
 		if err != nil {
 			return err
 		}

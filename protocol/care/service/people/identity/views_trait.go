@@ -94,7 +94,7 @@ func myTraits() care.View {
 			return out, err
 		}
 		for _, m := range senses {
-			t, _, err := care.Read(l, TraitKind, traitRef(me, l.Actor.Terminal, m).ID)
+			t, _, err := care.Read(l, TraitKind, traitID(me, l.Actor.Terminal, m))
 			if err := ignoreMissing(err); err != nil {
 				return out, err
 			}

@@ -38,7 +38,7 @@ func vouch() care.Action {
 		if err := care.NeedRegisteredName(d, in.Person); err != nil {
 			return err
 		}
-		was, err := kioskAt(d, in.Terminal)
+		was, err := care.ReadOrNone(d, KioskKind, in.Terminal)
 		if err != nil {
 			return err
 		}
@@ -72,7 +72,7 @@ func openKiosk() care.Action {
 		Name: "identity.open-kiosk", Title: "自助机按村医的要求打开", Roles: []care.Role{care.System},
 		Purpose: care.ForIdentity, Lane: protocol.Administrative, Place: care.AtStation,
 	}, func(d *care.Deed, in AtTerminal) error {
-		k, err := kioskAt(d, in.Terminal)
+		k, err := care.ReadOrNone(d, KioskKind, in.Terminal)
 		if err != nil {
 			return err
 		}
@@ -94,7 +94,7 @@ func closeKiosk() care.Action {
 		Name: "identity.close-kiosk", Title: "结束自助机会话", Roles: care.Roles(care.System, care.Doctor),
 		Purpose: care.ForIdentity, Lane: protocol.Administrative, Place: care.AtStation,
 	}, func(d *care.Deed, in AtTerminal) error {
-		k, err := kioskAt(d, in.Terminal)
+		k, err := care.ReadOrNone(d, KioskKind, in.Terminal)
 		if err != nil || k.State == "" || k.State == KioskClosed {
 			return err
 		}
@@ -116,15 +116,11 @@ func (k *KioskSession) waits(r protocol.Reader) bool {
 	return k.State == KioskRequested && age >= 0 && age <= vouchFor
 }
 
-// kioskAt reads a terminal's record; none is the zero one.
-func kioskAt(r protocol.Reader, terminal care.ID) (KioskSession, error) {
-	return care.ReadOrNone(r, KioskKind, terminal)
-}
-
 // putKiosk writes it. The record is the terminal's, not the person's: the next
 // one will be about somebody else.
 func putKiosk(d *care.Deed, k KioskSession) error {
 	k.At = d.Now()
-	_, err := care.Write(d, KioskKind, protocol.Draft{Ref: KioskKind.Ref(k.Terminal), Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &k)
+	draft := protocol.Draft{Ref: KioskKind.Ref(k.Terminal), Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}
+	_, err := care.Write(d, KioskKind, draft, &k)
 	return err
 }

@@ -205,7 +205,8 @@ func (in Strictness) Check() error {
 // require sets from when on nobody is planned without papers.
 func require() care.Action {
 	return care.Do(act("dossier.require", "规定没有登记资质不能排班", care.Supervisor, care.System), func(d *care.Deed, in Strictness) error {
-		_, err := care.Write(d, care.DossierPolicyKind, protocol.Draft{Ref: care.DossierPolicyRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &care.DossierPolicy{From: in.From, By: d.Actor.ID, At: d.Now()})
+		draft := protocol.Draft{Ref: care.DossierPolicyRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}
+		_, err := care.Write(d, care.DossierPolicyKind, draft, &care.DossierPolicy{From: in.From, By: d.Actor.ID, At: d.Now()})
 		return err
 	})
 }

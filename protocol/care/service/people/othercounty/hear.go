@@ -69,7 +69,8 @@ func keep(d *care.Deed, a *Ask, r Reply) error {
 	if err := care.Put(d, AskKind, a.Ask, a); err != nil || r.Code != "" {
 		return err
 	}
-	_, err := care.Write(d, AnswerKind, protocol.Draft{Ref: AnswerKind.Ref(a.Ask), Subject: a.Ask}, &Answer{Reply: r, Until: a.Until, State: "kept"})
+	draft := protocol.Draft{Ref: AnswerKind.Ref(a.Ask), Subject: a.Ask}
+	_, err := care.Write(d, AnswerKind, draft, &Answer{Reply: r, Until: a.Until, State: "kept"})
 	return err
 }
 

@@ -16,15 +16,6 @@ const (
 	KindVisit     protocol.Kind = "away-visit"  // what was found away from home: here, to be sent; at home, as it came
 )
 
-func kinds() []care.Kind {
-	return []care.Kind{
-		NeighbourKind.Kind(),
-		AskKind.Kind(),
-		AnswerKind.Kind(),
-		VisitKind.Kind(),
-	}
-}
-
 // Standing is how this county stands with another.
 type Standing string
 

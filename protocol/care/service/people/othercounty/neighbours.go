@@ -1,7 +1,6 @@
 package othercounty
 
 import (
-	"errors"
 	"slices"
 	"strings"
 
@@ -27,11 +26,7 @@ const (
 
 // readNeighbour finds a county; one that nobody introduced has no standing.
 func readNeighbour(r protocol.Reader, name neighbour.Name) (Neighbour, error) {
-	n, _, err := care.Read(r, NeighbourKind, NeighbourRef(name).ID)
-	if errors.Is(err, protocol.ErrNotFound) {
-		return Neighbour{}, nil
-	}
-	return n, err
+	return care.ReadOrNone(r, NeighbourKind, NeighbourRef(name).ID)
 }
 
 // Neighbours lists all counties that this one knows, itself among them.
@@ -57,7 +52,8 @@ func partners(r protocol.Reader) (out []care.Partner, err error) {
 
 func (n *Neighbour) write(d *care.Deed) error {
 	n.By, n.At = d.Actor.ID, d.Now()
-	_, err := care.Write(d, NeighbourKind, protocol.Draft{Ref: NeighbourRef(n.Name), Scopes: []protocol.Scope{protocol.CatalogueScope}}, n)
+	draft := protocol.Draft{Ref: NeighbourRef(n.Name), Scopes: []protocol.Scope{protocol.CatalogueScope}}
+	_, err := care.Write(d, NeighbourKind, draft, n)
 	return err
 }
 

@@ -13,7 +13,9 @@ var screens embed.FS
 // Service is the care of people away from home. It tells what the services of the roster tell, and stands behind them.
 func Service(roster []care.Service) care.Service {
 	return care.Service{
-		Name: "away", Title: "外县就诊", Screens: screens, Kinds: kinds(), Pages: pages(), Chores: chores(roster), Reactions: []care.Reaction{noted()}, Partners: partners, Shares: shares,
+		Name: "away", Title: "外县就诊", Screens: screens, Pages: pages(), Chores: chores(roster),
+		Reactions: []care.Reaction{noted()}, Partners: partners, Shares: shares,
+		Kinds:   []care.Kind{NeighbourKind.Kind(), AskKind.Kind(), AnswerKind.Kind(), VisitKind.Kind()},
 		Actions: []care.Action{ask(), note(), hear(), forget(), writeHome(roster), judge(roster), come(), showCard(), introduce(), trust(), part()},
 		Views:   []care.View{askPage(), answerPage(), visitsPage(), myVisits(), tell(roster), neighboursPage(), neighbourPage()},
 	}

@@ -69,8 +69,8 @@ func attest() care.Action {
 		if err := key.cert.Public().Verify(text, c.Signature); err != nil {
 			return err
 		}
-		ref := ChallengeKind.Ref(d.Actor.ID + "." + care.ID(d.Site()))
-		if err := care.Put(d, ChallengeKind, ref.ID, &c); err != nil {
+		id := d.Actor.ID + "." + care.ID(d.Site())
+		if err := care.Put(d, ChallengeKind, id, &c); err != nil {
 			return err
 		}
 		return key.resetTries(d)

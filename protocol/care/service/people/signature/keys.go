@@ -110,12 +110,8 @@ func approve() care.Action {
 			return protocol.Refuse("suspended", "这位工作人员的账号已停用，不能核准")
 		}
 		k.State, k.Approver = Approved, d.Actor.ID
-		return putKey(d, in.Key, &k)
+		return care.Put(d, KeyKind, in.Key, &k)
 	})
-}
-
-func putKey(d *care.Deed, id care.ID, k *Key) error {
-	return care.Put(d, KeyKind, id, k)
 }
 
 // Issued is the input of signature.issue.
@@ -140,7 +136,7 @@ func issue() care.Action {
 		}
 		_, until := cert.Valid()
 		k.State, k.Certificate, k.Until = Good, in.Certificate, until
-		if err := putKey(d, in.Key, &k); err != nil {
+		if err := care.Put(d, KeyKind, in.Key, &k); err != nil {
 			return err
 		}
 		others, err := keysOf(d, k.Holder)
@@ -150,7 +146,7 @@ func issue() care.Action {
 		for _, o := range others {
 			if o.Value.State != Ended && o.Ref.ID != in.Key && !o.Value.Asked.After(k.Asked) {
 				o.Value.State, o.Value.Ended, o.Value.Reason = Ended, d.Now(), "换了新证书"
-				if err := putKey(d, o.Ref.ID, &o.Value); err != nil {
+				if err := care.Put(d, KeyKind, o.Ref.ID, &o.Value); err != nil {
 					return err
 				}
 			}
@@ -196,7 +192,7 @@ func end() care.Action {
 			in.Since = d.Now()
 		}
 		k.State, k.Ended, k.Reason = Ended, in.Since, strings.TrimSpace(in.Reason)
-		return putKey(d, in.Key, &k)
+		return care.Put(d, KeyKind, in.Key, &k)
 	})
 }
 

@@ -1,7 +1,6 @@
 package signature
 
 import (
-	"errors"
 	"time"
 
 	"github.com/go-json-experiment/json/jsontext"
@@ -106,11 +105,7 @@ var issuerRef = protocol.Ref{Kind: KindIssuer, ID: "people"}
 
 // ReadIssuer gives it; a zero one when the county has none yet.
 func ReadIssuer(r protocol.Reader) (Issuer, error) {
-	i, _, err := care.Read(r, IssuerKind, issuerRef.ID)
-	if errors.Is(err, protocol.ErrNotFound) {
-		return Issuer{}, nil
-	}
-	return i, err
+	return care.ReadOrNone(r, IssuerKind, issuerRef.ID)
 }
 
 func kinds() []care.Kind {

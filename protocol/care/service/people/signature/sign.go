@@ -161,7 +161,7 @@ type pen struct {
 	private *seal.PrivateKey
 	cert    seal.Certificate
 	text    string
-	tries   protocol.Ref
+	tries   care.ID
 	wrong   Tries
 }
 
@@ -172,8 +172,8 @@ func own(d *care.Deed, given Password) (pen, error) {
 	if err != nil {
 		return pen{}, err
 	}
-	out := pen{text: k.Certificate, tries: triesRef(id, d.Site())}
-	if out.wrong, _, err = care.Read(d, TriesKind, out.tries.ID); err != nil && !errors.Is(err, protocol.ErrNotFound) {
+	out := pen{text: k.Certificate, tries: triesID(id, d.Site())}
+	if out.wrong, _, err = care.Read(d, TriesKind, out.tries); err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return out, err
 	}
 	if wait := out.wrong.Last.Add(restTime).Sub(d.Now()); out.wrong.Wrong >= mostWrong && wait > 0 {
@@ -201,8 +201,8 @@ func IsKeyRefusal(no *protocol.Refusal) bool {
 	return slices.Contains([]protocol.Code{wrongPassword, "password-locked", "clock", "certificate-ended", "no-certificate"}, no.Code)
 }
 
-func triesRef(key care.ID, site protocol.Site) protocol.Ref {
-	return TriesKind.Ref(key + "." + care.ID(site))
+func triesID(key care.ID, site protocol.Site) care.ID {
+	return key + "." + care.ID(site)
 }
 
 // current is the key that somebody signs with.
@@ -237,7 +237,12 @@ func (p *pen) put(d *care.Deed, head protocol.Head, as string) error {
 	if s.Signature, err = p.private.SignSame(text); err != nil {
 		return err
 	}
-	if _, err := care.Write(d, attestation.SignatureKind, protocol.Draft{Ref: attestation.SignatureKind.Ref(d.NewID()), Subject: head.Subject, Class: max(head.Class, protocol.ClassPersonal)}, &s); err != nil {
+	draft := protocol.Draft{
+		Ref:     attestation.SignatureKind.Ref(d.NewID()),
+		Subject: head.Subject,
+		Class:   max(head.Class, protocol.ClassPersonal),
+	}
+	if _, err := care.Write(d, attestation.SignatureKind, draft, &s); err != nil {
 		return err
 	}
 	return p.resetTries(d)
@@ -248,7 +253,7 @@ func (p *pen) resetTries(d *care.Deed) error {
 		return nil
 	}
 	p.wrong.Wrong = 0
-	return care.Put(d, TriesKind, p.tries.ID, &p.wrong)
+	return care.Put(d, TriesKind, p.tries, &p.wrong)
 }
 
 // signedText is what the signature covers.
@@ -269,12 +274,12 @@ func failed() care.Action {
 		if err != nil {
 			return err
 		}
-		t, _, err := care.Read(d, TriesKind, triesRef(id, d.Site()).ID)
+		t, _, err := care.Read(d, TriesKind, triesID(id, d.Site()))
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err
 		}
 		t.Wrong, t.Last = t.Wrong+1, d.Now()
-		return care.Put(d, TriesKind, triesRef(id, d.Site()).ID, &t)
+		return care.Put(d, TriesKind, triesID(id, d.Site()), &t)
 	})
 }
 
@@ -303,8 +308,7 @@ func stamp() care.Action {
 	return care.Do(act(Stamp, "加盖县里的时间", care.InCounty, care.System), func(d *care.Deed, in Timed) error {
 		stamped := false
 		for _, one := range append([]Timed{in}, in.More...) {
-			ref := attestation.SignatureKind.Ref(one.Signature)
-			s, _, err := care.Read(d, attestation.SignatureKind, ref.ID)
+			s, _, err := care.Read(d, attestation.SignatureKind, one.Signature)
 			if err != nil {
 				return err
 			}
@@ -312,7 +316,7 @@ func stamp() care.Action {
 				continue
 			}
 			s.Time, s.Untimed, stamped = &one.Time, "", true
-			if err := care.Put(d, attestation.SignatureKind, ref.ID, &s); err != nil {
+			if err := care.Put(d, attestation.SignatureKind, one.Signature, &s); err != nil {
 				return err
 			}
 		}

@@ -59,9 +59,7 @@ func movePregnancy(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		return nil
 	}
 	p.Person, p.Replaces = m.Person, nil // it ends no status of hers
-	ref := chart.PregnancyKind.Ref(m.NewID(d, s.About.ID))
-	_, err = care.Write(d, chart.PregnancyKind, protocol.Draft{Ref: ref, Subject: m.Person}, &p)
-	return err
+	return care.Put(d, chart.PregnancyKind, m.NewID(d, s.About.ID), &p)
 }
 
 // pregnancyAnswers lists the statements that a record's form wrote, as a prescription's does: they were stored in the

@@ -176,7 +176,7 @@ func officialForm(l *care.Look, condition string, visits []care.Found[Visit], co
 	}
 	for n, f := range visits {
 		doctor, readErr := parts.SharedPerson(l, f.Value.By)
-		task, err := care.ReadOrNone(l, care.TaskKind, taskRef(f.Ref.ID).ID)
+		task, err := care.ReadOrNone(l, care.TaskKind, referralTaskID(f.Ref.ID))
 		if err := cmp.Or(care.NeedOpening(l, l.Actor, f.Head()), readErr, err); err != nil {
 			return OfficialForm{}, fmt.Errorf("lay out visit: %w", err)
 		}

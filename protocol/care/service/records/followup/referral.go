@@ -14,8 +14,8 @@ const TaskReferral = "followup-referral"
 
 const backlogReason = "结合补录的随访，已连续两次控制不满意或有不良反应"
 
-func taskRef(visit care.ID) protocol.Ref {
-	return care.TaskKind.Ref("refer-" + visit)
+func referralTaskID(visit care.ID) care.ID {
+	return "refer-" + visit
 }
 
 func openReferralTask(d *care.Deed, id care.ID, v *Visit, home protocol.Site) error {
@@ -25,12 +25,12 @@ func openReferralTask(d *care.Deed, id care.ID, v *Visit, home protocol.Site) er
 	}
 	if v.Urgent {
 		t.Words = "随访发现危急情况，请立即转诊"
-		return t.OpenEmergency(d, taskRef(id).ID)
+		return t.OpenEmergency(d, referralTaskID(id))
 	}
 	if t.Site == protocol.County {
 		t.Site = cmp.Or(home, t.Site)
 	}
-	return t.Open(d, taskRef(id).ID, protocol.SiteScope(t.Site))
+	return t.Open(d, referralTaskID(id), protocol.SiteScope(t.Site))
 }
 
 // reviewLatest opens a task if a visit entered late makes the latest one the second bad visit running.
@@ -54,14 +54,14 @@ func (f *Findings) recent(today string) bool { return addDays(f.Date, rules.Rech
 // resolve closes a referral task without a letter, as after calling an ambulance.
 func resolve(d *care.Deed, in NoteInput) error {
 	_, visitErr := ownVisit(d, in.Visit)
-	t, err := care.ReadOrNone(d, care.TaskKind, taskRef(in.Visit).ID)
+	t, err := care.ReadOrNone(d, care.TaskKind, referralTaskID(in.Visit))
 	if err := cmp.Or(visitErr, err); err != nil {
 		return err
 	}
 	if t.State != "open" {
 		return protocol.Refuse("no-task", "这次随访没有待处理的转诊")
 	}
-	return care.DecideTask(d, taskRef(in.Visit).ID, in.Note)
+	return care.DecideTask(d, referralTaskID(in.Visit), in.Note)
 }
 
 func referralTasks(r protocol.Reader, person care.ID) ([]care.Found[care.Task], error) {

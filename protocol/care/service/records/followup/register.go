@@ -24,8 +24,8 @@ func (in EnrolInput) Check() error {
 	return cmp.Or(checkCodes("condition", in.Condition), checkCodes("risks", in.Risks...))
 }
 
-func enrolmentRef(person care.ID, condition string) protocol.Ref {
-	return EnrolmentKind.Ref(person + "." + care.ID(condition))
+func enrolmentID(person care.ID, condition string) care.ID {
+	return person + "." + care.ID(condition)
 }
 
 func enrolledPerson(id care.ID) care.ID { return id[:max(strings.LastIndexByte(string(id), '.'), 0)] }
@@ -59,7 +59,7 @@ func enrol(d *care.Deed, in EnrolInput) error {
 	if err := cmp.Or(err, checkDay("since", e.Since, born, today)); err != nil {
 		return err
 	}
-	return care.Put(d, EnrolmentKind, enrolmentRef(e.Person, e.Condition).ID, e)
+	return care.Put(d, EnrolmentKind, enrolmentID(e.Person, e.Condition), e)
 }
 
 // EndInput is the input of followup.end. Deaths and moves within the county are recorded by the identity service.

@@ -42,7 +42,7 @@ func personPage(l *care.Look, in personInput) (PersonPage, error) {
 		return page, err
 	}
 	for _, c := range valueSets["condition"] {
-		former, err := care.ReadOrNone(l, EnrolmentKind, enrolmentRef(in.Person, c.Value).ID)
+		former, err := care.ReadOrNone(l, EnrolmentKind, enrolmentID(in.Person, c.Value))
 		if err != nil {
 			return page, err
 		}

@@ -162,7 +162,7 @@ func visitPage(l *care.Look, in visitInput) (VisitPage, error) {
 	if err != nil {
 		return VisitPage{}, err
 	}
-	task, err := care.ReadOrNone(l, care.TaskKind, taskRef(in.Visit).ID)
+	task, err := care.ReadOrNone(l, care.TaskKind, referralTaskID(in.Visit))
 	if err != nil {
 		return VisitPage{}, err
 	}

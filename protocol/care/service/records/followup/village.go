@@ -113,7 +113,7 @@ func everEnrolled(r protocol.Reader, person care.ID) (bool, error) {
 	}
 	for _, name := range names {
 		for _, condition := range valueSets["condition"] {
-			_, err := r.Heads(enrolmentRef(name, condition.Value))
+			_, err := r.Heads(EnrolmentKind.Ref(enrolmentID(name, condition.Value)))
 			if !errors.Is(err, protocol.ErrNotFound) {
 				return err == nil, err
 			}

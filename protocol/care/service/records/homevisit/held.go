@@ -40,7 +40,7 @@ type Held struct {
 var (
 	HeldKind = care.Declare[Held](KindHeld, protocol.ClassHealth, protocol.RetainClinical,
 		care.Kind{Edits: care.EditedWhole, Decider: care.Doctor})
-	HeldRecordsByPerson = HeldKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "received"})
+	HeldByPerson = HeldKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "received"})
 )
 
 var heldTask = care.TaskType{
@@ -204,7 +204,7 @@ func (e *Entry) raiseAlarm(d *care.Deed, id care.ID, signs []string) error {
 
 // decide ends a held entry whose task the actor may take.
 func decide(d *care.Deed, id care.ID, outcome, why string) (Held, error) {
-	h, rec, err := care.Read(d, HeldKind, id)
+	h, _, err := care.Read(d, HeldKind, id)
 	if err != nil {
 		return h, err
 	}
@@ -215,7 +215,7 @@ func decide(d *care.Deed, id care.ID, outcome, why string) (Held, error) {
 		return h, protocol.Refuse("in-error", inErrorWords)
 	}
 	h.Outcome, h.Why, h.By, h.Decided = outcome, why, d.Actor.ID, d.Now()
-	err = care.Put(d, HeldKind, rec.Ref.ID, &h)
+	err = care.Put(d, HeldKind, id, &h)
 	return h, err
 }
 

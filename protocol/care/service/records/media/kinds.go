@@ -34,12 +34,9 @@ var (
 // write sets how far the bytes have come. It is sealed under the person's key, like
 // the photo's own record: without that key nobody finds the bytes.
 func (u *Upload) write(d *care.Deed, id, person care.ID) error {
-	_, err := care.Write(d, UploadKind, protocol.Draft{Ref: UploadKind.Ref(id), Subject: person, Scopes: []protocol.Scope{protocol.SiteScope(u.Site)}}, u)
+	draft := protocol.Draft{Ref: UploadKind.Ref(id), Subject: person, Scopes: []protocol.Scope{protocol.SiteScope(u.Site)}}
+	_, err := care.Write(d, UploadKind, draft, u)
 	return err
-}
-
-func kinds() []care.Kind {
-	return []care.Kind{attachment.MediaKind.Kind(), UploadKind.Kind()}
 }
 
 // further takes the upload that has come further.

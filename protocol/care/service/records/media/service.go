@@ -15,7 +15,8 @@ var screens embed.FS
 // Service is photos of a resident's record.
 func Service() care.Service {
 	return care.Service{
-		Name: "media", Title: "照片", Screens: screens, Kinds: kinds(), Pages: pages(),
+		Name: "media", Title: "照片", Screens: screens, Pages: pages(),
+		Kinds:   []care.Kind{attachment.MediaKind.Kind(), UploadKind.Kind()},
 		Actions: []care.Action{add(), hold(), withdraw()},
 		Views:   []care.View{ofPerson(), one(), picture()},
 

@@ -1,7 +1,6 @@
 package media
 
 import (
-	"errors"
 	"time"
 
 	"xiangyi/protocol"
@@ -175,9 +174,6 @@ func mayLook(l *care.Look, id care.ID) (attachment.Media, protocol.Record, error
 }
 
 func nameOf(r protocol.Reader, id care.ID) (string, error) {
-	p, _, err := care.Read(r, care.ResidentKind, id)
-	if errors.Is(err, protocol.ErrNotFound) {
-		return "", nil
-	}
+	p, err := care.ReadOrNone(r, care.ResidentKind, id)
 	return p.Name, err
 }

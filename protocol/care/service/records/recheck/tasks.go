@@ -62,8 +62,8 @@ func isListed(s *summary.Summary, recheck care.ID) bool {
 	return slices.ContainsFunc(s.Rechecks, func(e summary.Entry) bool { return e.ID == recheck })
 }
 
-func taskRef(statement care.ID) protocol.Ref {
-	return care.TaskKind.Ref("recheck-" + statement)
+func taskID(statement care.ID) care.ID {
+	return "recheck-" + statement
 }
 
 // fallenDue finds the rechecks whose day has come, and that have no task yet.
@@ -74,7 +74,7 @@ func fallenDue(r protocol.Reader) ([]care.Request, error) {
 	}
 	var people []care.ID
 	for _, id := range ids {
-		there, err := care.Exists(r, taskRef(id))
+		there, err := care.Exists(r, care.TaskKind.Ref(taskID(id)))
 		if err != nil {
 			return nil, err
 		}
@@ -131,7 +131,7 @@ func updateTasks(d *care.Deed, in care.AboutPerson) error {
 		return err
 	}
 	for _, t := range tasks {
-		if err := care.Put(d, care.TaskKind, taskRef(t.About.ID).ID, &t); err != nil {
+		if err := care.Put(d, care.TaskKind, taskID(t.About.ID), &t); err != nil {
 			return err
 		}
 	}
@@ -165,7 +165,7 @@ func staleTasks(r protocol.Reader, person care.ID) (out []care.Task, _ error) {
 		if r.Site() == protocol.County {
 			t.For, t.Staff = care.CountyDoctor, f.Value.By
 		}
-		stored, err := care.ReadOrNone(r, care.TaskKind, taskRef(f.Ref.ID).ID)
+		stored, err := care.ReadOrNone(r, care.TaskKind, taskID(f.Ref.ID))
 		if err != nil {
 			return nil, err
 		}

@@ -46,13 +46,6 @@ var (
 	AllDraws = DrawKind.Index(protocol.Index{Name: "all", Time: "at"})
 )
 
-func drawing() []care.Kind {
-	return []care.Kind{
-		DrawKind.Kind(),
-		ReviewKind.Kind(),
-	}
-}
-
 func drawRef(monday string, by care.ID) protocol.Ref {
 	return DrawKind.Ref(care.ID(monday) + "." + cmp.Or(by, "all"))
 }

@@ -74,7 +74,14 @@ func (w Words) trimmed() Words {
 }
 
 func kinds() []care.Kind {
-	return append([]care.Kind{AllergiesKind.Kind(), chart.VisitNoteKind.Kind().WithSigns(care.Signing{As: "author", Title: "病历签名", Roles: care.Clinicians, Lines: lines}), PrintKind.Kind()}, drawing()...)
+	author := care.Signing{As: "author", Title: "病历签名", Roles: care.Clinicians, Lines: lines}
+	return []care.Kind{
+		AllergiesKind.Kind(),
+		chart.VisitNoteKind.Kind().WithSigns(author),
+		PrintKind.Kind(),
+		DrawKind.Kind(),
+		ReviewKind.Kind(),
+	}
 }
 
 // lines are all that a signature covers.

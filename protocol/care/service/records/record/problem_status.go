@@ -87,8 +87,7 @@ func markProblem(d *care.Deed, in problemInput) error {
 	}
 	s := ProblemStatus{Person: n.Person, Note: in.Note, Status: in.Status, By: d.Actor.ID, At: d.Now()}
 	s.Key = problemKey(d, in.Note, in.Diagnosis)
-	ref := ProblemStatusKind.Ref(d.NewID())
-	return care.Put(d, ProblemStatusKind, ref.ID, &s)
+	return care.Put(d, ProblemStatusKind, d.NewID(), &s)
 }
 
 func problemsIn(n *chart.Note) []diagnosis.Entry {

@@ -105,7 +105,8 @@ func storeChunk() care.Action {
 		if there, err := care.Exists(d, ref); there || err != nil {
 			return err
 		}
-		_, err = care.Write(d, ChunkKind, protocol.Draft{Ref: ref, Subject: person, Scopes: siteScopes(d.Site())}, &Chunk{Data: in.Data})
+		draft := protocol.Draft{Ref: ref, Subject: person, Scopes: siteScopes(d.Site())}
+		_, err = care.Write(d, ChunkKind, draft, &Chunk{Data: in.Data})
 		return err
 	})
 }

@@ -29,14 +29,14 @@ func outcomeField() screen.Field {
 	return f
 }
 
-// attemptRef names the nth failed attempt, which is stored like a Handled. Only handledRef's record ends the alert.
-func attemptRef(id care.ID, version int64, n int) protocol.Ref {
-	return HandledKind.Ref(versioned(id, version) + ".attempt-" + care.ID(strconv.Itoa(n)))
+// attemptID names the nth failed attempt, which is stored like a Handled. Only handledRef's record ends the alert.
+func attemptID(id care.ID, version int64, n int) care.ID {
+	return versioned(id, version) + ".attempt-" + care.ID(strconv.Itoa(n))
 }
 
 func attemptsAt(rd protocol.Reader, id care.ID, version int64) (out []Handled, _ error) {
 	for {
-		h, _, err := care.Read(rd, HandledKind, attemptRef(id, version, len(out)+1).ID)
+		h, _, err := care.Read(rd, HandledKind, attemptID(id, version, len(out)+1))
 		if isNotFound(err) {
 			return out, nil
 		}
@@ -60,7 +60,8 @@ func recordContact(d *care.Deed, r *diagnosticreport.Report, in Handle) error {
 		return err
 	}
 	h := Handled{Report: in.Report, Version: in.Version, By: d.Actor.ID, At: d.Now(), Note: note}
-	_, err = care.Write(d, HandledKind, protocol.Draft{Ref: attemptRef(in.Report, in.Version, len(earlier)+1), Subject: r.Person}, &h)
+	draft := protocol.Draft{Ref: HandledKind.Ref(attemptID(in.Report, in.Version, len(earlier)+1)), Subject: r.Person}
+	_, err = care.Write(d, HandledKind, draft, &h)
 	return err
 }
 

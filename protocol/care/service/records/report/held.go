@@ -103,7 +103,8 @@ func storeHeld(d *care.Deed, h *diagnosticreport.Held, id care.ID, also ...proto
 		}
 	}
 	scopes := siteScopes(append(also, d.Site(), t.Site, home)...)
-	if _, err := care.Write(d, diagnosticreport.HeldKind, protocol.Draft{Ref: diagnosticreport.HeldKind.Ref(id), Subject: h.Person, Scopes: scopes}, h); err != nil {
+	draft := protocol.Draft{Ref: diagnosticreport.HeldKind.Ref(id), Subject: h.Person, Scopes: scopes}
+	if _, err := care.Write(d, diagnosticreport.HeldKind, draft, h); err != nil {
 		return err
 	}
 	if err := t.Open(d, matchTask(id), scopes...); err != nil || home == "" {
@@ -184,8 +185,7 @@ func attach() care.Action {
 			}
 			if same && h.Why == heldUnknown && !sameName(p.Name, h.Paper.Name) { // from now on it counts in their checks
 				h.Why, h.Person = heldName, in.Person
-				_, err := care.Write(d, diagnosticreport.HeldKind, protocol.Draft{Ref: diagnosticreport.HeldKind.Ref(in.Held), Subject: in.Person}, &h)
-				return err
+				return care.Put(d, diagnosticreport.HeldKind, in.Held, &h)
 			}
 			if h.Why == heldOrder || !same || !sameName(p.Name, h.Paper.Name) {
 				return protocol.Refuse("not-sure", "姓名或证件对不上，需要人工核对")
@@ -225,8 +225,7 @@ func settle(d *care.Deed, in attachInput, h *diagnosticreport.Held, by care.ID) 
 	case heldDiffers:
 		if h.Why != heldDiffers && len(paper.Panels) > 0 { // whose it is is settled; which version holds is asked next
 			h.Why, h.Person = heldDiffers, in.Person
-			_, err := care.Write(d, diagnosticreport.HeldKind, protocol.Draft{Ref: diagnosticreport.HeldKind.Ref(in.Held), Subject: in.Person}, h)
-			return err
+			return care.Put(d, diagnosticreport.HeldKind, in.Held, h)
 		}
 		return protocol.Refuse("version-differs", "同一版本的报告内容不同，请先向医院核实")
 	}

@@ -91,12 +91,12 @@ func mergeImageSets(a, b protocol.Value) (protocol.Value, bool) {
 	return diagnosticreport.Lesser(a, b), true
 }
 
-func imagesRef(report care.ID, s diagnosticreport.Study) protocol.Ref {
-	return ImagesKind.Ref(care.ID(seal.Sum([]byte(report), []byte{0}, []byte(s.Key())).String()[:32]))
+func imagesID(report care.ID, s diagnosticreport.Study) care.ID {
+	return care.ID(seal.Sum([]byte(report), []byte{0}, []byte(s.Key())).String()[:32])
 }
 
 func (s *ImageSet) write(d *care.Deed) error {
-	return care.Put(d, ImagesKind, imagesRef(s.Report, s.Study).ID, s)
+	return care.Put(d, ImagesKind, imagesID(s.Report, s.Study), s)
 }
 
 func mismatchTask(report care.ID, version int64) care.ID {
@@ -207,7 +207,7 @@ func refetchImages() care.Action {
 			return err
 		}
 		for _, study := range fetchedStudies(&r) {
-			s, _, err := care.Read(d, ImagesKind, imagesRef(in.Report, study).ID)
+			s, _, err := care.Read(d, ImagesKind, imagesID(in.Report, study))
 			if err != nil {
 				return err
 			}

@@ -27,6 +27,7 @@ func kinds() []care.Kind {
 		ImagesKind.Kind(),
 		PrintKind.Kind(),
 		CountKind.Kind(),
+		FilingKind.Kind(),
 	}
 }
 

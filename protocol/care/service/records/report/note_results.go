@@ -69,7 +69,7 @@ func followNoteResults(d *care.Deed, id care.ID) error {
 	if withdrawn { // its reports are withdrawn with it
 		return nil
 	}
-	visit, note, err := care.Read(care.Unmasked(d), chart.VisitNoteKind, ref.ID)
+	visit, note, err := care.Read(care.Unmasked(d), chart.VisitNoteKind, id)
 	if isNotFound(err) {
 		return nil
 	}

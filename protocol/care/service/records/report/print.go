@@ -83,8 +83,8 @@ func (c *count) addPaper(version int64) {
 	c.Paper[strconv.FormatInt(version, 10)]++
 }
 
-func countRef(report care.ID, site protocol.Site) protocol.Ref {
-	return CountKind.Ref(report + "." + care.ID(site))
+func countID(report care.ID, site protocol.Site) care.ID {
+	return report + "." + care.ID(site)
 }
 
 // Reasons for another copy, with their zh-CN names.
@@ -161,7 +161,7 @@ func makeCopy(d *care.Deed, in copyInput, on Medium) error {
 			return err
 		}
 	}
-	c, _, err := care.Read(d, CountKind, countRef(in.Report, d.Site()).ID)
+	c, _, err := care.Read(d, CountKind, countID(in.Report, d.Site()))
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return err
 	}
@@ -188,7 +188,8 @@ func makeCopy(d *care.Deed, in copyInput, on Medium) error {
 	} else if on == OnPaper {
 		c.Last = id
 	}
-	_, err = care.Write(d, CountKind, protocol.Draft{Ref: countRef(in.Report, d.Site()), Subject: r.Person}, &c)
+	draft := protocol.Draft{Ref: CountKind.Ref(countID(in.Report, d.Site())), Subject: r.Person}
+	_, err = care.Write(d, CountKind, draft, &c)
 	return err
 }
 

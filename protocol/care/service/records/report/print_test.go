@@ -89,7 +89,7 @@ func TestTwoStationsNeverGiveOneNumberTwice(t *testing.T) {
 		t.Errorf("the county counts %d", n)
 	}
 	s.County().Look(func(r protocol.Reader) error {
-		rec, err := r.Get(countRef(id, "v01"))
+		rec, err := r.Get(CountKind.Ref(countID(id, "v01")))
 		if err == nil && rec.Conflicted() {
 			t.Error("the two stations wrote one counter")
 		}

@@ -44,7 +44,8 @@ func printed() care.Action {
 			p.Fault = ""
 		}
 		p.Pages = max(p.Pages, in.Pages)
-		if _, err := care.Write(d, PrintKind, protocol.Draft{Ref: PrintKind.Ref(in.Print)}, &p); err != nil || in.State != PrintDone {
+		draft := protocol.Draft{Ref: PrintKind.Ref(in.Print)}
+		if _, err := care.Write(d, PrintKind, draft, &p); err != nil || in.State != PrintDone {
 			return err
 		}
 		return counted(d, &p)
@@ -53,11 +54,11 @@ func printed() care.Action {
 
 // counted notes that a version is on paper at this site.
 func counted(d *care.Deed, p *Print) error {
-	ref := countRef(p.Report, d.Site())
-	c, _, err := care.Read(d, CountKind, ref.ID)
+	id := countID(p.Report, d.Site())
+	c, _, err := care.Read(d, CountKind, id)
 	if err != nil {
 		return err
 	}
 	c.addPaper(p.Version)
-	return care.Put(d, CountKind, ref.ID, &c)
+	return care.Put(d, CountKind, id, &c)
 }

@@ -42,7 +42,8 @@ func open() care.Action {
 		if err != nil || seen {
 			return err
 		}
-		_, err = care.Write(d, ReadKind, protocol.Draft{Ref: readRef(in.Report, r.Version), Subject: r.Person}, &Read{Report: in.Report, Version: r.Version, At: d.Now()})
+		draft := protocol.Draft{Ref: readRef(in.Report, r.Version), Subject: r.Person}
+		_, err = care.Write(d, ReadKind, draft, &Read{Report: in.Report, Version: r.Version, At: d.Now()})
 		return err
 	})
 }

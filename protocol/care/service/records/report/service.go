@@ -16,7 +16,7 @@ var screens embed.FS
 // Service is reports: read, printed, saved and checked.
 func Service() care.Service {
 	s := care.Service{
-		Name: "report", Title: "报告查询及打印", Screens: screens, Kinds: append(kinds(), FilingKind.Kind()), Pages: pages(), Tell: outward, Shares: shares,
+		Name: "report", Title: "报告查询及打印", Screens: screens, Kinds: kinds(), Pages: pages(), Tell: outward, Shares: shares,
 		Waits: waits, Moves: []protocol.Kind{diagnosticreport.KindReport},
 		Contributes: []care.Contribution{
 			taskTypes, chartTimeline, parts.CareSteps(careSteps), retractable(), care.AfterRetraction(holdLateVersions), Documents,

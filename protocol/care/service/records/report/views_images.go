@@ -52,7 +52,7 @@ func gallery(l *care.Look, id care.ID, r *diagnosticreport.Report) (*Gallery, er
 	g := &Gallery{Report: id, Corrected: r.Status == diagnosticreport.Corrected, Staff: l.Actor.Role != care.Resident}
 	g.Withdrawn = slices.ContainsFunc(r.Panels, func(p diagnosticreport.Panel) bool { return p.Status == diagnosticreport.Cancelled && p.Study.Named() })
 	for _, study := range studies(r.Panels) {
-		s, err := care.ReadOrNone(l, ImagesKind, imagesRef(id, study).ID)
+		s, err := care.ReadOrNone(l, ImagesKind, imagesID(id, study))
 		if err != nil {
 			return nil, err
 		}

@@ -93,7 +93,8 @@ func moveResult(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		}
 		return write(d, id, r, d.Now())
 	}
-	if _, err := care.Write(d, diagnosticreport.ReportKind, protocol.Draft{Ref: diagnosticreport.ReportKind.Ref(id), Subject: m.Person, Class: head.Class}, r); err != nil {
+	draft := protocol.Draft{Ref: diagnosticreport.ReportKind.Ref(id), Subject: m.Person, Class: head.Class}
+	if _, err := care.Write(d, diagnosticreport.ReportKind, draft, r); err != nil {
 		return err
 	}
 	return alert(d, id, r, d.Now())

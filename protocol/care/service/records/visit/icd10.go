@@ -58,15 +58,11 @@ type part struct {
 var partKind = care.Declare[part](kindPart, protocol.ClassPublic, protocol.RetainClinical,
 	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor, Stands: true})
 
-func partRef(digest string, n int) protocol.Ref {
-	return partKind.Ref(care.ID(fmt.Sprintf("%s.%d", digest, n)))
+func partID(digest string, n int) care.ID {
+	return care.ID(fmt.Sprintf("%s.%d", digest, n))
 }
 
 func digestOf(text string) string { return seal.Sum([]byte(text)).String()[:24] }
-
-func kinds() []care.Kind {
-	return []care.Kind{listKind.Kind(), partKind.Kind()}
-}
 
 func importAction(name protocol.ActionName) care.Action {
 	return care.Action{
@@ -87,14 +83,14 @@ func incomplete() error {
 
 func uploadPart() care.Action {
 	return care.Do(importAction(actUpload), func(d *care.Deed, in part) error {
-		ref := partRef(in.Digest, in.Number)
-		if in.Text == "" || len(in.Text) > partBytes || !ref.ID.Valid() {
+		id := partID(in.Digest, in.Number)
+		if in.Text == "" || len(in.Text) > partBytes || !id.Valid() {
 			return incomplete()
 		}
-		if old, err := care.ReadOrNone(d, partKind, ref.ID); err != nil || old.Text == in.Text {
+		if old, err := care.ReadOrNone(d, partKind, id); err != nil || old.Text == in.Text {
 			return err
 		}
-		return toStations(d, partKind, ref.ID, &in)
+		return toStations(d, partKind, id, &in)
 	})
 }
 
@@ -114,7 +110,7 @@ func publishList() care.Action {
 func (list *List) text(r protocol.Reader) (string, error) {
 	var b strings.Builder
 	for n := range list.Parts {
-		p, _, err := care.Read(r, partKind, partRef(list.Digest, n).ID)
+		p, _, err := care.Read(r, partKind, partID(list.Digest, n))
 		if err != nil {
 			return "", err
 		}

@@ -76,7 +76,8 @@ func Service(p Ports) care.Service {
 	const office care.Channels = "desk,portal"
 	diagnoses := new(indexCache)
 	s := care.Service{
-		Name: "visit", Title: "门诊接诊", Screens: screens, Kinds: append(kinds(), setKind.Kind(), reception.ArrivalKind.Kind()),
+		Name: "visit", Title: "门诊接诊", Screens: screens,
+		Kinds:   []care.Kind{listKind.Kind(), partKind.Kind(), setKind.Kind(), reception.ArrivalKind.Kind()},
 		Actions: []care.Action{uploadPart(), publishList(), p.saveSet(), deleteSet()},
 		Chores:  unsavedChores,
 		Views: []care.View{

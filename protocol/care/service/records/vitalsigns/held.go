@@ -31,7 +31,7 @@ type Held struct {
 var (
 	HeldKind = care.Declare[Held](KindHeld, protocol.ClassHealth, protocol.RetainClinical,
 		care.Kind{Decider: care.Doctor})
-	HeldRecordsByState = HeldKind.Index(protocol.Index{Name: "state", Fields: []string{"site", "state"}, Time: "reading.received"})
+	HeldByState = HeldKind.Index(protocol.Index{Name: "state", Fields: []string{"site", "state"}, Time: "reading.received"})
 )
 
 // HeldState is how far a held reading has come.

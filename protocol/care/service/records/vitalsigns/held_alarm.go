@@ -108,7 +108,8 @@ func ringHeld(d *care.Deed, t care.Task, h *Held) error {
 
 func repeatsAlarm(r protocol.Reader, id care.ID, h *Held) (bool, error) {
 	o := &h.Reading
-	recent, _, err := care.First(r, HeldKind, HeldRecordsByState.Where(string(o.Site), string(Waiting)).Since(o.Received.Add(-sameAlarmFor)).NewestFirst(), maxCompared)
+	q := HeldByState.Where(string(o.Site), string(Waiting)).Since(o.Received.Add(-sameAlarmFor)).NewestFirst()
+	recent, _, err := care.First(r, HeldKind, q, maxCompared)
 	sign := criticalSign(o)
 	return slices.ContainsFunc(recent, func(f care.Found[Held]) bool {
 		sameSource := f.Value.Reading.Device == o.Device && f.Value.Name == h.Name

@@ -105,7 +105,7 @@ func sentSince(r protocol.Reader, o *observation.Observation, since time.Time) (
 
 // heldSince gives the latest held readings in a state.
 func heldSince(r protocol.Reader, site protocol.Site, state HeldState, since time.Time) ([]care.Found[Held], error) {
-	q := HeldRecordsByState.Where(string(site), string(state)).Since(since.Truncate(time.Second)).NewestFirst()
+	q := HeldByState.Where(string(site), string(state)).Since(since.Truncate(time.Second)).NewestFirst()
 	found, _, err := care.First(r, HeldKind, q, maxRepeatScan) // one that is missed can only get a reading held
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil // while it is built, a doubtful reading is held

@@ -57,7 +57,8 @@ func instrument() care.Action {
 		default:
 			now.Rest = was.Rest
 		}
-		_, err = care.Write(d, observation.InstrumentKind, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &now)
+		draft := protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}
+		_, err = care.Write(d, observation.InstrumentKind, draft, &now)
 		return err
 	})
 }

@@ -20,7 +20,8 @@ func kinds() []care.Kind {
 		SessionKind.Kind(),
 		PlaceKind.Kind(),
 		observation.InstrumentKind.Kind(),
-		homeKind.Kind(), PrintKind.Kind(),
+		homeKind.Kind(),
+		PrintKind.Kind(),
 	}
 }
 

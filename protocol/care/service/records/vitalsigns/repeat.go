@@ -54,7 +54,7 @@ func lastCopy(r protocol.Reader, o *observation.Observation, first protocol.Ref)
 		from = o.Received.Add(-o.RepeatWindow())
 	}
 	for _, state := range []HeldState{Waiting, Discarded} {
-		q := HeldRecordsByState.Where(string(o.Site), string(state)).Since(from).NewestFirst()
+		q := HeldByState.Where(string(o.Site), string(state)).Since(from).NewestFirst()
 		held, _, err := care.First(r, HeldKind, q, maxRepeatScan) // a device resends only its latest readings
 		if err != nil {
 			return last, err

@@ -59,7 +59,7 @@ func turnOfAnother(r protocol.Reader, terminal, person care.ID) (care.ID, Sessio
 
 // currentTurn is empty unless a terminal's session has neither ended nor run out.
 func currentTurn(r protocol.Reader, terminal care.ID) (care.ID, Session, error) {
-	t, err := care.ReadOrNone(r, PlaceKind, turnRef(r.Site(), terminal).ID)
+	t, err := care.ReadOrNone(r, PlaceKind, turnID(r.Site(), terminal))
 	if t.Session == "" {
 		return "", Session{}, err
 	}

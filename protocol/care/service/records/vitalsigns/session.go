@@ -42,8 +42,8 @@ var PlaceKind = care.Declare[turn](KindPlace, protocol.ClassInternal, protocol.R
 // SessionLasts is how long a turn waits for its reading.
 const SessionLasts = 3 * time.Minute
 
-func turnRef(site protocol.Site, terminal care.ID) protocol.Ref {
-	return PlaceKind.Ref(care.ID(site) + "." + terminal)
+func turnID(site protocol.Site, terminal care.ID) care.ID {
+	return care.ID(site) + "." + terminal
 }
 
 // Start is the input of exam.start.
@@ -82,7 +82,7 @@ func start() care.Action {
 				return err
 			}
 		}
-		last, err := care.ReadOrNone(d, PlaceKind, turnRef(d.Site(), terminal).ID)
+		last, err := care.ReadOrNone(d, PlaceKind, turnID(d.Site(), terminal))
 		if err != nil {
 			return err
 		}
@@ -95,7 +95,8 @@ func start() care.Action {
 		if _, err := care.Write(d, SessionKind, protocol.Draft{Ref: SessionKind.Ref(id), Subject: in.Person, Scopes: here}, &s); err != nil {
 			return err
 		}
-		_, err = care.Write(d, PlaceKind, protocol.Draft{Ref: turnRef(d.Site(), terminal), Scopes: here}, &turn{Session: id})
+		draft := protocol.Draft{Ref: PlaceKind.Ref(turnID(d.Site(), terminal)), Scopes: here}
+		_, err = care.Write(d, PlaceKind, draft, &turn{Session: id})
 		return err
 	})
 }
@@ -114,7 +115,7 @@ func stop() care.Action {
 	}, func(d *care.Deed, in Stop) error {
 		id := in.Session
 		if id == "" {
-			t, _, err := care.Read(d, PlaceKind, turnRef(d.Site(), in.Terminal).ID)
+			t, _, err := care.Read(d, PlaceKind, turnID(d.Site(), in.Terminal))
 			if errors.Is(err, protocol.ErrNotFound) {
 				return nil
 			}
@@ -165,7 +166,7 @@ func (m Message) namesSession() bool { return m.Session != "" && m.Session != "-
 // held. A reading is never given to somebody by guess.
 func bind(d *care.Deed, m Message, o *observation.Observation) (s Session, id care.ID, why string, err error) {
 	if id = m.Session; !m.namesSession() {
-		t, _, err := care.Read(d, PlaceKind, turnRef(d.Site(), m.Terminal).ID)
+		t, _, err := care.Read(d, PlaceKind, turnID(d.Site(), m.Terminal))
 		if errors.Is(err, protocol.ErrNotFound) {
 			return s, "", heldNobody, nil
 		}

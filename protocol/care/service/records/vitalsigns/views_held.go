@@ -63,7 +63,7 @@ type heldInput struct {
 const heldOnPage = 30
 
 func heldAt(r protocol.Reader, site protocol.Site) ([]care.Found[Held], error) {
-	return care.All(r, HeldKind, HeldRecordsByState.Where(string(site), string(Waiting)).NewestFirst())
+	return care.All(r, HeldKind, HeldByState.Where(string(site), string(Waiting)).NewestFirst())
 }
 
 func heldRow(id care.ID, h *Held) HeldRow {
