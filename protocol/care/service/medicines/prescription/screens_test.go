@@ -17,9 +17,9 @@ import (
 )
 
 func TestEveryPageIsThereInBothLanguages(t *testing.T) {
-	caretest.SoundScreens(t, Screens, os.DirFS("../../records/medicationrequest"))
-	caretest.SoundScreens(t, Screens, os.DirFS("../../records/medicationdispense"))
-	caretest.SoundScreens(t, Screens, os.DirFS("../../records/medicationadministration"))
+	caretest.SoundScreens(t, Screens, os.DirFS("../../../records/medicationrequest"))
+	caretest.SoundScreens(t, Screens, os.DirFS("../../../records/medicationdispense"))
+	caretest.SoundScreens(t, Screens, os.DirFS("../../../records/medicationadministration"))
 	caretest.SoundScreens(t, Screens, os.DirFS("."), "herbal_text.go", "internal/stock/patterns.go",
 		"internal/paper/prescription.go", "internal/paper/infusion.go", "internal/paper/statutory.go", "regulator.go", "cda_document.go",
 		"%d 剂：%s", "%s %d 次，末次 %s", "%s 每次 %s，%s，%s，%d 天", // these are copied into referrals and printed notes

@@ -105,9 +105,15 @@ func TestALineThatSaysTheSameAgainIsNamedWithTheFirst(t *testing.T) {
 func TestEveryWordHasEnglish(t *testing.T) {
 	caretest.SoundScreens(t, screens, os.DirFS("."), negation.String(), unitStatement.String(), noteNumber.String(), currency, villageWord)
 
-	t.Chdir("../../../../codec/table") // whose refusals have their English here
-	caretest.SoundScreens(t, screens, fstest.MapFS{"marks_meaning.go": {}, "explain.go": {}},
-		"停用", "作废", "废止", "注销", "删除", "不未无非可")
+	refusals := fstest.MapFS{} // of the table reader, which have their English here
+	for _, name := range []string{"marks_meaning.go", "explain.go"} {
+		source, err := os.ReadFile("../../../../codec/table/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		refusals[name] = &fstest.MapFile{Data: source}
+	}
+	caretest.SoundScreens(t, screens, refusals, "停用", "作废", "废止", "注销", "删除", "不未无非可")
 }
 
 func TestADeliveryNoteHasABatchOnceForEachPlace(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 
 func TestThePagesSayWhereThePhotoIs(t *testing.T) {
 	caretest.SoundScreens(t, screens, os.DirFS("."))
-	caretest.SoundScreens(t, screens, os.DirFS("../../records/attachment"))
+	caretest.SoundScreens(t, screens, os.DirFS("../../../records/attachment"))
 	set := caretest.PagesOf(t, Service())
 	s := newScene(t)
 	in := taken(refOne)

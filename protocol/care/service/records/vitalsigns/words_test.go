@@ -8,6 +8,6 @@ import (
 )
 
 func TestEveryWordHasEnglish(t *testing.T) {
-	caretest.SoundScreens(t, screens, os.DirFS("../../records/observation"))
+	caretest.SoundScreens(t, screens, os.DirFS("../../../records/observation"))
 	caretest.SoundScreens(t, screens, os.DirFS("."))
 }

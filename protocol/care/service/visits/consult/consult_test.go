@@ -17,8 +17,8 @@ import (
 )
 
 func TestScreensAreTranslated(t *testing.T) {
-	caretest.SoundScreens(t, consult.Service(consult.Chart{}).Screens, os.DirFS("../../records/consultation"))
-	caretest.SoundScreens(t, consult.Service(consult.Chart{}).Screens, os.DirFS("../../records/documentreference"))
+	caretest.SoundScreens(t, consult.Service(consult.Chart{}).Screens, os.DirFS("../../../records/consultation"))
+	caretest.SoundScreens(t, consult.Service(consult.Chart{}).Screens, os.DirFS("../../../records/documentreference"))
 	caretest.SoundScreens(t, consult.Service(consult.Chart{}).Screens, os.DirFS("."), "screening.go", "hospital_facts.go",
 		// What the allergy card writes into the chart, and the words by which messages are read.
 		"青霉素", "头孢", "磺胺", "链霉素", "解热镇痛药", "海鲜", "某种药物或食物", "皮疹", "面部肿胀", "呼吸困难", "休克",

@@ -22,7 +22,7 @@ import (
 )
 
 func TestScreens(t *testing.T) {
-	caretest.SoundScreens(t, order.Service(order.Ports{}).Screens, os.DirFS("../../records/servicerequest"))
+	caretest.SoundScreens(t, order.Service(order.Ports{}).Screens, os.DirFS("../../../records/servicerequest"))
 	caretest.SoundScreens(t, order.Service(order.Ports{}).Screens, os.DirFS("."), "patterns.go")
 }
 

@@ -232,7 +232,7 @@ func TestCarePathFollowsEvents(t *testing.T) {
 
 func TestScreensHaveEnglish(t *testing.T) {
 	caretest.SoundScreens(t, triage.WithVoice(nil, triage.Media{}).Screens, os.DirFS("."))
-	caretest.SoundScreens(t, triage.WithVoice(nil, triage.Media{}).Screens, os.DirFS("../../records/riskassessment"))
+	caretest.SoundScreens(t, triage.WithVoice(nil, triage.Media{}).Screens, os.DirFS("../../../records/riskassessment"))
 }
 
 func TestExportsCarryTheAILabels(t *testing.T) {
