@@ -222,7 +222,7 @@ func (l *Loop) hasReceipt(r protocol.Reader, about protocol.Ref) (bool, error) {
 }
 
 func recordsOf(r protocol.Reader, class *parts.DocumentClass, person care.ID) ([]care.Found[struct{}], error) {
-	return care.All(r, care.As[struct{}](class.Kind), protocol.Query{Kind: class.Kind, Index: "person", Match: []string{string(person)}})
+	return care.All(r, care.As[struct{}](class.Kind), care.ByPerson(class.Kind).For(person))
 }
 
 // recordsOfSubject lists the records of a write's patient, and after an unlinking also those of the record that left.
@@ -250,7 +250,7 @@ func (l *Loop) requested(r protocol.Reader, class *parts.DocumentClass, request 
 		return nil, err
 	}
 	var found []care.Found[struct{}]
-	for ref, err := range care.StoredRefs(r, protocol.Query{Kind: class.Kind, Index: "all", From: from, To: to}) {
+	for ref, err := range care.StoredRefs(r, care.AllOf(class.Kind).Since(from).Before(to)) {
 		if err != nil {
 			return nil, err
 		}

@@ -50,7 +50,7 @@ func stuck(t *testing.T) stuckJob {
 
 func (v *village) because(id care.ID, s printing.State, why printing.Why) {
 	v.Helper()
-	await(v, printing.LivePrintJobsKind.Ref(id), func(j *printing.Job) bool { return j.State == s && j.Why == why })
+	await(v, printing.JobKind.Ref(id), func(j *printing.Job) bool { return j.State == s && j.Why == why })
 }
 
 func (v *village) clearJam(wantSheets int) {

@@ -28,7 +28,7 @@ func TestInteropCUPSDropsACancelledJob(t *testing.T) {
 			v, queue := behindCUPS(t)
 			queue.SwitchOff(t)
 			id, copied := v.print("")
-			await(v, printing.LivePrintJobsKind.Ref(id), func(j *printing.Job) bool { return j.Number != 0 })
+			await(v, printing.JobKind.Ref(id), func(j *printing.Job) bool { return j.Number != 0 })
 			v.advance(time.Minute)
 			v.because(id, printing.WaitingPrinter, "offline")
 			if how == "stopped" {

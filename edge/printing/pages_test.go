@@ -99,7 +99,7 @@ func TestAPageThatWaitsInsideThePrinterIsFollowed(t *testing.T) {
 	must(t, v.paper.SetPage(paper.Condition{Jam: true}))
 	v.run()
 	id, copied := v.print("")
-	await(v, printing.LivePrintJobsKind.Ref(id), func(j *printing.Job) bool {
+	await(v, printing.JobKind.Ref(id), func(j *printing.Job) bool {
 		return j.State == printing.WaitingPrinter && j.Why == "jam" && j.Number == 1
 	})
 	must(t, v.paper.SetPage(paper.Condition{}))
@@ -119,7 +119,7 @@ func TestAPageThatWasCancelledAtThePrinterIsAskedForAnew(t *testing.T) {
 	id, copied := v.print("")
 	v.until(id, printing.WaitingPaper)
 	must(t, v.paper.SetPage(paper.Condition{Off: true})) // loses what waited
-	await(v, printing.LivePrintJobsKind.Ref(id), func(j *printing.Job) bool { return j.Why == "offline" })
+	await(v, printing.JobKind.Ref(id), func(j *printing.Job) bool { return j.Why == "offline" })
 	must(t, v.paper.SetPage(paper.Condition{}))
 	if j := v.until(id, printing.Failed); j.Why != printing.Aborted {
 		t.Errorf("%+v", j)

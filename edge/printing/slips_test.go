@@ -88,7 +88,7 @@ func TestOutOfPaperIsShownAndTheSlipComesOnceWhenThereIsPaper(t *testing.T) {
 		t.Errorf("%+v", j)
 	}
 	must(t, v.paper.SetSlip(paper.Condition{Paper: paper.Out, Cover: true})) // somebody puts paper in
-	await(v, printing.LivePrintJobsKind.Ref(first), func(j *printing.Job) bool { return j.State == printing.WaitingPrinter && j.Why == "cover-open" })
+	await(v, printing.JobKind.Ref(first), func(j *printing.Job) bool { return j.State == printing.WaitingPrinter && j.Why == "cover-open" })
 	must(t, v.paper.SetSlip(paper.Condition{}))
 	v.until(first, printing.Printed)
 	v.until(second, printing.Printed)
@@ -327,7 +327,7 @@ func TestAPrinterThatFellSilentIsNotPesteredAndGoesOnWhenItAnswers(t *testing.T)
 	must(t, v.paper.SetSlip(paper.Condition{Mute: true}))
 	v.run()
 	id := v.book("a1")
-	await(v, printing.LivePrintJobsKind.Ref(id), func(j *printing.Job) bool { return j.State == printing.WaitingPrinter && j.Why == "unknown" })
+	await(v, printing.JobKind.Ref(id), func(j *printing.Job) bool { return j.State == printing.WaitingPrinter && j.Why == "unknown" })
 	must(t, v.paper.SetSlip(paper.Condition{}))
 	v.until(id, printing.Printed)
 	if n := len(v.paper.Slips()); n != 1 {

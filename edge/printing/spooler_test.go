@@ -43,7 +43,7 @@ func TestNoJobOrOldFaultBlocksTheQueue(t *testing.T) {
 			v.config.Pages = fixedAnswers{v.config.Pages, tt.status, tt.first}
 			v.run()
 			id, _ := v.print("")
-			await(v, printing.LivePrintJobsKind.Ref(id), func(j *printing.Job) bool { return j.Number != 0 })
+			await(v, printing.JobKind.Ref(id), func(j *printing.Job) bool { return j.Number != 0 })
 			v.advance(stallTime + time.Second)
 			v.until(id, tt.want)
 			if tt.want.Waiting() {

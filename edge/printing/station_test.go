@@ -216,7 +216,7 @@ func await[T any](v *village, ref protocol.Ref, want func(*T) bool) T {
 
 func (v *village) until(id care.ID, s printing.State) printing.Job {
 	v.Helper()
-	return await(v, printing.LivePrintJobsKind.Ref(id), func(j *printing.Job) bool { return j.State == s })
+	return await(v, printing.JobKind.Ref(id), func(j *printing.Job) bool { return j.State == s })
 }
 
 func (v *village) copyUntil(id care.ID, s report.PrintState) report.Print {
@@ -228,7 +228,7 @@ func (v *village) copyUntil(id care.ID, s report.PrintState) report.Print {
 func (v *village) states(id care.ID) (out []printing.State) {
 	v.Helper()
 	err := v.store.View(v.Context(), func(r protocol.Reader) error {
-		heads, err := r.History(printing.LivePrintJobsKind.Ref(id))
+		heads, err := r.History(printing.JobKind.Ref(id))
 		for _, h := range heads {
 			var j printing.Job
 			if err := protocol.Decode(h.Value, &j); err != nil {

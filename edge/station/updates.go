@@ -97,7 +97,7 @@ func (s *Station) busy(ctx context.Context) (bool, error) {
 	printed := false
 	err := s.store.View(ctx, func(r protocol.Reader) error {
 		for _, state := range []printing.State{printing.Queued, printing.Printing} {
-			_, some, err := care.One(r, printing.LivePrintJobsKind, printing.LivePrintJobsByState.Where(string(s.Site), string(state)))
+			_, some, err := care.One(r, printing.JobKind, printing.JobsByState.Where(string(s.Site), string(state)))
 			if err != nil {
 				return err
 			}

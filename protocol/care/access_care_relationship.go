@@ -44,8 +44,8 @@ var (
 )
 
 // gaveReason reports whether somebody's reason to see a person counts now.
-func gaveReason(r protocol.Reader, kind protocol.Kind, who, person ID) (bool, error) {
-	_, said, err := One(r, As[Reason](kind), protocol.Query{Kind: kind, Index: "standing", Match: []string{string(person), string(who)}, From: r.Now()})
+func gaveReason[T any](r protocol.Reader, c Collection[T], standing protocol.Query, who, person ID) (bool, error) {
+	_, said, err := One(r, c, standing.Where(string(person), string(who)).Since(r.Now()))
 	return said, err
 }
 
@@ -146,7 +146,7 @@ func (g *guard) needRelationship(person ID) error {
 		if yes, err := g.attends(person); yes || err != nil {
 			return yes, err
 		}
-		if said, err := gaveReason(g.records, KindTie, g.who.ID, person); said || err != nil {
+		if said, err := gaveReason(g.records, TieKind, TiesByStanding, g.who.ID, person); said || err != nil {
 			return said, err
 		}
 		return g.asked(person)

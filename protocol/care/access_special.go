@@ -209,7 +209,7 @@ func isOpen(r protocol.Reader, who protocol.Actor, person ID) (bool, error) {
 	if !allowed(CareTeam, who.Role) {
 		return false, nil
 	}
-	if said, err := gaveReason(r, KindOpening, who.ID, person); said || err != nil {
+	if said, err := gaveReason(r, OpeningKind, OpeningsByStanding, who.ID, person); said || err != nil {
 		return said, err
 	}
 	emergency, err := InEmergency(r, who.ID, person)

@@ -50,7 +50,7 @@ func VisitsNumbered(l *Look, typed string) (notes []ID, _ error) {
 	if noDate != nil {
 		return nil, nil
 	}
-	q := protocol.Query{Kind: registry.numbered, Index: "all", From: day, To: day.AddDate(0, 0, 1), Shut: true}
+	q := AllOf(registry.numbered).Since(day).Before(day.AddDate(0, 0, 1)).Unopened()
 	for rec, err := range Every(unchecked(l), q) {
 		if errors.Is(err, protocol.ErrNoIndex) { // a roster without notes
 			break

@@ -23,9 +23,6 @@ func NameKey(typed string) string {
 	return key
 }
 
-// ByGiven is the index of residents' given names.
-const ByGiven = "given"
-
 // PeopleQueries is the ways to find residents by what somebody typed, the likeliest first: name, household, telephone, the last
 // four of document or telephone, and the given name alone, by which a village calls people. Each is an index; nothing is scanned.
 func PeopleQueries(typed string) []protocol.Query {
@@ -35,11 +32,8 @@ func PeopleQueries(typed string) []protocol.Query {
 		return nil
 	}
 	var out []protocol.Query
-	by := func(index, what string) {
-		out = append(out, protocol.Query{Kind: KindResident, Index: index, Match: []string{what}})
-	}
 	if p, err := normal.Phone(typed); err == nil && p.Mobile {
-		by("phone", p.Digits)
+		out = append(out, ResidentsByPhone.Where(p.Digits))
 	}
 	upper := strings.ToUpper(typed)
 	if strings.ContainsAny(typed, "0123456789") {
@@ -47,17 +41,16 @@ func PeopleQueries(typed string) []protocol.Query {
 		forms := []string{typed, strings.ToLower(typed), upper, fullWidth(typed), fullWidth(upper), raw}
 		for i, form := range forms {
 			if !slices.Contains(forms[:i], form) {
-				by("household", form)
+				out = append(out, ResidentsByHousehold.Where(form))
 			}
 		}
 		if len(typed) == 4 {
-			by("last4", upper)
+			out = append(out, ResidentsByLast4.Where(upper))
 		}
 	}
 	if key := NameKey(typed); key != "" {
 		for _, form := range slices.Compact([]string{key, normal.ToPrivateUse(key)}) {
-			by("keys", form)
-			by(ByGiven, form)
+			out = append(out, ResidentsByKeys.Where(form), ResidentsByGiven.Where(form))
 		}
 	}
 	return out
@@ -76,7 +69,7 @@ func fullWidth(text string) string {
 // one finds nobody, and the others go on.
 func FirstPeople(r protocol.Reader, q protocol.Query, n int) (found []Found[Person], more bool, err error) {
 	found, more, err = First(r, ResidentKind, q, n)
-	if q.Index == ByGiven && errors.Is(err, protocol.ErrNoIndex) {
+	if q.Index == ResidentsByGiven.Index && errors.Is(err, protocol.ErrNoIndex) {
 		return nil, false, nil
 	}
 	return found, more, err
@@ -137,10 +130,10 @@ func PeopleByNumberOrScript(r protocol.Reader, typed string) (out []Found[Person
 	if !strings.ContainsFunc(name, surname.IsHan) || len(keys) < 2 || len([]rune(name)) < 2 {
 		return nil, nil
 	}
-	for _, index := range []string{"keys", ByGiven} {
-		sound := []string{pinyin.Normal(keys[1])}
+	for _, index := range []protocol.Query{ResidentsByKeys, ResidentsByGiven} {
+		sound := pinyin.Normal(keys[1])
 		// A fallback: a common syllable would read much of the county.
-		found, _, err := FirstPeople(r, protocol.Query{Kind: KindResident, Index: index, Match: sound}, maxHomophones)
+		found, _, err := FirstPeople(r, index.Where(sound), maxHomophones)
 		if err != nil {
 			return nil, err
 		}

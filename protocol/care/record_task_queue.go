@@ -45,7 +45,7 @@ func (in *TaskInbox) Open() iter.Seq2[Found[Task], error] {
 					yield(f, err)
 					return
 				}
-				if f.Value.Now != (q.Index == "now") || !in.MayTake(f.Value) {
+				if f.Value.Now != (q.Index == TasksByNow.Index) || !in.MayTake(f.Value) {
 					continue
 				}
 				f.Value, err = in.types.MigrateTake(in.r, f.Value)

@@ -87,6 +87,11 @@ func ByPerson(kind protocol.Kind) protocol.Query {
 	return protocol.Query{Kind: kind, Index: personIndex}
 }
 
+// AllOf is the index of all records, for code that handles any kind that has one.
+func AllOf(kind protocol.Kind) protocol.Query {
+	return protocol.Query{Kind: kind, Index: "all"}
+}
+
 // RecordsOf lists a person's records of a kind, without their Level. The caller must change neither the list nor its
 // values. They come in the order of the index "person", or in no order while an upgrade builds that index.
 func RecordsOf[T any](r protocol.Reader, c Collection[T], person ID) ([]Found[T], error) {

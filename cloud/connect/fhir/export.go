@@ -108,7 +108,7 @@ func (r *request) addParameters() error {
 
 // job reads the client's job and the range that it covers.
 func (s *Server) job(r *request) (job subscribers.Export, q index.Query, err error) {
-	if job, err = stored[subscribers.Export](s, r, subscribers.KindExport); err != nil {
+	if job, err = stored(s, r, subscribers.ExportKind); err != nil {
 		return job, q, err
 	}
 	if job.Client != r.client.Name || job.Cancelled || s.config.Now().After(job.At.Add(exportLifetime)) {

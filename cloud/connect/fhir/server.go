@@ -209,14 +209,14 @@ func (s *Server) do(ctx context.Context, as care.ID, name protocol.ActionName, k
 }
 
 // stored reads the job or subscription that a request names.
-func stored[T any](s *Server, r *request, kind protocol.Kind) (record T, err error) {
+func stored[T any](s *Server, r *request, c care.Collection[T]) (record T, err error) {
 	id := care.ID(r.PathValue("id"))
 	if !id.Valid() {
 		return record, errNotFound
 	}
 	err = s.confirmAbsence(r, func() error {
 		return s.config.Store.View(r.Context(), func(rd protocol.Reader) (err error) {
-			if record, _, err = care.Read(rd, care.As[T](kind), id); errors.Is(err, protocol.ErrNotFound) {
+			if record, _, err = care.Read(rd, c, id); errors.Is(err, protocol.ErrNotFound) {
 				return errNotFound
 			}
 			return err

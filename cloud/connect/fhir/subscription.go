@@ -78,7 +78,7 @@ func (s *Server) ownSubscription(r *request, permission string) (sub subscribers
 	if err := cmp.Or(r.client.need("Subscription", permission), r.only()); err != nil {
 		return sub, err
 	}
-	sub, err = stored[subscribers.Subscription](s, r, subscribers.KindSubscription)
+	sub, err = stored(s, r, subscribers.SubscriptionKind)
 	if err == nil && (sub.Client != r.client.Name || sub.Deleted) {
 		err = errNotFound
 	}

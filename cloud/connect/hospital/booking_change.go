@@ -34,7 +34,7 @@ func countyBooking(r protocol.Reader, m *hl7.Message) (care.ID, error) {
 		if published.Doctor == "" {
 			return "", nil
 		}
-		q.Index, q.Match, q.From, q.To = "doctor", []string{string(published.Doctor)}, published.Start, published.End
+		q = appointment.AppointmentsByDoctor.For(published.Doctor).Since(published.Start).Before(published.End)
 	}
 	candidates, err := care.All(r, appointment.AppointmentKind, q)
 	for _, a := range candidates {

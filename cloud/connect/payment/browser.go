@@ -57,7 +57,7 @@ func (c *channel) unavailable(w http.ResponseWriter, err error) {
 func (c *channel) checkout(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), callTimeout)
 	defer cancel()
-	p, err := read[billing.Payment](ctx, c.Config, ref(billing.KindPayment, care.ID(r.PathValue("number"))))
+	p, err := read(ctx, c.Config, billing.PaymentKind, care.ID(r.PathValue("number")))
 	if err != nil || !c.awaitsPayer(&p) {
 		render(w, http.StatusGone, page{})
 		return
@@ -99,7 +99,7 @@ func clientIP(r *http.Request) string {
 }
 
 func (c *channel) bindCard(w http.ResponseWriter, r *http.Request) {
-	m, err := read[service.Mandate](r.Context(), c.Config, ref(service.KindMandate, care.ID(r.PathValue("number"))))
+	m, err := read(r.Context(), c.Config, service.MandateKind, care.ID(r.PathValue("number")))
 	if err != nil || m.Method != c.method || !m.Waiting() {
 		render(w, http.StatusGone, page{})
 		return
@@ -118,7 +118,7 @@ func (c *channel) bindCard(w http.ResponseWriter, r *http.Request) {
 
 // returned leads the browser back to its order. Whatever the request says about the result is ignored.
 func (c *Connector) returned(w http.ResponseWriter, r *http.Request) {
-	p, err := read[billing.Payment](r.Context(), c.config, ref(billing.KindPayment, care.ID(r.PathValue("number"))))
+	p, err := read(r.Context(), c.config, billing.PaymentKind, care.ID(r.PathValue("number")))
 	if err != nil || !p.OnPhone || c.config.ReturnURL == "" {
 		render(w, http.StatusGone, page{})
 		return

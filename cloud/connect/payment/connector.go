@@ -112,7 +112,7 @@ func (c *Connector) offer(ctx context.Context) error {
 	for _, ch := range c.channels {
 		in.Methods = append(in.Methods, ch.method)
 	}
-	settings, err := read[service.Settings](ctx, c.config, service.SettingsRef)
+	settings, err := read(ctx, c.config, service.SettingsKind, service.SettingsRef.ID)
 	if err != nil || slices.Equal(settings.Methods, in.Methods) && settings.National == in.National {
 		return err
 	}
@@ -147,12 +147,12 @@ func (c *Config) do(ctx context.Context, name protocol.ActionName, in any) error
 }
 
 // read returns the zero value for a record that does not exist.
-func read[T any](ctx context.Context, c Config, at protocol.Ref) (v T, err error) {
-	if !at.ID.Valid() {
+func read[T any](ctx context.Context, c Config, kind care.Collection[T], id care.ID) (v T, err error) {
+	if !id.Valid() {
 		return v, nil
 	}
 	err = connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
-		v, err = care.ReadOrNone(r, care.As[T](at.Kind), at.ID)
+		v, err = care.ReadOrNone(r, kind, id)
 		return err
 	})
 	return v, err
@@ -193,7 +193,7 @@ func (c *channel) account() billing.PayMethod {
 
 // clear resolves a difference that no longer holds.
 func (c *channel) clear(ctx context.Context, t service.DifferenceType, number care.ID) error {
-	d, err := read[service.Difference](ctx, c.Config, service.DifferenceRef(t, number))
+	d, err := read(ctx, c.Config, service.DifferenceKind, service.DifferenceRef(t, number).ID)
 	if err != nil || d.Type == "" || !d.Resolved.IsZero() {
 		return err
 	}
@@ -202,7 +202,7 @@ func (c *channel) clear(ctx context.Context, t service.DifferenceType, number ca
 
 // flag puts a difference on the worklist, unless it has been there.
 func (c *channel) flag(ctx context.Context, d service.Difference) error {
-	old, err := read[service.Difference](ctx, c.Config, service.DifferenceRef(d.Type, d.Number))
+	old, err := read(ctx, c.Config, service.DifferenceKind, service.DifferenceRef(d.Type, d.Number).ID)
 	if err != nil || old.Type != "" {
 		return err
 	}
@@ -218,7 +218,7 @@ func (c *channel) flagRefusal(ctx context.Context, err error, kind protocol.Kind
 	}
 	d := service.Difference{Type: service.BillOnly, Number: number, Theirs: fen}
 	if refusal.Code == service.CodeWrongAmount {
-		ours, readErr := read[billing.Payment](ctx, c.Config, ref(kind, number)) // a refund has the same order and amount
+		ours, readErr := read(ctx, c.Config, care.As[billing.Payment](kind), number) // a refund has the same order and amount
 		d.Type, d.Order, d.Ours, err = service.WrongAmount, ours.Order, ours.Fen, errors.Join(err, readErr)
 	}
 	return errors.Join(err, c.flag(ctx, d))

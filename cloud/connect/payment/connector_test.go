@@ -2,6 +2,7 @@ package payment
 
 import (
 	"bytes"
+	"context"
 	"html"
 	"io"
 	"log/slog"
@@ -147,7 +148,7 @@ func (f *fixture) await(order care.ID, want billing.OrderState, query bool) {
 func (f *fixture) mandate(id care.ID, want service.MandateState) service.Mandate {
 	f.t.Helper()
 	f.step()
-	m, err := read[service.Mandate](f.t.Context(), Config{Store: f.county.Model, Engine: f.county.Engine}, ref(service.KindMandate, id))
+	m, err := readRef[service.Mandate](f.t.Context(), Config{Store: f.county.Model, Engine: f.county.Engine}, ref(service.KindMandate, id))
 	if err != nil || m.State != want {
 		f.t.Fatalf("want %s, have %+v, %v", want, m, err)
 	}
@@ -331,4 +332,8 @@ func TestLineOnTheNextDaysBillClearsItself(t *testing.T) {
 			t.Fatalf("%d differences, want %d", len(f.differences()), want)
 		}
 	}
+}
+
+func readRef[T any](ctx context.Context, c Config, at protocol.Ref) (T, error) {
+	return read(ctx, c, care.As[T](at.Kind), at.ID)
 }

@@ -317,7 +317,7 @@ func TestCoversListedUnderAWrongNumberAreNotOffered(t *testing.T) {
 	if id := c.patient.ID; splittest.Active() { // the linked record has the number too
 		c.county.Seed(care.SameKind.Ref("twin-"+id), id, &care.Same{Person: id, Other: "twin-" + id, At: c.World.Now()})
 	}
-	person, err := read[care.Person](t.Context(), c.claims.Config, care.ResidentKind.Ref(c.patient.ID))
+	person, err := readRef[care.Person](t.Context(), c.claims.Config, care.ResidentKind.Ref(c.patient.ID))
 	must(t, err)
 	person.Document = residentOf(11).Document
 	c.county.Seed(care.ResidentKind.Ref(c.patient.ID), c.patient.ID, &person)

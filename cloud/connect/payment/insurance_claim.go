@@ -298,7 +298,7 @@ func (j *claimant) estimate(ctx context.Context, o *provider.Order) error {
 	if err := j.save(ctx, service.ClaimEstimated, "", step); err != nil {
 		return err
 	}
-	stored, err := read[service.Claim](ctx, j.Config, service.ClaimRef(c.Number))
+	stored, err := read(ctx, j.Config, service.ClaimKind, service.ClaimRef(c.Number).ID)
 	if err != nil {
 		return err
 	}
@@ -350,7 +350,7 @@ func (j *claimant) divide(ctx context.Context, o *provider.Order) ([]nhsa.LineRe
 
 // settle leaves the claim settling after a refusal too: a gateway can answer a time-out with one.
 func (j *claimant) settle(ctx context.Context, payer provider.Payer) error {
-	answer, err := read[billing.ClaimAnswer](ctx, j.Config, billing.ClaimAnswerKind.Ref(j.payment.Number))
+	answer, err := read(ctx, j.Config, billing.ClaimAnswerKind, j.payment.Number)
 	if err != nil {
 		return err
 	}

@@ -105,7 +105,7 @@ func TestSlowCoverQueryLeavesTheCoverUnknown(t *testing.T) {
 	if e.State != billing.EstimateReady || len(c.findings().Covers) > 0 {
 		t.Fatalf("the estimate is %s, with the covers %v", e.State, c.findings().Covers)
 	}
-	answer, err := read[billing.ClaimAnswer](t.Context(), c.claims.Config, billing.ClaimAnswerKind.Ref(e.ID))
+	answer, err := readRef[billing.ClaimAnswer](t.Context(), c.claims.Config, billing.ClaimAnswerKind.Ref(e.ID))
 	must(t, err)
 	says(t, fmt.Sprint(answer.Remarks(nil)), unknown)
 

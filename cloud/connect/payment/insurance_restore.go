@@ -13,7 +13,7 @@ import (
 // heldByRestore reports whether the order is from before a restore that finance staff have not checked yet, and lists
 // that restore for them. The platform may hold a settlement that the backup lacks, and would accept a second one.
 func (j *claimant) heldByRestore(ctx context.Context) (bool, error) {
-	resumed, err := read[care.Progress](ctx, j.Config, j.Resumed)
+	resumed, err := read(ctx, j.Config, care.As[care.Progress](j.Resumed.Kind), j.Resumed.ID)
 	if err != nil {
 		return false, err
 	}
@@ -21,7 +21,7 @@ func (j *claimant) heldByRestore(ctx context.Context) (bool, error) {
 		return false, nil
 	}
 	check := service.Difference{Type: service.Restored, Number: care.ID(fmt.Sprint("restore-", uint64(resumed.Cursor)))}
-	listed, err := read[service.Difference](ctx, j.Config, service.DifferenceRef(check.Type, check.Number))
+	listed, err := read(ctx, j.Config, service.DifferenceKind, service.DifferenceRef(check.Type, check.Number).ID)
 	if err != nil {
 		return false, err
 	}

@@ -18,7 +18,7 @@ func TestSettlementUnderAWrongNumberIsReversedAndClaimedAgain(t *testing.T) {
 	id, first := c.patient.ID, c.bill().Settlement.Number
 	taskIs := func(want string) {
 		t.Helper()
-		task, err := read[care.Task](t.Context(), c.claims.Config, ref(care.KindTask, "reversed-"+first))
+		task, err := readRef[care.Task](t.Context(), c.claims.Config, ref(care.KindTask, "reversed-"+first))
 		must(t, err)
 		if task.State != want {
 			t.Errorf("the counter's task is %q, want %q", task.State, want)
@@ -27,7 +27,7 @@ func TestSettlementUnderAWrongNumberIsReversedAndClaimedAgain(t *testing.T) {
 	if splittest.Active() {
 		c.county.Seed(care.SameKind.Ref("twin-"+id), id, &care.Same{Person: id, Other: "twin-" + id, At: c.World.Now()})
 	}
-	person, err := read[care.Person](t.Context(), c.claims.Config, care.ResidentKind.Ref(id))
+	person, err := readRef[care.Person](t.Context(), c.claims.Config, care.ResidentKind.Ref(id))
 	must(t, err)
 	person.Document = residentOf(11).Document
 	c.county.Seed(care.ResidentKind.Ref(id), id, &person)
@@ -56,7 +56,7 @@ func TestDiagnosisCorrectedAfterSettlementGoesToFinance(t *testing.T) {
 	c := newClinic(t)
 	c.sellAuthorised()
 	visit := chart.VisitNoteKind.Ref(c.bill().Visit)
-	note, err := read[chart.Note](t.Context(), c.claims.Config, visit)
+	note, err := readRef[chart.Note](t.Context(), c.claims.Config, visit)
 	must(t, err)
 	note.Code = "E11.9"
 	c.county.Seed(visit, note.Person, &note)

@@ -331,7 +331,7 @@ func (s *insuranceSoak) checkAnswers() {
 	seen := map[string]int{}
 	for _, v := range s.visits {
 		p := s.bill(n, v).LastClaim()
-		answer, err := read[billing.ClaimAnswer](n.ctx, n.connector.config, billing.ClaimAnswerKind.Ref(p.Number))
+		answer, err := readRef[billing.ClaimAnswer](n.ctx, n.connector.config, billing.ClaimAnswerKind.Ref(p.Number))
 		must(s.t, err)
 		var excluded care.Fen
 		for _, l := range answer.Lines {

@@ -23,13 +23,12 @@ type daySums struct {
 func (c *channel) sumClaims(ctx context.Context, day time.Time) (map[nhsa.Group]*daySums, error) {
 	groups := map[nhsa.Group]*daySums{}
 	return groups, connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) error {
-		for _, index := range []string{"settled", "cancelled"} {
-			q := protocol.Query{Kind: service.KindClaim, Index: index, From: day, To: day.AddDate(0, 0, 1)}
-			for claim, err := range care.Each(r, service.ClaimKind, q) {
+		for _, q := range []protocol.Query{service.ClaimsBySettled, service.ClaimsByCancelled} {
+			for claim, err := range care.Each(r, service.ClaimKind, q.Since(day).Before(day.AddDate(0, 0, 1))) {
 				if err != nil {
 					return err
 				}
-				addClaim(groups, &claim.Value, index == "cancelled")
+				addClaim(groups, &claim.Value, q.Index == service.ClaimsByCancelled.Index)
 			}
 		}
 		return nil

@@ -73,7 +73,7 @@ func (j *claimant) reverseSettlement(ctx context.Context) error {
 	if !refused {
 		return err
 	}
-	doubt, err := read[service.Difference](ctx, j.Config, service.DifferenceRef(service.InDoubt, care.ID(message)))
+	doubt, err := read(ctx, j.Config, service.DifferenceKind, service.DifferenceRef(service.InDoubt, care.ID(message)).ID)
 	if err != nil || doubt.Note != "" { // finance staff have checked at the platform
 		return err
 	}
@@ -89,7 +89,7 @@ func (j *claimant) reverseSettlement(ctx context.Context) error {
 
 // advanceCancellation cancels the settlement that a refund is of.
 func (c *channel) advanceCancellation(ctx context.Context, at protocol.Ref) error {
-	r, err := read[billing.Refund](ctx, c.Config, at)
+	r, err := read(ctx, c.Config, billing.RefundKind, at.ID)
 	if err != nil || !r.Active {
 		return err
 	}

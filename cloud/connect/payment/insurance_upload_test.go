@@ -37,7 +37,7 @@ func TestUploadUnderAReversedSettlementGoesToFinance(t *testing.T) {
 	c.checkout(awaiting)
 	c.run()
 	visit := chart.VisitNoteKind.Ref(c.bill().Visit)
-	note, err := read[chart.Note](t.Context(), c.claims.Config, visit)
+	note, err := readRef[chart.Note](t.Context(), c.claims.Config, visit)
 	must(t, err)
 	note.Code = "E11.9"
 	c.county.Seed(visit, note.Person, &note)

@@ -36,7 +36,7 @@ func (c *Connector) JSAPI() Prepay {
 func (c *channel) prepay(ctx context.Context, number care.ID, openID string) (billing.Payment, map[string]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	p, err := read[billing.Payment](ctx, c.Config, ref(billing.KindPayment, number))
+	p, err := read(ctx, c.Config, billing.PaymentKind, number)
 	if err != nil {
 		return p, nil, err
 	}

@@ -16,7 +16,7 @@ func bindingOf(m *service.Mandate) provider.Binding {
 }
 
 func (c *channel) advanceMandate(ctx context.Context, at protocol.Ref) error {
-	m, err := read[service.Mandate](ctx, c.Config, at)
+	m, err := read(ctx, c.Config, service.MandateKind, at.ID)
 	if err != nil || !m.Active {
 		return err
 	}
@@ -55,7 +55,7 @@ func (c *channel) stepCard(ctx context.Context, m *service.Mandate) (none servic
 		}
 		return c.cardResult(card), nil
 	}
-	token, err := read[service.Token](ctx, c.Config, ref(service.KindToken, m.Number))
+	token, err := read(ctx, c.Config, service.TokenKind, m.Number)
 	if err == nil {
 		err = binder.Unbind(ctx, provider.Binding{Number: "U" + string(m.Number), Created: c.Now()}, token.Token)
 	}

@@ -60,13 +60,13 @@ func (m *matcher) bill(ctx context.Context, day time.Time) (*bill, error) {
 
 func (m *matcher) entry(ctx context.Context, at protocol.Ref) (entry, error) {
 	if at.Kind == billing.KindPayment {
-		p, err := read[billing.Payment](ctx, m.Config, at)
+		p, err := read(ctx, m.Config, billing.PaymentKind, at.ID)
 		if p.Method != m.method || p.Direct {
 			return entry{}, err
 		}
 		return entry{p.Order, p.Received(), p.At, p.Settled, func(ctx context.Context) error { return m.queryTrade(ctx, &p) }}, err
 	}
-	r, err := read[billing.Refund](ctx, m.Config, at)
+	r, err := read(ctx, m.Config, billing.RefundKind, at.ID)
 	if err != nil {
 		return entry{}, err
 	}
@@ -77,7 +77,7 @@ func (m *matcher) entry(ctx context.Context, at protocol.Ref) (entry, error) {
 	if r.Method != m.method {
 		return entry{}, nil
 	}
-	if p, err := read[billing.Payment](ctx, m.Config, ref(billing.KindPayment, r.Payment)); err != nil || p.Direct {
+	if p, err := read(ctx, m.Config, billing.PaymentKind, r.Payment); err != nil || p.Direct {
 		return entry{}, err
 	}
 	e := entry{r.Order, 0, r.At, r.Settled, func(ctx context.Context) error { return m.syncRefund(ctx, &r) }}
@@ -154,8 +154,8 @@ func (m *matcher) billedBefore(ctx context.Context, at protocol.Ref, e entry) (b
 func (m *matcher) matchBooks(ctx context.Context, b *bill) error {
 	var missing []protocol.Ref
 	err := connect.View(ctx, m.Store, m.Engine, func(r protocol.Reader) error {
-		q := protocol.Query{Index: "settled", Match: []string{string(m.method)}, From: b.from, To: b.to, Shut: true}
-		for _, q.Kind = range []protocol.Kind{billing.KindPayment, billing.KindRefund} {
+		for _, settled := range []protocol.Query{billing.PaymentsBySettled, billing.RefundsBySettled} {
+			q := settled.Where(string(m.method)).Since(b.from).Before(b.to).Unopened()
 			for rec, err := range care.Every(r, q) {
 				if err != nil {
 					return err

@@ -59,15 +59,26 @@ func (c *channel) poll(ctx context.Context) error {
 	return ctx.Err()
 }
 
+// active selects the channel's unfinished records of one of its kinds.
+func (c *channel) active(kind protocol.Kind) protocol.Query {
+	switch kind {
+	case billing.KindPayment:
+		return billing.PaymentsByActive.Where(string(c.method), "true")
+	case billing.KindRefund:
+		return billing.RefundsByActive.Where(string(c.method), "true")
+	case service.KindMandate:
+		return service.MandatesByActive.Where(string(c.method), "true")
+	case service.KindFiling:
+		return service.FilingsByActive.Where("true")
+	}
+	return service.UploadsByActive.Where("true")
+}
+
 func (c *channel) due(ctx context.Context, now time.Time) (due []*job, err error) {
 	jobs := map[protocol.Ref]*job{}
 	err = connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) error {
 		for _, kind := range c.kinds {
-			q := protocol.Query{Kind: kind, Index: "active", Match: []string{string(c.method), "true"}, Shut: true}
-			if kind == service.KindUpload || kind == service.KindFiling {
-				q.Match = q.Match[1:] // they have no method
-			}
-			for rec, err := range care.Every(r, q) {
+			for rec, err := range care.Every(r, c.active(kind).Unopened()) {
 				if err != nil {
 					return err
 				}

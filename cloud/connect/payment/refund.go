@@ -22,11 +22,11 @@ var temporaryRefusals = map[string]service.DifferenceType{
 const retryRefundFor = stalledAfter
 
 func (c *channel) advanceRefund(ctx context.Context, at protocol.Ref) error {
-	r, err := read[billing.Refund](ctx, c.Config, at)
+	r, err := read(ctx, c.Config, billing.RefundKind, at.ID)
 	if err != nil || !r.Active {
 		return err
 	}
-	if p, err := read[billing.Payment](ctx, c.Config, ref(billing.KindPayment, r.Payment)); err != nil || p.Direct {
+	if p, err := read(ctx, c.Config, billing.PaymentKind, r.Payment); err != nil || p.Direct {
 		return err
 	}
 	return errors.Join(c.flagStalled(ctx, r.At, r.Number, r.Order, r.Fen), c.syncRefund(ctx, &r))
@@ -34,7 +34,7 @@ func (c *channel) advanceRefund(ctx context.Context, at protocol.Ref) error {
 
 // syncRefund queries a refund, and sends a pending one only if the provider does not know it.
 func (c *channel) syncRefund(ctx context.Context, r *billing.Refund) error {
-	p, err := read[billing.Payment](ctx, c.Config, ref(billing.KindPayment, r.Payment))
+	p, err := read(ctx, c.Config, billing.PaymentKind, r.Payment)
 	if err != nil {
 		return err
 	}

@@ -22,7 +22,7 @@ func tradeOf(p *billing.Payment) provider.Trade {
 }
 
 func (c *channel) advanceTrade(ctx context.Context, at protocol.Ref) error {
-	p, err := read[billing.Payment](ctx, c.Config, at)
+	p, err := read(ctx, c.Config, billing.PaymentKind, at.ID)
 	if err != nil || !p.Active || p.Direct {
 		return err
 	}
@@ -162,7 +162,7 @@ func (c *channel) closeTrade(ctx context.Context, p *billing.Payment) error {
 // bookNotified stores a notification's result. For a trade that the books have closed, it first asks whether the
 // close returned the money.
 func (c *channel) bookNotified(ctx context.Context, notified provider.Payment) error {
-	p, err := read[billing.Payment](ctx, c.Config, ref(billing.KindPayment, care.ID(notified.Number)))
+	p, err := read(ctx, c.Config, billing.PaymentKind, care.ID(notified.Number))
 	if err != nil {
 		return err
 	}

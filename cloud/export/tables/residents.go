@@ -13,7 +13,7 @@ type linkedRecord struct {
 }
 
 func linkedRecords(s *snapshot, emit func(*linkedRecord) error) error {
-	return each(s, care.KindResident, "recent", func(f *care.Found[care.Person]) error {
+	return each(s, care.ResidentsByRecent, func(f *care.Found[care.Person]) error {
 		about, err := s.subjectOf(f.Ref.ID)
 		if err != nil {
 			return err

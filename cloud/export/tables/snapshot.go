@@ -34,11 +34,11 @@ func newSnapshot(ctx context.Context, r protocol.Reader, services []care.Service
 const readerLife = 256
 
 // each visits every record of an index that has no fields.
-func each[T any](s *snapshot, kind protocol.Kind, index string, visit func(*care.Found[T]) error) error {
+func each[T any](s *snapshot, index protocol.Query, visit func(*care.Found[T]) error) error {
 	n := 0
-	for record, err := range care.Every(s.engine.Linked(s.stored), protocol.Query{Kind: kind, Index: index}) {
+	for record, err := range care.Every(s.engine.Linked(s.stored), index) {
 		if err != nil {
-			return fmt.Errorf("scan %s: %w", kind, err)
+			return fmt.Errorf("scan %s: %w", index.Kind, err)
 		}
 		if err := s.ctx.Err(); err != nil {
 			return err
@@ -52,7 +52,7 @@ func each[T any](s *snapshot, kind protocol.Kind, index string, visit func(*care
 			continue
 		}
 		if err := s.skip(s.file, record.Ref, fault); err != nil {
-			return fmt.Errorf("read a %s: %w", kind, err)
+			return fmt.Errorf("read a %s: %w", index.Kind, err)
 		}
 	}
 	return nil
@@ -68,7 +68,9 @@ func visitRecord[T any](record protocol.Record, visit func(*care.Found[T]) error
 
 // records has a row for each record of a kind, as it is.
 func records[T any](kind protocol.Kind) source[care.Found[T]] {
-	return func(s *snapshot, emit func(*care.Found[T]) error) error { return each(s, kind, "all", emit) }
+	return func(s *snapshot, emit func(*care.Found[T]) error) error {
+		return each(s, care.AllOf(kind), emit)
+	}
 }
 
 // expand replaces each row of a source by those that read gives.

@@ -73,7 +73,7 @@ func (s *Station) Stock(ctx context.Context) error {
 
 // CloseTill has the doctor count the drawer, if anything was taken.
 func (s *Station) CloseTill(ctx context.Context) error {
-	till, err := readAt[billing.Till](ctx, s, billing.TillRef(s.Site, s.Doctor.ID))
+	till, err := readAt(ctx, s, billing.TillKind, billing.TillRef(s.Site, s.Doctor.ID).ID)
 	if err != nil {
 		return err
 	}
@@ -144,13 +144,13 @@ func (s *Station) await(ctx context.Context, met func(protocol.Reader) (bool, er
 }
 
 // readAt gives the zero value for a record that the station lacks.
-func readAt[T any](ctx context.Context, s *Station, ref protocol.Ref) (v T, err error) {
+func readAt[T any](ctx context.Context, s *Station, c care.Collection[T], id care.ID) (v T, err error) {
 	err = s.Store.View(ctx, func(r protocol.Reader) (err error) {
-		v, err = care.ReadOrNone(r, care.As[T](ref.Kind), ref.ID)
+		v, err = care.ReadOrNone(r, c, id)
 		return err
 	})
 	if err != nil {
-		return v, fmt.Errorf("read %s at %s: %w", ref.Kind, s.Site, err)
+		return v, fmt.Errorf("read %s at %s: %w", c.Kind().Kind, s.Site, err)
 	}
 	return v, nil
 }

@@ -23,7 +23,7 @@ func (s *Station) Ask(ctx context.Context, p Patient, doctor care.ID) (care.ID, 
 	if err != nil {
 		return "", err
 	}
-	c, err := readAt[consultation.Case](ctx, s, consultation.CaseKind.Ref(id))
+	c, err := readAt(ctx, s, consultation.CaseKind, id)
 	if err != nil {
 		return "", err
 	}

@@ -111,7 +111,7 @@ func (e *Encounter) sign(ctx context.Context) error {
 		if e.Prescription == "" {
 			return nil
 		}
-		review, err := readAt[medicationrequest.Review](ctx, e.station, e.reviewRef())
+		review, err := readAt(ctx, e.station, medicationrequest.ReviewKind, e.reviewRef().ID)
 		if err != nil {
 			return err
 		}

@@ -17,7 +17,7 @@ func (h *history) pastClinic(n int) {
 	call := func() {
 		h.do(county, verified(township), "appointment.call", form{"session": session, "previous": "seen"})
 	}
-	for i, slot := range find[appointment.Slot](h, county, appointment.KindSlot, "session", string(session)) {
+	for i, slot := range find(h, county, appointment.SlotKind, appointment.SlotsBySession.Where(string(session))) {
 		p, start := h.residents[(n+i*47)%population], slot.Value.Start.In(care.Zone)
 		id := h.do(county, p.Actor, "appointment.book", appointment.Booking{Person: p.ID, Slot: slot.Ref.ID})
 		if i == 0 {
@@ -36,7 +36,7 @@ func (h *history) pastClinic(n int) {
 func (h *history) upcomingBookings() {
 	for n, s := range h.stations {
 		patients := append(h.others(func(p *resident) bool { return p.home == s })[:5], h.residents[n*(featured-1)])
-		free := find[appointment.Slot](h, s.site, appointment.KindSlot, "holder", string(s.name), string(appointment.SlotFree))
+		free := find(h, s.site, appointment.SlotKind, appointment.SlotsByHolder.Where(string(s.name), string(appointment.SlotFree)))
 		// The patients are adults without a complaint that would suit those departments.
 		free = slices.DeleteFunc(free, func(f care.Found[appointment.Slot]) bool { return isSpecialty(f.Value.Department) })
 		for i, slot := range free {

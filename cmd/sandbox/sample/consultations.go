@@ -36,7 +36,7 @@ func (h *history) openCase(p *resident, action protocol.ActionName, in form) car
 	in["person"], in["agreed"] = p.ID, true
 	ref := consultation.CaseKind.Ref(h.do(p.home.site, p.Actor, action, in))
 	h.denyDanger(p.home.site, p.Actor)
-	h.pay(p, ref, read[consultation.Case](h, p.home.site, ref.Kind, ref.ID).Fen)
+	h.pay(p, ref, read(h, p.home.site, consultation.CaseKind, ref.ID).Fen)
 	return ref.ID
 }
 
@@ -83,7 +83,7 @@ func (h *history) closeCase(p *resident, doctor care.Actor, id care.ID, note for
 
 func (h *history) readMessages(at *site, who care.Actor, id care.ID) {
 	var entries []care.ID
-	for _, e := range find[consult.Entry](h, at, consult.KindEntry, "case", string(id)) {
+	for _, e := range find(h, at, consult.EntryKind, consult.EntriesByCase.Where(string(id))) {
 		entries = append(entries, e.Ref.ID)
 	}
 	h.do(at, who, "consult.read", form{"case": id, "entries": entries})

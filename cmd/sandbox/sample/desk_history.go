@@ -181,7 +181,7 @@ func (v *village) nextRegular() (*resident, clinicalCase) {
 // restock receives a batch of each medicine of a case that is running out.
 func (h *history) restock(s *station, c clinicalCase) {
 	const reorderPacks, deliveredPacks = 40, 100
-	stocks := find[prescription.Stock](h, s.site, prescription.KindStock, "place", string(s.name))
+	stocks := find(h, s.site, prescription.StockKind, prescription.StockByPlace.Where(string(s.name)))
 	for _, d := range c.drugs {
 		if h.usablePacks(stocks, d.id) >= reorderPacks {
 			continue

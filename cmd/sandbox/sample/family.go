@@ -25,5 +25,5 @@ func (h *history) entrustDaughter() {
 	}))
 	h.denyDanger(h.county.site, daughter)
 	h.sync(mother.home)
-	h.pay(mother, ref, read[consultation.Case](h, h.county.site, ref.Kind, ref.ID).Fen)
+	h.pay(mother, ref, read(h, h.county.site, consultation.CaseKind, ref.ID).Fen)
 }

@@ -73,7 +73,7 @@ func (h *history) followUp(p *resident) bool {
 		in["examined"] = h.today()
 	}
 	var names, doses, frequencies []string
-	supplied := find[chart.MedicationStatement](h, p.home.site, chart.KindMedicationStatement, "person", string(p.ID))
+	supplied := find(h, p.home.site, chart.MedicationStatementKind, chart.MedicationStatementsByPerson.Where(string(p.ID)))
 	for _, d := range chronicCase(p).drugs {
 		if !slices.ContainsFunc(supplied, func(f care.Found[chart.MedicationStatement]) bool { return f.Value.Medicine == d.id }) {
 			continue // it would be an unconfirmed report
@@ -83,7 +83,7 @@ func (h *history) followUp(p *resident) bool {
 	}
 	in["drug"], in["dose"], in["frequency"] = names, doses, frequencies
 	id := h.do(p.home.site, p.home.doctor, "followup.visit", in)
-	visit := read[followup.Visit](h, p.home.site, followup.KindVisit, id)
+	visit := read(h, p.home.site, followup.VisitKind, id)
 	aboveTarget := func(o followup.Outcome) bool { return o.Control == followup.Uncontrolled }
 	return slices.ContainsFunc(visit.Outcomes, aboveTarget)
 }

@@ -117,7 +117,7 @@ func (h *history) orderSetProducts() (ids []care.ID) {
 
 // allowOffline adds products to those that a village doctor may dispense before the pharmacist's review.
 func (h *history) allowOffline(products []care.ID) {
-	policy := read[prescription.OfflinePolicy](h, h.county.site, prescription.KindOfflinePolicy, "county")
+	policy := read(h, h.county.site, prescription.OfflinePolicyKind, "county")
 	for _, id := range products {
 		if !slices.Contains(policy.Medicines, id) {
 			policy.Medicines = append(policy.Medicines, id)
@@ -130,7 +130,7 @@ func (h *history) allowOffline(products []care.ID) {
 // stockTwoBatches delivers the products that a station has never stocked. The batch that expires first is one pack, so
 // that an ordinary prescription can draw on both.
 func (h *history) stockTwoBatches(s *station, products []care.ID) {
-	stocked := find[prescription.Stock](h, s.site, prescription.KindStock, "place", string(s.name))
+	stocked := find(h, s.site, prescription.StockKind, prescription.StockByPlace.Where(string(s.name)))
 	date := func(months int) string { return h.end.AddDate(0, months, 0).Format(time.DateOnly) }
 	lots := []medicationdispense.Lot{{Batch: "S0201", Expires: date(8), Packs: 1}, {Batch: "S0202", Expires: date(20), Packs: 30}}
 	for _, id := range products {

@@ -14,7 +14,7 @@ func (h *history) imagingReport(p *resident) {
 	h.reports++
 	in := diagnosticreport.Incoming{Person: p.ID, Name: p.name, Content: diagnosticreport.Content{
 		Source:     "c1",
-		Issuer:     read[care.Organisation](h, h.county.site, care.KindOrganisation, "c1").Name,
+		Issuer:     read(h, h.county.site, care.OrganisationKind, "c1").Name,
 		Number:     fmt.Sprintf("S%06d", h.reports),
 		Category:   diagnosticreport.Imaging,
 		Title:      "胸部CT",

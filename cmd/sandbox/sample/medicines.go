@@ -20,7 +20,7 @@ func (h *history) changeMedicines() {
 	antibiotic := note("氨苄西林胶囊", "500", "qid", 5)
 	h.do(s.site, s.doctor, "record.state-allergy", map[string]any{"person": p.ID, "allergen": "青霉素", "reaction": "皮疹"})
 	h.do(s.site, s.doctor, "taking.stop", medicationlist.Over{Taking: antibiotic, Why: "药疹"})
-	for _, task := range find[care.Task](h, s.site, care.KindTask, "person", string(p.ID), "open") {
+	for _, task := range find(h, s.site, care.TaskKind, care.TasksByPerson.Where(string(p.ID), "open")) {
 		if task.Value.Reason == "stop-untold" {
 			h.do(s.site, s.doctor, "today.decide", form{"task": task.Ref.ID, "outcome": "已当面告知本人或家属"})
 		}

@@ -25,17 +25,17 @@ func (h *history) placeOrder(p *resident, offering string) (id care.ID, slot tim
 		slot = slot.Add(day)
 	}
 	id = h.do(at, p.Actor, "order.start", form{"person": p.ID, "offering": offering})
-	for _, q := range read[order.Application](h, at, order.KindApplication, id).Answers {
+	for _, q := range read(h, at, order.ApplicationKind, id).Answers {
 		h.do(at, p.Actor, "order.answer", form{"id": id, "question": q.Question, "reply": "no"})
 	}
 	h.do(at, p.Actor, "order.submit", form{"id": id, "start": slot})
 	h.sync(p.home)
-	if read[servicerequest.ServiceRequest](h, at, servicerequest.KindRequest, id).Status == servicerequest.InReview { // they take a diabetes medicine
+	if read(h, at, servicerequest.RequestKind, id).Status == servicerequest.InReview { // they take a diabetes medicine
 		h.do(h.county.site, internist, "order.assess", form{"id": id, "text": "当天抽血后再吃早饭和降糖药。"})
 		h.sign(h.county.site, internist, signed{order.KindApplication, id, "countersigner"})
 		h.sync(p.home)
 	}
-	h.pay(p, servicerequest.RequestKind.Ref(id), read[servicerequest.ServiceRequest](h, at, servicerequest.KindRequest, id).Fen)
+	h.pay(p, servicerequest.RequestKind.Ref(id), read(h, at, servicerequest.RequestKind, id).Fen)
 	return id, slot
 }
 
@@ -43,12 +43,12 @@ func (h *history) completedOrder(p *resident, offering string) {
 	id, slot := h.placeOrder(p, offering)
 	county := h.county.site
 	h.do(county, hospital, order.ActEvent, form{"id": id, "event": order.EventAccepted})
-	if len(read[servicerequest.ServiceRequest](h, county, servicerequest.KindRequest, id).Concerns) == 0 { // otherwise it is signed
+	if len(read(h, county, servicerequest.RequestKind, id).Concerns) == 0 { // otherwise it is signed
 		h.after(20, 180, func() { h.sign(county, internist, signed{order.KindApplication, id, "countersigner"}) })
 	}
 	h.at(slot, func() { h.do(county, hospital, order.ActEvent, form{"id": id, "event": order.EventCollected}) })
 	h.at(slot.Add(5*time.Hour), func() {
-		request := read[servicerequest.ServiceRequest](h, county, servicerequest.KindRequest, id)
+		request := read(h, county, servicerequest.RequestKind, id)
 		category, items := diagnosticreport.Exam, h.bloodResults(p)
 		if offering == glucoseTest {
 			category, items = diagnosticreport.Lab, items[:1]
@@ -76,7 +76,7 @@ func (h *history) receiveReport(p *resident, category diagnosticreport.Category,
 	h.reports++
 	in := diagnosticreport.Incoming{Person: p.ID, Name: p.name, Content: diagnosticreport.Content{
 		Source:   "c1",
-		Issuer:   read[care.Organisation](h, h.county.site, care.KindOrganisation, "c1").Name,
+		Issuer:   read(h, h.county.site, care.OrganisationKind, "c1").Name,
 		Number:   fmt.Sprintf("S%06d", h.reports),
 		Category: category,
 		Title:    title,

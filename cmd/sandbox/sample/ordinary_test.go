@@ -82,9 +82,9 @@ func (h *history) named(t *testing.T, name string) *resident {
 // ward finds a child through the guardian's relations.
 func (h *history) ward(t *testing.T, guardian *resident, name string) (care.ID, care.Person) {
 	t.Helper()
-	for _, found := range find[care.Relation](h, guardian.home.site, care.KindRelation, "guardian", string(guardian.ID)) {
+	for _, found := range find(h, guardian.home.site, care.RelationKind, care.RelationsByGuardian.Where(string(guardian.ID))) {
 		ref := care.ResidentKind.Ref(found.Value.Ward)
-		if p := read[care.Person](h, guardian.home.site, ref.Kind, ref.ID); p.Name == name && found.Value.Guards() {
+		if p := read(h, guardian.home.site, care.ResidentKind, ref.ID); p.Name == name && found.Value.Guards() {
 			return ref.ID, p
 		}
 	}
@@ -186,7 +186,7 @@ func checkPrescribing(t *testing.T, h *history) {
 	}
 	id := products[0].Ref.ID
 	packs := func() (byBatch []int) {
-		for _, s := range find[prescription.Stock](h, p.home.site, prescription.KindStock, "place", string(p.home.name)) {
+		for _, s := range find(h, p.home.site, prescription.StockKind, prescription.StockByPlace.Where(string(p.home.name))) {
 			for _, lot := range s.Value.Lots {
 				if s.Value.Medicine == id && lot.Packs > 0 {
 					byBatch = append(byBatch, lot.Packs)
@@ -198,7 +198,7 @@ func checkPrescribing(t *testing.T, h *history) {
 	if got := packs(); !slices.Equal(got, []int{1, 30}) {
 		t.Errorf("packs by batch: %v", got)
 	}
-	policy := read[prescription.OfflinePolicy](h, p.home.site, prescription.KindOfflinePolicy, "county")
+	policy := read(h, p.home.site, prescription.OfflinePolicyKind, "county")
 	if !slices.Contains(policy.Medicines, id) || !slices.Contains(policy.Medicines, amlodipine.id) {
 		t.Errorf("may be dispensed offline: %v", policy.Medicines)
 	}
@@ -232,12 +232,12 @@ func checkFees(t *testing.T, h *history) {
 	for _, s := range h.stations {
 		for code, name := range want {
 			ref := billing.PriceRef(care.ID(s.name), code)
-			if fee := read[billing.Price](h, s.site, ref.Kind, ref.ID); fee.Name != name || fee.Fen == 0 {
+			if fee := read(h, s.site, billing.PriceKind, ref.ID); fee.Name != name || fee.Fen == 0 {
 				t.Errorf("%s charges %s as %+v", s.name, name, fee)
 			}
 		}
 		ref := billing.PriceRef(billing.CountyList, strings.ToUpper(countyFee.Code))
-		if fee := read[billing.Price](h, s.site, ref.Kind, ref.ID); fee.Fen == 0 {
+		if fee := read(h, s.site, billing.PriceKind, ref.ID); fee.Fen == 0 {
 			t.Errorf("%s lacks the county's price", s.name)
 		}
 	}
@@ -276,7 +276,7 @@ func checkSpecialties(t *testing.T, h *history) {
 			t.Errorf("%s: triage offers %+v, want %s", c.text, offered, c.department)
 		}
 		h.do(at, c.who, "triage.choose", triage.Choice{ID: id, Department: c.id})
-		free := find[appointment.Slot](h, at, appointment.KindSlot, "holder", string(at.name), string(appointment.SlotFree))
+		free := find(h, at, appointment.SlotKind, appointment.SlotsByHolder.Where(string(at.name), string(appointment.SlotFree)))
 		i := slices.IndexFunc(free, func(s care.Found[appointment.Slot]) bool {
 			return s.Value.Department == c.id && s.Value.Start.After(h.now.Add(day))
 		})
@@ -310,7 +310,7 @@ func checkUnregisteredCard(t *testing.T, h *history) {
 
 func checkNoAlarms(t *testing.T, h *history) {
 	for _, role := range care.Staff {
-		for _, task := range find[care.Task](h, h.county.site, care.KindTask, "for", string(role), "open") {
+		for _, task := range find(h, h.county.site, care.TaskKind, care.TasksByFor.Where(string(role), "open")) {
 			if task.Value.Now || h.end.Sub(task.Value.Opened) > todaySpan {
 				t.Errorf("the history leaves an alarm for %s: %s", role, task.Value.Words)
 			}

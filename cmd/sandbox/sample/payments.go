@@ -24,7 +24,7 @@ func (h *history) closeTillTonight(s *station) {
 
 func (h *history) closeTill(s *station, surplus care.Fen, note string) {
 	ref := billing.TillRef(s.name, s.doctor.ID)
-	if till := read[billing.Till](h, s.site, ref.Kind, ref.ID); till.Entries > 0 {
+	if till := read(h, s.site, billing.TillKind, ref.ID); till.Entries > 0 {
 		counted := fmt.Sprintf("%.2f", float64(till.In-till.Out+surplus)/100)
 		h.do(s.site, s.doctor, "payment.close-till", form{"entries": till.Entries, "counted": counted, "note": note})
 	}

@@ -26,7 +26,7 @@ func checkOffers(t *testing.T, h *history) {
 		var others []string
 		h.view(h.county.site, func(r protocol.Reader) error {
 			reach, err := care.ReachOf(r, who.ID, who.Role)
-			for _, place := range find[care.Organisation](h, h.county.site, care.KindOrganisation, "all") {
+			for _, place := range find(h, h.county.site, care.OrganisationKind, care.AllOrganisations) {
 				if !reach.Has(place.Ref.ID) {
 					others = append(others, string(place.Ref.ID))
 				}

@@ -18,7 +18,7 @@ import (
 func (h *history) employ(role care.Role, employer care.ID) care.Actor {
 	id := string(role)[:4] + string(employer)
 	who := care.Actor{ID: care.ID(id), Role: role, Method: care.ByPassword, Assurance: 2}
-	if read[care.StaffMember](h, h.county.site, care.KindStaff, who.ID).Name != "" {
+	if read(h, h.county.site, care.StaffKind, who.ID).Name != "" {
 		return who
 	}
 	const password = "Qingshi-2027-x"

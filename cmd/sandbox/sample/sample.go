@@ -211,17 +211,17 @@ func (h *history) view(at *site, look func(protocol.Reader) error) {
 	}
 }
 
-func read[T any](h *history, at *site, kind protocol.Kind, id care.ID) (v T) {
+func read[T any](h *history, at *site, c care.Collection[T], id care.ID) (v T) {
 	h.view(at, func(r protocol.Reader) (err error) {
-		v, err = care.ReadOrNone(r, care.As[T](kind), id)
+		v, err = care.ReadOrNone(r, c, id)
 		return err
 	})
 	return v
 }
 
-func find[T any](h *history, at *site, kind protocol.Kind, index string, match ...string) (all []care.Found[T]) {
+func find[T any](h *history, at *site, c care.Collection[T], q protocol.Query) (all []care.Found[T]) {
 	h.view(at, func(r protocol.Reader) (err error) {
-		all, err = care.All(r, care.As[T](kind), protocol.Query{Kind: kind, Index: index, Match: match})
+		all, err = care.All(r, c, q)
 		return err
 	})
 	return all

@@ -8,11 +8,11 @@ import (
 
 // denyDanger answers no to the open questions of a resident's danger screens.
 func (h *history) denyDanger(at *site, who care.Actor) {
-	for _, found := range find[screening.Screening](h, at, screening.KindScreening, "person", string(care.Self(who))) {
+	for _, found := range find(h, at, screening.ScreeningKind, screening.ScreeningsByPerson.Where(string(care.Self(who)))) {
 		s, id := found.Value, found.Ref.ID
 		for s.Question != "" {
 			h.do(at, who, "triage.confirm", form{"id": id, "question": s.Question, "value": "no"})
-			s = read[screening.Screening](h, at, screening.KindScreening, id)
+			s = read(h, at, screening.ScreeningKind, id)
 		}
 	}
 }
@@ -27,7 +27,7 @@ func (h *history) minorComplaint(p *resident) {
 func (h *history) triage(at *site, who care.Actor, text string) care.ID {
 	id := h.do(at, who, "triage.describe", form{"text": text})
 	for h.err == nil {
-		question := read[riskassessment.Assessment](h, at, riskassessment.KindAssessment, id).Pending.Question
+		question := read(h, at, riskassessment.AssessmentKind, id).Pending.Question
 		if question == "" {
 			break
 		}

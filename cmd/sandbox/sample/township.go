@@ -100,7 +100,7 @@ func (h *history) importVillages(listed []identity.Registration) {
 	for site := range homes {
 		h.putUnderTownship(site, "示例卫生站"+string(site))
 	}
-	if held := find[care.Follow](h, h.county.site, protocol.KindFollow, "site", demo.TownshipID); len(held) < len(listed) {
+	if held := find(h, h.county.site, care.FollowKind, protocol.FollowsBySite.Where(demo.TownshipID)); len(held) < len(listed) {
 		h.err = cmp.Or(h.err, fmt.Errorf("the node follows %d scopes, fewer than its residents", len(held)))
 	}
 }

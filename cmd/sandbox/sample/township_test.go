@@ -36,7 +36,7 @@ func TestTheNodesPagesNameNobodyWhoIsOnlyHeld(t *testing.T) {
 		}
 		return nil
 	})
-	stock := find[prescription.Stock](h, h.node.site, prescription.KindStock, "place", demo.TownshipID)
+	stock := find(h, h.node.site, prescription.StockKind, prescription.StockByPlace.Where(demo.TownshipID))
 	if !slices.ContainsFunc(stock, func(s care.Found[prescription.Stock]) bool { return s.Value.Medicine == "penicillin-g" }) {
 		t.Error("the township has nothing to inject")
 	}

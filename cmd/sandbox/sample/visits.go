@@ -72,7 +72,7 @@ func chronicCase(p *resident) clinicalCase {
 
 // costOf is the catalogue's price, since stations sell medicines without a mark-up (零差率).
 func (h *history) costOf(s *station, medicine care.ID) string {
-	m := read[chart.Medicine](h, s.site, chart.KindMedicine, medicine)
+	m := read(h, s.site, chart.MedicineKind, medicine)
 	return m.UnitPrice()
 }
 
@@ -104,7 +104,7 @@ func (h *history) treat(p *resident, c clinicalCase) {
 	}
 	h.after(3, 25, func() {
 		if c.drugs[0].days < chronicDays && h.chance(12) {
-			seen := read[medicationrequest.Review](h, h.county.site, medicationrequest.KindReview, rx).Revision
+			seen := read(h, h.county.site, medicationrequest.ReviewKind, rx).Revision
 			h.do(h.county.site, pharmacist, "prescription.return", form{
 				"prescription": rx, "revision": seen, "why": "请核实家中是否还有同类药，避免重复用药。",
 			})
@@ -158,7 +158,7 @@ func (h *history) visit(p *resident, c clinicalCase) (rx care.ID) {
 	}
 	rx = h.compose(p, order)
 	h.sign(at, doctor, note, signed{chart.KindPrescription, rx, prescription.AsPrescriber})
-	if read[medicationrequest.Review](h, at, medicationrequest.KindReview, rx).State == medicationrequest.Second {
+	if read(h, at, medicationrequest.ReviewKind, rx).State == medicationrequest.Second {
 		h.sign(at, doctor, signed{chart.KindPrescription, rx, prescription.AsOver})
 	}
 	return rx
@@ -175,7 +175,7 @@ func (h *history) compose(p *resident, order form) care.ID {
 
 // label names a medicine as the order form does.
 func (h *history) label(at *site, id care.ID) string {
-	m := read[chart.Medicine](h, at, chart.KindMedicine, id)
+	m := read(h, at, chart.MedicineKind, id)
 	return m.Generic + " " + m.Strength
 }
 

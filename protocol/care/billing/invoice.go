@@ -55,7 +55,7 @@ func ReadInvoice(r protocol.Reader, c Charge, also ...care.ID) (*Invoice, error)
 	if v.Order, err = care.ReadOrNone(r, OrderKind, v.ID); err != nil {
 		return nil, err
 	}
-	if v.Payments, err = orderEntries[Payment](r, KindPayment, v.ID, slices.Concat(v.Order.Payments, also)); err != nil {
+	if v.Payments, err = orderEntries(r, PaymentKind, PaymentsByOrder.For(v.ID), slices.Concat(v.Order.Payments, also)); err != nil {
 		return nil, err
 	}
 	for _, p := range v.Payments {
@@ -68,7 +68,7 @@ func ReadInvoice(r protocol.Reader, c Charge, also ...care.ID) (*Invoice, error)
 		return nil, err
 	}
 	if len(v.Payments) > 0 {
-		if v.Refunds, err = orderEntries[Refund](r, KindRefund, v.ID, slices.Clone(v.Order.Refunds)); err != nil {
+		if v.Refunds, err = orderEntries(r, RefundKind, RefundsByOrder.For(v.ID), slices.Clone(v.Order.Refunds)); err != nil {
 			return nil, err
 		}
 	}
@@ -77,8 +77,8 @@ func ReadInvoice(r protocol.Reader, c Charge, also ...care.ID) (*Invoice, error)
 }
 
 // orderEntries reads the named records, then those that the order does not list yet.
-func orderEntries[T any](r protocol.Reader, kind protocol.Kind, order care.ID, ids []care.ID) (out []T, err error) {
-	for rec, err := range care.Every(r, protocol.Query{Kind: kind, Index: "order", Match: []string{string(order)}, Shut: true}) {
+func orderEntries[T any](r protocol.Reader, c care.Collection[T], ofOrder protocol.Query, ids []care.ID) ([]T, error) {
+	for rec, err := range care.Every(r, ofOrder.Unopened()) {
 		if errors.Is(err, protocol.ErrNoIndex) {
 			return nil, nil // a roster without the payment service
 		}
@@ -87,11 +87,12 @@ func orderEntries[T any](r protocol.Reader, kind protocol.Kind, order care.ID, i
 		}
 		ids = append(ids, rec.Ref.ID)
 	}
+	var out []T
 	for i, id := range ids {
 		if slices.Contains(ids[:i], id) {
 			continue
 		}
-		entry, _, err := care.Read(r, care.As[T](kind), id)
+		entry, _, err := care.Read(r, c, id)
 		if errors.Is(err, protocol.ErrNotFound) {
 			continue // outside this station's scopes
 		}

@@ -63,7 +63,7 @@ func (v *Invoice) TakeAtCounter(d *care.Deed, m PayMethod, fen care.Fen, referen
 func (v *Invoice) take(d *care.Deed, p Payment) error {
 	p.Number, p.Order, p.Person, p.State = PaymentNumber(d, "P", d.NewID()), v.ID, v.Person, PaymentPaid
 	p.Site, p.By, p.At, p.Settled = d.Site(), d.Actor.ID, d.Now(), d.Now()
-	return v.enter(d, PaymentKind.Ref(p.Number), p.Method, func(t *Till) any {
+	return enter(d, v, PaymentKind, p.Number, p.Method, func(t *Till) *Payment {
 		if p.Shift = t.Shift; p.Method == PayCash {
 			t.In += p.Fen
 		}
@@ -87,7 +87,7 @@ func (v *Invoice) giveBack(d *care.Deed, payment care.ID, m PayMethod, fen care.
 		Method: m, Fen: fen, State: RefundDone,
 		By: d.Actor.ID, At: d.Now(), Settled: d.Now(),
 	}
-	return v.enter(d, RefundKind.Ref(r.Number), m, func(t *Till) any {
+	return enter(d, v, RefundKind, r.Number, m, func(t *Till) *Refund {
 		if r.Shift = t.Shift; m == PayCash {
 			t.Out += fen
 		}
@@ -97,17 +97,18 @@ func (v *Invoice) giveBack(d *care.Deed, payment care.ID, m PayMethod, fen care.
 }
 
 // enter writes an entry and the till that counts it.
-func (v *Invoice) enter(d *care.Deed, ref protocol.Ref, m PayMethod, entry func(*Till) any) error {
+func enter[T any](d *care.Deed, v *Invoice, c care.Collection[T], id care.ID, m PayMethod, entry func(*Till) *T) error {
 	write := func(t *Till) error {
 		t.Entries++
-		_, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: v.Person, Scopes: v.Scopes(d.Site())}, new(entry(t)))
+		draft := protocol.Draft{Ref: c.Ref(id), Subject: v.Person, Scopes: v.Scopes(d.Site())}
+		_, err := care.Write(d, c, draft, entry(t))
 		v.Balance(d.Now())
 		return err
 	}
 	if m == PayWriteOff && v.SoldAt != d.Site() { // the selling site's close reports it
 		return write(&Till{})
 	}
-	return updateTill(d, d.Actor.ID, ref.ID, write)
+	return updateTill(d, d.Actor.ID, id, write)
 }
 
 // updateTill changes a cashier's till. entry names the shift if it begins with this change; "" begins none.

@@ -77,7 +77,7 @@ func writesFollow(it protocol.Item) bool {
 func followedScopes(m *Model) (map[protocol.Scope]bool, error) {
 	out := map[protocol.Scope]bool{protocol.CatalogueScope: true, protocol.SiteScope(m.site): true}
 	return out, m.View(context.Background(), func(r protocol.Reader) error {
-		found, err := care.All(r, care.As[protocol.Follow](protocol.KindFollow), protocol.FollowsBySite.Where(string(m.site)))
+		found, err := care.All(r, care.FollowKind, protocol.FollowsBySite.Where(string(m.site)))
 		for _, f := range found {
 			if !f.Value.Ended && (f.Value.Until.IsZero() || f.Value.Until.After(r.Now())) {
 				out[f.Value.Scope] = true

@@ -186,7 +186,7 @@ func writesIn(c *protocol.Change, scopes map[protocol.Scope]bool) bool {
 func (s *Site) scopes() map[protocol.Scope]bool {
 	out := map[protocol.Scope]bool{protocol.CatalogueScope: true, protocol.SiteScope(s.site): true}
 	err := s.View(context.Background(), func(r protocol.Reader) error {
-		found, err := care.All(r, care.As[protocol.Follow](protocol.KindFollow), protocol.FollowsBySite.Where(string(s.site)))
+		found, err := care.All(r, care.FollowKind, protocol.FollowsBySite.Where(string(s.site)))
 		for _, f := range found {
 			if !f.Value.Ended && (f.Value.Until.IsZero() || f.Value.Until.After(r.Now())) {
 				out[f.Value.Scope] = true

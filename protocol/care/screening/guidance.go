@@ -55,7 +55,8 @@ func GuidanceToday(l *care.Look) (*Guidance, error) {
 	if l.Actor.Role != care.Resident {
 		return nil, nil
 	}
-	latest, told, err := care.One(l, care.As[struct{}](KindScreening), ScreeningsByOutcome.Where(string(care.Self(l.Actor)), StateToday).Since(l.Now().Add(-screeningLasts)).NewestFirst().Unopened())
+	q := ScreeningsByOutcome.Where(string(care.Self(l.Actor)), StateToday).Since(l.Now().Add(-screeningLasts))
+	latest, told, err := care.One(l, ScreeningKind, q.NewestFirst().Unopened())
 	if !told || err != nil {
 		return nil, err
 	}

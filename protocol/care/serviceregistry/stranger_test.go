@@ -56,7 +56,7 @@ func annas(t *testing.T, s *caretest.Site) {
 				Asked: now, State: report.PrintWaiting},
 			{Kind: safety.KindLeak, ID: "k1"}:            &safety.Leak{By: "e1", At: now, State: "done"},
 			{Kind: safety.KindReached, ID: "k1." + anna}: &safety.Reached{Leak: "k1", Person: anna, State: safety.Sent, At: now, Told: now},
-			printing.LivePrintJobsKind.Ref("j1"): &printing.Job{About: diagnosticreport.ReportKind.Ref("r1"), Person: anna, What: printing.Report, Site: "v01",
+			printing.JobKind.Ref("j1"): &printing.Job{About: diagnosticreport.ReportKind.Ref("r1"), Person: anna, What: printing.Report, Site: "v01",
 				State: printing.Failed, Asked: now, At: now},
 		} {
 			if err := write(tx, ref, anna, record); err != nil {

@@ -98,7 +98,7 @@ func attachmentOf(v *view, e *consult.Entry) Object {
 		return nil
 	}
 	ref := attachment.MediaKind.Ref(e.Media)
-	m := current[attachment.Media](v, ref)
+	m := current(v, attachment.MediaKind, e.Media)
 	if !v.granted(subscribers.GrantRecordings) || m.Fault != nil || v.isLocked(ref) || v.caseLocked(e.Case) {
 		return masked
 	}
@@ -151,12 +151,12 @@ func CaseLocked(r protocol.Reader, id care.ID) (bool, error) {
 
 // recording is one stream, indexed under its first segment.
 func recording(v *view, s *consult.CallSegment) Object {
-	consent := current[consult.CallConsent](v, consult.CallConsentKind.Ref(s.Consent))
+	consent := current(v, consult.CallConsentKind, s.Consent)
 	if consent.Case == "" || v.caseLocked(consent.Case) {
 		return nil
 	}
 	v.content = &Content{Case: consent.Case, Call: s.Call, Stream: s.Stream}
-	staff := current[care.StaffMember](v, care.StaffKind.Ref(consent.By))
+	staff := current(v, care.StaffKind, consent.By)
 	return Object{
 		"identifier", List{identifier("call", v.IDs.Of("", consult.KindCall, s.Call, 0).String())},
 		"status", "completed",

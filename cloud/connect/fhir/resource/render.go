@@ -160,8 +160,8 @@ func companion[T any](v *view, n int) (record T) {
 }
 
 // current decodes a record as it is now.
-func current[T any](v *view, ref protocol.Ref) T {
-	record, err := care.ReadOrNone(v.Reader, care.As[T](ref.Kind), ref.ID)
+func current[T any](v *view, c care.Collection[T], id care.ID) T {
+	record, err := care.ReadOrNone(v.Reader, c, id)
 	v.fail(err)
 	return record
 }

@@ -63,7 +63,7 @@ func findVisit(l *care.Look, person, note care.ID) (visit care.Found[chart.Note]
 // treatmentText words the medicines and procedures of the visits since a time. A note's plan is advice, and is not read.
 func treatmentText(l *care.Look, person care.ID, since time.Time) (string, error) {
 	var visits []string
-	for f, err := range care.Each(care.WithoutProtected(l), care.As[struct{}](chart.KindVisitNote), notesSince(person, since)) {
+	for f, err := range care.Every(care.WithoutProtected(l), notesSince(person, since)) {
 		if err != nil {
 			return "", err
 		}

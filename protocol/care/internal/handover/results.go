@@ -7,13 +7,11 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
 const (
-	kindReport protocol.Kind = "report"
-
 	// Together these keep the text within the 2,000 characters of a letter's field.
 	maxResults      = 6
 	maxResultLength = 300
@@ -30,7 +28,7 @@ func Results(l *care.Look, person, note care.ID) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	for f, err := range care.Each(care.WithoutProtected(l), care.As[struct{}](chart.KindVisitNote), notes) {
+	for f, err := range care.Every(care.WithoutProtected(l), notes) {
 		if err != nil {
 			return "", err
 		}
@@ -73,8 +71,8 @@ func reportLines(l *care.Look, person care.ID, since time.Time) (out []string, _
 	if err != nil {
 		return nil, err
 	}
-	q := protocol.Query{Kind: kindReport, Index: "person", Match: []string{string(person)}, From: since}
-	for f, err := range care.Each(care.WithoutProtected(l), care.As[struct{}](q.Kind), q) {
+	q := diagnosticreport.ReportsByPerson.For(person).Since(since)
+	for f, err := range care.Every(care.WithoutProtected(l), q) {
 		if err != nil {
 			return nil, err
 		}

@@ -37,7 +37,7 @@ func DeskOf(r protocol.Reader) (desk Desk, _ error) {
 	if err != nil {
 		return desk, err
 	}
-	staff, err := allBy[care.StaffMember](r, care.KindStaff, "organisation", string(station))
+	staff, err := allIfIndexed(r, care.StaffKind, care.StaffByOrganisation.For(station))
 	if err != nil {
 		return desk, err
 	}
@@ -53,7 +53,7 @@ func DeskOf(r protocol.Reader) (desk Desk, _ error) {
 		desk.Cashier = desk.Cashier || worksBesideDoctor(&s.Value, care.Cashier)
 		desk.Pharmacist = desk.Pharmacist || worksBesideDoctor(&s.Value, care.Pharmacist)
 	}
-	instruments, err := allBy[observation.Instrument](r, observation.KindInstrument, "site", string(r.Site()))
+	instruments, err := allIfIndexed(r, observation.InstrumentKind, observation.InstrumentsBySite.Where(string(r.Site())))
 	last := min(doctors, MaxRooms)
 	for room := 1; room <= MaxRooms; room++ {
 		if slices.ContainsFunc(instruments, func(i care.Found[observation.Instrument]) bool { return i.Value.Terminal == Terminal(room) }) {
@@ -73,7 +73,7 @@ func HasCashier(r protocol.Reader, site protocol.Site) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	staff, err := allBy[care.StaffMember](r, care.KindStaff, "organisation", string(station))
+	staff, err := allIfIndexed(r, care.StaffKind, care.StaffByOrganisation.For(station))
 	return slices.ContainsFunc(staff, func(s care.Found[care.StaffMember]) bool { return worksBesideDoctor(&s.Value, care.Cashier) }), err
 }
 
@@ -81,8 +81,8 @@ func worksBesideDoctor(s *care.StaffMember, role care.Role) bool {
 	return !s.Suspended && slices.Contains(s.Roles, role) && !slices.Contains(s.Roles, care.Doctor)
 }
 
-func allBy[T any](r protocol.Reader, kind protocol.Kind, index, match string) ([]care.Found[T], error) {
-	found, err := care.All(r, care.As[T](kind), protocol.Query{Kind: kind, Index: index, Match: []string{match}})
+func allIfIndexed[T any](r protocol.Reader, c care.Collection[T], q protocol.Query) ([]care.Found[T], error) {
+	found, err := care.All(r, c, q)
 	return found, unlessNoIndex(err)
 }
 

@@ -24,7 +24,8 @@ func WithChecks(
 	review := decision(actReview, "在用药品复核")
 	review.Roles, review.Consent = care.Roles(care.System), ""
 	s := care.Service{
-		Name: "taking", Title: "用药提醒", Screens: screens, Kinds: kinds(), Chores: chores, Tell: outward, Waits: waits, Moves: []protocol.Kind{KindDay},
+		Name: "taking", Title: "用药提醒", Screens: screens, Kinds: []care.Kind{PrintKind.Kind(), DayKind.Kind()},
+		Chores: chores, Tell: outward, Waits: waits, Moves: []protocol.Kind{KindDay},
 		Contributes: []care.Contribution{
 			k.taskTypes(), retractable, visitPart, usealert.AfterStop{Tell: askDoctorToTell}, commitments,
 			chart.FactReader(chart.MedicationFacts),

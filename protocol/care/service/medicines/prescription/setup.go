@@ -27,6 +27,13 @@ const (
 	KindOfflinePolicy = counter.KindOfflinePolicy
 )
 
+// Their collections and indexes.
+var (
+	StockKind         = stock.StockKind
+	StockByPlace      = stock.StockByPlace
+	OfflinePolicyKind = counter.OfflinePolicyKind
+)
+
 // NationalFeePolicy has a new county's visit fee include injections and infusions, as 国办发〔2010〕62号 does.
 func NationalFeePolicy() care.Request {
 	return administration.NationalFeePolicy()

@@ -85,8 +85,8 @@ func reviewedByViewer() care.View {
 // prescriptions lists an index of prescriptions or reviews, the newest first.
 func prescriptions(l *care.Look, title, path string, q protocol.Query) list.List[list.Values] {
 	q.Latest = true
-	row := func(f care.Found[struct{}]) (list.Values, error) {
-		c, err := glance(l, f.Ref.ID)
+	row := func(rec protocol.Record) (list.Values, error) {
+		c, err := glance(l, rec.Ref.ID)
 		if err != nil {
 			return list.Values{}, err
 		}
@@ -112,7 +112,7 @@ func prescriptions(l *care.Look, title, path string, q protocol.Query) list.List
 	}
 	return list.List[list.Values]{
 		Title: title, Empty: "还没有处方", Path: path, History: true, Person: (*list.Values).Patient,
-		Columns: list.Positional([]string{"日期", "居民", "诊断", "药品", "状态"}), Rows: list.Mapped(care.Each(l, care.As[struct{}](q.Kind), q), row),
+		Columns: list.Positional([]string{"日期", "居民", "诊断", "药品", "状态"}), Rows: list.Mapped(care.Every(l, q), row),
 	}
 }
 

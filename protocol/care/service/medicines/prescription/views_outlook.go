@@ -5,6 +5,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/counter"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/paths"
 )
@@ -54,7 +55,7 @@ func outlookOf(l *care.Look, person, note care.ID) (*Outlook, error) {
 	if !consented {
 		return o, err
 	}
-	due, err := counter.RemaindersDue(l, protocol.Query{Index: "person", Match: []string{string(person)}})
+	due, err := counter.RemaindersDue(l, medicationdispense.HandoutsByPerson.For(person))
 	for i := range due {
 		o.Remainders = append(o.Remainders, paths.Checkout(due[i].Prescription))
 	}

@@ -23,7 +23,8 @@ func follow() care.Action {
 		if there, err := care.Exists(d, ref); there || err != nil {
 			return err
 		}
-		_, err := care.Write(d, care.As[protocol.Follow](protocol.KindFollow), protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(in.Site)}}, &protocol.Follow{Site: in.Site, Scope: care.CampusScope(in.Organisation)})
+		draft := protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(in.Site)}}
+		_, err := care.Write(d, care.FollowKind, draft, &care.Follow{Site: in.Site, Scope: care.CampusScope(in.Organisation)})
 		return err
 	})
 }

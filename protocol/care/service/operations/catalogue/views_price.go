@@ -124,14 +124,11 @@ func priceRow(l *care.Look, p *billing.Price, change bool) (list.Values, error) 
 // findPrices finds by the beginning of a name. With nothing to look for it gives those of this station, or anybody's
 // where it has none.
 func findPrices(l *care.Look, in pricesInput) (iter.Seq2[care.Found[billing.Price], error], error) {
-	indexed := func(index string, match ...string) iter.Seq2[care.Found[billing.Price], error] {
-		return care.Each(l, billing.PriceKind, protocol.Query{Kind: billing.KindPrice, Index: index, Match: match})
-	}
 	if in.Search != in.Text { // staff search every place's prices, by any part of a name
-		return indexed("all"), nil
+		return care.Each(l, billing.PriceKind, billing.AllPrices), nil
 	}
 	if key := pinyin.Normal(in.Text); key != "" {
-		return indexed("keys", key), nil
+		return care.Each(l, billing.PriceKind, billing.PricesByKeys.Where(key)), nil
 	}
 	here, _, err := care.OrganisationAt(l, l.Site())
 	if err != nil {
@@ -148,7 +145,7 @@ func findPrices(l *care.Look, in pricesInput) (iter.Seq2[care.Found[billing.Pric
 		}
 	}
 	if listed == nil {
-		return indexed("all"), nil
+		return care.Each(l, billing.PriceKind, billing.AllPrices), nil
 	}
 	return list.Of(listed), nil
 }

@@ -12,7 +12,7 @@ import (
 // messagesAbout implements care.Mentions: the entries of the message log whose content names a patient. The first
 // chunk, by which an entry is found, comes last, so that an interrupted destruction finds the rest again.
 func messagesAbout(r protocol.Reader, person care.ID) (refs []protocol.Ref, err error) {
-	firsts, err := care.All(r, care.As[struct{}](KindContent), ContentsByPerson.For(person))
+	firsts, err := care.All(r, ContentKind, ContentsByPerson.For(person))
 	if err != nil {
 		return nil, err
 	}

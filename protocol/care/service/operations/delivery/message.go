@@ -117,9 +117,9 @@ type ChunkInput struct {
 	Data []byte  `json:"data"`
 }
 
-func contentRef(id care.ID, n int) protocol.Ref {
-	return ContentKind.Ref(care.ID(fmt.Sprint(id, ".", n)))
-}
+func contentID(id care.ID, n int) care.ID { return care.ID(fmt.Sprint(id, ".", n)) }
+
+func contentRef(id care.ID, n int) protocol.Ref { return ContentKind.Ref(contentID(id, n)) }
 
 func incomplete() error { return protocol.Refuse("bad-mark", "回执的内容不完整") }
 
@@ -142,13 +142,13 @@ func logMessage(d *care.Deed, in LogInput) error {
 		return err
 	}
 	if !grew { // a new mapping may have identified the patient
-		first, _, err := care.Read(d, ContentKind, contentRef(in.ID, 0).ID)
+		first, _, err := care.Read(d, ContentKind, contentID(in.ID, 0))
 		if err != nil || first.Person != "" || in.First.Person == "" {
 			return err
 		}
 		in.First.Data = first.Data
 	}
-	return care.Put(d, ContentKind, contentRef(in.ID, 0).ID, &in.First)
+	return care.Put(d, ContentKind, contentID(in.ID, 0), &in.First)
 }
 
 func logBatch(d *care.Deed, in BatchInput) error {
@@ -164,15 +164,15 @@ func storeContent(d *care.Deed, in ChunkInput) error {
 	if !in.ID.Valid() || in.N < 1 || len(in.Data) > ChunkBytes {
 		return incomplete()
 	}
-	return care.Put(d, ContentKind, contentRef(in.ID, in.N).ID, &Content{Data: in.Data})
+	return care.Put(d, ContentKind, contentID(in.ID, in.N), &Content{Data: in.Data})
 }
 
 // ReadContent joins the chunks that hold the first size bytes of a message.
 func ReadContent(r protocol.Reader, id care.ID, size int) (Content, error) {
-	whole, _, err := care.Read(r, ContentKind, contentRef(id, 0).ID)
+	whole, _, err := care.Read(r, ContentKind, contentID(id, 0))
 	for n := 1; err == nil && n*ChunkBytes < size; n++ {
 		var next Content
-		next, _, err = care.Read(r, ContentKind, contentRef(id, n).ID)
+		next, _, err = care.Read(r, ContentKind, contentID(id, n))
 		whole.Data = append(whole.Data, next.Data...)
 	}
 	return whole, err

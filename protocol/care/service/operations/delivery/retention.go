@@ -155,7 +155,7 @@ func (s sweeper) needed(r protocol.Reader, id care.ID) (bool, error) {
 	if err != nil || m.Outcome == Refused || m.Outcome == Replaying {
 		return true, err
 	}
-	c, err := care.ReadOrNone(r, ContentKind, contentRef(id, 0).ID)
+	c, err := care.ReadOrNone(r, ContentKind, contentID(id, 0))
 	if err != nil {
 		return true, err
 	}

@@ -85,7 +85,7 @@ func statusOf(r protocol.Reader, sys system, queues []Queue) (s Status, err erro
 		}
 	}
 	for direction, last := range map[Direction]*Message{Inbound: &s.LastIn, Outbound: &s.LastOut} {
-		found, _, err := newest(r, LogQuery{System: s.System}, 1, "direction", string(direction))
+		found, _, err := newest(r, LogQuery{System: s.System}, 1, MessagesByDirection, string(direction))
 		if err != nil {
 			return s, err
 		}

@@ -27,23 +27,24 @@ var outcomeMarks = map[Outcome]*screen.Mark{
 var directions = map[Direction]string{Inbound: "接收||message", Outbound: "发出||message"}
 
 type logFilter struct {
-	name, label, index string
-	values             []string
+	name, label string
+	index       protocol.Query
+	values      []string
 }
 
 var logFilters = []logFilter{
-	{"all", "全部消息", "direction", []string{string(Inbound), string(Outbound)}},
-	{"in", directions[Inbound], "direction", []string{string(Inbound)}},
-	{"out", directions[Outbound], "direction", []string{string(Outbound)}},
-	{"errors", "出错的消息", "outcome", []string{string(Failed), string(Refused), string(Dismissed)}},
-	{"refused", "待重放", "outcome", []string{string(Refused), string(Replaying)}},
+	{"all", "全部消息", MessagesByDirection, []string{string(Inbound), string(Outbound)}},
+	{"in", directions[Inbound], MessagesByDirection, []string{string(Inbound)}},
+	{"out", directions[Outbound], MessagesByDirection, []string{string(Outbound)}},
+	{"errors", "出错的消息", MessagesByOutcome, []string{string(Failed), string(Refused), string(Dismissed)}},
+	{"refused", "待重放", MessagesByOutcome, []string{string(Refused), string(Replaying)}},
 }
 
 // newest merges one page of the messages that have any of the values in an index. next is as care.List's.
-func newest(r protocol.Reader, in LogQuery, size int, index string, values ...string) (
+func newest(r protocol.Reader, in LogQuery, size int, index protocol.Query, values ...string) (
 	all []care.Found[Message], next string, err error) {
 	for _, v := range values {
-		q := protocol.Query{Kind: KindMessage, Index: index, Match: []string{string(in.System), v}, To: in.Before, Latest: true}
+		q := index.Where(string(in.System), v).Before(in.Before).NewestFirst()
 		found, _, err := care.List(r, MessageKind, q, size+1, in.After) // the extra record shows whether more follow
 		if err != nil {
 			return nil, "", err
@@ -109,7 +110,7 @@ func showSystem(l *care.Look, in LogQuery) (page SystemPage, err error) {
 	}
 	page.Control = screen.Field{Name: "control", Label: "消息编号", Value: strings.TrimSpace(in.Control), MaxLength: 64, Optional: true}
 	if page.Control.Value != "" {
-		filter.index, filter.values = "control", []string{page.Control.Value}
+		filter.index, filter.values = MessagesByControl, []string{page.Control.Value}
 	}
 	found, next, err := newest(l, in, pageSize, filter.index, filter.values...)
 	if next != "" {

@@ -158,7 +158,7 @@ func newTotalsPage(asked *Correction) TotalsPage {
 func (p *TotalsPage) addDay(l *care.Look, receivers []*receiver, day time.Time) (n int, err error) {
 	date, settings := day.Format(time.DateOnly), settingsOf(receivers)
 	for _, class := range care.Contributions[parts.DocumentClass](l.Roster()) {
-		q := protocol.Query{Kind: class.Kind, Index: "all", From: day, To: day.AddDate(0, 0, 1)}
+		q := care.AllOf(class.Kind).Since(day).Before(day.AddDate(0, 0, 1))
 		for ref, err := range care.StoredRefs(l, q) {
 			if err != nil {
 				return n, err

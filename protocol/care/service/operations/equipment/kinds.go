@@ -96,8 +96,8 @@ type Repair struct {
 var (
 	RepairKind = care.Declare[Repair](KindRepair, protocol.ClassInternal, protocol.RetainAudit,
 		care.Kind{Merge: together, Decider: care.Operator})
-	RepairsByState  = RepairKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "due"})
-	RepairsByClosed = RepairKind.Index(protocol.Index{Name: "closed", Fields: []string{"state"}, Time: "closed"})
+	RepairsByState = RepairKind.Index(protocol.Index{Name: "state", Fields: []string{"state"}, Time: "due"})
+	ClosedRepairs  = RepairKind.Index(protocol.Index{Name: "closed", Fields: []string{"state"}, Time: "closed"})
 )
 
 // Note is what somebody did or heard.
@@ -110,13 +110,6 @@ type Note struct {
 func deviceID(site protocol.Site, name care.ID) care.ID { return care.ID(site) + "." + name }
 
 func repairID(device care.ID, n int) care.ID { return device + "." + care.ID(strconv.Itoa(n)) }
-
-func kinds() []care.Kind {
-	return []care.Kind{
-		DeviceKind.Kind(),
-		RepairKind.Kind(),
-	}
-}
 
 // together joins what station and county wrote apart: every note stays, the last
 // word on owner and date holds, and what was mended is mended.

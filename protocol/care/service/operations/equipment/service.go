@@ -13,7 +13,7 @@ var screens embed.FS
 // Service is the stations' devices.
 func Service() care.Service {
 	return care.Service{
-		Name: "equipment", Title: "设备", Screens: screens, Kinds: kinds(), Chores: chores,
+		Name: "equipment", Title: "设备", Screens: screens, Kinds: []care.Kind{DeviceKind.Kind(), RepairKind.Kind()}, Chores: chores,
 		Contributes: []care.Contribution{editForms, taskTypes},
 		Actions:     []care.Action{report(), handle(), escalate(), configure()},
 		Views:       []care.View{listPage(), one()},

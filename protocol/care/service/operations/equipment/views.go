@@ -44,7 +44,7 @@ func listPage() care.View {
 			return ListPage{}, err
 		}
 		open := repairList(l, in.Site, RepairsByState.Where("open"))
-		closed := repairList(l, in.Site, RepairsByClosed.Where("done").NewestFirst())
+		closed := repairList(l, in.Site, ClosedRepairs.Where("done").NewestFirst())
 		closed.Name, closed.Title, closed.Empty, closed.History = "done", "已修复设备", "暂无修复记录", true
 		closed.Columns[3] = list.Column[repairRow]{Label: "修复时间", Value: func(r *repairRow) any { return r.Value.Closed }}
 		t, err := list.ShowAll(l, in.Query, open.Show, deviceList(l, in.Site, found).Show, closed.Show)
@@ -80,7 +80,7 @@ func repairList(l *care.Look, site protocol.Site, q protocol.Query) list.List[re
 func devicesOf(l *care.Look, site protocol.Site) ([]care.Found[Device], error) {
 	q := AllDevices
 	if site != "" {
-		q.Index, q.Match = "site", []string{string(site)}
+		q = DevicesBySite.Where(string(site))
 	}
 	found, err := care.All(l, DeviceKind, q)
 	found = slices.DeleteFunc(found, func(f care.Found[Device]) bool {

@@ -40,7 +40,7 @@ func errNotPending() error {
 }
 
 func approvePackage(d *care.Deed, version release.Version) error {
-	v, rec, err := care.Read(d, ReleaseKind, releaseRef(version).ID)
+	v, rec, err := care.Read(d, ReleaseKind, care.ID(version))
 	if err != nil {
 		return err
 	}

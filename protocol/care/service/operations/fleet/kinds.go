@@ -212,7 +212,7 @@ func OrderFor(r protocol.Reader, site protocol.Site) (Order, bool, error) {
 	}
 	o := Order{Rollout: found.Ref.ID, Paused: found.Value.State == Paused || len(found.Heads) > 1}
 	var rec protocol.Record
-	o.Release, rec, err = care.Read(r, ReleaseKind, releaseRef(found.Value.Version).ID)
+	o.Release, rec, err = care.Read(r, ReleaseKind, care.ID(found.Value.Version))
 	o.Approved = err == nil && o.Release.Approver != "" && fromCounty(&rec)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return Order{}, false, nil // on its way

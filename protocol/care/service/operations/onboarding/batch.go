@@ -67,10 +67,6 @@ type Decision struct {
 	At       time.Time `json:"at"`
 }
 
-func kinds() []care.Kind {
-	return []care.Kind{BatchKind.Kind(), PartKind.Kind()}
-}
-
 func batchRef(id string) protocol.Ref { return BatchKind.Ref(care.ID(id)) }
 
 func partRef(id string, n int) protocol.Ref {
@@ -87,7 +83,7 @@ func readBatch(r protocol.Reader, id string) (Batch, error) {
 	if !care.ID(id).Valid() {
 		return Batch{}, errNoBatch()
 	}
-	b, _, err := care.Read(r, BatchKind, batchRef(id).ID)
+	b, _, err := care.Read(r, BatchKind, care.ID(id))
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = errNoBatch()
 	}
@@ -163,7 +159,7 @@ func open() care.Action {
 			return err
 		}
 		b := Batch{Parts: in.Parts, Stations: CountStations(rows), By: d.Actor.ID, At: d.Now()}
-		if err := care.Put(d, BatchKind, batchRef(in.Batch).ID, &b); err != nil {
+		if err := care.Put(d, BatchKind, care.ID(in.Batch), &b); err != nil {
 			return err
 		}
 		for _, s := range steps {
@@ -210,7 +206,7 @@ func decide() care.Action {
 			return ErrNotWaiting(in.Batch)
 		}
 		b.Decisions = append(b.Decisions, Decision{in.Step, in.Approved, in.Declined, d.Actor.ID, d.Now()})
-		return care.Put(d, BatchKind, batchRef(in.Batch).ID, &b)
+		return care.Put(d, BatchKind, care.ID(in.Batch), &b)
 	})
 }
 

@@ -50,7 +50,7 @@ func Service(ports Ports) care.Service {
 		Contributes: []care.Contribution{taskTypes},
 		Title:       "批量开站",
 		Screens:     screens,
-		Kinds:       kinds(),
+		Kinds:       []care.Kind{BatchKind.Kind(), PartKind.Kind()},
 		Actions:     []care.Action{stage(), open(), decide()},
 		Views:       []care.View{batchList(ports), staffUpload(), emptyWorkbook(), check(ports), batch(ports)},
 		Pages: []care.Page{

@@ -14,7 +14,7 @@ type ByJob struct {
 }
 
 func read(d *care.Deed, id care.ID) (Job, error) {
-	j, _, err := care.Read(d, LivePrintJobsKind, id)
+	j, _, err := care.Read(d, JobKind, id)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return j, protocol.Refuse("no-job", "没有找到这次打印").Offer("/")
 	}
@@ -74,7 +74,7 @@ func further(d *care.Deed, id care.ID, j Job) error {
 	if err := write(d, d.NewID(), &again); err != nil {
 		return err
 	}
-	old, _, err := care.Read(d, LivePrintJobsKind, id)
+	old, _, err := care.Read(d, JobKind, id)
 	if err != nil {
 		return err
 	}

@@ -21,9 +21,8 @@ const maxPendingCancels = 200
 // PendingCancels lists the jobs that a site's page printer is to drop.
 func PendingCancels(r protocol.Reader, site protocol.Site) (pending []care.Found[Job], err error) {
 	for _, s := range []State{InDoubt, Cancelled} {
-		jobs, _, err := care.First(r, LivePrintJobsKind, protocol.Query{ // older jobs have left the printer
-			Kind: KindJob, Index: "state", Match: []string{string(site), string(s)}, Latest: true,
-		}, maxPendingCancels)
+		q := JobsByState.Where(string(site), string(s)).NewestFirst()
+		jobs, _, err := care.First(r, JobKind, q, maxPendingCancels) // older jobs have left the printer
 		if err != nil {
 			return nil, err
 		}

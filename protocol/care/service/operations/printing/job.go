@@ -96,10 +96,10 @@ type Job struct {
 }
 
 var (
-	LivePrintJobsKind = care.Declare[Job](screen.LivePrintJobs, protocol.ClassHealth, protocol.RetainOperational,
+	JobKind = care.Declare[Job](screen.LivePrintJobs, protocol.ClassHealth, protocol.RetainOperational,
 		care.Kind{Merge: merge, Decider: care.Doctor})
-	LivePrintJobsByAbout = LivePrintJobsKind.Index(protocol.Index{Name: "about", Fields: []string{"about.kind", "about.id"}, Time: "asked"})
-	LivePrintJobsByState = LivePrintJobsKind.Index(protocol.Index{Name: "state", Fields: []string{"site", "state"}, Time: "asked"})
+	JobsByAbout = JobKind.Index(protocol.Index{Name: "about", Fields: []string{"about.kind", "about.id"}, Time: "asked"})
+	JobsByState = JobKind.Index(protocol.Index{Name: "state", Fields: []string{"site", "state"}, Time: "asked"})
 )
 
 // JobID is the job that a Change leads to: however often it is read, one.
@@ -131,8 +131,8 @@ func (j *Job) Cancellable() bool {
 
 func write(d *care.Deed, id care.ID, j *Job) error {
 	j.At = d.Now()
-	draft := protocol.Draft{Ref: LivePrintJobsKind.Ref(id), Subject: j.Person, Scopes: []protocol.Scope{protocol.SiteScope(j.Site)}}
-	if _, err := care.Write(d, LivePrintJobsKind, draft, j); err != nil {
+	draft := protocol.Draft{Ref: JobKind.Ref(id), Subject: j.Person, Scopes: []protocol.Scope{protocol.SiteScope(j.Site)}}
+	if _, err := care.Write(d, JobKind, draft, j); err != nil {
 		return err
 	}
 	return openLeftBehindTask(d, id, j)
@@ -142,7 +142,7 @@ func (j *Job) neverSent() bool { return (j.State == Failed || j.State == Cancell
 
 func jobsAbout(r protocol.Reader, about protocol.Ref) ([]care.Found[Job], error) {
 	match := []string{string(about.Kind), string(about.ID)}
-	return care.All(r, LivePrintJobsKind, LivePrintJobsByAbout.Where(match...).NewestFirst())
+	return care.All(r, JobKind, JobsByAbout.Where(match...).NewestFirst())
 }
 
 // NewestAbout is the job about a record that was asked for last; found is false
@@ -161,10 +161,10 @@ func NewestAbout(r protocol.Reader, about protocol.Ref) (id care.ID, j Job, foun
 
 // InState lists a site's jobs in a state, those asked for first first.
 func InState(r protocol.Reader, site protocol.Site, s State, most int) ([]care.Found[Job], error) {
-	q := LivePrintJobsByState.Where(string(site), string(s))
+	q := JobsByState.Where(string(site), string(s))
 	if most == 0 {
-		return care.All(r, LivePrintJobsKind, q)
+		return care.All(r, JobKind, q)
 	}
-	found, _, err := care.First(r, LivePrintJobsKind, q, most) // the caller asks for a batch
+	found, _, err := care.First(r, JobKind, q, most) // the caller asks for a batch
 	return found, err
 }

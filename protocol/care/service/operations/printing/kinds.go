@@ -4,12 +4,7 @@ import (
 	"cmp"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care"
 )
-
-func kinds() []care.Kind {
-	return []care.Kind{LivePrintJobsKind.Kind()}
-}
 
 // strength orders the states for a merge: what happened to the paper beats what
 // was meant to happen to it, and a doubt stays until somebody looked.

@@ -35,12 +35,12 @@ func openLeftBehindTask(d *care.Deed, id care.ID, j *Job) error {
 	if !j.leftBehind() {
 		return nil
 	}
-	return leftBehindTask.Open(d, "left-behind."+id, care.Task{Site: j.Site, About: LivePrintJobsKind.Ref(id), Words: leftBehindWords})
+	return leftBehindTask.Open(d, "left-behind."+id, care.Task{Site: j.Site, About: JobKind.Ref(id), Words: leftBehindWords})
 }
 
 // leftBehindResult ends the task when the printer confirms that it dropped the job, or somebody has the paper in hand.
 func leftBehindResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	j, _, err := care.Read(r, LivePrintJobsKind, t.About.ID)
+	j, _, err := care.Read(r, JobKind, t.About.ID)
 	if err != nil {
 		return "", err
 	}

@@ -55,7 +55,7 @@ func job(t *testing.T, s *caretest.Site, id care.ID) Job {
 	t.Helper()
 	var j Job
 	s.Look(func(r protocol.Reader) (err error) {
-		j, _, err = care.Read(r, LivePrintJobsKind, id)
+		j, _, err = care.Read(r, JobKind, id)
 		return err
 	})
 	return j

@@ -37,7 +37,7 @@ var queue = care.Do(care.Action{
 		return err
 	}
 	id := JobID(source, in.What)
-	if there, err := care.Exists(d, LivePrintJobsKind.Ref(id)); there || err != nil {
+	if there, err := care.Exists(d, JobKind.Ref(id)); there || err != nil {
 		return err
 	}
 	unprinted, err := unprintedCopies(d, in.About, in.What == Slip)
@@ -104,7 +104,7 @@ var step = care.Do(care.Action{
 	Name: "printing.state", Title: "记录打印机的答复", Roles: []care.Role{care.System},
 	Purpose: care.ForPrint, Lane: protocol.Administrative, Place: care.AtStation,
 }, func(d *care.Deed, in Step) error {
-	j, _, err := care.Read(d, LivePrintJobsKind, in.Job)
+	j, _, err := care.Read(d, JobKind, in.Job)
 	if err != nil {
 		return err
 	}

@@ -14,7 +14,7 @@ var screens embed.FS
 // Service is the state of paper.
 func Service() care.Service {
 	return care.Service{
-		Name: "printing", Title: "打印", Screens: screens, Kinds: kinds(), Pages: pages(),
+		Name: "printing", Title: "打印", Screens: screens, Kinds: []care.Kind{JobKind.Kind()}, Pages: pages(),
 		Actions: []care.Action{queue, step, retry, confirm, cancel},
 		Views:   []care.View{mine(), jobs()},
 		Contributes: []care.Contribution{

@@ -19,7 +19,7 @@ func unprinted(r protocol.Reader, person care.ID) (out []care.ToDo, err error) {
 			break
 		}
 		match, since := []string{string(r.Site()), string(s)}, r.Now().Add(-reminderPeriod)
-		found, err := care.All(r, LivePrintJobsKind, LivePrintJobsByState.Where(match...).Since(since))
+		found, err := care.All(r, JobKind, JobsByState.Where(match...).Since(since))
 		if err != nil {
 			return nil, err
 		}

@@ -48,15 +48,15 @@ func jobList(l *care.Look, of ...State) list.List[list.Values] {
 // newestJobs merges the indexes of some states, newest first. It reads each only as far as the caller does.
 func newestJobs(r protocol.Reader, states []State) iter.Seq2[care.Found[Job], error] {
 	return func(yield func(care.Found[Job], error) bool) {
-		q := LivePrintJobsByState.Where(string(r.Site()), string(states[0])).NewestFirst()
+		q := JobsByState.Where(string(r.Site()), string(states[0])).NewestFirst()
 		if len(states) == 1 {
-			care.Each(r, LivePrintJobsKind, q)(yield)
+			care.Each(r, JobKind, q)(yield)
 			return
 		}
 		next, stop := iter.Pull2(newestJobs(r, states[1:]))
 		defer stop()
 		other, otherErr, more := next()
-		for f, err := range care.Each(r, LivePrintJobsKind, q) {
+		for f, err := range care.Each(r, JobKind, q) {
 			for ; more && other.Value.Asked.After(f.Value.Asked); other, otherErr, more = next() {
 				if !yield(other, otherErr) {
 					return

@@ -27,31 +27,34 @@ func (in Insurance) mapped(r protocol.Reader) (bool, error) {
 		return false, nil
 	}
 	return allOf(
-		coded(in, care.KindOrganisation, func(o care.Organisation) bool { return o.Site != "" }),
-		coded(in, care.KindStaff, func(s care.StaffMember) bool { return slices.Contains(s.Roles, care.Doctor) }),
-		coded(in, chart.KindMedicine, func(chart.Medicine) bool { return true }),
+		coded(in, care.OrganisationKind, func(o care.Organisation) bool { return o.Site != "" }),
+		coded(in, care.StaffKind, func(s care.StaffMember) bool { return slices.Contains(s.Roles, care.Doctor) }),
+		coded(in, chart.MedicineKind, func(chart.Medicine) bool { return true }),
 	)(r)
 }
 
-func coded[T any](in Insurance, kind protocol.Kind, counts func(T) bool) condition {
+func coded[T any](in Insurance, c care.Collection[T], counts func(T) bool) condition {
 	return func(r protocol.Reader) (bool, error) {
-		return search(r, kind, func(id care.ID, v T) (bool, error) {
+		return search(r, c, func(id care.ID, v T) (bool, error) {
 			if !counts(v) {
 				return false, nil
 			}
-			return in.Coded(r, protocol.Ref{Kind: kind, ID: id})
+			return in.Coded(r, c.Ref(id))
 		})
 	}
 }
 
-// atAStation holds when some station has a record in a kind's index by place.
-func atAStation(kind protocol.Kind) condition {
+// stockByPlace is declared by the prescription service, which this one may not import.
+var stockByPlace = protocol.Query{Kind: "drug-stock", Index: "place"}
+
+// atAStation holds when some station has a record in an index by place.
+func atAStation(byPlace protocol.Query) condition {
 	return func(r protocol.Reader) (bool, error) {
-		return search(r, care.KindOrganisation, func(id care.ID, o care.Organisation) (bool, error) {
+		return search(r, care.OrganisationKind, func(id care.ID, o care.Organisation) (bool, error) {
 			if o.Site == "" {
 				return false, nil
 			}
-			return indexed(kind, "place", string(id))(r)
+			return indexed(byPlace.For(id))(r)
 		})
 	}
 }

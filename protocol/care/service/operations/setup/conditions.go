@@ -10,8 +10,8 @@ import (
 )
 
 // search stops at the first record of a kind that matches.
-func search[T any](r protocol.Reader, kind protocol.Kind, match func(care.ID, T) (bool, error)) (bool, error) {
-	for f, err := range care.Each(r, care.As[T](kind), protocol.Query{Kind: kind, Index: "all"}) {
+func search[T any](r protocol.Reader, c care.Collection[T], match func(care.ID, T) (bool, error)) (bool, error) {
+	for f, err := range care.Each(r, c, care.AllOf(c.Kind().Kind)) {
 		if err != nil {
 			return false, err
 		}
@@ -22,24 +22,27 @@ func search[T any](r protocol.Reader, kind protocol.Kind, match func(care.ID, T)
 	return false, nil
 }
 
-func exists[T any](kind protocol.Kind, match func(T) bool) condition {
+func exists[T any](c care.Collection[T], match func(T) bool) condition {
 	return func(r protocol.Reader) (bool, error) {
-		return search(r, kind, func(_ care.ID, v T) (bool, error) { return match(v), nil })
+		return search(r, c, func(_ care.ID, v T) (bool, error) { return match(v), nil })
 	}
 }
 
 // indexed holds when an index has an entry. The record stays encrypted, so this needs no clearance.
-func indexed(kind protocol.Kind, index string, match ...string) condition {
-	return func(r protocol.Reader) (bool, error) {
-		return care.Any(r, protocol.Query{Kind: kind, Index: index, Match: match})
-	}
+func indexed(q protocol.Query) condition {
+	return func(r protocol.Reader) (bool, error) { return care.Any(r, q) }
+}
+
+// indexedElsewhere is indexed for an index that another service declares, since services do not import each other.
+func indexedElsewhere(kind protocol.Kind, index string, match ...string) condition {
+	return indexed(protocol.Query{Kind: kind, Index: index, Match: match})
 }
 
 // staffed holds when each role has an active account. A role that is listed twice needs two.
 func staffed(roles ...care.Role) condition {
 	return func(r protocol.Reader) (bool, error) {
 		open := slices.Clone(roles)
-		return search(r, care.KindStaff, func(_ care.ID, s care.StaffMember) (bool, error) {
+		return search(r, care.StaffKind, func(_ care.ID, s care.StaffMember) (bool, error) {
 			for _, role := range s.Roles {
 				if i := slices.Index(open, role); i >= 0 && !s.Suspended {
 					open = slices.Delete(open, i, i+1)
@@ -51,7 +54,7 @@ func staffed(roles ...care.Role) condition {
 }
 
 func credentialed(r protocol.Reader) (bool, error) {
-	return search(r, care.KindStaff, func(id care.ID, _ care.StaffMember) (bool, error) {
+	return search(r, care.StaffKind, func(id care.ID, _ care.StaffMember) (bool, error) {
 		dossier, err := care.ReadOrNone(r, care.DossierKind, care.StaffDossier(id).ID)
 		has := func(sort care.PaperSort) bool {
 			return slices.ContainsFunc(dossier.Papers, func(p care.Paper) bool { return p.Sort == sort })
@@ -62,7 +65,7 @@ func credentialed(r protocol.Reader) (bool, error) {
 
 // serviceApproved does not count the two items that every county starts with.
 func serviceApproved(r protocol.Reader) (bool, error) {
-	return search(r, care.KindItem, func(id care.ID, item care.Item) (bool, error) {
+	return search(r, care.ItemKind, func(id care.ID, item care.Item) (bool, error) {
 		return item.State == care.ItemOnline && id != "appointment" && id != "report", nil
 	})
 }
@@ -83,17 +86,17 @@ func allOf(conditions ...condition) condition {
 }
 
 func medicinesEntered(r protocol.Reader) (bool, error) {
-	drafted, err := indexed("medicine-draft", "state", "review")(r)
+	drafted, err := indexedElsewhere("medicine-draft", "state", "review")(r)
 	if err != nil {
 		return false, err
 	}
-	approved, err := indexed(chart.KindMedicine, "all")(r)
+	approved, err := indexed(chart.AllMedicines)(r)
 	return drafted || approved, err
 }
 
 // rosterEntered holds when the hospital or a health centre has an account beside the administrators'.
 func rosterEntered(r protocol.Reader) (bool, error) {
-	return search(r, care.KindStaff, func(_ care.ID, s care.StaffMember) (bool, error) {
+	return search(r, care.StaffKind, func(_ care.ID, s care.StaffMember) (bool, error) {
 		if slices.ContainsFunc(s.Roles, func(role care.Role) bool { return slices.Contains(care.Apart, role) }) || s.Organisation == "" {
 			return false, nil
 		}
@@ -103,12 +106,12 @@ func rosterEntered(r protocol.Reader) (bool, error) {
 }
 
 func pricesEntered(r protocol.Reader) (bool, error) {
-	forAll, err := indexed(billing.KindPrice, "place", string(billing.CountyList))(r)
+	forAll, err := indexed(billing.PricesByPlace.For(billing.CountyList))(r)
 	if err != nil {
 		return false, err
 	}
 	if forAll {
 		return true, nil
 	}
-	return atAStation(billing.KindPrice)(r)
+	return atAStation(billing.PricesByPlace)(r)
 }

@@ -100,9 +100,9 @@ func (all contents) table(l *care.Look) (table screen.Table, missing int, _ erro
 	return table, missing, nil
 }
 
-func countMatching[T any](q protocol.Query, match func(T) bool) counter {
+func countMatching[T any](c care.Collection[T], q protocol.Query, match func(T) bool) counter {
 	return func(r protocol.Reader) (s supply, _ error) {
-		found, err := care.All(r, care.As[T](q.Kind), q)
+		found, err := care.All(r, c, q)
 		for _, f := range found {
 			if match(f.Value) {
 				s.have++
@@ -113,7 +113,7 @@ func countMatching[T any](q protocol.Query, match func(T) bool) counter {
 }
 
 var offerings = countMatching(
-	servicerequest.AllOfferings,
+	servicerequest.OfferingKind, servicerequest.AllOfferings,
 	func(o servicerequest.Offering) bool { return !o.Stopped },
 )
 
@@ -130,7 +130,7 @@ func countedBy(count func(protocol.Reader) (int, error)) counter {
 // packageInserts leaves out herbs, which have none.
 func packageInserts(builtIn func(chart.Leaflet) bool) counter {
 	return func(r protocol.Reader) (s supply, _ error) {
-		_, err := search(r, chart.KindMedicine, func(_ care.ID, m chart.Medicine) (bool, error) {
+		_, err := search(r, chart.MedicineKind, func(_ care.ID, m chart.Medicine) (bool, error) {
 			if m.Herb() || !m.Usable(r.Now()) {
 				return false, nil
 			}
@@ -150,7 +150,7 @@ var stagesWithAPlace = []parts.CareStage{
 }
 
 func directions(r protocol.Reader) (s supply, _ error) {
-	_, err := search(r, care.KindOrganisation, func(id care.ID, o care.Organisation) (bool, error) {
+	_, err := search(r, care.OrganisationKind, func(id care.ID, o care.Organisation) (bool, error) {
 		if !o.IsCampus() {
 			return false, nil
 		}

@@ -21,22 +21,22 @@ type prerequisite struct {
 
 func prerequisitesOf(from Sources) []prerequisite {
 	return []prerequisite{
-		{"发布门诊排班", indexed("session", "all"), []care.ID{"appointment"}},
-		{"设置村站固定份额", indexed("slot-allotment", "all"), []care.ID{"appointment"}},
+		{"发布门诊排班", indexedElsewhere("session", "all"), []care.ID{"appointment"}},
+		{"设置村站固定份额", indexedElsewhere("slot-allotment", "all"), []care.ID{"appointment"}},
 		{"登记并批准医院为合作方", approved(care.Hospital), []care.ID{"report"}},
 		{"用本县病例评估导诊，并填写路线指引", nil, []care.ID{"triage"}},
 		{"指定财务人员", staffed(care.Finance), []care.ID{"payment"}},
 		{"配置支付渠道，否则只能收现金", nil, []care.ID{"payment"}},
 		{"为至少一名医生登记网上诊疗授权", onlineDoctor, []care.ID{"consult", "interpretation", "prescription", "teleconsult"}},
 		{"录入问诊和解读的价格，否则免费", nil, []care.ID{"consult", "interpretation"}},
-		{"核准首张签名证书", indexed("signing-key", "state", "good"), []care.ID{"interpretation", "prescription", "teleconsult"}},
-		{"建立药品目录", indexed(chart.KindMedicine, "all"), []care.ID{"prescription"}},
+		{"核准首张签名证书", signingKeyApproved, []care.ID{"interpretation", "prescription", "teleconsult"}},
+		{"建立药品目录", indexed(chart.AllMedicines), []care.ID{"prescription"}},
 		{"指定药师", staffed(care.Pharmacist), []care.ID{"prescription"}},
 		{"审核可以续方的病种", nil, []care.ID{"prescription"}},
 		{"审核并发布健康咨询文章", countedBy(from.ReviewedArticles).complete, []care.ID{"advice"}},
 		{"录入检查体检目录", offerings.complete, []care.ID{"order", "exam"}},
-		{"登记会诊协议", indexed("consult-agreement", "all"), []care.ID{"teleconsult"}},
-		{"为卫生站的终端开通视频会诊", exists(care.KindTerminal, hasVideo), []care.ID{"teleconsult"}},
+		{"登记会诊协议", indexedElsewhere("consult-agreement", "all"), []care.ID{"teleconsult"}},
+		{"为卫生站的终端开通视频会诊", exists(care.TerminalKind, hasVideo), []care.ID{"teleconsult"}},
 		{"发布健康讲座", countedBy(from.ReviewedLectures).complete, []care.ID{"lecture"}},
 	}
 }
@@ -57,7 +57,7 @@ func approved(partner care.ID) condition {
 
 func onlineDoctor(r protocol.Reader) (bool, error) {
 	today := r.Now().In(care.Zone).Format("2006-01-02")
-	return search(r, care.KindStaff, func(id care.ID, s care.StaffMember) (bool, error) {
+	return search(r, care.StaffKind, func(id care.ID, s care.StaffMember) (bool, error) {
 		dossier, err := care.ReadOrNone(r, care.DossierKind, care.StaffDossier(id).ID)
 		holds := func(p care.Paper) bool { return p.Sort == care.Online && p.Holds(today) }
 		return !s.Suspended && slices.ContainsFunc(dossier.Papers, holds), err

@@ -28,7 +28,9 @@ func (s *step) link(l *care.Look) screen.Cell {
 
 type condition func(protocol.Reader) (bool, error)
 
-var firstVisit = indexed(chart.KindVisitNote, "all")
+var firstVisit = indexed(chart.AllVisitNotes)
+
+var signingKeyApproved = indexedElsewhere("signing-key", "state", "good")
 
 // shortPath leads to the first patient with five people.
 var shortPath = sequence{
@@ -37,7 +39,7 @@ var shortPath = sequence{
 		how:   "卫生站、所属卫生院、村医和证件，用现有的表格即可",
 		who:   "系统管理员",
 		path:  "/onboarding",
-		done:  exists(care.KindOrganisation, func(o care.Organisation) bool { return o.Site != "" }),
+		done:  exists(care.OrganisationKind, func(o care.Organisation) bool { return o.Site != "" }),
 	},
 	{
 		title: "导入工作人员名册",
@@ -81,7 +83,7 @@ var shortPath = sequence{
 		how:   "由没有参与导入的药师审核本县清单里的药品",
 		who:   "药师",
 		path:  "/medicine/drafts",
-		done:  indexed(chart.KindMedicine, "all"),
+		done:  indexed(chart.AllMedicines),
 	},
 	{
 		title: "决定无药师审核时能否先发药",
@@ -95,26 +97,26 @@ var shortPath = sequence{
 		how:   "生成登记码，在卫生站主机上运行页面给出的命令",
 		who:   "系统管理员",
 		path:  "/onboarding",
-		done:  exists(care.KindAdmission, func(a care.Admission) bool { return a.Standing == care.Admitted }),
+		done:  exists(care.AdmissionKind, func(a care.Admission) bool { return a.Standing == care.Admitted }),
 	},
 	{
 		title: "核准签名证书",
 		how:   "村医和药师登录后各自在“电子签名”申请，安全管理员当面核实后一次核准",
 		who:   "安全管理员",
 		path:  "/onboarding",
-		done:  indexed("signing-key", "state", "good"),
+		done:  signingKeyApproved,
 	},
 	{
 		title: "导入期初库存",
 		how:   "在医生工作台的“批量导入”里导入送货单或库存表：名称、批号、有效期、数量和生产日期",
 		who:   "村医",
-		done:  atAStation("drug-stock"),
+		done:  atAStation(stockByPlace),
 	},
 	{
 		title: "导入居民名册",
 		how:   "在“批量导入”里导入；没有名册的，接诊时逐个登记",
 		who:   "村医",
-		done:  indexed(care.KindResident, "recent"),
+		done:  indexed(care.ResidentsByRecent),
 	},
 	{
 		title: "接诊首位患者",
@@ -191,14 +193,14 @@ var serviceSteps = sequence{
 		how:   "预约挂号和转诊要用到；开站名册填了份额科室的，要先建好",
 		who:   "排班员",
 		path:  "/appointment/setup",
-		done:  indexed("department", "all"),
+		done:  indexed(care.AllDepartments),
 	},
 	{
 		title: "发布门诊排班",
 		how:   "先批准或设置村站固定份额，再排班；没有份额的村站只能提交预约申请",
 		who:   "排班员",
 		path:  "/appointment/schedules",
-		done:  indexed("session", "all"),
+		done:  indexedElsewhere("session", "all"),
 	},
 	{
 		title: "上线所需服务",
@@ -211,6 +213,6 @@ var serviceSteps = sequence{
 		title: "完成首笔医保结算",
 		how:   "在接诊页做医保试算，收取自付部分并发药",
 		who:   "村医",
-		done:  indexed("insurance-claim", "settled"),
+		done:  indexedElsewhere("insurance-claim", "settled"),
 	},
 }

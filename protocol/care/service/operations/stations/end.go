@@ -87,7 +87,7 @@ func clearFollows() care.Action {
 		}
 		for _, f := range open[:min(len(open), clearMost)] {
 			f.Value.Ended = true
-			if _, err := care.Write(d, care.As[protocol.Follow](f.Ref.Kind), protocol.Draft{Ref: f.Ref}, &f.Value); err != nil {
+			if err := care.Put(d, care.FollowKind, f.Ref.ID, &f.Value); err != nil {
 				return err
 			}
 		}
@@ -99,9 +99,9 @@ func clearFollows() care.Action {
 	})
 }
 
-func follows(r protocol.Reader, site protocol.Site) ([]care.Found[protocol.Follow], error) {
-	all, err := care.All(r, care.As[protocol.Follow](protocol.KindFollow), protocol.FollowsBySite.Where(string(site)))
-	return slices.DeleteFunc(all, func(f care.Found[protocol.Follow]) bool { return f.Value.Ended }), err
+func follows(r protocol.Reader, site protocol.Site) ([]care.Found[care.Follow], error) {
+	all, err := care.All(r, care.FollowKind, protocol.FollowsBySite.Where(string(site)))
+	return slices.DeleteFunc(all, func(f care.Found[care.Follow]) bool { return f.Value.Ended }), err
 }
 
 // chores finds retired sites that still follow something.

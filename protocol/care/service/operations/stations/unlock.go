@@ -83,16 +83,12 @@ type allowance struct {
 var unlockKind = care.Declare[unlockState](kindUnlock, protocol.ClassInternal, protocol.RetainAudit,
 	care.Kind{Decider: care.Operator})
 
-func unlockRef(site protocol.Site) protocol.Ref {
-	return unlockKind.Ref(care.ID(site))
-}
-
 func readUnlocks(r protocol.Reader, site protocol.Site) (unlockState, error) {
-	return care.ReadOrNone(r, unlockKind, unlockRef(site).ID)
+	return care.ReadOrNone(r, unlockKind, care.ID(site))
 }
 
 func writeUnlocks(d *care.Deed, site protocol.Site, s *unlockState) error {
-	return care.Put(d, unlockKind, unlockRef(site).ID, s)
+	return care.Put(d, unlockKind, care.ID(site), s)
 }
 
 func prepend[T any](list []T, newest T) []T {

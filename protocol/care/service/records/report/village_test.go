@@ -55,7 +55,7 @@ func village() care.Service {
 	return care.Service{
 		Name: "village",
 		Kinds: []care.Kind{
-			spec(care.KindResident, protocol.Index{Name: "keys", Fields: []string{"keys[]"}, Prefix: true}, protocol.Index{Name: care.ByGiven, Fields: []string{"given[]"}, Prefix: true}, by("last4", "last4"), by("phone", "phone"), by("household", "household")),
+			spec(care.KindResident, protocol.Index{Name: "keys", Fields: []string{"keys[]"}, Prefix: true}, protocol.Index{Name: care.ResidentsByGiven.Index, Fields: []string{"given[]"}, Prefix: true}, by("last4", "last4"), by("phone", "phone"), by("household", "household")),
 			spec(care.KindConsent),
 		},
 		Actions: []care.Action{

@@ -53,7 +53,7 @@ func village() care.Service {
 		Name:  "village",
 		Cares: func(_ protocol.Reader, who protocol.Actor, person care.ID) (bool, error) { return person != uncle, nil },
 		Kinds: []care.Kind{
-			spec(care.KindResident, protocol.Index{Name: "keys", Fields: []string{"keys[]"}, Prefix: true}, protocol.Index{Name: care.ByGiven, Fields: []string{"given[]"}, Prefix: true}, by("last4", "last4"), by("phone", "phone"), by("household", "household")),
+			spec(care.KindResident, protocol.Index{Name: "keys", Fields: []string{"keys[]"}, Prefix: true}, protocol.Index{Name: care.ResidentsByGiven.Index, Fields: []string{"given[]"}, Prefix: true}, by("last4", "last4"), by("phone", "phone"), by("household", "household")),
 			spec(care.KindConsent), spec(care.KindRelation), spec(care.KindOrganisation, protocol.Index{Name: "all"}),
 		},
 		Actions: []care.Action{

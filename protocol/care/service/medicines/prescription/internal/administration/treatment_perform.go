@@ -44,8 +44,8 @@ type performance struct {
 var (
 	performanceKind = care.Declare[performance](bedside.KindPerformance, protocol.ClassHealth, protocol.RetainClinical,
 		care.Kind{Subject: "person", Edits: care.EditedWhole, Decider: care.Doctor})
-	performancesByPerson = performanceKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
-	performancesByNote   = performanceKind.Index(protocol.Index{Name: "note", Fields: []string{"note"}, Time: "at"})
+	_                  = performanceKind.Index(protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"})
+	performancesByNote = performanceKind.Index(protocol.Index{Name: "note", Fields: []string{"note"}, Time: "at"})
 )
 
 func (p *performance) write(d *care.Deed, id care.ID) (err error) {

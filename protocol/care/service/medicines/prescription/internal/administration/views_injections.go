@@ -70,8 +70,7 @@ func MayNeedTreatment(l *care.Look) ([]care.Found[chart.Prescription], error) {
 		return nil, err
 	}
 	older := chart.AllPrescriptions.Since(l.Now().AddDate(0, 0, -rx.MaxDays-rx.MaxValidDays-1)).Before(validSince).NewestFirst()
-	injections := older
-	injections.Index, injections.Match = "route", []string{rx.InjectionRoutes}
+	injections := chart.PrescriptionsByRoute.Where(rx.InjectionRoutes).Since(older.From).Before(older.To).NewestFirst()
 	q, err := care.IndexedOr(l, injections, older)
 	if err != nil {
 		return nil, err
@@ -139,13 +138,12 @@ const orderListDays = 30
 // listOrders adds the waiting treatments and bedside tests, newest first.
 func listOrders(l *care.Look, to *worklist) error {
 	plans := AllTreatmentPlans.Since(l.Now().AddDate(0, 0, -orderListDays)).NewestFirst()
-	notes := plans
-	notes.Kind = chart.KindVisitNote // a plan has its note's ID
+	notes := chart.AllVisitNotes.Since(plans.From).NewestFirst() // a plan has its note's ID
 	q, err := care.IndexedOr(l, plans, notes)
 	if err != nil {
 		return err
 	}
-	found, err := care.All(care.Unmasked(l), chart.VisitNoteKind, q) // both kinds have its person, site and time
+	found, err := care.All(care.Unmasked(l), care.As[chart.Note](q.Kind), q) // both have a person, site and time
 	for i := 0; i < len(found) && err == nil; i++ {
 		if found[i].Value.Site == l.Site() {
 			err = listOrdersOf(l, &found[i].Value, found[i].Ref.ID, to)

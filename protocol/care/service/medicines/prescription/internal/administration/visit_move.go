@@ -24,12 +24,12 @@ var visitParts = []care.Contribution{
 	visitmove.Part{Kind: medicationadministration.KindDose, Stage: visitmove.StageCare, Items: doseItems, Move: moveDose},
 }
 
-func writeAgain(d *care.Deed, m *visitmove.Move, old protocol.Ref, record any) error {
-	ref := protocol.Ref{Kind: old.Kind, ID: m.NewID(d, old.ID)}
-	if _, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Subject: m.Person}, &record); err != nil {
+func writeAgain[T any](d *care.Deed, m *visitmove.Move, c care.Collection[T], old care.ID, record *T) error {
+	draft := protocol.Draft{Ref: c.Ref(m.NewID(d, old)), Subject: m.Person}
+	if _, err := care.Write(d, c, draft, record); err != nil {
 		return err
 	}
-	return reopenTasks(d, m, old.ID)
+	return reopenTasks(d, m, old)
 }
 
 // reopenTasks gives the prescriber a colleague's result or stop again, unless they have dealt with it.
@@ -73,7 +73,7 @@ func movePlan(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		return err
 	}
 	plan.Person = m.Person
-	return writeAgain(d, m, s.About, &plan)
+	return writeAgain(d, m, TreatmentPlanKind, s.About.ID, &plan)
 }
 
 // performanceItems lists a test's reading too, which would otherwise be voided with it.
@@ -97,7 +97,7 @@ func movePerformance(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 	if p.Person, p.Note = m.Person, m.ID(d); p.Reading != "" {
 		p.Reading = m.NewID(d, p.Reading)
 	}
-	return writeAgain(d, m, s.About, &p)
+	return writeAgain(d, m, performanceKind, s.About.ID, &p)
 }
 
 func skinTestItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ error) {
@@ -126,7 +126,7 @@ func moveSkinTest(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		return nil
 	}
 	t.Person, t.Prescription = m.Person, m.NewID(d, t.Prescription)
-	return writeAgain(d, m, s.About, &t)
+	return writeAgain(d, m, chart.SkinTestKind, s.About.ID, &t)
 }
 
 func doseItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ error) {
@@ -169,7 +169,7 @@ func moveDose(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		return nil
 	}
 	dose.Person, dose.Prescription = m.Person, m.NewID(d, dose.Prescription)
-	if err := writeAgain(d, m, s.About, &dose); err != nil {
+	if err := writeAgain(d, m, medicationadministration.DoseKind, s.About.ID, &dose); err != nil {
 		return err
 	}
 	for i := range allergies {

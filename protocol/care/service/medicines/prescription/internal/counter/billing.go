@@ -267,7 +267,7 @@ func priceHandout(d *care.Deed, h *stock.Picking, id care.ID) (*billing.Sale, er
 	}
 	for i, l := range h.Sold {
 		for n := range l.Lots {
-			receipt, err := stock.Pharmacy{ID: h.Place}.ReceiptOf(d, "batch", l.Code, l.Lots[n].Batch)
+			receipt, err := stock.Pharmacy{ID: h.Place}.ReceiptOf(d, stock.ReceiptsByBatch, l.Code, l.Lots[n].Batch)
 			if err != nil {
 				return nil, err
 			}

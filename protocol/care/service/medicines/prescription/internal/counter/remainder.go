@@ -110,7 +110,7 @@ func RemaindersDue(l *care.Look, q protocol.Query) (out []medicationdispense.Han
 	if l.Site() == protocol.County || !slices.Contains(checkoutRoles, l.Actor.Role) {
 		return nil, nil
 	}
-	q.Kind, q.From = medicationdispense.KindHandout, rx.LaterOf(q.From, l.Now().AddDate(0, 0, -rx.RemainderDays-1))
+	q.From = rx.LaterOf(q.From, l.Now().AddDate(0, 0, -rx.RemainderDays-1))
 	found, err := care.All(l, medicationdispense.HandoutKind, q)
 	if err != nil {
 		return nil, err

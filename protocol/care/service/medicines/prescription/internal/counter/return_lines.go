@@ -86,7 +86,7 @@ func (in *SaleReturn) lines(r protocol.Reader, place stock.Pharmacy, s *billing.
 	}
 	batches := map[string]string{} // of the scanned codes that no line has claimed yet
 	for _, code := range codes {
-		receipt, err := place.ReceiptOf(r, "code", code.Text)
+		receipt, err := place.ReceiptOf(r, stock.ReceiptsByCode, code.Text)
 		if err != nil {
 			return nil, err
 		}

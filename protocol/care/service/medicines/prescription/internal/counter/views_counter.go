@@ -145,7 +145,7 @@ func (p *CounterPage) addWithoutCode(l *care.Look, number typedNumber) error {
 			p.Wait.Rows[len(p.Wait.Rows)-1].Cells[2].Buttons[0] = collectHere("在本站取药", "/do/prescription.choose", &c, place)
 		}
 	}
-	due, err := RemaindersDue(l, protocol.Query{Index: "all"})
+	due, err := RemaindersDue(l, medicationdispense.AllHandouts)
 	for _, h := range due {
 		wanted, err := number.fitsVisit(l, h.Bill)
 		if err != nil {

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/sorting"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/paths"
@@ -47,7 +48,7 @@ func unsettledVisits(l *care.Look) ([]care.ID, error) {
 	sales, salesErr := care.All(r, billing.SaleKind, billing.AllSales.Since(recently))
 	advances, advancesErr := care.All(r, billing.SaleKind, openAdvances)
 	rights, rightsErr := unusedRights(r)
-	remainders, err := RemaindersDue(l, protocol.Query{Index: "all", From: l.Now().AddDate(0, 0, -homeCourseDays)})
+	remainders, err := RemaindersDue(l, medicationdispense.AllHandouts.Since(l.Now().AddDate(0, 0, -homeCourseDays)))
 	if err = errors.Join(err, notesErr, plansErr, salesErr, advancesErr, rightsErr); errors.Is(err, protocol.ErrNoIndex) {
 		return nil, protocol.Refuse("indexing", "正在办理，请稍等，不用再点") // the home page says that it is incomplete
 	}

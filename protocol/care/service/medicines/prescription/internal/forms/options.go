@@ -27,9 +27,11 @@ func CodedOptions(codes []care.Coded) []screen.Option {
 	return out
 }
 
-// recordOptions lists the records of a kind by label.
-func recordOptions[T any](r protocol.Reader, kind protocol.Kind, label func(*T) (string, bool)) (out []screen.Option, err error) {
-	all, err := care.All(r, care.As[T](kind), protocol.Query{Kind: kind, Index: "all"})
+// recordOptions lists the records of a query by label.
+func recordOptions[T any](
+	r protocol.Reader, c care.Collection[T], q protocol.Query, label func(*T) (string, bool),
+) (out []screen.Option, err error) {
+	all, err := care.All(r, c, q)
 	for i := range all {
 		if text, keep := label(&all[i].Value); keep {
 			out = append(out, screen.Option{Value: string(all[i].Ref.ID), Label: text})
@@ -41,12 +43,14 @@ func recordOptions[T any](r protocol.Reader, kind protocol.Kind, label func(*T) 
 
 // MedicineOptions offers the catalogue's medicines in a select.
 func MedicineOptions(r protocol.Reader, keep func(*chart.Medicine) bool) ([]screen.Option, error) {
-	return recordOptions(r, chart.KindMedicine, func(m *chart.Medicine) (string, bool) {
+	return recordOptions(r, chart.MedicineKind, chart.AllMedicines, func(m *chart.Medicine) (string, bool) {
 		return packLabelIn(m, ""), m.Usable(r.Now()) && keep(m)
 	})
 }
 
 // PlaceOptions offers the county's organisations in a select.
 func PlaceOptions(r protocol.Reader, keep func(*care.Organisation) bool) ([]screen.Option, error) {
-	return recordOptions(r, care.KindOrganisation, func(o *care.Organisation) (string, bool) { return o.Name, keep(o) })
+	return recordOptions(r, care.OrganisationKind, care.AllOrganisations, func(o *care.Organisation) (string, bool) {
+		return o.Name, keep(o)
+	})
 }

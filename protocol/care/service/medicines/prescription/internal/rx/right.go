@@ -117,13 +117,9 @@ func KnownRight(r protocol.Reader, c *Case) (Right, error) {
 	if c.Review.Code == "" || right.Used == "yes" || r.Site() == protocol.County || right.Holder == r.Site() {
 		return right, nil
 	}
-	given, err := care.All(r, medicationdispense.HandoutKind, protocol.Query{
-		Kind:  medicationdispense.KindHandout,
-		Index: "person",
-		Match: []string{string(c.Person)},
-		From:  c.At.AddDate(0, 0, -1), // the other site's clock may differ
-		To:    c.Until().AddDate(0, 0, 1),
-	})
+	from := c.At.AddDate(0, 0, -1) // the other site's clock may differ
+	q := medicationdispense.HandoutsByPerson.For(c.Person).Since(from).Before(c.Until().AddDate(0, 0, 1))
+	given, err := care.All(r, medicationdispense.HandoutKind, q)
 	if _, unreadable := protocol.AsRefusal(err); unreadable {
 		return right, nil
 	}

@@ -181,7 +181,7 @@ func checkCount(d *care.Deed, id care.ID) error {
 	book.Notes = slices.DeleteFunc(book.Notes, func(o BatchNote) bool { return o == n })
 	n.Forked = max(d.Now().UnixMilli(), answered+1)
 	book.Notes = append(book.Notes, n)
-	if err := b.put(d, StockRef(b.ID, b.Medicine, protocol.County), &book); err != nil {
+	if err := put(d, b.Pharmacy, StockKind, StockRef(b.ID, b.Medicine, protocol.County).ID, &book); err != nil {
 		return err
 	}
 	return recount.Open(d, recountPrefix+id, care.Task{

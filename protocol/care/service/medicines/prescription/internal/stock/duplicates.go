@@ -54,7 +54,7 @@ func twins(r protocol.Reader, id care.ID) (out []care.ID, err error) {
 		return nil, err
 	}
 	for _, code := range receipt.Codes {
-		found, err := care.All(r, ReceiptKind, Pharmacy{ID: receipt.Place}.receiptQuery("code", code))
+		found, err := care.All(r, ReceiptKind, Pharmacy{ID: receipt.Place}.receiptQuery(ReceiptsByCode, code))
 		if err != nil {
 			return nil, err
 		}
@@ -86,7 +86,7 @@ const repeatWindow = 30 * 24 * time.Hour
 
 // ofOtherSites lists the receipts of the same place and batch that other sites booked within repeatWindow.
 func (r *Receipt) ofOtherSites(from protocol.Reader, site protocol.Site) ([]care.Found[Receipt], error) {
-	found, err := care.All(from, ReceiptKind, Pharmacy{ID: r.Place}.receiptQuery("batch", string(r.Medicine), r.Batch))
+	found, err := care.All(from, ReceiptKind, Pharmacy{ID: r.Place}.receiptQuery(ReceiptsByBatch, string(r.Medicine), r.Batch))
 	return slices.DeleteFunc(found, func(f care.Found[Receipt]) bool {
 		return f.Head().Site == site || f.Value.At.Sub(r.At).Abs() > repeatWindow
 	}), err

@@ -40,7 +40,7 @@ func Unshared(r protocol.Reader, place care.ID, node protocol.Site) (out []proto
 	}
 	queries := []protocol.Query{StockByPlace.For(place)}
 	for _, step := range []string{stepOrder, stepIssue, stepArrival, stepReturn, stepCancel, stepReissue} {
-		queries = append(queries, stepQuery(step, "from", place), stepQuery(step, "to", place))
+		queries = append(queries, stepQuery(step, transfersByFrom, place), stepQuery(step, transfersByTo, place))
 	}
 	stops, err := standingStops(r)
 	if err != nil {
@@ -53,7 +53,7 @@ func Unshared(r protocol.Reader, place care.ID, node protocol.Site) (out []proto
 			return nil, err
 		}
 	}
-	for receipt, err := range care.Each(r, ReceiptKind, Pharmacy{ID: place}.receiptQuery("place")) {
+	for receipt, err := range care.Each(r, ReceiptKind, Pharmacy{ID: place}.receiptQuery(ReceiptsByPlace)) {
 		if err != nil {
 			return nil, err
 		}

@@ -137,15 +137,15 @@ func (p Pharmacy) post(d *care.Deed, id care.ID, m *Movement) error {
 			return err
 		}
 	}
-	if err := p.put(d, MovementKind.Ref(id), m); err != nil {
+	if err := put(d, p, MovementKind, id, m); err != nil {
 		return err
 	}
 	switch {
 	case m.receipt != nil:
-		return p.put(d, ReceiptKind.Ref(id), m.receipt)
+		return put(d, p, ReceiptKind, id, m.receipt)
 	case m.trace.Codes != nil:
 		m.trace.Place, m.trace.At = p.ID, m.At
-		return p.put(d, TraceKind.Ref(id), &m.trace)
+		return put(d, p, TraceKind, id, &m.trace)
 	}
 	return nil
 }
@@ -175,7 +175,7 @@ func (p Pharmacy) rebalance(d *care.Deed, medicine care.ID, m *Movement) error {
 		s.Loose = addLoose(m.At, s.Loose, Loose{l.Batch, l.Expires, l.Quantity - l.Sealed*l.PerPack})
 		s.note(m, &l, before)
 	}
-	return p.put(d, StockRef(p.ID, medicine, d.Site()), &s)
+	return put(d, p, StockKind, StockRef(p.ID, medicine, d.Site()).ID, &s)
 }
 
 // note updates what is special about a batch. before is the shelf without the movement.
@@ -223,8 +223,9 @@ func (s *Stock) note(m *Movement, l *MovementLine, before *shelf) {
 }
 
 // put keeps a record in the place's own scope, because a hand-out's Change also names the patient.
-func (p Pharmacy) put(d *care.Deed, ref protocol.Ref, record any) error {
-	_, err := care.Write(d, care.As[any](ref.Kind), protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(p.Site)}}, &record)
+func put[T any](d *care.Deed, p Pharmacy, c care.Collection[T], id care.ID, record *T) error {
+	draft := protocol.Draft{Ref: c.Ref(id), Scopes: []protocol.Scope{protocol.SiteScope(p.Site)}}
+	_, err := care.Write(d, c, draft, record)
 	return err
 }
 

@@ -152,8 +152,7 @@ func readTask(r protocol.Reader, id care.ID) (care.Task, error) {
 // an outcome of one stands for the patient's others too.
 func (p Pharmacy) handoutsOf(r protocol.Reader, medicine care.ID, batches ...string) (out []care.Found[medicationdispense.Handout], _ error) {
 	all := medicationdispense.AllHandouts.Since(r.Now().AddDate(0, 0, -recallDays)).NewestFirst()
-	own := all
-	own.Index, own.Match = "medicine", []string{string(p.ID), string(medicine)}
+	own := medicationdispense.HandoutsByMedicine.Where(string(p.ID), string(medicine)).Since(all.From).NewestFirst()
 	q, err := care.IndexedOr(r, own, all)
 	if err != nil {
 		return nil, err

@@ -36,7 +36,7 @@ func (p Pharmacy) bookedBefore(r protocol.Reader, in *StockDelivery, m *chart.Me
 	if err != nil {
 		return earlierBooking{}, err
 	}
-	found, err := p.receipts(r, "batch", string(in.Medicine), batch)
+	found, err := p.receipts(r, ReceiptsByBatch, string(in.Medicine), batch)
 	if err != nil {
 		return earlierBooking{}, err
 	}

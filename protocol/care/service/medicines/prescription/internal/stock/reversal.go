@@ -75,7 +75,7 @@ func reversalOf(r protocol.Reader, who care.Actor, id care.ID) (p Pharmacy, none
 	if err != nil {
 		return p, none, err
 	}
-	q := p.receiptQuery("place")
+	q := p.receiptQuery(ReceiptsByPlace)
 	q.From = receipt.At
 	since, err := care.All(r, ReceiptKind, q)
 	if err != nil {

@@ -149,7 +149,7 @@ func (p Pharmacy) expiryOf(r protocol.Reader, s *shelf, batch string) (string, e
 	if i := slices.IndexFunc(s.Lots, func(l ShelfLot) bool { return l.Batch == batch }); i >= 0 {
 		return s.Lots[i].Expires, nil
 	}
-	receipt, err := p.ReceiptOf(r, "batch", string(s.id), batch)
+	receipt, err := p.ReceiptOf(r, ReceiptsByBatch, string(s.id), batch)
 	return receipt.Expires, err
 }
 

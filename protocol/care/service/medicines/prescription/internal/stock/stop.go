@@ -71,7 +71,7 @@ var (
 func standingStops(r protocol.Reader, match ...string) ([]care.Found[batchStop], error) {
 	q := allStops
 	if len(match) > 0 {
-		q.Index, q.Match = "batch", match
+		q = stopsByBatch.Where(match...)
 	}
 	found, err := care.All(r, stopKind, q)
 	return slices.DeleteFunc(found, func(f care.Found[batchStop]) bool {
@@ -137,7 +137,7 @@ func stopBatch() care.Action {
 		if err := p.post(d, id, &Movement{Type: MovedStop, Why: in.Why, Lines: []MovementLine{line}}); err != nil {
 			return err
 		}
-		err = p.put(d, stopKind.Ref(id), &batchStop{
+		err = put(d, p, stopKind, id, &batchStop{
 			Place:      p.ID,
 			Site:       d.Site(),
 			Medicine:   s.id,
@@ -183,7 +183,7 @@ func resumeBatch() care.Action {
 		}
 		for _, f := range own {
 			f.Value.Lifted = d.Now()
-			if err := p.put(d, f.Ref, &f.Value); err != nil {
+			if err := put(d, p, stopKind, f.Ref.ID, &f.Value); err != nil {
 				return err
 			}
 		}

@@ -174,7 +174,7 @@ func suppliedFrom(r protocol.Reader, place care.ID, stop *batchStop) (bool, erro
 // sourcesOf lists the places that issued the batch to a place, or whose staff booked it in there. A cancelled transfer
 // counts, since an offline station may have accepted it.
 func sourcesOf(r protocol.Reader, place care.ID, stop *batchStop) (out []care.ID, _ error) {
-	for issue, err := range care.Each(r, transferKind, stepQuery(stepIssue, "to", place)) {
+	for issue, err := range care.Each(r, transferKind, stepQuery(stepIssue, transfersByTo, place)) {
 		if err != nil {
 			return nil, err
 		}
@@ -182,7 +182,7 @@ func sourcesOf(r protocol.Reader, place care.ID, stop *batchStop) (out []care.ID
 			out = append(out, issue.Value.Place)
 		}
 	}
-	receipts, err := Pharmacy{ID: place}.receipts(r, "batch", string(stop.Medicine), stop.Batch)
+	receipts, err := Pharmacy{ID: place}.receipts(r, ReceiptsByBatch, string(stop.Medicine), stop.Batch)
 	if err != nil {
 		return nil, err
 	}

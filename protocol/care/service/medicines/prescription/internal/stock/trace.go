@@ -136,12 +136,12 @@ func ParseCodes(text string) (out []drugcode.Scan, err error) {
 	return out, nil
 }
 
-func (p Pharmacy) receiptQuery(index string, values ...string) protocol.Query {
-	return protocol.Query{Kind: KindReceipt, Index: index, Match: append([]string{string(p.ID)}, values...), Latest: true}
+func (p Pharmacy) receiptQuery(index protocol.Query, values ...string) protocol.Query {
+	return index.Where(append([]string{string(p.ID)}, values...)...).NewestFirst()
 }
 
 // receipts lists the place's receipts with a code or batch, newest first, without the reversed ones.
-func (p Pharmacy) receipts(r protocol.Reader, index string, values ...string) (out []care.Found[Receipt], err error) {
+func (p Pharmacy) receipts(r protocol.Reader, index protocol.Query, values ...string) (out []care.Found[Receipt], err error) {
 	found, err := care.All(r, ReceiptKind, p.receiptQuery(index, values...))
 	if err != nil {
 		return nil, err
@@ -159,7 +159,7 @@ func (p Pharmacy) receipts(r protocol.Reader, index string, values ...string) (o
 }
 
 // ReceiptOf finds the latest receipt with a code, product or batch that is not reversed. It is empty if there is none.
-func (p Pharmacy) ReceiptOf(r protocol.Reader, index string, values ...string) (out Receipt, err error) {
+func (p Pharmacy) ReceiptOf(r protocol.Reader, index protocol.Query, values ...string) (out Receipt, err error) {
 	for rec, err := range care.Every(r, p.receiptQuery(index, values...)) {
 		if err != nil {
 			return out, err
@@ -182,7 +182,7 @@ func (p Pharmacy) pack(r protocol.Reader, code drugcode.Scan) (pack, error) {
 	if code.Expires != "" && code.Expires < rx.DayOf(r.Now()) {
 		out.Problem = "expired"
 	}
-	receipts, err := p.receipts(r, "code", code.Text)
+	receipts, err := p.receipts(r, ReceiptsByCode, code.Text)
 	if err != nil {
 		return out, err
 	}
@@ -190,7 +190,7 @@ func (p Pharmacy) pack(r protocol.Reader, code drugcode.Scan) (pack, error) {
 	if len(receipts) > 0 {
 		receipt = receipts[0].Value
 	} else {
-		product, err := p.ReceiptOf(r, "product", code.Product)
+		product, err := p.ReceiptOf(r, ReceiptsByProduct, code.Product)
 		if err != nil {
 			return out, err
 		}

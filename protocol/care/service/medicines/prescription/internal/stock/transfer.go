@@ -119,9 +119,9 @@ func readTransfer(r protocol.Reader, id care.ID) (t *transfer, err error) {
 	return t, err
 }
 
-// transfers lists the issues "from" or "to" a place, or "between" two, newest first.
-func transfers(r protocol.Reader, index string, places ...care.ID) ([]*transfer, error) {
-	found, err := care.All(r, care.As[struct{}](kindTransfer), stepQuery(stepIssue, index, places...))
+// transfers lists the issues from or to a place, or between two, newest first.
+func transfers(r protocol.Reader, index protocol.Query, places ...care.ID) ([]*transfer, error) {
+	found, err := care.All(r, transferKind, stepQuery(stepIssue, index, places...))
 	out := make([]*transfer, len(found))
 	for i := range found {
 		t, err := readTransfer(r, found[i].Ref.ID)
@@ -133,8 +133,8 @@ func transfers(r protocol.Reader, index string, places ...care.ID) ([]*transfer,
 	return out, err
 }
 
-func stepQuery(step, index string, places ...care.ID) protocol.Query {
-	q := protocol.Query{Kind: kindTransfer, Index: index, Match: []string{step}, Latest: true}
+func stepQuery(step string, index protocol.Query, places ...care.ID) protocol.Query {
+	q := index.Where(step).NewestFirst()
 	for _, id := range places {
 		q.Match = append(q.Match, string(id))
 	}

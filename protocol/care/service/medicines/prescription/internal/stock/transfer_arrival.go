@@ -39,7 +39,7 @@ type earlyReceipt struct {
 const earlyDays = 7
 
 func (t *transfer) earlyReceipts(r protocol.Reader) (out []earlyReceipt, _ error) {
-	issue, q := t.steps[stepIssue], t.To.receiptQuery("place")
+	issue, q := t.steps[stepIssue], t.To.receiptQuery(ReceiptsByPlace)
 	q.From = issue.At.AddDate(0, 0, -earlyDays)
 	found, err := care.All(r, ReceiptKind, q)
 	if err != nil {
@@ -176,7 +176,7 @@ func (t *transfer) arrive(d *care.Deed, step transferStep, early []earlyReceipt,
 		if moved[i].Codes = nil; step.Lines[i].Packs == 0 {
 			continue
 		}
-		err := t.To.put(d, ReceiptKind.Ref(t.ID+care.ID("."+strconv.Itoa(i))), &Receipt{
+		err := put(d, t.To, ReceiptKind, t.ID+care.ID("."+strconv.Itoa(i)), &Receipt{
 			Place: t.To.ID, Medicine: l.Medicine, Lot: l.Lot, Made: l.Made,
 			Cost: l.Cost, CostPerKg: l.CostPerKg, Codes: l.Codes, Products: l.Products,
 			Supplier: t.From.Name, Document: t.Document, Transfer: t.ID, Replaces: counted[i],
@@ -194,7 +194,7 @@ func (p Pharmacy) needNoTransfer(r protocol.Reader, document string) error {
 	if !strings.HasPrefix(document, transferPrefix) {
 		return nil
 	}
-	all, err := transfers(r, "to", p.ID)
+	all, err := transfers(r, transfersByTo, p.ID)
 	if slices.ContainsFunc(all, func(t *transfer) bool { return t.Document == document }) {
 		return protocol.Refuse("is-transfer", "这是调拨单的单号，请在「药品调拨」里确认收货").OnField("document")
 	}

@@ -27,12 +27,13 @@ func transferCounts(l *care.Look) ([]care.Count, error) {
 
 func (p Pharmacy) TransferWork(r protocol.Reader) (out []care.Count, _ error) {
 	for _, work := range []struct {
-		label, step, index string
-		open               func(*transfer) bool // nil for orders
+		label, step string
+		index       protocol.Query
+		open        func(*transfer) bool // nil for orders
 	}{
-		{"订货单待出库", stepOrder, "from", nil},
-		{"待确认收货", stepIssue, "to", (*transfer).inTransit},
-		{"调拨差异待处理", stepIssue, "from", (*transfer).unsettled},
+		{"订货单待出库", stepOrder, transfersByFrom, nil},
+		{"待确认收货", stepIssue, transfersByTo, (*transfer).inTransit},
+		{"调拨差异待处理", stepIssue, transfersByFrom, (*transfer).unsettled},
 	} {
 		n, err := countOpen(r, stepQuery(work.step, work.index, p.ID), work.open)
 		if err != nil && !errors.Is(err, protocol.ErrNoIndex) {
@@ -56,7 +57,7 @@ func countOpen(r protocol.Reader, q protocol.Query, open func(*transfer) bool) (
 			break
 		}
 		if s := &f.Value; s.Step == stepOrder {
-			issue, _, err := care.One(r, transferKind, stepQuery(stepIssue, "between", s.Place, s.Station))
+			issue, _, err := care.One(r, transferKind, stepQuery(stepIssue, transfersByBetween, s.Place, s.Station))
 			if err != nil {
 				return 0, err
 			}

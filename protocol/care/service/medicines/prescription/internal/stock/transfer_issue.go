@@ -32,7 +32,7 @@ func readSupply(r protocol.Reader, who care.Actor, station care.ID) (s supply, e
 	if s.To, err = reachedPharmacy(r, station); err != nil {
 		return s, err
 	}
-	order, found, err := care.One(r, transferKind, stepQuery(stepOrder, "between", s.From.ID, station))
+	order, found, err := care.One(r, transferKind, stepQuery(stepOrder, transfersByBetween, s.From.ID, station))
 	if err != nil {
 		return s, err
 	}
@@ -40,7 +40,7 @@ func readSupply(r protocol.Reader, who care.Actor, station care.ID) (s supply, e
 		return s, protocol.Refuse("no-order", "对方还没有发来过订货单，不能调拨")
 	}
 	s.Order, s.OrderID = order.Value, order.Ref.ID
-	s.Issues, err = transfers(r, "between", s.From.ID, station)
+	s.Issues, err = transfers(r, transfersByBetween, s.From.ID, station)
 	return s, err
 }
 
@@ -138,7 +138,7 @@ func (issue *transferStep) pick(r protocol.Reader, p Pharmacy, id care.ID, packs
 
 // addReceipts copies the batch's latest cost and date. It refuses unscanned packs whose codes would stay in stock here.
 func (l *transferLine) addReceipts(r protocol.Reader, p Pharmacy, after *shelf) error {
-	receipts, err := p.receipts(r, "batch", string(l.Medicine), l.Batch)
+	receipts, err := p.receipts(r, ReceiptsByBatch, string(l.Medicine), l.Batch)
 	if err != nil {
 		return err
 	}
@@ -174,7 +174,7 @@ func (p Pharmacy) needNoOwnCodes(d *care.Deed, codes []string) error {
 		return forms.UnlessRefusal(err)
 	}
 	for _, code := range codes {
-		own, err := s.From.ReceiptOf(d, "code", code)
+		own, err := s.From.ReceiptOf(d, ReceiptsByCode, code)
 		if err != nil {
 			return err
 		}

@@ -54,12 +54,12 @@ func readOwnSupply(r protocol.Reader, who care.Actor, supplier care.ID) (s suppl
 		return s, protocol.Refuse("no-supplier", "只能向所属卫生院或县医院订货")
 	}
 	s.From = suppliers[i]
-	order, _, err := care.One(r, transferKind, stepQuery(stepOrder, "between", supplier, s.To.ID))
+	order, _, err := care.One(r, transferKind, stepQuery(stepOrder, transfersByBetween, supplier, s.To.ID))
 	if err != nil {
 		return s, err
 	}
 	s.Order, s.OrderID = order.Value, order.Ref.ID
-	s.Issues, err = transfers(r, "between", supplier, s.To.ID)
+	s.Issues, err = transfers(r, transfersByBetween, supplier, s.To.ID)
 	return s, err
 }
 

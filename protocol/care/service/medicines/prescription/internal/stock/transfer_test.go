@@ -269,7 +269,7 @@ func TestCodesAndCostTravel(t *testing.T) {
 		w.source.Refused("pack-sold", storekeeper, actIssue, w.issueOf(1, a))
 		w.source.Refused("code-received", storekeeper, ActStockIn, in)
 		w.V01.Look(func(r protocol.Reader) error {
-			got, err := Pharmacy{ID: "v01"}.ReceiptOf(r, "code", a)
+			got, err := Pharmacy{ID: "v01"}.ReceiptOf(r, ReceiptsByCode, a)
 			if len(got.Codes) != 1 || *got.Cost != 250 || got.Made != in.Made || got.Expires != in.Expires {
 				t.Errorf("the village has %+v", got)
 			}

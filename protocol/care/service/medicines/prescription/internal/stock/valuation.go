@@ -52,7 +52,7 @@ func (c *costLayer) price(quantity int) figure {
 type costLayers []costLayer
 
 func (p Pharmacy) costLayers(r protocol.Reader, medicine care.ID, batch batchKey, perPack int) (out costLayers, _ error) {
-	receipts, err := care.All(r, ReceiptKind, p.receiptQuery("batch", string(medicine), batch.batch))
+	receipts, err := care.All(r, ReceiptKind, p.receiptQuery(ReceiptsByBatch, string(medicine), batch.batch))
 	if err != nil {
 		return nil, err
 	}

@@ -26,7 +26,7 @@ func (p Pharmacy) stocked(r protocol.Reader, ids ...care.ID) ([]care.ID, error) 
 
 // forecasts covers every medicine that a place has stocked or awaits, those that run out first at the top.
 func (p Pharmacy) forecasts(r protocol.Reader) ([]*forecast, error) {
-	coming, err := transfers(r, "to", p.ID)
+	coming, err := transfers(r, transfersByTo, p.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -139,7 +139,7 @@ func (out *ListPage) offerReceipt(l *care.Look, p Pharmacy, booked bool) (err er
 
 // showBooked confirms the viewer's latest receipt of the last hour, and returns it for the next line of its delivery note.
 func (out *ListPage) showBooked(l *care.Look, p Pharmacy) (Receipt, error) {
-	q := p.receiptQuery("place")
+	q := p.receiptQuery(ReceiptsByPlace)
 	q.From = l.Now().Add(-time.Hour)
 	for f, err := range care.Each(l, ReceiptKind, q) {
 		if err != nil {
@@ -216,7 +216,7 @@ func (p Pharmacy) receiptList(l *care.Look, linked bool) list.List[list.Values] 
 	return list.List[list.Values]{
 		Name: "receipts", Title: "入库记录", Empty: "暂无入库记录",
 		Path: listPath, Filters: p.filter(), Columns: receiptColumns, History: true,
-		Rows: list.Mapped(care.Each(l, ReceiptKind, p.receiptQuery("place")), func(f care.Found[Receipt]) (list.Values, error) {
+		Rows: list.Mapped(care.Each(l, ReceiptKind, p.receiptQuery(ReceiptsByPlace)), func(f care.Found[Receipt]) (list.Values, error) {
 			return f.Value.row(l, f.Ref.ID, linked)
 		}),
 	}

@@ -222,7 +222,7 @@ func (p Pharmacy) needLedgerSince(r protocol.Reader, from time.Time) error {
 	if r.Site() == protocol.County || !o.IsTownship() {
 		return nil
 	}
-	receipts := p.receiptQuery("place")
+	receipts := p.receiptQuery(ReceiptsByPlace)
 	receipts.Latest = false
 	first, found, err := care.One(r, ReceiptKind, receipts)
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
@@ -54,7 +55,7 @@ func showTransfers(l *care.Look, in list.Query) (out transfersPage, err error) {
 		return out, err
 	}
 	var open, done []list.Values
-	for _, index := range []string{"to", "from"} {
+	for _, index := range []protocol.Query{transfersByTo, transfersByFrom} {
 		all, err := transfers(l, index, out.Own.ID)
 		if err != nil {
 			return out, err
@@ -90,7 +91,7 @@ func (out *transfersPage) addOrders(l *care.Look) error {
 	for _, o := range places {
 		other := Pharmacy{ID: care.ID(o.Value), Name: o.Label}
 		for _, s := range []supply{{From: out.Own, To: other}, {From: other, To: out.Own}} {
-			order, found, err := care.One(l, transferKind, stepQuery(stepOrder, "between", s.From.ID, s.To.ID))
+			order, found, err := care.One(l, transferKind, stepQuery(stepOrder, transfersByBetween, s.From.ID, s.To.ID))
 			if err != nil {
 				return err
 			}
