@@ -28,6 +28,9 @@ func TestASiteIsNotTakenForItsOrganisation(t *testing.T) {
 			case *ast.KeyValueExpr:
 				return types.ExprString(n.Key) != "ID"
 			case *ast.CallExpr:
+				if namesOwnRecord(n) {
+					return false
+				}
 				if len(n.Args) == 1 && confusion.MatchString(types.ExprString(n)) {
 					t.Errorf("%s: %s: use care.OrganisationAt or Organisation.Site", f.set.Position(n.Pos()), types.ExprString(n))
 				}
@@ -35,4 +38,14 @@ func TestASiteIsNotTakenForItsOrganisation(t *testing.T) {
 			return true
 		})
 	}
+}
+
+// namesOwnRecord reports whether a call is a collection's Ref, or takes a collection and then an ID, and the collection
+// is not that of organisations.
+func namesOwnRecord(call *ast.CallExpr) bool {
+	collection, isRef := strings.CutSuffix(types.ExprString(call.Fun), ".Ref")
+	if !isRef && len(call.Args) > 2 {
+		collection = types.ExprString(call.Args[1])
+	}
+	return strings.HasSuffix(collection, "Kind") && !strings.HasSuffix(collection, "OrganisationKind")
 }

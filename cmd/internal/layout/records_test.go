@@ -20,11 +20,8 @@ var mayReadUntyped = map[string]string{
 	"cmd/sandbox/sample/residents.go":        "decodes an action's input",
 }
 
-// recordReads are the functions of package care that decode a record into their type argument.
-var recordReads = []string{
-	"Read", "ReadOrNone", "ReadStored", "ReadLinked", "ReadLinkedBy", "DecodeOrZero", "RecordsOf", "RuleOfAbout",
-	"All", "Each", "One", "First", "List", "ListWhere", "Search",
-}
+// recordReads are the functions of package care that name a record's type apart from its collection.
+var recordReads = []string{"As", "DecodeOrZero"}
 
 func TestARecordIsReadThroughItsType(t *testing.T) {
 	needed := map[string]bool{}
@@ -47,15 +44,17 @@ func TestARecordIsReadThroughItsType(t *testing.T) {
 
 func TestEachFormOfUntypedReadIsFound(t *testing.T) {
 	for code, want := range map[string]int{
-		"care.Read[struct{ At int }](r, ref)":               1,
-		"care.All[map[string]any](r, q)":                    1,
-		"care.ReadOrNone[any](r, ref)":                      1,
-		"var v struct{ At int }; protocol.Decode(b, &v)":    1,
-		"var a, v map[string]any; protocol.Decode(b, &v)":   1,
-		"v := struct{ At int }{}; protocol.Decode(b, &v)":   1,
-		"var v Note; protocol.Decode(b, &v)":                0,
-		"var v struct{ At int }; json.Unmarshal(body, &v)":  0,
-		"care.Each[struct{}](r, q); care.Read[Note](r, id)": 0,
+		"care.Read(r, care.As[struct{ At int }](k), id)":   1,
+		"care.All(r, care.As[map[string]any](k), q)":       1,
+		"care.DecodeOrZero[any](b)":                        1,
+		"var v struct{ At int }; protocol.Decode(b, &v)":   1,
+		"var a, v map[string]any; protocol.Decode(b, &v)":  1,
+		"v := struct{ At int }{}; protocol.Decode(b, &v)":  1,
+		"var v any; h.Decode(&v)":                          1,
+		"care.Write(d, care.As[any](k), draft, &v)": 0,
+"var v Note; protocol.Decode(b, &v)":               0,
+		"var v struct{ At int }; json.Unmarshal(body, &v)": 0,
+		"care.As[struct{}](k); care.As[Note](k)":           0,
 	} {
 		path := filepath.Join(t.TempDir(), "fixture.go")
 		if err := os.WriteFile(path, []byte("package p\nfunc f() {\n"+code+"\n}"), 0o600); err != nil {
@@ -73,6 +72,7 @@ func TestEachFormOfUntypedReadIsFound(t *testing.T) {
 
 func untypedReads(f file) (reads []ast.Node) {
 	declared := map[string]ast.Expr{} // the type of the latest variable of each name
+	var written ast.Node // the collection of the latest Write
 	for node := range ast.Preorder(f.syntax) {
 		switch n := node.(type) {
 		case *ast.FuncDecl:
@@ -86,19 +86,28 @@ func untypedReads(f file) (reads []ast.Node) {
 				declared[types.ExprString(n.Lhs[0])] = literal.Type
 			}
 		case *ast.IndexExpr:
-			if slices.Contains(recordReads, kitName(f, n)) && isUntyped(n.Index) {
+			if slices.Contains(recordReads, kitName(f, n)) && isUntyped(n.Index) && (written == nil || written.Pos() != n.Pos()) {
 				reads = append(reads, n)
 			}
 		case *ast.CallExpr:
-			if types.ExprString(n.Fun) != "protocol.Decode" {
+			if kitName(f, n.Fun) == "Write" {
+				written = n.Args[1]
+			}
+			if method, ok := n.Fun.(*ast.SelectorExpr); !ok || method.Sel.Name != "Decode" || !decodesRecord(f, n) {
 				continue
 			}
-			if target, ok := n.Args[1].(*ast.UnaryExpr); ok && isUntyped(declared[types.ExprString(target.X)]) {
+			if target, ok := n.Args[len(n.Args)-1].(*ast.UnaryExpr); ok && isUntyped(declared[types.ExprString(target.X)]) {
 				reads = append(reads, n)
 			}
 		}
 	}
 	return reads
+}
+
+// decodesRecord tells protocol.Decode, and a revision's Decode, from the method of a stream's decoder.
+func decodesRecord(f file, call *ast.CallExpr) bool {
+	ofRevision := len(call.Args) == 1 && below(f.pkg, "protocol/care")
+	return ofRevision || types.ExprString(call.Fun) == "protocol.Decode"
 }
 
 // isUntyped allows struct{}, which reads no field.

@@ -22,7 +22,7 @@ func setAll(v reflect.Value, n, depth int) {
 		return
 	case v.Type() == reflect.TypeFor[protocol.Rest]():
 		if v.Len() == 0 {
-			v.SetBytes([]byte(`{"later":0}`))
+			v.SetBytes([]byte(`{"of a later release":0}`))
 		}
 		v.Index(v.Len() - 2).SetUint(uint64('0' + n))
 		return

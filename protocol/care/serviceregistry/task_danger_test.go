@@ -198,7 +198,7 @@ var dangersTestedElsewhere = map[string]string{
 	"call-button":       "identity TestOpeningTheKioskEndsOnlyACallForHelpWithSigningIn",
 	"note-critical":     "visit TestACriticalValueInANoteIsUrgentUntilItIsAnswered",
 	"notifiable":        "visit TestReportTasksFollowTheDiagnosis",
-	"vacancy":           "../roster TestUnreviewedPrescriptionOpensOneTaskAndWidensNobody",
+	"vacancy":           ". TestUnreviewedPrescriptionOpensOneTaskAndWidensNobody",
 	"notifiable-filer":  "visit TestACardWithoutAFilerAsksTheSupervisor",
 	"order":             "order TestEmergencyAlertsTheDoctorOffline",
 	"import-identity":   "roll TestDisputedSevereAllergyIsUrgent",
@@ -222,7 +222,10 @@ func TestEveryUrgentTaskTypeHasATestOfItsEnd(t *testing.T) {
 }
 
 func declaresTest(t *testing.T, dir, test string) bool {
-	files, err := filepath.Glob(filepath.Join("..", caretest.ServiceFolder(t, dir), "*_test.go"))
+	if dir != "." {
+		dir = filepath.Join("..", caretest.ServiceFolder(t, dir))
+	}
+	files, err := filepath.Glob(filepath.Join(dir, "*_test.go"))
 	if err != nil {
 		t.Fatal(err)
 	}
