@@ -51,8 +51,8 @@ func TestEachFormOfUntypedReadIsFound(t *testing.T) {
 		"var a, v map[string]any; protocol.Decode(b, &v)":  1,
 		"v := struct{ At int }{}; protocol.Decode(b, &v)":  1,
 		"var v any; h.Decode(&v)":                          1,
-		"care.Write(d, care.As[any](k), draft, &v)": 0,
-"var v Note; protocol.Decode(b, &v)":               0,
+		"care.Write(d, care.As[any](k), draft, &v)":        0,
+		"var v Note; protocol.Decode(b, &v)":               0,
 		"var v struct{ At int }; json.Unmarshal(body, &v)": 0,
 		"care.As[struct{}](k); care.As[Note](k)":           0,
 	} {
@@ -72,7 +72,7 @@ func TestEachFormOfUntypedReadIsFound(t *testing.T) {
 
 func untypedReads(f file) (reads []ast.Node) {
 	declared := map[string]ast.Expr{} // the type of the latest variable of each name
-	var written ast.Node // the collection of the latest Write
+	var written ast.Node              // the collection of the latest Write
 	for node := range ast.Preorder(f.syntax) {
 		switch n := node.(type) {
 		case *ast.FuncDecl:

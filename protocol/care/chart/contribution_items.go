@@ -88,9 +88,8 @@ type PanelItems struct {
 type TimelineSource struct {
 	Label string // zh-CN, the filter's name
 	Icon  string
-	Roles []care.Role // which of the Clinicians; nil: all
-	Kind  protocol.Kind
-	Index string // on the person alone, with a time; empty: "person"
+	Roles []care.Role   // which of the Clinicians; nil: all
+	Kind  protocol.Kind // its index "person" is on the person alone, with a time
 
 	Planned bool // its times may lie ahead. A future time of any other kind comes from a wrong clock
 

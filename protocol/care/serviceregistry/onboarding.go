@@ -4,12 +4,18 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/onboarding"
+	"xiangyi/protocol/care/service/people/signature"
 	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 // stationRollout connects the roll-out from a workbook to departments and their quotas.
 func stationRollout() care.Service {
-	return onboarding.Service(onboarding.Ports{Departments: departmentShares, MaxShare: appointment.MaxShare})
+	return onboarding.Service(onboarding.Ports{
+		Departments:         departmentShares,
+		MaxShare:            appointment.MaxShare,
+		SigningKeysByState:  signature.KeysByState,
+		SigningKeysByHolder: signature.KeysByHolder,
+	})
 }
 
 func departmentShares(r protocol.Reader) (out []onboarding.Department, err error) {

@@ -7,7 +7,11 @@ import (
 	"xiangyi/protocol/care/service/education/advice"
 	"xiangyi/protocol/care/service/education/lecture"
 	"xiangyi/protocol/care/service/medicines/medicine"
+	"xiangyi/protocol/care/service/medicines/prescription"
 	"xiangyi/protocol/care/service/operations/setup"
+	"xiangyi/protocol/care/service/people/signature"
+	"xiangyi/protocol/care/service/visits/appointment"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/care/service/visits/payment"
 )
 
@@ -31,6 +35,15 @@ func Checklist(installation func(protocol.Reader) (setup.Installation, error)) c
 		},
 	}
 	return setup.New(setup.Sources{
+		Indexes: setup.Indexes{
+			Sessions:              appointment.AllSessions,
+			Allotments:            appointment.AllAllotments,
+			Agreements:            consult.AllAgreements,
+			SettledClaims:         payment.ClaimsBySettled,
+			SigningKeysByState:    signature.KeysByState,
+			MedicineDraftsByState: medicine.DraftsByState,
+			StockByPlace:          prescription.StockByPlace,
+		},
 		Insurance:        insurance,
 		BuiltInLeaflet:   medicine.BuiltInLeaflet,
 		ReviewedLectures: lecture.CountReviewed,

@@ -12,7 +12,8 @@ import (
 
 func TestBatchesArePagedNewestFirst(t *testing.T) {
 	ports := Ports{Departments: func(protocol.Reader) ([]Department, error) { return nil, nil }}
-	people := caretest.People(kindSigningKey)
+	ports.SigningKeysByState = protocol.Query{Kind: "signing-key", Index: "state"}
+	people := caretest.People(ports.SigningKeysByState.Kind)
 	people.Kinds[len(people.Kinds)-1].Indexes = []protocol.Index{{Name: "state", Fields: []string{"state"}}}
 	w := caretest.New(t, people, Service(ports))
 	c, operator := w.County(), caretest.Staff("x1", care.Operator)

@@ -32,6 +32,8 @@ const (
 type Ports struct {
 	Departments func(protocol.Reader) ([]Department, error)
 	MaxShare    int // percent of a department's slots that all stations together may hold
+
+	SigningKeysByState, SigningKeysByHolder protocol.Query
 }
 
 // Department is one that takes bookings.

@@ -23,14 +23,13 @@ type Item struct {
 // planner works out from the records what is left of a batch.
 type planner struct {
 	protocol.Reader
+	ports       Ports
 	departments map[string]string // names by ID
 	asked       map[care.ID]bool  // signing keys that wait for approval
 }
 
-const kindSigningKey = "signing-key"
-
 func newPlanner(r protocol.Reader, ports Ports) (*planner, error) {
-	p := &planner{r, map[string]string{}, map[care.ID]bool{}}
+	p := &planner{r, ports, map[string]string{}, map[care.ID]bool{}}
 	departments, err := ports.Departments(r)
 	if err != nil {
 		return nil, err
@@ -38,7 +37,7 @@ func newPlanner(r protocol.Reader, ports Ports) (*planner, error) {
 	for _, d := range departments {
 		p.departments[string(d.ID)] = d.Name
 	}
-	keys, err := p.keys("state", "asked")
+	keys, err := p.keys(ports.SigningKeysByState.Where("asked"))
 	for _, k := range keys {
 		p.asked[k.Ref.ID] = true
 	}
@@ -46,8 +45,8 @@ func newPlanner(r protocol.Reader, ports Ports) (*planner, error) {
 }
 
 // keys reads an index of signing keys. They stay encrypted.
-func (p *planner) keys(index, match string) (out []protocol.Record, err error) {
-	for rec, err := range care.Every(p, protocol.Query{Kind: kindSigningKey, Index: index, Match: []string{match}, Shut: true}) {
+func (p *planner) keys(q protocol.Query) (out []protocol.Record, err error) {
+	for rec, err := range care.Every(p, q.Unopened()) {
 		if err != nil {
 			return nil, err
 		}
@@ -169,7 +168,7 @@ func (p *planner) certificates(item Item) (out []Item, err error) {
 	if len(p.asked) == 0 {
 		return nil, nil
 	}
-	keys, err := p.keys("holder", item.Row.Cells["staff"])
+	keys, err := p.keys(p.ports.SigningKeysByHolder.Where(item.Row.Cells["staff"]))
 	if err != nil {
 		return nil, err
 	}

@@ -44,9 +44,6 @@ func coded[T any](in Insurance, c care.Collection[T], counts func(T) bool) condi
 	}
 }
 
-// stockByPlace is declared by the prescription service, which this one may not import.
-var stockByPlace = protocol.Query{Kind: "drug-stock", Index: "place"}
-
 // atAStation holds when some station has a record in an index by place.
 func atAStation(byPlace protocol.Query) condition {
 	return func(r protocol.Reader) (bool, error) {

@@ -33,11 +33,6 @@ func indexed(q protocol.Query) condition {
 	return func(r protocol.Reader) (bool, error) { return care.Any(r, q) }
 }
 
-// indexedElsewhere is indexed for an index that another service declares, since services do not import each other.
-func indexedElsewhere(kind protocol.Kind, index string, match ...string) condition {
-	return indexed(protocol.Query{Kind: kind, Index: index, Match: match})
-}
-
 // staffed holds when each role has an active account. A role that is listed twice needs two.
 func staffed(roles ...care.Role) condition {
 	return func(r protocol.Reader) (bool, error) {
@@ -85,13 +80,17 @@ func allOf(conditions ...condition) condition {
 	}
 }
 
-func medicinesEntered(r protocol.Reader) (bool, error) {
-	drafted, err := indexedElsewhere("medicine-draft", "state", "review")(r)
+func (x Indexes) medicinesEntered(r protocol.Reader) (bool, error) {
+	drafted, err := care.Any(r, x.MedicineDraftsByState.Where("review"))
 	if err != nil {
 		return false, err
 	}
-	approved, err := indexed(chart.AllMedicines)(r)
+	approved, err := care.Any(r, chart.AllMedicines)
 	return drafted || approved, err
+}
+
+func (x Indexes) signingKeyApproved(r protocol.Reader) (bool, error) {
+	return care.Any(r, x.SigningKeysByState.Where("good"))
 }
 
 // rosterEntered holds when the hospital or a health centre has an account beside the administrators'.

@@ -21,21 +21,21 @@ type prerequisite struct {
 
 func prerequisitesOf(from Sources) []prerequisite {
 	return []prerequisite{
-		{"发布门诊排班", indexedElsewhere("session", "all"), []care.ID{"appointment"}},
-		{"设置村站固定份额", indexedElsewhere("slot-allotment", "all"), []care.ID{"appointment"}},
+		{"发布门诊排班", indexed(from.Indexes.Sessions), []care.ID{"appointment"}},
+		{"设置村站固定份额", indexed(from.Indexes.Allotments), []care.ID{"appointment"}},
 		{"登记并批准医院为合作方", approved(care.Hospital), []care.ID{"report"}},
 		{"用本县病例评估导诊，并填写路线指引", nil, []care.ID{"triage"}},
 		{"指定财务人员", staffed(care.Finance), []care.ID{"payment"}},
 		{"配置支付渠道，否则只能收现金", nil, []care.ID{"payment"}},
 		{"为至少一名医生登记网上诊疗授权", onlineDoctor, []care.ID{"consult", "interpretation", "prescription", "teleconsult"}},
 		{"录入问诊和解读的价格，否则免费", nil, []care.ID{"consult", "interpretation"}},
-		{"核准首张签名证书", signingKeyApproved, []care.ID{"interpretation", "prescription", "teleconsult"}},
+		{"核准首张签名证书", from.Indexes.signingKeyApproved, []care.ID{"interpretation", "prescription", "teleconsult"}},
 		{"建立药品目录", indexed(chart.AllMedicines), []care.ID{"prescription"}},
 		{"指定药师", staffed(care.Pharmacist), []care.ID{"prescription"}},
 		{"审核可以续方的病种", nil, []care.ID{"prescription"}},
 		{"审核并发布健康咨询文章", countedBy(from.ReviewedArticles).complete, []care.ID{"advice"}},
 		{"录入检查体检目录", offerings.complete, []care.ID{"order", "exam"}},
-		{"登记会诊协议", indexedElsewhere("consult-agreement", "all"), []care.ID{"teleconsult"}},
+		{"登记会诊协议", indexed(from.Indexes.Agreements), []care.ID{"teleconsult"}},
 		{"为卫生站的终端开通视频会诊", exists(care.TerminalKind, hasVideo), []care.ID{"teleconsult"}},
 		{"发布健康讲座", countedBy(from.ReviewedLectures).complete, []care.ID{"lecture"}},
 	}

@@ -19,6 +19,7 @@ const path = "/setup"
 
 // Sources is what only other services can tell.
 type Sources struct {
+	Indexes        Indexes
 	Insurance      Insurance
 	BuiltInLeaflet func(chart.Leaflet) bool // nil: no medicine counts as having a package insert
 
@@ -26,6 +27,17 @@ type Sources struct {
 	ReviewedArticles func(protocol.Reader) (int, error) // nil: none
 
 	Installation func(protocol.Reader) (Installation, error) // nil: this is no node
+}
+
+// Indexes are those of other services in which a step looks for an entry.
+type Indexes struct {
+	Sessions              protocol.Query
+	Allotments            protocol.Query
+	Agreements            protocol.Query
+	SettledClaims         protocol.Query
+	SigningKeysByState    protocol.Query
+	MedicineDraftsByState protocol.Query
+	StockByPlace          protocol.Query
 }
 
 // Installation is what the nodes know of themselves.
@@ -47,7 +59,7 @@ func New(from Sources) care.Service {
 		Title:       "开通向导",
 		Screens:     screens,
 		Views:       []care.View{checklist(from), launch(from)},
-		Contributes: []care.Contribution{care.WorkCounts{Count: remaining}},
+		Contributes: []care.Contribution{care.WorkCounts{Count: from.Indexes.remaining}},
 		Pages: []care.Page{{
 			Path: path, Channels: "portal", View: "setup.checklist", Template: "setup/checklist", Title: "开通向导",
 			Entry: &care.Entry{Icon: "list-checks", Label: "开通向导", Detail: "从安装到首次接诊", Order: 59, Group: care.MenuSystem},
@@ -78,13 +90,13 @@ type Progress struct {
 type sequence []step
 
 func checklist(from Sources) care.View {
-	content, later := allContents(from), laterSteps(from.Insurance)
+	content, short, later := allContents(from), shortPath(from.Indexes), laterSteps(from)
 	return care.Show(care.View{
 		Name:    "setup.checklist",
 		Roles:   []care.Role{care.Operator, care.Security, care.Supervisor, care.Scheduler, care.Pharmacist},
 		Purpose: care.ForOperations,
 	}, func(l *care.Look, _ struct{}) (page Page, err error) {
-		if page.Progress, err = shortPath.evaluate(l, "接诊首位患者之前", screen.Warn); err != nil {
+		if page.Progress, err = short.evaluate(l, "接诊首位患者之前", screen.Warn); err != nil {
 			return page, err
 		}
 		if page.Later, err = later.evaluate(l, "可以以后再办", screen.Calm); err != nil {
@@ -124,7 +136,7 @@ func (steps sequence) evaluate(l *care.Look, caption string, open screen.Kind) (
 }
 
 // remaining puts the open steps on the home page. Once a patient has been seen, only the operator still gets them.
-func remaining(l *care.Look) ([]care.Count, error) {
+func (x Indexes) remaining(l *care.Look) ([]care.Count, error) {
 	if l.Site() != protocol.County || !l.MayOpen(path) {
 		return nil, nil
 	}
@@ -135,7 +147,7 @@ func remaining(l *care.Look) ([]care.Count, error) {
 	if seen && l.Actor.Role != care.Operator {
 		return nil, nil
 	}
-	page, err := shortPath.evaluate(l, "", screen.Warn)
+	page, err := shortPath(x).evaluate(l, "", screen.Warn)
 	if err != nil {
 		return nil, err
 	}

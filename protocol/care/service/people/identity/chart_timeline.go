@@ -1,7 +1,6 @@
 package identity
 
 import (
-	"cmp"
 	"net/url"
 	"slices"
 	"time"
@@ -74,9 +73,7 @@ func timelineOf(l *care.Look, in chartInput) (Timeline, error) {
 }
 
 func timelineQuery(s *chart.TimelineSource, person care.ID, before time.Time) protocol.Query {
-	q := care.ByPerson(s.Kind)
-	q.Index = cmp.Or(s.Index, q.Index)
-	return q.For(person).Before(before).NewestFirst()
+	return care.ByPerson(s.Kind).For(person).Before(before).NewestFirst()
 }
 
 // hasEntries reports whether a source's filter would list anything, on any page.
