@@ -9,7 +9,6 @@ import (
 	"xiangyi/protocol/care/service/medicines/prescription/internal/paper"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
-	"xiangyi/protocol/care/service/medicines/prescription/internal/stock"
 )
 
 func kinds(k *safety.Checker) []care.Kind {
@@ -24,6 +23,3 @@ func kinds(k *safety.Checker) []care.Kind {
 		rx.RightKind.Kind().WithMergeHistory(rx.MergeRights),
 	}
 }
-
-// StockByPlace finds a pharmacy's stock, for the set-up checklist.
-var StockByPlace = stock.StockByPlace
