@@ -304,6 +304,7 @@ func (g *guard) checkDraft(d *protocol.Draft) error {
 	if err := g.needOpeningToDerive(d); err != nil {
 		return err
 	}
+	g.noteSubject(d.Ref, d.Subject)
 	rec, err := g.records.Get(d.Ref)
 	if errors.Is(err, protocol.ErrNotFound) {
 		// Anybody may give work to another site, and checkWritten decides on what is about no patient.
@@ -315,6 +316,9 @@ func (g *guard) checkDraft(d *protocol.Draft) error {
 	}
 	if err != nil {
 		return err
+	}
+	if d.Subject == "" {
+		g.noteSubject(d.Ref, rec.Head().Subject)
 	}
 	if err := g.checkHeads(writing, rec.Heads); err != nil {
 		return err

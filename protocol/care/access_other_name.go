@@ -1,7 +1,6 @@
 package care
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 
@@ -9,11 +8,18 @@ import (
 )
 
 // A station may register a patient under a number that proves to be another station's resident of another name. The
-// name is then contested: what is entered here would reach a stranger's chart, so it is refused until an ID card or a
-// lookup shows that the holder of the number is the one who is here. Alarms ring under nobody's name.
+// name is then contested: what is entered here would reach a stranger's records, so nobody here writes any record about
+// the holder of the number until an ID card or a lookup shows that they are here. Alarms ring under nobody's name.
 
 // CodeOtherName refuses an entry for a person whose name is contested.
 const CodeOtherName protocol.Code = "other-name"
+
+// DespiteContestedName is the Contribution that lists the only actions that may write about the holder. One that files
+// a record under a person of the user's choice calls NeedRegisteredName for that person.
+type DespiteContestedName []protocol.ActionName
+
+// IsContribution implements Contribution.
+func (DespiteContestedName) IsContribution() {}
 
 // ContestedName returns the name under which this station registered a person, if it is contested, and otherwise "".
 // It applies no access rule.
@@ -68,7 +74,8 @@ func otherRegisteredName(r protocol.Reader, person ID) (string, error) {
 	return "", nil
 }
 
-// NeedRegisteredName refuses a contested name where the engine does not: when a form opens, and in the system's actions.
+// NeedRegisteredName refuses a contested name where the engine does not: when a form opens, in the system's actions,
+// and in those of DespiteContestedName.
 func NeedRegisteredName(r protocol.Reader, person ID) error {
 	if g := guardOf(r); g != nil {
 		return g.needRegisteredName(person)
@@ -76,29 +83,22 @@ func NeedRegisteredName(r protocol.Reader, person ID) error {
 	return refuseOtherName(r, person)
 }
 
-// checkRegisteredNames runs when an action has ended, on the health records that it wrote for a person whom its input
-// names. An input that names only a record continues or takes back earlier work, or answers an alarm, and passes.
-func (g *guard) checkRegisteredNames() error {
-	if !g.limitedAtStation() {
+// noteSubject remembers whom a write is about. It goes by the draft, since a change of identity that waits for the home
+// station cannot be read back.
+func (g *guard) noteSubject(ref protocol.Ref, subject ID) {
+	for _, person := range PeopleConcerned(ref, subject) {
+		if person != "" && !slices.Contains(g.subjects, person) {
+			g.subjects = append(g.subjects, person)
+		}
+	}
+}
+
+// checkRegisteredNames runs when an action has ended, on everybody about whom it wrote a record of any kind.
+func (g *guard) checkRegisteredNames(action protocol.ActionName) error {
+	if slices.Contains(g.despiteName, action) {
 		return nil
 	}
-	var subjects []ID
-	for _, ref := range g.written {
-		if !g.health[ref.Kind] {
-			continue
-		}
-		rec, err := g.records.Get(ref)
-		if errors.Is(err, protocol.ErrNotFound) { // a rehearsal
-			continue
-		}
-		if err != nil {
-			return fmt.Errorf("read the written %s: %w", ref.Kind, err)
-		}
-		if subject := rec.Head().Subject; slices.Contains(g.named, subject) && !slices.Contains(subjects, subject) {
-			subjects = append(subjects, subject)
-		}
-	}
-	for _, person := range subjects {
+	for _, person := range g.subjects {
 		if err := g.needRegisteredName(person); err != nil {
 			return err
 		}
@@ -106,9 +106,9 @@ func (g *guard) checkRegisteredNames() error {
 	return nil
 }
 
-// needRegisteredName lets a doctor pass who has declared an emergency.
+// needRegisteredName lets a doctor pass who has declared an emergency, and a resident who has proved who they are.
 func (g *guard) needRegisteredName(person ID) error {
-	if !g.limitedAtStation() {
+	if g.who.Role == Resident && !g.limitedAtStation() {
 		return nil
 	}
 	refusal := refuseOtherName(g.records, person)

@@ -27,6 +27,8 @@ type policy struct {
 	endings    []EndingSource
 	health     map[protocol.Kind]bool
 	exceptions map[protocol.ActionName][]Exception
+
+	despiteName DespiteContestedName
 }
 
 func newPolicy(roster []Service, indexes map[protocol.Kind][]protocol.Index) *policy {
@@ -39,6 +41,7 @@ func newPolicy(roster []Service, indexes map[protocol.Kind][]protocol.Index) *po
 		health:     map[protocol.Kind]bool{},
 		exceptions: map[protocol.ActionName][]Exception{},
 	}
+	p.despiteName = slices.Concat(Contributions[DespiteContestedName](roster)...)
 	for _, k := range Kinds(roster) {
 		p.health[k.Kind] = HealthRecord(k)
 	}
@@ -87,6 +90,7 @@ type guard struct {
 	basis      protocol.Purpose     // ForAlarm or ForTask, if a read rested on one
 	refused    error                // the first refused write, which an action cannot swallow
 	written    []protocol.Ref
+	subjects   []ID // of what is written; see noteSubject
 	access     map[ID]stationAccess
 	chosen     []protocol.Head // see choose
 	firstCares int             // see anyCares

@@ -239,7 +239,7 @@ func (e *Engine) checkAndRun(a *Action, raw RequestScope, who protocol.Actor, in
 	if err := g.checkWritten(); err != nil {
 		return err
 	}
-	return g.checkRegisteredNames()
+	return g.checkRegisteredNames(a.Name)
 }
 
 // mayEnter is the first question at the door: may somebody in this role do it,

@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"errors"
+	"maps"
 	"net/http"
 	"net/url"
 	"path"
@@ -12,6 +13,8 @@ import (
 	"strings"
 	"time"
 
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/htmlform"
 	"xiangyi/protocol/host/drafts"
@@ -104,6 +107,9 @@ func (h *Host) attachDrafts(r *http.Request, who Session, c screen.Chrome, page 
 		for name, values := range userFields(form.Values()) {
 			ticket.Baseline[name] = digestOf(values...)
 		}
+		if other, ok := h.setApart(&ticket); ok {
+			form.InsertBefore(h.fragment("web/draft-other-name", c, otherNameDraft{draftLink(other), draftText(other)}))
+		}
 		form.Append(h.fragment("web/draft-status", c, h.sealTicket(ticket)))
 		saved, ok := h.drafts.Get(ticket.Owner, ticket.Form)
 		if !ok {
@@ -117,6 +123,45 @@ func (h *Host) attachDrafts(r *http.Request, who Session, c screen.Chrome, page 
 		}
 		form.InsertBefore(h.fragment("web/draft-notice", c, notice))
 	}
+}
+
+// otherNameDraft is shown for copying, and never restored.
+type otherNameDraft struct {
+	screen.Draft
+	Text string
+}
+
+// setApart returns the form's draft if it was typed while the record bore another name, as one registered under a
+// stranger's number does until it syncs. The ticket then gets a draft of its own, so that typing overwrites nothing.
+func (h *Host) setApart(t *draftTicket) (other drafts.Draft, found bool) {
+	if t.Patient == "" {
+		return other, false
+	}
+	other, found = h.drafts.Get(t.Owner, t.Form)
+	found = found && other.Patient != "" && other.Patient != t.Patient
+	own := digestOf(t.Form, t.Patient)
+	if _, begun := h.drafts.Get(t.Owner, own); found || begun {
+		t.Form = own
+	}
+	return other, found
+}
+
+func draftText(d drafts.Draft) string {
+	var lines []string
+	for _, name := range slices.Sorted(maps.Keys(d.Values)) {
+		lines = append(lines, d.Values[name]...)
+	}
+	return strings.TrimSpace(strings.Join(lines, "\n"))
+}
+
+// refusedText is what the user typed into a form that cannot be shown. A contested name keeps the form closed for
+// good if the number was wrong, so the link to its draft gives the text.
+func (h *Host) refusedText(r *http.Request, why *protocol.Refusal) string {
+	if r.Method != http.MethodGet || why.Code != care.CodeOtherName || h.drafts == nil {
+		return h.unsavedText(r)
+	}
+	saved, _ := h.drafts.Get(draftOwner(h.Sessions.Of(r)), h.query(r).Get(draftField))
+	return draftText(saved)
 }
 
 // restoreStamp lets a draft's fields rest on the values that they were typed over, so that a later change is contested.

@@ -280,7 +280,7 @@ func (h *Host) refuse(w http.ResponseWriter, r *http.Request, refusal *protocol.
 		next += "?ask=1&back=" + url.QueryEscape(back)
 	}
 	h.Answer(w, r, statusOf(refusal), "web/sorry", Sorry{h.say(r, refusal), refusal.Code, next},
-		func(c *screen.Chrome) { c.Title, c.Back, c.Unsaved = title, "/", h.unsavedText(r) })
+		func(c *screen.Chrome) { c.Title, c.Back, c.Unsaved = title, "/", h.refusedText(r, refusal) })
 }
 
 var (

@@ -87,7 +87,12 @@ func (h *Host) redisplay(
 	// runs on its address alone.
 	for _, input := range []url.Values{maps.Clone(sent), {}} {
 		maps.Copy(input, h.values(p.Path, get))
-		if s, err := h.show(get, who, p, input); err == nil {
+		s, err := h.show(get, who, p, input)
+		if no, refused := protocol.AsRefusal(err); refused && no.Code == care.CodeOtherName {
+			h.refuse(w, r, no) // correcting a field would not help
+			return true
+		}
+		if err == nil {
 			shown = s
 			render()
 		}

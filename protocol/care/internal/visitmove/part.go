@@ -5,6 +5,7 @@ package visitmove
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -109,6 +110,24 @@ func Read(r protocol.Reader, note, to care.ID) (*Visit, error) {
 	if err != nil {
 		return nil, err
 	}
+	return visitOf(r, note, &visit, to)
+}
+
+// ReadWithdrawn reads a visit as it was before its withdrawal.
+func ReadWithdrawn(r protocol.Reader, note care.ID) (*Visit, error) {
+	visit, _, err := Original(r, chart.VisitNoteKind, note)
+	if err != nil {
+		return nil, err
+	}
+	return visitOf(r, note, &visit, "")
+}
+
+// WrongPatient reports whether a record was withdrawn because it is somebody else's.
+func WrongPatient(t *care.Retraction) bool {
+	return t.Refiled || strings.HasPrefix(t.Reason, Reason)
+}
+
+func visitOf(r protocol.Reader, note care.ID, visit *chart.Note, to care.ID) (*Visit, error) {
 	v := &Visit{Note: note, Person: visit.Person, Site: visit.Site, By: visit.By, At: visit.At, Diagnosis: visit.Diagnosis, To: to}
 	sameDay, err := care.All(care.Unmasked(r), chart.VisitNoteKind, v.Day(chart.VisitNotesByPerson))
 	for _, f := range sameDay {

@@ -19,7 +19,7 @@ func withOutsideChanges(s care.Service) care.Service {
 	s.Reactions = slices.Concat([]care.Reaction{screenChanges()}, s.Reactions, []care.Reaction{followReviews(), shareUrgentTasks()})
 	s.Pages = append(s.Pages, changePages()...)
 	s.Contributes = append(s.Contributes, outsideChangeTask, misnamedGuardianTask, earlierTakeovers, outdatedForms, narrowedAccounts,
-		earlierGuardians)
+		earlierGuardians, despiteContestedName)
 	sources := []func(protocol.Reader) ([]care.Request, error){s.Chores, unansweredChanges}
 	s.Chores = func(r protocol.Reader) (out []care.Request, _ error) {
 		for _, due := range sources {
@@ -136,6 +136,9 @@ func (in arrival) judge(d *care.Deed, v *care.IdentityRevision) error {
 			return err
 		}
 		if err := endMisnamedGuardianships(d, v, station); err != nil {
+			return err
+		}
+		if err := reportContestedName(d, v, station); err != nil {
 			return err
 		}
 	}

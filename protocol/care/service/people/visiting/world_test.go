@@ -140,11 +140,15 @@ func (w *villages) prescribe(at *caretest.Site, who care.Actor, medicine string)
 
 func (w *villages) sign(at *caretest.Site, who care.Actor, page visit.Page) {
 	w.t.Helper()
+	w.submit(at, who, signature.Sign, signingFields(page))
+}
+
+func signingFields(page visit.Page) string {
 	fields := "password.text=" + password
 	for _, h := range page.Signing.(*signature.Batch).Hidden {
 		fields += "&" + h.Name + "=" + h.Value
 	}
-	w.submit(at, who, signature.Sign, fields)
+	return fields
 }
 
 func (w *villages) certify(at *caretest.Site, who care.Actor) {

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/visitmove"
 )
 
 // Target names a record.
@@ -56,7 +57,7 @@ const maxDetail = 200 // characters
 const wrongPatient = "wrong-patient"
 
 var reasons = []care.Coded{
-	{Code: wrongPatient, Label: "写错了人"},
+	{Code: wrongPatient, Label: visitmove.Reason},
 	{Code: "duplicate", Label: "重复录入"},
 	{Code: "not-done", Label: "实际没有发生"},
 }
@@ -108,6 +109,9 @@ func (s *service) withdraw(d *care.Deed, in Input) error {
 		return err
 	}
 	if err := mayRefile(d, k, &rec, in.To); err != nil {
+		return err
+	}
+	if err := care.NeedRegisteredName(d, in.To); err != nil {
 		return err
 	}
 	w := care.Retracting{Retraction: care.Retraction{Reason: in.reason()}, Record: &rec, To: in.To}

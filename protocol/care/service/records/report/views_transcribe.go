@@ -23,7 +23,7 @@ const (
 // withKeyResults adds results from paper, and the results' part of the patient summary.
 func withKeyResults(s care.Service) care.Service {
 	enter := care.Action{
-		Name:    "report.transcribe",
+		Name:    actTranscribe,
 		Title:   "录入纸质结果",
 		Roles:   care.Clinicians,
 		Purpose: care.ForCare,
@@ -44,6 +44,8 @@ func withKeyResults(s care.Service) care.Service {
 		Title:    enter.Title,
 	})
 	s.Contributes = append(s.Contributes, chart.SummarySection(resultSection), chart.SummaryQuestions(resultQuestions))
+	s.Actions = append(s.Actions, holdCrossed())
+	s.Reactions = append(s.Reactions, crossedPaperResults())
 	return s
 }
 

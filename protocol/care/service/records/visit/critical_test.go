@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/records/correction"
 	"xiangyi/protocol/care/service/records/report"
 )
@@ -136,5 +137,50 @@ func TestACriticalResultThatCrossesAMoveIsHeldWithAnUrgentTask(t *testing.T) {
 		c.station.Restore()
 		c.Settle()
 		saysOnce(t, c.doctorsTasks(), "危急值")
+	}
+}
+
+func TestAPaperResultThatCrossesAMoveIsHeld(t *testing.T) {
+	for _, c := range []struct {
+		name, potassium string
+		withdrawal      map[string]any
+		held            bool
+	}{
+		{"critical", "6.8", map[string]any{"to": "p2"}, true},
+		{"ordinary", "4.1", map[string]any{"to": "p2"}, true},
+		{"wrong patient", "6.8", map[string]any{"reason": "wrong-patient"}, true},
+		{"duplicate note", "6.8", map[string]any{"reason": "duplicate"}, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			clinic := moveClinic(t)
+			c.withdrawal["kind"], c.withdrawal["id"] = "visit-note", clinic.review("allergies=无").Note
+			clinic.station.Restore()
+			clinic.Settle()
+			clinic.station.Cut()
+			id, err := clinic.fromPaper("potassium.value=" + c.potassium)
+			clinic.must(err)
+			clinic.County().Do(inspector, correction.Withdraw, c.withdrawal)
+			clinic.station.Restore()
+			clinic.Settle()
+
+			if c.potassium == "6.8" {
+				saysOnce(t, clinic.doctorsTasks(), "危急值")
+			}
+			var withdrawn bool
+			var held []care.Found[care.Task]
+			clinic.station.Look(func(r protocol.Reader) (err error) {
+				withdrawn, err = care.Retracted(r, diagnosticreport.ReportKind.Ref(id))
+				clinic.must(err)
+				held, err = care.TaskType{Reason: "match", For: []care.Role{care.Doctor}}.List(r, "")
+				return err
+			})
+			if withdrawn != c.held || (len(held) == 1) != c.held {
+				t.Fatalf("withdrawn: %t, tasks to match it: %+v", withdrawn, held)
+			}
+			if c.held {
+				clinic.station.Do(doctor, "report.attach", map[string]any{"held": held[0].Value.About.ID, "person": "p2"})
+				shows(t, clinic.shown("/record/summary/p2"), c.potassium)
+			}
+		})
 	}
 }

@@ -75,6 +75,9 @@ func move() care.Action {
 		if err := known(d, in.Person); err != nil {
 			return err
 		}
+		if err := care.NeedRegisteredName(d, in.Person); err != nil {
+			return err
+		}
 		id := d.NewID()
 		if err := moveObservation(d, &was, id, in); err != nil {
 			return err

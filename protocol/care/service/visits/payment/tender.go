@@ -39,6 +39,11 @@ func (in TenderInput) Check() error {
 }
 
 func (b Books) tender(d *care.Deed, in TenderInput) error {
+	if collects := in.AllDebts || !in.Refund; collects {
+		if err := b.needRegisteredName(d, in.Order); err != nil {
+			return err
+		}
+	}
 	if in.AllDebts {
 		return b.collectDebts(d, in)
 	}
@@ -61,6 +66,15 @@ func (b Books) tender(d *care.Deed, in TenderInput) error {
 		return nothingToReturn()
 	}
 	return atCounter(d, v, func() error { return v.Refund(d, t) })
+}
+
+// needRegisteredName is for collecting, since the action is in care.DespiteContestedName for its refunds.
+func (b Books) needRegisteredName(d *care.Deed, order care.ID) error {
+	v, err := b.invoiceFor(d, d.Actor, order)
+	if err != nil {
+		return err
+	}
+	return care.NeedRegisteredName(d, v.Person)
 }
 
 // atCounter makes a cashier's entry, with what follows from it for their close and for the order.
