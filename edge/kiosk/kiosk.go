@@ -154,7 +154,7 @@ func (k *Kiosk) Busy() bool {
 // visitorWaits lengthens the idle time on the pages where a visitor waits without touching the screen.
 var visitorWaits = map[string]time.Duration{
 	"/identity/signin/code": 2 * time.Minute,
-	"/identity/calling":     10 * time.Minute,
+	web.CallingPath:         10 * time.Minute,
 }
 
 func (k *Kiosk) frame(r *http.Request, who web.Session, c *screen.Chrome) {

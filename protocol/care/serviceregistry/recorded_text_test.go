@@ -88,7 +88,8 @@ func TestNoPageTranslatesRecordedText(t *testing.T) {
 			continue
 		}
 		body := b.scene(&s).showWithMarkers()
-		_, redirects := body.(interface{ RedirectPath() string })
+		to, redirects := body.(interface{ RedirectPath() string })
+		redirects = redirects && to.RedirectPath() != ""
 		if _, export := body.(care.File); export || redirects || body == nil {
 			continue
 		}

@@ -205,11 +205,18 @@ func (d *Door) call(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, 8<<10)
 	back := screen.SafeBack(r.PostFormValue(screen.FieldBack))
 	err := d.ring(r.Context(), d.Host.Sessions.Of(r), back)
-	if refusal, refused := protocol.AsRefusal(err); refused && slices.Contains(care.SignedOut, refusal.Code) {
-		err = d.ring(r.Context(), web.Session{}, back) // the next page ends the session
+	refusal, refused := protocol.AsRefusal(err)
+	signedOut := refused && slices.Contains(care.SignedOut, refusal.Code)
+	if signedOut {
+		err = d.ring(r.Context(), web.Session{}, back)
 	}
 	if err != nil {
 		d.Host.Refuse(w, r, err)
+		return
+	}
+	if signedOut { // back belongs to the session, but its first aid outlasts it
+		d.Host.SignOut(w, r)
+		http.Redirect(w, r, d.Host.AfterTurn(web.CallingPath), http.StatusSeeOther)
 		return
 	}
 	// An emergency page asks to stay, since it has the address and the first aid. That of a failed form has no URL.
@@ -217,7 +224,7 @@ func (d *Door) call(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, back, http.StatusSeeOther)
 		return
 	}
-	http.Redirect(w, r, "/identity/calling?back="+url.QueryEscape(back), http.StatusSeeOther)
+	http.Redirect(w, r, web.CallingPath+"?back="+url.QueryEscape(back), http.StatusSeeOther)
 }
 
 func (d *Door) ring(ctx context.Context, who web.Session, path string) error {

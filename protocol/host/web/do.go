@@ -246,7 +246,8 @@ func (h *Host) next(r *http.Request, a care.Answer) string {
 // endsSession reports whether a refusal says that who comes is not let in any more, whatever they ask for.
 func endsSession(r *protocol.Refusal) bool { return slices.Contains(care.SignedOut, r.Code) }
 
-func (h *Host) signOut(w http.ResponseWriter, r *http.Request) {
+// SignOut ends the request's session, and tells the channel.
+func (h *Host) SignOut(w http.ResponseWriter, r *http.Request) {
 	h.noticeLeaving(w, r)
 	who := h.Sessions.Of(r)
 	h.Sessions.End(w, r)
@@ -259,7 +260,7 @@ func (h *Host) signOut(w http.ResponseWriter, r *http.Request) {
 // nothing of it on the screen: mode and language go back too.
 func (h *Host) leave(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
-	h.signOut(w, r)
+	h.SignOut(w, r)
 	h.forgetLook(w, r)
 	if h.Channel == care.Kiosk { // a desk's browser keeps what belongs to the computer, such as its half of a PIN's key
 		w.Header().Set("Clear-Site-Data", `"cache", "storage"`)

@@ -113,8 +113,8 @@ func (h *Host) adviseEmergency(w http.ResponseWriter, r *http.Request, who Sessi
 		h.Tire(r)
 		page.Stored = h.alarmAtKiosk(d.flag)
 	case endsSession(refusal):
-		h.signOut(w, r)
-		page.Stored = h.alarmAtKiosk(d.flag)
+		page.Stored = h.alarmAtKiosk(d.flag) // first: once the session ends, the open page waits only briefly for this one
+		h.SignOut(w, r)
 	default:
 		page.Stored = h.raiseAlarm(r, who, action, d)
 	}

@@ -38,10 +38,14 @@ func (h *Host) caller(viewer Session) Session {
 	return viewer
 }
 
-// AfterTurn is where the screen goes when a turn ends by itself: to the first aid if it shows some, or else to exit.
+// AfterTurn is where the screen goes when a turn ends by itself: to the first aid if it shows some, to what follows
+// a refused session, or else to exit.
 func (h *Host) AfterTurn(exit string) string {
 	if h.firstAid.Load() != nil {
 		return firstAidPath
+	}
+	if ended := h.ended.Load(); ended != nil {
+		return ended.next
 	}
 	return exit
 }

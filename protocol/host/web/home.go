@@ -87,7 +87,7 @@ func (h *Host) waiting(r *http.Request, who Session, frame *screen.Chrome, home 
 
 func (h *Host) home(w http.ResponseWriter, r *http.Request) {
 	h.noticeLeaving(w, r)
-	h.firstAid.Store(nil)
+	h.forgetLastPage()
 	h.homeShown.Store(h.Now().Unix())
 	who := h.Sessions.Of(r)
 	frame := h.chrome(r, who)

@@ -107,6 +107,7 @@ type Host struct {
 	turn     atomic.Value                         // a random string, renewed at a kiosk's welcome page
 	asked    atomic.Pointer[screening.Unanswered] // the latest timed question of a kiosk
 	firstAid atomic.Pointer[shownFirstAid]        // on a kiosk's open page
+	ended    atomic.Pointer[endedTurn]            // until the kiosk opens another page
 
 	homeShown atomic.Int64 // Unix seconds
 }
@@ -174,6 +175,7 @@ func New(c Config) (*Host, error) {
 	h.mux.Handle("POST "+screen.LeavePath, http.HandlerFunc(h.leave))
 	h.mux.HandleFunc("GET "+screen.KeepAlivePath, keepSession)
 	h.mux.HandleFunc("GET "+firstAidPath, h.firstAidPage)
+	h.mux.HandleFunc("GET "+signedOutPath, h.signedOutPage)
 	h.mountMenu()
 	h.mountDrafts()
 	h.mountAlarms()

@@ -190,7 +190,7 @@ func (s *stream) repaint(ctx context.Context, why repaintReason) error {
 	now, refusal := region.html, region.refusal
 	s.await(ctx, region.watch, calm)
 	if who := s.host.Sessions.Of(s.request); refusal != nil && endsSession(refusal) {
-		s.host.Sessions.end(who)
+		s.host.endFromStream(s.request, who, s.page, refusal)
 		return refusal // the browser comes again by itself, with the session that it has by then
 	} else if refusal != nil {
 		s.refused = who.IsVisitor()

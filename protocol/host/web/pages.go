@@ -20,7 +20,7 @@ import (
 func (h *Host) page(p servedPage) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h.noticeLeaving(w, r)
-		h.firstAid.Store(nil)
+		h.forgetLastPage()
 		if h.lacks(r.URL.Path, nil) { // reached by a spoken command or an old link
 			h.Fail(w, r, protocol.Refuse("no-device", "这台自助机没有接这项服务要用的设备，请找村医").Offer("/"))
 			return
@@ -33,12 +33,17 @@ func (h *Host) page(p servedPage) http.Handler {
 		err := h.ask(r, who, p, h.values(p.Path, r), func(s seen) {
 			if file, ok := s.body.(care.File); ok {
 				export = &file
-			} else if to, ok := s.body.(redirected); ok {
+			} else if to, ok := s.body.(redirected); ok && to.RedirectPath() != "" {
 				next = screen.SafeBack(to.RedirectPath())
 			} else if next = nextInQueue(r, s.body); next == "" {
 				drawn = h.withDrafts(r, who, h.draw(r, p, who, at, s, nil))
 			}
 		})
+		if refusal, refused := protocol.AsRefusal(err); refused && endsSession(refusal) && h.continuesAsVisitor(r, &p) {
+			h.SignOut(w, r)
+			http.Redirect(w, r, r.URL.RequestURI(), http.StatusSeeOther)
+			return
+		}
 		if err != nil {
 			h.fail(w, r, who, err)
 			return
@@ -115,7 +120,7 @@ type Titled interface{ PageTitle() string }
 // lies open, the way back.
 type Framed interface{ Frame(*screen.Chrome) }
 
-// redirected is a page's content that only names the page to open.
+// redirected is a page's content that names another page to open, unless the path is empty.
 type redirected interface{ RedirectPath() string }
 
 // sheet is a page that is ready to be sent; without html it could not be drawn.
@@ -249,6 +254,9 @@ type Sorry struct {
 // Done reports whether the request only repeated a success.
 func (s Sorry) Done() bool { return s.Code == care.AlreadyDone }
 
+// SignsIn reports whether Next leads to the sign-in.
+func (s Sorry) SignsIn() bool { return strings.HasPrefix(s.Next, "/identity/signin") }
+
 // say puts a refusal into the reader's words.
 func (h *Host) say(r *http.Request, refusal *protocol.Refusal) string {
 	_, lang := lookOf(r)
@@ -261,7 +269,7 @@ func (h *Host) refuse(w http.ResponseWriter, r *http.Request, refusal *protocol.
 		title = "暂不可办理"
 	}
 	if endsSession(refusal) {
-		h.signOut(w, r) // else the way to the sign-in were refused too
+		h.SignOut(w, r) // else the way to the sign-in were refused too
 	}
 	if refusal.Code == care.AlreadyDone {
 		title = "已经办好了"

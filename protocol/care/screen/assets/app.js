@@ -246,10 +246,14 @@
 
   // ---- the host leads on ---------------------------------------------------
   // A card was read or taken away: the host's stream puts a link into the page,
-  // and without script it is pressed by hand.
+  // and without script it is pressed by hand. A request that is under way goes first: if it
+  // has ended the session, its answer may be the first aid.
   const lead = () => {
     const a = document.querySelector('a[data-go]');
-    if (a) { observer.disconnect(); location.assign(a.href); }
+    if (!a) return;
+    observer.disconnect();
+    if (leavingUntil > Date.now()) setTimeout(lead, leavingUntil - Date.now());
+    else location.assign(a.href);
   };
   const observer = new MutationObserver(lead);
   observer.observe(document.body, { childList: true, subtree: true });

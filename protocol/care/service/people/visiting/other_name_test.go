@@ -219,6 +219,10 @@ func TestAHeldReadingIsAssignedOnceThePatientIsIdentified(t *testing.T) {
 			w.shows(w.host, hostDoctor, "exam.entering", form{"person": w.person}, typedName)
 			w.enter("exam.enter", "systolic=230&diastolic=130&technique=own-device")
 			held := w.heldReading().ID
+			saved := caretest.Show[vitalsigns.ReadingPage](w.host, hostDoctor, "exam.reading", form{"observation": held})
+			if saved.RedirectPath() != w.heldReading().Href {
+				t.Errorf("the saved form leads to %q", saved.RedirectPath())
+			}
 			w.host.Refused("other-name", hostDoctor, "exam.assign", form{"reading": held, "person": w.person})
 
 			person := identify(w)

@@ -31,7 +31,12 @@ type ReadingPage struct {
 	People  screen.Choices
 
 	Unconsented []Unconsented // found, but not among People
+
+	heldPath string // set alone, if the reading was held
 }
+
+// RedirectPath is the page of a held reading. An entry form cannot know beforehand whether its reading will be held.
+func (p ReadingPage) RedirectPath() string { return p.heldPath }
 
 // Unconsented is a resident to whom a reading can be moved once they consent.
 type Unconsented struct {
@@ -58,6 +63,13 @@ type readingInput struct {
 func readingPage() care.View {
 	return care.Show(care.View{Name: "exam.reading", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true},
 		func(l *care.Look, in readingInput) (ReadingPage, error) {
+			held, err := care.ReadOrNone(l, HeldKind, in.Observation)
+			if err != nil {
+				return ReadingPage{}, err
+			}
+			if held.State == Waiting && held.Site == l.Site() {
+				return ReadingPage{heldPath: heldPath(in.Observation)}, nil
+			}
 			o, rec, err := find(l, in.Observation)
 			if err != nil {
 				return ReadingPage{}, err
