@@ -15,7 +15,7 @@ import (
 func setAll(v reflect.Value, n, depth int) {
 	const maxDepth = 8
 	switch {
-	case depth > maxDepth || !v.CanSet() && v.Kind() != reflect.Struct:
+	case depth > maxDepth:
 		return
 	case v.Type() == reflect.TypeFor[time.Time]():
 		v.Set(reflect.ValueOf(time.Unix(int64(n), 0).UTC()))
@@ -33,8 +33,10 @@ func setAll(v reflect.Value, n, depth int) {
 	case reflect.Bool:
 		v.SetBool(n%2 == 1)
 	case reflect.Struct:
-		for _, field := range v.Fields() {
-			setAll(field, n, depth+1)
+		for field, value := range v.Fields() {
+			if field.IsExported() || field.Anonymous {
+				setAll(value, n, depth+1)
+			}
 		}
 	case reflect.Pointer:
 		if v.IsNil() {
