@@ -61,8 +61,18 @@ func (a *Action) FromForm(values map[string][]string) ([]byte, error) {
 // acts for themself and that consent was given; when it has Check() error the
 // Engine calls it before anything is read.
 func Do[In any](a Action, run func(d *Deed, in In) error) Action {
-	a.input, a.run = reflect.TypeFor[In](), func(d *Deed, in any) error { return run(d, in.(In)) }
+	a.bind(run)
 	return a
+}
+
+// bind calls by reflection, since a closure would be compiled again for each action.
+func (a *Action) bind(run any) {
+	f := reflect.ValueOf(run)
+	a.input = f.Type().In(1)
+	a.run = func(d *Deed, in any) error {
+		err, _ := f.Call([]reflect.Value{reflect.ValueOf(d), reflect.ValueOf(in)})[0].Interface().(error)
+		return err
+	}
 }
 
 // Deed is one run of an action: the records, and who does it.

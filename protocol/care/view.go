@@ -46,9 +46,19 @@ func (v *View) FromForm(values map[string][]string) ([]byte, error) {
 
 // Show makes a view of a function from records to a page's content.
 func Show[In, Out any](v View, run func(l *Look, in In) (Out, error)) View {
-	v.input = reflect.TypeFor[In]()
-	v.run = func(l *Look, in any) (any, error) { return run(l, in.(In)) }
+	v.bind(run)
 	return v
+}
+
+// bind calls by reflection, since a closure would be compiled again for each view.
+func (v *View) bind(run any) {
+	f := reflect.ValueOf(run)
+	v.input = f.Type().In(1)
+	v.run = func(l *Look, in any) (any, error) {
+		out := f.Call([]reflect.Value{reflect.ValueOf(l), reflect.ValueOf(in)})
+		err, _ := out[1].Interface().(error)
+		return out[0].Interface(), err
+	}
 }
 
 // Look is one run of a view: the records, who looks, and what they saw.
