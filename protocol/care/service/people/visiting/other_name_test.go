@@ -182,6 +182,14 @@ func TestReadingsUnderAStrangersNumberAreHeld(t *testing.T) {
 			func(w *villages) { w.host.Do(w.vouched(), "exam.start", turn(w)) },
 			(*villages).sendPressure,
 		},
+		"turn ended with the kiosk's session": {
+			func(w *villages) { w.host.Do(w.vouched(), "exam.start", turn(w)) },
+			func(w *villages, systolic protocol.Decimal) {
+				w.host.Do(hostDoctor, "exam.stop", vitalsigns.Stop{Terminal: "kiosk"})
+				w.Advance(time.Minute)
+				w.sendPressure(systolic)
+			},
+		},
 		"turn started by staff": {func(*villages) {}, func(w *villages, systolic protocol.Decimal) {
 			w.host.Do(hostDoctor, "exam.start", turn(w))
 			w.sendPressure(systolic)
@@ -197,7 +205,7 @@ func TestReadingsUnderAStrangersNumberAreHeld(t *testing.T) {
 					t.Errorf("the alarm rings: %t", !critical)
 				}
 				held := w.heldReading()
-				w.shows(w.host, hostDoctor, "exam.assigning", form{"reading": held.ID}, typedName, "!"+card.Name)
+				w.shows(w.host, hostDoctor, "exam.assigning", form{"reading": held.ID}, typedName, "!"+card.Name, "姓名与证件号不符")
 			})
 		}
 	}

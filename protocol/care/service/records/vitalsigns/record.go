@@ -110,7 +110,8 @@ func record() care.Action {
 		if err != nil {
 			return err
 		}
-		if why == "" && contested != "" {
+		endedJustNow := why == heldLate && session.recent(o.Received) // a contested name ends the kiosk's session and turn
+		if contested != "" && (why == "" || endedJustNow) {
 			why = heldOtherName
 		}
 		if why != "" {
