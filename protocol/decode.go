@@ -16,7 +16,7 @@ type Migrator interface {
 // Decode reads a value into a record. Duplicate names and broken UTF-8 are
 // errors; unknown names go to the record's Rest. A Migrator is converted, while the stored revision stays as it is.
 func Decode(v Value, record any) error {
-	decodes.Add(1)
+	Decodes.Add(1)
 	if err := json.Unmarshal(v, record); err != nil {
 		return fmt.Errorf("decode %T: %w", record, err)
 	}
@@ -26,7 +26,5 @@ func Decode(v Value, record any) error {
 	return nil
 }
 
-var decodes atomic.Uint64
-
-// Decodes is how many values this process has parsed, for the test of costs.
-func Decodes() uint64 { return decodes.Load() }
+// Decodes counts the values that this process has parsed, for the test of costs.
+var Decodes atomic.Uint64

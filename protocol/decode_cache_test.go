@@ -28,11 +28,11 @@ func cachedRevision(person string) *Write {
 
 func decodeOrder(t testing.TB, w *Write) (order cachedOrder, parsed uint64) {
 	t.Helper()
-	before := Decodes()
+	before := Decodes.Load()
 	if err := w.Decode(&order); err != nil {
 		t.Fatal(err)
 	}
-	return order, Decodes() - before
+	return order, Decodes.Load() - before
 }
 
 func TestARevisionIsParsedOnceUntilForgotten(t *testing.T) {

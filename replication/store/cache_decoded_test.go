@@ -15,12 +15,12 @@ func mustForgetDecoded(t *testing.T, event func()) {
 		var record struct {
 			Name string `json:"name"`
 		}
-		before := protocol.Decodes()
+		before := protocol.Decodes.Load()
 		must(t, w.Decode(&record))
 		if record.Name != t.Name() {
 			t.Fatalf("decoded %+v", record)
 		}
-		return protocol.Decodes() - before
+		return protocol.Decodes.Load() - before
 	}
 	parse()
 	if parse() != 0 {

@@ -75,7 +75,7 @@ func (s *Snapshot) plan(q protocol.Query) (*plan, error) {
 // scan merges the stored rows with those of Changes that are not stored yet.
 func (s *Snapshot) scan(q protocol.Query, over layers) iter.Seq2[protocol.Record, error] {
 	return func(yield func(protocol.Record, error) bool) {
-		indexScans.Add(1)
+		IndexScans.Add(1)
 		p, err := s.plan(q)
 		if err != nil {
 			yield(protocol.Record{}, err)

@@ -31,11 +31,9 @@ type Snapshot struct {
 
 var _ protocol.Reader = (*Snapshot)(nil)
 
-var recordReads, indexScans atomic.Uint64
-
-// ReadCounts is how many records this process's stores have been asked for, alone or in a scan, and in how many scans.
-// It is for the test of costs.
-func ReadCounts() (records, scans uint64) { return recordReads.Load(), indexScans.Load() }
+// RecordReads and IndexScans count what this process's stores have been asked for, for the test of costs. A record counts
+// whether it is read alone or in a scan.
+var RecordReads, IndexScans atomic.Uint64
 
 // At gives the same look with another time, for several orders that share it.
 func (s *Snapshot) At(now time.Time, clock protocol.ClockState) *Snapshot {
@@ -61,7 +59,7 @@ func (s *Snapshot) PersonID(documentType, number string) protocol.ID {
 
 // Get gives a record with all its heads, newest first.
 func (s *Snapshot) Get(ref protocol.Ref) (protocol.Record, error) {
-	recordReads.Add(1)
+	RecordReads.Add(1)
 	if heads, ok := s.read.get(ref); ok {
 		return protocol.Record{Ref: ref, Heads: heads}, nil
 	}
@@ -91,7 +89,7 @@ func (s *Snapshot) Get(ref protocol.Ref) (protocol.Record, error) {
 
 // Heads names the heads of a record.
 func (s *Snapshot) Heads(ref protocol.Ref) ([]protocol.Rev, error) {
-	recordReads.Add(1)
+	RecordReads.Add(1)
 	b, err := s.recall(recordKey(ref))
 	if err != nil {
 		return nil, err
@@ -148,7 +146,7 @@ const Moved = `{"movedAfterCollision":true}`
 // heads to their parents, so that what is here is complete and what never came
 // is left out.
 func (s *Snapshot) History(ref protocol.Ref) ([]protocol.Head, error) {
-	recordReads.Add(1)
+	RecordReads.Add(1)
 	row, err := s.record(ref)
 	if err != nil {
 		return nil, err
@@ -189,7 +187,7 @@ func (s *Snapshot) History(ref protocol.Ref) ([]protocol.Head, error) {
 
 // AllAbout lists the revisions in a person's scope, without their values.
 func (s *Snapshot) AllAbout(person protocol.ID) (all []protocol.Head, err error) {
-	indexScans.Add(1)
+	IndexScans.Add(1)
 	err = s.each(scopePrefix(protocol.PersonScope(person)), func(key, _ []byte) error {
 		_, rev, err := parseScopeKey(key)
 		if err != nil {

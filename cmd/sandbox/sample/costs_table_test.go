@@ -51,10 +51,10 @@ func costOfWork(work func()) cost {
 func processCost() cost {
 	var memory runtime.MemStats
 	runtime.ReadMemStats(&memory)
-	records, scanned := store.ReadCounts()
+	records, scanned := store.RecordReads.Load(), store.IndexScans.Load()
 	return cost{
 		reads:     int(records),
-		decodes:   int(protocol.Decodes()),
+		decodes:   int(protocol.Decodes.Load()),
 		scans:     int(scanned),
 		kibibytes: int(memory.TotalAlloc >> 10),
 	}

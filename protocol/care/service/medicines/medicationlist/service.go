@@ -96,8 +96,3 @@ var medicationList = care.Derivation{
 	Action:    care.Action{Name: "taking.reconcile", Title: "按医嘱更新用药清单", Purpose: care.ForCare, Lane: protocol.Clinical},
 	Reconcile: reconcile,
 }
-
-// kinds: what people take (chart.MedicationStatement) is the medicine service's, whose judge reads it.
-func kinds() []care.Kind {
-	return []care.Kind{PrintKind.Kind(), DayKind.Kind()}
-}

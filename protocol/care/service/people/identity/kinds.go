@@ -51,7 +51,3 @@ func kinds() []care.Kind {
 
 var wayInKind = care.Declare[care.WayIn](care.KindWayIn, protocol.ClassInternal, protocol.RetainOperational,
 	care.Kind{Merge: mergeWayIn, Decider: care.Security, Stands: true})
-
-func plain(k protocol.Kind, c protocol.Class, keep protocol.Retention, by ...protocol.Index) protocol.KindSpec {
-	return protocol.KindSpec{Kind: k, Class: c, Retention: keep, Indexes: by}
-}

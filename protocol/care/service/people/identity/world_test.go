@@ -101,3 +101,7 @@ func personAt(t testing.TB, s *caretest.Site, id care.ID) (p care.Person) {
 	})
 	return p
 }
+
+func plain(k protocol.Kind, c protocol.Class, keep protocol.Retention, by ...protocol.Index) protocol.KindSpec {
+	return protocol.KindSpec{Kind: k, Class: c, Retention: keep, Indexes: by}
+}

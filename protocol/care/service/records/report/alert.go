@@ -59,7 +59,7 @@ func AlertsOf(in *diagnosticreport.Incoming) []diagnosticreport.Alert {
 		case r.Status == diagnosticreport.Cancelled:
 			continue
 		case r.assessment.IsCritical():
-			out = append(out, diagnosticreport.Alert{diagnosticreport.AlertCritical, strings.TrimSpace(r.Name + " " + r.Value + " " + unitWords(r.Unit))})
+			out = append(out, diagnosticreport.Alert{Level: diagnosticreport.AlertCritical, Text: strings.TrimSpace(r.Name + " " + r.Value + " " + unitWords(r.Unit))})
 		case r.Told() && r.needsReading():
 			unassessed += r.Name + r.Value
 		}
@@ -69,10 +69,10 @@ func AlertsOf(in *diagnosticreport.Incoming) []diagnosticreport.Alert {
 	}
 	out = append(out, findings("", in.Comment, commentLevel)...)
 	if in.Critical && highest(out) < diagnosticreport.AlertCritical {
-		out = append(out, diagnosticreport.Alert{diagnosticreport.AlertCritical, in.Title})
+		out = append(out, diagnosticreport.Alert{Level: diagnosticreport.AlertCritical, Text: in.Title})
 	}
 	if (unassessed != "" || len(all) == 0) && in.Status.Issued() {
-		out = append(out, diagnosticreport.Alert{diagnosticreport.AlertUnassessed, fingerprint(unassessed, diagnosticreport.Attachments(in.Panels))})
+		out = append(out, diagnosticreport.Alert{Level: diagnosticreport.AlertUnassessed, Text: fingerprint(unassessed, diagnosticreport.Attachments(in.Panels))})
 	}
 	return tidyAlerts(out)
 }
@@ -104,7 +104,7 @@ func (r *result) needsReading() bool {
 
 func findings(title, text string, emergency diagnosticreport.AlertLevel) (out []diagnosticreport.Alert) {
 	for _, f := range clinical.ExaminationFindings(title, text) {
-		a := diagnosticreport.Alert{diagnosticreport.AlertSerious, f.Text}
+		a := diagnosticreport.Alert{Level: diagnosticreport.AlertSerious, Text: f.Text}
 		if f.Emergency {
 			a.Level = emergency
 		}

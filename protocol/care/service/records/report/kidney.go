@@ -22,7 +22,7 @@ const (
 // kidneyFailureAlerts reports an eGFR, stated or estimated, of kidney failure. It is no critical value of the laboratory's.
 func kidneyFailureAlerts(in *diagnosticreport.Incoming) []diagnosticreport.Alert {
 	if egfr, _, found := lowestEGFR(in); found && egfr < failingEGFR {
-		return []diagnosticreport.Alert{{diagnosticreport.AlertSerious, fmt.Sprintf("eGFR %d", int(egfr))}}
+		return []diagnosticreport.Alert{{Level: diagnosticreport.AlertSerious, Text: fmt.Sprintf("eGFR %d", int(egfr))}}
 	}
 	return nil
 }
@@ -43,7 +43,7 @@ func kidneyInjuryAlerts(d *care.Deed, in *diagnosticreport.Incoming, person care
 	otherReport := before.Source != diagnosticreport.ReportKind.Ref(ReportID(in.Source, in.Number))
 	isBaseline := before.Holds() && otherReport && !before.At.After(at) && at.Sub(before.At) <= baselineAge
 	if isBaseline && egfr < injuryShare*before.Sample.Value {
-		return []diagnosticreport.Alert{{diagnosticreport.AlertSerious, fmt.Sprintf("eGFR %d (↓ > 50%%)", int(egfr))}}, nil
+		return []diagnosticreport.Alert{{Level: diagnosticreport.AlertSerious, Text: fmt.Sprintf("eGFR %d (↓ > 50%%)", int(egfr))}}, nil
 	}
 	return nil, nil
 }

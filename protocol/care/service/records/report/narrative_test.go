@@ -15,7 +15,7 @@ func TestEachPanelIsGradedByItsOwnExamination(t *testing.T) {
 		t.Errorf("a removed appendix has level %d, want an ordinary task", got)
 	}
 	both := Join(specimen, scan)
-	if got := AlertsOf(&both); got[0] != (diagnosticreport.Alert{diagnosticreport.AlertCritical, "出血"}) || got[1].Level == diagnosticreport.AlertCritical {
+	if got := AlertsOf(&both); got[0] != (diagnosticreport.Alert{Level: diagnosticreport.AlertCritical, Text: "出血"}) || got[1].Level == diagnosticreport.AlertCritical {
 		t.Errorf("got %v, want only the bleeding to be critical", got)
 	}
 }

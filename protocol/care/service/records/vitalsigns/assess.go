@@ -91,7 +91,7 @@ func assessValue(v *observation.Value, p clinical.Patient) (rule string) {
 	r := clinical.AssessVital(vitalOf(v.Code), v.Quantity(), p)
 	v.Flag = observation.Flag(r.Assessment)
 	if r.Low != "" {
-		v.Range = &observation.Range{protocol.Decimal(r.Low), protocol.Decimal(r.High)}
+		v.Range = &observation.Range{Low: protocol.Decimal(r.Low), High: protocol.Decimal(r.High)}
 	}
 	return r.Rule
 }

@@ -204,8 +204,8 @@ func TestTheMergeRuleLetsWithdrawalWin(t *testing.T) {
 	at := time.Date(2030, 1, 7, 9, 0, 0, 0, time.UTC)
 	plain := observation.Observation{Person: grandma, Status: observation.Final}
 	odd := observation.Observation{Person: uncle, Status: observation.Final}
-	early := observation.Observation{Person: grandma, Status: observation.EnteredInError, Fault: &observation.Fault{"a", "d1", at}}
-	late := observation.Observation{Person: grandma, Status: observation.EnteredInError, Fault: &observation.Fault{"b", "d2", at.Add(time.Second)}}
+	early := observation.Observation{Person: grandma, Status: observation.EnteredInError, Fault: &observation.Fault{Reason: "a", By: "d1", At: at}}
+	late := observation.Observation{Person: grandma, Status: observation.EnteredInError, Fault: &observation.Fault{Reason: "b", By: "d2", At: at.Add(time.Second)}}
 	moved, elsewhere := late, late
 	moved.MovedTo, elsewhere.MovedTo = "x", "y"
 	for name, c := range map[string]struct {

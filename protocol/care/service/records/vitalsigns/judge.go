@@ -54,7 +54,7 @@ func valueOf(r Reading) observation.Value {
 
 // convertValue brings a number into the unit in which its code is kept.
 func convertValue(v *observation.Value, r Reading) {
-	v.Raw = &observation.Raw{r.Value, r.Unit}
+	v.Raw = &observation.Raw{Value: r.Value, Unit: r.Unit}
 	m, known := observation.Measures[v.Code]
 	unit, _ := clinical.ParseUnit(r.Unit)
 	conv, fits := m.Units[string(unit)]

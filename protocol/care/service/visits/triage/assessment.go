@@ -60,7 +60,8 @@ func keepVerdict(a *riskassessment.Assessment, c screening.Complaint, r rules.Re
 	a.NoRecords, a.Version = c.NoRecords, rules.Default().Version
 	a.Urgency, a.Flag, a.Errand, a.Suggested, a.Reasons = r.Urgency, r.Flag, r.Errand, r.Departments, r.Reasons
 	for _, condition := range r.Conditions {
-		a.Cards = append(a.Cards, riskassessment.Card{condition.Code, condition.Name, adviceFor(r, condition)})
+		card := riskassessment.Card{Code: condition.Code, Name: condition.Name, Advice: adviceFor(r, condition)}
+		a.Cards = append(a.Cards, card)
 	}
 	open := openQuestion(c, r)
 	a.Pending = riskassessment.Reply{Question: open.Question, Text: open.Wording}
