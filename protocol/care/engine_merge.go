@@ -9,12 +9,6 @@ import (
 	"xiangyi/protocol/internal/merge"
 )
 
-// WithEdits is the kind with these exceptions to the three-way merge.
-func (k Kind) WithEdits(rules MergeRules) Kind {
-	k.Edits = rules
-	return k
-}
-
 // WithSigns gives the kind with those signings.
 func (k Kind) WithSigns(signs ...Signing) Kind {
 	k.Signs = signs
