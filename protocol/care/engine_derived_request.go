@@ -114,6 +114,11 @@ func (q *derivingRequest) recordReads(in *derivedInputs) {
 	for ref := range in.refs {
 		live.noteRef(ref)
 	}
+	for e := range in.envelopes {
+		if !e.scanned {
+			live.noteShown(e.kind, e.subject)
+		}
+	}
 	for scan := range in.scans {
 		if memo.recorded[scan] {
 			continue

@@ -148,6 +148,10 @@ func (re *Reaction) Answers(c *protocol.Change) bool {
 // does. The next one then sees what that wrote.
 func (r *Reactor) answer(ctx context.Context, it protocol.Item, unsaved *backlogSinceSave) error {
 	for left := r.Reactions; len(left) > 0; {
+		if r.handler(&left[0], &it) == nil { // a Change that nothing answers, such as a view's, needs no snapshot
+			left = left[1:]
+			continue
+		}
 		n, err := r.untilRequest(ctx, left, &it, unsaved)
 		if err != nil { // damage shows only at a snapshot's end, so it may be any of them
 			for i := range n {

@@ -26,6 +26,7 @@ type Reads struct {
 	people   map[ID]bool            // whose records the other scans concern; true after AllAbout
 	indexes  map[protocol.Kind][]protocol.Index
 	validFor time.Duration // see ValidFor
+	audited  *auditedFacts // see Repaint
 }
 
 var readsSeed = maphash.MakeSeed()
@@ -42,7 +43,13 @@ func scanHash(kind protocol.Kind, index *protocol.Index, match []string) uint64 
 }
 
 // Bytes estimates the memory that the reads take.
-func (r *Reads) Bytes() int { return 32*(len(r.refs)+len(r.scans)) + 96*(len(r.kinds)+len(r.people)) }
+func (r *Reads) Bytes() int {
+	n := 32*(len(r.refs)+len(r.scans)) + 96*(len(r.kinds)+len(r.people))
+	if r.audited != nil {
+		n += 32 * len(r.audited.facts)
+	}
+	return n
+}
 
 // ValidFor is how long what the view showed stays true without any Change: until the time of a RepaintAt, and at most
 // until midnight, when its queries name another day. It is zero if no view ran.
@@ -147,6 +154,7 @@ func (e *Engine) liveReads(ctx context.Context, rd protocol.Reader, who protocol
 	}
 	*reads = Reads{
 		Basis:    reads.Basis,
+		audited:  reads.audited,
 		refs:     map[uint64]bool{},
 		scans:    map[uint64]int64{},
 		kinds:    map[protocol.Kind]bool{},
@@ -160,13 +168,14 @@ func (e *Engine) liveReads(ctx context.Context, rd protocol.Reader, who protocol
 	if subject != "" {
 		reads.people[subject] = false
 	}
-	return &liveReads{reads: reads, subjects: map[ID]ID{}, onePerson: subject != ""}
+	return &liveReads{reads: reads, subjects: map[ID]ID{}, facts: map[uint64]bool{}, onePerson: subject != ""}
 }
 
 // liveReads fills a view's Reads. If it is nil, it notes no read by name.
 type liveReads struct {
 	reads     *Reads
-	subjects  map[ID]ID // of the minted records that were read
+	subjects  map[ID]ID       // of the minted records that were read
+	facts     map[uint64]bool // see auditedFacts
 	onePerson bool
 }
 
@@ -226,6 +235,7 @@ func subjectOf(rec *protocol.Record) ID {
 // also names things of other people.
 func (r *liveReads) noteFound(ref protocol.Ref, subject ID) {
 	r.noteRef(ref)
+	r.noteShown(ref.Kind, subject)
 	if subject != "" && strings.Count(string(ref.ID), ".") >= 3 {
 		r.subjects[ref.ID] = subject
 	}

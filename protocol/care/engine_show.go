@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"time"
 
 	"xiangyi/protocol"
 )
@@ -13,10 +14,10 @@ import (
 // record says whose data it was and how many records, not what they said.
 func (e *Engine) Show(ctx context.Context, r Request) (any, error) {
 	s, err := e.look(ctx, r)
-	if err != nil || s.order == nil {
-		return s.body, err
+	if err != nil {
+		return nil, err
 	}
-	return s.body, e.note(ctx, *s.order, protocol.Seen, "")
+	return s.body, e.audit(ctx, &s)
 }
 
 // ShowWhile is Show for whoever has work to do with what is shown, such as drawing a page: that goes
@@ -31,7 +32,7 @@ func (e *Engine) ShowWhile(ctx context.Context, r Request, draw func(body any, h
 	if s.order == nil {
 		noted <- nil
 	} else {
-		go func() { noted <- e.note(ctx, *s.order, protocol.Seen, "") }()
+		go func() { noted <- e.audit(ctx, &s) }()
 	}
 	draw(s.body, s.head)
 	return <-noted
@@ -41,7 +42,10 @@ func (e *Engine) ShowWhile(ctx context.Context, r Request, draw func(body any, h
 type sight struct {
 	body  any
 	head  Banner
-	order *protocol.Order // to be put on record about it; nil when nobody's data were seen
+	order *protocol.Order // to be put on record about it; nil when nobody's data were seen, or nothing new
+
+	reads  *Reads        // of a page that stands open
+	covers *auditedFacts // for reads, once order is on record
 }
 
 // look runs a view. A refusal is on record when it returns.
@@ -57,11 +61,12 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 		order.Subject = s.Subject()
 	}
 	var look *Look
+	var today time.Time
 	err = e.store.View(ctx, func(rd protocol.Reader) error {
 		s, named := e.begin(rd), namedIDs(nil, reflect.ValueOf(in))
 		s.live = e.liveReads(ctx, rd, r.Actor, order.Subject)
 		look = s.forView(&v, r.Actor, named)
-		look.subject = order.Subject
+		look.subject, today = order.Subject, Today(rd)
 		all := look.beneath(ruleClearance)
 		err := v.admits(all, r.Actor)
 		if err == nil && !allowed(v.Roles, Visitor) {
@@ -102,6 +107,12 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 	}
 	if v.Personal || look.download != nil {
 		out.order = look.audited(order)
+	}
+	if out.order != nil && look.live != nil && look.download == nil {
+		out.reads, out.covers = look.live.reads, look.newFacts(*out.order, today)
+		if out.covers == nil {
+			out.order = nil
+		}
 	}
 	return out, nil
 }

@@ -65,6 +65,7 @@ func (s RequestScope) headsStored(ref protocol.Ref) ([]protocol.Rev, error) {
 func (s RequestScope) historyStored(ref protocol.Ref) ([]protocol.Head, error) {
 	history, err := s.store.History(ref)
 	s.live.noteRef(ref)
+	s.live.noteShownHeads(history)
 	return history, s.computing.noteRef(ref, 0, err)
 }
 
@@ -73,7 +74,9 @@ func (s RequestScope) allAboutStored(person ID) ([]protocol.Head, error) {
 		return nil, errNotReusable
 	}
 	s.live.noteAllAbout(person)
-	return s.store.AllAbout(person)
+	all, err := s.store.AllAbout(person)
+	s.live.noteShownHeads(all)
+	return all, err
 }
 
 func (s RequestScope) scanStored(q protocol.Query) iter.Seq2[protocol.Record, error] {

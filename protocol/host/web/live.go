@@ -89,6 +89,7 @@ type stream struct {
 
 	alarmVersion string // what a shared stream sent last
 
+	watch   pageWatch       // of the page as it was last read
 	changed <-chan struct{} // closed when the page may look different
 	unwatch context.CancelFunc
 }
@@ -143,7 +144,7 @@ func (s *stream) await(ctx context.Context, watch pageWatch, pause time.Duration
 	}
 	ctx, s.unwatch = context.WithCancel(ctx)
 	changed := make(chan struct{})
-	s.changed = changed
+	s.watch, s.changed = watch, changed
 	go func() {
 		if protocol.Pause(ctx, pause) != nil {
 			return
@@ -186,7 +187,7 @@ func (s *stream) repaint(ctx context.Context, why repaintReason) error {
 		render = s.host.renderRegion
 	}
 	viewer := s.host.Sessions.Of(s.request)
-	region := render(s.request, viewer, s.page, s.host.regionChrome(s.request, viewer))
+	region := render(s.request, viewer, s.watch.continued(*s.page), s.host.regionChrome(s.request, viewer))
 	now, refusal := region.html, region.refusal
 	s.await(ctx, region.watch, calm)
 	if who := s.host.Sessions.Of(s.request); refusal != nil && endsSession(refusal) {
@@ -241,7 +242,7 @@ func (s *stream) setClock() error {
 	return s.event(Event{ID: "bar-now", Template: "screen/now", Chrome: chrome})
 }
 
-// receiptDue reports whether a receipt on the page may have advanced. Each repaint is audited and so lengthens the
+// receiptDue reports whether a receipt on the page may have advanced. A repaint may be audited, which lengthens the
 // uplink queue: only an empty or shrinking queue counts, and only while the page still shows a pending receipt.
 func (s *stream) receiptDue(now screen.Sync) bool {
 	if s.page == nil || !slices.Contains(s.page.Live, screen.LiveReceipts) || s.settled {

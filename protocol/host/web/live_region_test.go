@@ -6,6 +6,7 @@ import (
 	"maps"
 	"net/http"
 	"net/http/httptest"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -90,9 +91,13 @@ func (room *waitingRoom) open(doctor care.ID, path string, times int) (streams [
 
 // write stores a note, and returns the runs of the view and the audited reads that it caused, by viewer.
 func (room *waitingRoom) write(id care.ID, text string) (runs, audited map[care.ID]int) {
+	return room.writeAbout("p-"+id, id, text)
+}
+
+func (room *waitingRoom) writeAbout(person, id care.ID, text string) (runs, audited map[care.ID]int) {
 	room.runs, audited = map[care.ID]int{}, map[care.ID]int{}
 	before := room.station.Last()
-	room.station.Seed(protocol.Ref{Kind: "note", ID: id}, "p1", &note{text})
+	room.station.Seed(protocol.Ref{Kind: "note", ID: id}, person, &note{text})
 	time.Sleep(time.Second)
 	synctest.Wait()
 	items, err := room.station.Model.Next(room.ctx, before, 1000, nil)
@@ -108,6 +113,8 @@ func (room *waitingRoom) write(id care.ID, text string) (runs, audited map[care.
 }
 
 func TestWriteRunsOneViewForEachViewerThatItConcerns(t *testing.T) {
+	// The race detector crashes if two processors run a bubble's timers at once (golang/go#78156), as 200 streams would.
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	synctest.Test(t, func(t *testing.T) {
 		room := newWaitingRoom(t)
 		streams, want := map[care.ID][]*httptest.ResponseRecorder{}, map[care.ID]int{}
@@ -147,6 +154,25 @@ func TestSharedRegionEndsWithTheViewersAccess(t *testing.T) {
 			}
 			if got := colleague[i].Body.String(); !strings.Contains(got, "second for d2") {
 				t.Errorf("the colleague was sent %s", got)
+			}
+		}
+	})
+}
+
+func TestRepaintIsAuditedOnlyForANewPerson(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		room := newWaitingRoom(t)
+		room.write("before", "one")
+		stream := room.open("d1", "/room/one", 1)[0]
+		for _, step := range []struct {
+			person, note care.ID
+			entries      int
+		}{{"p-before", "a", 0}, {"p2", "b", 1}, {"p2", "c", 0}, {"p-before", "d", 0}, {"p3", "e", 1}} {
+			if _, audited := room.writeAbout(step.person, step.note, "one"); audited["d1"] != step.entries {
+				t.Errorf("note %s about %s made %d audit entries, want %d", step.note, step.person, audited["d1"], step.entries)
+			}
+			if got := stream.Body.String(); !strings.Contains(got, string(step.note)+" for d1") {
+				t.Fatalf("note %s was not sent: %s", step.note, got)
 			}
 		}
 	})

@@ -21,12 +21,13 @@ type pageWatch struct {
 	liveOnly bool
 }
 
-// watchPage starts a watch, and returns a copy of the page whose view records its reads there.
+// watchPage starts a watch, and returns a copy of the page whose view records its reads there. A page that
+// continues a watch is audited as a repaint.
 func (h *Host) watchPage(p servedPage) (servedPage, pageWatch) {
 	if len(p.Live) > 0 || h.mayHaveBanner(&p) {
-		p.reads = &care.Reads{}
+		p.reads = p.reads.Repaint()
 	}
-	p.queue = &queueWatch{}
+	p.queue = p.queue.next()
 	return p, pageWatch{
 		watcher:  protocol.NewWatcher(h.Store),
 		reads:    p.reads,
@@ -35,6 +36,12 @@ func (h *Host) watchPage(p servedPage) (servedPage, pageWatch) {
 		live:     p.Live,
 		liveOnly: p.LiveOnly,
 	}
+}
+
+// continued returns a copy of the page for the run of its view that follows this watch.
+func (w pageWatch) continued(p servedPage) *servedPage {
+	p.reads, p.queue = w.reads, w.queue
+	return &p
 }
 
 // wait returns when the page may look different, which includes a feed that cannot be read.
@@ -65,7 +72,7 @@ func (w pageWatch) end() (time.Time, bool) {
 }
 
 func (w pageWatch) needsValues(c *protocol.Change) bool {
-	return w.reads != nil && w.reads.NeedsValues(c) || w.queue != nil && w.queue.reads.NeedsValues(c)
+	return w.reads != nil && w.reads.NeedsValues(c) || w.queue != nil && !w.queue.liveOnly && w.queue.reads.NeedsValues(c)
 }
 
 func (w pageWatch) touchedBy(c *protocol.Change) bool {

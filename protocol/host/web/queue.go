@@ -13,11 +13,28 @@ import (
 
 // queueWatch is what makes the list beside a live item look different. Its zero value watches nothing.
 type queueWatch struct {
-	reads care.Reads
-	live  []protocol.Kind
+	reads    care.Reads
+	live     []protocol.Kind
+	liveOnly bool
 }
 
-func (w *queueWatch) touched(c *protocol.Change) bool { return w != nil && w.reads.Touched(c, w.live) }
+// next starts the watch of a repaint. w may be nil.
+func (w *queueWatch) next() *queueWatch {
+	if w == nil {
+		return &queueWatch{}
+	}
+	return &queueWatch{reads: *w.reads.Repaint()}
+}
+
+func (w *queueWatch) touched(c *protocol.Change) bool {
+	switch {
+	case w == nil:
+		return false
+	case w.liveOnly:
+		return new(care.Reads).Touched(c, w.live)
+	}
+	return w.reads.Touched(c, w.live)
+}
 
 func paneOf(body any) *workqueue.Pane {
 	if page, ok := body.(workqueue.Page); ok {
@@ -60,10 +77,8 @@ func (h *Host) readQueue(ctx context.Context, who Session, address string, watch
 		return nil, err
 	}
 	if watch != nil {
-		watch.live = p.Live
-		if !p.LiveOnly {
-			ctx = care.WithReads(ctx, &watch.reads)
-		}
+		watch.live, watch.liveOnly = p.Live, p.LiveOnly
+		ctx = care.WithReads(ctx, &watch.reads)
 	}
 	body, err := h.Engine.Show(ctx, care.Request{Actor: h.Actor(who), Name: p.View, Input: input})
 	if err != nil {
