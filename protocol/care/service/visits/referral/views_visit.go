@@ -20,7 +20,8 @@ func OfVisit(l *care.Look, note care.ID) (*screen.Table, error) {
 	if !consented {
 		return nil, nil
 	}
-	referrals, err := find(l, 0, ReferralsByPerson.For(visit.Person))
+	since := care.StartOfDay(visit.At).AddDate(0, 0, -1) // the index has the last step, by the clock of the site that took it
+	referrals, err := find(l, 0, ReferralsByPerson.For(visit.Person).Since(since))
 	if err != nil {
 		return nil, err
 	}
