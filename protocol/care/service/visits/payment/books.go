@@ -101,24 +101,14 @@ func checkDesk(r protocol.Reader, who care.Actor) error {
 	return nil
 }
 
-// invoicesOf lists a person's orders: the payable ones, then those with payments, newest first.
-func (b Books) invoicesOf(r protocol.Reader, person care.ID) ([]*billing.Invoice, error) {
+// invoicesOf lists a person's orders: the payable ones, then those with payments, newest first. After so many of the
+// latter, it prices only the orders that may be payable.
+func (b Books) invoicesOf(r protocol.Reader, person care.ID, most int, listed func(*billing.Invoice) bool) ([]*billing.Invoice, error) {
 	open, err := care.ItemOpen(r, billing.PaymentItem)
 	if err != nil {
 		return nil, err
 	}
-	payments, err := care.All(r, billing.PaymentKind, billing.PaymentsByPerson.For(person).NewestFirst())
-	var orders []care.ID
-	for i := range payments {
-		orders = append(orders, payments[i].Value.Order)
-	}
-	for i := 0; i < len(b) && err == nil; i++ {
-		var ids []care.ID
-		ids, err = b[i].Recent(r, person)
-		for _, id := range ids {
-			orders = append(orders, care.OrderID(protocol.Ref{Kind: b[i].Kind, ID: id}))
-		}
-	}
+	orders, paid, err := b.ordersOf(r, person)
 	if err != nil {
 		return nil, err
 	}
@@ -129,6 +119,15 @@ func (b Books) invoicesOf(r protocol.Reader, person care.ID) ([]*billing.Invoice
 			continue
 		}
 		priced[id] = true
+		if paid[id] && len(past) >= most {
+			due, err := mayBeDebt(r, id)
+			if err != nil {
+				return nil, err
+			}
+			if !due {
+				continue
+			}
+		}
 		v, err := b.Invoice(r, id)
 		if _, refused := protocol.AsRefusal(err); refused || err == nil && seen[v.ID] {
 			continue
@@ -136,6 +135,7 @@ func (b Books) invoicesOf(r protocol.Reader, person care.ID) ([]*billing.Invoice
 		switch {
 		case err != nil:
 			return nil, err
+		case !listed(v):
 		case v.Payable() && (open || v.Sold || len(v.Payments) > 0):
 			payable = append(payable, v)
 		case len(v.Payments) > 0 || v.Sold:
@@ -144,6 +144,45 @@ func (b Books) invoicesOf(r protocol.Reader, person care.ID) ([]*billing.Invoice
 		seen[v.ID] = true
 	}
 	return append(payable, past...), nil
+}
+
+// mayBeDebt reports whether the site that sold an order lists it as unpaid, or the reader cannot tell.
+func mayBeDebt(r protocol.Reader, order care.ID) (bool, error) {
+	debt, err := care.ReadOrNone(r, billing.DebtKind, order)
+	if care.IsRefusal(err) {
+		return true, nil
+	}
+	return debt.Open, err
+}
+
+func anyInvoice(*billing.Invoice) bool { return true }
+
+// ordersOf names a person's orders, some of them twice: those with payments, newest first, and then the services' own.
+// paid has those that took money, and on which more can be due only as a Debt.
+func (b Books) ordersOf(r protocol.Reader, person care.ID) (orders []care.ID, paid map[care.ID]bool, _ error) {
+	payments, err := care.All(r, billing.PaymentKind, billing.PaymentsByPerson.For(person).NewestFirst())
+	if err != nil {
+		return nil, nil, err
+	}
+	paid = map[care.ID]bool{}
+	for i := range payments {
+		p := &payments[i].Value
+		orders, paid[p.Order] = append(orders, p.Order), paid[p.Order] || p.State == billing.PaymentPaid
+	}
+	for _, source := range b {
+		ids, err := source.Recent(r, person)
+		if err != nil {
+			return nil, nil, err
+		}
+		for _, id := range ids {
+			order := care.OrderID(protocol.Ref{Kind: source.Kind, ID: id})
+			orders = append(orders, order)
+			if source.Kind != billing.KindBill { // its service says that it may be unpaid
+				delete(paid, order)
+			}
+		}
+	}
+	return orders, paid, nil
 }
 
 func orderNumber(r protocol.Reader, order care.ID) string {

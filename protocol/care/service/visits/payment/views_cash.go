@@ -2,6 +2,7 @@ package payment
 
 import (
 	"cmp"
+	"math"
 	"strconv"
 	"strings"
 
@@ -23,7 +24,7 @@ type personInput struct {
 
 // personPage declares no Person: the page is one patient's, and the audit names them.
 func (b Books) personPage(l *care.Look, in personInput) (Tables, error) {
-	all, err := b.invoicesOf(l, in.Person)
+	all, err := b.invoicesOf(l, in.Person, math.MaxInt, anyInvoice)
 	if err != nil {
 		return nil, err
 	}

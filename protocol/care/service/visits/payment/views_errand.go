@@ -80,7 +80,7 @@ func (b Books) dueWith(l *care.Look, paid *billing.Invoice) ([]screen.Button, er
 	if paid.Visit == "" && !forTests(paid) {
 		return nil, nil
 	}
-	all, err := b.invoicesOf(l, paid.Person)
+	all, err := b.invoicesOf(l, paid.Person, screen.TilesThrough(1), anyInvoice)
 	for _, v := range all {
 		related := v.Visit != "" && v.Visit == paid.Visit || forTests(v) && forTests(paid)
 		due := related && v.Payable() && !v.AwaitsInsurance()

@@ -30,24 +30,23 @@ type MinePage struct {
 
 // Shown cuts the list to one page.
 func (p MinePage) Shown(size int) MinePage {
-	p.Rows, p.Pager = screen.Window(p.Rows, size, p.Pager.Page, func(n int) string { return fmt.Sprint("/payment?page=", n) })
+	p.Rows, p.Pager = screen.WindowOfTiles(p.Rows, size, p.Pager.Page, func(n int) string { return fmt.Sprint("/payment?page=", n) })
 	return p
 }
 
 func (b Books) mine(l *care.Look, in pageInput) (MinePage, error) {
 	me, out := care.Self(l.Actor), MinePage{Pager: screen.Pager{Page: in.Page}}
-	all, err := b.invoicesOf(l, me)
+	listed := func(v *billing.Invoice) bool { return !nothingToPay(v) && mayPayFor(l, l.Actor, v) == nil }
+	all, err := b.invoicesOf(l, me, screen.TilesThrough(in.Page), listed)
 	if err != nil {
 		return out, err
 	}
 	for _, v := range all {
-		if !nothingToPay(v) && mayPayFor(l, l.Actor, v) == nil {
-			row := OrderRow{v.Title, screen.Stamp(v.At), billing.OrderPath(v.ID), v.Total(), orderMark(v)}
-			if row.Mark == orderMarks[billing.OrderPartPaid] {
-				row.Fen = v.Due
-			}
-			out.Rows = append(out.Rows, row)
+		row := OrderRow{v.Title, screen.Stamp(v.At), billing.OrderPath(v.ID), v.Total(), orderMark(v)}
+		if row.Mark == orderMarks[billing.OrderPartPaid] {
+			row.Fen = v.Due
 		}
+		out.Rows = append(out.Rows, row)
 	}
 	l.Saw(me, len(out.Rows))
 	if mayDebit(l, l.Actor) != nil {
