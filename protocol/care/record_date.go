@@ -44,6 +44,16 @@ func StartOfDay(t time.Time) time.Time {
 // Midnight is the instant at which the current local day began.
 func Midnight(r protocol.Reader) time.Time { return StartOfDay(timeForDate(r)) }
 
+// Reached reports whether a time has come. It asks for the time of day only if that time is today, so that a Derived
+// value may depend on a deadline.
+func Reached(r protocol.Reader, t time.Time) bool {
+	today := Midnight(r)
+	if !t.After(today) {
+		return true
+	}
+	return t.Before(today.AddDate(0, 0, 1)) && !r.Now().Before(t)
+}
+
 // QueryToday limits a query to the current local day.
 func QueryToday(r protocol.Reader, q protocol.Query) protocol.Query {
 	from := Midnight(r)

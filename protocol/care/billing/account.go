@@ -50,6 +50,16 @@ func (a *VisitAccount) ByPayer() (sum Balance) {
 	return sum
 }
 
+// RevenueAt is what a site has sold, net of returns. A prepaid prescription that was taken back is no revenue.
+func (a *VisitAccount) RevenueAt(site protocol.Site) (sum care.Fen) {
+	for _, v := range a.Orders {
+		if v.Sold && v.SoldAt == site {
+			sum += v.ByPayer().Charged
+		}
+	}
+	return sum
+}
+
 // Step is the most pressing of the orders' steps.
 func (a *VisitAccount) Step() (first MoneyStep) {
 	for _, v := range a.Orders {
@@ -140,7 +150,7 @@ func OpenOrder(r protocol.Reader, s *Sale) (*Invoice, error) {
 		return nil, err
 	}
 	v.AddSale(&NetSale{Sale: *s, Kept: s.Lines})
-	v.Balance(r.Now())
+	v.balance(care.Reached(r, v.Until))
 	return v, nil
 }
 

@@ -156,7 +156,7 @@ func ReadEstimate(r protocol.Reader, visit care.ID) (*Estimate, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !r.Now().Before(p.Until) || len(bill.Sales) != q.Sales {
+	if len(bill.Sales) != q.Sales || care.Reached(r, p.Until) {
 		return nil, nil
 	}
 	s := Sale{Person: q.Person, Visit: cmp.Or(q.Visit, visit), Order: p.Order, Place: q.Place, Site: p.Site, At: p.At, Lines: q.Lines}

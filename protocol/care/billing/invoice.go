@@ -72,7 +72,7 @@ func ReadInvoice(r protocol.Reader, c Charge, also ...care.ID) (*Invoice, error)
 			return nil, err
 		}
 	}
-	v.Balance(r.Now())
+	v.balance(care.Reached(r, v.Until))
 	return v, nil
 }
 
@@ -105,8 +105,10 @@ func orderEntries[T any](r protocol.Reader, c care.Collection[T], ofOrder protoc
 }
 
 // Balance recomputes the amounts from the charge, the order, and its payments and refunds.
-func (v *Invoice) Balance(now time.Time) {
-	v.Expired = !v.Until.IsZero() && !now.Before(v.Until)
+func (v *Invoice) Balance(now time.Time) { v.balance(!now.Before(v.Until)) }
+
+func (v *Invoice) balance(pastUntil bool) {
+	v.Expired = !v.Until.IsZero() && pastUntil
 	v.allocate(max(v.Total()-v.Waived(), 0))
 	if v.Cancelled || v.Expired && v.Due > 0 && !v.Delivered && !v.Disputed {
 		v.allocate(0)

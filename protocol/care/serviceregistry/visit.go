@@ -3,9 +3,7 @@ package serviceregistry
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
-	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/medicines/medicine"
 	"xiangyi/protocol/care/service/medicines/prescription"
 	"xiangyi/protocol/care/service/people/identity"
@@ -117,37 +115,28 @@ func measuredToday(r protocol.Reader) (out []visit.Arrival, _ error) {
 	return out, err
 }
 
-func visitProgress(l *care.Look, person, note care.ID) (p visit.Progress, _ error) {
-	rec, err := l.Get(chart.VisitNoteKind.Ref(note))
-	if err != nil {
-		return p, err
-	}
-	signed, err := signature.Exists(l, rec.Head())
-	if err != nil {
-		return p, err
-	}
-	v, err := prescription.ReadVisit(l, medicine.Judge, person, note, signed)
-	p = visit.Progress{
+func visitProgress(l *care.Look, person, note care.ID) (visit.Progress, error) {
+	v, err := prescription.ReadVisit(l, medicine.Judge, signature.Exists, person, note)
+	return visit.Progress{
 		Status:    v.State.Mark,
 		Fen:       v.State.Fen,
 		Next:      v.State.Next,
 		ForAuthor: v.State.ForAuthor(),
-		Waiting:   v.Progress.State == medicationrequest.Sent,
+		Waiting:   v.InReview,
+		Medicines: v.Medicines,
+		Charged:   v.Charged,
+		Revenue:   v.Revenue,
 		Due:       v.Due,
 		VisitFee:  v.VisitFee,
 		Dispenses: v.Dispenses,
 		AlsoOwed:  v.AlsoOwed,
 		Uncharged: v.Uncharged,
-	}
-	for i := range v.Progress.Signed {
-		p.Medicines = append(p.Medicines, v.Progress.Signed[i].Name)
-	}
-	return p, err
+	}, err
 }
 
 func setLines(r protocol.Reader, person, note care.ID) (out []visit.SetLine, _ error) {
-	rx, err := prescription.ProgressOf(r, person, note)
-	for _, l := range rx.Lines[:len(rx.Lines)-rx.Herbs] {
+	lines, err := prescription.LinesOf(r, person, note)
+	for _, l := range lines {
 		out = append(out, visit.SetLine{Dosage: l.Dosage, Unit: l.Unit, Group: l.Group, Rate: l.Rate, Strength: l.Strength})
 	}
 	return out, err

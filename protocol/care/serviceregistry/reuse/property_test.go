@@ -13,6 +13,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
@@ -242,6 +243,7 @@ type watcher struct {
 	stamped bool
 	audit   []protocol.Order
 	read    int // medication entries
+	sales   int // read by name
 }
 
 func (r *trial) watch(stamped bool) *watcher {
@@ -272,6 +274,13 @@ func (w *watcher) Note(_ context.Context, o protocol.Order, _ protocol.Outcome, 
 type countingReader struct {
 	protocol.Reader
 	watcher *watcher
+}
+
+func (c countingReader) Get(ref protocol.Ref) (protocol.Record, error) {
+	if ref.Kind == billing.KindSale {
+		c.watcher.sales++
+	}
+	return c.Reader.Get(ref)
 }
 
 func (c countingReader) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {

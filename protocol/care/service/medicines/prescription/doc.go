@@ -8,7 +8,7 @@
 // A pharmacist signs the same bytes. Until it expires or is cancelled, it can be handed out once in the whole county.
 // Each step is a record of its own, and where two sites disagree, the version that holds the medicine back counts.
 //
-// This package has the order form, signing, review, the resident's pages and the uploads. It also loads a visit's
+// This package has the order form, signing, review, the resident's pages and the uploads. It also derives a visit's
 // state (visit_state.go). The other jobs are below internal, and each imports only those above it in this list:
 //
 //	sig, quote, status  pure: typed doses, prices, states and their words
@@ -17,6 +17,7 @@
 //	safety              checks and alerts
 //	stock               the ledger of batches
 //	administration      skin tests, doses, treatments and bedside tests
+//	encounter           a visit's records as one value
 //	counter             checkout, hand-out and return
 //	shipping            deliveries
 //	paper               printing

@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/counter"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/encounter"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/paths"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
@@ -106,15 +107,11 @@ func chosenWhileSilent(r protocol.Reader, choice *medicationrequest.Choice) (boo
 
 // unbilledFees is what the visit's station has yet to charge beside the medicines.
 func unbilledFees(r protocol.Reader, c *rx.Case) (care.Fen, error) {
-	cases, err := rx.OfNote(r, c.Person, c.Note)
+	v, err := encounter.Load(r, nil, c.Person, c.Note)
 	if err != nil {
 		return 0, err
 	}
-	sales, err := billing.SalesOf(r, c.Note)
-	if err != nil {
-		return 0, err
-	}
-	u, err := counter.ReadUnbilled(r, new(safety.Checker), c.Note, sales, cases)
+	u, err := counter.ReadUnbilled(r, new(safety.Checker), &v)
 	return u.AllFees, err
 }
 

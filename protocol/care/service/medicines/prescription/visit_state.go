@@ -2,6 +2,7 @@ package prescription
 
 import (
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -11,6 +12,7 @@ import (
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/counter"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/encounter"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
@@ -36,136 +38,240 @@ func stateOf(s status.Step) VisitState {
 	return VisitState{Mark: s.Mark, Fen: s.Fen, Next: s.Button, Plain: s.ToDo, Order: s.Order, by: s.By}
 }
 
-// VisitReading is all that lists and the visit's page say of a visit's state.
+// VisitReading is all that lists and the visit's page say of a visit's state. Its slice is shared.
 type VisitReading struct {
 	State    VisitState
 	AlsoOwed bool     // a debt or refund is open, although State is about something more pressing
 	Due      care.Fen // what the checkout proposes
 	VisitFee care.Fen // its part of Due, until any of the patient's visits of the day is charged
-	Progress Progress
 
+	Charged bool     // it has a sale
+	Revenue care.Fen // at this site
+
+	// Medicines names the lines that the prescriber signed and no pharmacist returned, unless they are cancelled,
+	// protected or brought back in full.
+	Medicines []string
+
+	InReview  bool // the prescription that is furthest behind waits for a pharmacist
 	Dispenses bool // the next step is a checkout with medicines
 	Uncharged bool // fees are due, or a prescription has yet to have its first checkout here
 }
 
-// ReadVisit loads a visit's prescriptions, skin tests, doses, treatments and account. signed is whether its note is.
-// Only a doctor's view needs the judge. The caller checks consent before it shows the lines.
-func ReadVisit(l *care.Look, judge chart.CheckMedicines, person, note care.ID, signed bool) (VisitReading, error) {
-	v, err := loadVisit(l, judge, person, note)
+// Signed reports whether a revision has a signature.
+type Signed func(protocol.Reader, *protocol.Head) (bool, error)
+
+// ReadVisit gives a visit's state for staff, and refuses a note that they may not read. Only a doctor's view needs the
+// judge. The caller checks consent before it shows the medicines.
+func ReadVisit(l *care.Look, judge chart.CheckMedicines, signed Signed, person, note care.ID) (VisitReading, error) {
+	written, _, err := care.Read(l, chart.VisitNoteKind, note)
 	if err != nil {
 		return VisitReading{}, err
 	}
-	v.NoteUnsigned = !signed
+	q := visitQuery{visitKey{person, note, l.Actor.Role}, &safety.Checker{Judge: judge, Roster: l.Roster()}, signed}
+	var f *visitFacts
+	if ofToday := !written.At.Before(care.Midnight(l)); ofToday { // a month's register would displace all else
+		if f, err = care.Derived(l, q.visitKey, (*visitFacts).bytes, q.unlessPending); err != nil {
+			return VisitReading{}, err
+		}
+	}
+	if f == nil {
+		if f, err = q.read(care.Unmasked(l)); err != nil {
+			return VisitReading{}, err
+		}
+	}
+	v, out := f.at(l.Now()), f.reading
 	next := v.Next()
-	out := VisitReading{State: stateOf(next), AlsoOwed: v.AlsoOwed(), Due: v.due, VisitFee: min(v.visitFee, v.due)}
-	out.Uncharged, out.Dispenses = v.uncharged, next.Dispenses()
-	out.Progress, err = progressOf(l, v.cases, v.Orders)
-	return out, err
+	out.State, out.AlsoOwed, out.Dispenses = stateOf(next), v.AlsoOwed(), next.Dispenses()
+	return out, nil
 }
 
-// StateOf is the State of ReadVisit. A resident gets the step that concerns them, if there is one.
-func StateOf(l *care.Look, judge chart.CheckMedicines, person, note care.ID, signed bool) (VisitState, error) {
-	v, err := loadVisit(l, judge, person, note)
+// StateOf is the State of ReadVisit, as if the note were signed. A resident gets the step that concerns them, if any.
+func StateOf(l *care.Look, judge chart.CheckMedicines, person, note care.ID) (VisitState, error) {
+	q := visitQuery{visitKey: visitKey{person, note, l.Actor.Role}, checker: &safety.Checker{Judge: judge, Roster: l.Roster()}}
+	f, err := q.read(care.Unmasked(l))
 	if err != nil {
 		return VisitState{}, err
 	}
-	v.NoteUnsigned = !signed
+	v := f.at(l.Now())
 	if own := v.NextForResident(); l.Actor.Role == care.Resident && own.ToDo != "" {
 		return stateOf(own), nil
 	}
 	return stateOf(v.Next()), nil
 }
 
-// loadedVisit is a visit's facts, with the prescription behind each of its Orders.
-type loadedVisit struct {
-	status.Visit
-	cases     []rx.Case
-	due       care.Fen
-	visitFee  care.Fen
-	uncharged bool
+// visitFacts is what decides a visit's state on one day. All viewers of one role share it, so it has no record.
+type visitFacts struct {
+	status  status.Visit // without Courses
+	courses []administration.Course
+	reading VisitReading // without what the next step decides
 }
 
-// loadVisit reads unmasked, since no state names a medicine.
-func loadVisit(l *care.Look, judge chart.CheckMedicines, person, note care.ID) (v loadedVisit, err error) {
-	r := care.Unmasked(l)
-	if v.cases, err = rx.OfNote(r, person, note); err != nil {
-		return v, err
+// at applies the clock.
+func (f *visitFacts) at(now time.Time) *status.Visit {
+	v := f.status
+	for i := range f.courses {
+		v.Courses = append(v.Courses, f.courses[i].At(now))
 	}
-	if v.Orders, err = readOrders(r, v.cases); err != nil {
-		return v, err
+	return &v
+}
+
+func (f *visitFacts) bytes() int {
+	if f == nil {
+		return 0
 	}
-	if v.Courses, err = administration.ReadCourses(r, v.cases); err != nil {
-		return v, err
-	}
-	account, err := billing.ReadAccount(r, l.Roster(), note)
+	return 512 + 512*len(f.status.Orders) + 256*len(f.courses) + 64*len(f.reading.Medicines)
+}
+
+type visitKey struct {
+	person, note care.ID
+	viewer       care.Role
+}
+
+// visitQuery reads a visit's facts. Its readers are unmasked, since no state names a protected medicine.
+type visitQuery struct {
+	visitKey
+	checker *safety.Checker
+	signed  Signed // nil: the note counts as signed
+}
+
+// unlessPending gives nil while the facts depend on receipts and the clock's health, which no derived value follows.
+func (q *visitQuery) unlessPending(r protocol.Reader) (*visitFacts, error) {
+	cases, err := rx.OfNote(r, q.person, q.note)
 	if err != nil {
-		return v, err
+		return nil, err
 	}
-	if v.Money, err = moneySteps(r, account, v.cases); err != nil {
-		return v, err
+	if slices.ContainsFunc(cases, func(c rx.Case) bool { return c.Pending() }) {
+		return nil, nil
 	}
-	if v.Treatments, v.Unused, err = administration.OpenTreatments(r, note, account); err != nil {
-		return v, err
-	}
-	if v.TestAwaited, v.ResultUnread, err = administration.TestsOf(l, note, account); err != nil {
-		return v, err
-	}
-	if v.Stops, err = administration.Stops(l, person, note); err != nil {
-		return v, err
-	}
-	if l.Actor.Role == care.Resident { // what is not charged yet is no step of theirs
-		return v, nil
-	}
-	k := &safety.Checker{Judge: judge, Roster: l.Roster()}
-	open, err := counter.ReadUnbilled(r, k, note, account.Sales, v.cases)
-	v.due, v.Fees, v.Estimate = open.Next, open.FeesNow, open.Estimate
-	v.visitFee, v.uncharged = open.VisitFee, open.FeesNow > 0
-	for i := range v.cases {
-		if open.Next > 0 && !v.Orders[i].Away && !slices.Contains([]medicationrequest.State{medicationrequest.Handed, medicationrequest.Stopped, medicationrequest.Void}, v.cases[i].State) {
-			v.uncharged = true
-		}
-		v.Orders[i].MayIssue = slices.Contains(open.Ready, v.cases[i].ID)
-		if care.Locked(&v.cases[i].Rec) { // a price hints at the medicine
-			v.due = 0
-		}
-	}
-	return v, err
+	return q.read(r)
 }
 
-func readOrders(r protocol.Reader, cases []rx.Case) (out []status.Order, _ error) {
-	for i := range cases {
-		facts, err := rx.ReadStatus(r, &cases[i])
-		if err != nil {
-			return nil, err
-		}
-		away, err := counter.CollectedElsewhere(r, &cases[i], r.Site())
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, status.Order{Prescription: *facts, Away: away})
+func (q *visitQuery) read(r protocol.Reader) (*visitFacts, error) {
+	v, err := encounter.Load(r, q.checker.Roster, q.person, q.note)
+	if err != nil {
+		return nil, err
 	}
-	return out, nil
+	f := &visitFacts{
+		status:  status.Visit{Money: []billing.MoneyStep{v.Account.Step()}},
+		reading: VisitReading{Charged: len(v.Account.Sales) > 0, Revenue: v.Account.RevenueAt(r.Site()), InReview: inReview(&v)},
+	}
+	for i := range v.Orders {
+		if err := f.addOrder(r, &v.Orders[i]); err != nil {
+			return nil, err
+		}
+	}
+	if err := q.addTasks(r, &v, &f.status); err != nil {
+		return nil, err
+	}
+	if q.viewer == care.Resident { // what is not charged yet is no step of theirs
+		return f, nil
+	}
+	return f, f.addUnbilled(r, q.checker, &v)
 }
 
-// moneySteps includes a prescription's own order, which is no part of the account if another place sold it, or nobody did.
-func moneySteps(r protocol.Reader, account *billing.VisitAccount, cases []rx.Case) ([]billing.MoneyStep, error) {
-	steps := []billing.MoneyStep{account.Step()}
-	for i := range cases {
-		if !slices.Contains([]medicationrequest.State{medicationrequest.Handed, medicationrequest.Stopped, medicationrequest.Void}, cases[i].State) {
-			continue
-		}
-		order, err := counter.OwnOrder(r, cases[i].ID)
-		if err != nil {
-			return nil, err
-		}
-		steps = append(steps, order.Step())
+func inReview(v *encounter.Visit) bool {
+	has := func(states ...medicationrequest.State) bool {
+		return slices.ContainsFunc(v.Orders, func(o administration.Order) bool { return slices.Contains(states, o.State) })
 	}
-	return steps, nil
+	furtherBehind := has(medicationrequest.Good, medicationrequest.Second, medicationrequest.Draft, medicationrequest.Returned)
+	return has(medicationrequest.Sent) && !furtherBehind
+}
+
+// concluded reports whether a prescription has had its first hand-out, or will have none.
+func concluded(c *rx.Case) bool {
+	return c.State == medicationrequest.Handed || c.State == medicationrequest.Stopped || c.State == medicationrequest.Void
+}
+
+func (f *visitFacts) addOrder(r protocol.Reader, o *administration.Order) error {
+	facts, err := o.ReadStatus(r)
+	if err != nil {
+		return err
+	}
+	away, err := counter.CollectedElsewhere(r, o.Case, r.Site())
+	if err != nil {
+		return err
+	}
+	f.status.Orders = append(f.status.Orders, status.Order{Prescription: *facts, Away: away})
+	for i := range o.Regimens {
+		f.courses = append(f.courses, o.Regimens[i].Course(o.Case, care.Midnight(r)))
+	}
+	if concluded(o.Case) { // its own order is no part of the account if another place sold it, or nobody did
+		own, err := counter.OwnOrder(r, o.ID)
+		if err != nil {
+			return err
+		}
+		f.status.Money = append(f.status.Money, own.Step())
+	}
+	shown, err := showable(r, o.Case)
+	if err != nil {
+		return err
+	}
+	signed := o.State != medicationrequest.Draft && o.State != medicationrequest.Returned
+	for i := range o.Lines {
+		if shown && signed && !facts.BroughtBack(i) {
+			f.reading.Medicines = append(f.reading.Medicines, o.Lines[i].Name)
+		}
+	}
+	return nil
+}
+
+// addTasks adds the treatments, and what waits for a doctor.
+func (q *visitQuery) addTasks(r protocol.Reader, v *encounter.Visit, to *status.Visit) error {
+	open, err := v.Treatments.ReadOpen(r, v.Account)
+	if err != nil {
+		return err
+	}
+	to.Treatments, to.Unused, to.TestAwaited = open.Waiting, open.Refund, open.TestAwaited
+	if q.viewer == care.Doctor {
+		if to.ResultUnread, err = open.ResultUnread(r); err != nil {
+			return err
+		}
+	}
+	stops, err := administration.Stops(r, q.viewer, q.person, q.note)
+	if err != nil {
+		return err
+	}
+	for i := range stops {
+		to.Stops = append(to.Stops, stops[i].Value.About.Kind)
+	}
+	if q.signed == nil {
+		return nil
+	}
+	note, err := r.Get(chart.VisitNoteKind.Ref(q.note))
+	if err != nil {
+		return err
+	}
+	signed, err := q.signed(r, note.Head())
+	to.NoteUnsigned = !signed
+	return err
+}
+
+func (f *visitFacts) addUnbilled(r protocol.Reader, k *safety.Checker, v *encounter.Visit) error {
+	open, err := counter.ReadUnbilled(r, k, v)
+	if err != nil {
+		return err
+	}
+	out := &f.reading
+	out.Due, out.Uncharged, f.status.Fees = open.Next, open.FeesNow > 0, open.FeesNow
+	for i := range v.Orders {
+		c, order := v.Orders[i].Case, &f.status.Orders[i]
+		if open.Next > 0 && !order.Away && !concluded(c) {
+			out.Uncharged = true
+		}
+		order.MayIssue = slices.Contains(open.Ready, c.ID)
+		if care.Locked(&c.Rec) { // a price hints at the medicine
+			out.Due = 0
+		}
+	}
+	out.VisitFee = min(open.VisitFee, out.Due)
+	estimate, err := billing.ReadEstimate(r, v.ID)
+	f.status.Estimate = estimate != nil
+	return err
 }
 
 // residentState is the state of the prescription's visit, if that is news to the resident.
 func residentState(l *care.Look, c *rx.Case) (*VisitState, error) {
-	s, err := StateOf(l, nil, c.Person, c.Note, true)
+	s, err := StateOf(l, nil, c.Person, c.Note)
 	if s.Plain == "" {
 		return nil, forms.UnlessRefusal(err) // a relative may not read all of the visit
 	}

@@ -61,6 +61,9 @@ type Progress struct {
 	ForAuthor bool     // a colleague cannot take the next step
 	Dispenses bool     // that step is a checkout with medicines
 
+	Charged bool     // it has a sale
+	Revenue care.Fen // at this site, net of returns
+
 	Due       care.Fen // what the checkout proposes
 	VisitFee  care.Fen // its part of Due
 	AlsoOwed  bool     // a debt or refund is open, although Status is about something more pressing
@@ -103,16 +106,7 @@ func (ports Ports) entry(l *care.Look, note *care.Found[chart.Note]) (Entry, err
 	if err != nil {
 		return e, err
 	}
-	account, err := billing.ReadAccount(care.Unmasked(l), l.Roster(), e.Note) // for amounts only
-	if err != nil {
-		return e, err
-	}
-	e.Doctor, e.Charged = cmp.Or(doctor.Name, string(n.By)), len(account.Sales) > 0
-	for _, order := range account.Orders {
-		if order.Sold && order.SoldAt == l.Site() { // a prepaid prescription that was taken back is no revenue here
-			e.Fen += order.ByPayer().Charged
-		}
-	}
+	e.Doctor = cmp.Or(doctor.Name, string(n.By))
 	locked, err := care.LockedRef(l, note.Ref)
 	if err != nil {
 		return e, err
@@ -123,20 +117,31 @@ func (ports Ports) entry(l *care.Look, note *care.Found[chart.Note]) (Entry, err
 	}
 	if locked || !consented { // the two look alike, since lists are printed and left open
 		e.Withheld, e.noConsent, e.Status = care.NotListed, !consented, screen.Mark{Kind: screen.Calm, Text: "已接诊"}
-		return e, nil
+		err = e.addRevenue(l)
+		return e, err
 	}
 	e.Complaint, e.Diagnosis, e.Code, e.Onset = n.Complaint, n.Diagnosis, n.Code, n.Onset
 	p, err := ports.Progress(l, e.Person, e.Note)
 	e.Status, e.Next, e.Open, e.Medicines = p.Status, p.Next, p.Fen, strings.Join(p.Medicines, "、")
 	e.due, e.alsoOwed, e.uncharged, e.forAuthor = p.Due, p.AlsoOwed, p.Uncharged, p.ForAuthor
-	e.visitFee, e.dispenses = p.VisitFee, p.Dispenses
+	e.visitFee, e.dispenses, e.Charged, e.Fen = p.VisitFee, p.Dispenses, p.Charged, p.Revenue
 	if _, refused := protocol.AsRefusal(err); refused { // an order of the visit is protected
-		e.Status, e.Next, err = screen.Mark{Kind: screen.Warn, Text: "进度请打开查看"}, "", nil
+		e.Status, e.Next, err = screen.Mark{Kind: screen.Warn, Text: "进度请打开查看"}, "", e.addRevenue(l)
 	}
 	if p.ForAuthor && n.By != l.Actor.ID {
 		e.Next = ""
 	}
 	return e, err
+}
+
+// addRevenue is for a visit whose Progress is not read.
+func (e *Entry) addRevenue(l *care.Look) error {
+	account, err := billing.ReadAccount(care.Unmasked(l), l.Roster(), e.Note) // for amounts only
+	if err != nil {
+		return err
+	}
+	e.Charged, e.Fen = len(account.Sales) > 0, account.RevenueAt(l.Site())
+	return nil
 }
 
 func (e *Entry) identify(l *care.Look) error {
@@ -188,8 +193,8 @@ func (ports Ports) dayPatients(l *care.Look) (screen.Table, error) {
 	return t, err
 }
 
-// maxSharedVisits is the busiest day on which a doctor's list has the colleagues' visits too. Working out a visit's
-// progress takes nearly a millisecond, at each repaint of each doctor's page.
+// maxSharedVisits is the busiest day on which a doctor's list has the colleagues' visits too. Each repaint of each
+// doctor's page checks the access to every row.
 const maxSharedVisits = 60
 
 // addVisits puts today's visits around those who wait. In a team, only the author's own work stands before the queue.

@@ -2,6 +2,7 @@ package administration
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -61,54 +62,6 @@ type Regimen struct {
 	Doses     []care.Found[medicationadministration.Administration]
 }
 
-// ReadRegimens lists what staff inject, and the other lines that have to do with a skin test.
-func ReadRegimens(r protocol.Reader, c *rx.Case) (out []Regimen, err error) {
-	holds, err := rx.ReadHolds(r, c)
-	if err != nil {
-		return nil, err
-	}
-	var b *rx.Balance
-	var rest []int
-	var stops []care.ID
-	for i := range c.Lines {
-		group := rx.GroupOf(&c.Prescription, i)
-		if l := &c.Lines[i]; group[0] != i || !rx.GivenByStaff(l) && l.Test == "" && holds[i] == rx.NoHold {
-			continue
-		}
-		if b == nil {
-			if b, err = rx.CaseBalance(r, c); err != nil {
-				return nil, err
-			}
-			if rest, err = rx.Remainder(r, c, b); err != nil {
-				return nil, err
-			}
-		}
-		g := Regimen{Hold: holds[i], Dispensed: b.First.At}
-		for _, j := range group {
-			g.add(&b.Lines[j], rest != nil && rest[j] > 0)
-		}
-		if g.Dispensed.IsZero() {
-			if stops == nil {
-				if stops, err = rx.StoppedInjections(r, c); err != nil {
-					return nil, err
-				}
-			}
-			g.stopped, g.stoppedBy = stops[i] != "", stops[i]
-		}
-		if err := g.gather(r, c); err != nil {
-			return nil, err
-		}
-		if g.unused, err = g.saleToReturn(r, c, b, group); err != nil {
-			return nil, err
-		}
-		if b.First.Site == r.Site() {
-			g.toReturn = g.unused
-		}
-		out = append(out, g)
-	}
-	return out, nil
-}
-
 // add takes a line into the group. more says that it has a remainder.
 func (g *Regimen) add(l *rx.LineBalance, more bool) {
 	g.Lines = append(g.Lines, l.PrescriptionLine)
@@ -126,23 +79,6 @@ func (g *Regimen) add(l *rx.LineBalance, more bool) {
 // Has reports whether a medicine is one of the regimen's.
 func (g *Regimen) Has(medicine care.ID) bool {
 	return slices.ContainsFunc(g.Lines, func(l chart.PrescriptionLine) bool { return l.Medicine == medicine })
-}
-
-func (g *Regimen) gather(r protocol.Reader, c *rx.Case) (err error) {
-	ending, err := care.PatientEnding(r, c.Person, nil)
-	if err != nil {
-		return err
-	}
-	g.left = ending.Cause
-	if g.Tests, err = chart.SkinTestsOf(r, c.Person); err != nil {
-		return err
-	}
-	g.Tests = slices.DeleteFunc(g.Tests, func(t care.Found[chart.SkinTest]) bool {
-		return !g.Has(t.Value.Medicine) || t.Value.Prescription != c.ID && !rx.StoppedBy(c, &t.Value)
-	})
-	g.Doses, err = rx.DosesOf(r, c.Person, c.ID, c.At.AddDate(0, 0, -1))
-	g.Doses = slices.DeleteFunc(g.Doses, func(a care.Found[medicationadministration.Administration]) bool { return !g.Has(a.Value.Medicine) })
-	return err
 }
 
 // Next is the lowest number without a record, so that a withdrawn dose can be recorded again; zero when none is left.
@@ -166,27 +102,28 @@ func (g *Regimen) Running(c *rx.Case, now time.Time) bool {
 	return !stopped && !g.Dispensed.IsZero() && g.Next() > 0 && now.Before(g.ends())
 }
 
-// doseDue reports whether the next dose can be given without a remark on its timing.
-func (g *Regimen) doseDue(r protocol.Reader) bool {
-	from := g.last().Started.Add(g.Interval() / 3)
-	care.RepaintAt(r, from)
-	return !r.Now().Before(from)
-}
+// doseFrom is when the next dose can be given without a remark on its timing.
+func (g *Regimen) doseFrom() time.Time { return g.last().Started.Add(g.Interval() / 3) }
 
 // NextDue is when the next dose is due by the frequency.
 func (g *Regimen) NextDue() time.Time {
 	return g.last().Started.Add(rx.GapAfter(&g.Lines[0], g.last().Number))
 }
 
-// DrawDue reports whether the day of the next dose has come, so that drawing it is the usual next step. That holds
-// from a day's first dose until its last, whichever day the earlier ones were drawn for.
-func (g *Regimen) DrawDue(r protocol.Reader) bool {
-	from := care.StartOfDay(g.NextDue())
-	care.RepaintAt(r, from)
-	if g.short && g.dayUnfinished(r.Now()) {
-		return true
+// drawFrom is when drawing the next dose becomes the usual next step, seen from a day. It is that from a day's first
+// dose until its last, whichever day the earlier ones were drawn for.
+func (g *Regimen) drawFrom(day time.Time) time.Time {
+	if g.short && g.dayUnfinished(day) {
+		return time.Time{}
 	}
-	return g.doseDue(r) && !r.Now().Before(from)
+	return rx.LaterOf(g.doseFrom(), care.StartOfDay(g.NextDue()))
+}
+
+// DrawDue reports whether drawing the next dose is the usual next step now.
+func (g *Regimen) DrawDue(r protocol.Reader) bool {
+	from := g.drawFrom(care.Midnight(r))
+	care.RepaintAt(r, from)
+	return care.Reached(r, from)
 }
 
 // dayUnfinished reports whether some of today's doses were given, and fewer than the frequency asks for.
@@ -199,14 +136,6 @@ func (g *Regimen) dayUnfinished(now time.Time) bool {
 		}
 	}
 	return often.Days == 1 && given > 0 && given < often.Times
-}
-
-// nextStepDue reports whether the next dose can be drawn now or, if it is in hand, given.
-func (g *Regimen) nextStepDue(r protocol.Reader) bool {
-	if g.short {
-		return g.DrawDue(r)
-	}
-	return g.doseDue(r)
 }
 
 // awaitsTest reports whether a skin test is still to be read.
@@ -232,21 +161,26 @@ func (g *Regimen) Interval() time.Duration {
 
 const testLapsedWords = "距皮试或上次给药已超过 72 小时，给药前请重做皮试。补记以前的给药，请填实际的给药时间"
 
-// testLapsed reports whether a medicine was neither tested nor given within SkinTestValidity before a time.
-func (g *Regimen) testLapsed(at time.Time) bool {
+// lapse is the time after which a tested medicine was neither tested nor given within SkinTestValidity; zero: never.
+type lapse time.Time
+
+func (l lapse) passed(at time.Time) bool { return !time.Time(l).IsZero() && at.After(time.Time(l)) }
+
+func (g *Regimen) testLapse() lapse {
 	latest := map[care.ID]time.Time{}
 	for i := range g.Tests {
 		if t := &g.Tests[i].Value; t.Result == chart.SkinNegative && t.Read.After(latest[t.Medicine]) {
 			latest[t.Medicine] = t.Read
 		}
 	}
-	for _, tested := range latest {
-		if at.Sub(tested) > SkinTestValidity && at.Sub(g.last().Started) > SkinTestValidity {
-			return true
-		}
+	if len(latest) == 0 {
+		return lapse{}
 	}
-	return false
+	oldest := slices.MinFunc(slices.Collect(maps.Values(latest)), time.Time.Compare)
+	return lapse(rx.LaterOf(oldest, g.last().Started).Add(SkinTestValidity))
 }
+
+func (g *Regimen) testLapsed(at time.Time) bool { return g.testLapse().passed(at) }
 
 // MayGive refuses a dose that must not be given, and asks for a remark on one that is off schedule.
 func (g *Regimen) MayGive(c *rx.Case, a *medicationadministration.Administration) error {

@@ -109,9 +109,9 @@ func visitTasks(r protocol.Reader, person, note care.ID, reasons ...string) ([]c
 }
 
 // Stops lists, for a doctor, the positive skin tests and missed doses that a visit's prescriber has yet to answer.
-func Stops(l *care.Look, person, note care.ID) ([]care.Found[care.Task], error) {
-	if l.Actor.Role != care.Doctor {
+func Stops(r protocol.Reader, viewer care.Role, person, note care.ID) ([]care.Found[care.Task], error) {
+	if viewer != care.Doctor {
 		return nil, nil
 	}
-	return visitTasks(l, person, note, stoppedTask.Reason)
+	return visitTasks(r, person, note, stoppedTask.Reason)
 }

@@ -11,41 +11,53 @@ import (
 	"xiangyi/protocol/care/service/medicines/prescription/internal/status"
 )
 
-// facts is what decides the regimen's state.
-func (g *Regimen) facts(r protocol.Reader, c *rx.Case) *status.Course {
-	running := g.Running(c, r.Now())
-	return &status.Course{
+// Course is what decides a regimen's state on one day, with the times of day at which that changes.
+type Course struct {
+	facts   status.Course // without Due and TestLapsed
+	dueFrom time.Time     // of a running one: when its next dose can be drawn or, if that is in hand, given
+	lapse   lapse
+}
+
+// At applies the clock.
+func (c *Course) At(now time.Time) status.Course {
+	facts := c.facts
+	facts.Due, facts.TestLapsed = facts.Running && !now.Before(c.dueFrom), c.lapse.passed(now)
+	return facts
+}
+
+// Course gives the regimen's course on a day.
+func (g *Regimen) Course(c *rx.Case, day time.Time) Course {
+	course := Course{lapse: g.testLapse(), facts: status.Course{
 		Prescription: *rx.ReviewFacts(c),
 		ByStaff:      rx.GivenByStaff(&g.Lines[0]),
 		Untested:     g.Hold == rx.HoldUntested,
 		Positive:     g.Hold == rx.HoldPositive,
 		TestDue:      g.awaitsTest(c),
-		TestLapsed:   g.testLapsed(r.Now()),
 		Dispensed:    !g.Dispensed.IsZero(),
-		Running:      running,
+		Running:      g.Running(c, day),
 		Recorded:     g.Next() == 0,
 		Stopped:      g.stopped,
 		Ended:        g.ended,
 		UsedUp:       g.spent,
 		Left:         g.left,
-		Due:          running && g.nextStepDue(r),
 		ToReturn:     g.toReturn != "",
 		Short:        g.short,
+	}}
+	switch {
+	case !course.facts.Running:
+	case g.short:
+		course.dueFrom = g.drawFrom(day)
+	default:
+		course.dueFrom = g.doseFrom()
 	}
+	return course
 }
 
-// ReadCourses loads what decides the state of the injections and skin tests of some prescriptions.
-func ReadCourses(r protocol.Reader, cases []rx.Case) (out []status.Course, _ error) {
-	for i := range cases {
-		regimens, err := ReadRegimens(r, &cases[i])
-		if err != nil {
-			return nil, err
-		}
-		for j := range regimens {
-			out = append(out, *regimens[j].facts(r, &cases[i]))
-		}
-	}
-	return out, nil
+// facts is the regimen's state now. A live page repaints when the next dose becomes due.
+func (g *Regimen) facts(l *care.Look, c *rx.Case) *status.Course {
+	course := g.Course(c, care.Midnight(l))
+	care.RepaintAt(l, course.dueFrom)
+	return new(course.At(l.Now()))
 }
 
 // NextDose is when the earliest dose of a prescription's running courses is due. It is zero before the first dose.
@@ -66,21 +78,33 @@ func NextDose(r protocol.Reader, c *rx.Case) (due time.Time, _ error) {
 	return due, nil
 }
 
-// OpenTreatments counts the ordered units that can still be performed, and prices those that were paid for and declined.
-func OpenTreatments(r protocol.Reader, note care.ID, account *billing.VisitAccount) (waiting int, refund care.Fen, _ error) {
-	orders, err := visitOrders(r, note, account)
+// OpenTreatments is what is left to do about a visit's treatments and bedside tests.
+type OpenTreatments struct {
+	Waiting     int      // units that can still be performed
+	Refund      care.Fen // paid for units that were declined
+	TestAwaited bool
+	results     []care.ID // of the recorded ones
+}
+
+// ReadOpen needs the patient's health consent if a fee was returned.
+func (t *Treatments) ReadOpen(r protocol.Reader, account *billing.VisitAccount) (open OpenTreatments, _ error) {
+	orders, err := t.performed(r, account)
 	if err != nil {
-		return 0, 0, err
+		return open, err
 	}
 	if len(orders) == 0 {
-		return 0, 0, nil
+		return open, nil
 	}
-	for i := range orders {
-		waiting, refund = waiting+orders[i].wanted(), refund+orders[i].Refund
+	for _, o := range orders {
+		open.Waiting, open.Refund = open.Waiting+o.wanted(), open.Refund+o.Refund
+		open.TestAwaited = open.TestAwaited || o.isTest() && o.wanted() > 0
+		for i := range o.records {
+			open.results = append(open.results, o.records[i].Ref.ID)
+		}
 	}
-	outcomes, err := recordableOutcomes(r, note)
+	outcomes, err := recordableOutcomes(r, t.note)
 	if !slices.Contains(outcomes, outcomeDone) {
-		waiting = 0
+		open.Waiting = 0
 	}
-	return waiting, refund, err
+	return open, err
 }

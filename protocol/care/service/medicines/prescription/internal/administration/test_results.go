@@ -5,7 +5,6 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/feetype"
 	"xiangyi/protocol/care/screen"
@@ -52,20 +51,18 @@ func (p *performance) hasReport() bool {
 
 func reportRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: "report", ID: id} }
 
-// TestsOf says whether a visit waits for a test, and whether a result waits for a doctor. Only doctors learn the second.
-func TestsOf(l *care.Look, note care.ID, account *billing.VisitAccount) (awaited, unread bool, _ error) {
-	orders, err := visitOrders(care.Unmasked(l), note, account)
-	for _, o := range orders {
-		awaited = awaited || o.isTest() && o.wanted() > 0
-		for i := 0; i < len(o.records) && l.Actor.Role == care.Doctor; i++ {
-			tasks, err := bedside.OpenTasks(l, care.Doctor, o.records[i].Ref.ID)
-			if err != nil {
-				return false, false, err
-			}
-			unread = unread || len(tasks) > 0
+// ResultUnread reports whether a result waits for a doctor.
+func (t *OpenTreatments) ResultUnread(r protocol.Reader) (bool, error) {
+	for _, result := range t.results {
+		tasks, err := bedside.OpenTasks(r, care.Doctor, result)
+		if err != nil {
+			return false, err
+		}
+		if len(tasks) > 0 {
+			return true, nil
 		}
 	}
-	return awaited, unread, err
+	return false, nil
 }
 
 // readButtons let a doctor say that they have read a result. An alert is handled on its own page.

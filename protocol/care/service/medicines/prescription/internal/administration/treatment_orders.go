@@ -88,25 +88,43 @@ func (o *orderProgress) returnedBetween(sales []billing.NetSale, from, to time.T
 	return units
 }
 
-// visitOrders lists the treatments and bedside tests of a visit. It leaves out materials, and items without a type,
-// which are mere fees. account may be nil; it is needed only for refunds.
+// Treatments is what a visit orders from the station's price list, and what has come of it.
+type Treatments struct {
+	note   care.ID
+	plan   treatmentPlan
+	orders []orderProgress // without refunds
+}
+
+// ReadTreatments reads a visit's plan and its records.
+func ReadTreatments(r protocol.Reader, note care.ID) (t Treatments, err error) {
+	t.note = note
+	if t.plan, err = TreatmentPlanOf(r, note); err != nil {
+		return t, err
+	}
+	t.orders, err = t.plan.progress(r, note)
+	return t, err
+}
+
+// visitOrders is Treatments.performed of a visit.
 func visitOrders(r protocol.Reader, note care.ID, account *billing.VisitAccount) ([]orderProgress, error) {
-	plan, err := TreatmentPlanOf(r, note)
+	t, err := ReadTreatments(r, note)
 	if err != nil {
 		return nil, err
 	}
-	orders, err := plan.progress(r, note)
-	if err != nil {
-		return nil, err
-	}
-	orders = slices.DeleteFunc(orders, func(o orderProgress) bool { return !feetype.Named(o.Type).Performed })
+	return t.performed(r, account)
+}
+
+// performed lists the treatments and bedside tests. It leaves out materials, and items without a type, which are mere
+// fees. account may be nil; it is needed only for refunds.
+func (t *Treatments) performed(r protocol.Reader, account *billing.VisitAccount) ([]orderProgress, error) {
+	orders := slices.DeleteFunc(slices.Clone(t.orders), func(o orderProgress) bool { return !feetype.Named(o.Type).Performed })
 	for i := 0; i < len(orders) && account != nil; i++ {
 		o := &orders[i]
 		o.addRefund(account.Sales)
 		if o.countRefunded(account.Sales, 0); o.Refunded == 0 {
 			continue
 		}
-		mistaken, err := o.returnedByMistake(care.Unmasked(r), plan.Person, note, account.Sales) // for counts only
+		mistaken, err := o.returnedByMistake(care.Unmasked(r), t.plan.Person, t.note, account.Sales) // for counts only
 		if err != nil {
 			return nil, err
 		}
@@ -179,12 +197,13 @@ func DeclinedUnits(l *care.Look, s *billing.NetSale) (map[string]int, error) {
 	return units, err
 }
 
-// AddOrderFees makes each ordered unit due unless it was declined. The first checkout after the order proposes it, and so
-// does the first after it is done, unless a cashier has removed it.
-func AddOrderFees(r protocol.Reader, note care.ID, plan *treatmentPlan, account *billing.VisitAccount, in *quote.Input) error {
-	orders, err := plan.progress(care.Unmasked(r), note) // for counts only
+// AddFees makes each ordered unit due unless it was declined. The first checkout after the order proposes it, and so
+// does the first after it is done, unless a cashier has removed it. It also passes on the doctor's waivers.
+func (t *Treatments) AddFees(account *billing.VisitAccount, in *quote.Input) {
+	plan := &t.plan
+	in.Schedule.Waived, in.Schedule.WaivedAt = plan.Waived, plan.At
 	in.DeclinedAt = map[string]time.Time{}
-	for _, o := range orders {
+	for _, o := range t.orders {
 		units := quote.Ordered(o.Code, o.Count-o.Declined, plan.At, !plan.undecided(account))
 		next := 0
 		for _, f := range o.records {
@@ -199,7 +218,6 @@ func AddOrderFees(r protocol.Reader, note care.ID, plan *treatmentPlan, account 
 		}
 		in.Events = append(in.Events, units...)
 	}
-	return err
 }
 
 // bookedSince reports whether the visit has a sale or a return from a time on.

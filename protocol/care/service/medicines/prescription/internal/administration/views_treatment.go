@@ -133,7 +133,7 @@ func Refill(page screen.Page, c screen.Choices) screen.Choices {
 // TreatmentSection is the treatment section of a visit's page.
 func TreatmentSection(l *care.Look, judge chart.CheckMedicines, person, note care.ID) (*Treatment, error) {
 	t := &Treatment{Next: "/visit/note/" + string(note)}
-	stops, err := Stops(l, person, note)
+	stops, err := Stops(l, l.Actor.Role, person, note)
 	if err != nil {
 		return nil, err
 	}

@@ -88,8 +88,8 @@ func (b *draft) sellAdvance(d *care.Deed, medicines []billing.BillLine, s *billi
 
 // applyAdvance limits a pickup to what a cashier has charged of it, if anything.
 func (b *draft) applyAdvance(p *pickup) {
-	for i := range b.account.Sales {
-		s := &b.account.Sales[i]
+	for i := range b.visit.Account.Sales {
+		s := &b.visit.Account.Sales[i]
 		if p.chargedBy(s) {
 			p.advance, b.paidFor = s, append(b.paidFor, p)
 		} else if s.ID == p.balance.NextID { // the remainder's one possible ID is spent
@@ -221,8 +221,8 @@ type openAdvance struct {
 }
 
 func (b *draft) advances(page string) (out []openAdvance) {
-	for i := range b.account.Sales {
-		if s := &b.account.Sales[i]; s.Advance && (b.only == "" || b.only == s.Prescription) {
+	for i := range b.visit.Account.Sales {
+		if s := &b.visit.Account.Sales[i]; s.Advance && (b.only == "" || b.only == s.Prescription) {
 			goesOut := func(p *pickup) bool {
 				return p.advance == s && (p.waiting() == nil || s.SelfService && p.waiting().Code == "skin-test-pending")
 			}

@@ -83,7 +83,7 @@ func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 		out.Review = out.Until.Add(OfflineGrace)
 	}
 	out.Closed = c.State != medicationrequest.Good
-	out.Cancelled = !c.Stop.At.IsZero() || !r.Now().Before(out.Review)
+	out.Cancelled = !c.Stop.At.IsZero() || care.Reached(r, out.Review)
 	if onlySheet := len(c.Rec.Heads) == 0; out.Closed || onlySheet {
 		return out, nil
 	}

@@ -9,8 +9,10 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/encounter"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/paths"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/quote"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/stock"
@@ -20,22 +22,22 @@ const maxExtras = 10
 
 // draft is what can be charged and handed out now. The visit, the counter and dispensing before review each make one.
 type draft struct {
-	note    care.ID // empty away from the visit's station, where a prescription's own order takes its price
-	visit   chart.Note
-	place   stock.Pharmacy
-	account *billing.VisitAccount
-	prices  []billing.Price
-	fee     *billing.Price // the visit fee, while it is open
-	credit  care.Fen       // paid on the bill for what was taken back, and not refunded yet
-	noFee   bool           // the station's price list names none
-	repeat  bool           // another visit of the same day bears the fee
+	note      care.ID         // empty away from the visit's station, where a prescription's own order takes its price
+	visit     encounter.Visit // only its note, if note is empty
+	place     stock.Pharmacy
+	prices    []billing.Price
+	schedule  quote.Schedule
+	consented bool           // without it, doses and skin tests are not charged
+	fee       *billing.Price // the visit fee, while it is open
+	credit    care.Fen       // paid on the bill for what was taken back, and not refunded yet
+	noFee     bool           // the station's price list names none
+	repeat    bool           // another visit of the same day bears the fee
 
 	next *pickup   // the prescription that is dispensed here next, now or once it may be
 	open []*pickup // the visit's prescriptions with something left to dispense here, next among them; nil at the counter
 	away []care.ID // prescriptions that the patient collects elsewhere
 	only care.ID   // the one prescription that was considered, if not all
 
-	cases       []rx.Case // of the visit, if they have been read
 	unchecked   bool      // it only gives amounts, so the safety check is not repeated
 	cashier     bool      // the medicines are charged now, and handed out later
 	selfService bool      // and at the patient's own request
@@ -48,23 +50,31 @@ type Session interface {
 	Roster() []care.Service
 }
 
-// openDraft reads the account of a visit, if that took place at this station.
+// openDraft loads a visit, if that took place at this station.
 func openDraft(r Session, note care.ID) (b *draft, err error) {
-	b = &draft{account: &billing.VisitAccount{}}
+	b = &draft{visit: encounter.Visit{Account: &billing.VisitAccount{}}}
 	if b.place, err = stock.PharmacyAt(r, r.Site()); err != nil {
 		return nil, err
 	}
 	if !note.Valid() || r.Site() == protocol.County {
 		return b, nil
 	}
-	if b.visit, err = care.ReadOrNone(care.Unmasked(r), chart.VisitNoteKind, note); err != nil {
+	if b.visit.Note, err = care.ReadOrNone(care.Unmasked(r), chart.VisitNoteKind, note); err != nil {
 		return nil, err
 	}
 	if b.visit.Site != r.Site() {
 		return b, nil
 	}
 	b.note = note
-	if b.account, err = billing.ReadAccount(r, r.Roster(), note); err != nil {
+	if b.consented, err = care.Consented(r, b.visit.Person, care.ConsentHealth); err != nil {
+		return nil, err
+	}
+	if b.consented {
+		b.visit, err = encounter.Load(r, r.Roster(), b.visit.Person, note)
+	} else {
+		b.visit, err = encounter.LoadCharges(r, r.Roster(), note)
+	}
+	if err != nil {
 		return nil, err
 	}
 	return b, b.addPrices(r)
@@ -75,13 +85,20 @@ func (b *draft) addPrices(r protocol.Reader) (err error) {
 	if b.prices, err = administration.PlacePrices(r, b.place.ID); err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(b.account.Sales, func(s billing.NetSale) bool { return s.OnBill() }) {
-		if b.repeat, err = FeeCharged(r, &b.visit); err != nil {
+	_, station, err := care.OrganisationAt(r, b.visit.Site)
+	if err != nil {
+		return err
+	}
+	if b.schedule, err = administration.FeeSchedule(r, &station, b.prices); err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(b.visit.Account.Sales, func(s billing.NetSale) bool { return s.OnBill() }) {
+		if b.repeat, err = FeeCharged(r, &b.visit.Note); err != nil {
 			return err
 		}
 		return b.addFee(r)
 	}
-	v, err := billing.OpenOrder(r, b.sale(r))
+	v, err := billing.OpenOrder(r, &billing.Sale{Visit: b.note})
 	if err != nil {
 		return err
 	}
@@ -112,27 +129,20 @@ func visitDraft(r Session, k *safety.Checker, who care.Actor, note, only care.ID
 	}
 	b.only, b.cashier = only, who.Role == care.Cashier
 	b.unchecked = b.cashier
-	consented, err := care.Consented(r, b.visit.Person, care.ConsentHealth)
-	if err != nil {
-		return nil, err
-	}
-	if !consented {
-		return b, nil
-	}
-	cases, err := rx.OfNote(r, b.visit.Person, note)
-	if err != nil {
-		return nil, err
-	}
-	b.cases = cases
-	for _, c := range slices.Backward(cases) {
-		if only != "" && c.ID != only {
+	return b, b.addPickups(r, k, func(*rx.Case) care.Actor { return who })
+}
+
+// addPickups prepares the visit's prescriptions, oldest first, for whoever would dispense each.
+func (b *draft) addPickups(r protocol.Reader, k *safety.Checker, dispenser func(*rx.Case) care.Actor) error {
+	for _, o := range slices.Backward(b.visit.Orders) {
+		if b.only != "" && o.ID != b.only {
 			continue
 		}
-		if err := addPickup(r, k, who, b, &c); err != nil {
-			return nil, err
+		if err := addPickup(r, k, dispenser(o.Case), b, &o); err != nil {
+			return err
 		}
 	}
-	return b, nil
+	return nil
 }
 
 func needOwnStaff(r protocol.Reader, who care.Actor, place care.ID) error {
@@ -162,16 +172,16 @@ func CollectedElsewhere(r protocol.Reader, c *rx.Case, site protocol.Site) (bool
 	return choice.Place != "" && (choice.Place != here || choice.Shipment != ""), err
 }
 
-func addPickup(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, c *rx.Case) error {
-	away, err := CollectedElsewhere(r, c, b.visit.Site)
+func addPickup(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, o *administration.Order) error {
+	away, err := CollectedElsewhere(r, o.Case, b.visit.Site)
 	if err != nil {
 		return err
 	}
 	if away {
-		b.away = append(b.away, c.ID)
+		b.away = append(b.away, o.ID)
 		return nil
 	}
-	p, err := pickupOf(r, k, who, b, c)
+	p, err := pickupOf(r, k, who, b, o)
 	if err != nil {
 		return err
 	}
@@ -224,11 +234,13 @@ func counterDraft(r Session, k *safety.Checker, who care.Actor, code string) (*d
 		return nil, err
 	}
 	b.place.ID, b.next = t.choice.Place, &pickup{pickupSlip: t}
-	if err := b.next.propose(r, b.note != "" && t.site == r.Site() && t.choice.Shipment == ""); err != nil {
+	if err := b.next.proposeFromSheet(r, b.note != "" && t.site == r.Site() && t.choice.Shipment == ""); err != nil {
 		return nil, err
 	}
 	b.only = t.right.Prescription
-	b.applyAdvance(b.next)
+	if err := b.applySales(r, b.next); err != nil {
+		return nil, err
+	}
 	return b, checkPickup(r, k, b.next)
 }
 
@@ -255,8 +267,12 @@ func offlineDraft(r Session, k *safety.Checker, who care.Actor, c *rx.Case) (*dr
 	if err != nil {
 		return nil, err
 	}
+	o, err := administration.ReadOrder(r, c)
+	if err != nil {
+		return nil, err
+	}
 	b.only = c.ID
-	b.next, err = pickupOf(r, k, who, b, c)
+	b.next, err = pickupOf(r, k, who, b, &o)
 	return b, err
 }
 

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/paths"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/quote"
@@ -24,6 +25,7 @@ type pickup struct {
 	known    *rx.Case // nil if it came by its pick-up code
 	balance  *rx.Balance
 	portions []portion
+	rest     []int            // as in rx.Fulfilment.Remainder
 	days     int              // the policy's limit, if that holds a part back until the review
 	paid     care.Fen         // on its own order
 	advance  *billing.NetSale // that has charged it on the visit's bill
@@ -33,7 +35,8 @@ type pickup struct {
 	Blocked  *protocol.Refusal // why not now
 	earlyFor time.Time         // when the next dose is due, if drawing it now would be early
 
-	paysAhead bool // it is only being charged, at its patient's request, so it waits for no skin test
+	replacesFree bool // its last hand-out was free, and was taken back as wrong
+	paysAhead    bool // it is only being charged, at its patient's request, so it waits for no skin test
 }
 
 // portion is how much of a line goes out now, in pieces.
@@ -42,8 +45,9 @@ type portion struct {
 	most, proposed int
 	enough         int // less needs a reason
 	hold           rx.Hold
-	stopped        bool   // by a doctor, since it was signed
-	withheld       string // zh-CN: why none is proposed
+	test           *quote.Event // the skin test that it waits for, if that is priced in advance
+	stopped        bool         // by a doctor, since it was signed
+	withheld       string       // zh-CN: why none is proposed
 
 	incomplete *protocol.Refusal // a line of its bag is stopped, or no longer available
 }
@@ -89,15 +93,15 @@ func (p *pickup) block(err error) error {
 }
 
 // pickupOf prepares a prescription at the station of its visit. It is nil if nothing of it is to be handed out.
-func pickupOf(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, c *rx.Case) (p *pickup, err error) {
-	site := b.place.Site
+func pickupOf(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, o *administration.Order) (p *pickup, err error) {
+	c, site := o.Case, b.place.Site
 	switch {
 	case c.State == medicationrequest.Stopped || c.State == medicationrequest.Void || len(c.Lines) == 0:
 		return nil, nil
 	case c.State == medicationrequest.Handed && c.Site != site:
 		return nil, nil
 	case c.State == medicationrequest.Handed:
-		p, err = RemainderPickup(r, c)
+		p, err = remainderPickup(r, o)
 	default:
 		if p, err = pickupAt(r, c, site); err != nil {
 			return nil, err
@@ -116,10 +120,17 @@ func pickupOf(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, c 
 	if p.allergic, err = k.AllergicTo(r, c); err != nil {
 		return nil, err
 	}
-	if err := p.propose(r, c.Site == site); err != nil {
+	if c.State != medicationrequest.Handed {
+		if err := p.proposeFirst(r, o.Balance, c.Site == site); err != nil {
+			return nil, err
+		}
+	}
+	if err := p.withhold(r, o.Holds, o.Stops); err != nil {
 		return nil, err
 	}
-	b.applyAdvance(p)
+	if err := b.applySales(r, p); err != nil {
+		return nil, err
+	}
 	if b.unchecked {
 		return p, nil
 	}
@@ -151,22 +162,46 @@ func needDispensable(r protocol.Reader, k *safety.Checker, who care.Actor, p *pi
 
 func notSigned() *protocol.Refusal { return protocol.Refuse("not-signed", "处方还没有签好名") }
 
-// propose sets the quantities. byDay: a course's later days can be drawn here.
-func (p *pickup) propose(r protocol.Reader, byDay bool) error {
-	if p.balance == nil {
-		if err := p.proposeFirst(r, byDay); err != nil {
-			return err
-		}
+// proposeFromSheet prepares a prescription that came by its pick-up code. Another village's station has only the sheet,
+// which asks for a check of stopped injections.
+func (p *pickup) proposeFromSheet(r protocol.Reader, byDay bool) error {
+	balance, err := rx.ReadBalance(r, p.sheet.Lines, "")
+	if err != nil {
+		return err
+	}
+	if err := p.proposeFirst(r, balance, byDay); err != nil {
+		return err
 	}
 	holds, err := rx.HoldsAt(r, p.right.Prescription, p.sheet.Lines)
 	if err != nil {
 		return err
 	}
+	stops, err := p.readStops(r)
+	if err != nil {
+		return err
+	}
+	return p.withhold(r, holds, stops)
+}
+
+func (p *pickup) readStops(r protocol.Reader) ([]care.ID, error) {
+	if !slices.ContainsFunc(p.sheet.Lines, func(l chart.PrescriptionLine) bool { return rx.GivenByStaff(&l) }) {
+		return nil, nil
+	}
+	c, err := rx.Read(care.Unmasked(r), p.right.Prescription)
+	if err != nil {
+		return nil, forms.UnlessRefusal(err)
+	}
+	return rx.StoppedInjections(r, &c)
+}
+
+// withhold takes off the proposal what is held, stopped or no longer available.
+func (p *pickup) withhold(r protocol.Reader, holds []rx.Hold, stops []care.ID) error {
+	today := care.Midnight(r)
 	for i := range p.portions {
 		part := &p.portions[i]
 		if part.hold = holds[i]; part.hold == rx.HoldPositive {
 			part.proposed, part.withheld = 0, part.hold.Words()
-		} else if part.unavailable(r.Now()) != nil {
+		} else if part.unavailable(today) != nil {
 			part.proposed, part.withheld = 0, "已停用或规格有变"
 			if part.Herb { // the rest is another formula, which nobody has signed or reviewed
 				no := protocol.Refuse("formula-incomplete", "%s已停用或规格有变，饮片方不能缺味发药。请医生另开处方", part.Name)
@@ -174,27 +209,39 @@ func (p *pickup) propose(r protocol.Reader, byDay bool) error {
 			}
 		}
 	}
-	p.withholdIncomplete(r.Now())
-	return p.withholdStopped(r)
+	p.withholdIncomplete(today)
+	if !p.continues() {
+		p.withholdStopped(stops)
+	}
+	return p.addAwaitedTests(r)
 }
 
 // withholdStopped holds back the injections that a doctor has stopped before their first hand-out.
-func (p *pickup) withholdStopped(r protocol.Reader) error {
-	if p.continues() || !slices.ContainsFunc(p.sheet.Lines, func(l chart.PrescriptionLine) bool { return rx.GivenByStaff(&l) }) {
-		return nil
-	}
-	c, err := rx.Read(care.Unmasked(r), p.right.Prescription)
-	if err != nil {
-		return forms.UnlessRefusal(err) // another village's station has only the sheet, which asks for a check
-	}
-	stops, err := rx.StoppedInjections(r, &c)
+func (p *pickup) withholdStopped(stops []care.ID) {
 	for i := range min(len(stops), len(p.portions)) {
 		if part := &p.portions[i]; stops[i] != "" {
 			part.stopped, part.proposed, part.withheld = true, 0, "医生已停用"
-			part.incomplete = protocol.Refuse("injection-stopped", "医生已停用这组注射或输液，不能发药").Offer(paths.Sheet(c.ID))
+			part.incomplete = protocol.Refuse("injection-stopped", "医生已停用这组注射或输液，不能发药").
+				Offer(paths.Sheet(p.right.Prescription))
 		}
 	}
-	return err
+}
+
+func (p *pickup) addAwaitedTests(r protocol.Reader) error {
+	for i := range p.portions {
+		part := &p.portions[i]
+		if part.hold != rx.HoldUntested || slices.Contains(p.allergic, part.Medicine) {
+			continue
+		}
+		tested, err := rx.NeedsSkinTest(r, &part.PrescriptionLine) // the hold is on the rest of its bag too
+		if err != nil {
+			return err
+		}
+		if tested {
+			part.test = new(quote.SkinTest(part.Medicine, r.Now(), false))
+		}
+	}
+	return nil
 }
 
 // checkPickup repeats the safety check of what can go out.
@@ -231,10 +278,9 @@ func (p *portion) sameBag(other *portion) bool { return p.Group != 0 && p.Group 
 
 func (p *pickup) firstBeforeReview() bool { return p.code == "" && !p.continues() }
 
-func (p *pickup) proposeFirst(r protocol.Reader, byDay bool) (err error) {
-	if p.balance, err = rx.ReadBalance(r, p.sheet.Lines, ""); err != nil {
-		return err
-	}
+// proposeFirst sets the quantities of a first hand-out. byDay: a course's later days can be drawn here.
+func (p *pickup) proposeFirst(r protocol.Reader, balance *rx.Balance, byDay bool) error {
+	p.balance = balance
 	limited := false
 	for i := range p.balance.Lines {
 		l := &p.balance.Lines[i]

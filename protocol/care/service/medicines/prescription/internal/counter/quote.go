@@ -50,38 +50,33 @@ func (b *draft) proposalSum() uint32 {
 }
 
 // quoteInput is pricing with the visit's doses, skin tests, ordered items and earlier sales.
-func (b *draft) quoteInput(r protocol.Reader) (*quote.Input, error) {
+func (b *draft) quoteInput() *quote.Input {
 	in := b.pricing()
 	if b.note == "" {
-		return in, nil
+		return in
 	}
-	if err := b.addFeeSources(r, in); err != nil {
-		return nil, err
-	}
-	replaces, err := b.replacesFreeHandout(r)
-	if err != nil {
-		return nil, err
-	}
+	b.addFeeSources(in)
+	p := b.next
+	replaces := p != nil && p.replacesFree && p.waiting() == nil && p.advance == nil && b.fee == nil
 	in.Free = replaces && len(in.Propose(in.ProposedPieces())) == 0
-	return in, nil
+	return in
 }
 
-// replacesFreeHandout reports whether the last hand-out of the next prescription was free, and was taken back as wrong.
-func (b *draft) replacesFreeHandout(r protocol.Reader) (bool, error) {
-	if b.next == nil || b.next.waiting() != nil || b.next.advance != nil || b.fee != nil {
-		return false, nil
-	}
-	for _, s := range slices.Backward(b.account.Sales) {
-		if s.Prescription != b.next.right.Prescription {
+// applySales tells a pickup what the visit's earlier sales mean for it.
+func (b *draft) applySales(r protocol.Reader, p *pickup) error {
+	b.applyAdvance(p)
+	for _, s := range slices.Backward(b.visit.Account.Sales) {
+		if s.Prescription != p.right.Prescription {
 			continue
 		}
 		if s.Paid != billing.SoldFree {
-			return false, nil
+			return nil
 		}
 		h, err := handoutOf(r, &s.Sale)
-		return !h.Back.IsZero(), err
+		p.replacesFree = !h.Back.IsZero()
+		return err
 	}
-	return false, nil
+	return nil
 }
 
 // choices reads a form's entries.

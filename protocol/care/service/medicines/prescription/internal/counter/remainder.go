@@ -15,22 +15,30 @@ import (
 
 // RemainderPickup offers the remainder, a course's only once the next dose is not in hand. It is nil if none is due.
 func RemainderPickup(r protocol.Reader, c *rx.Case) (*pickup, error) {
-	b, err := rx.CaseBalance(r, c)
+	f, err := rx.ReadFulfilment(r, c)
 	if err != nil {
 		return nil, err
 	}
-	rest, err := rx.Remainder(r, c, b)
-	if err != nil {
-		return nil, err
-	}
-	if !rx.AnyPositive(rest) {
+	if f.Remainder == nil {
 		return nil, nil
 	}
+	o, err := administration.ReadOrder(care.Unmasked(r), c)
+	if err != nil {
+		return nil, err
+	}
+	return remainderPickup(r, &o)
+}
+
+func remainderPickup(r protocol.Reader, o *administration.Order) (*pickup, error) {
+	if o.Remainder == nil {
+		return nil, nil
+	}
+	c, b, rest := o.Case, o.Balance, slices.Clone(o.Remainder)
 	p, err := pickupAt(r, c, c.Site)
 	if err != nil {
 		return nil, err
 	}
-	p.balance = b
+	p.balance, p.rest = b, o.Remainder
 	open := false
 	for i := range rest {
 		l := &b.Lines[i]
@@ -59,17 +67,16 @@ func RemainderPickup(r protocol.Reader, c *rx.Case) (*pickup, error) {
 		p.Blocked = protocol.Refuse("remainder-unreviewed", "已先发 %d 天的药，余药待审核后再发", b.First.Days)
 		return p, nil
 	}
-	regimens, err := administration.ReadRegimens(care.Unmasked(r), c)
-	if p.earlyFor = earlyFor(r, p.portions, regimens); p.earlyFor.IsZero() {
-		p.leaveLaterDays(r, regimens)
+	if p.earlyFor = earlyFor(r, p.portions, o.Regimens); p.earlyFor.IsZero() {
+		p.leaveLaterDays(r, o.Regimens)
 	}
-	return p, err
+	return p, nil
 }
 
 // leaveLaterDays proposes nothing of the groups whose next dose is due on a later day.
 func (p *pickup) leaveLaterDays(r protocol.Reader, regimens []administration.Regimen) {
 	for _, g := range regimens {
-		if g.DrawDue(r) || rx.DayOf(g.NextDue()) <= rx.DayOf(r.Now()) {
+		if g.DrawDue(r) || rx.DayOf(g.NextDue()) <= rx.DayOf(care.Midnight(r)) {
 			continue
 		}
 		for i := range p.portions {

@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"time"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
@@ -49,50 +48,18 @@ func DoseGroups(b *rx.Balance, prescription care.ID) (out []quote.DoseGroup) {
 }
 
 // addFeeSources gives a quote the station's prices, and all in the visit that makes one of them due.
-func (b *draft) addFeeSources(r protocol.Reader, in *quote.Input) error {
-	plan, err := administration.TreatmentPlanOf(r, b.note)
-	if err != nil {
-		return err
+func (b *draft) addFeeSources(in *quote.Input) {
+	in.Schedule, in.Sales = b.schedule, b.visit.Account.Sales
+	b.visit.Treatments.AddFees(b.visit.Account, in)
+	if b.consented && len(in.Schedule.RouteFees()) > 0 {
+		b.addDosesAndTests(in)
 	}
-	_, station, err := care.OrganisationAt(r, b.visit.Site)
-	if err != nil {
-		return err
-	}
-	if in.Schedule, err = administration.FeeSchedule(r, &station, b.prices); err != nil {
-		return err
-	}
-	in.Schedule.Waived, in.Schedule.WaivedAt = plan.Waived, plan.At
-	in.Sales = b.account.Sales
-	if err := administration.AddOrderFees(r, b.note, &plan, b.account, in); err != nil {
-		return err
-	}
-	if len(in.Schedule.RouteFees()) == 0 {
-		return nil
-	}
-	consented, err := care.Consented(r, b.visit.Person, care.ConsentHealth)
-	if err != nil {
-		return err
-	}
-	if !consented {
-		return nil
-	}
-	return b.addDosesAndTests(r, in)
 }
 
-func (b *draft) addDosesAndTests(r protocol.Reader, in *quote.Input) (err error) {
-	cases := b.cases
-	if cases == nil {
-		if cases, err = rx.OfNote(r, b.visit.Person, b.note); err != nil {
-			return err
-		}
-	}
+func (b *draft) addDosesAndTests(in *quote.Input) {
 	readings := map[care.ID]chart.SkinTest{}
-	for i := range cases {
-		doses, err := dosesOut(r, &cases[i], readings)
-		if err != nil {
-			return err
-		}
-		in.Events = append(in.Events, doses...)
+	for i := range b.visit.Orders {
+		in.Events = append(in.Events, dosesOut(&b.visit.Orders[i], readings)...)
 	}
 	p := b.next
 	ready := p != nil && p.waiting() == nil
@@ -103,7 +70,6 @@ func (b *draft) addDosesAndTests(r protocol.Reader, in *quote.Input) (err error)
 		firstHandout := ready && !p.continues() && test.last.Prescription == p.right.Prescription
 		in.Events = append(in.Events, quote.SkinTest(test.first, test.last.At, !firstHandout && b.soldSince(test.last.At)))
 	}
-	return nil
 }
 
 // doneTest is one skin test, which may have several readings.
@@ -132,25 +98,20 @@ func testsDone(readings map[care.ID]chart.SkinTest) (out []doneTest) {
 
 // soldSince reports whether a checkout of the visit has had the chance to charge what was done at a time.
 func (b *draft) soldSince(t time.Time) bool {
-	return slices.ContainsFunc(b.account.Sales, func(s billing.NetSale) bool { return !s.At.Before(t) })
+	return slices.ContainsFunc(b.visit.Account.Sales, func(s billing.NetSale) bool { return !s.At.Before(t) })
 }
 
 // dosesOut lists the doses that were handed out, and adds the prescription's skin test readings by ID.
-func dosesOut(r protocol.Reader, c *rx.Case, readings map[care.ID]chart.SkinTest) ([]quote.Event, error) {
-	regimens, err := administration.ReadRegimens(r, c)
-	if err != nil || len(regimens) == 0 {
-		return nil, err
+func dosesOut(o *administration.Order, readings map[care.ID]chart.SkinTest) []quote.Event {
+	if len(o.Regimens) == 0 {
+		return nil
 	}
-	for i := range regimens {
-		for _, test := range regimens[i].Tests {
-			if test.Value.Prescription == c.ID {
+	for i := range o.Regimens {
+		for _, test := range o.Regimens[i].Tests {
+			if test.Value.Prescription == o.ID {
 				readings[test.Ref.ID] = test.Value
 			}
 		}
 	}
-	b, err := rx.CaseBalance(r, c)
-	if err != nil {
-		return nil, err
-	}
-	return quote.Doses(DoseGroups(b, c.ID), nil), nil
+	return quote.Doses(DoseGroups(o.Balance, o.ID), nil)
 }

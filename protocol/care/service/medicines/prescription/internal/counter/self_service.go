@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/encounter"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/paths"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/quote"
@@ -54,15 +55,11 @@ func jointDraft(r protocol.Reader, c *rx.Case) (*jointBill, error) {
 	if err != nil || !untouched {
 		return nil, err
 	}
-	cases, err := rx.OfNote(r, c.Person, c.Note)
+	v, err := encounter.Load(r, nil, c.Person, c.Note)
 	if err != nil {
 		return nil, err
 	}
-	sales, err := billing.SalesOf(r, c.Note)
-	if err != nil {
-		return nil, err
-	}
-	b, err := readDraft(r, new(safety.Checker), c.Note, sales, cases)
+	b, err := readDraft(r, new(safety.Checker), &v)
 	if b == nil {
 		return nil, err
 	}
@@ -79,23 +76,12 @@ func jointDraft(r protocol.Reader, c *rx.Case) (*jointBill, error) {
 		return nil, nil
 	}
 	b.next.proposeWhole()
-	in, err := b.quoteInput(r)
-	if err != nil {
-		return nil, err
-	}
+	in := b.quoteInput()
 	in.Groups = DoseGroups(b.next.balance, c.ID) // also in the county, where the medicines cannot go out
-	tests, err := b.next.awaitedTests(r, in.ProposedPieces())
-	if err != nil {
-		return nil, err
-	}
-	in.Events = append(in.Events, tests...)
+	in.Events = append(in.Events, b.next.awaitedTests(in.ProposedPieces())...)
 	choices := quote.Choices{Pieces: in.ProposedPieces(), Rows: in.Propose(in.ProposedPieces())}
-	whole, err := b.wholeOrder(r, in, choices)
-	if err != nil {
-		return nil, err
-	}
 	q := in.Quote(choices)
-	if leavesFees := whole.fees != q.OtherFen; leavesFees || len(choices.Rows) > maxExtras {
+	if leavesFees := b.wholeOrder(in, choices).fees != q.OtherFen; leavesFees || len(choices.Rows) > maxExtras {
 		return nil, nil
 	}
 	return &jointBill{b, choices.Rows, q.Due}, nil
@@ -298,7 +284,7 @@ var choiceFollower = care.Reaction{
 
 // awaitsPayment reports a self-service advance that its patient has yet to pay.
 func (b *draft) awaitsPayment(s *billing.NetSale) bool {
-	return s != nil && s.SelfService && slices.ContainsFunc(b.account.Orders, func(v *billing.Invoice) bool {
+	return s != nil && s.SelfService && slices.ContainsFunc(b.visit.Account.Orders, func(v *billing.Invoice) bool {
 		return v.ID == s.Order && v.Payable() && !v.Step().Waits
 	})
 }

@@ -31,10 +31,7 @@ func (b *draft) displayedQuote(r protocol.Reader, in *Slip) (q quote.Quote, _ er
 	if err != nil {
 		return q, err
 	}
-	input, err := b.quoteInput(r)
-	if err != nil {
-		return q, err
-	}
+	input := b.quoteInput()
 	q = input.Quote(choices)
 	quoteChanged := in.Quote != "" && in.Quote != q.Digest
 	becameFree := input.Free && in.Basis != "" && !in.Only && !in.givesFree()
@@ -68,10 +65,10 @@ func (b *draft) outdatedForm(in *Slip) error {
 	}
 	nothingOpen := b.next == nil && b.fee == nil
 	handedOut := func(s billing.NetSale) bool { return soldItsLines(s) && s.Handout != "" }
-	if nothingOpen && slices.ContainsFunc(b.account.Sales, handedOut) {
+	if nothingOpen && slices.ContainsFunc(b.visit.Account.Sales, handedOut) {
 		return protocol.Refuse("amount-changed", "药已经发出，也已经收过费，请勿重复发药。请核对收费发药记录")
 	}
-	if nothingOpen && slices.ContainsFunc(b.account.Sales, soldItsLines) {
+	if nothingOpen && slices.ContainsFunc(b.visit.Account.Sales, soldItsLines) {
 		return protocol.Refuse("amount-changed", "这次就诊已经收过费，这次没有重复收取。请核对缴费记录")
 	}
 	return amountChanged()

@@ -5,8 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/encounter"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/quote"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
@@ -23,14 +22,12 @@ type wholeOrder struct {
 }
 
 // wholeOrder adds later days, further prescriptions and their fees to one checkout, given by its input and choices.
-func (b *draft) wholeOrder(r protocol.Reader, in *quote.Input, c quote.Choices) (wholeOrder, error) {
+func (b *draft) wholeOrder(in *quote.Input, c quote.Choices) wholeOrder {
 	all := *in
 	all.Medicines, all.Groups, all.Events, all.Prepaid = nil, nil, slices.Clone(in.Events), 0
 	all.Free = in.Free && len(b.open) <= 1
 	for _, p := range b.open {
-		if err := p.addOutstanding(r, &all); err != nil {
-			return wholeOrder{}, err
-		}
+		p.addOutstanding(&all)
 	}
 	dueNow := in.Propose(c.Pieces)
 	c.Pieces, c.Rows = all.ProposedPieces(), slices.Clone(c.Rows)
@@ -41,15 +38,12 @@ func (b *draft) wholeOrder(r protocol.Reader, in *quote.Input, c quote.Choices) 
 	}
 	q := all.Quote(c)
 	c.WaiveFee = true
-	return wholeOrder{Due: q.Due, Medicines: q.MedicineFen, Treatments: all.Quote(c).OtherFen, fees: min(q.OtherFen, q.Due)}, nil
+	return wholeOrder{Due: q.Due, Medicines: q.MedicineFen, Treatments: all.Quote(c).OtherFen, fees: min(q.OtherFen, q.Due)}
 }
 
 // addOutstanding adds what is yet to go out of a prescription, with its doses and the skin tests that it waits for.
-func (p *pickup) addOutstanding(r protocol.Reader, in *quote.Input) error {
-	pieces, err := p.outstanding(r)
-	if err != nil {
-		return err
-	}
+func (p *pickup) addOutstanding(in *quote.Input) {
+	pieces := p.outstanding()
 	first := len(in.Medicines)
 	for i := range p.portions {
 		part := &p.portions[i]
@@ -58,11 +52,7 @@ func (p *pickup) addOutstanding(r protocol.Reader, in *quote.Input) error {
 		}
 		in.Medicines = append(in.Medicines, quote.Medicine{Product: *rx.ProductOf(&part.LineBalance.PrescriptionLine), Handed: part.Handed, Proposed: pieces[i]})
 	}
-	tests, err := p.awaitedTests(r, pieces)
-	if err != nil {
-		return err
-	}
-	in.Events = append(in.Events, tests...)
+	in.Events = append(in.Events, p.awaitedTests(pieces)...)
 	for _, g := range DoseGroups(p.balance, p.right.Prescription) {
 		needs := map[int][]int{}
 		for line, counts := range g.Needs {
@@ -72,39 +62,29 @@ func (p *pickup) addOutstanding(r protocol.Reader, in *quote.Input) error {
 		in.Groups = append(in.Groups, g)
 	}
 	in.Prepaid += p.prepaid()
-	return nil
 }
 
 // awaitedTests lists the skin tests that are to be done before so many pieces of each line can go out.
-func (p *pickup) awaitedTests(r protocol.Reader, pieces []int) (out []quote.Event, _ error) {
+func (p *pickup) awaitedTests(pieces []int) (out []quote.Event) {
 	for i := range p.portions {
-		part := &p.portions[i]
-		tested, err := rx.NeedsSkinTest(r, &part.LineBalance.PrescriptionLine) // the hold is on the rest of its bag too
-		if err != nil {
-			return nil, err
-		}
-		awaitsTest := tested && part.hold == rx.HoldUntested && pieces[i] > 0
-		if awaitsTest && !slices.Contains(p.allergic, part.Medicine) {
-			out = append(out, quote.SkinTest(part.Medicine, r.Now(), false))
+		if test := p.portions[i].test; test != nil && pieces[i] > 0 {
+			out = append(out, *test)
 		}
 	}
-	return out, nil
+	return out
 }
 
 // outstanding is the pieces of each line that can still go out, now or later.
-func (p *pickup) outstanding(r protocol.Reader) (pieces []int, _ error) {
-	if p.continues() {
-		rest, err := rx.Remainder(r, p.known, p.balance)
-		for i := range rest {
-			l := &p.balance.Lines[i]
-			rest[i] = min(rest[i], max(l.WithRemainder(p.balance.First.Days)-l.Handed, 0))
-		}
-		return rest, err
-	}
+func (p *pickup) outstanding() (pieces []int) {
 	for i := range p.portions {
-		pieces = append(pieces, min(p.portions[i].WithRemainder(p.days), p.portions[i].StatutoryLimit()))
+		part := &p.portions[i]
+		if p.continues() {
+			pieces = append(pieces, min(p.rest[i], max(part.WithRemainder(p.balance.First.Days)-part.Handed, 0)))
+		} else {
+			pieces = append(pieces, min(part.WithRemainder(p.days), part.StatutoryLimit()))
+		}
 	}
-	return pieces, nil
+	return pieces
 }
 
 // totals are the amounts that a checkout shows for some choices.
@@ -116,11 +96,8 @@ type totals struct {
 	whole     wholeOrder
 }
 
-func (b *draft) totals(r protocol.Reader, in *quote.Input, c quote.Choices) (totals, error) {
-	whole, err := b.wholeOrder(r, in, c)
-	if err != nil {
-		return totals{}, err
-	}
+func (b *draft) totals(in *quote.Input, c quote.Choices) totals {
+	whole := b.wholeOrder(in, c)
 	waits := b.next != nil && b.next.waiting() != nil
 	if waits {
 		c.Pieces = in.ProposedPieces()
@@ -132,7 +109,7 @@ func (b *draft) totals(r protocol.Reader, in *quote.Input, c quote.Choices) (tot
 	if waits && len(b.open) > 0 {
 		t.due, t.medicines = whole.Due, whole.Medicines
 	}
-	return t, nil
+	return t
 }
 
 // unbilled is what a visit's station has yet to charge and hand out, as its checkout would propose it.
@@ -142,56 +119,49 @@ type unbilled struct {
 	VisitFee care.Fen  // its part of that
 	FeesNow  care.Fen  // of a checkout without medicines
 	AllFees  care.Fen  // beside the medicines, over all checkouts
-	Estimate bool      // the insurer was asked about it
 	Ready    []care.ID // prescriptions that can go out now, if only through their prescriber
 }
 
 // ReadUnbilled gives the same to every viewer, at any site. It is zero for a visit in the county, which has no checkout.
-func ReadUnbilled(r protocol.Reader, k *safety.Checker, note care.ID, sales []billing.NetSale, cases []rx.Case) (unbilled, error) {
-	b, err := readDraft(r, k, note, sales, cases)
+func ReadUnbilled(r protocol.Reader, k *safety.Checker, v *encounter.Visit) (unbilled, error) {
+	b, err := readDraft(r, k, v)
 	if b == nil {
 		return unbilled{}, err
 	}
-	return b.unbilled(r)
+	return b.unbilled(), nil
 }
 
-// readDraft is nil for a visit in the county.
-func readDraft(r protocol.Reader, k *safety.Checker, note care.ID, sales []billing.NetSale, cases []rx.Case) (_ *draft, err error) {
-	b := &draft{note: note, account: &billing.VisitAccount{Sales: sales}, cases: cases, unchecked: true}
-	if b.visit, err = care.ReadOrNone(r, chart.VisitNoteKind, note); err != nil {
-		return nil, err
-	}
-	if b.visit.Site == "" || b.visit.Site == protocol.County {
+// readDraft adds the prices, rights and payments that a visit's checkout needs. It is nil for a visit in the county.
+func readDraft(r protocol.Reader, k *safety.Checker, v *encounter.Visit) (_ *draft, err error) {
+	if v.Site == "" || v.Site == protocol.County {
 		return nil, nil
 	}
-	if b.place, err = stock.PharmacyAt(r, b.visit.Site); err != nil {
+	b := &draft{note: v.ID, visit: *v, unchecked: true}
+	if b.place, err = stock.PharmacyAt(r, v.Site); err != nil {
+		return nil, err
+	}
+	if b.consented, err = care.Consented(r, v.Person, care.ConsentHealth); err != nil {
 		return nil, err
 	}
 	if err := b.addPrices(r); err != nil {
 		return nil, err
 	}
-	for _, c := range slices.Backward(cases) {
-		var prescriber care.Actor
-		if k.Judge != nil { // without it, nothing counts as ready before its review
-			prescriber.ID = c.By
+	prescriber := func(c *rx.Case) care.Actor {
+		if k.Judge == nil { // without it, nothing counts as ready before its review
+			return care.Actor{}
 		}
-		if err := addPickup(r, k, prescriber, b, &c); err != nil {
-			return nil, err
-		}
+		return care.Actor{ID: c.By}
+	}
+	if err := b.addPickups(r, k, prescriber); err != nil {
+		return nil, err
 	}
 	return b, nil
 }
 
-func (b *draft) unbilled(r protocol.Reader) (unbilled, error) {
-	in, err := b.quoteInput(r)
-	if err != nil {
-		return unbilled{}, err
-	}
+func (b *draft) unbilled() unbilled {
+	in := b.quoteInput()
 	pieces := in.ProposedPieces()
-	t, err := b.totals(r, in, quote.Choices{Pieces: pieces, Rows: in.Propose(pieces)})
-	if err != nil {
-		return unbilled{}, err
-	}
+	t := b.totals(in, quote.Choices{Pieces: pieces, Rows: in.Propose(pieces)})
 	u := unbilled{Next: t.due, AllFees: t.whole.fees, FeesNow: in.Quote(quote.Choices{Rows: in.Propose(nil)}).Due}
 	u.Overpaid = t.overpaid
 	if b.fee != nil {
@@ -202,7 +172,5 @@ func (b *draft) unbilled(r protocol.Reader) (unbilled, error) {
 			u.Ready = append(u.Ready, p.right.Prescription)
 		}
 	}
-	estimate, err := billing.ReadEstimate(r, b.note)
-	u.Estimate = estimate != nil
-	return u, err
+	return u
 }

@@ -24,7 +24,7 @@ const notChargeableWords = "处方还不能收费：要等签名、审核或皮�
 
 // unmasked is a Session that reads protected records too, for their amounts.
 type unmasked struct {
-	protocol.Reader
+	care.RequestScope
 	roster []care.Service
 }
 
@@ -33,7 +33,7 @@ func (u unmasked) Roster() []care.Service { return u.roster }
 // pricingSession lets a cashier, who can open no protected record, charge for one.
 func pricingSession(l *care.Look) Session {
 	if l.Actor.Role == care.Cashier {
-		return unmasked{care.Unmasked(l), l.Roster()}
+		return unmasked{l.Unmasked(), l.Roster()}
 	}
 	return l
 }
@@ -56,7 +56,7 @@ func chargeView(k *safety.Checker) care.View {
 		if err != nil {
 			return out, err
 		}
-		if withdrawn && len(b.account.Sales) == 0 { // a sale may still need its refund
+		if withdrawn && len(b.visit.Account.Sales) == 0 { // a sale may still need its refund
 			return out, protocol.Refuse("entered-in-error", "这条记录录入有误，已经作废").Offer("/")
 		}
 		l.Saw(b.visit.Person, 1)

@@ -254,10 +254,7 @@ func (b *draft) form(l *care.Look, action protocol.ActionName, next string) (*Ch
 		p.Hidden, p.Here = []screen.Hidden{{Name: "code", Value: b.next.code}}, next+"?code="+b.next.code
 	}
 	p.Hidden = append(p.Hidden, screen.Hidden{Name: "basis", Value: b.basis()})
-	in, err := b.quoteInput(l)
-	if err != nil {
-		return nil, err
-	}
+	in := b.quoteInput()
 	p.Free = in.Free
 	if b.note != "" {
 		if err := p.addBill(l, b, in); err != nil {
@@ -303,16 +300,16 @@ func (p *Checkout) addTotals(r protocol.Reader, b *draft, in *quote.Input) (err 
 	if p.Overpaid, err = b.overpaid(care.Unmasked(r), &q); err != nil {
 		return err
 	}
-	p.totals, err = b.totals(r, in, c)
+	p.totals = b.totals(in, c)
 	if len(b.open) > 0 {
 		p.Whole = p.totals.whole
 	}
-	return err
+	return nil
 }
 
 // addBill adds what only the visit's own station knows: its account, the fees that are due, and the insurance.
 func (p *Checkout) addBill(l *care.Look, b *draft, in *quote.Input) error {
-	p.addCharged(b.account)
+	p.addCharged(b.visit.Account)
 	due := in.Propose(in.ProposedPieces())
 	parcel := b.next != nil && b.next.choice.Shipment != "" // nobody is there to pay
 	p.itemsDue = len(due) > 0 && !parcel

@@ -30,7 +30,7 @@ func deskRows(l *care.Look) (out []care.Task, _ error) {
 		return nil, err
 	}
 	for _, note := range notes {
-		rows, err := visitRows(unmasked{care.Unmasked(l), l.Roster()}, l.Actor, note)
+		rows, err := visitRows(unmasked{l.Unmasked(), l.Roster()}, l.Actor, note)
 		if err := forms.UnlessRefusal(err); err != nil { // it took place elsewhere, or was withdrawn
 			return nil, err
 		}
@@ -94,10 +94,7 @@ func visitRows(r Session, who care.Actor, note care.ID) (out []care.Task, _ erro
 		}
 		out = append(out, row)
 	}
-	u, err := b.unbilled(r)
-	if err != nil {
-		return nil, err
-	}
+	u := b.unbilled()
 	if who.Role == care.Pharmacist {
 		for _, p := range slices.Concat(b.paidFor, b.open) {
 			switch {
@@ -117,11 +114,11 @@ func visitRows(r Session, who care.Actor, note care.ID) (out []care.Task, _ erro
 	if err != nil {
 		return nil, err
 	}
-	_, declined, err := administration.OpenTreatments(r, note, b.account)
+	treatments, err := b.visit.Treatments.ReadOpen(r, b.visit.Account)
 	stranded := slices.ContainsFunc(b.advances(""), func(a openAdvance) bool { return a.Stranded })
 	ofNext := func(s billing.NetSale) bool { return s.Prescription == b.next.right.Prescription }
 	// A credit for the same medicines, with nothing to add, is what the patient asked to have back.
-	setsOff := b.creditIsKept() && (u.Next > 0 || !slices.ContainsFunc(b.account.Sales, ofNext))
+	setsOff := b.creditIsKept() && (u.Next > 0 || !slices.ContainsFunc(b.visit.Account.Sales, ofNext))
 	switch step := account.Step(); {
 	case setsOff: // one row has the difference, and replaces the county's task to refund the whole credit
 		words, fen := "待收费", u.Next
@@ -130,10 +127,10 @@ func visitRows(r Session, who care.Actor, note care.ID) (out []care.Task, _ erro
 		}
 		add(words, paths.Charge(note), b.next.waiting() == nil)
 		out[0].About, out[0].Fen = billing.OrderKind.Ref(step.Order), fen
-	case stranded || declined > 0 || step.State == billing.MoneyRefund:
+	case stranded || treatments.Refund > 0 || step.State == billing.MoneyRefund:
 		add("待退费", paths.Charge(note), true)
-		for i := range b.account.Sales {
-			for _, back := range b.account.Sales[i].Returns {
+		for i := range b.visit.Account.Sales {
+			for _, back := range b.visit.Account.Sales[i].Returns {
 				out[0].Opened = rx.LaterOf(out[0].Opened, back.At)
 			}
 		}

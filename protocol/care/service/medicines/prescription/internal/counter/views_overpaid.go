@@ -42,9 +42,9 @@ func (b *draft) creditIsKept() bool {
 // withEndedOrders is the visit's account, and the own orders of its prescriptions that were paid and then ended without
 // a hand-out, while their money is being refunded.
 func (b *draft) withEndedOrders(r protocol.Reader) (*billing.VisitAccount, error) {
-	all := &billing.VisitAccount{Sales: b.account.Sales, Orders: slices.Clone(b.account.Orders)}
-	for i := range b.cases {
-		c := &b.cases[i]
+	all := &billing.VisitAccount{Sales: b.visit.Account.Sales, Orders: slices.Clone(b.visit.Account.Orders)}
+	for i := range b.visit.Orders {
+		c := b.visit.Orders[i].Case
 		if c.State != medicationrequest.Stopped && c.State != medicationrequest.Void {
 			continue
 		}

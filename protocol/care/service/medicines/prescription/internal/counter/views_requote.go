@@ -123,10 +123,7 @@ func draftAmongOpen(l *care.Look, k *safety.Checker, note, prescription care.ID)
 func notACheckout() error { return protocol.Refuse("not-found", "没有找到这张处方") }
 
 func (b *draft) requote(r protocol.Reader, slip *Slip, asked *RequoteInput) (out Requote, _ error) {
-	in, err := b.quoteInput(r)
-	if err != nil {
-		return out, err
-	}
+	in := b.quoteInput()
 	slip.zeroBlanks()
 	c, err := b.choices(r, slip)
 	if err != nil {
@@ -151,10 +148,7 @@ func (b *draft) requote(r protocol.Reader, slip *Slip, asked *RequoteInput) (out
 		}
 		out.Outdated = e == nil || !e.Covers(slices.Concat(q.Medicines, q.Others))
 	}
-	t, err := b.totals(r, in, c)
-	if err != nil {
-		return Requote{}, err
-	}
+	t := b.totals(in, c)
 	out.Total, out.Medicines, out.Fees = t.due.Yuan(), t.medicines.Yuan(), t.fees.Yuan()
 	out.Whole, out.Treatments = t.whole.Due.Yuan(), t.whole.Treatments.Yuan()
 	return out, nil

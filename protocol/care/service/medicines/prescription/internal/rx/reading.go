@@ -111,11 +111,11 @@ func (c *Case) readLines(r protocol.Reader) ([]LineReading, error) {
 	if err != nil {
 		return nil, err
 	}
-	facts, err := lineFacts(r, c, b)
+	holds, err := ReadHolds(r, c)
 	if err != nil {
 		return nil, err
 	}
-	out := b.Readings()
+	facts, out := lineFacts(c, b, holds), b.Readings()
 	for i := range out {
 		out[i].State, out[i].Reason = facts.LineState(i)
 		for _, j := range GroupOf(&c.Prescription, i) {

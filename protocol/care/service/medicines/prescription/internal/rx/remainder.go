@@ -15,41 +15,28 @@ import (
 // RemainderDays is how long after a hand-out before review its remainder can be collected.
 const RemainderDays = 30
 
-// Remainder gives the pieces of each line that are still to be handed out: the later days of a course, and what the
-// policy held back until the review. It is nil if there are none. Only the visit's own station hands them out, which
-// keeps the right after using it.
-func Remainder(r protocol.Reader, c *Case, b *Balance) ([]int, error) {
-	edited := c.Review.Crossed && (c.Rec.Conflicted() || c.Review.Revision != c.Rec.Head().String())
-	ended := edited || !c.Stop.At.IsZero() || c.Review.State == medicationrequest.Returned || b.First.Forgone
-	if b.First.Site != c.Site || c.Site == protocol.County || ended {
-		return nil, nil
+// remainderOn is Remainder on a day, for a patient who has neither died nor left.
+func (f *Fulfilment) remainderOn(day time.Time) []int {
+	b := f.Balance
+	edited := f.Review.Crossed && (f.Rec.Conflicted() || f.Review.Revision != f.Rec.Head().String())
+	ended := edited || !f.Stop.At.IsZero() || f.Review.State == medicationrequest.Returned || b.First.Forgone
+	if b.First.Site != f.Site || f.Site == protocol.County || ended {
+		return nil
+	}
+	barred := func(j int) bool {
+		l := &b.Lines[j]
+		return l.Handed == 0 || l.Returned > 0 || StopsLine(l.Ended) || f.Holds[j] == HoldPositive
 	}
 	rest := make([]int, len(b.Lines))
 	for i := range b.Lines {
-		rest[i] = b.remainderOf(&b.Lines[i], r.Now())
-	}
-	if !AnyPositive(rest) {
-		return nil, nil
-	}
-	ending, err := care.PatientEnding(r, c.Person, nil)
-	if err != nil {
-		return nil, err
-	}
-	holds, err := ReadHolds(r, c)
-	if err != nil {
-		return nil, err
-	}
-	for i := range rest {
-		for _, j := range GroupOf(&c.Prescription, i) {
-			if l := &b.Lines[j]; l.Handed == 0 || l.Returned > 0 || StopsLine(l.Ended) || holds[j] == HoldPositive {
-				rest[i] = 0
-			}
+		if !slices.ContainsFunc(GroupOf(&f.Prescription, i), barred) {
+			rest[i] = b.remainderOf(&b.Lines[i], day)
 		}
 	}
-	if ending.Cause != "" || !AnyPositive(rest) {
-		return nil, nil
+	if !AnyPositive(rest) {
+		return nil
 	}
-	return rest, nil
+	return rest
 }
 
 func (b *Balance) remainderOf(l *LineBalance, now time.Time) int {

@@ -87,7 +87,7 @@ func LoadState(r protocol.Reader, c *Case) (err error) {
 			return nil
 		}
 	}
-	if c.State != medicationrequest.Draft && c.State != medicationrequest.Returned && c.State != medicationrequest.Stopped && !r.Now().Before(c.Until()) {
+	if c.State != medicationrequest.Draft && c.State != medicationrequest.Returned && c.State != medicationrequest.Stopped && care.Reached(r, c.Until()) {
 		c.State = medicationrequest.Void
 	}
 	return nil

@@ -34,11 +34,7 @@ func ReviewFacts(c *Case) *status.Prescription {
 
 // lineFacts adds the lines. Once a line is handed out it goes by the medication list, so that a positive test of years
 // later does not stop a finished course.
-func lineFacts(r protocol.Reader, c *Case, b *Balance) (*status.Prescription, error) {
-	holds, err := ReadHolds(r, c)
-	if err != nil {
-		return nil, err
-	}
+func lineFacts(c *Case, b *Balance, holds []Hold) *status.Prescription {
 	p := ReviewFacts(c)
 	for i := range b.Lines {
 		l, hold := &b.Lines[i], holds[i]
@@ -63,43 +59,60 @@ func lineFacts(r protocol.Reader, c *Case, b *Balance) (*status.Prescription, er
 		}
 		p.Lines = append(p.Lines, line)
 	}
-	return p, nil
+	return p
 }
 
-// ReadStatus loads all that decides a prescription's state. That state names no medicine, so the reads are unmasked.
-func ReadStatus(r protocol.Reader, c *Case) (*status.Prescription, error) {
-	r = care.Unmasked(r)
-	if c.State != medicationrequest.Good && c.State != medicationrequest.Handed {
-		p := ReviewFacts(c)
-		level, err := care.LevelOf(r, &c.Rec)
+// linesCount reports whether the lines have a part in the prescription's state.
+func (c *Case) linesCount() bool {
+	return c.State == medicationrequest.Good || c.State == medicationrequest.Handed
+}
+
+// Pending reports whether a prescription waits for its review or its first hand-out. What can be done with it then
+// also depends on the county's receipt, the station's clock and the patient's other medicines.
+func (c *Case) Pending() bool {
+	return c.State == medicationrequest.Sent || c.State == medicationrequest.Good
+}
+
+// ReadStatus gives all that decides a prescription's state. It reads only if that is Pending. r must not mask.
+func (f *Fulfilment) ReadStatus(r protocol.Reader) (*status.Prescription, error) {
+	p := ReviewFacts(f.Case)
+	if f.linesCount() {
+		p = lineFacts(f.Case, f.Balance, f.Holds)
+	}
+	switch f.State {
+	case medicationrequest.Sent:
+		level, err := care.LevelOf(r, &f.Rec)
 		p.Unsent = level == protocol.SavedHere
 		return p, err
-	}
-	b, err := CaseBalance(r, c)
-	if err != nil {
-		return nil, err
-	}
-	p, err := lineFacts(r, c, b)
-	if err != nil {
-		return nil, err
-	}
-	if c.State == medicationrequest.Good {
-		changed, err := ChangedLines(r, c)
+	case medicationrequest.Good:
+		changed, err := ChangedLines(r, f.Case)
 		for i := range changed {
 			p.Lines[i].Changed = changed[i]
 		}
 		return p, err
+	case medicationrequest.Handed:
+		for i, pieces := range f.Remainder {
+			p.Lines[i].Remaining = pieces
+		}
 	}
-	rest, err := Remainder(r, c, b)
-	for i := range rest {
-		p.Lines[i].Remaining = rest[i]
+	return p, nil
+}
+
+// readStatus reads unmasked, since a state names no medicine.
+func readStatus(r protocol.Reader, c *Case) (_ *status.Prescription, err error) {
+	r = care.Unmasked(r)
+	f := Fulfilment{Case: c}
+	if c.linesCount() {
+		if f, err = ReadFulfilment(r, c); err != nil {
+			return nil, err
+		}
 	}
-	return p, err
+	return f.ReadStatus(r)
 }
 
 // StatusOf is a prescription's state. A viewer who may read the prescription alone gets that of its review.
 func StatusOf(r protocol.Reader, c *Case) (status.Code, error) {
-	p, err := ReadStatus(r, c)
+	p, err := readStatus(r, c)
 	if _, refused := protocol.AsRefusal(err); refused {
 		return ReviewFacts(c).Code(), nil
 	}

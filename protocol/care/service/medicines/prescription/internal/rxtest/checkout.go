@@ -108,7 +108,7 @@ func Clinic(t *testing.T) *Village {
 	roster[0].Views = append(roster[0].Views, prescription.QuoteView("people.quote"))
 	bill.Name = "people.state"
 	roster[0].Views = append(roster[0].Views, care.Show(bill, func(l *care.Look, in NoteOnly) (prescription.VisitState, error) {
-		return prescription.StateOf(l, medicine.Judge, Granny, in.Note, true)
+		return prescription.StateOf(l, medicine.Judge, Granny, in.Note)
 	}))
 	roster = append(roster, prescription.WithStockReport(prescription.Service(medicine.Judge, roster), payment.SyncWarnings))
 	signed = roster[2].Kinds[0]

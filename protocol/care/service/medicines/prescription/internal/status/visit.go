@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
@@ -22,7 +23,7 @@ type Visit struct {
 
 	TestAwaited  bool // one of the Treatments is a test
 	ResultUnread bool
-	Stops        []care.Found[care.Task] // each about a positive skin test or a dose that was not completed
+	Stops        []protocol.Kind // what each open task is about: a positive skin test, or a dose that was not completed
 
 	Money    []billing.MoneyStep // of its account, and of prescriptions that are paid apart from it
 	Estimate bool                // the insurer's estimate waits at the checkout
@@ -95,9 +96,9 @@ func (v *Visit) steps() (out []Step) {
 	if v.Fees > 0 {
 		out = append(out, Uncharged.step())
 	}
-	for i := range v.Stops {
+	for _, about := range v.Stops {
 		code := DoseStopped
-		if v.Stops[i].Value.About.Kind == chart.KindSkinTest {
+		if about == chart.KindSkinTest {
 			code = PositiveUnread
 		}
 		out = append(out, code.step())

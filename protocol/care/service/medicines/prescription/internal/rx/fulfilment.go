@@ -1,0 +1,37 @@
+package rx
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// Fulfilment is a prescription with what has become of its lines, as of the day on which it was read.
+type Fulfilment struct {
+	*Case
+	Balance *Balance
+	Holds   []Hold
+
+	// Remainder is the pieces of each line that are still to be handed out: the later days of a course, and what the
+	// policy held back until the review. It is nil if there are none. Only the visit's own station hands them out, which
+	// keeps the right after using it.
+	Remainder []int
+}
+
+// ReadFulfilment reads a prescription's holds, hand-outs, returns and doses.
+func ReadFulfilment(r protocol.Reader, c *Case) (f Fulfilment, err error) {
+	f.Case = c
+	if f.Holds, err = ReadHolds(r, c); err != nil {
+		return f, err
+	}
+	if f.Balance, err = CaseBalance(r, c); err != nil {
+		return f, err
+	}
+	if f.Remainder = f.remainderOn(care.Midnight(r)); f.Remainder == nil {
+		return f, nil
+	}
+	ending, err := care.PatientEnding(r, c.Person, nil)
+	if ending.Cause != "" {
+		f.Remainder = nil
+	}
+	return f, err
+}
