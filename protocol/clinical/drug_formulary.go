@@ -33,6 +33,7 @@ type Formulary struct {
 	names      drugLexicon // substances, products, salts and dosage forms
 	history    drugLexicon // the same, with classes and the vocabulary of allergy histories
 	aliases    []DrugAlias
+	openings   map[string]bool // see MayBeginName
 	herbal
 }
 
@@ -105,6 +106,7 @@ func ParseFormulary(substances, allergens string) (*Formulary, error) {
 			return nil, fmt.Errorf("formulary row %q: %w", line, err)
 		}
 	}
+	f.indexOpenings()
 	return f, nil
 }
 

@@ -85,10 +85,13 @@ func (f *Formulary) addPatents(names, ingredients []string) error {
 	return nil
 }
 
+// forInjection is the one dosage form that stands before a name.
+const forInjection = "注射用"
+
 // patentStems removes a dosage form from a name in every possible way, in the table's order.
 func (f *Formulary) patentStems(name string) (stems []string) {
 	key := herbKey(name)
-	if stem, injected := strings.CutPrefix(key, "注射用"); injected {
+	if stem, injected := strings.CutPrefix(key, forInjection); injected {
 		return []string{stem}
 	}
 	for _, form := range f.affixes["patent-form"] {

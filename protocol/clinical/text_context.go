@@ -27,12 +27,19 @@ func (t textToken) is(classes ...string) bool {
 // textContext qualifies mentions by the cues around them. People often write without punctuation, so a cue does not
 // cover its clause: it reaches a mention only across words that are known to leave its meaning intact.
 type textContext struct {
-	text  []rune
-	words [][]textSpan // by start: the cues, and the mentions as class "mention"
+	text    []rune
+	words   [][]textSpan // by start: the cues, and the mentions as class "mention"
+	longest []textWord   // by start
+}
+
+// textWord is a token, and where it ends.
+type textWord struct {
+	token textToken
+	end   int
 }
 
 func newTextContext(text []rune, mentions []textSpan) *textContext {
-	c := &textContext{text: text, words: make([][]textSpan, len(text))}
+	c := &textContext{text: text, words: make([][]textSpan, len(text)), longest: make([]textWord, len(text))}
 	scan := textScan{text: text}
 	for at := range text {
 		c.words[at] = scan.matches(textCues().patterns, at)
@@ -42,22 +49,36 @@ func newTextContext(text []rune, mentions []textSpan) *textContext {
 			c.words[m.start] = append(c.words[m.start], m)
 		}
 	}
+	for at := range text {
+		c.longest[at] = c.word(at, len(text))
+	}
 	return c
 }
 
-// tokens segments a range by longest match. A space separates clauses in Chinese and only words in English.
-func (c *textContext) tokens(from, to int) (out []textToken) {
-	to = min(to, len(c.text))
-	for at := max(from, 0); at < to; {
-		end, token := at+1, textToken(nil)
-		for _, w := range c.words[at] {
-			if w.end > end && w.end <= to {
-				end, token = w.end, nil
-			}
-			if w.end == end {
-				token = append(token, w.concept)
-			}
+// word is the longest one that begins at a position and ends by another.
+func (c *textContext) word(at, to int) textWord {
+	longest := textWord{end: at + 1}
+	for _, w := range c.words[at] {
+		if w.end > longest.end && w.end <= to {
+			longest = textWord{end: w.end}
 		}
+		if w.end == longest.end && !longest.token.is(w.concept) {
+			longest.token = append(longest.token, w.concept)
+		}
+	}
+	return longest
+}
+
+// tokens segments a range by longest match. A space separates clauses in Chinese and only words in English.
+func (c *textContext) tokens(from, to int) []textToken {
+	from, to = max(from, 0), min(to, len(c.text))
+	out := make([]textToken, 0, to-from)
+	for at := from; at < to; {
+		w := c.longest[at]
+		if w.end > to {
+			w = c.word(at, to)
+		}
+		token, end := w.token, w.end
 		switch r := c.text[at]; {
 		case r == '\n':
 			out = append(out, textToken{"stop"})
@@ -79,6 +100,7 @@ func (c *textContext) before(at int) []textToken {
 	return out
 }
 
+// qualify gives the qualifiers of whatever stands at a place.
 func (c *textContext) qualify(span textSpan) Mention {
 	before, after := c.before(span.start), c.tokens(span.end, span.end+textWindow)
 	own := c.tokens(span.start, span.end)
@@ -97,7 +119,7 @@ func (c *textContext) qualify(span textSpan) Mention {
 		}
 		return textReaches(before, cue, slack, across...)
 	}
-	m := Mention{Concept: span.concept}
+	var m Mention
 	m.Negated = textDenied(before, after, term, asserted) || textNegatedAfter(after) ||
 		span.head != span.start && textDenied(c.before(span.head), after, false, true)
 	m.Family = textReaches(before, "relative", 2, "filler", "verb", "past", "and", "term") ||

@@ -59,8 +59,14 @@ func (v *Vocabulary) Locate(text string) []Located {
 	context := newTextContext(runes, spans)
 	var out []Located
 	covered := map[Mention]int{} // up to where, by concept and qualifiers
+	var place textSpan           // of the span before, without its concept
+	var qualifiers Mention
 	for _, span := range spans {
-		if m := context.qualify(span); span.end > covered[m] {
+		if at := (textSpan{"", span.start, span.head, span.end}); at != place {
+			place, qualifiers = at, context.qualify(at)
+		}
+		m := qualifiers
+		if m.Concept = span.concept; span.end > covered[m] {
 			covered[m] = span.end
 			m.Text = string(runes[span.start:span.end])
 			out = append(out, Located{m, span.start, span.end})
@@ -124,6 +130,9 @@ func (s *textScan) extend(out []textSpan, p *textPattern, slots []textSlot, span
 	}
 	for at := span.end; at < len(s.text) && at <= span.end+maxTextGap; at++ {
 		for _, word := range slot.words {
+			if word[0] != s.text[at] {
+				continue
+			}
 			next := span
 			next.end = min(at+len(word), len(s.text))
 			if !slices.Equal(s.text[at:next.end], word) || at > span.end && !(s.boundary(span.end) && s.mayBegin(at)) {

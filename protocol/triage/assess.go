@@ -3,7 +3,6 @@ package triage
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"xiangyi/protocol/clinical"
 )
@@ -174,8 +173,11 @@ func (e *Engine) applyRules(m message, c Case, upTo topic) *assessment {
 
 // grade matches the conditions, and leaves out those and the symptoms that are more urgent than a limit.
 func (e *Engine) grade(a *assessment, limit Urgency) {
-	explained := map[string]bool{}
-	for _, condition := range e.Conditions {
+	explained, candidates := map[string]bool{}, e.conditionRules.candidates(a.facts)
+	for i, condition := range e.Conditions {
+		if !candidates[i] {
+			continue
+		}
 		if evidence, ok := condition.when.match(a.facts); ok && condition.urgency.Rank() <= limit.Rank() {
 			a.Conditions = append(a.Conditions, condition)
 			a.raise(condition.urgency, condition.flag)
@@ -209,16 +211,29 @@ func (f facts) names() (out []string) {
 type message struct {
 	part    passage
 	texts   []passage
-	literal *message // set if a cue was read in its everyday sense
+	values  statedValues
+	literal *message           // set if a cue was read in its everyday sense
+	listed  map[string]passage // the case's history and chosen symptoms, as far as they were parsed
+}
+
+// parseListed parses an entry of the history, or a symptom's name, once for all readings of a case.
+func (e *Engine) parseListed(m message, text string) passage {
+	p, known := m.listed[text]
+	if !known {
+		p = e.parse(text)
+		m.listed[text] = p
+	}
+	return p
 }
 
 func (e *Engine) read(c Case) message { return e.inEverydaySense(e.readLiterally(c), c) }
 
 func (e *Engine) readLiterally(c Case) message {
-	m := message{part: e.parse(c.BodyPart)}
+	m := message{part: e.parse(c.BodyPart), listed: map[string]passage{}}
 	for _, text := range append([]string{c.Text}, c.Phrases...) {
 		m.texts = append(m.texts, e.parse(text))
 	}
+	m.values = readValues(m.texts)
 	return m
 }
 
@@ -230,14 +245,13 @@ func (e *Engine) gather(m message, c Case, upTo topic) *assessment {
 	}
 	e.addFacts(a.facts, m.part, nil)
 	sites := slices.DeleteFunc(slices.Clone(m.part.mentions), func(m mention) bool { return !isSite(m) })
-	var texts []string
 	var read []passage
 	a.setting = setting{}
 	for _, p := range m.texts {
 		topical := e.about(p, upTo)
 		e.addFacts(a.facts, topical, sites)
 		read = append(read, topical)
-		texts, a.grams = append(texts, string(p.text)), append(a.grams, p.grams()...)
+		a.grams = append(a.grams, p.grams()...)
 		for key, n := range p.setting {
 			a.setting[key] += n
 			a.holds["clause:"+key] = true
@@ -247,7 +261,7 @@ func (e *Engine) gather(m message, c Case, upTo topic) *assessment {
 		a.unknownStretch = a.unknownStretch || stretch
 	}
 	for _, text := range c.History {
-		e.parse(text).addHistory(a.facts)
+		e.parseListed(m, text).addHistory(a.facts)
 	}
 	for _, id := range c.Chosen {
 		if e.symptoms[id] == nil {
@@ -256,30 +270,39 @@ func (e *Engine) gather(m message, c Case, upTo topic) *assessment {
 		}
 		a.holds[id] = true
 		named := facts{a.holds, a.numbers, map[string]string{}}
-		e.addFacts(named, e.parse(e.symptoms[id].Name.ZH), nil) // so that 右下腹痛 is abdominal pain too
+		e.addFacts(named, e.parseListed(m, e.symptoms[id].Name.ZH), nil) // so that 右下腹痛 is abdominal pain too
 	}
 	e.addAnswers(a, c.Answers)
 	if fact := groups[c.Group].fact; fact != "" {
 		a.holds[fact] = true
 	}
-	text := withPressurePairs(clinical.WithDigits(strings.Join(texts, ";")))
-	a.addVitals(c.Vitals, addPatient(a.facts, c.Patient, text), text)
+	a.addVitals(c.Vitals, addPatient(a.facts, c.Patient, m.values), m.values)
 	a.suggested = suggestions(read)
-	for _, s := range e.derived {
-		a.weighSuggestion(s, c)
-		if a.holds[s.ID] || s.when.holds(a.facts) {
-			a.traceWords(s, c)
-			if a.holds[s.ID] = true; s.Name.ZH != "" {
-				a.Symptoms = append(a.Symptoms, s)
-			}
-		}
-	}
+	e.derive(a, c)
 	if len(a.Symptoms) == 0 {
 		a.holds["unclear"] = true
 		a.holds["aux:only-asks"] = len(m.texts) == 1 && e.onlyAsks(m.texts[0])
 		a.doubt(Routine, notUnderstood)
 	}
 	return a
+}
+
+// derive adds the symptoms and intermediate facts that follow, in the order of their table.
+func (e *Engine) derive(a *assessment, c Case) {
+	candidates := e.derivedRules.candidates(a.facts)
+	for i, s := range e.derived {
+		if !candidates[i] {
+			continue
+		}
+		a.weighSuggestion(s, c)
+		if a.holds[s.ID] || s.when.holds(a.facts) {
+			a.traceWords(s, c)
+			e.derivedRules.admit(candidates, s.ID)
+			if a.holds[s.ID] = true; s.Name.ZH != "" {
+				a.Symptoms = append(a.Symptoms, s)
+			}
+		}
+	}
 }
 
 func byUrgency(x, y *Symptom) int { return y.urgency.Rank() - x.urgency.Rank() }

@@ -41,6 +41,8 @@ type Engine struct {
 	weights     weights     // of the severity model
 	confirming  []*Question // see confirm.go
 	tiles       []*Tile
+
+	derivedRules, conditionRules ruleIndex
 }
 
 // Default returns the engine for Content, which it loads on first use.
@@ -219,6 +221,7 @@ func (l *loader) addDepartment(e entry) error {
 func (l *loader) addSymptom(e entry) (err error) {
 	s := &Symptom{ID: e.cells[0], Name: e.name(), disposition: disposition{when: e.when}}
 	l.derived = append(l.derived, s)
+	l.derivedRules.add(s.when, s.ID)
 	if s.Name.ZH != "" {
 		if s.disposition, err = l.disposition(e); err != nil {
 			return err
@@ -249,6 +252,7 @@ func (l *loader) addCondition(e entry) error {
 		c.forInfant = &Condition{Code: c.Code, Name: c.Name, Advice: e.infantAdvice, disposition: d}
 	}
 	l.Conditions = append(l.Conditions, c)
+	l.conditionRules.add(c.when)
 	if len(e.words) > 0 {
 		fmt.Fprintln(&l.conditionNames, e.cells[0], "|", strings.Join(e.words, " "))
 	}

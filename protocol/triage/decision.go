@@ -135,5 +135,5 @@ func (e *Engine) certain(m message, c Case, a *assessment) bool {
 	textAlone.Answers, textAlone.Chosen, textAlone.Vitals = nil, nil, nil
 	written := e.applyRules(m, textAlone, background).emergencies()
 	return slices.ContainsFunc(a.emergencies(), func(d *disposition) bool { return !slices.Contains(written, d) }) ||
-		e.applyRules(message{}, c, background).Flag != ""
+		e.applyRules(message{listed: m.listed}, c, background).Flag != ""
 }

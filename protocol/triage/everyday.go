@@ -24,7 +24,8 @@ func (l *loader) addEverydayCue(e entry) error {
 // model count them. It ignores the answers, so that the reading stays the same while they are given.
 func (e *Engine) inEverydaySense(literal message, c Case) message {
 	c.Answers = nil
-	m := message{part: literal.part, texts: slices.Clone(literal.texts)}
+	m := literal
+	m.texts = slices.Clone(literal.texts)
 	for i := range m.texts {
 		p := &m.texts[i]
 		for _, cue := range e.everyday {

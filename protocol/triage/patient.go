@@ -3,6 +3,7 @@ package triage
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -102,14 +103,38 @@ func (f facts) aboutAnother() bool {
 		f.holds["male"] && f.holds["says-pregnant"]
 }
 
+// statedValues are the numbers that a message gives.
+type statedValues struct {
+	years, months clinical.Age         // an age, by the unit in which it is given
+	vitals        map[string][]float64 // by name
+}
+
+func readValues(passages []passage) statedValues {
+	var texts []string
+	for _, p := range passages {
+		texts = append(texts, string(p.text))
+	}
+	text := withPressurePairs(clinical.WithDigits(strings.Join(texts, ";")))
+	stated := statedValues{vitals: map[string][]float64{}}
+	if m := ageInText.FindStringSubmatch(text); m != nil {
+		years, _ := strconv.Atoi(m[1])
+		stated.years = clinical.AgeYears(years)
+	} else if days, ok := infantAge(text); ok {
+		stated.months = clinical.AgeDays(days)
+	}
+	for _, v := range vitals {
+		stated.vitals[v.name] = v.reported(text)
+	}
+	return stated
+}
+
 // addPatient records age, sex and pregnancy, and returns the patient completed from the text.
-func addPatient(f facts, p clinical.Patient, text string) clinical.Patient {
+func addPatient(f facts, p clinical.Patient, stated statedValues) clinical.Patient {
 	if _, known := p.Age.Days(); !known {
-		if m := ageInText.FindStringSubmatch(text); m != nil {
-			years, _ := strconv.Atoi(m[1])
-			p.Age = clinical.AgeYears(years)
-		} else if days, ok := infantAge(text); ok && !f.holds["says-pregnant"] {
-			p.Age = clinical.AgeDays(days)
+		if _, inYears := stated.years.Days(); inYears {
+			p.Age = stated.years
+		} else if _, inMonths := stated.months.Days(); inMonths && !f.holds["says-pregnant"] {
+			p.Age = stated.months
 		}
 	}
 	if days, known := p.Age.Days(); known {
@@ -142,9 +167,9 @@ func (v vital) reported(text string) (values []float64) {
 }
 
 // addVitals records the worst measured or reported value of each vital sign, and its assessment as in "sbp:HH".
-func (a *assessment) addVitals(measured map[string]float64, p clinical.Patient, text string) {
+func (a *assessment) addVitals(measured map[string]float64, p clinical.Patient, stated statedValues) {
 	for _, v := range vitals {
-		values := v.reported(text)
+		values := slices.Clone(stated.vitals[v.name])
 		if value, ok := measured[v.name]; ok && v.plausible(value) {
 			values = append(values, value)
 		} else if ok {

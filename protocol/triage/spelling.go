@@ -2,7 +2,6 @@ package triage
 
 import (
 	"slices"
-	"sync"
 	"unicode"
 
 	"xiangyi/protocol/codec/pinyin"
@@ -17,17 +16,11 @@ type spelling struct {
 	sounds []string
 }
 
-// syllables caches pinyin by Chinese character, because the library runs a regular expression for each look-up.
-var syllables sync.Map
-
 func sounds(text []rune) []string {
 	out := make([]string, len(text))
 	for i, r := range text {
-		if known, ok := syllables.Load(r); ok {
-			out[i] = known.(string)
-		} else if unicode.Is(unicode.Han, r) {
+		if unicode.Is(unicode.Han, r) {
 			out[i] = pinyin.Syllable(r)
-			syllables.Store(r, out[i])
 		}
 	}
 	return out

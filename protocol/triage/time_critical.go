@@ -14,7 +14,7 @@ func (e *Engine) statesTimeCritical(m message, c Case, all *assessment, score fl
 	if score < askScore || all.setting.frames() {
 		return false
 	}
-	stated := message{part: m.part}
+	stated := message{part: m.part, values: m.values, listed: m.listed}
 	for _, p := range m.texts {
 		if slices.ContainsFunc(e.splitClauses(p), clause.asks) {
 			return false
