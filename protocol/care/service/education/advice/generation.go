@@ -157,8 +157,11 @@ type Suggest struct {
 }
 
 func (s *service) suggest(d *care.Deed, in Suggest) error {
+	if err := needText("text", in.Text, maxText); err != nil {
+		return err
+	}
 	urgency, err := screening.Assess(d, in.Person, &screening.Complaint{Text: in.Text})
-	if err := cmp.Or(err, needText("text", in.Text, maxText)); err != nil {
+	if err != nil {
 		return err
 	}
 	lib, err := s.cache.load(d)

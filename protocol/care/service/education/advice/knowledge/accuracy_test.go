@@ -92,7 +92,7 @@ func TestEveryPhrasingLeadsToAnArticle(t *testing.T) {
 	for _, keywords := range phrasings().Concepts() {
 		c := newComplaint("某")
 		c.implied = []implication{{span{0, len(c.text)}, canonical(keywords)}}
-		has := func(d document) bool { return d.match(c, signature{}.with(c.withImplied()), "") > 0 }
+		has := func(d document) bool { return d.match(c, charsOf(c.withImplied()), "") > 0 }
 		if keywords != "怀孕" && !slices.ContainsFunc(x.docs, has) {
 			t.Errorf("no article has the keywords %s", keywords) // 怀孕 only completes keywords such as 怀孕+呕吐
 		}

@@ -62,7 +62,7 @@ func (x *Index) correctHomophones(text string) string {
 // mistyped reports whether text has at least half of word's characters at start, and none of the others makes sense
 // where it stands, by forming a pair that some article uses.
 func (x *Index) mistyped(text []rune, start int, word []rune) bool {
-	known := func(i int) bool { return i >= 0 && i+2 <= len(text) && x.postings[string(text[i:i+2])] != nil }
+	known := func(i int) bool { return i >= 0 && i+2 <= len(text) && x.term(string(text[i:i+2])).articles != nil }
 	wrong := 0
 	for n, r := range word {
 		i := start + n

@@ -18,27 +18,40 @@ const (
 
 type posting struct{ doc, count uint16 }
 
-// signature is a Bloom filter of a text's characters. It rules out most keywords without a string search.
-type signature [4]uint64
+// termID is a term's place in Index.terms. Zero stands for every term that no article has.
+type termID uint32
 
-func (s signature) with(texts ...string) signature {
-	for _, text := range texts {
-		for _, r := range text {
-			s[r/64%4] |= 1 << (r % 64)
-		}
+// termEntry says where a term occurs.
+type termEntry struct {
+	articles  []posting
+	answers   []uint32 // listed questions, by number, whose answer has it. Only for ideographs: see answerShares
+	questions int      // how many listed questions have it in a wording
+}
+
+// charSet has a text's characters, and may have others. It rules out most keywords without a string search.
+type charSet [1 << 10]uint64
+
+func charsOf(text string) *charSet {
+	s := new(charSet)
+	for _, r := range text {
+		s[uint16(r)/64] |= 1 << (r % 64)
 	}
 	return s
 }
 
-func (s *signature) within(t *signature) bool {
-	return s[0]&^t[0]|s[1]&^t[1]|s[2]&^t[2]|s[3]&^t[3] == 0
+func (s *charSet) hasAll(text string) bool {
+	for _, r := range text {
+		if s[uint16(r)/64]&(1<<(r%64)) == 0 {
+			return false
+		}
+	}
+	return true
 }
 
 type keyword struct {
-	text   string   // as written, with + between its parts
+	text   string   // its parts, joined
 	parts  []string // all must occur
-	chars  signature
-	weight float64 // its length in characters, or traitWeight
+	weight float64  // its length in characters, or traitWeight
 }
 
 // traitWeight is that of a keyword which is only background: 我有糖尿病，感冒了 is about the cold.
@@ -47,9 +60,8 @@ const traitWeight = 0.1
 func newKeyword(parts ...string) keyword {
 	word := strings.Join(parts, "")
 	k := keyword{
-		text:   strings.Join(parts, "+"),
+		text:   word,
 		parts:  parts,
-		chars:  signature{}.with(word),
 		weight: float64(len(word)) / 3, // three Latin letters count as one character
 	}
 	if TraitOf(word).Code != "" {
@@ -70,22 +82,22 @@ type document struct {
 // Index is an immutable in-memory index. A posting takes four bytes, since stations have little memory.
 type Index struct {
 	docs       []document
-	postings   map[string][]posting
+	termIDs    map[string]termID
+	terms      []termEntry
 	bySound    map[string]string
 	meanLength float64
 
-	questions     int            // that the articles list
-	questionsWith map[string]int // by term
-	byWording     map[string][]*Question
+	questions int // that the articles list
+	byWording map[string][]*Question
 }
 
 // NewIndex indexes up to 65,536 articles.
 func NewIndex(articles []*Article) *Index {
 	x := &Index{
-		postings:      map[string][]posting{},
-		bySound:       wordsBySound(articles),
-		questionsWith: map[string]int{},
-		byWording:     map[string][]*Question{},
+		termIDs:   map[string]termID{},
+		terms:     []termEntry{{}},
+		bySound:   wordsBySound(articles),
+		byWording: map[string][]*Question{},
 	}
 	counts := map[string]uint16{}
 	for i, a := range articles {
@@ -106,7 +118,8 @@ func NewIndex(articles []*Article) *Index {
 		add(headWeight, a.Title, a.Keywords, a.EnglishTitle)
 		add(1, a.Summary, a.Steps, a.Warnings, a.Notes, a.EnglishSummary)
 		for term, n := range counts {
-			x.postings[term] = append(x.postings[term], posting{uint16(i), n})
+			id := x.addTerm(term)
+			x.terms[id].articles = append(x.terms[id].articles, posting{uint16(i), n})
 		}
 		x.docs = append(x.docs, doc)
 		x.meanLength += doc.length / float64(len(articles))
@@ -114,6 +127,18 @@ func NewIndex(articles []*Article) *Index {
 	x.addQuestions()
 	return x
 }
+
+func (x *Index) addTerm(term string) termID {
+	id, known := x.termIDs[term]
+	if !known {
+		id = termID(len(x.terms))
+		x.termIDs[strings.Clone(term)] = id // a part would keep its whole text in memory
+		x.terms = append(x.terms, termEntry{})
+	}
+	return id
+}
+
+func (x *Index) term(term string) *termEntry { return &x.terms[x.termIDs[term]] }
 
 // idf weighs a term that n of a total have.
 func idf(term string, n, total int) float64 {

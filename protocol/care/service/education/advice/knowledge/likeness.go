@@ -21,7 +21,8 @@ const (
 
 // wording is a question reduced to what it is compared by.
 type wording struct {
-	terms     []string // characters, bigrams, and aspects after a #
+	terms     []termID // characters and bigrams, then aspects
+	aspects   []termID // the end of terms
 	medicines []medication.Name
 	general   bool    // it speaks of a medicine without naming one
 	weight    float64 // of all three
@@ -29,6 +30,7 @@ type wording struct {
 
 type listedQuestion struct {
 	*Question
+	number   int // among those of all articles
 	wordings []*wording
 	answer   string // canonical
 }
@@ -38,22 +40,23 @@ func (q listedQuestion) names(is func(medication.Name) bool) bool {
 	return slices.ContainsFunc(q.wordings, func(w *wording) bool { return slices.ContainsFunc(w.medicines, is) })
 }
 
-// readWording replaces each medicine by the word 药, so that a long name does not outweigh what is asked about it.
-func readWording(text string) *wording {
+// readWording replaces each medicine by the word 药, so that a long name does not outweigh what is asked about it. The terms
+// are returned as text, aspects after a #, and are not yet in the wording.
+func readWording(text string) (w *wording, terms []string) {
 	text = clinical.FoldText(text)
-	w := &wording{medicines: medication.Named(text)}
+	w = &wording{medicines: medication.Named(text)}
 	for _, name := range w.medicines {
 		text = strings.ReplaceAll(text, name.Word, "药")
 	}
 	w.general = len(w.medicines) == 0 && medication.Mentioned(text)
 	text = canonical(text)
-	w.terms = queryTerms(text)
+	terms = queryTerms(text)
 	for _, m := range aspects().Locate(text) {
-		if aspect := "#" + m.Concept; !slices.Contains(w.terms, aspect) {
-			w.terms = append(w.terms, aspect)
+		if aspect := "#" + m.Concept; !slices.Contains(terms, aspect) {
+			terms = append(terms, aspect)
 		}
 	}
-	return w
+	return w, terms
 }
 
 func (w *wording) medicinesWeight() float64 {
@@ -69,32 +72,54 @@ func (x *Index) addQuestions() {
 	for i := range x.docs {
 		d := &x.docs[i]
 		for _, q := range d.Listed() {
-			listed, terms := listedQuestion{Question: q, answer: canonical(q.Answer)}, map[string]bool{}
-			for _, text := range q.Wordings {
-				x.byWording[plain(text)] = append(x.byWording[plain(text)], q)
-				w := readWording(text)
-				for _, term := range w.terms {
-					terms[term] = true
-				}
-				for _, name := range w.medicines {
-					terms[medicineTerm(name)] = true
-				}
-				listed.wordings, all = append(listed.wordings, w), append(all, w)
-			}
-			for term := range terms {
-				x.questionsWith[term]++
-			}
-			d.questions = append(d.questions, listed)
-			x.questions++
+			listed := x.addQuestion(q)
+			d.questions, all = append(d.questions, listed), append(all, listed.wordings...)
 		}
+	}
+	weights := make([]float64, len(x.terms))
+	for term, id := range x.termIDs {
+		weights[id] = x.termWeight(term)
 	}
 	for _, w := range all {
 		w.weight = w.medicinesWeight()
-		for _, term := range w.terms {
-			w.weight += x.termWeight(term)
+		for _, id := range w.terms {
+			w.weight += weights[id]
 		}
 	}
 }
+
+func (x *Index) addQuestion(q *Question) listedQuestion {
+	listed, inWordings := listedQuestion{Question: q, number: x.questions, answer: canonical(q.Answer)}, map[termID]bool{}
+	x.questions++
+	for _, text := range q.Wordings {
+		x.byWording[plain(text)] = append(x.byWording[plain(text)], q)
+		w, terms := readWording(text)
+		w.terms = make([]termID, len(terms))
+		for i, term := range terms {
+			w.terms[i] = x.addTerm(term)
+			inWordings[w.terms[i]] = true
+		}
+		if first := slices.IndexFunc(terms, isAspect); first >= 0 {
+			w.aspects = w.terms[first:]
+		}
+		for _, name := range w.medicines {
+			inWordings[x.addTerm(medicineTerm(name))] = true
+		}
+		listed.wordings = append(listed.wordings, w)
+	}
+	for id := range inWordings {
+		x.terms[id].questions++
+	}
+	for _, term := range slices.Compact(slices.Sorted(slices.Values(terms(listed.answer)))) {
+		if beginsWithIdeograph(term) {
+			id := x.addTerm(term)
+			x.terms[id].answers = append(x.terms[id].answers, uint32(listed.number))
+		}
+	}
+	return listed
+}
+
+func isAspect(term string) bool { return term[0] == '#' }
 
 func medicineTerm(name medication.Name) string { return "@" + name.Key }
 
@@ -102,7 +127,7 @@ func medicineTerm(name medication.Name) string { return "@" + name.Key }
 func (x *Index) ownMedicine(a *asked, q listedQuestion) (share float64) {
 	for _, name := range a.medicines {
 		if q.names(func(listed medication.Name) bool { return listed.Key == name.Key }) {
-			share = max(share, 1/math.Sqrt(float64(x.questionsWith[medicineTerm(name)])))
+			share = max(share, 1/math.Sqrt(float64(x.term(medicineTerm(name)).questions)))
 		}
 	}
 	return share
@@ -115,42 +140,51 @@ func (a *asked) aboutOtherMedicines(q listedQuestion) bool {
 }
 
 func (x *Index) termWeight(term string) float64 {
-	if term[0] == '#' {
-		return aspectWeight * idf(term, x.questionsWith[term], x.questions)
+	weight := idf(term, x.term(term).questions, x.questions)
+	if isAspect(term) {
+		return aspectWeight * weight
 	}
-	return idf(term, x.questionsWith[term], x.questions)
+	return weight
 }
 
 // asked is the resident's question, ready to be compared with every listed wording.
 type asked struct {
-	terms     map[string]float64
-	ordered   []string // the same terms, so that sums do not depend on a map's order
+	terms     []askedTerm
+	weights   []float64 // of the same terms, by termID
 	medicines []medication.Name
 	weight    float64
 	general   bool
 	shares    map[string]float64 // by the key of a listed medicine; see share
 }
 
+type askedTerm struct {
+	text   string
+	weight float64
+}
+
 func (x *Index) readAsked(q Query, c *complaint) *asked {
-	w := readWording(x.correctHomophones(clinical.FoldText(q.Text)))
-	a := &asked{terms: map[string]float64{}, shares: map[string]float64{}}
-	earlier := readWording(q.Earlier)
+	w, own := readWording(x.correctHomophones(clinical.FoldText(q.Text)))
+	a := &asked{weights: make([]float64, len(x.terms)), shares: map[string]float64{}}
+	earlier, earlierTerms := readWording(q.Earlier)
 	a.medicines = append(w.medicines, earlier.medicines...)
 	a.weight, a.general = w.medicinesWeight(), w.general
 	for _, m := range c.implied {
-		w.terms = append(w.terms, terms(m.keywords)...)
+		own = append(own, terms(m.keywords)...)
 	}
+	added := map[string]bool{}
 	add := func(terms []string, share float64) {
 		for _, term := range terms {
-			if a.terms[term] == 0 {
-				a.terms[term] = share * x.termWeight(term)
-				a.weight += a.terms[term]
-				a.ordered = append(a.ordered, term)
+			if added[term] {
+				continue
 			}
+			weight := share * x.termWeight(term)
+			added[term], a.weights[x.termIDs[term]] = true, weight
+			a.terms = append(a.terms, askedTerm{term, weight})
+			a.weight += weight
 		}
 	}
-	add(w.terms, 1)
-	add(earlier.terms, earlierShare)
+	add(own, 1)
+	add(earlierTerms, earlierShare)
 	return a
 }
 
@@ -175,8 +209,8 @@ func (a *asked) share(listed medication.Name) float64 {
 // likeness is the cosine of the two sets of terms.
 func (a *asked) likeness(w *wording) float64 {
 	shared := 0.0
-	for _, term := range w.terms {
-		shared += a.terms[term]
+	for _, id := range w.terms {
+		shared += a.weights[id]
 	}
 	for _, name := range w.medicines {
 		shared += medicineWeight * max(a.share(name), 0)
@@ -209,21 +243,35 @@ func (a *asked) medicineFit(w *wording) float64 {
 // aspectFit lowers a wording for each aspect that the question lacks.
 func (a *asked) aspectFit(w *wording) float64 {
 	fit := 1.0
-	for _, term := range w.terms {
-		if term[0] == '#' && a.terms[term] == 0 {
+	for _, id := range w.aspects {
+		if a.weights[id] == 0 {
 			fit *= otherAspect
 		}
 	}
 	return fit
 }
 
-// shareIn is the share of the question's terms that a canonical text has.
-func (a *asked) shareIn(text string) float64 {
-	shared := 0.0
-	for _, term := range a.ordered {
-		if strings.Contains(text, term) {
-			shared += a.terms[term]
+// answerShares gives for each listed question the share of the asked terms that its answer has. A number or a Latin word
+// also counts as part of a longer one, so it is searched for.
+func (x *Index) answerShares(a *asked) []float64 {
+	shares := make([]float64, x.questions)
+	for _, term := range a.terms {
+		for _, number := range x.term(term.text).answers {
+			shares[number] += term.weight
+		}
+		if beginsWithIdeograph(term.text) {
+			continue
+		}
+		for i := range x.docs {
+			for _, listed := range x.docs[i].questions {
+				if strings.Contains(listed.answer, term.text) {
+					shares[listed.number] += term.weight
+				}
+			}
 		}
 	}
-	return shared / max(a.weight, 1)
+	for i := range shares {
+		shares[i] /= max(a.weight, 1)
+	}
+	return shares
 }

@@ -41,16 +41,19 @@ type scored struct {
 	score float64
 }
 
+func byScore(a, b scored) int { return cmp.Compare(a.score, b.score) }
+
 // Offers gives the listed questions that a resident most likely means, from articles written for the group.
 func (x *Index) Offers(q Query, limit int) (out []*Question) {
 	ranked := x.rank(q)
 	if len(ranked) == 0 {
 		return nil
 	}
-	floor := max(minOffer, minBesideBest*ranked[0].score)
+	floor := max(minOffer, minBesideBest*slices.MaxFunc(ranked, byScore).score)
 	ranked = slices.DeleteFunc(ranked, func(s scored) bool { return s.score < floor || !s.Article.Fits(q.Group) })
+	slices.SortStableFunc(ranked, func(a, b scored) int { return byScore(b, a) })
 	for len(out) < limit && len(ranked) > 0 {
-		best := slices.MaxFunc(ranked, func(a, b scored) int { return cmp.Compare(a.score, b.score) })
+		best := slices.MaxFunc(ranked, byScore)
 		out = append(out, best.Question)
 		ranked = slices.DeleteFunc(ranked, func(s scored) bool { return s.Text() == best.Text() })
 		for i := range ranked {
@@ -62,7 +65,8 @@ func (x *Index) Offers(q Query, limit int) (out []*Question) {
 	return out
 }
 
-func (x *Index) rank(q Query) (out []scored) {
+// rank scores the listed questions, in the order of the articles.
+func (x *Index) rank(q Query) []scored {
 	c := x.interpret(q.Text)
 	priors, asked := x.priors(c, q.Traits), x.readAsked(q, c)
 	for i := range priors {
@@ -79,16 +83,18 @@ func (x *Index) rank(q Query) (out []scored) {
 			priors[i] += earlierShare * earlier
 		}
 	}
+	out, answers := make([]scored, 0, x.questions), x.answerShares(asked)
 	for i := range x.docs {
 		d := &x.docs[i]
 		if c.denies(d) {
 			continue
 		}
+		boost := audienceBoost(d.Article, q.Traits)
 		for n, listed := range d.questions {
 			if asked.aboutOtherMedicines(listed) {
 				continue
 			}
-			best, evidence := 0.0, priors[i]+answerGain*asked.shareIn(listed.answer)+medicineGain*x.ownMedicine(asked, listed)
+			best, evidence := 0.0, priors[i]+answerGain*answers[listed.number]+medicineGain*x.ownMedicine(asked, listed)
 			for _, w := range listed.wordings {
 				best = max(best, (asked.likeness(w)+evidence)*asked.medicineFit(w)*asked.aspectFit(w))
 			}
@@ -98,10 +104,9 @@ func (x *Index) rank(q Query) (out []scored) {
 			case !named && d.Category != Medicines:
 				best *= otherSubject
 			}
-			out = append(out, scored{listed.Question, best * audienceBoost(d.Article, q.Traits)})
+			out = append(out, scored{listed.Question, best * boost})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b scored) int { return cmp.Compare(b.score, a.score) })
 	return out
 }
 
@@ -130,14 +135,18 @@ func audienceBoost(a *Article, traits []string) float64 {
 // priors says for each article how far it is about a complaint, by its keywords and the relevance of its text.
 func (x *Index) priors(c *complaint, traits []string) []float64 {
 	text := c.withImplied()
-	scores, chars := x.relevance(text), signature{}.with(text)
+	var signs string
+	for _, code := range traits {
+		signs += TraitOf(code).Sign
+	}
+	scores, chars := x.relevance(text), charsOf(text+signs)
 	for i := range x.docs {
 		d, audience := &x.docs[i], ""
 		if slices.Contains(traits, d.audience.Code) {
 			audience = d.audience.Sign // with a child's profile, 发烧 is read as 孩子发烧
 		}
 		scores[i] *= relevanceGain
-		if keyword := d.match(c, chars.with(audience), audience); keyword > traitWeight {
+		if keyword := d.match(c, chars, audience); keyword > traitWeight {
 			scores[i] += keywordPrior + keywordGain*min(keyword, 5)
 		} else if keyword > 0 {
 			scores[i] += keywordPrior / 2
@@ -148,9 +157,9 @@ func (x *Index) priors(c *complaint, traits []string) []float64 {
 
 // match gives the weight of the article's weightiest keyword. One that is only background or a treatment tried counts
 // little.
-func (d *document) match(c *complaint, chars signature, audience string) (weight float64) {
+func (d *document) match(c *complaint, chars *charSet, audience string) (weight float64) {
 	for _, k := range d.keywords {
-		if !k.chars.within(&chars) {
+		if !chars.hasAll(k.text) {
 			continue
 		}
 		switch spans, found := c.locate(k, audience); {
@@ -168,9 +177,10 @@ func (d *document) match(c *complaint, chars signature, audience string) (weight
 func (x *Index) relevance(text string) []float64 {
 	scores, total := make([]float64, len(x.docs)), math.SmallestNonzeroFloat64
 	for _, term := range queryTerms(text) {
-		w := idf(term, len(x.postings[term]), len(x.docs))
+		postings := x.term(term).articles
+		w := idf(term, len(postings), len(x.docs))
 		total += w
-		for _, p := range x.postings[term] {
+		for _, p := range postings {
 			n := float64(p.count)
 			scores[p.doc] += w * n / (n + saturation*(1-lengthBias+lengthBias*x.docs[p.doc].length/x.meanLength))
 		}

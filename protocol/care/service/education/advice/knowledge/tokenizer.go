@@ -1,6 +1,10 @@
 package knowledge
 
-import "regexp"
+import (
+	"regexp"
+	"unicode"
+	"unicode/utf8"
+)
 
 const (
 	ideograph   = `[\p{Han}\p{Hiragana}\p{Katakana}]`
@@ -11,6 +15,11 @@ const (
 // 37.5 and don't are one word each.
 var tokenPattern = regexp.MustCompile(`(` + ideograph + `+)|(?:\p{Nd}(?:[.,]\p{Nd})*|` +
 	otherLetter + `(?:['’.]` + otherLetter + `)*)+`)
+
+func beginsWithIdeograph(term string) bool {
+	first, _ := utf8.DecodeRuneInString(term)
+	return unicode.In(first, unicode.Han, unicode.Hiragana, unicode.Katakana)
+}
 
 // terms gives the characters and bigrams of Chinese, and the words of other scripts. It needs no dictionary.
 func terms(text string) (out []string) {

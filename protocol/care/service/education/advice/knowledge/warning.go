@@ -171,7 +171,7 @@ func (x *Index) Warn(question string, answer, subject *Article) *Warning {
 		question = spoken
 	}
 	c := x.interpret(highFever.ReplaceAllString(question, highFeverWord))
-	everything := signature{}.with(c.withImplied())
+	everything := charsOf(c.withImplied())
 	for _, a := range []*Article{answer, subject} {
 		i := slices.IndexFunc(x.docs, func(d document) bool { return a != nil && d.ID == a.ID })
 		if i < 0 {

@@ -97,11 +97,19 @@ func Named(text string) (out []Name) {
 	latin := func(i int) bool { return i >= 0 && i < len(runes) && unicode.Is(unicode.Latin, runes[i]) }
 	splitsWord := func(i int) bool { return latin(i-1) && latin(i) }
 	for start := 0; start < len(runes); start++ {
-		for end := min(start+maxName, len(runes)); end > start+1; end-- {
-			if splitsWord(start) || splitsWord(end) {
+		if splitsWord(start) {
+			continue
+		}
+		end := min(start+maxName, len(runes))
+		mayBeMedicine := clinical.Drugs().MayBeginName(string(runes[start:end]))
+		for ; end > start+1; end-- {
+			if splitsWord(end) {
 				continue
 			}
-			n, found := nameOf(runes[start:end])
+			n, found := classes()[string(runes[start:end])]
+			if !found && mayBeMedicine {
+				n, found = medicineOf(runes[start:end])
+			}
 			if !found {
 				continue
 			}
@@ -128,10 +136,7 @@ func WithoutAllergens(names []Name, text string) []Name {
 	return others
 }
 
-func nameOf(word []rune) (Name, bool) {
-	if class, found := classes()[string(word)]; found {
-		return class, true
-	}
+func medicineOf(word []rune) (Name, bool) {
 	codes := clinical.Drugs().Lookup(string(word))
 	if len(codes) == 0 || slices.Equal(codes, []string{"ethanol"}) { // rubbing alcohol, or drink
 		return Name{}, false
