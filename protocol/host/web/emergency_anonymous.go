@@ -49,6 +49,21 @@ func (h *Host) screenQuestion(r *http.Request) {
 	h.alarmAtKiosk(flag)
 }
 
+// screenOverlong gives the red flag of a question that is refused for its length. Nobody is asked back, so a pressing
+// doubt counts. Its beginning is assessed like any complaint, and all of it is searched for signs.
+func (h *Host) screenOverlong(r *http.Request) string {
+	if !h.forResidents() {
+		return ""
+	}
+	h.visitorLeft()
+	text := []rune(strings.ToValidUTF8(r.PostForm.Get(sought), ""))
+	beginning := triage.Case{Text: string(text[:min(len(text), triage.MaxText)])}
+	if flag := triage.Default().Assess(beginning).UnaskedFlag(); flag != "" {
+		return flag
+	}
+	return screening.RedFlag(string(text))
+}
+
 // visitorSign is the danger sign about which a kiosk is asking somebody anonymous. It is kept in memory only.
 type visitorSign struct {
 	mu   sync.Mutex

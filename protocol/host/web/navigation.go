@@ -75,9 +75,8 @@ func currentEntry(entries []menu.Item, path string) (best string) {
 
 // searchPatients redirects to the search page with the query sealed, so that no name reaches a history or log.
 func (h *Host) searchPatients(w http.ResponseWriter, r *http.Request) {
-	r.Body = http.MaxBytesReader(w, r.Body, 8<<10)
-	query := h.hide(url.Values{sought: {r.PostFormValue("patient")}})
-	http.Redirect(w, r, cmp.Or(h.Search, "/")+"?"+query, http.StatusSeeOther)
+	unread := h.readText(w, r)
+	h.seekOn(w, r, cmp.Or(h.Search, "/"), url.Values{sought: {r.PostForm.Get("patient")}}, unread)
 }
 
 // pageAt finds the roster's page for a local address.

@@ -7,9 +7,13 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
+	"slices"
+	"unicode/utf8"
 
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/seal"
+	"xiangyi/protocol/triage"
 )
 
 // What somebody types to find a person is a name or a number. Addresses stand in the histories of browsers and in the logs of proxies,
@@ -19,25 +23,54 @@ const (
 	hidden = "sealed" // the query's field in an address
 )
 
+// maxSealedQuery leaves room for a request's other headers; see Serve. A text of triage.MaxText characters takes 24 KB.
+const maxSealedQuery = 28 << 10
+
 // seek leads back to the form's own page, with what was typed.
 func (h *Host) seek(w http.ResponseWriter, r *http.Request) {
-	r.Body = http.MaxBytesReader(w, r.Body, 32<<10) // a question of 500 characters, and its sealed copy in the page's address
-	page, err := url.Parse(screen.SafeBack(r.PostFormValue(fromField)))
+	unread := h.readText(w, r)
+	page, err := url.Parse(screen.SafeBack(r.PostForm.Get(fromField)))
 	if err != nil {
 		h.missing(w, r)
 		return
 	}
-	h.screenQuestion(r)
 	typed := url.Values{}
 	for name, v := range r.PostForm {
-		if v[0] != "" {
+		if v[0] != "" && !slices.Contains(ownFields, name) {
 			typed[name] = v
 		}
 	}
-	for _, own := range ownFields {
-		typed.Del(own)
+	h.seekOn(w, r, page.Path, typed, unread)
+}
+
+// seekOn leads to a page with a sealed query, unless the form was not read whole or the query is too long.
+func (h *Host) seekOn(w http.ResponseWriter, r *http.Request, path string, typed url.Values, unread error) {
+	query := h.hide(typed)
+	if unread != nil || len(query) > maxSealedQuery || overlong(typed) {
+		h.refuseOverlong(w, r, path)
+		return
 	}
-	http.Redirect(w, r, page.Path+"?"+h.hide(typed), http.StatusSeeOther)
+	h.screenQuestion(r)
+	http.Redirect(w, r, path+"?"+query, http.StatusSeeOther)
+}
+
+// overlong reports a search or question that no view takes. Most have a lower limit of their own.
+func overlong(query url.Values) bool {
+	return utf8.RuneCountInString(query.Get(sought)) > triage.MaxText
+}
+
+// refuseOverlong says that a search is too long. An emergency in a question gets its advice and alarm all the same.
+func (h *Host) refuseOverlong(w http.ResponseWriter, r *http.Request, path string) {
+	why := formTooLarge().Offer(path)
+	if r.PostForm.Has(healthQuestionField) {
+		if flag := h.screenOverlong(r); flag != "" {
+			h.adviseEmergency(w, r, h.Sessions.Of(r), &care.Action{}, danger{flag: flag}, why)
+			return
+		}
+		why = h.withEmergencyHint(r, why)
+	}
+	h.Tire(r)
+	h.refuse(w, r, why)
 }
 
 // queryContext binds a sealed query to one turn at a kiosk, so that the next person cannot go back to it.

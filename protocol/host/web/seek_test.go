@@ -55,3 +55,19 @@ func TestSealedQueryEndsWithTheTurnAtAKiosk(t *testing.T) {
 		d.get("/")
 	}
 }
+
+func TestOverlongSearchIsRefusedWithTheCause(t *testing.T) {
+	d := open(t)
+	d.post("/enter", nil)
+	for name, form := range map[string]url.Values{
+		"too many characters":     {"q": {strings.Repeat("a", 2001)}},
+		"too long for an address": {"form": {strings.Repeat("a", 30<<10)}},
+		"too long for a form":     {"q": {strings.Repeat("王", 30000)}},
+	} {
+		form.Set("_from", "/notebook/find")
+		status, page, _ := d.post("/seek", form)
+		if status < http.StatusBadRequest || !strings.Contains(page, "填写的内容太长") || !strings.Contains(page, `href="/notebook/find"`) {
+			t.Errorf("%s: answered %d", name, status)
+		}
+	}
+}

@@ -22,7 +22,7 @@ const (
 	uploadChunk  = 32 << 10
 )
 
-func formTooLarge() error {
+func formTooLarge() *protocol.Refusal {
 	return protocol.Refuse("too-large", "填写的内容太长，请缩短后再试")
 }
 

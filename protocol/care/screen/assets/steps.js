@@ -59,7 +59,8 @@
     const text = screened?.value.trim();
     if (!text || text === lastScreened) return;
     lastScreened = text;
-    const body = new URLSearchParams({ q: text, _from: location.pathname });
+    const longest = 2000; // characters that /seek takes
+    const body = new URLSearchParams({ q: [...text].slice(0, longest).join(''), _from: location.pathname });
     // If this fails, the text is still read when the form is submitted.
     const html = await fetch('/seek', { method: 'POST', body }).then((r) => r.text()).catch(() => '');
     const emergency = new DOMParser().parseFromString(html, 'text/html').querySelector('[data-emergency]');
