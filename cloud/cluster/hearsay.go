@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"context"
 	"sync"
 	"time"
 )
@@ -23,7 +24,8 @@ func (w *word) behind() bool { return w.late > 1 || w.Learning }
 type hearsay struct {
 	mu    sync.Mutex
 	all   map[string]word
-	since time.Time // it listens
+	since time.Time          // it listens
+	wake  context.CancelFunc // of untilHeard
 }
 
 // stale is the age at which a node counts as silent.
@@ -41,6 +43,19 @@ func (h *hearsay) take(r report, own uint64, now time.Time) {
 		late = 0
 	}
 	h.all[r.Node] = word{r, now, own, late}
+	if h.wake != nil {
+		h.wake()
+	}
+}
+
+// untilHeard gives its one caller a context that ends once any node has been heard in this term.
+func (h *hearsay) untilHeard(ctx context.Context) (context.Context, context.CancelFunc) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if ctx, h.wake = context.WithCancel(ctx); len(h.all) > 0 {
+		h.wake()
+	}
+	return ctx, h.wake
 }
 
 // of is what a node said lately; nil: it is silent.

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -48,10 +49,19 @@ const stewardTime = time.Second
 
 func (s *steward) run(ctx context.Context) {
 	for ctx.Err() == nil {
-		if err := s.round(ctx); err != nil && ctx.Err() == nil {
+		last, listened := s.store.Last(), s.hearsay.listened(s.now())
+		err := s.round(ctx)
+		if err != nil && ctx.Err() == nil {
 			s.log.Warn("the group of nodes is looked at again", "err", err)
 		}
+		due := time.Duration(0) // other nodes fall silent without notice
+		if err == nil && listened && len(s.group.Members()) == 1 {
+			due = connect.MaxWait
+		}
 		protocol.Pause(ctx, stewardTime)
+		waiting, cancel := s.hearsay.untilHeard(ctx)
+		_ = connect.Await(waiting, s.store, last, 0, due) // either end is the time to look again
+		cancel()
 	}
 }
 

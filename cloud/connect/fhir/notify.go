@@ -26,7 +26,7 @@ import (
 )
 
 const (
-	notifyInterval = 250 * time.Millisecond
+	notifyInterval = 250 * time.Millisecond // at least, between two looks at the subscriptions
 	notifyTimeout  = 10 * time.Second
 	notifyBatch    = 20
 	maxBackoff     = 30 * time.Second
@@ -40,57 +40,101 @@ type sender struct {
 	serial  int // of the subscription as this sender last saw or saved it
 	fails   int
 	retryAt time.Time
+	done    protocol.Cursor // the end of the feed when an attempt last left nothing to deliver
+}
+
+// notifier is the state of Notify.
+type notifier struct {
+	*Server
+	work    sync.WaitGroup
+	senders map[care.ID]*sender
+
+	dated        protocol.Cursor
+	undatedSince time.Time // zero: every Change after dated has a commit time
 }
 
 // Notify delivers subscriptions until ctx ends, each in its own goroutine, and gives what stations send a commit
 // time. Only the leader runs it.
 func (s *Server) Notify(ctx context.Context) {
-	var work sync.WaitGroup
-	defer work.Wait()
-	senders := map[care.ID]*sender{}
-	var dated protocol.Cursor
-	waitingSince := time.Now()
-	for protocol.Pause(ctx, notifyInterval) == nil {
-		head, undated, err := s.index.CatchUp(ctx)
-		if err != nil {
-			continue // Run reports it
-		}
-		if !undated || head.Cursor != dated {
-			dated, waitingSince = head.Cursor, time.Now()
-		} else if time.Since(waitingSince) >= stampDelay {
-			if head, err = s.head(ctx); err != nil {
-				continue
-			}
-		}
-		all, err := s.subscriptions(ctx, "")
-		if err != nil {
-			continue
-		}
-		active := map[care.ID]bool{}
-		for _, sub := range all {
-			sd := cmp.Or(senders[sub.ID], &sender{})
-			senders[sub.ID], active[sub.ID] = sd, sub.Status(s.config.Now()) != "off"
-			if active[sub.ID] && sd.TryLock() {
-				work.Go(func() {
-					defer sd.Unlock()
-					s.attempt(ctx, sd, sub, head)
-				})
-			}
-		}
-		for id, sd := range senders {
-			if !active[id] && sd.TryLock() { // its last attempt has ended
-				delete(senders, id)
-				traffic.Forget(ctx, queueID(id))
-			}
-		}
+	n := &notifier{Server: s, senders: map[care.ID]*sender{}}
+	defer n.work.Wait()
+	var last protocol.Cursor
+	var due time.Duration
+	for connect.Await(ctx, s.config.Store, last, notifyInterval, due) == nil {
+		last = s.config.Store.Last()
+		due = n.round(ctx, last)
 	}
 }
 
-// attempt delivers up to head, and saves progress and failure in the subscription.
-func (s *Server) attempt(ctx context.Context, sd *sender, sub subscribers.Subscription, head index.Head) {
-	if sub.Serial < sd.serial || sub.Serial == sd.serial && time.Now().Before(sd.retryAt) {
-		return
+// round starts the attempts that are due, and says when to look again unless the feed grows beyond last.
+func (n *notifier) round(ctx context.Context, last protocol.Cursor) (due time.Duration) {
+	head, undated, err := n.index.CatchUp(ctx)
+	if err != nil {
+		return 0 // Run reports it
 	}
+	due = connect.MaxWait
+	if !undated || head.Cursor != n.dated {
+		n.dated, n.undatedSince = head.Cursor, time.Time{}
+	}
+	if undated {
+		n.undatedSince = cmp.Or(n.undatedSince, time.Now())
+		if due = stampDelay - time.Since(n.undatedSince); due <= 0 {
+			if head, err = n.head(ctx); err != nil {
+				return 0
+			}
+		}
+	}
+	all, err := n.subscriptions(ctx, "")
+	if err != nil {
+		return 0
+	}
+	active := map[care.ID]bool{}
+	for _, sub := range all {
+		n.senders[sub.ID] = cmp.Or(n.senders[sub.ID], &sender{})
+		if active[sub.ID] = sub.Status(n.config.Now()) != "off"; active[sub.ID] {
+			due = min(due, n.start(ctx, sub, head, last))
+		}
+	}
+	for id, sd := range n.senders {
+		switch {
+		case active[id]:
+		case sd.TryLock(): // its last attempt has ended
+			delete(n.senders, id)
+			traffic.Forget(ctx, queueID(id))
+		default:
+			due = 0
+		}
+	}
+	return due
+}
+
+// start begins an attempt if one is due, and says when the subscription needs another look.
+func (n *notifier) start(ctx context.Context, sub subscribers.Subscription, head index.Head, last protocol.Cursor) time.Duration {
+	sd := n.senders[sub.ID]
+	if !sd.TryLock() {
+		return 0
+	}
+	wait := time.Until(sd.retryAt)
+	switch {
+	case sd.done == last:
+		wait = connect.MaxWait
+	case sub.Serial < sd.serial: // this node has yet to read what the sender saved
+		wait = 0
+	case sub.Serial > sd.serial || wait <= 0:
+		n.work.Go(func() {
+			defer sd.Unlock()
+			if n.attempt(ctx, sd, sub, head) {
+				sd.done = last
+			}
+		})
+		return 0
+	}
+	sd.Unlock()
+	return wait
+}
+
+// attempt delivers up to head, saves progress and failure in the subscription, and reports whether nothing is left.
+func (s *Server) attempt(ctx context.Context, sd *sender, sub subscribers.Subscription, head index.Head) (done bool) {
 	for more := true; more; {
 		before := sub
 		var err error
@@ -103,15 +147,17 @@ func (s *Server) attempt(ctx context.Context, sd *sender, sub subscribers.Subscr
 			sd.fails++
 			sub.Error, sd.retryAt = fmt.Sprintf("%.200s", err), time.Now().Add(wait)
 		}
+		done = sub.Error == "" && !more
 		if sub.Position == before.Position && sub.Error == before.Error {
-			return
+			return done
 		}
 		if _, err := s.do(ctx, subscribers.ClientPartner(sub.Client), subscribers.SaveSubscription, "", sub); err != nil {
-			return // the client changed it, or leadership moved: the batch is repeated
+			return false // the client changed it, or leadership moved: the batch is repeated
 		}
 		sub.Serial++
 		sd.serial++
 	}
+	return done
 }
 
 // undelivered is the query for what a subscription has yet to receive.

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/fhir/internal/index"
 	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol"
@@ -148,9 +149,10 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.mux.Serve
 
 // Run indexes the ledger until ctx ends.
 func (s *Server) Run(ctx context.Context) error {
-	for pause := time.Second; protocol.Pause(ctx, pause) == nil; {
-		pause = time.Second
-		if _, _, err := s.index.CatchUp(ctx); err != nil && ctx.Err() == nil && s.config.Store.Last() > 0 {
+	var last protocol.Cursor
+	for pause := time.Second; connect.Await(ctx, s.config.Store, last, pause, connect.MaxWait) == nil; {
+		last, pause = s.config.Store.Last(), time.Second
+		if _, _, err := s.index.CatchUp(ctx); err != nil && ctx.Err() == nil && last > 0 {
 			s.config.Log.Warn("FHIR index is behind", "err", err)
 			pause = time.Minute
 		}

@@ -106,12 +106,17 @@ func residentOf(r protocol.Reader, m *hl7.Message) (care.ID, error) {
 
 // Run replays marked messages, and reports an invalid profiles file, until the context ends. It runs on the leader.
 func (c Console) Run(ctx context.Context) {
-	for protocol.Pause(ctx, time.Second) == nil {
+	var last protocol.Cursor
+	var due time.Duration
+	for connect.Await(ctx, c.inbox.Store, last, time.Second, due) == nil {
+		last, due = c.inbox.Store.Last(), connect.MaxWait
 		if c.inbox.Profiles != nil {
+			due = 0 // an edit of the file is in no feed
 			reportJob(ctx, "profiles", "映射文件有错误，仍在使用修改前的映射", current(c.inbox.Profiles, c.inbox.Log).Problem())
 		}
 		if err := c.replayMarked(ctx); err != nil && ctx.Err() == nil {
 			c.inbox.Log.Warn("a replay will be tried again", "err", err)
+			due = 0
 		}
 	}
 }

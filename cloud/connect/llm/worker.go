@@ -15,7 +15,7 @@ import (
 
 const (
 	concurrency  = 4
-	pollInterval = time.Second
+	stepInterval = time.Second
 	retryPause   = 10 * time.Second
 )
 
@@ -30,6 +30,7 @@ type Worker struct {
 // Run works until ctx ends. With no use configured it returns once that is on record.
 func (w *Worker) Run(ctx context.Context) {
 	for ctx.Err() == nil {
+		last := w.Store.Last()
 		switch err := w.Step(ctx); {
 		case err != nil && ctx.Err() == nil:
 			w.Log.Warn("language model requests will be tried again", "err", err)
@@ -37,7 +38,7 @@ func (w *Worker) Run(ctx context.Context) {
 		case !w.Answers && !w.Suggestions:
 			return
 		default:
-			protocol.Pause(ctx, pollInterval)
+			_ = connect.Await(ctx, w.Store, last, stepInterval, connect.MaxWait) // the loop's condition says when to end
 		}
 	}
 }

@@ -17,9 +17,9 @@ import (
 )
 
 const (
-	pollInterval = 2 * time.Second
-	studyTimeout = 3 * time.Minute
-	roundSize    = 50
+	roundInterval = 2 * time.Second
+	studyTimeout  = 3 * time.Minute
+	roundSize     = 50
 )
 
 // Fetcher works off the image sets that are due, one request at a time. All its state is in those records.
@@ -35,14 +35,37 @@ type Fetcher struct {
 
 // Run fetches until the context ends.
 func (f *Fetcher) Run(ctx context.Context) {
-	for fails := 0; protocol.Pause(ctx, retry.Delay(pollInterval, 5*time.Minute, fails)) == nil; {
-		if err := f.Round(ctx); err == nil {
+	var last protocol.Cursor
+	var due time.Duration
+	for fails := 0; connect.Await(ctx, f.Store, last, retry.Delay(roundInterval, 5*time.Minute, fails), due) == nil; {
+		var err error
+		last = f.Store.Last()
+		due, err = f.untilDue(ctx)
+		if err == nil && due <= 0 {
+			err = f.Round(ctx)
+		}
+		if err == nil {
 			fails = 0
 		} else if ctx.Err() == nil {
 			fails++
 			f.Log.Warn("report images were not stored", "err", err)
 		}
 	}
+}
+
+// untilDue is the time until the first set is due.
+func (f *Fetcher) untilDue(ctx context.Context) (wait time.Duration, err error) {
+	err = connect.View(ctx, f.Store, f.Engine, func(r protocol.Reader) error {
+		first, found, err := care.One(r, report.ImagesKind, report.ImagesByDue.Where("true"))
+		if err != nil {
+			return err
+		}
+		if wait = connect.MaxWait; found {
+			wait = first.Value.Due.Sub(r.Now())
+		}
+		return nil
+	})
+	return wait, err
 }
 
 // Round makes one attempt at each set that is due. Failures of the PACS are recorded, not returned.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/oversight/subscribers"
@@ -59,6 +60,7 @@ func (t Timetable) period(from string, final bool) (end, due time.Time, err erro
 // missed.
 func (p *Pusher) Schedule(ctx context.Context, log *slog.Logger) {
 	for said, checked := "", ""; ; {
+		last, nextMinute := p.Store.Last(), p.Now().Truncate(time.Minute).Add(time.Minute) // periods fall due on the minute
 		err := p.catchUp(ctx)
 		if today := p.Now().In(care.Zone).Format(time.DateOnly); err == nil && checked != today {
 			if err = p.recheck(ctx); err == nil {
@@ -69,7 +71,7 @@ func (p *Pusher) Schedule(ctx context.Context, log *slog.Logger) {
 			said = err.Error()
 			log.Warn("nothing is scheduled for the regulator", "subscriber", p.Subscriber, "err", err)
 		}
-		if protocol.Pause(ctx, 10*time.Second) != nil {
+		if connect.Await(ctx, p.Store, last, 10*time.Second, nextMinute.Sub(p.Now())) != nil {
 			return
 		}
 	}

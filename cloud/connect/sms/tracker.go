@@ -34,13 +34,18 @@ type Tracker struct {
 	due map[protocol.Ref]time.Time
 }
 
-// Run polls until the context ends.
+// Run collects reports until the context ends.
 func (t *Tracker) Run(ctx context.Context) {
 	for ctx.Err() == nil {
+		last, due := t.Store.Last(), connect.MaxWait
 		if err := t.Poll(ctx); err != nil && ctx.Err() == nil {
 			t.Log.Warn("cannot collect SMS delivery reports", "err", err)
+			due = 0
 		}
-		protocol.Pause(ctx, pollInterval)
+		for _, at := range t.due {
+			due = min(due, at.Sub(t.Now()))
+		}
+		_ = connect.Await(ctx, t.Store, last, pollInterval, due) // the loop's condition says when to end
 	}
 }
 

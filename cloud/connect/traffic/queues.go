@@ -27,7 +27,18 @@ func Report(ctx context.Context, q delivery.Queue, problem error) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	old, known := r.queues[q.ID]
 	r.queues[q.ID] = q
+	if !known || q.Reason != "" || old.Reason != "" {
+		r.wakePublisher()
+	}
+}
+
+func (r *Recorder) wakePublisher() {
+	select {
+	case r.reported <- struct{}{}:
+	default:
+	}
 }
 
 // Forget empties the queue of a job that has ended.
@@ -36,6 +47,7 @@ func Forget(ctx context.Context, id care.ID) {
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		delete(r.queues, id)
+		r.wakePublisher()
 	}
 }
 
@@ -52,6 +64,11 @@ func (r *Recorder) PublishQueues(ctx context.Context, engine *care.Engine) {
 	for protocol.Pause(ctx, time.Second) == nil {
 		if err := r.publish(ctx, engine); err != nil && ctx.Err() == nil {
 			r.log.Warn("the console's queues are not up to date", "err", err)
+			continue
+		}
+		select {
+		case <-r.reported:
+		case <-ctx.Done():
 		}
 	}
 	r.mu.Lock()

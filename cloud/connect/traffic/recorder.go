@@ -47,6 +47,8 @@ type Recorder struct {
 	routine chan Entry // successful exchanges, whose entries share Changes
 	dropped atomic.Int64
 
+	reported chan struct{} // signals a queue that began or ended, fails, or no longer does
+
 	mu     sync.Mutex
 	recent *cache.Cache[string, time.Time]
 	queues map[care.ID]delivery.Queue
@@ -63,7 +65,7 @@ func New(engine *care.Engine, store protocol.Store, now func() time.Time, log *s
 		engine: engine, store: store, now: now, log: log,
 		pending: make(chan Entry, maxPending), routine: make(chan Entry, maxPending),
 		recent: cache.New(maxRecentBytes, recentAge, cache.SizeOf[string, time.Time]),
-		queues: map[care.ID]delivery.Queue{},
+		queues: map[care.ID]delivery.Queue{}, reported: make(chan struct{}, 1),
 	}
 }
 
