@@ -61,6 +61,7 @@ type channel struct {
 	kinds    []protocol.Kind // whose active records it follows
 
 	jobs      map[protocol.Ref]*job // owned by poll
+	steps     stepWriter            // of the uploads among them
 	billRetry map[string]time.Time  // by day; owned by reconcile
 	rejected  atomic.Int64          // minute of the last audit entry about an unverified notification
 	repeated  atomic.Int64          // and about a repeated one
@@ -96,12 +97,16 @@ func (c *Connector) Run(ctx context.Context) {
 	}
 	var work sync.WaitGroup
 	for _, ch := range append(slices.Clip(c.channels), c.claims, c.uploads) {
-		if ch != nil {
-			work.Go(func() { ch.repeat(ctx, ch.poll, minInterval, ch.kinds...) })
+		if ch == nil {
+			continue
 		}
-		if ch != nil && ch != c.uploads {
-			work.Go(func() { ch.repeat(ctx, ch.reconcile, time.Minute, service.KindStatement) })
+		var gather time.Duration
+		if ch == c.uploads {
+			gather = uploadGather
+		} else {
+			work.Go(func() { ch.repeat(ctx, ch.reconcile, 0, nextReconciliation, service.KindStatement) })
 		}
+		work.Go(func() { ch.repeat(ctx, ch.poll, gather, ch.nextPoll, ch.kinds...) })
 	}
 	work.Wait()
 }
@@ -119,17 +124,22 @@ func (c *Connector) offer(ctx context.Context) error {
 	return c.config.do(ctx, service.ActOffer, in)
 }
 
-// repeat runs step at an interval, and at once after a write to one of the kinds.
-func (c *channel) repeat(ctx context.Context, step func(context.Context) error, every time.Duration, kinds ...protocol.Kind) {
+// repeat runs step when next says that work is due, and after a write to one of the kinds, but not before rest has passed.
+func (c *channel) repeat(
+	ctx context.Context, step func(context.Context) error, rest time.Duration, next func(error) time.Duration,
+	kinds ...protocol.Kind,
+) {
 	matters := func(change *protocol.Change) bool {
 		return slices.ContainsFunc(change.Writes, func(w protocol.Write) bool { return slices.Contains(kinds, w.Ref.Kind) })
 	}
 	for ctx.Err() == nil {
 		cursor := c.Store.Last()
-		if err := step(ctx); err != nil && ctx.Err() == nil {
+		err := step(ctx)
+		if err != nil && ctx.Err() == nil {
 			c.Log.Warn("payment work will be retried", "method", c.method, "err", err)
 		}
-		wait, cancel := context.WithTimeout(ctx, every)
+		wait, cancel := context.WithTimeout(ctx, next(err))
+		protocol.Pause(ctx, rest)
 		if _, err := protocol.News(wait, c.Store, cursor, matters); err != nil {
 			<-wait.Done()
 		}

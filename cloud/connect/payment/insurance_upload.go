@@ -32,7 +32,11 @@ type uploader struct {
 
 func (u *uploader) save(ctx context.Context, problem string) error {
 	u.upload.Step++
-	return u.do(ctx, service.ActUpload, service.UploadStep{Upload: u.upload, Order: u.order, Problem: problem})
+	step := service.UploadStep{Upload: u.upload, Order: u.order, Problem: problem}
+	if problem != "" {
+		return u.do(ctx, service.ActUpload, step)
+	}
+	return u.steps.write(ctx, &u.Config, step)
 }
 
 var (

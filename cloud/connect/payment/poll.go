@@ -45,10 +45,12 @@ func (c *channel) poll(ctx context.Context) error {
 		due = due[:min(len(due), 8*parallelCalls)] // then look again: a payer may be waiting for a QR code
 		errs, slots := make([]error, len(due)), make(chan struct{}, parallelCalls)
 		var calls sync.WaitGroup
+		c.steps.addJobs(len(due))
 		for i, j := range due {
 			slots <- struct{}{}
 			calls.Go(func() {
 				defer func() { <-slots }()
+				defer c.steps.addJobs(-1)
 				errs[i] = c.attempt(ctx, j)
 				j.next = c.Now().Add(min(max(c.Now().Sub(j.since)/10, minInterval), maxInterval))
 			})
@@ -57,6 +59,18 @@ func (c *channel) poll(ctx context.Context) error {
 		first = cmp.Or(first, cmp.Or(errs...))
 	}
 	return ctx.Err()
+}
+
+// nextPoll is the time from a poll until the first job is due.
+func (c *channel) nextPoll(failure error) time.Duration {
+	if failure != nil { // the jobs may not have been listed
+		return minInterval
+	}
+	wait := connect.MaxWait
+	for _, j := range c.jobs {
+		wait = min(wait, j.next.Sub(c.Now()))
+	}
+	return max(wait, minInterval)
 }
 
 // active selects the channel's unfinished records of one of its kinds.

@@ -45,6 +45,9 @@ func (c *channel) reconcile(ctx context.Context) error {
 	return first
 }
 
+// nextReconciliation follows the clock, by which days end and bills are asked for again.
+func nextReconciliation(error) time.Duration { return connect.MaxWait }
+
 // openDays begins with the day of the first attempt to pay by this method.
 func (c *channel) openDays(ctx context.Context) (days []string, err error) {
 	method, today := string(c.method), care.StartOfDay(c.Now())

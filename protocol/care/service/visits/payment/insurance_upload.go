@@ -59,6 +59,17 @@ type UploadStep struct {
 	Upload  Upload  `json:"upload"`
 	Order   care.ID `json:"order"`
 	Problem string  `json:"problem,omitempty"` // parks it for finance staff
+
+	More []UploadStep `json:"more,omitempty"` // steps of other uploads, which are about no person
+}
+
+func recordUploads(d *care.Deed, in UploadStep) error {
+	for _, step := range append([]UploadStep{in}, in.More...) {
+		if err := recordUpload(d, step); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func recordUpload(d *care.Deed, in UploadStep) error {

@@ -107,7 +107,7 @@ func (b Books) actions() []care.Action {
 		care.Do(system(ActClaim, "记录医保结算进度"), b.recordClaim),
 		care.Do(system(ActCovers, "记录慢特病备案"), recordCovers),
 		care.Do(system(actQueueUpload, "排队上传追溯码"), queueUpload),
-		care.Do(system(ActUpload, "记录追溯码上传进度"), recordUpload),
+		care.Do(system(ActUpload, "记录追溯码上传进度"), recordUploads),
 		care.Do(coder("payment.file-catalogue", "上传目录对照"), fileCatalogue),
 		care.Do(coder("payment.file-department", "上传科室信息"), fileDepartment),
 		care.Do(system(ActFiling, "记录医保目录和科室上传进度"), recordFiling),
