@@ -193,11 +193,23 @@ func (n *Node) joined(ctx context.Context, loops []*connect.Loop) {
 	}
 }
 
+// gatherTime is the longest that a routine document waits for others to share its batch.
+const gatherTime = 3 * time.Second
+
 // loops are the connectors of this county.
 func (n *Node) loops() []*connect.Loop {
 	var out []*connect.Loop
 	add := func(c connect.Connector, partner care.ID) {
-		out = append(out, &connect.Loop{Connector: c, Partner: partner, Engine: n.local, Store: n.ledger, Now: n.Now, Log: n.Log, Doubt: n.doubt})
+		out = append(out, &connect.Loop{
+			Connector: c,
+			Partner:   partner,
+			Engine:    n.local,
+			Store:     n.ledger,
+			Now:       n.Now,
+			Log:       n.Log,
+			Doubt:     n.doubt,
+			Gather:    gatherTime,
+		})
 	}
 	upload := func(c connect.Connector, partner care.ID) {
 		add(c, partner)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -21,10 +22,10 @@ const (
 	doubtWords = "发出后没有收到回音，对方也无法查询。请先核对，再决定是否重送"
 )
 
-// attend moves one item on; done means that nothing is left to do about it.
+// attend moves one item on; done means that nothing is left to do about it once its marks have committed.
 func (l *Loop) attend(ctx context.Context, w *work) (done bool, err error) {
 	if w.cause != nil && w.class == nil {
-		return true, l.release(ctx, w.cause)
+		return l.attendRelease(ctx, w)
 	}
 	if w.cause != nil {
 		return l.reconcile(ctx, w)
@@ -40,13 +41,9 @@ func (l *Loop) attend(ctx context.Context, w *work) (done bool, err error) {
 	case w.withheld != "" && !w.lost:
 		return true, l.withhold(ctx, w, state)
 	}
-	if err := l.allowed(ctx); err != nil {
+	if err := l.reach(ctx); err != nil {
 		return false, err
 	}
-	if err := l.Connector.Reach(ctx); err != nil {
-		return false, fmt.Errorf("%w: %w", ErrAway, err)
-	}
-	l.away = pause{}
 	doubt, err := l.doubt(ctx, w, letter)
 	if err != nil {
 		return false, err
@@ -69,6 +66,11 @@ func (l *Loop) attend(ctx context.Context, w *work) (done bool, err error) {
 	if w.withheld != "" {
 		return true, l.withhold(ctx, w, state)
 	}
+	return l.deliver(ctx, w, letter, state)
+}
+
+// deliver sends a letter whose "sent" mark is durable, or stages that mark.
+func (l *Loop) deliver(ctx context.Context, w *work, letter Letter, state care.DeliveryState) (done bool, err error) {
 	sent := delivery.Mark{State: care.DeliverySent, Queried: w.asked}
 	if identified, ok := letter.(Identified); ok {
 		sent.SentAs = identified.SentAs()
@@ -78,11 +80,17 @@ func (l *Loop) attend(ctx context.Context, w *work) (done bool, err error) {
 	}
 	marked := w.spared && w.sentAs == sent.SentAs && w.digest == sent.Digest
 	if !letter.Repeatable() && !marked {
+		w.batched = l.mayAnnounce(ctx, w, letter)
 		if err := l.mark(ctx, w, sent); err != nil {
 			return false, err
 		}
+		if w.batched {
+			w.letter, w.rendered = letter, time.Now()
+			return false, nil
+		}
 		w.sentAs, w.digest = sent.SentAs, sent.Digest
 	}
+	w.announced, w.letter = false, nil
 	a, err := l.send(ctx, w, letter)
 	w.spared = errors.Is(err, ErrLater) || errors.Is(err, ErrAway)
 	if err != nil {
@@ -90,6 +98,18 @@ func (l *Loop) attend(ctx context.Context, w *work) (done bool, err error) {
 	}
 	l.answered++
 	return true, l.settle(ctx, w, letter, state, a)
+}
+
+// reach makes sure that the external system may be given data, and can be spoken to.
+func (l *Loop) reach(ctx context.Context) error {
+	if err := l.allowed(ctx); err != nil {
+		return err
+	}
+	if err := l.Connector.Reach(ctx); err != nil {
+		return fmt.Errorf("%w: %w", ErrAway, err)
+	}
+	l.away = pause{}
+	return nil
 }
 
 // allowed asks before each letter whether its far side may have people's data.
@@ -136,11 +156,26 @@ func (l *Loop) look(ctx context.Context, w *work) (state care.DeliveryState, let
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err
 		}
-		if state = d.State; settled(state) {
+		if state = d.State; w.released && state == delivery.Withheld {
+			state = care.DeliveryPending
+		}
+		if settled(state) {
 			return nil
+		}
+		if w.batched, err = l.mayBatch(r, w); err != nil {
+			return err
 		}
 		w.Sent = state == care.DeliverySent
 		w.lost = w.lost || w.Sent && !w.spared
+		if w.announced && time.Since(w.rendered) < letterAge {
+			letter = w.letter
+			if w.withheld, err = l.screen(r, w.Item, letter); err != nil {
+				return err
+			}
+			if w.withheld == "" { // otherwise a withdrawal may be due in its place
+				return nil
+			}
+		}
 		if letter, err = l.Connector.Letter(r, w.Item); err != nil {
 			return err
 		}
@@ -200,19 +235,25 @@ func clip(s string, most int) string {
 	return string(runes[:min(len(runes), most)])
 }
 
+// mark writes an item's new state, or stages it. A failure is written at once: it may open a task.
 func (l *Loop) mark(ctx context.Context, w *work, m delivery.Mark) error {
 	m.To, m.Source, m.About, m.Person = l.Connector.Name(), w.Rev.String(), w.Ref, w.Subject
+	m.Unsent = w.announced
 	if m.State == care.DeliveryParked || m.State == care.DeliveryInDoubt {
-		m.Control = w.control
+		m.Control, w.batched = w.control, false
+	}
+	if w.batched {
+		w.staged, w.stagedAt = &m, time.Now()
+		return nil
 	}
 	return l.do(ctx, delivery.Record, m)
 }
 
-func (l *Loop) do(ctx context.Context, action protocol.ActionName, m delivery.Mark) error {
-	input, err := protocol.Encode(m)
+func (l *Loop) do(ctx context.Context, action protocol.ActionName, in any) error {
+	input, err := protocol.Encode(in)
 	if err != nil {
 		return err
 	}
-	_, err = l.Engine.Do(ctx, care.Request{Actor: care.Machine(care.ID(m.To)), Name: action, Input: input})
+	_, err = l.Engine.Do(ctx, care.Request{Actor: care.Machine(care.ID(l.Connector.Name())), Name: action, Input: input})
 	return err
 }

@@ -1,6 +1,7 @@
 package connect_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -53,7 +54,8 @@ type county struct {
 	every  protocol.Cursor
 	doubt  func(context.Context, protocol.Position) (bool, error)
 
-	partner care.ID
+	partner   care.ID
+	connector connect.Connector // nil: far
 }
 
 // story runs a test in a bubble.
@@ -61,6 +63,7 @@ func story(t *testing.T, tell func(*county)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		roster := []care.Service{visits(), delivery.Service(), caretest.DisclosureKinds()}
+		roster[2].Kinds = append(roster[2].Kinds, care.ConsentKind.Kind())
 		store := &faulty{Store: caretest.NewModel("county", 1, care.Kinds(roster), time.Now)}
 		engine, err := care.NewEngine(store, care.InCounty, nil, roster)
 		if err != nil {
@@ -98,7 +101,7 @@ func (c *county) book(name care.ID)   { c.t.Helper(); c.set(name, "booked") }
 func (c *county) cancel(name care.ID) { c.t.Helper(); c.set(name, "cancelled") }
 
 func (c *county) loop() *connect.Loop {
-	return &connect.Loop{Connector: c.far, Engine: c.engine, Store: c.store, Now: time.Now, Log: slog.New(slog.DiscardHandler), SaveEvery: c.every, Doubt: c.doubt, Partner: c.partner}
+	return &connect.Loop{Connector: cmp.Or[connect.Connector](c.connector, c.far), Engine: c.engine, Store: c.store, Now: time.Now, Log: slog.New(slog.DiscardHandler), SaveEvery: c.every, Doubt: c.doubt, Partner: c.partner}
 }
 
 // lead runs a new leader's loop. The function that it gives pulls the plug.

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 // save stores the cursor now and then. Reading again after a crash is harmless: a settled item has its receipt.
@@ -58,7 +59,7 @@ func (l *Loop) settledThrough() protocol.Cursor {
 	return low
 }
 
-func (l *Loop) cursorID() care.ID { return care.ID("connect." + l.Connector.Name()) }
+func (l *Loop) cursorID() care.ID { return delivery.CursorID(l.Connector.Name()) }
 
 func loadCursor(ctx context.Context, s protocol.Store, id care.ID) (protocol.Cursor, error) {
 	var p care.Progress

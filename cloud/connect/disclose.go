@@ -80,6 +80,9 @@ func (l *Loop) withhold(ctx context.Context, w *work, state care.DeliveryState) 
 	if err := l.mark(ctx, w, delivery.Mark{State: delivery.Withheld, Reason: withheldWords[w.withheld]}); err != nil {
 		return err
 	}
+	if w.batched { // Loop.committed goes on from here
+		return nil
+	}
 	return l.release(ctx, &protocol.Write{Subject: w.Subject}) // a consent or signature may have passed while this item was in flight
 }
 
@@ -132,16 +135,51 @@ func (l *Loop) takeReleases(it *protocol.Item) {
 		ofNote := disclosure.SignedNote(w) != "" || w.Ref.Kind == chart.KindVisitNote && len(w.Parents) > 0
 		if ofNote || slices.Contains(disclosure.ResidentKinds, w.Ref.Kind) || w.Ref == care.UseKind.Ref(l.recipient()) {
 			item := Item{Cursor: it.Cursor, Rev: it.Change.Rev(n), Ref: w.Ref, Subject: w.Subject}
-			l.waiting = append(l.waiting, &work{Item: item, cause: w})
+			l.waiting = append(l.waiting, &work{Item: item, cause: w, by: it.Change.Position})
 		}
 	}
 }
 
-// release queues again, in their order, the withheld items that a cause concerns and that may now leave. Without a
-// cause it looks at all of them.
+// attendRelease works off a cause after which withheld items may leave. A single document that can leave now, such as a
+// note that was just signed, takes the cause's place and needs no "pending" mark. A restart finds it among the withheld.
+func (l *Loop) attendRelease(ctx context.Context, w *work) (done bool, err error) {
+	due, err := l.releasable(ctx, w.cause)
+	if err != nil {
+		return false, err
+	}
+	oneDocument := len(due) == 1 && due[0].Subject == w.Subject && ClassOf(l, due[0].Ref.Kind) != nil
+	if !oneDocument || l.reach(ctx) != nil {
+		return true, l.queueAgain(ctx, due)
+	}
+	due[0].Cursor = w.Cursor
+	w.Item, w.cause, w.released, w.since = due[0], nil, true, l.Now()
+	l.withheld.remove(w.Subject, care.DeliveryRef(l.Connector.Name(), w.Rev))
+	return l.attend(ctx, w)
+}
+
+// release queues again the withheld items that a cause concerns and that may now leave.
 func (l *Loop) release(ctx context.Context, cause *protocol.Write) error {
+	due, err := l.releasable(ctx, cause)
+	if err != nil {
+		return err
+	}
+	return l.queueAgain(ctx, due)
+}
+
+func (l *Loop) queueAgain(ctx context.Context, due []Item) error {
+	for _, it := range due {
+		if err := l.mark(ctx, &work{Item: it}, delivery.Mark{State: care.DeliveryPending}); err != nil {
+			return err
+		}
+		l.withheld.remove(it.Subject, care.DeliveryRef(l.Connector.Name(), it.Rev))
+	}
+	return nil
+}
+
+// releasable lists them in their order. Without a cause it looks at all withheld items.
+func (l *Loop) releasable(ctx context.Context, cause *protocol.Write) (items []Item, err error) {
 	var due []care.Found[care.Delivery]
-	err := View(ctx, l.Store, l.Engine, func(r protocol.Reader) error {
+	err = View(ctx, l.Store, l.Engine, func(r protocol.Reader) error {
 		found, err := l.withheldItems(r, cause)
 		if err != nil {
 			return err
@@ -159,18 +197,17 @@ func (l *Loop) release(ctx context.Context, cause *protocol.Write) error {
 		return nil
 	})
 	if err != nil {
-		return err
+		return nil, err
 	}
 	slices.SortFunc(due, func(a, b care.Found[care.Delivery]) int { return cmp.Compare(a.Head().HLC, b.Head().HLC) })
 	for _, f := range due {
-		d := &f.Value
-		m := delivery.Mark{To: d.To, Source: d.Source, About: d.About, Person: f.Head().Subject, State: care.DeliveryPending}
-		if err := l.do(ctx, delivery.Record, m); err != nil {
-			return err
+		rev, err := protocol.ParseRev(f.Value.Source)
+		if err != nil {
+			return nil, err
 		}
-		l.withheld.remove(m.Person, f.Ref)
+		items = append(items, Item{Rev: rev, Ref: f.Value.About, Subject: f.Head().Subject})
 	}
-	return nil
+	return items, nil
 }
 
 // staysWithheld is false once the reason has changed, or a later revision of a note has its own delivery.

@@ -20,4 +20,5 @@
 //	the county is back from a backup    only urgent items leave until the operator resumes; what the lost one may
 //	                                    have sent is asked about first
 //	before the receipt is written       asked, acted upon and written again: both do nothing twice
+//	in the middle of a batch            the next leader asks about each of its items that has no receipt; see Batching
 package connect

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
+	"sync/atomic"
 	"time"
 
 	"xiangyi/protocol"
@@ -35,6 +37,9 @@ type Loop struct {
 	// 200 entries of the ledger, at most once a minute. A save is an entry
 	// itself: never as little as one.
 	SaveEvery protocol.Cursor
+	// Gather is how long the feed rests after it gave items that can be batched, so that the next batch fills. A loop
+	// that is behind does not wait.
+	Gather time.Duration
 
 	only    Urgent          // nil: all items are sent
 	cursor  protocol.Cursor // read up to here
@@ -42,6 +47,9 @@ type Loop struct {
 	savedAt time.Time
 	waiting []*work
 	away    pause
+
+	nextRead time.Time     // see Gather
+	queries  *atomic.Int32 // whether the receiver answers them; shared with the flights
 
 	withheld *withheldIndex
 
@@ -53,10 +61,13 @@ type work struct {
 	Item
 	pause
 	attempts
+	batchState
 	by     protocol.Position // the Change that brought it up
 	asked  bool
 	spared bool // it was marked as sent, and the far side said that it did nothing
 	unfit  int  // how often no letter could be made of it
+
+	released bool // its stored state is withheld, and the reason has gone
 
 	withheld parts.Withholding // why its letter must not leave, as of the last attempt
 
@@ -103,6 +114,7 @@ func (l *Loop) Run(ctx context.Context) error {
 		return err
 	}
 	l.cursor, l.saved, l.waiting, l.away = at, at, nil, pause{}
+	l.queries = new(atomic.Int32)
 	l.withheld = &withheldIndex{byPerson: map[care.ID]map[protocol.Ref]bool{}}
 	if l.only == nil {
 		if err := l.release(ctx, nil); err != nil {
@@ -117,6 +129,12 @@ func (l *Loop) Run(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		if l.oldestStaged() != nil {
+			if err := l.commit(ctx); err != nil {
+				return err
+			}
+			continue
+		}
 		if err := l.save(ctx); err != nil {
 			return err
 		}
@@ -127,17 +145,22 @@ func (l *Loop) Run(ctx context.Context) error {
 }
 
 // round attends to everything that is due, and says when the next thing is;
-// zero when nothing waits. An item waits for the earlier ones of its queue.
+// zero when nothing waits. It ends early once staged marks have waited long enough.
 func (l *Loop) round(ctx context.Context) (due time.Time, err error) {
+	turns := l.newTurns(nil)
 	kept := l.waiting[:0]
-	behind := map[protocol.Ref]bool{}
-	var reported time.Time
+	var reported, staged time.Time
 	for i, w := range l.waiting {
 		if time.Since(reported) > reportEvery { // a round with a slow system is long
 			reported = time.Now()
 			l.report(ctx, kept, l.waiting[i:])
 		}
-		if !behind[l.queue(w)] {
+		overdue := !staged.IsZero() && time.Since(staged) >= commitDelay
+		if !overdue && turns.admits(w) {
+			if w.inBatch() {
+				turns.open--
+			}
+			w.accompanied = turns.open > 0
 			done, err := l.try(ctx, w)
 			if err != nil {
 				return due, err
@@ -145,11 +168,15 @@ func (l *Loop) round(ctx context.Context) (due time.Time, err error) {
 			if done {
 				continue
 			}
+			turns.count(w, false)
+			if staged.IsZero() && w.staged != nil {
+				staged = w.stagedAt
+			}
 			if next := later(w.next, l.away.next); due.IsZero() || next.Before(due) {
 				due = next
 			}
 		}
-		behind[l.queue(w)] = true
+		turns.hold(w)
 		kept = append(kept, w)
 	}
 	clear(l.waiting[len(kept):])
@@ -172,16 +199,15 @@ func (l *Loop) try(ctx context.Context, w *work) (done bool, err error) {
 	if now.Before(w.next) || now.Before(l.away.next) {
 		return false, nil
 	}
-	w.reached = false
+	w.reached, w.batched = false, false
 	done, err = l.attend(ctx, w)
 	w.problem = err
+	if fatal := endsLoop(ctx, err); fatal != nil {
+		return false, fatal
+	}
 	switch {
 	case err == nil:
-		return done, nil
-	case ctx.Err() != nil:
-		return false, ctx.Err()
-	case errors.Is(err, protocol.ErrNotLeader), errors.Is(err, protocol.ErrClosed):
-		return false, err
+		return done && w.staged == nil, nil
 	case errors.Is(err, ErrAway):
 		l.away.fail(l.Now())
 		if w.reached { // it may be unavailable for this item only, so let another go first
@@ -193,6 +219,17 @@ func (l *Loop) try(ctx context.Context, w *work) (done bool, err error) {
 		l.Log.Info("delivery will be tried again", "to", l.Connector.Name(), "rev", w.Rev.String(), "fails", w.fails, "err", err)
 	}
 	return false, nil
+}
+
+// endsLoop gives the error with which the loop must end after a failure, if any.
+func endsLoop(ctx context.Context, err error) error {
+	if err != nil && ctx.Err() != nil {
+		return ctx.Err()
+	}
+	if errors.Is(err, protocol.ErrNotLeader) || errors.Is(err, protocol.ErrClosed) {
+		return err
+	}
+	return nil
 }
 
 // read takes new items from the feed. It waits when there is nothing to do,
@@ -207,11 +244,19 @@ func (l *Loop) read(ctx context.Context, due time.Time) error {
 		<-until.Done()
 		return ctx.Err()
 	}
+	if rest := time.Until(l.nextRead); rest > 0 && protocol.Pause(until, rest) != nil {
+		return ctx.Err()
+	}
+	last, known := l.Store.Last(), len(l.waiting)
 	items, err := l.Store.Next(until, l.cursor, batch, protocol.AllValues)
 	// A landing delivery ends the context at any moment. Dropping the batch then would decrypt it again and again.
 	for i := range items {
 		l.cursor = items[i].Cursor
 		l.take(&items[i])
+	}
+	batchable := slices.ContainsFunc(l.waiting[known:], func(w *work) bool { return l.batchSize(w) > 1 })
+	if batchable && l.cursor >= last {
+		l.nextRead = time.Now().Add(l.Gather)
 	}
 	if until.Err() != nil {
 		return ctx.Err()

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"sync"
 	"time"
-
-	"xiangyi/protocol"
 )
 
 // Parallel is a Connector that takes several patients' items at once. It and its letters must be safe for concurrent
@@ -72,6 +70,15 @@ func (l *Loop) step(ctx context.Context, win *window) error {
 	}
 	due := l.dispatch(ctx, win)
 	l.report(ctx, l.waiting)
+	if staged := l.oldestStaged(); staged != nil {
+		left := win.commitIn(staged)
+		if left <= 0 {
+			return l.commit(ctx)
+		}
+		if at := l.Now().Add(left); due.IsZero() || at.Before(due) {
+			due = at
+		}
+	}
 	if err := l.save(ctx); err != nil {
 		return err
 	}
@@ -88,11 +95,10 @@ func (l *Loop) dispatch(ctx context.Context, win *window) (due time.Time) {
 			return due
 		}
 	}
-	now, behind := l.Now(), map[protocol.Ref]bool{}
+	now, turns := l.Now(), l.newTurns(win.flying)
 	for _, w := range l.waiting {
-		// A record's revisions stay in order too, should its patient change.
-		blocked := behind[l.queue(w)] || behind[w.Ref] || win.flying[w]
-		behind[l.queue(w)], behind[w.Ref] = true, true
+		blocked := win.flying[w] || !turns.admits(w)
+		turns.hold(w)
 		switch next := later(w.next, l.away.next); {
 		case blocked && !win.flying[w] && win.Alone(w.Item) && len(win.flying) > 0:
 			return due
@@ -109,6 +115,10 @@ func (l *Loop) dispatch(ctx context.Context, win *window) (due time.Time) {
 		case len(win.flying) >= win.size:
 			return due
 		default:
+			w.accompanied = turns.open > 0
+			if !w.inBatch() {
+				turns.count(w, true)
+			}
 			l.start(ctx, win, w)
 		}
 	}
@@ -117,7 +127,7 @@ func (l *Loop) dispatch(ctx context.Context, win *window) (due time.Time) {
 
 func (l *Loop) start(ctx context.Context, win *window, w *work) {
 	win.started++
-	win.flying[w] = true
+	win.flying[w], w.began = true, time.Now()
 	f := &flight{of: w, number: win.started, work: *w, loop: *l, away: l.away, answered: l.answered}
 	win.workers.Go(func() {
 		f.done, f.err = f.loop.try(ctx, &f.work)

@@ -24,6 +24,9 @@ func (Records) Documents() []parts.DocumentClass {
 	return []parts.DocumentClass{record.Documents, prescription.Documents}
 }
 
+// BatchSize implements connect.Batching. The hospital is asked for a document by its number.
+func (Records) BatchSize(connect.Item) int { return 16 }
+
 // Wants implements connect.Connector.
 func (rs Records) Wants(c *protocol.Change) (out []int) {
 	for n := range c.Writes {

@@ -101,6 +101,18 @@ func (*Platform) Alone(it connect.Item) bool {
 	return it.Subject == "" || it.Ref.Kind != care.KindResident && slices.Contains(registryKinds, it.Ref.Kind)
 }
 
+// BatchSize implements connect.Batching. A platform that recognises repeats is asked by sending again, so its batch is
+// no larger than what may be in flight anyway.
+func (p *Platform) BatchSize(it connect.Item) int {
+	switch {
+	case !p.Mapping.NoRepeat:
+		return p.Width()
+	case p.Mapping.Standard == WST790, slices.Contains(registryKinds, it.Ref.Kind):
+		return 1
+	}
+	return 16
+}
+
 // Reach implements connect.Connector.
 func (p *Platform) Reach(ctx context.Context) error { return p.client.Reach(ctx, p.URL) }
 

@@ -26,7 +26,7 @@ const Withheld care.DeliveryState = "withheld"
 var states = []care.DeliveryState{care.DeliveryPending, care.DeliverySent, care.DeliveryAcknowledged,
 	care.DeliveryInDoubt, care.DeliveryParked, Overtaken, Accepted, Withheld}
 
-// Mark is the input of delivery.mark: what a connector knows of one revision.
+// Mark is what a connector knows of one revision.
 type Mark struct {
 	To      string             `json:"to"`
 	Source  string             `json:"source"` // the revision, as text
@@ -39,6 +39,30 @@ type Mark struct {
 	Queried bool               `json:"queried,omitzero"`
 	SentAs  care.SentIdentity  `json:"sentAs,omitzero"`  // with the state sent
 	Digest  string             `json:"digest,omitempty"` // the same
+	Unsent  bool               `json:"unsent,omitzero"`  // the try that was last marked as sent never left
+}
+
+// MaxMarks bounds the marks of one Change.
+const MaxMarks = protocol.MaxWrites / 2
+
+// Marks is the input of delivery.mark: one mark, or a batch for the same receiver.
+type Marks struct {
+	Mark
+	More   []Mark          `json:"more,omitempty"`
+	Cursor protocol.Cursor `json:"cursor,omitzero"` // the connector's, with More
+}
+
+// CursorID names the care.Progress of a receiver's connector.
+func CursorID(to string) care.ID { return care.ID("connect." + to) }
+
+// Check implements care.Checked.
+func (in Marks) Check() error {
+	for _, m := range in.More {
+		if err := m.Check(); err != nil {
+			return err
+		}
+	}
+	return in.Mark.Check()
 }
 
 // Check implements care.Checked.
@@ -51,52 +75,76 @@ func (in Mark) Check() error {
 	return nil
 }
 
-// mark writes the state of one delivery. An acknowledged one stays so: a late
-// message cannot take a receipt back.
+// mark writes the states of deliveries.
 func mark() care.Action {
 	return care.Do(care.Action{
 		Name: Record, Title: "记录对方的回执", Roles: []care.Role{care.System},
 		Purpose: care.ForOperations, Lane: protocol.Clinical, Place: care.InCounty,
-	}, func(d *care.Deed, in Mark) error {
-		rev, err := protocol.ParseRev(in.Source)
-		if err != nil {
-			return err
-		}
-		ref := care.DeliveryRef(in.To, rev)
-		there, err := care.Exists(d, ref)
-		if err != nil {
-			return err
-		}
-		rec := care.Delivery{To: in.To, Source: in.Source, About: in.About}
-		if there {
-			if rec, _, err = care.Read(d, care.DeliveryKind, ref.ID); err != nil || rec.State == care.DeliveryAcknowledged {
+	}, func(d *care.Deed, in Marks) error {
+		// A Change takes the subject of its first write, and every station that gets one write reads it. So a batch
+		// about several people begins with the connector's cursor, which is nobody's.
+		if slices.ContainsFunc(in.More, func(m Mark) bool { return m.Person != in.Person }) {
+			id := CursorID(in.To)
+			progress := care.Progress{Follower: string(id), Cursor: in.Cursor, At: d.Now()}
+			if err := care.Put(d, care.CursorKind, id, &progress); err != nil {
 				return err
 			}
 		}
-		if in.State == care.DeliveryParked && in.Reason == ErrNoUnmerge.Words {
-			if err := askForSeparation(d, in); err != nil {
+		for _, m := range append([]Mark{in.Mark}, in.More...) {
+			if err := writeMark(d, m); err != nil {
 				return err
 			}
-			in.State, in.Reason = Overtaken, ""
-		}
-		if in.State == care.DeliverySent {
-			rec.Tries++
-			rec.SentAs, rec.Digest = in.SentAs, in.Digest
-		}
-		rec.State, rec.Foreign, rec.Reason, rec.At = in.State, in.Foreign, in.Reason, d.Now()
-		rec.Control = in.Control
-		rec.Queried = rec.Queried || in.Queried
-		if _, err := care.Write(d, care.DeliveryKind, protocol.Draft{Ref: ref, Subject: in.Person}, &rec); err != nil {
-			return err
-		}
-		if in.State == care.DeliveryAcknowledged && slices.Contains(sentWhole, in.About.Kind) {
-			return overtakeParked(d, in)
-		}
-		if in.State == care.DeliveryParked && in.Reason == ErrNoLicence.Words {
-			return askForLicence(d, in.About)
 		}
 		return nil
 	})
+}
+
+// writeMark leaves an acknowledged delivery as it is: a late message cannot take a receipt back.
+func writeMark(d *care.Deed, in Mark) error {
+	rev, err := protocol.ParseRev(in.Source)
+	if err != nil {
+		return err
+	}
+	ref := care.DeliveryRef(in.To, rev)
+	there, err := care.Exists(d, ref)
+	if err != nil {
+		return err
+	}
+	rec := care.Delivery{To: in.To, Source: in.Source, About: in.About}
+	if there {
+		if rec, _, err = care.Read(d, care.DeliveryKind, ref.ID); err != nil || rec.State == care.DeliveryAcknowledged {
+			return err
+		}
+	}
+	if there && in.State == care.DeliveryPending && rec.State != Withheld { // it was released twice
+		return nil
+	}
+	if in.State == care.DeliveryParked && in.Reason == ErrNoUnmerge.Words {
+		if err := askForSeparation(d, in); err != nil {
+			return err
+		}
+		in.State, in.Reason = Overtaken, ""
+	}
+	if in.Unsent && rec.State == care.DeliverySent {
+		rec.Tries--
+	}
+	if in.State == care.DeliverySent {
+		rec.Tries++
+		rec.SentAs, rec.Digest = in.SentAs, in.Digest
+	}
+	rec.State, rec.Foreign, rec.Reason, rec.At = in.State, in.Foreign, in.Reason, d.Now()
+	rec.Control = in.Control
+	rec.Queried = rec.Queried || in.Queried
+	if _, err := care.Write(d, care.DeliveryKind, protocol.Draft{Ref: ref, Subject: in.Person}, &rec); err != nil {
+		return err
+	}
+	if in.State == care.DeliveryAcknowledged && slices.Contains(sentWhole, in.About.Kind) {
+		return overtakeParked(d, in)
+	}
+	if in.State == care.DeliveryParked && in.Reason == ErrNoLicence.Words {
+		return askForLicence(d, in.About)
+	}
+	return nil
 }
 
 // sentWhole are the kinds whose messages describe the record as it is when they are sent.
