@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -26,26 +27,41 @@ import (
 	"xiangyi/protocol/host/menu"
 )
 
-// townshipNode runs the shipped programs, and measures a node that holds 20 villages.
+// townshipNode runs the shipped programs, and measures a node that holds 20 villages. PROGRAMS names a folder
+// with another build of station and cloud. RESIDENTS replaces the size, and ends the run after the first load.
 func townshipNode(r *run) (err error) {
-	if err := r.build("station", "cloud"); err != nil {
-		return err
+	residents, visits := sized(r, 400, 30_000, 30_000), sized(r, 20, 800, 800)
+	if text := os.Getenv("RESIDENTS"); text != "" {
+		if residents, _ = strconv.Atoi(text); residents < 1 {
+			return fmt.Errorf("RESIDENTS=%s is no positive number", text)
+		}
+		visits, r.resized = 20, true
 	}
-	c, err := sandbox.Open(sandbox.Options{Dir: filepath.Join(r.dir, "county"), Bin: r.dir, Nodes: 1, Township: true})
+	bin := os.Getenv("PROGRAMS")
+	if bin == "" {
+		bin = r.dir
+		if err := r.build("station", "cloud"); err != nil {
+			return err
+		}
+	}
+	c, err := sandbox.Open(sandbox.Options{Dir: filepath.Join(r.dir, "county"), Bin: bin, Nodes: 1, Township: true})
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
-	listed := make([]identity.Registration, sized(r, 400, 30_000, 30_000))
+	listed := make([]identity.Registration, residents)
 	for n := range listed {
 		listed[n] = workday.ListedResident(n, protocol.Site(fmt.Sprint("w", 10+n%20)))
 	}
-	if err := sample.WriteTownship(r.ctx, c, sized(r, 20, 800, 800), listed); err != nil {
+	if err := sample.WriteTownship(r.ctx, c, visits, listed); err != nil {
 		return err
 	}
 	node := c.Plan.Stations[len(c.Plan.Stations)-1]
 	if err := r.townshipLoad(c, node); err != nil {
 		return err
+	}
+	if r.resized {
+		return nil
 	}
 	if err := r.townshipPages(c, node); err != nil {
 		return err
@@ -71,6 +87,8 @@ func (r *run) townshipLoad(c *sandbox.County, node sandbox.Station) error {
 		return err
 	}
 	r.emit(Figure{Bench: "township.load", Metric: "seconds", Value: time.Since(began).Seconds(), Unit: "s"})
+	ticks := cpuOf(c.Process(node.Site).State().PID)
+	r.emit(Figure{Bench: "township.load", Metric: "node_cpu_s", Value: float64(ticks) / 100, Unit: "s"})
 	uplink, err := formclient.Ask[stand.LineState](ctx, string(node.Line.Admin), "/line")
 	if err != nil {
 		return err
