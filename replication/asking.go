@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -79,6 +80,21 @@ func (d *Downlink) another() (p Pull, may bool, err error) {
 	return p, len(p.Walks) > 0 || p.Position < p.AsOf, err
 }
 
+// readAhead asks for the feed behind an answer that has more, so that the county reads while the station stores. Walks
+// that are due go first.
+func (d *Downlink) readAhead(ctx context.Context, a *Answer) error {
+	if !a.More {
+		return nil
+	}
+	p, err := d.ask(nil)
+	if err != nil || len(p.Walks) > 0 {
+		return err
+	}
+	p.Position, p.AsOf = a.Position, max(p.AsOf, a.AsOf)
+	d.ahead = append(d.ahead, d.send(ctx, p))
+	return nil
+}
+
 // followed stands in a walk for every scope that the station follows by the county's
 // records, the last first.
 const followed protocol.Scope = ""
@@ -141,7 +157,7 @@ func (d *Downlink) drop() {
 
 // ask makes the next pull; under way are walks that were asked for already.
 func (d *Downlink) ask(under []store.Walk) (Pull, error) {
-	p := Pull{Site: d.Site, Incarnation: d.Shelf.Incarnation(), Budget: d.Budget}
+	p := Pull{Site: d.Site, Incarnation: d.Shelf.Incarnation(), Budget: max(d.Budget, d.feed)}
 	lines, err := d.Shelf.Lines()
 	if err != nil {
 		return p, err
@@ -166,13 +182,9 @@ func (d *Downlink) ask(under []store.Walk) (Pull, error) {
 	if p.AsOf, err = d.Shelf.AsOf(); err != nil {
 		return p, err
 	}
-	if p.Walks, err = d.Shelf.NextWalks(d.again, d.mostWalks()+len(under)); err != nil {
+	if p.Walks, err = d.Shelf.NextWalks(d.again, cmp.Or(d.MostWalks, max(d.scopes, minWalks)), under); err != nil {
 		return p, err
 	}
-	p.Walks = slices.DeleteFunc(p.Walks, func(w store.Walk) bool {
-		return slices.ContainsFunc(under, func(u store.Walk) bool { return u.Scope == w.Scope })
-	})
-	p.Walks = p.Walks[:min(len(p.Walks), d.mostWalks())]
 	if d.again {
 		for i := range p.Walks {
 			p.Walks[i].After = nil
@@ -194,6 +206,8 @@ const (
 	// swift is how soon an answer comes that could have been twice as large: a cut
 	// costs what was under way.
 	swift = 1500 * time.Millisecond
+	// minWalks scopes are two kilobytes of a pull.
+	minWalks = 64
 )
 
 // reach is how much the next walk may bring.
@@ -204,17 +218,31 @@ func (d *Downlink) reach() uint32 {
 	return d.walk
 }
 
-func (d *Downlink) mostWalks() int {
-	if d.MostWalks == 0 {
-		return 64
+// widen lets the next pull ask for twice as many scopes as an answer brought, or twice as much of the feed, if the
+// answer came soon. The feed's limit is lower than the walks', since saves wait while an answer is stored.
+func (d *Downlink) widen(q *question, a *Answer) {
+	factor := 1
+	if d.now().Sub(q.asked) < swift {
+		factor = 2
 	}
-	return d.MostWalks
+	switch {
+	case q.pull.blind():
+	case len(a.Walks) > 0:
+		d.scopes = min(factor*len(a.Walks), walkMost)
+	case a.More:
+		d.feed = min(uint32(factor)*q.pull.Budget, budgets*d.Budget)
+	default:
+		d.feed, d.scopes = 0, 0
+	}
 }
 
 // learn fits it to the line: twice as much after an answer that came soon, half
 // of it after one that did not come.
 func (d *Downlink) learn(q *question, err error) {
 	d.healthLost = d.healthLost || err != nil && q.pull.Health != nil
+	if err != nil {
+		d.feed, d.scopes = 0, 0
+	}
 	switch {
 	case len(q.pull.Walks) == 0:
 	case err != nil:

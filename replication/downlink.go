@@ -21,7 +21,8 @@ type Shelf interface {
 	Position() (protocol.Cursor, error)
 	AsOf() (protocol.Cursor, error)
 	Scopes() []protocol.Scope
-	NextWalks(again bool, most int) ([]store.Walk, error)
+	NextWalks(again bool, most int, under []store.Walk) ([]store.Walk, error)
+	Unwalked() (int, error)
 	Digest() (sum protocol.Digest, whole bool, err error)
 	Absorb(store.Arrival) error
 	Frozen() bool
@@ -52,7 +53,7 @@ type Downlink struct {
 	Health func(lost bool) []byte
 	// Clock is sent with each pull and learns the county's time from each answer. It may be nil.
 	Clock Clock
-	// MostWalks is how many scopes one pull names; 0: 64, two kilobytes of question.
+	// MostWalks is how many scopes one pull names; 0: as many as the line carries soon, at least 64.
 	MostWalks int
 	// AlreadyReturned is for a store that is filled beside the one that sends the station's journal. It reports
 	// whether that one has answered the restored county of an epoch, so that this one need not. Nil: it has not.
@@ -68,6 +69,8 @@ type Downlink struct {
 	state      Fresh
 	dictionary uint32
 	walk       uint32           // bytes that an answer to a walk may have
+	feed       uint32           // and one from the feed, if more than Budget
+	scopes     int              // that the next pull may name, if more than minWalks
 	again      bool             // every scope is walked again, after a tail was lost
 	differs    *protocol.Cursor // digests differed there, and nobody looked for it yet
 	apart      time.Time        // since when the county sees another following; zero: it does not
@@ -88,6 +91,7 @@ type Fresh struct {
 	Compared bool      // digests were compared at Position
 	Equal    bool      // and were equal
 	Position protocol.Cursor
+	Unwalked int // followed scopes whose first copy is incomplete
 }
 
 // Fresh gives a copy.
@@ -220,6 +224,9 @@ func (d *Downlink) land(ctx context.Context, q *question) (more bool, err error)
 		}
 	} else if len(a.Walks) == 0 {
 		d.drop() // the position moves
+		if err := d.readAhead(ctx, a); err != nil {
+			return false, &DiskError{err}
+		}
 	}
 	return a.More, d.take(ctx, &q.pull, a)
 }
@@ -237,6 +244,7 @@ func (d *Downlink) hear(q *question) (*Answer, error) {
 		return nil, err
 	}
 	d.syncClock(q, &a)
+	d.widen(q, &a)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.dictionary = a.Dictionary
@@ -253,7 +261,7 @@ func (d *Downlink) take(ctx context.Context, p *Pull, a *Answer) error {
 	arrival := store.Arrival{From: p.Position, Position: a.Position, AsOf: a.AsOf, Held: a.Held, Waits: a.Waits}
 	if len(a.Walks) > 0 {
 		arrival.Walked = a.Changes
-		arrival.Walks = append(d.restart(), a.Walks...)
+		arrival.Walks = append(d.restart(), p.withDigests(a.Walks)...)
 	} else {
 		arrival.Changes = a.Changes
 	}
@@ -262,6 +270,7 @@ func (d *Downlink) take(ctx context.Context, p *Pull, a *Answer) error {
 	var forked *store.Forked
 	switch {
 	case errors.As(err, &forked):
+		d.drop()
 		return d.fork(ctx, forked.Incarnation)
 	case errors.Is(err, store.ErrDisk):
 		return &DiskError{err}
@@ -274,6 +283,18 @@ func (d *Downlink) take(ctx context.Context, p *Pull, a *Answer) error {
 		return nil
 	}
 	return d.compare(ctx, p, a)
+}
+
+// withDigests gives the walks of an answer the digests with which the pull asked for them.
+func (p *Pull) withDigests(answered []store.Walk) []store.Walk {
+	digests := map[protocol.Scope]protocol.Digest{}
+	for _, w := range p.Walks {
+		digests[w.Scope] = w.Digest
+	}
+	for i := range answered {
+		answered[i].Digest = digests[answered[i].Scope]
+	}
+	return answered
 }
 
 // restart begins every walk anew, once, when the journal could not prove its
@@ -298,6 +319,11 @@ func (d *Downlink) compare(ctx context.Context, p *Pull, a *Answer) error {
 	sum, whole, err := d.Shelf.Digest()
 	if err != nil {
 		return &DiskError{err}
+	}
+	if !whole {
+		if fresh.Unwalked, err = d.Shelf.Unwalked(); err != nil {
+			return &DiskError{err}
+		}
 	}
 	whole = whole && d.follows() == p.Follows // a following may end while the answer is under way
 	if a.Compared && whole {

@@ -103,6 +103,16 @@ func (a *Answer) walk(s *store.Snapshot, walks []store.Walk, scopes []protocol.S
 		if most <= 0 || budget <= 0 {
 			return nil
 		}
+		if w.Digest != 0 {
+			digest, err := s.ScopeDigest(w.Scope)
+			if err != nil {
+				return err
+			}
+			if digest == w.Digest { // the station wrote all of it, or has it from the feed
+				a.Walks = append(a.Walks, store.Walk{Scope: w.Scope, Done: true})
+				continue
+			}
+		}
 		found, place, err := s.WalkScope(w.Scope, w.After, most, budget)
 		if err != nil {
 			return err

@@ -24,6 +24,7 @@ import (
 //	now and then  u8 1  length  health
 //	the station's clock: wire_time.go
 //	rarely  u8 3  length  evidence
+//	if a walk has a digest  u8 4  length  { digest:u64be of each walk }
 //
 // A later release may have more behind it, of a Compare and its answer too: who does not know
 // it passes over it.
@@ -91,6 +92,7 @@ const (
 const (
 	healthField   = 1
 	evidenceField = 3
+	digestsField  = 4
 	// MaxHealth bounds the bytes of a health report. A longer one is ignored.
 	MaxHealth = 1 << 10
 )
@@ -130,6 +132,12 @@ func AppendPull(b []byte, p *Pull) []byte {
 	}
 	if len(p.Evidence) > 0 {
 		b = text(append(b, evidenceField), string(p.Evidence))
+	}
+	if slices.ContainsFunc(p.Walks, func(w store.Walk) bool { return w.Digest != 0 }) {
+		b = binary.AppendUvarint(append(b, digestsField), uint64(8*len(p.Walks)))
+		for _, w := range p.Walks {
+			b = binary.BigEndian.AppendUint64(b, uint64(w.Digest))
+		}
 	}
 	return b
 }
@@ -173,6 +181,11 @@ func DecodePull(b []byte) (Pull, error) {
 		p.WantsTime = r.byte() == 1
 	}
 	p.Evidence = r.optional(evidenceField, MaxEvidence)
+	if digests := r.optional(digestsField, 8*len(p.Walks)); len(digests) == 8*len(p.Walks) {
+		for i := range p.Walks {
+			p.Walks[i].Digest = protocol.Digest(binary.BigEndian.Uint64(digests[8*i:]))
+		}
+	}
 	return p, nil
 }
 

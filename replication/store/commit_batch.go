@@ -137,6 +137,7 @@ func (r *round) store() error {
 	}
 	d.end = r.end
 	d.last.Store(uint64(r.end.cursor))
+	d.wanted.note(r.changes)
 	for _, f := range r.after {
 		f()
 	}

@@ -69,6 +69,7 @@ type DB struct {
 	}
 	disputed []protocol.Incarnation // under watch's lock
 	follow   following
+	wanted   wanted
 	leaving  leaving // theirs who may store
 	renewing bool    // theirs who may store
 	older    chan struct{}

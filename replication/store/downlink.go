@@ -47,7 +47,7 @@ func (d *DB) Absorb(a Arrival) error {
 	if err != nil {
 		return fmt.Errorf("absorb: %w", err)
 	}
-	if len(a.Walked) > 0 {
+	if len(a.Walked)+len(a.Walks) > 0 {
 		d.watch.Lock()
 		defer d.watch.Unlock()
 		close(d.watch.walked)
@@ -56,7 +56,7 @@ func (d *DB) Absorb(a Arrival) error {
 	return nil
 }
 
-// Walked is closed after a scope walk next stores records. They enter no feed, so a reader that follows a record's
+// Walked is closed after a scope walk next advances. Its records enter no feed, so a reader that follows a record's
 // current state waits on this too. Take it before reading.
 func (d *DB) Walked() <-chan struct{} {
 	d.watch.Lock()
@@ -83,6 +83,9 @@ func (r *round) absorb(a *Arrival) error {
 		if err := d.space.Admit(protocol.Clinical); err != nil {
 			return err
 		}
+	}
+	if a.Walks, err = r.s.unchangedWalks(a.Walks); err != nil {
+		return err
 	}
 	in := &intake{db: d, arrival: a, now: r.s.now}
 	for !in.finished {

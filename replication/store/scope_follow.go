@@ -2,7 +2,6 @@ package store
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"sync"
 
@@ -151,95 +150,14 @@ func endIn(list []followed, scope protocol.Scope) uint64 {
 // those of KindFollow records that have not ended.
 func (d *DB) Scopes() []protocol.Scope {
 	now := sortable(d.now())
-	scopes := []protocol.Scope{protocol.CatalogueScope, protocol.SiteScope(d.opts.Site)}
-	for _, f := range d.follow.known() {
+	known := d.follow.known()
+	scopes := append(make([]protocol.Scope, 0, len(known)+2), protocol.CatalogueScope, protocol.SiteScope(d.opts.Site))
+	for _, f := range known {
 		if f.until > now && f.scope != scopes[0] && f.scope != scopes[1] {
 			scopes = append(scopes, f.scope)
 		}
 	}
 	return scopes
-}
-
-// Walk says how far the first copy of a scope came.
-type Walk struct {
-	Scope protocol.Scope
-	After []byte // place that WalkScope gave; nil: not begun
-	Done  bool
-}
-
-// Walks says of each followed scope how far its walk came.
-func (d *DB) Walks() (walks []Walk, err error) {
-	scopes := d.Scopes()
-	err = d.look(func(s *Snapshot) (err error) { walks, err = s.walks(scopes); return err })
-	return walks, err
-}
-
-// NextWalks are the first scopes that are to be walked, with again of all, at
-// most so many. One that the county does not follow for us as we do has to wait:
-// only then a walk leaves nothing out that the feed does not bring.
-func (d *DB) NextWalks(again bool, most int) (next []Walk, err error) {
-	scopes := d.Scopes()
-	err = d.look(func(s *Snapshot) error {
-		if !again && !d.core.lossy() { // a lost digest row must not stop the walks
-			set, err := s.FollowSet(s.Site())
-			if err != nil {
-				return err
-			}
-			scopes = slices.DeleteFunc(scopes, func(scope protocol.Scope) bool {
-				_, unwalked := slices.BinarySearch(set.unwalked, scope)
-				return !unwalked
-			})
-		}
-		for i := range scopes {
-			walks, err := s.walks(scopes[i : i+1])
-			if err != nil {
-				return err
-			}
-			w := walks[0]
-			if w.Done && !again {
-				continue
-			}
-			found, err := s.followsCounted(w.Scope)
-			if err != nil {
-				return err
-			}
-			if found {
-				next = append(next, w)
-			}
-			if len(next) == most {
-				return nil
-			}
-		}
-		return nil
-	})
-	return next, err
-}
-
-func (s *Snapshot) walks(scopes []protocol.Scope) ([]Walk, error) {
-	out := make([]Walk, 0, len(scopes))
-	for _, scope := range scopes {
-		w := Walk{Scope: scope}
-		b, err := s.get(walkKey(scope))
-		if err != nil {
-			return nil, err
-		}
-		if b != nil {
-			if len(b) < 1 {
-				return nil, damaged("walk of "+string(scope), errors.New("cut short"))
-			}
-			w.Done, w.After = b[0] == walkDone, b[1:]
-		}
-		out = append(out, w)
-	}
-	return out, nil
-}
-
-func (b *Batch) setWalk(w Walk) error {
-	state := byte(walkBegun)
-	if w.Done {
-		state = walkDone
-	}
-	return b.set(walkKey(w.Scope), append([]byte{state}, w.After...))
 }
 
 // Digest sums up what the station holds of its scopes at Position. whole is
@@ -248,7 +166,6 @@ func (b *Batch) setWalk(w Walk) error {
 // node that has not come so far.
 func (d *DB) Digest() (sum protocol.Digest, whole bool, err error) {
 	scopes := d.Scopes()
-	slices.Sort(scopes)
 	err = d.look(func(s *Snapshot) error {
 		set, err := s.FollowSet(s.Site())
 		if err != nil {
@@ -266,8 +183,11 @@ func (d *DB) Digest() (sum protocol.Digest, whole bool, err error) {
 		if err != nil {
 			return err
 		}
-		settled := len(set.unwalked) == 0 && slices.Equal(set.Scopes, scopes) // Scopes trails a commit for a moment
-		sum, whole = set.Digest, settled && cut == nil && at == asOf
+		sum, whole = set.Digest, len(set.unwalked) == 0 && cut == nil && at == asOf
+		if whole {
+			slices.Sort(scopes)
+			whole = slices.Equal(set.Scopes, scopes) // Scopes trails a commit for a moment
+		}
 		return nil
 	})
 	return sum, whole && err == nil, err

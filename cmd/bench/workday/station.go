@@ -144,7 +144,7 @@ func (s *station) level() (bool, error) {
 	if !s.uplink.State().Fresh.Level {
 		return false, nil
 	}
-	walks, err := s.db.NextWalks(false, 1)
+	walks, err := s.db.NextWalks(false, 1, nil)
 	return len(walks) == 0, err
 }
 
