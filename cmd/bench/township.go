@@ -28,7 +28,7 @@ import (
 )
 
 // townshipNode runs the shipped programs, and measures a node that holds 20 villages. PROGRAMS names a folder
-// with another build of station and cloud. RESIDENTS replaces the size, and ends the run after the first load.
+// with another build of station and cloud. RESIDENTS replaces the size. PART=load ends after the first load.
 func townshipNode(r *run) (err error) {
 	residents, visits := sized(r, 400, 30_000, 30_000), sized(r, 20, 800, 800)
 	if text := os.Getenv("RESIDENTS"); text != "" {
@@ -60,7 +60,7 @@ func townshipNode(r *run) (err error) {
 	if err := r.townshipLoad(c, node); err != nil {
 		return err
 	}
-	if r.resized {
+	if os.Getenv("PART") == "load" {
 		return nil
 	}
 	if err := r.townshipPages(c, node); err != nil {
