@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/fleet"
@@ -26,27 +27,17 @@ func (n *Node) escalateAlarms(ctx context.Context) {
 	_ = clerk.Run(ctx) // ends with ctx alone
 }
 
-// AlarmStatus is why an unanswered alarm would miss a phone.
-type AlarmStatus struct {
-	Gaps           alarm.Gaps `json:"gaps,omitzero"`
-	NoSMS          bool       `json:"noSms,omitzero"`
-	NoTemplate     bool       `json:"noTemplate,omitzero"`
-	NotApproved    bool       `json:"notApproved,omitzero"`    // the provider is no approved partner
-	PhonesUnserved bool       `json:"phonesUnserved,omitzero"` // residents can use their phones, and no SMS can be sent
-	Error          string     `json:"error,omitempty"`         // why Gaps are unknown
-}
-
 // configuredAlarmStatus is what the configuration alone tells.
-func (n *Node) configuredAlarmStatus() AlarmStatus {
+func (n *Node) configuredAlarmStatus() nodeapi.AlarmStatus {
 	noSMS := n.SMS == nil && n.SMSDir == ""
-	return AlarmStatus{
+	return nodeapi.AlarmStatus{
 		NoSMS:          noSMS,
 		NoTemplate:     n.SMS != nil && !n.SMS.Registered("alarm"),
 		PhonesUnserved: noSMS && n.Phone.Address != "",
 	}
 }
 
-func (n *Node) readAlarmStatus(r protocol.Reader) (AlarmStatus, error) {
+func (n *Node) readAlarmStatus(r protocol.Reader) (nodeapi.AlarmStatus, error) {
 	s := n.configuredAlarmStatus()
 	err := care.MayGive(r, care.Messenger)
 	_, refused := protocol.AsRefusal(err)
@@ -60,7 +51,7 @@ func (n *Node) readAlarmStatus(r protocol.Reader) (AlarmStatus, error) {
 	return s, err
 }
 
-func (n *Node) alarmStatus(ctx context.Context) AlarmStatus {
+func (n *Node) alarmStatus(ctx context.Context) nodeapi.AlarmStatus {
 	s := n.configuredAlarmStatus()
 	err := n.ledger.View(ctx, func(r protocol.Reader) (err error) {
 		s, err = n.readAlarmStatus(r)

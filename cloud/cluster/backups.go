@@ -10,43 +10,16 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/cluster/internal/backup"
-	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/replication/store"
 )
 
-// Values of BackupState.Fault that have their own remedy.
-const (
-	BackupUnsound   = backup.FaultUnsound
-	BackupUnrotated = backup.FaultUnrotated
-	BackupTruncated = backup.FaultTruncated
-	BackupUntested  = backup.FaultUntested
-	BackupOverdue   = backup.FaultOverdue
-	BackupMissing   = backup.FaultMissing
-)
-
-// BackupState is how a node's backups stand.
-type BackupState struct {
-	Every  string    `json:"every,omitempty"` // empty: none are made by themselves
-	Since  string    `json:"since,omitempty"` // between two increments; empty: there are none
-	At     time.Time `json:"at,omitzero"`     // everything acknowledged before it is in a proven chain
-	Whole  time.Time `json:"whole,omitzero"`  // of the full backup that the newest rests on
-	Path   string    `json:"path,omitempty"`
-	Size   int64     `json:"size,omitempty"`
-	Proven string    `json:"proven,omitempty"` // name of the newest proven full backup
-	Fault  string    `json:"fault,omitempty"`
-	Stale  string    `json:"stale,omitempty"` // why the newest may lack acknowledged writes
-
-	TruncatedAt time.Time `json:"truncatedAt,omitzero"` // when this process last saw a truncated file
-
-	Photos CopyState `json:"photos"`
-}
-
-func (n *Node) backupState() BackupState {
+func (n *Node) backupState() nodeapi.BackupState {
 	if n.backups == nil {
-		return BackupState{}
+		return nodeapi.BackupState{}
 	}
 	b := n.backups.State()
-	s := BackupState{
+	s := nodeapi.BackupState{
 		Every:  n.Backups.Every.String(),
 		At:     b.At,
 		Whole:  b.Whole,
@@ -116,13 +89,6 @@ func (b backupNode) HasRoom(size int64) (bool, error) {
 	return unknown || float64(free) >= float64(size)+diskFull*float64(total), err
 }
 
-// BackupAnswer is what an operator hears who asked for a backup.
-type BackupAnswer struct {
-	ledger.Backup
-	Photos CopyState `json:"photos"`
-	Stale  string    `json:"stale,omitempty"` // why it may lack acknowledged writes; only if that was allowed
-}
-
 // backupNow serves xyctl backup now.
 func (n *Node) backupNow(w http.ResponseWriter, r *http.Request) {
 	if n.rehearsal != nil {
@@ -149,7 +115,7 @@ func (n *Node) backupNow(w http.ResponseWriter, r *http.Request) {
 		verify = n.copies.VerifyAll
 	}
 	_ = n.copyRound(r.Context(), verify) // what it says is in the state
-	answer := BackupAnswer{Backup: made, Photos: n.copyState(), Stale: stale}
+	answer := nodeapi.BackupAnswer{Backup: made, Photos: n.copyState(), Stale: stale}
 	w.Header().Set("Content-Type", "application/json")
 	_ = json.MarshalWrite(w, answer) // the reader may have gone
 }

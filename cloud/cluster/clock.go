@@ -15,9 +15,6 @@ import (
 	"xiangyi/replication"
 )
 
-// ConfirmClockPath is where a node's ops address takes xyctl clock confirm.
-const ConfirmClockPath = "/clock/confirm"
-
 // clockPoll is how often peers are asked, and how long their answer may take.
 const clockPoll = time.Second
 

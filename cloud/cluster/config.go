@@ -17,6 +17,7 @@ import (
 	"xiangyi/cloud/connect/regulator"
 	"xiangyi/cloud/connect/sms"
 	"xiangyi/cloud/connect/wst846"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cloud/portal/openid"
 	"xiangyi/cloud/relay"
 	"xiangyi/protocol"
@@ -70,7 +71,7 @@ type Config struct {
 	Decisions func() []fleet.Problem
 
 	// Kit compares this node's files with the recovery kit that was last exported here; nil: unknown.
-	Kit func() (KitState, error)
+	Kit func() (nodeapi.KitState, error)
 
 	Phone      PhoneConfig
 	Lectures   LectureConfig

@@ -6,15 +6,13 @@ import (
 	"fmt"
 	"net/http"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
 
 // Connectors are paused while the ledger's epoch is later than the one in which they were last resumed, so whatever
 // begins an epoch pauses them. That record is a follower's cursor.
-
-// ResumePath is where a node's ops address takes xyctl restore resume.
-const ResumePath = "/restored/resume"
 
 var resumedRef = protocol.Ref{Kind: care.KindCursor, ID: "connectors.resumed"}
 
@@ -94,18 +92,13 @@ func (n *Node) writeResumed(ctx context.Context, by care.Actor, action protocol.
 	return nil
 }
 
-// Resumed answers xyctl restore resume.
-type Resumed struct {
-	WasPaused bool `json:"wasPaused"`
-}
-
 // resumeConnectors passes the request to the leader. Asking again is harmless.
 func (n *Node) resumeConnectors(w http.ResponseWriter, r *http.Request) {
 	if n.rehearsal != nil {
 		http.Error(w, errRehearsal.Error()+": its connectors never run", http.StatusConflict)
 		return
 	}
-	var answer Resumed
+	var answer nodeapi.Resumed
 	if n.askLeader(w, r, "resume-connectors", []byte(n.Node()), &answer) {
 		replyToConsole(w, "", answer)
 	}
@@ -118,7 +111,7 @@ func (n *Node) answerResume(ctx context.Context, node string) ([]byte, error) {
 		return nil, err
 	}
 	if !paused {
-		return json.Marshal(Resumed{})
+		return json.Marshal(nodeapi.Resumed{})
 	}
 	console := care.Machine("console")
 	console.Terminal = care.ID("ops-" + node)
@@ -127,7 +120,7 @@ func (n *Node) answerResume(ctx context.Context, node string) ([]byte, error) {
 		return nil, err
 	}
 	n.Log.Info("the operator resumed the connectors")
-	return json.Marshal(Resumed{WasPaused: true})
+	return json.Marshal(nodeapi.Resumed{WasPaused: true})
 }
 
 // showsPaused is for pages and the status. A rehearsal says that it is one instead, and an error shows elsewhere.

@@ -13,9 +13,6 @@ import (
 	"xiangyi/protocol/seal"
 )
 
-// UpdateSignerPath is where a node's ops address takes xyctl update key.
-const UpdateSignerPath = "/update/signer"
-
 // consoleAction serves an action that no portal account may run, so ownerOnly guards it. The journal names the node on
 // which it ran.
 func (n *Node) consoleAction(name protocol.ActionName) http.HandlerFunc {

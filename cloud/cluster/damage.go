@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
@@ -78,14 +79,6 @@ func (h *hearsay) damaged(now time.Time) map[string]store.HealthState {
 	return out
 }
 
-// Recovery names the backup from which a damaged lone node is to be recovered.
-type Recovery struct {
-	Backup string    `json:"backup,omitempty"` // the --in of xyctl recover; empty: no proven one was found
-	Until  time.Time `json:"until,omitzero"`   // how far its increments reach
-
-	BadCurrent bool `json:"badCurrent,omitempty"` // ledger.ErrCurrent: the backup may not be needed
-}
-
 const damagedPage = "县中心的硬盘损坏或没有挂载，记录暂时读不出来，正在等待运维人员恢复。村卫生站可以照常看诊。 / " +
 	"The county's disk is damaged or missing, and its records cannot be read until an operator restores them. " +
 	"Stations go on working."
@@ -93,10 +86,10 @@ const damagedPage = "县中心的硬盘损坏或没有挂载，记录暂时读�
 // ServeDamaged stands in for a lone node whose records are damaged, until the context ends. It tells operators what
 // happened and which backup to recover from, and touches neither records nor backups.
 func ServeDamaged(ctx context.Context, c Config, damage *ledger.DamageError) error {
-	status := Status{
+	status := nodeapi.Status{
 		Node:     c.Node,
 		Storage:  store.Health{State: store.Damaged, Since: c.Now(), Detail: damage.Cause.Error()},
-		Recovery: &Recovery{BadCurrent: errors.Is(damage, ledger.ErrCurrent)},
+		Recovery: &nodeapi.Recovery{BadCurrent: errors.Is(damage, ledger.ErrCurrent)},
 	}
 	if errors.Is(damage, ErrDataMissing) {
 		status.Storage.Missing = c.Now()

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/stations"
@@ -17,7 +18,7 @@ import (
 func (n *Node) documentCertificate() (*tls.Certificate, error) {
 	var hospital care.Organisation
 	err := n.ledger.View(context.Background(), func(r protocol.Reader) (err error) {
-		hospital, err = care.ReadOrNone(r, care.OrganisationKind, FoundingPlace)
+		hospital, err = care.ReadOrNone(r, care.OrganisationKind, nodeapi.FoundingPlace)
 		return err
 	})
 	if err != nil {

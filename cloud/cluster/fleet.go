@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/fleet"
@@ -149,24 +150,12 @@ func (n *Node) survey(ctx context.Context) (all []fleet.Machine, err error) {
 	return all, err
 }
 
-// FleetStatus is what a node knows of all stations and nodes.
-type FleetStatus struct {
-	Machines int             `json:"machines"`
-	Troubled []fleet.Machine `json:"troubled,omitempty"` // worst first
-	Error    string          `json:"error,omitempty"`    // why it cannot say
-
-	Devices map[string][]fleet.DeviceState `json:"devices,omitempty"` // those not known to work, by station
-
-	Kits    map[string]KitState `json:"kits,omitempty"`   // by the node on which each was exported
-	AllKits bool                `json:"allKits,omitzero"` // every node has reported
-}
-
-func (n *Node) fleetStatus(ctx context.Context) *FleetStatus {
+func (n *Node) fleetStatus(ctx context.Context) *nodeapi.FleetStatus {
 	all, err := n.survey(ctx)
 	if err != nil {
-		return &FleetStatus{Error: err.Error()}
+		return &nodeapi.FleetStatus{Error: err.Error()}
 	}
-	s := &FleetStatus{Machines: len(all), Devices: deviceStates(all)}
+	s := &nodeapi.FleetStatus{Machines: len(all), Devices: deviceStates(all)}
 	s.Kits, s.AllKits = reportedKits(all)
 	s.Troubled = slices.DeleteFunc(all, func(m fleet.Machine) bool { return m.Severity() == fleet.Normal })
 	return s

@@ -6,27 +6,13 @@ import (
 	"slices"
 	"strings"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/service/operations/fleet"
 )
 
-// Awaited lists what xyctl upgrade finish waits for.
-type Awaited struct {
-	Behind  []protocol.Site `json:"behind,omitempty"`  // not known to run the county's program
-	Sending []protocol.Site `json:"sending,omitempty"` // they run it, and may still hold Changes of their old program
-
-	Unheard   []string                   `json:"unheard,omitempty"`   // nodes whose new program has not reported yet
-	Decisions map[fleet.Problem][]string `json:"decisions,omitempty"` // the machines that have each
-	Records   []AwaitedPass              `json:"records,omitempty"`
-}
-
-// Any reports whether anything is awaited.
-func (a Awaited) Any() bool {
-	return len(a.Behind)+len(a.Sending)+len(a.Unheard)+len(a.Decisions)+len(a.Records) > 0
-}
-
 // addDecisions notes the protections that a machine lacks.
-func (a *Awaited) addDecisions(m *fleet.Machine) {
+func addDecisions(a *nodeapi.Awaited, m *fleet.Machine) {
 	for _, p := range m.Problems {
 		if !p.NeedsDecision() {
 			continue
@@ -51,24 +37,24 @@ func ParseSites(list string) (out []protocol.Site) {
 
 // awaitedStations runs on the leader. It first brings the ledger up to date with the stations' reports, so that a station
 // that is left behind stays on record as such.
-func (n *Node) awaitedStations(ctx context.Context, leave []protocol.Site) (_ Awaited, obstacle string, _ error) {
+func (n *Node) awaitedStations(ctx context.Context, leave []protocol.Site) (_ nodeapi.Awaited, obstacle string, _ error) {
 	n.board.stations.Store(nil)
 	if err := n.actOnSurvey(ctx, fleet.LevelsDue); err != nil {
-		return Awaited{}, "", fmt.Errorf("record the stations' levels: %w", err)
+		return nodeapi.Awaited{}, "", fmt.Errorf("record the stations' levels: %w", err)
 	}
 	n.board.stations.Store(nil) // a large fleet's list predates what was just recorded
 	all, err := n.survey(ctx)
 	if err != nil {
-		return Awaited{}, "", fmt.Errorf("survey the stations: %w", err)
+		return nodeapi.Awaited{}, "", fmt.Errorf("survey the stations: %w", err)
 	}
 	awaited, obstacle := awaitedAmong(all, leave)
 	return awaited, obstacle, nil
 }
 
-func awaitedAmong(all []fleet.Machine, leave []protocol.Site) (out Awaited, obstacle string) {
+func awaitedAmong(all []fleet.Machine, leave []protocol.Site) (out nodeapi.Awaited, obstacle string) {
 	for _, site := range leave {
 		if !slices.ContainsFunc(all, func(m fleet.Machine) bool { return !m.Node && m.Name == string(site) }) {
-			return Awaited{}, fmt.Sprintf("--leave names %q, which is no station of this county", site)
+			return nodeapi.Awaited{}, fmt.Sprintf("--leave names %q, which is no station of this county", site)
 		}
 	}
 	for i := range all {
@@ -76,7 +62,7 @@ func awaitedAmong(all []fleet.Machine, leave []protocol.Site) (out Awaited, obst
 		if !m.Node && slices.Contains(leave, site) {
 			continue
 		}
-		out.addDecisions(m)
+		addDecisions(&out, m)
 		switch {
 		case m.Node && !m.RunsCurrentProgram():
 			out.Unheard = append(out.Unheard, m.Name)

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/host/keystore"
 )
@@ -46,9 +47,9 @@ type board struct {
 	version uint64
 	entries map[machineID]boardEntry
 
-	stations  atomic.Pointer[stationList]     // nil in a county of ordinary size
-	decisions atomic.Pointer[[]fleet.Problem] // this node's own
-	kit       atomic.Pointer[KitState]        // likewise
+	stations  atomic.Pointer[stationList]      // nil in a county of ordinary size
+	decisions atomic.Pointer[[]fleet.Problem]  // this node's own
+	kit       atomic.Pointer[nodeapi.KitState] // likewise
 }
 
 func newBoard(now time.Time) *board { return &board{since: now, entries: map[machineID]boardEntry{}} }

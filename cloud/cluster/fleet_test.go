@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/seal"
 )
@@ -55,7 +56,7 @@ func TestBoardsConvergeInPiecesAndSurviveARestart(t *testing.T) {
 func TestSharedSettingsOpenOnlyWithTheNodesSecret(t *testing.T) {
 	node, station := seal.Secrets{County: [32]byte{1}, Site: [32]byte{2}}, seal.Secrets{County: [32]byte{1}, Site: [32]byte{3}}
 	text := strings.Repeat("secret", 100)
-	sealed, err := sealSettings(&node, rand.Reader, []byte(text))
+	sealed, err := nodeapi.SealSettings(&node, rand.Reader, []byte(text))
 	if plain, failed := sealed.Open(&node); err != nil || failed != nil || string(plain) != text {
 		t.Error(err, failed)
 	}

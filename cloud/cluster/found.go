@@ -7,6 +7,7 @@ import (
 
 	"github.com/go-json-experiment/json"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
@@ -17,20 +18,11 @@ import (
 	"xiangyi/protocol/care/service/visits/appointment"
 )
 
-// Founding is what a new county begins with: its hospital, and the first people there, with passwords that the tool drew.
-type Founding struct {
-	Hospital string               `json:"hospital"`
-	People   []identity.Enrolment `json:"people"`
-}
-
-// FoundingPlace is the hospital's number among the places.
-const FoundingPlace care.ID = "c1"
-
 // found answers the tool by which a county gets its first accounts. There are none before, so ownerOnly
 // guards it instead of a login. It does all or, said again, the rest; the people come last,
 // and only then the baseline of the access tables and the fee policy, which a running county must not get this way.
 func (n *Node) found(w http.ResponseWriter, r *http.Request) {
-	var in Founding
+	var in nodeapi.Founding
 	if err := json.UnmarshalRead(http.MaxBytesReader(w, r.Body, 64<<10), &in); err != nil {
 		http.Error(w, "this is no list of people", http.StatusBadRequest)
 		return
@@ -40,7 +32,7 @@ func (n *Node) found(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
 	}
-	hospital := catalogue.OrganisationInput{ID: FoundingPlace, Name: in.Hospital, Type: catalogue.TypeCounty}
+	hospital := catalogue.OrganisationInput{ID: nodeapi.FoundingPlace, Name: in.Hospital, Type: catalogue.TypeCounty}
 	for _, q := range slices.Concat([]care.Request{catalogue.Place(hospital)}, catalogue.Functions(), identity.Initial(), appointment.Questions(),
 		[]care.Request{{Actor: care.Machine("setup"), Name: identity.FoundCounty, Input: people}, privacy.Baseline(n.portal.Roster),
 			prescription.NationalFeePolicy()}) {

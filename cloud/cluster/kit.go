@@ -4,15 +4,13 @@ import (
 	"context"
 	"time"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/service/operations/fleet"
 )
 
-// KitState is how the recovery kit stands that was last exported on a node.
-type KitState = fleet.Kit
-
 // kitState is nil if no export is known. It also updates what this node reports to the others.
-func (n *Node) kitState() *KitState {
+func (n *Node) kitState() *nodeapi.KitState {
 	if n.Kit == nil {
 		return nil
 	}
@@ -21,7 +19,7 @@ func (n *Node) kitState() *KitState {
 		n.Log.Warn("the recovery kit cannot be compared with this node's files", "err", err)
 		return nil
 	}
-	var known *KitState
+	var known *nodeapi.KitState
 	if !s.At.IsZero() {
 		known = &s
 	}
@@ -40,8 +38,8 @@ func (n *Node) watchKit(ctx context.Context) error {
 }
 
 // reportedKits gives the kits by node. complete: every node has reported, so there is no other.
-func reportedKits(all []fleet.Machine) (kits map[string]KitState, complete bool) {
-	kits, complete = map[string]KitState{}, true
+func reportedKits(all []fleet.Machine) (kits map[string]nodeapi.KitState, complete bool) {
+	kits, complete = map[string]nodeapi.KitState{}, true
 	for i := range all {
 		switch h := all[i].Contact.Health; {
 		case !all[i].Node:

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"time"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/service/operations/nodes"
 	"xiangyi/protocol/host/callers"
-	"xiangyi/protocol/seal"
 )
 
 func (n *Node) steward() *steward {
@@ -52,25 +52,6 @@ func (n *Node) routes() []string {
 	return slices.Compact(out)
 }
 
-// LiveNode is a node as the leader finds it now.
-type LiveNode struct {
-	nodes.Node
-	Command uint64      `json:"command"`           // newest in its records, when it was last heard
-	Newest  uint64      `json:"newest"`            // the leader's
-	Belongs bool        `json:"belongs"`           // to the group
-	Secrets []seal.Mark `json:"secrets,omitempty"` // in its file; none: it is silent
-	Needs   []uint32    `json:"needs,omitempty"`   // without which its records cannot be read
-	Signs   []string    `json:"signs,omitempty"`   // marks of the keys with which the county signs, as its file has them
-}
-
-// NodeList is what an operator hears of the county's nodes.
-type NodeList struct {
-	Level  int        `json:"level"`  // at which the county writes
-	Secret uint32     `json:"secret"` // the number of the county's secret by which it seals
-	Signs  KeyState   `json:"signs"`
-	Nodes  []LiveNode `json:"nodes"`
-}
-
 // seatsNow answers on the leader.
 func (n *Node) seatsNow(ctx context.Context) ([]byte, error) {
 	seats, err := n.steward().seats(ctx)
@@ -78,7 +59,7 @@ func (n *Node) seatsNow(ctx context.Context) ([]byte, error) {
 		return nil, err
 	}
 	next(seats)
-	out := NodeList{Secret: n.ledger.Secret(), Signs: n.keyState()}
+	out := nodeapi.NodeList{Secret: n.ledger.Secret(), Signs: n.keyState()}
 	if out.Level, err = n.ledger.Level(); err != nil {
 		return nil, err
 	}
@@ -86,7 +67,7 @@ func (n *Node) seatsNow(ctx context.Context) ([]byte, error) {
 	for i := range seats {
 		s := &seats[i]
 		seen := s.sight()
-		live := LiveNode{Node: s.Node, Newest: newest}
+		live := nodeapi.LiveNode{Node: s.Node, Newest: newest}
 		live.Raft, live.Routes, live.Stations, live.State = seen.Raft, seen.Routes, seen.Stations, seen.State
 		live.Leads, live.Silent, live.Program, live.Level = seen.Leads, seen.Silent, seen.Program, seen.Level
 		live.Belongs = s.there

@@ -1,14 +1,11 @@
 package cluster
 
-// AddressMismatch is a node whose raft address in the stored membership is not the one in its configuration.
-type AddressMismatch struct {
-	Node       string `json:"node"`
-	Stored     string `json:"stored"`
-	Configured string `json:"configured"`
-}
+import (
+	"xiangyi/cloud/nodeapi"
+)
 
 // addressMismatches knows of other nodes only on the leader.
-func (n *Node) addressMismatches() (out []AddressMismatch) {
+func (n *Node) addressMismatches() (out []nodeapi.AddressMismatch) {
 	for _, m := range n.ledger.Members() {
 		configured := ""
 		if w := n.hearsay.of(m.ID, n.Now()); w != nil {
@@ -20,7 +17,7 @@ func (n *Node) addressMismatches() (out []AddressMismatch) {
 			}
 		}
 		if configured != "" && configured != m.Addr {
-			out = append(out, AddressMismatch{Node: m.ID, Stored: m.Addr, Configured: configured})
+			out = append(out, nodeapi.AddressMismatch{Node: m.ID, Stored: m.Addr, Configured: configured})
 		}
 	}
 	return out

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
@@ -52,14 +53,8 @@ func (n *Node) runPass(ctx context.Context, pass care.UpgradePass) error {
 	return n.ledger.CompletePass(ctx, pass.Name)
 }
 
-// AwaitedPass lists the old records that wait for one kind of decision.
-type AwaitedPass struct {
-	Effect string   `json:"effect"`
-	Items  []string `json:"items"`
-}
-
 // awaitedRecords asks each care.UpgradePass that is Awaited.
-func (n *Node) awaitedRecords(ctx context.Context, passes []care.UpgradePass) (out []AwaitedPass, _ error) {
+func (n *Node) awaitedRecords(ctx context.Context, passes []care.UpgradePass) (out []nodeapi.AwaitedPass, _ error) {
 	for _, pass := range passes {
 		if !pass.Awaited {
 			continue
@@ -72,7 +67,7 @@ func (n *Node) awaitedRecords(ctx context.Context, passes []care.UpgradePass) (o
 		if err != nil {
 			return nil, fmt.Errorf("list %s: %w", pass.Name, err)
 		}
-		awaited := AwaitedPass{Effect: pass.Effect}
+		awaited := nodeapi.AwaitedPass{Effect: pass.Effect}
 		for _, item := range items {
 			awaited.Items = append(awaited.Items, item.Note)
 		}

@@ -21,6 +21,7 @@ import (
 	"xiangyi/cloud/gateway/outlet"
 	"xiangyi/cloud/ledger"
 	"xiangyi/cloud/mobile"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cloud/portal"
 	"xiangyi/cloud/relay"
 	"xiangyi/protocol"
@@ -92,7 +93,7 @@ type Node struct {
 
 	blobChecks *scrub.Runner
 
-	settings      SettingsStatus
+	settings      nodeapi.SettingsStatus
 	mergeSettings MergeSettings // nil: it ignores shared settings
 
 	listeners []net.Listener

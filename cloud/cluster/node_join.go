@@ -16,12 +16,6 @@ import (
 	"xiangyi/protocol/care/service/operations/nodes"
 )
 
-// Where a node's ops address takes xyctl token.
-const (
-	TokensPath      = "/tokens"
-	RevokeTokenPath = "/tokens/revoke"
-)
-
 func (n *Node) listTokens(w http.ResponseWriter, r *http.Request) {
 	var all []nodes.Token
 	err := n.ledger.View(r.Context(), func(r protocol.Reader) (err error) { all, err = nodes.Tokens(r); return err })

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cloud/portal"
 	"xiangyi/cloud/portal/openid"
 	"xiangyi/protocol"
@@ -26,10 +27,7 @@ import (
 	"xiangyi/protocol/host/doccert"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/web"
-	"xiangyi/protocol/neighbour"
 	"xiangyi/protocol/seal"
-	"xiangyi/protocol/sitetime"
-	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
 )
 
@@ -113,103 +111,34 @@ func (n *Node) ops() http.Handler {
 	mux.HandleFunc("POST /backup", ownerOnly(n.backupNow))
 	mux.HandleFunc("GET /backup/progress", n.backupProgress)
 	mux.HandleFunc("GET /restored", n.restored)
-	mux.HandleFunc("POST "+ResumePath, ownerOnly(n.resumeConnectors))
-	mux.HandleFunc("POST "+BeginRestorePath, ownerOnly(n.beginRestore))
+	mux.HandleFunc("POST "+nodeapi.ResumePath, ownerOnly(n.resumeConnectors))
+	mux.HandleFunc("POST "+nodeapi.BeginRestorePath, ownerOnly(n.beginRestore))
 	mux.HandleFunc("POST /restored/give-up", here(n.portal.Operate(n.giveUp)))
-	mux.HandleFunc("POST "+CheckPath, ownerOnly(n.checkProviders))
+	mux.HandleFunc("POST "+nodeapi.CheckPath, ownerOnly(n.checkProviders))
 	mux.HandleFunc("GET /nodes", n.listNodes)
-	mux.HandleFunc("GET "+TokensPath, ownerOnly(n.listTokens))
-	mux.HandleFunc("POST "+TokensPath, n.consoleAction(nodes.IssueToken))
-	mux.HandleFunc("POST "+RevokeTokenPath, n.consoleAction(nodes.RevokeToken))
+	mux.HandleFunc("GET "+nodeapi.TokensPath, ownerOnly(n.listTokens))
+	mux.HandleFunc("POST "+nodeapi.TokensPath, n.consoleAction(nodes.IssueToken))
+	mux.HandleFunc("POST "+nodeapi.RevokeTokenPath, n.consoleAction(nodes.RevokeToken))
 	mux.HandleFunc("POST /admin/reset", n.consoleAction(identity.ResetAdministrator))
-	mux.HandleFunc("POST "+UpdateSignerPath, n.consoleAction(fleet.SetSigner))
-	mux.HandleFunc("GET "+UpdatePackagesPath, ownerOnly(n.packageCatalog))
-	mux.HandleFunc("POST "+UpdatePackagesPath, ownerOnly(n.publishPackage))
+	mux.HandleFunc("POST "+nodeapi.UpdateSignerPath, n.consoleAction(fleet.SetSigner))
+	mux.HandleFunc("GET "+nodeapi.UpdatePackagesPath, ownerOnly(n.packageCatalog))
+	mux.HandleFunc("POST "+nodeapi.UpdatePackagesPath, ownerOnly(n.publishPackage))
 	mux.HandleFunc("POST /settings", ownerOnly(n.applySettings))
-	mux.HandleFunc("POST "+FinishUpgradePath, ownerOnly(n.finishUpgrade))
-	mux.HandleFunc("POST "+ConfirmClockPath, ownerOnly(n.confirmClock))
+	mux.HandleFunc("POST "+nodeapi.FinishUpgradePath, ownerOnly(n.finishUpgrade))
+	mux.HandleFunc("POST "+nodeapi.ConfirmClockPath, ownerOnly(n.confirmClock))
 	mux.HandleFunc("POST /found", ownerOnly(n.found))
-	mux.HandleFunc("POST "+portal.OperatePath+"{action}", here(n.portal.Operate(n.portal.Operation)))
+	mux.HandleFunc("POST "+nodeapi.OperatePath+"{action}", here(n.portal.Operate(n.portal.Operation)))
 	return mux
 }
 
-// Status is how a node stands.
-type Status struct {
-	Node       string           `json:"node"`
-	Leader     bool             `json:"leader"`
-	Seeding    bool             `json:"seeding,omitzero"` // it leads, and still writes the demo's first records
-	LeaderID   string           `json:"leaderId"`
-	Term       uint64           `json:"term"`
-	Applied    uint64           `json:"applied"`
-	State      string           `json:"state"` // replica state hash at Applied
-	Last       protocol.Cursor  `json:"last"`
-	Connected  int              `json:"connected"` // station connections on this node
-	Quarantine int              `json:"quarantine"`
-	Violations int              `json:"violations"`        // writes against custody
-	Contact    float64          `json:"contactSeconds"`    // since the leader was heard; 0 on the leader
-	Peers      []string         `json:"peers"`             // names of the nodes that vote
-	Away       []neighbour.Name `json:"away,omitempty"`    // other counties to which the node that leads has no line
-	Stopped    []Stopped        `json:"stopped,omitempty"` // partners who are given nothing now, though the county is joined with them
-	Late       []delivery.Late  `json:"late,omitempty"`    // the oldest things that did not reach a partner
-	Clear      []string         `json:"clear,omitempty"`   // addresses at which the hospital's messages pass in clear
-	Learning   bool             `json:"learning"`          // it is new, or lost its disk, and does not vote yet
-	Secrets    SecretState      `json:"secrets"`
-	Backup     BackupState      `json:"backup"`
-	Kit        *KitState        `json:"kit,omitempty"`
-	Rows       store.RowState   `json:"rows"`               // by which records are found
-	Comeback   *ledger.Comeback `json:"comeback,omitempty"` // while a county that came back from a backup waits for stations
-	Machine    ops.Machine      `json:"machine"`
-	Stations   []StationStatus  `json:"stations"`
-	Refused    []Refusal        `json:"refused,omitempty"` // at this node's door, of late
-
-	RestoreAudit *ledger.RestoreAudit `json:"restoreAudit,omitempty"` // on a node that was restored from a backup
-
-	Trial            bool `json:"trial,omitzero"`
-	Rehearsal        bool `json:"rehearsal,omitzero"`
-	ConnectorsPaused bool `json:"connectorsPaused,omitzero"` // after a recovery, until xyctl restore resume
-
-	Loss     *ledger.SuspectedLoss `json:"loss,omitempty"`     // on the leader
-	Rollback *ledger.Comeback      `json:"rollback,omitempty"` // for a week after the county went back to an older disk image
-
-	Storage      store.Health `json:"storage,omitzero"`
-	DamagedBlobs int          `json:"damagedBlobs,omitempty"` // files; zero after a week without damage
-	Recovery     *Recovery    `json:"recovery,omitempty"`     // on a lone node that is damaged
-
-	Checks []scrub.Status `json:"checks,omitempty"` // the background checks
-
-	Addresses        []AddressMismatch `json:"addresses,omitempty"`
-	MissingBackupDir string            `json:"missingBackupDir,omitempty"`
-
-	PeerStorage map[string]store.HealthState `json:"peerStorage,omitempty"` // on the leader: nodes that report damage
-
-	Clock sitetime.Status `json:"clock,omitzero"`
-
-	Forks []protocol.Site `json:"forks,omitempty"` // restored or cloned stations that nobody has checked
-
-	Fleet    *FleetStatus   `json:"fleet,omitempty"`
-	Alarms   AlarmStatus    `json:"alarms,omitzero"`
-	Settings SettingsStatus `json:"settings,omitzero"`
-	Upgrade  UpgradeStatus  `json:"upgrade,omitzero"`
-	Level    int            `json:"level,omitzero"` // the newest ledger level that this program knows
-
-	NoUpdateSigner bool   `json:"noUpdateSigner,omitzero"` // xyctl update key has not been run
-	UpdateSigner   string `json:"updateSigner,omitempty"`  // the digest of its certificate
-}
-
-// Stopped is a partner whose contract or assessment does not hold. What is for them waits.
-type Stopped struct {
-	Partner care.ID       `json:"partner"`
-	Code    protocol.Code `json:"code"`
-}
-
 // stopped asks the register about everybody with whom the county is joined.
-func (n *Node) stopped(ctx context.Context) (out []Stopped, err error) {
+func (n *Node) stopped(ctx context.Context) (out []nodeapi.Stopped, err error) {
 	err = n.ledger.View(ctx, func(r protocol.Reader) error {
 		all, err := care.PartnersOf(r, n.roster)
 		for i := 0; i < len(all) && err == nil; i++ {
 			err = care.MayGive(r, all[i].Name)
 			if refusal, refused := protocol.AsRefusal(err); refused {
-				out, err = append(out, Stopped{all[i].Name, refusal.Code}), nil
+				out, err = append(out, nodeapi.Stopped{all[i].Name, refusal.Code}), nil
 			}
 		}
 		return err
@@ -217,21 +146,12 @@ func (n *Node) stopped(ctx context.Context) (out []Stopped, err error) {
 	return out, err
 }
 
-// StationStatus is what the county holds of a station.
-type StationStatus struct {
-	Site      protocol.Site                `json:"site"`
-	HighWater [protocol.Lanes]protocol.Seq `json:"hwm"`
-	Heard     time.Time                    `json:"heard,omitzero"`     // HLC of its newest Change held
-	Digest    string                       `json:"digest"`             // over its scopes, now; empty: not summed this time
-	Uncounted bool                         `json:"uncounted,omitzero"` // there was no time yet to read HighWater and Heard
-}
-
 // digestTime is how long one answer sums digests. A county of a million people has as many scopes, and an operator's tool does not
 // wait for all: each answer goes on behind the station at which the one before stopped.
 const digestTime = time.Second
 
 // Status gathers it from this node's own records, with digests as far as there is time for them.
-func (n *Node) Status(ctx context.Context) (Status, error) {
+func (n *Node) Status(ctx context.Context) (nodeapi.Status, error) {
 	seeding := len(n.Seed) > 0 && !n.seeded.Load() // read before Last, which then includes the seeds
 	if n.backups != nil {
 		n.backups.Refresh(ctx)
@@ -250,7 +170,7 @@ func (n *Node) Status(ctx context.Context) (Status, error) {
 		s.Last = sn.Last() // where these digests are true
 		for range s.Stations {
 			st := &s.Stations[int(n.summed.Add(1))%len(s.Stations)]
-			if err := st.sum(sn); err != nil || time.Now().After(until) {
+			if err := sumDigest(st, sn); err != nil || time.Now().After(until) {
 				return err
 			}
 		}
@@ -260,12 +180,12 @@ func (n *Node) Status(ctx context.Context) (Status, error) {
 }
 
 // figures is Status without digests: what is asked every few seconds.
-func (n *Node) figures(ctx context.Context) (Status, error) {
+func (n *Node) figures(ctx context.Context) (nodeapi.Status, error) {
 	l, err := n.ledger.Status()
 	if err != nil {
-		return Status{}, err
+		return nodeapi.Status{}, err
 	}
-	s := Status{Node: n.Node(), Leader: l.Serving, LeaderID: l.Leader, Term: l.Term, Applied: l.Command, State: l.Hash.String(),
+	s := nodeapi.Status{Node: n.Node(), Leader: l.Serving, LeaderID: l.Leader, Term: l.Term, Applied: l.Command, State: l.Hash.String(),
 		Backup: n.backupState(), Rows: n.ledger.Rows(), Last: n.ledger.Last(), Connected: n.gate.Connected(), Quarantine: l.Quarantine,
 		Violations: l.Violations, Contact: l.Contact.Seconds(), Learning: n.ledger.Learning(), Clear: n.Hospital.Clear(),
 		RestoreAudit: n.ledger.RestoreAudit()}
@@ -275,15 +195,15 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 	s.PeerStorage = n.hearsay.damaged(n.Now())
 	s.Comeback, s.Rollback = n.comeback(ctx)
 	if s.Loss, err = n.suspectedLoss(); err != nil {
-		return Status{}, err
+		return nodeapi.Status{}, err
 	}
 	if s.Secrets, err = n.secretState(); err != nil {
-		return Status{}, err
+		return nodeapi.Status{}, err
 	}
 	s.UpdateSigner, s.NoUpdateSigner = n.updateSignerDigest(ctx)
 	s.Level = protocol.SupportedLevel()
 	if s.Upgrade, err = n.upgradeStatus(ctx); err != nil {
-		return Status{}, err
+		return nodeapi.Status{}, err
 	}
 	if b := n.bridge.Load(); b != nil {
 		s.Away = b.Missing()
@@ -294,7 +214,7 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 		}
 	}
 	if s.Machine, err = n.host.Machine(); err != nil {
-		return Status{}, err
+		return nodeapi.Status{}, err
 	}
 	s.Refused = n.keeper.refused.list()
 	if s.Stopped, err = n.stopped(ctx); err != nil {
@@ -312,7 +232,7 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 		return s, nil
 	}
 	if err != nil {
-		return Status{}, err
+		return nodeapi.Status{}, err
 	}
 	s.Stations, err = n.totals.of(ctx, n.ledger, sites)
 	return s, err
@@ -346,8 +266,8 @@ func (n *Node) sites(ctx context.Context) ([]protocol.Site, error) {
 	return out, err
 }
 
-func station(site protocol.Site, held []ledger.SiteLane) StationStatus {
-	out := StationStatus{Site: site}
+func station(site protocol.Site, held []ledger.SiteLane) nodeapi.StationStatus {
+	out := nodeapi.StationStatus{Site: site}
 	for _, l := range held {
 		if l.Site != site || l.Held.Seq == 0 {
 			continue
@@ -360,8 +280,8 @@ func station(site protocol.Site, held []ledger.SiteLane) StationStatus {
 	return out
 }
 
-// sum adds the digest over all that the station follows.
-func (s *StationStatus) sum(sn *store.Snapshot) error {
+// sumDigest adds the digest over all that the station follows.
+func sumDigest(s *nodeapi.StationStatus, sn *store.Snapshot) error {
 	set, err := sn.FollowSet(s.Site)
 	s.Digest = fmt.Sprintf("%016x", uint64(set.Digest))
 	return err

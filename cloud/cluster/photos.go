@@ -6,16 +6,10 @@ import (
 	"sync"
 
 	"xiangyi/cloud/archive/copies"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/replication/blobs"
 )
-
-// CopyState is how the copies of photos beside the backups stand.
-type CopyState struct {
-	Missing int    `json:"missing"`         // photos that are not there yet
-	Fault   string `json:"fault,omitempty"` // why the newest try failed; empty: it did not, or is under way
-	copies.Damage
-}
 
 // copyFaults is the outcome of the newest work on the copies.
 type copyFaults struct {
@@ -24,13 +18,13 @@ type copyFaults struct {
 	unscrubbed bool   // the newest scrub failed
 }
 
-func (n *Node) copyState() CopyState {
+func (n *Node) copyState() nodeapi.CopyState {
 	if n.copies == nil {
-		return CopyState{}
+		return nodeapi.CopyState{}
 	}
 	n.copyFaults.mu.Lock()
 	defer n.copyFaults.mu.Unlock()
-	s := CopyState{n.copies.Missing(), n.copyFaults.round, n.copies.Damage()}
+	s := nodeapi.CopyState{n.copies.Missing(), n.copyFaults.round, n.copies.Damage()}
 	if s.Fault == "" && n.copyFaults.unscrubbed {
 		s.Fault = "their copies could not be verified: the log says why"
 	}

@@ -11,9 +11,6 @@ import (
 	"xiangyi/cloud/connect/payment"
 )
 
-// CheckPath is where a node's ops address takes the request to check its providers.
-const CheckPath = "/providers/check"
-
 const checkTimeout = 20 * time.Second
 
 // checkProviders asks every configured provider at once, with the settings that this node runs with.

@@ -6,18 +6,9 @@ import (
 	"sync"
 	"time"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 )
-
-// Refusal is who was refused at this node's door lately, and why.
-type Refusal struct {
-	Site  protocol.Site `json:"site"` // as it calls itself; empty: it did not
-	Code  protocol.Code `json:"code"`
-	Words string        `json:"words"` // zh-CN, what to do
-	From  string        `json:"from"`
-	Count int           `json:"count"`
-	At    time.Time     `json:"at"` // of the last
-}
 
 const (
 	// refusalTime is how long a refusal is told to operators.
@@ -34,13 +25,13 @@ type refusals struct {
 	log *slog.Logger
 
 	mu   sync.Mutex
-	all  []Refusal
+	all  []nodeapi.Refusal
 	said map[protocol.Code]time.Time // by site and reason
 }
 
 // note remembers one, and says it in the log now and then.
 func (r *refusals) note(site protocol.Site, from string, why error) {
-	one := Refusal{Site: site, Code: "refused", Words: why.Error(), From: from, Count: 1, At: r.now()}
+	one := nodeapi.Refusal{Site: site, Code: "refused", Words: why.Error(), From: from, Count: 1, At: r.now()}
 	if refusal, ok := protocol.AsRefusal(why); ok {
 		one.Code, one.Words = refusal.Code, refusal.Words
 	}
@@ -49,7 +40,7 @@ func (r *refusals) note(site protocol.Site, from string, why error) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	same := func(o Refusal) bool { return o.Site == one.Site && o.Code == one.Code }
+	same := func(o nodeapi.Refusal) bool { return o.Site == one.Site && o.Code == one.Code }
 	if i := slices.IndexFunc(r.all, same); i >= 0 {
 		one.Count += r.all[i].Count
 		r.all = slices.Delete(r.all, i, i+1)
@@ -69,21 +60,21 @@ func (r *refusals) note(site protocol.Site, from string, why error) {
 }
 
 // list gives those of late.
-func (r *refusals) list() []Refusal {
+func (r *refusals) list() []nodeapi.Refusal {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	now := r.now()
-	r.all = slices.DeleteFunc(r.all, func(o Refusal) bool { return now.Sub(o.At) > refusalTime })
+	r.all = slices.DeleteFunc(r.all, func(o nodeapi.Refusal) bool { return now.Sub(o.At) > refusalTime })
 	return slices.Clone(r.all)
 }
 
 // of is the newest about a site whose code is one of the given ones.
-func (r *refusals) of(site protocol.Site, codes ...protocol.Code) (Refusal, bool) {
+func (r *refusals) of(site protocol.Site, codes ...protocol.Code) (nodeapi.Refusal, bool) {
 	all := r.list()
 	for _, o := range slices.Backward(all) {
 		if o.Site == site && slices.Contains(codes, o.Code) {
 			return o, true
 		}
 	}
-	return Refusal{}, false
+	return nodeapi.Refusal{}, false
 }

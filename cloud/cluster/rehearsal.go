@@ -11,22 +11,10 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/operations/nodes"
-	"xiangyi/protocol/host/keystore"
 )
-
-// rehearsalMark is a file in the data directory, so that it outlasts restarts and changes of configuration.
-const rehearsalMark = "REHEARSAL"
-
-// MarkRehearsal makes every node that opens this data directory a rehearsal: a copy that contacts nothing.
-func MarkRehearsal(dir string) error {
-	const text = "These records are a recovery rehearsal. Do not remove this file: delete the whole directory.\n"
-	if err := keystore.Write(filepath.Join(dir, rehearsalMark), []byte(text)); err != nil {
-		return fmt.Errorf("mark the rehearsal: %w", err)
-	}
-	return nil
-}
 
 // rehearsal is what a rehearsing node keeps of the real county's surroundings.
 type rehearsal struct {
@@ -35,7 +23,7 @@ type rehearsal struct {
 
 // isolateRehearsal returns c unchanged and nil, unless c.Dir is marked.
 func isolateRehearsal(c Config) (Config, *rehearsal, error) {
-	_, err := os.Stat(filepath.Join(c.Dir, rehearsalMark))
+	_, err := os.Stat(filepath.Join(c.Dir, nodeapi.RehearsalMark))
 	if errors.Is(err, fs.ErrNotExist) {
 		return c, nil, nil
 	}

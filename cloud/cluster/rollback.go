@@ -13,9 +13,6 @@ import (
 	"xiangyi/protocol/care"
 )
 
-// BeginRestorePath is where a node's ops address takes xyctl restore begin.
-const BeginRestorePath = "/restored/begin"
-
 // lossReportTime is how long a pull waits for the leader's judgement.
 const lossReportTime = 3 * time.Second
 

@@ -5,26 +5,11 @@ import (
 	"slices"
 
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol/seal"
 )
 
-// SecretState says how far a node is with the county's secrets (protocol/seal/DESIGN.md, Rotation).
-type SecretState struct {
-	Now    uint32   `json:"now"`              // the number of the one by which the county seals
-	Newest uint32   `json:"newest"`           // in this node's file
-	Needs  []uint32 `json:"needs"`            // without which its records cannot be read, newest first
-	Unsaid bool     `json:"unsaid,omitempty"` // its file has a key with which the county is to sign, and the one before has not handed over yet
-}
-
-// Waits reports whether the node has a secret that does not count yet.
-func (s *SecretState) Waits() bool { return s.Newest > s.Now && s.Now > 0 }
-
-// Renews reports whether values or index rows still come under a newer one.
-func (s *SecretState) Renews() bool {
-	return len(s.Needs) > 1 || len(s.Needs) == 1 && s.Needs[0] < s.Now
-}
-
-func (n *Node) secretState() (s SecretState, err error) {
+func (n *Node) secretState() (s nodeapi.SecretState, err error) {
 	s.Now, s.Newest = n.ledger.Secret(), n.Secrets.Newest()
 	own := n.Secrets.Signs()
 	s.Unsaid = !own[len(own)-1].Equal(n.ledger.LastKey())

@@ -1,25 +1,21 @@
 package cluster
 
 import (
-	"bytes"
-	"compress/flate"
 	"context"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/nodes"
 	"xiangyi/protocol/host/keystore"
-	"xiangyi/protocol/seal"
 )
 
 // Integration settings are entered on one node and reach the others through the ledger. A node needs them before its
@@ -33,78 +29,20 @@ const (
 	maxSealedSettings = 60 << 10 // fits a record
 	// restartSpacing lets one node come back before the next one stops.
 	restartSpacing = 15 * time.Second
-
-	wantedSettings  = "settings.sealed"
-	workingSettings = "settings-working.sealed"
 )
-
-// SealedSettings are the shared settings as the ledger has them. Empty: none.
-type SealedSettings string
-
-// StoredSettings reads a node's copies: the newest that it has seen, and the last with which it opened.
-func StoredSettings(dir string) (wanted, working SealedSettings) {
-	read := func(name string) SealedSettings {
-		raw, _ := os.ReadFile(filepath.Join(dir, name)) // the ledger replaces a lost copy
-		return SealedSettings(raw)
-	}
-	return read(wantedSettings), read(workingSettings)
-}
-
-// Version is the same on nodes that have the same settings.
-func (s SealedSettings) Version() string {
-	if s == "" {
-		return ""
-	}
-	return seal.Sum([]byte(s)).String()[:12]
-}
-
-func settingsKey(secrets *seal.Secrets) seal.Key {
-	return seal.Derive(secrets.Site[:], "xiangyi settings")
-}
-
-// Open gives what xyctl sent.
-func (s SealedSettings) Open(secrets *seal.Secrets) ([]byte, error) {
-	raw, err := base64.StdEncoding.DecodeString(string(s))
-	if err == nil {
-		raw, err = seal.Open(settingsKey(secrets), raw, nil)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("decrypt the shared settings: %w", err)
-	}
-	return io.ReadAll(flate.NewReader(bytes.NewReader(raw)))
-}
-
-func sealSettings(secrets *seal.Secrets, rand io.Reader, plain []byte) (SealedSettings, error) {
-	var packed bytes.Buffer
-	w, _ := flate.NewWriter(&packed, flate.BestCompression) // the level is valid, and a buffer takes everything
-	_, _ = w.Write(plain)
-	_ = w.Close()
-	raw, err := seal.Seal(settingsKey(secrets), rand, packed.Bytes(), nil)
-	return SealedSettings(base64.StdEncoding.EncodeToString(raw)), err
-}
-
-// SettingsStatus says which shared settings a node runs with. It holds no value of theirs.
-type SettingsStatus struct {
-	Wanted     string   `json:"wanted,omitempty"`  // version
-	Running    string   `json:"running,omitempty"` // version
-	Sections   []string `json:"sections,omitempty"`
-	Overridden []string `json:"overridden,omitempty"` // sections that its own file has too
-	Fault      string   `json:"fault,omitempty"`      // why it does not run the wanted ones
-	RestartDue bool     `json:"restartDue,omitzero"`  // it is about to restart with newer ones
-}
 
 // MergeSettings applies the given sections to the stored settings, which may be empty, and validates the result.
 type MergeSettings func(stored, given []byte) (merged []byte, err error)
 
 // FollowSettings makes Run end when the shared settings are no longer status.Wanted. running are those that the node
 // was opened with. Call it before Run.
-func (n *Node) FollowSettings(running SealedSettings, status SettingsStatus, merge MergeSettings) {
+func (n *Node) FollowSettings(running nodeapi.SealedSettings, status nodeapi.SettingsStatus, merge MergeSettings) {
 	status.Running = running.Version()
 	n.settings, n.mergeSettings = status, merge
 	if running == "" {
 		return
 	}
-	if err := keystore.Write(filepath.Join(n.Dir, workingSettings), []byte(running)); err != nil {
+	if err := keystore.Write(filepath.Join(n.Dir, nodeapi.WorkingSettingsFile), []byte(running)); err != nil {
 		n.Log.Warn("the working settings are not kept", "err", err)
 	}
 }
@@ -118,7 +56,7 @@ func (n *Node) watchSettings(ctx context.Context) error {
 		if due == "" {
 			continue
 		}
-		if err := keystore.Write(filepath.Join(n.Dir, wantedSettings), []byte(due)); err != nil {
+		if err := keystore.Write(filepath.Join(n.Dir, nodeapi.WantedSettingsFile), []byte(due)); err != nil {
 			n.Log.Error("the shared settings cannot be stored", "err", err)
 			continue
 		}
@@ -127,7 +65,7 @@ func (n *Node) watchSettings(ctx context.Context) error {
 }
 
 // dueSettings are those with which the node should restart now, or none.
-func (n *Node) dueSettings(ctx context.Context) SealedSettings {
+func (n *Node) dueSettings(ctx context.Context) nodeapi.SealedSettings {
 	if n.mergeSettings == nil || n.ledger.Learning() || n.ledger.Incomplete() {
 		return ""
 	}
@@ -135,7 +73,7 @@ func (n *Node) dueSettings(ctx context.Context) SealedSettings {
 	if err != nil {
 		return "" // a ledger that cannot be read shows in the node's status
 	}
-	sealed, turn := SealedSettings(s.Sealed), s.At.Add(time.Duration(n.restartTurn())*restartSpacing)
+	sealed, turn := nodeapi.SealedSettings(s.Sealed), s.At.Add(time.Duration(n.restartTurn())*restartSpacing)
 	if sealed.Version() == n.settings.Wanted || n.Now().Before(turn) {
 		return ""
 	}
@@ -162,7 +100,7 @@ func (n *Node) mergedSettings(ctx context.Context, given []byte) ([]byte, error)
 	if s.Sealed == "" {
 		return n.mergeSettings(nil, given)
 	}
-	stored, err := SealedSettings(s.Sealed).Open(&n.Secrets)
+	stored, err := nodeapi.SealedSettings(s.Sealed).Open(&n.Secrets)
 	if err != nil {
 		return nil, err
 	}
@@ -199,7 +137,7 @@ func (n *Node) applySettings(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "nothing was changed: "+err.Error(), http.StatusConflict)
 		return
 	}
-	sealed, err := sealSettings(&n.Secrets, n.Rand, plain)
+	sealed, err := nodeapi.SealSettings(&n.Secrets, n.Rand, plain)
 	if len(sealed) > maxSealedSettings {
 		http.Error(w, tooLarge, http.StatusRequestEntityTooLarge)
 		return
@@ -235,7 +173,7 @@ func (n *Node) bearsRestarts(ctx context.Context) error {
 	})
 }
 
-func (n *Node) publishSettings(ctx context.Context, sealed SealedSettings) error {
+func (n *Node) publishSettings(ctx context.Context, sealed nodeapi.SealedSettings) error {
 	input, err := protocol.Encode(nodes.SealedSettings{Sealed: string(sealed)})
 	if err != nil {
 		return err

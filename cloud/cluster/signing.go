@@ -3,18 +3,11 @@ package cluster
 import (
 	"context"
 	"slices"
-	"time"
 
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol/seal"
 )
-
-// KeyState says with which key the county signs, and which one follows (protocol/seal/DESIGN.md, Rotation). Keys are named by their marks.
-type KeyState struct {
-	Now  string    `json:"now"`
-	Next string    `json:"next,omitempty"` // known to all, and signs from then on
-	From time.Time `json:"from,omitzero"`
-}
 
 func markOf(key seal.PublicKey) string { return seal.Sum(key.Marshal()).String()[:16] }
 
@@ -30,8 +23,8 @@ func marksOf(keys []seal.PublicKey) (out []string) {
 // signing is the key with which the county signs now.
 func (n *Node) signing() *seal.PrivateKey { return n.Secrets.Signing(n.ledger.Signs()) }
 
-func (n *Node) keyState() KeyState {
-	s := KeyState{Now: markOf(n.ledger.Signs())}
+func (n *Node) keyState() nodeapi.KeyState {
+	s := nodeapi.KeyState{Now: markOf(n.ledger.Signs())}
 	if last := n.ledger.LastKey(); !last.Equal(n.ledger.Signs()) {
 		s.Next, s.From = markOf(last), n.ledger.SignsFrom()
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/replication/store"
 )
@@ -26,7 +27,7 @@ type stationTotals struct {
 	mu      sync.Mutex
 	next    int
 	cursor  protocol.Cursor // up to which the current totals go
-	last    map[protocol.Site]StationStatus
+	last    map[protocol.Site]nodeapi.StationStatus
 	current map[protocol.Site]bool
 }
 
@@ -37,7 +38,7 @@ type laneSource struct {
 	feed   func(after protocol.Cursor) ([]protocol.Item, error) // at most maxFollowed; it may go beyond cursor
 }
 
-func (t *stationTotals) of(ctx context.Context, l *ledger.Ledger, sites []protocol.Site) (out []StationStatus, err error) {
+func (t *stationTotals) of(ctx context.Context, l *ledger.Ledger, sites []protocol.Site) (out []nodeapi.StationStatus, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	err = l.Snapshot(ctx, func(sn *store.Snapshot) error {
@@ -56,9 +57,9 @@ func (t *stationTotals) of(ctx context.Context, l *ledger.Ledger, sites []protoc
 }
 
 // read answers from its last count for the stations that it has no time to count.
-func (t *stationTotals) read(sites []protocol.Site, budget time.Duration, from laneSource) (out []StationStatus, _ error) {
+func (t *stationTotals) read(sites []protocol.Site, budget time.Duration, from laneSource) (out []nodeapi.StationStatus, _ error) {
 	if t.last == nil {
-		t.last, t.current = map[protocol.Site]StationStatus{}, map[protocol.Site]bool{}
+		t.last, t.current = map[protocol.Site]nodeapi.StationStatus{}, map[protocol.Site]bool{}
 	}
 	if !t.follow(from) {
 		clear(t.current)

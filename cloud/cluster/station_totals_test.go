@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 )
 
@@ -37,7 +38,7 @@ func (j *journals) start(site protocol.Site) {
 	j.held[site] = append(j.held[site], ledger.SiteLane{Site: site, Held: ledger.Lane{Seq: 1, HLC: c.HLC}})
 }
 
-func (j *journals) status(t *testing.T, totals *stationTotals, budget time.Duration) []StationStatus {
+func (j *journals) status(t *testing.T, totals *stationTotals, budget time.Duration) []nodeapi.StationStatus {
 	t.Helper()
 	j.rows = 0
 	all, err := totals.read(j.sites, budget, laneSource{
@@ -56,7 +57,7 @@ func (j *journals) status(t *testing.T, totals *stationTotals, budget time.Durat
 	return all
 }
 
-func (j *journals) truth() (out []StationStatus) {
+func (j *journals) truth() (out []nodeapi.StationStatus) {
 	for _, site := range j.sites {
 		out = append(out, station(site, j.held[site]))
 	}
@@ -67,7 +68,7 @@ func TestStatusReadsLanesOnlyAsLongAsItMay(t *testing.T) {
 	j, totals := newJournals(3, 5), &stationTotals{}
 	for call := 1; call <= 3; call++ {
 		all := j.status(t, totals, 0)
-		counted := slices.DeleteFunc(slices.Clone(all), func(s StationStatus) bool { return s.Uncounted || s.HighWater[0] != 5 })
+		counted := slices.DeleteFunc(slices.Clone(all), func(s nodeapi.StationStatus) bool { return s.Uncounted || s.HighWater[0] != 5 })
 		if len(all) != 3 || j.rows != 5 || len(counted) != call {
 			t.Errorf("call %d: %d rows, %+v", call, j.rows, all)
 		}

@@ -59,10 +59,6 @@ func (n *Node) checkPackage(_ context.Context, field string, raw []byte) (map[st
 	return values, nil
 }
 
-// UpdatePackagesPath is where a node's ops address serves xyctl update stations: GET gives the fleet.Catalog, and POST
-// publishes the package that is its body.
-const UpdatePackagesPath = "/update/packages"
-
 func (n *Node) packageCatalog(w http.ResponseWriter, r *http.Request) {
 	var catalog fleet.Catalog
 	err := n.ledger.View(r.Context(), func(r protocol.Reader) (err error) {

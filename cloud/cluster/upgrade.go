@@ -7,34 +7,14 @@ import (
 	"net/http"
 	"slices"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
 
-// FinishUpgradePath is where a node's ops address takes xyctl upgrade finish.
-const FinishUpgradePath = "/upgrade/finish"
-
-// UpgradeStatus is how far an upgrade is. The zero value means that nothing is left to do.
-type UpgradeStatus struct {
-	// Unfinished is set until xyctl upgrade finish. The county keeps its old ledger level, so that its programs can be put back.
-	Unfinished bool     `json:"unfinished,omitzero"`
-	Awaited    Awaited  `json:"awaited,omitzero"` // only in the answer to xyctl upgrade finish
-	Passes     []string `json:"passes,omitempty"` // over old records, still to run after that
-}
-
-// ReadUpgrade reads the UpgradeStatus from the county's records.
-func ReadUpgrade(r protocol.Reader) (UpgradeStatus, error) {
-	level, err := care.ReadOrNone(r, care.LevelKind, protocol.LevelRef.ID)
-	if err != nil {
-		return UpgradeStatus{}, fmt.Errorf("read the ledger level: %w", err)
-	}
-	finished, err := care.Migration{Level: protocol.SupportedLevel()}.Reached(r)
-	return UpgradeStatus{Unfinished: !finished, Passes: level.Passes}, err
-}
-
-func (n *Node) upgradeStatus(ctx context.Context) (s UpgradeStatus, err error) {
+func (n *Node) upgradeStatus(ctx context.Context) (s nodeapi.UpgradeStatus, err error) {
 	err = n.ledger.View(ctx, func(r protocol.Reader) (err error) {
-		s, err = ReadUpgrade(r)
+		s, err = nodeapi.ReadUpgrade(r)
 		return err
 	})
 	return s, err
@@ -43,7 +23,7 @@ func (n *Node) upgradeStatus(ctx context.Context) (s UpgradeStatus, err error) {
 // finishAnswer is the leader's answer to "finish-upgrade".
 type finishAnswer struct {
 	Obstacle string
-	Status   UpgradeStatus
+	Status   nodeapi.UpgradeStatus
 }
 
 // finishUpgrade passes the request to the leader. Asking again is harmless, and tells what is awaited, or
@@ -101,7 +81,7 @@ func (n *Node) answerFinish(ctx context.Context, leave []protocol.Site) ([]byte,
 		return nil, fmt.Errorf("finish the upgrade: %w", err)
 	}
 	n.Log.Info("the operator finished the upgrade", "level", protocol.SupportedLevel(), "left", leave)
-	return json.Marshal(finishAnswer{Status: UpgradeStatus{Passes: slices.Concat(status.Passes, passes)}})
+	return json.Marshal(finishAnswer{Status: nodeapi.UpgradeStatus{Passes: slices.Concat(status.Passes, passes)}})
 }
 
 // finishObstacle names a member that the new level could stop, or is empty.

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/fleet"
@@ -84,7 +85,7 @@ func TestFinishWaitsForEveryDecisionExceptAtStationsThatAreLeft(t *testing.T) {
 		{Name: "v03", Contact: current, Problems: []fleet.Problem{fleet.Offline}},
 	}
 	got, _ := awaitedAmong(all, []protocol.Site{"v02"})
-	want := Awaited{
+	want := nodeapi.Awaited{
 		Unheard:   []string{"n2"},
 		Decisions: map[fleet.Problem][]string{fleet.CAKeyMissing: {"n1"}, fleet.DeviceUnprotected: {"v01"}},
 	}

@@ -20,7 +20,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/dictionary"
-	"xiangyi/protocol/host/call"
+	"xiangyi/protocol/host/recording"
 	"xiangyi/protocol/proof"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
@@ -99,7 +99,7 @@ type Ledger interface {
 type Source struct {
 	Snapshot protocol.Reader // the store's own, since the identity rules use its further methods
 	Ledger   Ledger
-	Blobs    call.BlobReader // its errors are fs.ErrNotExist and blobs.ErrDamaged
+	Blobs    recording.BlobReader // its errors are fs.ErrNotExist and blobs.ErrDamaged
 	Services []care.Service
 	Backup   Backup
 }

@@ -15,7 +15,7 @@ import (
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/care/service/visits/consult"
-	"xiangyi/protocol/host/call"
+	"xiangyi/protocol/host/recording"
 	"xiangyi/replication/blobs"
 )
 
@@ -186,7 +186,7 @@ func (e *exporter) writeRecording(line *mediaLine, stream *consult.CallStream) e
 		return nil
 	}
 	line.Incomplete = !stream.Complete || len(present) < len(stream.Segments)
-	content, err := call.RecordingFile(e.Blobs, present)
+	content, err := recording.File(e.Blobs, present)
 	if err != nil {
 		return err
 	}

@@ -5,20 +5,12 @@ import (
 	"fmt"
 	"net/http"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/oversight/compliance"
 	"xiangyi/protocol/host/web"
 )
-
-// CompliancePath is where an auditor's tool fetches the file for a span of time.
-const CompliancePath = "/operate/compliance/file"
-
-// Audited is the answer to it.
-type Audited struct {
-	Name string `json:"name"`
-	File []byte `json:"file"`
-}
 
 // compliance makes and signs the file for an auditor in somebody's name.
 func (p *Portal) compliance(ctx context.Context, who protocol.Actor, from, to string) (care.File, error) {
@@ -48,5 +40,5 @@ func (p *Portal) saveCompliance(w http.ResponseWriter, r *http.Request) {
 
 func (p *Portal) operateCompliance(r *http.Request, who protocol.Actor) (any, error) {
 	f, err := p.compliance(r.Context(), who, r.PostFormValue("from"), r.PostFormValue("to"))
-	return Audited{f.Name, f.Data}, err
+	return nodeapi.Audited{f.Name, f.Data}, err
 }

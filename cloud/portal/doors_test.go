@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
@@ -73,7 +74,7 @@ func TestAdministratorsComeInByTheirOwnDoorFromListedAddresses(t *testing.T) {
 			t.Errorf("%s from %s: %d, want %d", c.role, c.from, w.Code, c.want)
 		}
 	}
-	r := httptest.NewRequest(http.MethodPost, OperatePath+"identity.enrol-staff", nil)
+	r := httptest.NewRequest(http.MethodPost, nodeapi.OperatePath+"identity.enrol-staff", nil)
 	r.SetBasicAuth("operator", "whatever")
 	w := httptest.NewRecorder()
 	staff.ServeHTTP(w, r)

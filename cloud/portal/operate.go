@@ -5,19 +5,13 @@ import (
 	"errors"
 	"net/http"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/care/service/people/identity"
 )
-
-// OperatePath is where an operator's tool does what the pages offer: POST a form to it with
-// an action's name behind, login and password in the header.
-const OperatePath = "/operate/"
-
-// CodeHeader carries the code of the second factor.
-const CodeHeader = "X-Second-Factor"
 
 // operated is the answer to a tool.
 type operated struct {
@@ -70,7 +64,7 @@ func (p *Portal) enter(r *http.Request, role care.Role, do func(*http.Request, p
 		return nil, err
 	}
 	login, password, _ := r.BasicAuth()
-	claim := identity.Claim{Name: login, Text: password, Code: r.Header.Get(CodeHeader)}
+	claim := identity.Claim{Name: login, Text: password, Code: r.Header.Get(nodeapi.CodeHeader)}
 	s, err := identity.ByBoth(r.Context(), p.Engine, p.Terminal, claim, role)
 	if err != nil {
 		return nil, err

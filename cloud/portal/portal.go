@@ -6,6 +6,7 @@ import (
 	"context"
 	"net/http"
 
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cloud/portal/openid"
 	"xiangyi/docs"
 	"xiangyi/protocol/care"
@@ -76,8 +77,8 @@ func New(c Config) (*Portal, error) {
 	bulkimport.MountStations(host, c.Reach)
 	host.Handle("POST "+codePath, http.HandlerFunc(p.showCode))
 	host.Handle("GET /compliance/file", http.HandlerFunc(p.saveCompliance))
-	host.Handle("POST "+CompliancePath, p.As(care.Auditor, p.operateCompliance))
-	host.Handle("POST "+OperatePath+"{action}", p.Operate(p.Operation))
+	host.Handle("POST "+nodeapi.CompliancePath, p.As(care.Auditor, p.operateCompliance))
+	host.Handle("POST "+nodeapi.OperatePath+"{action}", p.Operate(p.Operation))
 	return p, nil
 }
 

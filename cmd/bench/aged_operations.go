@@ -15,9 +15,8 @@ import (
 	"time"
 
 	"xiangyi/cloud/archive"
-	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/ledger"
-	"xiangyi/cloud/portal"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -45,7 +44,7 @@ func (w *backupWatch) during(ctx context.Context, n *testcluster.Node, work func
 		case <-time.After(100 * time.Millisecond):
 		}
 		var status struct {
-			Backup cluster.BackupState `json:"backup"`
+			Backup nodeapi.BackupState `json:"backup"`
 		}
 		if err := askNode(ctx, n, "/status", &status); err != nil {
 			return err
@@ -145,14 +144,14 @@ func (a *agedCounty) addNode(ctx context.Context) error {
 		return err
 	}
 	form := url.Values{"node": {added.Name}, "raft": {added.Raft}}
-	address := "http://" + a.node.Door + portal.OperatePath + string(nodes.Add)
+	address := "http://" + a.node.Door + nodeapi.OperatePath + string(nodes.Add)
 	q, err := http.NewRequestWithContext(ctx, http.MethodPost, address, strings.NewReader(form.Encode()))
 	if err != nil {
 		return err
 	}
 	q.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	q.SetBasicAuth("operator", ownPass)
-	q.Header.Set(portal.CodeHeader, code)
+	q.Header.Set(nodeapi.CodeHeader, code)
 	if err := exchangeJSON(q, new(any)); err != nil {
 		return err
 	}

@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/edge/credentials"
@@ -186,7 +186,7 @@ func (r *run) fleetPage(ctx context.Context, n *testcluster.Node, office *county
 		if err := protocol.Pause(ctx, 5*time.Second); err != nil {
 			return fmt.Errorf("%s heard %d stations: %w", n.Name, len(heard), err)
 		}
-		status, err := formclient.Ask[cluster.Status](ctx, n.Door, "/status")
+		status, err := formclient.Ask[nodeapi.Status](ctx, n.Door, "/status")
 		if err != nil {
 			return err
 		}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/protocol"
@@ -49,7 +49,7 @@ func awaitSeeds(ctx context.Context, g *testcluster.Group) error {
 		if err != nil {
 			return err
 		}
-		if s, err := formclient.Ask[cluster.Status](ctx, leader.Door, "/status"); err == nil && s.Leader && !s.Seeding {
+		if s, err := formclient.Ask[nodeapi.Status](ctx, leader.Door, "/status"); err == nil && s.Leader && !s.Seeding {
 			return protocol.Pause(ctx, time.Second) // for the followers
 		}
 		if err := protocol.Pause(ctx, 500*time.Millisecond); err != nil {

@@ -19,6 +19,7 @@ import (
 	"xiangyi/cloud/connect/payment/adapters"
 	"xiangyi/cloud/connect/sms"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cloud/relay"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/demo"
@@ -256,7 +257,7 @@ func (f *file) demoSeed() []care.Request {
 // secrets adds them to c, with the functions that read or pass them on.
 func (f *file) secrets(c *cluster.Config, key *keystore.Key) (err error) {
 	c.JoinCredentials = f.joinCredentials(key)
-	c.Kit = func() (s cluster.KitState, err error) {
+	c.Kit = func() (s nodeapi.KitState, err error) {
 		s.At, s.Changed, err = install.KitChanges(f.path, key)
 		return s, err
 	}

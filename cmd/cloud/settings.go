@@ -13,6 +13,7 @@ import (
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/boot"
 )
 
@@ -22,10 +23,10 @@ func (f *file) open(log *slog.Logger) (n *cluster.Node, err error) {
 	if err := boot.Load(f.path, f); err != nil {
 		return nil, err
 	}
-	wanted, working := cluster.StoredSettings(f.Dir)
+	wanted, working := nodeapi.StoredSettings(f.Dir)
 	fault := ""
-	for _, sealed := range slices.Compact([]cluster.SealedSettings{wanted, working, ""}) {
-		status := cluster.SettingsStatus{Wanted: wanted.Version(), Fault: fault}
+	for _, sealed := range slices.Compact([]nodeapi.SealedSettings{wanted, working, ""}) {
+		status := nodeapi.SettingsStatus{Wanted: wanted.Version(), Fault: fault}
 		if n, err = f.openWith(sealed, &status, log); err == nil {
 			n.FollowSettings(sealed, status, f.mergeShared)
 			return n, nil
@@ -40,7 +41,7 @@ func (f *file) open(log *slog.Logger) (n *cluster.Node, err error) {
 	return nil, err
 }
 
-func (f *file) openWith(sealed cluster.SealedSettings, status *cluster.SettingsStatus, log *slog.Logger) (*cluster.Node, error) {
+func (f *file) openWith(sealed nodeapi.SealedSettings, status *nodeapi.SettingsStatus, log *slog.Logger) (*cluster.Node, error) {
 	merged := &file{path: f.path}
 	if sealed == "" {
 		if err := boot.Load(f.path, merged); err != nil {
@@ -66,7 +67,7 @@ func (f *file) openWith(sealed cluster.SealedSettings, status *cluster.SettingsS
 	return cluster.Open(c)
 }
 
-func (f *file) decrypt(sealed cluster.SealedSettings, log *slog.Logger) (shared boot.Shared, err error) {
+func (f *file) decrypt(sealed nodeapi.SealedSettings, log *slog.Logger) (shared boot.Shared, err error) {
 	key, err := f.Safe.Unattended(log)
 	if err != nil {
 		return shared, err

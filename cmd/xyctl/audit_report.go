@@ -9,7 +9,7 @@ import (
 	"os"
 	"strings"
 
-	"xiangyi/cloud/portal"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol/care/service/oversight/compliance"
 )
@@ -29,8 +29,8 @@ func auditReport(out io.Writer, args []string) error {
 	if file == "" {
 		return errors.New("--out is missing: the file to write, such as audit-2030.zip")
 	}
-	var made portal.Audited
-	if err := o.post(portal.CompliancePath, url.Values{"from": {from}, "to": {to}}, &made); err != nil {
+	var made nodeapi.Audited
+	if err := o.post(nodeapi.CompliancePath, url.Values{"from": {from}, "to": {to}}, &made); err != nil {
 		return err
 	}
 	if err := os.WriteFile(file, made.File, 0o600); err != nil {

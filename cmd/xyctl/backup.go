@@ -9,8 +9,8 @@ import (
 	"net/http"
 	"net/url"
 
-	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol/proof"
 	"xiangyi/protocol/seal"
@@ -38,7 +38,7 @@ func backupNow(out io.Writer, args []string) error {
 		query.Set("stale", "1")
 	}
 	path := "/backup?" + query.Encode()
-	var made cluster.BackupAnswer
+	var made nodeapi.BackupAnswer
 	if err := withProgress("backup", func() string { return backupProgress(node) }, func() error {
 		return request(context.Background(), http.MethodPost, node, path, &made) // as long as the disk takes
 	}); err != nil {

@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/install"
-	"xiangyi/edge/station"
+	"xiangyi/edge/diskimport"
 	"xiangyi/replication/store"
 )
 
@@ -85,7 +85,7 @@ func diskImport(out io.Writer, args []string) error {
 	if len(mark.Absent) == 0 {
 		return errors.New("this station misses no records: they were imported already, or it has not started with this disk yet")
 	}
-	if err := station.StageImport(f.Dir, from, install.NoteOwners(path).Restore); err != nil {
+	if err := diskimport.Stage(f.Dir, from, install.NoteOwners(path).Restore); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(out, "The station imports the records when it is online and level with the county.\n"+

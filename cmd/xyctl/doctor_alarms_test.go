@@ -3,12 +3,12 @@ package main
 import (
 	"testing"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol/care/service/visits/alarm"
 )
 
 func TestDoctorReportsWhyAnAlarmWouldMissAPhone(t *testing.T) {
-	for code, status := range map[string]cluster.AlarmStatus{
+	for code, status := range map[string]nodeapi.AlarmStatus{
 		"alarm-no-sms":          {NoSMS: true},
 		"alarm-phones-unserved": {PhonesUnserved: true},
 		"alarm-no-partner":      {NotApproved: true},

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 )
 
 // ofBackups says what is wrong with a node's backups: none could be made, the newest is old,
@@ -17,27 +17,27 @@ func (a *answer) ofBackups(add func(code string, grave bool, what, do, whatZH, d
 	now := cmp.Or(a.node.Clock.Used, a.asked) // backups are dated by the node's verdict, once it has one
 	age := now.Sub(b.At)
 	switch {
-	case b.Fault == cluster.BackupUnsound:
+	case b.Fault == nodeapi.BackupUnsound:
 		proven := cmp.Or(b.Proven, "-")
 		add("backup", true, "its full backup failed the test restore, so no older one is deleted; the newest proven one is "+proven,
 			"check its disk and the backup disk, and run xyctl backup now --whole; if that fails too, replace the node, or recover a lone one from the proven backup",
 			"全量备份未通过恢复校验，旧备份不会删除；最近一份通过校验的是 "+proven,
 			"检查节点磁盘和备份磁盘，再运行 xyctl backup now --whole；仍然失败时更换该节点，单节点则从通过校验的备份恢复")
-	case b.Fault == cluster.BackupMissing:
+	case b.Fault == nodeapi.BackupMissing:
 		add("backup-missing", true, b.Fault, "see that the backup disk is mounted and that nothing else deletes there, then run xyctl backup now --whole",
 			"当前备份的文件不见了，或备份位置读不出来", "确认备份磁盘已挂载、没有别的程序删除其中的文件，再运行 xyctl backup now --whole")
-	case b.Fault == cluster.BackupTruncated:
+	case b.Fault == nodeapi.BackupTruncated:
 		add("backup-truncated", true, b.Fault,
 			"check the backup disk and whatever else writes there, run xyctl backup now --whole, and renew the off-site copy",
 			"当前备份中有文件的大小与写入时不符", "检查备份磁盘，以及是否有别的程序改动它；运行 xyctl backup now --whole，再重新同步异地副本")
-	case b.Fault == cluster.BackupUntested:
+	case b.Fault == nodeapi.BackupUntested:
 		add("backup", true, b.Fault+", so no older one is deleted",
 			"see in its log whether the test restore ran out of memory, open files or disk space, or could not read the backup; it tries again by itself",
 			"全量备份未能试恢复，旧备份不会删除", "查看节点日志：试恢复是否缺少内存、文件句柄或磁盘空间，或读不出备份；节点会自动重试")
-	case b.Fault == cluster.BackupOverdue:
+	case b.Fault == nodeapi.BackupOverdue:
 		add("backup", true, b.Fault, "check the backup disk and the node's log, restart the node, and run xyctl backup now --whole",
 			"下一次全量备份已逾期两周以上", "检查备份磁盘和节点日志，重启节点，再运行 xyctl backup now --whole")
-	case b.Fault == cluster.BackupUnrotated:
+	case b.Fault == nodeapi.BackupUnrotated:
 		add("backup-rotation", false, b.Fault, "let the node delete files in the place of its backups, before that fills up",
 			"旧备份删除失败", "请允许节点删除备份位置中的文件，以免空间耗尽")
 	case b.Fault != "":

@@ -9,7 +9,7 @@ import (
 	"net/http"
 	"time"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol/sitetime"
 )
 
@@ -23,7 +23,7 @@ func clockConfirm(out io.Writer, args []string) error {
 		return errors.New("--node (the local node's ops address) is needed")
 	}
 	var status sitetime.Status
-	if err := request(context.Background(), http.MethodPost, node, cluster.ConfirmClockPath, &status); err != nil {
+	if err := request(context.Background(), http.MethodPost, node, nodeapi.ConfirmClockPath, &status); err != nil {
 		return err
 	}
 	_, err := fmt.Fprintf(out, "The node now trusts its clock: %s China time. Scheduled work resumes.\n", chinaTime(status.Used))

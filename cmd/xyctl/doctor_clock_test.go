@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol/sitetime"
 )
 
@@ -17,7 +17,7 @@ func TestDoctorOffersConfirmationOnlyWhereItHelps(t *testing.T) {
 		sitetime.Outvoted:       false,
 		sitetime.Settling:       false,
 	} {
-		a := answer{addr: "127.0.0.1:8091", node: &cluster.Status{Node: "n1", Clock: sitetime.Status{Doubt: doubt}}}
+		a := answer{addr: "127.0.0.1:8091", node: &nodeapi.Status{Node: "n1", Clock: sitetime.Status{Doubt: doubt}}}
 		f := a.ofNodeClock()[0]
 		for _, advice := range []string{f.Do, f.DoZH} {
 			if strings.Contains(advice, "xyctl clock confirm --node 127.0.0.1:8091") != confirms {
@@ -46,9 +46,9 @@ func TestDoctorMeasuresABackupsAgeByTheTimeThatTheNodeUses(t *testing.T) {
 		reported          bool
 	}{{year, time.Minute, false}, {-year, 72 * time.Hour, true}} {
 		machine, made := noon.Add(tt.machineAhead), noon.Add(-tt.age)
-		a := answer{asked: machine, node: &cluster.Status{
+		a := answer{asked: machine, node: &nodeapi.Status{
 			Clock:  sitetime.Status{Doubt: sitetime.Jumped, Machine: machine, Used: noon},
-			Backup: cluster.BackupState{Every: "24h0m0s", Since: "1m0s", At: made, Whole: made},
+			Backup: nodeapi.BackupState{Every: "24h0m0s", Since: "1m0s", At: made, Whole: made},
 		}}
 		reported := false
 		a.ofBackups(func(string, bool, string, string, string, string) { reported = true })

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"xiangyi/edge/station"
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/fleet"
 )
@@ -41,7 +41,7 @@ func (a *answer) ofDeliveries(add func(code string, grave bool, what, do, whatZH
 }
 
 // ofUplink reports a station without an uplink. That is a warning at first, since a station is built to work offline.
-func ofUplink(s *station.Status) []finding {
+func ofUplink(s *stationapi.Status) []finding {
 	if s.Line {
 		return nil
 	}
@@ -62,7 +62,7 @@ func ofUplink(s *station.Status) []finding {
 }
 
 // ofLanes reports a station whose records do not reach the county although its uplink is up.
-func ofLanes(s *station.Status) []finding {
+func ofLanes(s *stationapi.Status) []finding {
 	if len(s.Stuck) == 0 {
 		return nil
 	}

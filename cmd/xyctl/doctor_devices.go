@@ -7,13 +7,13 @@ import (
 	"strings"
 
 	"xiangyi/edge/intake"
-	"xiangyi/edge/station"
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol/care/service/operations/equipment"
 	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 // ofEquipment reports each device that the station's desk does not show as normal.
-func ofEquipment(s *station.Status) (out []finding) {
+func ofEquipment(s *stationapi.Status) (out []finding) {
 	if s.Equipment == nil { // its records cannot be read
 		for _, d := range s.Devices {
 			if !d.Online {
@@ -64,7 +64,7 @@ func deviceFinding(where, devices string, state equipment.Fault) finding {
 }
 
 // ofBrokerDamage reports damaged files of the broker that held no reading.
-func ofBrokerDamage(folders []station.Unread, add func(code string, grave bool, what, do, whatZH, doZH string)) {
+func ofBrokerDamage(folders []stationapi.Unread, add func(code string, grave bool, what, do, whatZH, doZH string)) {
 	words := equipment.BrokerDamaged.Words()
 	for _, f := range folders {
 		add(string(equipment.BrokerDamaged), false,

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/edge/intake"
-	"xiangyi/edge/station"
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol/care/service/operations/equipment"
 	"xiangyi/protocol/care/service/operations/fleet"
 )
@@ -14,7 +14,7 @@ import (
 func TestDoctorSaysOfDevicesWhatTheDeskSays(t *testing.T) {
 	all := well()
 	s := all[3].station
-	s.BrokerDamage = []station.Unread{{Path: "mqtt.damaged/1"}}
+	s.BrokerDamage = []stationapi.Unread{{Path: "mqtt.damaged/1"}}
 	s.Equipment = []equipment.Said{
 		{Name: "bp-01"},
 		{Name: "bp-02", Unconfirmed: equipment.NeverHeard},
@@ -22,7 +22,7 @@ func TestDoctorSaysOfDevicesWhatTheDeskSays(t *testing.T) {
 		{Name: "box", Sort: equipment.Box, Faults: []equipment.Fault{equipment.BrokerDamaged}},
 	}
 	unheard := []fleet.DeviceState{{Name: "bp-02", Code: "never-heard"}}
-	all[0].node.Fleet = &cluster.FleetStatus{Devices: map[string][]fleet.DeviceState{"v01": unheard, "v02": unheard, "v03": unheard}}
+	all[0].node.Fleet = &nodeapi.FleetStatus{Devices: map[string][]fleet.DeviceState{"v01": unheard, "v02": unheard, "v03": unheard}}
 	var got []string
 	for _, f := range diagnose(all) {
 		got = append(got, f.Where+": "+f.What)

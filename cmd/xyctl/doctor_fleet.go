@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 // ofFleet passes on what a node knows of the machines that were not asked themselves, worst first.
 func ofFleet(all []answer) (out []finding) {
-	var source *cluster.Status
+	var source *nodeapi.Status
 	asked := map[string]bool{}
 	for i := range all {
 		a := &all[i]

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 )
 
-// kitParts words cluster.KitState.Changed, in English and Chinese.
+// kitParts words nodeapi.KitState.Changed, in English and Chinese.
 var kitParts = map[string][2]string{
 	"keys":      {"the county's keys have changed, so later backups do not open with it", "县密钥已更换，之后的备份用它打不开"},
 	"erasures":  {"it holds the keys of people who have been erased", "其中还有已销毁数据的密钥"},
@@ -19,8 +19,8 @@ var kitParts = map[string][2]string{
 }
 
 // knownKits gives the kits by the node on which each was exported. noOther: a real county knows of no further one.
-func knownKits(all []answer) (kits map[string]cluster.KitState, noOther bool) {
-	kits = map[string]cluster.KitState{}
+func knownKits(all []answer) (kits map[string]nodeapi.KitState, noOther bool) {
+	kits = map[string]nodeapi.KitState{}
 	for _, a := range all {
 		if a.node != nil && a.node.Fleet != nil {
 			maps.Copy(kits, a.node.Fleet.Kits)
@@ -49,7 +49,7 @@ func ofKit(all []answer) []finding {
 		}}
 	}
 	var node string
-	var kit cluster.KitState
+	var kit nodeapi.KitState
 	for name, k := range kits {
 		if k.At.After(kit.At) {
 			node, kit = name, k

@@ -3,8 +3,8 @@ package main
 import (
 	"fmt"
 
-	"xiangyi/cloud/cluster"
-	"xiangyi/edge/station"
+	"xiangyi/cloud/nodeapi"
+	"xiangyi/edge/stationapi"
 )
 
 // ofMissing reports a data or backup directory that a machine once had and does not find.
@@ -21,7 +21,7 @@ func ofMissing(all []answer) (out []finding) {
 	return out
 }
 
-func ofMissingAtStation(s *station.Status) (out []finding) {
+func ofMissingAtStation(s *stationapi.Status) (out []finding) {
 	if s.Import.Waiting {
 		out = append(out, finding{
 			Where:  string(s.Site),
@@ -59,7 +59,7 @@ func ofMissingAtStation(s *station.Status) (out []finding) {
 	return append(out, f)
 }
 
-func ofMissingAtNode(n *cluster.Status) (out []finding) {
+func ofMissingAtNode(n *nodeapi.Status) (out []finding) {
 	if since := n.Storage.Missing; !since.IsZero() {
 		at := chinaStamp(since)
 		out = append(out, finding{
@@ -88,7 +88,7 @@ func ofMissingAtNode(n *cluster.Status) (out []finding) {
 }
 
 // ofMissingLoneNode takes the place of the advice to recover, which would give up what is on the disk.
-func ofMissingLoneNode(n *cluster.Status, recovery finding) finding {
+func ofMissingLoneNode(n *nodeapi.Status, recovery finding) finding {
 	return finding{
 		Where:  n.Node,
 		Code:   "storage-missing",

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/connect"
+	"xiangyi/cloud/nodeapi"
 )
 
 // checkProviders has each node query its providers, and prints every answer.
@@ -53,7 +53,7 @@ func askProviders(addr string) (checks []connect.Check, err error) {
 	if !strings.Contains(addr, "://") {
 		addr = "http://" + addr
 	}
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, strings.TrimSuffix(addr, "/")+cluster.CheckPath, nil)
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, strings.TrimSuffix(addr, "/")+nodeapi.CheckPath, nil)
 	if err != nil {
 		return nil, err
 	}

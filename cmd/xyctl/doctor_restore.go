@@ -3,8 +3,8 @@ package main
 import (
 	"fmt"
 
-	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 )
 
 // ofRestoreAudit reports restored data that has not passed its full audit.
@@ -48,7 +48,7 @@ func restoreAuditColumn(r *ledger.RestoreAudit) string {
 }
 
 // ofLoss reports a county that went back to an older disk image: before its recovery begins, and for a week after.
-func ofLoss(n *cluster.Status) (out []finding) {
+func ofLoss(n *nodeapi.Status) (out []finding) {
 	if n.Loss != nil {
 		out = append(out, suspectedLoss(n.Loss))
 	}

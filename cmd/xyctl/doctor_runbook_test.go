@@ -10,8 +10,8 @@ import (
 
 	"github.com/go-json-experiment/json"
 
-	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/service/operations/equipment"
 	"xiangyi/protocol/care/service/operations/fleet"
@@ -116,7 +116,7 @@ func TestARehearsalIsNotToldToConnectAnything(t *testing.T) {
 	n := all[0].node
 	n.Peers, n.NoUpdateSigner, n.Alarms.NoSMS = []string{"n1"}, true, true
 	n.Comeback = &ledger.Comeback{Awaited: []protocol.Site{"v01"}}
-	n.Fleet = &cluster.FleetStatus{Troubled: []fleet.Machine{{Name: "v01", Problems: []fleet.Problem{fleet.Silent}}}}
+	n.Fleet = &nodeapi.FleetStatus{Troubled: []fleet.Machine{{Name: "v01", Problems: []fleet.Problem{fleet.Silent}}}}
 	n.Machine.DiskFree = 10
 	codes := func() (out []string) {
 		for _, f := range diagnose(all) {

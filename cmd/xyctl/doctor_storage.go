@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/replication/store"
 )
@@ -103,7 +103,7 @@ func ofPeerStorage(all []answer) (out []finding) {
 }
 
 // ofRecovery is the only finding about a lone node that is damaged.
-func ofRecovery(n *cluster.Status) finding {
+func ofRecovery(n *nodeapi.Status) finding {
 	f := finding{
 		Where:  n.Node,
 		Code:   "storage-damaged",

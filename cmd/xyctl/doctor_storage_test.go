@@ -5,20 +5,20 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/cloud/cluster"
-	"xiangyi/edge/station"
+	"xiangyi/cloud/nodeapi"
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol"
 	"xiangyi/replication/store"
 )
 
-func leaderWhoHeard(state store.HealthState) *cluster.Status {
-	return &cluster.Status{Node: "n1", PeerStorage: map[string]store.HealthState{"n2": state}}
+func leaderWhoHeard(state store.HealthState) *nodeapi.Status {
+	return &nodeapi.Status{Node: "n1", PeerStorage: map[string]store.HealthState{"n2": state}}
 }
 
 func TestDoctorReportsDamagedStorage(t *testing.T) {
 	const backup = "/backups/n1-20300506.xyb"
-	lone := &cluster.Status{Node: "n1", Storage: store.Health{State: store.Damaged}, Recovery: &cluster.Recovery{Backup: backup}}
-	badCurrent := &cluster.Status{Storage: lone.Storage, Recovery: &cluster.Recovery{Backup: backup, BadCurrent: true}}
+	lone := &nodeapi.Status{Node: "n1", Storage: store.Health{State: store.Damaged}, Recovery: &nodeapi.Recovery{Backup: backup}}
+	badCurrent := &nodeapi.Status{Storage: lone.Storage, Recovery: &nodeapi.Recovery{Backup: backup, BadCurrent: true}}
 	unsent := store.Health{State: store.Repaired, Unsent: true, Kept: "/data/damaged-1"}
 	for _, c := range []struct {
 		from         answer
@@ -28,13 +28,13 @@ func TestDoctorReportsDamagedStorage(t *testing.T) {
 		{answer{node: lone}, "storage-damaged", "recover --kit NEW.kit --in " + backup, true},
 		{answer{node: lone}, "storage-damaged", "work at the county is lost", true},
 		{answer{node: badCurrent}, "storage-damaged", "write the file CURRENT again", true},
-		{answer{node: &cluster.Status{Storage: store.Health{State: store.Refilling}}}, "storage-refilling", "stop no other", true},
+		{answer{node: &nodeapi.Status{Storage: store.Health{State: store.Refilling}}}, "storage-refilling", "stop no other", true},
 		{answer{node: leaderWhoHeard(store.Refilling)}, "storage-refilling", "on that node", true},
 		{answer{node: leaderWhoHeard(store.Repaired)}, "storage-repaired", "check its disk", false},
-		{answer{node: &cluster.Status{DamagedBlobs: 1}}, "blobs-damaged", "check its disk", false},
-		{answer{station: &station.Status{Storage: store.Health{State: store.Damaged}}}, "storage-damaged", "online", true},
-		{answer{station: &station.Status{Storage: unsent}}, "storage-repaired", "check its disk", false},
-		{answer{station: &station.Status{Storage: unsent}}, "storage-unsent", unsent.Kept, true},
+		{answer{node: &nodeapi.Status{DamagedBlobs: 1}}, "blobs-damaged", "check its disk", false},
+		{answer{station: &stationapi.Status{Storage: store.Health{State: store.Damaged}}}, "storage-damaged", "online", true},
+		{answer{station: &stationapi.Status{Storage: unsent}}, "storage-repaired", "check its disk", false},
+		{answer{station: &stationapi.Status{Storage: unsent}}, "storage-unsent", unsent.Kept, true},
 	} {
 		found := diagnose([]answer{c.from})
 		if !slices.ContainsFunc(found, func(f finding) bool {
@@ -47,7 +47,7 @@ func TestDoctorReportsDamagedStorage(t *testing.T) {
 
 func TestDoctorReportsAForkOnce(t *testing.T) {
 	node := func(name string) answer {
-		return answer{node: &cluster.Status{Node: name, Forks: []protocol.Site{"v01"}}}
+		return answer{node: &nodeapi.Status{Node: name, Forks: []protocol.Site{"v01"}}}
 	}
 	found := slices.DeleteFunc(diagnose([]answer{node("n1"), node("n2")}), func(f finding) bool {
 		return f.Code != "station-forked"

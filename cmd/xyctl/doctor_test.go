@@ -13,10 +13,10 @@ import (
 
 	"github.com/go-json-experiment/json"
 
-	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/edge/intake"
-	"xiangyi/edge/station"
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/delivery"
@@ -32,11 +32,11 @@ func well() []answer {
 	host := ops.Machine{Now: noon, Started: noon.Add(-time.Hour), Revision: "a1", DiskFree: 60, DiskTotal: 100, Certificate: noon.AddDate(1, 0, 0)}
 	var all []answer
 	for i := range 3 {
-		n := &cluster.Status{Node: fmt.Sprintf("n%d", i+1), Leader: i == 0, LeaderID: "n1", Term: 4, Applied: 90, State: "aa", Last: 5,
-			Peers: []string{"n1", "n2", "n3"}, Machine: host, Stations: []cluster.StationStatus{{Site: "v01", Digest: "d1"}}}
+		n := &nodeapi.Status{Node: fmt.Sprintf("n%d", i+1), Leader: i == 0, LeaderID: "n1", Term: 4, Applied: 90, State: "aa", Last: 5,
+			Peers: []string{"n1", "n2", "n3"}, Machine: host, Stations: []nodeapi.StationStatus{{Site: "v01", Digest: "d1"}}}
 		all = append(all, answer{addr: "a", node: n, asked: noon})
 	}
-	s := &station.Status{Site: "v01", Position: 5, Digest: "d1", Compared: true, Equal: true, Line: true, Heard: noon, Machine: host,
+	s := &stationapi.Status{Site: "v01", Position: 5, Digest: "d1", Compared: true, Equal: true, Line: true, Heard: noon, Machine: host,
 		Devices: []intake.Device{{Name: "bp-01", Online: true, Heard: noon}}}
 	return append(all, answer{addr: "b", station: s, asked: noon})
 }
@@ -62,7 +62,7 @@ func TestTheDoctorFindsWhatIsWrong(t *testing.T) {
 		{"even", false, func(all []answer) { all[0].node.Peers = []string{"n1", "n2", "n3", "n4"} }},
 		{"membership", true, func(all []answer) { all[0].node.Peers = []string{"n1"} }},
 		{"partner", true, func(all []answer) {
-			all[0].node.Stopped = []cluster.Stopped{{Partner: care.Hospital, Code: "partner-over"}}
+			all[0].node.Stopped = []nodeapi.Stopped{{Partner: care.Hospital, Code: "partner-over"}}
 		}},
 		{"no-answer", true, func(all []answer) {
 			all[0].node.Late = []delivery.Late{{To: care.Hospital, State: care.DeliverySent, Since: noon.Add(-time.Hour)}}
@@ -77,32 +77,32 @@ func TestTheDoctorFindsWhatIsWrong(t *testing.T) {
 		{"rows", true, func(all []answer) { all[2].node.Rows = store.RowState{Altered: noon, Rows: 1} }},
 		{"rows", true, func(all []answer) { all[3].station.Rows = store.RowState{Altered: noon, Rows: 1} }},
 		{"backup", true, func(all []answer) { all[1].node.Backup.Fault = "the disk of the backups is full" }},
-		{"secret-waits", false, func(all []answer) { all[1].node.Secrets = cluster.SecretState{Now: 1, Newest: 2, Needs: []uint32{1}} }},
+		{"secret-waits", false, func(all []answer) { all[1].node.Secrets = nodeapi.SecretState{Now: 1, Newest: 2, Needs: []uint32{1}} }},
 		{"secret-renews", false, func(all []answer) {
-			all[1].node.Secrets = cluster.SecretState{Now: 2, Newest: 2, Needs: []uint32{2, 1}}
+			all[1].node.Secrets = nodeapi.SecretState{Now: 2, Newest: 2, Needs: []uint32{2, 1}}
 		}},
 		{"awaited", false, func(all []answer) { all[0].node.Comeback = &ledger.Comeback{Awaited: []protocol.Site{"v07"}} }},
 		{"backup-photos", true, func(all []answer) {
-			all[1].node.Backup.Photos = cluster.CopyState{Missing: 7, Fault: "the disk of the backups has no room for them"}
+			all[1].node.Backup.Photos = nodeapi.CopyState{Missing: 7, Fault: "the disk of the backups has no room for them"}
 		}},
-		{"backup", true, func(all []answer) { all[1].node.Backup.Fault = cluster.BackupUntested }},
-		{"backup", true, func(all []answer) { all[1].node.Backup.Fault = cluster.BackupOverdue }},
-		{"backup-truncated", true, func(all []answer) { all[1].node.Backup.Fault = cluster.BackupTruncated }},
+		{"backup", true, func(all []answer) { all[1].node.Backup.Fault = nodeapi.BackupUntested }},
+		{"backup", true, func(all []answer) { all[1].node.Backup.Fault = nodeapi.BackupOverdue }},
+		{"backup-truncated", true, func(all []answer) { all[1].node.Backup.Fault = nodeapi.BackupTruncated }},
 		{"backup-truncated", false, func(all []answer) {
-			all[1].node.Backup = cluster.BackupState{Every: "24h0m0s", At: noon, Whole: noon, TruncatedAt: noon.Add(-time.Hour)}
+			all[1].node.Backup = nodeapi.BackupState{Every: "24h0m0s", At: noon, Whole: noon, TruncatedAt: noon.Add(-time.Hour)}
 		}},
-		{"kit-stale", true, func(all []answer) { all[1].node.Kit = &cluster.KitState{At: noon, Changed: []string{"keys"}} }},
-		{"kit-stale", false, func(all []answer) { all[1].node.Kit = &cluster.KitState{At: noon, Changed: []string{"settings"}} }},
+		{"kit-stale", true, func(all []answer) { all[1].node.Kit = &nodeapi.KitState{At: noon, Changed: []string{"keys"}} }},
+		{"kit-stale", false, func(all []answer) { all[1].node.Kit = &nodeapi.KitState{At: noon, Changed: []string{"settings"}} }},
 		{"kit-stale", true, func(all []answer) {
-			all[1].node.Fleet = &cluster.FleetStatus{Kits: map[string]cluster.KitState{"n9": {At: noon, Changed: []string{"ca"}}}}
+			all[1].node.Fleet = &nodeapi.FleetStatus{Kits: map[string]nodeapi.KitState{"n9": {At: noon, Changed: []string{"ca"}}}}
 		}},
-		{"kit-unknown", false, func(all []answer) { all[1].node.Fleet = &cluster.FleetStatus{AllKits: true} }},
-		{"backup-photos", false, func(all []answer) { all[1].node.Backup.Photos = cluster.CopyState{Missing: 7} }},
+		{"kit-unknown", false, func(all []answer) { all[1].node.Fleet = &nodeapi.FleetStatus{AllKits: true} }},
+		{"backup-photos", false, func(all []answer) { all[1].node.Backup.Photos = nodeapi.CopyState{Missing: 7} }},
 		{"backup-gap", false, func(all []answer) {
-			all[1].node.Backup = cluster.BackupState{Every: "24h0m0s", Since: "15m0s", At: noon.Add(-time.Hour), Whole: noon.Add(-9 * time.Hour)}
+			all[1].node.Backup = nodeapi.BackupState{Every: "24h0m0s", Since: "15m0s", At: noon.Add(-time.Hour), Whole: noon.Add(-9 * time.Hour)}
 		}},
 		{"backup", true, func(all []answer) {
-			all[1].node.Backup = cluster.BackupState{Every: "24h0m0s", At: noon.Add(-49 * time.Hour)}
+			all[1].node.Backup = nodeapi.BackupState{Every: "24h0m0s", At: noon.Add(-49 * time.Hour)}
 		}},
 		{"versions", false, func(all []answer) { all[2].node.Machine.Revision = "b2" }},
 		{"disk-low", false, func(all []answer) { all[2].node.Machine.DiskFree = 14 }},
@@ -114,7 +114,7 @@ func TestTheDoctorFindsWhatIsWrong(t *testing.T) {
 		{"frozen", true, func(all []answer) { all[3].station.Alarm = "journal-tail-lost" }},
 		{"refused", true, func(all []answer) { all[3].station.Refused, all[3].station.Words = "site-revoked", "县里" }},
 		{"turned-away", false, func(all []answer) {
-			all[2].node.Refused = []cluster.Refusal{{Site: "v02", Code: "certificate-foreign", Words: "这张证书不是本县签发的", From: "10.0.0.9:1", Count: 2}}
+			all[2].node.Refused = []nodeapi.Refusal{{Site: "v02", Code: "certificate-foreign", Words: "这张证书不是本县签发的", From: "10.0.0.9:1", Count: 2}}
 		}},
 		{"differs", true, func(all []answer) { all[3].station.Equal = false }},
 		{"digest", true, func(all []answer) { all[3].station.Digest = "d2" }},
@@ -128,7 +128,7 @@ func TestTheDoctorFindsWhatIsWrong(t *testing.T) {
 		{"parked", false, func(all []answer) { all[3].station.Parked = 1 }},
 		{"mute", false, func(all []answer) { all[3].station.Mute = "espeak-ng" }},
 		{"unread", true, func(all []answer) {
-			all[3].station.Unread = []station.Unread{{Path: "/var/lib/xiangyi/mqtt.unread/1", At: noon}}
+			all[3].station.Unread = []stationapi.Unread{{Path: "/var/lib/xiangyi/mqtt.unread/1", At: noon}}
 		}},
 		{"device-denied", true, func(all []answer) { all[3].station.Denied = []string{"/dev/ttyUSB0"} }},
 		{"mqtt", true, func(all []answer) { all[3].station.MQTT = "cannot assign requested address" }},

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sync"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/operations/equipment"
 	"xiangyi/protocol/care/service/operations/fleet"
@@ -16,13 +16,13 @@ import (
 // ofDoors is who was turned away at the nodes' doors of late: once each, whichever nodes
 // it tried.
 func ofDoors(all []answer) (out []finding) {
-	var refused []cluster.Refusal
+	var refused []nodeapi.Refusal
 	for i := range all {
 		if all[i].node == nil {
 			continue
 		}
 		for _, r := range all[i].node.Refused {
-			same := func(o cluster.Refusal) bool { return o.Site == r.Site && o.Code == r.Code }
+			same := func(o nodeapi.Refusal) bool { return o.Site == r.Site && o.Code == r.Code }
 			if j := slices.IndexFunc(refused, same); j >= 0 {
 				refused[j].Count += r.Count
 				continue

@@ -16,7 +16,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/cloud/portal"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/sandbox/formclient"
 	boxes "xiangyi/edge/credentials"
@@ -86,11 +86,11 @@ func TestAnAuditorFetchesAndChecksAYear(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		report := compliance.Report{From: r.FormValue("from"), To: r.FormValue("to"), By: "a01", Accounts: []care.Account{{Name: "roles", Title: "角色", Rows: [][]string{{"d01"}}}}}
 		f, err := report.File(key, rand.Reader, nil)
-		if err != nil || r.URL.Path != portal.CompliancePath {
+		if err != nil || r.URL.Path != nodeapi.CompliancePath {
 			http.Error(w, "no", http.StatusNotFound)
 			return
 		}
-		_ = json.MarshalWrite(w, portal.Audited{Name: f.Name, File: f.Data})
+		_ = json.MarshalWrite(w, nodeapi.Audited{Name: f.Name, File: f.Data})
 	}))
 	defer server.Close()
 	file := filepath.Join(dir, "audit.zip")

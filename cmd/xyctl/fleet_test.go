@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/service/operations/fleet"
 )
@@ -20,7 +20,7 @@ func TestDoctorOnOneNodeNamesTheOthersInTrouble(t *testing.T) {
 	node := well()[0].node
 	node.Machine.Now, node.Machine.Certificate = time.Now(), time.Time{}
 	full := fleet.Contact{Health: &fleet.Health{DiskFree: 3 << 30, DiskTotal: 64 << 30}}
-	node.Fleet = &cluster.FleetStatus{Troubled: []fleet.Machine{
+	node.Fleet = &nodeapi.FleetStatus{Troubled: []fleet.Machine{
 		{Name: "n3", Node: true, Problems: []fleet.Problem{fleet.NodeDown}},
 		{Name: "v01", Contact: full, Problems: []fleet.Problem{fleet.DiskFull}},
 		{Name: "v06", Problems: []fleet.Problem{fleet.Behind, fleet.Unreported}},

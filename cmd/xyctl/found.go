@@ -17,7 +17,7 @@ import (
 
 	"github.com/go-json-experiment/json"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
@@ -27,7 +27,7 @@ import (
 
 // founders are the hospital and the first accounts of a county.
 type founders struct {
-	cluster.Founding
+	nodeapi.Founding
 	accounts map[care.Role]*string // LOGIN=NAME
 }
 
@@ -64,7 +64,7 @@ func (p *founders) draw() error {
 			ID:            care.ID(login),
 			Login:         login,
 			Name:          name,
-			Organisation:  cluster.FoundingPlace,
+			Organisation:  nodeapi.FoundingPlace,
 			Roles:         []string{string(role)},
 			Secret:        identity.Secret{Text: password, Again: password, Salt: hex.EncodeToString(salt)},
 			EnrolmentCode: code,
@@ -78,7 +78,7 @@ func (p *founders) draw() error {
 		}
 		p.People = append(p.People, person)
 	}
-	hospital := catalogue.OrganisationInput{ID: cluster.FoundingPlace, Name: p.Hospital, Type: catalogue.TypeCounty}
+	hospital := catalogue.OrganisationInput{ID: nodeapi.FoundingPlace, Name: p.Hospital, Type: catalogue.TypeCounty}
 	if err := hospital.Check(); err != nil {
 		return fmt.Errorf("--hospital: %w", inWords(err))
 	}
@@ -138,7 +138,7 @@ func found(out io.Writer, args []string) error {
 	return err
 }
 
-func sendFounding(node string, in cluster.Founding) error {
+func sendFounding(node string, in nodeapi.Founding) error {
 	to, err := (&operator{at: node}).address()
 	if err != nil {
 		return err

@@ -9,7 +9,7 @@ import (
 	"net/http"
 	"text/tabwriter"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/operations/nodes"
 	"xiangyi/protocol/care/serviceregistry"
@@ -33,15 +33,15 @@ func speak(lang string) (*speaker, error) {
 func (s *speaker) say(zh string) string { return s.words.Text(s.lang, zh) }
 
 // listed looks at the county's nodes through any of them.
-func listed(node string) (cluster.NodeList, error) {
-	var all cluster.NodeList
+func listed(node string) (nodeapi.NodeList, error) {
+	var all nodeapi.NodeList
 	ctx, cancel := context.WithTimeout(context.Background(), 2*patience)
 	defer cancel()
 	return all, request(ctx, http.MethodGet, node, "/nodes", &all)
 }
 
 // askOne reads a command line that names one node, and has it list all.
-func askOne(name string, args []string, more func(*flag.FlagSet)) (*speaker, cluster.NodeList, error) {
+func askOne(name string, args []string, more func(*flag.FlagSet)) (*speaker, nodeapi.NodeList, error) {
 	lang := ""
 	doors, err := doors(name, args, func(f *flag.FlagSet) {
 		f.StringVar(&lang, "lang", "en", "")
@@ -51,11 +51,11 @@ func askOne(name string, args []string, more func(*flag.FlagSet)) (*speaker, clu
 		err = errors.New("name one node: it knows of the others")
 	}
 	if err != nil {
-		return nil, cluster.NodeList{}, err
+		return nil, nodeapi.NodeList{}, err
 	}
 	s, err := speak(lang)
 	if err != nil {
-		return nil, cluster.NodeList{}, err
+		return nil, nodeapi.NodeList{}, err
 	}
 	all, err := listed(doors[0])
 	return s, all, err
@@ -80,7 +80,7 @@ func nodesList(out io.Writer, args []string) error {
 }
 
 // far says how far a node's records are.
-func far(n *cluster.LiveNode) string {
+func far(n *nodeapi.LiveNode) string {
 	if n.Silent || n.State == nodes.Gone {
 		return "-"
 	}

@@ -19,6 +19,7 @@ import (
 	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/edge/station"
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol"
 )
 
@@ -146,7 +147,7 @@ func TestALeaderIsReplacedWhileAStationSends(t *testing.T) {
 	end()
 	end = running(t, box) // what it was told stands on its disk
 	heard := func() bool {
-		var s station.Status
+		var s stationapi.Status
 		return ask(box.Ops, "/status", &s) == nil && s.Line
 	}
 	for !heard() {

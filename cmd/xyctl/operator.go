@@ -18,7 +18,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"golang.org/x/term"
 
-	"xiangyi/cloud/portal"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/screen"
 )
@@ -145,7 +145,7 @@ func (o *operator) address() (*url.URL, error) {
 
 // do does an action under the operator's name.
 func (o *operator) do(action protocol.ActionName, fields url.Values) (out said, err error) {
-	err = o.post(portal.OperatePath+string(action), fields, &out)
+	err = o.post(nodeapi.OperatePath+string(action), fields, &out)
 	return out, err
 }
 
@@ -168,7 +168,7 @@ func (o *operator) post(path string, fields url.Values, answer any) error {
 			return err
 		}
 	}
-	if path != portal.CompliancePath {
+	if path != nodeapi.CompliancePath {
 		return o.send(to.JoinPath(path), password, fields, answer, 30*time.Second)
 	}
 	state := func() string {
@@ -190,7 +190,7 @@ func (o *operator) send(to *url.URL, password string, fields url.Values, answer 
 		return err
 	}
 	req.SetBasicAuth(o.login, password)
-	req.Header.Set(portal.CodeHeader, o.code)
+	req.Header.Set(nodeapi.CodeHeader, o.code)
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	if o.lang == "zh" {
 		req.Header.Set("Accept-Language", string(screen.Chinese))

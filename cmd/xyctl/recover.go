@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/install"
 )
 
@@ -104,7 +104,7 @@ func markRehearsal(config string) error {
 	if err != nil {
 		return err
 	}
-	return cluster.MarkRehearsal(f.Dir)
+	return nodeapi.MarkRehearsal(f.Dir)
 }
 
 // adoptBackups gives the backup directory to the node, which reads its photos back from there.

@@ -7,8 +7,8 @@ import (
 	"io"
 	"net/http"
 
-	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 )
 
 // restoreBegin starts the recovery of a running county that went back to an older disk image.
@@ -21,7 +21,7 @@ func restoreBegin(out io.Writer, args []string) error {
 		return errors.New("--node (the local node's ops address) is needed")
 	}
 	var c ledger.Comeback
-	if err := request(context.Background(), http.MethodPost, node, cluster.BeginRestorePath, &c); err != nil {
+	if err := request(context.Background(), http.MethodPost, node, nodeapi.BeginRestorePath, &c); err != nil {
 		return err
 	}
 	return line(out, c)

@@ -8,7 +8,7 @@ import (
 	"io"
 	"net/http"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 )
 
 // pausedAdvice follows every real recovery.
@@ -27,8 +27,8 @@ func restoreResume(out io.Writer, args []string) error {
 	if node == "" {
 		return errors.New("--node (the local node's ops address) is needed")
 	}
-	var answer cluster.Resumed
-	if err := request(context.Background(), http.MethodPost, node, cluster.ResumePath, &answer); err != nil {
+	var answer nodeapi.Resumed
+	if err := request(context.Background(), http.MethodPost, node, nodeapi.ResumePath, &answer); err != nil {
 		return err
 	}
 	text := "Connectors were not paused; nothing changed."

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"text/tabwriter"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/edge/credentials"
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol/seal"
 )
 
@@ -53,7 +53,7 @@ func stationRotates(out io.Writer, config string) error {
 	if at.Papers == "" {
 		return fmt.Errorf("%s names no papers: this machine was set up by hand, name its file of secrets (--secrets), and start it again", config)
 	}
-	if err := credentials.AskTurn(at.Papers); err != nil {
+	if err := stationapi.AskTurn(at.Papers); err != nil {
 		return err
 	}
 	return line(out, map[string]string{"next": "start the station again: it draws its next secret then"})
@@ -78,7 +78,7 @@ func keysState(out io.Writer, args []string) error {
 	return t.Flush()
 }
 
-func secretsOf(all *cluster.NodeList, n *cluster.LiveNode) string {
+func secretsOf(all *nodeapi.NodeList, n *nodeapi.LiveNode) string {
 	older := slices.DeleteFunc(slices.Clone(n.Needs), func(number uint32) bool { return number >= all.Secret })
 	newest := slices.MaxFunc(newestOf(all), func(a, b seal.Mark) int { return int(a.Number) - int(b.Number) })
 	switch {
@@ -95,7 +95,7 @@ func secretsOf(all *cluster.NodeList, n *cluster.LiveNode) string {
 }
 
 // lastKey is the mark of the newest key with which the county signs, or will: that of the longest list.
-func lastKey(all *cluster.NodeList) string {
+func lastKey(all *nodeapi.NodeList) string {
 	var longest []string
 	for i := range all.Nodes {
 		if n := &all.Nodes[i]; n.Belongs && len(n.Signs) > len(longest) {
@@ -109,7 +109,7 @@ func lastKey(all *cluster.NodeList) string {
 }
 
 // newestOf lists the newest secret of each node; a zero one stands for all that say nothing.
-func newestOf(all *cluster.NodeList) []seal.Mark {
+func newestOf(all *nodeapi.NodeList) []seal.Mark {
 	out := []seal.Mark{{}}
 	for i := range all.Nodes {
 		if n := &all.Nodes[i]; n.Belongs && len(n.Secrets) > 0 {
@@ -172,7 +172,7 @@ func keysRetire(out io.Writer, args []string) error {
 }
 
 // mayRetire refuses while any node of the county may need an older secret.
-func mayRetire(all *cluster.NodeList, newest uint32) error {
+func mayRetire(all *nodeapi.NodeList, newest uint32) error {
 	if all.Secret != newest {
 		return fmt.Errorf("the county seals by secret %d, and the newest in this file is %d: xyctl keys state says what it waits for", all.Secret, newest)
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/testcluster"
 	"xiangyi/protocol/care/service/operations/nodes"
@@ -17,21 +17,21 @@ import (
 
 func TestNothingIsRetiredThatANodeMayNeed(t *testing.T) {
 	both := []seal.Mark{{Number: 3}, {Number: 2}, {Number: 1}}
-	well := cluster.LiveNode{Node: nodes.Node{Name: "n1"}, Belongs: true, Secrets: both, Needs: []uint32{3}}
+	well := nodeapi.LiveNode{Node: nodes.Node{Name: "n1"}, Belongs: true, Secrets: both, Needs: []uint32{3}}
 	silent, renews, gone := well, well, well
 	silent.Secrets, silent.Needs = nil, nil
 	renews.Needs = []uint32{3, 2}
 	gone.Belongs, gone.Secrets, gone.Needs = false, nil, nil
 	for name, tt := range map[string]struct {
-		all    cluster.NodeList
+		all    nodeapi.NodeList
 		newest uint32
 		may    bool
 	}{
-		"all is done":               {cluster.NodeList{Secret: 3, Nodes: []cluster.LiveNode{well, gone, well}}, 3, true},
-		"one seals its values anew": {cluster.NodeList{Secret: 3, Nodes: []cluster.LiveNode{well, renews}}, 3, false},
-		"one is silent":             {cluster.NodeList{Secret: 3, Nodes: []cluster.LiveNode{well, silent}}, 3, false},
-		"the newest does not count": {cluster.NodeList{Secret: 3, Nodes: []cluster.LiveNode{well}}, 4, false},
-		"the file is an older one":  {cluster.NodeList{Secret: 3, Nodes: []cluster.LiveNode{well}}, 2, false},
+		"all is done":               {nodeapi.NodeList{Secret: 3, Nodes: []nodeapi.LiveNode{well, gone, well}}, 3, true},
+		"one seals its values anew": {nodeapi.NodeList{Secret: 3, Nodes: []nodeapi.LiveNode{well, renews}}, 3, false},
+		"one is silent":             {nodeapi.NodeList{Secret: 3, Nodes: []nodeapi.LiveNode{well, silent}}, 3, false},
+		"the newest does not count": {nodeapi.NodeList{Secret: 3, Nodes: []nodeapi.LiveNode{well}}, 4, false},
+		"the file is an older one":  {nodeapi.NodeList{Secret: 3, Nodes: []nodeapi.LiveNode{well}}, 2, false},
 	} {
 		if err := mayRetire(&tt.all, tt.newest); (err == nil) != tt.may {
 			t.Errorf("%s: %v", name, err)

@@ -15,8 +15,8 @@ import (
 
 	"github.com/go-json-experiment/json"
 
-	"xiangyi/cloud/cluster"
-	"xiangyi/edge/station"
+	"xiangyi/cloud/nodeapi"
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol/host/ops"
 )
 
@@ -24,8 +24,8 @@ import (
 // station, or nothing.
 type answer struct {
 	addr    string
-	node    *cluster.Status
-	station *station.Status
+	node    *nodeapi.Status
+	station *stationapi.Status
 	err     error
 	asked   time.Time // by the clock here, half way
 }
@@ -127,10 +127,10 @@ func (a *answer) read(body []byte) error {
 	}
 	switch {
 	case who.Node != "":
-		a.node = &cluster.Status{}
+		a.node = &nodeapi.Status{}
 		return json.Unmarshal(body, a.node)
 	case who.Site != "":
-		a.station = &station.Status{}
+		a.station = &stationapi.Status{}
 		return json.Unmarshal(body, a.station)
 	}
 	if who.Waits != "" {
@@ -208,7 +208,7 @@ func diskColumn(m *ops.Machine) string {
 }
 
 // stoppedPartners names who is given nothing now, and why.
-func stoppedPartners(all []cluster.Stopped) (out string) {
+func stoppedPartners(all []nodeapi.Stopped) (out string) {
 	for _, p := range all {
 		out += fmt.Sprintf("\t%s stopped: %s", p.Partner, p.Code)
 	}

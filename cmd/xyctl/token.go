@@ -9,7 +9,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cloud/nodejoin"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol/care"
@@ -29,7 +29,7 @@ func issueToken(out io.Writer, args []string) error {
 		return err
 	}
 	token := nodejoin.NewToken(&secrets, n.Gateway(), n.Trial)
-	if _, err := fromConsole(n.Ops, cluster.TokensPath, nodes.WhichToken{ID: care.ID(token.ID())}); err != nil {
+	if _, err := fromConsole(n.Ops, nodeapi.TokensPath, nodes.WhichToken{ID: care.ID(token.ID())}); err != nil {
 		return fmt.Errorf("record the token: %w", err)
 	}
 	_, err = fmt.Fprintln(out, token)
@@ -42,7 +42,7 @@ func listTokens(out io.Writer, args []string) error {
 		return err
 	}
 	var all []nodes.Token
-	if err := ask(n.Ops, cluster.TokensPath, &all); err != nil {
+	if err := ask(n.Ops, nodeapi.TokensPath, &all); err != nil {
 		return err
 	}
 	slices.SortFunc(all, func(a, b nodes.Token) int { return a.Expires.Compare(b.Expires) })
@@ -78,7 +78,7 @@ func revokeToken(out io.Writer, args []string) error {
 	if id == "" {
 		return errors.New("--id is missing: xyctl token list shows it")
 	}
-	if _, err := fromConsole(n.Ops, cluster.RevokeTokenPath, nodes.WhichToken{ID: care.ID(id)}); err != nil {
+	if _, err := fromConsole(n.Ops, nodeapi.RevokeTokenPath, nodes.WhichToken{ID: care.ID(id)}); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintln(out, "The token admits nobody now. A machine that has used it keeps the county's keys: see xyctl token list.")

@@ -7,7 +7,7 @@ import (
 	"io"
 	"time"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/install"
 	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/seal"
@@ -36,7 +36,7 @@ func updateKey(out io.Writer, args []string) error {
 		return err
 	}
 	in := fleet.NewSigner{Certificate: string(cert.MarshalPEM()), Replace: replace}
-	if _, err := fromConsole(node, cluster.UpdateSignerPath, in); err != nil {
+	if _, err := fromConsole(node, nodeapi.UpdateSignerPath, in); err != nil {
 		return err
 	}
 	fmt.Fprintf(out, "Only packages that %s signs can be approved. Each station pins the first signer that it sees.\n", cert.Subject())
@@ -62,7 +62,7 @@ func signerCertificate(node, kit, certFile string, replace bool) (seal.Certifica
 	if !errors.Is(err, install.ErrNoUpdateKey) {
 		return a.Cert, err
 	}
-	var status cluster.Status
+	var status nodeapi.Status
 	if err := ask(node, "/status", &status); err != nil {
 		return a.Cert, err
 	}
@@ -91,7 +91,7 @@ func kitUpdateKey(path string) (seal.Authority, error) {
 // checkCurrentKey refuses a kit whose update key the county does not use. It only warns if the node cannot tell, since
 // a stopped node must still be able to export its keys.
 func checkCurrentKey(out io.Writer, node, kit string, cert seal.Certificate) error {
-	var status cluster.Status
+	var status nodeapi.Status
 	switch err := ask(node, "/status", &status); {
 	case err != nil:
 		fmt.Fprintf(out, "Warning: the update key in %s was not compared with the county's: %v\n", kit, err)

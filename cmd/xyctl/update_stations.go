@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/install"
 	"xiangyi/cmd/internal/version"
@@ -129,7 +129,7 @@ func stationBesideXyctl() (string, error) {
 
 func publishPrograms(out io.Writer, node string, programs []programFile, signer seal.Authority) error {
 	var catalog fleet.Catalog
-	if err := ask(node, cluster.UpdatePackagesPath, &catalog); err != nil {
+	if err := ask(node, nodeapi.UpdatePackagesPath, &catalog); err != nil {
 		return fmt.Errorf("ask for the published packages: %w\n  run this as root, after all nodes were upgraded", err)
 	}
 	switch {
@@ -159,7 +159,7 @@ func publishPrograms(out io.Writer, node string, programs []programFile, signer 
 		if err != nil {
 			return err
 		}
-		if _, err := postToConsole(node, cluster.UpdatePackagesPath, blobs.PackageType, raw); err != nil {
+		if _, err := postToConsole(node, nodeapi.UpdatePackagesPath, blobs.PackageType, raw); err != nil {
 			return fmt.Errorf("publish %s: %w", p.path, err)
 		}
 		catalog.Published = v

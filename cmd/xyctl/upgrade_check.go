@@ -15,9 +15,9 @@ import (
 	"syscall"
 	"time"
 
-	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/connect/sms"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/install"
 	"xiangyi/protocol"
@@ -137,16 +137,16 @@ func previewUpgrade(ctx context.Context, config, in, scratch string) (*upgradeRe
 }
 
 // runningStatus is empty if the node does not answer. The check then goes by the backup alone.
-func runningStatus(node string) (status cluster.Status) {
+func runningStatus(node string) (status nodeapi.Status) {
 	if err := ask(node, "/status", &status); err != nil {
-		return cluster.Status{}
+		return nodeapi.Status{}
 	}
 	return status
 }
 
 // finishedUpgrade goes by the running node, since the backup may predate xyctl upgrade finish. It is nil if the upgrade is
 // unfinished, or the node cannot tell.
-func finishedUpgrade(status *cluster.Status) *cluster.UpgradeStatus {
+func finishedUpgrade(status *nodeapi.Status) *nodeapi.UpgradeStatus {
 	if status.Level < protocol.SupportedLevel() || status.Upgrade.Unfinished { // a node knows of no upgrade beyond its level
 		return nil
 	}
@@ -158,7 +158,7 @@ func configuredSections(config, dataDir string, secrets *seal.Secrets) (sections
 	if err := boot.Look(config, &sections); err != nil {
 		return nil, err
 	}
-	_, working := cluster.StoredSettings(dataDir)
+	_, working := nodeapi.StoredSettings(dataDir)
 	if working == "" {
 		return sections, nil
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/install"
 	"xiangyi/protocol/care/service/operations/fleet"
 )
@@ -27,7 +27,7 @@ func describeDecision(machines string, p fleet.Problem) string {
 
 // checkBrowsers fails the check while a node of the last release reports that it serves browsers under the county CA.
 // The new program never does, so staff would meet a warning as soon as it starts.
-func (u *upgradeReport) checkBrowsers(status *cluster.Status) {
+func (u *upgradeReport) checkBrowsers(status *nodeapi.Status) {
 	for _, node := range machinesWith(status, "root-unconstrained") {
 		u.missing = append(u.missing, "The portal root at "+node+": import what xyctl certs root prints into the staff's "+
 			`browsers, then set "portalRoot": true there, and restart it.`)
@@ -35,7 +35,7 @@ func (u *upgradeReport) checkBrowsers(status *cluster.Status) {
 }
 
 // machinesWith names the nodes and stations that report a problem.
-func machinesWith(status *cluster.Status, p fleet.Problem) (names []string) {
+func machinesWith(status *nodeapi.Status, p fleet.Problem) (names []string) {
 	if status.Fleet == nil {
 		return nil
 	}

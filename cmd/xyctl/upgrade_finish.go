@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 )
 
@@ -32,9 +32,9 @@ func upgradeFinish(out io.Writer, args []string) error {
 	if err := checkNodesReplaced(node); err != nil {
 		return err
 	}
-	path := cluster.FinishUpgradePath + "?" + url.Values{"leave": {leave}}.Encode()
+	path := nodeapi.FinishUpgradePath + "?" + url.Values{"leave": {leave}}.Encode()
 	for told := ""; ; time.Sleep(finishInterval) {
-		var status cluster.UpgradeStatus
+		var status nodeapi.UpgradeStatus
 		if err := request(context.Background(), http.MethodPost, node, path, &status); err != nil {
 			return err
 		}
@@ -69,7 +69,7 @@ func checkNodesReplaced(node string) error {
 	return nil
 }
 
-func finishProgress(status *cluster.UpgradeStatus) string {
+func finishProgress(status *nodeapi.UpgradeStatus) string {
 	if !status.Unfinished && len(status.Passes) == 0 {
 		return "The upgrade is finished. Nodes of earlier releases no longer start.\n"
 	}

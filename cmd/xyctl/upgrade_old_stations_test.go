@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
@@ -26,7 +26,7 @@ func TestUpgradeCheckFailsForWhatTheUpgradeWouldBreak(t *testing.T) {
 		return err
 	})
 
-	status := cluster.Status{Fleet: &cluster.FleetStatus{Troubled: []fleet.Machine{
+	status := nodeapi.Status{Fleet: &nodeapi.FleetStatus{Troubled: []fleet.Machine{
 		{Name: "v01", Problems: []fleet.Problem{fleet.Offline}},
 		{Name: "v02", Problems: []fleet.Problem{fleet.DeviceUnprotected}},
 		{Name: "n1", Node: true, Problems: []fleet.Problem{"root-unconstrained"}},

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/fleet"
@@ -41,8 +41,8 @@ var upgradeSteps string
 type upgradeReport struct {
 	backup    ledger.Chain
 	from      string // release
-	status    cluster.UpgradeStatus
-	finished  *cluster.UpgradeStatus     // as the running node reports it
+	status    nodeapi.UpgradeStatus
+	finished  *nodeapi.UpgradeStatus     // as the running node reports it
 	sections  map[string]json.RawMessage // of the configuration
 	indexes   []string                   // that existing kinds gain
 	actions   []string                   // of the passes, each with its items
@@ -61,7 +61,7 @@ type upgradeReport struct {
 func (u *upgradeReport) fails() bool { return len(u.missing)+len(u.stationObstacles()) > 0 }
 
 func (u *upgradeReport) read(r protocol.Reader, services []care.Service) (err error) {
-	u.status, err = cluster.ReadUpgrade(r)
+	u.status, err = nodeapi.ReadUpgrade(r)
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
@@ -112,7 +113,7 @@ func TestUpgradeCheckKnowsOfAFinishAfterTheBackup(t *testing.T) {
 		t.Cleanup(s.Close)
 		return s.URL
 	}
-	unfinished := cluster.Status{Level: protocol.SupportedLevel(), Upgrade: cluster.UpgradeStatus{Unfinished: true}}
+	unfinished := nodeapi.Status{Level: protocol.SupportedLevel(), Upgrade: nodeapi.UpgradeStatus{Unfinished: true}}
 	for name, tc := range map[string]struct{ node, want string }{
 		"released":   {answering(struct{}{}), "can be put back"},
 		"unreadable": {answering("busy"), "unless finish has run since"},
@@ -149,7 +150,7 @@ func TestUpgradeCheckNamesMissingTemplatesAndSpace(t *testing.T) {
 
 func TestFinishSaysHowToMakeEachDecision(t *testing.T) {
 	decisions := map[fleet.Problem][]string{fleet.KeysUnsealed: {"n1", "n2"}, fleet.HospitalInClear: {"n1"}}
-	said := finishProgress(&cluster.UpgradeStatus{Unfinished: true, Awaited: cluster.Awaited{Decisions: decisions}})
+	said := finishProgress(&nodeapi.UpgradeStatus{Unfinished: true, Awaited: nodeapi.Awaited{Decisions: decisions}})
 	for _, want := range []string{"n1, n2: The data disk alone opens the records. Run xyctl keys seal", "Configure hospital.tls"} {
 		if !strings.Contains(said, want) {
 			t.Errorf("want %q in\n%s", want, said)
@@ -158,12 +159,12 @@ func TestFinishSaysHowToMakeEachDecision(t *testing.T) {
 }
 
 func TestDoctorRemindsOnceOfAnIncompleteUpgrade(t *testing.T) {
-	for want, status := range map[string]cluster.UpgradeStatus{
+	for want, status := range map[string]nodeapi.UpgradeStatus{
 		"":                   {},
 		"upgrade-unfinished": {Unfinished: true},
 		"upgrade-passes":     {Passes: []string{"ending.stored"}},
 	} {
-		node, got := answer{node: &cluster.Status{Upgrade: status}}, ""
+		node, got := answer{node: &nodeapi.Status{Upgrade: status}}, ""
 		for _, f := range ofUpgrade([]answer{{}, node, node}) {
 			got += f.Code
 		}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol/seal"
 )
 
@@ -21,11 +22,6 @@ type laterSecret struct {
 	Drawn  time.Time `json:"drawn"`
 }
 
-// AskTurn has the next start of whoever has these papers draw a secret.
-func AskTurn(papers string) error { return os.WriteFile(turnFile(papers), nil, 0o600) }
-
-func turnFile(papers string) string { return papers + ".turn" }
-
 // Turn draws the station's next secret when it is time. Call it before Secrets, at a start: what runs has the ones of before. Where it fails, the
 // station goes on with those.
 func (p *Papers) Turn() {
@@ -34,7 +30,7 @@ func (p *Papers) Turn() {
 	if len(h.Later) > 0 {
 		since = h.Later[len(h.Later)-1].Drawn
 	}
-	_, err := os.Stat(turnFile(p.Path))
+	_, err := os.Stat(stationapi.TurnFile(p.Path))
 	asked := err == nil
 	if h.Welcome.Site == "" || !asked && !p.Now().After(since.Add(turnTime)) {
 		return
@@ -43,7 +39,7 @@ func (p *Papers) Turn() {
 		p.Log.Error("this station's own secret stays as it was", "err", err)
 		return
 	}
-	if err := os.Remove(turnFile(p.Path)); asked && err != nil {
+	if err := os.Remove(stationapi.TurnFile(p.Path)); asked && err != nil {
 		p.Log.Error("this station has another secret of its own, and will draw one more at its next start", "err", err)
 	}
 }

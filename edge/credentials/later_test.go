@@ -12,6 +12,7 @@ import (
 	"testing/iotest"
 	"time"
 
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/enrol"
 	"xiangyi/protocol/seal"
@@ -105,7 +106,7 @@ func TestAStationChangesItsSecretOnceAYear(t *testing.T) {
 		}
 	}
 	v.start(true)
-	if err := AskTurn(filepath.Join(v.dir, "papers.json")); err != nil {
+	if err := stationapi.AskTurn(filepath.Join(v.dir, "papers.json")); err != nil {
 		t.Fatal(err)
 	}
 	if s, _ := v.start(true); s.Newest() != 3 {
@@ -126,7 +127,7 @@ func TestAStationThatCannotDrawASecretGoesOn(t *testing.T) {
 	if s, _, err := p.Secrets(); err != nil || s.Newest() != seal.First {
 		t.Errorf("it has secret %d, %v", s.Newest(), err)
 	}
-	if _, err := os.Stat(turnFile(p.Path)); err == nil {
+	if _, err := os.Stat(stationapi.TurnFile(p.Path)); err == nil {
 		t.Error("nobody asked for it")
 	}
 }

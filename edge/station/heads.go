@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"net/http"
 	"sync"
-	"time"
 
 	"github.com/go-json-experiment/json"
 
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/proof"
@@ -28,18 +28,10 @@ type heads struct {
 	broken string     // why one does not continue the one before; stays until the program starts anew
 }
 
-// HeadState is what a station knows of the proof log.
-type HeadState struct {
-	Size   uint64    `json:"size"`
-	At     time.Time `json:"at,omitzero"`
-	Lost   uint64    `json:"lost,omitempty"` // entries that the county, back from a backup, says it lost
-	Broken string    `json:"broken,omitempty"`
-}
-
-func (h *heads) state() HeadState {
+func (h *heads) state() stationapi.HeadState {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return HeadState{h.newest.Size, h.newest.At, h.lost, h.broken}
+	return stationapi.HeadState{h.newest.Size, h.newest.At, h.lost, h.broken}
 }
 
 // evidence is uplink.Config.Head. The county knows its own keys.

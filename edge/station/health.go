@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/equipment"
@@ -82,7 +83,7 @@ func (r *reporter) due(h *fleet.Health, now time.Time) bool {
 	return true
 }
 
-func healthOf(st *Status) fleet.Health {
+func healthOf(st *stationapi.Status) fleet.Health {
 	h := fleet.Health{
 		Clock:       st.Machine.Now.Truncate(time.Second),
 		Level:       protocol.SupportedLevel(),

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/equipment"
 	"xiangyi/protocol/care/service/operations/fleet"
@@ -18,7 +19,7 @@ import (
 func TestHealthIsRareWhileNothingChangesAndPromptWhenItDoes(t *testing.T) {
 	var r reporter
 	now := time.Now()
-	st := Status{Machine: ops.Machine{DiskFree: 40 << 30, DiskTotal: 64 << 30, Certificate: now.AddDate(0, 2, 0)}}
+	st := stationapi.Status{Machine: ops.Machine{DiskFree: 40 << 30, DiskTotal: 64 << 30, Certificate: now.AddDate(0, 2, 0)}}
 	st.Machine.Volume = ops.Volume{Free: 40 << 30, Total: 200 << 30}
 	pull := func(d time.Duration) (reports, bytes int) {
 		for end := now.Add(d); now.Before(end); now = now.Add(25 * time.Second) {
@@ -65,7 +66,7 @@ func TestOneReportFollowsADrainedBacklog(t *testing.T) {
 }
 
 func TestAReportNamesFaultyDevicesFirstAndStaysSmall(t *testing.T) {
-	st := Status{Equipment: []equipment.Said{{Name: "well"}, {Name: "box", Sort: equipment.Box, Unconfirmed: equipment.Spoilt}}}
+	st := stationapi.Status{Equipment: []equipment.Said{{Name: "well"}, {Name: "box", Sort: equipment.Box, Unconfirmed: equipment.Spoilt}}}
 	for i := range 100 {
 		st.Equipment = append(st.Equipment, equipment.Said{Name: care.ID(fmt.Sprint("bp-", i)), Unconfirmed: equipment.NeverHeard})
 	}

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"xiangyi/edge/diskimport"
 	"xiangyi/protocol"
 	"xiangyi/protocol/host/web"
 	"xiangyi/replication/store"
@@ -52,7 +53,7 @@ func (s *Station) missingWarning() string {
 
 // importStaged waits until the station is level, so that it knows which of the staged Changes the county has.
 func (s *Station) importStaged(ctx context.Context) error {
-	staged := filepath.Join(s.Dir, stagedDir)
+	staged := filepath.Join(s.Dir, diskimport.StagedDir)
 	if _, err := os.Stat(staged); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -61,7 +62,7 @@ func (s *Station) importStaged(ctx context.Context) error {
 	if !level || s.damaged() {
 		return nil
 	}
-	if err := adoptBlobs(staged, s.Dir); err != nil {
+	if err := diskimport.AdoptBlobs(staged, s.Dir); err != nil {
 		return err
 	}
 	err := s.store.Import(store.Source{
@@ -70,12 +71,12 @@ func (s *Station) importStaged(ctx context.Context) error {
 	})
 	refused := errors.Is(err, store.ErrNotAbsent) || errors.Is(err, store.ErrPartial) || errors.Is(err, store.ErrDamaged)
 	if refused {
-		return errors.Join(err, refuseStaged(s.Dir, err))
+		return errors.Join(err, diskimport.Refuse(s.Dir, err))
 	}
 	if err != nil {
 		return err
 	}
-	if err := discardStaged(s.Dir); err != nil {
+	if err := diskimport.Discard(s.Dir); err != nil {
 		return err
 	}
 	return fmt.Errorf("%w: records and photos were imported", ErrReopen) // the blob store lists its files at a start

@@ -19,6 +19,7 @@ import (
 
 	"xiangyi/edge/broker"
 	"xiangyi/edge/station"
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol/seal"
 )
 
@@ -116,7 +117,7 @@ func TestNoOtherComputerOpensTheKiosksPages(t *testing.T) {
 	}
 }
 
-func status(t *testing.T, c station.Config) station.Status {
+func status(t *testing.T, c station.Config) stationapi.Status {
 	t.Helper()
 	_, body := get(t, "http://"+c.Ops+"/status")
 	var s struct {
@@ -129,7 +130,7 @@ func status(t *testing.T, c station.Config) station.Status {
 	if err := json.Unmarshal([]byte(body), &s); err != nil {
 		t.Fatalf("%v: %s", err, body)
 	}
-	return station.Status{Incarnation: s.Incarnation, Waiting: s.Waiting, Line: s.Line, Alarm: s.Alarm}
+	return stationapi.Status{Incarnation: s.Incarnation, Waiting: s.Waiting, Line: s.Line, Alarm: s.Alarm}
 }
 
 func TestAStationServesWithoutALineAndRemembersAcrossARestart(t *testing.T) {

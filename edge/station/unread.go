@@ -3,21 +3,14 @@ package station
 import (
 	"os"
 	"path/filepath"
-	"time"
 
 	"xiangyi/edge/broker"
 	"xiangyi/edge/locked"
+	"xiangyi/edge/stationapi"
 	"xiangyi/protocol/care/service/operations/equipment"
 )
 
-// Unread is something that instruments had said, was acknowledged, and cannot be read any more: the disk spoilt it. It lies
-// there until a person has seen to it and takes it away.
-type Unread struct {
-	Path string    `json:"path"`
-	At   time.Time `json:"at"` // when that was found
-}
-
-func (s *Station) unread() []Unread {
+func (s *Station) unread() []stationapi.Unread {
 	folders := []string{broker.Unread(filepath.Join(s.Dir, "mqtt"))}
 	if s.emptied.Load() {
 		folders = append(folders, locked.Folder(s.Dir)) // all that could be read has been taken from there
@@ -25,11 +18,11 @@ func (s *Station) unread() []Unread {
 	return setAsideIn(folders...)
 }
 
-func (s *Station) brokerDamage() []Unread {
+func (s *Station) brokerDamage() []stationapi.Unread {
 	return setAsideIn(broker.Damaged(filepath.Join(s.Dir, "mqtt")))
 }
 
-func setAsideIn(folders ...string) (out []Unread) {
+func setAsideIn(folders ...string) (out []stationapi.Unread) {
 	for _, folder := range folders {
 		entries, err := os.ReadDir(folder)
 		if err != nil {
@@ -37,7 +30,7 @@ func setAsideIn(folders ...string) (out []Unread) {
 		}
 		for _, e := range entries {
 			if about, err := e.Info(); err == nil {
-				out = append(out, Unread{filepath.Join(folder, e.Name()), about.ModTime()})
+				out = append(out, stationapi.Unread{filepath.Join(folder, e.Name()), about.ModTime()})
 			}
 		}
 	}

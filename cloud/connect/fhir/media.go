@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol/care/service/visits/consult"
-	"xiangyi/protocol/host/call"
+	"xiangyi/protocol/host/recording"
 )
 
 var errLink = fail(http.StatusGone, "expired", "this link is used, expired or withdrawn; read the resource again")
@@ -67,7 +67,7 @@ func (s *Server) openMedia(c *resource.Content, streams []consult.CallStream) (f
 	}
 	for _, stream := range streams {
 		if stream.Number == c.Stream {
-			file, err = call.RecordingFile(s.config.Blobs, stream.Segments)
+			file, err = recording.File(s.config.Blobs, stream.Segments)
 			return file, stream.Complete, err
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/cmd/sandbox/county/pki"
 	"xiangyi/edge/credentials"
@@ -298,10 +299,10 @@ func TestADoorSaysWhyItStaysClosed(t *testing.T) {
 	r, err := http.Get("http://" + o.ops + "/status")
 	o.must(err)
 	defer r.Body.Close()
-	var s struct{ Refused []cluster.Refusal }
+	var s struct{ Refused []nodeapi.Refusal }
 	o.must(json.NewDecoder(r.Body).Decode(&s))
 	for _, want := range []protocol.Code{stations.CertificateForeign, stations.CertificateKind, "site-unknown", "box-unknown"} {
-		if !slices.ContainsFunc(s.Refused, func(r cluster.Refusal) bool { return r.Code == want && r.Words != "" && r.Count > 0 }) {
+		if !slices.ContainsFunc(s.Refused, func(r nodeapi.Refusal) bool { return r.Code == want && r.Words != "" && r.Count > 0 }) {
 			t.Errorf("operators do not hear of %s: %+v", want, s.Refused)
 		}
 	}

@@ -13,9 +13,10 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/edge/station"
+	"xiangyi/edge/stationapi"
 	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -73,7 +74,7 @@ func afterHandover(t *testing.T) (*office, station.Config) {
 	from := time.Now().Add(week)
 	o := open(t, func(s *seal.Secrets) error { return s.DrawKey(rand.Reader, from) })
 	o.until("the word of the key before", func() bool {
-		var all cluster.NodeList
+		var all nodeapi.NodeList
 		return o.get("http://"+o.ops+"/nodes", &all) && all.Signs.Next != "" && all.Signs.From.Equal(from.UTC().Truncate(time.Millisecond))
 	})
 	o.ahead.Store(int64(3 * week))
@@ -103,7 +104,7 @@ func TestNewStationLearnsTheCurrentKey(t *testing.T) {
 		o.must(s.Close())
 	}()
 	o.until("the head, and a receipt", func() bool {
-		var now station.Status
+		var now stationapi.Status
 		return o.get("http://"+c.Ops+"/status", &now) && now.Head.Size > 0 && now.Waiting == 0
 	})
 }
@@ -138,7 +139,7 @@ func TestAStationThatWasOffForWeeksBelievesTheCountysNextKey(t *testing.T) {
 	ctx, cancel = context.WithCancel(t.Context())
 	go func() { ended <- s.Run(ctx) }()
 	o.until("a receipt that this one believes", func() bool {
-		var now station.Status
+		var now stationapi.Status
 		return o.get("http://"+c.Ops+"/status", &now) && now.Line && now.Waiting == 0
 	})
 	cancel()

@@ -13,6 +13,12 @@ var notLinked = map[string][]string{
 		"github.com/minio/minio-go", "github.com/hashicorp/raft", "github.com/pion",
 	},
 	"cmd/cloud": {"xiangyi/edge", "xiangyi/devices", "xiangyi/cmd/sandbox"},
+	// The export and the upgrade check read a backup through the services, so xyctl links those.
+	"cmd/xyctl": {
+		"xiangyi/cloud/cluster", "xiangyi/cloud/portal", "xiangyi/cloud/gateway", "xiangyi/edge/station",
+		"xiangyi/protocol/host/web", "xiangyi/protocol/host/pdf", "xiangyi/devices/voice", "xiangyi/devices/voicecommand",
+		"github.com/pion", "github.com/yuin/goldmark",
+	},
 	"cmd/sandbox": {
 		"xiangyi/edge", "xiangyi/cloud/cluster", "xiangyi/cloud/portal", "xiangyi/protocol/host/pdf",
 		"github.com/nats-io/nats-server", "github.com/pion",

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/sandbox/formclient"
 )
 
@@ -28,7 +28,7 @@ func TestOpenDecisionsBlockFinishAndNoStart(t *testing.T) {
 			t.Errorf("want finish to wait for %s: %s", want, said)
 		}
 	}
-	status, err := formclient.Ask[cluster.Status](t.Context(), f.ops(Node), "/status")
+	status, err := formclient.Ask[nodeapi.Status](t.Context(), f.ops(Node), "/status")
 	noError(t, err)
 	if !status.Upgrade.Unfinished {
 		t.Error("the upgrade is finished")

@@ -22,7 +22,7 @@ import (
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/gateway/outlet"
-	"xiangyi/cloud/portal"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/cmd/sandbox/county/pki"
@@ -279,13 +279,13 @@ func audited(t *testing.T, l *land) {
 	l.must(Enter(l.ctx, b, Login{"auditor", first, chosen}))
 	today := time.Now().In(care.Zone).Format(time.DateOnly)
 	ask := func(login, from string) (int, []byte) {
-		r, err := http.NewRequestWithContext(l.ctx, http.MethodPost, "http://"+l.portal+portal.CompliancePath, strings.NewReader(url.Values{"from": {from}, "to": {today}}.Encode()))
+		r, err := http.NewRequestWithContext(l.ctx, http.MethodPost, "http://"+l.portal+nodeapi.CompliancePath, strings.NewReader(url.Values{"from": {from}, "to": {today}}.Encode()))
 		l.must(err)
 		r.SetBasicAuth(login, chosen)
 		if login == "auditor" {
 			code, err := b.Code(l.ctx)
 			l.must(err)
-			r.Header.Set(portal.CodeHeader, code)
+			r.Header.Set(nodeapi.CodeHeader, code)
 		}
 		r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 		answer, err := http.DefaultClient.Do(r)
@@ -298,7 +298,7 @@ func audited(t *testing.T, l *land) {
 	if code, body := ask("operator", today); code != http.StatusConflict {
 		t.Errorf("an operator gets the auditor's file: %d %.80s", code, body)
 	}
-	var made portal.Audited
+	var made nodeapi.Audited
 	code, body := ask("auditor", today)
 	l.must(json.Unmarshal(body, &made))
 	about, err := compliance.CheckFile(made.File, l.secrets.Key.Public())

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cloud/portal"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/edge/update"
@@ -84,7 +84,7 @@ func (s *scene) operate(action string, fields url.Values) (out struct {
 	req.SetBasicAuth("operator", s.county.Plan.Account("operator").Password+"-2")
 	code, err := s.browser.Code(s.ctx)
 	s.must(err)
-	req.Header.Set(portal.CodeHeader, code)
+	req.Header.Set(nodeapi.CodeHeader, code)
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	r, err := http.DefaultClient.Do(req)
 	s.must(err)

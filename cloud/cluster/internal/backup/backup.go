@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 )
 
 // barrier is the moment from which a backup must hold everything acknowledged.
@@ -175,7 +176,7 @@ func (m *Manager) rotateBackups(ctx context.Context, start barrier) {
 		return
 	}
 	if err != nil {
-		m.Log.Error(FaultUnrotated, "err", err)
+		m.Log.Error(nodeapi.BackupUnrotated, "err", err)
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -12,6 +12,7 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 )
 
 // spoilingPlace damages the full backups that it stores, while told to.
@@ -59,7 +60,7 @@ func TestOnlyProvenBackupsCountAndRotate(t *testing.T) {
 			t.Fatalf("a damaged full backup: %v", err)
 		}
 	}
-	if s := m.State(); s.Fault != FaultUnsound || !slices.Equal(fulls(), []string{old.Name}) {
+	if s := m.State(); s.Fault != nodeapi.BackupUnsound || !slices.Equal(fulls(), []string{old.Name}) {
 		t.Fatalf("after damaged ones: %+v with %v", s, fulls())
 	}
 	chain, _, err := ledger.NewestProven(t.Context(), place)
@@ -95,7 +96,7 @@ func TestStatusNeverCallsAMissingBackupProven(t *testing.T) {
 	made := m.State()
 	c.must(os.Remove(made.Path))
 	m.checkPresenceIfDue(t.Context())
-	if s := m.State(); s.Fault != FaultMissing || s.Proven != "" || s.Path != "" || !s.At.IsZero() {
+	if s := m.State(); s.Fault != nodeapi.BackupMissing || s.Proven != "" || s.Path != "" || !s.At.IsZero() {
 		t.Errorf("without its file: %+v", s)
 	}
 	c.must(m.fullIfDue(t.Context()))

@@ -5,14 +5,15 @@ import (
 	"errors"
 
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 	"xiangyi/protocol"
 )
 
-var errUntested = errors.New(FaultUntested)
+var errUntested = errors.New(nodeapi.BackupUntested)
 
-var errTruncated = errors.New(FaultTruncated)
+var errTruncated = errors.New(nodeapi.BackupTruncated)
 
-var errMissing = errors.New(FaultMissing)
+var errMissing = errors.New(nodeapi.BackupMissing)
 
 var errOvertaken = errors.New("the raft log no longer reaches back to the new full backup")
 
@@ -31,33 +32,23 @@ func (m *Manager) noteFault(ctx context.Context, fault *string, err error) {
 	*fault = Fault(err)
 }
 
-// Values of State.Fault that have their own remedy.
-const (
-	FaultUnsound   = "the full backup failed its test restore"
-	FaultUnrotated = "old backups could not be deleted"
-	FaultTruncated = "a file of its current backup does not have the size that was written"
-	FaultUntested  = "its full backup could not be tested"
-	FaultOverdue   = "its next full backup is over two weeks late"
-	FaultMissing   = "files of its current backup are missing, or their location cannot be read"
-)
-
 // Fault describes an error for an operator, without paths or names.
 func Fault(err error) string {
 	switch {
 	case err == nil:
 		return ""
 	case errors.Is(err, ledger.ErrUnsound):
-		return FaultUnsound
+		return nodeapi.BackupUnsound
 	case errors.Is(err, errTruncated):
-		return FaultTruncated
+		return nodeapi.BackupTruncated
 	case errors.Is(err, errMissing):
-		return FaultMissing
+		return nodeapi.BackupMissing
 	case errors.Is(err, errNoScratch):
 		return errNoScratch.Error()
 	case errors.Is(err, errOvertaken):
 		return errOvertaken.Error()
 	case errors.Is(err, errUntested):
-		return FaultUntested
+		return nodeapi.BackupUntested
 	case errors.Is(err, protocol.ErrSpace):
 		return "the disk of the backups is full"
 	}

@@ -16,6 +16,7 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 )
 
 // Node is what the backups need of their host.
@@ -110,10 +111,10 @@ func (m *Manager) State() State {
 		s.At, s.Proven = time.Time{}, ""
 	}
 	if s.Fault == "" && m.isOverdue(m.last, now) {
-		s.Fault = FaultOverdue
+		s.Fault = nodeapi.BackupOverdue
 	}
 	if s.Fault == "" && m.unrotated {
-		s.Fault = FaultUnrotated
+		s.Fault = nodeapi.BackupUnrotated
 	}
 	return s
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 )
 
 // presenceWait is how long a status waits for the backup location, which may be a hung mount.
@@ -55,7 +56,7 @@ func (m *Manager) checkPresence(ctx context.Context) error {
 	m.presence, m.checkedAt = found, now
 	m.broken = m.broken || truncated || errors.Is(err, ledger.ErrWhole)
 	if truncated {
-		m.Log.Error(FaultTruncated, "backup", c.Made.Whole)
+		m.Log.Error(nodeapi.BackupTruncated, "backup", c.Made.Whole)
 		m.truncatedAt = now
 	}
 	return err

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/archive/archivetest"
+	"xiangyi/cloud/nodeapi"
 )
 
 func TestATruncatedFileIsReportedAndItsChainReplaced(t *testing.T) {
@@ -27,7 +28,7 @@ func TestATruncatedFileIsReportedAndItsChainReplaced(t *testing.T) {
 		m.checkPresenceIfDue(t.Context())
 		c.write()
 		c.increment(m)
-		if s := m.State(); s.Fault != FaultTruncated || s.Proven != "" || !s.At.IsZero() {
+		if s := m.State(); s.Fault != nodeapi.BackupTruncated || s.Proven != "" || !s.At.IsZero() {
 			t.Errorf("file %d: %+v", victim, s)
 		}
 		c.must(m.fullIfDue(t.Context()))

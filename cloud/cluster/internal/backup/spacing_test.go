@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/ledger"
+	"xiangyi/cloud/nodeapi"
 )
 
 func TestWhenAFullBackupIsDue(t *testing.T) {
@@ -75,7 +76,7 @@ func TestAFullBackupThatNeverEndsIsReportedAlthoughIncrementsGoOn(t *testing.T) 
 	m.Large = 1
 	c.write()
 	c.must(m.fullIfDue(t.Context()))
-	for days, want := range map[int64]string{41: "", 43: FaultOverdue} {
+	for days, want := range map[int64]string{41: "", 43: nodeapi.BackupOverdue} {
 		c.days.Store(days)
 		c.increment(m)
 		if got := m.State().Fault; got != want {

@@ -1,4 +1,6 @@
-package station
+// Package diskimport brings in what a station wrote to another data directory. A tool copies that into the serving one,
+// since the service may write nowhere else, and the station journals it.
+package diskimport
 
 import (
 	"errors"
@@ -12,10 +14,9 @@ import (
 	"xiangyi/replication/store"
 )
 
-// An import brings in what a station wrote to another data directory. A tool copies that into the serving one, since
-// the service may write nowhere else, and the station journals it.
+// Entries of a data directory.
 const (
-	stagedDir   = "import"         // the copy, whole
+	StagedDir   = "import"         // the copy, whole
 	scratchDir  = "import.tmp"     // one that is being made or deleted
 	refusedFile = "import.refused" // why the last one failed
 	retiredDir  = "store.imported" // the original's store, under a name that no start opens
@@ -24,22 +25,23 @@ const (
 // importedBlobs are the folders of the blob store that hold content.
 var importedBlobs = []string{"blobs/packs", "blobs/heads", "blobs/owners"}
 
-// Import is the state of one that has not succeeded.
-type Import struct {
+// State is that of an import that has not succeeded.
+type State struct {
 	Waiting bool   `json:"waiting,omitempty"` // for the station to be level with the county
 	Refused string `json:"refused,omitempty"`
 }
 
-func importState(dir string) Import {
-	_, err := os.Stat(filepath.Join(dir, stagedDir))
+// StateOf reads it from the serving data directory.
+func StateOf(dir string) State {
+	_, err := os.Stat(filepath.Join(dir, StagedDir))
 	why, _ := os.ReadFile(filepath.Join(dir, refusedFile)) // mostly it is not there
-	return Import{Waiting: err == nil, Refused: string(why)}
+	return State{Waiting: err == nil, Refused: string(why)}
 }
 
-// StageImport hands the data directory from to the station that serves from dir, whether it runs or not. It deletes
+// Stage hands the data directory from to the station that serves from dir, whether it runs or not. It deletes
 // nothing in from, but renames its store: started again, that would send the same records a second time.
 // copied runs before the station sees the copy, which must then belong to its user.
-func StageImport(dir, from string, copied func() error) error {
+func Stage(dir, from string, copied func() error) error {
 	if err := checkImport(dir, from); err != nil {
 		return err
 	}
@@ -59,7 +61,7 @@ func StageImport(dir, from string, copied func() error) error {
 	if err := os.RemoveAll(filepath.Join(dir, refusedFile)); err != nil {
 		return err
 	}
-	return os.Rename(scratch, filepath.Join(dir, stagedDir))
+	return os.Rename(scratch, filepath.Join(dir, StagedDir))
 }
 
 func copyImport(from, to string) error {
@@ -104,7 +106,7 @@ func checkImport(dir, from string) error {
 	if os.SameFile(serving, source) {
 		return fmt.Errorf("%s is the data directory in use: name the other one", from)
 	}
-	if importState(dir).Waiting {
+	if StateOf(dir).Waiting {
 		return errors.New("another import is waiting: xyctl doctor says for what")
 	}
 	return nil
@@ -140,8 +142,8 @@ func copyFile(from, to string) error {
 	return errors.Join(err, out.Sync(), out.Close())
 }
 
-// adoptBlobs moves the staged blob files that the serving directory lacks.
-func adoptBlobs(staged, dir string) error {
+// AdoptBlobs moves the staged blob files that the serving directory lacks.
+func AdoptBlobs(staged, dir string) error {
 	for _, folder := range importedBlobs {
 		files, err := fs.Glob(os.DirFS(staged), folder+"/*/*")
 		if err != nil {
@@ -163,21 +165,22 @@ func adoptBlobs(staged, dir string) error {
 	return nil
 }
 
-// discardStaged deletes the copy. The original is where the operator left it.
-func discardStaged(dir string) error {
+// Discard deletes the copy. The original is where the operator left it.
+func Discard(dir string) error {
 	scratch := filepath.Join(dir, scratchDir)
 	if err := os.RemoveAll(scratch); err != nil {
 		return err
 	}
-	if err := os.Rename(filepath.Join(dir, stagedDir), scratch); err != nil {
+	if err := os.Rename(filepath.Join(dir, StagedDir), scratch); err != nil {
 		return err
 	}
 	return os.RemoveAll(scratch)
 }
 
-func refuseStaged(dir string, why error) error {
+// Refuse notes why the import failed, and deletes the copy.
+func Refuse(dir string, why error) error {
 	if err := keystore.Write(filepath.Join(dir, refusedFile), []byte(why.Error())); err != nil {
 		return err
 	}
-	return discardStaged(dir)
+	return Discard(dir)
 }
