@@ -3,16 +3,13 @@ package hospital
 import (
 	"context"
 	"crypto/tls"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
-	"os"
 	"sync"
 	"time"
 
 	"xiangyi/cmd/sandbox/peer/admin"
-	"xiangyi/protocol/host/keystore"
 )
 
 // Options say where the hospital listens and whom it tells.
@@ -52,6 +49,7 @@ type Hospital struct {
 
 	mu           sync.Mutex
 	agenda       *agenda
+	saved        *changes // every item as the file has it; nil: the next save rewrites the file
 	heard        []Heard
 	answers      *answers
 	conns        map[net.Conn]struct{}
@@ -118,41 +116,4 @@ func (h *Hospital) Close() error {
 		err = errors.Join(err, h.admin.Close())
 	}
 	return err
-}
-
-// remember reads the file and adds the slots of the options.
-func (h *Hospital) remember() error {
-	h.agenda = newAgenda()
-	if h.o.File != "" {
-		b, err := os.ReadFile(h.o.File)
-		if err != nil && !errors.Is(err, os.ErrNotExist) {
-			return fmt.Errorf("read hospital's file: %w", err)
-		}
-		if err == nil {
-			if err := json.Unmarshal(b, h.agenda); err != nil {
-				return fmt.Errorf("read hospital's file: %w", err)
-			}
-		}
-	}
-	for _, s := range h.o.Slots {
-		if _, ok := h.agenda.Slots[s.ID]; !ok {
-			h.agenda.Slots[s.ID] = &s
-		}
-	}
-	return h.save()
-}
-
-// save writes everything down before an answer leaves. The caller holds mu, or is alone.
-func (h *Hospital) save() error {
-	if h.o.File == "" {
-		return nil
-	}
-	b, err := json.Marshal(h.agenda)
-	if err != nil {
-		return fmt.Errorf("write hospital's file: %w", err)
-	}
-	if err := keystore.Write(h.o.File, b); err != nil {
-		return fmt.Errorf("write hospital's file: %w", err)
-	}
-	return nil
 }
