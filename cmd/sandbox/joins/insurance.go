@@ -1,6 +1,9 @@
 package joins
 
 import (
+	"maps"
+	"time"
+
 	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
@@ -9,12 +12,12 @@ import (
 const insurance = "payment." + string(billing.PayInsurance)
 
 // insuredVisit is the second patient's visit in progress. Its bill is the visit fee of 10 yuan.
-type insuredVisit struct{ page, order string }
+type insuredVisit struct{ page, order, day string }
 
 func (r *run) insuranceSteps() []scripted.Step {
 	const name = "the insurance platform"
 	p := r.payPort
-	onAccount := fields{"paid": billing.SoldOnAccount, "extra": "YBZLF"} // the fee is proposed only once a day
+	onAccount := fields{"paid": billing.SoldOnAccount}
 	authorised := fields{"insure": "later", "amount": "1"}
 	var v insuredVisit
 	sees := func(words ...string) func() { return func() { r.sees(doctor, v.order, words...) } }
@@ -39,7 +42,12 @@ func (r *run) visit(v *insuredVisit, tender fields) func() {
 	return func() {
 		id := care.ID(r.writeNote(1, "L50.9"))
 		v.page, v.order = "/visit/note/"+string(id), billing.OrderPath(care.OrderID(billing.BillKind.Ref(id)))
-		r.submit(doctor, v.page, "prescription.checkout", tender)
+		values, today := maps.Clone(tender), time.Now().In(care.Zone).Format(time.DateOnly)
+		if v.day == today { // the fee is proposed only once a day
+			values["extra"] = "YBZLF"
+		}
+		v.day = today
+		r.submit(doctor, v.page, "prescription.checkout", values)
 	}
 }
 
