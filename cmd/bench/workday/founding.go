@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/cloud/ledger"
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/internal/sololedger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/catalogue"
@@ -44,21 +45,12 @@ var finance = actor("f01", care.Finance)
 // doctorOf is a station's village doctor, whose ID is also their login.
 func doctorOf(site protocol.Site) care.Actor { return actor("d"+care.ID(site), care.Doctor) }
 
-// founder writes a county's first records on a disk in memory, as a ledger.Group of one node. That spares a thousand
-// forms in the portal, which BENCH=fleet measures.
+// founder writes a county's first records on a disk in memory. That spares a thousand forms in the portal, which
+// BENCH=fleet measures.
 type founder struct {
 	ctx     context.Context
 	replica *ledger.Replica
 	engine  *care.Engine
-	index   uint64
-}
-
-func (f *founder) Settle() error         { return nil }
-func (f *founder) Leads() (uint64, bool) { return 1, true }
-
-func (f *founder) Propose(command []byte) (any, error) {
-	f.index++
-	return f.replica.Apply(f.index, 1, command)
 }
 
 // found gives each node the sample county with further stations and pharmacists, and the listed residents of each
@@ -68,10 +60,7 @@ func (c *County) found(
 ) (err error) {
 	g, f, disk, services := c.Nodes, &founder{ctx: ctx}, store.NewDisk(), serviceregistry.Services()
 	o := ledger.Options{Keys: seal.Derived(g.Secrets()), Kinds: care.Kinds(services), Rand: rand.Reader, Now: time.Now, Log: quiet}
-	if f.replica, err = ledger.OpenReplica(o, disk, f); err != nil {
-		return err
-	}
-	if err := f.replica.TakeOver(ctx); err != nil {
+	if f.replica, err = sololedger.Open(ctx, o, disk); err != nil {
 		return err
 	}
 	if err := f.replica.Raise(ctx, cmp.Or(size.Level, protocol.SupportedLevel())); err != nil {

@@ -12,6 +12,7 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/internal/sololedger"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/internal/province"
 	"xiangyi/protocol"
@@ -35,19 +36,9 @@ type site struct {
 	reacted   protocol.Cursor
 }
 
-// countySite is a ledger.Group of one node.
 type countySite struct {
 	*site
 	replica *ledger.Replica
-	index   uint64
-}
-
-func (c *countySite) Settle() error         { return nil }
-func (c *countySite) Leads() (uint64, bool) { return 1, true }
-
-func (c *countySite) Propose(command []byte) (any, error) {
-	c.index++
-	return c.replica.Apply(c.index, 1, command)
 }
 
 // station is also its own replication.Puller.
@@ -95,10 +86,10 @@ func (h *history) open() (err error) {
 	h.county = c
 	c.site, err = h.openSite(protocol.County, care.InCounty, func(s *site) (_ protocol.Store, err error) {
 		o := ledger.Options{Keys: s.keys, Kinds: care.Kinds(h.services), Rand: rand.Reader, Now: h.clock, Log: quiet}
-		if c.replica, err = ledger.OpenReplica(o, s.disk, c); err != nil {
+		if c.replica, err = sololedger.Open(h.ctx, o, s.disk); err != nil {
 			return nil, err
 		}
-		return c.replica.Store(), errors.Join(c.replica.TakeOver(h.ctx), c.replica.Raise(h.ctx, protocol.SupportedLevel()))
+		return c.replica.Store(), c.replica.Raise(h.ctx, protocol.SupportedLevel())
 	})
 	for i := 0; i < len(h.sandbox.Plan.Stations) && err == nil; i++ {
 		err = h.openStation(&h.sandbox.Plan.Stations[i])

@@ -10,6 +10,7 @@ import (
 	"xiangyi/cloud/connect"
 	join "xiangyi/cloud/connect/hospital"
 	"xiangyi/cloud/ledger"
+	"xiangyi/cmd/internal/sololedger"
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -61,14 +62,10 @@ func (a *after) now() time.Time { return a.week.Add(time.Since(a.began)) }
 // of its answers; each booking is there once.
 func theHospitalHears(t *testing.T, disk *store.Disk, keys seal.Keyring, week time.Time, booked map[care.ID]bool) {
 	a := &after{T: t, began: time.Now(), week: week}
-	quiet, group := slog.New(slog.DiscardHandler), &alone{}
-	node, err := ledger.OpenReplica(ledger.Options{Node: "n1", Keys: keys, Kinds: care.Kinds(serviceregistry.Services()), Rand: rand.Reader, Now: a.now, Log: quiet}, disk, group)
+	quiet := slog.New(slog.DiscardHandler)
+	o := ledger.Options{Node: "n1", Keys: keys, Kinds: care.Kinds(serviceregistry.Services()), Rand: rand.Reader, Now: a.now, Log: quiet}
+	node, err := sololedger.Open(t.Context(), o, disk)
 	if err != nil {
-		t.Fatal(err)
-	}
-	group.node = node
-	group.index, _, _ = node.Applied()
-	if err := node.TakeOver(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	a.store = node.Store()

@@ -14,6 +14,7 @@ import (
 
 	"xiangyi/cloud/ledger"
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/internal/sololedger"
 	"xiangyi/cmd/sandbox/formclient"
 	"xiangyi/devices/fingerprint"
 	"xiangyi/edge/clock"
@@ -84,23 +85,6 @@ func (w *world) sleep(d time.Duration) {
 	time.Sleep(d)
 }
 
-// alone is consensus of one node.
-type alone struct {
-	mu    sync.Mutex
-	node  *ledger.Replica
-	index uint64
-}
-
-func (a *alone) Propose(command []byte) (any, error) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	a.index++
-	return a.node.Apply(a.index, 1, command)
-}
-
-func (a *alone) Settle() error         { return nil }
-func (a *alone) Leads() (uint64, bool) { return 1, true }
-
 var theme = screen.ThemeNamed("xiangyi")
 
 // looks are the pages' templates, read before the clock is replaced.
@@ -151,16 +135,12 @@ func (c complaints) Handle(_ context.Context, r slog.Record) error {
 
 // found makes the county and lets it plan its clinics.
 func (w *world) found() {
-	group := &alone{}
 	services := serviceregistry.Services()
-	var err error
-	w.county, err = ledger.OpenReplica(ledger.Options{Node: "n1", Keys: w.countyKeys(), Kinds: care.Kinds(services), Rand: rand.Reader,
-		Now: time.Now, Log: slog.New(slog.DiscardHandler)}, w.ledger, group)
-	if err != nil {
-		w.t.Fatal(err)
+	o := ledger.Options{
+		Node: "n1", Keys: w.countyKeys(), Kinds: care.Kinds(services), Rand: rand.Reader, Now: time.Now, Log: slog.New(slog.DiscardHandler),
 	}
-	group.node = w.county
-	if err := w.county.TakeOver(context.Background()); err != nil {
+	var err error
+	if w.county, err = sololedger.Open(context.Background(), o, w.ledger); err != nil {
 		w.t.Fatal(err)
 	}
 	if w.office, err = care.NewEngine(w.county.Store(), care.InCounty, nil, services); err != nil {
