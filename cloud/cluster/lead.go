@@ -20,6 +20,7 @@ import (
 	"xiangyi/protocol/care/service/visits/payment"
 	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/retry"
+	"xiangyi/replication/store"
 )
 
 // lead serves what only the leader may, and runs the followers, while this node
@@ -100,6 +101,9 @@ func (n *Node) leading() gateway.Leading {
 // found by its key; what is refused is said and passed.
 func (n *Node) seed(ctx context.Context) {
 	for _, q := range n.Seed {
+		if n.keyUsed(ctx, q.Key) {
+			continue
+		}
 		for try := 0; ; try++ {
 			_, err := n.local.Do(ctx, q)
 			refusal, refused := protocol.AsRefusal(err)
@@ -118,6 +122,16 @@ func (n *Node) seed(ctx context.Context) {
 	n.offer(ctx) // only now: a new county's first services go online before it can have an SMS route
 	n.seeded.Store(true)
 	n.Log.Info("the county's first records are there", "count", len(n.Seed))
+}
+
+// keyUsed spares a repeated request its password hash and its wait for the proposer. If the records cannot tell, it
+// reports false, and the proposer decides.
+func (n *Node) keyUsed(ctx context.Context, key string) (used bool) {
+	err := n.ledger.Snapshot(ctx, func(s *store.Snapshot) (err error) {
+		_, used, err = s.KeyUsed(key)
+		return err
+	})
+	return used && err == nil
 }
 
 // offer puts on record how people may sign in here, beyond cards and passwords.
