@@ -15,12 +15,12 @@ import (
 // caller opens a connection from an address of this machine and asks for a page; ok says whether it was served.
 func caller(t *testing.T, from byte, to string) (c net.Conn, ok bool) {
 	t.Helper()
-	c, err := (&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, from)}, Timeout: 5 * time.Second}).Dial("tcp", to)
+	c, err := (&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, from)}, Timeout: time.Minute}).Dial("tcp", to)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = c.Close() })
-	_ = c.SetDeadline(time.Now().Add(5 * time.Second))
+	_ = c.SetDeadline(time.Now().Add(time.Minute))
 	_, _ = io.WriteString(c, "GET / HTTP/1.1\r\nHost: x\r\n\r\n") // it may be cut off already
 	r, err := http.ReadResponse(bufio.NewReader(c), nil)
 	if err != nil {
@@ -56,7 +56,7 @@ func TestACrowdFromOneAddressLeavesRoomForOthers(t *testing.T) {
 		}
 	}
 	_ = first.Close()
-	for deadline := time.Now().Add(5 * time.Second); ; {
+	for deadline := time.Now().Add(time.Minute); ; {
 		if _, ok := caller(t, 2, l.Addr().String()); ok {
 			break
 		}

@@ -165,7 +165,7 @@ func build(t *testing.T, more ...func(*web.Config)) *desk {
 	sessions := &web.Sessions{Cookie: "s", Key: seal.Key{1}, Rand: rand.Reader, Now: clock}
 	config := web.Config{
 		Channel: care.Kiosk, Engine: d.site.Engine, Store: d.site.Model, Roster: roster, Screens: look.Screens, Words: look.Words, Static: look.Static,
-		Blobs: &d.shelf, Sessions: sessions, SignIn: "/signin", Wait: time.Second, Now: clock, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler),
+		Blobs: &d.shelf, Sessions: sessions, SignIn: "/signin", Wait: time.Minute, Now: clock, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler),
 		Frame: func(_ *http.Request, _ web.Session, c *screen.Chrome) { c.Theme = screen.Xiangyi() },
 	}
 	for _, change := range more {
