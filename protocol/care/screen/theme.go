@@ -74,9 +74,12 @@ func ThemeNamed(name string) Theme {
 	return found
 }
 
+// defaultTheme is only read. Every poll of the alarms renders with it.
+var defaultTheme = Xiangyi()
+
 func (t Theme) orDefault() Theme {
 	if t.Name == "" {
-		return Xiangyi()
+		return defaultTheme
 	}
 	return t
 }
