@@ -73,9 +73,8 @@ func New(c Config) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	look.Screens.Omit(s.pages.StationOnly)
 	w := c.Web
-	w.Dictation = c.Dictation
+	w.Dictation, w.Omit = c.Dictation, s.pages.StationOnly
 	if w.Closed != nil {
 		w.Closed = s.closedItems
 	}

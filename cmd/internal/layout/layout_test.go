@@ -262,7 +262,7 @@ var homes = map[string][]string{
 	"golang.org/x/net/netutil":             {"cloud/relay"},
 	"golang.org/x/sync":                    {"cloud/cluster", "cmd/bench", "protocol/host/web"},
 	"github.com/pion":                      {"cloud/relay"},
-	"golang.org/x/net/html":                {"cmd/sandbox", "protocol/codec/aloud", "protocol/codec/htmlform"},
+	"golang.org/x/net/html":                {"cmd/sandbox", "protocol/codec/aloud"},
 	"github.com/yuin/goldmark":             {"protocol/host/help"},
 	"github.com/xuri/excelize":             {"protocol/codec/table"},
 	"github.com/wechatpay-apiv3":           {"cloud/connect/payment"},

@@ -19,14 +19,10 @@ func loadSet(t *testing.T, folders ...fs.FS) *Set {
 	return set
 }
 
-func TestSetsShareEmbeddedTemplatesButNotOmittedLinks(t *testing.T) {
+func TestSetsShareEmbeddedTemplates(t *testing.T) {
 	phone, desk := loadSet(t), loadSet(t)
 	if phone.compiled != desk.compiled {
 		t.Error("the same folders were compiled twice")
-	}
-	phone.Omit(func(string) bool { return true })
-	if desk.unavailable != nil {
-		t.Error("Omit changed another host's set")
 	}
 }
 

@@ -21,6 +21,8 @@ import (
 //	mark "good" "已完成"    a Mark
 //	column .Columns 2      what a cell of a table has of its column
 //	bare .Columns 2 .      the whole cell, if it is a text alone
+//	row .Columns .         the dot of ui/row
+//	memoize                first in a template: it is rendered once for each value of its dot; see memoize.go
 //	clock, day, stamp      times, as the methods of Page
 //	photoLimits            attributes with the size and quality at which photos are stored
 func (s *compiled) functions(b binding) template.FuncMap {
@@ -39,6 +41,7 @@ func (s *compiled) functions(b binding) template.FuncMap {
 		"mark":      func(k Kind, text string) Mark { return Mark{Kind: k, Text: text} },
 		"column":    func(all []Column, i int) template.HTMLAttr { return attributes(all, i, say) },
 		"bare":      func(all []Column, i int, c Cell) template.HTML { return bare(all, i, c, say) },
+		"row":       func(all []Column, r Row) tableRow { return tableRow{r, all} },
 		"clock":     c.Clock,
 		"day":       c.Day,
 		"date":      c.Date,
@@ -51,6 +54,7 @@ func (s *compiled) functions(b binding) template.FuncMap {
 		"add":       func(a, b int) int { return a + b },
 
 		"photoLimits": photoLimits,
+		memoizeMark:   func() string { return "" },
 	}
 }
 

@@ -1,59 +1,52 @@
 package screen
 
 import (
-	"bytes"
 	"fmt"
 	"html/template"
 	"io"
 	"strings"
-	"sync"
+
+	"xiangyi/protocol/cache"
 )
 
-// kept are parts of pages as they were drawn: of the frame, which is the same on page after page of somebody at a desk, and what
-// many rows of a list share. Drawing these took most of a page's time.
-type kept struct {
-	mu    sync.Mutex
-	drawn map[part]template.HTML
-}
+// fragments are parts of pages as they were drawn: of the frame, which is the same on page after page of somebody at a
+// desk, and of memoized templates.
+type fragments = cache.Recent[part, template.HTML]
+
+// fragmentBytes bounds each of their two generations. A list's row has some 2 KB, and a menu 20 KB.
+const fragmentBytes = 2 << 20
 
 // part is a template with all that it shows.
 type part struct {
 	binding
-	name string
-	of   any // comparable
+	name, of string
 }
 
 // drawn are the parts of one page's frame.
 type drawn struct{ links, scripts, bar, side, idle template.HTML }
 
-// mostKept is more than there are roles, languages and pages to stand on, and marks. A full list begins anew.
-const mostKept = 1024
-
-// once draws a part once for all pages on which it looks the same.
-func (k *kept) once(p part, draw func(io.Writer) error) (template.HTML, error) {
-	k.mu.Lock()
-	html, there := k.drawn[p]
-	k.mu.Unlock()
-	if there {
+// drawOnce draws a part once for all pages on which it looks the same.
+func drawOnce(kept *fragments, p part, draw func(io.Writer) error) (template.HTML, error) {
+	if html, ok := kept.Get(p); ok {
 		return html, nil
 	}
-	var b bytes.Buffer
-	if err := draw(&b); err != nil {
+	html, err := drawAlways(draw)
+	if err != nil {
 		return "", err
 	}
-	html = template.HTML(b.String())
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if k.drawn == nil || len(k.drawn) >= mostKept {
-		k.drawn = map[part]template.HTML{}
-	}
-	k.drawn[p] = html
+	kept.Set(p, html, len(p.of)+len(html))
 	return html, nil
+}
+
+func drawAlways(draw func(io.Writer) error) (template.HTML, error) {
+	var b strings.Builder
+	err := draw(&b)
+	return template.HTML(b.String()), err
 }
 
 // part draws a template of the frame. The key names all that it shows, beside language and icons.
 func (s *Set) part(name, key string, p *Page) (template.HTML, error) {
-	return s.kept.once(part{p.binding(), name, key}, func(w io.Writer) error { return s.execute(w, name, p) })
+	return drawOnce(&s.frame, part{p.binding(), name, key}, func(w io.Writer) error { return s.execute(w, name, p) })
 }
 
 // parts fills in what the frame takes as it was drawn before.

@@ -24,8 +24,7 @@ var baseTemplates embed.FS
 type Set struct {
 	*compiled
 
-	kept        kept                   // parts of the frame
-	unavailable func(path string) bool // see Omit
+	frame fragments // see parts
 }
 
 // compiled is the part of a Set that depends only on its words and folders. Sets may share one.
@@ -37,7 +36,7 @@ type compiled struct {
 	mu    sync.Mutex
 	bound map[binding]*template.Template
 
-	rows kept // see alike
+	memoized fragments // see memoize.go
 }
 
 // binding is what the functions of a template depend on. There are as many
@@ -60,14 +59,15 @@ func Load(words *Words, folders ...fs.FS) (*Set, error) {
 	if c == nil {
 		return nil, err
 	}
-	return &Set{compiled: c}, err
+	return &Set{compiled: c, frame: fragments{Bytes: fragmentBytes}}, err
 }
 
 func compile(words *Words, folders []fs.FS) (*compiled, error) {
 	s := &compiled{
-		words:   words,
-		folders: append([]fs.FS{baseTemplates}, folders...),
-		bound:   map[binding]*template.Template{},
+		words:    words,
+		folders:  append([]fs.FS{baseTemplates}, folders...),
+		bound:    map[binding]*template.Template{},
+		memoized: fragments{Bytes: fragmentBytes},
 	}
 	t, err := s.bind(Page{})
 	if err != nil {
@@ -199,7 +199,7 @@ func (s *Set) Render(w io.Writer, name string, p Page) error {
 		return err
 	}
 	// The body was escaped as text between tags, which is where the frame puts it.
-	p.main = template.HTML(s.available(body.String()))
+	p.main = template.HTML(body.String())
 	if err := s.parts(&p); err != nil {
 		return err
 	}
@@ -220,8 +220,9 @@ func sheet() *bytes.Buffer {
 
 // RenderPart writes one template without a frame.
 func (s *Set) RenderPart(w io.Writer, name string, p Page) error {
-	var part bytes.Buffer
-	if err := s.executeBody(&part, name, &p); err != nil {
+	part := sheet()
+	defer sheets.Put(part)
+	if err := s.executeBody(part, name, &p); err != nil {
 		return err
 	}
 	return write(w, name, part.Bytes())
@@ -232,13 +233,21 @@ func (s *Set) RenderPart(w io.Writer, name string, p Page) error {
 // each of its lines as a data: line. Only what differs is touched: a reader is
 // not told the same twice, and a finger keeps what it is about to press.
 func (s *Set) RenderLive(w io.Writer, id, name string, p Page) error {
-	var part bytes.Buffer
-	if err := s.executeBody(&part, name, &p); err != nil {
+	part := sheet()
+	defer sheets.Put(part)
+	if err := s.executeBody(part, name, &p); err != nil {
 		return err
 	}
-	out := fmt.Sprintf("<hx-partial hx-target=\"#%s\" hx-swap=\"innerMorph\">%s</hx-partial>",
-		template.HTMLEscapeString(id), strings.ReplaceAll(s.available(part.String()), "\r", ""))
-	return write(w, name, []byte(out))
+	content := part.Bytes()
+	if bytes.ContainsRune(content, '\r') {
+		content = bytes.ReplaceAll(content, []byte("\r"), nil)
+	}
+	out := sheet()
+	defer sheets.Put(out)
+	fmt.Fprintf(out, `<hx-partial hx-target="#%s" hx-swap="innerMorph">`, template.HTMLEscapeString(id))
+	out.Write(content)
+	out.WriteString("</hx-partial>")
+	return write(w, name, out.Bytes())
 }
 
 func write(w io.Writer, name string, b []byte) error {
@@ -276,10 +285,8 @@ func (s *compiled) bind(p Page) (*template.Template, error) {
 	if err != nil {
 		return nil, err
 	}
-	t.Funcs(template.FuncMap{"alike": func(name string, of any) (template.HTML, error) {
-		return s.rows.once(part{key, name, of}, func(w io.Writer) error { return t.ExecuteTemplate(w, name, of) })
-	}})
-	settle(t, func(zh string) string { return s.words.Text(key.lang, zh) })
+	t.Funcs(template.FuncMap{callMemoized: s.memoizer(t, key)})
+	settle(t, func(zh string) string { return s.words.Text(key.lang, zh) }, iconFrom(key.icons))
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.bound[key] == nil {

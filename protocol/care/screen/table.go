@@ -58,6 +58,12 @@ type Row struct {
 	Finished bool // it needs nothing more, so a page may fold it away
 }
 
+// tableRow is all that a row's HTML depends on.
+type tableRow struct {
+	Row
+	Columns []Column
+}
+
 // Cell holds what one place of a table shows: a text, a link, marks, a receipt,
 // buttons, in this order.
 type Cell struct {

@@ -1,12 +1,13 @@
 package htmlform
 
 import (
+	"bytes"
 	"cmp"
+	"html"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
-
-	"golang.org/x/net/html"
 )
 
 // edit replaces a byte range of the source.
@@ -42,7 +43,7 @@ func (f *Form) Set(values url.Values) {
 			f.page.setValue(c, given[at])
 		}
 		for _, d := range c.details {
-			if d.start < f.start || strings.Join(given, "") != "" {
+			if d.start < f.tag.start || strings.Join(given, "") != "" {
 				f.page.toggle(d, "open", true)
 			}
 		}
@@ -58,19 +59,18 @@ func (p *Page) setValue(c *control, value string) {
 		if strings.HasPrefix(value, "\n") || strings.HasPrefix(value, "\r") {
 			value = "\n" + value // browsers drop a line break that follows the tag
 		}
-		p.edits = append(p.edits, edit{c.start, c.end, c.tag() + escape(value)})
+		p.replace(&c.element, c.end, c.tag+html.EscapeString(value))
 	case "select":
 		// A choice that is no longer offered must not silently turn into the first one.
 		if !slices.ContainsFunc(c.options, func(o *element) bool { return o.attr("value") == value }) {
-			option := `<option value="` + escape(value) + `" selected>` + escape(value) + `</option>`
+			option := `<option` + attribute("value", value) + ` selected>` + html.EscapeString(value) + `</option>`
 			p.edits = append(p.edits, edit{c.end, c.end, option})
 		}
 		for _, o := range c.options {
 			p.toggle(o, "selected", o.attr("value") == value)
 		}
 	default:
-		c.set("value", value)
-		p.edits = append(p.edits, edit{c.start, c.end, c.tag()})
+		p.set(&c.element, "value", value)
 	}
 }
 
@@ -83,57 +83,93 @@ func (f *Form) SetHidden(name, value string) {
 	}
 }
 
+// PrependHidden adds a hidden input at the start of the form, after those that were added there before.
+func (f *Form) PrependHidden(name, value string) { f.addHidden(f.tag.end, name, value) }
+
+// AppendHidden adds a hidden input at the end of the form.
+func (f *Form) AppendHidden(name, value string) { f.addHidden(f.end, name, value) }
+
+func (f *Form) addHidden(at int, name, value string) {
+	tag := `<input type="hidden"` + attribute("name", name) + attribute("value", value) + ">"
+	c := &control{element: element{tag: tag, start: at, end: at}, name: name, kind: "hidden", value: value}
+	f.controls = append(f.controls, c)
+	f.page.replace(&c.element, at, tag)
+}
+
 func (p *Page) toggle(e *element, attribute string, on bool) {
-	switch {
-	case e.has(attribute) == on:
-		return
-	case on:
-		e.set(attribute, "")
-	default:
-		e.Attr = slices.DeleteFunc(e.Attr, func(a html.Attribute) bool { return a.Key == attribute })
+	if e.has(attribute) != on {
+		e.rewrite(attribute, "", on)
+		p.replace(e, e.end, e.tag)
 	}
-	p.edits = append(p.edits, edit{e.start, e.end, e.tag()})
 }
 
-func (e *element) set(name, value string) {
-	if at := slices.IndexFunc(e.Attr, func(a html.Attribute) bool { return a.Key == name }); at >= 0 {
-		e.Attr[at].Val = value
-		return
-	}
-	e.Attr = append(e.Attr, html.Attribute{Key: name, Val: value})
+func (p *Page) set(e *element, attribute, value string) {
+	e.rewrite(attribute, value, true)
+	p.replace(e, e.end, e.tag)
 }
 
-var escape = strings.NewReplacer("&", "&amp;", `"`, "&#34;", "'", "&#39;", "<", "&lt;", ">", "&gt;").Replace
-
-func (e *element) tag() string {
-	out := "<" + e.Data
-	for _, a := range e.Attr {
-		out += " " + a.Key
-		if a.Val != "" || a.Key == "value" {
-			out += `="` + escape(a.Val) + `"`
-		}
+// replace puts markup in place of the source from an element's start to end. It supersedes the element's earlier edit.
+func (p *Page) replace(e *element, end int, markup string) {
+	if e.edited == 0 {
+		p.edits = append(p.edits, edit{})
+		e.edited = len(p.edits)
 	}
-	return out + ">"
+	p.edits[e.edited-1] = edit{e.start, end, markup}
 }
 
 // InsertBefore puts trusted markup in front of the form.
 func (f *Form) InsertBefore(markup string) {
-	f.page.edits = append(f.page.edits, edit{f.start, f.start, markup})
+	f.page.edits = append(f.page.edits, edit{f.tag.start, f.tag.start, markup})
 }
 
 // Append puts trusted markup at the end of the form.
 func (f *Form) Append(markup string) { f.page.edits = append(f.page.edits, edit{f.end, f.end, markup}) }
 
-// Bytes returns the page with its edits applied.
+// RemoveForms leaves out the forms that unwanted reports, with all that they hold.
+func (p *Page) RemoveForms(unwanted func(*Form) bool) {
+	p.Forms = slices.DeleteFunc(p.Forms, func(f *Form) bool {
+		remove := unwanted(f)
+		if remove {
+			p.replace(f.tag, f.after, "")
+		}
+		return remove
+	})
+}
+
+// Bytes returns the page with the edits so far.
 func (p *Page) Bytes() []byte {
-	if len(p.edits) == 0 {
-		return p.source
+	edits, size := slices.Clone(p.edits), len(p.source)
+	slices.SortStableFunc(edits, func(a, b edit) int { return cmp.Or(a.start-b.start, a.end-b.end) })
+	for _, e := range edits {
+		size += len(e.markup)
 	}
-	slices.SortStableFunc(p.edits, func(a, b edit) int { return cmp.Or(a.start-b.start, a.end-b.end) })
-	out, at := make([]byte, 0, len(p.source)+4096), 0
-	for _, e := range p.edits {
+	out, at := make([]byte, 0, size), 0
+	for _, e := range edits {
+		if e.start < at { // inside what was removed
+			continue
+		}
 		out = append(append(out, p.source[at:e.start]...), e.markup...)
 		at = e.end
+		if e.markup == "" {
+			var rest string
+			out, rest = dropEmptied(out, p.source[at:])
+			at = len(p.source) - len(rest)
+		}
 	}
 	return append(out, p.source[at:]...)
+}
+
+var onlySummary = regexp.MustCompile(`^<details[^>]*>\s*<summary[^>]*>[^<]*</summary>\s*$`)
+
+// dropEmptied takes the page before and after a removal, and removes a <details> or <li> that held nothing else.
+func dropEmptied(before []byte, after string) ([]byte, string) {
+	if rest, ends := strings.CutPrefix(strings.TrimLeft(after, space), "</details>"); ends {
+		if start := bytes.LastIndex(before, []byte("<details")); start >= 0 && onlySummary.Match(before[start:]) {
+			before, after = before[:start], rest
+		}
+	}
+	if rest, ends := strings.CutPrefix(after, "</li>"); ends && bytes.HasSuffix(before, []byte("<li>")) {
+		return before[:len(before)-len("<li>")], rest
+	}
+	return before, after
 }

@@ -12,9 +12,13 @@ type Form struct {
 	Action string
 
 	page       *Page
-	start, end int // offsets of <form and </form>
+	tag        *element
+	end, after int // offsets of </form>, and of what follows it
 	controls   []*control
 }
+
+// Posts reports whether the form is sent with POST.
+func (f *Form) Posts() bool { return f.tag.attr("method") == "post" }
 
 func (c *control) checkable() bool { return c.kind == "checkbox" || c.kind == "radio" }
 

@@ -1,44 +1,25 @@
-// Package htmlform finds the forms of a rendered page and writes values back into their controls. It works on the
-// output of templates, so it covers every control however a service draws it. Bytes that it does not edit are kept.
+// Package htmlform finds the forms and links of a rendered page in one scan, and applies all edits to them in one copy.
+// It works on the output of templates, so it covers every control however a service draws it. Bytes that it does not
+// edit are kept.
+//
+// The scan needs no HTML tokeniser: html/template has escaped every < and " in users' text and removed comments, and
+// pages have no inline scripts or styles. So each < begins a tag that a template wrote.
 package htmlform
 
 import (
-	"bytes"
 	"cmp"
 	"slices"
 	"strings"
-
-	"golang.org/x/net/html"
-	"golang.org/x/net/html/atom"
 )
 
-// Page is a parsed page with pending edits.
+// Page is a scanned page with pending edits.
 type Page struct {
 	Forms []*Form
+	Links []*Link
 
-	source []byte
+	source string
 	edits  []edit
 	labels map[string]string // by control id
-}
-
-// element is a start tag and its byte range. A textarea's range includes its text.
-type element struct {
-	html.Token
-	start, end int
-	text       string // of an option or a fieldset's legend, or beside a box or radio button
-}
-
-func (e *element) attr(name string) string {
-	for _, a := range e.Attr {
-		if a.Key == name {
-			return a.Val
-		}
-	}
-	return ""
-}
-
-func (e *element) has(name string) bool {
-	return slices.ContainsFunc(e.Attr, func(a html.Attribute) bool { return a.Key == name })
 }
 
 // control is a named, enabled input, textarea, select or button.
@@ -53,80 +34,80 @@ type control struct {
 type parser struct {
 	page      *Page
 	form      *Form
-	open      *control // the textarea or select being read
-	details   []*element
-	label     string // id of the control whose label comes next
-	fieldsets []*element
-	unnamed   *element // whose text comes next
+	link      *Link
+	open      *control   // the textarea or select being read
+	details   []*element // controls share it, so it is never appended to in place
+	fieldsets []*element // likewise
+	label     string     // id of the control whose label comes next
+	unnamed   *element   // whose text comes next
 }
 
 // Parse reads well-formed HTML, as templates produce it.
-func Parse(source []byte) *Page {
+func Parse[T string | []byte](page T) *Page {
+	source := string(page)
 	p := parser{page: &Page{source: source, labels: map[string]string{}}}
-	z := html.NewTokenizer(bytes.NewReader(source))
 	for end := 0; ; {
-		kind, start := z.Next(), end
-		end += len(z.Raw())
-		switch kind {
-		case html.ErrorToken:
+		textLength := strings.IndexByte(source[end:], '<')
+		if textLength < 0 {
 			return p.page
-		case html.TextToken:
-			p.text(z, end)
-		case html.EndTagToken:
-			name, _ := z.TagName()
-			p.endTag(atom.Lookup(name), start)
-		case html.StartTagToken, html.SelfClosingTagToken:
-			if p.reads(source[start:end]) {
-				p.startTag(&element{Token: z.Token(), start: start, end: end})
-			}
+		}
+		start := end + textLength
+		if textLength > 0 {
+			p.text(source[end:start], start)
+		}
+		end = start + tagLength(source[start:])
+		name, _ := cutName(source[start:end])
+		if closed, isEnd := strings.CutPrefix(name, "/"); isEnd {
+			p.endTag(closed, start, end)
+		} else if p.reads(name) {
+			p.startTag(name, &element{tag: source[start:end], start: start, end: end})
 		}
 	}
 }
 
-// reads reports whether startTag needs a tag. Decoding the attributes of the others would take most of the time.
-func (p *parser) reads(tag []byte) bool {
-	name := tag[1:]
-	if end := bytes.IndexAny(name, " \t\r\n/>"); end >= 0 {
-		name = name[:end]
-	}
-	switch atom.Lookup(name) {
-	case atom.Form, atom.Details:
+// reads reports whether startTag needs a tag.
+func (p *parser) reads(name string) bool {
+	switch name {
+	case "a", "form", "details":
 		return true
-	case atom.Label, atom.Fieldset, atom.Legend, atom.Option, atom.Input, atom.Textarea, atom.Select, atom.Button:
+	case "label", "fieldset", "legend", "option", "input", "textarea", "select", "button":
 		return p.form != nil
 	}
 	return false
 }
 
-func (p *parser) text(z *html.Tokenizer, end int) {
+func (p *parser) text(text string, end int) {
 	switch {
 	case p.open != nil && p.open.kind == "textarea":
-		p.open.value, p.open.end = strings.TrimPrefix(string(z.Text()), "\n"), end
+		p.open.value, p.open.end = strings.TrimPrefix(unescape(text), "\n"), end
 	case p.label != "":
-		p.page.labels[p.label], p.label = strings.TrimSpace(string(z.Text())), ""
+		p.page.labels[p.label], p.label = strings.TrimSpace(unescape(text)), ""
 	case p.unnamed != nil:
-		if p.unnamed.text = strings.TrimSpace(string(z.Text())); p.unnamed.text != "" {
+		if p.unnamed.text = strings.TrimSpace(unescape(text)); p.unnamed.text != "" {
 			p.unnamed = nil
 		}
 	}
 }
 
-func (p *parser) startTag(e *element) {
-	switch e.DataAtom {
-	case atom.Details:
-		p.details = append(p.details, e)
-	case atom.Form:
-		p.form = &Form{Action: e.attr("action"), page: p.page, start: e.start, end: e.end}
+func (p *parser) startTag(name string, e *element) {
+	switch name {
+	case "a":
+		p.link = &Link{Href: e.attr("href"), page: p.page, tag: e, end: e.end, after: e.end}
+		p.page.Links = append(p.page.Links, p.link)
+	case "details":
+		p.details = append(slices.Clip(p.details), e)
+	case "form":
+		p.form = &Form{Action: e.attr("action"), page: p.page, tag: e, end: e.end, after: e.end}
 		p.page.Forms = append(p.page.Forms, p.form)
-	case atom.Label:
+	case "label":
 		p.label = e.attr("for")
-	case atom.Fieldset:
-		p.fieldsets = append(p.fieldsets, e)
-	case atom.Legend:
+	case "fieldset":
+		p.fieldsets = append(slices.Clip(p.fieldsets), e)
+	case "legend":
 		if len(p.fieldsets) > 0 {
 			p.unnamed = p.fieldsets[len(p.fieldsets)-1]
 		}
-	case atom.Option:
+	case "option":
 		p.unnamed = e
 		if p.open != nil {
 			if len(p.open.options) == 0 || e.has("selected") {
@@ -134,24 +115,25 @@ func (p *parser) startTag(e *element) {
 			}
 			p.open.options = append(p.open.options, e)
 		}
-	case atom.Input, atom.Textarea, atom.Select, atom.Button:
-		if e.attr("name") != "" && !e.has("disabled") {
-			p.control(e)
-		}
+	default:
+		p.control(name, e)
 	}
 }
 
-func (p *parser) control(e *element) {
-	c := &control{element: *e, name: e.attr("name"), kind: e.Data, value: e.attr("value")}
-	c.details, c.fieldsets = slices.Clone(p.details), slices.Clone(p.fieldsets)
+func (p *parser) control(kind string, e *element) {
+	name := e.attr("name")
+	if name == "" || e.has("disabled") {
+		return
+	}
+	c := &control{element: *e, name: name, kind: kind, value: e.attr("value"), details: p.details, fieldsets: p.fieldsets}
 	p.unnamed = &c.element
-	switch e.DataAtom {
-	case atom.Input:
+	switch kind {
+	case "input":
 		c.kind = cmp.Or(e.attr("type"), "text")
 		if c.checkable() && !e.has("value") {
 			c.value = "on"
 		}
-	case atom.Button:
+	case "button":
 		c.kind = "submit"
 	default:
 		p.open = c
@@ -159,17 +141,19 @@ func (p *parser) control(e *element) {
 	p.form.controls = append(p.form.controls, c)
 }
 
-func (p *parser) endTag(name atom.Atom, start int) {
+func (p *parser) endTag(name string, start, end int) {
 	switch {
-	case name == atom.Details && len(p.details) > 0:
+	case name == "a" && p.link != nil:
+		p.link.end, p.link.after, p.link = start, end, nil
+	case name == "details" && len(p.details) > 0:
 		p.details = p.details[:len(p.details)-1]
-	case name == atom.Form && p.form != nil:
-		p.form.end, p.form = start, nil
-	case name == atom.Textarea, name == atom.Select:
+	case name == "form" && p.form != nil:
+		p.form.end, p.form.after, p.form = start, end, nil
+	case name == "textarea", name == "select":
 		p.open, p.unnamed = nil, nil
-	case name == atom.Fieldset && len(p.fieldsets) > 0:
+	case name == "fieldset" && len(p.fieldsets) > 0:
 		p.fieldsets = p.fieldsets[:len(p.fieldsets)-1]
-	case name == atom.Label:
+	case name == "label":
 		p.unnamed = nil
 	}
 }

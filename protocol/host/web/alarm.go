@@ -270,5 +270,5 @@ func (h *Host) alarmFeed(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Alarm-Version", version)
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	_, _ = w.Write(h.keyForms(html, from))
+	_, _ = w.Write(h.keyed(html, from))
 }

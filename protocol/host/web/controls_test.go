@@ -19,8 +19,9 @@ func TestForbiddenLinksAreDropped(t *testing.T) {
 		beyond bool
 		want   string
 	}{{care.Doctor, false, page}, {care.Doctor, true, dropped}, {care.Pharmacist, false, dropped}} {
-		got := h.dropForbiddenLinks([]byte(page), c.role, func(protocol.ActionName) bool { return c.beyond })
-		if string(got) != c.want {
+		scanned := h.scan(page)
+		h.dropBeyond(scanned, c.role, func(protocol.ActionName) bool { return c.beyond })
+		if got := scanned.Bytes(); string(got) != c.want {
 			t.Errorf("%+v sees %s", c, got)
 		}
 	}
@@ -29,9 +30,10 @@ func TestForbiddenLinksAreDropped(t *testing.T) {
 func TestFormsBeyondReachAreDropped(t *testing.T) {
 	const kept = `<form method="post" action="/do/stock.in">In</form><form action="/find">Find</form>`
 	const price = `<form method="post" action="/do/price.set">Price</form>`
-	page := price + kept + "<details><summary>Price</summary>\n" + price + "</details>"
-	got := dropForms([]byte(page), func(name protocol.ActionName, _ []byte) bool { return name != "stock.in" })
-	if string(got) != kept {
+	h := &Host{}
+	page := h.scan(price + kept + "<details><summary>Price</summary>\n" + price + "</details>")
+	h.dropBeyond(page, care.Doctor, func(name protocol.ActionName) bool { return name != "stock.in" })
+	if got := page.Bytes(); string(got) != kept {
 		t.Errorf("the page is %s", got)
 	}
 }
@@ -42,10 +44,23 @@ func TestAScreenLeavesOutWhatNeedsAMissingDevice(t *testing.T) {
 	}}}
 	const (
 		card = `<li><a class="tile main" href="/card?back=%2F">card</a></li>`
-		page = `<form method="post" action="/do/rx.print"><input name="id" value="1"><input name="on" value="page"></form>`
+		page = `<form method="post" action="/do/rx.print"><input name="id" value="1">` +
+			`<input type="hidden" name="on" value="page"></form>`
 		kept = `<li><a class="tile" href="/pin">pin</a></li><form method="post" action="/do/rx.print"><input name="on" value="slip"></form>`
 	)
-	if got := string(h.dropLacking([]byte(card + page + kept))); got != kept {
+	scanned := h.scan(card + page + kept)
+	h.dropLacking(scanned)
+	if got := string(scanned.Bytes()); got != kept {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestOmittedLinksAndFormsStayOut(t *testing.T) {
+	h := &Host{Config: Config{Omit: func(path string) bool { return path == "/print" || path == "/do/rx.print" }}}
+	const kept = `<a href="/printed">Printed</a>`
+	page := h.scan(`<a href="/print?q=Li">Print</a><form method="post" action="/do/rx.print?on=page">Print</form>` + kept)
+	h.prepare(nil, page, "/")
+	if got := string(page.Bytes()); got != kept {
 		t.Errorf("got %s", got)
 	}
 }

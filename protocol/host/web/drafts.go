@@ -68,25 +68,18 @@ func digestOf(values ...string) string {
 	return seal.Sum([]byte(strings.ReplaceAll(strings.Join(values, "\x00"), "\r\n", "\n"))).String()[:16]
 }
 
-// withDrafts gives each form with typed fields a ticket, and restores or offers its draft. It runs after the view, so
-// only somebody who may still open the page sees the draft.
-func (h *Host) withDrafts(r *http.Request, who Session, s sheet) sheet {
-	if h.drafts == nil || who.IsVisitor() || !bytes.Contains(s.html, []byte(`action="/do/`)) {
-		return s
+// attachDrafts gives each form with typed fields a ticket, and restores or offers its draft. It runs after the view, so
+// only somebody who may still open the page sees the draft. A form that is being redisplayed keeps its ticket, and is
+// skipped.
+func (h *Host) attachDrafts(r *http.Request, who Session, s sheet, skip *htmlform.Form) {
+	if h.drafts == nil || who.IsVisitor() {
+		return
 	}
-	page := htmlform.Parse(s.html)
-	h.attachDrafts(r, who, s.frame, page, nil)
-	s.html = page.Bytes()
-	return s
-}
-
-// attachDrafts skips the form that is being redisplayed, which keeps its ticket.
-func (h *Host) attachDrafts(r *http.Request, who Session, c screen.Chrome, page *htmlform.Page, skip *htmlform.Form) {
-	query := h.query(r)
+	c, query := s.frame, h.query(r)
 	wanted := query.Get(draftField)
 	query.Del(draftField)
 	query.Del("back")
-	for _, form := range page.Forms {
+	for _, form := range s.page.Forms {
 		if form == skip || !strings.HasPrefix(form.Action, "/do/") ||
 			!slices.ContainsFunc([]string{"text", "tel", "textarea"}, form.Has) {
 			continue
@@ -203,7 +196,7 @@ func (h *Host) fragment(template string, c screen.Chrome, body any) string {
 		h.Log.Error("fragment cannot be rendered", "template", template, "err", err)
 		return ""
 	}
-	return string(h.keyForms(b.Bytes(), c.Path))
+	return string(h.keyed(b.Bytes(), c.Path))
 }
 
 // sealTicket returns "" on failure; the page then reports that its draft is not saved.

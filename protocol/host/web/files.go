@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"html"
 	"io"
 	"net/http"
 	"net/url"
@@ -176,5 +177,5 @@ func (h *Host) bytes(p servedPage) http.Handler {
 
 func onTheWay(text string) string {
 	return `<svg xmlns="http://www.w3.org/2000/svg" width="640" height="240"><rect width="640" height="240" fill="#f2f2f2"/>` +
-		`<text x="320" y="128" font-size="22" text-anchor="middle" fill="#333">` + htmlEscape(text) + `</text></svg>`
+		`<text x="320" y="128" font-size="22" text-anchor="middle" fill="#333">` + html.EscapeString(text) + `</text></svg>`
 }

@@ -125,7 +125,7 @@ func (h *Host) home(w http.ResponseWriter, r *http.Request) {
 	if h.Welcome != nil && !inGroup {
 		h.Welcome(r, who, &body)
 	}
-	h.send(w, r, http.StatusOK, h.fill("web/home", screen.Page{Chrome: frame, Body: body}))
+	h.send(w, r, http.StatusOK, h.fill(r, "web/home", screen.Page{Chrome: frame, Body: body}))
 }
 
 func pageOf(r *http.Request) int {

@@ -44,6 +44,9 @@ type Config struct {
 	// Lacks reports whether a page, or a form with these hidden fields, needs a device that this screen does not have. Pages
 	// then leave the link or form out. Nil: nothing is lacking.
 	Lacks func(path string, field func(name string) string) bool
+	// Omit reports whether a path cannot be used on this channel. Pages then leave out the links and forms that lead
+	// there, so the phone shares templates that also offer the station's printer and instruments. May be nil.
+	Omit func(path string) bool
 	// Events tells pages that stand open what happened at this screen, beside
 	// what they show: a card was read, the doctor answers. Nil: nothing does.
 	Events func(ctx context.Context, page *http.Request, who Session) <-chan Event
@@ -263,7 +266,7 @@ func (h *Host) Answer(w http.ResponseWriter, r *http.Request, status int, templa
 	if fill != nil {
 		fill(&p.Chrome)
 	}
-	h.send(w, r, status, h.fill(template, p))
+	h.send(w, r, status, h.fill(r, template, p))
 }
 
 // Actor is who makes a request.

@@ -81,13 +81,14 @@ type stream struct {
 	who     Session         // when the stream began
 	w       io.Writer
 	out     *http.ResponseController
-	last    []byte           // what was sent, nil before
+	last    []byte           // the region that was sent, before its forms got their keys
 	fresh   screen.Freshness // what the page says below, but for the time; the zero value before it was told
 	minute  time.Time        // what a kiosk's clock was last set to
 	settled bool             // the last repaint showed no pending receipt
 	refused bool             // the page is no longer theirs: asking again would put a refusal on record at every change
 
-	alarmVersion string // what a shared stream sent last
+	alarmVersion string         // what a shared stream sent last
+	pieces       map[string]int // see patch
 
 	watch   pageWatch       // of the page as it was last read
 	changed <-chan struct{} // closed when the page may look different
@@ -188,7 +189,7 @@ func (s *stream) repaint(ctx context.Context, why repaintReason) error {
 	}
 	viewer := s.host.Sessions.Of(s.request)
 	region := render(s.request, viewer, s.watch.continued(*s.page), s.host.regionChrome(s.request, viewer))
-	now, refusal := region.html, region.refusal
+	refusal := region.refusal
 	s.await(ctx, region.watch, calm)
 	if who := s.host.Sessions.Of(s.request); refusal != nil && endsSession(refusal) {
 		s.host.endFromStream(s.request, who, s.page, refusal)
@@ -196,13 +197,17 @@ func (s *stream) repaint(ctx context.Context, why repaintReason) error {
 	} else if refusal != nil {
 		s.refused = who.IsVisitor()
 	}
+	page := s.host.scan(string(region.html))
+	s.host.dropForbidden(ctx, page, viewer)
+	now := page.Bytes()
 	s.settled = !screen.AwaitsReceipt(now)
-	if now == nil || bytes.Equal(now, s.last) {
+	if len(now) == 0 || bytes.Equal(now, s.last) {
 		return nil
 	}
 	s.last = now
-	keyed := s.host.stampEdits(s.host.keyForms(s.host.hideLinks(now), s.request.URL.RequestURI()))
-	if err := s.message(s.host.bindForms(s.request, keyed)); err != nil || why == forReceipt {
+	s.host.prepare(s.request, page, s.request.URL.RequestURI())
+	s.host.stampEdits(page)
+	if err := s.sendRegion(page.Bytes()); err != nil || why == forReceipt {
 		return err
 	}
 	return s.speak(now)

@@ -329,6 +329,30 @@ func TestVisiblePagesUpdateAndHiddenOnesCatchUp(t *testing.T) {
 	awaitParsed(t, hidden, shows("headache")+" && !"+notCurrent)
 }
 
+func TestPatchesKeepTheOtherRowsAndRenewKeys(t *testing.T) {
+	tab := lanBrowser(t)
+	d, l := notebookOn(t, tab, care.Desk)
+	d.write("note 0")
+	webtest.Open(t, tab, l.url+"/notebook")
+	webtest.Eval[bool](t, tab, stopIdleTimer)
+	webtest.Eval[bool](t, tab, `window.first = live.querySelector('li'), true`)
+	const key = `live.querySelector('[name=key]').value`
+	notes := []string{"note 0"}
+	for i := range 3 {
+		before := webtest.Eval[string](t, tab, key)
+		notes = append(notes, fmt.Sprint("note ", i+1))
+		d.write(notes[i+1])
+		webtest.Await(t, tab, shows(notes[i+1]))
+		got := webtest.Eval[string](t, tab, `[...live.querySelectorAll('li')].map((li) => li.textContent).sort().join()`)
+		if got != strings.Join(notes, ",") {
+			t.Errorf("the rows are %s", got)
+		}
+		if !webtest.Eval[bool](t, tab, fmt.Sprintf(`first.isConnected && %s !== %q`, key, before)) {
+			t.Error("an unchanged row was replaced, or the form kept its key")
+		}
+	}
+}
+
 func TestRepaintKeepsTextFocusAndScroll(t *testing.T) {
 	tab, d := webtest.Browser(t, 800, 600), open(t)
 	webtest.Open(t, tab, d.server.URL+"/")

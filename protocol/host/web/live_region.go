@@ -22,7 +22,7 @@ const (
 
 // region is one rendering of a page's live region. It is not changed afterwards.
 type region struct {
-	html    []byte // nil if it cannot be shown
+	html    []byte // as the templates wrote it; nil if it cannot be shown
 	refusal *protocol.Refusal
 	watch   pageWatch
 }
@@ -87,7 +87,7 @@ func (h *Host) renderRegion(r *http.Request, who Session, served *servedPage, c 
 		h.Log.Error("live region cannot be rendered", "template", p.Template, "err", err)
 		return region{watch: watch}
 	}
-	return region{html: h.dropForbidden(r.Context(), b.Bytes(), who), watch: watch}
+	return region{html: b.Bytes(), watch: watch}
 }
 
 func (h *Host) renderContent(b *bytes.Buffer, template string, page screen.Page) error {

@@ -86,7 +86,8 @@ func (h *Host) sharedStream(w http.ResponseWriter, r *http.Request) {
 		}
 		running.Go(func() {
 			defer cancel()
-			h.subscribe(r.Clone(ctx), page, &subscription{index: i, messages: messages, done: ctx.Done()})
+			out := &subscription{index: i, patches: r.PostForm.Has("patches"), messages: messages, done: ctx.Done()}
+			h.subscribe(r.Clone(ctx), page, out)
 		})
 	}
 	w.Header().Set("Content-Type", "text/event-stream")
@@ -154,12 +155,13 @@ func (s *stream) sendAlarms() error {
 	if err := s.send("event: alarms\nid: " + version + "\n"); err != nil {
 		return err
 	}
-	return s.message(s.host.keyForms(html, "/"))
+	return s.message(s.host.keyed(html, "/"))
 }
 
 // subscription is the response writer of a page's stream inside a shared one. Every write is a whole message.
 type subscription struct {
 	index    int
+	patches  bool // the browser takes a region as a patch
 	messages chan<- []byte
 	done     <-chan struct{}
 }

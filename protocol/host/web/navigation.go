@@ -81,9 +81,7 @@ func (h *Host) searchPatients(w http.ResponseWriter, r *http.Request) {
 
 // pageAt finds the roster's page for a local address.
 func (h *Host) pageAt(address string) (servedPage, bool) {
-	if end := strings.IndexAny(address, "?#"); end >= 0 {
-		address = address[:end]
-	}
+	address = pathOf(address)
 	if p, ok := h.pages[address]; ok || !strings.HasPrefix(address, "/") {
 		return p, ok
 	}

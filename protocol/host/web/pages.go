@@ -1,9 +1,7 @@
 package web
 
 import (
-	"bytes"
 	"errors"
-	"fmt"
 	"net/http"
 	"net/url"
 	"strings"
@@ -13,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/codec/htmlform"
 	"xiangyi/protocol/host/ops"
 )
 
@@ -21,7 +20,7 @@ func (h *Host) page(p servedPage) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h.noticeLeaving(w, r)
 		h.forgetLastPage()
-		if h.lacks(r.URL.Path, nil) { // reached by a spoken command or an old link
+		if h.lacks(r.URL.Path) { // reached by a spoken command or an old link
 			h.Fail(w, r, protocol.Refuse("no-device", "这台自助机没有接这项服务要用的设备，请找村医").Offer("/"))
 			return
 		}
@@ -36,7 +35,8 @@ func (h *Host) page(p servedPage) http.Handler {
 			} else if to, ok := s.body.(redirected); ok && to.RedirectPath() != "" {
 				next = screen.SafeBack(to.RedirectPath())
 			} else if next = nextInQueue(r, s.body); next == "" {
-				drawn = h.withDrafts(r, who, h.draw(r, p, who, at, s, nil))
+				drawn = h.draw(r, p, who, at, s, nil)
+				h.attachDrafts(r, who, drawn, nil)
 			}
 		})
 		if refusal, refused := protocol.AsRefusal(err); refused && endsSession(refusal) && h.continuesAsVisitor(r, &p) {
@@ -123,9 +123,9 @@ type Framed interface{ Frame(*screen.Chrome) }
 // redirected is a page's content that names another page to open, unless the path is empty.
 type redirected interface{ RedirectPath() string }
 
-// sheet is a page that is ready to be sent; without html it could not be drawn.
+// sheet is a rendered page with the edits that send applies. It is empty if it could not be drawn.
 type sheet struct {
-	html  []byte
+	page  *htmlform.Page
 	frame screen.Chrome
 }
 
@@ -156,32 +156,43 @@ func (h *Host) draw(r *http.Request, p servedPage, who Session, at protocol.Curs
 	if adjust != nil {
 		adjust(&c)
 	}
-	drawn := h.fill(p.Template, screen.Page{Chrome: c, Body: s.body})
-	drawn.html = h.stampEdits(h.dropForbidden(r.Context(), drawn.html, who))
+	drawn := h.fill(r, p.Template, screen.Page{Chrome: c, Body: s.body})
+	h.dropForbidden(r.Context(), drawn.page, who)
+	h.stampEdits(drawn.page)
 	return drawn
 }
 
 // fill renders into a buffer, and gives every form its key and its way back.
-func (h *Host) fill(template string, p screen.Page) sheet {
-	var b bytes.Buffer
+func (h *Host) fill(r *http.Request, template string, p screen.Page) sheet {
+	var b strings.Builder
 	if err := h.Screens.Render(&b, template, p); err != nil {
 		h.Log.Error("page cannot be rendered", "template", template, "err", err)
-		return sheet{}
+		return sheet{page: htmlform.Parse("")}
 	}
-	return sheet{h.keyForms(h.hideLinks(b.Bytes()), p.Path), p.Chrome}
+	page := h.scan(b.String())
+	h.prepare(r, page, p.Path)
+	return sheet{page, p.Chrome}
+}
+
+// prepare makes the links and forms of a page or live region fit to be used. path is the page's own.
+func (h *Host) prepare(r *http.Request, page *htmlform.Page, path string) {
+	h.hideLinks(page)
+	h.bindForms(r, page)
+	h.keyForms(page, path)
 }
 
 // send sends a page. Nothing of one that failed half-way leaves.
 func (h *Host) send(w http.ResponseWriter, r *http.Request, status int, s sheet) {
-	if s.html == nil {
+	html := s.page.Bytes()
+	if len(html) == 0 {
 		http.Error(w, broken, http.StatusInternalServerError)
 		return
 	}
-	h.keepWords(string(s.html), s.frame)
+	h.keepWords(html, s.frame)
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.WriteHeader(status)
 	if r.Method != http.MethodHead {
-		_, _ = w.Write(h.bindForms(r, s.html))
+		_, _ = w.Write(html)
 	}
 }
 
@@ -196,25 +207,20 @@ var ownFields = []string{"key", "next", fromField, draftField, healthQuestionFie
 // keyForms puts an idempotency key and the form's own page into every form, so
 // that a double click is one deed and a refusal finds its way back. No template
 // can forget it.
-func (h *Host) keyForms(page []byte, path string) []byte {
-	back := htmlEscape(screen.SafeBack(path))
-	out := make([]byte, 0, len(page)+1024)
-	for {
-		at := bytes.Index(page, []byte("<form"))
-		end := at + bytes.IndexByte(page[max(at, 0):], '>') + 1
-		if at < 0 || end <= at {
-			return append(out, page...)
+func (h *Host) keyForms(page *htmlform.Page, path string) {
+	for _, form := range page.Forms {
+		if form.Posts() {
+			form.PrependHidden("key", h.Sessions.nonce())
+			form.PrependHidden(fromField, screen.SafeBack(path))
 		}
-		out = append(out, page[:end]...)
-		if bytes.Contains(page[at:end], []byte(`method="post"`)) {
-			out = fmt.Appendf(out, `<input type="hidden" name="key" value="%s"><input type="hidden" name="%s" value="%s">`, h.Sessions.nonce(), fromField, back)
-		}
-		page = page[end:]
 	}
 }
 
-func htmlEscape(s string) string {
-	return strings.NewReplacer("&", "&amp;", `"`, "&#34;", "<", "&lt;", ">", "&gt;").Replace(s)
+// keyed is keyForms for a part of a page that needs no other edit.
+func (h *Host) keyed(part []byte, path string) []byte {
+	page := htmlform.Parse(part)
+	h.keyForms(page, path)
+	return page.Bytes()
 }
 
 // Fail answers a GET of the host's own that cannot be shown.

@@ -1,8 +1,6 @@
 package web
 
 import (
-	"fmt"
-	"html"
 	"maps"
 	"net/http"
 	"net/url"
@@ -76,12 +74,10 @@ func (h *Host) redisplay(
 	}
 	var shown seen
 	var drawn sheet
-	var page *htmlform.Page
 	var form *htmlform.Form
 	render := func() {
 		drawn = h.draw(get, p, who, at, shown, problem.frame)
-		page = htmlform.Parse(drawn.html)
-		form = page.Find(r.URL.RequestURI(), sent)
+		form = drawn.page.Find(r.URL.RequestURI(), sent)
 	}
 	// A view gets the submitted values first, since they may add controls. If they make it fail or drop the form, it
 	// runs on its address alone.
@@ -101,7 +97,7 @@ func (h *Host) redisplay(
 		}
 	}
 	failed := status >= http.StatusInternalServerError
-	if page == nil || (why.Next != "" || failed) && (form == nil || len(form.Values()) == 0) {
+	if drawn.page == nil || (why.Next != "" || failed) && (form == nil || len(form.Values()) == 0) {
 		return false
 	}
 	if form == nil {
@@ -113,10 +109,7 @@ func (h *Host) redisplay(
 	if form != nil {
 		h.restore(r, form, drawn.frame, failed || slices.Contains(uploadRefusals, why.Code))
 	}
-	if h.drafts != nil && !who.IsVisitor() {
-		h.attachDrafts(get, who, drawn.frame, page, form)
-	}
-	drawn.html = page.Bytes()
+	h.attachDrafts(get, who, drawn, form)
 	h.send(w, get, status, drawn)
 	return true
 }
@@ -161,8 +154,7 @@ func keepConfirmations(form *htmlform.Form, sent url.Values) {
 	for _, name := range slices.Sorted(maps.Keys(sent)) {
 		field, confirms := strings.CutSuffix(name, screen.ConfirmedSuffix)
 		if confirms && form.Choices(field) != nil && form.Choices(name) == nil {
-			const hidden = `<input type="hidden" name="%s" value="%s">`
-			form.Append(fmt.Sprintf(hidden, html.EscapeString(name), html.EscapeString(sent.Get(name))))
+			form.AppendHidden(name, sent.Get(name))
 		}
 	}
 }

@@ -1,17 +1,16 @@
 package web
 
 import (
-	"bytes"
 	"encoding/base64"
-	"html"
 	"net/http"
 	"net/url"
-	"regexp"
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/codec/htmlform"
 	"xiangyi/protocol/seal"
 	"xiangyi/protocol/triage"
 )
@@ -112,19 +111,19 @@ func (h *Host) query(r *http.Request) url.Values {
 	return v
 }
 
-var withQuery = regexp.MustCompile(`href="(/[^"?]*)\?([^"]*)"`)
-
 // hideLinks seals what links of a page carry on of a search, such as those to its next page.
-func (h *Host) hideLinks(page []byte) []byte {
-	if !bytes.Contains(page, []byte(sought+"=")) {
-		return page
-	}
-	return withQuery.ReplaceAllFunc(page, func(link []byte) []byte {
-		m := withQuery.FindSubmatch(link)
-		query, err := url.ParseQuery(html.UnescapeString(string(m[2])))
-		if err != nil || query.Get(sought) == "" {
-			return link
+func (h *Host) hideLinks(page *htmlform.Page) {
+	for _, link := range page.Links {
+		path, rawQuery, _ := strings.Cut(link.Href, "?")
+		if !strings.HasPrefix(path, "/") || !strings.Contains(rawQuery, sought+"=") {
+			continue
 		}
-		return []byte(`href="` + string(m[1]) + "?" + h.hide(query) + `"`)
-	})
+		query, err := url.ParseQuery(rawQuery)
+		if err != nil {
+			continue
+		}
+		if query.Get(sought) != "" {
+			link.SetHref(path + "?" + h.hide(query))
+		}
+	}
 }

@@ -49,20 +49,26 @@ func newSaid() *said {
 	return &said{pages: cache.New(maxSaidBytes, saidAge, cache.SizeOf[string, words])}
 }
 
+// words are what was sent. Most pages are never listened to, so it is parsed only on demand.
 type words struct {
-	parts []aloud.Part
-	how   screen.Voice
-	steps map[string][]aloud.Part // of a form that script shows one step at a time, by name
+	html []byte
+	lang screen.Lang
+	how  screen.Voice
 }
 
 var formStep = regexp.MustCompile(`(?s)<form-step data-name="([a-z]+)"[^>]*>(.*?)</form-step>`)
 
-func wordsOf(page string, c screen.Chrome) words {
-	w := words{aloud.Page(page, string(c.Lang)), c.Mode.Voice, map[string][]aloud.Part{}}
-	for _, m := range formStep.FindAllStringSubmatch(page, -1) {
-		w.steps[m[1]] = aloud.Page(m[2], string(c.Lang))
+// parts are what a page says, or the named step of a form that script shows one step at a time.
+func (w words) parts(step string) []aloud.Part {
+	html := w.html
+	if step != "" {
+		for _, m := range formStep.FindAllSubmatch(w.html, -1) {
+			if string(m[1]) == step {
+				html = m[2]
+			}
+		}
 	}
-	return w
+	return aloud.Page(string(html), string(w.lang))
 }
 
 func (s *said) keep(name string, w words) {
@@ -85,7 +91,7 @@ func (s *said) of(name string) (words, bool) {
 func (s *said) ends(parts []aloud.Part) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.latestName != "" && strings.Contains(whole(s.latest.parts), whole(parts))
+	return s.latestName != "" && strings.Contains(whole(s.latest.parts("")), whole(parts))
 }
 
 func whole(parts []aloud.Part) string {
@@ -113,27 +119,25 @@ func (h *Host) offerSpeech(c *screen.Chrome) {
 }
 
 // keepWords remembers what a page says, word for word as it was sent.
-func (h *Host) keepWords(page string, c screen.Chrome) {
+func (h *Host) keepWords(page []byte, c screen.Chrome) {
 	if h.Voice != nil && !c.Speech.Missing {
-		h.said.keep(strings.TrimPrefix(c.Speech.Source, soundPath), wordsOf(page, c))
+		h.said.keep(strings.TrimPrefix(c.Speech.Source, soundPath), words{page, c.Lang, c.Mode.Voice})
 	}
 }
 
 // sound answers with what a page says. It is made when somebody listens.
 func (h *Host) sound(w http.ResponseWriter, r *http.Request) {
 	wanted, ok := h.said.of(r.PathValue("name"))
-	if step, found := wanted.steps[r.URL.Query().Get("step")]; found {
-		wanted.parts = step
-	}
+	parts, how := wanted.parts(r.URL.Query().Get("step")), wanted.how
 	if r.PathValue("name") == warning+".wav" {
 		mode, lang := lookOf(r)
-		wanted, ok = words{aloud.Say(h.Words.Text(lang, "您还在吗？请按“继续”，不然稍后会自动结束。"), string(lang)), mode.Voice, nil}, true
+		parts, how, ok = aloud.Say(h.Words.Text(lang, "您还在吗？请按“继续”，不然稍后会自动结束。"), string(lang)), mode.Voice, true
 	}
 	if !ok {
 		http.NotFound(w, r)
 		return
 	}
-	wav, err := h.Voice.Say(r.Context(), wanted.parts, wanted.how)
+	wav, err := h.Voice.Say(r.Context(), parts, how)
 	if err != nil {
 		if r.Context().Err() == nil {
 			h.Log.Error("a page cannot be read aloud", "err", err)
@@ -169,7 +173,7 @@ func (s *stream) speak(region []byte) error {
 	if len(parts) == 0 || s.host.said.ends(parts) {
 		return nil
 	}
-	s.host.keepWords(string(region), c)
+	s.host.keepWords(region, c)
 	return s.event(Event{ID: "voice", Template: "screen/spoken", Chrome: &c})
 }
 
@@ -200,8 +204,8 @@ func (h *Host) part(w http.ResponseWriter, r *http.Request, status int, template
 		http.Error(w, broken, http.StatusInternalServerError)
 		return
 	}
-	h.keepWords(b.String(), p.Chrome)
+	h.keepWords(b.Bytes(), p.Chrome)
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.WriteHeader(status)
-	_, _ = w.Write(h.keyForms(b.Bytes(), r.URL.Query().Get("at"))) // the reader may have gone
+	_, _ = w.Write(h.keyed(b.Bytes(), r.URL.Query().Get("at"))) // the reader may have gone
 }

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"bytes"
 	"errors"
 	"maps"
 	"net/http"
@@ -26,28 +25,12 @@ const stampField = "_was"
 const formIdentity = ""
 
 // stampEdits adds stampField to the edit forms of a service's page.
-func (h *Host) stampEdits(source []byte) []byte {
-	if !h.hasEditForm(source) {
-		return source
-	}
-	page := htmlform.Parse(source)
+func (h *Host) stampEdits(page *htmlform.Page) {
 	for form, identity := range h.editForms(page) {
 		stamp := digestsOf(form, userFields(form.Values()))
 		stamp.Set(formIdentity, identity)
-		form.Append(`<input type="hidden" name="` + stampField + `" value="` + htmlEscape(stamp.Encode()) + `">`)
+		form.AppendHidden(stampField, stamp.Encode())
 	}
-	return page.Bytes()
-}
-
-// hasEditForm spares most pages the parser.
-func (h *Host) hasEditForm(source []byte) bool {
-	for _, rest := range bytes.Split(source, []byte(`action="/do/`))[1:] {
-		name, _, _ := bytes.Cut(rest, []byte(`"`))
-		if _, _, ok := h.Engine.EditForm(protocol.ActionName(name)); ok {
-			return true
-		}
-	}
-	return false
 }
 
 // editForms identifies a page's edit forms by their hidden values. Forms that are alike in these are identified by all
@@ -138,7 +121,7 @@ func (h *Host) presentForm(r *http.Request, who Session, identity string, basis 
 	if err != nil {
 		return nil, err
 	}
-	page := htmlform.Parse(h.draw(get, p, who, h.Store.Last(), shown, nil).html)
+	page := h.draw(get, p, who, h.Store.Last(), shown, nil).page
 	for form, found := range h.editForms(page) {
 		if found == identity {
 			return form, nil

@@ -1,13 +1,13 @@
 package web
 
 import (
-	"bytes"
 	"encoding/hex"
 	"net/http"
 	"strconv"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/codec/htmlform"
 	"xiangyi/protocol/seal"
 )
 
@@ -26,18 +26,21 @@ func (h *Host) patientAlias(who Session) string {
 	return hex.EncodeToString(key[:8])
 }
 
-// bindForms adds patientField to the forms that keyForms has marked.
-func (h *Host) bindForms(r *http.Request, page []byte) []byte {
+// bindForms adds patientField to a resident's forms.
+func (h *Host) bindForms(r *http.Request, page *htmlform.Page) {
 	if h.Channel != care.Phone && h.Channel != care.Kiosk {
-		return page
+		return
 	}
 	who := h.Sessions.Of(r)
 	if who.IsVisitor() {
-		return page
+		return
 	}
-	const key = `<input type="hidden" name="key"`
-	field := `<input type="hidden" name="` + patientField + `" value="` + h.patientAlias(who) + `">`
-	return bytes.ReplaceAll(page, []byte(key), []byte(field+key))
+	alias := h.patientAlias(who)
+	for _, form := range page.Forms {
+		if form.Posts() {
+			form.PrependHidden(patientField, alias)
+		}
+	}
 }
 
 // checkPatient refuses a form that was drawn for another patient than the session's.

@@ -12,7 +12,8 @@
    * @property {boolean} alarms */
   /** @typedef {{postMessage: (message: object) => void, onmessage: ((event: MessageEvent) => void) | null}} Port */
   /** @typedef {Interest & {id: number, port: Port, heard: number, asked: boolean}} Tab */
-  /** @typedef {{pages: Tab[], request: AbortController, opened: number, heard: number, alarms: boolean}} Stream */
+  /** @typedef {{pages: Tab[], request: AbortController, opened: number, heard: number, alarms: boolean,
+   *   regions: string[][]}} Stream */
 
   const tickMs = 500;
   const tabTimeoutMs = 10000; // a tab that does not answer is frozen or gone
@@ -71,7 +72,8 @@
     const pages = visibleTabs().filter((tab) => tab.stream);
     const carriesAlarms = alarmsWanted() && (shared || visibleTabs().length > 0);
     if (!pages.length && !carriesAlarms) return;
-    const own = { pages, request: new AbortController(), opened: 0, heard: now(), alarms: false };
+    /** @type {Stream} */
+    const own = { pages, request: new AbortController(), opened: 0, heard: now(), alarms: false, regions: [] };
     stream = own;
     let retryAfterMs = 0;
     try {
@@ -95,6 +97,7 @@
   async function open({ pages, request: { signal } }) {
     if (pages[0] && !pages[0].viewer) return fetch(pages[0].stream, { signal });
     const body = new URLSearchParams(alarmsWanted() ? { alarms: '1' } : {});
+    body.append('patches', '1');
     for (const tab of pages) {
       body.append('page', tab.stream);
       body.append('viewer', tab.viewer);
@@ -144,8 +147,19 @@
       alarmsHeard = now();
       tabs.forEach(tell);
     } else if (html) {
-      own.pages[Number(field('event'))]?.port.postMessage({ html });
+      const page = Number(field('event'));
+      own.pages[page]?.port.postMessage({ html: field('id') === 'patch' ? patched(own, page, html) : html });
     }
+  }
+
+  /** A patch lists a region's pieces: each is HTML, or the index of a piece of the page's previous region.
+   * @param {Stream} own @param {number} page @param {string} json */
+  function patched({ regions }, page, json) {
+    /** @type {(string | number)[]} */
+    const patch = JSON.parse(json);
+    const previous = regions[page];
+    regions[page] = patch.map((piece) => (typeof piece === 'number' ? previous[piece] : piece));
+    return regions[page].join('');
   }
 
   /** Fetches the alarms while no stream brings them. No limit of the host applies to this request. */

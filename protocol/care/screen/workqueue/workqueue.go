@@ -54,6 +54,18 @@ type Item struct {
 	Skip   bool // the viewer cannot finish it, or must first give a reason to open it: it never opens by itself
 }
 
+// Row is an item as a pane shows it.
+type Row struct {
+	Item
+	Current bool
+}
+
+// Row leaves out the seconds of the wait, which are not shown, so that the row's HTML is reused.
+func (p *Pane) Row(item Item) Row {
+	item.Waited = item.Waited.Truncate(time.Minute)
+	return Row{item, item.Href == p.Current}
+}
+
 // Waiting counts the items that need work.
 func (l *List) Waiting() (n int) {
 	for _, g := range l.Groups {

@@ -79,16 +79,31 @@ func (Page) BagColumns() []string {
 	return []string{"药品", "单次剂量", "数量", "用药嘱托||column", "库存 / 金额"}
 }
 
-// Row is the body of the template "visit/line".
+// Row is the dot of the template "visit/line".
 type Row struct {
 	Number        int
 	Inline, Below []screen.Field
 }
 
-// Row returns the page with the line of an index as its body.
-func (p Page) Row(page screen.Page, i int, line []screen.Field) screen.Page {
-	return p.Embed(page, Row{i + 1, p.Inline(line), p.Below(line)})
+// Row is the line of an index, with the page's errors.
+func (p Page) Row(page screen.Page, i int, line []screen.Field) Row {
+	row := Row{i + 1, p.Inline(line), p.Below(line)}
+	for _, fields := range [][]screen.Field{row.Inline, row.Below} {
+		for n := range fields {
+			fields[n] = page.Fill(fields[n])
+		}
+	}
+	return row
 }
+
+// SetLines is the dot of the template "visit/set-lines".
+type SetLines struct {
+	Sets  []SetOffer
+	Child bool
+}
+
+// SetLines are the lines that the order sets offer.
+func (p Page) SetLines() SetLines { return SetLines{p.Sets, p.Child} }
 
 func columnOf(f screen.Field) int { return slices.Index(inline, path.Ext(f.Name)[1:]) }
 
