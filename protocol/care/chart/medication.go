@@ -137,10 +137,11 @@ func SearchMedicines(r protocol.Reader, text string) ([]care.Found[Medicine], er
 	if key == "" {
 		return nil, nil
 	}
+	today := care.Midnight(r)
 	// Another letter narrows the list.
 	found, _, err := care.ListWhere(r, MedicineKind, MedicineQuery(text), mostMedicines, "", func(m *Medicine) bool {
 		begins := slices.ContainsFunc(m.Keys, func(k string) bool { return strings.HasPrefix(k, key) })
-		return begins && m.Usable(r.Now())
+		return begins && m.Usable(today)
 	})
 	slices.SortStableFunc(found, func(a, b care.Found[Medicine]) int {
 		return cmp.Or(len(a.Value.Generic)-len(b.Value.Generic), cmp.Compare(a.Value.Generic, b.Value.Generic), cmp.Compare(a.Ref.ID, b.Ref.ID))

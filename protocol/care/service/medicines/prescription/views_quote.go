@@ -234,7 +234,7 @@ func Propose(r protocol.Reader, d chart.Dosage, unit string, group, rate int) (P
 	line := rx.NewLine(&m, d)
 	line.Unit, line.Group, line.Rate = unit, group, rate
 	p := Proposal{Row: rx.RowOf(&line)}
-	if err != nil || label == "" || !m.Usable(r.Now()) || m.Unit != unit {
+	if err != nil || label == "" || !m.Usable(care.Midnight(r)) || m.Unit != unit {
 		return p, err
 	}
 	v := url.Values{

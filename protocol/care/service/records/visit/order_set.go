@@ -93,23 +93,47 @@ func setsOf(r protocol.Reader, doctor care.ID) ([]care.Found[OrderSet], error) {
 	return all, err
 }
 
-// offerSets lists the doctor's own sets, then the county's.
-func (ports Ports) offerSets(l *care.Look) (out []SetOffer, _ error) {
-	own, err := setsOf(l, l.Actor.ID)
+type (
+	ownOffersKey    struct{ doctor care.ID }
+	sharedOffersKey struct{}
+)
+
+func offersSize(offers []SetOffer) (bytes int) {
+	const lineBytes = 1024 // an estimate
+	for i := range offers {
+		bytes += lineBytes * (1 + len(offers[i].Lines))
+	}
+	return bytes
+}
+
+// offerSets lists the doctor's own sets, then the county's. They are the same for every patient.
+func (ports Ports) offerSets(l *care.Look) ([]SetOffer, error) {
+	doctor := l.Actor.ID
+	own, err := care.Derived(l, ownOffersKey{doctor}, offersSize, func(r protocol.Reader) ([]SetOffer, error) {
+		return ports.offerOwn(r, doctor)
+	})
+	if err != nil {
+		return nil, err
+	}
+	shared, err := care.Derived(l, sharedOffersKey{}, offersSize, ports.offerShared)
+	return slices.Concat(own, shared), err
+}
+
+func (ports Ports) offerOwn(r protocol.Reader, doctor care.ID) (out []SetOffer, _ error) {
+	own, err := setsOf(r, doctor)
 	if err != nil {
 		return nil, err
 	}
 	for i := range own {
 		offer := SetOffer{Name: own[i].Value.Name, Formula: own[i].Value.Formula}
 		for _, line := range own[i].Value.Lines {
-			if err := ports.offerSaved(l, &offer, line); err != nil {
+			if err := ports.offerSaved(r, &offer, line); err != nil {
 				return nil, err
 			}
 		}
 		out = append(out, offer)
 	}
-	shared, err := ports.offerShared(l)
-	return append(out, shared...), err
+	return out, nil
 }
 
 // offerSaved withholds a line unless its dose still means what it did. A line without a Strength counts only if the
