@@ -97,18 +97,3 @@ func timelineItem(_ protocol.Reader, rec *protocol.Record) (chart.Item, error) {
 	}
 	return item, nil
 }
-
-func workCounts(l *care.Look) ([]care.Count, error) {
-	if l.Actor.Role != care.Doctor {
-		return nil, nil
-	}
-	v, err := ownVillage(l)
-	if len(v.patients) == 0 {
-		return nil, err
-	}
-	lists := v.lists()
-	return []care.Count{
-		{Label: "逾期未随访", Icon: "calendar-x", Path: listPath, Count: len(lists["overdue"])},
-		{Label: "近期应随访", Icon: "calendar-check", Path: listPath + "?list=upcoming", Count: len(lists["upcoming"])},
-	}, err
-}

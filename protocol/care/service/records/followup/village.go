@@ -63,8 +63,14 @@ func residentsOf(site protocol.Site) protocol.Query {
 	return q
 }
 
-// load starts from the shorter list: a station's enrolments, or where many villages are held, its residents.
-func (l *villageLoader) load(site protocol.Site) (v village, _ error) {
+func (l *villageLoader) load(site protocol.Site) (v village, err error) {
+	err = l.eachCandidate(site, func(person care.ID) error { return v.add(l.r, site, person) })
+	return v, err
+}
+
+// eachCandidate visits the main record of those who were ever enrolled. It starts from the shorter list: a station's
+// enrolments, or where many villages are held, its residents.
+func (l *villageLoader) eachCandidate(site protocol.Site, visit func(care.ID) error) error {
 	q := AllEnrolments.Unopened()
 	if l.byResident {
 		q = residentsOf(site)
@@ -72,7 +78,7 @@ func (l *villageLoader) load(site protocol.Site) (v village, _ error) {
 	seen := map[care.ID]bool{}
 	for rec, err := range care.Every(l.r, q) {
 		if err != nil {
-			return v, fmt.Errorf("list the village: %w", err)
+			return fmt.Errorf("list the village: %w", err)
 		}
 		id := rec.Ref.ID
 		if !l.byResident {
@@ -80,24 +86,24 @@ func (l *villageLoader) load(site protocol.Site) (v village, _ error) {
 		}
 		names, err := care.Names(l.r, id)
 		if err != nil {
-			return v, err
+			return err
 		}
 		if !l.mayBeEnrolled(names) {
 			continue
 		}
 		enrolled, err := everEnrolled(l.r, id)
 		if err != nil {
-			return v, err
+			return err
 		}
 		if !enrolled || seen[names[0]] {
 			continue
 		}
 		seen[names[0]] = true
-		if err := v.add(l.r, site, names[0]); err != nil {
-			return v, err
+		if err := visit(names[0]); err != nil {
+			return err
 		}
 	}
-	return v, nil
+	return nil
 }
 
 // mayBeEnrolled takes a person's linked records. The index also names enrolments that were destroyed.
