@@ -1,9 +1,11 @@
 package catalogue
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -32,41 +34,48 @@ func home() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.home", Reads: 3, Roles: care.Roles(care.Visitor, care.Resident, care.Staff, care.System), Purpose: care.ForOperations,
 	}, func(l *care.Look, in AtTerminal) (Home, error) {
-		out := Home{Closed: map[string]bool{}}
-		if in.Terminal == "" {
-			in.Terminal = l.Actor.Terminal
-		}
-		if in.Terminal.Valid() {
-			t, _, err := care.Read(l, care.TerminalKind, in.Terminal)
-			if err != nil && !errors.Is(err, protocol.ErrNotFound) {
-				return out, err
-			}
-			out.Known, out.Terminal = err == nil, t
-		}
-		if out.Known {
-			o, _, err := care.Read(l, care.OrganisationKind, out.Terminal.Organisation)
-			if err != nil && !errors.Is(err, protocol.ErrNotFound) {
-				return out, err
-			}
-			out.Place = o.Name
-		}
-		for _, c := range care.Capabilities {
-			out.Closed[c] = !out.Terminal.Offers(c, nil)
-		}
-		for _, f := range functions {
-			out.Closed[string(f.ID)] = true // until its record says otherwise
-		}
-		found, err := care.All(l, care.ItemKind, care.AllItems)
-		for _, f := range found {
-			id := string(f.Ref.ID)
-			open, err := care.ItemOpen(l, id)
-			if err != nil {
-				return out, err
-			}
-			out.Closed[id] = !open || !out.Terminal.Offers(id, &f.Value)
-		}
+		terminal := cmp.Or(in.Terminal, l.Actor.Terminal)
+		size := func(h Home) int { return 1024 + 64*len(h.Closed) }
+		out, err := care.Derived(l, homeKey(terminal), size, func(r protocol.Reader) (Home, error) { return homeOf(r, terminal) })
+		out.Closed = maps.Clone(out.Closed)
 		return out, err
 	})
+}
+
+type homeKey care.ID
+
+func homeOf(r protocol.Reader, terminal care.ID) (Home, error) {
+	out := Home{Closed: map[string]bool{}}
+	if terminal.Valid() {
+		t, _, err := care.Read(r, care.TerminalKind, terminal)
+		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
+			return out, err
+		}
+		out.Known, out.Terminal = err == nil, t
+	}
+	if out.Known {
+		o, _, err := care.Read(r, care.OrganisationKind, out.Terminal.Organisation)
+		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
+			return out, err
+		}
+		out.Place = o.Name
+	}
+	for _, c := range care.Capabilities {
+		out.Closed[c] = !out.Terminal.Offers(c, nil)
+	}
+	for _, f := range functions {
+		out.Closed[string(f.ID)] = true // until its record says otherwise
+	}
+	found, err := care.All(r, care.ItemKind, care.AllItems)
+	for _, f := range found {
+		id := string(f.Ref.ID)
+		open, err := care.ItemOpen(r, id)
+		if err != nil {
+			return out, err
+		}
+		out.Closed[id] = !open || !out.Terminal.Offers(id, &f.Value)
+	}
+	return out, err
 }
 
 // Shower is what At needs of care.Engine.
