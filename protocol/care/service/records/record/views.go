@@ -145,7 +145,7 @@ type NotePage struct {
 	First   bool
 	Ended   bool // the patient has died or left the county
 
-	sameStation bool // the viewer is a doctor at the station of the visit
+	MayContinue bool // the viewer can open the visit
 
 	Printout    Printout
 	Certificate *certificate // if the link asked for it
@@ -163,9 +163,6 @@ type NotePage struct {
 	Withheld      bool // specially protected, and so not delivered
 	HistoryClosed bool // an earlier version is protected
 }
-
-// MayContinue reports whether the viewer can open the visit: its author, or a colleague who finishes it.
-func (p NotePage) MayContinue() bool { return p.Fields != nil || p.sameStation }
 
 // FirstChoice lets a correction change 初诊 and 复诊.
 func (p NotePage) FirstChoice() screen.Choices {
@@ -216,30 +213,51 @@ func one() care.View {
 		})
 }
 
-func notePage(l *care.Look, in noteInput) (NotePage, error) {
-	n, rec, err := find(l, in.Note)
+// openNote reads a note for a page that shows it.
+func openNote(l *care.Look, id care.ID) (chart.Note, protocol.Record, error) {
+	n, rec, err := find(l, id)
 	if needsOpening(err) {
-		err = protocol.Refuse("special", "病历已保存，暂不上传。这份资料受特别保护，打开前请写明原因").Offer(protectionPath + string(in.Note))
+		err = protocol.Refuse("special", "病历已保存，暂不上传。这份资料受特别保护，打开前请写明原因").Offer(protectionPath + string(id))
 	}
 	if err != nil {
-		return NotePage{}, err
+		return n, rec, err
 	}
 	if n.By != l.Actor.ID { // who wrote it may read it: nothing in it is new to them
 		if err := l.NeedConsent(n.Person, care.ConsentHealth); err != nil {
-			return NotePage{}, err
+			return n, rec, err
 		}
 	}
 	l.Saw(n.Person, 1)
+	return n, rec, nil
+}
+
+// noteFacts is noteTable with the allergens that were recognised.
+func noteFacts(r protocol.Reader, n *chart.Note) (screen.Summary, error) {
+	facts, err := noteTable(r, n, n.At)
+	facts.Rows = append(facts.Rows, allergyRows(n.Allergies)...)
+	return facts, err
+}
+
+// mayContinue is true for the author, and for the other doctors of the station where the note was written.
+func mayContinue(l *care.Look, n *chart.Note) bool {
+	sameStation := l.Actor.Role == care.Doctor && l.Site() != protocol.County && n.Site == l.Site()
+	return n.By == l.Actor.ID || sameStation
+}
+
+func notePage(l *care.Look, in noteInput) (NotePage, error) {
+	n, rec, err := openNote(l, in.Note)
+	if err != nil {
+		return NotePage{}, err
+	}
 	level, err := noteLevel(l, &rec)
 	if err != nil {
 		return NotePage{}, err
 	}
 	out := NotePage{ID: in.Note, Person: n.Person, Why: n.Why, First: n.First, Receipt: screen.Receipt{Level: screen.Level(level) + screen.SavedHere}}
-	if out.Facts, err = noteTable(l, &n, n.At); err != nil {
+	if out.Facts, err = noteFacts(l, &n); err != nil {
 		return out, err
 	}
-	out.Facts.Rows = append(out.Facts.Rows, allergyRows(n.Allergies)...)
-	out.sameStation = l.Actor.Role == care.Doctor && l.Site() != protocol.County && n.Site == l.Site()
+	out.MayContinue = mayContinue(l, &n)
 	out.DoubtfulTime = hasDoubtfulTime(&n, l.Now())
 	if n.By == l.Actor.ID {
 		out.Fields = append(fields(wordsOf(&n)), screen.Field{Name: "why", Label: "为什么要改", MaxLength: 200})

@@ -139,16 +139,15 @@ func VisitFields(l *care.Look, person care.ID) ([]screen.Field, []screen.Choices
 
 // VisitNote shows a note to its author, and to the other doctors of the station where it was written.
 func VisitNote(l *care.Look, id care.ID) (person care.ID, content screen.Summary, err error) {
-	page, err := notePage(l, noteInput{id})
+	n, _, err := openNote(l, id)
 	if err != nil {
-		return "", screen.Summary{}, err
+		return "", content, err
 	}
-	if !page.MayContinue() {
-		err = protocol.Refuse("not-author", "这是其他医生的接诊记录").Offer("/record/note/" + string(id))
+	if !mayContinue(l, &n) {
+		return "", content, protocol.Refuse("not-author", "这是其他医生的接诊记录").Offer("/record/note/" + string(id))
 	}
-	// The visit's page has a card for each of them.
-	page.Facts.Rows = slices.DeleteFunc(page.Facts.Rows, func(r screen.SummaryRow) bool { return r.Key == treatmentsLabel })
-	return page.Person, page.Facts, err
+	content, err = noteFacts(l, &n)
+	return n.Person, content, err
 }
 
 const treatmentsLabel = "治疗和检查"
