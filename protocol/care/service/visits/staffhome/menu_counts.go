@@ -23,14 +23,32 @@ func newMenuCounts(l *care.Look) menuCounts {
 	if care.ActsForCounty(l) {
 		return m
 	}
-	for _, s := range l.Roster() {
-		for _, p := range s.Pages {
-			if p.Entry != nil && !l.MayOpen(p.Path) {
+	roster := l.Roster()
+	for i := range roster {
+		for n := range roster[i].Pages {
+			p := &roster[i].Pages[n]
+			if mayBeInMenu(l.Actor.Role, &roster[i], p) && !l.MayOpen(p.Path) {
 				m[p.Path] = menuCount{hidden: true}
 			}
 		}
 	}
 	return m
+}
+
+// mayBeInMenu spares the other roles' entries MayOpen, which goes through every page of the roster to refuse one.
+func mayBeInMenu(role care.Role, s *care.Service, p *care.Page) bool {
+	if p.Entry == nil {
+		return false
+	}
+	if p.Entry.Roles != nil {
+		return slices.Contains(p.Entry.Roles, role)
+	}
+	for i := range s.Views {
+		if v := &s.Views[i]; v.Name == p.View {
+			return slices.Contains(v.Roles, role)
+		}
+	}
+	return true
 }
 
 // Frame puts the counts on the daily entries, which belong to no group.
