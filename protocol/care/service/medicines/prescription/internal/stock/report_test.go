@@ -121,6 +121,7 @@ func TestMonthsBalanceToThePieceAndTheFen(t *testing.T) {
 	expectAll(v.County, accountant)
 	v.V01.ShowRefused("bad-month", Doctor, viewReport, object{"month": "2030-06"})
 	v.V01.ShowRefused("bad-month", Doctor, viewReport, object{"month": "上个月"})
+	v.V01.ShowRefused("bad-month", Doctor, viewReport, object{"month": "0001-01"})
 }
 
 func TestReversingAnEarlierReceiptOfABatchAdjustsItsCost(t *testing.T) {

@@ -112,7 +112,7 @@ func (unsynced SyncWarnings) showReport(l *care.Look, in reportInput) (out Repor
 
 func parseReportMonth(now time.Time, typed string) (ReportMonth, error) {
 	from, err := time.ParseInLocation(monthLayout, cmp.Or(list.Month(typed), now.In(care.Zone).Format(monthLayout)), care.Zone)
-	if err != nil {
+	if err != nil || from.Before(time.Time{}) { // the zero time stands for "never"
 		return ReportMonth{}, protocol.Refuse("bad-month", "月份请写成 2030-01 的形式").OnField("month").Offer(reportPath)
 	}
 	if from.After(now) {
