@@ -265,17 +265,28 @@ func (d *desk) refill(person care.ID, prescribed []product) (note care.ID, err e
 	if err != nil {
 		return "", err
 	}
+	for _, step := range d.stepsAfterSaving(person, note) {
+		if err := step(); err != nil {
+			return note, err
+		}
+	}
+	return note, nil
+}
+
+// stepsAfterSaving are the signature, the review and the checkout of the visit that was saved last.
+func (d *desk) stepsAfterSaving(person, note care.ID) []func() error {
 	var rx care.Found[struct{}]
 	d.must(d.store.View(d.t.Context(), func(r protocol.Reader) (err error) {
 		rx, _, err = care.One(r, care.As[struct{}](chart.KindPrescription), chart.PrescriptionsByPerson.For(person).NewestFirst())
 		return err
 	}))
-	for _, who := range []care.Actor{doctor, pharmacist} {
-		if err := d.sign(rx.Ref, who); err != nil {
-			return note, err
-		}
+	return []func() error{
+		func() error { return d.sign(rx.Ref, doctor) },
+		func() error { return d.sign(rx.Ref, pharmacist) },
+		func() error {
+			d.Advance(time.Minute)
+			_, err := d.submit("prescription.checkout", "paid=cash&note="+string(note))
+			return err
+		},
 	}
-	d.Advance(time.Minute)
-	_, err = d.submit("prescription.checkout", "paid=cash&note="+string(note))
-	return note, err
 }

@@ -17,6 +17,10 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/operations/delivery"
+	"xiangyi/protocol/care/service/records/followup"
+	"xiangyi/protocol/care/service/records/record"
 	"xiangyi/protocol/stamp"
 	"xiangyi/replication/store"
 )
@@ -44,6 +48,8 @@ type trial struct {
 	county  protocol.Store
 	sync    func()
 	watched protocol.Store
+	notes   map[care.ID]care.ID // each patient's latest
+	open    []func() error      // the steps that are left of the visit under way
 }
 
 func newTrial(t *testing.T, name string, seed uint64) *trial {
@@ -64,36 +70,68 @@ func newTrial(t *testing.T, name string, seed uint64) *trial {
 }
 
 func (r *trial) run() {
-	r.stock(200)
-	for n := range patients {
-		_, err := r.refill(patient(n), products[n:n+3])
-		r.must(err)
-	}
-	r.sync()
+	r.prepare()
 	reusing, fresh := r.watch(true), r.watch(false)
+	reusingCounty, freshCounty := r.watchAt(care.InCounty, r.county, true), r.watchAt(care.InCounty, r.county, false)
 	events := r.events()
 	var order []int
 	for range 2 {
 		order = append(order, r.random.Perm(len(events))...)
 	}
 	var live, wanted []*care.Reads
+	opened := map[protocol.ActionName]bool{}
 	for _, n := range order {
 		before := r.store.Last()
 		events[n].run(patient(r.random.IntN(patients)))
 		r.Advance(time.Minute)
 		r.sync()
 		r.checkRepaints(before, live, wanted)
-		live, wanted = nil, nil
-		for _, q := range pages() {
-			got, want := reusing.show(q), fresh.show(q)
+		compare := func(q care.Request, got, want shown) {
 			if !reflect.DeepEqual(got.page, want.page) {
 				r.t.Fatalf("after %s, %s as %s:\n%+v\nwant\n%+v", events[n].name, q.Name, q.Actor.Role, got.page, want.page)
 			}
+			opened[q.Name] = opened[q.Name] || want.page.body != nil
+		}
+		live, wanted = nil, nil
+		for _, q := range r.pages() {
+			got, want := reusing.show(q), fresh.show(q)
+			compare(q, got, want)
 			live, wanted = append(live, got.reads), append(wanted, want.reads)
 		}
+		q := r.uploadTotals() // a live page would reuse none of its values
+		compare(q, reusingCounty.showIn(r.t.Context(), q), freshCounty.showIn(r.t.Context(), q))
 	}
-	if reusing.read*2 > fresh.read {
-		r.t.Errorf("%d medication entries were read with reuse, and %d without", reusing.read, fresh.read)
+	for name, ever := range opened {
+		if !ever {
+			r.t.Errorf("%s never opened", name)
+		}
+	}
+	if got, all := reusing.read[chart.KindMedicationStatement], fresh.read[chart.KindMedicationStatement]; got*2 > all {
+		r.t.Errorf("%d medication entries were read with reuse, and %d without", got, all)
+	}
+	if got, all := reusingCounty.read[care.KindDelivery], freshCounty.read[care.KindDelivery]; got >= all {
+		r.t.Errorf("%d receipts were read with reuse, and %d without", got, all)
+	}
+}
+
+// prepare gives each derived value something to be made of.
+func (r *trial) prepare() {
+	r.stock(200)
+	r.notes = map[care.ID]care.ID{}
+	for n := range patients {
+		note, err := r.refill(patient(n), products[n:n+3])
+		r.must(err)
+		r.notes[patient(n)] = note
+		r.enrol(patient(n))
+	}
+	r.do("visit.save-set", "name=常用&note="+string(r.notes[patient(0)]))
+	r.put(r.county, protocol.Draft{Ref: delivery.JoinedKind.Ref("county")}, &delivery.Joined{
+		Titles:    map[care.ID]string{care.Platform: "区域平台"},
+		Documents: map[care.ID][]string{care.Platform: {record.Documents.Name, prescription.Documents.Name}},
+	})
+	r.sync()
+	for n := range patients {
+		r.deliver(patient(n))
 	}
 }
 
@@ -106,23 +144,38 @@ func (r *trial) checkRepaints(after protocol.Cursor, live, wanted []*care.Reads)
 	for _, item := range items {
 		for i := range live {
 			if wanted[i].Touched(&item.Change, nil) && !live[i].Touched(&item.Change, nil) {
-				r.t.Errorf("%s does not repaint %s", item.Change.Action, pages()[i].Name)
+				r.t.Errorf("%s does not repaint %s", item.Change.Action, r.pages()[i].Name)
 			}
 		}
 	}
 }
 
-func pages() (out []care.Request) {
+func (r *trial) pages() (out []care.Request) {
+	cashier := caretest.Staff("cashier1", care.Cashier)
 	for n := range patients {
 		input := fmt.Appendf(nil, `{"person":%q}`, patient(n))
 		out = append(out,
 			care.Request{Actor: doctor, Name: "identity.person", Input: input},
 			care.Request{Actor: doctor, Name: "visit.renew", Input: input},
-			care.Request{Actor: caretest.Staff("cashier1", care.Cashier), Name: "identity.person", Input: input},
-			care.Request{Actor: caretest.Resident(patient(n)), Name: "taking.mine", Input: input},
+			care.Request{Actor: doctor, Name: "visit.review", Input: fmt.Appendf(nil, `{"note":%q}`, r.notes[patient(n)])},
+			care.Request{Actor: cashier, Name: "identity.person", Input: input},
+			care.Request{Actor: caretest.Resident(patient(n)), Name: "taking.mine"},
 		)
 	}
-	return append(out, care.Request{Actor: doctor, Name: "today.waiting"})
+	for _, who := range []care.Actor{doctor, cashier, pharmacist, caretest.Staff("nurse1", care.Nurse)} {
+		out = append(out, care.Request{Actor: who, Name: "today.waiting"})
+	}
+	return out
+}
+
+// uploadTotals is 上传核对 for the last two refills.
+func (r *trial) uploadTotals() care.Request {
+	from := r.Now().In(care.Zone).AddDate(0, 0, -25).Format(time.DateOnly)
+	return care.Request{
+		Actor: caretest.Staff("operator1", care.Operator),
+		Name:  "delivery.totals",
+		Input: fmt.Appendf(nil, `{"from":%q}`, from),
+	}
 }
 
 type event struct {
@@ -134,8 +187,9 @@ func (r *trial) events() []event {
 	refill := func(person care.ID) {
 		r.Advance(20 * day)
 		first := r.random.IntN(3)
-		_, err := r.refill(person, products[first:first+2])
+		note, err := r.refill(person, products[first:first+2])
 		r.mayRefuse(err)
+		r.notes[person] = cmp.Or(note, r.notes[person])
 	}
 	link := func(on bool) func(care.ID) {
 		same := &care.Same{Person: patient(0), Other: patient(1), On: on}
@@ -151,6 +205,12 @@ func (r *trial) events() []event {
 	return []event{
 		{"a refill", refill},
 		{"another refill", refill},
+		{"a step of a visit", r.stepVisit},
+		{"a second step", r.stepVisit},
+		{"a third step", r.stepVisit},
+		{"a delivery", r.deliver},
+		{"a withdrawn enrolment", func(person care.ID) { r.withdraw(followup.KindEnrolment, person) }},
+		{"a medicine that ends at midnight", r.endMedicine},
 		{"a link", link(true)},
 		{"a separation", link(false)},
 		{"a stop in the county", r.stopMedicine},
@@ -178,6 +238,54 @@ func (r *trial) events() []event {
 			r.At(time.Date(y, m, d+1, 0, 0, 0, 0, care.Zone))
 		}},
 	}
+}
+
+// stepVisit leaves a visit in each of its states for a while.
+func (r *trial) stepVisit(person care.ID) {
+	if len(r.open) > 0 {
+		r.mayRefuse(r.open[0]())
+		r.open = r.open[1:]
+		return
+	}
+	note, err := r.submit("record.write", noteForm(person, products[3:]))
+	if err != nil {
+		r.mayRefuse(err)
+		return
+	}
+	r.notes[person], r.open = note, r.stepsAfterSaving(person, note)
+}
+
+// enrol makes a follow-up visit due today.
+func (r *trial) enrol(person care.ID) {
+	r.do("followup.enrol", "condition="+followup.Hypertension+"&person="+string(person))
+}
+
+// endMedicine withdraws one of the order set's from tomorrow on.
+func (r *trial) endMedicine(care.ID) {
+	m := products[0].medicine()
+	m.Withdrawn = &chart.MedicineWithdrawn{From: r.Now().In(care.Zone).Add(day).Format(time.DateOnly)}
+	r.put(r.county, protocol.Draft{Ref: chart.MedicineKind.Ref(care.ID(products[0].id))}, m)
+}
+
+// deliver has the platform acknowledge a patient's latest note as it is now.
+func (r *trial) deliver(person care.ID) {
+	var c delivery.Comparison
+	r.must(r.county.View(r.t.Context(), func(rd protocol.Reader) error {
+		now, err := record.Documents.Current(rd, r.notes[person], "")
+		if err != nil {
+			return err
+		}
+		c, err = delivery.Compare(rd, &record.Documents, now, string(care.Platform), delivery.Attempt{})
+		return err
+	}))
+	r.put(r.county, protocol.Draft{Ref: care.DeliveryRef(string(care.Platform), c.Head.Rev), Subject: person}, &care.Delivery{
+		To:     string(care.Platform),
+		Source: c.Head.Rev.String(),
+		About:  c.Head.Ref,
+		State:  care.DeliveryAcknowledged,
+		Digest: c.Digest,
+		At:     r.Now(),
+	})
 }
 
 func (r *trial) mayRefuse(err error) {
@@ -242,14 +350,16 @@ type watcher struct {
 	engine  *care.Engine
 	stamped bool
 	audit   []protocol.Order
-	read    int // medication entries
-	sales   int // read by name
+	sales   int                   // read by name
+	read    map[protocol.Kind]int // in scans
 }
 
-func (r *trial) watch(stamped bool) *watcher {
-	w := &watcher{Store: r.watched, stamped: stamped}
+func (r *trial) watch(stamped bool) *watcher { return r.watchAt(care.AtStation, r.watched, stamped) }
+
+func (r *trial) watchAt(place care.Place, s protocol.Store, stamped bool) *watcher {
+	w := &watcher{Store: s, stamped: stamped, read: map[protocol.Kind]int{}}
 	var err error
-	w.engine, err = care.NewEngine(w, care.AtStation, nil, r.services)
+	w.engine, err = care.NewEngine(w, place, nil, r.services)
 	r.must(err)
 	return w
 }
@@ -286,9 +396,7 @@ func (c countingReader) Get(ref protocol.Ref) (protocol.Record, error) {
 func (c countingReader) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 	return func(yield func(protocol.Record, error) bool) {
 		for rec, err := range c.Reader.Scan(q) {
-			if q.Kind == chart.KindMedicationStatement {
-				c.watcher.read++
-			}
+			c.watcher.read[q.Kind]++
 			if !yield(rec, err) {
 				return
 			}
@@ -305,9 +413,17 @@ type shown struct {
 	reads *care.Reads
 }
 
-func (w *watcher) show(q care.Request) (s shown) {
-	s.reads, w.audit = &care.Reads{}, nil
-	err := w.engine.ShowWhile(care.WithReads(context.Background(), s.reads), q, func(body any, banner care.Banner) {
+// show opens a live page.
+func (w *watcher) show(q care.Request) shown {
+	reads := &care.Reads{}
+	s := w.showIn(care.WithReads(context.Background(), reads), q)
+	s.reads = reads
+	return s
+}
+
+func (w *watcher) showIn(ctx context.Context, q care.Request) (s shown) {
+	w.audit = nil
+	err := w.engine.ShowWhile(ctx, q, func(body any, banner care.Banner) {
 		s.page.body, s.page.banner = body, banner
 	})
 	s.page.err, s.page.audit = fmt.Sprint(err), w.audit
