@@ -58,6 +58,8 @@ type sharedStrings struct {
 	ends   []int32
 	item   cellText
 	struck map[int]bool // by index
+
+	oversized string // the index of the text at which reading stopped, if one was too long
 }
 
 func (s *sharedStrings) take(token xml.Token) error {

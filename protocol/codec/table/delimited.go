@@ -38,7 +38,7 @@ func soundRecord(r *csv.Reader) *regexp.Regexp {
 }
 
 // scanText keeps a quotation mark inside an unquoted cell as it was typed.
-func scanText(raw []byte, sink *rowSink) error {
+func scanText(raw []byte, limits Limits, visit func(string, Row)) error {
 	text, err := charset.Decode(raw)
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrFormat, err)
@@ -47,6 +47,13 @@ func scanText(raw []byte, sink *rowSink) error {
 	if strings.Contains(text, `="`) {
 		text = quotedCell.ReplaceAllString(text, "$1$2")
 	}
+	if err := scanRecords(text, &rowSink{limits: limits}); err != nil { // reading costs little beside checking the rows
+		return err
+	}
+	return scanRecords(text, &rowSink{limits: limits, visit: visit})
+}
+
+func scanRecords(text string, sink *rowSink) error {
 	source := &io.LimitedReader{R: strings.NewReader(text)}
 	r := csv.NewReader(source)
 	r.Comma, r.FieldsPerRecord, r.ReuseRecord = separator(text), -1, true
@@ -60,20 +67,35 @@ func scanText(raw []byte, sink *rowSink) error {
 		if errors.Is(err, io.EOF) && source.N > 0 {
 			return nil
 		}
-		if record := text[start:r.InputOffset()]; strings.Contains(record, `"`) && !sound.MatchString(record) {
-			line, _ := r.FieldPos(0)
-			return &QuoteError{Line: line}
-		}
-		if source.N == 0 {
-			return fmt.Errorf("%w: a row exceeds %d bytes", ErrFormat, maxRowBytes)
-		}
 		if err != nil {
 			return fmt.Errorf("%w: %w", ErrFormat, err)
 		}
 		line, _ := r.FieldPos(0)
+		record, cut := text[start:r.InputOffset()], source.N == 0
+		unsound := strings.Contains(record, `"`) && !sound.MatchString(record)
+		if cut && (!unsound || closesQuotation(text[r.InputOffset():], r.Comma)) {
+			return &LongRowError{Line: line}
+		}
+		if unsound {
+			return &QuoteError{Line: line}
+		}
 		if err := sink.add(line, cells[:min(len(cells), sink.limits.Columns)]); err != nil {
 			return err
 		}
+	}
+}
+
+// closesQuotation reports whether the next single quotation mark ends a cell.
+func closesQuotation(text string, comma rune) bool {
+	for {
+		_, rest, found := strings.Cut(text, `"`)
+		if !found {
+			return false
+		}
+		if !strings.HasPrefix(rest, `"`) {
+			return rest == "" || strings.ContainsRune("\r\n"+string(comma), rune(rest[0]))
+		}
+		text = rest[1:]
 	}
 }
 

@@ -11,10 +11,13 @@ import (
 // which the file was read. The English of these texts is with the service roll.
 func Explain(err error, limits Limits) *protocol.Refusal {
 	var quote *QuoteError
+	var long *LongRowError
 	var encoding *charset.Error
 	switch {
 	case errors.As(err, &quote):
 		return protocol.Refuse("file-format", "第 %d 行的引号没有成对，或者后一个不在这一格的末尾。请补上、删除，或改用中文引号", quote.Line)
+	case errors.As(err, &long):
+		return protocol.Refuse("file-too-large", "第 %d 行的文字超过 %d MB。请缩短或删去这一行最长的一格", long.Line, maxRowBytes>>20)
 	case errors.As(err, &encoding):
 		return protocol.Refuse("file-format", "读不懂这个文件：第 %d 行有乱码，或者编码不是 UTF-8 或 GBK。请另存为 xlsx 或 csv 再试",
 			encoding.Line)

@@ -22,6 +22,12 @@ var (
 	ErrSharedText = fmt.Errorf("%w or cells: the workbook's distinct texts exceed their limit", ErrSize)
 )
 
+// LongRowError reports a row with over a megabyte of text, usually in one cell. It matches ErrFormat.
+type LongRowError struct{ Line int }
+
+func (e *LongRowError) Error() string { return fmt.Sprintf("table: line %d has too much text", e.Line) }
+func (e *LongRowError) Unwrap() error { return ErrFormat }
+
 const (
 	// MostRows is how many rows a table may have below its headings.
 	MostRows = 20_000
@@ -74,8 +80,8 @@ func ReadUpTo(raw []byte, maxRows int) ([]Sheet, error) {
 	return sheets, nil
 }
 
-// Scan hands visit the rows that Read would give, with their sheet's name, and keeps none. After an error the rows so
-// far are only a part of the file.
+// Scan hands visit the rows that Read would give, with their sheet's name, and keeps none. It finds too many rows, or an
+// oversized one, before the first visit. After another error the rows so far are only a part of the file.
 func Scan(raw []byte, limits Limits, visit func(sheet string, r Row)) error {
 	switch head := bytes.ToLower(bytes.TrimSpace(bytes.TrimPrefix(raw[:min(len(raw), 512)], []byte("\ufeff")))); {
 	case bytes.HasPrefix(raw, []byte("PK\x03\x04")):
@@ -84,7 +90,7 @@ func Scan(raw []byte, limits Limits, visit func(sheet string, r Row)) error {
 	case bytes.HasPrefix(raw, []byte("\xd0\xcf\x11\xe0")), bytes.HasPrefix(head, []byte("<")):
 		return ErrNamed
 	}
-	return scanText(raw, &rowSink{limits: limits, visit: visit})
+	return scanText(raw, limits, visit)
 }
 
 // Row is one line of a table.
@@ -114,7 +120,7 @@ func (r *Row) Cell(n int) string {
 type rowSink struct {
 	sheet  string
 	limits Limits
-	visit  func(string, Row)
+	visit  func(string, Row) // nil: it only counts
 	rows   int
 	marks  Row // of the current row
 }
@@ -132,6 +138,9 @@ func (s *rowSink) add(line int, cells []string) error {
 		return ErrSize
 	}
 	s.rows++
+	if s.visit == nil {
+		return nil
+	}
 	row := s.marks
 	row.Line, row.Cells = line, slices.Clone(cells)
 	s.visit(s.sheet, row)

@@ -26,7 +26,7 @@ func TestRefusalNamesTheCause(t *testing.T) {
 		"a,b\n\n\"老榕树\"旁,x\n\"last\",row":                     "第 3 行的引号",
 		"a,b\n\"x\n" + strings.Repeat("a,b\n", 1<<19):         "第 2 行的引号",
 		"\ufeffa,b\n1,2\n\xd5\xc5,3":                          "第 3 行有乱码",
-		"a,b\n" + strings.Repeat(",", 2*maxRowBytes):          "读不懂这个文件",
+		"a,b\n" + strings.Repeat(",", 2*maxRowBytes):          "第 2 行的文字超过 1 MB",
 		"a,b\n" + strings.Repeat("\n", 2*maxRowBytes) + "x,y": "读不懂这个文件",
 		"\xd0\xcf\x11\xe0":                                    "另存为 xlsx，不设密码",
 	} {

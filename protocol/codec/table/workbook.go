@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"strconv"
 	"strings"
 )
 
@@ -84,18 +85,41 @@ func scanVisibleSheets(raw []byte, limits Limits, visit func(string, Row)) error
 		budget:   limits.Unpacked,
 		shared:   sharedStrings{item: cellText{element: "t"}, struck: map[int]bool{}},
 	}
-	if err := parts.stream("xl/sharedstrings.xml", b.shared.take); err != nil {
-		return err
-	}
+	var visible []sheetPart
+	named := map[string]bool{}
 	for _, s := range book.Sheets {
 		part := targets[s.ID]
 		if parts[part] == nil || cmp.Or(s.State, "visible") != "visible" {
 			continue
 		}
-		if err := b.scanSheet(part, &rowSink{sheet: s.Name, limits: limits, visit: visit}); err != nil {
+		if !named[part] { // a part that many sheets name would multiply the work
+			visible, named[part] = append(visible, sheetPart{s.Name, part}), true
+		}
+	}
+	return b.scanSheets(visible, visit)
+}
+
+type sheetPart struct{ name, part string }
+
+func (b *workbook) scanSheets(sheets []sheetPart, visit func(string, Row)) error {
+	unread := b.parts.stream("xl/sharedstrings.xml", b.shared.take)
+	if errors.Is(unread, errXMLSize) { // the check of the limits finds the row that has this text
+		b.shared.oversized = strconv.Itoa(len(b.shared.ends))
+	} else if unread != nil {
+		return unread
+	}
+	for _, s := range sheets {
+		if err := b.checkLimits(b.parts[s.part]); err != nil {
 			return err
 		}
-		delete(parts, part) // a part that many sheets name would multiply the work
+	}
+	if unread != nil {
+		return unread
+	}
+	for _, s := range sheets {
+		if err := b.scanSheet(s.part, &rowSink{sheet: s.name, limits: b.limits, visit: visit}); err != nil {
+			return err
+		}
 	}
 	return nil
 }
