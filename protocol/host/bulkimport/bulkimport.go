@@ -41,7 +41,7 @@ type desk struct {
 
 	readingCounty sync.Mutex // likewise for a whole county's residents, whose check takes minutes
 	checks        sync.Map   // each user's *residentCheck, until they have seen its outcome
-	jobs          sync.Map   // see importJob.launch
+	jobs          *bulkimport.Jobs
 }
 
 // list is a file's rows as requests, and what is wrong with the others.
@@ -73,7 +73,7 @@ type row struct {
 
 // Mount serves the lists on a host.
 func Mount(h *web.Host) {
-	d := &desk{Host: h, previews: newPreviews[list](h.Rand), uploads: newUploads(h)}
+	d := &desk{Host: h, previews: newPreviews[list](h.Rand), uploads: newUploads(h), jobs: bulkimport.OpenJobs(h.Roster, h.Now())}
 	h.Handle("POST /roll/{table}", http.HandlerFunc(d.rehearse))
 	h.Handle("POST /roll/{table}/run", http.HandlerFunc(d.run))
 	h.Handle("POST "+bulkimport.FeesPath, http.HandlerFunc(d.priceFees))

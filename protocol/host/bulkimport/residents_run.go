@@ -20,6 +20,9 @@ import (
 // maxAwaitedRows is the largest import whose request waits for its end. A larger one goes on behind its page.
 const maxAwaitedRows = 500
 
+// residentsAtOnce rows share a commit, which costs several times as much as one of them.
+const residentsAtOnce = 50
+
 // residentList is a checked list. Its batches are compressed, so that a county's takes about 15 MB.
 type residentList struct {
 	bulkimport.Batch // without rows
@@ -117,7 +120,7 @@ func (j *importJob) do(ctx context.Context, name protocol.ActionName, in any) (c
 func (j *importJob) doAll(ctx context.Context, name protocol.ActionName, inputs []any) []error {
 	results := make([]error, len(inputs))
 	var work sync.WaitGroup
-	turns := make(chan struct{}, atOnce)
+	turns := make(chan struct{}, residentsAtOnce)
 	for i, in := range inputs {
 		if in == nil {
 			continue
@@ -134,20 +137,21 @@ func (j *importJob) doAll(ctx context.Context, name protocol.ActionName, inputs 
 
 // launch starts work unless this host is doing it already, and leads to the import's page.
 func (j *importJob) launch(w http.ResponseWriter, r *http.Request, phase bulkimport.Phase, rows int, work func(context.Context) error) {
-	key, ended := string(j.id)+string(phase), make(chan struct{})
-	running, busy := j.jobs.LoadOrStore(key, ended)
-	if !busy {
+	ended, isNew := j.jobs.Begin(j.id, phase)
+	if isNew {
 		ctx := context.WithoutCancel(r.Context())
 		go func() {
-			defer close(ended)
-			defer j.jobs.Delete(key)
+			finished := false
+			defer func() { j.jobs.End(j.id, phase, finished, j.Now()) }()
 			if err := work(ctx); err != nil {
 				j.Log.Warn("an import stopped", "import", string(j.id), "phase", string(phase), "err", err)
+				return
 			}
+			finished = true
 		}()
 	}
 	if rows <= maxAwaitedRows {
-		<-running.(chan struct{})
+		<-ended
 	}
 	http.Redirect(w, r, bulkimport.ImportPath(j.id), http.StatusSeeOther)
 }

@@ -78,8 +78,10 @@ func TestLargeImportRunsBehindItsPageAndResumesAfterAKill(t *testing.T) {
 	o := open(t, operator)
 	seedVillages(o.county, 4)
 	var killed atomic.Bool
+	kill := make(chan struct{})
 	o.county.Engine.Trace(func(q care.Request, _ care.Answer) {
 		if q.Name == tables.ActProgress && !killed.Swap(true) {
+			<-kill
 			runtime.Goexit() // of the job, and all that it holds in memory
 		}
 	})
@@ -87,7 +89,11 @@ func TestLargeImportRunsBehindItsPageAndResumesAfterAKill(t *testing.T) {
 	preview := o.check("residents", twice)
 	o.says(preview, "520 条可以登记", "和第 2 行重复", "s003 130")
 	path := withdrawForm.FindStringSubmatch(o.run("residents", preview))[1]
-	o.await(path, "已处理 199 / 521 行")
+	o.says(o.await(path, "已处理 199 / 521 行"), "处理会继续")
+	close(kill)
+	if page := o.await(path, "已中断"); strings.Contains(page, "处理会继续") {
+		t.Errorf("after the kill: %s", page)
+	}
 	if n := o.people(); n != 198 {
 		t.Fatalf("%d residents at the kill", n)
 	}

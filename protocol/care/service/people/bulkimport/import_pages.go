@@ -2,16 +2,12 @@ package bulkimport
 
 import (
 	"strconv"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
-
-// stalledAfter is how long an import may go without progress before its page calls it interrupted.
-const stalledAfter = 2 * time.Minute
 
 var phaseMarks = map[Phase]screen.Mark{
 	Running:     {Kind: screen.Info, Text: "正在导入"},
@@ -20,12 +16,8 @@ var phaseMarks = map[Phase]screen.Mark{
 	Withdrawn:   {Kind: screen.Calm, Text: "已撤回"},
 }
 
-func (v *Import) stalled(now time.Time) bool {
-	return (v.Phase == Running || v.Phase == Withdrawing) && now.Sub(v.Changed) > stalledAfter
-}
-
-func (v *Import) mark(now time.Time) *screen.Mark {
-	if v.stalled(now) {
+func (v *Import) mark(stalled bool) *screen.Mark {
+	if stalled {
 		return &screen.Mark{Kind: screen.Bad, Text: "已中断"}
 	}
 	return new(phaseMarks[v.Phase])
@@ -42,7 +34,7 @@ func staffName(r protocol.Reader, id care.ID) (string, error) {
 // ImportsPage lists imports, newest first.
 type ImportsPage struct{ Table screen.Table }
 
-func importList(l *care.Look, in list.Query) (ImportsPage, error) {
+func (j *Jobs) importList(l *care.Look, in list.Query) (ImportsPage, error) {
 	q := AllImports.NewestFirst()
 	if l.Actor.Role == care.Doctor {
 		q = ImportsByAuthor.For(l.Actor.ID).NewestFirst()
@@ -59,7 +51,10 @@ func importList(l *care.Look, in list.Query) (ImportsPage, error) {
 			{Label: "名册", Value: func(f *row) any { return list.Word(tableTitles[f.Value.Table]) }},
 			{Label: "导入人", Value: func(f *row) any { return care.StaffLabel(l, f.Value.By) }},
 			{Label: "行数", Numeric: true, Value: func(f *row) any { return f.Value.Rows }},
-			{Label: "状态", Value: func(f *row) any { return f.Value.mark(l.Now()) }},
+			{Label: "状态", Value: func(f *row) any {
+				_, stalled := j.state(f.Ref.ID, &f.Value, l.Now())
+				return f.Value.mark(stalled)
+			}},
 		},
 	}.Show(l, in)
 	if t.Empty != nil {
@@ -72,6 +67,7 @@ func importList(l *care.Look, in list.Query) (ImportsPage, error) {
 type ImportPage struct {
 	Import
 	Path        string
+	RunsHere    bool
 	Stalled     bool
 	Done, Total int // of the run or the withdrawal
 	Facts       screen.Summary
@@ -96,7 +92,7 @@ func (c Counts) Summary() []screen.SummaryRow {
 	}
 }
 
-func importPage(l *care.Look, in ImportQuery) (ImportPage, error) {
+func (j *Jobs) importPage(l *care.Look, in ImportQuery) (ImportPage, error) {
 	v, err := readImport(l, l.Actor, in.Import)
 	if err != nil {
 		return ImportPage{}, err
@@ -105,11 +101,12 @@ func importPage(l *care.Look, in ImportQuery) (ImportPage, error) {
 	if err != nil {
 		return ImportPage{}, err
 	}
-	page := ImportPage{Import: v, Path: ImportPath(in.Import), Stalled: v.stalled(l.Now())}
+	page := ImportPage{Import: v, Path: ImportPath(in.Import)}
+	page.RunsHere, page.Stalled = j.state(in.Import, &v, l.Now())
 	page.Done, page.Total = v.Counts.Stored()+v.Counts.Refused, v.Rows
 	page.Facts.Rows = append([]screen.SummaryRow{
 		{Key: "名册", Value: tableTitles[v.Table]},
-		{Key: "状态", Mark: v.mark(l.Now())},
+		{Key: "状态", Mark: v.mark(page.Stalled)},
 		{Key: "导入人", Value: by, Recorded: true},
 		{Key: "时间", Value: screen.Stamp(v.At)},
 		{Key: "文件摘要（SM3）", Value: v.Digest[:min(len(v.Digest), 16)], Recorded: true},

@@ -37,7 +37,7 @@ type registry struct{ residentlist.Registry }
 
 // WithResidents adds the import of residents and their histories to the service.
 func WithResidents(s care.Service, identity residentlist.Registry) care.Service {
-	k, doctors := registry{identity}, care.Roles(care.Doctor)
+	k, doctors, jobs := registry{identity}, care.Roles(care.Doctor), newJobs()
 	action := func(name protocol.ActionName, title string, roles []care.Role) care.Action {
 		return care.Action{Name: name, Title: title, Roles: roles, Purpose: care.ForIdentity, Lane: protocol.Administrative}
 	}
@@ -61,13 +61,14 @@ func WithResidents(s care.Service, identity residentlist.Registry) care.Service 
 		care.Show(comparing(ViewPlan), k.planRows),
 		care.Show(comparing(ViewImportRows), importRows),
 		care.Show(care.View{Name: ViewChoices, Roles: importers, Purpose: care.ForOperations}, earlierChoices),
-		care.Show(care.View{Name: "roll.imports", Roles: importers, Purpose: care.ForOperations}, importList),
-		care.Show(care.View{Name: ViewImport, Roles: importers, Purpose: care.ForOperations}, importPage),
+		care.Show(care.View{Name: "roll.imports", Roles: importers, Purpose: care.ForOperations}, jobs.importList),
+		care.Show(care.View{Name: ViewImport, Roles: importers, Purpose: care.ForOperations}, jobs.importPage),
 		care.Show(care.View{Name: viewDispute, Roles: doctors, Purpose: care.ForCare, Personal: true}, disputePage))
 	s.Pages = append(s.Pages, importPages()...)
 	s.Reactions = append(s.Reactions, care.Reaction{Name: string(actUse), Place: care.Everywhere, Unread: true, Do: usesIn})
 	s.Contributes = append(s.Contributes,
-		disputeTask, chart.SummaryQuestions(historyQuestions), chart.SummarySection(originalWords))
+		disputeTask, chart.SummaryQuestions(historyQuestions), chart.SummarySection(originalWords),
+		care.HostState[*Jobs]{Value: jobs})
 	return s
 }
 
