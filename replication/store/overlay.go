@@ -2,6 +2,7 @@ package store
 
 import (
 	"cmp"
+	"encoding/binary"
 	"maps"
 	"slices"
 
@@ -221,12 +222,30 @@ func (l layers) candidates(p *plan) []candidate {
 			done[ref] = true
 			r := o.records[ref]
 			for i := range r.heads {
-				for _, e := range p.rows(r.heads[i].Value) {
-					out = append(out, candidate{sortable(e.Time), ref.ID})
-				}
+				out = o.appendCandidates(out, p, &r.heads[i])
 			}
 		}
 	}
 	slices.SortFunc(out, p.compare)
 	return slices.Compact(out)
+}
+
+// appendCandidates prefers the rows that the write has made, since each scan of a batch meets all its earlier writes.
+func (o *Overlay) appendCandidates(out []candidate, p *plan, h *protocol.Head) []candidate {
+	rows, made := o.indexed(h.Rev, p.specs)
+	if !made {
+		for _, e := range p.rows(h.Value) {
+			out = append(out, candidate{sortable(e.Time), h.Ref.ID})
+		}
+		return out
+	}
+	for key := range rows {
+		if len(key) < indexPrefixSize || key[:indexPrefixSize] != string(p.prefix) {
+			continue
+		}
+		if at := binary.BigEndian.Uint64([]byte(key[indexPrefixSize:][:8])); at >= p.from && at < p.to {
+			out = append(out, candidate{at, h.Ref.ID})
+		}
+	}
+	return out
 }

@@ -17,6 +17,7 @@ const prefixRunes = 12 // as KindSpec.Entries makes them
 
 // plan is a query made ready.
 type plan struct {
+	specs    *specSet
 	kind     protocol.Kind
 	index    *protocol.Index
 	match    []string
@@ -49,7 +50,7 @@ func (s *Snapshot) plan(q protocol.Query) (*plan, error) {
 		return nil, fmt.Errorf("scan %s by %q: %d texts for %d fields: %w",
 			q.Kind, q.Index, len(q.Match), len(x.Fields), protocol.ErrNoIndex)
 	}
-	p := &plan{kind: q.Kind, index: x, match: q.Match, to: ^uint64(0), latest: q.Latest, limit: q.Limit}
+	p := &plan{specs: s.specs, kind: q.Kind, index: x, match: q.Match, to: ^uint64(0), latest: q.Latest, limit: q.Limit}
 	if p.limit <= 0 {
 		p.limit = protocol.DefaultLimit
 	}

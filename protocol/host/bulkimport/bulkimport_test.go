@@ -43,9 +43,14 @@ type office struct {
 
 func open(t *testing.T, who protocol.Actor) *office {
 	t.Helper()
+	return openWithClock(t, who, func(*caretest.World) time.Time { return time.Now() })
+}
+
+func openWithClock(t *testing.T, who protocol.Actor, clock func(*caretest.World) time.Time) *office {
+	t.Helper()
 	services := serviceregistry.Services()
 	w := caretest.New(t, services...)
-	county := w.County()
+	county, now := w.County(), func() time.Time { return clock(w) }
 	county.Run(append(catalogue.Initial(), identity.Initial()...)...)
 	look, err := web.LoadLook(serviceregistry.Screens(services), []screen.Theme{screen.Xiangyi()}, nil)
 	if err != nil {
@@ -53,7 +58,7 @@ func open(t *testing.T, who protocol.Actor) *office {
 	}
 	sessions := &web.Sessions{Cookie: "s", Key: seal.Key{1}, Rand: rand.Reader, Now: time.Now}
 	host, err := web.New(web.Config{Channel: care.Portal, Engine: county.Engine, Store: county.Model, Roster: services, Screens: look.Screens, Words: look.Words, Static: look.Static,
-		Sessions: sessions, SignIn: "/signin", Wait: time.Second, Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler),
+		Sessions: sessions, SignIn: "/signin", Wait: time.Second, Now: now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler),
 		Frame: func(_ *http.Request, _ web.Session, c *screen.Chrome) { c.Theme = screen.Xiangyi() }})
 	if err != nil {
 		t.Fatal(err)

@@ -75,7 +75,7 @@ func (o *office) check(list, text string) string {
 
 func TestLargeImportRunsBehindItsPageAndResumesAfterAKill(t *testing.T) {
 	operator, file := care.Actor{ID: "o11", Role: care.Operator, Assurance: 2}, countyList(520, 4)
-	o := open(t, operator)
+	o := openWithClock(t, operator, (*caretest.World).Now)
 	seedVillages(o.county, 4)
 	var killed atomic.Bool
 	kill := make(chan struct{})

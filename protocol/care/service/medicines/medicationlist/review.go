@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/residentlist"
 	"xiangyi/protocol/care/internal/sides"
 	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
@@ -34,6 +35,13 @@ type reviewInput struct {
 
 // reviewAfter is the county's reaction to a change of a summary.
 func reviewAfter(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
+	isNew, err := importsNewResident(r, &c)
+	if err != nil {
+		return nil, err
+	}
+	if isNew {
+		return nil, nil
+	}
 	since, reopen := changedSummaries(c), map[care.ID]bool{}
 	for _, w := range c.Writes {
 		reopens, err := reopensReview(r, c.Site, &w)
@@ -49,6 +57,19 @@ func reviewAfter(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
 		}
 	}
 	return reviewRequests(r, c, since, reopen)
+}
+
+// importsNewResident reports an imported row that is all that is known of its resident. They have no consent yet, so a
+// review would build their summary and write nothing; see onlyImportedBeforeConsent.
+func importsNewResident(r protocol.Reader, c *protocol.Change) (bool, error) {
+	if c.Action != residentlist.ActImportRow || c.About().Kind != care.KindResident {
+		return false, nil
+	}
+	all, err := r.AllAbout(c.About().ID)
+	if err != nil {
+		return false, err
+	}
+	return !slices.ContainsFunc(all, func(h protocol.Head) bool { return h.Position != c.Position }), nil
 }
 
 // changedSummaries gives the reviewInput.Since of each person whose summary a Change may have changed.
