@@ -22,13 +22,9 @@ const minImportRows = 2000
 
 // residentImport uploads a county's residents and a tenth of them, each to a new node. The larger import is killed halfway.
 func residentImport(r *run) error {
-	rows := sized(r, minImportRows, 30_000, 300_000)
-	if text := os.Getenv("ROWS"); text != "" {
-		rows, _ = strconv.Atoi(text) // 0 unless it is a number
-		r.resized = true
-	}
-	if rows < minImportRows {
-		return fmt.Errorf("ROWS is a number of at least %d", minImportRows)
+	rows, err := r.importRows(sized(r, minImportRows, 30_000, 300_000), minImportRows)
+	if err != nil {
+		return err
 	}
 	program, err := r.cloudProgram()
 	if err != nil {
@@ -49,6 +45,18 @@ func residentImport(r *run) error {
 	emit("cpu_ms_per_row", "ms", whole.cpuMSPerRow(), tenth.cpuMSPerRow())
 	emit("peak_mb", "MB", whole.peakMB, tenth.peakMB)
 	return nil
+}
+
+// importRows is the usual number, unless ROWS names another.
+func (r *run) importRows(rows, least int) (int, error) {
+	if text := os.Getenv("ROWS"); text != "" {
+		rows, _ = strconv.Atoi(text) // 0 unless it is a number
+		r.resized = true
+	}
+	if rows < least {
+		return 0, fmt.Errorf("ROWS is a number of at least %d", least)
+	}
+	return rows, nil
 }
 
 type importRun struct {

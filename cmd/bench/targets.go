@@ -143,6 +143,7 @@ var targets = map[string][]target{
 	"export": {
 		{"export", "cpu_s_10x", ratioAtMost(12)},
 		{"export", "peak_heap_mb_10x", ratioAtMost(1.5)},
+		{"export.imported", "peak_mb", atMost(400)},
 	},
 	"platform": {
 		{"platform.upload", "items_s", ratioAtLeast(10)},
