@@ -3,6 +3,8 @@ package export
 import (
 	"time"
 
+	"github.com/go-json-experiment/json"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
@@ -34,7 +36,7 @@ type auditEntry struct {
 
 var outcomes = map[protocol.Outcome]string{protocol.Done: "done", protocol.Refused: "refused", protocol.Seen: "viewed"}
 
-func (e *exporter) writeAuditEntry(at protocol.Cursor, c *protocol.Change) error {
+func encodeAuditEntry(at protocol.Cursor, c *protocol.Change) ([]byte, error) {
 	entry := auditEntry{
 		Position:  at,
 		Change:    c.Position.String(),
@@ -62,6 +64,5 @@ func (e *exporter) writeAuditEntry(at protocol.Cursor, c *protocol.Change) error
 			entry.Wrote = append(entry.Wrote, ref.String())
 		}
 	}
-	e.manifest.Counts.Changes++
-	return e.appendJSON(auditFile, &entry)
+	return json.Marshal(&entry)
 }

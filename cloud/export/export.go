@@ -2,8 +2,8 @@
 // files.
 //
 // One pass over the ledger writes the audit log and every revision, and with each record's newest revision its FHIR
-// resources, media and signatures. Nothing is kept in memory from one record to the next. Package tables
-// then reads the same snapshot.
+// resources, media and signatures. Workers prepare the lines on every core, and one goroutine writes them in the
+// ledger's order. Nothing is kept in memory from one record to the next. Package tables then reads the same records.
 package export
 
 import (
@@ -15,6 +15,7 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/archive/copies"
+	"xiangyi/cloud/export/internal/ordered"
 	"xiangyi/cloud/export/tables"
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
@@ -23,6 +24,7 @@ import (
 	"xiangyi/protocol/host/recording"
 	"xiangyi/protocol/proof"
 	"xiangyi/protocol/seal"
+	"xiangyi/protocol/stamp"
 	"xiangyi/replication/blobs"
 	"xiangyi/replication/store"
 )
@@ -63,21 +65,11 @@ func Run(ctx context.Context, job Job) (manifest *Manifest, err error) {
 		Kinds: care.Kinds(job.Services),
 		Dir:   stage.records(),
 	}
-	err = backup.ViewRestored(ctx, func(s *store.Snapshot, head proof.Head) (err error) {
-		manifest, err = Write(ctx, stage.partial, job.Progress, Source{
-			Snapshot: s,
-			Ledger:   s,
-			Blobs:    backupBlobs{ctx, job.From, job.Trust.Keys},
-			Services: job.Services,
-			Backup: Backup{
-				Full:       job.Chain.Whole,
-				Increments: len(job.Chain.Links),
-				At:         head.At.In(care.Zone),
-				Position:   s.Last(),
-				Head:       head,
-			},
+	err = backup.ViewRestored(ctx, func(view ledger.Views, head proof.Head) error {
+		return view(func(s *store.Snapshot) (err error) {
+			manifest, err = Write(ctx, stage.partial, job.Progress, job.source(ctx, s, view, head))
+			return err
 		})
-		return err
 	})
 	if ctx.Err() != nil { // a read that it cut short must not be reported as damage
 		return nil, fmt.Errorf("interrupted, and nothing is kept: %w", ctx.Err())
@@ -87,6 +79,31 @@ func Run(ctx context.Context, job Job) (manifest *Manifest, err error) {
 	}
 	return manifest, stage.commit()
 }
+
+func (job *Job) source(ctx context.Context, s *store.Snapshot, view ledger.Views, head proof.Head) Source {
+	return Source{
+		Snapshot: unstamped{s},
+		View: func(look func(protocol.Reader) error) error {
+			return view(func(s *store.Snapshot) error { return look(unstamped{s}) })
+		},
+		Ledger:   s,
+		Blobs:    backupBlobs{ctx, job.From, job.Trust.Keys},
+		Services: job.Services,
+		Backup: Backup{
+			Full:       job.Chain.Whole,
+			Increments: len(job.Chain.Links),
+			At:         head.At.In(care.Zone),
+			Position:   s.Last(),
+			Head:       head,
+		},
+	}
+}
+
+// unstamped keeps the engine from caching derived values. A pass does not come back to a resident, and noting what a
+// summary has read costs as much as building it.
+type unstamped struct{ *store.Snapshot }
+
+func (unstamped) Stamps() (stamp.Snapshot, bool) { return stamp.Snapshot{}, false }
 
 // Ledger is the order of a snapshot's Changes.
 type Ledger interface {
@@ -98,6 +115,7 @@ type Ledger interface {
 // Source is what Write exports.
 type Source struct {
 	Snapshot protocol.Reader // the store's own, since the identity rules use its further methods
+	View     ordered.View    // gives each worker such a reader
 	Ledger   Ledger
 	Blobs    recording.BlobReader // its errors are fs.ErrNotExist and blobs.ErrDamaged
 	Services []care.Service
@@ -108,8 +126,9 @@ type Source struct {
 type exporter struct {
 	Source
 	*output
+	reader   *reader // of Snapshot, for media and signatures
 	kinds    map[protocol.Kind]*kindRules
-	fhir     *fhirWriter
+	engine   *care.Engine
 	signed   signedWriter
 	tables   []tables.Table
 	manifest Manifest
@@ -147,23 +166,14 @@ func (e *exporter) writeData(ctx context.Context, progress *Progress) (err error
 			return err
 		}
 	}
-	if e.fhir, err = newFHIRWriter(e); err != nil {
+	if e.engine, err = care.NewEngine(nil, care.InCounty, nil, e.Services); err != nil { // it only links records
 		return err
 	}
+	e.reader = e.newReader(e.Snapshot)
 	if err := e.writeRevocations(); err != nil {
 		return err
 	}
-	err = e.Ledger.EachRecentOpening(0, protocol.AllValues, func(at protocol.Cursor, c protocol.Change) (bool, error) {
-		if err := ctx.Err(); err != nil {
-			return false, err
-		}
-		if done := e.manifest.Counts.Changes; done%1024 == 0 {
-			progress.set("%d of about %d ledger entries written", done, e.Backup.Head.Size)
-		}
-		err := e.writeChange(at, &c)
-		return err == nil, err
-	})
-	if err != nil {
+	if err := e.writeLedger(ctx, progress); err != nil {
 		return err
 	}
 	return e.writeTables(ctx, progress)

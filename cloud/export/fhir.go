@@ -4,7 +4,6 @@ import (
 	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/seal"
 )
 
@@ -12,20 +11,8 @@ import (
 // does not undo the pseudonyms which its clients hold.
 var fhirIDKey = seal.Sum([]byte(format))
 
-type fhirWriter struct {
-	*exporter
-	engine   *care.Engine
-	renderer resource.Renderer
-	line     []byte
-}
-
-func newFHIRWriter(e *exporter) (*fhirWriter, error) {
-	engine, err := care.NewEngine(nil, care.InCounty, nil, e.Services) // it only links records, and runs nothing
-	if err != nil {
-		return nil, err
-	}
-	renderer := resource.Renderer{IDs: resource.IDs{Tokens: seal.NewTokens(fhirIDKey[:])}, File: contentFile}
-	return &fhirWriter{exporter: e, engine: engine, renderer: renderer}, nil
+func newRenderer() resource.Renderer {
+	return resource.Renderer{IDs: resource.IDs{Tokens: seal.NewTokens(fhirIDKey[:])}, File: contentFile}
 }
 
 func contentFile(c *resource.Content) string {
@@ -35,20 +22,19 @@ func contentFile(c *resource.Content) string {
 	return blobFile(c.Blob)
 }
 
-func (w *fhirWriter) write(head *protocol.Head) error {
-	if head.Ref.Kind == consult.KindCallSegment { // writeRecordings renders one for each stream
-		return nil
+// render encodes the resources of a record.
+func (r *reader) render(head *protocol.Head, emit func(resourceType string, line []byte) error) error {
+	// These readers remember each person whom they meet, so they last for one record.
+	r.renderer.Reader, r.renderer.Merged = care.Established(r.stored), r.engine.Linked(r.stored)
+	if head.Ref.Kind == care.KindResident { // the facts of their summary share the lists that they read
+		r.renderer.Merged = care.NewSummaryReader(r.renderer.Merged)
 	}
-	return w.render(head)
+	return r.renderer.Current(head, r.version, func(resourceType string, o resource.Object) error {
+		return emit(resourceType, resource.Append(make([]byte, 0, 1<<10), o))
+	})
 }
 
-func (w *fhirWriter) render(head *protocol.Head) error {
-	// These readers remember each person whom they meet, so they last for one record.
-	w.renderer.Reader, w.renderer.Merged = care.Established(w.Snapshot), w.engine.Linked(w.Snapshot)
-	at := resource.Version{Cursor: w.Backup.Position, Updated: w.Backup.At}
-	return w.renderer.Current(head, at, func(resourceType string, r resource.Object) error {
-		w.manifest.Counts.Resources++
-		w.line = resource.Append(w.line[:0], r)
-		return w.appendLine("fhir/"+resourceType+".ndjson", w.line)
-	})
+func (e *exporter) writeResource(resourceType string, line []byte) error {
+	e.manifest.Counts.Resources++
+	return e.appendLine("fhir/"+resourceType+".ndjson", line)
 }

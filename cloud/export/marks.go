@@ -23,11 +23,11 @@ type marks struct {
 }
 
 // marksOf judges a revision of a record. Once a record is protected, so are its earlier revisions.
-func (e *exporter) marksOf(h *protocol.Head, record *protocol.Record) (m marks, err error) {
-	if m.EnteredInError, err = e.enteredInError(record); err != nil {
+func (r *reader) marksOf(h *protocol.Head, record *protocol.Record) (m marks, err error) {
+	if m.EnteredInError, err = r.enteredInError(record); err != nil {
 		return m, err
 	}
-	if m.Protected, err = care.IsProtected(e.Snapshot, h); err != nil {
+	if m.Protected, err = care.IsProtected(r.stored, h); err != nil {
 		return m, err
 	}
 	for i := range record.Heads {
@@ -37,49 +37,49 @@ func (e *exporter) marksOf(h *protocol.Head, record *protocol.Record) (m marks, 
 		if record.Heads[i].Rev == h.Rev {
 			continue
 		}
-		if m.Protected, err = care.IsProtected(e.Snapshot, &record.Heads[i]); err != nil {
+		if m.Protected, err = care.IsProtected(r.stored, &record.Heads[i]); err != nil {
 			return m, err
 		}
 	}
 	if !m.Protected {
-		m.Protected, err = e.protectedBySource(h)
+		m.Protected, err = r.protectedBySource(h)
 	}
 	return m, err
 }
 
-func (e *exporter) enteredInError(record *protocol.Record) (bool, error) {
-	if voided := e.kinds[record.Ref.Kind].voided; voided != nil {
+func (r *reader) enteredInError(record *protocol.Record) (bool, error) {
+	if voided := r.kinds[record.Ref.Kind].voided; voided != nil {
 		return voided(record)
 	}
-	return care.Retracted(e.Snapshot, record.Ref)
+	return care.Retracted(r.stored, record.Ref)
 }
 
 // protectedBySource covers the records that have no text to screen, and are withheld with another one.
-func (e *exporter) protectedBySource(h *protocol.Head) (bool, error) {
+func (r *reader) protectedBySource(h *protocol.Head) (bool, error) {
 	field := func(name string) care.ID {
 		text, _ := h.Value.Text(name) // a stored value is valid JSON
 		return care.ID(text)
 	}
 	switch h.Ref.Kind {
 	case chart.KindPrescription:
-		return prescription.Withheld(e.Snapshot, h.Ref.ID)
+		return prescription.Withheld(r.stored, h.Ref.ID)
 	case medicationdispense.KindHandout:
-		return prescription.Withheld(e.Snapshot, field("prescription"))
+		return prescription.Withheld(r.stored, field("prescription"))
 	case report.KindImages:
-		return e.locked(diagnosticreport.ReportKind.Ref(field("report")))
+		return r.locked(diagnosticreport.ReportKind.Ref(field("report")))
 	case consult.KindCall:
-		return resource.CaseLocked(e.Snapshot, field("case"))
+		return resource.CaseLocked(r.stored, field("case"))
 	case attachment.KindMedia:
-		return e.sentInLockedCase(h)
+		return r.sentInLockedCase(h)
 	}
 	if care.IsDocument(h.Ref.Kind) {
-		return care.LockedRef(e.Snapshot, h.Ref)
+		return care.LockedRef(r.stored, h.Ref)
 	}
 	return false, nil
 }
 
-func (e *exporter) locked(ref protocol.Ref) (bool, error) {
-	record, err := e.Snapshot.Get(ref)
+func (r *reader) locked(ref protocol.Ref) (bool, error) {
+	record, err := r.stored.Get(ref)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}
@@ -87,11 +87,11 @@ func (e *exporter) locked(ref protocol.Ref) (bool, error) {
 }
 
 // sentInLockedCase searches the person's messages, since a photo's record does not name its consultation.
-func (e *exporter) sentInLockedCase(photo *protocol.Head) (bool, error) {
+func (r *reader) sentInLockedCase(photo *protocol.Head) (bool, error) {
 	if photo.Subject == "" {
 		return false, nil
 	}
-	all, err := e.Snapshot.AllAbout(photo.Subject)
+	all, err := r.stored.AllAbout(photo.Subject)
 	if err != nil {
 		return false, err
 	}
@@ -102,12 +102,12 @@ func (e *exporter) sentInLockedCase(photo *protocol.Head) (bool, error) {
 		if all[i].Ref.Kind != consult.KindEntry {
 			continue
 		}
-		entry, err := care.ReadOrNone(e.Snapshot, consult.EntryKind, all[i].Ref.ID)
+		entry, err := care.ReadOrNone(r.stored, consult.EntryKind, all[i].Ref.ID)
 		if err != nil {
 			return false, err
 		}
 		if entry.Media == photo.Ref.ID {
-			return resource.CaseLocked(e.Snapshot, entry.Case)
+			return resource.CaseLocked(r.stored, entry.Case)
 		}
 	}
 	return false, nil

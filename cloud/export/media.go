@@ -155,7 +155,7 @@ func (e *exporter) writeRecordings(h *protocol.Head, m marks) error {
 		if err != nil {
 			return err
 		}
-		if err := e.fhir.render(first.Head()); err != nil {
+		if err := e.reader.render(first.Head(), e.writeResource); err != nil {
 			return err
 		}
 	}

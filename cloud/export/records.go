@@ -12,9 +12,11 @@ import (
 
 	"github.com/go-json-experiment/json"
 
+	"xiangyi/cloud/export/internal/ordered"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/dictionary"
+	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -63,35 +65,9 @@ type revisionLine struct {
 	Masked bool `json:"masked,omitzero"`
 }
 
-func (e *exporter) writeChange(at protocol.Cursor, c *protocol.Change) error {
-	if err := e.writeAuditEntry(at, c); err != nil {
-		return err
-	}
-	for n, w := range c.Writes {
-		if w.Value == nil { // destroyed
-			continue
-		}
-		revision := protocol.Head{Rev: c.Rev(n), Write: w, HLC: c.HLC}
-		if err := e.writeRevision(at, c, &revision); err != nil {
-			return fmt.Errorf("export %s: %w", w.Ref, err)
-		}
-	}
-	return nil
-}
-
-func (e *exporter) writeRevision(at protocol.Cursor, c *protocol.Change, h *protocol.Head) error {
-	rules := e.kinds[h.Ref.Kind]
-	if rules == nil {
-		return ErrUnknownKind
-	}
-	part, isHead, err := e.Ledger.Standing(h.Rev, h.Ref)
-	if err != nil {
-		return err
-	}
-	if !part {
-		return nil
-	}
-	stored, err := e.Snapshot.Get(h.Ref)
+func (w *worker) prepareRevision(of *entry, r *revision) error {
+	h, c, e := &r.Head, &of.change, w.exporter
+	stored, err := w.stored.Get(h.Ref)
 	if errors.Is(err, protocol.ErrNotFound) { // its destruction has begun with the newest revisions
 		return nil
 	}
@@ -108,40 +84,52 @@ func (e *exporter) writeRevision(at protocol.Cursor, c *protocol.Change, h *prot
 		Site:     c.Site,
 		At:       c.HLC.Time().In(care.Zone),
 		Action:   c.Action,
-		Position: at,
+		Position: of.at,
 	}
 	for _, parent := range h.Parents {
 		line.Parents = append(line.Parents, parent.String())
 	}
-	inForce, err := e.headsInForce(&stored)
+	inForce, err := w.headsInForce(&stored)
 	if err != nil {
 		return err
 	}
 	line.Current = slices.ContainsFunc(inForce, func(head protocol.Head) bool { return head.Rev == h.Rev })
 	line.Conflict = line.Current && len(inForce) > 1
-	line.Unaccepted = isHead && !line.Current && !moved(*h)
-	missing := Missing{Record: h.Ref.String()}
-	if line.marks, err = e.marksOf(h, &stored); err != nil {
+	line.Unaccepted = r.isHead && !line.Current && !moved(*h)
+	var unmarked error
+	if line.marks, unmarked = w.marksOf(h, &stored); unmarked != nil {
 		line.Protected = true // since it is not known
 	}
-	if err := e.skipUnreadable(missing, err); err != nil {
+	encoded, err := w.encodeRevision(&line, h.Value)
+	if err != nil {
 		return err
 	}
-	if err := e.writeValue(&line, h.Value); err != nil {
+	w.then(func() error { return e.writeRevision(h, encoded, line.marks, unmarked) })
+	if onceForRecord := h.Rev == stored.Head().Rev; onceForRecord {
+		w.prepareRecord(h.Ref, inForce, line.marks)
+	}
+	return nil
+}
+
+func (e *exporter) writeRevision(h *protocol.Head, line []byte, m marks, unmarked error) error {
+	if err := e.skipRecord(h.Ref, unmarked); err != nil {
 		return err
 	}
-	if err := e.skipUnreadable(missing, e.writeAttachments(h, line.marks)); err != nil {
+	e.manifest.Counts.Revisions++
+	if err := e.appendLine(recordsFile(h.Ref.Kind), line); err != nil {
 		return err
 	}
-	onceForRecord := h.Rev == stored.Head().Rev
-	if !onceForRecord {
+	return e.skipRecord(h.Ref, e.writeAttachments(h, m))
+}
+
+func (e *exporter) skipRecord(ref protocol.Ref, err error) error {
+	if err == nil {
 		return nil
 	}
-	rules.records++
-	if len(inForce) == 0 {
-		return nil
+	if err := e.skipUnreadable(Missing{Record: ref.String()}, err); err != nil {
+		return fmt.Errorf("export %s: %w", ref, err)
 	}
-	return e.skipUnreadable(missing, e.writeDerived(&inForce[0], line.marks))
+	return nil
 }
 
 // skipUnreadable lists a record whose content cannot be interpreted, so that one such record does not keep a county
@@ -156,17 +144,17 @@ func (e *exporter) skipUnreadable(m Missing, err error) error {
 	return e.writeMissing(m)
 }
 
-var fatalErrors = []error{store.ErrDisk, seal.ErrOpen, protocol.ErrNoIndex, ErrUnknownKind, context.Canceled}
+var fatalErrors = []error{store.ErrDisk, seal.ErrOpen, protocol.ErrNoIndex, ErrUnknownKind, context.Canceled, ordered.ErrPanic}
 
 func moved(h protocol.Head) bool { return string(h.Value) == store.Moved }
 
 // headsInForce are the heads that the product goes by, newest first. They leave out what another station wrote about a
 // person's identity and nobody accepted, and a branch that moved to another ID.
-func (e *exporter) headsInForce(stored *protocol.Record) ([]protocol.Head, error) {
+func (r *reader) headsInForce(stored *protocol.Record) ([]protocol.Head, error) {
 	record := *stored
 	if care.IsIdentityRecord(stored.Ref.Kind) {
 		var err error
-		record, err = care.Established(e.Snapshot).Get(stored.Ref)
+		record, err = care.Established(r.stored).Get(stored.Ref)
 		if errors.Is(err, protocol.ErrNotFound) {
 			return nil, nil
 		}
@@ -177,30 +165,61 @@ func (e *exporter) headsInForce(stored *protocol.Record) ([]protocol.Head, error
 	return slices.DeleteFunc(slices.Clone(record.Heads), moved), nil
 }
 
-// writeValue appends the value's bytes itself, so that no encoder can change them.
-func (e *exporter) writeValue(line *revisionLine, value protocol.Value) error {
-	if e.kinds[line.Kind].secrets {
+// encodeRevision appends the value's bytes itself, so that no encoder can change them.
+func (r *reader) encodeRevision(line *revisionLine, value protocol.Value) ([]byte, error) {
+	if r.kinds[line.Kind].secrets {
 		masked, err := care.Masked(line.Kind, value, care.Clearance(care.Resident))
 		if err != nil {
-			return err
+			return nil, err
 		}
 		value, line.Masked = masked, !bytes.Equal(masked, value)
 	}
 	envelope, err := json.Marshal(line)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	e.manifest.Counts.Revisions++
-	return e.appendLine(recordsFile(line.Kind), fmt.Appendf(envelope[:len(envelope)-1], `,"value":%s}`, []byte(value)))
+	return fmt.Appendf(envelope[:len(envelope)-1], `,"value":%s}`, []byte(value)), nil
 }
 
-// writeDerived writes what comes of a record as it is now.
-func (e *exporter) writeDerived(head *protocol.Head, m marks) error {
+type encodedResource struct {
+	resourceType string
+	line         []byte
+}
+
+// prepareRecord prepares what comes of a record as it is now.
+func (w *worker) prepareRecord(ref protocol.Ref, inForce []protocol.Head, m marks) {
+	var resources []encodedResource
+	var unrendered error
+	if len(inForce) > 0 && ref.Kind != consult.KindCallSegment { // writeRecordings renders one for each stream
+		unrendered = w.render(&inForce[0], func(resourceType string, line []byte) error {
+			resources = append(resources, encodedResource{resourceType, line})
+			return nil
+		})
+	}
+	w.then(func() error {
+		e := w.exporter
+		e.kinds[ref.Kind].records++
+		if len(inForce) == 0 {
+			return nil
+		}
+		if err := e.writeDerived(&inForce[0], m, resources); err != nil {
+			return e.skipRecord(ref, err)
+		}
+		return e.skipRecord(ref, unrendered)
+	})
+}
+
+func (e *exporter) writeDerived(head *protocol.Head, m marks, resources []encodedResource) error {
 	if err := e.writeMedia(head, m); err != nil {
 		return err
 	}
 	if err := e.writeSignature(head); err != nil {
 		return err
 	}
-	return e.fhir.write(head)
+	for _, r := range resources {
+		if err := e.writeResource(r.resourceType, r.line); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -190,9 +190,9 @@ func TestWhatCannotBeExportedIsListed(t *testing.T) {
 	want := []string{
 		"media/lost not-copied", "media/waiting not-uploaded",
 		"resident/p1 unreadable", "visit-note/odd unreadable", // her summary reads the note
-		"visit-note/odd not in tables/visits.txt", "visit-note/odd not in tables/diagnoses.txt",
 		"resident/p1 not in tables/allergies.txt", "resident/p1 not in tables/conditions.txt",
 		"resident/p1 not in import/histories",
+		"visit-note/odd not in tables/visits.txt", "visit-note/odd not in tables/diagnoses.txt",
 	}
 	if !slices.Equal(got, want) || manifest.Counts.Missing != int64(len(want)) {
 		t.Errorf("%d are missing: %q", manifest.Counts.Missing, got)

@@ -123,7 +123,7 @@ func (e *exporter) signedRevision(s *attestation.Signature) (*protocol.Head, mar
 	if err != nil {
 		return nil, marks{}, err
 	}
-	m, err := e.marksOf(&history[at], &record)
+	m, err := e.reader.marksOf(&history[at], &record)
 	return &history[at], m, err
 }
 

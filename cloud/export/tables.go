@@ -13,16 +13,16 @@ import (
 // writeTables lists each record whose rows it leaves out. It leaves no table if a whole scan fails, since nobody could
 // tell what that table lacks.
 func (e *exporter) writeTables(ctx context.Context, progress *Progress) error {
+	progress.set("writing the tables")
 	var created []string
 	create := func(name string) (io.WriteCloser, error) {
-		progress.set("writing %s", name)
 		created = append(created, name)
 		return e.create(name)
 	}
 	skip := func(file string, record protocol.Ref, fault error) error {
 		return e.skipUnreadable(Missing{Record: record.String(), File: file}, fault)
 	}
-	written, err := tables.Write(ctx, e.Snapshot, e.Services, create, skip)
+	written, err := tables.Write(ctx, e.Snapshot, e.View, e.Services, create, skip)
 	if err != nil {
 		if err := e.skipUnreadable(Missing{File: "tables"}, err); err != nil {
 			return err

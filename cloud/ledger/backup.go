@@ -200,7 +200,7 @@ func begins(r io.Reader, magic string) error {
 
 // readWhole fills a directory of records from a whole backup. It returns the sum of an unsigned file only: a signed
 // one is not worth hashing twice.
-func readWhole(r io.Reader, records string, t Trust) (head backupHead, sum seal.Digest, err error) {
+func readWhole(r io.Reader, records store.CoreOptions, t Trust) (head backupHead, sum seal.Digest, err error) {
 	all := seal.NewDigest()
 	hashed := io.TeeReader(r, all)
 	if err := begins(hashed, backupMagic); err != nil {
@@ -219,7 +219,8 @@ func readWhole(r io.Reader, records string, t Trust) (head backupHead, sum seal.
 		r = hashed
 	}
 	image := dump.NewReader(r)
-	if err := image.Load(store.CoreOptions{Dir: records, Keys: t.Keys, Encrypt: true}); err != nil {
+	records.Keys, records.Encrypt = t.Keys, true
+	if err := image.Load(records); err != nil {
 		return head, sum, fmt.Errorf("%w: %w", ErrBackup, err)
 	}
 	if !head.signed() {

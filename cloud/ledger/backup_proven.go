@@ -111,7 +111,7 @@ func isExhaustion(err error) bool {
 }
 
 func restoreAndAudit(ctx context.Context, backup io.Reader, dir string, t Trust) (err error) {
-	head, _, err := readWhole(backup, dir, t)
+	head, _, err := readWhole(backup, store.CoreOptions{Dir: dir}, t)
 	if err != nil {
 		return err
 	}

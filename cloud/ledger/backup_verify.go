@@ -78,7 +78,9 @@ func (a *aside) audit(head *proof.Head, key seal.PublicKey) (size uint64, err er
 
 // rebuild makes records of a chain: the whole backup, and then what came since, link by
 // link. It gives the newest head that was signed for them.
-func rebuild(ctx context.Context, from archive.Place, c Chain, dir string, t Trust) (a *aside, head proof.Head, err error) {
+func rebuild(
+	ctx context.Context, from archive.Place, c Chain, to store.CoreOptions, t Trust,
+) (a *aside, head proof.Head, err error) {
 	links, err := c.gapless()
 	if err != nil {
 		return nil, head, err
@@ -86,13 +88,13 @@ func rebuild(ctx context.Context, from archive.Place, c Chain, dir string, t Tru
 	var sum seal.Digest
 	var whole backupHead
 	err = reading(ctx, from, c.Whole, nil, func(r io.Reader) (err error) {
-		whole, sum, err = readWhole(r, dir, t)
+		whole, sum, err = readWhole(r, to, t)
 		return err
 	})
 	if err != nil {
 		return nil, head, err
 	}
-	if a, err = openAside(dir, t); err != nil {
+	if a, err = openAside(to.Dir, t); err != nil {
 		return nil, head, err
 	}
 	head, a.signed = whole.Head, whole.signed()
@@ -174,7 +176,7 @@ func ProveChain(ctx context.Context, from archive.Place, c Chain, dir string, t 
 		return head, 0, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
-	a, head, err := rebuild(ctx, from, c, filepath.Join(folder, "records"), t)
+	a, head, err := rebuild(ctx, from, c, store.CoreOptions{Dir: filepath.Join(folder, "records")}, t)
 	if err != nil {
 		return head, 0, err
 	}

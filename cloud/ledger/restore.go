@@ -78,7 +78,7 @@ func Restore(ctx context.Context, o Restoring) (paper Restoration, err error) {
 		}
 	}()
 	name := fmt.Sprintf(recordsWidth, recordsName, 1)
-	a, head, err := rebuild(ctx, o.From, o.Chain, filepath.Join(o.Dir, name), o.Trust)
+	a, head, err := rebuild(ctx, o.From, o.Chain, store.CoreOptions{Dir: filepath.Join(o.Dir, name)}, o.Trust)
 	if err != nil {
 		return paper, err
 	}

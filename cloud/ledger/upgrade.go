@@ -42,22 +42,30 @@ type Preview struct {
 	Now   time.Time
 }
 
+// scratch has small blocks, since its readers look up rows all over it and have a small cache.
+func (p Preview) scratch() store.CoreOptions { return store.CoreOptions{Dir: p.Dir, Small: true} }
+
 // View restores the backup into Dir and shows it to look. It writes nowhere else.
 func (p Preview) View(ctx context.Context, look func(protocol.Reader) error) error {
-	restored, _, err := rebuild(ctx, p.From, p.Chain, p.Dir, p.Trust)
+	restored, _, err := rebuild(ctx, p.From, p.Chain, p.scratch(), p.Trust)
 	if err != nil {
 		return err
 	}
 	if err := restored.close(); err != nil {
 		return fmt.Errorf("close the restored records: %w", err)
 	}
-	return p.viewIndexed(ctx, func(s *store.Snapshot) error { return look(s) })
+	return p.openIndexed(ctx, func(view Views) error {
+		return view(func(s *store.Snapshot) error { return look(s) })
+	})
 }
 
+// Views calls look with a snapshot of its own. All calls see the same records, and may run at once.
+type Views func(look func(*store.Snapshot) error) error
+
 // ViewRestored is View of what a restore would serve: every entry is audited, and whoever was erased since the backup
-// is erased again. The snapshot's time is that of the backup's newest signed head.
-func (p Preview) ViewRestored(ctx context.Context, look func(*store.Snapshot, proof.Head) error) error {
-	restored, head, err := rebuild(ctx, p.From, p.Chain, p.Dir, p.Trust)
+// is erased again. The snapshots' time is that of the backup's newest signed head.
+func (p Preview) ViewRestored(ctx context.Context, use func(Views, proof.Head) error) error {
+	restored, head, err := rebuild(ctx, p.From, p.Chain, p.scratch(), p.Trust)
 	if err != nil {
 		return err
 	}
@@ -69,10 +77,10 @@ func (p Preview) ViewRestored(ctx context.Context, look func(*store.Snapshot, pr
 		return err
 	}
 	p.Now = head.At
-	return p.viewIndexed(ctx, func(s *store.Snapshot) error { return look(s, head) })
+	return p.openIndexed(ctx, func(view Views) error { return use(view, head) })
 }
 
-func (p Preview) viewIndexed(ctx context.Context, look func(*store.Snapshot) error) (err error) {
+func (p Preview) openIndexed(ctx context.Context, use func(Views) error) (err error) {
 	options := (&Ledger{opts: Options{Keys: p.Trust.Keys, Rand: p.Trust.Rand, Small: true}}).coreOptions(p.Dir)
 	options.Kinds = p.Kinds
 	core, err := store.OpenCore(options)
@@ -92,5 +100,5 @@ func (p Preview) viewIndexed(ctx context.Context, look func(*store.Snapshot) err
 			return fmt.Errorf("build the new indexes: %w", err)
 		}
 	}
-	return core.View(p.Now, protocol.ClockState{}, look)
+	return use(func(look func(*store.Snapshot) error) error { return core.View(p.Now, protocol.ClockState{}, look) })
 }

@@ -44,7 +44,7 @@ func openChecked(o CoreOptions, failed func(error)) (*badgerEngine, error) {
 	return startBadger(b, o, check, failed)
 }
 
-// OpenBulk opens the new directory o.Dir for Badger's stream writer. It uses only Dir, Keys and Encrypt.
+// OpenBulk opens the new directory o.Dir for Badger's stream writer. It uses only Dir, Keys, Encrypt and Small.
 func OpenBulk(o CoreOptions) (*badger.DB, error) {
 	if err := os.Mkdir(o.Dir, 0o700); err != nil {
 		return nil, err

@@ -61,7 +61,11 @@ func bulkLoadOptions(o CoreOptions) badger.Options {
 	b := baseOptions(o).WithLogger(nil).
 		WithMemTableSize(16 << 20).WithValueLogFileSize(16 << 20).WithBlockCacheSize(8 << 20).WithIndexCacheSize(8 << 20)
 	b.TableSizeMultiplier = 1 // else it builds tables 32 times that size, in memory
-	return withNodeTables(b, math.MaxInt64)
+	b = withNodeTables(b, math.MaxInt64)
+	if o.Small { // its cache holds few blocks, so nearly every read unpacks one
+		return b.WithCompression(options.Snappy).WithBlockSize(4 << 10)
+	}
+	return b
 }
 
 // withNodeTables sets the format of a node's new tables, for a store of total bytes. Each table takes a descriptor

@@ -2,6 +2,7 @@ package tables
 
 import (
 	"context"
+	"errors"
 	"io"
 	"iter"
 	"slices"
@@ -14,22 +15,28 @@ import (
 func Audit(
 	ctx context.Context, changes iter.Seq2[protocol.Change, error], create func(name string) (io.WriteCloser, error),
 ) (Table, error) {
-	t := auditLog
-	t.rows = func(_ *snapshot, emit func(*protocol.Change) error) error {
-		for c, err := range changes {
-			if err != nil {
-				return err
-			}
-			if err := ctx.Err(); err != nil {
-				return err
-			}
-			if err := emit(&c); err != nil {
-				return err
-			}
-		}
-		return nil
+	f, err := createCSV(auditLog.describe(), create)
+	if err != nil {
+		return Table{}, err
 	}
-	return t.write(nil, create)
+	err = addChanges(ctx, f, changes)
+	_, closeErr := f.close()
+	return f.Table, errors.Join(err, closeErr)
+}
+
+func addChanges(ctx context.Context, f *csvFile, changes iter.Seq2[protocol.Change, error]) error {
+	for c, err := range changes {
+		if err != nil {
+			return err
+		}
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if err := f.add(encodeRecord(auditLog.cells(&c))); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 var outcomes = map[protocol.Outcome]string{protocol.Done: "done", protocol.Refused: "refused", protocol.Seen: "viewed"}

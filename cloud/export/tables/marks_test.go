@@ -121,7 +121,8 @@ func TestAFailedWriteFailsTheExport(t *testing.T) {
 	for _, failing := range []string{"tables/residents.txt", "tables/load-sqlite.sql", "import/residents-1.xlsx"} {
 		open := 0
 		c.County().Look(func(r protocol.Reader) error {
-			_, err := tables.Write(t.Context(), r, services(), func(name string) (io.WriteCloser, error) {
+			shared := tablestest.Share(r)
+			_, err := tables.Write(t.Context(), shared, shared.View, services(), func(name string) (io.WriteCloser, error) {
 				open++
 				return fileOnDisk{full: name == failing, open: &open}, nil
 			}, tablestest.SkipNothing)

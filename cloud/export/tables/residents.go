@@ -12,18 +12,18 @@ type linkedRecord struct {
 	first bool // of the person's records
 }
 
-func linkedRecords(s *snapshot, emit func(*linkedRecord) error) error {
-	return each(s, care.ResidentsByRecent, func(f *care.Found[care.Person]) error {
-		about, err := s.subjectOf(f.Ref.ID)
-		if err != nil {
-			return err
-		}
-		all, err := care.StoredRecords(s.all, f.Ref.ID)
-		if err != nil {
-			return err
-		}
-		return emit(&linkedRecord{subject: about, Person: f.Value, first: all[0].Ref == f.Ref})
-	})
+var linkedRecords = expand(indexed[care.Person](care.ResidentsByRecent), readLinkedRecord)
+
+func readLinkedRecord(s *snapshot, f *care.Found[care.Person]) ([]linkedRecord, error) {
+	about, err := s.subjectOf(f.Ref.ID)
+	if err != nil {
+		return nil, err
+	}
+	all, err := care.StoredRecords(s.all, f.Ref.ID)
+	if err != nil {
+		return nil, err
+	}
+	return []linkedRecord{{subject: about, Person: f.Value, first: all[0].Ref == f.Ref}}, nil
 }
 
 // resident is a person, with the details of all of their records.

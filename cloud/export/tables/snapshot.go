@@ -1,94 +1,85 @@
 package tables
 
 import (
-	"context"
-	"fmt"
 	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
 
-// snapshot reads the records as the product does: linked residents are one person, and concurrent edits are merged.
+// snapshot reads the records as the product does: linked residents are one person, and concurrent edits are merged. It
+// serves one worker of a pass.
 type snapshot struct {
-	ctx      context.Context
-	services []care.Service
-	engine   *care.Engine
-	stored   protocol.Reader
-	skip     Skip
-	file     string // that is being written
-
+	*county
+	stored  protocol.Reader
 	all     protocol.Reader // with what was entered in error
 	current protocol.Reader // without it, as clinical rules read
-}
 
-func newSnapshot(ctx context.Context, r protocol.Reader, services []care.Service, skip Skip) (*snapshot, error) {
-	engine, err := care.NewEngine(nil, care.InCounty, nil, services) // it runs no action, and so needs no store
-	if err != nil {
-		return nil, fmt.Errorf("open the services: %w", err)
-	}
-	return &snapshot{ctx: ctx, services: services, engine: engine, stored: r, skip: skip}, nil
+	record  protocol.Record // that the pass has reached
+	rows    map[any]any     // what the sources have made of it
+	chart   protocol.Reader // current, for its summaries, which share the lists that they read
+	visited int
 }
 
 // readerLife is after how many records the readers are replaced. They remember each person whom they have met.
 const readerLife = 256
 
-// each visits every record of an index that has no fields.
-func each[T any](s *snapshot, index protocol.Query, visit func(*care.Found[T]) error) error {
-	n := 0
-	for record, err := range care.Every(s.engine.Linked(s.stored), index) {
-		if err != nil {
-			return fmt.Errorf("scan %s: %w", index.Kind, err)
-		}
-		if err := s.ctx.Err(); err != nil {
+func (s *snapshot) moveTo(record protocol.Record) {
+	if s.visited%readerLife == 0 {
+		s.all, s.current = s.engine.Linked(s.stored), s.engine.ConnectorReader(s.stored)
+	}
+	s.record, s.chart = record, care.NewSummaryReader(s.current)
+	s.visited++
+	clear(s.rows)
+}
+
+// source derives rows from each record of an index that has no fields. A kind has one such index in all sources.
+type source[R any] struct {
+	index protocol.Query
+	// each passes the rows of the snapshot's current record to emit, and stops at the first error.
+	each func(s *snapshot, emit func(*R) error) error
+}
+
+// indexed has a row for each record of an index, as it is.
+func indexed[T any](index protocol.Query) source[care.Found[T]] {
+	return source[care.Found[T]]{index, func(s *snapshot, emit func(*care.Found[T]) error) error {
+		f := care.Found[T]{Record: s.record}
+		if err := s.record.Head().Decode(&f.Value); err != nil {
 			return err
 		}
-		if n%readerLife == 0 {
-			s.all, s.current = s.engine.Linked(s.stored), s.engine.ConnectorReader(s.stored)
-		}
-		n++
-		fault := visitRecord(record, visit)
-		if fault == nil {
-			continue
-		}
-		if err := s.skip(s.file, record.Ref, fault); err != nil {
-			return fmt.Errorf("read a %s: %w", index.Kind, err)
-		}
-	}
-	return nil
+		return emit(&f)
+	}}
 }
 
-func visitRecord[T any](record protocol.Record, visit func(*care.Found[T]) error) error {
-	f := care.Found[T]{Record: record}
-	if err := record.Head().Decode(&f.Value); err != nil {
-		return err
-	}
-	return visit(&f)
-}
+func records[T any](kind protocol.Kind) source[care.Found[T]] { return indexed[T](care.AllOf(kind)) }
 
-// records has a row for each record of a kind, as it is.
-func records[T any](kind protocol.Kind) source[care.Found[T]] {
-	return func(s *snapshot, emit func(*care.Found[T]) error) error {
-		return each(s, care.AllOf(kind), emit)
-	}
-}
-
-// expand replaces each row of a source by those that read gives.
+// expand replaces each row of a source by those that read gives. It reads them once, and gives each table a
+// shallow copy.
 func expand[P, R any](parents source[P], read func(*snapshot, *P) ([]R, error)) source[R] {
-	return func(s *snapshot, emit func(*R) error) error {
-		return parents(s, func(parent *P) error {
-			rows, err := read(s, parent)
-			if err != nil {
+	type outcome struct {
+		rows  []R
+		fault error // behind them
+	}
+	return source[R]{parents.index, func(s *snapshot, emit func(*R) error) error {
+		made, known := s.rows[&read].(*outcome)
+		if !known {
+			made = &outcome{}
+			made.fault = parents.each(s, func(parent *P) error {
+				rows, err := read(s, parent)
+				if err == nil {
+					made.rows = append(made.rows, rows...)
+				}
+				return err
+			})
+			s.rows[&read] = made
+		}
+		for _, row := range made.rows {
+			if err := emit(&row); err != nil {
 				return err
 			}
-			for i := range rows {
-				if err := emit(&rows[i]); err != nil {
-					return err
-				}
-			}
-			return nil
-		})
-	}
+		}
+		return made.fault
+	}}
 }
 
 // part is an element of a list in another row.

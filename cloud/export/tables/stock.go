@@ -39,22 +39,25 @@ type movement struct {
 	position int
 }
 
+// walkLedgers streams, since a pharmacy's ledgers may be too long to hold.
+func walkLedgers(s *snapshot, emit func(*movement) error) error {
+	return stockedMedicines.each(s, func(k *stocked) error {
+		position := 0
+		return k.pharmacy.WalkLedger(s.all, k.medicine, func(l *prescription.LedgerLine) error {
+			if err := s.ctx.Err(); err != nil {
+				return err
+			}
+			position++
+			return emit(&movement{*k, *l, position})
+		})
+	})
+}
+
 var stockMovements = table[movement]{
 	name:    "stock_movements",
 	key:     "organisation_id, medicine_id, position",
 	meaning: "One row for each batch of each entry in a stock ledger. A mistake is corrected by a further entry.",
-	rows: func(s *snapshot, emit func(*movement) error) error {
-		return stockedMedicines(s, func(k *stocked) error {
-			position := 0
-			return k.pharmacy.WalkLedger(s.all, k.medicine, func(l *prescription.LedgerLine) error {
-				if err := s.ctx.Err(); err != nil {
-					return err
-				}
-				position++
-				return emit(&movement{*k, *l, position})
-			})
-		})
-	},
+	rows:    source[movement]{stockedMedicines.index, walkLedgers},
 	cells: func(r *movement) []cell {
 		l, m := &r.line, &r.line.Movement
 		var cost care.Fen

@@ -50,7 +50,7 @@ var allergies = table[part[resident, allergy]]{
 	filter:  stillHolds,
 	rows: expand(people, func(s *snapshot, p *resident) ([]part[resident, allergy], error) {
 		var out []allergy
-		summary, err := chart.SummaryOf(s.current, p.filedAs, "allergy")
+		summary, err := chart.SummaryOf(s.chart, p.filedAs, "allergy")
 		if err != nil {
 			return nil, err
 		}
@@ -91,7 +91,7 @@ var conditions = table[part[resident, condition]]{
 	filter:  "on_problem_list",
 	rows: expand(people, func(s *snapshot, p *resident) ([]part[resident, condition], error) {
 		var out []condition
-		summary, err := chart.SummaryOf(s.current, p.filedAs, "condition")
+		summary, err := chart.SummaryOf(s.chart, p.filedAs, "condition")
 		if err != nil {
 			return nil, err
 		}
@@ -132,7 +132,7 @@ var longTermMedicines = table[part[resident, medicineInUse]]{
 	filter:  stillHolds,
 	rows: expand(people, func(s *snapshot, p *resident) ([]part[resident, medicineInUse], error) {
 		var out []medicineInUse
-		summary, err := chart.SummaryOf(s.current, p.filedAs, "medicine")
+		summary, err := chart.SummaryOf(s.chart, p.filedAs, "medicine")
 		if err != nil {
 			return nil, err
 		}

@@ -1,16 +1,18 @@
 // Package tables writes a county's records as tables for SQLite and PostgreSQL, and as workbooks that another county
 // imports. docs/reference/export-tables.md describes the files.
 //
-// Each table is one declaration, from which its rows, its DDL and its dictionary entry come. A pass holds the records of
-// at most one resident in memory.
+// Each table is one declaration, from which its rows, its DDL and its dictionary entry come. All tables and
+// workbooks that derive from one index are written in one pass over it, on every core.
 package tables
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
 
+	"xiangyi/cloud/export/internal/ordered"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
@@ -42,8 +44,16 @@ type Skip func(file string, record protocol.Ref, fault error) error
 
 // declared is a table of any row type.
 type declared interface {
-	describe() Table
-	write(*snapshot, createFunc) (Table, error)
+	open(createFunc) (*output, error)
+}
+
+// output is a table or a series of workbooks that is being written.
+type output struct {
+	file  string
+	index protocol.Query
+	// prepare makes the rows of the snapshot's current record, and hands the steps that write them to then.
+	prepare func(s *snapshot, then func(ordered.Step)) error
+	close   func() ([]Table, error)
 }
 
 var recordTables = []declared{
@@ -56,32 +66,41 @@ var recordTables = []declared{
 	stockMovements, stockBatches,
 }
 
-// Write writes every table but the audit log, the scripts that load them, and the workbooks, one file at a time. r is
-// the stored reader of one snapshot. The scripts also load the file that Audit writes.
+// Write writes every table but the audit log, the scripts that load them, and the workbooks. r is the stored reader of
+// one snapshot, and view gives further ones. The scripts also load the file that Audit writes.
 func Write(
-	ctx context.Context, r protocol.Reader, services []care.Service, create func(name string) (io.WriteCloser, error), skip Skip,
-) ([]Table, error) {
-	s, err := newSnapshot(ctx, r, services, skip)
+	ctx context.Context, r protocol.Reader, view ordered.View, services []care.Service,
+	create func(name string) (io.WriteCloser, error), skip Skip,
+) (written []Table, err error) {
+	engine, err := care.NewEngine(nil, care.InCounty, nil, services) // it runs no action, and so needs no store
+	if err != nil {
+		return nil, fmt.Errorf("open the services: %w", err)
+	}
+	outputs, err := openOutputs(engine.Linked(r), create)
+	if err == nil {
+		err = (&county{ctx: ctx, services: services, engine: engine, view: view, skip: skip}).fill(r, outputs)
+	}
+	for _, o := range outputs {
+		files, closeErr := o.close()
+		written, err = append(written, files...), errors.Join(err, closeErr)
+	}
 	if err != nil {
 		return nil, err
 	}
-	var written []Table
+	return written, writeScripts(slices.Concat(written[:len(recordTables)], []Table{auditLog.describe()}), create)
+}
+
+// openOutputs also returns those that it opened before an error.
+func openOutputs(r protocol.Reader, create createFunc) (outputs []*output, _ error) {
 	for _, t := range recordTables {
-		s.file = t.describe().File
-		described, err := t.write(s, create)
+		o, err := t.open(create)
 		if err != nil {
-			return nil, err
+			return outputs, err
 		}
-		written = append(written, described)
+		outputs = append(outputs, o)
 	}
-	if err := writeScripts(append(slices.Clone(written), auditLog.describe()), create); err != nil {
-		return nil, err
-	}
-	books, err := writeWorkbooks(s, create)
-	if err != nil {
-		return nil, err
-	}
-	return append(written, books...), nil
+	books, err := openWorkbooks(r, create)
+	return append(outputs, books...), err
 }
 
 // writeFile closes the file whatever fill returns.

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"io"
 
+	"xiangyi/cloud/export/internal/ordered"
+	"xiangyi/protocol"
 	"xiangyi/protocol/care/service/people/bulkimport"
 	xlsx "xiangyi/protocol/codec/table"
 )
@@ -34,35 +36,33 @@ func (f *countedFile) Write(p []byte) (int, error) {
 	return n, err
 }
 
-func writeWorkbooks(s *snapshot, create createFunc) (written []Table, _ error) {
-	sheets, err := bulkimport.ExportSheets(s.engine.Linked(s.stored))
+func openWorkbooks(r protocol.Reader, create createFunc) (outputs []*output, _ error) {
+	sheets, err := bulkimport.ExportSheets(r)
 	if err != nil {
 		return nil, err
 	}
 	for _, sheet := range sheets {
-		s.file = "import/" + sheet.Name
-		w := workbooks{sheet: &sheet, create: create, maxRows: bulkimport.MaxCountyRows, maxBytes: bulkimport.MaxCountyBytes - sizeMargin}
-		err := people(s, func(p *resident) error {
-			if p.inError {
-				return nil
-			}
-			rows, err := sheet.Rows(s.current, p.filedAs, &p.Person)
-			if err != nil {
-				return err
-			}
-			return w.add(rows)
-		})
-		if err != nil {
-			_ = w.end() // the first error says more
-			return nil, fmt.Errorf("write the workbook of %s: %w", sheet.Name, err)
-		}
-		if err := w.end(); err != nil {
-			return nil, err
-		}
-		written = append(written, w.written...)
+		w := &workbooks{sheet: &sheet, create: create, maxRows: bulkimport.MaxCountyRows, maxBytes: bulkimport.MaxCountyBytes - sizeMargin}
+		outputs = append(outputs, &output{file: "import/" + sheet.Name, index: people.index, prepare: w.prepare, close: w.close})
 	}
-	return written, nil
+	return outputs, nil
 }
+
+func (w *workbooks) prepare(s *snapshot, then func(ordered.Step)) error {
+	return people.each(s, func(p *resident) error {
+		if p.inError {
+			return nil
+		}
+		rows, err := w.sheet.Rows(s.current, p.filedAs, &p.Person)
+		if err != nil {
+			return err
+		}
+		then(func() error { return w.add(rows) })
+		return nil
+	})
+}
+
+func (w *workbooks) close() ([]Table, error) { return w.written, w.end() }
 
 // add writes one resident's rows.
 func (w *workbooks) add(rows [][]string) error {

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"xiangyi/cloud/export"
+	"xiangyi/cloud/export/tables/tablestest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
@@ -52,8 +53,10 @@ func (f *fixture) ownExport() (dir, resources string) {
 	feed, err := f.county.Model.Next(context.Background(), 0, int(f.county.Model.Last()), protocol.AllValues)
 	f.must(err)
 	f.county.Look(func(r protocol.Reader) error {
+		shared := tablestest.Share(r)
 		manifest, err := export.Write(f.t.Context(), dir, &export.Progress{}, export.Source{
-			Snapshot: r,
+			Snapshot: shared,
+			View:     shared.View,
 			Ledger:   modelLedger{r, feed},
 			Blobs:    blobs{},
 			Services: serviceregistry.Services(),

@@ -31,7 +31,8 @@ func Export(t *testing.T, store protocol.Store, services []care.Service) (dir st
 		return os.Create(filepath.Join(dir, name))
 	}
 	check(t, store.View(t.Context(), func(r protocol.Reader) (err error) {
-		written, err = tables.Write(t.Context(), r, services, create, SkipNothing)
+		shared := Share(r)
+		written, err = tables.Write(t.Context(), shared, shared.View, services, create, SkipNothing)
 		return err
 	}))
 	items, err := store.Next(t.Context(), 0, int(store.Last()), func(*protocol.Change) bool { return false })
