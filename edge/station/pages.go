@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"net/http"
 	"path/filepath"
 	"slices"
@@ -156,18 +155,15 @@ func (s *Station) freshForStaff(ctx context.Context) screen.Freshness {
 	if slices.Contains(line.Stuck[:], true) {
 		f.Sync.Reason = cmp.Or(f.Sync.Reason, fleet.Stuck.Words())
 	}
-	f.Warning = cmp.Or(f.Warning, s.clockWarning(), loadWarning(line.Fresh.Unwalked))
+	f.Warning = cmp.Or(f.Warning, s.clockWarning())
+	if line.Fresh.Unwalked > fewCharts {
+		f.Loading = line.Fresh.Unwalked
+	}
 	return f
 }
 
-// loadWarning shows the progress of a first load. A few missing charts are no load: each says so on its own pages.
-func loadWarning(charts int) string {
-	const few = 50
-	if charts <= few {
-		return ""
-	}
-	return fmt.Sprintf("正在从县里下载居民档案，还剩 %d 份。来就诊的居民会先下载。", charts)
-}
+// fewCharts are no first load: each missing one says so on its own pages.
+const fewCharts = 50
 
 // ops is the operators' door of this station. It serves people whatever its line
 // does, and so is ready while its disk is.

@@ -91,6 +91,7 @@ type Freshness struct {
 	Bell Bell // not shown: a call is one of Chrome.Alarms
 
 	Warning string // zh-CN, at the top of staff's pages: this site's records are incomplete
+	Loading int    // charts that a first load has yet to bring
 }
 
 // Bell is that somebody at a terminal calls for the doctor.
