@@ -9,7 +9,7 @@ export GOFLAGS := -trimpath -gcflags=all=-dwarf=false $(GOFLAGS) '-toolexec=env 
 # in which they compute most keep it, and seal needs it to keep keys out of a panic's trace.
 # The gate runs the same tests with inlining, as the programs are shipped.
 INLINED := std github.com/go-json-experiment/... xiangyi/devices/voicecommand xiangyi/protocol/seal
-demo test costs: GOFLAGS += '-gcflags=all=-dwarf=false -l' $(INLINED:%=-gcflags=%=-dwarf=false)
+demo test: GOFLAGS += '-gcflags=all=-dwarf=false -l' $(INLINED:%=-gcflags=%=-dwarf=false)
 PREFIX ?= /usr/local
 VERSION ?= 0.$(shell TZ=UTC git log -1 --date=format-local:%Y%m%d.%H%M%S --format=%cd 2>/dev/null || echo 0)
 DIST ?= dist
@@ -51,7 +51,7 @@ dist: ## tarballs, deb and rpm for amd64 and arm64, into dist/; set VERSION, ARC
 test: ## short tests, except of the packages that play a whole county or week; and the test of costs
 	@all=$$($(GO) list ./...) && $(GO) test -short -vet=off $(AT_ONCE) \
 		$$(echo "$$all" | grep -vxF $(patsubst ./%,-e xiangyi/%,$(call listed,county)))
-	@$(COSTS)
+	@$(COSTS) -inlined=false
 
 COSTS = $(GO) test -vet=off -run '^TestCosts' ./cmd/sandbox/sample
 

@@ -18,7 +18,10 @@ import (
 	"xiangyi/protocol/care/service/people/identity"
 )
 
-var updateCosts = flag.Bool("update", false, "rewrite "+costsFile)
+var (
+	updateCosts = flag.Bool("update", false, "rewrite "+costsFile)
+	inlined     = flag.Bool("inlined", true, "the build inlines, as the programs' does; otherwise more escapes to the heap")
+)
 
 const (
 	costsFile = "testdata/costs.txt"
@@ -69,6 +72,11 @@ func TestCosts(t *testing.T) {
 	check(t, err)
 	want, err := parseCosts(string(text))
 	check(t, err)
+	if !*inlined {
+		for i := range got {
+			got[i].cost[kibibytes] = want.of(got[i].name)[kibibytes]
+		}
+	}
 	for _, difference := range got.differences(want) {
 		t.Error(difference)
 	}
@@ -83,7 +91,7 @@ func runAlone(t *testing.T) {
 	self, err := os.Executable()
 	check(t, err)
 	child := exec.CommandContext(t.Context(), self, "-test.run=^TestCosts$", "-test.timeout=10m",
-		fmt.Sprint("-test.v=", testing.Verbose()), fmt.Sprint("-update=", *updateCosts))
+		fmt.Sprint("-test.v=", testing.Verbose()), fmt.Sprint("-update=", *updateCosts), fmt.Sprint("-inlined=", *inlined))
 	child.Env = append(os.Environ(), aloneVariable+"=1")
 	child.Stdout, child.Stderr = t.Output(), t.Output()
 	check(t, child.Run())
