@@ -1,0 +1,94 @@
+package visit
+
+import (
+	"cmp"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+)
+
+type noteInput struct {
+	Note care.ID `json:"note"`
+	Open bool    `json:"open,omitzero"` // the order form
+	FormStart
+}
+
+// Embedded is the body of the templates "visit/assets" and "visit/order", for another service's form.
+func (ports Ports) Embedded(l *care.Look, person care.ID, orders Orders) (Page, error) {
+	p := Page{Person: person, Orders: orders}
+	err := ports.addPrescribing(l, &p)
+	return p, err
+}
+
+func (ports Ports) savedOrders(l *care.Look, person care.ID, in noteInput) (Orders, error) {
+	if ports.OrdersFrom == nil {
+		return ports.Orders(l, person, in.Note)
+	}
+	return ports.OrdersFrom(l, person, in.Note, in.FormStart)
+}
+
+// review shows what was saved, with the prescribing checks, and takes the signature.
+func (ports Ports) review() care.View {
+	v := care.View{Name: "visit.review", Reads: 5, Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}
+	return care.Show(v, func(l *care.Look, in noteInput) (p Page, err error) {
+		p.Note, p.Editing = in.Note, in.Open
+		if p.Person, p.Content, err = ports.Note(l, in.Note); err != nil {
+			return p, err
+		}
+		p.Content.Title = "门诊病历"
+		if p.Prompts, err = chart.SummaryPrompts(l, p.Person, "/visit/note/"+string(in.Note)); err != nil {
+			return p, err
+		}
+		if ports.Warning != nil {
+			if p.Warning, err = ports.Warning(l, in.Note); err != nil {
+				return p, err
+			}
+		}
+		if p.Orders, err = ports.savedOrders(l, p.Person, in); err != nil {
+			return p, err
+		}
+		if err := ports.addPrescribing(l, &p); err != nil {
+			return p, err
+		}
+		if ports.Sections != nil {
+			if p.Sections, err = ports.Sections(l, p.Person, in.Note); err != nil {
+				return p, err
+			}
+		}
+		if ports.Progress != nil && l.Site() != protocol.County {
+			if p.Progress, err = ports.Progress(l, p.Person, in.Note); err != nil {
+				return p, err
+			}
+		}
+		if p.Author, err = otherAuthor(l, in.Note); err != nil {
+			return p, err
+		}
+		if p.Author != "" {
+			return p, nil
+		}
+		note, rec, err := care.Read(l, chart.VisitNoteKind, in.Note)
+		if err != nil {
+			return p, err
+		}
+		p.Uncoded, p.Conclusion = note.Code == "", &conclusion{rec.Head().String(), note.NoteText}
+		if err := p.addCall(l); err != nil {
+			return p, err
+		}
+		p.Signing, err = ports.Signing(l, append(p.Orders.Records(), chart.VisitNoteKind.Ref(in.Note))...)
+		return p, err
+	})
+}
+
+// otherAuthor names who wrote a note. It is empty for the viewer's own.
+func otherAuthor(l *care.Look, note care.ID) (string, error) {
+	v, err := care.ReadOrNone(l, chart.VisitNoteKind, note)
+	if err != nil {
+		return "", err
+	}
+	if v.By == l.Actor.ID {
+		return "", nil
+	}
+	author, err := care.ReadOrNone(l, care.StaffKind, v.By)
+	return cmp.Or(author.Name, string(v.By)), err
+}
