@@ -15,6 +15,7 @@ import (
 	"xiangyi/cloud/export/tables"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
 )
 
 // SkipNothing fails an export at the first fault.
@@ -31,8 +32,12 @@ func Export(t *testing.T, store protocol.Store, services []care.Service) (dir st
 		return os.Create(filepath.Join(dir, name))
 	}
 	check(t, store.View(t.Context(), func(r protocol.Reader) (err error) {
-		shared := Share(r)
-		written, err = tables.Write(t.Context(), shared, shared.View, services, create, SkipNothing)
+		view := func(look func(protocol.Reader) error) error { return store.View(t.Context(), look) }
+		if _, isModel := store.(*caretest.Model); isModel {
+			shared := Share(r)
+			r, view = shared, shared.View
+		}
+		written, err = tables.Write(t.Context(), r, view, services, create, SkipNothing)
 		return err
 	}))
 	items, err := store.Next(t.Context(), 0, int(store.Last()), func(*protocol.Change) bool { return false })
