@@ -33,10 +33,11 @@ func (r *Reads) Repaint() *Reads {
 	return &Reads{audited: r.audited}
 }
 
-// noteShown notes a record that the view may show. Some are read and not shown, which only causes a needless entry.
+// noteShown notes a record that the view may show. Some are read and not shown, so this never stands for having
+// shown a person: the view names those.
 func (r *liveReads) noteShown(kind protocol.Kind, subject ID) {
 	if subject != "" {
-		r.facts[factHash("person", string(subject))] = true
+		r.facts[factHash("read", string(subject))] = true
 		r.facts[factHash("kind", string(kind))] = true
 	}
 }
@@ -52,7 +53,7 @@ func (l *Look) newFacts(order protocol.Order, today time.Time) *auditedFacts {
 	order.Count = 0
 	now := &auditedFacts{basis: auditBasis{order, today.Unix()}, facts: l.live.facts}
 	for person := range l.people {
-		now.facts[factHash("person", string(person))] = true
+		now.facts[factHash("shown", string(person))] = true
 	}
 	for person, shut := range l.clearance.openings {
 		if shut == nil {
@@ -64,7 +65,7 @@ func (l *Look) newFacts(order protocol.Order, today time.Time) *auditedFacts {
 		return now
 	}
 	maps.Copy(now.facts, earlier.facts)
-	if len(now.facts) == len(earlier.facts) {
+	if unnamed := l.rows > 0; !unnamed && len(now.facts) == len(earlier.facts) { // an unnamed row may be anybody's
 		return nil
 	}
 	return now

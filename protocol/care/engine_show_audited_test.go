@@ -13,6 +13,7 @@ func TestRepaintIsAuditedOnlyIfItShowsSomethingNew(t *testing.T) {
 	slip := care.Kind{KindSpec: protocol.KindSpec{Kind: "slip", Class: protocol.ClassPersonal, Retention: protocol.RetainClinical}}
 	var shown []protocol.Ref
 	var listed []care.ID
+	var unnamed int
 	var purpose protocol.Purpose
 	view := care.View{Name: "slips.board", Roles: care.Roles(care.Doctor), Purpose: care.ForCare, Personal: true}
 	board := care.Show(view, func(l *care.Look, _ struct{}) (int, error) {
@@ -21,7 +22,7 @@ func TestRepaintIsAuditedOnlyIfItShowsSomethingNew(t *testing.T) {
 				return 0, err
 			}
 		}
-		l.Saw("", len(shown))
+		l.Saw("", unnamed)
 		l.Listed(listed...)
 		l.LogPurpose(purpose)
 		return len(shown), nil
@@ -45,7 +46,11 @@ func TestRepaintIsAuditedOnlyIfItShowsSomethingNew(t *testing.T) {
 		{"no change", func() {}, false},
 		{"a second note", show("note", "n2", "anna"), false},
 		{"another kind", show("slip", "s1", "anna"), true},
-		{"a person whom the view does not name", show("note", "n3", "ben"), true},
+		{"a person whom the view only reads", show("note", "n3", "ben"), true},
+		{"and then shows", func() { listed = []care.ID{"ben"} }, true},
+		{"a row that names nobody", func() { unnamed = 1 }, true},
+		{"or another such row", func() {}, true},
+		{"without it", func() { unnamed = 0 }, false},
 		{"a person whom it only names", func() { listed = []care.ID{"carl"} }, true},
 		{"that person leaves", func() { listed = nil }, false},
 		{"and returns", func() { listed = []care.ID{"carl"} }, false},
