@@ -138,7 +138,7 @@ func (n *Node) stopped(ctx context.Context) (out []nodeapi.Stopped, err error) {
 		for i := 0; i < len(all) && err == nil; i++ {
 			err = care.MayGive(r, all[i].Name)
 			if refusal, refused := protocol.AsRefusal(err); refused {
-				out, err = append(out, nodeapi.Stopped{all[i].Name, refusal.Code}), nil
+				out, err = append(out, nodeapi.Stopped{Partner: all[i].Name, Code: refusal.Code}), nil
 			}
 		}
 		return err

@@ -24,7 +24,7 @@ func (n *Node) copyState() nodeapi.CopyState {
 	}
 	n.copyFaults.mu.Lock()
 	defer n.copyFaults.mu.Unlock()
-	s := nodeapi.CopyState{n.copies.Missing(), n.copyFaults.round, n.copies.Damage()}
+	s := nodeapi.CopyState{Missing: n.copies.Missing(), Fault: n.copyFaults.round, Damage: n.copies.Damage()}
 	if s.Fault == "" && n.copyFaults.unscrubbed {
 		s.Fault = "their copies could not be verified: the log says why"
 	}

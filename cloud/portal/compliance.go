@@ -40,5 +40,5 @@ func (p *Portal) saveCompliance(w http.ResponseWriter, r *http.Request) {
 
 func (p *Portal) operateCompliance(r *http.Request, who protocol.Actor) (any, error) {
 	f, err := p.compliance(r.Context(), who, r.PostFormValue("from"), r.PostFormValue("to"))
-	return nodeapi.Audited{f.Name, f.Data}, err
+	return nodeapi.Audited{Name: f.Name, File: f.Data}, err
 }

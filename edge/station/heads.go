@@ -31,7 +31,7 @@ type heads struct {
 func (h *heads) state() stationapi.HeadState {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return stationapi.HeadState{h.newest.Size, h.newest.At, h.lost, h.broken}
+	return stationapi.HeadState{Size: h.newest.Size, At: h.newest.At, Lost: h.lost, Broken: h.broken}
 }
 
 // evidence is uplink.Config.Head. The county knows its own keys.

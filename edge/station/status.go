@@ -88,7 +88,7 @@ func (s *Station) status() (stationapi.Status, error) {
 		if err != nil {
 			return st, err
 		}
-		st.Lanes = append(st.Lanes, stationapi.Lane{tail, held})
+		st.Lanes = append(st.Lanes, stationapi.Lane{Tail: tail, Held: held})
 	}
 	if st.Position, err = s.store.Position(); err != nil {
 		return st, err

@@ -30,7 +30,7 @@ func setAsideIn(folders ...string) (out []stationapi.Unread) {
 		}
 		for _, e := range entries {
 			if about, err := e.Info(); err == nil {
-				out = append(out, stationapi.Unread{filepath.Join(folder, e.Name()), about.ModTime()})
+				out = append(out, stationapi.Unread{Path: filepath.Join(folder, e.Name()), At: about.ModTime()})
 			}
 		}
 	}
