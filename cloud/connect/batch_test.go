@@ -288,6 +288,7 @@ func TestAwaitEndsAtAChangeOrTheDueTime(t *testing.T) {
 				t.Fatal(err)
 			}
 			change.Stop()
+			synctest.Wait() // the booking has ended before the next begins
 			if took := time.Since(began); took != tc.want {
 				t.Errorf("%+v: waited %v", tc, took)
 			}
