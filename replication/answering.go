@@ -16,6 +16,8 @@ type Answering struct {
 	Look   func(context.Context, func(*store.Snapshot) error) error
 	Mend   func(site protocol.Site, offer []byte) error // ErrNotLeader: another node may take it
 	Return func(site protocol.Site, offer []byte) error // the same; nil: this county never came back from a backup
+	// Overtake applies Changes ahead of their journal; ErrNotLeader: the site asks again.
+	Overtake func(site protocol.Site, offer []byte) error
 	// Disown closes a journal before its site is told how much of it is here, as this node sees it;
 	// ErrNotLeader: the site asks again.
 	Disown func(site protocol.Site, inc protocol.Incarnation) error
@@ -56,6 +58,8 @@ func (n *Answering) Compare(ctx context.Context, site protocol.Site, request []b
 		err = n.Mend(site, q.Offer)
 	case q.What == AskReturn && n.Return != nil:
 		err = n.Return(site, q.Offer)
+	case q.What == AskOvertake && n.Overtake != nil:
+		err = n.Overtake(site, q.Offer)
 	default:
 		if q.What == AskLeaves {
 			err = n.Disown(site, q.Incarnation)

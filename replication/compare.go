@@ -21,6 +21,7 @@ import (
 //	5 leaves:  incarnation:u64be  u8 lane  after      of the site's own journal
 //	6 lanes:   n { site  incarnation:u64be  u8 lane }  how far each is held, as marks
 //	7 return:  an answer as PackAnswer makes it, with Changes of others (returned.go)
+//	8 overtake: the same, with Changes of the site that go ahead of its journal (overtake.go)
 type Compare struct {
 	Site     protocol.Site
 	Position protocol.Cursor
@@ -48,6 +49,8 @@ const (
 	AskLeaves Question = 5
 	AskLanes  Question = 6
 	AskReturn Question = 7
+
+	AskOvertake Question = 8
 )
 
 // Compared answers a Compare.
@@ -95,7 +98,7 @@ func AppendCompare(b []byte, q *Compare) []byte {
 	switch q.What {
 	case AskScopes:
 		return binary.AppendUvarint(binary.AppendUvarint(b, uint64(q.From)), uint64(q.To))
-	case AskOffer, AskLanes, AskReturn:
+	case AskOffer, AskLanes, AskReturn, AskOvertake:
 		return text(b, string(q.Offer))
 	case AskLeaves:
 		b = append(binary.BigEndian.AppendUint64(b, uint64(q.Incarnation)), byte(q.Lane))
@@ -119,7 +122,7 @@ func DecodeCompare(b []byte) (Compare, error) {
 	switch q.What = Question(r.byte()); q.What {
 	case AskScopes:
 		q.From, q.To = int(uint32(r.uvarint())), int(uint32(r.uvarint()))
-	case AskOffer, AskLanes, AskReturn:
+	case AskOffer, AskLanes, AskReturn, AskOvertake:
 		q.Offer = []byte(r.text())
 	case AskLeaves:
 		q.Incarnation, q.Lane, q.From = protocol.Incarnation(r.u64()), protocol.Lane(r.byte()), int(uint32(r.uvarint()))

@@ -26,6 +26,8 @@ const mostWaits = 256
 type Ledger struct {
 	Lanes  func(s *store.Snapshot, site protocol.Site, inc protocol.Incarnation) ([protocol.Lanes]protocol.Seq, error)
 	Parked func(s *store.Snapshot, site protocol.Site) ([]protocol.Position, error) // nil: all of it was
+	// Overtaken lists the next Change of each lane in which later ones are stored already; nil: none ever is.
+	Overtaken func(s *store.Snapshot, site protocol.Site) ([]protocol.Position, error)
 	// Anew says how a site stands with a ledger that came back from a backup; nil: it never did.
 	Anew func(s *store.Snapshot, site protocol.Site, told protocol.Cursor) (Account, error)
 }
@@ -86,9 +88,24 @@ func Serve(s *store.Snapshot, ledger Ledger, p Pull) (Answer, error) {
 	}
 	// A node that is behind the station has nothing to compare.
 	if !a.More && !standing.Owes && len(a.Waits) < mostWaits && set.Name == p.Follows && s.Last() >= p.Position {
-		a.Compared, a.Digest = true, set.Digest
+		overtaken, err := ledger.overtaken(s, &p)
+		if err != nil {
+			return Answer{}, fmt.Errorf("serve: %w", err)
+		}
+		if !overtaken {
+			a.Compared, a.Digest = true, set.Digest
+		}
 	}
 	return a, nil
+}
+
+// overtaken reports whether the county's digest counts Changes that the station counts only once its journal follows.
+func (l Ledger) overtaken(s *store.Snapshot, p *Pull) (bool, error) {
+	if l.Overtaken == nil {
+		return false, nil
+	}
+	next, err := l.Overtaken(s, p.Site)
+	return slices.ContainsFunc(next, p.has), err
 }
 
 // walk reads scopes one after the other, as many as fit, those that the station

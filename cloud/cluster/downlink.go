@@ -111,8 +111,23 @@ func awaitConcern(ctx context.Context, feed protocol.Feed, p *replication.Pull, 
 	}
 }
 
+// View reads the county's records as this node has them.
+func (n *Node) View(ctx context.Context, look func(protocol.Reader) error) error {
+	return n.ledger.View(ctx, look)
+}
+
 func (n *Node) answering() *replication.Answering {
-	return &replication.Answering{Look: n.ledger.Snapshot, Mend: n.mend, Return: n.giveBack, Disown: n.disown, Ledger: ledger.Sites, Keys: n.keys, Rand: n.Rand, Now: n.Now}
+	return &replication.Answering{
+		Look:     n.ledger.Snapshot,
+		Mend:     n.mend,
+		Return:   n.onLeader("return", n.ledger.Return),
+		Overtake: n.onLeader("overtake", n.ledger.Overtake),
+		Disown:   n.disown,
+		Ledger:   ledger.Sites,
+		Keys:     n.keys,
+		Rand:     n.Rand,
+		Now:      n.Now,
+	}
 }
 
 // journal is the request "disown": a site closes one of its own.

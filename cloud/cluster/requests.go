@@ -102,11 +102,9 @@ func (n *Node) deeds(ctx context.Context, what string, request []byte) ([]byte, 
 		a, err := n.local.Do(ctx, q)
 		return json.Marshal(verdictOf(a, err))
 	case "return":
-		var p piece
-		if err := json.Unmarshal(request, &p); err != nil {
-			return nil, fmt.Errorf("request of another node: %w", err)
-		}
-		return json.Marshal(verdictOf(care.Answer{}, n.ledger.Return(p.Site, p.Packed)))
+		return answerPiece(request, n.ledger.Return)
+	case "overtake":
+		return answerPiece(request, n.ledger.Overtake)
 	case "disown":
 		var j journal
 		if err := json.Unmarshal(request, &j); err != nil {

@@ -12,30 +12,42 @@ import (
 
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
+	"xiangyi/protocol/care"
 )
 
 // A county that came back from a backup waits for its stations. Operators see at their door
 // for whom, and what nobody has any more; and they say that one will not come.
 
-// piece is the request "return": what a station gives back, passed on to the leader. A station
-// asks any node, and there are many pieces.
+// piece is the request "return" or "overtake": a station's Changes, passed on to the leader, since a station asks
+// any node.
 type piece struct {
 	Site   protocol.Site
 	Packed []byte
 }
 
-func (n *Node) giveBack(site protocol.Site, packed []byte) error {
-	err := n.ledger.Return(site, packed)
-	if !errors.Is(err, protocol.ErrNotLeader) {
-		return err
+// onLeader returns enter as any node can call it: a follower makes the request of that name.
+func (n *Node) onLeader(request string, enter func(protocol.Site, []byte) error) func(protocol.Site, []byte) error {
+	return func(site protocol.Site, packed []byte) error {
+		err := enter(site, packed)
+		if !errors.Is(err, protocol.ErrNotLeader) {
+			return err
+		}
+		ctx, cancel := context.WithTimeout(context.Background(), pieceTime)
+		defer cancel()
+		v, err := ask(ctx, n.gate, request, piece{site, packed})
+		if err != nil {
+			return fmt.Errorf("%w: %w", protocol.ErrNotLeader, err)
+		}
+		return v.error()
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), pieceTime)
-	defer cancel()
-	v, err := ask(ctx, n.gate, "return", piece{site, packed})
-	if err != nil {
-		return fmt.Errorf("%w: %w", protocol.ErrNotLeader, err)
+}
+
+func answerPiece(request []byte, enter func(protocol.Site, []byte) error) ([]byte, error) {
+	var p piece
+	if err := json.Unmarshal(request, &p); err != nil {
+		return nil, fmt.Errorf("request of another node: %w", err)
 	}
-	return v.error()
+	return json.Marshal(verdictOf(care.Answer{}, enter(p.Site, p.Packed)))
 }
 
 const pieceTime = 10 * time.Second

@@ -27,6 +27,7 @@ import (
 //	9 disown site, incarnation:u64be of the journal that takes no more frames
 //	10 incarnation  incarnation:u64be under which the county writes from here on
 //	11 epoch  a Restoration as JSON: the county went back to an older disk image
+//	12 overtake  site, and Changes of its own that go ahead of their lanes, as for mend
 //
 // Numbers are unsigned varints unless a width is given. They stay in logs that
 // other versions of this program replay, so a meaning never changes: a new one
@@ -46,6 +47,7 @@ const (
 
 	incarnationCommand commandKind = 10
 	epochCommand       commandKind = 11
+	overtakeCommand    commandKind = 12
 )
 
 // MaxCommand bounds one entry of the log. The consensus library counts

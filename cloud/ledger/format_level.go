@@ -26,7 +26,7 @@ import (
 //	8  values are compressed with a dictionary (seal.Cipher.SealRecord)
 //	9  the rules that came after 5569c4b0 apply to old records too
 //	10 the migrations that came after 1ac43363 (protocol/care/migrations.txt) apply
-//	11 those that came after fd3d6024 apply
+//	11 those that came after fd3d6024 apply, and alarms overtake their journals (overtake.go)
 //
 // A new level is one that the release after this one needs: raise protocol.SupportedLevel, name what came
 // with it above, and ask Ledger.Level before it is written. A command's byte that the

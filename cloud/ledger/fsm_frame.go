@@ -19,8 +19,9 @@ type frameTask struct {
 	raw    []byte // the frame as it came, for what parks
 	id     laneID
 	lane   *Lane
-	k      int  // next Change of the frame
-	since  bool // the county came back from a backup once
+	ahead  overtakers // of the frame's site
+	k      int        // next Change of the frame
+	since  bool       // the county came back from a backup once
 	status protocol.Status
 }
 
@@ -32,6 +33,9 @@ func (t *turn) newFrameTask(l *raft.Log, in *opened, done int) (*frameTask, erro
 	}
 	var err error
 	if task.lane, err = t.lane(task.id); err != nil {
+		return nil, err
+	}
+	if task.ahead, err = readOvertakers(t.b.Snapshot, f.Site); err != nil {
 		return nil, err
 	}
 	if done > 0 {
@@ -151,18 +155,39 @@ func (t *frameTask) step() (bool, error) {
 	}
 	c := &t.in.changes[t.k]
 	if c.Seq > t.lane.Seq {
-		if another, err := t.another(c); another || err != nil {
-			t.status = protocol.Fork
+		if err := t.advance(c); err != nil || t.status != protocol.OK {
 			return true, err
 		}
-		if err := t.take(c, t.in.faults[t.k]); err != nil {
-			return true, err
-		}
-		t.move(t.id, Lane{Seq: c.Seq, Hash: t.in.links[t.k].Chain, Ledger: t.here(), HLC: max(t.lane.HLC, c.HLC)})
-		t.observe(c.HLC)
 	}
 	t.k++
 	return t.k == len(t.in.changes), nil
+}
+
+// advance moves the lane past its next Change, unless another one stands at that position.
+func (t *frameTask) advance(c *protocol.Change) error {
+	another, err := t.another(c)
+	if err != nil {
+		return err
+	}
+	stored, same, err := t.overtook(c)
+	if err != nil {
+		return err
+	}
+	switch {
+	case another, stored && !same:
+		t.status = protocol.Fork
+		return nil
+	case stored:
+		err = t.release(c.Position)
+	default:
+		err = t.take(c, t.in.faults[t.k])
+	}
+	if err != nil {
+		return err
+	}
+	t.move(t.id, Lane{Seq: c.Seq, Hash: t.in.links[t.k].Chain, Ledger: t.here(), HLC: max(t.lane.HLC, c.HLC)})
+	t.observe(c.HLC)
+	return t.caughtUp()
 }
 
 // another reports whether others gave back something else under the name of a Change, when the county
@@ -228,7 +253,7 @@ func (t *frameTask) parkWhole() error {
 	}
 	t.move(t.id, Lane{Seq: f.First + protocol.Seq(f.Count) - 1, Hash: f.Last, Ledger: t.here(), HLC: t.lane.HLC})
 	t.k = int(f.Count)
-	return nil
+	return t.caughtUp()
 }
 
 func (t *frameTask) done() int { return t.k }

@@ -28,6 +28,7 @@ import (
 //	v cursor n                        violation of custody
 //	e site 0 inc lane                 seq: where the site says that the lane ends
 //	x site 0 inc                      the site does not own that journal: nothing more is taken of it
+//	o site                            {inc lane seq}: the last Change that is stored beyond each lane's mark
 //	T, t                              the proof log: proof_tree.go
 const (
 	rowApplied   = "A"
@@ -43,6 +44,8 @@ const (
 	rowViolation = "v"
 	rowEnded     = "e"
 	rowDisowned  = "x"
+
+	rowOvertakers = "o"
 )
 
 // errState means that a row of ours cannot be read: the disk gave wrong bytes.

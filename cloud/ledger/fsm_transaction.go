@@ -74,7 +74,7 @@ func (m *machine) read(l *raft.Log, hurry bool) (o opened) {
 		m.prepare(&o, hurry)
 	case batchCommand:
 		o.parts, o.reads, o.err = decodeBatch(m.keys, l.Data[1:])
-	case mendCommand:
+	case mendCommand, overtakeCommand:
 		o.changes, o.err = decodeMend(m.keys, l.Data[1:])
 	case returnCommand:
 		o, o.err = decodeReturn(m.keys, l.Data[1:])
@@ -263,6 +263,8 @@ func (t *turn) begin(l *raft.Log) (err error) {
 		t.task = &retryTask{turn: t, c: cutter{b: l.Data[1:]}, did: p.done > 0}
 	case mendCommand:
 		t.task = &mendTask{turn: t, o: &t.opened[t.at], at: p.done}
+	case overtakeCommand:
+		t.task = &overtakeTask{turn: t, o: &t.opened[t.at], at: p.done}
 	case returnCommand:
 		t.task = &returnTask{turn: t, o: &t.opened[t.at], at: p.done}
 	case giveUpCommand:

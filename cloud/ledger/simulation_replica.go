@@ -131,6 +131,11 @@ func (r *Replica) Return(site protocol.Site, packed []byte) error {
 	return r.ledger.Return(site, packed)
 }
 
+// Overtake is Ledger.Overtake.
+func (r *Replica) Overtake(site protocol.Site, packed []byte) error {
+	return r.ledger.Overtake(site, packed)
+}
+
 // Disown is Ledger.Disown.
 func (r *Replica) Disown(site protocol.Site, inc protocol.Incarnation) error {
 	return r.ledger.Disown(site, inc)

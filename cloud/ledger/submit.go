@@ -154,7 +154,7 @@ func (l *Ledger) lane(id laneID) (lane Lane, err error) {
 }
 
 // Sites says of stations what pulls are answered with.
-var Sites = replication.Ledger{Lanes: lanesOf, Parked: parkedOf, Anew: anewOf}
+var Sites = replication.Ledger{Lanes: lanesOf, Parked: parkedOf, Overtaken: overtakenOf, Anew: anewOf}
 
 func lanesOf(s *store.Snapshot, site protocol.Site, inc protocol.Incarnation) (out [protocol.Lanes]protocol.Seq, err error) {
 	all, err := HighWater(s, site, inc)

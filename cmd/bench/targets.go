@@ -64,7 +64,7 @@ var targets = map[string][]target{
 		{"sync.thin", "share_256k_resets", atLeast(0.7)},
 		{"sync.urgent", "p95_s", atMost(5)},
 		{"sync.urgent", "s_behind_50_people", atMost(2)},
-		{"sync.urgent", "s_behind_500_people", atMost(5)},
+		{"sync.urgent", "s_behind_500_people", atMost(1)},
 		{"sync.pull_reads", "node_idle", ratioAtMost(1.5)},
 		{"sync.pull_reads", "node_news", ratioAtMost(1.5)},
 		{"sync.pull_reads", "station_idle", ratioAtMost(1.5)},

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"xiangyi/cmd/internal/demo"
@@ -14,6 +15,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/records/media"
 	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/service/visits/alarm"
+	"xiangyi/replication"
 	"xiangyi/replication/blobs"
 )
 
@@ -86,8 +89,7 @@ func urgentFirst(r *run) error {
 	return nil
 }
 
-// crowd measures the alarm of the last of so many people who were registered offline. Registrations are urgent too, so
-// all of them go before it.
+// crowd measures the alarm of the last of so many people who were registered offline, with their consents.
 func (c *clinic) crowd(ctx context.Context, l line.Settings, people int) (time.Duration, error) {
 	c.line.Set(line.Settings{})
 	if err := c.drain(ctx); err != nil {
@@ -130,6 +132,7 @@ func (m *meeting) openClinic(ctx context.Context) (*clinic, error) {
 	}
 	up := m.uplink
 	up.Blobs, up.Errands = c.photos, c.errands
+	up.Alarms = replication.Alarms{Ringing: alarm.Ringing, Linked: care.Names}
 	up.NextErrands = func(ctx context.Context, _ int) error { return protocol.Pause(ctx, 100*time.Millisecond) }
 	_, c.stop, err = runUplink(ctx, up)
 	return c, err
@@ -184,10 +187,7 @@ func (c *clinic) alarms(ctx context.Context, person care.ID, n int) (took []time
 		if err := act(ctx, c.engine, villageDoctor, "exam.enter", vitalsigns.Entry{Person: person, Technique: vitalsigns.Techniques[0].Code, Systolic: "212", Diastolic: "128", Pulse: "96"}); err != nil {
 			return nil, err
 		}
-		if err := c.held(ctx, protocol.Urgent); err != nil {
-			return nil, err
-		}
-		if err := c.knows(ctx, person); err != nil {
+		if err := c.awaitAlarm(ctx, person, began); err != nil {
 			return nil, err
 		}
 		took = append(took, time.Since(began))
@@ -198,22 +198,34 @@ func (c *clinic) alarms(ctx context.Context, person care.ID, n int) (took []time
 	return took, nil
 }
 
-// knows waits until the county holds who somebody is.
-func (c *clinic) knows(ctx context.Context, person care.ID) error {
+// awaitAlarm waits until the county has an alarm of a person that was raised since a time, with their name and consent.
+func (c *clinic) awaitAlarm(ctx context.Context, person care.ID, since time.Time) error {
 	for {
-		changed, held := c.station.Changed(), false
-		err := c.station.View(ctx, func(r protocol.Reader) error {
-			p, err := r.Get(care.ResidentKind.Ref(person))
-			held = err == nil && p.Heads[0].Level != protocol.SavedHere
+		var arrived bool
+		err := c.node.View(ctx, func(r protocol.Reader) (err error) {
+			arrived, err = alarmArrived(r, person, since)
 			return err
 		})
-		if err != nil || held {
+		if err != nil || arrived {
 			return err
 		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return ctx.Err()
+		if err := protocol.Pause(ctx, 5*time.Millisecond); err != nil {
+			return err
 		}
 	}
+}
+
+func alarmArrived(r protocol.Reader, person care.ID, since time.Time) (bool, error) {
+	tasks, err := care.All(r, care.TaskKind, care.TasksByPerson.Where(string(person), "open"))
+	if err != nil {
+		return false, err
+	}
+	since = since.Truncate(time.Millisecond)
+	if !slices.ContainsFunc(tasks, func(t care.Found[care.Task]) bool { return !t.Value.Alarm.At.Before(since) }) {
+		return false, nil
+	}
+	if registered, err := care.Exists(r, care.ResidentKind.Ref(person)); !registered || err != nil {
+		return false, err
+	}
+	return care.Consented(r, person, care.ConsentHealth)
 }

@@ -40,6 +40,9 @@ func TestSeedsOfEachProfileHold(t *testing.T) {
 			if p.Rollback > 0 && (total.Epochs <= total.Commands || total.NodeRollbacks == 0) {
 				t.Errorf("no county recovered by itself, or no single node went back: %+v", total)
 			}
+			if p.Overtake > 0 && total.Overtakes == 0 {
+				t.Errorf("no alarm overtook its journal: %+v", total)
+			}
 			if total.Held == 0 || total.Conflicts == 0 || p.Slots > 0 && total.Sold == 0 || p.Kill > 0 && total.Crashes == 0 || p.Lose > 0 && total.Lost == 0 || p.Clone > 0 && total.Forks == 0 || p.Photos > 0 && total.Photos == 0 || p.Burn > 0 && total.Burnt == 0 || p.Offline > 0 && total.Separated == 0 {
 				t.Errorf("these seeds are too quiet: %+v", total)
 			}

@@ -24,11 +24,13 @@ import (
 	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/service/visits/alarm"
 	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/retry"
 	"xiangyi/protocol/seal"
+	"xiangyi/replication"
 	"xiangyi/replication/blobs"
 	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
@@ -171,7 +173,8 @@ func (s *Station) openUplink() error {
 	}
 	s.uplink, err = uplink.Open(uplink.Config{Site: s.Site, Store: s.store, Servers: doors, TLS: s.TLS, Clock: s.clock, Road: s.Road, Keys: s.keys,
 		County: &s.heads, Rand: s.Rand, Log: s.Log, Alarm: s.differed, Health: s.health, Head: s.heads.evidence, Damaged: s.damaged(),
-		Blobs: s.blobs, Errands: s.errands, NextErrands: s.nextErrands})
+		Alarms: replication.Alarms{Ringing: alarm.Ringing, Linked: care.Names},
+		Blobs:  s.blobs, Errands: s.errands, NextErrands: s.nextErrands})
 	return err
 }
 

@@ -45,6 +45,8 @@ type Config struct {
 	Damaged bool
 	// Alarm hears of each difference from the county's records; may be nil.
 	Alarm func(context.Context, replication.Difference)
+	// Alarms finds what overtakes a backlog; zero: nothing does.
+	Alarms replication.Alarms
 	// Health is replication.Downlink's; may be nil.
 	Health func(lost bool) []byte
 	// Clock is replication.Downlink's; may be nil.
@@ -61,6 +63,7 @@ type Uplink struct {
 	urgent, bulk  *replication.Sender
 	down          *replication.Downlink
 	resend        *resend
+	overtaking    *overtaking // nil without Alarms
 	stuck         atomic.Pointer[[protocol.Lanes]bool]
 }
 
@@ -90,6 +93,11 @@ func Open(c Config) (*Uplink, error) {
 	}
 	urgent := []protocol.Lane{protocol.Urgent, protocol.Clinical}
 	u.urgent = u.sender(u.first, urgent, nil)
+	if c.Alarms.Ringing != nil {
+		overtaker := &replication.Overtaker{Site: c.Site, Store: c.Store, Alarms: c.Alarms, Keys: c.Keys, Rand: c.Rand, MinPassed: minPassed}
+		u.overtaking = &overtaking{Link: u.first, overtaker: overtaker, log: c.Log, retry: make(chan struct{}, 1)}
+		u.urgent.Line = u.overtaking
+	}
 	u.bulk = u.sender(u.second, []protocol.Lane{protocol.Administrative, protocol.Media}, urgent)
 	return u, nil
 }
@@ -120,6 +128,10 @@ func (u *Uplink) Run(ctx context.Context) error {
 	runs := []func(context.Context) error{u.urgent.Run, u.bulk.Run, u.down.Run, u.watchProgress}
 	if u.Blobs != nil {
 		runs = append(runs, u.carry)
+	}
+	if u.overtaking != nil {
+		runs = append(runs, u.overtaking.run)
+		defer u.overtaking.pending.Wait()
 	}
 	ended := make(chan error, len(runs))
 	for _, f := range runs {

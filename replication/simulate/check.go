@@ -154,11 +154,19 @@ func (w *world) checkLanes(n *node, l *ledgerOf) {
 	for id, seqs := range lanes {
 		slices.Sort(seqs)
 		var marks [protocol.Lanes]protocol.Seq
+		var overtaken []protocol.Position
 		err := n.look(func(s *store.Snapshot) (err error) {
 			marks, err = n.replica.Sites().Lanes(s, id.site, id.inc)
+			if err != nil {
+				return err
+			}
+			overtaken, err = n.replica.Sites().Overtaken(s, id.site)
 			return err
 		})
-		if end := seqs[len(seqs)-1]; err != nil || marks[id.lane] < end {
+		// What overtook stays beyond the mark if no disk has the Changes before it any more.
+		next := protocol.Position{Site: id.site, Incarnation: id.inc, Lane: id.lane, Seq: marks[id.lane] + 1}
+		excused := slices.Contains(overtaken, next) && !w.anyDiskHas(next)
+		if end := seqs[len(seqs)-1]; err != nil || marks[id.lane] < end && !excused {
 			w.breaks("%s: lane %d of %s ends at %d and its mark at %d, %v", n.name, id.lane, id.site, end, marks[id.lane], err)
 		}
 		hash, whole := protocol.Genesis(id.site, id.inc, id.lane), true

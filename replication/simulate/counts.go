@@ -26,6 +26,7 @@ type Counts struct {
 	Epochs        int `json:"epochs"`        // that began while the county ran
 	Commands      int `json:"commands"`      // those of them that needed the operator
 	Unmounts      int `json:"unmounts"`      // starts of a station without its data disk
+	Overtakes     int `json:"overtakes"`     // alarms that were sent ahead of their journals
 }
 
 // Add sums up.
@@ -37,4 +38,5 @@ func (c *Counts) Add(d Counts) {
 	c.Burnt, c.Raised, c.Separated = c.Burnt+d.Burnt, c.Raised+d.Raised, c.Separated+d.Separated
 	c.Rollbacks, c.NodeRollbacks = c.Rollbacks+d.Rollbacks, c.NodeRollbacks+d.NodeRollbacks
 	c.Epochs, c.Commands, c.Unmounts = c.Epochs+d.Epochs, c.Commands+d.Commands, c.Unmounts+d.Unmounts
+	c.Overtakes += d.Overtakes
 }

@@ -168,7 +168,8 @@ func (w *world) answer(ctx context.Context, site protocol.Site, request []byte) 
 		return nil, errLost
 	}
 	w.counts.Pulls++
-	node := replication.Answering{Look: n.replica.Snapshot, Return: n.replica.Return, Disown: n.replica.Disown, Ledger: n.replica.Sites(), Keys: c.keys, Rand: w.random(), Now: n.clock}
+	node := replication.Answering{Look: n.replica.Snapshot, Return: n.replica.Return, Overtake: n.replica.Overtake,
+		Disown: n.replica.Disown, Ledger: n.replica.Sites(), Keys: c.keys, Rand: w.random(), Now: n.clock}
 	node.Mend = func(site protocol.Site, offer []byte) error {
 		c.report(func(j lossJudge) error { return j.ReportOffer(ctx, site, offer) })
 		if !n.up() {

@@ -13,6 +13,7 @@ type Profile struct {
 	Burn      int // weight: the county loses every node, and comes back from a backup
 	Rollback  int // weight: nodes return to older images of their disks
 	Unmount   int // weight: a station's data disk goes and returns
+	Overtake  int // weight: an alarm is sent ahead of its journal
 	Slots     int // of a hundred errands, those about slots alone
 	Photos    int // of a hundred others, those that bring a photo
 	Lists     int // of a thousand others, those that bring a list too long for the county
@@ -41,6 +42,7 @@ var Profiles = []Profile{
 	{Name: "restore", Kill: 30, Partition: 10, Clone: 25, Offline: 6, Released: 300, Drop: 40, Cut: 20, Tear: 4},
 	{Name: "rollback", Kill: 8, Partition: 10, Rollback: 2, Released: 300, Drop: 40, Repeat: 20, Cut: 20, Tear: 2},
 	{Name: "unmount", Kill: 8, Partition: 10, Unmount: 15, Drop: 40, Repeat: 20, Cut: 20, Tear: 2},
+	{Name: "overtake", Overtake: 80, Kill: 12, Partition: 20, Clone: 3, Lose: 5, Burn: 1, Slots: 10, Drop: 150, Repeat: 40, Cut: 40, Tear: 4},
 }
 
 // Named finds one.

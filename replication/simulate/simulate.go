@@ -31,6 +31,7 @@ type Replica interface {
 	Snapshot(context.Context, func(*store.Snapshot) error) error
 	Mend(site protocol.Site, offer []byte) error
 	Return(site protocol.Site, offer []byte) error
+	Overtake(site protocol.Site, offer []byte) error
 	Disown(site protocol.Site, inc protocol.Incarnation) error
 	// ComeBack makes the records, which are a backup's, those of a county that goes on.
 	// The first node writes the paper that the others follow.
@@ -271,6 +272,7 @@ func (w *world) acts(p *Profile) []act {
 	return []act{
 		{220, some((*station).work)},
 		{160, some((*station).send)},
+		{p.Overtake, some((*station).overtake)},
 		{220, w.deliver},
 		{180, some((*station).pull)},
 		{20, some((*station).tidy)},

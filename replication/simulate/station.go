@@ -18,31 +18,32 @@ import (
 // and its downlink. Two boxes of one name are a clone and its original.
 type station struct {
 	*world
-	name     protocol.Site
-	box      int
-	keys     seal.Keyring
-	disk     *store.Disk
-	backup   *store.Disk // an older copy of the disk
-	db       *store.DB   // nil: its process does not run
-	photos   *album
-	album    *blobs.Disk // of the backup
-	senders  [2]*replication.Sender
-	down     *replication.Downlink
-	progress replication.Progress
-	volumes  volumes
-	life     int           // how often it was started
-	offset   time.Duration // of its clock
-	full     bool          // its disk is
-	pulling  bool
-	carrying bool
-	suspect  bool // its clock was set, and it noticed
-	alone    bool // with what others wrote and the county lacks
-	later    bool
-	released bool // it runs the first release
-	due      []*errand
-	followed map[protocol.ID]bool
-	listed   string // the key of the newest list
-	lister   protocol.ID
+	name      protocol.Site
+	box       int
+	keys      seal.Keyring
+	disk      *store.Disk
+	backup    *store.Disk // an older copy of the disk
+	db        *store.DB   // nil: its process does not run
+	photos    *album
+	album     *blobs.Disk // of the backup
+	senders   [2]*replication.Sender
+	down      *replication.Downlink
+	overtaker *replication.Overtaker
+	progress  replication.Progress
+	volumes   volumes
+	life      int           // how often it was started
+	offset    time.Duration // of its clock
+	full      bool          // its disk is
+	pulling   bool
+	carrying  bool
+	suspect   bool // its clock was set, and it noticed
+	alone     bool // with what others wrote and the county lacks
+	later     bool
+	released  bool // it runs the first release
+	due       []*errand
+	followed  map[protocol.ID]bool
+	listed    string // the key of the newest list
+	lister    protocol.ID
 }
 
 func newStation(w *world, name protocol.Site, disk *store.Disk, photos *blobs.Disk, released bool) (*station, error) {
@@ -105,7 +106,7 @@ func (s *station) start() {
 	if !s.released {
 		s.down.Receipts = db.SignedReceipts
 	}
-	s.progress = replication.Progress{}
+	s.progress, s.overtaker = replication.Progress{}, s.newOvertaker()
 	s.down.Begin()
 	urgent := []protocol.Lane{protocol.Urgent, protocol.Clinical}
 	bulk := []protocol.Lane{protocol.Administrative, protocol.Media}
