@@ -146,19 +146,21 @@ func (b Books) invoicesOf(r protocol.Reader, person care.ID, most int, listed fu
 	return append(payable, past...), nil
 }
 
-// mayBeDebt reports whether the site that sold an order lists it as unpaid, or the reader cannot tell.
+// mayBeDebt reports whether the site that sold an order lists it as unpaid, or the reader cannot tell. A bill without a
+// Debt is settled, but another order may never have been sold at a counter.
 func mayBeDebt(r protocol.Reader, order care.ID) (bool, error) {
 	debt, err := care.ReadOrNone(r, billing.DebtKind, order)
 	if care.IsRefusal(err) {
 		return true, nil
 	}
-	return debt.Open, err
+	untracked := debt.Site == "" && care.OrderSource(order).Kind != billing.KindBill
+	return debt.Open || untracked, err
 }
 
 func anyInvoice(*billing.Invoice) bool { return true }
 
 // ordersOf names a person's orders, some of them twice: those with payments, newest first, and then the services' own.
-// paid has those that took money, and on which more can be due only as a Debt.
+// paid has those that took money, and that their service does not list as unpaid.
 func (b Books) ordersOf(r protocol.Reader, person care.ID) (orders []care.ID, paid map[care.ID]bool, _ error) {
 	payments, err := care.All(r, billing.PaymentKind, billing.PaymentsByPerson.For(person).NewestFirst())
 	if err != nil {
