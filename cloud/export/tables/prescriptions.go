@@ -11,21 +11,15 @@ import (
 
 type prescribed struct {
 	subject
-	prescription.Case
-	visit  care.ID
-	status string
-	lines  []prescription.LineReading
+	prescription.Reading
+	visit care.ID
 }
 
 var prescribedRows = expand(chartRecords[chart.Prescription](chart.KindPrescription), readPrescription)
 
 func readPrescription(s *snapshot, r *charted[chart.Prescription]) (_ []prescribed, err error) {
 	p := prescribed{subject: r.subject}
-	p.Case, p.lines, err = prescription.ReadLines(s.current, r.id)
-	if err != nil {
-		return nil, err
-	}
-	p.status, err = prescription.StatusLabel(s.current, &p.Case)
+	p.Reading, err = prescription.Read(s.current, r.id)
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +61,7 @@ var prescriptions = table[prescribed]{
 		return p.clinical(append(p.commonCells(),
 			text("state", p.State, "draft, second (signature due), sent (in review), returned, good (approved), "+
 				"handed (dispensed), stopped (cancelled) or void (expired)."),
-			text("status_label", p.status, "The finer status that staff pages show, in Chinese."),
+			text("status_label", p.Status, "The finer status that staff pages show, in Chinese."),
 			text("diagnosis", p.Diagnosis, "As on the prescription."),
 			text("icd10", p.Code, "ICD-10 codes, separated by commas."),
 			optional("herbal_doses", herbalDoses, "How many daily decoctions a herbal prescription has."),
@@ -86,7 +80,7 @@ var prescriptionLines = table[prescribedLine]{
 	key:     "prescription_id, position",
 	meaning: "One row for each medicine of a prescription.",
 	filter:  issuedFilter + " AND (line_state <> 'stopped' OR dispensed_pieces > 0)",
-	rows:    parts(prescribedRows, func(p *prescribed) []prescription.LineReading { return p.lines }),
+	rows:    parts(prescribedRows, func(p *prescribed) []prescription.LineReading { return p.Readings }),
 	cells: func(r *prescribedLine) []cell {
 		l := &r.value
 		return r.of.clinical(slices.Concat(r.of.commonCells(), lineCells(r.position, l), dosageCells(&l.Dosage, l.Unit), []cell{

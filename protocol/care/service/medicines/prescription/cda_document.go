@@ -40,9 +40,10 @@ func currentDocument(r protocol.Reader, id, hospital care.ID) (out parts.Current
 	if err != nil {
 		return out, err
 	}
-	if out.Document, err = sharedDocument(r, &c, lines, hospital); err != nil {
+	if out.Document, err = documentHeader(r, &c, hospital); err != nil {
 		return out, err
 	}
+	out.Document.Sections = documentSections(&c, lines)
 	review, err := r.Get(medicationrequest.ReviewKind.Ref(id))
 	if err != nil {
 		return out, err
@@ -68,7 +69,7 @@ func currentDocument(r protocol.Reader, id, hospital care.ID) (out parts.Current
 	return out, err
 }
 
-func sharedDocument(r protocol.Reader, c *rx.Case, lines []LineReading, hospital care.ID) (out cda.Document, err error) {
+func documentHeader(r protocol.Reader, c *rx.Case, hospital care.ID) (out cda.Document, err error) {
 	station, _, err := care.OrganisationAt(r, c.Site)
 	if err != nil {
 		return out, err
@@ -78,10 +79,7 @@ func sharedDocument(r protocol.Reader, c *rx.Case, lines []LineReading, hospital
 	}
 	out.Type, out.Version, out.Set, out.VisitID, out.Number = cda.Prescription, 1, string(c.ID), string(c.Note), c.Review.Code
 	out.Visit, out.Written = c.At.In(care.Zone), cmp.Or(c.Stop.At, c.Review.At).In(care.Zone)
-	if out.Reviewer, err = parts.SharedPerson(r, c.Review.Reviewer); err != nil {
-		return out, err
-	}
-	out.Sections, err = documentSections(r, c, lines)
+	out.Reviewer, err = parts.SharedPerson(r, c.Review.Reviewer)
 	return out, err
 }
 
@@ -111,7 +109,7 @@ func sharedRate(f chart.Frequency) (times, unit string) {
 	return strconv.Itoa(f.Times), "次/" + strconv.Itoa(f.Days) + "日"
 }
 
-func documentSections(r protocol.Reader, c *rx.Case, lines []LineReading) ([]cda.Section, error) {
+func documentSections(c *rx.Case, lines []LineReading) []cda.Section {
 	diagnoses := cda.Section{Code: "29548-5", Name: "Diagnosis", Entries: []cda.Entry{cda.Text("DE05.01.025.00", "诊断名称", c.Diagnosis)}}
 	for _, d := range diagnosis.Split(c.Diagnosis, c.Code) {
 		if d.Code != "" {
@@ -128,12 +126,9 @@ func documentSections(r protocol.Reader, c *rx.Case, lines []LineReading) ([]cda
 		}
 		l.Piece = cmp.Or(l.Piece, l.Ordered.Unit) // without it, the words have no unit
 		total := cda.Quantity("DE06.00.135.00", "药物使用总剂量", strconv.Itoa(l.Ordered.Value), l.Ordered.Unit)
-		m, _, err := chart.FindMedicine(r, l.Medicine)
-		if err != nil {
-			return nil, err
-		}
-		if m.Herb() {
-			m.Form = "99" // 其他剂型: CV08.50.002 has no code for decoction pieces
+		form := l.Entry.Form
+		if l.Entry.Herb() {
+			form = "99" // 其他剂型: CV08.50.002 has no code for decoction pieces
 		}
 		often, _ := chart.FrequencyOf(l.Often)
 		times, per := sharedRate(often)
@@ -142,7 +137,7 @@ func documentSections(r protocol.Reader, c *rx.Case, lines []LineReading) ([]cda
 			dose = ""
 		}
 		taken.Entries = append(taken.Entries, cda.Entry{Code: "DE08.50.022.00", Name: "药物名称", Value: cda.Value{Text: paper.LineInWords(&l.PrescriptionLine)}, Under: []cda.Entry{cda.Text("DE08.50.043.00", "药物规格", l.Strength), total},
-			Drug: &cda.Drug{Name: l.Name, Route: cda.Value{Table: cda.RouteTable, Code: l.Route, Text: cda.RouteTable.Display(l.Route)}, Form: cda.Value{Table: cda.FormTable, Code: m.Form, Text: cda.FormTable.Display(m.Form)},
+			Drug: &cda.Drug{Name: l.Name, Route: cda.Value{Table: cda.RouteTable, Code: l.Route, Text: cda.RouteTable.Display(l.Route)}, Form: cda.Value{Table: cda.FormTable, Code: form, Text: cda.FormTable.Display(form)},
 				Times: times, Per: per, Dose: dose, DoseMin: string(l.DoseMin), Unit: l.Unit, Often: cda.Value{Code: often.Code, Text: often.Label}}})
 	}
 	taken.Entries = append(taken.Entries, cda.Entry{Code: "DE06.00.294.00", Name: "处方有效天数", Value: cda.Value{Text: strconv.Itoa(max(c.Valid, 1)), Unit: "天"}})
@@ -156,5 +151,5 @@ func documentSections(r protocol.Reader, c *rx.Case, lines []LineReading) ([]cda
 		taken.Entries = append(taken.Entries, cda.Text("DE06.00.179.00", "处方备注信息", strings.TrimPrefix(remarks, "；")))
 	}
 	taken.Entries = append(taken.Entries, outcomes...)
-	return []cda.Section{diagnoses, taken, {Code: "48768-6", Name: "PAYMENT SOURCES", Entries: []cda.Entry{{Code: "DE07.00.004.00", Name: "处方药品金额", Value: cda.Value{Text: fee.Yuan(), Yuan: true}}}}}, nil
+	return []cda.Section{diagnoses, taken, {Code: "48768-6", Name: "PAYMENT SOURCES", Entries: []cda.Entry{{Code: "DE07.00.004.00", Name: "处方药品金额", Value: cda.Value{Text: fee.Yuan(), Yuan: true}}}}}
 }

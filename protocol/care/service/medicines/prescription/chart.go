@@ -41,8 +41,7 @@ func timelineItem(r protocol.Reader, rec *protocol.Record) (chart.Item, error) {
 
 // pendingMedicines are signed but not handed out, and so not yet on the medication list.
 func pendingMedicines(r protocol.Reader, person care.ID) (out []chart.Item, err error) {
-	patient := rx.Case{Prescription: chart.Prescription{Person: person}}
-	pending, err := safety.PendingCases(care.Unmasked(r), &patient)
+	pending, err := safety.PendingCases(care.Unmasked(r), person, "")
 	for _, c := range pending {
 		locked, err := care.LockedRef(r, chart.PrescriptionKind.Ref(c.ID))
 		if err != nil {

@@ -58,21 +58,26 @@ func adjustmentAlerts(r protocol.Reader, k *safety.Checker, visit chart.Prescrip
 			c.Weight = p.Weight
 		}
 	}
+	patient, err := k.ReadPatient(r, c.Person)
+	if err != nil {
+		return nil, err
+	}
 	judge := func(o summary.Order) ([]chart.Finding, error) {
 		line, err := lineOfOrder(r, o)
 		if err != nil {
 			return nil, err
 		}
 		c.Lines = []chart.PrescriptionLine{line}
-		course, err := k.Course(care.Unmasked(r), &c)
+		check, err := patient.Load(r, &c)
 		if err != nil {
 			return nil, err
 		}
-		if err := assume(r, &course, &visit, slices.Concat(decided[:n], decided[n+1:])); err != nil {
+		if err := assume(r, &check.Course, &visit, slices.Concat(decided[:n], decided[n+1:])); err != nil {
 			return nil, err
 		}
-		_, found, err := k.AssessCourse(r, &c, course, nil)
-		return found, err
+		check.Waiting = nil
+		err = check.Run(r)
+		return check.Found, err
 	}
 	before, err := judge(change.was)
 	if err != nil {

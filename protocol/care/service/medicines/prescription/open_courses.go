@@ -9,7 +9,6 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
-	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
@@ -44,7 +43,7 @@ func decidableMedicines(r protocol.Reader, person care.ID) (s summary.Summary, u
 
 // addWaitingInjections adds those of signed prescriptions. The summary has a medicine only from its hand-out.
 func addWaitingInjections(r protocol.Reader, person care.ID, s *summary.Summary, ungiven map[string]int) error {
-	waiting, err := safety.PendingCases(r, &rx.Case{Prescription: chart.Prescription{Person: person}})
+	waiting, err := safety.PendingCases(r, person, "")
 	if err != nil {
 		return err
 	}
@@ -54,14 +53,18 @@ func addWaitingInjections(r protocol.Reader, person care.ID, s *summary.Summary,
 		if err != nil {
 			return err
 		}
-		if protected || !signedAndWaiting(c) {
+		if protected || !c.Pending() || !c.HasSignedInjection() {
 			continue
 		}
-		orders, err := injectionOrders(r, c)
+		holds, err := rx.ReadHolds(r, c)
 		if err != nil {
 			return err
 		}
-		for _, order := range orders {
+		list, err := rx.ReadReconciliation(r, c)
+		if err != nil {
+			return err
+		}
+		for _, order := range injectionOrders(list, holds) {
 			if slices.ContainsFunc(s.Medicines, func(e summary.Entry) bool { return e.Key == order.Key }) {
 				continue // a stop of that entry covers this line too
 			}
@@ -74,37 +77,19 @@ func addWaitingInjections(r protocol.Reader, person care.ID, s *summary.Summary,
 	return nil
 }
 
-func signedAndWaiting(c *rx.Case) bool {
-	return c.State == medicationrequest.Sent || c.State == medicationrequest.Good
-}
-
 // injectionOrders lists the injections that nothing has stopped, without the solvents that carry them.
-func injectionOrders(r protocol.Reader, c *rx.Case) (out []summary.Statement, _ error) {
-	stops, err := rx.StoppedInjections(r, c)
-	if err != nil {
-		return nil, err
-	}
-	holds, err := rx.ReadHolds(r, c)
-	if err != nil {
-		return nil, err
-	}
-	for i := range c.Lines {
-		l := &c.Lines[i]
-		if !rx.GivenByStaff(l) || stops[i] != "" || holds[i] == rx.HoldPositive {
+func injectionOrders(c *rx.Reconciliation, holds []rx.Hold) (out []summary.Statement) {
+	for i, stop := range c.Stops() {
+		order := c.Listed[i].Use
+		carrier := order.Solvent() && len(rx.GroupOf(&c.Prescription, i)) > 1
+		if !rx.GivenByStaff(&c.Lines[i]) || stop != "" || holds[i] == rx.HoldPositive || carrier {
 			continue
 		}
-		order, err := chart.MedicineUse(r, &chart.MedicationStatement{Person: c.Person, Dosage: l.Dosage, Name: l.Name})
-		if err != nil {
-			return nil, err
-		}
-		if carrier := order.Solvent() && len(rx.GroupOf(&c.Prescription, i)) > 1; carrier {
-			continue
-		}
-		order.ID, order.By, order.At = rx.TakingID(c.ID, i), c.By, c.At
+		order.ID, order.Person, order.By, order.At = rx.TakingID(c.ID, i), c.Person, c.By, c.At
 		order.Order.Prescription, order.Order.LongTerm = c.ID, false
 		out = append(out, order)
 	}
-	return out, nil
+	return out
 }
 
 // cancelEmptied cancels the actor's waiting prescriptions of which these decisions stop every line.
@@ -121,7 +106,7 @@ func cancelEmptied(d *care.Deed, decided []decision) error {
 			return err
 		}
 		isStopped := func(line int) bool { return slices.Contains(stopped[id], c.Lines[line].Medicine) }
-		emptied := signedAndWaiting(&c) && c.By == d.Actor.ID
+		emptied := c.Pending() && c.By == d.Actor.ID
 		for i := range c.Lines {
 			emptied = emptied && slices.ContainsFunc(rx.GroupOf(&c.Prescription, i), isStopped)
 		}

@@ -223,18 +223,18 @@ func (b *ordinaryBench) interruptions(row *ordinaryRow) (causes []string, listed
 		facts.Problems = append(facts.Problems, chart.Problem{Code: code, Source: care.FactSource{At: b.Now().AddDate(0, 0, -lastSupplyDays)}})
 	}
 	b.County.Look(func(r protocol.Reader) error {
-		course, err := b.desk.Course(r, &c)
+		check, err := b.desk.Load(r, &c)
 		if err != nil {
 			return err
 		}
+		course := &check.Course
 		course.WeightKg, course.Facts.Established, course.Facts.Outside = row.WeightKg, facts.Established, facts.Outside
 		course.Facts.Continuing = facts.Established
 		course.Taking, course.Facts.Problems = taking, append(course.Facts.Problems, facts.Problems...)
-		_, found, err := b.desk.AssessCourse(r, &c, course, nil)
-		if err != nil {
+		if err := check.Run(r); err != nil {
 			return err
 		}
-		for _, f := range found {
+		for _, f := range check.Found {
 			if f.Grade >= chart.GradeNeedsReason {
 				causes = append(causes, cmp.Or(f.Rule, string(f.Code))+" "+c.Lines[f.Lines[0]].Name+" "+fmt.Sprintf(f.Words, f.Args...))
 			}

@@ -41,18 +41,25 @@ func Withheld(r protocol.Reader, id care.ID) (bool, error) {
 	return rx.Withheld(r, id)
 }
 
-// Case is a prescription with its review, its cancellation and its State.
-type Case = rx.Case
-
-// ReadLines reads a prescription and its lines as they are now.
-func ReadLines(r protocol.Reader, id care.ID) (Case, []LineReading, error) {
-	return rx.ReadLines(r, id)
+// Reading is a prescription as it is now.
+type Reading struct {
+	rx.Case
+	Readings []LineReading
+	Status   string // as staff pages show it, in zh-CN
 }
 
-// StatusLabel is a prescription's status as staff pages show it, in zh-CN.
-func StatusLabel(r protocol.Reader, c *Case) (string, error) {
-	code, err := rx.StatusOf(r, c)
-	return code.Mark().Text, err
+// Read reads a prescription with what has become of it. It refuses one that is not there.
+func Read(r protocol.Reader, id care.ID) (Reading, error) {
+	c, err := rx.Read(r, id)
+	if err != nil {
+		return Reading{}, err
+	}
+	f, err := rx.ReadSupply(r, &c)
+	if err != nil {
+		return Reading{}, err
+	}
+	code, err := f.ReadCode(r)
+	return Reading{Case: c, Readings: f.Readings(), Status: code.Mark().Text}, err
 }
 
 // The stock of an organisation, and an entry of its ledger.

@@ -56,11 +56,11 @@ func needUnchangedRefill(r protocol.Reader, k *safety.Checker, c *rx.Case) (out 
 	if err := needSameAs(r, c, earlier); err != nil {
 		return out, err
 	}
-	course, found, err := k.Assess(r, c)
+	check, err := k.Assess(r, c)
 	if err != nil {
 		return out, fmt.Errorf("check medicines: %w", err)
 	}
-	if len(found) > 0 { // also an unknown history, and any check that could not be made
+	if len(check.Found) > 0 { // also an unknown history, and any check that could not be made
 		return out, protocol.Refuse(codeReviewSingly, "有用药警示或未能核对的项目")
 	}
 	revised, err := rx.NoteNotice(r, c)
@@ -70,7 +70,7 @@ func needUnchangedRefill(r protocol.Reader, k *safety.Checker, c *rx.Case) (out 
 	if revised != nil {
 		return out, protocol.Refuse(codeReviewSingly, "开方以后病历有更正")
 	}
-	return unchangedRefill{earlier: earlier.At, allergies: course.Facts.Allergies}, nil
+	return unchangedRefill{earlier: earlier.At, allergies: check.Course.Facts.Allergies}, nil
 }
 
 // needRoutine refuses the kinds of prescription and medicine that are never reviewed in a list.

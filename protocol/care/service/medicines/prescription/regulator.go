@@ -45,8 +45,11 @@ func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 		if err != nil {
 			return nil, err
 		}
-		counts, err := lineCounts(r, id)
-		if err != nil {
+		_, lines, err := rx.ReadLines(care.Unmasked(r), id)
+		counts := lineCounts(lines)
+		if absent := care.IsRefusal(err); absent {
+			clear(counts)
+		} else if err != nil {
 			return nil, err
 		}
 		reviewed := ""
@@ -97,11 +100,11 @@ func used(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 		if withheld || care.Locked(&f.Record) {
 			continue
 		}
-		rows, err := usedRows(r, f.Ref.ID, &f.Value)
+		lines, err := rx.ReadHandout(r, f.Ref.ID, &f.Value)
 		if err != nil {
 			return nil, err
 		}
-		out.Rows = append(out.Rows, rows...)
+		out.Rows = append(out.Rows, usedRows(lines)...)
 	}
 	return []care.Account{out}, nil
 }

@@ -3,6 +3,7 @@ package prescription
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -35,18 +36,21 @@ func renewableLines(r protocol.Reader, person care.ID) (_ []Renewable, err error
 	if o.shown, err = formMedicines(r, person); err != nil {
 		return nil, err
 	}
-	q := chart.PrescriptionsByPerson.For(person).NewestFirst()
-	q.From = r.Now().AddDate(0, 0, -renewalDays)
-	if o.supplies, err = chart.MedicationSince(care.Unmasked(r), person, q.From); err != nil {
+	from := r.Now().AddDate(0, 0, -renewalDays)
+	if o.supplies, err = chart.MedicationSince(care.Unmasked(r), person, from); err != nil {
 		return nil, err
 	}
 	slices.Reverse(o.supplies)
-	found, err := care.All(r, chart.PrescriptionKind, q)
+	written, err := recentlyPrescribed(r, person)
 	if err != nil {
 		return nil, err
 	}
-	for _, f := range found {
-		if err := o.addPrescription(&rx.Case{Prescription: f.Value, ID: f.Ref.ID, Rec: f.Record}); err != nil {
+	for _, w := range written {
+		hasNew := slices.ContainsFunc(w.medicines, func(id care.ID) bool { return !o.seen[id] })
+		if !hasNew || w.at.Before(from) {
+			continue
+		}
+		if err := o.addPrescription(w.id); err != nil {
 			return nil, err
 		}
 	}
@@ -67,7 +71,38 @@ func renewableLines(r protocol.Reader, person care.ID) (_ []Renewable, err error
 	return o.lines, err
 }
 
-func (o *offers) addPrescription(c *rx.Case) error {
+// prescribed tells whether a prescription has to be read. Nothing of it is shown.
+type prescribed struct {
+	id        care.ID
+	at        time.Time
+	medicines []care.ID
+}
+
+type prescribedKey care.ID
+
+// recentlyPrescribed is newest first. It is derived, since most of a long-term patient's prescriptions repeat the latest.
+func recentlyPrescribed(r protocol.Reader, person care.ID) ([]prescribed, error) {
+	size := func(list []prescribed) int { return 256 * len(list) }
+	return care.Derived(r, prescribedKey(person), size, func(r protocol.Reader) (out []prescribed, _ error) {
+		q := chart.PrescriptionsByPerson.For(person).Since(care.Midnight(r).AddDate(0, 0, -renewalDays)).NewestFirst()
+		found, err := care.All(r, chart.PrescriptionKind, q)
+		for _, f := range found {
+			p := prescribed{id: f.Ref.ID, at: f.Value.At}
+			for i := range f.Value.Lines {
+				p.medicines = append(p.medicines, f.Value.Lines[i].Medicine)
+			}
+			out = append(out, p)
+		}
+		return out, err
+	})
+}
+
+// addPrescription reads with the viewer's own rights.
+func (o *offers) addPrescription(id care.ID) (err error) {
+	c := &rx.Case{ID: id}
+	if c.Prescription, c.Rec, err = rx.Find(o.r, id); err != nil {
+		return forms.UnlessRefusal(err)
+	}
 	if err := rx.LoadState(o.r, c); err != nil {
 		return err
 	}
@@ -145,10 +180,11 @@ func (o *offers) takenLongTerm(product care.ID) bool {
 
 // addLine offers a line as it was signed, unless the summary has learnt something else of its medicine since.
 func (o *offers) addLine(c *rx.Case, l *chart.PrescriptionLine, stopped bool) error {
-	equal, contrary, err := rx.StatementsOf(o.r, c, &o.all, l)
+	listed, err := rx.ReadListed(o.r, c.ID, &o.all, l)
 	if err != nil {
 		return err
 	}
+	equal, contrary := listed.Equal, listed.Contrary
 	offer := Renewable{Row: rx.RowOf(l), Key: c.Rec.Head().String() + " " + string(l.Medicine), Source: c}
 	sameProduct := func(s *summary.Statement) bool { return s.Order.Medicine == l.Medicine }
 	later := func(s *summary.Statement) bool { return s.At.After(c.At) && !s.Reported() && s.Order.Medicine != "" }

@@ -161,15 +161,14 @@ func TestAnUnmeasuredDoseTakesOnePack(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		sections, err := DocumentSections(r, &c, lines)
-		for _, s := range sections {
+		for _, s := range DocumentSections(&c, lines) {
 			for _, e := range s.Entries {
 				if e.Drug != nil && e.Drug.Dose != "" {
 					t.Errorf("the shared document states the dose %s", e.Drug.Dose)
 				}
 			}
 		}
-		return err
+		return nil
 	})
 	if text := signedText(v, id); !strings.Contains(text, "× 1 支；外用，每次 适量，每天 4 次，7 天；涂患处") {
 		t.Errorf("the signature covers %s", text)

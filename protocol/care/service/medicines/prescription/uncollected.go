@@ -15,7 +15,7 @@ import (
 )
 
 var uncollectedMedicines = uncollected.Source{Of: func(r protocol.Reader, person care.ID) (out []uncollected.Medicine, _ error) {
-	cases, err := safety.PendingCases(r, &rx.Case{Prescription: chart.Prescription{Person: person}})
+	cases, err := safety.PendingCases(r, person, "")
 	if err != nil {
 		return nil, forms.UnlessRefusal(err) // a delegate may read the list, and no prescription
 	}
@@ -47,22 +47,15 @@ func uncollectedLines(r protocol.Reader, c *rx.Case) (out []uncollected.Medicine
 	if err != nil {
 		return nil, err
 	}
-	changed, err := rx.ChangedLines(r, c)
+	list, err := rx.ReadReconciliation(r, c)
 	if err != nil {
 		return nil, err
 	}
-	for i := range c.Lines {
-		overruled := holds[i] == rx.HoldPositive || i < len(changed) && changed[i]
-		if overruled {
-			continue
+	for i, changed := range list.Changed(care.Midnight(r)) {
+		if l := &c.Lines[i]; !changed && holds[i] != rx.HoldPositive {
+			title := strings.TrimSpace(l.Name + " " + l.Strength)
+			out = append(out, uncollected.Medicine{Title: title, Order: list.Listed[i].Use.Order, Approved: c.State == medicationrequest.Good})
 		}
-		l := &c.Lines[i]
-		use, err := chart.MedicineUse(r, &chart.MedicationStatement{Person: c.Person, Dosage: l.Dosage})
-		if err != nil {
-			return nil, err
-		}
-		title := strings.TrimSpace(l.Name + " " + l.Strength)
-		out = append(out, uncollected.Medicine{Title: title, Order: use.Order, Approved: c.State == medicationrequest.Good})
 	}
 	return out, nil
 }

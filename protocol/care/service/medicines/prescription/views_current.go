@@ -140,7 +140,7 @@ func (f *OrderForm) currentRow(r protocol.Reader, e *summary.Entry, left map[car
 	}
 	for _, s := range e.Current {
 		if s.Status == summary.Stopped {
-			row.Stops = append(row.Stops, rx.WhoDecided(r, s))
+			row.Stops = append(row.Stops, rx.WhoDecided(care.StaffLabel(r, s.By), s))
 		}
 	}
 	for _, s := range e.Orders() {

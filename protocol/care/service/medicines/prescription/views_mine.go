@@ -182,9 +182,6 @@ func readMine() care.View {
 			if err := out.addRows(l, &c, step.code); err != nil {
 				return out, err
 			}
-			if err := rx.ShowHanded(l, &c, out.Rows, &out.HandedFee); err != nil {
-				return out, err
-			}
 			if out.Pay, err = counter.PayPrompt(l, c.ID); err != nil {
 				return out, err
 			}
@@ -212,38 +209,32 @@ func readMine() care.View {
 
 // addRows lists the lines, each with what has stopped or changed it since.
 func (p *ReadPage) addRows(l *care.Look, c *rx.Case, state status.Code) error {
-	holds, err := rx.ReadHolds(l, c)
+	f, err := rx.ReadSupply(l, c)
 	if err != nil {
 		return err
 	}
-	changed, err := rx.ChangedLines(l, c)
+	list, err := rx.ReadReconciliation(l, c)
 	if err != nil {
 		return err
 	}
-	doubts, err := rx.HospitalDoubts(l, c)
-	if err != nil {
-		return err
-	}
-	for i := range c.Lines {
-		m, found, err := chart.FindMedicine(l, c.Lines[i].Medicine)
-		if err != nil {
-			return err
-		}
+	for i, changed := range list.Changed(l.Now()) {
 		row := rx.RowOf(&c.Lines[i])
-		if found {
+		if m := &f.Balance.Lines[i].Entry; m.Generic != "" {
 			row.Amount = row.FormatDose(m.Amount)
 		}
-		row.Said = forResident(holds[i], c.State)
-		if changed[i] && holds[i] == rx.NoHold {
+		row.Said = forResident(f.Holds[i], c.State)
+		if changed && f.Holds[i] == rx.NoHold {
 			row.Said = append(row.Said, rx.Said{Kind: screen.Warn, Words: "医生已经停了这种药或改了用法，请看用药清单"})
 			p.pointToList(l, state, "医生后来改了用药，请看下面标出的药。")
 		}
-		if row.InDoubt = doubts[i] != ""; row.InDoubt {
-			row.Said = append(row.Said, rx.Said{Kind: screen.Warn, Words: doubts[i]})
+		doubt := list.HospitalDoubt(i)
+		if row.InDoubt = doubt != ""; row.InDoubt {
+			row.Said = append(row.Said, rx.Said{Kind: screen.Warn, Words: doubt})
 			p.pointToList(l, state, "医院可能改了用药，请看下面标出的药。")
 		}
 		p.Rows = append(p.Rows, row)
 	}
+	p.HandedFee = f.ShowHanded(p.Rows)
 	return nil
 }
 

@@ -45,19 +45,16 @@ func readOverruled(l *care.Look, id care.ID) (c rx.Case, overruled bool, err err
 	if c, err = glance(l, id); err != nil {
 		return c, false, err
 	}
-	if !signedAndWaiting(&c) {
+	if !c.Pending() {
 		return c, false, nil
 	}
-	changed, err := rx.ChangedLines(care.Unmasked(l), &c)
+	list, err := rx.ReadReconciliation(care.Unmasked(l), &c)
 	if err != nil {
 		return c, false, err
 	}
-	stops, err := rx.StoppedInjections(l, &c)
-	if err != nil {
-		return c, false, err
-	}
-	for i := range changed {
-		overruled = overruled || changed[i] && stops[i] == ""
+	stops := list.Stops()
+	for i, changed := range list.Changed(l.Now()) {
+		overruled = overruled || changed && stops[i] == ""
 	}
 	return c, overruled, nil
 }

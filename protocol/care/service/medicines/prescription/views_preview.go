@@ -211,30 +211,26 @@ func (in *previewInput) saved(l *care.Look) (rx.Case, error) {
 }
 
 func (p *orderPreview) addAlerts(l *care.Look, k *safety.Checker, c *rx.Case, in *previewInput) error {
-	others, err := safety.PendingCases(care.Unmasked(l), c)
+	check, err := k.Load(l, c)
 	if err != nil {
 		return err
 	}
-	others = slices.DeleteFunc(others, func(o rx.Case) bool { return o.ID == in.Order.Herbal.Prescription })
-	course, err := k.Course(care.Unmasked(l), c)
-	if err != nil {
-		return err
-	}
-	p.addWeightDoubt(l.Now(), c.Weight, &course)
-	in.addTypedHistory(&course)
+	check.Waiting = slices.DeleteFunc(check.Waiting, func(o safety.OtherOrder) bool { return o.ID == in.Order.Herbal.Prescription })
+	course := &check.Course
+	p.addWeightDoubt(l.Now(), c.Weight, course)
+	in.addTypedHistory(course)
 	in.Vitals.addTo(&course.Facts)
-	if err := assume(l, &course, &c.Prescription, in.decided); err != nil {
+	if err := assume(l, course, &c.Prescription, in.decided); err != nil {
 		return err
 	}
 	if err := rx.MarkSeen(l, &c.Prescription, &course.Facts.Summary); err != nil {
 		return err
 	}
 	course.ProposeResults(l.Now(), in.Complaint, in.Illness, in.Findings, in.Results, in.Diagnosis, in.Past)
-	_, found, err := k.AssessCourse(l, c, course, others)
-	if err != nil {
+	if err := check.Run(l); err != nil {
 		return err
 	}
-	for _, f := range found {
+	for _, f := range check.Found {
 		if f.Unchecked && f.Grade == chart.GradeInfo {
 			continue
 		}

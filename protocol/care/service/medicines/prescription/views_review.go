@@ -149,12 +149,13 @@ func complaintOf(l *care.Look, c *rx.Case) ([]care.ToldLine, error) {
 	return lines, err
 }
 
-// measuredTitle is the title under which the examination service summarises a station's measurements.
+// measuredTitle is the title of the vital signs service, and of its summaries of a station's measurements.
 const measuredTitle = "测量"
 
 // latestReadings are the latest value of each kind, from 24 hours before the prescription on.
 func latestReadings(l *care.Look, c *rx.Case) (out []care.ToldLine, _ error) {
-	told, err := care.ToldOf(l, l.Roster(), c.Person)
+	measuring := slices.DeleteFunc(slices.Clone(l.Roster()), func(s care.Service) bool { return s.Title != measuredTitle })
+	told, err := care.ToldOf(l, measuring, c.Person)
 	if err != nil {
 		return nil, err
 	}

@@ -94,34 +94,37 @@ func sheetOf(l *care.Look, k *safety.Checker, in forms.PrescriptionInput) (Sheet
 	if err := page.addHeader(l, &c); err != nil {
 		return page, err
 	}
-	course, found, err := k.Assess(l, &c)
+	check, err := k.Assess(l, &c)
 	if err != nil {
 		return page, err
 	}
+	supply, err := rx.ReadSupply(l, &c)
+	if err != nil {
+		return page, err
+	}
+	found := check.Found
 	if c.State == medicationrequest.Stopped { // nothing is left to warn of
 		found = nil
 	}
 	if err := page.lines(l, &c, found); err != nil {
 		return page, err
 	}
-	if err := page.showHolds(l, &c); err != nil {
-		return page, err
-	}
+	page.showFulfilment(&supply)
 	if err := page.showDaysLeft(l, &c); err != nil {
 		return page, err
 	}
 	page.Formula = c.Formula
-	rx.AddDosePerKg(page.Rows, safety.ChildWeight(l, &course))
+	rx.AddDosePerKg(page.Rows, check.ChildWeight(l.Now()))
 	if page.RuleSet, err = k.RuleSet(l); err != nil {
 		return page, err
 	}
-	if page.Known, err = safety.FactRows(l, c.Person, &course.Facts); err != nil {
+	if page.Known, err = safety.FactRows(l, c.Person, &check.Course.Facts); err != nil {
 		return page, err
 	}
 	if l.Actor.Role == care.Pharmacist {
 		page.Back = queuePath
 	}
-	state, err := rx.StatusOf(l, &c)
+	state, err := supply.ReadCode(l)
 	if err != nil {
 		return page, err
 	}
@@ -279,9 +282,6 @@ func (p *SheetPage) lines(r protocol.Reader, c *rx.Case, found []chart.Finding) 
 		row := rx.RowOf(&c.Lines[i])
 		row.PackUnit = row.Ordered.Unit
 		p.Rows = append(p.Rows, row)
-	}
-	if err := rx.ShowHanded(r, c, p.Rows, &p.HandedFee); err != nil {
-		return err
 	}
 	for _, f := range found {
 		onLine := len(f.Lines) == 1 && !f.Unchecked

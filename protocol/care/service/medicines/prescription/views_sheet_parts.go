@@ -142,10 +142,10 @@ func (p *SheetPage) hideTestWait() {
 	}
 }
 
-// showHolds marks the held rows of a sheet, and offers the treatment page if the prescription has one.
-func (p *SheetPage) showHolds(r protocol.Reader, c *rx.Case) error {
-	holds, err := rx.ReadHolds(r, c)
-	for i, hold := range holds {
+// showFulfilment marks what is held, handed out or returned, and offers the treatment page if the prescription has one.
+func (p *SheetPage) showFulfilment(c *rx.Fulfilment) {
+	p.HandedFee = c.ShowHanded(p.Rows)
+	for i, hold := range c.Holds {
 		if hold == rx.HoldPositive {
 			p.Rows[i].Said = append(p.Rows[i].Said, rx.Said{Kind: screen.Bad, Words: hold.Words()})
 		} else if hold == rx.HoldUntested && c.State != medicationrequest.Handed {
@@ -155,5 +155,4 @@ func (p *SheetPage) showHolds(r protocol.Reader, c *rx.Case) error {
 			p.Treatment = paths.Treatment(c.ID)
 		}
 	}
-	return err
 }

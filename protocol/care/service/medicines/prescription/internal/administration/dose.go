@@ -49,6 +49,7 @@ func (in DoseEntry) Check() error {
 type Regimen struct {
 	Lines     []chart.PrescriptionLine
 	Hold      rx.Hold
+	toTest    []care.ID        // the medicines that need a skin test
 	Dispensed time.Time        // zero: not all of its lines are in hand
 	ended     bool             // a line was stopped, or too little of it is left and no more can be drawn
 	stopped   bool             // a line was
@@ -65,6 +66,9 @@ type Regimen struct {
 // add takes a line into the group. more says that it has a remainder.
 func (g *Regimen) add(l *rx.LineBalance, more bool) {
 	g.Lines = append(g.Lines, l.PrescriptionLine)
+	if l.NeedsSkinTest() {
+		g.toTest = append(g.toTest, l.Medicine)
+	}
 	if l.Handed == 0 {
 		g.Dispensed = time.Time{}
 	}

@@ -166,7 +166,7 @@ func stopOtherOrders(d *care.Deed, c *rx.Case, medicine care.ID) error {
 			return err
 		}
 	}
-	pending, err := safety.PendingCases(d, c)
+	pending, err := safety.PendingCases(d, c.Person, c.ID)
 	if err != nil {
 		return err
 	}

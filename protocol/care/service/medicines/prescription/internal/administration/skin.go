@@ -93,7 +93,7 @@ func recordSkinTest() care.Action {
 		if t.Result != chart.SkinPositive {
 			return nil
 		}
-		others, err := safety.PendingCases(d, &c)
+		others, err := safety.PendingCases(d, c.Person, c.ID)
 		if err != nil {
 			return err
 		}
@@ -123,11 +123,11 @@ func newSkinTest(d *care.Deed, c *rx.Case, in *SkinReading) (t chart.SkinTest, e
 	if i < 0 {
 		return t, noSuchLine()
 	}
-	needed, err := rx.NeedsSkinTest(d, &c.Lines[i])
+	f, err := rx.ReadSupply(d, c)
 	if err != nil {
 		return t, err
 	}
-	if !needed && c.Lines[i].Test == "" {
+	if !f.Balance.Lines[i].NeedsSkinTest() && c.Lines[i].Test == "" {
 		return t, protocol.Refuse("no-skin-test", "这种药不用做皮试。发现过敏请写在病历的过敏史里")
 	}
 	t = chart.SkinTest{
@@ -138,11 +138,7 @@ func newSkinTest(d *care.Deed, c *rx.Case, in *SkinReading) (t chart.SkinTest, e
 	if age := d.Now().Sub(t.Read); age < -clockTolerance || age > SkinTestValidity && t.Result != chart.SkinPositive {
 		return t, protocol.Refuse("read-wrong", "判读时间不能晚于现在；超过 72 小时的皮试须重做").OnField("read")
 	}
-	holds, err := rx.ReadHolds(d, c)
-	if err != nil {
-		return t, err
-	}
-	if holds[i] == rx.HoldPositive && t.Result != chart.SkinPositive {
+	if f.Holds[i] == rx.HoldPositive && t.Result != chart.SkinPositive {
 		return t, protocol.Refuse("skin-test-positive", "已记录皮试阳性。如果录错了，请先作废那条记录")
 	}
 	if t.Reader == "" {

@@ -25,15 +25,8 @@ func SkinStatuses(r protocol.Reader, c *rx.Case) (map[care.ID]*SkinStatus, error
 	}
 	out := map[care.ID]*SkinStatus{}
 	for i := range regimens {
-		g := &regimens[i]
-		for _, line := range g.Lines {
-			needed, err := rx.NeedsSkinTest(r, &line)
-			if err != nil {
-				return nil, err
-			}
-			if needed {
-				out[line.Medicine] = g.skinStatus(c, line.Medicine, r.Now())
-			}
+		for _, medicine := range regimens[i].toTest {
+			out[medicine] = regimens[i].skinStatus(c, medicine, r.Now())
 		}
 	}
 	return out, nil

@@ -314,11 +314,7 @@ func (g *Regimen) forms(l *care.Look, c *rx.Case) (out []TreatmentForm, err erro
 	running := g.Running(c, l.Now())
 	calledOff := c.State == medicationrequest.Stopped || c.State == medicationrequest.Void || g.stopped
 	for _, line := range g.Lines {
-		needed, err := rx.NeedsSkinTest(l, &line)
-		if err != nil {
-			return nil, err
-		}
-		if !needed && line.Test == "" {
+		if !slices.Contains(g.toTest, line.Medicine) && line.Test == "" {
 			continue
 		}
 		add(TreatmentForm{

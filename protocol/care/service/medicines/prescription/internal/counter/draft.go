@@ -138,11 +138,31 @@ func (b *draft) addPickups(r protocol.Reader, k *safety.Checker, dispenser func(
 		if b.only != "" && o.ID != b.only {
 			continue
 		}
-		if err := addPickup(r, k, dispenser(o.Case), b, &o); err != nil {
+		away, err := CollectedElsewhere(r, o.Case, b.visit.Site)
+		if err != nil {
 			return err
 		}
+		if away {
+			b.away = append(b.away, o.ID)
+			continue
+		}
+		p, err := pickupOf(r, k, dispenser(o.Case), b, &o)
+		if err != nil {
+			return err
+		}
+		b.add(p)
 	}
 	return nil
+}
+
+func (b *draft) add(p *pickup) {
+	if p == nil || b.cashier && (p.advance != nil || !p.earlyFor.IsZero()) {
+		return
+	}
+	b.open = append(b.open, p)
+	if p.rank() > b.next.rank() {
+		b.next = p
+	}
 }
 
 func needOwnStaff(r protocol.Reader, who care.Actor, place care.ID) error {
@@ -170,29 +190,6 @@ func CollectedElsewhere(r protocol.Reader, c *rx.Case, site protocol.Site) (bool
 	}
 	here, _, err := care.OrganisationAt(r, site)
 	return choice.Place != "" && (choice.Place != here || choice.Shipment != ""), err
-}
-
-func addPickup(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, o *administration.Order) error {
-	away, err := CollectedElsewhere(r, o.Case, b.visit.Site)
-	if err != nil {
-		return err
-	}
-	if away {
-		b.away = append(b.away, o.ID)
-		return nil
-	}
-	p, err := pickupOf(r, k, who, b, o)
-	if err != nil {
-		return err
-	}
-	if p == nil || b.cashier && (p.advance != nil || !p.earlyFor.IsZero()) {
-		return nil
-	}
-	b.open = append(b.open, p)
-	if p.rank() > b.next.rank() {
-		b.next = p
-	}
-	return nil
 }
 
 // rank puts what can go out first, a new prescription before a remainder, and a due dose before a later one.
@@ -233,15 +230,16 @@ func counterDraft(r Session, k *safety.Checker, who care.Actor, code string) (*d
 	if err != nil {
 		return nil, err
 	}
-	b.place.ID, b.next = t.choice.Place, &pickup{pickupSlip: t}
-	if err := b.next.proposeFromSheet(r, b.note != "" && t.site == r.Site() && t.choice.Shipment == ""); err != nil {
+	b.place.ID, b.only = t.choice.Place, t.right.Prescription
+	if b.next, err = pickupOfSlip(r, t); err != nil {
 		return nil, err
 	}
-	b.only = t.right.Prescription
-	if err := b.applySales(r, b.next); err != nil {
+	order, err := OwnOrder(r, b.only)
+	if err != nil {
 		return nil, err
 	}
-	return b, checkPickup(r, k, b.next)
+	b.next.proposeFirst(order, b.note != "" && t.site == r.Site() && t.choice.Shipment == "")
+	return b, b.completePickup(r, k, b.next)
 }
 
 // offlineDraft is for a prescription that the policy allows before its review. If the approval has arrived since its
@@ -279,9 +277,14 @@ func offlineDraft(r Session, k *safety.Checker, who care.Actor, c *rx.Case) (*dr
 // onBill reports whether the visit's bill takes the medicines. Those paid beforehand stay on their own order.
 func (b *draft) onBill() bool { return b.note != "" && (b.next == nil || b.next.paid == 0) }
 
-// addFee proposes the visit fee, if the station lists one. A patient owes it once a day.
+// addFee proposes the visit fee for the doctor's title or for all doctors, if the station lists one. A patient owes it
+// once a day.
 func (b *draft) addFee(r protocol.Reader) error {
-	fee, err := b.listedFee(r)
+	doctor, err := care.ReadOrNone(r, care.StaffKind, b.visit.By)
+	if err != nil {
+		return err
+	}
+	fee, err := billing.VisitPrice(r, b.place.ID, "", doctor.Title)
 	if b.noFee = fee.Code == ""; !b.noFee && !b.repeat {
 		b.fee = &fee
 	}
@@ -326,15 +329,6 @@ func FeeCharged(r protocol.Reader, visit *chart.Note) (bool, error) {
 }
 
 func isVisitFee(l billing.BillLine) bool { return l.Type == billing.LineVisitFee && l.Fen > 0 }
-
-// listedFee is the price for the doctor's title, else for all doctors; it is empty if the list has neither.
-func (b *draft) listedFee(r protocol.Reader) (billing.Price, error) {
-	doctor, err := care.ReadOrNone(r, care.StaffKind, b.visit.By)
-	if err != nil {
-		return billing.Price{}, err
-	}
-	return billing.VisitPrice(r, b.place.ID, "", doctor.Title)
-}
 
 // price is empty if the station does not charge for the code.
 func (b *draft) price(r protocol.Reader, code string) (billing.Price, error) {

@@ -266,5 +266,10 @@ func (p *CounterPage) addHanded(r protocol.Reader, c *rx.Case) (err error) {
 			p.Rows = append(p.Rows, rx.RowOf(&c.Lines[i]))
 		}
 	}
-	return rx.ShowHanded(r, c, p.Rows, new(string))
+	f, err := rx.ReadSupply(r, c)
+	if err != nil {
+		return err
+	}
+	f.ShowHanded(p.Rows)
+	return nil
 }

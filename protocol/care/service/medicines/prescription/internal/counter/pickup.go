@@ -17,6 +17,7 @@ import (
 	"xiangyi/protocol/care/service/medicines/prescription/internal/quote"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/stock"
 )
 
 // pickup is one prescription at the checkout.
@@ -24,6 +25,8 @@ type pickup struct {
 	pickupSlip
 	known    *rx.Case // nil if it came by its pick-up code
 	balance  *rx.Balance
+	holds    []rx.Hold
+	stops    []care.ID // as in administration.Order
 	portions []portion
 	rest     []int            // as in rx.Fulfilment.Remainder
 	days     int              // the policy's limit, if that holds a part back until the review
@@ -70,16 +73,12 @@ func (p *pickup) noteNotice(r protocol.Reader) (*screen.Notice, error) {
 	return rx.NoteNotice(r, &c)
 }
 
-func pickupAt(r protocol.Reader, c *rx.Case, site protocol.Site) (*pickup, error) {
-	place, _, err := care.OrganisationAt(r, site)
-	if err != nil {
-		return nil, err
-	}
-	return &pickup{known: c, pickupSlip: pickupSlip{
-		code:   c.Review.Code,
-		right:  rx.Right{Prescription: c.ID},
-		choice: medicationrequest.Choice{Person: c.Person, Place: place, Site: site},
-	}}, nil
+func pickupAt(o *administration.Order, place stock.Pharmacy) *pickup {
+	return &pickup{known: o.Case, balance: o.Balance, holds: o.Holds, stops: o.Stops, pickupSlip: pickupSlip{
+		code:   o.Review.Code,
+		right:  rx.Right{Prescription: o.ID},
+		choice: medicationrequest.Choice{Person: o.Person, Place: place.ID, Site: place.Site},
+	}}
 }
 
 // block keeps the first refusal for the page and the action, and returns any other error.
@@ -92,27 +91,28 @@ func (p *pickup) block(err error) error {
 	return nil
 }
 
-// pickupOf prepares a prescription at the station of its visit. It is nil if nothing of it is to be handed out.
+// pickupOf loads and plans a prescription at the station of its visit. It is nil if nothing of it is to be handed out.
 func pickupOf(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, o *administration.Order) (p *pickup, err error) {
-	c, site := o.Case, b.place.Site
+	c, own := o.Case, o.Site == b.place.Site
 	switch {
 	case c.State == medicationrequest.Stopped || c.State == medicationrequest.Void || len(c.Lines) == 0:
 		return nil, nil
-	case c.State == medicationrequest.Handed && c.Site != site:
+	case c.State == medicationrequest.Handed && !own:
 		return nil, nil
 	case c.State == medicationrequest.Handed:
-		p, err = remainderPickup(r, o)
+		if p = remainderPickup(r, o, b.place); p == nil {
+			return nil, nil
+		}
 	default:
-		if p, err = pickupAt(r, c, site); err != nil {
+		p = pickupAt(o, b.place)
+		if err := p.block(needDispensable(r, k, who, p)); err != nil {
 			return nil, err
 		}
-		err = p.block(needDispensable(r, k, who, p))
-	}
-	if err != nil {
-		return nil, err
-	}
-	if p == nil {
-		return nil, nil
+		order, err := OwnOrder(r, p.right.Prescription)
+		if err != nil {
+			return nil, err
+		}
+		p.proposeFirst(order, own)
 	}
 	if p.sheet, err = rx.DispensingSheet(r, c); err != nil {
 		return nil, err
@@ -120,21 +120,28 @@ func pickupOf(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, o 
 	if p.allergic, err = k.AllergicTo(r, c); err != nil {
 		return nil, err
 	}
-	if c.State != medicationrequest.Handed {
-		if err := p.proposeFirst(r, o.Balance, c.Site == site); err != nil {
-			return nil, err
-		}
+	return p, b.completePickup(r, k, p)
+}
+
+// completePickup withholds what cannot go out, applies the visit's earlier sales, and repeats the safety check.
+func (b *draft) completePickup(r protocol.Reader, k *safety.Checker, p *pickup) (err error) {
+	now := care.Midnight(r)
+	if slices.Contains(p.holds, rx.HoldUntested) { // a visit's state that asks for the time is not reused
+		now = r.Now()
 	}
-	if err := p.withhold(r, o.Holds, o.Stops); err != nil {
-		return nil, err
-	}
+	p.withhold(now)
 	if err := b.applySales(r, p); err != nil {
-		return nil, err
+		return err
 	}
-	if b.unchecked {
-		return p, nil
+	if b.unchecked || p.Blocked != nil {
+		return nil
 	}
-	return p, checkPickup(r, k, p)
+	err = p.recheck(r, k)
+	unanswered := func(s rx.Said) bool { return !safety.SaysHistoryUnknown(s) }
+	if p.firstBeforeReview() && slices.ContainsFunc(p.check.Unchecked, unanswered) {
+		p.check.Verified = &screen.Field{Name: "verified", Label: "核实情况", Hint: uncheckedWords, MaxLength: safety.MaxVerified}
+	}
+	return p.block(err)
 }
 
 // needDispensable applies the rules of the right, or those of dispensing before review.
@@ -162,99 +169,62 @@ func needDispensable(r protocol.Reader, k *safety.Checker, who care.Actor, p *pi
 
 func notSigned() *protocol.Refusal { return protocol.Refuse("not-signed", "处方还没有签好名") }
 
-// proposeFromSheet prepares a prescription that came by its pick-up code. Another village's station has only the sheet,
-// which asks for a check of stopped injections.
-func (p *pickup) proposeFromSheet(r protocol.Reader, byDay bool) error {
-	balance, err := rx.ReadBalance(r, p.sheet.Lines, "")
+// pickupOfSlip loads a prescription that came by its pick-up code. Another village's station has only the sheet, which
+// asks for a check of stopped injections.
+func pickupOfSlip(r protocol.Reader, t pickupSlip) (p *pickup, err error) {
+	p = &pickup{pickupSlip: t}
+	if p.balance, err = rx.ReadBalance(r, t.sheet.Lines, ""); err != nil {
+		return nil, err
+	}
+	c, err := rx.Read(care.Unmasked(r), t.right.Prescription)
+	if elsewhere := care.IsRefusal(err); elsewhere {
+		p.holds = rx.SheetHolds(&t.sheet, p.balance)
+		return p, nil
+	}
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if err := p.proposeFirst(r, balance, byDay); err != nil {
-		return err
+	if p.stops, err = rx.StoppedInjections(r, &c); err != nil {
+		return nil, err
 	}
-	holds, err := rx.HoldsAt(r, p.right.Prescription, p.sheet.Lines)
-	if err != nil {
-		return err
-	}
-	stops, err := p.readStops(r)
-	if err != nil {
-		return err
-	}
-	return p.withhold(r, holds, stops)
-}
-
-func (p *pickup) readStops(r protocol.Reader) ([]care.ID, error) {
-	if !slices.ContainsFunc(p.sheet.Lines, func(l chart.PrescriptionLine) bool { return rx.GivenByStaff(&l) }) {
-		return nil, nil
-	}
-	c, err := rx.Read(care.Unmasked(r), p.right.Prescription)
-	if err != nil {
-		return nil, forms.UnlessRefusal(err)
-	}
-	return rx.StoppedInjections(r, &c)
+	c.Lines = t.sheet.Lines
+	p.holds, err = rx.ReadHolds(r, &c)
+	return p, err
 }
 
 // withhold takes off the proposal what is held, stopped or no longer available.
-func (p *pickup) withhold(r protocol.Reader, holds []rx.Hold, stops []care.ID) error {
-	today := care.Midnight(r)
+func (p *pickup) withhold(now time.Time) {
 	for i := range p.portions {
 		part := &p.portions[i]
-		if part.hold = holds[i]; part.hold == rx.HoldPositive {
+		if part.hold = p.holds[i]; part.hold == rx.HoldPositive {
 			part.proposed, part.withheld = 0, part.hold.Words()
-		} else if part.unavailable(today) != nil {
+		} else if part.unavailable(now) != nil {
 			part.proposed, part.withheld = 0, "已停用或规格有变"
 			if part.Herb { // the rest is another formula, which nobody has signed or reviewed
 				no := protocol.Refuse("formula-incomplete", "%s已停用或规格有变，饮片方不能缺味发药。请医生另开处方", part.Name)
 				p.Blocked = cmp.Or(p.Blocked, no.Offer(paths.Sheet(p.right.Prescription)))
 			}
 		}
+		// The hold is on the rest of its bag too.
+		if part.hold == rx.HoldUntested && part.NeedsSkinTest() && !slices.Contains(p.allergic, part.Medicine) {
+			part.test = new(quote.SkinTest(part.Medicine, now, false))
+		}
 	}
-	p.withholdIncomplete(today)
+	p.withholdIncomplete(now)
 	if !p.continues() {
-		p.withholdStopped(stops)
+		p.withholdStopped()
 	}
-	return p.addAwaitedTests(r)
 }
 
 // withholdStopped holds back the injections that a doctor has stopped before their first hand-out.
-func (p *pickup) withholdStopped(stops []care.ID) {
-	for i := range min(len(stops), len(p.portions)) {
-		if part := &p.portions[i]; stops[i] != "" {
+func (p *pickup) withholdStopped() {
+	for i := range min(len(p.stops), len(p.portions)) {
+		if part := &p.portions[i]; p.stops[i] != "" {
 			part.stopped, part.proposed, part.withheld = true, 0, "医生已停用"
 			part.incomplete = protocol.Refuse("injection-stopped", "医生已停用这组注射或输液，不能发药").
 				Offer(paths.Sheet(p.right.Prescription))
 		}
 	}
-}
-
-func (p *pickup) addAwaitedTests(r protocol.Reader) error {
-	for i := range p.portions {
-		part := &p.portions[i]
-		if part.hold != rx.HoldUntested || slices.Contains(p.allergic, part.Medicine) {
-			continue
-		}
-		tested, err := rx.NeedsSkinTest(r, &part.PrescriptionLine) // the hold is on the rest of its bag too
-		if err != nil {
-			return err
-		}
-		if tested {
-			part.test = new(quote.SkinTest(part.Medicine, r.Now(), false))
-		}
-	}
-	return nil
-}
-
-// checkPickup repeats the safety check of what can go out.
-func checkPickup(r protocol.Reader, k *safety.Checker, p *pickup) (err error) {
-	if p.Blocked != nil {
-		return nil
-	}
-	p.check, err = recheck(r, k, p)
-	unanswered := func(s rx.Said) bool { return !safety.SaysHistoryUnknown(s) }
-	if p.firstBeforeReview() && slices.ContainsFunc(p.check.Unchecked, unanswered) {
-		p.check.Verified = &screen.Field{Name: "verified", Label: "核实情况", Hint: uncheckedWords, MaxLength: safety.MaxVerified}
-	}
-	return p.block(err)
 }
 
 // withholdIncomplete holds back a bag that lacks a line, since it was signed and checked as a whole.
@@ -279,8 +249,7 @@ func (p *portion) sameBag(other *portion) bool { return p.Group != 0 && p.Group 
 func (p *pickup) firstBeforeReview() bool { return p.code == "" && !p.continues() }
 
 // proposeFirst sets the quantities of a first hand-out. byDay: a course's later days can be drawn here.
-func (p *pickup) proposeFirst(r protocol.Reader, balance *rx.Balance, byDay bool) error {
-	p.balance = balance
+func (p *pickup) proposeFirst(own *billing.Invoice, byDay bool) {
 	limited := false
 	for i := range p.balance.Lines {
 		l := &p.balance.Lines[i]
@@ -294,14 +263,9 @@ func (p *pickup) proposeFirst(r protocol.Reader, balance *rx.Balance, byDay bool
 	if !limited {
 		p.days = 0
 	}
-	v, err := OwnOrder(r, p.right.Prescription)
-	if err != nil {
-		return err
-	}
-	if p.paid = prepayment(v); p.paid > 0 {
+	if p.paid = prepayment(own); p.paid > 0 {
 		p.proposeWhole()
 	}
-	return nil
 }
 
 // proposeWhole proposes all days of a course, as is done when its patient pays for it beforehand.

@@ -15,55 +15,55 @@ import (
 var neverDispensed = []protocol.Code{"potassium-undiluted", "special-paper"}
 
 // recheck refuses a deceased patient and repeats the check with what this site knows now.
-func recheck(r protocol.Reader, k *safety.Checker, t *pickup) (out safety.Recheck, err error) {
-	if err := care.NeedLiving(r, t.choice.Person); err != nil {
-		return out, err
+func (p *pickup) recheck(r protocol.Reader, k *safety.Checker) error {
+	if err := care.NeedLiving(r, p.choice.Person); err != nil {
+		return err
 	}
-	c, err := rx.Read(care.Unmasked(r), t.right.Prescription)
+	c, err := rx.Read(care.Unmasked(r), p.right.Prescription)
 	if _, elsewhere := protocol.AsRefusal(err); elsewhere {
-		out.Unchecked = []rx.Said{{Kind: screen.Warn, Words: "本站没有这位居民的病历，发药前请当面问清过敏史、是否怀孕和正在用的药"}}
-		if t.sheet.Recheck {
-			out.Verified = verifiedField()
+		p.check.Unchecked = []rx.Said{{Kind: screen.Warn, Words: "本站没有这位居民的病历，发药前请当面问清过敏史、是否怀孕和正在用的药"}}
+		if p.sheet.Recheck {
+			p.check.Verified = verifiedField()
 		}
-		return out, nil
+		return nil
 	}
 	if err != nil {
-		return out, err
+		return err
 	}
 	if _, err := rx.CheckOnlineVisit(care.Unmasked(r), &c.Prescription); err != nil {
-		return out, err
+		return err
 	}
 	if err := rx.NeedValidSignatures(r, &c); err != nil {
-		return out, err
+		return err
 	}
-	course, found, err := k.Assess(r, &c)
+	check, err := k.Assess(r, &c)
 	if err != nil {
-		return out, err
+		return err
 	}
-	t.childKg = safety.ChildWeight(r, &course)
-	if out.RuleSet, err = k.RuleSet(r); err != nil {
-		return out, err
+	p.childKg = check.ChildWeight(r.Now())
+	if p.check.RuleSet, err = k.RuleSet(r); err != nil {
+		return err
 	}
-	staysBehind := func(f chart.Finding) bool { return f.Code == rx.CodeOverruled && t.isStopped(f.Lines[0]) }
-	found = slices.DeleteFunc(found, staysBehind)
+	staysBehind := func(f chart.Finding) bool { return f.Code == rx.CodeOverruled && p.isStopped(f.Lines[0]) }
+	found := slices.DeleteFunc(check.Found, staysBehind)
 	for _, f := range found {
 		if slices.Contains(neverDispensed, f.Code) {
-			return out, f.Refusal()
+			return f.Refusal()
 		}
 		s, err := safety.AlertOf(r, &c, &f, true)
 		switch {
 		case err != nil:
-			return out, err
+			return err
 		case f.Unchecked:
-			out.Unchecked = append(out.Unchecked, s)
+			p.check.Unchecked = append(p.check.Unchecked, s)
 		default:
-			out.Alerts = append(out.Alerts, s)
+			p.check.Alerts = append(p.check.Alerts, s)
 		}
 	}
 	if slices.ContainsFunc(found, func(f chart.Finding) bool { return safety.NeedsVerifying(&c, f, found) }) {
-		out.Verified = verifiedField()
+		p.check.Verified = verifiedField()
 	}
-	return out, nil
+	return nil
 }
 
 func (p *pickup) isStopped(line int) bool { return line < len(p.portions) && p.portions[line].stopped }

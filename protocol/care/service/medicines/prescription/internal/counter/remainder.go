@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/stock"
 )
 
 // RemainderPickup offers the remainder, a course's only once the next dose is not in hand. It is nil if none is due.
@@ -26,19 +27,32 @@ func RemainderPickup(r protocol.Reader, c *rx.Case) (*pickup, error) {
 	if err != nil {
 		return nil, err
 	}
-	return remainderPickup(r, &o)
-}
-
-func remainderPickup(r protocol.Reader, o *administration.Order) (*pickup, error) {
-	if o.Remainder == nil {
-		return nil, nil
-	}
-	c, b, rest := o.Case, o.Balance, slices.Clone(o.Remainder)
-	p, err := pickupAt(r, c, c.Site)
+	place, err := stock.PharmacyAt(r, c.Site)
 	if err != nil {
 		return nil, err
 	}
-	p.balance, p.rest = b, o.Remainder
+	return remainderPickup(r, &o, place), nil
+}
+
+// remainderPickup applies the clock, which is all that it takes from r.
+func remainderPickup(r protocol.Reader, o *administration.Order, place stock.Pharmacy) *pickup {
+	p := proposeRemainder(o, place)
+	if p == nil || p.Blocked != nil {
+		return p
+	}
+	notDue := slices.DeleteFunc(slices.Clone(o.Regimens), func(g administration.Regimen) bool { return g.DrawDue(r) })
+	if p.earlyFor = earlyFor(p.portions, notDue); p.earlyFor.IsZero() {
+		p.leaveLaterDays(notDue, care.Midnight(r))
+	}
+	return p
+}
+
+func proposeRemainder(o *administration.Order, place stock.Pharmacy) *pickup {
+	if o.Remainder == nil {
+		return nil
+	}
+	c, b, rest, p := o.Case, o.Balance, slices.Clone(o.Remainder), pickupAt(o, place)
+	p.rest = o.Remainder
 	open := false
 	for i := range rest {
 		l := &b.Lines[i]
@@ -56,27 +70,21 @@ func remainderPickup(r protocol.Reader, o *administration.Order) (*pickup, error
 		}
 		p.portions, open = append(p.portions, part), open || part.most > 0
 	}
-	if !rx.AnyPositive(rest) {
-		return nil, nil
-	}
-	if rx.DispensedUnsigned(c) {
+	switch {
+	case !rx.AnyPositive(rest):
+		return nil
+	case rx.DispensedUnsigned(c):
 		p.Blocked = notSigned()
-		return p, nil
-	}
-	if !open {
+	case !open:
 		p.Blocked = protocol.Refuse("remainder-unreviewed", "已先发 %d 天的药，余药待审核后再发", b.First.Days)
-		return p, nil
 	}
-	if p.earlyFor = earlyFor(r, p.portions, o.Regimens); p.earlyFor.IsZero() {
-		p.leaveLaterDays(r, o.Regimens)
-	}
-	return p, nil
+	return p
 }
 
 // leaveLaterDays proposes nothing of the groups whose next dose is due on a later day.
-func (p *pickup) leaveLaterDays(r protocol.Reader, regimens []administration.Regimen) {
-	for _, g := range regimens {
-		if g.DrawDue(r) || rx.DayOf(g.NextDue()) <= rx.DayOf(care.Midnight(r)) {
+func (p *pickup) leaveLaterDays(notDue []administration.Regimen, today time.Time) {
+	for _, g := range notDue {
+		if rx.DayOf(g.NextDue()) <= rx.DayOf(today) {
 			continue
 		}
 		for i := range p.portions {
@@ -88,14 +96,14 @@ func (p *pickup) leaveLaterDays(r protocol.Reader, regimens []administration.Reg
 }
 
 // earlyFor is when the first of the proposed doses is due. It is zero if any of what is proposed is due today.
-func earlyFor(r protocol.Reader, portions []portion, regimens []administration.Regimen) (due time.Time) {
+func earlyFor(portions []portion, notDue []administration.Regimen) (due time.Time) {
 	for _, part := range portions {
-		switch i := slices.IndexFunc(regimens, func(g administration.Regimen) bool { return g.Has(part.Medicine) }); {
+		switch i := slices.IndexFunc(notDue, func(g administration.Regimen) bool { return g.Has(part.Medicine) }); {
 		case part.proposed == 0:
-		case i < 0 || regimens[i].DrawDue(r):
+		case i < 0:
 			return time.Time{}
-		case due.IsZero() || regimens[i].NextDue().Before(due):
-			due = regimens[i].NextDue()
+		case due.IsZero() || notDue[i].NextDue().Before(due):
+			due = notDue[i].NextDue()
 		}
 	}
 	return due

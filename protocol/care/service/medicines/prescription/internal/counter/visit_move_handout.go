@@ -93,12 +93,12 @@ func listAgain(d *care.Deed, h *medicationdispense.Handout, id care.ID, lines []
 		if err != nil {
 			return err
 		}
-		equal, contrary, err := rx.StatementsOf(d, new(rx.Case), &s, &lines[i])
+		now, err := rx.ReadListed(d, "", &s, &lines[i])
 		if err != nil {
 			return err
 		}
 		later := func(o *summary.Statement) bool { return !o.Stored && o.Holds() && o.At.After(h.At) }
-		if old.Person == "" || !old.Supplied() || slices.ContainsFunc(slices.Concat(equal, contrary), later) {
+		if old.Person == "" || !old.Supplied() || slices.ContainsFunc(slices.Concat(now.Equal, now.Contrary), later) {
 			listed.Lines[i].Packs = 0
 			continue
 		}

@@ -21,6 +21,10 @@ import (
 
 // infusionPapers holds what the infusion sheet (输液单) and the bag labels (瓶签) of a prescription share.
 type infusionPapers struct {
+	*rx.Case
+	now       time.Time
+	place     string
+	staff     map[care.ID]string // the names of the prescriber, and of those who gave doses
 	header    parts.PaperHeader
 	allergies string
 	groups    []infusionGroup
@@ -36,18 +40,22 @@ type infusionGroup struct {
 	due       []int // the doses that get a label now
 }
 
-func readInfusionPapers(l *care.Look, k *safety.Checker, c *rx.Case) (p infusionPapers, err error) {
+func readInfusionPapers(l *care.Look, k *safety.Checker, c *rx.Case, groups []infusionGroup) (p infusionPapers, err error) {
+	p = infusionPapers{Case: c, now: l.Now(), groups: groups, staff: map[care.ID]string{c.By: care.StaffLabel(l, c.By)}}
+	if p.place, err = InstitutionOf(l, c); err != nil {
+		return p, err
+	}
 	if p.header, err = paperHeader(l, c); err != nil {
 		return p, err
 	}
 	if p.allergies, err = allergyText(l, k.Roster, c.Person); err != nil {
 		return p, err
 	}
-	if p.groups, err = infusionGroups(l, c); err != nil {
-		return p, err
-	}
 	for i := range p.groups {
 		g := &p.groups[i]
+		for _, dose := range g.Doses {
+			p.staff[dose.Value.By] = care.StaffLabel(l, dose.Value.By)
+		}
 		alerts, err := administration.DoseAlerts(l, k, c, &g.Regimen)
 		if err != nil {
 			return p, err
@@ -76,19 +84,21 @@ func allergyText(l *care.Look, roster []care.Service, person care.ID) (string, e
 	return cmp.Or(strings.Join(words, "；"), "无已知过敏"), nil
 }
 
-// infusionGroups lists all that staff inject, or nothing if none of it is intravenous.
-func infusionGroups(r protocol.Reader, c *rx.Case) (out []infusionGroup, _ error) {
+// readInfusionGroups gives nothing if none of the lines is intravenous.
+func readInfusionGroups(r protocol.Reader, c *rx.Case) ([]infusionGroup, error) {
 	if !slices.ContainsFunc(c.Lines, func(l chart.PrescriptionLine) bool { return l.Route == rx.Intravenous }) {
 		return nil, nil
 	}
-	all, err := administration.ReadRegimens(r, c)
+	o, err := administration.ReadOrder(r, c)
 	if err != nil {
 		return nil, err
 	}
-	b, err := rx.CaseBalance(r, c)
-	if err != nil {
-		return nil, err
-	}
+	return infusionGroups(&o, r.Now()), nil
+}
+
+// infusionGroups lists all that staff inject.
+func infusionGroups(o *administration.Order, now time.Time) (out []infusionGroup) {
+	c, all := o.Case, o.Regimens
 	for i := range all {
 		first := &all[i].Lines[0]
 		if !rx.GivenByStaff(first) {
@@ -101,7 +111,7 @@ func infusionGroups(r protocol.Reader, c *rx.Case) (out []infusionGroup, _ error
 		if first.Rate > 0 {
 			g.usage += fmt.Sprintf("，每分钟 %d 滴", first.Rate)
 		}
-		inHand := slices.DeleteFunc(slices.Clone(b.Lines), func(l rx.LineBalance) bool { return !g.Has(l.Medicine) })
+		inHand := slices.DeleteFunc(slices.Clone(o.Balance.Lines), func(l rx.LineBalance) bool { return !g.Has(l.Medicine) })
 		for _, l := range inHand {
 			name := fmt.Sprintf("%s（%s）", l.Name, l.Strength)
 			parts := []string{name, "每次 " + rx.DoseWords(&l.PrescriptionLine, &l.Entry), skinTestWords(c, g.Tests, &l.PrescriptionLine), rx.OwnInstructions(&l.PrescriptionLine)}
@@ -111,12 +121,12 @@ func infusionGroups(r protocol.Reader, c *rx.Case) (out []infusionGroup, _ error
 			parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
 			g.medicines = append(g.medicines, strings.Join(parts, "\n　· "))
 		}
-		if g.warning = g.obstacle(c, r.Now()); g.warning == "" && first.Route == rx.Intravenous {
-			g.due = g.dosesDue(inHand, r.Now())
+		if g.warning = g.obstacle(c, now); g.warning == "" && first.Route == rx.Intravenous {
+			g.due = g.dosesDue(inHand, now)
 		}
 		out = append(out, g)
 	}
-	return out, nil
+	return out
 }
 
 // obstacle says why the next dose cannot be given; empty if it can.
@@ -175,63 +185,59 @@ func (g *infusionGroup) dosesDue(inHand []rx.LineBalance, now time.Time) (number
 	return numbers
 }
 
-func (p *infusionPapers) labels(l *care.Look, _ *rx.Case, copyNumber int) (out []parts.Slip, _ error) {
+func (p *infusionPapers) labels(copyNumber int) (out []parts.Slip) {
 	for _, g := range p.groups {
 		for _, n := range g.due {
 			out = append(out, parts.Slip{
 				Title:  p.header.Title("瓶签"),
 				Number: fmt.Sprintf("%s 第 %d 次", g.name, n),
-				Facts:  p.header.Facts([2]string{"过敏史", p.allergies}, [2]string{"用药日期", rx.DayOf(l.Now())}),
+				Facts:  p.header.Facts([2]string{"过敏史", p.allergies}, [2]string{"用药日期", rx.DayOf(p.now)}),
 				Level:  g.warning,
 				Notes:  slices.Concat(g.medicines, []string{g.usage, "配药 ________ 时间 ________", "核对 ________"}),
 				Copy:   copyNumber,
 			})
 		}
 	}
-	return out, nil
+	return out
 }
 
-func (p *infusionPapers) sheet(l *care.Look, c *rx.Case, copyNumber int) (parts.Sheet, error) {
-	place, err := InstitutionOf(l, c)
-	if err != nil {
-		return parts.Sheet{}, err
-	}
+func (p *infusionPapers) sheet(copyNumber int) parts.Sheet {
 	out := parts.Sheet{
 		Title:        p.header.Title("输液单"),
-		Organisation: place,
+		Organisation: p.place,
 		Facts: p.header.Facts([][2]string{
-			{"过敏史", p.allergies}, {"医生", care.StaffLabel(l, c.By)}, {"开具日期", rx.DayOf(c.At)},
+			{"过敏史", p.allergies}, {"医生", p.staff[p.By]}, {"开具日期", rx.DayOf(p.At)},
 		}...),
 		Columns: []parts.SheetColumn{
 			{Label: "组", Width: 1}, {Label: "药品、用法和次数", Width: 4.6}, {Label: "开始时间", Width: 2},
 			{Label: "结束时间", Width: 1.2}, {Label: "执行签名", Width: 1.2}, {Label: "核对签名", Width: 1.2},
 		},
-		Footer:   p.header.Patient.Name + " " + p.header.Number + "　打印于 " + screen.Stamp(l.Now()) + "，给药前请核对最新医嘱",
+		Footer:   p.header.Patient.Name + " " + p.header.Number + "　打印于 " + screen.Stamp(p.now) + "，给药前请核对最新医嘱",
 		FileName: "infusion.pdf",
-		Created:  l.Now(),
+		Created:  p.now,
 	}
 	out.MarkCopy(copyNumber)
 	for i := range p.groups {
-		out.Rows = append(out.Rows, p.groups[i].rows(l, c)...)
+		out.Rows = append(out.Rows, p.rows(&p.groups[i])...)
 	}
-	return out, nil
+	return out
 }
 
 // rows are the order and a line for each dose. A group that is stopped or held has no line to sign.
-func (g *infusionGroup) rows(l *care.Look, c *rx.Case) [][]string {
+func (p *infusionPapers) rows(g *infusionGroup) [][]string {
 	const blank = "\n________"
 	order := fmt.Sprintf("%s\n%s，%d 天", strings.Join(g.medicines, "\n"), g.usage, g.Lines[0].Days)
 	if g.warning != "" {
 		order = "【" + g.warning + "】\n" + order
 	}
 	rows := [][]string{{g.name, order, "", "", "", ""}}
-	goesOn := g.Running(c, l.Now()) && c.Review.State != medicationrequest.Returned
-	open := g.Hold == rx.NoHold && (goesOn || safety.AwaitsHandout(c))
+	goesOn := g.Running(p.Case, p.now) && p.Review.State != medicationrequest.Returned
+	open := g.Hold == rx.NoHold && (goesOn || safety.AwaitsHandout(p.Case))
 	for n := 1; n <= chart.DoseCount(&g.Lines[0]); n++ {
 		dose := fmt.Sprintf("%s，第 %d 次", g.name, n)
 		if a := g.dose(n); a.Outcome != "" {
 			dose += "：" + care.WordOf(rx.DoseOutcomes, a.Outcome)
-			rows = append(rows, []string{"", dose, screen.Stamp(a.Started), "", care.StaffLabel(l, a.By), ""})
+			rows = append(rows, []string{"", dose, screen.Stamp(a.Started), "", p.staff[a.By], ""})
 		} else if open {
 			rows = append(rows, []string{"", dose, blank + "______", blank, blank, blank})
 		}

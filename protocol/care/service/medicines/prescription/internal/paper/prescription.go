@@ -17,10 +17,8 @@ import (
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/counter"
-	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/quote"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
-	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
 )
 
 // What stands on paper and under a signature is in Chinese: the same bytes whoever reads them.
@@ -138,75 +136,42 @@ func LineInWords(l *chart.PrescriptionLine) string {
 func checkPath(code string) string { return "/prescription/check?code=" + code }
 
 // layOut is the prescription on A4, with the parts that 处方管理办法 asks for.
-func layOut(r *care.Look, c *rx.Case, k *safety.Checker) (out parts.Sheet, err error) {
-	header, err := paperHeader(r, c)
-	if err != nil {
-		return out, err
-	}
-	doctor, err1 := forms.StaffName(r, c.By)
-	pharmacist, err2 := forms.StaffName(r, c.Review.Reviewer)
-	place, err3 := InstitutionOf(r, c)
-	for _, err := range []error{err1, err2, err3} {
-		if err != nil {
-			return out, err
-		}
-	}
+func (c *prescriptionPaper) layOut() parts.Sheet {
 	code := care.ShowPaperCode(c.Review.Code)
-	out = parts.Sheet{Title: "处方笺", Organisation: place, Number: code, Code: code, QR: checkPath(c.Review.Code), Created: c.Review.At, FileName: "prescription-" + code + ".pdf",
-		Facts:   paperFacts(header, c),
+	out := parts.Sheet{Title: "处方笺", Organisation: c.place, Number: code, Code: code, QR: checkPath(c.Review.Code), Created: c.Review.At, FileName: "prescription-" + code + ".pdf",
+		Facts:   paperFacts(c.header, c.Case),
 		Columns: []parts.SheetColumn{{Label: "药品", Width: 3.4}, {Label: "用法", Width: 4.2}, {Label: "数量", Width: 1, Right: true}, {Label: "金额（元）", Width: 1.2, Right: true}},
 		QRLines: []string{"扫码或在村卫生站输入取药码，核对真伪", "取药码 " + code, "只能用一次"}, Footer: "用药有疑问，请问医生或药师"}
-	if c.Weight != "" {
-		out.Facts = append(out.Facts, [2]string{"体重", string(c.Weight) + " kg"})
-	} else if header.Patient.Age(c.At) < 18 {
-		// The visit's vital signs have the ID of its note. A later weight did not decide these doses.
-		facts, err := chart.FactsOf(r, k.Roster, c.Person)
-		if _, refused := protocol.AsRefusal(err); err != nil && !refused {
-			return out, err
-		}
-		if weight := facts.Weight; weight.Known() && weight.Source.Ref.ID == c.Note {
-			out.Facts = append(out.Facts, [2]string{"体重", fmt.Sprintf("%g kg", weight.Value)})
-		}
+	if c.weight != "" {
+		out.Facts = append(out.Facts, [2]string{"体重", c.weight + " kg"})
 	}
-	if out.Rows, err = paperRows(r, c, k); err != nil {
-		return out, err
-	}
-	signed := "医生 " + doctor + "（电子签名 " + c.Review.Signed.In(care.Zone).Format("2006-01-02 15:04") + "）；"
+	out.Rows = c.rows()
+	signed := "医生 " + c.doctor + "（电子签名 " + c.Review.Signed.In(care.Zone).Format("2006-01-02 15:04") + "）；"
 	if c.Review.State == medicationrequest.Good {
-		signed += "审核药师 " + pharmacist + "（电子签名 " + c.Review.At.In(care.Zone).Format("2006-01-02 15:04") + "）"
+		signed += "审核药师 " + c.pharmacist + "（电子签名 " + c.Review.At.In(care.Zone).Format("2006-01-02 15:04") + "）"
 	} else { // dispensed offline: there is no pick-up code
-		review := rx.ReviewFacts(c).Code().Mark().Text
+		review := rx.ReviewFacts(c.Case).Code().Mark().Text
 		signed += review
 		out.Title, out.FileName = "处方笺（"+review+"）", "prescription.pdf"
 		out.Number, out.Code, out.QR, out.QRLines = string(c.ID), "", "", nil
 	}
 	out.Sections = [][2]string{{"药费合计", rx.FeeOf(&c.Prescription).Yuan() + " 元"}, {"签名", signed}}
-	if err := printHanded(r, c, &out); err != nil {
-		return out, err
+	if handed := c.Balance.HandedOut(); handed != nil {
+		out.Sections = append(out.Sections, [2]string{"实发", handedWords(handed)})
 	}
-	state, err := rx.StatusOf(r, c)
-	if err != nil {
-		return out, err
-	}
-	if state.Paper() != "" && c.Review.State == medicationrequest.Good {
-		out.QRLines = []string{state.Paper(), "扫码可以核对真伪"}
+	if c.state.Paper() != "" && c.Review.State == medicationrequest.Good {
+		out.QRLines = []string{c.state.Paper(), "扫码可以核对真伪"}
 	}
 	if c.Why != "" {
 		out.Sections = append(out.Sections, [2]string{"超量或特殊用药的原因", c.Why})
 	}
-	if err := addStatutoryItems(r, c, &out); err != nil {
-		return out, err
-	}
-	allergies, err := allergyText(r, k.Roster, c.Person)
-	if err := forms.UnlessRefusal(err); err != nil {
-		return out, err
-	}
-	out.Facts = append(out.Facts, [2]string{"过敏史", cmp.Or(allergies, "记录不全，请询问")})
+	c.addStatutoryItems(&out)
+	out.Facts = append(out.Facts, [2]string{"过敏史", cmp.Or(c.allergies, "记录不全，请询问")})
 	if c.Formula != nil {
-		layOutHerbs(c, &out)
+		layOutHerbs(c.Case, &out)
 	}
-	out.Title = header.Title(out.Title)
-	return out, nil
+	out.Title = c.header.Title(out.Title)
+	return out
 }
 
 // InstitutionOf is where the prescription was written. The county's site serves several, so there it is the prescriber's.
@@ -247,39 +212,23 @@ func packSize(l *chart.PrescriptionLine) string {
 	return fmt.Sprintf("（%d %s装）", l.PerPack, l.Piece)
 }
 
-// paperRows gives each line's medicine, usage, quantity and price.
-func paperRows(r *care.Look, c *rx.Case, k *safety.Checker) (rows [][]string, _ error) {
-	skinTests, err := chart.SkinTestsOf(r, c.Person)
-	if err != nil {
-		return nil, err
-	}
-	allergic, err := k.AllergicTo(r, c)
-	if err != nil {
-		return nil, err
-	}
-	doubts, err := rx.HospitalDoubts(r, c)
-	if err != nil {
-		return nil, err
-	}
+// rows gives each line's medicine, usage, quantity and price.
+func (c *prescriptionPaper) rows() (rows [][]string) {
 	for i := range c.Lines {
 		l := &c.Lines[i]
-		skinTest := skinTestWords(c, skinTests, l)
-		if slices.Contains(allergic, l.Medicine) && rx.DecisiveTest(c, skinTests, l.Medicine).Result == "" {
+		skinTest := skinTestWords(c.Case, c.skinTests, l)
+		if slices.Contains(c.allergic, l.Medicine) && rx.DecisiveTest(c.Case, c.skinTests, l.Medicine).Result == "" {
 			skinTest = "有过敏史，未经医师确认不得使用"
 		}
-		m, _, err := chart.FindMedicine(r, l.Medicine)
-		if err != nil {
-			return nil, err
-		}
-		use := LineUsage(l, &m)
-		for _, more := range []string{skinTest, rx.OwnInstructions(l), doubts[i]} {
+		use := LineUsage(l, &c.Balance.Lines[i].Entry)
+		for _, more := range []string{skinTest, rx.OwnInstructions(l), c.list.HospitalDoubt(i)} {
 			if more != "" {
 				use += "；" + more
 			}
 		}
 		rows = append(rows, []string{l.Name + " " + l.Strength + packSize(l), use, rx.QuantityWords(l), rx.LineFee(l).Yuan()})
 	}
-	return rows, nil
+	return rows
 }
 
 // SlipOf makes the slip with which the medicine is collected, as things stand now. It does not say what for.
@@ -336,17 +285,11 @@ func SlipOf(r protocol.Reader, id care.ID) (out parts.Slip, err error) {
 	return out, err
 }
 
-// printHanded adds a partial hand-over to the paper.
-func printHanded(r protocol.Reader, c *rx.Case, out *parts.Sheet) error {
-	handed, err := rx.HandedOut(r, c)
-	if handed == nil {
-		return err
-	}
+// handedWords states a partial hand-over.
+func handedWords(handed []billing.BillLine) string {
 	var pieces []string
 	for i := range handed {
 		pieces = append(pieces, handed[i].Name+" "+quote.Words(&handed[i]))
 	}
-	total := "。实发药费 " + (&billing.Sale{Lines: handed}).Total().Yuan() + " 元"
-	out.Sections = append(out.Sections, [2]string{"实发", strings.Join(pieces, "；") + total})
-	return nil
+	return strings.Join(pieces, "；") + "。实发药费 " + (&billing.Sale{Lines: handed}).Total().Yuan() + " 元"
 }

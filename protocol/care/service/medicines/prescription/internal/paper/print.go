@@ -81,7 +81,11 @@ func PrintAction() care.Action {
 		}
 		ref := printRef(d, in.Prescription)
 		if isInfusionPaper(in.On) {
-			if err := needInfusionPaper(d, d.Actor, &c, in.On); err != nil {
+			groups, err := readInfusionGroups(d, &c)
+			if err != nil {
+				return err
+			}
+			if err := needInfusionPaper(d.Actor, groups, in.On); err != nil {
 				return err
 			}
 			ref = infusionPrintRef(d, c.ID, in.On)
@@ -143,7 +147,7 @@ func FileView(k *safety.Checker) care.View {
 			return parts.Sheet{}, err
 		}
 		l.Saw(c.Person, 1)
-		return layOut(l, &c, k)
+		return readSheet(l, k, &c)
 	})
 }
 
@@ -170,7 +174,7 @@ func BrowserFileView(k *safety.Checker) care.View {
 		if err != nil {
 			return parts.Sheet{}, err
 		}
-		out, err := layOut(l, &c, k)
+		out, err := readSheet(l, k, &c)
 		out.MarkCopy(copyNumber)
 		return out, err
 	})

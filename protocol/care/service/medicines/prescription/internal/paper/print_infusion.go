@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/paths"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
@@ -30,13 +31,9 @@ func infusionPrintRef(r protocol.Reader, id care.ID, on string) protocol.Ref {
 }
 
 // needInfusionPaper refuses a paper that would be empty, or that the actor may not print.
-func needInfusionPaper(r protocol.Reader, who care.Actor, c *rx.Case, on string) error {
+func needInfusionPaper(who care.Actor, groups []infusionGroup, on string) error {
 	if who.Role == care.Resident {
 		return protocol.Refuse("staff-only", "输液单和瓶签由医务人员打印")
-	}
-	groups, err := infusionGroups(r, c)
-	if err != nil {
-		return err
 	}
 	if len(groups) == 0 {
 		return protocol.Refuse("no-infusion", "这张处方没有静脉用药")
@@ -54,7 +51,7 @@ type PrintInput struct {
 
 // infusionFile checks again when the paper is made, since a job can wait for its printer while a group is stopped.
 func infusionFile[T any](k *safety.Checker, name protocol.ActionName, on string,
-	layOut func(*infusionPapers, *care.Look, *rx.Case, int) (T, error),
+	layOut func(*infusionPapers, int) T,
 ) care.View {
 	v := care.View{Name: name, Roles: care.Roles(care.CareTeam, care.System), Purpose: care.ForPrint, Personal: true}
 	return care.Show(v, func(l *care.Look, in PrintInput) (none T, _ error) {
@@ -71,11 +68,15 @@ func infusionFile[T any](k *safety.Checker, name protocol.ActionName, on string,
 		if err != nil {
 			return none, err
 		}
-		if err := needInfusionPaper(l, l.Actor, &c, on); err != nil {
+		groups, err := readInfusionGroups(l, &c)
+		if err != nil {
+			return none, err
+		}
+		if err := needInfusionPaper(l.Actor, groups, on); err != nil {
 			return none, err
 		}
 		l.Saw(c.Person, 1)
-		papers, err := readInfusionPapers(l, k, &c)
+		papers, err := readInfusionPapers(l, k, &c, groups)
 		if err != nil {
 			return none, err
 		}
@@ -83,7 +84,7 @@ func infusionFile[T any](k *safety.Checker, name protocol.ActionName, on string,
 		if err != nil {
 			return none, err
 		}
-		return layOut(&papers, l, &c, copyNumber)
+		return layOut(&papers, copyNumber), nil
 	})
 }
 
@@ -100,16 +101,16 @@ func OfferInfusionPapers(l *care.Look, c *rx.Case, t *administration.Treatment) 
 	if printable(c) != nil {
 		return nil
 	}
+	groups, err := readInfusionGroups(l, c)
+	if err != nil {
+		return forms.UnlessRefusal(err)
+	}
 	for _, paper := range []struct{ on, station, browser string }{
 		{OnInfusionSheet, "打印输液单", "本机打印输液单"},
 		{OnLabels, "打印瓶签", "本机打印瓶签"},
 	} {
-		err := needInfusionPaper(l, l.Actor, c, paper.on)
-		if _, refused := protocol.AsRefusal(err); refused {
+		if needInfusionPaper(l.Actor, groups, paper.on) != nil {
 			continue
-		}
-		if err != nil {
-			return err
 		}
 		if l.Site() != protocol.County {
 			t.Papers = append(t.Papers, Button(c.ID, paper.station, paper.on, paths.Treatment(c.ID)))

@@ -3,17 +3,14 @@ package paper
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
-	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
 )
 
@@ -48,40 +45,13 @@ func UrgentVisit(r protocol.Reader, person, note care.ID) (bool, error) {
 
 // addStatutoryItems completes the 前记 and 后记 of 处方管理办法, annex 1. The system records who handed a medicine out,
 // and not who prepared or checked it, so those two sign the paper.
-func addStatutoryItems(l *care.Look, c *rx.Case, out *parts.Sheet) error {
-	department, err := care.DepartmentLabel(l, c.By)
-	if err != nil {
-		return err
+func (c *prescriptionPaper) addStatutoryItems(out *parts.Sheet) {
+	if slices.ContainsFunc(c.Balance.Lines, func(l rx.LineBalance) bool { return rx.IsClassII(&l.Entry) }) {
+		out.Title += "【精二】"
 	}
-	h, err := firstHandout(l, c)
-	if err != nil {
-		return fmt.Errorf("read the hand-out: %w", err)
-	}
-	payer, dispenser := payerUnknown, signatureBlank
-	if h != nil {
-		if payer, err = payerOf(l, h.Ref.ID); err != nil {
-			return fmt.Errorf("read the payer: %w", err)
-		}
-		name, err := forms.StaffName(l, h.Value.By)
-		if err != nil {
-			return err
-		}
-		dispenser = name + "（" + h.Value.At.In(care.Zone).Format("2006-01-02 15:04") + "）"
-	}
-	for i := range c.Lines {
-		m, _, err := chart.FindMedicine(l, c.Lines[i].Medicine)
-		if err != nil {
-			return err
-		}
-		if rx.IsClassII(&m) {
-			out.Title += "【精二】"
-			break
-		}
-	}
-	out.Facts = append(out.Facts, [2]string{"费别", payer}, [2]string{"科别", department})
-	out.Sections = append(out.Sections,
-		[2]string{"调配、核对和发药", "调配 " + signatureBlank + "　核对 " + signatureBlank + "　发药 " + dispenser})
-	return nil
+	out.Facts = append(out.Facts, [2]string{"费别", cmp.Or(c.payer, payerUnknown)}, [2]string{"科别", c.department})
+	signatures := "调配 " + signatureBlank + "　核对 " + signatureBlank + "　发药 " + cmp.Or(c.dispenser, signatureBlank)
+	out.Sections = append(out.Sections, [2]string{"调配、核对和发药", signatures})
 }
 
 // firstHandout is the earliest one that was not taken back, or nil.

@@ -18,20 +18,32 @@ type Fulfilment struct {
 }
 
 // ReadFulfilment reads a prescription's holds, hand-outs, returns and doses.
-func ReadFulfilment(r protocol.Reader, c *Case) (f Fulfilment, err error) {
-	f.Case = c
-	if f.Holds, err = ReadHolds(r, c); err != nil {
+func ReadFulfilment(r protocol.Reader, c *Case) (Fulfilment, error) {
+	f, err := ReadSupply(r, c)
+	if err != nil {
 		return f, err
 	}
+	err = f.addRemainder(r)
+	return f, err
+}
+
+// ReadSupply is ReadFulfilment without the Remainder, and so the same on any day.
+func ReadSupply(r protocol.Reader, c *Case) (f Fulfilment, err error) {
+	f.Case = c
 	if f.Balance, err = CaseBalance(r, c); err != nil {
 		return f, err
 	}
+	f.Holds, err = f.Balance.readHolds(r, c)
+	return f, err
+}
+
+func (f *Fulfilment) addRemainder(r protocol.Reader) error {
 	if f.Remainder = f.remainderOn(care.Midnight(r)); f.Remainder == nil {
-		return f, nil
+		return nil
 	}
-	ending, err := care.PatientEnding(r, c.Person, nil)
+	ending, err := care.PatientEnding(r, f.Person, nil)
 	if ending.Cause != "" {
 		f.Remainder = nil
 	}
-	return f, err
+	return err
 }

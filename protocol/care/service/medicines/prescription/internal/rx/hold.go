@@ -46,20 +46,28 @@ func OrdersSkinTest(route, instructions string) bool {
 	return Injected(route) && clinical.AsksForSkinTest(instructions)
 }
 
-// NeedsSkinTest also asks the catalogue, which may have been corrected since the line was written.
-func NeedsSkinTest(r protocol.Reader, l *chart.PrescriptionLine) (bool, error) {
-	if l.Test != "" {
-		return l.Test != TestSpared || Injected(l.Route), nil
+// NeedsSkinTest also asks the catalogue's entry, which may have been corrected since the line was written.
+func (b *LineBalance) NeedsSkinTest() bool {
+	if b.Test != "" {
+		return b.Test != TestSpared || Injected(b.Route)
 	}
-	m, _, err := chart.FindMedicine(r, l.Medicine)
-	return m.Controlled().SkinTest, err
+	return b.Entry.Controlled().SkinTest
 }
 
 // ReadHolds gives each line's hold.
 func ReadHolds(r protocol.Reader, c *Case) ([]Hold, error) {
-	out, err := untested(r, c.Lines)
-	if err != nil || !slices.Contains(out, HoldUntested) && !slices.ContainsFunc(c.Lines, func(l chart.PrescriptionLine) bool { return l.Test != "" }) {
-		return out, err
+	b, err := ReadBalance(r, c.Lines, "")
+	if err != nil {
+		return nil, err
+	}
+	return b.readHolds(r, c)
+}
+
+// readHolds reads the patient's skin tests only if a line has to do with one.
+func (b *Balance) readHolds(r protocol.Reader, c *Case) ([]Hold, error) {
+	out := b.untested()
+	if !slices.ContainsFunc(b.Lines, func(l LineBalance) bool { return l.Test != "" || l.NeedsSkinTest() }) {
+		return out, nil
 	}
 	all, err := chart.SkinTestsOf(care.Unmasked(r), c.Person)
 	for i := range c.Lines {
@@ -93,18 +101,14 @@ func StoppedBy(c *Case, t *chart.SkinTest) bool {
 	return t.Result == chart.SkinPositive && (t.Prescription == c.ID || !t.At.Before(c.At))
 }
 
-func untested(r protocol.Reader, lines []chart.PrescriptionLine) ([]Hold, error) {
-	out := make([]Hold, len(lines))
-	for i := range lines {
-		needed, err := NeedsSkinTest(r, &lines[i])
-		if err != nil {
-			return nil, err
-		}
-		if needed {
+func (b *Balance) untested() []Hold {
+	out := make([]Hold, len(b.Lines))
+	for i := range b.Lines {
+		if b.Lines[i].NeedsSkinTest() {
 			out[i] = HoldUntested
 		}
 	}
-	return out, nil
+	return out
 }
 
 // ShareInGroups gives each line of an infusion group the group's gravest hold.
@@ -119,25 +123,12 @@ func ShareInGroups(lines []chart.PrescriptionLine, holds []Hold) []Hold {
 	return holds
 }
 
-// HoldsAt gives the hold of each line at a counter. Another village's station has only the dispensing sheet.
-func HoldsAt(r protocol.Reader, prescription care.ID, lines []chart.PrescriptionLine) ([]Hold, error) {
-	c, err := Read(care.Unmasked(r), prescription)
-	if _, elsewhere := protocol.AsRefusal(err); !elsewhere {
-		if err != nil {
-			return nil, err
-		}
-		c.Lines = lines
-		return ReadHolds(r, &c)
+// SheetHolds gives the holds at another village's station, which has only the dispensing sheet. b is of its lines.
+func SheetHolds(sheet *medicationrequest.Sheet, b *Balance) []Hold {
+	if sheet.Cleared {
+		return make([]Hold, len(b.Lines))
 	}
-	choice, err := care.ReadOrNone(r, medicationrequest.PharmacyChoiceKind, prescription)
-	if err != nil || choice.Sheet != nil && choice.Sheet.Cleared {
-		return make([]Hold, len(lines)), err
-	}
-	out, err := untested(r, lines)
-	if err != nil {
-		return nil, err
-	}
-	return ShareInGroups(lines, out), nil
+	return ShareInGroups(sheet.Lines, b.untested())
 }
 
 // HoldRefusal refuses to hand out or give a held medicine.

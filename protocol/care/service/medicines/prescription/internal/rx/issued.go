@@ -23,25 +23,19 @@ func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []ch
 	}
 	since := note.At.AddDate(0, 0, -1) // the clocks of two sites may differ
 	q := chart.PrescriptionsByPerson.For(note.Person).Since(since)
-	all, err := care.All(r, chart.PrescriptionKind, q)
+	cases, err := ReadCases(r, q, func(c *Case) bool { return c.Note == visit })
 	if err != nil {
 		return "", nil, err
 	}
-	for i := range all {
-		if all[i].Value.Note != visit {
-			continue
-		}
-		c := Case{ID: all[i].Ref.ID, Prescription: all[i].Value, Rec: all[i].Record}
-		if err := LoadState(r, &c); err != nil {
-			return "", nil, err
-		}
+	for _, c := range cases {
 		if !c.Issued() {
 			continue
 		}
-		lines, err := c.readLines(r)
+		f, err := ReadSupply(r, &c)
 		if err != nil {
 			return "", nil, err
 		}
+		lines := f.Readings()
 		c.Lines = nil
 		for _, l := range lines {
 			if l.State != status.LineStopped || l.Dispensed.Value > 0 {

@@ -59,14 +59,26 @@ func OfNote(r protocol.Reader, person, note care.ID) (out []Case, err error) {
 	if !visit.At.IsZero() { // so that the cost does not grow with the patient's history
 		q.From = visit.At.Add(-NoteValidity)
 	}
+	return ReadCases(r, q, func(c *Case) bool { return c.Note == note })
+}
+
+// ReadCases lists the prescriptions that a query finds. If wanted is not nil, it picks them before their state is read.
+func ReadCases(r protocol.Reader, q protocol.Query, wanted func(*Case) bool) (out []Case, _ error) {
 	found, err := care.All(r, chart.PrescriptionKind, q)
-	for i := 0; i < len(found) && err == nil; i++ {
-		if c := (Case{Prescription: found[i].Value, ID: found[i].Ref.ID, Rec: found[i].Record}); c.Note == note {
-			err = LoadState(r, &c)
-			out = append(out, c)
-		}
+	if err != nil {
+		return nil, err
 	}
-	return out, err
+	for i := range found {
+		c := Case{Prescription: found[i].Value, ID: found[i].Ref.ID, Rec: found[i].Record}
+		if wanted != nil && !wanted(&c) {
+			continue
+		}
+		if err := LoadState(r, &c); err != nil {
+			return nil, err
+		}
+		out = append(out, c)
+	}
+	return out, nil
 }
 
 // Limits of law (处方管理办法 6, 18, 19; 长期处方管理规范 12; 互联网诊疗管理办法 19).

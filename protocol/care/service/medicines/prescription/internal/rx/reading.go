@@ -23,6 +23,7 @@ type Quantity struct {
 // LineReading is what has become of a line. Every export is a format of it. PerPack and Piece are always set.
 type LineReading struct {
 	chart.PrescriptionLine
+	Entry  chart.Medicine // in today's catalogue
 	State  status.LineState
 	Reason care.Coded // may be empty
 
@@ -92,8 +93,11 @@ func ReadLines(r protocol.Reader, id care.ID) (Case, []LineReading, error) {
 	if err != nil {
 		return c, nil, err
 	}
-	lines, err := c.readLines(r)
-	return c, lines, err
+	f, err := ReadSupply(r, &c)
+	if err != nil {
+		return c, nil, err
+	}
+	return c, f.Readings(), nil
 }
 
 // ReadRevision is ReadLines with earlier revisions of the prescription and its steps. All else is as it is now.
@@ -103,26 +107,23 @@ func ReadRevision(r protocol.Reader, id care.ID, p *chart.Prescription, review *
 		return nil, err
 	}
 	c.Prescription, c.Review, c.Stop = *p, *review, *stop
-	return c.readLines(r)
+	f, err := ReadSupply(r, &c)
+	if err != nil {
+		return nil, err
+	}
+	return f.Readings(), nil
 }
 
-func (c *Case) readLines(r protocol.Reader) ([]LineReading, error) {
-	b, err := CaseBalance(r, c)
-	if err != nil {
-		return nil, err
-	}
-	holds, err := ReadHolds(r, c)
-	if err != nil {
-		return nil, err
-	}
-	facts, out := lineFacts(c, b, holds), b.Readings()
+// Readings says what has become of each line.
+func (f *Fulfilment) Readings() []LineReading {
+	facts, out := f.lineFacts(), f.Balance.Readings()
 	for i := range out {
 		out[i].State, out[i].Reason = facts.LineState(i)
-		for _, j := range GroupOf(&c.Prescription, i) {
-			out[i].Rate = max(out[i].Rate, c.Lines[j].Rate) // one bag has one rate
+		for _, j := range GroupOf(&f.Prescription, i) {
+			out[i].Rate = max(out[i].Rate, f.Lines[j].Rate) // one bag has one rate
 		}
 	}
-	return out, nil
+	return out
 }
 
 // ReadHandout gives Dispensed, Returned and Net of one hand-out, line by line. One that was taken back has none.
@@ -164,6 +165,7 @@ func (b *Balance) Readings() (out []LineReading) {
 		}
 		out = append(out, LineReading{
 			PrescriptionLine: l.PrescriptionLine,
+			Entry:            l.Entry,
 			Ordered:          ordered,
 			Dispensed:        quantity(l.Handed),
 			Returned:         quantity(l.Returned),

@@ -1,7 +1,6 @@
 package rx
 
 import (
-	"fmt"
 	"slices"
 
 	"xiangyi/protocol"
@@ -14,18 +13,7 @@ import (
 )
 
 // HandedOut prices what has gone out of each line, before any return. It is nil if nothing has, or exactly what was signed.
-func HandedOut(r protocol.Reader, c *Case) ([]billing.BillLine, error) {
-	if c.State != medicationrequest.Handed && !IssuedOffline(&c.Offline) {
-		return nil, nil
-	}
-	b, err := CaseBalance(r, c)
-	if err != nil {
-		return nil, fmt.Errorf("read the hand-outs: %w", err)
-	}
-	return b.handedOut(), nil
-}
-
-func (b *Balance) handedOut() (out []billing.BillLine) {
+func (b *Balance) HandedOut() (out []billing.BillLine) {
 	differs := false
 	for i := range b.Lines {
 		l := &b.Lines[i]
@@ -38,28 +26,25 @@ func (b *Balance) handedOut() (out []billing.BillLine) {
 	return out
 }
 
-// ShowHanded adds returns and a partial hand-over to a page's rows, and sets the price of the latter.
-func ShowHanded(r protocol.Reader, c *Case, rows []Row, fee *string) error {
-	if c.State != medicationrequest.Handed {
-		return nil
+// ShowHanded adds returns and a partial hand-over to a page's rows, and gives the price of the latter.
+func (f *Fulfilment) ShowHanded(rows []Row) (fee string) {
+	if f.State != medicationrequest.Handed {
+		return ""
 	}
-	b, err := CaseBalance(r, c)
-	if err != nil {
-		return fmt.Errorf("read the returns: %w", err)
-	}
+	b := f.Balance
 	for i := range b.Lines {
 		if l := &b.Lines[i]; l.Returned > 0 {
 			rows[i].Returned = new(ProductOf(&l.PrescriptionLine).Line(0, l.Returned))
 		}
 	}
-	handed := b.handedOut()
+	handed := b.HandedOut()
 	for i := range handed {
 		rows[i].Handed = &handed[i]
 	}
-	if handed != nil {
-		*fee = (&billing.Sale{Lines: handed}).Total().Yuan()
+	if handed == nil {
+		return ""
 	}
-	return nil
+	return (&billing.Sale{Lines: handed}).Total().Yuan()
 }
 
 // AddDosePerKg adds each row's dose per kilogram.
@@ -132,7 +117,7 @@ type Row struct {
 	Total      string
 	PackUnit   string // zh-CN; set on a SheetPage, and with Lots
 	Said       []Said
-	InDoubt    bool // see HospitalDoubts; the resident then reads no directions
+	InDoubt    bool // see Reconciliation.HospitalDoubt; the resident then reads no directions
 
 	Ordered  billing.BillLine  // the signed quantity
 	Handed   *billing.BillLine // what has gone out, if the prescription was not handed out as signed

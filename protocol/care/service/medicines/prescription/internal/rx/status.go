@@ -34,10 +34,10 @@ func ReviewFacts(c *Case) *status.Prescription {
 
 // lineFacts adds the lines. Once a line is handed out it goes by the medication list, so that a positive test of years
 // later does not stop a finished course.
-func lineFacts(c *Case, b *Balance, holds []Hold) *status.Prescription {
-	p := ReviewFacts(c)
+func (f *Fulfilment) lineFacts() *status.Prescription {
+	p, b := ReviewFacts(f.Case), f.Balance
 	for i := range b.Lines {
-		l, hold := &b.Lines[i], holds[i]
+		l, hold := &b.Lines[i], f.Holds[i]
 		if l.Handed > 0 {
 			hold = NoHold
 		}
@@ -48,7 +48,7 @@ func lineFacts(c *Case, b *Balance, holds []Hold) *status.Prescription {
 			ByStaff:  GivenByStaff(&l.PrescriptionLine),
 			Untested: hold == HoldUntested,
 		}
-		allergic := slices.ContainsFunc(GroupOf(&c.Prescription, i), func(j int) bool { return b.Lines[j].Ended == PlanAllergic })
+		allergic := slices.ContainsFunc(GroupOf(&f.Prescription, i), func(j int) bool { return b.Lines[j].Ended == PlanAllergic })
 		switch {
 		case allergic || hold == HoldPositive:
 			line.Stop = status.StopAllergic
@@ -77,7 +77,7 @@ func (c *Case) Pending() bool {
 func (f *Fulfilment) ReadStatus(r protocol.Reader) (*status.Prescription, error) {
 	p := ReviewFacts(f.Case)
 	if f.linesCount() {
-		p = lineFacts(f.Case, f.Balance, f.Holds)
+		p = f.lineFacts()
 	}
 	switch f.State {
 	case medicationrequest.Sent:
@@ -98,26 +98,36 @@ func (f *Fulfilment) ReadStatus(r protocol.Reader) (*status.Prescription, error)
 	return p, nil
 }
 
-// readStatus reads unmasked, since a state names no medicine.
-func readStatus(r protocol.Reader, c *Case) (_ *status.Prescription, err error) {
-	r = care.Unmasked(r)
+// StatusOf is a prescription's state. A viewer who may read the prescription alone gets that of its review.
+func StatusOf(r protocol.Reader, c *Case) (_ status.Code, err error) {
 	f := Fulfilment{Case: c}
 	if c.linesCount() {
-		if f, err = ReadFulfilment(r, c); err != nil {
-			return nil, err
+		if f, err = ReadSupply(care.Unmasked(r), c); err != nil {
+			return c.reviewCode(err)
 		}
 	}
-	return f.ReadStatus(r)
+	return f.ReadCode(r)
 }
 
-// StatusOf is a prescription's state. A viewer who may read the prescription alone gets that of its review.
-func StatusOf(r protocol.Reader, c *Case) (status.Code, error) {
-	p, err := readStatus(r, c)
-	if _, refused := protocol.AsRefusal(err); refused {
-		return ReviewFacts(c).Code(), nil
+// ReadCode is StatusOf after ReadSupply. It reads unmasked, since a state names no medicine.
+func (f Fulfilment) ReadCode(r protocol.Reader) (status.Code, error) {
+	r = care.Unmasked(r)
+	if f.linesCount() {
+		if err := f.addRemainder(r); err != nil {
+			return f.reviewCode(err)
+		}
 	}
+	p, err := f.ReadStatus(r)
 	if err != nil {
-		return 0, fmt.Errorf("read a prescription's state: %w", err)
+		return f.reviewCode(err)
 	}
 	return p.Code(), nil
+}
+
+// reviewCode stands in for a state whose reading was refused.
+func (c *Case) reviewCode(failed error) (status.Code, error) {
+	if care.IsRefusal(failed) {
+		return ReviewFacts(c).Code(), nil
+	}
+	return 0, fmt.Errorf("read a prescription's state: %w", failed)
 }

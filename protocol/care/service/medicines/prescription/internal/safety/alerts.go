@@ -31,44 +31,49 @@ var factPages = map[protocol.Kind]struct {
 	chart.KindMedicationStatement: {"正在用的药", "/taking/person/", true},
 }
 
-func basisOf(r protocol.Reader, person care.ID, s care.FactSource) (b rx.Basis, ok bool) {
-	if lookup, needed := lookupFirst(r, person); needed {
-		return lookup, true
+// audience is who reads the alerts about a person.
+type audience struct {
+	person  care.ID
+	role    care.Role // empty outside a view
+	visitor bool      // the station has to look the person up first, or an opening would show nothing
+	lookup  rx.Basis  // leads there
+}
+
+func readAudience(r protocol.Reader, person care.ID) audience {
+	a := audience{person: person}
+	if l, viewing := r.(*care.Look); viewing {
+		a.role = l.Actor.Role
+	}
+	if no, needed := protocol.AsRefusal(care.NeedChart(r, person)); needed {
+		a.visitor, a.lookup = true, rx.Basis{Label: "外站居民须先跨站调档", Path: no.Next}
+	}
+	return a
+}
+
+func (a *audience) basisOf(s care.FactSource) (b rx.Basis, ok bool) {
+	if a.visitor {
+		return a.lookup, true
 	}
 	if s.Protected && s.At.IsZero() { // withheld
-		return rx.Basis{Label: "打开受特别保护的资料", Path: "/privacy/special/" + string(person)}, true
+		return rx.Basis{Label: "打开受特别保护的资料", Path: "/privacy/special/" + string(a.person)}, true
 	}
 	page, known := factPages[s.Ref.Kind]
 	b = rx.Basis{Label: page.label, Day: rx.DayOf(s.At)}
-	if readByClinician(r) {
+	if slices.Contains(care.Clinicians, a.role) {
 		if b.Path = page.path + string(s.Ref.ID); page.ofPerson {
-			b.Path = page.path + string(person)
+			b.Path = page.path + string(a.person)
 		}
 	}
 	return b, known
 }
 
 // heldBasis leads to where a held item is filed.
-func heldBasis(r protocol.Reader, s *summary.Statement) rx.Basis {
+func (a *audience) heldBasis(s *summary.Statement) rx.Basis {
 	b := rx.Basis{Label: chart.SourceLabel(s), Day: rx.DayOf(s.At)}
-	if readByClinician(r) {
+	if slices.Contains(care.Clinicians, a.role) {
 		b.Path = s.HeldPath
 	}
 	return b
-}
-
-func readByClinician(r protocol.Reader) bool {
-	l, viewing := r.(*care.Look)
-	return viewing && slices.Contains(care.Clinicians, l.Actor.Role)
-}
-
-// lookupFirst leads to the lookup of a visitor, without which an opening would show nothing.
-func lookupFirst(r protocol.Reader, person care.ID) (b rx.Basis, needed bool) {
-	no, needed := protocol.AsRefusal(care.NeedChart(r, person))
-	if !needed {
-		return b, false
-	}
-	return rx.Basis{Label: "外站居民须先跨站调档", Path: no.Next}, true
 }
 
 // GradeColours gives the colour of an alert.
@@ -83,6 +88,34 @@ func QuotesReaction(f chart.Finding) bool {
 
 // AlertOf names the other medicines that a finding is about and, if asked to, this prescription's own.
 func AlertOf(r protocol.Reader, c *rx.Case, f *chart.Finding, nameLines bool) (rx.Said, error) {
+	var names []string
+	var lines []summary.Statement
+	for _, n := range f.Lines {
+		if nameLines {
+			names = append(names, c.Lines[n].Name)
+		}
+		if !slices.ContainsFunc(f.Statements, func(s *summary.Statement) bool { return s.Fact == summary.Medicine }) {
+			continue
+		}
+		use, err := chart.MedicineUse(r, &chart.MedicationStatement{Dosage: c.Lines[n].Dosage})
+		if err != nil {
+			return rx.Said{}, err
+		}
+		lines = append(lines, use)
+	}
+	for _, id := range f.With {
+		m, _, err := chart.FindMedicine(r, id)
+		if err != nil {
+			return rx.Said{}, err
+		}
+		names = append(names, m.Generic)
+	}
+	a := readAudience(r, c.Person)
+	return a.alert(f, names, lines, rx.DayOf(r.Now())), nil
+}
+
+// alert words a finding. names are those of its catalogue medicines, and lines may replace its medicines in use.
+func (a *audience) alert(f *chart.Finding, names []string, lines []summary.Statement, today string) rx.Said {
 	out := rx.Said{Kind: GradeColours[f.Grade], Words: f.Words, Args: f.Args, Rule: f.Rule, Citation: f.Citation}
 	out.Code, out.Serious = f.Code, f.Grade == chart.GradeNeedsReason
 	switch f.Code {
@@ -93,33 +126,17 @@ func AlertOf(r protocol.Reader, c *rx.Case, f *chart.Finding, nameLines bool) (r
 	case rx.CodeOverruled:
 		out.Remarks = []rx.Said{{Words: "开这张处方时还不知道这一点"}}
 	}
-	l, viewing := r.(*care.Look)
-	reviewing := viewing && l.Actor.Role == care.Pharmacist
-	out.Note = f.Grade == chart.GradeInfo && f.Rule != "" && !f.Unchecked && !reviewing
+	out.Note = f.Grade == chart.GradeInfo && f.Rule != "" && !f.Unchecked && a.role != care.Pharmacist
 	if f.Quote != "" {
 		out.Kind, out.Note = screen.Warn, false
 		out.Remarks = []rx.Said{{Words: "病历里写着“%s”", Args: []any{f.Quote}}}
 	}
-	var names []string
-	for _, n := range f.Lines {
-		if nameLines {
-			names = append(names, c.Lines[n].Name)
-		}
-	}
-	for _, id := range f.With {
-		m, _, err := chart.FindMedicine(r, id)
-		if err != nil {
-			return rx.Said{}, err
-		}
-		names = append(names, m.Generic)
-	}
 	sources := slices.Clone(f.Basis)
-	lookup, visitor := lookupFirst(r, c.Person)
-	if visitor && (f.Code == rx.CodeRestarted || f.Code == rx.CodeOverruled) {
+	if a.visitor && (f.Code == rx.CodeRestarted || f.Code == rx.CodeOverruled) {
 		out.Words, out.Args = "这种药已被停用或改了用法，请调档后核对", nil
 	}
 	for _, s := range f.Statements {
-		if visitor && s.Fact != summary.Allergy { // a visited station sees allergies, but no chart
+		if a.visitor && s.Fact != summary.Allergy { // a visited station sees allergies, but no chart
 			sources = append(sources, chart.StatementSource(s))
 			continue
 		}
@@ -128,29 +145,27 @@ func AlertOf(r protocol.Reader, c *rx.Case, f *chart.Finding, nameLines bool) (r
 		}
 		if s.Fact == summary.Medicine && s.Held { // it is not on the list of medicines in use
 			sources = slices.DeleteFunc(sources, func(source care.FactSource) bool { return source.Ref.ID == s.ID })
-			out.Basis = append(out.Basis, heldBasis(r, s))
+			out.Basis = append(out.Basis, a.heldBasis(s))
 		}
 		if s.Fact == summary.Allergy && !s.At.IsZero() {
 			sources = append(sources, chart.StatementSource(s))
 		}
-		if err := describeStatement(r, &out, c, f, s); err != nil {
-			return rx.Said{}, err
-		}
+		describeStatement(&out, s, lines, today)
 	}
 	for _, source := range sources {
-		if b, ok := basisOf(r, c.Person, source); ok && !slices.Contains(out.Basis, b) {
+		if b, ok := a.basisOf(source); ok && !slices.Contains(out.Basis, b) {
 			out.Basis = append(out.Basis, b)
 		}
 	}
-	if visitor && f.Words == protectedConflictWords {
-		out.Basis = append(out.Basis, lookup)
+	if a.visitor && f.Words == protectedConflictWords {
+		out.Basis = append(out.Basis, a.lookup)
 	}
 	out.With = strings.Join(names, " + ")
-	return out, nil
+	return out
 }
 
 // describeStatement adds what is uncertain about one of a finding's statements, and whether a line can take its place.
-func describeStatement(r protocol.Reader, s *rx.Said, c *rx.Case, f *chart.Finding, about *summary.Statement) error {
+func describeStatement(s *rx.Said, about *summary.Statement, lines []summary.Statement, today string) {
 	if about.Reported() {
 		s.Remarks = append(s.Remarks, rx.Said{Words: chart.ReporterLabel(about.Reporter)})
 	}
@@ -158,21 +173,16 @@ func describeStatement(r protocol.Reader, s *rx.Said, c *rx.Case, f *chart.Findi
 		s.Remarks = append(s.Remarks, rx.Said{Words: about.Name}, rx.Said{Words: about.Sample.String()})
 	}
 	if about.Fact != summary.Medicine {
-		return nil
+		return
 	}
-	if about.RanOut(rx.DayOf(r.Now())) {
+	if about.RanOut(today) {
 		s.Remarks = append(s.Remarks, rx.Said{Words: "%s可能已用完（开到 %s），请问清是否还在用", Args: []any{about.Name, about.Until}})
 	}
-	for _, n := range f.Lines {
-		line, err := chart.MedicineUse(r, &chart.MedicationStatement{Dosage: c.Lines[n].Dosage})
-		if err != nil {
-			return err
-		}
-		if alternatives(&line, about) {
+	for i := range lines {
+		if alternatives(&lines[i], about) {
 			s.Replaceable = append(s.Replaceable, about.Key)
 		}
 	}
-	return nil
 }
 
 // Sourced lists the alerts that come from a rule, each rule once.
@@ -224,7 +234,8 @@ func FactRows(l *care.Look, person care.ID, f *chart.PatientFacts) (out []FactRo
 		}
 		var shown bool
 		if shown, err = care.MayShowFact(l, person, source); shown {
-			basis, _ := basisOf(l, person, source)
+			a := readAudience(l, person)
+			basis, _ := a.basisOf(source)
 			basis.Label = cmp.Or(chart.ResultSourceLabel(&f.Summary, source), basis.Label)
 			out = append(out, FactRow{name, value, basis})
 		}
@@ -263,14 +274,6 @@ func FactRows(l *care.Look, person care.ID, f *chart.PatientFacts) (out []FactRo
 
 var pregnancyLabels = map[chart.PregnancyStatus]string{
 	chart.PregnancyNo: "没有", chart.PregnancyYes: "怀孕", chart.PregnancyBreastfeeding: "哺乳",
-}
-
-// ChildWeight is the weight by which pages show doses per kilogram: zero for an adult.
-func ChildWeight(r protocol.Reader, c *chart.Course) float64 {
-	if years, known := clinical.AgeAt(c.Birth, r.Now().In(care.Zone)).Years(); known && years >= 18 {
-		return 0
-	}
-	return c.WeightKg
 }
 
 // Recheck is the safety check repeated at the counter.

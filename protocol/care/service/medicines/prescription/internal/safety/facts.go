@@ -3,6 +3,7 @@ package safety
 import (
 	"errors"
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -18,20 +19,17 @@ const (
 	weightDays       = 180
 )
 
-// Course is the lines with the patient's facts. What the prescription itself says can add caution, but not remove it.
-func (k *Checker) Course(r protocol.Reader, c *rx.Case) (chart.Course, error) {
-	who, err := care.ReadOrNone(r, care.ResidentKind, c.Person)
-	if err != nil {
-		return chart.Course{}, err
+// course is the lines with the patient's facts, and without the note. What the prescription itself says can add caution,
+// but not remove it. Its diagnosis holds even if its note is corrected or has not arrived here.
+func (p *Patient) course(c *rx.Case, source care.FactSource, now time.Time) chart.Course {
+	facts := p.facts
+	source.Ref, source.At = chart.VisitNoteKind.Ref(c.Note), c.At
+	facts.Problems = slices.Concat([]chart.Problem{{Code: c.Code, Text: c.Diagnosis, Current: true, Source: source}}, facts.Problems)
+	pregnant := prose.Pregnancy(c.Code, c.Diagnosis, "", c.At).Status == summary.Active
+	if pregnant && p.who.MayBePregnant(now) {
+		facts.Pregnancy = chart.PregnancyFact{Status: chart.PregnancyYes, Source: source}
 	}
-	facts, err := chart.FactsOf(r, k.Roster, c.Person)
-	if err != nil {
-		return chart.Course{}, err
-	}
-	if err := addOwnFacts(r, c, &who, &facts); err != nil {
-		return chart.Course{}, err
-	}
-	course, answer := facts.Course(c.Person, &who), PregnancyAnswers[c.Expects]
+	course, answer := facts.Course(c.Person, &p.who), PregnancyAnswers[c.Expects]
 	course.Pregnant = course.Pregnant || answer == chart.PregnancyYes
 	course.Nursing = course.Nursing || answer == chart.PregnancyBreastfeeding
 	course.PregnancyUnknown = answer == chart.PregnancyUnknown && facts.Pregnancy.Status == chart.PregnancyUnknown
@@ -41,9 +39,8 @@ func (k *Checker) Course(r protocol.Reader, c *rx.Case) (chart.Course, error) {
 		course.Lines = append(course.Lines, l.Dosage)
 		course.Preparations = append(course.Preparations, chart.Preparation{Group: l.Group, Rate: l.Rate, Handling: l.Prepare})
 	}
-	course.WeightKg = weight(r, c, &who, facts.Weight)
-	course.Note, err = ownNote(r, c)
-	return course, err
+	course.WeightKg = p.weight(c, now)
+	return course
 }
 
 // ownNote is empty if the prescription's note is unsaved, withdrawn or not at this site.
@@ -68,31 +65,13 @@ func ownNote(r protocol.Reader, c *rx.Case) (n chart.Narrative, _ error) {
 	return n, err
 }
 
-// addOwnFacts adds the prescription's diagnosis, which holds even if its note is corrected or has not arrived here.
-func addOwnFacts(r protocol.Reader, c *rx.Case, who *care.Person, f *chart.PatientFacts) (err error) {
-	var source care.FactSource
-	if len(c.Rec.Heads) > 0 { // an order that is being typed has no record
-		if source, err = care.SourceOf(r, &c.Rec); err != nil {
-			return err
-		}
-	}
-	source.Ref, source.At = chart.VisitNoteKind.Ref(c.Note), c.At
-	own := []chart.Problem{{Code: c.Code, Text: c.Diagnosis, Current: true, Source: source}}
-	f.Problems = slices.Concat(own, f.Problems)
-	pregnant := prose.Pregnancy(c.Code, c.Diagnosis, "", c.At).Status == summary.Active
-	if pregnant && who.MayBePregnant(r.Now()) {
-		f.Pregnancy = chart.PregnancyFact{Status: chart.PregnancyYes, Source: source}
-	}
-	return nil
-}
-
 // weight is the one on the prescription, or else a recent measurement; zero without either.
-func weight(r protocol.Reader, c *rx.Case, who *care.Person, measured chart.Measurement) (kg float64) {
-	days := weightDays
-	if who.Age(r.Now()) < 1 {
+func (p *Patient) weight(c *rx.Case, now time.Time) (kg float64) {
+	days, measured := weightDays, p.facts.Weight
+	if p.who.Age(now) < 1 {
 		days = InfantWeightDays
 	}
-	if kg, _ = c.Weight.Float(); kg == 0 && measured.Within(days, r.Now()) {
+	if kg, _ = c.Weight.Float(); kg == 0 && measured.Within(days, now) {
 		kg = measured.Value
 	}
 	return kg

@@ -265,7 +265,7 @@ func (k *Checker) historySides(l *care.Look, _ care.ID, t care.Task) (out []care
 	if err != nil {
 		return nil, err
 	}
-	course, found, err := k.Assess(l, &c)
+	check, err := k.Assess(l, &c)
 	if err != nil {
 		return nil, err
 	}
@@ -276,9 +276,9 @@ func (k *Checker) historySides(l *care.Look, _ care.ID, t care.Task) (out []care
 			return nil, err
 		}
 		out = append(out, care.SideOf(c.Rec.Head(), c.By, c.At, "开处方", order.Title()+" · "+sides.Dose(order.Order)))
-		for _, f := range found {
+		for _, f := range check.Found {
 			if slices.Contains(f.Lines, i) {
-				against = slices.Concat(against, f.Statements, sides.Against(&course.Facts.Summary, &f, &order))
+				against = slices.Concat(against, f.Statements, sides.Against(&check.Course.Facts.Summary, &f, &order))
 			}
 		}
 	}

@@ -14,71 +14,61 @@ func intravenous(l chart.PrescriptionLine) bool { return l.Route == rx.Intraveno
 
 // otherInfusions lists the intravenous lines that count towards a day's volume beside those of c. The medication list
 // cannot give them, since it keeps one order for each product.
-func otherInfusions(r protocol.Reader, c *rx.Case, waiting []rx.Case) (out []chart.Dosage, _ error) {
-	if !slices.ContainsFunc(c.Lines, intravenous) {
-		return nil, nil
+func (c *Check) otherInfusions() (out []chart.Dosage) {
+	if !hasInfusion(c.Case) {
+		return nil
 	}
-	lines, err := runningInfusions(r, c)
-	if err != nil {
-		return nil, err
-	}
-	for i := range waiting {
-		lines = append(lines, waiting[i].Lines...)
+	lines := slices.Clone(c.running)
+	for i := range c.Waiting {
+		lines = append(lines, c.Waiting[i].Lines...)
 	}
 	for _, l := range lines {
 		if intravenous(l) {
 			out = append(out, l.Dosage)
 		}
 	}
-	return out, nil
+	return out
 }
+
+func hasInfusion(c *rx.Case) bool { return slices.ContainsFunc(c.Lines, intravenous) }
 
 // runningInfusions lists the lines that were handed out on the person's other infusion prescriptions, and still run.
 func runningInfusions(r protocol.Reader, c *rx.Case) (out []chart.PrescriptionLine, _ error) {
-	found, err := care.All(r, chart.PrescriptionKind, chart.PrescriptionsByPerson.For(c.Person).Since(r.Now().AddDate(0, 0, -rx.MaxValidDays-rx.MaxDays)))
+	if !hasInfusion(c) {
+		return nil, nil
+	}
+	q := chart.PrescriptionsByPerson.For(c.Person).Since(r.Now().AddDate(0, 0, -rx.MaxValidDays-rx.MaxDays))
+	others, err := rx.ReadCases(r, q, func(other *rx.Case) bool { return other.ID != c.ID && hasInfusion(other) })
 	if err != nil {
 		return nil, err
 	}
-	for i := range found {
-		other := rx.Case{Prescription: found[i].Value, ID: found[i].Ref.ID, Rec: found[i].Record}
-		if other.ID == c.ID || !slices.ContainsFunc(other.Lines, intravenous) {
-			continue
-		}
-		if err := rx.LoadState(r, &other); err != nil {
-			return nil, err
-		}
+	for _, other := range others {
 		if other.State != medicationrequest.Handed {
 			continue
 		}
-		lines, err := runningLines(r, &other)
+		f, err := rx.ReadSupply(r, &other)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, lines...)
+		stops, err := rx.StoppedInjections(r, &other)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, runningLines(&f, stops, rx.DayOf(r.Now()))...)
 	}
 	return out, nil
 }
 
 // runningLines counts a line's days from the hand-out. One that was stopped or returned counts only on the day of a dose.
-func runningLines(r protocol.Reader, c *rx.Case) (out []chart.PrescriptionLine, _ error) {
-	b, err := rx.CaseBalance(r, c)
-	if err != nil {
-		return nil, err
-	}
-	toCome, err := linesToCome(r, c)
-	if err != nil {
-		return nil, err
-	}
-	today := rx.DayOf(r.Now())
-	for i := range b.Lines {
-		l := &b.Lines[i]
-		listed := slices.ContainsFunc(toCome, func(o chart.PrescriptionLine) bool { return o.Medicine == l.Medicine })
-		goesOn := listed && !rx.StopsLine(l.Ended) && l.InHand() > 0
-		withinDays := today < rx.DayOf(b.First.At.AddDate(0, 0, max(l.Days, 1)))
+func runningLines(f *rx.Fulfilment, stops []care.ID, today string) (out []chart.PrescriptionLine) {
+	for i := range f.Balance.Lines {
+		l := &f.Balance.Lines[i]
+		stopped := f.Holds[i] == rx.HoldPositive || stops[i] != "" || rx.StopsLine(l.Ended)
+		withinDays := today < rx.DayOf(f.Balance.First.At.AddDate(0, 0, max(l.Days, 1)))
 		givenToday := l.Given > 0 && rx.DayOf(l.GivenAt) == today
-		if goesOn && withinDays || givenToday {
+		if !stopped && l.InHand() > 0 && withinDays || givenToday {
 			out = append(out, l.PrescriptionLine)
 		}
 	}
-	return out, nil
+	return out
 }

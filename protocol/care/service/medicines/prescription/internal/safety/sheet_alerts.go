@@ -28,7 +28,7 @@ func (k *Checker) SheetAlerts() care.Derivation {
 }
 
 func (k *Checker) recheckSheets(d *care.Deed, person care.ID) error {
-	waiting, err := PendingCases(d, (&rx.Case{Prescription: chart.Prescription{Person: person}}))
+	waiting, err := PendingCases(d, person, "")
 	if err != nil {
 		return err
 	}
