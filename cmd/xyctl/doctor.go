@@ -224,8 +224,8 @@ func (a *answer) ofNode() []finding {
 			fmt.Sprintf("县里刚从备份恢复，还在等 %s；在此之前县里手上的号不能约出", c.Awaited), "让这些村站联网；确定回不来的，用 xyctl restore give-up 说明")
 	}
 	if n.Leader && n.Quarantine > 0 {
-		add("quarantine", false, fmt.Sprintf("%d changes are parked", n.Quarantine), "open 同步异常 in the portal: each says why, and can be tried again or set aside",
-			fmt.Sprintf("有 %d 条记录被搁置", n.Quarantine), "打开门户的“同步异常”：每条都写了原因，可以重试或搁置")
+		add("quarantine", false, fmt.Sprintf("%d changes are parked", n.Quarantine), "open 集成控制台 in the portal: each says why, and can be tried again or set aside",
+			fmt.Sprintf("有 %d 条记录被搁置", n.Quarantine), "打开门户的“集成控制台”：每条都写了原因，可以重试或搁置")
 	}
 	if len(n.Clear) > 0 {
 		at := strings.Join(n.Clear, ", ")

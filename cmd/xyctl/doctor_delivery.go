@@ -30,8 +30,8 @@ func (a *answer) ofDeliveries(add func(code string, grave bool, what, do, whatZH
 				continue
 			}
 			said[l.To] = true
-			add("refused-there", false, fmt.Sprintf("some messages to %s failed or are unconfirmed", who[0]), "open 接口消息 in the portal: each has its reason, and can be sent again",
-				"发往"+who[1]+"的消息有传送失败或未确认送达的", "打开门户的“接口消息”：每条都写了原因，可以再送")
+			add("refused-there", false, fmt.Sprintf("some messages to %s failed or are unconfirmed", who[0]), "open 集成控制台 in the portal: each has its reason, and can be sent again",
+				"发往"+who[1]+"的消息有传送失败或未确认送达的", "打开门户的“集成控制台”：每条都写了原因，可以再送")
 		case age > answerTime:
 			add("no-answer", true, fmt.Sprintf("%s has not answered for %v: what is for it waits", who[0], age.Round(time.Minute)),
 				"see that its system runs and this node reaches it; everything goes out by itself then, once",

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"xiangyi/edge/clock"
+	"xiangyi/protocol"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/timefile"
 	"xiangyi/protocol/host/web"
@@ -18,6 +19,7 @@ func (s *Station) openClock() {
 	s.clock = clock.New(machine, func() time.Duration { return machine().Sub(started) }) // monotonic
 	s.Now = s.clock.Now
 	s.resumeClock(time.Time{}) // opening the store may write
+	s.heardBefore = timefile.Heard(s.Dir)
 }
 
 // checkCertificatesBySiteTime keeps a wrong clock from cutting the uplink, its renewal or the tunnel below them.
@@ -63,6 +65,23 @@ func (s *Station) saveTime(ctx context.Context) error {
 		}
 		return s.Now()
 	}, s.Log)
+}
+
+// saveHeard keeps the minute that pages show after 截至, for a start without an uplink.
+func (s *Station) saveHeard(ctx context.Context) error {
+	var saved time.Time
+	for {
+		heard := s.onSiteTime(s.uplink.State().Fresh.Heard).Truncate(time.Minute)
+		if !heard.Equal(saved) {
+			saved = heard
+			if err := timefile.SaveHeard(s.Dir, heard); err != nil {
+				s.Log.Warn("a restart will date pages by the newest head", "err", err)
+			}
+		}
+		if err := protocol.Pause(ctx, time.Second); err != nil {
+			return err
+		}
+	}
 }
 
 // onSiteTime converts a moment that the uplink noted by the machine's clock. Zero stays zero.

@@ -155,15 +155,18 @@ func TestAStationFollowsTheCountysKeys(t *testing.T) {
 func TestAPageSaysHowOldItIsAfterAStartWithoutALine(t *testing.T) {
 	now := time.Date(2031, 3, 4, 1, 0, 0, 0, time.UTC)
 	for name, tt := range map[string]struct {
-		heard, head, want time.Time
-		old               bool
+		heard, saved, head, want time.Time
+		old                      bool
 	}{
-		"the county answers":        {now, now.Add(-time.Hour), now, false},
-		"alone since yesterday":     {now.Add(-10 * time.Hour), now, now.Add(-10 * time.Hour), true},
-		"alone since before it ran": {time.Time{}, now.AddDate(0, 0, -3), now.AddDate(0, 0, -3), true},
+		"the county answers":        {heard: now, head: now.Add(-time.Hour), want: now},
+		"alone since yesterday":     {heard: now.Add(-10 * time.Hour), head: now, want: now.Add(-10 * time.Hour), old: true},
+		"alone since before it ran": {head: now.AddDate(0, 0, -3), want: now.AddDate(0, 0, -3), old: true},
+		"after a power cut":         {saved: now.Add(-time.Minute), head: now.Add(-time.Hour), want: now.Add(-time.Minute)},
+		"with an older store":       {saved: now.Add(-time.Minute), head: now.Add(-5 * time.Hour), want: now.Add(-5 * time.Hour)},
+		"saved under a fast clock":  {saved: now.Add(time.Minute), head: now.Add(-time.Hour), want: now.Add(-time.Hour)},
 		"never heard of a county":   {},
 	} {
-		if f := knownUntil(tt.heard, tt.head, now); !f.AsOf.Equal(tt.want) || f.Old != tt.old {
+		if f := knownUntil(tt.heard, tt.saved, tt.head, now); !f.AsOf.Equal(tt.want) || f.Old != tt.old {
 			t.Errorf("%s: %+v", name, f)
 		}
 	}

@@ -92,7 +92,7 @@ func (s *Station) offline(ctx context.Context, terminal care.ID) (map[string]boo
 // journal and its receipts, never from "the last exchange went well".
 func (s *Station) fresh(context.Context) screen.Freshness {
 	line := s.uplink.State()
-	f := knownUntil(s.onSiteTime(line.Fresh.Heard), s.heads.state().At, s.Now())
+	f := knownUntil(s.onSiteTime(line.Fresh.Heard), s.heardBefore, s.heads.state().At, s.Now())
 	// An empty outbox says nothing of the uplink, so residents' pages need this too. They do not show the advice.
 	f.Sync.Network = screen.NetworkAdvice(string(line.Fault))
 	waiting, err := s.store.Waiting()
@@ -121,10 +121,14 @@ func (s *Station) fresh(context.Context) screen.Freshness {
 }
 
 // knownUntil says how old that is which this station has of the county: accounts that were closed, consents that were taken back.
-// Who starts without a line has not heard the county since, and goes by the newest head that they keep; one comes every hour.
-func knownUntil(heard, head, now time.Time) (f screen.Freshness) {
+// A station that starts without an uplink goes by the time saved before. A head comes every hour, so a saved time much
+// later than the newest head is not about this store, which then goes by that head.
+func knownUntil(heard, saved, head, now time.Time) (f screen.Freshness) {
 	if f.AsOf = heard; heard.IsZero() {
 		f.AsOf = head
+		if saved.After(head) && saved.Sub(head) <= 2*time.Hour && !saved.After(now) {
+			f.AsOf = saved
+		}
 	}
 	f.Old = !f.AsOf.IsZero() && f.AsOf.In(screen.China).Format(time.DateOnly) != now.In(screen.China).Format(time.DateOnly)
 	return f

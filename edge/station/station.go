@@ -39,35 +39,36 @@ import (
 // Station is an open one.
 type Station struct {
 	Config
-	keys      seal.Keyring
-	roster    []care.Service
-	clock     *clock.Watch
-	store     *store.DB
-	repair    *store.Repair
-	engine    *care.Engine
-	broker    *broker.Broker
-	intake    *intake.Intake
-	measured  *intake.Measured
-	registry  *registry.Registry
-	uplink    *uplink.Uplink
-	kiosk     *kiosk.Kiosk
-	speaker   *voice.Speaker
-	bell      web.StationBell
-	desk      *desk.Desk
-	blobs     *blobs.Store
-	blobsSeen protocol.Watcher // by the courier alone: before this, errands were listed
-	blobsAnew protocol.Cursor  // by it too: the county's return after which it has all photos again; 0: it never came back
-	printing  *printing.Printing
-	cards     *cardReader // nil: the station has none
-	traits    map[protocol.Method]*recogniser
-	updater   *update.Updater // nil: the program is changed by hand
-	host      ops.Host
-	heads     heads
-	reporter  reporter
-	rows      store.RowWatch
-	checks    *scrub.Runner
-	standing  atomic.Pointer[protocol.Refusal] // why the county takes nothing from here; nil: as far as is known it does
-	stranded  atomic.Bool                      // not level since the start or an outage: see awaitLevel
+	keys        seal.Keyring
+	roster      []care.Service
+	clock       *clock.Watch
+	store       *store.DB
+	repair      *store.Repair
+	engine      *care.Engine
+	broker      *broker.Broker
+	intake      *intake.Intake
+	measured    *intake.Measured
+	registry    *registry.Registry
+	uplink      *uplink.Uplink
+	kiosk       *kiosk.Kiosk
+	speaker     *voice.Speaker
+	bell        web.StationBell
+	desk        *desk.Desk
+	blobs       *blobs.Store
+	blobsSeen   protocol.Watcher // by the courier alone: before this, errands were listed
+	blobsAnew   protocol.Cursor  // by it too: the county's return after which it has all photos again; 0: it never came back
+	printing    *printing.Printing
+	cards       *cardReader // nil: the station has none
+	traits      map[protocol.Method]*recogniser
+	updater     *update.Updater // nil: the program is changed by hand
+	host        ops.Host
+	heads       heads
+	heardBefore time.Time // when the county last answered before this start; zero: unknown
+	reporter    reporter
+	rows        store.RowWatch
+	checks      *scrub.Runner
+	standing    atomic.Pointer[protocol.Refusal] // why the county takes nothing from here; nil: as far as is known it does
+	stranded    atomic.Bool                      // not level since the start or an outage: see awaitLevel
 
 	devicesChanged chan struct{} // see watchDeviceSetup
 
@@ -276,6 +277,7 @@ func (s *Station) Run(ctx context.Context) error {
 	run(s.watchMissing)
 	run(s.watchHeads)
 	run(s.saveTime)
+	run(s.saveHeard)
 	run(s.watchStanding)
 	run(s.watchDoors)
 	if s.Unlock != nil {

@@ -55,7 +55,8 @@ type WorkCounts struct {
 	Count func(*Look) ([]Count, error)
 	Live  []protocol.Kind // a write to one of these kinds refreshes the page
 
-	HomeOnly bool // Count gives only statistics, or counts for no daily entry, so the menu does not run it
+	HomeOnly bool   // Count gives only statistics, or counts for no daily entry, so the menu does not run it
+	Page     string // path of another service's page that it counts for; may be empty
 }
 
 // HomeQueue lists a role's waiting work on its home page, in the portal and at a desk.

@@ -178,7 +178,8 @@ type Page struct {
 	// LiveOnly ignores what the view read, for a page that reads what a county writes all the time.
 	LiveOnly bool
 
-	Back string // path of the page before; empty is the home page
+	Back    string   // path of the page before; empty is the home page
+	Aliases []string // documented paths that redirect here
 
 	// NamesPatient puts 就诊人 first, as every confirmation, success and payment page of a resident must.
 	NamesPatient bool
@@ -189,16 +190,14 @@ type Page struct {
 // SamePage is the Restart of a page that shows nothing of one patient.
 const SamePage = "."
 
-// Entry is a tile on a resident's home page, or an item of the staff menu.
+// Entry is a tile on a resident's home page, or a staff page that package menu places in the menu or links to.
 type Entry struct {
 	Icon   string
 	Label  string // zh-CN
 	Detail string // one line of plain words, may be empty
-	Order  int    // within its group; package menu orders the staff's daily entries
+	Order  int    // package menu orders the staff's daily entries
 	Roles  []Role // who sees it; nil: everybody whom the view allows
 	Item   string // service item of the catalogue that can take it offline; empty: always there
-
-	Group MenuGroup // in the staff menu; empty: MenuGroupFor the purpose of the view
 }
 
 // audited completes the audit entry with what the view showed, and on which basis.

@@ -173,7 +173,7 @@ func TestConsoleInABrowser(t *testing.T) {
 	l.station = l.County() // whose pages serveService serves
 	portal, tab := l.serveService(delivery.Service(), care.Portal, overseer), webtest.Browser(t, 1280, 900)
 	for i, page := range []struct{ path, zh, en string }{
-		{"/console", "积压 12 条", "Connection refused"},
+		{"", "积压 12 条", "Connection refused"},
 		{"/system/hospital", "已拒收", "Replay refused messages"},
 		{"/message/" + id, "OBR-2=*", "Mapping profile"},
 		{"/content/" + id, "王样例", "each view is audited"},

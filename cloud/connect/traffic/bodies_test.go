@@ -244,9 +244,9 @@ func TestCountsAreShownWithoutAChange(t *testing.T) {
 		if must(t, r.publish(ctx, r.engine)); i == 0 {
 			before = r.store.Last()
 		}
-		page := caretest.Show[delivery.ConsolePage](w.County(), caretest.Staff("o01", care.Operator), "delivery.console", nil)
-		if page.Systems[0].Waiting != waiting || r.store.Last() != before {
-			t.Errorf("%d shown for %d, after %d Changes", page.Systems[0].Waiting, waiting, r.store.Last()-before)
+		page := caretest.Show[delivery.OpenPage](w.County(), caretest.Staff("o01", care.Operator), "delivery.open", nil)
+		if got := page.Systems.Rows[0].Cells[2].Text; got != fmt.Sprint(waiting) || r.store.Last() != before {
+			t.Errorf("%s shown for %d, after %d Changes", got, waiting, r.store.Last()-before)
 		}
 	}
 }

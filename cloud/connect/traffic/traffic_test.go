@@ -101,8 +101,8 @@ func TestRecipientWithoutApprovalIsPausedAndNotFailing(t *testing.T) {
 		if err := r.publish(ctx, r.engine); err != nil {
 			t.Fatal(err)
 		}
-		page := caretest.Show[delivery.ConsolePage](w.County(), caretest.Staff("o01", care.Operator), "delivery.console", nil)
-		if got := page.Table.Rows[0].Cells[1].Mark.Text; got != want {
+		page := caretest.Show[delivery.OpenPage](w.County(), caretest.Staff("o01", care.Operator), "delivery.open", nil)
+		if got := page.Systems.Rows[0].Cells[1].Mark.Text; got != want {
 			t.Errorf("the console says %s, want %s", got, want)
 		}
 	}

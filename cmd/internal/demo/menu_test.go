@@ -23,7 +23,7 @@ var (
 	dailyEntry = regexp.MustCompile(`<a href="([^"]*)"[^>]* accesskey=`)
 )
 
-func TestEveryEntryIsInTheMenuAndFoundByItsName(t *testing.T) {
+func TestEveryEntryIsInTheMenuOrLinkedAndFoundByItsName(t *testing.T) {
 	for _, host := range staffHosts(t) {
 		for _, role := range care.Staff {
 			t.Run(string(host.Channel)+"-"+string(role), func(t *testing.T) {
@@ -36,11 +36,24 @@ func TestEveryEntryIsInTheMenuAndFoundByItsName(t *testing.T) {
 				if strings.Contains(side, "count unknown") {
 					t.Error("the menu cannot be counted")
 				}
-				for _, item := range want.All() {
-					link := `href="` + item.Path + `"`
-					if item.Group != care.MenuAccount && strings.Count(side, link) != 1 {
+				for _, item := range slices.Concat(want.Daily, want.More) {
+					if strings.Count(side, `href="`+item.Path+`"`) != 1 {
 						t.Errorf("%s is not in the menu once", item.Path)
 					}
+				}
+				for _, item := range want.Others {
+					link := `href="` + item.Path + `"`
+					if strings.Contains(side, link) {
+						t.Errorf("%s is in the menu", item.Path)
+					}
+					for _, from := range item.From {
+						if !strings.Contains(mainPart.FindString(c.request("GET", from, nil).Body.String()), link) {
+							t.Errorf("%s does not link to %s", from, item.Path)
+						}
+					}
+				}
+				for _, item := range want.All {
+					link := `href="` + item.Path + `"`
 					name, _, _ := strings.Cut(item.Label, "||")
 					found := c.request("GET", screen.MenuPath+"?entry="+url.QueryEscape(name), nil).Body.String()
 					if !strings.Contains(mainPart.FindString(found), link) {
@@ -80,7 +93,28 @@ func TestMenuCountsAgreeOnEveryPage(t *testing.T) {
 	}
 }
 
-func TestMenuIsFilteredByTyping(t *testing.T) {
+func TestMergedPagesKeepTheirRoutes(t *testing.T) {
+	portal := staffHosts(t)[1]
+	for _, tt := range []struct {
+		role            care.Role
+		from, to, shows string
+	}{
+		{care.Operator, "/delivery/console", "/delivery", "尚未连接外部系统"},
+		{care.Operator, "/quarantine?of=parked", "/delivery?of=parked", "没有放不进去的记录"},
+		{care.Auditor, "/checklist?page=2", "/compliance?page=2", "其余要求"},
+		{care.CountyDoctor, "/record/judge", "/record/findings", "病历抽查"},
+	} {
+		c := signInAs(t, portal, tt.role)
+		if to := c.request("GET", tt.from, nil).Header().Get("Location"); to != tt.to {
+			t.Errorf("%s leads to %q, want %s", tt.from, to, tt.to)
+		}
+		if page := mainPart.FindString(c.request("GET", tt.to, nil).Body.String()); !strings.Contains(page, tt.shows) {
+			t.Errorf("%s lacks %s", tt.to, tt.shows)
+		}
+	}
+}
+
+func TestMenuSearchOpensTheOnlyMatchInABrowser(t *testing.T) {
 	server := httptest.NewServer(signInAs(t, staffHosts(t)[1], care.Supervisor))
 	t.Cleanup(server.Close)
 	tab := webtest.Browser(t, 1366, 768)
@@ -105,22 +139,17 @@ func TestMenuIsFilteredByTyping(t *testing.T) {
 		t.Errorf("the menu shows %v", before)
 	}
 	press("1") // as a barcode scanner types it; the page must stay
-	alt("0")
-	press("满意")
-	if got := shown(); !slices.Equal(got, []string{"/feedback/figures"}) {
-		t.Errorf("the search shows %v", got)
-	}
-	webtest.Clean(t, tab)
-	press(kb.Escape)
-	if got := shown(); !slices.Equal(got, before) {
-		t.Errorf("after Escape the menu shows %v", got)
-	}
 	if path := webtest.Eval[string](t, tab, `location.pathname`); path != "/" {
 		t.Errorf("a digit led to %s", path)
 	}
-	press("满意" + kb.Enter)
-	webtest.Await(t, tab, `location.pathname === '/feedback/figures' &&
-		!!document.querySelector('.side [aria-current]')?.checkVisibility() && document.readyState === 'complete'`)
+	alt("0")
+	press("代班" + kb.Enter)
+	// A linked page leads back to the page that links to it, whose entry is current.
+	webtest.Await(t, tab, `location.pathname === '/identity/locums' && document.readyState === 'complete' &&
+		document.querySelector('.back').pathname === '/identity/staff' &&
+		!!document.querySelector('.side [href="/identity/staff"][aria-current]')?.checkVisibility()`)
+	webtest.Follow(t, tab, `document.querySelector('.back').click()`)
+	webtest.Clean(t, tab)
 	alt("1")
 	webtest.Await(t, tab, `location.pathname === '/dashboard'`)
 }

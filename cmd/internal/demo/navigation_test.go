@@ -144,9 +144,6 @@ func TestStaffNavigation(t *testing.T) {
 			t.Run(string(host.Channel)+"-"+string(role), func(t *testing.T) {
 				c := signInAs(t, host, role)
 				home := c.request("GET", "/", nil).Body.String()
-				if n := strings.Count(sideBar.FindString(home), "<summary"); n > 1+len(care.MenuGroups) {
-					t.Errorf("%d menu groups", n)
-				}
 				if role == care.Security && !strings.Contains(home, "暂无待办事项") {
 					t.Error("a fresh demo has security alarms")
 				}

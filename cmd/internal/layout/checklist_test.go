@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/protocol/care/service/oversight/checklist"
+	"xiangyi/protocol/care/service/oversight/compliance"
 )
 
 // asked lists every row of the checklists and every rule, in order: a row that
@@ -38,33 +38,33 @@ func asked() []string {
 
 // notYet are the rows that are open, and those that are only partly kept. Take
 // a row off when it is built; none comes back without somebody writing it here.
-var notYet = map[checklist.Status]string{
-	checklist.Open:   `R-45`,
-	checklist.Partly: `R-84`,
+var notYet = map[compliance.Status]string{
+	compliance.Open:   `R-45`,
+	compliance.Partly: `R-84`,
 }
 
 func TestEveryRowOfTheChecklistsHasItsProof(t *testing.T) {
 	proofs := proofs(t)
 	var ids []string
-	now := map[checklist.Status][]string{}
-	for _, r := range checklist.Rows() {
+	now := map[compliance.Status][]string{}
+	for _, r := range compliance.Rows() {
 		ids = append(ids, r.ID)
 		now[r.Status] = append(now[r.Status], r.ID)
 		switch {
 		case r.Asks == "":
 			t.Errorf("%s does not say what is asked", r.ID)
-		case r.Status == checklist.Open && len(r.Proof) > 0:
+		case r.Status == compliance.Open && len(r.Proof) > 0:
 			t.Errorf("%s is open and names a proof: is it partly kept?", r.ID)
-		case r.Status != checklist.Open && len(r.Proof) == 0:
+		case r.Status != compliance.Open && len(r.Proof) == 0:
 			t.Errorf("%s has neither a test nor a paper: name one, or call it open", r.ID)
-		case !slices.Contains([]checklist.Status{checklist.Tested, checklist.Paper, checklist.Partly, checklist.Open}, r.Status):
+		case !slices.Contains([]compliance.Status{compliance.Tested, compliance.Paper, compliance.Partly, compliance.Open}, r.Status):
 			t.Errorf("%s has the unknown status %q", r.ID, r.Status)
 		}
 		for _, p := range r.Proof {
 			if !proofs[p] {
 				t.Errorf("%s is proven by %s, which does not exist", r.ID, p)
 			}
-			if r.Status == checklist.Tested && strings.HasPrefix(p, "deploy/") {
+			if r.Status == compliance.Tested && strings.HasPrefix(p, "deploy/") {
 				t.Errorf("%s is tested, says its row, by a paper: %s", r.ID, p)
 			}
 		}

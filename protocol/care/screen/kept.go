@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"html/template"
 	"io"
+	"slices"
 	"strings"
 
 	"xiangyi/protocol/cache"
@@ -78,9 +79,9 @@ func (s *Set) parts(p *Page) (err error) {
 // navigation is all that the navigation shows.
 func (p *Page) navigation() string {
 	var key strings.Builder
-	for _, n := range p.Nav {
-		fmt.Fprintf(&key, "%s\x00%s\x00%s\x00%s\x00%s\x00%t%d%t\x00",
-			n.Group, n.Label, n.Href, n.Icon, n.Key, n.Current, n.Count, n.CountUnknown)
+	fmt.Fprint(&key, len(p.Nav), p.FindsPages)
+	for _, n := range slices.Concat(p.Nav, p.More) {
+		fmt.Fprintf(&key, "%s\x00%s\x00%s\x00%s\x00%t%d%t\x00", n.Label, n.Href, n.Icon, n.Key, n.Current, n.Count, n.CountUnknown)
 	}
 	for _, k := range p.Shortcuts {
 		fmt.Fprintf(&key, "\x01%s\x00%s\x00%s\x00", k.Key, k.Label, k.Href)

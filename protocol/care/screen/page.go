@@ -28,6 +28,9 @@ type Chrome struct {
 
 	Freshness  Freshness
 	Nav        []NavItem
+	More       []NavItem         // folded below Nav
+	FindsPages bool              // the menu offers 查找功能
+	Related    []NavItem         // pages outside the menu, linked beside the title
 	Account    []NavItem         // personal settings, under the user's name
 	Search     bool              // the header offers patient search
 	Tasks      string            // the header's TaskCount; empty: none is shown
@@ -70,7 +73,6 @@ type Browser struct {
 type NavItem struct {
 	Label   string
 	Detail  string // one line of plain words, where there is room
-	Group   string // heading; the items of a group are adjacent. Empty: top level
 	Href    string
 	Icon    string
 	Key     string // keyboard shortcut, shown and bound

@@ -25,7 +25,6 @@ import (
 	"xiangyi/protocol/care/service/operations/speech"
 	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/care/service/oversight/audit"
-	"xiangyi/protocol/care/service/oversight/checklist"
 	"xiangyi/protocol/care/service/oversight/compliance"
 	"xiangyi/protocol/care/service/oversight/dashboard"
 	"xiangyi/protocol/care/service/oversight/feedback"
@@ -89,7 +88,6 @@ func independent() []care.Service {
 		equipment.Service(),
 		delivery.WithRetention(privacy.OnHold),
 		quarantine.Service(),
-		checklist.Service(),
 		safety.WithPhotos(audit.Seen, media.Attach),
 		feedback.Service(),
 		dashboard.Service(),

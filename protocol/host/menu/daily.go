@@ -33,15 +33,14 @@ var daily = map[Post][]string{
 	},
 	{care.Director, care.Portal}: {"/dashboard", "/payment/revenue", "/payment/claims"},
 	{care.Operator, care.Portal}: {
-		"/fleet/health", "/quarantine", "/delivery/console", "/delivery",
-		"/equipment", "/stations", "/identity/staff", "/fleet",
+		"/fleet/health", "/delivery", "/equipment", "/stations", "/identity/staff", "/fleet",
 	},
 	{care.Security, care.Portal}: {
 		"/audit", "/identity/emergencies", "/privacy/openings", "/audit/bulk",
 		"/identity/staff", "/signature/keys", "/privacy/tables", "/safety",
 	},
 	{care.Auditor, care.Portal}: {
-		"/audit", "/identity/emergencies", "/privacy/openings", "/privacy/shares", "/compliance", "/checklist",
+		"/audit", "/identity/emergencies", "/privacy/openings", "/privacy/shares", "/compliance",
 	},
 
 	{care.Nurse, care.Desk}:   {"/prescription/injections", "/identity/find", "/printing", "/safety", "/catalogue/prices"},

@@ -1,4 +1,4 @@
-// Package menu arranges the staff menu: the few entries that a role uses daily, in working order, and all its other
-// entries in groups. Services declare the entries (care.Entry), and daily.go chooses among them. The menu grants no
-// access: the engine checks each view.
+// Package menu arranges the staff menu. Services declare the entries (care.Entry), daily.go chooses each role's daily
+// ones, and links.go replaces others with a link on the page where they are needed. The rest stand under 更多. The menu
+// grants no access: the engine checks each view.
 package menu

@@ -3,6 +3,7 @@ package menu
 import (
 	"slices"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
 
@@ -17,48 +18,91 @@ type Item struct {
 	Label string // zh-CN
 	Icon  string
 	Path  string
-	Group care.MenuGroup
+	View  protocol.ActionName
+	From  []string // of one of Menu.Others: the pages that link to it; may be empty
 
 	ServiceItem string // of the catalogue, which can take it offline; may be empty
 	Detail      string // zh-CN, searched and shown by the menu's search; may be empty
 }
 
-// Menu holds each entry that a post is offered, once.
+// Menu holds each entry that a post may open, once.
 type Menu struct {
 	Daily   []Item // in working order
-	More    []Item // in the order of care.MenuGroups
+	More    []Item
 	Account []Item // under the user's name
+	Others  []Item // reached by a link or the search
+	All     []Item // by Entry.Order
+
+	post Post
 }
 
-// For arranges a post's menu. A daily page that the roster lacks is left out, since tests serve partial rosters.
-func For(roster []care.Service, role care.Role, channel care.Channel) (m Menu) {
-	paths := daily[Post{role, channel}]
-	for _, item := range offered(roster, role, channel) {
+// For arranges a post's menu. A page that the roster lacks is left out, since tests serve partial rosters.
+func For(roster []care.Service, role care.Role, channel care.Channel) Menu {
+	return arrange(Post{role, channel}, offered(roster, role, channel))
+}
+
+// Without leaves out the closed entries. What only they linked to returns to the menu.
+func (m Menu) Without(closed func(Item) bool) Menu {
+	if !slices.ContainsFunc(m.All, closed) {
+		return m
+	}
+	return arrange(m.post, slices.DeleteFunc(slices.Clone(m.All), closed))
+}
+
+// LinksOn lists the entries that the page at path links to.
+func (m Menu) LinksOn(path string) (items []Item) {
+	for _, item := range m.Others {
+		if slices.Contains(item.From, path) {
+			items = append(items, item)
+		}
+	}
+	return items
+}
+
+// Parent is the first page that links to the entry at path, or empty.
+func (m Menu) Parent(path string) string {
+	for _, item := range m.Others {
+		if item.Path == path && len(item.From) > 0 {
+			return item.From[0]
+		}
+	}
+	return ""
+}
+
+func arrange(post Post, all []Item) Menu {
+	m, paths := Menu{All: all, post: post}, daily[post]
+	for _, item := range all {
+		from := m.linksTo(item.Path)
+		linked := len(from) > 0 && !slices.Contains(keptBy[item.Path], post.Role)
 		switch {
 		case slices.Contains(paths, item.Path):
 			m.Daily = append(m.Daily, item)
-		case item.Group == care.MenuAccount:
+		case slices.Contains(account, item.Path):
 			m.Account = append(m.Account, item)
+		case linked || m.isForeign(item.Path):
+			item.From = from
+			m.Others = append(m.Others, item)
 		default:
 			m.More = append(m.More, item)
 		}
 	}
 	slices.SortFunc(m.Daily, func(a, b Item) int { return slices.Index(paths, a.Path) - slices.Index(paths, b.Path) })
-	slices.SortStableFunc(m.More, func(a, b Item) int {
-		return slices.Index(care.MenuGroups, a.Group) - slices.Index(care.MenuGroups, b.Group)
-	})
 	return m
 }
 
-// All lists the daily entries, then the others, then those of the account.
-func (m Menu) All() []Item { return slices.Concat(m.Daily, m.More, m.Account) }
-
-// Without leaves out the entries of the service items that are offline.
-func (m Menu) Without(offline map[string]bool) Menu {
-	keep := func(items []Item) []Item {
-		return slices.DeleteFunc(slices.Clone(items), func(i Item) bool { return i.ServiceItem != "" && offline[i.ServiceItem] })
+// linksTo lists those of an entry's linking pages that the post reaches without the search.
+func (m Menu) linksTo(path string) (from []string) {
+	for _, page := range linkedFrom[path] {
+		open := slices.ContainsFunc(m.All, func(i Item) bool { return i.Path == page })
+		if open && (!m.isForeign(page) || len(m.linksTo(page)) > 0) {
+			from = append(from, page)
+		}
 	}
-	return Menu{Daily: keep(m.Daily), More: keep(m.More), Account: keep(m.Account)}
+	return from
+}
+
+func (m Menu) isForeign(path string) bool {
+	return slices.Contains(foreignTo[path], m.post.Role) && !slices.Contains(daily[m.post], path)
 }
 
 // offered lists a post's entries by Entry.Order.
@@ -69,13 +113,12 @@ func offered(roster []care.Service, role care.Role, channel care.Channel) (items
 			if p.Entry == nil || !p.Channels.Has(channel) {
 				continue
 			}
-			view := viewOf(roster, &p)
 			roles := p.Entry.Roles
 			if roles == nil {
-				roles = view.Roles
+				roles = viewOf(roster, &p).Roles
 			}
 			if slices.Contains(roles, role) {
-				items, order[p.Path] = append(items, itemOf(&p, view)), p.Entry.Order
+				items, order[p.Path] = append(items, itemOf(&p)), p.Entry.Order
 			}
 		}
 	}
@@ -94,11 +137,7 @@ func viewOf(roster []care.Service, p *care.Page) *care.View {
 	return &care.View{} // open to nobody
 }
 
-func itemOf(p *care.Page, view *care.View) Item {
+func itemOf(p *care.Page) Item {
 	e := p.Entry
-	group := e.Group
-	if group != care.MenuAccount && !slices.Contains(care.MenuGroups, group) {
-		group = care.MenuGroupFor(view.Purpose)
-	}
-	return Item{Label: e.Label, Icon: e.Icon, Path: p.Path, Group: group, ServiceItem: e.Item, Detail: e.Detail}
+	return Item{Label: e.Label, Icon: e.Icon, Path: p.Path, View: p.View, ServiceItem: e.Item, Detail: e.Detail}
 }

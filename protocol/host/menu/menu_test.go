@@ -1,6 +1,7 @@
 package menu
 
 import (
+	"maps"
 	"slices"
 	"testing"
 
@@ -31,10 +32,12 @@ func TestEveryPostHasItsDailyEntries(t *testing.T) {
 	}
 }
 
+func (m Menu) placed() []Item { return slices.Concat(m.Daily, m.More, m.Account, m.Others) }
+
 func TestAMenuHoldsEachPermittedEntryOnce(t *testing.T) {
 	services := serviceregistry.Services()
 	for _, post := range allPosts() {
-		got := paths(For(services, post.Role, post.Channel).All())
+		got := paths(For(services, post.Role, post.Channel).placed())
 		var want []string
 		for _, s := range services {
 			for _, p := range s.Pages {
@@ -57,16 +60,59 @@ func TestAMenuHoldsEachPermittedEntryOnce(t *testing.T) {
 	}
 }
 
-func TestCliniciansHaveNoAdministrationAmongTheirDailyEntries(t *testing.T) {
+// The side bar has the home page, the daily entries and those under 更多.
+func TestMenusAreShort(t *testing.T) {
+	const maxEntries, maxOfSupervisor, maxLinks = 20, 30, 5
 	services := serviceregistry.Services()
 	for _, post := range allPosts() {
-		if !slices.Contains(care.Signers, post.Role) {
-			continue
+		m, limit := For(services, post.Role, post.Channel), maxEntries
+		if post == (Post{care.Supervisor, care.Portal}) {
+			limit = maxOfSupervisor
 		}
-		for _, item := range For(services, post.Role, post.Channel).Daily {
-			if item.Group == care.MenuSystem || item.Group == care.MenuSecurity {
-				t.Errorf("%v has %s among its daily entries", post, item.Label)
+		if n := 1 + len(m.Daily) + len(m.More); n > limit {
+			t.Errorf("%v has %d entries, want at most %d: %v", post, n, limit, paths(m.More))
+		}
+		for _, item := range m.All {
+			if links := m.LinksOn(item.Path); len(links) > maxLinks {
+				t.Errorf("%v: %s links to %v", post, item.Path, paths(links))
 			}
+		}
+	}
+}
+
+// Whichever page a user's employer or an offline service closes, links lead from the menu to all the others.
+func TestEveryEntryOfARoleIsReachedByLinks(t *testing.T) {
+	services := serviceregistry.Services()
+	for _, post := range allPosts() {
+		whole := For(services, post.Role, post.Channel)
+		for _, closed := range append(paths(whole.All), "") {
+			m := whole.Without(func(i Item) bool { return i.Path == closed })
+			reached := paths(slices.Concat(m.Daily, m.More, m.Account))
+			for i := 0; i < len(reached); i++ {
+				reached = append(reached, paths(m.LinksOn(reached[i]))...)
+			}
+			for _, path := range paths(whole.All) {
+				if got := slices.Contains(reached, path); got != (path != closed) && !m.isForeign(path) {
+					t.Errorf("%v without %q: %s is reached: %t", post, closed, path, got)
+				}
+			}
+		}
+	}
+}
+
+func TestTheTablesNameEntries(t *testing.T) {
+	var entries []string
+	services := serviceregistry.Services()
+	for _, post := range allPosts() {
+		entries = append(entries, paths(offered(services, post.Role, post.Channel))...)
+	}
+	named := slices.Concat(account, slices.Collect(maps.Keys(keptBy)), slices.Collect(maps.Keys(foreignTo)))
+	for path, from := range linkedFrom {
+		named = append(append(named, path), from...)
+	}
+	for _, path := range named {
+		if !slices.Contains(entries, path) {
+			t.Errorf("%s is no entry", path)
 		}
 	}
 }

@@ -22,6 +22,8 @@ const (
 	withdrawnName = "withdrawn-time"
 	// unconfirmedName holds the last trusted time while the site runs on a later one that nobody has confirmed.
 	unconfirmedName = "unconfirmed-time"
+	// heardName holds when a station last heard its county.
+	heardName = "heard-time"
 	// interval is how old the file may be. Records written since then cover the rest.
 	interval = 5 * time.Minute
 	// maxLag is how far a record may be ahead of the file without having been written under a wrong clock.
@@ -96,6 +98,15 @@ func Hold(dir string, trusted time.Time) error {
 	}
 	return err
 }
+
+// Heard is what SaveHeard saved last, or zero.
+func Heard(dir string) time.Time {
+	at, _ := load(dir, heardName) // absent or torn, it tells nothing
+	return at
+}
+
+// SaveHeard keeps when a station last heard its county.
+func SaveHeard(dir string, at time.Time) error { return store(dir, heardName, at) }
 
 func store(dir, file string, at time.Time) error {
 	path := filepath.Join(dir, file)

@@ -74,3 +74,16 @@ func TestAHeldTimeOutlastsLaterSavesAndRecords(t *testing.T) {
 		}
 	}
 }
+
+func TestHeardOutlivesARestart(t *testing.T) {
+	dir, at := t.TempDir(), time.Date(2031, 3, 4, 1, 7, 0, 0, time.UTC)
+	if got := Heard(dir); !got.IsZero() {
+		t.Errorf("a new station heard its county at %v", got)
+	}
+	if err := SaveHeard(dir, at); err != nil {
+		t.Fatal(err)
+	}
+	if got := Heard(dir); !got.Equal(at) {
+		t.Errorf("heard at %v, want %v", got, at)
+	}
+}

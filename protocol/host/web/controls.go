@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"slices"
 	"strings"
 
@@ -34,25 +33,28 @@ func pathOf(address string) string {
 	return address
 }
 
+// beyondReach reports whether a user's employer rules out an action or view. One serves a whole page, to read once.
+type beyondReach func(protocol.ActionName) bool
+
 // dropForbidden leaves out of a staff page what its user would be refused: roles and employers share templates, and
 // services link to each other's pages. It is no access check; the engine makes those.
-func (h *Host) dropForbidden(ctx context.Context, page *htmlform.Page, who Session) {
+func (h *Host) dropForbidden(page *htmlform.Page, who Session, beyond beyondReach) {
 	if h.forResidents() || who.IsVisitor() {
 		h.dropLacking(page)
 		return
 	}
-	h.dropBeyond(page, who.Actor.Role, h.Engine.BeyondReach(ctx, who.Actor))
+	h.dropBeyond(page, who.Actor.Role, beyond)
 }
 
 // dropBeyond drops the forms and links that the role or the reach rules out.
-func (h *Host) dropBeyond(page *htmlform.Page, role care.Role, beyondReach func(protocol.ActionName) bool) {
+func (h *Host) dropBeyond(page *htmlform.Page, role care.Role, beyond beyondReach) {
 	page.RemoveForms(func(form *htmlform.Form) bool {
 		name, isAction := strings.CutPrefix(pathOf(form.Action), "/do/")
-		return isAction && beyondReach(protocol.ActionName(name))
+		return isAction && beyond(protocol.ActionName(name))
 	})
 	dropLinks(page, func(path string) bool {
 		p, known := h.pageAt(path)
-		return !known || slices.Contains(p.view.Roles, role) && !beyondReach(p.View)
+		return !known || slices.Contains(p.view.Roles, role) && !beyond(p.View)
 	})
 }
 

@@ -156,16 +156,7 @@ func New(c Config) (*Host, error) {
 			if p.Entry != nil {
 				h.menu = append(h.menu, sp)
 			}
-			if p.Template == "" {
-				h.mux.Handle("GET "+exact(p.Path), h.bytes(sp))
-				continue
-			}
-			h.mux.Handle("GET "+exact(p.Path), h.page(sp))
-			if len(p.Live) > 0 {
-				h.mux.Handle("GET /live/{since}"+exact(p.Path), h.live(&sp))
-			} else if h.mayHaveBanner(&sp) {
-				h.mux.Handle("GET /live/{since}"+exact(p.Path), h.liveBanner(&sp))
-			}
+			h.mountPage(sp)
 		}
 	}
 	slices.SortStableFunc(h.menu, func(a, b servedPage) int { return a.Entry.Order - b.Entry.Order })
@@ -196,6 +187,25 @@ func New(c Config) (*Host, error) {
 	return h, nil
 }
 
+func (h *Host) mountPage(p servedPage) {
+	for _, alias := range p.Aliases {
+		h.mux.HandleFunc("GET "+alias, func(w http.ResponseWriter, r *http.Request) {
+			to := url.URL{Path: p.Path, RawQuery: r.URL.RawQuery}
+			http.Redirect(w, r, to.String(), http.StatusSeeOther)
+		})
+	}
+	if p.Template == "" {
+		h.mux.Handle("GET "+exact(p.Path), h.bytes(p))
+		return
+	}
+	h.mux.Handle("GET "+exact(p.Path), h.page(p))
+	if len(p.Live) > 0 {
+		h.mux.Handle("GET /live/{since}"+exact(p.Path), h.live(&p))
+	} else if h.mayHaveBanner(&p) {
+		h.mux.Handle("GET /live/{since}"+exact(p.Path), h.liveBanner(&p))
+	}
+}
+
 // exact keeps "/a/" from matching all below it.
 func exact(path string) string {
 	if strings.HasSuffix(path, "/") {
@@ -224,9 +234,13 @@ func (h *Host) Close() {
 
 // Frame of a page for a request, before the service's part is known.
 func (h *Host) chrome(r *http.Request, who Session) screen.Chrome {
+	return h.chromeWithin(r, who, h.Engine.BeyondReach(r.Context(), who.Actor))
+}
+
+func (h *Host) chromeWithin(r *http.Request, who Session, beyond beyondReach) screen.Chrome {
 	c := h.regionChrome(r, who)
 	c.Drafts = h.unfinished(r, who)
-	h.navigation(r, who, &c)
+	h.navigation(r, who, beyond, &c)
 	return c
 }
 

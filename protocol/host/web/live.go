@@ -198,7 +198,7 @@ func (s *stream) repaint(ctx context.Context, why repaintReason) error {
 		s.refused = who.IsVisitor()
 	}
 	page := s.host.scan(string(region.html))
-	s.host.dropForbidden(ctx, page, viewer)
+	s.host.dropForbidden(page, viewer, s.host.Engine.BeyondReach(ctx, viewer.Actor))
 	now := page.Bytes()
 	s.settled = !screen.AwaitsReceipt(now)
 	if len(now) == 0 || bytes.Equal(now, s.last) {

@@ -11,55 +11,62 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/codec/htmlform"
 	"xiangyi/protocol/host/menu"
 )
 
-// navigation fills in the side bar, account menu and patient search of a staff page.
-func (h *Host) navigation(r *http.Request, who Session, c *screen.Chrome) {
+// navigation fills in the side bar, account menu, related pages and patient search of a staff page.
+func (h *Host) navigation(r *http.Request, who Session, beyond beyondReach, c *screen.Chrome) {
 	if h.forResidents() || who.IsVisitor() {
 		return
 	}
-	m := h.menuOf(r, who)
-	entries := m.All()
-	current := currentEntry(entries, r.URL.Path)
+	m := h.menuOf(r, who, beyond)
+	current := currentEntry(m.All, r.URL.Path)
 	if p, ok := h.pageAt(r.URL.Path); ok && current != r.URL.Path {
-		current = cmp.Or(currentEntry(entries, p.Back), current)
+		current = cmp.Or(currentEntry(m.All, p.Back), current)
 	}
-	c.Nav = []screen.NavItem{{Label: "首页", Href: "/", Icon: "house", Current: r.URL.Path == "/"}}
-	for i, item := range m.Daily {
-		n := navItem(item, current)
-		n.Group, n.Key = "", strconv.Itoa(i+1)
-		c.Nav = append(c.Nav, n)
+	for m.Parent(current) != "" {
+		current = m.Parent(current)
 	}
-	for _, item := range m.More {
-		c.Nav = append(c.Nav, navItem(item, current))
+	home := menu.Item{Label: "首页", Path: "/", Icon: "house"}
+	c.Nav = append(navItems([]menu.Item{home}, r.URL.Path), navItems(m.Daily, current)...)
+	for i := 1; i < len(c.Nav); i++ {
+		c.Nav[i].Key = strconv.Itoa(i)
 	}
-	for _, item := range m.Account {
-		c.Account = append(c.Account, navItem(item, current))
-	}
+	c.More, c.Account, c.FindsPages = navItems(m.More, current), navItems(m.Account, current), true
+	c.Related, c.Back = navItems(m.LinksOn(r.URL.Path), ""), m.Parent(r.URL.Path)
 	h.countMenu(r, who, m.Daily, c)
 	c.Tasks = h.taskCount(r, who)
 	worksHere := h.Channel != care.Portal || care.WorksAt(who.Actor.Role, protocol.County)
 	c.Search = worksHere && !h.stillSigningIn(who) && slices.Contains(h.pages[h.Search].view.Roles, who.Actor.Role)
 }
 
-// menuOf is the role's menu without the service items that are offline here.
-func (h *Host) menuOf(r *http.Request, who Session) menu.Menu {
-	m := h.menus[who.Actor.Role]
-	if h.Closed == nil {
-		return m
+// menuOf is the role's menu without what is beyond the user's reach, and the service items that are offline here.
+func (h *Host) menuOf(r *http.Request, who Session, beyond beyondReach) menu.Menu {
+	var offline map[string]bool
+	if h.Closed != nil {
+		offline = h.Closed(r.Context())
 	}
-	return m.Without(h.Closed(r.Context()))
+	return h.menus[who.Actor.Role].Without(func(i menu.Item) bool {
+		return i.ServiceItem != "" && offline[i.ServiceItem] || beyond(i.View)
+	})
 }
 
-func navItem(item menu.Item, current string) screen.NavItem {
-	return screen.NavItem{
-		Label:   item.Label,
-		Detail:  item.Detail,
-		Icon:    item.Icon,
-		Group:   string(item.Group),
-		Href:    item.Path,
-		Current: item.Path == current,
+func navItems(items []menu.Item, current string) []screen.NavItem {
+	out := make([]screen.NavItem, len(items))
+	for i, item := range items {
+		out[i] = screen.NavItem{Label: item.Label, Icon: item.Icon, Href: item.Path, Current: item.Path == current}
+	}
+	return out
+}
+
+// dropRepeatedLinks leaves out the link to a related page where the body has its own.
+func dropRepeatedLinks(page *htmlform.Page, related []screen.NavItem) {
+	for _, item := range related {
+		links := slices.DeleteFunc(slices.Clone(page.Links), func(l *htmlform.Link) bool { return l.Href != item.Href })
+		if len(links) > 1 && links[0].Class() == "related" {
+			links[0].Remove()
+		}
 	}
 }
 

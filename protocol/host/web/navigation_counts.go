@@ -30,7 +30,7 @@ func (h *Host) countMenu(r *http.Request, who Session, daily []menu.Item, c *scr
 	}
 	// The page itself may be readable, and the home page says what is wrong.
 	for i := range c.Nav {
-		c.Nav[i].CountUnknown = c.Nav[i].Group == "" && c.Nav[i].Href != "/"
+		c.Nav[i].CountUnknown = c.Nav[i].Href != "/"
 	}
 }
 

@@ -3,7 +3,6 @@ package web
 import (
 	"net/http"
 	"net/url"
-	"slices"
 	"strings"
 
 	"xiangyi/protocol"
@@ -17,11 +16,11 @@ const entryField = "entry"
 
 // menuPage lists the entries that match what was typed, or all of them.
 type menuPage struct {
-	Typed  string
-	Groups []screen.NavGroup
+	Typed string
+	Found []screen.NavItem
 }
 
-// mountMenu arranges the staff's menus, and serves the page that finds an entry without script.
+// mountMenu arranges the staff's menus, and serves the page that finds an entry by its name.
 func (h *Host) mountMenu() {
 	if h.forResidents() {
 		return
@@ -34,36 +33,39 @@ func (h *Host) mountMenu() {
 	h.mux.HandleFunc("POST "+screen.MenuPath, h.sealEntrySearch)
 }
 
-// sealEntrySearch keeps the text out of the address, since a patient's name is easily typed into the wrong box.
+// sealEntrySearch opens the only match. Otherwise it keeps the text out of the address, since a patient's name is easily
+// typed into the wrong box.
 func (h *Host) sealEntrySearch(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, 8<<10)
-	query := h.hide(url.Values{entryField: {r.PostFormValue(entryField)}})
-	http.Redirect(w, r, screen.MenuPath+"?"+query, http.StatusSeeOther)
+	typed := strings.TrimSpace(r.PostFormValue(entryField))
+	next := screen.MenuPath + "?" + h.hide(url.Values{entryField: {typed}})
+	if found := h.entriesNamed(r, h.Sessions.Of(r), typed); len(found) == 1 {
+		next = found[0].Href
+	}
+	http.Redirect(w, r, next, http.StatusSeeOther)
 }
 
-// findEntries matches as menu.js does: any part of an entry's name, detail or group, in the page's language.
 func (h *Host) findEntries(w http.ResponseWriter, r *http.Request) {
 	who := h.Sessions.Of(r)
 	if who.IsVisitor() {
 		h.fail(w, r, who, protocol.Refuse("role", "请先登录"))
 		return
 	}
-	_, lang := lookOf(r)
-	page := menuPage{Typed: strings.TrimSpace(h.query(r).Get(entryField))}
-	matches := func(zh string) bool {
-		return strings.Contains(strings.ToLower(h.Words.Text(lang, zh)), strings.ToLower(page.Typed))
-	}
-	entries := h.menuOf(r, who).All()
-	for _, group := range append(slices.Clip(care.MenuGroups), care.MenuAccount) {
-		found := screen.NavGroup{Label: string(group)}
-		for _, item := range entries {
-			if item.Group == group && (matches(item.Label) || matches(item.Detail) || matches(found.Label)) {
-				found.Items = append(found.Items, navItem(item, ""))
-			}
-		}
-		if len(found.Items) > 0 {
-			page.Groups = append(page.Groups, found)
-		}
-	}
+	typed := strings.TrimSpace(h.query(r).Get(entryField))
+	page := menuPage{Typed: typed, Found: h.entriesNamed(r, who, typed)}
 	h.Answer(w, r, http.StatusOK, "web/menu", page, func(c *screen.Chrome) { c.Title = "查找功能" })
+}
+
+// entriesNamed matches any part of an entry's name or detail, in the page's language.
+func (h *Host) entriesNamed(r *http.Request, who Session, typed string) (found []screen.NavItem) {
+	_, lang := lookOf(r)
+	matches := func(zh string) bool {
+		return strings.Contains(strings.ToLower(h.Words.Text(lang, zh)), strings.ToLower(typed))
+	}
+	for _, item := range h.menuOf(r, who, h.Engine.BeyondReach(r.Context(), who.Actor)).All {
+		if matches(item.Label) || matches(item.Detail) {
+			found = append(found, screen.NavItem{Label: item.Label, Detail: item.Detail, Icon: item.Icon, Href: item.Path})
+		}
+	}
+	return found
 }

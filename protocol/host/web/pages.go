@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"net/url"
@@ -131,8 +132,9 @@ type sheet struct {
 
 // draw makes a page whose body was read no earlier than the feed stood at.
 func (h *Host) draw(r *http.Request, p servedPage, who Session, at protocol.Cursor, s seen, adjust func(*screen.Chrome)) sheet {
-	c := h.chrome(r, who)
-	c.Title, c.Back, c.Patient = p.Title, p.Back, h.patientLine(r, who, p, s.own)
+	beyond := h.Engine.BeyondReach(r.Context(), who.Actor)
+	c := h.chromeWithin(r, who, beyond)
+	c.Title, c.Back, c.Patient = p.Title, cmp.Or(c.Back, p.Back), h.patientLine(r, who, p, s.own)
 	c.Withheld = s.limit
 	if c.Back == "" && p.Path != "/" && h.Channel == care.Kiosk {
 		c.Back = "/"
@@ -157,7 +159,8 @@ func (h *Host) draw(r *http.Request, p servedPage, who Session, at protocol.Curs
 		adjust(&c)
 	}
 	drawn := h.fill(r, p.Template, screen.Page{Chrome: c, Body: s.body})
-	h.dropForbidden(r.Context(), drawn.page, who)
+	h.dropForbidden(drawn.page, who, beyond)
+	dropRepeatedLinks(drawn.page, c.Related)
 	h.stampEdits(drawn.page)
 	return drawn
 }

@@ -43,7 +43,7 @@ var pictures = []picture{
 	{"phone", kiosk, phoneScreens},
 	{"demo-start", office, offlineVisit(english)},
 	{"demo-start-zh", office, offlineVisit(chinese)},
-	{"integration-console", office, staffPage("operator", "/delivery/console", "队列积压", "县医院病历")},
+	{"integration-console", office, staffPage("operator", "/delivery", "队列积压", "县医院病历")},
 	{"visit", tallOffice, visitForm},
 	{"alarm", office, kioskAlarm},
 }

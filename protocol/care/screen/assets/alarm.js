@@ -31,6 +31,9 @@
       if (!navigator.locks) this.held = holdDatabase();
       for (const name of ['click', 'keydown']) document.addEventListener(name, () => this.speaker?.resume(), true);
       this.update({lost: false});
+      if (!this.classList.contains('alarm-banner')) return;
+      const measure = () => document.documentElement.style.setProperty('--alarms', `${this.offsetHeight}px`);
+      new ResizeObserver(measure).observe(this);
     }
 
     /**

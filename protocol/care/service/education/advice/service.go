@@ -161,7 +161,7 @@ func pages() []care.Page {
 	start.Path = "/advice"
 	start.Entry = &care.Entry{Icon: "book-open", Label: "健康咨询", Detail: "问日常健康问题", Order: 84, Item: Item}
 	library := page("library", "", "portal", "健康知识库", "")
-	library.Entry = &care.Entry{Group: care.MenuPatients, Icon: "book-open", Label: "健康知识库", Order: 76}
+	library.Entry = &care.Entry{Icon: "book-open", Label: "健康知识库", Order: 76}
 	return []care.Page{
 		start, library,
 		page("topics", "", "kiosk,desk,tv", "按分类看", start.Path),

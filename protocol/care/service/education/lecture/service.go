@@ -110,7 +110,7 @@ func audiencePages() []care.Page {
 func staffPages() []care.Page {
 	const root = "/lecture/library"
 	library := page("portal", "library", "", "健康讲堂", "")
-	library.Entry = &care.Entry{Group: care.MenuPatients, Icon: "tv", Label: "健康讲堂", Order: 77}
+	library.Entry = &care.Entry{Icon: "tv", Label: "健康讲堂", Order: 77}
 	return []care.Page{
 		library,
 		page("portal", "edit", "", "编辑讲座", root),

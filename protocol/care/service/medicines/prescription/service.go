@@ -87,17 +87,17 @@ func pages() []care.Page {
 	moves := []protocol.Kind{medicationrequest.KindReview, KindStop, KindRight, KindOffline, rx.KindShipment, counter.KindSupply, chart.KindPharmacyChoice, medicationdispense.KindHandout}
 	return []care.Page{
 		{Path: "/prescription", Channels: office, View: "prescription.written", Template: "prescription/list", Title: "已开处方", Live: moves,
-			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "pill", Label: "处方", Order: 44}},
+			Entry: &care.Entry{Icon: "pill", Label: "处方", Order: 44}},
 		{Path: "/prescription/person/{person}", Channels: office, View: "prescription.person", Template: "prescription/list", Title: "患者处方", Live: moves},
 		{Path: "/prescription/sheet/{prescription}", Channels: office, View: "prescription.sheet", Template: "prescription/sheet", Title: "处方详情",
 			Live: []protocol.Kind{medicationrequest.KindReview, screen.LivePrintJobs, screen.LiveReceipts}},
 		{Path: "/prescription/options", Channels: office, View: "prescription.options", Title: "药品"},
 		{Path: "/prescription/preview", Channels: office, View: "prescription.preview", Template: "prescription/preview", Title: "用药提示"},
 		{Path: queuePath, Channels: office, View: "prescription.queue", Template: "prescription/queue", Title: "待审核处方", Live: append(moves, care.KindTask),
-			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "clipboard-check", Label: "审核处方", Order: 43}},
+			Entry: &care.Entry{Icon: "clipboard-check", Label: "审核处方", Order: 43}},
 		{Path: RefillsPath, Channels: office, View: "prescription.refills", Template: "prescription/refills", Title: "续方批量审核", Back: queuePath},
 		{Path: reviewedPath, Channels: "portal", View: "prescription.reviewed", Template: "prescription/list", Title: "处方查询",
-			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "printer", Label: "处方查询", Order: 44}},
+			Entry: &care.Entry{Icon: "printer", Label: "处方查询", Order: 44}},
 		{Path: "/prescription/check", Channels: "kiosk,desk,portal", View: "prescription.check", Template: "prescription/check", Title: "核对纸质处方"},
 
 		{Path: "/prescription", Channels: "kiosk", View: "prescription.mine", Template: "prescription/mine", Title: "我的处方",

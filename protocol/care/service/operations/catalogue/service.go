@@ -41,10 +41,10 @@ var (
 )
 
 func pages() []care.Page {
-	items := &care.Entry{Group: care.MenuOperations, Icon: "list-checks", Label: "服务事项", Order: 60}
-	screensHere := &care.Entry{Group: care.MenuSystem, Icon: "tv", Label: "自助终端", Order: 62}
-	places := &care.Entry{Group: care.MenuSystem, Icon: "hospital", Label: "机构", Order: 64}
-	costs := &care.Entry{Group: care.MenuOperations, Icon: "file-text", Label: "收费标准", Order: 92}
+	items := &care.Entry{Icon: "list-checks", Label: "服务事项", Order: 60}
+	screensHere := &care.Entry{Icon: "tv", Label: "自助终端", Order: 62}
+	places := &care.Entry{Icon: "hospital", Label: "机构", Order: 64}
+	costs := &care.Entry{Icon: "file-text", Label: "收费标准", Order: 92}
 	return []care.Page{
 		{Path: "/catalogue/prices", Channels: "kiosk,desk,portal", View: "catalogue.prices", Template: "catalogue/prices", Title: "收费标准", Entry: costs},
 		{Path: "/catalogue/prices/new", Channels: "portal", View: "catalogue.price-new", Template: "catalogue/form", Title: "登记收费标准", Back: "/catalogue/prices"},

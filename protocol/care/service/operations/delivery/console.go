@@ -6,7 +6,7 @@ import (
 )
 
 const (
-	consolePath = "/delivery/console"
+	consolePath = "/delivery"
 	systemPath  = "/delivery/system/"
 	messagePath = "/delivery/message/"
 	contentPath = "/delivery/content/"
@@ -51,7 +51,7 @@ func withConsole(s care.Service) care.Service {
 	totals.Reads = 4 // it renders documents only to compare them
 	s.Views = append(s.Views,
 		care.Show(totals, showTotals),
-		care.Show(view("delivery.console"), showConsole), care.Show(view("delivery.system"), showSystem),
+		care.Show(view("delivery.system"), showSystem),
 		care.Show(view("delivery.message"), showMessage), care.Show(content, showContent),
 	)
 	page := func(path, name, title string, live ...protocol.Kind) care.Page {
@@ -61,9 +61,7 @@ func withConsole(s care.Service) care.Service {
 		}
 	}
 	live := []protocol.Kind{KindMessage, KindQueue, care.KindDelivery}
-	overview := page(consolePath, "console", "集成控制台", live...)
-	overview.Back, overview.Entry = "", &care.Entry{Group: care.MenuSystem, Icon: "refresh-cw", Label: "集成控制台", Order: 84}
-	s.Pages = append(s.Pages, overview, page(systemPath+"{system}", "system", "消息日志", live...),
+	s.Pages = append(s.Pages, page(systemPath+"{system}", "system", "消息日志", live...),
 		page(messagePath+"{message}", "message", "消息详情", KindMessage), page(contentPath+"{message}", "content", "消息原文"),
 		page(totalsPath, "totals", "上传核对"))
 	s.Contributes = append(s.Contributes, care.WorkCounts{Count: failingCount, Live: []protocol.Kind{KindQueue}})

@@ -20,8 +20,11 @@ func Service() care.Service {
 		Contributes: []care.Contribution{licenceTask, separationTask},
 		Views:       []care.View{undelivered()},
 		Shares:      shares, Partners: partners, Waits: waits, Moves: []protocol.Kind{care.KindDelivery},
-		Pages: []care.Page{{Path: "/delivery", Channels: "portal", View: "delivery.open", Template: "delivery/open",
-			Title: "未送达消息", Live: []protocol.Kind{care.KindDelivery, care.KindUse, KindQueue},
-			Entry: &care.Entry{Group: care.MenuSystem, Icon: "send", Label: "接口消息", Order: 85}}},
+		Pages: []care.Page{{
+			Path: consolePath, Channels: "portal", View: "delivery.open", Template: "delivery/open", Title: "集成控制台",
+			Aliases: []string{"/delivery/console", "/quarantine"},
+			Live:    []protocol.Kind{care.KindDelivery, care.KindUse, KindQueue},
+			Entry:   &care.Entry{Icon: "send", Label: "集成控制台", Detail: "接口消息、未送达消息、同步异常", Order: 85},
+		}},
 	})
 }

@@ -153,7 +153,7 @@ func statusTable(all ...Status) screen.Table {
 		page := systemPath + string(s.System)
 		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
 			{Text: s.Title, Href: page}, {Mark: s.mark()}, {Text: atLeast(s.Waiting, s.More)},
-			countCell(s.Parked+s.InDoubt, "/delivery"), countCell(s.Refused, page+"?show=refused"),
+			countCell(s.Parked+s.InDoubt, consolePath+"#undelivered"), countCell(s.Refused, page+"?show=refused"),
 			{Text: stamp(s.LastOut.At)}, {Text: stamp(s.LastIn.At)},
 		}})
 	}
@@ -165,24 +165,6 @@ func (s Status) Backlog() string { return atLeast(s.Waiting, s.More) }
 
 // Since is Oldest as text.
 func (s Status) Since() string { return stamp(s.Oldest) }
-
-// ConsolePage is the overview of all external systems.
-type ConsolePage struct {
-	Systems []Status
-	Table   screen.Table
-	Links   []screen.Button
-}
-
-func showConsole(l *care.Look, _ struct{}) (ConsolePage, error) {
-	all, err := statuses(l)
-	links := []screen.Button{
-		{Label: "未送达消息", Icon: "send", Href: "/delivery"},
-		{Label: "上传核对", Icon: "clipboard-check", Href: totalsPath},
-		{Label: "FHIR 客户端和订阅", Icon: "shield-check", Href: "/subscribers/fhir"},
-	}
-	links = slices.DeleteFunc(links, func(b screen.Button) bool { return !l.MayOpen(b.Href) })
-	return ConsolePage{all, statusTable(all...), links}, err
-}
 
 func failingCount(l *care.Look) ([]care.Count, error) {
 	if !slices.Contains(integrators, l.Actor.Role) || l.Site() != protocol.County {

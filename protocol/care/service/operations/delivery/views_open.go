@@ -10,14 +10,20 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
 )
 
-// OpenPage lists what did not arrive, what needs somebody first.
+// OpenPage is the integration console. It lists what did not arrive, what needs somebody first.
 type OpenPage struct {
 	Stopped []Stopped
 	Table   screen.Table
 	Failing []Status // systems whose backlog may have no receipts yet
+
+	// Only for integrators.
+	Systems  *screen.Table
+	Others   []screen.Table // of other services; an empty one is shown only after a search
+	Searched bool
 }
 
 // Stopped is a far side that is told nothing now, and why: what is for it waits.
@@ -53,10 +59,10 @@ const mostOpen = 200
 // lookers see to what did not arrive.
 var lookers = []care.Role{care.Operator, care.Scheduler, care.Supervisor, care.CountyDoctor}
 
-// waits counts what did not arrive.
+// waits counts what did not arrive, for those who may send it again.
 func waits(l *care.Look) ([]care.Count, error) {
 	out := care.Count{Label: "未送达消息", Icon: "send", Path: "/delivery"}
-	if !slices.Contains(lookers, l.Actor.Role) || l.Site() != protocol.County {
+	if !mayRetry(l.Actor.Role) || l.Site() != protocol.County {
 		return nil, nil
 	}
 	all, err := systems(l)
@@ -90,6 +96,11 @@ func undelivered() care.View {
 		if page.Failing, err = statuses(l); err != nil {
 			return OpenPage{}, err
 		}
+		if slices.Contains(integrators, l.Actor.Role) {
+			if err := page.addIntegration(l, in, page.Failing); err != nil {
+				return OpenPage{}, err
+			}
+		}
 		page.Failing = slices.DeleteFunc(page.Failing, func(s Status) bool {
 			return s.Problems == nil || slices.ContainsFunc(stopped, func(x Stopped) bool { return x.To == s.Title })
 		})
@@ -100,6 +111,18 @@ func undelivered() care.View {
 		page.Table, err = openList(l, all).Show(l, in)
 		return page, err
 	})
+}
+
+func (p *OpenPage) addIntegration(l *care.Look, in list.Query, all []Status) error {
+	p.Systems, p.Searched = new(statusTable(all...)), in.List != ""
+	for _, show := range care.Contributions[parts.ConsoleList](l.Roster()) {
+		table, err := show(l, in)
+		if err != nil {
+			return err
+		}
+		p.Others = append(p.Others, table)
+	}
+	return nil
 }
 
 func stoppedNow(r protocol.Reader) (out []Stopped, err error) {
@@ -137,18 +160,18 @@ func (d *openRow) findAuthor(l *care.Look) error {
 }
 
 func openList(l *care.Look, systems []system) list.List[openRow] {
-	var parts []iter.Seq2[openRow, error]
+	var rows []iter.Seq2[openRow, error]
 	for _, s := range open {
 		for _, to := range systems {
 			row := func(f care.Found[care.Delivery]) (openRow, bool) {
 				return openRow{Found: f, openState: s, to: to.title}, true
 			}
-			parts = append(parts, list.From(l, inState(to.name, s.state), row))
+			rows = append(rows, list.From(l, inState(to.name, s.state), row))
 		}
 	}
 	return list.List[openRow]{
 		Title: "未送达消息", Empty: "都送到了", Hint: "传送失败或未确认送达的消息列在这里", Path: "/delivery",
-		Rows: list.Join(parts...), History: true,
+		Rows: list.Join(rows...), History: true,
 		Fill: func(d *openRow) error { return d.findAuthor(l) },
 		Columns: []list.Column[openRow]{
 			{Label: "时间", Value: func(d *openRow) any { return d.Value.At }},

@@ -19,7 +19,7 @@ func Service() care.Service {
 		Views:       []care.View{listPage(), one()},
 		Pages: []care.Page{
 			{Path: "/equipment", Channels: "desk,portal", View: "equipment.list", Template: "equipment/list", Title: "设备", Live: []protocol.Kind{KindDevice, KindRepair},
-				Entry: &care.Entry{Group: care.MenuSystem, Icon: "settings", Label: "设备", Order: 82}},
+				Entry: &care.Entry{Icon: "settings", Label: "设备", Order: 82}},
 			{Path: "/equipment/{id}", Channels: "desk,portal", View: "equipment.one", Template: "equipment/one", Title: "设备故障", Back: "/equipment"},
 		},
 	}

@@ -44,7 +44,7 @@ func TestRowShowsOnlyANoticeableClockOffset(t *testing.T) {
 func TestHealthPageLinksToAFailingInterface(t *testing.T) {
 	noMachines := func(protocol.Reader) ([]Machine, error) { return nil, nil }
 	c := caretest.New(t, identity.Service(), delivery.Service(), OnNode(noMachines, NoAlarmGaps)).County()
-	failing := []care.Count{{Label: "接口异常", Icon: "triangle-alert", Path: "/delivery/console", Count: 1}}
+	failing := []care.Count{{Label: "接口异常", Icon: "triangle-alert", Path: "/delivery", Count: 1}}
 	for _, step := range []struct {
 		reason string
 		want   []care.Count

@@ -39,12 +39,12 @@ func service(source, reports Source, alarms func(protocol.Reader) (AlarmGaps, er
 		Views:     []care.View{who(reports), health(source, alarms), announcements()},
 		Pages: []care.Page{{Path: "/fleet", Channels: "portal", View: "fleet.who", Template: "fleet/who", Title: "程序升级",
 			Live:  []protocol.Kind{KindRelease, KindRollout, KindSoftware},
-			Entry: &care.Entry{Group: care.MenuSystem, Icon: "refresh-cw", Label: "程序升级", Order: 88}},
+			Entry: &care.Entry{Icon: "refresh-cw", Label: "程序升级", Order: 88}},
 			{Path: HealthPath, Channels: "portal", View: "fleet.health", Template: "fleet/health", Title: "运行状况",
-				Entry: &care.Entry{Group: care.MenuSystem, Icon: "activity", Label: "运行状况", Order: 86}},
+				Entry: &care.Entry{Icon: "activity", Label: "运行状况", Order: 86}},
 			{Path: announcementsPath, Channels: "portal", View: "fleet.announcements", Template: "fleet/announcements",
 				Title: "管理员通告", Live: []protocol.Kind{KindAnnouncement},
-				Entry: &care.Entry{Group: care.MenuSystem, Icon: "list-checks", Label: "管理员通告", Order: 89}},
+				Entry: &care.Entry{Icon: "list-checks", Label: "管理员通告", Order: 89}},
 		},
 	}
 }

@@ -18,7 +18,7 @@ func Service() care.Service {
 		Views:   []care.View{who(), one()},
 		Pages: []care.Page{
 			{Path: "/nodes", Channels: "portal", View: "nodes.who", Template: "nodes/who", Title: "县中心节点", Live: []protocol.Kind{KindNode},
-				Entry: &care.Entry{Group: care.MenuSystem, Icon: "server", Label: "县中心节点", Order: 89}},
+				Entry: &care.Entry{Icon: "server", Label: "县中心节点", Order: 89}},
 			{Path: "/nodes/{node}", Channels: "portal", View: "nodes.one", Template: "nodes/one", Title: "更换或移除节点", Back: "/nodes"},
 		},
 	}

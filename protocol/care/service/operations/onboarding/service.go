@@ -58,7 +58,7 @@ func Service(ports Ports) care.Service {
 		Pages: []care.Page{
 			{
 				Path: Path, Channels: "portal", View: "onboarding.list", Template: "onboarding/list", Title: "批量开站",
-				Entry: &care.Entry{Group: care.MenuSystem, Icon: "building-2", Label: "批量开站", Order: 60},
+				Entry: &care.Entry{Icon: "building-2", Label: "批量开站", Order: 60},
 			},
 			{Path: StaffPath, Channels: "portal", View: "onboarding.staff", Template: "onboarding/staff", Title: "工作人员名册", Back: "/roll"},
 			{Path: Path + "/template", Channels: "portal", View: "onboarding.template", Title: "开站名册"},

@@ -28,6 +28,6 @@ func pages() []care.Page {
 	return []care.Page{
 		{Path: "/printing/{kind}/{id}", Channels: "kiosk", View: "printing.mine", Template: "printing/mine", Title: "打印", Live: live},
 		{Path: "/printing", Channels: "desk", View: "printing.jobs", Template: "printing/jobs", Title: "打印", Live: live,
-			Entry: &care.Entry{Group: care.MenuOperations, Icon: "printer", Label: "打印", Order: 80, Roles: care.Roles(care.Reception, care.Operator)}},
+			Entry: &care.Entry{Icon: "printer", Label: "打印", Order: 80, Roles: care.Roles(care.Reception, care.Operator)}},
 	}
 }

@@ -173,14 +173,14 @@ func decide(d *care.Deed, id care.ID, from []State, write func(*Parked)) error {
 		return err
 	}
 	if !there {
-		return protocol.Refuse("not-found", "没有找到这一条，请刷新后再看").Offer("/quarantine")
+		return protocol.Refuse("not-found", "没有找到这一条，请刷新后再看").Offer(consolePath)
 	}
 	rec, _, err := care.Read(d, ParkedKind, ref.ID)
 	if err != nil {
 		return err
 	}
 	if !slices.Contains(from, rec.State) {
-		return protocol.Refuse("not-stuck", "这一条已经在办理，或不需要人处理").Offer("/quarantine")
+		return protocol.Refuse("not-stuck", "这一条已经在办理，或不需要人处理").Offer(consolePath)
 	}
 	write(&rec)
 	rec.At = d.Now()

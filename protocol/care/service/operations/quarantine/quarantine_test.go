@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/operations/delivery"
 )
 
 var (
@@ -32,6 +33,13 @@ func said(s *caretest.Site, p protocol.Position) (out Parked) {
 	return out
 }
 
+type tables struct{ Parked, Differences screen.Table }
+
+func onConsole(s *caretest.Site, who care.Actor) tables {
+	shown := caretest.Show[delivery.OpenPage](s, who, "delivery.open", nil).Others
+	return tables{Parked: shown[0], Differences: shown[1]}
+}
+
 func buttons(t screen.Table) (n int) {
 	for _, r := range t.Rows {
 		n += len(r.Cells[6].Buttons)
@@ -40,19 +48,21 @@ func buttons(t screen.Table) (n int) {
 }
 
 func TestPeopleSeeWhatIsParkedAndDecide(t *testing.T) {
-	c := caretest.New(t, Service()).County()
-	page := caretest.Show[OpenPage](c, operator, "quarantine.open", nil)
+	c := caretest.New(t, Service(), delivery.Service()).County()
+	page := onConsole(c, operator)
 	if len(page.Parked.Rows)+len(page.Differences.Rows) != 0 {
 		t.Fatal("a quiet county has something to show")
 	}
 	c.Do(host, Noted, stuck())
 	c.Do(host, Noted, Note{Position: behind.String(), Cause: CauseWaits, State: Waits})
-	page = caretest.Show[OpenPage](c, supervisor, "quarantine.open", nil)
+	page = onConsole(c, supervisor)
 	if rows := page.Parked.Rows; len(rows) != 2 || rows[0].Cells[4].Text != "1" || rows[0].Cells[3].Text != causeWords[CauseContent] ||
 		rows[1].Cells[5].Mark.Text != "在等别的记录" || buttons(page.Parked) != 2 {
 		t.Errorf("shown: %+v", page.Parked.Rows)
 	}
-	c.ShowRefused("role", scheduler, "quarantine.open", nil)
+	if shown := caretest.Show[delivery.OpenPage](c, scheduler, "delivery.open", nil).Others; len(shown) != 0 {
+		t.Errorf("a scheduler is shown %+v", shown)
+	}
 	which := Which{Ref(poison).ID}
 	c.Refused("role", scheduler, Retry, which)
 	c.Refused("not-stuck", operator, Retry, Which{Ref(behind).ID})
@@ -85,7 +95,7 @@ func TestPeopleSeeWhatIsParkedAndDecide(t *testing.T) {
 	back := stuck()
 	back.State, back.From = Released, Retrying
 	c.Do(host, Noted, back)
-	if page = caretest.Show[OpenPage](c, operator, "quarantine.open", nil); len(page.Parked.Rows) != 1 {
+	if page = onConsole(c, operator); len(page.Parked.Rows) != 1 {
 		t.Errorf("what was taken is still listed: %+v", page.Parked.Rows)
 	}
 }
@@ -107,11 +117,11 @@ func TestANoteThatNamesNothingIsRefused(t *testing.T) {
 }
 
 func TestADifferenceOfAStationIsShownInTheCounty(t *testing.T) {
-	w := caretest.New(t, Service())
+	w := caretest.New(t, Service(), delivery.Service())
 	w.Station("v01").Do(care.Machine("uplink"), Differ, Found{Scopes: 1, Fetched: 1})
 	w.Station("v01").Do(care.Machine("uplink"), Differ, Found{Walk: true})
 	w.Settle()
-	rows := caretest.Show[OpenPage](w.County(), operator, "quarantine.open", nil).Differences.Rows
+	rows := onConsole(w.County(), operator).Differences.Rows
 	var marks []string
 	for _, r := range rows {
 		marks = append(marks, r.Cells[4].Mark.Text)

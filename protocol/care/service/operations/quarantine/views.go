@@ -10,9 +10,6 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
-// OpenPage lists what is parked, and where stations differed lately.
-type OpenPage struct{ Parked, Differences screen.Table }
-
 // states in the order in which they are listed.
 var states = []struct {
 	state State
@@ -33,49 +30,42 @@ var causeWords = map[Cause]string{
 
 var laneWords = [protocol.Lanes]string{"紧急记录", "诊疗记录", "管理记录", "影像记录"}
 
-func open() care.View {
-	return care.Show(care.View{Name: "quarantine.open", Purpose: care.ForOperations, Roles: keepers},
-		func(l *care.Look, in list.Query) (OpenPage, error) {
-			t, err := list.ShowAll(l, in, parkedList(l).Show, differenceList(l).Show)
-			return OpenPage{Parked: t[0], Differences: t[1]}, err
-		})
-}
-
-func parkedList(l *care.Look) list.List[list.Values] {
-	var parts []iter.Seq2[list.Values, error]
+func showParked(l *care.Look, in list.Query) (screen.Table, error) {
+	var rows []iter.Seq2[list.Values, error]
 	for _, s := range states {
 		q := ParkedRecordsByState.Where(string(s.state))
-		parts = append(parts, list.From(l, q, func(f care.Found[Parked]) (list.Values, bool) { return row(l, &f, &s.mark), true }))
+		rows = append(rows, list.From(l, q, func(f care.Found[Parked]) (list.Values, bool) { return row(l, &f, &s.mark), true }))
 	}
 	return list.List[list.Values]{
+		Name:    "parked",
 		Title:   "未能入库的记录",
 		Empty:   "没有放不进去的记录",
 		Hint:    "有问题的记录单独放在这里，不耽误别的记录",
-		Path:    "/quarantine",
+		Path:    consolePath,
 		History: true,
 		Columns: list.Headed([]screen.Column{
 			{Label: "时间"}, {Label: "站点"}, {Label: "记录||entry"}, {Label: "原因"},
 			{Label: "受阻记录", Numeric: true}, {Label: "状态"}, {Label: "处理", Hidden: true},
 		}),
-		Rows: list.Join(parts...),
-	}
+		Rows: list.Join(rows...),
+	}.Show(l, in)
 }
 
-func differenceList(l *care.Look) list.List[list.Values] {
+func showDifferences(l *care.Look, in list.Query) (screen.Table, error) {
 	q := AllDifferences.NewestFirst()
 	return list.List[list.Values]{
 		Name:    "differences",
 		Title:   "站点核对差异",
 		Empty:   "各站与县里一致",
 		Hint:    "核对出差别时会自动补齐，并记在这里",
-		Path:    "/quarantine",
+		Path:    consolePath,
 		History: true,
 		Columns: list.Headed([]screen.Column{
 			{Label: "时间"}, {Label: "站点"}, {Label: "站里补上", Numeric: true},
 			{Label: "县里补上", Numeric: true}, {Label: "状态"},
 		}),
 		Rows: list.From(l, q, func(f care.Found[Difference]) (list.Values, bool) { return differenceRow(l, &f.Value), true }),
-	}
+	}.Show(l, in)
 }
 
 func row(l *care.Look, f *care.Found[Parked], mark *screen.Mark) list.Values {
@@ -86,7 +76,7 @@ func row(l *care.Look, f *care.Found[Parked], mark *screen.Mark) list.Values {
 		{Text: causeWords[v.Cause], Note: v.Words}, {Text: strconv.Itoa(v.Behind)}, {Mark: mark, Note: v.Why, NoteRecorded: true}, {},
 	}
 	again := screen.Button{Label: "再试一次", Action: "/do/" + string(Retry), Icon: "refresh-cw",
-		Fields: []screen.Hidden{{Name: "id", Value: string(f.Ref.ID)}, {Name: "next", Value: "/quarantine"}}}
+		Fields: []screen.Hidden{{Name: "id", Value: string(f.Ref.ID)}, {Name: "next", Value: consolePath}}}
 	switch v.State {
 	case Stuck:
 		cells[6].Buttons = []screen.Button{again, {Label: "搁置", Href: "/quarantine/" + string(f.Ref.ID)}}

@@ -1,13 +1,16 @@
 package quarantine
 
-import "xiangyi/protocol/care"
+import (
+	"slices"
+
+	"xiangyi/protocol/care"
+)
 
 // stuckCount counts the parked records that wait for a person.
 func stuckCount(l *care.Look) ([]care.Count, error) {
-	const path = "/quarantine"
-	if !l.MayOpen(path) {
+	if !slices.Contains(keepers, l.Actor.Role) || !l.MayOpen(consolePath) {
 		return nil, nil
 	}
 	n, err := care.Tally(l, ParkedRecordsByState.Where(string(Stuck)))
-	return []care.Count{{Label: "同步异常", Icon: "triangle-alert", Path: path, Count: n}}, err
+	return []care.Count{{Label: "同步异常", Icon: "triangle-alert", Path: consolePath, Count: n}}, err
 }

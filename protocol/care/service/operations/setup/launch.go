@@ -68,6 +68,7 @@ func onlineDoctor(r protocol.Reader) (bool, error) {
 type LaunchPage struct {
 	Action, Submit string // empty: nothing waits for this role
 	Items          []LaunchItem
+	Others         bool // some are not selectable, and stand in a table
 }
 
 // LaunchItem is one of them.
@@ -115,6 +116,8 @@ func launch(from Sources) care.View {
 			page.Items = append(page.Items, LaunchItem{id, f.Value.Title, itemStates[f.Value.State], selectable, missing[id], confirm[id]})
 			if selectable {
 				page.Action, page.Submit = action, submit
+			} else {
+				page.Others = true
 			}
 		}
 		return page, nil

@@ -62,10 +62,10 @@ func New(from Sources) care.Service {
 		Contributes: []care.Contribution{care.WorkCounts{Count: from.Indexes.remaining}},
 		Pages: []care.Page{{
 			Path: path, Channels: "portal", View: "setup.checklist", Template: "setup/checklist", Title: "开通向导",
-			Entry: &care.Entry{Icon: "list-checks", Label: "开通向导", Detail: "从安装到首次接诊", Order: 59, Group: care.MenuSystem},
+			Entry: &care.Entry{Icon: "list-checks", Label: "开通向导", Detail: "从安装到首次接诊", Order: 59},
 		}, {
 			Path: launchPath, Channels: "portal", View: "setup.launch", Template: "setup/launch", Title: "服务批量上线",
-			Entry: &care.Entry{Icon: "check-check", Label: "服务批量上线", Order: 61, Group: care.MenuOperations},
+			Entry: &care.Entry{Icon: "check-check", Label: "服务批量上线", Order: 61},
 		}},
 	}
 }

@@ -17,7 +17,7 @@ func Service() care.Service {
 		Actions: []care.Action{teach(), forget()},
 		Views:   []care.View{taught(), heard()},
 		Pages: []care.Page{{Path: Path, Channels: "desk", View: "speech.taught", Template: "speech/taught", Title: "方言指令训练", Live: []protocol.Kind{KindPhrase},
-			Entry: &care.Entry{Group: care.MenuSystem, Icon: "mic", Label: "语音指令", Order: 70}}},
+			Entry: &care.Entry{Icon: "mic", Label: "语音指令", Order: 70}}},
 	}
 }
 

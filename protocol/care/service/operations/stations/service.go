@@ -23,7 +23,7 @@ func Service() care.Service {
 		Pages: []care.Page{
 			{Path: "/stations", Channels: "portal", View: "stations.list", Template: "stations/list", Title: "站点管理",
 				Live:  []protocol.Kind{care.KindAdmission, kindUnlock},
-				Entry: &care.Entry{Group: care.MenuSystem, Icon: "house", Label: "站点管理", Order: 87}},
+				Entry: &care.Entry{Icon: "house", Label: "站点管理", Order: 87}},
 			{Path: "/stations/{site}", Channels: "portal", View: "stations.one", Template: "stations/one", Title: "站点", Back: "/stations",
 				Live: []protocol.Kind{care.KindAdmission, kindUnlock}},
 		},

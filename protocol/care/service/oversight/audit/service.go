@@ -25,9 +25,9 @@ func Service(services []care.Service) care.Service {
 		Pages: []care.Page{
 			{Path: "/audit/mine", Channels: "kiosk", View: "audit.mine", Template: "audit/mine", Title: "每天谁看过我的资料", Back: "/identity/me/looks"},
 			{Path: "/audit", Channels: "portal", View: "audit.alerts", Template: "audit/alerts", Title: "访问日志", Live: alertsLive,
-				Entry: &care.Entry{Group: care.MenuSecurity, Icon: "eye", Label: "访问日志", Order: 84}},
+				Entry: &care.Entry{Icon: "eye", Label: "访问日志", Order: 84}},
 			{Path: "/audit/bulk", Channels: "desk,portal", View: "audit.bulk", Template: "audit/bulk", Title: "批量调阅", Live: []protocol.Kind{care.KindBulk, care.KindBulkLimit},
-				Entry: &care.Entry{Group: care.MenuSecurity, Icon: "list-checks", Label: "批量调阅", Order: 85}},
+				Entry: &care.Entry{Icon: "list-checks", Label: "批量调阅", Order: 85}},
 			{Path: "/audit/person/{person}", Channels: "portal", View: "audit.person", Template: "audit/days", Title: "档案访问记录", Back: "/audit"},
 			{Path: "/audit/staff", Channels: "portal", View: "audit.staff", Template: "audit/days", Title: "员工访问记录", Back: "/audit"},
 		},

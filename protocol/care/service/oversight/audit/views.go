@@ -210,7 +210,8 @@ func waits(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	open, err := care.Tally(l, AlertsByState.Where("open"))
-	return []care.Count{{Label: "待核查访问", Icon: "eye", Path: "/audit", Count: open}}, err
+	onlyReads := l.Actor.Role == care.Auditor
+	return []care.Count{{Label: "待核查访问", Icon: "eye", Path: "/audit", Count: open, Figure: onlyReads}}, err
 }
 
 func alerts() care.View {

@@ -20,7 +20,8 @@ func Service(roster []care.Service) care.Service {
 		Actions:     []care.Action{begin(), file(), due()},
 		Views:       []care.View{page(), report(all)},
 		Pages: []care.Page{{Path: "/compliance", Channels: "portal", View: "compliance.page", Template: "compliance/page", Title: "合规审计", Live: []protocol.Kind{KindAudits},
-			Entry: &care.Entry{Group: care.MenuSecurity, Icon: "clipboard-list", Label: "合规审计", Order: 89}}},
+			Aliases: []string{"/checklist"},
+			Entry:   &care.Entry{Icon: "clipboard-list", Label: "合规审计", Detail: "合规清单", Order: 89}}},
 	}
 	all[len(roster)] = s
 	return s

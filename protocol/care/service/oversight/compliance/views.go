@@ -16,6 +16,8 @@ type Page struct {
 	Done  screen.Table
 	Span  []screen.Field
 	Filed []screen.Field
+
+	Checklist Checklist
 }
 
 type typed struct {
@@ -23,12 +25,14 @@ type typed struct {
 	To      string `json:"to,omitempty"`
 	Auditor string `json:"auditor,omitempty"`
 	Words   string `json:"words,omitempty"`
+	Page    int    `json:"page,omitzero"`
 }
 
 func page() care.View {
 	return care.Show(care.View{Name: "compliance.page", Roles: auditors, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in typed) (Page, error) {
 		out := Page{Done: screen.Table{Caption: "审计记录", Columns: []screen.Column{{Label: "完成日期"}, {Label: "审计期间"}, {Label: "审计方"}, {Label: "结论"}},
 			Empty: &screen.Empty{Icon: "inbox", Title: "尚未做过审计"}}}
+		out.Checklist = checklist(in.Page)
 		a, err := care.ReadOrNone(l, AuditsKind, auditsRef.ID)
 		if err != nil {
 			return out, err

@@ -49,5 +49,5 @@ func openFindings(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	n, err := care.Tally(l, findingsByState.Where(stateOpen))
-	return []care.Count{{Label: "未完成的整改任务", Icon: "list-checks", Path: path, Count: n}}, err
+	return []care.Count{{Label: "未完成的整改任务", Icon: "list-checks", Path: path, Count: n, Figure: true}}, err
 }

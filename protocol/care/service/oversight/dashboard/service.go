@@ -35,7 +35,7 @@ func Service() care.Service {
 	return care.Service{
 		Name: "dashboard", Title: "运营看板", Screens: screens, Chores: overdueFindings,
 		Contributes: []care.Contribution{
-			taskTypes, homeSummary(care.Supervisor), homeSummary(care.Director), care.WorkCounts{Count: openFindings},
+			taskTypes, homeSummary(care.Supervisor), homeSummary(care.Director), care.WorkCounts{Count: openFindings, HomeOnly: true},
 		},
 		Kinds: []care.Kind{
 			totalKind.Kind(),
@@ -58,12 +58,12 @@ func Service() care.Service {
 		},
 		Pages: []care.Page{
 			{Path: "/dashboard", Channels: "portal", View: "dashboard.overview", Template: "dashboard/overview",
-				Title: "运营看板", Entry: &care.Entry{Group: care.MenuQuality, Icon: "chart-line", Label: "运营看板", Order: 1}},
+				Title: "运营看板", Entry: &care.Entry{Icon: "chart-line", Label: "运营看板", Order: 1}},
 			{Path: doctorsPath, Channels: "portal", View: "dashboard.doctors", Template: "dashboard/list", Title: "医生工作量", Back: "/dashboard"},
 			{Path: visitsPath, Channels: "portal", View: "dashboard.visits", Template: "dashboard/list", Title: "就诊明细", Back: "/dashboard"},
 			{Path: "/dashboard/export", Channels: "portal", View: "dashboard.export", Title: "导出月报"},
 			{Path: "/dashboard/findings", Channels: "portal", View: "dashboard.findings", Template: "dashboard/findings",
-				Title: "整改任务", Entry: &care.Entry{Group: care.MenuQuality, Icon: "list-checks", Label: "整改任务", Order: 2}},
+				Title: "整改任务", Entry: &care.Entry{Icon: "list-checks", Label: "整改任务", Order: 2}},
 			{Path: "/dashboard/finding/{id}", Channels: "desk,portal", View: "dashboard.finding", Template: "dashboard/finding",
 				Title: "整改任务"},
 		},

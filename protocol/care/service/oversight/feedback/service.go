@@ -24,7 +24,7 @@ func Service() care.Service {
 			{Path: "/feedback/comments", Channels: "portal", View: "feedback.comments", Template: "feedback/comments",
 				Title: "评价留言", Back: "/feedback/figures"},
 			{Path: "/feedback/figures", Channels: "portal", View: "feedback.figures", Template: "feedback/figures", Title: "满意度",
-				Entry: &care.Entry{Group: care.MenuQuality, Icon: "star", Label: "满意度", Order: 78}},
+				Entry: &care.Entry{Icon: "star", Label: "满意度", Order: 78}},
 		},
 	}
 }

@@ -43,7 +43,7 @@ func pages() []care.Page {
 			Entry: &care.Entry{Icon: "message-circle", Label: "投诉和建议", Detail: "有不满意的地方，告诉我们", Order: 95}},
 		{Path: "/safety/sent", Channels: "kiosk", View: "safety.mine", Template: "safety/sent", Title: "投诉和建议"},
 		{Path: "/safety", Channels: office, View: "safety.list", Template: "safety/list", Title: "质量与安全", Live: matters,
-			Entry: &care.Entry{Group: care.MenuQuality, Icon: "triangle-alert", Label: "质量与安全", Order: 80}},
+			Entry: &care.Entry{Icon: "triangle-alert", Label: "质量与安全", Order: 80}},
 		{Path: "/safety/matter/{matter}", Channels: office, View: "safety.matter", Template: "safety/one", Title: "质量与安全", Back: "/safety"},
 		{Path: "/safety/plans", Channels: office, View: "safety.plans", Template: "safety/plans", Title: "应急预案", Back: "/safety"},
 		{Path: "/safety/leak/{matter}", Channels: "portal", View: "safety.leak", Template: "safety/leak", Title: "信息泄露告知", Live: []protocol.Kind{KindLeak, KindReached}, Back: "/safety"},

@@ -135,7 +135,7 @@ func withFHIR(s care.Service) care.Service {
 	s.Views = append(s.Views, clientsView())
 	s.Pages = append(s.Pages, care.Page{
 		Path: clientsPath, Channels: "portal", View: "subscribers.fhir", Template: "subscribers/fhir",
-		Title: "FHIR 客户端", Entry: &care.Entry{Group: care.MenuSystem, Icon: "send", Label: "FHIR 客户端", Order: 93},
+		Title: "FHIR 客户端", Entry: &care.Entry{Icon: "send", Label: "FHIR 客户端", Order: 93},
 	})
 	s.Contributes = append(s.Contributes, care.Recipients(clientPartners), care.Disclosures(disclosures))
 	return s

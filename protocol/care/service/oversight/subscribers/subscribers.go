@@ -100,7 +100,7 @@ func Service(roster ...care.Service) care.Service {
 			care.WorkCounts{Count: grantsToReview, Live: []protocol.Kind{KindSubscriber, KindClient}},
 		},
 		Pages: []care.Page{{Path: subscribersPath, Channels: "portal", View: "subscribers.list", Template: "subscribers/list", Title: "外部订阅",
-			Entry: &care.Entry{Group: care.MenuSystem, Icon: "send", Label: "外部订阅", Order: 92}}},
+			Entry: &care.Entry{Icon: "send", Label: "外部订阅", Order: 92}}},
 	}))
 }
 

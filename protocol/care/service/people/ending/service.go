@@ -85,6 +85,6 @@ func pages() []care.Page {
 		Path: stepPath + "{step}", Channels: office, View: "ending.step", Template: "ending/step", Title: "交接事项", Back: "/",
 	}, {
 		Path: "/ending", Channels: "portal", View: "ending.departures", Template: "ending/departures", Title: "离岗交接",
-		Entry: &care.Entry{Group: care.MenuOperations, Icon: "users", Label: "离岗交接", Order: 70},
+		Entry: &care.Entry{Icon: "users", Label: "离岗交接", Order: 70},
 	}}
 }

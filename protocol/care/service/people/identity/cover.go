@@ -35,7 +35,7 @@ func withCovers(s care.Service) care.Service {
 		View:     "identity.covers",
 		Template: "identity/covers",
 		Title:    "代管安排",
-		Entry:    &care.Entry{Group: care.MenuOperations, Icon: "users", Label: "代管安排", Order: 72},
+		Entry:    &care.Entry{Icon: "users", Label: "代管安排", Order: 72},
 	})
 	s.Contributes = append(s.Contributes, vacancyCovers)
 	for _, w := range coverWatches {

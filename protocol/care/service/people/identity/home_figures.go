@@ -20,7 +20,8 @@ func uncheckedEmergencies(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	n, err := care.Tally(l, care.EmergenciesByState.Where("open"))
-	return []care.Count{{Label: "紧急查阅核查", Icon: "eye", Path: path, Count: n}}, err
+	onlyReads := l.Actor.Role == care.Auditor
+	return []care.Count{{Label: "紧急查阅核查", Icon: "eye", Path: path, Count: n, Figure: onlyReads}}, err
 }
 
 // accountsAwaitingRole reads every account, so only the home page runs it.

@@ -59,7 +59,7 @@ func withLocums(s care.Service) care.Service {
 		View:     "identity.locums",
 		Template: "identity/locums",
 		Title:    "代班安排",
-		Entry:    &care.Entry{Group: care.MenuOperations, Icon: "users", Label: "代班安排", Order: 71},
+		Entry:    &care.Entry{Icon: "users", Label: "代班安排", Order: 71},
 		Live:     []protocol.Kind{care.KindLocum, kindLocumReceipt},
 	})
 	s.Reactions = append(s.Reactions, care.Reaction{

@@ -77,12 +77,12 @@ func kioskPages() []care.Page {
 }
 
 func officePages() []care.Page {
-	search := &care.Entry{Group: care.MenuPatients, Icon: "search", Label: "居民档案", Order: 10}
+	search := &care.Entry{Icon: "search", Label: "居民档案", Order: 10}
 	search.Detail = "健康档案。检查和老年人年度体检：村医在居民档案的“检查申请”里开单，县级医生在本院系统开单"
-	word := &care.Entry{Group: care.MenuAccount, Icon: "key-round", Label: "修改密码", Order: 95}
-	factor := &care.Entry{Group: care.MenuAccount, Icon: "smartphone", Label: "动态口令", Order: 96}
-	computer := &care.Entry{Group: care.MenuAccount, Icon: "shield-check", Label: "本机口令", Order: 97}
-	bells := &care.Entry{Group: care.MenuClinical, Icon: "bell-ring", Label: "呼叫", Order: 5}
+	word := &care.Entry{Icon: "key-round", Label: "修改密码", Order: 95}
+	factor := &care.Entry{Icon: "smartphone", Label: "动态口令", Order: 96}
+	computer := &care.Entry{Icon: "shield-check", Label: "本机口令", Order: 97}
+	bells := &care.Entry{Icon: "bell-ring", Label: "呼叫", Order: 5}
 	return []care.Page{
 		{Path: "/identity/signin", Channels: office, View: "identity.staff-entry", Template: "identity/enter", Title: "工作人员登录"},
 		{Path: "/identity/password", Channels: office, View: "identity.password-form", Template: "identity/staff-password", Title: "修改密码", Entry: word},
@@ -91,7 +91,7 @@ func officePages() []care.Page {
 		{Path: "/identity/computer", Channels: office, View: "identity.computer-form", Template: "identity/computer", Title: "本机口令", Entry: computer},
 		{Path: "/identity/find", Channels: office, View: "identity.find", Template: "identity/find", Title: "居民档案", Entry: search},
 		{Path: residentsPath, Channels: office, View: "identity.residents", Template: "identity/residents", Title: "居民名册",
-			Entry: &care.Entry{Group: care.MenuPatients, Icon: "users", Label: "村居民名册", Order: 11}},
+			Entry: &care.Entry{Icon: "users", Label: "村居民名册", Order: 11}},
 		{Path: "/identity/lookup", Channels: "desk", View: "identity.lookup-form", Template: "identity/lookup", Title: "跨站调档", Back: "/identity/find"},
 		{Path: "/identity/emergency", Channels: office, View: "identity.emergency-form", Template: "identity/emergency", Title: "紧急查阅", Back: "/identity/find"},
 		{Path: "/identity/register", Channels: office, View: "identity.register-form", Template: "identity/register", Title: "登记新居民", Back: "/identity/find"},
@@ -112,9 +112,9 @@ func officePages() []care.Page {
 }
 
 func staffPages() []care.Page {
-	alarms := &care.Entry{Group: care.MenuSecurity, Icon: "triangle-alert", Label: "紧急查阅", Order: 8}
-	texts := &care.Entry{Group: care.MenuSecurity, Icon: "book-open", Label: "告知书", Order: 87}
-	people := &care.Entry{Group: care.MenuSystem, Icon: "users", Label: "工作人员", Order: 70}
+	alarms := &care.Entry{Icon: "triangle-alert", Label: "紧急查阅", Order: 8}
+	texts := &care.Entry{Icon: "book-open", Label: "告知书", Order: 87}
+	people := &care.Entry{Icon: "users", Label: "工作人员", Order: 70}
 	return []care.Page{
 		{Path: "/identity/emergencies", Channels: "portal", View: "identity.emergencies", Template: "identity/emergencies", Title: "紧急查阅核查", Entry: alarms, Live: []protocol.Kind{care.KindEmergency}},
 		{Path: "/identity/emergencies/{emergency}", Channels: "portal", View: "identity.emergency", Template: "identity/emergency-one", Title: "核查紧急查阅", Back: "/identity/emergencies"},

@@ -28,7 +28,7 @@ func changePages() []care.Page {
 			View:     "identity.changes",
 			Template: "identity/table",
 			Title:    "站外修改",
-			Entry:    &care.Entry{Group: care.MenuPatients, Icon: "user-round", Label: "站外修改", Order: 19},
+			Entry:    &care.Entry{Icon: "user-round", Label: "站外修改", Order: 19},
 		},
 	}
 }

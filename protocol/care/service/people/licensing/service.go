@@ -23,7 +23,7 @@ func Service() care.Service {
 		Views:   []care.View{listView(), one()},
 		Pages: []care.Page{
 			{Path: "/dossier", Channels: "portal", View: "dossier.list", Template: "dossier/list", Title: "资质档案", Live: []protocol.Kind{care.KindDossier},
-				Entry: &care.Entry{Group: care.MenuQuality, Icon: "clipboard-check", Label: "资质档案", Order: 72}},
+				Entry: &care.Entry{Icon: "clipboard-check", Label: "资质档案", Order: 72}},
 			{Path: "/dossier/{of}/{id}", Channels: "portal", View: "dossier.one", Template: "dossier/one", Title: "资质档案", Back: "/dossier"},
 		},
 	}

@@ -39,7 +39,7 @@ func Service() care.Service {
 			View:     "visiting.stations",
 			Template: "visiting/review",
 			Title:    "跨站存档核查",
-			Entry:    &care.Entry{Group: care.MenuSecurity, Icon: "shield-check", Label: "跨站存档核查", Order: 9},
+			Entry:    &care.Entry{Icon: "shield-check", Label: "跨站存档核查", Order: 9},
 		}, {
 			Path:     reviewPath + "/{site}",
 			Channels: "portal",

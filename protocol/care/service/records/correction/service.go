@@ -74,7 +74,7 @@ func Service(others []care.Service) care.Service {
 			Template: "correction/person", Title: "作废录入有误的记录",
 		}, {
 			Path: "/correction", Channels: office, View: "correction.recent", Template: "correction/recent", Title: "作废的记录",
-			Entry: &care.Entry{Group: care.MenuQuality, Icon: "trash-2", Label: "作废的记录", Order: 80},
+			Entry: &care.Entry{Icon: "trash-2", Label: "作废的记录", Order: 80},
 		}},
 		Reactions: []care.Reaction{
 			{Name: "correction-follow", Place: care.InCounty, Unread: true, Do: s.react},

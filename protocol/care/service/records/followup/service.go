@@ -97,9 +97,9 @@ var (
 func pages() []care.Page {
 	all := []care.Page{
 		{Path: listPath, View: "followup.list", Template: "followup/list", Title: "慢病随访",
-			Entry: &care.Entry{Icon: "calendar-check", Label: "慢病随访", Order: 32, Group: care.MenuPatients}},
+			Entry: &care.Entry{Icon: "calendar-check", Label: "慢病随访", Order: 32}},
 		{Path: "/followup/rates", View: "followup.rates", Template: "followup/rates", Title: "慢病控制率",
-			Entry: &care.Entry{Icon: "chart-line", Label: "慢病控制率", Order: 76, Group: care.MenuQuality}},
+			Entry: &care.Entry{Icon: "chart-line", Label: "慢病控制率", Order: 76}},
 		{Path: proposedPath, View: "followup.proposed", Template: "followup/proposed", Title: "建议纳入随访", Back: listPath},
 		{Path: personPath + "{person}", View: "followup.person", Template: "followup/person", Title: "慢病管理"},
 		{Path: formPath + "{person}", View: "followup.form", Template: "followup/form", Title: "录入随访", Back: listPath},

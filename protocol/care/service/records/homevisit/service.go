@@ -100,7 +100,7 @@ func pages() []care.Page {
 		View:     "homevisit.pick",
 		Template: "homevisit/pick",
 		Title:    "入户随访",
-		Entry:    &care.Entry{Icon: "house", Label: "入户随访", Order: 33, Group: care.MenuPatients},
+		Entry:    &care.Entry{Icon: "house", Label: "入户随访", Order: 33},
 	}, {
 		Path:     heldPath + "{entry}",
 		Channels: "desk,portal",

@@ -55,13 +55,13 @@ func Service() care.Service {
 		Pages: []care.Page{{
 			Path: listPath, Channels: "desk,portal", View: "notifiable.list", Template: "notifiable/list", Title: "传染病报告",
 			Live:  []protocol.Kind{KindCard, KindFiling},
-			Entry: &care.Entry{Group: care.MenuQuality, Icon: "triangle-alert", Label: "传染病报告", Order: 69},
+			Entry: &care.Entry{Icon: "triangle-alert", Label: "传染病报告", Order: 69},
 		}, {
 			Path: cardPath + "{note}", Channels: "desk,portal", View: "notifiable.card", Template: "notifiable/card",
 			Title: "传染病报告卡", Back: listPath,
 		}, {
 			Path: filersPath, Channels: "portal", View: filers.Name, Template: "notifiable/filers", Title: "传染病直报员",
-			Entry: &care.Entry{Group: care.MenuQuality, Icon: "users", Label: "传染病直报员", Order: 69},
+			Entry: &care.Entry{Icon: "users", Label: "传染病直报员", Order: 69},
 		}},
 	}
 }

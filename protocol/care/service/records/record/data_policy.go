@@ -68,7 +68,7 @@ var accessExceptions = []care.Exception{
 		Name:   "quality",
 		Waives: care.WaiveConsent | care.WaiveRelationship,
 		Kinds:  []protocol.Kind{"note-review", "visit-note", "resident"},
-		For:    []protocol.ActionName{"record.to-judge", "record.judge", "record.findings", "record.answer"},
+		For:    []protocol.ActionName{"record.judge", "record.findings", "record.answer"},
 	},
 	{
 		Name:   "quality",

@@ -23,7 +23,7 @@ func withProtection(s care.Service) care.Service {
 	}, care.Page{
 		Path: withheldPath, Channels: "desk,portal", Title: "暂不上传的病历",
 		View: "record.withheld", Template: "record/withheld",
-		Entry: &care.Entry{Group: care.MenuPatients, Icon: "shield-check", Label: "暂不上传的病历", Order: 72},
+		Entry: &care.Entry{Icon: "shield-check", Label: "暂不上传的病历", Order: 72},
 	})
 	return withAnnouncement(s)
 }

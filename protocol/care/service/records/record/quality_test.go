@@ -132,7 +132,7 @@ func TestAShareOfEachDoctorsNotesIsDrawnByLot(t *testing.T) {
 func TestAColleagueOfAnotherPlaceJudgesWithoutNamesAndTheDoctorAnswers(t *testing.T) {
 	w, v01, wrote := drawn(t, 1)
 	county, note := w.County(), wrote[0]
-	page := caretest.Show[JudgePage](county, surgeon, "record.to-judge", nil)
+	page := caretest.Show[FindingsPage](county, surgeon, "record.findings", nil).Judge
 	if page.Note != note || page.More != 0 {
 		t.Fatalf("the surgeon is shown %+v", page)
 	}
@@ -143,7 +143,7 @@ func TestAColleagueOfAnotherPlaceJudgesWithoutNamesAndTheDoctorAnswers(t *testin
 			}
 		}
 	}
-	if headed(t, county, surgeon, "record.to-judge", "{}") != nil {
+	if headed(t, county, surgeon, "record.findings", "{}") != nil {
 		t.Error("the judge's page opens with whose note it is")
 	}
 	bad := Judgement{Note: note, Missing: []string{"danger"}, Words: "请写上：喘不上气马上来"}
@@ -208,7 +208,8 @@ func TestThePagesOfTheDrawingAreThereInBothLanguages(t *testing.T) {
 	w, v01, wrote := drawn(t, 25)
 	county := w.County()
 	pages := caretest.PagesOf(t, Service())
-	judged := caretest.Show[JudgePage](county, surgeon, "record.to-judge", nil)
+	judging := caretest.Show[FindingsPage](county, surgeon, "record.findings", nil)
+	judged := &judging.Judge
 	judged.Facts.Rows = judged.Facts.Rows[:3] // the rest are the doctor's own words
 	county.Do(surgeon, "record.judge", Judgement{Note: judged.Note, Missing: []string{"danger"}, Words: "add it"})
 	w.Settle()
@@ -216,7 +217,7 @@ func TestThePagesOfTheDrawingAreThereInBothLanguages(t *testing.T) {
 		t.Fatal("a note of nobody is judged")
 	}
 	for template, body := range map[string]any{
-		"record/judge":    judged,
+		"record/judge":    judging,
 		"record/findings": caretest.Show[FindingsPage](v01, doctor, "record.findings", nil),
 		"record/quality":  caretest.Show[QualityPage](county, supervisor, "record.quality", nil),
 	} {

@@ -118,12 +118,12 @@ func judge() care.Action {
 			return err
 		}
 		if v.State != Drawn {
-			return protocol.Refuse("judged", "已经有人看过这一份，请看下一份").Offer("/record/judge")
+			return protocol.Refuse("judged", "已经有人看过这一份，请看下一份").Offer("/record/findings")
 		}
 		if may, err := mayJudge(d, d.Actor.ID, v.By); err != nil {
 			return err
 		} else if !may {
-			return protocol.Refuse("too-near", "自己和本科室的病历，要由别的科室来看").Offer("/record/judge")
+			return protocol.Refuse("too-near", "自己和本科室的病历，要由别的科室来看").Offer("/record/findings")
 		}
 		v.Judge, v.Judged, v.Missing, v.Words, v.State = d.Actor.ID, d.Now(), in.Missing, strings.TrimSpace(in.Words), Good
 		if len(v.Missing) > 0 {

@@ -19,7 +19,7 @@ func Service() care.Service {
 		Contributes: append([]care.Contribution{chart.Allergies(allergies), editForms, taskTypes, Documents}, chartParts...),
 
 		Actions: []care.Action{write(), correct(), draw(), judge(), answer(), late(), requestPrint},
-		Views:   []care.View{ofPerson(), form(), one(), mine(), read(), findings(), toJudge(), figures(), slipFile},
+		Views:   []care.View{ofPerson(), form(), one(), mine(), read(), findings(), figures(), slipFile},
 		Pages: []care.Page{
 			{Path: "/record", Channels: "kiosk", View: "record.mine", Template: "record/mine", Title: "看病记录",
 				Entry: &care.Entry{Icon: "clipboard-list", Label: "看病记录", Detail: "医生的诊断和医嘱", Order: 45, Roles: []care.Role{care.Visitor, care.Resident}}},
@@ -29,11 +29,10 @@ func Service() care.Service {
 			{Path: "/record/note/{note}", Channels: office, View: "record.note", Template: "record/note", Title: "病历详情"},
 			{Path: "/record/print/{note}", Channels: office, View: "record.note", Template: "record/print", Title: "打印病历"},
 			{Path: "/record/findings", Channels: office, View: "record.findings", Template: "record/findings", Title: "病历抽查", Live: []protocol.Kind{KindReview},
-				Entry: &care.Entry{Group: care.MenuQuality, Icon: "clipboard-list", Label: "病历抽查", Order: 70}},
-			{Path: "/record/judge", Channels: "portal", View: "record.to-judge", Template: "record/judge", Title: "病历评审",
-				Entry: &care.Entry{Group: care.MenuQuality, Icon: "check-check", Label: "病历评审", Order: 71}},
+				Aliases: []string{"/record/judge"},
+				Entry:   &care.Entry{Icon: "clipboard-list", Label: "病历抽查", Detail: "病历评审", Order: 70}},
 			{Path: "/record/quality", Channels: "portal", View: "record.quality", Template: "record/quality", Title: "病历质量", Live: []protocol.Kind{KindReview, KindDraw},
-				Entry: &care.Entry{Group: care.MenuQuality, Icon: "clipboard-list", Label: "病历质量", Order: 79}},
+				Entry: &care.Entry{Icon: "clipboard-list", Label: "病历质量", Order: 79}},
 		},
 	})))
 	return care.WithDerivation(withSummary(s), allergyUpkeep)

@@ -9,10 +9,12 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
-// FindingsPage is what colleagues found in the looker's notes.
+// FindingsPage is what colleagues found in the looker's notes, and the next note that the looker may judge.
 type FindingsPage struct {
-	Open []Finding
-	Done screen.Table
+	Judge JudgePage
+	Sent  care.ID // the note whose form comes back refused
+	Open  []Finding
+	Done  screen.Table
 }
 
 // Finding is one that waits for an answer.
@@ -26,20 +28,23 @@ type Finding struct {
 	Form    screen.Field
 }
 
-// A page is shown again with what was typed, and must not be judged for it: these are the forms without their checks.
-type (
-	replying Reply
-	judging  Judgement
-)
+// A page is shown again with what was typed, and must not be judged for it: these are both forms' fields, unchecked.
+type judging Judgement
 
 type findingsInput struct {
-	replying
+	judging
 	list.Query
 }
 
 func findings() care.View {
 	v := care.View{Name: "record.findings", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}
 	return care.Show(v, func(l *care.Look, in findingsInput) (out FindingsPage, err error) {
+		out.Sent = in.Note
+		if l.Actor.Role == care.CountyDoctor && l.Site() == protocol.County {
+			if out.Judge, err = nextToJudge(l, in.judging); err != nil {
+				return out, err
+			}
+		}
 		found, err := care.All(l, ReviewKind, ReviewsByBy.For(l.Actor.ID).NewestFirst())
 		if err != nil {
 			return out, err
@@ -68,7 +73,7 @@ func findings() care.View {
 				closed = append(closed, list.Values{Person: v.Person, Cells: []any{note, mark, v.Answer}})
 			}
 		}
-		if len(closed) == 0 && len(out.Open) > 0 {
+		if len(closed) == 0 && (len(out.Open) > 0 || out.Judge.Note != "") {
 			return out, nil
 		}
 		out.Done, err = list.List[list.Values]{
@@ -91,34 +96,33 @@ type JudgePage struct {
 	Points screen.Choices
 	Words  screen.Field
 	More   int
-	None   screen.Empty
 }
 
-func toJudge() care.View {
-	return care.Show(care.View{Name: "record.to-judge", Roles: []care.Role{care.CountyDoctor}, Purpose: care.ForCare, Place: care.InCounty, Personal: true}, func(l *care.Look, in judging) (JudgePage, error) {
-		out := JudgePage{None: screen.Empty{Icon: "check-check", Title: "没有等您看的病历", Text: "每周一抽一次"}}
-		found, err := care.All(l, ReviewKind, ReviewsByState.Where(Drawn))
-		for i := 0; i < len(found) && err == nil; i++ {
-			var may bool
-			if may, err = mayJudge(l, l.Actor.ID, found[i].Value.By); !may || err != nil {
-				continue
-			}
-			if out.Note != "" {
-				out.More++
-				continue
-			}
-			err = out.show(l, found[i].Ref.ID)
-			if _, shut := protocol.AsRefusal(err); shut {
-				err = nil // it speaks of a special disease since it was drawn
-			}
+func nextToJudge(l *care.Look, in judging) (out JudgePage, _ error) {
+	found, err := care.All(l, ReviewKind, ReviewsByState.Where(Drawn))
+	for i := 0; i < len(found) && err == nil; i++ {
+		var may bool
+		if may, err = mayJudge(l, l.Actor.ID, found[i].Value.By); !may || err != nil {
+			continue
 		}
-		out.Points = screen.Choices{Name: "missing", Legend: "缺陷项", Hint: "都做到了就不选", Many: true}
-		for _, p := range points {
-			out.Points.Options = append(out.Points.Options, screen.Option{Value: p.name, Label: p.asks})
+		if out.Note != "" {
+			out.More++
+			continue
 		}
-		out.Words = screen.Field{Name: "words", Label: "整改意见", Hint: "写给医生看，不写姓名", Type: "textarea", MaxLength: mostWords, Optional: true, Value: in.Words}
-		return out, err
-	})
+		err = out.show(l, found[i].Ref.ID)
+		if _, shut := protocol.AsRefusal(err); shut {
+			err = nil // it speaks of a special disease since it was drawn
+		}
+	}
+	out.Points = screen.Choices{Name: "missing", Legend: "缺陷项", Hint: "都做到了就不选", Many: true}
+	for _, p := range points {
+		out.Points.Options = append(out.Points.Options, screen.Option{Value: p.name, Label: p.asks})
+	}
+	out.Words = screen.Field{Name: "words", Label: "整改意见", Hint: "写给医生看，不写姓名", Type: "textarea", MaxLength: mostWords, Optional: true}
+	if in.Note == out.Note {
+		out.Words.Value = in.Words
+	}
+	return out, err
 }
 
 func (p *JudgePage) show(l *care.Look, note care.ID) error {

@@ -44,9 +44,9 @@ func pages() []care.Page {
 		Icon: "file-text", Label: "报告查询及打印", Detail: "检验、检查、体检报告", Order: 20,
 		Roles: []care.Role{care.Visitor, care.Resident}, Item: "report",
 	}
-	staff := &care.Entry{Group: care.MenuClinical, Icon: "file-text", Label: "检查报告", Order: 40}
-	copies := &care.Entry{Group: care.MenuOperations, Icon: "printer", Label: "打印记录", Order: 45}
-	check := &care.Entry{Group: care.MenuOperations, Icon: "scan-line", Label: "核对纸质报告", Order: 90}
+	staff := &care.Entry{Icon: "file-text", Label: "检查报告", Order: 40}
+	copies := &care.Entry{Icon: "printer", Label: "打印记录", Order: 45}
+	check := &care.Entry{Icon: "scan-line", Label: "核对纸质报告", Order: 90}
 	moving := []protocol.Kind{KindPrint}
 	coming := []protocol.Kind{diagnosticreport.KindReport, diagnosticreport.KindHeld, KindHandled, care.KindTask}
 	return []care.Page{

@@ -96,14 +96,14 @@ func Service(p Ports) care.Service {
 			},
 			{
 				Path: "/visit/register", Channels: "desk", View: "visit.register", Template: "visit/register", Title: "门诊日志",
-				Entry: &care.Entry{Icon: "clipboard-list", Label: "门诊日志", Order: 39, Group: care.MenuClinical},
+				Entry: &care.Entry{Icon: "clipboard-list", Label: "门诊日志", Order: 39},
 			},
 			{Path: "/visit/register/file", Channels: "desk", View: "visit.register-file", Title: "门诊日志"},
 			{Path: "/visit/patients", Channels: "desk", View: "visit.patients", Title: "患者检索"},
 			{Path: "/visit/diagnoses", Channels: office, View: "visit.diagnoses", Title: "诊断目录"},
 			{
 				Path: ListPath, Channels: "portal", View: "visit.icd10", Template: "visit/icd10", Title: "诊断目录",
-				Entry: &care.Entry{Icon: "book-open", Label: "诊断目录", Order: 78, Group: care.MenuOperations},
+				Entry: &care.Entry{Icon: "book-open", Label: "诊断目录", Order: 78},
 			},
 		},
 		Contributes: []care.Contribution{

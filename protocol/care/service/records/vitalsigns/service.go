@@ -46,8 +46,8 @@ func pages() []care.Page {
 	readings := []protocol.Kind{observation.KindObservation, KindHeld, screen.LiveReceipts}
 	receipts := []protocol.Kind{screen.LiveReceipts}
 	waiting := []protocol.Kind{observation.KindObservation, KindHeld, care.KindTask, screen.LiveReceipts}
-	staff := &care.Entry{Group: care.MenuClinical, Icon: "heart-pulse", Label: "体征监测", Order: 30}
-	held := &care.Entry{Group: care.MenuClinical, Icon: "heart-pulse", Label: "待匹配读数", Order: 31, Roles: care.Roles(care.Nurse)}
+	staff := &care.Entry{Icon: "heart-pulse", Label: "体征监测", Order: 30}
+	held := &care.Entry{Icon: "heart-pulse", Label: "待匹配读数", Order: 31, Roles: care.Roles(care.Nurse)}
 	return []care.Page{
 		{Path: "/exam", Channels: "kiosk", View: "exam.menu", Template: "exam/menu", Title: "测什么", Entry: tile},
 		{Path: "/exam/measure/{what}", Channels: "kiosk", View: "exam.instructions", Template: "exam/measure", Title: "准备测量", Back: "/exam"},

@@ -70,7 +70,7 @@ func Service(others []care.Service) care.Service {
 				View:     "alarm.settings",
 				Template: "alarm/settings",
 				Title:    "警报值班",
-				Entry:    &care.Entry{Group: care.MenuQuality, Icon: "bell-ring", Label: "警报值班", Order: 3},
+				Entry:    &care.Entry{Icon: "bell-ring", Label: "警报值班", Order: 3},
 			},
 		},
 		Reactions: []care.Reaction{

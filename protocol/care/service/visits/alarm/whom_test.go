@@ -61,3 +61,24 @@ func TestABarAboveAnotherPatientSaysSo(t *testing.T) {
 		desk.Check("other", "", "")
 	})
 }
+
+func TestThreeBarsLeaveThePatientInView(t *testing.T) {
+	first, f := webtest.Browser(t, 1366, 768), newFixture(t)
+	for _, id := range []care.ID{"bert", "carl", "dora"} {
+		f.say(f.station, f.register(id), fit)
+	}
+	f.Settle()
+	desk := f.serve(first, pagetest.On(care.Desk, screen.Chinese), doctor)
+	desk.Open("/record/summary/anna")
+	desk.Await(`(() => {
+		document.querySelector('main').style.minHeight = '200vh';
+		scrollTo(0, 400);
+		const onTop = (e) => {
+			const r = e.getBoundingClientRect();
+			return [r.top + 2, r.bottom - 2].every((y) => e.contains(document.elementFromPoint(r.left + r.width / 2, y)));
+		};
+		const wanted = [...document.querySelectorAll('.alarm[data-rings], .patient-bar, .menu-find')];
+		return scrollY === 400 && wanted.length === 5 && wanted.every(onTop);
+	})()`)
+	desk.Check("three", "", "")
+}

@@ -53,10 +53,10 @@ func staffPages() care.Service {
 		Pages: []care.Page{{
 			Path: "/consult/workbench", Channels: "portal", View: "consult.workbench", Template: "consult/workbench",
 			Title: "问诊工作台", Live: listKinds,
-			Entry: &care.Entry{Group: care.MenuClinical, Icon: "message-circle", Label: "问诊工作台", Order: 15},
+			Entry: &care.Entry{Icon: "message-circle", Label: "问诊工作台", Order: 15},
 		}, {
 			Path: "/consult/list", Channels: "desk,portal", View: "consult.list", Template: "consult/list", Title: "问诊记录",
-			Entry: &care.Entry{Group: care.MenuClinical, Icon: "message-circle", Label: "问诊记录", Order: 47},
+			Entry: &care.Entry{Icon: "message-circle", Label: "问诊记录", Order: 47},
 		}, {
 			Path: "/consult/person/{person}", Channels: "desk,portal", View: "consult.person", Template: "consult/list",
 			Title: "问诊记录",

@@ -80,9 +80,9 @@ func telePages() []care.Page {
 	}
 	const both = "desk,portal"
 	agreements := page("agreements", "portal", "consult.agreements", "agreements", "会诊协议")
-	agreements.Entry = &care.Entry{Group: care.MenuOperations, Icon: "file-text", Label: "会诊协议", Order: 48}
+	agreements.Entry = &care.Entry{Icon: "file-text", Label: "会诊协议", Order: 48}
 	centre := page("centre", both, "consult.centre", "centre", "基层医院会诊")
-	centre.Entry = &care.Entry{Group: care.MenuClinical, Icon: "users", Label: "会诊中心", Order: 16, Roles: centreStaff}
+	centre.Entry = &care.Entry{Icon: "users", Label: "会诊中心", Order: 16, Roles: centreStaff}
 	centre.Live = []protocol.Kind{consultation.KindCase, consultation.KindStop}
 	return []care.Page{
 		agreements, centre,

@@ -197,7 +197,7 @@ func pages() []care.Page {
 		Path: reconcilePath, Channels: "portal", View: "order.reconciliation", Template: "order/office", Title: reconcileTitle,
 	}, {
 		Path: cataloguePath, Channels: "portal", View: "order.catalogue", Template: "order/office", Title: "检查体检目录",
-		Entry: &care.Entry{Icon: "clipboard-list", Label: "检查体检目录", Order: 62, Group: care.MenuOperations},
+		Entry: &care.Entry{Icon: "clipboard-list", Label: "检查体检目录", Order: 62},
 	}, {
 		Path: "/order/edit/{org}", Channels: "portal", View: "order.offering-form", Template: "order/office",
 		Title: "编辑项目或套餐", Back: cataloguePath,

@@ -187,7 +187,6 @@ func pages() []care.Page {
 	}
 	entry := func(p care.Page, icon, detail string, order int, item string, roles ...care.Role) care.Page {
 		p.Entry = &care.Entry{Icon: icon, Label: p.Title, Detail: detail, Order: order, Item: item, Roles: roles}
-		p.Entry.Group = care.MenuOperations
 		return p
 	}
 	const item = billing.PaymentItem

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/visits/appointment"
 	"xiangyi/protocol/care/service/visits/referral"
 	"xiangyi/protocol/care/service/visits/staffhome"
@@ -152,15 +153,18 @@ func TestEmergencyAcceptanceCancelsADisplacedBooking(t *testing.T) {
 
 func TestReferralBookedForALaterDayIsNotWaitingWork(t *testing.T) {
 	f := setUp(t).sent(nil)
-	expectRows := func(when string, want int) {
+	expectRows := func(when string, want, badge int) {
 		t.Helper()
-		if got := len(caretest.Show[*staffhome.Page](f.county, internist, "today.waiting", nil).Tasks.Rows); got != want {
-			t.Errorf("%s: %d rows, want %d", when, got, want)
+		home := caretest.Show[*staffhome.Page](f.county, internist, "today.waiting", nil)
+		frame := screen.Chrome{Nav: []screen.NavItem{{Href: "/referral/list"}}}
+		home.Frame(&frame)
+		if got := len(home.Tasks.Rows); got != want || frame.Nav[0].Count != badge {
+			t.Errorf("%s: %d rows and the badge %d, want %d and %d", when, got, frame.Nav[0].Count, want, badge)
 		}
 	}
-	expectRows("unanswered", 1)
+	expectRows("unanswered", 1, 1)
 	f.must(f.book(scheduler, "a"))
-	expectRows("booked", 0)
+	expectRows("booked", 0, 0)
 	f.Advance(48 * time.Hour)
-	expectRows("on the day", 1)
+	expectRows("on the day", 1, 0)
 }

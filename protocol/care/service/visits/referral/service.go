@@ -132,7 +132,7 @@ func pages() []care.Page {
 	const office = "desk,portal"
 	return []care.Page{{
 		Path: "/referral/list", Channels: office, View: "referral.list", Template: "referral/list", Title: "转诊",
-		Entry: &care.Entry{Group: care.MenuClinical, Icon: "hospital", Label: "转诊", Order: 48}, Live: []protocol.Kind{KindProgress},
+		Entry: &care.Entry{Icon: "hospital", Label: "转诊", Order: 48}, Live: []protocol.Kind{KindProgress},
 	}, {
 		Path: "/referral/person/{person}", Channels: office, View: "referral.person", Template: "referral/list", Title: "转诊",
 	}, {

@@ -153,6 +153,7 @@ func (ports Ports) incomingCount(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	rows, err := ports.incomingRows(l)
+	rows = slices.DeleteFunc(rows, func(t care.Task) bool { return t.Reason == care.AwaitsPatient })
 	if len(rows) == 0 {
 		return nil, err
 	}

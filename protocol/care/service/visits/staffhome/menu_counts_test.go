@@ -49,6 +49,8 @@ func TestMenuCountsOnlyWaitingWorkThatTheRoleMayOpen(t *testing.T) {
 		}
 		return nil, nil
 	}
+	guest := counts(care.Count{Path: "/queue", Count: 10})
+	guest.Page = "/queue"
 	services := []care.Service{
 		counting("queue", care.Doctor,
 			counts(care.Count{Path: "/queue", Count: 3}, care.Count{Path: "/queue", Count: 40, Figure: true}),
@@ -56,18 +58,19 @@ func TestMenuCountsOnlyWaitingWorkThatTheRoleMayOpen(t *testing.T) {
 			care.WorkCounts{Count: spared, HomeOnly: true}),
 		counting("forbidden", care.Finance, counts(care.Count{Path: "/forbidden", Count: 9})),
 		counting("lost", care.Doctor, care.WorkCounts{Count: func(*care.Look) ([]care.Count, error) { return nil, errLost }}),
+		counting("guest", care.Doctor, guest),
 		counting("seldom", care.Doctor, care.WorkCounts{Count: spared}),
 	}
-	want := menuCounts{"/queue": {waiting: 5}, "/lost": {unknown: true}}
+	want := menuCounts{"/queue": {waiting: 15}, "/lost": {unknown: true}}
 	got := showDamaged(t, services, "today.menu", `{"paths": ["/queue", "/forbidden", "/lost"]}`).(menuCounts)
 	if !maps.Equal(got, want) {
 		t.Errorf("the menu has %v, want %v", got, want)
 	}
 
 	homeRuns = true
-	frame := screen.Chrome{Nav: []screen.NavItem{{Href: "/queue"}, {Href: "/lost"}, {Href: "/queue", Group: "more"}}}
+	frame := screen.Chrome{Nav: []screen.NavItem{{Href: "/queue"}, {Href: "/lost"}}, More: []screen.NavItem{{Href: "/queue"}}}
 	showDamaged(t, services, "today.waiting", "{}").(*Page).Frame(&frame)
-	if nav := frame.Nav; nav[0].Count != 5 || !nav[1].CountUnknown || nav[2].Count != 0 {
+	if nav := frame.Nav; nav[0].Count != 15 || !nav[1].CountUnknown || frame.More[0].Count != 0 {
 		t.Errorf("the home page's menu is %+v", nav)
 	}
 }

@@ -138,7 +138,7 @@ func waiting(roster []care.Service, types care.TaskTypes) care.View {
 			if in.Queue != "" {
 				return queuePage(l, types, in)
 			}
-			out := &Page{Counts: screen.Tiles{Label: "待办事项"}, Figures: screen.Tiles{Label: "今日概况"}, menu: newMenuCounts(l)}
+			out := &Page{Counts: screen.Tiles{Label: "待办事项"}, Figures: screen.Tiles{Label: "今日概况"}, menu: menuCounts{}}
 			err := out.addCounts(l, roster)
 			if err != nil {
 				return nil, err

@@ -135,7 +135,7 @@ func pages() []care.Page {
 	path := page("kiosk", "/triage/path/{id}", "triage.path", "path", "就医流程", "/triage/mine")
 	toDo.Live, path.Live, path.NamesPatient = progressKinds, progressKinds, true
 	routes := page("portal", "/triage/routes", "triage.routes", "routes", "路线指引", "")
-	routes.Entry = &care.Entry{Group: care.MenuOperations, Icon: "map-pin", Label: "路线指引", Order: 60}
+	routes.Entry = &care.Entry{Icon: "map-pin", Label: "路线指引", Order: 60}
 	return []care.Page{
 		start, toDo, path, routes,
 		page("kiosk", "/triage/describe", "triage.entry", "describe", "写下哪里不舒服", "/triage"),

@@ -39,7 +39,7 @@ func AddTo(k *safety.Checker, s care.Service, papers paperOffer) care.Service {
 		Path: "/prescription/injections", Channels: "desk", Title: "皮试和注射输液",
 		View: "prescription.injections", Template: "prescription/list",
 		Live:  []protocol.Kind{chart.KindSkinTest, medicationadministration.KindDose, KindTreatmentPlan, KindPerformance},
-		Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "syringe", Label: "注射输液", Order: 45},
+		Entry: &care.Entry{Icon: "syringe", Label: "注射输液", Order: 45},
 	})
 	s.Contributes = append(s.Contributes, DoseExcessTask, care.HomeQueue{Role: care.Nurse, Rows: nurseRows},
 		care.WorkCounts{Count: dueCount, Live: []protocol.Kind{medicationadministration.KindDose}, HomeOnly: true},

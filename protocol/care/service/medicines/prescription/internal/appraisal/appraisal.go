@@ -301,10 +301,10 @@ func AddTo(s care.Service) care.Service {
 	s.Views = append(s.Views, appraisalsView(), findingsView())
 	s.Pages = append(s.Pages, care.Page{
 		Path: appraisalsPath, Channels: "portal", Title: "处方点评", View: "prescription.appraisals", Template: "prescription/appraisals",
-		Entry: &care.Entry{Group: care.MenuQuality, Icon: "clipboard-check", Label: "处方点评", Order: 79},
+		Entry: &care.Entry{Icon: "clipboard-check", Label: "处方点评", Order: 79},
 	}, care.Page{
 		Path: FindingsPath, Channels: "desk,portal", Title: "处方抽查", View: "prescription.findings", Template: "prescription/findings",
-		Entry: &care.Entry{Group: care.MenuQuality, Icon: "clipboard-check", Label: "处方抽查", Order: 70},
+		Entry: &care.Entry{Icon: "clipboard-check", Label: "处方抽查", Order: 70},
 	})
 	s.Contributes = append(s.Contributes, care.WorkCounts{Count: appraisalCounts, Live: []protocol.Kind{KindAppraisal}})
 	return s

@@ -293,7 +293,7 @@ func appraisalCounts(l *care.Look) ([]care.Count, error) {
 	case l.Actor.Role == care.Supervisor && l.Site() == protocol.County:
 		counts = []care.Count{
 			{Label: "待点评处方", Icon: "clipboard-check", Path: appraisalsPath},
-			{Label: "待答复的处方点评", Icon: "clipboard-check", Path: appraisalsPath},
+			{Label: "待答复的处方点评", Icon: "clipboard-check", Path: appraisalsPath, Figure: true}, // the prescribers' work
 		}
 		queries = []protocol.Query{
 			AppraisalsByState.Where(sampled),

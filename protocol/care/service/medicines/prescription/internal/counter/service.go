@@ -42,7 +42,7 @@ func counterPages() []care.Page {
 			Template: "prescription/sales", Title: "收费发药记录"},
 		{Path: "/prescription/offline-rules", Channels: "portal", View: "prescription.offline-rules",
 			Template: "prescription/offline-rules", Title: "断网发药",
-			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "wifi-off", Label: "断网发药", Order: 78}},
+			Entry: &care.Entry{Icon: "wifi-off", Label: "断网发药", Order: 78}},
 		{Path: "/prescription/fee-rules", Channels: "portal", View: "prescription.fee-rules",
 			Template: "prescription/fee-rules", Title: "一般诊疗费包含的项目", Back: "/catalogue/prices"},
 		{Path: "/prescription/offline/{prescription}", Channels: "desk", View: "prescription.offline",
@@ -52,7 +52,7 @@ func counterPages() []care.Page {
 		{Path: paths.Charge("{note}"), Channels: "desk", View: ViewCharge,
 			Template: "prescription/charge", Title: "收费", Back: "/", Live: checkoutKinds},
 		{Path: "/prescription/counter", Channels: "desk,portal", View: "prescription.counter", Template: "prescription/counter", Title: "发药", Live: checkoutKinds,
-			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "pill", Label: "发药", Order: 46}},
+			Entry: &care.Entry{Icon: "pill", Label: "发药", Order: 46}},
 		{Path: "/prescription/back/{handout}", Channels: "desk,portal", View: "prescription.back", Template: "prescription/back", Title: "发药差错退回", Back: "/prescription/counter"},
 	}
 }

@@ -229,6 +229,7 @@ func shipmentCounts(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	open, err := openShipments(l)
+	open = slices.DeleteFunc(open, func(s openShipment) bool { return s.State == rx.ShipDispatched || s.State == rx.ShipTransit })
 	if len(open) == 0 {
 		return nil, err
 	}

@@ -43,6 +43,9 @@ func TestStockReportInABrowser(t *testing.T) {
 	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
 		for channel, who := range map[care.Channel]care.Actor{care.Desk: Doctor, care.Portal: accountant} {
 			b := sites.Serve(t, first, pagetest.On(channel, lang), who)
+			if channel == care.Desk {
+				b.Open("/prescription/stock")
+			}
 			b.Press(`[href="/prescription/stock-report"]`)
 			b.Check("report", "损耗金额：7.60", "Value lost: 7.60")
 			b.Fill("month", "2030-01")

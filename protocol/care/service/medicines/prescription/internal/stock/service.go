@@ -28,7 +28,7 @@ func AddTo(s care.Service) care.Service {
 		TraceKind.Kind())
 	s.Pages = append(s.Pages, []care.Page{
 		{Path: "/prescription/stock", Channels: "desk,portal", View: "prescription.stock", Template: "prescription/stock",
-			Title: "药品库存", Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "inbox", Label: "药品库存", Order: 47}},
+			Title: "药品库存", Entry: &care.Entry{Icon: "inbox", Label: "药品库存", Order: 47}},
 		{Path: "/prescription/stock/{medicine}", Channels: "desk,portal", View: "prescription.lots",
 			Template: "prescription/lots", Title: "盘点和台账", Back: "/prescription/stock"},
 		{Path: "/prescription/pack", Channels: "desk,portal", View: "prescription.pack", Title: "追溯码"},

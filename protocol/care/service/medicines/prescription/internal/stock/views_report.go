@@ -39,7 +39,7 @@ func WithReport(s care.Service, unsynced SyncWarnings) care.Service {
 		View:     v.Name,
 		Template: "prescription/stock-report",
 		Title:    "进销存月报",
-		Entry:    &care.Entry{Group: care.MenuPharmacy, Icon: "calendar-check", Label: "进销存月报", Order: 48},
+		Entry:    &care.Entry{Icon: "calendar-check", Label: "进销存月报", Order: 48},
 	})
 	return s
 }

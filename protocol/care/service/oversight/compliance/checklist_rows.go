@@ -1,4 +1,4 @@
-package checklist
+package compliance
 
 import (
 	_ "embed"

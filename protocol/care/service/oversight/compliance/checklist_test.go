@@ -1,7 +1,6 @@
-package checklist
+package compliance
 
 import (
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,10 +15,10 @@ import (
 var auditor = protocol.Actor{ID: "a01", Role: care.Auditor, Method: care.ByPassword, Assurance: 2, Terminal: "portal"}
 
 func TestEveryRowIsShownWithoutTestNamesOrAVerdict(t *testing.T) {
-	county := caretest.New(t, Service()).County()
+	county := caretest.New(t, Service(nil)).County()
 	var rows []screen.Row
 	for n := 1; n <= 1+(len(Rows())-len(duties())-1)/rowsShown; n++ {
-		page := caretest.Show[Page](county, auditor, "checklist.page", pageInput{n})
+		page := caretest.Show[Page](county, auditor, "compliance.page", typed{Page: n}).Checklist
 		rows = slices.Concat(rows, page.Duties.Rows, page.Others.Rows)
 	}
 	if len(rows) != len(Rows()) {
@@ -32,7 +31,7 @@ func TestEveryRowIsShownWithoutTestNamesOrAVerdict(t *testing.T) {
 			t.Errorf("%s reads %+v, %q", r.Cells[0].Text, r.Cells[2].Mark, last.Text)
 		}
 	}
-	county.ShowRefused("role", protocol.Actor{ID: "d", Role: care.Doctor}, "checklist.page", nil)
+	county.ShowRefused("role", protocol.Actor{ID: "d", Role: care.Doctor}, "compliance.page", nil)
 }
 
 func TestWhatTheSoftwareDoesNotProvideHasADuty(t *testing.T) {
@@ -49,18 +48,17 @@ func TestWhatTheSoftwareDoesNotProvideHasADuty(t *testing.T) {
 }
 
 func TestThePageIsWholeInEnglish(t *testing.T) {
-	caretest.SoundScreens(t, screens, os.DirFS("."))
 	var texts []string
 	for _, r := range Rows() {
 		texts = append(texts, r.Asks)
 	}
 	caretest.HasEnglish(t, screens, texts...)
 	set := caretest.Templates(t, screens)
-	body := caretest.Show[Page](caretest.New(t, Service()).County(), auditor, "checklist.page", pageInput{1})
+	body := caretest.Show[Page](caretest.New(t, Service(nil)).County(), auditor, "compliance.page", nil)
 	var out strings.Builder
-	english := screen.Page{Chrome: screen.Chrome{Title: "合规清单", Channel: screen.Portal, Lang: screen.English}, Body: body}
-	if err := set.Render(&out, "checklist/page", english); err != nil {
+	english := screen.Page{Chrome: screen.Chrome{Title: "合规审计", Channel: screen.Portal, Lang: screen.English}, Body: body}
+	if err := set.Render(&out, "compliance/page", english); err != nil {
 		t.Fatal(err)
 	}
-	caretest.OnlyEnglish(t, "checklist/page", out.String(), "")
+	caretest.OnlyEnglish(t, "compliance/page", out.String(), "")
 }
