@@ -98,6 +98,30 @@ func (c *consoleState) sweepBodies(ctx context.Context) error {
 	return ctx.Err()
 }
 
+const (
+	// totalsPause lies between two rounds of followTotals. In a county's busiest hour, eight visits arrive within it.
+	totalsPause = 30 * time.Second
+	// totalsRenewal is the longest time between two rounds, since the engine drops a value that is unused for 20 minutes.
+	totalsRenewal = 10 * time.Minute
+)
+
+// followTotals keeps 上传核对 prepared, on every node since each serves the page. It rests ten times as long as it works.
+func (c *consoleState) followTotals(ctx context.Context) error {
+	var followed protocol.Cursor
+	var prepared time.Time
+	for pause := time.Duration(0); protocol.Pause(ctx, pause) == nil; {
+		began, last := time.Now(), c.node.ledger.Last()
+		if last != followed || began.Sub(prepared) >= totalsRenewal {
+			followed, prepared = last, began
+			if err := delivery.PrepareTotals(ctx, c.node.engine, c.node.Now()); err != nil {
+				c.node.Log.Debug("the upload totals are not prepared", "err", err) // their page reports it
+			}
+		}
+		pause = max(totalsPause, 10*time.Since(began))
+	}
+	return ctx.Err()
+}
+
 // runConsole does the leader's work for the integration console.
 func (n *Node) runConsole(ctx context.Context) {
 	config := n.inboxConfig()

@@ -278,6 +278,7 @@ func (n *Node) Run(ctx context.Context) error {
 	run(func(context.Context) error { return n.ledger.Run(ledgerCtx) })
 	run(n.console.followGauges)
 	run(n.console.sweepBodies)
+	run(n.console.followTotals)
 	run(n.compare)
 	run(n.finishRefill)
 	run(n.watchAdmissions)

@@ -34,6 +34,7 @@ func Derived[T any](r protocol.Reader, key any, size func(T) int, compute func(p
 type recipe struct {
 	key     any
 	compute func(protocol.Reader) (value any, bytes int, err error)
+	compact bool // see DerivedCompact
 
 	// A list of records of one kind can be updated from the index time of its first changed row.
 	lists  protocol.Kind
@@ -163,7 +164,7 @@ var errReadFailed = errors.New("a read of a derived value failed")
 // compute reads through a scope of its own, which notes every input.
 func (q *derivingRequest) compute(rc *recipe, h hiding, stale *derived, changedFrom int64) (*derived, error) {
 	d := &derived{inputs: newDerivedInputs(), version: q.stamps.Version}
-	r := q.track(d.inputs, h, rc.lists)
+	r := q.track(d.inputs, h, rc)
 	var err error
 	if rc.update != nil && changedFrom != stamp.Always && !stale.inputs.notReusable {
 		d.inputs.add(stale.inputs)

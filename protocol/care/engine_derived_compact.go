@@ -15,7 +15,7 @@ import (
 // Live pages and views for care or print need the inputs' names, and so compute the value in each request.
 func DerivedCompact[T any](l *Look, key any, size func(T) int, compute func(protocol.Reader) (T, error)) (T, error) {
 	r := Unmasked(l)
-	value, reused := reuseCompact(r, &recipe{key: key, compute: func(r protocol.Reader) (any, int, error) {
+	value, reused := reuseCompact(r, &recipe{key: key, compact: true, compute: func(r protocol.Reader) (any, int, error) {
 		v, err := compute(r)
 		return v, size(v), err
 	}})
@@ -68,6 +68,10 @@ func reuseCompact(r protocol.Reader, rc *recipe) (value any, ok bool) {
 func (q *derivingRequest) findCompact(rc *recipe) (*compactValue, error) {
 	key := derivedKey{q.scope.engine.serial, rc.key, q.hiding}
 	if v, ok := compactValues.Get(key); ok && q.stillHolds(v) {
+		// The store forgets old stamps, so a value in use moves on to the version at which it was last found to hold.
+		renewed := *v
+		renewed.version = q.stamps.Version
+		compactValues.Set(key, &renewed)
 		return v, nil
 	}
 	d, err := q.compute(rc, q.hiding, nil, stamp.Always)

@@ -95,13 +95,13 @@ type computation struct {
 	request *derivingRequest
 	inputs  *derivedInputs
 	hiding  hiding
-	lists   protocol.Kind
+	recipe  *recipe
 }
 
 // track makes the scope of one computation. No viewer's rights apply to it, and it knows no link or lineage yet.
-func (q *derivingRequest) track(in *derivedInputs, h hiding, lists protocol.Kind) RequestScope {
+func (q *derivingRequest) track(in *derivedInputs, h hiding, rc *recipe) RequestScope {
 	s := q.scope.rehearsing(q.scope.rehearsal)
-	s.computing = &computation{request: q, inputs: in, hiding: h, lists: lists}
+	s.computing = &computation{request: q, inputs: in, hiding: h, recipe: rc}
 	return s.withRetractions(h, nil).withLinks(s.engine.indexes).with(tracked | summarising)
 }
 
@@ -166,7 +166,8 @@ func timeForDate(r protocol.Reader) time.Time {
 
 var errNotReusable = errors.New("the derived value cannot be reused")
 
-// anyRetraction stands for the withdrawals that were looked for, one for each record that was read.
+// anyRetraction stands for the withdrawals that were looked for, one for each record that was read. A compact
+// value names each, or any withdrawal in the county would have thousands of values computed again.
 var anyRetraction = &trackedScan{query: protocol.Query{Kind: KindRetraction}}
 
 // noteRef notes a read by name, and returns its outcome.
@@ -174,7 +175,7 @@ func (c *computation) noteRef(ref protocol.Ref, heads int, err error) error {
 	switch {
 	case c == nil:
 		return err
-	case ref.Kind == KindRetraction:
+	case ref.Kind == KindRetraction && !c.recipe.compact:
 		c.inputs.stamps[stamp.Kind(ref.Kind)], c.inputs.scans[anyRetraction] = false, true
 	default:
 		c.inputs.stamps[stamp.Record(ref)], c.inputs.refs[ref] = false, true
@@ -215,7 +216,7 @@ func (c *computation) noteScan(q protocol.Query, rows iter.Seq2[protocol.Record,
 		}
 		scan := &trackedScan{query: q}
 		scan.query.Match = slices.Clone(q.Match)
-		c.inputs.stamps[key], c.inputs.scans[scan] = q.Kind == c.lists && q.Index == personIndex, true
+		c.inputs.stamps[key], c.inputs.scans[scan] = q.Kind == c.recipe.lists && q.Index == personIndex, true
 		for rec, err := range rows {
 			if err = c.outcome(q.Kind, len(rec.Heads), err); err != nil {
 				yield(protocol.Record{}, err)

@@ -73,6 +73,7 @@ func (r *trial) run() {
 	r.prepare()
 	reusing, fresh := r.watch(true), r.watch(false)
 	reusingCounty, freshCounty := r.watchAt(care.InCounty, r.county, true), r.watchAt(care.InCounty, r.county, false)
+	preparedCounty := r.watchAt(care.InCounty, r.county, true)
 	events := r.events()
 	var order []int
 	for range 2 {
@@ -99,7 +100,12 @@ func (r *trial) run() {
 			live, wanted = append(live, got.reads), append(wanted, want.reads)
 		}
 		q := r.uploadTotals() // a live page would reuse none of its values
-		compare(q, reusingCounty.showIn(r.t.Context(), q), freshCounty.showIn(r.t.Context(), q))
+		want := freshCounty.showIn(r.t.Context(), q)
+		compare(q, reusingCounty.showIn(r.t.Context(), q), want)
+		if r.random.IntN(2) == 0 { // otherwise its values are of an earlier state
+			r.must(delivery.PrepareTotals(r.t.Context(), preparedCounty.engine, r.Now()))
+		}
+		compare(q, preparedCounty.showIn(r.t.Context(), q), want)
 	}
 	for name, ever := range opened {
 		if !ever {

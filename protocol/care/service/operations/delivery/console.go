@@ -49,8 +49,10 @@ func withConsole(s care.Service) care.Service {
 	content.Roles, content.Purpose, content.Personal = []care.Role{care.Supervisor}, care.ForCare, true
 	totals := view("delivery.totals")
 	totals.Reads = 4 // it renders documents only to compare them
+	prepare := totals
+	prepare.Name, prepare.Roles = prepareView, care.Roles(care.System)
 	s.Views = append(s.Views,
-		care.Show(totals, showTotals),
+		care.Show(totals, showTotals), care.Show(prepare, prepareHour),
 		care.Show(view("delivery.system"), showSystem),
 		care.Show(view("delivery.message"), showMessage), care.Show(content, showContent),
 	)

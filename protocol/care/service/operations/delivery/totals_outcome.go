@@ -43,6 +43,29 @@ func settingsOf(receivers []*receiver) (settings string) {
 	return settings
 }
 
+// compareDocuments visits the outcomes of a period's documents, and returns the number of those documents.
+func compareDocuments(
+	l *care.Look, receivers []*receiver, from, to time.Time, visit func(protocol.Kind, *outcome),
+) (n int, _ error) {
+	settings := settingsOf(receivers)
+	for _, class := range care.Contributions[parts.DocumentClass](l.Roster()) {
+		for ref, err := range care.StoredRefs(l, care.AllOf(class.Kind).Since(from).Before(to)) {
+			if err != nil {
+				return n, err
+			}
+			outcomes, err := outcomesOf(l, &class, ref.ID, receivers, settings)
+			if err != nil {
+				return n, err
+			}
+			for i := range outcomes {
+				visit(class.Kind, &outcomes[i])
+			}
+			n++
+		}
+	}
+	return n, nil
+}
+
 // outcomesOf compares a document again only if something has changed that its last comparison read.
 func outcomesOf(l *care.Look, class *parts.DocumentClass, id care.ID, receivers []*receiver, settings string) ([]outcome, error) {
 	key := outcomesKey{protocol.Ref{Kind: class.Kind, ID: id}, settings}

@@ -156,22 +156,12 @@ func newTotalsPage(asked *Correction) TotalsPage {
 
 // addDay adds a row for each receiver that has documents, and returns the number of the day's documents.
 func (p *TotalsPage) addDay(l *care.Look, receivers []*receiver, day time.Time) (n int, err error) {
-	date, settings := day.Format(time.DateOnly), settingsOf(receivers)
-	for _, class := range care.Contributions[parts.DocumentClass](l.Roster()) {
-		q := care.AllOf(class.Kind).Since(day).Before(day.AddDate(0, 0, 1))
-		for ref, err := range care.StoredRefs(l, q) {
-			if err != nil {
-				return n, err
-			}
-			outcomes, err := outcomesOf(l, &class, ref.ID, receivers, settings)
-			if err != nil {
-				return n, err
-			}
-			for i := range outcomes {
-				p.addOutcome(&outcomes[i], receivers[outcomes[i].receiver], class.Kind, date, l.Now())
-			}
-			n++
-		}
+	date := day.Format(time.DateOnly)
+	n, err = compareDocuments(l, receivers, day, day.AddDate(0, 0, 1), func(kind protocol.Kind, o *outcome) {
+		p.addOutcome(o, receivers[o.receiver], kind, date, l.Now())
+	})
+	if err != nil {
+		return n, err
 	}
 	for _, to := range receivers {
 		if to.today[recorded] > 0 {
