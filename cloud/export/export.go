@@ -3,7 +3,8 @@
 //
 // One pass over the ledger writes the audit log and every revision, and with each record's newest revision its FHIR
 // resources, media and signatures. Workers prepare the lines on every core, and one goroutine writes them in the
-// ledger's order. Nothing is kept in memory from one record to the next. Package tables then reads the same records.
+// ledger's order. Only a personFilter is kept from one record to the next. The patient summaries follow as FHIR resources,
+// and package tables then reads the same records.
 package export
 
 import (
@@ -11,6 +12,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"iter"
 	"sync/atomic"
 
 	"xiangyi/cloud/archive"
@@ -81,10 +83,11 @@ func Run(ctx context.Context, job Job) (manifest *Manifest, err error) {
 }
 
 func (job *Job) source(ctx context.Context, s *store.Snapshot, view ledger.Views, head proof.Head) Source {
+	people := newPersonFilter(care.Kinds(job.Services))
 	return Source{
-		Snapshot: unstamped{s},
+		Snapshot: restored{s, people},
 		View: func(look func(protocol.Reader) error) error {
-			return view(func(s *store.Snapshot) error { return look(unstamped{s}) })
+			return view(func(s *store.Snapshot) error { return look(restored{s, people}) })
 		},
 		Ledger:   s,
 		Blobs:    backupBlobs{ctx, job.From, job.Trust.Keys},
@@ -96,14 +99,26 @@ func (job *Job) source(ctx context.Context, s *store.Snapshot, view ledger.Views
 			Position:   s.Last(),
 			Head:       head,
 		},
+		people: people,
 	}
 }
 
-// unstamped keeps the engine from caching derived values. A pass does not come back to a resident, and noting what a
-// summary has read costs as much as building it.
-type unstamped struct{ *store.Snapshot }
+// restored is a snapshot of the restored backup.
+type restored struct {
+	*store.Snapshot
+	people *personFilter
+}
 
-func (unstamped) Stamps() (stamp.Snapshot, bool) { return stamp.Snapshot{}, false }
+// Stamps keeps the engine from caching derived values. A pass does not come back to a resident, and noting what a
+// summary has read costs as much as building it.
+func (restored) Stamps() (stamp.Snapshot, bool) { return stamp.Snapshot{}, false }
+
+func (r restored) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	if r.people.rulesOut(&q) {
+		return func(func(protocol.Record, error) bool) {}
+	}
+	return r.Snapshot.Scan(q)
+}
 
 // Ledger is the order of a snapshot's Changes.
 type Ledger interface {
@@ -120,6 +135,8 @@ type Source struct {
 	Blobs    recording.BlobReader // its errors are fs.ErrNotExist and blobs.ErrDamaged
 	Services []care.Service
 	Backup   Backup
+
+	people *personFilter // that the readers ask; nil if they ask none
 }
 
 // exporter is one run of Write.
@@ -174,6 +191,10 @@ func (e *exporter) writeData(ctx context.Context, progress *Progress) (err error
 		return err
 	}
 	if err := e.writeLedger(ctx, progress); err != nil {
+		return err
+	}
+	e.people.finish()
+	if err := e.writeSummaries(ctx, progress); err != nil {
 		return err
 	}
 	return e.writeTables(ctx, progress)

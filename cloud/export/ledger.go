@@ -36,7 +36,7 @@ func (e *exporter) newReader(stored protocol.Reader) *reader {
 	return &reader{stored: stored, kinds: e.kinds, engine: e.engine, renderer: newRenderer(), version: version}
 }
 
-// worker prepares entries. It may use the exporter only within the steps that it hands to then.
+// worker prepares entries. It may write to the exporter's files only within the steps that it hands to then.
 type worker struct {
 	*reader
 	exporter *exporter
@@ -94,6 +94,9 @@ func (w *worker) prepareEntry(next *entry) error {
 		w.exporter.manifest.Counts.Changes++
 		return w.exporter.appendLine(auditFile, line)
 	})
+	for i := range next.change.Writes {
+		w.exporter.people.add(&next.change.Writes[i])
+	}
 	for i := range next.revisions {
 		if err := w.prepareRevision(next, &next.revisions[i]); err != nil {
 			return fmt.Errorf("export %s: %w", next.revisions[i].Ref, err)

@@ -189,7 +189,7 @@ func TestWhatCannotBeExportedIsListed(t *testing.T) {
 	}
 	want := []string{
 		"media/lost not-copied", "media/waiting not-uploaded",
-		"resident/p1 unreadable", "visit-note/odd unreadable", // her summary reads the note
+		"visit-note/odd unreadable", "resident/p1 unreadable", // her summary reads the note
 		"resident/p1 not in tables/allergies.txt", "resident/p1 not in tables/conditions.txt",
 		"resident/p1 not in import/histories",
 		"visit-note/odd not in tables/visits.txt", "visit-note/odd not in tables/diagnoses.txt",
@@ -234,5 +234,23 @@ func TestErasedPersonStaysErased(t *testing.T) {
 			t.Errorf("%s: she is in %v", job.Chain.Whole, names)
 		}
 		files.revisions(t, "resident/p2")
+	}
+}
+
+func TestSummaryIsInResourcesTablesAndWorkbooks(t *testing.T) {
+	c := newCounty(t)
+	const at = "2027-01-05T08:00:00+08:00"
+	c.put("resident/p1", "p1", `{"name":"王样例","registered":"`+at+`"}`)
+	c.put("resident/p2", "p2", `{"name":"何示留","registered":"`+at+`"}`)
+	c.put("imported-row/i.2", "p1", `{"person":"p1","import":"i","at":"`+at+`","items":[{"fact":"allergy","words":"青霉素"}]}`)
+	files := c.export(c.backUp())
+	for _, name := range []string{"fhir/AllergyIntolerance.ndjson", "tables/allergies.txt"} {
+		lines := slices.Collect(strings.Lines(files[name]))
+		if lines = slices.DeleteFunc(lines, func(l string) bool { return !strings.Contains(l, "青霉素") }); len(lines) != 1 {
+			t.Errorf("%s has %d lines with the allergy", name, len(lines))
+		}
+	}
+	if files["import/histories-1.xlsx"] == "" {
+		t.Error("there is no workbook of histories")
 	}
 }

@@ -53,7 +53,7 @@ func (w *workbooks) prepare(s *snapshot, then func(ordered.Step)) error {
 		if p.inError {
 			return nil
 		}
-		rows, err := w.sheet.Rows(s.current, p.filedAs, &p.Person)
+		rows, err := w.sheet.Rows(s.chart, p.filedAs, &p.Person)
 		if err != nil {
 			return err
 		}

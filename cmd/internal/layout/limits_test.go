@@ -21,6 +21,7 @@ var mayScan = map[string]string{
 	"protocol/care/scope_stored.go":                            "forwards a scan to the store",
 	"protocol/care/service/oversight/privacy/shares_newest.go": "forwards a scan, and reports where it ended it",
 	"protocol/care/service/records/vitalsigns/held_alarm.go":   "a reading that was not compared with an older one rings again",
+	"cloud/export/export.go":                                   "forwards a scan, unless it is sure to be empty",
 	"cloud/export/tables/tablestest/shared.go":                 "forwards a scan under a lock",
 	"cloud/connect/fhir/resource/history.go":                   "forwards a scan without later revisions",
 	"protocol/care/service/medicines/medicationlist/as_of.go":  "forwards a scan without later revisions",

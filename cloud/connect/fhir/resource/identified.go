@@ -23,7 +23,7 @@ func (r *Renderer) identified() bool { return r.File != nil }
 type Emit func(resourceType string, resource Object) error
 
 // Current renders every resource of a record as it is now, for the county's own export. head is the revision to go by.
-// A resident's record also yields their summary. Of at, only Cursor and Updated are used.
+// Of at, only Cursor and Updated are used.
 func (r *Renderer) Current(head *protocol.Head, at Version, emit Emit) error {
 	at.Record, at.Subject = head.Ref.ID, head.Subject
 	for i := range Sources {
@@ -33,12 +33,6 @@ func (r *Renderer) Current(head *protocol.Head, at Version, emit Emit) error {
 		if err := r.currentOf(&Sources[i], head, at, emit); err != nil {
 			return fmt.Errorf("render %s as %s: %w", head.Ref, Sources[i].Type, err)
 		}
-	}
-	if head.Ref.Kind != care.KindResident {
-		return nil
-	}
-	if err := r.currentSummary(at, emit); err != nil {
-		return fmt.Errorf("render the summary of %s: %w", head.Ref, err)
 	}
 	return nil
 }
@@ -83,9 +77,9 @@ var summarySources = []struct {
 	{"condition", Source{Type: "Condition", render: fromSummary("condition", statedCondition)}},
 }
 
-// currentSummary renders a person's summary once, under the main one of their linked records.
-func (r *Renderer) currentSummary(at Version, emit Emit) error {
-	at.Subject, at.Revs = at.Record, []string{""}
+// CurrentSummary is Current for a person's summary. It renders it once, under the main one of their linked records.
+func (r *Renderer) CurrentSummary(person care.ID, at Version, emit Emit) error {
+	at.Subject, at.Revs = person, []string{""}
 	linked, err := care.Names(r.Merged, at.Subject)
 	if err != nil {
 		return err

@@ -93,7 +93,9 @@ func importedID(person care.ID, s *summary.Statement) care.ID {
 	return summary.DerivedID(person, parts...)
 }
 
-func (i Item) protected() bool {
+func (i Item) protected() bool { return i.reading().protected() }
+
+func (i Item) namesProtected() bool {
 	terms := clinical.ProtectedTerms(i.Words+" "+i.Code, i.Fact == summary.Condition)
 	return len(terms) > 0 || clinical.ProtectedMedicine(i.Words)
 }
@@ -137,16 +139,17 @@ func itemsOf(rows []care.Found[ImportedRow]) (out []Item) {
 // statements reads an item as its own fact, and for whatever else it names: 房颤（服华法林）. An answer such as 无 or 不详
 // gives none, so the summary goes on saying that nobody has asked.
 func (i Item) statements(r protocol.Reader, wanted []summary.Fact) (out []summary.Statement, _ error) {
+	read := i.reading()
 	if slices.Contains(wanted, summary.Allergy) {
-		out = append(out, i.allergies()...)
+		out = append(out, read.allergies()...)
 	}
 	if slices.Contains(wanted, summary.Condition) {
-		out = append(out, i.conditions()...)
+		out = append(out, read.conditions()...)
 	}
 	if !slices.Contains(wanted, summary.Medicine) {
 		return out, nil
 	}
-	names, qualified := i.medicineNames()
+	names, qualified := read.medicineNames()
 	for _, name := range names {
 		s, err := chart.MedicineUse(r, &chart.MedicationStatement{Name: name})
 		if err != nil {
