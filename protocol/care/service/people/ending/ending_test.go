@@ -1,6 +1,7 @@
 package ending
 
 import (
+	"iter"
 	"os"
 	"slices"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/internal/residentlist"
 )
 
 // The scenarios need the other services, and are in cmd/internal/endings.
@@ -75,5 +77,41 @@ func TestTheLaterMoveWinsAMerge(t *testing.T) {
 		if got, ok := move.Merge(pair[0], pair[1]); !ok || string(got) != string(back) {
 			t.Errorf("merged to %s", got)
 		}
+	}
+}
+
+type scanCounter struct {
+	protocol.Reader
+	scans int
+}
+
+func (c *scanCounter) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	c.scans++
+	return c.Reader.Scan(q)
+}
+
+func TestOnlyAResidentWhomTheCountyHasJustImportedGetsNoSweep(t *testing.T) {
+	w := caretest.New(t, caretest.People(), Service(nil))
+	for name, tc := range map[string]struct {
+		site    protocol.Site
+		action  protocol.ActionName
+		parents []protocol.Rev
+		swept   bool
+	}{
+		"imported":              {protocol.County, residentlist.ActImportRow, nil, false},
+		"imported again":        {protocol.County, residentlist.ActImportRow, []protocol.Rev{{}}, true},
+		"imported at a station": {"v01", residentlist.ActImportRow, nil, true},
+		"registered":            {protocol.County, "identity.register", nil, true},
+	} {
+		c := protocol.Change{Action: tc.action}
+		c.Site, c.Writes = tc.site, []protocol.Write{{Ref: care.ResidentKind.Ref("p1"), Subject: "p1", Parents: tc.parents}}
+		w.County().Look(func(r protocol.Reader) error {
+			counted := &scanCounter{Reader: r}
+			_, err := Service(nil).Reactions[0].Do(counted, c)
+			if swept := counted.scans > 0; swept != tc.swept {
+				t.Errorf("%s: swept %t", name, swept)
+			}
+			return err
+		})
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/residentlist"
 )
 
 // sweep gathers the commitments that need settling, each once. Its first error makes the rest do nothing.
@@ -131,6 +132,13 @@ func (g *registry) changesEnding(kind protocol.Kind) bool {
 		slices.ContainsFunc(g.sources, func(s care.EndingSource) bool { return slices.Contains(s.Kinds, kind) })
 }
 
+// importsResident reports that the county has created a resident from a list. A list states no death or move, and has a
+// row for everybody, so a sweep for each would be much work for nothing.
+func importsResident(c *protocol.Change, w *protocol.Write) bool {
+	created := w.Ref.Kind == care.KindResident && len(w.Parents) == 0
+	return created && c.Action == residentlist.ActImportRow && c.Site == protocol.County
+}
+
 // react follows kinds rather than actions, so it also sees merges and links.
 func (g *registry) react(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
 	if c.Action == care.SettleAction || len(c.Writes) == 0 {
@@ -142,6 +150,7 @@ func (g *registry) react(r protocol.Reader, c protocol.Change) ([]care.Request, 
 		case w.Ref.Kind == care.KindSame:
 			s.patient(w.Ref.ID)
 			s.patient(w.Subject)
+		case importsResident(&c, w):
 		case g.changesEnding(w.Ref.Kind):
 			s.patient(w.Subject)
 		case w.Ref.Kind == care.KindStaff:
