@@ -25,6 +25,7 @@ type termID uint32
 type termEntry struct {
 	articles  []posting
 	answers   []uint32 // listed questions, by number, whose answer has it. Only for ideographs: see answerShares
+	wordings  []uint32 // listed wordings, by number, that have it
 	questions int      // how many listed questions have it in a wording
 }
 
@@ -39,9 +40,11 @@ func charsOf(text string) *charSet {
 	return s
 }
 
+func (s *charSet) has(r rune) bool { return s[uint16(r)/64]&(1<<(r%64)) != 0 }
+
 func (s *charSet) hasAll(text string) bool {
 	for _, r := range text {
-		if s[uint16(r)/64]&(1<<(r%64)) == 0 {
+		if !s.has(r) {
 			return false
 		}
 	}
@@ -52,6 +55,7 @@ type keyword struct {
 	text   string   // its parts, joined
 	parts  []string // all must occur
 	weight float64  // its length in characters, or traitWeight
+	first  rune     // of text, which most searches therefore need not fetch
 }
 
 // traitWeight is that of a keyword which is only background: 我有糖尿病，感冒了 is about the cold.
@@ -64,10 +68,16 @@ func newKeyword(parts ...string) keyword {
 		parts:  parts,
 		weight: float64(len(word)) / 3, // three Latin letters count as one character
 	}
+	k.first, _ = utf8.DecodeRuneInString(word)
 	if TraitOf(word).Code != "" {
 		k.weight = traitWeight
 	}
 	return k
+}
+
+// mayBeIn is false if a text lacks one of the keyword's characters.
+func (k *keyword) mayBeIn(chars *charSet) bool {
+	return k.text == "" || chars.has(k.first) && chars.hasAll(k.text)
 }
 
 type document struct {
@@ -88,6 +98,7 @@ type Index struct {
 	meanLength float64
 
 	questions int // that the articles list
+	wordings  int // of those questions
 	byWording map[string][]*Question
 }
 

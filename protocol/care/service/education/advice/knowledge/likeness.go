@@ -1,6 +1,7 @@
 package knowledge
 
 import (
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -21,23 +22,23 @@ const (
 
 // wording is a question reduced to what it is compared by.
 type wording struct {
-	terms     []termID // characters and bigrams, then aspects
-	aspects   []termID // the end of terms
+	number    int // among those of all listed questions; its terms have it in termEntry.wordings
+	aspects   []termID
 	medicines []medication.Name
 	general   bool    // it speaks of a medicine without naming one
-	weight    float64 // of all three
+	weight    float64 // of its terms and medicines
 }
 
 type listedQuestion struct {
 	*Question
 	number   int // among those of all articles
-	wordings []*wording
+	wordings []wording
 	answer   string // canonical
 }
 
 // names reports whether a wording names a medicine of which the predicate holds.
 func (q listedQuestion) names(is func(medication.Name) bool) bool {
-	return slices.ContainsFunc(q.wordings, func(w *wording) bool { return slices.ContainsFunc(w.medicines, is) })
+	return slices.ContainsFunc(q.wordings, func(w wording) bool { return slices.ContainsFunc(w.medicines, is) })
 }
 
 // readWording replaces each medicine by the word 药, so that a long name does not outweigh what is asked about it. The terms
@@ -73,17 +74,16 @@ func (x *Index) addQuestions() {
 		d := &x.docs[i]
 		for _, q := range d.Listed() {
 			listed := x.addQuestion(q)
-			d.questions, all = append(d.questions, listed), append(all, listed.wordings...)
+			d.questions = append(d.questions, listed)
+			for n := range listed.wordings {
+				all = append(all, &listed.wordings[n])
+			}
 		}
 	}
-	weights := make([]float64, len(x.terms))
-	for term, id := range x.termIDs {
-		weights[id] = x.termWeight(term)
-	}
-	for _, w := range all {
-		w.weight = w.medicinesWeight()
-		for _, id := range w.terms {
-			w.weight += weights[id]
+	for _, term := range slices.Sorted(maps.Keys(x.termIDs)) { // a sum of floats depends on its order
+		weight := x.termWeight(term)
+		for _, number := range x.term(term).wordings {
+			all[number].weight += weight
 		}
 	}
 }
@@ -94,18 +94,19 @@ func (x *Index) addQuestion(q *Question) listedQuestion {
 	for _, text := range q.Wordings {
 		x.byWording[plain(text)] = append(x.byWording[plain(text)], q)
 		w, terms := readWording(text)
-		w.terms = make([]termID, len(terms))
-		for i, term := range terms {
-			w.terms[i] = x.addTerm(term)
-			inWordings[w.terms[i]] = true
-		}
-		if first := slices.IndexFunc(terms, isAspect); first >= 0 {
-			w.aspects = w.terms[first:]
+		w.number, w.weight = x.wordings, w.medicinesWeight()
+		x.wordings++
+		for _, term := range terms {
+			id := x.addTerm(term)
+			x.terms[id].wordings, inWordings[id] = append(x.terms[id].wordings, uint32(w.number)), true
+			if isAspect(term) {
+				w.aspects = append(w.aspects, id)
+			}
 		}
 		for _, name := range w.medicines {
 			inWordings[x.addTerm(medicineTerm(name))] = true
 		}
-		listed.wordings = append(listed.wordings, w)
+		listed.wordings = append(listed.wordings, *w)
 	}
 	for id := range inWordings {
 		x.terms[id].questions++
@@ -150,7 +151,8 @@ func (x *Index) termWeight(term string) float64 {
 // asked is the resident's question, ready to be compared with every listed wording.
 type asked struct {
 	terms     []askedTerm
-	weights   []float64 // of the same terms, by termID
+	has       []bool    // the same terms, by termID
+	shared    []float64 // the weight of those that a listed wording has, by its number
 	medicines []medication.Name
 	weight    float64
 	general   bool
@@ -164,7 +166,7 @@ type askedTerm struct {
 
 func (x *Index) readAsked(q Query, c *complaint) *asked {
 	w, own := readWording(x.correctHomophones(clinical.FoldText(q.Text)))
-	a := &asked{weights: make([]float64, len(x.terms)), shares: map[string]float64{}}
+	a := &asked{has: make([]bool, len(x.terms)), shared: make([]float64, x.wordings), shares: map[string]float64{}}
 	earlier, earlierTerms := readWording(q.Earlier)
 	a.medicines = append(w.medicines, earlier.medicines...)
 	a.weight, a.general = w.medicinesWeight(), w.general
@@ -178,7 +180,10 @@ func (x *Index) readAsked(q Query, c *complaint) *asked {
 				continue
 			}
 			weight := share * x.termWeight(term)
-			added[term], a.weights[x.termIDs[term]] = true, weight
+			added[term], a.has[x.termIDs[term]] = true, true
+			for _, number := range x.term(term).wordings {
+				a.shared[number] += weight
+			}
 			a.terms = append(a.terms, askedTerm{term, weight})
 			a.weight += weight
 		}
@@ -191,6 +196,9 @@ func (x *Index) readAsked(q Query, c *complaint) *asked {
 // share is how far a listed wording's medicine is one that was asked about. It is negative for a member of a class
 // that was asked about.
 func (a *asked) share(listed medication.Name) float64 {
+	if len(a.medicines) == 0 {
+		return 0
+	}
 	share, known := a.shares[listed.Key]
 	switch {
 	case known:
@@ -208,10 +216,7 @@ func (a *asked) share(listed medication.Name) float64 {
 
 // likeness is the cosine of the two sets of terms.
 func (a *asked) likeness(w *wording) float64 {
-	shared := 0.0
-	for _, id := range w.terms {
-		shared += a.weights[id]
-	}
+	shared := a.shared[w.number]
 	for _, name := range w.medicines {
 		shared += medicineWeight * max(a.share(name), 0)
 	}
@@ -244,7 +249,7 @@ func (a *asked) medicineFit(w *wording) float64 {
 func (a *asked) aspectFit(w *wording) float64 {
 	fit := 1.0
 	for _, id := range w.aspects {
-		if a.weights[id] == 0 {
+		if !a.has[id] {
 			fit *= otherAspect
 		}
 	}
@@ -259,7 +264,7 @@ func (x *Index) answerShares(a *asked) []float64 {
 		for _, number := range x.term(term.text).answers {
 			shares[number] += term.weight
 		}
-		if beginsWithIdeograph(term.text) {
+		if beginsWithIdeograph(term.text) || isAspect(term.text) {
 			continue
 		}
 		for i := range x.docs {

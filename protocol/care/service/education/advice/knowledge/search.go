@@ -95,8 +95,11 @@ func (x *Index) rank(q Query) []scored {
 				continue
 			}
 			best, evidence := 0.0, priors[i]+answerGain*answers[listed.number]+medicineGain*x.ownMedicine(asked, listed)
-			for _, w := range listed.wordings {
-				best = max(best, (asked.likeness(w)+evidence)*asked.medicineFit(w)*asked.aspectFit(w))
+			for j := range listed.wordings {
+				w := &listed.wordings[j]
+				if unfitted := asked.likeness(w) + evidence; unfitted > best { // a fit only lowers it
+					best = max(best, unfitted*asked.medicineFit(w)*asked.aspectFit(w))
+				}
 			}
 			switch named := priors[i] >= keywordPrior/3; {
 			case named && n == 0:
@@ -159,7 +162,7 @@ func (x *Index) priors(c *complaint, traits []string) []float64 {
 // little.
 func (d *document) match(c *complaint, chars *charSet, audience string) (weight float64) {
 	for _, k := range d.keywords {
-		if !chars.hasAll(k.text) {
+		if !k.mayBeIn(chars) {
 			continue
 		}
 		switch spans, found := c.locate(k, audience); {
