@@ -127,7 +127,7 @@ func undatedLots(r protocol.Reader) (out []CodeEntry, err error) {
 
 // serviceEntries opens one price of each code, since every station's list repeats the same codes.
 func serviceEntries(r protocol.Reader) (out []CodeEntry, err error) {
-	ids, err := care.IDs(r, billing.AllPrices)
+	ids, err := priceIDs(r)
 	if err != nil {
 		return nil, err
 	}
@@ -146,6 +146,22 @@ func serviceEntries(r protocol.Reader) (out []CodeEntry, err error) {
 		}
 	}
 	return out, nil
+}
+
+// priceIDs reads only the index for a reader of the whole county, whose stations have tens of thousands of prices.
+func priceIDs(r protocol.Reader) (ids []care.ID, _ error) {
+	if care.ReachHere(r) != nil {
+		return care.IDs(r, billing.AllPrices)
+	}
+	q := billing.AllPrices
+	q.IndexOnly = true
+	for ref, err := range care.StoredRefs(r, q) {
+		if err != nil {
+			return nil, err
+		}
+		ids = append(ids, ref.ID)
+	}
+	return ids, nil
 }
 
 func medicineEntries(r protocol.Reader) (out []CodeEntry, err error) {
