@@ -43,7 +43,13 @@ func (Derivation) IsContribution() {}
 func WithDerivation(s Service, v Derivation) Service {
 	v.bindAction()
 	s.Actions = append(s.Actions, v.Action)
-	s.Reactions = append(s.Reactions, Reaction{Name: string(v.Action.Name), Place: InCounty, Unread: true, Do: v.react})
+	s.Reactions = append(s.Reactions, Reaction{
+		Name:   string(v.Action.Name),
+		Place:  InCounty,
+		Kinds:  append([]protocol.Kind{v.Kind, v.Source, KindRetraction, KindSame, KindResident}, v.Inputs...),
+		Unread: true,
+		Do:     v.react,
+	})
 	s.Contributes = append(s.Contributes, v)
 	return s
 }

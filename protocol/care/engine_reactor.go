@@ -141,7 +141,19 @@ func (re *Reaction) Answers(c *protocol.Change) bool {
 	if re.Refusal != "" {
 		return c.Outcome == protocol.Refused && c.Code == re.Refusal && slices.Contains(re.On, c.Action)
 	}
-	return c.Outcome == protocol.Done && (re.On == nil || slices.Contains(re.On, c.Action))
+	return c.Outcome == protocol.Done && (re.On == nil || slices.Contains(re.On, c.Action)) && re.watches(c)
+}
+
+func (re *Reaction) watches(c *protocol.Change) bool {
+	if re.Kinds == nil {
+		return true
+	}
+	for i := range c.Writes {
+		if slices.Contains(re.Kinds, c.Writes[i].Ref.Kind) {
+			return true
+		}
+	}
+	return false
 }
 
 // answer runs the reactions to one Change in their order. Nearly all request nothing, so they share a snapshot until one

@@ -111,7 +111,13 @@ type relayInput struct {
 }
 
 // relayNoticeReaction runs after the services' reactions, so that it sees an alarm that one of them sent to a relative.
-var relayNoticeReaction = Reaction{Name: string(RelayNoticeAction), Place: InCounty, Unread: true, Do: followNotices}
+var relayNoticeReaction = Reaction{
+	Name:   string(RelayNoticeAction),
+	Place:  InCounty,
+	Kinds:  []protocol.Kind{KindNotice},
+	Unread: true,
+	Do:     followNotices,
+}
 
 func followNotices(r protocol.Reader, c protocol.Change) ([]Request, error) {
 	if !indexesWards(r) {

@@ -88,8 +88,9 @@ type Reaction struct {
 	Name    string
 	Place   Place
 	On      []protocol.ActionName
-	Refusal protocol.Code // it answers that action's refusals of this code, not what was done: wrong passwords are counted so
-	Unread  bool          // it looks at what was written, never at what it says: the Change comes without values, which costs much less
+	Kinds   []protocol.Kind // it answers only a Change that writes one of these; nil: any
+	Refusal protocol.Code   // it answers that action's refusals of this code, not what was done: wrong passwords are counted so
+	Unread  bool            // it looks at what was written, never at what it says: the Change comes without values, which costs much less
 	Do      func(r protocol.Reader, c protocol.Change) ([]Request, error)
 	// OnHistory answers the Changes that the site held before its program had this reaction, of which a restart reads
 	// the last few hundred again. Without it they get no answer. migrations.txt says when each reaction came.

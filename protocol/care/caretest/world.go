@@ -214,6 +214,8 @@ func (s *Site) reactions() bool {
 		for _, r := range reactions {
 			if r.Answers(&it.Change) {
 				moved = s.answer(r, it.Change) || moved
+			} else if r.Kinds != nil {
+				s.checkKinds(r, it.Change)
 			}
 		}
 	}

@@ -15,6 +15,7 @@ const Refile protocol.ActionName = "delivery.refile"
 func findMisfiled() care.Reaction {
 	return care.Reaction{
 		Name:   "delivery.misfiled",
+		Kinds:  []protocol.Kind{care.KindResident, care.KindSame, care.KindDelivery},
 		Place:  care.InCounty,
 		Unread: true,
 		Do: func(r protocol.Reader, c protocol.Change) (out []care.Request, _ error) {

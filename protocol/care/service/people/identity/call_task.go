@@ -81,6 +81,7 @@ func (b *Bell) settleTask(d *care.Deed) error {
 func followCallTasks() care.Reaction {
 	return care.Reaction{
 		Name:   "identity.follow-call",
+		Kinds:  []protocol.Kind{care.KindTask},
 		Place:  care.AtStation,
 		Unread: true,
 		Do: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {

@@ -12,6 +12,7 @@ import (
 // it begins to hold one for a visit.
 func alsoHere() care.Reaction {
 	return care.Reaction{Name: "same-person", Place: care.InCounty, Unread: true,
+		Kinds: []protocol.Kind{care.KindSame, protocol.KindFollow},
 		Do: func(r protocol.Reader, c protocol.Change) (out []care.Request, err error) {
 			for _, w := range c.Writes {
 				var more []care.Request

@@ -12,6 +12,7 @@ import (
 func shareUrgentTasks() care.Reaction {
 	return care.Reaction{
 		Name: "identity.urgent", Place: care.InCounty, Unread: true,
+		Kinds: []protocol.Kind{care.KindProvenance, care.KindTask},
 		Do: func(r protocol.Reader, c protocol.Change) (out []care.Request, _ error) {
 			if c.Action == "identity.share-urgent" {
 				return nil, nil

@@ -15,6 +15,7 @@ import (
 func hearSeparation() care.Reaction {
 	return care.Reaction{
 		Name:   "separation-heard",
+		Kinds:  []protocol.Kind{care.KindSame},
 		Place:  care.AtStation | care.InCounty,
 		Unread: true,
 		Do: func(r protocol.Reader, c protocol.Change) (out []care.Request, _ error) {

@@ -154,5 +154,5 @@ func follower() care.Reaction {
 		}
 		return out, nil
 	}
-	return care.Reaction{Name: "notifiable-follow", Place: care.Everywhere, Unread: true, Do: do}
+	return care.Reaction{Name: "notifiable-follow", Place: care.Everywhere, Kinds: watched, Unread: true, Do: do}
 }

@@ -24,6 +24,7 @@ type announcementInput struct {
 func withAnnouncement(s care.Service) care.Service {
 	s.Reactions = append(s.Reactions, care.Reaction{
 		Name:   string(announceProtection),
+		Kinds:  []protocol.Kind{chart.KindVisitNote},
 		Place:  care.AtStation,
 		Unread: true,
 		Do:     announcementsOf,

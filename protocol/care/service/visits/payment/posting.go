@@ -12,6 +12,7 @@ import (
 func (b Books) followOrders() care.Reaction {
 	return care.Reaction{
 		Name:   "payment.postings",
+		Kinds:  []protocol.Kind{billing.KindPayInstruction, billing.KindPayment, billing.KindRefund},
 		Place:  care.AtStation | care.InCounty,
 		Unread: true,
 		Do:     b.postings,
