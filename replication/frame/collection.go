@@ -23,19 +23,19 @@ const mostBytes = 4 * protocol.MaxFrameBytes
 // MostCollected bounds how many Changes a collection may hold.
 const MostCollected = 4096
 
-// AppendCollection appends Changes of any journals under the oldest dictionary,
-// which every program knows. A write that is empty stays so. Commitments do not
+// AppendCollection appends Changes of any journals under the offered dictionary,
+// which the last release knows too. A write that is empty stays so. Commitments do not
 // travel.
 func AppendCollection(b []byte, changes []protocol.Change) []byte {
 	if len(changes) == 0 {
 		return b
 	}
-	d := books.Load().dictionaries[Oldest]
+	d := books.Load().dictionaries[Offered]
 	var s streams
 	w := newBodyWriter(&s, changes, d.words)
 	w.places()
 	w.write()
-	b = binary.AppendUvarint(binary.AppendUvarint(b, Oldest), uint64(len(changes)))
+	b = binary.AppendUvarint(binary.AppendUvarint(b, Offered), uint64(len(changes)))
 	b = append(binary.AppendUvarint(b, uint64(len(s.raw))), s.raw...)
 	return d.packer.EncodeAll(s.join(), b)
 }

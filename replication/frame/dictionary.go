@@ -30,7 +30,7 @@ var shipped embed.FS
 const (
 	None    = 0
 	Oldest  = 1
-	Offered = 1
+	Offered = 2
 	Latest  = 2
 )
 
