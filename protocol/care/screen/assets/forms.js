@@ -12,23 +12,34 @@
   class Autosave {
     /** @param {HTMLFormElement} form @param {HTMLElement} status */
     constructor(form, status) {
-      this.form = form;
+      /** @type {HTMLFormElement | undefined} none while a live region does not have it */
+      this.form = undefined;
       this.status = status;
+      this.ticket = /** @type {HTMLElement} */ (form.elements.namedItem('_draft'));
+      this.formKey = ''; // set if the form is in a live region
       /** @type {URLSearchParams | null} the values that the server has not acknowledged */
       this.unsaved = null;
       this.queue = Promise.resolve();
       this.timer = 0;
       this.deadline = 0;
       status.hidden = false;
-      form.addEventListener('input', () => this.changed());
-      form.addEventListener('focusout', () => this.flush());
+      this.follow(form);
     }
 
-    changed() {
-      const secrets = [...this.form.querySelectorAll('[type=password], [autocomplete=one-time-code]')]
+    /** @param {HTMLFormElement | undefined} form */
+    follow(form) {
+      if (form === this.form) return;
+      this.form = form;
+      form?.addEventListener('input', () => { if (form === this.form) this.changed(form); });
+      form?.addEventListener('focusout', () => this.flush());
+    }
+
+    /** @param {HTMLFormElement} form */
+    changed(form) {
+      const secrets = [...form.querySelectorAll('[type=password], [autocomplete=one-time-code]')]
         .map((field) => field.getAttribute('name'));
       this.unsaved = new URLSearchParams();
-      for (const [name, value] of new FormData(this.form)) {
+      for (const [name, value] of new FormData(form)) {
         if (typeof value === 'string' && !secrets.includes(name)) this.unsaved.append(name, value);
       }
       this.deadline = this.deadline || Date.now() + maxDelayMs;
@@ -97,53 +108,69 @@
     });
   }, true);
 
-  // A live region is painted without what was typed, or put back after a refusal. A form that takes money would then book
-  // its defaults, so it keeps its entries for as long as it asks for the same amount on the same bill.
+  // A live region is painted without drafts, and without what was typed or put back after a refusal. A form keeps them
+  // for as long as it is about the same thing.
   /** @type {(root: ParentNode, selector: string) => any[]} */
   const all = (root, selector) => [...root.querySelectorAll(selector)];
-  const moneyForms = () => all(document, '#live form').filter((form) => form.elements.shown);
-  /** @type {(form: any) => string} */
-  const billOf = (form) => ['order', 'note', 'prescription', 'code', 'refund', 'shown']
-    .map((name) => form.elements[name]?.value).concat(form.getAttribute('action')).join();
+  /** @type {(form: any) => boolean} */
+  const takesMoney = (form) => Boolean(form.elements.shown);
+  const billFields = /^(person|order|note|prescription|code|refund|shown)$/;
+  const hostFields = /^(key|next)$|^_|^again\.|Confirmed$/;
+  /** What a form is about: its hidden inputs, as for the host, or the bill and amount of one that takes money.
+   * @type {(form: HTMLFormElement) => string} */
+  const keyOf = (form) => JSON.stringify([form.getAttribute('action'), all(form, '[type=hidden]')
+    .filter(({ name }) => (takesMoney(form) ? billFields.test(name) : !hostFields.test(name)))
+    .map(({ name, value }) => [name, value])]);
   /** Keys a form's fields and folds by their name and their place among those of that name.
    * @type {(form: HTMLFormElement) => Map<string, any>} */
   const controlsOf = (form) => {
     const controls = new Map();
     for (const control of all(form, 'input:not([type=hidden]), select, textarea, details')) {
-      let key = control.name || control.className;
+      let key = (control.name || control.className) + (control.type === 'radio' ? `=${control.value}` : '');
       while (controls.has(key)) key += '+';
       controls.set(key, control);
     }
     return controls;
   };
   /** @type {(control: any) => string} */
-  const stateOf = (control) => (control.matches('details') ? 'open' : control.type === 'checkbox' ? 'checked' : 'value');
+  const stateOf = (control) => (control.matches('details') ? 'open' : /checkbox|radio/.test(control.type) ? 'checked' : 'value');
 
-  /** @type {Map<string, {states: Map<string, any>, focus?: string, ticket?: Node}>} */
+  /** @type {Map<string, {states: Map<string, any>, focus?: string}>} */
   const kept = new Map();
   document.addEventListener('live:before-swap', () => {
     kept.clear();
-    for (const form of moneyForms()) {
+    for (const form of all(document, '#live form')) {
+      const draft = drafts.find((d) => d.form === form);
+      if (!draft && !takesMoney(form)) continue;
       const controls = [...controlsOf(form)];
-      kept.set(billOf(form), {
+      kept.set(keyOf(form), {
         states: new Map(controls.map(([key, control]) => [key, control[stateOf(control)]])),
         focus: controls.find(([, control]) => control === document.activeElement)?.[0],
-        ticket: form.elements._draft?.cloneNode(),
       });
+      if (!draft) continue;
+      draft.formKey = keyOf(form);
+      draft.ticket.remove();
+      draft.status.remove(); // the repaint would reuse it for another paragraph
     }
   });
   document.addEventListener('live:after-swap', () => {
-    for (const form of moneyForms()) {
-      const before = kept.get(billOf(form));
+    const forms = all(document, '#live form');
+    for (const draft of drafts.filter((d) => d.formKey)) {
+      // The repaint may have reused the element for another patient's form.
+      if (draft.form && !takesMoney(draft.form) && keyOf(draft.form) !== draft.formKey) draft.form.reset();
+      draft.follow(forms.find((form) => keyOf(form) === draft.formKey && !form.elements._draft));
+      draft.form?.append(draft.ticket, draft.status);
+    }
+    for (const form of forms) {
+      const before = kept.get(keyOf(form));
       if (!before) continue;
       const controls = controlsOf(form);
       for (const [key, control] of controls) {
+        // The host's new values count, but a form that takes money must not go back to booking its defaults.
         const state = stateOf(control), was = before.states.get(key);
-        if (was !== undefined && was !== control[state]) control[state] = was;
+        if (was !== undefined && was !== control[state] && (takesMoney(form) || !control[state])) control[state] = was;
       }
       controls.get(before.focus ?? '#')?.focus({ preventScroll: true });
-      // Without its ticket, an accepted form would leave its draft on the home page.
-      if (before.ticket && !form.elements._draft) form.append(before.ticket);
     }
   });
 
