@@ -31,6 +31,9 @@ type Action struct {
 	// must not set it: a rehearsal counts no attempt.
 	ListsErrors bool
 
+	// Batched lets one staff form run it for several rows, each as a Change of its own. See BatchRow.
+	Batched bool
+
 	// ForAnybody lets a resident run it on an Enquiry about somebody else. It must not book, order or charge anything.
 	ForAnybody bool
 

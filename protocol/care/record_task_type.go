@@ -30,6 +30,9 @@ type TaskType struct {
 	For    []Role   // who may be the addressee; the first is the default
 	Paths  []string // the Page.Path of each page on which such a task is done
 
+	// ListPath is a page that lists these tasks. On the home page, routine ones then share one row, which leads there.
+	ListPath string
+
 	Grade  TaskGrade            // the highest of its tasks
 	Lower  func(Task) TaskGrade // grades single tasks; nil: all have Grade
 	Within time.Duration        // from opening to the deadline, unless the task has its own; zero: none

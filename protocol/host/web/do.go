@@ -41,6 +41,10 @@ func (h *Host) do(w http.ResponseWriter, r *http.Request) {
 	defer budget.release()
 	defer h.forgetCounts(who)
 	files, err := h.readForm(w, r, who, &action, budget)
+	if err == nil && action.Batched && screen.Channel(h.Channel).Staff() && r.PostForm.Has(care.BatchField) {
+		h.doBatch(w, r, who, &action)
+		return
+	}
 	danger := h.screenForm(who, &action, r.PostForm)
 	next := r.PostForm.Get("next")
 	returnsToAlarm := h.holdsAlarmAt(who, next)

@@ -52,7 +52,7 @@ func (p *Page) addTasks(l *care.Look, types care.TaskTypes, in input) error {
 	if tasks, err = p.addQueues(l, types, tasks); err != nil {
 		return err
 	}
-	tasks, pager := screen.Window(tasks, rowsShown, in.Page, in.path)
+	tasks, pager := screen.Window(foldListed(types, tasks), rowsShown, in.Page, in.path)
 	p.List.pressing = len(tasks) > 0 && pressing(types, tasks[0].Value)
 	for i := range tasks {
 		p.waits = append(p.waits, waitOf(&tasks[i].Value, l.Now()))
@@ -60,6 +60,34 @@ func (p *Page) addTasks(l *care.Look, types care.TaskTypes, in input) error {
 	p.Tasks, err = taskRows{l, types, in.path(pager.Page)}.table(tasks)
 	p.Tasks.Pager, p.Tasks.Capped = pager, capped || p.List.capped
 	return err
+}
+
+// foldListed gives one row to the untaken routine tasks of a type that has its own list. It has the place and the dates
+// of the first.
+func foldListed(types care.TaskTypes, tasks []care.Found[care.Task]) []care.Found[care.Task] {
+	rows, counts, out := map[string]int{}, map[string]int{}, tasks[:0]
+	for _, f := range tasks {
+		tt := types.Of(f.Value)
+		if tt.ListPath == "" || pressing(types, f.Value) || f.Value.TakenBy != "" {
+			out = append(out, f)
+			continue
+		}
+		if counts[tt.Reason]++; counts[tt.Reason] == 1 {
+			rows[tt.Reason], out = len(out), append(out, f)
+			continue
+		}
+		first := &out[rows[tt.Reason]]
+		*first = care.Found[care.Task]{Value: care.Task{
+			Reason:  tt.Reason,
+			For:     first.Value.For,
+			Opened:  first.Value.Opened,
+			Due:     first.Value.Due,
+			Words:   tt.Label,
+			Subject: fmt.Sprint("× ", counts[tt.Reason]),
+			Path:    tt.ListPath,
+		}}
+	}
+	return out
 }
 
 // read counts both lists and returns the chosen one. capped says that routine tasks beyond limit were left out.
