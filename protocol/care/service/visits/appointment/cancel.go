@@ -33,7 +33,7 @@ var cancel = care.Do(care.Action{
 	if err := a.callOff(d, in.Appointment, in.Reason); err != nil {
 		return err
 	}
-	return oweCall(d, in.Appointment, &was)
+	return oweCall(d, in.Appointment, &was, false)
 })
 
 func (a *Appointment) callOff(d *care.Deed, id care.ID, reason string) error {

@@ -75,7 +75,7 @@ func displaceAppointment(d *care.Deed, in DisplaceInput) error {
 	}
 	task := care.Task{
 		Reason: "rebook", For: care.Scheduler, Site: a.Site, About: AppointmentKind.Ref(in.Appointment), Person: a.Person,
-		Path:  "/appointment/displaced",
+		Path:  displacedPath,
 		Words: fmt.Sprintf("预约 %s 不能按时就诊（%s）。请确认本人已经知道，并协助改约。", a.Number, a.Reason),
 	}
 	if a.Start.Before(d.Now().Add(rebookWithin)) { // the person must hear of it before they come

@@ -13,7 +13,7 @@ func views() []care.View {
 		mine, one, cancelPage, formPage, emergency, noticeList, boards, board,
 		// The desk and the county.
 		personPage, todayPage, queuePage, week, templatePage, holidayPage, allotmentPage, setupPage, sessionPage, repossessPage, repossessNumbersPage,
-		bookings, requests, requestPage, displaced, myDay, leaveList, leaveView,
+		bookings, requests, requestPage, displaced, moveAll, myDay, leaveList, leaveView,
 	}
 }
 
@@ -87,6 +87,7 @@ func pages() []care.Page {
 		{Path: "/appointment/requests", Channels: portal, View: requests.Name, Template: "appointment/table", Title: "预约申请审核", Entry: entry("inbox", "预约申请审核", "同意或说明原因", 30, care.Scheduler, care.CountyDoctor)},
 		{Path: "/appointment/requests/{appointment}", Channels: portal, View: requestPage.Name, Template: "appointment/request", Title: "答复申请", Back: "/appointment/requests"},
 		{Path: "/appointment/displaced", Channels: portal, View: displaced.Name, Template: "appointment/displaced", Title: "需要改约", Entry: entry("calendar-x", "需要改约", "停诊或号源冲突", 40, schedulers...)},
+		{Path: moveAllPath, Channels: portal, View: moveAll.Name, Template: "appointment/move-all", Title: "批量改约", Back: displacedPath},
 		{Path: "/appointment/my-day", Channels: portal, View: myDay.Name, Template: "appointment/my-day", Title: "今日患者", Entry: entry("stethoscope", "今日患者", "名单、问答、叫号", 5, care.CountyDoctor)},
 	}
 }

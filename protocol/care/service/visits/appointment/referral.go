@@ -58,7 +58,7 @@ func BookReferred(d *care.Deed, person, slot, earlier care.ID) (care.ID, error) 
 	if a.State != Displaced {
 		return bookSlot(d, person, slot)
 	}
-	return earlier, RescheduleInput{Appointment: id, Slot: slot}.run(d)
+	return earlier, RescheduleInput{Appointment: id, Slot: slot}.run(d, false)
 }
 
 // Release cancels a referral's appointment, unless its time has begun. The patient is told the reason.

@@ -11,17 +11,22 @@ type RescheduleInput struct {
 	Slot        care.ID `json:"slot"`
 }
 
+type rescheduleForm struct {
+	RescheduleInput
+	Unasked bool `json:"unasked,omitzero"` // a scheduler chose the slot without the person
+}
+
 // reschedule books the new slot and frees the old one in one Change: nobody is
 // ever left with neither. The new appointment has its own number, since the old
 // one may be on paper already.
 var reschedule = care.Do(care.Action{
 	Name: "appointment.reschedule", Title: "改约", Roles: bookers,
-	Purpose: care.ForBooking, Errand: care.ErrandBooking, Lane: protocol.Administrative,
-}, func(d *care.Deed, in RescheduleInput) error {
-	return in.run(d)
+	Purpose: care.ForBooking, Errand: care.ErrandBooking, Lane: protocol.Administrative, Batched: true,
+}, func(d *care.Deed, in rescheduleForm) error {
+	return in.run(d, in.Unasked)
 })
 
-func (in RescheduleInput) run(d *care.Deed) error {
+func (in RescheduleInput) run(d *care.Deed, unasked bool) error {
 	old, err := toMove(d, in.Appointment)
 	if err != nil {
 		return err
@@ -48,7 +53,7 @@ func (in RescheduleInput) run(d *care.Deed) error {
 	if err := replace(d, id, &a, &old); err != nil {
 		return err
 	}
-	if err := oweCall(d, in.Appointment, &was); err != nil {
+	if err := oweCall(d, in.Appointment, &was, unasked); err != nil {
 		return err
 	}
 	if err := n.use(d); err != nil {

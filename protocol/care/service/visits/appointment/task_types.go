@@ -13,10 +13,11 @@ var taskTypes = care.TaskTypeList{
 		Reason: "rebook",
 		Label:  "联系改约",
 		For:    []care.Role{care.Scheduler},
-		Paths:  []string{"/appointment/displaced"},
+		Paths:  []string{displacedPath},
 		Within: rebookWithin,
 		Sides:  bookingSides,
 
+		ListPath:  displacedPath,
 		OpenWhile: care.TaskRule{Reads: []protocol.Kind{KindAppointment, kindPhoneCall}, Result: rebookResult},
 	},
 	{

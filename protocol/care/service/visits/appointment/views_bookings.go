@@ -101,7 +101,7 @@ var displaced = care.Show(care.View{
 	if err != nil {
 		return toldList{}, err
 	}
-	return toldListOf(l, found, "/appointment/displaced")
+	return toldListOf(l, found, displacedPath)
 })
 
 // RequestPage answers one request.

@@ -269,6 +269,7 @@ type Done struct {
 	Form     bool   // there are questions to answer before the visit
 	Direct   bool   // the county answers within moments, so the whole page is live
 	Others   string // the session's other times
+	List     string // of displaced bookings, if a scheduler moved one of them
 
 	SMS *care.SMSOffer // while the hospital has not answered
 }
@@ -329,6 +330,9 @@ var done = care.Show(care.View{
 		return out, nil
 	}
 	old, _, err := readAppointment(l, l.Actor, a.Previous)
+	if old.Cause != "" && l.Actor.Role == care.Scheduler {
+		out.List = displacedPath
+	}
 	if out.Previous = old.Number; l.Actor.Role == care.Resident {
 		out.Previous = Visit{Number: old.Number}.Short()
 	}

@@ -51,8 +51,8 @@ var recordCall = care.Do(care.Action{
 })
 
 // oweCall keeps a person on the list when a scheduler ends a displaced booking of which they have not heard. They
-// would otherwise come on the old day.
-func oweCall(d *care.Deed, id care.ID, a *Appointment) (err error) {
+// would otherwise come on the old day. After a move that they were not asked about, nothing that they heard before counts.
+func oweCall(d *care.Deed, id care.ID, a *Appointment, unasked bool) (err error) {
 	if a.State != Displaced || d.Actor.Role != care.Scheduler || d.Site() != protocol.County {
 		return nil
 	}
@@ -64,8 +64,11 @@ func oweCall(d *care.Deed, id care.ID, a *Appointment) (err error) {
 	if err != nil {
 		return err
 	}
-	if told {
+	if told && !unasked {
 		return nil
+	}
+	if row.Call.Reached {
+		row.Call.Reached, row.Call.By = false, ""
 	}
 	if row.Call.Owed = true; row.Call.By == "" {
 		row.Call.At = d.Now()
@@ -107,6 +110,7 @@ type toldList struct {
 	Untold  int
 	Here    string // where its buttons return to
 	MayCall bool
+	MoveAll string // the page that moves them together; empty unless several are displaced
 }
 
 type toldRow struct {
@@ -116,6 +120,7 @@ type toldRow struct {
 	Call    phoneCall
 	Caller  string
 	Contact contact.Number
+	New     *Visit // the booking that the person has yet to hear of
 }
 
 func toldListOf(l *care.Look, found []care.Found[Appointment], here string) (toldList, error) {
@@ -125,6 +130,9 @@ func toldListOf(l *care.Look, found []care.Found[Appointment], here string) (tol
 		return out, err
 	}
 	listed(l, found)
+	if out.MayCall {
+		out.MoveAll = moveAllHref(found)
+	}
 	for i, v := range visits {
 		row, id := toldRow{Visit: v}, found[i].Value.Person
 		person, err := care.ReadOrNone(l, care.ResidentKind, id)
@@ -139,6 +147,9 @@ func toldListOf(l *care.Look, found []care.Found[Appointment], here string) (tol
 		}
 		if row.Call.Owed { // a later receipt of the first notice says nothing of what became of the booking
 			row.Told, row.Why = false, either(found[i].Value.State == Cancelled, "已取消，尚未告知本人", "已改约，尚未告知本人")
+		}
+		if row.New, err = replacement(l, &found[i].Value); err != nil {
+			return out, err
 		}
 		row.Contact, err = contact.Of(l, id, &person, care.ErrandBooking)
 		if err != nil {
@@ -155,6 +166,22 @@ func toldListOf(l *care.Look, found []care.Found[Appointment], here string) (tol
 		out.Untold++
 	}
 	return out, nil
+}
+
+// replacement follows a booking's moves to the last. It is nil unless that one stands.
+func replacement(r protocol.Reader, a *Appointment) (*Visit, error) {
+	if a.Next == "" {
+		return nil, nil
+	}
+	next, found, err := settled(r, a.Next)
+	if err != nil {
+		return nil, err
+	}
+	if !found || !next.Live() {
+		return replacement(r, &next)
+	}
+	facts, err := visitFacts(r, &next)
+	return &Visit{Facts: facts, Href: "/appointment/mine/" + string(a.Next)}, err
 }
 
 // receipt counts only evidence that the news reached the person. A provider's acceptance of an SMS is none.
