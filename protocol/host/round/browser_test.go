@@ -43,8 +43,7 @@ func (c *county) thirtyDue() {
 func (p *phone) followUp(n int, systolic, diastolic string) {
 	p.tap(tile(n))
 	p.enter("[name=systolic]", systolic, "[name=diastolic]", diastolic)
-	p.tap(option("symptoms", "none"), option("adherence", "regular"), option("sideEffect", "no"), option("complication", "no"))
-	p.tap("[data-previous]")
+	p.tap("[data-all-normal]", "[data-previous]")
 }
 
 func (p *phone) quit() {
@@ -84,10 +83,9 @@ func TestTenHomesWithoutASignal(t *testing.T) {
 		p.followUp(n, fmt.Sprint(120+n), "78")
 		if n == 0 {
 			p.enter("[name=glucose]", "6.4173")
-			p.tap(option("hypoglycaemia", "none"))
 			p.check("follow-up")
 		}
-		if p.save(); p.taps > 8 {
+		if p.save(); p.taps > 4 {
 			t.Errorf("a routine follow-up took %d taps", p.taps)
 		}
 	}
@@ -172,7 +170,8 @@ func (c *county) expectTenHomes(visited map[int]time.Time) {
 			c.t.Fatalf("resident %d has %d visits and %d readings", n, len(visits), len(readings))
 		}
 		v, systolic := visits[1].Value, protocol.Decimal(fmt.Sprint(map[bool]int{true: 210, false: 120 + n}[n == 9]))
-		if v.Systolic != systolic || v.Mode != "home" || len(v.Drugs) != 1 || !readings[1].Value.ObservedAt.Equal(at) {
+		if v.Systolic != systolic || v.Mode != "home" || len(v.Drugs) != 1 || v.Adherence != "regular" ||
+			!readings[1].Value.ObservedAt.Equal(at) {
 			c.t.Errorf("resident %d, visited at %v: %+v at %v", n, at, v, readings[1].Value.ObservedAt)
 		}
 	}
@@ -273,7 +272,6 @@ func TestPhoneAndServerAgreeAtEachBoundary(t *testing.T) {
 	p.open("/test-sign-in")
 	p.tap("[value=p03]")
 	p.pack()
-	p.unlock()
 	tried := 0
 	for n := range 4 {
 		p.tap(tile(n))
@@ -326,7 +324,6 @@ func TestHeldEntryInABrowser(t *testing.T) {
 	webtest.Follow(t, p.tab, "document.querySelector('[name=lang]').click()")
 	p.checkEnglish("pick")
 	p.pack()
-	p.unlock()
 	p.tap(tile(0))
 	p.run("document.querySelectorAll('details').forEach((fold) => { fold.open = true; })")
 	p.checkEnglish("resident")
@@ -366,7 +363,6 @@ func TestOnlyTheRoundExpires(t *testing.T) {
 	p.open("/test-sign-in")
 	p.pack()
 	c.setFate(func(r *http.Request) link { return map[bool]link{true: down}[r.URL.Path == "/round/entry"] })
-	p.unlock()
 	p.tap(tile(0), tab("absent"))
 	p.save()
 

@@ -98,7 +98,6 @@ func TestConsentAtTheDoorIsFiledBeforeADangerousReading(t *testing.T) {
 	p.says("入户时征询")
 	p.tap(option("chosen", "p01"))
 	p.pack()
-	p.unlock()
 	p.tap(tile(1), "[name=version]", tab("consent-health"), "[name=version]")
 	p.check("consent")
 	p.tap(tab("readings"))

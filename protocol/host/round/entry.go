@@ -275,7 +275,7 @@ func (h *host) hold(ctx context.Context, o *opened, key string) (care.Answer, er
 func (h *host) reasonOf(refusal *protocol.Refusal) string {
 	switch {
 	case slices.Contains(care.SignedOut, refusal.Code):
-		return "下载名单后，医生的账号已停用，或密码、身份有变动"
+		return homevisit.AccountChanged
 	case refusal.Code == "no-consent":
 		return "居民尚未同意使用健康信息，或同意已撤回、已失效"
 	case refusal.Words == "": // a repeat has only the code

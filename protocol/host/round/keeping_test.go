@@ -68,7 +68,6 @@ func TestChromiumPacksOnlyOnceTheShellIsBookmarked(t *testing.T) {
 	p = c.phone(webtest.Browser(t, width, height, chromedp.UserDataDir(profile)), "")
 	p.open("/test-sign-in")
 	p.pack()
-	p.unlock()
 	if !webtest.Eval[bool](t, p.tab, "navigator.storage.persisted().then((kept) => kept && evictable.hidden)") {
 		t.Error("the round is not in persistent storage, or the shell warns all the same")
 	}
@@ -164,7 +163,6 @@ func TestASlowPhoneStoresTheRoundAfterItsSessionHasEnded(t *testing.T) {
 			setTimeout(() => resolve(replace(...round)), 2500);
 		})`)
 	p.pack()
-	p.unlock()
 }
 
 func TestTheWorkerSendsWhatAClosedPageCouldNot(t *testing.T) {
@@ -175,7 +173,6 @@ func TestTheWorkerSendsWhatAClosedPageCouldNot(t *testing.T) {
 	p := c.phone(browser, "")
 	p.open("/test-sign-in")
 	p.pack()
-	p.unlock()
 	c.setFate(func(r *http.Request) link { // only the page's own attempt hangs
 		return map[bool]link{true: hanging}[r.URL.Path == "/round/entry" && !strings.Contains(r.Referer(), "worker.js")]
 	})
@@ -200,7 +197,6 @@ func TestBackgroundSendingIsRegisteredBeforeTheFirstAttemptAndOnLeaving(t *testi
 		Object.defineProperty(ServiceWorkerRegistration.prototype, 'sync', {value: {register: async () => { registered++; }}})`)
 	p.open("/test-sign-in")
 	p.pack()
-	p.unlock()
 	c.setEntryLink(hanging)
 	p.tap(tile(0), tab("absent"))
 	p.save()

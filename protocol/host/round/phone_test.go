@@ -102,7 +102,7 @@ func (p *phone) pack() {
 	p.until("self.roundWords && document.querySelector('#chosen')?.textContent")
 	p.enter("#f-password", password)
 	p.tap("#pack")
-	p.await("#unlock")
+	p.await("#lock") // without a third password
 }
 
 func (p *phone) unlock() {

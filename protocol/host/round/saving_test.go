@@ -26,7 +26,6 @@ func unlockedRound(t *testing.T) *phone {
 	p := c.phone(browser, fakeClock+"self.confirm = () => true;")
 	p.open("/test-sign-in")
 	p.pack()
-	p.unlock()
 	return p
 }
 
@@ -168,7 +167,6 @@ func TestAdviceStaysInViewAfterSaving(t *testing.T) {
 	p := c.phone(browser, fakeClock)
 	p.open("/test-sign-in")
 	p.pack()
-	p.unlock()
 	const (
 		inView  = "((box) => box.top >= 0 && box.bottom <= innerHeight)(document.querySelector(%q).getBoundingClientRect())"
 		settled = "new Promise((resolve) => setTimeout(() => requestAnimationFrame(() => resolve(%s)), 200))"
@@ -219,7 +217,6 @@ func TestAReadingInTwoTabsIsSentOnce(t *testing.T) {
 	p := c.phone(browser, fakeClock)
 	p.open("/test-sign-in")
 	p.pack()
-	p.unlock()
 	for n, second := range []string{"132/80", "132/84"} {
 		p.tap(tile(n))
 		p.enter("[name=systolic]", "132", "[name=diastolic]", "80", "[name=pulse]", "71", "[name=glucose]", "6.0")

@@ -64,11 +64,26 @@ type Control struct {
 	Exclusive string  // the option that rules out the others
 	Quick     bool    // a select that a phone shows as buttons
 	Screened  bool    // the action screens its text for red flags
+	Normal    string  // the option that says that nothing is wrong; one tap chooses it in all of a group's unanswered controls
 
 	Needs []string // the controls that must be given if this one is
 	Past  string   // name=value of the answer that says that its text is about the past, and so no emergency
 
 	Reading Reading // that the action files this value as
+
+	Condition *Condition // under which the action takes a value; nil: always
+}
+
+// Condition lets a phone refuse a contradiction as the action would. Answers are written as name=value.
+type Condition struct {
+	AnyOf []string // one of these answers is given
+	Not   string   // this one is not
+	Words string   // zh-CN
+}
+
+// HasNormal reports whether one tap can say that nothing is wrong.
+func (g Group) HasNormal() bool {
+	return slices.ContainsFunc(g.Controls, func(c Control) bool { return c.Normal != "" })
 }
 
 // Reading is a kind of measurement. If two forms of one save have the same, the phone sends it with the first alone.

@@ -84,7 +84,8 @@ function makeForms() {
       else unmatched.splice(at, 1)[0].forEach((text, i, row) => { row[i] = text || old[i]; });
     }
     rows.push(...added);
-    fill(form, { ...previous, ...typed, ...Object.fromEntries(names.map((name, i) => [name, rows.map((row) => row[i])])) });
+    const blanks = Object.fromEntries(Object.entries(previous).filter(([name]) => !typed[name]));
+    fill(form, { ...blanks, ...Object.fromEntries(names.map((name, i) => [name, rows.map((row) => row[i])])) });
     return rows.slice(slots.length).map((row) => row[0]);
   }
 
@@ -95,6 +96,23 @@ function makeForms() {
       (option ? form.querySelector(`[name="${name}"][value="${option}"]`)?.closest('li') : control(form, name))?.remove();
     }
     if (!fit.previous) form.querySelector('[data-previous]')?.remove();
+    const normals = all(form, '[data-normal]').map((box) => describe(box, String(box.dataset.normal)));
+    form.querySelector('[data-normals]')?.append(normals.join(' · '));
+  }
+
+  /**
+   * Keeps "nothing is wrong" in step with its questions. Ticking it answers only the open ones, and unticking it makes the
+   * normal answers unknown again.
+   * @param {HTMLFormElement} form @param {EventTarget | null} [changed]
+   */
+  function syncNormal(form, changed) {
+    const [tick] = all(form, '[data-all-normal]');
+    if (!tick) return;
+    const boxes = all(form, '[data-normal]'), normals = boxes.map((box) => all(box, `[value="${box.dataset.normal}"]`)[0]);
+    if (changed === tick) {
+      normals.forEach((normal, i) => { normal.checked = tick.checked && (normal.checked || !boxes[i].querySelector(':checked')); });
+    }
+    tick.checked = normals.every((normal) => normal.checked);
   }
 
   /** Unticks what an exclusive option rules out, and what rules it out. @param {HTMLInputElement} ticked */
@@ -109,6 +127,12 @@ function makeForms() {
   /** @param {HTMLElement} box @param {string | undefined} text */
   const plausible = (box, text) => number(text) >= Number(box.dataset.low) && number(text) <= Number(box.dataset.high);
 
+  /** Mirrors offlineform.Condition. @param {HTMLElement} box @param {Values} values */
+  function contradicts({ dataset: { anyOf = '', not = '' } }, values) {
+    const given = Object.entries(values).flatMap(([name, texts]) => texts.map((text) => `${name}=${text}`));
+    return given.includes(not) || (anyOf !== '' && !anyOf.split(' ').some((answer) => given.includes(answer)));
+  }
+
   /** @param {HTMLElement} box @param {Values} values */
   function problemOf(box, values) {
     const { control: name, low, high, above, required } = box.dataset;
@@ -116,6 +140,7 @@ function makeForms() {
     if (text && high && !plausible(box, text)) return say('range', { low, high: Number(high) });
     const needed = all(box.closest('form') ?? box, `[data-needs~="${name}"]`).some((other) => values[String(other.dataset.control)]);
     if (!text && (needed || required !== undefined)) return say('required');
+    if (text && contradicts(box, values)) return String(box.dataset.contradiction);
     if (above && !text !== !lower) return say('pair');
     if (above && number(lower) >= number(text)) return say('order');
     return '';
@@ -200,7 +225,7 @@ function makeForms() {
       .flatMap((box) => (values[String(box.dataset.control)] ?? []).map((text) => describe(box, text))).join(' · ');
   }
 
-  return { read, fill, takeOver, showRows, adapt, exclude, check, dangers, dropRepeatedReadings, brief };
+  return { read, fill, takeOver, showRows, adapt, syncNormal, exclude, check, dangers, dropRepeatedReadings, brief };
 }
 
 Reflect.set(self, 'roundForms', makeForms());

@@ -59,21 +59,26 @@
     element('keep-step').textContent = say(persistence.step);
   }
 
+  /** @param {(round: import('./store.js').Round) => Promise<CryptoKey>} keyOf */
+  async function open(keyOf) {
+    touched = moment();
+    showProblem('');
+    await check();
+    const round = await store.round();
+    if (!round) return;
+    const key = await keyOf(round);
+    await visit.open(round, key).catch((error) => showProblem(say(error.name === 'OperationError' ? 'wrongPassword' : 'noStorage')));
+    draw();
+  }
+
   /** @param {Event} event */
-  async function unlock(event) {
+  function unlock(event) {
     event.preventDefault();
     const typed = password.value;
     password.value = '';
     if (!typed) return;
-    touched = moment();
-    showProblem('');
     persistence.request().then(showPersistence); // the round opens whatever the answer, and before it
-    await check();
-    const round = await store.round();
-    if (!round) return;
-    const key = await vault.derive(typed, round.salt, round.iterations);
-    await visit.open(round, key).catch((error) => showProblem(say(error.name === 'OperationError' ? 'wrongPassword' : 'noStorage')));
-    draw();
+    open((round) => vault.derive(typed, round.salt, round.iterations));
   }
 
   for (const type of ['pointerdown', 'keydown', 'input']) {
@@ -89,6 +94,10 @@
   addEventListener('pagehide', lock);
   element('lock').addEventListener('click', lock);
   element('unlock').addEventListener('submit', unlock);
+  if (navigator.serviceWorker) { // the worker has the key of a round that was packed a moment ago
+    navigator.serviceWorker.onmessage = ({ data: key }) => open(async () => key);
+    navigator.serviceWorker.controller?.postMessage({});
+  }
   setInterval(check, checkMs);
   check();
   persistence.check().then(showPersistence);

@@ -41,7 +41,7 @@
     check();
   });
 
-  /** Resolves once the present shell is cached. */
+  /** Resolves to the worker once the present shell is cached. */
   async function installWorker() {
     const registration = await navigator.serviceWorker.register(`/round/worker.js?lang=${document.documentElement.lang}`)
       .catch((error) => { if (error.name === 'TypeError') throw error; return refuse('untrusted'); });
@@ -49,6 +49,7 @@
     const worker = registration.installing ?? registration.waiting ?? registration.active;
     if (!worker) throw new Error('the shell was not cached');
     await activated(worker);
+    return worker;
   }
 
   async function download() {
@@ -87,13 +88,19 @@
     });
   }
 
-  async function fetchAndStore() {
+  /** @param {ServiceWorker} worker passes the key on to the shell */
+  async function fetchAndStore(worker) {
     const salt = vault.random(16);
     const [key, round] = await Promise.all([vault.derive(password.value, salt, vault.iterations), download()]);
     const box = await vault.encrypt(key, round);
     const stored = { id: vault.randomID(), salt, iterations: vault.iterations, box };
     const replaced = await store.replaceRound(stored, sendUnsaved.checked).catch(() => refuse('noStorage'));
     if (!replaced) refuseOverUnsaved(); // typed in another tab meanwhile
+    try {
+      worker.postMessage({ key });
+    } catch {
+      // This browser cannot pass a key on, so the shell asks for the password.
+    }
   }
 
   /** Nothing personal is fetched before the browser has shown that it can keep it. */
@@ -104,9 +111,9 @@
     if (!password.value) refuse('password');
     await store.age().catch(() => refuse('noStorage'));
     if (!sendUnsaved.checked && await store.unsaved() > 0) refuseOverUnsaved();
-    await installWorker();
+    const worker = await installWorker();
     if (!await mayPack(persistence.request())) throw new Refusal(`${say('notPersistent')} ${say(persistence.step)}`);
-    await outlastingSession(fetchAndStore);
+    await outlastingSession(() => fetchAndStore(worker));
     password.value = '';
     location.replace('/round/');
   }

@@ -193,10 +193,12 @@ function makeVisit() {
     };
     forms.adapt(form, fit);
     forms.fill(form, drafted());
+    forms.syncNormal(form);
     markTab();
     showDangers();
     form.addEventListener('input', (event) => {
       forms.exclude(/** @type {HTMLInputElement} */ (event.target));
+      forms.syncNormal(form, event.target);
       forms.showRows(form);
       keepDraft(opened, resident, sheet);
       markTab();

@@ -121,7 +121,7 @@ func residentsOf(r protocol.Reader, home protocol.Site, deceased bool) ([]reside
 	rows, err := care.All(r, care.ResidentKind, care.ResidentsByHome.Where(string(home)))
 	rows = slices.DeleteFunc(rows, func(p residentRow) bool { return p.Value.Died != "" && !deceased })
 	sorting.SortStableFunc(rows, func(a, b residentRow) int {
-		return cmp.Or(cmp.Compare(a.Value.Group, b.Value.Group), cmp.Compare(a.Value.Household, b.Value.Household))
+		return cmp.Or(sorting.Natural(a.Value.Group, b.Value.Group), sorting.Natural(a.Value.Household, b.Value.Household))
 	})
 	return rows, err
 }

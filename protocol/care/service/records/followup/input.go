@@ -17,6 +17,11 @@ const (
 	backlogYears = 10
 )
 
+const (
+	symptomsContradict = "“无症状”不能和其他症状同时填写"
+	detailsContradict  = "填写了说明，请在不良反应或并发症中选“有”"
+)
+
 // VisitInput is the input of followup.visit. The drug lists run in parallel.
 type VisitInput struct {
 	Findings
@@ -141,9 +146,9 @@ func (in VisitInput) Check() error {
 	case num(in.Diastolic) >= num(in.Systolic):
 		return protocol.Refuse("diastolic-above-systolic", "舒张压应低于收缩压").OnField("diastolic")
 	case slices.Contains(in.Symptoms, "none") && len(in.Symptoms)+len(in.OtherSymptoms) > 1:
-		return protocol.Refuse("contradiction", "“无症状”不能和其他症状同时填写").OnField("symptoms")
+		return protocol.Refuse("contradiction", symptomsContradict).OnField("symptoms")
 	case in.Details != "" && !in.hasSideEffect(Diabetes) && in.Complication != "yes":
-		return protocol.Refuse("contradiction", "填写了说明，请在不良反应或并发症中选“有”").OnField("details")
+		return protocol.Refuse("contradiction", detailsContradict).OnField("details")
 	case in.ReadingsOf != "" && in.ReadingsOf != in.Date:
 		return protocol.Refuse("readings-of-today", "表中带入了今天的读数。其他日期的随访请用“补录既往随访”").OnField("date")
 	}

@@ -45,15 +45,25 @@ var readingItems = map[string]offlineform.Reading{
 	"offScale":      offlineform.Glucose,
 }
 
-// quickItems are asked at every visit, so a phone shows them as buttons.
-var quickItems = []string{"adherence", "sideEffect", "complication", "hypoglycaemia"}
+// normalAnswers are those of the items that are asked at every visit, which a phone shows as buttons.
+var normalAnswers = map[string]string{"adherence": "regular", "sideEffect": "no", "complication": "no", "hypoglycaemia": "none"}
+
+// itemConditions are the contradictions of VisitInput.Check, as data.
+var itemConditions = map[string]*offlineform.Condition{
+	"otherSymptoms": {Not: "symptoms=none", Words: symptomsContradict},
+	"details": {
+		AnyOf: []string{"sideEffect=yes", "complication=yes", "hypoglycaemia=occasional", "hypoglycaemia=frequent"},
+		Words: detailsContradict,
+	},
+}
 
 // screenedItems are the texts that findDangers screens.
 var screenedItems = []string{"otherSymptoms", "otherSigns", "details", "referralReason"}
 
 func (i item) control() offlineform.Control {
 	c := offlineform.Control{Field: i.Field, Low: i.low, High: i.high, Reading: readingItems[i.Name]}
-	c.Optional, c.Quick, c.Screened = true, slices.Contains(quickItems, i.Name), slices.Contains(screenedItems, i.Name)
+	c.Normal, c.Condition = normalAnswers[i.Name], itemConditions[i.Name]
+	c.Optional, c.Quick, c.Screened = true, c.Normal != "", slices.Contains(screenedItems, i.Name)
 	if i.Type == "" {
 		c.MaxLength = maxText
 	}
@@ -75,7 +85,7 @@ func offlineForm() offlineform.Form {
 		}
 	}
 	symptoms := offlineform.Checkboxes(choices("symptoms", "症状", nil))
-	symptoms.Exclusive = "none"
+	symptoms.Exclusive, symptoms.Normal = "none", "none"
 	dangers := offlineform.Checkboxes(choices("dangerSigns", "危险征象（有任何一项须立即转诊）", nil))
 	drugs := []offlineform.Control{
 		text("drug", "药物名称", "").control(), text("dose", "每次剂量", "").control(), text("frequency", "用药频次", "").control(),
@@ -88,7 +98,8 @@ func offlineForm() offlineform.Form {
 		Action:   "followup.visit",
 		Groups: []offlineform.Group{
 			{Controls: controls["signs"]},
-			{Controls: append([]offlineform.Control{dangers, symptoms}, controls["response"]...)},
+			{Controls: []offlineform.Control{dangers}},
+			{Title: "症状和用药反应，逐项填写", Folded: true, Controls: append([]offlineform.Control{symptoms}, controls["response"]...)},
 			{Title: "用药情况", Rows: maxDrugs, Controls: drugs},
 			{Title: "目前生活方式", Folded: true, Controls: controls["habits"]},
 			{Title: "下次随访目标", Folded: true, Controls: controls["goals"]},

@@ -48,6 +48,7 @@ var heldTask = care.TaskType{
 	Label:      "入户记录待处理",
 	For:        care.Roles(care.Doctor),
 	Paths:      []string{heldPath + "{entry}"},
+	ListPath:   heldListPath,
 	Grade:      care.GradeCallBack,
 	Lower:      care.AlarmIfUrgent,
 	Within:     3 * 24 * time.Hour,

@@ -16,6 +16,8 @@ type fileInput struct {
 	Entry   care.ID               `json:"entry"`
 	Visited time.Time             `json:"visited,omitzero"`
 	Values  map[string]fieldInput `json:"values,omitempty"`
+
+	AsArrived bool `json:"asArrived,omitzero"` // in place of Visited and Values
 }
 
 type fieldInput struct {
@@ -56,14 +58,21 @@ func fileHeld(d *care.Deed, in fileInput) error {
 	if form == nil {
 		return protocol.Refuse("no-form", "这种表单已停用，请另行录入")
 	}
-	if in.Visited.Before(h.Packed.Truncate(time.Minute)) || in.Visited.After(h.Received) {
+	visited, typed := in.Visited, in.typed()
+	if in.AsArrived {
+		if h.Reason != AccountChanged || h.Version != form.Version() {
+			return protocol.Refuse("needs-review", "这条记录须打开后逐项核对")
+		}
+		visited, typed = h.Visited, h.typed()
+	}
+	if visited.Before(h.Packed.Truncate(time.Minute)) || visited.After(h.Received) {
 		const words = "入户时间应在 %s 至 %s 之间"
 		return protocol.Refuse("bad-time", words, screen.Stamp(h.Packed), screen.Stamp(h.Received)).OnField("visited")
 	}
-	if missing := form.Missing(in.typed()); missing != "" {
+	if missing := form.Missing(typed); missing != "" {
 		return protocol.Refuse("field-missing", "请填写这一项").OnField(fieldName(missing))
 	}
-	alarmed, err := h.alarmCovers(d, in.Entry, in.typed())
+	alarmed, err := h.alarmCovers(d, in.Entry, typed)
 	if err != nil {
 		return err
 	}
@@ -71,7 +80,7 @@ func fileHeld(d *care.Deed, in fileInput) error {
 	if err != nil {
 		return err
 	}
-	err = d.RunForm(form.Action, form.Input(h.Person, in.Visited, in.typed()), in.Visited)
+	err = d.RunForm(form.Action, form.Input(h.Person, visited, typed), visited)
 	if err != nil {
 		return atFieldName(err)
 	}

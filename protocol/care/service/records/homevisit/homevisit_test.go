@@ -61,14 +61,14 @@ func TestThoseDueAreTickedAmongTheirHouseholds(t *testing.T) {
 	v.register("p1", "7", true)
 	v.register("p2", "7", false)
 	v.register("p3", "8", false)
-	v.register("p4", "9", true)
-	v.register("p5", "9", true)
+	v.register("p4", "10", true)
+	v.register("p5", "10", true)
 	v.station.Seed(care.ConsentRef("p5", care.ConsentHealth), "p5", &care.Consent{Person: "p5", Purpose: care.ConsentHealth})
 	v.Settle()
 	if got := v.picked(nil); got != "| p1* p2| p4*" {
 		t.Errorf("by default: %s", got)
 	}
-	if got := v.picked(form{"q": "居民p3", "changed": true, "chosen": []string{"p2"}}); got != "| p1 p2*| p3| p4" {
+	if got := v.picked(form{"q": "居民p3", "changed": true, "chosen": []string{"p2"}}); got != "| p3| p1 p2*| p4" {
 		t.Errorf("after a search: %s", got)
 	}
 	for n := range homevisit.MaxResidents {

@@ -66,7 +66,7 @@ type Household[T any] struct {
 func byHousehold[T interface{ dweller() Dweller }](people []T) (out []Household[T]) {
 	people = sorting.SortedStableFunc(slices.Values(people), func(a, b T) int {
 		x, y := a.dweller(), b.dweller()
-		return cmp.Or(cmp.Compare(x.Group, y.Group), cmp.Compare(x.Household, y.Household), y.Age-x.Age, cmp.Compare(x.ID, y.ID))
+		return cmp.Or(sorting.Natural(x.Group, y.Group), sorting.Natural(x.Household, y.Household), y.Age-x.Age, cmp.Compare(x.ID, y.ID))
 	})
 	for _, p := range people {
 		d := p.dweller()
@@ -97,8 +97,22 @@ func pickPage(l *care.Look, in pickInput) (PickPage, error) {
 	for _, c := range listed {
 		l.Listed(c.ID)
 	}
-	page.Households = byHousehold(listed)
+	found, others := splitFound(listed)
+	page.Households = append(byHousehold(found), byHousehold(others)...)
 	return page, nil
+}
+
+// splitFound sets apart those whom the search found, with their households.
+func splitFound(listed []Candidate) (found, others []Candidate) {
+	for _, c := range listed {
+		foundAtHome := func(m Candidate) bool { return m.matches && m.Household == c.Household && m.Group == c.Group }
+		if c.matches || c.Household != "" && slices.ContainsFunc(listed, foundAtHome) {
+			found = append(found, c)
+		} else {
+			others = append(others, c)
+		}
+	}
+	return found, others
 }
 
 // shortlist is in the order in which a long list keeps people.

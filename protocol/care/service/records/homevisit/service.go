@@ -26,8 +26,9 @@ const (
 const (
 	fileAction protocol.ActionName = "homevisit.file"
 
-	heldPath = "/homevisit/held/"
-	notePath = "/homevisit/note/"
+	heldListPath = "/homevisit/held"
+	heldPath     = heldListPath + "/"
+	notePath     = "/homevisit/note/"
 )
 
 // Ports says what the actions of other services' forms write, and what residents agree to.
@@ -47,11 +48,15 @@ func Service(ports Ports) care.Service {
 	}
 	hold := action(HoldAction, "保留入户记录", "")
 	hold.Roles, hold.Place = system, care.InCounty
+	file := action(fileAction, "入户记录入档", "")
+	file.Batched = true
 	view := func(name protocol.ActionName, roles []care.Role) care.View {
 		return care.View{Name: name, Roles: roles, Purpose: care.ForCare, Place: care.InCounty}
 	}
 	pick, resident := view("homevisit.pick", doctor), view(ResidentView, doctor)
 	pick.Personal, resident.Personal = true, true
+	list := recordView("homevisit.held-list")
+	list.Roles = doctor
 	return care.Service{
 		Name:    "homevisit",
 		Title:   "入户随访",
@@ -61,7 +66,7 @@ func Service(ports Ports) care.Service {
 			care.Do(action("homevisit.note", "入户备注", care.ConsentHealth), writeNote),
 			care.Do(action("homevisit.absent", "记录入户未遇", care.ConsentHealth), writeAbsence),
 			care.Do(hold, holdEntry),
-			care.Do(action(fileAction, "入户记录入档", ""), fileHeld),
+			care.Do(file, fileHeld),
 			care.Do(action("homevisit.discard", "入户记录不入档", ""), discardHeld),
 		},
 		Views: []care.View{
@@ -70,6 +75,7 @@ func Service(ports Ports) care.Service {
 			care.Show(resident, residentOf),
 			care.Show(view(PrepareView, system), prepare),
 			care.Show(view(DecisionView, system), decided),
+			care.Show(list, heldList),
 			care.Show(recordView("homevisit.held"), heldPage),
 			care.Show(recordView("homevisit.read"), notePage),
 		},
@@ -101,6 +107,12 @@ func pages() []care.Page {
 		Template: "homevisit/pick",
 		Title:    "入户随访",
 		Entry:    &care.Entry{Icon: "house", Label: "入户随访", Order: 33},
+	}, {
+		Path:     heldListPath,
+		Channels: "desk,portal",
+		View:     "homevisit.held-list",
+		Template: "homevisit/held-list",
+		Title:    "待处理的入户记录",
 	}, {
 		Path:     heldPath + "{entry}",
 		Channels: "desk,portal",
