@@ -177,7 +177,7 @@ func TestAHomeVisitOverHTTPSInFirefoxAndWebKit(t *testing.T) {
 func (p *phone) visitHome(noSignal *atomic.Bool) {
 	p.t.Log(p.value("navigator.userAgent"))
 	p.withPassword("#pack")
-	p.until("document.querySelector('[data-person=p1]')")
+	p.until("document.querySelector('[data-person=p1], #unlock:not([hidden])')") // locked, if the browser passes no key on
 	noSignal.Store(true)
 	p.open("/round/")
 	p.says("下载名单时的登录密码")
