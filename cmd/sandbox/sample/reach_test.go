@@ -35,7 +35,7 @@ func checkReach(t *testing.T, h *history) {
 	check(t, (&payment.Aggregator{Store: h.county.store, Synced: synced}).CatchUp(h.ctx))
 	check(t, serviceregistry.DashboardAggregator(h.county.store).CatchUp(h.ctx))
 	figures := []string{
-		"/dashboard", "/followup/rates", "/feedback/figures", "/payment/month", "/payment/revenue", "/payment/closes",
+		"/dashboard", "/followup/rates", "/feedback/figures", "/payment/month", "/payment/revenue", "/payment/till",
 	}
 	for _, role := range care.LocalRoles {
 		who := h.employ(role, "c2")
@@ -53,7 +53,7 @@ func checkReach(t *testing.T, h *history) {
 				if err != nil {
 					t.Errorf("%s %s: %v", role, p.Path, err)
 				}
-				if slices.Contains(figures, p.Path) {
+				if ownTill := p.Path == "/payment/till" && role != care.Finance; !ownTill && slices.Contains(figures, p.Path) {
 					shown, err := json.Marshal(body)
 					check(t, err)
 					if strings.Contains(string(shown), "竹溪村") || !strings.Contains(string(shown), "青石村") {

@@ -24,8 +24,7 @@ var daily = map[Post][]string{
 		"/medicine", "/payment/till", "/prescription/reviewed",
 	},
 	{care.Finance, care.Portal}: {
-		"/payment/statements", "/payment/differences", "/payment/closes", "/payment/orders",
-		"/payment/month", "/payment/claims", "/payment/codes", "/payment/till",
+		"/payment/statements", "/payment/till", "/payment/orders", "/payment/month", "/payment/claims", "/payment/codes",
 	},
 	{care.Supervisor, care.Portal}: {
 		"/dashboard", "/dashboard/findings", "/safety", "/identity/emergencies",

@@ -57,7 +57,7 @@ func TestAnEmergencyVisitOnASmallScreenInBrowser(t *testing.T) {
 	shows(t, d.text("main"), "收款码（元） 3.00", "医保终端（元） 7.00", "!现金（元）")
 
 	d.open("/")
-	shows(t, d.text("main"), "!本人未日结笔数")
+	shows(t, d.text("main"), "!未日结")
 	shows(t, d.text(".side"), "!体检")
 	d.typeIn("[name=entry]", "体检")
 	d.untilText(".side", "在居民档案的“检查申请”里开单")

@@ -39,7 +39,7 @@ var tills = care.Commitments{
 		if t.Entries == 0 || err != nil {
 			return nil, err
 		}
-		return &care.Commitment{Staff: t.By, Path: "/payment/closes", Settle: func(care.Ending) care.Settlement {
+		return &care.Commitment{Staff: t.By, Path: tillPath, Settle: func(care.Ending) care.Settlement {
 			return care.Settlement{To: care.Finance, Words: "收款人已离岗，还有现金没有日结。请清点并接收"}
 		}}, nil
 	},

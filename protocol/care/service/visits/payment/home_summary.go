@@ -49,7 +49,7 @@ func keyFigures(l *care.Look) (out parts.KeyFigures, _ error) {
 	const claimNote = "统筹、个人账户和医保终端"
 	out.Items = []parts.KeyFigure{
 		today.keyFigure(netTaken, "今日净收款", "已减退款，不含医保；每分钟更新"),
-		{Label: "各站未日结现金", Value: yuan(cash), Unit: "元", Path: "/payment/closes"},
+		{Label: "各站未日结现金", Value: yuan(cash), Unit: "元", Path: tillPath},
 		today.keyFigure(claimed, "今日医保应收", claimNote),
 		month.keyFigure(claimed, "本月医保应收", claimNote),
 	}

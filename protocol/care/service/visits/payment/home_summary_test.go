@@ -95,15 +95,23 @@ func TestStaffDoNotReadAdviceForThePayer(t *testing.T) {
 	}
 }
 
-func TestFinancesOwnTillIsLabelledAsSuch(t *testing.T) {
+func TestTheTillCountsAsWorkOnlyFromTheNextDay(t *testing.T) {
 	f := setUp(t)
-	f.v01.Do(doctor, "payment.tender", TenderInput{Order: order, Shown: 1000, Paid: "cash"})
-	f.Settle()
-	f.county.Look(func(r protocol.Reader) error {
-		counts, err := workCounts(care.NewLook(r, officer))
-		if got := counts[0]; got.Label != "本人未日结笔数" || got.Count != 0 {
-			t.Errorf("got %+v", got)
-		}
-		return err
-	})
+	expect := func(want int) {
+		t.Helper()
+		f.v01.Look(func(r protocol.Reader) error {
+			counts, err := workCounts(care.NewLook(r, doctor))
+			if len(counts) != want || want > 0 && counts[0].Count != 1 {
+				t.Errorf("got %+v, want %d", counts, want)
+			}
+			return err
+		})
+	}
+	f.v01.Do(doctor, "payment.tender", TenderInput{Order: order, Shown: 1000, Paid: "cash", Amount: "3"})
+	f.v01.Do(doctor, "payment.tender", TenderInput{Order: order, Shown: 700, Paid: "cash"})
+	expect(0)
+	f.Advance(24 * time.Hour)
+	expect(1)
+	f.v01.Do(doctor, "payment.close-till", Count{Entries: 2, Counted: "10"})
+	expect(0)
 }

@@ -74,7 +74,7 @@ func TestOrdersAreFoundByDayPlaceMethodNameAndNumber(t *testing.T) {
 		for name := range values {
 			in[name] = values.Get(name)
 		}
-		if got := caretest.Show[payment.ListPage](county, accountant, "payment.orders", in).Table.Controls.Totals[0].Value; got != want {
+		if got := caretest.Show[payment.Tables](county, accountant, "payment.orders", in)[0].Controls.Totals[0].Value; got != want {
 			t.Errorf("%q finds %s orders, want %s", filters, got, want)
 		}
 	}
@@ -96,7 +96,7 @@ func TestOrdersListARefundOnItsOwnDay(t *testing.T) {
 	}
 	day := then.In(care.Zone).Format(time.DateOnly)
 	in := map[string]any{"from": day, "to": day, "place": "v01", "total": true}
-	rows := caretest.Show[payment.ListPage](county, accountant, "payment.orders", in).Table.Rows
+	rows := caretest.Show[payment.Tables](county, accountant, "payment.orders", in)[0].Rows
 	if len(rows) != 1 || rows[0].Cells[4].Text != "-3.00" {
 		t.Errorf("the day of the refund lists %v", rows)
 	}
@@ -144,7 +144,10 @@ func TestAListIsSearchedPagedExportedAndPrinted(t *testing.T) {
 		b.Press(".list-filters .buttons button")
 		b.Press("main [role=alert] [href='/payment/orders']")
 
-		b.Open("/payment/statements")
+		b.Open("/payment/closes")
+		b.Check("tills", "暂无待日结现金", "All cash is closed")
+		b.Open("/payment/differences")
+		b.Check("reconciliation", "没有待处理的差异", "Daily reconciliation")
 		webtest.Eval[bool](t, b.Tab, `document.querySelector("#f-q-list").focus(), document.activeElement.value = "typed", true`)
 		day := map[screen.Lang]string{screen.Chinese: "2029-01-05", screen.English: "2029-01-06"}[lang]
 		sites.County.Seed(protocol.Ref{Kind: payment.KindStatement, ID: care.ID(day)}, "", &payment.Statement{Day: day, Method: billing.PayWeChat})

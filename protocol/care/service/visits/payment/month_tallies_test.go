@@ -97,9 +97,9 @@ func TestFinanceListsTotalTheirRows(t *testing.T) {
 		}
 	}
 	for _, table := range slices.Concat(
-		caretest.Show[Tables](f.county, officer, "payment.closes", nil),
-		caretest.Show[Tables](f.county, officer, "payment.differences", nil),
-		Tables{caretest.Show[ListPage](f.county, officer, "payment.statements", nil).Table},
+		caretest.Show[TillPage](f.county, officer, "payment.till", nil).Everybody,
+		caretest.Show[ReconciliationPage](f.county, officer, "payment.differences", nil).Tables,
+		caretest.Show[ReconciliationPage](f.county, officer, "payment.differences", map[string]any{"of": "done"}).Tables,
 	) {
 		if got := fmt.Sprint(table.Controls.Totals); len(table.Rows) != 3 || !strings.Contains(got, " 6.00") {
 			t.Errorf("%s has %d rows and the totals %s", table.Caption, len(table.Rows), got)

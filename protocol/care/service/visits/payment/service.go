@@ -167,12 +167,10 @@ func (b Books) views() []care.View {
 		care.Show(view("payment.month-export", officer), exportMonth),
 		care.Show(priced("payment.debts", care.View{Roles: billing.Cashiers}), b.debtsPage),
 		care.Show(priced("payment.orders", officer), b.ordersPage),
-		care.Show(view("payment.statements", officer), statementsPage),
-		care.Show(view("payment.differences", officer), differencesPage),
+		care.Show(view("payment.differences", officer), reconciliationPage),
 		care.Show(priced("payment.difference", officer), b.differencePage),
 		care.Show(view("payment.filings", coder), filingsPage),
 		care.Show(view("payment.filing", coder), filingPage),
-		care.Show(view("payment.closes", officer), closesPage),
 		care.Show(view(ViewCodes, coder), codesPage),
 		care.Show(view("payment.code-entry", coder), codePage),
 	}
@@ -213,13 +211,13 @@ func pages() []care.Page {
 		entry(page("desk", "/debts", "debts", "tables", "欠款和待结算", tillPath), "hourglass", "", 48, "", care.Cashier),
 		page("portal", "/debts", "debts", "tables", "欠款和待结算", tillPath),
 		entry(page("portal", "/till", "till", "till", "现金日结", ""), "wallet", "清点现金并交账", 54, "", care.Pharmacist, care.Finance),
-		entry(page("portal", "/orders", "orders", "orders", "缴费订单", ""), "receipt", "查询和退款", 50, ""),
-		entry(page("portal", "/statements", "statements", "statements", "每日对账", "", KindStatement), "list-checks", "", 51, ""),
-		entry(page("portal", "/differences", "differences", "tables", "对账差异", ""), "triangle-alert", "", 52, ""),
-		page("portal", "/differences/{difference}", "difference", "difference", "处理对账差异", "/payment/differences"),
+		page("portal", "/closes", "till", "till", "现金日结", ""),
+		entry(page("portal", "/orders", "orders", "tables", "缴费订单", ""), "receipt", "查询和退款", 50, ""),
+		entry(page("portal", "/statements", "differences", "statements", "每日对账", "", KindStatement), "list-checks", "", 51, ""),
+		page("portal", "/differences", "differences", "statements", "每日对账", "", KindStatement),
+		page("portal", "/differences/{difference}", "difference", "difference", "处理对账差异", statementsPath),
 		entry(page("portal", "/codes", "codes", "codes", "医保对码", ""), "shield-check", "", 55, ""),
 		page("portal", "/codes/{entry}", "code-entry", "code-entry", "医保对码", CodesPath),
-		entry(page("portal", "/closes", "closes", "tables", "各站现金", ""), "building-2", "", 53, ""),
 	}
 }
 

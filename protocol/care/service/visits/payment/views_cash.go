@@ -59,9 +59,24 @@ type TillPage struct {
 	Entries screen.Table
 
 	Uncharged int // today's visits at this station, for its doctors
+
+	Everybody Tables // for finance staff in the county: the open tills and the closes
 }
 
-func tillPage(l *care.Look, in list.Query) (TillPage, error) {
+func tillPage(l *care.Look, in closesInput) (p TillPage, err error) {
+	if l.Actor.Role != care.Finance || l.Site() != protocol.County {
+		return ownTill(l, in.Query)
+	}
+	if in.Close == "" {
+		if p, err = ownTill(l, in.Query); err != nil {
+			return p, err
+		}
+	}
+	p.Everybody, err = allTills(l, in)
+	return p, err
+}
+
+func ownTill(l *care.Look, in list.Query) (TillPage, error) {
 	t, err := care.ReadOrNone(l, billing.TillKind, billing.TillRef(l.Site(), l.Actor.ID).ID)
 	if err != nil {
 		return TillPage{}, err
@@ -218,6 +233,9 @@ func closeTables(l *care.Look, cashier care.ID, in closesInput, path string) (Ta
 			{Label: "收入合计", Total: true, Value: func(c *row) any { return c.Value.Takings.Revenue() }},
 		},
 	}
+	if cashier == "" { // the page's main list is the viewer's own entries
+		closes.Name = "closes"
+	}
 	newest, more, err := care.First(l, CloseKind, q, 1)
 	if err != nil {
 		return nil, err
@@ -251,8 +269,8 @@ func balanceMark(balanced bool) *screen.Mark {
 	return &screen.Mark{Kind: screen.Warn, Text: "有差异"}
 }
 
-func closesPage(l *care.Look, in closesInput) (Tables, error) {
-	closed, err := closeTables(l, "", in, "/payment/closes")
+func allTills(l *care.Look, in closesInput) (Tables, error) {
+	closed, err := closeTables(l, "", in, tillPath)
 	if err != nil {
 		return nil, err
 	}
@@ -261,7 +279,7 @@ func closesPage(l *care.Look, in closesInput) (Tables, error) {
 	}
 	type row = care.Found[billing.Till]
 	open, err := list.List[row]{
-		Name: "open", Title: "待日结现金", Empty: "暂无待日结现金", Path: "/payment/closes", Rows: care.Each(l, billing.TillKind, openTills),
+		Name: "open", Title: "待日结现金", Empty: "暂无待日结现金", Path: tillPath, Rows: care.Each(l, billing.TillKind, openTills),
 		Columns: []list.Column[row]{
 			{Label: "首笔时间", Value: func(t *row) any { return t.Value.Since }},
 			{Label: "收款人", Value: func(t *row) any { return cashierName(l, t.Value.Site, t.Value.By) }},
@@ -272,15 +290,21 @@ func closesPage(l *care.Look, in closesInput) (Tables, error) {
 	return append(Tables{open}, closed...), err
 }
 
-func workCounts(l *care.Look) ([]care.Count, error) {
+// workCounts counts a till only once it is left open from an earlier day.
+func workCounts(l *care.Look) (out []care.Count, _ error) {
 	if !billing.IsCashier(l.Actor, l.Site()) {
 		return nil, nil
 	}
 	till, err := care.ReadOrNone(l, billing.TillKind, billing.TillRef(l.Site(), l.Actor.ID).ID)
-	out := []care.Count{{Label: "本人未日结笔数", Icon: "wallet", Path: "/payment/till", Count: till.Entries}}
-	if err != nil || l.Actor.Role != care.Finance {
-		return out, err
+	if err != nil {
+		return nil, err
+	}
+	if till.Entries > 0 && till.Since.Before(care.Midnight(l)) {
+		out = append(out, care.Count{Label: "以前的现金未日结", Icon: "wallet", Path: tillPath, Count: 1})
+	}
+	if l.Actor.Role != care.Finance {
+		return out, nil
 	}
 	n, err := care.Tally(l, differencesIn(differenceOpen))
-	return append(out, care.Count{Label: "对账差异", Icon: "triangle-alert", Path: "/payment/differences", Count: n}), err
+	return append(out, care.Count{Label: "对账差异", Icon: "triangle-alert", Path: statementsPath, Count: n}), err
 }

@@ -11,16 +11,34 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
-// ListPage is a list below a form with one field.
-type ListPage struct {
-	Field screen.Field
-	Table screen.Table
+const statementsPath = "/payment/statements"
+
+// ReconciliationPage has the open differences above the providers' statements, or else the resolved differences.
+type ReconciliationPage struct {
+	Resolved bool
+	Tables   Tables
+	Day      *screen.Field // to reconcile again
 }
 
-func statementsPage(l *care.Look, in list.Query) (ListPage, error) {
+// reconciliationPage leaves out the statements, which are the whole county's, for a township's finance staff.
+func reconciliationPage(l *care.Look, in list.Query) (p ReconciliationPage, err error) {
+	open := differenceList(l, differenceOpen, "待处理的差异", "没有待处理的差异")
+	switch p.Resolved = in.List == differenceDone; {
+	case p.Resolved:
+		p.Tables, err = list.ShowAll(l, in, differenceList(l, differenceDone, "最近处理的差异", "暂无已处理的差异").Show)
+	case care.ActsForCounty(l):
+		p.Day = &screen.Field{Name: "day", Label: "账单日", Hint: "每天自动对账；要重对某一天，请填日期", Type: "date", Width: 12}
+		p.Tables, err = list.ShowAll(l, in, open.Show, statementList(l).Show)
+	default:
+		p.Tables, err = list.ShowAll(l, in, open.Show)
+	}
+	return p, err
+}
+
+func statementList(l *care.Look) list.List[care.Found[Statement]] {
 	type row = care.Found[Statement]
-	t, err := list.List[row]{
-		Title: "每日对账", Empty: "暂无对账结果，渠道账单次日才有", Path: "/payment/statements", History: true,
+	return list.List[row]{
+		Title: "每日对账", Empty: "暂无对账结果，渠道账单次日才有", Path: statementsPath, History: true,
 		Rows: care.Each(l, StatementKind, AllStatements.NewestFirst()),
 		Columns: []list.Column[row]{
 			{Label: "账单日", Value: func(s *row) any { return s.Value.Day }},
@@ -39,9 +57,7 @@ func statementsPage(l *care.Look, in list.Query) (ListPage, error) {
 				return c
 			}},
 		},
-	}.Show(l, in)
-	day := screen.Field{Name: "day", Label: "账单日", Hint: "每天自动对账；要重对某一天，请填日期", Type: "date", Width: 12}
-	return ListPage{day, t}, err
+	}
 }
 
 func differencesIn(state string) protocol.Query {
@@ -50,11 +66,11 @@ func differencesIn(state string) protocol.Query {
 	return q
 }
 
-func differencesPage(l *care.Look, in list.Query) (Tables, error) {
+func differenceList(l *care.Look, state, title, empty string) list.List[care.Found[Difference]] {
 	type row = care.Found[Difference]
-	open := list.List[row]{
-		Title: "待处理的差异", Empty: "没有待处理的差异", Path: "/payment/differences", History: true,
-		Rows: care.Each(l, DifferenceKind, differencesIn(differenceOpen)),
+	return list.List[row]{
+		Name: state, Title: title, Empty: empty, Path: statementsPath, History: true,
+		Rows: care.Each(l, DifferenceKind, differencesIn(state)),
 		Columns: []list.Column[row]{
 			{Label: "差异类型", Value: func(f *row) any {
 				return screen.Cell{Text: differenceTexts[f.Value.Type].Title, Href: "/payment/differences/" + string(f.Ref.ID)}
@@ -66,10 +82,6 @@ func differencesPage(l *care.Look, in list.Query) (Tables, error) {
 			{Label: "核对数（元）", Total: true, Value: func(f *row) any { return f.Value.Theirs }},
 		},
 	}
-	done := open
-	done.Name, done.Title, done.Empty = "done", "最近处理的差异", "暂无已处理的差异"
-	done.Rows = care.Each(l, DifferenceKind, differencesIn(differenceDone))
-	return list.ShowAll(l, in, open.Show, done.Show)
 }
 
 // DifferencePage is one difference with the form that resolves it.

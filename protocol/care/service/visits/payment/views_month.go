@@ -212,7 +212,7 @@ func (e *entryRow) fill(r protocol.Reader) error {
 	e.document, e.title = orderLink(care.ShowPaperCode(orderNumber(r, e.source)), e.source), order.Title
 	switch about := care.OrderSource(e.source); about.Kind {
 	case KindClose:
-		e.document = screen.Cell{Text: "现金日结", Href: "/payment/closes?close=" + string(about.ID)}
+		e.document = screen.Cell{Text: "现金日结", Href: tillPath + "?close=" + string(about.ID)}
 	case billing.KindBill:
 		e.title = "门诊费用" // a bill can be sold and paid before it has an order
 	}

@@ -89,17 +89,17 @@ func (in *searchInput) filters(places map[care.ID]string) []screen.Field {
 	}
 }
 
-func (b Books) ordersPage(l *care.Look, in searchInput) (ListPage, error) {
+func (b Books) ordersPage(l *care.Look, in searchInput) (Tables, error) {
 	in.Search = cmp.Or(in.Search, in.Number)
 	q, err := in.query(l)
 	if err != nil {
-		return ListPage{}, err
+		return nil, err
 	}
 	places := map[care.ID]string{}
 	in.stations = map[protocol.Site]care.ID{}
 	for o, err := range care.Each(l, care.OrganisationKind, care.AllOrganisations) {
 		if err != nil {
-			return ListPage{}, err
+			return nil, err
 		}
 		places[o.Ref.ID] = o.Value.Name
 		if site := o.Value.Site; site != "" && site != protocol.County {
@@ -114,7 +114,7 @@ func (b Books) ordersPage(l *care.Look, in searchInput) (ListPage, error) {
 			return orderRow{Found: care.Found[billing.Order]{Record: d.Record, Value: billing.Order{At: d.Value.At}}, debt: true}, true
 		})
 		if err != nil {
-			return ListPage{}, err
+			return nil, err
 		}
 		rows = list.Join(unpaid, rows, ordersMovedIn(l, days))
 	}
@@ -157,7 +157,7 @@ func (b Books) ordersPage(l *care.Look, in searchInput) (ListPage, error) {
 			{Label: "机构", Value: func(o *orderRow) any { return places[o.invoice.Payee] }},
 		},
 	}.Show(l, in.Query)
-	return ListPage{Table: t}, err
+	return Tables{t}, err
 }
 
 func orderLink(text string, order care.ID) screen.Cell {

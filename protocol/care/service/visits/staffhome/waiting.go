@@ -35,13 +35,11 @@ func (p *Page) Urgent() bool { return p.List.pressing }
 
 // Tiles is the counts above a station's patients. They include the tasks, if those stand further down.
 func (p *Page) Tiles() []screen.Tile {
-	// Unclosed cash waits all day, and the menu counts it.
-	queues := slices.DeleteFunc(slices.Clone(p.Counts.Items), func(t screen.Tile) bool { return t.Href == "/payment/till" })
 	if p.List.Own == 0 || p.Urgent() {
-		return queues
+		return p.Counts.Items
 	}
 	tasks := screen.Tile{Label: p.Counts.Label, Icon: "clipboard-list", Href: "#tasks", Count: p.List.Own}
-	return append([]screen.Tile{tasks}, queues...)
+	return append([]screen.Tile{tasks}, p.Counts.Items...)
 }
 
 // Finished is the visits that are folded away, or nil.

@@ -111,7 +111,7 @@ func TestFinanceFindsAStationsDebtOnce(t *testing.T) {
 		}
 		for to, want := range map[string]int{"": 1, "2020-01-01": 0} {
 			in := map[string]string{"q": debts[0].Cells[0].Text, "to": to}
-			if got := caretest.Show[payment.ListPage](v.County, finance, "payment.orders", in).Table.Rows; len(got) != want {
+			if got := caretest.Show[payment.Tables](v.County, finance, "payment.orders", in)[0].Rows; len(got) != want {
 				t.Errorf("%s: %v finds %v", slip.Paid, in, got)
 			}
 		}
