@@ -199,7 +199,7 @@ func (r *run) explore(v *visit, d dice) {
 
 // office begins at an entry of somebody's menu, or at one of their tasks.
 func (r *run) office(d dice) {
-	starts := []start{{user{pharmacist, r.county()}, stockPath + "?place=v01", 3}}
+	starts := []start{{user{pharmacist, r.county()}, "/prescription/receiving?place=v01", 3}}
 	for _, l := range r.lots {
 		if i := slices.IndexFunc(r.cashiers(), func(u user) bool { return placeOf(u) == l.place }); l.stopped {
 			starts = append(starts, start{r.cashiers()[i], stockPath + "/" + l.medicine, 10})
@@ -215,7 +215,8 @@ func (r *run) office(d dice) {
 			starts = append(starts, start{u, "/prescription/appraisals", 20})
 		}
 		if r.explorable(u, stockPath) {
-			starts = append(starts, start{u, stockPath + "?place=" + placeOf(u), 5})
+			starts = append(starts, start{u, stockPath + "?place=" + placeOf(u), 5},
+				start{u, "/prescription/receiving", 3}, start{u, "/prescription/stocktake", 3})
 		}
 		for _, t := range r.tasksOf(u) {
 			starts = append(starts, start{u, t.Path, 5})

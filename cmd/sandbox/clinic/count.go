@@ -2,6 +2,7 @@ package clinic
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -208,12 +209,45 @@ func (r *run) countStock(e *event) {
 		m.lot.pieces -= m.pieces
 		r.receipts[e.get("receipt")] = movement{lot: m.lot} // two sites may both reverse it
 	case "prescription.stocktake":
-		packs, loose := number(e.get("counted")), e.get("countedPieces")
-		if loose == "" && packs > 0 { // the form says that they then stay
-			loose = e.get("pieces")
+		if e.get("medicine") != "" {
+			lot().count(e.get("counted"), e.get("countedPieces"), number(e.get("pieces")))
 		}
-		lot().pieces = packs*perPack + number(loose)
+		for _, c := range e.fields {
+			if line, shown := sheetLineOf(c); shown && c.value != "" {
+				loose := e.get(strings.TrimSuffix(c.name, "packs") + "pieces")
+				r.lotOf(e.get("place"), c.medicine(), line.batch).count(c.value, loose, line.loose)
+			}
+		}
 	}
+}
+
+func (l *lot) count(packs, loose string, shownLoose int) {
+	l.pieces = number(packs)*productOf(l.medicine).perPack + number(loose)
+	if loose == "" && number(packs) > 0 { // the form says that they then stay
+		l.pieces += shownLoose
+	}
+}
+
+// sheetLine is what a row of the count sheet shows.
+type sheetLine struct {
+	batch        string
+	packs, loose int
+}
+
+// sheetLineOf reads the row of a field for counted packs. Its balance reads 43 盒 4 片.
+func sheetLineOf(c *field) (line sheetLine, ok bool) {
+	if !strings.HasPrefix(c.attr("aria-label"), "实有数量") {
+		return line, false
+	}
+	for cell := range c.closest("data-medicine").all("td") {
+		switch cell.attr("data-label") {
+		case "批号":
+			line.batch = cell.text()
+		case "账面数量":
+			_, _ = fmt.Sscan(cell.text(), &line.packs, new(string), &line.loose) // most have no loose pieces
+		}
+	}
+	return line, true
 }
 
 // slip is what the model takes from a stored sale or return: its name, and the batches that staff are told to pick.

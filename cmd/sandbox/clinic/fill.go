@@ -51,6 +51,8 @@ func (r *run) fillPlainly(f *form, d dice) {
 		f.set("medicine", oneOf(d, "medicine", products...).id, "batch", fmt.Sprint("N", d.below("batch", 1e6)), "packs", "5")
 		f.set("expires", r.now.AddDate(0, 0, oneOf(d, "expires", 2, 100)).Format(time.DateOnly))
 		f.set("made", r.now.AddDate(-1, 0, 0).Format(time.DateOnly))
+	case "prescription.stocktake":
+		fillSheet(f, d)
 	case sendOrder:
 		f.set("medicine", oneOf(d, "medicine", products...).id, "packs", strconv.Itoa(1+d.below("packs", 4)))
 	case issueTransfer, answerTransfer:
@@ -85,9 +87,22 @@ func (r *run) fillPlainly(f *form, d dice) {
 	}
 }
 
+// fillSheet counts the first batch of a count sheet and some others, mostly a little short.
+func fillSheet(f *form, d dice) {
+	first := true
+	for _, c := range f.fields {
+		line, shown := sheetLineOf(c)
+		if d := d.roll(c.medicine() + line.batch); shown && (first || d.chance("counted", 30)) {
+			c.enter(strconv.Itoa(max(0, line.packs+oneOf(d, "packs", -5, -1, 0, 2))))
+			first = false
+		}
+	}
+}
+
 // vary changes a plain form as people do: another option, a part of a quantity or of an amount.
 func (r *run) vary(f *form, d dice) {
-	if slices.Contains(plainOnly, f.action) || !inScope(f.action) {
+	sheet := f.action == "prescription.stocktake" && f.get("medicine") == ""
+	if sheet || slices.Contains(plainOnly, f.action) || !inScope(f.action) {
 		return
 	}
 	defer keepMedicineOnChart(f)

@@ -110,7 +110,7 @@ func (d *day) receive() string {
 		for n := 1; m == paracetamol && n <= deliveredPacks; n++ {
 			delivery["codes"] += packCode(n) + "\n"
 		}
-		d.As(villageDoctor).Do("/prescription/stock", "prescription.stock-in", delivery)
+		d.As(villageDoctor).Do("/prescription/receiving", "prescription.stock-in", delivery)
 	}
 	return fmt.Sprintf("%d medicines, %d codes", len(dayDrugs), deliveredPacks)
 }

@@ -43,7 +43,7 @@ func TestBillInBrowser(t *testing.T) {
 	note, err := d.write(line(1, "苯磺酸氨氯地平片", 5, 5))
 	d.must(err)
 
-	d.open("/prescription/stock")
+	d.open("/prescription/receiving")
 	d.scan(packCode(1, 1), "新的药品")
 	d.scan(packCode(1, 2), "新的药品")
 	d.scan(packCode(2, 1), "已经入过库")
@@ -54,6 +54,7 @@ func TestBillInBrowser(t *testing.T) {
 	d.inspect("bill-receipt-search")
 	d.must(chromedp.Do(d.tab, chromedp.KeyEvent("\r", asTyped)))
 	d.until(`document.querySelector('[name=medicine]').value == 'amlodipine'`)
+	shows(t, d.text("#f-find"), "苯磺酸氨氯地平片")
 	for field, text := range map[string]string{"batch": "A7", "expires": "2032-06", "supplier": "示例医药公司", "cost": "4.10"} {
 		d.click("#f-" + field)
 		d.keys(text)

@@ -55,7 +55,7 @@ func TestAStationWithTwoNumbersChargesAndKeepsStock(t *testing.T) {
 	c := thirdStation(t)
 	c.registerShanbei()
 	c.certify()
-	shows(t, c.get(care.Desk, doctor, "/prescription/stock"), "/do/prescription.stock-in", `value="shanbei"`)
+	shows(t, c.get(care.Desk, doctor, "/prescription/receiving"), "/do/prescription.stock-in", `value="shanbei"`)
 	c.station.Do(doctor, "prescription.stock-in", map[string]any{
 		"place": "shanbei", "medicine": "amlodipine", "batch": "B1", "packs": 738, "expires": "2032-01",
 	})

@@ -108,7 +108,7 @@ func TestDeliveryInBrowser(t *testing.T) {
 	kiosk.follow("配送进度")
 
 	portal = r.serve(browser, r.county, care.Portal, dispenser)
-	portal.open("/prescription/stock")
+	portal.open("/prescription/receiving")
 	portal.submitWith("药品入库", "medicine", "amlodipine", "batch", "H1", "expires", "2032.6", "packs", "30")
 	portal.open("/prescription/shipments")
 	portal.judge("shipments")
@@ -141,8 +141,9 @@ func TestStockAndOfflineDispensingInBrowser(t *testing.T) {
 	r.station.Cut()
 
 	desk := r.serve(browser, r.station, care.Desk, villageDoctor)
-	desk.open("/prescription/stock")
+	desk.open("/prescription/receiving")
 	desk.submitWith("药品入库", "medicine", "amlodipine", "batch", "a1", "expires", "2030年2月", "packs", "１０")
+	desk.open("/prescription/stock")
 	desk.follow("amlodipine")
 	desk.judge("lots")
 	desk.submitWith("保存", "counted0", "8", "why0", "Damp")

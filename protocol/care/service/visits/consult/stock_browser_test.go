@@ -1,6 +1,7 @@
 package consult_test
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -15,8 +16,9 @@ func TestStockLedgerInBrowser(t *testing.T) {
 	r.station.Cut()
 	r.do(r.county, dispenser, "prescription.stock-in", form{"place": "v01", "medicine": "amlodipine", "codes": code})
 	desk := r.serve(browser, r.station, care.Desk, villageDoctor)
-	desk.open("/prescription/stock")
+	desk.open("/prescription/receiving")
 	desk.submitWith("药品入库", "medicine", "amlodipine", "codes", code)
+	desk.open("/prescription/stock")
 	desk.says("2032-06-30")
 	desk.follow("amlodipine")
 	desk.submitWith("停售这一批", "batch", "L5", "why-stop", "<b>Recall</b>")
@@ -71,7 +73,7 @@ func (s *userScreen) judgeAsItIs(name string) {
 func TestARepeatedDeliveryInBrowser(t *testing.T) {
 	r, browser := renewalInBrowser(t, renewalDocumented)
 	desk := r.serve(browser, r.station, care.Desk, villageDoctor)
-	desk.open("/prescription/stock")
+	desk.open("/prescription/receiving")
 	for range 2 {
 		desk.submitWith("药品入库", "medicine", "amlodipine", "batch", "L5", "expires", "2032-06", "packs", "10", "document", "XS1")
 	}
@@ -82,6 +84,31 @@ func TestARepeatedDeliveryInBrowser(t *testing.T) {
 	desk.submitWith("药品入库", "cost", "3.20")
 	desk.open("/prescription/stock/amlodipine")
 	desk.says("2032-06-30，20 盒")
+}
+
+func TestCountSheetInBrowser(t *testing.T) {
+	r, browser := renewalInBrowser(t, renewalDocumented)
+	receive := func(batch string) {
+		r.do(r.station, villageDoctor, "prescription.stock-in", form{
+			"place": "v01", "medicine": "amlodipine", "batch": batch, "batchConfirmed": batch, "expires": "2032-06", "packs": 10,
+		})
+	}
+	line := func(batch string, packs int) string {
+		return fmt.Sprintf("lines.amlodipine~%s~2032-06-30~%d~0.packs", batch, packs)
+	}
+	receive("A")
+	receive("B")
+	r.station.Cut()
+	desk := r.serve(browser, r.station, care.Desk, villageDoctor)
+	desk.open("/prescription/stock")
+	desk.follow("盘点")
+	receive("B")
+	desk.submitWith("保存", line("A", 10), "9", line("B", 10), "8")
+	desk.says("刚有变动，请重新清点")
+	desk.until(`[...document.querySelectorAll('[name$=".packs"]')].map((e) => e.value).join() == '9,'`)
+	desk.judgeAsItIs("count-moved")
+	desk.submitWith("保存", line("B", 20), "18")
+	desk.until(`/\s9\s[^]*\s18\s/.test(document.querySelector('main tbody').innerText)`)
 }
 
 func TestARepeatedRenewalInBrowser(t *testing.T) {
@@ -133,8 +160,9 @@ func TestStockTransferInBrowser(t *testing.T) {
 
 	r.station.Cut()
 	portal := r.serve(browser, r.county, care.Portal, dispenser)
-	portal.open("/prescription/stock")
+	portal.open("/prescription/receiving")
 	portal.submitWith("药品入库", "medicine", "amlodipine", "batch", "L5", "expires", "2032-06", "packs", "10", "cost", "3.20", "codes", code)
+	portal.open("/prescription/stock")
 	portal.follow("药品调拨")
 	portal.follow("调拨出库")
 	portal.until(`document.getElementById('f-lines.amlodipine.packs').value === '8'`)
@@ -143,7 +171,7 @@ func TestStockTransferInBrowser(t *testing.T) {
 	portal.submitWith("调拨出库", "lines.amlodipine.packs", "6")
 	portal.says("在途")
 	portal.judge("in-transit")
-	desk.open("/prescription/stock")
+	desk.open("/prescription/receiving")
 	desk.submitWith("药品入库", "medicine", "amlodipine", "batch", "L5", "expires", "2032-06", "packs", "2")
 	r.station.Restore()
 	r.Settle()

@@ -362,12 +362,12 @@ func TestBillPagesInBothLanguages(t *testing.T) {
 		{"prescription/checkout", "欠 19.80 元", v.Bill(note)},
 		{"prescription/sale", "欠 19.80 元", caretest.Show[SalePage](v.V01, Doctor, "prescription.sale", SaleInput{sale})},
 		{"prescription/sales", "23.60", caretest.Show[forms.ListPage](v.V01, Doctor, "prescription.sales", care.AboutPerson{Person: Granny})},
-		{"prescription/stock", "供货单位", caretest.Show[stock.ListPage](v.V01, Doctor, "prescription.stock", nil)},
+		{"prescription/receiving", "供货单位", caretest.Show[stock.DeliveryPage](v.V01, Doctor, "prescription.receiving", nil)},
 	} {
 		if page := pages.Show(show.template, show.body, screen.Chinese, screen.Mode{}); !strings.Contains(page, show.says) {
 			t.Errorf("%s does not say %s", show.template, show.says)
 		}
-		if show.template != "prescription/stock" { // it lists the names of all medicines
+		if show.template != "prescription/receiving" { // it lists the names of all medicines
 			caretest.OnlyEnglish(t, show.template, pages.Show(show.template, show.body, screen.English, screen.Mode{}), Untranslated+"|氯雷他定片")
 		}
 	}

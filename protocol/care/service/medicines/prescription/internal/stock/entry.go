@@ -73,12 +73,12 @@ func reachedPharmacy(r protocol.Reader, place care.ID) (Pharmacy, error) {
 }
 
 // suppliedPharmacy finds a place for which the user may book deliveries.
-func suppliedPharmacy(d *care.Deed, place care.ID) (Pharmacy, error) {
-	p, err := reachedPharmacy(d, place)
+func suppliedPharmacy(r protocol.Reader, who care.Actor, place care.ID) (Pharmacy, error) {
+	p, err := reachedPharmacy(r, place)
 	if err != nil {
 		return p, err
 	}
-	may, _, err := p.stockRights(d, d.Actor)
+	may, _, err := p.stockRights(r, who)
 	if err != nil {
 		return p, err
 	}
@@ -116,7 +116,7 @@ const maxSupplier = 60
 func stockIn() care.Action {
 	a := forms.AdminAction(ActStockIn, "药品入库", care.Everywhere, rx.CounterRoles...)
 	return care.Do(a, func(d *care.Deed, in StockDelivery) error {
-		p, err := suppliedPharmacy(d, in.Place)
+		p, err := suppliedPharmacy(d, d.Actor, in.Place)
 		if err != nil {
 			return err
 		}
@@ -283,60 +283,4 @@ func (r *Receipt) setCost(m *chart.Medicine, text string) error {
 	}
 	r.Cost = &cost
 	return nil
-}
-
-// Stocktake is the input of prescription.stocktake. Lot is the balance that the form showed.
-type Stocktake struct {
-	StockIn
-	Counted string `json:"counted" form:"int"`
-	Why     string `json:"why"`
-}
-
-// Check implements care.Checked.
-func (in Stocktake) Check() error { return forms.Reason{Why: in.Why}.Check() }
-
-// Recount is the whole input of prescription.stocktake: a batch's sealed packs and its loose pieces.
-type Recount struct {
-	Stocktake
-	Pieces        int    `json:"pieces,omitzero"`                    // that the form showed
-	CountedPieces string `json:"countedPieces,omitempty" form:"int"` // empty: as shown, or none if Counted is 0
-}
-
-func stocktake() care.Action {
-	a := forms.AdminAction("prescription.stocktake", "盘点或报损", care.Everywhere, rx.CounterRoles...)
-	return care.Do(a, func(d *care.Deed, in Recount) error {
-		p, err := FindPharmacy(d, in.Place)
-		if err != nil {
-			return err
-		}
-		if _, may, err := p.stockRights(d, d.Actor); !may || err != nil {
-			return cmp.Or(err, notOwnStock())
-		}
-		counted, err := normal.Int(in.Counted)
-		if err != nil || counted < 0 || counted > maxLotPacks {
-			return packsOutOfRange("counted")
-		}
-		pieces, given, ok := forms.CountAt([]string{in.CountedPieces}, 0)
-		if !ok {
-			return packsOutOfRange("countedPieces")
-		}
-		s, err := p.Shelf(d, in.Medicine)
-		if err != nil {
-			return err
-		}
-		lot := billing.SoldLot{Batch: in.Batch, Expires: in.Expires, Packs: in.Packs, Pieces: in.Pieces}
-		if !slices.ContainsFunc(s.Lots, func(l ShelfLot) bool { return l.SoldLot == lot }) {
-			return protocol.Refuse("stock-changed", "这一批的库存刚有变动，请重新盘点")
-		}
-		if !given && counted > 0 {
-			pieces = in.Pieces
-		}
-		lot.Packs, lot.Pieces = int(counted)-in.Packs, pieces-in.Pieces
-		m := Movement{Type: MovedCount, Why: in.Why, Lines: []MovementLine{s.line(lot, 0)}}
-		m.CountySeen = new(s.countyPart(&m.Lines[0]))
-		if counted == 0 && pieces == 0 && m.Lines[0].Quantity < 0 {
-			m.Type = MovedWriteOff
-		}
-		return p.post(d, d.NewID(), &m)
-	})
 }

@@ -54,7 +54,7 @@ func stockImport() care.Action {
 		if err != nil {
 			return err
 		}
-		p, err := suppliedPharmacy(d, delivery.Place)
+		p, err := suppliedPharmacy(d, d.Actor, delivery.Place)
 		if err != nil {
 			return err
 		}

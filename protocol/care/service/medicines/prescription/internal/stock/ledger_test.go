@@ -327,7 +327,7 @@ func TestTheNextReceiptKeepsTheSupplierAndTheDeliveryNote(t *testing.T) {
 	in.Supplier, in.Document = "示例医药", "SH01"
 	v.V01.Do(Doctor, ActStockIn, in)
 	for booked, want := range map[bool]string{true: "示例医药SH01", false: ""} {
-		page := caretest.Show[ListPage](v.V01, Doctor, "prescription.stock", ListInput{Booked: booked})
+		page := caretest.Show[DeliveryPage](v.V01, Doctor, "prescription.receiving", object{"booked": booked})
 		kept := ""
 		for _, f := range page.Fields {
 			kept += f.Value

@@ -51,6 +51,16 @@ func TestStockReportInABrowser(t *testing.T) {
 			b.Fill("month", "2030-01")
 			b.Press(".list-filters button")
 			b.Await(`document.querySelector('main .lead').innerText.startsWith('2030-01')`)
+			if channel == care.Portal {
+				b.Press(`[href*="of=places"]`)
+				b.Check("report-places", "按药品查看", "By medicine")
+				b.Await(`document.querySelectorAll('.list-filters').length == 1 && document.querySelectorAll('tbody tr').length == 2`)
+				continue
+			}
+			b.Open("/prescription/stock")
+			b.Check("stock", "盘点", "Stocktake")
+			b.Press(`[href="/prescription/stocktake"]`)
+			b.Check("count-sheet", "账面数量", "On the books")
 		}
 	}
 }

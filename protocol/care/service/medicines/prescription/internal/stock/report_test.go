@@ -57,7 +57,7 @@ func reportRows(t screen.Table) (rows []string) {
 func expectReport(t *testing.T, at *caretest.Site, who care.Actor, month string, place care.ID, want ...string) ReportPage {
 	t.Helper()
 	page := caretest.Show[ReportPage](at, who, viewReport, object{"month": month, "place": place})
-	if got := reportRows(page.Medicines); !slices.Equal(got, want) {
+	if got := reportRows(page.Table); !slices.Equal(got, want) {
 		t.Errorf("%s of %q is %q, want %q", month, place, got, want)
 	}
 	return page
@@ -138,7 +138,7 @@ func TestAnUnknownCostIsNotZero(t *testing.T) {
 	v := Clinic(t)
 	book(v, v.V01, Doctor, ActStockIn, priced("A", "2031-01", 1, ""))
 	book(v, v.V01, Doctor, counter.ActCheckout, tablets(v, 5, ""))
-	table := expectReport(t, v.V01, Doctor, "", "", "入库 20 未知, 发药 5 未知, 期末 15 未知").Medicines
+	table := expectReport(t, v.V01, Doctor, "", "", "入库 20 未知, 发药 5 未知, 期末 15 未知").Table
 	if totals := table.Controls.Totals; len(totals) != 1 {
 		t.Errorf("unknown costs have the totals %v", totals)
 	}
@@ -146,7 +146,7 @@ func TestAnUnknownCostIsNotZero(t *testing.T) {
 	gift := priced("G", "2032-01", 1, "0")
 	gift.Medicine = "vitamin-c"
 	book(v, v.V01, Doctor, ActStockIn, gift)
-	table = expectReport(t, v.V01, Doctor, "", "", "入库 40 3.00, 发药 5 未知, 期末 35 3.00", "入库 100 0.00, 期末 100 0.00").Medicines
+	table = expectReport(t, v.V01, Doctor, "", "", "入库 40 3.00, 发药 5 未知, 期末 35 3.00", "入库 100 0.00, 期末 100 0.00").Table
 	remarks := len(table.Columns) - 1
 	if table.Rows[0].Cells[remarks].Mark == nil || table.Rows[1].Cells[remarks].Mark != nil {
 		t.Errorf("only the first row lacks a cost: %+v", table.Rows)
@@ -214,12 +214,13 @@ func TestTransfersAreReportedAtBothEnds(t *testing.T) {
 		expectReport(t, w.County, storekeeper, "", "", source, village)
 		expectReport(t, w.County, Doctor, "", "v02", village)
 		w.County.ShowRefused("other-employer", storekeeper, viewReport, object{"place": "v02"})
-		all := expectReport(t, w.County, accountant, "", "", source, village, "入库 200 30.00, 期末 200 30.00")
-		totals := all.Places.Controls.Totals
-		if len(all.Places.Rows) != 3 || totals[len(totals)-1].Value != "60.00" {
-			t.Errorf("%d places have the totals %v", len(all.Places.Rows), totals)
+		expectReport(t, w.County, accountant, "", "", source, village, "入库 200 30.00, 期末 200 30.00")
+		places := caretest.Show[ReportPage](w.County, accountant, viewReport, object{"of": "places"}).Table
+		totals := places.Controls.Totals
+		if len(places.Rows) != 3 || totals[len(totals)-1].Value != "60.00" {
+			t.Errorf("%d places have the totals %v", len(places.Rows), totals)
 		}
-		if rows := caretest.Show[ReportPage](w.County, accountant, viewReport, object{"township": "t1"}).Places.Rows; len(rows) != 2 {
+		if rows := caretest.Show[ReportPage](w.County, accountant, viewReport, object{"of": "places", "township": "t1"}).Table.Rows; len(rows) != 2 {
 			t.Errorf("the township has %d places", len(rows))
 		}
 		w.County.Look(func(r protocol.Reader) error {
@@ -259,7 +260,7 @@ func TestTheCountyNamesStationsThatHaveNotUploadedTheMonth(t *testing.T) {
 	}
 	for place, want := range map[care.ID]string{"": "竹溪村卫生站", "v02": "竹溪村卫生站", "v01": ""} {
 		named := ""
-		for _, warning := range expectReport(t, v.County, Pharmacist, "2030-01", place).Medicines.Controls.Warnings {
+		for _, warning := range expectReport(t, v.County, Pharmacist, "2030-01", place).Table.Controls.Warnings {
 			named += warning.Text
 		}
 		if named != want {

@@ -34,7 +34,9 @@ func AddTo(s care.Service) care.Service {
 		{Path: "/prescription/pack", Channels: "desk,portal", View: "prescription.pack", Title: "追溯码"},
 	}...)
 	s.Actions = append(s.Actions, stockIn(), stocktake(), stopBatch(), resumeBatch(), reverseReceipt(), checkReceipt(), stockImport())
-	s.Views = append(s.Views, listView(), lotsView(), packView(), receiptView(), stockPreview(), orderList())
+	s.Views = append(s.Views, listView(), lotsView(), packView(), receiptView(), stockPreview(), orderList(),
+		care.Show(addPage(&s, "receiving", "/prescription/receiving", "药品入库", listPath), showDelivery),
+		care.Show(addPage(&s, "count-sheet", stocktakePath, "盘点", listPath), showSheet))
 	s.Actions = append(s.Actions, checkCrossing())
 	s.Reactions = append(s.Reactions, receiptChecker(), crossingChecker())
 	s.Contributes = append(s.Contributes, ReceivedTwice, recount, stoppedBatchGiven)
@@ -49,6 +51,15 @@ func AddTo(s care.Service) care.Service {
 	addTransfers(&s)
 	addRecalls(&s)
 	return s
+}
+
+// addPage adds a page for dispensers, whose template has the name of its view, and returns that view's declaration.
+func addPage(s *care.Service, name, path, title, back string) care.View {
+	v := care.View{Name: protocol.ActionName("prescription." + name), Roles: rx.CounterRoles, Purpose: care.ForOperations}
+	s.Pages = append(s.Pages, care.Page{
+		Path: path, Channels: "desk,portal", View: v.Name, Template: "prescription/" + name, Title: title, Back: back,
+	})
+	return v
 }
 
 func addRecalls(s *care.Service) {
@@ -75,13 +86,6 @@ func addTransfers(s *care.Service) {
 	action := func(name protocol.ActionName, title string) care.Action {
 		return forms.AdminAction(name, title, care.Everywhere, rx.CounterRoles...)
 	}
-	page := func(name, path, title, back string) care.View {
-		v := care.View{Name: protocol.ActionName("prescription." + name), Roles: rx.CounterRoles, Purpose: care.ForOperations}
-		s.Pages = append(s.Pages, care.Page{
-			Path: path, Channels: "desk,portal", View: v.Name, Template: "prescription/" + name, Title: title, Back: back,
-		})
-		return v
-	}
 	s.Kinds = append(s.Kinds, transferKind.Kind())
 	s.Actions = append(s.Actions,
 		care.Do(action("prescription.send-order", "发送订货单"), sendOrder),
@@ -89,10 +93,10 @@ func addTransfers(s *care.Service) {
 		care.Do(action(actAnswerTransfer, "调拨收货、退回或撤销"), answerTransfer),
 		care.Do(forms.AdminAction(actReissue, "按实收补记调拨出库", care.Everywhere, care.System), reissueTransfer))
 	s.Views = append(s.Views,
-		care.Show(page("transfers", transfersPath, "药品调拨", listPath), showTransfers),
-		care.Show(page("transfer-order", orderPath("{supplier}"), "订货", transfersPath), showOrder),
-		care.Show(page("transfer-issue", transfersPath+"/{station}", "调拨出库", transfersPath), showIssue),
-		care.Show(page("transfer", transferPath("{transfer}"), "调拨单", transfersPath), showTransfer))
+		care.Show(addPage(s, "transfers", transfersPath, "药品调拨", listPath), showTransfers),
+		care.Show(addPage(s, "transfer-order", orderPath("{supplier}"), "订货", transfersPath), showOrder),
+		care.Show(addPage(s, "transfer-issue", transfersPath+"/{station}", "调拨出库", transfersPath), showIssue),
+		care.Show(addPage(s, "transfer", transferPath("{transfer}"), "调拨单", transfersPath), showTransfer))
 	s.Contributes = append(s.Contributes, care.WorkCounts{Count: transferCounts, Live: []protocol.Kind{kindTransfer}, HomeOnly: true})
 	s.Reactions = append(s.Reactions, care.Reaction{
 		Name: "prescription-transfers", Place: care.Everywhere, On: []protocol.ActionName{actAnswerTransfer},

@@ -59,10 +59,3 @@ func TestStockEntryIsChecked(t *testing.T) {
 	v.V01.Do(Doctor, "prescription.stocktake", Stocktake{in, "2", "盘点"})
 	v.ExpectStock("v01", "A:2")
 }
-
-func TestTheStockPageLinksToItsReceiptForm(t *testing.T) {
-	v := NewVillage(t)
-	page := caretest.Show[ListPage](v.V01, Doctor, "prescription.stock", nil)
-	v.ExpectPage("prescription/stock", page, `href="#stock-in"`)
-	v.ExpectPage("prescription/stock", page, `id="stock-in"`)
-}

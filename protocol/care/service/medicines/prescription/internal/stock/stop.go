@@ -25,7 +25,7 @@ type BatchDecision struct {
 func (in BatchDecision) Check() error { return forms.Reason{Why: in.Why}.Check() }
 
 func (in BatchDecision) shelf(d *care.Deed) (Pharmacy, *shelf, error) {
-	p, err := suppliedPharmacy(d, in.Place)
+	p, err := suppliedPharmacy(d, d.Actor, in.Place)
 	if err != nil {
 		return p, nil, err
 	}

@@ -27,22 +27,17 @@ const (
 type ListInput struct {
 	list.Query
 	Place care.ID `json:"place,omitempty"`
-
-	Booked bool `json:"booked,omitzero"` // the page follows a receipt
 }
 
-// ListPage is the stock list, with the form for a delivery.
+// ListPage is the stock list.
 type ListPage struct {
-	forms.CounterFields
-	Place  care.ID
-	Name   string
-	AsOf   time.Time // of the last movement, for another site's stock
-	Table  screen.Table
-	Fields []screen.Field // to book in
-	Booked screen.Table   // the receipt before
+	Place care.ID
+	AsOf  time.Time // of the last movement, for another site's stock
+	Table screen.Table
 
 	TooNew    bool // a medicine has too few days of records for a forecast
-	Transfers bool // the viewer can order, issue and confirm here
+	Receives  bool // the viewer can book deliveries
+	Own       bool // and count, order, issue and confirm
 	InTransit bool
 	Shortages screen.Table
 	Receipts  screen.Table
@@ -98,59 +93,14 @@ func listPage(l *care.Look, in ListInput) (out ListPage, err error) {
 	if err != nil {
 		return out, err
 	}
-	out.Place, out.Name, out.Transfers = p.ID, p.Name, own && dispenses
+	out.Place, out.Receives, out.Own = p.ID, receive && dispenses, own && dispenses
 	batches.Rows = list.Of(out.batchRows(l, p, all, dispenses))
 	t, err := list.ShowAll(l, in.Query, batches.Show, p.orders(l, all).Show, p.receiptList(l, dispenses).Show)
 	if err != nil {
 		return out, err
 	}
 	out.Table, out.Shortages, out.Receipts = t[0], t[1], t[2]
-	if receive && dispenses {
-		err = out.offerReceipt(l, p, in.Booked)
-	}
-	return out, err
-}
-
-func (out *ListPage) offerReceipt(l *care.Look, p Pharmacy, booked bool) (err error) {
-	var last Receipt
-	if booked {
-		if last, err = out.showBooked(l, p); err != nil {
-			return err
-		}
-	}
-	out.Fields = []screen.Field{
-		{Name: "medicine", Label: "药品", Type: "select"},
-		{Name: "batch", Label: "批号", Width: 20, MaxLength: MaxBatchLength},
-		{Name: "expires", Label: "有效期到", Hint: "请照药盒写有效期，写到月或日", Width: 20, MaxLength: 20},
-		{Name: "packs", Label: "数量", Hint: "按整包装计；×1 的药按支、袋或瓶计，饮片按克计", Type: "number", Width: 8},
-		{Name: "made", Label: "生产日期", Type: "date", Width: 20, Optional: true},
-		{Name: "supplier", Label: "供货单位", Value: last.Supplier, MaxLength: maxSupplier, Optional: true},
-		{Name: "cost", Label: "进货单价（元）", Hint: "单位与数量相同；饮片也可以写成 38/kg", Width: 12, Optional: true},
-		{Name: "document", Label: "送货单号", Value: last.Document, Width: 20, MaxLength: maxSupplier, Optional: true},
-	}
-	if p.Site == l.Site() {
-		loose := screen.Field{Name: "pieces", Label: "拆零数量", Type: "number", Width: 8, Optional: true}
-		out.Fields = slices.Insert(out.Fields, 4, loose)
-	}
-	options, err := forms.MedicineOptions(l, func(*chart.Medicine) bool { return true })
-	out.Fields[0].Options = append([]screen.Option{{}}, options...)
-	return err
-}
-
-// showBooked confirms the viewer's latest receipt of the last hour, and returns it for the next line of its delivery note.
-func (out *ListPage) showBooked(l *care.Look, p Pharmacy) (Receipt, error) {
-	q := p.receiptQuery(ReceiptsByPlace)
-	q.From = l.Now().Add(-time.Hour)
-	for f, err := range care.Each(l, ReceiptKind, q) {
-		if err != nil {
-			return Receipt{}, err
-		}
-		if f.Value.By == l.Actor.ID {
-			out.Booked, err = receiptTable(l, "刚才已入库", true, f.Ref.ID)
-			return f.Value, err
-		}
-	}
-	return Receipt{}, nil
+	return out, nil
 }
 
 type batchRow struct {

@@ -3,6 +3,7 @@ package stock
 import (
 	"cmp"
 	"errors"
+	"net/url"
 	"slices"
 	"time"
 
@@ -55,8 +56,8 @@ type reportInput struct {
 type ReportPage struct {
 	Month, Place string
 	Refused      *screen.Notice // shown above the filters, with which the reader can ask for less
-	Medicines    screen.Table
-	Places       screen.Table // if there are several
+	Table        screen.Table
+	Switch       *screen.Button // between the medicines and the totals by place, if there are several places
 }
 
 func (unsynced SyncWarnings) showReport(l *care.Look, in reportInput) (out ReportPage, _ error) {
@@ -83,7 +84,7 @@ func (unsynced SyncWarnings) showReport(l *care.Look, in reportInput) (out Repor
 		return out, err
 	}
 	monthField := screen.Field{Name: "month", Label: "月份", Hint: "如 2030-01", Value: out.Month, Width: 12}
-	medicines := list.List[medicineMonth]{
+	report := list.List[medicineMonth]{
 		Title:    "药品进销存（金额单位为元）",
 		Path:     reportPath,
 		File:     out.Place + "进销存" + out.Month,
@@ -92,21 +93,19 @@ func (unsynced SyncWarnings) showReport(l *care.Look, in reportInput) (out Repor
 		Rows:     list.Of(rows),
 		Warnings: warnings,
 	}
-	lists := []func(*care.Look, list.Query) (screen.Table, error){}
-	if len(totals) > 1 {
-		medicines.Columns = slices.Insert(medicines.Columns, 0, placeColumn)
-		byPlace := medicines
-		byPlace.Name, byPlace.Title, byPlace.Rows = "places", "各药房合计（金额单位为元）", list.Of(totals)
-		byPlace.File = "进销存合计" + out.Month
-		byPlace.Columns = slices.Insert(figureColumns(totals, false), 0, placeColumn)
-		lists = append(lists, byPlace.Show)
-	} else {
+	other := url.Values{"month": {out.Month}, "township": {string(in.Township)}}
+	switch {
+	case len(totals) <= 1:
 		in.List = "" // one place may have been chosen in the form above the totals
+	case in.List == "places":
+		report.Name, report.Title, report.Rows = in.List, "各药房合计（金额单位为元）", list.Of(totals)
+		report.File, report.Columns = "进销存合计"+out.Month, slices.Insert(figureColumns(totals, false), 0, placeColumn)
+		out.Switch = &screen.Button{Label: "按药品查看", Href: reportPath + "?" + other.Encode()}
+	default:
+		report.Columns = slices.Insert(report.Columns, 0, placeColumn)
+		out.Switch = &screen.Button{Label: "按药房合计", Href: reportPath + "?of=places&" + other.Encode()}
 	}
-	tables, err := list.ShowAll(l, in.Query, append(lists, medicines.Show)...)
-	if out.Medicines = tables[len(lists)]; len(lists) > 0 {
-		out.Places = tables[0]
-	}
+	out.Table, err = report.Show(l, in.Query)
 	return out, err
 }
 
