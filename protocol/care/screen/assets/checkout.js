@@ -68,7 +68,7 @@
     show(form.querySelector('[data-total]'), quote?.total || '—');
     show(form.querySelector('[data-medicines]'), quote?.medicines || '—');
     show(form.querySelector('[data-treatments]'), quote?.treatments || '—');
-    show(form.querySelector('[data-whole]'), quote?.whole || '—');
+    show(form.querySelector('[data-later]'), quote?.later || '—');
     show(form.querySelector('[data-others]'), quote?.fees || '—');
     all(form, '[data-grams]').forEach((herb, i) => show(herb, String(quote?.packs[i] ?? '—')));
     for (const reason of all(form, '[data-unquoted]')) reason.hidden = !!quote;

@@ -236,6 +236,13 @@
     noteTemplates();
     earlierVisits();
   }
-  const [first] = all('.visit-vitals input, .visit [type=password], [data-completion] [type=text]');
+  // A refill starts without the fields that it seldom needs: see visit.css.
+  for (const button of all('[data-unfold]')) {
+    enable(button, () => {
+      button.hidden = true;
+      all('.visit-vitals input')[0].focus();
+    });
+  }
+  const first = all('.visit-vitals input, .visit [type=password], [data-completion] [type=text]').find((e) => e.offsetParent);
   if (!document.querySelector('.errors')) first?.focus({ preventScroll: true });
 })();

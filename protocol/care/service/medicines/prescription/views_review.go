@@ -38,6 +38,12 @@ func (p SheetPage) QueuePane() *workqueue.Pane {
 	return &p.Review.Pane
 }
 
+// Last reports that no other prescription waits in the list beside this one.
+func (p *ReviewPage) Last() bool {
+	list := p.Pane.List
+	return list != nil && len(list.Groups) == 1 && len(list.Groups[0].Items) <= 1
+}
+
 // Refused says why the viewer cannot sign.
 func (p *ReviewPage) Refused() rx.Said {
 	return rx.Said{Words: p.Form.Blocked.Words, Args: p.Form.Blocked.Args}

@@ -78,7 +78,7 @@ func TestABagPaysForOneSkinTestAndLaterDaysNameTheirRemainder(t *testing.T) {
 		Prescription: orderForm(page).ID, Medicine: "penicillin", Result: chart.SkinNegative,
 	})
 	path := "/visit/note/" + string(page.Note)
-	shows(t, c.shown(path), "全部发完合计 65.60")
+	shows(t, c.shown(path), "本次合计 38.80", "以后另收 26.80")
 
 	page = c.review(noAllergy + "&rx.bag1.route=drip&rx.bag1.often=qd&rx.bag1.days=3&rx.bag1.rate=50" +
 		"&rx.bag1.1.medicine=氯化钠注射液&rx.bag1.1.dose=250&rx.why=补液")
@@ -90,7 +90,7 @@ func TestABagPaysForOneSkinTestAndLaterDaysNameTheirRemainder(t *testing.T) {
 		"prescription": orderForm(page).ID, "medicine": "saline", "number": 1, "outcome": "given",
 	})
 	c.Advance(day)
-	shows(t, c.shown("/visit/note/"+string(page.Note)), "余下全部合计", "!全部发完合计")
+	shows(t, c.shown("/visit/note/"+string(page.Note)), "本次合计", "以后另收", "!全部发完合计")
 }
 
 func TestInsuranceConsentStandsOnlyBesideAnInsuranceButton(t *testing.T) {

@@ -52,12 +52,17 @@ func (p *Page) addTasks(l *care.Look, types care.TaskTypes, in input) error {
 	if tasks, err = p.addQueues(l, types, tasks); err != nil {
 		return err
 	}
+	var further map[care.ID][]care.Task
+	if atWindow(l) && !in.Others {
+		tasks, further = foldByPatient(types, tasks)
+		p.List.Own = len(tasks)
+	}
 	tasks, pager := screen.Window(foldListed(types, tasks), rowsShown, in.Page, in.path)
 	p.List.pressing = len(tasks) > 0 && pressing(types, tasks[0].Value)
 	for i := range tasks {
 		p.waits = append(p.waits, waitOf(&tasks[i].Value, l.Now()))
 	}
-	p.Tasks, err = taskRows{l, types, in.path(pager.Page)}.table(tasks)
+	p.Tasks, err = taskRows{l, types, in.path(pager.Page)}.table(tasks, further)
 	p.Tasks.Pager, p.Tasks.Capped = pager, capped || p.List.capped
 	return err
 }

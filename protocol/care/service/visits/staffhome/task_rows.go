@@ -20,9 +20,6 @@ type taskRows struct {
 	back  string // where a button returns to
 }
 
-// windowRoles serve patients whom they have not called themselves.
-var windowRoles = care.Roles(care.Cashier, care.Pharmacist, care.Nurse)
-
 // Positions in taskColumns.
 const (
 	whatColumn   = 0
@@ -38,8 +35,18 @@ func taskColumns() []screen.Column {
 	}
 }
 
-func (r taskRows) table(tasks []care.Found[care.Task]) (screen.Table, error) {
+// table links each patient's further steps from their row: see foldByPatient.
+func (r taskRows) table(tasks []care.Found[care.Task], further map[care.ID][]care.Task) (screen.Table, error) {
 	t, err := r.fullTable(tasks)
+	for i, row := range t.Rows {
+		if !foldable(r.types, &tasks[i]) {
+			continue
+		}
+		for _, step := range further[tasks[i].Value.Person] {
+			link := screen.Cell{Label: "另有", Text: listedWords(step), Href: step.Path}
+			row.Cells[whatColumn].More = append(row.Cells[whatColumn].More, link)
+		}
+	}
 	dropEmptyColumns(&t)
 	return t, err
 }
@@ -107,7 +114,7 @@ func (r taskRows) row(id care.ID, t care.Task, shown details) (_ screen.Row, err
 	}
 	raised := screen.Cell{Text: screen.Stamp(t.LastRaised())}
 	patient := screen.Cell{Text: shown.name}
-	if shown.name != "" && r.Site() != protocol.County && slices.Contains(windowRoles, r.Actor.Role) {
+	if shown.name != "" && atWindow(r.Look) {
 		if patient, err = reception.Identify(r.Look, t.Person); err != nil {
 			return screen.Row{}, err
 		}

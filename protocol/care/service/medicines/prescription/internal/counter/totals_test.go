@@ -27,5 +27,5 @@ func TestTheSigningPageTotalsEveryDayAndPrescription(t *testing.T) {
 		v.Approve(id)
 	}
 	v.ExpectPage("prescription/checkout", v.Bill(note), "本次合计")
-	v.ExpectPage("prescription/checkout", v.Bill(note), "<span data-whole>"+whole+"<")
+	v.ExpectPage("prescription/checkout", v.Bill(note), "<span data-later>12.00<") // the three injections
 }

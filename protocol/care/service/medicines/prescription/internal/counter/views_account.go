@@ -98,7 +98,7 @@ func (p *Checkout) addCharged(a *billing.VisitAccount) {
 		s := &a.Sales[i]
 		c := ChargedSale{
 			ID: s.ID, Order: s.Order, Method: care.WordOf(payments, s.Paid), Dispensed: s.Handout != "", Returned: len(s.Returns) > 0,
-			At: s.At,
+			At: s.At, Advance: s.Advance,
 		}
 		for _, item := range s.Items() {
 			c.Fen += item.Fen

@@ -111,6 +111,7 @@ type ChargedSale struct {
 	Fen, Due  care.Fen
 	Method    string // zh-CN
 	Dispensed bool
+	Advance   bool // its medicines have yet to go out
 	Returned  bool
 	Estimate  bool // the insurer's estimate was asked for, and nothing is settled yet
 	Awaiting  bool // the county is going to settle it, so Due is not what the resident will owe
@@ -131,6 +132,9 @@ func (c *Checkout) HandsOut() bool { return c.Ready() && !c.Cashier }
 func (c *Checkout) AllPrepaid() bool {
 	return c.HandsOut() && (c.advance || c.Total == 0 && c.Prepaid > 0 && !c.itemsDue)
 }
+
+// PaidAhead reports whether a cashier has been paid for this hand-out, so that the form has no total of its own.
+func (c *Checkout) PaidAhead() bool { return c.HandsOut() && c.advance && !c.Unpaid }
 
 // Partial reports whether the form may propose other quantities than the prescription states.
 func (c *Checkout) Partial() bool {
@@ -187,6 +191,9 @@ func (c *Checkout) Row(n int) ExtraRow { return ExtraRow{c.Extra(n), n, c.Prices
 
 // Due is the total of the form as it is filled. While the medicines cannot go out, it is that of the whole order.
 func (c *Checkout) Due() care.Fen { return c.totals.due }
+
+// Later is what the visit's further checkouts are going to charge.
+func (c *Checkout) Later() care.Fen { return max(c.Whole.Due-c.Due(), 0) }
 
 // MedicineFen is the price of the form's medicines.
 func (c *Checkout) MedicineFen() care.Fen { return c.totals.medicines }

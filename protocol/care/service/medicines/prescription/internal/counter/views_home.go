@@ -107,6 +107,7 @@ func visitRows(r Session, who care.Actor, note care.ID) (out []care.Task, _ erro
 		}
 		if b.next == nil && u.Next > 0 {
 			add("待收费", paths.Charge(note), false)
+			out[len(out)-1].Fen = u.Next
 		}
 		return out, nil
 	}
@@ -139,6 +140,7 @@ func visitRows(r Session, who care.Actor, note care.ID) (out []care.Task, _ erro
 		}
 	case u.Next > 0 && (b.next == nil || b.next.waiting() == nil):
 		add("待收费", paths.Charge(note), true)
+		out[0].Fen = u.Next
 	case step.State == billing.MoneyUnconfirmed:
 		add(step.Words, billing.OrderPath(step.Order), true)
 	}

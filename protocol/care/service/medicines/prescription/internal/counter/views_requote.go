@@ -44,7 +44,7 @@ type Requote struct {
 	Counted   string   `json:"counted"`
 	Packs     []int    `json:"packs"` // by medicine; of a herb, its grams
 
-	Whole      string `json:"whole"` // as in wholeOrder
+	Later      string `json:"later"` // what wholeOrder adds to Total
 	Treatments string `json:"treatments"`
 }
 
@@ -150,7 +150,7 @@ func (b *draft) requote(r protocol.Reader, slip *Slip, asked *RequoteInput) (out
 	}
 	t := b.totals(in, c)
 	out.Total, out.Medicines, out.Fees = t.due.Yuan(), t.medicines.Yuan(), t.fees.Yuan()
-	out.Whole, out.Treatments = t.whole.Due.Yuan(), t.whole.Treatments.Yuan()
+	out.Later, out.Treatments = max(t.whole.Due-t.due, 0).Yuan(), t.whole.Treatments.Yuan()
 	return out, nil
 }
 
