@@ -21,3 +21,18 @@ func TestTransfersConserveGoods(t *testing.T) {
 		}
 	}
 }
+
+func TestCountSheetsAndDeliveriesConserveGoods(t *testing.T) {
+	story := Generate(1, 3)
+	for n := range uint64(60) {
+		story = append(story, Step{Kind: Office, Dice: n})
+	}
+	result := play(t, simulator(t), story)
+	for _, f := range result.Failures {
+		t.Errorf("%s: %s\n%s", f.Invariant, f.Detail, strings.Join(f.Events, "\n"))
+	}
+	sheets := strings.Contains(strings.Join(result.Events, "\n"), "~")
+	if !sheets || result.Completed["prescription.stock-in"] == 0 {
+		t.Errorf("count sheets: %t; completed: %v; refused: %v", sheets, result.Completed, result.Refused)
+	}
+}

@@ -115,3 +115,16 @@ func TestTheTillCountsAsWorkOnlyFromTheNextDay(t *testing.T) {
 	f.v01.Do(doctor, "payment.close-till", Count{Entries: 2, Counted: "10"})
 	expect(0)
 }
+
+func TestFinancesTillShowsAColleaguesRevenueOnlyWhenItsCloseIsOpened(t *testing.T) {
+	f := setUp(t)
+	f.v01.Do(doctor, "payment.tender", TenderInput{Order: order, Shown: 1000, Paid: "cash"})
+	closed := f.v01.Do(doctor, "payment.close-till", Count{Entries: 1, Counted: "10"}).About.ID
+	f.Settle()
+	for id, want := range map[care.ID]string{"": "日结记录", closed: "收入（按付款方）"} {
+		tables := caretest.Show[TillPage](f.county, officer, "payment.till", closesInput{Close: id}).Everybody
+		if got := tables[len(tables)-1].Caption; got != want {
+			t.Errorf("the page of close %q ends with %s, want %s", id, got, want)
+		}
+	}
+}

@@ -252,7 +252,7 @@ func closeTables(l *care.Look, cashier care.ID, in closesInput, path string) (Ta
 		closes.Rows = list.Of(newest)
 	}
 	t, err := closes.Show(l, in.Query)
-	if len(newest) == 1 && !more {
+	if besideOwnTill := cashier == "" && in.Close == ""; len(newest) == 1 && !more && !besideOwnTill {
 		return Tables{t, revenueTable(&newest[0].Value)}, err
 	}
 	return Tables{t}, err
