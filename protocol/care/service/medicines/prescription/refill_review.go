@@ -53,7 +53,7 @@ func needUnchangedRefill(r protocol.Reader, k *safety.Checker, c *rx.Case) (out 
 	if err != nil {
 		return out, fmt.Errorf("read earlier prescriptions: %w", err)
 	}
-	if err := needSameAs(r, c, earlier); err != nil {
+	if err := needSameAs(c, earlier, r.Now()); err != nil {
 		return out, err
 	}
 	check, err := k.Assess(r, c)
@@ -123,7 +123,7 @@ func lastWithSameMedicine(r protocol.Reader, c *rx.Case) (*rx.Case, error) {
 }
 
 // needSameAs refuses unless a pharmacist approved the same treatment for the same diagnosis, and its supply is running out.
-func needSameAs(r protocol.Reader, c, earlier *rx.Case) error {
+func needSameAs(c, earlier *rx.Case, now time.Time) error {
 	if earlier == nil || earlier.Review.State != medicationrequest.Good || !safety.SignedAndStanding(earlier) {
 		return protocol.Refuse(codeReviewSingly, "没有可对照的已审核处方")
 	}
@@ -137,7 +137,7 @@ func needSameAs(r protocol.Reader, c, earlier *rx.Case) error {
 		if at < 0 || !repeatsLine(&c.Lines[i], &earlier.Lines[at]) {
 			return changed
 		}
-		if r.Now().Before(earlier.At.AddDate(0, 0, earlier.Lines[at].Days-refillEarlyDays)) {
+		if now.Before(earlier.At.AddDate(0, 0, earlier.Lines[at].Days-refillEarlyDays)) {
 			return protocol.Refuse(codeReviewSingly, "上次的药还远未用完")
 		}
 	}

@@ -178,15 +178,9 @@ func (s *residentStep) card(c *rx.Case) parts.CareStep {
 
 // careSteps gives a card for each prescription that can be collected, has been, or is awaited from the county.
 func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []parts.CareStep, err error) {
-	found, err := care.All(r, chart.PrescriptionKind, chart.PrescriptionsByPerson.For(person).Since(since))
-	for i := range found {
-		c := rx.Case{ID: found[i].Ref.ID, Prescription: found[i].Value, Rec: found[i].Record}
-		if care.Locked(&c.Rec) && len(c.Lines) == 0 {
-			continue // masked: the viewer may not open it
-		}
-		if err := rx.LoadState(r, &c); err != nil {
-			return nil, err
-		}
+	unmasked := func(c *rx.Case) bool { return !care.Locked(&c.Rec) || len(c.Lines) > 0 }
+	cases, err := rx.ReadCases(r, chart.PrescriptionsByPerson.For(person).Since(since), unmasked)
+	for _, c := range cases {
 		awaited := c.State == medicationrequest.Sent && c.Site == protocol.County // its patient waits at home for the review
 		if c.State != medicationrequest.Good && c.State != medicationrequest.Handed && !awaited {
 			continue

@@ -11,20 +11,27 @@ import (
 // LinesOf lists the lines of a visit's prescriptions that are neither cancelled nor protected, without herbal formulas.
 // The caller checks consent before it shows them.
 func LinesOf(r protocol.Reader, person, note care.ID) (lines []chart.PrescriptionLine, _ error) {
-	cases, err := rx.OfNote(r, person, note)
-	if err != nil {
-		return nil, err
-	}
+	cases, err := showableOf(r, person, note)
 	for i := range cases {
-		shown, err := showable(r, &cases[i])
-		if err != nil {
-			return nil, err
-		}
-		if shown && cases[i].Formula == nil {
+		if cases[i].Formula == nil {
 			lines = append(lines, cases[i].Lines...)
 		}
 	}
-	return lines, nil
+	return lines, err
+}
+
+func showableOf(r protocol.Reader, person, note care.ID) (out []rx.Case, _ error) {
+	cases, err := rx.OfNote(r, person, note)
+	for _, c := range cases {
+		shown, err := showable(r, &c)
+		if err != nil {
+			return nil, err
+		}
+		if shown {
+			out = append(out, c)
+		}
+	}
+	return out, err
 }
 
 // showable reports whether a prescription is neither cancelled nor protected.
@@ -44,18 +51,11 @@ type SavedFormula struct {
 
 // FormulaOf reads a visit's newest formula that is neither cancelled nor protected; nil if it has none.
 func FormulaOf(r protocol.Reader, person, note care.ID) (*SavedFormula, error) {
-	cases, err := rx.OfNote(r, person, note)
-	if err != nil {
-		return nil, err
-	}
+	cases, err := showableOf(r, person, note)
 	for _, c := range cases {
-		shown, err := showable(r, &c)
-		if err != nil {
-			return nil, err
-		}
-		if f := c.Formula; f != nil && shown {
+		if f := c.Formula; f != nil {
 			return &SavedFormula{herbsText(c.Lines), f.Doses, f.Portions, f.Decoction, f.Use}, nil
 		}
 	}
-	return nil, nil
+	return nil, err
 }

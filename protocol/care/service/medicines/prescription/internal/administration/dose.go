@@ -213,11 +213,7 @@ func (g *Regimen) MayGive(c *rx.Case, a *medicationadministration.Administration
 
 func administer(k *safety.Checker) care.Action {
 	return care.Do(forms.ClinicalAction("prescription.administer", "记录给药", care.Roles(care.Clinicians, care.Nurse)...), func(d *care.Deed, in DoseEntry) error {
-		c, err := rx.Read(d, in.Prescription)
-		if err != nil {
-			return err
-		}
-		all, err := ReadRegimens(d, &c)
+		c, all, err := findRegimens(d, in.Prescription)
 		if err != nil {
 			return err
 		}

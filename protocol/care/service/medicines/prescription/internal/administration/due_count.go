@@ -47,11 +47,7 @@ func dueCount(l *care.Look) ([]care.Count, error) {
 }
 
 func dueToday(r protocol.Reader, id care.ID) (bool, error) {
-	c, err := rx.Read(r, id)
-	if err != nil {
-		return false, err
-	}
-	regimens, err := ReadRegimens(r, &c)
+	c, regimens, err := findRegimens(r, id)
 	if err != nil {
 		return false, err
 	}

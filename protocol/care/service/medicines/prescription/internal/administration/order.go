@@ -2,6 +2,7 @@ package administration
 
 import (
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -32,12 +33,16 @@ func ReadOrder(r protocol.Reader, c *rx.Case) (o Order, err error) {
 	if len(groups) == 0 {
 		return o, nil
 	}
-	history, err := readHistory(r, c)
+	history, err := readHistory(r, c, c.At.AddDate(0, 0, -1))
+	if err != nil {
+		return o, err
+	}
+	ending, err := care.PatientEnding(r, c.Person, nil)
 	if err != nil {
 		return o, err
 	}
 	for _, group := range groups {
-		g := o.regimen(group, &history)
+		g := o.regimen(group, &history, ending.Cause)
 		if g.unused, err = g.saleToReturn(r, c, o.Balance, group); err != nil {
 			return o, err
 		}
@@ -62,6 +67,16 @@ func ReadRegimens(r protocol.Reader, c *rx.Case) ([]Regimen, error) {
 	return o.Regimens, err
 }
 
+// findRegimens is ReadRegimens with the prescription. It refuses one that is not there.
+func findRegimens(r protocol.Reader, id care.ID) (rx.Case, []Regimen, error) {
+	c, err := rx.Read(r, id)
+	if err != nil {
+		return c, nil, err
+	}
+	regimens, err := ReadRegimens(r, &c)
+	return c, regimens, err
+}
+
 // regimenGroups lists the lines of each regimen: what staff inject, and whatever else has to do with a skin test.
 func regimenGroups(c *rx.Case, holds []rx.Hold) (groups [][]int) {
 	for i := range c.Lines {
@@ -75,26 +90,20 @@ func regimenGroups(c *rx.Case, holds []rx.Hold) (groups [][]int) {
 
 // history is what a prescription's regimens take from the patient's records.
 type history struct {
-	left  care.EndingCause
 	tests []care.Found[chart.SkinTest]
 	doses []care.Found[medicationadministration.Administration]
 }
 
-func readHistory(r protocol.Reader, c *rx.Case) (h history, _ error) {
-	ending, err := care.PatientEnding(r, c.Person, nil)
-	if err != nil {
-		return h, err
-	}
-	h.left = ending.Cause
+func readHistory(r protocol.Reader, c *rx.Case, dosesFrom time.Time) (h history, err error) {
 	if h.tests, err = chart.SkinTestsOf(r, c.Person); err != nil {
 		return h, err
 	}
-	h.doses, err = rx.DosesOf(r, c.Person, c.ID, c.At.AddDate(0, 0, -1))
+	h.doses, err = rx.DosesOf(r, c.Person, c.ID, dosesFrom)
 	return h, err
 }
 
-func (o *Order) regimen(group []int, h *history) Regimen {
-	g := Regimen{Hold: o.Holds[group[0]], Dispensed: o.Balance.First.At, left: h.left}
+func (o *Order) regimen(group []int, h *history, left care.EndingCause) Regimen {
+	g := Regimen{Hold: o.Holds[group[0]], Dispensed: o.Balance.First.At, left: left}
 	for _, i := range group {
 		g.add(&o.Balance.Lines[i], o.Remainder != nil && o.Remainder[i] > 0)
 	}

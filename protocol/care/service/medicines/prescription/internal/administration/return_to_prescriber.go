@@ -39,11 +39,7 @@ func needCourseEnded(r protocol.Reader, t care.Task, outcome string) error {
 	if withdrawn := dose.Prescription == ""; withdrawn {
 		return nil
 	}
-	c, err := rx.Read(r, dose.Prescription)
-	if err != nil {
-		return err
-	}
-	regimens, err := ReadRegimens(r, &c)
+	c, regimens, err := findRegimens(r, dose.Prescription)
 	if err != nil {
 		return err
 	}

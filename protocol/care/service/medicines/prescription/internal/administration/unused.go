@@ -105,11 +105,7 @@ func unreturned(l protocol.Reader, before time.Time, wanted prescriptionFilter) 
 }
 
 func firstSaleToReturn(r protocol.Reader, prescription care.ID) (care.ID, error) {
-	c, err := rx.Read(r, prescription)
-	if err != nil {
-		return "", err
-	}
-	regimens, err := ReadRegimens(r, &c)
+	_, regimens, err := findRegimens(r, prescription)
 	if i := slices.IndexFunc(regimens, func(g Regimen) bool { return g.toReturn != "" }); i >= 0 {
 		return regimens[i].toReturn, nil
 	}

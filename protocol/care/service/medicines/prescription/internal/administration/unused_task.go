@@ -57,11 +57,7 @@ func nextReturnTask(r protocol.Reader, prescription care.ID) (care.ID, error) {
 }
 
 func dosesReturned(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	c, err := rx.Read(care.Unmasked(r), t.About.ID)
-	if err != nil {
-		return "", err
-	}
-	regimens, err := ReadRegimens(care.Unmasked(r), &c)
+	_, regimens, err := findRegimens(care.Unmasked(r), t.About.ID)
 	if err != nil {
 		return "", err
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
@@ -30,9 +29,17 @@ func givenAt(l *care.Look, person, note care.ID) (out bedside.Given, _ error) {
 		if locked {
 			continue
 		}
-		if err := list.add(r, &c); err != nil {
+		balance, err := rx.CaseBalance(r, &c)
+		if err != nil {
 			return out, err
 		}
+		var h history
+		if slices.ContainsFunc(c.Lines, func(l chart.PrescriptionLine) bool { return hasEvents(&l) }) {
+			if h, err = readHistory(r, &c, c.At); err != nil {
+				return out, err
+			}
+		}
+		list.add(&c, balance, &h)
 	}
 	out.Medicines, out.Names = strings.Join(list.texts, "；"), strings.Join(list.names, "、")
 	orders, err := visitOrders(l, note, nil)
@@ -60,21 +67,13 @@ func givenAt(l *care.Look, person, note care.ID) (out bedside.Given, _ error) {
 type medicineList struct{ texts, names []string }
 
 // add lists every line of a signed prescription. Of a cancelled or returned one, it lists those that reached the patient.
-func (m *medicineList) add(r protocol.Reader, c *rx.Case) error {
-	balance, err := rx.CaseBalance(r, c)
-	if err != nil {
-		return err
-	}
+func (m *medicineList) add(c *rx.Case, balance *rx.Balance, h *history) {
 	stands := !slices.Contains([]medicationrequest.State{medicationrequest.Draft, medicationrequest.Second, medicationrequest.Returned, medicationrequest.Stopped}, c.State)
 	for i := range c.Lines {
 		if c.Formula != nil && i > 0 {
 			break
 		}
-		events, err := lineEvents(r, c, i)
-		if err != nil {
-			return err
-		}
-		line := &balance.Lines[i]
+		line, events := &balance.Lines[i], h.lineEvents(c, i)
 		received := line.Given > 0 || balance.Kept(i) > 0
 		if !stands && !received && len(events) == 0 {
 			continue
@@ -88,7 +87,6 @@ func (m *medicineList) add(r protocol.Reader, c *rx.Case) error {
 		}
 		m.texts = append(m.texts, fmt.Sprintf("%s %s（%s）", name, usage, strings.Join(events, "，")))
 	}
-	return nil
 }
 
 // lineWords gives a formula as a whole.
@@ -124,29 +122,23 @@ func supplyWords(c *rx.Case, line *rx.LineBalance) string {
 	return "已发药"
 }
 
+func hasEvents(l *chart.PrescriptionLine) bool { return l.Test != "" || rx.GivenByStaff(l) }
+
 // lineEvents words a line's skin tests, and counts its doses by outcome.
-func lineEvents(r protocol.Reader, c *rx.Case, i int) (out []string, _ error) {
+func (h *history) lineEvents(c *rx.Case, i int) (out []string) {
 	l := &c.Lines[i]
-	if l.Test == "" && !rx.GivenByStaff(l) {
-		return nil, nil
+	if !hasEvents(l) {
+		return nil
 	}
-	tests, err := chart.SkinTestsOf(r, c.Person)
-	if err != nil {
-		return nil, err
-	}
-	for _, t := range tests {
+	for _, t := range h.tests {
 		if t.Value.Prescription == c.ID && t.Value.Medicine == l.Medicine {
 			out = append(out, skinMark(t.Value.Result).Text)
 		}
 	}
-	doses, err := rx.DosesOf(r, c.Person, c.ID, c.At)
-	if err != nil {
-		return nil, err
-	}
 	first := c.Lines[rx.GroupOf(&c.Prescription, i)[0]].Medicine // a bag's doses are recorded under it
 	for _, outcome := range []string{rx.DoseGiven, rx.DoseInterrupted} {
 		count, last := 0, c.At
-		for _, d := range doses {
+		for _, d := range h.doses {
 			if d.Value.Medicine == first && d.Value.Outcome == outcome {
 				count, last = count+1, rx.LaterOf(last, d.Value.Started)
 			}
@@ -155,5 +147,5 @@ func lineEvents(r protocol.Reader, c *rx.Case, i int) (out []string, _ error) {
 			out = append(out, fmt.Sprintf("%s %d 次，末次 %s", doseMark(outcome).Text, count, screen.Stamp(last)))
 		}
 	}
-	return out, nil
+	return out
 }

@@ -234,11 +234,7 @@ func counterDraft(r Session, k *safety.Checker, who care.Actor, code string) (*d
 	if b.next, err = pickupOfSlip(r, t); err != nil {
 		return nil, err
 	}
-	order, err := OwnOrder(r, b.only)
-	if err != nil {
-		return nil, err
-	}
-	b.next.proposeFirst(order, b.note != "" && t.site == r.Site() && t.choice.Shipment == "")
+	b.next.proposeFirst(b.note != "" && t.site == r.Site() && t.choice.Shipment == "")
 	return b, b.completePickup(r, k, b.next)
 }
 

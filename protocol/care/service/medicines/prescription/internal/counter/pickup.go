@@ -31,6 +31,7 @@ type pickup struct {
 	rest     []int            // as in rx.Fulfilment.Remainder
 	days     int              // the policy's limit, if that holds a part back until the review
 	paid     care.Fen         // on its own order
+	own      *billing.Invoice // that order; nil for a remainder
 	advance  *billing.NetSale // that has charged it on the visit's bill
 	check    safety.Recheck
 	childKg  float64           // zero for an adult
@@ -93,11 +94,11 @@ func (p *pickup) block(err error) error {
 
 // pickupOf loads and plans a prescription at the station of its visit. It is nil if nothing of it is to be handed out.
 func pickupOf(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, o *administration.Order) (p *pickup, err error) {
-	c, own := o.Case, o.Site == b.place.Site
+	c, here := o.Case, o.Site == b.place.Site
 	switch {
 	case c.State == medicationrequest.Stopped || c.State == medicationrequest.Void || len(c.Lines) == 0:
 		return nil, nil
-	case c.State == medicationrequest.Handed && !own:
+	case c.State == medicationrequest.Handed && !here:
 		return nil, nil
 	case c.State == medicationrequest.Handed:
 		if p = remainderPickup(r, o, b.place); p == nil {
@@ -108,11 +109,10 @@ func pickupOf(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, o 
 		if err := p.block(needDispensable(r, k, who, p)); err != nil {
 			return nil, err
 		}
-		order, err := OwnOrder(r, p.right.Prescription)
-		if err != nil {
+		if p.own, err = OwnOrder(r, p.right.Prescription); err != nil {
 			return nil, err
 		}
-		p.proposeFirst(order, own)
+		p.proposeFirst(here)
 	}
 	if p.sheet, err = rx.DispensingSheet(r, c); err != nil {
 		return nil, err
@@ -174,6 +174,9 @@ func notSigned() *protocol.Refusal { return protocol.Refuse("not-signed", "å¤„æ–
 func pickupOfSlip(r protocol.Reader, t pickupSlip) (p *pickup, err error) {
 	p = &pickup{pickupSlip: t}
 	if p.balance, err = rx.ReadBalance(r, t.sheet.Lines, ""); err != nil {
+		return nil, err
+	}
+	if p.own, err = OwnOrder(r, t.right.Prescription); err != nil {
 		return nil, err
 	}
 	c, err := rx.Read(care.Unmasked(r), t.right.Prescription)
@@ -249,7 +252,7 @@ func (p *portion) sameBag(other *portion) bool { return p.Group != 0 && p.Group 
 func (p *pickup) firstBeforeReview() bool { return p.code == "" && !p.continues() }
 
 // proposeFirst sets the quantities of a first hand-out. byDay: a course's later days can be drawn here.
-func (p *pickup) proposeFirst(own *billing.Invoice, byDay bool) {
+func (p *pickup) proposeFirst(byDay bool) {
 	limited := false
 	for i := range p.balance.Lines {
 		l := &p.balance.Lines[i]
@@ -263,7 +266,7 @@ func (p *pickup) proposeFirst(own *billing.Invoice, byDay bool) {
 	if !limited {
 		p.days = 0
 	}
-	if p.paid = prepayment(own); p.paid > 0 {
+	if p.paid = prepayment(p.own); p.paid > 0 {
 		p.proposeWhole()
 	}
 }

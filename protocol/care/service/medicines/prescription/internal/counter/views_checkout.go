@@ -274,7 +274,8 @@ func (b *draft) form(l *care.Look, action protocol.ActionName, next string) (*Ch
 	if p.Open() && !p.AllPrepaid() && !p.Free {
 		p.Account.nameAsArrears()
 	}
-	return p, p.addTotals(l, b, in)
+	p.addTotals(b, in)
+	return p, nil
 }
 
 // pieces are the quantities that the form's fields start with.
@@ -289,7 +290,7 @@ func (p *Checkout) pieces() (out []int) {
 	return out
 }
 
-func (p *Checkout) addTotals(r protocol.Reader, b *draft, in *quote.Input) (err error) {
+func (p *Checkout) addTotals(b *draft, in *quote.Input) {
 	c := quote.Choices{WaiveFee: p.Waive}
 	for _, l := range p.Extras {
 		if i := slices.IndexFunc(p.Prices, func(price billing.Price) bool { return price.Code == l.Code }); i >= 0 {
@@ -304,14 +305,11 @@ func (p *Checkout) addTotals(r protocol.Reader, b *draft, in *quote.Input) (err 
 		booked = slices.Concat(q.Medicines, booked)
 	}
 	p.outdated = p.Estimated() && !p.Estimate.Covers(booked)
-	if p.Overpaid, err = b.overpaid(care.Unmasked(r), &q); err != nil {
-		return err
-	}
+	p.Overpaid = b.overpaid(&q)
 	p.totals = b.totals(in, c)
 	if len(b.open) > 0 {
 		p.Whole = p.totals.whole
 	}
-	return nil
 }
 
 // addBill adds what only the visit's own station knows: its account, the fees that are due, and the insurance.

@@ -12,25 +12,17 @@ import (
 )
 
 // overpaid is what the patient gets back once a checkout is booked with this quote.
-func (b *draft) overpaid(r protocol.Reader, q *quote.Quote) (care.Fen, error) {
-	if b.next == nil || b.next.waiting() != nil || b.awaitsPayment(b.next.advance) {
-		return 0, nil
+func (b *draft) overpaid(q *quote.Quote) care.Fen {
+	switch p := b.next; {
+	case p == nil || p.waiting() != nil || b.awaitsPayment(p.advance):
+		return 0
+	case p.paid == 0:
+		return max(b.credit+p.prepaid()-q.MedicineFen-q.OtherFen, 0)
+	case p.prepaid() <= q.MedicineFen || p.own.Insured: // the insurer settles again, and decides the patient's part
+		return 0
+	default:
+		return max(p.own.Paid-q.MedicineFen+p.own.DiscountOn(q.MedicineFen), 0)
 	}
-	prepaid := b.next.prepaid()
-	if b.next.paid == 0 {
-		return max(b.credit+prepaid-q.MedicineFen-q.OtherFen, 0), nil
-	}
-	if prepaid <= q.MedicineFen {
-		return 0, nil
-	}
-	own, err := OwnOrder(r, b.next.right.Prescription)
-	if err != nil {
-		return 0, err
-	}
-	if own.Insured { // the insurer settles again, and decides the patient's part
-		return 0, nil
-	}
-	return max(own.Paid-q.MedicineFen+own.DiscountOn(q.MedicineFen), 0), nil
 }
 
 // creditIsKept reports whether the bill's surplus is going to pay for another prescription, so that only the difference
