@@ -19,3 +19,10 @@ func Pause(ctx context.Context, d time.Duration) error {
 		return nil
 	}
 }
+
+// UntilTick is the time to the next multiple of interval on the machine's clock. Loops that wait for it wake the process
+// together, and waking costs an idle process more than what they do.
+func UntilTick(interval time.Duration) time.Duration {
+	now := time.Now()
+	return now.Truncate(interval).Add(interval).Sub(now)
+}

@@ -132,7 +132,7 @@ func Keep(ctx context.Context, dir string, now func() time.Time, log *slog.Logge
 				log.Warn("a restart will reckon from the newest record", "err", err)
 			}
 		}
-		if err := protocol.Pause(ctx, time.Second); err != nil {
+		if err := protocol.Pause(ctx, protocol.UntilTick(time.Second)); err != nil {
 			return err
 		}
 	}
