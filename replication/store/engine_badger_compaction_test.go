@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -245,4 +246,46 @@ func TestCrashAfterACompactionsCommit(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestCompactorsStopWhenIdleAndResumeWithWrites(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		o, m, random := quiet(CoreOptions{Dir: t.TempDir(), Small: true}), rowModel{}, rand.New(rand.NewPCG(4, 0))
+		b := badgerOptions(o).WithSyncWrites(false).WithMemTableSize(128 << 10).WithValueThreshold(1 << 10)
+		e, err := startBadger(b, o, lsm.Report{}, func(err error) { t.Error(err) })
+		must(t, err)
+		defer func() { must(t, e.close()) }()
+		for range 2 {
+			time.Sleep(time.Minute)
+			if n := compactorsInBubble(); n != 0 {
+				t.Fatalf("%d compactors run in an idle store", n)
+			}
+			// Without compactors, these writes would stall for good.
+			for enough := e.guard.Newest() + 2*uint64(b.NumLevelZeroTablesStall); e.guard.Newest() < enough; {
+				txn := e.begin(true)
+				m.edit(t, txn, random, 40)
+				must(t, txn.commit())
+			}
+			if n := compactorsInBubble(); n != b.NumCompactors {
+				t.Fatalf("%d compactors run after writes, want %d", n, b.NumCompactors)
+			}
+		}
+		txn := e.begin(false)
+		defer txn.discard()
+		must(t, m.checkWalk(txn, "", "", false))
+	})
+}
+
+// compactorsInBubble counts Badger's compactors in the caller's synctest bubble.
+func compactorsInBubble() (n int) {
+	synctest.Wait()
+	stacks := make([]byte, 8<<20)
+	all := string(stacks[:runtime.Stack(stacks, true)])
+	bubble := all[strings.Index(all, "synctest bubble "):strings.Index(all, ":\n")] // the caller's stack is the first
+	for stack := range strings.SplitSeq(all, "\n\n") {
+		if strings.Contains(stack, bubble) && strings.Contains(stack, ".runCompactor(") {
+			n++
+		}
+	}
+	return n
 }

@@ -27,6 +27,7 @@ var (
 	levelType    = structField(levelsType, "levels").Type.Elem().Elem()
 	manifestType = structField(dbType, "manifest").Type.Elem()
 	statusType   = structField(levelsType, "cstatus").Type
+	valueLogType = structField(dbType, "vlog").Type
 
 	dbLock        = fieldOf[sync.RWMutex](dbType, "lock") // of the next two
 	dbMemtable    = opaqueField[unsafe.Pointer](dbType, "mt", reflect.PointerTo(memtableType))
@@ -43,11 +44,22 @@ var (
 	levelsNextID  = fieldOf[atomic.Uint64](levelsType, "nextFileID")
 	statusLock    = fieldOf[sync.RWMutex](statusType, "RWMutex")
 	statusTables  = fieldOf[map[uint64]struct{}](statusType, "tables")
+	dbValueLog    = opaqueField[struct{}](dbType, "vlog", valueLogType)
+	valueLogOpts  = fieldOf[badger.Options](valueLogType, "opt")
+	txnDB         = fieldOf[*badger.DB](reflect.TypeFor[badger.Txn](), "db")
 	txnWrites     = fieldOf[map[string]*badger.Entry](reflect.TypeFor[badger.Txn](), "pendingWrites")
 	txnDuplicates = fieldOf[[]*badger.Entry](reflect.TypeFor[badger.Txn](), "duplicateWrites")
 	iteratorOpts  = fieldOf[badger.IteratorOptions](reflect.TypeFor[badger.Iterator](), "opt")
 	iteratorInput = fieldOf[y.Iterator](reflect.TypeFor[badger.Iterator](), "iitr")
 )
+
+// The linker fails if a release of Badger lacks one of these. They do nothing to a read-only database.
+
+//go:linkname startCompactions github.com/dgraph-io/badger/v4.(*DB).startCompactions
+func startCompactions(*badger.DB)
+
+//go:linkname stopCompactions github.com/dgraph-io/badger/v4.(*DB).stopCompactions
+func stopCompactions(*badger.DB)
 
 // field is the offset of a T in a struct.
 type field[T any] uintptr
@@ -131,16 +143,35 @@ func hasUncommitted(txn *badger.Txn, key []byte) bool {
 // CommitSorted commits a transaction's rows in the order of their keys. Badger would take them in the order of a map,
 // and each insert into the memtable would then miss the processor's caches along a new path of the skiplist.
 //
-// Badger writes pendingWrites, which must not be empty, and then the list duplicateWrites, as one transaction.
+// Badger writes pendingWrites, which must not be empty, and then the list duplicateWrites, as one transaction. Calls
+// must not overlap.
 func CommitSorted(txn *badger.Txn) error {
 	pending, listed := txnWrites.in(unsafe.Pointer(txn)), txnDuplicates.in(unsafe.Pointer(txn))
-	if len(*pending) > 1 {
-		rows := slices.AppendSeq(make([]*badger.Entry, 0, len(*pending)), maps.Values(*pending))
-		slices.SortFunc(rows, func(a, b *badger.Entry) int { return bytes.Compare(a.Key, b.Key) })
-		*pending = map[string]*badger.Entry{string(rows[0].Key): rows[0]}
-		*listed = append(rows[1:], *listed...)
+	if len(*pending) == 0 {
+		return txn.Commit()
 	}
-	return txn.Commit()
+	rows := slices.AppendSeq(make([]*badger.Entry, 0, len(*pending)), maps.Values(*pending))
+	slices.SortFunc(rows, func(a, b *badger.Entry) int { return bytes.Compare(a.Key, b.Key) })
+	*pending = map[string]*badger.Entry{string(rows[0].Key): rows[0]}
+	*listed = append(rows[1:], *listed...)
+
+	// Badger syncs its value log in every commit, which flushes the disk's cache although nothing was written there.
+	// That is left to the first commit, for the file's header, and to those with a value for it.
+	db := *txnDB.in(unsafe.Pointer(txn))
+	valueLog := valueLogOptions(db)
+	if slices.ContainsFunc(rows, func(e *badger.Entry) bool { return int64(len(e.Value)) >= valueLog.ValueThreshold }) {
+		valueLog.SyncWrites = db.Opts().SyncWrites
+	}
+	err := txn.Commit()
+	if err == nil && valueLog.SyncWrites {
+		valueLog.SyncWrites = false
+	}
+	return err
+}
+
+// valueLogOptions returns the value log's own copy of the options. Only a commit under way reads its SyncWrites.
+func valueLogOptions(db *badger.DB) *badger.Options {
+	return valueLogOpts.in(unsafe.Pointer(dbValueLog.in(unsafe.Pointer(db))))
 }
 
 // newMemoryIterator returns an iterator over the uncommitted rows and the memtables only.

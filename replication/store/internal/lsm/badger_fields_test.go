@@ -49,3 +49,44 @@ func TestCommitSortedLogsOneTransactionInKeyOrder(t *testing.T) {
 		}
 	}
 }
+
+func TestCommitSortedSyncsTheValueLogOnlyAtFirstAndForItsValues(t *testing.T) {
+	const threshold = 1 << 10
+	var db *badger.DB
+	syncs := false
+	spy := commitSpy{func() { syncs = valueLogOptions(db).SyncWrites }}
+	db, err := badger.Open(badger.DefaultOptions(t.TempDir()).WithLogger(spy).WithSyncWrites(true).
+		WithMemTableSize(8 << 20).WithValueLogFileSize(1 << 20).WithValueThreshold(threshold))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	for n, commit := range []struct {
+		size  int
+		syncs bool
+	}{{1, true}, {threshold - 1, false}, {threshold, true}, {1, false}} {
+		txn := db.NewTransaction(true)
+		if err := txn.Set([]byte("key"), make([]byte, commit.size)); err != nil {
+			t.Fatal(err)
+		}
+		if err := CommitSorted(txn); err != nil {
+			t.Fatal(err)
+		}
+		if syncs != commit.syncs || !db.Opts().SyncWrites {
+			t.Errorf("commit %d syncs the value log: %t, and the memtable's log: %t", n, syncs, db.Opts().SyncWrites)
+		}
+	}
+}
+
+// commitSpy is a logger that calls back when Badger begins to write a commit.
+type commitSpy struct{ begins func() }
+
+func (commitSpy) Errorf(string, ...any)   {}
+func (commitSpy) Warningf(string, ...any) {}
+func (commitSpy) Infof(string, ...any)    {}
+
+func (s commitSpy) Debugf(format string, _ ...any) {
+	if format == "writeRequests called. Writing to value log" {
+		s.begins()
+	}
+}

@@ -6,7 +6,7 @@
 //	encryption       the one data key of an encrypted directory, and its registry
 //	loss             the key ranges whose content is unknown
 //	guard            the checks while Badger runs
-//	compaction*      the checks before and after a compaction commits
+//	compaction*      the checks before and after a compaction commits, and the rest of idle compactors
 //	tombstones       keeps a compaction from bringing deleted rows back
 //	read*            point reads and iterators that verify what they use of a table
 //	badger_fields    their access to Badger's memtables and lists of tables

@@ -3,6 +3,7 @@ package lsm
 import (
 	"crypto/aes"
 	"crypto/cipher"
+	"crypto/subtle"
 	"encoding/binary"
 	"io"
 	"math/bits"
@@ -39,17 +40,19 @@ func (s *sealedBytes) read(at, length int) []byte {
 	return plain
 }
 
-// xorAt encrypts or decrypts bytes that belong at a position of the range.
+// xorAt encrypts or decrypts bytes that belong at a position of the range. Most calls are for one byte of a
+// filter, for which cipher.NewCTR would copy the whole key schedule to the heap.
 func (s *sealedBytes) xorAt(to, from []byte, at int) {
 	if s.block == nil {
 		return
 	}
-	low, carry := bits.Add64(binary.BigEndian.Uint64(s.iv[8:]), uint64(at/aes.BlockSize), 0)
-	counter := make([]byte, aes.BlockSize)
-	binary.BigEndian.PutUint64(counter, binary.BigEndian.Uint64(s.iv[:8])+carry)
-	binary.BigEndian.PutUint64(counter[8:], low)
-	stream := cipher.NewCTR(s.block, counter)
-	skipped := counter[:at%aes.BlockSize] // the stream has copied it
-	stream.XORKeyStream(skipped, skipped)
-	stream.XORKeyStream(to, from)
+	pad := make([]byte, aes.BlockSize)
+	for done := 0; done < len(from); {
+		position := at + done
+		low, carry := bits.Add64(binary.BigEndian.Uint64(s.iv[8:]), uint64(position/aes.BlockSize), 0)
+		binary.BigEndian.PutUint64(pad, binary.BigEndian.Uint64(s.iv[:8])+carry)
+		binary.BigEndian.PutUint64(pad[8:], low)
+		s.block.Encrypt(pad, pad)
+		done += subtle.XORBytes(to[done:], from[done:], pad[position%aes.BlockSize:])
+	}
 }

@@ -72,8 +72,10 @@ func NewGuard(db *badger.DB, cacheBytes int64, partial bool, log *slog.Logger, f
 	ctx, stop := context.WithCancel(context.Background())
 	g.stop = stop
 	g.work.Go(func() {
-		for protocol.Pause(ctx, settleEvery) == nil {
+		compactors := compactors{db: db}
+		for protocol.Pause(ctx, protocol.UntilTick(settleEvery)) == nil {
 			g.protectTombstones()
+			compactors.adjust()
 			g.note(ctx, g.settle())
 		}
 	})
