@@ -15,7 +15,10 @@ const (
 )
 
 // backlog tells whether the reactions, which open the safety tasks, are behind the feed. The zero value says no.
-type backlog struct{ since atomic.Pointer[time.Time] }
+type backlog struct {
+	since    atomic.Pointer[time.Time]
+	endPause atomic.Pointer[context.CancelFunc] // of the latest pauseUnlessBehind
+}
 
 // set is care.Reactor.Behind.
 func (b *backlog) set(behind bool) {
@@ -25,19 +28,22 @@ func (b *backlog) set(behind bool) {
 	}
 	now := time.Now()
 	b.since.CompareAndSwap(nil, &now)
+	if end := b.endPause.Load(); end != nil {
+		(*end)()
+	}
 }
 
-// pauseUnlessBehind waits for a time, or only briefly while reactions are behind.
+// pauseUnlessBehind waits for a time, or only briefly while reactions are behind. It serves one goroutine.
 func (b *backlog) pauseUnlessBehind(ctx context.Context, length time.Duration) error {
-	for range length / backlogPoll {
-		if err := protocol.Pause(ctx, backlogPoll); err != nil {
-			return err
-		}
-		if b.since.Load() != nil {
-			break
-		}
+	waiting, end := context.WithTimeout(ctx, length)
+	defer end()
+	b.endPause.Store(&end)
+	if b.since.Load() != nil {
+		end()
 	}
-	return nil
+	protocol.Pause(ctx, backlogPoll)
+	<-waiting.Done()
+	return ctx.Err()
 }
 
 // yieldingStore is a store whose feed waits while reactions are behind.

@@ -60,3 +60,18 @@ func TestAlarmsAreCheckedSoonerWhileReactionsAreBehind(t *testing.T) {
 		}
 	})
 }
+
+func TestAlarmsAreCheckedAsSoonAsReactionsFallBehind(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const after = 1100 * time.Millisecond
+		var b backlog
+		time.AfterFunc(after, func() { b.set(true) })
+		began := time.Now()
+		if err := b.pauseUnlessBehind(t.Context(), escalationInterval); err != nil {
+			t.Fatal(err)
+		}
+		if took := time.Since(began); took != after {
+			t.Errorf("paused %v, want %v", took, after)
+		}
+	})
+}

@@ -178,7 +178,7 @@ func (n *Node) compare(ctx context.Context) error {
 			return ctx.Err()
 		case err := <-n.odd:
 			return err
-		case <-time.After(censusTime):
+		case <-time.After(protocol.UntilTick(censusTime)):
 		}
 		if n.ledger.IsLeader() {
 			continue

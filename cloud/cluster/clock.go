@@ -72,7 +72,7 @@ func (n *Node) onMachineClock(at time.Time) time.Time {
 // awaitTrustedTime returns once the time is trusted, or with the context's error.
 func (n *Node) awaitTrustedTime(ctx context.Context) error {
 	for n.timeInDoubt() {
-		if err := protocol.Pause(ctx, clockPoll); err != nil {
+		if err := protocol.Pause(ctx, protocol.UntilTick(clockPoll)); err != nil {
 			return err
 		}
 	}
@@ -118,7 +118,7 @@ func (n *Node) compareClocks(ctx context.Context) error {
 			logged = s.Doubt
 			n.logVerdict(s)
 		}
-		if err := protocol.Pause(ctx, clockPoll); err != nil {
+		if err := protocol.Pause(ctx, protocol.UntilTick(clockPoll)); err != nil {
 			return err
 		}
 	}

@@ -50,7 +50,7 @@ type gaugesAnswer struct{ Queues []delivery.Queue }
 
 // followGauges asks the leader in the background, so that no page waits for it.
 func (c *consoleState) followGauges(ctx context.Context) error {
-	for protocol.Pause(ctx, censusTime) == nil {
+	for protocol.Pause(ctx, protocol.UntilTick(censusTime)) == nil {
 		var answer gaugesAnswer
 		if !c.node.ledger.IsLeader() && c.ask(ctx, "gauges", nil, &answer) == nil {
 			c.heard.Store(&answer.Queues)

@@ -36,7 +36,7 @@ func (s wholeStore) View(ctx context.Context, look func(protocol.Reader) error) 
 // finishRefill lets the ledger delete its damaged store once the census has found this node equal to another.
 func (n *Node) finishRefill(ctx context.Context) error {
 	for {
-		if err := protocol.Pause(ctx, time.Second); err != nil {
+		if err := protocol.Pause(ctx, protocol.UntilTick(time.Second)); err != nil {
 			return err
 		}
 		if !n.agreed.Load() {

@@ -76,7 +76,7 @@ func (n *Node) keepMark(ctx context.Context) error {
 		if n.Mark != nil && !n.ledger.Learning() {
 			saved = n.refreshMark(saved)
 		}
-		if err := protocol.Pause(ctx, markEvery); err != nil {
+		if err := protocol.Pause(ctx, protocol.UntilTick(markEvery)); err != nil {
 			return err
 		}
 	}

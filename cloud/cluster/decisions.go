@@ -22,7 +22,7 @@ func (n *Node) watchDecisions(ctx context.Context) error {
 			}
 			n.board.decisions.Store(&open)
 		}
-		if err := protocol.Pause(ctx, censusTime); err != nil {
+		if err := protocol.Pause(ctx, protocol.UntilTick(censusTime)); err != nil {
 			return err
 		}
 	}

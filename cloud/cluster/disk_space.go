@@ -117,7 +117,7 @@ func (n *Node) watchDisks(ctx context.Context) error {
 			n.Log.Info("the county takes routine writes again")
 		}
 		full = d.Free < diskFull
-		if err := protocol.Pause(ctx, censusTime); err != nil {
+		if err := protocol.Pause(ctx, protocol.UntilTick(censusTime)); err != nil {
 			return err
 		}
 	}

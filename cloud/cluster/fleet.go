@@ -264,7 +264,7 @@ func (n *Node) shareBoard(ctx context.Context) error {
 			save()
 			saved = time.Now()
 		}
-		if err := protocol.Pause(ctx, censusTime); err != nil {
+		if err := protocol.Pause(ctx, protocol.UntilTick(censusTime)); err != nil {
 			return err
 		}
 	}

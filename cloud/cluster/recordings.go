@@ -38,6 +38,6 @@ func (c *couriers) recordings(ctx context.Context) error {
 		if missed && c.now().Sub(began) > lookAgain {
 			since, began, missed = time.Time{}, c.now(), false
 		}
-		return protocol.Pause(ctx, 2*time.Second)
+		return protocol.Pause(ctx, protocol.UntilTick(2*time.Second))
 	})
 }

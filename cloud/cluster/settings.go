@@ -49,7 +49,7 @@ func (n *Node) FollowSettings(running nodeapi.SealedSettings, status nodeapi.Set
 
 func (n *Node) watchSettings(ctx context.Context) error {
 	for {
-		if err := protocol.Pause(ctx, censusTime); err != nil {
+		if err := protocol.Pause(ctx, protocol.UntilTick(censusTime)); err != nil {
 			return err
 		}
 		due := n.dueSettings(ctx)

@@ -58,7 +58,7 @@ func (s *steward) run(ctx context.Context) {
 		if err == nil && listened && len(s.group.Members()) == 1 {
 			due = connect.MaxWait
 		}
-		protocol.Pause(ctx, stewardTime)
+		protocol.Pause(ctx, protocol.UntilTick(stewardTime))
 		waiting, cancel := s.hearsay.untilHeard(ctx)
 		_ = connect.Await(waiting, s.store, last, 0, due) // either end is the time to look again
 		cancel()

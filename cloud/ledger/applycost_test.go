@@ -44,9 +44,15 @@ func processor() time.Duration {
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }
 
-// BenchmarkApply is what one node does with what was agreed on: frames of 64
-// Changes of 1 KB, eight of them in one batch, of 64 stations in turn.
+// BenchmarkApply is what one node does with what was agreed on, with the shipped options: frames of Changes of 1 KB,
+// eight of them in one batch, of 64 stations in turn.
 func BenchmarkApply(b *testing.B) {
+	for _, each := range []int{64, 1} {
+		b.Run(fmt.Sprintf("frames-of-%d", each), func(b *testing.B) { benchmarkApply(b, each) })
+	}
+}
+
+func benchmarkApply(b *testing.B, each int) {
 	const stations, together = 64, 8
 	c := newCluster(b, 1, nil)
 	var villages []*village
@@ -62,16 +68,17 @@ func BenchmarkApply(b *testing.B) {
 	for i := range b.N {
 		v := villages[i%stations]
 		first := len(v.lanes[protocol.Clinical]) + 1
-		for range 64 {
+		for range each {
 			v.check()
 		}
-		logs = append(logs, &raft.Log{Index: uint64(i) + 2, Type: raft.LogCommand, Data: command(frameCommand, v.frame(protocol.Clinical, first, first+63))})
+		logs = append(logs, &raft.Log{Index: uint64(i) + 2, Type: raft.LogCommand, Data: command(frameCommand, v.frame(protocol.Clinical, first, first+each-1))})
 	}
 	for _, v := range villages {
 		clear(v.lanes[protocol.Clinical])
 	}
 	node := c.bareOf(filepath.Join(c.dir, "node"), func(string) {}, false)
 	defer node.end()
+	node.writes.Store(int32(protocol.SupportedLevel()))
 	node.take(logs[0])
 	b.ResetTimer()
 	before := processor()
@@ -83,6 +90,6 @@ func BenchmarkApply(b *testing.B) {
 		}
 	}
 	b.StopTimer()
-	b.ReportMetric(float64((processor()-before).Microseconds())/float64(64*b.N), "cpu-us/change")
-	b.ReportMetric(64*float64(b.N)/b.Elapsed().Seconds(), "changes/s")
+	b.ReportMetric(float64((processor()-before).Microseconds())/float64(each*b.N), "cpu-us/change")
+	b.ReportMetric(float64(each*b.N)/b.Elapsed().Seconds(), "changes/s")
 }

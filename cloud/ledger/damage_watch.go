@@ -10,18 +10,23 @@ import (
 	"xiangyi/protocol"
 )
 
+// watchEvery is the least time between two rounds while entries are applied.
 const watchEvery = 250 * time.Millisecond
 
 // watchStorage stops the node when a reader or the scrub has found its records damaged. An idle follower would
 // otherwise go on voting. It also keeps the marker that says whether a refill is possible.
 func (l *Ledger) watchStorage(ctx context.Context) {
 	noted := ""
-	for {
+	for ctx.Err() == nil {
+		grown := l.grown.wait()
+		var failed <-chan struct{}
 		if h, err := l.shelf.take(); err == nil {
-			if err := h.Err(); err != nil {
-				l.machine.stop(err)
-			}
+			failed, err = h.Failed(), h.Err()
 			h.give()
+			if err != nil {
+				l.machine.stop(err)
+				return
+			}
 		}
 		if now, other := l.votersMarker(); now != noted && now != "" {
 			noted = now
@@ -32,8 +37,12 @@ func (l *Ledger) watchStorage(ctx context.Context) {
 		if err := l.settleMoves(); err != nil && ctx.Err() == nil {
 			l.log.Error("a finished move stays noted", "error", err)
 		}
-		if protocol.Pause(ctx, watchEvery) != nil {
-			return
+		select {
+		case <-ctx.Done():
+		case <-failed:
+		case <-grown:
+			protocol.Pause(ctx, watchEvery)
+		case <-time.After(protocol.UntilTick(time.Second)):
 		}
 	}
 }

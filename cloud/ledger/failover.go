@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"xiangyi/protocol"
 )
 
 // A leader that is silent may only be slow: a disk stalls, a machine pauses. Hence the long
@@ -17,41 +19,48 @@ import (
 // not wait. Without such an answer (the machine is off, the line is cut) the heartbeat's
 // time decides as ever.
 const (
-	heirLook = 50 * time.Millisecond
+	heirLook = 50 * time.Millisecond  // between two checks of a leader that is silent
 	heirTurn = 300 * time.Millisecond // after which the next follower tries: two at once would split the votes
 )
 
 // succeed stands for election when the leader's process has ended.
 func (l *Ledger) succeed(ctx context.Context) {
-	look := time.NewTicker(heirLook)
-	defer look.Stop()
-	for {
+	for ctx.Err() == nil {
+		changed := l.node.leaderChanged.wait()
+		var due <-chan time.Time
+		if address, leader := l.node.LeaderWithID(); leader != "" && string(leader) != l.opts.Node {
+			due = time.After(l.checkLeader(ctx, leader, address))
+		}
 		select {
 		case <-ctx.Done():
-			return
-		case <-look.C:
+		case <-due:
+		case <-changed:
+			protocol.Pause(ctx, heirLook) // raft names a new leader before it notes the contact
 		}
-		address, leader := l.node.LeaderWithID()
-		turn, votes := l.turnAfter(leader)
-		if leader == "" || !votes || l.node.State() != raft.Follower {
-			continue
-		}
-		silence := time.Since(l.node.LastContact())
-		if silence >= l.opts.Timeouts.Heartbeat*5/4+time.Duration(turn)*heirTurn/2 {
-			l.expire()
-			continue
-		}
-		if l.node.candidacy.abstains() { // it would spend its vote on itself
-			continue
-		}
-		if silence < l.opts.Timeouts.Heartbeat*3/10+time.Duration(turn)*heirTurn || !l.gone(ctx, leader, address) {
-			continue
-		}
+	}
+}
+
+// checkLeader acts on a follower's silent leader, and returns when to check again.
+func (l *Ledger) checkLeader(ctx context.Context, leader raft.ServerID, address raft.ServerAddress) time.Duration {
+	turn, votes := l.turnAfter(leader)
+	probeAfter := l.opts.Timeouts.Heartbeat*3/10 + time.Duration(turn)*heirTurn
+	expireAfter := l.opts.Timeouts.Heartbeat*5/4 + time.Duration(turn)*heirTurn/2
+	silence := time.Since(l.node.LastContact())
+	switch {
+	case !votes:
+		return l.opts.Timeouts.Heartbeat
+	case silence >= expireAfter:
+		l.expire()
+	case silence < probeAfter:
+		return min(probeAfter, expireAfter) - silence
+	case l.node.candidacy.abstains(): // it would spend its vote on itself
+	case l.gone(ctx, leader, address):
 		l.log.Info("the leader's process has ended: this node stands for election", "leader", string(leader))
 		if err := l.stand(); err != nil {
 			l.log.Warn("this node cannot stand for election before its time", "error", err)
 		}
 	}
+	return heirLook
 }
 
 // expire has raft check the leader's silence now. Its own timer looks every one to two heartbeat time-outs, and a

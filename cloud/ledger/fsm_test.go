@@ -32,7 +32,8 @@ func (c *cluster) bareOf(dir string, at func(string), small bool) *bare {
 	c.Helper()
 	b := &bare{t: c.TB, dir: dir}
 	open := func(dir string) (*store.Core, error) {
-		return store.OpenCore(store.CoreOptions{Dir: dir, Site: protocol.County, Keys: c.keys, Rand: rand.Reader, Authority: true, Small: small})
+		return store.OpenCore(store.CoreOptions{Dir: dir, Site: protocol.County, Keys: c.keys, Rand: rand.Reader, Authority: true,
+			Small: small, Encrypt: !small})
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		c.Fatal(err)

@@ -16,7 +16,7 @@ func TestHeartbeatsPassTheMainLoop(t *testing.T) {
 	for _, p := range c.peers {
 		o := c.options(p.ID)
 		o.Bind, o.Timeouts = p.Addr, o.Timeouts.orDefaults()
-		trans, err := network(&o, &roll{opts: &o})
+		trans, err := network(&o, &roll{opts: &o}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

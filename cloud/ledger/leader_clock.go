@@ -71,19 +71,40 @@ func (l *Ledger) yieldWhenOutvoted(ctx context.Context) {
 		return
 	}
 	var steppedDown time.Time
-	for led := time.Now(); protocol.Pause(ctx, abstentionCheck) == nil; {
-		if leader, _ := l.Leader(); leader != "" {
-			led = time.Now()
+	for ctx.Err() == nil {
+		changed := l.node.leaderChanged.wait()
+		leader, _ := l.Leader()
+		if leader != "" {
+			c.needed.Store(false)
 		}
-		c.needed.Store(time.Since(led) > leaderlessLimit*l.opts.Timeouts.Heartbeat)
-		if l.node.State() != raft.Leader || !c.abstains() || time.Since(steppedDown) < stepDownPause {
-			continue
+		var leaderless, check <-chan time.Time
+		switch {
+		case leader == "":
+			leaderless = time.After(leaderlessLimit * l.opts.Timeouts.Heartbeat)
+		case leader != l.opts.Node:
+		case len(l.Members()) == 1: // nobody can outvote it until another node has joined
+			check = time.After(protocol.UntilTick(time.Second))
+		default:
+			check = time.After(protocol.UntilTick(abstentionCheck))
 		}
-		steppedDown = time.Now()
-		l.log.Warn("a majority of the nodes shows another time: this node stops leading")
-		// Standing for election ends the term, and the requests for votes are withheld. See raftConfig on transfers.
-		if err := l.stand(); err != nil {
-			l.log.Warn("this node cannot stop leading", "error", err)
+		select {
+		case <-ctx.Done():
+		case <-changed:
+		case <-leaderless:
+			c.needed.Store(true)
+		case <-check:
+			if l.node.State() == raft.Leader && c.abstains() && time.Since(steppedDown) >= stepDownPause {
+				steppedDown = time.Now()
+				l.stepDown()
+			}
 		}
+	}
+}
+
+// stepDown stands for election, which ends the term; the requests for votes are withheld. See raftConfig on transfers.
+func (l *Ledger) stepDown() {
+	l.log.Warn("a majority of the nodes shows another time: this node stops leading")
+	if err := l.stand(); err != nil {
+		l.log.Warn("this node cannot stop leading", "error", err)
 	}
 }

@@ -31,6 +31,9 @@ type node struct {
 	log       raftadapter.LogStore
 	meta      *metadb.BoltMetaDB // term, vote and list of segments; a log that fails to open does not close it
 	transport raft.Transport
+	logEnd    raftadapter.LogEnd
+
+	leaderChanged signal // also when the leader becomes unknown
 
 	apprentice *apprentice // nil: this node votes
 	candidacy  *candidacy  // nil: this node always stands for election
@@ -50,7 +53,10 @@ func start(o *Options, m *machine, snaps *snapshots) (*node, error) {
 		segment = first(o.segment, walSegmentSmall)
 	}
 	n := &node{meta: &metadb.BoltMetaDB{}, transport: o.Transport, roll: &roll{opts: o}}
-	n.log = raftadapter.LogStore{Failed: m.stop, Begin: m.begin}
+	n.log = raftadapter.LogStore{Failed: m.stop, Begin: func(entries []*raft.Log) {
+		n.logEnd.Set(entries[len(entries)-1].Index)
+		m.begin(entries)
+	}}
 	moves, err := readMoves(o.Dir)
 	if err != nil {
 		return nil, err
@@ -80,7 +86,7 @@ func (n *node) begin(o *Options, m *machine, snaps *snapshots) error {
 		return err
 	}
 	if n.transport == nil {
-		t, err := network(o, n.roll)
+		t, err := network(o, n.roll, &n.logEnd)
 		if err != nil {
 			return err
 		}
@@ -117,6 +123,12 @@ func (n *node) begin(o *Options, m *machine, snaps *snapshots) error {
 		return fmt.Errorf("ledger: join the group: %w", err)
 	}
 	n.roll.group.Store(n.Raft)
+	n.RegisterObserver(raft.NewObserver(nil, false, func(o *raft.Observation) bool {
+		if _, ok := o.Data.(raft.LeaderObservation); ok {
+			n.leaderChanged.fire()
+		}
+		return false
+	}))
 	return nil
 }
 
@@ -152,12 +164,12 @@ func reconcile(log raft.LogStore, stable raft.StableStore, applied uint64) error
 	return nil
 }
 
-func network(o *Options, r *roll) (raft.Transport, error) {
+func network(o *Options, r *roll, end *raftadapter.LogEnd) (raft.Transport, error) {
 	layer, err := listen(o, r)
 	if err != nil {
 		return nil, err
 	}
-	return raftadapter.Transport{NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
+	return raftadapter.Transport{Log: end, NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		ServerAddressProvider: r,
 		Logger:                raftadapter.Logger(o.Log),
 		Stream:                layer,
@@ -198,7 +210,9 @@ func membership(peers []Peer) raft.Configuration {
 func (n *node) close() error {
 	var errs []error
 	if n.Raft != nil {
-		errs = append(errs, n.Shutdown().Error())
+		stopping := n.Shutdown()
+		n.logEnd.Release()
+		errs = append(errs, stopping.Error())
 	}
 	if c, ok := n.transport.(raft.WithClose); ok {
 		errs = append(errs, c.Close())

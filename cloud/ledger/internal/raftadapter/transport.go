@@ -10,10 +10,22 @@ import "github.com/hashicorp/raft"
 //
 // The price: a heartbeat may wait behind a log fsync, which DefaultTimeouts
 // allow for.
-type Transport struct{ *raft.NetworkTransport }
+type Transport struct {
+	*raft.NetworkTransport
+	Log *LogEnd
+}
 
 // SetHeartbeatHandler does nothing: see Transport.
 func (Transport) SetHeartbeatHandler(func(raft.RPC)) {}
+
+// AppendEntriesPipeline returns a pipeline that rests while the group is idle.
+func (t Transport) AppendEntriesPipeline(id raft.ServerID, at raft.ServerAddress) (raft.AppendPipeline, error) {
+	p, err := t.NetworkTransport.AppendEntriesPipeline(id, at)
+	if err != nil {
+		return nil, err
+	}
+	return &idlePipeline{AppendPipeline: p, log: t.Log}, nil
+}
 
 var (
 	_ raft.Transport   = Transport{}
