@@ -25,7 +25,10 @@ func county(r *run) error {
 	for _, part := range []struct {
 		name string
 		run  func(*run, string) error
-	}{{"commit", cellCommit}, {"failover", cellFailover}, {"silent", cellSilent}, {"noise", cellFalse}, {"reconnect", cellReconnect}, {"storm", cellRush}, {"restore", cellRestore}} {
+	}{
+		{"commit", cellCommit}, {"idle", cellIdle}, {"failover", cellFailover}, {"silent", cellSilent},
+		{"noise", cellFalse}, {"reconnect", cellReconnect}, {"storm", cellRush}, {"restore", cellRestore},
+	} {
 		if only := os.Getenv("PART"); only != "" && only != part.name && (only != "failover" || part.name != "silent") {
 			continue
 		}
@@ -137,7 +140,7 @@ func (v volley) measure(r *run, g *testcluster.Group, stations []*testcluster.St
 	if err != nil {
 		return err
 	}
-	if err := awaitIdle(r.ctx, 1, func() int { return nodesCPU(g) }); err != nil { // work left from the volley before
+	if err := awaitRest(r.ctx, g, 1); err != nil { // work left from the volley before
 		return err
 	}
 	flushed, worked := flushes(), nodesCPU(g)

@@ -122,8 +122,7 @@ func (v volley) countyRound(ctx context.Context, g *testcluster.Group, stations 
 	if err != nil {
 		return round{}, err
 	}
-	const restingShares = 4 // three nodes with 64 connected stations rest above awaitIdle's limit for one process
-	if err := awaitIdle(ctx, 1, func() int { return nodesCPU(g) / restingShares }); err != nil {
+	if err := awaitRest(ctx, g, 1); err != nil {
 		return round{}, err
 	}
 	return round{took: took, ticks: nodesCPU(g) - before}, nil

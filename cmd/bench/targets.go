@@ -106,6 +106,9 @@ var targets = map[string][]target{
 		{"mqtt.ingest", "twice", atMost(0)},
 	},
 	"cell": {
+		{"cell.idle", "lone_percent", atMost(0.5)},
+		{"cell.idle", "leader_percent", atMost(0.5)},
+		{"cell.idle", "follower_percent", atMost(0.5)},
 		{"cell.failover", "p95_s", atMost(1.5)},
 		{"cell.failover", "portal_p95_s", atMost(2)},
 		{"cell.failover", "portal_paused_p95_s", atMost(2)},
