@@ -26,6 +26,7 @@ func (h *history) planFormulary() {
 		h.importStarter()
 		products := h.orderSetProducts()
 		h.allowOffline(products)
+		products = append(products, h.childrensAntipyretics()...)
 		h.sync(h.stations...)
 		for _, s := range h.stations {
 			h.stockTwoBatches(s, products)
@@ -113,6 +114,24 @@ func (h *history) orderSetProducts() (ids []care.ID) {
 	})
 	slices.Sort(ids)
 	return slices.Compact(ids)
+}
+
+// childrensAntipyretics are in no order set, since those are for adults.
+func (h *history) childrensAntipyretics() (ids []care.ID) {
+	h.view(h.county.site, func(r protocol.Reader) error {
+		for _, name := range []string{"布洛芬混悬液", "对乙酰氨基酚口服溶液"} {
+			found, err := chart.SearchMedicines(r, name)
+			if err != nil {
+				return err
+			}
+			if len(found) == 0 {
+				return fmt.Errorf("the catalogue lacks %s", name)
+			}
+			ids = append(ids, found[0].Ref.ID)
+		}
+		return nil
+	})
+	return ids
 }
 
 // allowOffline adds products to those that a village doctor may dispense before the pharmacist's review.

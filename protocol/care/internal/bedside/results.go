@@ -17,8 +17,11 @@ const KindPerformance protocol.Kind = "treatment-record"
 // EntryPath is the result form. Its query is a Target.
 const EntryPath = "/report/enter"
 
-// ReadResult is the next step of a visit whose result is back.
-const ReadResult = "查看结果"
+// The next steps of a visit whose result is awaited, and whose result is back.
+const (
+	EnterResult = "录入检查结果"
+	ReadResult  = "查看结果"
+)
 
 // Target names what a result answers: one unit of a visit's order, or a booked order.
 type Target struct {

@@ -26,13 +26,22 @@ type Editor struct {
 // decider is an order form's input that can carry decisions.
 type decider interface {
 	Decisions(d *care.Deed, person care.ID) ([]string, error)
+	TestsOnly(d *care.Deed) ([]string, error)
 }
 
-// WithOrder returns the plan of a new note with the decisions of the order that is saved with it.
+// WithOrder returns the plan of a new note with the decisions of the order that is saved with it. An order of
+// nothing but tests is its own plan.
 func WithOrder(d *care.Deed, person care.ID, plan string, order any) (string, error) {
 	o, decides := order.(decider)
 	if !decides {
 		return plan, nil
+	}
+	tests, err := o.TestsOnly(d)
+	if err != nil {
+		return plan, err
+	}
+	if len(tests) > 0 && strings.TrimSpace(plan) == "" {
+		plan = "完善检查：" + strings.Join(tests, "、") + "。"
 	}
 	decisions, err := o.Decisions(d, person)
 	if err != nil {

@@ -81,7 +81,6 @@
   const drafts = [];
   for (const status of document.querySelectorAll('[data-draft-status]')) {
     const form = status.closest('form');
-    if (drafts.length) status.textContent = '\u00a0'; // a page says it once; the line keeps its height for "saved"
     if (form && status instanceof HTMLElement) drafts.push(new Autosave(form, status));
   }
   window.addEventListener('beforeunload', () => drafts.forEach((draft) => draft.send()));

@@ -20,7 +20,7 @@
   /** @type {HTMLInputElement} */
   const reason = field('rx.why');
   const reasonRow = /** @type {HTMLElement} */ (reason.closest('.field'));
-  let [asked, timer, needed, picked] = ['', 0, false, ''];
+  let [asked, timer, needed, picked] = ['', 0, false, region.dataset.advisedReason];
 
   /** The medicines of the order, as their fields name them. @returns {string[]} */
   const medicines = () => all('[name$=".medicine"], [name="rx.renew"]:checked', form)
@@ -50,6 +50,7 @@
       if (pointers.includes(name)) brief.append(name, value);
       points ||= pointers.includes(name) && value !== '无';
       ordered ||= /^rx\.(?!use\.).*(dose|renew|herbs|adjust)$/.test(name);
+      ordered ||= name.endsWith('.medicine') && field(name) !== document.activeElement; // chosen, and still without a dose
     }
     if (ordered) return values.toString();
     return points ? brief.toString() : '';
@@ -129,7 +130,7 @@
   /** A folded form is not checked until it is opened. @type {HTMLDetailsElement | null} */
   const fold = form.closest('details');
   fold?.addEventListener('toggle', changed);
-  form.addEventListener('input', changed);
+  for (const event of ['input', 'focusin']) form.addEventListener(event, changed);
   document.addEventListener('live:after-swap', () => { // a new allergy or result can concern what is typed already
     if (banner?.innerHTML === checkedFacts) return;
     checkedFacts = banner.innerHTML;

@@ -26,6 +26,15 @@
     });
   }
 
+  /** A dose that names its unit, such as 半片, is not followed by another. */
+  function arrangeUnits() {
+    for (const unit of all('.visit-use-dose [data-unit]')) {
+      unit.hidden = /\p{L}/u.test(unit.previousElementSibling.querySelector('input').value);
+    }
+  }
+  form.addEventListener('input', arrangeUnits);
+  arrangeUnits();
+
   form.addEventListener('click', (/** @type {Event} */ event) => {
     const button = /** @type {Element} */ (event.target).closest('[name="rx.instead"]');
     if (!(button instanceof HTMLButtonElement)) return;

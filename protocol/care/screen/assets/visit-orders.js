@@ -166,7 +166,8 @@
   tabList.append(...tabs);
   tabList.hidden = false;
   area.toggleAttribute('data-tabs');
-  const linked = panels.find((p) => `#${p.id}` === location.hash);
+  const afterResults = all('[data-result]').length > 0; // medicines are the next step
+  const linked = afterResults ? panels[0] : panels.find((p) => `#${p.id}` === location.hash);
   openTab(panels.find((p) => p.querySelector('.error')) ?? linked ?? panels.find((p) => counts[p.id]()) ?? panels[0]);
   // A link in the list of errors opens the tab of its field, before anything else follows it.
   document.addEventListener('click', ({ target }) => {

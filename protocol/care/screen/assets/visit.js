@@ -243,6 +243,7 @@
       all('.visit-vitals input')[0].focus();
     });
   }
-  const first = all('.visit-vitals input, .visit [type=password], [data-completion] [type=text]').find((e) => e.offsetParent);
+  const first = all('[data-result]~form [name="rx.1.medicine"], .visit-vitals input, .visit [type=password], [data-completion] [type=text]')
+    .find((e) => e.offsetParent);
   if (!document.querySelector('.errors')) first?.focus({ preventScroll: true });
 })();

@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/stock"
 )
 
@@ -166,6 +167,7 @@ func (f *OrderForm) Adopt(l *care.Look, person care.ID, a *handover.Advice) erro
 			said = rx.Said{Kind: screen.Warn, Words: "没有带入：一张处方最多 5 种药。签名后再采纳一次"}
 		default:
 			rows = append(rows, *line)
+			f.takeCourse(line)
 		}
 		lacking, err := lackingHere(l, line)
 		if err != nil {
@@ -179,6 +181,17 @@ func (f *OrderForm) Adopt(l *care.Look, person care.ID, a *handover.Advice) erro
 	f.Advice = append(slices.DeleteFunc(f.Advice, func(c adviceCard) bool { return c.ID == a.ID }), card)
 	return f.fillRows(l, rows, rx.MaxLines)
 }
+
+// takeCourse gives the specialist's stated course as the reason that a line of over a week needs.
+func (f *OrderForm) takeCourse(line *handover.Line) {
+	at := slices.IndexFunc(f.Fields, func(f screen.Field) bool { return f.Name == forms.OrderField+"why" })
+	if at >= 0 && line.Order.Days > rx.UsualDays {
+		f.Fields[at].Value = safety.AdvisedReason
+	}
+}
+
+// AdvisedReason is what takeCourse fills in. The form's script clears it when an alert needs the doctor's own.
+func (*OrderForm) AdvisedReason() string { return safety.AdvisedReason }
 
 func isValidity(f screen.Field) bool { return f.Name == forms.OrderField+"valid" }
 

@@ -165,6 +165,14 @@ func (o *Order) hasMedicines() bool {
 		slices.ContainsFunc(bags[:], func(b Bag) bool { return !b.empty() })
 }
 
+// TestsOnly names the tests of an order that has nothing else.
+func (o Order) TestsOnly(d *care.Deed) ([]string, error) {
+	if o.hasMedicines() || o.Herbal.wanted() {
+		return nil, nil
+	}
+	return o.Treatments.TestNames(d)
+}
+
 // apply replaces lines and terms. It reports every field that is wrong.
 func (o *Order) apply(d *care.Deed, p *chart.Prescription) error {
 	old := p.Lines
@@ -179,7 +187,7 @@ func (o *Order) apply(d *care.Deed, p *chart.Prescription) error {
 	if err := care.JoinRefusals(lines, terms); err != nil {
 		return err
 	}
-	if p.Why == safety.LongTermReason && !safety.OverLimits(p, nil) {
+	if !safety.HasOwnReason(p) && !safety.OverLimits(p, nil) {
 		p.Why = ""
 	}
 	if err := explainRefills(d, p); err != nil {

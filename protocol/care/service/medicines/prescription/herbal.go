@@ -77,7 +77,7 @@ func (o *OrderedFormula) write(d *care.Deed, note care.ID, terms chart.Prescript
 		no := protocol.Refuse("herbs-count", "已保存的饮片方不能清空。不再需要的，请在这张处方的“打印或作废”里作废")
 		return before, no.OnField(herbalField + "herbs")
 	}
-	if terms.Why == safety.LongTermReason { // it was filled in for renewed lines
+	if terms.Why == safety.LongTermReason || terms.Why == safety.AdvisedReason { // it was filled in for other lines
 		terms.Why = ""
 	}
 	err := o.check(terms)

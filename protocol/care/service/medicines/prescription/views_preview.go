@@ -79,8 +79,12 @@ func previewView(k *safety.Checker) care.View {
 				return out, err
 			}
 		}
+		undosed, err := in.Order.undosedLines(l)
+		if err != nil {
+			return out, err
+		}
 		whole := medicines
-		whole.Lines = slices.Concat(medicines.Lines, formula.Lines)
+		whole.Lines = slices.Concat(medicines.Lines, formula.Lines, undosed)
 		if err := out.addCurrent(l, k, &whole, &in); err != nil {
 			return out, err
 		}
@@ -96,6 +100,7 @@ func previewView(k *safety.Checker) care.View {
 		if in.Order.Advises { // the limits of a prescription apply when the village writes one
 			return out, nil
 		}
+		whole.Lines = whole.Lines[:len(whole.Lines)-len(undosed)]
 		if out.NeedsReview, err = counter.ForeseeOffline(l, &whole); err != nil {
 			return out, err
 		}
@@ -149,15 +154,6 @@ func (in *previewInput) drafts(l *care.Look, out *orderPreview) (medicines, form
 	formula.Formula, formula.PrescriptionTerms = &herbal.HerbalFormula, in.Order.PrescriptionTerms
 	formula.Lines, err = readHerbs(l, &herbal.HerbalFormula, herbal.Herbs)
 	return medicines, formula, forms.UnlessRefusal(err)
-}
-
-// assumeRates keeps a drip whose rate is yet to be typed from being checked as a push. Saving asks for the rate.
-func (in *previewInput) assumeRates() {
-	for _, b := range []*Bag{&in.Order.Bag1, &in.Order.Bag2, &in.Order.Bag3} {
-		if b.Route == rx.RouteDrip && b.Rate == 0 {
-			b.Rate = rx.AnyRate
-		}
-	}
 }
 
 func (p *orderPreview) addWrongQuantities(err error) {
@@ -231,7 +227,7 @@ func (p *orderPreview) addAlerts(l *care.Look, k *safety.Checker, c *rx.Case, in
 		return err
 	}
 	for _, f := range check.Found {
-		if f.Unchecked && f.Grade == chart.GradeInfo {
+		if f.Unchecked && f.Grade == chart.GradeInfo || f.Code == "dosage-missing" { // it is being typed
 			continue
 		}
 		f.Basis = slices.DeleteFunc(f.Basis, func(s care.FactSource) bool { return s.Ref.ID == "" && !s.Protected })

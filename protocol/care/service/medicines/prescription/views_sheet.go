@@ -106,7 +106,7 @@ func sheetOf(l *care.Look, k *safety.Checker, in forms.PrescriptionInput) (Sheet
 	if c.State == medicationrequest.Stopped { // nothing is left to warn of
 		found = nil
 	}
-	if err := page.lines(l, &c, found); err != nil {
+	if err := page.lines(l, &c, safety.WithoutAnsweredTests(found, supply.Holds)); err != nil {
 		return page, err
 	}
 	page.showFulfilment(&supply)

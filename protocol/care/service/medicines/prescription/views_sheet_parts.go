@@ -146,12 +146,15 @@ func (p *SheetPage) hideTestWait() {
 func (p *SheetPage) showFulfilment(c *rx.Fulfilment) {
 	p.HandedFee = c.ShowHanded(p.Rows)
 	for i, hold := range c.Holds {
+		if hold == rx.NoHold && c.Lines[i].Test == rx.TestBefore {
+			p.Rows[i].Tested = "皮试阴性"
+		}
 		if hold == rx.HoldPositive {
 			p.Rows[i].Said = append(p.Rows[i].Said, rx.Said{Kind: screen.Bad, Words: hold.Words()})
 		} else if hold == rx.HoldUntested && c.State != medicationrequest.Handed {
 			p.Rows[i].Said = append(p.Rows[i].Said, rx.Said{Kind: screen.Warn, Words: hold.Words()})
 		}
-		if l := &c.Lines[i]; hold != rx.NoHold || l.Test != "" || rx.GivenByStaff(l) {
+		if line := &c.Lines[i]; hold != rx.NoHold || line.Test != "" || rx.GivenByStaff(line) {
 			p.Treatment = paths.Treatment(c.ID)
 		}
 	}

@@ -190,9 +190,7 @@ func (f *OrderForm) addSaved(l *care.Look, k *safety.Checker, wanted care.ID, cu
 		if sheet.Edit = nil; sheet.Next != nil {
 			sheet.Next.Action = nil // the checkout is on the same page
 		}
-		if len(f.Saved) > 0 {
-			sheet.RuleSet = nil // the first prescription says whose rules they are
-		}
+		sheet.RuleSet = nil // the prescription's own page, where it is reviewed, says whose rules they are
 		if c.State == medicationrequest.Sent && sheet.Receipt.Level > screen.SavedHere {
 			sheet.Next = nil // it would repeat the status
 		}

@@ -34,11 +34,19 @@ func (RegisterPage) Sexes() screen.Choices {
 	return screen.Choices{Name: "sex", Legend: "性别", Options: optionsOf(care.Sexes)}
 }
 
-// Ticks is one check box for each consent, none of them ticked.
+// Ticks is one check box for each consent, none of them ticked. A walk-in's basic consent is the button instead.
 func (p RegisterPage) Ticks(lang screen.Lang) screen.Choices {
 	c := p.Consents.Choices(lang)
 	c.Legend, c.Hint = "当面同意的项目", "请逐项念给本人听，未满 14 岁的念给监护人听，同意的才勾选。您是见证人。"
+	if p.Visit {
+		c.Options = c.Options[1:]
+	}
 	return c
+}
+
+// Basic is the consent to the use of basic details.
+func (p RegisterPage) Basic(lang screen.Lang) screen.Option {
+	return p.Consents.Choices(lang).Options[0]
 }
 
 // registerInput has the action's fields, so that the page can show whom they resemble after a refusal. It checks nothing.
@@ -53,10 +61,10 @@ func registerForm() care.View {
 	}, func(l *care.Look, in registerInput) (out RegisterPage, err error) {
 		next, submit := "/identity/person/{about}", "登记"
 		if out.Visit = in.Visit; in.Visit {
-			next, submit = "/visit/new/{about}", "登记并接诊"
+			next, submit = "/visit/new/{about}", "已同意，登记并接诊"
 		}
 		if in.Visit && l.Actor.Role != care.Doctor {
-			next, submit = "/visit/ticket/{about}", "登记并取号"
+			next, submit = "/visit/ticket/{about}", "已同意，登记并取号"
 		}
 		out.Form = Form{
 			Action: "/do/identity.register", Hidden: []screen.Hidden{{Name: "next", Value: next}},
@@ -76,6 +84,9 @@ func registerForm() care.View {
 				return out, err
 			}
 			out.Consents.Forms = append(out.Consents.Forms, form)
+		}
+		if in.Visit {
+			out.Form.Submit.Name, out.Form.Submit.Value = "chosen", out.Basic(screen.Chinese).Value
 		}
 		if out.Guardian, err = in.guardianForm(l); err != nil || in.Name == "" {
 			return out, err

@@ -10,9 +10,9 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
-// maxBatch is how many signatures one entry of the password makes: a note, the decision after a teleconsultation, and
-// two prescriptions, each with an excess.
-const maxBatch = 6
+// maxBatch is how many signatures one entry of the password makes: a note, the decision after a teleconsultation, a
+// referral, and two prescriptions, each with an excess.
+const maxBatch = 7
 
 type signInput struct {
 	Signed

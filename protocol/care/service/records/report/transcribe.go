@@ -37,6 +37,7 @@ type paperValue struct {
 type answerInput struct {
 	care.AboutPerson
 	Entries []string `json:"entry,omitempty"`
+	InVisit bool     `json:"inVisit,omitzero"` // the form was opened from the patient's visit, and returns to it
 }
 
 type paperInput struct {
@@ -160,7 +161,12 @@ func transcribe(d *care.Deed, in paperInput) error {
 	if highest(r.Alerts) == diagnosticreport.AlertCritical {
 		d.Hurry()
 	}
-	if err := alert(d, draft.Ref.ID, r, d.Now()); err != nil {
+	if in.InVisit && highest(r.Alerts) == diagnosticreport.AlertSerious { // its task would ask to read it and contact the patient
+		err = markHandled(d, draft.Ref.ID, r, "接诊时录入")
+	} else {
+		err = alert(d, draft.Ref.ID, r, d.Now())
+	}
+	if err != nil {
 		return err
 	}
 	return answerProposals(d, proposals, summary.Completed, draft.Ref)

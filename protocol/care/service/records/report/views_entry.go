@@ -98,7 +98,7 @@ func backFromEntry(l *care.Look, r *diagnosticreport.Report, id care.ID) string 
 	case r.Entry.Doctor == l.Actor.ID:
 		return "/visit/note/" + string(r.Note)
 	}
-	return "/prescription/orders/" + string(r.Note)
+	return "/prescription/orders/" + string(r.Note) + "?saved=true"
 }
 
 // photoState has no Href where the bytes are not at hand. Only the county and the station that took it get them.

@@ -132,6 +132,9 @@ func (g proposalGroup) admits(e *summary.Entry) bool {
 
 func (g proposalGroup) fields(person care.ID, next string) []screen.Hidden {
 	out := []screen.Hidden{{Name: "person", Value: string(person)}, {Name: "next", Value: next}}
+	if strings.HasPrefix(next, "/visit/") {
+		out = append(out, screen.Hidden{Name: "inVisit", Value: "true"})
+	}
 	for i := range g {
 		out = append(out, screen.Hidden{Name: "entry", Value: g[i].Handle()})
 	}

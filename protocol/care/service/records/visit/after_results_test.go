@@ -187,3 +187,32 @@ func TestANurseStaysWithThePatientUntilTheLastRecord(t *testing.T) {
 	c.perform(note, "code=XT&sugar=6.1", "")
 	shows(t, c.get(care.Desk, labNurse, page), `name="next" value="/"`)
 }
+
+func TestOnlyAnOrderOfTestsIsItsOwnPlan(t *testing.T) {
+	c := orderClinic(t).addLaboratory()
+	const note = "person=p1&complaint=发热&illness=两天&allergies=无&findings=咽红&diagnosis=发热待查&rx.where=here&rx.asked=true&rx.valid=1"
+	for order, want := range map[string]string{
+		bloodCount: "", "": "plan", dressings: "plan", bloodCount + line(1, "苯磺酸氨氯地平片", 5, 7): "plan",
+	} {
+		if got := c.formErrors("record.write", note+order); got != want {
+			t.Errorf("%s: refused for %q, want %q", order, got, want)
+		}
+	}
+}
+
+func TestANurseStaysWithACriticalResult(t *testing.T) {
+	c := orderClinic(t).addLaboratory()
+	note := c.saved(bloodCount)
+	c.enterResult(labNurse, "item.plt.value=12&checked=true&note="+string(note), "")
+	shows(t, c.get(care.Desk, labNurse, "/prescription/orders/"+string(note)+"?saved=true"), "危急")
+}
+
+func TestASeriousPaperResultOutsideAVisitKeepsItsTask(t *testing.T) {
+	c := newClinic(t)
+	id, err := c.fromPaper("egfr.value=12&egfr.unit=mL/min/1.73m²")
+	c.must(err)
+	c.openResultTasks(id, "report-review@v01")
+	id, err = c.fromPaper("inVisit=true&potassium.value=6.9&potassium.unit=mmol/L")
+	c.must(err)
+	c.openResultTasks(id, report.TaskCritical+"@v01")
+}

@@ -88,7 +88,6 @@ func (d *desk) newAdult(name, number string) {
 	d.follow(`.home-start .primary`)
 	d.keys(name)
 	d.tabTo("#f-number", number)
-	d.click(`[name=chosen][value^=basic]`)
 	d.click(`[name=chosen][value^=health]`)
 	d.follow(`[action="/do/identity.register"] .primary`)
 	d.keys("37.6")

@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/documentreference"
+	"xiangyi/protocol/care/service/people/signature"
 	"xiangyi/protocol/care/service/records/record"
 	"xiangyi/protocol/care/service/visits/consult"
 	"xiangyi/protocol/care/service/visits/referral"
@@ -348,5 +349,19 @@ func TestTeleconsultationIsOfferedOnlyWhereATerminalHasIt(t *testing.T) {
 	c.Settle()
 	for _, page := range pages {
 		shows(t, c.get(care.Desk, doctor, page), "!/consult/invite/", "/referral/")
+	}
+}
+
+func TestASpecialistsCourseIsTheReasonForItsLengthOnly(t *testing.T) {
+	c := handoverClinic(t)
+	c.dispense(line(1, enalapril, 10, 28))
+	_, path := c.advised(line(1, clopidogrel, 75, 28))
+	shows(t, c.get(care.Desk, doctor, path), `value="按上级医师写明的疗程用药"`)
+	shows(t, c.visitText(c.adopt(path)), "本次接诊已签名", "28 天")
+
+	const reason = "rx.why=按上级医师写明的疗程用药"
+	batch := c.review(reason + line(1, "苯磺酸氨氯地平片", 15, 14)).Signing.(*signature.Batch)
+	if batch.Blocked == nil || batch.Blocked.Code != "reason-missing" {
+		t.Errorf("an overdose: %v, want reason-missing", batch.Blocked)
 	}
 }

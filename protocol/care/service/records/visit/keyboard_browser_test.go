@@ -218,10 +218,6 @@ func TestNewPatientKeepsTheSearchedNameAndConsentReturnsToTheVisitInBrowser(t *t
 	k.set("#f-diagnosis", "嗓子发炎")
 	k.pick("rx.1.medicine", "axs")
 	k.follow(saveButton)
-	hints := webtest.Eval[int](t, k.tab, `document.body.textContent.split('自动存为草稿').length - 1`)
-	if hints > 1 {
-		t.Errorf("drafts are explained %d times", hints)
-	}
 	k.follow(k.labelled("去处理"))
 	k.follow(k.labelled("本人当面同意，我来登记"))
 	k.until(`location.pathname.startsWith('/visit/note/')`)

@@ -111,7 +111,7 @@ func TestDailyPagesSayNotClinicianReviewedAtMostOnce(t *testing.T) {
 	rx := string(orderForm(page).ID)
 	for path, want := range map[string]int{
 		"/": 0, chartPath: 0, "/visit/register": 0, "/prescription/injections": 0,
-		"/visit/new/p1": 1, "/visit/renew/p1": 1, "/visit/note/" + string(page.Note): 1, "/prescription/sheet/" + rx: 1,
+		"/visit/new/p1": 0, "/visit/renew/p1": 0, "/visit/note/" + string(page.Note): 0, "/prescription/sheet/" + rx: 1,
 	} {
 		if got := unreviewed.FindAllString(c.shown(path), -1); len(got) != want {
 			t.Errorf("%s says %q, want it %d times", path, got, want)

@@ -335,7 +335,7 @@ func TestTheCountysReadingReturnsToTheVisit(t *testing.T) {
 	c.enterResult(ecgReader, "conclusion=窦性心律&version=1&report="+string(id), "")
 	c.Settle()
 	shows(t, c.get(care.Portal, ecgReader, "/"), "!判读一份心电图")
-	shows(t, c.visitText(note), "县医院已判读", "窦性心律")
+	shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(note)), "县医院已判读", "窦性心律")
 }
 
 func TestTheSummaryNamesWhereAResultWasTyped(t *testing.T) {

@@ -101,8 +101,8 @@ func (d *townshipDay) consult(who care.Actor, v *villager) {
 	}
 	d.untilText(".visit-bar", v.price().Yuan())
 	d.follow(saveButton)
-	d.sign(v)
 	v.note = care.ID(d.text(`[name=note]`))
+	d.sign(v)
 }
 
 func (d *townshipDay) sign(*villager) {

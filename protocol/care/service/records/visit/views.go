@@ -34,6 +34,9 @@ type Page struct {
 	Uncoded bool   // the viewer's own note has no ICD-10 code, which the insurer requires
 	Author  string // named to a colleague, who can charge, dispense and treat, but not write or sign
 
+	Referral care.ID // that Signing includes
+	redirect string
+
 	Conclusion *conclusion     // of the viewer's own saved note
 	Triage     *screen.Summary // the own words of a patient who is called from a county clinic's queue
 
@@ -48,6 +51,8 @@ type Page struct {
 
 	Fee   string // 一般诊疗费 in yuan; empty: none is charged here
 	Child bool   // or of unknown age: no usual dose is filled in
+
+	paediatric bool // known to be under paediatricAge
 }
 
 // Frame leads back to today's patients. The banner links to the chart.
@@ -65,6 +70,9 @@ func (p Page) Room() any {
 	}
 	return p.room
 }
+
+// InTeam reports whether others do the tests and take the money.
+func (p Page) InTeam() bool { return p.room.Cashier }
 
 // inline are the fields of a medicine's row, in the order in which they are typed. Any others stand below it.
 var inline = []string{"medicine", "dose", "often", "days", "quantity", "route", "heed"}
@@ -176,7 +184,7 @@ func (p Page) Unchecked(page screen.Page) screen.Notice {
 func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 	v := care.View{Name: name, Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}
 	return care.Show(v, func(l *care.Look, in formInput) (Page, error) {
-		p := Page{Person: in.Person, Templates: templates(), Vitals: ports.Vitals, Choices: map[string]screen.Choices{}}
+		p := Page{Person: in.Person, Vitals: ports.Vitals, Choices: map[string]screen.Choices{}}
 		if there, err := care.Exists(l, care.ResidentKind.Ref(in.Person)); !there {
 			return p, cmp.Or(err, error(protocol.Refuse("no-such-person", "没有找到这位居民，请先登记")))
 		}
@@ -195,6 +203,7 @@ func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 			return p, err
 		}
 		values := map[string]string{}
+		p.Templates = templatesFor(p.paediatric)
 		if renewal {
 			p.Preset, values = p.Templates[0].Values(), maps.Clone(p.Templates[0].fields)
 			values["diagnosis"], values["code"] = p.Orders.Renewal()
@@ -273,7 +282,7 @@ var (
 		"results":   "可不填",
 		"diagnosis": "名称、拼音或编码；多个用分号隔开",
 		"code":      "自动补上",
-		"plan":      "居民本人可以看到",
+		"plan":      "本人可见；只开检查可不填",
 	}
 )
 
@@ -295,7 +304,9 @@ func (ports Ports) addPrescribing(l *care.Look, p *Page) (err error) {
 		return err
 	}
 	who, err := care.ReadOrNone(l, care.ResidentKind, p.Person)
-	if p.Child = who.Age(l.Now()) < adultAge; err != nil || l.Site() == protocol.County {
+	age := who.Age(l.Now())
+	p.Child, p.paediatric = age < adultAge, age >= 0 && age < paediatricAge
+	if err != nil || l.Site() == protocol.County {
 		return err
 	}
 	doctor, err := care.ReadOrNone(l, care.StaffKind, l.Actor.ID)

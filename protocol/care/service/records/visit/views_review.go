@@ -2,16 +2,53 @@ package visit
 
 import (
 	"cmp"
+	"errors"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/bedside"
 )
 
 type noteInput struct {
 	Note care.ID `json:"note"`
 	Open bool    `json:"open,omitzero"` // the order form
 	FormStart
+
+	Saved    bool    `json:"saved,omitzero"`     // just now, in a team
+	Referral care.ID `json:"referral,omitempty"` // a letter that is signed with the visit
+}
+
+// RedirectPath is the page that the host opens instead.
+func (p Page) RedirectPath() string { return p.redirect }
+
+// leadOn goes to the visit's next step: back to the waiting list while tests are done, and to the order form once their
+// results are in.
+func (p *Page) leadOn(in noteInput) {
+	nothingToRead := len(p.Prompts) == 0 && p.Warning == nil && p.Sections.Notice == nil
+	if in.Saved && p.Progress.Next == bedside.EnterResult && nothingToRead {
+		p.redirect = "/"
+	}
+	prescribed := len(p.Orders.Records())+len(p.Progress.Medicines) > 0
+	if p.Progress.Status.Text == bedside.ResultTask.Label && !prescribed {
+		p.Editing = true
+	}
+}
+
+// toSign lists the visit's records, with the note last.
+func (p *Page) toSign(l *care.Look, in noteInput) ([]protocol.Ref, error) {
+	refs := p.Orders.Records()
+	if in.Referral.Valid() {
+		ref := protocol.Ref{Kind: "referral", ID: in.Referral}
+		letter, err := l.Get(ref)
+		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
+			return nil, err
+		}
+		if err == nil && letter.Head().Subject == p.Person {
+			refs, p.Referral = append(refs, ref), in.Referral
+		}
+	}
+	return append(refs, chart.VisitNoteKind.Ref(in.Note)), nil
 }
 
 // Embedded is the body of the templates "visit/assets" and "visit/order", for another service's form.
@@ -75,7 +112,12 @@ func (ports Ports) review() care.View {
 		if err := p.addCall(l); err != nil {
 			return p, err
 		}
-		p.Signing, err = ports.Signing(l, append(p.Orders.Records(), chart.VisitNoteKind.Ref(in.Note))...)
+		p.leadOn(in)
+		refs, err := p.toSign(l, in)
+		if err != nil {
+			return p, err
+		}
+		p.Signing, err = ports.Signing(l, refs...)
 		return p, err
 	})
 }

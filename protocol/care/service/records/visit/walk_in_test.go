@@ -41,7 +41,7 @@ func TestWalkInsInBrowser(t *testing.T) {
 				clicks, pages int
 				total         string
 			}{
-				{"renewal", d.renewal, 7, 3, d.renewalTotal()}, {"adult", d.adultWithCold, 12, 3, "20.40"}, {"child", d.childWithFever, 15, 3, "28.00"},
+				{"renewal", d.renewal, 7, 3, d.renewalTotal()}, {"adult", d.adultWithCold, 11, 3, "20.40"}, {"child", d.childWithFever, 12, 3, "28.00"},
 			} {
 				d.open("/")
 				d.clicks, d.pages = 0, map[string]bool{}
@@ -146,7 +146,6 @@ func (d *desk) register(name, birth string, guardian func()) {
 	d.click(`[name=sex][value="1"]`)
 	d.tabTo("#f-birth", birth)
 	guardian()
-	d.click(`[name=chosen][value^=basic]`)
 	d.click(`[name=chosen][value^=health]`)
 	d.inspect("register-" + birth)
 	d.follow(`[action="/do/identity.register"] .primary`)
@@ -157,6 +156,14 @@ func (d *desk) coldNote() {
 	d.keys("2\t轻微咽痛\t无")
 	d.tabTo("#f-past", "无\t无")
 	d.tabTo("#f-findings", "充血\t呼吸音清")
+	d.pick("diagnosis", "jxshxdgr")
+}
+
+func (d *desk) feverNote() {
+	d.click(d.labelled("小儿发热"))
+	d.keys("1\t精神好，进食正常")
+	d.tabTo("#f-past", "无\t无")
+	d.tabTo("#f-findings", "咽红，余无异常")
 	d.pick("diagnosis", "jxshxdgr")
 }
 
@@ -178,7 +185,7 @@ func (d *desk) childWithFever() {
 	})
 	d.keys("38.9")
 	d.tabTo(`[name="vitals.weight"]`, "14")
-	d.coldNote()
+	d.feverNote()
 	d.pick("rx.1.medicine", "布洛芬")
 	if dose := d.text(`[name="rx.1.dose"]`); dose != "" {
 		d.Errorf("a child is offered the dose %s", dose)
@@ -224,7 +231,7 @@ func TestVisitByKeyboardInBrowser(t *testing.T) {
 	leave(kb.F4)
 	d.keys("陈测一")
 	d.tabTo("[name=sex]", " \t"+d.born(41))
-	d.tabTo("[name=chosen]", " \t ")
+	d.tabTo("[name=chosen]", " ")
 	leave(kb.F2)
 	d.keys("37.6\r128/82")
 	d.tabTo("#f-complaint", "咳嗽3天\r干咳，无气促\t\t无\t无")

@@ -16,7 +16,7 @@ func TestAWeightInJinIsAskedAboutInBrowser(t *testing.T) {
 	})
 	d.keys("38.9")
 	d.tabTo(`[name="vitals.weight"]`, "40")
-	d.coldNote()
+	d.feverNote()
 	d.pick("rx.1.medicine", "布洛芬")
 	d.keys("400")
 	d.untilText("[data-alerts]", "如果称的是斤，请改填 20")

@@ -96,7 +96,7 @@ func TestCasePageSaysEachThingOnceInBrowser(t *testing.T) {
 	portal.expectInView("[data-prompt]")
 	page := portal.run("return ['.patient-bar', '.workbench'].map((s) => document.querySelector(s).innerText).join()")
 	for text, want := range map[string]int{
-		"anna": 1, "amlodipine": 1, "正在用的药": 1, "72 ": 1, "自动存为草稿": 1, "对方未读": 1, "县里已收到": 0,
+		"anna": 1, "amlodipine": 1, "正在用的药": 1, "72 ": 1, "对方未读": 1, "县里已收到": 0,
 	} {
 		if got := strings.Count(page, text); got != want {
 			t.Errorf("%q is on the page %d times, want %d", text, got, want)

@@ -2,6 +2,7 @@ package referral
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -55,7 +56,7 @@ func (in Request) fields() []screen.Field {
 		{Name: "diagnosis", Label: "初步印象", Value: in.Diagnosis},
 		{Name: "illness", Label: "病情描述", Value: in.Illness, Type: "textarea"},
 		{Name: "tests", Label: labelTests, Value: in.Tests, Type: "textarea", Optional: true},
-		{Name: "treatment", Label: "已做的治疗", Value: in.Treatment, Type: "textarea", Hint: "用药、剂量和效果；没有写“无”"},
+		{Name: "treatment", Label: "已做的治疗", Value: in.Treatment, Type: "textarea", Hint: "用药、剂量和效果", Optional: true},
 		{Name: "reason", Label: "转诊原因和目的", Value: in.Reason, Type: "textarea"},
 		{Name: "past", Label: labelPast, Value: in.Past, Type: "textarea", Optional: true},
 		{Name: "allergies", Label: labelAllergies, Value: in.Allergies, Optional: true},
@@ -134,6 +135,7 @@ func (ports Ports) write() care.Action {
 		}
 		v := Letter{Request: in.Request, Organisation: to.Org, By: d.Actor.ID, Site: d.Site(), At: d.Now()}
 		v.Past, v.Stated = cmp.Or(v.Past, unknownText), true
+		v.Treatment = cmp.Or(strings.TrimSpace(v.Treatment), unknownText)
 		v.Urgent = v.Urgent || screening.RedFlag(in.Illness) != ""
 		if v.Alarms, err = in.tickedAlarms(d); err != nil {
 			return err
@@ -214,6 +216,8 @@ type formInput struct {
 	care.AboutPerson
 	Case care.ID `json:"case,omitempty"`
 	Note care.ID `json:"note,omitempty"` // the visit that it starts from
+
+	Unsigned bool `json:"unsigned,omitzero"` // that visit is ready to be signed, and its page signs the letter too
 }
 
 // FormPage is a new letter.
@@ -221,6 +225,7 @@ type FormPage struct {
 	Person, Case care.ID
 	Fields       []screen.Field
 	Alarms       []alarmOption
+	Visit        care.ID // on whose page it is signed; empty: on its own
 }
 
 func (ports Ports) formView() care.View {
@@ -279,6 +284,10 @@ func (ports Ports) formView() care.View {
 			Medicines: held.Medicines,
 		}
 		fields := append([]screen.Field{to, urgency}, text.fields()...)
-		return FormPage{in.Person, in.Case, fields, alarmOptions(types, alarms)}, err
+		page := FormPage{Person: in.Person, Case: in.Case, Fields: fields, Alarms: alarmOptions(types, alarms)}
+		if in.Unsigned {
+			page.Visit = in.Note
+		}
+		return page, err
 	})
 }

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/feetype"
 	"xiangyi/protocol/care/screen"
@@ -34,6 +35,25 @@ func findTest(r protocol.Reader, _ care.Actor, t bedside.Target) (*bedside.Test,
 		Person: p.Person, Organisation: place, Doctor: visit.By, Name: p.Name, Type: p.Type,
 		Collected: r.Now(), Fulfil: p.write,
 	}, err
+}
+
+// TestNames is empty unless every row is a test of the price list.
+func (o *OrderedTreatments) TestNames(d *care.Deed) (names []string, _ error) {
+	if len(o.items()) == 0 {
+		return nil, nil
+	}
+	schedule, err := OrderSchedule(d)
+	if err != nil {
+		return nil, err
+	}
+	for _, item := range o.items() {
+		at := slices.IndexFunc(schedule.Prices, func(p billing.Price) bool { return p.Code == item.Code })
+		if at < 0 || !feetype.IsTest(feetype.Of(&schedule.Prices[at]).Code) {
+			return nil, nil
+		}
+		names = append(names, schedule.Prices[at].Name)
+	}
+	return names, nil
 }
 
 // TakesReport reports whether the result is entered on the reports' form.
@@ -88,4 +108,18 @@ func readButton(l *care.Look, t care.Found[care.Task]) *screen.Button {
 	}
 	fields := []screen.Hidden{{Name: "task", Value: string(t.Ref.ID)}, {Name: "next", Value: t.Value.Path}}
 	return &screen.Button{Label: "已看结果", Action: "/do/today.close", Fields: fields}
+}
+
+// keepsNurse reports whether a card has more for her: a result's alert, or an ECG that the county may be asked to read.
+func (c *orderCard) keepsNurse(r protocol.Reader) (bool, error) {
+	for _, f := range c.records {
+		tasks, err := bedside.OpenTasks(r, care.Doctor, f.Ref.ID)
+		if err != nil {
+			return false, err
+		}
+		if slices.ContainsFunc(tasks, func(t care.Found[care.Task]) bool { return t.Value.Reason != bedside.ResultTask.Reason }) {
+			return true, nil
+		}
+	}
+	return c.Type == feetype.ECG, nil
 }

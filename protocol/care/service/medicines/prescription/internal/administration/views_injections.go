@@ -185,6 +185,9 @@ func listOrdersOf(l *care.Look, visit *chart.Note, note care.ID, to *worklist) e
 		}
 		who := screen.Cell{Text: name, Href: paths.Orders(note), Recorded: true}
 		task := care.Task{About: chart.VisitNoteKind.Ref(note), Person: visit.Person, Path: who.Href, Words: "待治疗", Opened: visit.At}
+		if len(orders) == 1 && o.TakesReport() {
+			task.Path = orderCard{orderProgress: o, Note: note, Number: o.Done + o.Declined + 1}.EntryPath()
+		}
 		switch {
 		case len(sales) == 0:
 			task.Words, task.Reason = "待治疗（未缴费）", care.AwaitsPatient

@@ -24,6 +24,7 @@ type Treatment struct {
 	Herbal string // stays empty: formulas are written in the visit's order area
 	Next   string // the page that its forms return to
 	back   string
+	leaves bool // for the home page, at once
 
 	Services []orderCard // the visit's treatments and bedside tests
 	Papers   []screen.Button
@@ -55,9 +56,18 @@ func (t *Treatment) returnNurseHome(l *care.Look) {
 			open++
 		}
 	}
+	t.leaves = t.leaves && open == 0
 	if t.back = "/"; open <= 1 {
 		t.Next = "/"
 	}
+}
+
+// RedirectPath is the page that the host opens instead.
+func (t *Treatment) RedirectPath() string {
+	if t.leaves {
+		return "/"
+	}
+	return ""
 }
 
 // OnVisit reports whether it is a part of the visit page or of a checkout, which list the orders themselves.

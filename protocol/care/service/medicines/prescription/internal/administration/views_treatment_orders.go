@@ -28,6 +28,14 @@ type orderCard struct {
 	Forms   []performForm
 }
 
+// Results are the cells of Records that hold them.
+func (c orderCard) Results() (out []screen.Cell) {
+	for _, row := range c.Records.Rows {
+		out = append(out, row.Cells[2])
+	}
+	return out
+}
+
 // EntryPath is the result form for the next unit.
 func (c orderCard) EntryPath() string {
 	target := url.Values{"note": {string(c.Note)}, "code": {c.Code}, "number": {strconv.Itoa(c.Number)}}
@@ -47,19 +55,34 @@ var outcomeMarks = map[string]screen.Mark{
 	outcomeNotDone: {Kind: screen.Warn, Text: "未做"},
 }
 
+type ordersInput struct {
+	forms.FromNote
+	Saved bool `json:"saved,omitzero"` // a result has just been entered
+}
+
 func ordersView(k *safety.Checker) care.View {
 	v := care.View{
 		Name: "prescription.orders", Place: care.AtStation, Roles: performers, Purpose: care.ForCare, Personal: true,
 	}
-	return care.Show(v, func(l *care.Look, in forms.FromNote) (*Treatment, error) {
+	return care.Show(v, func(l *care.Look, in ordersInput) (*Treatment, error) {
 		visit, err := localVisit(l, in.Note)
 		if err != nil {
 			return nil, err
 		}
 		l.Saw(visit.Person, 1)
-		t := &Treatment{Next: paths.Orders(in.Note), back: "/prescription/injections"}
-		defer t.returnNurseHome(l)
-		return t, t.addVisit(l, k, visit.Person, in.Note)
+		t := &Treatment{Next: paths.Orders(in.Note), back: "/prescription/injections", leaves: in.Saved && l.Actor.Role == care.Nurse}
+		if err := t.addVisit(l, k, visit.Person, in.Note); err != nil {
+			return nil, err
+		}
+		for i := 0; i < len(t.Services) && t.leaves; i++ {
+			stays, err := t.Services[i].keepsNurse(l)
+			if err != nil {
+				return nil, err
+			}
+			t.leaves = !stays
+		}
+		t.returnNurseHome(l)
+		return t, nil
 	})
 }
 

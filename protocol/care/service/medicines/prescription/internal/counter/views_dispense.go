@@ -27,6 +27,9 @@ type DispenseRow struct {
 func (p CounterPage) DispenseRows() (out []DispenseRow) {
 	for i, row := range p.Rows {
 		r := DispenseRow{Row: row, SkinTest: p.skinTests[row.Medicine]}
+		if r.SkinTest != nil { // its mark says where the test stands
+			r.Tested = ""
+		}
 		if p.Checkout.Ready() && p.Checkout.EarlyFor.IsZero() {
 			now := &p.Checkout.Medicines[i].BillLine
 			if now.Quantity != row.Ordered.Quantity || now.Pieces != row.Ordered.Pieces {

@@ -81,7 +81,7 @@ func (c *Check) Run(r protocol.Reader) error {
 	sorting.SortStableFunc(found, func(a, b chart.Finding) int { return cmp.Compare(b.Grade, a.Grade) })
 	hideProtectedConflicts(found, protected)
 	found = slices.DeleteFunc(append(found, c.remarks(r.Now())...), c.concernsOnlyStoppedLines)
-	found = append(found, c.patient.gaps...)
+	found = append(WithoutAnsweredTests(found, c.holds), c.patient.gaps...)
 	if err := withholdProtected(r, c.Person, found); err != nil {
 		return err
 	}
@@ -166,6 +166,13 @@ func (c *Check) remarks(now time.Time) (found []chart.Finding) {
 func (c *Check) concernsOnlyStoppedLines(f chart.Finding) bool {
 	goesOut := func(i int) bool { return c.holds == nil || c.holds[i] != rx.HoldPositive }
 	return len(f.Lines) > 0 && !slices.ContainsFunc(f.Lines, goesOut)
+}
+
+// WithoutAnsweredTests drops the reminder of a skin test that was read or spared. Without holds it drops none.
+func WithoutAnsweredTests(found []chart.Finding, holds []rx.Hold) []chart.Finding {
+	return slices.DeleteFunc(slices.Clone(found), func(f chart.Finding) bool {
+		return f.Code == "skin-test" && holds != nil && holds[f.Lines[0]] != rx.HoldUntested
+	})
 }
 
 // ChildWeight is the weight by which pages show doses per kilogram: zero for an adult.

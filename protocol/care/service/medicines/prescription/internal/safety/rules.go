@@ -144,7 +144,7 @@ const LongTermReason = "慢性病长期用药，续开原处方"
 func hasReason(p *chart.Prescription, found []chart.Finding) bool {
 	rest := *p
 	rest.Lines = slices.DeleteFunc(slices.Clone(p.Lines), func(l chart.PrescriptionLine) bool {
-		return l.From != "" || p.Why == StandardCourseReason && IsStandardCourse(p, l)
+		return l.From != "" || p.Why == AdvisedReason || p.Why == StandardCourseReason && IsStandardCourse(p, l)
 	})
 	return HasOwnReason(p) || p.Why != "" && !OverLimits(&rest, found)
 }

@@ -16,6 +16,9 @@ var StandardCourses string
 // StandardCourseReason is stated for the doctor. It justifies the length of standard courses and refills, and nothing else.
 const StandardCourseReason = "慢性病用药或该病的常规疗程超过 7 天"
 
+// AdvisedReason is prefilled with a specialist's course. It justifies a length, and no alert.
+const AdvisedReason = "按上级医师写明的疗程用药"
+
 const insulin = "胰岛素"
 
 // IsStandardCourse reports whether a line, new or renewed, is a usual treatment of the coded diagnosis, and no longer
@@ -58,5 +61,5 @@ func standardDays(code string, l *chart.PrescriptionLine) (most int) {
 
 // HasOwnReason reports whether the reason is the doctor's own words.
 func HasOwnReason(p *chart.Prescription) bool {
-	return p.Why != "" && p.Why != LongTermReason && p.Why != StandardCourseReason
+	return p.Why != "" && p.Why != LongTermReason && p.Why != StandardCourseReason && p.Why != AdvisedReason
 }

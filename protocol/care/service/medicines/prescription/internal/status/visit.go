@@ -78,8 +78,12 @@ func (v *Visit) first(wanted func(Step) bool) Step {
 	return slices.MaxFunc(steps, func(a, b Step) int { return cmp.Compare(a.priority, b.priority) })
 }
 
+// awaitsConclusion reports whether the doctor has ordered only tests so far, and signs after their results. One
+// signature and one bill then cover the whole visit.
+func (v *Visit) awaitsConclusion() bool { return v.NoteUnsigned && v.TestAwaited && len(v.Orders) == 0 }
+
 func (v *Visit) steps() (out []Step) {
-	if v.NoteUnsigned {
+	if v.NoteUnsigned && !v.awaitsConclusion() {
 		out = append(out, NoteUnsigned.step())
 	}
 	for _, money := range v.Money {
@@ -93,7 +97,7 @@ func (v *Visit) steps() (out []Step) {
 		refund.Fen = v.Unused
 		out = append(out, refund)
 	}
-	if v.Fees > 0 {
+	if v.Fees > 0 && !v.awaitsConclusion() {
 		out = append(out, Uncharged.step())
 	}
 	for _, about := range v.Stops {

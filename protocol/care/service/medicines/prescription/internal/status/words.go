@@ -75,7 +75,7 @@ var words = [codeCount]wording{
 	},
 	ResultAwaited: {
 		staff: label{screen.Info, "等结果"},
-		task:  task{toPerform, Clinician, "录入检查结果"},
+		task:  task{toPerform, Clinician, bedside.EnterResult},
 		todo:  "还有治疗或检查没有做，请找村医",
 	},
 	ResultReady:    {staff: label{screen.Warn, "结果已出"}, task: task{toRead, Author, bedside.ReadResult}},

@@ -52,6 +52,12 @@ func TestATownshipsStopFollowsItsTransfers(t *testing.T) {
 				}
 				expectStopped(w.Village, w.V01, "v01", true)
 				expectStopped(w.Village, w.V02, "v02", false)
+				ledger := caretest.Show[LotsPage](w.V01, Doctor, "prescription.lots", LotsInput{Medicine: "metformin"}).Ledger
+				for _, row := range ledger.Rows {
+					if by := row.Cells[5].Text; by == "" || by == "prescription" {
+						t.Errorf("%s is by %q, want a person or the place that stopped it", row.Cells[1].Text, by)
+					}
+				}
 				sale := tablets(w.Village, 5, "")
 				w.V01.Refused("stock-short", Doctor, counter.ActCheckout, sale)
 				w.V01.Refused("not-stopped-here", Doctor, actResume, batchA("v01"))

@@ -246,6 +246,10 @@ func movementRow(r protocol.Reader, f *care.Found[Movement], line *MovementLine,
 	if m.Transfer != "" {
 		kind.Href = transferPath(m.Transfer)
 	}
+	if m.Origin != "" { // the program passed on another place's stop
+		origin, err := care.ReadOrNone(r, care.OrganisationKind, m.Origin)
+		return list.Values{Cells: []any{m.At, kind, line.Batch, change, left, origin.Name, m.Why}}, err
+	}
 	by, err := forms.StaffName(r, m.By)
 	return list.Values{Cells: []any{m.At, kind, line.Batch, change, left, by, m.Why}}, err
 }
