@@ -21,7 +21,7 @@ func ratioAtLeast(v float64) limit { return limit{bound: v, lower: true, ratio: 
 var targets = map[string][]target{
 	"edge": {
 		{"station.start", "seconds", atMost(1)},
-		{"station.rss", "loaded_mb", atMost(256)},
+		{"station.rss", "loaded_mb", atMost(200)},
 		{"edge.save", "writers_64", ratioAtLeast(5)},
 		{"edge.page", "p95_ms", atMost(10)},
 		{"edge.chart", "p95_ms", atMost(30)},
@@ -31,8 +31,8 @@ var targets = map[string][]target{
 		{"township.rss", "loaded_mb", atMost(1024)},
 	},
 	"desk": {
-		{"desk.day", "cpu_ratio", atMost(0.94)}, // every cpu_ratio is to release 0.7
-		{"desk.day", "growth", atMost(1.5)},
+		{"desk.day", "cpu_ratio", atMost(0.33)}, // every cpu_ratio is to release 0.7
+		{"desk.day", "growth", atMost(1.3)},
 		{"desk.day", "worst_p95_ms", atMost(30)},
 		{"desk.day", "memory_mb", atMost(256)},
 		{"desk.day", "idle_cpu_percent", atMost(1)},
@@ -152,8 +152,9 @@ var targets = map[string][]target{
 		{"platform.upload", "items_s", ratioAtLeast(10)},
 	},
 	"county": {
-		{"county.day", "disk_per_visit_kb", atMost(35)},
-		{"county.day", "changes_per_visit", atMost(35)},
+		{"county.day", "disk_per_visit_kb", atMost(25)},
+		{"county.day", "changes_per_visit", atMost(16)},
+		{"county.day", "uplink_per_visit_kb", atMost(9)},
 		{"county.day", "written_per_visit_kb", atMost(1000)},
 		{"county.page", "worst_p95_ms", atMost(100)},
 		{"county.page", "monthly_worst_p95_ms", atMost(100)},
