@@ -86,10 +86,10 @@ func TestTriageInvitesSpeechOnlyWithDictation(t *testing.T) {
 		k.ServeHTTP(w, httptest.NewRequest(http.MethodGet, path, nil))
 		return w.Body.String()
 	}
-	for k, want := range map[*kiosk.Kiosk]string{f.kiosk: "说说哪里不舒服 在身体图上点", typing: "在身体图上点 打字写哪里不舒服"} {
-		tiles := tileLabel.FindAllStringSubmatch(get(k, "/triage"), 2)
-		if got := tiles[0][1] + " " + tiles[1][1]; got != want {
-			t.Errorf("triage leads with %s, want %s", got, want)
+	for k, dictates := range map[*kiosk.Kiosk]bool{f.kiosk: true, typing: false} {
+		page := get(k, "/triage")
+		if fieldFirst := strings.Index(page, "<textarea") < strings.Index(page, "在身体图上点"); fieldFirst != dictates {
+			t.Errorf("dictation %t: the text field leads: %t", dictates, fieldFirst)
 		}
 	}
 	invitation := regexp.MustCompile(`说说|说一说|自己说|话说就|请说`)

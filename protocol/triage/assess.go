@@ -98,11 +98,16 @@ func (e *Engine) limitSelfCare(a *assessment, c Case) {
 
 // addPurpose marks a present complaint or an errand. An errand has been understood, although it names no symptom.
 func (e *Engine) addPurpose(a *assessment, m message, c Case) {
-	if a.Urgency == Emergency || a.Confirm || e.namesComplaint(m, c) {
+	a.WrongDose = MayTellOfWrongDose(c.Text)
+	if a.Urgency == Emergency || a.Confirm {
 		a.Present, a.Named = true, true
 		return
 	}
-	a.Present, a.Errand = e.purpose(m)
+	a.Named = len(e.complaints(m, c)) > 0 || slices.ContainsFunc(m.texts, e.feelsUnwell)
+	if a.Present = a.Named || a.WrongDose; !a.Present {
+		a.Present, a.Errand = e.purpose(m)
+	}
+	a.MayBeGeneral = a.Present && e.mayBeGeneral(a, m, c)
 	if a.Urgency == Urgent || len(a.Ticked) > 0 {
 		a.Errand = ""
 	}

@@ -69,9 +69,8 @@ func evaluate(cases []labelled, report func(labelled, Result)) map[string]int {
 		for name, holds := range map[string]bool{
 			"exact": got == c.urgency, "routed": routed, "others": c.urgency != "e", "false": c.urgency != "e" && got == "e",
 			"emergencies": c.urgency == "e", "found": c.urgency == "e" && first.Urgency == Emergency,
-			"others dose": c.urgency != "e" && Default().NeedsDoseQuestion(c.Text),
-			"first":       c.urgency == "e" && first.Pressing,
-			"asked":       c.urgency == "e" && first.Confirm, "others asked": c.urgency != "e" && r.Confirm,
+			"first": c.urgency == "e" && first.Pressing,
+			"asked": c.urgency == "e" && first.Confirm, "others asked": c.urgency != "e" && r.Confirm,
 		} {
 			if holds {
 				count[name]++

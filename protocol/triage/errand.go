@@ -27,15 +27,20 @@ var requests = strings.Fields("check-up vaccination herbal contraception antenat
 // noStatement matches a form of address, and an English question, for which clauses.txt has no cues.
 var noStatement = regexp.MustCompile(`^(医生|大夫)好?$|^(what|how|which|when|where|can i|should i) `)
 
-// namesComplaint reports a symptom or sensation that was recognised, and is neither denied nor past.
-func (e *Engine) namesComplaint(m message, c Case) bool {
+// complaints are the symptoms that were written or chosen, and are neither denied nor past.
+func (e *Engine) complaints(m message, c Case) []*Symptom {
 	said := e.gather(m, Case{Patient: c.Patient, Group: c.Group, Chosen: c.Chosen}, background)
-	if slices.ContainsFunc(said.Symptoms, func(s *Symptom) bool { return !slices.Contains(requests, s.ID) }) {
-		return true
-	}
-	return slices.ContainsFunc(m.texts, func(p passage) bool {
-		return slices.ContainsFunc(e.splitClauses(p), func(part clause) bool { return e.hasSensation(p, part) })
-	})
+	return slices.DeleteFunc(said.Symptoms, func(s *Symptom) bool { return slices.Contains(requests, s.ID) })
+}
+
+func (e *Engine) feelsUnwell(p passage) bool {
+	return slices.ContainsFunc(e.splitClauses(p), func(part clause) bool { return e.hasSensation(p, part) })
+}
+
+// ErrandOf is the service that a text asks for, or "". It does not look for symptoms, as Assess does.
+func (e *Engine) ErrandOf(text string) Errand {
+	_, errand := e.purpose(message{texts: []passage{e.parse(text)}})
+	return errand
 }
 
 // purpose tells a statement that may be a complaint from an errand. A general question is neither.

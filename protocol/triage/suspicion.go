@@ -67,7 +67,7 @@ func (e *Engine) suspect(m message, c Case, all *assessment) suspicion {
 		s.flag, s.task = flag, CallBack
 	}
 	if s.flag == "" && slices.ContainsFunc(m.texts, passage.mayTellOfExtraDose) {
-		s.flag, s.task, s.question = overdoseFlag, CallBack, e.confirmation(DoseQuestion)
+		s.flag, s.task, s.question = overdoseFlag, CallBack, e.confirmation(extraDoseQuestion)
 	}
 	if all.resembles(c, score) {
 		s.flag = cmp.Or(s.flag, generalFlag)

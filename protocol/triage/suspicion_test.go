@@ -1,6 +1,8 @@
 package triage
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"xiangyi/protocol/clinical"
@@ -122,7 +124,7 @@ func TestAPossibleDoubleDoseIsAskedAbout(t *testing.T) {
 		if r := Default().Assess(c); r.Urgency != Emergency && (!r.Confirm || r.Task == "") {
 			t.Errorf("%s: %s, and leaving opens %q", text, r.Urgency, r.Task)
 		}
-		if r := interview(t, c, map[string]Answer{DoseQuestion: Yes}); r.Flag != overdoseFlag {
+		if r := interview(t, c, map[string]Answer{extraDoseQuestion: Yes}); r.Flag != overdoseFlag {
 			t.Errorf("%s, confirmed: %s %s", text, r.Urgency, r.Flag)
 		}
 	}
@@ -136,14 +138,44 @@ func TestAPossibleDoubleDoseIsAskedAbout(t *testing.T) {
 	}
 }
 
-func TestOnlyATextThatWasReadWholeIsSparedTheDoseQuestion(t *testing.T) {
+func TestAPossibleWrongDoseNeedsTheScreen(t *testing.T) {
 	for text, want := range map[string]bool{
-		"早上那份忘了，晌午又来了一份": true, "白的那个我整了双份": true, "把老伴的当成自己的咽了": true, "格列美脲": true,
-		"头晕，吃了两回": true, "降压药快吃完了，今早还来了俩": true, "took my pills again": true,
-		"": false, "无": false, "好的，谢谢医生": false, "咳嗽三天": false, "降压药快吃完了": false,
+		"早上那份忘了，晌午又来了一份": true, "白的那个我整了双份": true, "把老伴的当成自己的咽了": true, "感冒药吃了两回": true,
+		"降压药快吃完了，今早还来了俩": true, "took my pills again": true, "去痛片吃了六片": true, "早晚的药吃反了": true,
+		"": false, "格列美脲": false, "咳嗽三天": false, "降压药快吃完了": false, "咸菜吃多了有啥坏处": false, "血压多少算正常": false,
 	} {
-		if got := Default().NeedsDoseQuestion(text); got != want {
-			t.Errorf("%s: got %v", text, got)
+		if r := Default().Assess(aged(64, text)); r.WrongDose != want || want && (!r.Present || r.MayBeGeneral) {
+			t.Errorf("%s: wrong dose %t, present %t, general %t", text, r.WrongDose, r.Present, r.MayBeGeneral)
+		}
+	}
+}
+
+func TestEveryScreenNamesAWrongDose(t *testing.T) {
+	for _, group := range Groups() {
+		tiles := Default().Assess(Case{Text: "咳嗽", Group: group}).Tiles
+		at := slices.IndexFunc(tiles, func(t *Tile) bool { return strings.HasPrefix(t.Text.EN, "Extra or wrong dose") })
+		if at < 0 {
+			t.Fatalf("%s has no tile for a dose", group)
+		}
+		r := Default().Assess(Case{Text: "咳嗽", Group: group, Screened: true, Signs: []string{tiles[at].ID}})
+		if r.Urgency != Emergency {
+			t.Errorf("%s: a tick gives %s", group, r.Urgency)
+		}
+	}
+}
+
+func TestASymptomCanBeTheSubjectOfAGeneralQuestion(t *testing.T) {
+	for _, id := range slices.Concat(harmlessSymptoms, commonSymptoms) {
+		if Default().Symptom(id) == nil {
+			t.Errorf("%s is no symptom", id)
+		}
+	}
+	for text, want := range map[string]bool{
+		"感冒了能洗澡吗": true, "晚上睡不着怎么办": true, "发烧能捂汗吗": true, "血压正常了药能停吗": true,
+		"发烧了能捂汗吗": false, "发烧怎么办": false, "头痛能吃布洛芬吗": false, "感冒了，胸闷": false, "浑身不舒服能洗澡吗": false,
+	} {
+		if r := Default().Assess(aged(50, text)); !r.Present || r.MayBeGeneral != want {
+			t.Errorf("%s: present %t, general %t", text, r.Present, r.MayBeGeneral)
 		}
 	}
 }

@@ -94,6 +94,11 @@ type Result struct {
 	Present bool   // the case tells of a present complaint, or may do so
 	Named   bool   // with Present: the complaint was recognised, and not only possible
 	Errand  Errand // set if the text asks for nothing else
+
+	WrongDose bool // with Present: see MayTellOfWrongDose
+	// MayBeGeneral is set with Present if nothing that was recognised needs the danger screen, as in 感冒了能洗澡吗.
+	// A caller that can account for all the other words may answer without it.
+	MayBeGeneral bool
 }
 
 // UnaskedFlag is the red flag for a caller that cannot ask back, where a pressing doubt counts as an emergency.

@@ -34,9 +34,15 @@ func (m Metric) ReachLine() float64 {
 	return min(max(line, 0), 0.6)
 }
 
-// CSS is the panel's stylesheet: two custom properties.
+// CSS is the panel's stylesheet: two custom properties. An upright kiosk with fewer pixels than described is taken for
+// the same panel at a lower resolution, so that its pages keep their layout.
 func (m Metric) CSS() []byte {
-	return fmt.Appendf(nil, ":root{--mm:%.4fpx;--reach-line:%.2fvh}\n", m.PxPerMM(), m.ReachLine()*100)
+	css := fmt.Appendf(nil, ":root{--mm:%.4fpx;--reach-line:%.2fvh}\n", m.PxPerMM(), m.ReachLine()*100)
+	if m.WidthMM <= 0 || m.Wide() {
+		return css
+	}
+	return fmt.Appendf(css, "@media (orientation:portrait) and (max-width:%dpx){:root:where(.kiosk){--mm:%.4fvw}}\n",
+		m.WidthPx-1, 100/m.WidthMM)
 }
 
 // File is the name of CSS in Static.

@@ -22,9 +22,9 @@ type Complaint struct {
 	Reply     bool     `json:"reply,omitzero"`     // see triage.Case
 	NoRecords bool     `json:"noRecords,omitzero"` // diagnoses, medicines and readings are not used
 	Screen    bool     `json:"screen,omitzero"`    // the danger screen comes before the result
-	WhoOnly   bool     `json:"whoOnly,omitzero"`   // with Screen: a question without a complaint, so no signs are shown
+	WhoOnly   bool     `json:"whoOnly,omitzero"`   // stored by 0.7, for a question that got no signs
 	Worse     bool     `json:"worse,omitzero"`     // marked so in a form, so earlier answers do not hold
-	AskDose   bool     `json:"askDose,omitzero"`   // another field of the form needs triage.DoseQuestion
+	AskDose   bool     `json:"askDose,omitzero"`   // another field of the form may tell of a wrong dose
 	Answers   []Reply  `json:"answers,omitempty"`
 }
 
@@ -94,7 +94,7 @@ func (c Complaint) beforeWhoIsKnown(charted triage.Result) triage.Result {
 	c.Known = nil
 	r := triage.Default().Assess(c.Case())
 	if r.Urgency != triage.Emergency {
-		r.Present, r.Errand, r.Task, r.Suspected = true, "", triage.Alarm, charted.Flag
+		r.Present, r.MayBeGeneral, r.Errand, r.Task, r.Suspected = true, false, "", triage.Alarm, charted.Flag
 	}
 	return r
 }

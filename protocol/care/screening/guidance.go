@@ -75,7 +75,7 @@ func GuidanceFor(l *care.Look, about protocol.Ref) (*Guidance, error) {
 	}
 	all = slices.DeleteFunc(all, func(f care.Found[Screening]) bool {
 		own := f.Value.By == l.Actor.ID || l.Actor.ID == care.Self(l.Actor)
-		return !own || f.Value.About != about || f.Value.OnlyAsksDose() && f.Value.Question == ""
+		return !own || f.Value.About != about || f.Value.Unscreened()
 	})
 	at := slices.IndexFunc(all, func(f care.Found[Screening]) bool { return f.Value.Urgency == triage.Urgent })
 	if at < 0 {

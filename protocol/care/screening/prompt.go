@@ -144,7 +144,7 @@ func (p *Prompt) putSelfLast() {
 	p.Options = slices.Concat(other, own)
 }
 
-// SignsPrompt turns the prompt for who is ill into the danger signs of the patient whom the form named, if it named one.
+// SignsPrompt turns the prompt for who is ill into the danger signs of the session's patient, if Tiles holds them.
 func (s *Screening) SignsPrompt(id care.ID, who *Prompt, fields ...screen.Hidden) *Prompt {
 	if s.Question != WhoQuestion || len(s.Tiles) == 0 || !who.OfSession {
 		return who

@@ -103,25 +103,17 @@ func ConfirmPath(id care.ID) string { return "/triage/confirm/" + string(id) }
 // screen. A resident's present complaint does, and any other for which the caller sets c.Screen. The caller raises the
 // alarm of a clear emergency itself; an enquiry's is stored so that the asker can still say who is ill.
 func Screen(d *care.Deed, person care.ID, c Complaint, r triage.Result, about protocol.Ref, path string) error {
-	present := r.Confirm || r.Present && (!c.Reply || len(r.Symptoms) > 0)
+	present := r.Confirm || r.WrongDose || c.AskDose || r.Present && (!c.Reply || len(r.Symptoms) > 0)
 	c.Screen = (c.Screen || present) && canAsk(d)
 	s := Screening{Person: person, By: d.Actor.ID, About: about, Path: path, Complaint: c}
-	enquiry, declared := s.Enquiry(d.Roster())
+	_, declared := s.Enquiry(d.Roster())
 	if r.Urgency == triage.Emergency {
 		if !declared || !c.Screen {
 			return nil
 		}
 		return s.Save(d, d.NewID(), r)
 	}
-	if !c.Screen && enquiry.Unconfirmed && canAsk(d) {
-		doubtful, err := mayAskForAnother(d, person, c)
-		if err != nil {
-			return err
-		}
-		c.Screen, c.WhoOnly = doubtful, doubtful
-	}
-	asksDose := canAsk(d) && c.awaitsDoseAnswer(r)
-	if !c.Screen && !asksDose && r.Urgency != triage.Urgent {
+	if !c.Screen && r.Urgency != triage.Urgent {
 		return nil
 	}
 	recalled := c
@@ -141,6 +133,24 @@ func Screen(d *care.Deed, person care.ID, c Complaint, r triage.Result, about pr
 	return s.Save(d, d.NewID(), r)
 }
 
+// Offer stores a danger screen that does not come before the result of a general question. The result links to it.
+func Offer(d *care.Deed, person care.ID, c Complaint, r triage.Result, about protocol.Ref, path string) error {
+	if !canAsk(d) {
+		return nil
+	}
+	s := Screening{Person: person, By: d.Actor.ID, About: about, Path: path, Site: d.Site(), At: d.Now(), Complaint: c}
+	s.Urgency, s.State, s.Question, s.Wording = r.Urgency, StateOffered, WhoQuestion, whoWording
+	if pointsToNobodyElse(d, c) {
+		s.Tiles = signTiles(r.Tiles)
+	}
+	return s.write(d, d.NewID())
+}
+
+// Unscreened reports a screening whose danger signs were never opened, and which therefore says nothing about them.
+func (s *Screening) Unscreened() bool {
+	return !s.Complaint.Screen && s.Urgency.Rank() < triage.Urgent.Rank()
+}
+
 // canAsk reports whether this host has a page on which the actor can answer.
 func canAsk(d *care.Deed) bool {
 	return d.Actor.Role == care.Resident && len(care.Contributions[DangerScreen](d.Roster())) > 0
@@ -149,14 +159,19 @@ func canAsk(d *care.Deed) bool {
 // Save stores a result. An open question gets ConfirmWithin anew, and an answer of "not sure" calls a doctor once the
 // questions are over.
 func (s *Screening) Save(d *care.Deed, id care.ID, r triage.Result) error {
+	var own bool
 	if s.At.IsZero() {
 		s.Site, s.At = d.Site(), d.Now()
-		if err := s.settleFailedForms(d); err != nil {
+		err := s.settleFailedForms(d)
+		if err != nil {
+			return err
+		}
+		if own, err = s.isPlainlyOwn(d); err != nil {
 			return err
 		}
 	}
 	s.show(r)
-	if s.Question == WhoQuestion && formNamedPatient(d, s.Complaint, s.About) {
+	if s.Question == WhoQuestion && (own || formNamedPatient(d, s.Complaint, s.About)) {
 		s.Tiles = signTiles(r.Tiles)
 	}
 	s.Due = time.Time{}
@@ -164,9 +179,8 @@ func (s *Screening) Save(d *care.Deed, id care.ID, r triage.Result) error {
 		return err
 	}
 	asking := s.Question != ""
-	decided := !asking || s.Question == triage.DoseQuestion && !r.Confirm // that question delays no task
 	switch {
-	case !decided && s.Task != "":
+	case asking && s.Task != "":
 		s.State, s.Due = StateAsking, d.Now().Add(ConfirmWithin)
 	case r.Urgency == triage.Urgent && !r.Confirm && !s.Complaint.Unregistered(): // the asker's other pages repeat it
 		s.State = StateToday
@@ -175,7 +189,7 @@ func (s *Screening) Save(d *care.Deed, id care.ID, r triage.Result) error {
 	default:
 		s.State = StateSettled
 	}
-	if decided && s.Task != "" && r.Urgency != triage.Emergency {
+	if !asking && s.Task != "" && r.Urgency != triage.Emergency {
 		return s.Alert(d, id)
 	}
 	if err := s.write(d, id); err != nil {
@@ -286,7 +300,7 @@ func askNext(c *protocol.Change, answer *care.Answer) {
 	}
 	for _, w := range c.Writes {
 		var s Screening
-		if w.Ref.Kind == KindScreening && w.Decode(&s) == nil && s.Question != "" {
+		if w.Ref.Kind == KindScreening && w.Decode(&s) == nil && s.Question != "" && !s.Unscreened() {
 			answer.Asks, answer.Untimed = w.Ref.ID, s.State != StateAsking
 			return
 		}

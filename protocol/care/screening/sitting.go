@@ -48,7 +48,7 @@ func Recall(d *care.Deed, person care.ID, c *Complaint, about protocol.Ref) erro
 		goesOn := (named || repeats) && s.About.Kind != about.Kind // a second request of one kind may be for a second patient
 		patientKnown := goesOn && !anotherAppeared
 		samePatient := s.About == about || patientKnown || s.samePatient(*c)
-		if unfinished := s.Question != "" && s.Question != triage.DoseQuestion; unfinished || !samePatient {
+		if unfinished := s.Question != ""; unfinished || !samePatient {
 			continue
 		}
 		if s.Complaint.covers(*c) || plain.Text != c.Text && s.Complaint.covers(plain) {
@@ -63,16 +63,24 @@ func (s *Screening) inSitting(d *care.Deed) bool {
 	return s.By == d.Actor.ID && s.Site == d.Site() && d.Now().Sub(s.At).Abs() < Sitting
 }
 
-// mayAskForAnother reports whether a question without a complaint must be asked whom it is about: the writer acts for a
-// relative, mentions somebody, or has asked about somebody else in this sitting.
-func mayAskForAnother(d *care.Deed, person care.ID, c Complaint) (bool, error) {
-	if care.ActsForAnother(d.Actor) || !pointsToNobodyElse(d, c) {
-		return true, nil
+// isPlainlyOwn reports whether the danger signs can come without the question who is ill: the writer has typed their
+// first complaint of a sitting, and it points to nobody else. A woman who may be pregnant has another screen, so she is asked.
+func (s *Screening) isPlainlyOwn(d *care.Deed) (bool, error) {
+	if s.Complaint.Text == "" || care.ActsForAnother(d.Actor) || !pointsToNobodyElse(d, s.Complaint) {
+		return false, nil
 	}
-	all, err := Recent(d, person)
-	return slices.ContainsFunc(all, func(s care.Found[Screening]) bool {
-		return s.Value.inSitting(d) && s.Value.Complaint.Unregistered()
-	}), err
+	patient, err := patientAt(d, s.Person, d.Now())
+	if err != nil {
+		return false, err
+	}
+	all, err := Recent(d, s.Person)
+	if err != nil {
+		return false, err
+	}
+	answeredBefore := slices.ContainsFunc(all, func(earlier care.Found[Screening]) bool {
+		return earlier.Value.inSitting(d) && len(earlier.Value.Complaint.Answers) > 0
+	})
+	return !answeredBefore && !mayBeOneOf(triage.Maternal, patient), nil
 }
 
 // samePatient reports whether a complaint in another record can be taken for the same patient's. A family shares its
@@ -96,7 +104,7 @@ func (c Complaint) covers(later Complaint) bool {
 	if otherPerson || !denied || c.Text == "" && len(c.Symptoms) == 0 {
 		return false
 	}
-	if later.Worse && !c.Worse {
+	if later.Worse && !c.Worse || later.AskDose {
 		return false
 	}
 	if c.sameWords(later) {
@@ -106,7 +114,7 @@ func (c Complaint) covers(later Complaint) bool {
 	before, after := triage.Case{Text: c.Text, Chosen: c.Symptoms}, triage.Case{Text: later.Text, Chosen: later.Symptoms}
 	was, is := engine.Assess(before), engine.Assess(after)
 	asks := engine.Asks(later.Text) // any other text may tell of a complaint in words that no table has
-	if is.Unclear && !asks || is.Confirm || is.Urgency.Rank() > max(was.Urgency.Rank(), triage.Routine.Rank()) {
+	if is.Unclear && !asks || is.Confirm || is.WrongDose || is.Urgency.Rank() > max(was.Urgency.Rank(), triage.Routine.Rank()) {
 		return false
 	}
 	if asks && later.who().Question != "" && len(is.Symptoms) == 0 {

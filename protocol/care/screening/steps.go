@@ -103,8 +103,6 @@ func (c Complaint) Open(r triage.Result) Reply {
 	var asked Reply
 	if r.Confirm {
 		asked = Reply{Question: r.Next.ID, Wording: r.Next.Text}
-	} else if c.awaitsDoseAnswer(r) {
-		asked = Reply{Question: triage.DoseQuestion, Wording: triage.Default().DoseWording()}
 	}
 	switch {
 	case r.Urgency == triage.Emergency, r.Pressing, !c.Screen, asked.Question == triage.NowQuestion:

@@ -175,7 +175,7 @@ func TestAdviceChecksANamedMedicineForItsPatient(t *testing.T) {
 
 func TestAdviceLeadsWithWhatTheQuestionCallsFor(t *testing.T) {
 	w := newAdviceWorld(t)
-	const offers, today = "您想问的是不是这些", "请今天就看医生"
+	const offers, today = "没有找到正好的答案", "请今天就看医生"
 	for _, c := range []struct{ facts, text, group, lead, has string }{
 		{"", "绝经好几年又见红了", "", today, "妇科"},
 		{"", "农药溅眼里了咋办", "", today, "清水冲眼"},

@@ -120,7 +120,7 @@ func TestOnlyReviewedVersionsReachResidents(t *testing.T) {
 	county.Do(author, "advice.withdraw", Step{"cold", 6, false, "有错"})
 	w.sync()
 	w.says(w.reread(w.young, before.ID), "已经更新或撤下", "!可以这样做")
-	w.says(w.ask(w.young, "感冒"), "!<article", "!感冒了怎么办")
+	w.says(w.ask(w.young, "感冒"), "!本县的说法", "!感冒了怎么办")
 	w.station.ShowRefused("no-article", visitor, "advice.article", oneArticle{"cold"})
 	county.Do(author, "advice.save", Save{a, 7, false})
 	county.Do(author, "advice.discard", Step{ID: "cold", Serial: 8})

@@ -189,15 +189,15 @@ func TestMedicineQuestionsInABrowser(t *testing.T) {
 	}
 	w, tab := newWorld(t), webtest.Browser(t, 1080, 1920)
 	for look, want := range map[string][3]string{
-		"zh-CN": {"是哪一种情况", "您想问的是不是这些", "不要自己用布洛芬"},
-		"en":    {"Which is it?", "Is it one of these?", "do not use 布洛芬"},
+		"zh-CN": {"不要自己补打", "您想问的是不是这些", "不要自己用布洛芬"},
+		"en":    {"不要自己补打", "Is it one of these?", "do not use 布洛芬"},
 	} {
 		for _, b := range []*browser{
 			w.browse(webtest.Window(t, tab, 1080, 1920), care.Kiosk, w.old, look),
 			w.browse(webtest.Window(t, tab, 390, 900), care.Phone, w.young, look),
 		} {
-			b.open("/advice").ask("胰岛素忘了打，能不能补打", want[0]).run(`document.querySelector('#doses summary').click()`).judge()
-			b.open("/advice").ask("华法林落了一顿", want[1]).run(`document.querySelector('#other-doses summary').click()`).judge()
+			b.open("/advice").ask("胰岛素忘了打，能不能补打", want[0]).judge()
+			b.open("/advice").ask("吃华法林能不能出远门", want[1]).run(`document.querySelector('#other-doses summary').click()`).judge()
 			b.open("/advice").ask("吃着降压药过年喝两口行不", want[1]).judge().press("[name=chosen]", "吃降压药不要喝酒").judge()
 			b.open("/advice").ask("有胃溃疡，布洛芬怎么吃", want[2]).judge()
 		}

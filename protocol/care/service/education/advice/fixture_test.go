@@ -75,7 +75,7 @@ func (w *world) choose(who care.Actor, p answerPage) answerPage {
 		return p
 	}
 	if p.ID == "" {
-		return caretest.Show[answerPage](w.station, who, "advice.search", screenedSearch{Search{p.Text}, p.Answers, p.Offers[0].Text()})
+		return caretest.Show[answerPage](w.station, who, "advice.search", screenedSearch{Search{p.Text}, p.Answers, p.Offers[0].Text(), false})
 	}
 	w.station.Do(who, "advice.choose", Choice{OneInquiry{p.ID}, p.Offers[0].Text()})
 	return w.reread(who, p.ID)

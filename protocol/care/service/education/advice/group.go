@@ -21,17 +21,20 @@ const infantMonths = 3 // as on the danger screen
 
 func isGroupTrait(code string) bool { return code == knowledge.Child || code == knowledge.Pregnant }
 
-// screened is the complaint with the answers to an inquiry's danger screen, or the zero value.
-func (q *Inquiry) screened(r protocol.Reader, id care.ID) (screening.Complaint, error) {
+// screening is an inquiry's danger screen, or the zero value.
+func (q *Inquiry) screening(r protocol.Reader, id care.ID) (care.Found[screening.Screening], error) {
 	all, err := care.All(r, screening.ScreeningKind, screening.ScreeningsByPerson.For(q.Person).Since(q.At))
-	if err != nil {
-		return screening.Complaint{}, err
-	}
 	at := slices.IndexFunc(all, func(f care.Found[screening.Screening]) bool { return f.Value.About == InquiryKind.Ref(id) })
 	if at < 0 {
-		return screening.Complaint{}, nil
+		return care.Found[screening.Screening]{}, err
 	}
-	return all[at].Value.Complaint, nil
+	return all[at], err
+}
+
+// screened is the complaint with the answers to that screen.
+func (q *Inquiry) screened(r protocol.Reader, id care.ID) (screening.Complaint, error) {
+	found, err := q.screening(r, id)
+	return found.Value.Complaint, err
 }
 
 func saysWho(said screening.Complaint) bool {

@@ -83,7 +83,7 @@ func (lib *library) answer(q *Inquiry, profile []string, previous Inquiry) {
 	lib.search(q, q.patientGroup(screening.Complaint{}))
 }
 
-// search finds the article that lists the question, or the one that the resident chose, and is written for the group.
+// search finds the article that answers the question, or the one that the resident chose, and is written for the group.
 func (lib *library) search(q *Inquiry, group triage.Group) {
 	q.Article, q.Version, q.Unfit, q.Related = "", 0, "", nil
 	q.Traits = union(q.Traits, groupTraits[group])
@@ -104,12 +104,26 @@ func (lib *library) search(q *Inquiry, group triage.Group) {
 	}
 }
 
-// listed are the listed questions that the inquiry equals. A follow-up equals none: 那能喝酒吗 depends on what came before.
+// listed are the listed questions that the inquiry equals, or else that clearly answer it. A follow-up has none:
+// 那能喝酒吗 depends on what came before.
 func (lib *library) listed(q *Inquiry) []*knowledge.Question {
 	if q.Chosen == "" && q.continued() != "" {
 		return nil
 	}
-	return lib.index().Lookup(cmp.Or(q.Chosen, q.Text), q.Traits)
+	equal := lib.index().Lookup(cmp.Or(q.Chosen, q.Text), q.Traits)
+	if len(equal) > 0 || q.Chosen != "" || knowledge.ReadCues(q.Text).Beyond {
+		return equal
+	}
+	return lib.index().Matches(knowledge.Query{Text: q.Text, Traits: q.Traits})
+}
+
+// answersFirst reports whether the answer comes before the danger screen. A text that seems to tell of a complaint
+// is a general question only if a listed one accounts for all its words.
+func (q *Inquiry) answersFirst(r triage.Result) bool {
+	if r.Urgency.Rank() >= triage.Urgent.Rank() {
+		return false
+	}
+	return !r.Present || r.MayBeGeneral && q.Article != "" && !q.Distress
 }
 
 // offers are the listed questions that the resident may mean. There are none where general advice may be wrong. If no
@@ -217,7 +231,11 @@ func (s *service) ask(d *care.Deed, in Ask) error {
 	if err := care.Put(d, InquiryKind, id, &q); err != nil {
 		return err
 	}
-	if err := screening.Screen(d, q.Person, said, urgency, InquiryKind.Ref(id), "/advice/answer/"+string(id)); err != nil {
+	screen := screening.Screen
+	if q.answersFirst(urgency) {
+		screen = screening.Offer
+	}
+	if err := screen(d, q.Person, said, urgency, InquiryKind.Ref(id), "/advice/answer/"+string(id)); err != nil {
 		return err
 	}
 	if q.Flag == "" {

@@ -47,8 +47,11 @@ func (m medicineAnswer) Serious() bool {
 	return slices.ContainsFunc(m.Alerts, func(a medicineAlert) bool { return a.Serious })
 }
 
-// AsksDose reports whether the dose card is unfolded.
-func (m medicineAnswer) AsksDose() bool { return m.Doses != nil && m.Doses.Asked }
+// statesDose reports whether the question says which situation on the dose card it is about.
+func (m medicineAnswer) statesDose() bool { return m.Doses != nil && m.Doses.Stated != nil }
+
+// answersBetter reports a mishap, about which the dose card knows more than any article.
+func (m medicineAnswer) answersBetter() bool { return m.statesDose() && m.Doses.Stated.Mishap }
 
 // overrules reports an article whose general advice may permit what a finding has ruled out. One for children or for
 // pregnancy already has their limits, and first aid is needed whatever the patient takes.

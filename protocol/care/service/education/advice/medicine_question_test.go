@@ -67,7 +67,7 @@ func TestOnlyAMedicineThatIsTakenGivesATrait(t *testing.T) {
 func TestATraitFromTheQuestionIsShownAsACondition(t *testing.T) {
 	w := newWorld(t)
 	w.says(w.searchFor("娃发烧38度5，能吃点阿司匹林不", "child"), "不要自己用阿司匹林", "!在吃抗血栓药")
-	toothache := screenedSearch{Search{"在吃华法林，牙疼"}, "who:adult=yes signs=no", "牙痛怎么办"}
+	toothache := screenedSearch{Search{"在吃华法林，牙疼"}, "who:adult=yes signs=no", "牙痛怎么办", false}
 	w.says(caretest.Show[answerPage](w.station, visitor, "advice.search", toothache),
 		"如果有下面的情况", "拔牙前告诉牙医", "!按这个情况")
 	w.says(w.searchFor("是不是糖尿病的人感冒好得慢", "adult"), "!按这个情况")
@@ -148,7 +148,7 @@ func TestAQuestionAboutADoseGetsTheCard(t *testing.T) {
 		want   string
 	}{
 		{"不记得今天吃没吃降压药，再吃一片行吗", unsure, "不要再吃一片"},
-		{"血压160要不要多吃一片药啊", more, "不要自己加量"},
+		{"血糖下不来，格列美脲想加量", more, "不要自己加降糖药"},
 		{"胰岛素忘了打，能不能补打", missed, "胰岛素不要自己补打"},
 		{"昨天华法林忘吃了", missed, "绝不能吃双份"},
 		{"今早忘了吃二甲双胍，中午要补吗", missed, "空着肚子补吃会低血糖"},
@@ -160,7 +160,7 @@ func TestAQuestionAboutADoseGetsTheCard(t *testing.T) {
 		{"硝苯地平好像多吃了一片", extra, "马上带药盒就医"},
 	} {
 		p := w.ask(w.old, c.text)
-		if p.Shown != nil || !p.Medicines.AsksDose() {
+		if !p.AnswersDose() || p.Medicines.Doses.Stated != &p.Medicines.Doses.Choices[c.choice] {
 			t.Errorf("%s: article %q, card %v", c.text, p.Article, p.Medicines.Doses)
 			continue
 		}
@@ -179,7 +179,7 @@ func TestAQuestionAboutADoseGetsTheCard(t *testing.T) {
 func TestTheDoseCardIsFoldedIntoAnyOtherQuestionAboutAMedicine(t *testing.T) {
 	const folded = "漏吃、吃错了"
 	w := newWorld(t)
-	w.says(w.ask(w.old, "华法林落了一顿"), folded, "绝不能吃双份")
+	w.says(w.ask(w.old, "吃华法林能不能出远门"), folded, "绝不能吃双份")
 	w.says(w.ask(w.old, "昨天华法林忘吃了"), "!"+folded, "绝不能吃双份")
 	w.says(w.searchFor("脚后跟一踩地就疼", "adult"), "!"+folded, "!是哪一种情况")
 }
@@ -202,8 +202,9 @@ func TestAGeneralCautionIsFoldedUnlessItBearsOnTheAnswer(t *testing.T) {
 	}
 }
 
-func TestAnUnlistedQuestionIsAnsweredOnlyAfterAChoice(t *testing.T) {
+func TestAQuestionThatSaysMoreIsAnsweredOnlyAfterAChoice(t *testing.T) {
 	w := newWorld(t)
+	w.readsInOrder(w.ask(w.old, "吃着降压药能不能喝点啤酒"), "吃降压药能喝酒吗", "吃降压药不要喝酒")
 	p := w.ask(w.old, "吃着降压药过年喝两口行不")
 	w.says(p, "您想问的是不是这些", "吃降压药能喝酒吗", "请村医回答", "!<article")
 	w.station.Refused("choice-unknown", w.old, "advice.choose", Choice{OneInquiry{p.ID}, "没有这个问题"})

@@ -1,5 +1,5 @@
-// Package advice answers residents' health questions from a reviewed knowledge base (F7.9). An article answers only
-// the questions that it lists, and named medicines go through the prescription checks. Emergencies, distress and
+// Package advice answers residents' health questions from a reviewed knowledge base (F7.9). An article answers
+// the questions that it lists, in any words that say no more, and named medicines go through the prescription checks. Emergencies, distress and
 // unanswered questions lead to a doctor.
 // An optional language model adds labelled text and changes nothing else. See docs/reference/advice.md.
 package advice

@@ -27,6 +27,7 @@ type answerPage struct {
 	Instead   []knowledge.Note // what the article in Unfit says for children or in pregnancy
 	Today     *screening.Guidance
 	Prompt    *screening.Prompt // for an anonymous question, in place of the answer
+	Signs     *screen.Button    // to the danger screen, if the answer came without it
 	Errand    *screen.Button
 	Warning   *knowledge.Warning
 	Links     []*knowledge.Article // first aid in an emergency
@@ -40,6 +41,8 @@ type answerPage struct {
 	Doctor    string
 	OfferAI   bool
 	AI        Generation
+
+	soleOffer bool // the answer is not in the stored inquiry
 }
 
 // Frame implements web.Framed.
@@ -57,15 +60,20 @@ func (p answerPage) hidesEmergency() bool {
 	return len(p.Today.Questions) > 0 || p.Today.Suspected != "" && p.Today.Suspected != unspecific
 }
 
-// Choosing reports a page on which the resident picks a listed question, or a situation on the dose card.
+// Choosing reports a page on which the resident picks a listed question.
 func (p answerPage) Choosing() bool {
-	return p.Shown == nil && p.Reply == "" && (len(p.Offers) > 0 || p.Medicines.AsksDose())
+	return p.Shown == nil && p.Reply == "" && !p.AnswersDose() && len(p.Offers) > 0
+}
+
+// AnswersDose reports a page whose answer is the situation on the dose card that the question states.
+func (p answerPage) AnswersDose() bool {
+	return p.Shown == nil && p.Reply == "" && p.Medicines.statesDose()
 }
 
 // DoctorFirst puts the offer of a doctor before the choices and the answer.
 func (p answerPage) DoctorFirst() bool {
 	urgent := p.Distress || p.Today != nil || p.Warning != nil || p.Medicines.Serious()
-	return urgent || p.Shown == nil && !p.Choosing()
+	return urgent || p.Shown == nil && !p.Choosing() && !p.AnswersDose()
 }
 
 // questionForm asks in the resident's name if they consented, and anonymously otherwise. No errand covers advice, so
@@ -106,6 +114,7 @@ type screenedSearch struct {
 	Search
 	Answers string `json:"answers,omitempty"` // see screening.AnonymousComplaint
 	Chosen  string `json:"chosen,omitempty"`
+	Signs   bool   `json:"signs,omitzero"` // the asker opened the danger screen
 }
 
 func (s *service) searchView(l *care.Look, in screenedSearch) (answerPage, error) {
@@ -123,16 +132,25 @@ func (s *service) searchView(l *care.Look, in screenedSearch) (answerPage, error
 	if err != nil {
 		return p, err
 	}
+	lib.answer(&p.Inquiry, nil, Inquiry{})
 	if slices.Contains(public, l.Actor.Role) {
-		said.Screen = urgency.Present || strings.HasPrefix(in.Answers, screening.WhoQuestion)
+		if said.Screen = in.Signs || in.Answers != "" || !p.answersFirst(urgency); !said.Screen {
+			p.Signs = signsButton(screen.Button{Action: screen.SeekPath, Fields: []screen.Hidden{
+				{Name: "_health", Value: "1"}, {Name: "q", Value: text}, {Name: "signs", Value: "true"},
+			}})
+		}
 		p.Prompt = said.AnonymousPrompt(said.Open(urgency), urgency)
 	}
 	if p.Today, err = screening.AnonymousGuidance(l, said, urgency); err != nil {
 		return p, err
 	}
-	lib.answer(&p.Inquiry, nil, Inquiry{})
 	err = s.fill(l, lib, &p, said)
 	return p, err
+}
+
+func signsButton(b screen.Button) *screen.Button {
+	b.Label, b.Icon = "看看有没有危险情况", "triangle-alert"
+	return &b
 }
 
 func (s *service) answerView(l *care.Look, in OneInquiry) (p answerPage, err error) {
@@ -151,17 +169,20 @@ func (s *service) answerView(l *care.Look, in OneInquiry) (p answerPage, err err
 	if err != nil {
 		return p, err
 	}
-	said, err := p.screened(l, p.ID)
+	found, err := p.screening(l, p.ID)
 	if err != nil {
 		return p, err
 	}
-	if err := s.fill(l, lib, &p, said); err != nil {
+	if found.Value.Question != "" && found.Value.Unscreened() && found.Value.By == l.Actor.ID {
+		p.Signs = signsButton(screen.Button{Href: screening.ConfirmPath(found.Ref.ID)})
+	}
+	if err := s.fill(l, lib, &p, found.Value.Complaint); err != nil {
 		return p, err
 	}
 	if p.Escalated, err = care.Exists(l, care.TaskKind.Ref(taskID(p.ID))); err == nil && p.By != "" {
 		p.Doctor, err = staffName(l, p.By)
 	}
-	if err == nil && p.rephrasable(lib) {
+	if err == nil && !p.soleOffer && p.rephrasable(lib) {
 		err = p.fillAI(l)
 	}
 	if err != nil {
@@ -185,12 +206,16 @@ func (p *answerPage) fillAI(r protocol.Reader) error {
 
 // fill shows the article as it stands now: advice that was corrected or withdrawn is not repeated.
 func (s *service) fill(l *care.Look, lib *library, p *answerPage, said screening.Complaint) (err error) {
-	if group := lib.answerFor(&p.Inquiry, said); p.Flag == "" {
+	group := lib.answerFor(&p.Inquiry, said)
+	if p.Flag == "" {
 		p.Offers = lib.offers(&p.Inquiry, group)
 		if p.Medicines, err = s.checkMedicines(l, &p.Inquiry, said); err != nil {
 			return err
 		}
 		p.Offers = slices.DeleteFunc(p.Offers, func(q *knowledge.Question) bool { return p.Medicines.overrules(q.Article) })
+	}
+	if len(p.Offers) == 1 && p.Article == "" && !p.Medicines.statesDose() {
+		lib.answerBySoleOffer(p, group)
 	}
 	if a := lib.byID[p.Article]; a.visible() {
 		p.Shown = lib.showFor(*a, &p.Inquiry)
@@ -203,8 +228,8 @@ func (s *service) fill(l *care.Look, lib *library, p *answerPage, said screening
 		p.Shown.dropSelfCare(p.Warning)
 	}
 	p.Changed = p.Article != "" && (p.Shown == nil || p.Shown.Version != p.Version)
-	if p.Shown != nil && p.Medicines.overrules(&p.Shown.Article) {
-		p.Shown = nil // the finding is the answer
+	if p.Shown != nil && (p.Medicines.overrules(&p.Shown.Article) || p.Medicines.answersBetter() && p.Chosen == "") {
+		p.Shown = nil
 	}
 	for _, id := range p.Related {
 		if a := lib.byID[id]; a.visible() && p.Flag != "" {
@@ -214,8 +239,10 @@ func (s *service) fill(l *care.Look, lib *library, p *answerPage, said screening
 	if !slices.Contains(public, l.Actor.Role) {
 		return nil
 	}
-	if p.Errand, err = screening.ErrandButton(l, triage.Default().Assess(triage.Case{Text: p.Text}).Errand); err != nil {
-		return err
+	if p.Today == nil {
+		if p.Errand, err = screening.ErrandButton(l, triage.Default().ErrandOf(p.Text)); err != nil {
+			return err
+		}
 	}
 	for _, other := range l.Roster() {
 		if other.Name != "consult" && other.Name != "triage" {
@@ -228,6 +255,17 @@ func (s *service) fill(l *care.Look, lib *library, p *answerPage, said screening
 		}
 	}
 	return nil
+}
+
+// answerBySoleOffer spares a list of one. The offer is the answer if the question names its article's subject.
+// Otherwise there is no answer.
+func (lib *library) answerBySoleOffer(p *answerPage, group triage.Group) {
+	offer := p.Offers[0]
+	if p.Offers = nil; !lib.index().Names(p.aboutPatient(), offer.Article) {
+		return
+	}
+	p.Chosen, p.soleOffer = offer.Text(), true
+	lib.search(&p.Inquiry, group)
 }
 
 type paging struct {

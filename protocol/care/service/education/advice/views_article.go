@@ -48,6 +48,7 @@ func (lib *library) showFor(p Published, q *Inquiry) *shownArticle {
 	for _, l := range lib.listed(q) {
 		if l.Article.ID == p.Article.ID {
 			listed = l
+			break
 		}
 	}
 	whole := p.Article

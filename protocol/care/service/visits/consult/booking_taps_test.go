@@ -84,7 +84,6 @@ func (b *tapper) step(control, page, text string) {
 
 func (b *tapper) symptomToBooking() {
 	b.enter("/triage")
-	b.step("打字", "describe", "多久")
 	b.Fill("text", bloating)
 	b.step("下一步", "screening", "120")
 	for no := "form:has([value=no]) button"; b.Has(no); b.taps++ {
@@ -96,7 +95,7 @@ func (b *tapper) symptomToBooking() {
 	booked := webtest.Eval[string](b.T, b.Tab, "location.pathname")
 	b.step("去缴费", "payment", "微信")
 	b.step("微信", "paying", "20.00")
-	b.took("a symptom to the paid booking", 10) // with the dose question
+	b.took("a symptom to the paid booking", 8)
 	b.Open(booked)
 }
 

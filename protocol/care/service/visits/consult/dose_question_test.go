@@ -1,13 +1,14 @@
 package consult_test
 
 import (
+	"fmt"
 	"testing"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/care/service/visits/triage"
-	rules "xiangyi/protocol/triage"
 )
 
 // sendThrough enters a text on one of the channels, or in a field of a consultation.
@@ -21,41 +22,49 @@ func (r *renewal) sendThrough(entry, text string) care.Answer {
 		return r.station.Do(patient, "consult.ask", request(form{"taking": text}))
 	case "message":
 		asked := r.station.Do(patient, "consult.ask", request(nil))
-		r.answerQuestions(asked.Asks, rules.No)
+		r.answerQuestions(asked.Asks, false)
 		return r.station.Do(patient, "consult.send", form{"case": asked.About.ID, "text": text})
 	}
 	return r.channels()[entry](patient, text)
 }
 
-// answerQuestions denies everything but the question about the dose, and reports whether that was asked.
-func (f *fixture) answerQuestions(id care.ID, dose rules.Answer) (asked bool) {
+// answerQuestions denies everything, but ticks the tile for a wrong dose if told to. It reports whether the signs were shown.
+func (f *fixture) answerQuestions(id care.ID, tick bool) (shown bool) {
 	for id != "" {
-		question, value := caretest.Show[triage.ConfirmPage](f.station, patient, "triage.question", form{"id": id}).Question, rules.No
-		if question == rules.DoseQuestion {
-			asked, value = true, dose
+		question := caretest.Show[triage.ConfirmPage](f.station, patient, "triage.question", form{"id": id}).Question
+		answer := form{"id": id, "question": question, "value": "no"}
+		if question == screening.SignsQuestion {
+			if shown = true; tick {
+				answer["value"], answer["choice"] = "yes", "exposure"
+			}
 		}
-		id = f.station.Do(patient, "triage.confirm", form{"id": id, "question": question, "value": value}).Asks
+		id = f.station.Do(patient, "triage.confirm", answer).Asks
 	}
-	return asked
+	return shown
 }
 
-func TestEveryEntryAsksAboutTheDoseWhateverTheWording(t *testing.T) {
+func TestEveryEntryShowsTheScreenForAPossibleWrongDose(t *testing.T) {
 	for _, entry := range []string{"triage", "advice", "consultation", "pre-visit form", "renewal", "medicines in use", "message"} {
-		for text, answer := range map[string]rules.Answer{"白的那个整双份要紧不": rules.Yes, "氨氯地平": rules.No} {
-			t.Run(entry+" "+string(answer), func(t *testing.T) {
+		for _, tick := range []bool{true, false} {
+			t.Run(fmt.Sprint(entry, " ", tick), func(t *testing.T) {
 				r := newRenewal(t, 0)
-				if !r.answerQuestions(r.sendThrough(entry, text).Asks, answer) {
-					t.Fatal("the question is not asked")
+				if !r.answerQuestions(r.sendThrough(entry, "白的那个整双份要紧不").Asks, tick) {
+					t.Fatal("the screen is not shown")
 				}
 				r.station.Look(func(at protocol.Reader) error {
 					open, err := care.OpenAlarms(at, patient.ID)
-					rings := len(open) == 1 && !open[0].Value.IsDoubt()
-					if rings != (answer == rules.Yes) {
+					if rings := len(open) == 1 && !open[0].Value.IsDoubt(); rings != tick {
 						t.Errorf("%d tasks are open; an alarm rings: %v", len(open), rings)
 					}
 					return err
 				})
 			})
 		}
+	}
+}
+
+func TestAMedicinesNameInAMessageAsksNothing(t *testing.T) {
+	if r := newRenewal(t, 0); r.sendThrough("message", "氨氯地平").Asks != "" {
+		t.Error("a question follows")
 	}
 }

@@ -32,6 +32,7 @@ func TestKioskHomeFitsEveryPanelInBrowser(t *testing.T) {
 		metric        screen.Metric
 	}{
 		"1080x1920":         {1080, 1920, installed},
+		"768x1366-default":  {768, 1366, installed},
 		"1920x1080":         {1920, 1080, screen.Metric{WidthPx: 1920, WidthMM: 476}}, // 21.5 inches
 		"1280x1024":         {1280, 1024, screen.Metric{WidthPx: 1280, WidthMM: 376}}, // 19 inches
 		"1920x1080-default": {1920, 1080, installed},
@@ -44,6 +45,7 @@ func TestKioskHomeFitsEveryPanelInBrowser(t *testing.T) {
 				d.Width, d.Height, d.Metric = panel.width, panel.height, panel.metric
 				d.Equipped, d.Switched = true, true
 				b := sites.Serve(t, browser, d, who)
+				b.Metric.WidthPx = min(b.Metric.WidthPx, panel.width) // the same panel at a lower resolution
 				if got := b.Has(".waiting li + li"); got != (state == "todos") {
 					t.Fatalf("two to-dos shown: %t", got)
 				}

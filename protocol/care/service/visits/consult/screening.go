@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screening"
@@ -57,21 +56,9 @@ func assessUrgency(d *care.Deed, c *consultation.Case, entries ...Entry) (u urge
 		}
 	}
 	u.complaint.AskDose = d.Actor.Role == care.Resident && slices.ContainsFunc(entries, func(e Entry) bool {
-		return e.Text != u.complaint.Text && needsDoseQuestion(d, c, &e)
+		return e.Text != u.complaint.Text && slices.Contains(typedLabels, e.Label) && triage.MayTellOfWrongDose(e.Text)
 	})
 	return u, nil
-}
-
-// needsDoseQuestion reports whether the resident may have told of a dose in a field of a request. If the chart cannot be
-// read, its medicines count as typed, so the question is asked.
-func needsDoseQuestion(r protocol.Reader, c *consultation.Case, e *Entry) bool {
-	text := e.Text
-	if e.Label == labelTaking && text != "" {
-		if prefilled, err := usualMedicines(r, c.Person); err == nil {
-			text = withoutPrefilled(text, prefilled)
-		}
-	}
-	return slices.Contains(typedLabels, e.Label) && triage.Default().NeedsDoseQuestion(text)
 }
 
 // store keeps the screening beside the case.

@@ -232,8 +232,8 @@ func storedPhoto(t *testing.T) care.Blob {
 	return care.Blob{Ref: ref, Type: "image/png", Size: int64(data.Len())}
 }
 
-// dangerScreen is what a typed question with words that triage does not know is asked, in order.
-var dangerScreen = []string{screening.WhoQuestion, screening.SignsQuestion, "now:RF10:dose"}
+// dangerScreen is what a typed question is asked, in order.
+var dangerScreen = []string{screening.WhoQuestion, screening.SignsQuestion}
 
 // answerScreen denies some questions of the patient's danger screen.
 func (f *fixture) answerScreen(steps ...string) {

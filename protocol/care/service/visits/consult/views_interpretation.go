@@ -15,6 +15,7 @@ import (
 type interpretPage struct {
 	RequestForm
 	Reports screen.Choices
+	Chosen  bool // the resident came from a report, so the form opens at its last step
 	Text    screen.Field
 }
 
@@ -29,7 +30,7 @@ func interpretView(chart Chart) care.View {
 			return p, err
 		}
 		chosen, err := chart.excerpt(l, diagnosticreport.ReportKind.Ref(in.Report))
-		if chosen != nil {
+		if p.Chosen = chosen != nil; p.Chosen {
 			reports = slices.DeleteFunc(reports, func(x *parts.Excerpt) bool { return x.Ref == chosen.Ref })
 			reports, err = slices.Insert(reports, 0, chosen), l.Own(chosen.Person)
 		}

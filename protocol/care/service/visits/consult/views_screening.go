@@ -73,7 +73,7 @@ func screeningsOf(l *care.Look, c *consultation.Case) ([]screeningPane, error) {
 
 // urgentAndLatest picks the screenings that a page shows.
 func urgentAndLatest(all []screeningPane) (out []screeningPane) {
-	all = slices.DeleteFunc(slices.Clone(all), func(s screeningPane) bool { return s.OnlyAsksDose() })
+	all = slices.DeleteFunc(slices.Clone(all), func(s screeningPane) bool { return s.Unscreened() })
 	for i := range all {
 		if i == 0 || all[i].Urgency == triage.Urgent {
 			out = append(out, all[i])

@@ -18,6 +18,9 @@ func TestAdviceIsForWhoIsIll(t *testing.T) {
 			b.Open("/advice")
 			b.submit(field, map[string]string{"adult": "拉肚子怎么办", "child": "孩子拉肚子怎么办"}[who])
 			if field == "text" {
+				if who == "adult" {
+					b.Press(".patient-line a")
+				}
 				b.Press(answer("other"))
 			}
 			b.Press(answer(who))

@@ -82,9 +82,7 @@ func (s service) confirm(d *care.Deed, in Answer) error {
 		return s.record(d, &a, in)
 	}
 	c := &sc.Complaint
-	if deniesDose := in.Question == rules.DoseQuestion && in.Value == rules.No; !deniesDose {
-		c.Screen = true // also for one that was stored without it
-	}
+	c.Screen = true // also for one that was stored without it
 	if err := in.apply(d, sc.Person, sc.About, c, screening.Reply{Question: sc.Question, Wording: sc.Wording}); err != nil {
 		return err
 	}

@@ -48,6 +48,8 @@ func TestConfirmationInABrowser(t *testing.T) {
 			b := v.serve(t, first, d, anna)
 			b.Open("/triage/describe")
 			b.submit("text", "有点低烧，肚子胀，身上痒") // the fullest screen
+			b.fits("named-signs", "不是这位", "None of these")
+			b.Press(".patient-line a")
 			b.fits("who", "是谁不舒服", "Who is ill")
 			b.Press(answer("no"))
 			b.fits("signs", "都没有", "None of these")

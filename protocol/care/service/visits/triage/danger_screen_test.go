@@ -298,7 +298,7 @@ func TestASecondChildGetsItsOwnScreen(t *testing.T) {
 
 func TestARecalledScreenKeepsItsTicks(t *testing.T) {
 	v := newVillage(t)
-	v.tap(v.Do(anna, "triage.describe", in{"text": "鼻子不通气"}).Asks, "no", "chest", "no", "no", "no")
+	v.tap(v.Do(anna, "triage.describe", in{"text": "鼻子不通气"}).Asks, "no", "chest", "no", "no")
 	v.world.Advance(screening.Sitting - screening.ConfirmWithin)
 	again := v.tap(v.Do(anna, "triage.describe", in{"text": "鼻子不通气"}).Asks, "no")
 	if again.Question != "" || again.Urgency != rules.Routine {

@@ -65,7 +65,7 @@ func screeningsPage(l *care.Look, in care.AboutPerson) (out []screeningEntry, _ 
 		if err != nil {
 			return nil, err
 		}
-		if other || s.OnlyAsksDose() {
+		if other || s.Unscreened() {
 			continue
 		}
 		e := screeningEntry{ID: found[i].Ref.ID, At: screen.Stamp(s.At), Rating: "还没有答完"}

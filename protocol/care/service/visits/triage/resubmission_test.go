@@ -19,7 +19,7 @@ func (v *village) ward(id care.ID, years int) care.Actor {
 
 func TestOnlySomebodyUnregisteredIsAskedTheirGroup(t *testing.T) {
 	v := newVillage(t)
-	id := v.Do(anna, "triage.describe", in{"text": cough}).Asks
+	id := v.Do(anna, "triage.describe", in{"symptom": "cough"}).Asks
 	offers := func(p triage.ConfirmPage) (out string) {
 		for _, o := range p.Prompt.Options {
 			out += string(o.Value) + ":" + o.Choice + " "

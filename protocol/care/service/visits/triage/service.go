@@ -94,7 +94,7 @@ func (s service) views() []care.View {
 	home, toDo := resident(parts.WaitingView, true), resident("triage.todo", true)
 	home.Errand, toDo.Errand = care.ErrandAny, care.ErrandAny // each lists only what a relative may open
 	return []care.View{
-		care.Show(start, startPage),
+		care.Show(start, entryPage),
 		care.Show(home, waiting),
 		confirmView,
 		resubmissionView,

@@ -7,6 +7,8 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/care/service/visits/triage"
+	"xiangyi/protocol/host/web/webtest"
+	"xiangyi/protocol/host/web/webtest/pagetest"
 	rules "xiangyi/protocol/triage"
 )
 
@@ -32,30 +34,52 @@ func TestTheSignsReturnOnlyForANewSymptom(t *testing.T) {
 	}
 }
 
-func TestEveryNewQuestionOfACarerAsksWhoIsIll(t *testing.T) {
+func TestAGeneralQuestionIsAnsweredFirstWithTheSignsOneTapAway(t *testing.T) {
 	v := newVillage(t)
 	v.openAdvice()
-	child := v.Register("bao", care.Person{Name: "Bao", Sex: "1", Birth: "2021-03-01"}, care.ConsentBasic, care.ConsentHealth)
-	for _, asker := range []care.Actor{anna, v.MayActFor(anna.ID, child.ID)} {
-		for i, text := range []string{cough, "来月经肚子疼能吃布洛芬吗", "那还能喝点米酒不", "我妈能吃布洛芬吗", "布洛芬是什么药"} {
-			id := v.Do(asker, "advice.ask", in{"person": care.Self(asker), "text": text}).Asks
-			if general := i == 4; general && asker.For == "" {
-				if v.asksWho(id) {
-					t.Errorf("%s: a general question of one's own is asked who is ill", text)
-				}
-				continue
-			}
-			if p := caretest.Show[triage.ConfirmPage](v.Site, asker, "triage.question", in{"id": id}); p.Prompt.Question != screening.WhoQuestion {
-				t.Fatalf("%s: the first screen is %s", text, p.Prompt.Question)
-			}
-			v.Do(asker, "triage.confirm", in{"id": id, "question": "who", "value": "no"})
-			open := caretest.Show[triage.ConfirmPage](v.Site, asker, "triage.question", in{"id": id}).Question
-			if open == screening.SignsQuestion && i < 2 {
-				v.Do(asker, "triage.confirm", in{"id": id, "question": open, "value": "no"})
-			} else if open != rules.DoseQuestion {
-				t.Errorf("%s: %s follows", text, open)
-			}
+	for _, text := range []string{"我妈能吃布洛芬吗", "感冒了能不能吃鸡蛋", "血压正常了降压药能停不", "医保咋报销"} {
+		if v.Do(anna, "advice.ask", in{"person": anna.ID, "text": text}).Asks != "" {
+			t.Errorf("%s: a question comes before the answer", text)
 		}
+	}
+	b := v.serve(t, webtest.Browser(t, 800, 600), pagetest.ElderKiosk(), anna)
+	b.Open("/advice")
+	b.submit("text", "血压多少算正常")
+	b.Check("answer", "140/90", "")
+	b.Press("[href^='/triage/confirm/']")
+	b.fits("offered-signs", "药吃多吃错", "")
+	b.Press(answer("exposure"))
+	if got := v.opened(t); got != rules.Alarm {
+		t.Errorf("a tick opens %q", got)
+	}
+}
+
+func TestOnlyAPlainlyOwnComplaintSkipsWhoIsIll(t *testing.T) {
+	v := newVillage(t)
+	young := v.Register("mei", care.Person{Name: "Mei", Sex: "2", Birth: "1998-03-01"}, care.ConsentBasic, care.ConsentHealth)
+	first := func(who care.Actor, said in) (care.ID, string) {
+		id := v.Do(who, "triage.describe", said).Asks
+		return id, caretest.Show[triage.ConfirmPage](v.Site, who, "triage.question", in{"id": id}).Prompt.Question
+	}
+	for name, c := range map[string]struct {
+		who  care.Actor
+		said in
+	}{
+		"a woman who may be pregnant": {young, in{"text": cough}},
+		"a relative":                  {anna, in{"text": "老伴咳嗽三天"}},
+		"a picture":                   {anna, in{"symptom": "cough"}},
+	} {
+		if _, question := first(c.who, c.said); question != screening.WhoQuestion {
+			t.Errorf("%s: %s comes first", name, question)
+		}
+	}
+	id, question := first(anna, in{"text": cough})
+	if question != screening.SignsQuestion {
+		t.Errorf("her own complaint: %s comes first", question)
+	}
+	v.tap(id, "no", "no")
+	if _, question := first(anna, in{"text": cough}); question != screening.WhoQuestion {
+		t.Errorf("a second complaint in the sitting: %s comes first", question)
 	}
 }
 
@@ -64,7 +88,8 @@ func TestMyselfIsTheLastAnswerForATextAboutARelative(t *testing.T) {
 	v.openAdvice()
 	for text, want := range map[string]string{"孙子发烧两天": "other", "老伴咳嗽三天": "other", "发烧两天": ""} {
 		id := v.Do(anna, "advice.ask", in{"person": anna.ID, "text": text}).Asks
-		if first := v.screening(id).Prompt.Options[0]; first.Choice != want {
+		page := caretest.Show[triage.ConfirmPage](v.Site, anna, "triage.question", in{"id": id, "who": true})
+		if first := page.Prompt.Options[0]; first.Choice != want {
 			t.Errorf("%s: the first answer is %s", text, first.Label.ZH)
 		}
 	}

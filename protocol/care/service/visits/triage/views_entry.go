@@ -10,23 +10,14 @@ import (
 	rules "xiangyi/protocol/triage"
 )
 
-// waysIn is the first page of triage.
-type waysIn struct{}
-
-func startPage(l *care.Look, _ struct{}) (waysIn, error) { return waysIn{}, care.NeedItem(l, Item) }
-
-// Tiles leads with speaking where text can be dictated. Elsewhere pictures lead, since many residents cannot type pinyin.
-func (waysIn) Tiles(dictation bool) screen.Tiles {
-	body := screen.Tile{Label: "在身体图上点", Icon: "accessibility", Href: "/triage/body"}
-	first := []screen.Tile{body, {Label: "打字写哪里不舒服", Icon: "pencil", Href: "/triage/describe"}}
-	if dictation {
-		first = []screen.Tile{{Label: "说说哪里不舒服", Icon: "message-circle", Href: "/triage/describe"}, body}
-	}
-	return screen.Tiles{Items: append(first,
-		screen.Tile{Label: "录音留给医生", Icon: "mic", Href: "/triage/voice"},
-		screen.Tile{Label: "疾病自查", Icon: "clipboard-check", Href: "/triage/checks"},
-		screen.Tile{Label: "记录和就医流程", Icon: "history", Href: "/triage/mine"},
-	)}
+// OtherWays are the first page's alternatives to writing.
+func (EntryPage) OtherWays() screen.Tiles {
+	return screen.Tiles{Items: []screen.Tile{
+		{Label: "在身体图上点", Icon: "accessibility", Href: "/triage/body"},
+		{Label: "录音留给医生", Icon: "mic", Href: "/triage/voice"},
+		{Label: "疾病自查", Icon: "clipboard-check", Href: "/triage/checks"},
+		{Label: "记录和就医流程", Icon: "history", Href: "/triage/mine"},
+	}}
 }
 
 type entryInput struct {

@@ -119,3 +119,11 @@ func TestAnApprovedStarterWithoutQuestionsBorrowsThem(t *testing.T) {
 		t.Errorf("changed: %+v", listed)
 	}
 }
+
+func TestInsulinGetsNoAnswerAboutMedicinesInGeneral(t *testing.T) {
+	for _, q := range starterIndex().Matches(Query{Text: "夏天胰岛素放哪里"}) {
+		if q.Article.ID == "medicine-storage" {
+			t.Errorf("answered by %s", q.Text())
+		}
+	}
+}

@@ -8,8 +8,8 @@ import (
 	"xiangyi/protocol/triage"
 )
 
-// What ranks a listed question, beside its likeness to the one asked, which is from 0 to 1. The ranking only orders the
-// offers: no score makes a question the answer.
+// What ranks a listed question, beside its likeness to the one asked, which is from 0 to 1. No score alone makes a
+// question the answer: see Matches.
 const (
 	keywordPrior   = 0.16 // its article has a keyword that the question names or describes
 	keywordGain    = 0.02 // for each character of that keyword, up to five

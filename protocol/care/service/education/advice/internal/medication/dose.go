@@ -12,14 +12,15 @@ import (
 type DoseChoice struct {
 	Label   string
 	Answers []string // one for each kind of medicine that the question names
+	Mishap  bool     // a dose was missed, may have been, or was wrong
 }
 
-// DoseCard has fixed answers, among which the resident chooses.
+// DoseCard has fixed answers, of which the question or the resident picks one.
 type DoseCard struct {
 	Choices  []DoseChoice
 	Source   string
-	Cautions []string // about a medicine whose usual mistake can kill, whatever was asked
-	Asked    bool     // the question's words suggest a dose; otherwise the card is folded
+	Cautions []string    // about a medicine whose usual mistake can kill, whatever was asked
+	Stated   *DoseChoice // the situation that the question states, if any
 }
 
 // The two rows of doses.txt that no set of medicines selects.
@@ -50,10 +51,21 @@ var doseTable = sync.OnceValues(func() (card DoseCard, answers []doseAnswer) {
 	return card, answers
 })
 
-// doseWords only decide whether the card is unfolded, so neither a spare match nor a missed one loses an answer.
-var doseWords = regexp.MustCompile(`忘|漏|记不|不记得|唔记得|想不起|没(有)?[吃打服]|[吃打]没[吃打]|补[吃打服上一回不吗救]|[要能再用]补|` +
-	`[多少再重错][吃打服]|[吃打服](多|重|错|少)|[加减][量药点大半一到]|[加双]倍|双份|停|断[了药]|不[吃打](了|行|可以|药)|不想[吃打]|[不还]用[再吃打]|吐(了|出)|` +
-	`[几两俩二三四半0-9][片粒颗回遍次针包袋]|多少|剂量|用量|药量|单位|隔[一天]|降不下|不管用|[没不]见?效|(吃|用)完了|没药`)
+// situations recognise the choices of doses.txt, by their place there. The first that matches counts, so one whose
+// answer forbids a further dose comes before one whose answer may allow it. The other choices stay one tap away.
+var situations = []struct {
+	choice int
+	mishap bool
+	words  *regexp.Regexp
+}{
+	{2, true, regexp.MustCompile(`[多重错误][吃打服用][了咗]|[吃打服用][多重错反][了咗药]|[吃打服]了.{0,6}([两俩二2][遍份]|双[份倍])|又[吃打服]了`)},
+	{1, true, regexp.MustCompile(`记不[清得起]|[不唔]记得|想不起|不确定|拿不准|[吃打]没[吃打]|有没有[吃打]|[吃打]过没|是不是[吃打]过|` +
+		`忘.*[吃打](了没|过)|吐[了出]`)},
+	{3, false, regexp.MustCompile(`多[吃打服][一半两点]|加(量|药|大|倍|[一半两]|点)`)},
+	{0, true, regexp.MustCompile(`(^|[^老总是常易爱])忘|漏[吃打服了]|落了`)},
+	{4, false, regexp.MustCompile(`停|断[了药]|减[量药点半]|不[吃打](了|行|可以)|不想[吃打]|[不还]用[再吃打]|[吃用]完了|没药`)},
+	{5, false, regexp.MustCompile(`[吃打服用](几[片粒颗包袋]|多少)|剂量|用量|药量`)},
+}
 
 // DoseCardFor gives the card for a question that speaks of a medicine, or nil. withEarlier also has the question that
 // it continues. With strict, every answer is the strictest.
@@ -65,7 +77,7 @@ func DoseCardFor(question, withEarlier string, medicines []clinical.Substance, s
 		medicines = []clinical.Substance{{}}
 	}
 	table, answers := doseTable()
-	card := DoseCard{Source: table.Source, Asked: doseWords.MatchString(clinical.FoldText(question))}
+	card := DoseCard{Source: table.Source}
 	for _, a := range answers {
 		if a.choice == "" && a.medicines.Contains(medicines...) {
 			card.Cautions = append(card.Cautions, a.text)
@@ -82,6 +94,13 @@ func DoseCardFor(question, withEarlier string, medicines []clinical.Substance, s
 			}
 		}
 		card.Choices = append(card.Choices, choice)
+	}
+	for _, s := range situations {
+		if s.words.MatchString(clinical.FoldText(question)) {
+			card.Stated = &card.Choices[s.choice]
+			card.Stated.Mishap = s.mishap
+			break
+		}
 	}
 	return &card
 }
