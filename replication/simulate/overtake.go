@@ -36,6 +36,9 @@ func (s *station) overtake() {
 	if s.db == nil || s.model.resumed {
 		return
 	}
+	if s.overtaker == nil {
+		s.overtaker = s.newOvertaker()
+	}
 	overtaker, line := s.overtaker, puller{station: s, life: s.life}
 	due, err := overtaker.Due(context.Background())
 	if err != nil && !s.failed(err) {

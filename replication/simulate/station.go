@@ -106,7 +106,7 @@ func (s *station) start() {
 	if !s.released {
 		s.down.Receipts = db.SignedReceipts
 	}
-	s.progress, s.overtaker = replication.Progress{}, s.newOvertaker()
+	s.progress, s.overtaker = replication.Progress{}, nil
 	s.down.Begin()
 	urgent := []protocol.Lane{protocol.Urgent, protocol.Clinical}
 	bulk := []protocol.Lane{protocol.Administrative, protocol.Media}
