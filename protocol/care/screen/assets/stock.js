@@ -7,8 +7,9 @@
   const { form } = medicine, field = medicine.closest('.field');
   const { placeholder } = document.currentScript?.dataset ?? {};
   const search = Object.assign(document.createElement('input'), {
-    id: 'f-find', type: 'text', autocomplete: 'off', ariaRequired: 'true', ariaInvalid: medicine.ariaInvalid, placeholder,
+    id: 'f-find', type: 'text', autocomplete: 'off', ariaRequired: 'true', placeholder,
   });
+  if (medicine.hasAttribute('aria-invalid')) search.setAttribute('aria-invalid', 'true');
   field.classList.add('visit');
   field.querySelector('label').htmlFor = search.id;
   medicine.before(search);
