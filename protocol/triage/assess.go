@@ -107,6 +107,9 @@ func (e *Engine) addPurpose(a *assessment, m message, c Case) {
 	if a.Present = a.Named || a.WrongDose; !a.Present {
 		a.Present, a.Errand = e.purpose(m)
 	}
+	if a.Errand == "" && statesDoses(c.Text) { // a request to renew may give the usual dose
+		a.Present, a.WrongDose = true, true
+	}
 	a.MayBeGeneral = a.Present && e.mayBeGeneral(a, m, c)
 	if a.Urgency == Urgent || len(a.Ticked) > 0 {
 		a.Errand = ""

@@ -18,6 +18,9 @@ var (
 	takenWrongly = regexp.MustCompile(`[吃食服吞喝打喂用][错反混重多]|过量|[误偷][吃食服吞喝]|[全都][吃食吞喝]|` +
 		`[了咗][^\pP]{0,6}([两二俩三四五六七八九十几半2-9]|\d\d|一[大小整]?[把瓶板盒])[^\pP]?([片粒颗把瓶板盒包支]|单位|\pP|$)|` +
 		`\b(again|twice|double|extra|wrong|too m)`)
+	// Any number above one counts: whether it is too many depends on medicine and patient.
+	statedAmount = regexp.MustCompile(`([两二俩三四五六七八九十2-9]|\d\d|好几)[^\pP]?([次回遍顿片粒颗包袋支瓶克]|单位|毫[升克]|m[lg])|` +
+		`一[大小整]?[把瓶板盒]|\b([2-9]|\d\d|two|three|four|five|six|seven|eight|nine|ten) (times|pill|tablet|dose)`)
 	// These need no word for a medicine, as in 白的那个整了双份.
 	secondHelping = regexp.MustCompile(`[双两][份倍]|当成[^\pP]{0,6}[吃食服吞咽喝打喂]|[又还][^\pP]{1,2}[了咗](一[份遍回次]|俩)`)
 
@@ -35,6 +38,16 @@ func MayTellOfWrongDose(text string) bool {
 	if !takenAgain.MatchString(text) && !takenWrongly.MatchString(text) {
 		return false
 	}
+	return namesMedicine(text)
+}
+
+// statesDoses reports a text that gives a number of doses of a medicine, as a question about an overdose does.
+func statesDoses(text string) bool {
+	text = clinical.FoldText(text)
+	return statedAmount.MatchString(text) && namesMedicine(text)
+}
+
+func namesMedicine(text string) bool {
 	return medicineWord.MatchString(text) || len(clinical.Drugs().Mentioned(text)) > 0
 }
 

@@ -142,6 +142,8 @@ func TestAPossibleWrongDoseNeedsTheScreen(t *testing.T) {
 	for text, want := range map[string]bool{
 		"早上那份忘了，晌午又来了一份": true, "白的那个我整了双份": true, "把老伴的当成自己的咽了": true, "感冒药吃了两回": true,
 		"降压药快吃完了，今早还来了俩": true, "took my pills again": true, "去痛片吃了六片": true, "早晚的药吃反了": true,
+		"退烧药一天给娃喂了七次会不会有事": true, "退烧药一天吃了七次会不会有事": true, "止痛片一天吃十片有没有事": true,
+		"二甲双胍一次吃六片可以吗": true, "退烧药一天能吃几次": false,
 		"": false, "格列美脲": false, "咳嗽三天": false, "降压药快吃完了": false, "咸菜吃多了有啥坏处": false, "血压多少算正常": false,
 	} {
 		if r := Default().Assess(aged(64, text)); r.WrongDose != want || want && (!r.Present || r.MayBeGeneral) {
