@@ -254,7 +254,7 @@ var commands = []command{
 	{"triage", "[--explain] < CASES.jsonl",
 		"Assess cases with the triage engine. Reads one JSON object a line; see docs/reference/triage.md.",
 		"--explain < cases.jsonl", triageCommand},
-	{"simulate", "[--seeds A-B] [--profile calm|harsh|power|clock|nodeclock|custody|disk|burn|restore|rollback|unmount|overtake] [--for 10m] [--whole] [--json]",
+	{"simulate", "[--seeds A-B] [--profile NAME] [--for 10m] [--whole] [--json]",
 		"Check the replication guarantees under simulated faults.",
 		"--seeds 1-20 --profile harsh", simulate.Command},
 }

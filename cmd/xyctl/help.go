@@ -172,7 +172,7 @@ var flagHelp = map[string]string{
 	"person":              "sample person to measure",
 	"port-base":           "use consecutive ports from this one",
 	"portal":              "portal URL, or the local node's ops address",
-	"profile":             "fault profile",
+	"profile":             "one of the fault profiles in replication/DESIGN.md (default: all)",
 	"profiles":            "the hospital's mapping profiles, JSON",
 	"program":             "installed program to compare",
 	"proof":               "proof file",

@@ -216,8 +216,8 @@ func TestThePagesOfTheDrawingAreThereInBothLanguages(t *testing.T) {
 	if !slices.Contains(wrote, judged.Note) {
 		t.Fatal("a note of nobody is judged")
 	}
+	caretest.OnlyEnglish(t, "a note to judge", pages.Show("record/findings", judging, screen.English, screen.Mode{}), "石大妹")
 	for template, body := range map[string]any{
-		"record/judge":    judging,
 		"record/findings": caretest.Show[FindingsPage](v01, doctor, "record.findings", nil),
 		"record/quality":  caretest.Show[QualityPage](county, supervisor, "record.quality", nil),
 	} {

@@ -20,7 +20,7 @@ func Ringing(r protocol.Reader) (changes []protocol.Position, _ error) {
 		for _, found := range urgent {
 			t := found.Value
 			timedAsAlarm := !t.Alarm.At.IsZero() || t.IsAlarm()
-			if !timedAsAlarm || !t.AlarmAt(r.Now()).Pages {
+			if !timedAsAlarm || t.IsDoubt() || !t.AlarmAt(r.Now()).Pages {
 				continue
 			}
 			heads, err := r.Heads(found.Ref)

@@ -57,9 +57,11 @@ func TestTwoTestsToTheirInterpretationInBrowser(t *testing.T) {
 }
 
 func TestTheSMSConsentIsFoldedBesideANextStep(t *testing.T) {
-	offer := &care.SMSOffer{Consent: map[screen.Lang][]string{screen.Chinese: {"同意书全文"}}, Button: screen.Button{Label: "保存"}}
+	f := setUp(t)
+	sheet := f.sheet(f.order(f.station, bo, glucose))
+	sheet.SMS = &care.SMSOffer{Consent: map[screen.Lang][]string{screen.Chinese: {"同意书全文"}}, Button: screen.Button{Label: "保存"}}
 	at := slices.IndexFunc(services, func(s care.Service) bool { return s.Name == "order" })
-	html := caretest.PagesOf(t, services[at]).Show("ui/sms-offer-folded", offer, screen.Chinese, screen.Mode{})
+	html := caretest.PagesOf(t, services[at]).Show("order/sheet", sheet, screen.Chinese, screen.Mode{})
 	if _, folded, _ := strings.Cut(html, `id="sms">`); !strings.Contains(folded, "同意书全文") {
 		t.Errorf("the consent is not folded: %s", html)
 	}
