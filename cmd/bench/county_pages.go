@@ -46,7 +46,7 @@ var filledPages = []string{
 	"scheduler /appointment/requests",
 	"doctor /exam",
 	"doctor /prescription",
-	"finance /payment/closes",
+	"finance /payment/till",
 	"finance /payment/orders",
 	"operator /fleet/health",
 }

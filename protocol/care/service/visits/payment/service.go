@@ -187,6 +187,10 @@ func pages() []care.Page {
 		p.Entry = &care.Entry{Icon: icon, Label: p.Title, Detail: detail, Order: order, Item: item, Roles: roles}
 		return p
 	}
+	alsoAt := func(alias string, p care.Page) care.Page {
+		p.Aliases = []string{"/payment" + alias}
+		return p
+	}
 	const item = billing.PaymentItem
 	errand := []protocol.Kind{billing.KindPayment, billing.KindRefund, onlineCase, bookingKind, testKind}
 	return []care.Page{
@@ -210,11 +214,9 @@ func pages() []care.Page {
 		page("portal", "/filings/{place}", "filing", "filing", "医保信息上传", filingsPath, KindFiling),
 		entry(page("desk", "/debts", "debts", "tables", "欠款和待结算", tillPath), "hourglass", "", 48, "", care.Cashier),
 		page("portal", "/debts", "debts", "tables", "欠款和待结算", tillPath),
-		entry(page("portal", "/till", "till", "till", "现金日结", ""), "wallet", "清点现金并交账", 54, "", care.Pharmacist, care.Finance),
-		page("portal", "/closes", "till", "till", "现金日结", ""),
+		alsoAt("/closes", entry(page("portal", "/till", "till", "till", "现金日结", ""), "wallet", "清点现金并交账", 54, "", care.Pharmacist, care.Finance)),
 		entry(page("portal", "/orders", "orders", "tables", "缴费订单", ""), "receipt", "查询和退款", 50, ""),
-		entry(page("portal", "/statements", "differences", "statements", "每日对账", "", KindStatement), "list-checks", "", 51, ""),
-		page("portal", "/differences", "differences", "statements", "每日对账", "", KindStatement),
+		alsoAt("/differences", entry(page("portal", "/statements", "differences", "statements", "每日对账", "", KindStatement), "list-checks", "", 51, "")),
 		page("portal", "/differences/{difference}", "difference", "difference", "处理对账差异", statementsPath),
 		entry(page("portal", "/codes", "codes", "codes", "医保对码", ""), "shield-check", "", 55, ""),
 		page("portal", "/codes/{entry}", "code-entry", "code-entry", "医保对码", CodesPath),

@@ -58,7 +58,8 @@ type TillPage struct {
 	Fields  []screen.Field
 	Entries screen.Table
 
-	Uncharged int // today's visits at this station, for its doctors
+	Collects  bool // the viewer is a cashier here, and so may list the debts
+	Uncharged int  // today's visits at this station, for its doctors
 
 	Everybody Tables // for finance staff in the county: the open tills and the closes
 }
@@ -72,6 +73,7 @@ func tillPage(l *care.Look, in closesInput) (p TillPage, err error) {
 			return p, err
 		}
 	}
+	p.Collects = true
 	p.Everybody, err = allTills(l, in)
 	return p, err
 }
@@ -99,6 +101,7 @@ func ownTill(l *care.Look, in list.Query) (TillPage, error) {
 		},
 		Takings: revenueTable(&Close{Entries: t.Entries, Takings: t.Takings, Payers: payers, ByPayer: true}),
 	}
+	p.Collects = billing.IsCashier(l.Actor, l.Site())
 	visits := care.Contributions[dayclose.Uncharged](l.Roster())
 	if len(visits) > 0 && l.Actor.Role == care.Doctor && l.Site() != protocol.County {
 		if p.Uncharged, err = visits[0].Count(l); err != nil {
