@@ -33,13 +33,13 @@ func (h *Host) mountMenu() {
 	h.mux.HandleFunc("POST "+screen.MenuPath, h.sealEntrySearch)
 }
 
-// sealEntrySearch opens the only match. Otherwise it keeps the text out of the address, since a patient's name is easily
-// typed into the wrong box.
+// sealEntrySearch opens the only match, unless only its detail matches: that says where to go on from there. Otherwise
+// it keeps the text out of the address, since a patient's name is easily typed into the wrong box.
 func (h *Host) sealEntrySearch(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, 8<<10)
 	typed := strings.TrimSpace(r.PostFormValue(entryField))
 	next := screen.MenuPath + "?" + h.hide(url.Values{entryField: {typed}})
-	if found := h.entriesNamed(r, h.Sessions.Of(r), typed); len(found) == 1 {
+	if found := h.entriesNamed(r, h.Sessions.Of(r), typed); len(found) == 1 && h.names(r, found[0].Label, typed) {
 		next = found[0].Href
 	}
 	http.Redirect(w, r, next, http.StatusSeeOther)
@@ -58,14 +58,15 @@ func (h *Host) findEntries(w http.ResponseWriter, r *http.Request) {
 
 // entriesNamed matches any part of an entry's name or detail, in the page's language.
 func (h *Host) entriesNamed(r *http.Request, who Session, typed string) (found []screen.NavItem) {
-	_, lang := lookOf(r)
-	matches := func(zh string) bool {
-		return strings.Contains(strings.ToLower(h.Words.Text(lang, zh)), strings.ToLower(typed))
-	}
 	for _, item := range h.menuOf(r, who, h.Engine.BeyondReach(r.Context(), who.Actor)).All {
-		if matches(item.Label) || matches(item.Detail) {
+		if h.names(r, item.Label, typed) || h.names(r, item.Detail, typed) {
 			found = append(found, screen.NavItem{Label: item.Label, Detail: item.Detail, Icon: item.Icon, Href: item.Path})
 		}
 	}
 	return found
+}
+
+func (h *Host) names(r *http.Request, zh, typed string) bool {
+	_, lang := lookOf(r)
+	return strings.Contains(strings.ToLower(h.Words.Text(lang, zh)), strings.ToLower(typed))
 }

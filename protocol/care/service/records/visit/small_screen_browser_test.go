@@ -60,7 +60,8 @@ func TestAnEmergencyVisitOnASmallScreenInBrowser(t *testing.T) {
 	shows(t, d.text("main"), "!未日结")
 	shows(t, d.text(".side"), "!体检")
 	d.typeIn("[name=entry]", "体检")
-	d.untilText(".side", "在居民档案的“检查申请”里开单")
+	webtest.Eval[bool](t, d.tab, `document.querySelector("[name=entry]").form.requestSubmit(), true`)
+	d.untilText("main", "在居民档案的“检查申请”里开单")
 	d.inspect("small-menu")
 }
 

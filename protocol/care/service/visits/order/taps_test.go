@@ -43,7 +43,7 @@ func TestTwoTestsToTheirInterpretationInBrowser(t *testing.T) {
 
 			f.report(bo, "r", "", "5.0", diagnosticreport.Final, f.Now())
 			b.Open("/")
-			tap("main [href='/report']", "main a.tile[href^='/report/']:not([href$=filter])",
+			tap("main [href='/report']", "[action='/do/report.open'] button",
 				"[href^='/consult/doctors/']", "main a.tile")
 			b.Await("document.querySelector('#f-agreed').checkVisibility()")
 			b.Check("interpret", "Sugar", "")
