@@ -195,6 +195,8 @@ func TestAPaperResultAndAReferralTakeOnePasswordInBrowser(t *testing.T) {
 	d.follow(signButton)
 	shows(t, d.text("main"), "转诊单号", "已做的治疗\n不详")
 	d.atMost(10)
+	d.follow(d.labelled("回到本次接诊"))
+	d.until(`location.pathname.startsWith('/visit/note/')`)
 
 	d.Settle()
 	d.open("/")

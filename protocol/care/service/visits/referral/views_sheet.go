@@ -89,8 +89,13 @@ func addDocument[T document](l *care.Look, s *Sheet, title string, c care.Collec
 	return err
 }
 
+type sheetInput struct {
+	ByReferral
+	Note care.ID `json:"note,omitempty"` // the visit that was signed with the letter, whose fee may still be open
+}
+
 func (ports Ports) sheetView() care.View {
-	return care.Show(view("referral.sheet", staff), func(l *care.Look, in ByReferral) (s Sheet, err error) {
+	return care.Show(view("referral.sheet", staff), func(l *care.Look, in sheetInput) (s Sheet, err error) {
 		p, readErr := load(l, in.Referral)
 		who, err := partyOf(l, l.Actor)
 		if err := cmp.Or(readErr, err); err != nil {
@@ -125,6 +130,9 @@ func (ports Ports) sheetView() care.View {
 			return s, err
 		}
 		err = s.addPrinting(l, who)
+		if visit := "/visit/note/" + string(in.Note); in.Note.Valid() && l.MayOpen(visit) {
+			s.Papers = append(s.Papers, screen.Button{Label: "回到本次接诊", Href: visit})
+		}
 		return s, err
 	})
 }
