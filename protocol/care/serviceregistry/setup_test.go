@@ -57,6 +57,7 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 
 		{care.StaffKind.Ref("auditor2"), "", &care.StaffMember{Roles: []care.Role{care.Auditor}}},
 		{care.StaffKind.Ref("f1"), "", &care.StaffMember{Roles: countyRoles}},
+		{care.DossierPolicyRef, "", &care.DossierPolicy{From: "2099-01-01"}},
 		{single("starter-formulary", "county"), "", object{}},
 		{single("icd10-list", "icd10"), "", object{}},
 		{payment.SettingsRef, "", &payment.Settings{National: true}},

@@ -3,12 +3,14 @@ package bulkimport_test
 import (
 	"net/http"
 	"net/url"
+	"strings"
 	"testing"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/operations/catalogue"
+	"xiangyi/protocol/care/service/people/licensing"
 	"xiangyi/protocol/care/service/visits/appointment"
 	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web/webtest"
@@ -49,10 +51,33 @@ func TestExampleWorkbookWorksOnANewCountyByTheChecklist(t *testing.T) {
 	}
 	o.says(o.post(care.Operator, "/roll/stations/open", url.Values{"token": {batch}}), "已办好 4 项")
 	o.says(approve(care.Security, "roles", "2", "3", "4", "5"), "已办好 4 项")
+	if page := o.send(care.Supervisor, http.MethodGet, "/onboarding", "", ""); strings.Contains(page, "录入资质证件") {
+		t.Error("the supervisor is sent elsewhere while credentials await approval")
+	}
 	o.says(approve(care.Supervisor, "papers", "2", "3", "4", "5"), "已办好 4 项")
 	o.says(approve(care.Scheduler, "quotas", "2", "4"), "已办好 2 项")
 	o.says(approve(care.Operator, "codes", "2", "4", "5"), "已办好 3 项")
 	o.says(checklist(care.Operator), "已完成 4 步", "接下来请办理：导入收费标准")
+}
+
+func TestWorkbookWithoutCredentialsLeadsToEnteringThem(t *testing.T) {
+	o := newCounty(t)
+	page := func(path string) string { return o.send(care.Supervisor, http.MethodGet, path, "", "") }
+	const minimal = "站点编号,卫生站名称,工号,姓名,手机号\nv01,青岭村卫生站,d01,石示例,13800000931\n"
+	batch := token.FindStringSubmatch(o.upload(care.Operator, minimal))[1]
+	o.post(care.Operator, "/roll/stations/open", url.Values{"token": {batch}})
+	o.says(o.post(care.Security, "/roll/stations/"+batch+"/roles", url.Values{"pick": {"2"}}), "已办好 1 项")
+	o.says(page("/setup"), "已完成 1 步")
+	o.says(page("/onboarding"), "录入资质证件", `href="/dossier"`)
+	o.says(page("/dossier"), `href="/dossier/staff/d01"`)
+	doctor := licensing.Holder{Of: "staff", ID: "d01"}
+	for _, e := range []licensing.Entry{
+		{Holder: doctor, Sort: care.Qualification, Number: "Q-1", From: "2010-07-01"},
+		{Holder: doctor, Sort: care.Registration, Number: "R-1", Organisation: "v01", From: "2010-08-01"},
+	} {
+		o.county.Do(asRole(care.Supervisor), "dossier.add", e)
+	}
+	o.says(page("/setup"), "已完成 2 步")
 }
 
 func TestChecklistLeadsToMissingContentInABrowser(t *testing.T) {

@@ -16,6 +16,8 @@ type ListPage struct {
 	Batches screen.Table
 	Columns []Column
 	Waiting []StepState // the viewer's steps, each over all batches
+
+	NoPapers bool // a supervisor looks, and no workbook has credentials to approve
 }
 
 type listQuery struct {
@@ -70,6 +72,7 @@ func batchList(ports Ports) care.View {
 			}
 			page.addWaiting(&state)
 		}
+		page.NoPapers = l.Actor.Role == Papers.Role() && len(page.Waiting) == 0
 		type row = care.Found[Batch]
 		page.Batches, err = list.List[row]{
 			Title: "已提交的名册", Empty: "暂无开站名册", Hint: "系统管理员提交后，各角色在这里审批", Path: Path,

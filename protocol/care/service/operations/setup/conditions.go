@@ -58,6 +58,11 @@ func credentialed(r protocol.Reader) (bool, error) {
 	})
 }
 
+func credentialsRequired(r protocol.Reader) (bool, error) {
+	policy, err := care.ReadOrNone(r, care.DossierPolicyKind, care.DossierPolicyRef.ID)
+	return policy.From != "", err
+}
+
 // serviceApproved does not count the two items that every county starts with.
 func serviceApproved(r protocol.Reader) (bool, error) {
 	return search(r, care.ItemKind, func(id care.ID, item care.Item) (bool, error) {

@@ -67,7 +67,7 @@ type ListPage struct {
 func listView() care.View {
 	return care.Show(care.View{Name: "dossier.list", Roles: readers, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in list.Query) (ListPage, error) {
 		page := ListPage{May: l.Actor.Role == care.Supervisor,
-			From: screen.Field{Name: "from", Label: "从哪天起，没有登记资质的医生和机构不能排班", Hint: "不填表示只管已到期的", Type: "date", Optional: true}}
+			From: screen.Field{Name: "from", Label: "从哪天起，没有登记资质的不能排班、开方和审方", Hint: "不填表示只管已到期的", Type: "date", Optional: true}}
 		all, err := holders(l)
 		if err != nil {
 			return page, err
@@ -77,7 +77,7 @@ func listView() care.View {
 			return page, err
 		}
 		page.From.Value = policy.From
-		page.Strict = screen.Notice{Kind: screen.Info, Title: "已到期的资质不能排班", Text: "尚未登记过资质的，暂时可以排班"}
+		page.Strict = screen.Notice{Kind: screen.Info, Title: "已到期的资质不能排班", Text: "尚未登记过资质的，暂时可以排班、开方和审方"}
 		if policy.From != "" {
 			page.Strict = screen.Notice{Kind: screen.Good, Title: "资质不全不能排班", Text: policy.From}
 		}
