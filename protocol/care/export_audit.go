@@ -13,6 +13,7 @@ type Account struct {
 	Name    string   // of its file, in ASCII: "roles"
 	Title   string   // zh-CN
 	Columns []string // zh-CN
+	Keys    []string `json:"-"` // of the Columns, in a regulator's class
 	Rows    [][]string
 	Summed  []int `json:"-"` // the columns that add up over spans of time; the others identify a row. Unrounded
 	Current bool  `json:"-"` // the rows say how things stand now, whatever the span

@@ -26,6 +26,22 @@ var Classes = []Class{
 	{"prescriptions", "电子处方"}, {"medication", "用药"}, {"satisfaction", "满意度"}, {"complaints", "投诉"}, {"events", "质量安全不良事件"},
 }
 
+// ClassColumn is a column of a class. Receivers depend on its key and its position, so neither changes, and a new
+// column goes last. docs/contracts/data.openapi.yaml lists them.
+type ClassColumn struct {
+	Key     string
+	Heading string // zh-CN
+}
+
+// NewAccount is an account with these columns and no rows.
+func NewAccount(name string, columns []ClassColumn) Account {
+	a := Account{Name: name}
+	for _, c := range columns {
+		a.Keys, a.Columns = append(a.Keys, c.Key), append(a.Columns, c.Heading)
+	}
+	return a
+}
+
 // Sum adds up the rows of an aggregate that differ only in the Summed columns, and sorts them. round keeps two
 // decimals, and is for the last call: rounded parts would not add up to the whole.
 func (a *Account) Sum(round bool) {

@@ -107,6 +107,7 @@ type Upload struct {
 	Until    string          `json:"until"`
 	Final    bool            `json:"final"`
 	Columns  []string        `json:"columns"`
+	Keys     []string        `json:"keys"`
 	Rows     [][]string      `json:"rows,omitzero"`
 	Revision string          `json:"revision"` // new with each push of a period, so that a return to earlier rows has a new key
 	Count    int             `json:"count"`    // of the rows
@@ -145,7 +146,10 @@ func (l *letter) Send(ctx context.Context) (connect.Answer, error) {
 		return connect.Answer{}, errors.Join(connect.ErrLater, p.requeue(ctx, l.ref, l.rev, &b))
 	}
 	unsynced := append([]protocol.Site{}, b.Unsynced...)
-	return p.post(ctx, s, &Upload{p.County, b.Class, s.Title, b.From, b.Until, b.Final, s.Columns, nil, l.rev.String(), s.count, unsynced})
+	return p.post(ctx, s, &Upload{
+		County: p.County, Class: b.Class, Title: s.Title, From: b.From, Until: b.Until, Final: b.Final,
+		Columns: s.Columns, Keys: s.Keys, Revision: l.rev.String(), Count: s.count, Unsynced: unsynced,
+	})
 }
 
 func wanted(b *subscribers.Batch) subscribers.Wanted {

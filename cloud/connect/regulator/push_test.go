@@ -141,6 +141,9 @@ func TestMissedPeriodsAreMadeUpForOnlyInGrantedClasses(t *testing.T) {
 				t.Errorf("every %s: pushed %q, want %q", every, got, want)
 			}
 			for _, u := range r.got {
+				if got := strings.Join(u.Keys, " "); got != publishedKeys[u.Class] {
+					t.Errorf("%s is pushed with the keys %q", u.Class, got)
+				}
 				if !slices.Contains([]string{"staff", "records", "diseases", "prescriptions"}, u.Class) || strings.Contains(fmt.Sprint(u), "石大妹") {
 					t.Errorf("pushed %+v", u)
 				}

@@ -108,7 +108,9 @@ func (d *Desk) serve(ctx context.Context, w http.ResponseWriter, in subscribers.
 		write(w, http.StatusOK, s.Answer)
 		return nil
 	}
-	body, size := s.body(map[string]any{"title": s.Title, "columns": s.Columns, "count": s.count, "unsynced": unsynced})
+	body, size := s.body(map[string]any{
+		"title": s.Title, "columns": s.Columns, "keys": s.Keys, "count": s.count, "unsynced": unsynced,
+	})
 	w.Header().Set("Content-Length", strconv.FormatInt(size, 10))
 	_, _ = io.Copy(w, body) // the client sees a body that is shorter than its length
 	return nil

@@ -118,6 +118,7 @@ func TestARegulatorFetchesWhatItWasLetAndNoResident(t *testing.T) {
 		{"staff", "no-subscriber", 403, []tls.Certificate{stranger}},
 		{"staff", "Q-1", 200, []tls.Certificate{theirs}},
 		{"diseases", `["J06.9","1"]`, 200, []tls.Certificate{theirs}},
+		{"diseases", `"columns":["诊断代码","人次"],"count":1,"keys":["diagnosis_code","visit_count"]`, 200, []tls.Certificate{theirs}},
 		{"records?from=2030-01-01&until=2030-01-31", "J06.9", 200, []tls.Certificate{theirs}},
 		{"records?from=2029-01-01&until=2029-01-31", `"columns"`, 200, []tls.Certificate{theirs}},
 		{"records?from=yesterday", "bad-span", 400, []tls.Certificate{theirs}},

@@ -16,12 +16,25 @@ import (
 // states are the values of the review's column in the regulator's table, which is a documented format.
 var states = map[medicationrequest.State]string{medicationrequest.Second: "等再次签名", medicationrequest.Sent: "等审核", medicationrequest.Returned: "已退回", medicationrequest.Good: "已审核", medicationrequest.Draft: "改动后未签名"}
 
+var prescriptionColumns = []care.ClassColumn{
+	{Key: "prescription_id", Heading: "处方编号"},
+	{Key: "site", Heading: "站点"},
+	{Key: "doctor_id", Heading: "医生工号"},
+	{Key: "signed_at", Heading: "签名时间"},
+	{Key: "pharmacist_id", Heading: "审核药师工号"},
+	{Key: "reviewed_at", Heading: "审核时间"},
+	{Key: "status", Heading: "状态"},
+	{Key: "cancelled_at", Heading: "作废时间"},
+	{Key: "fulfilment", Heading: "流转记录"},
+	{Key: "lines_prescribed", Heading: "开具项数"},
+	{Key: "lines_stopped", Heading: "停用项数"},
+	{Key: "lines_dispensed", Heading: "实发项数"},
+}
+
 // watched tells the regulator who wrote and reviewed each prescription, and when. It names no medicine, and used names no
 // doctor: together they would rank doctors by what they prescribe, which the rules forbid.
 func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
-	written := care.Account{Name: "prescriptions", Columns: []string{
-		"处方编号", "站点", "医生工号", "签名时间", "审核药师工号", "审核时间", "状态", "作废时间", "流转记录", "开具项数", "停用项数", "实发项数",
-	}}
+	written := care.NewAccount("prescriptions", prescriptionColumns)
 	for f, err := range care.Each(r, medicationrequest.ReviewKind, medicationrequest.AllReviews.Since(from).Before(to)) {
 		if err != nil {
 			return nil, err
@@ -85,10 +98,21 @@ func onwardPath(r protocol.Reader, id care.ID) (string, error) {
 	return strings.Join(parts, "；"), err
 }
 
+var medicationColumns = []care.ClassColumn{
+	{Key: "medicine_id", Heading: "药品编号"},
+	{Key: "generic_name", Heading: "通用名"},
+	{Key: "strength", Heading: "规格"},
+	{Key: "dispense_count", Heading: "发药次数"},
+	{Key: "pack_quantity", Heading: "盒数"},
+	{Key: "pack_unit", Heading: "单位"},
+	{Key: "base_quantity", Heading: "最小单位数量"},
+	{Key: "base_unit", Heading: "最小单位"},
+}
+
 // used counts what was handed out and not returned, by medicine.
 func used(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
-	columns := []string{"药品编号", "通用名", "规格", "发药次数", "盒数", "单位", "最小单位数量", "最小单位"}
-	out := care.Account{Name: "medication", Columns: columns, Summed: []int{3, 4, 6}}
+	out := care.NewAccount("medication", medicationColumns)
+	out.Summed = []int{3, 4, 6}
 	for f, err := range care.Each(care.Unmasked(r), medicationdispense.HandoutKind, medicationdispense.AllHandouts.Since(from).Before(to)) {
 		if err != nil {
 			return nil, err

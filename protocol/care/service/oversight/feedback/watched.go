@@ -9,9 +9,20 @@ import (
 	"xiangyi/protocol/care"
 )
 
+var satisfactionColumns = []care.ClassColumn{
+	{Key: "site", Heading: "站点"},
+	{Key: "month", Heading: "月份"},
+	{Key: "visit_count", Heading: "就诊人次"},
+	{Key: "response_count", Heading: "评价人次"},
+	{Key: "satisfied", Heading: "满意"},
+	{Key: "neutral", Heading: "一般"},
+	{Key: "dissatisfied", Heading: "不满意"},
+}
+
 // watched counts answers by place and month, for those who watch over the county.
 func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
-	out := care.Account{Name: "satisfaction", Columns: []string{"站点", "月份", "就诊人次", "评价人次", "满意", "一般", "不满意"}, Summed: []int{2, 3, 4, 5, 6}}
+	out := care.NewAccount("satisfaction", satisfactionColumns)
+	out.Summed = []int{2, 3, 4, 5, 6}
 	by, err := tallies(r, from, to, func(s *Survey) string { return string(s.Site) + " " + s.At.In(care.Zone).Format("2006-01") })
 	for key, t := range by {
 		site, month, _ := strings.Cut(key, " ")

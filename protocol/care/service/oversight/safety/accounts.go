@@ -28,9 +28,21 @@ func accounts(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 	return []care.Account{events, findings}, nil
 }
 
+var matterColumns = []care.ClassColumn{
+	{Key: "case_id", Heading: "编号"},
+	{Key: "category", Heading: "哪一类"},
+	{Key: "severity", Heading: "严重程度"},
+	{Key: "site", Heading: "站点"},
+	{Key: "reported_at", Heading: "上报时间"},
+	{Key: "people_affected", Heading: "涉及人数"},
+	{Key: "step", Heading: "步骤"},
+	{Key: "due_at", Heading: "期限"},
+	{Key: "done_at", Heading: "办理时间"},
+}
+
 // matterRows is a row for each step: no names, and no words that people wrote.
 func matterRows(all []care.Found[Matter]) care.Account {
-	out := care.Account{Columns: []string{"编号", "哪一类", "严重程度", "站点", "上报时间", "涉及人数", "步骤", "期限", "办理时间"}}
+	out := care.NewAccount("", matterColumns)
 	for _, m := range all {
 		c, _ := courseOf(m.Value.Sort)
 		for _, s := range m.Value.Steps {

@@ -29,6 +29,7 @@ type Answer struct {
 	Classes []Offer    `json:"classes,omitempty"`
 	Title   string     `json:"title,omitempty"`
 	Columns []string   `json:"columns,omitempty"`
+	Keys    []string   `json:"keys,omitempty"`
 	Rows    [][]string `json:"rows,omitempty"`
 	Summed  []int      `json:"-"` // as in care.Account; the caller adds up and rounds a Daily answer
 	Current bool       `json:"-"`
@@ -122,7 +123,9 @@ func (in *Wanted) read(l *care.Look, c care.Class, source care.RegulatorData, fr
 		next = time.Time{}
 	}
 	l.Saw("", len(a.Rows))
-	return Answer{Title: c.Title, Columns: a.Columns, Rows: a.Rows, Summed: a.Summed, Current: a.Current, Next: next}, nil
+	return Answer{
+		Title: c.Title, Columns: a.Columns, Keys: a.Keys, Rows: a.Rows, Summed: a.Summed, Current: a.Current, Next: next,
+	}, nil
 }
 
 // sourcesOf finds the source of each class. It asks for an empty span, which has no visits to read.

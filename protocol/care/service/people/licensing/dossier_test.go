@@ -198,6 +198,26 @@ func TestEveryWordHasEnglish(t *testing.T) {
 	caretest.SoundScreens(t, screens, os.DirFS("."), "watched.go")
 }
 
+func TestRegulatorSeesHoldersWithoutCredentials(t *testing.T) {
+	_, c := office(t)
+	c.Look(func(r protocol.Reader) error {
+		classes, err := watched(r, r.Now(), r.Now())
+		if err != nil {
+			return err
+		}
+		var got []string
+		for _, row := range append(classes[0].Rows, classes[1].Rows...) {
+			if row[len(row)-1] == "未登记" {
+				got = append(got, strings.Join(row, ","))
+			}
+		}
+		if want := "c2,示范镇卫生院,,,,,,未登记 y01,药示范,,,,,,未登记"; strings.Join(got, " ") != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+		return nil
+	})
+}
+
 func TestAFormNamesWhoseDossierIsMeant(t *testing.T) {
 	in, err := care.FromForm[Entry](map[string][]string{"of": {"staff"}, "id": {"d06"}})
 	if want := `{"id":"d06","of":"staff"}`; err != nil || string(in) != want {

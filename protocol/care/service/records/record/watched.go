@@ -10,11 +10,26 @@ import (
 	"xiangyi/protocol/care/disclosure"
 )
 
+var recordColumns = []care.ClassColumn{
+	{Key: "record_id", Heading: "病历编号"},
+	{Key: "site", Heading: "站点"},
+	{Key: "doctor_id", Heading: "医生工号"},
+	{Key: "visited_at", Heading: "就诊时间"},
+	{Key: "first_visit", Heading: "初诊"},
+	{Key: "diagnosis_code", Heading: "诊断代码"},
+	{Key: "corrected_at", Heading: "更正时间"},
+}
+
+var diseaseColumns = []care.ClassColumn{
+	{Key: "diagnosis_code", Heading: "诊断代码"},
+	{Key: "visit_count", Heading: "人次"},
+}
+
 // watched tells those who watch over the county what was treated, and that notes were written: by whom and when, not about
 // whom and not in which words. What is specially protected is no part of it: a count of one is a name in a small place.
 func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
-	notes := care.Account{Name: "records", Columns: []string{"病历编号", "站点", "医生工号", "就诊时间", "初诊", "诊断代码", "更正时间"}}
-	diseases := care.Account{Name: "diseases", Columns: []string{"诊断代码", "人次"}, Summed: []int{1}}
+	notes, diseases := care.NewAccount("records", recordColumns), care.NewAccount("diseases", diseaseColumns)
+	diseases.Summed = []int{1}
 	for f, err := range care.Each(r, chart.VisitNoteKind, chart.AllVisitNotes.Since(from).Before(to)) {
 		if err != nil {
 			return nil, err
