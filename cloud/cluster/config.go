@@ -78,6 +78,7 @@ type Config struct {
 	Hospital   HospitalConfig
 	Platforms  []platform.Config // their Organisation and Now are the node's
 	Pushes     []regulator.Push  // scheduled uploads to regulators
+	DataAPI    string            // address of /v1/; empty: it is closed
 	LLM        llm.Config
 	Payment    PaymentConfig
 	Calls      relay.Options

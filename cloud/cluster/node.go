@@ -162,7 +162,7 @@ func openNode(c Config, rehearsal *rehearsal) (_ *Node, err error) {
 	if n.portal, err = n.openPortal(); err != nil {
 		return nil, err
 	}
-	if err = n.openOutlet(); err != nil {
+	if err = n.openForSubscribers(); err != nil {
 		return nil, err
 	}
 	if err = n.listen(); err != nil {
@@ -321,7 +321,7 @@ func (n *Node) startServers(run func(func(context.Context) error)) {
 	if n.serveSOAP != nil {
 		run(n.serveSOAP)
 	}
-	if n.outlet != nil {
+	if n.outlet != nil || n.regulator != nil {
 		run(n.watchAudience)
 	}
 	if n.payment != nil {

@@ -22,7 +22,6 @@ type Outlet struct {
 	Listen string   // address for subscribers, on this node
 	Routes string   // address for the other nodes' outlets
 	Peers  []string // theirs
-	Data   string   // address where a regulator fetches what it may, on this node; needs Listen
 }
 
 // audience is who may listen, as the ledger says. It implements outlet.Subscribers.
@@ -47,17 +46,30 @@ func (a *audience) Subscriber(key enrol.Box) string {
 	return ""
 }
 
+// openForSubscribers opens the change feed and the data API. Either works without the other.
+func (n *Node) openForSubscribers() error {
+	if err := n.openOutlet(); err != nil {
+		return err
+	}
+	return n.openDataAPI()
+}
+
 func (n *Node) openOutlet() (err error) {
 	if n.Outlet.Listen == "" {
 		return nil
 	}
 	n.outlet, err = outlet.Open(outlet.Config{Node: n.Node(), Dir: filepath.Join(n.Dir, "outlet"), Listen: n.Outlet.Listen, Routes: n.Outlet.Routes, Peers: n.Outlet.Peers,
 		TLS: n.TLS, PeerTLS: nodesOnly(n.TLS), Admit: &n.audience, Rand: n.Rand, Log: n.Log})
-	if err != nil || n.Outlet.Data == "" {
-		return err
+	return err
+}
+
+func (n *Node) openDataAPI() (err error) {
+	if n.DataAPI == "" {
+		return nil
 	}
-	n.regulator, err = regulator.Open(regulator.Config{Listen: n.Outlet.Data, TLS: n.TLS, Who: n.audience.Subscriber, Engine: n.engine, Log: n.Log,
-		Dir: n.Dir, Unsynced: n.unsynced})
+	n.regulator, err = regulator.Open(regulator.Config{
+		Listen: n.DataAPI, TLS: n.TLS, Who: n.audience.Subscriber, Engine: n.engine, Log: n.Log, Dir: n.Dir, Unsynced: n.unsynced,
+	})
 	return err
 }
 
@@ -72,7 +84,9 @@ func (n *Node) watchAudience(ctx context.Context) error {
 			continue
 		}
 		n.audience.now.Store(&all)
-		n.outlet.Recheck()
+		if n.outlet != nil {
+			n.outlet.Recheck()
+		}
 		soon, cancel := context.WithTimeout(ctx, time.Minute) // contracts end at midnight, when nobody writes anything
 		if _, err = protocol.News(soon, n.ledger, cursor, aboutSubscribers); err != nil && soon.Err() == nil {
 			protocol.Pause(ctx, time.Second)

@@ -20,7 +20,8 @@ func check(path string) error {
 		return err
 	}
 	r.Require("node", "dir", "raft", "stations", "portal", "ops", "secrets", "tls.ca", "tls.cert", "tls.key")
-	r.Listeners(`raft|routes|stations|websocket|portal|ops|outlet\.routes|\w+\.listen`)
+	boot.NodeDependencies.Check(r, &f)
+	r.Listeners(`raft|routes|stations|websocket|portal|ops|outlet\.(routes|data)|\w+\.listen`)
 	r.Addresses(`announce|peers.*\.(raft|routes)|via\..*|hospital\.(addr|records)`)
 	r.Files(`dir|smsDir|backups\.dir|safe\.keys.*`)
 	listed := false

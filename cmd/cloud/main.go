@@ -88,7 +88,7 @@ type file struct {
 		Listen string   `json:"listen"`
 		Routes string   `json:"routes"`
 		Peers  []string `json:"peers"`
-		Data   string   `json:"data"`
+		Data   string   `json:"data"` // see dataAPI
 	} `json:"outlet"`
 	Theme string            `json:"theme"`
 	Disk  store.DiskSize    `json:"disk"`  // bytes of it that the rules about free room look at; 0: 64 GiB
@@ -180,8 +180,9 @@ func (f *file) config(log *slog.Logger) (cluster.Config, error) {
 	}
 	c := cluster.Config{
 		Node: f.Node, Dir: f.Dir, Raft: f.Raft, Stations: f.Stations, Routes: f.Routes, Portal: f.Portal, Ops: f.Ops,
-		Neighbours: cluster.Neighbours(f.Neighbours), Outlet: cluster.Outlet(f.Outlet),
-		Via: f.Via, Join: f.Join, Announce: f.Announce, Mark: boot.NodeMark(f.Secrets, f.Node),
+		Neighbours: cluster.Neighbours(f.Neighbours), DataAPI: f.dataAPI(),
+		Outlet: cluster.Outlet{Listen: f.Outlet.Listen, Routes: f.Outlet.Routes, Peers: f.Outlet.Peers},
+		Via:    f.Via, Join: f.Join, Announce: f.Announce, Mark: boot.NodeMark(f.Secrets, f.Node),
 		Sites: f.Sites, Theme: f.Theme, Small: f.Small, Disk: f.Disk, Now: democlock.Now, Rand: rand.Reader, Log: log,
 	}
 	c.Trial, c.SMSDir = f.Trial, f.SMSDir

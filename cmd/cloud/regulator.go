@@ -16,6 +16,7 @@ import (
 
 // oversight is the "regulator" section of the configuration, see docs/reference/province.md.
 type oversight struct {
+	Listen    string `json:"listen"` // of the data API
 	Pseudonym struct {
 		Key     string   `json:"key" is:"file"`
 		Clients []string `json:"clients"`
@@ -29,6 +30,15 @@ type oversight struct {
 		Key        string `json:"key" is:"file"`
 		regulator.Timetable
 	} `json:"push"`
+}
+
+// dataAPI is the address of /v1/. The older key outlet.data opens it only beside outlet.listen, as in release 0.7: an
+// upgrade must not open a port that was closed.
+func (f *file) dataAPI() string {
+	if f.Regulator.Listen == "" && f.Outlet.Listen != "" {
+		return f.Outlet.Data
+	}
+	return f.Regulator.Listen
 }
 
 func (f *file) regulator(c *cluster.Config, key *keystore.Key) (err error) {

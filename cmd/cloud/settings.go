@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/ledger"
@@ -57,6 +58,7 @@ func (f *file) openWith(sealed nodeapi.SealedSettings, status *nodeapi.SettingsS
 			return nil, err
 		}
 	}
+	boot.NodeDependencies.Warn(log, merged)
 	c, err := merged.config(log)
 	if err != nil {
 		return nil, err
@@ -106,7 +108,7 @@ func (f *file) mergeShared(stored, given []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	c, err := f.loadShared(merged)
+	c, err := f.loadShared(merged, change)
 	if err != nil {
 		return nil, err
 	}
@@ -117,8 +119,9 @@ func (f *file) mergeShared(stored, given []byte) ([]byte, error) {
 	return json.Marshal(merged)
 }
 
-// loadShared loads new settings as a start would, without opening a port or calling anybody.
-func (f *file) loadShared(shared boot.Shared) (c cluster.Config, _ error) {
+// loadShared loads new settings as a start would, without opening a port or calling anybody. It refuses a setting without
+// effect only in the sections of change, so that an old one does not block the others.
+func (f *file) loadShared(shared, change boot.Shared) (c cluster.Config, _ error) {
 	dir, err := os.MkdirTemp(filepath.Dir(f.sharedDir()), "checking-settings-")
 	if err != nil {
 		return c, err
@@ -127,6 +130,12 @@ func (f *file) loadShared(shared boot.Shared) (c cluster.Config, _ error) {
 	merged := &file{path: f.path}
 	if _, err := shared.Load(f.path, dir, true, merged); err != nil {
 		return c, err
+	}
+	for _, d := range boot.NodeDependencies.Unmet(merged) {
+		section, _, _ := strings.Cut(d.Key, ".")
+		if change.Sections[section] != nil && !change.Removes(section) {
+			return c, fmt.Errorf("%s: %s", d.Key, d.Problem())
+		}
 	}
 	return merged.config(slog.New(slog.DiscardHandler))
 }

@@ -25,6 +25,7 @@ func check(path string) error {
 		r.Require(at+"name", at+"model", at+"port")
 	}
 	f.checkDevices(r)
+	boot.StationDependencies.Check(r, &f)
 	r.Listeners(`kiosk|desk|ops|mqtt`)
 	r.Addresses(`county\[\d+\]`)
 	r.Files(`dir|papers|witness|updates\.home|safe\.(file|keys.*)`)

@@ -89,6 +89,7 @@ func run(ctx context.Context, path string, log *slog.Logger) error {
 	if err := boot.Load(path, &f); err != nil {
 		return boot.Explain(err, path, check)
 	}
+	boot.StationDependencies.Warn(log, &f)
 	opened, err := f.open(ctx, log)
 	if err != nil {
 		return err

@@ -40,6 +40,7 @@ func certsRoot(out io.Writer, args []string) error {
 		return err
 	}
 	fmt.Fprintln(os.Stderr, "This root is valid for", strings.Join(hosts, " "))
+	fmt.Fprintln(os.Stderr, "It is for browsers. Clients of /v1/ trust the county CA instead:", n.TLS.CA)
 	_, err = out.Write(cert)
 	return err
 }

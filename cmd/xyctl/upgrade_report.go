@@ -11,6 +11,7 @@ import (
 
 	"xiangyi/cloud/ledger"
 	"xiangyi/cloud/nodeapi"
+	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/fleet"
@@ -181,6 +182,14 @@ func (u *upgradeReport) steps(from string) (out []string) {
 	return out
 }
 
+// ignoredSettings do not fail the check: a node starts with them, and they stay without effect.
+func (u *upgradeReport) ignoredSettings() (out []string) {
+	for _, d := range boot.NodeDependencies.Unmet(u.sections) {
+		out = append(out, d.Key+" "+d.Problem()+".")
+	}
+	return out
+}
+
 func (u *upgradeReport) migrations() (out []string) {
 	if len(u.indexes) > 0 && u.finished == nil {
 		out = append(out, "New indexes are built: "+listOrNone(u.indexes)+".")
@@ -217,6 +226,7 @@ func (u *upgradeReport) String() string {
 	section("Missing", u.missing)
 	section("Stations that hold up the upgrade", u.stationObstacles())
 	section("Decisions that finish waits for", u.decisions)
+	section("Settings without effect, which config check now refuses", u.ignoredSettings())
 	section("SMS templates to register", u.templates)
 	section("Migrations when the programs are replaced", u.migrations())
 	section("Changes to old records at finish", u.actions)

@@ -148,6 +148,14 @@ func TestUpgradeCheckNamesMissingTemplatesAndSpace(t *testing.T) {
 	}
 }
 
+func TestUpgradeCheckNamesSettingsWithoutEffectAndPasses(t *testing.T) {
+	report := upgradeReport{sections: map[string]json.RawMessage{"outlet": []byte(`{"data": "0.0.0.0:7424"}`)}}
+	const want = "  - outlet.data has no effect without outlet.listen; to open /v1/, move the address to regulator.listen.\n"
+	if text := report.String(); !strings.Contains(text, want) || report.fails() {
+		t.Errorf("fails %v:\n%s", report.fails(), text)
+	}
+}
+
 func TestFinishSaysHowToMakeEachDecision(t *testing.T) {
 	decisions := map[fleet.Problem][]string{fleet.KeysUnsealed: {"n1", "n2"}, fleet.HospitalInClear: {"n1"}}
 	said := finishProgress(&nodeapi.UpgradeStatus{Unfinished: true, Awaited: nodeapi.Awaited{Decisions: decisions}})

@@ -3,6 +3,7 @@ package boot
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -55,6 +56,9 @@ func ReadShared(path string) (Shared, error) {
 
 func (s *Shared) checkKeys() error {
 	for _, key := range slices.Sorted(maps.Keys(s.Sections)) {
+		if key == "outlet" {
+			return errors.New(`"outlet" cannot be shared, since each node has its own routes; to open /v1/, set regulator.listen`)
+		}
 		if !slices.Contains(Sharable, key) && renamedSections[key] == "" {
 			return fmt.Errorf("%q cannot be shared; these can: %s", key, strings.Join(Sharable, ", "))
 		}

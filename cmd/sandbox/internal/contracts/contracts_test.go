@@ -47,10 +47,11 @@ func needValidators(t *testing.T) {
 func TestDemoFollowsContracts(t *testing.T) {
 	needValidators(t)
 	d := openDemo(t)
-	origin, bridge, broker := d.openDataAPI(t), d.tapBridges(t), d.tapBroker(t)
+	pushes := &recording[exchange]{}
+	origin, bridge, broker := d.openDataAPI(t, pushes), d.tapBridges(t), d.tapBroker(t)
 	d.start(t)
 	t.Run("bridge", func(t *testing.T) { testBridge(t, d, bridge) })
-	t.Run("data", func(t *testing.T) { testDataAPI(t, d, origin) })
+	t.Run("data", func(t *testing.T) { testDataAPI(t, d, origin, pushes) })
 	t.Run("devices", func(t *testing.T) { testDevices(t, d, broker) })
 }
 

@@ -26,12 +26,11 @@ func listen(t *testing.T) net.Listener {
 }
 
 // openDataAPI and subscribe follow docs/reference/receiving-data.md.
-func (d *demo) openDataAPI(t *testing.T) (origin string) {
-	outlet, data := listen(t), listen(t)
-	defer outlet.Close()
+func (d *demo) openDataAPI(t *testing.T, pushes *recording[exchange]) (origin string) {
+	data := listen(t)
 	defer data.Close()
 	d.configure(t, "n1", func(config object) {
-		config["outlet"] = object{"listen": outlet.Addr().String(), "data": data.Addr().String()}
+		config["regulator"] = object{"listen": data.Addr().String(), "push": []object{receivePushes(t, pushes)}}
 	})
 	return "https://" + data.Addr().String()
 }
@@ -100,7 +99,7 @@ func (s *subscriber) get(path string, status int) error {
 	return nil
 }
 
-func testDataAPI(t *testing.T, d *demo, origin string) {
+func testDataAPI(t *testing.T, d *demo, origin string, pushes *recording[exchange]) {
 	s := newSubscriber(t, origin, filepath.Join(d.Dir, "trust", "ca.pem"))
 	check(t, s.get("", http.StatusForbidden))
 	d.subscribe(t, s.cert)
@@ -114,19 +113,22 @@ func testDataAPI(t *testing.T, d *demo, origin string) {
 
 	traffic, records := s.all(), s.await(t, "/v1/records")
 	traffic[len(traffic)-1].BadRequest = true
-	wantConforming(t, dataContract, traffic,
+	pushed, controls := awaitPushes(t, pushes)
+	controls = append(controls,
 		s.await(t, "/v1/weather"),
 		records.altered("/records", "/records?from=yesterday"),
 		records.altered(`"count"`, `"total"`),
+		records.altered(`"keys"`, `"names"`),
 		records.altered(`[["`, `[[1,"`),
 	)
+	wantConforming(t, dataContract, append(traffic, pushed...), controls...)
 	testGeneratedClient(t, s, records)
 }
 
 type table struct {
-	Columns []string
-	Count   int
-	Rows    [][]string
+	Keys  []string
+	Count int
+	Rows  [][]string
 }
 
 // testGeneratedClient fetches a day from the middle of a month's records, and expects that month's rows of the day.
@@ -136,7 +138,7 @@ func testGeneratedClient(t *testing.T, s *subscriber, records exchange) {
 	if len(month.Rows) == 0 {
 		t.Fatal("the sample data have no record in the last month")
 	}
-	at := slices.Index(month.Columns, "就诊时间")
+	at := slices.Index(month.Keys, "visited_at")
 	day := month.Rows[len(month.Rows)/2][at][:len(time.DateOnly)]
 	want := slices.DeleteFunc(month.Rows, func(row []string) bool { return !strings.HasPrefix(row[at], day) })
 
