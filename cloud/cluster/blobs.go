@@ -9,6 +9,7 @@ import (
 	"xiangyi/cloud/gateway"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/care/service/records/media"
 	reports "xiangyi/protocol/care/service/records/report"
 	"xiangyi/replication/blobs"
@@ -61,7 +62,7 @@ func (n *Node) peerBlobs(ctx context.Context, request []byte) []byte {
 }
 
 // stationBlobs answers a station while this node leads. A station carries only
-// what a photo's record lets it; the record may still be on its way, and then the
+// what a photo's record or a request for diagnostics lets it; the record may still be on its way, and then the
 // station asks again. That a majority holds the blob is a Change before it is an
 // answer.
 func (n *Node) stationBlobs(ctx context.Context, site string, request []byte) ([]byte, error) {
@@ -70,6 +71,7 @@ func (n *Node) stationBlobs(ctx context.Context, site string, request []byte) ([
 		return nil, fmt.Errorf("blobs: %w", err)
 	}
 	var about []care.ID
+	hold := n.hold
 	offered := false
 	err = n.ledger.View(ctx, func(r protocol.Reader) error {
 		if offered, err = publicBlob(r, ref.String()); err != nil || offered {
@@ -78,6 +80,10 @@ func (n *Node) stationBlobs(ctx context.Context, site string, request []byte) ([
 		about, err = media.Carries(r, protocol.Site(site), ref.String(), reads)
 		if err == nil && reads && len(about) == 0 {
 			offered, err = reports.StationMayFetch(r, protocol.Site(site), ref.String())
+		}
+		if err == nil && !reads && len(about) == 0 {
+			hold = n.holdDiagnostics
+			about, err = diagnosticsOf(r, protocol.Site(site), ref.String())
 		}
 		return err
 	})
@@ -95,7 +101,7 @@ func (n *Node) stationBlobs(ctx context.Context, site string, request []byte) ([
 		return reply, nil
 	}
 	for _, id := range about {
-		if err := n.hold(ctx, id); err != nil {
+		if err := hold(ctx, id); err != nil {
 			n.Log.Warn("a blob is held, but not on record", "err", err)
 			return blobs.Trouble, nil
 		}
@@ -109,5 +115,24 @@ func (n *Node) hold(ctx context.Context, id care.ID) error {
 		return err
 	}
 	_, err = n.local.Do(ctx, care.Request{Actor: care.Machine("blobs"), Name: media.Hold, Input: input, Key: "held:" + string(id)})
+	return err
+}
+
+// diagnosticsOf finds the request that a station answers with a blob, if there is one.
+func diagnosticsOf(r protocol.Reader, site protocol.Site, ref string) ([]care.ID, error) {
+	id, request, err := stations.CurrentDiagnostics(r, site)
+	if request.Ref() != ref {
+		return nil, err
+	}
+	return []care.ID{id}, err
+}
+
+func (n *Node) holdDiagnostics(ctx context.Context, id care.ID) error {
+	input, err := protocol.Encode(stations.DiagnosticsStep{ID: id})
+	if err != nil {
+		return err
+	}
+	hold := care.Request{Actor: care.Machine("blobs"), Name: stations.HoldDiagnostics, Input: input, Key: "diagnostics:" + string(id)}
+	_, err = n.local.Do(ctx, hold)
 	return err
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/care/service/records/media"
 	reports "xiangyi/protocol/care/service/records/report"
 	"xiangyi/replication/blobs"
@@ -55,7 +56,11 @@ func (c *couriers) newest(ctx context.Context) error {
 			return nil, err
 		}
 		shared, err := sharedBlobs(r)
-		for _, ref := range append(shared, images...) {
+		if err != nil {
+			return nil, err
+		}
+		bundles, err := stations.ReadyBundles(r)
+		for _, ref := range slices.Concat(shared, images, bundles) {
 			errands = append(errands, media.Errand{Ref: ref})
 		}
 		return errands, err
@@ -66,7 +71,8 @@ func (c *couriers) newest(ctx context.Context) error {
 		c.level.Store(true)
 		defer c.level.Store(false)
 		_, err := protocol.News(ctx, c.store, cursor, func(made *protocol.Change) bool {
-			return made.Site == protocol.County && media.WrittenBy(made) || addsSharedBlob(made) || made.Action == reports.StoreImages
+			return made.Site == protocol.County && media.WrittenBy(made) || addsSharedBlob(made) || made.Action == reports.StoreImages ||
+				made.Action == stations.HoldDiagnostics
 		})
 		return err
 	})

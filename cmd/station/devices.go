@@ -30,12 +30,15 @@ type device struct {
 	Plaintext   bool    `json:"plaintext"`   // true: it cannot speak TLS
 	Terminal    care.ID `json:"terminal"`
 	Model       string  `json:"model"` // of a fixed-firmware device: an mqtt-json profile
+
+	verifier string // of a recorded device, in place of its Secret
 }
 
 func (d *device) broker() broker.Device {
 	return broker.Device{
 		Name:        d.Name,
 		Secret:      d.Secret,
+		Verifier:    d.verifier,
 		Certificate: d.Certificate,
 		Plaintext:   d.Plaintext,
 	}

@@ -13,6 +13,7 @@ import (
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/internal/version"
 	"xiangyi/devices/registry"
+	"xiangyi/edge/attach"
 	"xiangyi/edge/printing"
 	"xiangyi/edge/station"
 	"xiangyi/edge/update"
@@ -65,6 +66,8 @@ type file struct {
 
 	manualCredentials
 	retiredBroker
+
+	setup *attach.Setup // see withAttached
 }
 
 func main() {
@@ -85,6 +88,8 @@ func main() {
 
 func run(ctx context.Context, path string, log *slog.Logger) error {
 	limitMemory()
+	var recent recentLog
+	log = recent.tee(log)
 	var f file
 	if err := boot.Load(path, &f); err != nil {
 		return boot.Explain(err, path, check)
@@ -95,19 +100,20 @@ func run(ctx context.Context, path string, log *slog.Logger) error {
 		return err
 	}
 	for {
-		if err := f.withAttached(log).serve(ctx, path, opened, log); !errors.Is(err, station.ErrReopen) {
+		if err := f.withAttached(log).serve(ctx, path, opened, &recent, log); !errors.Is(err, station.ErrReopen) {
 			return err
 		}
 	}
 }
 
 // serve returns station.ErrReopen only after it has closed the station. The keystore stays unlocked meanwhile.
-func (f *file) serve(ctx context.Context, path string, opened station.Opened, log *slog.Logger) error {
+func (f *file) serve(ctx context.Context, path string, opened station.Opened, recent *recentLog, log *slog.Logger) error {
 	c, err := f.config(ctx, opened, log)
 	if err != nil {
 		return boot.Explain(err, path, check)
 	}
 	c.SwapExposed = func() bool { return boot.ServiceSwapExposed(path) }
+	c.Diagnostics = recent.bundle(path)
 	s, err := station.Open(c)
 	if err != nil {
 		return boot.Explain(err, path, check)
@@ -148,7 +154,7 @@ func (f *file) config(ctx context.Context, opened station.Opened, log *slog.Logg
 		c.Instruments = append(c.Instruments, station.Instrument{
 			Placed: registry.Placed{Device: i.Name, Model: i.Model, Address: i.Port, Calibrated: i.Calibrated}, Terminal: i.Terminal})
 	}
-	c.Unprotected, c.Attached = f.unprotectedDevices(), f.attachedPath()
+	c.Unprotected, c.Setup = f.unprotectedDevices(), f.setup
 	c.Mark = boot.StationMark(f.Papers, f.Secrets, string(f.Site))
 	var err error
 	if c.MQTTS, err = f.brokerCertificate(); err != nil {

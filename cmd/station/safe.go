@@ -45,7 +45,7 @@ func (f *file) open(ctx context.Context, log *slog.Logger) (station.Opened, erro
 			if key := f.findKey(locked, log); key != nil {
 				return key, nil
 			}
-			return f.wait(ctx, locked, log)
+			return f.withAttached(log).wait(ctx, locked, log)
 		},
 		Now:  time.Now,
 		Rand: rand.Reader,
@@ -114,7 +114,7 @@ func (f *file) wait(ctx context.Context, closed *keystore.Safe, log *slog.Logger
 			c.DeviceModels[care.ID(d.Name)] = d.Model
 		}
 	}
-	for _, i := range f.withAttached(log).Instruments {
+	for _, i := range f.Instruments {
 		c.Instruments = append(c.Instruments, registry.Placed{Device: i.Name, Model: i.Model, Address: i.Port, Calibrated: i.Calibrated})
 		c.Terminals[care.ID(i.Name)] = i.Terminal
 	}

@@ -91,7 +91,7 @@ var commands = []command{
 	{"diagnostics", "--out FILE.zip [--dir DIR]",
 		"Collect what a vendor needs to find a fault on this machine. That is doctor's findings, status, metrics and the " +
 			"recent log. It holds no records, keys or values of settings.",
-		"--out n1-diagnostics.zip", diagnostics},
+		"--out n1-diagnostics.zip", saveDiagnostics},
 	{"clock confirm", "--node ADDR",
 		"Vouch for a node's clock when doctor says that it is in doubt. Check the clock first: overdue cases then close. " +
 			"Run it on that node, as root.",

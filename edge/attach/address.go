@@ -10,6 +10,7 @@ import (
 	"xiangyi/devices/port"
 	"xiangyi/devices/printer/ipp"
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/service/operations/equipment"
 )
 
 // The page takes fewer addresses than station.json, whose editor is root: no program, no file that is not a port, and no
@@ -31,17 +32,19 @@ func refuseAddress(words string) error {
 	return protocol.Refuse("bad-address", words).OnField("address")
 }
 
-func checkAddress(kind Kind, address string) error {
+func checkAddress(use equipment.Use, address string) error {
 	switch {
-	case kind == PagePrinter:
+	case use == equipment.PagePrinter:
 		return checkPrinterURL(address)
-	case serialPath.MatchString(address), kind == SlipPrinter && usbPrinter.MatchString(address):
+	case serialPath.MatchString(address), use == equipment.SlipPrinter && usbPrinter.MatchString(address):
 		return nil
 	case strings.HasPrefix(address, "run:"):
 		return refuseAddress("厂家程序不能在页面上添加，请系统管理员写入配置文件")
-	case kind == CardReader: // whoever answers at its address can sign in as any resident
+	case use == equipment.CardReader: // whoever answers at its address can sign in as any resident
 		return refuseAddress("读卡器请接在本机的串口上。网络读卡器须由系统管理员写入配置文件")
-	case kind == Instrument && port.Calls(address):
+	case use == equipment.FingerReader, use == equipment.FaceReader: // likewise
+		return refuseAddress("指纹仪和人脸识别仪请接在本机的串口上。网络设备须由系统管理员写入配置文件")
+	case use == equipment.PortInstrument && port.Calls(address):
 		return checkListener(address)
 	}
 	hostPort, _ := port.Dials(address)
@@ -59,6 +62,9 @@ func checkPrinterURL(address string) error {
 	}
 	u, err := url.Parse(address)
 	if err != nil {
+		return wrong
+	}
+	if u.User != nil { // a password is not recorded
 		return wrong
 	}
 	host, err := netip.ParseAddr(u.Hostname())

@@ -2,10 +2,7 @@ package attach
 
 import (
 	"net"
-	"os"
-	"path/filepath"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -13,6 +10,7 @@ import (
 	"xiangyi/cmd/sandbox/peer/paper"
 	"xiangyi/devices/printer"
 	"xiangyi/devices/registry"
+	"xiangyi/edge/broker"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
@@ -49,25 +47,25 @@ func sending(t *testing.T, bytes []byte) net.Listener {
 
 func TestThePageTakesOnlyPortsAndLocalAddresses(t *testing.T) {
 	for _, c := range []struct {
-		kind    Kind
+		kind    equipment.Use
 		address string
 		good    bool
 	}{
-		{Instrument, "127.0.0.1:24540", true},
-		{Instrument, "tcp:192.168.1.31:4001", true},
-		{Instrument, "listen:192.168.1.10:2575,192.168.1.31", true},
-		{Instrument, "listen:192.168.1.10:2575,*", false},
-		{Instrument, "192.0.2.31:4001", false},
-		{Instrument, "converter.example:4001", false},
-		{Instrument, "run:/opt/reader", false},
-		{Instrument, "/dev/serial/by-id/../../null", false},
-		{CardReader, "/dev/serial/by-id/usb-reader@9600", true},
-		{CardReader, "192.168.1.31:4001", false},
-		{SlipPrinter, "/dev/usb/lp0", true},
-		{Scanner, "/dev/usb/lp0", false},
-		{PagePrinter, "ipp://192.168.1.21/ipp/print", true},
-		{PagePrinter, "http://printer.example/", false},
-		{PagePrinter, "192.168.1.21", false},
+		{equipment.PortInstrument, "127.0.0.1:24540", true},
+		{equipment.PortInstrument, "tcp:192.168.1.31:4001", true},
+		{equipment.PortInstrument, "listen:192.168.1.10:2575,192.168.1.31", true},
+		{equipment.PortInstrument, "listen:192.168.1.10:2575,*", false},
+		{equipment.PortInstrument, "192.0.2.31:4001", false},
+		{equipment.PortInstrument, "converter.example:4001", false},
+		{equipment.PortInstrument, "run:/opt/reader", false},
+		{equipment.PortInstrument, "/dev/serial/by-id/../../null", false},
+		{equipment.CardReader, "/dev/serial/by-id/usb-reader@9600", true},
+		{equipment.CardReader, "192.168.1.31:4001", false},
+		{equipment.SlipPrinter, "/dev/usb/lp0", true},
+		{equipment.Scanner, "/dev/usb/lp0", false},
+		{equipment.PagePrinter, "ipp://192.168.1.21/ipp/print", true},
+		{equipment.PagePrinter, "http://printer.example/", false},
+		{equipment.PagePrinter, "192.168.1.21", false},
 	} {
 		if err := checkAddress(c.kind, c.address); (err == nil) != c.good {
 			t.Errorf("%s at %s: %v", c.kind, c.address, err)
@@ -90,15 +88,15 @@ func TestReadersAndPrintersAreJudgedByTheirAnswers(t *testing.T) {
 		t.Fatal(err)
 	}
 	silent := sending(t, nil).Addr().String()
-	for want, d := range map[string]Device{
-		"读卡器有回答，上面没有放身份证":             {Kind: CardReader, Address: reader.Addr()},
-		"读卡器没有正常回答":                   {Kind: CardReader, Address: silent},
-		printer.OutOfPaper.Words().ZH: {Kind: SlipPrinter, Address: "tcp:" + printers.SlipAddr()},
-		silentWords:                   {Kind: SlipPrinter, Address: silent},
-		"收到了一个条码":                     {Kind: Scanner, Address: sending(t, []byte("6901234567892\r\n")).Addr().String()},
+	for want, d := range map[string]equipment.Setting{
+		"读卡器有回答，上面没有放身份证":             {Use: equipment.CardReader, Address: reader.Addr()},
+		"读卡器没有正常回答":                   {Use: equipment.CardReader, Address: silent},
+		printer.OutOfPaper.Words().ZH: {Use: equipment.SlipPrinter, Address: "tcp:" + printers.SlipAddr()},
+		silentWords:                   {Use: equipment.SlipPrinter, Address: silent},
+		"收到了一个条码":                     {Use: equipment.Scanner, Address: sending(t, []byte("6901234567892\r\n")).Addr().String()},
 	} {
 		if got := new(Page).probe(t.Context(), &d).Notice.Text; got != want {
-			t.Errorf("%s: got %q, want %q", d.Kind, got, want)
+			t.Errorf("%s: got %q, want %q", d.Use, got, want)
 		}
 	}
 }
@@ -113,11 +111,10 @@ func TestAnInstrumentIsTestedAddedAndRemovedInABrowser(t *testing.T) {
 	}
 	services := []care.Service{caretest.People(), equipment.Service()}
 	w := caretest.New(t, services...)
-	station, file := w.Station("v01"), filepath.Join(t.TempDir(), "attached.json")
+	station := w.Station("v01")
 	station.Cut()
-	var changes atomic.Int32
 	sites := pagetest.Sites{Services: services, Station: station, County: w.County(), Now: w.Now, Mount: func(h *web.Host) {
-		page := Page{Host: h, File: file, Models: models, Kiosk: "v01-kiosk", TestTime: 3 * time.Second, Changed: func() { changes.Add(1) }}
+		page := Page{Host: h, Site: "v01", Broker: "127.0.0.1:1883", Models: models, Kiosk: "v01-kiosk", TestTime: 3 * time.Second}
 		page.Mount()
 	}}
 	first, doctor := webtest.Browser(t, 1366, 768), care.Actor{ID: "v11", Role: care.Doctor}
@@ -142,21 +139,14 @@ func TestAnInstrumentIsTestedAddedAndRemovedInABrowser(t *testing.T) {
 	u.Fill("address", strings.Replace(working, ":", "：", 1))
 	u.Press("[name=do][value=test]")
 	u.Check("heard", "260", "")
-	if _, err := os.Stat(file); err == nil {
+	if len(live(t, station)) > 0 {
 		t.Error("a test added the device")
 	}
-	before := station.Model.Last()
 	u.Press("[name=do][value=add]")
 	u.Check("saved", "设备配置已保存", "")
-	added, err := Load(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	added := live(t, station)
 	if len(added) != 1 || added[0].Address != working || added[0].Terminal != "v01-kiosk" || added[0].By != doctor.ID {
 		t.Fatalf("added %+v", added)
-	}
-	if station.Model.Last() == before {
-		t.Error("the change is not in the journal")
 	}
 
 	cashier := sites.Serve(t, first, pagetest.On(care.Desk, screen.Chinese), care.Actor{ID: "v12", Role: care.Cashier})
@@ -169,7 +159,19 @@ func TestAnInstrumentIsTestedAddedAndRemovedInABrowser(t *testing.T) {
 	u.Press("[name=do][value=add]")
 	u.Check("twice", "", "already uses this address")
 	u.Press("form:has([name=remove]) button")
-	if added, _ = Load(file); len(added) != 0 || changes.Load() != 2 {
-		t.Errorf("after %d changes the file has %+v", changes.Load(), added)
+	if added = live(t, station); len(added) != 0 {
+		t.Errorf("after the removal the records have %+v", added)
+	}
+
+	u.Open(equipment.SetupPath)
+	u.Await(`document.querySelector('main form details').open = true`)
+	u.Fill("device", "mqtt", "address", "192.168.1.10:1883", "name", "intake", "secret", testSecret)
+	u.Press("[name=do][value=add]")
+	u.Check("mqtt", "", "Choose another user name")
+	u.Await(`!document.documentElement.outerHTML.includes('` + testSecret + `')`)
+	u.Fill("name", "bp-01", "secret", testSecret)
+	u.Press("[name=do][value=add]")
+	if added = live(t, station); len(added) != 1 || added[0].Plaintext || !broker.Verifies(added[0].Verifier, testSecret) {
+		t.Errorf("added %+v", added)
 	}
 }

@@ -11,36 +11,43 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/operations/equipment"
 )
 
-var kindLabels = map[Kind]string{
-	Instrument:  "测量仪器",
-	CardReader:  "身份证读卡器",
-	Scanner:     "扫码器",
-	SlipPrinter: "凭条打印机",
-	PagePrinter: "报告打印机",
+var useLabels = map[equipment.Use]string{
+	equipment.PortInstrument: "测量仪器",
+	equipment.MQTTInstrument: "MQTT 仪器",
+	equipment.FingerReader:   "指纹仪",
+	equipment.FaceReader:     "人脸识别仪",
+	equipment.CardReader:     "身份证读卡器",
+	equipment.Scanner:        "扫码器",
+	equipment.SlipPrinter:    "凭条打印机",
+	equipment.PagePrinter:    "报告打印机",
 }
 
 // choice is one entry of the form's list of devices. The instruments' models follow these.
 type choice struct {
 	value, label string
-	device       Device
+	device       equipment.Setting
 }
 
 var choices = []choice{
-	{"reader", kindLabels[CardReader], Device{Kind: CardReader}},
-	{"scanner", kindLabels[Scanner], Device{Kind: Scanner}},
-	{"slips-58", "凭条打印机（58 毫米）", Device{Kind: SlipPrinter, Columns: 32}},
-	{"slips-80", "凭条打印机（80 毫米）", Device{Kind: SlipPrinter, Columns: 48}},
-	{"pages", "报告打印机（A4）", Device{Kind: PagePrinter}},
+	{"reader", useLabels[equipment.CardReader], equipment.Setting{Use: equipment.CardReader}},
+	{"scanner", useLabels[equipment.Scanner], equipment.Setting{Use: equipment.Scanner}},
+	{"fingerprint", useLabels[equipment.FingerReader], equipment.Setting{Use: equipment.FingerReader}},
+	{"face", useLabels[equipment.FaceReader], equipment.Setting{Use: equipment.FaceReader}},
+	{"slips-58", "凭条打印机（58 毫米）", equipment.Setting{Use: equipment.SlipPrinter, Columns: 32}},
+	{"slips-80", "凭条打印机（80 毫米）", equipment.Setting{Use: equipment.SlipPrinter, Columns: 48}},
+	{"pages", "报告打印机（A4）", equipment.Setting{Use: equipment.PagePrinter}},
+	{"mqtt", "MQTT 仪器（本系统的消息格式）", equipment.Setting{Use: equipment.MQTTInstrument}},
 }
 
 // typed undoes what a Chinese input method does to an address.
 var typed = strings.NewReplacer("：", ":", "。", ".", "，", ",", "／", "/")
 
-// model finds an instrument's model that speaks on a port, or gives nil.
+// model finds an instrument's model, or gives nil.
 func (p *Page) model(name string) *profile.Profile {
-	at := slices.IndexFunc(p.Models, func(m profile.Profile) bool { return m.Model == name && m.MQTT == nil })
+	at := slices.IndexFunc(p.Models, func(m profile.Profile) bool { return m.Model == name })
 	if at < 0 {
 		return nil
 	}
@@ -61,9 +68,6 @@ func (p *Page) fields(sent url.Values, lang screen.Lang) []screen.Field {
 		options = append(options, screen.Option{Value: c.value, Label: c.label})
 	}
 	for _, m := range p.Models {
-		if m.MQTT != nil {
-			continue
-		}
 		if lang == screen.English {
 			m.Name = m.English
 		}
@@ -71,7 +75,7 @@ func (p *Page) fields(sent url.Values, lang screen.Lang) []screen.Field {
 	}
 	all := []screen.Field{
 		{Name: "device", Label: "设备", Type: "select", Options: options},
-		{Name: "address", Label: "连接地址", Hint: "串口路径、IP 地址和端口，或 A4 打印机的 IPP 地址", MaxLength: 200},
+		{Name: "address", Label: "连接地址", Hint: "串口路径、IP 地址和端口，或 A4 打印机的 IPP 地址。MQTT 仪器写本机的地址", MaxLength: 200},
 		{Name: "terminal", Label: "仪器放在哪里", Type: "select", Options: p.places()},
 		{Name: "calibrated", Label: "仪器上次校准日期", Type: "date", Optional: true, Width: 14},
 	}
@@ -81,43 +85,71 @@ func (p *Page) fields(sent url.Values, lang screen.Lang) []screen.Field {
 	return all
 }
 
+// chosen is the device that the form's list names. Its Use is empty if there is none.
+func (p *Page) chosen(form url.Values) equipment.Setting {
+	value := form.Get("device")
+	if at := slices.IndexFunc(choices, func(c choice) bool { return c.value == value }); at >= 0 {
+		return choices[at].device
+	}
+	switch m := p.model(value); {
+	case m == nil:
+		return equipment.Setting{}
+	case m.MQTT != nil:
+		return equipment.Setting{Use: equipment.MQTTInstrument, Model: value}
+	}
+	return equipment.Setting{Use: equipment.PortInstrument, Model: value}
+}
+
 // read checks the form against the devices that the station has.
-func (p *Page) read(form url.Values, others []Device) (d Device, err error) {
-	if at := slices.IndexFunc(choices, func(c choice) bool { return c.value == form.Get("device") }); at >= 0 {
-		d = choices[at].device
-		d.Name = string(d.Kind)
-		if slices.ContainsFunc(others, func(o Device) bool { return o.Kind == d.Kind }) {
+func (p *Page) read(form url.Values, others []equipment.Setting) (d equipment.Setting, err error) {
+	d = p.chosen(form)
+	d.Address = typed.Replace(strings.TrimSpace(form.Get("address")))
+	switch d.Use {
+	case "":
+		return d, protocol.Refuse("no-device", "请选择设备").OnField("device")
+	case equipment.MQTTInstrument:
+		if err := p.readPlace(&d, form); err != nil {
+			return d, err
+		}
+		err = p.readMQTT(&d, form, others)
+		return d, err
+	case equipment.PortInstrument:
+		if err := p.readPlace(&d, form); err != nil {
+			return d, err
+		}
+		if d.Calibrated, err = p.readCalibration(form.Get("calibrated")); err != nil {
+			return d, err
+		}
+		d.Name = freeName(others)
+	default:
+		d.Name = d.Use.DeviceName()
+		if slices.ContainsFunc(others, func(o equipment.Setting) bool { return o.Use == d.Use }) {
 			const words = "本站已有这种设备。请先移除原来的；写在配置文件里的，请系统管理员修改"
 			return d, protocol.Refuse("device-exists", words).OnField("device")
 		}
-	} else if d, err = p.readInstrument(form, others); err != nil {
+	}
+	if err := checkAddress(d.Use, d.Address); err != nil {
 		return d, err
 	}
-	d.Address = typed.Replace(strings.TrimSpace(form.Get("address")))
-	if err := checkAddress(d.Kind, d.Address); err != nil {
-		return d, err
-	}
-	if slices.ContainsFunc(others, func(o Device) bool { return portOf(o.Address) == portOf(d.Address) }) {
+	if slices.ContainsFunc(others, func(o equipment.Setting) bool { return portOf(o.Address) == portOf(d.Address) }) {
 		return d, refuseAddress("本站已有设备使用这个地址，它的状态见「设备」")
 	}
 	return d, nil
 }
 
-func (p *Page) readInstrument(form url.Values, others []Device) (d Device, err error) {
-	d = Device{Kind: Instrument, Model: form.Get("device"), Terminal: care.ID(form.Get("terminal"))}
-	if p.model(d.Model) == nil {
-		return d, protocol.Refuse("no-device", "请选择设备").OnField("device")
-	}
+func (p *Page) readPlace(d *equipment.Setting, form url.Values) error {
+	d.Terminal = care.ID(form.Get("terminal"))
 	if !slices.ContainsFunc(p.places(), func(o screen.Option) bool { return o.Value == string(d.Terminal) }) {
-		return d, protocol.Refuse("no-place", "请选择仪器放在哪里").OnField("terminal")
+		return protocol.Refuse("no-place", "请选择仪器放在哪里").OnField("terminal")
 	}
-	if d.Calibrated, err = p.readCalibration(form.Get("calibrated")); err != nil {
-		return d, err
-	}
+	return nil
+}
+
+func freeName(others []equipment.Setting) care.ID {
 	for n := 1; ; n++ {
-		d.Name = fmt.Sprintf("instrument-%d", n)
-		if !slices.ContainsFunc(others, func(o Device) bool { return o.Name == d.Name }) {
-			return d, nil
+		name := care.ID(fmt.Sprintf("instrument-%d", n))
+		if !slices.ContainsFunc(others, func(o equipment.Setting) bool { return o.Name == name }) {
+			return name
 		}
 	}
 }

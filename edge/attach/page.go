@@ -1,8 +1,10 @@
 package attach
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 	"sync"
@@ -27,12 +29,12 @@ const (
 // Page serves equipment.SetupPath. All exported fields are required.
 type Page struct {
 	*web.Host
-	File     string
+	Site     protocol.Site
+	Setup    Setup
 	Models   []profile.Profile
-	Kiosk    care.ID  // the kiosk's terminal
-	InUse    []Device // all devices of the running station, also those of its configuration
+	Kiosk    care.ID // the kiosk's terminal
+	Broker   string  // where the station listens for MQTT instruments
 	TestTime time.Duration
-	Changed  func() // the station has to open again with the file's devices
 
 	busy sync.Mutex // one test or change at a time
 }
@@ -85,18 +87,21 @@ func (p *Page) act(r *http.Request) (page equipment.SetupPage, _ error) {
 		return page, protocol.Refuse("busy", "正在测试另一台设备，请稍后再试")
 	}
 	defer p.busy.Unlock()
-	added, err := Load(p.File)
+	added, err := p.added(r.Context())
 	if err != nil {
 		return page, err
 	}
-	if name := r.PostForm.Get("remove"); name != "" {
-		rest := slices.DeleteFunc(slices.Clone(added), func(d Device) bool { return d.Name == name })
-		if len(rest) == len(added) {
+	if name := care.ID(r.PostForm.Get("remove")); name != "" {
+		if !slices.ContainsFunc(added, func(d equipment.Setting) bool { return d.Name == name }) {
 			return page, protocol.Refuse("not-found", "这台设备已经移除")
 		}
-		return p.save(r, rest)
+		return p.save(r, equipment.Setting{Name: name, Removed: true})
 	}
-	d, err := p.read(r.PostForm, slices.Concat(p.InUse, added))
+	others := slices.DeleteFunc(slices.Clone(added), func(d equipment.Setting) bool { return d.Use == "" })
+	for _, d := range p.Setup.Declared {
+		others = append(others, d.Setting)
+	}
+	d, err := p.read(r.PostForm, others)
 	if err != nil {
 		return page, err
 	}
@@ -109,27 +114,51 @@ func (p *Page) act(r *http.Request) (page equipment.SetupPage, _ error) {
 	if len(added) >= maxDevices {
 		return page, protocol.Refuse("too-many", "添加的设备太多，请先移除不用的")
 	}
-	d.By, d.At = p.request(r).Actor.ID, p.Now()
-	return p.save(r, append(added, d))
+	return p.save(r, d)
 }
 
-// save puts on record who changes the devices, and then changes them.
-func (p *Page) save(r *http.Request, all []Device) (page equipment.SetupPage, _ error) {
-	if _, err := p.Do(r.Context(), p.request(r)); err != nil {
-		return page, fmt.Errorf("record the change of devices: %w", err)
-	}
-	if err := store(p.File, all); err != nil {
+// added lists the devices that the page can remove: the recorded ones that the configuration file does not declare, and
+// with only a name those that a former host reported and recorded no setting for.
+func (p *Page) added(ctx context.Context) (all []equipment.Setting, err error) {
+	err = p.Store.View(ctx, func(r protocol.Reader) error {
+		settings, err := equipment.Settings(r, p.Site)
+		if err != nil {
+			return err
+		}
+		reported, err := equipment.Last(r, p.Site)
+		for _, d := range reported {
+			if _, known := settings[d.Name]; !known && d.Unconfirmed == equipment.NotInUse {
+				settings[d.Name] = equipment.Setting{Name: d.Name}
+			}
+		}
+		for _, name := range slices.Sorted(maps.Keys(settings)) {
+			if !settings[name].Removed && !p.Setup.Declares(name) {
+				all = append(all, settings[name])
+			}
+		}
+		return err
+	})
+	return all, err
+}
+
+// save records a setting. The Keeper then has the station open again.
+func (p *Page) save(r *http.Request, d equipment.Setting) (page equipment.SetupPage, err error) {
+	request := p.request(r)
+	if request.Input, err = protocol.Encode(equipment.Configuration{Device: d}); err != nil {
 		return page, err
 	}
-	p.Changed()
+	if _, err := p.Do(r.Context(), request); err != nil {
+		return page, fmt.Errorf("record the change of devices: %w", err)
+	}
 	return equipment.SetupPage{Saved: true}, nil
 }
 
 func (p *Page) answer(w http.ResponseWriter, r *http.Request, page equipment.SetupPage, no *protocol.Refusal) error {
-	added, err := Load(p.File)
+	added, err := p.added(r.Context())
 	if err != nil {
 		return err
 	}
+	page.MQTT, page.MQTTChosen = mqttFields(r.PostForm), p.chosen(r.PostForm).Use == equipment.MQTTInstrument
 	page.Added, page.Fields, page.Ports = p.table(added), p.fields(r.PostForm, p.Lang(r)), localPorts()
 	status := http.StatusOK
 	if no != nil {
@@ -144,15 +173,15 @@ func (p *Page) answer(w http.ResponseWriter, r *http.Request, page equipment.Set
 	return nil
 }
 
-func (p *Page) table(added []Device) screen.Table {
-	t := screen.Table{Caption: "在本页添加的设备", Columns: []screen.Column{
+func (p *Page) table(added []equipment.Setting) screen.Table {
+	t := screen.Table{Caption: "在本页添加或从原主机恢复的设备", Columns: []screen.Column{
 		{Label: "设备"}, {Label: "连接地址"}, {Label: "添加时间"}, {Label: "操作", Hidden: true},
 	}}
 	for _, d := range added {
-		remove := screen.Button{Label: "移除", Action: equipment.SetupPath, Fields: []screen.Hidden{{Name: "remove", Value: d.Name}}}
-		device := screen.Cell{Text: kindLabels[d.Kind]}
-		if d.Kind == Instrument { // the others are named after their kind
-			device.Note, device.NoteRecorded = d.Name, true
+		remove := screen.Button{Label: "移除", Action: equipment.SetupPath, Fields: []screen.Hidden{{Name: "remove", Value: string(d.Name)}}}
+		device := screen.Cell{Text: cmp.Or(useLabels[d.Use], "原主机没有留下配置")}
+		if d.Name != d.Use.DeviceName() { // the others are named after their kind
+			device.Note, device.NoteRecorded = string(d.Name), true
 		}
 		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
 			device,

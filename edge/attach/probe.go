@@ -26,15 +26,19 @@ import (
 )
 
 // probe says what a device answers until ctx ends. Only an answer in its own protocol is a success.
-func (p *Page) probe(ctx context.Context, d *Device) equipment.TestResult {
-	switch d.Kind {
-	case CardReader:
+func (p *Page) probe(ctx context.Context, d *equipment.Setting) equipment.TestResult {
+	switch d.Use {
+	case equipment.CardReader:
 		return probeReader(ctx, d.Address)
-	case Scanner:
+	case equipment.Scanner:
 		return probeScanner(ctx, d.Address)
-	case SlipPrinter:
+	case equipment.FingerReader, equipment.FaceReader:
+		return result(screen.Info, "这种设备不能在这里测试。请添加后在自助机上试用一次")
+	case equipment.MQTTInstrument:
+		return result(screen.Info, "MQTT 仪器添加后才能连上。请重新填写密码，添加后测量一次")
+	case equipment.SlipPrinter:
 		return printerResult(raw9100.New(raw9100.Options{Addr: d.Address}).Status(ctx))
-	case PagePrinter:
+	case equipment.PagePrinter:
 		client, err := ipp.New(ipp.Options{URL: d.Address})
 		if err != nil {
 			return unreachable(err)

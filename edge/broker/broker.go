@@ -23,6 +23,8 @@ import (
 type Device struct {
 	Name   string // [A-Za-z0-9_-]{1,64}
 	Secret string // its MQTT password
+	// Verifier stands in for Secret: see NewVerifier.
+	Verifier string
 	// Certificate is the SHA-256 of its certificate in hex, for a device that has one: then nobody is it who has the
 	// password alone. To trust a device is to write it down here, to revoke it is to take it away.
 	Certificate string

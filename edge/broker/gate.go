@@ -105,9 +105,14 @@ func (g *gate) Check(c server.ClientAuthentication) bool {
 	<-g.decided
 	g.mu.Lock()
 	d, known := g.devices[o.Username]
+	g.mu.Unlock()
 	ok := p != nil && known && d.admits(p, o.Password)
+	g.mu.Lock()
 	if !ok {
 		g.count(o.Username)
+	} else if d.Verifier != "" && g.devices[d.Name] == d { // later attempts need no password hash
+		d.Secret, d.Verifier = o.Password, ""
+		g.devices[d.Name] = d
 	}
 	g.mu.Unlock()
 	if ok {
@@ -118,7 +123,9 @@ func (g *gate) Check(c server.ClientAuthentication) bool {
 }
 
 // HasCredential reports whether anything but its name identifies the device.
-func (d *Device) HasCredential() bool { return d.Secret != "" || d.Certificate != "" }
+func (d *Device) HasCredential() bool {
+	return d.Secret != "" || d.Verifier != "" || d.Certificate != ""
+}
 
 func (d *Device) admits(p *peer, password string) bool {
 	switch {
@@ -128,6 +135,8 @@ func (d *Device) admits(p *peer, password string) bool {
 		return false
 	case d.Certificate != "" && !same(p.certificate, strings.ToLower(d.Certificate)):
 		return false
+	case d.Verifier != "":
+		return Verifies(d.Verifier, password)
 	}
 	return same(password, d.Secret)
 }

@@ -19,8 +19,8 @@ type Watch struct {
 	Site   protocol.Site
 	Engine *care.Engine
 	Store  protocol.Store
-	Look   func(context.Context) []equipment.Said // how all devices stand now
-	Pause  func(context.Context) error            // until the next look, some seconds
+	Look   func(context.Context) ([]equipment.Said, error) // how all devices stand now
+	Pause  func(context.Context) error                     // until the next look, some seconds
 	Now    func() time.Time
 	Log    *slog.Logger
 
@@ -30,8 +30,9 @@ type Watch struct {
 // told is what the records say of a device, and since when it has the faults that the last look saw.
 type told struct {
 	equipment.Said
-	known bool
-	since map[equipment.Fault]time.Time
+	known  bool
+	worked bool // this watch has seen it work, whatever the records say
+	since  map[equipment.Fault]time.Time
 }
 
 // Run looks and tells until the context ends. What cannot be written now is told
@@ -42,23 +43,48 @@ type told struct {
 func (w *Watch) Run(ctx context.Context) error {
 	w.began = w.Now()
 	devices := map[care.ID]*told{}
-	err := w.Store.View(ctx, func(r protocol.Reader) error {
-		last, err := equipment.Last(r, w.Site)
-		for _, s := range last {
-			devices[s.Name] = &told{Said: s, known: true}
+	for failing := false; ; {
+		err := w.look(ctx, devices)
+		if err != nil && !failing && ctx.Err() == nil {
+			w.Log.Warn("the states of the devices are not recorded for now", "err", err)
 		}
-		return err
-	})
-	for err == nil {
-		w.look(ctx, devices)
-		err = w.Pause(ctx)
+		failing = err != nil
+		if err := w.Pause(ctx); err != nil {
+			return err
+		}
 	}
-	return err
 }
 
-func (w *Watch) look(ctx context.Context, devices map[care.ID]*told) {
+// recall reads the records at every look: on a replacement host they arrive after the start, and the county changes them.
+func (w *Watch) recall(ctx context.Context, devices map[care.ID]*told) error {
+	return w.Store.View(ctx, func(r protocol.Reader) error {
+		last, err := equipment.Last(r, w.Site)
+		if err != nil {
+			return err
+		}
+		for _, t := range devices {
+			t.known = false
+		}
+		for _, s := range last {
+			if devices[s.Name] == nil {
+				devices[s.Name] = &told{}
+			}
+			devices[s.Name].Said, devices[s.Name].known = s, true
+		}
+		return nil
+	})
+}
+
+func (w *Watch) look(ctx context.Context, devices map[care.ID]*told) error {
+	if err := w.recall(ctx, devices); err != nil {
+		return err
+	}
+	seen, err := w.Look(ctx)
+	if err != nil {
+		return err
+	}
 	there := map[care.ID]bool{}
-	for _, s := range w.Look(ctx) {
+	for _, s := range seen {
 		there[s.Name] = true
 		t := devices[s.Name]
 		if t == nil {
@@ -85,6 +111,7 @@ func (w *Watch) look(ctx context.Context, devices map[care.ID]*told) {
 			delete(devices, name)
 		}
 	}
+	return nil
 }
 
 // lasts is how long a new fault must be there, since cables are pulled and lids opened all day.
@@ -101,11 +128,13 @@ func (t *told) judge(s equipment.Said, settled bool, now time.Time) ([]equipment
 		seen = append([]equipment.Fault{s.Unconfirmed}, seen...)
 	}
 	t.see(seen, now)
+	t.worked = t.worked || len(seen) == 0
 	faults := slices.DeleteFunc(slices.Clone(s.Faults), func(f equipment.Fault) bool { return !t.counts(f, settled, now) })
 	if len(faults) > 0 || len(seen) == 0 {
 		return faults, ""
 	}
-	if firstLook || !t.known || len(t.Faults) > 0 {
+	unproven := !t.worked && t.Unconfirmed == ""
+	if firstLook || unproven || !t.known || len(t.Faults) > 0 {
 		return nil, seen[0]
 	}
 	for _, f := range seen {

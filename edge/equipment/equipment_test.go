@@ -27,7 +27,7 @@ func newVillage(t *testing.T) (*caretest.World, *village) {
 	w := caretest.New(t, equipment.Service())
 	v := &village{Site: w.Station("v01"), t: t, world: w, devices: map[care.ID]*told{}}
 	v.watch = Watch{Site: "v01", Engine: v.Engine, Store: v.Model, Now: w.Now, Log: slog.New(slog.DiscardHandler),
-		Look: func(context.Context) []equipment.Said { return slices.Clone(v.stand) }}
+		Look: func(context.Context) ([]equipment.Said, error) { return slices.Clone(v.stand), nil }}
 	return w, v
 }
 
@@ -43,7 +43,9 @@ func (v *village) looks(n int, stand ...equipment.Said) (changes int, faults []e
 	v.stand = stand
 	for range n {
 		v.world.Advance(5 * time.Second)
-		v.watch.look(context.Background(), v.devices)
+		if err := v.watch.look(context.Background(), v.devices); err != nil {
+			v.t.Fatal(err)
+		}
 	}
 	v.Look(func(r protocol.Reader) error {
 		last, err := equipment.Last(r, "v01")
@@ -186,4 +188,20 @@ func TestAStationThatStartsLooksAtOnce(t *testing.T) {
 		}
 		return err
 	})
+}
+
+// On a replacement host, the former host's records arrive after the first look.
+func TestARecordThatArrivesLaterDoesNotMakeADeviceNormal(t *testing.T) {
+	_, v := newVillage(t)
+	unheard := cuff()
+	unheard.Unconfirmed = equipment.NeverHeard
+	v.looks(1, unheard)
+	for _, former := range []equipment.Said{cuff(), {Name: "slips", Sort: equipment.Printer}} {
+		v.Do(care.Machine("equipment"), equipment.Report, former)
+	}
+	v.looks(1, unheard)
+	page := caretest.Show[equipment.ListPage](v.Site, care.Actor{ID: "v11", Role: care.Doctor}, "equipment.list", nil)
+	if rows := page.Devices.Rows; len(rows) != 1 || rows[0].Cells[1].Mark.Text != equipment.NeverHeard.Words() {
+		t.Errorf("listed %+v", rows)
+	}
 }

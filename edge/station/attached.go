@@ -3,7 +3,6 @@ package station
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"xiangyi/devices/registry"
@@ -13,59 +12,45 @@ import (
 
 // mountDeviceSetup adds the desk's page for testing and adding devices.
 func (s *Station) mountDeviceSetup() error {
-	if s.Attached == "" {
+	if s.Setup == nil {
 		return nil
 	}
 	models, err := registry.Models(s.Models)
 	if err != nil {
 		return fmt.Errorf("read device models: %w", err)
 	}
-	s.devicesChanged = make(chan struct{}, 1)
 	page := &attach.Page{
 		Host:     s.desk.Host,
-		File:     s.Attached,
+		Site:     s.Site,
+		Setup:    *s.Setup,
 		Models:   models,
 		Kiosk:    s.Terminal,
-		InUse:    s.devicesInUse(),
+		Broker:   s.MQTT,
 		TestTime: attach.TestTime,
-		Changed: func() {
-			select {
-			case s.devicesChanged <- struct{}{}:
-			default:
-			}
-		},
 	}
 	page.Mount()
 	return nil
 }
 
-func (s *Station) devicesInUse() []attach.Device {
-	all := slices.DeleteFunc([]attach.Device{
-		{Kind: attach.CardReader, Address: s.Reader},
-		{Kind: attach.Scanner, Address: s.Scanner},
-		{Kind: attach.SlipPrinter, Address: s.Slips},
-		{Kind: attach.PagePrinter, Address: s.Pages},
-		{Address: s.Finger},
-		{Address: s.Face},
-	}, func(d attach.Device) bool { return d.Address == "" })
-	for _, i := range s.Instruments {
-		all = append(all, attach.Device{Kind: attach.Instrument, Name: i.Device, Address: i.Address})
-	}
-	for _, d := range s.Devices {
-		all = append(all, attach.Device{Kind: attach.Instrument, Name: d.Name})
-	}
-	return all
-}
-
 // reopenAfter lets the browser load the page that announces the interruption.
 const reopenAfter = 2 * time.Second
 
-// watchDeviceSetup ends the station with ErrReopen when a device was added or removed.
-func (s *Station) watchDeviceSetup(ctx context.Context) error {
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-s.devicesChanged:
+// keepDeviceSetup ends the station with ErrReopen when a device was added, removed or restored.
+func (s *Station) keepDeviceSetup(ctx context.Context) error {
+	keeper := attach.Keeper{
+		Setup:  *s.Setup,
+		Site:   s.Site,
+		Engine: s.engine,
+		Store:  s.store,
+		Rand:   s.Rand,
+		Log:    s.Log,
+		Level: func() bool {
+			fresh := s.uplink.State().Fresh
+			return fresh.Level && fresh.Unwalked == 0
+		},
+	}
+	if err := keeper.Run(ctx); err != nil {
+		return err
 	}
 	if err := protocol.Pause(ctx, reopenAfter); err != nil {
 		return err

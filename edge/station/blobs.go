@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/service/operations/fleet"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/care/service/records/media"
 	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/retry"
@@ -32,7 +33,7 @@ const blobKeep = 48 * time.Hour
 const blobBudget = 8 << 30
 
 // errands are the photos that this station took and the county does not hold, and
-// those of its people that it does not have; then the program that it is to run, and reports' images.
+// those of its people that it does not have; then the program that it is to run, reports' images, and diagnostics.
 func (s *Station) errands(ctx context.Context) (out []blobs.Errand, err error) {
 	s.blobsSeen = protocol.NewWatcher(s.store)
 	wanted := ""
@@ -63,6 +64,11 @@ func (s *Station) errands(ctx context.Context) (out []blobs.Errand, err error) {
 		for _, ref := range images {
 			out = append(out, blobs.Errand{Ref: ref})
 		}
+		if err != nil {
+			return err
+		}
+		bundle, err := s.diagnosticsErrands(r)
+		out = append(out, bundle...)
 		return err
 	})
 	return out, err
@@ -108,7 +114,7 @@ func (s *Station) nextErrands(ctx context.Context, fails int) error {
 		return protocol.Pause(ctx, retry.Delay(time.Second, time.Minute, fails-1))
 	}
 	return s.blobsSeen.Wait(ctx, func(c *protocol.Change) bool {
-		return media.WrittenBy(c) || c.Action == report.StoreImages ||
+		return media.WrittenBy(c) || c.Action == report.StoreImages || c.Action == stations.AnswerDiagnostics ||
 			c.About().Kind == fleet.KindSoftware // what this station is to run changed
 	})
 }

@@ -1,11 +1,13 @@
 package station
 
 import (
+	"context"
 	"crypto/tls"
 	"io"
 	"log/slog"
 	"time"
 
+	"xiangyi/edge/attach"
 	"xiangyi/edge/broker"
 	"xiangyi/edge/credentials"
 	stationkeys "xiangyi/edge/keystore"
@@ -52,11 +54,11 @@ type Config struct {
 	Mark store.MarkStore // outside Dir; nil: a missing Dir is taken for a new one
 
 	Devices     []Device
-	Unprotected []string     // devices that are refused for want of a secret or a source address
-	Instruments []Instrument // at serial ports and on TCP
-	Attached    string       // file of the devices that are added at the desk, which the fields here include; empty: none can be
-	Models      string       // folder of profiles of models that are not shipped; empty: none
-	Terminal    care.ID      // of the kiosk's screen
+	Unprotected []string      // devices that are refused for want of a secret or a source address
+	Instruments []Instrument  // at serial ports and on TCP
+	Setup       *attach.Setup // the settings behind the device fields here; nil: they are neither recorded nor added to
+	Models      string        // folder of profiles of models that are not shipped; empty: none
+	Terminal    care.ID       // of the kiosk's screen
 	Theme       string
 	Check       string  // where anybody can check a paper's code: "https://health.example"; empty: the code says only its path
 	WidthPx     int     // of the kiosk's panel
@@ -73,6 +75,8 @@ type Config struct {
 	PagesPin  string // SHA-256 fingerprint of a self-signed page printer
 
 	Dictation *dictation.Client // the kiosk's transcription server; nil: none
+
+	Diagnostics func(context.Context) ([]byte, error) // packs a bundle for the portal; nil: requests stay unanswered
 
 	Updates Updates
 	Release string // that this program was built as; empty: none

@@ -22,7 +22,8 @@ const lookEvery = 4 * time.Second
 
 // watchEquipment tells how the station's devices stand.
 func (s *Station) watchEquipment(ctx context.Context) error {
-	return (&watch.Watch{Site: s.Site, Engine: s.engine, Store: s.store, Look: s.equipment, Now: s.Now, Log: s.Log,
+	return (&watch.Watch{Site: s.Site, Engine: s.engine, Store: s.store, Now: s.Now, Log: s.Log,
+		Look:  func(ctx context.Context) ([]equipment.Said, error) { return s.againstRecords(ctx, s.equipment(ctx)) },
 		Pause: func(ctx context.Context) error { return protocol.Pause(ctx, lookEvery) }}).Run(ctx)
 }
 

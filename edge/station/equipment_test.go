@@ -47,15 +47,16 @@ func TestDevicesThatCannotWorkAreNotNormal(t *testing.T) {
 	c.Now = func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
 	hurry := func() { ahead.Add(int64(time.Second)) }
 	c.Models, c.Devices = "../intake/testdata/models", nil
-	for _, name := range []string{"absent", "mistyped", "dotted", "working"} {
+	for _, name := range []string{"absent", "mistyped", "dotted", "working", "misplaced"} {
 		c.Devices = append(c.Devices, station.Device{Device: broker.Device{Name: name, Secret: "s", Plaintext: true}, Model: "ir-thermometer"})
 	}
+	c.Devices[3].Terminal, c.Devices[4].Terminal = "desk-2", "v02-kiosk"
 	c.Instruments = []station.Instrument{
 		{Placed: registry.Placed{Device: "unplugged", Model: "omron-hbp-9030", Address: filepath.Join(t.TempDir(), "tty")}},
 		{Placed: registry.Placed{Device: "monitor", Model: "comen-nc5", Address: "listen:" + free(t) + ",127.0.0.1"}},
 	}
 	run(t, c)
-	for _, try := range [][3]string{{"a", "mistyped", "wrong"}, {"b.1", "dotted", "s"}, {"c", "working", "s"}} {
+	for _, try := range [][3]string{{"a", "mistyped", "wrong"}, {"b.1", "dotted", "s"}, {"c", "working", "s"}, {"d", "misplaced", "s"}} {
 		device := mqtt.NewClient(mqtt.NewClientOptions().AddBroker("tcp://" + c.MQTT).
 			SetClientID(try[0]).SetUsername(try[1]).SetPassword(try[2]))
 		if token := device.Connect(); token.Wait() && token.Error() == nil {
@@ -64,7 +65,7 @@ func TestDevicesThatCannotWorkAreNotNormal(t *testing.T) {
 		}
 	}
 	awaitStates(t, c, hurry, "working []", "mistyped [refused-credentials]", "dotted [refused-client-id]",
-		"absent [never-heard]", "unplugged [offline]", "monitor [never-heard]")
+		"absent [never-heard]", "unplugged [offline]", "monitor [never-heard]", "misplaced [no-terminal]")
 	ahead.Add(int64(15 * time.Minute)) // three periods of its stream
 	awaitStates(t, c, hurry, "working [offline]")
 }

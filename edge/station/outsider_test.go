@@ -33,7 +33,8 @@ func TestAnEmptyTrayReachesThePortal(t *testing.T) {
 	seen := func() string {
 		t.Helper()
 		looks := 0
-		look := watch.Watch{Site: "v01", Engine: v01.Engine, Store: v01.Model, Look: s.others, Now: w.Now, Log: slog.New(slog.DiscardHandler),
+		look := watch.Watch{Site: "v01", Engine: v01.Engine, Store: v01.Model, Now: w.Now, Log: slog.New(slog.DiscardHandler),
+			Look: func(ctx context.Context) ([]equipment.Said, error) { return s.others(ctx), nil },
 			Pause: func(context.Context) error {
 				if looks++; looks == 2 {
 					return context.Canceled

@@ -70,8 +70,6 @@ type Station struct {
 	standing    atomic.Pointer[protocol.Refusal] // why the county takes nothing from here; nil: as far as is known it does
 	stranded    atomic.Bool                      // not level since the start or an outage: see awaitLevel
 
-	devicesChanged chan struct{} // see watchDeviceSetup
-
 	listeners []net.Listener
 	emptied   atomic.Bool // what waited for the safe is in the record
 	closing   sync.Once
@@ -295,7 +293,12 @@ func (s *Station) Run(ctx context.Context) error {
 	run(s.retainBlobs)
 	run(s.printing.Run)
 	run(s.watchEquipment)
-	run(s.watchDeviceSetup)
+	if s.Setup != nil {
+		run(s.keepDeviceSetup)
+	}
+	if s.Diagnostics != nil {
+		run(s.serveDiagnostics)
+	}
 	run(s.update)
 	run(func(ctx context.Context) error { return s.react(ctx, history) })
 	run(s.renew)

@@ -54,7 +54,7 @@ func (s *Station) status() (stationapi.Status, error) {
 		return stationapi.Status{}, err
 	}
 	st := stationapi.Status{Site: s.Site, Machine: host, Heard: line.Heard, Head: s.heads.state(), Rows: s.rows.State(), Incarnation: fmt.Sprintf("%016x", uint64(s.store.Incarnation())), Line: line.Up,
-		Compared: line.Fresh.Compared, Equal: line.Fresh.Equal, Records: s.store.Last(), Devices: append(s.intake.Devices(), s.measured.Known(s.registry.States())...)}
+		Compared: line.Fresh.Compared, Equal: line.Fresh.Equal, Records: s.store.Last(), Devices: append(s.publishers(), s.measured.Known(s.registry.States())...)}
 	st.LineFault, st.LineWords = line.Fault, screen.NetworkAdvice(string(line.Fault))
 	st.Stuck = []int{}
 	for lane, stuck := range line.Stuck {

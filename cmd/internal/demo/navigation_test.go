@@ -84,7 +84,7 @@ func staffHosts(t *testing.T) []*web.Host {
 	d, err := desk.New(desk.Config{Web: config(station), Place: "青石村卫生站",
 		Fresh: func(context.Context) screen.Freshness { return screen.Freshness{} }})
 	check(err)
-	devices := &attach.Page{Host: d.Host, File: filepath.Join(t.TempDir(), "attached.json"), Changed: func() {}}
+	devices := &attach.Page{Host: d.Host, Site: "v01"}
 	devices.Mount()
 	p, err := portal.New(portal.Config{Web: config(w.County()), Place: "示范县人民医院",
 		Fresh: func(*http.Request) screen.Freshness { return screen.Freshness{} }})

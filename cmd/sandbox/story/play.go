@@ -79,6 +79,7 @@ func Play(ctx context.Context, c *county.County, report scripted.Report) error {
 		step("station A is restored from an older copy and registers a resident offline", 2*time.Minute, t.restoreStation),
 		step("it rejoins: its lost records come back, no patients are mixed, security is told", 2*time.Minute, t.rejoin),
 		step("digests equal everywhere, chains verify", 2*time.Minute, t.Converge),
+		step("the operator fetches A's diagnostics from every node; nothing of anybody is in them", time.Minute, t.diagnostics),
 		step("nothing of anybody can be read on any disk", time.Minute, t.nothingReadable),
 	})
 }

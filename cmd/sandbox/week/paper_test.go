@@ -81,12 +81,12 @@ func (p pages) Find(_ context.Context, name string) (printer.Job, error) {
 // minds tells of the printers' tray what a station tells of its devices.
 func (w *world) minds() *watch.Watch {
 	return &watch.Watch{Site: site, Engine: w.engine, Store: w.db, Now: w.now, Log: w.log,
-		Look: func(ctx context.Context) []equipment.Said {
+		Look: func(ctx context.Context) ([]equipment.Said, error) {
 			said := equipment.Said{Name: "slips", Sort: equipment.Printer}
 			if s, err := w.paper.Status(ctx); err == nil && s.Condition == printer.OutOfPaper {
 				said.Faults = []equipment.Fault{equipment.OutOfPaper}
 			}
-			return []equipment.Said{said}
+			return []equipment.Said{said}, nil
 		},
 		Pause: func(ctx context.Context) error {
 			select {

@@ -28,6 +28,7 @@ const (
 	BadClientID    Fault = "refused-client-id"
 	Paused         Fault = "paused"         // a print queue that waits for a person
 	BrokerDamaged  Fault = "broker-damaged" // files that held no reading; see Spoilt for the others
+	NoTerminal     Fault = "no-terminal"    // it is placed at a terminal that the station does not have
 )
 
 // rule is what a fault means to people: its name, what to do first, who is asked
@@ -57,11 +58,14 @@ var rules = map[Fault]rule{
 	UnsentLost:  {"有未上传的记录可能丢失", "请村医核对断网期间的就诊记录，特别是过敏史和处方，缺少的请补录", OfStation, day},
 	DiskMissing: {"数据盘没有找到", "请县里检查这台主机的数据盘有没有挂载，用 xyctl doctor 查看怎样结束", OfCounty, day},
 
-	BadCredentials: {"连接被拒绝：账号、密码或证书有误", "请县里核对设备上的用户名、密码、证书和 TLS 设置，要与 station.json 一致", OfCounty, day},
+	BadCredentials: {"连接被拒绝：账号、密码或证书有误", "请县里核对设备上的用户名、密码、证书和 TLS 设置，要与添加时一致", OfCounty, day},
 	BadVersion:     {"连接被拒绝：MQTT 版本有误", "请县里把设备的 MQTT 版本设为 3.1.1", OfCounty, day},
 	BadClientID:    {"连接被拒绝：客户端标识不合规", "请县里修改设备的客户端标识（Client ID），只用字母、数字和短横线", OfCounty, day},
 	Paused:         {"打印队列已停止", "请在打印机面板上恢复打印；用 CUPS 的，请县里运行 cupsenable 和 cupsaccept", OfStation, 4 * time.Hour},
 	BrokerDamaged:  {"仪器接入服务的文件损坏，已重建", "这些文件里没有测量数据；请县里检查这台主机的硬盘，用 xyctl doctor 查看怎样结束", OfCounty, 3 * day},
+	NoTerminal:     {"所在的终端不存在", "请县里把它的 terminal 改为本站自助终端的编号，或 desk-1 这样的诊室编号", OfCounty, day},
+	NotInUse:       {words: "本机没有启用", advice: "刚添加或刚更换主机的，请稍等；仍是这样，请在「添加设备」里移除后重新添加，或请县里写入 station.json"},
+	NoPassword:     {words: "密码已作废", advice: "原主机已停止连接，密码可能泄露。请在「添加设备」里移除这台仪器，换一个密码重新添加"},
 	NeverHeard:     {words: "尚未收到信号", advice: "请开机试用一次；仍没有信号，请检查连接线，并请县里核对地址和连接参数"},
 	NoStatus:       {words: "打印机不报告状态", advice: "请试打一张，看有没有出纸"},
 	Busy:           {words: "打印机暂时不接任务", advice: "请稍等；几分钟后仍是这样，请把打印机关机再开机"},

@@ -7,3 +7,5 @@ import "xiangyi/protocol/care"
 func (v *Device) BelongsTo(care.ID) care.Owner { return care.Owner{Site: v.Site} }
 
 func (r *Repair) BelongsTo(care.ID) care.Owner { return care.Owner{Site: r.Site} }
+
+func (s *Setting) BelongsTo(care.ID) care.Owner { return care.Owner{Site: s.Site} }

@@ -60,7 +60,7 @@ func report() care.Action {
 			in.Faults = nil
 		}
 		begun, ended := v.compare(&was, in.Faults, id)
-		if _, err := care.Write(d, DeviceKind, v.draft(DeviceKind.Ref(id)), &v); err != nil {
+		if _, err := care.Write(d, DeviceKind, inScopeOf(v.Site, DeviceKind.Ref(id)), &v); err != nil {
 			return err
 		}
 		for _, t := range begun {
@@ -75,10 +75,6 @@ func report() care.Action {
 		}
 		return nil
 	})
-}
-
-func (v *Device) draft(ref protocol.Ref) protocol.Draft {
-	return protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(v.Site)}}
 }
 
 // compare turns faults into troubles: known ones stay, new ones get a repair, or
@@ -129,7 +125,7 @@ func open(d *care.Deed, v *Device, t Trouble) error {
 		r.Notes = append(r.Notes, Note{d.Now(), d.Actor.ID, again})
 	}
 	r.State, r.Closed = "open", time.Time{}
-	if _, err := care.Write(d, RepairKind, v.draft(RepairKind.Ref(t.Repair)), &r); err != nil || t.Fault != UnsentLost {
+	if _, err := care.Write(d, RepairKind, inScopeOf(v.Site, RepairKind.Ref(t.Repair)), &r); err != nil || t.Fault != UnsentLost {
 		return err
 	}
 	return openUnsentTask(d, v, t.Repair)

@@ -6,6 +6,8 @@ const (
 	NoStatus   Fault = "no-status"   // a printer that is reached and does not say how it is
 	Busy       Fault = "busy"        // a printer that takes no job for now
 	NoSpeech   Fault = "no-speech"   // the speech program is not installed
+	NotInUse   Fault = "not-in-use"  // it is on record, and this host does not use it
+	NoPassword Fault = "no-password" // an MQTT instrument whose password was dropped with a revoked host
 )
 
 // Words names a state, in zh-CN.

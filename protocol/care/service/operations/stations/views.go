@@ -101,6 +101,7 @@ type OnePage struct {
 	Hours, Reason, Why          screen.Field   // Why a site is retired, beside the Reason to shut its machine out
 	AddTerminal                 *screen.Button // while it has none, which an enrolment needs
 	Unlock                      UnlockSection
+	Diagnostics                 *DiagnosticsSection // nil: the viewer cannot fetch any
 }
 
 // OneForm takes what was typed, so that it is still there after a refusal.
@@ -149,6 +150,11 @@ func one() care.View {
 		page.Reason = screen.Field{Name: "reason", Label: "原因", Value: in.Reason, MaxLength: 200}
 		page.Why = page.Reason
 		page.Why.Apart = "-retire"
+		if mayHaveHost := terminal.Ref.ID != "" && a.Standing != care.Revoked; page.Ends && mayHaveHost {
+			if page.Diagnostics, err = diagnosticsSection(l, in.Site); err != nil {
+				return page, err
+			}
+		}
 		page.Unlock, err = unlockSection(l, &a)
 		return page, err
 	})

@@ -1,0 +1,54 @@
+package attach
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+
+	"github.com/go-json-experiment/json"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/service/operations/equipment"
+)
+
+// Snapshot is the host's copy of the recorded settings. The station starts from it, since it reads its instruments also
+// while it is locked and cannot open its records. It holds no password and no key.
+type Snapshot struct {
+	Devices  []equipment.Setting `json:"devices"`  // those that the configuration file does not declare, by name
+	Declared []care.ID           `json:"declared"` // those that it does, so that a later deletion there is noticed
+}
+
+// LoadSnapshot reads the file at path. Until the Keeper has written one, it reads release 0.7's file of added devices.
+// That file stays, for an update that is rolled back.
+func LoadSnapshot(path, formerPath string) (s Snapshot, err error) {
+	err = readJSON(path, &s)
+	if errors.Is(err, fs.ErrNotExist) {
+		s, err = migrate(formerPath)
+	}
+	if err != nil {
+		return Snapshot{}, fmt.Errorf("read the device settings: %w", err)
+	}
+	return s, nil
+}
+
+func migrate(path string) (s Snapshot, err error) {
+	err = readJSON(path, &s.Devices)
+	if errors.Is(err, fs.ErrNotExist) {
+		return s, nil
+	}
+	for i := range s.Devices {
+		if d := &s.Devices[i]; d.Use != equipment.PortInstrument {
+			d.Name = d.Use.DeviceName()
+		}
+	}
+	return s, err
+}
+
+func readJSON(path string, into any) error {
+	raw, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(raw, into)
+}
