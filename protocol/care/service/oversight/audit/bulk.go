@@ -179,7 +179,7 @@ func Seen(r protocol.Reader, who care.ID, day time.Time) (out []care.ID, err err
 	days, err := care.All(r, DayKind, DaysByActor.For(who).Since(day).Before(day.AddDate(0, 0, 1)))
 	for i := range days {
 		for _, e := range days[i].Value.Entries {
-			if e.Actor == who && e.How == "seen" && days[i].Value.Person != who { // that day holds their exports
+			if e.Actor == who && e.How == "seen" && days[i].Value.Person != who { // that day holds their lists
 				out = append(out, days[i].Value.Person)
 				break
 			}

@@ -46,6 +46,9 @@ type Entry struct {
 	Times   int                 `json:"times"`
 	First   time.Time           `json:"first"`
 	Last    time.Time           `json:"last"`
+	// Listed is the most people or records that a list showed at once. A list names nobody, so its entry is in a day
+	// whose Person is the actor.
+	Listed int `json:"listed,omitzero"`
 }
 
 // mostEntries keeps a day within one value.
@@ -55,23 +58,32 @@ func dayRef(person care.ID, at time.Time) protocol.Ref {
 	return DayKind.Ref(person + care.ID(at.In(care.Zone).Format(".20060102")))
 }
 
-// entryOf is what a Change says of a person; false when it says nothing: it is about nobody, the
+// entryOf is what a Change says of a person or a list; false when it says nothing: it is about nobody, the
 // person's own, or the system's.
 func entryOf(c *protocol.Change) (Entry, bool) {
-	if c.Subject == "" || c.Actor.Role == care.System && c.Action != care.OutsideAsks || c.Actor.Role == care.Resident || c.Actor.Role == care.Visitor || c.Actor.ID == "" {
+	listed := 0
+	if c.Subject == "" && c.Outcome == protocol.Seen {
+		listed = int(c.Count)
+	}
+	aboutNobody := c.Subject == "" && listed == 0 && !isExport(c.Action)
+	bySystem := c.Actor.Role == care.System && c.Action != care.OutsideAsks
+	if aboutNobody || bySystem || c.Actor.Role == care.Resident || c.Actor.Role == care.Visitor || c.Actor.ID == "" {
 		return Entry{}, false
 	}
 	how := map[protocol.Outcome]string{protocol.Done: "done", protocol.Seen: "seen", protocol.Refused: "refused"}[c.Outcome]
 	at := c.HLC.Time()
-	return Entry{c.Actor.ID, c.Actor.Role, c.Site, c.Action, how, c.Purpose, 1, at, at}, true
+	return Entry{c.Actor.ID, c.Actor.Role, c.Site, c.Action, how, c.Purpose, 1, at, at, listed}, true
 }
+
+// opensRecords reports a read that the alert rules judge. A list on the screen is none: a home page stays open all night.
+func (e *Entry) opensRecords() bool { return e.How == "seen" && (e.Listed == 0 || isExport(e.Action)) }
 
 // add counts an entry with those of its sort.
 func (d *Day) add(e Entry) {
 	for i := range d.Entries {
 		was := &d.Entries[i]
 		if was.Actor == e.Actor && was.Role == e.Role && was.Site == e.Site && was.Action == e.Action && was.How == e.How && was.Purpose == e.Purpose {
-			was.Times += e.Times
+			was.Times, was.Listed = was.Times+e.Times, max(was.Listed, e.Listed)
 			if e.First.Before(was.First) {
 				was.First = e.First
 			}

@@ -126,7 +126,7 @@ func (d *Day) findings(r protocol.Reader, known bulkAlerts) (out []Raised, err e
 	}
 	for i := range d.Entries {
 		e := &d.Entries[i]
-		if e.How != "seen" {
+		if !e.opensRecords() {
 			continue
 		}
 		if watched.On && watched.At.Sub(e.Last) <= time.Hour {
@@ -233,7 +233,7 @@ func looksOf(r protocol.Reader, actor care.ID, from, to time.Time) (out []look, 
 	days, err := care.All(r, DayKind, q)
 	for _, d := range days {
 		for _, e := range d.Value.Entries {
-			if e.Actor == actor && e.How == "seen" && e.Last.Before(to) {
+			if e.Actor == actor && e.opensRecords() && e.Last.Before(to) {
 				out = append(out, look{d.Value.Person, e.Last})
 			}
 		}

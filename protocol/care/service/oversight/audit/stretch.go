@@ -1,6 +1,8 @@
 package audit
 
 import (
+	"cmp"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
@@ -46,22 +48,19 @@ func (s *stretch) take(at protocol.Cursor, c *protocol.Change) {
 	if large(c) {
 		s.large = append(s.large, Raised{Export, c.Actor.ID, int(c.Count), c.HLC.Time()})
 	}
-	if isExport(c.Action) && c.Subject == "" {
-		own := *c // a list is about no one patient, so it is filed under whoever exported it
-		own.Subject, c = c.Actor.ID, &own
-	}
 	e, says := entryOf(c)
 	if !says {
 		return
 	}
-	ref := dayRef(c.Subject, e.First)
+	person := cmp.Or(c.Subject, c.Actor.ID)
+	ref := dayRef(person, e.First)
 	n, there := s.at[ref]
 	if !there {
 		if s.at == nil {
 			s.at = map[protocol.Ref]int{}
 		}
 		n, s.at[ref] = len(s.days), len(s.days)
-		s.days = append(s.days, Day{Person: c.Subject, On: care.StartOfDay(e.First)})
+		s.days = append(s.days, Day{Person: person, On: care.StartOfDay(e.First)})
 	}
 	s.days[n].add(e)
 }

@@ -156,6 +156,10 @@ func (t titles) staff() care.View {
 func (t titles) rows(r protocol.Reader, d *Day, wanted func(*Entry) bool, whom string) DayRows {
 	out := DayRows{More: d.More, Table: screen.Table{Caption: d.On.In(care.Zone).Format("2006-01-02") + " " + whom,
 		Columns: []screen.Column{{Label: "时间"}, {Label: "操作人"}, {Label: "操作内容"}, {Label: "结果"}, {Label: "次数", Numeric: true}}}}
+	hasLists := slices.ContainsFunc(d.Entries, func(e Entry) bool { return e.Listed > 0 })
+	if hasLists {
+		out.Table.Columns = append(out.Table.Columns, screen.Column{Label: "单次最多列出（人或条）", Numeric: true})
+	}
 	for i := range d.Entries {
 		e := &d.Entries[i]
 		if !wanted(e) {
@@ -169,8 +173,14 @@ func (t titles) rows(r protocol.Reader, d *Day, wanted func(*Entry) bool, whom s
 		if last := clock(e.Last); last != when {
 			when += "–" + last
 		}
-		out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: when}, {Text: name, Note: care.SiteLabel(r, e.Site), Href: "/audit/staff?actor=" + string(e.Actor)},
-			{Text: t.of(e.Action)}, {Mark: &mark}, {Text: fmt.Sprint(e.Times)}}})
+		cells := []screen.Cell{
+			{Text: when}, {Text: name, Note: care.SiteLabel(r, e.Site), Href: "/audit/staff?actor=" + string(e.Actor)},
+			{Text: t.of(e.Action)}, {Mark: &mark}, {Text: fmt.Sprint(e.Times)},
+		}
+		if hasLists {
+			cells = append(cells, screen.Cell{Text: fmt.Sprint(e.Listed)})
+		}
+		out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: cells})
 	}
 	return out
 }

@@ -50,6 +50,30 @@ func TestAnExportIsNamedAndCounted(t *testing.T) {
 	}
 }
 
+func TestListsAreShownWithTheirCountAndRaiseNoAlert(t *testing.T) {
+	s := newScene(t)
+	s.At(time.Date(2027, 3, 5, 23, 30, 0, 0, care.Zone))
+	list := func(who care.Actor, count uint32) {
+		order := protocol.Order{Actor: who, Action: "notes.read", Purpose: care.ForCare, Count: count, Lane: protocol.Administrative}
+		if _, err := s.county.Model.Note(t.Context(), order, protocol.Seen, ""); err != nil {
+			t.Fatal(err)
+		}
+	}
+	list(office, 7)
+	list(office, 0)
+	s.keep()
+	list(office, 3)
+	list(doctor, 20)
+	s.keep()
+	page := caretest.Show[DaysPage](s.county, auditor, "audit.staff", staffInput{Actor: office.ID})
+	if got := texts(page); !strings.HasSuffix(got, "备注  2 7") || len(page.Days) != 1 {
+		t.Errorf("two lists of 7 and 3 are shown as %q", got)
+	}
+	if got := s.raised(); len(got) != 0 {
+		t.Errorf("lists at night raise %v", got)
+	}
+}
+
 func TestReviewedAlertsAreSearched(t *testing.T) {
 	s := newScene(t)
 	for range 3 {
