@@ -97,7 +97,18 @@ type libraryCache struct {
 	library *library
 }
 
+// load gives the library for one request, whose steps ask the index the same question several times.
 func (c *libraryCache) load(r protocol.Reader) (*library, error) {
+	shared, err := c.shared(r)
+	if err != nil {
+		return nil, err
+	}
+	own := *shared
+	own.index = sync.OnceValue(func() *knowledge.Index { return shared.index().Remembering() })
+	return &own, nil
+}
+
+func (c *libraryCache) shared(r protocol.Reader) (*library, error) {
 	var rev protocol.Rev
 	edition, rec, err := care.Read(r, EditionKind, editionID)
 	if err == nil {

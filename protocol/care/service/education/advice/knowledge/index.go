@@ -1,7 +1,9 @@
 package knowledge
 
 import (
+	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"sync"
 	"unicode/utf8"
@@ -100,6 +102,32 @@ type Index struct {
 	questions int // that the articles list
 	wordings  int // of those questions
 	byWording map[string][]*Question
+
+	// See Remembering.
+	ranked, matched memo[scored]
+	subjects        memo[float64]
+}
+
+// memo has results by their query. A nil one remembers nothing.
+type memo[T any] map[string][]T
+
+// Remembering gives an index that answers each query once. It is for one request, and not safe for concurrent use.
+func (x *Index) Remembering() *Index {
+	own := *x
+	own.ranked, own.matched, own.subjects = memo[scored]{}, memo[scored]{}, memo[float64]{}
+	return &own
+}
+
+// once returns a list that the caller may change. compute must not depend on the query's group.
+func (m memo[T]) once(q Query, compute func(Query) []T) []T {
+	if m == nil {
+		return compute(q)
+	}
+	key := fmt.Sprintf("%q%q%q", q.Text, q.Earlier, q.Traits)
+	if _, known := m[key]; !known {
+		m[key] = compute(q)
+	}
+	return slices.Clone(m[key])
 }
 
 // NewIndex indexes up to 65,536 articles.

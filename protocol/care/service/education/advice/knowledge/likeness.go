@@ -37,7 +37,7 @@ type listedQuestion struct {
 }
 
 // names reports whether a wording names a medicine of which the predicate holds.
-func (q listedQuestion) names(is func(medication.Name) bool) bool {
+func (q *listedQuestion) names(is func(medication.Name) bool) bool {
 	return slices.ContainsFunc(q.wordings, func(w wording) bool { return slices.ContainsFunc(w.medicines, is) })
 }
 
@@ -125,7 +125,7 @@ func isAspect(term string) bool { return term[0] == '#' }
 func medicineTerm(name medication.Name) string { return "@" + name.Key }
 
 // ownMedicine is 1 for the only listed question that names a medicine that was asked about, and less for one of several.
-func (x *Index) ownMedicine(a *asked, q listedQuestion) (share float64) {
+func (x *Index) ownMedicine(a *asked, q *listedQuestion) (share float64) {
 	for _, name := range a.medicines {
 		if q.names(func(listed medication.Name) bool { return listed.Key == name.Key }) {
 			share = max(share, 1/math.Sqrt(float64(x.term(medicineTerm(name)).questions)))
@@ -135,7 +135,7 @@ func (x *Index) ownMedicine(a *asked, q listedQuestion) (share float64) {
 }
 
 // aboutOtherMedicines reports a listed question that is shown with a medicine's name, and has none that was asked about.
-func (a *asked) aboutOtherMedicines(q listedQuestion) bool {
+func (a *asked) aboutOtherMedicines(q *listedQuestion) bool {
 	bothName := len(a.medicines) > 0 && len(q.wordings[0].medicines) > 0
 	return bothName && !q.names(func(listed medication.Name) bool { return a.share(listed) != 0 })
 }

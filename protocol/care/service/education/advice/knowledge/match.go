@@ -50,22 +50,22 @@ func withoutFillers(text string) string {
 // Matches gives the listed questions that clearly answer a question, best first and for any group. A high score is not
 // enough: the listed question and its answer must speak of all that was asked, and take nothing else for granted.
 func (x *Index) Matches(q Query) (out []*Question) {
-	ranked := x.rank(q)
-	slices.SortStableFunc(ranked, func(a, b scored) int { return byScore(b, a) })
-	asked := x.readContent(q)
-	var answering []scored
-	for _, s := range ranked[:min(len(ranked), maxCandidates)] {
-		if s.score < minMatch {
-			break
-		}
-		if gain, ok := asked.answeredBy(s.Question); ok {
-			answering = append(answering, scored{s.Question, s.score + gain})
-		}
-	}
-	slices.SortStableFunc(answering, func(a, b scored) int { return byScore(b, a) })
-	for _, s := range answering {
+	for _, s := range x.matched.once(q, x.answering) {
 		out = append(out, s.Question)
 	}
+	return out
+}
+
+func (x *Index) answering(q Query) (out []scored) {
+	ranked := slices.DeleteFunc(x.ranked.once(q, x.rank), func(s scored) bool { return s.score < minMatch })
+	slices.SortStableFunc(ranked, func(a, b scored) int { return byScore(b, a) })
+	asked := x.readContent(q)
+	for _, s := range ranked[:min(len(ranked), maxCandidates)] {
+		if gain, ok := asked.answeredBy(s.listedQuestion); ok {
+			out = append(out, scored{s.listedQuestion, s.score + gain})
+		}
+	}
+	slices.SortStableFunc(out, func(a, b scored) int { return byScore(b, a) })
 	return out
 }
 
@@ -111,9 +111,12 @@ func withoutNames(text string, medicines []medication.Name) string {
 }
 
 // answeredBy reports whether a listed question speaks of all that was asked, and what its score gains.
-func (c *content) answeredBy(q *Question) (gain float64, ok bool) {
+func (c *content) answeredBy(q *listedQuestion) (gain float64, ok bool) {
 	wordings := clinical.FoldText(strings.Join(q.Wordings, "。"))
-	named := medication.Named(wordings + "。" + q.Answer)
+	var named []medication.Name
+	for i := range q.wordings {
+		named = append(named, q.wordings[i].medicines...)
+	}
 	if wordings = canonical(withoutNames(wordings, named)); q.Article.Fits(triage.Child) {
 		wordings += "。孩子"
 	}
@@ -131,16 +134,17 @@ func (c *content) answeredBy(q *Question) (gain float64, ok bool) {
 	if slices.ContainsFunc(c.aspects, isStrict) && !c.sharesAspect(wordings+"。"+answer) {
 		return 0, false
 	}
-	if !c.hasOnly(named) {
-		inGeneral := q.Article.Category == Medicines && len(medication.Named(q.Text())) == 0 && medication.Mentioned(q.Text())
+	// Finding the names in an answer costs more than all the rest.
+	if !c.hasOnly(named) && !c.hasOnly(append(named, medication.Named(q.Answer)...)) {
+		inGeneral := q.Article.Category == Medicines && q.wordings[0].general
 		if !inGeneral || slices.ContainsFunc(c.medicines, isInsulin) {
 			return 0, false
 		}
 		gain += unnamedGain
 	}
 	best := 0.0
-	for _, wording := range q.Wordings {
-		best = max(best, c.closeness(wording))
+	for i, wording := range q.Wordings {
+		best = max(best, c.closeness(wording, q.wordings[i].medicines))
 	}
 	return gain + best, best > 0
 }
@@ -196,9 +200,8 @@ func (c *content) hasOnly(named []medication.Name) bool {
 
 // closeness is the share of a wording that the question has, with the gain for its medicines. It is zero if the wording
 // takes something for granted that the question lacks.
-func (c *content) closeness(wording string) float64 {
+func (c *content) closeness(wording string, named []medication.Name) float64 {
 	wording = clinical.FoldText(wording)
-	named := medication.Named(wording)
 	asked := slices.DeleteFunc(slices.Clone(named), func(n medication.Name) bool {
 		return !slices.ContainsFunc(c.medicines, n.Includes)
 	})

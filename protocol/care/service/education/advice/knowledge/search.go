@@ -37,7 +37,7 @@ type Query struct {
 }
 
 type scored struct {
-	*Question
+	*listedQuestion
 	score float64
 }
 
@@ -45,7 +45,7 @@ func byScore(a, b scored) int { return cmp.Compare(a.score, b.score) }
 
 // Offers gives the listed questions that a resident most likely means, from articles written for the group.
 func (x *Index) Offers(q Query, limit int) (out []*Question) {
-	ranked := x.rank(q)
+	ranked := x.ranked.once(q, x.rank)
 	if len(ranked) == 0 {
 		return nil
 	}
@@ -65,10 +65,11 @@ func (x *Index) Offers(q Query, limit int) (out []*Question) {
 	return out
 }
 
-// rank scores the listed questions, in the order of the articles.
-func (x *Index) rank(q Query) []scored {
+// rank scores the listed questions that reach minOffer, in the order of the articles.
+func (x *Index) rank(q Query) (out []scored) {
 	c := x.interpret(q.Text)
-	priors, asked := x.priors(c, q.Traits), x.readAsked(q, c)
+	priors := x.subjects.once(Query{Text: q.Text, Traits: q.Traits}, func(Query) []float64 { return x.priors(c, q.Traits) })
+	asked := x.readAsked(q, c)
 	for i := range priors {
 		switch {
 		case len(asked.medicines) == 0:
@@ -83,21 +84,20 @@ func (x *Index) rank(q Query) []scored {
 			priors[i] += earlierShare * earlier
 		}
 	}
-	out, answers := make([]scored, 0, x.questions), x.answerShares(asked)
+	answers := x.answerShares(asked)
 	for i := range x.docs {
 		d := &x.docs[i]
-		if c.denies(d) {
-			continue
-		}
-		boost := audienceBoost(d.Article, q.Traits)
-		for n, listed := range d.questions {
+		boost, before := audienceBoost(d.Article, q.Traits), len(out)
+		least := minOffer/boost - generalGain
+		for n := range d.questions {
+			listed := &d.questions[n]
 			if asked.aboutOtherMedicines(listed) {
 				continue
 			}
 			best, evidence := 0.0, priors[i]+answerGain*answers[listed.number]+medicineGain*x.ownMedicine(asked, listed)
 			for j := range listed.wordings {
 				w := &listed.wordings[j]
-				if unfitted := asked.likeness(w) + evidence; unfitted > best { // a fit only lowers it
+				if unfitted := asked.likeness(w) + evidence; unfitted > max(best, least) { // a fit only lowers it
 					best = max(best, unfitted*asked.medicineFit(w)*asked.aspectFit(w))
 				}
 			}
@@ -107,7 +107,12 @@ func (x *Index) rank(q Query) []scored {
 			case !named && d.Category != Medicines:
 				best *= otherSubject
 			}
-			out = append(out, scored{listed.Question, best * boost})
+			if best*boost >= minOffer {
+				out = append(out, scored{listed, best * boost})
+			}
+		}
+		if len(out) > before && c.denies(d) {
+			out = out[:before]
 		}
 	}
 	return out
@@ -116,7 +121,8 @@ func (x *Index) rank(q Query) []scored {
 // Subject is the article that a question is most likely about, whatever it asks and whomever the article is for, or nil.
 func (x *Index) Subject(question string, traits []string) (likeliest *Article) {
 	best := 0.0
-	for i, prior := range x.priors(x.interpret(question), traits) {
+	priors := func(Query) []float64 { return x.priors(x.interpret(question), traits) }
+	for i, prior := range x.subjects.once(Query{Text: question, Traits: traits}, priors) {
 		if prior *= audienceBoost(x.docs[i].Article, traits); prior > best {
 			best, likeliest = prior, x.docs[i].Article
 		}
