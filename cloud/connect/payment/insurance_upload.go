@@ -210,22 +210,43 @@ func (u *uploader) choosePayment(r protocol.Reader, s *billing.Sale) (ready bool
 		u.upload.Payment = sold.Payment
 		return sold.Done || sold.Number == "", err
 	}
-	v, err := u.books.Invoice(r, s.Order)
+	paid, err := u.settlementOf(r, s.Order)
 	if err != nil {
 		return false, err
 	}
-	underWay := v.AwaitsInsurance()
-	u.upload.Payment = ""
-	for _, p := range v.Payments {
-		if p.Method != billing.PayInsurance {
-			continue
+	u.upload.Payment = paid.payment
+	return !paid.underWay && (!paid.unpaid || r.Now().Sub(s.At) > unpaidWait), nil
+}
+
+// orderSettlement is how far the insurer has settled an order.
+type orderSettlement struct {
+	payment  care.ID
+	underWay bool
+	unpaid   bool // the patient may still choose insurance
+}
+
+type settlementKey care.ID
+
+// settlementOf prices an order again only after one of its records has changed, since a waiting upload asks at every poll.
+func (c *channel) settlementOf(r protocol.Reader, order care.ID) (orderSettlement, error) {
+	size := func(orderSettlement) int { return 0 }
+	return care.Derived(r, settlementKey(order), size, func(r protocol.Reader) (orderSettlement, error) {
+		v, err := c.books.Invoice(r, order)
+		if err != nil {
+			return orderSettlement{}, err
 		}
-		underWay = underWay || p.Active
-		if v.Insured && p.State == billing.PaymentPaid { // a cancelled settlement's payment stays paid
-			u.upload.Payment = p.Number
+		s := orderSettlement{underWay: v.AwaitsInsurance(), unpaid: !v.Insured && v.Payable()}
+		for _, p := range v.Payments {
+			if p.Method != billing.PayInsurance {
+				continue
+			}
+			s.underWay = s.underWay || p.Active
+			if v.Insured && p.State == billing.PaymentPaid { // a cancelled settlement's payment stays paid
+				s.payment = p.Number
+			}
 		}
-	}
-	return !underWay && (v.Insured || !v.Payable() || r.Now().Sub(s.At) > unpaidWait), nil
+		return s, nil
+	})
 }
 
 func (u *uploader) commonFields(r protocol.Reader, s *billing.Sale) (out nhsa.Sale, err error) {

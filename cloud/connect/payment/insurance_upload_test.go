@@ -4,6 +4,9 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	service "xiangyi/protocol/care/service/visits/payment"
 )
@@ -47,5 +50,33 @@ func TestUploadUnderAReversedSettlementGoesToFinance(t *testing.T) {
 	c.run()
 	if got := c.difference(service.UploadOutdated).Value.Order; got != c.bill().ID {
 		t.Errorf("the difference is about %q", got)
+	}
+}
+
+func TestAWaitingUploadPricesItsOrderOnlyAfterAChange(t *testing.T) {
+	c := newClinic(t)
+	engine, err := care.NewEngine(c.county.Model, care.InCounty, nil, testRoster()) // the county's own verifies each reuse
+	must(t, err)
+	priced := 0
+	c.uploads.Engine = engine
+	for i, b := range c.uploads.books {
+		c.uploads.books[i].Charge = func(r protocol.Reader, id care.ID) (billing.Charge, error) {
+			priced++
+			return b.Charge(r, id)
+		}
+	}
+	c.sell(c.sale)
+	c.run()
+	if uploaded := len(c.Books().Sales); priced != 1 || uploaded != 0 {
+		t.Errorf("in eight polls, an unpaid sale was priced %d times, and %d parts were uploaded", priced, uploaded)
+	}
+	c.confirm(c.estimate())
+	if len(c.Books().Sales) == 0 {
+		t.Error("nothing was uploaded after the settlement")
+	}
+	for number, s := range c.Books().Sales {
+		if s.Settlement == "" {
+			t.Errorf("%s names no settlement", number)
+		}
 	}
 }
