@@ -32,6 +32,15 @@ type onDate struct {
 // Now implements protocol.Reader.
 func (r onDate) Now() time.Time { return r.now }
 
+// readerAt judges a use at its own time. One of the last minute keeps r, which reuses the patient's summary: an onDate
+// reads the whole history again.
+func readerAt(r protocol.Reader, used time.Time) protocol.Reader {
+	if !sides.Late(r, used) && care.StartOfDay(used).Equal(care.Midnight(r)) {
+		return r
+	}
+	return onDate{r, used}
+}
+
 // exposures checks each supply that was recorded since a time, or else its latest dose since then.
 func (k checker) exposures(r protocol.Reader, roster []care.Service, person care.ID, since protocol.HLC) (out []exposure, _ error) {
 	if since == 0 || k.judge == nil {
@@ -59,7 +68,7 @@ func (k checker) exposures(r protocol.Reader, roster []care.Service, person care
 		if x == nil {
 			continue
 		}
-		p, err := k.patient(onDate{r, x.sides[0].At}, roster, person)
+		p, err := k.patient(readerAt(r, x.sides[0].At), roster, person)
 		if err != nil {
 			return nil, err
 		}
