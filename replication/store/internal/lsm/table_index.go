@@ -32,6 +32,15 @@ type entryRef struct {
 	keyAt  uint32 // in the index. FlatBuffers puts the key's length into the four bytes before it
 	offset uint32 // of the block
 	sum    uint32 // of the key
+	head   uint32 // see keyHead
+}
+
+// keyHead is the first bytes of a versioned key, in the keys' order. Index rows begin with a hash, so among them it decides
+// nearly every step of a search without decrypting a key.
+func keyHead(key []byte) uint32 {
+	var head [4]byte
+	copy(head[:], y.ParseKey(key))
+	return binary.BigEndian.Uint32(head[:])
 }
 
 const (
@@ -54,7 +63,7 @@ func newMappedIndex(t *table.Table, cipher fileCipher) (*mappedIndex, error) {
 	for i := range x.entries {
 		at := blockAt(verified, i)
 		key := at.KeyBytes()
-		x.entries[i] = entryRef{uint32(position(key)), at.Offset(), crc32.Checksum(key, y.CastagnoliCrcTable)}
+		x.entries[i] = entryRef{uint32(position(key)), at.Offset(), crc32.Checksum(key, y.CastagnoliCrcTable), keyHead(key)}
 		x.end = at.Offset() + at.Len()
 	}
 	if x.mapped, err = cipher.sealedAt(t.Fd, t.Data, int(x.end), len(plain)); err != nil {
@@ -91,8 +100,11 @@ func (x *mappedIndex) excludes(hash uint32) (excluded, sound bool) {
 
 // find returns the last block that begins at or before a versioned key, or else the first.
 func (x *mappedIndex) find(key []byte) (n int, sound bool) {
-	sound = true
+	sound, head := true, keyHead(key)
 	after := sort.Search(x.blocks(), func(i int) bool {
+		if x.entries[i].head != head {
+			return x.entries[i].head > head
+		}
 		first, ok := x.firstKey(i)
 		sound = sound && ok
 		return ok && y.CompareKeys(first, key) > 0
