@@ -34,6 +34,9 @@ func (e *Engine) reconcileWrites(tx RequestScope, who Actor) error {
 		r := tx
 		if tx.writes.scansCreated = v.tasks != nil; tx.writes.scansCreated {
 			r = tx.withLinks(e.indexes) // a task may be under a linked record
+			if !slices.ContainsFunc(tx.writes.written, func(ref protocol.Ref) bool { return ref.Kind == KindTask }) {
+				writes = exceptOfNewResident(tx.Site(), writes)
+			}
 		}
 		sources, err := v.sourcesOf(r, writes)
 		if err != nil {

@@ -48,7 +48,7 @@ func newTaskRules(types TaskTypes) *taskRules {
 func (rules *taskRules) derivation() Derivation {
 	v := Derivation{
 		Kind:      KindTask,
-		Inputs:    slices.Collect(maps.Keys(rules.readers)),
+		Inputs:    slices.AppendSeq([]protocol.Kind{KindResident}, maps.Keys(rules.readers)), // see exceptOfNewResident
 		Immediate: true,
 		Action:    Action{Name: CloseTaskAction, Title: "办结待办事项", Purpose: ForOperations, Lane: protocol.Clinical},
 		Reconcile: rules.close,
@@ -68,8 +68,21 @@ var closeTasksReaction = Reaction{
 		if e == nil {
 			return nil, errors.New("task rules need a reader from Engine.Linked")
 		}
+		c.Writes = exceptOfNewResident(c.Site, c.Writes)
 		return e.taskCloser.react(r, c)
 	},
+}
+
+// exceptOfNewResident leaves out the records that the county creates together with their resident, as an import does for
+// each row. No earlier task follows them. A station's records can arrive after their tasks.
+func exceptOfNewResident(site protocol.Site, writes []protocol.Write) []protocol.Write {
+	at := slices.IndexFunc(writes, func(w protocol.Write) bool { return w.Ref.Kind == KindResident && len(w.Parents) == 0 })
+	if at < 0 || site != protocol.County {
+		return writes
+	}
+	return slices.DeleteFunc(slices.Clone(writes), func(w protocol.Write) bool {
+		return w.Subject == writes[at].Ref.ID && len(w.Parents) == 0 && w.Ref.Kind != KindTask
+	})
 }
 
 // concerned lists the open tasks whose reason a write may have ended.
