@@ -15,7 +15,7 @@ func inWeChat(r *http.Request) bool { return strings.Contains(r.UserAgent(), "Mi
 
 func (s *Server) browser(r *http.Request, who web.Session) screen.Browser {
 	b := screen.Browser{WeChat: inWeChat(r), WeChatPays: s.paysInWeChat()}
-	if !who.IsVisitor() {
+	if !who.IsVisitor() && !who.App.Framed { // a frame may be on a shared terminal, and gets no sent cookie
 		alias := func(id care.ID) string {
 			key := seal.Derive(s.config.Secret, "phone drafts", []byte(who.Actor.ID), []byte(id))
 			return hex.EncodeToString(key[:8])

@@ -55,7 +55,7 @@ func (s *Server) serveEmbedded(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, paperPath+url.PathEscape(id), http.StatusSeeOther)
 		return
 	}
-	session, noSession := r.Cookie(s.Sessions.Cookie)
+	session, noSession := s.Sessions.CookieOf(r)
 	filter := &interceptor{ResponseWriter: w, inspect: func(status int) bool { return noSession != nil || !isFile(status, w.Header()) }}
 	if s.Host.ServeHTTP(filter, r); !filter.discarded {
 		return

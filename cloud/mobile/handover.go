@@ -2,7 +2,6 @@ package mobile
 
 import (
 	"cmp"
-	"encoding/hex"
 	"net/http"
 	"strings"
 
@@ -10,11 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/people/identity"
-	"xiangyi/protocol/seal"
 )
-
-// AppPath is where a host app posts its signed token, in the form field "token".
-const AppPath = "/identity/app"
 
 // openHandover answers a scanned code. Opening a kiosk's code does not use it up, since scanners fetch links to
 // preview them.
@@ -62,33 +57,9 @@ func (s *Server) claimHandover(w http.ResponseWriter, r *http.Request) error {
 	session, err := identity.ByHandover(r.Context(), s.Engine, &h.Handover, r.PostFormValue(identity.ProofField))
 	switch {
 	case err == nil:
-		s.admit(w, r, session, r.URL.Path)
+		s.admitFrom(w, r, s.hostApp(r, h.App), session, r.URL.Path)
 	case h.App == "":
 		return s.show(w, r, proofForm(r), err)
-	}
-	return err
-}
-
-// fromApp exchanges a host app's token for a one-time link. A browser follows the redirect; an app's server reads
-// Location and opens it in a web view. Either way the resident's identity stays out of URLs.
-func (s *Server) fromApp(w http.ResponseWriter, r *http.Request) error {
-	claims, err := s.config.Apps.Verify(r.PostFormValue("token"), s.config.Address, s.Now())
-	if err != nil {
-		s.Log.Warn("host app token refused", "err", err)
-		return protocol.Refuse("assurance", "没能从这个应用登录。请回到应用再试，或换一种方式登录").Offer(signInPath)
-	}
-	key := seal.Derive(s.config.Secret, "host app hand-over", []byte(claims.Issuer), []byte(claims.ID))
-	token := hex.EncodeToString(key[:])
-	err = identity.HandOverFromApp(r.Context(), s.Engine, identity.AppIdentity{
-		App:      claims.Issuer,
-		Token:    token,
-		Name:     claims.Name,
-		Type:     cmp.Or(claims.IDType, care.DocumentCard),
-		Document: claims.IDNumber,
-		Path:     claims.Path,
-	})
-	if err == nil {
-		http.Redirect(w, r, s.config.Address+identity.HandoverLinkPath+token, http.StatusSeeOther)
 	}
 	return err
 }

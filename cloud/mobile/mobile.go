@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"strings"
 
+	"xiangyi/cloud/channel"
 	"xiangyi/cloud/mobile/hostapp"
 	"xiangyi/cloud/mobile/wechat"
 	"xiangyi/protocol"
@@ -30,11 +31,12 @@ var screens embed.FS
 
 // Options are what an operator configures.
 type Options struct {
-	Address string           // the public origin: "https://m.county.example"
-	Proxies callers.Machines // reverse proxies whose X-Forwarded-For is believed, beside this machine
-	Rate    int              // requests a second for one resident or one visitor's address; 0: DefaultRate
-	WeChat  *wechat.Client   // nil: no WeChat sign-in
-	Apps    hostapp.Keys     // host apps that may hand their users over
+	Address    string                       // the public origin: "https://m.county.example"
+	Proxies    callers.Machines             // reverse proxies whose X-Forwarded-For is believed, beside this machine
+	Rate       int                          // requests a second for one resident or one visitor's address; 0: DefaultRate
+	WeChat     *wechat.Client               // nil: no WeChat sign-in
+	Apps       hostapp.Keys                 // host apps that may hand their users over
+	Embeddings map[string]hostapp.Embedding // by issuer
 
 	Dictation *dictation.Client // nil: no dictation
 }
@@ -61,6 +63,7 @@ type Server struct {
 	pages  *phone.Pages
 	door   *door.Door
 	limits *limits
+	api    *channel.API
 }
 
 const signInPath = "/identity/signin"
@@ -69,6 +72,11 @@ const signInPath = "/identity/signin"
 func New(c Config) (*Server, error) {
 	s := &Server{config: c, pages: phone.Select(c.Web.Roster), limits: newLimits(c.Rate)}
 	themes := []screen.Theme{c.Theme}
+	for _, app := range c.Embeddings {
+		if app.Theme != nil {
+			themes = append(themes, *app.Theme)
+		}
+	}
 	look, err := web.LoadLook(append(serviceregistry.Screens(c.Web.Roster), screens), themes, nil)
 	if err != nil {
 		return nil, err
@@ -80,8 +88,11 @@ func New(c Config) (*Server, error) {
 	}
 	w.Channel, w.Terminal, w.SignIn, w.Frame = care.Phone, care.PhoneTerminal, signInPath, s.frame
 	w.Roster, w.Screens, w.Words = s.pages.Roster, look.Screens, look.Words
-	w.Sessions = &web.Sessions{Cookie: "xiangyi-phone", Key: seal.Derive(c.Secret, "sessions", []byte("phone")),
+	w.Sessions = &web.Sessions{Cookie: "xiangyi-phone", FrameCookie: "xiangyi-frame",
+		Key:  seal.Derive(c.Secret, "sessions", []byte("phone")),
 		Rand: w.Rand, Now: w.Now, Secure: strings.HasPrefix(c.Address, "https:")}
+	w.FrameEntry = identity.HandoverLinkPath
+	w.FrameOrigins = func(issuer string) []string { return c.Embeddings[issuer].Origins }
 	if w.Static, err = compressed(screen.Static(themes, nil), look.Static); err != nil {
 		return nil, err
 	}
@@ -90,6 +101,7 @@ func New(c Config) (*Server, error) {
 	}
 	s.door = &door.Door{Host: s.Host}
 	s.door.ShareSignOuts()
+	s.api = channel.New(channel.Config{Host: s.Host, Secret: c.Secret, Check: c.Check, SignIn: s.signInFromApp})
 	s.mount()
 	return s, nil
 }
@@ -140,6 +152,10 @@ func (s *Server) route(pattern string, handle func(http.ResponseWriter, *http.Re
 // ServeHTTP implements http.Handler.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	r = fromClient(r, s.config.Proxies)
+	if strings.HasPrefix(r.URL.Path, channel.Prefix) {
+		s.serveAPI(w, r)
+		return
+	}
 	release, ok := s.limits.admit(w, r, s.Sessions.Of(r), s.Now())
 	if !ok {
 		s.Overloaded(w, r)
@@ -169,7 +185,20 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
+func (s *Server) serveAPI(w http.ResponseWriter, r *http.Request) {
+	release, ok := s.limits.admit(w, r, s.api.Caller(r), s.Now())
+	if !ok {
+		s.api.Overloaded(w, r)
+		return
+	}
+	defer release()
+	s.api.ServeHTTP(w, r)
+}
+
 func (s *Server) frame(r *http.Request, who web.Session, c *screen.Chrome) {
 	c.Place, c.Theme, c.Freshness = s.config.Place, s.config.Theme, s.config.Fresh(r)
+	if theme := s.config.Embeddings[who.App.Issuer].Theme; theme != nil {
+		c.Theme = *theme
+	}
 	c.IdleLogout, c.Mode.Reach, c.Browser = false, false, s.browser(r, who)
 }

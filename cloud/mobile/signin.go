@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/host/web"
 )
 
 const (
@@ -197,15 +198,19 @@ func (s *Server) switchTo(w http.ResponseWriter, r *http.Request, ward care.ID, 
 	// The phone stays in the same hands, and switching is no new proof of whose they are.
 	session.Elder, session.Policy = who.Elder, identity.PhonePolicy
 	session.Policy.Lifetime = who.Most - s.Now().Sub(who.Since)
-	s.door.Switch(w, r, session, back)
+	s.door.From(who.App).Switch(w, r, session, back)
 	return nil
 }
 
 func (s *Server) admit(w http.ResponseWriter, r *http.Request, session identity.Session, back string) {
+	s.admitFrom(w, r, web.HostApp{}, session, back)
+}
+
+func (s *Server) admitFrom(w http.ResponseWriter, r *http.Request, app web.HostApp, session identity.Session, back string) {
 	s.setAttemptCookie(w, "", -1)
 	session.Policy = identity.PhonePolicy
 	if session.Actor.Method == identity.MethodHandover {
 		session.Policy.Lifetime = identity.HandoverLifetime
 	}
-	s.door.Admit(w, r, session, back)
+	s.door.From(app).Admit(w, r, session, back)
 }

@@ -16,6 +16,7 @@ import (
 	"xiangyi/cloud/mobile/wechat"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/callers"
 	"xiangyi/protocol/host/dictation"
 	"xiangyi/protocol/host/keystore"
@@ -29,11 +30,16 @@ type phoneChannel struct {
 	Proxies callers.Machines `json:"proxies"`
 	Rate    int              `json:"rate"`
 	WeChat  weChatAccount    `json:"wechat"`
-	Apps    []struct {
-		Issuer string `json:"issuer"`
-		Key    string `json:"key" is:"file"`
-	} `json:"apps"`
+	Apps    []hostApp        `json:"apps"`
+
 	Dictation dictation.Config `json:"dictation"`
+}
+
+type hostApp struct {
+	Issuer  string   `json:"issuer"`
+	Key     string   `json:"key" is:"file"`
+	Origins []string `json:"origins"`
+	Theme   string   `json:"theme"`
 }
 
 type weChatAccount struct {
@@ -75,20 +81,11 @@ func (p *phoneChannel) config(key *keystore.Key) (c cluster.PhoneConfig, err err
 			return c, fmt.Errorf("tls: %w", err)
 		}
 	}
-	c.Apps = hostapp.Keys{}
+	c.Apps, c.Embeddings = hostapp.Keys{}, map[string]hostapp.Embedding{}
 	for i, app := range p.Apps {
-		if app.Issuer == "" {
-			return c, fmt.Errorf("apps[%d].issuer: missing", i)
+		if err := app.addTo(&c); err != nil {
+			return c, fmt.Errorf("apps[%d].%w", i, err)
 		}
-		text, err := os.ReadFile(app.Key)
-		if err != nil {
-			return c, fmt.Errorf("apps[%d].key: %w", i, err)
-		}
-		public, err := hostapp.ParseKey(text)
-		if err != nil {
-			return c, fmt.Errorf("apps[%d].key: %w", i, err)
-		}
-		c.Apps[app.Issuer] = append(c.Apps[app.Issuer], public)
 	}
 	if c.Dictation, err = dictation.New(p.Dictation); err != nil {
 		return c, err
@@ -104,6 +101,37 @@ func (p *phoneChannel) config(key *keystore.Key) (c cluster.PhoneConfig, err err
 	}
 	c.WeChat, err = p.WeChat.client()
 	return c, err
+}
+
+// addTo adds an entry's key and origins to those of its issuer, which has two entries while it rotates its key.
+func (a hostApp) addTo(c *cluster.PhoneConfig) error {
+	if a.Issuer == "" {
+		return errors.New("issuer: missing")
+	}
+	text, err := os.ReadFile(a.Key)
+	if err != nil {
+		return fmt.Errorf("key: %w", err)
+	}
+	public, err := hostapp.ParseKey(text)
+	if err != nil {
+		return fmt.Errorf("key: %w", err)
+	}
+	for _, origin := range a.Origins {
+		if err := secureOrigin(origin); err != nil {
+			return fmt.Errorf("origins: %w", err)
+		}
+	}
+	embedding := c.Embeddings[a.Issuer]
+	embedding.Origins = append(embedding.Origins, a.Origins...)
+	if a.Theme != "" {
+		theme := screen.ThemeNamed(a.Theme)
+		if theme.Name != a.Theme {
+			return fmt.Errorf("theme: %q is not one of the shipped themes, such as %q", a.Theme, theme.Name)
+		}
+		embedding.Theme = &theme
+	}
+	c.Apps[a.Issuer], c.Embeddings[a.Issuer] = append(c.Apps[a.Issuer], public), embedding
+	return nil
 }
 
 func (w weChatAccount) client() (*wechat.Client, error) {
@@ -132,7 +160,8 @@ func (w weChatAccount) client() (*wechat.Client, error) {
 // secureOrigin accepts an HTTPS origin, or plain HTTP on this machine.
 func secureOrigin(origin string) error {
 	u, err := url.Parse(origin)
-	if err == nil && u.Host != "" && origin == u.Scheme+"://"+u.Host {
+	plain := !strings.ContainsAny(origin, "*;,'") // these have a meaning in a Content-Security-Policy
+	if err == nil && plain && u.Host != "" && origin == u.Scheme+"://"+u.Host {
 		local := strings.HasSuffix("."+u.Hostname(), ".localhost") || net.ParseIP(u.Hostname()).IsLoopback()
 		if u.Scheme == "https" || u.Scheme == "http" && local {
 			return nil

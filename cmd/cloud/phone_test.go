@@ -26,8 +26,13 @@ func TestPhoneConfiguration(t *testing.T) {
 	write("app.pem", "\ufeff"+string(pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: der})))
 	write("secret", "\ufeffabc\r\n")
 	const address = `"address": "https://m.example/", `
+	const app = address + `"apps": [{"issuer": "a", "key": "app.pem", `
 	for section, fault := range map[string]string{
-		address + `"apps": [{"issuer": "a", "key": "app.pem"}], "wechat": {"appId": "w", "secret": "secret"}`: "",
+		app + `"origins": ["https://a.example"], "theme": "yuezhizhu"}], "wechat": {"appId": "w", "secret": "secret"}`: "",
+
+		app + `"origins": ["https://*.example"]}]`: "apps[0].origins",
+		app + `"origins": ["http://a.example"]}]`:  "apps[0].origins",
+		app + `"theme": "bank"}]`:                  "apps[0].theme",
 
 		`"listen": "127.0.0.1:0"`:                              "address",
 		`"address": "http://m.example"`:                        "address",
@@ -48,7 +53,10 @@ func TestPhoneConfiguration(t *testing.T) {
 			t.Errorf("%s: got %v, want a fault in %s", section, err, fault)
 		}
 		if fault == "" && (err != nil || c.WeChat.Secret != "abc" || !public.Equal(c.Apps["a"][0])) {
-			t.Errorf("%s: %v", section, err)
+			t.Fatalf("%s: %v", section, err)
+		}
+		if e := c.Embeddings["a"]; fault == "" && (e.Origins[0] != "https://a.example" || e.Theme.Name != "yuezhizhu") {
+			t.Errorf("%s: got origins %v and theme %s", section, e.Origins, e.Theme.Name)
 		}
 	}
 }

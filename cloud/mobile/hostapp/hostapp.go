@@ -17,10 +17,18 @@ import (
 
 	"github.com/go-jose/go-jose/v4"
 	"github.com/go-jose/go-jose/v4/jwt"
+
+	"xiangyi/protocol/care/screen"
 )
 
 // Keys holds each trusted app's public keys by its issuer name; an app has two while it rotates them.
 type Keys map[string][]crypto.PublicKey
+
+// Embedding is how an app shows the residents' pages.
+type Embedding struct {
+	Origins []string      // that may frame them
+	Theme   *screen.Theme // nil: the county's
+}
 
 // Claims is the content of a token.
 type Claims struct {

@@ -50,6 +50,10 @@ func TestContractsListEveryRoute(t *testing.T) {
 			"cloud/connect/payment/bridge/*.go", `\.call\(\w+, "?([^",]+)`,
 			"payment-bridge.openapi.yaml", `^  /(\S*):\n    post:`,
 		},
+		"channel routes": {
+			"cloud/channel/*.go", `(?:Path: |"POST "\+Prefix\+)"([^"]+)"`,
+			"channel.openapi.yaml", `^  /api/v1/(\S*):$`,
+		},
 		"MQTT topics": {
 			"edge/intake/schema.json", `"(xiangyi/v1/[^,]+),`,
 			"devices.asyncapi.yaml", `address: (\S+)`,

@@ -18,6 +18,8 @@ import (
 	"xiangyi/cloud/connect/payment"
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/cloud/mobile"
+	"xiangyi/cloud/mobile/hostapp"
+	"xiangyi/cloud/mobile/hostapp/hostapptest"
 	"xiangyi/cloud/mobile/wechat"
 	"xiangyi/cloud/mobile/wechat/wechattest"
 	"xiangyi/cmd/internal/demo"
@@ -56,6 +58,8 @@ type county struct {
 	centre, station *caretest.Site
 	mother, son     resident
 	origin          string
+	app             hostapptest.App
+	appOrigin       string // may frame the pages
 	session         care.ID
 	blobs           *blobs
 }
@@ -92,6 +96,7 @@ func (c *county) serve(services []care.Service) {
 	}
 	phoneMux, payMux := http.NewServeMux(), http.NewServeMux()
 	c.origin = start(phoneMux)
+	c.app, c.appOrigin = hostapptest.New("bank", c.origin, "test"), anotherSite(start(http.HandlerFunc(hostPage)))
 	payOrigin := start(payMux)
 	simulator := paytest.Start(t, payOrigin)
 	app := simulator.Config.WeChat.AppID
@@ -105,8 +110,12 @@ func (c *county) serve(services []care.Service) {
 	})
 	payMux.Handle("/", connector.Handler())
 	channel, err := mobile.New(mobile.Config{
-		Options: mobile.Options{Address: c.origin, Rate: 1000, WeChat: &wechat.Client{AppID: app, Secret: "s", Open: accounts, API: accounts}},
-		Secret:  []byte("test"), Theme: screen.Xiangyi(), Prepay: connector.JSAPI(),
+		Options: mobile.Options{
+			Address: c.origin, Rate: 1000, WeChat: &wechat.Client{AppID: app, Secret: "s", Open: accounts, API: accounts},
+			Apps:       hostapp.Keys{c.app.Issuer: {c.app.PublicKey()}},
+			Embeddings: map[string]hostapp.Embedding{c.app.Issuer: {Origins: []string{c.appOrigin}, Theme: new(screen.Yuezhizhu())}},
+		},
+		Secret: []byte("test"), Theme: screen.Xiangyi(), Prepay: connector.JSAPI(),
 		Fresh: func(*http.Request) screen.Freshness { return screen.Freshness{} },
 		Web: web.Config{Engine: c.centre.Engine, Store: c.centre.Model, Roster: services, Wait: time.Minute,
 			Blobs: c.blobs, Now: c.Now, Rand: rand.Reader, Log: log},

@@ -199,7 +199,9 @@ func (p *Plan) writeNode(dir string, a *authority, n *Node) error {
 	c.Calls.Listen = n.Calls
 	c.Platforms = p.platforms()
 	c.Lectures, c.TV = n.lectureConfig()
-	c.Phone = p.phoneConfig(n, c.Accounts.Secret)
+	if c.Phone, err = p.phoneConfig(a, n, c.Accounts.Secret); err != nil {
+		return err
+	}
 	if p.Among != nil {
 		c.Neighbours = &othersConfig{Name: p.Among.Name, Title: p.Among.Title, Phone: "0000-000000", Listen: n.Others}
 		for _, node := range p.Nodes {

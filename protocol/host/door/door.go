@@ -33,6 +33,15 @@ type Door struct {
 	Password func(ctx context.Context, holder care.ID, password string)
 	// AsksDate reports whether a sign-in must lead to the confirmation of the date. It may be nil.
 	AsksDate func() bool
+
+	app web.HostApp
+}
+
+// From returns a door whose sessions belong to a host app.
+func (d *Door) From(app web.HostApp) *Door {
+	from := *d
+	from.app = app
+	return &from
 }
 
 // Mount adds the addresses.
@@ -138,6 +147,7 @@ func (d *Door) Admit(w http.ResponseWriter, r *http.Request, s identity.Session,
 		back = withBack(identity.DatePath, back)
 	}
 	who := Session(s)
+	who.App = d.app
 	signIn := []string{"/identity/signin", identity.EnterPath, identity.VerifyPath}
 	switch {
 	case s.First && s.Enrolled && care.LacksFactor(s.Actor): // a password alone must not change the password

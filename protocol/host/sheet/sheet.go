@@ -20,6 +20,19 @@ import (
 // code: where anybody can check it.
 func Report(paper *report.Paper, address string) *pdf.Doc { return layOut(paper, address, pdf.A4) }
 
+// ReportFile is the signed PDF of a saved report.
+func ReportFile(h *web.Host, paper *report.Paper, address string) (care.File, error) {
+	return signedFile(h, paper.FileName, Report(paper, address))
+}
+
+func signedFile(h *web.Host, name string, doc *pdf.Doc) (care.File, error) {
+	b, err := doc.Bytes()
+	if err != nil {
+		return care.File{}, err
+	}
+	return care.File{Name: name, Type: "application/pdf", Data: signed(h, b)}, nil
+}
+
 func layOut(paper *parts.Sheet, address string, size pdf.Paper) *pdf.Doc {
 	doc := pdf.New(pdf.Meta{
 		Title: paper.Title, Organisation: paper.Organisation, Number: paper.Number, Footer: paper.Footer, Code: paper.Code,
@@ -85,12 +98,12 @@ func serve[Paper any](h *web.Host, send func(http.ResponseWriter, *http.Request,
 			return
 		}
 		name, doc := lay(paper)
-		b, err := doc.Bytes()
+		file, err := signedFile(h, name, doc)
 		if err != nil {
 			h.Fail(w, r, err)
 			return
 		}
-		send(w, r, care.File{Name: name, Type: "application/pdf", Data: signed(h, b)})
+		send(w, r, file)
 	}))
 }
 

@@ -170,7 +170,7 @@ func (h *Host) act(ctx context.Context, r *http.Request, who Session, name proto
 	if err != nil {
 		return care.Answer{}, err
 	}
-	q := care.Request{Actor: h.Actor(who), Name: name, Input: input, Key: formKey(r.PostForm.Get("key"), name, input)}
+	q := care.Request{Actor: h.Actor(who), Name: name, Input: input, Key: FormKey(r.PostForm.Get("key"), name, input)}
 	edit, err := h.mergeEdit(r, who, name)
 	if err != nil {
 		return care.Answer{}, err
@@ -226,9 +226,9 @@ func (h *Host) Do(ctx context.Context, q care.Request) (care.Answer, error) {
 	}
 }
 
-// formKey is the same for the same button pressed twice, and another one when
+// FormKey is the same for the same button pressed twice, and another one when
 // what was filled in changed.
-func formKey(nonce string, name protocol.ActionName, input []byte) string {
+func FormKey(nonce string, name protocol.ActionName, input []byte) string {
 	if nonce == "" {
 		return ""
 	}

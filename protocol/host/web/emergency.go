@@ -102,7 +102,7 @@ func (h *Host) adviseEmergency(w http.ResponseWriter, r *http.Request, who Sessi
 	refusal, refused := protocol.AsRefusal(err)
 	status := http.StatusServiceUnavailable
 	if refused {
-		status = statusOf(refusal)
+		status = StatusOf(refusal)
 	} else {
 		h.Log.Error("action failed", "action", string(action.Name), "err", err)
 		refusal = h.troubleOf(err)
@@ -148,7 +148,7 @@ func (h *Host) raiseAlarm(r *http.Request, who Session, action *care.Action, d d
 	if d.doubt {
 		name = screening.DoubtAction
 	}
-	q := care.Request{Actor: care.Machine("alarm"), Name: name, Input: input, Key: formKey(nonce, name, input)}
+	q := care.Request{Actor: care.Machine("alarm"), Name: name, Input: input, Key: FormKey(nonce, name, input)}
 	pending := sharesOf(r, who, pendingAlarmsPerPerson, 0, 0)
 	if !h.usages.pendingAlarms.take(1, pending) {
 		return false

@@ -1,6 +1,8 @@
 package web
 
 import (
+	"cmp"
+	"fmt"
 	"net/http"
 	"runtime/debug"
 	"slices"
@@ -13,7 +15,7 @@ import (
 
 // csp is what a page may load and do: nothing but what this host serves.
 const csp = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; " +
-	"media-src 'self'; connect-src 'self'; frame-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'"
+	"media-src 'self'; connect-src 'self'; frame-src 'self'; form-action 'self'; frame-ancestors %s; base-uri 'none'"
 
 // guard sets the headers that every answer carries, refuses posts from other
 // pages, keeps the session alive or clears up after it, and turns a panic into a
@@ -22,7 +24,7 @@ func (h *Host) guard(next http.Handler) http.Handler {
 	cross := http.NewCrossOriginProtection()
 	return cross.Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		head := w.Header()
-		head.Set("Content-Security-Policy", csp)
+		head.Set("Content-Security-Policy", fmt.Sprintf(csp, cmp.Or(h.frameAncestors(r), "'none'")))
 		head.Set("X-Content-Type-Options", "nosniff")
 		head.Set("Referrer-Policy", "same-origin")
 		head.Set("Cache-Control", "no-store")
@@ -34,7 +36,12 @@ func (h *Host) guard(next http.Handler) http.Handler {
 			next.ServeHTTP(w, r)
 			return
 		}
-		if h.Sessions.touch(w, r) {
+		if h.leavesFrame(r) {
+			h.closeFrame(w, r)
+			return
+		}
+		// A frame keeps an ended session's cookie for its next page, which closes it.
+		if over := h.Sessions.touch(w, r); over && !h.inAppFrame(r) {
 			h.Sessions.drop(w)
 			h.forgetLook(w, r)
 			if h.Channel == care.Kiosk {
@@ -44,6 +51,7 @@ func (h *Host) guard(next http.Handler) http.Handler {
 		}
 		h.keepLook(w, r)
 		who := h.Sessions.Of(r)
+		restoreFrameLook(r, who)
 		betweenTurns := r.URL.Path == "/" || r.URL.Path == firstAidPath
 		if h.Channel == care.Kiosk && who.IsVisitor() && betweenTurns {
 			h.turn.Store(h.Sessions.nonce())

@@ -76,6 +76,10 @@ type Config struct {
 	StaffHost *Host
 	// FactorPage is where a portal session is sent that lacks the second factor.
 	FactorPage string
+	// FrameOrigins lists the origins that may frame the sessions of a host app. Nil: no page can be framed.
+	FrameOrigins func(issuer string) []string
+	// FrameEntry is the start of the paths at which a frame signs in.
+	FrameEntry string
 	// Bell is shared by a station's desk and kiosk. Nil: the kiosk sounds no alarm.
 	Bell *StationBell
 

@@ -234,7 +234,7 @@ func (h *Host) Fail(w http.ResponseWriter, r *http.Request, err error) {
 // fail answers a GET that cannot be shown.
 func (h *Host) fail(w http.ResponseWriter, r *http.Request, who Session, err error) {
 	refusal, refused := protocol.AsRefusal(err)
-	badInput := refused && (statusOf(refusal) == http.StatusUnprocessableEntity || refusal.Code == "list-too-long")
+	badInput := refused && (StatusOf(refusal) == http.StatusUnprocessableEntity || refusal.Code == "list-too-long")
 	switch {
 	case refused && who.IsVisitor() && h.SignIn != "" && refusal.Code == "role":
 		http.Redirect(w, r, h.SignIn+"?back="+url.QueryEscape(r.URL.RequestURI()), http.StatusSeeOther)
@@ -296,7 +296,7 @@ func (h *Host) refuse(w http.ResponseWriter, r *http.Request, refusal *protocol.
 		}
 		next += "?ask=1&back=" + url.QueryEscape(back)
 	}
-	h.Answer(w, r, statusOf(refusal), "web/sorry", Sorry{h.say(r, refusal), refusal.Code, next},
+	h.Answer(w, r, StatusOf(refusal), "web/sorry", Sorry{h.say(r, refusal), refusal.Code, next},
 		func(c *screen.Chrome) { c.Title, c.Back, c.Unsaved = title, "/", h.refusedText(r, refusal) })
 }
 
@@ -333,8 +333,8 @@ func (h *Host) trouble(w http.ResponseWriter, r *http.Request, err error) {
 		func(c *screen.Chrome) { c.Title, c.Back, c.Unsaved = "请稍等", "/", h.unsavedText(r) })
 }
 
-// statusOf is the one table from refusals to HTTP.
-func statusOf(r *protocol.Refusal) int {
+// StatusOf is the one table from refusals to HTTP.
+func StatusOf(r *protocol.Refusal) int {
 	switch r.Code {
 	case "role", "out-of-office", "signed-out", "assurance", "not-yours", "no-consent", "no-tie", "not-attending", "bulk":
 		return http.StatusForbidden

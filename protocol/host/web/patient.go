@@ -126,6 +126,6 @@ func (h *Host) doAs(r *http.Request, who Session, name protocol.ActionName, in a
 	if err != nil {
 		return care.Answer{}, err
 	}
-	key := formKey(r.PostFormValue("key"), name, input)
+	key := FormKey(r.PostFormValue("key"), name, input)
 	return h.Do(r.Context(), care.Request{Actor: h.Actor(who), Name: name, Input: input, Key: key})
 }

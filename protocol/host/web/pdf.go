@@ -22,7 +22,7 @@ func (h *Host) ShowPDF(w http.ResponseWriter, r *http.Request, file care.File) {
 		})
 		return
 	}
-	w.Header().Set("Content-Security-Policy", "script-src 'none'; frame-ancestors 'self'")
+	w.Header().Set("Content-Security-Policy", strings.TrimSpace("script-src 'none'; frame-ancestors 'self' "+h.frameAncestors(r)))
 	w.Header().Set("Content-Type", file.Type)
 	w.Header().Set("Content-Disposition", "inline; filename="+file.Name)
 	w.Header().Set("Content-Length", strconv.Itoa(len(file.Data)))

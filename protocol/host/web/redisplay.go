@@ -20,7 +20,7 @@ func (h *Host) again(w http.ResponseWriter, r *http.Request, who Session, refusa
 	}
 	// Sign-in and consent continue on the page that the refusal offers.
 	leadsOn := refusal.Next != "" && (who.IsVisitor() || refusal.Code == "no-consent" || endsSession(refusal))
-	if leadsOn || !h.redisplay(w, r, who, refusal, statusOf(refusal), more...) {
+	if leadsOn || !h.redisplay(w, r, who, refusal, StatusOf(refusal), more...) {
 		h.refuse(w, r, refusal)
 	}
 }

@@ -34,6 +34,7 @@ type Session struct {
 	First First          `json:"first,omitzero"`
 	// Errands is what somebody was asked to see to who acts for a grown person: the first page offers no more.
 	Errands []care.Errand `json:"errands,omitempty"`
+	App     HostApp       `json:"app,omitzero"`
 }
 
 // First is what somebody has to do before anything else, such as choosing a password of their own.
@@ -49,10 +50,12 @@ func (s Session) IsVisitor() bool { return s.Actor.ID == "" }
 // Sessions seals and opens sessions, and remembers which ended early.
 type Sessions struct {
 	Cookie string // name; one for each channel of a host
-	Key    seal.Key
-	Rand   io.Reader
-	Now    func() time.Time
-	Secure bool // behind TLS
+	// FrameCookie names the cookie of sessions inside a host app's frame. Empty: the channel has none.
+	FrameCookie string
+	Key         seal.Key
+	Rand        io.Reader
+	Now         func() time.Time
+	Secure      bool // behind TLS
 
 	shared *sharedSignOuts // nil: no other node accepts these cookies
 
@@ -68,7 +71,30 @@ type Sessions struct {
 // so a cookie planted before sign-in is worth nothing after it.
 func (s *Sessions) Begin(w http.ResponseWriter, who Session) error {
 	who.ID, who.Since, who.Last = s.nonce(), s.begun(), s.Now()
+	if !who.App.Framed {
+		s.dropFrameCookie(w) // it would take precedence
+	}
 	return s.set(w, who)
+}
+
+// Issue begins a session without a browser, and returns the token that its client sends as a bearer token. No request
+// prolongs it.
+func (s *Sessions) Issue(who Session, lifetime time.Duration) (token string, err error) {
+	who.ID, who.Since, who.Most = s.nonce(), s.begun(), lifetime
+	return s.sealed(who)
+}
+
+// Bearer is Of for a token from Issue.
+func (s *Sessions) Bearer(r *http.Request) Session {
+	scheme, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
+	if !strings.EqualFold(scheme, "Bearer") {
+		return Session{}
+	}
+	who, ok := s.open(token)
+	if !ok || s.Now().Sub(who.Since) > who.Most || s.Over(who) {
+		return Session{}
+	}
+	return who
 }
 
 // begun is now, or where the floor is when the clock was set back below it: who
@@ -82,16 +108,28 @@ func (s *Sessions) begun() time.Time {
 	return s.floor
 }
 
-func (s *Sessions) set(w http.ResponseWriter, who Session) error {
+func (s *Sessions) sealed(who Session) (string, error) {
 	raw, err := json.Marshal(who)
 	if err != nil {
-		return fmt.Errorf("session: %w", err)
+		return "", fmt.Errorf("session: %w", err)
 	}
 	sealed, err := seal.Seal(s.Key, s.Rand, raw, []byte(s.Cookie))
 	if err != nil {
-		return fmt.Errorf("session: %w", err)
+		return "", fmt.Errorf("session: %w", err)
 	}
-	http.SetCookie(w, &http.Cookie{Name: s.Cookie, Value: base64.RawURLEncoding.EncodeToString(sealed), Path: "/",
+	return base64.RawURLEncoding.EncodeToString(sealed), nil
+}
+
+func (s *Sessions) set(w http.ResponseWriter, who Session) error {
+	value, err := s.sealed(who)
+	if err != nil {
+		return err
+	}
+	if who.App.Framed {
+		http.SetCookie(w, s.frameCookie(value))
+		return nil
+	}
+	http.SetCookie(w, &http.Cookie{Name: s.Cookie, Value: value, Path: "/",
 		HttpOnly: true, Secure: s.Secure || overTLS(w), SameSite: http.SameSiteLaxMode})
 	return nil
 }
@@ -99,7 +137,7 @@ func (s *Sessions) set(w http.ResponseWriter, who Session) error {
 // Of gives who makes a request: a visitor when there is no session, or it is
 // over, or it cannot be opened.
 func (s *Sessions) Of(r *http.Request) Session {
-	c, err := r.Cookie(s.Cookie)
+	c, err := s.CookieOf(r)
 	if err != nil {
 		return Session{}
 	}
@@ -123,7 +161,7 @@ func idleLimit(r *http.Request, who Session) time.Duration {
 
 // lastHolder is Of, but also names a session that recently timed out: to save its draft, and to clear up after it.
 func (s *Sessions) lastHolder(r *http.Request) Session {
-	if c, err := r.Cookie(s.Cookie); err == nil {
+	if c, err := s.CookieOf(r); err == nil {
 		if who, ok := s.open(c.Value); ok && !s.Over(who) && s.Now().Sub(who.Last) <= who.Most {
 			return who
 		}
@@ -189,7 +227,7 @@ func (s *Sessions) EndBefore(t time.Time) {
 
 // Stale reports whether a request still carries a session that is over.
 func (s *Sessions) Stale(r *http.Request) bool {
-	_, err := r.Cookie(s.Cookie)
+	_, err := s.CookieOf(r)
 	return err == nil && s.Of(r).IsVisitor()
 }
 
@@ -213,6 +251,7 @@ func (s *Sessions) touch(w http.ResponseWriter, r *http.Request) (over bool) {
 
 // drop takes the cookie from the browser.
 func (s *Sessions) drop(w http.ResponseWriter) {
+	s.dropFrameCookie(w)
 	http.SetCookie(w, &http.Cookie{Name: s.Cookie, Path: "/", MaxAge: -1, HttpOnly: true, Secure: s.Secure || overTLS(w), SameSite: http.SameSiteLaxMode})
 }
 

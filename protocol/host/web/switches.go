@@ -16,11 +16,18 @@ import (
 func (h *Host) look(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
 	mode, lang := lookOf(r)
-	if who := h.Sessions.Of(r); who.Elder && !hasLook(r) {
+	who := h.Sessions.Of(r)
+	if who.Elder && !hasLook(r) {
 		mode.Elder = true
 	}
 	mode, lang = screen.Switch(mode, lang, r.PostFormValue)
-	h.setLook(w, url.QueryEscape(string(lang)+" "+mode.Classes()))
+	value := url.QueryEscape(string(lang) + " " + mode.Classes())
+	if who.App.Framed {
+		who.App.Look, who.Last = value, h.Now()
+		_ = h.Sessions.set(w, who) // the previous look then stays
+	} else {
+		h.setLook(w, value)
+	}
 	http.Redirect(w, r, screen.SafeBack(cmp.Or(r.PostFormValue(screen.FieldBack), r.PostFormValue(fromField))), http.StatusSeeOther)
 }
 

@@ -28,6 +28,7 @@ const (
 	root            = "../../../../"
 	dataContract    = root + "docs/contracts/data.openapi.yaml"
 	bridgeContract  = root + "docs/contracts/payment-bridge.openapi.yaml"
+	channelContract = root + "docs/contracts/channel.openapi.yaml"
 	devicesContract = root + "docs/contracts/devices.asyncapi.yaml"
 )
 
@@ -53,6 +54,7 @@ func TestDemoFollowsContracts(t *testing.T) {
 	t.Run("bridge", func(t *testing.T) { testBridge(t, d, bridge) })
 	t.Run("data", func(t *testing.T) { testDataAPI(t, d, origin, pushes) })
 	t.Run("devices", func(t *testing.T) { testDevices(t, d, broker) })
+	t.Run("channel", func(t *testing.T) { testChannel(t, d) })
 }
 
 func TestValidatorsRefuseInvalidContracts(t *testing.T) {

@@ -4,12 +4,13 @@ Checks an OpenAPI document with openapi-spec-validator, and HTTP exchanges again
 """
 
 import json
+import re
 import sys
 from types import SimpleNamespace
 from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
-from openapi_core import OpenAPI
+from openapi_core import Config, OpenAPI
 from openapi_core.exceptions import OpenAPIError
 from openapi_core.security.factories import SecurityProviderFactory
 from openapi_core.security.providers import UnsupportedProvider
@@ -45,11 +46,14 @@ def problem(api: OpenAPI, exchange: dict[str, Any]) -> str:
 
 def main() -> None:
     """Print each exchange's problem, and the operations that no exchange has completed."""
-    api = OpenAPI.from_file_path(sys.argv[1])  # raises if the document is invalid
+    config = Config(
+        extra_media_type_deserializers={"application/pdf": bytes.decode, "application/problem+json": json.loads}
+    )
+    api = OpenAPI.from_file_path(sys.argv[1], config=config)  # raises if the document is invalid
     exchanges = json.load(sys.stdin)
     used = {e["Webhook"] or urlsplit(e["URL"]).path for e in exchanges if e["Status"] == 200}
     names = [name for part in ("paths", "webhooks") if part in api.spec for name in (api.spec / part).str_keys()]
-    unused = [name for name in names if name.replace("{class}", "records") not in used]
+    unused = [name for name in names if not any(re.fullmatch(re.sub(r"{\w+}", "[^/]+", name), u) for u in used)]
     json.dump({"Problems": [problem(api, e) for e in exchanges], "Unused": unused}, sys.stdout)
 
 

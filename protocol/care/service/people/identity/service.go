@@ -35,7 +35,8 @@ func Service() care.Service {
 		Views: []care.View{
 			check(), session(), terminal(), ringing(),
 			ways(), reading(), traitEntry(), myTraits(), traitErrands(), phoneEntry(), codeWish(), codeEntry(), codePeople(), staffEntry(), passwordForm(), factorForm(), computerForm(), calling(),
-			me(), looks(), phoneForm(), wishForm(), pinForm(), wards(), helpers(), helperForm(), consents(), consentPage(), consentForms(), formPage(),
+			me(), looks(), phoneForm(), wishForm(), pinForm(), wards(), helpers(), helperForm(), consents(), consentCheck(),
+			consentPage(), consentForms(), formPage(),
 			findView(), lookupPage(), registerForm(), personView(), registrationView(), personConsentsView(), endingsView(),
 			portrait(), editForm(), guardianForm(), entrustPage(), calls(),
 			dateForm(), enrolmentCodes(), staffList(), newStaff(), staffPage(), orphans(), glassForm(), glassList(), glassOne(),

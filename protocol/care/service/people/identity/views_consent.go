@@ -53,6 +53,24 @@ func consents() care.View {
 	})
 }
 
+// ConsentCheck is a view that shows nothing, and refuses a resident whose consent to a purpose does not stand. A host
+// asks it before it gives their data to a third party.
+const ConsentCheck protocol.ActionName = "identity.consent-check"
+
+type consentCheckInput struct {
+	Purpose care.ConsentPurpose `json:"purpose"`
+}
+
+func consentCheck() care.View {
+	return care.Show(care.View{Name: ConsentCheck, Roles: []care.Role{care.Resident}, Purpose: care.ForIdentity},
+		func(l *care.Look, in consentCheckInput) (struct{}, error) {
+			if !slices.Contains(care.ConsentPurposes, in.Purpose) {
+				return struct{}{}, protocol.Refuse("no-such-purpose", "没有这份告知书").Offer("/identity/consent")
+			}
+			return struct{}{}, care.NeedConsent(l, l.Actor, care.Self(l.Actor), in.Purpose)
+		})
+}
+
 func purposeWord(p care.ConsentPurpose) string {
 	switch p {
 	case care.ConsentHealth:

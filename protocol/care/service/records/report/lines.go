@@ -21,6 +21,7 @@ type Line struct {
 	Change                         string // zh-CN: 比上次高; empty when it cannot be said
 	Waiting                        bool   // no final result yet; only staff see a preliminary Value
 	Cancelled                      bool
+	Assessment                     clinical.Assessment
 }
 
 var assessmentMarks = map[clinical.Assessment]screen.Mark{
@@ -53,6 +54,7 @@ func lines(all []result, others []pastItem, staff bool) []Line {
 		l.Waiting = !r.Told() && !l.Cancelled
 		if r.Told() || staff && l.Waiting && r.Value != "" {
 			l.Value, l.Unit, l.Range, l.Mark = r.Value, unitWords(r.Unit), r.Range, r.mark()
+			l.Assessment = r.assessment
 		}
 		at := slices.IndexFunc(others, func(p pastItem) bool { return p.Code == r.Code && p.in.Taken().Before(r.at) })
 		if at >= 0 && r.Told() && r.susceptibility == "" {

@@ -27,6 +27,9 @@ type Row struct {
 	Receipt    screen.Receipt
 	Href       string
 
+	CategoryCode diagnosticreport.Category
+	Sight        Sight
+
 	pending diagnosticreport.AlertLevel // for staff: what no doctor has handled yet
 	locked  bool                        // for staff: opening it needs a reason
 }
@@ -37,7 +40,7 @@ var categories = map[diagnosticreport.Category]string{diagnosticreport.Lab: "检
 func openRow(rd protocol.Reader, rec *protocol.Record, r *diagnosticreport.Report, sight Sight) (Row, error) {
 	row := Row{
 		ID: rec.Ref.ID, Person: r.Person, Title: r.Title, Category: categories[r.Category], Issuer: r.Issuer, Issued: r.Issued,
-		Href: "/report/" + string(rec.Ref.ID),
+		Href: "/report/" + string(rec.Ref.ID), CategoryCode: r.Category, Sight: sight,
 	}
 	level, err := care.LevelOf(rd, rec)
 	if err != nil {

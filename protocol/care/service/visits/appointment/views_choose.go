@@ -41,6 +41,7 @@ type Paged struct {
 
 // DepartmentRow is one department of one campus in the list.
 type DepartmentRow struct {
+	ID               care.ID
 	Name, Org, Route string
 	Next             time.Time // of the next session; zero: none in two weeks
 	Href             string
@@ -101,7 +102,8 @@ func departmentRows(r protocol.Reader, w way) ([]DepartmentRow, error) {
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, DepartmentRow{d.Value.Name, n.Org, d.Value.Route, next[d.Ref.ID], w.to("/appointment/departments/" + string(d.Ref.ID))})
+		out = append(out, DepartmentRow{ID: d.Ref.ID, Name: d.Value.Name, Org: n.Org, Route: d.Value.Route, Next: next[d.Ref.ID],
+			Href: w.to("/appointment/departments/" + string(d.Ref.ID))})
 	}
 	return out, nil
 }

@@ -24,6 +24,7 @@ func (in DoctorInput) way() way { return way{in.Move, in.Person} }
 
 // DoctorRow is one doctor in the list.
 type DoctorRow struct {
+	ID                                      care.ID
 	Name, Title, Department, Org, Expertise string
 	Href                                    string
 }
@@ -121,7 +122,7 @@ func doctorsOf(r protocol.Reader) ([]practising, error) {
 			return err // who may not practise is not offered
 		}
 		n, err := lookUp(r, org, department, doctor)
-		out = append(out, practising{doctor, department, DoctorRow{n.Doctor, n.Title, n.Department, n.Org, staff.Expertise, ""}})
+		out = append(out, practising{doctor, department, DoctorRow{doctor, n.Doctor, n.Title, n.Department, n.Org, staff.Expertise, ""}})
 		return err
 	}
 	for _, t := range weekly {
@@ -199,7 +200,7 @@ var oneDoctor = care.Show(care.View{
 	if err != nil {
 		return Profile{}, err
 	}
-	out := Profile{DoctorRow: DoctorRow{n.Doctor, n.Title, n.Department, n.Org, staff.Expertise, ""}, About: staff.Profile, back: w.to("/appointment/doctors")}
+	out := Profile{DoctorRow: DoctorRow{in.Doctor, n.Doctor, n.Title, n.Department, n.Org, staff.Expertise, ""}, About: staff.Profile, back: w.to("/appointment/doctors")}
 	if staff.Since > 0 {
 		out.Years = l.Now().In(care.Zone).Year() - staff.Since
 	}

@@ -11,6 +11,7 @@ import (
 
 // SessionRow is one session in a list.
 type SessionRow struct {
+	ID                             care.ID
 	Doctor, Title, Department, Org string
 	From                           time.Time
 	To                             time.Time
@@ -96,12 +97,13 @@ func sessionRow(r protocol.Reader, s *care.Found[Session], href string) (Session
 		return SessionRow{}, err
 	}
 	fee, err := s.Value.fee(r)
-	return SessionRow{Doctor: n.Doctor, Title: n.Title, Department: n.Department, Org: n.Org,
+	return SessionRow{ID: s.Ref.ID, Doctor: n.Doctor, Title: n.Title, Department: n.Department, Org: n.Org,
 		From: s.Value.From, To: s.Value.To, Half: s.Value.Half, Fee: fee, Href: href}, err
 }
 
 // SlotRow is one time that can be had.
 type SlotRow struct {
+	ID         care.ID
 	Start, End time.Time
 	Offer      Offer
 	Href       string
@@ -156,6 +158,7 @@ var chooseSlot = care.Show(care.View{
 	}
 	for i := range all {
 		row := SlotRow{
+			ID:     all[i].Ref.ID,
 			Start:  all[i].Value.Start,
 			End:    all[i].Value.End,
 			Offer:  offerOf(l, &all[i], &s),

@@ -1,0 +1,2 @@
+# openapi-python-client returns a file only for this media type.
+content_type_overrides: {application/pdf: application/octet-stream}
