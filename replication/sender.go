@@ -58,6 +58,8 @@ type Sender struct {
 	// knows. Nil: only the oldest is known.
 	Dictionary func() uint32
 	Now        func() time.Time // nil: time.Now
+	// Delivered hears of each frame that the county has taken. It may be nil.
+	Delivered func(bytes int, sent, now time.Time)
 
 	flow    flow
 	dense   *frame.Dense // while much goes over a thin line
@@ -254,6 +256,9 @@ func (s *Sender) learn(end result) error {
 	default:
 		s.flow.landed(x, now)
 		s.flow.credit = int(r.Credit)
+		if s.Delivered != nil && r.Status == protocol.OK {
+			s.Delivered(x.bytes, x.at, now)
+		}
 	}
 	return nil
 }

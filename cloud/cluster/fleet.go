@@ -16,6 +16,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/care/service/operations/nodes"
+	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/replication/scrub"
@@ -36,6 +37,8 @@ func (n *Node) openFleet() {
 	for _, service := range []care.Service{fleet.OnNode(n.machines, n.alarmGaps), serviceregistry.Checklist(n.installation)} {
 		n.roster[slices.IndexFunc(n.roster, func(s care.Service) bool { return s.Name == service.Name })] = service
 	}
+	first := &n.roster[0]
+	first.Contributes = append(slices.Clip(first.Contributes), care.HostState[stations.SyncSource]{Value: n.stationSync})
 }
 
 // watchMachines starts what keeps track of disks, stations, nodes and their settings.
@@ -93,39 +96,6 @@ func (n *Node) machines(r protocol.Reader) ([]fleet.Machine, error) {
 	n.board.fill(all)
 	describeDevices(all)
 	return all, err
-}
-
-// syncedThrough gives each station the time before which all its Changes are in the ledger. Without a report it is zero.
-func (n *Node) syncedThrough(r protocol.Reader) (map[protocol.Site]time.Time, error) {
-	all, err := n.stationList(r, 2*surveyInterval)
-	if err != nil {
-		return nil, err
-	}
-	n.board.fill(all)
-	through := map[protocol.Site]time.Time{}
-	for i := range all {
-		through[protocol.Site(all[i].Name)] = deliveredBefore(&all[i].Contact)
-	}
-	return through, nil
-}
-
-// uploadedBefore is syncedThrough for one station.
-func (n *Node) uploadedBefore(site protocol.Site) time.Time {
-	station := []fleet.Machine{{Name: string(site)}}
-	n.board.fill(station)
-	return deliveredBefore(&station[0].Contact)
-}
-
-// deliveredBefore trusts neither clock alone: a station whose clock is behind still dates its records in the past.
-func deliveredBefore(c *fleet.Contact) time.Time {
-	if c.Health == nil {
-		return time.Time{}
-	}
-	bounds := []time.Time{c.Reported, c.Health.Clock}
-	if c.Health.Waiting > 0 {
-		bounds = append(bounds, c.Health.Oldest)
-	}
-	return slices.MinFunc(bounds, time.Time.Compare)
 }
 
 func (n *Node) isDown(o *nodes.Node) bool {
@@ -282,6 +252,9 @@ func (n *Node) raiseAlerts(ctx context.Context) error {
 		if err := protocol.Pause(ctx, surveyInterval); err != nil {
 			return err
 		}
+		if err := n.readMarks(); err != nil {
+			n.Log.Warn("the stations' backlogs stay as reported", "err", err)
+		}
 		if n.board.stations.Load() != nil { // after an error the list expires, and its next reader reports it
 			_ = n.ledger.View(ctx, func(r protocol.Reader) error { _, err := n.stationList(r, 0); return err })
 		}
@@ -336,6 +309,9 @@ func (n *Node) measureFleet(ctx context.Context, m *ops.Metrics) {
 		if c := machine.Contact; !c.At.IsZero() {
 			gauge("xiangyi_fleet_contact_seconds", "Time of the last contact.", float64(c.At.Unix()))
 		}
+		if !machine.Node {
+			measureSync(machine.SyncState(n.Now()), gauge)
+		}
 		h := machine.Contact.Health
 		if h == nil {
 			continue
@@ -344,7 +320,6 @@ func (n *Node) measureFleet(ctx context.Context, m *ops.Metrics) {
 		gauge("xiangyi_fleet_disk_free_ratio", "Free share of the disk.", free)
 		gauge("xiangyi_fleet_clock_offset_seconds", "How far its clock is ahead.", machine.Contact.ClockOffset().Seconds())
 		if !machine.Node {
-			gauge("xiangyi_fleet_waiting", "Changes that it has not sent.", float64(h.Waiting))
 			gauge("xiangyi_fleet_traffic_bytes", "Uplink bytes in this month.", float64(h.Traffic))
 		}
 	}

@@ -20,8 +20,9 @@ const (
 	// contactStep is how far a last contact advances before the other nodes are told. A station pulls every two
 	// seconds in a busy county.
 	contactStep = 20 * time.Second
-	// maxExchanged bounds the entries of one message between nodes.
-	maxExchanged = 400
+	// maxExchanged bounds the entries of one message between nodes. So many spans of an entry count as one more.
+	maxExchanged  = 400
+	spansPerEntry = 25
 	// maxAhead is how far another node's clock may run ahead. A later time would hide a silence.
 	maxAhead = time.Minute
 )
@@ -46,6 +47,7 @@ type board struct {
 	since   time.Time // when it began to keep track
 	version uint64
 	entries map[machineID]boardEntry
+	marks   map[machineID][]fleet.LaneMark // from this node's ledger, and not exchanged
 
 	stations  atomic.Pointer[stationList]      // nil in a county of ordinary size
 	decisions atomic.Pointer[[]fleet.Problem]  // this node's own
@@ -66,6 +68,9 @@ func (b *board) hear(id machineID, report []byte, now time.Time) {
 	c := &e.Contact
 	if report == nil && now.Sub(c.At).Abs() < contactStep {
 		return
+	}
+	if !id.Node {
+		c.Online = c.Online.With(now, now)
 	}
 	if c.At = now; report != nil {
 		c.Reported, c.Health = now, health
@@ -96,6 +101,11 @@ func (b *board) merge(entries []boardEntry, now time.Time) {
 		if newer(e.Contact.Reported, c.Reported) {
 			c.Reported, c.Health, changed = e.Contact.Reported, e.Contact.Health, true
 		}
+		// The last contact counts too: a node of release 0.7 keeps no spans.
+		online := c.Online.Merge(e.Contact.Online, now).With(e.Contact.At, now)
+		if !e.ID.Node && !slices.Equal(online, c.Online) {
+			c.Online, changed = online, true
+		}
 		if changed {
 			b.put(e.ID, ours)
 		}
@@ -111,19 +121,41 @@ func (b *board) changes(after uint64, limit int) (out []boardEntry, through uint
 			out = append(out, e)
 		}
 	}
-	if len(out) <= limit {
-		return out, b.version
-	}
 	slices.SortFunc(out, func(x, y boardEntry) int { return cmp.Compare(x.version, y.version) })
-	return out[:limit], out[limit-1].version
+	for i := range out {
+		if limit -= 1 + len(out[i].Contact.Online)/spansPerEntry; limit <= 0 {
+			return out[:i+1], out[i].version
+		}
+	}
+	return out, b.version
 }
 
 func (b *board) fill(all []fleet.Machine) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for i := range all {
-		all[i].Contact = b.entries[machineID{all[i].Name, all[i].Node}].Contact
+		id := machineID{all[i].Name, all[i].Node}
+		all[i].Contact, all[i].Marks = b.entries[id].Contact, b.marks[id]
 	}
+}
+
+// backlogs gives the queues of each station whose last report has any.
+func (b *board) backlogs() map[machineID][]fleet.Queue {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	out := map[machineID][]fleet.Queue{}
+	for id, e := range b.entries {
+		if h := e.Contact.Health; h != nil && h.Sync != nil && len(h.Sync.Queues) > 0 {
+			out[id] = h.Sync.Queues
+		}
+	}
+	return out
+}
+
+func (b *board) setMarks(marks map[machineID][]fleet.LaneMark) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.marks = marks
 }
 
 type boardFile struct {

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"encoding/json"
 	"fmt"
 	"testing"
 	"time"
@@ -24,7 +25,8 @@ func TestDeliveredBeforeTakesTheEarliestBound(t *testing.T) {
 		"clock is behind": {&fleet.Health{Clock: earlier}, earlier},
 		"clock is ahead":  {&fleet.Health{Clock: later}, now},
 	} {
-		if got := deliveredBefore(&fleet.Contact{At: now, Reported: now, Health: c.report}); !got.Equal(c.want) {
+		m := fleet.Machine{Contact: fleet.Contact{At: now, Reported: now, Health: c.report}}
+		if got := m.DeliveredBefore(); !got.Equal(c.want) {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)
 		}
 	}
@@ -50,5 +52,22 @@ func TestUnsyncedNamesStationsBehindThePeriodsEnd(t *testing.T) {
 		if got, err := n.unsynced(t.Context(), period); err != nil || fmt.Sprint(got) != want {
 			t.Errorf("%s: %v, %v; want %s", period.From, got, err, want)
 		}
+	}
+}
+
+func TestLedgerMarksShortenAReportedBacklog(t *testing.T) {
+	c := newAgingCounty(t)
+	n := bareNode(c)
+	first, err := c.ledger.Note(t.Context(), protocol.Order{Action: "test.note"}, protocol.Seen, "")
+	c.must(err)
+	queue := fleet.Queue{Lane: first.Lane, Count: 10, Oldest: c.now().Add(-time.Hour), Incarnation: first.Incarnation, Held: first.Seq}
+	report, err := json.Marshal(fleet.Health{Clock: c.now(), Sync: &fleet.Sync{Queues: []fleet.Queue{queue}}})
+	c.must(err)
+	n.board.hear(machineID{Name: string(first.Site)}, report, c.now())
+	c.write()
+	c.write()
+	c.must(n.readMarks())
+	if s := n.lastHeardOf(first.Site).SyncState(c.now()); s.Changes != 8 || c.now().Sub(s.Complete) > time.Minute {
+		t.Errorf("%d Changes wait, and it is complete until %v", s.Changes, s.Complete)
 	}
 }

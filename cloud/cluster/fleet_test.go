@@ -3,7 +3,9 @@ package cluster
 import (
 	"crypto/rand"
 	"fmt"
+	"maps"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -50,6 +52,63 @@ func TestBoardsConvergeInPiecesAndSurviveARestart(t *testing.T) {
 		if got := fmt.Sprint(c.At.Sub(now), c.Health != nil && c.Health.Waiting == 7); got != want {
 			t.Errorf("%s: %s, want %s", site, got, want)
 		}
+	}
+}
+
+func TestOutagesSurviveAMoveBetweenNodesAndARestart(t *testing.T) {
+	start, v01 := time.Unix(1.9e9, 0), machineID{Name: "v01"}
+	at := func(minute int) time.Time { return start.Add(time.Duration(minute) * time.Minute) }
+	first, second := newBoard(start), newBoard(start)
+	second.hear(v01, nil, at(0)) // and then is cut off from the first, so it sees one long gap
+	for _, minute := range []int{1, 2, 3, 30, 31} {
+		first.hear(v01, nil, at(minute))
+	}
+	second.hear(v01, nil, at(32))
+	for _, pair := range [][2]*board{{second, first}, {first, second}} {
+		entries, _ := pair[0].changes(0, maxExchanged)
+		pair[1].merge(entries, at(32))
+	}
+	path, restarted := filepath.Join(t.TempDir(), "fleet.json"), newBoard(at(33))
+	if err := second.save(path); err != nil {
+		t.Fatal(err)
+	}
+	if err := restarted.load(path, at(33)); err != nil {
+		t.Fatal(err)
+	}
+	want := fleet.History{{From: at(0).Unix(), To: at(3).Unix()}, {From: at(30).Unix(), To: at(32).Unix()}}
+	for name, b := range map[string]*board{"first": first, "second": second, "restarted": restarted} {
+		if got := contactOf(b, "v01").Online; !slices.Equal(got, want) {
+			t.Errorf("%s has %v, want %v", name, got, want)
+		}
+	}
+	entries, _ := second.changes(0, maxExchanged)
+	version := first.version
+	if first.merge(entries, at(32)); first.version != version {
+		t.Error("equal boards go on exchanging the entry")
+	}
+}
+
+func TestAnOfflineStationHasNoBacklogMetric(t *testing.T) {
+	now := time.Unix(1.9e9, 0)
+	sync := &fleet.Sync{Queues: []fleet.Queue{{Lane: fleet.Photos, Count: 2, Bytes: 600, Oldest: now.Add(-time.Hour)}}, Kbps: 8, Seconds: 60}
+	m := fleet.Machine{Contact: fleet.Contact{At: now, Reported: now, Health: &fleet.Health{Clock: now, Sync: sync}}}
+	measured := func(at time.Time) map[string]float64 {
+		out := map[string]float64{}
+		measureSync(m.SyncState(at), func(name, _ string, value float64, labels ...string) {
+			out[strings.TrimPrefix(name, "xiangyi_fleet_")+strings.Join(labels, "=")] = value
+		})
+		return out
+	}
+	online := measured(now)
+	for name, want := range map[string]float64{"waiting": 0, "lane_waitinglane=photos": 2, "done_seconds": 1.9e9 + 60} {
+		if got, has := online[name]; !has || got != want {
+			t.Errorf("%s is %v (%t), want %v", name, got, has, want)
+		}
+	}
+	want := map[string]float64{"reported_seconds": 1.9e9, "complete_seconds": 1.9e9 - 3600, "upload_bytes_per_second": 1000,
+		"week_outages": 1, "week_offline_seconds": 600}
+	if got := measured(now.Add(10 * time.Minute)); !maps.Equal(got, want) {
+		t.Errorf("offline: %v", got)
 	}
 }
 

@@ -98,7 +98,7 @@ func (n *Node) join(ctx context.Context, request []byte) (a enrol.Answer, err er
 	if err != nil {
 		return a, err
 	}
-	arrival := stations.Arrival{Code: ask.Code, Box: box.String(), Until: cert.NotAfter, Uploaded: n.uploadedBefore(admission.Site)}
+	arrival := stations.Arrival{Code: ask.Code, Box: box.String(), Until: cert.NotAfter, Uploaded: n.lastHeardOf(admission.Site).DeliveredBefore()}
 	if err := n.system(ctx, stations.Admit, arrival); err != nil {
 		return a, err
 	}

@@ -26,7 +26,7 @@ func synchronise(r *run) error {
 		run  func(*run) error
 	}{
 		{"bytes", lineBytes}, {"catch-up", catchUp}, {"thin", thinLines}, {"urgent", urgentFirst},
-		{"bootstrap", bootstrap}, {"reads", pullReads},
+		{"bootstrap", bootstrap}, {"reads", pullReads}, {"estimate", backlogEstimate},
 	} {
 		if only := os.Getenv("PART"); only != "" && only != part.name {
 			continue

@@ -70,6 +70,7 @@ var targets = map[string][]target{
 		{"sync.pull_reads", "station_idle", ratioAtMost(1.5)},
 		{"sync.pull_reads", "station_news", ratioAtMost(1.5)},
 		{"sync.pull_reads", "node_return", ratioAtMost(1.5)},
+		{"sync.estimate", "worst_error", atMost(1.0 / 3)},
 		{"sync.bootstrap", "seconds", atMost(2)},
 	},
 	"consult": {

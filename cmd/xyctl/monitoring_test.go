@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
+	"xiangyi/protocol/care/service/operations/fleet"
 )
 
 func repositoryText(t *testing.T, names ...string) (text string) {
@@ -27,11 +28,11 @@ func repositoryText(t *testing.T, names ...string) (text string) {
 	return text
 }
 
-func TestMetricsAreDocumentedAndAlertsNameRealOnes(t *testing.T) {
+func TestMetricsAreDocumentedAndAlertsNameOnlyThoseOfNodes(t *testing.T) {
 	metric := regexp.MustCompile(`xiangyi_\w+`)
-	source := repositoryText(t, "cloud/cluster/measure.go", "cloud/cluster/fleet.go",
-		"edge/station/pages.go", "protocol/host/ops/metrics.go",
-		"protocol/host/ops/latency.go", "replication/store/health.go", "replication/scrub/status.go")
+	node := repositoryText(t, "cloud/cluster/measure.go", "cloud/cluster/fleet.go", "cloud/cluster/fleet_sync.go",
+		"protocol/host/ops/metrics.go", "protocol/host/ops/latency.go", "replication/store/health.go", "replication/scrub/status.go")
+	source := node + repositoryText(t, "edge/station/pages.go")
 	manual := repositoryText(t, "docs/reference/monitoring.md")
 	for _, name := range metric.FindAllString(source, -1) {
 		if !strings.Contains(manual, "`"+strings.TrimPrefix(name, "xiangyi_")+"`") {
@@ -40,10 +41,33 @@ func TestMetricsAreDocumentedAndAlertsNameRealOnes(t *testing.T) {
 	}
 	used := repositoryText(t, "deploy/monitoring/alerts.yml", "deploy/monitoring/dashboard.json")
 	for _, name := range metric.FindAllString(used, -1) {
-		if !strings.Contains(source, `"`+strings.TrimSuffix(name, "_bucket")+`"`) {
-			t.Errorf("no program exports %s", name)
+		if !strings.Contains(node, `"`+strings.TrimSuffix(name, "_bucket")+`"`) {
+			t.Errorf("no node serves %s", name)
 		}
 	}
+	for _, match := range regexp.MustCompile(`problem=~?"([^"]+)"`).FindAllStringSubmatch(used, -1) {
+		for code := range strings.SplitSeq(match[1], "|") {
+			if fleet.Problem(code).Words() == fleet.Unrecognised.Words() {
+				t.Errorf("no machine has the problem %q", code)
+			}
+		}
+	}
+}
+
+func panelQueries(t *testing.T) (queries []string) {
+	t.Helper()
+	var dashboard struct {
+		Panels []struct{ Targets []struct{ Expr string } }
+	}
+	if err := json.Unmarshal([]byte(repositoryText(t, "deploy/monitoring/dashboard.json")), &dashboard); err != nil {
+		t.Fatal(err)
+	}
+	for _, p := range dashboard.Panels {
+		for _, target := range p.Targets {
+			queries = append(queries, target.Expr)
+		}
+	}
+	return queries
 }
 
 func TestInteropPromtool(t *testing.T) {
@@ -60,15 +84,9 @@ func TestInteropPromtool(t *testing.T) {
 	promtool(nil, "check", "rules", "alerts.yml")
 	promtool(nil, "test", "rules", "alerts_test.yml")
 
-	var dashboard struct {
-		Panels []struct{ Targets []struct{ Expr string } }
-	}
-	if err := json.Unmarshal([]byte(repositoryText(t, "deploy/monitoring/dashboard.json")), &dashboard); err != nil {
-		t.Fatal(err)
-	}
 	queries := "groups:\n- name: dashboard\n  rules:\n"
-	for _, p := range dashboard.Panels {
-		queries += "  - {record: panel, expr: '" + p.Targets[0].Expr + "'}\n"
+	for _, query := range panelQueries(t) {
+		queries += "  - {record: panel, expr: '" + query + "'}\n"
 	}
 	promtool([]byte(queries), "check", "rules", "--lint=none", "/dev/stdin")
 

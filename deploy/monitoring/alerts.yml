@@ -59,7 +59,7 @@ groups:
         annotations:
           summary: The disk or a system limit runs out within six months. Run xyctl doctor.
       - alert: XiangyiChangesParked
-        expr: xiangyi_node_quarantine > 0 or xiangyi_parked > 0
+        expr: xiangyi_node_quarantine > 0 or max by (county, machine) (xiangyi_fleet_problem{problem="parked"})
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -82,6 +82,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: A station or node is failing. Run xyctl doctor on any node.
+      - alert: XiangyiStationOffline
+        expr: max by (county, machine) (xiangyi_fleet_problem{problem=~"offline|silent"})
+        for: 15m
+        labels: {severity: info}
+        annotations:
+          summary: The county does not hear this station, so its backlog is unknown.
       - alert: XiangyiStationSilent
         expr: time() - max by (county, site) (xiangyi_station_newest_seconds) > 72 * 3600
         for: 1h
@@ -89,25 +95,25 @@ groups:
         annotations:
           summary: The county has had nothing from this station for three days.
       - alert: XiangyiStationBacklog
-        expr: time() - xiangyi_waiting_oldest_seconds > 24 * 3600
+        expr: time() - max by (county, machine) (xiangyi_fleet_complete_seconds) > 24 * 3600
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: Records have existed only at this station for a day. Check its uplink.
+          summary: Records that are over a day old may exist only at this station. Check its power and uplink.
       - alert: XiangyiReplicaDiffers
-        expr: xiangyi_digest_equal == 0 and xiangyi_digest_compared == 1
+        expr: max by (county, machine) (xiangyi_fleet_problem{problem="differs"})
         for: 30m
         labels: {severity: critical}
         annotations:
           summary: This station differs from the county and has not healed. Run xyctl doctor.
       - alert: XiangyiCustodyFrozen
-        expr: xiangyi_custody_frozen == 1
+        expr: max by (county, machine) (xiangyi_fleet_problem{problem="frozen"})
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: This station cannot sell slots. Run xyctl doctor.
       - alert: XiangyiDiskLow
-        expr: xiangyi_disk_free_bytes / xiangyi_disk_total_bytes < 0.15
+        expr: min by (county, machine) (xiangyi_fleet_disk_free_ratio{kind="station"}) < 0.15 or xiangyi_disk_free_bytes / xiangyi_disk_total_bytes < 0.15
         for: 15m
         labels: {severity: warning}
         annotations:

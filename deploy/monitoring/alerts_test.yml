@@ -20,10 +20,8 @@ tests:
       - {series: 'xiangyi_node_deliveries_late', values: '0x300'}
       - {series: 'xiangyi_fleet_severity', values: '0x300'}
       - {series: 'xiangyi_station_newest_seconds', values: '0x300'}
-      - {series: 'xiangyi_waiting_oldest_seconds', values: '0x300'}
-      - {series: 'xiangyi_digest_equal', values: '0x300'}
-      - {series: 'xiangyi_digest_compared', values: '0x300'}
-      - {series: 'xiangyi_custody_frozen', values: '0x300'}
+      - {series: 'xiangyi_fleet_complete_seconds', values: '0+60x300'}
+      - {series: 'xiangyi_fleet_problem{problem="device"}', values: '1x300'}
       - {series: 'xiangyi_disk_free_bytes', values: '50x300'}
       - {series: 'xiangyi_disk_total_bytes', values: '100x300'}
       - {series: 'xiangyi_certificate_expiry_seconds', values: '9999999x300'}
@@ -54,10 +52,10 @@ tests:
       - {series: 'xiangyi_node_deliveries_late', values: '1x300'}
       - {series: 'xiangyi_fleet_severity', values: '3x300'}
       - {series: 'xiangyi_station_newest_seconds', values: '-300000x300'}
-      - {series: 'xiangyi_waiting_oldest_seconds', values: '-99999x300'}
-      - {series: 'xiangyi_digest_equal', values: '0x300'}
-      - {series: 'xiangyi_digest_compared', values: '1x300'}
-      - {series: 'xiangyi_custody_frozen', values: '1x300'}
+      - {series: 'xiangyi_fleet_complete_seconds', values: '-99999x300'}
+      - {series: 'xiangyi_fleet_problem{problem="offline"}', values: '1x300'}
+      - {series: 'xiangyi_fleet_problem{problem="differs"}', values: '1x300'}
+      - {series: 'xiangyi_fleet_problem{problem="frozen"}', values: '1x300'}
       - {series: 'xiangyi_disk_free_bytes', values: '5x300'}
       - {series: 'xiangyi_disk_total_bytes', values: '100x300'}
       - {series: 'xiangyi_certificate_expiry_seconds', values: '86400x300'}
@@ -68,4 +66,4 @@ tests:
     promql_expr_test:
       - expr: count(count by (alertname) (ALERTS{alertstate="firing"})) or vector(0)
         eval_time: 2h
-        exp_samples: [{labels: '{}', value: 22}]
+        exp_samples: [{labels: '{}', value: 23}]

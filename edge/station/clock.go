@@ -67,13 +67,16 @@ func (s *Station) saveTime(ctx context.Context) error {
 	}, s.Log)
 }
 
-// saveHeard keeps the minute that pages show after 截至, for a start without an uplink.
+// saveHeard keeps the minute that pages show after 截至, for a start without an uplink, and the week's outages.
 func (s *Station) saveHeard(ctx context.Context) error {
 	var saved time.Time
 	for {
-		heard := s.onSiteTime(s.uplink.State().Fresh.Heard).Truncate(time.Minute)
-		if !heard.Equal(saved) {
+		exact := s.onSiteTime(s.uplink.State().Fresh.Heard)
+		if heard := exact.Truncate(time.Minute); !heard.Equal(saved) {
 			saved = heard
+			if err := s.contacts.note(exact, s.Now()); err != nil {
+				s.Log.Warn("a restart will forget the last outage", "err", err)
+			}
 			if err := timefile.SaveHeard(s.Dir, heard); err != nil {
 				s.Log.Warn("a restart will date pages by the newest head", "err", err)
 			}

@@ -2,6 +2,7 @@ package station
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -15,6 +16,7 @@ import (
 	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/host/keystore"
 	"xiangyi/protocol/host/ops"
+	"xiangyi/replication"
 	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
 )
@@ -22,14 +24,17 @@ import (
 // checkInterval spares a first load, which pulls many times a second.
 const checkInterval = 10 * time.Second
 
-// reporter decides when a pull carries the station's health: every few minutes, and when its problems change or a
-// backlog has gone. Only the downlink's goroutine uses it. Its times are monotonic.
+// drainInterval is the least time between two reports of a backlog that is being uploaded.
+const drainInterval = 20 * time.Second
+
+// reporter decides when a pull carries the station's health: every few minutes, when its problems change, after an
+// outage, and while and after a backlog drains. Only the downlink's goroutine uses it. Its times are monotonic.
 type reporter struct {
 	checked, sent time.Time
 	problems      []fleet.Problem
 	devices       []fleet.DeviceState
 	backlog       bool // the last report had Changes that were more than just written
-	waiting       bool // it had any, however new
+	waiting       bool // it had any Changes or photos, however new
 	traffic       traffic
 }
 
@@ -49,6 +54,11 @@ func (s *Station) health(lost bool) []byte {
 		return nil
 	}
 	h := healthOf(&st)
+	if sync, err := s.uplink.Sync(context.Background()); err == nil {
+		h.Sync = &sync
+	} else {
+		s.Log.Warn("the health report lacks the lanes", "err", err)
+	}
 	if !r.due(&h, now) {
 		return nil
 	}
@@ -56,8 +66,18 @@ func (s *Station) health(lost bool) []byte {
 	if h.Traffic, err = r.traffic.add(filepath.Join(s.Dir, "traffic.json"), s.uplink.Bytes(), s.Now()); err != nil {
 		s.Log.Warn("the month's traffic is not saved", "err", err)
 	}
-	raw, _ := json.Marshal(h) // nil is no report
-	return raw
+	return encodeReport(h)
+}
+
+// encodeReport names fewer devices where a backlog leaves no room for all, since the county ignores a longer report.
+func encodeReport(h fleet.Health) []byte {
+	for {
+		raw, _ := json.Marshal(h) // nil is no report
+		if len(raw) <= replication.MaxHealth || len(h.DeviceStates) == 0 {
+			return raw
+		}
+		h.DeviceStates = h.DeviceStates[:len(h.DeviceStates)-1]
+	}
 }
 
 // versionLabel adds the build's release where it differs from the version that updates go by. That is whatever its
@@ -71,21 +91,29 @@ func versionLabel(version, release string) string {
 
 // due says whether to send a report.
 func (r *reporter) due(h *fleet.Health, now time.Time) bool {
+	reconnected := now.Sub(r.checked) >= fleet.OfflineAfter
 	r.checked = now
+	waiting, interval := h.Waiting > 0, fleet.ReportInterval
+	if h.Sync != nil {
+		waiting = waiting || len(h.Sync.Queues) > 0
+		if time.Duration(h.Sync.Seconds)*time.Second >= checkInterval { // a shorter backlog is gone by the next pull
+			interval = drainInterval
+		}
+	}
 	problems, backlog := h.Problems(), h.Waiting > 0 && h.Clock.Sub(h.Oldest) > time.Minute
 	unchanged := slices.Equal(problems, r.problems) && slices.Equal(h.DeviceStates, r.devices) && backlog == r.backlog
-	drained := r.waiting && h.Waiting == 0 // new Changes prompt no report, so this at most doubles the reports
-	if now.Sub(r.sent) < fleet.ReportInterval && unchanged && !drained {
+	drained := r.waiting && !waiting // new Changes prompt no report, so this at most doubles the reports
+	if now.Sub(r.sent) < interval && unchanged && !drained && !reconnected {
 		return false
 	}
 	r.sent, r.problems, r.devices = now, problems, h.DeviceStates
-	r.backlog, r.waiting = backlog, h.Waiting > 0
+	r.backlog, r.waiting = backlog, waiting
 	return true
 }
 
 func healthOf(st *stationapi.Status) fleet.Health {
 	h := fleet.Health{
-		Clock:       st.Machine.Now.Truncate(time.Second),
+		Clock:       st.Machine.Now.UTC().Truncate(time.Second),
 		Level:       protocol.SupportedLevel(),
 		DiskFree:    st.Machine.DiskFree,
 		DiskTotal:   st.Machine.DiskTotal,

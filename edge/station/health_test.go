@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/edge/stationapi"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/operations/equipment"
 	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/host/ops"
@@ -18,15 +19,17 @@ import (
 
 func TestHealthIsRareWhileNothingChangesAndPromptWhenItDoes(t *testing.T) {
 	var r reporter
-	now := time.Now()
+	now := time.Now().UTC().Truncate(time.Second)
 	st := stationapi.Status{Machine: ops.Machine{DiskFree: 40 << 30, DiskTotal: 64 << 30, Certificate: now.AddDate(0, 2, 0)}}
 	st.Machine.Volume = ops.Volume{Free: 40 << 30, Total: 200 << 30}
 	pull := func(d time.Duration) (reports, bytes int) {
 		for end := now.Add(d); now.Before(end); now = now.Add(25 * time.Second) {
 			st.Machine.Now = now
-			if h := healthOf(&st); r.due(&h, now) {
-				raw, _ := json.Marshal(h)
-				reports, bytes = reports+1, bytes+len(raw)
+			h := healthOf(&st)
+			h.Version, h.Traffic, h.Sync = "0.8.0", 99e6, &fleet.Sync{Kbps: 2000}
+			h.Devices, h.Runway = 3, &fleet.Runway{Resource: "disk", Days: 900}
+			if r.due(&h, now) {
+				reports, bytes = reports+1, bytes+len(encodeReport(h))
 			}
 		}
 		return reports, bytes
@@ -61,6 +64,75 @@ func TestOneReportFollowsADrainedBacklog(t *testing.T) {
 		h := fleet.Health{Clock: now, Waiting: step.waiting, Oldest: now}
 		if due := r.due(&h, now); due != step.due {
 			t.Errorf("pull %d with %d waiting: due is %t", i, step.waiting, due)
+		}
+	}
+}
+
+func TestReportsAreFrequentOnlyWhileABacklogMoves(t *testing.T) {
+	var r reporter
+	now, photos := time.Now(), []fleet.Queue{{Lane: fleet.Photos, Count: 3}}
+	for i, step := range []struct {
+		after time.Duration
+		sync  fleet.Sync
+		due   bool
+	}{
+		{0, fleet.Sync{Queues: photos}, true},
+		{25 * time.Second, fleet.Sync{Queues: photos}, false},
+		{25 * time.Second, fleet.Sync{Queues: photos, Seconds: 90}, true},
+		{10 * time.Second, fleet.Sync{Queues: photos, Seconds: 80}, false},
+		{10 * time.Second, fleet.Sync{Queues: photos, Seconds: 70}, true},
+		{25 * time.Second, fleet.Sync{}, true},
+		{25 * time.Second, fleet.Sync{}, false},
+		{3 * time.Minute, fleet.Sync{}, true}, // after an outage
+	} {
+		now = now.Add(step.after)
+		if due := r.due(&fleet.Health{Clock: now, Sync: &step.sync}, now); due != step.due {
+			t.Errorf("pull %d: due is %t", i, due)
+		}
+	}
+}
+
+func TestAReportWithFullLanesAndManyDevicesStillFits(t *testing.T) {
+	now := time.Now().UTC().Truncate(time.Second)
+	h := fleet.Health{Clock: now, Certificate: now, Waiting: 1e6, Oldest: now, Faulty: 100, Sync: &fleet.Sync{Kbps: 64, Seconds: 1e5}}
+	for lane := range fleet.Photos + 1 {
+		h.Sync.Queues = append(h.Sync.Queues, fleet.Queue{Lane: lane, Count: 1e6, Bytes: 1e9, Oldest: now, Incarnation: 1 << 63, Held: 1e6})
+	}
+	for i := range 100 {
+		h.NoteDevice(fleet.DeviceState{Name: fmt.Sprint("bp-", i), Code: "paused"})
+	}
+	var got fleet.Health
+	raw := encodeReport(h)
+	if err := json.Unmarshal(raw, &got); err != nil {
+		t.Fatal(err)
+	}
+	if len(raw) > replication.MaxHealth || len(got.Sync.Queues) != 5 || len(got.DeviceStates) == 0 {
+		t.Errorf("%d bytes: %s", len(raw), raw)
+	}
+}
+
+func TestOwnOutagesSurviveARestart(t *testing.T) {
+	path, start := filepath.Join(t.TempDir(), "contacts.json"), time.Unix(1.9e9, 0)
+	var before, after contacts
+	before.load(path, time.Time{})
+	for _, minute := range []time.Duration{0, 1, 60, 61, 62} {
+		at := start.Add(minute * time.Minute)
+		if err := before.note(at, at); err != nil {
+			t.Fatal(err)
+		}
+	}
+	after.load(path, start.Add(62*time.Minute))
+	if want := (fleet.History{{From: 1.9e9, To: 1.9e9 + 60}, {From: 1.9e9 + 3600, To: 1.9e9 + 3720}}); !slices.Equal(after.history(), want) {
+		t.Errorf("got %v, want %v", after.history(), want)
+	}
+}
+
+func TestIndicatorHasThePhotosAndARoundedEstimate(t *testing.T) {
+	for seconds, want := range map[uint64]time.Duration{0: 0, 170: 3 * time.Minute, 119 * 60: 2 * time.Hour} {
+		var shown screen.Sync
+		showSync(&shown, fleet.Sync{Seconds: seconds, Queues: []fleet.Queue{{Count: 9}, {Lane: fleet.Photos, Count: 2}}})
+		if shown != (screen.Sync{Photos: 2, Remain: want, Page: fleet.SyncPath}) {
+			t.Errorf("%d s: %+v", seconds, shown)
 		}
 	}
 }

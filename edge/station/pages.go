@@ -155,6 +155,7 @@ func (s *Station) freshForStaff(ctx context.Context) screen.Freshness {
 		f.Warning = web.Incomplete().Words
 	}
 	line := s.uplink.State()
+	showSync(&f.Sync, line.Sync)
 	f.Sync.Reason = cmp.Or(f.Sync.Reason, f.Warning)
 	if slices.Contains(line.Stuck[:], true) {
 		f.Sync.Reason = cmp.Or(f.Sync.Reason, fleet.Stuck.Words())

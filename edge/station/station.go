@@ -65,6 +65,7 @@ type Station struct {
 	heads       heads
 	heardBefore time.Time // when the county last answered before this start; zero: unknown
 	reporter    reporter
+	contacts    contacts
 	rows        store.RowWatch
 	checks      *scrub.Runner
 	standing    atomic.Pointer[protocol.Refusal] // why the county takes nothing from here; nil: as far as is known it does
@@ -129,6 +130,7 @@ func open(c Config) (_ *Station, err error) {
 		return nil, err
 	}
 	s.openUpdates()
+	s.offerSync()
 	if s.engine, err = care.NewEngine(s.store, care.AtStation, nil, s.roster); err != nil {
 		return nil, err
 	}
@@ -173,7 +175,7 @@ func (s *Station) openUplink() error {
 	s.uplink, err = uplink.Open(uplink.Config{Site: s.Site, Store: s.store, Servers: doors, TLS: s.TLS, Clock: s.clock, Road: s.Road, Keys: s.keys,
 		County: &s.heads, Rand: s.Rand, Log: s.Log, Alarm: s.differed, Health: s.health, Head: s.heads.evidence, Damaged: s.damaged(),
 		Alarms: replication.Alarms{Ringing: alarm.Ringing, Linked: care.Names},
-		Blobs:  s.blobs, Errands: s.errands, NextErrands: s.nextErrands})
+		Blobs:  s.blobs, Errands: s.errands, NextErrands: s.nextErrands, Photos: s.waitingPhotos})
 	return err
 }
 

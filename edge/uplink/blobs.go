@@ -20,7 +20,7 @@ const (
 // courier carries large bytes over the second connection, behind all lanes.
 func (u *Uplink) courier() *blobs.Courier {
 	return &blobs.Courier{
-		Mover: blobs.Mover{Store: u.Blobs, Line: large{u.second}, Quiet: u.quiet},
+		Mover: blobs.Mover{Store: u.Blobs, Line: large{u.second, &u.speed}, Quiet: u.quiet, Sent: u.chunkSent},
 		Look:  u.Errands,
 		Wait:  u.NextErrands,
 		Log:   u.Log,
@@ -70,11 +70,19 @@ func (u *Uplink) quiet(ctx context.Context) error {
 }
 
 // large is the line of large bytes.
-type large struct{ *link.Link }
+type large struct {
+	*link.Link
+	speed *speedometer
+}
 
 // Ask implements blobs.Line.
 func (l large) Ask(ctx context.Context, request []byte) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, chunkTime)
 	defer cancel()
-	return l.Blob(ctx, request)
+	sent := time.Now()
+	reply, err := l.Blob(ctx, request)
+	if err == nil {
+		l.speed.delivered(len(request), sent, time.Now())
+	}
+	return reply, err
 }

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication"
 	"xiangyi/replication/blobs"
@@ -41,6 +42,8 @@ type Config struct {
 	// NextErrands returns when there may be others, or when it is time to try again
 	// after so many rounds in a row in which one failed.
 	NextErrands func(ctx context.Context, fails int) error
+	// Photos lists the blobs that wait to be uploaded; may be nil.
+	Photos func(context.Context) ([]Photo, error)
 	// Damaged says that the store has lost rows. Replication then goes on as far as it can.
 	Damaged bool
 	// Alarm hears of each difference from the county's records; may be nil.
@@ -65,6 +68,9 @@ type Uplink struct {
 	resend        *resend
 	overtaking    *overtaking // nil without Alarms
 	stuck         atomic.Pointer[[protocol.Lanes]bool]
+	speed         speedometer
+	begun         atomic.Pointer[Photo] // the last that was being sent, with the bytes that have gone
+	measured      atomic.Pointer[fleet.Sync]
 }
 
 // Open starts connecting. The line may be down for days.
@@ -117,7 +123,8 @@ func (u *Uplink) waiting() bool {
 }
 
 func (u *Uplink) sender(l *link.Link, lanes, before []protocol.Lane) *replication.Sender {
-	return &replication.Sender{Journal: u.Store, Line: l, Lanes: lanes, Before: before, Keys: u.Keys, County: u.County, Rand: u.Rand, Log: u.Log, Dictionary: u.down.Dictionary}
+	return &replication.Sender{Journal: u.Store, Line: l, Lanes: lanes, Before: before, Keys: u.Keys, County: u.County, Rand: u.Rand, Log: u.Log,
+		Dictionary: u.down.Dictionary, Delivered: u.speed.delivered}
 }
 
 // Run sends and pulls until the context ends or the disk fails.
@@ -188,6 +195,8 @@ type State struct {
 	Connections int
 	// Stuck are the lanes that have work and do not advance although the uplink is up (replication.Progress).
 	Stuck [protocol.Lanes]bool
+	// Sync is as measured some seconds ago. During an outage it is the last from before, without an estimate.
+	Sync fleet.Sync
 }
 
 // State gives it.
@@ -199,6 +208,11 @@ func (u *Uplink) State() State {
 	}
 	if stuck := u.stuck.Load(); stuck != nil && s.Up {
 		s.Stuck = *stuck
+	}
+	if measured := u.measured.Load(); measured != nil {
+		if s.Sync = *measured; !s.Up {
+			s.Sync.Seconds = 0
+		}
 	}
 	if s.Receipt = a.LastReceipt; b.LastReceipt.After(s.Receipt) {
 		s.Receipt = b.LastReceipt

@@ -25,6 +25,8 @@ type Mover struct {
 	Line  Line
 	// Quiet returns when no frame of any lane waits: a chunk takes only what the lanes leave. It is asked before each chunk.
 	Quiet func(context.Context) error
+	// Sent hears how many chunks of a blob have gone, after each. It may be nil.
+	Sent func(ref Ref, chunks int)
 }
 
 // Upload sends what the far side lacks and returns when it said "held", which is then noted. After an error, call it again: it
@@ -107,6 +109,9 @@ func (v *Mover) sendMissing(ctx context.Context, ref Ref, have Bitmap, n int) er
 		}
 		if err != nil {
 			return err
+		}
+		if v.Sent != nil {
+			v.Sent(ref, i+1)
 		}
 	}
 	return lost

@@ -201,13 +201,25 @@ func TestALivePartIsWrappedForItsPlace(t *testing.T) {
 	}
 }
 
+func TestTheDeskDoesNotSayAllHasArrivedWhilePhotosWait(t *testing.T) {
+	s, _ := gallerySet(t)
+	sync := screen.Sync{State: screen.SyncDelivered, Photos: 2, Remain: 3 * time.Minute, Page: "/fleet/sync"}
+	frame := screen.Chrome{Channel: screen.Desk, Freshness: screen.Freshness{Sync: sync}}
+	out := page(t, s, "gallery/empty", screen.Page{Chrome: frame, Body: gallery.Model{}})
+	for text, want := range map[string]bool{"2 份照片或录音待上传，约 3 分钟": true, `href="/fleet/sync"`: true, "全部已送到": false} {
+		if strings.Contains(out, text) != want {
+			t.Errorf("the page has %q: %t", text, !want)
+		}
+	}
+}
+
 func TestWaitingForTheLineNeverLooksLikeAFault(t *testing.T) {
 	s, _ := gallerySet(t)
 	for state, want := range map[screen.SyncState]string{
 		screen.SyncDelivered: "全部已送到县医院", screen.SyncWaiting: "全部已安全保存在本站；3 条等网络",
 		screen.SyncSending: "正在送出，还剩 3 条，约 2 分钟", screen.SyncAttention: "1 条需要处理",
 	} {
-		sync := screen.Sync{State: state, Left: 3, Sent: 1, Stuck: 1, Remain: 2 * time.Minute}
+		sync := screen.Sync{State: state, Left: 3, Stuck: 1, Remain: 2 * time.Minute}
 		on := func(channel screen.Channel) string {
 			frame := screen.Chrome{Channel: channel, Freshness: screen.Freshness{Sync: sync}}
 			return page(t, s, "gallery/empty", screen.Page{Chrome: frame, Body: gallery.Model{}})

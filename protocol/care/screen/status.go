@@ -46,11 +46,12 @@ const (
 type Sync struct {
 	State  SyncState
 	Left   int           // records not yet at the county
-	Sent   int           // of this run, for the bar
+	Photos int           // and photos or recordings, staff only
 	Remain time.Duration // estimate; 0 = none
 	Stuck  int           // records that need a person
 	Reason string        // what and why, staff only: 张某的转诊单，原因：身份证号不符
 	Href   string        // where to mend it, staff only
+	Page   string        // with the details, staff only
 	// Network says what is wrong with the uplink, staff only; see NetworkAdvice.
 	Network string
 }
@@ -78,9 +79,6 @@ func (s Sync) Icon() string {
 	}
 	return "check-check"
 }
-
-// Total is the bar's whole; never zero, since a bar of nothing is no bar.
-func (s Sync) Total() int { return max(s.Sent+s.Left, 1) }
 
 // Freshness says how fresh a page is: it was filled at AsOf, and this is how
 // much has not left or not arrived.

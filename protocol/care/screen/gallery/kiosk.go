@@ -29,7 +29,7 @@ func kioskSamples() []Sample {
 	number := kiosk("请输入手机号", "")
 	number.Errors = []screen.FieldError{{Field: "phone", Text: "手机号应是 11 位数字"}}
 	sending := kiosk("预约好了", "")
-	sending.Freshness.Sync = screen.Sync{State: screen.SyncSending, Left: 12, Sent: 25, Remain: 2 * time.Minute}
+	sending.Freshness.Sync = screen.Sync{State: screen.SyncSending, Left: 12, Remain: 2 * time.Minute}
 	fine := kiosk("我的血压", "")
 	fine.Freshness.Sync = screen.Sync{State: screen.SyncDelivered}
 	stuck := kiosk("候诊", "")

@@ -102,7 +102,7 @@ func everything() Model {
 		},
 		Syncs: []screen.Sync{
 			{State: screen.SyncDelivered}, {State: screen.SyncWaiting, Left: 37},
-			{State: screen.SyncSending, Left: 12, Sent: 25, Remain: 2 * time.Minute},
+			{State: screen.SyncSending, Left: 12, Remain: 2 * time.Minute},
 			{State: screen.SyncAttention, Stuck: 1, Reason: "转诊单，身份证号不符", Href: "/desk/tasks"},
 		},
 		Buttons: []screen.Button{

@@ -30,6 +30,7 @@ type Health struct {
 	Unconfirmed  int           `json:"unconfirmed,omitzero"` // devices that are neither faulty nor known to work
 	DeviceStates []DeviceState `json:"states,omitempty"`     // of those and the faulty ones, as many as fit
 
+	Sync   *Sync         `json:"sync,omitempty"`   // nil for a node, and for a station of release 0.7
 	Backup *BackupReport `json:"backup,omitempty"` // nil for a station
 	Runway *Runway       `json:"runway,omitempty"` // nil: not known yet
 	Kit    *Kit          `json:"kit,omitempty"`    // nil for a station, and for a node that knows of no export
@@ -56,8 +57,8 @@ const (
 
 	// ReportInterval is the longest time between two reports of a machine that is online.
 	ReportInterval = 5 * time.Minute
-	// offlineAfter allows for a few pulls, which are at most 32 s apart.
-	offlineAfter = 2 * time.Minute
+	// OfflineAfter allows for a few pulls, which are at most 32 s apart.
+	OfflineAfter = 2 * time.Minute
 )
 
 // Problems lists what a report shows by itself.
@@ -88,6 +89,7 @@ type Contact struct {
 	At       time.Time `json:"at,omitzero"`
 	Reported time.Time `json:"reported,omitzero"`
 	Health   *Health   `json:"health,omitempty"` // nil: it sent none that could be read
+	Online   History   `json:"online,omitempty"` // of a station
 }
 
 // ClockOffset is how far the machine's clock was ahead of the county's. It needs a report.
@@ -105,6 +107,8 @@ type Machine struct {
 	Problems []Problem `json:"problems,omitempty"`
 	// Devices are its report's DeviceStates, which a Source puts into words.
 	Devices []DeviceNote `json:"-"`
+	// Marks are the ledger's, where its report has a backlog. They may be some seconds old.
+	Marks []LaneMark `json:"-"`
 	// FirstReportDue: it is Unreported, but has not had ReportInterval since the county began to listen, as after a recovery.
 	FirstReportDue bool `json:"firstReportDue,omitzero"`
 }
@@ -133,12 +137,12 @@ func (m *Machine) assess(now time.Time, silentAfter time.Duration) {
 	}
 	switch {
 	case m.Node: // the leader says which nodes are down, but there may be no leader
-		if quiet >= offlineAfter {
+		if quiet >= OfflineAfter {
 			m.Problems = append(m.Problems, Unreported)
 		}
 	case quiet >= silentAfter:
 		m.Problems = append(m.Problems, Silent)
-	case quiet >= offlineAfter:
+	case quiet >= OfflineAfter:
 		m.Problems = append(m.Problems, Offline)
 	}
 	if m.reporting() {
@@ -148,7 +152,7 @@ func (m *Machine) assess(now time.Time, silentAfter time.Duration) {
 		}
 	} else {
 		m.Contact.Health = nil
-		m.FirstReportDue = m.Contact.Reported.IsZero() && now.Sub(m.Since) < ReportInterval+offlineAfter
+		m.FirstReportDue = m.Contact.Reported.IsZero() && now.Sub(m.Since) < ReportInterval+OfflineAfter
 		m.Problems = append(m.Problems, Unreported)
 	}
 	for i, p := range m.Problems {

@@ -25,6 +25,7 @@ const minClockOffset = 5 * time.Second
 type HealthPage struct {
 	Counts          []screen.Mark // Text is a format for the number in Totals
 	Totals          []int
+	Sync            CountySync
 	Rows            []HealthRow
 	Pager           screen.Pager
 	AsOf            string
@@ -55,7 +56,7 @@ type HealthRow struct {
 	Marks             []screen.Mark
 	Advice            string
 	Contact, Reported string
-	Waiting, Oldest   string
+	Sync              *SyncState // of a station
 	Disk, Clock       string
 	Version, Devices  string
 	Traffic           string
@@ -88,6 +89,7 @@ func health(source Source, alarms func(protocol.Reader) (AlarmGaps, error)) care
 		for i, format := range []string{"故障 %d 台", "需要留意 %d 台", "情况不明 %d 台", "正常 %d 台"} {
 			page.Counts = append(page.Counts, screen.Mark{Kind: severityKinds[Failing-Severity(i)], Text: format})
 		}
+		page.Sync = countySync(all, l.Now())
 		find := strings.ToLower(strings.TrimSpace(in.Find))
 		page.Search = screen.Field{Name: "find", Label: "站点编号或名称", Value: in.Find, Optional: true, Width: 20, MaxLength: 40}
 		all = slices.DeleteFunc(all, func(m Machine) bool { return !strings.Contains(strings.ToLower(m.Name+" "+m.Title), find) })
@@ -145,6 +147,8 @@ func healthRow(m *Machine, now time.Time) HealthRow {
 	row := HealthRow{Name: m.Name, Title: m.Title, Node: m.Node, Href: "/stations/" + m.Name, Contact: screen.Stamp(m.Contact.At)}
 	if m.Node {
 		row.Href = "/nodes"
+	} else if !slices.Contains(m.Problems, NotInstalled) {
+		row.Sync = new(m.SyncState(now))
 	}
 	for _, p := range m.Problems {
 		row.Marks = append(row.Marks, screen.Mark{Kind: severityKinds[p.Severity()], Text: p.Words()})
@@ -175,7 +179,6 @@ func healthRow(m *Machine, now time.Time) HealthRow {
 	if m.Node {
 		row.Backup = backupAge(&m.Contact, now)
 	} else {
-		row.Waiting, row.Oldest = strconv.FormatUint(h.Waiting, 10), screen.Stamp(h.Oldest)
 		if h.Devices > 0 {
 			row.Devices = fmt.Sprintf("%d/%d", h.Devices-h.Faulty-h.Unconfirmed, h.Devices)
 		}

@@ -58,7 +58,7 @@ type presence struct {
 	awaited time.Duration // for how long it has held up the open wave
 }
 
-func (p *presence) online() bool { return p.heard && p.silent < offlineAfter }
+func (p *presence) online() bool { return p.heard && p.silent < OfflineAfter }
 func (p *presence) absent() bool { return p.silent >= absentAfter }
 
 func (p *Pacer) observe(all []Machine, elapsed time.Duration) {

@@ -102,7 +102,11 @@ type OnePage struct {
 	AddTerminal                 *screen.Button // while it has none, which an enrolment needs
 	Unlock                      UnlockSection
 	Diagnostics                 *DiagnosticsSection // nil: the viewer cannot fetch any
+	Sync                        any                 // the dot of the template fleet/sync; nil without a SyncSource
 }
+
+// SyncSource gives what a node knows of a station's sync. The node contributes it as a care.HostState.
+type SyncSource func(site protocol.Site, now time.Time) any
 
 // OneForm takes what was typed, so that it is still there after a refusal.
 type OneForm struct {
@@ -154,6 +158,9 @@ func one() care.View {
 			if page.Diagnostics, err = diagnosticsSection(l, in.Site); err != nil {
 				return page, err
 			}
+		}
+		for _, source := range care.Contributions[care.HostState[SyncSource]](l.Roster()) {
+			page.Sync = source.Value(in.Site, l.Now())
 		}
 		page.Unlock, err = unlockSection(l, &a)
 		return page, err
