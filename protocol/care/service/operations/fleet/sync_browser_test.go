@@ -1,6 +1,7 @@
 package fleet_test
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
@@ -13,6 +14,7 @@ import (
 	"xiangyi/protocol/care/service/operations/fleet"
 	"xiangyi/protocol/care/service/operations/stations"
 	"xiangyi/protocol/care/serviceregistry"
+	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
@@ -53,6 +55,13 @@ func TestSyncPagesInABrowser(t *testing.T) {
 	services[slices.IndexFunc(services, func(s care.Service) bool { return s.Name == service.Name })] = service
 	w := caretest.New(t, services...)
 	sites := pagetest.Sites{Services: services, Station: w.Station("v01"), County: w.County(), Now: w.Now}
+	sites.Mount = func(h *web.Host) {
+		if h.Channel == care.Desk {
+			h.Fresh = func(context.Context) screen.Freshness {
+				return screen.Freshness{AsOf: w.Now(), Sync: screen.Sync{State: screen.SyncDelivered, Page: fleet.SyncPath}}
+			}
+		}
+	}
 	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
 		operator := care.Actor{ID: "o01", Role: care.Operator, Assurance: 2, Terminal: "portal"}
 		portal := sites.Serve(t, first, pagetest.On(care.Portal, lang), operator)
@@ -70,7 +79,7 @@ func TestSyncPagesInABrowser(t *testing.T) {
 		portal.Check("old", "旧版程序不上报这些数字", "An older program does not report them")
 
 		desk := sites.Serve(t, first, pagetest.On(care.Desk, lang), care.Actor{ID: "v11", Role: care.Doctor})
-		desk.Open(fleet.SyncPath)
+		desk.Press(".sync a")
 		desk.Check("own", "1240 条记录 + 31 份照片或录音", "1240 records + 31 photos or recordings")
 	}
 }
