@@ -130,7 +130,7 @@ func (s *site) signIn(ctx context.Context) error {
 			return err
 		}
 	}
-	return s.settle(ctx, time.Second, 20*time.Second)
+	return s.settle(ctx, time.Second, time.Minute) // another release may build indexes of its own first
 }
 
 // cpu is the station's CPU time so far. /proc counts it only in ticks of 10 ms.
