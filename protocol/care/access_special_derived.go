@@ -55,7 +55,7 @@ func extentOf(r protocol.Reader, h *protocol.Head) (extent, error) {
 	switch {
 	case flagged:
 		return allTexts, nil
-	case len(s.terms(h.Value)) == 0:
+	case !s.hasTerms(h.Value):
 		return unprotected, nil
 	case s.Together:
 		return allTexts, nil
@@ -189,5 +189,10 @@ func (s RequestScope) protect(h *protocol.Head, listed bool) error {
 
 // withheldTexts reports whether the view has read a text that it may not show.
 func (l *Look) withheldTexts() bool {
-	return l.has(ruleClearance) && l.clearance.withheld && !l.clearance.shared
+	withheld := l.has(ruleClearance) && l.clearance.withheld && !l.clearance.shared
+	if l.live == nil {
+		return withheld
+	}
+	l.live.reads.withheld = l.live.reads.withheld || withheld
+	return l.live.reads.withheld
 }

@@ -8,8 +8,10 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care/internal/jsontree"
 	"xiangyi/protocol/clinical"
+	"xiangyi/protocol/seal"
 )
 
 // Every field that fields.txt shows as "text" is screened for specially protected conditions. By default, a text that
@@ -150,6 +152,24 @@ func (s *screening) terms(v protocol.Value, ignored ...string) (terms []string) 
 		}
 	})
 	return terms
+}
+
+type screenedKey struct {
+	*screening
+	value seal.Digest
+}
+
+// screenedValues saves parsing a record again for each list that shows it.
+var screenedValues = cache.Recent[screenedKey, bool]{Bytes: 512 << 10}
+
+func (s *screening) hasTerms(v protocol.Value) bool {
+	key := screenedKey{s, seal.Sum(v)}
+	found, known := screenedValues.Get(key)
+	if !known {
+		found = len(s.terms(v)) > 0
+		screenedValues.Set(key, found, 64)
+	}
+	return found
 }
 
 // withhold replaces the texts that name a protected condition. With all, it replaces every text and leaves out the

@@ -27,6 +27,8 @@ type Reads struct {
 	indexes  map[protocol.Kind][]protocol.Index
 	validFor time.Duration // see ValidFor
 	audited  *auditedFacts // see Repaint
+	repaint  bool          // see Look.Repainting
+	withheld bool          // the banner offers an opening, maybe for a text that a repaint leaves out
 }
 
 var readsSeed = maphash.MakeSeed()
@@ -155,6 +157,8 @@ func (e *Engine) liveReads(ctx context.Context, rd protocol.Reader, who protocol
 	*reads = Reads{
 		Basis:    reads.Basis,
 		audited:  reads.audited,
+		repaint:  reads.repaint,
+		withheld: reads.withheld,
 		refs:     map[uint64]bool{},
 		scans:    map[uint64]int64{},
 		kinds:    map[protocol.Kind]bool{},

@@ -30,8 +30,11 @@ func (r *Reads) Repaint() *Reads {
 	if r == nil {
 		return &Reads{}
 	}
-	return &Reads{audited: r.audited}
+	return &Reads{audited: r.audited, repaint: true, withheld: r.withheld}
 }
+
+// Repainting reports whether only the page's live region and banner will be shown, so that the view may skip the rest.
+func (l *Look) Repainting() bool { return l.live != nil && l.live.reads.repaint }
 
 // noteShown notes a record that the view may show. Some are read and not shown, so this never stands for having
 // shown a person: the view names those.

@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol/care/internal/summary"
 )
 
-// summaryCache holds lists by their recordsKey or adapterKey.
+// summaryCache holds lists by their recordsKey or adapterKey, and the values of OncePerView.
 type summaryCache map[any]any
 
 type recordsKey struct {
@@ -50,19 +50,25 @@ func summariesOf(r protocol.Reader) summaryCache {
 	return nil
 }
 
-func readOnce[T any](r protocol.Reader, key any, read func() ([]T, error)) ([]T, error) {
-	known := summariesOf(r)
-	if list, ok := known[key].([]T); ok {
-		return list, nil
+// OncePerView lets the parts of one page share a value that cannot be Derived, because it depends on the time or the
+// viewer. key is as for Derived, and nobody may change the value. An action reads it each time, since it also writes.
+func OncePerView[T any](r protocol.Reader, key any, read func() (T, error)) (T, error) {
+	s := scopeOf(r)
+	if s.tx != nil || s.rehearsal != nil || s.narrowed() {
+		return read()
 	}
-	list, err := read()
-	if err != nil {
-		return nil, err
+	return readOnce(s.summaries, [2]any{s, key}, read)
+}
+
+func readOnce[T any](known summaryCache, key any, read func() (T, error)) (T, error) {
+	if value, ok := known[key].(T); ok {
+		return value, nil
 	}
-	if known != nil {
-		known[key] = list
+	value, err := read()
+	if err == nil && known != nil {
+		known[key] = value
 	}
-	return list, nil
+	return value, err
 }
 
 // Statements gives the adapter's statements of some facts, unmasked. The caller must not change them.
@@ -75,7 +81,7 @@ func (a *StatementAdapter) Statements(r protocol.Reader, person ID, facts []summ
 		}
 	}
 	size := func(list []summary.Statement) int { return cap(list) * summary.StatementBytes }
-	return readOnce(r, key, func() ([]summary.Statement, error) {
+	return readOnce(summariesOf(r), key, func() ([]summary.Statement, error) {
 		return Derived(r, key, size, func(r protocol.Reader) ([]summary.Statement, error) { return a.Read(r, person, wanted) })
 	})
 }
@@ -96,7 +102,7 @@ func AllOf(kind protocol.Kind) protocol.Query {
 // values. They come in the order of the index "person", or in no order while an upgrade builds that index.
 func RecordsOf[T any](r protocol.Reader, c Collection[T], person ID) ([]Found[T], error) {
 	key := recordsKey{reflect.TypeFor[T](), c.declared.kind.Kind, person}
-	return readOnce(r, key, func() ([]Found[T], error) {
+	return readOnce(summariesOf(r), key, func() ([]Found[T], error) {
 		all, err := key.all(r, foundList[T](nil))
 		list, _ := all.(foundList[T])
 		return list, err

@@ -10,7 +10,7 @@ import (
 // A prescription copies the diagnosis, and would otherwise disclose what the doctor marked.
 func fromMarkedNote(r protocol.Reader, v protocol.Value) (bool, error) {
 	var source care.OfNote
-	if protocol.Decode(v, &source) != nil || !source.Note.Valid() {
+	if (&protocol.Write{Value: v}).Decode(&source) != nil || !source.Note.Valid() {
 		return false, nil
 	}
 	// A term in the allergies or in the reason for a correction does not explain a doctor's mark.
@@ -21,7 +21,7 @@ func fromMarkedNote(r protocol.Reader, v protocol.Value) (bool, error) {
 // marked later, or it has a medicine that points to a protected disease.
 func revealingPrescription(r protocol.Reader, v protocol.Value) (bool, error) {
 	var p Prescription
-	if err := protocol.Decode(v, &p); err != nil {
+	if err := (&protocol.Write{Value: v}).Decode(&p); err != nil {
 		return false, err
 	}
 	for _, line := range p.Lines {

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/service/records/media"
 	"xiangyi/protocol/care/service/records/record"
 	"xiangyi/protocol/care/service/records/report"
+	"xiangyi/protocol/care/service/records/visit"
 	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/protocol/care/service/visits/consult"
 )
@@ -24,9 +25,8 @@ func consultations() care.Service {
 		History:   noteHistory,
 		OrderForm: renewalOrders,
 
-		OrderFormForDays: renewalOrdersForDays,
-		VisitOrderForm:   visitOrders,
-		SigningLock:      signature.OwnLock,
+		VisitOrderForm: visitOrders,
+		SigningLock:    signature.OwnLock,
 
 		WriteFollowOnNote: func(d *care.Deed, id, person care.ID, t consult.NoteText) error {
 			return record.FileFollowOn(d, id, person, record.Words(t))
@@ -40,7 +40,7 @@ func consultations() care.Service {
 
 func visitOrders(l *care.Look, person care.ID) (any, error) {
 	ports := visitPorts()
-	orders, err := ports.Orders(l, person, "")
+	orders, err := ports.Orders(l, person, "", visit.FormStart{})
 	if err != nil {
 		return nil, err
 	}
@@ -73,11 +73,7 @@ func noteHistory(l *care.Look, person care.ID) (t consult.NoteText, _ error) {
 	return t, err
 }
 
-func renewalOrders(l *care.Look, person care.ID, wanted []chart.MedicationStatement) (any, error) {
-	return renewalOrdersForDays(l, person, wanted, 0)
-}
-
-func renewalOrdersForDays(l *care.Look, person care.ID, wanted []chart.MedicationStatement, days int) (any, error) {
+func renewalOrders(l *care.Look, person care.ID, wanted []chart.MedicationStatement, days int) (any, error) {
 	orders, err := prescription.RenewalFormForDays(l, person, wanted, days)
 	if err != nil {
 		return nil, err

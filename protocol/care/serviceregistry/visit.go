@@ -36,7 +36,7 @@ func adviceForm(l *care.Look, person care.ID, draft []handover.Line) (any, error
 }
 
 func adoptionForm(l *care.Look, person care.ID, a *handover.Advice) (any, error) {
-	orders, err := prescription.VisitForm(l, medicine.Judge, person, "")
+	orders, err := prescription.VisitForm(l, medicine.Judge, person, "", prescription.FormStart{})
 	if err != nil {
 		return nil, err
 	}
@@ -53,8 +53,8 @@ func visitPorts() visit.Ports {
 		Warning:  record.NoteWarning,
 		Held:     record.HeldTable,
 		Readings: vitalsigns.TodaysReadings,
-		Orders: func(l *care.Look, person, note care.ID) (visit.Orders, error) {
-			return prescription.VisitForm(l, medicine.Judge, person, note)
+		Orders: func(l *care.Look, person, note care.ID, start visit.FormStart) (visit.Orders, error) {
+			return prescription.VisitForm(l, medicine.Judge, person, note, prescription.FormStart(start))
 		},
 		Signing:  visitSignatures,
 		Sections: visitSections,
@@ -73,9 +73,6 @@ func visitPorts() visit.Ports {
 		SetFormula: func(r protocol.Reader, person, note care.ID) (*visit.SetFormula, error) {
 			f, err := prescription.FormulaOf(r, person, note)
 			return (*visit.SetFormula)(f), err
-		},
-		OrdersFrom: func(l *care.Look, person, note care.ID, start visit.FormStart) (visit.Orders, error) {
-			return prescription.FormFrom(l, medicine.Judge, person, note, prescription.FormStart(start))
 		},
 	}
 }
@@ -117,21 +114,7 @@ func measuredToday(r protocol.Reader) (out []visit.Arrival, _ error) {
 
 func visitProgress(l *care.Look, person, note care.ID) (visit.Progress, error) {
 	v, err := prescription.ReadVisit(l, medicine.Judge, signature.Exists, person, note)
-	return visit.Progress{
-		Status:    v.State.Mark,
-		Fen:       v.State.Fen,
-		Next:      v.State.Next,
-		ForAuthor: v.State.ForAuthor(),
-		Waiting:   v.InReview,
-		Medicines: v.Medicines,
-		Charged:   v.Charged,
-		Revenue:   v.Revenue,
-		Due:       v.Due,
-		VisitFee:  v.VisitFee,
-		Dispenses: v.Dispenses,
-		AlsoOwed:  v.AlsoOwed,
-		Uncharged: v.Uncharged,
-	}, err
+	return visit.Progress(v), err
 }
 
 func setLines(r protocol.Reader, person, note care.ID) (out []visit.SetLine, _ error) {

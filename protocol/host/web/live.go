@@ -84,7 +84,7 @@ type stream struct {
 	last    []byte           // the region that was sent, before its forms got their keys
 	fresh   screen.Freshness // what the page says below, but for the time; the zero value before it was told
 	minute  time.Time        // what a kiosk's clock was last set to
-	settled bool             // the last repaint showed no pending receipt
+	settled bool             // the page, as last painted, shows no pending receipt
 	refused bool             // the page is no longer theirs: asking again would put a refusal on record at every change
 
 	alarmVersion string         // what a shared stream sent last
@@ -108,6 +108,7 @@ func (s *stream) run(ctx context.Context) {
 		if !ok {
 			watch = pageWatch{watcher: protocol.WatcherAfter(h.Store, min(s.since, h.Store.Last()))}
 		}
+		s.settled = watch.settled
 		s.await(ctx, watch, 0)
 	}
 	beat, look := time.NewTicker(keepAlive), time.NewTicker(glance)
@@ -197,10 +198,11 @@ func (s *stream) repaint(ctx context.Context, why repaintReason) error {
 	} else if refusal != nil {
 		s.refused = who.IsVisitor()
 	}
-	page := s.host.scan(string(region.html))
+	html := string(region.html)
+	page := s.host.scan(html)
 	s.host.dropForbidden(page, viewer, s.host.Engine.BeyondReach(ctx, viewer.Actor))
 	now := page.Bytes()
-	s.settled = !screen.AwaitsReceipt(now)
+	s.settled = !screen.AwaitsReceipt(html)
 	if len(now) == 0 || bytes.Equal(now, s.last) {
 		return nil
 	}

@@ -16,6 +16,7 @@ type pageWatch struct {
 	reads   *care.Reads // nil: unknown, so any write may matter
 	queue   *queueWatch
 	at      time.Time
+	settled bool // the page showed no pending receipt
 
 	live     []protocol.Kind // see care.Page
 	liveOnly bool

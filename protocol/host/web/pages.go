@@ -58,6 +58,7 @@ func (h *Host) page(p servedPage) http.Handler {
 			return
 		}
 		if len(p.Live) > 0 || drawn.frame.Person != nil {
+			watch.settled = drawn.settled
 			h.watches.Set(watchKeyOf(who, r.URL.RequestURI(), at), watch)
 		}
 		h.Sessions.allowRest(w, who, drawn.frame.Rest)
@@ -128,6 +129,8 @@ type redirected interface{ RedirectPath() string }
 type sheet struct {
 	page  *htmlform.Page
 	frame screen.Chrome
+
+	settled bool // it shows no pending receipt
 }
 
 // draw makes a page whose body was read no earlier than the feed stood at.
@@ -174,7 +177,7 @@ func (h *Host) fill(r *http.Request, template string, p screen.Page) sheet {
 	}
 	page := h.scan(b.String())
 	h.prepare(r, page, p.Path)
-	return sheet{page, p.Chrome}
+	return sheet{page, p.Chrome, !screen.AwaitsReceipt(b.String())}
 }
 
 // prepare makes the links and forms of a page or live region fit to be used. path is the page's own.

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -17,10 +18,13 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/medicines/prescription"
 	"xiangyi/protocol/care/service/operations/delivery"
 	"xiangyi/protocol/care/service/records/followup"
 	"xiangyi/protocol/care/service/records/record"
+	"xiangyi/protocol/care/serviceregistry"
+	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/stamp"
 	"xiangyi/replication/store"
 )
@@ -44,6 +48,7 @@ func TestReusedEqualsFresh(t *testing.T) {
 // trial plays events at a desk and in the county, and watches a store.
 type trial struct {
 	*desk
+	screens *screen.Set
 	random  *rand.Rand
 	county  protocol.Store
 	sync    func()
@@ -65,6 +70,9 @@ func newTrial(t *testing.T, name string, seed uint64) *trial {
 		r.desk, r.watched, r.county = c.deskOn(db), db, db
 		r.sync = r.react
 	}
+	look, err := web.LoadLook(serviceregistry.Screens(c.services), nil, nil)
+	c.must(err)
+	r.screens = look.Screens
 	r.engine.VerifyDerived(func(err error) { t.Error(err) })
 	return r
 }
@@ -98,6 +106,9 @@ func (r *trial) run() {
 			got, want := reusing.show(q), fresh.show(q)
 			compare(q, got, want)
 			live, wanted = append(live, got.reads), append(wanted, want.reads)
+			if q.Name == "visit.review" && got.page.body != nil {
+				r.checkLiveRegion(got, reusing.showIn(care.WithReads(r.t.Context(), got.reads.Repaint()), q))
+			}
 		}
 		q := r.uploadTotals() // a live page would reuse none of its values
 		want := freshCounty.showIn(r.t.Context(), q)
@@ -153,6 +164,21 @@ func (r *trial) checkRepaints(after protocol.Cursor, live, wanted []*care.Reads)
 				r.t.Errorf("%s does not repaint %s", item.Change.Action, r.pages()[i].Name)
 			}
 		}
+	}
+}
+
+// checkLiveRegion compares a visit's page with its repaint, which skips what lies outside the region.
+func (r *trial) checkLiveRegion(page, repaint shown) {
+	region := func(s shown) string {
+		var html strings.Builder
+		r.must(r.screens.RenderPart(&html, "visit/review-live", screen.Page{Chrome: screen.Chrome{Channel: "desk"}, Body: s.page.body}))
+		return html.String()
+	}
+	if got, want := region(repaint), region(page); got != want {
+		r.t.Fatalf("the repaint shows\n%s\nand the page\n%s", got, want)
+	}
+	if !reflect.DeepEqual(repaint.page.banner, page.page.banner) {
+		r.t.Fatalf("the repaint's banner is\n%+v\nand the page's\n%+v", repaint.page.banner, page.page.banner)
 	}
 }
 
@@ -215,6 +241,10 @@ func (r *trial) events() []event {
 		{"a second step", r.stepVisit},
 		{"a third step", r.stepVisit},
 		{"a delivery", r.deliver},
+		{"a check-in", func(person care.ID) {
+			_, err := r.submit("visit.check-in", "person="+string(person))
+			r.mayRefuse(err)
+		}},
 		{"a withdrawn enrolment", func(person care.ID) { r.withdraw(followup.KindEnrolment, person) }},
 		{"a medicine that ends at midnight", r.endMedicine},
 		{"a link", link(true)},

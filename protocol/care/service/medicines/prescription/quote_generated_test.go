@@ -256,7 +256,8 @@ func (g *generatedVisit) checkOut(pieces map[care.ID]int) care.Fen {
 	g.MustSubmit(counter.ActCheckout, form)
 	form.Del("insure")
 	estimated := g.Bill(g.note)
-	g.expect("the estimate", []string{estimated.EstimatedFen().Yuan(), estimated.Due().Yuan()}, []string{shown.Total, shown.Total})
+	asked := billing.Sale{Lines: estimated.Estimate.Lines}
+	g.expect("the estimate", []string{asked.Total().Yuan(), estimated.Due().Yuan()}, []string{shown.Total, shown.Total})
 
 	id := g.MustSubmit(counter.ActCheckout, form)
 	sale := g.Sale(id)

@@ -79,12 +79,7 @@ func (f *OrderForm) Records() (out []protocol.Ref) {
 }
 
 // VisitForm builds the form for a visit. note is empty before it is saved.
-func VisitForm(l *care.Look, judge chart.CheckMedicines, person, note care.ID) (*OrderForm, error) {
-	return FormFrom(l, judge, person, note, FormStart{})
-}
-
-// FormFrom is VisitForm for a link that names a prescription.
-func FormFrom(l *care.Look, judge chart.CheckMedicines, person, note care.ID, start FormStart) (*OrderForm, error) {
+func VisitForm(l *care.Look, judge chart.CheckMedicines, person, note care.ID, start FormStart) (*OrderForm, error) {
 	visit, err := rx.OnlineVisitOf(l, note)
 	if err != nil {
 		return nil, err
@@ -102,6 +97,9 @@ func FormFrom(l *care.Look, judge chart.CheckMedicines, person, note care.ID, st
 		if err := f.addSaved(l, &safety.Checker{Judge: judge, Roster: l.Roster()}, start.Edit, &current, &formula); err != nil {
 			return nil, err
 		}
+	}
+	if note != "" && l.Repainting() { // a saved visit's live region has the sheets, and no field
+		return f, nil
 	}
 	if err := start.copyCancelled(l, &current, &formula); err != nil {
 		return nil, err
@@ -245,6 +243,9 @@ func (f *BagForm) fill(r protocol.Reader, prefix string, lines []chart.Prescript
 	return nil
 }
 
+// All rows share these options.
+var frequencyOptions, testOptions = forms.CodedOptions(chart.FrequencyChoices()), forms.CodedOptions(rx.SkinTestChoices[:2])
+
 // rowFields are the fields of lines[i], or of a blank row if there are fewer lines.
 func rowFields(r protocol.Reader, lines []chart.PrescriptionLine, i int) ([]screen.Field, error) {
 	name, line := screen.Field{Name: "medicine", Label: "药品"}, chart.PrescriptionLine{}
@@ -262,18 +263,17 @@ func rowFields(r protocol.Reader, lines []chart.PrescriptionLine, i int) ([]scre
 			tick.Value = "true"
 		}
 	}
-	routes := []screen.Option{{}}
+	routes := make([]screen.Option, 1, 1+len(chart.Routes))
 	for _, c := range chart.Routes {
 		routes = append(routes, screen.Option{Value: c.Code, Label: rx.RouteName(c.Code)})
 	}
-	frequencies, tests := forms.CodedOptions(chart.FrequencyChoices()), forms.CodedOptions(rx.SkinTestChoices[:2])
 	return []screen.Field{
 		name,
 		{Name: "dose", Label: "单次剂量", Type: "number", Value: typedDose(&line.Dosage)},
 		{Name: "route", Label: "给药途径", Type: "select", Value: line.Route, Options: routes},
-		{Name: "often", Label: "频次", Type: "select", Value: line.FrequencyChoice(), Options: frequencies},
+		{Name: "often", Label: "频次", Type: "select", Value: line.FrequencyChoice(), Options: frequencyOptions},
 		{Name: "days", Label: "天数", Type: "number", Value: forms.CountText(line.Days)},
-		{Name: "test", Label: "皮试", Type: "select", Value: line.Test, Options: tests, Optional: true},
+		{Name: "test", Label: "皮试", Type: "select", Value: line.Test, Options: testOptions, Optional: true},
 		{Name: "group", Label: "输液组号", Type: "number", Value: forms.CountText(line.Group), Optional: true},
 		{Name: "rate", Label: "滴速（滴/分）", Type: "number", Value: forms.CountText(line.Rate), Optional: true},
 		{Name: "heed", Label: "用药嘱托", Value: rx.OwnInstructions(&line), MaxLength: mostHeed, Optional: true},

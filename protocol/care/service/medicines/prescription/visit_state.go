@@ -27,34 +27,18 @@ type VisitState struct {
 
 	Plain string  // the same for the resident; empty: their page says it already, or it is not their concern
 	Order care.ID // whose money is open
-
-	by status.Actor
 }
 
-// ForAuthor reports whether only the visit's author can take the next step. Any doctor of the station takes the others.
-func (s *VisitState) ForAuthor() bool { return s.by == status.Author }
-
-func stateOf(s status.Step) VisitState {
-	return VisitState{Mark: s.Mark, Fen: s.Fen, Next: s.Button, Plain: s.ToDo, Order: s.Order, by: s.By}
-}
-
-// VisitReading is all that lists and the visit's page say of a visit's state. Its slice is shared.
+// VisitReading is all that lists and the visit's page say of a visit's state. It converts to visit.Progress, which
+// describes the fields.
 type VisitReading struct {
-	State    VisitState
-	AlsoOwed bool     // a debt or refund is open, although State is about something more pressing
-	Due      care.Fen // what the checkout proposes
-	VisitFee care.Fen // its part of Due, until any of the patient's visits of the day is charged
-
-	Charged bool     // it has a sale
-	Revenue care.Fen // at this site
-
-	// Medicines names the lines that the prescriber signed and no pharmacist returned, unless they are cancelled,
-	// protected or brought back in full.
-	Medicines []string
-
-	InReview  bool // the prescription that is furthest behind waits for a pharmacist
-	Dispenses bool // the next step is a checkout with medicines
-	Uncharged bool // fees are due, or a prescription has yet to have its first checkout here
+	Status                        screen.Mark
+	Next                          string
+	Medicines                     []string // shared
+	Fen                           care.Fen
+	ForAuthor, Dispenses, Charged bool
+	Revenue, Due, VisitFee        care.Fen
+	AlsoOwed, Uncharged           bool
 }
 
 // Signed reports whether a revision has a signature.
@@ -81,11 +65,12 @@ func ReadVisit(l *care.Look, judge chart.CheckMedicines, signed Signed, person, 
 	}
 	v, out := f.at(l.Now()), f.reading
 	next := v.Next()
-	out.State, out.AlsoOwed, out.Dispenses = stateOf(next), v.AlsoOwed(), next.Dispenses()
+	out.Status, out.Fen, out.Next, out.ForAuthor = next.Mark, next.Fen, next.Button, next.By == status.Author
+	out.AlsoOwed, out.Dispenses = v.AlsoOwed(), next.Dispenses()
 	return out, nil
 }
 
-// StateOf is the State of ReadVisit, as if the note were signed. A resident gets the step that concerns them, if any.
+// StateOf is the next step of ReadVisit, as if the note were signed. A resident gets the step that concerns them, if any.
 func StateOf(l *care.Look, judge chart.CheckMedicines, person, note care.ID) (VisitState, error) {
 	q := visitQuery{visitKey: visitKey{person, note, l.Actor.Role}, checker: &safety.Checker{Judge: judge, Roster: l.Roster()}}
 	f, err := q.read(care.Unmasked(l))
@@ -93,10 +78,11 @@ func StateOf(l *care.Look, judge chart.CheckMedicines, person, note care.ID) (Vi
 		return VisitState{}, err
 	}
 	v := f.at(l.Now())
-	if own := v.NextForResident(); l.Actor.Role == care.Resident && own.ToDo != "" {
-		return stateOf(own), nil
+	s := v.NextForResident()
+	if l.Actor.Role != care.Resident || s.ToDo == "" {
+		s = v.Next()
 	}
-	return stateOf(v.Next()), nil
+	return VisitState{Mark: s.Mark, Fen: s.Fen, Next: s.Button, Plain: s.ToDo, Order: s.Order}, nil
 }
 
 // visitFacts is what decides a visit's state on one day. All viewers of one role share it, so it has no record.
@@ -153,7 +139,7 @@ func (q *visitQuery) read(r protocol.Reader) (*visitFacts, error) {
 	}
 	f := &visitFacts{
 		status:  status.Visit{Money: []billing.MoneyStep{v.Account.Step()}},
-		reading: VisitReading{Charged: len(v.Account.Sales) > 0, Revenue: v.Account.RevenueAt(r.Site()), InReview: inReview(&v)},
+		reading: VisitReading{Charged: len(v.Account.Sales) > 0, Revenue: v.Account.RevenueAt(r.Site())},
 	}
 	for i := range v.Orders {
 		if err := f.addOrder(r, &v.Orders[i]); err != nil {
@@ -167,14 +153,6 @@ func (q *visitQuery) read(r protocol.Reader) (*visitFacts, error) {
 		return f, nil
 	}
 	return f, f.addUnbilled(r, q.checker, &v)
-}
-
-func inReview(v *encounter.Visit) bool {
-	has := func(states ...medicationrequest.State) bool {
-		return slices.ContainsFunc(v.Orders, func(o administration.Order) bool { return slices.Contains(states, o.State) })
-	}
-	furtherBehind := has(medicationrequest.Good, medicationrequest.Second, medicationrequest.Draft, medicationrequest.Returned)
-	return has(medicationrequest.Sent) && !furtherBehind
 }
 
 // concluded reports whether a prescription has had its first hand-out, or will have none.

@@ -42,21 +42,17 @@ type Entry struct {
 	Fen     care.Fen // net of returns
 
 	Status screen.Mark
-	Next   string   // zh-CN: what the doctor can do now; empty: nothing
-	Open   care.Fen // the amount that Status speaks of
+	Next   string // zh-CN: what the doctor can do now; empty: nothing
 
-	due, visitFee        care.Fen // as in Progress
-	alsoOwed, uncharged  bool
-	forAuthor, dispenses bool
-	feeOnOtherRow        bool
+	progress      Progress
+	feeOnOtherRow bool
 }
 
 // Progress is a visit's state and next step.
 type Progress struct {
 	Status    screen.Mark
-	Next      string // zh-CN
-	Waiting   bool   // for somebody else
-	Medicines []string
+	Next      string   // zh-CN
+	Medicines []string // signed, and not returned, cancelled, protected or brought back in full
 	Fen       care.Fen // the amount that Status speaks of
 	ForAuthor bool     // a colleague cannot take the next step
 	Dispenses bool     // that step is a checkout with medicines
@@ -65,7 +61,7 @@ type Progress struct {
 	Revenue care.Fen // at this site, net of returns
 
 	Due       care.Fen // what the checkout proposes
-	VisitFee  care.Fen // its part of Due
+	VisitFee  care.Fen // its part of Due, until any of the patient's visits of the day is charged
 	AlsoOwed  bool     // a debt or refund is open, although Status is about something more pressing
 	Uncharged bool     // it waits for a checkout, whatever Status says
 }
@@ -122,9 +118,8 @@ func (ports Ports) entry(l *care.Look, note *care.Found[chart.Note]) (Entry, err
 	}
 	e.Complaint, e.Diagnosis, e.Code, e.Onset = n.Complaint, n.Diagnosis, n.Code, n.Onset
 	p, err := ports.Progress(l, e.Person, e.Note)
-	e.Status, e.Next, e.Open, e.Medicines = p.Status, p.Next, p.Fen, strings.Join(p.Medicines, "、")
-	e.due, e.alsoOwed, e.uncharged, e.forAuthor = p.Due, p.AlsoOwed, p.Uncharged, p.ForAuthor
-	e.visitFee, e.dispenses, e.Charged, e.Fen = p.VisitFee, p.Dispenses, p.Charged, p.Revenue
+	e.Status, e.Next, e.Medicines = p.Status, p.Next, strings.Join(p.Medicines, "、")
+	e.progress, e.Charged, e.Fen = p, p.Charged, p.Revenue
 	if _, refused := protocol.AsRefusal(err); refused { // an order of the visit is protected
 		e.Status, e.Next, err = screen.Mark{Kind: screen.Warn, Text: "进度请打开查看"}, "", e.addRevenue(l)
 	}
@@ -218,17 +213,13 @@ func (ports Ports) addVisits(l *care.Look, t *screen.Table, team bool) error {
 	sorting.SortStableFunc(seen, func(a, b Entry) int { return a.rank() - b.rank() })
 	for i := range seen {
 		e := &seen[i]
-		due, err := ports.unpaid(l, e)
-		if err != nil {
-			return err
-		}
-		row := e.row(cmp.Or(e.Amount(), due))
+		row := e.row(cmp.Or(e.Amount(), e.unpaid()))
 		if team {
 			if err := e.addQueue(l, &row); err != nil {
 				return err
 			}
 		}
-		if e.Next != "" && (e.forAuthor || !team) {
+		if e.Next != "" && (e.progress.ForAuthor || !team) {
 			before = append(before, row)
 		} else {
 			after = append(after, row)
@@ -244,33 +235,23 @@ func countFeesOnce(day []Entry) {
 	counted := map[care.ID]bool{}
 	for i := range day {
 		e := &day[i]
-		if e.visitFee == 0 {
+		if e.progress.VisitFee == 0 {
 			continue
 		}
 		if counted[e.Person] {
-			e.due, e.feeOnOtherRow = e.due-e.visitFee, true
+			e.progress.Due, e.feeOnOtherRow = e.progress.Due-e.progress.VisitFee, true
 		}
 		counted[e.Person] = true
 	}
 }
 
 // unpaid is the checkout's total in yuan for an open visit that has not been charged, and otherwise empty.
-func (ports Ports) unpaid(l *care.Look, e *Entry) (_ string, err error) {
+func (e *Entry) unpaid() string {
 	open := e.Note != "" && e.Withheld == "" && e.rank() != rankFinished
-	if !open || e.Charged {
-		return "", nil
+	if !open || e.Charged || e.progress.Due == 0 {
+		return ""
 	}
-	due := e.due
-	if ports.Due != nil {
-		due, err = ports.Due(l, e.Person, e.Note)
-	}
-	if _, refused := protocol.AsRefusal(err); refused { // an order of the visit is protected
-		return "", nil
-	}
-	if due == 0 {
-		return "", err
-	}
-	return due.Yuan(), err
+	return e.progress.Due.Yuan()
 }
 
 // countUncharged counts protected visits too, since it names none. It cannot read those without health consent.
@@ -284,9 +265,7 @@ func (ports Ports) countUncharged(l *care.Look) (n int, _ error) {
 			continue
 		}
 		p, err := ports.Progress(l, notes[i].Head().Subject, notes[i].Ref.ID)
-		if _, refused := protocol.AsRefusal(err); refused {
-			continue
-		} else if err != nil {
+		if err != nil && !care.IsRefusal(err) { // a refused visit has no Progress
 			return 0, err
 		}
 		if p.Uncharged {
@@ -324,20 +303,20 @@ func (e *Entry) row(amount string) screen.Row {
 		next.Label, next.Look = "查看", screen.Quiet
 	case e.Next == correctOrder:
 		next.Href += "?open=true"
-	case e.dispenses && e.chargedInFull():
+	case e.progress.Dispenses && e.progress.chargedInFull():
 		next.Label = "发药（已收费）"
 	}
 	status := screen.Cell{Mark: &e.Status}
-	if e.Open > 0 {
-		status.Note = e.Open.Yuan()
-	} else if e.Charged && e.uncharged && e.due > 0 { // the amount's column has what is charged already
-		status.Note = e.due.Yuan()
+	if e.progress.Fen > 0 {
+		status.Note = e.progress.Fen.Yuan()
+	} else if e.Charged && e.progress.Uncharged && e.progress.Due > 0 { // the amount's column has what is charged already
+		status.Note = e.progress.Due.Yuan()
 	}
 	money := screen.Cell{Text: amount}
 	if e.feeOnOtherRow {
 		money.Note = "诊疗费随先收的一次"
 	}
-	if e.alsoOwed {
+	if e.progress.AlsoOwed {
 		money.Mark = &screen.Mark{Kind: screen.Warn, Text: "另有欠费或待退款"}
 	}
 	return screen.Row{Finished: e.rank() == rankFinished, Cells: []screen.Cell{
@@ -348,7 +327,9 @@ func (e *Entry) row(amount string) screen.Row {
 	}}
 }
 
-func (e *Entry) chargedInFull() bool { return e.Charged && !e.uncharged && e.due == 0 && !e.alsoOwed }
+func (p *Progress) chargedInFull() bool {
+	return p.Charged && !p.Uncharged && p.Due == 0 && !p.AlsoOwed
+}
 
 // Amount is in yuan, and empty until the visit is charged.
 func (e *Entry) Amount() string {

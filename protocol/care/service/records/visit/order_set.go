@@ -175,9 +175,6 @@ func strengthNeverChanged(r protocol.Reader, id care.ID, now *chart.Medicine) (b
 }
 
 func (ports Ports) offerShared(r protocol.Reader) (out []SetOffer, _ error) {
-	if ports.SharedSets == nil {
-		return nil, nil
-	}
 	sets, err := ports.SharedSets(r)
 	if err != nil {
 		return nil, err
@@ -273,10 +270,8 @@ func (ports Ports) setFrom(d *care.Deed, note care.ID) (set OrderSet, err error)
 		for i := range set.Lines {
 			set.Lines[i].Dose, set.Lines[i].DoseMin, set.Lines[i].Rate = "", "", 0
 		}
-	} else if ports.SetFormula != nil {
-		if set.Formula, err = ports.SetFormula(d, v.Person, note); err != nil {
-			return set, err
-		}
+	} else if set.Formula, err = ports.SetFormula(d, v.Person, note); err != nil {
+		return set, err
 	}
 	if set.empty() || len(set.Lines) > maxSetLines {
 		const words = "组套要有 1 到 10 种药或一张饮片方；受特别保护的处方和儿童的饮片方不能存为组套"

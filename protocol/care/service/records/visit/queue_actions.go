@@ -89,7 +89,7 @@ func (ports Ports) call(d *care.Deed, in callInput) error {
 	if err := reception.ReturnUnsaved(d, a.ID); err != nil {
 		return err
 	}
-	return ports.monitor().Clear(d, reception.Terminal(in.Room), in.Person)
+	return ports.Monitor.Clear(d, reception.Terminal(in.Room), in.Person)
 }
 
 // callNext passes over those without a number, who would not know their call, unless their reading is critical.

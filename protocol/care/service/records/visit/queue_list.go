@@ -5,6 +5,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -34,7 +35,11 @@ func (ports Ports) waiting(r protocol.Reader) (out []waiter, capped bool, _ erro
 	if err != nil {
 		return nil, false, err
 	}
-	others, capped, err := ports.unnumbered(r, len(numbered))
+	seen, err := seenToday(r)
+	if err != nil {
+		return nil, false, err
+	}
+	others, capped, err := ports.unnumbered(r, len(numbered), seen)
 	if err != nil {
 		return nil, false, err
 	}
@@ -47,12 +52,15 @@ func (ports Ports) waiting(r protocol.Reader) (out []waiter, capped bool, _ erro
 			continue
 		}
 		listed[a.Person] = true
+		if last, has := seen[a.Person]; has && !a.Claimed.IsZero() && !last.Before(a.Claimed) {
+			continue
+		}
 		waits, err := stillWaits(r, a)
 		if err != nil {
 			return nil, false, err
 		}
 		if waits {
-			critical, err := ports.monitor().Critical(r, a.Person)
+			critical, err := ports.Monitor.Critical(r, a.Person)
 			if err != nil {
 				return nil, false, err
 			}
@@ -65,6 +73,30 @@ func (ports Ports) waiting(r protocol.Reader) (out []waiter, capped bool, _ erro
 		return slices.Delete(out, first, len(out)-maxUnnumbered), true, nil
 	}
 	return out, capped, nil
+}
+
+// lastNotes has the time of each patient's latest note of today at this station.
+type lastNotes map[care.ID]time.Time
+
+type lastNotesKey struct{}
+
+// seenToday spares each desk the reads for most of the day's patients. Whoever it lacks is looked up by stillWaits.
+func seenToday(r protocol.Reader) (lastNotes, error) {
+	size := func(seen lastNotes) int { return 128 * len(seen) }
+	seen, err := care.Derived(r, lastNotesKey{}, size, func(r protocol.Reader) (lastNotes, error) {
+		notes, err := care.All(r, chart.VisitNoteKind, care.QueryToday(r, chart.AllVisitNotes))
+		seen := lastNotes{}
+		for i := range notes {
+			if n := &notes[i].Value; n.Site == r.Site() {
+				seen[n.Person] = n.At
+			}
+		}
+		return seen, err
+	})
+	if care.IsRefusal(err) {
+		return nil, nil
+	}
+	return seen, err
 }
 
 func stillWaits(r protocol.Reader, a reception.Arrival) (bool, error) {
@@ -87,22 +119,21 @@ func stillWaits(r protocol.Reader, a reception.Arrival) (bool, error) {
 const maxUnnumbered = 50
 
 // unnumbered lists today's readings and latest registrations, the earliest first. capped says that there are more.
-func (ports Ports) unnumbered(r protocol.Reader, numbered int) (out []reception.Arrival, capped bool, _ error) {
+func (ports Ports) unnumbered(r protocol.Reader, numbered int, seen lastNotes) (out []reception.Arrival, capped bool, _ error) {
 	came, err := ports.Measured(r)
-	if err != nil {
-		return nil, false, err
-	}
-	seen, err := care.Tally(r, care.QueryToday(r, chart.AllVisitNotes))
 	if err != nil {
 		return nil, false, err
 	}
 	q := care.QueryToday(r, care.ResidentsByHome.Where(string(r.Site())))
 	q.Latest = true
-	registered, capped, err := registeredInPerson(r, q, numbered+seen+maxUnnumbered)
+	registered, capped, err := registeredInPerson(r, q, numbered+len(seen)+maxUnnumbered)
 	if err != nil {
 		return nil, false, err
 	}
 	for _, a := range slices.Backward(registered) {
+		if _, has := seen[a.Person]; has {
+			continue
+		}
 		consent, _, err := care.ConsentOf(r, a.Person, care.ConsentHealth)
 		if err != nil {
 			return nil, false, err

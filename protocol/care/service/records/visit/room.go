@@ -47,7 +47,7 @@ func (ports Ports) room(l *care.Look, in care.AboutPerson) (p roomPanel, err err
 		return p, err
 	}
 	for _, room := range p.Monitors {
-		if p.Turns[room], err = ports.monitor().Turn(l, reception.Terminal(room), in.Person); err != nil {
+		if p.Turns[room], err = ports.Monitor.Turn(l, reception.Terminal(room), in.Person); err != nil {
 			return p, err
 		}
 	}
@@ -105,21 +105,12 @@ func (p *roomPanel) addAlarm(r protocol.Reader) error {
 	return err
 }
 
-// monitor does without the Monitor of Ports that were written before it.
-func (ports Ports) monitor() Monitor { return cmp.Or[Monitor](ports.Monitor, noMonitor{}) }
-
 // Monitor is the measuring service, as the queue and a room use it.
 type Monitor interface {
 	Critical(r protocol.Reader, person care.ID) (bool, error)
 	Turn(r protocol.Reader, terminal, person care.ID) (session care.ID, _ error)
 	Clear(d *care.Deed, terminal, next care.ID) error
 }
-
-type noMonitor struct{}
-
-func (noMonitor) Critical(protocol.Reader, care.ID) (bool, error)         { return false, nil }
-func (noMonitor) Turn(protocol.Reader, care.ID, care.ID) (care.ID, error) { return "", nil }
-func (noMonitor) Clear(*care.Deed, care.ID, care.ID) error                { return nil }
 
 // addCall takes a patient whom a county clinic's queue has called in as present. At a station everybody is.
 func (p *Page) addCall(l *care.Look) error {

@@ -22,29 +22,23 @@ var screens embed.FS
 type Ports struct {
 	NoteForm func(l *care.Look, person care.ID) ([]screen.Field, []screen.Choices, error)
 	Note     func(l *care.Look, id care.ID) (person care.ID, content screen.Summary, err error)
-	Warning  func(l *care.Look, note care.ID) (*screen.Notice, error) // optional
+	Warning  func(l *care.Look, note care.ID) (*screen.Notice, error)
 	Held     func(l *care.Look, person care.ID) (screen.Table, error) // items that are not filed yet
 	Readings func(r protocol.Reader, person care.ID) (string, error)
-	Orders   func(l *care.Look, person, note care.ID) (Orders, error)
+	Orders   func(l *care.Look, person, note care.ID, start FormStart) (Orders, error)
 	Signing  func(l *care.Look, refs ...protocol.Ref) (any, error) // a signature.Batch
 	Sections func(l *care.Look, person, note care.ID) (Sections, error)
 
-	Vitals   []screen.Field
-	Quote    func(name protocol.ActionName) care.View // prices a line that is being typed
-	Patients func(l *care.Look, text string) ([]care.Suggestion, error)
-	Measured func(r protocol.Reader) ([]Arrival, error)                 // at this station, today
-	Signed   func(r protocol.Reader, note *protocol.Head) (bool, error) // not called: Progress covers the note
-	Progress func(l *care.Look, person, note care.ID) (Progress, error)
-	SetLines func(r protocol.Reader, person, note care.ID) ([]SetLine, error)
-	Propose  func(r protocol.Reader, line SetLine) (any, error) // a prescription.Proposal
-
-	SharedSets func(r protocol.Reader) ([]SharedSet, error)                       // optional
-	SetFormula func(r protocol.Reader, person, note care.ID) (*SetFormula, error) // optional
-
-	Due        func(l *care.Look, person, note care.ID) (care.Fen, error)                // in place of Progress.Due; optional
-	OrdersFrom func(l *care.Look, person, note care.ID, start FormStart) (Orders, error) // optional
-
-	Monitor Monitor // optional
+	Vitals     []screen.Field
+	Quote      func(name protocol.ActionName) care.View // prices a line that is being typed
+	Patients   func(l *care.Look, text string) ([]care.Suggestion, error)
+	Measured   func(r protocol.Reader) ([]Arrival, error) // at this station, today
+	Progress   func(l *care.Look, person, note care.ID) (Progress, error)
+	SetLines   func(r protocol.Reader, person, note care.ID) ([]SetLine, error)
+	Propose    func(r protocol.Reader, line SetLine) (any, error) // a prescription.Proposal
+	SharedSets func(r protocol.Reader) ([]SharedSet, error)
+	SetFormula func(r protocol.Reader, person, note care.ID) (*SetFormula, error)
+	Monitor    Monitor
 }
 
 // Sections are the parts of a saved visit that follow its prescription. Each may be nil.

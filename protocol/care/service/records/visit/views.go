@@ -196,7 +196,7 @@ func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 		if err != nil {
 			return p, err
 		}
-		if p.Orders, err = ports.Orders(l, in.Person, ""); err != nil {
+		if p.Orders, err = ports.Orders(l, in.Person, "", FormStart{}); err != nil {
 			return p, err
 		}
 		if err := ports.addPrescribing(l, &p); err != nil {

@@ -58,11 +58,15 @@ func (ports Ports) Embedded(l *care.Look, person care.ID, orders Orders) (Page, 
 	return p, err
 }
 
-func (ports Ports) savedOrders(l *care.Look, person care.ID, in noteInput) (Orders, error) {
-	if ports.OrdersFrom == nil {
-		return ports.Orders(l, person, in.Note)
+// addStatic adds what lies outside the page's live region.
+func (ports Ports) addStatic(l *care.Look, p *Page) (err error) {
+	if p.Prompts, err = chart.SummaryPrompts(l, p.Person, "/visit/note/"+string(p.Note)); err != nil {
+		return err
 	}
-	return ports.OrdersFrom(l, person, in.Note, in.FormStart)
+	if p.Warning, err = ports.Warning(l, p.Note); err != nil {
+		return err
+	}
+	return ports.addPrescribing(l, p)
 }
 
 // review shows what was saved, with the prescribing checks, and takes the signature.
@@ -74,38 +78,29 @@ func (ports Ports) review() care.View {
 			return p, err
 		}
 		p.Content.Title = "门诊病历"
-		if p.Prompts, err = chart.SummaryPrompts(l, p.Person, "/visit/note/"+string(in.Note)); err != nil {
-			return p, err
-		}
-		if ports.Warning != nil {
-			if p.Warning, err = ports.Warning(l, in.Note); err != nil {
+		if !l.Repainting() {
+			if err := ports.addStatic(l, &p); err != nil {
 				return p, err
 			}
 		}
-		if p.Orders, err = ports.savedOrders(l, p.Person, in); err != nil {
+		if p.Orders, err = ports.Orders(l, p.Person, in.Note, in.FormStart); err != nil {
 			return p, err
 		}
-		if err := ports.addPrescribing(l, &p); err != nil {
+		if p.Sections, err = ports.Sections(l, p.Person, in.Note); err != nil {
 			return p, err
 		}
-		if ports.Sections != nil {
-			if p.Sections, err = ports.Sections(l, p.Person, in.Note); err != nil {
-				return p, err
-			}
-		}
-		if ports.Progress != nil && l.Site() != protocol.County {
+		if l.Site() != protocol.County {
 			if p.Progress, err = ports.Progress(l, p.Person, in.Note); err != nil {
 				return p, err
 			}
 		}
-		if p.Author, err = otherAuthor(l, in.Note); err != nil {
-			return p, err
-		}
-		if p.Author != "" {
-			return p, nil
-		}
 		note, rec, err := care.Read(l, chart.VisitNoteKind, in.Note)
 		if err != nil {
+			return p, err
+		}
+		if note.By != l.Actor.ID {
+			author, err := care.ReadOrNone(l, care.StaffKind, note.By)
+			p.Author = cmp.Or(author.Name, string(note.By))
 			return p, err
 		}
 		p.Uncoded, p.Conclusion = note.Code == "", &conclusion{rec.Head().String(), note.NoteText}
@@ -120,17 +115,4 @@ func (ports Ports) review() care.View {
 		p.Signing, err = ports.Signing(l, refs...)
 		return p, err
 	})
-}
-
-// otherAuthor names who wrote a note. It is empty for the viewer's own.
-func otherAuthor(l *care.Look, note care.ID) (string, error) {
-	v, err := care.ReadOrNone(l, chart.VisitNoteKind, note)
-	if err != nil {
-		return "", err
-	}
-	if v.By == l.Actor.ID {
-		return "", nil
-	}
-	author, err := care.ReadOrNone(l, care.StaffKind, v.By)
-	return cmp.Or(author.Name, string(v.By)), err
 }

@@ -223,7 +223,7 @@ func TestTheTrendFollowsTimeArrivalAndSeverity(t *testing.T) {
 		t.Errorf("dots: %+v", dots)
 	}
 	html := caretest.PagesOf(t, Service()).Show("exam/urgent", s.result(grandma, last), screen.Chinese, screen.Mode{})
-	if !strings.Contains(html, `"ticket-number bad"`) || !screen.AwaitsReceipt([]byte(html)) {
+	if !strings.Contains(html, `"ticket-number bad"`) || !screen.AwaitsReceipt(html) {
 		t.Error("the figure is not red, or the pending receipt is not recognised")
 	}
 }

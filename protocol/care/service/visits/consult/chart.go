@@ -23,10 +23,9 @@ type Chart struct {
 	WriteFollowOnNote func(d *care.Deed, id, person care.ID, text NoteText) error
 	// History gives the past history and allergies that a new note starts with. Optional.
 	History func(l *care.Look, person care.ID) (NoteText, error)
-	// OrderForm is the body of the visit page's order form, filled in with the wanted medicines. Optional.
-	OrderForm func(l *care.Look, person care.ID, wanted []chart.MedicationStatement) (any, error)
-	// OrderFormForDays is OrderForm for a patient who asks for a supply of so many days. Optional.
-	OrderFormForDays func(l *care.Look, person care.ID, wanted []chart.MedicationStatement, days int) (any, error)
+	// OrderForm is the body of the visit page's order form, filled in with the wanted medicines, and with the days of
+	// supply unless those are zero. Optional.
+	OrderForm func(l *care.Look, person care.ID, wanted []chart.MedicationStatement, days int) (any, error)
 	// VisitOrderForm is the body of the same form, empty, for a patient who is present. Optional.
 	VisitOrderForm func(l *care.Look, person care.ID) (any, error)
 	// SigningLock is the viewer's "password.lock" for a form that signs, or "" if they cannot sign. Optional.

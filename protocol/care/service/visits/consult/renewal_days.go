@@ -63,8 +63,5 @@ func renewalOrderForm(l *care.Look, c *consultation.Case, chart Chart) (any, err
 	if err != nil {
 		return nil, err
 	}
-	if days == 0 || chart.OrderFormForDays == nil {
-		return chart.OrderForm(l, c.Person, wanted)
-	}
-	return chart.OrderFormForDays(l, c.Person, wanted, days)
+	return chart.OrderForm(l, c.Person, wanted, days)
 }

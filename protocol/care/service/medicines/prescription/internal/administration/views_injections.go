@@ -80,6 +80,15 @@ func MayNeedTreatment(l *care.Look) ([]care.Found[chart.Prescription], error) {
 }
 
 func listRegimens(l *care.Look, c *rx.Case, to *worklist) error {
+	if !care.Locked(&c.Rec) { // its lines are not masked, and most have no regimen
+		holds, err := rx.ReadHolds(l, c)
+		if err != nil {
+			return err
+		}
+		if len(regimenGroups(c, holds)) == 0 {
+			return nil
+		}
+	}
 	locked, err := care.LockedRef(l, chart.PrescriptionKind.Ref(c.ID))
 	if err != nil {
 		return err

@@ -96,7 +96,10 @@ func completeCheckout(d *care.Deed, k *safety.Checker, b *draft, in *Slip) error
 	if in.Forgo && !b.cashier {
 		return b.next.forgo(d)
 	}
-	q, err := b.displayedQuote(d, in)
+	if err := b.addEntered(d, in); err != nil {
+		return err
+	}
+	q, err := b.displayedQuote(in)
 	if err != nil {
 		return err
 	}

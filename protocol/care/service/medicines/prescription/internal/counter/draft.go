@@ -26,6 +26,7 @@ type draft struct {
 	visit     encounter.Visit // only its note, if note is empty
 	place     stock.Pharmacy
 	prices    []billing.Price
+	entered   map[string]billing.Price // by the codes of a submitted form
 	schedule  quote.Schedule
 	consented bool           // without it, doses and skin tests are not charged
 	fee       *billing.Price // the visit fee, while it is open
@@ -326,17 +327,18 @@ func FeeCharged(r protocol.Reader, visit *chart.Note) (bool, error) {
 
 func isVisitFee(l billing.BillLine) bool { return l.Type == billing.LineVisitFee && l.Fen > 0 }
 
-// price is empty if the station does not charge for the code.
-func (b *draft) price(r protocol.Reader, code string) (billing.Price, error) {
-	ref := billing.PriceRef(b.place.ID, code)
-	if code == "" || !ref.ID.Valid() {
-		return billing.Price{}, nil
+// addEntered reads the prices of the rows that a form has. An order may name an item that the list no longer offers.
+func (b *draft) addEntered(r protocol.Reader, in *Slip) (err error) {
+	b.entered = map[string]billing.Price{}
+	for _, code := range in.Extra[:min(len(in.Extra), maxExtras)] {
+		if code == "" || !billing.PriceRef(b.place.ID, code).ID.Valid() {
+			continue
+		}
+		if b.entered[code], err = billing.FindPrice(r, b.place.ID, code); err != nil {
+			return err
+		}
 	}
-	p, err := billing.FindPrice(r, b.place.ID, code)
-	if p.Stopped {
-		return billing.Price{}, err
-	}
-	return p, err
+	return nil
 }
 
 // OwnVisitFee is what a visit of this doctor costs here; nil if the price list does not say.

@@ -39,7 +39,7 @@ type pickup struct {
 	Blocked  *protocol.Refusal // why not now
 	earlyFor time.Time         // when the next dose is due, if drawing it now would be early
 
-	replacesFree bool // its last hand-out was free, and was taken back as wrong
+	replacesFree bool // see the function
 	paysAhead    bool // it is only being charged, at its patient's request, so it waits for no skin test
 }
 
@@ -125,14 +125,15 @@ func pickupOf(r protocol.Reader, k *safety.Checker, who care.Actor, b *draft, o 
 
 // completePickup withholds what cannot go out, applies the visit's earlier sales, and repeats the safety check.
 func (b *draft) completePickup(r protocol.Reader, k *safety.Checker, p *pickup) (err error) {
+	if p.replacesFree, err = replacesFree(r, b.visit.Account.Sales, p.right.Prescription); err != nil {
+		return err
+	}
 	now := care.Midnight(r)
 	if slices.Contains(p.holds, rx.HoldUntested) { // a visit's state that asks for the time is not reused
 		now = r.Now()
 	}
 	p.withhold(now)
-	if err := b.applySales(r, p); err != nil {
-		return err
-	}
+	b.applyAdvance(p)
 	if b.unchecked || p.Blocked != nil {
 		return nil
 	}

@@ -62,27 +62,25 @@ func (b *draft) quoteInput() *quote.Input {
 	return in
 }
 
-// applySales tells a pickup what the visit's earlier sales mean for it.
-func (b *draft) applySales(r protocol.Reader, p *pickup) error {
-	b.applyAdvance(p)
-	for _, s := range slices.Backward(b.visit.Account.Sales) {
-		if s.Prescription != p.right.Prescription {
+// replacesFree reports whether a prescription's last hand-out was free, and was taken back as wrong.
+func replacesFree(r protocol.Reader, sales []billing.NetSale, prescription care.ID) (bool, error) {
+	for _, s := range slices.Backward(sales) {
+		if s.Prescription != prescription {
 			continue
 		}
 		if s.Paid != billing.SoldFree {
-			return nil
+			break
 		}
 		h, err := handoutOf(r, &s.Sale)
-		p.replacesFree = !h.Back.IsZero()
-		return err
+		return !h.Back.IsZero(), err
 	}
-	return nil
+	return false, nil
 }
 
 // choices reads a form's entries.
-func (b *draft) choices(r protocol.Reader, in *Slip) (c quote.Choices, err error) {
+func (b *draft) choices(in *Slip) (c quote.Choices, err error) {
 	c.WaiveFee = in.Waive
-	if c.Rows, err = b.rows(r, in); err != nil {
+	if c.Rows, err = b.rows(in); err != nil {
 		return c, err
 	}
 	switch {
@@ -95,7 +93,7 @@ func (b *draft) choices(r protocol.Reader, in *Slip) (c quote.Choices, err error
 	return c, err
 }
 
-func (b *draft) rows(r protocol.Reader, in *Slip) (out []quote.Row, _ error) {
+func (b *draft) rows(in *Slip) (out []quote.Row, _ error) {
 	if len(in.Extra) > maxExtras {
 		return nil, protocol.Refuse("extras-many", "一次最多加 10 项治疗和材料").OnField("extra")
 	}
@@ -103,13 +101,10 @@ func (b *draft) rows(r protocol.Reader, in *Slip) (out []quote.Row, _ error) {
 		if code == "" {
 			continue
 		}
-		p, err := b.price(r, code)
-		if err != nil {
-			return nil, err
-		}
+		p := b.entered[code]
 		n, given, ok := forms.CountAt(in.Count, i)
 		switch {
-		case p.Code == "" || b.note == "":
+		case p.Code == "" || p.Stopped || b.note == "":
 			return nil, protocol.Refuse("price-missing", "本站的收费标准里没有这一项").OnField("extra")
 		case !ok || n > administration.MaxCount:
 			return nil, protocol.Refuse("count-wrong", "%s：数量请写 1 到 999", p.Name).OnField("count")

@@ -21,13 +21,13 @@ type Displayed struct {
 
 // displayedQuote is the quote that a submitted form books, and the checkout's guard against a stale page. It refuses
 // what differs from the page, since correcting that here would book a total that the cashier has not seen.
-func (b *draft) displayedQuote(r protocol.Reader, in *Slip) (q quote.Quote, _ error) {
+func (b *draft) displayedQuote(in *Slip) (q quote.Quote, _ error) {
 	totalChanged := in.Shown != 0 && in.Shown != b.total()
 	pricesChanged := in.Basis != "" && in.Basis != b.basis()
 	if totalChanged || pricesChanged { // before the entries are read: they may be of other lines
 		return q, b.outdatedForm(in)
 	}
-	choices, err := b.choices(r, in)
+	choices, err := b.choices(in)
 	if err != nil {
 		return q, err
 	}

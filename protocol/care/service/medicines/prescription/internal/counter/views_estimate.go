@@ -124,9 +124,6 @@ func (c *Checkout) Estimated() bool {
 // Outdated reports whether the form has other lines than its estimate. The page then hides the own share.
 func (c *Checkout) Outdated() bool { return c.outdated }
 
-// EstimatedFen is the price of the lines that were estimated.
-func (c *Checkout) EstimatedFen() care.Fen { return (&billing.Sale{Lines: c.Estimate.Lines}).Total() }
-
 // EstimateMark says why there is no estimate to show; nil if there is one, or none was asked for.
 func (c *Checkout) EstimateMark() *screen.Mark {
 	if c.superseded {

@@ -123,16 +123,19 @@ func draftAmongOpen(l *care.Look, k *safety.Checker, note, prescription care.ID)
 func notACheckout() error { return protocol.Refuse("not-found", "没有找到这张处方") }
 
 func (b *draft) requote(r protocol.Reader, slip *Slip, asked *RequoteInput) (out Requote, _ error) {
+	if err := b.addEntered(r, slip); err != nil {
+		return out, err
+	}
 	in := b.quoteInput()
 	slip.zeroBlanks()
-	c, err := b.choices(r, slip)
+	c, err := b.choices(slip)
 	if err != nil {
 		return out, err
 	}
 	due := countedFees(in.Propose(c.Pieces))
 	if asked.Recount {
 		slip.recount(asked.Counted, due)
-		if c.Rows, err = b.rows(r, slip); err != nil {
+		if c.Rows, err = b.rows(slip); err != nil {
 			return out, err
 		}
 	}

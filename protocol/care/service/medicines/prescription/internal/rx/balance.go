@@ -36,7 +36,7 @@ func ReadBalance(r protocol.Reader, lines []chart.PrescriptionLine, first care.I
 	if err != nil {
 		return nil, err
 	}
-	b := &Balance{FirstID: first}
+	b := &Balance{FirstID: first, Lines: slices.Grow([]LineBalance(nil), len(lines))}
 	for _, l := range lines {
 		m, _, err := chart.FindMedicine(r, l.Medicine)
 		if err != nil {

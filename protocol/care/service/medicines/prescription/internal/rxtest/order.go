@@ -122,7 +122,7 @@ func orderFormView() care.View {
 	view := care.View{Name: ViewOrderForm, Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}
 	return care.Show(view, func(l *care.Look, in OrderFormInput) (prescription.OrderForm, error) {
 		l.Saw(in.Person, 1)
-		form, err := prescription.FormFrom(l, medicine.Judge, in.Person, in.Note, prescription.FormStart{})
+		form, err := prescription.VisitForm(l, medicine.Judge, in.Person, in.Note, prescription.FormStart{})
 		if err != nil {
 			return prescription.OrderForm{}, err
 		}

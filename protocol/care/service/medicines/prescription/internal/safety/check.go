@@ -34,13 +34,28 @@ type Check struct {
 	holds   []rx.Hold                // nil unless it awaits its hand-out
 }
 
-// Assess loads a prescription's check, and runs it.
+type checkKey struct{ id, state, content string }
+
+// Assess loads a prescription's check, and runs it. The sheet, the checkout and the signature of one page share the run,
+// so the caller may change only the lists Waiting and Found.
 func (k *Checker) Assess(r protocol.Reader, c *rx.Case) (*Check, error) {
-	check, err := k.Load(r, c)
+	content, err := protocol.Encode(&c.Prescription)
 	if err != nil {
 		return nil, err
 	}
-	return check, check.Run(r)
+	shared, err := care.OncePerView(r, checkKey{string(c.ID), string(c.State), string(content)}, func() (*Check, error) {
+		check, err := k.Load(r, c)
+		if err != nil {
+			return nil, err
+		}
+		return check, check.Run(r)
+	})
+	if err != nil {
+		return nil, err
+	}
+	check := *shared
+	check.Case, check.Waiting, check.Found = c, slices.Clone(check.Waiting), slices.Clone(check.Found)
+	return &check, nil
 }
 
 // Findings is the Found of Assess.
@@ -55,14 +70,17 @@ func (k *Checker) Findings(r protocol.Reader, c *rx.Case) ([]chart.Finding, erro
 // OwnFindings leaves out prescriptions that were signed later with a reason. Those answer for their interactions
 // with this one, whose doctor could not have known of them.
 func (k *Checker) OwnFindings(r protocol.Reader, c *rx.Case) ([]chart.Finding, error) {
-	check, err := k.Load(r, c)
+	check, err := k.Assess(r, c)
 	if err != nil {
 		return nil, err
 	}
+	all := len(check.Waiting)
 	check.Waiting = slices.DeleteFunc(check.Waiting, func(o OtherOrder) bool {
 		return AwaitsHandout(c) && o.Why != "" && !o.Review.Signed.Before(c.Review.Signed)
 	})
-	err = check.Run(r)
+	if len(check.Waiting) < all {
+		err = check.Run(r)
+	}
 	return check.Found, err
 }
 
