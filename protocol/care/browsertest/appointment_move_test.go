@@ -65,9 +65,9 @@ func TestMovingEightBookingsInABrowser(t *testing.T) {
 	u.Check("proposed", "1月29日", "")
 	u.follow("确认改约")
 	w.Settle()
-	u.Check("moved", "其中 8 人未通知到", "")
+	u.Check("moved", "需要改约 0 人，8 人未通知到", "")
 	for i := range 8 {
-		if !strings.Contains(u.Text(), fmt.Sprintf("其中 %d 人未通知到", 8-i)) || !strings.Contains(u.Text(), "1月29日") {
+		if !strings.Contains(u.Text(), fmt.Sprintf("，%d 人未通知到", 8-i)) || !strings.Contains(u.Text(), "1月29日") {
 			t.Fatalf("after %d calls: %s", i, u.Text())
 		}
 		u.follow("显示号码")
@@ -108,5 +108,5 @@ func TestAMoveThatFailsNamesItsPatientInABrowser(t *testing.T) {
 	if path := webtest.Eval[string](t, u.Tab, "location.pathname"); path != "/appointment/displaced" {
 		t.Errorf("a single move ends at %s", path)
 	}
-	u.Check("list", "其中 4 人未通知到", "")
+	u.Check("list", "需要改约 0 人，4 人未通知到", "")
 }

@@ -171,7 +171,7 @@ func TestTellingPatientsOfACancelledClinicInABrowser(t *testing.T) {
 	u.Open("/appointment/sessions/" + string(session) + "?do=stop")
 	u.Fill("reason", "请假")
 	u.Press(`[action="/do/appointment.stop"] button`)
-	u.Check("stopped", "其中 3 人未通知到", "")
+	u.Check("stopped", "需要改约 3 人，3 人未通知到", "")
 	w.Settle()
 	u.follow("139****9000")
 	u.Check("revealed", "13900139000", "")
@@ -187,7 +187,7 @@ func TestTellingPatientsOfACancelledClinicInABrowser(t *testing.T) {
 	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
 		u := serve(lang)
 		u.Open("/appointment/displaced")
-		u.Check("displaced", "其中 2 人未通知到", "Not told: 2")
+		u.Check("displaced", "，2 人未通知到", "Not told: 2")
 	}
 }
 

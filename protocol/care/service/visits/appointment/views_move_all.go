@@ -21,7 +21,7 @@ const (
 func moveAllHref(found []care.Found[Appointment]) string {
 	var doctors []care.ID
 	for _, f := range found {
-		if f.Value.State == Displaced {
+		if toRebook(&f.Value) {
 			doctors = append(doctors, f.Value.Doctor)
 		}
 	}

@@ -104,10 +104,14 @@ func toContact(r protocol.Reader, all []care.Found[Appointment]) (out []care.Fou
 	return out, nil
 }
 
+// toRebook reports whether a listed booking needs a new time. One that still stands is about to be displaced.
+func toRebook(a *Appointment) bool { return a.State == Displaced || a.Live() }
+
 // toldList says of each displaced person whether they know.
 type toldList struct {
 	Rows    []toldRow // those not told first
 	Untold  int
+	Unmoved int    // the others were moved or cancelled, and have yet to hear of it
 	Here    string // where its buttons return to
 	MayCall bool
 	MoveAll string // the page that moves them together; empty unless several are displaced
@@ -157,6 +161,9 @@ func toldListOf(l *care.Look, found []care.Found[Appointment], here string) (tol
 		}
 		if row.Call.By != "" {
 			row.Caller = care.StaffLabel(l, row.Call.By)
+		}
+		if toRebook(&found[i].Value) {
+			out.Unmoved++
 		}
 		if row.Told {
 			out.Rows = append(out.Rows, row)

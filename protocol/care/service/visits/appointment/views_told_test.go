@@ -46,8 +46,8 @@ func TestOnlyAReceiptCountsAsTold(t *testing.T) {
 	told := func() *toldList {
 		return caretest.Show[SessionPage](c.office, planner, "appointment.session", SessionInput{Session: session}).Told
 	}
-	if got := told(); got.Untold != len(cases) {
-		t.Errorf("before the reaction, %d of %d are listed as not told", got.Untold, len(cases))
+	if got := told(); got.Untold != len(cases) || got.Unmoved != len(cases) || got.MoveAll != moveAllPath+"?doctor=d05" {
+		t.Errorf("before the reaction, %d are not told, and %d to be moved at %q", got.Untold, got.Unmoved, got.MoveAll)
 	}
 	c.Settle()
 	for i, tc := range cases {
@@ -76,7 +76,7 @@ func TestOnlyAReceiptCountsAsTold(t *testing.T) {
 		}
 	}
 	page := newBrowser(t).open(c.office, care.Portal, planner, "/appointment/displaced", nobody{})
-	wants(t, "displaced", page, "需要改约 10 人，其中 7 人未通知到", "138****8000")
+	wants(t, "displaced", page, "需要改约 10 人，7 人未通知到", "138****8000")
 	if caretest.Show[SessionPage](c.office, doctor, "appointment.session", SessionInput{Session: session}).Told != nil {
 		t.Error("a doctor sees the list")
 	}
