@@ -106,8 +106,7 @@ func (p Pharmacy) countSheet(d *care.Deed, in *countInput) error {
 		}
 		at := slices.IndexFunc(s.Lots, func(l ShelfLot) bool { return lineKey(s.id, &l.SoldLot) == key })
 		if at < 0 {
-			const words = "%s的库存刚有变动，本页还没有保存。请重新清点有标记的批号"
-			return protocol.Refuse("stock-changed", words, s.medicine.Generic).OnField("lines")
+			return s.refuseStaleLine(key)
 		}
 		counted, err := in.Lines[key].of(s.Lots[at].SoldLot, countField(key), piecesField(key))
 		if err != nil {
@@ -118,6 +117,17 @@ func (p Pharmacy) countSheet(d *care.Deed, in *countInput) error {
 		}
 	}
 	return nil
+}
+
+// refuseStaleLine tells a batch that has moved from one that has run out, which the sheet no longer lists.
+func (s *shelf) refuseStaleLine(key string) error {
+	listed := slices.ContainsFunc(s.Lots, func(l ShelfLot) bool { return strings.HasPrefix(key, linePrefix(s.id, &l.SoldLot)) })
+	if listed {
+		const words = "%s的库存刚有变动，本页还没有保存。请重新清点有标记的批号"
+		return protocol.Refuse("stock-changed", words, s.medicine.Generic).OnField("lines")
+	}
+	const words = "%s有一批刚刚用完，已不在表中，本页还没有保存。请核对其余批号，再保存"
+	return protocol.Refuse("batch-gone", words, s.medicine.Generic).OnField("lines")
 }
 
 func piecesField(key string) string { return "lines." + key + ".pieces" }

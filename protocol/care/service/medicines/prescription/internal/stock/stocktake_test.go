@@ -51,6 +51,17 @@ func TestACountSheetBooksNothingIfABatchHasMoved(t *testing.T) {
 	}
 }
 
+func TestACountSheetAsksForNoRecountOfABatchThatRanOut(t *testing.T) {
+	v := Clinic(t)
+	for i, batch := range []string{"A", "B"} {
+		v.V01.Do(Doctor, ActStockIn, MetforminDelivery(batch, fmt.Sprint("2033-0", i+1), 5, ""))
+	}
+	sheet := filledSheet(v, "4", "4")
+	v.V01.Do(Doctor, actCount, filledSheet(v, "", "0"))
+	v.V01.Refused("batch-gone", Doctor, actCount, sheet)
+	v.ExpectShelf("A:5+0")
+}
+
 func TestAFullPageOfTheCountSheetFitsOneChange(t *testing.T) {
 	v := Clinic(t)
 	var counts []string
