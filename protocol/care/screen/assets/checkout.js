@@ -68,6 +68,8 @@
     show(form.querySelector('[data-total]'), quote?.total || '—');
     show(form.querySelector('[data-medicines]'), quote?.medicines || '—');
     show(form.querySelector('[data-treatments]'), quote?.treatments || '—');
+    const subtotal = form.querySelector('[data-treatments]')?.parentElement;
+    if (subtotal && quote?.treatments) subtotal.hidden = !Number(quote.treatments);
     show(form.querySelector('[data-later]'), quote?.later || '—');
     show(form.querySelector('[data-others]'), quote?.fees || '—');
     all(form, '[data-grams]').forEach((herb, i) => show(herb, String(quote?.packs[i] ?? '—')));

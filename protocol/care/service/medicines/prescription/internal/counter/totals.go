@@ -89,11 +89,12 @@ func (p *pickup) outstanding() (pieces []int) {
 
 // totals are the amounts that a checkout shows for some choices.
 type totals struct {
-	due       care.Fen // while the medicines cannot go out, that of the whole order
-	medicines care.Fen // their part of it
-	fees      care.Fen // due without the medicines
-	overpaid  care.Fen // what is left of the bill's credit
-	whole     wholeOrder
+	due        care.Fen // while the medicines cannot go out, that of the whole order
+	medicines  care.Fen // their part of it
+	treatments care.Fen // with materials, their part of it
+	fees       care.Fen // due without the medicines
+	overpaid   care.Fen // what is left of the bill's credit
+	whole      wholeOrder
 }
 
 func (b *draft) totals(in *quote.Input, c quote.Choices) totals {
@@ -106,8 +107,13 @@ func (b *draft) totals(in *quote.Input, c quote.Choices) totals {
 	c.Pieces = nil
 	t := totals{due: q.Due, medicines: q.MedicineFen, fees: in.Quote(c).Due, whole: whole}
 	t.overpaid = max(b.credit-q.MedicineFen-q.OtherFen, 0)
+	for i := range q.Others {
+		if line := &q.Others[i]; line.Key != quote.VisitFeeKey {
+			t.treatments += line.Fen
+		}
+	}
 	if waits && len(b.open) > 0 {
-		t.due, t.medicines = whole.Due, whole.Medicines
+		t.due, t.medicines, t.treatments = whole.Due, whole.Medicines, whole.Treatments
 	}
 	return t
 }

@@ -29,3 +29,13 @@ func TestTheSigningPageTotalsEveryDayAndPrescription(t *testing.T) {
 	v.ExpectPage("prescription/checkout", v.Bill(note), "本次合计")
 	v.ExpectPage("prescription/checkout", v.Bill(note), "<span data-later>12.00<") // the three injections
 }
+
+func TestTheChargePageHasASubtotalOfTreatments(t *testing.T) {
+	v := Clinic(t)
+	v.County.Seed(chart.MedicineKind.Ref("ampoule"), "", &Ampoules)
+	v.Settle()
+	note, injection := v.Note(), OralLine("ampoule", "10", "qd", 1)
+	injection.Route = rx.Intramuscular
+	v.Approve(v.Prescribe(note, injection))
+	v.ExpectPage("prescription/checkout", v.Bill(note), "<span>治疗和材料 <span data-treatments>2.50<") // without the visit fee
+}

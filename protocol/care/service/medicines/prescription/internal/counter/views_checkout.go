@@ -195,6 +195,9 @@ func (c *Checkout) Due() care.Fen { return c.totals.due }
 // Later is what the visit's further checkouts are going to charge.
 func (c *Checkout) Later() care.Fen { return max(c.Whole.Due-c.Due(), 0) }
 
+// TreatmentFen is the price of the form's treatments and materials.
+func (c *Checkout) TreatmentFen() care.Fen { return c.totals.treatments }
+
 // MedicineFen is the price of the form's medicines.
 func (c *Checkout) MedicineFen() care.Fen { return c.totals.medicines }
 

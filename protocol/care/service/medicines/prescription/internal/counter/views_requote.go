@@ -153,7 +153,7 @@ func (b *draft) requote(r protocol.Reader, slip *Slip, asked *RequoteInput) (out
 	}
 	t := b.totals(in, c)
 	out.Total, out.Medicines, out.Fees = t.due.Yuan(), t.medicines.Yuan(), t.fees.Yuan()
-	out.Later, out.Treatments = max(t.whole.Due-t.due, 0).Yuan(), t.whole.Treatments.Yuan()
+	out.Later, out.Treatments = max(t.whole.Due-t.due, 0).Yuan(), t.treatments.Yuan()
 	return out, nil
 }
 
