@@ -49,5 +49,10 @@ type AlarmItem struct {
 	Answerer    string    // name of who took or closed it
 	Attendant   string    // name of who is in Task.Attended
 	Escalation  Escalation
+	Relayed     bool // another site wrote the task, so it came through the county
 	Unrated     bool // Task.By has yet to say whether it was real
 }
+
+// InCounty reports whether the county is known to have the alarm. A station to which an alarm is passed on gets its
+// Escalation only with the next step.
+func (a *AlarmItem) InCounty() bool { return a.Relayed || !a.Escalation.Arrived.IsZero() }

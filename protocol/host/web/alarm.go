@@ -89,7 +89,7 @@ func (h *Host) staffAlarms(items []care.AlarmItem, viewer care.ID, anonymous boo
 		if responsible && state.Pages {
 			a.Path = cmp.Or(h.servedPath(t.Path), h.alarms.Path)
 			a.Again, a.Quiet = state.Again, state.Quiet && h.Channel == care.Desk
-			a.NotInCounty = h.Channel == care.Desk && !state.Again && item.Escalation.Arrived.IsZero()
+			a.NotInCounty = h.Channel == care.Desk && !state.Again && !item.InCounty()
 			out.Ringing = append(out.Ringing, a)
 		}
 		switch {
@@ -207,7 +207,7 @@ func (h *Host) ownAlarm(r *http.Request, items []care.AlarmItem, who Session) *s
 		Attendant:     item.Attendant,
 		Again:         state.Again,
 		Closed:        item.Task.State != "open",
-		InCounty:      h.Channel == care.Phone || !e.Arrived.IsZero(),
+		InCounty:      h.Channel == care.Phone || item.InCounty(),
 		Danger:        danger >= 0,
 		Phone:         item.Phone,
 		DoctorReached: e.Doctor.Delivered,

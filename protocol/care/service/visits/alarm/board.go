@@ -35,7 +35,7 @@ func (s service) board(l *care.Look, _ struct{}) ([]care.AlarmItem, error) {
 			continue
 		}
 		if l.Site() == protocol.County || t.Value.For == care.Doctor && t.Value.ListedAt(l.Site()) {
-			items = append(items, care.AlarmItem{ID: t.Ref.ID, Task: t.Value})
+			items = append(items, care.AlarmItem{ID: t.Ref.ID, Task: t.Value, Relayed: t.Head().Site != l.Site()})
 		}
 	}
 	// Damaged storage may cost the closed alarms and the details, but not the ringing.

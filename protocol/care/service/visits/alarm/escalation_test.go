@@ -111,6 +111,25 @@ func TestAVisitorsAlarmIsOneTaskAtTwoStations(t *testing.T) {
 	f.ringing(f.station, 0)
 }
 
+func TestAnAlarmFromAnotherStationIsKnownToBeInTheCounty(t *testing.T) {
+	f := newFixture(t)
+	visited := f.Station("v02")
+	f.station.Cut()
+	f.say(f.station, anna, fit)
+	if item := f.ringing(f.station, 1); item.InCounty() {
+		t.Error("the county has an alarm that was not sent")
+	}
+	f.station.Restore()
+	f.Settle()
+	item := f.ringing(f.county, 1)
+	item.Task.Also = []protocol.Site{"v02"}
+	f.county.Seed(care.TaskKind.Ref(item.ID), "", item.Task)
+	f.Settle()
+	if item := f.ringing(visited, 1); !item.Relayed || !item.InCounty() {
+		t.Errorf("the other station takes it for unsent: %+v", item)
+	}
+}
+
 func TestAnAlarmTakenOfflineReachesNoPhone(t *testing.T) {
 	f := newFixture(t)
 	f.station.Cut()
