@@ -91,3 +91,16 @@ func TestAVisitorCanOpenTheSignsFromAnAnswer(t *testing.T) {
 		t.Error("words that no listed question has get no screen")
 	}
 }
+
+func TestAStepThatAnswersAQuestionIsShownWithIt(t *testing.T) {
+	w := newWorld(t)
+	p := caretest.Show[answerPage](w.station, visitor, "advice.search", Search{"他汀什么时候吃"})
+	if p.Shown == nil {
+		t.Fatal("no answer")
+	}
+	steps := p.Shown.AskedSteps()
+	if !strings.HasPrefix(steps[0].Text, "多数人不会") || !strings.Contains(steps[0].Label, "伤肝") {
+		t.Errorf("the first step is %+v", steps[0])
+	}
+	w.says(p, steps[0].Label)
+}

@@ -109,7 +109,7 @@ func TestTheAnswerLeadsInABrowser(t *testing.T) {
 		{"尿酸高还能不能喝老火汤", "少喝老火汤"},
 	} {
 		b.open("/advice").ask(c[0], c[1]).judge()
-		const lead = `(p => p.getBoundingClientRect().bottom < 650 ? p.innerText : 'too low')(document.querySelector('article > p'))`
+		const lead = `(p => p.getBoundingClientRect().bottom < 650 ? p.innerText : 'too low')(document.querySelector(':is(article, #stated-dose) > p'))`
 		if got := webtest.Eval[string](t, tab, lead); !strings.Contains(got, c[1]) {
 			t.Errorf("%s leads with %s", c[0], got)
 		}

@@ -39,6 +39,24 @@ func show(p Published) *shownArticle {
 // FirstAid articles are never folded or reordered.
 func (s *shownArticle) FirstAid() bool { return s.Article.Category == knowledge.FirstAid }
 
+// AskedSteps labels a step that was written as the answer to one listed question with that question: alone, it may
+// only say "no" or "most people do not".
+func (s *shownArticle) AskedSteps() (out []knowledge.Note) {
+	listed, texts := s.Article.Listed(), knowledge.Lines(s.Article.Summary+"\n"+s.Article.Steps)
+	for _, step := range s.Steps {
+		answers := func(q *knowledge.Question) bool {
+			rest, leads := strings.CutPrefix(q.Answer, step)
+			return leads && !slices.ContainsFunc(texts, func(other string) bool { return strings.Contains(rest, other) })
+		}
+		note := knowledge.Note{Text: step}
+		if i := slices.IndexFunc(listed, answers); i >= 0 {
+			note.Label = listed[i].Text()
+		}
+		out = append(out, note)
+	}
+	return out
+}
+
 var restrictedTraits = []string{knowledge.Child, knowledge.Teen, knowledge.Pregnant, knowledge.Breastfeeding}
 
 // showFor arranges an article as the answer to one of its questions. If the article withholds anything from the patient,
