@@ -1,6 +1,7 @@
 // @ts-check
 // Enlarges a kiosk page's pictures, targets and spacing to fill the panel. It sets --fill on <main>, from 0 to 1, to the
 // largest value at which nothing scrolls or overflows; steps.css derives the sizes. Without script --fill stays 0.
+// A page that is still too large gets the class cramped, for layouts that give up pictures and margins.
 (() => {
   'use strict';
 
@@ -26,11 +27,13 @@
       main.style.setProperty('--fill', String(level / levels));
       if (level === 0 || fits()) break;
     }
+    if (level === 0 && !fits()) main.classList.add('cramped');
     main.classList.remove('fitting');
   }
 
   function refit() {
     level = levels;
+    main.classList.remove('cramped');
     shrink();
   }
 

@@ -67,3 +67,42 @@ func TestKioskHomeFitsEveryPanelInBrowser(t *testing.T) {
 		}
 	}
 }
+
+func TestALowKioskKeepsItsButtonsInViewInBrowser(t *testing.T) {
+	browser := webtest.Browser(t, 800, 600)
+	for name, metric := range map[string]screen.Metric{
+		"default":     pagetest.ElderKiosk().Metric,
+		"18.5 inches": {WidthPx: 1366, WidthMM: 410},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := newRegular(t)
+			for i := range 2 {
+				r.visited(care.ID(fmt.Sprint("visit", i)), appointment.Booked, "c2", colleague.ID, r.day(3+i).Add(8*time.Hour))
+			}
+			d := pagetest.ElderKiosk()
+			d.Width, d.Height, d.Metric, d.Equipped = 1366, 768, metric, true
+			b := r.sites().Serve(t, browser, d, patient)
+			b.Check("home", "看全部 3 件待办", "")
+			b.Fits("home")
+			b.Open("/triage")
+			b.Check("triage", "它们关系到您的隐私", "")
+			b.Fits("triage")
+			b.Fill("text", "咳嗽三天")
+			b.Press(".triage-form .primary")
+			b.Check("danger", "不是这位", "") // also the gap between targets
+			if name == "default" {
+				b.Fits("danger")
+			}
+			b.Open("/advice")
+			webtest.Eval[string](t, b.Tab, `document.querySelector('textarea').value = '血压多少算正常'`)
+			b.Press("#ask")
+			b.Check("answer", "140/90", "")
+			const inView = `[...document.querySelectorAll('.advice-help .button')]
+				.filter((e) => e.getBoundingClientRect().bottom <= document.querySelector('.dock').getBoundingClientRect().top)
+				.map((e) => e.innerText.trim()).slice(0, 2).join(' ')`
+			if got := webtest.Eval[string](t, b.Tab, inView); got != "请村医回答 看看有没有危险情况" {
+				t.Errorf("in view beside the answer: %q", got)
+			}
+		})
+	}
+}
