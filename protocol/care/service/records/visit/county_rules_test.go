@@ -260,10 +260,11 @@ func TestCountyRulesInBrowser(t *testing.T) {
 	adult := c.sheet("diagnosis=支气管哮喘" + line(1, "盐酸普萘洛尔片", 10, 7) + line(2, "盐酸二甲双胍片", 500, 7) +
 		line(3, "布洛芬混悬液", 200, 3) + line(4, "马来酸依那普利片", 10, 7))
 	u.open("/prescription/sheet/" + string(adult.ID))
+	shows(t, u.text("main"), "第 1 版，由药师 余样例")
 	u.inspectBoth("alerts")
 	child, err := c.write(asNeeded + line(1, "布洛芬混悬液", 120, 3))
 	c.must(err)
 	u.open("/visit/note/" + string(child))
-	shows(t, u.text("main"), "说明书慎用：6岁以下", "7.5 mg/kg", "余样例")
+	shows(t, u.text("main"), "说明书慎用：6岁以下", "7.5 mg/kg", "!用药规则第")
 	u.inspectBoth("as-needed")
 }

@@ -23,13 +23,6 @@ func (s *userScreen) caseID() care.ID {
 	return care.ID(s.run("return location.pathname.split('/').pop()"))
 }
 
-// denyDose answers the question about too much or the wrong medicine, which a text in English always gets.
-func (s *userScreen) denyDose() {
-	s.f.t.Helper()
-	s.says("有没有吃错药")
-	s.follow("没有，不是")
-}
-
 // askAtKiosk goes on to the next step while its voice message is still being recorded.
 func askAtKiosk(kiosk *userScreen) care.ID {
 	kiosk.open("/consult")
@@ -57,7 +50,6 @@ func askAtKiosk(kiosk *userScreen) care.ID {
 	kiosk.says("Cough for <b>three</b> days")
 	kiosk.follow("提交问诊")
 	kiosk.follow("都没有")
-	kiosk.denyDose()
 	kiosk.follow("看这笔费用的详情")
 	kiosk.says("Cough for <b>three</b> days")
 	return kiosk.caseID()
@@ -100,7 +92,6 @@ func TestQuestionInBrowser(t *testing.T) {
 	portal.says("草稿已保存")
 	kiosk.fill("text", "Worse at night")
 	kiosk.follow("发送")
-	kiosk.denyDose()
 	portal.says("Worse at night")
 	portal.open("/consult/case/" + string(id))
 	portal.until("document.getElementById('f-text').value.includes('量一下血压')")
@@ -132,8 +123,8 @@ func TestInterpretationAndAlarmInBrowser(t *testing.T) {
 	mobile.follow("请医生解读")
 	mobile.judge("doctors")
 	mobile.follow("Dr d1")
+	mobile.says("这样问医生，对吗？") // the report was chosen on its own page
 	mobile.judge("interpret")
-	mobile.press("下一步")
 	mobile.says("给医生看")
 	chosen := mobile.run("return document.querySelector('[name=reports]:checked ~ * .tile-label').textContent")
 	mobile.says(chosen + " 20") // with its date

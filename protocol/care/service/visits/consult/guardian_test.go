@@ -142,6 +142,8 @@ func TestMotherTurnsOnSMSAndFindsTheAnswerOnHerPhone(t *testing.T) {
 		sites.Names = []string{"小禾", "咳嗽三天", "请今天带孩子来"}
 		b := sites.Serve(t, browser, pagetest.On(care.Phone, lang), mother)
 		b.Open("/consult/case/" + string(id))
+		b.Check("folded", "想收短信通知？点这里", "Get text messages")
+		b.Await(`!document.querySelector('#sms > summary').click()`)
 		b.Check("offer", "还没开短信", "Text messages are off")
 		b.Press(`[action="/do/identity.turn-on-sms"] button`)
 		b.Check("on", "会发短信告诉您", "We will text you")

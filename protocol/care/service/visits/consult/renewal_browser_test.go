@@ -43,7 +43,6 @@ func TestRenewalInBrowser(t *testing.T) {
 	kiosk.press("Hypertension")
 	kiosk.press("下一步")
 	kiosk.follow("申请续方")
-	kiosk.denyDose()
 	kiosk.says("申请已存好")
 	kiosk.judge("sent")
 	r.id = kiosk.caseID()

@@ -155,7 +155,6 @@ func TestADoubleTapAnswersOneQuestion(t *testing.T) {
 	b := v.serve(t, webtest.Browser(t, 800, 600), pagetest.ElderKiosk(), anna)
 	b.Open("/triage/describe")
 	b.submit("text", cough)
-	b.Press(answer("no"))
 	b.Press(answer("bleed"))
 	for clicks, want := range map[int]bool{1: true, 2: false} {
 		got := webtest.Eval[bool](t, b.Tab, fmt.Sprintf(`(() => {
@@ -185,7 +184,6 @@ func TestLiftingTheCardAfterATickAlarms(t *testing.T) {
 	b := &browser{sites.Serve(t, webtest.Browser(t, 800, 600), pagetest.ElderKiosk(), anna)}
 	b.Open("/triage/describe")
 	b.submit("text", cough)
-	b.Press(answer("no"))
 	b.Press(answer("chest"))
 	v.world.Advance(time.Second)
 	host.Sessions.EndBefore(v.world.Now())
