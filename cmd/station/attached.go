@@ -1,10 +1,10 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"log/slog"
 	"net"
-	"net/url"
 	"slices"
 	"strings"
 	"syscall"
@@ -19,6 +19,7 @@ import (
 // withAttached is the configuration with the recorded devices: those added at the desk, and those of a former host. Where
 // both name one, the configuration wins. A recorded device never stops the start, since nobody could then remove it.
 func (f file) withAttached(log *slog.Logger) *file {
+	f.MQTT = cmp.Or(f.MQTT, "127.0.0.1:0") // an empty address would listen on every interface
 	setup := &attach.Setup{Declared: f.declared(), File: f.statePath("devices.json")}
 	if f.MQTTS == (pair{}) { // that key may be the uplink's too
 		setup.CertFile, setup.KeyFile = f.statePath("mqtt.pem"), f.statePath("mqtt.key")
@@ -107,7 +108,7 @@ func (f *file) listenFor(address string) error {
 // declared lists the configuration's devices as they are recorded, in the order of their names.
 func (f *file) declared() (all []attach.Declared) {
 	for use, address := range f.addresses() {
-		s := equipment.Setting{Name: use.DeviceName(), Use: use, Address: withoutSecrets(*address)}
+		s := equipment.Setting{Name: use.DeviceName(), Use: use, Address: attach.WithoutSecrets(*address)}
 		switch m := f.Printers.SlipModel; use {
 		case equipment.SlipPrinter:
 			s.Columns, s.Charset, s.NoStatus, s.NoFence, s.PartialCut = m.Columns, string(m.Charset), m.NoStatus, m.NoFence, m.PartialCut
@@ -122,7 +123,7 @@ func (f *file) declared() (all []attach.Declared) {
 		all = append(all, attach.Declared{Setting: equipment.Setting{
 			Name:       care.ID(i.Name),
 			Use:        equipment.PortInstrument,
-			Address:    withoutSecrets(i.Port),
+			Address:    attach.WithoutSecrets(i.Port),
 			Model:      i.Model,
 			Terminal:   i.Terminal,
 			Calibrated: i.Calibrated,
@@ -142,16 +143,4 @@ func (f *file) declared() (all []attach.Declared) {
 	all = slices.DeleteFunc(all, func(d attach.Declared) bool { return !d.Name.Valid() })
 	slices.SortStableFunc(all, func(a, b attach.Declared) int { return strings.Compare(string(a.Name), string(b.Name)) })
 	return slices.CompactFunc(all, func(a, b attach.Declared) bool { return a.Name == b.Name })
-}
-
-// withoutSecrets leaves out a program's arguments and a URL's password. Neither address is restored: see attach.Check.
-func withoutSecrets(address string) string {
-	if line, isProgram := strings.CutPrefix(address, "run:"); isProgram {
-		program, _, _ := strings.Cut(strings.TrimSpace(line), " ")
-		return "run:" + program
-	}
-	if u, err := url.Parse(address); err == nil && u.User != nil {
-		return u.Redacted()
-	}
-	return address
 }

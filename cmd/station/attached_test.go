@@ -34,6 +34,25 @@ func TestDevicesAddedUnderRelease07JoinTheConfigurationWithoutOverridingIt(t *te
 	}
 }
 
+func TestAStationWithoutAnMQTTAddressListensOnLoopback(t *testing.T) {
+	f := file{Papers: filepath.Join(t.TempDir(), "papers.json")}
+	if got := f.withAttached(slog.New(slog.DiscardHandler)).MQTT; got != "127.0.0.1:0" {
+		t.Errorf("it listens on %q", got)
+	}
+}
+
+func TestAPrintersPasswordFromRelease07IsNotRecorded(t *testing.T) {
+	f := file{Papers: filepath.Join(t.TempDir(), "papers.json")}
+	const added = `[{"kind": "pages", "address": "ipp://print:Secret-1@127.0.0.1/ipp/print"}]`
+	if err := os.WriteFile(f.statePath("attached.json"), []byte(added), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	devices := f.withAttached(slog.New(slog.DiscardHandler)).setup.Snapshot.Devices
+	if len(devices) != 1 || devices[0].Address != "ipp://print:xxxxx@127.0.0.1/ipp/print" {
+		t.Errorf("it would record %+v", devices)
+	}
+}
+
 func TestRestoredDevicesAreUsedOnlyIfThePageWouldTakeThem(t *testing.T) {
 	former := file{MQTT: "192.0.2.10:1883", Reader: "127.0.0.1:4001", Face: "run:/opt/face --token Secret-1", Finger: "/dev/ttyS3"}
 	former.Printers.Slips, former.Printers.SlipModel.Charset = "/dev/usb/lp0", "gbk"

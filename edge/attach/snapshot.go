@@ -4,7 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net/url"
 	"os"
+	"strings"
 
 	"github.com/go-json-experiment/json"
 
@@ -38,7 +40,9 @@ func migrate(path string) (s Snapshot, err error) {
 		return s, nil
 	}
 	for i := range s.Devices {
-		if d := &s.Devices[i]; d.Use != equipment.PortInstrument {
+		d := &s.Devices[i]
+		d.Address = WithoutSecrets(d.Address)
+		if d.Use != equipment.PortInstrument {
 			d.Name = d.Use.DeviceName()
 		}
 	}
@@ -51,4 +55,16 @@ func readJSON(path string, into any) error {
 		return err
 	}
 	return json.Unmarshal(raw, into)
+}
+
+// WithoutSecrets leaves out a program's arguments and a URL's password. Neither address is restored: see Check.
+func WithoutSecrets(address string) string {
+	if line, isProgram := strings.CutPrefix(address, "run:"); isProgram {
+		program, _, _ := strings.Cut(strings.TrimSpace(line), " ")
+		return "run:" + program
+	}
+	if u, err := url.Parse(address); err == nil && u.User != nil {
+		return u.Redacted()
+	}
+	return address
 }
