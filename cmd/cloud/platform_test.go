@@ -25,7 +25,7 @@ import (
 
 func TestManualsPlatformAndWST846SettingsLoad(t *testing.T) {
 	var keys []string
-	for _, page := range []string{"platforms", "wst846"} {
+	for _, page := range []string{"platforms", "hospital"} {
 		text, err := os.ReadFile("../../docs/reference/" + page + ".md")
 		if err != nil {
 			t.Fatal(err)

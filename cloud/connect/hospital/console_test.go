@@ -63,7 +63,7 @@ func (l *consoleLink) log(q delivery.LogQuery) delivery.SystemPage {
 // refuse sends the manual's laboratory message, with pairs of texts replaced.
 func (l *consoleLink) refuse(replace ...string) delivery.MessageInput {
 	l.Advance(time.Second)
-	raw, _ := gb18030.Encode(strings.NewReplacer(replace...).Replace(fences(l.t, "hospital.md", "hl7")[0]))
+	raw, _ := gb18030.Encode(strings.NewReplacer(replace...).Replace(fences(l.t, "hospital.md", "text")[0]))
 	l.is("answer", ackCode(l.inbox.Hear(l.ctx, raw)[0]), hl7.CommitFailed)
 	return delivery.MessageInput{Message: care.ID(path.Base(l.log(delivery.LogQuery{}).Messages.Rows[0].Cells[0].Href))}
 }

@@ -57,7 +57,7 @@ func fences(t testing.TB, page, language string) (out []string) {
 
 // example is the manual's message of a type from the hospital, with pairs of texts replaced.
 func (l *link) example(kind string, replace ...string) string {
-	for _, m := range fences(l.t, "hospital-messages.md", "hl7") {
+	for _, m := range fences(l.t, "hospital.md", "hl7") {
 		if strings.Contains(m, "||"+kind+"|") {
 			return strings.NewReplacer(replace...).Replace(m)
 		}

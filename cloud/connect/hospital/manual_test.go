@@ -144,7 +144,7 @@ func TestManualSpecifiesEveryMessage(t *testing.T) {
 	l.book("HY9001")
 	l.deliver()
 	specified := map[string]bool{}
-	for _, example := range fences(t, "hospital-messages.md", "hl7") {
+	for _, example := range fences(t, "hospital.md", "hl7") {
 		if strings.HasPrefix(example, `MSH|^~\&|HIS`) {
 			if !strings.Contains(example, "\rMSA|") { // the scripted hospital gives the answers
 				l.send("AA", example)

@@ -11,7 +11,7 @@ import (
 )
 
 func TestManualShowsTheOrderThatIsSent(t *testing.T) {
-	manual, err := os.ReadFile("../../../docs/reference/hospital-messages.md")
+	manual, err := os.ReadFile("../../../docs/reference/hospital.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -68,7 +68,7 @@ func TestRefusedMessageIsReplayedUnderAChangedProfile(t *testing.T) {
 	var err error
 	l.inbox.Profiles, err = profile.Load(path)
 	mustSucceed(t, err)
-	raw, _ := gb18030.Encode(fences(t, "hospital.md", "hl7")[0])
+	raw, _ := gb18030.Encode(fences(t, "hospital.md", "text")[0])
 	l.inbox.Journal = journalFunc(func(Received) error { return errors.New("no leader") })
 	l.send("CR", string(raw))
 	var kept Received

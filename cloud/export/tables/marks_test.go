@@ -60,7 +60,7 @@ func viewsGiveWhatCounts(t *testing.T, load tablestest.Database) {
 		"SELECT disease, control FROM follow_up_outcomes":                         "hypertension|uncontrolled",
 	})
 
-	page, err := os.ReadFile("../../../docs/reference/export-tables.md")
+	page, err := os.ReadFile("../../../docs/reference/export.md")
 	check(t, err)
 	var answers []string
 	for _, block := range strings.Split(string(page), "```sql\n")[1:] {

@@ -75,14 +75,14 @@ func TestInteropCDASchema(t *testing.T) {
 	wantSchemaValid(t, cases, 10, nil)
 }
 
-// documentedDifferences are explained in docs/reference/national-formats.md.
+// documentedDifferences are explained in docs/reference/platforms.md.
 var documentedDifferences = regexp.MustCompile(`^C0004-(withdrawal|replacement): .*'(setId|versionNumber|id)' is a simple type` +
 	`|^C0045: .*'a{32}'`)
 
 func TestInteropNationalSchemas(t *testing.T) {
 	examples, dir := nationalExamples(t), os.Getenv("NATIONAL_SCHEMAS")
 	if dir == "" {
-		t.Skip("set NATIONAL_SCHEMAS; no package registry has these schemas, see docs/reference/national-formats.md")
+		t.Skip("set NATIONAL_SCHEMAS; no package registry has these schemas, see docs/development/adding-a-service.md")
 	}
 	// Part 7's schema defines the types of persons and practitioners, but not their operations.
 	feeds := filepath.Join(t.TempDir(), "feeds.xsd")
