@@ -262,6 +262,9 @@ func (h *Host) regionChrome(r *http.Request, who Session) screen.Chrome {
 	if h.Fresh != nil {
 		c.Freshness = h.Fresh(r.Context())
 	}
+	if who.IsVisitor() { // that page needs a sign-in
+		c.Freshness.Sync.Page = ""
+	}
 	if h.Events != nil || h.Fresh != nil {
 		c.Live = livePath(r.URL.RequestURI(), h.Store.Last())
 	}
