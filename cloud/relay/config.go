@@ -20,7 +20,7 @@ const (
 	defaultSegment  = 10 * time.Second
 )
 
-// Options is the "calls" section of a node's configuration, see docs/reference/calls.md.
+// Options is the "calls" section of a node's configuration, see docs/reference/consultation.md#voice-and-video-calls.
 type Options struct {
 	Listen    string `json:"listen"`              // IPv4 address and port of TURN, over UDP and TCP
 	ListenTLS string `json:"listenTLS,omitempty"` // of TURN over TLS

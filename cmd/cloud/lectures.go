@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol/host/keystore"
 )
 
-// lectureHall is the "lectures" section of the configuration, see docs/reference/lectures.md.
+// lectureHall is the "lectures" section of the configuration, see docs/reference/advice.md#lectures.
 type lectureHall struct {
 	FFmpeg  string `json:"ffmpeg"`
 	Samples bool   `json:"samples"`

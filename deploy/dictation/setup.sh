@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the model of xiangyi-dictation.service (docs/reference/speech.md). It enables and restarts nothing.
+# Installs the model of xiangyi-dictation.service (docs/reference/kiosk.md#speech). It enables and restarts nothing.
 set -euo pipefail
 
 from=https://huggingface.co/ggerganov/whisper.cpp/resolve/main

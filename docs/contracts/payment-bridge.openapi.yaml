@@ -8,7 +8,7 @@ info:
 
     Each operation is idempotent by `number`, or by `refund`. A response repeats the request's `number`, `refund` and
     `date`, unless it is a refusal. A `state` that is not listed here counts as an unknown outcome. Amounts are in fen.
-    The manual's page `reference/payment-bridge.md` says how messages are signed.
+    The manual's page `reference/payment.md` says how messages are signed.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /

@@ -32,7 +32,7 @@ import (
 
 var (
 	asrURL        = flag.String("asr", "", "URL of a real transcription server, for the TestReal tests")
-	asrRecordings = flag.String("recordings", "", "folder of Mandarin recordings, see docs/reference/speech.md")
+	asrRecordings = flag.String("recordings", "", "folder of Mandarin recordings, see docs/reference/kiosk.md#speech")
 	speechPanel   = screen.Metric{WidthPx: 1080, WidthMM: 398}
 )
 

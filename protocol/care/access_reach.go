@@ -13,7 +13,7 @@ import (
 //   - what they change, wherever the action runs (access_reach_write.go);
 //   - what the LocalRoles read in the county. Doctors go by care relationships instead.
 //
-// The three administrators serve the whole county and see no patients. See docs/reference/staff-reach.md.
+// The three administrators serve the whole county and see no patients. See docs/reference/security.md#what-staff-reach.
 
 // LocalRoles are those who read only their employer's records in the county.
 var LocalRoles = []Role{Scheduler, Pharmacist, Supervisor, Finance, Director}

@@ -9,7 +9,7 @@ import (
 )
 
 // EditForm declares that an action's form is filled with a record's present values and saves all of them. Hosts stamp
-// such a form, so that saving it changes only what its user changed. See docs/reference/concurrent-edits.md.
+// such a form, so that saving it changes only what its user changed. See docs/reference/sync.md#concurrent-edits.
 type EditForm struct {
 	Action protocol.ActionName
 	Kind   protocol.Kind // that the action writes; its Edits say which fields belong together

@@ -11,7 +11,7 @@ import (
 
 // identities is the state of the identity stage, which gives identity records without what another station wrote. It
 // decides from each record's history, so an outsider's value never counts, also before the county has corrected it. See
-// docs/reference/identity-changes.md.
+// docs/reference/residents.md#changes-from-another-station.
 type identities struct {
 	residents map[ID]*lineage
 	contested map[protocol.Ref][]protocol.Head // what an action has read with contested fields

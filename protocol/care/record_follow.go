@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol"
 )
 
-// FollowType is a reason for which a station holds a person's record. See docs/reference/station-access.md.
+// FollowType is a reason for which a station holds a person's record. See docs/reference/security.md#what-a-station-holds.
 type FollowType string
 
 // The types.

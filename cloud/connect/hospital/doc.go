@@ -1,4 +1,4 @@
-// Package hospital connects the county hospital by HL7 v2.5.1. docs/reference/hospital-messages.md specifies the messages. This
+// Package hospital connects the county hospital by HL7 v2.5.1. docs/reference/hospital.md#common-rules specifies the messages. This
 // package knows only the default dialect: package profile translates, and package connect retries and keeps receipts.
 //
 // Hospital sends reservations, bookings, charges and referrals. Records sends documents on a connection of its own, so

@@ -1,6 +1,6 @@
 // Package wst846 connects the county hospital by WS/T 846 instead of, or beside, MLLP. It translates between that
 // standard and the default HL7 v2 dialect of package hospital, so both transports share the rules for matching
-// patients, critical values, slots and receipts. docs/reference/wst846.md is the manual.
+// patients, critical values, slots and receipts. docs/reference/hospital.md#wst-846 is the manual.
 package wst846
 
 import (

@@ -1,5 +1,5 @@
 // Package tables writes a county's records as tables for SQLite and PostgreSQL, and as workbooks that another county
-// imports. docs/reference/export-tables.md describes the files.
+// imports. docs/reference/export.md#tables describes the files.
 //
 // Each table is one declaration, from which its rows, its DDL and its dictionary entry come. All tables and
 // workbooks that derive from one index are written in one pass over it, on every core.

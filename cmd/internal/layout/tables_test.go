@@ -36,7 +36,7 @@ func TestEveryListOfRecordsIsDeclared(t *testing.T) {
 			}
 			name := strings.TrimPrefix(f.pkg, "protocol/care/service/") + ":" + declName(decl)
 			if _, listed := needed[name]; !listed {
-				t.Errorf("%s builds a table: declare a list (docs/reference/lists.md), or say in %s why it is none", name, handMadeTables)
+				t.Errorf("%s builds a table: declare a list (docs/reference/kiosk.md#staff-menus-and-lists), or say in %s why it is none", name, handMadeTables)
 			}
 			needed[name] = true
 		}

@@ -11,7 +11,7 @@ import (
 
 const (
 	injectionsPath = "/prescription/injections"
-	returnListDays = 30 // after a course, by docs/reference/injections.md; a chore's task takes over from the list
+	returnListDays = 30 // after a course, by docs/reference/prescriptions.md#injections-and-infusions; a chore's task takes over from the list
 )
 
 // checkUnfinished holds that each patient who still needs something is on a list of somebody who can give it.

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// This file is the model's own arithmetic, written from docs/reference/billing.md and injections.md. It must not call
+// This file is the model's own arithmetic, written from docs/reference/billing.md and prescriptions.md. It must not call
 // the product's, and so imports nothing of it.
 
 const visitFee = fen(1000)

@@ -1,5 +1,5 @@
 // Package disclosure decides whether a record may leave the county for a recipient. The sending loop, the FHIR server,
-// insurance claims and the upload totals all ask Decide. docs/reference/disclosure.md states the rule.
+// insurance claims and the upload totals all ask Decide. docs/reference/integration.md#what-leaves-the-county states the rule.
 package disclosure
 
 import (

@@ -17,7 +17,7 @@ const (
 )
 
 // firstAid follows commonly taught first aid. It is model-written and not clinician-reviewed. A flag's steps must
-// suit every condition that has it, and a kiosk has room for four. docs/reference/danger-screen.md names sources.
+// suit every condition that has it, and a kiosk has room for four. docs/reference/triage.md#the-danger-screen names sources.
 var firstAid = map[string]FirstAid{
 	"RF01": {Title: "可能是中风", Steps: []string{"记下发病的时间", "让病人侧卧，不要喂水喂药", "不要自己开车去医院"}},
 	"RF02": {Title: "可能是心脏急症", Steps: []string{"马上停下休息，坐着或半躺", "不要走动，不要自己开车", "身边要有人陪着", compressions}},

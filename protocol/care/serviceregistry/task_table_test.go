@@ -20,7 +20,7 @@ const tasksFile = "../tasks.txt"
 func taskTable(types care.TaskTypes) string {
 	const line = "%-22s %-15s %-6s %-5s %-7s %-6s %-21s %-32s %s  # %s\n"
 	either := func(is bool, yes, no string) string { return map[bool]string{true: yes, false: no}[is] }
-	text := "# Task types, as the services declare them. See docs/reference/tasks.md.\n" +
+	text := "# Task types, as the services declare them. See docs/reference/alarms.md#tasks.\n" +
 		fmt.Sprintf(line, "# reason", "grade", "within", "chart", "move", "death", "closer", "for", "pages", "label")
 	for _, reason := range slices.Sorted(maps.Keys(types)) {
 		tt := types[reason]

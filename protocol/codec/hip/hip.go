@@ -1,5 +1,5 @@
 // Package hip writes the HL7 v3 messages of WS/T 846-2024 (医院信息平台交互标准), which travel in one SOAP operation,
-// and reads their acknowledgements. docs/reference/national-formats.md lists where they differ from the public schemas.
+// and reads their acknowledgements. docs/reference/platforms.md#messages lists where they differ from the public schemas.
 package hip
 
 import (

@@ -1,6 +1,6 @@
 // Package rhin writes the registration messages of WS/T 790-2021 (区域卫生信息平台交互标准) and reads their responses.
 // Messages are templates that an installation can replace, because only the data types and part 7 could be checked
-// against a schema: see docs/reference/national-formats.md.
+// against a schema: see docs/reference/platforms.md#messages.
 package rhin
 
 import (

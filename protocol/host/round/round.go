@@ -1,6 +1,6 @@
 // Package round carries a village doctor's home visits to a phone and back, with no signal in between. It serves the
 // offline shell and its scripts, packs a round, and receives sealed entries. What the forms hold and mean is the business
-// of the service homevisit. docs/reference/home-visits.md has the design.
+// of the service homevisit. docs/reference/follow-up.md#home-visits-without-a-signal has the design.
 package round
 
 import (

@@ -76,7 +76,7 @@ func (u *usage) today(now time.Time) *usage {
 	return u
 }
 
-// usages are the counters of one channel. docs/reference/limits.md states their limits.
+// usages are the counters of one channel. docs/reference/sizing.md states their limits.
 type usages struct {
 	streams, storedBytes, alarms, pendingAlarms, overloaded usage
 }

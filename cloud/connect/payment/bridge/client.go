@@ -1,5 +1,5 @@
 // Package bridge adapts medical insurance, e-CNY and credit-based care to provider.Provider. None has a public
-// merchant specification, so this package speaks the project's own contract (docs/reference/payment-bridge.md) to a service that
+// merchant specification, so this package speaks the project's own contract (docs/reference/payment.md#payment-bridge) to a service that
 // the hospital, bank or lender puts in front of its system. It is not compatible with any of those systems by itself.
 package bridge
 

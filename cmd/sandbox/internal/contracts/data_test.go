@@ -25,7 +25,7 @@ func listen(t *testing.T) net.Listener {
 	return l
 }
 
-// openDataAPI and subscribe follow docs/reference/receiving-data.md.
+// openDataAPI and subscribe follow docs/reference/province.md#try-it-in-the-demo.
 func (d *demo) openDataAPI(t *testing.T, pushes *recording[exchange]) (origin string) {
 	data := listen(t)
 	defer data.Close()

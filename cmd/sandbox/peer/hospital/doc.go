@@ -99,7 +99,7 @@
 //	GET  /bookings, /slots, /documents, /messages (what was heard, without persons), /outbox
 //	POST /lose-next-ack          the next SRM is acted upon and its connection closed without an answer
 //	POST /report                 a Report; answers {"control"} when it is queued
-//	GET  /orders                 the tests ordered by OML^O21 or OMG^O19; see docs/reference/orders.md
+//	GET  /orders                 the tests ordered by OML^O21 or OMG^O19; see docs/reference/booking.md#tests-and-check-ups
 //	POST /sample, /complete      {"placer":"…"}: queues the notice of sampling, or an invented report
 //	POST /message                {"text":"MSH|…"}: any message in UTF-8, queued likewise
 //	POST /sell, /block, /unblock {"slot":"…"}

@@ -1,5 +1,5 @@
 // Package reception is the queue of a station with a team: who has which number, and which doctor has called them.
-// The visit service owns its record and pages. See docs/reference/queue.md.
+// The visit service owns its record and pages. See docs/reference/booking.md#a-stations-queue.
 package reception
 
 import (

@@ -1,6 +1,6 @@
 // Package visitmove is what services share in order to move a visit that was written on the wrong patient. A move is a
 // withdrawal and a new writing: no record changes its subject. Each service contributes a Part, and package correction
-// runs them. See docs/reference/corrections.md.
+// runs them. See docs/reference/privacy.md#withdraw-a-record.
 package visitmove
 
 import (

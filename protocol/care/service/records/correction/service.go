@@ -1,6 +1,6 @@
 // Package correction withdraws clinical records that were entered in error, and moves a visit to the right patient.
 // The services say what that undoes (care.Retractable, visitmove.Part), and the engine hides the records.
-// See docs/reference/corrections.md.
+// See docs/reference/privacy.md#withdraw-a-record.
 package correction
 
 import (

@@ -51,7 +51,7 @@ func TestInsuredRefillTakesSixClicksInBrowser(t *testing.T) {
 		d.insurerEstimates(note)
 		d.untilText(".checkout-pay", "待收自付")
 		d.inspectBoth("refill-checkout")
-		d.follow(d.labelled("现金"))
+		d.follow("[name=paid][value=cash]")
 		shows(t, d.text("main"), "已发药")
 	})
 }
