@@ -221,7 +221,7 @@ components:
       required: true
       description: |
         New for each thing that the resident asks for. The same request with the same key acts once, also under a later
-        token, and a refused one stays refused. With another path or body it is another request.
+        token, and a refused one stays refused, with the same `code` but a general `detail`. With another path or body it is another request.
       schema: {type: string, minLength: 1, maxLength: 128}
   responses:
     Problem:
@@ -377,8 +377,8 @@ components:
       properties:
         status: {type: string, enum: [unpaid, part-paid, paid, refunding, part-refunded, refunded, expired, closed]}
         dueFen: {type: integer, description: "Zero unless it can be paid now."}
-        paidFen: {type: integer}
-        refundedFen: {type: integer}
+        paidFen: {type: integer, description: "Paid and kept. A refund leaves it as soon as it is ordered."}
+        refundedFen: {type: integer, description: "Refunds that the provider has confirmed."}
         page: {type: string, description: "Where the resident pays."}
     TaskList:
       type: object

@@ -106,6 +106,10 @@ type SyncState struct {
 // Waits reports whether anything is known to wait.
 func (s SyncState) Waits() bool { return s.Changes+s.Photos > 0 }
 
+// currentFor is how long after a contact a station's counts still stand. It pulls every 25 seconds, and the other nodes
+// hear of that a little later.
+const currentFor = time.Minute
+
 // SyncState is what the county can tell of a station at now.
 func (m *Machine) SyncState(now time.Time) SyncState {
 	c := &m.Contact
@@ -114,7 +118,7 @@ func (m *Machine) SyncState(now time.Time) SyncState {
 	if c.Health == nil {
 		return s
 	}
-	s.Current = m.reporting() && online.unbrokenSince(c.Reported, now)
+	s.Current = m.reporting() && now.Sub(c.At) <= currentFor && online.unbrokenSince(c.Reported, now)
 	s.Complete, s.Queues = m.DeliveredBefore(), m.queues()
 	sync := c.Health.Sync
 	if sync == nil {

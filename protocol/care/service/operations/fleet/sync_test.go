@@ -97,3 +97,13 @@ func TestCountyIsCompleteOnlyAsFarAsItsSlowestStation(t *testing.T) {
 		t.Errorf("with a station that never reported: %+v", got)
 	}
 }
+
+func TestTheBacklogIsUnknownAMinuteAfterTheLastContact(t *testing.T) {
+	heard := time.Unix(1.9e9, 0)
+	m := Machine{Contact: Contact{At: heard, Reported: heard, Health: &Health{Clock: heard, Sync: &Sync{}}}}
+	for silence, want := range map[time.Duration]bool{45 * time.Second: true, 70 * time.Second: false} {
+		if got := m.SyncState(heard.Add(silence)).Current; got != want {
+			t.Errorf("after %v the counts are current: %t", silence, got)
+		}
+	}
+}

@@ -39,7 +39,7 @@ func titlesOf(services []care.Service) titles {
 	maps.Copy(out, retiredTitles())
 	for _, s := range services {
 		out[protocol.ActionName(s.Name)] = s.Title
-		for _, p := range s.Pages {
+		for _, p := range slices.Backward(s.Pages) { // of several pages of one view, the first names it
 			out[p.View] = cmp.Or(p.Title, out[p.View])
 			out[p.View+care.ExportSuffix] = out[p.View]
 		}

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/go-json-experiment/json"
+
+	"xiangyi/protocol/care"
 )
 
 func TestRetiredActionsKeepTheirTitlesInBothLanguages(t *testing.T) {
@@ -35,5 +37,12 @@ func TestRetiredActionsKeepTheirTitlesInBothLanguages(t *testing.T) {
 		if title := shown[name]; english[title] == "" {
 			t.Errorf("%s: the title %q has no English", name, title)
 		}
+	}
+}
+
+func TestAViewOfSeveralPagesIsNamedByTheFirst(t *testing.T) {
+	pages := []care.Page{{View: "today.waiting", Title: "今日工作"}, {View: "today.waiting", Title: "记录处理结果"}}
+	if got := titlesOf([]care.Service{{Name: "today", Pages: pages}}).of("today.waiting"); got != "今日工作" {
+		t.Errorf("the home page is logged as %s", got)
 	}
 }

@@ -152,7 +152,7 @@ func admit() care.Action {
 		case s.Title == "":
 			return protocol.Refuse("title-missing", "请写明是哪个单位的什么系统").OnField("title")
 		case len([]rune(s.Why)) < 4:
-			return protocol.Refuse("reason-missing", "请写明它为什么需要知道变化").OnField("why")
+			return protocol.Refuse("reason-missing", "请写明订阅的用途，至少 4 个字").OnField("why")
 		case slices.ContainsFunc(in.Reads, func(name string) bool {
 			return !slices.ContainsFunc(subscriberGrants, func(c care.Class) bool { return c.Name == name })
 		}):
