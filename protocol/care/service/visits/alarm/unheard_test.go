@@ -85,6 +85,7 @@ func (f *fixture) deskHost() *web.Host {
 	host, err := web.New(web.Config{
 		Channel: care.Desk, Engine: f.station.Engine, Store: f.station.Model, Roster: serviceregistry.Services(), Bell: &f.bell,
 		Screens: look.Screens, Static: look.Static, Now: f.Now, Log: slog.Default(),
+		Sessions: &web.Sessions{Cookie: "desk", Now: f.Now},
 	})
 	if err != nil {
 		f.t.Fatal(err)
