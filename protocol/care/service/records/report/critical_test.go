@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/internal/helddoc"
 	"xiangyi/protocol/care/records/diagnosticreport"
 )
 
@@ -248,5 +249,22 @@ func TestAReportThatIsOnlyAPDFIsDueTheSameDay(t *testing.T) {
 		if alone := len(items) == 1; got.State != "open" || dueToday != alone || strings.Contains(got.Words, "附件") != alone {
 			t.Errorf("%s: %+v", number, got)
 		}
+	}
+}
+
+func TestTheDeskTellsAHeldAllergyFromACriticalResult(t *testing.T) {
+	var desk Desk
+	desk.countHeld(&diagnosticreport.Held{
+		Why: heldName, Document: &helddoc.Document{},
+		Alerts: []diagnosticreport.Alert{{Level: diagnosticreport.AlertCritical, Text: "青霉素严重过敏"}},
+	})
+	if desk.HeldCritical != 0 || desk.HeldDangers != 1 {
+		t.Errorf("an allergy counts as %d critical results and %d documents", desk.HeldCritical, desk.HeldDangers)
+	}
+	unassessed := diagnosticreport.Held{Why: heldName}
+	unassessed.Paper.Items = []diagnosticreport.Item{potassium("6.8", diagnosticreport.VeryHigh)}
+	desk.countHeld(&unassessed)
+	if desk.HeldCritical != 1 || desk.Held != 2 {
+		t.Errorf("with a critical potassium, %d of %d held entries are critical", desk.HeldCritical, desk.Held)
 	}
 }

@@ -15,7 +15,8 @@ type Desk struct {
 	Critical     []Row // critical values that nobody dealt with
 	Held         int
 	Refused      int
-	HeldCritical int // of both
+	HeldCritical int // reports of both
+	HeldDangers  int // documents, whose danger can also be an allergy or a medicine
 	Rows         []Row
 	Older        string
 	Table        screen.Table // of Rows
@@ -47,17 +48,26 @@ func desk() care.View {
 			}
 			held, err := heldHere(l)
 			for i := range held {
-				if held[i].Value.Why == heldRefused {
-					out.Refused++
-				} else {
-					out.Held++
-				}
-				if highest(held[i].Value.Alerts) == diagnosticreport.AlertCritical {
-					out.HeldCritical++
-				}
+				out.countHeld(&held[i].Value)
 			}
 			return out, err
 		})
+}
+
+func (d *Desk) countHeld(h *diagnosticreport.Held) {
+	if h.Why == heldRefused {
+		d.Refused++
+	} else {
+		d.Held++
+	}
+	if highest(heldAlerts(h)) != diagnosticreport.AlertCritical {
+		return
+	}
+	if h.Document != nil {
+		d.HeldDangers++
+	} else {
+		d.HeldCritical++
+	}
 }
 
 func (d *Desk) addRecent(l *care.Look, in deskInput) (err error) {
