@@ -136,10 +136,13 @@ func (t titles) staff() care.View {
 		if err != nil {
 			return page, err
 		}
+		l.Saw("", len(found))
+		if len(found) == 0 && older == "" && in.After == "" {
+			return page, needStaff(l, in.Actor)
+		}
 		if older != "" {
 			page.Older = "/audit/staff?actor=" + string(in.Actor) + "&after=" + older
 		}
-		l.Saw("", len(found))
 		for _, d := range found {
 			whom, err := personName(l, d.Value.Person)
 			if err != nil {
@@ -150,6 +153,19 @@ func (t titles) staff() care.View {
 		}
 		return page, nil
 	})
+}
+
+// needStaff refuses a name or a mistyped number, whose empty page would say that this person looked at nothing.
+func needStaff(r protocol.Reader, id care.ID) error {
+	unknown := protocol.Refuse("unknown-staff", "没有这个工号。请填写工号，不是姓名或登录账号").Offer("/audit")
+	if !id.Valid() {
+		return unknown
+	}
+	staff, err := care.ReadOrNone(r, care.StaffKind, id)
+	if err == nil && staff.Name == "" {
+		return unknown
+	}
+	return err
 }
 
 // rows tells a day to who audits.

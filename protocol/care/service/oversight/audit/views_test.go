@@ -88,3 +88,10 @@ func TestReviewedAlertsAreSearched(t *testing.T) {
 		t.Errorf("found %v", done.Rows)
 	}
 }
+
+func TestAStaffSearchRefusesWhatIsNoStaffNumber(t *testing.T) {
+	s := newScene(t)
+	for _, typed := range []care.ID{"田医生", "nobody", ""} {
+		s.county.ShowRefused("unknown-staff", auditor, "audit.staff", staffInput{Actor: typed})
+	}
+}
