@@ -24,7 +24,7 @@ func TestOncePerViewSharesWithinOneScopeOfOneView(t *testing.T) {
 		return []int{read(l, "a"), read(l, "a"), read(l, "b"), read(care.Unmasked(l), "a"), read(care.Unmasked(l), "a")}, nil
 	})
 	action := care.Do(care.Action{Name: "once.act", Roles: staff, Purpose: care.ForCare}, func(d *care.Deed, _ struct{}) error {
-		if read(d, "a") == read(d, "a") {
+		if first, second := read(d, "a"), read(d, "a"); first == second {
 			t.Error("an action reused a value")
 		}
 		return nil
