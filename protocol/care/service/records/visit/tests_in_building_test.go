@@ -270,6 +270,7 @@ func TestEnteredResultsInBrowser(t *testing.T) {
 	d.Advance(time.Minute)
 	d.follow(`[data-order=ecg] [href^="/report/enter"]`)
 	d.must(chromedp.Do(d.tab, chromedp.SetUploadFiles(chromedp.CSS("#f-photo"), []string{file})))
+	d.until(`document.querySelector(".photo-preview")`) // it moves the button
 	d.follow(save)
 	d.follow(`[action="/do/report.ask-county"] button`)
 	d.untilText("[data-order=ecg]", "判读申请尚未发出")
