@@ -290,8 +290,10 @@ func TestEnteredResultsInBrowser(t *testing.T) {
 	d.follow(save)
 	d.Settle()
 	d.openResultTasks(id, "critical@v01")
-	shows(t, d.visitText(note), "结果已出", "县医院已判读", "急性前壁心肌梗死")
 	d.sitAt(d.clinic, care.Desk, doctor)
+	d.open(visitPage)
+	shows(t, d.text("main"), "结果已出", "县医院已判读")
+	shows(t, d.text("#edit"), "急性前壁心肌梗死") // the results stand above the order form
 	d.open("/report/staff/" + string(id))
 	d.inspectBoth("entry-report")
 
