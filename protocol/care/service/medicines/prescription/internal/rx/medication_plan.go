@@ -159,7 +159,7 @@ func CoverReplaced(d *care.Deed, like *chart.MedicationStatement) error {
 		return nil
 	}
 	current := &all[i].Value
-	if current.Ended != "" || current.Because.Kind != chart.KindPrescription || current.Until < DayOf(d.Now()) {
+	if current.Ended != "" || current.Because.Kind != chart.KindPrescription {
 		return nil
 	}
 	until := LastDayOf(current)
@@ -173,7 +173,7 @@ func CoverReplaced(d *care.Deed, like *chart.MedicationStatement) error {
 			until = max(until, LastDayOf(&f.Value))
 		}
 	}
-	if until == current.Until {
+	if over := max(until, current.Until) < DayOf(d.Now()); over || until == current.Until {
 		return nil
 	}
 	current.Until = until
