@@ -168,7 +168,8 @@ func (r *run) countDoseFeeRefund(e *event, rx *request, sold *sale, row int) {
 			back[l.id] = e.visit.handed(rx, l.id) - e.visit.kept(rx, l.id)
 		}
 		handed, route := e.visit.dosesOut(rx, back)
-		if kept, _ := e.visit.dosesOut(rx, nil); it.id != doseFees[route] || line.Quantity > handed-kept {
+		ofRoute := it.id == doseFees[route] || it.id == givingFees[route]
+		if kept, _ := e.visit.dosesOut(rx, nil); !ofRoute || line.Quantity > handed-kept {
 			r.fail("price/fee", e.visit, "%d of %s went back with %d doses", line.Quantity, it.id, handed-kept)
 		}
 		r.countReturnedItem(e, it, quantity{packs: line.Quantity})

@@ -40,6 +40,9 @@ var feePrices = map[string]fen{
 // feeDrip are never due.
 var doseFees = map[string]string{intramuscular: feeSyringe, intravenous: feeGivingSet}
 
+// givingFees are for giving a dose by a route. One that a cashier adds by hand goes back with that dose's medicine.
+var givingFees = map[string]string{intramuscular: feeInjection, intravenous: feeDrip}
+
 var dosesADay = map[string]int{"qd": 1, "tid": 3, "q6h": 4}
 
 // thousandths reads a dose, so that the model can divide whole numbers.
