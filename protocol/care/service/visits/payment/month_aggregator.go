@@ -200,6 +200,12 @@ func (a *Aggregator) gather(
 	return steps, err
 }
 
+// orderEntry is what the count needs of a sale, payment or refund. Their other fields share names but not types.
+type orderEntry struct {
+	Order care.ID `json:"order"`
+	Of    care.ID `json:"of"` // set on a return
+}
+
 // sourceOf names the entry that a write may change, or "". It also gives the written record if that is a sale.
 func sourceOf(r protocol.Reader, written protocol.Ref) (source care.ID, sale []care.ID, _ error) {
 	switch written.Kind {
@@ -208,7 +214,7 @@ func sourceOf(r protocol.Reader, written protocol.Ref) (source care.ID, sale []c
 	case billing.KindOrder:
 		return written.ID, nil, nil
 	case billing.KindSale, billing.KindPayment, billing.KindRefund:
-		record, err := care.ReadOrNone(r, care.As[billing.Sale](written.Kind), written.ID) // all three name their order alike
+		record, err := care.ReadOrNone(r, care.As[orderEntry](written.Kind), written.ID)
 		if written.Kind == billing.KindSale && record.Of == "" {
 			sale = []care.ID{written.ID}
 		}

@@ -80,3 +80,14 @@ func TestAHospitalPharmacyHasItsOwnRow(t *testing.T) {
 		t.Errorf("the claims are %s", got)
 	}
 }
+
+func TestADiscountDoesNotStopTheCount(t *testing.T) {
+	f := setUpMonth(t)
+	f.sell("a", 1000)
+	discount := f.pay("a", billing.PayWriteOff, 300)
+	discount.Discount = true
+	f.v01.Seed(billing.PaymentKind.Ref(discount.Number), anna.ID, &discount)
+	f.pay("a", billing.PayCash, 700)
+	f.count()
+	f.expect("2030-01", "written-off 3.00; 现金 taken 7.00")
+}
