@@ -82,7 +82,7 @@ var documentedDifferences = regexp.MustCompile(`^C0004-(withdrawal|replacement):
 func TestInteropNationalSchemas(t *testing.T) {
 	examples, dir := nationalExamples(t), os.Getenv("NATIONAL_SCHEMAS")
 	if dir == "" {
-		t.Skip("set NATIONAL_SCHEMAS; no package registry has these schemas, see docs/development/adding-a-service.md")
+		t.Skip("set NATIONAL_SCHEMAS; no package registry has these schemas, see docs/development/testing.md")
 	}
 	// Part 7's schema defines the types of persons and practitioners, but not their operations.
 	feeds := filepath.Join(t.TempDir(), "feeds.xsd")

@@ -47,7 +47,7 @@ func TestNoReadStopsSilently(t *testing.T) {
 		}
 		for _, fault := range silentLimits(f) {
 			if delete(unused, f.path); mayScan[f.path] == "" {
-				t.Errorf("%s:%s: see docs/development/lists-and-live-pages.md", f.path, fault)
+				t.Errorf("%s:%s: see docs/development/pages.md", f.path, fault)
 			}
 		}
 	}

@@ -2,5 +2,5 @@
 //
 // A fixture is an archive in testdata, with a manifest beside it. The archive holds a county node's data directory, its
 // backups and recovery kit, a station with unsent Changes, and their configuration files. Its keys protect nothing, and
-// its people are fictional. See docs/development/stored-data.md.
+// its people are fictional. See docs/development/migrations.md.
 package storeddata

@@ -67,7 +67,7 @@ type costRow struct {
 
 type costTable []costRow
 
-const costsHeading = "# What a visit costs. docs/development/costs.md explains the rows; make costs UPDATE=1 rewrites them.\n"
+const costsHeading = "# What a visit costs. docs/development/testing.md explains the rows; make costs UPDATE=1 rewrites them.\n"
 
 func (t costTable) String() string {
 	var b strings.Builder

@@ -38,7 +38,7 @@ const (
 // costsDay is a Wednesday in the middle of a month.
 var costsDay = time.Date(2030, 3, 13, 9, 0, 0, 0, care.Zone)
 
-// TestCosts compares what each step of a visit costs with the reviewed counts. See docs/development/costs.md.
+// TestCosts compares what each step of a visit costs with the reviewed counts. See docs/development/testing.md.
 func TestCosts(t *testing.T) {
 	if os.Getenv(aloneVariable) == "" {
 		runAlone(t)

@@ -14,7 +14,7 @@ import (
 	"xiangyi/protocol/care/service/medicines/prescription"
 )
 
-// costStep is a row of the table. docs/development/costs.md says what each includes.
+// costStep is a row of the table. docs/development/testing.md says what each includes.
 type costStep string
 
 const (
