@@ -22,6 +22,8 @@ type Note struct {
 	Reading care.ID `json:"reading,omitempty"`
 	// Continues is the note of the same day's visit, if this one only adopts an opinion or summary.
 	Continues care.ID `json:"continues,omitempty"`
+	// Unattended says that it adopts advice for a patient who had not come, and was not measured.
+	Unattended bool `json:"unattended,omitzero"`
 	// Ticked are the allergens of Allergies that the doctor chose from the form's list.
 	Ticked []summary.TickedAllergen `json:"allergens,omitempty"`
 	// Carried lists the allergies and past illnesses that the note only repeats from the patient summary.

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/reception"
 	"xiangyi/protocol/care/internal/sorting"
 )
 
@@ -25,6 +26,16 @@ func sameDayVisit(r protocol.Reader, n *chart.Note) (visit care.ID, _ error) {
 		}
 	}
 	return visit, err
+}
+
+// markAdoption relates a new note that adopts advice to the patient's day at its site.
+func markAdoption(r protocol.Reader, n *chart.Note) (err error) {
+	if n.Continues, err = sameDayVisit(r, n); err != nil {
+		return err
+	}
+	a, err := reception.Of(r, n.Person)
+	n.Unattended = !a.Present(a.Claimed) // however long ago a doctor took them
+	return err
 }
 
 // NotesOfVisit gives the first note of the visit that a note belongs to, and then those that continue it.

@@ -14,9 +14,9 @@ func File(d *care.Deed, id, person care.ID, words Words) error {
 }
 
 // FileFollowOn is File for a note that adopts an opinion. It continues the patient's visit of the day, if there was one.
-func FileFollowOn(d *care.Deed, id, person care.ID, words Words) (err error) {
+func FileFollowOn(d *care.Deed, id, person care.ID, words Words) error {
 	n := chart.Note{Person: person, Site: d.Site(), At: d.Now(), NoteText: chart.NoteText(words)}
-	if n.Continues, err = sameDayVisit(d, &n); err != nil {
+	if err := markAdoption(d, &n); err != nil {
 		return err
 	}
 	return fileNote(d, id, n, false)

@@ -49,7 +49,7 @@ func WithVisit[V Vitals, Order any](place func(d *care.Deed, note care.ID, order
 			in.Words, in.AllergyAnswer = Words{Allergies: "不详", Diagnosis: "-"}, AllergyAnswer{}
 		}
 		if order, ok := any(in.Order).(interface{ AdoptsAdvice() bool }); ok {
-			in.adopts = order.AdoptsAdvice()
+			in.adopts, in.measured = order.AdoptsAdvice(), in.Vitals.Text() != ""
 		}
 		id := d.NewID()
 		if err := in.save(d, id); err != nil {

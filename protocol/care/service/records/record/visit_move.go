@@ -32,7 +32,7 @@ func moveNote(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		return err
 	}
 	n := chart.Note{Person: m.Person, Site: old.Site, By: old.By, At: old.At, NoteText: old.NoteText, ClockSuspect: old.ClockSuspect}
-	n.Ticked = old.Ticked
+	n.Ticked, n.Unattended = old.Ticked, old.Unattended
 	n.Plan = noteplan.Add(noteplan.Typed(old.Plan), m.Plan...)
 	if err := w.carryHistory(d, &n); err != nil {
 		return err

@@ -32,7 +32,8 @@ type writeInput struct {
 
 	Recheck chart.RecheckInput `json:"recheck,omitzero"` // only a visit with orders reads it
 
-	adopts bool // its order was filled from a county doctor's advice
+	adopts   bool // its order was filled from a county doctor's advice
+	measured bool // vital signs were typed with it
 }
 
 // Check implements care.Checked.
@@ -75,9 +76,10 @@ func (in writeInput) save(d *care.Deed, id care.ID) error {
 		n.At, n.Reading = draft.At, draft.Reading
 	}
 	if in.adopts {
-		if n.Continues, err = sameDayVisit(d, &n); err != nil {
+		if err := markAdoption(d, &n); err != nil {
 			return err
 		}
+		n.Unattended = n.Unattended && !in.measured
 	}
 	if err := in.complete(d, &n); err != nil {
 		return err

@@ -112,6 +112,9 @@ func (p *treatmentPlan) describe(d *care.Deed, rows []ServiceOrder, prices []bil
 // undecided holds until the first checkout after the order, so an item that was removed there is not proposed again.
 func (p *treatmentPlan) undecided(a *billing.VisitAccount) bool { return len(a.Sales) <= p.Sales }
 
+// Empty reports whether the visit orders nothing from the price list.
+func (t *Treatments) Empty() bool { return len(t.orders) == 0 }
+
 // OrderedTreatments is the part of an Order that comes from the station's price list.
 type OrderedTreatments struct {
 	Shown  bool           `json:"shown,omitzero"` // the form had these fields, so that blank ones clear the saved plan

@@ -30,6 +30,7 @@ type draft struct {
 	schedule  quote.Schedule
 	consented bool           // without it, doses and skin tests are not charged
 	fee       *billing.Price // the visit fee, while it is open
+	feeByHand string         // its code, if it is open but not proposed
 	credit    care.Fen       // paid on the bill for what was taken back, and not refunded yet
 	noFee     bool           // the station's price list names none
 	repeat    bool           // another visit of the same day bears the fee
@@ -275,14 +276,18 @@ func offlineDraft(r Session, k *safety.Checker, who care.Actor, c *rx.Case) (*dr
 func (b *draft) onBill() bool { return b.note != "" && (b.next == nil || b.next.paid == 0) }
 
 // addFee proposes the visit fee for the doctor's title or for all doctors, if the station lists one. A patient owes it
-// once a day.
+// once a day, and not for a note that only adopts advice.
 func (b *draft) addFee(r protocol.Reader) error {
 	doctor, err := care.ReadOrNone(r, care.StaffKind, b.visit.By)
 	if err != nil {
 		return err
 	}
 	fee, err := billing.VisitPrice(r, b.place.ID, "", doctor.Title)
-	if b.noFee = fee.Code == ""; !b.noFee && !b.repeat {
+	switch b.noFee = fee.Code == ""; {
+	case b.noFee, b.repeat:
+	case b.visit.OnlyAdopts():
+		b.feeByHand = fee.Code
+	default:
 		b.fee = &fee
 	}
 	return err

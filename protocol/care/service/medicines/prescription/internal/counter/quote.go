@@ -16,7 +16,7 @@ import (
 
 // pricing is the input of the draft's quote, without what makes treatments and materials due.
 func (b *draft) pricing() *quote.Input {
-	in := &quote.Input{VisitFee: b.fee, Credit: b.credit}
+	in := &quote.Input{VisitFee: b.fee, FeeByHand: b.feeByHand, Credit: b.credit}
 	if b.next == nil {
 		return in
 	}

@@ -90,7 +90,9 @@ func (p *Checkout) restore(lines []billing.BillLine) bool {
 	for _, l := range lines {
 		switch l.Type {
 		case billing.LineVisitFee:
-			waive = false
+			if waive = false; l.Key != quote.VisitFeeKey { // it was added by hand
+				extras = append(extras, l)
+			}
 		case billing.LineMedicine, billing.LineHerb:
 			i := slices.IndexFunc(medicines, func(m CheckoutLine) bool { return m.Code == l.Code && m.Quantity+m.Pieces == 0 })
 			if i < 0 || !p.Ready() {

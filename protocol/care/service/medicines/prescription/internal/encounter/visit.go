@@ -1,10 +1,13 @@
 package encounter
 
 import (
+	"slices"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
@@ -52,4 +55,12 @@ func LoadCharges(r protocol.Reader, roster []care.Service, id care.ID) (v Visit,
 	}
 	v.Treatments, err = administration.ReadTreatments(care.Unmasked(r), id)
 	return v, err
+}
+
+// OnlyAdopts reports a note that adopts advice in the patient's absence, and orders nothing that they have to come for.
+func (v *Visit) OnlyAdopts() bool {
+	standing := func(o administration.Order) bool {
+		return o.State != medicationrequest.Stopped && o.State != medicationrequest.Void
+	}
+	return v.Unattended && v.Treatments.Empty() && !slices.ContainsFunc(v.Orders, standing)
 }

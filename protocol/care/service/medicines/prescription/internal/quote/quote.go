@@ -16,6 +16,7 @@ import (
 type Input struct {
 	Medicines []Medicine
 	VisitFee  *billing.Price // nil if it is settled, or the place has none
+	FeeByHand string         // the code of a visit fee that only a row charges
 
 	Schedule Schedule
 	Groups   []DoseGroup       // of Medicines; nil while they cannot go out
@@ -52,7 +53,7 @@ type Row struct {
 // Quote is the priced result.
 type Quote struct {
 	Medicines []billing.BillLine // one for each of Input.Medicines, also if none of it goes out
-	Others    []billing.BillLine // the visit fee, then the rows. Only the visit fee has a Key
+	Others    []billing.BillLine // the visit fee, then the rows. Only a proposed visit fee has a Key
 	Waived    []string           // the fees that are due and in no row, as in billing.Sale
 	Excess    []Row              // proposed fees whose rows count doses that stay behind, with the count that is due
 
@@ -88,6 +89,11 @@ func (in *Input) Quote(c Choices) Quote {
 		q.Others = append(q.Others, fee)
 	}
 	rows, waived := in.assignSources(c)
+	for i := range rows {
+		if row := &rows[i]; in.FeeByHand != "" && row.Code == in.FeeByHand {
+			row.Type, row.Sources = billing.LineVisitFee, []string{sourceVisit}
+		}
+	}
 	q.Others, q.Waived, q.Excess = append(q.Others, rows...), waived, in.excess(c)
 	q.OtherFen = (&billing.Sale{Lines: q.Others}).Total()
 	medicines := max(q.MedicineFen-in.Prepaid, 0)
