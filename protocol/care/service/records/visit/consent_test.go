@@ -2,6 +2,7 @@ package visit_test
 
 import (
 	"testing"
+	"time"
 
 	"xiangyi/protocol/care"
 )
@@ -20,7 +21,7 @@ func TestConsentIsRecordedFromTheOrderFormInBrowser(t *testing.T) {
 		d.set("#f-complaint", "咽痛两天")
 		d.pick("rx.1.medicine", "amxl")
 		d.inView(recordConsent)
-		shows(t, d.text(".visit-bar"), "不核对档案里的过敏史", "!青霉素")
+		shows(t, d.text(".visit-bar"), "保存后才核对过敏史", "!青霉素")
 		d.inspectBoth("order-unchecked")
 		d.until(`document.querySelector('[data-total]').innerText`) // the total moves the bar
 
@@ -64,4 +65,26 @@ func TestAnOrderSavedWithoutConsentWarnsAndCannotBeSigned(t *testing.T) {
 	c.station.Do(doctor, "identity.withdraw", values{"person": "p1", "purpose": care.ConsentHealth})
 	visit := "/visit/note/" + string(c.saved(noAllergy+line(1, "阿莫西林胶囊", 250, 3)))
 	shows(t, c.shown(visit), "还不能签名", "!签名密码", "严重")
+}
+
+func TestAnOrderedTreatmentIsChargedOnlyOnceItCanBeRecorded(t *testing.T) {
+	for _, feeFirst := range []bool{false, true} {
+		c := orderClinic(t)
+		c.station.Do(doctor, "identity.withdraw", values{"person": "p1", "purpose": care.ConsentHealth})
+		shows(t, c.shown(newVisit), "保存后才核对过敏史", "做治疗或检查前要先登记同意")
+		note := c.saved(dressings)
+		c.expectProposed(note, "10.00")
+		want := "HY×2 26.00"
+		if feeFirst {
+			c.payCash(note, "")
+			want = "HY×2 16.00"
+		}
+		c.Advance(time.Minute)
+		c.station.Register("p1", care.Person{Name: "王样例", Sex: "2", Birth: "1955-03-07"}, care.ConsentHealth)
+		shows(t, c.shown("/prescription/injections"), "换药")
+		if feeFirst { // as any order that a checkout has passed over
+			c.perform(note, "outcome=done&count=2", "")
+		}
+		c.expectProposed(note, want)
+	}
 }

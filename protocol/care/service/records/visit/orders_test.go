@@ -314,7 +314,7 @@ func TestSavingAgainReplacesEachPartOfTheOrder(t *testing.T) {
 func TestATreatmentKeepsTheVisitOpenUntilItIsChargedAndDoneOrRefunded(t *testing.T) {
 	c := orderClinic(t)
 	c.station.Register("p2", care.Person{Name: "陈测一", Sex: "1", Birth: "1980-03-07"}, care.ConsentBasic)
-	c.expectProposed(c.review("person=p2"+dressings).Note, "HY×2 26.00") // needs no health consent
+	c.expectProposed(c.review("person=p2"+dressings).Note, "10.00") // only the visit fee needs no health consent
 
 	note := c.review(dressings).Note
 	c.signVisit(note)

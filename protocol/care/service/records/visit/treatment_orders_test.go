@@ -187,7 +187,7 @@ func TestOrdersFollowProtectionConsentAndDeath(t *testing.T) {
 	unconsented := c.saved("person=p2&vitals.sugar=6.2" + dressings)
 	shows(t, c.visitText(unconsented), "!记为已做")
 	shows(t, c.shown(worklist), "!陈测一")
-	c.expectProposed(unconsented, "HY×2 26.00")
+	c.expectProposed(unconsented, "10.00")
 	c.payCash(unconsented, "&extra=HY&count=2")
 
 	c.die("p1")

@@ -175,7 +175,7 @@ func (p Page) Returning(link string) string {
 func (p Page) Unchecked(page screen.Page) screen.Notice {
 	return screen.Notice{
 		Kind:   screen.Warn,
-		Text:   "尚未同意使用健康信息：不核对档案里的过敏史，也没有用药提示。签名发药前要先登记同意，已填的内容会保留。",
+		Text:   "尚未同意使用健康信息：保存后才核对过敏史和用药。发药、做治疗或检查前要先登记同意，已填的内容会保留。",
 		Action: consentButton(p.Person, page.Path),
 	}
 }

@@ -115,6 +115,17 @@ func (p *treatmentPlan) undecided(a *billing.VisitAccount) bool { return len(a.S
 // Empty reports whether the visit orders nothing from the price list.
 func (t *Treatments) Empty() bool { return len(t.orders) == 0 }
 
+// WithoutWaiting leaves out the units that are yet to be performed. Materials and mere fees stay.
+func (t Treatments) WithoutWaiting() Treatments {
+	t.orders = slices.Clone(t.orders)
+	for i := range t.orders {
+		if o := &t.orders[i]; feetype.Named(o.Type).Performed {
+			o.Count = o.Done + o.Declined
+		}
+	}
+	return t
+}
+
 // OrderedTreatments is the part of an Order that comes from the station's price list.
 type OrderedTreatments struct {
 	Shown  bool           `json:"shown,omitzero"` // the form had these fields, so that blank ones clear the saved plan

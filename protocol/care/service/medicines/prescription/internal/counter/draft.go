@@ -28,7 +28,7 @@ type draft struct {
 	prices    []billing.Price
 	entered   map[string]billing.Price // by the codes of a submitted form
 	schedule  quote.Schedule
-	consented bool           // without it, doses and skin tests are not charged
+	consented bool           // without it, doses, skin tests and waiting treatments are not charged
 	fee       *billing.Price // the visit fee, while it is open
 	feeByHand string         // its code, if it is open but not proposed
 	credit    care.Fen       // paid on the bill for what was taken back, and not refunded yet

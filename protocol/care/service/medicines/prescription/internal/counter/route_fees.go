@@ -50,7 +50,11 @@ func DoseGroups(b *rx.Balance, prescription care.ID) (out []quote.DoseGroup) {
 // addFeeSources gives a quote the station's prices, and all in the visit that makes one of them due.
 func (b *draft) addFeeSources(in *quote.Input) {
 	in.Schedule, in.Sales = b.schedule, b.visit.Account.Sales
-	b.visit.Treatments.AddFees(b.visit.Account, in)
+	treatments := b.visit.Treatments
+	if !b.consented { // nobody can record them as done
+		treatments = treatments.WithoutWaiting()
+	}
+	treatments.AddFees(b.visit.Account, in)
 	if b.consented && len(in.Schedule.RouteFees()) > 0 {
 		b.addDosesAndTests(in)
 	}
