@@ -1,6 +1,7 @@
 package billing
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strconv"
@@ -97,9 +98,23 @@ func (c *Charge) AddSale(s *NetSale) {
 	c.Offset += s.Offset
 	c.Discount += share(s.Discount, (&Charge{Items: s.Items()}).Total(), s.Total())
 	c.Prepaid += s.Takings.Online
+	c.WhyLowered = ""
 	for i := range s.Returns {
 		c.Offset += s.Returns[i].Offset
+		c.WhyLowered = cmp.Or(droppedWords[s.Returns[i].Why], c.WhyLowered)
 	}
+}
+
+// The values of Sale.Why with which a station takes the medicines off an advance by itself.
+const (
+	WhyMedicineChanged   = "未发药：医生停用或调整了用药"
+	WhyPrescriptionEnded = "未发药：处方已结束或改在别处取"
+)
+
+// droppedWords tell the payer of them.
+var droppedWords = map[string]string{
+	WhyMedicineChanged:   "医生停用或调整了处方上的药，药费已从这里去掉。还要取药，请到卫生站核对后再缴。",
+	WhyPrescriptionEnded: "处方已作废、过期，或改在别处取药，药费已从这里去掉。",
 }
 
 // BillCharge prices the order of a Bill.

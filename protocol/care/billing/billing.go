@@ -56,6 +56,7 @@ type Charge struct {
 	Offset     care.Fen // the sum of Sale.Offset
 	Discount   care.Fen // the share of Sale.Discount that falls on what is still charged
 	Prepaid    care.Fen // what the counters found paid when they sold
+	WhyLowered string   // zh-CN: why the station took the medicines off the last sale; may be empty
 }
 
 // ChargeItem is one line of a Charge.

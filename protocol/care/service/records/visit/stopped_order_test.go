@@ -62,9 +62,21 @@ func TestAnUnpaidJointBillDropsTheMedicinesAfterAStop(t *testing.T) {
 				c.wantAccount(c.note, want)
 				if !paid {
 					shows(t, c.get(care.Kiosk, c.who, billing.OrderPath("prescription."+c.rx)), "医生停用或调整了这张处方上的药")
-					shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(c.note)), "核实情况")
+					shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(c.note)), "核实情况", "费用减为 10.00", "!退费后")
+					bill := func() string { return c.get(care.Kiosk, c.who, billing.OrderPath(c.bill)) }
+					shows(t, bill(), "医生停用或调整了处方上的药，药费已从这里去掉", "!水肿")
+					c.checkOut("cash&verified=已电话核实", "")
+					shows(t, bill(), "!药费已从这里去掉")
 				}
 			})
 		}
 	}
+}
+
+func TestAJointBillSaysThatItsPrescriptionWasCancelled(t *testing.T) {
+	c := newSelfPayer(t, "")
+	c.ask(c.station)
+	c.station.Do(doctor, "prescription.cancel", values{"prescription": c.rx, "why": "不用了"})
+	c.Settle()
+	shows(t, c.get(care.Kiosk, c.who, billing.OrderPath(c.bill)), "处方已作废、过期，或改在别处取药")
 }

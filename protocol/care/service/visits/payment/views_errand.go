@@ -24,6 +24,7 @@ const (
 // addErrand puts a resident's order into its errand: what is left to pay, or else what happens next.
 func (b Books) addErrand(l *care.Look, p *OrderPage, v *billing.Invoice) (err error) {
 	p.awaitsDoctor = v.About.Kind == onlineCase && !v.Closed && !v.Delivered
+	p.WhyLowered = v.WhyLowered
 	settled := v.Paid > 0 && v.Due == 0
 	switch {
 	case settled && v.About.Kind == onlineCase:

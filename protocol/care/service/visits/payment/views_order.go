@@ -56,6 +56,7 @@ type OrderPage struct {
 	ID         care.ID
 	Href       string
 	Status     screen.Notice
+	WhyLowered string // for a resident; see billing.Charge
 	Summary    screen.Summary
 	Entries    screen.Table
 	Due        care.Fen // zero unless it can be paid now

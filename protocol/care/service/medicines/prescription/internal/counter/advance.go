@@ -136,7 +136,7 @@ func (p *pickup) deliver(d *care.Deed, h *stock.Picking, given *billing.Sale) er
 	for i := range p.portions {
 		pieces = append(pieces, p.portions[i].PiecesOf(&h.Sold[i]))
 	}
-	return endAdvance(d, s, given.Lines, quote.Doses(DoseGroups(p.balance, s.Prescription), pieces))
+	return endAdvance(d, s, whyUndispensed, given.Lines, quote.Doses(DoseGroups(p.balance, s.Prescription), pieces))
 }
 
 // refundAdvance ends an advance without a hand-out.
@@ -151,7 +151,7 @@ func refundAdvance(d *care.Deed, id care.ID) error {
 	if !s.Advance {
 		return protocol.Refuse("sale-changed", "这些药刚刚已经发出或退费，请重新核对")
 	}
-	return endAdvance(d, &s, nil, nil)
+	return endAdvance(d, &s, whyUndispensed, nil, nil)
 }
 
 func refundAdvanceButton(sale care.ID, next string) *screen.Button {
@@ -161,10 +161,12 @@ func refundAdvanceButton(sale care.ID, next string) *screen.Button {
 	}}
 }
 
+const whyUndispensed = "未发药"
+
 // endAdvance returns the medicines beyond those given, and the fees of other doses than these and of skin tests that
 // were not done. No money moves: the surplus stays on the bill until a cashier hands it back, or it pays for another
 // prescription of the visit.
-func endAdvance(d *care.Deed, s *billing.NetSale, given []billing.BillLine, doses []quote.Event) error {
+func endAdvance(d *care.Deed, s *billing.NetSale, why string, given []billing.BillLine, doses []quote.Event) error {
 	tests, err := testsDoneSince(d, s)
 	if err != nil {
 		return err
@@ -194,7 +196,7 @@ func endAdvance(d *care.Deed, s *billing.NetSale, given []billing.BillLine, dose
 		return nil
 	}
 	s.NoGoods = true
-	return billing.Return(d, s, back, "未发药", nil)
+	return billing.Return(d, s, back, why, nil)
 }
 
 // testsDoneSince counts the skin tests for a self-service advance that its station has done after selling it.

@@ -132,8 +132,8 @@ func followChoice() care.Action {
 		if err != nil {
 			return err
 		}
-		if i := slices.IndexFunc(sales, func(s billing.NetSale) bool { return s.Prescription == in.Prescription }); i >= 0 {
-			return endAdvance(d, &sales[i], nil, nil)
+		if i := slices.IndexFunc(sales, func(s abandoned) bool { return s.Prescription == in.Prescription }); i >= 0 {
+			return endAdvance(d, &sales[i].NetSale, sales[i].why, nil, nil)
 		}
 		c, err := rx.Read(d, in.Prescription)
 		if err != nil {
@@ -147,10 +147,15 @@ func followChoice() care.Action {
 	})
 }
 
+type abandoned struct {
+	billing.NetSale
+	why string // for the return
+}
+
 // abandonedAdvances are this station's self-service ones whose prescription has ended or gone elsewhere, or has
 // a stopped or adjusted medicine before it is paid. So is a cashier's whose prescription was cancelled for a positive skin
 // test. What a counter took then pays for the replacement.
-func abandonedAdvances(r protocol.Reader) (out []billing.NetSale, _ error) {
+func abandonedAdvances(r protocol.Reader) (out []abandoned, _ error) {
 	found, err := care.All(r, billing.SaleKind, openAdvances)
 	if err != nil {
 		return nil, err
@@ -167,33 +172,41 @@ func abandonedAdvances(r protocol.Reader) (out []billing.NetSale, _ error) {
 		if err := forms.UnlessRefusal(err); err != nil { // a withdrawn one has no state
 			return nil, err
 		}
-		abandoned, err := abandons(r, &c, &s.Sale)
+		why, err := whyAbandoned(r, &c, &s.Sale)
 		if err != nil {
 			return nil, err
 		}
-		if s.Advance && abandoned {
-			out = append(out, s)
+		if s.Advance && why != "" {
+			out = append(out, abandoned{s, why})
 		}
 	}
 	return out, nil
 }
 
-func abandons(r protocol.Reader, c *rx.Case, s *billing.Sale) (bool, error) {
+// whyAbandoned is empty for an advance that stands.
+func whyAbandoned(r protocol.Reader, c *rx.Case, s *billing.Sale) (string, error) {
 	if s.SelfService {
 		away, err := CollectedElsewhere(r, c, s.Site)
 		if err != nil {
-			return false, err
+			return "", err
 		}
 		if away || c.State != medicationrequest.Good {
-			return true, nil
+			return billing.WhyPrescriptionEnded, nil
 		}
-		return changedBeforePayment(r, c, s)
+		changed, err := changedBeforePayment(r, c, s)
+		if !changed {
+			return "", err
+		}
+		return billing.WhyMedicineChanged, nil
 	}
 	if c.State != medicationrequest.Stopped {
-		return false, nil
+		return "", nil
 	}
 	holds, err := rx.ReadHolds(r, c)
-	return slices.Contains(holds, rx.HoldPositive), err
+	if !slices.Contains(holds, rx.HoldPositive) {
+		return "", err
+	}
+	return whyUndispensed, err
 }
 
 // changedBeforePayment reports an unpaid advance with a medicine that a doctor has stopped or adjusted. That is paid only
