@@ -80,3 +80,22 @@ func TestAJointBillSaysThatItsPrescriptionWasCancelled(t *testing.T) {
 	c.Settle()
 	shows(t, c.get(care.Kiosk, c.who, billing.OrderPath(c.bill)), "处方已作废、过期，或改在别处取药")
 }
+
+func TestTheCounterAsksOnlyAboutWhatItHandsOut(t *testing.T) {
+	for name, object := range map[string]func(*clinic){
+		"a stop": func(c *clinic) { c.stateInCounty(c.entry(enalapril).Decide(summary.Stopped, "血钾高")) },
+		"an allergy": func(c *clinic) {
+			c.station.Do(doctor, "record.state-allergy", values{"person": "p1", "allergen": "依那普利"})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := heartClinic(t)
+			c.dispense(line(1, enalapril, 10, 7))
+			note := c.reviewed(line(1, enalapril, 10, 7) + line(2, amlodipine, 5, 7))
+			object(c)
+			_, err := c.submit("prescription.checkout", "paid=cash&packs=1&packs=0&why=不用了&note="+string(note))
+			shows(t, fmt.Sprint(err), "alert-new")
+			c.payCash(note, "&packs=0&packs=1&why=不用了")
+		})
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/visitmove"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
@@ -195,7 +196,7 @@ func dispense(d *care.Deed, k *safety.Checker, b *draft, medicines []billing.Bil
 		}
 		return billing.AskEstimateOf(d, sale, b.proposalSum())
 	}
-	if h.Verified, err = p.verify(in.Verified); err != nil {
+	if h.Verified, err = p.verify(in.Verified, h.Lines); err != nil {
 		return err
 	}
 	switch h.Paid = tender.Method(); {
@@ -288,10 +289,10 @@ func (p *pickup) spend(d *care.Deed, handout care.ID) error {
 }
 
 // verify refuses to pass over a new alert, or before review over a check that could not be made, without a reason.
-func (p *pickup) verify(reason string) (string, error) {
+func (p *pickup) verify(reason string, given []medicationdispense.Given) (string, error) {
 	reason = strings.TrimSpace(reason)
 	switch n := len([]rune(reason)); {
-	case p.check.Verified == nil:
+	case p.check.Verified == nil, p.avoidsAlerts(given):
 		return "", nil
 	case n >= 2 && n <= safety.MaxVerified:
 		return reason, nil

@@ -34,6 +34,7 @@ type pickup struct {
 	own      *billing.Invoice // that order; nil for a remainder
 	advance  *billing.NetSale // that has charged it on the visit's bill
 	check    safety.Recheck
+	alerted  []int             // the lines whose new alerts ask for check.Verified; nil: it is asked for any line
 	childKg  float64           // zero for an adult
 	allergic []care.ID         // medicines whose skin test is not priced in advance
 	Blocked  *protocol.Refusal // why not now
@@ -141,6 +142,7 @@ func (b *draft) completePickup(r protocol.Reader, k *safety.Checker, p *pickup) 
 	unanswered := func(s rx.Said) bool { return !safety.SaysHistoryUnknown(s) }
 	if p.firstBeforeReview() && slices.ContainsFunc(p.check.Unchecked, unanswered) {
 		p.check.Verified = &screen.Field{Name: "verified", Label: "核实情况", Hint: uncheckedWords, MaxLength: safety.MaxVerified}
+		p.alerted = nil
 	}
 	return p.block(err)
 }

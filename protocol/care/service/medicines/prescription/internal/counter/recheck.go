@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
@@ -60,10 +61,21 @@ func (p *pickup) recheck(r protocol.Reader, k *safety.Checker) error {
 			p.check.Alerts = append(p.check.Alerts, s)
 		}
 	}
-	if slices.ContainsFunc(found, func(f chart.Finding) bool { return safety.NeedsVerifying(&c, f, found) }) {
-		p.check.Verified = verifiedField()
+	for _, f := range found {
+		if !safety.NeedsVerifying(&c, f, found) {
+			continue
+		}
+		p.check.Verified, p.alerted = verifiedField(), append(p.alerted, f.Lines...)
+		for i := 0; len(f.Lines) == 0 && i < len(p.portions); i++ { // it is about the whole prescription
+			p.alerted = append(p.alerted, i)
+		}
 	}
 	return nil
+}
+
+// avoidsAlerts reports whether every line with a new alert stays behind.
+func (p *pickup) avoidsAlerts(given []medicationdispense.Given) bool {
+	return p.alerted != nil && !slices.ContainsFunc(p.alerted, func(line int) bool { return given[line].Packs > 0 })
 }
 
 func (p *pickup) isStopped(line int) bool { return line < len(p.portions) && p.portions[line].stopped }
