@@ -47,3 +47,10 @@ type Handled struct {
 
 	List func(r protocol.Reader, person care.ID) ([]Alert, error)
 }
+
+// AtCounter accepts the open alerts against what the actor has just handed out of a prescription, with their reason.
+type AtCounter struct {
+	care.Contribution // nil; it only marks the type
+
+	Accept func(d *care.Deed, person, prescription care.ID, why string) error
+}

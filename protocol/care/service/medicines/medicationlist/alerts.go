@@ -229,6 +229,29 @@ func (k checker) accept(d *care.Deed, in acceptInput) error {
 	return all[at].accept(d, in.Why)
 }
 
+// acceptAtCounter is the usealert.AtCounter. An alert that rests on a protected record keeps its task, since the counter
+// may not have shown it in full.
+func (k checker) acceptAtCounter(d *care.Deed, person, prescription care.ID, why string) error {
+	s, err := chart.SummaryOf(d, person, summary.Medicine)
+	if err != nil {
+		return err
+	}
+	open, err := k.openAlerts(d, d.Roster(), person, &s)
+	if err != nil {
+		return err
+	}
+	handedOut := func(o *summary.Statement) bool { return o.Order.Prescription == prescription }
+	for _, a := range open {
+		if a.protected() || !slices.ContainsFunc(a.orders, handedOut) {
+			continue
+		}
+		if err := a.accept(d, why); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 func (a alert) accept(d *care.Deed, why string) error {
 	if a.protected() {
 		if err := needOpeningOf(d, a.orders[0].Person); err != nil {

@@ -119,8 +119,33 @@ func TestReasonDoesNotCoverWhatArrivesAfterTheApproval(t *testing.T) {
 			for _, prompt := range c.home.page().Prompts {
 				subjects = append(subjects, prompt.Subject)
 			}
-			shows(t, subjects, "(1) 依那普利片 5mg + (2) 氯沙坦")
+			want := "(1) 依那普利片 5mg + (2) 氯沙坦"
+			if syncsFirst { // the doctor has answered it at the counter
+				want = "!依那普利"
+			}
+			shows(t, subjects, want, "(1) 氯沙坦 + (2) 缬沙坦")
 			shows(t, c.home.tasks(), "medicine-alert!")
+		})
+	}
+}
+
+func TestOnlyADoctorsAnswerAtTheCounterAcceptsAnAlert(t *testing.T) {
+	for _, role := range []care.Role{care.Doctor, care.Pharmacist} {
+		t.Run(string(role), func(t *testing.T) {
+			c := newClinic(t)
+			dispenser := c.home
+			dispenser.doctor = caretest.Staff("s01", role)
+			c.county.Seed(care.StaffKind.Ref("s01"), "", &care.StaffMember{Organisation: "v01", Roles: care.Roles(role)})
+			code := c.prescribe(c.home.note("高血压", "无"), "enalapril", 5, "")
+			c.home.allergy("卡托普利")
+			dispenser.handOut(code)
+			if role == care.Pharmacist {
+				c.expect(1, "medicine-alert!")
+				return
+			}
+			c.expect(0, "")
+			c.home.outside("氯沙坦", 50)
+			c.expect(1, "medicine-alert!")
 		})
 	}
 }

@@ -95,7 +95,7 @@ func TestAllergyAgainstAPrescriptionWithoutHistoryHasOneTask(t *testing.T) {
 		"unknown":                         "history-check@v01",
 		"unknown sync refute":             "",
 		"unknown hand":                    "medicine-alert@v01",
-		"unknown sync hand":               "medicine-alert@v01",
+		"unknown sync hand":               "", // the doctor answers the alert at the counter
 		"hand sync unknown":               "medicine-alert@v01",
 		"unknown hand sync continue":      "",
 		"hand sync continue sync unknown": "",

@@ -37,6 +37,7 @@ func WithChecks(
 			chart.SummaryQuestions(k.questions),
 			care.ToDoList(changeToDos),
 			dosechange.InUse{Check: k.checkAdjusted},
+			usealert.AtCounter{Accept: k.acceptAtCounter},
 			usealert.Handled{List: k.handledAlerts},
 			usealert.Standing{List: k.standingAlerts},
 		},

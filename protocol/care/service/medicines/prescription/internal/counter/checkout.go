@@ -219,6 +219,9 @@ func dispense(d *care.Deed, k *safety.Checker, b *draft, medicines []billing.Bil
 	if err := addToMedicationList(d, &h.Handout, id, p.sheet.Lines); err != nil {
 		return err
 	}
+	if err := p.acceptVerified(d, &h.Handout); err != nil {
+		return err
+	}
 	if h.Shipment != "" {
 		if err := dispatchParcel(d, k, &p.pickupSlip, id, in); err != nil {
 			return err

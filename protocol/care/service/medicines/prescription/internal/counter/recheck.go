@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/usealert"
 	"xiangyi/protocol/care/records/medicationdispense"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
@@ -76,6 +77,24 @@ func (p *pickup) recheck(r protocol.Reader, k *safety.Checker) error {
 // avoidsAlerts reports whether every line with a new alert stays behind.
 func (p *pickup) avoidsAlerts(given []medicationdispense.Given) bool {
 	return p.alerted != nil && !slices.ContainsFunc(p.alerted, func(line int) bool { return given[line].Packs > 0 })
+}
+
+// acceptVerified takes a doctor's answer to the alerts that the counter showed as the decision to go on, so that they
+// open no task. A pharmacist's answer leaves that to a doctor.
+func (p *pickup) acceptVerified(d *care.Deed, h *medicationdispense.Handout) error {
+	if h.Verified == "" || p.alerted == nil || d.Actor.Role != care.Doctor {
+		return nil
+	}
+	consented, err := care.Consented(d, h.Person, care.ConsentHealth)
+	if !consented {
+		return err
+	}
+	for _, list := range care.Contributions[usealert.AtCounter](d.Roster()) {
+		if err := list.Accept(d, h.Person, h.Prescription, h.Verified); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (p *pickup) isStopped(line int) bool { return line < len(p.portions) && p.portions[line].stopped }
