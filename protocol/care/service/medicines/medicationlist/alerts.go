@@ -2,6 +2,7 @@ package medicationlist
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -78,8 +79,17 @@ func (k checker) patient(r protocol.Reader, roster []care.Service, person care.I
 	return &patient{k, care.Unmasked(r), roster, facts.Course(person, &who)}, nil
 }
 
-func (p *patient) before(at protocol.HLC) (*patient, error) {
-	return p.patient(asOf{p.r, at}, p.roster, p.course.Person)
+// atApproval is the chart as it stood when a prescription was approved.
+func (p *patient) atApproval(prescription care.ID, at protocol.HLC) (*patient, error) {
+	written, err := p.r.Get(chart.PrescriptionKind.Ref(prescription))
+	then := asOf{Reader: p.r, before: at}
+	switch {
+	case err == nil:
+		then.known = *written.Head()
+	case !errors.Is(err, protocol.ErrNotFound):
+		return nil, fmt.Errorf("read an approved prescription: %w", err)
+	}
+	return p.patient(then, p.roster, p.course.Person)
 }
 
 func (p *patient) orders() (out []*summary.Statement) {
@@ -183,7 +193,7 @@ func (p *patient) prescribedDespite(a alert, order *summary.Statement) (bool, er
 	if covered == 0 {
 		return false, nil
 	}
-	then, err := p.before(approved)
+	then, err := p.atApproval(order.Order.Prescription, approved)
 	if err != nil {
 		return false, err
 	}

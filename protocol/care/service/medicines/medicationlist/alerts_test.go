@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -127,6 +128,18 @@ func TestReasonDoesNotCoverWhatArrivesAfterTheApproval(t *testing.T) {
 			shows(t, c.home.tasks(), "medicine-alert!")
 		})
 	}
+}
+
+func TestReasonCoversANoteFromAFastClock(t *testing.T) {
+	c := newClinic(t)
+	c.Advance(time.Hour)
+	note := c.home.note("高血压", "卡托普利过敏")
+	c.Advance(-time.Hour)
+	c.handOut(c.prescribe(note, "enalapril", 5, "专科医嘱"))
+	c.expect(0, "")
+	c.county.allergy("依那普利")
+	c.Settle()
+	shows(t, c.home.tasks(), "medicine-alert!")
 }
 
 func TestOnlyADoctorsAnswerAtTheCounterAcceptsAnAlert(t *testing.T) {

@@ -14,10 +14,14 @@ import (
 type asOf struct {
 	protocol.Reader
 	before protocol.HLC
+	known  protocol.Head // its site's writes up to it count too, since that site's clock may be ahead; may be zero
 }
 
 func (a asOf) rewind(rec protocol.Record) (protocol.Record, error) {
-	later := func(h protocol.Head) bool { return h.Subject != "" && h.HLC >= a.before }
+	later := func(h protocol.Head) bool {
+		known := h.Site == a.known.Site && h.HLC <= a.known.HLC
+		return h.Subject != "" && h.HLC >= a.before && !known
+	}
 	if !slices.ContainsFunc(rec.Heads, later) || care.IsIdentityRecord(rec.Ref.Kind) {
 		return rec, nil
 	}

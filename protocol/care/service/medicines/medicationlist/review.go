@@ -191,7 +191,7 @@ func (k checker) reviewSummary(d *care.Deed, in reviewInput, s summary.Summary) 
 	}
 	var old []alert
 	if len(alerts) > 0 && in.Since != 0 {
-		then, err := k.patient(asOf{d, in.Since}, d.Roster(), in.Person)
+		then, err := k.patient(asOf{Reader: d, before: in.Since}, d.Roster(), in.Person)
 		if err != nil {
 			return err
 		}
