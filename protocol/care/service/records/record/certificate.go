@@ -9,7 +9,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/clinical/diagnosis"
 )
 
 // maxRestDays is this project's own limit for one certificate, and is not clinician-reviewed.
@@ -82,12 +84,11 @@ func (p *NotePage) addCertificate(l *care.Look) error {
 		return err
 	}
 	wrong := slices.ContainsFunc(diagnoses, func(d Diagnosis) bool { return d.InError })
-	states, err := problemStatesOf(l, p.ID, &n)
+	doubted, err := doubtedBySummary(l, p.ID, &n)
 	if err != nil {
 		return err
 	}
-	wrong = wrong || slices.ContainsFunc(states, problemState.inError)
-	if wrong || rec.Conflicted() || p.DoubtfulTime {
+	if wrong || doubted || rec.Conflicted() || p.DoubtfulTime {
 		c.Pending = &screen.Notice{Kind: screen.Warn, Title: "病历的诊断或时间有待更正，还不能开证明"}
 		c.Pending.Action = &screen.Button{Label: "核对病历", Href: "/record/note/" + string(p.ID)}
 		return nil
@@ -120,6 +121,32 @@ func (p *NotePage) addCertificate(l *care.Look) error {
 		c.Lines = append(c.Lines, care.Line{Label: "医生建议", Value: restTextOf(&n)})
 	}
 	return nil
+}
+
+// doubtedBySummary reports a diagnosis that 患者摘要 has as entered in error. That does not say which visit was wrong, so
+// the doubt ends once a later note is marked as the wrong one.
+func doubtedBySummary(r protocol.Reader, id care.ID, n *chart.Note) (bool, error) {
+	states, err := problemStatesOf(r, id, n)
+	if err != nil {
+		return false, err
+	}
+	notes, err := noteVersions(r, n.Person)
+	if err != nil {
+		return false, err
+	}
+	marks, err := problemMarksOf(r, n.Person)
+	if err != nil {
+		return false, err
+	}
+	return slices.ContainsFunc(states, func(s problemState) bool {
+		key := prose.Condition(s.Entry).Key
+		wasTheMistake := func(other noteVersion) bool {
+			return other.At.After(n.At) && slices.ContainsFunc(problemsIn(other.Note), func(d diagnosis.Entry) bool {
+				return prose.Condition(d).Key == key && marks.inError(r, other.ref.ID, other.Note, d.Name)
+			})
+		}
+		return s.marked || s.inError() && !slices.ContainsFunc(notes, wasTheMistake)
+	}), nil
 }
 
 func (c *certificate) addForm(n *chart.Note) {

@@ -117,3 +117,16 @@ func TestNoCertificateStatesADiagnosisThatTheSummaryHasInError(t *testing.T) {
 	shows(t, c.get(care.Desk, doctor, path), "还不能开证明", "核对病历", "!建议休息天数")
 	shows(t, c.get(care.Desk, doctor, chartPath), "诊断与患者摘要不一致")
 }
+
+func TestAnEarlierRealEpisodeGetsItsCertificate(t *testing.T) {
+	c := newClinic(t)
+	const illness = "急性支气管炎"
+	earlier, wrong, copied := c.note("diagnosis="+illness), c.note("diagnosis="+illness), c.note("diagnosis="+illness)
+	certificate := func(note care.ID) string { return c.shown("/record/print/" + string(note) + "?certificate=true") }
+	c.station.Do(doctor, "record.decide", values{"person": "p1", "entry": c.entry(illness).Handle(), "status": "entered-in-error"})
+	shows(t, certificate(earlier), "还不能开证明")
+	c.station.Do(doctor, "record.mark-problem", values{"note": wrong, "diagnosis": illness, "status": "entered-in-error"})
+	shows(t, certificate(earlier), "建议休息天数")
+	shows(t, certificate(wrong), "还不能开证明")
+	shows(t, certificate(copied), "还不能开证明")
+}
