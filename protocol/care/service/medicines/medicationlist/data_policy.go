@@ -33,10 +33,11 @@ var accessExceptions = []care.Exception{
 		Kinds:  []protocol.Kind{"taking"},
 		For:    []protocol.ActionName{"taking.recalled"},
 	},
-	// Care that has begun can be ended or handed on after a withdrawal.
+	// Care that has begun can be ended or handed on after a withdrawal. The view then shows only the stops that the
+	// viewer has to tell the patient of.
 	{
 		Name:   "ending",
 		Waives: care.WaiveConsent,
-		For:    []protocol.ActionName{"taking.stop"},
+		For:    []protocol.ActionName{"taking.stop", "taking.person"},
 	},
 }

@@ -60,7 +60,7 @@ func WithChecks(
 			care.Do(review, k.review),
 		},
 		Views: []care.View{
-			mine(), missed(), one(), care.Show(staffView("taking.person"), k.ofPerson), late(), recallPage(),
+			mine(), missed(), one(), k.personView(), late(), recallPage(),
 			care.Show(staffView("taking.change"), changeForm),
 			care.Show(staffView("taking.sheet"), shownList),
 			care.Show(sharedView("taking.list"), ownList),

@@ -133,7 +133,8 @@ func tellResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 }
 
 // tellPrompts offers the outcomes of the viewer's tasks, with the number to call. shown has the medicines that it may name.
-func tellPrompts(l *care.Look, person care.ID, shown *summary.Summary) (out []screen.Prompt, _ error) {
+// next is the page after an outcome.
+func tellPrompts(l *care.Look, person care.ID, shown *summary.Summary, next string) (out []screen.Prompt, _ error) {
 	open, err := openTasks(l, tellTask().Reason, person)
 	if err != nil {
 		return nil, err
@@ -153,7 +154,7 @@ func tellPrompts(l *care.Look, person care.ID, shown *summary.Summary) (out []sc
 	if err != nil {
 		return nil, err
 	}
-	next, decisions := personPath(person), decisionsIn(shown)
+	decisions := decisionsIn(shown)
 	for _, t := range open {
 		if !inbox.MayTake(t.Value) {
 			continue
@@ -174,7 +175,7 @@ func tellPrompts(l *care.Look, person care.ID, shown *summary.Summary) (out []sc
 				Label:  "显示完整号码",
 				Icon:   "phone-call",
 				Action: "/do/identity.reveal",
-				Fields: hidden("person", string(number.Person), "why", "call", "next", next),
+				Fields: hidden("person", string(number.Person), "why", "call", "next", personPath(person)),
 			})
 		}
 		out = append(out, prompt)

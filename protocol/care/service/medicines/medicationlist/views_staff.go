@@ -1,6 +1,7 @@
 package medicationlist
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -27,7 +28,8 @@ type PersonPage struct {
 	Untold   []screen.Prompt // stops that the patient has yet to hear of
 	Withheld bool
 
-	Printable bool
+	Printable  bool
+	OnlyUntold bool // the patient has not consented
 }
 
 // Frame leads back to the person.
@@ -35,6 +37,31 @@ func (p PersonPage) Frame(c *screen.Chrome) { c.Back = "/identity/person/" + str
 
 // lookBack is over which days doctors see what was taken.
 const lookBack = 14
+
+// personView needs the patient's health consent, except to name the stops that the viewer has to tell them of.
+func (k checker) personView() care.View {
+	v := staffView("taking.person")
+	v.Consent = ""
+	return care.Show(v, func(l *care.Look, in care.AboutPerson) (PersonPage, error) {
+		refused := l.NeedConsent(in.Person, care.ConsentHealth)
+		if refused == nil {
+			return k.ofPerson(l, in)
+		}
+		if !care.IsRefusal(refused) {
+			return PersonPage{}, refused
+		}
+		s, err := chart.ShownSummary(l, in.Person, summary.Medicine)
+		if err != nil {
+			return PersonPage{}, err
+		}
+		untold, err := tellPrompts(l, in.Person, &s, "/")
+		if len(untold) == 0 {
+			return PersonPage{}, cmp.Or(err, refused)
+		}
+		l.Saw(in.Person, len(untold))
+		return PersonPage{Person: in.Person, Untold: untold, OnlyUntold: true}, err
+	})
+}
 
 func (k checker) ofPerson(l *care.Look, in care.AboutPerson) (PersonPage, error) {
 	out := PersonPage{Person: in.Person, Fields: fields()}
@@ -57,7 +84,7 @@ func (k checker) ofPerson(l *care.Look, in care.AboutPerson) (PersonPage, error)
 	if out.Prompts, err = k.questions(l, in.Person, &s, personPath(in.Person)); err != nil {
 		return out, err
 	}
-	if out.Untold, err = tellPrompts(l, in.Person, &s); err != nil {
+	if out.Untold, err = tellPrompts(l, in.Person, &s, personPath(in.Person)); err != nil {
 		return out, err
 	}
 	for _, u := range usesIn(&s) {

@@ -5,6 +5,9 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
 )
 
 const untold = "stop-untold"
@@ -81,4 +84,19 @@ func TestTheTaskOfAnAdoptedStop(t *testing.T) {
 			t.Errorf("%d tasks", got)
 		}
 	})
+}
+
+func TestWithoutConsentTheListNamesOnlyTheStopToTellOf(t *testing.T) {
+	c := heartClinic(t)
+	c.dispense(line(1, amlodipine, 5, 28) + line(2, enalapril, 10, 28))
+	c.station.Do(doctor, "taking.decide", values{"person": "p1", "entry": c.entry(amlodipine).Handle(), "decision": "stop", "why": "水肿"})
+	c.station.Do(doctor, "identity.withdraw", values{"person": "p1", "purpose": care.ConsentHealth})
+	c.Settle()
+	shows(t, c.get(care.Desk, doctor, medicationList), amlodipine, "告知本人了吗", "!依那普利", "!水肿", "!青霉素", "!登记外院用药")
+	c.pressOn(medicationList, "outcome", "已电话告知本人或家属")
+	shows(t, c.doctorsTasks(), "!"+untold)
+	in, err := protocol.Encode(care.AboutPerson{Person: "p1"})
+	c.must(err)
+	_, err = c.station.Engine.Show(t.Context(), care.Request{Actor: doctor, Name: "taking.person", Input: in})
+	shows(t, fmt.Sprint(err), "consent")
 }
