@@ -310,11 +310,15 @@ func (in *composeInput) undo(d *care.Deed, person care.ID) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	for _, mistake := range decisionsOf(&s, in.Note) {
-		if string(mistake.ID) == in.Undo {
-			_, err := chart.RecordStatement(d, mistake.Undo())
-			return decisionWords(mistake), err
+	decided := decisionsOf(&s, in.Note)
+	for _, mistake := range decided {
+		if string(mistake.ID) != in.Undo {
+			continue
 		}
+		if _, err := chart.RecordStatement(d, mistake.Undo()); err != nil {
+			return "", err
+		}
+		return decisionWords(mistake), redraftEmptied(d, in.Note, mistake, decided)
 	}
 	return "", protocol.Refuse("summary-changed", "在用药品刚有变动，请核对后重新选择")
 }

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/administration"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
@@ -92,6 +93,8 @@ func injectionOrders(c *rx.Reconciliation, holds []rx.Hold) (out []summary.State
 	return out
 }
 
+const stoppedWhy = "医生已停用"
+
 // cancelEmptied cancels the actor's waiting prescriptions of which these decisions stop every line.
 func cancelEmptied(d *care.Deed, decided []decision) error {
 	stopped := map[care.ID][]care.ID{} // medicines by prescription
@@ -113,11 +116,43 @@ func cancelEmptied(d *care.Deed, decided []decision) error {
 		if !emptied {
 			continue
 		}
-		if err := rx.Cancel(d, &c, "医生已停用"); err != nil {
+		if err := rx.Cancel(d, &c, stoppedWhy); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// redraftEmptied drafts again, on the note of a stop that is undone, the group that cancelEmptied cancelled with it. A
+// cancellation is final, since a refund and the hospital's message follow from it. decided are the note's decisions.
+func redraftEmptied(d *care.Deed, note care.ID, undone *summary.Statement, decided []*summary.Statement) error {
+	if undone.Status != summary.Stopped || undone.Order.Prescription == "" {
+		return nil
+	}
+	c, err := rx.Read(d, undone.Order.Prescription)
+	if err != nil {
+		return forms.UnlessRefusal(err) // this site may lack it
+	}
+	line := rx.LineIndex(&c.Prescription, undone.Order.Medicine)
+	emptied := c.State == medicationrequest.Stopped && c.Stop.Why == stoppedWhy && c.Stop.At.Equal(undone.At)
+	if !emptied || line < 0 || !d.Now().Before(c.Until()) {
+		return nil
+	}
+	var lines []chart.PrescriptionLine
+	for _, i := range rx.GroupOf(&c.Prescription, line) {
+		stillStopped := func(s *summary.Statement) bool {
+			return s.ID != undone.ID && !s.Holds() && s.Order.Medicine == c.Lines[i].Medicine
+		}
+		if slices.ContainsFunc(decided, stillStopped) {
+			return nil
+		}
+		lines = append(lines, c.Lines[i])
+	}
+	_, err = savedDraft{}.write(d, note, func(p *chart.Prescription) error {
+		p.Lines, p.PrescriptionTerms = lines, c.PrescriptionTerms
+		return nil
+	})
+	return err
 }
 
 // ungivenDoses is zero for a solvent that has a medicine in its bag, since stopping that ends the bag.

@@ -1,9 +1,11 @@
 package visit_test
 
 import (
+	"net/url"
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -46,6 +48,22 @@ func TestStoppingAnUnpaidInfusionCancelsItsPrescription(t *testing.T) {
 	shows(t, c.shown(newVisit), "!疗程未完")
 	c.sees(doctor, "/prescription/sheet/"+string(id), "已作废", "医生已停用")
 	c.expectProposed(note, "PS×1 12.00")
+}
+
+func TestUndoingTheStopOfAnUnpaidInfusionDraftsItAgain(t *testing.T) {
+	c := newStaffedClinic(t)
+	c.approvedBag("", chart.SkinNegative)
+	note := c.stopOnlyMedicine()
+	c.Advance(time.Minute)
+	c.amend(note, "undo="+url.QueryEscape(string(c.entry("青霉素钠").ID)))
+	saved := orderForm(c.visitPage(note)).Saved
+	if len(saved) != 1 || len(saved[0].Rows) != 2 {
+		t.Fatalf("the visit has the prescriptions %+v", saved)
+	}
+	shows(t, serious(saved[0]), "!停用")
+	c.signVisit(note)
+	c.pharmacistApproves(note)
+	shows(t, c.shown(newVisit), "疗程未完，还有 4 次未给药")
 }
 
 func TestAStoppedInfusionStaysBehindWhenTheTabletsGoOut(t *testing.T) {
