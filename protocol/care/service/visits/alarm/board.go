@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -12,6 +13,7 @@ import (
 	"xiangyi/protocol/care/internal/reception"
 	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/records/diagnosticreport"
+	"xiangyi/protocol/codec/mask"
 )
 
 const (
@@ -19,7 +21,7 @@ const (
 	toldAsClosed = time.Hour          // for which the resident reads who dealt with it
 )
 
-// board reads as the system, so that no consent, protection or bulk limit hides an alarm. Hosts show no name from it.
+// board reads as the system, so that no consent, protection or bulk limit hides an alarm. It has no full name.
 func (s service) board(l *care.Look, _ struct{}) ([]care.AlarmItem, error) {
 	open, err := s.openAlarms(l, s.types.Rings)
 	if err != nil {
@@ -124,11 +126,11 @@ func (s service) describe(r protocol.Reader, item *care.AlarmItem) (err error) {
 	if err := placeInQueue(r, item); err != nil {
 		return err
 	}
-	return nameIssuer(r, item)
+	return describeReport(r, item)
 }
 
-// nameIssuer says where the patient of a report's alarm was tested, since they are often not at the station.
-func nameIssuer(r protocol.Reader, item *care.AlarmItem) error {
+// describeReport says where the patient of a report's alarm was tested, since they are often not at the station.
+func describeReport(r protocol.Reader, item *care.AlarmItem) error {
 	if item.Task.About.Kind != diagnosticreport.KindReport {
 		return nil
 	}
@@ -139,9 +141,32 @@ func nameIssuer(r protocol.Reader, item *care.AlarmItem) error {
 	if err != nil {
 		return err
 	}
-	if !care.Protected(rec.Head()) && report.Issuer != item.Place {
+	if care.Protected(rec.Head()) {
+		return nil
+	}
+	if report.Issuer != item.Place {
 		item.Issuer = care.Nameable(report.Issuer)
 	}
+	if !item.Unqueued {
+		return nil
+	}
+	return addMaskedName(r, item)
+}
+
+// addMaskedName stands in for a queue number. Patients can see a desk, so the name is masked as on the call screen.
+func addMaskedName(r protocol.Reader, item *care.AlarmItem) error {
+	consented, err := care.Consented(r, item.Task.Person, care.ConsentHealth)
+	if err != nil {
+		return err
+	}
+	if !consented {
+		return nil
+	}
+	p, err := care.PersonOf(r, item.Task.Person)
+	if err != nil {
+		return err
+	}
+	item.Sign = strings.TrimSpace(mask.Call(p.Name) + " " + item.Sign)
 	return nil
 }
 

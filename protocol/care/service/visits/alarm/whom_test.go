@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/codec/mask"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
@@ -36,12 +37,24 @@ func TestAnAlarmHasItsPatientsPlaceInTheQueue(t *testing.T) {
 func TestAReportsAlarmSaysForWhomAndFromWhere(t *testing.T) {
 	f := newFixture(t)
 	f.criticalResult(1)
-	if got := f.ringing(f.station, 1); !got.Unqueued || got.Issuer != "县医院" {
-		t.Errorf("at home: unqueued %t, issuer %q", got.Unqueued, got.Issuer)
+	if got := f.ringing(f.station, 1); !got.Unqueued || got.Issuer != "县医院" || got.Sign != mask.Call("Ms anna")+" 电解质" {
+		t.Errorf("at home: unqueued %t, issuer %q, sign %q", got.Unqueued, got.Issuer, got.Sign)
 	}
 	f.station.Do(nurse, "visit.check-in", in{"person": anna.ID})
-	if got := f.ringing(f.station, 1); got.Unqueued || got.Number != 1 || !got.Waiting {
-		t.Errorf("in the queue: unqueued %t, number %d, waiting %t", got.Unqueued, got.Number, got.Waiting)
+	if got := f.ringing(f.station, 1); got.Unqueued || got.Number != 1 || !got.Waiting || got.Sign != "电解质" {
+		t.Errorf("in the queue: unqueued %t, number %d, waiting %t, sign %q", got.Unqueued, got.Number, got.Waiting, got.Sign)
+	}
+}
+
+func TestAReportsAlarmNamesNobodyWithoutHealthConsent(t *testing.T) {
+	f := newFixture(t)
+	f.station.Seed(care.ConsentRef(anna.ID, care.ConsentHealth), anna.ID, &care.Consent{
+		Person: anna.ID, Purpose: care.ConsentHealth, At: f.Now().Add(time.Second),
+	})
+	f.Settle()
+	f.criticalResult(1)
+	if got := f.ringing(f.station, 1); got.Sign != "电解质" {
+		t.Errorf("the sign is %q", got.Sign)
 	}
 }
 
