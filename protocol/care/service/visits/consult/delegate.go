@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/consultation"
+	"xiangyi/protocol/care/screen"
 )
 
 // A relative whom the patient has entrusted opens cases for them, and takes part in those cases only. What the patient
@@ -208,8 +209,27 @@ func presenceAction() care.Action {
 		if err := notifyOfCase(d, c, "presence-"+d.Now().In(care.Zone).Format("021504"), "医生请您本人参加问诊，请在自助机或手机上查看。"); err != nil {
 			return err
 		}
-		return markAnswered(d, c)
+		if !c.Answered.IsZero() {
+			return nil
+		}
+		c.Due = deadlineOf(c, d.Now()) // asking is no answer, but the patient needs time to come
+		return saveCase(d, c)
 	})
+}
+
+// markAwaited shows that the doctor waits for the patient.
+func (row *CaseRow) markAwaited(l *care.Look) error {
+	if row.State != consultation.Active || rulesOf(row.Case).StaffOnly {
+		return nil
+	}
+	awaits, err := awaitsPatient(l, row.Case)
+	if isRefusal(err) { // a worklist keeps the case of somebody who withdrew consent
+		return nil
+	}
+	if awaits {
+		row.Status = screen.Mark{Kind: screen.Warn, Text: labelPresenceAsked}
+	}
+	return err
 }
 
 type announceInput struct {

@@ -295,3 +295,32 @@ func TestDelegateGetsOnlyTheirOwnFiles(t *testing.T) {
 		t.Errorf("he gets %d files, and lists %s", len(shown), mine)
 	}
 }
+
+func TestAskingForThePatientIsNoAnswer(t *testing.T) {
+	f := setUp(t)
+	son := f.son(care.ErrandConsult)
+	id := f.accept(f.pay(f.do(f.station, son, "consult.ask", request(nil))))
+	before := f.page(f.county, son, id).Today
+	if before == nil || before.Confirm == "" {
+		t.Fatalf("the son has no open question: %+v", before)
+	}
+	f.Advance(time.Minute)
+	f.do(f.county, doctor, "consult.presence", form{"case": id})
+	page := f.page(f.county, son, id)
+	if page.Status.Text != "医生要求本人在场" || !page.Answered.IsZero() {
+		t.Errorf("the case says %q, answered at %v", page.Status.Text, page.Answered)
+	}
+	if page.Today == nil || page.Today.Confirm != before.Confirm {
+		t.Errorf("the son's question is now %+v", page.Today)
+	}
+	if want := f.Now().Add(24 * time.Hour); !page.Due.Equal(want) {
+		t.Errorf("the case times out at %v, want %v", page.Due, want)
+	}
+	if slices.ContainsFunc(f.notices(patient.ID), func(s string) bool { return strings.Contains(s, "医生回复了") }) {
+		t.Error("the patient is told of a reply")
+	}
+	f.do(f.station, patient, "consult.send", form{"case": id, "text": "我是本人，我在"})
+	if got := f.page(f.county, doctor, id).Status.Text; got != "医生已经接诊" {
+		t.Errorf("once the patient is there, the case says %q", got)
+	}
+}

@@ -40,6 +40,9 @@ func caseRow(l *care.Look, c *consultation.Case) (row CaseRow, err error) {
 		}
 	}
 	row.Status = statusMark(c, row.Local, paid)
+	if err := row.markAwaited(l); err != nil {
+		return row, err
+	}
 	if err := row.markCalling(l); err != nil {
 		return row, err
 	}
