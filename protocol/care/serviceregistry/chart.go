@@ -23,6 +23,7 @@ func consultations() care.Service {
 		Reading:   vitalsigns.Excerpt,
 		WriteNote: writeNote,
 		History:   noteHistory,
+		Held:      record.HeldTable,
 		OrderForm: renewalOrders,
 
 		VisitOrderForm: visitOrders,

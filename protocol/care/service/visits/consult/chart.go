@@ -5,6 +5,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/screen"
 )
 
 // Chart is the part of the patient's record that other services keep. The roster supplies it.
@@ -23,6 +24,8 @@ type Chart struct {
 	WriteFollowOnNote func(d *care.Deed, id, person care.ID, text NoteText) error
 	// History gives the past history and allergies that a new note starts with. Optional.
 	History func(l *care.Look, person care.ID) (NoteText, error)
+	// Held lists the items that count in the prescribing checks although they are not filed. Optional.
+	Held func(l *care.Look, person care.ID) (screen.Table, error)
 	// OrderForm is the body of the visit page's order form, filled in with the wanted medicines, and with the days of
 	// supply unless those are zero. Optional.
 	OrderForm func(l *care.Look, person care.ID, wanted []chart.MedicationStatement, days int) (any, error)

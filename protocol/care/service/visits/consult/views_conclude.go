@@ -34,6 +34,7 @@ type concludePage struct {
 
 	Advice *ordersForm    // in place of Orders, if the case gives only advice
 	Doubts []allergyDoubt // to answer with Orders
+	Held   screen.Table   // see Chart.Held
 }
 
 // OrderPage is the page for the order form's templates.
@@ -113,9 +114,23 @@ func concludeView(records Chart) care.View {
 		if p.Doubts, err = allergyDoubtsOf(l, c); err != nil {
 			return p, err
 		}
+		if p.Held, err = records.heldItems(l, c.Person); err != nil {
+			return p, err
+		}
 		p.Orders, err = renewalOrderForm(l, c, records)
 		return p, err
 	})
+}
+
+func (records Chart) heldItems(l *care.Look, person care.ID) (none screen.Table, _ error) {
+	consented, err := l.MayShow(person, care.ConsentHealth)
+	if err != nil {
+		return none, err
+	}
+	if !consented || records.Held == nil {
+		return none, nil
+	}
+	return records.Held(l, person)
 }
 
 func reportedBy(relative bool) string {
