@@ -15,6 +15,10 @@ import (
 // heldWithdrawn is why a report is held that a doctor took out of a patient's record.
 const heldWithdrawn = "withdrawn"
 
+// heldMoved is why a result that staff entered is held: its visit was moved or voided. No hospital knows of it. Its
+// Wanted is the patient to whom the visit went, and only a doctor can say that the result is theirs too.
+const heldMoved = "visit-moved"
+
 // TaskMatch is the reason of the task that a held report opens.
 const TaskMatch = "match"
 
@@ -45,6 +49,10 @@ func hold(d *care.Deed, in diagnosticreport.Incoming, why string) error {
 // identifyHeld finds whom the paper names, and assesses it for them.
 func identifyHeld(d *care.Deed, h *diagnosticreport.Held) error {
 	in := &h.Paper
+	if h.Why == heldMoved {
+		h.Alerts = AlertsOf(in)
+		return nil
+	}
 	if h.Wanted = in.Person; in.Document.Number != "" {
 		var err error
 		if h.Wanted, err = care.HolderOf(d, in.Document); err != nil {
@@ -120,6 +128,10 @@ func heldTaskWords(h *diagnosticreport.Held) string {
 		return "医院发来的资料姓名不符，内有严重过敏、危急值或高警示药品，请马上核对"
 	case h.Document != nil:
 		return "医院发来的资料姓名和登记的不一样，请核对是谁的"
+	case critical && h.Why == heldMoved:
+		return "有一项带危急值的结果，所属就诊已转走或作废，请马上核对是谁的"
+	case h.Why == heldMoved:
+		return "有一项结果所属的就诊已转走或作废，请核对是谁的"
 	case critical && h.Why == heldRefused:
 		return "有一份被拒收的医院报告带危急值，请马上联系医院和病人"
 	case h.Why == heldRefused:
@@ -291,7 +303,7 @@ func arrivals() care.Reaction {
 				return int(min(max(a.Value.Paper.Version-b.Value.Paper.Version, -1), 1))
 			})
 			for _, f := range found {
-				if f.Value.Why == heldRefused {
+				if f.Value.Why == heldRefused || f.Value.Why == heldMoved {
 					continue
 				}
 				in, err := protocol.Encode(Attach{f.Ref.ID, w.Ref.ID})

@@ -121,7 +121,7 @@ func needHandledUnlessKept(d *care.Deed, w *care.Retracting) error {
 	if noteWasCorrected := cause.Person == ""; noteWasCorrected {
 		return nil
 	}
-	return holdWithdrawn(d, w.Record.Ref.ID, &was, w.Record.Head().Site) // whose staff know the patient
+	return holdMoved(d, w.Record, &was, w.Cause.ID)
 }
 
 // crossedMove reports whether the county withdraws a result that the move of its note did not know of.
@@ -179,7 +179,7 @@ func retract(d *care.Deed, w *care.Retracting) error {
 			return err
 		}
 	case was.Status != diagnosticreport.Cancelled && !isTranscribed(&was.Content):
-		if err := holdWithdrawn(d, id, &was, d.Site()); err != nil {
+		if err := holdWithdrawn(d, id, &was); err != nil {
 			return err
 		}
 	}
@@ -211,9 +211,26 @@ func cancel(d *care.Deed, w *care.Retracting) error {
 	})
 }
 
-// holdWithdrawn gives the task to the doctors of a site.
-func holdWithdrawn(d *care.Deed, id care.ID, r *diagnosticreport.Report, site protocol.Site) error {
-	h := diagnosticreport.Held{Why: heldWithdrawn, Paper: r.Incoming()}
+func holdWithdrawn(d *care.Deed, id care.ID, r *diagnosticreport.Report) error {
+	return holdAt(d, diagnosticreport.Held{Why: heldWithdrawn}, id, r, d.Site())
+}
+
+// holdMoved holds a result of a note's visit at the site that entered it, whose staff know the patient.
+func holdMoved(d *care.Deed, rec *protocol.Record, r *diagnosticreport.Report, note care.ID) error {
+	moves, err := visitmove.Of(d, note)
+	if err != nil {
+		return err
+	}
+	h := diagnosticreport.Held{Why: heldMoved}
+	if len(moves) == 1 && !moves[0].Void {
+		h.Wanted = moves[0].Person
+	}
+	return holdAt(d, h, rec.Ref.ID, r, rec.Head().Site)
+}
+
+// holdAt holds a report that was filed, and gives the task to the doctors of a site.
+func holdAt(d *care.Deed, h diagnosticreport.Held, id care.ID, r *diagnosticreport.Report, site protocol.Site) error {
+	h.Paper = r.Incoming()
 	if site != protocol.County {
 		h.Paper.Station = site
 	}
@@ -248,7 +265,7 @@ func holdLateVersions(d *care.Deed, t *care.Retraction) error {
 	if i := slices.IndexFunc(all, func(r diagnosticreport.Report) bool {
 		return r.Version > withdrawn.Version && r.Status != diagnosticreport.Cancelled
 	}); i >= 0 {
-		if err := holdWithdrawn(d, t.About.ID, &all[i], d.Site()); err != nil {
+		if err := holdWithdrawn(d, t.About.ID, &all[i]); err != nil {
 			return err
 		}
 	}

@@ -27,7 +27,7 @@ func crossedPaperResults() care.Reaction {
 			if w.Ref.Kind != diagnosticreport.KindReport {
 				continue
 			}
-			rec, err := crossedResult(rd, w.Ref)
+			rec, _, err := crossedResult(rd, w.Ref)
 			if err != nil {
 				return nil, err
 			}
@@ -41,26 +41,26 @@ func crossedPaperResults() care.Reaction {
 }
 
 // crossedResult gives a result that stands although another site has moved the visit during which it was entered, or
-// voided it as somebody else's. Otherwise it gives nil.
-func crossedResult(rd protocol.Reader, ref protocol.Ref) (*protocol.Record, error) {
+// voided it as somebody else's, with that visit's note. Otherwise it gives nil.
+func crossedResult(rd protocol.Reader, ref protocol.Ref) (_ *protocol.Record, note care.ID, _ error) {
 	rec, err := rd.Get(ref)
 	if isNotFound(err) {
-		return nil, nil
+		return nil, "", nil
 	}
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	r, err := newest(&rec)
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	enteredAt := rec.Head().Site
 	if r.Note != "" || r.Status == diagnosticreport.Cancelled || enteredAt == protocol.County {
-		return nil, nil
+		return nil, "", nil
 	}
 	withdrawals, err := care.All(rd, care.RetractionKind, care.RetractionsByPerson.For(r.Person))
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	for _, f := range withdrawals {
 		t := &f.Value
@@ -69,13 +69,13 @@ func crossedResult(rd protocol.Reader, ref protocol.Ref) (*protocol.Record, erro
 		}
 		v, err := visitmove.ReadWithdrawn(rd, t.About.ID)
 		if err != nil {
-			return nil, err
+			return nil, "", err
 		}
 		if v.During(r.Attached, r.Received) {
-			return &rec, nil
+			return &rec, t.About.ID, nil
 		}
 	}
-	return nil, nil
+	return nil, "", nil
 }
 
 func holdCrossed() care.Action {
@@ -87,7 +87,7 @@ func holdCrossed() care.Action {
 		Lane:    protocol.Clinical,
 		Place:   care.InCounty,
 	}, func(d *care.Deed, in crossedInput) error {
-		rec, err := crossedResult(d, diagnosticreport.ReportKind.Ref(in.Report))
+		rec, note, err := crossedResult(d, diagnosticreport.ReportKind.Ref(in.Report))
 		if err != nil {
 			return err
 		}
@@ -98,7 +98,7 @@ func holdCrossed() care.Action {
 		if err != nil {
 			return err
 		}
-		if err := holdWithdrawn(d, in.Report, &was, rec.Head().Site); err != nil {
+		if err := holdMoved(d, rec, &was, note); err != nil {
 			return err
 		}
 		k := replaceable()

@@ -25,6 +25,7 @@ type HeldRow struct {
 
 	Critical  bool
 	Refused   bool
+	Moved     bool   // see heldMoved
 	Document  bool   // a medical record or an ADT message
 	Problem   string // why it was refused
 	Reference string // report number and message id, for the call to the hospital
@@ -39,6 +40,7 @@ var heldWhy = map[string]string{
 	heldRefused: "消息被拒收，没有归档",
 
 	heldWithdrawn: "录入有误，已作废",
+	heldMoved:     "所属就诊已转走或作废",
 }
 
 // HeldList is the reports that could not be filed: critical ones first, then the oldest.
@@ -54,6 +56,9 @@ func heldRow(id care.ID, h *diagnosticreport.Held) HeldRow {
 		Issued: h.Paper.Issued, Why: heldWhy[h.Why], Href: helddoc.Path(id), Document: h.Document != nil,
 		Critical: highest(heldAlerts(h)) == diagnosticreport.AlertCritical, Refused: h.Why == heldRefused, Problem: h.Problem,
 		Reference: strings.TrimSpace(h.Paper.Number + " " + h.Message),
+	}
+	if h.Why == heldMoved {
+		row.Moved, row.Reference = true, ""
 	}
 	if row.Issued.IsZero() {
 		row.Issued = h.Held
@@ -145,6 +150,28 @@ type MatchPage struct {
 	Filed   string         // the page of the other version
 
 	Checked *screen.Choices // takes the report from the patient who has it
+
+	From, To string // of a moved visit: the names on its former chart and on its present one, if this site knows them
+}
+
+// addMove names both patients of a moved visit, and offers the present one.
+func (p *MatchPage) addMove(l *care.Look, h *diagnosticreport.Held) error {
+	p.Reason.Label = "作废原因"
+	report := diagnosticreport.ReportKind.Ref(ReportID(h.Paper.Source, h.Paper.Number))
+	withdrawal, err := care.ReadOrNone(l, care.RetractionKind, care.RetractionRef(report).ID)
+	if err != nil && !care.IsRefusal(err) { // the viewer may have no right to the former chart
+		return err
+	}
+	if p.From, err = nameOf(l, withdrawal.Person); err != nil {
+		return err
+	}
+	if p.To, err = nameOf(l, h.Wanted); err != nil {
+		return err
+	}
+	if p.To != "" && !p.Asked {
+		p.People.Options = []screen.Option{{Value: string(h.Wanted), Label: p.To, Note: "就诊已转到这位居民名下"}}
+	}
+	return nil
 }
 
 type matchInput struct {
@@ -178,6 +205,10 @@ func matchPage() care.View {
 					return out, err
 				}
 				out.Person, out.Filed = h.Person, "/report/staff/"+string(filing.Report)
+			} else if h.Why == heldMoved {
+				if err := out.addMove(l, &h); err != nil {
+					return out, err
+				}
 			} else if h.Document == nil {
 				out.Checked = &screen.Choices{Name: "checked", Legend: "如果这份报告已经在别人名下", Many: true, Options: []screen.Option{
 					{Value: "true", Label: "已向医院核实，从原来的居民名下作废"},
