@@ -268,3 +268,33 @@ func TestTheDeskTellsAHeldAllergyFromACriticalResult(t *testing.T) {
 		t.Errorf("with a critical potassium, %d of %d held entries are critical", desk.HeldCritical, desk.Held)
 	}
 }
+
+func TestAnUpgradeCountsAReportThatWasHeldForItsName(t *testing.T) {
+	s := newScene(t)
+	s.BeforeUpgrade(func() {
+		for id, held := range map[care.ID]diagnosticreport.Held{
+			"differs":          {Why: heldName, Wanted: grandma},
+			"registered-since": {Why: heldUnknown, Wanted: grandma},
+			"stranger":         {Why: heldUnknown, Wanted: "p-stranger"},
+		} {
+			held.State, held.Held = diagnosticreport.Waiting, s.Now()
+			held.Paper = s.blood(string(id), 1, diagnosticreport.Final, "r1", potassium("6.9", "HH"))
+			held.Paper.Name = "石大美"
+			s.County().Seed(diagnosticreport.HeldKind.Ref(id), "", &held)
+		}
+	})
+	if items := s.UpgradePreview(heldNames.Name); len(items) != 2 {
+		t.Errorf("the check lists %+v", items)
+	}
+	s.FinishUpgrade()
+	s.station.Look(func(r protocol.Reader) error {
+		counted, err := heldStatements(r, grandma, nil)
+		if len(counted) != 2 {
+			t.Errorf("her station's checks count %+v", counted)
+		}
+		return err
+	})
+	if filed := s.list(grandma); len(filed) > 0 {
+		t.Errorf("the upgrade filed %+v", filed)
+	}
+}

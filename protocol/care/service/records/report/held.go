@@ -195,7 +195,7 @@ func attach() care.Action {
 			if err != nil {
 				return err
 			}
-			if same && h.Why == heldUnknown && !sameName(p.Name, h.Paper.Name) { // from now on it counts in their checks
+			if same && namesNobodyYet(&h) && !sameName(p.Name, h.Paper.Name) { // from now on it counts in their checks
 				h.Why, h.Person = heldName, in.Person
 				return care.Put(d, diagnosticreport.HeldKind, in.Held, &h)
 			}
@@ -205,6 +205,11 @@ func attach() care.Action {
 		}
 		return settle(d, in, &h, by)
 	})
+}
+
+// namesNobodyYet reports whether a report is held for its identity, and is about no resident so far.
+func namesNobodyYet(h *diagnosticreport.Held) bool {
+	return h.Person == "" && (h.Why == heldUnknown || h.Why == heldName)
 }
 
 func settle(d *care.Deed, in attachInput, h *diagnosticreport.Held, by care.ID) error {

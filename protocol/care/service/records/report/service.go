@@ -20,7 +20,7 @@ func Service() care.Service {
 		Waits: waits, Moves: []protocol.Kind{diagnosticreport.KindReport},
 		Contributes: []care.Contribution{
 			taskTypes, chartTimeline, parts.CareSteps(careSteps), retractable(), care.AfterRetraction(holdLateVersions), Documents,
-			visitPart, helddoc.Holder(holdDocument),
+			visitPart, helddoc.Holder(holdDocument), heldNames,
 		},
 		Actions: []care.Action{
 			receive(), attach(), giveBack(), handle(), open(), ask(), save(), printed(), storeChunk(), noteRefusal(), recheck(),
