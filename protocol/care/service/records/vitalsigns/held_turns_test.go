@@ -8,7 +8,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/observation"
+	"xiangyi/protocol/clinical"
 )
 
 // skip is a turn in which nothing arrives.
@@ -172,4 +174,27 @@ func TestChestPainAfterACriticalReadingTakesOneTap(t *testing.T) {
 		}
 		return err
 	})
+}
+
+func TestHeldReadingCountsInTheChecksOfThePeopleOfItsTurns(t *testing.T) {
+	s := newScene(t)
+	s.skip(uncle, observation.Pressure)
+	s.start(grandma, observation.Pressure)
+	s.Advance(time.Second)
+	held := s.measure(pressure("80", "45", "70")...)
+	expect := func(when string, person care.ID, want int) {
+		t.Helper()
+		s.station.Look(func(r protocol.Reader) error {
+			facts, err := chart.FactsOf(r, []care.Service{Service()}, person)
+			if got := facts.HeldVitals[clinical.VitalSystolic]; len(got) != want || want > 0 && got[0].Value != 80 {
+				t.Errorf("%s, %s has the held pressures %+v", when, person, got)
+			}
+			return err
+		})
+	}
+	expect("while it is held", grandma, 1)
+	expect("while it is held", uncle, 1)
+	expect("while it is held", baby, 0)
+	s.station.Do(doctor, "exam.assign", assignForm{Reading: held.ID, Person: grandma})
+	expect("once it is hers", uncle, 0)
 }

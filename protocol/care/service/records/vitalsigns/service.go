@@ -21,7 +21,7 @@ func Service() care.Service {
 		Contributes: []care.Contribution{
 			taskTypes, retractable, visitPart, glucometer, chartVitals, chartTimeline, measuredToday,
 			chart.LatestVitals(latestVitals), chart.FactReader(weightFact), homeTimeline, offlineForm(), offlineAdvice(),
-			chart.FactReader(vitalFacts),
+			chart.FactReader(vitalFacts), chart.HeldFactReader(heldVitals),
 			screening.HandledVitals(handledVitals),
 		},
 		Actions: []care.Action{
