@@ -47,6 +47,8 @@ func Service() care.Service {
 	}
 	system := action(actUpdateTasks, "更新复查待办")
 	system.Roles, system.Consent = care.Roles(care.System), ""
+	scanned := system
+	scanned.Name, scanned.Place = actNoteScan, care.InCounty
 	staff := care.View{
 		Name: "recheck.person", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Consent: care.ConsentHealth,
 	}
@@ -59,6 +61,7 @@ func Service() care.Service {
 			care.Do(action("recheck.add", "安排复查"), add),
 			care.Do(action("recheck.end", "结束复查"), end),
 			care.Do(system, updateTasks),
+			care.Do(scanned, noteScan),
 		},
 		Views: []care.View{care.Show(staff, personView), care.Show(mine, mineView)},
 		Pages: []care.Page{

@@ -3,6 +3,7 @@ package recheck
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -13,21 +14,51 @@ import (
 
 // Only the patient's home station opens a recheck's task, or the county if there is none. It therefore works offline.
 
-const actUpdateTasks protocol.ActionName = "recheck.update-tasks"
+const (
+	actUpdateTasks protocol.ActionName = "recheck.update-tasks"
+	actNoteScan    protocol.ActionName = "recheck.note-scan"
+)
 
-// lookBackDays is how far back the chore looks. The county scans every village's rechecks, so it looks less far. Once
-// an hour a site also finds those that fell due during a long outage.
-func lookBackDays(r protocol.Reader) int {
+// The chore looks this many days back. The county scans every village's rechecks, so it looks less far.
+const (
+	stationDays      = 90
+	countyDays       = 3
+	countyHourlyDays = 30
+)
+
+// scanCursor has the day on which the county last found no task missing.
+const scanCursor care.ID = "recheck-scan"
+
+// scanFrom is the first day at which the chore looks; zero is all of them. To find what fell due during an outage of any
+// length, a station looks at all once an hour, and the county goes back to its last scan.
+func scanFrom(r protocol.Reader) (time.Time, error) {
+	today := care.Today(r)
 	hourly := r.Now().Minute() < 2 // chores run about once a minute
 	switch inCounty := r.Site() == protocol.County; {
-	case inCounty && hourly:
-		return 30
-	case inCounty:
-		return 3
-	case hourly:
-		return everyDay
+	case !inCounty && hourly:
+		return time.Time{}, nil
+	case !inCounty:
+		return today.AddDate(0, 0, -stationDays), nil
+	case !hourly:
+		return today.AddDate(0, 0, -countyDays), nil
 	}
-	return 90
+	last, err := care.ReadOrNone(r, care.CursorKind, scanCursor)
+	if usual := today.AddDate(0, 0, -countyHourlyDays); last.At.After(usual) {
+		return usual, err
+	}
+	return last.At, err
+}
+
+// scanNoted asks to move the county's cursor, if a scan that found no task missing began there.
+func scanNoted(r protocol.Reader, from time.Time) []care.Request {
+	if r.Site() != protocol.County || !from.Before(care.Today(r).AddDate(0, 0, -countyHourlyDays)) {
+		return nil
+	}
+	return []care.Request{{Actor: care.Machine("recheck"), Name: actNoteScan}}
+}
+
+func noteScan(d *care.Deed, _ struct{}) error {
+	return care.Put(d, care.CursorKind, scanCursor, &care.Progress{Follower: string(scanCursor), At: care.Today(d)})
 }
 
 var dueTask = care.TaskType{
@@ -68,7 +99,12 @@ func taskID(statement care.ID) care.ID {
 
 // fallenDue finds the rechecks whose day has come, and that have no task yet.
 func fallenDue(r protocol.Reader) ([]care.Request, error) {
-	ids, err := care.IDs(r, chart.StatementsByUntil.Where(string(summary.Recheck), string(summary.Active)).Since(care.Today(r).AddDate(0, 0, -lookBackDays(r))).Before(care.Today(r).AddDate(0, 0, 1)))
+	from, err := scanFrom(r)
+	if err != nil {
+		return nil, err
+	}
+	active := chart.StatementsByUntil.Where(string(summary.Recheck), string(summary.Active))
+	ids, err := care.IDs(r, active.Since(from).Before(care.Today(r).AddDate(0, 0, 1)))
 	if err != nil {
 		return nil, err
 	}
@@ -87,7 +123,14 @@ func fallenDue(r protocol.Reader) ([]care.Request, error) {
 		}
 		people = append(people, s.Person)
 	}
-	return requests(r, people)
+	due, err := requests(r, people)
+	if err != nil {
+		return nil, err
+	}
+	if len(ids) > 0 && len(due) == 0 {
+		return scanNoted(r, from), nil
+	}
+	return due, nil
 }
 
 // inputs are the kinds whose writes can end a recheck, bring it back or move its task.
