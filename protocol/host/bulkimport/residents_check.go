@@ -46,13 +46,17 @@ type residentCheck struct {
 	out      bulkimport.Outcome
 	counts   bulkimport.Counts
 	villages map[string]int
-	seen     map[[12]byte]int32 // the line of each ListedRow.Key, by its digest
+	seen     map[rowKey]int32 // the line of each key
+	shared   map[rowKey]bool  // the keys of several rows without a document; see run
 
 	sheet table.Sheet // the rows down to the headings, then those that wait
 	above int         // how many of the former
 
 	columns *bulkimport.FileColumns // of that sheet, or else of the first
 }
+
+// rowKey is the digest of a ListedRow.Key.
+type rowKey [12]byte
 
 func (d *desk) checkResidents(w http.ResponseWriter, r *http.Request, t *bulkimport.Table, who protocol.Actor) {
 	maxBytes, limits, turn := int64(mostFile), table.ReadLimits, &d.reading
@@ -143,10 +147,27 @@ func (c *residentCheck) offerMatching() {
 	}
 }
 
+// run checks the file again if rows without a document share name, birth date and village. They may be two people, and
+// the first would get both histories. So all are refused, also one that the first pass has accepted.
 func (c *residentCheck) run(ctx context.Context, limits table.Limits) error {
+	c.shared = map[rowKey]bool{}
+	chosen := c.list.Batch
+	if err := c.pass(ctx, limits); err != nil {
+		return err
+	}
+	if len(c.shared) == 0 {
+		return nil
+	}
+	c.list, c.out, c.counts = residentList{Batch: chosen}, bulkimport.Outcome{}, bulkimport.Counts{}
+	c.sheet, c.above = table.Sheet{}, 0
+	c.read.Store(0)
+	return c.pass(ctx, limits)
+}
+
+func (c *residentCheck) pass(ctx context.Context, limits table.Limits) error {
 	raw := c.file.raw
 	c.out.Table, c.list.digest = c.table.Name, seal.Sum(raw).String()
-	c.villages, c.seen = map[string]int{}, map[[12]byte]int32{}
+	c.villages, c.seen = map[string]int{}, map[rowKey]int32{}
 	defer func() { c.seen = nil }()
 	var failed error
 	err := table.ScanSheets(raw, limits, func(top table.Sheet) func(table.Row) {
@@ -258,10 +279,10 @@ func (c *residentCheck) compare(ctx context.Context, sheet *bulkimport.ResidentS
 	var sent []*bulkimport.Entry
 	for i := range entries {
 		e := &entries[i]
-		if e.Err == nil {
+		if e.Err == nil || isTwice(e.Err) {
 			row := sheet.Row(e)
-			if e.Err == nil {
-				e.Err = c.once(&row)
+			if err := c.once(&row, e.Err == nil); err != nil {
+				e.Err = err
 			}
 			if e.Err == nil {
 				batch.Rows, sent = append(batch.Rows, row), append(sent, e)
@@ -283,17 +304,29 @@ func (c *residentCheck) compare(ctx context.Context, sheet *bulkimport.ResidentS
 	return c.list.add(batch.Rows)
 }
 
-// once refuses a resident whom an earlier batch, or another village, has too.
-func (c *residentCheck) once(row *bulkimport.ListedRow) error {
-	key := row.Key()
-	if key == "" || len(c.table.Once) == 0 {
+func isTwice(err error) bool {
+	why, refused := protocol.AsRefusal(err)
+	return refused && why.Code == "row-twice"
+}
+
+// once refuses a resident whom an earlier batch, or another village, has too. A row with a document counts only if it is
+// accepted so far.
+func (c *residentCheck) once(row *bulkimport.ListedRow, accepted bool) error {
+	if row.Key() == "" || len(c.table.Once) == 0 || row.Number != "" && !accepted {
 		return nil
 	}
-	sum := seal.Sum([]byte(key))
-	if line, twice := c.seen[[12]byte(sum[:])]; twice {
+	sum := seal.Sum([]byte(row.Key()))
+	key := rowKey(sum[:])
+	line, twice := c.seen[key]
+	if row.Number == "" && (twice || c.shared[key]) {
+		c.shared[key] = true
+		const words = "有几行的姓名、出生日期和村都相同，又没有证件号。是两个人的，请在名册和病史表里都填上证件号；是同一人的，请只留一行"
+		return protocol.Refuse("identity-unclear", words)
+	}
+	if twice {
 		return protocol.Refuse("row-twice", "和第 %d 行重复，请只留一行", int(line))
 	}
-	c.seen[[12]byte(sum[:])] = int32(row.Line)
+	c.seen[key] = int32(row.Line)
 	return nil
 }
 

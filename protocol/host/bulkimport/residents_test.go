@@ -175,3 +175,25 @@ func TestImportOfResidentsInABrowser(t *testing.T) {
 		b.Check("proposed", "2型糖尿病", "Proposed for follow-up")
 	}
 }
+
+func TestNamesakesWithoutADocumentAreAllRefused(t *testing.T) {
+	const first, second = "麦示春,,s000,男,1951-02-03,一组\n", "麦示春,,s000,男,1951/2/3,二组\n"
+	for _, between := range []int{1, tables.BatchRows} {
+		o := open(t, care.Actor{ID: "o11", Role: care.Operator, Assurance: 2})
+		seedVillages(o.county, 2)
+		file := "姓名,身份证号,所属村站,性别,出生日期,村民小组\n" + first
+		for n := range between {
+			file += fmt.Sprintf("麦示春,,s001,男,%s,\n", time.Date(1951, 2, 3+n, 0, 0, 0, 0, time.UTC).Format(time.DateOnly))
+		}
+		preview := o.check("residents", file+second)
+		o.says(preview, fmt.Sprintf("%d 条可以登记", between), "2 条有问题", "都填上证件号")
+		if between > 1 {
+			continue
+		}
+		o.run("residents", preview)
+		if n := o.people(); n != 1 {
+			t.Errorf("%d residents, want only the other village's", n)
+		}
+		o.says(o.check("histories", "姓名,所属村站,出生日期,过敏史\n麦示春,s000,1951-02-03,青霉素\n"), "没有这位居民")
+	}
+}
