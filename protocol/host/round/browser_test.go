@@ -324,6 +324,7 @@ func TestHeldEntryInABrowser(t *testing.T) {
 	webtest.Follow(t, p.tab, "document.querySelector('[name=lang]').click()")
 	p.checkEnglish("pick")
 	p.pack()
+	c.weigh(0, 45) // only the county knows it, and asks about 90
 	p.tap(tile(0))
 	p.run("document.querySelectorAll('details').forEach((fold) => { fold.open = true; })")
 	p.checkEnglish("resident")
@@ -331,7 +332,7 @@ func TestHeldEntryInABrowser(t *testing.T) {
 	p.until("!document.querySelector('#view :checked:not(option)')")
 	for range 2 {
 		p.tap(tab("readings"))
-		p.enter("[name=systolic]", "２１０/120", "[name=weight]", "130")
+		p.enter("[name=systolic]", "２１０/120", "[name=weight]", "90")
 		p.says("Critical: act now")
 		p.save()
 		p.tap(tile(0))
@@ -340,7 +341,7 @@ func TestHeldEntryInABrowser(t *testing.T) {
 	held := recordsOf[homevisit.Held](c.County(), homevisit.KindHeld, personID(0))
 	p.open("/test-sign-in")
 	p.open("/homevisit/held/" + string(held[0].Ref.ID))
-	p.says("130 kg")
+	p.says("90 kg")
 	p.check("held")
 	webtest.Follow(t, p.tab, "document.querySelector('[action=\"/do/homevisit.file\"] .primary').click()")
 	p.tap("[name='values.weight.textsConfirmed']")
@@ -349,8 +350,8 @@ func TestHeldEntryInABrowser(t *testing.T) {
 	p.enter("[name=why]", "entered twice")
 	webtest.Follow(t, p.tab, "document.querySelector('[action=\"/do/homevisit.discard\"] button').click()")
 	readings := recordsOf[observation.Observation](c.County(), observation.KindObservation, personID(0))
-	if open := recordsOf[care.Task](c.County(), care.KindTask, personID(0), "open"); len(readings) != 1 || len(open) != 2 {
-		t.Errorf("%d readings, and %d tasks besides each entry's alarm", len(readings), len(open)-2)
+	if open := recordsOf[care.Task](c.County(), care.KindTask, personID(0), "open"); len(readings) != 2 || len(open) != 2 {
+		t.Errorf("%d readings besides the desk's, and %d tasks besides each entry's alarm", len(readings)-1, len(open)-2)
 	}
 }
 

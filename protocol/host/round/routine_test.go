@@ -75,6 +75,51 @@ func TestThePhoneRefusesAContradictionThatTheCountyWouldHold(t *testing.T) {
 	p.sendUntil("filed", 1)
 }
 
+func (c *county) weigh(n, kg int) {
+	c.station.Do(doctor, "exam.enter", form{"person": personID(n), "weight": kg, "technique": "own-device"})
+	c.Settle()
+}
+
+func TestThePhoneAsksAboutAWeightThatTheCountyWouldHold(t *testing.T) {
+	browser := webtest.Browser(t, width, height)
+	c := newCounty(t)
+	for n := range 3 {
+		c.register(n, followup.Hypertension)
+	}
+	c.weigh(0, 60)
+	c.weigh(1, 60)
+	p := c.phone(browser, fakeClock)
+	p.open("/test-sign-in")
+	p.pack()
+	asked := func(kg, question string) {
+		t.Helper()
+		p.enter("[name=weight]", kg)
+		p.tap(".saving > button")
+		p.until(fmt.Sprintf("document.querySelector('[data-confirms]:not(:checked)')?.value === %q", kg))
+		p.says(question)
+	}
+	p.tap(tile(0))
+	p.enter("[name=systolic]", "128/78")
+	asked("90", "是 60 kg，这次相差较大")
+	p.check("weight")
+	p.tap("[data-confirms]")
+	asked("80", "是 60 kg，这次相差较大") // the tick was for 90
+	p.tap("[data-confirms]")
+	p.save()
+	p.sendUntil("filed", 1)
+
+	p.tap(tile(1), tab("readings"))
+	p.enter("[name=weight]", "62")
+	p.save()
+	p.sendUntil("filed", 2)
+
+	p.tap(tile(2), tab("readings"))
+	asked("130", "这个年龄的体重一般在")
+	p.enter("[name=weight]", "65")
+	p.save()
+	p.sendUntil("filed", 3)
+}
+
 func TestEntriesHeldByANewPasswordAreFiledTogether(t *testing.T) {
 	browser := webtest.Browser(t, width, height)
 	c := newCounty(t)
@@ -86,10 +131,11 @@ func TestEntriesHeldByANewPasswordAreFiledTogether(t *testing.T) {
 	p := c.phone(browser, fakeClock)
 	p.open("/test-sign-in")
 	p.pack()
+	c.weigh(1, 45)
 	for n, pressure := range []string{"128/78", "130/80", "132/82", "134/84", "210/120"} {
 		p.tap(tile(n))
 		if p.enter("[name=systolic]", pressure); n == 1 {
-			p.enter("[name=weight]", "130") // the follow-up asks about it
+			p.enter("[name=weight]", "90") // only the county knows the last weight, and asks
 		}
 		p.save()
 	}

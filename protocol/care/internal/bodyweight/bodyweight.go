@@ -49,31 +49,49 @@ func Check(d *care.Deed, person care.ID, t Typed) error {
 	return nil
 }
 
-// Doubt is the question about a weight at a time, or nil.
-func Doubt(kg float64, at time.Time, birth string, last chart.Measurement) *protocol.Refusal {
+// Range is the weights, in kilograms, about which one rule does not ask.
+type Range struct {
+	Low  float64 `json:"low"`
+	High float64 `json:"high"`
+	Last float64 `json:"last,omitzero"` // the weight from which it follows; zero: it follows from the age
+	Day  string  `json:"day,omitempty"` // of Last
+
+	expected float64 // Last, scaled by the growth since
+}
+
+func (r Range) has(kg float64) bool { return kg >= r.Low && kg <= r.High }
+
+// Ranges are those that a weight at a time must be in, the last weight's first.
+func Ranges(at time.Time, birth string, last chart.Measurement) (out []Range) {
 	usual := limitsAt(birth, at)
 	if last.Known() {
 		days := math.Abs(at.Sub(last.Source.At).Hours() / 24)
 		expected := last.Value * usual.median / limitsAt(birth, last.Source.At).median
 		factor, day := limits().factorAfter(days), last.Source.At.In(care.Zone).Format(time.DateOnly)
-		switch {
-		case twice(kg, expected):
-			return ask("上次体重（%s）是 %s kg，这次约是两倍。如果称的是斤，请改填 %s", day, exact(last.Value), exact(kg/2))
-		case kg > expected*factor || kg < expected/factor:
-			return ask("上次体重（%s）是 %s kg，这次相差较大，请核对", day, exact(last.Value))
-		case days <= vouchingDays:
-			return nil
+		out = append(out, Range{Low: expected / factor, High: expected * factor, Last: last.Value, Day: day, expected: expected})
+		if days <= vouchingDays {
+			return out
 		}
 	}
-	low, high := math.Floor(usual.low*10)/10, math.Ceil(usual.high*10)/10
-	fits := func(kg float64) bool { return kg >= low && kg <= high }
-	switch {
-	case fits(kg):
-		return nil
-	case fits(kg / 2):
-		return ask("这个年龄的体重一般在 %s 至 %s kg。如果称的是斤，请改填 %s", exact(low), exact(high), exact(kg/2))
+	return append(out, Range{Low: math.Floor(usual.low*10) / 10, High: math.Ceil(usual.high*10) / 10})
+}
+
+// Doubt is the question about a weight at a time, or nil.
+func Doubt(kg float64, at time.Time, birth string, last chart.Measurement) *protocol.Refusal {
+	for _, r := range Ranges(at, birth, last) {
+		switch {
+		case r.has(kg):
+		case r.Last > 0 && twice(kg, r.expected):
+			return ask("上次体重（%s）是 %s kg，这次约是两倍。如果称的是斤，请改填 %s", r.Day, exact(r.Last), exact(kg/2))
+		case r.Last > 0:
+			return ask("上次体重（%s）是 %s kg，这次相差较大，请核对", r.Day, exact(r.Last))
+		case r.has(kg / 2):
+			return ask("这个年龄的体重一般在 %s 至 %s kg。如果称的是斤，请改填 %s", exact(r.Low), exact(r.High), exact(kg/2))
+		default:
+			return ask("这个年龄的体重一般在 %s 至 %s kg，请核对", exact(r.Low), exact(r.High))
+		}
 	}
-	return ask("这个年龄的体重一般在 %s 至 %s kg，请核对", exact(low), exact(high))
+	return nil
 }
 
 // CheckGoal refuses, on the field "goalWeight", an unconfirmed goal that looks like the present weight in 斤.

@@ -5,6 +5,7 @@
  * @typedef {Record<string, string[]>} Values
  * @typedef {{field: string, comparator?: string, value?: number, codes?: string[], rule: string}} Limit
  * @typedef {{omit?: string[], limits?: Limit[], previous?: Values}} Fit
+ * @typedef {{low: number, high: number, last?: number, day?: string}} WeightRange as bodyweight.Range
  * @typedef {ReturnType<typeof makeForms>} Forms
  */
 
@@ -42,6 +43,10 @@ function makeForms() {
       const name = String(box.dataset.control), other = String(box.dataset.above);
       const pair = values[name]?.[0].split(/[/、]/);
       if (pair?.length === 2 && !values[other]) Object.assign(values, { [name]: [pair[0]], [other]: [pair[1]] });
+    }
+    for (const tick of all(form, '[data-confirms]:checked')) { // see care.NeedsConfirmation
+      const name = String(tick.dataset.confirms);
+      if (values[name]?.[0] === tick.value) values[`${name}Confirmed`] = [tick.value];
     }
     return values;
   }
@@ -146,16 +151,36 @@ function makeForms() {
     return '';
   }
 
-  /** Marks what is wrong, and reports whether the form can be saved. @param {HTMLFormElement} form */
-  function check(form) {
+  /**
+   * Asks about a weight that the county would hold, and adds the tick that confirms this very value.
+   * @param {HTMLElement} box @param {Values} values @param {WeightRange[]} ranges
+   */
+  function doubtOf(box, values, ranges) {
+    const name = String(box.dataset.control), text = values[name]?.[0];
+    if (box.dataset.reading !== 'weight' || values[`${name}Confirmed`]) return '';
+    box.querySelector('.choice')?.remove();
+    const range = text && ranges.find(({ low, high }) => number(text) < low || number(text) > high);
+    if (!range) return '';
+    const tick = Object.assign(document.createElement('input'), { type: 'checkbox', value: text });
+    tick.dataset.confirms = name;
+    box.appendChild(make('label', 'choice', '')).append(tick, make('span', '', say('checked')));
+    return say(range.last ? 'weightChanged' : 'weightUnusual', range);
+  }
+
+  /**
+   * Marks what is wrong, and reports whether the form can be saved.
+   * @param {HTMLFormElement} form @param {WeightRange[]} weights
+   */
+  function check(form, weights) {
     const values = read(form), boxes = all(form, '[data-control]');
     for (const old of all(form, '.error')) old.remove();
     for (const input of all(form, '[aria-invalid]')) input.removeAttribute('aria-invalid');
-    const problems = boxes.map((box) => problemOf(box, values));
+    const problems = boxes.map((box) => problemOf(box, values) || doubtOf(box, values, weights));
     if (boxes.length > 0 && Object.keys(values).length === 0) problems[0] = problems[0] || say('empty');
     problems.forEach((problem, i) => {
       if (!problem) return;
-      boxes[i].appendChild(make('p', 'error', problem)).setAttribute('role', 'alert');
+      const tick = boxes[i].querySelector('[data-confirms]')?.parentElement ?? null;
+      boxes[i].insertBefore(make('p', 'error', problem), tick).setAttribute('role', 'alert');
       boxes[i].closest('details')?.setAttribute('open', '');
       all(boxes[i], '[name]')[0].setAttribute('aria-invalid', 'true');
     });

@@ -104,6 +104,7 @@ function makeVisit() {
   function showResident(resident, formName) {
     const opened = /** @type {Opened} */ (round), template = templates('[data-resident]')[resident], page = copy(template);
     const fits = JSON.parse(String(template.dataset.forms)), slot = one(page, '[data-open-form]');
+    const weights = JSON.parse(template.dataset.weights ?? '[]');
     const sheets = templates('[data-form]').filter((form) => fits[String(form.dataset.form)])
       .map((form) => makeSheet(opened, resident, form, fits[String(form.dataset.form)]));
     /** @param {Sheet} chosen */
@@ -127,7 +128,7 @@ function makeVisit() {
         return;
       }
       const due = filled.length === 0 || (absent && !met) ? [...filled, shown] : filled;
-      const invalid = due.find((sheet) => !forms.check(sheet.form));
+      const invalid = due.find((sheet) => !forms.check(sheet.form, weights));
       if (invalid) {
         open(invalid);
         one(invalid.form, '[aria-invalid]').focus();

@@ -4,6 +4,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/offlineform"
@@ -110,6 +111,9 @@ func shownValues(controls []offlineform.Control, values []Value) (shown []ShownV
 		return slices.IndexFunc(controls, func(c offlineform.Control) bool { return c.Name == v.Name })
 	}
 	for _, v := range sorting.SortedStableFunc(slices.Values(values), func(a, b Value) int { return position(a) - position(b) }) {
+		if strings.HasSuffix(v.Name, screen.ConfirmedSuffix) {
+			continue
+		}
 		field := screen.Field{Label: v.Name}
 		if at := position(v); at >= 0 {
 			field = controls[at].Field

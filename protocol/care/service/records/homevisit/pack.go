@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/bodyweight"
 	"xiangyi/protocol/care/internal/offlineform"
 	"xiangyi/protocol/care/internal/summary"
 )
@@ -56,6 +57,7 @@ type Resident struct {
 	Pregnancy                        string // zh-CN; empty unless pregnant or breastfeeding
 	Readings                         []chart.Item
 	Forms                            string // JSON: a residentForm by the name of each form that is offered
+	Weights                          string // JSON: the bodyweight.Ranges outside which the phone asks
 
 	Token string // set by the host
 }
@@ -132,12 +134,21 @@ func residentOf(l *care.Look, in care.AboutPerson) (Resident, error) {
 	out := Resident{Dweller: dwellerOf(l, in.Person, &p), Home: p.Home, Address: p.Address, Phone: cmp.Or(p.Phone, p.Landline)}
 	out.NoConsent = noConsent
 	forms := formsBeforeConsent
+	var lastWeight chart.Measurement
 	if !noConsent {
 		forms = formsOf
 		if err := out.addChart(l); err != nil {
 			return out, err
 		}
+		if lastWeight, err = unprotectedWeight(l, in.Person); err != nil {
+			return out, err
+		}
 	}
+	weights, err := json.Marshal(bodyweight.Ranges(l.Now(), p.Birth, lastWeight))
+	if err != nil {
+		return out, err
+	}
+	out.Weights = string(weights)
 	offered, err := forms(l, in.Person)
 	if err != nil {
 		return out, err
@@ -145,6 +156,29 @@ func residentOf(l *care.Look, in care.AboutPerson) (Resident, error) {
 	text, err := json.Marshal(offered, json.Deterministic(true))
 	out.Forms = string(text)
 	return out, err
+}
+
+// unprotectedWeight is the weight with which the county will compare an entry's, unless its record is protected.
+func unprotectedWeight(l *care.Look, person care.ID) (none chart.Measurement, _ error) {
+	facts, err := chart.FactsOf(l, l.Roster(), person)
+	if err != nil {
+		return none, err
+	}
+	if !facts.Weight.Known() {
+		return none, nil
+	}
+	rec, err := care.NewSummaryReader(l).Get(facts.Weight.Source.Ref)
+	if err != nil {
+		return none, err
+	}
+	protected, err := care.IsProtected(l, care.StrictestHead(&rec))
+	if err != nil {
+		return none, err
+	}
+	if protected {
+		return none, nil
+	}
+	return facts.Weight, nil
 }
 
 func (r *Resident) addChart(l *care.Look) error {
