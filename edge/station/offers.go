@@ -20,8 +20,16 @@ func (s *Station) kioskLacks(path string, field func(string) string) bool {
 	if strings.HasPrefix(path, "/exam/measure/") {
 		return !s.kioskMeasures()
 	}
+	return s.lacksPrinter(path, field)
+}
+
+// lacksPrinter is the desk's web.Config.Lacks. What prints from the browser needs no printer of the station.
+func (s *Station) lacksPrinter(path string, field func(string) string) bool {
+	if strings.HasPrefix(path, "/report/reprint/") {
+		return s.Pages == "" && field("browser") == ""
+	}
 	action, isAction := strings.CutPrefix(path, "/do/")
-	if !isAction {
+	if !isAction || field("browser") != "" {
 		return false
 	}
 	switch printing.PaperOf(protocol.ActionName(action), field("on")) {

@@ -1,6 +1,7 @@
 package station_test
 
 import (
+	"net/url"
 	"strings"
 	"testing"
 
@@ -31,9 +32,13 @@ func TestAPrintButtonNeedsItsOwnPrinter(t *testing.T) {
 	for form, lacks := range map[[2]string]bool{
 		{"/do/report.print"}: true, {"/do/prescription.print", "page"}: true, {"/do/taking.print"}: true,
 		{"/do/exam.print"}: false, {"/do/prescription.print", "slip"}: false, {"/do/appointment.book"}: false,
+		{"/report/reprint/r1"}: true,
 	} {
-		if got := station.KioskLacks(s, form[0], func(string) string { return form[1] }); got != lacks {
+		if got := station.KioskLacks(s, form[0], url.Values{"on": {form[1]}}.Get); got != lacks {
 			t.Errorf("%v: lacks is %v", form, got)
+		}
+		if station.KioskLacks(s, form[0], url.Values{"on": {form[1]}, "browser": {"true"}}.Get) {
+			t.Errorf("%v: the browser cannot print it", form)
 		}
 	}
 }

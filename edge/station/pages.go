@@ -49,8 +49,10 @@ func (s *Station) openScreens() error {
 	}); err != nil {
 		return err
 	}
+	deskWeb := s.web(look, "desk", "desk-1")
+	deskWeb.Lacks = s.lacksPrinter
 	s.desk, err = desk.New(desk.Config{
-		Web: s.web(look, "desk", "desk-1"), Place: s.Name, Theme: theme, Fresh: s.freshForStaff, Address: s.Check,
+		Web: deskWeb, Place: s.Name, Theme: theme, Fresh: s.freshForStaff, Address: s.Check,
 		CallVoice: s.kiosk.Voice, Password: s.keepSlot, Clock: s.clock,
 	})
 	if err != nil {

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"net/url"
 	"slices"
 	"strings"
 
@@ -39,8 +40,8 @@ type beyondReach func(protocol.ActionName) bool
 // dropForbidden leaves out of a staff page what its user would be refused: roles and employers share templates, and
 // services link to each other's pages. It is no access check; the engine makes those.
 func (h *Host) dropForbidden(page *htmlform.Page, who Session, beyond beyondReach) {
+	h.dropLacking(page)
 	if h.forResidents() || who.IsVisitor() {
-		h.dropLacking(page)
 		return
 	}
 	h.dropBeyond(page, who.Actor.Role, beyond)
@@ -66,11 +67,21 @@ func (h *Host) dropLacking(page *htmlform.Page) {
 	page.RemoveForms(func(form *htmlform.Form) bool {
 		return strings.HasPrefix(form.Action, "/do/") && h.Lacks(pathOf(form.Action), form.Fixed().Get)
 	})
-	dropLinks(page, func(path string) bool { return !h.lacks(path) })
+	for _, link := range page.Links {
+		if h.lacks(link.Href) {
+			dropLink(link)
+		}
+	}
 }
 
-func (h *Host) lacks(path string) bool {
-	return h.Lacks != nil && h.Lacks(path, func(string) string { return "" })
+// lacks asks about a page, whose query stands for a form's fields.
+func (h *Host) lacks(address string) bool {
+	field := func(name string) string {
+		_, rawQuery, _ := strings.Cut(address, "?")
+		query, _ := url.ParseQuery(rawQuery) // the page ignores malformed pairs too
+		return query.Get(name)
+	}
+	return h.Lacks != nil && h.Lacks(pathOf(address), field)
 }
 
 // dropLinks removes buttons, and unlinks text, that lead to a path which is not allowed.
@@ -83,14 +94,17 @@ func dropLinks(page *htmlform.Page, allowed func(path string) bool) {
 			may = path == "" || allowed(path)
 			permitted[path] = may
 		}
-		if may {
-			continue
+		if !may {
+			dropLink(link)
 		}
-		switch class, _, _ := strings.Cut(link.Class(), " "); class {
-		case "button", "tile", "back":
-			link.Remove()
-		default:
-			link.Unlink()
-		}
+	}
+}
+
+func dropLink(link *htmlform.Link) {
+	switch class, _, _ := strings.Cut(link.Class(), " "); class {
+	case "button", "tile", "back":
+		link.Remove()
+	default:
+		link.Unlink()
 	}
 }

@@ -55,6 +55,22 @@ func TestAScreenLeavesOutWhatNeedsAMissingDevice(t *testing.T) {
 	}
 }
 
+func TestADeskLeavesOutWhatNeedsAMissingPrinter(t *testing.T) {
+	const (
+		station = `<form method="post" action="/do/rx.print"></form><a class="button" href="/reprint">Again</a>`
+		browser = `<form method="post" action="/do/rx.print"><input type="hidden" name="browser" value="true"></form>` +
+			`<a class="button" href="/reprint?browser=true">Again</a>`
+	)
+	h := &Host{mux: http.NewServeMux(), Config: Config{Channel: care.Desk}}
+	h.Lacks = func(_ string, field func(string) string) bool { return field("browser") == "" }
+	page := h.scan(station + browser)
+	doctor := Session{Actor: care.Actor{ID: "d1", Role: care.Doctor}}
+	h.dropForbidden(page, doctor, func(protocol.ActionName) bool { return false })
+	if got := string(page.Bytes()); got != browser {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestOmittedLinksAndFormsStayOut(t *testing.T) {
 	h := &Host{Config: Config{Omit: func(path string) bool { return path == "/print" || path == "/do/rx.print" }}}
 	const kept = `<a href="/printed">Printed</a>`

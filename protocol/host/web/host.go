@@ -41,8 +41,8 @@ type Config struct {
 	Fresh func(ctx context.Context) screen.Freshness
 	// Closed lists the service items that are offline here.
 	Closed func(ctx context.Context) map[string]bool
-	// Lacks reports whether a page, or a form with these hidden fields, needs a device that this screen does not have. Pages
-	// then leave the link or form out. Nil: nothing is lacking.
+	// Lacks reports whether a page with this query, or a form with these hidden fields, needs a device that this screen
+	// does not have. Pages then leave the link or form out. Nil: nothing is lacking.
 	Lacks func(path string, field func(name string) string) bool
 	// Omit reports whether a path cannot be used on this channel. Pages then leave out the links and forms that lead
 	// there, so the phone shares templates that also offer the station's printer and instruments. May be nil.

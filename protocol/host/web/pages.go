@@ -21,7 +21,7 @@ func (h *Host) page(p servedPage) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h.noticeLeaving(w, r)
 		h.forgetLastPage()
-		if h.lacks(r.URL.Path) { // reached by a spoken command or an old link
+		if h.forResidents() && h.lacks(r.URL.Path) { // reached by a spoken command or an old link
 			h.Fail(w, r, protocol.Refuse("no-device", "这台自助机没有接这项服务要用的设备，请找村医").Offer("/"))
 			return
 		}
