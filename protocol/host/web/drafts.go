@@ -75,34 +75,13 @@ func (h *Host) attachDrafts(r *http.Request, who Session, s sheet, skip *htmlfor
 	if h.drafts == nil || who.IsVisitor() {
 		return
 	}
-	c, query := s.frame, h.query(r)
-	wanted := query.Get(draftField)
-	query.Del(draftField)
-	query.Del("back")
+	c := s.frame
 	for _, form := range s.page.Forms {
-		if form == skip || !strings.HasPrefix(form.Action, "/do/") ||
-			!slices.ContainsFunc([]string{"text", "tel", "textarea"}, form.Has) {
+		if form == skip || !keepsDraft(form) {
 			continue
 		}
-		ticket := draftTicket{Baseline: map[string]string{}, Draft: drafts.Draft{
-			Owner:  draftOwner(who),
-			Form:   digestOf(r.URL.Path, query.Encode(), form.Action, userFields(form.Fixed()).Encode()),
-			Load:   h.Sessions.nonce(),
-			Page:   r.URL.RequestURI(),
-			Title:  c.Title,
-			Person: patientOf(form, &c),
-			Action: strings.TrimPrefix(form.Action, "/do/"),
-			Prose:  form.Has("textarea"),
-		}}
-		if c.Person != nil {
-			ticket.Patient = c.Person.Name
-		}
-		for name, values := range userFields(form.Values()) {
-			ticket.Baseline[name] = digestOf(values...)
-		}
-		if other, ok := h.setApart(&ticket); ok {
-			form.InsertBefore(h.fragment("web/draft-other-name", c, otherNameDraft{draftLink(other), draftText(other)}))
-		}
+		ticket := h.newTicket(r, who, form, &c)
+		form.InsertBefore(h.otherNameNotice(&ticket, c))
 		form.Append(h.fragment("web/draft-status", c, h.sealTicket(ticket)))
 		saved, ok := h.drafts.Get(ticket.Owner, ticket.Form)
 		if !ok {
@@ -110,12 +89,76 @@ func (h *Host) attachDrafts(r *http.Request, who Session, s sheet, skip *htmlfor
 		}
 		// Short forms are only offered: yesterday's reading must not reappear as if it had just been typed.
 		notice := draftLink(saved)
-		if notice.Restored = ticket.Prose || wanted == ticket.Form; notice.Restored {
+		if notice.Restored = ticket.Prose || h.query(r).Get(draftField) == ticket.Form; notice.Restored {
 			form.Set(saved.Values)
 			restoreStamp(form, saved)
 		}
 		form.InsertBefore(h.fragment("web/draft-notice", c, notice))
 	}
+}
+
+// offerDrafts is attachDrafts for a live region. Only the browser knows which forms are new to the page, so each gets
+// inert templates for forms.js, and no value is restored. They are the same while a form stays, and a patch omits them.
+func (s *stream) offerDrafts(who Session, page *htmlform.Page, c screen.Chrome) {
+	h, previous := s.host, s.draftParts
+	if h.drafts == nil || who.IsVisitor() {
+		return
+	}
+	s.draftParts = map[string]string{}
+	for _, form := range page.Forms {
+		if !keepsDraft(form) {
+			continue
+		}
+		ticket := h.newTicket(s.request, who, form, &c)
+		key := digestOf(ticket.Form, ticket.Patient)
+		parts, stayed := previous[key]
+		if !stayed {
+			notices := h.otherNameNotice(&ticket, c)
+			if saved, ok := h.drafts.Get(ticket.Owner, ticket.Form); ok {
+				notices += h.fragment("web/draft-notice", c, draftLink(saved))
+			}
+			parts = "<template data-draft-notices>" + notices + "</template><template data-draft-ticket>" +
+				h.fragment("web/draft-status", c, h.sealTicket(ticket)) + "</template>"
+		}
+		s.draftParts[key] = parts
+		form.Append(parts)
+	}
+}
+
+func keepsDraft(form *htmlform.Form) bool {
+	return strings.HasPrefix(form.Action, "/do/") && slices.ContainsFunc([]string{"text", "tel", "textarea"}, form.Has)
+}
+
+func (h *Host) newTicket(r *http.Request, who Session, form *htmlform.Form, c *screen.Chrome) draftTicket {
+	query := h.query(r)
+	query.Del(draftField)
+	query.Del("back")
+	ticket := draftTicket{Baseline: map[string]string{}, Draft: drafts.Draft{
+		Owner:  draftOwner(who),
+		Form:   digestOf(r.URL.Path, query.Encode(), form.Action, userFields(form.Fixed()).Encode()),
+		Load:   h.Sessions.nonce(),
+		Page:   r.URL.RequestURI(),
+		Title:  c.Title,
+		Person: patientOf(form, c),
+		Action: strings.TrimPrefix(form.Action, "/do/"),
+		Prose:  form.Has("textarea"),
+	}}
+	if c.Person != nil {
+		ticket.Patient = c.Person.Name
+	}
+	for name, values := range userFields(form.Values()) {
+		ticket.Baseline[name] = digestOf(values...)
+	}
+	return ticket
+}
+
+// otherNameNotice shows the draft that setApart finds, or is empty.
+func (h *Host) otherNameNotice(t *draftTicket, c screen.Chrome) string {
+	other, ok := h.setApart(t)
+	if !ok {
+		return ""
+	}
+	return h.fragment("web/draft-other-name", c, otherNameDraft{draftLink(other), draftText(other)})
 }
 
 // otherNameDraft is shown for copying, and never restored.

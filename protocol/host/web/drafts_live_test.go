@@ -2,8 +2,14 @@ package web_test
 
 import (
 	"fmt"
+	"io/fs"
+	"net/url"
 	"testing"
+	"testing/fstest"
 
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
 )
 
@@ -55,4 +61,54 @@ func TestADraftOutlastsARepaintAndStaysWithItsPatient(t *testing.T) {
 	saved("third")
 	expect("the first patient again", repaint("<section>", "p1"), " true")
 	expect("the draft", d.edit().Get("text"), "third")
+}
+
+func TestAFormThatARepaintBringsKeepsADraft(t *testing.T) {
+	// The form is there while the number of notes is 1 or 2, and again at 4.
+	const page = `{{define "notebook/edit"}}<div id="live">{{template "notebook/edit-live" .}}</div>{{end}}
+{{define "notebook/edit-live"}}<p>notes: {{len .Body.Notes}}</p>{{if eq (len .Body.Notes) 1 2 4}}
+<form method="post" action="/do/notebook.write"><input type="hidden" name="person" value="p1">
+<textarea name="text" aria-label="text"></textarea></form>{{end}}{{end}}`
+	tab := webtest.Browser(t, 1080, 900)
+	look := must(web.LoadLook([]fs.FS{fstest.MapFS{"screens/edit.html": {Data: []byte(page)}}}, nil, nil))
+	d := open(t, func(c *web.Config) {
+		c.Channel, c.DraftDir, c.Screens = care.Desk, t.TempDir(), look.Screens
+		c.Roster[0].Pages = []care.Page{{
+			Path: "/edit", Channels: "desk", View: "notebook.all", Template: "notebook/edit", Title: "本子",
+			Live: []protocol.Kind{"note"},
+		}}
+	})
+	d.post("/enter", nil)
+	webtest.Open(t, tab, d.server.URL+"/signin")
+	webtest.Eval[bool](t, tab, `fetch('/enter', {method: 'POST'}).then((r) => r.ok)`)
+	webtest.Open(t, tab, d.server.URL+"/edit")
+	const region, field = `document.querySelector('#live')`, `document.querySelector('#live textarea')`
+	shows := func(text string) { webtest.Await(t, tab, fmt.Sprintf("%s.innerText.includes(%q)", region, text)) }
+	addNote := func(n int) {
+		d.post(writePath, url.Values{"key": {fmt.Sprint("key", n)}, "text": {"note"}})
+		shows(fmt.Sprint("notes: ", n))
+	}
+	write := func(text string) {
+		const script = `((f) => { f.value = %q; return f.dispatchEvent(new Event('input', {bubbles: true})); })(%s)`
+		webtest.Eval[bool](t, tab, fmt.Sprintf(script, text, field))
+		eventually(t, "a new load restores "+text, func() bool { return d.edit().Get("text") == text })
+	}
+
+	addNote(1)
+	write("first")
+	shows("草稿已保存")
+	addNote(2)
+	state := `[` + field + `.value, document.querySelectorAll('[name=_draft]').length,
+		document.querySelectorAll('#live template, [data-draft]').length].join()`
+	if got := webtest.Eval[string](t, tab, state); got != "first,1,0" {
+		t.Errorf("text, tickets and offers after a repaint: %s", got)
+	}
+	write("second")
+	addNote(3)
+	addNote(4)
+	shows("本子：有")
+	webtest.Follow(t, tab, `document.querySelector('[data-draft] a').click()`)
+	if got := webtest.Eval[string](t, tab, field+".value"); got != "second" {
+		t.Errorf("the offer restores %q", got)
+	}
 }

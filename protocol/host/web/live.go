@@ -90,6 +90,8 @@ type stream struct {
 	alarmVersion string         // what a shared stream sent last
 	pieces       map[string]int // see patch
 
+	draftParts map[string]string // of the last region's forms; see offerDrafts
+
 	watch   pageWatch       // of the page as it was last read
 	changed <-chan struct{} // closed when the page may look different
 	unwatch context.CancelFunc
@@ -209,6 +211,7 @@ func (s *stream) repaint(ctx context.Context, why repaintReason) error {
 	s.last = now
 	s.host.prepare(s.request, page, s.request.URL.RequestURI())
 	s.host.stampEdits(page)
+	s.offerDrafts(viewer, page, region.frame)
 	if err := s.sendRegion(page.Bytes()); err != nil || why == forReceipt {
 		return err
 	}

@@ -12,7 +12,7 @@ import (
 // the page morphs the whole region as it would without patches.
 
 // pieceStarts are the tags before which a region is cut. A form has a new key each time, so it is apart from its row.
-var pieceStarts = []string{"<tr", "<li", "<section", "<form", "</form>"}
+var pieceStarts = []string{"<tr", "<li", "<section", "<form", "</form>", "<template"}
 
 // sendRegion sends a patch if the browser asked for those, and otherwise the HTML.
 func (s *stream) sendRegion(html []byte) error {

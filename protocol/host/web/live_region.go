@@ -22,7 +22,8 @@ const (
 
 // region is one rendering of a page's live region. It is not changed afterwards.
 type region struct {
-	html    []byte // as the templates wrote it; nil if it cannot be shown
+	html    []byte        // as the templates wrote it; nil if it cannot be shown
+	frame   screen.Chrome // with the title and patient that a draft names; zero on a host without drafts
 	refusal *protocol.Refusal
 	watch   pageWatch
 }
@@ -87,7 +88,12 @@ func (h *Host) renderRegion(r *http.Request, who Session, served *servedPage, c 
 		h.Log.Error("live region cannot be rendered", "template", p.Template, "err", err)
 		return region{watch: watch}
 	}
-	return region{html: b.Bytes(), watch: watch}
+	rendered := region{html: b.Bytes(), watch: watch}
+	if h.drafts != nil {
+		rendered.frame = c
+		h.describe(r, &rendered.frame, p, s)
+	}
+	return rendered
 }
 
 func (h *Host) renderContent(b *bytes.Buffer, template string, page screen.Page) error {

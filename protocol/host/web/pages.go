@@ -137,24 +137,15 @@ type sheet struct {
 func (h *Host) draw(r *http.Request, p servedPage, who Session, at protocol.Cursor, s seen, adjust func(*screen.Chrome)) sheet {
 	beyond := h.Engine.BeyondReach(r.Context(), who.Actor)
 	c := h.chromeWithin(r, who, beyond)
-	c.Title, c.Back, c.Patient = p.Title, cmp.Or(c.Back, p.Back), h.patientLine(r, who, p, s.own)
+	c.Back, c.Patient = cmp.Or(c.Back, p.Back), h.patientLine(r, who, p, s.own)
 	c.Withheld = s.limit
 	if c.Back == "" && p.Path != "/" && h.Channel == care.Kiosk {
 		c.Back = "/"
 	}
-	if t, ok := s.body.(Titled); ok && t.PageTitle() != "" {
-		c.Title = t.PageTitle()
-	}
 	if s.head != nil && h.mayHaveBanner(&p) {
 		c.Live = bannerPath(r.URL.RequestURI(), at)
 	}
-	if f, ok := s.body.(Framed); ok {
-		f.Frame(&c)
-	}
-	if s.head != nil && h.Channel != care.Kiosk {
-		c.Person = personOf(s.head, h.Now())
-		c.Person.Open = openingOf(s.head, r)
-	}
+	h.describe(r, &c, p, s)
 	if len(p.Live) > 0 {
 		c.Live = livePath(r.URL.RequestURI(), at)
 	}
@@ -166,6 +157,21 @@ func (h *Host) draw(r *http.Request, p servedPage, who Session, at protocol.Curs
 	dropRepeatedLinks(drawn.page, c.Related)
 	h.stampEdits(drawn.page)
 	return drawn
+}
+
+// describe puts into a frame what a page says of itself, such as its title and its patient.
+func (h *Host) describe(r *http.Request, c *screen.Chrome, p servedPage, s seen) {
+	c.Title = p.Title
+	if t, ok := s.body.(Titled); ok && t.PageTitle() != "" {
+		c.Title = t.PageTitle()
+	}
+	if f, ok := s.body.(Framed); ok {
+		f.Frame(c)
+	}
+	if s.head != nil && h.Channel != care.Kiosk {
+		c.Person = personOf(s.head, h.Now())
+		c.Person.Open = openingOf(s.head, r)
+	}
 }
 
 // fill renders into a buffer, and gives every form its key and its way back.

@@ -152,6 +152,16 @@
       draft.status.remove(); // the repaint would reuse it for another paragraph
     }
   });
+  /** Gives a form that a repaint has brought the offer of its saved draft, and a ticket if it has none.
+   * @param {any} form */
+  function adopt(form) {
+    const notices = form.querySelector('[data-draft-notices]'), ticket = form.querySelector('[data-draft-ticket]');
+    if (!ticket) return;
+    if (!kept.has(keyOf(form))) form.parentNode.insertBefore(notices.content, form);
+    if (form.elements._draft) return;
+    form.append(ticket.content);
+    drafts.push(new Autosave(form, form.querySelector('[data-draft-status]')));
+  }
   document.addEventListener('live:after-swap', () => {
     const forms = all(document, '#live form');
     for (const draft of drafts.filter((d) => d.formKey)) {
@@ -160,6 +170,8 @@
       draft.follow(forms.find((form) => keyOf(form) === draft.formKey && !form.elements._draft));
       draft.form?.append(draft.ticket, draft.status);
     }
+    forms.forEach(adopt);
+    for (const part of all(document, '[data-draft-notices], [data-draft-ticket]')) part.remove();
     for (const form of forms) {
       const before = kept.get(keyOf(form));
       if (!before) continue;
