@@ -1,6 +1,9 @@
 package equipment
 
 import (
+	"maps"
+	"slices"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
@@ -76,17 +79,17 @@ func markUnheard(d *care.Deed, site protocol.Site) error {
 }
 
 func dropSecrets(d *care.Deed, site protocol.Site) error {
-	found, err := care.All(d, settingKind, settingsBySite.Where(string(site)))
+	settings, err := Settings(d, site)
 	if err != nil {
 		return err
 	}
-	for i := range found {
-		s := &found[i].Value
+	for _, name := range slices.Sorted(maps.Keys(settings)) {
+		s := settings[name]
 		if s.Verifier == "" {
 			continue
 		}
 		s.Verifier, s.At = "", d.Now()
-		if err := writeSetting(d, s); err != nil {
+		if err := writeSetting(d, &s); err != nil {
 			return err
 		}
 	}

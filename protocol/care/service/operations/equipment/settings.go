@@ -1,6 +1,8 @@
 package equipment
 
 import (
+	"errors"
+	"slices"
 	"time"
 
 	"xiangyi/protocol"
@@ -87,19 +89,62 @@ var (
 		care.Kind{Merge: merge.Latest("at"), Decider: care.Operator})
 )
 
-// Settings reads those of a station by name, the removed ones too.
+// Settings reads those of a station by name, the removed ones too. It leaves out what another station wrote.
 func Settings(r protocol.Reader, site protocol.Site) (map[care.ID]Setting, error) {
 	found, err := care.All(r, settingKind, settingsBySite.Where(string(site)))
+	if err != nil {
+		return nil, err
+	}
 	all := make(map[care.ID]Setting, len(found))
 	for i := range found {
-		all[found[i].Value.Name] = found[i].Value
+		f := &found[i]
+		own, err := writtenBy(r, site, &f.Record)
+		if err != nil {
+			return nil, err
+		}
+		if own && f.Value.Site == site && f.Ref.ID == deviceID(site, f.Value.Name) {
+			all[f.Value.Name] = f.Value
+		}
 	}
-	return all, err
+	return all, nil
 }
 
-// BrokerIdentityOf is zero if the station has recorded none.
-func BrokerIdentityOf(r protocol.Reader, site protocol.Site) (BrokerIdentity, error) {
-	return care.ReadOrNone(r, brokerKind, care.ID(site))
+// BrokerIdentityOf is zero if the station has recorded none, or another station wrote over it.
+func BrokerIdentityOf(r protocol.Reader, site protocol.Site) (none BrokerIdentity, _ error) {
+	identity, rec, err := care.Read(r, brokerKind, care.ID(site))
+	if errors.Is(err, protocol.ErrNotFound) {
+		return none, nil
+	}
+	if err != nil {
+		return none, err
+	}
+	own, err := writtenBy(r, site, &rec)
+	if err != nil {
+		return none, err
+	}
+	if !own {
+		return none, nil
+	}
+	return identity, nil
+}
+
+// writtenBy reports whether each head is a station's own revision, or one that the county made of such revisions alone.
+// Any other record counts as missing, so the station's host records its own settings again.
+func writtenBy(r protocol.Reader, site protocol.Site, rec *protocol.Record) (bool, error) {
+	if !slices.ContainsFunc(rec.Heads, func(h protocol.Head) bool { return h.Site != site }) {
+		return true, nil
+	}
+	history, err := r.History(rec.Ref)
+	if err != nil {
+		return false, err
+	}
+	own := map[protocol.Rev]bool{}
+	foreign := func(rev protocol.Rev) bool { return !own[rev] }
+	for _, h := range history {
+		derived := h.Site == protocol.County && !slices.ContainsFunc(h.Parents, foreign)
+		own[h.Rev] = h.Site == site || derived
+	}
+	return !slices.ContainsFunc(rec.Revs(), foreign), nil
 }
 
 // The actions by which a station records its settings.
