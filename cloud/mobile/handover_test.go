@@ -147,4 +147,11 @@ func TestHostAppToken(t *testing.T) {
 		}
 		p.isSignedOut()
 	}
+
+	byCode := c.phone().signIn(c.mother)
+	c.serve(mobile.Options{Apps: hostapp.Keys{"gov": {public}}})
+	p.get("/report").says("李*")
+	c.serve(mobile.Options{Apps: hostapp.Keys{"bank": {public}}}) // the app is removed
+	p.isSignedOut()
+	byCode.get("/report").at("/report")
 }

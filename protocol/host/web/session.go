@@ -56,6 +56,8 @@ type Sessions struct {
 	Rand        io.Reader
 	Now         func() time.Time
 	Secure      bool // behind TLS
+	// KnowsApp reports whether a host app is still configured. The sessions of any other are over. It may be nil.
+	KnowsApp func(issuer string) bool
 
 	shared *sharedSignOuts // nil: no other node accepts these cookies
 
@@ -206,6 +208,9 @@ func (s *Sessions) open(cookie string) (who Session, ok bool) {
 
 // Over reports whether a session was ended before its time.
 func (s *Sessions) Over(who Session) bool {
+	if who.App.Issuer != "" && s.KnowsApp != nil && !s.KnowsApp(who.App.Issuer) {
+		return true
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	_, ended := s.ended[who.ID]
