@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"hash"
+	"hash/maphash"
 	"io"
+	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -14,7 +16,7 @@ import (
 	"xiangyi/protocol/seal"
 )
 
-// spool holds the rows of a class in a file, so that memory does not grow with the period, and the count, the length and
+// spool holds the rows of a class in a file, so that memory holds only a hash of each, and the count, the length and
 // the audit entry are there before the first byte leaves.
 type spool struct {
 	subscribers.Answer // the last day's, with the rows that are not written yet
@@ -23,6 +25,24 @@ type spool struct {
 	size               int64
 	count              int
 	digest             hash.Hash // of the rows
+
+	seed maphash.Seed
+	seen map[uint64]struct{} // see repeats
+}
+
+// recordKeys are the first columns of the classes that have one row for each record.
+var recordKeys = []string{"prescription_id", "record_id"}
+
+// repeats reports whether an earlier day had the row's record. Each day is a read of its own, and a review or a
+// correction between two reads moves a record to a later day. The row from before that change stays.
+func (s *spool) repeats(row []string) bool {
+	if len(s.Keys) == 0 || !slices.Contains(recordKeys, s.Keys[0]) {
+		return false
+	}
+	id := maphash.String(s.seed, row[0])
+	_, seen := s.seen[id]
+	s.seen[id] = struct{}{}
+	return seen
 }
 
 // fetch reads a period day by day. The caller closes the spool's file.
@@ -31,7 +51,7 @@ func fetch(ctx context.Context, door Door, dir string, who care.ID, in subscribe
 	if err != nil {
 		return nil, fmt.Errorf("spool %s: %w", in.Class, err)
 	}
-	s := &spool{file: file, in: in, digest: seal.NewDigest()}
+	s := &spool{file: file, in: in, digest: seal.NewDigest(), seed: maphash.MakeSeed(), seen: map[uint64]struct{}{}}
 	s.in.Daily = true
 	input, _ := protocol.Encode(s.in) // strings
 	request := care.Request{Actor: care.Machine(who), Name: subscribers.Data, Input: input}
@@ -50,6 +70,9 @@ func (s *spool) add(page any) ([]byte, error) {
 	if s.Rows = rows.Rows; last || s.Summed == nil {
 		var text []byte
 		for _, row := range s.Rows {
+			if s.repeats(row) {
+				continue
+			}
 			if s.count++; s.count > 1 {
 				text = append(text, ',')
 			}

@@ -7,8 +7,10 @@ import (
 	"io"
 	"math"
 	"reflect"
+	"slices"
 	"strconv"
 	"testing"
+	"time"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/oversight/subscribers"
@@ -57,5 +59,42 @@ func TestSpoolIsEncryptedAndAuthenticated(t *testing.T) {
 	body, _ = s.body(head)
 	if _, err := io.Copy(io.Discard, body); err == nil {
 		t.Error("a damaged spool is sent")
+	}
+}
+
+// days is a Door that answers with one page a day.
+type days []subscribers.Answer
+
+func (d days) ShowPages(_ context.Context, _ care.Request, next func(any) ([]byte, error)) error {
+	for i, day := range d {
+		if i < len(d)-1 {
+			day.Next = time.Unix(int64(i+1)*24*3600, 0)
+		}
+		if _, err := next(day); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func TestARecordThatMovesToALaterDayAppearsOnce(t *testing.T) {
+	first, last := fixedRows{{"a", "等审核"}}, fixedRows{{"a", "已审核"}, {"b", "已审核"}}
+	once, all := fixedRows{first[0], last[1]}, slices.Concat(first, last)
+	for key, want := range map[string]fixedRows{"prescription_id": once, "record_id": once, "case_id": all} {
+		keys := []string{key, "status"}
+		door := days{{Keys: keys, Rows: first}, {Keys: keys}, {Keys: keys, Rows: last}}
+		s, err := fetch(t.Context(), door, t.TempDir(), "regulator", subscribers.Wanted{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer s.file.Close()
+		body, _ := s.body(map[string]int{"count": s.count})
+		var sent struct{ Rows fixedRows }
+		if err := json.NewDecoder(body).Decode(&sent); err != nil {
+			t.Fatal(err)
+		}
+		if !reflect.DeepEqual(sent.Rows, want) || s.count != len(want) {
+			t.Errorf("%s: %d rows %v, want %v", key, s.count, sent.Rows, want)
+		}
 	}
 }
