@@ -61,6 +61,8 @@ type State struct {
 	Codes  []string       `json:"codes"`
 	Due    time.Time      `json:"due,omitzero"` // of its calibration
 	Faults []driver.Words `json:"faults"`
+
+	MaySleep bool `json:"-"` // its model may be silent for ever, so Ready does not show that it is switched on
 }
 
 // New makes a driver for each instrument. It opens nothing before Run. The error
@@ -154,6 +156,7 @@ func (r *Registry) States() []State {
 	for _, i := range r.all {
 		h := i.driver.Health()
 		s := State{Health: h, Name: i.profile.Name, Codes: i.profile.Codes(), Due: i.profile.Due(i.placed.Calibrated), Faults: h.Faults()}
+		s.MaySleep = i.profile.MaxSilence() == 0
 		if !s.Due.IsZero() && r.Now().After(s.Due) {
 			s.Faults = append(s.Faults, driver.Words{ZH: "仪器该校准了", EN: "The instrument is due for calibration"})
 		}

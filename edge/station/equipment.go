@@ -58,11 +58,15 @@ func (s *Station) atPorts() (out []equipment.Said) {
 		add(!st.Due.IsZero() && s.Now().After(st.Due), equipment.Calibration)
 		if st.Condition == driver.Waiting {
 			said.Unconfirmed = equipment.NeverHeard
+		} else if st.Condition == driver.Ready && st.MaySleep && s.idleSince(st.Heard) {
+			said.Unconfirmed = equipment.Idle
 		}
 		out = append(out, said)
 	}
 	return out
 }
+
+func (s *Station) idleSince(heard time.Time) bool { return s.Now().Sub(heard) >= equipment.IdleAfter }
 
 // published are the instruments that publish over MQTT, those too that were never
 // heard.
@@ -70,13 +74,13 @@ func (s *Station) published() (out []equipment.Said) {
 	known := s.intake.Devices()
 	for _, d := range s.Devices {
 		said := equipment.Said{Name: care.ID(d.Name), Sort: equipment.Instrument, Terminal: d.Terminal}
-		online, fellSilent := false, false
+		online, fellSilent, idle := false, false, false
 		for _, k := range known {
 			if k.Name != said.Name {
 				continue
 			}
 			online, said.Model, said.Firmware, said.Used = k.Online, k.Model, k.FW, k.Used
-			fellSilent = !k.Online && !k.Heard.IsZero()
+			fellSilent, idle = !k.Online && !k.Heard.IsZero(), k.Online && s.idleSince(k.Heard)
 			if k.Unreadable != "" {
 				said.Faults = append(said.Faults, equipment.Unreadable)
 			}
@@ -98,6 +102,8 @@ func (s *Station) published() (out []equipment.Said) {
 		// A retained birth or a stored reading is heard at every start, and proves nothing without a connection.
 		if heard := conn.Accepted && (online || !mayBeSilent); !heard && conn.Refusal == "" {
 			said.Unconfirmed = equipment.NeverHeard
+		} else if idle && p != nil && p.MaxSilence() == 0 {
+			said.Unconfirmed = equipment.Idle
 		}
 		out = append(out, said)
 	}

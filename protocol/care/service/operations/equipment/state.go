@@ -1,14 +1,20 @@
 package equipment
 
+import "time"
+
 // States of a device that gives no evidence either way. They open no repair.
 const (
 	NeverHeard Fault = "never-heard" // since the station started, or its port was opened
+	Idle       Fault = "idle"        // a model that is silent between measurements was not heard for IdleAfter
 	NoStatus   Fault = "no-status"   // a printer that is reached and does not say how it is
 	Busy       Fault = "busy"        // a printer that takes no job for now
 	NoSpeech   Fault = "no-speech"   // the speech program is not installed
 	NotInUse   Fault = "not-in-use"  // it is on record, and this host does not use it
 	NoPassword Fault = "no-password" // an MQTT instrument whose password was dropped with a revoked host
 )
+
+// IdleAfter is how long a signal counts as evidence that such a model is switched on.
+const IdleAfter = time.Hour
 
 // Words names a state, in zh-CN.
 func (f Fault) Words() string { return ruleOf(f).words }
