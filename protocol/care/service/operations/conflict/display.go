@@ -26,10 +26,15 @@ func fieldLabel(kind protocol.Kind, path string) string {
 	if derived || path == "keys[]" || path == "person" {
 		return ""
 	}
-	return cmp.Or(datanames.All().Field(kind, path), "其他内容") + asData
+	return cmp.Or(datanames.All().Field(kind, path), unnamedField) + asData
 }
 
-var staffFields = []string{"by", "doctor", "staff", "reviewer", "approver", "witness", "vouched", "taken_by", "backBy", "reader", "seenBy"}
+const unnamedField = "其他内容"
+
+// Unnamed reports whether the label fits any field, so that the page must add the stored name to tell its rows apart.
+func (l Line) Unnamed() bool { return l.Label == unnamedField+asData }
+
+var staffFields = []string{"by", "doctor", "staff", "reviewer", "approver", "witness", "vouched", "taken_by", "backBy", "reader", "seenBy", "duty[]"}
 
 // display puts a stored value into the words of staff pages. An ID whose record cannot be read here stays as it is.
 func display(r protocol.Reader, f care.Said) string {

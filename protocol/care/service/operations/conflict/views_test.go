@@ -22,3 +22,15 @@ func TestIDNumbersAreComparedWholeAndShownMasked(t *testing.T) {
 		t.Errorf("the page shows %+v", lines)
 	}
 }
+
+func TestOnlyAFieldWithoutANameShowsItsStoredOne(t *testing.T) {
+	rec := protocol.Record{Ref: care.OrganisationKind.Ref("o"), Heads: make([]protocol.Head, 1)}
+	rec.Heads[0].Value = protocol.Value(`{"hours":"8:00","later":"x"}`)
+	lines, err := compare(nil, &rec, care.Clearance(care.Operator))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if lines[0].Label != "开放时间"+asData || lines[0].Unnamed() || !lines[1].Unnamed() {
+		t.Errorf("the page shows %+v", lines)
+	}
+}
