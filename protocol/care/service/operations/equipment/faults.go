@@ -67,7 +67,7 @@ var rules = map[Fault]rule{
 	NotInUse:       {words: "本机没有启用", advice: "刚添加或刚更换主机的，请稍等；仍是这样，请在「添加设备」里移除后重新添加，或请县里写入 station.json"},
 	NoPassword:     {words: "密码已作废", advice: "原主机已停止连接，密码可能泄露。请在「添加设备」里移除这台仪器，换一个密码重新添加"},
 	NeverHeard:     {words: "尚未收到信号", advice: "请开机试用一次；仍没有信号，请检查连接线，并请县里核对地址和连接参数"},
-	Idle:           {words: "一小时内没有信号", advice: "这个型号不测量时不发信号，看不出是否开机。请看最近使用的时间；要确认，请试用一次"},
+	Idle:           {words: "一天内没有信号", advice: "这个型号不测量时不发信号，看不出是否开机。请看最近使用的时间；要确认，请试用一次"},
 	NoStatus:       {words: "打印机不报告状态", advice: "请试打一张，看有没有出纸"},
 	Busy:           {words: "打印机暂时不接任务", advice: "请稍等；几分钟后仍是这样，请把打印机关机再开机"},
 	NoSpeech:       {words: "未安装，自助机不能朗读", advice: "请县里在这台主机上安装 espeak-ng，不用重启"},

@@ -13,8 +13,8 @@ const (
 	NoPassword Fault = "no-password" // an MQTT instrument whose password was dropped with a revoked host
 )
 
-// IdleAfter is how long a signal counts as evidence that such a model is switched on.
-const IdleAfter = time.Hour
+// IdleAfter is how long a signal counts as evidence that such a model is switched on. It outlasts the pauses of daily use.
+const IdleAfter = 24 * time.Hour
 
 // Words names a state, in zh-CN.
 func (f Fault) Words() string { return ruleOf(f).words }
