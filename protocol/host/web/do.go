@@ -104,6 +104,9 @@ func (h *Host) formFailed(w http.ResponseWriter, r *http.Request, who Session, a
 	if h.describesSymptoms(who, action) {
 		why = h.withEmergencyHint(r, why)
 	}
+	if why.Code == care.CodeOtherName {
+		h.holdCritical(r, who)
+	}
 	var outdated editRefused
 	switch {
 	case errors.As(err, &outdated):

@@ -85,6 +85,9 @@ func (h *Host) redisplay(
 		maps.Copy(input, h.values(p.Path, get))
 		s, err := h.show(get, who, p, input)
 		if no, refused := protocol.AsRefusal(err); refused && no.Code == care.CodeOtherName {
+			if why.Code != no.Code { // another error came first
+				h.holdCritical(r, who)
+			}
 			h.refuse(w, r, no) // correcting a field would not help
 			return true
 		}

@@ -20,6 +20,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/records/visit"
+	"xiangyi/protocol/care/service/records/vitalsigns"
 	"xiangyi/protocol/care/service/visits/appointment"
 	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/codec/htmlform"
@@ -263,5 +264,48 @@ func TestANoteTypedBeforeTheSyncStaysReadableAndIsNotRestoredForTheHolder(t *tes
 	says(page, "是为"+typedName+"写的", complaint)
 	if _, holders = w.noteForm(page); holders.Get("complaint") != "咳嗽" {
 		t.Errorf("the holder's own draft is not restored: %v", holders)
+	}
+}
+
+func TestACriticalReadingInARefusedNoteRingsOnce(t *testing.T) {
+	const critical = "&vitals.systolic=210&vitals.diastolic=125"
+	for name, c := range map[string]struct {
+		fields string
+		rings  bool
+	}{
+		"a complete note":      {"past=无" + critical, true},
+		"an incomplete note":   {"complaint=" + critical, true},
+		"an unreadable value":  {"past=无&vitals.pulse=快" + critical, true},
+		"an impossible value":  {"past=无&vitals.temperature=370" + critical, true},
+		"an ordinary pressure": {"past=无&vitals.systolic=128&vitals.diastolic=80", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var desk func(string, url.Values) string
+			var action string
+			var typed url.Values
+			w := misregistered(t, func(w *villages) {
+				desk = w.desk()
+				action, typed = w.noteForm(desk("/visit/new/"+string(w.person), nil))
+			})
+			defer w.holderUntouched()()
+			for _, query := range []string{chartEntries["record.write"], c.fields} {
+				fields, err := url.ParseQuery(query)
+				w.must(err)
+				maps.Copy(typed, fields)
+			}
+			for range 2 {
+				if page := desk(action, typed); !strings.Contains(page, "重新登记") {
+					t.Fatalf("the note is not refused: %s", page)
+				}
+			}
+			if w.ringing(vitalsigns.TaskAssign) != c.rings {
+				t.Fatalf("the alarm rings: %t", !c.rings)
+			}
+			if !c.rings {
+				w.shows(w.host, hostDoctor, "exam.unassigned", form{}, "!128")
+				return
+			}
+			w.shows(w.host, hostDoctor, "exam.assigning", form{"reading": w.heldReading().ID}, typedName, "210", "!"+card.Name)
+		})
 	}
 }

@@ -26,7 +26,7 @@ func Service() care.Service {
 		},
 		Actions: []care.Action{
 			record(), enter(), start(), stop(), assign(), discard(), attend(), withdraw(), move(), instrument(),
-			answer(), unreadable(), requestPrint, reportHome, withdrawHome, reportChestPain, confirm,
+			answer(), unreadable(), requestPrint, reportHome, withdrawHome, reportChestPain, confirm, holdCritical,
 		},
 		Views: []care.View{
 			menu(), instructions(), waits(), one("exam.result"), one("exam.urgent"), mine(), history(),

@@ -115,14 +115,18 @@ func (v VisitVitals) File(d *care.Deed, note, person care.ID) error {
 	return fileTyped(d, note, v.entry(person), values)
 }
 
-// fileTyped stores values that were measured just now, and sends an alarm ahead of other changes.
-func fileTyped(d *care.Deed, id care.ID, e Entry, values []observation.Value) error {
+func typedNow(d *care.Deed, e Entry, values []observation.Value) observation.Observation {
 	cross(values)
-	o := observation.Observation{
+	return observation.Observation{
 		Person: e.Person, Site: d.Site(), Terminal: d.Actor.Terminal, Method: observation.ByHand, Technique: e.Technique,
 		By: d.Actor.ID, ObservedAt: d.Now(), Received: d.Now(), TimeRule: observation.TimeReceived, Status: observation.Final,
 		ClockSuspect: d.Clock().Suspect, Values: values, Meal: e.Meal,
 	}
+}
+
+// fileTyped stores values that were measured just now, and sends an alarm ahead of other changes.
+func fileTyped(d *care.Deed, id care.ID, e Entry, values []observation.Value) error {
+	o := typedNow(d, e, values)
 	contested, err := care.ContestedName(d, e.Person)
 	if err != nil {
 		return err
@@ -138,6 +142,36 @@ func fileTyped(d *care.Deed, id care.ID, e Entry, values []observation.Value) er
 	}
 	return nil
 }
+
+// refusedVitals is the part of a visit's form that holdCritical takes.
+type refusedVitals struct {
+	Person care.ID     `json:"person"`
+	Vitals VisitVitals `json:"vitals,omitzero"`
+}
+
+// holdCritical is run by the host when a note is refused for a contested name. Ordinary values stay in the draft, and
+// are saved with the note once the patient is identified.
+var holdCritical = care.Do(care.Action{
+	Name: "exam.hold-critical", Title: "记录未保存病历中的危急值", Roles: care.Clinicians,
+	Purpose: care.ForCare, Lane: protocol.Urgent, Place: care.AtStation,
+}, func(d *care.Deed, in refusedVitals) error {
+	contested, err := care.ContestedName(d, in.Person)
+	if err != nil {
+		return err
+	}
+	if contested == "" {
+		return nil
+	}
+	e := in.Vitals.entry(in.Person)
+	trial := Held{Reading: typedNow(d, e, e.values())}
+	if err := trial.assess(d); err != nil {
+		return err
+	}
+	if !trial.Reading.Flag.Alarming() {
+		return nil
+	}
+	return hold(d, Held{Why: heldOtherName, Name: contested, Reading: typedNow(d, e, e.values())})
+})
 
 // Void withdraws what File stored for a note, if anything.
 func (VisitVitals) Void(d *care.Deed, note care.ID, reason string) error {
