@@ -94,9 +94,26 @@ func unlessNoIndex(err error) error {
 	return err
 }
 
+// Patient is the person as this station's lists show them. Under a contested name that is only the name that was typed,
+// since the record describes the holder of the number.
+func Patient(r protocol.Reader, person care.ID) (care.Person, error) {
+	p, err := care.ReadOrNone(r, care.ResidentKind, person)
+	if err != nil {
+		return p, err
+	}
+	if p.Home == r.Site() { // never contested, which spares most rows the reads
+		return p, nil
+	}
+	typed, err := care.ContestedName(r, person)
+	if typed != "" {
+		p = care.Person{Name: typed}
+	}
+	return p, err
+}
+
 // Identify tells namesakes apart by today's number, sex and age. It leaves out what is unknown.
 func Identify(r protocol.Reader, person care.ID) (screen.Cell, error) {
-	p, err := care.ReadOrNone(r, care.ResidentKind, person)
+	p, err := Patient(r, person)
 	if err != nil {
 		return screen.Cell{}, err
 	}

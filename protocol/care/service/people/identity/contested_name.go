@@ -28,8 +28,8 @@ var despiteContestedName = care.DespiteContestedName{
 	"prescription.contacted", "report.handle", "triage.outcome", "triage.review",
 }
 
-// reportContestedName tells a station that it registered another name under a resident's number. Its lists show the
-// holder from now on, so only the task says who was meant. See care.ContestedName.
+// reportContestedName tells a station that it registered another name under a resident's number. See
+// care.ContestedName.
 func reportContestedName(d *care.Deed, v *care.IdentityRevision, station protocol.Site) error {
 	if len(v.Parents) > 0 {
 		return nil

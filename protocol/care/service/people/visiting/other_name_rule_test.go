@@ -309,3 +309,24 @@ func TestACriticalReadingInARefusedNoteRingsOnce(t *testing.T) {
 		})
 	}
 }
+
+func TestTheDaysListsShowTheNameThatWasTyped(t *testing.T) {
+	banner := regexp.MustCompile(`<div class="patient-bar">.*`) // it says whose chart is open
+	for name, arrive := range map[string]func(w *villages){
+		"seen":    func(w *villages) { w.write(w.host, hostDoctor, "") },
+		"waiting": func(w *villages) { w.host.Do(hostDoctor, "visit.check-in", form{"person": w.person}) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := misregistered(t, arrive)
+			w.host.Do(hostDoctor, "today.close", form{"task": w.tasks(w.host, care.Doctor, "wrong-number")[0].Ref.ID})
+			desk := w.desk()
+			other := map[string]string{"seen": "/visit/register", "waiting": "/visit/ticket/" + string(w.person)}[name]
+			for _, path := range []string{"/", other} {
+				page := banner.ReplaceAllString(desk(path, nil), "")
+				if !strings.Contains(page, typedName) || strings.Contains(page, card.Name) {
+					t.Errorf("%s shows %s", path, page)
+				}
+			}
+		})
+	}
+}

@@ -140,7 +140,7 @@ func (e *Entry) addRevenue(l *care.Look) error {
 }
 
 func (e *Entry) identify(l *care.Look) error {
-	p, err := care.ReadOrNone(l, care.ResidentKind, e.Person)
+	p, err := reception.Patient(l, e.Person)
 	e.Name, e.Sex, e.Address = p.Name, care.SexWord(p.Sex), p.Address
 	e.Occupation, e.Child = p.Occupation, p.NeedsParentNamed(e.At)
 	if !strings.HasSuffix(p.Address, p.Group) {

@@ -59,7 +59,7 @@ func showTicket(l *care.Look, in care.AboutPerson) (p ticketPage, _ error) {
 	if a.Number == 0 {
 		return p, protocol.Refuse("not-found", "今天还没有取号").Offer("/")
 	}
-	who, err := care.ReadOrNone(l, care.ResidentKind, in.Person)
+	who, err := reception.Patient(l, in.Person)
 	if err != nil {
 		return p, err
 	}
