@@ -25,6 +25,7 @@ var factPages = map[protocol.Kind]struct {
 	"report":                      {"检查报告", "/report/staff/", false},
 	"report-held":                 {"医院发来，未归档，待核实", "/report/held/", false},
 	"home-visit-held":             {"本站记录，未归档，待核实", "/homevisit/held/", false},
+	"unassigned":                  {"本站记录，未归档，待核实", "/exam/unassigned/", false},
 	"observation":                 {"测量", "/exam/person/", true},
 	care.KindPregnancy:            {"孕产状态", "/identity/person/", true},
 	care.KindStatement:            {"患者摘要", "/record/summary/", true},
