@@ -7,8 +7,11 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/observation"
+	"xiangyi/protocol/care/service/records/report"
 	"xiangyi/protocol/care/service/records/vitalsigns"
+	"xiangyi/protocol/care/service/visits/consult"
 )
 
 func TestAnAlertLeadsToTheHeldReadingThatCausesIt(t *testing.T) {
@@ -29,4 +32,25 @@ func TestAnAlertLeadsToTheHeldReadingThatCausesIt(t *testing.T) {
 	_, visit, _ := strings.Cut(c.get(care.Desk, doctor, "/visit/note/"+string(note)), "<main") // without the alarm's link
 	shows(t, visit, "本站记录，未归档，待核实", `href="`+path+`"`)
 	shows(t, c.get(care.Desk, doctor, path), "78", "王样例")
+}
+
+func TestATeleconsultationsFormsListHeldItems(t *testing.T) {
+	c := handoverClinic(t)
+	c.County().Do(care.Machine("hospital"), report.Receive, diagnosticreport.Incoming{
+		Person: "p1",
+		Name:   "another name",
+		Content: diagnosticreport.Content{
+			Source: "c1", Number: "1", Version: 1, Category: diagnosticreport.Lab, Title: "电解质", Issued: c.Now(),
+			Issuer: "县医院", Reviewer: "d77", Status: diagnosticreport.Final,
+			Items: []diagnosticreport.Item{{Code: "2823-3", Name: "钾", Value: "5.83", Unit: "mmol/L"}},
+		},
+	})
+	listed := []string{"5.83", "未归档，待核实"}
+	id := string(c.consulted())
+	shows(t, c.expertReads("/consult/opinion/"+id), listed...)
+	c.must(c.expertSends("consult.opinion", "diagnosis=高血压&plan=限盐&medication=照旧&case="+id))
+	c.expertSigns(consult.KindOpinion, care.ID(id))
+	for _, action := range []string{"prescribe", "plan"} {
+		shows(t, c.get(care.Desk, doctor, "/consult/follow-on/"+id+"/"+action), listed...)
+	}
 }

@@ -60,7 +60,7 @@ func teleconsults(chart Chart) care.Service {
 			followOnAction(chart, noOrder), acknowledgeAction(), withdrawInvitationAction(),
 		},
 		Views: []care.View{
-			agreementsView(), inviteView(chart), centreView(), scheduleView(), attendView(), opinionView(),
+			agreementsView(), inviteView(chart), centreView(), scheduleView(), attendView(), opinionView(chart),
 			followOnView(chart), decisionView(), adviceView(), minutesView(), minutesFileView(chart),
 		},
 		Pages: telePages(),

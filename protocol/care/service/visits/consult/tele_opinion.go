@@ -172,9 +172,11 @@ type signedForm struct {
 	Panels []*Panel
 	Orders any    // the body of the order form, in an opinion, or a decision to prescribe or to change the plan
 	Choice string // which of the two
+
+	Held screen.Table // with Orders; see Chart.Held
 }
 
-func opinionView() care.View {
+func opinionView(records Chart) care.View {
 	v := careView("consult.opinion-form", care.InCounty, countyDoctor)
 	return care.Show(v, func(l *care.Look, in ByCase) (p signedForm, err error) {
 		if p.Case, err = viewCase(l, in.Case); err != nil {
@@ -193,6 +195,9 @@ func opinionView() care.View {
 			return p, err
 		}
 		if p.Orders, err = handover.Form(l, c.Person, o.Lines); err != nil {
+			return p, err
+		}
+		if p.Held, err = records.heldItems(l, c.Person); err != nil {
 			return p, err
 		}
 		p.Action, p.Kind, p.Hint = "consult.opinion", KindOpinion, "签名后会诊结束，意见发给邀请方，不能再改。"

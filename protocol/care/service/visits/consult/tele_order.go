@@ -34,6 +34,9 @@ func (p *signedForm) addOrderForm(l *care.Look, chart Chart, allergies string, a
 	if err != nil {
 		return err
 	}
+	if p.Held, err = chart.heldItems(l, p.Case.Person); err != nil {
+		return err
+	}
 	p.Fields = []screen.Field{
 		{Name: "complaint", Label: "主诉", Value: request.complaint()},
 		{Name: "allergies", Label: "过敏史", Value: allergies, Hint: "没有就写“无”"},
