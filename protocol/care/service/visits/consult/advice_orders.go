@@ -1,6 +1,7 @@
 package consult
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -28,6 +29,8 @@ const (
 	stationToSee   = "县级医生在网上问诊中请居民到卫生站面诊。请查看医嘱，并联系本人"
 	stationBoth    = "县级医生在网上问诊中停用了在用药品，并请居民到卫生站面诊。请查看医嘱和用药清单，并联系本人"
 	stationChanged = "县级医生在网上问诊中停用或调整了在用药品。请查看医嘱和用药清单，并向本人核实"
+
+	prescriberChanged = "县级医生在网上问诊中停用或调整了本站开的药。请查看医嘱和用药清单"
 )
 
 // adviceOrders is what a doctor orders besides words when they end a case without a prescription.
@@ -215,6 +218,9 @@ func fileOrders(d *care.Deed, c *consultation.Case, source protocol.Ref, stops [
 			return err
 		}
 	}
+	if err := tellPrescribers(d, c, source, stops); err != nil {
+		return err
+	}
 	switch {
 	case station && len(stops) > 0:
 		return tellHomeStation(d, c, source, stationBoth)
@@ -240,15 +246,24 @@ func tellOfEarlierDecisions(d *care.Deed, c *consultation.Case, source protocol.
 	if err != nil {
 		return err
 	}
+	var changed []summary.Statement
 	for _, e := range s.Entries() {
-		if slices.ContainsFunc(e.Current, func(s *summary.Statement) bool { return decidedInCase(c, s) && e.Changes(s) }) {
-			return tellHomeStation(d, c, source, stationChanged)
+		for _, decision := range e.Current {
+			if decidedInCase(c, decision) && e.Changes(decision) {
+				changed = append(changed, *cmp.Or(e.Before(decision), decision))
+			}
 		}
 	}
-	return nil
+	if len(changed) == 0 {
+		return nil
+	}
+	if err := tellPrescribers(d, c, source, changed); err != nil {
+		return err
+	}
+	return tellHomeStation(d, c, source, stationChanged)
 }
 
-// adviceTask brings the orders of a case to the patient's village doctor.
+// adviceTask brings the orders of a case to the patient's village doctor, and to a station whose prescription they change.
 var adviceTask = care.TaskType{
 	Reason:        "consult-advice",
 	Label:         "网上问诊后续",
@@ -270,18 +285,52 @@ func tellHomeStation(d *care.Deed, c *consultation.Case, source protocol.Ref, wo
 	if patient.Home == "" {
 		return nil
 	}
+	t := adviceFor(patient.Home, c, source, words)
+	t.Now = words != stationChanged // the advice may say today, and only a recorded contact or a visit ends it
+	return adviceTask.Open(d, "consult-advice-"+c.ID, t)
+}
+
+// tellPrescribers opens at most one task at each other station that prescribed one of the orders. A station whose access
+// to the chart has ended gets none: it could not read the advice, and sees the change when it looks the patient up.
+func tellPrescribers(d *care.Deed, c *consultation.Case, source protocol.Ref, orders []summary.Statement) error {
+	patient, err := care.ReadOrNone(d, care.ResidentKind, c.Person)
+	if err != nil {
+		return err
+	}
+	opensChart := func(b care.FollowBasis) bool { return b.Type.OpensChart() && b.Stands(d.Now()) }
+	for i := range orders {
+		id := orders[i].Order.Prescription
+		if id == "" {
+			continue
+		}
+		p, err := care.ReadOrNone(care.Unmasked(d), chart.PrescriptionKind, id) // for its site only
+		if err != nil && !isRefusal(err) {
+			return err
+		}
+		if p.Site == "" || p.Site == protocol.County || p.Site == patient.Home {
+			continue
+		}
+		follow, err := care.FollowOf(care.Unmasked(d), p.Site, c.Person)
+		if err != nil {
+			return err
+		}
+		if !slices.ContainsFunc(follow.Bases, opensChart) {
+			continue
+		}
+		task := "consult-advice-" + c.ID + "-" + care.ID(p.Site)
+		if err := adviceTask.Open(d, task, adviceFor(p.Site, c, source, prescriberChanged)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func adviceFor(site protocol.Site, c *consultation.Case, source protocol.Ref, words string) care.Task {
 	path := c.Path()
 	if source.Kind == chart.KindVisitNote {
 		path = "/record/note/" + string(c.ID)
 	}
-	return adviceTask.Open(d, "consult-advice-"+c.ID, care.Task{
-		Site:   patient.Home,
-		About:  source,
-		Person: c.Person,
-		Path:   path,
-		Words:  words,
-		Now:    words != stationChanged, // the advice may say today, and only a recorded contact or a visit ends it
-	})
+	return care.Task{Site: site, About: source, Person: c.Person, Path: path, Words: words}
 }
 
 // adviceResult waits for a later visit at the task's station.

@@ -88,6 +88,50 @@ func TestAStopInAConsultationReachesTheListAndTheVillageDoctor(t *testing.T) {
 	}
 }
 
+func TestAStopReachesTheStationThatPrescribed(t *testing.T) {
+	for name, c := range map[string]struct {
+		access time.Duration // of the prescriber's station to the chart
+		stop   string
+		tasks  int
+	}{
+		"its medicine":         {care.VisitPeriod, "头孢克肟", 1},
+		"another medicine":     {care.VisitPeriod, "阿奇霉素", 0},
+		"its access has ended": {time.Second, "头孢克肟", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := setUp(t)
+			other, prescriber := f.Station("v02"), caretest.Staff("vd02", care.Doctor)
+			until := f.Now().Add(c.access)
+			f.county.Seed(care.FollowRef("v02", patient.ID), "", &care.Follow{
+				Site: "v02", Scope: protocol.PersonScope(patient.ID), Until: until,
+				Bases: []care.FollowBasis{{Type: care.FollowLookup, At: f.Now(), Until: until}},
+			})
+			rx := chart.PrescriptionKind.Ref("rx1")
+			f.county.Seed(rx, patient.ID, &chart.Prescription{Person: patient.ID, Site: "v02", By: prescriber.ID, At: f.Now()})
+			f.county.Seed(chart.MedicationStatementKind.Ref("t3"), patient.ID, &chart.MedicationStatement{
+				Person: patient.ID, Name: "头孢克肟胶囊", Amount: "1 粒", From: "2020-01-01", Until: "2099-01-01", At: f.Now(),
+				By: prescriber.ID, Because: rx,
+			})
+			id := f.onTwoMedicines()
+			use := form{f.handleOf(id, c.stop): form{"decision": "stop"}}
+			f.do(f.county, doctor, "consult.close", f.offeredNote(id, form{"plan": "停药", "use": use}))
+			for site, want := range map[protocol.Site]int{"v01": 1, "v02": c.tasks} {
+				f.county.Look(func(r protocol.Reader) error {
+					tasks, err := care.All(r, care.TaskKind, care.OpenTasksOf(care.Doctor, site))
+					if len(tasks) != want {
+						t.Errorf("%s has the tasks %+v, want %d", site, tasks, want)
+					}
+					return err
+				})
+			}
+			if c.tasks > 0 {
+				other.Do(prescriber, "today.take", form{"task": "consult-advice-" + id + "-v02"})
+				caretest.Show[any](other, prescriber, "record.note", form{"note": id})
+			}
+		})
+	}
+}
+
 func TestAdviceThatNamesNoMedicineNeedsAnAnswer(t *testing.T) {
 	f := setUp(t)
 	id := f.onTwoMedicines()
