@@ -97,6 +97,9 @@ func (a *Arrival) Present(now time.Time) bool {
 	return a.State == Waiting || a.State == Called && came && now.Sub(a.Claimed) <= maxInRoom
 }
 
+// Attends is Present however long ago a doctor took the patient.
+func (a *Arrival) Attends() bool { return a.Present(a.Claimed) }
+
 // Set changes the state. Called gives the patient to the actor, and any other state frees them. The last call
 // then stays on record, or the board would show the room's call before it again.
 func (a *Arrival) Set(d *care.Deed, state string) {

@@ -72,12 +72,15 @@
     };
     const ordered = prices.filter((price) => price.ordered());
     const items = treatments.map((row) => encode({ code: all('select', row)[0].value, count: all('input', row)[0].value }));
+    const measured = all('input[name^="vitals."]', form).some((/** @type {HTMLInputElement} */ input) => input.value.trim());
+    const treated = treatments.some((row) => all('select', row)[0].value);
+    const onlyAdopts = 'unattended' in form.dataset && !measured && !treated && !ordered.length && !formula.ordered();
     return {
       order: 'true',
       lines: ordered.map((price) => encode({ ...price.values(), group: groupOf(price) })).join('\n'),
       items: items.join('\n'),
       waived: all('.visit-fees input:checked').map((/** @type {HTMLInputElement} */ box) => box.value).join('\n'),
-      visitFee: String('fee' in form.dataset),
+      visitFee: String('fee' in form.dataset && !onlyAdopts),
       glucose: String(!!field('vitals.sugar')?.value.trim()),
       herbs: field('rx.herbal.herbs').value,
       days: field('rx.herbal.doses').value,
@@ -111,6 +114,7 @@
     if (!quote) asked = ''; // the next change asks again
     treatments.forEach((row, i) => { all('.visit-price', row)[0].textContent = quote?.items[i] ?? ''; });
     if (quote) showFees(quote.fees);
+    for (const fee of all('[data-visit-fee]', form)) fee.hidden = order.visitFee !== 'true';
     all('[data-medicines]', form)[0].textContent = quote?.medicines || '—';
     all('[data-treatments]', form)[0].textContent = quote?.treatments ?? '';
     all('[data-treatments]', form)[0].parentElement.hidden = !quote?.treatments;

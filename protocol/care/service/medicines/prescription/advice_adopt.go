@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
+	"xiangyi/protocol/care/internal/reception"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
@@ -140,6 +141,11 @@ func (f *OrderForm) Adopt(l *care.Look, person care.ID, a *handover.Advice) erro
 	if err != nil {
 		return err
 	}
+	arrival, err := reception.Of(l, person)
+	if err != nil {
+		return err
+	}
+	f.Unattended = !arrival.Attends()
 	card := adviceCard{Advice: a, Filled: true}
 	var rows []handover.Line
 	for i := range a.Lines {

@@ -46,6 +46,8 @@ type OrderForm struct {
 	Advises   bool             // the county writes advice
 	MoreLines [][]screen.Field // of that
 
+	Unattended bool // it adopts advice in the patient's absence, so only an order or a vital sign brings the visit fee
+
 	returned []screen.Notice
 }
 

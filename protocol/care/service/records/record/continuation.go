@@ -34,7 +34,7 @@ func markAdoption(r protocol.Reader, n *chart.Note) (err error) {
 		return err
 	}
 	a, err := reception.Of(r, n.Person)
-	n.Unattended = !a.Present(a.Claimed) // however long ago a doctor took them
+	n.Unattended = !a.Attends()
 	return err
 }
 
