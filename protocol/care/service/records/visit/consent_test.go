@@ -88,3 +88,12 @@ func TestAnOrderedTreatmentIsChargedOnlyOnceItCanBeRecorded(t *testing.T) {
 		c.expectProposed(note, want)
 	}
 }
+
+func TestACriticalVitalSignRingsWithoutHealthConsent(t *testing.T) {
+	c := orderClinic(t)
+	c.station.Do(doctor, "identity.withdraw", values{"person": "p1", "purpose": care.ConsentHealth})
+	c.saved("vitals.systolic=128&vitals.diastolic=80")
+	shows(t, c.doctorsTasks(), "!危急")
+	c.saved("vitals.systolic=210&vitals.diastolic=125")
+	shows(t, c.doctorsTasks(), "有危急的测量读数")
+}

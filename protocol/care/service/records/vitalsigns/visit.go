@@ -100,7 +100,8 @@ func (v VisitVitals) values(person care.ID) ([]observation.Value, error) {
 	return values, care.JoinRefusals(errs...)
 }
 
-// File stores them as exam.enter would, with its alarms. Without health consent they stay in the note alone.
+// File stores them as exam.enter would, with its alarms. Without health consent they stay in the note, and only a
+// critical reading is held, so that it rings.
 func (v VisitVitals) File(d *care.Deed, note, person care.ID) error {
 	values, err := v.values(person)
 	if err != nil || len(values) == 0 {
@@ -109,8 +110,12 @@ func (v VisitVitals) File(d *care.Deed, note, person care.ID) error {
 	if err := bodyweight.Check(d, person, bodyweight.Typed{Kg: v.Weight, Confirmed: v.WeightConfirmed}); err != nil {
 		return err
 	}
-	if consented, err := care.Consented(d, person, care.ConsentHealth); err != nil || !consented {
+	consented, err := care.Consented(d, person, care.ConsentHealth)
+	if err != nil {
 		return err
+	}
+	if !consented {
+		return holdIfCritical(d, Held{Why: heldConsent}, v.entry(person))
 	}
 	return fileTyped(d, note, v.entry(person), values)
 }
@@ -162,7 +167,10 @@ var holdCritical = care.Do(care.Action{
 	if contested == "" {
 		return nil
 	}
-	e := in.Vitals.entry(in.Person)
+	return holdIfCritical(d, Held{Why: heldOtherName, Name: contested}, in.Vitals.entry(in.Person))
+})
+
+func holdIfCritical(d *care.Deed, h Held, e Entry) error {
 	trial := Held{Reading: typedNow(d, e, e.values())}
 	if err := trial.assess(d); err != nil {
 		return err
@@ -170,8 +178,9 @@ var holdCritical = care.Do(care.Action{
 	if !trial.Reading.Flag.Alarming() {
 		return nil
 	}
-	return hold(d, Held{Why: heldOtherName, Name: contested, Reading: typedNow(d, e, e.values())})
-})
+	h.Reading = typedNow(d, e, e.values())
+	return hold(d, h)
+}
 
 // Void withdraws what File stored for a note, if anything.
 func (VisitVitals) Void(d *care.Deed, note care.ID, reason string) error {
