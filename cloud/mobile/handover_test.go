@@ -1,20 +1,24 @@
 package mobile_test
 
 import (
+	"context"
 	"crypto/ed25519"
 	"crypto/rand"
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"log/slog"
 	"maps"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"xiangyi/cloud/mobile"
 	"xiangyi/cloud/mobile/hostapp"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/service/oversight/audit"
 	"xiangyi/protocol/care/service/people/identity"
 )
 
@@ -108,6 +112,18 @@ func TestHandoverKeepsActingForTheWard(t *testing.T) {
 	p.get("/appointment/mine").says("not-asked")
 }
 
+// noteAccesses brings the access histories up to date.
+func (c *county) noteAccesses() {
+	synctest.Test(c.t, func(t *testing.T) {
+		keeper := audit.Keeper{
+			Engine: c.County().Engine, Store: c.County().Model, Log: slog.New(slog.DiscardHandler),
+			Pause: func(context.Context, int) error { return nil },
+		}
+		go keeper.Run(t.Context())
+		time.Sleep(5 * time.Minute)
+	})
+}
+
 func TestHostAppToken(t *testing.T) {
 	type claims = map[string]any
 	public, key, _ := ed25519.GenerateKey(nil)
@@ -147,6 +163,12 @@ func TestHostAppToken(t *testing.T) {
 		}
 		p.isSignedOut()
 	}
+
+	const other = "https://app.example/样例_1"
+	c.serve(mobile.Options{Apps: hostapp.Keys{"gov": {public}, other: {public}}})
+	c.phone().post(mobile.AppPath, "token", sign(key, "EdDSA", claims{"iss": other})).at("/report")
+	c.noteAccesses()
+	p.get("/audit/mine").says("gov").says(other).says("从其他应用登录")
 
 	byCode := c.phone().signIn(c.mother)
 	c.serve(mobile.Options{Apps: hostapp.Keys{"gov": {public}}})

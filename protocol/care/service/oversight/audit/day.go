@@ -3,7 +3,9 @@ package audit
 import (
 	"cmp"
 	"errors"
+	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -58,6 +60,20 @@ func dayRef(person care.ID, at time.Time) protocol.Ref {
 	return DayKind.Ref(person + care.ID(at.In(care.Zone).Format(".20060102")))
 }
 
+// appSignIn gives a host app the link that signs a resident in. Its actor is "app." and the app's issuer, which is
+// percent-encoded with "_" for "%".
+const appSignIn protocol.ActionName = "identity.hand-over-app"
+
+// actorLabel names the member of staff or the host app.
+func (e *Entry) actorLabel(r protocol.Reader) string {
+	if e.Action != appSignIn {
+		return care.StaffLabel(r, e.Actor)
+	}
+	encoded := strings.TrimPrefix(string(e.Actor), "app.")
+	issuer, _ := url.PathUnescape(strings.ReplaceAll(encoded, "_", "%")) // empty if a long one was cut in an escape
+	return cmp.Or(issuer, encoded)
+}
+
 // entryOf is what a Change says of a person or a list; false when it says nothing: it is about nobody, the
 // person's own, or the system's.
 func entryOf(c *protocol.Change) (Entry, bool) {
@@ -66,7 +82,7 @@ func entryOf(c *protocol.Change) (Entry, bool) {
 		listed = int(c.Count)
 	}
 	aboutNobody := c.Subject == "" && listed == 0 && !isExport(c.Action)
-	bySystem := c.Actor.Role == care.System && c.Action != care.OutsideAsks
+	bySystem := c.Actor.Role == care.System && c.Action != care.OutsideAsks && c.Action != appSignIn
 	if aboutNobody || bySystem || c.Actor.Role == care.Resident || c.Actor.Role == care.Visitor || c.Actor.ID == "" {
 		return Entry{}, false
 	}

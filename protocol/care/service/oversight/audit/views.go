@@ -70,7 +70,7 @@ func (t titles) mine() care.View {
 		for _, d := range found {
 			table := screen.Table{Caption: d.Value.On.In(care.Zone).Format("2006-01-02"), Columns: []screen.Column{{Label: "时间"}, {Label: "操作人"}, {Label: "操作内容"}}}
 			for _, e := range d.Value.Entries {
-				name := care.StaffLabel(l, e.Actor)
+				name := e.actorLabel(l)
 				what := screen.Cell{Text: t.plain(e.Action)}
 				if e.How == "refused" {
 					what.Mark = &screen.Mark{Kind: screen.Calm, Text: "被拒绝，没有看到"}
@@ -181,7 +181,7 @@ func (t titles) rows(r protocol.Reader, d *Day, wanted func(*Entry) bool, whom s
 		if !wanted(e) {
 			continue
 		}
-		name := care.StaffLabel(r, e.Actor)
+		name := e.actorLabel(r)
 		when, mark := clock(e.First), howWords[e.How]
 		if isExport(e.Action) && e.How == "seen" {
 			mark.Text = "导出 Excel"

@@ -95,3 +95,23 @@ func TestAStaffSearchRefusesWhatIsNoStaffNumber(t *testing.T) {
 		s.county.ShowRefused("unknown-staff", auditor, "audit.staff", staffInput{Actor: typed})
 	}
 }
+
+func TestAccessHistoryNamesTheHostApp(t *testing.T) {
+	s := newScene(t)
+	order := protocol.Order{
+		Actor: care.Machine("app.https_3A_2F_2Fbank.example"), Action: appSignIn, Subject: granny.ID,
+		Purpose: care.ForIdentity, Lane: protocol.Administrative,
+	}
+	if _, err := s.county.Model.Note(t.Context(), order, protocol.Seen, ""); err != nil {
+		t.Fatal(err)
+	}
+	s.keep()
+	for _, page := range []DaysPage{
+		caretest.Show[DaysPage](s.v01, granny, "audit.mine", nil),
+		caretest.Show[DaysPage](s.county, auditor, "audit.person", personInput{Person: granny.ID}),
+	} {
+		if got := texts(page); !strings.Contains(got, " https://bank.example ") {
+			t.Errorf("the history is %q", got)
+		}
+	}
+}

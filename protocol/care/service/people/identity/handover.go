@@ -3,6 +3,8 @@ package identity
 import (
 	"context"
 	"errors"
+	"net/url"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -190,8 +192,22 @@ func handOverFromApp() care.Action {
 
 // HandOverFromApp makes the one-time link for a host app's user.
 func HandOverFromApp(ctx context.Context, door Door, in AppIdentity) error {
-	_, err := run(ctx, door, phoneHost, "identity.hand-over-app", in)
+	_, err := run(ctx, door, hostFor(in.App), "identity.hand-over-app", in)
 	return err
+}
+
+const maxIDLength = 96
+
+var asID = strings.NewReplacer("%", "_", "_", "_5F", "~", "_7E", "+", "_20")
+
+// hostFor is the actor of a hand-over's steps. For a host app it is "app." and the issuer, so that the audit names the
+// app. An ID takes few characters, so the issuer is percent-encoded, with "_" for "%".
+func hostFor(app string) protocol.Actor {
+	if app == "" {
+		return phoneHost
+	}
+	id := "app." + asID.Replace(url.QueryEscape(app))
+	return host(care.ID(id[:min(len(id), maxIDLength)]), care.PhoneTerminal)
 }
 
 type handoverClaim struct {
@@ -270,7 +286,7 @@ func ByHandover(ctx context.Context, door Door, h *Handover, proof string) (Sess
 	if err := checkProof(proof); err != nil && h.App == "" {
 		return Session{}, err
 	}
-	answer, err := run(ctx, door, phoneHost, "identity.claim-handover", handoverClaim{h.Token, proof})
+	answer, err := run(ctx, door, hostFor(h.App), "identity.claim-handover", handoverClaim{h.Token, proof})
 	if err != nil || answer.About.Kind != care.KindSignIn {
 		return Session{}, orElse(err, protocol.Refuse("proof-wrong", "这 4 位不对。请填在自助机上登录的那个人的").OnField(ProofField))
 	}
