@@ -44,9 +44,9 @@ func adminReset(out io.Writer, args []string) error {
 		return err
 	}
 	_, err = fmt.Fprintf(out, "First password of %s, shown once: %s\n"+
-		"Enrolment code for the second factor: %s\n"+
+		"Enrolment code for the second factor, valid for %d days: %s\n"+
 		"The account is unlocked and active. Its sessions have ended and its second factor is removed.\n"+
-		"Audit log entry: %s\n", login, password, code, change)
+		"Audit log entry: %s\n", login, password, identity.EnrolmentDays, code, change)
 	return err
 }
 

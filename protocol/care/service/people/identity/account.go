@@ -92,6 +92,7 @@ func setPassword() care.Action {
 			return protocol.Refuse("password-used", "这个密码用过了。请换一个新的，最近 %d 个都不能再用", mostPast).OnField("secret.text")
 		}
 		c.keepEnrolmentCode(d)
+		c.startFoundingCode(d.Now())
 		c.replace(in.Secret.hash)
 		c.Set, c.By, c.First = d.Now(), d.Actor.ID, false
 		return putAnew(d, protocol.Draft{Ref: ref}, &c)

@@ -1,7 +1,6 @@
 package identity
 
 import (
-	"crypto/subtle"
 	"encoding/binary"
 	"fmt"
 	"io"
@@ -14,10 +13,16 @@ import (
 
 // EnrolmentCode lets the holder of an account without a second factor enrol one. The operator hands over the password
 // and the security officer this code, so neither can use the account alone.
+//
+// Each day has its own code, derived from the stored one, so the officer's pages always show a fresh code and nobody
+// has to issue it.
 type EnrolmentCode struct {
 	Code   string    `json:"code,omitempty"`
-	Issued time.Time `json:"issued,omitzero"` // zero for the code that the account began with
+	Issued time.Time `json:"issued,omitzero"` // when Code itself was shown; zero if it never was
 }
+
+// EnrolmentDays is for how many days a code is accepted, after the day on which it was shown.
+const EnrolmentDays = 7
 
 // enrolmentDigits are too many to guess through a form, so wrong codes are not counted.
 const enrolmentDigits = 12
@@ -45,15 +50,31 @@ func checkEnrolmentCode(code string) error {
 }
 
 func errEnrolmentCode() *protocol.Refusal {
-	return protocol.Refuse("enrolment-code", "开通码有误。请向安全管理员索取 12 位数字的开通码").OnField("enrolment")
+	return protocol.Refuse("enrolment-code", "开通码有误，或已超过 %d 天。请向安全管理员索取新的开通码", EnrolmentDays).OnField("enrolment")
 }
 
-// enrolmentCode is empty once the holder has enrolled. Until one is stored it is derived, so that every account has a
-// code without anybody issuing it.
-func (c *Credential) enrolmentCode(r protocol.Reader) string {
+// enrolmentCode is the code of one day. It is empty once the holder has enrolled.
+func (c *Credential) enrolmentCode(r protocol.Reader, at time.Time) string {
 	if c.Factor.on() {
 		return ""
 	}
+	if c.Enrolment.issuedOn(at) {
+		return c.Enrolment.Code
+	}
+	return c.dailyEnrolmentCode(r, at)
+}
+
+func (e EnrolmentCode) issuedOn(at time.Time) bool {
+	return care.StartOfDay(at).Equal(care.StartOfDay(e.Issued))
+}
+
+func (c *Credential) dailyEnrolmentCode(r protocol.Reader, at time.Time) string {
+	keyed := r.PersonID("enrolment code", c.enrolmentSeed(r)+" "+at.In(care.Zone).Format(time.DateOnly))
+	return formatEnrolmentCode(seal.Sum([]byte(keyed)))
+}
+
+// enrolmentSeed is the stored code. Until one is stored it is derived, so that every account has one.
+func (c *Credential) enrolmentSeed(r protocol.Reader) string {
 	if c.Enrolment.Code != "" {
 		return c.Enrolment.Code
 	}
@@ -67,7 +88,19 @@ func (c *Credential) deriveEnrolmentCode(r protocol.Reader, nonce care.ID) strin
 }
 
 // keepEnrolmentCode stores a derived code, so that it outlasts a change of password.
-func (c *Credential) keepEnrolmentCode(r protocol.Reader) { c.Enrolment.Code = c.enrolmentCode(r) }
+func (c *Credential) keepEnrolmentCode(r protocol.Reader) {
+	if !c.Factor.on() {
+		c.Enrolment.Code = c.enrolmentSeed(r)
+	}
+}
+
+// startFoundingCode lets a code from a county's founding count from its holder's first sign-in, when they change the
+// password that was printed with it. That can be weeks later, and no security officer can sign in before.
+func (c *Credential) startFoundingCode(now time.Time) {
+	if c.First && c.Factor.Since.IsZero() && c.Enrolment.Issued.Equal(c.Set) {
+		c.Enrolment.Issued = now
+	}
+}
 
 // removeFactor leaves the account without codes and computers, and with a new enrolment code: the given one, if any.
 func (c *Credential) removeFactor(d *care.Deed, code string) {
@@ -79,15 +112,20 @@ func (c *Credential) removeFactor(d *care.Deed, code string) {
 	c.Enrolment = EnrolmentCode{Code: code, Issued: d.Now()}
 }
 
-// needEnrolmentCode refuses a first enrolment without the account's code.
+// needEnrolmentCode refuses a first enrolment without a recent code of the account. Tomorrow's counts, since a
+// station's clock can be behind the county's.
 func (c *Credential) needEnrolmentCode(r protocol.Reader, typed string) error {
 	if c.Factor.on() {
 		return nil
 	}
-	if subtle.ConstantTimeCompare([]byte(digits(typed)), []byte(digits(c.enrolmentCode(r)))) != 1 {
-		return errEnrolmentCode()
+	matches := func(code string) bool { return equalSecret(digits(typed), digits(code)) }
+	for age := -1; age <= EnrolmentDays; age++ {
+		day := r.Now().AddDate(0, 0, -age)
+		if matches(c.dailyEnrolmentCode(r, day)) || c.Enrolment.issuedOn(day) && matches(c.Enrolment.Code) {
+			return nil
+		}
 	}
-	return nil
+	return errEnrolmentCode()
 }
 
 // dropUnfinishedEnrolment runs at each sign-in, since a password alone would otherwise show the pending secret.

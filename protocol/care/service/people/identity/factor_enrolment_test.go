@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
@@ -98,4 +99,52 @@ func TestANewEnrolmentCodeOutlastsAPasswordChangedOffline(t *testing.T) {
 	if now := handedCode(w, "vd01"); now != issued {
 		t.Errorf("the code is %s, want %s", now, issued)
 	}
+}
+
+func TestAnEnrolmentCodeExpiresAndTheOfficerSeesANewOne(t *testing.T) {
+	const day = 24 * time.Hour
+	reset := AdministratorReset{Login: "o01", Secret: secret(firstWord("o01") + "-2"), EnrolmentCode: "1234-5678-9012"}
+	founder := Enrolment{
+		ID: "n01", Login: "n01", Name: "倪示例", Organisation: "c1", Roles: []string{"security"},
+		Secret: secret(firstWord("n01")), EnrolmentCode: "1111-2222-3333",
+	}
+	w, _, _ := countyWith(t)
+	c := w.County()
+	c.Do(care.Machine("setup"), "identity.enrol-staff", founder)
+	w.Advance(30 * day)
+	first, err := enters(c, "n01", "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.Do(first.Actor, "identity.set-password", NewPassword{secret("Chosen-by-me-2030")})
+	c.Do(care.Machine("console"), ResetAdministrator, reset)
+	handed := map[care.ID]string{"vd01": handedCode(w, "vd01"), "n01": founder.EnrolmentCode, "o01": reset.EnrolmentCode}
+	accepted := func(id care.ID, typed string) (yes bool) {
+		runAs(t, c, care.Machine("test"), func(d *care.Deed) error {
+			_, credential, err := account(d, id)
+			yes = credential.needEnrolmentCode(d, typed) == nil
+			return err
+		})
+		return yes
+	}
+
+	w.Advance(EnrolmentDays * day)
+	c.Do(comes(t, c, firstWord("vd01")), "identity.set-password", NewPassword{secret("Chosen-by-me-2030")})
+	for id, code := range handed {
+		if !accepted(id, code) {
+			t.Errorf("the code of %s is refused on its last day", id)
+		}
+	}
+	w.Advance(day)
+	for id, code := range handed {
+		if accepted(id, code) {
+			t.Errorf("the code of %s does not expire", id)
+		}
+		if !accepted(id, handedCode(w, id)) {
+			t.Errorf("the new code of %s is refused", id)
+		}
+	}
+	holder := comes(t, c, "Chosen-by-me-2030")
+	c.Refused("enrolment-code", holder, "identity.begin-factor", Seed{Seed: seed.Seed, Enrolment: handed["vd01"]})
+	begins(w, c, holder)
 }

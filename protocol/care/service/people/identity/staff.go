@@ -100,7 +100,9 @@ func enter(d *care.Deed, in *Enrolment) error {
 		return err
 	}
 	c := Credential{Holder: in.ID, Staff: true, Hash: in.Secret.hash, Set: d.Now(), By: d.Actor.ID, First: true}
-	c.Enrolment.Code = in.EnrolmentCode
+	if in.EnrolmentCode != "" {
+		c.Enrolment = EnrolmentCode{Code: in.EnrolmentCode, Issued: d.Now()}
+	}
 	_, err = care.Write(d, CredentialKind, protocol.Draft{Ref: key, Scopes: places(org.Site, in.Sites)}, &c)
 	return err
 }

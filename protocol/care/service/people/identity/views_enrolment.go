@@ -20,7 +20,7 @@ func enrolmentCodeOf(r protocol.Reader, s *care.StaffMember) (string, error) {
 	if err != nil || c.Hash == "" {
 		return "", err
 	}
-	return c.enrolmentCode(r), nil
+	return c.enrolmentCode(r, r.Now()), nil
 }
 
 // EnrolmentCodes lists the accounts without a second factor.

@@ -65,7 +65,7 @@ func factorForm() care.View {
 			out.Code = &screen.Field{
 				Name:         "enrolment",
 				Label:        "开通码",
-				Hint:         "12 位数字，向安全管理员索取",
+				Hint:         "12 位数字，向安全管理员索取，7 天内有效",
 				Width:        16,
 				MaxLength:    20,
 				Autocomplete: "one-time-code", // so that no draft keeps it
