@@ -36,7 +36,7 @@ func records() care.Service {
 		return care.Kind{KindSpec: protocol.KindSpec{Kind: k, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical}}
 	}
 	everybody := append([]care.Role{care.Resident}, care.Clinicians...)
-	return care.Service{Name: "notes", Kinds: []care.Kind{kind(care.KindStaff), kind(care.KindResident), kind("note")},
+	return care.Service{Name: "notes", Kinds: []care.Kind{care.StaffKind.Kind(), kind(care.KindResident), kind("note")},
 		Views: []care.View{care.Show(care.View{Name: "notes.read", Roles: everybody, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in whose) (whose, error) {
 			l.Saw(in.Person, 1)
 			return in, nil

@@ -4,13 +4,16 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/mask"
+	"xiangyi/protocol/codec/pinyin"
 )
 
 var howWords = map[string]screen.Mark{
@@ -157,7 +160,7 @@ func (t titles) staff() care.View {
 
 // needStaff refuses a name or a mistyped number, whose empty page would say that this person looked at nothing.
 func needStaff(r protocol.Reader, id care.ID) error {
-	unknown := protocol.Refuse("unknown-staff", "没有这个工号。请填写工号，不是姓名或登录账号").Offer("/audit")
+	unknown := protocol.Refuse("unknown-staff", "没有这个工号。请从名单里选择").Offer("/audit")
 	if !id.Valid() {
 		return unknown
 	}
@@ -242,8 +245,11 @@ func waits(l *care.Look) ([]care.Count, error) {
 
 func alerts() care.View {
 	return care.Show(care.View{Name: "audit.alerts", Roles: readers, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in findInput) (AlertsPage, error) {
-		page := AlertsPage{Find: screen.Field{Name: "actor", Label: "按员工查询", Hint: "工号", Type: "search", Value: in.Actor}}
-		var err error
+		find, err := staffChoice(l, in.Actor)
+		if err != nil {
+			return AlertsPage{}, err
+		}
+		page := AlertsPage{Find: find}
 		if page.Done, err = reviewed(l).Show(l, in.Query); err != nil {
 			return page, err
 		}
@@ -253,6 +259,20 @@ func alerts() care.View {
 		err = page.addOpen(l, in.Page)
 		return page, err
 	})
+}
+
+// staffChoice offers staff by name in pinyin order, those who have left too. Only the staff number goes into the URL.
+func staffChoice(r protocol.Reader, chosen string) (screen.Field, error) {
+	staff, err := care.All(r, care.StaffKind, care.AllStaff)
+	options, sounds := []screen.Option{{Label: "请选择"}}, map[string]string{}
+	for _, s := range staff {
+		label := s.Value.Name + " " + string(s.Ref.ID)
+		options = append(options, screen.Option{Value: string(s.Ref.ID), Label: label})
+		keys := pinyin.Keys(s.Value.Name) // the characters, then the pinyin
+		sounds[label] = strings.Join(keys[min(1, len(keys)):], " ") + label
+	}
+	sorting.SortFunc(options[1:], func(a, b screen.Option) int { return cmp.Compare(sounds[a.Label], sounds[b.Label]) })
+	return screen.Field{Name: "actor", Label: "按员工查询", Type: "select", Value: chosen, Options: options, Width: 20}, err
 }
 
 // addOpen lists one page of the open alerts, oldest first.

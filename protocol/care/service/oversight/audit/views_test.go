@@ -115,3 +115,17 @@ func TestAccessHistoryNamesTheHostApp(t *testing.T) {
 		}
 	}
 }
+
+func TestStaffAreChosenByNameAndFoundByNumber(t *testing.T) {
+	s := newScene(t)
+	caretest.Show[whose](s.v01, doctor, "notes.read", whose{granny.ID})
+	s.keep()
+	options := caretest.Show[AlertsPage](s.county, auditor, "audit.alerts", nil).Find.Options
+	if len(options) != 2 || options[1].Label != "区村医 d01" {
+		t.Fatalf("the choice is %v", options)
+	}
+	page := caretest.Show[DaysPage](s.county, auditor, "audit.staff", staffInput{Actor: care.ID(options[1].Value)})
+	if got := texts(page); !strings.Contains(got, "区村医 备注") {
+		t.Errorf("the accesses are %q", got)
+	}
+}
