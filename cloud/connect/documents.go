@@ -74,7 +74,11 @@ func DueVersion(r protocol.Reader, to string, class *parts.DocumentClass, it Ite
 		if err != nil {
 			return nil, err
 		}
-		if cmp.Or(own.Digest, c.Digest) != c.Digest || former != nil {
+		renamed, err := c.RenamedSince(r, own.SentAs)
+		if err != nil {
+			return nil, err
+		}
+		if cmp.Or(own.Digest, c.Digest) != c.Digest || former != nil || renamed {
 			c.Digest = delivery.DigestUncertain
 		}
 		return &c, nil
@@ -126,6 +130,35 @@ func affected(class *parts.DocumentClass, w *protocol.Write) (id care.ID, others
 
 func editsResident(w *protocol.Write) bool {
 	return w.Ref.Kind == care.KindResident && len(w.Parents) > 0
+}
+
+// renamesResident tells the edit that corrects a name. Other causes leave a wrong name to the operator, since it can date
+// from before an upgrade.
+func renamesResident(r protocol.Reader, w *protocol.Write) (bool, error) {
+	if !editsResident(w) {
+		return false, nil
+	}
+	var now care.Person
+	if err := w.Decode(&now); err != nil {
+		return false, err
+	}
+	history, err := r.History(w.Ref)
+	if err != nil {
+		return false, err
+	}
+	for _, h := range history {
+		if !slices.Contains(w.Parents, h.Rev) {
+			continue
+		}
+		var was care.Person
+		if err := h.Decode(&was); err != nil {
+			return false, err
+		}
+		if was.Name != now.Name {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // reconcile queues a new version of each document that a cause has made wrong. A second run queues nothing.
@@ -202,6 +235,13 @@ func (l *Loop) outdated(r protocol.Reader, class *parts.DocumentClass, cause *pr
 		sameContent := others && f.Ref.ID != named || cause.Ref.Kind == attestation.KindSignature
 		ruleChanged := (c.Withdrawn || reinstated) && !editsResident(cause)
 		unasked := c.Restated && sameContent || ruleOnly && !ruleChanged && !c.WrongNumber
+		if unasked && c.WrongName {
+			renames, err := renamesResident(r, cause)
+			if err != nil {
+				return nil, err
+			}
+			unasked = !renames
+		}
 		if unasked || upgrade.leavesToOperator(class, &c) {
 			continue
 		}

@@ -222,3 +222,34 @@ func TestDocumentIsNotUnsentOnceItsReceiptCouldHaveExpired(t *testing.T) {
 		}
 	}
 }
+
+func TestNameCorrectedBeforeAnUpgradeIsLeftToTheOperator(t *testing.T) {
+	inBubble(t, "release 0.7 passed the edit", func(f fixture) {
+		var p region.Platform
+		config := f.platformConfig(nil, platform.WST790)
+		config.Road = inMemory{&p}
+		who := resident("13800138000")
+		f.put(care.KindResident, "p1", who)
+		f.register("note")
+		stop := f.run(reachable{platform.New(config)})
+		f.note("n1", "p1", "休息")
+		time.Sleep(time.Minute)
+		stop()
+		who.Name = "更示例"
+		f.put(care.KindResident, "p1", who)
+		f.skipHistory("a")
+
+		f.run(reachable{platform.New(config)})
+		who.Phone = "13700137000"
+		f.put(care.KindResident, "p1", who)
+		f.consent("p1", true)
+		time.Sleep(time.Minute)
+		f.expect(&p, "p1", "C0002")
+		if rows := f.totalsPage(visitDay, visitDay).Corrections.Rows; len(rows) != 1 {
+			f.t.Errorf("the preview lists %+v", rows)
+		}
+		f.Do(operator, "delivery.correct", delivery.Correction{System: "platform.a", From: visitDay, Until: visitDay})
+		time.Sleep(time.Minute)
+		f.expect(&p, "p1", "C0002 +C0002")
+	})
+}

@@ -264,3 +264,26 @@ func TestCorrectedIDNumberReplacesDocuments(t *testing.T) {
 		edit("C0002 +C0002")
 	})
 }
+
+func TestCorrectedNameReplacesDocuments(t *testing.T) {
+	inBubble(t, "a name, then a phone number", func(f fixture) {
+		var p region.Platform
+		f.join("a", &p, platform.Mapping{Standard: platform.WST790})
+		who := resident("13800138000")
+		f.put(care.KindResident, "p1", who)
+		f.note("n1", "p1", "休息")
+		edit := func(want string) {
+			f.put(care.KindResident, "p1", who)
+			time.Sleep(time.Minute)
+			f.expect(&p, "p1", want)
+		}
+		edit("C0002")
+		who.Name = "更示例"
+		edit("C0002 +C0002")
+		if last := p.Filed()[len(p.Filed())-1]; !bytes.Contains(last.Document, []byte(who.Name)) {
+			f.t.Errorf("the last message is %s", last.Service)
+		}
+		who.Phone = "13700137000"
+		edit("C0002 +C0002")
+	})
+}

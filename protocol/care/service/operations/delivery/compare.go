@@ -30,6 +30,8 @@ type Comparison struct {
 
 	// WrongNumber means that the receiver's version states an ID number that was since corrected.
 	WrongNumber bool
+	// WrongName means the same of the patient's name. If nothing else differs, the document counts as Restated.
+	WrongName bool
 
 	// Blocked is why the document must not be sent now, although the receiver may keep what it holds.
 	Blocked parts.Withholding
@@ -161,12 +163,12 @@ func (doc *comparer) compare(to string, own Attempt) (_ Comparison, err error) {
 	if err := c.applySeparation(r, to); err != nil {
 		return c, err
 	}
-	if err := c.checkNumber(r, to); err != nil {
+	if err := c.checkIdentity(r, to); err != nil {
 		return c, err
 	}
 	same := c.Last() != nil && c.Last().Digest == c.Digest && !c.WrongNumber
 	c.Queued = c.Queued || slices.Contains(parked, c.Digest)
-	c.Restated = doc.now.Restated && inferred && same && !c.Withdrawn
+	c.Restated = (doc.now.Restated && inferred || c.WrongName) && same && !c.Withdrawn
 	c.Differs = !same || c.Restated
 	if c.Withdrawn {
 		c.Differs = len(c.Copies) > 0
@@ -174,15 +176,59 @@ func (doc *comparer) compare(to string, own Attempt) (_ Comparison, err error) {
 	return c, nil
 }
 
-// checkNumber sets WrongNumber. The digest leaves the header out, so it cannot tell.
-func (c *Comparison) checkNumber(r protocol.Reader, to string) error {
+// checkIdentity sets WrongNumber and WrongName. The digest leaves the header out, so it cannot tell.
+func (c *Comparison) checkIdentity(r protocol.Reader, to string) error {
 	last := c.Last()
 	if last == nil || isRefiled(to) {
 		return nil
 	}
 	former, err := last.SentAs.Mistaken(r, c.Head.Subject)
+	if err != nil {
+		return err
+	}
 	c.WrongNumber = former != nil
+	c.WrongName, err = c.RenamedSince(r, last.SentAs)
 	return err
+}
+
+// RenamedSince reports whether the patient's name has changed since a version was sent.
+func (c *Comparison) RenamedSince(r protocol.Reader, sent care.SentIdentity) (bool, error) {
+	if c.Withdrawn {
+		return false, nil
+	}
+	was, err := nameAt(r, sent)
+	if err != nil {
+		return false, err
+	}
+	if was == "" || was == c.Patient.Name {
+		return false, nil
+	}
+	// A linked record can supply the document's name. Only a change that the next receipt will note counts, or the
+	// replacements would never end.
+	next, err := care.IdentityToSend(r, c.Head.Subject, care.Document{Type: care.DocumentCard, Number: c.Patient.Number})
+	if err != nil {
+		return false, err
+	}
+	now, err := nameAt(r, next)
+	return now != "" && now != was, err
+}
+
+// nameAt is empty if no revision was noted, or it has been erased.
+func nameAt(r protocol.Reader, sent care.SentIdentity) (string, error) {
+	if sent.Record == "" {
+		return "", nil
+	}
+	history, err := care.IdentityHistory(r, care.ResidentKind.Ref(sent.Record))
+	if err != nil {
+		return "", err
+	}
+	at := slices.IndexFunc(history, func(h care.IdentityRevision) bool { return h.Rev.String() == sent.Revision })
+	if at < 0 {
+		return "", nil
+	}
+	var p care.Person
+	err = protocol.Decode(history[at].Value, &p)
+	return p.Name, err
 }
 
 // DigestUncertain differs from every document, so that a replacement follows.
