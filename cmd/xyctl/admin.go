@@ -44,9 +44,10 @@ func adminReset(out io.Writer, args []string) error {
 		return err
 	}
 	_, err = fmt.Fprintf(out, "First password of %s, shown once: %s\n"+
-		"Enrolment code for the second factor, valid for %d days: %s\n"+
+		"Enrolment code for the second factor: %s\n"+
+		"The code is valid for %d days.\n"+
 		"The account is unlocked and active. Its sessions have ended and its second factor is removed.\n"+
-		"Audit log entry: %s\n", login, password, identity.EnrolmentDays, code, change)
+		"Audit log entry: %s\n", login, password, code, identity.EnrolmentDays, change)
 	return err
 }
 
