@@ -264,9 +264,16 @@ func alerts() care.View {
 // staffChoice offers staff by name in pinyin order, those who have left too. Only the staff number goes into the URL.
 func staffChoice(r protocol.Reader, chosen string) (screen.Field, error) {
 	staff, err := care.All(r, care.StaffKind, care.AllStaff)
+	named := map[string]int{}
+	for _, s := range staff {
+		named[s.Value.Name]++
+	}
 	options, sounds := []screen.Option{{Label: "请选择"}}, map[string]string{}
 	for _, s := range staff {
-		label := s.Value.Name + " " + string(s.Ref.ID)
+		label := s.Value.Name
+		if named[label] > 1 {
+			label += " " + string(s.Ref.ID)
+		}
 		options = append(options, screen.Option{Value: string(s.Ref.ID), Label: label})
 		keys := pinyin.Keys(s.Value.Name) // the characters, then the pinyin
 		sounds[label] = strings.Join(keys[min(1, len(keys)):], " ") + label

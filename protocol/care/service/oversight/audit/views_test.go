@@ -120,8 +120,11 @@ func TestStaffAreChosenByNameAndFoundByNumber(t *testing.T) {
 	s := newScene(t)
 	caretest.Show[whose](s.v01, doctor, "notes.read", whose{granny.ID})
 	s.keep()
+	for _, id := range []care.ID{"x02", "x01"} {
+		s.county.Seed(care.StaffKind.Ref(id), "", &care.StaffMember{Name: "曾示例"})
+	}
 	options := caretest.Show[AlertsPage](s.county, auditor, "audit.alerts", nil).Find.Options
-	if len(options) != 2 || options[1].Label != "区村医 d01" {
+	if len(options) != 4 || options[1].Label != "区村医" || options[2].Label != "曾示例 x01" {
 		t.Fatalf("the choice is %v", options)
 	}
 	page := caretest.Show[DaysPage](s.county, auditor, "audit.staff", staffInput{Actor: care.ID(options[1].Value)})
