@@ -63,10 +63,21 @@ func (h *Held) mayBeOf(r protocol.Reader, person care.ID) (bool, error) {
 	if h.Why == heldConsent {
 		return false, nil
 	}
-	candidates, err := h.candidates(r)
+	records, err := care.Names(r, person)
 	if err != nil {
 		return false, err
 	}
-	records, err := care.Names(r, person)
-	return slices.ContainsFunc(candidates, func(id care.ID) bool { return slices.Contains(records, id) }), err
+	for _, id := range h.Turns {
+		s, err := care.ReadOrNone(r, SessionKind, id)
+		if care.IsRefusal(err) { // the turn of somebody whom the viewer does not care for
+			continue
+		}
+		if err != nil {
+			return false, err
+		}
+		if slices.Contains(records, s.Person) {
+			return true, nil
+		}
+	}
+	return false, nil
 }
