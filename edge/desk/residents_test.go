@@ -79,6 +79,7 @@ func TestDoctorReleasesAWithheldNote(t *testing.T) {
 		"findings", "咽红", "diagnosis", "感冒", "plan", "多喝水")
 	has(t, "saved", text, "病历已保存，暂不上传")
 	has(t, "the work list", leads(t, tab, `location.href = '/'`), "有一项待办，请打开查看")
+	leads(t, tab, `location.href = '/identity/find'`)
 	followChecked(t, tab, "withheld", "awaiting review")
 	followChecked(t, tab, "protection", "withheld")
 	has(t, "opened", sendAction(t, tab, "privacy.open-special", "why", "复核是否误判"), "词或代码：结核")

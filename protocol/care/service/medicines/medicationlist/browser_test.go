@@ -28,6 +28,7 @@ func TestMedicinesInABrowser(t *testing.T) {
 			c.county.StateReason(c.county.doctor, "p1")
 			c.home.Cut()
 			names := strings.Fields("王样例 区医生 示范县医院 苯磺酸氨氯地平片 依那普利片 盐酸二甲双胍片 阿莫西林胶囊 青霉素类 青霉素 干咳 高血压 半片 片")
+			names = append(names, "病历上写着对这种药或同类药过敏：") // recorded as the reason for a stop
 			sites := pagetest.Sites{Services: serviceregistry.Services(), Station: c.home.Site, County: c.county.Site, Now: c.Now, Names: names}
 			doctor := map[care.Channel]care.Actor{care.Desk: c.home.doctor, care.Portal: c.county.doctor}[staff]
 			b := sites.Serve(t, first, pagetest.On(staff, lang), doctor)

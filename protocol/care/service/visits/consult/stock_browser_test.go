@@ -14,7 +14,8 @@ func TestStockLedgerInBrowser(t *testing.T) {
 	r, browser := renewalInBrowser(t, renewalDocumented)
 	const code = "(01)06999900001023(21)A7K2(17)320630(10)L5"
 	r.station.Cut()
-	r.do(r.county, dispenser, "prescription.stock-in", form{"place": "v01", "medicine": "amlodipine", "codes": code})
+	priced := form{"place": "v01", "medicine": "amlodipine", "codes": code, "cost": "3.50"} // a mere copy would be reversed unasked
+	r.do(r.county, dispenser, "prescription.stock-in", priced)
 	desk := r.serve(browser, r.station, care.Desk, villageDoctor)
 	desk.open("/prescription/receiving")
 	desk.submitWith("药品入库", "medicine", "amlodipine", "codes", code)
