@@ -206,7 +206,10 @@ func staleTasks(r protocol.Reader, person care.ID) (out []care.Task, _ error) {
 			State:  "open",
 		}
 		if r.Site() == protocol.County {
-			t.For, t.Staff = care.CountyDoctor, f.Value.By
+			t.For = care.CountyDoctor
+			if t.Staff, err = countyAuthor(r, &f.Value); err != nil {
+				return nil, err
+			}
 		}
 		stored, err := care.ReadOrNone(r, care.TaskKind, taskID(f.Ref.ID))
 		if err != nil {
@@ -223,6 +226,18 @@ func staleTasks(r protocol.Reader, person care.ID) (out []care.Task, _ error) {
 		}
 	}
 	return out, nil
+}
+
+// countyAuthor is empty for a recheck that a village doctor planned, whose task then goes to all county doctors.
+func countyAuthor(r protocol.Reader, recheck *summary.Statement) (care.ID, error) {
+	author, err := care.ReadOrNone(r, care.StaffKind, recheck.By)
+	if err != nil {
+		return "", err
+	}
+	if !slices.Contains(author.Roles, care.CountyDoctor) {
+		return "", nil
+	}
+	return recheck.By, nil
 }
 
 // dueHere lists the rechecks, ended or not, whose day has come, if this site looks after the person.

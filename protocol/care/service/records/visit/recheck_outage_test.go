@@ -26,6 +26,8 @@ func TestARecheckGetsItsTaskAfterAnOutageOfAnyLength(t *testing.T) {
 			tasks, err := care.TaskType{Reason: "recheck-due", For: care.Clinicians}.List(r, "")
 			if len(tasks) != 1 {
 				t.Errorf("at home in %q: %d tasks", home, len(tasks))
+			} else if named := tasks[0].Value.Staff; named != "" {
+				t.Errorf("at home in %q: the task is only for %s", home, named)
 			}
 			return err
 		})
