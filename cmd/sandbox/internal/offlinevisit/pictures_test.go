@@ -123,12 +123,8 @@ func chart(c camera) image.Image {
 func visitForm(c camera) image.Image {
 	c.enter("doctor1", "/")
 	c.open("/visit/renew/" + c.patientID())
-	c.fill("vitals.temperature", "36.5")
 	c.fill("vitals.systolic", "132")
 	c.fill("vitals.diastolic", "78")
-	c.fill("vitals.pulse", "74")
-	c.fill("past", "高血压、2型糖尿病多年")
-	c.fill("findings", "心肺听诊无异常，双下肢无水肿")
 	c.tap("main label", "苯磺酸氨氯地平片")
 	c.tap("main label", "盐酸二甲双胍片")
 	return c.shoot(patient.Name, "青霉素", "苯磺酸氨氯地平片", "既往就诊", "59.20", "保存并核对")
