@@ -129,7 +129,7 @@
   /** @type {(form: Form) => void} */
   const askAgain = (form) => {
     const bill = billOf(form);
-    if (bill.quote || !form.isConnected) return;
+    if (!bill.asked || bill.quote?.digest || !form.isConnected) return;
     bill.asked = 'unanswered';
     total(form);
   };
@@ -180,6 +180,8 @@
     }
     [sale, extras] = [saleOnPage(), extrasOnPage()];
     adopt();
+    // Entries that had no quote may have one now: an approval arrives before the right to dispense.
+    for (const form of all(document, 'form[data-checkout]')) Promise.resolve(billOf(form).pending).then(() => askAgain(form));
   });
   adopt();
 
