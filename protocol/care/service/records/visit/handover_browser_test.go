@@ -72,7 +72,8 @@ func (j journey) listed(want ...string) {
 	}
 }
 
-var endedMedicines = regexp.MustCompile(`(?s)既往用药.*|× \S+`)
+// endedMedicines also matches the question whether the patient was told of a stop.
+var endedMedicines = regexp.MustCompile(`(?s)既往用药.*|× \S+|停用\S+ \S+的事`)
 
 func TestThreeMonthsOfHandoversInBrowser(t *testing.T) {
 	j := journey{&desk{user: &user{T: t, tab: webtest.Browser(t, 1366, 768)}, clinic: handoverClinic(t)}}
