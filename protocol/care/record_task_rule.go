@@ -237,9 +237,9 @@ func RuleOfAbout[T any](c Collection[T], result func(id ID, t Task, about *T) st
 // ReviewTask evaluates a task's rule now. It is for a reason that ends with time, or by records that do not name the task.
 func ReviewTask(d *Deed, id ID) error { return d.engine.taskCloser.Reconcile(d, id) }
 
-// RosterOf gives a TaskRule the services of the engine that evaluates it. r must be the reader that the rule was given.
+// RosterOf gives the services of the engine that r belongs to, as for a TaskRule. It is nil for a bare store.
 func RosterOf(r protocol.Reader) []Service {
-	if s := scopeOf(r); s.is(ofAction|ofReaction) && s.engine != nil {
+	if s := scopeOf(r); s.engine != nil {
 		return s.engine.roster
 	}
 	return nil

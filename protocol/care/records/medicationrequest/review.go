@@ -29,6 +29,9 @@ type Review struct {
 	Code     string        `json:"code,omitempty"`   // on paper
 	Alerts   []string      `json:"alerts,omitempty"` // the serious findings that the pharmacist accepted
 
+	// ChartDigest identifies the patient's facts and prescriptions at the approval. While it holds, no new alert has arisen.
+	ChartDigest string `json:"chartDigest,omitempty"`
+
 	// Provisional lists the findings that the prescriber saw, if the station did not have the patient's history.
 	Provisional []string `json:"provisional,omitempty"`
 

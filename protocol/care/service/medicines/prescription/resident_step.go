@@ -135,7 +135,11 @@ func (s *residentStep) button(id care.ID) *screen.Button {
 	primary := func(label, icon, href string) *screen.Button {
 		return &screen.Button{Label: label, Icon: icon, Href: href, Look: screen.Primary}
 	}
-	switch s.code {
+	code := s.code
+	if code == status.Alerted { // the counter asks about it, so the way there stays open
+		code = s.pickup.Code()
+	}
+	switch code {
 	case status.ChoosePlace:
 		return primary("选择到哪里取药", "map-pin", "/prescription/places/"+string(id))
 	case status.PayBeforePickup, status.PayBeforeShipping:

@@ -1,6 +1,7 @@
 package prescription_test
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
 	. "xiangyi/protocol/care/service/medicines/prescription"
@@ -17,6 +19,7 @@ import (
 	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/medicines/prescription/internal/rxtest"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/safety"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/shipping"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/stock"
 )
@@ -197,4 +200,68 @@ func TestNobodyIsSentToAnEmptyShelf(t *testing.T) {
 	}
 	v.V01.Do(Doctor, "prescription.cancel", forms.Reason{Prescription: first, Why: "不用了"})
 	expect(second, false, stock.InStock)
+}
+
+func TestEveryReaderIsToldOfAnAlertSinceTheReview(t *testing.T) {
+	for name, beforeReview := range map[string]bool{"after the review": false, "at an offline station before it": true} {
+		t.Run(name, func(t *testing.T) {
+			v := NewVillage(t)
+			id := v.Signed(v.V01)
+			v.Settle()
+			recordAllergy := func() {
+				v.V01.Seed(chart.StatementKind.Ref("allergy"), Granny, &summary.Statement{
+					Person: Granny, Fact: summary.Allergy, Key: "metformin", Code: "metformin", Name: "二甲双胍",
+					Status: summary.Active, By: Doctor.ID, Site: "v01", At: v.Now(),
+				})
+			}
+			expect := func(staff, resident string) {
+				t.Helper()
+				in := forms.PrescriptionInput{Prescription: id}
+				row := caretest.Show[forms.ListPage](v.V01, Doctor, "prescription.written", nil).Table.Rows[0]
+				sheet := caretest.Show[SheetPage](v.V01, Doctor, "prescription.sheet", in)
+				if listed := row.Cells[len(row.Cells)-1].Mark.Text; listed != staff || sheet.Mark.Text != staff {
+					t.Errorf("the list says %q and the sheet %q, want %q", listed, sheet.Mark.Text, staff)
+				}
+				mine := caretest.Show[MinePage](v.V01, Herself, "prescription.mine", PageInput{}).Rows[0]
+				page := caretest.Show[ReadPage](v.V01, Herself, "prescription.read", in)
+				if mine.Mark.Text != resident || page.State.Title != resident || page.Next.Label != "选择到哪里取药" {
+					t.Errorf("her list says %q and her page %q with %+v, want %q", mine.Mark.Text, page.State.Title, page.Next, resident)
+				}
+			}
+			if beforeReview {
+				v.V01.Cut()
+				recordAllergy()
+				v.Advance(time.Minute)
+			}
+			v.County.Do(Pharmacist, "people.sign", SignInput{ID: id, As: AsReviewer})
+			if beforeReview {
+				v.V01.Restore()
+				v.Settle()
+			} else {
+				v.Settle()
+				expect("已审核，可以取药", "药开好了，请选取药地点")
+				v.V01.Cut()
+				recordAllergy()
+			}
+			expect("已审核，发药前须核实", "取药前，要请医生再核对")
+		})
+	}
+}
+
+func TestAStateRepeatsNoCheckWhileTheChartIsAsReviewed(t *testing.T) {
+	v := NewVillage(t)
+	id := v.Reviewed()
+	k := safety.Checker{Judge: func(protocol.Reader, chart.Course) ([]chart.Finding, error) {
+		return nil, errors.New("the check was repeated")
+	}}
+	for _, at := range []*caretest.Site{v.V01, v.County} {
+		at.Look(func(r protocol.Reader) error {
+			c, err := rx.Read(r, id)
+			if err != nil {
+				return err
+			}
+			_, err = k.AlertedSinceReview(r, &c)
+			return err
+		})
+	}
 }

@@ -62,6 +62,7 @@ func Service(judge chart.CheckMedicines, roster []care.Service) care.Service {
 			decisionPart, prescriptionPart(k), counter.SalePart,
 			Documents, signedInQueue(k), signedInList(k), rosterChecker{Checker: k}, parts.UrgentVisit(paper.UrgentVisit),
 			dosechange.AsPrescribed{Check: rosterChecker{Checker: k}.checkListedDose, Dose: listedDose},
+			rx.NewAlerts{SinceReview: k.AlertedSinceReview},
 		},
 	}
 	s = care.WithDerivation(s, k.SheetAlerts())

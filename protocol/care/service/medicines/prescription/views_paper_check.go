@@ -60,6 +60,6 @@ func check() care.View {
 		case c.State == medicationrequest.Void:
 			return say(screen.Warn, "处方是真的，但已过有效期", "不能再用它取药。")
 		}
-		return say(screen.Good, "这张处方是真的，还可以取药", "请对照下面的信息，一样才没有被改过。")
+		return say(screen.Good, "这张处方是真的，还没有取药", "请对照下面的信息，一样才没有被改过。")
 	})
 }

@@ -210,7 +210,7 @@ func TestAnybodyChecksAPaper(t *testing.T) {
 		return page.Answer.Title
 	}
 	code := v.Code(id)
-	if got := ask(code); got != "这张处方是真的，还可以取药" {
+	if got := ask(code); got != "这张处方是真的，还没有取药" {
 		t.Errorf("a real one: %q", got)
 	}
 	if got := ask("0000-0000-0000-0000"); got != "没有查到这张处方" {

@@ -233,6 +233,9 @@ func (p *CounterPage) waiting(l *care.Look, number typedNumber) (listed []pickup
 		if err != nil {
 			return nil, err
 		}
+		if mark == nil && t.sheet.Recheck {
+			mark = new(status.Alerted.Mark())
+		}
 		if t.right.Holder != l.Site() {
 			mark = &screen.Mark{Kind: screen.Warn, Text: "等待发药权"}
 		}

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/records/medicationrequest"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/status"
 )
 
@@ -73,6 +74,14 @@ func (c *Case) Pending() bool {
 	return c.State == medicationrequest.Sent || c.State == medicationrequest.Good
 }
 
+// NewAlerts lets a state ask the safety checks, which import this package.
+type NewAlerts struct {
+	care.Contribution // nil; it only marks the type
+
+	// SinceReview reports whether the counter will ask for a reason to dispense an approved prescription.
+	SinceReview func(protocol.Reader, *Case) (bool, error)
+}
+
 // ReadStatus gives all that decides a prescription's state. It reads only if that is Pending. r must not mask.
 func (f *Fulfilment) ReadStatus(r protocol.Reader) (*status.Prescription, error) {
 	p := ReviewFacts(f.Case)
@@ -86,10 +95,16 @@ func (f *Fulfilment) ReadStatus(r protocol.Reader) (*status.Prescription, error)
 		return p, err
 	case medicationrequest.Good:
 		changed, err := ChangedLines(r, f.Case)
+		if err != nil {
+			return p, err
+		}
 		for i := range changed {
 			p.Lines[i].Changed = changed[i]
 		}
-		return p, err
+		for _, alerts := range care.Contributions[NewAlerts](care.RosterOf(r)) {
+			p.Alerted, err = alerts.SinceReview(r, f.Case)
+			return p, forms.UnlessRefusal(err)
+		}
 	case medicationrequest.Handed:
 		for i, pieces := range f.Remainder {
 			p.Lines[i].Remaining = pieces

@@ -5,9 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
 	"xiangyi/protocol/seal"
 )
@@ -58,4 +61,52 @@ func NeedsVerifying(c *rx.Case, f chart.Finding, found []chart.Finding) bool {
 
 func occurrences(keys []string, key string) int {
 	return len(slices.DeleteFunc(slices.Clone(keys), func(k string) bool { return k != key }))
+}
+
+// AlertedSinceReview is rx.NewAlerts. Lists ask it for each row, so it repeats the check only if the chart has changed.
+func (k *Checker) AlertedSinceReview(r protocol.Reader, c *rx.Case) (bool, error) {
+	if k.Judge == nil {
+		return false, nil
+	}
+	digest, err := ChartDigest(r, c)
+	if err != nil {
+		return false, err
+	}
+	if digest == c.Review.ChartDigest {
+		return false, nil
+	}
+	return k.hasUnsettledAlert(r, c)
+}
+
+func (k *Checker) hasUnsettledAlert(r protocol.Reader, c *rx.Case) (bool, error) {
+	found, err := k.Findings(r, c)
+	return slices.ContainsFunc(found, func(f chart.Finding) bool { return NeedsVerifying(c, f, found) }), err
+}
+
+// ChartDigest covers the patient's summary and signed prescriptions. Dates would miss a fact that was recorded before the
+// review, and arrived after it. r must not mask.
+func ChartDigest(r protocol.Reader, c *rx.Case) (string, error) {
+	s, err := chart.CheckedSummary(r, c.Person)
+	if err != nil {
+		return "", err
+	}
+	var parts []string
+	for _, e := range slices.Concat(s.Entries(), s.CriticalResults) {
+		for _, statement := range e.Current {
+			content, err := protocol.Encode(statement)
+			if err != nil {
+				return "", fmt.Errorf("digest a statement: %w", err)
+			}
+			parts = append(parts, fmt.Sprint(statement.ID, string(content), statement.Sample.String()))
+		}
+	}
+	signed, err := care.IDs(r, medicationrequest.ReviewsByPerson.For(c.Person).Since(c.At.AddDate(0, 0, -rx.MaxValidDays)))
+	if err != nil {
+		return "", err
+	}
+	for _, id := range signed {
+		parts = append(parts, string(id))
+	}
+	sorting.Sort(parts)
+	return keyDigest(c.ID, strings.Join(parts, "\n")), nil
 }

@@ -48,11 +48,10 @@ func (k *Checker) recheckSheet(d *care.Deed, c *rx.Case) error {
 	if elsewhere := choice.Sheet != nil && choice.Site != c.Site; !elsewhere || c.State != medicationrequest.Good {
 		return nil
 	}
-	found, err := k.Findings(d, c)
+	alerted, err := k.hasUnsettledAlert(d, c)
 	if err != nil {
 		return err
 	}
-	alerted := slices.ContainsFunc(found, func(f chart.Finding) bool { return NeedsVerifying(c, f, found) })
 	revised, err := rx.RevisedBasis(d, c)
 	if err != nil {
 		return err

@@ -30,6 +30,7 @@ const (
 	Approved
 	ApprovedUntested
 	Changed // a medicine was stopped or adjusted after the signature
+	Alerted // a serious alert has arisen since the review
 	Cancelled
 	Expired
 

@@ -16,6 +16,7 @@ type Prescription struct {
 	Cancelled    bool
 	BeforeReview bool // it was handed out under the county's offline policy
 	Unsigned     bool // it was dispensed under another patient's prescription, and written anew
+	Alerted      bool // it is approved, and the counter will ask about a new alert
 	Lines        []Line
 }
 
@@ -32,6 +33,8 @@ func (p *Prescription) Code() Code {
 		return Changed
 	case p.Stage == Approved && p.has(func(l Line) bool { return l.Untested }):
 		return ApprovedUntested
+	case p.Stage == Approved && p.Alerted:
+		return Alerted
 	}
 	return p.Stage
 }

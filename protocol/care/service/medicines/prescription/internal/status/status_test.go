@@ -27,6 +27,7 @@ func TestPrescriptionState(t *testing.T) {
 		ReviewUnsent:        {Stage: InReview, Unsent: true},
 		Changed:             {Stage: Approved, Lines: []Line{{Untested: true}, {Changed: true}}},
 		ApprovedUntested:    {Stage: Approved, Lines: []Line{{}, {Untested: true}}},
+		Alerted:             {Stage: Approved, Alerted: true},
 		Dispensed:           dispensed(Line{Handed: 7}),
 		PartlyDispensed:     dispensed(Line{Handed: 1, Remaining: 2, ByStaff: true}),
 		RemainderDue:        dispensed(part...),

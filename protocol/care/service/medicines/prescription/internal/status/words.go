@@ -132,6 +132,12 @@ var words = [codeCount]wording{
 		resident: notice{screen.Warn, "用药有变，取药前请问医生", "这张处方上有药已经停了或改了用法。先不要缴费取药。"},
 		paper:    "开方后有药已停用或改了用法，取药前请问医生",
 	},
+	Alerted: {
+		staff:    label{screen.Warn, "已审核，发药前须核实"},
+		task:     dispense,
+		advice:   advice{"已审核，发药前须核实", "审核后出现了新的用药警示。请开方医生核对，仍要发药须填写核实情况。"},
+		resident: notice{screen.Warn, "取药前，要请医生再核对", "这张处方还有效。医生核对好了，才能把药给您。"},
+	},
 	Cancelled: {
 		staff:    label{screen.Bad, "已作废"},
 		advice:   advice{"这张处方已作废", ""},
