@@ -44,6 +44,9 @@ type paperInput struct {
 	answerInput
 	Day string `json:"day" form:"day"` // of sampling
 
+	Report  care.ID `json:"report,omitempty"` // that is corrected; empty for a new result
+	Version int64   `json:"version,omitzero"` // of it, as the form showed
+
 	EGFR       paperValue `json:"egfr,omitzero"`
 	Creatinine paperValue `json:"creatinine,omitzero"`
 	Potassium  paperValue `json:"potassium,omitzero"`
@@ -67,7 +70,8 @@ func fieldOf(a *clinical.Analyte) string {
 	return "other." + a.Key
 }
 
-func (in *paperInput) items() (items []diagnosticreport.Item, wrong error) {
+// items does not ask again about an unlikely value that is among those saved.
+func (in *paperInput) items(saved []diagnosticreport.Item) (items []diagnosticreport.Item, wrong error) {
 	values := map[string]paperValue{
 		"egfr": in.EGFR, "creatinine": in.Creatinine, "potassium": in.Potassium, "alt": in.ALT, "ast": in.AST,
 		"bilirubin": in.Bilirubin, "platelets": in.Platelets,
@@ -79,6 +83,9 @@ func (in *paperInput) items() (items []diagnosticreport.Item, wrong error) {
 		v := values[fieldOf(&a)]
 		delete(values, fieldOf(&a))
 		v.Value, v.Range = strings.TrimSpace(clinical.FoldText(v.Value)), strings.TrimSpace(v.Range)
+		if was, ok := paperItem(saved, &a); ok && was.Value == v.Value && was.Unit == v.Unit {
+			v.Checked = true
+		}
 		if v.Value+v.Range != "" {
 			wrong = care.JoinRefusals(wrong, v.check(&a, fieldOf(&a)))
 			items = append(items, diagnosticreport.Item{Code: a.LOINC, Name: a.Label, Value: v.Value, Unit: v.Unit, Range: v.Range})
@@ -120,6 +127,9 @@ func (in *paperInput) sampled(today time.Time, birth string) (time.Time, error) 
 }
 
 func transcribe(d *care.Deed, in paperInput) error {
+	if in.Report != "" {
+		return correctPaper(d, &in)
+	}
 	proposals, err := in.proposals(d)
 	if err != nil {
 		return err
@@ -128,7 +138,7 @@ func transcribe(d *care.Deed, in paperInput) error {
 	if err != nil {
 		return err
 	}
-	items, wrongItems := in.items()
+	items, wrongItems := in.items(nil)
 	day, wrongDay := in.sampled(care.Today(d), patient.Birth)
 	if err := care.JoinRefusals(wrongDay, wrongItems); err != nil {
 		return err

@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"net/url"
 	"time"
 
 	"xiangyi/protocol"
@@ -104,6 +105,11 @@ func tellStaff(l *care.Look, rec *protocol.Record, r *diagnosticreport.Report) (
 	if isTranscribed(&r.Content) {
 		out.Transcriber = cmp.Or(care.StaffLabel(l, r.Attached), string(r.Attached))
 		out.SampleDay = r.Collected.In(care.Zone).Format(time.DateOnly)
+	}
+	if mayCorrectPaper(l, l.Actor, rec, r) {
+		query := url.Values{"report": {string(id)}, "back": {"/report/staff/" + string(id)}}
+		href := transcribePath + string(r.Person) + "?" + query.Encode()
+		out.Actions.Buttons = []screen.Button{{Label: "更正结果", Look: screen.Quiet, Href: href}}
 	}
 	if r.Entered() {
 		if out.Actions, err = entryActions(l, id, r); err != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -51,7 +53,8 @@ func withKeyResults(s care.Service) care.Service {
 
 type paperFormInput struct {
 	answerInput
-	Back string `json:"back,omitempty"`
+	Back   string  `json:"back,omitempty"`
+	Report care.ID `json:"report,omitempty"` // to correct
 }
 
 type paperForm struct {
@@ -90,6 +93,17 @@ func transcribeForm(l *care.Look, in paperFormInput) (p paperForm, _ error) {
 	p.back = screen.SafeBack(cmp.Or(in.Back, "/report/person/"+string(in.Person)))
 	p.Hidden = group.fields(in.Person, screen.SafeBack(cmp.Or(in.Back, "/report/staff/{about}")))
 	p.Day, p.Proposed = screen.Field{Name: "day", Label: "采样日期", Type: "date"}, group.quote()
+	var saved []diagnosticreport.Item
+	if in.Report != "" {
+		was, err := paperToCorrect(l, l.Actor, in.Person, in.Report)
+		if err != nil {
+			return p, err
+		}
+		saved, p.Day.Value = was.Value.Items, was.Value.Collected.In(care.Zone).Format(time.DateOnly)
+		p.Hidden = append(p.Hidden,
+			screen.Hidden{Name: "report", Value: string(in.Report)},
+			screen.Hidden{Name: "version", Value: strconv.FormatInt(was.Value.Version, 10)})
+	}
 	for _, a := range paperTests() {
 		key := fieldOf(&a)
 		row := paperRow{
@@ -107,7 +121,11 @@ func transcribeForm(l *care.Look, in paperFormInput) (p paperForm, _ error) {
 				row.Value.Value, row.Unit.Value = e.Sample.Text, e.Sample.Unit
 			}
 		}
-		if slices.Contains(a.Forms, "paper") {
+		item, copied := paperItem(saved, &a)
+		if copied {
+			row.Value.Value, row.Unit.Value, row.Range.Value = item.Value, item.Unit, item.Range
+		}
+		if copied || slices.Contains(a.Forms, "paper") {
 			p.Rows = append(p.Rows, row)
 		} else {
 			p.Folded = append(p.Folded, row)

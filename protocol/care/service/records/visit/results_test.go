@@ -268,3 +268,40 @@ func TestKidneyResultIsGradedAlikeEverywhereAndOpensATask(t *testing.T) {
 		})
 	}
 }
+
+func TestOneValueFromPaperIsCorrected(t *testing.T) {
+	c := pharmacyClinic(t)
+	c.station.Cut()
+	id, err := c.fromPaper("creatinine.value=186&potassium.value=6.8")
+	c.must(err)
+	correct := func(version int, fields string) error {
+		_, err := c.fromPaper(fmt.Sprintf("report=%s&version=%d&%s", id, version, fields))
+		return err
+	}
+	page, metformin := "/report/staff/"+string(id), line(1, "盐酸二甲双胍片", 500, 7)
+	shows(t, c.get(care.Desk, doctor, page), "更正结果")
+	shows(t, c.get(care.Desk, doctor, "/report/transcribe/p1?report="+string(id)), `value="186"`, `value="6.8"`, c.inDays(0))
+
+	c.must(correct(1, "creatinine.value=168&potassium.value=6.8"))
+	shows(t, c.doctorsTasks(), report.TaskCritical)
+	c.station.Do(doctor, "report.handle", report.Handle{Report: id, Version: 2, Note: "已转诊", Outcome: care.CallBackOutcomes[1]})
+	shows(t, serious(c.sheet(metformin)), "肾功能")
+
+	c.must(correct(2, "creatinine.value=68&potassium.value=6.8"))
+	shows(t, serious(c.sheet(metformin)), "!肾功能")
+	c.station.Restore()
+	shows(t, c.doctorsTasks(), "!"+report.TaskCritical)
+	shows(t, c.get(care.Desk, doctor, page), "6.8", "过高，危急")
+	if no, _ := protocol.AsRefusal(correct(2, "potassium.value=4.8")); no == nil || no.Code != "changed" {
+		t.Errorf("a stale form gives %v", no)
+	}
+}
+
+func TestCorrectingAMistypedCriticalValueEndsItsAlarm(t *testing.T) {
+	c := pharmacyClinic(t)
+	id, err := c.fromPaper("potassium.value=6.8")
+	c.must(err)
+	_, err = c.fromPaper("version=1&potassium.value=4.8&report=" + string(id))
+	c.must(err)
+	shows(t, c.doctorsTasks(), "!"+report.TaskCritical)
+}
