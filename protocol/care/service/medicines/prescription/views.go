@@ -68,6 +68,10 @@ func written() care.View {
 
 const reviewedPath = "/prescription/reviewed"
 
+// reviewerDays is how long a pharmacist looks after a patient whose prescription they reviewed. It covers the longest
+// course, and is what a doctor has after a consultation.
+const reviewerDays = 90
+
 // reviewedByViewer reaches as far back as a pharmacist's care relationship; see cares.
 func reviewedByViewer() care.View {
 	v := care.View{
@@ -76,8 +80,8 @@ func reviewedByViewer() care.View {
 	}
 	return care.Show(v, func(l *care.Look, in struct{ list.Query }) (forms.ListPage, error) {
 		q := medicationrequest.ReviewsByReviewer.For(l.Actor.ID)
-		q.From = l.Now().AddDate(0, 0, -rx.MaxValidDays-1)
-		t, err := prescriptions(l, "近 4 天本人审核的处方", reviewedPath, q).Show(l, in.Query)
+		q.From = l.Now().AddDate(0, 0, -reviewerDays)
+		t, err := prescriptions(l, "近 90 天本人审核的处方", reviewedPath, q).Show(l, in.Query)
 		return forms.ListPage{Back: queuePath, Table: t}, err
 	})
 }
@@ -129,7 +133,7 @@ func waits(l *care.Look) ([]care.Count, error) {
 	return nil, nil
 }
 
-// cares tells that a pharmacist looks after whose prescription they have before them.
+// cares tells that a pharmacist looks after whose prescription they have before them, or have reviewed.
 func cares(r protocol.Reader, who protocol.Actor, person care.ID) (bool, error) {
 	if who.Role != care.Pharmacist {
 		return false, nil
@@ -144,6 +148,26 @@ func cares(r protocol.Reader, who protocol.Actor, person care.ID) (bool, error) 
 		}
 		if stays, err := actedOn(r, rec.Ref.ID); stays || err != nil {
 			return stays, err
+		}
+	}
+	return reviewedFor(r, who.ID, person)
+}
+
+func reviewedFor(r protocol.Reader, pharmacist, person care.ID) (bool, error) {
+	q := medicationrequest.ReviewsByPerson.For(person).Since(r.Now().AddDate(0, 0, -reviewerDays))
+	for review, err := range care.Each(r, medicationrequest.ReviewKind, q) {
+		if err != nil {
+			return false, err
+		}
+		if review.Value.Reviewer != pharmacist {
+			continue
+		}
+		gone, err := care.Retracted(r, review.Ref)
+		if err != nil {
+			return false, err
+		}
+		if !gone {
+			return true, nil
 		}
 	}
 	return false, nil

@@ -97,3 +97,26 @@ func TestACountyPrescriptionNamesItsPrescribersHospital(t *testing.T) {
 		return err
 	})
 }
+
+func TestOnlyItsReviewerReopensAPrescriptionForNinetyDays(t *testing.T) {
+	v := NewVillage(t)
+	id := v.Reviewed()
+	opens := func(who care.Actor) bool {
+		_, err := v.County.TryShow(who, "prescription.sheet", forms.PrescriptionInput{Prescription: id})
+		if err != nil && !care.IsRefusal(err) {
+			t.Fatal(err)
+		}
+		return err == nil
+	}
+	v.Advance(89 * Day)
+	if !opens(Pharmacist) || !strings.Contains(reviewedList(v), paths.Sheet(id)) {
+		t.Errorf("its reviewer cannot reopen it: %s", reviewedList(v))
+	}
+	if opens(care.Actor{ID: "another-pharmacist", Role: care.Pharmacist}) {
+		t.Error("another pharmacist opens it")
+	}
+	v.Advance(2 * Day)
+	if opens(Pharmacist) {
+		t.Error("it opens after 91 days")
+	}
+}
