@@ -31,6 +31,7 @@ const (
 	stationChanged = "县级医生在网上问诊中停用或调整了在用药品。请查看医嘱和用药清单，并向本人核实"
 
 	prescriberChanged = "县级医生在网上问诊中停用或调整了本站开的药。请查看医嘱和用药清单"
+	colleagueChanged  = "同事在网上问诊中停用或调整了您开的药。请查看医嘱和用药清单"
 )
 
 // adviceOrders is what a doctor orders besides words when they end a case without a prescription.
@@ -290,8 +291,9 @@ func tellHomeStation(d *care.Deed, c *consultation.Case, source protocol.Ref, wo
 	return adviceTask.Open(d, "consult-advice-"+c.ID, t)
 }
 
-// tellPrescribers opens at most one task at each other station that prescribed one of the orders. A station whose access
-// to the chart has ended gets none: it could not read the advice, and sees the change when it looks the patient up.
+// tellPrescribers opens at most one task for each other station or county doctor that prescribed one of the orders. A
+// station whose access to the chart has ended gets none: it could not read the advice, and sees the change when it looks
+// the patient up.
 func tellPrescribers(d *care.Deed, c *consultation.Case, source protocol.Ref, orders []summary.Statement) error {
 	patient, err := care.ReadOrNone(d, care.ResidentKind, c.Person)
 	if err != nil {
@@ -303,11 +305,17 @@ func tellPrescribers(d *care.Deed, c *consultation.Case, source protocol.Ref, or
 		if id == "" {
 			continue
 		}
-		p, err := care.ReadOrNone(care.Unmasked(d), chart.PrescriptionKind, id) // for its site only
+		p, err := care.ReadOrNone(care.Unmasked(d), chart.PrescriptionKind, id) // for its site and author only
 		if err != nil && !isRefusal(err) {
 			return err
 		}
-		if p.Site == "" || p.Site == protocol.County || p.Site == patient.Home {
+		if p.Site == protocol.County {
+			if err := tellColleague(d, c, source, p.By); err != nil {
+				return err
+			}
+			continue
+		}
+		if p.Site == "" || p.Site == patient.Home {
 			continue
 		}
 		follow, err := care.FollowOf(care.Unmasked(d), p.Site, c.Person)
@@ -323,6 +331,30 @@ func tellPrescribers(d *care.Deed, c *consultation.Case, source protocol.Ref, or
 		}
 	}
 	return nil
+}
+
+// colleagueTask tells a county doctor that a case has changed their prescription.
+var colleagueTask = care.TaskType{
+	Reason:        "consult-prescriber",
+	Label:         "所开药品有变动",
+	For:           []care.Role{care.CountyDoctor},
+	Paths:         adviceTask.Paths,
+	OpensChart:    true, // they may have prescribed longer ago than a relationship lasts
+	ClosesAtDeath: true,
+	ClosedByHand:  true,
+}
+
+func tellColleague(d *care.Deed, c *consultation.Case, source protocol.Ref, prescriber care.ID) error {
+	member, err := care.ReadOrNone(d, care.StaffKind, prescriber)
+	if err != nil {
+		return err
+	}
+	if prescriber == d.Actor.ID || !slices.Contains(member.Roles, care.CountyDoctor) {
+		return nil
+	}
+	t := adviceFor(protocol.County, c, source, colleagueChanged)
+	t.Staff, t.Organisation = prescriber, member.Organisation // with both, it opens the chart to no other doctor
+	return colleagueTask.Open(d, summary.DerivedID("consult-prescriber", string(c.ID), string(prescriber)), t)
 }
 
 func adviceFor(site protocol.Site, c *consultation.Case, source protocol.Ref, words string) care.Task {

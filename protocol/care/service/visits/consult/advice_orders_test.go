@@ -240,3 +240,31 @@ func TestAnsweringAboutMedicinesTakesOneClickInBrowser(t *testing.T) {
 	f.Settle()
 	f.expectTaken()
 }
+
+func TestAStopReachesTheCountyDoctorWhoPrescribed(t *testing.T) {
+	for author, want := range map[care.ID]int{"cardiologist": 1, doctor.ID: 0} {
+		f := setUp(t)
+		if author != doctor.ID {
+			f.county.Seed(care.StaffKind.Ref(author), "", &care.StaffMember{Name: "曾内科", Roles: []care.Role{care.CountyDoctor}})
+		}
+		rx := chart.PrescriptionKind.Ref("rx1")
+		f.county.Seed(rx, patient.ID, &chart.Prescription{Person: patient.ID, Site: protocol.County, By: author, At: f.Now()})
+		f.county.Seed(chart.MedicationStatementKind.Ref("t3"), patient.ID, &chart.MedicationStatement{
+			Person: patient.ID, Name: "头孢克肟胶囊", Amount: "1 粒", From: "2020-01-01", Until: "2099-01-01", At: f.Now(),
+			By: author, Because: rx,
+		})
+		id := f.onTwoMedicines()
+		use := form{f.handleOf(id, "头孢克肟"): form{"decision": "stop"}}
+		f.do(f.county, doctor, "consult.close", f.offeredNote(id, form{"plan": "停药", "use": use}))
+		f.county.Look(func(r protocol.Reader) error {
+			tasks, err := care.TaskType{Reason: "consult-prescriber", For: []care.Role{care.CountyDoctor}}.List(r, "")
+			if len(tasks) != want || want > 0 && tasks[0].Value.Staff != author {
+				t.Errorf("the stop of %s's medicine opens %+v", author, tasks)
+			}
+			return err
+		})
+		if want > 0 {
+			caretest.Show[any](f.county, caretest.Staff(author, care.CountyDoctor), "record.note", form{"note": id})
+		}
+	}
+}

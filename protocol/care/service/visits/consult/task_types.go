@@ -13,6 +13,7 @@ import (
 var taskTypes = care.TaskTypeList{
 	dischargeTask,
 	adviceTask,
+	colleagueTask,
 	{
 		Reason:    "consult-late",
 		Label:     "问诊结束后的留言",
