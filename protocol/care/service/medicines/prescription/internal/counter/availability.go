@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/medicationrequest"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/medicines/prescription/internal/forms"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/paths"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/rx"
 	"xiangyi/protocol/care/service/medicines/prescription/internal/stock"
@@ -54,7 +55,7 @@ func AvailabilityAt(r protocol.Reader, c *rx.Case, p stock.Pharmacy) (stock.Avai
 			continue
 		}
 		if reserved == nil {
-			if reserved, err = reservedStock(care.Unmasked(r), p, c.ID); err != nil {
+			if reserved, err = reservedStock(care.Unmasked(r), p, c); err != nil {
 				return stock.StockUnknown, err
 			}
 		}
@@ -67,8 +68,9 @@ func AvailabilityAt(r protocol.Reader, c *rx.Case, p stock.Pharmacy) (stock.Avai
 }
 
 // reservedStock counts the packs and pieces of valid prescriptions whose patients chose this place before the given one did.
-func reservedStock(r protocol.Reader, p stock.Pharmacy, before care.ID) (map[care.ID]billing.SoldLot, error) {
-	own, err := rx.ReadChoice(r, before)
+// It is complete only for that one's medicines.
+func reservedStock(r protocol.Reader, p stock.Pharmacy, c *rx.Case) (map[care.ID]billing.SoldLot, error) {
+	own, err := rx.ReadChoice(r, c.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +82,14 @@ func reservedStock(r protocol.Reader, p stock.Pharmacy, before care.ID) (map[car
 		if err != nil {
 			return nil, err
 		}
-		if id == before || choice.Place != p.ID || own.Place == p.ID && choice.At.After(own.At) {
+		if id == c.ID || choice.Place != p.ID || own.Place == p.ID && choice.At.After(own.At) {
+			continue
+		}
+		shares, err := sharesMedicine(r, c, id, &choice)
+		if err != nil {
+			return nil, err
+		}
+		if !shares {
 			continue
 		}
 		due, err := charge(r, id) // it lists the packs at another village's station too
@@ -103,6 +112,16 @@ func reservedStock(r protocol.Reader, p stock.Pharmacy, before care.ID) (map[car
 		}
 	}
 	return out, err
+}
+
+// sharesMedicine spares a prescription of other medicines its charge, which reads the patient's medication list and bill.
+func sharesMedicine(r protocol.Reader, c *rx.Case, other care.ID, choice *medicationrequest.Choice) (bool, error) {
+	wanted := func(l chart.PrescriptionLine) bool { return rx.LineIndex(&c.Prescription, l.Medicine) >= 0 }
+	if choice.Sheet != nil {
+		return slices.ContainsFunc(choice.Sheet.Lines, wanted), nil
+	}
+	p, _, err := rx.Find(r, other)
+	return slices.ContainsFunc(p.Lines, wanted), forms.UnlessRefusal(err)
 }
 
 // needStock keeps a resident from choosing an empty shelf. A doctor may, for a part of the prescription.
