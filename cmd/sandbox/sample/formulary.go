@@ -74,15 +74,15 @@ func (h *history) inCatalogue(g starter.Generic) (found bool) {
 	return found
 }
 
-// productOf invents a maker and a price. A piece, or a gram of a herb, never costs a whole number of fen, so that
-// bills need rounding as real ones do.
+// productOf invents a price. A piece, or a gram of a herb, never costs a whole number of fen, so that bills need
+// rounding as real ones do. It names no maker, so that a delivery note of any maker matches.
 func productOf(g *starter.Generic) medicine.Product {
 	p := medicine.Product{Herb: g.Herb, Name: g.Names[0], Specification: g.Specification}
 	least, spread, pieces := 3_00, 27_00, drugspec.Parse(g.Specification).Count // fen a pack
 	if g.Herb {
 		least, spread, pieces, p.PriceUnit = 25_00, 180_00, 1000, "kg"
 	} else {
-		p.Maker, p.Supply = "示例药业", "rx"
+		p.Supply = "rx"
 	}
 	if pieces == 1 {
 		least, spread = 2_00, 10_00
