@@ -24,6 +24,7 @@ type Task struct {
 	Now    bool          `json:"now,omitzero"`    // somebody may be in danger: it stands before all else
 	Remote bool          `json:"remote,omitzero"` // an emergency reported from outside the station; see OpenEmergency
 	Opened time.Time     `json:"opened"`
+	Since  time.Time     `json:"since,omitzero"`  // when its cause began, if that is known to be before Opened
 	Raised time.Time     `json:"raised,omitzero"` // of its newest alarm; see RaiseAlarm
 	Closed time.Time     `json:"closed,omitzero"`
 	By     ID            `json:"by,omitempty"`

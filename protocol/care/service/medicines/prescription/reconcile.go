@@ -18,6 +18,14 @@ type reconcileInput struct {
 	Prescription care.ID   `json:"prescription"`
 	Stocked      []care.ID `json:"stocked,omitempty"`
 	Short        []care.ID `json:"short,omitempty"`
+
+	Silent      protocol.Site `json:"silent,omitempty"`
+	SilenceNews bool          `json:"silenceNews,omitzero"`
+}
+
+// publishes reports whether there is something to tell the stations.
+func (in *reconcileInput) publishes() bool {
+	return len(in.Stocked)+len(in.Short) > 0 || in.SilenceNews
 }
 
 // reconcile is the county's idempotent follow-up of a prescription, whatever order its records arrived in.
@@ -41,8 +49,8 @@ func reconcile() care.Action {
 		case visit.Aborted() && c.State != medicationrequest.Stopped && c.State != medicationrequest.Handed:
 			stop := Stop{Person: c.Person, By: d.Actor.ID, At: d.Now(), Why: rx.VisitAborted}
 			err = care.Put(d, rx.StopKind, c.ID, &stop)
-		case c.State == medicationrequest.Good && len(in.Stocked)+len(in.Short) > 0:
-			err = counter.PublishSupply(d, &c, counter.Supply{Stocked: in.Stocked, Short: in.Short})
+		case c.State == medicationrequest.Good && in.publishes():
+			err = counter.PublishSupply(d, &c, counter.Supply{Stocked: in.Stocked, Short: in.Short, Silent: in.Silent})
 		}
 		return err
 	})
@@ -91,15 +99,41 @@ func toReconcile(r protocol.Reader, written protocol.Ref) (out []reconcileInput,
 		}
 		return out, err
 	case medicationrequest.KindReview, chart.KindPharmacyChoice, KindStop, KindOffline:
-		c, err := rx.Read(r, written.ID)
-		var s counter.Supply
-		if err == nil && c.State == medicationrequest.Good {
-			s, err = counter.SurveySupply(r, &c)
+		return surveyed(r, written.ID)
+	case care.KindTask, rx.KindRight:
+		ids, err := silenceNews(r, written)
+		if err != nil {
+			return nil, err
 		}
-		if c.Offline.Handout != "" || len(s.Stocked)+len(s.Short) > 0 {
-			out = append(out, reconcileInput{c.ID, s.Stocked, s.Short})
-		}
-		return out, err
+		return surveyed(r, ids...)
 	}
 	return nil, nil
+}
+
+// surveyed leaves out the prescriptions that need no follow-up.
+func surveyed(r protocol.Reader, ids ...care.ID) (out []reconcileInput, _ error) {
+	for _, id := range ids {
+		c, err := rx.Read(r, id)
+		if care.IsRefusal(err) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		in := reconcileInput{Prescription: id}
+		if c.State == medicationrequest.Good {
+			s, err := counter.SurveySupply(r, &c)
+			if err != nil {
+				return nil, err
+			}
+			in.Stocked, in.Short = s.Stocked, s.Short
+			if in.Silent, in.SilenceNews, err = silentPlace(r, id); err != nil {
+				return nil, err
+			}
+		}
+		if c.Offline.Handout != "" || in.publishes() {
+			out = append(out, in)
+		}
+	}
+	return out, nil
 }

@@ -83,7 +83,7 @@ func (s *residentStep) addPickup(r protocol.Reader, c *rx.Case) (err error) {
 	if err != nil {
 		return err
 	}
-	unheard, err := chosenWhileSilent(r, &s.choice)
+	unheard, err := choiceUnheard(r, c.ID, &s.choice)
 	if err != nil {
 		return err
 	}
@@ -94,15 +94,6 @@ func (s *residentStep) addPickup(r protocol.Reader, c *rx.Case) (err error) {
 		s.pickup.Medicines = 0
 	}
 	return err
-}
-
-// chosenWhileSilent reports that the county has not heard from the chosen station since before the choice.
-func chosenWhileSilent(r protocol.Reader, choice *medicationrequest.Choice) (bool, error) {
-	if r.Site() != protocol.County || choice.Site == protocol.County {
-		return false, nil
-	}
-	alerts, err := care.TaskType{Reason: "fleet-silent", For: []care.Role{care.Operator}}.List(r, choice.Site)
-	return len(alerts) > 0 && choice.At.After(alerts[0].Value.Opened), err
 }
 
 // unbilledFees is what the visit's station has yet to charge beside the medicines.

@@ -265,3 +265,34 @@ func TestAStateRepeatsNoCheckWhileTheChartIsAsReviewed(t *testing.T) {
 		})
 	}
 }
+
+func TestPhoneAndKioskWarnOfAStationThatHasNotHeardOfTheChoice(t *testing.T) {
+	v, id := Payable(t)
+	expect := func(title string) {
+		t.Helper()
+		v.Settle()
+		for name, at := range map[string]*caretest.Site{"kiosk": v.V01, "phone": v.County} {
+			page := caretest.Show[ReadPage](at, Herself, "prescription.read", forms.PrescriptionInput{Prescription: id})
+			if page.State.Title != title {
+				t.Errorf("the %s says %q, want %q", name, page.State.Title, title)
+			}
+		}
+	}
+	lastContact := v.Now()
+	v.Advance(time.Minute)
+	v.V01.Do(Herself, Choose, Wanted{id, "v02"})
+	v.Settle()
+	v.Advance(2 * time.Hour)
+	alert := func(state string, since time.Time) {
+		v.County.Seed(care.TaskKind.Ref("fleet-1"), "", &care.Task{
+			Reason: "fleet-silent", For: care.Operator, Site: "v02", About: care.AdmissionRef("v02"),
+			Opened: v.Now(), Since: since, State: state,
+		})
+	}
+	alert("open", lastContact)
+	expect("正在通知取药地点")
+	alert("done", lastContact)
+	expect("请缴药费，再取药")
+	alert("open", lastContact.Add(2*time.Minute)) // it heard of the choice, and can dispense offline
+	expect("请缴药费，再取药")
+}

@@ -126,8 +126,13 @@ func systemStep(name protocol.ActionName, title string) care.Action {
 	return a
 }
 
+type raising struct {
+	alert
+	Since time.Time `json:"since,omitzero"` // a silent station's last contact
+}
+
 func raise() care.Action {
-	return care.Do(systemStep("fleet.raise", "报告机器故障"), func(d *care.Deed, in alert) error {
+	return care.Do(systemStep("fleet.raise", "报告机器故障"), func(d *care.Deed, in raising) error {
 		task := care.Task{
 			Reason: reasonPrefix + string(in.Problem),
 			For:    care.Operator,
@@ -135,6 +140,7 @@ func raise() care.Action {
 			About:  care.AdmissionRef(protocol.Site(in.Machine)),
 			Words:  in.Problem.Words(),
 			Path:   HealthPath,
+			Since:  in.Since,
 		}
 		if in.Node {
 			task.Site, task.About.Kind = protocol.County, kindNode
@@ -228,7 +234,11 @@ func (w *Watch) Due(r protocol.Reader, all []Machine) ([]care.Request, error) {
 			standing[a] = true
 			early := p == Silent && now.Sub(w.began) < reconnectTime
 			if p.alertsOperator() && !known && !early && lasted(a, holdDown) {
-				run("fleet.raise", a)
+				in := raising{alert: a}
+				if p == Silent {
+					in.Since = m.Contact.At
+				}
+				run("fleet.raise", in)
 			}
 		}
 	}

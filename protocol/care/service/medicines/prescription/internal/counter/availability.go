@@ -24,6 +24,7 @@ const KindSupply protocol.Kind = "drug-supply"
 type Supply struct {
 	Stocked []care.ID     `json:"stocked,omitempty"`
 	Short   []care.ID     `json:"lacking,omitempty"`
+	Silent  protocol.Site `json:"silent,omitempty"` // the chosen station, while it is offline and has not heard of the choice
 	At      time.Time     `json:"at"`
 	Rest    protocol.Rest `json:",unknown"`
 }
