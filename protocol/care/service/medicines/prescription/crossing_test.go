@@ -258,7 +258,7 @@ func TestPrescriptionEditedAtTwoSitesIsUnsigned(t *testing.T) {
 	})
 }
 
-func TestLateReviewClosesWithoutConsent(t *testing.T) {
+func TestLateReviewWaitsForConsent(t *testing.T) {
 	for _, before := range []bool{true, false} {
 		a := newApart(t)
 		a.play(a.V01, "give-first")
@@ -268,6 +268,12 @@ func TestLateReviewClosesWithoutConsent(t *testing.T) {
 		}
 		withdrawn := care.Consent{Person: Granny, Purpose: care.ConsentHealth, At: a.Now()}
 		a.County.Seed(care.ConsentRef(Granny, care.ConsentHealth), Granny, &withdrawn)
+		a.ExpectTasks(care.Pharmacist, "offline-review", 0)
+
+		given := care.Consent{Person: Granny, Purpose: care.ConsentHealth, Given: true, At: a.Now()}
+		a.County.Seed(care.ConsentRef(Granny, care.ConsentHealth), Granny, &given)
+		a.ExpectTasks(care.Pharmacist, "offline-review", 1)
+		a.play(a.County, "approve")
 		a.ExpectTasks(care.Pharmacist, "offline-review", 0)
 	}
 }

@@ -18,7 +18,10 @@ import (
 	"xiangyi/protocol/care/service/medicines/prescription/internal/status"
 )
 
-const offlineReviewReason = "offline-review"
+const (
+	offlineReviewReason  = "offline-review"
+	closedWithoutConsent = "no-consent" // the result of such a task
+)
 
 // contactTask asks the doctor to contact a patient who has medicine from a returned, edited or cancelled prescription.
 func contactTask(id care.ID) protocol.Ref {
@@ -29,7 +32,34 @@ func contactTask(id care.ID) protocol.Ref {
 func askLateReview(d *care.Deed, c *rx.Case) error {
 	task := care.Task{Reason: offlineReviewReason, For: care.Pharmacist, Site: protocol.County, About: chart.PrescriptionKind.Ref(c.ID),
 		Person: c.Person, Path: paths.Sheet(c.ID), Words: "村医在审核前先发了药，请补审处方"}
-	return task.Open(d, offlineReviewReason+"-"+c.Offline.Handout)
+	consented, err := care.Consented(d, c.Person, care.ConsentHealth)
+	if err != nil {
+		return err
+	}
+	for id := offlineReviewReason + "-" + c.Offline.Handout; ; id += "-2" {
+		earlier, err := care.ReadOrNone(d, care.TaskKind, id)
+		if err != nil {
+			return err
+		}
+		if !consented || earlier.Result != closedWithoutConsent {
+			return task.Open(d, id)
+		}
+	}
+}
+
+// lateReviewsResumed lists the prescriptions whose late review waited for a consent that has now been given.
+func lateReviewsResumed(r protocol.Reader, consent care.ID) (out []care.ID, _ error) {
+	given, err := care.ReadOrNone(r, care.ConsentKind, consent)
+	if !given.Given || given.Purpose != care.ConsentHealth {
+		return nil, err
+	}
+	tasks, err := care.All(r, care.TaskKind, care.TasksByPerson.Where(string(given.Person), "done"))
+	for _, t := range tasks {
+		if t.Value.Reason == offlineReviewReason && t.Value.Result == closedWithoutConsent {
+			out = append(out, t.Value.About.ID)
+		}
+	}
+	return out, err
 }
 
 // Contact is the input of prescription.contacted.

@@ -100,6 +100,12 @@ func toReconcile(r protocol.Reader, written protocol.Ref) (out []reconcileInput,
 		return out, err
 	case medicationrequest.KindReview, chart.KindPharmacyChoice, KindStop, KindOffline:
 		return surveyed(r, written.ID)
+	case care.KindConsent:
+		ids, err := lateReviewsResumed(r, written.ID)
+		if err != nil {
+			return nil, err
+		}
+		return surveyed(r, ids...)
 	case care.KindTask, rx.KindRight:
 		ids, err := silenceNews(r, written)
 		if err != nil {

@@ -53,8 +53,8 @@ func offlineReviewResult(r protocol.Reader, _ care.ID, t care.Task) (string, err
 		return string(c.Review.State), nil
 	}
 	consent, asked, err := care.ConsentOf(r, c.Person, care.ConsentHealth)
-	if asked && !consent.Given { // no pharmacist may open it, and it stays marked as unreviewed
-		return "no-consent", err
+	if asked && !consent.Given { // no pharmacist may open it, until the consent is given again
+		return closedWithoutConsent, err
 	}
 	return "", err
 }
