@@ -228,10 +228,20 @@ func (c *channel) flagRefusal(ctx context.Context, err error, kind protocol.Kind
 	}
 	d := service.Difference{Type: service.BillOnly, Number: number, Theirs: fen}
 	if refusal.Code == service.CodeWrongAmount {
-		ours, readErr := read(ctx, c.Config, care.As[billing.Payment](kind), number) // a refund has the same order and amount
-		d.Type, d.Order, d.Ours, err = service.WrongAmount, ours.Order, ours.Fen, errors.Join(err, readErr)
+		order, ours, readErr := c.booked(ctx, kind, number)
+		d.Type, d.Order, d.Ours, err = service.WrongAmount, order, ours, errors.Join(err, readErr)
 	}
 	return errors.Join(err, c.flag(ctx, d))
+}
+
+// booked gives the order and amount of a payment or refund.
+func (c *channel) booked(ctx context.Context, kind protocol.Kind, number care.ID) (care.ID, care.Fen, error) {
+	if kind == billing.KindRefund {
+		refund, err := read(ctx, c.Config, billing.RefundKind, number)
+		return refund.Order, refund.Fen, err
+	}
+	p, err := read(ctx, c.Config, billing.PaymentKind, number)
+	return p.Order, p.Fen, err
 }
 
 // declined reports a provider's definite no.

@@ -97,20 +97,17 @@ func (b Books) closeTill(d *care.Deed, in Count) error {
 
 // readShift gives a till's revenue by payer, and its entries, newest first and with refunds negative. It reads nothing
 // from before the last close.
-func readShift(r protocol.Reader, t *billing.Till) (payers billing.Balance, entries []billing.Payment, err error) {
+func readShift(r protocol.Reader, t *billing.Till) (payers billing.Balance, entries []tillEntry, err error) {
 	payers = t.Posted
-	err = eachEntry(r, t, func(at protocol.Ref, entry *billing.Payment) error {
-		if at.Kind == billing.KindRefund {
-			entry.Fen = -entry.Fen
-		}
+	err = eachEntry(r, t, func(_ protocol.Ref, entry tillEntry) error {
 		payers.Move(entry.Method, entry.Fen)
-		entries = append(entries, *entry)
+		entries = append(entries, entry)
 		return nil
 	})
 	if err != nil {
 		return payers, nil, err
 	}
-	sorting.SortStableFunc(entries, func(a, b billing.Payment) int { return b.At.Compare(a.At) })
+	sorting.SortStableFunc(entries, func(a, b tillEntry) int { return b.At.Compare(a.At) })
 	payers.Charged, payers.Cash = t.Takings.Revenue(), t.In-t.Out
 	return payers, entries, nil
 }

@@ -56,8 +56,12 @@ func (b Books) react(r protocol.Reader, c protocol.Change) (out []care.Request, 
 
 // affected names the order that a write concerns, or "". Records that nobody tried to pay have none.
 func (b Books) affected(r protocol.Reader, at protocol.Ref) (order care.ID, err error) {
-	if at.Kind == billing.KindPayment || at.Kind == billing.KindRefund {
-		entry, _, err := care.Read(r, care.As[billing.Payment](at.Kind), at.ID) // a refund names its order alike
+	if at.Kind == billing.KindRefund {
+		refund, _, err := care.Read(r, billing.RefundKind, at.ID)
+		return refund.Order, err
+	}
+	if at.Kind == billing.KindPayment {
+		entry, _, err := care.Read(r, billing.PaymentKind, at.ID)
 		if entry.EstimateOf != "" {
 			return "", err
 		}

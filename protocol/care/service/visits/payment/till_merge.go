@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -68,7 +69,7 @@ func mergeTills(r protocol.Reader, rec *protocol.Record) (protocol.Value, error)
 
 // excludeClosed lists the entries that these Changes created.
 func excludeClosed(r protocol.Reader, t *billing.Till, changes map[protocol.Position]bool) error {
-	return eachEntry(r, t, func(at protocol.Ref, _ *billing.Payment) error {
+	return eachEntry(r, t, func(at protocol.Ref, _ tillEntry) error {
 		history, err := r.History(at)
 		if err != nil {
 			return fmt.Errorf("read an entry of a forked till: %w", err)
@@ -80,23 +81,37 @@ func excludeClosed(r protocol.Reader, t *billing.Till, changes map[protocol.Posi
 	})
 }
 
-// eachEntry visits the refunds and payments that the next close covers. They share the fields that count in a till.
-func eachEntry(r protocol.Reader, t *billing.Till, visit func(protocol.Ref, *billing.Payment) error) error {
+// tillEntry is a payment or refund as a till counts it.
+type tillEntry struct {
+	Order, Person care.ID
+	Method        billing.PayMethod
+	Fen           care.Fen // negative for a refund
+	At            time.Time
+}
+
+// eachEntry visits the refunds and payments that the next close covers.
+func eachEntry(r protocol.Reader, t *billing.Till, visit func(protocol.Ref, tillEntry) error) error {
 	if t.Shift == "" {
 		return nil
 	}
-	for _, byShift := range []protocol.Query{billing.RefundsByShift, billing.PaymentsByShift} {
-		for _, shift := range append([]care.ID{t.Shift}, t.Joined...) {
-			q := byShift.For(shift)
-			err := each(r, care.As[billing.Payment](q.Kind), q, func(id care.ID, entry *billing.Payment) error {
-				if slices.Contains(t.Closed, id) {
-					return nil
-				}
-				return visit(protocol.Ref{Kind: q.Kind, ID: id}, entry)
-			})
-			if err != nil {
-				return err
-			}
+	unlessClosed := func(at protocol.Ref, entry tillEntry) error {
+		if slices.Contains(t.Closed, at.ID) {
+			return nil
+		}
+		return visit(at, entry)
+	}
+	for _, shift := range append([]care.ID{t.Shift}, t.Joined...) {
+		err := each(r, billing.RefundKind, billing.RefundsByShift.For(shift), func(id care.ID, f *billing.Refund) error {
+			return unlessClosed(billing.RefundKind.Ref(id), tillEntry{f.Order, f.Person, f.Method, -f.Fen, f.At})
+		})
+		if err != nil {
+			return err
+		}
+		err = each(r, billing.PaymentKind, billing.PaymentsByShift.For(shift), func(id care.ID, p *billing.Payment) error {
+			return unlessClosed(billing.PaymentKind.Ref(id), tillEntry{p.Order, p.Person, p.Method, p.Fen, p.At})
+		})
+		if err != nil {
+			return err
 		}
 	}
 	return nil

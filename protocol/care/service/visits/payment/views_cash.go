@@ -109,25 +109,25 @@ func ownTill(l *care.Look, in list.Query) (TillPage, error) {
 		}
 	}
 	names := map[care.ID]string{}
-	p.Entries, err = list.List[billing.Payment]{
+	p.Entries, err = list.List[tillEntry]{
 		Title: "收退款明细", Empty: "上次日结以后没有现金收支", Path: tillPath, Rows: list.Of(entries),
-		Fill: func(e *billing.Payment) (err error) {
+		Fill: func(e *tillEntry) (err error) {
 			names[e.Order], err = payerName(l, e.Person, e.Order)
 			return err
 		},
-		Person: func(e *billing.Payment) care.ID { return e.Person },
-		Columns: []list.Column[billing.Payment]{
-			{Label: "时间", Value: func(e *billing.Payment) any { return e.At }},
-			{Label: "居民", Value: func(e *billing.Payment) any { return orderLink(names[e.Order], e.Order) }},
-			{Label: "金额（元）", Total: true, Value: func(e *billing.Payment) any { return e.Fen }},
-			{Label: "支付方式", Value: func(e *billing.Payment) any { return list.Word(methodNames[e.Method]) }},
+		Person: func(e *tillEntry) care.ID { return e.Person },
+		Columns: []list.Column[tillEntry]{
+			{Label: "时间", Value: func(e *tillEntry) any { return e.At }},
+			{Label: "居民", Value: func(e *tillEntry) any { return orderLink(names[e.Order], e.Order) }},
+			{Label: "金额（元）", Total: true, Value: func(e *tillEntry) any { return e.Fen }},
+			{Label: "支付方式", Value: func(e *tillEntry) any { return list.Word(methodNames[e.Method]) }},
 		},
 	}.Show(l, in)
 	return p, err
 }
 
 // countRefunds counts money that was handed back. A return that paid for another medicine is no refund.
-func countRefunds(entries []billing.Payment) (n int) {
+func countRefunds(entries []tillEntry) (n int) {
 	for i := range entries {
 		if entries[i].Fen < 0 && entries[i].Method.AtCounter() {
 			n++
