@@ -40,6 +40,7 @@ func TestSampleCountyIsOrdinary(t *testing.T) {
 		{"an imported history is unconfirmed", checkImported},
 		{"the export equals the portal", checkExport},
 		{"starter formulary", checkFormulary},
+		{"a delivery of any maker", checkAnyMaker},
 		{"seeded logins, people and products", checkSeeded},
 		{"prescribing from two batches", checkPrescribing},
 		{"a medicine runs out", checkLowStock},
@@ -57,6 +58,22 @@ func TestSampleCountyIsOrdinary(t *testing.T) {
 			check(t, h.err)
 		})
 	}
+}
+
+func checkAnyMaker(t *testing.T, h *history) {
+	h.view(h.stations[0].site, func(r protocol.Reader) error {
+		for _, g := range starter.Generics() {
+			_, err := chart.FindProduct(r, g.Names[0], g.Specification, "白云制药有限公司")
+			no, refused := protocol.AsRefusal(err)
+			if !refused && err != nil {
+				return err
+			}
+			if refused && no.Field == "maker" { // a seeded product may have another pack
+				t.Errorf("%s is refused for its maker", g.Names[0])
+			}
+		}
+		return nil
+	})
 }
 
 // products lists a site's medicines of a name.

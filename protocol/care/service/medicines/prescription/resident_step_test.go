@@ -208,9 +208,9 @@ func TestEveryReaderIsToldOfAnAlertSinceTheReview(t *testing.T) {
 			v := NewVillage(t)
 			id := v.Signed(v.V01)
 			v.Settle()
-			recordAllergy := func() {
-				v.V01.Seed(chart.StatementKind.Ref("allergy"), Granny, &summary.Statement{
-					Person: Granny, Fact: summary.Allergy, Key: "metformin", Code: "metformin", Name: "二甲双胍",
+			recordKidneyFailure := func() {
+				v.V01.Seed(chart.StatementKind.Ref("kidney"), Granny, &summary.Statement{
+					Person: Granny, Fact: summary.Condition, Key: "N18.5", Code: "N18.5", Name: "慢性肾脏病5期",
 					Status: summary.Active, By: Doctor.ID, Site: "v01", At: v.Now(),
 				})
 			}
@@ -230,7 +230,7 @@ func TestEveryReaderIsToldOfAnAlertSinceTheReview(t *testing.T) {
 			}
 			if beforeReview {
 				v.V01.Cut()
-				recordAllergy()
+				recordKidneyFailure()
 				v.Advance(time.Minute)
 			}
 			v.County.Do(Pharmacist, "people.sign", SignInput{ID: id, As: AsReviewer})
@@ -241,7 +241,7 @@ func TestEveryReaderIsToldOfAnAlertSinceTheReview(t *testing.T) {
 				v.Settle()
 				expect("已审核，可以取药", "药开好了，请选取药地点")
 				v.V01.Cut()
-				recordAllergy()
+				recordKidneyFailure()
 			}
 			expect("已审核，发药前须核实", "取药前，要请医生再核对")
 		})

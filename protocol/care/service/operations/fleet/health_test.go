@@ -125,3 +125,26 @@ func TestAFailureOpensOneTaskAndFewMessagesAndEndsByItself(t *testing.T) {
 	delete(free, "v02")
 	expect("one recovers, one is retired", 10*time.Minute, 2, 0, 0)
 }
+
+func TestASilentStationsAlertKeepsItsLastContact(t *testing.T) {
+	w := caretest.New(t, identity.Service(), Service())
+	c, last := w.County(), w.Now()
+	silent := []Machine{{Name: "v01", Contact: Contact{At: last}, Problems: []Problem{Silent}}}
+	var watch Watch
+	for range 3 {
+		w.Advance(time.Hour)
+		var due []care.Request
+		c.Look(func(r protocol.Reader) (err error) {
+			due, err = watch.Due(r, silent)
+			return err
+		})
+		c.Run(due...)
+	}
+	c.Look(func(r protocol.Reader) error {
+		open, err := openAlerts(r)
+		if since := open[alert{Machine: "v01", Problem: Silent}].Value.Since; !since.Equal(last) {
+			t.Errorf("it is silent since %v, want %v", since, last)
+		}
+		return err
+	})
+}

@@ -101,22 +101,13 @@ func TestACountyPrescriptionNamesItsPrescribersHospital(t *testing.T) {
 func TestOnlyItsReviewerReopensAPrescriptionForNinetyDays(t *testing.T) {
 	v := NewVillage(t)
 	id := v.Reviewed()
-	opens := func(who care.Actor) bool {
-		_, err := v.County.TryShow(who, "prescription.sheet", forms.PrescriptionInput{Prescription: id})
-		if err != nil && !care.IsRefusal(err) {
-			t.Fatal(err)
-		}
-		return err == nil
-	}
+	in := forms.PrescriptionInput{Prescription: id}
 	v.Advance(89 * Day)
-	if !opens(Pharmacist) || !strings.Contains(reviewedList(v), paths.Sheet(id)) {
-		t.Errorf("its reviewer cannot reopen it: %s", reviewedList(v))
+	caretest.Show[prescription.SheetPage](v.County, Pharmacist, "prescription.sheet", in)
+	if list := reviewedList(v); !strings.Contains(list, paths.Sheet(id)) {
+		t.Errorf("the list is %s", list)
 	}
-	if opens(care.Actor{ID: "another-pharmacist", Role: care.Pharmacist}) {
-		t.Error("another pharmacist opens it")
-	}
+	v.County.ShowRefused("no-tie", caretest.Staff("y02", care.Pharmacist), "prescription.sheet", in)
 	v.Advance(2 * Day)
-	if opens(Pharmacist) {
-		t.Error("it opens after 91 days")
-	}
+	v.County.ShowRefused("no-tie", Pharmacist, "prescription.sheet", in)
 }
