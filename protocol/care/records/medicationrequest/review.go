@@ -29,11 +29,11 @@ type Review struct {
 	Code     string        `json:"code,omitempty"`   // on paper
 	Alerts   []string      `json:"alerts,omitempty"` // the serious findings that the pharmacist accepted
 
-	// ChartDigest identifies the patient's facts and prescriptions at the approval. While it holds, no new alert has arisen.
-	ChartDigest string `json:"chartDigest,omitempty"`
-
 	// Provisional lists the findings that the prescriber saw, if the station did not have the patient's history.
 	Provisional []string `json:"provisional,omitempty"`
+
+	// ChartDigest identifies the patient's summary and prescriptions at the approval, so that a change can be seen cheaply.
+	ChartDigest string `json:"chartDigest,omitempty"`
 
 	// Quoted is whether the check quoted a possible reaction from an unprotected note when the prescriber signed.
 	Quoted bool `json:"quoted,omitzero"`
