@@ -208,14 +208,14 @@ func (k signer) afterReviewerSigns(d *care.Deed, signed *protocol.Head) error {
 	if err != nil {
 		return err
 	}
-	found, err := k.Findings(d, &c)
+	check, err := k.Assess(d, &c)
 	if err != nil {
 		return err
 	}
-	if c.Review.ChartDigest, err = safety.ChartDigest(d, &c); err != nil {
+	if c.Review.ChartDigest, err = safety.ChartDigest(d, &c, &check.Course.Facts.Summary); err != nil {
 		return err
 	}
-	c.Review.Reviewer, c.Review.Why, c.Review.Alerts = d.Actor.ID, "", safety.AlertKeys(c.ID, found)
+	c.Review.Reviewer, c.Review.Why, c.Review.Alerts = d.Actor.ID, "", safety.AlertKeys(c.ID, check.Found)
 	c.Review.Code = care.PaperCode(seal.Sum([]byte("xiangyi/prescription/1\x00"), []byte(signed.String()), signed.Value))
 	if err := rx.WriteReview(d, &c, medicationrequest.Good); err != nil {
 		return err

@@ -68,7 +68,11 @@ func (k *Checker) AlertedSinceReview(r protocol.Reader, c *rx.Case) (bool, error
 	if k.Judge == nil {
 		return false, nil
 	}
-	digest, err := ChartDigest(r, c)
+	s, err := chart.CheckedSummary(r, c.Person)
+	if err != nil {
+		return false, err
+	}
+	digest, err := ChartDigest(r, c, &s)
 	if err != nil {
 		return false, err
 	}
@@ -84,12 +88,8 @@ func (k *Checker) hasUnsettledAlert(r protocol.Reader, c *rx.Case) (bool, error)
 }
 
 // ChartDigest covers the patient's summary and signed prescriptions. Dates would miss a fact that was recorded before the
-// review, and arrived after it. r must not mask.
-func ChartDigest(r protocol.Reader, c *rx.Case) (string, error) {
-	s, err := chart.CheckedSummary(r, c.Person)
-	if err != nil {
-		return "", err
-	}
+// review, and arrived after it. s is the unmasked chart.CheckedSummary.
+func ChartDigest(r protocol.Reader, c *rx.Case, s *summary.Summary) (string, error) {
 	var parts []string
 	for _, e := range slices.Concat(s.Entries(), s.CriticalResults) {
 		for _, statement := range e.Current {
