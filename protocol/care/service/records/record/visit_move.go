@@ -37,6 +37,9 @@ func moveNote(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 	if err := w.carryHistory(d, &n); err != nil {
 		return err
 	}
+	if err := unquote(d, m, &n); err != nil {
+		return err
+	}
 	index, err := chart.DiagnosisIndex(d, d.Roster())
 	if err != nil {
 		return err
@@ -50,6 +53,18 @@ func moveNote(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 	}
 	marked := care.Locked(w.Record) && !wordsOf(&n).protectedByCode()
 	return saveNote(d.As(old.By, d.Now()), m.ID(d), &n, marked)
+}
+
+func unquote(d *care.Deed, m *visitmove.Move, n *chart.Note) (err error) {
+	for _, part := range care.Contributions[visitmove.Part](d.Roster()) {
+		if part.Unquote == nil {
+			continue
+		}
+		if n.Findings, err = part.Unquote(d, m, n.Findings); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // carryHistory replaces what the form had carried over from the wrong chart by the right patient's history. What the

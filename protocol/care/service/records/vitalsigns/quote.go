@@ -3,8 +3,10 @@ package vitalsigns
 import (
 	"fmt"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -40,10 +42,59 @@ func TodaysReadings(r protocol.Reader, person care.ID) (string, error) {
 		}
 		sentences, last = append(sentences, origin+"："+q.words(person)), origin
 	}
+	return passageOf(sentences), nil
+}
+
+func passageOf(sentences []string) string {
 	if len(sentences) == 0 {
-		return "", nil
+		return ""
 	}
-	return fmt.Sprintf("今日 %s。", strings.Join(sentences, "；")), nil
+	return fmt.Sprintf("今日 %s。", strings.Join(sentences, "；"))
+}
+
+// quotedPassage matches what TodaysReadings writes, also without its full stop.
+var quotedPassage = regexp.MustCompile(`今日 (\d\d:\d\d [^：。\r\n]*：[^。\r\n]*)。?`)
+
+// quotingOnly takes all other readings out of the passages of TodaysReadings in a text. What a doctor typed into one stays.
+func quotingOnly(text string, readings []observation.Observation) string {
+	return quotedPassage.ReplaceAllStringFunc(text, func(passage string) string {
+		var sentences []string
+		var typed string
+		for sentence := range strings.SplitSeq(quotedPassage.FindStringSubmatch(passage)[1], "；") {
+			origin, phrases, quoted := strings.Cut(sentence, "：")
+			if _, err := time.Parse("15:04", strings.Split(origin, " ")[0]); err != nil {
+				quoted = false
+			}
+			if !quoted {
+				typed += sentence + "。"
+				continue
+			}
+			var kept []string
+			for phrase := range strings.SplitSeq(phrases, "，") {
+				switch {
+				case slices.ContainsFunc(readings, func(o observation.Observation) bool { return quotes(origin, phrase, &o) }):
+					kept = append(kept, phrase)
+				case !slices.ContainsFunc(Whats(), func(w observation.What) bool { return strings.HasPrefix(phrase, w.Name()+" ") }):
+					typed += phrase + "。"
+				}
+			}
+			if len(kept) > 0 {
+				sentences = append(sentences, origin+"："+strings.Join(kept, "，"))
+			}
+		}
+		return passageOf(sentences) + typed
+	})
+}
+
+// quotes reports whether a phrase under an origin is of an observation.
+func quotes(origin, phrase string, o *observation.Observation) bool {
+	if !strings.HasPrefix(origin, o.ObservedAt.In(care.Zone).Format("15:04 ")) {
+		return false
+	}
+	return slices.ContainsFunc(Whats(), func(w observation.What) bool {
+		figure, _ := figureOf(o, w)
+		return figure != "" && strings.HasPrefix(phrase, w.Name()+" "+figure+" ")
+	})
 }
 
 // TodaysOrigins gives the time, place and source of the readings that TodaysReadings quotes, each with the names of

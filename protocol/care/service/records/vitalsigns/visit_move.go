@@ -9,7 +9,13 @@ import (
 	"xiangyi/protocol/care/records/observation"
 )
 
-var visitPart = visitmove.Part{Kind: observation.KindObservation, Stage: visitmove.StageFacts, Items: readingItems, Move: moveReading}
+var visitPart = visitmove.Part{
+	Kind:    observation.KindObservation,
+	Stage:   visitmove.StageFacts,
+	Items:   readingItems,
+	Move:    moveReading,
+	Unquote: unquoteReadings,
+}
 
 // readingItems lists the note's own vital signs, and the other readings of the day.
 func readingItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item, _ error) {
@@ -68,4 +74,20 @@ func moveReading(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		return spoil(d, s.About.ID, &o, visitmove.Reason, "")
 	}
 	return VisitVitals{}.Refile(d, s.About.ID, id, m.Person, visitmove.Reason)
+}
+
+// unquoteReadings leaves the wrong chart's readings, with which the form was prefilled, out of the right patient's note.
+func unquoteReadings(d *care.Deed, m *visitmove.Move, findings string) (string, error) {
+	var moved []observation.Observation
+	for _, s := range m.Steps {
+		if s.About.Kind != observation.KindObservation || !s.Moves {
+			continue
+		}
+		o, _, err := find(d, s.About.ID)
+		if err != nil {
+			return "", err
+		}
+		moved = append(moved, o)
+	}
+	return quotingOnly(findings, moved), nil
 }
