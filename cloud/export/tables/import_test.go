@@ -239,3 +239,20 @@ func TestAnotherCountyGetsTheDetailsOfTheLiving(t *testing.T) {
 		t.Errorf("%d residents; got\n%+v\nwant\n%+v", len(all), got, want)
 	}
 }
+
+func TestAnotherCountyAsksAboutANamesakeWithoutDocument(t *testing.T) {
+	old, moved := newCounty(t, "v01"), newCounty(t, "v07")
+	holder := old.man("何示福")
+	old.register(holder)
+	moved.bring(old.export())
+	namesake := holder
+	namesake.Document = care.Document{}
+	old.do("record.state-allergy", form{"person": old.register(namesake), "allergen": "青霉素"})
+	dir := old.export()
+	rows := readWorkbook(t, "histories", filepath.Join(dir, "import", "histories-1.xlsx"))
+	batch := bulkimport.Batch{Table: "histories", Rows: rows}
+	plans := caretest.Show[[]bulkimport.Plan](moved.County(), operator, bulkimport.ViewPlan, batch)
+	if len(plans) != 1 || plans[0].Result != bulkimport.Disputed {
+		t.Errorf("the namesake's allergy is planned as %+v", plans)
+	}
+}

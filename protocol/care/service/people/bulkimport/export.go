@@ -51,11 +51,15 @@ func (s *ExportSheet) Rows(r protocol.Reader, person care.ID, p *care.Person) (r
 	if err != nil {
 		return nil, err
 	}
+	documentType := care.CodedLabel(care.Documents, p.Document.Type)
+	if p.Document.Number == "" {
+		documentType = noDocument.Label
+	}
 	for _, values := range all {
 		maps.Copy(values, fieldValues{
 			"name":         p.Name,
 			"number":       p.Document.Number,
-			"documentType": care.CodedLabel(care.Documents, p.Document.Type),
+			"documentType": documentType,
 			"sex":          care.SexWord(p.Sex),
 			"birth":        p.KnownBirth(),
 			"home":         s.villages.cell(p.Home),

@@ -110,6 +110,7 @@ func (k registry) plan(r protocol.Reader, who care.Actor, table string, in RowIn
 	if err != nil {
 		return change{}, err
 	}
+	m.Differs = m.Differs || in.Row.mayBeNamesakeOf(&m)
 	c := change{listed: m.Listed}
 	c.row = ImportedRow{Person: m.Person, Import: in.Import, Line: in.Row.Line, At: r.Now(), Items: in.Row.Items}
 	c.row.Omitted, c.row.Protected = in.Row.Omitted, in.Row.Protected
@@ -124,6 +125,13 @@ func (k registry) plan(r protocol.Reader, who care.Actor, table string, in RowIn
 		return change{}, otherVillage()
 	}
 	return c, c.revise(r, who, table, &m)
+}
+
+// mayBeNamesakeOf reports a row without a document that has matched the holder of one by name, birth date and village
+// alone. An equal record number shows that they are one person.
+func (row *ListedRow) mayBeNamesakeOf(m *residentlist.Match) bool {
+	sameRecord := m.Listed.RecordNumber != "" && m.Listed.RecordNumber == m.Registered.RecordNumber
+	return row.Undocumented && m.Registered.Document.Number != "" && !sameRecord
 }
 
 func otherVillage() error {

@@ -192,3 +192,23 @@ func TestStationThatNeverHeldAWithdrawnResidentRegistersThem(t *testing.T) {
 	equal(t, "the county's record", fmt.Sprint(p.Home, " ", p.Phone, " ", len(p.Keys) > 0), "v01 13800138001 true")
 	equal(t, "tasks", fmt.Sprint(c.openTasks()), "[]")
 }
+
+func TestResidentWithoutDocumentIsNotTakenForTheHolderOfOne(t *testing.T) {
+	const heads = "姓名|身份证号|证件类型|性别|出生日期|健康档案编号|过敏史"
+	const recordNumber = "99010110120100001"
+	for name, tt := range map[string]struct{ row, result, history string }{
+		"no document":        {"何示福||无证件|男|1950-03-07||青霉素", "disputed", ""},
+		"same record number": {"何示福||无证件|男|1950-03-07|" + recordNumber + "|青霉素", "updated", "A:青霉素"},
+		"number added later": {"何示福|" + number(1) + "|无证件|男|1950-03-07||青霉素", "updated", "A:青霉素"},
+	} {
+		for _, sheet := range []string{"residents", "histories"} {
+			t.Run(sheet+"/"+name, func(t *testing.T) {
+				c := newCounty(t)
+				c.bring(heads, "何示福|"+number(1)+"||||"+recordNumber+"|")
+				equal(t, "result", c.bringAt(c.County(), operator, sheet, heads, tt.row).results(), tt.result)
+				equal(t, "the holder's history", history(summaryAt(c.County(), c.id(1))), tt.history)
+				equal(t, "the doctor is asked", len(c.openTasks()) == 1, tt.result == "disputed")
+			})
+		}
+	}
+}

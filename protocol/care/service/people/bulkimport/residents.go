@@ -43,9 +43,15 @@ var identityColumns = []Column{
 	},
 }
 
+// noDocument says that a person has none. An empty number only says that the list does not give it.
+var (
+	noDocument    = care.Coded{Code: "none", Label: "无证件"}
+	documentTypes = append(slices.Clone(care.Documents), noDocument)
+)
+
 var (
 	homeColumn     = Column{Head: "所属村站", Field: "home", Note: "卫生站的名称、村名或站点编号。村医导入本村时不用填"}
-	documentColumn = Column{Head: "证件类型", Field: "documentType", Note: "不是身份证时填写", Words: codes(care.Documents)}
+	documentColumn = Column{Head: "证件类型", Field: "documentType", Note: "不是身份证时填写", Words: codes(documentTypes)}
 	recordColumn   = Column{Head: "健康档案编号", Field: "recordNumber", Note: "单元格要设成文本格式，否则后几位会变成 0"}
 )
 

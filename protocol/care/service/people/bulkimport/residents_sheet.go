@@ -35,6 +35,8 @@ type ListedRow struct {
 	Details []residentlist.Detail `json:"details,omitempty"`
 	Items   []Item                `json:"items,omitempty"`
 
+	Undocumented bool `json:"undocumented,omitzero"` // the row says that the person has no document
+
 	// See ImportedRow.
 	Omitted   []summary.Fact `json:"omitted,omitempty"`
 	Protected bool           `json:"protected,omitzero"`
@@ -150,6 +152,9 @@ func (s *ResidentSheet) Row(e *Entry) ListedRow {
 		DocumentType: e.value("documentType"),
 		Number:       e.value("number"),
 	}}
+	if row.DocumentType == noDocument.Code {
+		row.DocumentType, row.Undocumented = "", row.Number == ""
+	}
 	s.takeLandline(e)
 	s.checkDetails(e)
 	for _, f := range residentlist.Fields {
