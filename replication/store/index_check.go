@@ -258,29 +258,60 @@ func (s *Snapshot) indexOfRow(ref protocol.Ref, key string) (string, error) {
 	return "follow", nil
 }
 
-// MendRows puts right what CheckRows found. Missing rows come with Reindex, which goes through the whole kind; meanwhile its indexes answer as
-// they did.
-func (b *Batch) MendRows(faults []RowFault) error {
+// manyFaults is the number from which more damage is likely than a check has named, since CheckRows names those of at
+// most mostSeen parts.
+const manyFaults = mostSeen / 4
+
+// MendRows puts right what a check found. Of many faults, the missing rows come with Reindex, which goes through their
+// whole kinds; meanwhile the indexes answer as they did.
+func (b *Batch) MendRows(faults []RowFault) (err error) {
 	for _, f := range faults {
-		state, known := b.specs.kinds[f.Ref.Kind]
-		if f.Index != "" {
-			if known && state.job == nil {
-				state.job = &rebuild{}
-				if err := b.setKind(f.Ref.Kind, state); err != nil {
-					return err
-				}
-			}
-			continue
-		}
-		wanted, err := b.wanted(f.key)
-		if err == nil && !wanted {
-			err = b.delete(f.key)
+		switch {
+		case f.Index == "":
+			err = b.deleteStrayRow(f.key)
+		case len(faults) < manyFaults:
+			err = b.restoreRow(f.Ref, string(f.key))
+		default:
+			err = b.beginRebuild(f.Ref.Kind)
 		}
 		if err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (b *Batch) deleteStrayRow(key []byte) error {
+	wanted, err := b.wanted(key)
+	if err != nil {
+		return err
+	}
+	if wanted {
+		return nil
+	}
+	return b.delete(key)
+}
+
+// restoreRow writes a row if its record still asks for it: the record may have changed since the check.
+func (b *Batch) restoreRow(ref protocol.Ref, key string) error {
+	rows, err := b.askedRows(ref)
+	if err != nil {
+		return err
+	}
+	value, asked := rows[key]
+	if !asked {
+		return nil
+	}
+	return b.replace(nil, rowSet{key: value})
+}
+
+func (b *Batch) beginRebuild(kind protocol.Kind) error {
+	state, known := b.specs.kinds[kind]
+	if !known || state.job != nil {
+		return nil
+	}
+	state.job = &rebuild{}
+	return b.setKind(kind, state)
 }
 
 // wanted reports whether some record asks for a row by now.

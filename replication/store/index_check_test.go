@@ -68,6 +68,32 @@ func TestARowThatSomebodyTookOutIsNoticedAndComesBack(t *testing.T) {
 	}
 }
 
+func TestMissingRowIsMendedWithoutRebuildingItsKind(t *testing.T) {
+	d := openDB(t, stationOptions(t.TempDir()))
+	for _, id := range []protocol.ID{"stays", "moves"} {
+		do(t, d, order, putVisit(id, "east"))
+		key := rowOf(t, d.core, "east", id)
+		update(t, d.core, func(b *Batch) error { return b.delete(key) })
+	}
+	var faults []RowFault
+	view(t, d.core, func(s *Snapshot) (err error) {
+		faults, err = s.CheckRows(t.Context(), 0)
+		return err
+	})
+	if len(faults) != 2 {
+		t.Fatalf("found %v, want two faults", faults)
+	}
+	do(t, d, order, putVisit("moves", "west"))
+	update(t, d.core, func(b *Batch) error { return b.MendRows(faults) })
+	view(t, d.core, func(s *Snapshot) error {
+		left, err := s.CheckRows(t.Context(), 0) // fails during a rebuild
+		if len(left) > 0 {
+			t.Errorf("left after mending: %v", left)
+		}
+		return err
+	})
+}
+
 func TestAWholeIndexThatIsGoneIsMadeAnew(t *testing.T) {
 	d := openDB(t, stationOptions(t.TempDir()))
 	for i := range 300 {
