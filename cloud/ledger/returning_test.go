@@ -161,6 +161,28 @@ func TestAReturnedOrderDestroysNothing(t *testing.T) {
 	}
 }
 
+// reportingLine has the leader judge each pull for a loss, as a node does.
+type reportingLine struct{ *box }
+
+func (l reportingLine) Pull(ctx context.Context, request []byte) ([]byte, error) {
+	_, question, err := replication.Answering{}.Hear(request)
+	if err != nil {
+		return nil, err
+	}
+	if replication.IsCompare(question) {
+		return l.box.Pull(ctx, request)
+	}
+	p, err := replication.DecodePull(question)
+	if err != nil {
+		return nil, err
+	}
+	p.Site = l.site
+	if err := l.leader().ReportLoss(ctx, LossReportOf(&p), nil); err != nil {
+		return nil, err
+	}
+	return l.box.Pull(ctx, request)
+}
+
 func TestLateReturnIsReportedAndStoredInTheNextEpoch(t *testing.T) {
 	t.Parallel()
 	c := drilled(t)
@@ -192,6 +214,15 @@ func TestLateReturnIsReportedAndStoredInTheNextEpoch(t *testing.T) {
 	expect(false, false)
 	present.down.Alarm = func(context.Context, replication.Difference) {}
 	present.hears()
+	expect(true, false)
+
+	c.leader().losses.claims = nil // as on a new leader
+	expect(false, false)
+	present.down.Line = reportingLine{present}
+	for range 3 { // the host looks for the difference every ten minutes
+		present.now = present.now.Add(10 * time.Minute)
+		present.hears()
+	}
 	expect(true, false)
 	if err := c.leader().BeginEpoch(t.Context(), nil); err != nil {
 		t.Fatal(err)
