@@ -166,10 +166,19 @@ func lectureFact(history []lecture.Score) fact {
 }
 
 func ratingFact(s *feedback.Survey) fact {
-	if s.Whole == "" {
-		return fact{}
+	f := fact{Topic: dashboard.Survey, Site: s.Site, At: s.At, Success: !s.Done.IsZero()}
+	if s.Whole != "" {
+		f.More = append(f.More, fact{Topic: dashboard.Rating, Success: s.Whole == "good"})
 	}
-	return fact{Topic: dashboard.Rating, Site: s.Site, At: s.At, Success: s.Whole == "good"}
+	countPoor := func(answer string, topic dashboard.Topic) {
+		if answer == "poor" {
+			f.More = append(f.More, fact{Topic: topic})
+		}
+	}
+	countPoor(s.Whole, dashboard.Dissatisfied)
+	countPoor(s.Clear, dashboard.Unclear)
+	countPoor(s.Wait, dashboard.LongWait)
+	return f
 }
 
 func complaintFact(m *safety.Matter) fact {

@@ -31,9 +31,13 @@ type checkpoint struct {
 
 	// Indicators is how far prescribing and doctors are counted. A new stored name has the feed counted again.
 	Indicators protocol.Cursor `json:"indicators,omitzero"`
+	Surveys    protocol.Cursor `json:"surveys,omitzero"` // likewise, for the topics of surveys
 
 	Rest protocol.Rest `json:",unknown"`
 }
+
+// incomplete reports whether stored records are still being counted.
+func (c *checkpoint) incomplete() bool { return c.Behind || c.At.IsZero() }
 
 var checkpointKind = care.Declare[checkpoint](kindCheckpoint, protocol.ClassInternal, protocol.RetainClinical,
 	care.Kind{Edits: care.EditedWhole, Decider: care.Supervisor})
@@ -83,8 +87,12 @@ func (a *Aggregator) CatchUp(ctx context.Context) (err error) {
 			a.at, err = care.ReadOrNone(r, checkpointKind, checkpointID)
 			return err
 		})
-		if a.Prescribing != nil && a.at.Indicators < a.at.Cursor {
-			a.at.Cursor, a.at.Clock, a.at.Behind = a.at.Indicators, time.Time{}, true
+		counted := a.at.Surveys
+		if a.Prescribing != nil {
+			counted = min(counted, a.at.Indicators)
+		}
+		if counted < a.at.Cursor {
+			a.at.Cursor, a.at.Clock, a.at.Behind = counted, time.Time{}, true
 		}
 	}
 	var now time.Time
@@ -97,6 +105,7 @@ func (a *Aggregator) CatchUp(ctx context.Context) (err error) {
 		steps, err = a.gather(ctx, end)
 		if err == nil && (len(steps) > 0 || a.unsaved >= maxUnsaved || a.at.Behind || a.at.At.IsZero()) {
 			a.at.Behind, a.unsaved = a.at.Cursor < end, 0
+			a.at.Surveys = a.at.Cursor
 			if a.Prescribing != nil {
 				a.at.Indicators = a.at.Cursor
 			}

@@ -59,7 +59,7 @@ func (p *report) workloads(r protocol.Reader, title, path string) list.List[work
 			{Label: "医生", Value: func(w *workload) any { return care.StaffLabel(r, w.doctor) }},
 		},
 	}
-	if p.incomplete() || p.checkpoint.Indicators < p.checkpoint.Cursor {
+	if p.checkpoint.incomplete() || p.checkpoint.Indicators < p.checkpoint.Cursor {
 		s.Warnings = []screen.Notice{{Kind: screen.Warn, Title: "正在统计已有记录，数字还不完整"}}
 	}
 	return s

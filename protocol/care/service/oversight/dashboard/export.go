@@ -42,7 +42,7 @@ func exportReport(l *care.Look, in Selection) (care.File, error) {
 // notes say what the workbook covers and how fresh it is.
 func (p *report) notes(now time.Time) [][]any {
 	updated := p.checkpoint.At.In(care.Zone).Format(time.DateTime)
-	if p.incomplete() {
+	if p.checkpoint.incomplete() {
 		updated = "正在统计已有记录，数字还不完整"
 	}
 	return [][]any{

@@ -47,6 +47,14 @@ const (
 	Unreadable Topic = "unreadable" // shown as not counted
 )
 
+// The topics of surveys, besides Rating.
+const (
+	Survey       Topic = "survey" // a success has an answer
+	Dissatisfied Topic = "dissatisfied"
+	Unclear      Topic = "unclear"
+	LongWait     Topic = "long-wait"
+)
+
 // Fact is what one record counts for in its present state. Without a Topic it counts for nothing.
 type Fact struct {
 	Topic   Topic
@@ -58,6 +66,8 @@ type Fact struct {
 	Fen int64 // revenue; negative for a return
 
 	WaitFrom, WaitTo time.Time // a wait counts if both are set and in order
+
+	More []Fact // under further topics, at this one's site and time
 }
 
 // Source gives the Fact of a record from its revisions, oldest first. An error counts the record as unreadable.

@@ -19,7 +19,7 @@ func keyFigures(l *care.Look) (out parts.KeyFigures, _ error) {
 	if err != nil {
 		return out, fmt.Errorf("load the month's report: %w", err)
 	}
-	if p.incomplete() {
+	if p.checkpoint.incomplete() {
 		out.Caveat = "正在统计已有记录，数字还不完整"
 	}
 	for _, x := range slices.Concat([]indicator{visits, revenue}, headline) {

@@ -121,9 +121,6 @@ func (p *report) selectedSites() []protocol.Site {
 	return sorting.Sorted(maps.Keys(p.names))[1:]
 }
 
-// incomplete reports whether stored records are still being counted.
-func (p *report) incomplete() bool { return p.checkpoint.Behind || p.checkpoint.At.IsZero() }
-
 // grid is a table of the report, for the page and the workbook.
 type grid struct {
 	title   string

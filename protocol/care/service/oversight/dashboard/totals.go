@@ -80,7 +80,7 @@ type entry struct {
 	Month string        `json:"month"`
 	Site  protocol.Site `json:"site"`
 	Tally tally         `json:"tally"`
-	More  []tally       `json:"more,omitempty"` // of a visit's prescribing
+	More  []tally       `json:"more,omitempty"` // of a visit's prescribing, or Fact.More
 	Rest  protocol.Rest `json:",unknown"`
 }
 
@@ -98,7 +98,11 @@ func entryOf(source Source, revisions []protocol.Head, now time.Time) entry {
 	if err != nil || f.At.Year() < firstYear || !f.Site.Valid() {
 		f = Fact{Topic: Unreadable, Site: origin, At: now}
 	}
-	return entry{Month: monthOf(f.At), Site: f.Site, Tally: f.tally()}
+	e := entry{Month: monthOf(f.At), Site: f.Site, Tally: f.tally()}
+	for i := range f.More {
+		e.More = append(e.More, f.More[i].tally())
+	}
+	return e
 }
 
 // update changes entries and their totals in one Change.

@@ -76,7 +76,7 @@ func showOverview(l *care.Look, in Selection) (Overview, error) {
 		Filters:     p.filters(l.Now()),
 		Export:      link("/dashboard/export", p.Month, p.Site),
 		Updated:     p.checkpoint.At,
-		Incomplete:  p.incomplete(),
+		Incomplete:  p.checkpoint.incomplete(),
 		Running:     p.Month == monthOf(l.Now()),
 		Silent:      p.silent,
 		Unreadable:  int(p.current().sum(Unreadable).Count),
@@ -87,7 +87,7 @@ func showOverview(l *care.Look, in Selection) (Overview, error) {
 		Related: slices.DeleteFunc([]screen.Button{
 			{Label: "医生工作量", Href: link(doctorsPath, p.Month, p.Site)},
 			{Label: "投诉和建议", Href: "/safety"},
-			{Label: "满意度", Href: "/feedback/figures"},
+			{Label: "满意度", Href: ratingsPath},
 			{Label: "慢病控制率", Href: "/followup/rates"},
 		}, func(b screen.Button) bool { return !l.MayOpen(b.Href) }),
 	}

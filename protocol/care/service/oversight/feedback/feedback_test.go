@@ -33,7 +33,7 @@ func visited(t *testing.T) (w *caretest.World, v01 *caretest.Site, survey care.I
 	return w, v01, survey
 }
 
-// She is asked three things, one a page, without a line; what she says reaches the county's figures and nobody who treated her.
+// She is asked three things, one a page, without a line; what she says reaches the county and nobody who treated her.
 func TestAVillagerSaysHowTheVisitWasWithThreeTouches(t *testing.T) {
 	w, v01, survey := visited(t)
 	list := caretest.Show[screen.Pick](v01, herself, "feedback.mine", nil).Shown(4).Items
@@ -67,10 +67,6 @@ func TestAVillagerSaysHowTheVisitWasWithThreeTouches(t *testing.T) {
 	}
 	v01.Restore()
 	w.Settle()
-	rows := caretest.Show[Figures](w.County(), supervisor, "feedback.figures", nil).Table.Rows
-	if len(rows) != 1 || rows[0].Cells[2].Text != "1" || rows[0].Cells[5].Text != "1" {
-		t.Errorf("the supervisor sees %+v", rows)
-	}
 	w.County().Look(func(r protocol.Reader) error {
 		told, err := watched(r, w.Now().AddDate(0, 0, -1), w.Now().Add(time.Hour))
 		if len(told[0].Rows) != 1 || told[0].Rows[0][6] != "1" {
@@ -117,9 +113,8 @@ func TestEveryPageIsThereInBothLanguages(t *testing.T) {
 	w.Settle()
 	pages := caretest.PagesOf(t, Service())
 	for template, body := range map[string]any{
-		"feedback/mine":    caretest.Show[screen.Pick](v01, herself, "feedback.mine", nil),
-		"feedback/ask":     caretest.Show[Ask](v01, herself, "feedback.ask", surveyInput{survey}),
-		"feedback/figures": caretest.Show[Figures](w.County(), supervisor, "feedback.figures", nil),
+		"feedback/mine": caretest.Show[screen.Pick](v01, herself, "feedback.mine", nil),
+		"feedback/ask":  caretest.Show[Ask](v01, herself, "feedback.ask", surveyInput{survey}),
 	} {
 		for _, mode := range []screen.Mode{{}, {Elder: true}} {
 			pages.Show(template, body, screen.Chinese, mode)

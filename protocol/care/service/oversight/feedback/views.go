@@ -1,13 +1,10 @@
 package feedback
 
 import (
-	"maps"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/list"
-	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
 )
@@ -91,65 +88,4 @@ func thanks(r protocol.Reader, id care.ID, s *Survey) (Ask, error) {
 		out.Flag = screening.RedFlag(c.Words)
 	}
 	return out, err
-}
-
-// Figures is what people said in the last three months, by place.
-type Figures struct{ Table screen.Table }
-
-// tally is a place's.
-type tally struct {
-	asked, said int
-	of          map[string][3]int // by question
-}
-
-// figures reads every survey of its period, so its page is not live: each visit in the county would repaint it.
-func figures() care.View {
-	return care.Show(care.View{Name: "feedback.figures", Roles: []care.Role{care.Supervisor}, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in list.Query) (Figures, error) {
-		by, err := tallies(l, l.Now().AddDate(0, -3, 0), time.Time{}, func(s *Survey) string { return string(s.Site) })
-		if err != nil {
-			return Figures{}, err
-		}
-		t, err := list.List[string]{
-			Title: "最近三个月", Empty: "暂无评价", Hint: "医生写好病历以后，居民在自助机上评价", Path: "/feedback/figures", File: "满意度",
-			Rows: list.Of(sorting.Sorted(maps.Keys(by))),
-			Columns: []list.Column[string]{
-				{Label: "地点", Value: func(site *string) any { return list.Word(care.SiteLabel(l, protocol.Site(*site))) }},
-				{Label: "邀请评价数", Total: true, Value: func(site *string) any { return by[*site].asked }},
-				{Label: "评价数", Total: true, Value: func(site *string) any { return by[*site].said }},
-				{Label: "不满意", Total: true, Value: func(site *string) any { return by[*site].of["whole"][2] }},
-				{Label: "没听明白", Total: true, Value: func(site *string) any { return by[*site].of["clear"][2] }},
-				{Label: "等得太长", Total: true, Value: func(site *string) any { return by[*site].of["wait"][2] }},
-			},
-		}.Show(l, in)
-		return Figures{t}, err
-	})
-}
-
-func tallies(r protocol.Reader, from, to time.Time, group func(*Survey) string) (map[string]*tally, error) {
-	by := map[string]*tally{}
-	for f, err := range care.Each(r, SurveyKind, AllSurveys.Since(from).Before(to)) {
-		if err != nil {
-			return nil, err
-		}
-		s := &f.Value
-		t := by[group(s)]
-		if t == nil {
-			t = &tally{of: map[string][3]int{}}
-			by[group(s)] = t
-		}
-		t.asked++
-		if !s.Done.IsZero() {
-			t.said++
-		}
-		for n := range questions {
-			for i, a := range looks {
-				if *questions[n].of(s) == a.code {
-					sum := t.of[questions[n].name]
-					sum[i]++
-					t.of[questions[n].name] = sum
-				}
-			}
-		}
-	}
-	return by, nil
 }
