@@ -1,10 +1,12 @@
 package stock_test
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -18,6 +20,7 @@ import (
 	. "xiangyi/protocol/care/service/medicines/prescription/internal/rxtest"
 	. "xiangyi/protocol/care/service/medicines/prescription/internal/stock"
 	"xiangyi/protocol/care/service/visits/payment"
+	"xiangyi/protocol/codec/table"
 )
 
 const viewReport = "prescription.stock-report"
@@ -153,6 +156,52 @@ func TestAnUnknownCostIsNotZero(t *testing.T) {
 	}
 	if warnings := table.Controls.Warnings; !strings.Contains(warnings[0].Title, "未填进价") {
 		t.Errorf("the totals are qualified by %v", warnings)
+	}
+}
+
+func TestAMissingCostIsAddedLater(t *testing.T) {
+	v := Clinic(t)
+	book(v, v.V01, Doctor, ActStockIn, priced("A", "2031-01", 1, ""))
+	receipt := lastReceipt(v, v.V01, Doctor)
+	book(v, v.V01, Doctor, counter.ActCheckout, tablets(v, 5, ""))
+	v.Settle()
+	v.At(firstOf(2030, time.February))
+	offered := func(at *caretest.Site, who care.Actor, id care.ID) bool {
+		return caretest.Show[ReceiptPage](at, who, "prescription.receipt", ReceiptInput{Receipt: id}).CostFields != nil
+	}
+	if !offered(v.V01, Doctor, receipt) || offered(v.County, Pharmacist, receipt) {
+		t.Error("only the site that booked the receipt should be offered the form")
+	}
+	v.County.Refused("booked-elsewhere", Pharmacist, ActCostReceipt, ReceiptCost{receipt, "4.00"})
+	for _, wrong := range []string{"", " ", "-1", "四元"} {
+		v.V01.Refused("cost-wrong", Doctor, ActCostReceipt, ReceiptCost{receipt, wrong})
+	}
+	for _, cost := range []string{"40.00", "4.00"} { // a slip, and its correction
+		book(v, v.V01, Doctor, ActCostReceipt, ReceiptCost{receipt, cost})
+	}
+	v.Settle()
+	expectReport(t, v.County, accountant, "2030-01", "v01", "入库 20 4.00, 发药 5 1.00, 期末 15 3.00")
+
+	book(v, v.V01, Doctor, ActStockIn, priced("B", "2032-01", 1, "3.00"))
+	v.V01.Refused("cost-stated", Doctor, ActCostReceipt, ReceiptCost{lastReceipt(v, v.V01, Doctor), "4.00"})
+}
+
+func TestAReportTooLargeForAPageIsOfferedAsWorkbooks(t *testing.T) {
+	v := Clinic(t)
+	book(v, v.V01, Doctor, ActStockIn, priced("A", "2031-01", 1, "3.00"))
+	v.Settle()
+	for n := range 10_000 {
+		medicine := care.ID("m" + strconv.Itoa(n))
+		v.County.Seed(StockRef("v01", medicine, protocol.County), "", &Stock{Place: "v01", Medicine: "metformin", At: v.Now()})
+	}
+	page := caretest.Show[ReportPage](v.County, accountant, viewReport, object{})
+	if page.Refused == nil || len(page.Workbooks) != 2 {
+		t.Fatalf("the page is refused with %+v, and offers %+v", page.Refused, page.Workbooks)
+	}
+	file := caretest.Show[care.File](v.County, accountant, viewReport, object{"export": true})
+	sheets, err := table.Read(file.Data)
+	if got := fmt.Sprint(sheets, err); !strings.Contains(got, "二甲双胍") {
+		t.Errorf("the workbook has %s", got)
 	}
 }
 

@@ -11,6 +11,7 @@ const (
 	ActStockIn        protocol.ActionName = "prescription.stock-in"
 	ActStockImport    protocol.ActionName = "prescription.stock-import"
 	ActReverseReceipt protocol.ActionName = "prescription.reverse-receipt"
+	ActCostReceipt    protocol.ActionName = "prescription.cost-receipt"
 	actAnswerTransfer protocol.ActionName = "prescription.answer-transfer"
 	actReissue        protocol.ActionName = "prescription.reissue-transfer"
 )
@@ -37,7 +38,7 @@ func AddTo(s care.Service) care.Service {
 	s.Views = append(s.Views, listView(), lotsView(), packView(), receiptView(), stockPreview(), orderList(),
 		care.Show(addPage(&s, "receiving", "/prescription/receiving", "药品入库", listPath), showDelivery),
 		care.Show(addPage(&s, "count-sheet", stocktakePath, "盘点", listPath), showSheet))
-	s.Actions = append(s.Actions, checkCrossing())
+	s.Actions = append(s.Actions, checkCrossing(), costReceipt())
 	s.Reactions = append(s.Reactions, receiptChecker(), crossingChecker())
 	s.Contributes = append(s.Contributes, ReceivedTwice, recount, stoppedBatchGiven)
 	s.Pages = append(s.Pages, care.Page{

@@ -261,6 +261,7 @@ type ReceiptPage struct {
 	Table, Twins   screen.Table
 	Fields         []screen.Field // to reverse it
 	Refused        string         // zh-CN: why not
+	CostFields     []screen.Field // if it was booked without a cost, and the reader may give one
 }
 
 func receiptView() care.View {
@@ -278,6 +279,12 @@ func receiptView() care.View {
 			return out, err
 		}
 		if out.Twins, err = receiptTable(l, "重复入库", true, doubled...); err != nil {
+			return out, err
+		}
+		_, _, err = receiptToCost(l, l.Actor, in.Receipt)
+		if err == nil {
+			out.CostFields = []screen.Field{costField}
+		} else if !care.IsRefusal(err) {
 			return out, err
 		}
 		p, _, err := reversalOf(l, l.Actor, in.Receipt)

@@ -17,11 +17,18 @@ import (
 const (
 	reportPath  = "/prescription/stock-report"
 	monthLayout = "2006-01"
-
-	// A report that would read more is refused. A village has some 300 balances, and 1,000 movements a month.
-	maxReportBalances  = 10_000
-	maxReportMovements = 200_000
 )
+
+// reportLimit is the most that a report may read. A village has some 300 balances, and 1,000 movements a month.
+type reportLimit struct{ balances, movements int }
+
+// Each page of a list computes the whole report again, while a workbook is made once.
+var (
+	pageLimit     = reportLimit{balances: 10_000, movements: 200_000}
+	workbookLimit = reportLimit{balances: 200_000, movements: 1_000_000}
+)
+
+const reportTooLarge protocol.Code = "report-too-large"
 
 // SyncWarnings names those of the wanted stations whose records of a month may not all have reached the county.
 type SyncWarnings func(r protocol.Reader, month time.Time, wanted func(protocol.Site) bool) ([]screen.Notice, error)
@@ -55,7 +62,8 @@ type reportInput struct {
 // ReportPage is the month's stock report.
 type ReportPage struct {
 	Month, Place string
-	Refused      *screen.Notice // shown above the filters, with which the reader can ask for less
+	Refused      *screen.Notice  // shown above the filters, with which the reader can ask for less
+	Workbooks    []screen.Button // of a report that is too large for a page
 	Table        screen.Table
 	Switch       *screen.Button // between the medicines and the totals by place, if there are several places
 }
@@ -72,7 +80,11 @@ func (unsynced SyncWarnings) showReport(l *care.Look, in reportInput) (out Repor
 	if out.Month = month.from.Format(monthLayout); len(places) == 1 {
 		out.Place = places[0].Name
 	}
-	rows, totals, err := reportOf(l, places, month)
+	limit := pageLimit
+	if in.Export {
+		limit = workbookLimit
+	}
+	rows, totals, err := reportOf(l, places, month, limit)
 	no, refused := protocol.AsRefusal(err)
 	if refused && !in.Export {
 		out.Refused = &screen.Notice{Kind: screen.Warn, Text: no.Words}
@@ -94,6 +106,10 @@ func (unsynced SyncWarnings) showReport(l *care.Look, in reportInput) (out Repor
 		Warnings: warnings,
 	}
 	other := url.Values{"month": {out.Month}, "township": {string(in.Township)}}
+	if refused && no.Code == reportTooLarge {
+		out.Refused.Text = "记录太多，不能在页面上列出。请导出 Excel，或者选择一个卫生院或一个药房"
+		out.Workbooks = in.workbooks(out.Month)
+	}
 	switch {
 	case len(totals) <= 1:
 		in.List = "" // one place may have been chosen in the form above the totals
@@ -107,6 +123,15 @@ func (unsynced SyncWarnings) showReport(l *care.Look, in reportInput) (out Repor
 	}
 	out.Table, err = report.Show(l, in.Query)
 	return out, err
+}
+
+func (in *reportInput) workbooks(month string) []screen.Button {
+	query := url.Values{"month": {month}, "township": {string(in.Township)}, "place": {string(in.Place)}, "export": {"true"}}
+	address := reportPath + "?" + query.Encode()
+	return []screen.Button{
+		{Label: "导出各药品明细", Href: address},
+		{Label: "导出各药房合计", Href: address + "&of=places"},
+	}
 }
 
 func parseReportMonth(now time.Time, typed string) (ReportMonth, error) {
@@ -161,14 +186,15 @@ func (in *reportInput) places(l *care.Look) (places []Pharmacy, filters []screen
 }
 
 // reportOf also gives the totals of each place that has rows.
-func reportOf(r protocol.Reader, places []Pharmacy, month ReportMonth) (rows, totals []medicineMonth, _ error) {
-	err := NeedReportFits(r, places, month, maxReportBalances, maxReportMovements)
+func reportOf(r protocol.Reader, places []Pharmacy, month ReportMonth, limit reportLimit) (rows, totals []medicineMonth, _ error) {
+	err := NeedReportFits(r, places, month, limit.balances, limit.movements)
 	if errors.Is(err, protocol.ErrNoIndex) {
 		return nil, nil, protocol.Refuse("index-building", "升级后正在整理库存台账，请稍后再试")
 	}
 	if err != nil {
 		return nil, nil, err
 	}
+	products := map[care.ID]*shelf{} // a county's rows share one of each medicine, and keep only their figures
 	for _, p := range places {
 		if err := p.needLedgerSince(r, month.from); err != nil {
 			return nil, nil, err
@@ -179,6 +205,9 @@ func reportOf(r protocol.Reader, places []Pharmacy, month ReportMonth) (rows, to
 		}
 		total := medicineMonth{place: p}
 		for i := range own {
+			id := own[i].stock.id
+			products[id] = cmp.Or(products[id], own[i].stock)
+			own[i].stock, own[i].batches = products[id], nil
 			total.add(&own[i].figures)
 			total.forked = total.forked || own[i].forked
 		}
@@ -191,7 +220,7 @@ func reportOf(r protocol.Reader, places []Pharmacy, month ReportMonth) (rows, to
 
 // NeedReportFits counts in the indexes, before any figure is computed.
 func NeedReportFits(r protocol.Reader, places []Pharmacy, month ReportMonth, balances, movements int) error {
-	tooLarge := protocol.Refuse("report-too-large", "记录太多，不能一次统计。请选择一个卫生院或一个药房，或者较近的月份")
+	tooLarge := protocol.Refuse(reportTooLarge, "记录太多，不能一次统计。请选择一个卫生院或一个药房，或者较近的月份")
 	take := func(left *int, q protocol.Query) error {
 		n, more, err := care.TallyUpTo(r, q, *left)
 		if more {
