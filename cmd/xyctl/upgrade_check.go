@@ -54,11 +54,11 @@ func upgradeCheck(out io.Writer, args []string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
-	report, err := previewUpgrade(ctx, config, in, scratch)
+	report, err := previewUpgrade(ctx, config, in, scratch, language == "zh")
 	if err != nil {
 		return err
 	}
-	if language == "zh" {
+	if report.chinese {
 		if report.chineseSteps, err = runbookSteps(report.from); err != nil {
 			return err
 		}
@@ -72,7 +72,7 @@ func upgradeCheck(out io.Writer, args []string) (err error) {
 	return nil
 }
 
-func previewUpgrade(ctx context.Context, config, in, scratch string) (*upgradeReport, error) {
+func previewUpgrade(ctx context.Context, config, in, scratch string, chinese bool) (*upgradeReport, error) {
 	node, err := readNode(config)
 	if err != nil {
 		return nil, err
@@ -101,6 +101,7 @@ func previewUpgrade(ctx context.Context, config, in, scratch string) (*upgradeRe
 	}
 	status := runningStatus(node.Ops)
 	report := &upgradeReport{
+		chinese:     chinese,
 		backup:      chain,
 		finished:    finishedUpgrade(&status),
 		unprotected: machinesWith(&status, fleet.DeviceUnprotected),
@@ -121,7 +122,8 @@ func previewUpgrade(ctx context.Context, config, in, scratch string) (*upgradeRe
 		return nil, toDo(err, &node)
 	}
 	if preview.Now.Sub(chain.Until()) > time.Hour {
-		report.missing = append(report.missing, "A backup of the last hour: run xyctl backup now --whole, and check again.")
+		report.missing = append(report.missing, report.say("A backup of the last hour: run xyctl backup now --whole, and check again.",
+			"一小时以内的备份：请运行 xyctl backup now --whole，再重新检查。"))
 	}
 	report.sections, err = configuredSections(config, node.Dir, &secrets)
 	if err != nil {
@@ -204,7 +206,7 @@ func (u *upgradeReport) checkSpace(node *nodeFile, restored string) error {
 	if err := os.RemoveAll(restored); err != nil { // it may lie on a disk that is measured
 		return err
 	}
-	if err := u.needSpace(node.Dir, records, "the test restore of each backup"); err != nil {
+	if err := u.needSpace(node.Dir, records, u.say("the test restore of each backup", "试恢复每份备份")); err != nil {
 		return err
 	}
 	if node.Backups.Dir == "" { // a bucket does not tell its free space
@@ -215,9 +217,9 @@ func (u *upgradeReport) checkSpace(node *nodeFile, restored string) error {
 		backup = info.Size()
 	}
 	if u.hasPacks() {
-		return u.needSpace(node.Backups.Dir, backup, "the next full backup")
+		return u.needSpace(node.Backups.Dir, backup, u.say("the next full backup", "下一次全量备份"))
 	}
-	return u.needSpace(node.Backups.Dir, 7*backup, "seven weekly and monthly backups")
+	return u.needSpace(node.Backups.Dir, 7*backup, u.say("seven weekly and monthly backups", "七份每周和每月的备份"))
 }
 
 func (u *upgradeReport) needSpace(dir string, bytes int64, purpose string) error {
@@ -226,7 +228,8 @@ func (u *upgradeReport) needSpace(dir string, bytes int64, purpose string) error
 		return fmt.Errorf("measure the free space of %s: %w", dir, err)
 	}
 	if free := int64(disk.Bavail) * int64(disk.Bsize); free < bytes {
-		u.missing = append(u.missing, fmt.Sprintf("%s more space in %s, for %s.", megabytes(bytes-free), dir, purpose))
+		u.missing = append(u.missing, u.say("%s more space in %s, for %s.", "还需要 %s 空间，位置是 %s，用于%s。",
+			megabytes(bytes-free), dir, purpose))
 	}
 	return nil
 }

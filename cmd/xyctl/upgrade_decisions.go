@@ -16,7 +16,11 @@ func (u *upgradeReport) checkInstallation(config string) error {
 		return err
 	}
 	for _, p := range node.Decisions() {
-		u.decisions = append(u.decisions, describeDecision(node.Name, p))
+		text := describeDecision(node.Name, p)
+		if u.chinese {
+			text = fmt.Sprintf("%s：%s。%s。", node.Name, p.Words(), p.Advice())
+		}
+		u.decisions = append(u.decisions, text)
 	}
 	return nil
 }
@@ -29,8 +33,9 @@ func describeDecision(machines string, p fleet.Problem) string {
 // The new program never does, so staff would meet a warning as soon as it starts.
 func (u *upgradeReport) checkBrowsers(status *nodeapi.Status) {
 	for _, node := range machinesWith(status, "root-unconstrained") {
-		u.missing = append(u.missing, "The portal root at "+node+": import what xyctl certs root prints into the staff's "+
-			`browsers, then set "portalRoot": true there, and restart it.`)
+		u.missing = append(u.missing, u.say("The portal root at %s: import what xyctl certs root prints into the staff's "+
+			`browsers, then set "portalRoot": true there, and restart it.`,
+			`%s 的门户根证书：把 xyctl certs root 打印的证书导入工作人员的浏览器，再在该节点设置 "portalRoot": true 并重启。`, node))
 	}
 }
 

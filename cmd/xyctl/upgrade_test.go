@@ -5,6 +5,7 @@ import (
 	"math"
 	"net/http"
 	"net/http/httptest"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -188,12 +189,39 @@ func TestUpgradeCheckPrintsTheRunbooksStepsInChinese(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		text := (&upgradeReport{from: release, chineseSteps: steps}).String()
+		text := (&upgradeReport{from: release, chinese: true, chineseSteps: steps}).String()
 		if strings.Count(text, "\n## 从 ") != len(releases)-i || !strings.Contains(text, "## 从 "+release) {
 			t.Errorf("%s has the wrong sections:\n%s", release, text)
 		}
 		if strings.Contains(text, "Before: ") || strings.Contains(text, ".md)") {
 			t.Errorf("%s has English steps or links:\n%s", release, text)
+		}
+	}
+}
+
+func TestUpgradeCheckInChineseHasNoEnglishSentence(t *testing.T) {
+	sentence := regexp.MustCompile(`[A-Za-z]+( [a-z]+){3}|none`) // a command has at most three words
+	for _, release := range releases {
+		for _, unfinished := range []bool{true, false} {
+			report := upgradeReport{
+				chinese:     true,
+				from:        release,
+				status:      nodeapi.UpgradeStatus{Unfinished: unfinished},
+				sections:    map[string]json.RawMessage{"outlet": []byte(`{"data": "0.0.0.0:7424"}`)},
+				indexes:     []string{"x"},
+				oldStations: []protocol.Site{"v01"},
+				unprotected: []string{"v02"},
+			}
+			for _, pass := range care.UpgradePasses(serviceregistry.Services()) {
+				report.addPass(pass, []care.UpgradeItem{{}})
+			}
+			if err := report.needSpace(t.TempDir(), math.MaxInt64, "备份"); err != nil {
+				t.Fatal(err)
+			}
+			text := report.String()
+			if found := sentence.FindString(text); found != "" || strings.Contains(text, "%!") {
+				t.Fatalf("%s: %q is not translated (see chineseEffects) in\n%s", release, found, text)
+			}
 		}
 	}
 }

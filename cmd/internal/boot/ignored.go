@@ -16,6 +16,7 @@ type Dependency struct {
 	Needs      string // keys of which one must be set, joined by " or "
 	ReplacedBy string // a key that wins over it
 	Advice     string
+	AdviceZH   string
 }
 
 // Dependencies are those of one program.
@@ -36,7 +37,12 @@ var NodeDependencies = Dependencies{
 	{Key: "hospital.tls", Needs: hospitalLink},
 	{Key: "llm", Needs: "llm.url"},
 	{Key: "neighbours", Needs: "neighbours.name"},
-	{Key: "outlet.data", Needs: "outlet.listen", Advice: "to open /v1/, move the address to regulator.listen"},
+	{
+		Key:      "outlet.data",
+		Needs:    "outlet.listen",
+		Advice:   "to open /v1/, move the address to regulator.listen",
+		AdviceZH: "要开放 /v1/，请把地址移到 regulator.listen。",
+	},
 	{Key: "outlet.data", ReplacedBy: "regulator.listen"},
 	{Key: "outlet.peers", Needs: "outlet.listen"},
 	{Key: "outlet.routes", Needs: "outlet.peers"},
