@@ -3,9 +3,7 @@ package audit
 import (
 	"cmp"
 	"errors"
-	"net/url"
 	"slices"
-	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -60,8 +58,7 @@ func dayRef(person care.ID, at time.Time) protocol.Ref {
 	return DayKind.Ref(person + care.ID(at.In(care.Zone).Format(".20060102")))
 }
 
-// appSignIn gives a host app the link that signs a resident in. Its actor is "app." and the app's issuer, which is
-// percent-encoded with "_" for "%".
+// appSignIn gives a host app the link that signs a resident in. Its actor is a care.AppActor.
 const appSignIn protocol.ActionName = "identity.hand-over-app"
 
 // actorLabel names the member of staff or the host app.
@@ -69,9 +66,7 @@ func (e *Entry) actorLabel(r protocol.Reader) string {
 	if e.Action != appSignIn {
 		return care.StaffLabel(r, e.Actor)
 	}
-	encoded := strings.TrimPrefix(string(e.Actor), "app.")
-	issuer, _ := url.PathUnescape(strings.ReplaceAll(encoded, "_", "%")) // empty if a long one was cut in an escape
-	return cmp.Or(issuer, encoded)
+	return care.AppIssuer(e.Actor)
 }
 
 // entryOf is what a Change says of a person or a list; false when it says nothing: it is about nobody, the

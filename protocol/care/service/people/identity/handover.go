@@ -3,8 +3,6 @@ package identity
 import (
 	"context"
 	"errors"
-	"net/url"
-	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -196,18 +194,12 @@ func HandOverFromApp(ctx context.Context, door Door, in AppIdentity) error {
 	return err
 }
 
-const maxIDLength = 96
-
-var asID = strings.NewReplacer("%", "_", "_", "_5F", "~", "_7E", "+", "_20")
-
-// hostFor is the actor of a hand-over's steps. For a host app it is "app." and the issuer, so that the audit names the
-// app. An ID takes few characters, so the issuer is percent-encoded, with "_" for "%".
+// hostFor is the actor of a hand-over's steps.
 func hostFor(app string) protocol.Actor {
 	if app == "" {
 		return phoneHost
 	}
-	id := "app." + asID.Replace(url.QueryEscape(app))
-	return host(care.ID(id[:min(len(id), maxIDLength)]), care.PhoneTerminal)
+	return host(care.AppActor(app), care.PhoneTerminal)
 }
 
 type handoverClaim struct {
