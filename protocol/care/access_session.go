@@ -115,7 +115,7 @@ func NeedStrongSignIn(who protocol.Actor) error {
 	case who.Terminal == PhoneTerminal:
 		return protocol.Refuse("assurance", "改登录方式、手机号或注销，请带身份证到村卫生站办理")
 	}
-	return protocol.Refuse("assurance", "这个手机号不止一个人在用。改登录方式和号码，请先刷身份证登录，或请村医帮忙").Offer("/identity/signin")
+	return protocol.Refuse("assurance", "这个手机号不止一个人在用。改登录方式和号码，请先换一种方式登录，或请村医帮忙").Offer("/identity/signin")
 }
 
 // NeedStrongSignInToRead refuses a weak session the resident's copy and their specially protected records.

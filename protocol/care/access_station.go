@@ -296,7 +296,7 @@ func concernsStation(h *protocol.Head, site protocol.Site) bool {
 
 func visitOnly(who protocol.Actor) error {
 	if who.Role == Resident {
-		return protocol.Refuse("visit-only", "要看在别处看病的资料，请刷身份证登录").Offer("/identity/signin")
+		return protocol.Refuse("visit-only", "要看在别处看病的资料，请找村医帮忙；这里有读卡器的，也可以刷身份证登录").Offer("/identity/signin")
 	}
 	return protocol.Refuse("visit-only", "这位居民不属于本站。要看其他记录，请本人刷身份证，或征得同意后跨站调档").Offer("/identity/lookup")
 }

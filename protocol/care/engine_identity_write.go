@@ -170,7 +170,7 @@ func (s RequestScope) state(ref protocol.Ref, rev protocol.Rev, authority Author
 		}
 	}
 	if identityRules[ref.Kind].secret && !v.counts && s.writes.who.Role == Resident {
-		return protocol.Refuse("not-home", "您的档案在别的卫生站。在这里设密码、录指纹或人脸，请先刷身份证登录").Offer("/identity/signin")
+		return protocol.Refuse("not-home", "您的档案在别的卫生站。设密码、录指纹或人脸，请回那里办；这里有读卡器的，也可以刷身份证登录后再办").Offer("/identity/signin")
 	}
 	return nil
 }

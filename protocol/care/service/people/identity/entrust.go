@@ -187,7 +187,7 @@ func needFreshSignIn(r protocol.Reader, who care.Actor, person care.ID, back str
 	}
 	here := last.By == "" && last.Terminal == who.Terminal && last.Method == who.Method
 	if who.Assurance < 2 || !here || r.Now().Sub(last.At).Abs() > freshSignIn {
-		return protocol.Refuse("sign-in-again", "为了确认是您本人，请再刷一次身份证，或用密码再登录一次").
+		return protocol.Refuse("sign-in-again", "为了确认是您本人，请再登录一次。登录不了的，请村医在电脑上登记").
 			Offer("/identity/signin?back=" + url.QueryEscape(back))
 	}
 	return nil

@@ -61,7 +61,7 @@ func helperForm() care.View {
 	}, func(l *care.Look, in helperInput) (HelperPage, error) {
 		atKiosk := l.Actor.Terminal != care.PhoneTerminal
 		if atKiosk && l.Actor.Assurance < ownCredentials { // said now, and not after the last question
-			const words = "请家人代办，要先刷本人的身份证，或用密码登录。都没有的，请村医在电脑上登记"
+			const words = "请家人代办，要先用本人的密码登录；这里有读卡器的，也可以刷身份证。都不行的，请村医在电脑上登记"
 			return HelperPage{}, protocol.Refuse("assurance", words).Offer(Return{Back: helperPath}.to("/identity/signin"))
 		}
 		if care.WeakSession(l.Actor) {

@@ -223,5 +223,5 @@ func ownChangeNotice(l *care.Look, person care.ID) (*screen.Notice, error) {
 	if authority != care.AuthorityOutside {
 		return nil, err
 	}
-	return &screen.Notice{Kind: screen.Info, Text: "在这里改的，要等您本村的村医核实才算数。刷身份证登录再改，就不用等。"}, err
+	return &screen.Notice{Kind: screen.Info, Text: "在这里改的，要等您本村的村医核实才算数。这里有读卡器的，刷身份证登录再改，就不用等。"}, err
 }
