@@ -15,12 +15,14 @@ import (
 	"xiangyi/protocol/care/service/operations/catalogue"
 	"xiangyi/protocol/care/service/oversight/privacy"
 	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/service/people/licensing"
 	"xiangyi/protocol/care/service/visits/appointment"
 )
 
 // found answers the tool by which a county gets its first accounts. There are none before, so ownerOnly
 // guards it instead of a login. It does all or, said again, the rest; the people come last,
-// and only then the baseline of the access tables and the fee policy, which a running county must not get this way.
+// and only then the baseline of the access tables, the fee policy and the rule on prescribers' registrations, which a
+// running county must not get this way.
 func (n *Node) found(w http.ResponseWriter, r *http.Request) {
 	var in nodeapi.Founding
 	if err := json.UnmarshalRead(http.MaxBytesReader(w, r.Body, 64<<10), &in); err != nil {
@@ -35,7 +37,7 @@ func (n *Node) found(w http.ResponseWriter, r *http.Request) {
 	hospital := catalogue.OrganisationInput{ID: nodeapi.FoundingPlace, Name: in.Hospital, Type: catalogue.TypeCounty}
 	for _, q := range slices.Concat([]care.Request{catalogue.Place(hospital)}, catalogue.Functions(), identity.Initial(), appointment.Questions(),
 		[]care.Request{{Actor: care.Machine("setup"), Name: identity.FoundCounty, Input: people}, privacy.Baseline(n.portal.Roster),
-			prescription.NationalFeePolicy()}) {
+			prescription.NationalFeePolicy(), licensing.RequireOfPrescribers()}) {
 		_, err := n.portal.Do(r.Context(), q)
 		refusal, refused := protocol.AsRefusal(err)
 		switch {

@@ -56,7 +56,10 @@ type Paper struct {
 // DossierPolicy says from when on a paper that was never entered counts as missing. One that
 // has expired always does.
 type DossierPolicy struct {
-	From string        `json:"from,omitempty"` // a day; empty: never
+	From string `json:"from,omitempty"` // a day; empty: never
+	// Prescribers need a registration also before From. A county is founded with it; one that is upgraded lacks it.
+	Prescribers bool `json:"prescribers,omitzero"`
+
 	By   ID            `json:"by"`
 	At   time.Time     `json:"at"`
 	Rest protocol.Rest `json:",unknown"`
@@ -117,6 +120,25 @@ func Qualified(r protocol.Reader, doctor, org ID, at time.Time) error {
 		{[]PaperSort{Registration, Filing}, here, "not-registered", "这位医生在这家机构没有有效的执业注册或备案"},
 		{[]PaperSort{Training}, anyPaper, "not-trained", "这位医生的培训考核已过期"},
 	})
+}
+
+// QualifiedPrescriber is Qualified for signing a prescription. The right to prescribe comes with the registration, and
+// a village doctor may have no physician's qualification, so DossierPolicy.Prescribers asks only for the former.
+func QualifiedPrescriber(r protocol.Reader, doctor, org ID, at time.Time) error {
+	policy, err := ReadOrNone(r, DossierPolicyKind, DossierPolicyRef.ID)
+	if err != nil {
+		return err
+	}
+	staff, err := ReadOrNone(r, DossierKind, StaffDossier(doctor).ID)
+	if err != nil {
+		return err
+	}
+	registers := func(p Paper) bool { return !p.Ended && (p.Sort == Registration || p.Sort == Filing) }
+	if policy.Prescribers && !slices.ContainsFunc(staff.Papers, registers) {
+		const words = "您的执业注册还没有登记，不能签处方。请质控督导在工作门户的“资质档案”里登记您的执业证书；病历和体征照常记录"
+		return protocol.Refuse("not-registered", words)
+	}
+	return Qualified(r, doctor, org, at)
 }
 
 // refuseNurse asks an account with a nursing title for a doctor's licence, even where the county requires no papers.

@@ -94,7 +94,7 @@ func needQualified(r protocol.Reader, who care.Actor) error {
 	if err != nil {
 		return err
 	}
-	return care.Qualified(r, who.ID, s.Organisation, r.Now())
+	return care.QualifiedPrescriber(r, who.ID, s.Organisation, r.Now())
 }
 
 // afterPrescriberSigns sends it to the pharmacists, unless a second signature has to come first.

@@ -74,7 +74,7 @@ func countySteps(x Indexes) sequence {
 		},
 		{
 			title: "批准资质证件",
-			how:   "核对开站名册里的医师资格和执业注册；名册里没有的，在“资质档案”里录入",
+			how:   "核对开站名册里的医师资格和执业注册；名册里没有的，在“资质档案”里录入。开方要用到执业注册",
 			who:   "质控督导",
 			path:  "/onboarding",
 			done:  credentialed,
@@ -155,7 +155,7 @@ var officeSteps = sequence{
 	},
 	{
 		title: "规定没有证件不能执业",
-		how:   "录全医生、药师和机构的证件后，按“改规定”填写开始日期。此前只拦已到期的，没有登记证件的人仍能开方和审方",
+		how:   "录全医生、药师和机构的证件后，按“改规定”填写开始日期。此前哪些人没有证件也能执业，见“资质档案”页首的说明",
 		who:   "质控督导",
 		path:  "/dossier",
 		done:  credentialsRequired,

@@ -91,7 +91,7 @@ func TestPapersDecideWhoSeesPeopleWhereAndUntilWhen(t *testing.T) {
 	c.Do(supervisor, "dossier.add", Entry{Holder: doctor, Sort: care.Filing, Number: "F-1", Organisation: "c2", From: "2027-03-02", Until: "2028-03-01"})
 	check("not-registered", "c2", "03", "2027-03-01")
 	check("", "c2", "03", "2027-03-02") // nobody entered the papers of c2 yet, and the county does not insist
-	c.Do(supervisor, "dossier.require", Strictness{"2027-03-10"})
+	c.Do(supervisor, "dossier.require", Strictness{From: "2027-03-10"})
 	check("", "c2", "03", "2027-03-09")
 	check("not-licensed", "c2", "03", "2027-03-10")
 	c.Do(supervisor, "dossier.end", Withdrawal{doctor, care.Registration, "R-1"})

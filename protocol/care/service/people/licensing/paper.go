@@ -191,7 +191,14 @@ func end() care.Action {
 
 // Strictness is the input of dossier.require.
 type Strictness struct {
-	From string `json:"from,omitempty" form:"day"`
+	From        string `json:"from,omitempty" form:"day"`
+	Prescribers bool   `json:"prescribers,omitzero"` // see care.DossierPolicy; once set, it stays
+}
+
+// RequireOfPrescribers is the rule that a county is founded with.
+func RequireOfPrescribers() care.Request {
+	in, _ := protocol.Encode(Strictness{Prescribers: true}) // a flag always encodes
+	return care.Request{Actor: care.Machine("setup"), Name: "dossier.require", Input: in, Key: "initial/dossier-policy"}
 }
 
 // Check implements care.Checked.
@@ -205,8 +212,14 @@ func (in Strictness) Check() error {
 // require sets from when on nobody is planned without papers.
 func require() care.Action {
 	return care.Do(act("dossier.require", "规定没有登记资质不能排班", care.Supervisor, care.System), func(d *care.Deed, in Strictness) error {
+		policy, err := care.ReadOrNone(d, care.DossierPolicyKind, care.DossierPolicyRef.ID)
+		if err != nil {
+			return err
+		}
+		policy.From, policy.By, policy.At = in.From, d.Actor.ID, d.Now()
+		policy.Prescribers = policy.Prescribers || in.Prescribers
 		draft := protocol.Draft{Ref: care.DossierPolicyRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}
-		_, err := care.Write(d, care.DossierPolicyKind, draft, &care.DossierPolicy{From: in.From, By: d.Actor.ID, At: d.Now()})
+		_, err = care.Write(d, care.DossierPolicyKind, draft, &policy)
 		return err
 	})
 }

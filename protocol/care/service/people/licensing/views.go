@@ -78,6 +78,9 @@ func listView() care.View {
 		}
 		page.From.Value = policy.From
 		page.Strict = screen.Notice{Kind: screen.Info, Title: "已到期的资质不能排班", Text: "尚未登记过资质的，暂时可以排班、开方和审方"}
+		if policy.Prescribers {
+			page.Strict.Text = "没有登记执业注册的不能开方。尚未登记过资质的，暂时可以排班和审方"
+		}
 		if policy.From != "" {
 			page.Strict = screen.Notice{Kind: screen.Good, Title: "资质不全不能排班", Text: policy.From}
 		}

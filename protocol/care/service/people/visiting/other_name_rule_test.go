@@ -70,12 +70,17 @@ func TestOnlyListedActionsWriteAboutTheHolder(t *testing.T) {
 
 func (w *villages) refusesName(name protocol.ActionName, fields string) {
 	w.t.Helper()
+	w.host.Refused(care.CodeOtherName, hostDoctor, name, w.formInput(name, fields))
+}
+
+func (w *villages) formInput(name protocol.ActionName, fields string) any {
+	w.t.Helper()
 	values, err := url.ParseQuery(fields)
 	w.must(err)
 	action, _ := w.host.Engine.Action(name)
 	input, err := action.FromForm(values)
 	w.must(err)
-	w.host.Refused(care.CodeOtherName, hostDoctor, name, input)
+	return input
 }
 
 func (w *villages) registerAnew() care.ID {
