@@ -26,6 +26,7 @@ var withheldWords = map[parts.Withholding]string{
 	disclosure.ConsentMissing:   "居民尚未同意，同意后自动传送",
 	disclosure.Erased:           "居民的删除请求已批准",
 	disclosure.Unsigned:         "病历尚未签名，请记录人签名，签名后自动传送",
+	disclosure.Misfiled:         "登记的姓名与证件号不符，请卫生站核实。确是同一人的，刷身份证或跨站调档后自动传送",
 }
 
 func (l *Loop) recipient() care.ID { return cmp.Or(l.Partner, care.ID(l.Connector.Name())) }
@@ -124,8 +125,8 @@ func (x *withheldIndex) of(persons []care.ID) (refs []protocol.Ref) {
 	return refs
 }
 
-// takeReleases queues the writes after which withheld items may leave: a resident's decision, a new legal basis, or a
-// note's signature or correction.
+// takeReleases queues the writes after which withheld items may leave: a resident's decision, a new legal basis, a
+// note's signature or correction, or what settles a contested name.
 func (l *Loop) takeReleases(it *protocol.Item) {
 	if l.withheld.empty() { // what still waits is decided when it is sent
 		return
@@ -133,7 +134,8 @@ func (l *Loop) takeReleases(it *protocol.Item) {
 	for n := range it.Change.Writes {
 		w := &it.Change.Writes[n]
 		ofNote := disclosure.SignedNote(w) != "" || w.Ref.Kind == chart.KindVisitNote && len(w.Parents) > 0
-		if ofNote || slices.Contains(disclosure.ResidentKinds, w.Ref.Kind) || w.Ref == care.UseKind.Ref(l.recipient()) {
+		ofName := w.Ref.Kind == care.KindStationAccess || w.Ref.Kind == care.KindResident && len(w.Parents) > 0
+		if ofNote || ofName || slices.Contains(disclosure.ResidentKinds, w.Ref.Kind) || w.Ref == care.UseKind.Ref(l.recipient()) {
 			item := Item{Cursor: it.Cursor, Rev: it.Change.Rev(n), Ref: w.Ref, Subject: w.Subject}
 			l.waiting = append(l.waiting, &work{Item: item, cause: w, by: it.Change.Position})
 		}

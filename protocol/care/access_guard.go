@@ -141,6 +141,9 @@ func (s RequestScope) getGuarded(ref protocol.Ref) (protocol.Record, error) {
 	if err := s.guard.checkHeads(s.operation(), rec.Heads); err != nil {
 		return protocol.Record{}, err
 	}
+	if err := s.needOwnRecord(&rec); err != nil {
+		return protocol.Record{}, err
+	}
 	return rec, nil
 }
 
@@ -181,6 +184,9 @@ func (s RequestScope) allAboutGuarded(person ID) ([]protocol.Head, error) {
 	s.guard.chartRead = person
 	all, err := s.allAboutLinked(person)
 	if err != nil {
+		return nil, err
+	}
+	if all, err = s.withoutMisfiled(all); err != nil {
 		return nil, err
 	}
 	return s.guard.listedAtStation(s.operation(), all)

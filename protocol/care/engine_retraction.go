@@ -29,16 +29,17 @@ type hiding struct {
 	any      bool // those of the kinds in Engine.retractable, from scans
 	byName   bool // also from reads by name
 	workflow bool // also those of the mode RetractWorkflow
+	misfiled bool // what is Misfiled, from scans of a person's records
 }
 
-var hidingOfViews = hiding{any: true, byName: true, workflow: true}
+var hidingOfViews = hiding{any: true, byName: true, workflow: true, misfiled: true}
 
-// hidingFor hides nothing for a person's rights or the system's housekeeping, which concern all that is held.
+// hidingFor hides nothing withdrawn for a person's rights or the system's housekeeping, which concern all that is held.
 func hidingFor(who Actor, p protocol.Purpose, view bool) hiding {
 	if housekeeping := !view && who.Role == System && p == ForOperations; p == ForRights || housekeeping {
-		return hiding{}
+		return hiding{misfiled: view}
 	}
-	return hiding{any: true, byName: p == ForCare || p == ForPrint, workflow: view && p != ForPayment}
+	return hiding{any: true, byName: p == ForCare || p == ForPrint, workflow: view && p != ForPayment, misfiled: true}
 }
 
 // hiding of an action. Closing a task is no housekeeping: its rule must find the same records in the county as within a
@@ -128,7 +129,8 @@ func (s RequestScope) headsUnretracted(ref protocol.Ref) ([]protocol.Rev, error)
 
 // scanUnretracted reads on behind a Limit for each record that it left out.
 func (s RequestScope) scanUnretracted(q protocol.Query) iter.Seq2[protocol.Record, error] {
-	if s.retractable(q.Kind) == nil {
+	person := s.chartOf(&q)
+	if s.retractable(q.Kind) == nil && person == "" {
 		return s.scanCreated(q)
 	}
 	return func(yield func(protocol.Record, error) bool) {
@@ -138,6 +140,9 @@ func (s RequestScope) scanUnretracted(q protocol.Query) iter.Seq2[protocol.Recor
 				hidden := false
 				if err == nil {
 					hidden, err = s.with(peeking).hides(rec.Ref, s.retractions.workflow)
+				}
+				if err == nil && !hidden {
+					hidden, err = s.leavesOut(rec.Ref, person)
 				}
 				seen, next.After = seen+1, protocol.IndexKey{Time: rec.Indexed, ID: rec.Ref.ID}
 				if hidden && err == nil {

@@ -259,6 +259,9 @@ func IsHome(r protocol.Reader, site protocol.Site, person ID) (bool, error) {
 	return slices.ContainsFunc(records, func(f Found[Person]) bool { return f.Value.Home == site }), err
 }
 
+// KindStationAccess is declared by the visiting service, and read by the engine.
+const KindStationAccess protocol.Kind = "station-access"
+
 // StationAccess is an entry of the resident's access log: a station other than their own got their record.
 type StationAccess struct {
 	Person ID            `json:"person"`

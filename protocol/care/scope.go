@@ -135,7 +135,7 @@ func (s RequestScope) History(ref protocol.Ref) ([]protocol.Head, error) {
 	return s.historyTracked(ref)
 }
 
-// AllAbout implements protocol.Reader. It hides as little as History.
+// AllAbout implements protocol.Reader. It hides as little as History, except that a view gets nothing Misfiled.
 func (s RequestScope) AllAbout(person ID) ([]protocol.Head, error) { return s.allAboutGuarded(person) }
 
 // Now implements protocol.Reader. An action's is its time of care, while the rules go by the real time.

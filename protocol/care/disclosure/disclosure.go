@@ -69,6 +69,7 @@ const (
 	ConsentMissing   parts.Withholding = "consent-missing"
 	Erased           parts.Withholding = "erased"
 	Unsigned         parts.Withholding = "unsigned"
+	Misfiled         parts.Withholding = "misfiled" // see care.Misfiled
 )
 
 // OfResident reports whether a reason is the resident's own decision, and so covers all their records.
@@ -132,6 +133,13 @@ func (d *Decider) Decide(to Recipient, held bool) (Decision, error) {
 		if imported { // an import withdraws nothing that was sent before it
 			return Decision{Withhold, ConsentMissing}, nil
 		}
+	}
+	misfiled, err := care.Misfiled(r, rec.Ref, rec.Subject)
+	if err != nil {
+		return Decision{}, fmt.Errorf("check the registered name: %w", err)
+	}
+	if misfiled { // withdrawing the record withdraws any copy
+		return Decision{Withhold, Misfiled}, nil
 	}
 	unsigned, err := d.unsigned()
 	if err != nil {

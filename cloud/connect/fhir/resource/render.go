@@ -108,7 +108,7 @@ func (v *view) fail(err error) {
 	}
 }
 
-// revision returns nil if the revision is gone, or it or the record is specially protected.
+// revision returns nil if the revision is gone, it or the record is specially protected, or the record is misfiled.
 func (v *view) revision(ref protocol.Ref, rev string) protocol.Value {
 	if rev == "" {
 		return nil
@@ -119,6 +119,10 @@ func (v *view) revision(ref protocol.Ref, rev string) protocol.Value {
 	}
 	announced, err := disclosure.ProtectionAnnounced(v.Reader, ref)
 	if v.fail(err); v.withhold(announced) {
+		return nil
+	}
+	misfiled, err := care.Misfiled(v.Reader, ref, record.Head().Subject)
+	if v.fail(err); misfiled && !v.identified() { // the county's own export is of all that it holds
 		return nil
 	}
 	v.conflicted = v.conflicted || record.Conflicted()

@@ -37,6 +37,7 @@ var withheldColumns = map[parts.Withholding]string{
 	parts.WithheldCancelled:     "已作废||totals",
 	parts.WithheldUnreviewed:    "未审核||totals",
 	withheldMerged:              outstanding,
+	disclosure.Misfiled:         outstanding,
 	disclosure.Unsigned:         "未签名||totals",
 	disclosure.ConsentWithdrawn: noConsent,
 	disclosure.ConsentMissing:   noConsent,

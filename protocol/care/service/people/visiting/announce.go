@@ -12,7 +12,7 @@ import (
 	"xiangyi/protocol/seal"
 )
 
-const kindAccess protocol.Kind = "station-access"
+const kindAccess = care.KindStationAccess
 
 var (
 	accessKind = care.Declare[care.StationAccess](kindAccess, protocol.ClassPersonal, protocol.RetainAudit,
