@@ -2,6 +2,8 @@ package cluster
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -140,6 +142,7 @@ func (n *Node) offer(ctx context.Context) {
 		SMS:    n.SMS != nil || n.SMSDir != "",
 		Issuer: n.Accounts.Issuer,
 		Phone:  n.Phone.Address,
+		Apps:   slices.Sorted(maps.Keys(n.Phone.Apps)),
 	})
 	for try := 0; err == nil; try++ {
 		if _, failed := n.local.Do(ctx, care.Request{Actor: care.Machine("county"), Name: "identity.offer", Input: input}); failed == nil {

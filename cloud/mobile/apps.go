@@ -63,6 +63,20 @@ func (s *Server) signInFromApp(ctx context.Context, jwt string) (web.Session, er
 	return web.Session{Actor: session.Actor, App: web.HostApp{Issuer: h.App}}, err
 }
 
+// servesApp reports whether a host app is configured, and approved as a partner now.
+func (s *Server) servesApp(issuer string) bool {
+	if len(s.config.Apps[issuer]) == 0 {
+		return false
+	}
+	err := s.config.Web.Store.View(context.Background(), func(r protocol.Reader) error {
+		return care.MayGive(r, care.AppPartner(issuer))
+	})
+	if err != nil && !care.IsRefusal(err) {
+		s.Log.Warn("host app's approval not read", "err", err)
+	}
+	return err == nil
+}
+
 // hostApp describes the app whose link a request opens. Outside a frame the session keeps the ordinary cookie.
 func (s *Server) hostApp(r *http.Request, issuer string) web.HostApp {
 	return web.HostApp{Issuer: issuer, Framed: web.InFrame(r) && len(s.config.Embeddings[issuer].Origins) > 0}

@@ -19,6 +19,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/oversight/privacy"
 	"xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/host/web"
@@ -59,6 +60,14 @@ func newCounty(t *testing.T, o mobile.Options) *county {
 	c.son = c.register("李样本", "99010119791120115", "13800000002")
 	c.serve(o)
 	return c
+}
+
+func (c *county) approveApp(issuer string) {
+	use := privacy.NewUse{
+		To: care.AppPartner(issuer), Partner: true, Title: "示例应用", Data: "预约和报告", Why: "居民办事",
+		Ground: care.ByDuty, Contract: "示例合同", Until: c.Now().AddDate(1, 0, 0).Format(time.DateOnly),
+	}
+	c.County().Run(privacy.Agreed(use, "泄露", "加密", "q01", "e01")...)
 }
 
 // serve starts a node's phone channel.

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"log/slog"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -16,10 +17,12 @@ import (
 
 	"xiangyi/cloud/mobile"
 	"xiangyi/cloud/mobile/hostapp"
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/service/oversight/audit"
 	"xiangyi/protocol/care/service/people/identity"
+	"xiangyi/protocol/care/serviceregistry"
 )
 
 // scan starts a hand-over at the station and returns the path in its QR code.
@@ -138,6 +141,21 @@ func TestHostAppToken(t *testing.T) {
 		text := b64([]byte(`{"alg":"`+alg+`"}`)) + "." + b64(body)
 		return text + "." + b64(ed25519.Sign(key, []byte(text)))
 	}
+	const other = "https://app.example/样例_1"
+	c.County().Do(care.Machine("county"), "identity.offer", identity.Offering{SMS: true, Phone: origin, Apps: []string{"gov", other}})
+	c.County().Look(func(r protocol.Reader) error {
+		partners, err := care.PartnersOf(r, serviceregistry.Services())
+		if !slices.Contains(partners, care.Partner{Name: "app.gov", Title: "gov"}) {
+			t.Errorf("the register offers %v", partners)
+		}
+		return err
+	})
+	unapproved := c.phone()
+	unapproved.post(mobile.AppPath, "token", sign(key, "EdDSA", nil)).says("还没有开通")
+	unapproved.isSignedOut()
+	c.approveApp("gov")
+	c.approveApp(other)
+
 	good, p := sign(key, "EdDSA", nil), c.phone()
 	p.header.Set("Sec-Fetch-Site", "cross-site")
 	p.post(mobile.AppPath, "token", good).at("/report").says("李*")
@@ -164,9 +182,11 @@ func TestHostAppToken(t *testing.T) {
 		p.isSignedOut()
 	}
 
-	const other = "https://app.example/样例_1"
 	c.serve(mobile.Options{Apps: hostapp.Keys{"gov": {public}, other: {public}}})
-	c.phone().post(mobile.AppPath, "token", sign(key, "EdDSA", claims{"iss": other})).at("/report")
+	inOther := c.phone()
+	inOther.post(mobile.AppPath, "token", sign(key, "EdDSA", claims{"iss": other})).at("/report")
+	c.County().Do(caretest.Staff("q01", care.Supervisor), "privacy.end", map[string]any{"use": care.AppPartner(other), "words": "已删除"})
+	inOther.isSignedOut()
 	c.noteAccesses()
 	p.get("/audit/mine").says("gov").says(other).says("从其他应用登录")
 

@@ -91,7 +91,7 @@ func New(c Config) (*Server, error) {
 	w.Sessions = &web.Sessions{Cookie: "xiangyi-phone", FrameCookie: "xiangyi-frame",
 		Key:  seal.Derive(c.Secret, "sessions", []byte("phone")),
 		Rand: w.Rand, Now: w.Now, Secure: strings.HasPrefix(c.Address, "https:")}
-	w.Sessions.KnowsApp = func(issuer string) bool { return len(c.Apps[issuer]) > 0 }
+	w.Sessions.KnowsApp = s.servesApp
 	w.FrameEntry = identity.HandoverLinkPath
 	w.FrameOrigins = func(issuer string) []string { return c.Embeddings[issuer].Origins }
 	if w.Static, err = compressed(screen.Static(themes, nil), look.Static); err != nil {

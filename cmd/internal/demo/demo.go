@@ -72,7 +72,7 @@ func Requests(sites []protocol.Site, passwords map[string]string) []care.Request
 		out = append(out, p.enrol(password))
 	}
 	out = append(out, papers(enrolled, democlock.Now())...)
-	out = append(append(out, officer()), agreements(democlock.Now(), clinic, archive, carrier, officialAccount)...)
+	out = append(append(out, officer()), agreements(democlock.Now(), clinic, archive, carrier, officialAccount, hostApp)...)
 	out = append(out, dutyList(enrolled)...)
 	out = append(out, privacy.Baseline(serviceregistry.Services()))
 	return slices.Concat(out, prices(), healthAdvice(), routes(), payments(), consultations(enrolled), teleconsultations(), orders(enrolled), medicines(), pharmacies(democlock.Now()), appointment.Initial(sites...))

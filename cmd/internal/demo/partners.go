@@ -10,6 +10,9 @@ import (
 	"xiangyi/protocol/neighbour"
 )
 
+// HostApp is the issuer of the sample host app.
+const HostApp = "sample-app"
+
 // With whom the county begins.
 var (
 	clinic  = privacy.NewUse{To: care.Hospital, Title: "示例县医院", Data: "预约人的姓名、证件号和电话", Why: "医院要认得来看病的人", Ground: care.Ground(care.ConsentBasic), Contract: "示例合同-医院"}
@@ -18,6 +21,15 @@ var (
 
 	officialAccount = privacy.NewUse{To: care.WeChatNotices, Title: "示例微信公众号", Data: "微信的用户编号、通知的类别和时间，没有内容",
 		Why: "提醒绑定了微信的居民看通知", Ground: care.Ground(care.ConsentNotice), Contract: "示例合同-公众号"}
+
+	hostApp = privacy.NewUse{
+		To:       care.AppPartner(HostApp),
+		Title:    "示例政务应用",
+		Data:     "登录的居民本人的预约、待办和报告",
+		Why:      "居民在常用的应用里办事",
+		Ground:   care.Ground(care.ConsentBasic),
+		Contract: "示例合同-应用",
+	}
 )
 
 // officer is whom people ask about their data.

@@ -33,6 +33,7 @@ import (
 	"xiangyi/protocol/care/records/diagnosticreport"
 	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/oversight/privacy"
 	"xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/care/service/visits/appointment"
 	"xiangyi/protocol/care/service/visits/consult"
@@ -72,6 +73,11 @@ func newCounty(t *testing.T) *county {
 	c.serve(services)
 	c.centre.Run(identity.Initial()...)
 	c.do(c.centre, care.Machine("county"), "identity.offer", identity.Offering{SMS: true, Phone: c.origin})
+	app := privacy.NewUse{
+		To: care.AppPartner(c.app.Issuer), Partner: true, Title: "示例应用", Data: "预约和报告", Why: "居民办事",
+		Ground: care.ByDuty, Contract: "示例合同", Until: c.Now().AddDate(1, 0, 0).Format(time.DateOnly),
+	}
+	c.centre.Run(privacy.Agreed(app, "泄露", "加密", "q01", "e01")...)
 	c.mother = c.register("王样例", "99010119500307102", "13800000001")
 	c.son = c.register("李样本", "99010119791120115", "13800000002")
 	c.seedHospital()

@@ -44,7 +44,7 @@ func (p *Plan) phoneConfig(a *authority, n *Node, secretFile string) (*phoneConf
 
 // HostApp is the sample host app. Its key derives from the account provider's secret.
 func (p *Plan) HostApp() hostapptest.App {
-	return hostapptest.New("sample-app", p.PhoneOrigin(), p.Provider.Secret)
+	return hostapptest.New(demo.HostApp, p.PhoneOrigin(), p.Provider.Secret)
 }
 
 // HostAppIn returns the sample host app of the sandbox in dir.

@@ -56,7 +56,7 @@ type Sessions struct {
 	Rand        io.Reader
 	Now         func() time.Time
 	Secure      bool // behind TLS
-	// KnowsApp reports whether a host app is still configured. The sessions of any other are over. It may be nil.
+	// KnowsApp reports whether a host app is still served. The sessions of any other are over. It may be nil.
 	KnowsApp func(issuer string) bool
 
 	shared *sharedSignOuts // nil: no other node accepts these cookies

@@ -165,8 +165,20 @@ type AppIdentity struct {
 	Path     string `json:"path"`
 }
 
+// needApprovedApp is care.MayGive in a resident's words. The supervisor learns the reason from the partner's task.
+func needApprovedApp(r protocol.Reader, issuer string) error {
+	err := care.MayGive(r, care.AppPartner(issuer))
+	if care.IsRefusal(err) {
+		return protocol.Refuse("app-not-approved", "县里还没有开通或已经停用这个应用。请换一种方式登录").Offer("/identity/signin")
+	}
+	return err
+}
+
 func handOverFromApp() care.Action {
 	return care.Do(phoneAction("identity.hand-over-app", "从其他应用登录"), func(d *care.Deed, in AppIdentity) error {
+		if err := needApprovedApp(d, in.App); err != nil {
+			return err
+		}
 		unknown := protocol.Refuse("not-registered", "没有找到您的登记。请先带身份证到村卫生站登记；未满 14 岁的孩子由监护人办理")
 		doc, err := care.ReadDocument(in.Type, in.Document, d.Now())
 		if err != nil {
@@ -227,6 +239,11 @@ func claimHandover() care.Action {
 		}
 		if ok, err := h.signsIn(d); !ok || err != nil {
 			return orElse(err, handoverOver())
+		}
+		if h.App != "" {
+			if err := needApprovedApp(d, h.App); err != nil {
+				return err
+			}
 		}
 		p, _, err := resident(d, h.Person)
 		if err != nil {

@@ -1,6 +1,7 @@
 package identity
 
 import (
+	"slices"
 	"time"
 
 	"xiangyi/protocol"
@@ -14,6 +15,7 @@ type Offer struct {
 	SMS    bool          `json:"sms,omitzero"`    // it sends short messages
 	Issuer string        `json:"issuer,omitzero"` // of the hospital's own accounts; empty: staff have none
 	Phone  string        `json:"phone,omitzero"`  // origin of the phone channel; empty: there is none
+	Apps   []string      `json:"apps,omitempty"`  // issuers of its host apps, sorted
 	At     time.Time     `json:"at"`
 	Rest   protocol.Rest `json:",unknown"`
 }
@@ -25,11 +27,21 @@ var offerRef = protocol.Ref{Kind: KindOffer, ID: "county"}
 
 func offered(r protocol.Reader) (Offer, error) { return care.ReadOrNone(r, OfferKind, offerRef.ID) }
 
+// appPartners lists the host apps, which can open any resident's pages.
+func appPartners(r protocol.Reader) (out []care.Partner, _ error) {
+	county, err := offered(r)
+	for _, issuer := range county.Apps {
+		out = append(out, care.Partner{Name: care.AppPartner(issuer), Title: issuer})
+	}
+	return out, err
+}
+
 // Offering is the input of identity.offer.
 type Offering struct {
-	SMS    bool   `json:"sms,omitzero"`
-	Issuer string `json:"issuer,omitzero"`
-	Phone  string `json:"phone,omitzero"`
+	SMS    bool     `json:"sms,omitzero"`
+	Issuer string   `json:"issuer,omitzero"`
+	Phone  string   `json:"phone,omitzero"`
+	Apps   []string `json:"apps,omitempty"`
 }
 
 func offer() care.Action {
@@ -41,10 +53,10 @@ func offer() care.Action {
 		if err != nil {
 			return err
 		}
-		if in == (Offering{SMS: was.SMS, Issuer: was.Issuer, Phone: was.Phone}) {
+		if in.SMS == was.SMS && in.Issuer == was.Issuer && in.Phone == was.Phone && slices.Equal(in.Apps, was.Apps) {
 			return nil
 		}
-		o := Offer{SMS: in.SMS, Issuer: in.Issuer, Phone: in.Phone, At: d.Now(), Rest: was.Rest}
+		o := Offer{SMS: in.SMS, Issuer: in.Issuer, Phone: in.Phone, Apps: in.Apps, At: d.Now(), Rest: was.Rest}
 		_, err = care.Write(d, OfferKind, protocol.Draft{Ref: offerRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &o)
 		return err
 	})

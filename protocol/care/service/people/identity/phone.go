@@ -36,7 +36,7 @@ func withPhone(s care.Service) care.Service {
 	s.Kinds = append(s.Kinds,
 		HandoverKind.Kind(),
 		PhoneLinkKind.Kind())
-	s.Contributes = append(s.Contributes, care.Mentions(phoneLinksOf))
+	s.Contributes = append(s.Contributes, care.Mentions(phoneLinksOf), care.Recipients(appPartners))
 	s.Actions = append(s.Actions, askPhoneCode(), tryPhoneCode(), linkWeChat(), signInWeChat(), revokePhones(),
 		handOver(), handOverFromApp(), claimHandover(), endHandovers())
 	s.Views = append(s.Views, offerView(), phoneFactsView(), handoverStateView(), handoverPage(), myMobile(), stationContact())
