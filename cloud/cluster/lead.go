@@ -59,7 +59,8 @@ func (n *Node) begin(ctx context.Context) func() {
 	work.Go(func() { n.react(ctx, history) })
 	work.Go(func() { n.runUpgradePasses(ctx) })
 	work.Go(func() {
-		_ = (&care.Clerk{Engine: n.local, Store: n.ledger, Roster: n.roster, Pause: n.pauseChores, Log: n.Log}).Run(ctx) // ends with ctx alone
+		clerk := care.Clerk{Engine: n.local, Store: n.ledger, Roster: n.roster, Pause: n.pauseChores, Log: n.Log, Release: n.Release}
+		_ = clerk.Run(ctx) // ends with ctx alone
 	})
 	work.Go(func() { (&warden{ledger: n.ledger, store: n.ledger, engine: n.local, log: n.Log}).run(ctx) })
 	work.Go(func() { (&separator{ledger: n.ledger, log: n.Log}).run(ctx) })

@@ -306,7 +306,7 @@ func (s *Station) Run(ctx context.Context) error {
 	run(s.renew)
 	run(s.checks.Run)
 	run(s.host.Forecast.Run)
-	run((&care.Clerk{Engine: s.engine, Store: s.store, Roster: s.roster, Pause: minute, Log: s.Log}).Run)
+	run((&care.Clerk{Engine: s.engine, Store: s.store, Roster: s.roster, Pause: minute, Log: s.Log, Release: s.Release}).Run)
 	run(web.Serve(s.listeners[0], s.Panel.Only(s.unlessEmpty(s.kiosk), Elsewhere, s.Log), grace))
 	run(web.Serve(s.listeners[1], s.unlessEmpty(s.desk), grace))
 	run(web.Serve(s.listeners[2], s.ops(), grace))

@@ -19,6 +19,8 @@ type Clerk struct {
 	Roster []Service
 	Pause  func(ctx context.Context) error // until it is time to look again, about a minute
 	Log    *slog.Logger
+
+	Release string // of this program; empty if unknown
 }
 
 // Run looks again and again until the context ends. What cannot be done now is
@@ -28,7 +30,7 @@ func (c *Clerk) Run(ctx context.Context) error {
 	for {
 		for _, s := range c.Roster {
 			if s.Start != nil && !begun[s.Name] {
-				begun[s.Name] = c.do(ctx, s.Name, func(r protocol.Reader) ([]Request, error) { return s.Start(c.Roster, r.Site()), nil })
+				begun[s.Name] = c.do(ctx, s.Name, func(r protocol.Reader) ([]Request, error) { return s.Start(c.Roster, r.Site(), c.Release), nil })
 			}
 			if s.Chores != nil {
 				c.do(ctx, s.Name, c.permitted(s.Chores))

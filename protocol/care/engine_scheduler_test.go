@@ -28,7 +28,7 @@ func TestWhatAHostSaysWhenItBeginsIsSaidOnceItCanBe(t *testing.T) {
 	said := 0
 	service := care.Service{Name: "herald",
 		Actions: []care.Action{care.Do(care.Action{Name: "herald.hello", Roles: []care.Role{care.System}, Purpose: care.ForOperations}, func(*care.Deed, struct{}) error { said++; return nil })},
-		Start: func(_ []care.Service, site protocol.Site) []care.Request {
+		Start: func(_ []care.Service, site protocol.Site, _ string) []care.Request {
 			return []care.Request{{Actor: care.Machine("herald"), Name: "herald.hello", Input: []byte("{}"), Key: "hello:" + string(site)}}
 		}}
 	v := caretest.New(t, service).Station("v01")

@@ -18,9 +18,9 @@ type Service struct {
 	Views     []View
 	Pages     []Page
 	Reactions []Reaction
-	Chores    func(protocol.Reader) ([]Request, error)             // what is due at this site now; nil: never anything
-	Start     func(roster []Service, site protocol.Site) []Request // what a host says of itself when it begins; nil: nothing
-	Screens   fs.FS                                                // templates: screens/*.html, and words/en.json
+	Chores    func(protocol.Reader) ([]Request, error)                             // what is due at this site now; nil: never anything
+	Start     func(roster []Service, site protocol.Site, release string) []Request // what a host says of itself when it begins; nil: nothing
+	Screens   fs.FS                                                                // templates: screens/*.html, and words/en.json
 
 	// Contributes lists what the service adds to shared pages and exports.
 	Contributes []Contribution

@@ -68,7 +68,7 @@ func pages() []care.Page {
 			Entry: &care.Entry{Icon: "clipboard-list", Label: "新用途和合作方", Order: 92}},
 		{Path: "/privacy/shares", Channels: "portal", View: "privacy.shares", Template: "privacy/shares", Title: "信息共享记录",
 			Entry: &care.Entry{Icon: "send", Label: "信息共享记录", Order: 94}},
-		{Path: "/privacy/tables", Channels: "portal", View: "privacy.tables-page", Template: "privacy/table", Title: "权限表核对",
+		{Path: "/privacy/tables", Channels: "portal", View: "privacy.tables-page", Template: "privacy/tables", Title: "权限表核对",
 			Entry: &care.Entry{Icon: "shield-check", Label: "权限表核对", Order: 89}},
 		{Path: "/privacy/ended", Channels: "portal", View: "privacy.over", Template: "privacy/over", Title: "到期销毁", Live: []protocol.Kind{KindDestruction},
 			Entry: &care.Entry{Icon: "trash-2", Label: "到期销毁", Order: 93}},

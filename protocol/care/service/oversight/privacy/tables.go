@@ -1,6 +1,7 @@
 package privacy
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/seal"
 )
 
 // KindTables is the kind of the record that says which tables of who may do and see what a
@@ -17,9 +19,13 @@ const KindTables protocol.Kind = "access-tables"
 
 // Tables are the approved ones. A county that is being upgraded runs two.
 type Tables struct {
-	Approved []Approved    `json:"approved"`
-	Reported []string      `json:"reported,omitempty"` // digests for which the county has opened a task, so that stations need not
-	Rest     protocol.Rest `json:",unknown"`
+	Approved []Approved `json:"approved"`
+	Reported []string   `json:"reported,omitempty"` // digests for which the county has opened a task, so that stations need not
+
+	// Only in the records of entriesID, which stay in the county and have nothing else.
+	Entries []TableEntry `json:"entries,omitempty"`
+
+	Rest protocol.Rest `json:",unknown"`
 }
 
 var TablesKind = care.Declare[Tables](KindTables, protocol.ClassInternal, protocol.RetainAudit,
@@ -27,9 +33,10 @@ var TablesKind = care.Declare[Tables](KindTables, protocol.ClassInternal, protoc
 
 // Approved is one.
 type Approved struct {
-	Digest string    `json:"digest"` // care.AccessDigest
-	By     care.ID   `json:"by"`
-	At     time.Time `json:"at"`
+	Digest  string    `json:"digest"`            // care.AccessDigest
+	Release string    `json:"release,omitempty"` // as a site reported it
+	By      care.ID   `json:"by"`
+	At      time.Time `json:"at"`
 }
 
 var tablesRef = protocol.Ref{Kind: KindTables, ID: "county"}
@@ -45,7 +52,8 @@ func tablesTask(site protocol.Site, digest string) care.ID {
 
 // Digest names tables.
 type Digest struct {
-	Digest string `json:"digest"`
+	Digest  string `json:"digest"`
+	Release string `json:"release,omitempty"` // of the program that reports them
 }
 
 // Check implements care.Checked.
@@ -57,13 +65,14 @@ func (in Digest) Check() error {
 }
 
 // atStart has every host say by which tables it goes, before it serves chores.
-func atStart(roster []care.Service, site protocol.Site) []care.Request {
+func atStart(roster []care.Service, site protocol.Site, release string) []care.Request {
 	digest := care.AccessDigest(roster)
-	in, err := protocol.Encode(Digest{digest})
+	in, err := protocol.Encode(Digest{Digest: digest, Release: release})
 	if err != nil {
 		return nil // a string always encodes
 	}
-	return []care.Request{{Actor: care.Machine("privacy"), Name: "privacy.tables", Input: in, Key: "tables:" + string(site) + ":" + digest[:24]}}
+	key := "tables:" + string(site) + ":" + seal.Sum(in).String()[:24]
+	return []care.Request{{Actor: care.Machine("privacy"), Name: "privacy.tables", Input: in, Key: key}}
 }
 
 // compare alarms the security officer when a program goes by tables that nobody approved:
@@ -88,7 +97,8 @@ func compareTables() care.Action {
 				scopes = append(scopes, protocol.SiteScope(d.Site()))
 			}
 			return care.Task{Reason: "tables", For: care.Security, Site: d.Site(), About: TablesKind.Ref(care.ID(in.Digest)), Path: "/privacy/tables",
-				Words: "程序里的权限表和批准过的不一样。刚升级过，请在“权限表核对”里批准；没有升级过，请马上查明原因"}.Open(d, tablesTask(d.Site(), in.Digest), scopes...)
+				Subject: in.Release,
+				Words:   "程序里的权限表和批准过的不一样。刚升级过，请在“权限表核对”里批准；没有升级过，请马上查明原因"}.Open(d, tablesTask(d.Site(), in.Digest), scopes...)
 		})
 }
 
@@ -105,7 +115,18 @@ func approveTables() care.Action {
 
 func (t *Tables) approve(d *care.Deed, digest string) error {
 	if !t.has(digest) {
-		t.Approved = append(t.Approved, Approved{digest, d.Actor.ID, d.Now()})
+		reports, err := care.All(d, care.TaskKind, care.TasksByAbout.For(care.ID(digest)))
+		if err != nil {
+			return err
+		}
+		approval := Approved{Digest: digest, By: d.Actor.ID, At: d.Now()}
+		for _, report := range reports {
+			approval.Release = cmp.Or(approval.Release, report.Value.Subject)
+		}
+		t.Approved = append(t.Approved, approval)
+		if err := keepEntries(d, digest); err != nil {
+			return err
+		}
 	}
 	t.Reported = slices.DeleteFunc(t.Reported, t.has)
 	return t.save(d)
@@ -116,10 +137,16 @@ func (t *Tables) save(d *care.Deed) error {
 	return err
 }
 
+// TablesPage is the reported and approved tables.
+type TablesPage struct {
+	Table   screen.Table
+	Changes *screen.Table // of this node's program; nil once it is approved
+}
+
 func tablesPage() care.View {
 	return care.Show(care.View{Name: "privacy.tables-page", Roles: care.Roles(care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Reads: 4},
-		func(l *care.Look, _ struct{}) (TablePage, error) {
-			out := TablePage{Table: screen.Table{Caption: "权限表核对", Columns: []screen.Column{{Label: "时间"}, {Label: "校验码"}, {Label: "报告站点"}, {Label: "状态"}, {Label: "处理", Hidden: true}},
+		func(l *care.Look, _ struct{}) (TablesPage, error) {
+			out := TablesPage{Table: screen.Table{Caption: "权限表核对", Columns: []screen.Column{{Label: "时间"}, {Label: "校验码"}, {Label: "报告站点"}, {Label: "状态"}, {Label: "程序版本"}, {Label: "处理", Hidden: true}},
 				Empty: &screen.Empty{Icon: "shield-check", Title: "尚未核对过", Text: "程序启动时会自动核对"}}}
 			waiting, err := care.All(l, care.TaskKind, care.TasksByFor.Where(string(care.Security), "open"))
 			if err != nil {
@@ -130,11 +157,17 @@ func tablesPage() care.View {
 				out.Table.Rows = append(out.Table.Rows, unapprovedRow(l, tasks, running))
 			}
 			t, err := care.ReadOrNone(l, TablesKind, tablesRef.ID)
+			if err != nil {
+				return out, err
+			}
 			for _, a := range slices.Backward(t.Approved) {
 				state := screen.Cell{Mark: &screen.Mark{Kind: screen.Good, Text: "已批准"}, Note: care.StaffLabel(l, a.By)}
 				out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{
-					{Text: day(a.At)}, digestCell(a.Digest, running), {}, state, {},
+					{Text: day(a.At)}, digestCell(a.Digest, running), {}, state, {Text: a.Release}, {},
 				}})
+			}
+			if !t.has(running) {
+				out.Changes, err = changedEntries(l)
 			}
 			return out, err
 		})
@@ -158,8 +191,11 @@ func byDigest(open []care.Found[care.Task]) (groups [][]care.Task) {
 func unapprovedRow(l *care.Look, tasks []care.Task, running string) screen.Row {
 	sorting.SortStableFunc(tasks, func(a, b care.Task) int { return a.Opened.Compare(b.Opened) })
 	var sites screen.Cell
-	var stations []string
+	var stations, releases []string
 	for i := range tasks {
+		if release := tasks[i].Subject; release != "" && !slices.Contains(releases, release) {
+			releases = append(releases, release)
+		}
 		if site := tasks[i].Site; site == protocol.County {
 			sites.Text = care.SiteLabel(l, site) // apart from the names, so that it is translated
 		} else {
@@ -169,11 +205,12 @@ func unapprovedRow(l *care.Look, tasks []care.Task, running string) screen.Row {
 	sites.Note = strings.Join(stations, ", ")
 	digest := string(tasks[0].About.ID)
 	row := screen.Row{Cells: []screen.Cell{
-		{Text: day(tasks[0].Opened)}, digestCell(digest, running), sites, {Mark: &screen.Mark{Kind: screen.Bad, Text: "没有批准过"}}, {},
+		{Text: day(tasks[0].Opened)}, digestCell(digest, running), sites, {Mark: &screen.Mark{Kind: screen.Bad, Text: "没有批准过"}},
+		{Text: strings.Join(releases, ", ")}, {},
 	}}
 	if l.Actor.Role == care.Security {
 		fields := []screen.Hidden{{Name: "digest", Value: digest}, {Name: "next", Value: "/privacy/tables"}}
-		row.Cells[4].Buttons = []screen.Button{{Label: "批准", Action: "/do/privacy.approve-tables", Fields: fields}}
+		row.Cells[5].Buttons = []screen.Button{{Label: "批准", Action: "/do/privacy.approve-tables", Fields: fields}}
 	}
 	return row
 }

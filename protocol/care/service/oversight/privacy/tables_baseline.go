@@ -8,7 +8,7 @@ import (
 // Baseline records the access tables that a county is founded with, so that only a later change raises an alarm.
 func Baseline(roster []care.Service) care.Request {
 	digest := care.AccessDigest(roster)
-	in, _ := protocol.Encode(Digest{digest}) // a string always encodes
+	in, _ := protocol.Encode(Digest{Digest: digest}) // a string always encodes
 	return care.Request{Actor: care.Machine("setup"), Name: "privacy.baseline", Input: in, Key: "baseline:" + digest[:24]}
 }
 
@@ -43,7 +43,7 @@ func recheckTables() care.Reaction {
 					return nil, err
 				}
 				if digest := string(task.About.ID); task.State == "open" && t.has(digest) {
-					in, _ := protocol.Encode(Digest{digest}) // a string always encodes
+					in, _ := protocol.Encode(Digest{Digest: digest}) // a string always encodes
 					out = append(out, care.Request{Actor: care.Machine("privacy"), Name: "privacy.tables", Input: in})
 				}
 			}
