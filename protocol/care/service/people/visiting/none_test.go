@@ -84,7 +84,7 @@ func TestNoPageSaysNoneOfRecordsThatItMayNotShow(t *testing.T) {
 		{"another village", w.pagesAbout(w.host, care.Desk, hostDoctor), "/report/person/{person}", "跨站调档"},
 		{"no care relationship", w.pagesAbout(w.County(), care.Portal, caretest.Staff("d01", care.CountyDoctor)),
 			"/taking/person/{person}", "请先写明原因"},
-		{"without her card", w.pagesAbout(w.host, care.Kiosk, vouchedFor), "/report", "请刷身份证登录"},
+		{"without her card", w.pagesAbout(w.host, care.Kiosk, vouchedFor), "/report", "请找村医帮忙；这里有读卡器的"},
 	} {
 		if !strings.Contains(c.pages[c.page], c.says) {
 			t.Errorf("%s: %s does not say %s: %s", c.name, c.page, c.says, c.pages[c.page])
