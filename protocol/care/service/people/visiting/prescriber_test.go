@@ -2,6 +2,8 @@ package visiting_test
 
 import (
 	"fmt"
+	"maps"
+	"net/url"
 	"testing"
 
 	"xiangyi/protocol"
@@ -20,7 +22,10 @@ func TestANewCountysDoctorPrescribesOnlyWithARegistration(t *testing.T) {
 	w.County().Do(supervisor, "dossier.require", form{}) // saving the form without a date keeps the rule
 	w.certify(w.home, ownDoctor)
 
-	w.sign(w.home, ownDoctor, caretest.Show[visit.Page](w.home, ownDoctor, "visit.review", form{"note": w.note}))
+	withoutMedicine := caretest.Show[visit.Page](w.home, ownDoctor, "visit.review", form{"note": w.note})
+	w.sign(w.home, ownDoctor, withoutMedicine)
+	signing, err := url.ParseQuery(signingFields(withoutMedicine))
+	w.must(err)
 	w.submit(w.home, ownDoctor, "exam.enter", "systolic=128&diastolic=80&technique=own-device&person="+string(w.person))
 	w.Advance(day)
 	page, sheet := w.prescribe(w.home, ownDoctor, "苯磺酸氨氯地平片")
@@ -29,11 +34,11 @@ func TestANewCountysDoctorPrescribesOnlyWithARegistration(t *testing.T) {
 	}
 	signAlone := func(kind protocol.Kind, id any, as string) error {
 		record := caretest.Show[signature.RecordPage](w.home, ownDoctor, "signature.record", form{"kind": kind, "id": id})
-		in := fmt.Sprintf("password.text=%s&kind=%s&id=%s&revision=%s&as=%s", password, kind, id, record.Revision, as)
-		_, err := w.home.Try(ownDoctor, signature.Sign, w.formInput(signature.Sign, in))
+		maps.Copy(signing, url.Values{"kind": {string(kind)}, "id": {fmt.Sprint(id)}, "revision": {record.Revision}, "as": {as}})
+		_, err := w.home.Try(ownDoctor, signature.Sign, w.formInput(signature.Sign, signing.Encode()))
 		return err
 	}
-	err := signAlone(chart.KindPrescription, sheet["prescription"], prescription.AsPrescriber)
+	err = signAlone(chart.KindPrescription, sheet["prescription"], prescription.AsPrescriber)
 	if no, refused := protocol.AsRefusal(err); !refused || no.Code != "not-registered" {
 		t.Fatalf("signing the prescription answers %v", err)
 	}
