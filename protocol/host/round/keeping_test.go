@@ -207,3 +207,33 @@ func TestBackgroundSendingIsRegisteredBeforeTheFirstAttemptAndOnLeaving(t *testi
 		t.Errorf("%d registrations while the attempt hangs, and %d after leaving", before, after)
 	}
 }
+
+func TestLeavingIsConfirmedOnlyWhileSomethingIsUnsent(t *testing.T) {
+	browser := webtest.Browser(t, width, height)
+	c := newCounty(t)
+	c.register(0, followup.Hypertension)
+	c.Settle()
+	c.setEntryLink(down)
+	p := c.phone(browser, fakeClock)
+	p.open("/test-sign-in")
+	p.pack()
+	leave := func(with string, want int32) {
+		t.Helper()
+		p.do(chromedp.MouseClickXY(1, 1)) // a browser asks only on a page that was touched
+		p.open("/round/")
+		if got := p.asked.Swap(0); got != want {
+			t.Errorf("with %s, it asks %d times, want %d", with, got, want)
+		}
+		p.unlock()
+	}
+	leave("nothing", 0)
+	p.tap(tile(0), tab("readings"))
+	p.enter("[name=systolic]", "128/78")
+	p.says("未保存")
+	leave("a draft", 1)
+	p.tap(tile(0), tab("readings"))
+	p.save()
+	leave("an entry", 1)
+	p.sendUntil("filed", 1)
+	leave("a receipt", 0)
+}

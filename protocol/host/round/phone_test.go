@@ -3,9 +3,11 @@ package round_test
 import (
 	"context"
 	"fmt"
+	"iter"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -22,6 +24,8 @@ type phone struct {
 	*county
 	tab  webtest.Tab
 	taps int
+
+	asked atomic.Int32 // how often leaving the page had to be confirmed
 }
 
 // fakeClock stands still, and survives a restart. The worker keeps the real clock, so it must not send.
@@ -34,7 +38,19 @@ func (c *county) phone(tab webtest.Tab, prelude string) *phone {
 		_, err := cdp.Call(ctx, target, page.AddScriptToEvaluateOnNewDocument, script)
 		return chromedp.Void{}, err
 	})
+	go p.confirmLeaving(chromedp.Events(tab, page.JavascriptDialogOpening))
 	return p
+}
+
+func (p *phone) confirmLeaving(dialogs iter.Seq2[page.EventJavascriptDialogOpening, error]) {
+	for _, err := range dialogs {
+		if err != nil {
+			return // the window has closed
+		}
+		p.asked.Add(1)
+		// If this fails, so does the navigation that waits for it.
+		_, _ = chromedp.Call(p.tab, page.HandleJavaScriptDialog, page.HandleJavaScriptDialogParams{Accept: true})
+	}
 }
 
 func (p *phone) do(a chromedp.Action[chromedp.Void]) {

@@ -83,6 +83,12 @@ function makeReceipts() {
     if (done && entries.some((entry) => entry.held)) await sender.askDecisions().then(refresh, () => {}); // no signal
   }
 
+  // A private window erases its storage when it closes, and no dependable signal tells it from an ordinary one.
+  addEventListener('beforeunload', (event) => {
+    if (unsaved === 0 && !entries.some((entry) => entry.sealed)) return;
+    event.preventDefault();
+    event.returnValue = true; // for Chromium before 119
+  });
   addEventListener('pagehide', sendInBackground);
   setInterval(send, retryMs);
   addEventListener('online', send);
