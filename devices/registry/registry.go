@@ -38,6 +38,8 @@ type Config struct {
 	Clocks *driver.Clocks // nil: offsets are kept in memory
 	// Critical reports whether a value meets an alarm limit, so that a stream does not skip it. It may be nil.
 	Critical func(devices.Reading) bool
+	// TellCold takes what a profile.ColdWatch finds, which Tell does not get. It may be nil.
+	TellCold func(ctx context.Context, m driver.Measurement, since time.Time) error
 }
 
 // Registry holds the drivers of a place.
@@ -52,6 +54,7 @@ type instrument struct {
 	driver  *driver.Driver
 	stream  bool
 	steady  driver.Steady
+	cold    profile.ColdWatch
 }
 
 // State is how an instrument stands.
@@ -103,12 +106,24 @@ func (r *Registry) named(device string) *instrument {
 
 // take passes a measurement on: of a stream, when it stands.
 func (r *Registry) take(ctx context.Context, i *instrument, m driver.Measurement) error {
+	if err := r.watchCold(ctx, i, m); err != nil {
+		return err
+	}
 	m.Readings = slices.DeleteFunc(slices.Clone(m.Readings), i.profile.Nobody)
 	if !i.isMeasurement(m, r.Critical) {
 		return nil
 	}
 	m.Readings = i.profile.Judge(m.Readings)
 	return r.Tell(ctx, m)
+}
+
+func (r *Registry) watchCold(ctx context.Context, i *instrument, m driver.Measurement) error {
+	cold, since := i.cold.Take(&i.profile, m.Readings, m.Received)
+	if len(cold) == 0 || r.TellCold == nil {
+		return nil
+	}
+	m.Readings = cold
+	return r.TellCold(ctx, m, since)
 }
 
 func (i *instrument) isMeasurement(m driver.Measurement, critical func(devices.Reading) bool) bool {

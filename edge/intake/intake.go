@@ -98,6 +98,9 @@ func (in *Intake) spotCheck(ctx context.Context, t topic, m said) error {
 	device := in.fleet.get(t.device)
 	msg.Received, msg.Terminal, msg.Stray = m.At, in.Terminals[t.device], problem != nil
 	if p != nil {
+		if err := in.recordCold(ctx, in.streams.cold(p, msg)); err != nil {
+			return err
+		}
 		device.Model, msg.Readings = p.Model, in.streams.measured(p, &msg)
 	}
 	msg.Model = clip(device.Model, vitalsigns.MaxText)
@@ -122,6 +125,25 @@ func (in *Intake) spotCheck(ctx context.Context, t topic, m said) error {
 	// Not kept, which would cost the broker as much as the reading did: who misses it
 	// sends the reading again, and hears it again.
 	in.heard.Load().say(t.device, fmt.Sprint("ack/", msg.Seq), 0, fmt.Appendf(nil, `{"boot":%d,"seq":%d,"state":"done"}`, msg.Boot, msg.Seq))
+	return nil
+}
+
+// recordCold needs no key, since a turn takes one such reading.
+func (in *Intake) recordCold(ctx context.Context, msg vitalsigns.Message) error {
+	if len(msg.Readings) == 0 {
+		return nil
+	}
+	_, err := in.commit(ctx, msg, "")
+	if errors.Is(err, vitalsigns.ErrNotAwaited) {
+		return nil
+	}
+	if refusal, refused := protocol.AsRefusal(err); refused { // an error would stop the station
+		in.Log.Warn("cold reading refused", "device", string(msg.Device), "code", string(refusal.Code))
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("intake: %w", err)
+	}
 	return nil
 }
 

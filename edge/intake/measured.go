@@ -91,6 +91,17 @@ func (in *Measured) Take(ctx context.Context, m driver.Measurement) error {
 	return in.commit(ctx, msg, raw)
 }
 
+// TakeCold is a registry's TellCold. Most of these record nothing, so their bytes are not kept.
+func (in *Measured) TakeCold(ctx context.Context, m driver.Measurement, since time.Time) error {
+	msg := in.message(m)
+	msg.ColdSince = since
+	err := in.record(ctx, msg, "", m.Raw)
+	if errors.Is(err, vitalsigns.ErrNotAwaited) {
+		return nil
+	}
+	return err
+}
+
 // commit puts a measurement into the record, once its raw bytes are kept.
 func (in *Measured) commit(ctx context.Context, msg vitalsigns.Message, raw []byte) error {
 	if err := in.Keep(msg.Device, "measured", msg.Key(), raw); err != nil {

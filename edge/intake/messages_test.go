@@ -37,7 +37,7 @@ func newInbox(t *testing.T) inbox {
 			profiles[care.ID(p.Model)] = &p
 		}
 	}
-	w := caretest.New(t, vitalsigns.Service())
+	w := caretest.New(t, caretest.People(), vitalsigns.Service())
 	site := w.Station("v01")
 	site.Cut()
 	return inbox{t: t, world: w, site: site, Intake: &Intake{Config: Config{

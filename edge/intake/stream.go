@@ -18,6 +18,7 @@ import (
 type streams struct {
 	mu     sync.Mutex
 	steady map[care.ID]driver.Steady
+	colds  map[care.ID]profile.ColdWatch
 }
 
 // measured returns the readings of a message that are to be recorded.
@@ -43,6 +44,27 @@ func (s *streams) measured(p *profile.Profile, msg *vitalsigns.Message) (present
 	}
 	s.steady[msg.Device] = steady
 	return present
+}
+
+// cold reduces a message to the temperature that a profile.ColdWatch finds in it, or to no readings.
+func (s *streams) cold(p *profile.Profile, msg vitalsigns.Message) vitalsigns.Message {
+	var all []devices.Reading
+	for _, r := range msg.Readings {
+		all = append(all, deviceReading(p, r))
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.colds == nil {
+		s.colds = map[care.ID]profile.ColdWatch{}
+	}
+	watch := s.colds[msg.Device]
+	cold, since := watch.Take(p, all, msg.Received)
+	s.colds[msg.Device] = watch
+	msg.Model, msg.ColdSince = clip(p.Model, vitalsigns.MaxText), since
+	msg.Readings = slices.DeleteFunc(slices.Clone(msg.Readings), func(r vitalsigns.Reading) bool {
+		return len(cold) == 0 || deviceReading(p, r).Code != cold[0].Code
+	})
+	return msg
 }
 
 // Critical reports whether a device's value would raise an alarm if it were held.

@@ -37,7 +37,7 @@ func (s *Station) openMeasured() error {
 		placed = append(placed, i.Placed)
 	}
 	s.registry, err = registry.New(registry.Config{Profiles: profiles, Placed: placed, Tell: s.measured.Take, Now: s.Now, Zone: care.Zone, Log: s.Log,
-		Clocks: s.intake.Clocks, Critical: intake.Critical})
+		Clocks: s.intake.Clocks, Critical: intake.Critical, TellCold: s.measured.TakeCold})
 	return err
 }
 

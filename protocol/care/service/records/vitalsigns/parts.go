@@ -85,8 +85,8 @@ func (w Wait) Unsure() *screen.Notice {
 	return &screen.Notice{Kind: screen.Warn, Title: "收到一个读数，还不能确定是您的", Text: "请再测一次，或请医生确认。"}
 }
 
-// NoResult is advice for a thermometer that reports nothing. One that streams takes a very cold person for the empty
-// room, and does not measure again until the person has stepped away.
+// NoResult is advice for a thermometer that reports nothing. One that streams may take a very cold person for the
+// empty room, and does not measure again until the person has stepped away.
 func (w Wait) NoResult() *screen.Notice {
 	if w.What != observation.Temperature || w.Result != nil {
 		return nil

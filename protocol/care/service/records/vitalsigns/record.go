@@ -31,6 +31,9 @@ type Message struct {
 
 	Resent      bool `json:"resent,omitzero"`      // the device marked it as a retransmission
 	ClockJumped bool `json:"clockJumped,omitzero"` // the device's clock jumped forward, so OffsetMS may hide a delay
+
+	// ColdSince marks a temperature below its profile's nobodyBelow, and says since when it has been above the room's.
+	ColdSince time.Time `json:"coldSince,omitzero"`
 }
 
 // Limits of one message.
@@ -84,6 +87,9 @@ func record() care.Action {
 		session, id, why, err := bind(d, m, &o)
 		if err != nil {
 			return err
+		}
+		if !m.ColdSince.IsZero() {
+			return holdCold(d, m, &o, id, &session)
 		}
 		if !m.Earlier.IsZero() {
 			switch last, err := lastCopy(d, &o, m.Earlier); {

@@ -156,6 +156,7 @@ const (
 	heldRepeat     = "maybe-repeat" // equals a message from before the turn
 	heldResent     = "resent"       // a retransmission without a time, whose first copy never came
 	heldMaybeLate  = "maybe-late"   // has no time, and the device owes an earlier turn its reading
+	heldCold       = "cold"         // between the room's temperature and a streaming thermometer's nobodyBelow
 	heldStray      = "salvaged"     // came on a wrong topic or in a malformed payload
 	heldUnreadable = "unreadable"   // has no reading that could be parsed
 )

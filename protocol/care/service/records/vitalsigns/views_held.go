@@ -43,6 +43,7 @@ var heldWhy = map[string]string{
 
 	heldRepeat:     "和上一条读数完全相同，可能是仪器重发的",
 	heldResent:     "仪器补发的读数，没有测量时间",
+	heldCold:       "体温计一直测到偏低的数值，可能是体温过低，也可能没有对准。请用低温体温计复测",
 	heldMaybeLate:  "上一位没有测出读数，这条读数没有测量时间，可能是上一位的",
 	heldStray:      "消息的主题或格式有误，读数需要核实",
 	heldUnreadable: "仪器发来的消息读不懂",

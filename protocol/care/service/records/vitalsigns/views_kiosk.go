@@ -186,6 +186,9 @@ func (w *Wait) addHeld(l *care.Look, s *Session) error {
 	}
 	for i := range held {
 		h := &held[i].Value
+		if h.coldIn(w.Session) { // only a doctor can tell whether it is the person's temperature
+			w.Held = &h.Reading.Flag
+		}
 		if !h.doubtedIn(w.Session) {
 			continue
 		}
