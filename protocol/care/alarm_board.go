@@ -29,6 +29,21 @@ type AlarmPhone func(d *Deed, staff ID, typed string) error
 
 func (AlarmPhone) IsContribution() {}
 
+// CallBeside is the Contribution that finds the unanswered calls which only an alarm's patient has made at its station.
+// They share the alarm's SMS, and are taken with it.
+type CallBeside func(r protocol.Reader, alarm Task) ([]Found[Task], error)
+
+func (CallBeside) IsContribution() {}
+
+// CallsBeside asks a roster's CallBeside.
+func CallsBeside(r protocol.Reader, roster []Service, alarm Task) ([]Found[Task], error) {
+	finders := Contributions[CallBeside](roster)
+	if len(finders) == 0 {
+		return nil, nil
+	}
+	return finders[0](r, alarm)
+}
+
 // AlarmItem is an alarm of a site that is open or was lately closed. A host gives each viewer only their own.
 type AlarmItem struct {
 	ID          ID

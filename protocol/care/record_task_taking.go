@@ -26,7 +26,7 @@ func TakeTask(d *Deed, id, from ID) error {
 			return takenByColleague()
 		}
 		t.Attended = Attendance{By: d.Actor.ID, At: d.Now()}
-		return t.writeTaking(d, id)
+		return t.takeWithCalls(d, id, types)
 	}
 	switch free := unanswered || types.AwaitsReview(t); {
 	case free:
@@ -38,7 +38,32 @@ func TakeTask(d *Deed, id, from ID) error {
 	t.release()
 	t.TakenBy, t.Taken, t.Recheck = d.Actor.ID, d.Now(), types.NeedsDoctor(t)
 	t.Handovers++
-	return t.writeTaking(d, id)
+	return t.takeWithCalls(d, id, types)
+}
+
+// takeWithCalls stores a take, and for an alarm also takes its patient's calls. One that is not the actor's to take
+// rings on.
+func (t Task) takeWithCalls(d *Deed, id ID, types TaskTypes) error {
+	if err := t.writeTaking(d, id); err != nil {
+		return err
+	}
+	if !types.NeedsDoctor(t) {
+		return nil
+	}
+	calls, err := CallsBeside(Unmasked(d), d.Roster(), t)
+	if err != nil {
+		return err
+	}
+	for _, call := range calls {
+		err := TakeTask(d, call.Ref.ID, "")
+		if _, refused := protocol.AsRefusal(err); refused {
+			continue
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // GiveBackTask returns a task that the actor took or attended to all its addressees.

@@ -1,6 +1,7 @@
 package identity
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -62,6 +63,32 @@ func (b *Bell) raise(d *care.Deed, earlier protocol.Ref) error {
 	return task.RingInstead(d, b.taskRef().ID, earlier.ID, sign)
 }
 
+// callsBeside is the care.CallBeside. A visitor's call goes with a visitor's alarm at the same terminal.
+func callsBeside(r protocol.Reader, alarm care.Task) (calls []care.Found[care.Task], _ error) {
+	bells, err := care.All(r, BellKind, BellsBySite.Where(string(alarm.Site)))
+	if errors.Is(err, protocol.ErrNoIndex) {
+		return nil, nil // while it is built, each call rings by itself
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, found := range bells {
+		b := &found.Value
+		sameCaller := b.Person == alarm.Person && (b.Person != "" || alarm.About == care.TerminalKind.Ref(b.Terminal))
+		if b.State != BellRinging || !sameCaller || len(b.Others) > 0 {
+			continue
+		}
+		task, err := care.ReadOrNone(r, care.TaskKind, b.taskRef().ID)
+		if err != nil {
+			return nil, err
+		}
+		if task.Untaken() {
+			calls = append(calls, care.Found[care.Task]{Record: protocol.Record{Ref: b.taskRef()}, Value: task})
+		}
+	}
+	return calls, nil
+}
+
 // settleTask takes the call's task after a step on the page of calls. A closed call ends it by callRule.
 func (b *Bell) settleTask(d *care.Deed) error {
 	if b.State == BellClosed {
@@ -84,17 +111,25 @@ func followCallTasks() care.Reaction {
 		Kinds:  []protocol.Kind{care.KindTask},
 		Place:  care.AtStation,
 		Unread: true,
-		Do: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
-			ref := c.About()
-			if ref.Kind != care.KindTask || !strings.HasPrefix(string(ref.ID), care.CallReason) {
+		Do: func(r protocol.Reader, c protocol.Change) (out []care.Request, _ error) {
+			if c.About().Kind != care.KindTask {
 				return nil, nil
 			}
-			task, _, err := care.Read(r, care.TaskKind, ref.ID)
-			if err != nil {
-				return nil, err
+			for _, w := range c.Writes { // a call may be taken with an alarm
+				if w.Ref.Kind != care.KindTask || !strings.HasPrefix(string(w.Ref.ID), care.CallReason) {
+					continue
+				}
+				task, _, err := care.Read(r, care.TaskKind, w.Ref.ID)
+				if err != nil {
+					return nil, err
+				}
+				input, err := protocol.Encode(AtTerminal{Terminal: task.About.ID})
+				if err != nil {
+					return nil, err
+				}
+				out = append(out, care.Request{Actor: care.Machine("alarm"), Name: "identity.follow-call", Input: input})
 			}
-			input, err := protocol.Encode(AtTerminal{Terminal: task.About.ID})
-			return []care.Request{{Actor: care.Machine("alarm"), Name: "identity.follow-call", Input: input}}, err
+			return out, nil
 		},
 	}
 }

@@ -17,6 +17,7 @@ func Service() care.Service {
 	return withLinking(withHospitalUpdates(withPhone(withNodeSignIn(withLocums(withCovers(care.Service{
 		Name: "identity", Title: "身份与同意", Screens: screens, Kinds: kinds(), Pages: pages(), Chores: chores,
 		Contributes: []care.Contribution{editForms, taskTypes, takeoverCloser, staffAccounts, callTask, care.WorkCounts{Count: uncheckedEmergencies},
+			care.CallBeside(callsBeside),
 			care.WorkCounts{Count: accountsAwaitingRole, HomeOnly: true}, care.NumbersRevealed(revealed),
 			chart.SummarySection(pregnancySection), chart.SummaryQuestions(pregnancyQuestion), care.SMSOffers(offerSMS),
 			care.LaunchCheck(checkSMSRoute)},

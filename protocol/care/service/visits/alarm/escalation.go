@@ -128,6 +128,7 @@ type escalation struct {
 	changed  bool
 	crossing bool // it does not ring
 	begun    bool // it has been stored
+	shared   bool // it is a call for which its patient's alarm sends the messages
 }
 
 func (s service) readEscalation(r protocol.Reader, t care.Task) (*escalation, error) {
@@ -161,6 +162,9 @@ func (s service) readEscalation(r protocol.Reader, t care.Task) (*escalation, er
 	if !e.begun {
 		e.Since, e.Arrived, e.changed = waitingSince(t, r.Now()), r.Now(), true
 	}
+	if err := s.shareWithCalls(r, e); err != nil {
+		return nil, err
+	}
 	// Neither a station's clock that runs ahead, nor a county's that is set back, may postpone a step.
 	for _, at := range []*time.Time{&e.Since, &e.Arrived, &e.Doctor.At, &e.Duty.At} {
 		if at.After(r.Now()) {
@@ -186,7 +190,7 @@ func (e *escalation) state(of step) *care.EscalationStep {
 func (e *escalation) due(now time.Time) step {
 	next, from, minutes := dutyStep, e.Duty.At, e.settings.RepeatMinutes
 	switch {
-	case now.Sub(e.Arrived) < settleTime, e.crossing && e.Duty.Rounds >= crossingDutyRounds:
+	case e.shared, now.Sub(e.Arrived) < settleTime, e.crossing && e.Duty.Rounds >= crossingDutyRounds:
 		return noStep
 	case e.Doctor.Rounds == 0:
 		next, from, minutes = doctorStep, e.Since, e.settings.DoctorMinutes

@@ -24,11 +24,14 @@ var (
 	supervisors = []care.Role{care.Supervisor}
 )
 
-type service struct{ types care.TaskTypes }
+type service struct {
+	types  care.TaskTypes
+	others []care.Service
+}
 
 // Service builds the channel for the task types of the other services.
 func Service(others []care.Service) care.Service {
-	s := service{care.TaskTypesOf(others)}
+	s := service{care.TaskTypesOf(others), others}
 	s.types[kioskTask.Reason] = kioskTask
 	return care.Service{
 		Name:    "alarm",
