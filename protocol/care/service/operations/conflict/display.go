@@ -31,21 +31,28 @@ func fieldLabel(kind protocol.Kind, path string) string {
 
 const unnamedField = "其他内容"
 
-// Unnamed reports whether the label fits any field, so that the page must add the stored name to tell its rows apart.
+// Unnamed reports whether the label fits any field. The page shows such a field only where the sides differ in it, and
+// adds the stored name to tell the rows apart.
 func (l Line) Unnamed() bool { return l.Label == unnamedField+asData }
 
-var staffFields = []string{"by", "doctor", "staff", "reviewer", "approver", "witness", "vouched", "taken_by", "backBy", "reader", "seenBy", "duty[]"}
+var staffFields = []string{
+	"by", "doctor", "staff", "reviewer", "approver", "witness", "vouched", "taken_by", "reader", "duty[]", "judge", "instead",
+}
+
+func namesStaff(leaf string) bool {
+	return slices.Contains(staffFields, leaf) || strings.HasSuffix(leaf, "By")
+}
 
 // display puts a stored value into the words of staff pages. An ID whose record cannot be read here stays as it is.
-func display(r protocol.Reader, f care.Said) string {
+func display(r protocol.Reader, f care.Said, cleared care.Level) string {
 	if f.Less {
 		return f.Text
 	}
-	if at, err := time.Parse(time.RFC3339, f.Text); err == nil {
-		return screen.Stamp(at)
+	if stamp := stamped(f.Text); stamp != f.Text {
+		return stamp
 	}
-	switch leaf := f.Path[strings.LastIndexByte(f.Path, '.')+1:]; {
-	case slices.Contains(staffFields, leaf):
+	switch leaf := leafOf(f.Path); {
+	case namesStaff(leaf):
 		return care.StaffLabel(r, care.ID(f.Text))
 	case leaf == "site" || leaf == "home":
 		return care.SiteLabel(r, protocol.Site(f.Text))
@@ -64,7 +71,18 @@ func display(r protocol.Reader, f care.Said) string {
 	case slices.Contains(care.Staff, care.Role(f.Text)):
 		return care.RoleLabel(care.Role(f.Text))
 	}
-	return cmp.Or(datanames.All().Codes[f.Text], f.Text)
+	return cmp.Or(datanames.All().Codes[f.Text], referenceTitle(r, f, cleared), f.Text)
+}
+
+func leafOf(path string) string { return path[strings.LastIndexByte(path, '.')+1:] }
+
+// stamped formats a stored time, and returns any other text as it is.
+func stamped(text string) string {
+	at, err := time.Parse(time.RFC3339, text)
+	if err != nil {
+		return text
+	}
+	return screen.Stamp(at)
 }
 
 // doseUnit is the unit of the first of some fields, if that is a dose. Fields are sorted, so its medicine follows it.

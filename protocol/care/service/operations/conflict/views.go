@@ -107,7 +107,7 @@ func compare(r protocol.Reader, rec *protocol.Record, cleared care.Level) ([]Lin
 			if at < 0 {
 				at, out = len(out), append(out, Line{Name: f.Path, Texts: make([]string, len(rec.Heads))})
 			}
-			text := display(r, f) + doseUnit(r, shown[n:])
+			text := display(r, f, cleared) + doseUnit(r, shown[n:])
 			out[at].Coded = out[at].Coded || text != f.Text
 			out[at].Texts[i] = strings.TrimPrefix(out[at].Texts[i]+" "+text, " ")
 			plain[i][f.Path] += all[n].Text + "\x00"
