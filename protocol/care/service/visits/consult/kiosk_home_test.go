@@ -90,9 +90,7 @@ func TestALowKioskKeepsItsButtonsInViewInBrowser(t *testing.T) {
 			b.Fill("text", "咳嗽三天")
 			b.Press(".triage-form .primary")
 			b.Check("danger", "不是这位", "") // also the gap between targets
-			if name == "default" {
-				b.Fits("danger")
-			}
+			b.Fits("danger")
 			b.Open("/advice")
 			webtest.Eval[string](t, b.Tab, `document.querySelector('textarea').value = '血压多少算正常'`)
 			b.Press("#ask")
