@@ -14,6 +14,29 @@ func Deceased(r protocol.Reader, person ID) (bool, error) {
 	return slices.ContainsFunc(records, func(f Found[Person]) bool { return f.Value.Died != "" }), err
 }
 
+// DeathReports is the contribution that says whether a report of a person's death waits for a doctor's decision.
+type DeathReports func(r protocol.Reader, person ID) (bool, error)
+
+func (DeathReports) IsContribution() {}
+
+// MayRemind is false once a death is recorded, and while a report of one is undecided.
+func MayRemind(r protocol.Reader, person ID) (bool, error) {
+	dead, err := Deceased(r, person)
+	if err != nil {
+		return false, err
+	}
+	engine := scopeOf(r).engine
+	if dead || engine == nil {
+		return !dead, nil
+	}
+	for _, undecided := range Contributions[DeathReports](engine.roster) {
+		if reported, err := undecided(unchecked(r), person); reported || err != nil {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
 // SignOfLife is a contribution: when a service last met the person. A death before that day is questioned.
 type SignOfLife struct {
 	Question string                                                // zh-CN, for the doctor, with %s for the day

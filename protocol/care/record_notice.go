@@ -31,6 +31,8 @@ type Notice struct {
 
 	// Routine marks a notice that can wait in the in-app list once the person's SMS of the day are used up.
 	Routine bool `json:"routine,omitzero"`
+	// Reminder marks a notice that the calendar prompts, and no event in the person's care. See MayRemind.
+	Reminder bool `json:"reminder,omitzero"`
 	// Phone is the number that it goes to, in place of the person's. See NotifyNumber.
 	Phone string `json:"phone,omitempty"`
 	// Errand is what a relative must be entrusted with to be told; ErrandWhole leaves it to guardians. Notify takes it
@@ -55,6 +57,9 @@ func Notify(d *Deed, n Notice) error {
 	if dead, err := Deceased(d, n.Person); dead || err != nil {
 		return err
 	}
+	if paused, err := n.Paused(d); paused || err != nil {
+		return err
+	}
 	person, _, err := Read(d, ResidentKind, n.Person)
 	if err != nil {
 		return err
@@ -66,6 +71,23 @@ func Notify(d *Deed, n Notice) error {
 		return err
 	}
 	return n.writeOnce(d, ref)
+}
+
+// Paused reports whether the notice is, or relays, a reminder that must not go out now. Connectors ask too, since a
+// station may have written it before it learned of the report.
+func (n *Notice) Paused(r protocol.Reader) (bool, error) {
+	if n.Relayed() {
+		original, err := ReadOrNone(scopeOf(r).linked(), NoticeKind, n.About.ID)
+		if err != nil {
+			return false, err
+		}
+		n = &original
+	}
+	if !n.Reminder {
+		return false, nil
+	}
+	may, err := MayRemind(r, n.Person)
+	return !may, err
 }
 
 func (n *Notice) writeOnce(d *Deed, ref protocol.Ref) error {

@@ -114,6 +114,9 @@ func (c *Connector) Letter(r protocol.Reader, it connect.Item) (connect.Letter, 
 		if lapsed, err := n.RightLapsed(r); lapsed || err != nil {
 			return nil, err
 		}
+		if paused, err := n.Paused(r); paused || err != nil {
+			return nil, err
+		}
 	}
 	answered, err := alarmAnswered(r, &n)
 	if err != nil {

@@ -26,6 +26,9 @@ import (
 
 const phone = "13800005678"
 
+// reportedDead is the address by which people marks an undecided report of a death.
+const reportedDead = "医院"
+
 type told struct {
 	Person care.ID `json:"person"`
 	About  care.ID `json:"about"`
@@ -39,6 +42,10 @@ func people() care.Service {
 	}
 	return care.Service{
 		Name: "people",
+		Contributes: []care.Contribution{care.DeathReports(func(r protocol.Reader, person care.ID) (bool, error) {
+			p, err := care.ReadOrNone(r, care.ResidentKind, person)
+			return p.Address == reportedDead, err
+		})},
 		Kinds: []care.Kind{{KindSpec: protocol.KindSpec{Kind: care.KindResident, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical}},
 			{KindSpec: protocol.KindSpec{Kind: "phone-code", Class: protocol.ClassSensitive, Retention: protocol.RetainOperational}}},
 		Actions: []care.Action{
@@ -65,7 +72,7 @@ func people() care.Service {
 			}),
 			care.Do(act("people.remind"), func(d *care.Deed, in told) error {
 				return care.Notify(d, care.Notice{Person: in.Person, About: protocol.Ref{Kind: "visit", ID: in.About},
-					Reason: "booked", Text: "到吃药的时间了。", Stale: d.Now().Add(time.Hour)})
+					Reason: "booked", Text: "到吃药的时间了。", Stale: d.Now().Add(time.Hour), Reminder: true})
 			}),
 			care.Do(act("people.read"), func(d *care.Deed, in told) error {
 				ref := care.NoticeRef(protocol.Ref{Kind: "visit", ID: in.About}, "booked")
@@ -225,6 +232,18 @@ func TestCodeIsFilledInAndGoesToTheNoticesOwnNumber(t *testing.T) {
 		c.do("people.confirm", told{"p2", "a1"})
 		c.lead()()
 		if got := c.entries(); len(got) != 1 || got[0].To != "139****9999" || got[0].Text != "【乡医】验证码 480213" {
+			t.Errorf("sent %+v", got)
+		}
+	})
+}
+
+func TestReportedDeathStopsQueuedRemindersAndNoOtherNotice(t *testing.T) {
+	story(t, func(c *county) {
+		c.do("people.remind", told{"p1", "a1"})
+		c.do("people.set", care.Person{Household: "p1", Phone: phone, Notices: care.NoticeWishes{SMS: true}, Address: reportedDead})
+		c.do("people.tell", told{"p1", "a2"})
+		c.lead()()
+		if got := c.entries(); len(got) != 1 || got[0].ID != "a2.booked" {
 			t.Errorf("sent %+v", got)
 		}
 	})

@@ -81,6 +81,9 @@ func (c *Connector) Letter(r protocol.Reader, it connect.Item) (connect.Letter, 
 	if lapsed, err := n.RightLapsed(r); lapsed || err != nil {
 		return nil, err
 	}
+	if paused, err := n.Paused(r); paused || err != nil {
+		return nil, err
+	}
 	category, subject, err := topicOf(r, &n)
 	if err != nil {
 		return nil, err

@@ -35,7 +35,7 @@ func notify() care.Action {
 			n = care.Notice{Text: "健康讲堂为您推荐了讲座，欢迎收看。", Path: "/lecture/recommended"}
 		}
 		n.Person, n.About, n.Reason, n.Stale = in.Person, in.about(d), Name, d.Now().AddDate(0, 0, 14)
-		n.Routine = true
+		n.Routine, n.Reminder = true, true
 		return care.Notify(d, n)
 	})
 }

@@ -15,6 +15,7 @@ import (
 	"xiangyi/protocol/care/internal/stationlevel"
 	"xiangyi/protocol/care/records/medicationadministration"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/care/serviceregistry"
 	"xiangyi/protocol/codec/pinyin"
 	"xiangyi/protocol/host/web/webtest"
@@ -139,6 +140,24 @@ func TestDisputedStopSendsNoReminder(t *testing.T) {
 	c.home.press("以此为准")
 	if n := c.remindersTomorrow(); n != 1 {
 		t.Errorf("%d reminders after it was kept", n)
+	}
+}
+
+func TestReportedDeathPausesRemindersUntilTheDoctorRejectsIt(t *testing.T) {
+	c := newClinic(t)
+	c.dispense("amlodipine", 5)
+	c.home.remind()
+	c.Settle()
+	report := identity.IncomingUpdate{Patient: identity.PatientKey{Person: "p1"}, Facts: identity.HospitalFacts{Dead: true}}
+	c.county.Do(care.Machine("hospital"), identity.ReceiveHospitalUpdate, report)
+	c.Settle()
+	if n := c.remindersTomorrow(); n != 0 {
+		t.Errorf("%d reminders while the report is undecided", n)
+	}
+	update := all[identity.HospitalUpdate](c.home, identity.KindHospitalUpdate, "p1")[0].Ref.ID
+	c.home.do("identity.close-hospital-update", form{"person": "p1", "update": update})
+	if n := c.remindersTomorrow(); n != 1 {
+		t.Errorf("%d reminders after it was rejected", n)
 	}
 }
 

@@ -127,7 +127,7 @@ func reminder(r protocol.Reader, t *chart.MedicationStatement, slot time.Time) (
 	if wanted, err := remindedBySMS(r, person, &p); !wanted || err != nil {
 		return nil, err
 	}
-	if dead, err := care.Deceased(r, person); dead || err != nil {
+	if may, err := care.MayRemind(r, person); !may || err != nil {
 		return nil, err
 	}
 	in := Due{person, slot}
@@ -197,8 +197,9 @@ func tell() care.Action {
 		DespiteClockDoubt: true}, func(d *care.Deed, in Due) error {
 		about, reason := in.about()
 		n := care.Notice{Person: in.Person, About: about, Reason: reason, Path: "/taking", Stale: in.Slot.Add(counts),
-			Errand: care.ErrandWhole, // its hour could tell a delegate of a protected medicine
-			Text:   "到吃药的时间了，请按医生说的用。吃过以后，来卫生站时在自助机上点一下。"}
+			Reminder: true,
+			Errand:   care.ErrandWhole, // its hour could tell a delegate of a protected medicine
+			Text:     "到吃药的时间了，请按医生说的用。吃过以后，来卫生站时在自助机上点一下。"}
 		s, err := chart.SummaryOf(d, in.Person, summary.Medicine)
 		if err != nil {
 			return err

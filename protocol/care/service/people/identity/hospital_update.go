@@ -80,6 +80,7 @@ func withHospitalUpdates(s care.Service) care.Service {
 	s.Kinds = append(s.Kinds, HospitalUpdateKind.Kind())
 	s.Actions = append(s.Actions, receiveHospitalUpdate(), adoptHospitalUpdate(), closeHospitalUpdate())
 	s.Views = append(s.Views, hospitalUpdates())
+	s.Contributes = append(s.Contributes, care.DeathReports(deathAwaitsReview))
 	s.Pages = append(s.Pages, care.Page{
 		Path: hospitalUpdatesPath("{person}"), Channels: office, Title: "核对医院资料",
 		View: "identity.hospital-updates", Template: "identity/hospital-updates",
@@ -172,6 +173,11 @@ func (u HospitalUpdate) open(d *care.Deed, in *IncomingUpdate) error {
 		t.For = care.CountyDoctor
 	}
 	return t.Open(d, ref.ID)
+}
+
+func deathAwaitsReview(r protocol.Reader, person care.ID) (bool, error) {
+	updates, err := care.All(r, HospitalUpdateKind, HospitalUpdatesByPerson.For(person))
+	return slices.ContainsFunc(updates, func(f care.Found[HospitalUpdate]) bool { return f.Value.Open && f.Value.Dead }), err
 }
 
 func (f *HospitalFacts) dropAgreed(p *care.Person) {

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/records/servicerequest"
+	"xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/care/service/visits/order"
 )
 
@@ -65,6 +66,25 @@ func TestLaterPregnancyHoldsASignedBooking(t *testing.T) {
 	f.recordPregnancy(chart.PregnancyYes)
 	if f.expectTasks(f.county, id); !told("resumed") {
 		t.Error("the resident was not told to go ahead")
+	}
+}
+
+func TestReportedDeathDefersTheGuideAndCancelsNothing(t *testing.T) {
+	f := setUp(t)
+	id := f.booked(anna, glucose)
+	guided := func() bool {
+		return read[care.Notice](f.county, care.KindNotice, care.NoticeRef(servicerequest.RequestKind.Ref(id), "guide").ID).SMS
+	}
+	report := identity.IncomingUpdate{Patient: identity.PatientKey{Person: anna.ID}, Facts: identity.HospitalFacts{Dead: true}}
+	update := f.county.Do(care.Machine("hospital"), identity.ReceiveHospitalUpdate, report).About.ID
+	f.wait(f.slot.Sub(f.Now()) * 9 / 10)
+	if f.expect(id, servicerequest.Active); guided() {
+		t.Error("the guide was sent while the report is undecided")
+	}
+	f.station.Do(village, "identity.close-hospital-update", form{"person": anna.ID, "update": update})
+	f.Settle()
+	if f.wait(time.Hour + time.Minute); !guided() {
+		t.Error("no guide after the report was rejected")
 	}
 }
 

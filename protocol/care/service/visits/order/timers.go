@@ -139,26 +139,40 @@ func runTimers(d *care.Deed, s *servicerequest.ServiceRequest) (err error) {
 	year, month, date := s.Start.In(care.Zone).Date()
 	eve := time.Date(year, month, date-1, 10, 0, 0, 0, care.Zone)
 	if s.Status == servicerequest.Active && !s.Unconfirmed() && !s.Held() && d.Now().Before(s.Start) && reached(eve) {
+		may, readErr := care.MayRemind(d, s.Person)
+		if readErr != nil {
+			return readErr
+		}
+		if !may {
+			reached(d.Now().Add(guideRetry))
+			return err
+		}
 		err = cmp.Or(err, sendGuide(d, s))
 	}
 	return err
 }
+
+const (
+	reasonGuide = "guide"
+	guideRetry  = time.Hour // while reminders are paused
+)
 
 func sendGuide(d *care.Deed, s *servicerequest.ServiceRequest) error {
 	text := "您预约的检查快到了。请带身份证，提前在自助机或手机上看注意事项。"
 	if s.Category == servicerequest.Checkup {
 		text = "体检指南：前一天清淡饮食、不喝酒，要求空腹的晚10点后不进食；带身份证，穿宽松衣服，不戴首饰。详情请在自助机或手机上查看。"
 	}
-	return tellPatient(d, s, "guide", text)
+	return tellPatient(d, s, reasonGuide, text)
 }
 
 func tellPatient(d *care.Deed, s *servicerequest.ServiceRequest, reason, text string) error {
 	n := care.Notice{
-		Person: s.Person,
-		About:  servicerequest.RequestKind.Ref(s.Ids()[0]),
-		Reason: reason,
-		Text:   text,
-		Path:   requestPath(s),
+		Person:   s.Person,
+		About:    servicerequest.RequestKind.Ref(s.Ids()[0]),
+		Reason:   reason,
+		Text:     text,
+		Path:     requestPath(s),
+		Reminder: reason == reasonGuide,
 	}
 	if s.Cancellable() {
 		n.Stale = s.Start
