@@ -76,23 +76,26 @@ func (p *Platform) institution(r protocol.Reader, id care.ID, m *message) error 
 	return err
 }
 
-// clinician leaves out other staff, except to end the registration of somebody who has lost the role.
+// clinician describes a doctor or pharmacist. It leaves out other staff, except to end the registration of somebody
+// who has lost the role.
 func (p *Platform) clinician(r protocol.Reader, id care.ID, m *message) error {
 	s, err := care.ReadOrNone(r, care.StaffKind, id)
 	if err != nil {
 		return err
 	}
-	treats := delivery.Treats(&s)
-	entered, err := delivery.HasPaper(r, care.StaffDossier(id), care.Registration)
-	switch atWork := treats && !s.Suspended; {
+	sort, practises := delivery.LicenceOf(&s)
+	entered, err := delivery.HasPaper(r, care.StaffDossier(id), sort)
+	switch atWork := practises && !s.Suspended; {
 	case err != nil:
 		return err
+	case atWork && !entered && sort == care.Pharmacy:
+		return delivery.ErrNoCertificate
 	case atWork && !entered:
 		return delivery.ErrNoLicence
-	case !m.update && (!treats || !entered):
+	case !m.update && (!practises || !entered):
 		return nil
 	}
-	in, err := inForce(r, care.StaffDossier(id), care.Registration)
+	in, err := inForce(r, care.StaffDossier(id), sort)
 	if err != nil {
 		return err
 	}
@@ -109,8 +112,8 @@ func (p *Platform) clinician(r protocol.Reader, id care.ID, m *message) error {
 		Title:     s.Title,
 		From:      in.From,
 		Until:     in.Until,
-		Active:    in.Active && treats && !s.Suspended,
-		Suspended: treats && s.Suspended,
+		Active:    in.Active && practises && !s.Suspended,
+		Suspended: practises && s.Suspended,
 		At:        hip.Institution{Code: p.Mapping.code("organisation", employer.Code), Name: employer.Name},
 	}
 	if n, err := idnumber.Parse(p.Mapping.Codes["staff_identity"][string(id)]); err == nil {

@@ -92,6 +92,42 @@ func TestDoctorIsRegisteredWithATrueStatus(t *testing.T) {
 	})
 }
 
+func TestReviewingPharmacistIsRegistered(t *testing.T) {
+	inBubble(t, "no certificate, certificate, another role", func(f fixture) {
+		peer := &region.Platform{}
+		expect := func(want, task string) {
+			f.t.Helper()
+			synctest.Wait()
+			var got []string
+			for _, m := range peer.Filed() {
+				for _, status := range []string{"Active", "Terminated"} {
+					if body := string(m.Body); strings.Contains(body, "药示范") && strings.Contains(body, status) {
+						got = append(got, status)
+					}
+				}
+			}
+			f.Look(func(r protocol.Reader) error {
+				stored, err := care.ReadOrNone(r, care.TaskKind, "platform-licence-y01")
+				if strings.Join(got, " ") != want || string(stored.State) != task {
+					f.t.Errorf("the platform was told %v and the task is %q, want %s and %q", got, stored.State, want, task)
+				}
+				return err
+			})
+		}
+		pharmacist := care.StaffMember{Name: "药示范", Roles: []care.Role{care.Pharmacist}, Organisation: "c1"}
+		f.Seed(care.StaffKind.Ref("y01"), "", &pharmacist)
+		f.join("city", peer, platform.Mapping{Standard: platform.WST790})
+		expect("", "open")
+		f.Do(caretest.Staff("q01", care.Supervisor), "dossier.add", licensing.Entry{
+			Holder: licensing.Holder{Of: "staff", ID: "y01"}, Sort: care.Pharmacy, Number: "P-1", From: "2012-01-01",
+		})
+		expect("Active", "done")
+		pharmacist.Roles = []care.Role{care.Finance}
+		f.Seed(care.StaffKind.Ref("y01"), "", &pharmacist)
+		expect("Active Terminated", "done")
+	})
+}
+
 func (f fixture) license() {
 	f.Do(caretest.Staff("q01", care.Supervisor), "dossier.add", licensing.Entry{
 		Holder: licensing.Holder{Of: "staff", ID: "d01"}, Sort: care.Registration, Number: "R-1", Organisation: "c1", From: "2012-01-01",

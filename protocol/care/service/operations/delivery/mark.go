@@ -141,8 +141,8 @@ func writeMark(d *care.Deed, in Mark) error {
 	if in.State == care.DeliveryAcknowledged && slices.Contains(sentWhole, in.About.Kind) {
 		return overtakeParked(d, in)
 	}
-	if in.State == care.DeliveryParked && in.Reason == ErrNoLicence.Words {
-		return askForLicence(d, in.About)
+	if in.State == care.DeliveryParked {
+		return askForLicence(d, in.About, in.Reason)
 	}
 	return nil
 }
