@@ -279,8 +279,35 @@ func TestCatalogueAndDepartmentUpload(t *testing.T) {
 	in.Founded = "2010-05-01"
 	c.county.Do(officer, "payment.file-department", in)
 	says(t, page().Department.Mark.Text+fmt.Sprint(c.Books().Departments), "医保平台已接收", "H99010100002 A02:区村医")
+	in.Head = "新村医"
 	c.county.Do(officer, "payment.file-department", in)
-	says(t, fmt.Sprint(page().Department.Refusals), "科室信息已存在")
+	says(t, page().Department.Mark.Text+fmt.Sprint(c.Books().Departments), "医保平台已接收", "H99010100002 A02:新村医")
+}
+
+func TestDepartmentUploadShowsWhatThePlatformHolds(t *testing.T) {
+	for name, tc := range map[string]struct {
+		plan     map[string][]mishap
+		refusals string
+		held     int
+	}{
+		"lost reply":       {map[string][]mishap{"3401": {replyLost}}, "[]", 1},
+		"two lost replies": {map[string][]mishap{"3401": {replyLost}, "3402": {replyLost}}, "[]", 1},
+		"refused":          {map[string][]mishap{"3401": {busy}}, "科别不正确", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newClinic(t, func(g *gateway) { g.busyWords = "科别不正确" })
+			c.plan(tc.plan)
+			place := service.FilingInput{Place: "v01"}
+			department := service.Department{Head: "区村医", Phone: "13800000001", Founded: "2010-05-01"}
+			c.county.Do(officer, "payment.file-department", service.DepartmentInput{FilingInput: place, Department: department})
+			c.run()
+			got := caretest.Show[service.FilingPage](c.county, officer, "payment.filing", place).Department
+			says(t, fmt.Sprint(got.Refusals), tc.refusals)
+			if held := len(c.Books().Departments); held != tc.held || (got.Mark.Text == "医保平台已接收") != (held == 1) {
+				t.Errorf("the platform has %d departments; the page is %+v", held, got)
+			}
+		})
+	}
 }
 
 func TestCatalogueUploadFollowsChangedCodes(t *testing.T) {

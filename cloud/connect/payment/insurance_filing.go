@@ -60,7 +60,7 @@ func (c *channel) uploadDepartment(ctx context.Context, who nhsa.Caller, f *serv
 	if err != nil {
 		return errors.New("the department has no founding date")
 	}
-	err = c.National.UploadDepartment(ctx, who, nhsa.Department{
+	department := nhsa.Department{
 		Head:        d.Head,
 		Phone:       d.Phone,
 		Founded:     founded,
@@ -68,13 +68,24 @@ func (c *channel) uploadDepartment(ctx context.Context, who nhsa.Caller, f *serv
 		Pharmacists: d.Pharmacists,
 		Nurses:      d.Nurses,
 		Technicians: d.Technicians,
-	})
-	f.Active = false
-	if words, final := finalAnswer(err); final {
-		f.Refuse("", words)
-		return nil
 	}
-	return err
+	f.Active = false
+	err = c.National.UploadDepartment(ctx, who, department)
+	words, final := finalAnswer(err)
+	if !final {
+		return err
+	}
+	// The words of a refusal do not tell a department that the platform has already from a fault, but a change does.
+	err = c.National.ChangeDepartment(ctx, who, department)
+	again, final := finalAnswer(err)
+	if !final {
+		return err
+	}
+	if again != words {
+		words += "（科室信息变更：" + again + "）"
+	}
+	f.Refuse("", words)
+	return nil
 }
 
 // uploadCatalogue sends a refused batch again row by row, because the platform's words do not name the row.

@@ -88,6 +88,15 @@ type Department struct {
 
 // UploadDepartment (3401) registers the department under which the institution's visits are settled. It has no beds.
 func (c *Client) UploadDepartment(ctx context.Context, who Caller, d Department) error {
+	return c.sendDepartment(ctx, who, "3401", d)
+}
+
+// ChangeDepartment (3402) replaces the details of that department. The platform refuses it for one that it lacks.
+func (c *Client) ChangeDepartment(ctx context.Context, who Caller, d Department) error {
+	return c.sendDepartment(ctx, who, "3402", d)
+}
+
+func (c *Client) sendDepartment(ctx context.Context, who Caller, infno string, d Department) error {
 	info := object{
 		"hosp_dept_codg":   c.config.Department,
 		"hosp_dept_name":   c.config.DepartmentName,
@@ -104,6 +113,6 @@ func (c *Client) UploadDepartment(ctx context.Context, who Caller, d Department)
 		"nurs_psncnt":      d.Nurses,
 		"tecn_psncnt":      d.Technicians,
 	}
-	_, err := call(ctx, c, who, "", "3401", object{"deptinfo": info}, verdict("3401"))
+	_, err := call(ctx, c, who, "", infno, object{"deptinfo": info}, verdict(infno))
 	return err
 }

@@ -50,8 +50,8 @@ var inputFields = map[string]map[string]string{
 		"fixmedins_setl_cnt#"},
 	"1317": {"data": "fixmedins_code medins_list_codg updt_time page_num# page_size#"},
 	"3301": {"data[]": "fixmedins_hilist_id fixmedins_hilist_name list_type med_list_codg begndate enddate"},
-	"3401": {"deptinfo": "hosp_dept_codg caty hosp_dept_name begntime@ itro dept_resper_name dept_resper_tel dept_estbdat@ " +
-		"aprv_bed_cnt# poolarea_no dr_psncnt# phar_psncnt# nurs_psncnt# tecn_psncnt#"},
+	"3401": {"deptinfo": departmentFields},
+	"3402": {"deptinfo": departmentFields},
 	"3505": {"selinfo": saleFields},
 	"3506": {"selinfo": saleFields},
 	"3507": {"data": "fixmedins_bchno inv_data_type"},
@@ -126,3 +126,6 @@ func (p *Platform) yuan(fen int64) any {
 	}
 	return json.Number(strings.TrimSuffix(text, "0")) // as a Java double prints: 12.5
 }
+
+const departmentFields = "hosp_dept_codg caty hosp_dept_name begntime@ itro dept_resper_name dept_resper_tel dept_estbdat@ " +
+	"aprv_bed_cnt# poolarea_no dr_psncnt# phar_psncnt# nurs_psncnt# tecn_psncnt#"

@@ -32,6 +32,16 @@ func (p *Platform) readCatalogue(c call) (object, error) {
 	return object{"data": rows}, nil
 }
 
+func (p *Platform) changeDepartment(c call) (object, error) {
+	info := c.input.node("deptinfo")
+	key := c.institution + " " + info.text("hosp_dept_codg")
+	if p.books.Departments[key] == "" {
+		return nil, errors.New("科室信息不存在")
+	}
+	p.books.Departments[key] = info.text("dept_resper_name")
+	return nil, nil
+}
+
 func (p *Platform) addDepartment(c call) (object, error) {
 	info := c.input.node("deptinfo")
 	key := c.institution + " " + info.text("hosp_dept_codg")

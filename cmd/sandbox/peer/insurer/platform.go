@@ -178,6 +178,7 @@ func (p *Platform) answer(infno string, request object) (object, error) {
 		"3505": p.sale(false), "3506": p.sale(true), "3507": p.deleteSale,
 		"2001": p.entitlement, "5301": p.chronicCovers, "5302": p.chosenClinics, "1317": p.readCatalogue,
 		"9101": p.upload, "3202": p.details, "9102": p.download, "3301": p.mapCatalogue, "3401": p.addDepartment,
+		"3402": p.changeDepartment,
 	}[infno]
 	signedIn := p.books.Sessions[c.operator] != "" && p.books.Sessions[c.operator] == request.text("sign_no")
 	switch {
