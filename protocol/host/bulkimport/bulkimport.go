@@ -36,6 +36,8 @@ type desk struct {
 	*web.Host
 	previews *previews[list]
 	uploads  uploads
+	// codeLists are apart, since most have unknown headings and one can take the room of many other files.
+	codeLists uploads
 
 	reading sync.Mutex // a station has memory for one large workbook at a time
 
@@ -73,7 +75,13 @@ type row struct {
 
 // Mount serves the lists on a host.
 func Mount(h *web.Host) {
-	d := &desk{Host: h, previews: newPreviews[list](h.Rand), uploads: newUploads(h), jobs: bulkimport.OpenJobs(h.Roster, h.Now())}
+	d := &desk{
+		Host:      h,
+		previews:  newPreviews[list](h.Rand),
+		uploads:   newUploads(h),
+		codeLists: newUploads(h),
+		jobs:      bulkimport.OpenJobs(h.Roster, h.Now()),
+	}
 	h.Handle("POST /roll/{table}", http.HandlerFunc(d.rehearse))
 	h.Handle("POST /roll/{table}/run", http.HandlerFunc(d.run))
 	h.Handle("POST "+bulkimport.FeesPath, http.HandlerFunc(d.priceFees))
@@ -139,8 +147,6 @@ func (d *desk) answer(w http.ResponseWriter, r *http.Request, out bulkimport.Out
 	out.Back = cmp.Or(out.Back, "/roll/"+out.Table)
 	d.Answer(w, r, http.StatusOK, "roll/outcome", out, func(c *screen.Chrome) { c.Title, c.Back = "批量导入", out.Back })
 }
-
-func fileOf(w http.ResponseWriter, r *http.Request) ([]byte, error) { return fileUpTo(w, r, mostFile) }
 
 func fileUpTo(w http.ResponseWriter, r *http.Request, maxBytes int64) ([]byte, error) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxBytes+64<<10)

@@ -174,7 +174,7 @@ func expectNoImport(t *testing.T, why string, mark marking) {
 	o := open(t, caretest.Staff("s1", care.Doctor))
 	o.says(o.bring("residents", string(lastRowMarked(t, mark, "姓名", "张试用"))), "0 条可以登记", why)
 
-	diagnoses, err := visit.ReadListFile(protocol.Actor{}, lastRowMarked(t, mark, "诊断编码,诊断名称", "I10,高血压", "J06.9,感冒"))
+	diagnoses, err := visit.ReadListFile(protocol.Actor{}, lastRowMarked(t, mark, "诊断编码,诊断名称", "I10,高血压", "J06.9,感冒"), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -182,7 +182,7 @@ func expectNoImport(t *testing.T, why string, mark marking) {
 		t.Errorf("%d diagnoses, and the faults %+v", diagnoses.Rows, diagnoses.Faults)
 	}
 
-	codes, err := payment.PreviewCodes(payment.CodesPage{}, lastRowMarked(t, mark, "医保药品编码,名称", "XC08CAA066A001010100001,甲"))
+	codes, err := payment.PreviewCodes(payment.CodesPage{}, lastRowMarked(t, mark, "医保药品编码,名称", "XC08CAA066A001010100001,甲"), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -254,7 +254,7 @@ func TestNoImportTakesTheRowsOfAVoidSheet(t *testing.T) {
 	}
 	expectNoDraft(t, "工作表的名称是“已作废”", named("已作废"))
 	for name, taken := range map[string]bool{"已作废": false, "未停用": true, "终止妊娠": true} {
-		_, err := visit.ReadListFile(protocol.Actor{}, lastRowMarked(t, named(name), "诊断编码,诊断名称", "I10,高血压"))
+		_, err := visit.ReadListFile(protocol.Actor{}, lastRowMarked(t, named(name), "诊断编码,诊断名称", "I10,高血压"), nil)
 		if (err == nil) != taken {
 			t.Errorf("diagnoses in the sheet %s: %v", name, err)
 		}
@@ -264,7 +264,7 @@ func TestNoImportTakesTheRowsOfAVoidSheet(t *testing.T) {
 func TestAnInsuranceListEndsAtOtherHeadings(t *testing.T) {
 	const code = "XC08CAA066A001010100001"
 	list := "原医保药品编码,新医保药品编码,名称\n新医保药品编码,原医保药品编码,名称\n" + code + "," + code + ",甲\n"
-	codes, err := payment.PreviewCodes(payment.CodesPage{}, []byte(list))
+	codes, err := payment.PreviewCodes(payment.CodesPage{}, []byte(list), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

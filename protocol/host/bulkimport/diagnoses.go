@@ -1,8 +1,6 @@
 package bulkimport
 
 import (
-	"errors"
-	"io"
 	"net/http"
 	"slices"
 	"sync/atomic"
@@ -10,18 +8,26 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/service/people/bulkimport"
 	"xiangyi/protocol/care/service/records/visit"
+	"xiangyi/protocol/codec/table"
 )
 
 // diagnosisTable marks a list whose requests replace the county's ICD-10 list, which takes many Changes.
 var diagnosisTable = &bulkimport.Table{Name: "diagnoses"}
 
+var diagnosisColumns = bulkimport.TableOf(visit.ListFields, visit.ListHeads)
+
 // importDiagnoses previews a file of diagnoses.
 func (d *desk) importDiagnoses(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, visit.MaxListBytes)
 	who := d.Actor(d.Sessions.Of(r))
-	file, err := d.readDiagnoses(r, who)
+	sent, err := d.receiveDiagnoses(w, r, who)
 	if err != nil {
 		d.Refuse(w, r, err)
+		return
+	}
+	file, err := d.readDiagnoses(r, who, sent)
+	if err != nil {
+		d.codeLists.refuse(w, r, sent, err)
 		return
 	}
 	l := list{table: diagnosisTable, done: new(atomic.Int64)}
@@ -33,7 +39,7 @@ func (d *desk) importDiagnoses(w http.ResponseWriter, r *http.Request) {
 		d.Refuse(w, r, err)
 		return
 	}
-	out := bulkimport.Outcome{Table: l.table.Name, Token: token, Good: file.Rows, Back: visit.ListPath}
+	out := bulkimport.Outcome{Table: l.table.Name, Token: token, Good: file.Rows, Back: visit.ListPath, Matching: sent.matching}
 	for _, row := range file.First {
 		out.Read = append(out.Read, bulkimport.ReadRow{Fault: bulkimport.Fault{Line: row.Line, Who: row.Name}, Reading: []string{row.Code}})
 	}
@@ -61,23 +67,22 @@ func (d *desk) publishDiagnoses(w http.ResponseWriter, r *http.Request, who prot
 	http.Redirect(w, r, visit.ListPath, http.StatusSeeOther)
 }
 
-func (d *desk) readDiagnoses(r *http.Request, who protocol.Actor) (*visit.ListFile, error) {
+func (d *desk) receiveDiagnoses(w http.ResponseWriter, r *http.Request, who protocol.Actor) (*upload, error) {
 	if !slices.Contains(visit.Importers, who.Role) {
 		return nil, protocol.Refuse("role", "您没有办理这项业务的权限")
 	}
-	f, _, err := r.FormFile("list")
-	if errors.As(err, new(*http.MaxBytesError)) {
-		return nil, visit.ListTooLarge()
-	} else if err != nil {
-		return nil, protocol.Refuse("no-file", "请选择一个电子表格").OnField("list")
+	file, err := d.codeLists.receiveUpTo(w, r, who.ID, visit.ListPath, visit.MaxListBytes)
+	if why, refused := protocol.AsRefusal(err); refused && why.Code == "file-too-large" {
+		return nil, visit.ListTooLarge() // it cannot be divided, since each file replaces the list
 	}
-	raw, err := io.ReadAll(f)
-	if err := errors.Join(err, f.Close()); err != nil {
-		return nil, err
-	}
+	return file, err
+}
+
+func (d *desk) readDiagnoses(r *http.Request, who protocol.Actor, file *upload) (*visit.ListFile, error) {
 	if !d.reading.TryLock() {
 		return nil, protocol.Refuse("uploads-busy", "正在处理其他文件，请过几秒再传一次")
 	}
 	defer d.reading.Unlock()
-	return visit.ReadListFile(who, raw)
+	defer d.codeLists.offerMatching(r, file)
+	return visit.ReadListFile(who, file.raw, func(s table.Sheet) { file.matchSheet(r, diagnosisColumns, s) })
 }

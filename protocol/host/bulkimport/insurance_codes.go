@@ -2,9 +2,7 @@ package bulkimport
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"slices"
 	"sync/atomic"
@@ -12,37 +10,39 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/people/bulkimport"
 	"xiangyi/protocol/care/service/visits/payment"
+	"xiangyi/protocol/codec/table"
 )
+
+var codeColumns = bulkimport.TableOf(payment.CodeListFields, payment.CodeListHeads)
 
 // importCodes previews what a list of the insurance bureau would do to the county's codes.
 func (d *desk) importCodes(w http.ResponseWriter, r *http.Request) {
-	r.Body = http.MaxBytesReader(w, r.Body, payment.MaxCodeListBytes+64<<10)
-	page, err := d.previewCodes(r)
+	who := d.Actor(d.Sessions.Of(r))
+	if !slices.Contains(payment.CodeKeepers, who.Role) {
+		d.Refuse(w, r, protocol.Refuse("role", "您没有办理这项业务的权限"))
+		return
+	}
+	file, err := d.codeLists.receiveUpTo(w, r, who.ID, payment.CodesPath, payment.MaxCodeListBytes)
 	if err != nil {
 		d.Refuse(w, r, err)
 		return
+	}
+	page, err := d.previewCodes(r, who, file)
+	if err != nil {
+		d.codeLists.refuse(w, r, file, err)
+		return
+	}
+	if file.matching != nil {
+		page.Matching = file.matching
 	}
 	d.Answer(w, r, http.StatusOK, "payment/code-preview", page, func(c *screen.Chrome) {
 		c.Title, c.Back = "核对医保目录", payment.CodesPath
 	})
 }
 
-func (d *desk) previewCodes(r *http.Request) (page payment.CodePreviewPage, err error) {
-	who := d.Actor(d.Sessions.Of(r))
-	if !slices.Contains(payment.CodeKeepers, who.Role) {
-		return page, protocol.Refuse("role", "您没有办理这项业务的权限")
-	}
-	f, _, err := r.FormFile("list")
-	if errors.As(err, new(*http.MaxBytesError)) {
-		return page, payment.CodeListTooLarge()
-	} else if err != nil {
-		return page, protocol.Refuse("no-file", "请选择一个电子表格").OnField("list")
-	}
-	raw, err := io.ReadAll(f)
-	if err := errors.Join(err, f.Close()); err != nil {
-		return page, err
-	}
+func (d *desk) previewCodes(r *http.Request, who protocol.Actor, file *upload) (page payment.CodePreviewPage, err error) {
 	if !d.reading.TryLock() {
 		return page, protocol.Refuse("uploads-busy", "正在处理其他文件，请过几秒再传一次")
 	}
@@ -51,7 +51,9 @@ func (d *desk) previewCodes(r *http.Request) (page payment.CodePreviewPage, err 
 	if err != nil {
 		return page, err
 	}
-	if page.CodePreview, err = payment.PreviewCodes(county, raw); err != nil {
+	defer d.codeLists.offerMatching(r, file)
+	match := func(top table.Sheet) { file.matchSheet(r, codeColumns, top) }
+	if page.CodePreview, err = payment.PreviewCodes(county, file.raw, match); err != nil {
 		return page, err
 	}
 	if page.HasWork() {

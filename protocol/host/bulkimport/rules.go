@@ -32,10 +32,12 @@ func ruleTable(columns []medicine.WorkbookColumn) *bulkimport.Table {
 
 // ruleUpload is a workbook while it is read.
 type ruleUpload struct {
-	book   medicine.Workbook
-	places []rowPlace // of book.Rows
-	faults []medicine.UploadFault
-	text   func(words string, args ...any) string // translates
+	file      *upload
+	unmatched error // the first refusal of a sheet that another choice of columns could mend
+	book      medicine.Workbook
+	places    []rowPlace // of book.Rows
+	faults    []medicine.UploadFault
+	text      func(words string, args ...any) string // translates
 }
 
 type rowPlace struct {
@@ -52,6 +54,8 @@ func (d *desk) importRules(w http.ResponseWriter, r *http.Request) {
 	switch err := d.proposeRules(w, r, u); {
 	case err != nil:
 		d.Refuse(w, r, err)
+	case u.unmatched != nil && u.file.matching != nil:
+		d.uploads.refuse(w, r, u.file, u.unmatched)
 	case len(u.faults) > 0:
 		page := medicine.UploadPage{Faults: u.faults[:min(len(u.faults), maxRuleFaults)], Total: len(u.faults)}
 		d.Answer(w, r, http.StatusUnprocessableEntity, "medicine/rules-upload", page, func(c *screen.Chrome) {
@@ -62,24 +66,24 @@ func (d *desk) importRules(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func (d *desk) proposeRules(w http.ResponseWriter, r *http.Request, u *ruleUpload) error {
+func (d *desk) proposeRules(w http.ResponseWriter, r *http.Request, u *ruleUpload) (err error) {
 	who := d.Actor(d.Sessions.Of(r))
 	if !slices.Contains(medicine.RuleKeepers, who.Role) {
 		return protocol.Refuse("role", "您没有办理这项业务的权限")
 	}
-	raw, err := fileOf(w, r)
-	if err != nil {
+	if u.file, err = d.uploads.receive(w, r, who.ID, medicine.RulesUploadPath); err != nil {
 		return err
 	}
 	d.reading.Lock()
 	defer d.reading.Unlock()
-	sheets, err := readSheets(raw)
+	sheets, err := readSheets(u.file.raw)
 	if err != nil {
 		return err
 	}
 	for _, s := range sheets {
-		u.addSheet(s)
+		u.addSheet(r, s)
 	}
+	d.uploads.offerMatching(r, u.file)
 	if len(u.book.Rows)+len(u.faults) == 0 {
 		return emptyFile()
 	}
@@ -109,19 +113,26 @@ func (d *desk) proposeRules(w http.ResponseWriter, r *http.Request, u *ruleUploa
 }
 
 // addSheet accounts for a sheet: it is the instructions, one of the two tables, or a fault.
-func (u *ruleUpload) addSheet(s table.Sheet) {
+func (u *ruleUpload) addSheet(r *http.Request, s table.Sheet) {
 	if s.Name == medicine.HelpSheet {
 		return
 	}
 	var best rowPlace
-	var problem error
 	found := func(h bulkimport.Heading) int {
 		return len(slices.DeleteFunc(slices.Clone(h.Places), func(at int) bool { return at < 0 }))
 	}
 	for _, t := range ruleTables {
-		if head, err := t.FindIn(s); best.table == nil || found(head) > found(best.head) {
-			best, problem = rowPlace{sheet: s.Name, table: t, head: head}, err
+		if head, _ := t.FindIn(s); best.table == nil || found(head) > found(best.head) { // its refusal comes again below
+			best = rowPlace{sheet: s.Name, table: t, head: head}
 		}
+	}
+	unknown := u.file.matchSheet(r, best.table, s)
+	var problem error
+	best.head, problem = best.table.FindIn(s)
+	if answered := u.file.token != ""; answered { // the user has chosen to leave these out
+		best.head.Unread = slices.DeleteFunc(best.head.Unread, func(head string) bool {
+			return slices.ContainsFunc(unknown, func(h bulkimport.UnknownHeading) bool { return h.Text == head })
+		})
 	}
 	if problem == nil && len(best.head.Unread) > 0 {
 		problem = protocol.Refuse("columns-unread", "系统不认识这些列：%s。请删除，或改回导出时的列名", strings.Join(best.head.Unread, "、"))
@@ -130,6 +141,9 @@ func (u *ruleUpload) addSheet(s table.Sheet) {
 		problem = why
 	}
 	if refusal, refused := protocol.AsRefusal(problem); refused {
+		if u.unmatched == nil && unknown != nil && slices.Contains(unmatchedCodes, refusal.Code) {
+			u.unmatched = problem
+		}
 		u.faults = append(u.faults, medicine.UploadFault{Sheet: s.Name, Message: u.text(refusal.Words, refusal.Args...)})
 		return
 	}

@@ -3,6 +3,7 @@ package bulkimport
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 
 	"xiangyi/protocol"
@@ -30,6 +31,7 @@ type upload struct {
 	token    string               // empty: it is not kept yet
 	back     string               // the page that takes a new file
 	matching *bulkimport.Matching // nil: there is nothing to choose
+	matched  int                  // sheets that matchSheet has seen
 }
 
 // receive takes the file of an upload form, or the one that a matching form names.
@@ -63,13 +65,45 @@ func (u uploads) sheets(r *http.Request, file *upload, t *bulkimport.Table) ([]t
 	if m == nil {
 		return sheets, nil
 	}
+	file.matching = m
+	return sheets, u.keep(r, file)
+}
+
+// keep holds the file for its matching form.
+func (u uploads) keep(r *http.Request, file *upload) (err error) {
 	if file.token == "" {
 		if file.token, err = u.files.put(file.user, file.raw); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	m.Action, m.File, file.matching = r.URL.Path, file.token, m
-	return sheets, nil
+	file.matching.Action, file.matching.File = r.URL.Path, file.token
+	return nil
+}
+
+// matchSheet renames the headings of one sheet, in a file whose sheets may differ, and returns the unknown ones.
+// offerMatching must follow the last sheet.
+func (file *upload) matchSheet(r *http.Request, t *bulkimport.Table, s table.Sheet) []bulkimport.UnknownHeading {
+	suffix := fmt.Sprint("-", file.matched)
+	file.matched++
+	m := t.Match([]table.Sheet{s}, func(field string) string { return r.PostFormValue(field + suffix) })
+	if m == nil {
+		return nil
+	}
+	if file.matching == nil {
+		file.matching = &bulkimport.Matching{}
+	}
+	for _, h := range m.Headings {
+		h.Field, h.Sheet, h.Free = h.Field+suffix, s.Name, m.Free
+		file.matching.Headings = append(file.matching.Headings, h)
+	}
+	return m.Headings
+}
+
+// offerMatching drops the form if there is no room for the file, since its import may not need one.
+func (u uploads) offerMatching(r *http.Request, file *upload) {
+	if file.matching != nil && u.keep(r, file) != nil {
+		file.matching = nil
+	}
 }
 
 // identity differs for each file, and for each choice of its columns.
@@ -80,10 +114,13 @@ func (file *upload) identity() []byte {
 	return append(fmt.Append(nil, file.matching.Headings), file.raw...)
 }
 
+// unmatchedCodes are the refusals that an unknown heading can cause.
+var unmatchedCodes = []protocol.Code{"columns-missing", "columns-unread", bulkimport.ColumnsUndecided}
+
 // refuse offers the matching form where another choice of columns could help. file may be nil.
 func (u uploads) refuse(w http.ResponseWriter, r *http.Request, file *upload, err error) {
 	why, refused := protocol.AsRefusal(err)
-	unmatched := refused && (why.Code == "columns-missing" || why.Code == bulkimport.ColumnsUndecided)
+	unmatched := refused && slices.Contains(unmatchedCodes, why.Code)
 	matchable := refused && file != nil && file.matching != nil && (unmatched || file.matching.Chosen())
 	if !matchable {
 		u.host.Refuse(w, r, err)

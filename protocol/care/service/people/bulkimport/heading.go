@@ -29,6 +29,10 @@ const certainFit = 2
 func (c *Column) fit(h table.Heading) int {
 	changesMeaning := func(remark string) bool { return wordings()["remark"][remark] != "" || aboutOther(remark) }
 	switch sense := cmp.Or(c.Sense, c.Field); {
+	case c.Fit != nil && c.Fit(h) >= c.Fit(table.ReadHeading(c.Head)):
+		return certainFit
+	case c.Fit != nil:
+		return min(c.Fit(h), 1)
 	case !c.Mobile && slices.ContainsFunc(h.Remarks, changesMeaning):
 		return 0
 	case h.Is(c.Head, c.Field), h.Is(c.Also...), wordings()["heading"][h.Name] == sense:

@@ -32,6 +32,9 @@ type UnknownHeading struct {
 	Text   string
 	Chosen string // one of Free or Uses, or empty
 
+	Sheet string   // in a file whose sheets are matched one by one
+	Free  []string // of that sheet, in place of Matching.Free
+
 	Samples []string         // of its cells
 	Values  []UnknownHeading // of a status column, each with one of Effects
 }
@@ -74,6 +77,16 @@ func (t *Table) Match(sheets []table.Sheet, typed func(field string) string) *Ma
 		}
 	}
 	return m
+}
+
+// TableOf is a Table for Match alone, of an import that finds its columns itself. heads has a heading that names each
+// field.
+func TableOf(fields []table.Field, heads []string) *Table {
+	t := &Table{}
+	for i, f := range fields {
+		t.Columns = append(t.Columns, Column{Head: heads[i], Must: f.Required, Fit: f.Fit})
+	}
+	return t
 }
 
 // withRemarks keeps a heading's brackets, which may hold its unit.

@@ -4,6 +4,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/codec/table"
 )
 
 // Table is a list that can be brought.
@@ -41,7 +42,8 @@ type Column struct {
 	Absent      care.Coded        // the value of every row if the file lacks the column
 	UnitField   string            // takes the unit in its heading, as in 单价（元/kg）
 
-	Key func(string) string // is equal for cells that name the same thing; nil: they are spelt alike
+	Fit func(table.Heading) int // of an import that finds its columns itself; nil: Head, Also and wordings.txt name it
+	Key func(string) string     // is equal for cells that name the same thing; nil: they are spelt alike
 }
 
 // phones is what people call the column of telephones.

@@ -31,6 +31,12 @@ var (
 	starHeadings = table.Named(`附加(编码|代码|码)`)
 )
 
+// The columns of a file of diagnoses, and a heading for each.
+var (
+	ListFields = []table.Field{{Fit: codeHeadings, Required: true}, {Fit: nameHeadings, Required: true}, {Fit: starHeadings}}
+	ListHeads  = []string{"诊断编码", "诊断名称", "附加编码"}
+)
+
 // ListFile is a file of diagnoses that has been read.
 type ListFile struct {
 	Requests []care.Request // replace the county's list when run in order
@@ -53,9 +59,9 @@ func ListTooLarge() error {
 	return protocol.Refuse("file-too-large", "诊断目录最多 10 万行、8 MB").OnField("list")
 }
 
-// ReadListFile is ImportRequests with what a preview shows.
-func ReadListFile(who protocol.Actor, raw []byte) (*ListFile, error) {
-	r := listReader{seen: map[string]bool{}}
+// ReadListFile is ImportRequests with what a preview shows. match, unless nil, may rename a sheet's headings.
+func ReadListFile(who protocol.Actor, raw []byte, match func(table.Sheet)) (*ListFile, error) {
+	r := listReader{seen: map[string]bool{}, match: match}
 	text, list, err := r.read(raw)
 	if err != nil {
 		return nil, err
@@ -82,6 +88,9 @@ func (r *listReader) read(raw []byte) (string, List, error) {
 		return "", List{}, table.Explain(err, table.ReadLimits).OnField("list")
 	}
 	for i := range sheets {
+		if r.match != nil {
+			r.match(sheets[i])
+		}
 		r.addSheet(&sheets[i])
 	}
 	list := List{Skipped: len(r.skipped), Lines: strings.Join(r.skipped[:min(len(r.skipped), maxReported)], ", ")}
@@ -91,7 +100,7 @@ func (r *listReader) read(raw []byte) (string, List, error) {
 	case r.void != nil && list.Skipped > len(r.seen):
 		return "", list, r.void.OnField("list")
 	case len(r.seen) == 0:
-		return "", list, protocol.Refuse("file-empty", "没有读到诊断。表格要有“诊断编码”和“诊断名称”两列").OnField("list")
+		return "", list, protocol.Refuse("columns-missing", "没有读到诊断。表格要有“诊断编码”和“诊断名称”两列").OnField("list")
 	case list.Skipped > len(r.seen):
 		return "", list, protocol.Refuse("file-faults", "过半的行被隐藏，或缺少名称或有效的 ICD-10 编码，目录未更换。行号：%s", list.Lines).OnField("list")
 	}
@@ -100,6 +109,7 @@ func (r *listReader) read(raw []byte) (string, List, error) {
 
 type listReader struct {
 	ListFile
+	match   func(table.Sheet)
 	text    strings.Builder
 	seen    map[string]bool
 	skipped []string
@@ -123,9 +133,7 @@ func unwrapped(cell string) string {
 
 // addSheet reports the rows of a sheet without headings as skipped.
 func (r *listReader) addSheet(s *table.Sheet) {
-	h := table.FindHeader(s.Rows, []table.Field{
-		{Fit: codeHeadings, Required: true}, {Fit: nameHeadings, Required: true}, {Fit: starHeadings},
-	})
+	h := table.FindHeader(s.Rows, ListFields)
 	code, name, star, body := h.Column(0), h.Column(1), h.Column(2), s.Rows
 	if h.Missing == nil {
 		body, _ = table.Body(s.Rows, h.Row)

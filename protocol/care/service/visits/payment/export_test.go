@@ -3,7 +3,7 @@ package payment
 // MatchCodes gives the changes of PreviewCodes that need no tick. It does not know the date, so it takes no code from
 // a row that has one.
 func MatchCodes(entries []CodeEntry, raw []byte) (Matches, error) {
-	p, err := PreviewCodes(CodesPage{Entries: entries}, raw)
+	p, err := PreviewCodes(CodesPage{Entries: entries}, raw, nil)
 	if err != nil {
 		return Matches{}, err
 	}

@@ -64,7 +64,7 @@ func TestDiagnosesFollowTheBureausList(t *testing.T) {
 		t.Helper()
 		var county CodesPage
 		f.county.Look(county.addDiagnoses)
-		p, err := PreviewCodes(county, []byte(list))
+		p, err := PreviewCodes(county, []byte(list), nil)
 		if got := outline(p, err); got != want {
 			t.Fatalf("got %q, want %q", got, want)
 		}

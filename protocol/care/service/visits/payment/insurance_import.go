@@ -20,11 +20,6 @@ const (
 // codeListLimits allow for the platform's list of medicines, which has 有效标志 in the 79th of its 92 columns.
 var codeListLimits = sheet.Limits{Rows: 300_000, Columns: 128, Unpacked: 512 << 20}
 
-// CodeListTooLarge refuses a file of more than MaxCodeListBytes.
-func CodeListTooLarge() error {
-	return protocol.Refuse("file-too-large", "文件超过 %d MB，请分成几个文件", MaxCodeListBytes>>20).OnField("list")
-}
-
 // ListPlace says where a row stands in a bureau's list, and what the list calls it.
 type ListPlace struct {
 	Sheet  string
@@ -73,11 +68,12 @@ type CodePreview struct {
 	updates                        DiagnosisList
 }
 
-// PreviewCodes compares a bureau's list, as xlsx or delimited text, with the county's codes.
-func PreviewCodes(county CodesPage, raw []byte) (*CodePreview, error) {
+// PreviewCodes compares a bureau's list, as xlsx or delimited text, with the county's codes. match, unless nil, may
+// rename the headings among a sheet's top rows.
+func PreviewCodes(county CodesPage, raw []byte, match func(top sheet.Sheet)) (*CodePreview, error) {
 	p := &CodePreview{}
 	entries, diagnoses := newEntryMatcher(county.Entries), newDiagnosisMatcher(county)
-	reader := listReader{preview: p, today: county.Today, use: func(r *listRow) {
+	reader := listReader{preview: p, today: county.Today, match: match, use: func(r *listRow) {
 		if r.codeType == CodeDiagnosis {
 			diagnoses.add(r)
 		} else {
@@ -89,7 +85,7 @@ func PreviewCodes(county CodesPage, raw []byte) (*CodePreview, error) {
 	}
 	reader.endSheet()
 	if !reader.foundHeadings {
-		return nil, protocol.Refuse("file-empty",
+		return nil, protocol.Refuse("columns-missing",
 			"没有找到列名。文件要有“医保编码”一列，以及“名称”“批准文号”或“本地编码”一列").OnField("list")
 	}
 	entries.report(p)

@@ -7,7 +7,7 @@ import (
 	sheet "xiangyi/protocol/codec/table"
 )
 
-// The columns of a bureau's list, as indexes into listFields.
+// The columns of a bureau's list, as indexes into CodeListFields.
 const (
 	columnCode = iota
 	columnOldCode
@@ -35,7 +35,25 @@ const (
 	placeWord   = `((定点|执业|所在|所属|主要执业)?(医疗|医药)?机构|(工作|执业)?单位|执业地点|医院)`
 )
 
-var listFields = []sheet.Field{
+// CodeListHeads has a heading for each of CodeListFields.
+var CodeListHeads = []string{
+	columnCode:            "医保编码",
+	columnOldCode:         "原医保编码",
+	columnName:            "名称",
+	columnOwn:             "本地编码",
+	columnClinicalCode:    "国临版编码",
+	columnApproval:        "批准文号",
+	columnPack:            "最小包装数量",
+	columnInstitution:     "执业机构",
+	columnInstitutionCode: "机构编码",
+	columnStatus:          "状态",
+	columnStopFlag:        "停用标志",
+	columnStart:           "开始日期",
+	columnEnd:             "结束日期",
+}
+
+// CodeListFields are the columns of a bureau's list.
+var CodeListFields = []sheet.Field{
 	columnCode: {Required: true, Fit: sheet.Named(
 		`(新|现|变更后|调整后)(`+insurerWord+`)?(`+goodsWord+`|`+diseaseWord+`|`+staffWord+`)?`+codeWord,
 		`(`+insurerWord+`)?`+staffWord+`(医保)?`+codeWord,
@@ -109,7 +127,7 @@ type listHeader struct {
 
 // findListHeader gives a reason if the sheet cannot be read.
 func findListHeader(top []sheet.Row) (h listHeader, why string) {
-	h.Header = sheet.FindHeader(top, listFields)
+	h.Header = sheet.FindHeader(top, CodeListFields)
 	has := func(column int) bool { return h.Column(column) >= 0 }
 	switch {
 	case h.Missing != nil:

@@ -57,6 +57,7 @@ func (r *listRow) isOver() bool { return r.state >= rowExpired }
 type listReader struct {
 	preview       *CodePreview
 	today         string
+	match         func(top sheet.Sheet)
 	use           func(*listRow)
 	foundHeadings bool
 
@@ -66,6 +67,10 @@ type listReader struct {
 
 func (l *listReader) startSheet(top sheet.Sheet) func(sheet.Row) {
 	l.endSheet()
+	written := slices.Clone(top.Rows)
+	if l.match != nil {
+		l.match(top)
+	}
 	h, why := findListHeader(top.Rows)
 	if why != "" {
 		l.show(UnreadRow{ListPlace: ListPlace{Sheet: top.Name}, Why: why})
@@ -78,7 +83,7 @@ func (l *listReader) startSheet(top sheet.Sheet) func(sheet.Row) {
 	// A bureau's update has sheets such as 新增, 变更 and 停用.
 	isStopSheet := stopWord.MatchString(top.Name)
 	return func(cells sheet.Row) {
-		if cells.Line <= h.headings.Line || cells.IsFooter(h.headings) {
+		if cells.Line <= h.headings.Line || cells.IsFooter(h.headings) || cells.IsFooter(written[h.Row]) {
 			return
 		}
 		l.marks.Add(&cells)
@@ -86,7 +91,7 @@ func (l *listReader) startSheet(top sheet.Sheet) func(sheet.Row) {
 		if isStopSheet {
 			r.state = rowStopped
 		}
-		h.ended = h.ended || cells.IsHeading(listFields)
+		h.ended = h.ended || cells.IsHeading(CodeListFields)
 		if why, cell := l.read(r, &h, &cells); why != "" {
 			l.preview.UnreadCount++
 			l.show(UnreadRow{r.ListPlace, why, excerpt(cell)})

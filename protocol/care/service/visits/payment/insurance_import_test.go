@@ -140,21 +140,21 @@ func TestPreviewCodes(t *testing.T) {
 		{"no headings", "", "T001799900\t甘草\nT001799902\t黄芪\n", "file-empty"},
 		{"lost quote", "", herbs + "\"T001799900,甘草\n", "file-format"},
 	} {
-		if got := outline(PreviewCodes(sampleCodes(c.mapped), []byte(c.list))); got != c.want {
+		if got := outline(PreviewCodes(sampleCodes(c.mapped), []byte(c.list), nil)); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
 	}
 }
 
 func TestEveryUnreadRowIsCounted(t *testing.T) {
-	p, err := PreviewCodes(sampleCodes(""), []byte("医保编码,名称\n"+strings.Repeat("未赋码,甲\n", 250)))
+	p, err := PreviewCodes(sampleCodes(""), []byte("医保编码,名称\n"+strings.Repeat("未赋码,甲\n", 250)), nil)
 	if err != nil || p.UnreadCount != 250 || len(p.Unread) != maxShownRows {
 		t.Errorf("%+v, %v", p, err)
 	}
 }
 
 func TestStalePreviewIsRefused(t *testing.T) {
-	p, err := PreviewCodes(sampleCodes(""), []byte("医保编码,名称\nT001799900,甘草\n"))
+	p, err := PreviewCodes(sampleCodes(""), []byte("医保编码,名称\nT001799900,甘草\n"), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -167,7 +167,7 @@ func TestStalePreviewIsRefused(t *testing.T) {
 
 func TestPreviewIsRefusedAfterItsEntryChanged(t *testing.T) {
 	list := "原医保编码,新医保编码,批准文号,最小包装数量\n" + largePack + "," + smallPack + ",国药准字H20000001,20\n"
-	p, err := PreviewCodes(sampleCodes("metformin="+largePack), []byte(list))
+	p, err := PreviewCodes(sampleCodes("metformin="+largePack), []byte(list), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -245,7 +245,7 @@ func TestLargeWorkbookIsStreamed(t *testing.T) {
 	if _, err := sheet.ReadUpTo(raw, rows); err == nil {
 		t.Fatal("the list is within the limits of Read")
 	}
-	p, err := PreviewCodes(sampleCodes(""), raw)
+	p, err := PreviewCodes(sampleCodes(""), raw, nil)
 	if got := outline(p, err); got != "save metformin "+smallPack || p.Rows != rows {
 		t.Fatalf("got %q", got)
 	}

@@ -327,6 +327,8 @@ func codePageOf(e CodeEntry) CodePage {
 type CodePreviewPage struct {
 	*CodePreview
 	Token string // of the import; empty if there is nothing to save
+
+	Matching any // the form for unknown headings, which roll/matching draws; nil if there are none
 }
 
 // CodeChangeTable is one part of a preview.
