@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
@@ -83,18 +84,23 @@ func codeEntries(r protocol.Reader) (out []CodeEntry, err error) {
 	if err != nil {
 		return nil, err
 	}
-	medicines, err := medicineEntries(r)
-	if err != nil {
-		return nil, err
-	}
-	out = slices.Concat(out, lots, services, medicines)
+	out = slices.Concat(out, lots, services)
 	for i := len(places); i < len(out); i++ { // the institutions have their codes
 		if out[i].Code, err = NationalCode(r, out[i].Type, out[i].Own); err != nil {
 			return nil, err
 		}
 	}
-	return out, nil
+	medicines, err := care.Derived(r, medicineEntriesKey{}, entriesSize, medicineEntries)
+	return append(out, medicines...), err
 }
+
+// The two catalogues have thousands of records, so each is read again only after it has changed.
+type (
+	medicineEntriesKey  struct{}
+	diagnosisEntriesKey struct{}
+)
+
+func entriesSize(entries []CodeEntry) int { return cache.SizeOf("", entries) }
 
 // undatedLots lists the lots for whose production date an upload waits. An index cannot match "any text", so it asks
 // for each character with which a medicine's ID can begin.
@@ -165,17 +171,21 @@ func priceIDs(r protocol.Reader) (ids []care.ID, _ error) {
 }
 
 func medicineEntries(r protocol.Reader) (out []CodeEntry, err error) {
-	medicines, err := care.All(r, chart.MedicineKind, chart.AllMedicines)
-	for _, found := range medicines {
-		m := &found.Value
-		e := CodeEntry{Type: CodeMedicine, Own: string(found.Ref.ID), Name: m.Generic, Match: m.Generic}
+	today := care.Midnight(r)
+	err = each(r, chart.MedicineKind, chart.AllMedicines, func(id care.ID, m *chart.Medicine) (err error) {
+		if !m.Usable(today) {
+			return nil
+		}
+		e := CodeEntry{Type: CodeMedicine, Own: string(id), Name: m.Generic, Match: m.Generic}
 		if !m.Herb() {
 			e.Match, e.Pack, e.Note = m.Approval, max(m.Pack, 1), fmt.Sprintf("%s × %d %s", m.Strength, m.Pack, m.Approval)
 		}
-		if m.Usable(r.Now()) {
-			out = append(out, e)
+		if e.Code, err = NationalCode(r, CodeMedicine, e.Own); err != nil {
+			return err
 		}
-	}
+		out = append(out, e)
+		return nil
+	})
 	return out, err
 }
 
@@ -204,22 +214,35 @@ func readCodes(r protocol.Reader) (p CodesPage, err error) {
 }
 
 func (p *CodesPage) addDiagnoses(r protocol.Reader) error {
-	p.Diagnoses = DiagnosisList{}
+	size := func(c diagnosisCatalogue) int { return cache.SizeOf("", c) }
+	c, err := care.Derived(r, diagnosisEntriesKey{}, size, readDiagnosisCatalogue)
+	p.Diagnoses, p.ListedDiagnoses, p.Entries = c.list, c.codes, append(p.Entries, c.entries...)
+	return err
+}
+
+type diagnosisCatalogue struct {
+	list    DiagnosisList
+	codes   int // that the list holds
+	entries []CodeEntry
+}
+
+func readDiagnosisCatalogue(r protocol.Reader) (diagnosisCatalogue, error) {
+	out := diagnosisCatalogue{list: DiagnosisList{}}
 	err := each(r, DiagnosesKind, AllDiagnoses, func(_ care.ID, c *DiagnosisCategory) error {
-		p.Diagnoses[c.Category] = *c
-		p.ListedDiagnoses += len(c.Codes)
+		out.list[c.Category] = *c
+		out.codes += len(c.Codes)
 		return nil
 	})
-	p.Entries = append(p.Entries, diagnosisEntries(p.Diagnoses)...)
-	return err
+	out.entries = diagnosisEntries(out.list)
+	return out, err
 }
 
 // CodesPage lists what is unmapped, or what is mapped.
 type CodesPage struct {
 	// What an import compares its list with.
 	Entries   []CodeEntry
-	Diagnoses DiagnosisList
-	Today     string // yyyy-mm-dd
+	Diagnoses DiagnosisList // shared between requests: clone it before an edit
+	Today     string        // yyyy-mm-dd
 
 	ListedDiagnoses  int
 	Unmapped, Mapped int
