@@ -137,7 +137,7 @@ func TestPreviewCodes(t *testing.T) {
 		{"two codes in a cell", "", herbs + "T001799900 T001799901,甘草\n", "unread 2 不是编码"},
 		{"flag with a point", "", dated + "T001799900,甘草,,,1.0\n", "save 甘草 T001799900"},
 		{"two columns of codes", "", "医保编码,医保代码,名称\nT001799900,T001799901,甘草\n", "unread 2 有两列都是"},
-		{"no headings", "", "T001799900\t甘草\nT001799902\t黄芪\n", "file-empty"},
+		{"no headings", "", "T001799900\t甘草\nT001799902\t黄芪\n", "columns-missing"},
 		{"lost quote", "", herbs + "\"T001799900,甘草\n", "file-format"},
 	} {
 		if got := outline(PreviewCodes(sampleCodes(c.mapped), []byte(c.list), nil)); got != c.want {
