@@ -1,14 +1,11 @@
 package conflict
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/sorting"
-	"xiangyi/protocol/internal/datanames"
 )
 
 // titleFields say what a record is, the best first. One without a name is known by its time.
@@ -38,15 +35,14 @@ func referenceTitle(r protocol.Reader, f care.Said, cleared care.Level) string {
 
 // referredKinds lists where to look for an ID. A minted one is unique across kinds. Any other could be a word or a code,
 // so it counts only in a field that is named for a kind.
-func referredKinds(leaf string, id care.ID) []protocol.Kind {
-	kinds := datanames.All().Kinds
-	if id.MintedAt() != "" {
-		return sorting.Sorted(maps.Keys(kinds))
+func referredKinds(leaf string, id care.ID) (kinds []protocol.Kind) {
+	minted := id.MintedAt() != ""
+	for _, h := range care.Holdings() {
+		if minted || string(h.Kind) == strings.TrimSuffix(leaf, "[]") {
+			kinds = append(kinds, h.Kind)
+		}
 	}
-	if kind := protocol.Kind(strings.TrimSuffix(leaf, "[]")); kinds[kind] != "" {
-		return []protocol.Kind{kind}
-	}
-	return nil
+	return kinds
 }
 
 func titleOf(rec *protocol.Record, cleared care.Level) string {

@@ -61,9 +61,9 @@ func TestAReferenceShowsItsRecordsTitle(t *testing.T) {
 	}
 	person, task, gone := minted(1), minted(2), minted(3)
 	r := someRecords{values: map[protocol.Ref]string{
-		care.ResidentKind.Ref(person):  `{"name":"张大明"}`,
-		care.TaskKind.Ref(task):        `{"opened":"2030-01-07T00:30:00Z"}`,
-		care.TerminalKind.Ref("front"): `{"name":"门口自助机"}`,
+		care.ResidentKind.Ref(person): `{"name":"张大明"}`,
+		care.TaskKind.Ref(task):       `{"opened":"2030-01-07T00:30:00Z"}`,
+		care.TaskKind.Ref("front"):    `{"opened":"2030-01-08T00:30:00Z"}`,
 	}}
 	for _, c := range []struct {
 		role             care.Role
@@ -73,7 +73,7 @@ func TestAReferenceShowsItsRecordsTitle(t *testing.T) {
 		{care.Operator, "relative", string(person), string(person)},
 		{care.Doctor, "replaces[]", string(task), "2030-01-07 08:30"},
 		{care.Doctor, "replaces[]", string(gone), string(gone)},
-		{care.Doctor, "terminal", "front", "门口自助机"},
+		{care.Doctor, "task", "front", "2030-01-08 08:30"},
 		{care.Doctor, "note", "front", "front"},
 	} {
 		if got := display(r, care.Said{Path: c.path, Text: c.text}, care.Clearance(c.role)); got != c.want {
