@@ -27,6 +27,13 @@ func (s RequestScope) misfiled(ref protocol.Ref, person ID) (bool, error) {
 		return false, nil
 	}
 	s = s.only(ruleIdentity | peeking)
+	twice, err := s.registeredTwice(person)
+	if err != nil {
+		return false, err
+	}
+	if !twice {
+		return false, nil
+	}
 	l, err := s.lineage(ResidentKind.Ref(person))
 	if err != nil {
 		return false, err
@@ -49,6 +56,21 @@ func (s RequestScope) misfiled(ref protocol.Ref, person ID) (bool, error) {
 		return !confirmed, nil
 	}
 	return false, nil
+}
+
+// registeredTwice spares nearly all residents the decoding of their revisions.
+func (s RequestScope) registeredTwice(person ID) (bool, error) {
+	history, err := s.history(ResidentKind.Ref(person))
+	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
+		return false, fmt.Errorf("read the history of a resident: %w", err)
+	}
+	registrations := 0
+	for i := range history {
+		if len(history[i].Parents) == 0 {
+			registrations++
+		}
+	}
+	return registrations > 1, nil
 }
 
 func mintedAt(ref protocol.Ref, site protocol.Site) bool {
