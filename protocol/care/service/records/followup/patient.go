@@ -122,13 +122,34 @@ func (p *patient) faceToFaceDue(condition string) string {
 	return max(e.Since, addMonths(dayOf(e.At), -rules.RoutineMonths))
 }
 
-// due is the next visit for a condition. A telephone visit never postpones the face-to-face one.
+// due is the next visit for a condition. After a telephone visit it is computed anew, since an earlier face-to-face
+// visit may have been entered or voided since.
 func (p *patient) due(condition string) string {
-	due := p.faceToFaceDue(condition)
-	if v := p.last(condition, nil); v != nil {
-		return min(due, v.Outcome(condition).Next)
+	v := p.last(condition, nil)
+	switch {
+	case v == nil:
+		return p.faceToFaceDue(condition)
+	case v.faceToFace():
+		return min(p.faceToFaceDue(condition), v.Outcome(condition).Next)
 	}
-	return due
+	return p.nextAfter(v, v.Outcome(condition))
+}
+
+// isLatest reports whether a visit is the one that sets the due date of a current register.
+func (p *patient) isLatest(visit care.ID, condition string) bool {
+	at := slices.IndexFunc(p.visits, func(f care.Found[Visit]) bool { return f.Value.Outcome(condition) != nil })
+	return p.has(condition) && at >= 0 && p.visits[at].Ref.ID == visit
+}
+
+// withDueDates gives a visit as forms print it: the latest has the due date, an earlier one the date that it set then.
+func (p *patient) withDueDates(f care.Found[Visit]) care.Found[Visit] {
+	f.Value.Outcomes = slices.Clone(f.Value.Outcomes)
+	for i := range f.Value.Outcomes {
+		if o := &f.Value.Outcomes[i]; p.isLatest(f.Ref.ID, o.Condition) {
+			o.Next = p.due(o.Condition)
+		}
+	}
+	return f
 }
 
 // nextDue is the earliest due date of a registered patient.

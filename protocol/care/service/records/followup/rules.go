@@ -150,16 +150,21 @@ func (p *patient) assess(v *Visit, pregnantOrNursing bool) {
 	}
 	for i := range v.Outcomes {
 		o := &v.Outcomes[i]
-		o.Next = addDays(v.Date, rules.RecheckDays)
-		if o.Class != Controlled || len(v.Refer) > 0 {
-			continue
-		}
-		if v.faceToFace() {
-			o.Next = addMonths(v.Date, rules.RoutineMonths)
-		} else if due := p.faceToFaceDue(o.Condition); due > v.Date {
-			o.Next = due
-		}
+		o.Next = p.nextAfter(v, o)
 	}
+}
+
+// nextAfter is the date that an outcome sets. A telephone visit never postpones the face-to-face one, even if that is
+// overdue.
+func (p *patient) nextAfter(v *Visit, o *Outcome) string {
+	routine := addMonths(v.Date, rules.RoutineMonths)
+	if !v.faceToFace() {
+		routine = p.faceToFaceDue(o.Condition)
+	}
+	if o.Class == Controlled && len(v.Refer) == 0 {
+		return routine
+	}
+	return min(routine, addDays(v.Date, rules.RecheckDays))
 }
 
 func (f *Findings) hasSideEffect(condition string) bool {

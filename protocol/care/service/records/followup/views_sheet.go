@@ -31,6 +31,10 @@ func sheetPage(l *care.Look, in sheetInput) (SheetPage, error) {
 	if err := care.NeedChart(l, in.Person); err != nil {
 		return SheetPage{}, err
 	}
+	p, err := loadPatient(l, in.Person, dayOf(l.Now()))
+	if err != nil {
+		return SheetPage{}, err
+	}
 	who, _, readErr := care.Read(l, care.ResidentKind, in.Person)
 	all, err := care.All(care.Unmasked(l), VisitKind, VisitsByPerson.For(in.Person).NewestFirst()) // officialForm checks protection
 	l.Saw(in.Person, max(len(all), 1))
@@ -45,7 +49,7 @@ func sheetPage(l *care.Look, in sheetInput) (SheetPage, error) {
 		page.Year, page.Years = cmp.Or(page.Year, year), slices.Compact(append(page.Years, year))
 		for _, o := range f.Value.Outcomes {
 			if year == page.Year {
-				visits[o.Condition] = slices.Insert(visits[o.Condition], 0, f)
+				visits[o.Condition] = slices.Insert(visits[o.Condition], 0, p.withDueDates(f))
 			}
 		}
 	}

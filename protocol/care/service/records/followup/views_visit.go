@@ -154,6 +154,23 @@ func (v *Visit) nextStep(o Outcome) string {
 	return "核实服药情况，必要时调整用药"
 }
 
+// dueCell is the date that the lists have, with the reason if it does not follow from the visit alone.
+func (p *patient) dueCell(id care.ID, v *Visit, condition string) screen.Cell {
+	if !p.has(condition) {
+		return screen.Cell{Text: "未在管理中"}
+	}
+	cell := screen.Cell{Text: p.due(condition)}
+	switch {
+	case p.nextDue() < cell.Text:
+		cell.Note = "另一病种先到期，届时一并随访"
+	case !p.isLatest(id, condition):
+		cell.Note = "以最近一次随访为准"
+	case !v.faceToFace() && cell.Text == p.faceToFaceDue(condition):
+		cell.Note = "电话随访不代替面访，面访日期不变"
+	}
+	return cell
+}
+
 func visitPage(l *care.Look, in visitInput) (VisitPage, error) {
 	v, rec, err := care.Read(l, VisitKind, in.Visit)
 	if err == nil {
@@ -163,6 +180,10 @@ func visitPage(l *care.Look, in visitInput) (VisitPage, error) {
 		return VisitPage{}, err
 	}
 	task, err := care.ReadOrNone(l, care.TaskKind, referralTaskID(in.Visit))
+	if err != nil {
+		return VisitPage{}, err
+	}
+	p, err := loadPatient(l, v.Person, dayOf(l.Now()))
 	if err != nil {
 		return VisitPage{}, err
 	}
@@ -177,9 +198,11 @@ func visitPage(l *care.Look, in visitInput) (VisitPage, error) {
 	page.Results.Columns = []screen.Column{{Label: "管理病种"}, {Label: "此次随访分类"}, {Label: "控制目标"}, {Label: "处理建议"}, {Label: "下次随访日期"}}
 	for _, o := range v.Outcomes {
 		page.Results.Rows = append(page.Results.Rows, screen.Row{Cells: []screen.Cell{
-			{Text: Label("condition", o.Condition)}, {Mark: o.mark()}, {Text: o.Target}, {Text: v.nextStep(o)}, {Text: o.Next},
+			{Text: Label("condition", o.Condition)}, {Mark: o.mark()}, {Text: o.Target}, {Text: v.nextStep(o)},
+			p.dueCell(in.Visit, &v, o.Condition),
 		}})
-		form, err := officialForm(l, o.Condition, []care.Found[Visit]{{Record: rec, Value: v}}, 1)
+		printed := p.withDueDates(care.Found[Visit]{Record: rec, Value: v})
+		form, err := officialForm(l, o.Condition, []care.Found[Visit]{printed}, 1)
 		if err != nil {
 			return page, err
 		}
