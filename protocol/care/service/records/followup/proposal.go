@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -12,22 +13,23 @@ import (
 	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/internal/sorting"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/records/documentreference"
 	"xiangyi/protocol/care/screen"
 )
 
 const proposedPath = "/followup/proposed"
 
-// proposal is a register for which an imported history suggests a resident.
+// proposal is a register for which the patient summary suggests a resident.
 type proposal struct {
 	condition string
 	entry     *summary.Entry
 }
 
 // proposalsFor leaves out a register that the resident is on or has left, since a doctor has decided on that.
-func proposalsFor(r protocol.Reader, person care.ID, s *summary.Summary) (out []proposal, _ error) {
-	for i := range s.Conditions {
-		e := &s.Conditions[i]
-		if e.Protected || !slices.ContainsFunc(e.Statements(), (*summary.Statement).Imported) {
+func proposalsFor(r protocol.Reader, person care.ID, conditions []summary.Entry) (out []proposal, _ error) {
+	for i := range conditions {
+		e := &conditions[i]
+		if e.Protected {
 			continue
 		}
 		for _, condition := range registersOf(e) {
@@ -43,7 +45,7 @@ func proposalsFor(r protocol.Reader, person care.ID, s *summary.Summary) (out []
 	if err != nil {
 		return nil, err
 	}
-	if age := who.Age(r.Now()); age >= 0 && age < rules.MinAge || who.Died != "" {
+	if !mayEnrol(&who, r.Now()) {
 		return nil, nil
 	}
 	enrolments, err := care.RecordsOf(r, EnrolmentKind, person)
@@ -53,6 +55,11 @@ func proposalsFor(r protocol.Reader, person care.ID, s *summary.Summary) (out []
 	return slices.DeleteFunc(out, func(p proposal) bool {
 		return slices.ContainsFunc(enrolments, func(f care.Found[Enrolment]) bool { return f.Value.Condition == p.condition })
 	}), nil
+}
+
+func mayEnrol(who *care.Person, now time.Time) bool {
+	age := who.Age(now)
+	return who.Died == "" && (age < 0 || age >= rules.MinAge)
 }
 
 // registerByCategory has the ICD-10 categories of primary hypertension, and of type 2 or unspecified diabetes.
@@ -82,13 +89,16 @@ func (p proposal) button(person care.ID, next string) screen.Button {
 	}}
 }
 
-// proposalQuestions is a chart.SummaryQuestions. It asks until the day on which the condition is confirmed; after that
-// only the list of proposals has the resident.
+// proposalQuestions is a chart.SummaryQuestions. It asks about an imported condition until the day on which that is
+// confirmed; after that only the list of proposals has the resident.
 func proposalQuestions(l *care.Look, person care.ID, s *summary.Summary, next string) (out []screen.Prompt, _ error) {
 	if l.Actor.Role != care.Doctor || care.NeedChart(l, person) != nil {
 		return nil, nil
 	}
-	proposals, err := proposalsFor(care.NewSummaryReader(l), person, s)
+	imported := slices.DeleteFunc(slices.Clone(s.Conditions), func(e summary.Entry) bool {
+		return !slices.ContainsFunc(e.Statements(), (*summary.Statement).Imported)
+	})
+	proposals, err := proposalsFor(care.NewSummaryReader(l), person, imported)
 	if err != nil {
 		return nil, err
 	}
@@ -105,7 +115,7 @@ func proposalQuestions(l *care.Look, person care.ID, s *summary.Summary, next st
 	return out, nil
 }
 
-// ProposedPage lists the residents of a village whom an imported history suggests for a register.
+// ProposedPage lists the residents of a village whom their conditions suggest for a register.
 type ProposedPage struct {
 	Table    screen.Table
 	Withheld int // residents who have not consented yet
@@ -117,10 +127,23 @@ type proposedRow struct {
 	name, group string
 }
 
-// proposalsAt builds a summary only for a resident with an imported condition.
+// diagnosisKinds are the records, besides imported rows, that give a patient summary its conditions.
+var diagnosisKinds = []protocol.Kind{chart.KindVisitNote, care.KindStatement, documentreference.KindHospitalDocument}
+
+// mayHaveCondition costs one scan a kind, which is far less than a summary.
+func (ports Ports) mayHaveCondition(r protocol.Reader, person care.ID) (bool, error) {
+	for _, kind := range diagnosisKinds {
+		for _, err := range care.Every(r, care.ByPerson(kind).For(person)) {
+			return err == nil, err
+		}
+	}
+	return ports.HasImportedCondition(r, person)
+}
+
+// proposalsAt builds a summary only for a resident who is old enough and may have a condition.
 func (ports Ports) proposalsAt(r protocol.Reader, site protocol.Site, person care.ID) (who care.Person, _ []proposal, _ error) {
-	imported, err := ports.HasImportedCondition(r, person)
-	if err != nil || !imported {
+	possible, err := ports.mayHaveCondition(r, person)
+	if err != nil || !possible {
 		return who, nil, err
 	}
 	if who, err = care.ReadOrNone(r, care.ResidentKind, person); err != nil {
@@ -129,11 +152,14 @@ func (ports Ports) proposalsAt(r protocol.Reader, site protocol.Site, person car
 	if who.Home != site { // the index also has homes that another station stated without authority
 		return who, nil, nil
 	}
+	if !mayEnrol(&who, r.Now()) {
+		return who, nil, nil
+	}
 	s, err := chart.SummaryOf(r, person, summary.Condition)
 	if err != nil {
 		return who, nil, err
 	}
-	proposals, err := proposalsFor(r, person, &s)
+	proposals, err := proposalsFor(r, person, s.Conditions)
 	return who, proposals, err
 }
 

@@ -81,7 +81,7 @@ func TestPortalReadsNoRecordOfResidentsOnNoRegister(t *testing.T) {
 	}{
 		{"followup.list", doctor, 0},
 		{"followup.rates", supervisor, 0},
-		{"followup.proposed", doctor, 1}, // for imported rows
+		{"followup.proposed", doctor, 4}, // for notes, statements, hospital documents and imported rows
 	} {
 		t.Run(string(c.view), func(t *testing.T) {
 			f := setUp(t)
