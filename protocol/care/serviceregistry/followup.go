@@ -57,8 +57,11 @@ func fileFollowUpReadings(d *care.Deed, visit care.ID, v *followup.Visit) error 
 		at = v.At
 	}
 	e := vitalsigns.Entry{Person: v.Person, At: at, Technique: "own-device"}
-	if v.Mode == "phone" {
+	switch v.Mode {
+	case "phone":
 		e.Technique = "told"
+	case "home":
+		e.Technique = vitalsigns.TechniqueHomeVisit
 	}
 	other := e
 	if other.SugarOffScale = unlessSame(v.OffScale, known.OffScale); other.SugarOffScale == "" {

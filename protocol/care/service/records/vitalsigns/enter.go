@@ -1,6 +1,7 @@
 package vitalsigns
 
 import (
+	"cmp"
 	"time"
 
 	"xiangyi/protocol"
@@ -38,12 +39,16 @@ var offScaleWords = map[string]clinical.Comparator{"HI": clinical.GreaterThan, "
 
 const techniqueTold = "told"
 
+// TechniqueHomeVisit marks what a doctor measured at the resident's home.
+const TechniqueHomeVisit = "home-visit"
+
 // Techniques are the ways in which a doctor measures, with their zh-CN names.
 var Techniques = []struct{ Code, Label string }{
 	{"own-device", "本站仪器，手工抄录"},
 	{"auscultation", "水银或表式血压计，听诊"},
 	{"counted", "数脉搏、数呼吸"},
 	{techniqueTold, "居民自测后告知"},
+	{TechniqueHomeVisit, "入户测量"},
 }
 
 func techniqueLabel(code string) string {
@@ -140,6 +145,15 @@ func (e Entry) values() []observation.Value {
 	return out
 }
 
+// site is whose reading an entry is. One from a home visit is the doctor's station's, also when the county files it.
+func (e Entry) site(d *care.Deed) (protocol.Site, error) {
+	if e.Technique != TechniqueHomeVisit || d.Site() != protocol.County {
+		return d.Site(), nil
+	}
+	station, err := care.StationOf(d, d.Actor.ID)
+	return cmp.Or(station, d.Site()), err
+}
+
 func enter() care.Action {
 	return care.Do(care.Action{
 		Name: "exam.enter", Title: "体征录入", Roles: care.Roles(care.Clinicians, care.Nurse),
@@ -148,9 +162,13 @@ func enter() care.Action {
 		if err := known(d, e.Person); err != nil {
 			return err
 		}
+		site, err := e.site(d)
+		if err != nil {
+			return err
+		}
 		now := d.Now()
 		o := observation.Observation{
-			Person: e.Person, Site: d.Site(), Terminal: d.Actor.Terminal, Method: observation.ByHand, Technique: e.Technique,
+			Person: e.Person, Site: site, Terminal: d.Actor.Terminal, Method: observation.ByHand, Technique: e.Technique,
 			By: d.Actor.ID, ObservedAt: now, Received: now, TimeRule: observation.TimeReceived, Status: observation.Final,
 			ClockSuspect: d.Clock().Suspect, Values: e.values(), Meal: e.Meal, Pregnancy: e.Pregnancy,
 		}

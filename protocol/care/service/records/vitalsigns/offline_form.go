@@ -51,7 +51,7 @@ func offlineForm() offlineform.Form {
 		InPerson: true,
 		Action:   "exam.enter",
 		Groups:   []offlineform.Group{{Controls: controls}},
-		Fixed:    func(time.Time) url.Values { return url.Values{"technique": {"own-device"}} },
+		Fixed:    func(time.Time) url.Values { return url.Values{"technique": {TechniqueHomeVisit}} },
 		Fit:      offlineLimits,
 	}
 }

@@ -28,7 +28,7 @@ func outward(r protocol.Reader, person care.ID) ([]care.Told, error) {
 
 func toldOf(r protocol.Reader, o *observation.Observation) (_ care.Told, err error) {
 	t := care.Told{At: o.ObservedAt, Title: "测量"}
-	if o.Technique == techniqueTold {
+	if o.Technique == techniqueTold || o.Technique == TechniqueHomeVisit {
 		t.Title = techniqueLabel(o.Technique)
 	}
 	for _, f := range figures(o) {

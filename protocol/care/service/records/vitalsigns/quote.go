@@ -154,8 +154,16 @@ func originOf(r protocol.Reader, o *observation.Observation) (out care.Told, err
 		return out, nil
 	}
 	if o.Method == observation.ByHand {
-		out.Title = "手工录入"
+		out.Title = typedSource(o.Technique)
 	}
 	out.Where, err = o.PlaceName(r)
 	return out, err
+}
+
+// typedSource is the zh-CN source of a reading that was typed in.
+func typedSource(technique string) string {
+	if technique == TechniqueHomeVisit {
+		return techniqueLabel(technique)
+	}
+	return "手工录入"
 }

@@ -181,7 +181,8 @@ func file(d *care.Deed, id care.ID, o *observation.Observation) error {
 	if o.Method == observation.ByInstrument || d.Site() == protocol.County {
 		t.Site = o.Site // where the person is, even if somebody in the county revises the reading
 	}
-	if byVillageDoctor := t.Site == protocol.County && d.Actor.Role == care.Doctor; byVillageDoctor && p != nil && p.Home != "" {
+	inPortal := t.Site == protocol.County || d.Site() == protocol.County && o.Technique == TechniqueHomeVisit
+	if byVillageDoctor := inPortal && d.Actor.Role == care.Doctor; byVillageDoctor && p != nil && p.Home != "" {
 		t.Site, t.Remote = p.Home, o.Flag.Alarming() // typed in the portal, as after a home visit
 	}
 	if o.Flag.Alarming() {

@@ -12,8 +12,12 @@ import (
 // Transcribe files values that a doctor typed into another service's form. It opens no task: that service validates
 // the values and acts on critical ones.
 func Transcribe(d *care.Deed, id care.ID, e Entry, weight protocol.Decimal) error {
+	site, err := e.site(d)
+	if err != nil {
+		return err
+	}
 	o := observation.Observation{
-		Person: e.Person, FirstFor: e.Person, Site: d.Site(), Terminal: d.Actor.Terminal, By: d.Actor.ID,
+		Person: e.Person, FirstFor: e.Person, Site: site, Terminal: d.Actor.Terminal, By: d.Actor.ID,
 		Method: observation.ByHand, Technique: e.Technique, ObservedAt: e.At, Received: d.Now(), TimeRule: observation.TimeStated,
 		Status: observation.Final, Values: e.values(), Meal: e.Meal,
 	}

@@ -22,11 +22,15 @@ type Row struct {
 	Figures   []Figure
 	Mark      screen.Mark
 	By        observation.Method
+	Technique string
 	Device    string
 	Receipt   screen.Receipt
 	Withdrawn bool
 	Href      string
 }
+
+// TypedSource is the zh-CN source of a row that was typed in.
+func (r Row) TypedSource() string { return typedSource(r.Technique) }
 
 // Readings is a list of observations, newest first.
 type Readings struct {
@@ -127,7 +131,7 @@ var readingColumns = []list.Column[Row]{
 	}},
 	{Label: "来源", Value: func(r *Row) any {
 		if r.By == observation.ByHand {
-			return screen.Cell{Text: r.Place, Note: "手工录入"}
+			return screen.Cell{Text: r.Place, Note: r.TypedSource()}
 		}
 		return screen.Cell{Text: r.Place, Note: r.Device}
 	}},
@@ -181,7 +185,7 @@ func rowOf(l *care.Look, p *past) (Row, error) {
 	level, err := care.LevelOf(l, &p.Rec)
 	return Row{
 		ID: p.ID, Person: o.Person, Site: o.Site, Place: care.SiteLabel(l, o.Site), At: o.ObservedAt, Figures: brief(o),
-		Mark: overallMark(o), By: o.Method, Device: string(o.Device), Withdrawn: !o.Counts(),
+		Mark: overallMark(o), By: o.Method, Technique: o.Technique, Device: string(o.Device), Withdrawn: !o.Counts(),
 		Receipt: screen.Receipt{Level: screen.Level(level) + 1}, Href: "/exam/reading/" + string(p.ID),
 	}, err
 }

@@ -208,7 +208,7 @@ func MeasuredToday(r protocol.Reader) ([]observation.Observation, error) {
 		if err != nil {
 			return nil, err
 		}
-		if o.Person == "" || !o.Counts() {
+		if o.Person == "" || !o.Counts() || o.Technique == TechniqueHomeVisit { // nobody waits at the station then
 			continue
 		}
 		if _, listed := first[o.Person]; !listed && len(first) == maxMeasuredPeople {
