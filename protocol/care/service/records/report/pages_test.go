@@ -71,7 +71,7 @@ func TestThePagesSayWhatHappened(t *testing.T) {
 		zh, en         []string
 	}{
 		{"report/mine", "-1", list, []string{"血细胞分析", "未看", "已更正", "1 项要留意", `action="/do/report.open"`, "筛选报告"}, []string{"New", "1 to look at"}},
-		{"report/mine", "-none", Mine{}, []string{"还没有报告"}, []string{"No reports yet"}},
+		{"report/mine", "-none", Mine{}, []string{"还没有报告", "我的测量记录"}, []string{"No reports yet"}},
 		{"report/mine", "-filtered", Mine{All: 2, Filter: Filter{Category: diagnosticreport.Exam}}, []string{"没有符合条件的报告", "只看体检"}, []string{"No report fits"}},
 		{"report/filter", "-1", Filters{}, []string{"最近三个月"}, []string{"Lab tests only"}},
 		{"report/read", "-1", fresh, []string{"3 项里有 1 项要留意：空腹血糖", "7.10 mmol/L", "5.60 mmol/L", "比上次高", "尚未出结果", "请咨询医生", `action="/do/report.print"`, `action="/do/report.save"`}, []string{"Of 3 items, 1 to look at", "Please ask a doctor"}},

@@ -22,7 +22,12 @@ func (r Row) Icon() string {
 
 // None stands where a person has no report.
 func (Mine) None() screen.Empty {
-	return screen.Empty{Icon: "file-text", Title: "还没有报告", Text: "医院审核完报告后，这里会显示。"}
+	return screen.Empty{
+		Icon:   "file-text",
+		Title:  "还没有报告",
+		Text:   "医院审核完报告后，这里会显示。在卫生站测的血糖、血压，请看测量记录。",
+		Action: &screen.Button{Label: "我的测量记录", Href: "/exam/mine", Icon: "chart-line", Look: screen.Primary},
+	}
 }
 
 // Elsewhere stands where the filter hides every report.
