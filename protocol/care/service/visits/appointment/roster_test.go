@@ -327,6 +327,17 @@ func TestThePatternFormStartsFromTheWeekOnScreen(t *testing.T) {
 	}
 }
 
+func TestOnASundayThePatternFormOffersTheComingWeek(t *testing.T) {
+	w := newCounty(t)
+	w.At(time.Date(2030, 1, 20, 9, 0, 0, 0, care.Zone))
+	in := patternQuery{Span: "week", Date: "2030-01-14"}
+	in.Doctor = "d01"
+	w.County().Look(in.prefill)
+	if in.First != "2030-01-20" || in.Last != "2030-01-27" {
+		t.Errorf("offers %s to %s", in.First, in.Last)
+	}
+}
+
 func TestSavingAPatternReturnsToTheSpanThatItCameFrom(t *testing.T) {
 	c := rostered(t)
 	for sent, want := range map[string]string{"week": "week", "month": "month", "": "month"} {

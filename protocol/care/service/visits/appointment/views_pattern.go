@@ -74,6 +74,9 @@ func (in *patternQuery) prefill(r protocol.Reader) error {
 	last := first.AddDate(0, 1, -1)
 	if sunday := at.AddDate(0, 0, 7-weekday(at)); in.Span == "week" && day(sunday) >= day(r.Now()) {
 		first, last = later(sunday.AddDate(0, 0, -6), r.Now()), sunday
+		if day(first) == day(last) { // on a Sunday, the week to plan is the coming one
+			last = sunday.AddDate(0, 0, 7)
+		}
 	}
 	in.First, in.Last, in.Minutes, in.Places = day(first), day(last), "10", "1"
 	in.AM, in.PM = shifts{From: "08:00", To: "11:30"}, shifts{From: "14:00", To: "17:00"}
