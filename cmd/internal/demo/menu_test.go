@@ -65,6 +65,23 @@ func TestEveryEntryIsInTheMenuOrLinkedAndFoundByItsName(t *testing.T) {
 	}
 }
 
+func TestMenuSearchFindsPagesBelowAnEntry(t *testing.T) {
+	portal := staffHosts(t)[1]
+	for _, tt := range []struct {
+		role      care.Role
+		typed, to string
+	}{
+		{care.Pharmacist, "待审核药品", "/medicine/drafts"},
+		{care.Scheduler, "科室设置", "/appointment/setup"},
+		{care.Finance, "科室设置", screen.MenuPath},
+	} {
+		found := signInAs(t, portal, tt.role).request("POST", screen.MenuPath, url.Values{"entry": {tt.typed}})
+		if to, _, _ := strings.Cut(found.Header().Get("Location"), "?"); to != tt.to {
+			t.Errorf("%s leads a %s to %s, want %s", tt.typed, tt.role, to, tt.to)
+		}
+	}
+}
+
 func TestMenuSearchOffersNothingForbidden(t *testing.T) {
 	portal := staffHosts(t)[1]
 	c := signInAs(t, portal, care.Pharmacist)
