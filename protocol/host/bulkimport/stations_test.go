@@ -175,7 +175,7 @@ func TestOneWorkbookSetsUpStationsWithOneApprovalARole(t *testing.T) {
 	o.says(step(care.Supervisor, "papers", "2", "3", "4", "5"), "办好 3 项")
 	o.says(step(care.Supervisor, "papers", "2", "3", "4"), "已办好 3 项")
 	o.says(step(care.Scheduler, "quotas", "2", "4"), "已办好 2 项")
-	o.says(state(), "v03[doctor] 2 v03[pharmacist] 1 v04[doctor] 2 c1[] 0 quotas 3 tasks 0 0 0")
+	o.says(state(), "v03[doctor] 3 v03[pharmacist] 1 v04[doctor] 3 c1[] 0 quotas 3 tasks 0 0 0")
 
 	sheet := o.says(step(care.Operator, "codes", "2", "4", "5"), "已办好 3 项")
 	for i, m := range regexp.MustCompile(`xyctl join "([^"]+)"`).FindAllStringSubmatch(sheet, -1) {

@@ -32,7 +32,7 @@ func prerequisitesOf(from Sources) []prerequisite {
 		{"核准首张签名证书", from.Indexes.signingKeyApproved, []care.ID{"interpretation", "prescription", "teleconsult"}},
 		{"建立药品目录", indexed(chart.AllMedicines), []care.ID{"prescription"}},
 		{"指定药师", staffed(care.Pharmacist), []care.ID{"prescription"}},
-		{"审核可以续方的病种", nil, []care.ID{"prescription"}},
+		{"请医生审阅内置的续方病种（见运维手册）", nil, []care.ID{"prescription"}},
 		{"审核并发布健康咨询文章", countedBy(from.ReviewedArticles).complete, []care.ID{"advice"}},
 		{"录入检查体检目录", offerings.complete, []care.ID{"order", "exam"}},
 		{"登记会诊协议", indexed(from.Indexes.Agreements), []care.ID{"teleconsult"}},

@@ -150,8 +150,9 @@ var officeSteps = sequence{
 		title: "配齐县级业务人员",
 		how:   "排班员、县乡医生、财务和第二名药师。把他们加进工作人员名册，再导入一次",
 		who:   "系统管理员、安全管理员",
-		path:  "/identity/staff",
+		path:  "/roll/staff",
 		done:  staffed(care.Scheduler, care.CountyDoctor, care.Finance, care.Pharmacist, care.Pharmacist),
+		only:  care.Operator,
 	},
 	{
 		title: "规定没有证件不能执业",
@@ -205,7 +206,7 @@ func serviceSteps(x Indexes) sequence {
 	return sequence{
 		{
 			title: "建立科室",
-			how:   "预约挂号和转诊要用到；开站名册填了份额科室的，要先建好",
+			how:   "没有科室就不能预约挂号，也开不了转诊单（包括紧急转诊）；开站名册填了份额科室的，要先建好",
 			who:   "排班员",
 			path:  "/appointment/setup",
 			done:  indexed(care.AllDepartments),
