@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/url"
+	"strings"
 	"sync"
 	"time"
 
@@ -286,9 +287,18 @@ func (k *Kiosk) endCurrent() {
 
 const cardPagePath = "/identity/signin/card"
 
+// destination is where a page leads once somebody is recognised. After a call from a sign-in page, it is that page's.
+func destination(page *url.URL) string {
+	back := screen.SafeBack(page.Query().Get("back"))
+	if from, err := url.Parse(back); err == nil && strings.HasPrefix(from.Path, "/identity/signin") {
+		return screen.SafeBack(from.Query().Get("back"))
+	}
+	return back
+}
+
 // events tells the open page that somebody was recognised, or that the card is gone.
 func (k *Kiosk) events(ctx context.Context, page *http.Request, who web.Session) <-chan web.Event {
-	wanted := url.QueryEscape(screen.SafeBack(page.URL.Query().Get("back")))
+	wanted := url.QueryEscape(destination(page.URL))
 	// Somebody who is asked for their card again lifts it first, which ends their session. They keep their destination.
 	exit := "/"
 	if page.URL.Path == cardPagePath {

@@ -209,3 +209,19 @@ func TestOpeningTheKioskEndsOnlyACallForHelpWithSigningIn(t *testing.T) {
 		}
 	}
 }
+
+func TestHelpWithSigningInLeadsBothSidesOn(t *testing.T) {
+	_, v01, _ := countyWith(t)
+	tiles := caretest.Show[Ways](v01, visitor, "identity.ways", Return{"/appointment/slot?at=8"}).Tiles.Items
+	if got := tiles[len(tiles)-1].Fields[1].Value; got != "/identity/calling?back=%2Fappointment%2Fslot%3Fat%3D8" {
+		t.Errorf("the resident waits at %s", got)
+	}
+	for path, want := range map[string]string{"/identity/signin": "/identity/find", "/": "/identity/calls"} {
+		v01.Do(visitor, "identity.call", Ring{path})
+		assist := caretest.Show[Calls](v01, doctor, "identity.calls", nil).Open[0].Buttons[1]
+		if got := assist.Fields[1].Value; assist.Label != "在这里协助" || got != want {
+			t.Errorf("after a call from %s, %s leads to %s", path, assist.Label, got)
+		}
+		v01.Do(doctor, "identity.close-call", AtTerminal{kiosk})
+	}
+}

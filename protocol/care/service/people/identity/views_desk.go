@@ -122,6 +122,8 @@ type CallRow struct {
 	Page     string // where they stand
 	Buttons  []screen.Button
 	Others   []caller // who called before, without an answer
+
+	WantsSignIn bool // the doctor helps by opening the kiosk from the caller's chart
 }
 
 // caller is somebody who pressed the button. Path is empty if they were not signed in.
@@ -193,8 +195,14 @@ func readCaller(l *care.Look, id care.ID) (caller, error) {
 
 // offer adds what can be done about a call in its state.
 func (row *CallRow) offer(b *Bell) {
-	at := []screen.Hidden{{Name: "terminal", Value: string(b.Terminal)}, {Name: "next", Value: "/identity/calls"}}
+	const findPath = "/identity/find"
+	row.WantsSignIn = b.Person == "" && isSignIn(b.Path)
 	do := func(label, action, icon string, look screen.Look, key string) {
+		next := "/identity/calls"
+		if action == "take-over" && row.WantsSignIn {
+			next = findPath
+		}
+		at := []screen.Hidden{{Name: "terminal", Value: string(b.Terminal)}, {Name: "next", Value: next}}
 		row.Buttons = append(row.Buttons, screen.Button{Label: label, Action: "/do/identity." + action, Icon: icon, Look: look, Key: key, Fields: at})
 	}
 	switch b.State {
@@ -207,6 +215,9 @@ func (row *CallRow) offer(b *Bell) {
 		do("在这里协助", "take-over", "hand-heart", screen.Secondary, "")
 	default:
 		row.Mark = screen.Mark{Kind: screen.Good, Text: "正在协助"}
+		if b.Person == "" {
+			row.Buttons = append(row.Buttons, screen.Button{Label: "居民档案", Href: findPath, Icon: "search"})
+		}
 	}
 	do("办完了", "close-call", "check-check", screen.Quiet, "")
 }

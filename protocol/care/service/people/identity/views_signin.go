@@ -58,7 +58,10 @@ func ways() care.View {
 		if l.Actor.Role != care.Resident { // one who is signed in has come for a surer way than the doctor's word
 			items = append(items, screen.Tile{
 				Label: "请村医帮忙", Note: "没带证件，村医认识您也可以", Icon: "hand-heart", Action: "/do/identity.call",
-				Fields: []screen.Hidden{{Name: "path", Value: "/identity/signin"}, {Name: "next", Value: "/identity/calling"}},
+				Fields: []screen.Hidden{
+					{Name: "path", Value: "/identity/signin"},
+					{Name: "next", Value: in.to("/identity/calling")}, // the kiosk goes back there once the doctor opens it
+				},
 			})
 		}
 		return Ways{screen.Tiles{Label: "登录方式", Items: items}}, err
