@@ -65,14 +65,14 @@ func TestEveryEntryIsInTheMenuOrLinkedAndFoundByItsName(t *testing.T) {
 	}
 }
 
-func TestMenuSearchFindsPagesBelowAnEntry(t *testing.T) {
+func TestMenuSearchLeadsToTheEntryAboveAPage(t *testing.T) {
 	portal := staffHosts(t)[1]
 	for _, tt := range []struct {
 		role      care.Role
 		typed, to string
 	}{
-		{care.Pharmacist, "待审核药品", "/medicine/drafts"},
-		{care.Scheduler, "科室设置", "/appointment/setup"},
+		{care.Pharmacist, "待审核药品", "/medicine"},
+		{care.Scheduler, "科室设置", "/appointment/schedules"},
 		{care.Finance, "科室设置", screen.MenuPath},
 	} {
 		found := signInAs(t, portal, tt.role).request("POST", screen.MenuPath, url.Values{"entry": {tt.typed}})

@@ -1,10 +1,8 @@
 package web
 
 import (
-	"maps"
 	"net/http"
 	"net/url"
-	"slices"
 	"strings"
 
 	"xiangyi/protocol"
@@ -58,39 +56,14 @@ func (h *Host) findEntries(w http.ResponseWriter, r *http.Request) {
 	h.Answer(w, r, http.StatusOK, "web/menu", page, func(c *screen.Chrome) { c.Title = "查找功能" })
 }
 
-// entriesNamed matches any part of an entry's name or detail, in the page's language, or else of the title of a page
-// below an entry.
+// entriesNamed matches any part of an entry's name or detail, in the page's language.
 func (h *Host) entriesNamed(r *http.Request, who Session, typed string) (found []screen.NavItem) {
-	beyond := h.Engine.BeyondReach(r.Context(), who.Actor)
-	entries := h.menuOf(r, who, beyond).All
-	for _, item := range entries {
+	for _, item := range h.menuOf(r, who, h.Engine.BeyondReach(r.Context(), who.Actor)).All {
 		if h.names(r, item.Label, typed) || h.names(r, item.Detail, typed) {
 			found = append(found, screen.NavItem{Label: item.Label, Detail: item.Detail, Icon: item.Icon, Href: item.Path})
 		}
 	}
-	if len(found) > 0 {
-		return found
-	}
-	for _, item := range entries {
-		for _, p := range h.pagesBelow(item.Path, who.Actor.Role) {
-			if h.names(r, p.Title, typed) && !beyond(p.View) {
-				found = append(found, screen.NavItem{Label: p.Title, Detail: item.Label, Icon: item.Icon, Href: p.Path})
-			}
-		}
-	}
 	return found
-}
-
-// pagesBelow lists the pages with a fixed address that lead back to an entry and that a role may open.
-func (h *Host) pagesBelow(entry string, role care.Role) (pages []care.Page) {
-	for _, path := range slices.Sorted(maps.Keys(h.pages)) {
-		p := h.pages[path]
-		below := p.Back == entry && p.Entry == nil
-		if below && !strings.Contains(path, "{") && slices.Contains(p.view.Roles, role) {
-			pages = append(pages, p.Page)
-		}
-	}
-	return pages
 }
 
 func (h *Host) names(r *http.Request, zh, typed string) bool {

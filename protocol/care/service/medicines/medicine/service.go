@@ -40,7 +40,7 @@ func pages() []care.Page {
 	const office care.Channels = "desk,portal"
 	return []care.Page{
 		{Path: "/medicine", Channels: office, View: "medicine.list", Template: "medicine/list", Title: "药品目录",
-			Entry: &care.Entry{Icon: "pill", Label: "药品目录", Order: 66}},
+			Entry: &care.Entry{Icon: "pill", Label: "药品目录", Detail: "用药规则、待审核药品、全县组套", Order: 66}},
 		{Path: "/medicine/one/{medicine}", Channels: office, View: "medicine.one", Template: "medicine/one", Title: "药品详情", Back: "/medicine"},
 		{Path: "/medicine/rules", Channels: office, View: "medicine.rules", Template: "medicine/rules", Title: "用药规则", Back: "/medicine"},
 		{Path: safetyPath, Channels: office, View: "medicine.safety", Template: "medicine/safety", Title: "目录安全核查", Back: rulesPath},

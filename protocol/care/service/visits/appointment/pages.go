@@ -72,7 +72,7 @@ func pages() []care.Page {
 		{Path: "/appointment/today", Channels: desk, View: todayPage.Name, Template: "appointment/today", Title: "今日预约",
 			Entry: entry("calendar-check", "今日预约", "本站约的就诊和候诊", 20, care.Doctor)},
 
-		{Path: "/appointment/schedules", Channels: portal, View: week.Name, Template: "appointment/week", Title: "排班与号源", Entry: entry("calendar-days", "排班与号源", "出诊、分号、停诊", 10, office...)},
+		{Path: "/appointment/schedules", Channels: portal, View: week.Name, Template: "appointment/week", Title: "排班与号源", Entry: entry("calendar-days", "排班与号源", "出诊、分号、停诊、每周排班、科室设置", 10, office...)},
 		{Path: "/appointment/sessions/{session}", Channels: portal, View: sessionPage.Name, Template: "appointment/custody", Title: "出诊", Back: "/appointment/schedules"},
 		{Path: "/appointment/repossess/{slot}", Channels: portal, View: repossessPage.Name, Template: "appointment/repossess", Title: "强制收回号源", Back: "/appointment/schedules"},
 		{Path: "/appointment/repossess-numbers/{numbers}", Channels: portal, View: repossessNumbersPage.Name, Template: "appointment/repossess", Title: "强制收回现场号", Back: "/appointment/schedules"},
