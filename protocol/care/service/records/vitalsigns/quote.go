@@ -45,15 +45,17 @@ func TodaysReadings(r protocol.Reader, person care.ID) (string, error) {
 	return passageOf(sentences), nil
 }
 
+const passageFormat = "今日 %s。"
+
 func passageOf(sentences []string) string {
 	if len(sentences) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("今日 %s。", strings.Join(sentences, "；"))
+	return fmt.Sprintf(passageFormat, strings.Join(sentences, "；"))
 }
 
 // quotedPassage matches what TodaysReadings writes, also without its full stop.
-var quotedPassage = regexp.MustCompile(`今日 (\d\d:\d\d [^：。\r\n]*：[^。\r\n]*)。?`)
+var quotedPassage = regexp.MustCompile(fmt.Sprintf(passageFormat, `(\d\d:\d\d [^：。\r\n]*：[^。\r\n]*)`) + "?")
 
 // quotingOnly takes all other readings out of the passages of TodaysReadings in a text. What a doctor typed into one stays.
 func quotingOnly(text string, readings []observation.Observation) string {
