@@ -97,7 +97,7 @@ func (p *Checkout) addCharged(a *billing.VisitAccount) {
 	for i := range a.Sales {
 		s := &a.Sales[i]
 		c := ChargedSale{
-			ID: s.ID, Order: s.Order, Method: care.WordOf(payments, s.Paid), Dispensed: s.Handout != "", Returned: len(s.Returns) > 0,
+			ID: s.ID, Order: s.Order, Dispensed: s.Handout != "", Returned: len(s.Returns) > 0,
 			At: s.At, Advance: s.Advance,
 		}
 		for _, item := range s.Items() {

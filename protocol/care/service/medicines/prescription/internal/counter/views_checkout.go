@@ -109,7 +109,6 @@ type ChargedSale struct {
 	ID, Order care.ID
 	At        time.Time
 	Fen, Due  care.Fen
-	Method    string // zh-CN
 	Dispensed bool
 	Advance   bool // its medicines have yet to go out
 	Returned  bool

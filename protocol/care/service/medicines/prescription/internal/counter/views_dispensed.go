@@ -19,6 +19,7 @@ import (
 type dispensing struct {
 	care.Found[medicationdispense.Handout]
 	name    string
+	paid    screen.Cell
 	buttons []screen.Button
 }
 
@@ -60,7 +61,7 @@ func dispensedToday(l *care.Look, in list.Query) (_ screen.Table, err error) {
 
 func (d *dispensing) state() any {
 	if d.Value.Back.IsZero() {
-		return list.Word(care.WordOf(payments, d.Value.Paid))
+		return d.paid
 	}
 	return screen.Cell{Mark: &screen.Mark{Kind: screen.Warn, Text: "已收回"}, Note: d.Value.Wrong, NoteRecorded: true}
 }
@@ -74,28 +75,37 @@ func (d *dispensing) fill(l *care.Look) (err error) {
 			d.name = c.Sheet.Name
 		}
 	}
-	if d.Value.Back.IsZero() {
-		d.buttons, err = correctionButtons(l, &d.Value, d.Ref.ID)
+	if !d.Value.Back.IsZero() {
+		return nil
 	}
+	sale, err := billing.ReadSale(care.Unmasked(l), d.Ref.ID)
+	if errors.Is(err, protocol.ErrNotFound) { // a stored hand-out may have no sale
+		sale.Paid = d.Value.Paid
+	} else if err != nil {
+		return err
+	}
+	if d.paid, err = paidBy(l, &sale); err != nil {
+		return err
+	}
+	d.buttons, err = correctionButtons(l, &d.Value, d.Ref.ID, &sale.Sale)
 	return err
 }
 
 // correctionButtons lead to what can still be done about a dispensing that was not taken back.
-func correctionButtons(l *care.Look, h *medicationdispense.Handout, id care.ID) (out []screen.Button, _ error) {
-	sale, err := billing.ReadSale(care.Unmasked(l), id)
-	if err != nil && !errors.Is(err, protocol.ErrNotFound) { // a stored hand-out may have no sale
-		return nil, err
-	}
-	_, _, err = toTakeBack(care.Unmasked(l), h, id)
+func correctionButtons(
+	l *care.Look, h *medicationdispense.Handout, id care.ID, sale *billing.Sale,
+) (out []screen.Button, _ error) {
+	_, _, err := toTakeBack(care.Unmasked(l), h, id)
 	if err == nil {
 		out = append(out, screen.Button{Label: "发药差错", Icon: "undo-2", Look: screen.Quiet, Href: "/prescription/back/" + string(id)})
 	}
 	if err := forms.UnlessRefusal(err); err != nil {
 		return nil, err
 	}
-	if sale.Order != "" {
-		out = append(out, screen.Button{Label: "退药退费", Icon: "receipt", Look: screen.Quiet, Href: paths.Sale(id)})
+	if sale.Order == "" {
+		return out, nil
 	}
+	out = append(out, screen.Button{Label: "退药退费", Icon: "receipt", Look: screen.Quiet, Href: paths.Sale(id)})
 	if sale.Paid != billing.SoldInsurance {
 		return out, nil
 	}

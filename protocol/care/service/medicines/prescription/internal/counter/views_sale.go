@@ -354,26 +354,47 @@ func salesView() care.View {
 			return p, err
 		}
 		q := billing.SalesByPerson.For(in.Person).NewestFirst()
-		rows := list.From(l, q, func(f care.Found[billing.Sale]) (list.Values, bool) {
-			s := &f.Value
-			here := s.Site == l.Site() && (s.Site != protocol.County || s.Place == own)
-			if !here || s.Of != "" || len(s.Lines) == 0 {
-				return list.Values{}, false
-			}
-			names := []string{s.Lines[0].Name}
-			for _, line := range s.Lines[1:] {
-				if line.Type == billing.LineMedicine {
-					names = append(names, line.Name)
-				}
-			}
-			items := screen.Cell{Text: strings.Join(names, " · "), Href: paths.Sale(f.Ref.ID)}
-			return list.Values{Cells: []any{s.At, items, list.Word(care.WordOf(payments, s.Paid)), s.Total()}}, true
-		})
-		p.Table, err = list.List[list.Values]{
+		p.Table, err = list.List[saleRow]{
 			Title: "收费发药记录", Empty: "这里暂无收费发药记录", Path: "/prescription/sales/" + string(in.Person), History: true,
-			Columns: list.Positional([]string{"时间", "项目", "支付方式", "金额（元）"}, "金额（元）"), Rows: rows,
+			Rows: list.From(l, q, func(f care.Found[billing.Sale]) (saleRow, bool) {
+				s := &f.Value
+				here := s.Site == l.Site() && (s.Site != protocol.County || s.Place == own)
+				return saleRow{Found: f}, here && s.Of == "" && len(s.Lines) > 0
+			}),
+			Fill: func(s *saleRow) error { return s.fill(l) },
+			Columns: []list.Column[saleRow]{
+				{Label: "时间", Value: func(s *saleRow) any { return s.Value.At }},
+				{Label: "项目", Value: (*saleRow).items},
+				{Label: "支付方式", Value: func(s *saleRow) any { return s.paid }},
+				{Label: "金额（元）", Total: true, Value: func(s *saleRow) any { return s.Value.Total() }},
+			},
 		}.Show(l, in.Query)
 		l.Saw(in.Person, max(len(p.Table.Rows), 1))
 		return p, err
 	})
+}
+
+// saleRow is a row of salesView.
+type saleRow struct {
+	care.Found[billing.Sale]
+	paid screen.Cell
+}
+
+func (s *saleRow) fill(l *care.Look) error {
+	sale, err := billing.ReadSale(care.Unmasked(l), s.Ref.ID)
+	if err != nil {
+		return err
+	}
+	s.paid, err = paidBy(l, &sale)
+	return err
+}
+
+func (s *saleRow) items() any {
+	names := []string{s.Value.Lines[0].Name}
+	for _, line := range s.Value.Lines[1:] {
+		if line.Type == billing.LineMedicine {
+			names = append(names, line.Name)
+		}
+	}
+	return screen.Cell{Text: strings.Join(names, " · "), Href: paths.Sale(s.Ref.ID)}
 }
