@@ -99,6 +99,8 @@ type ClockState struct {
 	// Unconfirmed says that a station started long after its last trusted time, and that neither the county nor staff
 	// have confirmed the date. Only chores wait for that.
 	Unconfirmed bool
+	// Connected says that a station's uplink is up, so a Change that has no receipt yet is on its way.
+	Connected bool
 }
 
 // Draft is a revision that an action wants to write.

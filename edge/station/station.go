@@ -50,6 +50,7 @@ type Station struct {
 	measured    *intake.Measured
 	registry    *registry.Registry
 	uplink      *uplink.Uplink
+	uplinkOpen  atomic.Bool // uplink is set; the store, which opens before it, asks for its state
 	kiosk       *kiosk.Kiosk
 	speaker     *voice.Speaker
 	bell        web.StationBell
@@ -113,7 +114,7 @@ func open(c Config) (_ *Station, err error) {
 		CoreOptions: store.CoreOptions{Dir: filepath.Join(c.Dir, "store"), Site: c.Site, Keys: s.keys, Rand: c.Rand,
 			Kinds: care.Kinds(s.roster), Own: true, Encrypt: true, Small: true, Log: c.Log},
 		Witness: c.Witness, Mark: c.Mark, Owner: store.OwnerOf(c.Site, &c.Secrets),
-		Now: s.Now, Clock: s.clock.State, Refill: c.Refill, Free: func() (uint64, uint64, error) { return c.Disk.Room(c.Dir) },
+		Now: s.Now, Clock: s.clockState, Refill: c.Refill, Free: func() (uint64, uint64, error) { return c.Disk.Room(c.Dir) },
 	}); err != nil {
 		return nil, err
 	}
@@ -176,7 +177,15 @@ func (s *Station) openUplink() error {
 		County: &s.heads, Rand: s.Rand, Log: s.Log, Alarm: s.differed, Health: s.health, Head: s.heads.evidence, Damaged: s.damaged(),
 		Alarms: replication.Alarms{Ringing: alarm.Ringing, Linked: care.Names},
 		Blobs:  s.blobs, Errands: s.errands, NextErrands: s.nextErrands, Photos: s.waitingPhotos})
+	s.uplinkOpen.Store(err == nil)
 	return err
+}
+
+// clockState is what actions and views know of the clock and the uplink.
+func (s *Station) clockState() protocol.ClockState {
+	state := s.clock.State()
+	state.Connected = s.uplinkOpen.Load() && s.uplink.Up()
+	return state
 }
 
 // openInstruments starts the broker and its reader.

@@ -199,10 +199,13 @@ type State struct {
 	Sync fleet.Sync
 }
 
+// Up reports whether a connection delivers. Unlike State, it may be called within a transaction of the store.
+func (u *Uplink) Up() bool { return u.first.Up() || u.second.Up() }
+
 // State gives it.
 func (u *Uplink) State() State {
 	a, b := u.urgent.State(), u.bulk.State()
-	s := State{Up: u.first.Up() || u.second.Up(), Barred: u.first.Refused() && u.second.Refused(), Fresh: u.down.Fresh()}
+	s := State{Up: u.Up(), Barred: u.first.Refused() && u.second.Refused(), Fresh: u.down.Fresh()}
 	if s.Connections = u.first.Connections() + u.second.Connections(); !s.Up {
 		s.Fault = cmp.Or(u.first.Fault(), u.second.Fault())
 	}

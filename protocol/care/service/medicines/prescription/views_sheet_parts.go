@@ -35,7 +35,7 @@ func offerOffline(l *care.Look, k *safety.Checker, c *rx.Case, p *SheetPage) err
 	if c.State != medicationrequest.Sent || c.By != l.Actor.ID || l.Actor.Role != care.Doctor || l.Site() == protocol.County {
 		return nil
 	}
-	unsent, err := signatureUnsent(l, c)
+	unsent, err := counter.CutOff(l, c)
 	if err != nil {
 		return err
 	}
@@ -53,7 +53,7 @@ func offerOffline(l *care.Look, k *safety.Checker, c *rx.Case, p *SheetPage) err
 		}
 	case !refused:
 		return err
-	case refusal.Code == "not-listed" && !unsent: // the county has it, and waiting for the review is the usual course
+	case counter.MattersOnlyOffline(refusal) && !unsent:
 	case refusal.Code != "offline-off":
 		p.Said = append(p.Said, rx.Said{Kind: screen.Info, Words: refusal.Words, Args: refusal.Args})
 	}
@@ -61,15 +61,6 @@ func offerOffline(l *care.Look, k *safety.Checker, c *rx.Case, p *SheetPage) err
 		p.Next.Text = "请本单位的药师审核，不用等联网。"
 	}
 	return nil
-}
-
-// signatureUnsent reports whether the county has yet to confirm the signature.
-func signatureUnsent(r protocol.Reader, c *rx.Case) (bool, error) {
-	rec, err := r.Get(medicationrequest.ReviewKind.Ref(c.ID))
-	if err != nil {
-		return false, err
-	}
-	return rec.Head().Level == protocol.SavedHere, nil
 }
 
 // addPrinting offers the browser's printer once the prescription is valid, and gives the state of the station's latest job.

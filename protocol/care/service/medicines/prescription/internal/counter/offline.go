@@ -123,17 +123,46 @@ func needNeverReturned(r protocol.Reader, c *rx.Case) error {
 	return nil
 }
 
-// needNoPharmacist refuses a prescription whose signature has the county's receipt, until the policy's wait is over.
-func needNoPharmacist(r protocol.Reader, c *rx.Case, policy *OfflinePolicy) error {
+const (
+	// sendingTime is how long a signature may go without a receipt over a live uplink, before that counts as an outage.
+	sendingTime = 30 * time.Second
+	// uplinkCheck is how often a page that waits for the receipt looks whether the uplink has failed.
+	uplinkCheck = 3 * time.Second
+)
+
+// CutOff reports whether an outage keeps a prescription's signature from the county.
+func CutOff(r protocol.Reader, c *rx.Case) (bool, error) {
 	rec, err := r.Get(medicationrequest.ReviewKind.Ref(c.ID))
 	if err != nil {
-		return err
+		return false, err
 	}
 	level, err := care.LevelOf(r, &rec)
+	if err != nil {
+		return false, err
+	}
+	if level != protocol.SavedHere {
+		return false, nil
+	}
+	if r.Clock().Connected && r.Now().Before(c.Review.At.Add(sendingTime)) {
+		care.RepaintAt(r, r.Now().Add(uplinkCheck))
+		return false, nil
+	}
+	return true, nil
+}
+
+// MattersOnlyOffline reports whether a refusal of MayIssueOffline is worth showing only while the signature is CutOff.
+// Otherwise waiting for the review is the usual course.
+func MattersOnlyOffline(no *protocol.Refusal) bool {
+	return no.Code == "not-listed" || no.Code == "offline-repeat"
+}
+
+// needNoPharmacist refuses a prescription that reaches the county, until the policy's wait is over.
+func needNoPharmacist(r protocol.Reader, c *rx.Case, policy *OfflinePolicy) error {
+	cutOff, err := CutOff(r, c)
 	switch from := c.Review.At.Add(time.Duration(policy.Wait) * time.Minute); {
 	case err != nil:
 		return err
-	case level == protocol.SavedHere:
+	case cutOff:
 	case policy.Wait == 0:
 		return protocol.Refuse("county-has-it", "处方已送到县里，请等审核。此后断网又急用，请作废后另开")
 	case r.Now().Before(from):

@@ -3,6 +3,7 @@ package counter_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -217,4 +218,33 @@ func TestReviewThatArrivesDuringCheckout(t *testing.T) {
 			t.Errorf("got %v", err)
 		}
 	})
+}
+
+func TestASignatureOnItsWayIsNoOutage(t *testing.T) {
+	for name, fail := range map[string]func(*Village){
+		"the uplink fails":   func(v *Village) { v.V01.SetClock(protocol.ClockState{}) },
+		"no receipt arrives": func(v *Village) { v.Advance(30 * time.Second) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			v := Clinic(t)
+			outage(v, 7) // holds the receipts back
+			v.V01.SetClock(protocol.ClockState{Connected: true})
+			listed, unlisted := v.Note(), v.Note()
+			for note, line := range map[care.ID]prescription.Entry{listed: Metformin(), unlisted: OralLine("loratadine", "10", "qd", 3)} {
+				v.V01.Do(Doctor, "people.sign", SignInput{ID: v.Prescribe(note, line), As: prescription.AsPrescriber})
+				if no := v.Bill(note).Waiting; no == nil || no.Code != "not-ready" {
+					t.Errorf("online, the checkout of %s waits for %v", line.Medicine, no)
+				}
+			}
+			in := Pay(listed, "cash")
+			in.Verified = "已核对"
+			v.V01.Refused("not-ready", Doctor, ActCheckout, in)
+
+			fail(v)
+			if no := v.Bill(unlisted).Waiting; no == nil || no.Code != "not-listed" {
+				t.Errorf("offline, an unlisted medicine waits for %v", no)
+			}
+			v.V01.Do(Doctor, ActCheckout, in)
+		})
+	}
 }

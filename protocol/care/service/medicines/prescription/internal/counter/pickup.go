@@ -161,13 +161,31 @@ func needDispensable(r protocol.Reader, k *safety.Checker, who care.Actor, p *pi
 			return rx.NeedCollectable(c)
 		}
 		p.days, err = MayIssueOffline(r, k, who, c)
-		// A refusal that names the time from which it may be dispensed says more than "not reviewed".
-		if no, refused := protocol.AsRefusal(err); refused && (no.Code == "offline-off" || no.Code == "county-has-it" && len(no.Args) == 0) {
-			return rx.NeedCollectable(c)
+		if no, refused := protocol.AsRefusal(err); refused {
+			return whyAwaitReview(r, c, no)
 		}
 		return err
 	}
 	return notSigned()
+}
+
+// whyAwaitReview keeps a refusal of the offline policy only if it says more than "not reviewed", as one does that names
+// the time from which the prescription may be dispensed.
+func whyAwaitReview(r protocol.Reader, c *rx.Case, no *protocol.Refusal) error {
+	if no.Code == "offline-off" || no.Code == "county-has-it" && len(no.Args) == 0 {
+		return rx.NeedCollectable(c)
+	}
+	if !MattersOnlyOffline(no) {
+		return no
+	}
+	cutOff, err := CutOff(r, c)
+	if err != nil {
+		return err
+	}
+	if cutOff {
+		return no
+	}
+	return rx.NeedCollectable(c)
 }
 
 func notSigned() *protocol.Refusal { return protocol.Refuse("not-signed", "处方还没有签好名") }

@@ -60,7 +60,6 @@ type Checkout struct {
 	HandsOn    bool // a doctor leaves the checkout to the station's cashier
 	Repeat     bool // another visit of the same day bears the visit fee
 	AtCounter  bool // the dispenser names the batches
-	Sending    bool // it was just signed, and with an uplink the county's receipt will withdraw the offer
 	Days       int  // the supply that goes out before review, if that is not all
 	Remainder  bool // an earlier hand-out gave the first part
 	Further    bool // the visit has another prescription, which takes a checkout of its own
@@ -346,9 +345,6 @@ func (p *Checkout) addPrices(b *draft) {
 	p.Prices = slices.DeleteFunc(prices, func(price billing.Price) bool { return p.Fee != 0 && price.Code == b.fee.Code })
 }
 
-// sendingTime is how long a signature may take to reach the county over a working uplink.
-const sendingTime = 2 * time.Second
-
 func (p *Checkout) addMedicines(r protocol.Reader, b *draft) error {
 	t := b.next
 	p.Prescription, p.Prepaid, p.Waiting, p.EarlyFor = t.right.Prescription, t.prepaid(), t.waiting(), t.earlyFor
@@ -356,7 +352,6 @@ func (p *Checkout) addMedicines(r protocol.Reader, b *draft) error {
 	p.Days, p.Remainder, p.MostDoses, p.Doses = t.days, t.continues(), t.formulaDoses(), t.formulaDoses()
 	if c := t.known; c != nil {
 		p.Unreviewed, p.Unsigned = c.State == medicationrequest.Sent || rx.Unreviewed(c), rx.ReviewFacts(c).Code().By() == status.Author
-		p.Sending = c.State == medicationrequest.Sent && !p.AtCounter && r.Now().Sub(c.Review.At) < sendingTime
 	}
 	if p.Unsigned && !b.cashier {
 		var err error
