@@ -226,3 +226,28 @@ func TestAPharmacistSeesWhoseTurnItIs(t *testing.T) {
 		t.Errorf("after it was returned %d and %d", n, m)
 	}
 }
+
+func TestTheMenuCountsWhatTheQueuesList(t *testing.T) {
+	v := NewVillage(t)
+	expect := func(at *caretest.Site, who care.Actor, want int) {
+		t.Helper()
+		v.Settle()
+		at.Look(func(r protocol.Reader) error {
+			counts, err := Waits(care.NewLook(r, who))
+			if counts[0].Count != want {
+				t.Errorf("%s counts %d, want %d", counts[0].Label, counts[0].Count, want)
+			}
+			return err
+		})
+	}
+	waiting, returned := v.Signed(v.V01), v.Signed(v.V01)
+	v.Settle()
+	v.County.Do(Pharmacist, "prescription.return", v.County.ReturnForm(returned, "重复开方"))
+	expect(v.County, Pharmacist, 1)
+	expect(v.V01, Doctor, 1)
+	for _, id := range []care.ID{waiting, returned} {
+		v.V01.Do(Doctor, "prescription.cancel", forms.Reason{Prescription: id, Why: "写错"})
+	}
+	expect(v.County, Pharmacist, 0)
+	expect(v.V01, Doctor, 0)
+}

@@ -35,7 +35,7 @@ func Service(judge chart.CheckMedicines, roster []care.Service) care.Service {
 		Kinds:   kinds(k),
 		Pages:   pages(),
 		Waits:   waits,
-		Moves:   []protocol.Kind{medicationrequest.KindReview},
+		Moves:   []protocol.Kind{medicationrequest.KindReview, KindStop, KindOffline},
 		Cares:   cares,
 		Tell:    outward,
 		Watched: watched,

@@ -120,15 +120,15 @@ func prescriptions(l *care.Look, title, path string, q protocol.Query) list.List
 	}
 }
 
-// waits counts what somebody has to see to.
+// waits counts the rows of the queues themselves, since a stored review does not show a cancellation or an expiry.
 func waits(l *care.Look) ([]care.Count, error) {
 	switch l.Actor.Role {
 	case care.Pharmacist:
-		n, err := care.Tally(l, medicationrequest.ReviewsByState.Where(string(medicationrequest.Sent)).Since(l.Now().AddDate(0, 0, -rx.MaxValidDays)))
-		return []care.Count{{Label: "待审核处方", Icon: "pill", Path: "/prescription/queue", Count: n}}, err
+		waiting, err := sent(l, false)
+		return []care.Count{{Label: "待审核处方", Icon: "pill", Path: queuePath, Count: len(waiting)}}, err
 	case care.Doctor, care.CountyDoctor:
-		n, err := care.Tally(l, returnedTo(l))
-		return []care.Count{{Label: "药师退回的处方", Icon: "pill", Path: returnedPath, Count: n}}, err
+		returned, err := returnedRows(l)
+		return []care.Count{{Label: "药师退回的处方", Icon: "pill", Path: returnedPath, Count: len(returned)}}, err
 	}
 	return nil, nil
 }

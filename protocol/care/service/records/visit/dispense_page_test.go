@@ -10,7 +10,9 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/host/web"
 )
 
 func TestDispensingPageLeadsWithTodaysQuantityAndTheSkinTest(t *testing.T) {
@@ -128,4 +130,23 @@ func TestMedicationListLeavesOutAProtectedPrescription(t *testing.T) {
 	c.openProtected()
 	c.reviewed("diagnosis=精神分裂症&code=F20.9" + twoPacks)
 	shows(t, c.printedList()+c.get(care.Kiosk, caretest.Resident("p1"), "/taking/list"), "!氨氯地平")
+}
+
+func TestThePharmacistsMenuDropsACancelledPrescription(t *testing.T) {
+	c := offlineClinic(t)
+	page := c.review(noAllergy + ambroxol)
+	c.signVisit(page.Note)
+	expect := func(want int) {
+		t.Helper()
+		c.Settle()
+		frame := screen.Chrome{Nav: []screen.NavItem{{Href: "/prescription/queue"}}}
+		in := map[string]any{"paths": []string{frame.Nav[0].Href}}
+		caretest.Show[web.Framed](c.County(), caretest.Staff("ph01", care.Pharmacist), "today.menu", in).Frame(&frame)
+		if got := frame.Nav[0]; got.Count != want || got.CountUnknown {
+			t.Errorf("the menu has %+v, want %d", got, want)
+		}
+	}
+	expect(1)
+	c.station.Do(doctor, "prescription.cancel", map[string]any{"prescription": orderForm(page).ID, "why": "写错"})
+	expect(0)
 }
