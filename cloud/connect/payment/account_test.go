@@ -209,7 +209,14 @@ func TestAWrongMethodIsVoidedAndADebtWrittenOff(t *testing.T) {
 	c.station.Restore()
 	c.Settle()
 	c.county.Refused("by-line", officer, "payment.refund", service.Waiver{Order: order, Shown: 5000, Amount: "50", Reason: "多收"})
-	c.county.Do(officer, "payment.resolve", service.Resolution{Difference: c.difference(service.Underpaid).Ref.ID, Note: "困难户"})
+	c.county.Look(func(r protocol.Reader) error {
+		n, err := care.Tally(r, service.DifferencesByState.Where("open"))
+		if n != 0 {
+			t.Errorf("a part-paid debt gave finance staff %d differences", n)
+		}
+		return err
+	})
+	c.county.Do(officer, "payment.tender", service.TenderInput{Order: order, Shown: 1100, Paid: "write-off", Reason: "困难户"})
 	c.Settle()
 	if rows := caretest.Show[service.Tables](c.station, villageDoctor, "payment.debts", nil)[0].Rows; len(rows) > 0 {
 		t.Errorf("the desk still lists %v", rows)

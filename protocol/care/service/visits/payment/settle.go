@@ -171,6 +171,12 @@ func announceCashBack(d *care.Deed, v *billing.Invoice, p *billing.Payment) erro
 
 // flagOrder puts an order before finance staff while no rule can settle it.
 func flagOrder(d *care.Deed, v *billing.Invoice) error {
+	debt, err := care.ReadOrNone(d, billing.DebtKind, v.ID)
+	if err != nil {
+		return err
+	}
+	onDebtList := v.Sold && debt.Site != "" // its counter collects it, in instalments or at once
+	partPaid := v.Delivered && v.Payable() && v.Received > 0 && !v.AwaitsInsurance()
 	diff := Difference{Number: care.ID(orderNumber(d, v.ID)), Order: v.ID, Ours: v.Paid, Theirs: v.Owed - v.WrittenOff}
 	set := func(t DifferenceType, stands bool) error {
 		if diff.Type = t; stands {
@@ -180,7 +186,7 @@ func flagOrder(d *care.Deed, v *billing.Invoice) error {
 	}
 	return errors.Join(
 		set(Disputed, v.Disputed && v.Paid > 0),
-		set(Underpaid, v.Delivered && v.Payable() && v.Received > 0 && !v.AwaitsInsurance()),
+		set(Underpaid, partPaid && !onDebtList),
 	)
 }
 
