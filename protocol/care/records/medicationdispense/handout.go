@@ -41,6 +41,7 @@ type Handout struct {
 	First   care.ID `json:"first,omitempty"`  // the hand-out whose remainder this is
 	Days    int     `json:"days,omitzero"`    // the supply to which the policy limited it before review
 	Forgone bool    `json:"forgone,omitzero"` // its remainder is not wanted
+	Short   []int   `json:"short,omitempty"`  // the lines of which less went out because the stock did not suffice
 }
 
 // Quantity is how many packs a line gave, with a split pack as a fraction.

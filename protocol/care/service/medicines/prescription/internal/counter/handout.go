@@ -40,7 +40,7 @@ func (t *pickupSlip) use(d *care.Deed, handout care.ID) error {
 }
 
 // handout checks what the dispenser entered against the prescription and the stock. It writes nothing.
-func (p *pickup) handout(d *care.Deed, in *Slip, quoted []billing.BillLine) (*stock.Picking, error) {
+func (p *pickup) handout(d *care.Deed, in *Slip, quoted []billing.BillLine) (_ *stock.Picking, err error) {
 	h := new(stock.Picking)
 	h.Handout = medicationdispense.Handout{
 		Person:       p.choice.Person,
@@ -76,7 +76,32 @@ func (p *pickup) handout(d *care.Deed, in *Slip, quoted []billing.BillLine) (*st
 	if err := h.Draw(d, p.supplied(handed), in.Codes); err != nil {
 		return nil, err
 	}
+	if h.Short, err = p.shortOfStock(d, handed); err != nil {
+		return nil, err
+	}
 	return h, needBatchesRead(h, in.Batch)
+}
+
+// shortOfStock lists the lines of which less goes out than the course needs, and whose shelf does not hold that much.
+// A formula, an injection and a supply that the law limits have their own rules for what is left.
+func (p *pickup) shortOfStock(r protocol.Reader, handed []int) (lines []int, _ error) {
+	place := stock.Pharmacy{ID: p.choice.Place, Site: r.Site()}
+	for i := range p.portions {
+		part := &p.portions[i]
+		ownRules := part.Herb || rx.GivenByStaff(&part.PrescriptionLine) || rx.IsClassII(&part.Entry)
+		if ownRules || handed[i] >= part.enough {
+			continue
+		}
+		needed := rx.ProductOf(&part.PrescriptionLine).Line(0, part.Dispensable(part.enough))
+		_, short, err := proposeBatches(r, place, &p.sheet.Lines[i], needed)
+		if err != nil {
+			return nil, err
+		}
+		if short {
+			lines = append(lines, i)
+		}
+	}
+	return lines, nil
 }
 
 // needBatchesRead refuses to assume the batch of an unscanned pack while a stopped one is on the same shelf.

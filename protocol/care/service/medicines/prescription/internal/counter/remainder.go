@@ -137,7 +137,7 @@ func RemaindersDue(l *care.Look, q protocol.Query) (out []medicationdispense.Han
 	}
 	for _, f := range found {
 		h := f.Value
-		mayRemain := h.Days > 0 || slices.Contains(courses, h.Prescription)
+		mayRemain := h.Days > 0 || len(h.Short) > 0 || slices.Contains(courses, h.Prescription)
 		if !mayRemain || h.First != "" || h.Site != l.Site() || !h.Back.IsZero() {
 			continue
 		}

@@ -127,3 +127,27 @@ func TestARemainderEndsWithItsCourse(t *testing.T) {
 		t.Error("a remainder is left")
 	}
 }
+
+func TestWhatWasOutOfStockRemainsToBeDispensed(t *testing.T) {
+	shortSupply := func(onShelf int) (*Village, care.ID) {
+		v := Clinic(t)
+		v.Stock(v.V01, Doctor, "v01", "A", 400, onShelf)
+		note, _ := v.Approved(OralLine("metformin", "0.5", "tid", 7)) // two packs
+		form := v.FormOf(note)
+		form.Set("packs", "1")
+		form.Set("why", "先拿一盒")
+		v.MustSubmit(ActCheckout, form)
+		return v, note
+	}
+	v, note := shortSupply(5)
+	expectState(v, note, "已完成|0|")
+
+	v, note = shortSupply(1)
+	expectState(v, note, "待发余药|0|收费发药")
+	v.ExpectPage("prescription/counter", caretest.Show[CounterPage](v.V01, Doctor, "prescription.counter", nil), "待发余药")
+	v.Advance(2 * Day)
+	v.Stock(v.V01, Doctor, "v01", "B", 400, 5)
+	v.MustSubmit(ActCheckout, v.FormOf(note))
+	expectState(v, note, "已完成|0|")
+	v.ExpectTill(1760, billing.Takings{Cash: 1000 + 2*380})
+}

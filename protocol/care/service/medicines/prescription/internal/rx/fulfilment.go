@@ -11,9 +11,9 @@ type Fulfilment struct {
 	Balance *Balance
 	Holds   []Hold
 
-	// Remainder is the pieces of each line that are still to be handed out: the later days of a course, and what the
-	// policy held back until the review. It is nil if there are none. Only the visit's own station hands them out, which
-	// keeps the right after using it.
+	// Remainder is the pieces of each line that are still to be handed out: the later days of a course, what the
+	// policy held back until the review, and what was out of stock. It is nil if there are none. Only the visit's own
+	// station hands them out, which keeps the right after using it.
 	Remainder []int
 }
 

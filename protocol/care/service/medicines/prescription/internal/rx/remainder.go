@@ -12,7 +12,7 @@ import (
 	"xiangyi/protocol/care/service/medicines/prescription/internal/quote"
 )
 
-// RemainderDays is how long after a hand-out before review its remainder can be collected.
+// RemainderDays is how long after a hand-out before review, or from short stock, its remainder can be collected.
 const RemainderDays = 30
 
 // remainderOn is Remainder on a day, for a patient who has neither died nor left.
@@ -30,7 +30,7 @@ func (f *Fulfilment) remainderOn(day time.Time) []int {
 	rest := make([]int, len(b.Lines))
 	for i := range b.Lines {
 		if !slices.ContainsFunc(GroupOf(&f.Prescription, i), barred) {
-			rest[i] = b.remainderOf(&b.Lines[i], day)
+			rest[i] = b.remainderOf(i, day)
 		}
 	}
 	if !AnyPositive(rest) {
@@ -39,14 +39,15 @@ func (f *Fulfilment) remainderOn(day time.Time) []int {
 	return rest
 }
 
-func (b *Balance) remainderOf(l *LineBalance, now time.Time) int {
-	wanted := 0
+func (b *Balance) remainderOf(line int, now time.Time) int {
+	l, wanted := &b.Lines[line], 0
+	heldBack := l.BeforeReview(b.First.Days) < l.Prescribed() || slices.Contains(b.First.Short, line)
 	switch {
 	case CourseOver(&l.PrescriptionLine, b.First.At, now):
 	case GivenByStaff(&l.PrescriptionLine) && l.recorded < chart.DoseCount(&l.PrescriptionLine):
 		wanted = l.Dispensable(l.dueFor(l.Given + chart.DoseCount(&l.PrescriptionLine) - l.recorded))
 	case GivenByStaff(&l.PrescriptionLine) || l.Ended == PlanRenewed || !now.Before(care.StartOfDay(b.First.At).AddDate(0, 0, RemainderDays+1)):
-	case l.BeforeReview(b.First.Days) < l.Prescribed() && l.Handed < cmp.Or(quote.CoursePieces(&l.Entry, &l.Dosage), l.Prescribed()):
+	case heldBack && l.Handed < cmp.Or(quote.CoursePieces(&l.Entry, &l.Dosage), l.Prescribed()):
 		wanted = l.Prescribed()
 	}
 	return max(min(wanted, l.Prescribed())-l.Handed, 0)
