@@ -215,7 +215,8 @@ func medicinesInUse(l *care.Look, c *rx.Case) (out []care.ToldLine, _ error) {
 		e := &s.Medicines[i]
 		for _, order := range e.Orders() {
 			o := order.Order
-			if o.Prescription == c.ID && !order.Stored {
+			own := o.Prescription == c.ID && !order.Stored
+			if own && c.State != medicationrequest.Handed { // once dispensed, it has replaced the supply that it renews
 				continue
 			}
 			dose := o.Amount
@@ -233,6 +234,9 @@ func medicinesInUse(l *care.Look, c *rx.Case) (out []care.ToldLine, _ error) {
 				line.Note = "可能已用完"
 			}
 			line.Bad, line.LastDay = line.Note != "", order.CourseEnd()
+			if own && !line.Bad {
+				line.Note = "本处方已发"
+			}
 			out = append(out, line)
 		}
 	}

@@ -248,3 +248,17 @@ func TestASignatureOnItsWayIsNoOutage(t *testing.T) {
 		})
 	}
 }
+
+func TestALateReviewShowsTheDispensedMedicineAsInUse(t *testing.T) {
+	v := NewVillage(t)
+	outage(v, 7)
+	id := v.Signed(v.V01)
+	v.V01.Do(Doctor, ActOffline, v.V01.AtCounter(Doctor, SlipBeforeReview(id)))
+	v.V01.Restore()
+	v.Settle()
+	page := caretest.Show[prescription.SheetPage](v.County, Pharmacist, "prescription.sheet", forms.PrescriptionInput{Prescription: id})
+	inUse := page.Review.Patient[len(page.Review.Patient)-1].Values
+	if len(inUse) != 1 || !strings.Contains(inUse[0].Name, "二甲双胍") || inUse[0].Note != "本处方已发" {
+		t.Errorf("the pharmacist sees %+v in use", inUse)
+	}
+}
