@@ -182,6 +182,10 @@ func (m *Medicine) Amount(dose protocol.Decimal) string {
 		}
 		return strconv.FormatFloat(pieces, 'g', -1, 64) + " " + m.Piece
 	}
+	divisible := m.Piece == "袋" || m.Piece == "包" // a sachet is dissolved, so any share of it can be measured
+	if hundredths := n / each * 100; divisible && hundredths >= 1 && math.Abs(hundredths-math.Round(hundredths)) < 1e-6 {
+		return strconv.FormatFloat(math.Round(hundredths)/100, 'f', -1, 64) + " " + m.Piece
+	}
 	amount := string(dose) + " " + m.Unit
 	if _, ml := DoseAmounts(dose, m.Unit, m.Strength); ml > 0 && !strings.EqualFold(m.Unit, "ml") {
 		return ShortNumber(ml) + " ml (" + amount + ")"
