@@ -12,9 +12,10 @@ import (
 	"xiangyi/protocol/care/chart"
 )
 
-// revisableVitals are Vitals that follow a note's correction and refile.
+// revisableVitals are Vitals that follow a note's correction and refile, and its patient's later consent.
 type revisableVitals interface {
 	CheckCorrection(d *care.Deed, reading care.ID, before, after string, confirmed bool) error
+	FileDeferred(d *care.Deed, reading, person care.ID) error
 	Reconcile(d *care.Deed, reading care.ID, findings string) error
 	Refile(d *care.Deed, reading, as, person care.ID, reason string) error
 }
@@ -24,6 +25,8 @@ func typedVitals(vitals Vitals) care.Derivation {
 	return care.Derivation{
 		Kind:            "observation",
 		Source:          chart.KindVisitNote,
+		Inputs:          []protocol.Kind{care.KindConsent},
+		Appended:        []protocol.Kind{care.KindConsent}, // the first consent counts too
 		Immediate:       true,
 		IgnoresIdentity: true,
 		Action:          reconcileAction("record.reconcile-vitals", "按病历更新体征"),
@@ -40,8 +43,14 @@ func reconcileVitals(d *care.Deed, note care.ID, vitals Vitals) error {
 		return err
 	}
 	revisable, ok := vitals.(revisableVitals)
+	if !ok {
+		return nil
+	}
+	if err := revisable.FileDeferred(d, cmp.Or(n.Reading, note), n.Person); err != nil {
+		return err
+	}
 	asTyped := len(rec.Head().Parents) == 0 && n.Reading == ""
-	if !ok || asTyped || rec.Conflicted() { // a decided conflict is a further write
+	if asTyped || rec.Conflicted() { // a decided conflict is a further write
 		return nil
 	}
 	return revisable.Reconcile(d, cmp.Or(n.Reading, note), n.Findings)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -12,6 +13,7 @@ import (
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/records/observation"
 	"xiangyi/protocol/care/service/medicines/prescription"
+	"xiangyi/protocol/care/service/people/identity"
 	"xiangyi/protocol/care/service/records/correction"
 	"xiangyi/protocol/care/service/records/record"
 	"xiangyi/protocol/care/service/records/vitalsigns"
@@ -133,4 +135,63 @@ func TestAChildsPrescriptionPrintsTheWeightOfItsVisit(t *testing.T) {
 	shows(t, printed(id), "!28 kg")
 	adult := prescribe("vitals.weight=60" + line(1, "盐酸氨溴索片", 30, 3))
 	shows(t, printed(adult), "!体重")
+}
+
+func (c *clinic) withdrawConsent() {
+	c.station.Do(doctor, "identity.withdraw", values{"person": "p1", "purpose": care.ConsentHealth})
+	c.Advance(time.Minute)
+}
+
+func (c *clinic) giveConsent() {
+	for _, f := range caretest.Show[identity.RegisterPage](c.station, doctor, "identity.register-form", nil).Consents.Forms {
+		if f.Purpose == care.ConsentHealth {
+			c.station.Do(doctor, "identity.consent", values{"person": "p1", "purpose": f.Purpose, "version": f.Version})
+		}
+	}
+}
+
+func TestVitalSignsTypedBeforeConsentReachTheChartWithIt(t *testing.T) {
+	for name, test := range map[string]struct {
+		meanwhile func(c *clinic, note care.ID)
+		want      string
+	}{
+		"offline":   {func(c *clinic, _ care.ID) { c.station.Cut() }, "104/66"},
+		"next week": {func(c *clinic, _ care.ID) { c.Advance(7 * day) }, "104/66"},
+		"withdrawn": {func(c *clinic, note care.ID) { c.withdraw(note) }, "!104/66"},
+		"corrected": {func(c *clinic, note care.ID) {
+			c.station.Do(doctor, "record.correct", c.correctedFindings(note, "104/66", "114/66"))
+		}, "114/66"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newClinic(t)
+			c.withdrawConsent()
+			note := c.saved("vitals.systolic=104/66&vitals.pulse=110")
+			c.station.Look(func(r protocol.Reader) error {
+				filed, err := care.Exists(r, observation.ObservationKind.Ref(note))
+				if filed {
+					t.Error("the reading was filed without consent")
+				}
+				return err
+			})
+			shows(t, c.doctorsTasks(), "!读数")
+			test.meanwhile(c, note)
+			c.giveConsent()
+			if name != "offline" {
+				c.Settle()
+			}
+			shows(t, c.shown("/exam/person/p1"), test.want)
+		})
+	}
+}
+
+func TestVitalSignsThatWaitForConsentFollowARefiledNote(t *testing.T) {
+	c := newClinic(t)
+	c.station.Register("p2", care.Person{Name: "李样例", Sex: "2", Birth: "1957-06-01"}, care.ConsentBasic, care.ConsentHealth)
+	c.withdrawConsent()
+	note := c.saved("vitals.systolic=104/66")
+	c.station.Do(doctor, correction.Withdraw, correction.Input{Target: correction.Target{Kind: chart.KindVisitNote, ID: note}, To: "p2"})
+	c.giveConsent()
+	c.Settle()
+	shows(t, c.shown("/exam/person/p2"), "104/66")
+	shows(t, c.shown("/exam/person/p1"), "!104/66")
 }

@@ -40,6 +40,7 @@ type HeldState string
 // The states.
 const (
 	Waiting   HeldState = "waiting"
+	Deferred  HeldState = "deferred" // typed with the note of the same ID; it waits for consent, not for the doctor
 	Assigned  HeldState = "assigned"
 	Discarded HeldState = "discarded"
 )

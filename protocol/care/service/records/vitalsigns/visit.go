@@ -100,8 +100,8 @@ func (v VisitVitals) values(person care.ID) ([]observation.Value, error) {
 	return values, care.JoinRefusals(errs...)
 }
 
-// File stores them as exam.enter would, with its alarms. Without health consent they stay in the note, and only a
-// critical reading is held, so that it rings.
+// File stores them as exam.enter would, with its alarms. Without health consent they are held: a critical
+// reading rings, and any other waits for FileDeferred.
 func (v VisitVitals) File(d *care.Deed, note, person care.ID) error {
 	values, err := v.values(person)
 	if err != nil || len(values) == 0 {
@@ -115,7 +115,7 @@ func (v VisitVitals) File(d *care.Deed, note, person care.ID) error {
 		return err
 	}
 	if !consented {
-		return holdIfCritical(d, Held{Why: heldConsent}, v.entry(person))
+		return holdForConsent(d, note, v.entry(person))
 	}
 	return fileTyped(d, note, v.entry(person), values)
 }
@@ -171,15 +171,21 @@ var holdCritical = care.Do(care.Action{
 })
 
 func holdIfCritical(d *care.Deed, h Held, e Entry) error {
-	trial := Held{Reading: typedNow(d, e, e.values())}
-	if err := trial.assess(d); err != nil {
+	critical, err := isCritical(d, e)
+	if err != nil {
 		return err
 	}
-	if !trial.Reading.Flag.Alarming() {
+	if !critical {
 		return nil
 	}
 	h.Reading = typedNow(d, e, e.values())
 	return hold(d, h)
+}
+
+func isCritical(d *care.Deed, e Entry) (bool, error) {
+	trial := Held{Reading: typedNow(d, e, e.values())}
+	err := trial.assess(d)
+	return trial.Reading.Flag.Alarming(), err
 }
 
 // Void withdraws what File stored for a note, if anything.

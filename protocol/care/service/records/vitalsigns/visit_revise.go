@@ -143,12 +143,15 @@ func alarmsByPregnancy(r protocol.Reader, o observation.Observation) (bool, erro
 
 // Refile moves what File stored to the right person, under the ID as. It refuses without their health consent, since
 // dropping the reading would end its alarm.
-func (VisitVitals) Refile(d *care.Deed, reading, as, person care.ID, reason string) error {
+func (v VisitVitals) Refile(d *care.Deed, reading, as, person care.ID, reason string) error {
 	o, err := care.ReadOrNone(d, observation.ObservationKind, reading)
 	if err != nil {
 		return err
 	}
-	if o.Person == "" || !o.Counts() {
+	if o.Person == "" {
+		return v.refileDeferred(d, reading, as, person)
+	}
+	if !o.Counts() {
 		return nil
 	}
 	consented, err := care.Consented(d, person, care.ConsentHealth)
