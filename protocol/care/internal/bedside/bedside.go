@@ -55,6 +55,7 @@ type Orders struct {
 // Given is the treatment of one visit. Each text is empty if there was none.
 type Given struct {
 	Medicines  string // with usage, skin tests, hand-out and doses
+	Ordered    string // Medicines, and the lines that do not stand; one that has not gone out says how far it has come
 	Names      string // of those that were handed out or injected
 	Procedures string // that were performed
 	Results    string // of the tests that have no report

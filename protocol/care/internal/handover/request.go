@@ -1,7 +1,6 @@
 package handover
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -21,7 +20,7 @@ const IncompleteChart = "既往记录不全，过敏和用药请当面核实"
 // Request is what the village already holds of a request to the county.
 type Request struct {
 	Diagnosis, Illness         string // from the visit
-	Treatment                  string // from the recent visits' orders
+	Treatment                  string // the recent visits' orders, and the plan of this one
 	Past, Allergies, Medicines string // from the summary
 }
 
@@ -38,15 +37,18 @@ func join(texts ...string) (out string) {
 // treatmentDays is how far before its visit a request looks for treatment: the usual length of an acute episode.
 const treatmentDays = 14
 
+// visitSpan is how far apart the notes of one attendance can be.
+const visitSpan = 12 * time.Hour
+
 func notesSince(person care.ID, from time.Time) protocol.Query {
 	return chart.VisitNotesByPerson.For(person).Since(from)
 }
 
-// findVisit reads the named note, or else the latest of the last 12 hours. Without one it gives an empty note of now.
+// findVisit reads the named note, or else the latest within visitSpan. Without one it gives an empty note of now.
 func findVisit(l *care.Look, person, note care.ID) (visit care.Found[chart.Note], _ error) {
 	q := notesSince(person, time.Time{})
 	if q.Latest = true; note == "" {
-		q.From = l.Now().Add(-12 * time.Hour)
+		q.From = l.Now().Add(-visitSpan)
 	}
 	for f, err := range care.Each(care.WithoutProtected(l), chart.VisitNoteKind, q) {
 		if err != nil {
@@ -60,22 +62,35 @@ func findVisit(l *care.Look, person, note care.ID) (visit care.Found[chart.Note]
 	return visit, nil
 }
 
-// treatmentText words the medicines and procedures of the visits since a time. A note's plan is advice, and is not read.
-func treatmentText(l *care.Look, person care.ID, since time.Time) (string, error) {
-	var visits []string
+// treatmentText words the medicines and procedures of the visits since a time. The request's own visit, and any other
+// within visitSpan of it, also give their plan and every prescription line, since first aid is recorded nowhere else.
+// It reports whether an order is among them.
+func treatmentText(l *care.Look, person care.ID, since, visit time.Time) (_ string, hasOrders bool, _ error) {
+	var lines []string
 	for f, err := range care.Every(care.WithoutProtected(l), notesSince(person, since)) {
 		if err != nil {
-			return "", err
+			return "", false, err
 		}
 		given, err := bedside.GivenAt(l, person, f.Ref.ID)
 		if err != nil {
-			return "", err
+			return "", false, err
 		}
-		if text := join(given.Procedures, given.Medicines); text != "" {
-			visits = append(visits, dayOf(f.Indexed)+" "+text)
+		orders := join(given.Procedures, given.Medicines)
+		if f.Indexed.Sub(visit).Abs() <= visitSpan {
+			orders = join(given.Procedures, given.Ordered)
+			note, _, err := care.Read(l, chart.VisitNoteKind, f.Ref.ID)
+			if err != nil {
+				return "", false, err
+			}
+			if note.Plan != "" {
+				lines = append(lines, f.Indexed.In(care.Zone).Format("2006-01-02 15:04")+" 医嘱原文："+note.Plan)
+			}
+		}
+		if orders != "" {
+			lines, hasOrders = append(lines, dayOf(f.Indexed)+" "+orders), true
 		}
 	}
-	return strings.Join(visits, "\n"), nil
+	return strings.Join(lines, "\n"), hasOrders, nil
 }
 
 func dayOf(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
@@ -135,7 +150,8 @@ func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request,
 		return in, err
 	}
 	episode := visit.Indexed.AddDate(0, 0, -treatmentDays)
-	if in.Treatment, err = treatmentText(l, person, episode); err != nil {
+	var hasOrders bool
+	if in.Treatment, hasOrders, err = treatmentText(l, person, episode, visit.Indexed); err != nil {
 		return in, fmt.Errorf("read the treatment: %w", err)
 	}
 	err = care.NeedChart(l, person)
@@ -155,7 +171,9 @@ func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request,
 		return in, err
 	}
 	in.Past, in.Medicines = pastHistory(s, &visit), medicineText(&s, episode)
-	in.Treatment = cmp.Or(in.Treatment, in.Medicines) // long-term treatment was prescribed earlier
+	if !hasOrders { // long-term treatment was prescribed earlier
+		in.Treatment = strings.TrimSpace(in.Medicines + "\n" + in.Treatment)
+	}
 	return in, nil
 }
 

@@ -277,7 +277,7 @@ func (ports Ports) formView() care.View {
 			Tests:     tests,
 			Diagnosis: cmp.Or(o.Diagnosis, held.Diagnosis),
 			Illness:   cmp.Or(o.Illness, held.Illness),
-			Treatment: cmp.Or(o.Treatment, held.Treatment),
+			Treatment: withNewLines(o.Treatment, held.Treatment),
 			Reason:    o.Reason,
 			Past:      held.Past,
 			Allergies: held.Allergies,

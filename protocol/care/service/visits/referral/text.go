@@ -1,6 +1,8 @@
 package referral
 
 import (
+	"strings"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/prose"
@@ -49,6 +51,17 @@ func linesOf(fields []screen.Field) (out []care.Line) {
 		out = append(out, care.Line{Label: f.Label, Value: f.Value})
 	}
 	return out
+}
+
+// withNewLines appends the lines of more that text lacks.
+func withNewLines(text, more string) string {
+	out := text
+	for line := range strings.SplitSeq(more, "\n") {
+		if !strings.Contains(text, strings.TrimSpace(line)) {
+			out += "\n" + line
+		}
+	}
+	return strings.TrimSpace(out)
 }
 
 type document interface {

@@ -42,6 +42,7 @@ func givenAt(l *care.Look, person, note care.ID) (out bedside.Given, _ error) {
 		list.add(&c, balance, &h)
 	}
 	out.Medicines, out.Names = strings.Join(list.texts, "；"), strings.Join(list.names, "、")
+	out.Ordered = strings.Join(list.ordered, "；")
 	orders, err := visitOrders(l, note, nil)
 	var done, results []string
 	for _, o := range orders {
@@ -64,7 +65,21 @@ func givenAt(l *care.Look, person, note care.ID) (out bedside.Given, _ error) {
 	return out, err
 }
 
-type medicineList struct{ texts, names []string }
+type medicineList struct{ texts, names, ordered []string }
+
+// stageWords say how far a prescription had come when a request to the county was written.
+var stageWords = map[medicationrequest.State]string{
+	medicationrequest.Draft:    "填写时处方未签名",
+	medicationrequest.Second:   "填写时处方待再次签名",
+	medicationrequest.Sent:     "填写时处方待药师审核",
+	medicationrequest.Returned: "处方被药师退回",
+	medicationrequest.Good:     "处方已审核",
+	medicationrequest.Stopped:  "处方已作废",
+	medicationrequest.Void:     "处方已过有效期",
+}
+
+// unrecordedUse does not say "not given": in an emergency a dose is given before any record allows it.
+const unrecordedUse = "无发药记录，是否已用请核实"
 
 // add lists every line of a signed prescription. Of a cancelled or returned one, it lists those that reached the patient.
 func (m *medicineList) add(c *rx.Case, balance *rx.Balance, h *history) {
@@ -75,17 +90,22 @@ func (m *medicineList) add(c *rx.Case, balance *rx.Balance, h *history) {
 		}
 		line, events := &balance.Lines[i], h.lineEvents(c, i)
 		received := line.Given > 0 || balance.Kept(i) > 0
-		if !stands && !received && len(events) == 0 {
-			continue
-		}
 		name, usage := lineWords(c, i)
+		text := func(states ...string) string {
+			states = slices.DeleteFunc(slices.Concat(events, states), func(s string) bool { return s == "" })
+			return fmt.Sprintf("%s %s（%s）", name, usage, strings.Join(states, "，"))
+		}
 		if received {
 			m.names = append(m.names, name)
 		}
-		if state := supplyWords(c, line); state != "" {
-			events = append(events, state)
+		if stands || received || len(events) > 0 {
+			m.texts = append(m.texts, text(supplyWords(c, line)))
 		}
-		m.texts = append(m.texts, fmt.Sprintf("%s %s（%s）", name, usage, strings.Join(events, "，")))
+		if line.Handed == 0 && line.Given == 0 {
+			m.ordered = append(m.ordered, text(stageWords[c.State], unrecordedUse))
+		} else {
+			m.ordered = append(m.ordered, text(supplyWords(c, line)))
+		}
 	}
 }
 
