@@ -54,6 +54,7 @@ type Invitation struct {
 	Invited   string        `json:"invited"`
 	Agreement string        `json:"number"`
 	At        time.Time     `json:"at"`
+	Raised    string        `json:"raised,omitempty"` // why it is urgent although the doctor chose routine
 	Rest      protocol.Rest `json:",unknown"`
 }
 
@@ -69,6 +70,10 @@ func (v Dossier) complaint() string {
 func (v Dossier) lines() []care.Line {
 	return labelled("病情描述", v.Illness, "已有诊断", v.Diagnosis, "已做的治疗", v.Treatment, "评估和会诊目的", v.Purpose,
 		"拟请科室", v.Specialty, "既往史", v.Past, "过敏史", v.Allergies, "当前用药", v.Medicines)
+}
+
+func (v Invitation) lines() []care.Line {
+	return append(labelled(handover.LabelRaised, v.Raised), v.Dossier.lines()...)
 }
 
 // Invite is the input of consult.invite.
@@ -168,7 +173,14 @@ func inviteAction(chart Chart) care.Action {
 			return err
 		}
 		// A doctor is with the patient already, so a red flag raises the priority instead of stopping the case.
-		c.Urgent, c.Cause = c.Urgent || c.Cause != "" || screening.RedFlag(in.Illness) != "", ""
+		switch flag := screening.RedFlag(in.Illness); {
+		case in.Urgent:
+		case flag != "":
+			v.Raised = handover.RaisedBy(flag)
+		case c.Urgent || c.Cause != "":
+			v.Raised = "所附的报告或测量结果有异常"
+		}
+		c.Urgent, c.Cause = in.Urgent || v.Raised != "", ""
 		if err := startCase(d, c, slices.Concat([]Entry{{Event: true, Label: "已取得书面同意，申请会诊"}}, reports, readings)...); err != nil {
 			return err
 		}

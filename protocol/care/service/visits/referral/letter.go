@@ -40,6 +40,8 @@ type Letter struct {
 	At           time.Time     `json:"at"`
 	Stated       bool          `json:"stated,omitzero"`  // its signature stores its new allergies as statements
 	Alarms       []string      `json:"alarms,omitempty"` // that it answers, by alarmKey
+	Flag         string        `json:"flag,omitempty"`   // the red flag that Illness describes
+	Raised       bool          `json:"raised,omitzero"`  // its author chose routine, and Flag made it urgent
 	Rest         protocol.Rest `json:",unknown"`
 }
 
@@ -72,7 +74,14 @@ func (in Request) Check() error {
 	return checkFields(in.fields()...)
 }
 
-func (v Letter) lines() []care.Line { return append(v.header(), linesOf(v.fields())...) }
+func (v Letter) lines() []care.Line { return append(v.header(), v.body()...) }
+
+func (v Letter) body() (out []care.Line) {
+	if v.Raised {
+		out = append(out, care.Line{Label: handover.LabelRaised, Value: handover.RaisedBy(v.Flag)})
+	}
+	return append(out, linesOf(v.fields())...)
+}
 
 func (v Letter) header() []care.Line {
 	return []care.Line{
@@ -128,6 +137,9 @@ func (ports Ports) write() care.Action {
 	a := action("referral.write", "开转诊单", care.Everywhere, care.Clinicians...)
 	a.Consent = care.ConsentHealth
 	return care.Do(a, func(d *care.Deed, in writeInput) error {
+		flag := screening.RedFlag(in.Illness)
+		raised := flag != "" && !in.Urgent
+		in.Urgent = in.Urgent || raised
 		_, originErr := ports.origin(d, d.Actor, in.Person, in.Case)
 		to, err := openDepartment(d, in.Department)
 		if err := cmp.Or(originErr, err, in.mayOpen(d)); err != nil {
@@ -136,7 +148,7 @@ func (ports Ports) write() care.Action {
 		v := Letter{Request: in.Request, Organisation: to.Org, By: d.Actor.ID, Site: d.Site(), At: d.Now()}
 		v.Past, v.Stated = cmp.Or(v.Past, unknownText), true
 		v.Treatment = cmp.Or(strings.TrimSpace(v.Treatment), unknownText)
-		v.Urgent = v.Urgent || screening.RedFlag(in.Illness) != ""
+		v.Flag, v.Raised = flag, raised
 		if v.Alarms, err = in.tickedAlarms(d); err != nil {
 			return err
 		}

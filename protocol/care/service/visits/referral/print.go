@@ -154,7 +154,7 @@ func (ports Ports) paper(l *care.Look, p *Progress) (parts.Sheet, error) {
 	if booking.Stands {
 		out.Facts = append(out.Facts, [2]string{"就诊时间", screen.Stamp(booking.Start)})
 	}
-	lines, err := letter.currentLines(l, linesOf(letter.fields()))
+	lines, err := letter.currentLines(l, letter.body())
 	if err != nil {
 		return parts.Sheet{}, fmt.Errorf("read the allergies: %w", err)
 	}
