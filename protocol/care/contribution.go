@@ -67,6 +67,9 @@ type HomeQueue struct {
 	Rows     func(*Look) ([]Task, error)
 }
 
+// DescribesRedFlag is the Reason of a HomeQueue's urgent row that stands before the other urgent ones.
+const DescribesRedFlag = "describes-red-flag"
+
 // AwaitsPatient is the Reason of a HomeQueue's row whose next step is the patient's.
 const AwaitsPatient = "awaits-patient"
 

@@ -90,13 +90,15 @@ func (types TaskTypes) rank(t Task) int {
 	case grade == GradeAlarm:
 		return 0
 	case grade == GradeCallBack:
-		return 2
-	case t.Now:
-		return 1
-	case !types.Due(t).IsZero():
 		return 3
+	case t.Reason == DescribesRedFlag:
+		return 1
+	case t.Now:
+		return 2
+	case !types.Due(t).IsZero():
+		return 4
 	}
-	return 4
+	return 5
 }
 
 // Overdue reports whether a task's deadline has passed.

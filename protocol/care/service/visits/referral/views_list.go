@@ -2,6 +2,7 @@ package referral
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strconv"
 
@@ -181,10 +182,33 @@ func (ports Ports) incomingRows(l *care.Look) (out []care.Task, _ error) {
 			if state == Accepted {
 				row.Reason, row.Now = care.AwaitsPatient, false
 			}
+			if err := p.describe(l, &row); err != nil {
+				return nil, err
+			}
 			out = append(out, row)
 		}
 	}
 	return out, err
+}
+
+// describe names the letter's diagnosis in its row, unless it is protected or consent is withdrawn. A letter that
+// describes a red flag stands before the other urgent ones.
+func (p *Progress) describe(l *care.Look, row *care.Task) error {
+	letter, rec, err := care.Read(care.Unmasked(l), LetterKind, p.ID)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if row.Now && letter.Flag != "" {
+		row.Reason = care.DescribesRedFlag
+	}
+	consented, err := care.Consented(l, p.Person, care.ConsentHealth)
+	if consented && !care.Locked(&rec) {
+		row.Subject = letter.Diagnosis
+	}
+	return err
 }
 
 // personView includes the viewer's unsigned letters.
