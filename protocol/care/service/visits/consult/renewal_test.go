@@ -279,3 +279,14 @@ func TestAnUncodedRevisitIsCheckedByItsDiagnosis(t *testing.T) {
 		}
 	}
 }
+
+func TestTheMainButtonOfARenewalLeadsToTheMissingStep(t *testing.T) {
+	r := newRenewal(t, renewalAccepted)
+	if got := r.page(r.county, doctor, r.id).Tools.Evidence; got != "/consult/evidence/"+string(r.id) {
+		t.Errorf("before the decision it leads to %q", got)
+	}
+	r.must(r.decide(nil))
+	if got := r.page(r.county, doctor, r.id).Tools.Evidence; got != "" {
+		t.Errorf("after the decision it leads to %q", got)
+	}
+}

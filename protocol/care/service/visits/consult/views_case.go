@@ -241,6 +241,7 @@ type doctorTools struct {
 	Colleague screen.Field
 	Causes    screen.Choices
 	Orders    *ordersForm // of a termination
+	Evidence  string      // the page on which eligibility must be decided before a note can be written
 
 	// PasswordOnly says that the doctor signed in without a second factor, and so has no code or PIN to accept with.
 	PasswordOnly bool
@@ -288,6 +289,12 @@ func (p *CasePage) addTools(l *care.Look) error {
 			return err
 		}
 		p.Tools.Orders = orders
+		err = checkRule(l, p.CaseRow.Case, rulesOf(p.CaseRow.Case).MayNote)
+		if refusal, ok := protocol.AsRefusal(err); ok {
+			p.Tools.Evidence = refusal.Next
+		} else if err != nil {
+			return err
+		}
 	}
 	for _, cause := range terminationCauses {
 		p.Tools.Causes.Options = append(p.Tools.Causes.Options, screen.Option{Value: cause.Code, Label: cause.Label})
