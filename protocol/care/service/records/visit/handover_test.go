@@ -222,11 +222,10 @@ func TestADraftOpinionOpensWithItsLines(t *testing.T) {
 	id := string(c.consulted())
 	opinion := "diagnosis=高血压&plan=限盐&case=" + id + "&"
 	for order, want := range map[string]string{
-		"":                           "text-missing medication",
-		line(1, "缬沙", 80, 28):        "medicine-missing rx.1.medicine",
-		line(1, "阿莫西林胶囊", 250, 0):    "days-wrong rx.1.days",
-		line(2, "替格瑞洛片", 90, 28):     "dose-unit rx.2.dose",
-		"rx.stop=entry-of-yesterday": "summary-changed rx.use",
+		line(1, "缬沙", 80, 28):                                       "medicine-missing rx.1.medicine",
+		line(1, "阿莫西林胶囊", 250, 0):                                   "days-wrong rx.1.days",
+		line(2, "替格瑞洛片", 90, 28):                                    "dose-unit rx.2.dose",
+		"rx.stop=entry-of-yesterday":                                "summary-changed rx.use",
 		c.about(enalapril, "rx.stop=@") + line(1, enalapril, 5, 28): "decisions-conflict rx.use",
 	} {
 		no, _ := protocol.AsRefusal(c.expertSends("consult.opinion", opinion+order))
@@ -364,4 +363,15 @@ func TestASpecialistsCourseIsTheReasonForItsLengthOnly(t *testing.T) {
 	if batch.Blocked == nil || batch.Blocked.Code != "reason-missing" {
 		t.Errorf("an overdose: %v, want reason-missing", batch.Blocked)
 	}
+}
+
+func TestAnOpinionNeedNotMentionMedicines(t *testing.T) {
+	c := handoverClinic(t)
+	c.dispense(line(1, enalapril, 10, 28))
+	id, path := c.advised("")
+	shows(t, c.shown("/consult/case/"+string(id)), "未另列用药调整")
+	shows(t, c.shown("/"), "会诊意见已签名")
+	c.adopt(strings.Replace(path, "/prescribe", "/plan", 1))
+	shows(t, c.shown("/"), "!会诊意见已签名")
+	c.wantInUse("enalapril 10")
 }

@@ -3,6 +3,7 @@ package consult
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -125,8 +126,8 @@ func opinionAction[Order any](chart Chart) care.Action {
 		if o.Lines, err = handover.Read(d, c.Person, in.Order, &o.Medication); err != nil {
 			return err
 		}
-		if err := needText("medication", o.Medication); err != nil {
-			return err
+		if strings.TrimSpace(o.Medication) == "" { // not 照旧, since the plan may advise a change in words
+			o.Medication = noteplan.Add("", "未另列用药调整")
 		}
 		return writeDerived(d, c, KindInvitation, OpinionKind, c.ID, o)
 	})
@@ -204,7 +205,7 @@ func opinionView(records Chart) care.View {
 		p.Fields = []screen.Field{
 			{Name: "diagnosis", Label: "诊断意见", Value: cmp.Or(o.Diagnosis, request.Diagnosis)},
 			{Name: "plan", Label: "治疗方案", Value: o.Plan, Type: "textarea"},
-			{Name: "medication", Label: "其他用药说明", Value: noteplan.Typed(o.Medication), Type: "textarea", Hint: "药品请填在下面；不调整的写“照旧”", Optional: true},
+			{Name: "medication", Label: "其他用药说明", Value: noteplan.Typed(o.Medication), Type: "textarea", Hint: "药品请填在下面", Optional: true},
 			{Name: "discussion", Label: "讨论记录", Value: o.Discussion, Type: "textarea", Hint: "通话要点和不同意见", Optional: true},
 		}
 		p.Fields = append(p.Fields, chart.RecheckFields()...)

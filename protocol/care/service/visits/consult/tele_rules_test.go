@@ -89,7 +89,6 @@ var teleRules = []struct {
 	{"F7.11.d not invited", "not-participant", func(f *tele) error { return f.requested().step(verified(colleague), "attend") }},
 	{"F7.11.e no diagnosis", "text-missing", opineWith(form{"diagnosis": ""})},
 	{"F7.11.e no plan", "text-missing", opineWith(form{"plan": ""})},
-	{"F7.11.e no medication advice", "text-missing", opineWith(form{"medication": ""})},
 	{"C4.a.2 capability off", "not-enabled", func(f *tele) error {
 		f.county.Seed(care.TerminalKind.Ref("t1"), "", &care.Terminal{Site: "v01"})
 		f.Settle()
