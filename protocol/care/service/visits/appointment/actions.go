@@ -15,6 +15,6 @@ func actions() []care.Action {
 		// A person's visit.
 		book, walkIn, request, accept, decline, cancel, reschedule, displace, recordCall, newDoctor, tellDearer, doubledTask, reprint, markRead,
 		// Before the visit and on the day.
-		answer, clearAlarm, raiseReported, joinAlarms, checkin, call, recall, end,
+		answer, clearAlarm, raiseReported, joinAlarms, checkin, call, finishLast, recall, end,
 	}
 }

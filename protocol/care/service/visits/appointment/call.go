@@ -49,6 +49,29 @@ var call = care.Do(care.Action{
 	return follow(d, moved)
 })
 
+// finishLast ends the current number's turn and takes nobody in, so it does not ask who is there.
+var finishLast = care.Do(care.Action{
+	Name: "appointment.finish", Title: "看完了", Roles: care.Clinicians,
+	Purpose: care.ForCare, Lane: protocol.Clinical,
+}, func(d *care.Deed, in CallInput) error {
+	session, q, err := sessionAndQueue(d, in.Session)
+	if err != nil {
+		return err
+	}
+	current, busy := q.Current()
+	if !busy {
+		return protocol.Refuse("nobody-called", "还没有叫号")
+	}
+	if in.Previous != "seen" && in.Previous != "missed" {
+		return protocol.Refuse("current-open", "请先选择上一位是看完了，还是没有来")
+	}
+	moved := q.finish(d, current, in.Previous)
+	if err := writeQueue(d, in.Session, session.Org, &q); err != nil {
+		return err
+	}
+	return follow(d, []Place{moved})
+})
+
 func sessionAndQueue(r protocol.Reader, id care.ID) (Session, Queue, error) {
 	session, err := readSession(r, id)
 	if err != nil {

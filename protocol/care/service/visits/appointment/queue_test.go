@@ -198,3 +198,16 @@ func TestOnlyADoctorWhoIsThereTakesSomebodyIn(t *testing.T) {
 		t.Errorf("the page names %q", page.Doctor)
 	}
 }
+
+func TestFinishingTheLastPatientAsksForNoCode(t *testing.T) {
+	c, session, v := today(t)
+	c.v01.Do(resident(0), "appointment.checkin", ByAppointment{v[0]})
+	c.v01.Refused("nobody-called", village, "appointment.finish", CallInput{session, "seen"})
+	c.v01.Do(here(village), "appointment.call", CallInput{Session: session})
+	c.v01.Do(resident(1), "appointment.checkin", ByAppointment{v[1]}) // after the page was drawn
+	c.v01.Refused("current-open", village, "appointment.finish", CallInput{Session: session})
+	c.v01.Do(village, "appointment.finish", CallInput{session, "seen"})
+	if first, second := visit(c.v01, v[0]).State, visit(c.v01, v[1]).State; first != Seen || second == Called {
+		t.Errorf("the appointments are %s and %s", first, second)
+	}
+}
