@@ -1,6 +1,7 @@
 package visit_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -39,7 +40,7 @@ func TestThePresentIllnessIsNoPastHistory(t *testing.T) {
 				c.saved(tt.morning)
 			}
 			letter := c.letterFrom(c.saved(tt.now + "&plan=转县医院"))
-			if letter["past"] != tt.want || letter["treatment"] != "" {
+			if letter["past"] != tt.want || !strings.HasSuffix(letter["treatment"], "医嘱原文：转县医院") {
 				t.Errorf("the past history is %q, want %q; the treatment is %q", letter["past"], tt.want, letter["treatment"])
 			}
 		})
@@ -58,18 +59,19 @@ func TestRecentTreatmentReachesTheRequestTheNoteAndTheNextVisit(t *testing.T) {
 	c.dispense(noAllergy + line(1, "苯磺酸氨氯地平片", 5, 3))
 	c.Advance(20 * day)
 	first, rx := c.approvedBag(dressings+line(1, "盐酸氨溴索片", 30, 3), chart.SkinNegative)
-	shows(t, c.letterFrom(first)["treatment"], "皮试阴性，未发药", "!换药")
+	shows(t, c.letterFrom(first)["treatment"], "皮试阴性，处方已审核，无发药记录", "!换药")
 	c.payCash(first, "")
 	c.perform(first, "", "")
 	c.station.Do(doctor, "prescription.administer", prescription.DoseEntry{Prescription: rx, Medicine: "saline", Number: 1, Outcome: "given"})
-	c.Advance(4 * day)
+	c.Advance(3 * day)
 	c.saved(line(1, "盐酸二甲双胍片", 500, 3)) // never signed
+	c.Advance(day)
 	today := c.saved("diagnosis=肺炎?&plan=停输液，转县医院")
 
 	given := []string{"注射用青霉素钠", "皮试阴性，已给药 1 次", "盐酸氨溴索片", "3 天（已发药）", "换药×"}
 	shows(t, c.shown("/record/note/"+string(first)), given...)
 	treatment := c.letterFrom(today)["treatment"]
-	shows(t, treatment, append(given, "换药×1", "!转县医院", "!氨氯地平", "!二甲双胍")...)
+	shows(t, treatment, append(given, "换药×1", "停输液，转县医院", "!按时服药", "!氨氯地平", "!二甲双胍")...)
 	for _, earlier := range caretest.Show[visit.Page](c.station, doctor, "visit.new", values{"person": "p1"}).History.Visits {
 		if earlier.Path == "/record/note/"+string(first) {
 			shows(t, earlier.Detail, "注射用青霉素钠")
