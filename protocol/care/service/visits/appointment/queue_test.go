@@ -2,6 +2,7 @@ package appointment
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -204,6 +205,10 @@ func TestFinishingTheLastPatientAsksForNoCode(t *testing.T) {
 	c.v01.Do(resident(0), "appointment.checkin", ByAppointment{v[0]})
 	c.v01.Refused("nobody-called", village, "appointment.finish", CallInput{session, "seen"})
 	c.v01.Do(here(village), "appointment.call", CallInput{Session: session})
+	page := newBrowser(t).open(c.v01, care.Desk, village, "/appointment/queue/{session}", BySession{session})
+	if !strings.Contains(page, "/do/appointment.finish") || strings.Contains(page, "again.code") {
+		t.Errorf("the page is %s", page)
+	}
 	c.v01.Do(resident(1), "appointment.checkin", ByAppointment{v[1]}) // after the page was drawn
 	c.v01.Refused("current-open", village, "appointment.finish", CallInput{Session: session})
 	c.v01.Do(village, "appointment.finish", CallInput{session, "seen"})

@@ -156,5 +156,11 @@ func TestMotherTurnsOnSMSAndFindsTheAnswerOnHerPhone(t *testing.T) {
 		b.Check("mine", "小禾", "小禾")
 		b.Open("/triage/todo")
 		b.Check("todo", "看医生的回复", "小禾")
+
+		b = sites.Serve(t, browser, pagetest.On(care.Kiosk, lang), mother)
+		b.Open("/")
+		if !b.Has(`.buttons.family [name=back][value="/consult/case/` + string(id) + `"]`) {
+			t.Error("the kiosk's button does not lead to the reply")
+		}
 	}
 }
