@@ -207,7 +207,7 @@ type PreviewPage struct {
 	Faults   []CellFault
 	Warnings []CellFault
 	Unread   []string // headings that mean nothing here
-	Matching any      // for the template roll/matching; nil: no heading can be matched
+	Matching any      // for the template ui/matching; nil: no heading can be matched
 	Back     string   // the page that takes another file
 	Sheet    string   // the one that was read
 	Left     []string // other sheets with the same headings

@@ -351,7 +351,7 @@ type CodePreviewPage struct {
 	*CodePreview
 	Token string // of the import; empty if there is nothing to save
 
-	Matching any // the form for unknown headings, which roll/matching draws; nil if there are none
+	Matching any // the form for unknown headings, which ui/matching draws; nil if there are none
 }
 
 // CodeChangeTable is one part of a preview.
