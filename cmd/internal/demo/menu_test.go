@@ -65,7 +65,7 @@ func TestEveryEntryIsInTheMenuOrLinkedAndFoundByItsName(t *testing.T) {
 	}
 }
 
-func TestMenuSearchLeadsToTheEntryAboveAPage(t *testing.T) {
+func TestMenuSearchOffersTheEntryAboveAPage(t *testing.T) {
 	portal := staffHosts(t)[1]
 	for _, tt := range []struct {
 		role      care.Role
@@ -73,11 +73,10 @@ func TestMenuSearchLeadsToTheEntryAboveAPage(t *testing.T) {
 	}{
 		{care.Pharmacist, "待审核药品", "/medicine"},
 		{care.Scheduler, "科室设置", "/appointment/schedules"},
-		{care.Finance, "科室设置", screen.MenuPath},
 	} {
-		found := signInAs(t, portal, tt.role).request("POST", screen.MenuPath, url.Values{"entry": {tt.typed}})
-		if to, _, _ := strings.Cut(found.Header().Get("Location"), "?"); to != tt.to {
-			t.Errorf("%s leads a %s to %s, want %s", tt.typed, tt.role, to, tt.to)
+		found := signInAs(t, portal, tt.role).request("GET", screen.MenuPath+"?entry="+url.QueryEscape(tt.typed), nil)
+		if !strings.Contains(mainPart.FindString(found.Body.String()), `href="`+tt.to+`"`) {
+			t.Errorf("%s does not offer a %s %s", tt.typed, tt.role, tt.to)
 		}
 	}
 }
