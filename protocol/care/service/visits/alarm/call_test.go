@@ -90,3 +90,16 @@ func TestTakingACallLeavesItsPatientsAlarmRinging(t *testing.T) {
 	f.wait(2)
 	f.messaged(doctorCell)
 }
+
+func TestAnotherSignAtAKioskLeavesTheEarlierAlarm(t *testing.T) {
+	f := newFixture(t)
+	raise := func(flag string) {
+		f.station.Do(care.Machine("alarm"), alarm.ActAtKiosk, care.KioskDanger{Terminal: "kiosk", Flag: flag})
+		f.Settle()
+	}
+	raise("RF02")
+	raise("RF03")
+	f.station.Do(doctor, "today.take", in{"task": f.ringing(f.station, 2).ID})
+	f.Settle()
+	f.ringing(f.station, 1)
+}

@@ -29,7 +29,7 @@ type KioskCall struct {
 	WhileLocked time.Time `json:"whileLocked,omitzero"` // when that call was made
 }
 
-// atKiosk leaves a terminal with one such alarm, which shows the newest sign.
+// atKiosk leaves a terminal with one alarm for each sign, since another sign may be another person's.
 func atKiosk(d *care.Deed, in KioskCall) error {
 	if !in.Terminal.Valid() {
 		return protocol.Refuse("no-terminal", "这里不能呼叫村医，请直接到村医桌前")
@@ -50,17 +50,18 @@ func atKiosk(d *care.Deed, in KioskCall) error {
 	if err != nil {
 		return err
 	}
+	sign := strings.TrimSpace(care.SignOf(in.Flag) + " " + cmp.Or(terminal.Name, string(in.Terminal)))
 	id := d.NewID()
 	earlier := id
 	for _, t := range urgent {
-		if t.Value.Reason == task.Reason && t.Value.About == task.About {
+		atTerminal := t.Value.Reason == task.Reason && t.Value.About == task.About
+		if atTerminal && strings.HasPrefix(t.Value.Subject, sign) {
 			earlier = t.Ref.ID
 		}
 	}
-	sign := care.SignOf(in.Flag) + " " + cmp.Or(terminal.Name, string(in.Terminal))
 	if !in.WhileLocked.IsZero() {
 		task.Words = "主机锁定期间有人在自助机上呼叫，请马上去看。"
 		sign += " " + "锁定期间呼叫于" + " " + screen.Stamp(in.WhileLocked)
 	}
-	return task.RingInstead(d, id, earlier, strings.TrimSpace(sign))
+	return task.RingInstead(d, id, earlier, sign)
 }
