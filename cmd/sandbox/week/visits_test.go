@@ -316,6 +316,9 @@ func (p *person) calls() {
 		if next := p.do(page, "appointment.call", pin.here(p)); next != nil {
 			p.do(p.open(l.Href), "appointment.recall", nil)
 		}
+		if page = p.open(l.Href); !bytes.Contains(page.Body, []byte("again.at")) { // that was the last one
+			p.do(page, "appointment.finish", nil)
+		}
 	}
 	for _, l := range p.open("/appointment/today").LinksTo("/appointment/queue/") {
 		if p.day >= 3 && p.do(p.open(l.Href), "appointment.end", nil) != nil {
