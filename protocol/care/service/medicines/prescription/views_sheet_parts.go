@@ -53,6 +53,8 @@ func offerOffline(l *care.Look, k *safety.Checker, c *rx.Case, p *SheetPage) err
 		}
 	case !refused:
 		return err
+	case refusal.Code == counter.Sending:
+		p.Next.Text = refusal.Words
 	case counter.MattersOnlyOffline(refusal) && !unsent:
 	case refusal.Code != "offline-off":
 		p.Said = append(p.Said, rx.Said{Kind: screen.Info, Words: refusal.Words, Args: refusal.Args})

@@ -130,24 +130,33 @@ const (
 	uplinkCheck = 3 * time.Second
 )
 
+// Sending refuses to dispense before review while the signature may still reach the county.
+const Sending protocol.Code = "sending"
+
 // CutOff reports whether an outage keeps a prescription's signature from the county.
 func CutOff(r protocol.Reader, c *rx.Case) (bool, error) {
+	cutOff, _, err := signatureTransit(r, c)
+	return cutOff, err
+}
+
+// signatureTransit gives two false values once the county has the signature.
+func signatureTransit(r protocol.Reader, c *rx.Case) (cutOff, sending bool, _ error) {
 	rec, err := r.Get(medicationrequest.ReviewKind.Ref(c.ID))
 	if err != nil {
-		return false, err
+		return false, false, err
 	}
 	level, err := care.LevelOf(r, &rec)
 	if err != nil {
-		return false, err
+		return false, false, err
 	}
 	if level != protocol.SavedHere {
-		return false, nil
+		return false, false, nil
 	}
 	if r.Clock().Connected && r.Now().Before(c.Review.At.Add(sendingTime)) {
 		care.RepaintAt(r, r.Now().Add(uplinkCheck))
-		return false, nil
+		return false, true, nil
 	}
-	return true, nil
+	return true, false, nil
 }
 
 // MattersOnlyOffline reports whether a refusal of MayIssueOffline is worth showing only while the signature is CutOff.
@@ -158,11 +167,13 @@ func MattersOnlyOffline(no *protocol.Refusal) bool {
 
 // needNoPharmacist refuses a prescription that reaches the county, until the policy's wait is over.
 func needNoPharmacist(r protocol.Reader, c *rx.Case, policy *OfflinePolicy) error {
-	cutOff, err := CutOff(r, c)
+	cutOff, sending, err := signatureTransit(r, c)
 	switch from := c.Review.At.Add(time.Duration(policy.Wait) * time.Minute); {
 	case err != nil:
 		return err
 	case cutOff:
+	case sending:
+		return protocol.Refuse(Sending, "正在发往县里。半分钟内送不到的，可以先发药")
 	case policy.Wait == 0:
 		return protocol.Refuse("county-has-it", "处方已送到县里，请等审核。此后断网又急用，请作废后另开")
 	case r.Now().Before(from):

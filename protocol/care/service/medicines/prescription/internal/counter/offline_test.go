@@ -1,6 +1,7 @@
 package counter_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -231,7 +232,13 @@ func TestASignatureOnItsWayIsNoOutage(t *testing.T) {
 			v.V01.SetClock(protocol.ClockState{Connected: true})
 			listed, unlisted := v.Note(), v.Note()
 			for note, line := range map[care.ID]prescription.Entry{listed: Metformin(), unlisted: OralLine("loratadine", "10", "qd", 3)} {
-				v.V01.Do(Doctor, "people.sign", SignInput{ID: v.Prescribe(note, line), As: prescription.AsPrescriber})
+				id := v.Prescribe(note, line)
+				v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: prescription.AsPrescriber})
+				sheet := caretest.Show[prescription.SheetPage](v.V01, Doctor, "prescription.sheet", forms.PrescriptionInput{Prescription: id})
+				said := fmt.Sprint(sheet.Said, sheet.Next.Text)
+				if strings.Contains(said, "已送到") || strings.Contains(said, "正在发往") != (note == listed) {
+					t.Errorf("without a receipt, the sheet of %s says %s", line.Medicine, said)
+				}
 				if no := v.Bill(note).Waiting; no == nil || no.Code != "not-ready" {
 					t.Errorf("online, the checkout of %s waits for %v", line.Medicine, no)
 				}

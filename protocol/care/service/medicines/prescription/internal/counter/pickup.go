@@ -172,7 +172,7 @@ func needDispensable(r protocol.Reader, k *safety.Checker, who care.Actor, p *pi
 // whyAwaitReview keeps a refusal of the offline policy only if it says more than "not reviewed", as one does that names
 // the time from which the prescription may be dispensed.
 func whyAwaitReview(r protocol.Reader, c *rx.Case, no *protocol.Refusal) error {
-	if no.Code == "offline-off" || no.Code == "county-has-it" && len(no.Args) == 0 {
+	if no.Code == "offline-off" || no.Code == Sending || no.Code == "county-has-it" && len(no.Args) == 0 {
 		return rx.NeedCollectable(c)
 	}
 	if !MattersOnlyOffline(no) {
