@@ -22,7 +22,7 @@ func printedDue(form followup.OfficialForm) (due string) {
 
 func TestPagesAndFormsGiveOneDueDate(t *testing.T) {
 	const good, poor, phone = "systolic=120/80", "systolic=146/88", " mode=phone"
-	const unmoved, superseded = "电话随访不代替面访，面访日期不变", "以最近一次随访为准"
+	const unmoved, superseded = "电话随访不代替面访，这是例行面访的到期日", "以最近一次随访为准"
 	type visit struct {
 		day    int
 		fields string

@@ -166,7 +166,7 @@ func (p *patient) dueCell(id care.ID, v *Visit, condition string) screen.Cell {
 	case !p.isLatest(id, condition):
 		cell.Note = "以最近一次随访为准"
 	case !v.faceToFace() && cell.Text == p.faceToFaceDue(condition):
-		cell.Note = "电话随访不代替面访，面访日期不变"
+		cell.Note = "电话随访不代替面访，这是例行面访的到期日"
 	}
 	return cell
 }
