@@ -42,8 +42,8 @@ type Part struct {
 	// Move undoes a record on the wrong chart and, if the step Moves, writes it for the right patient. It may run after
 	// the note was withdrawn, so it reads the record with Original.
 	Move func(d *care.Deed, m *Move, s Step) error
-	// Unquote takes the records that do not move out of the note's physical examination. It may be nil.
-	Unquote func(d *care.Deed, m *Move, findings string) (string, error)
+	// Unquote gives a note's physical examination without the records that do not move. It may be nil.
+	Unquote func(d *care.Deed, m *Move, old *chart.Note) (string, error)
 	// Alerts lists the right patient's alerts. after is the records as a rehearsal of the move left them. It may be nil.
 	Alerts func(after protocol.Reader, m *Move) ([]Alert, error)
 }

@@ -31,13 +31,13 @@ func moveNote(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 	if err := w.Record.Head().Decode(&old); err != nil {
 		return err
 	}
+	if err := unquote(d, m, &old); err != nil {
+		return err
+	}
 	n := chart.Note{Person: m.Person, Site: old.Site, By: old.By, At: old.At, NoteText: old.NoteText, ClockSuspect: old.ClockSuspect}
 	n.Ticked, n.Unattended = old.Ticked, old.Unattended
 	n.Plan = noteplan.Add(noteplan.Typed(old.Plan), m.Plan...)
 	if err := w.carryHistory(d, &n); err != nil {
-		return err
-	}
-	if err := unquote(d, m, &n); err != nil {
 		return err
 	}
 	index, err := chart.DiagnosisIndex(d, d.Roster())
@@ -60,7 +60,7 @@ func unquote(d *care.Deed, m *visitmove.Move, n *chart.Note) (err error) {
 		if part.Unquote == nil {
 			continue
 		}
-		if n.Findings, err = part.Unquote(d, m, n.Findings); err != nil {
+		if n.Findings, err = part.Unquote(d, m, n); err != nil {
 			return err
 		}
 	}

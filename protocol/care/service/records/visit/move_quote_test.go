@@ -1,6 +1,7 @@
 package visit_test
 
 import (
+	"fmt"
 	"html"
 	"net/url"
 	"regexp"
@@ -17,15 +18,17 @@ import (
 
 func TestAMovedNoteQuotesOnlyTheReadingsThatMove(t *testing.T) {
 	for name, test := range map[string]struct {
-		ending string // in place of the prefilled passage's full stop
-		moves  bool   // the pulse
-		want   string
+		typed string // where %s is the prefilled passage without its full stop
+		cut   string // from that passage
+		moves bool   // the pulse
+		want  string
 	}{
-		"none moves":         {"。腹软。", false, "腹软。"},
-		"one moves":          {"。腹软。", true, "今日 08:00 青石村卫生站手工录入：脉搏 72 次/分。腹软。"},
-		"typed into it":      {"，腹软；咽部：充血。", false, "腹软。咽部：充血。"},
-		"no full stop":       {"", false, ""},
-		"the doctor's today": {"。今日体温：36.9。", false, "今日体温：36.9。"},
+		"none moves":       {typed: "%s。腹软。", want: "腹软。"},
+		"one moves":        {typed: "%s。腹软。", moves: true, want: "今日 08:00 青石村卫生站手工录入：脉搏 72 次/分。腹软。"},
+		"typed into it":    {typed: "%s，腹软；咽部：充血。", want: "今日 腹软；咽部：充血。"},
+		"no full stop":     {typed: "%s"},
+		"the doctor's own": {typed: "%s。血压 150/95 mmHg，今日体温：36.9。", want: "血压 150/95 mmHg，今日体温：36.9。"},
+		"no origin":        {typed: "神清，%s。腹软。", cut: "今日 07:00 青石村卫生站手工录入：", want: "神清。腹软。"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := moveClinic(t)
@@ -38,7 +41,8 @@ func TestAMovedNoteQuotesOnlyTheReadingsThatMove(t *testing.T) {
 			c.must(err)
 			prefilled := regexp.MustCompile(`今日 07:00[^。]*`).FindString(html.UnescapeString(c.get(care.Desk, doctor, "/visit/new/p1")))
 			shows(t, prefilled, "128/82", "38.1", "72")
-			note := c.saved(onWrongChart + "&findings=" + url.QueryEscape(prefilled+test.ending))
+			typed := fmt.Sprintf(test.typed, strings.TrimPrefix(prefilled, test.cut))
+			note := c.saved(onWrongChart + "&findings=" + url.QueryEscape(typed))
 
 			fields := "to=p2&kind=visit-note&id=" + string(note)
 			for _, group := range c.movePage(note, "p2").Groups {

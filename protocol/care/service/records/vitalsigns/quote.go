@@ -6,7 +6,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -35,7 +34,7 @@ func TodaysReadings(r protocol.Reader, person care.ID) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		origin := from.At.In(care.Zone).Format("15:04 ") + from.Where + from.Title
+		origin := originWords(from)
 		if origin == last {
 			sentences[len(sentences)-1] += "，" + q.words(person)
 			continue
@@ -54,49 +53,51 @@ func passageOf(sentences []string) string {
 	return fmt.Sprintf(passageFormat, strings.Join(sentences, "；"))
 }
 
-// quotedPassage matches what TodaysReadings writes, also without its full stop.
-var quotedPassage = regexp.MustCompile(fmt.Sprintf(passageFormat, `(\d\d:\d\d [^：。\r\n]*：[^。\r\n]*)`) + "?")
-
-// quotingOnly takes all other readings out of the passages of TodaysReadings in a text. What a doctor typed into one stays.
-func quotingOnly(text string, readings []observation.Observation) string {
-	return quotedPassage.ReplaceAllStringFunc(text, func(passage string) string {
-		var sentences []string
-		var typed string
-		for sentence := range strings.SplitSeq(quotedPassage.FindStringSubmatch(passage)[1], "；") {
-			origin, phrases, quoted := strings.Cut(sentence, "：")
-			if _, err := time.Parse("15:04", strings.Split(origin, " ")[0]); err != nil {
-				quoted = false
-			}
-			if !quoted {
-				typed += sentence + "。"
-				continue
-			}
-			var kept []string
-			for phrase := range strings.SplitSeq(phrases, "，") {
-				switch {
-				case slices.ContainsFunc(readings, func(o observation.Observation) bool { return quotes(origin, phrase, &o) }):
-					kept = append(kept, phrase)
-				case !slices.ContainsFunc(Whats(), func(w observation.What) bool { return strings.HasPrefix(phrase, w.Name()+" ") }):
-					typed += phrase + "。"
-				}
-			}
-			if len(kept) > 0 {
-				sentences = append(sentences, origin+"："+strings.Join(kept, "，"))
-			}
+// withoutQuotes takes the readings that stay on a chart out of a text, wherever the doctor's editing has left their words.
+// Words that also fit a reading which moves are kept.
+func withoutQuotes(r protocol.Reader, text string, staying, moving []observation.Observation) (string, error) {
+	kept, err := quotePatterns(r, moving)
+	if err != nil {
+		return "", err
+	}
+	patterns, err := quotePatterns(r, staying)
+	if err != nil {
+		return "", err
+	}
+	before := text
+	for _, pattern := range patterns {
+		if !slices.Contains(kept, pattern) {
+			text = regexp.MustCompile(pattern).ReplaceAllString(text, "")
 		}
-		return passageOf(sentences) + typed
-	})
+	}
+	if text == before {
+		return text, nil
+	}
+	text = strings.NewReplacer("，。", "。", "；。", "。").Replace(text)
+	return strings.TrimLeft(emptyPassage.ReplaceAllString(text, ""), "。"), nil
 }
 
-// quotes reports whether a phrase under an origin is of an observation.
-func quotes(origin, phrase string, o *observation.Observation) bool {
-	if !strings.HasPrefix(origin, o.ObservedAt.In(care.Zone).Format("15:04 ")) {
-		return false
+var emptyPassage = regexp.MustCompile(strings.Replace(passageFormat, "%s。", "(。|$)", 1))
+
+// quotePatterns match the origin of each reading, and each of its signs with its mark and separator.
+func quotePatterns(r protocol.Reader, readings []observation.Observation) (patterns []string, _ error) {
+	for i := range readings {
+		from, err := originOf(r, &readings[i])
+		if err != nil {
+			return nil, err
+		}
+		patterns = append(patterns, regexp.QuoteMeta(originWords(from)+"："))
+		for _, w := range Whats() {
+			if figure, unit := figureOf(&readings[i], w); figure != "" {
+				patterns = append(patterns, regexp.QuoteMeta(w.Name()+" "+figure+" "+unit)+`(（[^（）]*）)?[，；]?`)
+			}
+		}
 	}
-	return slices.ContainsFunc(Whats(), func(w observation.What) bool {
-		figure, _ := figureOf(o, w)
-		return figure != "" && strings.HasPrefix(phrase, w.Name()+" "+figure+" ")
-	})
+	return patterns, nil
+}
+
+func originWords(from care.Told) string {
+	return from.At.In(care.Zone).Format("15:04 ") + from.Where + from.Title
 }
 
 // TodaysOrigins gives the time, place and source of the readings that TodaysReadings quotes, each with the names of

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/visitmove"
 	"xiangyi/protocol/care/records/observation"
 )
@@ -77,17 +78,22 @@ func moveReading(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 }
 
 // unquoteReadings leaves the wrong chart's readings, with which the form was prefilled, out of the right patient's note.
-func unquoteReadings(d *care.Deed, m *visitmove.Move, findings string) (string, error) {
-	var moved []observation.Observation
-	for _, s := range m.Steps {
-		if s.About.Kind != observation.KindObservation || !s.Moves {
-			continue
-		}
-		o, _, err := find(d, s.About.ID)
+func unquoteReadings(d *care.Deed, m *visitmove.Move, old *chart.Note) (string, error) {
+	var staying, moving []observation.Observation
+	day := care.StartOfDay(old.At)
+	for rec, err := range care.Every(d, observation.ObservationsByPerson.For(old.Person).Since(day).Before(day.AddDate(0, 0, 1))) {
 		if err != nil {
 			return "", err
 		}
-		moved = append(moved, o)
+		o, err := current(&rec)
+		if err != nil {
+			return "", err
+		}
+		if m.Moves(rec.Ref) {
+			moving = append(moving, o)
+		} else {
+			staying = append(staying, o)
+		}
 	}
-	return quotingOnly(findings, moved), nil
+	return withoutQuotes(d, old.Findings, staying, moving)
 }
