@@ -12,6 +12,13 @@ func (f *Form) IsCheckboxes(name string) bool {
 	return slices.ContainsFunc(f.controls, func(c *control) bool { return c.name == name && c.kind == "checkbox" })
 }
 
+// IsChoice reports whether a name belongs to a list, checkbox or radio button, whose values are codes.
+func (f *Form) IsChoice(name string) bool {
+	return slices.ContainsFunc(f.controls, func(c *control) bool {
+		return c.name == name && (c.checkable() || c.kind == "select")
+	})
+}
+
 // Choices lists the values of the controls with a name, ticked or not.
 func (f *Form) Choices(name string) (values []string) {
 	for _, c := range f.controls {

@@ -29,6 +29,7 @@ const draftField = "_draft"
 type draftTicket struct {
 	drafts.Draft
 	Baseline map[string]string `json:"baseline"` // field name: digest of the values that the view supplied
+	Choices  []string          `json:"choices"`  // the fields whose values are codes, not typed text
 }
 
 var errNoTicket = errors.New("no draft ticket of this user")
@@ -148,6 +149,9 @@ func (h *Host) newTicket(r *http.Request, who Session, form *htmlform.Form, c *s
 	}
 	for name, values := range userFields(form.Values()) {
 		ticket.Baseline[name] = digestOf(values...)
+		if form.IsChoice(name) {
+			ticket.Choices = append(ticket.Choices, name)
+		}
 	}
 	return ticket
 }

@@ -82,6 +82,18 @@ func TestRejectedFormKeepsChoicesAndClearedFields(t *testing.T) {
 	}
 }
 
+func TestTextOfferedForCopyingHasNoCodes(t *testing.T) {
+	d := editor(t, t.TempDir(), "/do/notebook.swell", noteControls)
+	form := d.edit()
+	maps.Copy(form, url.Values{"text": {"请急诊救治"}, "often": {"qd"}, "asked": {"true"}, "_from": {"/gone"}})
+	_, page, _ := d.post("/do/notebook.swell", form)
+	_, box, _ := strings.Cut(page, `id="unsaved"`)
+	_, box, _ = strings.Cut(box, ">")
+	if box, _, _ = strings.Cut(box, "</textarea>"); strings.TrimSpace(box) != "请急诊救治" {
+		t.Errorf("offered %q", box)
+	}
+}
+
 func TestDraftSurvivesRestartUntilSubmitted(t *testing.T) {
 	dir := t.TempDir()
 	editor(t, dir, writePath, noteControls).autosave("咳嗽三天")

@@ -202,6 +202,9 @@ func (h *Host) unsavedText(r *http.Request) string {
 	}
 	var lines []string
 	for _, name := range slices.Sorted(maps.Keys(t.Baseline)) {
+		if slices.Contains(t.Choices, name) {
+			continue
+		}
 		if values := r.PostForm[name]; digestOf(values...) != t.Baseline[name] {
 			lines = append(lines, values...)
 		}
