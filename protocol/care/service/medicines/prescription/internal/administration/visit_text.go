@@ -120,6 +120,9 @@ func lineWords(c *rx.Case, i int) (name, usage string) {
 	}
 	l := &c.Lines[i]
 	usage = fmt.Sprintf("%s 每次 %s，%s，%s，%d 天", l.Strength, rx.DoseWords(l, nil), l.FrequencyLabel(), rx.RouteLabel(l), l.Days)
+	if instructions := rx.OwnInstructions(l); instructions != "" {
+		usage += "，" + instructions
+	}
 	return l.Name, usage
 }
 
