@@ -29,4 +29,13 @@ var accessExceptions = []care.Exception{
 		Kinds:  []protocol.Kind{chart.KindVisitNote, attestation.KindSignature, care.KindResident},
 		For:    []protocol.ActionName{Sign, "signature.record"},
 	},
+	// An urgent referral is signed under emergency access, which its Signing.May checks. The signature sends it, and
+	// stores its new allergies.
+	{
+		Name:   "emergency",
+		Waives: care.WaiveConsent,
+		Roles:  care.Clinicians,
+		Kinds:  []protocol.Kind{"referral", "transfer", care.KindStatement},
+		For:    []protocol.ActionName{Sign},
+	},
 }

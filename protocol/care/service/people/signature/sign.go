@@ -127,6 +127,10 @@ func (t desk) signOne(d *care.Deed, in *Signed, form *signInput, open func() (*p
 	return sense.Then(d, &head)
 }
 
+// authorsKinds are the records whose author is not asked for the patient's consent here. A note needs none, and a
+// referral's own Signing.May asks for consent or emergency access.
+var authorsKinds = []protocol.Kind{chart.KindVisitNote, "referral"}
+
 // readable reads the newest revision of a record, for who may know what it says.
 func readable(r protocol.Reader, who care.ID, ref protocol.Ref, need func(care.ID, care.ConsentPurpose) error) (protocol.Head, error) {
 	rec, err := r.Get(ref)
@@ -138,8 +142,8 @@ func readable(r protocol.Reader, who care.ID, ref protocol.Ref, need func(care.I
 	}
 	head := *rec.Head()
 	author, _ := head.Value.Text("by") // empty if the reader may not see it
-	ownNote := ref.Kind == chart.KindVisitNote && care.ID(author) == who
-	if head.Class >= protocol.ClassHealth && head.Subject != "" && !ownNote {
+	exempt := slices.Contains(authorsKinds, ref.Kind) && care.ID(author) == who
+	if head.Class >= protocol.ClassHealth && head.Subject != "" && !exempt {
 		err = need(head.Subject, care.ConsentHealth)
 	}
 	return head, err

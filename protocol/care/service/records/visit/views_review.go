@@ -45,6 +45,13 @@ func (p *Page) toSign(l *care.Look, in noteInput) ([]protocol.Ref, error) {
 			return nil, err
 		}
 		if err == nil && letter.Head().Subject == p.Person {
+			consented, err := care.Consented(l, p.Person, care.ConsentHealth)
+			if err != nil {
+				return nil, err
+			}
+			if !consented { // a prescription cannot be signed, and must not hold up an emergency's letter
+				refs = nil
+			}
 			refs, p.Referral = append(refs, ref), in.Referral
 		}
 	}

@@ -51,6 +51,13 @@ var accessExceptions = []care.Exception{
 		Kinds:  []protocol.Kind{"transfer", "referral", "resident"},
 		For:    []protocol.ActionName{"referral.list"},
 	},
+	// Emergency access replaces consent for an urgent referral. Each of these asks for one or the other: see needConsent.
+	{
+		Name:   "emergency",
+		Waives: care.WaiveConsent,
+		Roles:  care.Clinicians,
+		For:    []protocol.ActionName{"referral.write", "referral.print", "referral.book"},
+	},
 	// Care that has begun can be ended or handed on after a withdrawal.
 	{
 		Name:   "ending",

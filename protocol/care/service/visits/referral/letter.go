@@ -67,12 +67,7 @@ func (in Request) fields() []screen.Field {
 }
 
 // Check implements care.Checked.
-func (in Request) Check() error {
-	if !in.Agreed {
-		return protocol.Refuse("not-agreed", "转诊须经患者或监护人同意").OnField("agreed")
-	}
-	return checkFields(in.fields()...)
-}
+func (in Request) Check() error { return checkFields(in.fields()...) }
 
 func (v Letter) lines() []care.Line { return append(v.header(), v.body()...) }
 
@@ -135,11 +130,13 @@ type writeInput struct {
 
 func (ports Ports) write() care.Action {
 	a := action("referral.write", "开转诊单", care.Everywhere, care.Clinicians...)
-	a.Consent = care.ConsentHealth
 	return care.Do(a, func(d *care.Deed, in writeInput) error {
 		flag := screening.RedFlag(in.Illness)
 		raised := flag != "" && !in.Urgent
 		in.Urgent = in.Urgent || raised
+		if err := in.needAgreement(d, d.Actor); err != nil {
+			return err
+		}
 		_, originErr := ports.origin(d, d.Actor, in.Person, in.Case)
 		to, err := openDepartment(d, in.Department)
 		if err := cmp.Or(originErr, err, in.mayOpen(d)); err != nil {
@@ -181,6 +178,9 @@ func maySend(r protocol.Reader, who care.Actor, head *protocol.Head) error {
 	}
 	if v.By != who.ID || v.Site != r.Site() { // two sites would each create the Progress
 		return protocol.Refuse("not-author", "须由书写的医生在书写的站点签名")
+	}
+	if err := v.needAgreement(r, who); err != nil {
+		return err
 	}
 	_, err := author(r, who.ID)
 	return cmp.Or(err, v.mayOpen(r))
@@ -238,6 +238,7 @@ type FormPage struct {
 	Fields       []screen.Field
 	Alarms       []alarmOption
 	Visit        care.ID // on whose page it is signed; empty: on its own
+	Emergency    bool    // the doctor holds emergency access
 }
 
 func (ports Ports) formView() care.View {
@@ -271,8 +272,13 @@ func (ports Ports) formView() care.View {
 		if err != nil {
 			return FormPage{}, err
 		}
+		emergency, err := inEmergency(l, l.Actor, in.Person)
+		if err != nil {
+			return FormPage{}, err
+		}
+		urgent := o.Urgent || len(alarms) > 0 || emergency
 		urgency := screen.Field{Name: "urgent", Label: "紧急程度", Type: "select", Options: []screen.Option{
-			{Value: "false", Label: urgencies[false]}, {Value: "true", Label: urgencies[true], Checked: o.Urgent || len(alarms) > 0},
+			{Value: "false", Label: urgencies[false]}, {Value: "true", Label: urgencies[true], Checked: urgent},
 		}}
 		reported := ""
 		if in.Case != "" && ports.Reported != nil {
@@ -297,6 +303,7 @@ func (ports Ports) formView() care.View {
 		}
 		fields := append([]screen.Field{to, urgency}, text.fields()...)
 		page := FormPage{Person: in.Person, Case: in.Case, Fields: fields, Alarms: alarmOptions(types, alarms)}
+		page.Emergency = emergency
 		if in.Unsigned {
 			page.Visit = in.Note
 		}

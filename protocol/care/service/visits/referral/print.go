@@ -46,7 +46,7 @@ func loadForPrint(r protocol.Reader, who care.Actor, id care.ID) (*Progress, err
 	if err != nil {
 		return nil, err
 	}
-	if err := care.NeedConsent(r, who, p.Person, care.ConsentHealth); err != nil {
+	if err := needConsent(r, who, p.Person, p.Urgent); err != nil {
 		return nil, err
 	}
 	_, letter, err := care.Read(r, LetterKind, p.ID)

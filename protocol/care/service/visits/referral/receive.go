@@ -70,6 +70,11 @@ func (ports Ports) book() care.Action {
 		if err != nil {
 			return err
 		}
+		if d.Actor.Role != care.Scheduler {
+			if err := needConsent(d, d.Actor, p.Person, p.Urgent); err != nil {
+				return err
+			}
+		}
 		if err := cmp.Or(ports.needNoBooking(d, p), care.NeedLiving(d, p.Person)); err != nil {
 			return err
 		}
