@@ -14,9 +14,9 @@ import (
 
 // revisableVitals are Vitals that follow a note's correction and refile, and its patient's later consent.
 type revisableVitals interface {
-	CheckCorrection(d *care.Deed, reading care.ID, before, after string, confirmed bool) error
+	CheckCorrection(d *care.Deed, reading, person care.ID, before, after string, confirmed bool) error
 	FileDeferred(d *care.Deed, reading, person care.ID) error
-	Reconcile(d *care.Deed, reading care.ID, findings string) error
+	Reconcile(d *care.Deed, reading, person care.ID, findings string) error
 	Refile(d *care.Deed, reading, as, person care.ID, reason string) error
 }
 
@@ -53,7 +53,7 @@ func reconcileVitals(d *care.Deed, note care.ID, vitals Vitals) error {
 	if asTyped || rec.Conflicted() { // a decided conflict is a further write
 		return nil
 	}
-	return revisable.Reconcile(d, cmp.Or(n.Reading, note), n.Findings)
+	return revisable.Reconcile(d, cmp.Or(n.Reading, note), n.Person, n.Findings)
 }
 
 // retractVitals voids or moves the vital signs of a note, if it is withdrawn.
@@ -100,7 +100,7 @@ func correctWithVitals(vitals revisableVitals) care.Action {
 		}
 		// A checkbox and a text area may send line breaks differently.
 		confirmed := slices.Equal(strings.Fields(in.FindingsConfirmed), strings.Fields(in.Findings))
-		err = vitals.CheckCorrection(d, cmp.Or(before.Reading, in.Note), before.Findings, in.Findings, confirmed)
+		err = vitals.CheckCorrection(d, cmp.Or(before.Reading, in.Note), before.Person, before.Findings, in.Findings, confirmed)
 		if refusal, ok := protocol.AsRefusal(err); ok {
 			return protocol.Refuse(refusal.Code, refusal.Words, refusal.Args...).OnField("findings")
 		}

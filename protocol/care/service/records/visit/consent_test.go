@@ -95,5 +95,5 @@ func TestACriticalVitalSignRingsWithoutHealthConsent(t *testing.T) {
 	c.saved("vitals.systolic=128&vitals.diastolic=80")
 	shows(t, c.doctorsTasks(), "!危急")
 	c.saved("vitals.systolic=210&vitals.diastolic=125")
-	shows(t, c.doctorsTasks(), "有危急的测量读数")
+	shows(t, c.doctorsTasks(), vitalsAlarm, "210/125")
 }

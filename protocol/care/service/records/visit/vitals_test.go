@@ -142,10 +142,12 @@ func (c *clinic) withdrawConsent() {
 	c.Advance(time.Minute)
 }
 
-func (c *clinic) giveConsent() {
+func (c *clinic) giveConsent() { c.giveConsentAt(c.station) }
+
+func (c *clinic) giveConsentAt(site *caretest.Site) {
 	for _, f := range caretest.Show[identity.RegisterPage](c.station, doctor, "identity.register-form", nil).Consents.Forms {
 		if f.Purpose == care.ConsentHealth {
-			c.station.Do(doctor, "identity.consent", values{"person": "p1", "purpose": f.Purpose, "version": f.Version})
+			site.Do(doctor, "identity.consent", values{"person": "p1", "purpose": f.Purpose, "version": f.Version})
 		}
 	}
 }

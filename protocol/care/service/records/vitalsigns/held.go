@@ -12,7 +12,7 @@ import (
 )
 
 // Held is a reading of nobody: it waits at the station for the doctor to say
-// whose it is. ID: minted; the observation that it becomes has the same.
+// whose it is. ID: minted, or its note's; the observation that it becomes has the same.
 type Held struct {
 	Site    protocol.Site           `json:"site"`
 	State   HeldState               `json:"state"`
@@ -30,7 +30,7 @@ type Held struct {
 
 var (
 	HeldKind = care.Declare[Held](KindHeld, protocol.ClassHealth, protocol.RetainClinical,
-		care.Kind{Decider: care.Doctor})
+		care.Kind{Merge: mergeHeld, Decider: care.Doctor})
 	HeldByState = HeldKind.Index(protocol.Index{Name: "state", Fields: []string{"site", "state"}, Time: "reading.received"})
 )
 
@@ -111,7 +111,12 @@ func assign() care.Action {
 		if in.UseArrivalTime && isBackdated(&o) {
 			o.ObservedAt, o.TimeRule = o.Received, observation.TimeReceived
 		}
-		o.Person, o.By = in.Person, d.Actor.ID
+		o.Person = in.Person
+		if !h.typedWithNote() {
+			o.By = d.Actor.ID
+		} else if err := needNotesPatient(d, in.Reading, in.Person); err != nil {
+			return err
+		}
 		return h.fileAs(d, in.Reading, &o)
 	})
 }
@@ -178,15 +183,18 @@ func discard() care.Action {
 		all := append([]care.Found[Held]{{Record: protocol.Record{Ref: HeldKind.Ref(in.Reading)}, Value: h}}, others...)
 		var done []care.ID
 		for i := range all {
-			h := &all[i].Value
-			h.State, h.Done, h.By, h.Reason = Discarded, d.Now(), d.Actor.ID, strings.TrimSpace(in.Reason)
-			if err := care.Put(d, HeldKind, all[i].Ref.ID, h); err != nil {
+			if err := all[i].Value.discard(d, all[i].Ref.ID, in.Reason); err != nil {
 				return err
 			}
 			done = append(done, all[i].Ref.ID)
 		}
 		return narrowAlarm(d, &h, done...)
 	})
+}
+
+func (h *Held) discard(d *care.Deed, id care.ID, reason string) error {
+	h.State, h.Done, h.By, h.Reason = Discarded, d.Now(), d.Actor.ID, strings.TrimSpace(reason)
+	return care.Put(d, HeldKind, id, h)
 }
 
 // mostAlike is how many readings are dealt with at once besides one; each writes its task too.

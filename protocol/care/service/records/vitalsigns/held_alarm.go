@@ -122,13 +122,17 @@ func otherCritical(r protocol.Reader, h *Held, except ...care.ID) ([]care.Found[
 	found, err := heldAt(r, h.Site)
 	return slices.DeleteFunc(found, func(f care.Found[Held]) bool {
 		o := &f.Value.Reading
-		return o.Device != h.Reading.Device || !o.Flag.Alarming() || slices.Contains(except, f.Ref.ID)
+		sharesAlarm := o.Device == h.Reading.Device && o.Flag.Alarming() && !f.Value.typedWithNote()
+		return !sharesAlarm || slices.Contains(except, f.Ref.ID)
 	}), err
 }
 
 // keepTaken gives an assigned reading's alarm to whoever took or attended it while it was held. It rings anew only if
 // the person's own limits make other values critical.
 func keepTaken(d *care.Deed, h *Held, id care.ID) error {
+	if h.typedWithNote() {
+		return nil
+	}
 	shared, err := sharedAlarm(d, h.Site, h.Reading.Device)
 	if err != nil {
 		return err
@@ -156,7 +160,7 @@ func keepTaken(d *care.Deed, h *Held, id care.ID) error {
 // narrowAlarm lets a shared task go on, without ringing anew, for the critical readings of h's device that are left
 // once some were dealt with.
 func narrowAlarm(d *care.Deed, h *Held, done ...care.ID) error {
-	if !h.Reading.Flag.Alarming() {
+	if !h.Reading.Flag.Alarming() || h.typedWithNote() {
 		return nil
 	}
 	t, err := sharedAlarm(d, h.Site, h.Reading.Device)

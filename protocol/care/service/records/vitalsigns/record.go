@@ -186,7 +186,7 @@ func file(d *care.Deed, id care.ID, o *observation.Observation) error {
 		t.Site, t.Remote = p.Home, o.Flag.Alarming() // typed in the portal, as after a home visit
 	}
 	if o.Flag.Alarming() {
-		t.Reason, t.Words, t.Now = TaskAlarm, "测量值达到危急范围，请立即查看患者", true
+		t.Reason, t.Words, t.Now = TaskAlarm, wordsCritical, true
 		return ringFiled(d, t, o)
 	}
 	if t.Reason, t.Words = TaskReview, reviewReasonOf(o, p); t.Words == "" {

@@ -149,6 +149,7 @@ const (
 	heldAside   = "other-thing"  // has nothing of the kind that the turn is for
 	heldBefore  = "before"       // was taken before the turn began
 	heldUnsure  = "time"         // nobody can tell when it was taken
+	heldNote    = "note"         // typed with the note of the same ID, whose patient has not consented
 	heldConsent = "no-consent"   // the person withdrew their consent meanwhile
 
 	heldOtherName = "other-name" // see care.ContestedName

@@ -12,6 +12,16 @@ const wordsMismatch = "病历里的体征已改写，与这条测量记录对不
 // alarmResult ends the alarm of a reading that staff withdrew, or corrected to values that are not critical. After the
 // system's correction a clinician still has to decide.
 func alarmResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
+	h, err := care.ReadOrNone(r, HeldKind, t.About.ID)
+	if err != nil {
+		return "", err
+	}
+	switch { // a note's reading that was never filed
+	case h.State == Deferred:
+		return string(observation.EnteredInError), nil
+	case h.State == Discarded && h.typedWithNote():
+		return string(Discarded), nil
+	}
 	o, rec, err := findRef(r, t.About)
 	if err != nil {
 		return "", err

@@ -18,7 +18,9 @@ var taskTypes = care.TaskTypeList{
 		OpensChart:  true,
 		FollowsMove: true,
 
-		OpenWhile:              care.TaskRule{Reads: []protocol.Kind{observation.KindObservation}, Result: alarmResult, EndsAlarms: true},
+		OpenWhile: care.TaskRule{
+			Reads: []protocol.Kind{observation.KindObservation, KindHeld}, Result: alarmResult, EndsAlarms: true,
+		},
 		ClosedBy:               []protocol.ActionName{"exam.attend"},
 		ClosedByUrgentReferral: true,
 	},

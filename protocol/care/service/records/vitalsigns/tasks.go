@@ -16,6 +16,8 @@ const (
 	TaskReview = "review-reading" // a reading that the program could not assess
 )
 
+const wordsCritical = "测量值达到危急范围，请立即查看患者"
+
 func alarmTask(observation care.ID) care.ID { return "alarm-" + observation }
 func assignTask(reading care.ID) care.ID    { return "assign-" + reading }
 

@@ -37,6 +37,7 @@ var heldWhy = map[string]string{
 	heldAside:   "不是这次要测的项目",
 	heldBefore:  "读数早于“开始测量”",
 	heldUnsure:  "设备时间不符，可能是以前的读数",
+	heldNote:    "本人没有同意记录健康信息",
 	heldConsent: "本人没有同意记录健康信息",
 
 	heldOtherName: "姓名与证件号不符，请先用正确的号码重新登记，或刷身份证",
@@ -105,6 +106,7 @@ type AssignPage struct {
 	Asked   bool // something was searched for
 	People  screen.Choices
 	Reason  screen.Field   // why it is nobody's
+	Attend  screen.Field   // the outcome of a note's alarm, which needs no consent; zero for other readings
 	Others  int            // readings of the same instrument that can go with it
 	Time    screen.Choices // without options unless the instrument's time may be the true one
 
@@ -155,6 +157,15 @@ func assignPage() care.View {
 				Reason: screen.Field{Name: "reason", Label: "无法匹配的原因", Type: "text", MaxLength: 200},
 			}
 			out.Nurse = l.Actor.Role == care.Nurse
+			if h.typedWithNote() && !out.Nurse {
+				alarmed, err := rings(l, in.Reading)
+				if err != nil {
+					return out, err
+				}
+				if alarmed {
+					out.Attend = attendField
+				}
+			}
 			out.Time = timeChoices(&h.Reading, h.Reading.Flag.Alarming())
 			if h.Why == heldUnreadable {
 				out.Reason.Label = "处置记录"

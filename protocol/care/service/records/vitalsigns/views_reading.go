@@ -55,6 +55,8 @@ type Trace struct {
 	Place  string // name of Site
 }
 
+var attendField = screen.Field{Name: "note", Label: "处置记录", Type: "textarea", MaxLength: 200}
+
 type readingInput struct {
 	Observation care.ID `json:"observation"`
 	Q           string  `json:"q,omitempty"`
@@ -84,7 +86,7 @@ func readingPage() care.View {
 			out := ReadingPage{
 				ID: in.Observation, Person: o.Person, Facts: namedFacts(l, &o), Raw: rawRows(&o), Fault: o.Fault, MovedTo: o.MovedTo, From: o.MovedFrom,
 				Alarmed: alarmed, Search: searchField(in.Q), Asked: in.Q != "",
-				Attend: screen.Field{Name: "note", Label: "处置记录", Type: "textarea", MaxLength: 200},
+				Attend: attendField,
 				Reason: screen.Field{Name: "reason", Label: "原因", Type: "text", MaxLength: 200},
 			}
 			return out, out.fill(l, &o, &rec, in.Q)

@@ -100,8 +100,8 @@ func (v VisitVitals) values(person care.ID) ([]observation.Value, error) {
 	return values, care.JoinRefusals(errs...)
 }
 
-// File stores them as exam.enter would, with its alarms. Without health consent they are held: a critical
-// reading rings, and any other waits for FileDeferred.
+// File stores them as exam.enter would, with its alarms. Without health consent they wait for FileDeferred,
+// and a critical reading rings meanwhile.
 func (v VisitVitals) File(d *care.Deed, note, person care.ID) error {
 	values, err := v.values(person)
 	if err != nil || len(values) == 0 {
@@ -115,7 +115,8 @@ func (v VisitVitals) File(d *care.Deed, note, person care.ID) error {
 		return err
 	}
 	if !consented {
-		return holdForConsent(d, note, v.entry(person))
+		h := Held{Site: d.Site(), Reading: typedNow(d, v.entry(person), values)}
+		return h.holdForConsent(d, note, person)
 	}
 	return fileTyped(d, note, v.entry(person), values)
 }
@@ -171,28 +172,28 @@ var holdCritical = care.Do(care.Action{
 })
 
 func holdIfCritical(d *care.Deed, h Held, e Entry) error {
-	critical, err := isCritical(d, e)
-	if err != nil {
+	trial := Held{Reading: typedNow(d, e, e.values())}
+	if err := trial.assess(d); err != nil {
 		return err
 	}
-	if !critical {
+	if !trial.Reading.Flag.Alarming() {
 		return nil
 	}
 	h.Reading = typedNow(d, e, e.values())
 	return hold(d, h)
 }
 
-func isCritical(d *care.Deed, e Entry) (bool, error) {
-	trial := Held{Reading: typedNow(d, e, e.values())}
-	err := trial.assess(d)
-	return trial.Reading.Flag.Alarming(), err
-}
-
 // Void withdraws what File stored for a note, if anything.
 func (VisitVitals) Void(d *care.Deed, note care.ID, reason string) error {
 	o, err := care.ReadOrNone(d, observation.ObservationKind, note)
-	if err != nil || o.Person == "" || !o.Counts() {
+	if err != nil {
 		return err
+	}
+	if o.Person == "" {
+		return voidDeferred(d, note, reason)
+	}
+	if !o.Counts() {
+		return nil
 	}
 	return spoil(d, note, &o, reason, "")
 }

@@ -48,10 +48,18 @@ func observationStatedIn(o *observation.Observation, text string) (v VisitVitals
 // CheckCorrection refuses a change to a note's physical examination from which it cannot read the vital signs, since
 // dropping a value could end an alarm, and keeping it could pass an overdose. It asks about a changed weight that is a
 // likely slip, unless the doctor has confirmed the new text.
-func (VisitVitals) CheckCorrection(d *care.Deed, reading care.ID, before, after string, confirmed bool) error {
+func (VisitVitals) CheckCorrection(d *care.Deed, reading, person care.ID, before, after string, confirmed bool) error {
 	o, err := care.ReadOrNone(d, observation.ObservationKind, reading)
 	if err != nil {
 		return err
+	}
+	held, err := care.ReadOrNone(d, HeldKind, reading)
+	if err != nil {
+		return err
+	}
+	if held.awaitsConsent() {
+		o = held.Reading
+		o.Person = person
 	}
 	was, _ := observationStatedIn(&o, before)
 	now, _ := observationStatedIn(&o, after)
@@ -78,10 +86,10 @@ func valuesIn(o *observation.Observation, findings string) ([]observation.Value,
 
 // Reconcile revises and reassesses what File stored, if the note's physical examination states other values. Wording
 // that it cannot read leaves the reading as it is, and goes to the doctor.
-func (VisitVitals) Reconcile(d *care.Deed, reading care.ID, findings string) error {
+func (VisitVitals) Reconcile(d *care.Deed, reading, person care.ID, findings string) error {
 	rec, err := d.Get(observation.ObservationKind.Ref(reading))
 	if isNotFound(err) {
-		return nil
+		return reviseDeferred(d, reading, person, findings)
 	}
 	if err != nil {
 		return err
@@ -105,23 +113,29 @@ func (VisitVitals) Reconcile(d *care.Deed, reading care.ID, findings string) err
 			Words:  wordsMismatch,
 		}.Open(d, reviewTask(reading), protocol.SiteScope(o.Site))
 	}
-	differs := func(v observation.Value) bool {
-		stored := o.Value(v.Code)
-		return stored == nil || stored.Value != v.Value
-	}
-	stated, _ := observationStatedIn(&o, findings)
-	meal := cmp.Or(stated.Meal, o.Meal)
 	alarms, err := alarmsByPregnancy(d, o)
 	if err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(values, differs) && meal == o.Meal && !alarms {
+	if changed := restate(&o, values, findings); !changed && !alarms {
 		return nil
 	}
-	o.Values, o.Meal = values, meal
-	cross(o.Values)
 	noteCorrection(d, &o)
 	return file(d, reading, &o)
+}
+
+// restate gives a reading the values and the meal that its note states, and reports whether they differ from its own.
+func restate(o *observation.Observation, values []observation.Value, findings string) bool {
+	differs := func(v observation.Value) bool {
+		stored := o.Value(v.Code)
+		return stored == nil || stored.Value != v.Value
+	}
+	stated, _ := observationStatedIn(o, findings)
+	meal := cmp.Or(stated.Meal, o.Meal)
+	changed := slices.ContainsFunc(values, differs) || meal != o.Meal
+	o.Values, o.Meal = values, meal
+	cross(o.Values)
+	return changed
 }
 
 // alarmsByPregnancy reports whether a recent reading has become critical, because a correction added a pregnancy.
@@ -149,7 +163,7 @@ func (v VisitVitals) Refile(d *care.Deed, reading, as, person care.ID, reason st
 		return err
 	}
 	if o.Person == "" {
-		return v.refileDeferred(d, reading, as, person)
+		return v.refileDeferred(d, reading, as, person, reason)
 	}
 	if !o.Counts() {
 		return nil
