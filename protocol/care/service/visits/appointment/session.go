@@ -85,6 +85,12 @@ func sessionsIn(r protocol.Reader, q protocol.Query) ([]care.Found[Session], err
 	return slices.DeleteFunc(all, func(s care.Found[Session]) bool { return s.Value.State == sessionPlanned }), err
 }
 
+// sessionsAhead lists the sessions of a query that have not ended. One that has begun may still have slots.
+func sessionsAhead(r protocol.Reader, q protocol.Query) ([]care.Found[Session], error) {
+	all, err := sessionsIn(r, q.Since(care.StartOfDay(r.Now())))
+	return slices.DeleteFunc(all, func(s care.Found[Session]) bool { return !s.Value.To.After(r.Now()) }), err
+}
+
 // mergeSession joins what two places changed in one session. Sessions are
 // written in the county only; the rule is for a county that was restored. A
 // stop wins: nobody is sent to a closed door.

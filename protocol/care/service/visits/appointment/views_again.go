@@ -39,7 +39,7 @@ func bookAgain(l *care.Look) (*Again, error) {
 		return nil, unlessRefused(err)
 	}
 	doctor := cmp.Or(past[i].Value.SeenBy, past[i].Value.Doctor)
-	all, err := sessionsIn(l, SessionsByDoctor.For(doctor).Since(l.Now()))
+	all, err := sessionsAhead(l, SessionsByDoctor.For(doctor))
 	if err != nil {
 		return nil, err
 	}

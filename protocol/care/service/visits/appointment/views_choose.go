@@ -80,7 +80,7 @@ func departmentRows(r protocol.Reader, w way) ([]DepartmentRow, error) {
 	if err != nil {
 		return nil, err
 	}
-	ahead, err := sessionsIn(r, AllSessions.Since(r.Now()))
+	ahead, err := sessionsAhead(r, AllSessions)
 	if err != nil {
 		return nil, err
 	}
@@ -152,7 +152,7 @@ var chooseDay = care.Show(care.View{
 	if l.Actor.Role == care.Resident && in.Move == "" {
 		out.Earliest = addQuery(earliestPath, "department", string(in.Department))
 	}
-	sessions, err := sessionsIn(l, SessionsByDepartment.For(in.Department).Since(l.Now()))
+	sessions, err := sessionsAhead(l, SessionsByDepartment.For(in.Department))
 	if err != nil {
 		return out, err
 	}

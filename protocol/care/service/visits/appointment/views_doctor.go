@@ -106,7 +106,7 @@ func doctorsOf(r protocol.Reader) ([]practising, error) {
 	if err != nil {
 		return nil, err
 	}
-	ahead, err := sessionsIn(r, AllSessions.Since(r.Now()))
+	ahead, err := sessionsAhead(r, AllSessions)
 	if err != nil {
 		return nil, err
 	}
@@ -204,7 +204,7 @@ var oneDoctor = care.Show(care.View{
 	if staff.Since > 0 {
 		out.Years = l.Now().In(care.Zone).Year() - staff.Since
 	}
-	all, err := sessionsIn(l, SessionsByDoctor.For(in.Doctor).Since(l.Now()))
+	all, err := sessionsAhead(l, SessionsByDoctor.For(in.Doctor))
 	if err != nil {
 		return out, err
 	}

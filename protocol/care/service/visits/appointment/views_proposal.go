@@ -65,10 +65,10 @@ func (in proposalInput) sessions(r protocol.Reader) (all []care.Found[Session], 
 		s, rec, err := find(r, SessionKind, in.Session, "no-session", "没有找到这次出诊，请重新选择", "/appointment")
 		return []care.Found[Session]{{Record: rec, Value: s}}, "/appointment/session/" + string(in.Session), err
 	case in.Doctor != "":
-		all, err = sessionsIn(r, SessionsByDoctor.For(in.Doctor).Since(r.Now()))
+		all, err = sessionsAhead(r, SessionsByDoctor.For(in.Doctor))
 		return all, "/appointment/doctor/" + string(in.Doctor), err
 	case in.Department != "":
-		all, err = sessionsIn(r, SessionsByDepartment.For(in.Department).Since(r.Now()))
+		all, err = sessionsAhead(r, SessionsByDepartment.For(in.Department))
 		return all, "/appointment/departments/" + string(in.Department), err
 	}
 	return nil, "/appointment/departments", nil

@@ -48,7 +48,7 @@ var chooseSession = care.Show(care.View{
 	if err != nil {
 		return Sessions{}, protocol.Refuse("date-wrong", "请填写出诊日期").Offer("/appointment/departments")
 	}
-	q := SessionsByDepartment.For(in.Department).Since(later(from, l.Now())).Before(from.AddDate(0, 0, 1))
+	q := SessionsByDepartment.For(in.Department).Since(from).Before(from.AddDate(0, 0, 1))
 	all, err := sessionsIn(l, q)
 	if err != nil {
 		return Sessions{}, err
@@ -188,7 +188,7 @@ const mostOthers = 3
 
 // otherSessions are the next ones of the department that can be had.
 func otherSessions(r protocol.Reader, not care.ID, s *Session, w way) ([]SessionRow, error) {
-	all, err := sessionsIn(r, SessionsByDepartment.For(s.Department).Since(r.Now()))
+	all, err := sessionsAhead(r, SessionsByDepartment.For(s.Department))
 	if err != nil {
 		return nil, err
 	}
