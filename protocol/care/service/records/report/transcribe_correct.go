@@ -29,7 +29,11 @@ func paperToCorrect(rd protocol.Reader, who care.Actor, person, id care.ID) (*ca
 	if err != nil {
 		return nil, err
 	}
-	if r.Person != person || !mayCorrectPaper(rd, who, &rec, &r) {
+	same, err := care.SamePerson(rd, r.Person, person)
+	if err != nil {
+		return nil, err
+	}
+	if !same || !mayCorrectPaper(rd, who, &rec, &r) {
 		return nil, protocol.Refuse("not-author", "只有录入人能在录入的地方更正。其他人请作废后重新录入")
 	}
 	return &care.Found[diagnosticreport.Report]{Record: rec, Value: r}, nil
