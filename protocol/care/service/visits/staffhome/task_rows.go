@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/internal/contact"
 	"xiangyi/protocol/care/internal/outcome"
 	"xiangyi/protocol/care/internal/reception"
+	"xiangyi/protocol/care/records/consultation"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -102,6 +103,8 @@ func (r taskRows) row(id care.ID, t care.Task, shown details) (_ screen.Row, err
 		taker.Mark = &screen.Mark{Kind: screen.Bad, Text: "仍在呼叫医生"}
 	}
 	what := screen.Cell{Text: listedWords(t), Note: care.Nameable(shown.subject), NoteIsSign: t.Now && id != ""}
+	// A queue's row quotes what staff typed, such as a diagnosis. Only a case's row gives its status.
+	what.NoteRecorded = id == "" && t.About.Kind != consultation.KindCase
 	switch callBack := r.types.Grade(t) == care.GradeCallBack; {
 	case t.IsDoubt(), callBack && !t.Now && t.Person != "":
 		what.Mark = &screen.Mark{Kind: screen.Warn, Text: "待回访"}
