@@ -91,6 +91,9 @@ func (w *scene) moveToLinkedRecords() (moved bool) {
 		if at < 0 || protocol.Decode(w.records[at].Value, &person) != nil {
 			continue
 		}
+		if w.registeredUnderTwoNames(p) { // what is misfiled follows from the registrations, which stay where they are
+			continue
+		}
 		// A visit's consent is judged by the history of the record that it was given on, so it cannot be renamed.
 		visitConsent := slices.ContainsFunc(w.records, func(h protocol.Head) bool {
 			elsewhere := person.Home != "" && h.Site != person.Home && h.Site != protocol.County
@@ -124,6 +127,16 @@ func (w *scene) moveToLinkedRecords() (moved bool) {
 		w.put(care.SameKind.Ref(second), p, &care.Same{Person: p, Other: second, On: true, At: w.sample.Now})
 	}
 	return moved
+}
+
+func (w *scene) registeredUnderTwoNames(person care.ID) bool {
+	names := map[string]bool{}
+	for _, h := range w.records {
+		if h.Ref == care.ResidentKind.Ref(person) && len(h.Parents) == 0 {
+			names[care.DecodeOrZero[care.Person](h.Value).Name] = true
+		}
+	}
+	return len(names) > 1
 }
 
 // isRenamedConflict reports a conflict about a record that this test renames. Its page and decision digest that ID.
