@@ -280,6 +280,9 @@ func (b *bench) tryOutsiders(r *row, s *caretest.Sample) reach {
 		}
 		got := b.run(r, w, who)
 		for _, kinds := range got.touched {
+			if o.lacks == care.WaiveConsent && filesAwaitedReading(s, kinds) {
+				continue
+			}
 			if !slices.ContainsFunc(kinds, func(k protocol.Kind) bool { return b.permitted(r, &o, k) }) {
 				b.report("%s: %s reaches %v", r.name, o.name, kinds)
 			}
@@ -294,6 +297,15 @@ func (b *bench) tryOutsiders(r *row, s *caretest.Sample) reach {
 		return aboutNobody
 	}
 	return tried
+}
+
+// filesAwaitedReading reports a request that gives health consent, and so files the vital signs that waited for it.
+func filesAwaitedReading(s *caretest.Sample, kinds []protocol.Kind) bool {
+	if s.Request.Name != "identity.consent" || !slices.Equal(kinds, []protocol.Kind{"observation"}) {
+		return false
+	}
+	purpose, _ := protocol.Value(s.Request.Input).Text("purpose")
+	return purpose == string(care.ConsentHealth)
 }
 
 // permitted reports whether the rule or a declared exception lets an outsider reach a kind.
